@@ -15,7 +15,7 @@ import { checkFrontmatterKeys } from '../build/frontmatter-keys.ts'
 import { checkImages } from '../build/images/files.ts'
 import { runMain } from '../main.ts'
 import {
-  formatDuration,
+  roundedTimerText,
   expectedWords,
   hasWrongWordCount,
   runningOrder,
@@ -93,9 +93,9 @@ export function formatTable(order: RunningOrder): string {
     String(row.no),
     String(row.chapter),
     row.title,
-    formatDuration(row.minutes * 60),
-    row.watch === 0 ? '' : formatDuration(row.watch * 60),
-    row.reserve === 0 ? '' : formatDuration(row.reserve),
+    roundedTimerText(row.minutes * 60),
+    row.watch === 0 ? '' : roundedTimerText(row.watch * 60),
+    row.reserve === 0 ? '' : roundedTimerText(row.reserve),
     String(row.clicks),
     String(row.noteWords),
     row.bullets || row.appendix ? '' : `${expectedWords(row)} ${hasWrongWordCount(row) ? '✗' : ' '}`,
@@ -124,14 +124,14 @@ function formatLength({ rows, seconds, droppableSeconds, targetSeconds = seconds
   const reserveSeconds = rows.reduce((sum, { reserve }) => sum + reserve, 0)
   const draftCount = rows.filter(({ draft }) => draft).length
   const drafts = draftCount > 0 ? `, dont ${draftCount} en brouillon` : ''
-  return `${rows.length} diapositives${drafts} ; ${formatDuration(seconds)} sur ${formatDuration(targetSeconds)}, dont ${formatDuration(droppableSeconds)} qui peuvent sauter et ${formatDuration(reserveSeconds)} de réserve`
+  return `${rows.length} diapositives${drafts} ; ${roundedTimerText(seconds)} sur ${roundedTimerText(targetSeconds)}, dont ${roundedTimerText(droppableSeconds)} qui peuvent sauter et ${roundedTimerText(reserveSeconds)} de réserve`
 }
 
 function listCutSlides({ cutSlides }: SourceDeck): string[] {
   if (cutSlides.length === 0) return []
   const lines = cutSlides.map(
     ({ title, frontmatter }) =>
-      `  ${formatDuration(timingOf(frontmatter).seconds)}  ${title} (${String(frontmatter.routeAlias)})`,
+      `  ${roundedTimerText(timingOf(frontmatter).seconds)}  ${title} (${String(frontmatter.routeAlias)})`,
   )
   return ['Retirées de cette version :', ...lines, '']
 }

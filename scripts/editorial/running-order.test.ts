@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { formatProblem, readDeck, type SourceSlide } from '../build/deck.ts'
 import { formatTable } from './outline.ts'
 import { countWords } from '../../components/speaker/click-durations.ts'
-import { formatDuration, expectedWords, hasWrongWordCount, runningOrder } from './running-order.ts'
+import { roundedTimerText, expectedWords, hasWrongWordCount, runningOrder } from './running-order.ts'
 
 const catalogue = [{ id: 'election', cues: [1, 2, 3, 4] }]
 
@@ -247,7 +247,7 @@ describe('the notes', () => {
 })
 
 it('formats durations as m:ss', () => {
-  expect([0, 30, 90, 3060].map(formatDuration)).toEqual(['0:00', '0:30', '1:30', '51:00'])
+  expect([0, 30, 90, 3060].map(roundedTimerText)).toEqual(['0:00', '0:30', '1:30', '51:00'])
 })
 
 describe('a deck on disk', () => {

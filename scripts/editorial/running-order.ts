@@ -10,6 +10,8 @@ import { parseTimeString } from '@slidev/parser/utils'
 import { assignChapters } from '../../components/frame/chapters.ts'
 import { parseCut, slidesToDrop, timingOf } from '../../components/speaker/cut.ts'
 import { isBulletNote } from '../../components/handout/notes.ts'
+import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
+import type { Seconds } from '../../sim/kernel/time.ts'
 import { RESERVED_ALIASES } from '../build/reading/links.ts'
 import { splitAtFrames } from '../build/reading/written.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
@@ -141,7 +143,7 @@ export function runningOrder(
       report('il manque les notes : écrivez-les, ou ajoutez « draft: true »')
     else if (row.minutes > 0 && hasWrongWordCount(row) && !row.draft && !row.bullets)
       report(
-        `${row.noteWords} mots pour ${formatDuration((row.minutes - row.watch) * 60)} de parole : visez ${expectedWords(row)}, à un tiers près`,
+        `${row.noteWords} mots pour ${roundedTimerText((row.minutes - row.watch) * 60)} de parole : visez ${expectedWords(row)}, à un tiers près`,
         'minutes',
         { advisory: true },
       )
@@ -164,10 +166,7 @@ export function runningOrder(
   return { rows, seconds: secondsOf(rows), droppableSeconds, targetSeconds, problems }
 }
 
-export function formatDuration(seconds: number): string {
-  const wholeSeconds = Math.round(seconds)
-  return `${Math.floor(wholeSeconds / 60)}:${String(wholeSeconds % 60).padStart(2, '0')}`
-}
+export const roundedTimerText = (seconds: Seconds): string => timerTextOfSeconds(Math.round(seconds))
 
 export function expectedWords({ minutes, watch }: Pick<OutlineSlide, 'minutes' | 'watch'>): number {
   return Math.round(WORDS_PER_MINUTE * Math.max(0, minutes - watch))
@@ -203,7 +202,7 @@ function checkLength(
   if (target === undefined) return report('donnez la durée en tête du fichier, comme « duration: 45min »')
   const seconds = secondsOf(rows)
   const excessSeconds = seconds - target
-  const totalText = `le total fait ${formatDuration(seconds)}, soit ${formatDuration(Math.abs(excessSeconds))} de ${excessSeconds > 0 ? 'plus' : 'moins'} que ${formatDuration(target)}`
+  const totalText = `le total fait ${roundedTimerText(seconds)}, soit ${roundedTimerText(Math.abs(excessSeconds))} de ${excessSeconds > 0 ? 'plus' : 'moins'} que ${roundedTimerText(target)}`
   if (cut !== undefined) {
     if (excessSeconds > 0)
       report(`${totalText} : tout ce qui pouvait sauter est retiré ; donnez un « cut » à d’autres diapositives`)
@@ -215,7 +214,7 @@ function checkLength(
   const requiredSeconds = Math.round(target * OPTIONAL_SHARE)
   if (optionalSeconds < requiredSeconds)
     report(
-      `les diapositives « optional » font ${formatDuration(optionalSeconds)} : il faut pouvoir sauter ${formatDuration(requiredSeconds)}`,
+      `les diapositives « optional » font ${roundedTimerText(optionalSeconds)} : il faut pouvoir sauter ${roundedTimerText(requiredSeconds)}`,
     )
 }
 

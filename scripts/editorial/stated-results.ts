@@ -7,6 +7,7 @@ import { isFields, merge } from '../../sim/catalogue/merge.ts'
 import { spanText } from '../../sim/kernel/durations.ts'
 import { suggestName } from '../../sim/kernel/nearest-name.ts'
 import { parseDuration } from '../../sim/kernel/parse-duration.ts'
+import type { Micros } from '../../sim/kernel/time.ts'
 import { findChoice, outcomeCueOf, withChoice } from '../../sim/run/choices.ts'
 import { cuesOf, type Choice, type Scenario } from '../../sim/run/scenario.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
@@ -172,7 +173,7 @@ function compare(path: string, stated: unknown, view: unknown): Pick<Mismatch, '
   if (duration === null) return String(actual) === String(stated) ? null : mismatch(String(actual))
   const precision = precisionOf(String(stated))
   const rounded = Math.round(Number(actual) / precision) * precision
-  return rounded === duration ? null : mismatch(durationText(rounded))
+  return rounded === duration ? null : mismatch(statableText(rounded))
 }
 
 function toFlowYaml(value: unknown): string {
@@ -195,7 +196,7 @@ function precisionOf(duration: string): number {
 }
 
 /** In a form that can be stated again. */
-function durationText(micros: number): string {
+function statableText(micros: Micros): string {
   if (micros % 100_000 !== 0) return `${micros / 1_000}\u00A0ms`
   return spanText(micros).replace(/h\s\d+$/, '$&\u00A0min')
 }

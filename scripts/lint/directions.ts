@@ -134,10 +134,10 @@ export const layers: Layer[] = [
   },
   {
     files: /^composables\//,
-    allowed: /^composables\/|^sim\/(?:run|formats|catalogue|study|audit)\//,
+    allowed: /^composables\/|^sim\/(?:run|formats|catalogue|study|audit)\/|^sim\/kernel\/(?:time|durations)\.ts$/,
     typeOnly: /^sim\/(?:kernel|check)\//,
     packages: ANY_BUT_SLIDEV,
-    rule: 'composables import composables, sim/run, sim/catalogue, sim/study, sim/audit and types of sim/kernel; Slidev through composables/slidev.ts',
+    rule: 'composables import composables, sim/run, sim/catalogue, sim/study, sim/audit, durations and types of sim/kernel; Slidev through composables/slidev.ts',
   },
   {
     files: /^components\/stage\/worlds\.ts$/,
@@ -150,7 +150,8 @@ export const layers: Layer[] = [
   {
     files: /^components\//,
     // Scenes share a few pure definitions with the simulator, so that they cannot disagree with it.
-    allowed: /^(?:components|composables)\/|^sim\/(?:worlds\/[^/]+\/constants|raft\/quorum|kernel\/time)\.ts$/,
+    allowed:
+      /^(?:components|composables)\/|^sim\/(?:worlds\/[^/]+\/constants|raft\/quorum|kernel\/(?:time|durations))\.ts$/,
     typeOnly: /^sim\//,
     packages: ANY_BUT_SLIDEV,
     rule: 'components import components, composables and types of sim/; Slidev through composables/slidev.ts',

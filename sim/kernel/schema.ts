@@ -4,6 +4,7 @@
  * values (cycles, class instances, prototype keys) is rejected before a schema sees it.
  */
 import * as v from 'valibot'
+import { DAY, HOUR } from './time.ts'
 
 export const DEPTH_LIMIT = 16
 export const VALUE_LIMIT = 100_000
@@ -121,18 +122,18 @@ export function groupDigits(n: number): string {
 }
 
 /** Maximum duration of a setting, µs: it must fit a 32-bit random draw. */
-export const HOUR = 3_600_000_000
+const MAX_SETTING = HOUR
 /** Maximum duration of a story or of a daily period, µs. */
-export const DAY = 24 * HOUR
+const MAX_PERIOD = DAY
 
 /** A duration or an instant in integer µs, at most an hour. */
 export function micros(min = 0, minMessage = '') {
-  return duration(min, HOUR, minMessage, 'dépasse une heure')
+  return duration(min, MAX_SETTING, minMessage, 'dépasse une heure')
 }
 
 /** A duration or an instant in integer µs, at most a day. */
 export function dayMicros(min = 0, minMessage = '') {
-  return duration(min, DAY, minMessage, 'dépasse un jour')
+  return duration(min, MAX_PERIOD, minMessage, 'dépasse un jour')
 }
 
 /** `isDuration` tells `normalize` to accept a text with a unit, such as "500ms". `$comment` is for the JSON Schema. */

@@ -3,8 +3,7 @@
  * playback time, so moments played in slow motion get more room. A `Tempo` maps virtual time to playback time;
  * it is computed in fixed windows so that extending a run only rescales the axis.
  */
-import { DAY, HOUR } from '../kernel/schema.ts'
-import type { Micros } from '../kernel/time.ts'
+import { DAY, HOUR, MINUTE, type Micros } from '../kernel/time.ts'
 import { recordTo, type Run } from './run.ts'
 import { fullTempoBetween, playbackLengthMs, virtualTimeAt, playbackMsAt, type Tempo } from './tempo.ts'
 
@@ -64,8 +63,6 @@ export function axisOf(run: Run, end: Micros): Axis {
   }
   return { end, fractionAt, instantAt, ticks: minGap => ticksOf(fractionAt, end, minGap) }
 }
-
-const MINUTE: Micros = 60_000_000
 
 const TICK_INTERVALS: readonly Micros[] = [
   10_000_000,

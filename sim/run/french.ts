@@ -1,3 +1,2 @@
-/** Re-exports the French duration and plural formatters for Vue composables, which may not import sim/kernel. */
-export { longText, spanText } from '../kernel/durations.ts'
+/** Re-exports the French plural formatter for Vue composables, which may not import sim/kernel. */
 export { plural } from '../kernel/plural.ts'

@@ -10,7 +10,6 @@ import type { Micros } from '../kernel/time.ts'
 import { runUntil, createEngine, type Engine } from '../kernel/world.ts'
 import { Role } from '../raft/index.ts'
 
-export const MINUTE = 60_000_000
 const WRITE_COUNT = 21
 /** Longer than a request's deadline, so that each write ends before the next, µs. */
 const WRITE_INTERVAL = 6_000_000

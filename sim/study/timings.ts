@@ -3,6 +3,7 @@
  * time and leader stability.
  */
 import { quantile } from '../check/statistics.ts'
+import { MINUTE } from '../kernel/time.ts'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { stepEngine } from '../kernel/world.ts'
@@ -11,7 +12,6 @@ import {
   moveLeaderTo,
   medianWriteMs,
   msToMicros,
-  MINUTE,
   sitesWithMembers,
   idleClusterDescription,
   clusterOn,

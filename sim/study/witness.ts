@@ -2,6 +2,7 @@
  * Measures how the RTT to a third zone affects etcd writes. They only wait for that zone when the other two have no
  * majority on their own.
  */
+import { MINUTE } from '../kernel/time.ts'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import type { EtcdState } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
@@ -10,7 +11,6 @@ import {
   leaderOf,
   moveLeaderTo,
   medianWriteMs,
-  MINUTE,
   idleClusterDescription,
   clusterOn,
   startCluster,

@@ -3,6 +3,7 @@
  * sentence, `importance` its priority (0 to 3), `screenTime` a pause (ms) or slow motion, and `landmark` a timeline
  * marker. Fields are [name, type] pairs; node fields are one-based, with 0 for no node.
  */
+import { millisText } from '../../kernel/durations.ts'
 import {
   codesOf,
   linkEvents,
@@ -15,7 +16,7 @@ import {
 } from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
 import type { EventGroup, Landmark } from '../../kernel/world.ts'
-import { LEAVE_REASONS, formatMillis, narrateModeChange, namesOf, narrateMessage, type Names } from './french.ts'
+import { LEAVE_REASONS, narrateModeChange, namesOf, narrateMessage, type Names } from './french.ts'
 import { MESSAGE_ANIMATION_MS, SHARD_EVENTS, NODE_FIELD } from './shard-events.ts'
 import { Mode } from './state.ts'
 import { Msg, ENUM_NAMES, StopReason } from './enums.ts'
@@ -112,7 +113,7 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
     group: 'failures',
     importance: 2,
     narrate: event =>
-      `Entre les sites ${event.from} et ${event.to}, un message met désormais ${formatMillis(event.latency)}.`,
+      `Entre les sites ${event.from} et ${event.to}, un message met désormais ${millisText(event.latency)}.`,
   },
   'message-sent': {
     fields: [...NODE_PAIR_FIELDS, ['message', 'message'], ['term', 'int'], ['version', 'int'], ['delay', 'int']],
@@ -150,7 +151,7 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
     narrate: event =>
       event.attempt > 1
         ? null
-        : `${event.node} se présentera dans ${formatMillis(event.delay)}, tiré au hasard jusqu’à ${formatMillis(event.window)}.`,
+        : `${event.node} se présentera dans ${millisText(event.delay)}, tiré au hasard jusqu’à ${millisText(event.window)}.`,
   },
   'pre-vote-began': {
     fields: [...NODE_FIELD, ['term', 'int'], ['round', 'int']],

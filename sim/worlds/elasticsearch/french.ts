@@ -29,7 +29,6 @@ export const namesOf = (state: ElasticState): Names => ({
 
 type Narrator<Named extends string, Numeric extends string> = (event: NamedFields<Named, Numeric>) => string | null
 
-export const formatMillis = (micros: number) => `${String(Math.round(micros / 100) / 10).replace('.', ',')}\u00a0ms`
 export const nameOfShard = (event: NamedFields<'index', 'shard'>) => `${event.index}[${event.shard}]`
 
 const MESSAGE_NARRATORS: Readonly<Record<number, Narrator<'from' | 'to', 'term'>>> = {

@@ -4,8 +4,7 @@
  */
 import type { EventFields } from '../../kernel/event-table.ts'
 import { createExplainer } from '../../kernel/refusals.ts'
-import { spanText } from '../../kernel/durations.ts'
-import { SECOND } from '../../kernel/time.ts'
+import { spanTextOfMs } from '../../kernel/durations.ts'
 import { PendingReason } from './kubernetes/api-objects.ts'
 import { UNLABELLED_ZONE } from './kubernetes/node-spec.ts'
 import { vmOfNode } from './reachability.ts'
@@ -43,9 +42,6 @@ export function namesOf(state: PlatformState): Names {
     isStatefulSet: i => state.workloads[i].kind === 'statefulset',
   }
 }
-
-/** Formats a duration in ms, rounded to the second. */
-export const durationText = (ms: number) => spanText(Math.round(ms / 1_000) * SECOND)
 
 export const PENDING_REASON_TEXTS: Readonly<Record<number, string>> = {
   [PendingReason.NoNode]: 'aucun nœud ne peut le prendre',
@@ -125,7 +121,7 @@ export const modelLimits = `${MODELLED}. Laissé de côté : etcd (une majorit�
 
 /** Narrates an etcd member that starts from a copy: it is behind, but the other members still have the data. */
 export const narrateMemberRecovery = (vm: string, event: EventFields<'rpo' | 'rto'>) =>
-  `${vm} tourne de nouveau, au bout de ${durationText(event.rto)} ; son disque a ${durationText(event.rpo)} de retard.`
+  `${vm} tourne de nouveau, au bout de ${spanTextOfMs(event.rto)} ; son disque a ${spanTextOfMs(event.rpo)} de retard.`
 
 /** The note on model limits of a platform that has a simulated store. */
 export const modelLimitsWith = (modelled: string, leftOut: string) =>

@@ -3,6 +3,7 @@
  *
  * No-break spaces: U+00A0 before a colon and inside guillemets, U+202F before ; ! ?
  */
+import { millisText } from '../../../kernel/durations.ts'
 import {
   linkEvents,
   fault,
@@ -17,7 +18,7 @@ import { MsgType } from '../../../raft/index.ts'
 import { END_REASONS } from '../end-reasons.ts'
 import { FATAL_MESSAGES } from '../errors.ts'
 import { Outcome } from '../state.ts'
-import { clientField, formatMillis, memberField, fromToFields, type Names } from './phrases.ts'
+import { clientField, memberField, fromToFields, type Names } from './phrases.ts'
 import { Loss } from './enums.ts'
 import {
   isHeartbeat,
@@ -321,13 +322,13 @@ export const hostEvents = defineEvents<Names>()({
     fields: [...memberField, ['fsync', 'int'], ['jitter', 'int']],
     group: 'failures',
     importance: 2,
-    narrate: event => `Le disque de ${event.member} met désormais ${formatMillis(event.fsync)} à écrire.`,
+    narrate: event => `Le disque de ${event.member} met désormais ${millisText(event.fsync)} à écrire.`,
   },
   'link-set': {
     fields: [...fromToFields, ['latency', 'int'], ['jitter', 'int']],
     group: 'failures',
     importance: 2,
-    narrate: event => `De ${event.from} à ${event.to}, un message met désormais ${formatMillis(event.latency)}.`,
+    narrate: event => `De ${event.from} à ${event.to}, un message met désormais ${millisText(event.latency)}.`,
   },
   'start-refused': {
     fields: [...memberField, ['why', 'refused-start']],
@@ -353,7 +354,7 @@ export const hostEvents = defineEvents<Names>()({
     fields: [...memberField, ['ticks', 'int'], ['later', 'int']],
     group: 'votes',
     narrate: event =>
-      `Mise en scène : ${event.member} attendra ${event.ticks} battements manqués${event.later > 0 ? `, son horloge décalée de ${formatMillis(event.later)}` : ''}.`,
+      `Mise en scène : ${event.member} attendra ${event.ticks} battements manqués${event.later > 0 ? `, son horloge décalée de ${millisText(event.later)}` : ''}.`,
   },
   'client-stopped': {
     fields: clientField,

@@ -1,6 +1,7 @@
 /** Events of a single etcd message that the user duplicates or delays. */
+import { delayText } from '../../../kernel/durations.ts'
 import { defineEvents, fault } from '../../../kernel/event-table.ts'
-import { clientField, formatDelay, fromToFields, type Names } from './phrases.ts'
+import { clientField, fromToFields, type Names } from './phrases.ts'
 
 /** Events numbered after Raft's. Add new events at the end, so that existing codes do not change. */
 export const messageFaultEvents = defineEvents<Names>()({
@@ -17,7 +18,7 @@ export const messageFaultEvents = defineEvents<Names>()({
     group: 'failures',
     screenTime: 400,
     importance: 2,
-    narrate: event => `Un message de ${event.from} à ${event.to} est retardé exprès de ${formatDelay(event.by)}.`,
+    narrate: event => `Un message de ${event.from} à ${event.to} est retardé exprès de ${delayText(event.by)}.`,
     landmark: event => fault(`message ${event.from}–${event.to} retardé`),
   },
   // `answer` is 1 if the member's answer is delayed, 0 if the request is. `by` is the delay, µs.
@@ -28,8 +29,8 @@ export const messageFaultEvents = defineEvents<Names>()({
     importance: 2,
     narrate: (event, names) =>
       event.answer === 1
-        ? `La réponse de ${event.member} pour ${names.request(event.request)} est retardée exprès de ${formatDelay(event.by)}.`
-        : `${names.request(event.request)} arrivera chez ${event.member} avec ${formatDelay(event.by)} de retard, exprès.`,
+        ? `La réponse de ${event.member} pour ${names.request(event.request)} est retardée exprès de ${delayText(event.by)}.`
+        : `${names.request(event.request)} arrivera chez ${event.member} avec ${delayText(event.by)} de retard, exprès.`,
     landmark: event => fault(event.answer === 1 ? 'réponse retardée' : 'demande retardée'),
   },
 })

@@ -46,7 +46,3 @@ function describeCall(call: Call): string {
   if (call.kind === 'range') return `lire ${call.key}${call.serializable ? ' (sérialisable)' : ''}`
   return labelOf(call)
 }
-
-export const formatMillis = (micros: number) => `${String(Math.round(micros / 100) / 10).replace('.', ',')}\u00a0ms`
-export const formatDelay = (micros: number) =>
-  micros < 1_000_000 ? formatMillis(micros) : `${String(Math.round(micros / 100_000) / 10).replace('.', ',')}\u00a0s`

@@ -3,6 +3,7 @@
  * (raft/raftpb/raft.proto), or of a client request or answer, each with a French explanation. A message in flight is a
  * delivery waiting in the simulator's event queue: `seq` is its id and `owner` the index of its recipient.
  */
+import { millisText } from '../../../kernel/durations.ts'
 import { pendingEntries } from '../../../kernel/queue.ts'
 import { keyValueSection, type Inspection, type InspectionSection, type Kernel } from '../../../kernel/world.ts'
 import { MsgType, type Message } from '../../../raft/index.ts'
@@ -30,8 +31,6 @@ const EXPLANATIONS: Readonly<Record<number, string>> = {
   [MsgType.PreVote]: 'demande s’il donnerait sa voix',
   [MsgType.PreVoteResp]: 'réponse à MsgPreVote',
 }
-
-const formatMillis = (micros: number) => `${String(Math.round(micros / 10) / 100).replace('.', ',')}\u00a0ms`
 
 export function inspectMessage(state: EtcdState, kernel: Kernel, id: number): Inspection | null {
   const delivery = pendingEntries(kernel.queue).find(d => d.seq === id)
@@ -103,10 +102,10 @@ function entriesSection(state: EtcdState, { entries }: Message): InspectionSecti
 
 function transitSection({ sentAt, willBeLost }: Route, now: number, arrivesAt: number): InspectionSection {
   return keyValueSection('Trajet', [
-    ['parti depuis', formatMillis(now - sentAt), ''],
+    ['parti depuis', millisText(now - sentAt, 2), ''],
     [
       'arrive dans',
-      willBeLost ? 'jamais' : formatMillis(arrivesAt - now),
+      willBeLost ? 'jamais' : millisText(arrivesAt - now, 2),
       willBeLost ? 'le lien est coupé sous lui, ou personne n’est là' : 'si rien ne le perd d’ici là',
     ],
   ])

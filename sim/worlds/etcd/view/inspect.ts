@@ -2,6 +2,7 @@
  * Inspector content for a member, in French: endpoint status, Raft status and disk contents (raft status.go,
  * server/etcdserver/api/v3rpc/maintenance.go). A stopped member has no Raft sections.
  */
+import { millisText } from '../../../kernel/durations.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
 import { lastIndex, logStatus, majorityOf, NONE, Role, status, type RaftNode } from '../../../raft/index.ts'
 import {
@@ -18,7 +19,6 @@ import type { EtcdState, Member } from '../state.ts'
 import { databaseSizeOf } from '../store/size.ts'
 import { nameOfRaftId, PROGRESS_STATE_NAMES } from './view.ts'
 import { siteNameOf } from '../../../kernel/network.ts'
-import { formatMillis } from '../events/phrases.ts'
 
 const ROLES = ['follower', 'candidat', 'leader', 'pré-candidat'] as const
 
@@ -69,7 +69,7 @@ function consensusSection(state: EtcdState, node: RaftNode): InspectionSection {
 }
 
 function timersSection({ settings }: EtcdState, node: RaftNode): InspectionSection {
-  const tickNote = `1 tic = ${formatMillis(settings.heartbeatInterval)}`
+  const tickNote = `1 tic = ${millisText(settings.heartbeatInterval)}`
   const elapsedNote = node.role === Role.Leader ? 'depuis le dernier contrôle de majorité' : 'sans nouvelle d’un leader'
   return keyValueSection('Minuteries', [
     [
@@ -164,7 +164,7 @@ function diskSection(state: EtcdState, member: Member): InspectionSection {
           ],
         ]
       : []),
-    ['fsync', syncing >= 0 ? 'en cours' : 'au repos', `une synchronisation : ${formatMillis(settings.fsync)}`],
+    ['fsync', syncing >= 0 ? 'en cours' : 'au repos', `une synchronisation : ${millisText(settings.fsync)}`],
     ['snapshot', snapshotIndex === 0 ? 'aucun' : `entrée ${snapshotIndex}`, 'dernier enregistré'],
   ])
 }

@@ -1,6 +1,7 @@
 /** Simulator events about sites, hosts, VMs and their disks. */
+import { spanTextOfMs } from '../../../kernel/durations.ts'
 import { fault, repair, defineEvents, SITE_PAIR_FIELDS } from '../../../kernel/event-table.ts'
-import { BOOT_SOURCE_TEXTS, durationText, STUCK_REASON_TEXTS, type Names } from '../french.ts'
+import { BOOT_SOURCE_TEXTS, STUCK_REASON_TEXTS, type Names } from '../french.ts'
 import { BootSource } from '../enums.ts'
 import { TRANSFER_ANIMATION } from '../constants.ts'
 import { VM, VM_ON_HOST } from './fields.ts'
@@ -91,7 +92,7 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
     screenTime: 500,
     importance: 3,
     narrate: event =>
-      `${event.vm} tourne de nouveau, au bout de ${durationText(event.rto)}${event.from === BootSource.Disk ? ', sans rien perdre' : ` ; ${durationText(event.rpo)} d’écritures sont perdues`}.`,
+      `${event.vm} tourne de nouveau, au bout de ${spanTextOfMs(event.rto)}${event.from === BootSource.Disk ? ', sans rien perdre' : ` ; ${spanTextOfMs(event.rpo)} d’écritures sont perdues`}.`,
     landmark: event => repair(`${event.vm} reprend`),
   },
   'migrated': {

@@ -1,8 +1,9 @@
 /** Simulator events about the Service, its traffic and its entry point, with their French narration. */
+import { spanTextOfMs } from '../../../kernel/durations.ts'
 import { fault, repair, defineEvents } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
 import { ADDRESS_KINDS, ADDRESS_NAMES } from '../description.ts'
-import { durationText, type Names } from '../french.ts'
+import { type Names } from '../french.ts'
 import { RATES } from './fields.ts'
 
 /** Playback time between two samples, ms. It sets the pace while nothing else happens. */
@@ -61,7 +62,7 @@ export const SERVICE_EVENTS = defineEvents<Names>()({
     fields: [['down', 'int']],
     group: 'service',
     importance: 3,
-    narrate: event => `Le service répond de nouveau, après ${durationText(event.down)} d’arrêt.`,
+    narrate: event => `Le service répond de nouveau, après ${spanTextOfMs(event.down)} d’arrêt.`,
   },
   'rate-changed': {
     fields: [['rate', 'int']],

@@ -2,9 +2,10 @@
  * Simulator events about Nodes, pods and volumes. The `silent` field is the time since the node last renewed its Lease,
  * in ms.
  */
+import { spanTextOfMs } from '../../../kernel/durations.ts'
 import { fault, repair, defineEvents } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
-import { PENDING_REASON_TEXTS, durationText, type Names } from '../french.ts'
+import { PENDING_REASON_TEXTS, type Names } from '../french.ts'
 import { RemovalCause } from '../enums.ts'
 import { NODE, POD, POD_ON_NODE } from './fields.ts'
 
@@ -15,7 +16,7 @@ export const WORKLOAD_EVENTS = defineEvents<Names>()({
     screenTime: 250,
     importance: 2,
     narrate: event =>
-      `${event.node} passe NotReady : aucun bail depuis ${durationText(event.silent)}. Ses pods sortent des endpoints.`,
+      `${event.node} passe NotReady : aucun bail depuis ${spanTextOfMs(event.silent)}. Ses pods sortent des endpoints.`,
     landmark: event => fault(`${event.node} NotReady`),
   },
   'node-ready': {
@@ -57,7 +58,7 @@ export const WORKLOAD_EVENTS = defineEvents<Names>()({
     screenTime: 500,
     importance: 3,
     narrate: (event, names) =>
-      `${event.pod} est évincé de ${event.node}, muet depuis ${durationText(event.silent)}.${names.isStatefulSet(event.ids.workload) ? ' StatefulSet : rien ne prouve qu’il est mort, il n’est pas recréé.' : ''}`,
+      `${event.pod} est évincé de ${event.node}, muet depuis ${spanTextOfMs(event.silent)}.${names.isStatefulSet(event.ids.workload) ? ' StatefulSet : rien ne prouve qu’il est mort, il n’est pas recréé.' : ''}`,
     landmark: event => fault(`${event.node} évacué`),
   },
   'pod-created': {
