@@ -6,6 +6,7 @@ import { createEngine, runUntil, type Engine } from '../sim/kernel/world.ts'
 import { SECOND, type Micros } from '../sim/kernel/time.ts'
 import type { Scenario } from '../sim/run/scenario.ts'
 
+/** By this time a leader is elected and the client is writing. */
 export const STEADY_STATE_AT: Micros = 3 * SECOND
 
 /** `size` members, three in five on site A. With `writeInterval`, a client writes at that interval. */
@@ -51,6 +52,7 @@ export function createSteadyEngine(description: EtcdDescription): Engine<EtcdSta
   return engine
 }
 
+/** Advances by `duration` and returns the number of Raft messages delivered. */
 export function runAndCountMessages(engine: Engine<EtcdState>, duration: Micros): number {
   const before = engine.state.deliveredMessageCount
   runUntil(engine, engine.kernel.now + duration)

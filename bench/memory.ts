@@ -87,6 +87,7 @@ function measureRun(until: number): object {
     bytes,
     engineBytes: measureRetained(engineFactory(busyCluster, until)).bytes,
     seekMs: medianSeekMs(value, until),
+    // Keyframes are the engine snapshots that a run keeps for seeking.
     keyframes: value.keyframes.length,
   }
 }

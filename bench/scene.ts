@@ -8,6 +8,7 @@ import type * as Entry from './pages/scene.ts'
 const FRAME_COUNT = 360
 const ENTRY = fileURLToPath(new URL('pages/scene.ts', import.meta.url))
 
+/** The exports of `ENTRY`, a global that exists only in the browser. */
 declare const page: typeof Entry
 
 export async function measureScene(browser: Browser): Promise<Figure[]> {

@@ -18,6 +18,7 @@ const CASES: readonly { name: string; stage: StageName; speed: Speed }[] = [
   { name: 'stage-7x50-1x', stage: 'stage-7x50', speed: 1 },
 ]
 
+/** The exports of `ENTRY`, a global that exists only in the browser. */
 declare const page: typeof Entry
 
 export async function measureStage(browser: Browser): Promise<Figure[]> {

@@ -8,6 +8,7 @@ import { figure, type Figure } from './figures.ts'
 const ENTRY = fileURLToPath(new URL('../e2e/pages/share.ts', import.meta.url))
 const DURATION_MS = 8_000
 
+/** The exports of `ENTRY`, a global that exists only in the browser. */
 declare const page: typeof Entry
 
 export async function measureVideo(browser: Browser): Promise<Figure> {

@@ -68,6 +68,7 @@ export function parseBoard(placement: string): Board {
   }
 }
 
+/** Returns the board after a move, or the same object if the move does not apply. */
 export function applyMove(board: Board, move: Move): Board {
   const { sites, lostSites, controlPlanes } = board
   switch (move.type) {

@@ -9,6 +9,7 @@ const UPRIGHT = '(orientation: portrait)'
 const TOUCH = '(pointer: coarse)'
 
 export const BREAKPOINTS = {
+  /** No room for a side column beside a slide. */
   'medium': '(max-width: 999px)',
   'narrow': NARROW,
   /** As narrow as an upright phone; `wide` is the opposite. */

@@ -132,6 +132,7 @@ const CONTROLS = [
 /** Containers in which controls appear and disappear. Only direct children are observed. */
 const CONTAINERS = '#app, .grid-container, .grid-section.main, .grid-section.next'
 
+/** Translates a Slidev string. Returns null for any other text. */
 export function toFrench(english: string): string | null {
   const text = english.trim()
   if (Object.hasOwn(TRANSLATIONS, text)) return english.replace(text, () => TRANSLATIONS[text])

@@ -28,6 +28,7 @@ function addLandmarks(): void {
   }
 }
 
+/** Time allowed for Slidev's lazy components to load. */
 const LAZY_LOAD_DELAY_MS = 2_000
 
 /** Reapplies the patches on navigation, because Slidev recreates its pages and notes. */

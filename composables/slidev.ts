@@ -56,6 +56,7 @@ export function useLive(): ComputedRef<boolean> {
   )
 }
 
+/** Whether the slide is active, printed or previewed, rather than just preloaded. */
 export function useIsDisplayed(): ComputedRef<boolean> {
   const { $renderContext } = useSlideContext()
   const { isPrintMode } = useNav()

@@ -34,6 +34,7 @@ function environment(node: string): NodeJS.ProcessEnv {
   } as NodeJS.ProcessEnv
 }
 
+/** Runs a shell command in a folder and returns its stdout. Rejects if it fails. */
 export async function runShell(folder: string, line: string, node: string = process.execPath): Promise<string> {
   const shell = process.platform === 'win32' ? ['cmd', '/c'] : ['sh', '-c']
   const { stdout } = await promisify(execFile)(shell[0], [shell[1], line], {

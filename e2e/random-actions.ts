@@ -186,9 +186,12 @@ export interface WindowState {
   readonly click: number
   /** Hash of the displayed simulation state. Empty during playback. */
   readonly digest: string
+  /** Simulated time, µs. */
   readonly at: string
+  /** Label of the open panel; empty if there is none. */
   readonly panel: string
   readonly branches: readonly string[]
+  /** The run's error message, if any. */
   readonly error: string
 }
 

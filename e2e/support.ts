@@ -109,6 +109,7 @@ export function disablePreloading(): void {
   })
 }
 
+/** Does the window show this slide at this click, loaded? Runs in the browser. */
 export function isShown([wantedNo, wantedClick, content = '.slidev-layout']: readonly [
   no: number,
   click: number,

@@ -113,6 +113,7 @@ async function findFaults(page: Page, browserErrors: string[], check: () => Prom
   return [...found, ...browserErrors.splice(0)]
 }
 
+/** Lists a slide's error messages and its scenes that draw nothing. Runs in the browser. */
 function findEmptyScenes(slide: Element, hasScenario: boolean): string[] {
   const alerts = [...slide.querySelectorAll('[role="alert"]')].map(alert => `shows “${alert.textContent.trim()}”`)
   const scenes = [...slide.querySelectorAll('svg.scene')]

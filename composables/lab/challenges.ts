@@ -19,5 +19,6 @@ export function challengeOf({ scenario, settings }: RunSource): Challenge | unde
   // In a `placement` challenge the player assigns members to sites, so those may differ from the original.
   const sites = challenge.placement && (scenario.description as Placement).members.map(member => member.site)
   const expected = sites ? withPlacement(challenge.scenario, sites) : challenge.scenario
+  // A revision is a hash of the scenario's content.
   return revisionOf(expected) === revisionOf(scenario) ? challenge : undefined
 }

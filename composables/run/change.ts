@@ -42,6 +42,7 @@ export type Change = { /** Playback version the author saw. */ readonly baseVers
 
 const MAX_TOMBSTONES = 200
 
+/** Returns the playback after a change. `nowMs` is the wall-clock time. */
 export function applyChange(before: Playback, change: Change, nowMs: number, windowId: string): Playback {
   const next = { ...before, version: Math.max(before.version, change.baseVersion) + 1, author: windowId }
   const paused = { startedAt: null, to: null }

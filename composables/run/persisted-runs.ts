@@ -8,6 +8,7 @@ import { fromStoredPlayback, toStoredPlayback } from './stored-playback.ts'
 
 const storageKey = (slide: string) => `${deckId} · ${slide}`
 
+/** Returns the playback saved for a slide anchor, or null if it is missing or invalid. */
 export function loadPlayback(slide: string): Playback | null {
   try {
     return fromStoredPlayback(JSON.parse(sessionStorage.getItem(storageKey(slide)) ?? 'null'))

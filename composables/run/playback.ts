@@ -54,9 +54,11 @@ export interface Playback {
   readonly viewOptions: ViewOptions
   /** Increases with every change. The higher version wins; `author` breaks ties. */
   readonly version: number
+  /** Id of the window that made the last change. */
   readonly author: string
 }
 
+/** The oldest branch is dropped first. */
 export const MAX_BRANCHES = 8
 
 const EMPTY_LOG: readonly TimedAction[] = []

@@ -44,6 +44,7 @@ function recordNextSlice(run: Run, targets: RecordingTargets): number {
 export type ReplayOutcome = 'done' | 'cancelled' | 'superseded'
 
 export interface Replays {
+  /** From 0 to 1. Null when no replay is pending. */
   readonly progress: Readonly<Ref<number | null>>
   /** Records a run, superseding any pending replay. Synchronous if one slice is enough. */
   readonly record: (run: Run, targets: RecordingTargets) => 'done' | Promise<ReplayOutcome>

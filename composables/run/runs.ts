@@ -23,6 +23,7 @@ export function findScenario(id: string): Scenario | undefined {
   return all.find(scenario => scenario.id === id) ?? all.find(scenario => scenario.id === id.split('~')[0])
 }
 
+/** Returns the scenario with this id, or an error message listing the known ids. */
 export function scenarioOf(id: unknown): Scenario | string {
   const found = findScenario(String(id))
   if (found) return found

@@ -3,6 +3,7 @@ import type { ComputedRef, Ref } from 'vue'
 import type { PlaybackController } from './usePlaybackController.ts'
 
 export interface SlideRun<V> extends PlaybackController<V> {
+  /** World id. Undefined for an unknown scenario. */
   readonly world: string | undefined
   /** Empty between cues, and once a user action has branched off the scenario. */
   readonly caption: ComputedRef<string>

@@ -32,6 +32,7 @@ export function toStoredPlayback({ branches, tombstones, startedAt, viewOptions,
   }
 }
 
+/** Null if the value is not a stored playback. */
 export function fromStoredPlayback(stored: unknown): Playback | null {
   if (!matchesShape<StoredPlayback>(STORED_SHAPE, stored)) return null
   const { branches, gone, since, look, by, ...rest } = stored

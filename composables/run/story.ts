@@ -19,6 +19,7 @@ export function scenarioFragment(scenarioId: unknown, at = 0, cue = 0): string |
     : encodeLink({ ...startOf(scenario), at, cue, ...(at > 0 ? { anchor: { cue, at } } : {}) })
 }
 
+/** Returns the link fragment of a scenario at a click's cue. Loads the world, and rejects for an unknown scenario. */
 export async function cueFragment(scenarioId: unknown, click: number): Promise<string> {
   const scenario = scenarioOf(scenarioId)
   if (typeof scenario === 'string') throw new Error(scenario)

@@ -207,6 +207,7 @@ export function usePlaybackController<V>({
       captureErrors(() => setPlayback({ ...current, from: playhead(), startedAt: Date.now() }))
   })
 
+  /** Simulated time of the displayed frame. */
   const playhead = () => frame.value?.at ?? playback.value?.from ?? 0
 
   function requestChange(change: WithoutBaseVersion<Change>): void {

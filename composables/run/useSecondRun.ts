@@ -7,6 +7,7 @@ import { loadWorldOf, runOf, scenarioOf } from './runs.ts'
 import type { Action, PlaybackController } from './usePlaybackController.ts'
 
 interface SecondRun {
+  /** Undefined for an unknown scenario. */
   readonly world: string | undefined
   /** Null until the world is loaded and the main run has a frame. */
   readonly frame: ComputedRef<Frame<unknown> | null>

@@ -14,6 +14,7 @@ export interface TimelineData {
   readonly axis: Axis
   readonly timeline: Timeline
   readonly cues: readonly Cue[]
+  /** Times of the user's actions on the displayed branch. */
   readonly actions: readonly Micros[]
 }
 

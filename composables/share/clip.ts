@@ -83,6 +83,7 @@ export function timingOf(run: Run, { from, to, speed }: Clip): VideoTiming {
   }
 }
 
+/** Returns the caption of the cue at this instant; '' between cues and after a user action. */
 export function captionAt(
   { cues, log }: { readonly cues: readonly Cue[]; readonly log: readonly TimedAction[] },
   at: Micros,

@@ -27,6 +27,7 @@ export interface PlannedSlide {
   readonly chapter: { readonly no: number; readonly title: string; readonly appendix?: true }
 }
 
+/** The slide with this alias was entered at this timer value, in seconds. */
 export interface Visit {
   readonly slide: string
   readonly at: number
@@ -61,6 +62,7 @@ export type Timer = Omit<SharedState['timer'], 'slides'>
 
 export const STOPPED_TIMER: Timer = { status: 'stopped', startedAt: 0, pausedAt: 0 }
 
+/** @param now epoch ms */
 export function elapsedSeconds({ status, startedAt, pausedAt }: Timer, now: number): number {
   if (status === 'stopped' || startedAt === 0) return 0
   return Math.max(0, (status === 'paused' ? pausedAt : now) - startedAt) / 1000
@@ -114,6 +116,7 @@ export function computePacing(
 export const secondsOf = (slides: readonly Pick<PlannedSlide, 'seconds'>[]): number =>
   slides.reduce((sum, { seconds }) => sum + seconds, 0)
 
+/** Total seconds per slide alias. The last visit lasts until `end`. */
 export function secondsBySlide(visits: readonly Visit[], end: number): Map<string, number> {
   const seconds = new Map<string, number>()
   visits.forEach(({ slide, at }, i) => {

@@ -12,6 +12,7 @@ import { aliasOfReleasedTitle } from '../released-titles.ts'
 export interface Rehearsal {
   /** Epoch ms. */
   readonly startedAt: number
+  /** Time spent on each slide shown, by alias. */
   readonly seconds: Readonly<Record<string, number>>
 }
 
@@ -27,6 +28,7 @@ export const MAX_REHEARSALS = 12
 export interface ComparedTimes {
   readonly planned: number
   readonly actual: number | null
+  /** Actual minus planned. */
   readonly difference: number | null
   readonly previous: number | null
 }
@@ -80,6 +82,7 @@ function migrateTitlesToAliases(stored: unknown): unknown {
   })
 }
 
+/** @param end the timer's final value, in seconds */
 export function createRehearsal(
   plan: readonly PlannedSlide[],
   visits: readonly Visit[],

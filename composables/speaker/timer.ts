@@ -45,6 +45,7 @@ export function persistTimer(deckId: string): void {
   )
 }
 
+/** Returns null when the stored timer is missing, invalid or too old. */
 export function restoreTimer(stored: string | null, now: number): Timer | null {
   const { timer, savedAt } = parseStored(NEVER_SAVED, stored) ?? NEVER_SAVED
   if (Math.abs(now - savedAt) > MAX_TIMER_AGE_MS) return null

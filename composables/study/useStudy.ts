@@ -8,6 +8,7 @@ import { resultCount, type TaskResult, type Task, type TaskKind } from '../../si
 export interface Study<K extends TaskKind> {
   readonly results: Readonly<ShallowRef<readonly TaskResult<K>[]>>
   readonly state: Readonly<Ref<'idle' | 'running' | 'stopped' | 'done' | 'failed'>>
+  /** From 0 to 1. */
   readonly progress: ComputedRef<number>
   /** Starts from scratch. Does nothing if the study is running or done. */
   readonly start: () => void

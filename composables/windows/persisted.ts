@@ -9,6 +9,7 @@ import { notify } from '../notices.ts'
 const STORAGE_UNAVAILABLE =
   'Ce navigateur refuse de garder quoi que ce soit, ou n’a plus de place : un rechargement perdra chronomètre et gestes.'
 
+/** Runs a storage operation. Returns null if it throws. */
 function tryStorage<T>(access: () => T): T | null {
   try {
     return access()

@@ -17,6 +17,7 @@ interface Fingerprint {
   readonly cueTimes: readonly number[]
   /** A digest is the hash of the state shown at one time (a frame). */
   readonly lastFrameDigest: string
+  /** Taken after seeking back to the first caption. */
   readonly firstCueDigest: string
 }
 

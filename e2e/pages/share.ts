@@ -33,6 +33,7 @@ const bytesOf = async (blob: Blob) => ({ type: blob.type, bytes: [...new Uint8Ar
 export const svg = () => standaloneSvg(document.querySelector<SVGSVGElement>('svg.scene')!, textAlternative)
 export const png = async () => bytesOf(await pngOf(await svg()))
 
+/** When the leader is stopped, in µs. */
 const CRASH_AT = 3_000_000
 const openCrashRun = () => openRun(etcd, scenario, [{ at: CRASH_AT, id: 'a', action: { type: 'crash', member: 'm1' } }])
 
@@ -42,6 +43,7 @@ function createClipVideo(): Promise<Video & { close: () => void }> {
   return createRunVideo(crashRun, clip, { renderer, title: scenario.title, messages: 'all', app: app._context })
 }
 
+/** Hashes of the video frames at these times, in ms. */
 export async function pictures(instants: readonly number[]): Promise<string[]> {
   const video = await createClipVideo()
   const canvas = Object.assign(document.createElement('canvas'), { width: WIDTH, height: HEIGHT })

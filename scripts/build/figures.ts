@@ -10,6 +10,7 @@ import { ROOT, type SourceSlide } from './deck.ts'
 
 const TEXT_FIELDS = ['label', 'sub', 'text', 'caption']
 
+/** The data of each `<Picture>`, and whether its tag has an `alt` of its own. Unknown names are left out. */
 export async function picturesOf(content: string): Promise<{ picture: Picture; hasAlt: boolean }[]> {
   const pictures = []
   for (const [tag] of content.matchAll(/<Picture\b(?:[^>"]|"[^"]*")*>/g)) {
@@ -21,6 +22,7 @@ export async function picturesOf(content: string): Promise<{ picture: Picture; h
   return pictures
 }
 
+/** The texts that `labels:` can replace, or undefined if the slide has no static figure. */
 export async function figureLabelsOf({ content, frontmatter }: SourceSlide): Promise<string[] | undefined> {
   const panic = /<FailStop\b[^>]*?\spanic="([^"]*)"/.exec(content)?.[1]
   const pictures = [

@@ -30,6 +30,7 @@ const SLIDE_KEYS = [
   ...['layout', 'class', 'style', 'clicks', 'clicksStart', 'clickAnimation', 'routeAlias', 'src', 'title', 'level'],
   ...['hide', 'disabled', 'hideInToc', 'preload', 'transition', 'zoom', 'dragPos', 'lang'],
 ]
+/** Keys that have an effect only beside another key. */
 const REQUIRED_KEY: Record<string, string> = {
   adjust: 'scenario',
   choices: 'scenario',

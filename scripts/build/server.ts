@@ -18,6 +18,7 @@ export interface ServeOptions {
 }
 
 export interface ServedDeck {
+  /** URL of the deck, ending with its base path. */
   url: string
   presenterUrl: string
   port: number

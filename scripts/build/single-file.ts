@@ -15,6 +15,7 @@ import { ROOT } from './deck.ts'
 import { PUBLISHED_IMAGE } from './images/plugin.ts'
 import { LICENCES_FILE } from './licences.ts'
 
+/** Enables the plugin, as Slidev rejects unknown options. */
 export const SINGLE_FILE_ENV = 'DECK_SINGLE_FILE'
 
 /** A file needs hash routing and relative URLs. */

@@ -4,6 +4,11 @@ import { existsSync, realpathSync } from 'node:fs'
 import { delimiter, resolve } from 'node:path'
 import process from 'node:process'
 
+/**
+ * Returns each program's real path, looking in `binFolder` and then on `PATH`.
+ *
+ * @throws Error naming the missing programs, followed by `advice`
+ */
 export function findPrograms<Name extends string>(
   names: readonly Name[],
   binFolder: string | undefined,

@@ -18,6 +18,7 @@ export interface ClickTiming {
 
 const TOLERANCE_SECONDS = 1
 
+/** Measures each click of each slide. Index 0 is the arrival on the slide. */
 export async function measureClickTimings(
   slides: readonly SourceSlide[],
 ): Promise<{ clickTimings: ClickTiming[][]; problems: Problem[] }> {

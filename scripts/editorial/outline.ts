@@ -33,6 +33,7 @@ import { checkChapterOrder, checkPublishedNotes, checkRemovedProducts, checkRewr
 import { checkStatedResults } from './stated-results.ts'
 import { checkTransitions } from './transitions.ts'
 
+/** Lists the slides with their timings, and all problems found. `cut` selects a shortened talk, by its minutes. */
 export async function deckOutline(root: string = ROOT, cut = selectedCut()): Promise<RunningOrder> {
   return outlineOf(await readDeck(root, cut), root, cut)
 }

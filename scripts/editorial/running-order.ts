@@ -320,6 +320,7 @@ function checkAliases({ title = '', frontmatter }: SourceSlide, titleByAlias: Ma
     }
 }
 
+/** The line of a frontmatter key, or of the slide when the key is not there. */
 export function lineOf({ line, raw }: SourceSlide, key: string | undefined): number {
   if (key === undefined) return line
   const offset = raw.split(/\r?\n/).findIndex(text => new RegExp(`^${key}\\s*:`).test(text))

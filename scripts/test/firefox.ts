@@ -26,6 +26,7 @@ const ENTRY = fileURLToPath(new URL('../../e2e/pages/hashes.ts', import.meta.url
 const SEED_COUNT = 4
 const MAX_REPORTED = 10
 
+/** `DECK_FIREFOX`, or else the first Firefox in a standard location. Throws when there is none. */
 function firefoxPath(): string {
   const configuredPath = process.env.DECK_FIREFOX
   if (configuredPath) return configuredPath

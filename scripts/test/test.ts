@@ -10,6 +10,7 @@ import { parseArgs } from 'node:util'
 
 const PARALLEL_GROUPS = [['lint', 'typecheck', 'build:fixture', 'build:talk'], ['test:built']]
 
+/** Runs an npm script and returns whether it passed. Parallel scripts print their output when they end. */
 async function runNpmScript(script: string, env: NodeJS.ProcessEnv, streamsOutput: boolean): Promise<boolean> {
   const stdio = streamsOutput ? 'inherit' : 'pipe'
   const child = spawn(`npm run ${script}`, { shell: true, env, stdio })

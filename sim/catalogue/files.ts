@@ -10,6 +10,7 @@ import { loadScenarioFile, locateError, type LoadedScenario, type LoadError, typ
 
 export const PROJECT_ROOT = fileURLToPath(new URL('../..', import.meta.url))
 
+/** The subfolders of `scenarios/` that are not in the catalogue. */
 const OTHER_FOLDERS = ['commun', 'comparaison', 'defis']
 
 export interface Catalogue {
@@ -19,6 +20,7 @@ export interface Catalogue {
   readonly warnings: readonly LocatedError[]
 }
 
+/** @param only an id, to load no other scenario */
 export async function loadCatalogue({
   root = PROJECT_ROOT,
   only,
@@ -52,6 +54,11 @@ export function cataloguePaths({ root = PROJECT_ROOT, only }: { root?: string; o
   })
 }
 
+/**
+ * Loads a file of `scenarios/` that the code needs, or all those of a subfolder.
+ *
+ * @throws Error naming the file and line of a mistake
+ */
 export function requireScenarios(name: string, root = PROJECT_ROOT): Promise<Scenario[]> {
   const path = join(root, 'scenarios', name)
   return Promise.all(

@@ -14,6 +14,7 @@ export interface Operation<I, O> {
   /** Return time, or `Infinity` if the outcome is unknown. */
   readonly return: number
   readonly input: I
+  /** Null when the outcome is unknown. */
   readonly output: O | null
 }
 
@@ -29,6 +30,7 @@ export interface Model<S, I, O> {
 interface Witness<S, I, O> {
   readonly linearized: readonly Operation<I, O>[]
   readonly state: S
+  /** The earliest-returning operation that could not be linearized. */
   readonly stuck: Operation<I, O>
 }
 
@@ -79,6 +81,7 @@ interface Prefix<S> {
   nodeIndex: number
   /** The completed operation being tried at the current node, or `OperationList.sentinel`. */
   operation: number
+  /** States that this operation leads to. `exploredCount` counts those already explored. */
   states: readonly S[]
   exploredCount: number
 }

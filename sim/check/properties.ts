@@ -28,6 +28,7 @@ interface CheckResult {
 
 type InvariantMonitor = InvariantChecker<unknown>
 
+/** The world must have been loaded with its invariants. */
 export function createMonitor(world: AnyWorld | WorldWithInvariants): InvariantMonitor {
   if (!('invariants' in world))
     throw new Error(`invariant check/no-invariants: ${world.id} was loaded without its invariants`)

@@ -12,6 +12,7 @@ import { validateJsonLimits } from '../formats/json.ts'
 
 /** A command that does not end (watch, lease keep-alive) is interrupted after this long, µs. */
 export const COMMAND_TIMEOUT = 60_000_000
+/** Polling interval while a command runs, µs. */
 const POLL_INTERVAL = 1_000
 
 export interface CommandResult {

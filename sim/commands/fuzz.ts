@@ -36,6 +36,7 @@ export function replayCommand(
   return `${commandPrefix} fuzz${world === 'etcd' ? '' : ` --world ${world}`} --seeds ${seed}..${seed} --seconds ${seconds}`
 }
 
+/** Run budget for each shrinking pass: faults, then client requests. */
 const SHRINK_RUNS = 150
 
 /** etcd client requests are numerous, so they are shrunk last. */

@@ -4,6 +4,7 @@
  */
 import { DEPTH_LIMIT, groupDigits, VALUE_LIMIT } from '../kernel/schema.ts'
 
+/** Maximum length of a file, in characters. */
 export const FILE_LIMIT = 20_000_000
 const TOO_LONG = `il dépasse ${FILE_LIMIT / 1e6} millions de caractères`
 

@@ -13,6 +13,7 @@ export interface SharedRun {
   readonly settings: Readonly<Record<string, unknown>>
   /** User actions in time order. */
   readonly log: readonly TimedAction[]
+  /** Instant shown, µs. */
   readonly at: Micros
   readonly cue?: number
   readonly anchor?: Anchor

@@ -64,6 +64,7 @@ export function playedScenario({ scenario, seed, settings }: SharedRun): Scenari
   return { ...scenario, seed, description: { ...description, settings: { ...description.settings, ...settings } } }
 }
 
+/** Picks the anchor from the cue times; undefined before the first cue. */
 export function anchorOf(cueTimes: readonly Micros[], log: readonly TimedAction[], at: Micros): Anchor | undefined {
   const latestTime = Math.min(at, log[0]?.at ?? at)
   const cue = cueTimes.findLastIndex(instant => instant <= latestTime)
@@ -142,6 +143,7 @@ function newTables(): LogTables {
   return { texts: [...TEXTS], shapes: [...OBJECT_SHAPES], actions: [...ACTION_SHAPES] }
 }
 
+/** Validates a link's scenario id or inline scenario. Returns an error message, or null. */
 export function validateScenarioRef(scenarioSource: LinkPayload['story']): string | null {
   if ('whole' in scenarioSource) {
     const error = validateStoredScenario(scenarioSource.whole)
@@ -186,6 +188,7 @@ export function checkLink(link: ReadLink, world: AnyWorld): DecodedLink {
 export const validateSharedRun = (world: AnyWorld, run: SharedRun) =>
   validateRun(world, playedScenario(run), run.log) ?? validatePosition(run)
 
+/** Validates a shared run's instant, cue and anchor. Returns an error message, or null. */
 function validatePosition({ scenario, at, cue, anchor }: SharedRun): string | null {
   const cueCount = cuesOf(scenario).length
   const missingCue = [cue, anchor?.cue].find(index => index !== undefined && index >= cueCount)

@@ -26,7 +26,9 @@ export type ScenarioLookup = (id: string) => Scenario | undefined
 
 export interface ResolvedScenario {
   readonly scenario: Scenario
+  /** The archived revision, if it exists and may be needed. */
   readonly archived: Revision | null
+  /** A message for the user if the scenario has changed. */
   readonly notice: string | null
 }
 

@@ -28,6 +28,7 @@ import { fromStored, toStored, type StoredScenario } from './stored-scenario.ts'
 export const TRACE_FORMAT = 'deux-sites-trois-voix/trace/2'
 /** Format 1 refers to a catalogue scenario by id without embedding it. */
 const TRACE_FORMAT_1 = 'deux-sites-trois-voix/trace/1'
+/** A file lists at most this many events, the most recent ones. */
 const EXPORTED_EVENT_LIMIT = 100_000
 /** Maximum number of JSON values in an imported file. An event is one object and up to twelve fields. */
 const TRACE_VALUE_LIMIT = VALUE_LIMIT + 13 * EXPORTED_EVENT_LIMIT
@@ -50,6 +51,7 @@ export type TraceReadResult =
   | { readonly ok: true; readonly run: SharedRun; readonly hash: string | null; readonly notice: string | null }
   | { readonly ok: false; readonly error: string }
 
+/** Opens a shared run at time 0. Throws if it is invalid. */
 export function openShared(run: SharedRun, world: AnyWorld): Run {
   return openRun(world, playedScenario(run), run.log)
 }

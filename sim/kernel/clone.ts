@@ -6,6 +6,7 @@
  * - `name[flag]`: an item is immutable once its property `flag` is true.
  */
 
+/** Names of properties: `x`, `x[]` or `x[flag]`. */
 export type ImmutableProperties = readonly string[]
 
 type PlainObject = Record<string, unknown>

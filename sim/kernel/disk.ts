@@ -3,6 +3,7 @@ import type { Micros } from './time.ts'
 import { randomInt, type Stream } from './random.ts'
 
 interface DiskSettings {
+  /** Time of one sync, µs. */
   readonly fsync: Micros
   /** Uniform extra time in [0, jitter], µs. */
   readonly jitter: Micros
@@ -13,6 +14,7 @@ export interface Disk<R> {
   settings: DiskSettings
   readonly stream: Stream
   readonly records: R[]
+  /** Number of leading records that survive a crash. */
   durable: number
   /** Number of leading records that the sync under way covers, or -1 when there is no sync. */
   syncing: number

@@ -6,6 +6,7 @@
 import type { EventType, Importance, Landmark, SlowMotion, World } from './world.ts'
 
 type FieldList = EventType['fields']
+/** Field values as the trace stores them, in declaration order. */
 type PackedFields = ArrayLike<number>
 /** A pause in ms, an interval of virtual time to slow down, or null to play at idle speed. */
 type ScreenTime = number | SlowMotion | null
@@ -128,6 +129,7 @@ export function createEventMethods<S, Names, T extends Record<string, FieldList>
 
 export const fault = (text: string): Landmark => ({ kind: 'fault', text })
 export const repair = (text: string): Landmark => ({ kind: 'repair', text })
+/** A link's label, the same in both directions. */
 export const linkLabel = (a: string, b: string) => (a < b ? `${a}–${b}` : `${b}–${a}`)
 
 type LinkFields = readonly [readonly ['from', string], readonly ['to', string]]

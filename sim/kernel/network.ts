@@ -21,12 +21,14 @@ export interface LinkSettings {
 
 export interface Endpoint {
   readonly name: string
+  /** Index of its site. */
   readonly site: number
 }
 
 /** Tables “per pair” are flattened square matrices: the index is `from * count + to`. */
 export interface Network {
   readonly sites: readonly string[]
+  /** Replaced when an endpoint moves. */
   endpoints: readonly Endpoint[]
   /** Settings per pair of sites. Elsewhere, a link is a pair of endpoints. */
   readonly links: LinkSettings[]

@@ -12,6 +12,7 @@ export interface Process {
   status: ProcessStatus
   /** Number of starts; 0 for a process that never started. */
   incarnation: number
+  /** Queue entries deferred while the process is paused. */
   waiting: Scheduled[]
 }
 

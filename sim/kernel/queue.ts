@@ -32,6 +32,7 @@ export interface Scheduled {
 export interface EventQueue {
   /** Entries scheduled since the run began. */
   nextSeq: number
+  /** Sorted latest first. */
   readonly scheduled: Scheduled[]
   /** Offsets added to `kind` and `owner`: 0 except inside a nested world (`nest.ts`). */
   kindOffset: number
@@ -83,6 +84,7 @@ export function nextDueTime({ scheduled }: EventQueue): Micros {
   return scheduled.at(-1)?.at ?? Infinity
 }
 
+/** Pending entries, in scheduling order. */
 export function pendingEntries({ scheduled }: EventQueue): readonly Scheduled[] {
   return scheduled.toSorted((a, b) => a.seq - b.seq)
 }

@@ -10,6 +10,7 @@ export interface RandomChoices {
   readonly shuffle: <T>(list: readonly T[]) => readonly T[]
 }
 
+/** The same seed and name give the same sequence. */
 export function createRandomChoices(seed: number, name: string): RandomChoices {
   const stream = streamOf(createRandom(seed), name)
   const between = (from: number, to: number) =>

@@ -34,6 +34,7 @@ export function streamOf(random: RandomSource, name: string): Stream {
   return stream
 }
 
+/** A random integer in [0, 2^32). */
 export function nextUint32(stream: Stream): number {
   const result = (stream.a + stream.b + stream.counter) | 0
   stream.counter = (stream.counter + 1) | 0

@@ -27,6 +27,7 @@ const PAGE_WORDS = PAGE_ROWS * (1 + MAX_FIELDS + 3)
 const DEFAULT_RETAINED_ROWS = 4096
 
 interface Page {
+  /** Number of its first row. */
   readonly firstRow: number
   /** Instant of the row before it. */
   readonly baseTime: Micros
@@ -66,6 +67,7 @@ export interface Trace {
 }
 
 export interface TraceRow {
+  /** Position in the trace, from 0. */
   readonly rowIndex: number
   readonly at: Micros
   readonly code: number
@@ -86,6 +88,7 @@ const INITIAL_CHECKPOINT: TraceCheckpoint = {
   hashLanes: [0x811c9dc5 | 0, 0x1234567, 0x6a09e667, 0xbb67ae85 | 0],
 }
 
+/** A trace that keeps at least its last `retainedRows` rows; Infinity keeps all. */
 export function createTrace(retainedRows: number = DEFAULT_RETAINED_ROWS): Trace {
   return resumeTrace(INITIAL_CHECKPOINT, retainedRows)
 }
@@ -251,6 +254,7 @@ export function firstRetainedRow(trace: Trace): number {
   return trace.pages.length > 0 ? trace.pages[0].firstRow : trace.currentPageFirstRow
 }
 
+/** Instant of the last evicted row. All later rows are retained. */
 export function lastEvictedTime(trace: Trace): Micros {
   return trace.pages.length > 0 ? trace.pages[0].baseTime : trace.currentPageBaseTime
 }

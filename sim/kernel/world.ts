@@ -140,6 +140,7 @@ export interface World<Description, State, Action, View> {
   /** Called when an entry is due for a paused process. Returns the entry to keep (the default), or null to drop it. */
   deferWhilePaused?(state: State, kernel: Kernel, entry: Scheduled): Scheduled | null
   view(state: State, kernel: Kernel): View
+  /** How playback slows down for an event; null if it does not. */
   slowMotionOf(code: number, fields: ArrayLike<number>): SlowMotion | null
   /** An event's priority in playback and for screen readers, from 0 (routine) to 3 (a new leader, a lost site). */
   importance(code: number, fields: ArrayLike<number>): Importance
@@ -317,6 +318,7 @@ export function saveKeyframe({ world, kernel: { trace, ...kernel }, state }: Eng
   }
 }
 
+/** Creates an engine from a keyframe. Its trace continues the row numbering and retains `retainedRows` rows. */
 export function restoreKeyframe(
   world: AnyWorld,
   { snapshot, traceCheckpoint }: Keyframe,

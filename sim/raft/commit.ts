@@ -11,6 +11,7 @@ import { emitNote, type RaftNode } from './node.ts'
 import { quorumMatch } from './tracker.ts'
 import { Note } from './types.ts'
 
+/** Raises the leader's commit index as far as the rule allows; true when it moved. */
 export function maybeCommit(node: RaftNode): boolean {
   const previousCommit = node.log.committed
   const index = quorumMatch(node, previousCommit)

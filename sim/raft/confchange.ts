@@ -28,6 +28,7 @@ export interface ChangeContext {
   readonly inflightLimits: InflightLimits
 }
 
+/** The next configuration, or the reason the change is invalid. */
 export type ChangeResult = (Membership & { readonly error?: undefined }) | { readonly error: string }
 
 export const EMPTY_MEMBERSHIP: Membership = { conf: EMPTY_CONF, progress: [] }

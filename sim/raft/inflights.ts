@@ -3,11 +3,13 @@
  * last index. It is limited in messages and in bytes; one message may exceed the byte limit.
  */
 export interface Inflights {
+  /** Position of the oldest message in the ring buffer. */
   start: number
   count: number
   bytes: number
   /** Maximum number of in-flight messages. */
   readonly size: number
+  /** No more messages are sent once this many bytes are in flight. */
   readonly maxBytes: number
   /** The ring buffer, which grows on demand up to `size`. */
   readonly indexes: number[]

@@ -50,6 +50,7 @@ export function createLog(entries: readonly Entry[], committed: number, snapshot
   }
 }
 
+/** First index that has not been compacted. */
 export function firstIndex(log: RaftLog): number {
   return log.offset + 1
 }
@@ -69,6 +70,7 @@ export function lastTerm(log: RaftLog): number {
   return termAt(log, lastIndex(log))
 }
 
+/** False inside the compacted prefix and past the end of the log. */
 export function knowsTerm(log: RaftLog, index: number): boolean {
   return index >= log.offset && index <= lastIndex(log)
 }

@@ -58,6 +58,7 @@ export function switchToConfig(node: RaftNode, { conf, progress }: Membership): 
   return conf
 }
 
+/** A node may campaign if it is a voter and has no snapshot waiting to be applied. */
 export function promotable(node: RaftNode): boolean {
   const ownProgress = progressOf(node, node.config.id)
   return ownProgress !== undefined && !ownProgress.isLearner && node.log.pendingSnapshot === null

@@ -49,6 +49,7 @@ export interface RaftNode extends Tracker {
   toSelf: Message[]
   /** Trace events that the host has not read yet. */
   readonly notes: Notes
+  /** The target of a leadership transfer in progress, or `NONE`. */
   leadTransferee: NodeId
   /** No change of configuration is proposed before this index is applied. */
   pendingConfIndex: number
@@ -74,6 +75,7 @@ export interface PersistedState {
   readonly hardState: HardState
   /** Provides the configuration. With null, the node knows no members until it receives a snapshot. */
   readonly snapshot: Snapshot | null
+  /** All entries after the snapshot. */
   readonly entries: readonly Entry[]
   /**
    * The applied index, if it is past the snapshot: entries up to it are not returned for applying again. The

@@ -102,6 +102,7 @@ export function canBumpCommit(progress: Progress, commit: number): boolean {
   return commit > progress.sentCommit && progress.sentCommit < progress.next - 1
 }
 
+/** Records that the follower has every entry up to `index`. Returns true if the match index advanced. */
 export function maybeUpdate(progress: Progress, index: number): boolean {
   progress.next = Math.max(progress.next, index + 1)
   if (index <= progress.match) return false

@@ -29,6 +29,7 @@ export function committedIndex(matches: readonly number[]): number {
   return sorted[majorityOf(n) - 1]
 }
 
+/** The highest index committed in both halves of a joint configuration. */
 export function jointCommittedIndex(incoming: readonly number[], outgoing: readonly number[]): number {
   return Math.min(committedIndex(incoming), committedIndex(outgoing))
 }

@@ -29,6 +29,7 @@ export function hasReady(node: RaftNode): boolean {
   )
 }
 
+/** No entry is applied while a snapshot is pending. */
 function lastAppliableIndex(log: RaftLog): number {
   return log.pendingSnapshot === null ? log.committed : log.applying
 }

@@ -11,6 +11,7 @@ export interface PeerStatus {
   readonly next: number
   readonly state: ProgressState
   readonly paused: boolean
+  /** Index of the in-flight snapshot, or 0. */
   readonly pendingSnapshot: number
   readonly recentActive: boolean
   readonly isLearner: boolean
@@ -69,6 +70,7 @@ export interface LogStatus {
   readonly last: number
   /** Entries after this one are not yet handed to the host to persist. */
   readonly lastSentToStorage: number
+  /** Last index handed to the host to apply. */
   readonly applying: number
   /** The snapshot sent to members whose next entry has been compacted. */
   readonly snapshot: Snapshot | null

@@ -92,6 +92,7 @@ function hasMajorityAbove(progress: readonly Progress[], half: readonly number[]
   return false
 }
 
+/** Sequence number of the last read that a quorum has acknowledged. */
 export function quorumReadAck({ progress, incoming, outgoing }: Tracker): number {
   const acks = (half: readonly number[]) => half.map(i => progress[i].readAck)
   return jointCommittedIndex(acks(incoming), acks(outgoing))

@@ -14,6 +14,7 @@ export function canVote(node: RaftNode, candidate: NodeId, preVoteTerm = 0): boo
   return node.vote === candidate || (node.vote === NONE && node.lead === NONE) || preVoteTerm > node.term
 }
 
+/** Is a log that ends with (index, term) at least as recent as this one? Term first, then length. */
 export function isUpToDate(log: RaftLog, index: number, term: number): boolean {
   const ownTerm = lastTerm(log)
   return term > ownTerm || (term === ownTerm && index >= lastIndex(log))

@@ -38,6 +38,7 @@ function windowsUntil(run: Run, end: Micros): Tempo[] {
   return windows
 }
 
+/** The axis from 0 to `end`. Records the run that far if the tempo is needed. */
 export function axisOf(run: Run, end: Micros): Axis {
   if (end <= TEMPO_LIMIT) recordTo(run, end)
   const windows = end > TEMPO_LIMIT ? [] : windowsUntil(run, end)

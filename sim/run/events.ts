@@ -24,6 +24,7 @@ export function eventAfter(run: Run, at: Micros): Micros | null {
   return null
 }
 
+/** Instant of the last narrated event before `at`, or null. */
 export function eventBefore(run: Run, at: Micros): Micros | null {
   recordTo(run, at)
   for (let rowIndex = firstRowAfter(run, Math.max(0, at - 1)) - 1; rowIndex >= 0; rowIndex--) {

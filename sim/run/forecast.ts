@@ -7,6 +7,7 @@ import { handledCount } from '../kernel/queue.ts'
 import { restoreKeyframe, runUntil, saveKeyframe } from '../kernel/world.ts'
 import { seek, type Run } from './run.ts'
 
+/** Maximum and default look-ahead, µs. */
 const MAX_HORIZON: Micros = 900_000_000
 const DEFAULT_HORIZON: Micros = 60_000_000
 /** Samples over the look-ahead. The condition must hold twice in a row, to ignore flapping. */

@@ -10,6 +10,7 @@ import type { Run, JournalEntry } from './types.ts'
 
 export const JOURNAL_LIMIT = 16
 
+/** The last `limit` entries within the first `rowCount` trace rows, newest first, optionally from one group. */
 export function journalOf(run: Run, rowCount: number, limit: number, group?: string): readonly JournalEntry[] {
   const entries: JournalEntry[] = []
   for (const entry of entriesBefore(run, rowCount, id => group === undefined || id === group)) {

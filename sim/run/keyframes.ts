@@ -10,6 +10,7 @@ export const KEYFRAME_LIMIT = 18
 /** Minimum number of events between periodic keyframes. About two events in three are message deliveries. */
 export const MIN_KEYFRAME_GAP = 11_200
 
+/** The event count at which the next keyframe is due. The interval grows with the run. */
 export function nextKeyframeDue(eventCount: number): number {
   return eventCount + Math.max(MIN_KEYFRAME_GAP, Math.floor(eventCount / KEYFRAME_LIMIT))
 }

@@ -13,6 +13,7 @@ export interface EventMatcher {
   readonly fields: readonly (readonly [position: number, value: number])[]
 }
 
+/** Throws if the condition names an unknown event, field or value. */
 export function compileEventMatcher(world: AnyWorld, state: unknown, condition: Wait): EventMatcher {
   const [event = '', eventNames] = [condition.event, world.eventTypes.map(({ name }) => name)]
   const code = eventNames.indexOf(event)

@@ -25,6 +25,7 @@ export function endTimeOf({ stepWaitStart, log, scenario }: Run): Micros {
   return Math.max(stepWaitStart, log.at(-1)?.at ?? 0) + (scenario.tail ?? DEFAULT_TAIL)
 }
 
+/** Records one batch towards an instant or the story's end. Returns true once it is reached. */
 export function advance(run: Run, until: Micros | 'end'): boolean {
   if (run.isStoryOver) return advanceLog(run, until === 'end' ? endTimeOf(run) : until)
   if (until !== 'end' && run.recorder.kernel.now > until) return true
@@ -116,6 +117,7 @@ function findAwaitedEvent(run: Run, nth: number): Micros {
   return -1
 }
 
+/** Records one batch towards the next user action or `until`. Returns true once `until` is reached. */
 function advanceLog(run: Run, until: Micros): boolean {
   const next = run.log[run.processedLogCount]
   const isActionDue = next !== undefined && next.at <= until
@@ -144,6 +146,7 @@ function advanceRecorder(run: Run, until: Micros): boolean {
   return false
 }
 
+/** Handles the next event due by `until`. Returns false if there is none. */
 function handleNextEvent(run: Run, until: Micros): boolean {
   const { now, queue } = run.recorder.kernel
   if (handledCount(queue) > EVENT_LIMIT && nextDueTime(queue) <= until) {

@@ -15,6 +15,7 @@ import type { Micros } from '../kernel/time.ts'
 import { keyframeBeforeRow, keyframeBeforeTime } from './keyframes.ts'
 import type { Run, Replay } from './types.ts'
 
+/** A replay covers at least this many rows on each side of the requested one. */
 const MARGIN_ROWS = 2_048
 const CACHED_REPLAYS = 2
 

@@ -30,6 +30,7 @@ import type { TimedAction, Frame, Run } from './types.ts'
 
 export type { Cue, Frame, Run, TimedAction } from './types.ts'
 
+/** `progress` is the fraction recorded, 0 to 1. */
 export interface Progress {
   readonly done: boolean
   readonly progress: number
@@ -40,6 +41,7 @@ export { StoppedRun }
 const RETAINED_ROWS = 20_000
 const NO_WAIT = { stepWaitStart: 0, scannedRows: 0, matchCount: 0, matcher: null, awaitedEventAt: -1 }
 
+/** Opens a run at time 0. Throws if the scenario or the log is invalid. */
 export function openRun(world: AnyWorld, scenario: Scenario, log: readonly TimedAction[] = []): Run {
   const error = validateRun(world, scenario, log)
   if (error) throw new Error(`Scénario « ${printableScenarioId(scenario)} » : ${error}.`)
@@ -112,6 +114,7 @@ export function playStory(run: Run): Micros {
   return endTimeOf(run)
 }
 
+/** Records up to an instant. Throws `StoppedRun` if the run cannot reach it. */
 export function recordTo(run: Run, until: Micros): void {
   while (!advance(run, until));
 }
@@ -160,6 +163,7 @@ export function frameAt<V>(run: Run, at: Micros): Frame<V> {
   })
 }
 
+/** Records up to a cue and returns its instant. Throws if there is no such cue. */
 export function cueInstant(run: Run, cueIndex: number): Micros {
   while (run.cues.length <= cueIndex && !run.isStoryOver) advanceStory(run)
   if (cueIndex < 0 || cueIndex >= run.cues.length)
@@ -182,12 +186,14 @@ export function dryRunAction(run: Run, at: Micros, action: TimedAction['action']
   return run.world.act(trial.state, trial.kernel, action)
 }
 
+/** Finds an action that achieves the goal from this instant, or null. See `World.actionForGoal`. */
 export function findActionFor(run: Run, at: Micros, goal: Goal): TimedAction['action'] | null {
   // Actions are applied on the next whole millisecond.
   const engine = seek(run, Math.ceil(at / 1_000) * 1_000)
   return (run.world.actionForGoal?.(engine, goal) as TimedAction['action'] | null) ?? null
 }
 
+/** The run's log with one more action, and without the actions that come after it. */
 export function withAction(run: Run, added: TimedAction): readonly TimedAction[] {
   return [...run.log.filter(a => a.at <= added.at), added]
 }

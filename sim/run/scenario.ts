@@ -205,5 +205,6 @@ const memorySchema = scenarioSchema('delay')
 /** The schema of a scenario as it is stored (`../formats/stored-scenario.ts`). */
 export const baseScenarioSchema = scenarioSchema('plus')
 
+/** Returns an error message, or null. */
 export const validateScenario = (candidate: unknown) => firstIssue(memorySchema, candidate, 'le scénario')
 export const validateStoredScenario = (candidate: unknown) => firstIssue(baseScenarioSchema, candidate, 'le scénario')

@@ -190,6 +190,7 @@ export function playbackLengthMs(tempo: Tempo): number {
   return tempo.playbackTimes[tempo.playbackTimes.length - 1]
 }
 
+/** The virtual time after `ms` of playback, in integer µs. */
 export function virtualTimeAt(tempo: Tempo, ms: number): Micros {
   const { playbackTimes, virtualTimes } = tempo
   if (ms <= 0) return virtualTimes[0]

@@ -8,6 +8,7 @@ import { rowOf } from './rows.ts'
 import type { Run } from './run.ts'
 
 export interface LeaderPeriod {
+  /** Id of the leader, and `text` its name. */
   readonly owner: number
   /** Raft term, or its equivalent in other worlds. */
   readonly term: number
@@ -16,6 +17,7 @@ export interface LeaderPeriod {
   readonly labels: readonly string[]
   readonly screenReaderText: string
   readonly from: Micros
+  /** Null until the period ends. */
   readonly to: Micros | null
 }
 
@@ -31,6 +33,7 @@ export interface TimelineRequest {
   readonly client: number
   readonly text: string
   readonly from: Micros
+  /** Null while the request is pending. */
   readonly to: Micros | null
   readonly outcome: 'waiting' | 'ok' | 'failed' | 'unknown'
 }
@@ -45,6 +48,7 @@ export interface Timeline {
 export const TIMELINE_LIMIT = 1_000
 
 interface Cursor {
+  /** The trace has one row per event. */
   rowsRead: number
   timeline: Timeline
 }

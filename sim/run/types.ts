@@ -15,6 +15,7 @@ export interface Cue {
   readonly at: Micros
   readonly caption: string
   readonly focus: readonly string[]
+  /** Number of events (trace rows) recorded when the cue is reached. */
   readonly rows: number
 }
 
@@ -38,6 +39,7 @@ export interface Run {
   readonly actions: { readonly at: Micros; readonly action: TimedAction['action'] }[]
   readonly cues: Cue[]
   stepIndex: number
+  /** Instant of the previous step, from which the next one waits. */
   stepWaitStart: Micros
   /** Trace rows already searched for the event that the step waits for. */
   scannedRows: number

@@ -47,6 +47,7 @@ export function validateRun(world: AnyWorld, scenario: unknown, log: unknown): s
   return validateForWorld(world, scenario) ?? validateLog(world, log)
 }
 
+/** The id of an unvalidated scenario, safe to show in an error message. */
 export function printableScenarioId(candidate: unknown): string {
   const id = typeof candidate === 'object' && candidate !== null && 'id' in candidate ? candidate.id : undefined
   return firstIssue(text(ID_LIMIT), id, '') === null ? (id as string) : '?'
@@ -56,6 +57,7 @@ export function validateTimedAction(world: AnyWorld, at: unknown, action: unknow
   return validateInstant(at) ?? world.validateAction(action)
 }
 
+/** `at` is in µs. */
 export function validateInstant(at: unknown): string | null {
   return firstIssue(timeSchema, at, 'l’instant')
 }

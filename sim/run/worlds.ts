@@ -22,11 +22,13 @@ export function isWorldId(name: string): name is WorldId {
   return Object.hasOwn(LOADERS, name)
 }
 
+/** Throws for an unknown name, listing the known ones. */
 export function toWorldId(name: string): WorldId {
   if (isWorldId(name)) return name
   throw new Error(`Monde inconnu : « ${name} ». Mondes connus : ${worldNames.join(', ')}.`)
 }
 
+/** Rejects for an unknown name. */
 export async function loadWorld(name: string): Promise<AnyWorld> {
   return (await LOADERS[toWorldId(name)]()).default
 }

@@ -20,6 +20,7 @@ const STARTUP_TIME = 6_000_000
 const FAILOVER_TIME = 20_000_000
 const WRITE_TIME = 6_000_000
 
+/** Whether a write succeeds after the cluster has had time to recover from losing the sites at these indexes. */
 export function acceptsWritesWithout(layout: Layout, lostSites: readonly number[], seed: number): boolean {
   if (memberCountOf(layout) === 0) return false
   const engine = startCluster(descriptionOf(layout), seed, STARTUP_TIME)

@@ -23,6 +23,7 @@ export function winProbabilityByFormula(delayMs: number, attempts: number): numb
 const STARTUP_TIME = 10_000_000
 const ELECTION_DEADLINE = 60_000_000
 
+/** Kills the master of three nodes that are `delayMs` apart, and returns the attempts its successor needed. */
 export function simulateAttemptCount(delayMs: number, seed: number): number {
   const sites = ['A', 'B', 'C']
   const description: ElasticDescription = {

@@ -19,6 +19,7 @@ export function recordedFailovers(preVote: boolean): readonly Failover[] {
   return preVote ? withPreVote : withoutPreVote
 }
 
+/** @throws Error if the list is empty */
 export function summaryOf(failovers: readonly Failover[]): FailoverSummary {
   const times = failovers.map(f => f.electedMs)
   return {

@@ -21,6 +21,7 @@ export const LAYOUTS: readonly Layout[] = [
 
 export const MINUTES_PER_YEAR = 365 * 24 * 60
 
+/** Such as "2/2/1". */
 export const nameOf = (layout: Layout): string => layout.join('/')
 
 export const memberCountOf = (layout: Layout): number => layout.reduce((a, b) => a + b, 0)

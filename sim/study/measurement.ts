@@ -13,6 +13,7 @@ import { Role } from '../raft/index.ts'
 const WRITE_COUNT = 21
 /** Longer than a request's deadline, so that each write ends before the next, µs. */
 const WRITE_INTERVAL = 6_000_000
+/** Attempts to transfer leadership, and the wait after each one, µs. */
 const TRANSFER_ATTEMPTS = 3
 const TRANSFER_WAIT = 2_000_000
 
@@ -71,6 +72,7 @@ export const leaderOf = (state: EtcdState) => state.members.find(m => m.node?.ro
 
 const siteOf = ({ network }: EtcdState, { id }: Member) => network.sites[network.endpoints[id - 1].site]
 
+/** Transfers leadership to a member on `site`. Returns false if that fails. */
 export function moveLeaderTo(engine: Engine<EtcdState>, site: string): boolean {
   const { state, kernel } = engine
   for (let i = 0; i <= TRANSFER_ATTEMPTS; i++) {

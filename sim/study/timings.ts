@@ -32,8 +32,10 @@ export interface TimingConditions {
 
 /** Medians in ms, or null if the operation mostly failed. */
 export interface Timings {
+  /** Write latency with the leader on each site. */
   readonly writes: readonly { readonly site: string; readonly ms: number | null }[]
   readonly failover: number | null
+  /** Elections during one minute without faults. A stable cluster has none. */
   readonly spuriousElections: number
 }
 

@@ -34,6 +34,7 @@ export interface WitnessTimings {
   readonly spuriousElections: number
 }
 
+/** Interval at which the leader is polled, µs. */
 const POLL_INTERVAL = 100_000
 
 export function measureWitness({

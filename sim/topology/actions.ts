@@ -21,6 +21,7 @@ import { releaseWaiting, recordEvent, type Kernel, type Refusal } from '../kerne
 import { CUT, HEAL, LOSE_SITE, RESTORE_SITE } from './common-actions.ts'
 import { nameSchema } from './description.ts'
 
+/** @typeParam K the action field that names a machine, such as "member" or "node" */
 export type TopologyAction<K extends string> = ActionOf<ReturnType<typeof topologyActions<WithNetwork, K>>>
 
 interface WithNetwork {
@@ -41,6 +42,7 @@ export interface Topology {
   readonly codes: Readonly<Record<'LinkCut' | 'LinkHealed' | 'SitesCut' | 'SitesHealed' | 'Paused' | 'Resumed', number>>
   /** Added to a machine's index to get its id in recorded events: 1 in worlds where id 0 means none. */
   readonly firstId: 0 | 1
+  /** `siteLost`: the whole site stops with the machine. */
   readonly stop: (machine: number, siteLost: boolean) => void
   /** Called only for a machine that is down. */
   readonly start: (machine: number) => Refusal | null

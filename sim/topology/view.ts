@@ -10,6 +10,7 @@ export interface LinkView {
   /** Current one-way delay, µs. `normal` is the delay in the scenario's description. */
   readonly latency: number
   readonly normal: number
+  /** Current round-trip time, µs. */
   readonly roundTrip: number
 }
 

@@ -14,6 +14,7 @@ import { notesByClick } from '../reading/written.ts'
 import { captureSheets } from './capture.ts'
 import { withSheets, type SheetSource } from './sheets.ts'
 
+/** The width of PowerPoint's widescreen layout. */
 const WIDTH_INCHES = 40 / 3
 
 export function renderPptx(browser: Browser, source: SheetSource, deck: SourceDeck): Promise<Uint8Array> {

@@ -14,6 +14,7 @@ export interface PrintedSheets {
   sheets: Sheet[]
 }
 
+/** @throws Error naming the pages that are incomplete, on screen or in the PDF */
 export function printSheets(
   browser: Browser,
   source: SheetSource,

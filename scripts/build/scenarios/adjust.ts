@@ -24,6 +24,7 @@ type Playable = Pick<Adjusted, 'scenario' | 'changedClicks'>
 /** The deck is parsed again at every edit, and an adjusted scenario is played several times. */
 const cache = new Map<string, Adjusted | string>()
 
+/** Returns the adjusted scenario, or a French error message. */
 export async function adjustScenario(
   original: Scenario,
   changes: unknown,

@@ -28,6 +28,7 @@ const CONCURRENCY = 4
 const SEED_ATTEMPTS = 8
 const MAX_SEEDS = 10_000
 
+/** @throws Error if etcd is missing or its version is not modelled */
 function versionOf(binary: string): string {
   let output: string
   try {
@@ -67,6 +68,7 @@ async function compareWithSimulator(
   return furthest
 }
 
+/** Plays a session on real etcd and on the simulator, prints the outcome, and returns whether they match. */
 async function checkSession(
   name: string,
   session: Transcript,

@@ -29,6 +29,7 @@ interface Machine {
 export class RealCluster implements ClusterDriver {
   private readonly folder = mkdtempSync(join(tmpdir(), 'etcd-check-'))
   private readonly machines: Machine[] = []
+  /** Loopback port for each host:port used in the session. */
   private readonly ports = new Map<string, number>()
   private readonly exits: string[] = []
   private startCount = 0

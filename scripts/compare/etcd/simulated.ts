@@ -15,6 +15,7 @@ import { isEndless, WARM_UP_SECONDS, WATCH_SECONDS, type ClusterDriver } from '.
 import type { ClusterSetup } from './transcript.ts'
 
 export const SEED = 17
+/** Startup time of a real etcdctl process. */
 const STARTUP_SECONDS = 0.01
 
 export class SimulatedCluster implements ClusterDriver {

@@ -12,6 +12,7 @@ const RETRY_MS = 2_000
 
 interface Item {
   readonly metadata: { readonly name: string; readonly resourceVersion: string }
+  /** Set on the status that an `ERROR` event carries. */
   readonly code?: number
 }
 

@@ -19,6 +19,7 @@ const LATENCY_SECONDS = 3
 /** A standby polls the leader's Lease every 2 to 4.4 s: one poll sees the last renewal, another sees it expired. */
 const ELECTION_POLL_SECONDS = 2 * 4.4
 const POD_GC_PERIOD_SECONDS = 20
+/** An endpoint count that lasts less is not compared. */
 const MIN_ENDPOINT_COUNT_SECONDS = 1.5
 
 export function compareOutcomes(plan: Plan, real: Outcome, simulated: Outcome): Difference[] {

@@ -8,6 +8,7 @@ export interface NodeState {
 }
 
 interface PodState {
+  /** Differs between a pod and its replacement. */
   readonly id: string
   readonly workload: string
   /** Empty until the pod is scheduled. */

@@ -90,6 +90,7 @@ export function generatePlan(seed: number): Plan {
   return JSON.parse(JSON.stringify(plan)) as Plan
 }
 
+/** A host is named after its site: A1 and A2 are in A. */
 function generateMachines(random: RandomChoices): VmDescription[] {
   const boot = 10 * SECOND
   // An empty list removes the default control-plane taint.
@@ -139,6 +140,7 @@ function generateWorkload(random: RandomChoices, workloadNumber: number): Worklo
   const commonFields: WorkloadDescription = {
     name,
     kind,
+    // From container start to ready.
     start: 3 * SECOND,
     resources: maybe(random, 0.5, { requests: resourceRequests }),
     nodeSelector: maybe(random, 0.15, random.pick<Record<string, string>>([{ disk: 'ssd' }, { [ZONE_LABEL]: 'A' }])),

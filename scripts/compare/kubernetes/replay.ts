@@ -17,6 +17,7 @@ const PENDING_RETRY_MICROS = 30_000_000
 /** Long enough for the simulator to create and schedule a replacement. */
 const EVICTION_INTERVAL_MICROS = 300_000
 
+/** Returns the differences, for the order of the workloads that has the fewest. */
 export async function compareWithSimulator(recording: Recording): Promise<Difference[]> {
   const { plan, changes, versions } = recording
   const settings = {

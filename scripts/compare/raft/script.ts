@@ -1,6 +1,7 @@
 /** Parses the data-driven test format: a command, its input, `----`, then the expected output up to a blank line. */
 
 export interface Command {
+  /** Line number in the file, from 1. */
   readonly line: number
   readonly name: string
   /** Arguments in order. `a=(1,2)` has two values, and a positional argument has none. */

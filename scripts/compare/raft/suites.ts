@@ -6,6 +6,7 @@ import { isEnabled, valuesOf, type Command } from './script.ts'
 
 export interface Suite {
   readonly folder: string
+  /** A driver keeps the state of one script. */
   readonly createDriver: () => (command: Command) => string[]
   /** Keeps the lines of a command's expected output that the driver must reproduce. */
   readonly selectCompared: (expected: readonly string[]) => readonly string[]

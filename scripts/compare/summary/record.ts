@@ -10,6 +10,7 @@ const CHECKED_BLOCK = /^(elasticsearch|kafka|kubernetes|runbook)-/
 export interface SummaryRun {
   readonly versions: Readonly<Record<string, string>>
   readonly findings: object
+  /** By name: each block's text, or in the record its hash. */
   readonly blocks: Readonly<Record<string, string>>
 }
 

@@ -7,6 +7,7 @@ import { parse } from 'vue/compiler-sfc'
 import { MASK } from './markdown-text.ts'
 
 export interface CodeText {
+  /** Line of the file, from 1. */
   line: number
   text: string
 }

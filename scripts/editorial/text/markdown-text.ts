@@ -10,6 +10,7 @@ type PieceKind = 'title' | 'body' | 'table' | 'alt'
 
 interface Piece {
   kind: PieceKind
+  /** Line in the input, from 0. */
   line: number
   /** Spaces are kept as they are, no-break ones included. */
   text: string

@@ -18,6 +18,7 @@ const SEQUENCE_PATTERNS = [
   /^\s*subgraph\s+(?!\S+\s*[[("])(.+)$/,
 ]
 
+/** @returns the labels, each with its line of the file from 1 */
 export function mermaidTexts(source: string): { line: number; text: string }[] {
   return source.split('\n').flatMap((sourceLine, index) => {
     if (DIRECTIVE_LINE.test(sourceLine)) return []

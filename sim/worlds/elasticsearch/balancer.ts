@@ -25,6 +25,7 @@ interface Relocation {
   readonly shard: Shard
   readonly source: Copy
   readonly to: number
+  /** A `RelocationReason`. */
   readonly reason: number
 }
 
@@ -50,6 +51,7 @@ export function findRelocation(state: ElasticState, cluster: ClusterState): Relo
   return best
 }
 
+/** The least loaded candidate for a copy of `shard`. Node ids break ties. */
 export function lightestNode(
   { nodes }: ElasticState,
   cluster: ClusterState,

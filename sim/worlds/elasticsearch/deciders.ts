@@ -19,6 +19,7 @@ export function findPromotableReplica({ inSyncIds }: Shard, copies: readonly Cop
   return copies.findIndex(c => c.status === CopyStatus.Started && inSyncIds.includes(c.allocationId))
 }
 
+/** Data nodes without a copy of the shard, in a zone that has room. `movingCopy` does not count in its zone. */
 export function candidateNodesFor(
   state: ElasticState,
   cluster: ClusterState,

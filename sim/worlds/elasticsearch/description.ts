@@ -110,6 +110,7 @@ export const descriptionSchema = fields({
   }),
 })
 
+/** Returns the first validation error as a French sentence, or null. */
 export function validateDescription(candidate: unknown): string | null {
   return (
     firstIssue(descriptionSchema, candidate, 'la description du cluster') ??

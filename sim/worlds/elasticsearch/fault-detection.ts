@@ -69,6 +69,7 @@ export function handleFollowerCheckResponse(
   scheduleCheck(kernel, leader, check, 'FollowerCheckNext')
 }
 
+/** Returns the running leader check, or null if the timer is stale. */
 function currentLeaderCheck(node: NodeState, { node: leader, seq, term }: CheckTimer) {
   const check = node.leaderCheck
   return check?.node === leader && check.seq === seq && node.term === term && node.mode === Mode.Follower ? check : null

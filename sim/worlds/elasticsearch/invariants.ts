@@ -27,6 +27,7 @@ import { Health } from './enums.ts'
 /** `start` creates the checker for one simulation; it returns a message on a violation, and null otherwise. */
 type ElasticInvariant = Invariant<ElasticState>
 
+/** False when `minimumMasterNodes` replaces the voting configuration. */
 const usesVotingConfig = (state: ElasticState) => state.settings.minimumMasterNodes === null
 
 const oneMasterPerTerm: ElasticInvariant = {

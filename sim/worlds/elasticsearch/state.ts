@@ -116,6 +116,7 @@ export interface Publication {
   isCommitted: boolean
 }
 
+/** A change to the cluster state, queued on the master. `started` and `failed` are about a shard copy. */
 export type Task =
   | { readonly kind: 'joined'; readonly node: number }
   | { readonly kind: 'left'; readonly node: number; readonly reason: number }
@@ -157,6 +158,7 @@ export interface NodeState {
   mode: Mode
   leader: number
   maxTermSeen: number
+  /** Last committed state the node has applied, or null if none. */
   appliedState: ClusterState | null
   hasJoinedSinceStart: boolean
   joins: Join[]
@@ -262,6 +264,7 @@ export const relocationTargetOf = ({ copies }: Shard, source: Copy) =>
 
 const SHARD_KEYS_PER_INDEX = 16
 
+/** Packs an index and a shard number into one integer, which identifies the shard across indices. */
 export const toShardKey = (indexId: number, shardId: number) => indexId * SHARD_KEYS_PER_INDEX + shardId
 
 export const fromShardKey = (shardKey: number) => ({

@@ -106,6 +106,7 @@ export function send(
   enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, owner, ANY_INCARNATION, message)
 }
 
+/** Returns true, and records the loss, if the link was cut while the message was in flight. */
 export function dropIfLinkWasCut(state: ElasticState, kernel: Kernel, { from, to, kind, sentAt }: Message): boolean {
   if (from === to || !isLostInTransit(state.network, from, to, sentAt)) return false
   if (!isFaultDetection(kind)) recordEvent(kernel, EventCode.MessageLost, from + 1, to + 1, kind, LossReason.LinkCut)

@@ -36,6 +36,7 @@ export interface CopyView {
   readonly docs: number
   /** '' while unassigned. */
   readonly node: string
+  /** Remaining allocation delay, µs. */
   readonly delay: number
   /** Destination node, present only while the state is RELOCATING. */
   readonly relocatingTo?: string
@@ -54,14 +55,17 @@ export interface NodeView {
   readonly roles: string
   readonly mode: 'candidate' | 'master' | 'follower'
   readonly term: number
+  /** Versions of the node's last accepted and last applied cluster states. */
   readonly accepted: number
   readonly applied: number
+  /** Name of the master it knows, or ''. */
   readonly master: string
   /** The node is in the latest committed voting configuration. */
   readonly voter: boolean
   /** The node rejects writes because it has no master or no cluster state yet. */
   readonly blocked: boolean
   readonly votes: number
+  /** The node it voted for in its current term, or ''. */
   readonly votedFor: string
   /** Upper bound of the random delay before its next election attempt, µs. 0 if none is scheduled. */
   readonly electionWindow: number
@@ -75,6 +79,7 @@ export interface ClusterView {
   readonly version: number
   readonly health: 'green' | 'yellow' | 'red'
   readonly nodes: readonly string[]
+  /** The voting configuration, and the number of votes that a decision needs. */
   readonly voters: readonly string[]
   readonly quorum: number
   readonly shards: readonly CopyView[]

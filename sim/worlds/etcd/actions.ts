@@ -24,6 +24,7 @@ import { injectMessageFault, MESSAGES } from './member/message-faults.ts'
 import { ExitCause, machineIdOf, type Client, type EtcdState, type Member } from './state.ts'
 import { crash } from './member/exit.ts'
 
+/** Maximum number of requests in a run; bounds the memory of interactive runs. */
 export const REQUEST_LIMIT = 100_000
 
 const requestFields = { client: nameSchema, member: v.optional(nameSchema) }

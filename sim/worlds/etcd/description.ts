@@ -66,6 +66,7 @@ export const LIMITS = {
   links: 55,
   /** Entries of a log, in settings that count them. */
   entries: 10_000_000,
+  /** Maximum clock drift, parts per million. */
   drift: 500_000,
   /** --election-timeout, µs (etcd: server/embed/config.go, maxElectionMs). */
   electionTimeout: 50_000_000,
@@ -153,6 +154,7 @@ export const descriptionSchema = fields({
   drawLogs: optionalBoolean,
 })
 
+/** Returns an error message for an invalid description, or null. */
 export function validateDescription(candidate: unknown): string | null {
   const error = firstIssue(descriptionSchema, candidate, 'la description du cluster')
   return error ?? validateNames(candidate as EtcdDescription) ?? validateTimings(candidate as EtcdDescription)

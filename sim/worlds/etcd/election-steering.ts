@@ -38,6 +38,7 @@ export interface Nudge {
 /** How long a trial waits for the election, µs. */
 const TRIAL_TIMEOUT = 6_000_000
 
+/** Sets the timers, or refuses and changes nothing. */
 export function setElectionTimers(state: EtcdState, kernel: Kernel, { timers }: Nudge): Refusal | null {
   const { electionTicks } = state.settings
   for (const { member: name, ticks, later: phaseShift } of timers) {
@@ -144,6 +145,7 @@ function splitVotePlans({ state, kernel }: Engine<EtcdState>, eligibleMembers: r
   return plans
 }
 
+/** Runs the copy until the next term is decided, and returns whether the goal was met. */
 function reachesGoal({ world, state, kernel }: Engine<EtcdState>, goal: Goal): boolean {
   const engine = { world, state, kernel }
   const term = Math.max(...state.members.map(m => m.node?.term ?? 0))

@@ -128,6 +128,7 @@ export interface SnapshotData {
 export interface PendingRequest {
   readonly request: number
   readonly since: number
+  /** Not proposed yet. */
   awaitsLeader: boolean
 }
 
@@ -162,6 +163,7 @@ export interface Member {
   readonly resumeOrderRandom: Stream
   /** Clock drift in parts per million: 100,000 is 10 % fast. */
   readonly drift: number
+  /** The identity stored in its data directory; null while that is empty. */
   data: DataDir | null
   /** Set while a paused peer holds up its first start. */
   pendingJoin: PendingJoin | null
@@ -169,6 +171,7 @@ export interface Member {
   node: RaftNode | null
   /** Ticks fall at `tickPhase` plus a multiple of the heartbeat interval, µs. */
   tickPhase: number
+  /** When it last started, µs. */
   startedAt: number
   /** The last manual change to its data directory. Cleared when the process exits. */
   diskChange: DiskChange | null
@@ -194,6 +197,7 @@ export interface Member {
   lead: number
   electedAt: number
   leaderlessTicks: number
+  /** Last index applied to the store, and its term. */
   applied: number
   appliedTerm: number
   snapshotIndex: number
@@ -215,6 +219,7 @@ export interface Request {
   readonly sentAt: number
   /** Machine id of the member contacted; 0 while none is reachable. */
   member: number
+  /** Times it was sent. */
   attempts: number
   outcome: Outcome
   endReason: EndReason
@@ -235,6 +240,7 @@ export interface Watcher {
   readonly requireLeader: boolean
   /** Machine id of the serving member; 0 while reconnecting. */
   member: number
+  /** Number of the current stream; incremented whenever a stream is opened or abandoned. */
   stream: number
   nextRevision: number
   eventCount: number
@@ -270,6 +276,7 @@ export interface Client {
   timeoutScheduled: boolean
   backgroundWriteCount: number
   stopped: boolean
+  /** When it was last stopped, µs. */
   stoppedAt: number
   restarted: boolean
   cachedRanges: readonly CachedRange[]
@@ -331,11 +338,15 @@ export interface EtcdState {
   readonly watchers: Watcher[]
   readonly backups: (Backup & { readonly data: SnapshotData })[]
   readonly commands: OperatorCommand[]
+  /** Ids of running commands, at most one per client. */
   runningCommandIds: number[]
+  /** Backups by the file they were saved to. */
   readonly files: Map<string, number>
+  /** Message faults waiting for a matching message, and the first queue sequence number not yet searched. */
   waitingFaults: { readonly actions: readonly MessageAction[]; readonly nextSeqToSearch: number }
   /** Raft messages delivered to members since the run began. */
   deliveredMessageCount: number
+  /** Number of lineages created: see `Cluster.lineage`. */
   lineageCount: number
   readonly availability: Availability
 }

@@ -224,6 +224,7 @@ function createMember(
   return member
 }
 
+/** Message faults waiting for their message, and write availability, are updated after each action and event. */
 function act(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal | null {
   const refusal = applyEtcdAction(state, kernel, action)
   if (state.waitingFaults.actions.length > 0) applyWaitingFaults(state, kernel)

@@ -10,6 +10,7 @@ import { majorityOf, type FleetState, type DatabaseNode, type EpochOrigin } from
 
 export type LogPosition = Readonly<Pick<DatabaseNode, 'epoch' | 'seq'>>
 
+/** Counts the primary itself and the peers that responded within the failure detection timeout. */
 function countVotes(state: FleetState, kernel: Kernel, primary: DatabaseNode): number {
   const { silence } = state.description.data
   return state.nodes.filter((n, i) => n === primary || kernel.now - primary.lastContactAt[i] <= silence).length
@@ -28,6 +29,7 @@ export function mayServe(state: FleetState, kernel: Kernel, node: DatabaseNode):
   )
 }
 
+/** Highest sequence number that every in-sync replica is known to have. */
 export function replicatedSeq({ nodes }: FleetState, primary: DatabaseNode): number {
   return Math.min(
     Infinity,

@@ -40,6 +40,7 @@ export function onPolicyUpdate(state: FleetState, kernel: Kernel, { to, body }: 
   recordEvent(kernel, Code.PolicyApplied, index, policy)
 }
 
+/** Whether the cluster has running voters outside `site`, which makes restoring quorum there unsafe. */
 export function hasVotersElsewhere({ sites }: FleetState, { parts }: Cluster, site: number): boolean {
   return parts.some(p => p.site !== site && p.voters > 0 && sites[p.site].isUp)
 }

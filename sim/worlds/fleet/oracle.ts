@@ -66,6 +66,7 @@ export interface WriteHistory {
   readonly promotions: readonly Promotion[]
   /** Sites of replaced primaries that acknowledged a write during the last event. */
   readonly staleWriters: readonly number[]
+  /** Whether the node has the first n writes of the current epoch's history. */
   readonly hasFirstWrites: (node: DatabaseNode, n: number) => boolean
 }
 

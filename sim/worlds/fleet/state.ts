@@ -46,6 +46,7 @@ export interface DatabaseNode {
   epoch: number
   /** Sequence number of the node's last write, starting at 1. */
   seq: number
+  /** Site of the primary known to this node. */
   primarySite: number
   /** Last contact with each node, by node index. For a heartbeat response, the time the heartbeat was sent. */
   lastContactAt: Micros[]
@@ -131,6 +132,7 @@ export interface Message {
 }
 
 interface RecoveryMetrics {
+  /** Time at which the primary was lost, or -1. */
   primaryLostAt: Micros
   /** Time from `primaryLostAt` to the next successful write, or -1 until then. */
   rto: Micros
@@ -170,6 +172,7 @@ export const ScheduledKind = {
   Poll: 7,
 } as const
 
+/** Properties with immutable values, which saved copies of the state can share. `name[]` means its items. */
 export const SHARED: ImmutableProperties = [
   'messagesInFlight[]',
   'pendingRequests[]',
@@ -204,5 +207,6 @@ export function quorumSites(state: FleetState, { parts }: Cluster): readonly num
 export const clusterAt = ({ clusters }: FleetState, site: number) =>
   clusters.find(c => c.parts.some(p => p.site === site))
 export const nodeAt = ({ nodes }: FleetState, site: number) => nodes.find(n => n.site === site)
+/** Running nodes that consider themselves primary and have not suspended writes. */
 export const activePrimaries = (state: FleetState) =>
   state.nodes.filter(n => n.role === 'primary' && state.sites[n.site].isUp && !n.isSuspended)

@@ -15,6 +15,7 @@ export interface Answer {
 /** Sites are addressed by their index, and user groups by negative numbers. */
 export const addressOfUsers = (userGroup: number) => -1 - userGroup
 
+/** Converts an address to an index in the network, which numbers sites first and then user groups. */
 const endpointOf = ({ sites }: FleetState, address: number) => (address >= 0 ? address : sites.length - 1 - address)
 
 export function send(

@@ -19,6 +19,7 @@ export interface SiteView {
   readonly up: boolean
   /** The site's BMC is reachable, even if the machine is off. */
   readonly managed: boolean
+  /** Name of the cluster on this site, or ''. */
   readonly cluster: string
   readonly voters: number
   /** The site is on the side of its cluster that has quorum. */
@@ -65,6 +66,7 @@ export interface UsersView {
   readonly failed: number
   /** Time since which writes have been failing, µs, or -1. */
   readonly downSince: number
+  /** Number of pending requests. */
   readonly waiting: number
 }
 export interface LinkView {
@@ -95,6 +97,7 @@ export interface FleetView {
     readonly failover: Failover
     /** Sites that accept writes. More than one means split brain. */
     readonly primaries: readonly string[]
+    /** Number of acknowledged writes. */
     readonly acked: number
     /** Includes those of a replaced primary that has stopped, which will discard them when it comes back. */
     readonly lostWrites: number

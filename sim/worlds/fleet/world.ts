@@ -66,6 +66,7 @@ export const fleet: World<FleetDescription, FleetState, FleetAction, FleetView> 
 }
 export default fleet
 
+/** The names for the numeric values of an event field of this kind; null for plain numbers. */
 function fieldValueNames({ sites, clusters, userGroups }: FleetState, kind: string): readonly string[] | null {
   if (kind === 'site') return sites.map(s => s.name)
   if (kind === 'cluster') return clusters.map(c => c.name)

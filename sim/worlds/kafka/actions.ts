@@ -78,6 +78,7 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology {
     kernel,
     network,
     codes: Code,
+    // Events number machines from 0.
     firstId: 0,
     stop(i, siteLost) {
       machines[i].hasPower = !siteLost

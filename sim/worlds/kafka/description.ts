@@ -160,6 +160,7 @@ export const descriptionSchema = fields({
   settings: settingsSchema,
 })
 
+/** Returns the first validation error as a French sentence, or null. */
 export function validateDescription(candidate: unknown): string | null {
   const error = firstIssue(descriptionSchema, candidate, 'la description du cluster')
   if (error !== null) return error

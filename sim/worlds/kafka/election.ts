@@ -17,6 +17,7 @@ export interface ChangeRequest {
   readonly electPreferred?: boolean
   /** A broker that restarted after a crash. It can neither lead nor stay in the ELR. */
   readonly crashedBroker?: number
+  /** It must not lead. */
   readonly brokerToFence?: number
 }
 

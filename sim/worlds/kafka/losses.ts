@@ -12,6 +12,7 @@ import { newestImage } from './metadata.ts'
 /** `copied`: only a mirror still has the message. `out-of-reach`: a disk has it, but the partition has no leader. */
 export type DeliveryStatus = 'waiting' | 'refused' | 'unknown' | 'acknowledged' | 'copied' | 'out-of-reach' | 'lost'
 
+/** The partition's current leader, or null if none is running. */
 export function leaderOf(
   state: KafkaState,
   kernel: Kernel,

@@ -20,6 +20,7 @@ export function nodeOf({ metadata, name }: Machine): RaftNode {
   return metadata.node
 }
 
+/** The running active controller with the highest term, or null. */
 export function activeControllerOf(
   state: KafkaState,
   kernel: Kernel,

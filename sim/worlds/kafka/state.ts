@@ -193,6 +193,7 @@ export interface Replica {
 }
 
 export interface LeaderState {
+  /** Log end offset when this leader epoch began. */
   readonly epochStartOffset: number
   readonly followers: FollowerState[]
   /** ISR change requested from the controller and not committed yet. */
@@ -254,6 +255,7 @@ export interface Message {
   readonly client: number
   readonly partition: number
   readonly sizeBytes: number
+  /** The producer's `acks` setting: 0, 1 or `ACKS_ALL`. */
   readonly acks: 0 | 1 | -1
   /** Id of the source message for a mirrored copy, otherwise -1. */
   readonly copyOf: number

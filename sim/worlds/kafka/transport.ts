@@ -15,6 +15,7 @@ const LOST_FETCH_TIMEOUT = 1_000_000
 /** replica.socket.timeout.ms, µs. The fetcher gives up on a slower response, and asks again. */
 const FETCH_TIMEOUT = 30_000_000
 
+/** Returns false if the link is cut or drops the message. */
 export function send(state: KafkaState, kernel: Kernel, from: number, to: number, body: Rpc): boolean {
   const envelope: Envelope = { from, to, body, sentAt: kernel.now }
   const arrival = transmit(state.network, kernel.now, from, to)

@@ -54,6 +54,7 @@ export interface ReplicaView {
   readonly standing: 'isr' | 'elr' | 'out'
   /** Time since the replica was last caught up, µs. 0 if it is caught up or there is no leader. */
   readonly lag: number
+  /** The last `MAX_LOG_RECORDS` records of the log. */
   readonly cells: readonly LogRecordView[]
 }
 
@@ -87,6 +88,7 @@ export interface PartitionView {
   readonly unclean: boolean
   /** The leader comes from a manually forced unclean election. */
   readonly forced: boolean
+  /** Number of acknowledged messages lost. */
   readonly lost: number
 }
 
@@ -141,6 +143,7 @@ interface QuorumView {
   readonly voters: number
   readonly needed: number
   readonly up: number
+  /** Name of the active controller, or ''. */
   readonly active: string
 }
 

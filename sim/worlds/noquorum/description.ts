@@ -12,6 +12,7 @@ export const descriptionSchema = fields({
   clients: list(fields({ name: nameSchema, site: nameSchema, endpoints: list(nameSchema, 1, 7) }), 0, 7),
 })
 
+/** Returns the first validation error as a French sentence, or null. */
 export function validateDescription(candidate: unknown): string | null {
   const error = firstIssue(descriptionSchema, candidate, 'la description')
   if (error) return error

@@ -20,6 +20,7 @@ const requestPhrase = (state: State, request: number) => {
   const { key, value } = state.requests[request]
   return value === null ? `lire ${key}` : `${key}\u00a0=\u00a0${value}`
 }
+/** Short request label: "x=7" for a write, "x ?" for a read. */
 export function requestLabel({ requests }: State, request: number): string {
   const { key, value } = requests[request]
   return value === null ? `${key} ?` : `${key}=${value}`

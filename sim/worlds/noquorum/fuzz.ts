@@ -15,6 +15,7 @@ export type FuzzCase = FuzzCaseOf<Description, Action>
 /** Time allowed to converge, µs. Covers two failover timeouts and a log merge. */
 const RECOVERY_TIMEOUT = 5_000_000
 
+/** The duration is in µs. */
 export function generateFuzzCase(seed: number, duration: number): FuzzCase {
   // The stream's name is part of the seed: another name would generate other cases.
   const { below: randomBelow, pick } = createRandomChoices(seed, 'storm')

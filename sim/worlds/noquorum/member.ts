@@ -71,6 +71,7 @@ function send(state: State, kernel: Kernel, member: Member, to: number, message:
   } satisfies Envelope)
 }
 
+/** Orders primaries by epoch, then by member id. */
 const outranks = (epoch: number, from: number, other: { epoch: number; id: number }) =>
   epoch > other.epoch || (epoch === other.epoch && from > other.id)
 

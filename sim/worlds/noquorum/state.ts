@@ -28,6 +28,7 @@ export interface LogEntry {
   readonly key: string
   readonly value: string
   readonly writtenAt: number
+  /** Id of the primary that accepted the write. */
   readonly primaryId: number
   readonly requestId: number
   readonly epoch: number
@@ -94,12 +95,15 @@ export interface State {
   readonly clients: readonly {
     readonly name: string
     readonly networkAddress: number
+    /** The members that the client can call, in order of preference. */
     readonly memberIds: readonly number[]
   }[]
+  /** Indexed by request id. */
   readonly requests: Request[]
 }
 
 export const NO_MEMBER = 0
 
+/** A member's index in the simulated network, which numbers members first and then clients. */
 export const networkAddressOf = (memberId: number) => memberId - 1
 export const memberById = ({ members }: State, id: number) => members[id - 1]

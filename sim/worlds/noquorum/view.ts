@@ -95,6 +95,7 @@ function memberView(state: State, m: Member) {
   }
 }
 
+/** The messages in flight. A `doomed` one will be lost to a link cut. */
 function messageViews(state: State, kernel: Kernel) {
   const defaults = { term: 0, entries: 0, commit: 0, index: 0, refused: false, label: '' }
   return pendingEntries(kernel.queue)

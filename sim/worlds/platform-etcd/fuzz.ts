@@ -15,6 +15,7 @@ export { generateFuzzCase } from './fuzz-case.ts'
 /** Covers failure detection, a boot, an election and a Lease renewal with a margin, µs. */
 const RECOVERY_TIME = 45_000_000
 
+/** Returns the first failure, or null. */
 export function fuzz(
   seed: number,
   { description, actions, until }: FuzzCase,

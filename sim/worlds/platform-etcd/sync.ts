@@ -40,6 +40,7 @@ interface SyncedVm {
 export interface PlatformEtcdState {
   readonly platform: PlatformState
   readonly store: EtcdState
+  /** Offsets that keep the store's timer kinds, process ids and event codes apart from the platform's. */
   readonly storeOffsets: Nest
   readonly syncedVms: SyncedVm[]
   /** The platform's `linkCuts` as last passed to the store. */

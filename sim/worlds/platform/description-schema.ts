@@ -125,6 +125,7 @@ export const descriptionSchema = fields({
   }),
 })
 
+/** Returns a French message for the first error, or null. */
 export function validateDescription(candidate: unknown): string | null {
   return (
     firstIssue(descriptionSchema, candidate, 'la description de la plateforme') ??

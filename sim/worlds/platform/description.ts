@@ -72,11 +72,13 @@ export interface WorkloadDescription extends PodFields {
    * Honor, and `soft` is ScheduleAnyway.
    */
   readonly spread?: 'hard' | 'honor' | 'soft'
+  /** From container start to ready, µs. */
   readonly start?: number
 }
 
 interface ServiceDescription {
   readonly name: string
+  /** Requests per second sent by users. */
   readonly rate: number
   /** The service runs either on a workload, with a `capacity` in requests per second per pod, or on `vms`. */
   readonly workload?: string
@@ -162,6 +164,7 @@ export interface PlatformSettings {
   readonly nodeMonitorGracePeriod: number
   /** --node-eviction-rate: nodes tainted NoExecute per second and per zone. */
   readonly nodeEvictionRate: number
+  /** Interval between two renewals of a node's Lease, µs. */
   readonly nodeLeaseRenewInterval: number
   /** --default-unreachable-toleration-seconds. */
   readonly defaultUnreachableTolerationSeconds: number

@@ -3,6 +3,7 @@ import { ElectedComponent } from './kubernetes/controller-state.ts'
 import { majorityOf } from './rules.ts'
 import { VmPhase, type PlatformState, type Vm } from './state.ts'
 
+/** Whether both sites are up and the link between them is not cut. */
 export function areLinked({ sites, isSiteLost, linkCuts }: PlatformState, from: number, to: number): boolean {
   return !isSiteLost[from] && !isSiteLost[to] && (from === to || linkCuts[from * sites.length + to] === 0)
 }

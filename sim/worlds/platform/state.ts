@@ -64,6 +64,7 @@ export interface Host {
   readonly site: number
   readonly capacity: number
   up: boolean
+  /** The host is cut off from the management network. */
   isolated: boolean
   /** -1 while heartbeats are arriving normally. */
   lastHeartbeatAt: Micros
@@ -186,6 +187,7 @@ export interface RequestCounts {
 }
 
 export interface Traffic {
+  /** Requests per second sent by users. */
   rate: number
   servers: Server[]
   /** Current rates, in 10⁻³ requests per second. */
@@ -216,6 +218,7 @@ export interface KubectlRequest {
   readonly client: number
   readonly command: KubectlCommand
   readonly text: string
+  /** What kubectl prints if the request fails. */
   error: string
   readonly sentAt: Micros
   endedAt: Micros
@@ -342,11 +345,13 @@ export interface PlatformState {
   /** Commands that are waiting for the API, by request id. */
   readonly blockedRequests: Map<number, KubectlCommand>
   recoveries: Recovery[]
+  /** Names of the pods that were removed without their kubelet's confirmation. */
   readonly forceDeletedPodNames: Set<string>
   /** Null unless the database has an operator. */
   readonly database: ManagedDatabase | null
   /** Null while no pass of the control loops is scheduled. */
   workQueue: WorkQueue | null
+  /** The first trace row not yet turned into Kubernetes Events. */
   nextEventRow: number
   /** API availability and traffic must be recomputed. */
   needsRefresh: boolean

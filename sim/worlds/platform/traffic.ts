@@ -115,6 +115,7 @@ function routeRequests(state: PlatformState): number {
   return failed
 }
 
+/** The i-th of n integer shares that add up to `rate`. */
 const integerShare = (rate: number, n: number, i: number) => Math.floor(rate / n) + (i < rate % n ? 1 : 0)
 
 function routeFromSite(state: PlatformState, site: number, rate: number): number {
@@ -178,6 +179,7 @@ function getOrCreateServer({ traffic: { servers } }: PlatformState, target: Targ
   return server
 }
 
+/** Marks overloaded servers, and schedules a refresh for when a queue next crosses the limit or empties. */
 function updateOverload(state: PlatformState, kernel: Kernel): void {
   const { traffic } = state
   traffic.servers = traffic.servers.filter(s => s.inflow > 0)

@@ -52,6 +52,7 @@ export interface VmView {
   readonly why?: (typeof STUCK_REASON_NAMES)[number]
   readonly disk: Disk
   readonly placement?: PlacementRule
+  /** The VM's host is cut off from the management network. */
   readonly isolated: boolean
   /** The newest copy of each kind. Ages are in µs, rounded down to the second. */
   readonly copies: readonly {
@@ -128,6 +129,7 @@ export interface NodeView {
   readonly outOfService: boolean
   /** Time since the last Lease renewal, µs, rounded down to the second. */
   readonly silent: number
+  /** The node's VM really runs. */
   readonly running: boolean
 }
 
@@ -150,6 +152,7 @@ export interface ServiceView extends RequestCounts {
   readonly longest: number
   /** Requests that were served, then lost with a disk or in a failover of the database. */
   readonly lost: number
+  /** Incoming load and capacity of each serving site, in requests per second. */
   readonly loads: readonly {
     readonly site: string
     readonly inflow: number
@@ -231,6 +234,7 @@ export interface PlatformView {
   /** Containers that run though the API has no such pod any more. */
   readonly strays: readonly { readonly name: string; readonly node: string }[]
   readonly controlPlane: {
+    /** Numbers of control planes: in total, running, and needed for a majority. */
     readonly members: number
     readonly up: number
     readonly quorum: number

@@ -89,6 +89,7 @@ class RealRun {
     await Promise.race([bootstrap, aborted])
     this.abortController.signal.throwIfAborted()
     await startStorage(controlPlane.api, observer.nodes, error => this.abortController.abort(error))
+    // An 'app' VM is not a Kubernetes Node.
     const nodes = description.vms.filter(vm => vm.role !== 'app')
     for (const vm of nodes) await this.startKubelet(vm.name, 0).register(nodeManifest(vm, description))
     await waitFor('the nodes', () => observer.nodes.size === nodes.length)

@@ -95,6 +95,7 @@ export function handleRetry(state: EtcdState, kernel: Kernel, id: number): void 
   if (request.outcome === Outcome.Waiting) attemptRequest(state, kernel, state.clients[request.client], request, 0)
 }
 
+/** Returns true, and traces the loss, if the link was cut while the request was in flight. */
 export function dropRequestIfCut(
   state: EtcdState,
   kernel: Kernel,
@@ -150,6 +151,7 @@ export function handleBackgroundWrite(state: EtcdState, kernel: Kernel, client: 
   schedule(kernel, client.description.every as number, ScheduledKind.BackgroundWrite, NOBODY, client.index)
 }
 
+/** False while the client's proxy (`through`) is stopped. */
 export function isProxyAvailable({ clients }: EtcdState, { description: { through } }: Client): boolean {
   return through === undefined || !clients.some(c => c.stopped && c.description.name === through)
 }

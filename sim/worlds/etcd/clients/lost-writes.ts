@@ -50,6 +50,7 @@ function survivingWrites(state: EtcdState, kernel: Kernel) {
   return { requestIds, firstSearchedId }
 }
 
+/** Id of the client request behind a log entry; -1 for any other entry. */
 const requestIdOf = ({ type, data }: Entry) =>
   type === EntryType.Normal && data !== null ? (data as Command).request : -1
 

@@ -7,7 +7,9 @@ export interface Availability {
   available: boolean
   /** When writes first became available, µs; -1 until then. */
   firstAvailableAt: number
+  /** When `available` last changed, µs. */
   since: number
+  /** Total available time up to `since`, µs. */
   totalAvailableTime: number
 }
 

@@ -97,11 +97,13 @@ function normalizeQuotes([, shellQuoted, ...typographicContents]: RegExpExecArra
 
 const truncate = (text: string) => (text.length > 24 ? `${text.slice(0, 24)}…` : text)
 
+/** Error message for a substitution (`$NAME`, `$(…)`, backticks) starting at or before index `maxIndex`, or null. */
 function substitutionError(text: string, maxIndex = Infinity): string | null {
   const match = /(?<!\\)(?:\$\w+|\$\{[^}]*\}?|\$\([^)]*\)?|`[^`]*`?)/.exec(text)
   return match && match.index <= maxIndex ? `« ${truncate(match[0])} » n’est pas remplacé ici : tapez sa valeur.` : null
 }
 
+/** Error message if the unquoted text starts with shell syntax, or null. */
 function shellSyntaxError(text: string): string | null {
   const operator = /^(?:\|\||&&|>>|<<|[|&;<>()*?]|\{[^{}\s]*(?:,|\.\.)[^{}\s]*\})/.exec(text)?.[0]
   if (operator === undefined) return substitutionError(text, 0)

@@ -71,6 +71,7 @@ function parseSleep(args: readonly string[]): ShellLine {
     : rejectLine(`sleep: invalid time interval ‘${args.join(' ')}’ (1h at most)`, ExitCode.Error)
 }
 
+/** The duration in µs if the text is a single `sleep` command, otherwise null. */
 export function sleepOf(input: string): number | null {
   const lines = linesOf(input)
   const singleCommand = lines.length === 1 ? parseShellLine(lines[0].text) : null

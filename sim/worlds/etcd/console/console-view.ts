@@ -10,6 +10,7 @@ export interface ConsoleCommandView {
   readonly id: number
   readonly at: number
   readonly line: string
+  /** The last `MAX_VISIBLE_LINES` lines of standard output followed by standard error. */
   readonly output: readonly ConsoleLine[]
   readonly hidden: number
   readonly running: boolean

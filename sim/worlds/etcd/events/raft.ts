@@ -31,6 +31,7 @@ const roleChangeNarrators: Record<number, Narrator<'member', 'from' | 'term' | '
 /** A follower that only advances its term, which is of little interest. */
 const staysFollower = (event: EventFields<'from' | 'to'>) => event.from === Role.Follower && event.to === Role.Follower
 
+/** Timeline marker for the start or end of a leadership, or for a candidacy ('contest'). `no` is the term. */
 function leadershipLandmark(event: NamedFields<'member', 'from' | 'to' | 'term'>): Landmark | null {
   const { member, from, to, term, ids } = event
   if (to === Role.Leader) {

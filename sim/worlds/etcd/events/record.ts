@@ -5,12 +5,15 @@ import type { EtcdState, Member } from '../state.ts'
 import { Code } from './index.ts'
 import { raftEvents } from './raft.ts'
 
+/** Event code of the first Raft note; the others follow in order. */
 const FIRST_RAFT_EVENT_CODE = Code.RoleChanged
+/** For each note, the positions of the fields that hold raft ids. */
 const RAFT_ID_FIELD_POSITIONS = Object.values(raftEvents).map(({ fields }) =>
   // The first field, the reporting member, is not in the note. The type 'node' marks a member id.
   fields.slice(1).flatMap(([, kind], i) => (kind === 'node' ? [i] : [])),
 )
 
+/** Drains a node's notes into the trace, converting raft ids to machine ids. */
 export function recordRaftEvents(
   { machineIds, members, availability }: EtcdState,
   kernel: Kernel,

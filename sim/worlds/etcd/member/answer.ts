@@ -11,6 +11,7 @@ import { Code } from '../events/index.ts'
 import { lossReasonOf } from '../events/enums.ts'
 import type { Answer, Responder } from '../clients/messages.ts'
 
+/** Identifies the member's cluster: see `Cluster.key`. */
 export function clusterKeyOf(state: EtcdState, { data }: Member): string {
   return state.clusters[data?.cluster ?? 0].key
 }

@@ -66,6 +66,7 @@ export function startFromDisk(state: EtcdState, kernel: Kernel, member: Member):
   processReady(state, kernel, member)
 }
 
+/** Records that the process exited during startup, and returns `reason`, a `StartFailure` code. */
 export function recordStartFailure(kernel: Kernel, member: Member, reason: number): number {
   recordEvent(kernel, Code.StartRefused, member.id, reason)
   return reason

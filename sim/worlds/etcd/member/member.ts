@@ -48,6 +48,7 @@ import { EndReason } from '../end-reasons.ts'
 /** adjustTicks (server.go): polls for active peers every 50 ms. */
 export const PEER_POLL_INTERVAL = 50_000
 
+/** The tick interval adjusted for the member's clock drift, µs. */
 export function tickPeriod(state: EtcdState, member: Member): number {
   const { heartbeatInterval } = state.settings
   return member.drift === 0
@@ -141,6 +142,7 @@ export function processReady(state: EtcdState, kernel: Kernel, member: Member): 
   const node = nodeOf(member)
   while (true) {
     if (node.draws.length < DRAWS_AHEAD) refillElectionDraws(state, member, node.draws)
+    // Notes are the node's buffered events, such as votes and role changes.
     if (node.notes.count > 0) recordRaftEvents(state, kernel, member, node)
     if (node.lead !== member.lead) handleLeaderChange(state, kernel, member, node)
     if (member.pendingRequests.length > 0 && node.lead !== NONE) {

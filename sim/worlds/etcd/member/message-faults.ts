@@ -151,6 +151,7 @@ function delayMessage(state: EtcdState, kernel: Kernel, delivery: Scheduled, ext
   else recordEvent(kernel, Code.MessageDelayed, from, owner + 1, body.type, body.term, extraDelay)
 }
 
+/** The apparent send time that keeps a delayed message at its current position in the animation. */
 function apparentSendTime(departedAt: Micros, originalArrival: Micros, now: Micros, delayedArrival: Micros): Micros {
   const progress = (now - departedAt) / (originalArrival - departedAt)
   return Math.round(now - (progress * (delayedArrival - now)) / (1 - progress))

@@ -18,6 +18,7 @@ export function addPending(
   schedule(kernel, serverTimeout(state.settings), ScheduledKind.ServerTimeout, member.id - 1, null)
 }
 
+/** Removes a pending request; returns false if it was not pending on this member. */
 export function removePending({ pendingRequests }: Member, id: number): boolean {
   for (let i = 0; i < pendingRequests.length; i++) {
     if (pendingRequests[i].request !== id) continue

@@ -12,6 +12,7 @@ import { nodeOf } from './raft-node.ts'
 import { sendAnswer, sendReply } from './answer.ts'
 import { crash } from './exit.ts'
 
+/** Placeholder request id of a transfer caused by SIGTERM. */
 export const SHUTDOWN_REQUEST_ID = -1
 
 /** Only the leader accepts this request (api/v3rpc/maintenance.go MoveLeader). */

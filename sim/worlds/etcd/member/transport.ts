@@ -173,6 +173,7 @@ export function delayBetween(state: EtcdState, from: number, to: number): number
   return links[endpoints[from - 1].site * sites.length + endpoints[to - 1].site].latency
 }
 
+/** Returns true, and traces the loss, if the link was cut while the message was in flight. */
 export function dropMessageIfCut(
   state: EtcdState,
   kernel: Kernel,

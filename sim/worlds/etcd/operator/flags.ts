@@ -97,4 +97,5 @@ export function parseGoFlags(words: readonly string[], flags: readonly Flag[]): 
 
 export const booleanFlag = ({ values }: ParsedFlags, name: string) => values.get(name) === 'true'
 export const stringFlag = ({ values }: ParsedFlags, name: string, defaultValue = '') => values.get(name) ?? defaultValue
+/** Value of an int or uint flag; 0 if omitted. */
 export const numberFlag = ({ values }: ParsedFlags, name: string) => Number(values.get(name) ?? 0)

@@ -36,6 +36,7 @@ export function parseBool(text: string): ParseResult<boolean> {
   return FALSE_SPELLINGS.includes(text) ? { value: false } : strconvError('ParseBool', text, 'invalid syntax')
 }
 
+/** Go's duration units in µs; nanoseconds are not modelled. */
 const MICROS_BY_UNIT: Readonly<Record<string, number>> = {
   us: 1,
   µs: 1,

@@ -18,6 +18,7 @@ function hashToHexId(text: string): string {
   return `${high}${low}`.replace(/^0+(?=.)/, '')
 }
 
+/** A member's printed id. `clusterKey` is `Cluster.key`. */
 export function hexId(raftId: number, clusterKey: string): string {
   return hashToHexId(`member ${raftId} of ${clusterKey.split('\n')[0]}`)
 }

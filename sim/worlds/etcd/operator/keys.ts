@@ -9,6 +9,7 @@ import { booleanFlag, numberFlag, stringFlag, type ParsedFlags } from './flags.t
 import { quote, parseHex, parseInteger } from './go.ts'
 import { parseSortFlags } from './order.ts'
 
+/** A call with its output options. `ignoresTimeout`: --command-timeout does not apply. */
 export interface ParsedCall {
   readonly call: Call
   readonly outputOptions?: Partial<OutputOptions>

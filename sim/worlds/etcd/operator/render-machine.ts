@@ -19,6 +19,7 @@ function deprecationNotice(tool: Tool, version: string, subcommand: 'status' | '
     : []
 }
 
+/** `backup` is null when there is no such file. */
 export function renderBackupStatus(
   { file, outputOptions }: BackupStatusOperation,
   backup: Backup | null,

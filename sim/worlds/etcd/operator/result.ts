@@ -7,6 +7,7 @@ import { clusterHexId, hexId, hexToDecimal } from './ids.ts'
 
 /** Describes the responding member (etcdserverpb.ResponseHeader). */
 export interface Header {
+  /** `Cluster.key`, from which printed ids are derived. */
   readonly clusterKey: string
   readonly raftId: number
   /** The member's current term, which may belong to an unfinished election. */

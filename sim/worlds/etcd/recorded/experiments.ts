@@ -16,6 +16,7 @@ interface TestbedOptions {
   readonly preVote?: boolean
   readonly members?: number
   readonly spares?: number
+  /** Deadline of the client's requests, µs. */
   readonly deadline?: number
   /** When each member starts; null if it never does. */
   readonly startTimesUs?: readonly (number | null)[]
@@ -63,6 +64,7 @@ export function seededInt(engine: EtcdEngine, name: string, bound: number): numb
   return randomInt(streamOf(engine.kernel.random, `lab/${name}`), bound)
 }
 
+/** Steps until the condition holds and returns the elapsed ms. Throws after a minute. */
 export function waitUntil(engine: EtcdEngine, condition: () => boolean): number {
   const startUs = engine.kernel.now
   while (!condition())
@@ -267,6 +269,7 @@ export function leaveOneSurvivor(engine: EtcdEngine, wasLeader: boolean): Member
   return survivor
 }
 
+/** After losing quorum: time from restarting one member to the first successful write. */
 export function restoreMajority(seed: number): number {
   const engine = runningTestbed(seed, { preVote: seed % 2 === 0 })
   const survivor = leaveOneSurvivor(engine, seed % 4 < 2)
@@ -287,6 +290,7 @@ export function bootstrap(seed: number, preVote: boolean): number {
   })
 }
 
+/** Restores a backup as a single-member cluster; measures from its start to the first successful write. */
 export function restoreSingleMember(seed: number): number {
   const engine = runningTestbed(seed, { spares: 1 })
   waitForOutcome(engine, startPut(engine, currentLeader(engine)))

@@ -9,6 +9,7 @@ export interface RecordedBehaviour {
   readonly trials: number
   /** Duration of each trial, ms; or only the minimum and maximum where the rest was not kept. */
   readonly ms?: readonly number[]
+  /** Number of trials in which the behaviour occurred. */
   readonly occurrences?: number
   readonly messages?: readonly string[]
 }

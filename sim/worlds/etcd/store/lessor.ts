@@ -52,6 +52,7 @@ export function minimumTtlOf(heartbeat: Micros, electionTicks: number): number {
   return Math.ceil((Math.floor((3 * electionTicks) / 2) * heartbeat) / SECOND)
 }
 
+/** Grants a lease of `ttl` s, raised to the minimum, or names the error. */
 export function grantLease(lessor: Lessor, id: number, ttl: number, now: Micros): Lease | ErrorName {
   if (id === 0) return 'leaseNotFound'
   if (ttl > MAXIMUM_TTL) return 'leaseTtlTooLarge'

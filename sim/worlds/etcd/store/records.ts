@@ -8,6 +8,7 @@ import type { KeyRange, KeyValue } from '../clients/request.ts'
 export interface KeyRecord extends KeyValue {
   /** Position among the changes of its main revision (`modRevision`), from 0. */
   readonly subRevision: number
+  /** A tombstone: the key was deleted. */
   readonly deleted: boolean
   /** The record this one replaced; null for the key's first, or when that has been compacted. */
   readonly previous: KeyRecord | null

@@ -34,6 +34,7 @@ export function recordBytes({ key, value }: KeyRecord): number {
   return RECORD_OVERHEAD + utf8Length(key) + utf8Length(value)
 }
 
+/** Size of the store's database, bytes: whole pages. */
 export function databaseSizeOf({ recordBytes: bytes }: Store): number {
   return EMPTY_DATABASE_BYTES + Math.floor(bytes / PAGE_BYTES) * PAGE_BYTES
 }

@@ -15,6 +15,7 @@ export interface Store {
   /** Newest record of each key, tombstones too until they are compacted. */
   readonly newest: Map<string, KeyRecord>
   readonly lessor: Lessor
+  /** Total size of retained records, bytes: see `databaseSizeOf`. */
   recordBytes: number
 }
 

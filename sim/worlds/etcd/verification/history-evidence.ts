@@ -234,6 +234,7 @@ function findStaleResponse(
   return null
 }
 
+/** Binary search: the number of leading positions for which `isBelow` holds. */
 export function countBelow(length: number, isBelow: (index: number) => boolean): number {
   let low = 0
   let high = length

@@ -76,6 +76,7 @@ function leasesOf(request: AnyRequest): readonly number[] {
   return request.kind === 'put' && request.lease ? [request.lease] : []
 }
 
+/** A write that may fill a gap, with its index in `WritePool.groups` and its log index (Infinity if unknown). */
 export interface Candidate {
   readonly writer: RecordedRequest
   readonly groupIndex: number

@@ -127,6 +127,7 @@ export function recordedRequests(requests: readonly Request[]): readonly Recorde
   return recorded
 }
 
+/** Pseudo client id for the members' own requests. */
 const INTERNAL_CLIENT_ID = -1
 
 function toRecordedRequest({

@@ -24,8 +24,10 @@ export interface WatchedBatch {
   readonly events: readonly WatchEvent[]
 }
 
+/** Checks one watch in isolation; returns the first violation, or null. */
 export function checkWatch({ client, startRevision, range, batches }: RecordedWatch): string | null {
   const violation = (problem: string) => `client ${client}'s watch from revision ${startRevision}: ${problem}`
+  // All up to this revision has been delivered.
   let deliveredRevision = startRevision - 1
   for (const { revision, events } of batches) {
     let lastEventRevision = deliveredRevision
@@ -159,6 +161,7 @@ function indexReceivedEvents(watch: RecordedWatch): ReceivedEvents {
   return { watch, eventsByRevision, deliveredRevision }
 }
 
+/** Describes how the events received for a revision differ from those it produced, or returns null. */
 function findEventMismatch(
   { watch, eventsByRevision, deliveredRevision }: ReceivedEvents,
   produced: readonly WatchEvent[],

@@ -125,6 +125,7 @@ function scan(observer: Observer, from: number, to: number): void {
   observer.lastScannedMembers = to - from === 1 ? observedMembers[from].singletonList : observedMembers
 }
 
+/** Updates one member and returns the bit mask of the kinds that changed. */
 function scanMember(observer: Observer, observed: ObservedMember, member: Member, version: number): number {
   const identityChanges =
     member.data !== observed.data || member.wal !== observed.wal ? updateReplica(observer, observed, member) : 0

@@ -35,6 +35,7 @@ export type MemberCheck = (
 type RuleScope = 'in-fault-model' | 'leaders' | 'all'
 
 export interface Rule extends Invariant<EtcdState> {
+  /** Bit mask of the kinds of change that trigger the rule. */
   readonly triggerMask: number
   readonly scope: RuleScope
   createCheck(): MemberCheck

@@ -27,6 +27,7 @@ import { hashKV } from '../store/hash.ts'
 
 export interface Recovery {
   readonly minorityState: MinorityState
+  /** When it began, µs. */
   readonly startedAt: number
   /** Machine ids of the healed members; grows if a membership change requires it. */
   readonly healedIds: Set<number>

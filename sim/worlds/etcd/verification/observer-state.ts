@@ -28,6 +28,7 @@ export const CHANGE_KIND_COUNT = 7
 export const ALL_CHANGES_MASK = (1 << CHANGE_KIND_COUNT) - 1
 
 export interface Replica {
+  /** Unique within the run; indexes the rules' per-replica state. */
   readonly index: number
   readonly lineage: Lineage
   readonly raftId: number

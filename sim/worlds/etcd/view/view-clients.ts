@@ -9,6 +9,7 @@ export interface ClientView {
   readonly stopped: boolean
   /** µs; absent while it runs. */
   readonly stoppedAt?: number
+  /** It was stopped, and has been started again. */
   readonly restarted?: true
   readonly requests: readonly RequestView[]
   /** Counts of successful, ended and all requests. */

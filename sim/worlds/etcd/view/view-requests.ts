@@ -67,6 +67,7 @@ export function requestView(state: EtcdState, request: Request, lost: boolean): 
 export const errorTextOf = ({ endReason, reply }: Pick<Request, 'endReason' | 'reply'>) =>
   END_REASONS[endReason].text || (reply?.kind === 'error' ? reply.error : '')
 
+/** The request's label; for a finished single-key read, the value found. */
 function requestLabel({ call, reply }: Request): string {
   if (call.kind !== 'range' || reply?.kind !== 'range' || reply.count > 1) return labelOf(call)
   return `${call.key} → ${reply.kvs[0]?.value ?? '∅'}`

@@ -69,6 +69,7 @@ export interface MemberView {
   /** The voters in its own member list, which can differ from the cluster's after a restore. */
   readonly voters?: readonly string[]
   readonly diskChange?: NonNullable<Member['diskChange']>
+  /** Set while it is down after a panic. */
   readonly panic?: NonNullable<Member['panic']>
   /** It has never run. */
   readonly unborn?: true
@@ -86,6 +87,7 @@ export interface MemberView {
   readonly lastIndex: number
   /** Replication progress of all members; empty unless this one is the leader. */
   readonly progress: readonly ProgressView[]
+  /** The end of its log: at most `MAX_LOG_CELLS` cells. */
   readonly log: readonly LogCell[]
   /** A candidate's count; needed = N/2 + 1. */
   readonly votes: { readonly granted: number; readonly refused: number; readonly needed: number }

@@ -6,11 +6,13 @@ export interface ApiObjects {
   nodes: NodeObject[]
   /** Sorted by id. */
   pods: Pod[]
+  /** Desired number of pods, by workload index. */
   replicas: number[]
   /** Current rollout revision, by workload index. */
   generations: number[]
   /** Ids of the service's ready pods. */
   endpoints: number[]
+  /** Ordinal of the database's primary. */
   primaryOrdinal: number
   /** Id of the pod that receives database writes; -1 if none. */
   primaryPod: number
@@ -32,6 +34,7 @@ export interface NodeObject {
 
 export interface Pod {
   readonly id: number
+  /** Index of the Deployment, StatefulSet or other workload that the pod belongs to. */
   readonly workload: number
   /** The ordinal of a StatefulSet pod, the target node of a DaemonSet pod, otherwise 0. */
   readonly ordinal: number
@@ -41,6 +44,7 @@ export interface Pod {
   ready: boolean
   /** deletionTimestamp; -1 if unset. */
   deletedAt: Micros
+  /** Why the pod has no node or no container yet: a `PendingReason`. */
   pendingReason: number
   /** The scheduler's latest FailedScheduling message; empty once the pod is bound. */
   schedulingError: string

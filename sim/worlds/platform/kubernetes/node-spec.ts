@@ -19,6 +19,7 @@ export const OUT_OF_SERVICE_TAINT: Taint = {
   effect: 'NoExecute',
 }
 
+/** The zone that groups all nodes without a zone label. */
 export const UNLABELLED_ZONE = 'all'
 
 export interface NodeSpec {

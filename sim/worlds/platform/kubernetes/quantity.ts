@@ -5,6 +5,7 @@ export const QUANTITY_PATTERN = /^(\d+(?:\.\d*)?|\.\d+)(?:([KMGTPE])i|([numkMGTP
 
 const EXPONENTS: Readonly<Record<string, number>> = { n: -9, u: -6, m: -3, k: 3, M: 6, G: 9, T: 12, P: 15, E: 18 }
 
+/** The `scale` that turns cores into millicores. */
 export const MILLI_SCALE = 3
 
 /** Returns the quantity times 10^scale, rounded up as Kubernetes does. */

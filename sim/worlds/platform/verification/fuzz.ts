@@ -14,6 +14,7 @@ export { generateFuzzCase } from './fuzz-case.ts'
 /** Covers the grace period, tolerations, forced detach and boots with a margin, µs. */
 const RECOVERY_TIME = 1_200_000_000
 
+/** Returns the first failure, or null. */
 export function fuzz(
   seed: number,
   { description, actions, until }: FuzzCase,

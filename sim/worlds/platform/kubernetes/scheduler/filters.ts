@@ -14,6 +14,7 @@ import { createSpreadFilter } from './topology-spread.ts'
 export interface PodToSchedule {
   readonly workload: number
   readonly spec: PodSpec
+  /** The node that a DaemonSet pod was created for. */
   readonly targetNode?: string
   /** If it passes the filters, no other node is tried. */
   readonly preferredNode?: string

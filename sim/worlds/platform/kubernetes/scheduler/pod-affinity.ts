@@ -3,6 +3,7 @@ import type { PodSpec, TopologyTerm } from '../pod-spec.ts'
 import type { Filter } from './rejections.ts'
 import type { NodeInfo, Snapshot } from './snapshot.ts'
 
+/** The values of a topology key at which selected pods run. */
 type OccupiedDomains = readonly [topologyKey: string, values: ReadonlySet<string | undefined>]
 
 export function createPodAffinityFilter(snapshot: Snapshot, workload: number, spec: PodSpec): Filter {

@@ -3,6 +3,7 @@ import { findToleration } from '../selectors.ts'
 import type { PodToSchedule } from './filters.ts'
 import type { NodeInfo, Snapshot } from './snapshot.ts'
 
+/** @param feasible at least one node */
 export function pickBestNode(snapshot: Snapshot, pod: PodToSchedule, feasible: readonly NodeInfo[]): NodeInfo {
   const replicasByZone = new Map<string, number>()
   const replicasByNode = new Map<NodeInfo, number>()

@@ -15,6 +15,7 @@ export interface NodeInfo {
   readonly requested: { milliCpu: number; memoryBytes: number; pods: number }
   readonly requestedScalars: Map<string, number>
   readonly usedPorts: Set<string>
+  /** Pods that are not Terminating. */
   activePods: number
 }
 
@@ -27,6 +28,7 @@ export interface Placement {
 export interface Snapshot {
   /** Registered nodes only. */
   readonly nodes: readonly NodeInfo[]
+  /** One entry per node that holds a pod of the workload. */
   placementsOf(workload: number): Iterable<Placement>
   add(pod: Pod): void
 }
