@@ -35,7 +35,7 @@ const { $frontmatter } = useSlideContext()
 
 /* A picture that is alone under the title also takes the spacing around it. */
 .default > :deep(h1 + .picture:last-child) {
-  margin-block: -8px -50px;
+  margin-block: -15px -43px;
 }
 
 .default.draft > :deep(h1) {

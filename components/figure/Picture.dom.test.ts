@@ -43,13 +43,13 @@ describe('<Picture>', () => {
   it('takes labels from the slide, and keeps a caption until the next one', async () => {
     resetSlide({ labels: { 'NŒUD 1': 'lyon-1', 'Kubernetes B': 'Secours' }, captions: { 0: 'Chez nous.' } })
     const picture = await draw('02-cluster-etire')
-    expect(picture.text()).toMatch(/lyon-1.*nœud 2.*Chez nous\.$/s)
+    expect(picture.text()).toMatch(/^Chez nous\..*lyon-1.*nœud 2/s)
     clicks.value = 1
     await flushPromises()
-    expect(picture.text()).toMatch(/lyon-1.*Secours.*L’alternative/s)
+    expect(picture.text()).toMatch(/^L’alternative.*lyon-1.*Secours/s)
   })
 
-  it('makes room for a caption under a picture that has none', async () => {
+  it('makes room for a caption above a picture that has none', async () => {
     const heightOf = async () => Number((await draw('04-openshift')).get('svg').attributes('viewBox')!.split(' ')[3])
     const before = await heightOf()
     resetSlide({ captions: ['Nos formes.'] })

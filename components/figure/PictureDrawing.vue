@@ -17,23 +17,24 @@ import PictureShape from './PictureShape.vue'
 
 const { picture, click = 0 } = defineProps<{ picture: Picture; click?: number }>()
 
-/** Added under a picture that has no caption of its own, when the slide gives it one. */
-const CAPTION_HEIGHT = 70
+/** The caption is above the drawing, which moves down by its `height`. */
+const CAPTION = { height: 54, text: { y: 18, size: 34 } }
+const PORTRAIT_CAPTION = { height: 74, text: { y: 34, size: 28, lines: 2 } }
 
 const { $frontmatter } = useSlideContext()
 const ownCaptions = computed(() => [picture, ...(picture.steps ?? [])].map(({ caption }) => caption))
 const caption = computed(() => captionAt(click, ownCaptions.value, $frontmatter))
-const addsCaption = computed(() => !ownCaptions.value.some(Boolean) && captionAt(Infinity, [], $frontmatter) !== '')
+const hasCaption = computed(() => captionAt(Infinity, ownCaptions.value, $frontmatter) !== '')
+/** The size of a picture that has no caption of its own leaves no room for the slide's. */
+const addsCaption = computed(() => hasCaption.value && !ownCaptions.value.some(Boolean))
 
 const isPortrait = usePortrait()
 const portrait = computed(() => (isPortrait.value ? picture.portrait : undefined))
 const width = computed(() => portrait.value?.size[0] ?? CANVAS.width)
 const scale = computed(() => (portrait.value ? 1 : CANVAS.width / picture.size[0]))
+const captionPlace = computed(() => (portrait.value ? PORTRAIT_CAPTION : CAPTION))
 const height = computed(
-  () => (portrait.value ?? picture).size[1] * scale.value + (addsCaption.value ? CAPTION_HEIGHT : 0),
-)
-const captionStyle = computed(() =>
-  portrait.value ? { y: height.value - 34, size: 28, lines: 2 } : { y: height.value - 22, size: 34 },
+  () => (portrait.value ?? picture).size[1] * scale.value + (addsCaption.value ? captionPlace.value.height : 0),
 )
 const pointOf = (x: number, y: number) => ({ x: x * scale.value, y: y * scale.value })
 const boxOf = ([x, y, w, h]: Bounds) => ({ ...pointOf(x, y), width: w * scale.value, height: h * scale.value })
@@ -52,19 +53,28 @@ const arrows = computed(() =>
 
 <template>
   <svg class="picture-drawing" :viewBox="`0 0 ${width} ${height}`" role="img" :aria-label="picture.alt">
-    <g v-for="{ id, box, label, tone, lost } in zones" :key="id" class="zone" aria-hidden="true">
-      <template v-if="tone === 'plain'">
-        <rect v-bind="box" rx="16" fill="var(--neutral-tint)" />
-        <KitText v-if="label" :text="label" :x="box.x + box.width / 2" :y="box.y + 36" :size="32" :width="box.width" />
-      </template>
-      <KitSite v-else :name="id" :title="label" :index="'abc'.indexOf(tone)" :box="box" :lost="lost" />
+    <KitText v-if="caption" :text="caption" v-bind="captionPlace.text" :width="width" anchor="start" regular />
+    <g :transform="`translate(0 ${hasCaption ? captionPlace.height : 0})`">
+      <g v-for="{ id, box, label, tone, lost } in zones" :key="id" class="zone" aria-hidden="true">
+        <template v-if="tone === 'plain'">
+          <rect v-bind="box" rx="16" fill="var(--neutral-tint)" />
+          <KitText
+            v-if="label"
+            :text="label"
+            :x="box.x + box.width / 2"
+            :y="box.y + 36"
+            :size="32"
+            :width="box.width"
+          />
+        </template>
+        <KitSite v-else :name="id" :title="label" :index="'abc'.indexOf(tone)" :box="box" :lost="lost" />
+      </g>
+      <PictureShape v-for="(shape, i) in frame.things" :key="i" :shape="shape" :box="boxOf(shape.at)" />
+      <g v-for="({ points, label, labelPoint, tone }, i) in arrows" :key="i">
+        <KitArrow :points="points" :tone="tone" />
+        <KitText v-if="label" :text="label" v-bind="labelPoint" :size="26" :tone="tone" />
+      </g>
     </g>
-    <PictureShape v-for="(shape, i) in frame.things" :key="i" :shape="shape" :box="boxOf(shape.at)" />
-    <g v-for="({ points, label, labelPoint, tone }, i) in arrows" :key="i">
-      <KitArrow :points="points" :tone="tone" />
-      <KitText v-if="label" :text="label" v-bind="labelPoint" :size="26" :tone="tone" />
-    </g>
-    <KitText v-if="caption" :text="caption" v-bind="captionStyle" :width="width" anchor="start" regular />
   </svg>
 </template>
 

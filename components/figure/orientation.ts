@@ -10,7 +10,7 @@ export interface Choose {
 export const chooseLandscape: Choose = <T>(landscape: T) => landscape
 export const choosePortrait: Choose = <T>(_landscape: T, portrait: T) => portrait
 
-/** The room under a slide's title. A caption takes the last 60 units, or 70 in portrait. */
+/** The room under a slide's title. With a caption, a picture draws in the first 476 units, or 736 in portrait. */
 export const fullSlide = (choose: Choose): Picture['size'] => choose([1168, 530], [600, 810])
 
 /** By default, a picture fills the slide and has no zones or arrows. */

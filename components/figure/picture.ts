@@ -77,7 +77,7 @@ export interface Step {
 export interface Picture {
   readonly alt: string
   readonly size: readonly [width: number, height: number]
-  /** Along the bottom edge: one line, or two in portrait. */
+  /** Above the drawing: one line, or two in portrait. */
   readonly caption?: string
   readonly zones: readonly Zone[]
   /** In drawing order: containers come before their contents. */

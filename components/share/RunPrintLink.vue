@@ -24,13 +24,10 @@ const RunAddress = defineAsyncComponent({ loader: () => import('./RunAddress.vue
 .print-links .run :is(.stage-row, .still-row) {
   padding-right: var(--print-link-room, 112px);
 }
-.print-links .run .run-caption.run-caption {
-  position: static;
-}
 .run .print-link.print-link {
   position: absolute;
   z-index: 2;
-  top: 0;
+  top: var(--caption-room, 40px);
   right: 0;
   width: 96px;
   margin: 0;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * The caption under a slide's simulation. It reserves the height of the longest of the slide's cues, so the drawing
+ * The caption above a slide's simulation. It reserves the height of the longest of the slide's cues, so the drawing
  * keeps its size between clicks.
  */
 import { computed } from 'vue'

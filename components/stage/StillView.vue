@@ -69,6 +69,9 @@ const hasPanel = computed(() => panel !== 'none' && !strip.value)
 </template>
 
 <style scoped>
+.run-caption {
+  order: -1;
+}
 .still-row {
   flex: 1;
   min-height: 0;
