@@ -59,7 +59,7 @@ it('draws the partition on both sides, and a second leader only in the store wit
   await flushPromises()
   expect(run.findAll('.link.cut')).toHaveLength(2)
   expect(onEachSide('.crown').map(crowns => crowns.length)).toEqual([1, 2])
-  expect(onEachSide('.consequence').map(([text]) => text === 'split brain')).toEqual([false, true])
+  expect(onEachSide('.consequence').map(([text]) => text === 'deux leaders')).toEqual([false, true])
 })
 
 it('applies a user action to both runs and hides the scenario’s captions', async () => {

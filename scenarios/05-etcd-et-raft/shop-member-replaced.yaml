@@ -1,4 +1,4 @@
-# A dead member is replaced: remove, add, start.
+# A dead member is replaced: remove it, then add a learner and start it.
 title: Remplacer un membre, commande par commande
 extends: ../commun/etcd-boutique.yaml
 
@@ -15,33 +15,38 @@ story:
   - plus: 6s
     act: { type: crash, member: m3 }
   - plus: 1.5s
-    cue: "m3 est mort. Le quorum tient, et une machine neuve attend : m4."
+    cue: 'm3 est mort. Le quorum tient, et une machine neuve attend : m4.'
     focus: [m3]
 
   - plus: 50ms
-    act: { type: ask, client: ops, call: { kind: member-add, name: m4 } }
-  - event: request-ended
-    where: { why: unhealthy }
+    act: { type: etcdctl, client: ops, line: 'etcdctl --endpoints=m1:2379 member add m4 --peer-urls=http://m4:2380' }
+  - event: command-ended
     plus: 20ms
-    cue: "Ajouter m4 d’abord ? Refusé : à quatre, il faudrait trois voix."
+    cue: 'Ajouter m4 d’abord ? Refusé : à quatre, il faudrait trois voix.'
     focus: [ops]
 
+  # The hexadecimal id is m3’s.
   - plus: 50ms
-    act: { type: ask, client: ops, call: { kind: member-remove, name: m3 } }
-  - event: request-ended
-    where: { outcome: ok }
+    act: { type: etcdctl, client: ops, line: 'etcdctl --endpoints=m1:2379 member remove b55822864e4c5298' }
+  - event: command-ended
     plus: 20ms
-    cue: "On retire d’abord m3 : il reste deux membres, et les deux répondent."
+    cue: 'On retire d’abord m3 : il reste deux membres, et les deux répondent.'
     focus: [m3]
+    expect: { voters.length: 2 }
 
   - plus: 50ms
-    act: { type: ask, client: ops, call: { kind: member-add, name: m4 } }
-  - event: request-ended
-    where: { outcome: ok }
+    act:
+      {
+        type: etcdctl,
+        client: ops,
+        line: 'etcdctl --endpoints=m1:2379 member add m4 --learner --peer-urls=http://m4:2380',
+      }
+  - event: command-ended
     plus: 70ms
-    act: { type: etcdctl, client: ops, line: etcd --name m4 --initial-cluster-state existing }
+    act: { type: start, member: m4, state: existing }
   - event: applied
     where: { member: m4 }
     plus: 50ms
-    cue: "On ajoute m4, qui démarre et reçoit le journal : trois voix sur trois."
+    cue: 'm4 entre comme learner : il copie le journal, sans voter.'
     focus: [m4]
+    expect: { members.m4.standing: learner, voters.length: 2 }

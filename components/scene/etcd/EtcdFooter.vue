@@ -1,22 +1,23 @@
 <script setup lang="ts">
 /**
- * Footer of the etcd drawing: the latest command on the left; the vote tally and the consequence for clients on the
- * right. A `half`-width drawing shows only whether data is consistent.
+ * Footer of the etcd drawing: the vote tally and the consequence for clients, beside a terminal if the latest activity
+ * is a command or a panic. A `half`-width drawing shows only whether data is consistent.
  */
 import { computed } from 'vue'
 import { useReword } from '../../../composables/wording/useReword.ts'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
-import KitIcon from '../kit/KitIcon.vue'
 import KitTally from '../kit/KitTally.vue'
 import KitTerminal from '../kit/KitTerminal.vue'
 import KitText from '../kit/KitText.vue'
 import { CANVAS, centreOf } from '../kit/layout.ts'
 import { stableComputed } from '../stable.ts'
-import type { Layout } from './layout.ts'
+import EtcdResult from './EtcdResult.vue'
+import { LOW_FOOTER, type Layout } from './layout.ts'
 import LostWrite from './LostWrite.vue'
-import { consequenceOf, consistencyOf, latestClientRequest } from './responses.ts'
-import { tallyOf } from './tally.ts'
-import { terminalLines } from './terminal.ts'
+import { consistencyOf, focusedConsequenceOf, latestClientRequest } from './responses.ts'
+import { talliesBySite, tallyOf } from './tally.ts'
+import TallyRow from './TallyRow.vue'
+import { needsTerminal, terminalLines } from './terminal.ts'
 
 const { view, layout, focus, half } = defineProps<{
   /** `note` is set only by the store without a quorum, to warn that it is not etcd. It replaces the tally. */
@@ -31,26 +32,28 @@ const TALLY_HEIGHT = 92
 const clientRequest = computed(() => latestClientRequest(view, focus))
 const lines = stableComputed(() => terminalLines(view, clientRequest.value))
 const reword = useReword()
-/** Under the logs, the terminal has a single line. A label may replace the command alone. */
+/** In a low footer, the terminal has a single line. A label may replace the command alone. */
 const joinedLine = computed(() => ({
   ...lines.value[0],
   text: lines.value.map(({ text }) => reword(text.trim())).join(' '),
 }))
-const hasOneLine = computed(() => layout.hasLogs && layout.width === CANVAS.width)
+const isWide = computed(() => layout.width === CANVAS.width)
+const isLow = computed(() => layout.footer.height === LOW_FOOTER)
+const hasTerminal = computed(() => needsTerminal(lines.value) && (isLow.value || layout.command.height > 0))
+const siteTallies = stableComputed(() => (isWide.value && !view.note ? talliesBySite(view) : []))
 const tally = stableComputed(() => tallyOf(view, focus, clientRequest.value?.request.member))
 const consequence = stableComputed(() =>
-  half ? consistencyOf(view) : consequenceOf(view, clientRequest.value?.request),
+  half ? consistencyOf(view) : focusedConsequenceOf(view, clientRequest.value?.request, focus),
 )
 const footerCentre = computed(() => centreOf(layout.footer))
-const voteMarksWidth = computed(() => Math.min(126, 42 * tally.value.total))
 
 /** A lost write takes the whole footer while the caption is about its client. */
 const lostWrite = computed(() => {
-  if (!clientRequest.value || layout.width < CANVAS.width) return null
+  if (!clientRequest.value || !isWide.value) return null
   const { client, request } = clientRequest.value
   if (!request.lost || !focus?.includes(client.name)) return null
   const { x, y, shape, scale } = layout.members[request.member]
-  const from = layout.hasLogs ? undefined : { x, y: y + (shape.valueY + 34) * scale }
+  const from = isLow.value ? undefined : { x, y: y + (shape.valueY + 34) * scale }
   return { request, y: footerCentre.value.y, from }
 })
 </script>
@@ -58,7 +61,7 @@ const lostWrite = computed(() => {
 <template>
   <g class="footer" aria-hidden="true">
     <LostWrite v-if="lostWrite" v-bind="lostWrite" />
-    <KitTerminal v-else-if="hasOneLine" :box="layout.footer" :lines="[joinedLine]" />
+    <KitTerminal v-else-if="hasTerminal && isLow" :box="layout.footer" :lines="[joinedLine]" />
     <KitText
       v-else-if="half"
       class="consequence"
@@ -75,42 +78,28 @@ const lostWrite = computed(() => {
     >
       <KitTally v-bind="tally" :width="400" />
     </g>
-    <template v-else>
+    <template v-else-if="hasTerminal">
       <KitTerminal :box="layout.command" :lines="lines" />
-      <g :transform="`translate(${layout.result.x} ${centreOf(layout.result).y})`">
-        <KitText
-          v-if="view.note"
-          class="note"
-          :text="view.note"
-          :y="-30"
-          :size="24"
-          :width="layout.result.width"
-          :lines="2"
-          anchor="start"
-          tone="bad"
-        />
-        <template v-else>
-          <KitTally v-bind="tally" text="" :x="voteMarksWidth / 2" :y="-4" :width="voteMarksWidth" />
-          <KitText
-            :text="tally.text"
-            :x="voteMarksWidth + 10"
-            :y="-28"
-            :width="layout.result.width - voteMarksWidth - 10"
-            anchor="start"
-          />
-        </template>
-        <KitIcon :name="consequence.icon" :x="25" :y="26" :size="50" :tone="consequence.tone" />
-        <KitText
-          class="consequence"
-          :text="consequence.text"
-          :tone="consequence.tone"
-          :x="58"
-          :y="26"
-          :size="40"
-          :width="layout.result.width - 58"
-          anchor="start"
-        />
-      </g>
+      <EtcdResult :box="layout.result" :tally="tally" :consequence="consequence" :note="view.note" />
     </template>
+    <template v-else-if="siteTallies.length > 0">
+      <TallyRow
+        v-for="each in siteTallies"
+        :key="each.site"
+        :tally="each"
+        :x="layout.sites[each.site].x"
+        :y="footerCentre.y"
+        :width="layout.sites[each.site].width"
+        :size="each.votes > each.total / 2 ? 48 : 36"
+        :tone="each.votes > each.total / 2 ? 'good' : 'bad'"
+      />
+    </template>
+    <EtcdResult
+      v-else
+      :box="isWide ? layout.footer : layout.result"
+      :tally="tally"
+      :consequence="consequence"
+      :note="view.note"
+    />
   </g>
 </template>

@@ -6,6 +6,7 @@
 import { computed } from 'vue'
 import type { EtcdView, MemberView } from '../../../sim/worlds/etcd/view/view.ts'
 import { matchesMessageMode } from '../message-filter.ts'
+import KitIcon from '../kit/KitIcon.vue'
 import KitLink from '../kit/KitLink.vue'
 import KitSite from '../kit/KitSite.vue'
 import { linkName, type LinkEnds } from '../kit/layout.ts'
@@ -79,6 +80,13 @@ const memberCuts = computed(() =>
 const electionTimerProgress = ({ status, standing, elapsed, timeout }: MemberView) =>
   status === 'up' && standing === 'voter' && timeout > 0 && (detail || !view.served.can) ? elapsed / timeout : undefined
 
+const isCloud = (site: string) => site.toLowerCase() === 'cloud'
+/** At the right end of the roof. */
+function cloudPlace(site: string) {
+  const { x, y, width } = layout.value.sites[site]
+  return { x: x + width - 34, y: y + 38, size: 44 }
+}
+
 function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
   const sites = view.members.filter(m => m.name === from || m.name === to).map(m => m.site)
   return siteLinks.value.some(link => link.cut !== 'none' && sites.includes(link.from) && sites.includes(link.to))
@@ -97,7 +105,9 @@ function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
       :highlight="focus?.includes(name)"
       :interactive="interactive"
       @open="openMenu({ kind: 'site', name }, { x: layout.sites[name].x + 80, y: layout.sites[name].y + 40 })"
-    />
+    >
+      <KitIcon v-if="isCloud(name) && !lostSites.includes(name)" name="cloud" v-bind="cloudPlace(name)" tone="white" />
+    </KitSite>
     <!--
       Messages pass under links, members and clients, which stay readable and clickable. A slide paused on a caption
       (`focus` without `detail`) hides the unlabelled ones; the lab page keeps them.

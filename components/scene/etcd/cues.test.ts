@@ -10,9 +10,9 @@ import { cuesOf } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { memberStatuses } from './member-status.ts'
-import { isOutdated, latestClientRequest, responseTo } from './responses.ts'
-import { tallyOf } from './tally.ts'
-import { terminalLines } from './terminal.ts'
+import { focusedConsequenceOf, isOutdated, latestClientRequest, responseTo } from './responses.ts'
+import { talliesBySite, tallyOf } from './tally.ts'
+import { needsTerminal, terminalLines } from './terminal.ts'
 import { isSiteLost } from './labels.ts'
 
 const scenarios = scenariosOfWorld('etcd')
@@ -31,6 +31,8 @@ function sceneAt(id: string, cue: number) {
     members: Object.fromEntries(memberStatuses(view, at, focus).map(status => [status.name, status])),
     tally: tallyOf(view, focus, clientRequest?.request.member),
     request: clientRequest?.request,
+    consequence: focusedConsequenceOf(view, clientRequest?.request, focus).text,
+    hasTerminal: needsTerminal(terminalLines(view, clientRequest)),
     terminal: terminalLines(view, clientRequest).map(line => line.text),
   }
 }
@@ -57,6 +59,17 @@ it.each([
   const { tally } = sceneAt(id, cue)
   expect(tally.votes).toBe(votes)
   expect(tally.text).toContain(side)
+})
+
+it('counts the votes of each site while their link is cut, but not when one is lost', () => {
+  const votesAt = (cue: number) => talliesBySite(sceneAt('shop-two-one', cue).view).map(t => `${t.site}: ${t.votes}`)
+  expect([0, 2, 4].map(votesAt)).toEqual([[], [], ['A: 2', 'B: 1']])
+})
+
+it('gives a write’s duration only when the cue is about a link', () => {
+  const { consequence, request } = sceneAt('shop-latency', 1)
+  expect(consequence).toContain(String(Math.ceil((request!.answeredAt - request!.sentAt) / 1_000)))
+  expect(sceneAt('shop-two-one', 3).consequence).not.toMatch(/\d/)
 })
 
 it('shows a write as committed before the third member has it', () => {
@@ -117,6 +130,7 @@ it('marks a site as lost after a site failure, but not when its members were sto
 it.each([
   // 'local' is a serializable read that may be out of date, 'stale' one that is, and 'lost' a discarded write.
   ['shop-reads', 2, 'stale'],
+  ['shop-reads', 3, 'unknown'],
   ['shop-quorum-lost', 2, 'local'],
   ['shop-write-lost', 4, 'lost'],
   ['shop-force-new-cluster', 2, 'lost'],
@@ -145,6 +159,16 @@ describe('the terminal', () => {
     ['shop-member-replaced', 1, 'etcdserver: unhealthy cluster'],
   ])('in %s at cue %i shows %s', (id, cue, text) => {
     expect(sceneAt(id, cue).terminal.join(' ')).toContain(text)
+  })
+
+  it.each([
+    ['shop-write', 4, false],
+    ['shop-two-one', 2, false],
+    ['shop-vm-snapshot', 1, false],
+    ['shop-vm-snapshot', 2, true],
+    ['shop-member-replaced', 1, true],
+  ])('is needed only for an operator’s command or a panic: %s at cue %i, %s', (id, cue, isNeeded) => {
+    expect(sceneAt(id, cue).hasTerminal).toBe(isNeeded)
   })
 
   it('fits in 42 columns at every cue of the talk', () => {

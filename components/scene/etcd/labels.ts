@@ -121,3 +121,6 @@ export function abbreviateEntry(label: string): string {
   const value = label.slice(label.indexOf('=') + 1)
   return value.length <= 3 ? value : `${value.slice(0, 2)}…`
 }
+
+/** Such a client stands for kubectl and the API server that it talks to. */
+export const isKubectl = ({ name }: { readonly name: string }) => name.startsWith('kubectl')

@@ -11,6 +11,7 @@ import {
   type Point,
   type SceneLayout,
 } from '../kit/layout.ts'
+import { isKubectl } from './labels.ts'
 
 interface SiteOccupant {
   readonly name: string
@@ -31,6 +32,8 @@ export type Format = 'slide' | 'detail' | 'portrait' | 'half' | 'narrow'
 /** A member's size before scaling. `centreY` is from the top of its cell; `stateY` and `valueY` from that centre. */
 const FULL_SHAPE = { radius: 48, centreY: 100, stateY: 78, valueY: 122, height: 270, compact: false }
 const COMPACT_SHAPE = { radius: 36, centreY: 76, stateY: 62, valueY: 101, height: 198, compact: true }
+/** Above a footer that has no room for a terminal. */
+const TALL_SHAPE = { ...FULL_SHAPE, radius: 60, centreY: 124, stateY: 92, valueY: 140, height: 326 }
 /** Without clients nothing is written, so the circle takes the value's room. */
 const LARGE_SHAPE = { ...FULL_SHAPE, radius: 64, centreY: 126, stateY: 94, valueY: 126 }
 /** `valueY` is that of the log's first line. */
@@ -61,13 +64,15 @@ export interface ClientPlace extends Point {
 }
 
 export interface Layout extends SceneLayout {
-  /** The logs take the room of each member's value, and of most of the footer. */
+  /** The logs take the room of each member's value. */
   readonly hasLogs: boolean
   readonly members: Readonly<Record<string, MemberPlace>>
   readonly clients: Readonly<Record<string, ClientPlace>>
 }
 
 const MEMBER_MIN_WIDTH = 136
+/** The height of a footer with a single line. */
+export const LOW_FOOTER = 64
 const CLIENT_COLUMN = { width: 136, height: 134 }
 const CLIENT_ROW = { width: 160, height: 84 }
 const HALF_WIDTH_OPTIONS = { canvas: { width: 568, height: 452 }, gap: 36, footer: 56, commandWidth: 0 }
@@ -82,11 +87,10 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
   const hasClientsBelow = format === 'detail' || format === 'half' || format === 'narrow'
   const hasLogs =
     placement.drawLogs === true && placement.clients.length > 0 && (!hasClientsBelow || format === 'narrow')
-  const usualShape = hasLogs
-    ? LOG_SHAPE
-    : format === 'slide' && placement.clients.length === 0
-      ? LARGE_SHAPE
-      : SHAPES[format]
+  // kubectl only ever applies the same file, so its command needs no terminal.
+  const hasOnlyKubectl = format !== 'detail' && placement.clients.every(isKubectl)
+  const slideShape = placement.clients.length === 0 ? LARGE_SHAPE : hasOnlyKubectl ? TALL_SHAPE : FULL_SHAPE
+  const usualShape = hasLogs ? LOG_SHAPE : format === 'slide' ? slideShape : SHAPES[format]
   const membersIn = (site: string) => placement.members.filter(m => m.site === site)
   const clientsIn = (site: string) => placement.clients.filter(c => c.site === site)
   const clientsHeight = hasClientsBelow && placement.clients.length > 0 ? CLIENT_ROW.height : 0
@@ -101,8 +105,8 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
       if (portrait) return usualShape.height * (membersIn(site).length > 4 ? 2 : 1)
       return format === 'detail' ? usualShape.height + clientsHeight : 0
     },
-    ...(placement.clients.length === 0 && { commandWidth: 0 }),
-    ...(hasLogs && { footer: 64 }),
+    ...((placement.clients.length === 0 || (hasOnlyKubectl && !hasLogs)) && { commandWidth: 0 }),
+    ...((hasLogs || usualShape === TALL_SHAPE) && { footer: LOW_FOOTER }),
     ...(portrait && { footer: 104 }),
     ...(format === 'half' && HALF_WIDTH_OPTIONS),
   })
@@ -120,7 +124,8 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
         ? splitLeft(interior, clientsWidth).reverse()
         : splitLeft(interior, interior.width - clientsWidth)
     // The third site is lower than the others, and scaling a full shape down would make its labels too small.
-    const shape = usualShape === FULL_SHAPE && memberArea.height < 0.9 * FULL_SHAPE.height ? COMPACT_SHAPE : usualShape
+    const smallerShape = usualShape === TALL_SHAPE ? FULL_SHAPE : usualShape === FULL_SHAPE ? COMPACT_SHAPE : usualShape
+    const shape = memberArea.height < 0.9 * usualShape.height ? smallerShape : usualShape
     for (const { name, cell, scale } of packInGrid(membersIn(site), memberArea, {
       ...shape,
       width: MEMBER_MIN_WIDTH,

@@ -2,6 +2,7 @@
 import { plural } from '../../../composables/plural.ts'
 import type { ClientView, EtcdView, RequestView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { IconName } from '../kit/icons.ts'
+import { linkName } from '../kit/layout.ts'
 import type { Tone } from '../kit/tones.ts'
 import { NORMAL_WAIT_MICROS } from '../serving-verdict.ts'
 import { hasQuorum, isLeader } from './tally.ts'
@@ -13,12 +14,13 @@ export interface ClientRequest {
 }
 
 /** What the cluster's state means for its users, such as « écritures bloquées ». */
-interface Consequence {
+export interface Consequence {
   readonly text: string
   readonly tone: Tone
   readonly icon: IconName
 }
 
+const COMMITTED = 'écriture commitée'
 const NO_ANSWER = 'sans réponse'
 
 /** `word` is shown on slides, and `mark` after the request in the detailed view. `local` is a serializable read. */
@@ -47,10 +49,13 @@ function responseKind({
   seen,
   alone: isSerializable,
   outcome,
+  ended,
 }: RequestView): keyof typeof RESPONSES {
   if (lost) return 'lost'
   if (stale || missedValue !== undefined) return 'stale'
   if (kind === 'watch') return seen ? 'notified' : 'watching'
+  // A read changes nothing, so the simulator counts its timeout as a plain failure. Nobody refused it.
+  if (outcome === 'failed' && ended === 'deadline') return 'unknown'
   return isSerializable && outcome === 'ok' ? 'local' : outcome
 }
 
@@ -79,7 +84,7 @@ export function consequenceOf(view: EtcdView, request?: RequestView): Consequenc
   const badConsequence = (text: string, icon: IconName = 'smiley-sad'): Consequence => ({ text, tone: 'bad', icon })
   const kind = request && responseKind(request)
   if (request?.lost) return badConsequence(`${formatKeyValue(request.label)} perdue`)
-  if (isSplitBrain(view)) return badConsequence('split brain', 'warning')
+  if (isSplitBrain(view)) return badConsequence(leadersDisagree(view) ? 'deux vérités' : 'deux leaders', 'warning')
   if (kind === 'stale') return badConsequence('lecture périmée', 'clock')
   if (!view.served.can)
     return kind === 'local' ? badConsequence('peut-être périmée', 'clock') : badConsequence('écritures bloquées')
@@ -97,9 +102,26 @@ export function consequenceOf(view: EtcdView, request?: RequestView): Consequenc
   const successfulKind = isCurrent && kind === 'ok' ? request.kind : undefined
   if (view.missingWrites && !successfulKind)
     return badConsequence(plural(view.missingWrites, 'écriture perdue', 'écritures perdues'))
-  const text =
-    successfulKind === 'write' ? 'écriture commitée' : successfulKind === 'read' ? 'lecture à jour' : 'on peut écrire'
+  const text = successfulKind === 'write' ? COMMITTED : successfulKind === 'read' ? 'lecture à jour' : 'on peut écrire'
   return { text, tone: 'good', icon: 'smiley' }
+}
+
+/** While all is well, prefers what the caption is about: a member that forgot or does not vote, or a link's latency. */
+export function focusedConsequenceOf(
+  view: EtcdView,
+  request?: RequestView,
+  focus?: readonly string[] | null,
+): Consequence {
+  const consequence = consequenceOf(view, request)
+  if (consequence.tone !== 'good') return consequence
+  const member = view.members.find(({ name }) => focus?.includes(name))
+  if (member?.status === 'down' && member.diskChange?.kind === 'rolled-back')
+    return { text: `${member.name} a oublié`, tone: 'bad', icon: 'camera' }
+  if (member && view.learners.includes(member.name))
+    return { text: `${member.name} ne vote pas`, tone: 'warning', icon: 'hourglass-medium' }
+  const isAboutLatency = view.links.some(link => link.cut === 'none' && focus?.includes(linkName(link)))
+  if (!isAboutLatency || !request || consequence.text !== COMMITTED) return consequence
+  return { ...consequence, text: `commitée en ${Math.ceil((request.answeredAt - request.sentAt) / 1_000)}\u00A0ms` }
 }
 
 /** The consequence of each client's latest request, leaving out those that have just been sent. */
@@ -121,6 +143,11 @@ export function consistencyOf(view: EtcdView): Consequence {
   const lostWrite = view.clients.flatMap(client => client.requests).findLast(r => r.lost && r.outcome === 'ok')
   const consequence = consequenceOf(view, lostWrite)
   return consequence.tone === 'good' ? { ...consequence, text: 'une seule vérité' } : consequence
+}
+
+function leadersDisagree({ members }: EtcdView): boolean {
+  const lastWrites = members.filter(isLeader).map(m => m.log.findLast(e => e.write && e.committed)?.label)
+  return new Set(lastWrites).size > 1
 }
 
 /** Whether several leaders can each commit. A deposed leader that has not heard of its successor cannot. */

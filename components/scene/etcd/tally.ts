@@ -2,7 +2,7 @@
 import { majorityOf } from '../../../sim/raft/quorum.ts'
 import type { EtcdView, MemberView } from '../../../sim/worlds/etcd/view/view.ts'
 
-interface Tally {
+export interface Tally {
   readonly votes: number
   readonly total: number
   readonly text: string
@@ -66,6 +66,21 @@ export function tallyOf(view: EtcdView, focus?: readonly string[] | null, contac
   // A leader that was just elected has a majority's votes, although no follower knows it yet.
   const followerCount = reachable.filter(m => m.leader === member.name).length
   return tallyFor(Math.max(followerCount, Math.min(reachable.length, member.votes.needed)))
+}
+
+/** One tally for each of two running sites whose link is cut both ways. Otherwise empty. */
+export function talliesBySite(view: EtcdView): (Tally & { readonly site: string })[] {
+  const tallies = view.sites.flatMap(site => {
+    const running = view.members.filter(m => m.site === site && m.status === 'up' && m.standing === 'voter')
+    const member = running.find(isLeader) ?? running.at(0)
+    if (!member || partitionSideName(view, member) !== site) return []
+    const [votes, total] = [reachableVoters(view, member).length, votersOf(view, member).length]
+    const withQuorum = isLeader(member) ? `${site} continue d’écrire` : `${site} attend un leader`
+    const text = hasQuorum(view, member) ? withQuorum : `${votes} voix, il en faut ${majorityOf(total)}`
+    return { site, votes, total, text }
+  })
+  const isCut = view.links.some(link => link.kind === 'site' && link.cut === 'both')
+  return isCut && view.sites.length === 2 && tallies.length === 2 ? tallies : []
 }
 
 /** Names a member's side of a partition by its site, or by the member if that is ambiguous. Empty without one. */

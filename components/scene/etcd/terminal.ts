@@ -3,7 +3,7 @@ import type { ConsoleCommandView } from '../../../sim/worlds/etcd/console/consol
 import type { ClientView, EtcdView, MemberView, RequestView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { TerminalLine } from '../kit/text.ts'
 import type { ClientRequest } from './responses.ts'
-import { lastActivityAt, formatKeyValue } from './labels.ts'
+import { isKubectl, lastActivityAt, formatKeyValue } from './labels.ts'
 
 /** Something that the terminal can show, and when it happened, µs. */
 interface Activity {
@@ -16,11 +16,17 @@ const MAX_ROWS = 3
 /** Flags that only give addresses and paths. They are replaced by an ellipsis; the console panel shows them. */
 const ADDRESS_FLAGS = / --(endpoints|peer-urls|data-dir|initial-(cluster|cluster-token|advertise-peer-urls))[= ]\S+/g
 
+/** Starts a console comment that stands for a shell command outside the simulator. */
+const SHELL_PREFIX = '# $ '
+
+/** Comments alone do not need a terminal: the caption and the drawing say as much. */
+export const needsTerminal = (lines: readonly TerminalLine[]) => lines.some(({ kind }) => kind !== 'output')
+
 export function terminalLines(view: EtcdView, clientRequest?: ClientRequest): readonly TerminalLine[] {
   // On a tie the last one wins, so a typed command hides the request that it sent.
   const activities: Activity[] = [
-    // An empty prompt, older than any real activity.
-    { at: -1, lines: [{ kind: 'command', text: '' }] },
+    // Older than any real activity.
+    { at: -1, lines: [] },
     ...(clientRequest ? [requestActivity(view, clientRequest)] : []),
     ...view.members.flatMap(member => memberActivities(view, member)),
     ...view.clients.flatMap(client => shutdownActivities(view, client)),
@@ -40,19 +46,23 @@ function consoleActivity(commands: readonly ConsoleCommandView[]): Activity {
 function shutdownActivities({ members }: EtcdView, { name, site, stoppedAt }: ClientView): Activity[] {
   if (stoppedAt === undefined) return []
   const stopped = members.filter(m => m.site === site && m.status === 'down' && m.hasData)
-  const processes = [name.startsWith('kubectl') ? 'kube-apiserver' : name, ...stopped.map(m => `etcd sur ${m.name}`)]
+  const processes = [isKubectl({ name }) ? 'kube-apiserver' : name, ...stopped.map(m => `etcd sur ${m.name}`)]
   return [{ at: stoppedAt, lines: processes.flatMap(process => wrap(`# arrêt : ${process}`, 'output')) }]
 }
 
 function commandActivity({ at, endedAt, line, output, exit }: ConsoleCommandView): Activity {
+  if (line.startsWith(SHELL_PREFIX)) return { at, lines: wrap(line.slice(SHELL_PREFIX.length), 'command') }
   if (line.startsWith('#')) return { at, lines: wrap(line, 'output') }
   const shortLine = line.replace(ADDRESS_FLAGS, '')
   const firstOutputLine = output.at(0)?.text ?? ''
-  // Long output, such as a table, is left to the console panel.
+  // A table is left to the console panel.
   const result =
     exit > 0
       ? wrap(output.at(-1)?.text ?? '', 'error')
-      : wrap(firstOutputLine.length <= MAX_COLUMNS ? firstOutputLine : '', 'output')
+      : wrap(
+          firstOutputLine.length <= MAX_COLUMNS || firstOutputLine.startsWith('Member ') ? firstOutputLine : '',
+          'output',
+        )
   return {
     at: Math.max(at, endedAt),
     lines: [...wrap(shortLine === line ? line : `${shortLine} …`, 'command'), ...result],
@@ -73,18 +83,20 @@ function memberActivities(view: EtcdView, { name, diskChange, panic }: MemberVie
   return [{ at: panic.at, lines: wrap(message, 'error') }]
 }
 
-/** A client whose name starts with "kubectl" stands for kubectl and the API server that it talks to. */
 function requestActivity(view: EtcdView, { client, request }: ClientRequest): Activity {
-  const isApply = client.name.startsWith('kubectl') && request.call.kind === 'put'
-  const command = isApply ? 'kubectl apply -f boutique.yaml' : commandFor(request)
-  return {
-    at: lastActivityAt(request),
-    lines: [
-      ...(isApply ? recoveryCommand(view) : []),
-      ...wrap(command, 'command'),
-      ...responseLines(request, view.served),
-    ],
-  }
+  const lines =
+    isKubectl(client) && request.call.kind === 'put'
+      ? applyLines(view, request)
+      : [...wrap(commandFor(request), 'command'), ...responseLines(request, view.served)]
+  return { at: lastActivityAt(request), lines }
+}
+
+/** `kubectl apply` is shown only as the proof that a recovery worked. */
+function applyLines(view: EtcdView, { outcome }: RequestView): TerminalLine[] {
+  const recovery = recoveryCommand(view)
+  if (recovery.length === 0) return []
+  const output = outcome === 'ok' ? 'deployment.apps/boutique configured' : ''
+  return [...recovery, ...wrap('kubectl apply -f boutique.yaml', 'command'), ...wrap(output, 'success')]
 }
 
 /** While a recovered member is alone, the command that recovered it stays above the write that proves it worked. */
@@ -122,12 +134,12 @@ function commandFor({ call, label }: RequestView): string {
 function responseLines(request: RequestView, served: EtcdView['served']): TerminalLine[] {
   const { call, label, outcome, error, found, instead: missedValue, seen, missed } = request
   if (call.kind === 'watch') return missed ? wrap(`# n’a pas vu ${missed}`, 'error') : wrap(seen ?? '', 'success')
-  if (outcome === 'failed') return wrap(error, 'error')
+  if (outcome === 'failed') return wrap(`Error: ${error}`, 'error')
   const subject = call.kind === 'put' ? `${formatKeyValue(label)} · ` : ''
   if (outcome === 'waiting') return wrap(`# ${subject}en attente…`, 'output')
   if (outcome === 'unknown') return wrap(`# ${subject}sans réponse`, 'error')
-  if (missedValue !== undefined) return wrap(`${found ?? ''} # au lieu de ${missedValue}`, 'error')
-  if (call.kind === 'range') return wrap(found ?? '', 'output')
+  if (call.kind === 'range')
+    return found === undefined ? [] : [...wrap(call.key, 'output'), ...wrap(found, missedValue ? 'error' : 'output')]
   if (!served.can && request.answeredAt < served.since) return wrap(`# ${subject}avant la panne`, 'output')
   return wrap(`# ${subject}OK en ${Math.ceil((request.answeredAt - request.sentAt) / 1_000)} ms`, 'success')
 }

@@ -6,6 +6,7 @@ export const ICON_NAMES = [
   'camera',
   'check-circle',
   'clock',
+  'cloud',
   'crown',
   'database',
   'desktop-tower',

@@ -5,6 +5,7 @@ import arrowsSplit from '@phosphor-icons/core/fill/arrows-split-fill.svg?raw'
 import camera from '@phosphor-icons/core/fill/camera-fill.svg?raw'
 import checkCircle from '@phosphor-icons/core/fill/check-circle-fill.svg?raw'
 import clock from '@phosphor-icons/core/fill/clock-fill.svg?raw'
+import cloud from '@phosphor-icons/core/fill/cloud-fill.svg?raw'
 import crown from '@phosphor-icons/core/fill/crown-fill.svg?raw'
 import database from '@phosphor-icons/core/fill/database-fill.svg?raw'
 import desktopTower from '@phosphor-icons/core/fill/desktop-tower-fill.svg?raw'
@@ -42,6 +43,7 @@ const FILES: Record<IconName, string> = {
   'camera': camera,
   'check-circle': checkCircle,
   'clock': clock,
+  'cloud': cloud,
   'crown': crown,
   'database': database,
   'desktop-tower': desktopTower,
