@@ -116,8 +116,12 @@ describe('in the speakers’ own words', () => {
   })
 
   it.each([
-    ['print?print=true', '.print-slide-container .lanes', ['Zscène', 'Zgraphique', 'Ztableau']],
-    ['handout', '.interactive .still .lanes', ['Zscène', 'Zgraphique', 'Ztableau', 'deployment portail-des-sinistres']],
+    ['print?print=true', '.print-slide-container .recovery', ['Zscène', 'Zgraphique', 'Ztableau']],
+    [
+      'handout',
+      '.interactive .still .recovery',
+      ['Zscène', 'Zgraphique', 'Ztableau', 'deployment portail-des-sinistres'],
+    ],
     ['fiche', '.sheet .measured', ['Du portail des sinistres', 'Trois zones']],
     ['presenter/site-eteint', '.slidev-note', ['Un portail des sinistres, trois pods']],
     ['site-eteint?replay', '.spoken', ['Zscène', 'Un portail des sinistres, trois pods']],

@@ -59,8 +59,9 @@ function drop(member: string, where: Point): void {
       role="group"
       aria-label="Les sites et leurs control planes"
     >
+      <!-- A single site is not drawn: the board is then about numbers, wherever the control planes are. -->
       <KitSite
-        v-for="(site, i) in board.sites"
+        v-for="(site, i) in board.sites.length > 1 ? board.sites : []"
         :key="site"
         :name="site"
         :index="i"

@@ -31,7 +31,7 @@ const countOn = (site: string) => board.controlPlanes.filter(c => c.site === sit
     <p class="verdict" :class="{ stopped: !bet && !votes.hasQuorum }" role="status">{{ verdict }}</p>
     <PointerControls v-if="live" class="manual-controls">
       <div v-for="site in board.sites" :key="site" class="site" role="group" :aria-label="siteLabel(site)">
-        <b>{{ site }} : {{ countOn(site) }}</b>
+        <b v-if="board.sites.length > 1">{{ site }} : {{ countOn(site) }}</b>
         <OutlinedButton
           :aria-label="`Un control plane de moins sur ${site}`"
           :disabled="countOn(site) === 0 || board.controlPlanes.length === 1"
@@ -46,7 +46,7 @@ const countOn = (site: string) => board.controlPlanes.filter(c => c.site === sit
         >
           +
         </OutlinedButton>
-        <OutlinedButton class="wide" @click="emit('move', { type: 'toggle-site', site })">
+        <OutlinedButton v-if="board.sites.length > 1" class="wide" @click="emit('move', { type: 'toggle-site', site })">
           {{ board.lostSites.includes(site) ? `Rétablir ${site}` : `Perdre ${site}` }}
         </OutlinedButton>
       </div>
@@ -83,6 +83,9 @@ const countOn = (site: string) => board.controlPlanes.filter(c => c.site === sit
   font-size: 25px;
   font-weight: 600;
   line-height: 1.15;
+}
+.panel:not(.several-sites) .verdict {
+  font-size: 30px;
 }
 .panel .manual-controls {
   display: grid;

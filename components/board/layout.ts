@@ -14,10 +14,13 @@ export function boardLayout({ sites, controlPlanes }: Board, isPortrait = false)
   const voters: Record<string, VoterPlace> = {}
   for (const site of sites) {
     const names = controlPlanes.filter(each => each.site === site).map(({ name }) => name)
-    const interior = interiorOf(layout.sites[site])
+    const interior = sites.length === 1 ? layout.sites[site] : interiorOf(layout.sites[site])
     const columns = interior.width / names.length >= 100 ? names.length : Math.ceil(names.length / 2)
     grid(interior, names.length, columns).forEach((cell, i) => {
-      voters[names[i]] = { ...centreOf(cell), r: Math.min(64, cell.width / 2 - 6, cell.height / 2 - 6) }
+      voters[names[i]] = {
+        ...centreOf(cell),
+        r: Math.min(sites.length === 1 ? 88 : 64, cell.width / 2 - 6, cell.height / 2 - 6),
+      }
     })
   }
   return { ...layout, height, voters }

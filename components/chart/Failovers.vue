@@ -4,7 +4,7 @@
  * Slidev click adds simulated ones as bars. The simulations also run in print and previews.
  */
 import { computed, watchEffect } from 'vue'
-import { useSlideContext } from '../../composables/slidev.ts'
+import { useIsDisplayed, useSlideContext } from '../../composables/slidev.ts'
 import { useStudy } from '../../composables/study/useStudy.ts'
 import FailoverChart from './FailoverChart.vue'
 import StudyBar from './StudyBar.vue'
@@ -21,8 +21,11 @@ const studies = [false, true].map(preVote => ({
   study: useStudy<'failovers'>({ kind: 'failovers', preVote, runs }),
 }))
 const showsSimulated = computed(() => $clicks.value > 0)
+const isDisplayed = useIsDisplayed()
+// Started before the click, so that the bars are complete when they appear.
 watchEffect(() => {
-  if (showsSimulated.value) for (const { study } of studies) if (study.state.value === 'idle') study.start()
+  if (showsSimulated.value || isDisplayed.value)
+    for (const { study } of studies) if (study.state.value === 'idle') study.start()
 })
 const ended = computed(() => studies.every(({ study }) => ['done', 'stopped', 'failed'].includes(study.state.value)))
 </script>

@@ -5,21 +5,24 @@
  */
 import { computed } from 'vue'
 import type { Layout } from '../../sim/study/layout.ts'
-import { nameOf, votesWithout } from '../../composables/study/survival.ts'
+import { nameOf, votesWithout, yearlyDowntimeMinutes } from '../../composables/study/survival.ts'
+import KitChip from '../scene/kit/KitChip.vue'
 import KitIcon from '../scene/kit/KitIcon.vue'
 import KitText from '../scene/kit/KitText.vue'
-import { TILE_WIDTH, tileSites } from './tile-layout.ts'
+import { downtimeText } from './number-formats.ts'
+import { CARD_HEIGHT, TILE_WIDTH, tileSites, type CardPlace } from './tile-layout.ts'
 import TileSite from './TileSite.vue'
 
 const { layout, revealed } = defineProps<{
   layout: Layout
+  place: CardPlace
   /** If false, the indicators show a question mark. */
   revealed: boolean
   proposed?: boolean
-  /** Formatted yearly downtime; empty to hide it. */
-  downtime?: string
+  showsDowntime: boolean
 }>()
 
+const SITES_SCALE = 1.3
 const INDICATORS = {
   off: { name: 'question', tone: 'quiet' },
   holds: { name: 'check-circle', tone: 'good' },
@@ -43,66 +46,38 @@ const safe = computed(() => revealed && sites.value.every(site => site.keepsQuor
 </script>
 
 <template>
-  <div class="tile" :class="{ safe, room: proposed }">
-    <p>
-      <strong>{{ nameOf(layout) }}</strong><span v-if="proposed" class="yours">vous</span>
-    </p>
-    <svg :viewBox="`0 -3 ${TILE_WIDTH} 124`" aria-hidden="true">
+  <g
+    class="tile"
+    :class="{ safe, room: proposed }"
+    :transform="`translate(${place.x} ${place.y}) scale(${place.scale})`"
+  >
+    <rect
+      :x="2 - place.width / 2"
+      :width="place.width - 4"
+      :height="CARD_HEIGHT"
+      rx="16"
+      :fill="safe ? 'var(--good-tint)' : 'var(--surface)'"
+      :stroke="proposed ? 'var(--gold)' : safe ? 'var(--good)' : 'var(--rule)'"
+      :stroke-width="proposed ? 8 : 4"
+    />
+    <KitText class="name" :text="nameOf(layout)" :y="38" :size="52" />
+    <KitChip v-if="proposed" text="vous" :x="place.width / 2 - 46" :size="24" tone="gold" round />
+    <g :transform="`translate(0 72) scale(${SITES_SCALE}) translate(${-TILE_WIDTH / 2} 0)`">
       <TileSite v-for="({ box, voters, state, name }, index) in sites" :key="name" :index="index" :box="box">
         <circle v-for="(dot, i) in voters" :key="i" v-bind="dot" fill="var(--ink)" />
         <KitIcon :class="state" v-bind="INDICATORS[state]" :y="39" :size="40" />
-        <KitText :text="`sans ${name}`" :y="67" :size="19" regular />
+        <KitText :text="`sans ${name}`" :y="69" :size="19" regular />
       </TileSite>
-    </svg>
-    <p class="downtime">
-      <template v-if="downtime"
-        ><b class="figure">{{ downtime }}</b> d’arrêt/an</template
-      >
-    </p>
-  </div>
+    </g>
+    <template v-if="showsDowntime">
+      <KitText
+        class="downtime"
+        :text="downtimeText(yearlyDowntimeMinutes(layout))"
+        :y="264"
+        :size="68"
+        :tone="safe ? 'good' : 'bad'"
+      />
+      <KitText text="d’arrêt par an" :y="308" :size="24" regular />
+    </template>
+  </g>
 </template>
-
-<style scoped>
-.tile {
-  padding: 0 6px;
-  border: 3px solid var(--rule);
-  background: var(--surface);
-  border-radius: 14px;
-}
-.safe {
-  border-color: var(--good);
-  background: var(--good-tint);
-}
-.room {
-  outline: 4px solid var(--gold);
-  outline-offset: 1px;
-}
-.tile p {
-  display: flex;
-  align-items: baseline;
-  gap: 5px;
-  margin: 0;
-  font-size: 20px;
-  line-height: 29px;
-  white-space: nowrap;
-}
-strong {
-  font-size: 28px;
-}
-.yours {
-  padding: 0 3px;
-  border-radius: 8px;
-  background: var(--gold);
-  color: var(--black);
-  font-weight: 700;
-  line-height: 26px;
-}
-.tile .downtime {
-  justify-content: center;
-  height: 24px;
-  line-height: 22px;
-}
-svg {
-  width: 100%;
-}
-</style>

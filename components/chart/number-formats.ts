@@ -3,7 +3,6 @@
 const decimals = (digits: number) =>
   new Intl.NumberFormat('fr-FR', { minimumFractionDigits: digits, maximumFractionDigits: digits })
 const [noDecimal, oneDecimal, twoDecimals] = [0, 1, 2].map(decimals)
-const threeDigits = new Intl.NumberFormat('fr-FR', { minimumSignificantDigits: 3, maximumSignificantDigits: 3 })
 
 export const secondsText = (ms: number): string => `${twoDecimals.format(ms / 1_000)}\u00A0s`
 
@@ -18,8 +17,9 @@ export const percentText = (share: number): string => `${noDecimal.format(share 
 export const shareText = (share: number): string =>
   `${(share === 1 ? noDecimal : share > 0.999 ? twoDecimals : oneDecimal).format(share * 100)}\u00A0%`
 
+/** In whole hours, or whole minutes under an hour. */
 export function downtimeText(minutes: number): string {
-  return minutes >= 60 ? `${threeDigits.format(minutes / 60)}\u00A0h` : `${oneDecimal.format(minutes)}\u00A0min`
+  return minutes >= 60 ? `${noDecimal.format(minutes / 60)}\u00A0h` : `${noDecimal.format(minutes)}\u00A0min`
 }
 
 export const countText = (n: number): string => noDecimal.format(n)

@@ -5,7 +5,6 @@
 import { mount } from '@vue/test-utils'
 import { nextTick } from 'vue'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { parseBoard } from '../../composables/board.ts'
 import { clearFigureOverrides } from '../../composables/run/overrides.ts'
 import { useBoard } from '../../composables/useBoard.ts'
 import { clicks, resetSlide } from '../../test-support/slidev-client.ts'
@@ -14,12 +13,12 @@ import Survival from './Survival.vue'
 beforeEach(() => resetSlide())
 afterEach(() => clearFigureOverrides())
 
-const mountChart = () => mount(Survival, { props: { room: 'pari', instants: 100, alt: 'Sept répartitions.' } })
+const mountChart = () => mount(Survival, { props: { room: 'pari', alt: 'Quatre répartitions.' } })
 /** One text per tile. "2/1 ✕✓": two voters on A and one on B; quorum is lost without A and kept without B. */
 const quorumIndicators = (figure: ReturnType<typeof mountChart>) =>
   figure.findAll('.tile').map(tile =>
     [
-      tile.get('strong').text(),
+      tile.get('.name').text(),
       tile
         .findAll('.off, .holds, .stops')
         .map(l => ({ off: '?', holds: '✓', stops: '✕' })[l.classes()[0]])
@@ -27,29 +26,40 @@ const quorumIndicators = (figure: ReturnType<typeof mountChart>) =>
     ].join(' '),
   )
 
-it('reveals tiles click by click; only the three-site layouts survive any site loss', async () => {
+const textsOf = (figure: ReturnType<typeof mountChart>, selector: string) =>
+  figure.findAll(selector).map(each => each.text().replaceAll('\u00A0', ' '))
+
+it('gives no answer early: two sites are judged, then three appear, then the gain', async () => {
   const figure = mountChart()
-  expect(quorumIndicators(figure)).toEqual(['3/0 ✕✓', '2/1 ✕✓', '2/2 ??', '3/2 ??', '4/1 ??', '1/1/1 ???', '2/2/1 ???'])
-  clicks.value = 2
-  await nextTick()
-  expect(quorumIndicators(figure)).toEqual(['3/0 ✕✓', '2/1 ✕✓', '2/2 ✕✕', '3/2 ✕✓', '4/1 ✕✓', '1/1/1 ✓✓✓', '2/2/1 ✓✓✓'])
-  expect(figure.findAll('.safe strong').map(s => s.text())).toEqual(['1/1/1', '2/2/1'])
+  const shownAt = async (click: number) => {
+    clicks.value = click
+    await nextTick()
+    return [quorumIndicators(figure), textsOf(figure, '.downtime'), textsOf(figure, '.gain')]
+  }
+  const all = [
+    ['2/1 ✕✓', '2/2 ✕✕', '1/1/1 ✓✓✓', '2/2/1 ✓✓✓'],
+    ['9 h', '18 h', '2 min', '2 min'],
+  ]
+  expect(await shownAt(0)).toEqual([['2/1 ??', '2/2 ??'], [], []])
+  expect(await shownAt(1)).toEqual([['2/1 ✕✓', '2/2 ✕✕'], ['9 h', '18 h'], []])
+  expect(await shownAt(2)).toEqual([all[0], ['9 h', '18 h'], []])
+  expect(await shownAt(3)).toEqual([...all, ['9 h → 2 min']])
+  expect(textsOf(figure, '.safe .name')).toEqual(['1/1/1', '2/2/1'])
 })
 
-// Voters added on B to a 3/1 board, the resulting layout, and the tile count. The chart has seven tiles, and adds one
+// Voters added on B to a 2/1 board, the resulting layout, and the tile count. The chart has four tiles, and adds one
 // for a layout that is not among them.
 it.each([
-  [1, '3/2', 7],
-  [2, '3/3', 8],
-])('highlights the audience’s layout: %i more on B gives %s', async (_, layout, tiles) => {
+  [1, '2/2', 4],
+  [2, '2/3', 5],
+])('highlights the audience’s layout: %i more on B gives %s', async (added, layout, tiles) => {
   clicks.value = 2
-  const Room = { setup: () => useBoard('pari', ['3/1']), template: '<i />' }
+  const Room = { setup: () => useBoard('pari', ['2/1']), template: '<i />' }
   const room = mount({ ...Room, render: () => null })
   const { move } = room.vm as unknown as ReturnType<typeof useBoard>
-  for (let n = parseBoard('3/1').controlPlanes.length; n < (layout === '3/2' ? 5 : 6); n++)
-    move({ type: 'add', site: 'B' })
+  for (let n = 0; n < added; n++) move({ type: 'add', site: 'B' })
   const figure = mountChart()
   await nextTick()
   expect(figure.findAll('.tile')).toHaveLength(tiles)
-  expect(figure.findAll('.room strong').map(s => s.text())).toEqual([layout])
+  expect(textsOf(figure, '.room .name')).toEqual([layout])
 })

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A two-question decision tree. It fills a slide, or covers the scene when it is placed inside `<Run>`. */
+/**
+ * A two-question decision tree, with « oui » always on the left. It fills a slide, or covers the scene when it is placed
+ * inside `<Run>`.
+ */
 import { computed } from 'vue'
 import { inBothOrientations } from './orientation.ts'
 import PictureDrawing from './PictureDrawing.vue'
@@ -26,10 +29,10 @@ const picture = computed(() =>
         box('bar', questions[1], [...choose([520, 170], [30, 420]), 540, 84], { size: 36 }),
         icon('check-circle', 170, 226, 100, { tone: 'good', highlight: path[0] === 'oui' }),
         text(ends[0], 170, 326, 340, { size: 34, tone: 'good' }),
-        icon('eraser', ...choose([560, 378], [150, 646]), 88, { tone: 'warning', highlight: answers === 'non,non' }),
-        text(ends[1], ...choose([560, 468, 470], [150, 752, 290]), { size: 34, tone: 'warning' }),
-        icon('warning', ...choose([990, 378], [450, 646]), 88, { tone: 'bad', highlight: answers === 'non,oui' }),
-        text(ends[2], ...choose([990, 468, 350], [450, 752, 290]), { size: 34, tone: 'bad' }),
+        icon('eraser', ...choose([950, 378], [450, 646]), 88, { tone: 'warning', highlight: answers === 'non,non' }),
+        text(ends[1], ...choose([940, 468, 450], [450, 752, 290]), { size: 34, tone: 'warning' }),
+        icon('warning', ...choose([560, 378], [150, 646]), 88, { tone: 'bad', highlight: answers === 'non,oui' }),
+        text(ends[2], ...choose([540, 468, 320], [150, 752, 290]), { size: 34, tone: 'bad' }),
       ],
       arrows: [
         {
@@ -43,14 +46,14 @@ const picture = computed(() =>
           labelAt: choose([654, 122], [500, 128]),
         },
         {
-          way: choose([680, 266, 622, 318], [150, 516, 150, 574]),
-          label: 'non',
+          way: choose([680, 266, 626, 318], [150, 516, 150, 574]),
+          label: 'oui',
           labelAt: choose([600, 282], [100, 540]),
         },
         {
-          way: choose([870, 266, 928, 318], [450, 516, 450, 574]),
-          label: 'oui',
-          labelAt: choose([948, 282], [500, 540]),
+          way: choose([850, 266, 900, 318], [450, 516, 450, 574]),
+          label: 'non',
+          labelAt: choose([930, 282], [500, 540]),
         },
       ],
     }
@@ -67,7 +70,7 @@ const picture = computed(() =>
 .run .tree {
   position: absolute;
   left: 0;
-  top: 0;
+  top: var(--caption-room, 40px);
   width: 100%;
   height: calc(100% - 54px - var(--caption-room, 40px));
   background: var(--paper);

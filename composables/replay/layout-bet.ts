@@ -4,6 +4,7 @@
  */
 import { availabilityOf, votesWithout, type Layout } from '../../sim/study/layout.ts'
 import { SITES, type Site } from '../board.ts'
+import { SITE_AVAILABILITY } from '../study/survival.ts'
 
 const SURVIVAL_ANSWERS = ['Oui', 'Non', 'Ça dépend du site']
 const [YES, NO, DEPENDS] = SURVIVAL_ANSWERS.keys()
@@ -11,7 +12,6 @@ const COMPARISON_ANSWERS = ['Mieux', 'Pareil', 'Pire']
 const [BETTER, SAME, WORSE] = COMPARISON_ANSWERS.keys()
 
 const VERSUS = ' vs '
-const SITE_AVAILABILITY = 0.999
 /** Equal availabilities, summed in another order, differ by less than this. */
 const ROUNDING_ERROR = 1e-12
 

@@ -8,7 +8,6 @@ import type { PlatformView } from '../../sim/worlds/platform/view.ts'
 import { platform } from '../../sim/worlds/platform/world.ts'
 import { frameAt, openRun, playStory } from '../../sim/run/run.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
-import { DATASTORE_HEARTBEAT_TIMEOUT } from '../../sim/worlds/platform/rules.ts'
 import { loadRecoveries, recoveryOf, SCENARIO_IDS } from './recoveries.ts'
 
 const findScenario = (id: string) => scenarios.find(s => s.id === id) as Scenario
@@ -24,17 +23,6 @@ it.each(SCENARIO_IDS)('%s: RPO and RTO computed from events match those that the
     rpo: recovery.rpo,
     rto: recovery.rto,
   })
-  const lostAt = run.actions.find(({ action }) => action.type === 'lose-site')!.at
-  const isApiUpAfter = (delay: number) => frameAt<PlatformView>(run, lostAt + delay).view.controlPlane.answers
-  expect([-1, 0, recovery.apiRestoredAt - 1, recovery.apiRestoredAt].map(isApiUpAfter)).toEqual([
-    true,
-    false,
-    false,
-    true,
-  ])
-  // The delay until the host is declared lost counts from its last heartbeat, sent every second.
-  expect(recovery.declaredLostAt).toBeLessThanOrEqual(DATASTORE_HEARTBEAT_TIMEOUT)
-  expect(recovery.declaredLostAt).toBeGreaterThan(DATASTORE_HEARTBEAT_TIMEOUT - 1_000_000)
 })
 
 it('RPO and RTO improve from backup to replica to stretched storage, and only the last is automatic', async () => {

@@ -17,10 +17,8 @@ export interface Recovery {
   /** Interval between copies; 0 when the VM restarts from its own disk. */
   readonly copyInterval: number
   readonly witness: string | null
-  readonly declaredLostAt: number
   /** Null if the recovery is automatic. */
   readonly operatorActedAt: number | null
-  readonly apiRestoredAt: number
   readonly rpo: number
   readonly rto: number
 }
@@ -37,19 +35,8 @@ export function recoveryOf(run: Run): Recovery {
   const events = eventsOf(run, playStory(run)) as TraceEvent[]
   const eventsSinceLoss = events.slice(events.findIndex(e => e.event === 'site-lost'))
   const lostAtMs = eventsSinceLoss[0].ms
-  const isNamed =
-    (...names: string[]) =>
-    (e: TraceEvent) =>
-      names.includes(e.event as string)
-  const recovered = requireEvent(eventsSinceLoss.find(isNamed('recovered')), 'recovered')
-  const timeSinceLoss = (e: TraceEvent) => Math.round((e.ms - lostAtMs) * 1_000)
-  // When the host is declared lost, HA either boots the VM elsewhere or reports it stuck.
-  const declaredLostAt = timeSinceLoss(
-    requireEvent(
-      eventsSinceLoss.find(e => isNamed('vm-stuck', 'vm-booting')(e) && e.vm === recovered.vm),
-      'declared',
-    ),
-  )
+  const recovered = eventsSinceLoss.find(e => e.event === 'recovered')
+  if (!recovered) throw new Error('invariant recoveries/told: the run has no « recovered » after the loss')
   const operatorAction = run.actions.find(({ at }) => at > lostAtMs * 1_000 && at < recovered.ms * 1_000)
   const from = recovered.from as Recovery['from']
   const { storage } = run.scenario.description as { readonly storage?: Storage }
@@ -58,17 +45,10 @@ export function recoveryOf(run: Run): Recovery {
     from,
     copyInterval: { disk: 0, replica: storage?.every ?? 0, backup: storage?.backup?.every ?? 0 }[from],
     witness: from === 'disk' ? (storage?.witness ?? null) : null,
-    declaredLostAt,
     operatorActedAt: operatorAction ? operatorAction.at - lostAtMs * 1_000 : null,
-    apiRestoredAt: timeSinceLoss(requireEvent(eventsSinceLoss.find(isNamed('api-restored')), 'api-restored')),
     rpo: Number(recovered.rpo) * 1_000,
     rto: Number(recovered.rto) * 1_000,
   }
-}
-
-function requireEvent(event: TraceEvent | undefined, name: string): TraceEvent {
-  if (event === undefined) throw new Error(`invariant recoveries/told: the run has no « ${name} » after the loss`)
-  return event
 }
 
 let cached: Promise<readonly Recovery[]> | undefined

@@ -1,3 +1,15 @@
-/** Re-exports site layouts, their availability and confidence intervals for the charts. */
-export { availabilityOf, LAYOUTS, nameOf, votesWithout, MINUTES_PER_YEAR } from '../../sim/study/layout.ts'
-export { confidenceIntervalOf } from '../../sim/study/interval.ts'
+/** The site layouts that the chart compares, and their yearly downtime. */
+import { availabilityOf, MINUTES_PER_YEAR, type Layout } from '../../sim/study/layout.ts'
+
+export { nameOf, votesWithout } from '../../sim/study/layout.ts'
+
+export const SHOWN_LAYOUTS: readonly Layout[] = [
+  [2, 1],
+  [2, 2],
+  [1, 1, 1],
+  [2, 2, 1],
+]
+export const SITE_AVAILABILITY = 0.999
+
+export const yearlyDowntimeMinutes = (layout: Layout): number =>
+  (1 - availabilityOf(layout, SITE_AVAILABILITY)) * MINUTES_PER_YEAR

@@ -2,25 +2,15 @@
 import { expect, it } from 'vitest'
 import { downtimeText, secondsText } from '../../components/chart/number-formats.ts'
 import { parseBoard } from '../../composables/board.ts'
+import { SHOWN_LAYOUTS, yearlyDowntimeMinutes } from '../../composables/study/survival.ts'
 import { recordedFailovers, summaryOf } from '../../sim/study/failovers.ts'
-import {
-  availabilityOf,
-  countVotes,
-  LAYOUTS,
-  nameOf,
-  faultToleranceOf,
-  votesWithout,
-  MINUTES_PER_YEAR,
-} from '../../sim/study/layout.ts'
+import { countVotes, nameOf, faultToleranceOf } from '../../sim/study/layout.ts'
 import { readDeck, type SourceSlide } from '../../scripts/build/deck.ts'
 import { failOnProblems } from '../report.ts'
 
 const { slides } = await readDeck()
 const slidesWith = (markup: string) => slides.filter(({ raw }) => raw.includes(markup))
 const normalize = (text: string) => text.replaceAll('*', '').replaceAll(/\s+/g, ' ')
-
-/** Formats an availability as the slides do: four decimals when two would round to 100 %. */
-const availabilityText = (share: number) => `${(share * 100).toFixed(share > 0.99995 ? 4 : 2).replace('.', ',')} %`
 
 /** Fails unless the slide's Markdown, notes included, contains each of these texts. */
 function checkFigures({ file, line, raw }: SourceSlide, figures: string[]): void {
@@ -42,21 +32,10 @@ it('gives the recorded failover times and the number of simulated runs', () => {
   }
 })
 
-it('gives the availability and remaining votes of each site layout', () => {
-  for (const slide of slidesWith('<Survival')) {
-    // A layout is the number of members on each site. Each site is assumed to be up 99.9 % of the time.
-    for (const layout of LAYOUTS) {
-      const availability = availabilityOf(layout, 0.999)
-      checkFigures(slide, [
-        nameOf(layout),
-        availabilityText(availability),
-        downtimeText((1 - availability) * MINUTES_PER_YEAR),
-      ])
-    }
-    // The votes left after losing the first site.
-    const votes = LAYOUTS.map(layout => String(votesWithout(layout, [0]).present))
-    checkFigures(slide, [new Intl.ListFormat('fr').format(votes)])
-  }
+it('gives the yearly downtime of each site layout', () => {
+  for (const slide of slidesWith('<Survival'))
+    for (const layout of SHOWN_LAYOUTS)
+      checkFigures(slide, [nameOf(layout), downtimeText(yearlyDowntimeMinutes(layout))])
 })
 
 it('gives the majority and fault tolerance of one to seven members', () => {

@@ -27,16 +27,6 @@ describe('a histogram', () => {
 describe('a task', () => {
   const tasks: readonly Task[] = [
     { kind: 'failovers', preVote: true, runs: 120 },
-    {
-      kind: 'availability',
-      layouts: [
-        [2, 1],
-        [1, 1, 1],
-      ],
-      siteAvailability: 0.99,
-      samples: 1_000,
-      seed: 1,
-    },
     { kind: 'timings', rtt: 5, fsync: 1, heartbeat: 100, election: 1_000 },
     { kind: 'witness', rtt: 20 },
   ]

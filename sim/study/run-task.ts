@@ -4,7 +4,6 @@
  */
 import { sampleFailover } from '../worlds/etcd/recorded/failover.ts'
 import type { Failover } from './failovers.ts'
-import { sampleAvailability } from './availability.ts'
 import { simulateAttemptCount } from './election-attempts.ts'
 import type { TaskResult, Task, TaskKind } from './task.ts'
 import { measureTimings } from './timings.ts'
@@ -27,10 +26,6 @@ export function* runTask(task: Task): Generator<readonly TaskResult<TaskKind>[],
           return { electedMs, campaigns }
         })
       }
-      return
-    case 'availability':
-      for (const layout of task.layouts)
-        yield [sampleAvailability(layout, task.siteAvailability, task.samples, task.seed)]
       return
     case 'election-attempts':
       for (const delayMs of task.delaysMs) {

@@ -3,23 +3,12 @@
  * `run-task.ts`, so that callers do not load the engine.
  */
 import type { Failover } from './failovers.ts'
-import type { AvailabilityEstimate } from './availability.ts'
-import type { Layout } from './layout.ts'
 import type { TimingConditions, Timings } from './timings.ts'
 import type { WitnessConditions, WitnessTimings } from './witness.ts'
 
 interface TaskTypes {
   /** etcd leader crashes, with seeds 1 to `runs`. One result per crash. */
   'failovers': { readonly task: { readonly preVote: boolean; readonly runs: number }; readonly result: Failover }
-  'availability': {
-    readonly task: {
-      readonly layouts: readonly Layout[]
-      readonly siteAvailability: number
-      readonly samples: number
-      readonly seed: number
-    }
-    readonly result: AvailabilityEstimate
-  }
   /** Elasticsearch elections, with seeds 1 to `runs` for each one-way network delay. One result per election. */
   'election-attempts': {
     readonly task: { readonly delaysMs: readonly number[]; readonly runs: number }
@@ -37,8 +26,6 @@ export function resultCount(task: Task): number {
   switch (task.kind) {
     case 'failovers':
       return task.runs
-    case 'availability':
-      return task.layouts.length
     case 'election-attempts':
       return task.delaysMs.length * task.runs
     case 'timings':

@@ -3,56 +3,50 @@ import { inBothOrientations } from '../orientation.ts'
 import { arrow, box, icon, member, text } from '../shapes.ts'
 
 const KEYS = [
-  { text: '/registry/deployments/default/boutique' },
-  { text: '/registry/pods/default/boutique-7d4b9-x2k8p' },
-  { text: '/registry/services/specs/default/boutique' },
+  { object: 'le déploiement', key: '/registry/deployments/default/boutique' },
+  { object: 'un pod', key: '/registry/pods/default/boutique-7d4b9-x2k8p' },
+  { object: 'le Service', key: '/registry/services/specs/default/boutique' },
 ]
-const VALUES = ['replicas: 3', 'image: boutique:v1', 'port: 443'].map(
-  value => ({ text: value, kind: 'success' }) as const,
-)
 
 export default inBothOrientations(choose => ({
-  alt: 'Trois control planes. Chacun héberge un API server et un membre d’etcd, qui garde toute la boutique : une clé par objet, pour son déploiement, ses pods et son service. Au clic, les rôles : m1 est leader, m2 et m3 sont followers et lui transmettent les écritures.',
-  caption: 'Un membre etcd par control plane ; chacun garde toutes les clés.',
+  alt: 'Trois control planes. Chacun héberge un API server et un membre d’etcd, qui garde toute la boutique : une clé par objet, pour son déploiement, ses pods et son Service. Au clic, les rôles : m1 est leader et envoie les écritures, dans l’ordre, à m2 et m3, les followers.',
+  caption: 'Une clé par objet ; chaque membre etcd les garde toutes.',
   things: [
+    ...KEYS.flatMap(({ object, key }, i) => [
+      text(object, ...choose([130, 38 + 72 * i, 260], [300, 14 + 90 * i, 600]), { size: choose(34, 26) }),
+      box('code', key, choose([280, 8 + 72 * i, 888, 60], [0, 34 + 90 * i, 600, 44]), { size: choose(30, 21) }),
+    ]),
     ...[0, 1, 2].flatMap(i => {
-      const [x, y] = choose([2 + 398 * i, 4], [2, 2 + 164 * i])
+      const [x, y] = choose([2 + 398 * i, 244], [2, 284 + 152 * i])
       return [
-        box('vm', `control plane ${i + 1}`, [x, y, ...choose([368, 256], [596, 154])]),
-        icon('steering-wheel', ...choose([x + 86, 148, 96], [306, y + 58, 80]), { sub: 'API server' }),
-        member(`m${i + 1}`, ...choose([x + 280, 144, 52], [500, y + 62, 38]), { id: `m${i + 1}`, sub: 'etcd' }),
+        box('vm', `control plane ${i + 1}`, [x, y, ...choose([368, 222], [596, 144])]),
+        icon('steering-wheel', ...choose([x + 86, y + 112, 96], [306, y + 52, 76]), { sub: 'API server' }),
+        member(`m${i + 1}`, ...choose([x + 280, y + 108, 52], [500, y + 52, 38]), { sub: 'etcd' }),
       ]
     }),
-    ...choose(
-      [
-        text('clé', 46, 298, 80),
-        text('valeur (extrait)', 946, 298, 240),
-        box('terminal', '', [0, 322, 770, 146], { lines: KEYS }),
-        box('terminal', '', [826, 322, 342, 146], { lines: VALUES }),
-      ],
-      [
-        text('clé, puis valeur (extrait)', 300, 508, 600),
-        box('terminal', '', [0, 530, 600, 204], { lines: KEYS.flatMap((key, i) => [key, VALUES[i]]) }),
-      ],
-    ),
   ],
-  arrows: [
-    ...[0, 1, 2].map(i =>
-      arrow(...choose([148 + 398 * i, 146, 206 + 398 * i, 146], [366, 62 + 164 * i, 432, 62 + 164 * i])),
-    ),
-    ...choose(
-      [353, 395, 437].map(y => arrow(782, y, 814, y)),
-      [],
-    ),
-  ],
+  arrows: [0, 1, 2].map(i =>
+    arrow(...choose([148 + 398 * i, 354, 212 + 398 * i, 354], [366, 336 + 152 * i, 440, 336 + 152 * i])),
+  ),
   steps: [
     {
-      caption: 'Le leader ordonne les écritures ; les followers les lui transmettent.',
-      things: {
-        m1: { state: 'leader', sub: 'etcd, leader', highlight: true },
-        m2: { sub: 'follower' },
-        m3: { sub: 'follower' },
-      },
+      clears: true,
+      caption: 'Raft : le leader met les écritures dans l’ordre, les followers le suivent.',
+      addThings: [
+        member('m1', ...choose([584, 220, 110], [300, 170, 90]), { state: 'leader', highlight: true }),
+        text('leader', ...choose([584, 400], [300, 316]), 280, { size: 64 }),
+        ...['m2', 'm3'].flatMap((name, i) => {
+          const x = choose(150 + 868 * i, 140 + 320 * i)
+          return [
+            member(name, x, choose(220, 540), choose(96, 80)),
+            text('follower', x, choose(400, 670), 270, { size: 56 }),
+          ]
+        }),
+      ],
+      addArrows: choose(
+        [arrow(440, 220, 272, 220), arrow(728, 220, 896, 220)],
+        [arrow(240, 366, 186, 446), arrow(360, 366, 414, 446)],
+      ),
     },
   ],
 }))

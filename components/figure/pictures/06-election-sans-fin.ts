@@ -1,29 +1,30 @@
-/** A real etcd member that has lost both its peers: one mark per recorded election, then what it answers. */
-import type { TerminalLine } from '../../scene/kit/text.ts'
+/** The recorded log of a real etcd 3.4.23 member, alone out of three: the time and message of four campaigns in a row. */
 import { inBothOrientations } from '../orientation.ts'
-import { box, icon, member, text } from '../shapes.ts'
+import { box, member, text } from '../shapes.ts'
 
-const ELECTIONS = 35
-
-const LOG: TerminalLine[] = [
-  { text: 'edd130ad… became candidate at term 127' },
-  { text: 'etcdctl put k x', kind: 'command' },
-  { text: 'Error: context deadline exceeded', kind: 'error' },
+const CAMPAIGNS = [
+  { time: '17:18:03.356', term: 37 },
+  { time: '17:18:04.657', term: 38 },
+  { time: '17:18:05.956', term: 39 },
+  { time: '17:18:07.756', term: 40 },
 ]
 
 export default inBothOrientations(choose => ({
-  alt: 'Un vrai etcd dont deux membres sur trois ont été tués. Le survivant se présente 35 fois en 53 secondes, sans être élu. Son journal le dit candidat, et une écriture finit en délai expiré.',
-  caption: 'etcd 3.4, sans pré-vote : seul, il se présente sans fin.',
+  alt: 'Le journal d’un vrai etcd 3.4.23, seul membre en marche sur trois. En moins de cinq secondes, il se déclare candidat aux mandats 37, 38, 39 et 40, sans être élu.',
+  caption: 'Le journal d’un etcd 3.4.23, sans pré-vote, seul membre sur trois.',
   things: [
-    member('m1', ...choose([60, 120], [130, 70]), 52, { state: 'lost', sub: 'tué' }),
-    member('m2', ...choose([190, 120], [300, 70]), 52, { state: 'lost', sub: 'tué' }),
-    member('m3', ...choose([340, 120], [470, 70]), 52, { highlight: true, sub: 'candidat' }),
-    ...Array.from({ length: ELECTIONS }, (_, i) =>
-      icon('x-circle', choose(490, 25) + choose(58, 50) * (i % 12), choose(40, 220) + 58 * Math.floor(i / 12), 48, {
-        tone: 'bad',
-      }),
-    ),
-    text(`${ELECTIONS} élections perdues en 53 s`, ...choose([810, 228], [300, 406]), 600, { tone: 'bad', size: 36 }),
-    box('terminal', '', choose([0, 290, 1168, 160], [0, 460, 600, 240]), { lines: LOG }),
+    box('terminal', '', choose([0, 6, 1168, 240], [0, 6, 600, 340]), {
+      lines: CAMPAIGNS.map(({ time, term }) => ({
+        text: `${time}  5f14d290905b6abb became candidate at term ${term}`,
+      })),
+    }),
+    member('m1', ...choose([60, 340], [130, 440]), 52, { state: 'lost' }),
+    member('m2', ...choose([190, 340], [300, 440]), 52, { state: 'lost' }),
+    member('m3', ...choose([340, 340], [470, 440]), 52, { highlight: true, sub: 'candidat' }),
+    text(`mandat ${CAMPAIGNS.map(({ term }) => term).join(', ')}…`, ...choose([808, 320, 720], [300, 600, 600]), {
+      size: choose(60, 48),
+      tone: 'vote',
+    }),
+    text('jamais élu', ...choose([808, 408], [300, 680]), 600, { size: choose(72, 64), tone: 'bad' }),
   ],
 }))

@@ -1,42 +1,83 @@
-/** The two ways to recover from a lost quorum. Both restart from one member. */
-import { inBothOrientations } from '../orientation.ts'
-import { arrow, box, icon, member, plainZone, text } from '../shapes.ts'
+/** What to do without a majority: wait, or else isolate the lost site and restart from a survivor or from a backup. */
+import { inBothOrientations, type Choose } from '../orientation.ts'
+import type { Bounds, Shape, Step, Zone } from '../picture.ts'
+import { arrow, icon, member, plainZone, siteLink, text, twoSites } from '../shapes.ts'
+
+const BRANCHES = [
+  { condition: 'Il reste un survivant', source: 'Repartir de lui', loss: 'on perd son retard', first: 'm3' },
+  { condition: 'Il n’en reste aucun', source: 'La sauvegarde', loss: 'on perd tout ce qui l’a suivie', first: 'm4' },
+]
 
 export default inBothOrientations(choose => ({
-  alt: 'Si le site A peut revenir, on attend. Sinon, on l’isole. S’il reste un survivant, on copie ses données et on repart de lui : seul son retard est perdu. Sans survivant, on restaure la sauvegarde : tout ce qui l’a suivie est perdu. On retrouve kubectl avec un seul membre, puis kubeadm join rajoute les autres.',
-  caption: 'Si A peut revenir à temps, on attend : rien n’est perdu.',
-  zones: [
-    plainZone('Depuis le survivant', choose([250, 4, 480, 220], [0, 136, 540, 196])),
-    plainZone('Sinon, depuis la sauvegarde', choose([250, 244, 480, 220], [60, 344, 540, 196])),
-  ],
+  alt: 'Si le site A peut revenir, on attend, et rien n’est perdu. Au premier clic, il ne reviendra pas : on l’isole. Au deuxième, il reste un survivant, m3 : on repart de lui, et seul son retard est perdu. Au troisième, il n’en reste aucun : on restaure la sauvegarde sur une machine neuve, m4, et tout ce qui l’a suivie est perdu. Au dernier, dans les deux cas, on rajoute les autres membres.',
+  caption: 'Si A peut revenir à temps, le quorum revient avec lui, sans perte.',
+  zones: lostSites(choose),
   things: [
-    // The old members, switched off first
-    member('m1', ...choose([90, 160], [446, 46]), 44, { state: 'lost' }),
-    member('m2', ...choose([90, 270], [550, 46]), 44, { state: 'lost' }),
-    text('Isoler le site A', ...choose([90, 372, 160], [230, 46, 320])),
-    // First way: force the survivor into a new cluster
-    icon('hard-drives', ...choose([312, 106], [92, 230]), 76),
-    text('Copier ses données. Perte : son retard', ...choose([530, 106, 300], [310, 230, 300]), { regular: true }),
-    box('code', '--force-new-cluster', [...choose([260, 156], [40, 274]), 460, 52]),
-    // Second way: restore a backup
-    icon('database', ...choose([312, 346], [152, 438]), 76),
-    text('Perte : tout, depuis la sauvegarde', ...choose([530, 346, 300], [370, 438, 300]), { regular: true }),
-    box('code', 'etcdutl snapshot restore', [...choose([260, 396], [100, 482]), 460, 52]),
-    // The restarted member, then those that join it
-    member('m3', ...choose([870, 230, 56], [130, 630, 44]), { state: 'leader', highlight: true }),
-    text('Retrouver kubectl', ...choose([870, 372, 190], [156, 712, 310]), { size: choose(28, 25) }),
-    member('m4', ...choose([1084, 160], [416, 630]), 44),
-    member('m5', ...choose([1084, 270], [520, 630]), 44),
-    text('kubeadm join', ...choose([1084, 372, 160], [464, 712, 272]), { size: choose(28, 25) }),
+    siteLink(choose, choose(170, 240)),
+    ...members(choose),
+    icon('hourglass-medium', ...choose([340, 390], [300, 520]), 130, { tone: 'good' }),
+    text('Attendre', ...choose([660, 390], [300, 660]), 480, { size: 104, tone: 'good' }),
   ],
-  arrows: [
-    // From the old members into each way
-    arrow(...choose([164, 196, 234, 130], [440, 98, 410, 128])),
-    arrow(...choose([164, 250, 234, 316], [572, 102, 572, 330])),
-    // From each way to the restarted member
-    arrow(...choose([744, 130, 800, 184], [22, 344, 50, 596])),
-    arrow(...choose([744, 330, 800, 276], [240, 550, 196, 590])),
-    // From it to the new members
-    ...choose([arrow(956, 208, 1024, 180), arrow(956, 244, 1024, 260)], [arrow(210, 634, 350, 634)]),
+  steps: [
+    {
+      clears: true,
+      caption: 'A ne reviendra pas : il ne doit plus jamais se rallumer.',
+      addZones: lostSites(choose),
+      addThings: [
+        ...members(choose),
+        icon('x-circle', ...choose([584, 170], [300, 240]), 76, { tone: 'bad', highlight: true }),
+        icon('lightning-slash', ...choose([340, 390], [300, 520]), 130, { tone: 'bad' }),
+        text('Isoler A', ...choose([660, 390], [300, 660]), 480, { size: 104, tone: 'bad' }),
+      ],
+    },
+    { clears: true, caption: 'A isolé, le survivant refait un cluster à lui seul.', ...branch(choose, 0) },
+    { caption: 'La sauvegarde ne sert que s’il ne reste aucun membre.', ...branch(choose, 1) },
+    {
+      caption: 'Dans les deux cas : un seul membre, puis les autres, un par un.',
+      addThings: BRANCHES.flatMap((_, row) => newcomers(choose, row)),
+    },
   ],
 }))
+
+function lostSites(choose: Choose): Zone[] {
+  return twoSites(choose, choose(290, 410)).map(zone => ({ ...zone, lost: zone.id === 'A' }))
+}
+
+function members(choose: Choose): Shape[] {
+  return [
+    member('m1', ...choose([170, 176], [129, 156]), 64, { state: 'lost' }),
+    member('m2', ...choose([360, 176], [129, 316]), 64, { state: 'lost' }),
+    member('m3', ...choose([903, 176], [471, 240]), 64),
+  ]
+}
+
+function rowOf(choose: Choose, row: number): Bounds {
+  return choose([0, 4 + 238 * row, 1168, 226], [0, 4 + 366 * row, 600, 354])
+}
+
+function branch(choose: Choose, row: number): Step {
+  const { condition, source, loss, first } = BRANCHES[row]
+  const [, top] = rowOf(choose, row)
+  const origin = choose([84, top + 130], [70, top + 110])
+  return {
+    addZones: [{ ...plainZone('', rowOf(choose, row)), id: condition }],
+    addThings: [
+      text(condition, ...choose([410, top + 40], [300, top + 34]), 500, { size: 36 }),
+      row === 0 ? member(first, ...origin, 48) : icon('database', ...origin, 104),
+      text(source, ...choose([410, top + 114], [360, top + 96]), 470, { size: choose(64, 52) }),
+      text(loss, ...choose([410, top + 184], [360, top + 150]), 470, { size: 32, tone: 'bad', regular: true }),
+      member(first, ...choose([850, top + 130], [230, top + 290]), 52, { state: 'leader' }),
+    ],
+    addArrows: [arrow(...choose([680, top + 130, 776, top + 130], [84, top + 184, 160, top + 256]))],
+  }
+}
+
+/** The two members that join after a recovery. */
+function newcomers(choose: Choose, row: number): Shape[] {
+  const [, top] = rowOf(choose, row)
+  return [0, 1].map(i =>
+    member(`m${4 + row + i}`, ...choose([984 + 110 * i, top + 130], [370 + 120 * i, top + 290]), 38, {
+      highlight: true,
+    }),
+  )
+}
