@@ -15,38 +15,33 @@ story:
   - plus: 6s
     act: { type: crash, member: m3 }
   - plus: 1.5s
-    cue: 'm3 est mort. Le quorum tient, et une machine neuve attend : m4.'
+    cue: "m3 est mort. Le quorum tient, et une machine neuve attend : m4."
     focus: [m3]
 
   - plus: 50ms
-    act: { type: etcdctl, client: ops, line: 'etcdctl --endpoints=m1:2379 member add m4 --peer-urls=http://m4:2380' }
+    act: { type: etcdctl, client: ops, line: "etcdctl --endpoints=m1:2379 member add m4 --peer-urls=http://m4:2380" }
   - event: command-ended
     plus: 20ms
-    cue: 'Ajouter m4 d’abord ? Refusé : à quatre, il faudrait trois voix.'
+    cue: "Ajouter m4 d’abord ? Refusé : à quatre, il faudrait trois voix."
     focus: [ops]
 
   # The hexadecimal id is m3’s.
   - plus: 50ms
-    act: { type: etcdctl, client: ops, line: 'etcdctl --endpoints=m1:2379 member remove b55822864e4c5298' }
+    act: { type: etcdctl, client: ops, line: "etcdctl --endpoints=m1:2379 member remove b55822864e4c5298" }
   - event: command-ended
     plus: 20ms
-    cue: 'On retire d’abord m3 : il reste deux membres, et les deux répondent.'
+    cue: "On retire d’abord m3 : il reste deux membres, et les deux répondent."
     focus: [m3]
     expect: { voters.length: 2 }
 
   - plus: 50ms
-    act:
-      {
-        type: etcdctl,
-        client: ops,
-        line: 'etcdctl --endpoints=m1:2379 member add m4 --learner --peer-urls=http://m4:2380',
-      }
+    act: { type: etcdctl, client: ops, line: "etcdctl --endpoints=m1:2379 member add m4 --learner --peer-urls=http://m4:2380" }
   - event: command-ended
     plus: 70ms
     act: { type: start, member: m4, state: existing }
   - event: applied
     where: { member: m4 }
     plus: 50ms
-    cue: 'm4 entre comme learner : il copie le journal, sans voter.'
+    cue: "m4 entre comme learner : il copie le journal, sans voter."
     focus: [m4]
     expect: { members.m4.standing: learner, voters.length: 2 }

@@ -1,5 +1,5 @@
 # Two members on A and one on B. B’s member cannot tell the loss of A from a cut link.
-title: '2/1 : sans A, plus de déploiement'
+title: "2/1 : sans A, plus de déploiement"
 extends: ../commun/etcd-boutique.yaml
 
 description:
@@ -15,7 +15,7 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: 'Deux membres sur A, un sur B : m3 a une voix sur trois.'
+    cue: "Deux membres sur A, un sur B : m3 a une voix sur trois."
 
   - plus: 50ms
     act: { type: lose-site, site: A }
@@ -24,13 +24,13 @@ story:
   - event: role-changed
     where: { member: m3, to: candidate }
     plus: 20ms
-    cue: 'A est perdu. m3 se présente : il a une voix, il lui en faut deux.'
+    cue: "A est perdu. m3 se présente : il a une voix, il lui en faut deux."
     focus: [m3]
 
   - event: request-ended
     where: { why: deadline }
     plus: 20ms
-    cue: 'm3 recommence, élection après élection. kubectl abandonne.'
+    cue: "m3 recommence, élection après élection. kubectl abandonne."
     focus: [m3, kubectl B]
 
   - plus: 50ms
@@ -42,7 +42,7 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: 'A revient : un leader est élu, et le déploiement, relancé, passe.'
+    cue: "A revient : un leader est élu, et le déploiement, relancé, passe."
     focus: [A]
 
   - plus: 50ms
@@ -55,6 +55,6 @@ story:
   - event: request-ended
     where: { why: deadline }
     plus: 20ms
-    cue: 'Seul le lien est coupé : A déploie, mais m3 entend le même silence.'
+    cue: "Seul le lien est coupé : A déploie, mais m3 entend le même silence."
     focus: [A–B, m3]
     expect: { served.can: true, members.m3.role: candidate }

@@ -1,6 +1,6 @@
 # One member is rolled back to a VM snapshot, and panics because the leader remembers what it had acknowledged. After a
 # change of leader it would catch up silently. Source: etcd 3.6, “Disaster recovery”.
-title: 'Une VM revenue en arrière : le membre panique'
+title: "Une VM revenue en arrière : le membre panique"
 extends: ../commun/etcd-boutique.yaml
 
 description:
@@ -10,7 +10,7 @@ story:
   - event: role-changed
     where: { to: leader }
     plus: 550ms
-    act: { type: write, client: kubectl, key: port, value: '443' }
+    act: { type: write, client: kubectl, key: port, value: "443" }
   - plus: 50ms
     act: { type: write, client: kubectl, key: image, value: v1 }
   - plus: 50ms
@@ -18,7 +18,7 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: 'La boutique est en v2. Le snapshot de la VM de m3 date de la v1.'
+    cue: "La boutique est en v2. Le snapshot de la VM de m3 date de la v1."
 
   - plus: 50ms
     act: { type: crash, member: m3 }
@@ -26,7 +26,7 @@ story:
   - plus: 50ms
     act: { type: roll-back-disk, member: m3, entries: 1 }
   - plus: 20ms
-    cue: 'On remet le snapshot : m3 a oublié une ligne qu’il avait confirmée.'
+    cue: "On remet le snapshot : m3 a oublié une ligne qu’il avait confirmée."
     focus: [m3]
 
   - plus: 50ms
@@ -34,10 +34,10 @@ story:
   - event: panicked
     where: { member: m3 }
     plus: 20ms
-    cue: 'Le leader compte sur cette ligne, qui n’y est plus : m3 panique.'
+    cue: "Le leader compte sur cette ligne, qui n’y est plus : m3 panique."
     focus: [m3]
     bet:
-      question: 'm3 redémarre : que fait-il ?'
+      question: "m3 redémarre : que fait-il ?"
       answers:
         - { text: Il rattrape, event: applied, where: { member: m3, index: 4 } }
         - { text: Il panique, event: panicked }

@@ -11,32 +11,32 @@ story:
   - event: role-changed
     where: { to: leader }
     plus: 550ms
-    act: { type: write, client: kubectl, key: port, value: '443' }
+    act: { type: write, client: kubectl, key: port, value: "443" }
   - plus: 50ms
     act: { type: write, client: kubectl, key: image, value: v1 }
   - event: request-ended
     where: { outcome: ok }
     plus: 40ms
-    cue: 'Chaque membre tient un journal : les mêmes lignes, dans le même ordre.'
+    cue: "Chaque membre tient un journal : les mêmes lignes, dans le même ordre."
 
   - plus: 50ms
     act: { type: write, client: kubectl, key: image, value: v2 }
   - event: appended
     where: { member: m1 }
     plus: 150µs
-    cue: 'Le leader ajoute la v2 à son journal : une seule copie, rien n’est acquis.'
+    cue: "Le leader ajoute la v2 à son journal : une seule copie, rien n’est acquis."
     focus: [m1]
 
   - event: committed
     where: { member: m1 }
     plus: 20µs
-    cue: 'm2 l’a aussi : à deux sur trois, elle est commitée.'
+    cue: "m2 l’a aussi : à deux sur trois, elle est commitée."
     focus: [m2]
     expect: { members.m1.role: leader, quorum: 2 }
 
   - event: request-ended
     where: { outcome: ok }
-    plus: 20µs
-    cue: 'kubectl reçoit son « OK », alors que m3 n’a pas encore la v2.'
+    plus: 600µs
+    cue: "kubectl reçoit son « OK », alors que m3 n’a pas encore la v2."
     focus: [kubectl]
     expect: { members.m1.lastIndex: 4, members.m3.lastIndex: 3 }

@@ -14,7 +14,7 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: 'm1 est leader, m2 et m3 le suivent.'
+    cue: "m1 est leader, m2 et m3 le suivent."
     expect: { members.m1.role: leader }
 
   - plus: 50ms
@@ -24,7 +24,7 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: 'Un follower tombe : les deux autres suffisent, et la v2 passe.'
+    cue: "Un follower tombe : les deux autres suffisent, et la v2 passe."
     focus: [m3]
 
   - plus: 50ms
@@ -41,12 +41,12 @@ story:
   - event: message-sent
     where: { message: MsgVote }
     plus: 900µs
-    cue: 'm3 est revenu, et le leader tombe : la v3 attend une élection.'
+    cue: "m3 est revenu, et le leader tombe : la v3 attend une élection."
     focus: [m1]
     expect: { served.can: false }
 
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: 'Deux voix sur trois font un nouveau leader, et la v3 passe.'
+    cue: "Deux voix sur trois font un nouveau leader, et la v3 passe."
     focus: [kubectl]

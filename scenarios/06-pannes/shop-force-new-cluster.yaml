@@ -7,7 +7,7 @@ description:
   clients:
     - { name: kubectl, site: B, endpoints: [m3] }
     - { name: ops, site: B, endpoints: [m3] }
-  settings: { version: '3.6.14' }
+  settings: { version: "3.6.14" }
 
 story:
   - event: role-changed
@@ -23,37 +23,37 @@ story:
   - event: request-ended
     where: { why: deadline }
     plus: 20ms
-    cue: 'A est perdu. m3 survit avec la v2, mais sans quorum.'
+    cue: "A est perdu. m3 survit avec la v2, mais sans quorum."
     focus: [m3]
 
   - plus: 50ms
     act: { type: cut, from: A, to: B }
   - plus: 50ms
-    act: { type: etcdctl, client: ops, line: '# site A : éteint, hors du load balancer' }
+    act: { type: etcdctl, client: ops, line: "# site A : éteint, hors du load balancer" }
   - plus: 20ms
-    cue: 'On isole A : éteint pour de bon, et retiré du load balancer.'
+    cue: "On isole A : éteint pour de bon, et retiré du load balancer."
     focus: [m1, m2]
 
   - plus: 50ms
     act: { type: crash, member: m3 }
   - plus: 50ms
-    act: { type: etcdctl, client: ops, line: '# $ cp -rL /var/lib/etcd/member copie/' }
+    act: { type: etcdctl, client: ops, line: "# $ cp -rL /var/lib/etcd/member copie/" }
   - plus: 20ms
-    cue: 'On arrête etcd sur m3, et on copie ses données.'
+    cue: "On arrête etcd sur m3, et on copie ses données."
     focus: [m3]
 
   - plus: 50ms
-    act: { type: etcdctl, client: ops, line: 'etcd --name m3 --force-new-cluster' }
+    act: { type: etcdctl, client: ops, line: "etcd --name m3 --force-new-cluster" }
   - event: role-changed
     where: { to: leader }
     plus: 20ms
-    cue: 'm3 repart seul, avec la v2 : on ne perd que son retard.'
+    cue: "m3 repart seul, avec la v2 : on ne perd que son retard."
     focus: [m3]
 
   - plus: 50ms
     act: { type: terminate, member: m3 }
   - plus: 200ms
-    act: { type: etcdctl, client: ops, line: 'etcd --name m3' }
+    act: { type: etcdctl, client: ops, line: "etcd --name m3" }
   - event: role-changed
     where: { to: leader }
     plus: 50ms
@@ -61,5 +61,5 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: 'On le relance sans l’option : kubectl répond, avec un seul membre.'
+    cue: "On le relance sans l’option : kubectl répond, avec un seul membre."
     focus: [kubectl]

@@ -20,7 +20,7 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 60ms
-    cue: 'm3 est dans le cloud. A et B font le quorum sans l’attendre.'
+    cue: "m3 est dans le cloud. A et B font le quorum sans l’attendre."
     focus: [B–cloud, kubectl]
 
   - plus: 50ms
@@ -30,7 +30,7 @@ story:
     act: { type: write, client: kubectl, key: image, value: v2 }
   - event: request-ended
     plus: 20ms
-    cue: 'Si le VPN de B passe par A, il tombe avec A : B reste seul, sans quorum.'
+    cue: "Si le VPN de B passe par A, il tombe avec A : B reste seul, sans quorum."
     focus: [B–cloud, kubectl]
     expect: { served.can: false }
 
@@ -43,6 +43,6 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 60ms
-    cue: 'Avec son propre VPN, B a le quorum, mais chaque écriture attend le cloud.'
+    cue: "Avec son propre VPN, B a le quorum, mais chaque écriture attend le cloud."
     focus: [B–cloud, kubectl]
     expect: { served.can: true }
