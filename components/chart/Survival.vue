@@ -56,7 +56,13 @@ const drawing = computed(() => survivalLayout(layouts.value.length, showsGain.va
 
 <template>
   <svg class="survival" :viewBox="`0 0 ${drawing.width} ${drawing.height}`" role="img" :aria-label="alt">
-    <KitText :text="captionAt($clicks, CAPTIONS, $frontmatter)" v-bind="drawing.caption" anchor="start" regular />
+    <KitText
+      class="caption"
+      :text="captionAt($clicks, CAPTIONS, $frontmatter)"
+      v-bind="drawing.caption"
+      anchor="start"
+      regular
+    />
     <KitText v-if="showsGain" class="gain" :text="gain" v-bind="drawing.gain" tone="good" />
     <SurvivalTile
       v-for="(layout, i) in layouts"

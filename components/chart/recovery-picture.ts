@@ -1,16 +1,30 @@
 /** Draws simulated recoveries of a control plane's VM after the loss of site A, one kind of storage per click. */
 import type { Recovery } from '../../composables/study/recoveries.ts'
-import { spanText } from '../../composables/times.ts'
+import { roundedSpanText, spanText } from '../../sim/kernel/durations.ts'
+import { HOUR, MINUTE, SECOND, type Micros } from '../../sim/kernel/time.ts'
 import { inBothOrientations, type Choose } from '../figure/orientation.ts'
 import type { Picture, Shape, Step, Zone } from '../figure/picture.ts'
 import { box, icon, text } from '../figure/shapes.ts'
 
-const MINUTE = 60_000_000
-
 export const STORAGES = {
-  backup: { name: 'Sans réplication', icon: 'database', label: 'sauvegarde', remedy: 'quelqu’un doit la restaurer' },
-  replica: { name: 'Asynchrone', icon: 'hard-drive', label: 'copie', remedy: 'quelqu’un doit la démarrer' },
-  disk: { name: 'Synchrone', icon: 'hard-drive', label: 'même disque', remedy: 'vSphere HA relance la VM' },
+  backup: {
+    name: 'Sans réplication',
+    icon: 'database',
+    label: 'sauvegarde',
+    outcome: 'B a une sauvegarde, et quelqu’un doit la restaurer',
+  },
+  replica: {
+    name: 'Asynchrone',
+    icon: 'hard-drive',
+    label: 'copie',
+    outcome: 'B a une copie récente, et quelqu’un doit la démarrer',
+  },
+  disk: {
+    name: 'Synchrone',
+    icon: 'hard-drive',
+    label: 'même disque',
+    outcome: 'B a le même disque, et vSphere HA relance la VM',
+  },
 } as const
 
 export const lossText = ({ rpo }: Recovery) => (rpo === 0 ? 'rien' : roundedText(rpo))
@@ -45,9 +59,9 @@ function lostOnA(choose: Choose, highlightsSnapshot: boolean): Shape[] {
   return [
     box('vm', 'VM', choose([28, 78, 384, 228], [18, 78, 222, 320]), lost),
     icon('camera', ...choose([130, 188], [129, 172]), choose(96, 72), {
+      ...lost,
       label: 'snapshot',
-      tone: 'lost',
-      ...(highlightsSnapshot ? { highlight: true, state: 'lost' } : lost),
+      highlight: highlightsSnapshot,
     }),
     icon('hard-drive', ...choose([310, 188], [129, 306]), choose(96, 72), { ...lost, label: 'disque' }),
   ]
@@ -59,19 +73,13 @@ function recoveryStep(choose: Choose, recovery: Recovery): Step {
   const witness: Zone[] = recovery.witness
     ? [{ id: recovery.witness, at: choose([484, 0, 200, 176], [200, 428, 200, 140]), tone: 'c' }]
     : []
-  const figure = (label: string, value: string, isGood: boolean, column: number): Shape[] => [
-    text(label, ...choose([220 + 680 * column, 356, 400], [96, 654 + 56 * column, 190]), {
-      size: choose(32, 26),
-      regular: true,
-    }),
-    text(value, ...choose([220 + 680 * column, 416, 440 + 96 * column], [396, 654 + 56 * column, 408]), {
-      size: choose(62, 46),
-      tone: isGood ? 'good' : 'bad',
-    }),
+  const figure = (label: string, value: string, isGood: boolean, [x, width]: readonly number[]): Shape[] => [
+    text(label, x, choose(356, 656), width, { size: choose(32, 26), regular: true }),
+    text(value, x, choose(416, 706), width, { size: choose(62, 42), tone: isGood ? 'good' : 'bad' }),
   ]
   return {
     clears: true,
-    caption: `${storage.name}\u00A0: ${copyText(recovery)}, et ${storage.remedy}.`,
+    caption: `${storage.name}\u00A0: ${storage.outcome}.`,
     addZones: [...sites(choose), ...witness],
     addThings: [
       ...lostOnA(choose, false),
@@ -81,8 +89,13 @@ function recoveryStep(choose: Choose, recovery: Recovery): Step {
         : icon('user-gear', ...choose([1058, 178], [471, 310]), 96, { label: 'un humain', tone: 'warning' }),
       ...witness.map(() => text('témoin', ...choose([584, 120], [300, 528]), 180, { size: 40 })),
       text(storage.name, ...choose([584, 250], [300, 600]), 286, { size: 34 }),
-      ...figure('données perdues', lossText(recovery), recovery.rpo === 0, 0),
-      ...figure(isAutomatic ? 'retour, sans personne' : 'le retour', downtimeOf(recovery), isAutomatic, 1),
+      ...figure('données perdues', lossText(recovery), recovery.rpo === 0, choose([220, 440], [110, 220])),
+      ...figure(
+        isAutomatic ? 'retour, sans personne' : 'le retour',
+        downtimeOf(recovery),
+        isAutomatic,
+        choose([900, 536], [415, 370]),
+      ),
     ],
     addArrows: [
       {
@@ -94,16 +107,12 @@ function recoveryStep(choose: Choose, recovery: Recovery): Step {
   }
 }
 
-const copyText = ({ from }: Recovery) =>
-  ({ backup: 'B a une sauvegarde', replica: 'B a une copie récente', disk: 'B a le même disque' })[from]
-
-function intervalText({ copyInterval }: Recovery): string {
+function intervalText({ copyInterval, from }: Recovery): string {
   if (copyInterval === 0) return 'à chaque écriture'
-  return copyInterval === 60 * MINUTE ? 'toutes les heures' : `toutes les ${spanText(copyInterval)}`
+  return copyInterval === HOUR ? `${STORAGES[from].label} horaire` : `toutes les ${spanText(copyInterval)}`
 }
 
 /** In whole minutes, or in whole seconds under a minute, which must not read as none. */
-function roundedText(micros: number): string {
-  const unit = micros < MINUTE ? MINUTE / 60 : MINUTE
-  return spanText(Math.round(micros / unit) * unit)
+function roundedText(span: Micros): string {
+  return roundedSpanText(span, span < MINUTE ? SECOND : MINUTE)
 }

@@ -53,7 +53,15 @@ const arrows = computed(() =>
 
 <template>
   <svg class="picture-drawing" :viewBox="`0 0 ${width} ${height}`" role="img" :aria-label="picture.alt">
-    <KitText v-if="caption" :text="caption" v-bind="captionPlace.text" :width="width" anchor="start" regular />
+    <KitText
+      v-if="caption"
+      class="caption"
+      :text="caption"
+      v-bind="captionPlace.text"
+      :width="width"
+      anchor="start"
+      regular
+    />
     <g :transform="`translate(0 ${hasCaption ? captionPlace.height : 0})`">
       <g v-for="{ id, box, label, tone, lost } in zones" :key="id" class="zone" aria-hidden="true">
         <template v-if="tone === 'plain'">

@@ -48,10 +48,11 @@ story:
   - plus: 50ms
     act: { type: cut, from: A, to: B }
   - plus: 50ms
-    act: { type: write, client: kubectl B, key: image, value: v4 }
-  # Leaves A the time to elect a leader, if m3 was leading.
-  - plus: 3s
     act: { type: write, client: kubectl A, key: image, value: v3 }
+  - event: request-ended
+    where: { outcome: ok }
+    plus: 20ms
+    act: { type: write, client: kubectl B, key: image, value: v4 }
   - event: request-ended
     where: { why: deadline }
     plus: 20ms

@@ -48,13 +48,14 @@ story:
     cue: "m4 démarre et copie les données. Les écritures continuent."
     focus: [m4]
 
+  # The hexadecimal id is m4’s.
   - plus: 50ms
-    act: { type: ask, client: ops, call: { kind: member-promote, name: m4 } }
-  - event: request-ended
-    where: { outcome: ok }
+    act: { type: etcdctl, client: ops, line: "etcdctl --endpoints=m3:2379 member promote 1cb8752aba5af9cc" }
+  - event: command-ended
     plus: 20ms
     cue: "Une fois à jour, m4 est promu : deux voix sur deux."
     focus: [m4]
+    expect: { voters.length: 2 }
 
   # etcd refuses membership changes until its members have been connected for 5 s.
   - plus: 5.6s

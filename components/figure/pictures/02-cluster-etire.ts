@@ -3,7 +3,7 @@ import { inBothOrientations } from '../orientation.ts'
 import { box, pod, siteLink, twoSites } from '../shapes.ts'
 
 export default inBothOrientations(choose => {
-  const apiSize = choose(64, 44)
+  const apiSize = choose(64, 38)
   return {
     alt: 'Notre hypothèse : un seul Kubernetes, étiré, avec une seule API pour les pods des deux sites. Au clic, l’alternative, gardée pour la fin : un Kubernetes entier par site, chacun avec son API.',
     caption: 'Le cluster étiré : une seule API, en actif/actif sur les deux sites.',
