@@ -49,8 +49,8 @@ describe('in the speakers’ own words', () => {
   /** By slide: a scene, a terminal, a chart, a table, and a label that matches nothing. */
   const LABELS = {
     'site-eteint': { 'portail-des-sinistres': 'Zscène' },
-    'ecriture': { 'kubectl apply -f boutique.yaml': 'Zterminal' },
-    'trois-hyperviseurs': { 'un humain': 'Zgraphique' },
+    'force-new-cluster': { 'kubectl apply -f boutique.yaml': 'Zterminal' },
+    'trois-hyperviseurs': { témoin: 'Zgraphique' },
     'comparaison': { 'Trois zones': 'Ztableau' },
     'kafka': { introuvable: 'Zabsent' },
   }

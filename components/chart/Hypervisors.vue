@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * What a control plane's VM recovers from, and what that costs, for three kinds of storage after the same site loss. Each
- * Slidev click shows one. The simulations also run in print and previews.
+ * What a control plane's VM recovers from, and what that costs, for three kinds of storage after the same site loss.
+ * Each Slidev click shows one. The simulations also run in print and previews.
  */
 import { computed, shallowRef, watch } from 'vue'
 import { loadRecoveries, type Recovery } from '../../composables/study/recoveries.ts'

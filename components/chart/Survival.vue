@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /**
- * Shows which site losses a few layouts (the number of voters per site, such as 2/1) survive, and their yearly downtime.
- * Click 1 judges those on two sites, click 2 adds those on three, and click 3 gives the gain. A layout that the audience
- * proposed is added.
+ * Shows which site losses a few layouts (the number of voters per site, such as 2/1) survive, and their yearly
+ * downtime. Click 1 judges those on two sites, click 2 adds those on three, and click 3 gives the gain. A layout that
+ * the audience proposed is added.
  */
 import { computed } from 'vue'
 import { exposeToPlayer, revealsLayout, usePortrait } from '../../composables/replay/state.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A two-question decision tree, with « oui » always on the left. It fills a slide, or covers the scene when it is placed
- * inside `<Run>`.
+ * A two-question decision tree, with « oui » always on the left. It fills a slide, or covers the scene when it is
+ * placed inside `<Run>`.
  */
 import { computed } from 'vue'
 import { inBothOrientations } from './orientation.ts'

@@ -3,8 +3,8 @@ import { inBothOrientations } from '../orientation.ts'
 import { box, icon, pod, text } from '../shapes.ts'
 
 const TARGETS = [
-  { label: '99,9 %', downtime: '8 h 46', share: 1 },
-  { label: '99,99 %', downtime: '53 min', share: 0.1 },
+  { label: '99,9 %', downtime: '8 h 46', share: 1 },
+  { label: '99,99 %', downtime: '53 min', share: 0.1 },
 ]
 
 const NEEDS = [
@@ -15,7 +15,7 @@ const NEEDS = [
 ] as const
 
 export default inBothOrientations(choose => ({
-  alt: 'L’arrêt permis par an : 8 h 46 à 99,9 %, 53 min à 99,99 %. Au clic, ce qu’il faut pour y arriver : redondance, détection, bascule et capacité.',
+  alt: 'L’arrêt permis par an : 8 h 46 à 99,9 %, 53 min à 99,99 %. Au clic, ce qu’il faut pour y arriver : redondance, détection, bascule et capacité.',
   caption: 'Ce que l’on promet, et l’arrêt que cela permet en un an.',
   things: TARGETS.flatMap(({ label, downtime, share }, i) => {
     const y = choose(120 + 200 * i, 90 + 330 * i)

@@ -1,4 +1,4 @@
-/** The recorded log of a real etcd 3.4.23 member, alone out of three: the time and message of four campaigns in a row. */
+/** The recorded log of a real etcd 3.4.23 member, alone out of three: time and message of four campaigns in a row. */
 import { inBothOrientations } from '../orientation.ts'
 import { box, member, text } from '../shapes.ts'
 
