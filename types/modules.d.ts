@@ -63,6 +63,14 @@ declare module 'virtual:deck-reading' {
     readonly choices: readonly { readonly name: string; readonly label: string; readonly caption: string }[]
     /** Width over height of an illustration's upright version. */
     readonly uprightRatio?: number
+    readonly board?: BoardBlock
+  }
+
+  /** The attributes of a slide's `<Board>`, with the placing of one click. */
+  export interface BoardBlock {
+    readonly placing: string
+    readonly bet: boolean
+    readonly versus?: string
   }
 
   /** The part of the text that one slide provides. */

@@ -4,6 +4,7 @@ import { computed, defineAsyncComponent, ref, useTemplateRef } from 'vue'
 import { useElementSize, whenever } from '@vueuse/core'
 import type { FrameBlock, Section } from 'virtual:deck-reading'
 import { SLIDE_CONTENT_SELECTOR } from '../handout/slide-content.ts'
+import BoardFigure from './BoardFigure.vue'
 import RunFigure from './RunFigure.vue'
 import { drawnUpTo } from './usePrinting.ts'
 import { useIsNearViewport, useIsUpright } from './viewport.ts'
@@ -23,7 +24,8 @@ const isDrawn = computed(() => wasNearViewport.value || section.no <= drawnUpTo.
 <!-- eslint-disable vue/no-v-html -- the deck's own text, rendered when it is built -->
 <template>
   <RunFigure v-if="section.runs === 'single'" v-bind="{ frame, section, storageKey }" />
-  <figure class="lire-frame" :class="{ 'print-only': section.runs === 'single' }">
+  <BoardFigure v-else-if="frame.board" :settings="frame.board" :alt="frame.alt" />
+  <figure class="lire-frame" :class="{ 'print-only': section.runs === 'single' || frame.board }">
     <div
       ref="still"
       class="still"

@@ -15,7 +15,7 @@ import { listImages } from '../images/references.ts'
 import { blocksOf } from '../summary.ts'
 import { createTermLinker } from './glossary.ts'
 import { aliasesBySlide, resolveSlideLinks, type Aliases } from './links.ts'
-import { asSectionText, inlineHtml, plainText } from './slide-html.ts'
+import { asSectionText, boardOf, inlineHtml, plainText } from './slide-html.ts'
 import { withSourceCalls } from './sources.ts'
 import { CONTINUATION_LINE, speechByClick, splitAtFrames } from './written.ts'
 
@@ -153,6 +153,7 @@ function frameOf(
     click: captions.length > 0 ? Math.min(click, captions.length - 1) : click,
     choices,
     uprightRatio,
+    board: boardOf(slide.content, click),
     crop: slide.scenarios?.scenario ? 'run' : isDrawing ? 'drawing' : 'slide',
     captionHtml: caption ? inlineHtml(escapePlaceholders(caption)) : escapeHtml(runCaption),
     alt: [runCaption, ...alts].join(' ').trim() || `${title}. ${textOf(html).replaceAll(/\s+/g, ' ')}`.trim(),

@@ -3,6 +3,7 @@
  * lists, tables and listings, without the title, the notes, the clicks and the components.
  */
 import { createMarkdownExit } from 'markdown-exit'
+import type { BoardBlock } from 'virtual:deck-reading'
 import { unescapeHtml } from '../../../components/lire/markup.ts'
 import { mapMarkdownImages } from '../images/references.ts'
 
@@ -36,6 +37,18 @@ export function slideHtml(content: string): string {
 
 export function componentAlts(content: string): string[] {
   return [...content.matchAll(/<[A-Z]\w*\b[^>]*?\salt="([^"]*)"/g)].map(([, alt]) => unescapeHtml(alt))
+}
+
+/** Undefined without a `<Board>`, or if its placings are not written out in the tag. */
+export function boardOf(content: string, click: number): BoardBlock | undefined {
+  const tag = /<Board\b(?:[^>"]|"[^"]*")*>/.exec(content)?.[0] ?? ''
+  const placings = /\s:placings="\[([^"]*)\]"/.exec(tag)?.[1].match(/(?<=')[^',]+(?='\s*(?:,|$))/g)
+  if (!placings) return undefined
+  return {
+    placing: placings[Math.min(click, placings.length - 1)],
+    bet: tag.includes(':bet="true"') || /\sbet[\s/>]/.test(tag.replaceAll(/"[^"]*"/g, '')),
+    versus: /\sversus="([^"]*)"/.exec(tag)?.[1],
+  }
 }
 
 export function plainTitle(title: string | undefined, no: number): string {
