@@ -1,10 +1,12 @@
 /** `npm run bench [-- --json]`: prints each benchmark with its baseline. A missed target does not make it fail. */
 import { parseArgs } from 'node:util'
 import { launchBrowser } from '../scripts/build/browser.ts'
+import { measureArticle } from './article.ts'
 import { measureEngine } from './engine.ts'
 import { figure, median, summarizeRounds, type Figure } from './figures.ts'
 import { measureMessagesRound, measureScaleRounds, runBenchmark } from './programs.ts'
 import { measureScene } from './scene.ts'
+import { withSites } from './site.ts'
 import { measureStage } from './stage.ts'
 import { measureTitles } from './title.ts'
 import { measureVideo } from './video.ts'
@@ -63,12 +65,11 @@ async function measureMemory(msPerBareEvent: number): Promise<Figure[]> {
 async function measureInBrowser(): Promise<Figure[]> {
   const browser = await launchBrowser()
   try {
-    return [
-      ...(await measureScene(browser)),
-      ...(await measureStage(browser)),
-      await measureVideo(browser),
-      ...(await measureTitles(browser)),
-    ]
+    const figures = [...(await measureScene(browser)), ...(await measureStage(browser)), await measureVideo(browser)]
+    await withSites(async urls => {
+      figures.push(...(await measureTitles(browser, urls)), ...(await measureArticle(browser, urls)))
+    })
+    return figures
   } finally {
     await browser.close()
   }
@@ -117,6 +118,9 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'title-lire': 'of /lire; likewise',
   'title-fiche': 'of /fiche; likewise',
   'title-slide': 'of a slide’s alias; likewise',
+  'lire-blocking': 'blocking time while /lire loads on a phone, CPU four times slower; over that deck',
+  'lire-scroll': 'time in frames over 50 ms while it scrolls at 600 px/s (≤ 3 %)',
+  'lire-scroll-playing': 'time with a figure playing during that scroll',
 }
 
 const TARGETS: Readonly<Record<string, { min?: number; max?: number }>> = {
@@ -125,6 +129,7 @@ const TARGETS: Readonly<Record<string, { min?: number; max?: number }>> = {
   'members-51': { max: 2 },
   'log-100k': { max: 1.2 },
   'video': { max: 1 },
+  'lire-blocking': { max: 1 },
   ...Object.fromEntries(['home', 'lire', 'fiche', 'slide'].map(page => [`title-${page}`, { max: 0.6 }])),
 }
 
