@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The talk as an article, then its summary, glossary and sources: `/lire` on screen, and the handout once printed. */
-import { computed, ref, useTemplateRef } from 'vue'
+import { computed, nextTick, ref, useTemplateRef } from 'vue'
 import { refDebounced, useEventListener } from '@vueuse/core'
 import SitePage from '../site/SitePage.vue'
 import SummaryPages from '../summary/SummaryPages.vue'
@@ -12,7 +12,8 @@ import LireSlide from './LireSlide.vue'
 import LireSources from './LireSources.vue'
 import TermCard from './TermCard.vue'
 import { searchTermsOf } from './normalize.ts'
-import { article, resolveAnchor } from './reading.ts'
+import { article, resolveAnchor, sections } from './reading.ts'
+import { useGradualRender } from './useGradualRender.ts'
 import { usePrinting } from './usePrinting.ts'
 import { addressOf, useReadingPosition } from './useReadingPosition.ts'
 
@@ -21,11 +22,22 @@ const { drawsAllFrames } = defineProps<{ drawsAllFrames?: boolean }>()
 // Only a production build has this file.
 const licencesUrl = import.meta.env.PROD ? `${import.meta.env.BASE_URL}licences.txt` : ''
 
+const isPrerendered = import.meta.env.SSR
+const { count: renderedCount, renderAll } = useGradualRender(drawsAllFrames)
+const chapters = computed(() =>
+  article.chapters
+    .map(chapter => ({ ...chapter, sections: chapter.sections.filter(({ no }) => no <= renderedCount.value) }))
+    .filter(chapter => chapter.sections.length > 0),
+)
+
 const query = ref('')
 // Highlighting the whole text on every keystroke would be slow.
 const debouncedQuery = refDebounced(query, 150)
 const searchTerms = computed(() => searchTermsOf(query.value && debouncedQuery.value))
-const { print, isPreparing } = usePrinting(drawsAllFrames, () => (query.value = ''))
+const { print, isPreparing } = usePrinting(drawsAllFrames, () => {
+  query.value = ''
+  renderAll()
+})
 
 /** Scrolls to an element and focuses it, without going through the router. */
 function goToAnchor(id: string, scrolls = true): void {
@@ -47,6 +59,8 @@ async function onClick(event: MouseEvent): Promise<void> {
   const link = (event.target as Element).closest<HTMLElement>('a[href^="#"]:not([href^="#/"])')
   if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return
   event.preventDefault()
+  renderAll()
+  await nextTick()
   // `detail` is 0 for a click made with the keyboard, which could not reach the links of a source in the card.
   const isByKeyboard = event.detail === 0
   const opensInPlace = link.matches(isByKeyboard ? '.term' : '.term, .source-call')
@@ -62,24 +76,30 @@ useEventListener('click', onClick)
 </script>
 
 <template>
-  <SitePage page="lire" class="lire">
+  <SitePage page="lire" class="lire" :class="{ prerendered: isPrerendered }" :is-partial="renderedCount < Infinity">
     <template #skip><a class="skip screen-only" href="#contenu">Aller au contenu</a></template>
     <LireHeader :is-preparing="isPreparing" @print="print" />
     <LireMenu v-model="query" class="screen-only" :heading-id="headingId" :search-terms="searchTerms" />
     <nav class="toc print-only" aria-label="Sommaire imprimé"><LireContents /></nav>
     <main id="contenu" tabindex="-1">
-      <section v-for="chapter in article.chapters" :key="chapter.no" :aria-labelledby="`chapitre-${chapter.no}`">
+      <section v-for="chapter in chapters" :key="chapter.no" :aria-labelledby="`chapitre-${chapter.no}`">
         <h2 :id="`chapitre-${chapter.no}`" tabindex="-1">
           <a class="heading-link" :href="`#chapitre-${chapter.no}`">{{ chapter.label }}</a>
         </h2>
         <LireSlide v-for="each in chapter.sections" :key="each.no" :section="each" :search-terms="searchTerms" />
       </section>
-      <section id="fiche" class="summary" aria-label="Fiche pratique" tabindex="-1">
+      <section
+        v-if="renderedCount > sections.length"
+        id="fiche"
+        class="summary"
+        aria-label="Fiche pratique"
+        tabindex="-1"
+      >
         <h2 class="screen-only"><a class="heading-link" href="#fiche">Fiche pratique</a></h2>
         <SummaryPages :depth="2" />
       </section>
-      <LireGlossary />
-      <LireSources />
+      <LireGlossary v-if="renderedCount > sections.length + 1" />
+      <LireSources v-if="renderedCount > sections.length + 2" />
       <p v-if="licencesUrl" class="screen-only"><a :href="licencesUrl">Licences des logiciels et des polices</a></p>
     </main>
     <TermCard ref="termCard" class="screen-only" />

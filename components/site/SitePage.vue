@@ -6,7 +6,11 @@ import { slidesTitle } from '../../composables/slidev.ts'
 import { pageTitle, type SitePage } from './pages.ts'
 import SiteLinks from './SiteLinks.vue'
 
-const { page } = defineProps<{ page: SitePage }>()
+const { page } = defineProps<{
+  page: SitePage
+  /** The page is still adding its content. */
+  isPartial?: boolean
+}>()
 const isMounted = useMounted()
 
 // A style sheet would keep these rules for the slides too. Pages have no side margins, so that all have the width of a
@@ -41,7 +45,7 @@ useMutationObserver(() => globalThis.document?.querySelector('title'), setTitle,
 </script>
 
 <template>
-  <div class="site-page" :class="{ interactive: isMounted }" lang="fr">
+  <div class="site-page" :class="{ interactive: isMounted && !isPartial }" lang="fr">
     <PageStyle />
     <slot name="skip" />
     <SiteLinks :current="page" />

@@ -24,6 +24,10 @@ type Block = Section['blocks'][number]
 /** `captions` are those of the slide's runs, by click. */
 type SlideText = ReadingSlide & Pick<FrameBlock, 'choices'> & { captions: readonly string[] }
 
+/** `[essai] …` says what to try on a figure, which paper leaves out. */
+const TRY_PARAGRAPH = /<p>\[essai\]\s*/gi
+const TRY_TAG = '<p class="try screen-only">'
+
 /** @param texts what each slide of the deck shows */
 export function articleOf(
   { slides, headmatter }: SourceDeck,
@@ -114,7 +118,7 @@ function spokenBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): B
 
 const markdownBlocks = (markdown: string): Block[] =>
   blocksOf(escapePlaceholders(markdown)).map(block =>
-    block.kind === 'text' ? { ...block, html: asSectionText(block.html) } : block,
+    block.kind === 'text' ? { ...block, html: asSectionText(block.html).replaceAll(TRY_PARAGRAPH, TRY_TAG) } : block,
   )
 
 const hasImage = ({ content, frontmatter: { themeConfig: _, ...frontmatter } }: SourceSlide): boolean =>

@@ -10,15 +10,18 @@ const WITHOUT_SCRIPTS = `<noscript><style>
 .still { min-height: 0 !important; aspect-ratio: auto !important; contain: none !important; margin: 0 !important }
 .run-figure .drawing { display: none }
 .still:not(.crop-run)::before { content: attr(aria-label); font-style: italic }
-.site-page :is(button, .lire-search) { display: none !important }
+.site-page :is(button, .try, .board-figure fieldset, .lire-search) { display: none !important }
 </style></noscript>`
 
-/** Laying out the whole text would delay its title, so that waits for one frame, unless the page opens further down. */
+/** Laying out the whole text would delay its title, so that waits for one frame, unless the page opens further down.
+ * Until the reader acts, only the chapters near the viewport are laid out: each font that arrives would redo them all. */
 const TITLE_FIRST = `<script>if (!location.hash && performance.getEntriesByType('navigation')[0]?.type === 'navigate') {
 const style = document.head.appendChild(document.createElement('style'))
-style.textContent = '@media screen { #app > .lire:not(.interactive) > main { display: none } }'
-const show = () => document.querySelector('.site-page > main') ? setTimeout(() => style.remove(), 50) : requestAnimationFrame(show)
+style.textContent = '@media screen { .lire.prerendered > main { display: none } }'
+const showNearby = () => style.textContent = '@media screen { .lire.prerendered > main > section { content-visibility: auto; contain-intrinsic-height: auto 5000px } }'
+const show = () => document.querySelector('.site-page > main') ? setTimeout(showNearby, 50) : requestAnimationFrame(show)
 requestAnimationFrame(show)
+for (const type of ['click', 'keydown']) addEventListener(type, () => style.remove(), { capture: true, once: true })
 }</script>`
 
 interface Site {

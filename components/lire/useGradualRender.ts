@@ -1,0 +1,41 @@
+/**
+ * The browser renders the article again when its scripts start. In one task, that would block a phone for a second, so
+ * what is below the reader is added a few parts at a time.
+ */
+import { onMounted, onScopeDispose, ref, type Ref } from 'vue'
+import { sections } from './reading.ts'
+
+const SECTIONS_PER_STEP = 3
+/** The summary, the glossary and the sources follow the sections, and take a step each. */
+const PART_COUNT = sections.length + 3
+
+/** The prerendered sections down to the reader. They are counted now, since mounting the page erases them. */
+const reachedAtStart = import.meta.env.SSR
+  ? 0
+  : [...document.querySelectorAll('.lire.prerendered > main > section')]
+      .filter(chapter => chapter.getBoundingClientRect().top < 2 * innerHeight)
+      .reduce((sum, chapter) => sum + chapter.querySelectorAll(':scope > :is(article, .anchor)').length, 0)
+
+/** An anchor or a saved position may be anywhere in the text. */
+const opensFurtherDown = () => /#[\w-]+$/.test(location.href) || Boolean(history.state?.reading)
+
+/** `count` is the number of parts to render, and Infinity once they all are. */
+export function useGradualRender(isImmediate: boolean): { count: Ref<number>; renderAll: () => void } {
+  const isWhole = import.meta.env.SSR || isImmediate || opensFurtherDown() || reachedAtStart >= sections.length
+  const count = ref(isWhole ? Infinity : Math.max(reachedAtStart, SECTIONS_PER_STEP))
+  const renderAll = () => void (count.value = Infinity)
+
+  function scheduleStep(): void {
+    if (count.value >= PART_COUNT) return renderAll()
+    // After a frame, which lays the previous step out. A hidden tab draws no frame.
+    if (document.hidden) renderAll()
+    else requestAnimationFrame(() => setTimeout(step))
+  }
+  function step(): void {
+    count.value += Math.max(1, Math.min(SECTIONS_PER_STEP, sections.length - count.value))
+    scheduleStep()
+  }
+  onMounted(scheduleStep)
+  onScopeDispose(renderAll)
+  return { count, renderAll }
+}
