@@ -9,9 +9,10 @@ import ActionMenu from '../stage/ActionMenu.vue'
 import { useInteraction } from '../stage/useInteraction.ts'
 import { useRenderer } from '../stage/worlds.ts'
 
-const { slideNo, click, storageKey, isInView } = defineProps<{
+const { slideNo, firstCue, keyCue, storageKey, isInView } = defineProps<{
   slideNo: number
-  click: number
+  firstCue: number
+  keyCue: number
   storageKey: string
   isInView: boolean
   narrow: boolean
@@ -24,7 +25,8 @@ provideFrontmatter(frontmatter)
 const scenario = scenarioOf(frontmatter.scenario)
 if (typeof scenario === 'string') throw new Error(scenario)
 const run = useInlineRun(scenario, {
-  keyCue: click,
+  firstCue,
+  keyCue,
   storageKey,
   isInView: toRef(() => isInView),
   hasPlayed,
@@ -61,7 +63,7 @@ defineExpose({
   isDrawn,
   resultText,
   isBad: computed(() => refusal.value !== '' || (verdict.value?.tone === 'bad' && !verdict.value.over)),
-  isAtKeyFrame: computed(() => !run.playback.value?.choice && caption.value !== '' && cue.value === click),
+  isAtKeyFrame: computed(() => !run.playback.value?.choice && caption.value !== '' && cue.value === keyCue),
   isActive: run.isActive,
   choice: run.choice,
   choose: run.choose,

@@ -6,16 +6,30 @@
 import { computed, defineAsyncComponent, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useIntersectionObserver } from '@vueuse/core'
 import type { FrameBlock, Section } from 'virtual:deck-reading'
+import { publicUrl } from '../../composables/place.ts'
 import FigureButton from './FigureButton.vue'
 import type InlineRunComponent from './InlineRun.vue'
+import { KEY_FRAMES_FILE, keyFrameId } from './key-frames.ts'
 import { useIsNearViewport, useIsUpright } from './viewport.ts'
 
-const { frame } = defineProps<{ frame: FrameBlock; section: Section; storageKey: string }>()
+const { frame, section } = defineProps<{ frame: FrameBlock; section: Section; storageKey: string }>()
 
 type Run = InstanceType<typeof InlineRunComponent>
 const InlineRun = defineAsyncComponent(() => import('./InlineRun.vue'))
 /** The share of the scene that must be in view for it to start, and the share under which it stops. */
 const [START_RATIO, STOP_RATIO] = [0.8, 0.2]
+
+/** A section's second figure goes on from where the first one stopped. */
+const firstCue = Math.max(
+  0,
+  ...section.blocks.map(block => (block.kind === 'frame' && block.click < frame.click ? block.click : 0)),
+)
+
+/** Only in the prerendered page of a published site. */
+const keyFrameUrl =
+  import.meta.env.SSR && publicUrl()
+    ? `${import.meta.env.BASE_URL}${KEY_FRAMES_FILE}#${keyFrameId(section.no, frame.click)}`
+    : ''
 
 const box = useTemplateRef('box')
 const isNearViewport = useIsNearViewport(box)
@@ -59,8 +73,9 @@ watch([command, isDrawn], () => {
         v-if="isNearViewport"
         ref="run"
         v-model:has-played="hasPlayed"
-        v-bind="{ slideNo: section.no, click: frame.click, storageKey, isInView, narrow: isUpright }"
+        v-bind="{ slideNo: section.no, firstCue, keyCue: frame.click, storageKey, isInView, narrow: isUpright }"
       />
+      <noscript v-if="keyFrameUrl"><img :src="keyFrameUrl" :alt="frame.alt" /></noscript>
     </div>
     <p v-if="showsKeyCaption" class="result" :class="{ bad: run?.isBad }" v-html="frame.captionHtml" />
     <p v-else class="result" :class="{ bad: run!.isBad }">{{ run!.resultText }}</p>
@@ -99,6 +114,10 @@ watch([command, isDrawn], () => {
   contain: size layout;
   z-index: 1;
   touch-action: manipulation;
+}
+img {
+  width: 100%;
+  height: 100%;
 }
 .drawing :deep(.action-menu button) {
   flex: none;

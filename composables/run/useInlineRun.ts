@@ -1,5 +1,5 @@
 /**
- * Plays a simulation embedded in the article. Its story goes from the first cue to a later one, with a stop at each for the
+ * Plays a simulation embedded in the article. Its story goes from one cue to another, with a stop at each for the
  * caption to be read. The reader may interrupt it with a choice or an action of their own, which a reload keeps.
  */
 import { computed, onScopeDispose, ref, watch, type ComputedRef, type Ref } from 'vue'
@@ -21,7 +21,8 @@ const FIRST_STOP_MS = 1_200
 const STOP_MS = 2_400
 
 interface InlineRunOptions {
-  /** The cue at which the story ends. */
+  /** The cues at which the story starts and ends. */
+  readonly firstCue: number
   readonly keyCue: number
   readonly storageKey: string
   readonly isInView: Readonly<Ref<boolean>>
@@ -40,7 +41,7 @@ export interface InlineRun extends PlaybackController<unknown> {
 }
 
 export function useInlineRun(scenario: Scenario, options: InlineRunOptions): InlineRun {
-  const { keyCue, storageKey, isInView, hasPlayed } = options
+  const { firstCue, keyCue, storageKey, isInView, hasPlayed } = options
   const ready = ref(false)
   const controller = usePlaybackController<unknown>({
     scenario: ref(scenario),
@@ -65,7 +66,7 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
     captureErrors(() => controller.setPlayback(pausedAtCue(scriptedRun(), shownCue, nextVersion(), WINDOW_ID)))
   }
 
-  const stopAtCue = useTimeoutFn(playToNextCue, () => (cue.value === 0 ? FIRST_STOP_MS : STOP_MS), {
+  const stopAtCue = useTimeoutFn(playToNextCue, () => (cue.value === firstCue ? FIRST_STOP_MS : STOP_MS), {
     immediate: false,
   })
   function playToNextCue(): void {
@@ -83,7 +84,7 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
   function tellStory(): void {
     hasPlayed.value = true
     if (reducedMotion.value) return showCue(keyCue)
-    if (!isScripted.value || cue.value >= keyCue) showCue(0)
+    if (!isScripted.value || cue.value >= keyCue) showCue(firstCue)
     else if (caption.value === '') controller.resume(cueInstant(scriptedRun(), cue.value + 1))
     isTellingStory.value = true
   }
@@ -141,7 +142,7 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
     } catch {
       // The playback was saved by an incompatible version of the deck, so start over.
     }
-    showCue(hasPlayed.value || reducedMotion.value ? keyCue : 0)
+    showCue(hasPlayed.value || reducedMotion.value ? keyCue : firstCue)
   }
 
   const loading = new AbortController()

@@ -1,5 +1,6 @@
 /** Checks that the built slides fit the screen, and that the handout fits its pages. */
 import { afterAll, beforeAll, it } from 'vitest'
+import { checkFigures, READER_SCREENS } from '../../e2e/figure-checks.ts'
 import { findHandoutProblems } from '../../e2e/handout-checks.ts'
 import { checkPortrait } from '../../e2e/portrait-checks.ts'
 import { checkSlides, SCREEN_SIZES } from '../../e2e/slide-checks.ts'
@@ -34,6 +35,13 @@ it('every click fills and fits an upright phone in the replay player', async () 
   failOnProblems(
     await checkPortrait(deck),
     'Open these slides with ?replay in a 390 × 664 window. Shorten the labels that shrink, or enlarge what is small.',
+  )
+})
+
+it.each(Object.entries(READER_SCREENS))('the figures of the article and their choices fit a %s', async (_, screen) => {
+  failOnProblems(
+    await checkFigures(deck, screen),
+    'Open /lire at this size. Shorten the labels that shrink, the captions and the names of the choices.',
   )
 })
 

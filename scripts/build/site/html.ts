@@ -5,10 +5,11 @@ import type { Page } from './pages.ts'
 /** In `public/`, at the standard preview size of 1200 × 630. */
 export const DEFAULT_PREVIEW = 'apercu.png'
 
-/** Replaces each frame by its description, which for a run is already its caption, and hides the controls. */
+/** Replaces each still picture by its description, gives a run's picture its shape, and hides the controls. */
 const WITHOUT_SCRIPTS = `<noscript><style>
 .still { min-height: 0 !important; aspect-ratio: auto !important; contain: none !important; margin: 0 !important }
-.run-figure .drawing { display: none }
+.run-figure .drawing { aspect-ratio: 1168 / 500 !important }
+.run-figure .drawing:empty { display: none }
 .still:not(.crop-run)::before { content: attr(aria-label); font-style: italic }
 .site-page :is(button, .try, .board-figure fieldset, .lire-search) { display: none !important }
 </style></noscript>`

@@ -3,10 +3,12 @@
  * then answers 200, links get a preview, and the page shows before its scripts arrive.
  */
 import type { Plugin, ResolvedConfig, Rolldown } from 'vite'
+import { KEY_FRAMES_FILE } from '../../../components/lire/key-frames.ts'
 import { readDeck } from '../deck.ts'
 import { HASH_ROUTER_TAG } from '../server.ts'
 import { siteUrl } from './address.ts'
 import { pageHtml } from './html.ts'
+import { keyFramesSvg } from './key-frames.ts'
 import { sitePages } from './pages.ts'
 import { withRenderer } from './renderer.ts'
 
@@ -42,6 +44,9 @@ export function prerenderedSite(): Plugin {
             if (page === home) index.source = source
             else this.emitFile({ type: 'asset', fileName: `${page.path}/index.html`, source })
           }
+          // Like link previews, these take time and only serve a published site.
+          if (site.url)
+            this.emitFile({ type: 'asset', fileName: KEY_FRAMES_FILE, source: await keyFramesSvg(deck, render) })
         })
       },
     },
