@@ -43,7 +43,6 @@ const SHAPES = {
   detail: { ...FULL_SHAPE, height: 350 },
   portrait: COMPACT_SHAPE,
   half: COMPACT_SHAPE,
-  narrow: FULL_SHAPE,
 }
 
 export interface MemberPlace extends Point {
@@ -84,19 +83,20 @@ export function placementOf({ sites, members, clients, drawLogs }: Placement): P
 
 export function layoutOf(placement: Placement, format: Format = 'slide'): Layout {
   const portrait = format === 'portrait'
-  const hasClientsBelow = format === 'detail' || format === 'half' || format === 'narrow'
-  const hasLogs =
-    placement.drawLogs === true && placement.clients.length > 0 && (!hasClientsBelow || format === 'narrow')
+  const narrow = format === 'narrow'
+  const hasClientsBelow = format === 'detail' || format === 'half' || narrow
+  const hasLogs = placement.drawLogs === true && placement.clients.length > 0 && (!hasClientsBelow || narrow)
   // kubectl only ever applies the same file, so its command needs no terminal.
   const hasOnlyKubectl = format !== 'detail' && placement.clients.every(isKubectl)
   const slideShape = placement.clients.length === 0 ? LARGE_SHAPE : hasOnlyKubectl ? TALL_SHAPE : FULL_SHAPE
-  const usualShape = hasLogs ? LOG_SHAPE : format === 'slide' ? slideShape : SHAPES[format]
+  const usualShape = hasLogs ? LOG_SHAPE : format === 'slide' || narrow ? slideShape : SHAPES[format]
   const membersIn = (site: string) => placement.members.filter(m => m.site === site)
   const clientsIn = (site: string) => placement.clients.filter(c => c.site === site)
-  const clientsHeight = hasClientsBelow && placement.clients.length > 0 ? CLIENT_ROW.height : 0
+  const mostClients = Math.max(...placement.sites.map(site => clientsIn(site).length))
+  const clientsHeight = hasClientsBelow ? Math.min(mostClients, narrow ? 2 : 1) * CLIENT_ROW.height : 0
   const scene = sceneLayout(placement.sites, {
     portrait,
-    narrow: format === 'narrow',
+    narrow,
     gap: 72,
     // Relative width of a site: 1 per member, 0.7 for a column of clients, and 0.15 for margins.
     shareOf: site =>
@@ -106,7 +106,7 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
       return format === 'detail' ? usualShape.height + clientsHeight : 0
     },
     ...((placement.clients.length === 0 || (hasOnlyKubectl && !hasLogs)) && { commandWidth: 0 }),
-    ...((hasLogs || usualShape === TALL_SHAPE) && { footer: LOW_FOOTER }),
+    ...((hasLogs || usualShape === TALL_SHAPE) && !narrow && { footer: LOW_FOOTER }),
     ...(portrait && { footer: 104 }),
     ...(format === 'half' && HALF_WIDTH_OPTIONS),
   })
