@@ -8,8 +8,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { scenarios } from '../test-support/scenarios.ts'
 import { countForSuite, isLongSuite } from '../test-support/amount.ts'
 import { readLink } from '../test-support/links.ts'
+import { scrollToFigure } from './figure-checks.ts'
 import { normalizeSpaces } from './pdf.ts'
-import { startDeck, waitForFrames, type Deck } from './support.ts'
+import { startDeck, TIMEOUT_MS, waitForFrames, type Deck } from './support.ts'
 
 const AXE_PATH = createRequire(import.meta.url).resolve('axe-core')
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
@@ -151,22 +152,14 @@ it('shows a definition in place until Escape, a tap elsewhere or a timeout', asy
 it('plays an embedded run, and keeps user actions and scroll position across a reload', async () => {
   const { context, browserErrors } = await deck.open({ ...PHONE, reducedMotion: 'no-preference' })
   const page = await context.newPage()
-  const playerScripts: string[] = []
-  page.on('request', request => playerScripts.push(...(request.url().match(/InlineRun-.*js$/) ?? [])))
   await openReadingPage(page)
-  const [firstRun, secondRun] = [0, 1].map(i => page.locator('.lire-frame:has(figcaption button)').nth(i))
-  const start = firstRun.getByRole('button', { name: /^Jouer/ })
-  await start.waitFor()
-  expect(playerScripts).toEqual([])
-  await start.tap()
-  await firstRun.locator('.player .scene [role=button]').first().press('Enter')
+  const [firstRun, secondRun] = [0, 1].map(i => page.locator('.run-figure').nth(i))
+  await scrollToFigure(firstRun)
+  const siteB = firstRun.getByRole('button', { name: /^Site B/ })
+  await siteB.press('Enter')
   await firstRun.getByRole('menuitem').first().tap()
-  await firstRun.getByRole('button', { name: 'Revenir au récit' }).waitFor()
+  await siteB.getByText('éteint').waitFor()
 
-  // Only one run plays at a time. `.on` is the play button, which reads « Suite » while paused.
-  await secondRun.getByRole('button', { name: /^Jouer/ }).tap()
-  await secondRun.locator('.player .scene').waitFor()
-  await expect.poll(() => firstRun.locator('.on').textContent()).toContain('Suite')
   const top = () => secondRun.evaluate(each => each.getBoundingClientRect().top)
   await waitForSavedPosition(page, () => secondRun.evaluate(each => each.scrollIntoView()))
   const before = await top()
@@ -177,16 +170,16 @@ it('plays an embedded run, and keeps user actions and scroll position across a r
   await page.reload()
   await page.locator('.interactive').waitFor()
   await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThan(40)
-  await firstRun.scrollIntoViewIfNeeded()
-  await firstRun.getByRole('button', { name: 'Revenir au récit' }).press('Enter')
-  await expect.poll(() => firstRun.locator('.on').evaluate(each => each === document.activeElement)).toBe(true)
+  await scrollToFigure(firstRun)
+  await siteB.getByText('éteint').waitFor()
 
   // Invalid stored state is ignored.
   await page.addInitScript(() => {
     for (const name of Object.keys(sessionStorage)) sessionStorage.setItem(name, '{"cue":1}')
   })
   await page.reload()
-  await start.waitFor()
+  await scrollToFigure(firstRun)
+  expect(await siteB.textContent()).not.toContain('éteint')
   await context.close()
   expect(browserErrors).toEqual([])
 })
@@ -249,8 +242,8 @@ it('searches regardless of case and accents, leads to what it found, and clears 
   expect(browserErrors).toEqual([])
 })
 
-// `.still` is a slide's picture, which holds a `.scaled` copy of the slide while it is mounted.
-it('on a phone, renders only the slides near the viewport, without animation', async () => {
+// `.still` is a slide's picture, which holds a copy of the slide while it is mounted.
+it('on a phone, renders only the slides near the viewport, and stops animating', async () => {
   const { context, browserErrors } = await deck.open({ ...PHONE, reducedMotion: 'no-preference' })
   const page = await context.newPage()
   await page.addInitScript(() => {
@@ -265,8 +258,8 @@ it('on a phone, renders only the slides near the viewport, without animation', a
   })
   const simulationSlide = deck.slides.find(outlineSlide => outlineSlide.scenario)!
   await openReadingPage(page, `lire#diapositive-${simulationSlide.address}`)
-  await page.locator('.still .run[data-digest]:not([data-digest=""])').first().waitFor()
-  expect(await page.locator('.still .scaled').count()).toBeLessThanOrEqual(8)
+  await page.locator('.run-figure .scene').first().waitFor()
+  expect(await page.locator('.still > *, .run-figure .scene').count()).toBeLessThanOrEqual(8)
   const frames = () => page.evaluate(() => (window as unknown as { frames: number }).frames)
   // The count includes the frames that this test asks for.
   const countPageFrames = async () => {
@@ -274,7 +267,7 @@ it('on a phone, renders only the slides near the viewport, without animation', a
     await waitForFrames(page, 60)
     return (await frames()) - before - 60
   }
-  await expect.poll(countPageFrames).toBe(0)
+  await expect.poll(countPageFrames, { timeout: TIMEOUT_MS }).toBe(0)
   await context.close()
   expect(browserErrors).toEqual([])
 })

@@ -22,6 +22,7 @@ it('writes each page and slide with its own title, its text and the links to the
 })
 
 it.each([
+  ['lire/', 390, 'main > section:nth-child(2)', '.interactive'],
   ['lire/', 390, '#glossaire', '.interactive'],
   ['fiche/', 320, '.summary-content:last-child > :last-child', '.interactive'],
   ['', 1280, 'h1', 'body:not(:has(#prerendered))'],
@@ -40,6 +41,8 @@ it.each([
     await page.waitForFunction(() => document.fonts.status === 'loaded')
     return (await target.boundingBox())!
   }
+  // The text far below the viewport is only laid out once the reader acts.
+  if (selector === '#glossaire') await position().then(() => page.keyboard.press('Shift'))
   const before = await position()
   sendScripts()
   await page.locator(started).waitFor({ state: 'attached' })

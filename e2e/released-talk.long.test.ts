@@ -134,12 +134,10 @@ describe('in the speakers’ own words', () => {
     expect((await words()).match(SHOP)).toBeNull()
   })
 
-  it('has them in a frame of /lire, and in its player', async () => {
+  it('has them in a figure of /lire', async () => {
     const page = await open('lire#diapositive-site-eteint')
     const frame = page.locator('.interactive .lire-frame').first()
-    await frame.getByText('Zscène').first().waitFor()
-    await frame.getByRole('button', { name: /^Jouer/ }).click()
-    await frame.locator('.player').getByText('Zscène').first().waitFor()
+    await frame.locator('.scene').getByText('Zscène').first().waitFor()
     expect((await page.locator('body').evaluate(wordsOf)).match(SHOP)).toBeNull()
   })
 

@@ -64,6 +64,8 @@ declare module 'virtual:deck-reading' {
     /** Width over height of an illustration's upright version. */
     readonly uprightRatio?: number
     readonly board?: BoardBlock
+    /** Of a drawing that changes with the slide's clicks. */
+    readonly lastClick?: number
   }
 
   /** The attributes of a slide's `<Board>`, with the placing of one click. */

@@ -14,14 +14,14 @@ const outcomeOf = (isWon: boolean) => `${isWon ? 'Pari gagné' : 'Pari perdu'}\u
 const status = computed(() => {
   if (isSettled.value) return outcomeOf(rightAnswers.includes(chosen.value))
   return chosen.value < 0
-    ? 'Choisissez votre réponse.'
+    ? 'Faites votre pari.'
     : 'Pari noté. La réponse vient plus loin, ou tout de suite si vous la demandez.'
 })
 </script>
 
 <template>
   <fieldset>
-    <legend>Votre pari · {{ question }}</legend>
+    <legend>{{ question }}</legend>
     <div class="buttons">
       <FigureButton
         v-for="(answer, i) in answers"

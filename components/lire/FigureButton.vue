@@ -3,6 +3,8 @@
 const ICONS = {
   play: 'M6 3l11 7-11 7z',
   pause: 'M5 3h4v14H5zM11 3h4v14h-4z',
+  previous: 'M13 2l2.5 2.5L10 10l5.5 5.5L13 18l-8-8z',
+  next: 'M7 2L4.5 4.5L10 10l-5.5 5.5L7 18l8-8z',
   minus: 'M3 8h14v4H3z',
   plus: 'M3 8h5V3h4v5h5v4h-5v5H8v-5H3z',
   reset: 'M2 2v7h7L6.5 6.5A5 5 0 1 1 5.7 12.5L3.5 13.7A7.5 7.5 0 1 0 4.7 4.7z',

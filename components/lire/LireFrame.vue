@@ -5,6 +5,7 @@ import { useElementSize, whenever } from '@vueuse/core'
 import type { FrameBlock, Section } from 'virtual:deck-reading'
 import { SLIDE_CONTENT_SELECTOR } from '../handout/slide-content.ts'
 import BoardFigure from './BoardFigure.vue'
+import FigureSteps from './FigureSteps.vue'
 import RunFigure from './RunFigure.vue'
 import { drawnUpTo } from './usePrinting.ts'
 import { useIsNearViewport, useIsUpright } from './viewport.ts'
@@ -13,6 +14,7 @@ const { frame, section } = defineProps<{ frame: FrameBlock; section: Section; st
 
 const Still = defineAsyncComponent(() => import('./Still.vue'))
 
+const click = ref(frame.lastClick ? Math.min(frame.click, frame.lastClick) : frame.click)
 const still = useTemplateRef('still')
 const { width } = useElementSize(still)
 const isUpright = useIsUpright()
@@ -35,13 +37,9 @@ const isDrawn = computed(() => wasNearViewport.value || section.no <= drawnUpTo.
       :style="{ '--screen-width': width || undefined, '--upright-ratio': frame.uprightRatio }"
       :data-waitfor="isDrawn ? SLIDE_CONTENT_SELECTOR : undefined"
     >
-      <Still
-        v-if="isDrawn"
-        :slide-no="section.no"
-        :click="frame.click"
-        :upright="isUpright && frame.crop === 'drawing'"
-      />
+      <Still v-if="isDrawn" :slide-no="section.no" :click="click" :upright="isUpright && frame.crop === 'drawing'" />
     </div>
+    <FigureSteps v-if="frame.lastClick" v-model="click" class="screen-only" :last="frame.lastClick" />
     <figcaption v-if="frame.captionHtml" v-html="frame.captionHtml" />
   </figure>
 </template>

@@ -13,7 +13,7 @@ const { slideNo, click, upright } = defineProps<{
 providePortrait(() => upright)
 const Slide = defineAsyncComponent(loadSlide)
 const route = useNav().slides.value[slideNo - 1]
-const clicks = createFixedClicks(route, click)
+const clicks = createFixedClicks(route, () => click)
 </script>
 
 <template>
@@ -53,7 +53,7 @@ const clicks = createFixedClicks(route, click)
 .still .upright-figure .slidev-layout > :is(h2, p) {
   font-size: 16px;
 }
-.still .upright-figure .slidev-layout :is(th, td) {
+.still .upright-figure .slidev-layout > table :is(th, td) {
   padding: 5px 8px 5px 0;
   font-size: 14px;
   white-space: normal;
@@ -74,7 +74,7 @@ const clicks = createFixedClicks(route, click)
 .still.crop-drawing .slidev-layout::after,
 .still.crop-run .run-caption,
 .still:not(.crop-slide) :is(h1, .frame-logos),
-.still :is(.frame-mark, .frame-source, .print-link) {
+.still :is(.frame-mark, .frame-source, .print-link, .hypervisors figcaption) {
   display: none !important;
 }
 </style>

@@ -159,6 +159,7 @@ function frameOf(
     uprightRatio,
     board: boardOf(slide.content, click),
     crop: slide.scenarios?.scenario ? 'run' : isDrawing ? 'drawing' : 'slide',
+    lastClick: (isDrawing && Number(slide.frontmatter.clicks)) || undefined,
     captionHtml: caption ? inlineHtml(escapePlaceholders(caption)) : escapeHtml(runCaption),
     alt: [runCaption, ...alts].join(' ').trim() || `${title}. ${textOf(html).replaceAll(/\s+/g, ' ')}`.trim(),
   }

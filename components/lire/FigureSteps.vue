@@ -1,0 +1,26 @@
+<script setup lang="ts">
+/** Moves a drawing of the article through the clicks of its slide. */
+import FigureButton from './FigureButton.vue'
+
+const { last } = defineProps<{ last: number }>()
+const click = defineModel<number>({ required: true })
+
+/** The ends are joined, so that neither button is ever disabled while it has the focus. */
+const moveBy = (step: number) => (click.value = (click.value + step + last + 1) % (last + 1))
+</script>
+
+<template>
+  <div class="buttons">
+    <FigureButton icon="previous" label="Étape précédente" @click="moveBy(-1)" />
+    <span role="status">Étape {{ click + 1 }} sur {{ last + 1 }}</span>
+    <FigureButton icon="next" label="Étape suivante" @click="moveBy(1)" />
+  </div>
+</template>
+
+<style scoped>
+.buttons {
+  margin-top: 6px;
+  font-size: 1rem;
+  font-variant-numeric: tabular-nums;
+}
+</style>
