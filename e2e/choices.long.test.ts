@@ -11,6 +11,7 @@ import { openPair, slideOf, type Pair } from './pair.ts'
 import { startDeck, waitForSlide, type Deck } from './support.ts'
 
 const SLIDES = `---
+theme: none
 title: Choix
 duration: 5min
 ---

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vite'
 
-const REPLACED = /\/sim\/catalogue\/(?:index|cover|challenge-scenarios|architectures|files)\.ts$/
+const REPLACED = /\/sim\/catalogue\/(?:index|cover|challenge-scenarios|architectures|architecture-files|files)\.ts$/
 const FROZEN = fileURLToPath(new URL('scenarios.ts', import.meta.url))
 
 export const frozenScenarios = (): Plugin => ({

@@ -15,6 +15,7 @@ export const unarchivedIds: string[] = []
 export const cover = fromStored(others.cover)
 export const challengeScenarios = others.challenges.map(fromStored)
 export const architectures = others.architectures as Comparison
+export const architectureFiles: Record<string, unknown> = others.architectureFiles
 
 export const scenariosOfWorld = (world: string) => scenarios.filter(scenario => scenario.world === world)
 

@@ -1,133 +1,85 @@
 <script setup lang="ts">
 /**
- * Compares architectures after the loss of site A: who repairs and how long it takes on a slide, with data loss and
- * prerequisites if `detailed`. The build plays `scenarios/comparaison` for it.
+ * Who gets up, on each architecture, when a site or the link is lost. With `detailed`, the summary sheet's figures
+ * instead. The build plays `scenarios/comparaison` for both.
  */
 import { computed } from 'vue'
+import { usePortrait } from '../../composables/replay/state.ts'
 import { architectures } from '../../composables/study/architectures.ts'
 import InlineIcon from '../figure/InlineIcon.vue'
 import { inkOf } from '../scene/kit/tones.ts'
-import {
-  afterLosingA,
-  ARCHITECTURES,
-  durationText,
-  lossText,
-  SLIDE_ARCHITECTURES,
-  summaryOf,
-} from './architecture-rows.ts'
-import ArchitectureSites from './ArchitectureSites.vue'
+import { durationText, SLIDE_ARCHITECTURES, withConditions } from './architecture-rows.ts'
+import ArchitectureDetails from './ArchitectureDetails.vue'
+import { BRIEF, FAILURE_TITLES, GOOD, MANUAL, outageOf, SLOW, whoGetsUp } from './failure-cells.ts'
+import OutcomeTable from './OutcomeTable.vue'
 
-const { detailed, step = 1 } = defineProps<{
+const { step = 1 } = defineProps<{
   detailed?: boolean
-  /** 0 leaves the shop's column empty, for a click to fill. */
+  /** 0 shows the loss of A alone, for a click to fill the other columns. */
   step?: number
 }>()
 
-const PARTS = ['api', 'shop'] as const
+const FAILURES = ['lostA', 'lostB', 'linkCut'] as const
+const MINUTE = 60_000_000
 
-const { assumed } = architectures
-const headings = computed(() =>
-  detailed
-    ? ['Arrêt de l’API', 'De la boutique', 'Perte d’etcd', 'Humain', 'Prérequis']
-    : ['L’API Kubernetes', 'La boutique et sa base'],
+const isPortrait = usePortrait()
+const { results } = architectures
+const rows = computed(() =>
+  SLIDE_ARCHITECTURES.map(({ id, name, voters }) => ({
+    name,
+    voters,
+    isRecommended: FAILURES.every(failure => !results[withConditions(id)][failure]!.manual),
+    cells: FAILURES.slice(0, step > 0 ? undefined : 1).map(failure =>
+      whoGetsUp(results[id][failure]!, results[withConditions(id)][failure]!),
+    ),
+  })),
 )
-const rows = computed(() => (detailed ? ARCHITECTURES : SLIDE_ARCHITECTURES).map(afterLosingA))
+
+const outcomes = SLIDE_ARCHITECTURES.flatMap(({ id }) => FAILURES.map(failure => results[id][failure]!))
+const longestUnattended = Math.max(...outcomes.filter(({ manual }) => !manual).map(outageOf))
+const legend = [
+  { ...GOOD, text: `${durationText(BRIEF)} au plus` },
+  ...(longestUnattended > BRIEF
+    ? [{ ...SLOW, text: `${durationText(Math.ceil(longestUnattended / MINUTE) * MINUTE)} environ` }]
+    : []),
+  { ...MANUAL, text: 'le temps de se lever, décider, réparer' },
+]
 </script>
 
 <template>
-  <figure class="architectures" :class="{ detailed }">
-    <table>
-      <thead>
-        <tr>
-          <th v-for="heading in ['Architecture', ...headings]" :key="heading" scope="col">{{ heading }}</th>
-        </tr>
-      </thead>
-      <tbody>
-        <tr v-for="row in rows" :key="row.name" :class="{ automatic: !row.manual && step > 0 }">
-          <th scope="row">
-            <ArchitectureSites :voters="row.voters" />
-            {{ row.name }}
-          </th>
-          <td v-for="part in PARTS" :key="part" :style="{ color: inkOf(summaryOf(row, part).tone) }">
-            <b v-if="detailed">{{ durationText(row[part]) }}</b>
-            <div v-else-if="part === 'api' || step > 0" class="summary">
-              <InlineIcon :name="summaryOf(row, part).icon" :tone="summaryOf(row, part).tone" />
-              <b>{{ summaryOf(row, part).text }}</b>
-              <span>{{ summaryOf(row, part).outage }}</span>
-            </div>
-          </td>
-          <template v-if="detailed">
-            <td v-for="(text, i) in [lossText(row), row.manual ? 'oui' : 'non', row.needs]" :key="i">{{ text }}</td>
-          </template>
-        </tr>
-      </tbody>
-    </table>
-    <figcaption v-if="detailed">
-      Simulé, jusqu’au retour des contrôleurs, puis de tous les clients. Supposés : décision
-      {{ durationText(assumed.decision) }}, commandes {{ durationText(assumed.commands) }} ou restauration
-      {{ durationText(assumed.restore) }}, démarrage d’une VM {{ durationText(assumed.vmStart) }}, sauvegarde vieille de
-      {{ durationText(assumed.backupAge) }}. En 2/1, etcd ne perd que le retard du survivant. Partout, il faut sur B un
-      load balancer, de la place et un réplica de la base.
+  <ArchitectureDetails v-if="detailed" />
+  <figure v-else class="architectures" :class="{ upright: isPortrait }">
+    <OutcomeTable :headings="FAILURES.map(failure => FAILURE_TITLES[failure])" :rows="rows" />
+    <figcaption>
+      <span v-for="{ icon, tone, text } in legend" :key="icon" :style="{ color: inkOf(tone) }">
+        <InlineIcon :name="icon" :tone="tone" /> {{ text }}
+      </span>
     </figcaption>
   </figure>
 </template>
 
 <style scoped>
-.slidev-page .architectures {
-  font-size: 23px;
-}
-.architectures table {
-  width: 100%;
-  font-size: 1em;
-}
-.architectures :is(th, td) {
-  padding: 0.28em 0.4em;
-  border-bottom: 1px solid var(--link);
-  color: var(--ink);
-  font-size: 1em;
-  line-height: 1.2;
-  text-align: left;
-  vertical-align: middle;
-}
-.architectures:not(.detailed) table {
-  table-layout: fixed;
-}
-.architectures:not(.detailed) th:first-child {
-  width: 37%;
-}
-.automatic {
-  background: var(--surface);
-}
-/* On the cell, because WebKit draws no shadow on a row. */
-.automatic th {
-  position: relative;
-}
-.automatic th::before {
-  content: '';
-  position: absolute;
-  inset: 0 100% 0 -0.3em;
-  background: var(--gold);
-}
-.summary {
-  display: grid;
-  grid-template-columns: auto 1fr;
-  column-gap: 0.4em;
-  align-items: center;
-}
-.summary > :first-child {
-  grid-row: span 2;
-  font-size: 1.3em;
-}
-.summary b {
-  color: inherit;
-}
-.summary span:last-child {
-  color: var(--ink);
-  font-size: 0.86em;
+.architectures:not(.detailed) {
+  --name-width: 40%;
+
+  display: flex;
+  flex-direction: column;
+  gap: 0.5em;
+  margin: 0;
+  font-size: 24px;
 }
 figcaption {
-  margin-top: 0.6em;
-  font-size: 0.82em;
-  line-height: 1.35;
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 1.6em;
+  padding-left: 0.4em;
+  font-size: 20px;
+  font-weight: 700;
+}
+.architectures.upright {
+  font-size: 14px;
+}
+.upright figcaption {
+  font-size: 12px;
 }
 </style>

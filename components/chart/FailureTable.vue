@@ -1,10 +1,12 @@
 <script setup lang="ts">
 /** Compares architectures over five failures, one aspect at a time. The build plays `scenarios/comparaison` for it. */
 import { computed } from 'vue'
-import InlineIcon from '../figure/InlineIcon.vue'
-import { inkOf } from '../scene/kit/tones.ts'
-import ArchitectureSites from './ArchitectureSites.vue'
-import { cellOf, FAILURE_ROWS, FAILURE_TITLES } from './failure-cells.ts'
+import { usePortrait } from '../../composables/replay/state.ts'
+import { architectures } from '../../composables/study/architectures.ts'
+import type { Failure } from '../../sim/catalogue/outcomes.ts'
+import { SLIDE_ARCHITECTURES, withConditions } from './architecture-rows.ts'
+import { cellOf, FAILURE_TITLES } from './failure-cells.ts'
+import OutcomeTable from './OutcomeTable.vue'
 
 const { step = 1 } = defineProps<{
   /** 0 for the API, 1 for the shop, 2 for the data. */
@@ -17,74 +19,49 @@ const ASPECTS = [
   { id: 'data', title: 'Données perdues' },
 ] as const
 
+const isPortrait = usePortrait()
 const aspect = computed(() => ASPECTS[Math.min(step, ASPECTS.length - 1)])
+
+/** Each architecture is followed by the same with its conditions, if it has some. */
 const rows = computed(() =>
-  FAILURE_ROWS.map(row => ({
-    ...row,
-    cells: row.outcomes.map(outcome => outcome && cellOf(outcome, aspect.value.id)),
-  })),
+  SLIDE_ARCHITECTURES.flatMap(({ id, name, voters }) => {
+    const resultsOf = (key: string) => {
+      const outcomes = (Object.keys(FAILURE_TITLES) as Failure[]).map(failure =>
+        failure === 'lostC' && voters.length < 3 ? undefined : architectures.results[key][failure],
+      )
+      return {
+        isRecommended: outcomes.every(outcome => !outcome?.manual),
+        cells: outcomes.map(outcome => (outcome ? cellOf(outcome, aspect.value.id) : null)),
+      }
+    }
+    const row = { name, voters, ...resultsOf(id) }
+    return withConditions(id) === id ? [row] : [row, { name: 'avec ses conditions', ...resultsOf(withConditions(id)) }]
+  }),
 )
 </script>
 
 <template>
-  <table class="failures">
-    <thead>
-      <tr>
-        <th scope="col">
-          <mark>{{ aspect.title }}</mark>
-        </th>
-        <th v-for="title in FAILURE_TITLES" :key="title" scope="col">{{ title }}</th>
-      </tr>
-    </thead>
-    <tbody>
-      <tr v-for="row in rows" :key="row.id" :class="{ conditions: row.hasConditions }">
-        <th v-if="row.hasConditions" scope="row" :aria-label="`${row.name}, avec ses conditions`">
-          avec ses conditions
-        </th>
-        <th v-else scope="row"><ArchitectureSites :voters="row.voters" />{{ row.name }}</th>
-        <td v-for="(cell, i) in row.cells" :key="i" :style="cell && { color: inkOf(cell.tone) }">
-          <template v-if="cell"><InlineIcon :name="cell.icon" :tone="cell.tone" /> {{ cell.text }}</template>
-          <template v-else>–</template>
-        </td>
-      </tr>
-    </tbody>
-  </table>
+  <OutcomeTable class="failures" :class="{ small: isPortrait }" :headings="Object.values(FAILURE_TITLES)" :rows="rows">
+    <mark>{{ aspect.title }}</mark>
+  </OutcomeTable>
 </template>
 
 <style scoped>
-.slidev-page .failures {
-  width: 100%;
+.failures {
+  --name-width: 30%;
+
   font-size: 19px;
-  table-layout: fixed;
 }
-.failures :is(th, td) {
-  padding: 0.55em 0.2em;
-  border-bottom: 1px solid var(--link);
-  color: var(--ink);
-  font-size: 1em;
-  font-weight: 700;
-  line-height: 1.2;
-  text-align: left;
-  vertical-align: middle;
-  white-space: nowrap;
-}
-.failures th:first-child {
-  width: 30%;
-  /* The application's name may be long. */
-  overflow: hidden;
-  text-overflow: ellipsis;
+.small {
+  font-size: 12px;
 }
 mark {
-  padding: 0.15em 0.4em;
+  /* The application's name may be long. */
+  overflow: hidden;
+  padding: 0.2em 0.4em;
   border-radius: 0.25em;
   background: var(--gold);
   color: var(--ink);
-}
-.conditions {
-  background: var(--surface);
-}
-.failures .conditions th {
-  padding-left: 4.5em;
-  font-weight: 400;
+  text-overflow: ellipsis;
 }
 </style>

@@ -1,49 +1,72 @@
-/** The rows and cells of the table of failures: what each one does to the API, to the shop and to the data. */
+/** The cells of the tables of failures: who gets up, and what a failure does to the API, to the shop and to the data. */
 import { architectures } from '../../composables/study/architectures.ts'
-import type { Failure, Outcome } from '../../sim/catalogue/comparison.ts'
-import { durationText, SLIDE_ARCHITECTURES } from './architecture-rows.ts'
+import type { Failure, Outcome } from '../../sim/catalogue/outcomes.ts'
+import type { IconName } from '../scene/kit/icons.ts'
+import type { Tone } from '../scene/kit/tones.ts'
+import { durationText } from './architecture-rows.ts'
+
+export interface Cell {
+  readonly icon: IconName
+  readonly tone: Tone
+  readonly text: string
+  /** A reservation, under the text. */
+  readonly note?: string
+}
+
+export interface OutcomeRow {
+  readonly name: string
+  /** Without them, the row is a variant of the previous one. */
+  readonly voters?: readonly number[]
+  readonly isRecommended: boolean
+  /** Null where the failure does not apply. */
+  readonly cells: readonly (Cell | null)[]
+}
 
 export const FAILURE_TITLES: Readonly<Record<Failure, string>> = {
-  lostA: 'A perdu',
-  lostB: 'B perdu',
-  lostC: 'C perdu',
-  linkCut: 'A–B coupé',
+  lostA: 'A s’éteint',
+  lostB: 'B s’éteint',
+  lostC: 'C s’éteint',
+  linkCut: 'Lien coupé',
   isolatedA: 'A isolé',
 }
 
 export type Aspect = 'api' | 'shop' | 'data'
 
-/** Each architecture is followed by the same with its conditions, if `scenarios/comparaison` has a file for that. */
-export const FAILURE_ROWS = SLIDE_ARCHITECTURES.flatMap(({ id, name, voters }) => {
-  const outcomesOf = (key: string) =>
-    (Object.keys(FAILURE_TITLES) as Failure[]).map(failure =>
-      failure === 'lostC' && voters.length < 3 ? undefined : architectures.results[key][failure],
-    )
-  const row = { id, name, voters, hasConditions: false, outcomes: outcomesOf(id) }
-  const key = `${id}Conditions`
-  return key in architectures.results
-    ? [row, { ...row, id: key, hasConditions: true, outcomes: outcomesOf(key) }]
-    : [row]
-})
+const MINUTE = 60_000_000
+/** The longest outage that counts as brief. */
+export const BRIEF = 2 * MINUTE
 
-export function cellOf(outcome: Outcome, aspect: Aspect) {
+export const GOOD = { icon: 'check-circle', tone: 'good' } as const
+export const SLOW = { icon: 'hourglass-medium', tone: 'warning' } as const
+export const MANUAL = { icon: 'user-gear', tone: 'bad' } as const
+
+/** Until both the API and the shop are back. */
+export const outageOf = ({ api, shop }: Outcome): number => Math.max(api ?? Infinity, shop ?? Infinity)
+
+/** @param withConditions the same failure, once the architecture has the settings that it needs */
+export function whoGetsUp(outcome: Outcome, withConditions: Outcome): Cell {
+  if (outcome.manual) return { ...MANUAL, text: 'vous', ...(!withConditions.manual && { note: 'sauf réglages' }) }
+  return { ...(outageOf(outcome) <= BRIEF ? GOOD : SLOW), text: 'personne' }
+}
+
+export function cellOf(outcome: Outcome, aspect: Aspect): Cell {
   if (aspect === 'data') return lossCell(outcome)
   const downtime = outcome[aspect]
-  if (downtime === 0) return { icon: 'check-circle', tone: 'good', text: 'continue' } as const
+  if (downtime === 0) return { ...GOOD, text: 'continue' }
   // What returns before a person could have decided anything has returned by itself.
   if (downtime === null || (outcome.manual && downtime >= architectures.assumed.decision))
-    return { icon: 'user-gear', tone: 'bad', text: 'humain' } as const
+    return { ...MANUAL, text: 'vous' }
   // « 2 min 34 »: a cell has no room for the second unit.
   const text = durationText(downtime).replace(
     /min\s(\d+)\ss$/,
     (_, seconds: string) => `min\u00A0${seconds.padStart(2, '0')}`,
   )
-  return { icon: 'hourglass-medium', tone: 'warning', text } as const
+  return { ...(downtime <= BRIEF ? GOOD : SLOW), text }
 }
 
-function lossCell({ lost, databaseLoss }: Outcome) {
-  if (lost > 0) return { icon: 'x-circle', tone: 'bad', text: durationText(lost) } as const
-  if (databaseLoss === 'writes') return { icon: 'x-circle', tone: 'bad', text: 'achats' } as const
-  if (databaseLoss === 'lag') return { icon: 'warning', tone: 'warning', text: 'le retard' } as const
-  return { icon: 'check-circle', tone: 'good', text: 'rien' } as const
+function lossCell({ lost, databaseLoss }: Outcome): Cell {
+  if (lost > 0) return { icon: 'x-circle', tone: 'bad', text: durationText(lost) }
+  if (databaseLoss === 'writes') return { icon: 'x-circle', tone: 'bad', text: 'achats' }
+  if (databaseLoss === 'lag') return { icon: 'warning', tone: 'warning', text: 'le retard' }
+  return { ...GOOD, text: 'rien' }
 }

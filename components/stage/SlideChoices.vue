@@ -41,7 +41,7 @@ useEventListener('keydown', event => {
 <style scoped>
 .slide-choices {
   flex: none;
-  font-size: 26px;
+  font-size: 20px;
 }
 .withheld {
   visibility: hidden;

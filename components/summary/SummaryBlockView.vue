@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A block of Markdown, in the summary sheet or the talk's text. Sizes follow the surrounding font size. */
 import type { SummaryBlock } from 'virtual:deck-reading'
-import Architectures from '../chart/Architectures.vue'
+import ArchitectureDetails from '../chart/ArchitectureDetails.vue'
 import SummaryCode from './SummaryCode.vue'
 import SummaryFlow from './SummaryFlow.vue'
 
@@ -14,7 +14,7 @@ defineProps<{ block: SummaryBlock; online?: boolean }>()
   <SummaryFlow v-else-if="block.kind === 'flow'" :flow="block.flow" :online="online" />
   <div v-else-if="block.kind === 'text'" class="summary-text" v-html="block.html" />
   <div v-else class="comparison" role="group" aria-label="Comparaison" :tabindex="online ? 0 : undefined">
-    <Architectures detailed />
+    <ArchitectureDetails />
   </div>
 </template>
 

@@ -11,8 +11,8 @@
  */
 import { describe, expect, it } from 'vitest'
 import { architectures } from '../../sim/catalogue/architectures.ts'
-import type { Failure, Outcome } from '../../sim/catalogue/comparison.ts'
 import { requireScenarios } from '../../sim/catalogue/files.ts'
+import type { Failure, Outcome } from '../../sim/catalogue/outcomes.ts'
 import { platformEtcd } from '../../sim/worlds/platform-etcd/world.ts'
 import type { PlatformAction } from '../../sim/worlds/platform/actions.ts'
 import type { PlatformDescription } from '../../sim/worlds/platform/description.ts'

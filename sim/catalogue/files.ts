@@ -88,7 +88,7 @@ async function loadCatalogueFile(path: string): Promise<LoadedScenario> {
 }
 
 /** Leaves out the hidden files of editors. */
-function scenarioFiles(folder: string): string[] {
+export function scenarioFiles(folder: string): string[] {
   return (existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : [])
     .filter(name => SCENARIO_FILE.test(name) && !/(?:^|[\\/])\./.test(name))
     .sort()

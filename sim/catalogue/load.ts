@@ -79,6 +79,12 @@ export async function loadScenarioFile(path: string, { play = false } = {}): Pro
   return result
 }
 
+/** A file's data merged into that of its bases, before durations are filled in. It is not validated. */
+export function readMergedFile(path: string): { readonly ok: true; readonly value: unknown } | LoadError {
+  const files = readWithBases(resolve(path))
+  return Array.isArray(files) ? { ok: true, value: files.map(({ value }) => value).reduceRight(merge) } : files
+}
+
 /** The assumed durations of the project that contains `folder`; null outside one. */
 export function loadDurations(folder: string): Durations | LoadError | null {
   const path = join(folder, DURATIONS_FILE)

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url'
 import type { Plugin } from 'vite'
 import { SCENARIO_FILE } from '../../../sim/formats/scenario-file.ts'
 
-const COMPILED_MODULE = /\/sim\/catalogue\/(?:index|cover|challenge-scenarios|architectures)\.ts$/
+const COMPILED_MODULE = /\/sim\/catalogue\/(?:index|cover|challenge-scenarios|architectures|architecture-files)\.ts$/
 
 /** A repeated value shorter than this, as JSON, is not worth a constant. */
 const MIN_SHARED_LENGTH = 20

@@ -1,8 +1,12 @@
 import { expect, it } from 'vitest'
 import type { Scenario } from '../run/scenario.ts'
 import { SECOND, threeSites } from '../worlds/platform/test-support.ts'
-import { measureFailures } from './comparison.ts'
-import { fromStored } from '../formats/stored-scenario.ts'
+import { openRun, frameAt } from '../run/run.ts'
+import { platformEtcd } from '../worlds/platform-etcd/world.ts'
+import type { PlatformView } from '../worlds/platform/view.ts'
+import type { Durations } from './durations.ts'
+import { architectureWith, measureFailure, measureFailures, withFailure } from './outcomes.ts'
+import { fromStored, toStored } from '../formats/stored-scenario.ts'
 
 /** Loses A at 30 s. Control plane cpC is on `thirdSite`, and the customers enter through `entrySites`. */
 function loseA(thirdSite: string, entrySites: string[], ...repairs: object[]): Scenario {
@@ -21,14 +25,16 @@ function loseA(thirdSite: string, entrySites: string[], ...repairs: object[]): S
 }
 
 const measureAll = (scenario: Scenario) => measureFailures(scenario, 20 * SECOND)
-const measure = async (scenario: Scenario) => (await measureAll(scenario)).lostA!
+const measure = (scenario: Scenario) => measureFailure(scenario, 'lostA', 20 * SECOND)
 
 it('times the API and the shop apart', async () => {
-  const { api, shop, ...rest } = await measure(loseA('C', ['A', 'B']))
+  const { api, shop, phases, ...rest } = await measure(loseA('C', ['A', 'B']))
   // The API waits for the load balancer's checks, and the shop for the dead pod's node to be NotReady.
   expect(api! / SECOND).toSatisfy((seconds: number) => seconds >= 15 && seconds < 25)
   expect(shop! / SECOND).toSatisfy((seconds: number) => seconds > 40 && seconds < 80)
   expect(rest).toEqual({ lost: 0, losesLag: false, databaseLoss: 'none', manual: false })
+  expect(phases.at(-1)).toEqual({ from: shop, api: 'up', served: 'all', voters: [0, 1, 1] })
+  expect(phases.find(phase => phase.api === 'up')!.from).toBe(api)
 })
 
 it('gives no time to what never comes back', async () => {
@@ -36,7 +42,7 @@ it('gives no time to what never comes back', async () => {
 })
 
 it('brings 2/1 back from its survivor, without loss, once a person has acted', async () => {
-  const { api, shop, ...rest } = await measure(loseA('A', ['A', 'B'], { type: 'force-new-cluster', vm: 'cpB' }))
+  const { api, shop, phases: _phases, ...rest } = await measure(loseA('A', ['A', 'B'], { type: 'force-new-cluster', vm: 'cpB' }))
   expect(api).toBeGreaterThan(60 * SECOND)
   expect(shop).toBeGreaterThan(api!)
   expect(rest).toEqual({ lost: 0, losesLag: true, databaseLoss: 'none', manual: true })
@@ -51,4 +57,24 @@ it('plays the other failures with nobody acting, and says when a person would ha
     { shop: null, manual: true },
     { shop: null, manual: true },
   ])
+})
+
+it('delays a manual recovery by as much as the assumed decision', async () => {
+  const file = toStored(loseA('A', ['A', 'B'], { type: 'force-new-cluster', vm: 'cpB' }))
+  const story = file.story.with(1, { ...file.story[1], plus: '$decision' })
+  const [fast, slow] = await Promise.all(
+    [60, 180].map(async seconds => {
+      const durations = { decision: seconds * SECOND, vmStart: 20 * SECOND } as Durations
+      return measure(await architectureWith({ ...file, story }, durations))
+    }),
+  )
+  expect((slow.api! - fast.api!) / SECOND).toBeCloseTo(120, -1)
+})
+
+it('plays the failure that it measures', async () => {
+  const scenario = loseA('C', ['A', 'B'])
+  const { shop } = await measureFailure(scenario, 'lostB', 20 * SECOND)
+  const run = openRun(platformEtcd, withFailure(scenario, 'lostB'))
+  const failedAfter = (time: number) => frameAt<PlatformView>(run, 30 * SECOND + time).view.service!.failed
+  expect([failedAfter(shop! - SECOND) > 0, failedAfter(shop!)]).toEqual([true, 0])
 })
