@@ -86,13 +86,14 @@ it('plays a scenario file in both windows, jumps with G and returns from the oth
   await bothAt(2, 1)
 })
 
-it('has the custom captions on the reading page and in the handout, whose link replays the scenario file', async () => {
+it('has the custom captions on the reading page and in the handout, and a printed link that replays the scenario file', async () => {
   const page = await openPage('1')
   for (const path of ['lire', 'handout?print']) {
     await page.goto(deck.url + path)
     for (const caption of ['Deuxième repère', 'Légende <b>remplacée</b>'])
       await page.getByText(caption).first().waitFor({ state: 'attached' })
   }
+  await page.goto(`${deck.url}print?print=true`)
   const link = await page.locator('a.run-address').first().getAttribute('href')
   await page.goto(link!.replace('https://talk.example/', deck.url))
   await expect.poll(() => page.title(), { timeout: 15_000 }).toMatch(/^cas /)

@@ -23,6 +23,7 @@ const NAMES = {
 
 const THEME = {
   ...NAMES,
+  event: 'Rencontres francophones de l’exploitation des systèmes répartis, 18 mars 2027',
   publicUrl: 'https://conferences.compagnie-generale.example/devfest-2027/deux-sites-trois-voix/',
   feedbackUrl: 'https://avis.example/devfest-2027/2027-03-18/deux-sites-trois-voix',
   sites: { A: 'Saint-Quentin-en-Yvelines', B: 'Villeneuve-d’Ascq Haute Borne', C: 'Clermont-Ferrand La Pardieu' },
@@ -203,7 +204,12 @@ it('prints the names on each page of the summary, and its logos, with nothing ov
 
 it('prints every value on the first page of the handout', async () => {
   const [titlePage] = await printedPages('handout')
-  for (const value of [...Object.values(NAMES), ...Object.values(THEME.sites), THEME.publicUrl.slice(0, -1)])
+  for (const value of [
+    ...Object.values(NAMES),
+    ...Object.values(THEME.sites),
+    THEME.event,
+    THEME.publicUrl.slice(0, -1),
+  ])
     expect(titlePage).toContain(withoutSpaces(value))
 }, 600_000)
 

@@ -1,14 +1,32 @@
-/** Checks the legibility of the printed handout. */
-import { normalizeSpaces } from './pdf.ts'
+/** Reads a handout's PDF back, and checks its legibility, its page breaks and its page numbers against its text. */
+import { getDocumentProxy } from 'unpdf'
 import type { Deck } from './support.ts'
 
-/** @param pages the text of each page of the exported PDF */
-export async function findHandoutProblems(deck: Deck, pages: string[]): Promise<string[]> {
+/** Sizes are in points. `y` goes up from the bottom of the page. */
+interface Line {
+  text: string
+  y: number
+  size: number
+}
+
+const A4_HEIGHT = 842
+/** The running head and the footer are within this distance of an edge. */
+const MARGIN = 38
+const HEADING_SIZES = [12, 16]
+
+/** Keeps letters and digits: a PDF changes spaces, hyphens and ligatures. */
+const comparable = (text: string) =>
+  text
+    .normalize('NFKD')
+    .toLowerCase()
+    .replaceAll(/[^a-z0-9]+/g, '')
+
+export async function findHandoutProblems(deck: Deck, pdf: Uint8Array): Promise<string[]> {
   const { context, browserErrors } = await deck.open({ viewport: { width: 794, height: 1123 } })
   const page = await context.newPage()
   await page.emulateMedia({ media: 'print' })
   await page.goto(`${deck.url}handout`)
-  await page.locator('.still .scaled').first().waitFor()
+  await page.locator('.paper-figure').first().waitFor()
   await page.waitForFunction(
     () =>
       [...document.querySelectorAll<HTMLElement>('[data-waitfor]')].every(part =>
@@ -17,36 +35,165 @@ export async function findHandoutProblems(deck: Deck, pages: string[]): Promise<
     undefined,
     { timeout: 120_000 },
   )
-  const smallTexts = await page
-    .locator(
-      '.scaled :is(text, p, td, th, li, code, span), .passage :is(.summary-text :is(p:not(.source), li, td), figcaption)',
-    )
-    .evaluateAll(elements =>
-      elements.flatMap(element => {
-        const text = element.textContent!.trim().slice(0, 60)
-        const frame = element.closest<HTMLElement>('.scaled')
-        // SVG text has its own scale.
-        const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null
-        const frameScale = frame ? frame.getBoundingClientRect().width / frame.offsetWidth : 1
-        const sizePt =
-          parseFloat(getComputedStyle(element).fontSize) * 0.75 * (matrix ? Math.hypot(matrix.a, matrix.b) : frameScale)
-        const minimumPt = frame ? 7 : 10
-        const isTooSmall = text && element.checkVisibility({ opacityProperty: true }) && sizePt < minimumPt - 0.05
-        return isTooSmall ? [`“${text}” is smaller than ${minimumPt} pt`] : []
-      }),
-    )
-  const headings = await page.locator('main > section > h2, .lire-slide > h3').allTextContents()
-  const title = await page.locator('header > h1').innerText()
+  const [smallTexts, outline] = [await page.evaluate(findSmallTexts), await page.evaluate(readOutline)]
   await context.close()
-  // A page's footer is the deck's title and the page's number.
-  const bodies = pages.map((text, i) =>
-    normalizeSpaces(text)
-      .replace(new RegExp(`${title} ?${i + 1}`), '')
-      .trim(),
-  )
-  const stranded = headings.flatMap(heading => {
-    const index = bodies.findIndex((body, i) => i > 0 && body.endsWith(normalizeSpaces(heading).trim()))
-    return index < 0 ? [] : `page ${index + 1} ends with the heading “${heading}”`
+  const pages = await linesOf(pdf)
+  return [...smallTexts, ...findWrongNumbers(outline, pages), ...findBadBreaks(outline, pages), ...browserErrors]
+}
+
+type Outline = ReturnType<typeof readOutline>
+type Page = Awaited<ReturnType<typeof linesOf>>[number]
+
+function findWrongNumbers({ contents, references }: Outline, pages: Page[]): string[] {
+  /** The digits printed after each occurrence of `label`. The next line may start with digits of its own. */
+  const numbersAfter = (text: string, label: string) =>
+    text
+      .split(comparable(label))
+      .slice(1)
+      .map(rest => /^\d*/.exec(rest)![0])
+  const leadsTo = (numbers: string[], target: string) =>
+    numbers.some(digits =>
+      pages.some(({ text }, i) => i > 1 && digits.startsWith(String(i + 1)) && text.includes(comparable(target))),
+    )
+  const wholeText = pages.map(({ text }) => text).join('')
+  return [
+    ...contents
+      .filter(({ label, target }) => !leadsTo(numbersAfter(pages[1].text + pages[2].text, label), target))
+      .map(({ label }) => `the contents give a wrong page for “${label}”`),
+    ...references
+      .filter(({ label, target }) => !leadsTo(numbersAfter(wholeText, `${label} p.`), target))
+      .map(({ label }) => `the reference “${label}” gives a wrong page`),
+    ...pages.flatMap(({ footer }, i) =>
+      i === 0 || footer.split(' ').includes(String(i + 1)) ? [] : `page ${i + 1} does not have its number`,
+    ),
+  ]
+}
+
+function findBadBreaks({ openings, contents }: Outline, pages: Page[]): string[] {
+  const pageOf = (id: string) => {
+    const target = comparable(contents.find(entry => entry.id === id)!.target)
+    return pages.findIndex(({ text }, i) => i > 1 && text.includes(target))
+  }
+  const [first, summary] = [pageOf(contents[0].id), pageOf('fiche')]
+  const isHeading = (line?: Line) => line !== undefined && HEADING_SIZES.includes(Math.round(line.size))
+  const isBody = ({ size }: Line) => Math.abs(size - 10) < 0.05
+  const breaks = pages.slice(first, summary).flatMap(({ lines, head }, i) => {
+    const [no, last] = [first + i + 1, lines.at(-1)!]
+    return [
+      // The summary starts a new page, so the one before it may be short.
+      no < summary && last.y - MARGIN > A4_HEIGHT / 3 ? `page ${no} is more than a third empty` : [],
+      isBody(lines[0]) && isHeading(lines[1]) ? `page ${no} starts with a stranded line` : [],
+      openings.some(({ heading }) => comparable(heading) === comparable(last.text))
+        ? `page ${no} ends with a heading`
+        : [],
+      contents.some(({ label }) => comparable(label) === comparable(head)) ? [] : `page ${no} has no running head`,
+    ].flat()
   })
-  return [...smallTexts, ...stranded, ...browserErrors]
+  const parted = openings.filter(
+    ({ heading, followers }) =>
+      !pages.slice(first).some(({ text }) => {
+        const [, ...after] = text.split(comparable(heading))
+        return after.length > 0 && followers.every(follower => after.join('').includes(comparable(follower)))
+      }),
+  )
+  const glossary = pages.length - pageOf('glossaire')
+  return [
+    ...breaks,
+    ...parted.map(({ heading }) => `“${heading}” is parted from its first paragraph or its figure`),
+    ...(glossary > 1 ? [`the glossary takes ${glossary} pages`] : []),
+  ]
+}
+
+/** By page: its text in reading order, its lines from the top, and its margins. */
+async function linesOf(pdf: Uint8Array) {
+  const document = await getDocumentProxy(new Uint8Array(pdf), { verbosity: 0 })
+  const pages = []
+  for (let no = 1; no <= document.numPages; no++) {
+    const { items } = await (await document.getPage(no)).getTextContent()
+    const pieces = items.flatMap((item): Line[] =>
+      'str' in item && item.str.trim() ? [{ text: item.str, y: item.transform[5], size: item.height }] : [],
+    )
+    const body = pieces.filter(({ y }) => y > MARGIN && y < A4_HEIGHT - MARGIN)
+    const lines: Line[] = []
+    for (const piece of body.toSorted((a, b) => Math.round(b.y) - Math.round(a.y))) {
+      const line = lines.at(-1)
+      // A note's number is a little above its line.
+      if (!line || line.y - piece.y > 6) lines.push({ ...piece })
+      else Object.assign(line, { text: line.text + piece.text, size: Math.max(line.size, piece.size) })
+    }
+    const join = (some: Line[], separator = '') => some.map(({ text }) => text).join(separator)
+    pages.push({
+      text: comparable(join(body)),
+      lines,
+      head: join(pieces.filter(({ y }) => y >= A4_HEIGHT - MARGIN)),
+      footer: join(
+        pieces.filter(({ y }) => y <= MARGIN),
+        ' ',
+      ),
+    })
+  }
+  await document.destroy()
+  return pages
+}
+
+/** What the PDF must hold, whatever its breaks. A `target` is the first words at an anchor. Runs in the browser. */
+function readOutline() {
+  /** Up to the first link, which paper follows with a page or an address. */
+  const firstWordsOf = (element?: Element | null): string => {
+    const text = element?.textContent ?? ''
+    const link = element?.querySelector('a:not(.term)')
+    return text.slice(0, Math.min(40, link ? text.indexOf(link.textContent) : Infinity))
+  }
+  const targetOf = (id: string): string => {
+    const anchor = document.getElementById(id)!
+    if (id === 'fiche') return anchor.querySelector('.sheet .page-title')!.textContent
+    if (id === 'glossaire') return anchor.textContent + document.querySelector('.lire-glossary dt')!.textContent
+    if (id === 'notes-et-sources') return `${anchor.textContent}1${firstWordsOf(document.getElementById('source-1'))}`
+    const next = anchor.matches('h2') ? anchor.parentElement!.querySelector('.lire-slide') : anchor.closest('article')
+    const heading = next?.querySelector(':scope > h3')?.textContent ?? ''
+    const opening = firstWordsOf(next?.querySelector('.passage > .summary-text:first-child'))
+    return (anchor.matches('h2') ? anchor.textContent : '') + heading + opening
+  }
+  const linksOf = (selector: string) =>
+    [...document.querySelectorAll<HTMLAnchorElement>(selector)].map(link => {
+      const id = link.getAttribute('href')!.slice(1)
+      return { id, label: link.text, target: targetOf(id) }
+    })
+  return {
+    contents: linksOf('.paper-contents a'),
+    references: linksOf('.passage > .summary-text a[href^="#"]:not(.term, .source-call, .screen-only *)'),
+    openings: [...document.querySelectorAll('.lire-slide > h3')].map(heading => {
+      const passage = heading.parentElement!.querySelector('.passage')!
+      const row = passage.querySelector(':scope > .paper-figure:nth-child(-n + 3) > .paper-row')
+      const labels = [...(row?.querySelectorAll('figcaption, text') ?? [])].filter(label =>
+        label.checkVisibility({ opacityProperty: true, visibilityProperty: true }),
+      )
+      return {
+        heading: heading.textContent,
+        followers: [
+          firstWordsOf(passage.querySelector(':scope > .summary-text:first-child')),
+          labels.at(-1)?.textContent ?? '',
+        ],
+      }
+    }),
+  }
+}
+
+/** Runs in the browser. */
+function findSmallTexts(): string[] {
+  const selector = `.paper-row [role=img] :is(text, p, td, th, li, code, span), .paper-row > figure > figcaption,
+    .passage > .summary-text :is(p, li, td), .lire-sources li, .lire-glossary dd, .paper-contents a`
+  return [...document.querySelectorAll(selector)].flatMap(element => {
+    const text = element.textContent.trim().slice(0, 60)
+    const frame = element.closest<HTMLElement>('.scaled')
+    // SVG text has its own scale.
+    const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null
+    const frameScale = frame ? frame.getBoundingClientRect().width / frame.offsetWidth : 1
+    const sizePt =
+      parseFloat(getComputedStyle(element).fontSize) * 0.75 * (matrix ? Math.hypot(matrix.a, matrix.b) : frameScale)
+    const minimumPt = element.closest('.paper-row [role=img]') ? 7 : 10
+    const isTooSmall = text && element.checkVisibility({ opacityProperty: true }) && sizePt < minimumPt - 0.05
+    const alias = element.closest('article')?.querySelector('.anchor')?.id ?? ''
+    return isTooSmall ? [`${alias}: “${text}” is smaller than ${minimumPt} pt`] : []
+  })
 }

@@ -1,4 +1,7 @@
 /** Tests the A4 handout, which is the reading page once printed. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { getDocumentProxy } from 'unpdf'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { exportDocument, exportPath } from '../scripts/build/export.ts'
 import { textsOf } from '../scripts/build/export/print.ts'
@@ -17,7 +20,7 @@ beforeAll(async () => {
 }, 300_000)
 afterAll(() => deck?.close())
 
-it('has the pages that printing /lire gives', async () => {
+it('has the text and the figures that printing /lire gives', async () => {
   const { context, browserErrors } = await deck.open()
   const page = await context.newPage()
   await page.addInitScript(() => (window.print = () => (document.body.dataset.printed = '')))
@@ -26,14 +29,18 @@ it('has the pages that printing /lire gives', async () => {
   await page.keyboard.press('Control+p')
   await page.locator('[data-printed]').waitFor({ timeout: 120_000 })
   const printed = await textsOf(await page.pdf({ preferCSSPageSize: true }))
-  expect(printed.map(normalizeSpaces)).toEqual(await pageTexts(HANDOUT))
+  // Only the export has running heads and page references, and it breaks its pages elsewhere.
+  const wordsOf = (pages: string[]) => new Set(pages.join(' ').match(/\p{L}{3,}/gu))
+  expect(wordsOf(printed)).toEqual(wordsOf(await pageTexts(HANDOUT)).add('page'))
   await context.close()
   expect(browserErrors).toEqual([])
 }, 300_000)
 
 it('holds the pages of the summary, which is also exported on its own', async () => {
   await exportDocument(FIXTURE_DIST, 'summary', FIXTURE_PROJECT)
-  expect(await pageTexts(HANDOUT)).toEqual(expect.arrayContaining(await pageTexts(exportPath('summary'))))
+  const withoutNumber = (text: string) => text.replaceAll(/Fiche, page|[\d\s]/g, '')
+  const [handout, summary] = [await pageTexts(HANDOUT), await pageTexts(exportPath('summary'))]
+  expect(handout.map(withoutNumber)).toEqual(expect.arrayContaining(summary.map(withoutNumber)))
 })
 
 it('prints the key frame of each run with its caption', async () => {
@@ -57,8 +64,9 @@ it('has a language, a title and bookmarks', async () => {
   const { info } = (await pdf.getMetadata()) as { info: { Title?: string; Language?: string } }
   expect(info.Title).toContain('Deux sites, trois voix')
   expect(info.Language).toMatch(/^fr/)
-  const [root] = await pdf.getOutline()
-  const titles = root.items.flatMap(chapter => [chapter, ...chapter.items]).map(item => normalizeSpaces(item.title))
+  const titles = (await pdf.getOutline())
+    .flatMap(chapter => [chapter, ...chapter.items])
+    .map(item => normalizeSpaces(item.title))
   expect(deck.slides.filter(slide => !titles.some(title => title.endsWith(normalizeSpaces(slide.title))))).toEqual([])
 })
 
@@ -68,7 +76,25 @@ it('tags its tables, headings and figures', async () => {
 })
 
 // The size of a frame's labels depends on the slide, so the editorial suite checks it, on the talk.
-it('has legible body text and no stranded heading', async () => {
-  const problems = await findHandoutProblems(deck, await pageTexts(HANDOUT))
+it('has legible body text, good page breaks and true page numbers', async () => {
+  const problems = await findHandoutProblems(deck, readFileSync(join(FIXTURE_PROJECT, HANDOUT)))
   expect(problems.filter(problem => !problem.endsWith('than 7 pt'))).toEqual([])
+})
+
+it.each(['', '?replay=1'])('prints the whole of a slide on one page, from the browser (%s)', async query => {
+  const { context } = await deck.open({ viewport: { width: 1920, height: 1080 } })
+  const page = await context.newPage()
+  const { no, title } = deck.slides.find(slide => slide.scenario)!
+  await page.goto(`${deck.url}${no}${query}`)
+  await page.locator(`html${query && '[data-replay]'} #slideshow .slidev-page-${no} svg.scene`).waitFor()
+  const pdf = await getDocumentProxy(new Uint8Array(await page.pdf({ preferCSSPageSize: true })))
+  await context.close()
+  expect(pdf.numPages).toBe(1)
+  const sheet = await pdf.getPage(1)
+  const texts = (await sheet.getTextContent()).items.filter(item => 'str' in item)
+  expect(normalizeSpaces(texts.map(({ str }) => str).join(''))).toContain(normalizeSpaces(title))
+  const [, , width, height] = sheet.view
+  const [left, right] = [0, 1].map(end => texts.map(text => text.transform[4] + end * text.width))
+  expect([Math.min(...left) > 0, Math.max(...right) < width, width > height]).toEqual([true, true, true])
+  expect(Math.max(...right) - Math.min(...left)).toBeGreaterThan(0.7 * width)
 })

@@ -48,7 +48,7 @@ it('printed links of a hash-routed build open in both router modes', async () =>
     )
     await page.goto(`${url}?print#/handout`)
     printedLinks.push(
-      (await page.locator(`.lire-slide footer a[href$="/${simulationSlide.address}"]`).getAttribute('href')) ?? '',
+      (await page.locator(`.paper-figure a[href$="/${simulationSlide.address}"]`).getAttribute('href')) ?? '',
     )
   })
   expect(printedLinks.filter(each => !each.startsWith(`https://${PUBLIC_URL}#/`))).toEqual([])

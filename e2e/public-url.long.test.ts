@@ -183,35 +183,29 @@ it('shows no replay link on screen', async () => {
   await context.close()
 })
 
-it('gives each run of the handout a replay link', async () => {
+it('gives the handout the code of the site, and each of its runs the code of its slide', async () => {
   const { context, browserErrors } = await deck.open({ viewport: { width: 1000, height: 1400 } })
   const page = await context.newPage()
   await page.emulateMedia({ media: 'print' })
   await page.goto(`${deck.url}handout?print`)
-  await expect
-    .poll(() => page.locator('.lire-slide > footer .qr').count(), { timeout: 60_000 })
-    .toBe(simulationSlides.length)
-  for (const outlineSlide of simulationSlides) {
-    const first = page.locator('.lire-slide > footer', {
-      has: page.locator(`a[href="${PUBLIC_URL}/${outlineSlide.address}"]`),
-    })
-    const link = first.locator('.run-address')
-    await expectReplayLink(link, outlineSlide, 0)
-    expect(`https://${await link.locator('.letters').textContent()}`).toBe(await link.getAttribute('href'))
-  }
-  expect(await page.locator('.lire > header').textContent()).toContain(`En ligne\u00A0: ${PUBLIC_URL}.`)
+  const codes = page.locator('a:has(> .qr):not(.still *)')
+  const urls = [PUBLIC_URL, ...simulationSlides.map(({ address }) => `${PUBLIC_URL}/${address}`)]
+  await expect.poll(() => codes.count(), { timeout: 60_000 }).toBe(urls.length)
+  for (const [i, url] of urls.entries()) expect(await codes.nth(i).getAttribute('href')).toBe(url)
+  expect(await page.locator('.lire > header').textContent()).toContain(PUBLIC_URL)
   await context.close()
   expect(browserErrors).toEqual([])
 })
 
 /** The URLs of a PDF's QR codes, in order. Asserts that each code encodes the URL of its clickable link. */
-async function codesOf(path: string): Promise<string[]> {
+async function codesOf(path: string, slideUrls: string[] = []): Promise<string[]> {
   const reader = await openEntry(deck.browser, QR_READER)
   const pages = await reader.page.evaluate(bytes => page.open(bytes), readFileSync(join(buildFolder, path), 'base64'))
   const codes = []
   for (let no = 1; no <= pages; no++) {
-    const found = await reader.page.evaluate(([each, lab]) => page.codesOf(each, lab), [no, LAB_URL] as const)
-    codes.push(...found.map(code => ({ ...code, no })))
+    const found = await reader.page.evaluate(([each, url]) => page.codesOf(each, url), [no, PUBLIC_URL] as const)
+    const replayCodes = found.filter(({ href }) => href.startsWith(LAB_URL) || slideUrls.includes(href))
+    codes.push(...replayCodes.map(code => ({ ...code, no })))
   }
   expect(
     codes.filter(({ text, href }) => text !== href),
@@ -237,8 +231,9 @@ it('every QR code can be scanned and opens its run at its cue', async () => {
   expect(printed).toContain(challengesUrl)
   const codes = printed.filter(code => code !== challengesUrl)
   expect(codes).toHaveLength(cues.length)
-  // The handout has one code per run, at its first cue, plus the invitation.
-  expect(await codesOf(exportPath('handout'))).toEqual([...codes.filter((_, i) => cues[i].click === 0), challengesUrl])
+  // The handout has one code per run, plus the invitation.
+  const slideUrls = simulationSlides.map(({ address }) => `${PUBLIC_URL}/${address}`)
+  expect(await codesOf(exportPath('handout'), slideUrls)).toEqual([...slideUrls, challengesUrl])
   const { context, browserErrors } = await deck.open()
   const lab = await context.newPage()
   for (const [i, { no, click, scenario }] of cues.entries()) {

@@ -7,7 +7,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { BrowserContextOptions } from 'playwright-chromium'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { renderDocument } from '../scripts/build/export/documents.ts'
+import { textsOf } from '../scripts/build/export/print.ts'
 import { buildProject, copyProject, releasedTalk } from '../test-support/project.ts'
+import { findHandoutProblems } from './handout-checks.ts'
 import { unusedLabels } from './slide-checks.ts'
 import { findOverflows, startDeck, TIMEOUT_MS, type Deck } from './support.ts'
 import { visitPages, walkSlides } from './walk.ts'
@@ -42,6 +45,13 @@ describe('as released', () => {
   it('renders every other page', async () => {
     expect(await visitPages(talk.deck)).toEqual([])
   })
+
+  it('has a handout whose contents and cross-references give true pages', async () => {
+    const pdf = await renderDocument(join(talk.root, 'dist'), talk.root, 'handout', undefined)
+    expect((await textsOf(pdf)).join(' ').match(/\(p\.\s\d+\)/g)?.length).toBeGreaterThan(10)
+    const problems = await findHandoutProblems(talk.deck, pdf)
+    expect(problems.filter(problem => !problem.endsWith('than 7 pt'))).toEqual([])
+  }, 600_000)
 })
 
 describe('in the speakers’ own words', () => {

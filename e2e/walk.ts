@@ -21,7 +21,7 @@ const PAGES = {
   'labo': 'svg.scene',
   'chez-vous': 'main',
   'fiche': '.site-page:has(.sheet .measured)',
-  'handout': '.interactive .still .scaled',
+  'handout': '.interactive .lire-slide:has(.paper-figure .drawn)',
   'minutage': '.sheet h1',
   'repetition': 'h1',
 }

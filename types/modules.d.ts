@@ -53,6 +53,15 @@ declare module 'virtual:deck-reading' {
   /** The sections of one page of docs/fiche.md. `level` is that of the heading. */
   export type SummaryPage = { readonly level: number; readonly titleHtml: string; readonly blocks: SummaryBlock[] }[]
 
+  /** One picture of a printed figure: a click of the slide, or of one of its run's choices. */
+  export interface Panel {
+    readonly click: number
+    readonly choice?: string
+    /** Empty for a lone panel. */
+    readonly label: string
+    readonly captionHtml: string
+  }
+
   /** A still picture of a slide. `crop` is the part that is shown; `click` may exceed the slide's last. */
   export interface FrameBlock {
     readonly kind: 'frame'
@@ -60,6 +69,8 @@ declare module 'virtual:deck-reading' {
     readonly crop: 'run' | 'drawing' | 'slide'
     readonly captionHtml: string
     readonly alt: string
+    /** What paper shows. */
+    readonly panels: readonly Panel[]
     readonly choices: readonly { readonly name: string; readonly label: string; readonly caption: string }[]
     /** Width over height of an illustration's upright version. */
     readonly uprightRatio?: number

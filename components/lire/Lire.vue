@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** The talk as an article, then its summary, glossary and sources: `/lire` on screen, and the handout once printed. */
+/** The talk as an article, then its sources, summary and glossary: `/lire` on screen, and the handout once printed. */
 import { computed, nextTick, ref, useTemplateRef } from 'vue'
 import { refDebounced, useEventListener } from '@vueuse/core'
+import PaperContents from '../handout/PaperContents.vue'
 import SitePage from '../site/SitePage.vue'
 import SummaryPages from '../summary/SummaryPages.vue'
-import LireContents from './LireContents.vue'
 import LireGlossary from './LireGlossary.vue'
 import LireHeader from './LireHeader.vue'
 import LireMenu from './LireMenu.vue'
@@ -80,16 +80,22 @@ useEventListener('click', onClick)
     <template #skip><a class="skip screen-only" href="#contenu">Aller au contenu</a></template>
     <LireHeader :is-preparing="isPreparing" @print="print" />
     <LireMenu v-model="query" class="screen-only" :heading-id="headingId" :search-terms="searchTerms" />
-    <nav class="toc print-only" aria-label="Sommaire imprimé"><LireContents /></nav>
+    <PaperContents />
     <main id="contenu" tabindex="-1">
-      <section v-for="chapter in chapters" :key="chapter.no" :aria-labelledby="`chapitre-${chapter.no}`">
+      <section
+        v-for="chapter in chapters"
+        :key="chapter.no"
+        class="chapter"
+        :aria-labelledby="`chapitre-${chapter.no}`"
+      >
         <h2 :id="`chapitre-${chapter.no}`" tabindex="-1">
           <a class="heading-link" :href="`#chapitre-${chapter.no}`">{{ chapter.label }}</a>
         </h2>
         <LireSlide v-for="each in chapter.sections" :key="each.no" :section="each" :search-terms="searchTerms" />
       </section>
+      <LireSources v-if="renderedCount > sections.length" />
       <section
-        v-if="renderedCount > sections.length"
+        v-if="renderedCount > sections.length + 1"
         id="fiche"
         class="summary"
         aria-label="Fiche pratique"
@@ -98,8 +104,7 @@ useEventListener('click', onClick)
         <h2 class="screen-only"><a class="heading-link" href="#fiche">Fiche pratique</a></h2>
         <SummaryPages :depth="2" />
       </section>
-      <LireGlossary v-if="renderedCount > sections.length + 1" />
-      <LireSources v-if="renderedCount > sections.length + 2" />
+      <LireGlossary v-if="renderedCount > sections.length + 2" />
       <p v-if="licencesUrl" class="screen-only"><a :href="licencesUrl">Licences des logiciels et des polices</a></p>
     </main>
     <TermCard ref="termCard" class="screen-only" />
@@ -107,3 +112,4 @@ useEventListener('click', onClick)
 </template>
 
 <style src="./lire.css"></style>
+<style src="../handout/booklet.css"></style>

@@ -1,17 +1,22 @@
 <script setup lang="ts">
 /** The paragraphs, listings and frames of a section, with the search terms highlighted. */
 import type { Section } from 'virtual:deck-reading'
+import PaperFigure from '../handout/PaperFigure.vue'
 import SummaryBlockView from '../summary/SummaryBlockView.vue'
 import { withDeckLinks } from './deck-links.ts'
 import LireFrame from './LireFrame.vue'
 import { highlight } from './markup.ts'
 import { anchorOf } from './reading.ts'
+import { hasPaperFigures } from './usePrinting.ts'
 
 const { blocks, section, searchTerms } = defineProps<{
   blocks: Section['blocks']
   section: Section
   searchTerms: readonly string[]
 }>()
+
+/** On paper, a section's opening stays on the page of its figure, unless it is longer than this. */
+const MAX_BLOCKS_KEPT_WITH_FIGURE = 3
 
 const firstFrameIndex = blocks.findIndex(({ kind }) => kind === 'frame')
 const storageKeyOf = (index: number) => anchorOf(section) + (index === firstFrameIndex ? '' : `/${index}`)
@@ -22,14 +27,19 @@ const prepare = (html: string) => withDeckLinks(highlight(html, searchTerms))
 <template>
   <div class="passage">
     <template v-for="(block, i) in blocks" :key="i">
-      <LireFrame
-        v-if="block.kind === 'frame'"
-        :frame="{ ...block, captionHtml: prepare(block.captionHtml) }"
-        :section="section"
-        :storage-key="storageKeyOf(i)"
-      />
+      <template v-if="block.kind === 'frame'">
+        <div :class="{ 'screen-only': hasPaperFigures }">
+          <LireFrame
+            :frame="{ ...block, captionHtml: prepare(block.captionHtml) }"
+            :section="section"
+            :storage-key="storageKeyOf(i)"
+          />
+        </div>
+        <PaperFigure v-if="hasPaperFigures" :frame="block" :section="section" :is-first="i === firstFrameIndex" />
+      </template>
       <SummaryBlockView
         v-else
+        :class="{ 'before-figure': i < firstFrameIndex && firstFrameIndex <= MAX_BLOCKS_KEPT_WITH_FIGURE }"
         :block="block.kind === 'text' ? { ...block, html: prepare(block.html) } : block"
         online
       />

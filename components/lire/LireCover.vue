@@ -10,6 +10,7 @@ import { useElementVisibility } from '@vueuse/core'
 import CoverPicture from '../cover/CoverPicture.vue'
 import CoverVerdict from '../cover/CoverVerdict.vue'
 import type { Verdict } from '../stage/renderer.ts'
+import { hasPaperFigures } from './usePrinting.ts'
 
 const isInView = useElementVisibility(useTemplateRef('root'))
 const verdict = ref<Verdict | null>(null)
@@ -17,8 +18,10 @@ const verdict = ref<Verdict | null>(null)
 
 <template>
   <div ref="root" class="lire-cover">
-    <CoverPicture class="screen-only" :live="isInView" alone narrow @verdict="verdict = $event" />
-    <div class="summary"><slot v-if="!verdict" /><CoverVerdict :verdict="verdict" /></div>
+    <CoverPicture :live="isInView && !hasPaperFigures" alone narrow @verdict="verdict = $event" />
+    <div class="summary">
+      <slot v-if="!verdict || hasPaperFigures" /><CoverVerdict v-if="!hasPaperFigures" :verdict="verdict" />
+    </div>
   </div>
 </template>
 
@@ -37,6 +40,20 @@ const verdict = ref<Verdict | null>(null)
 @media screen and (--narrow) {
   .summary {
     min-height: 3.2em;
+  }
+}
+@media print {
+  .lire-cover {
+    display: flex;
+    flex-direction: column-reverse;
+  }
+  .summary {
+    font-size: 15pt;
+  }
+  .picture {
+    width: 150mm;
+    max-width: none;
+    margin: 0 auto;
   }
 }
 </style>

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** A figure of the article: a run that plays, or else a still picture of the slide, drawn once it is near. */
-import { computed, defineAsyncComponent, ref, useTemplateRef } from 'vue'
+import { defineAsyncComponent, ref, useTemplateRef } from 'vue'
 import { useElementSize, whenever } from '@vueuse/core'
 import type { FrameBlock, Section } from 'virtual:deck-reading'
 import { SLIDE_CONTENT_SELECTOR } from '../handout/slide-content.ts'
 import BoardFigure from './BoardFigure.vue'
 import FigureSteps from './FigureSteps.vue'
 import RunFigure from './RunFigure.vue'
-import { drawnUpTo } from './usePrinting.ts'
 import { useIsNearViewport, useIsUpright } from './viewport.ts'
 
 const { frame, section } = defineProps<{ frame: FrameBlock; section: Section; storageKey: string }>()
@@ -20,7 +19,6 @@ const { width } = useElementSize(still)
 const isUpright = useIsUpright()
 const wasNearViewport = ref(false)
 whenever(useIsNearViewport(still), () => (wasNearViewport.value = true))
-const isDrawn = computed(() => wasNearViewport.value || section.no <= drawnUpTo.value)
 </script>
 
 <!-- eslint-disable vue/no-v-html -- the deck's own text, rendered when it is built -->
@@ -35,9 +33,14 @@ const isDrawn = computed(() => wasNearViewport.value || section.no <= drawnUpTo.
       role="img"
       :aria-label="frame.alt"
       :style="{ '--screen-width': width || undefined, '--upright-ratio': frame.uprightRatio }"
-      :data-waitfor="isDrawn ? SLIDE_CONTENT_SELECTOR : undefined"
+      :data-waitfor="wasNearViewport ? SLIDE_CONTENT_SELECTOR : undefined"
     >
-      <Still v-if="isDrawn" :slide-no="section.no" :click="click" :upright="isUpright && frame.crop === 'drawing'" />
+      <Still
+        v-if="wasNearViewport"
+        :slide-no="section.no"
+        :click="click"
+        :upright="isUpright && frame.crop === 'drawing'"
+      />
     </div>
     <FigureSteps v-if="frame.lastClick" v-model="click" class="screen-only" :last="frame.lastClick" />
     <figcaption v-if="frame.captionHtml" v-html="frame.captionHtml" />

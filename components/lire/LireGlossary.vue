@@ -42,7 +42,7 @@ dd {
     columns: 2;
     column-gap: 6mm;
     font-size: 10pt;
-    line-height: 1.15;
+    line-height: 1.17;
   }
   dl div {
     padding: 0 0 0.3em;
@@ -54,6 +54,9 @@ dd {
   }
   dd {
     margin-left: 0.3em;
+  }
+  dd::before {
+    content: '· ';
   }
 }
 </style>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-/** The top of the talk's text, which is the handout's title page. */
+/** The top of the talk's text, which is the handout's cover. */
+import { defineAsyncComponent } from 'vue'
 import { useMounted } from '@vueuse/core'
 import { hrefOf, publicUrl } from '../../composables/place.ts'
 import { useResumeLink } from '../../composables/replay/useResumeLink.ts'
@@ -12,9 +13,11 @@ import { PUBLISHED_PDFS } from '../site/pages.ts'
 import LireBlocks from './LireBlocks.vue'
 import LireCover from './LireCover.vue'
 import { article, readingMinutesFrom, sections } from './reading.ts'
+import { hasPaperFigures } from './usePrinting.ts'
 
 defineProps<{ isPreparing: boolean }>()
 defineEmits<{ print: [] }>()
+const QrCode = defineAsyncComponent(() => import('../share/QrCode.vue'))
 const resumeLink = useResumeLink()
 const isMounted = useMounted()
 
@@ -55,18 +58,35 @@ const facts = themeText('facts')
     <p v-if="article.lacksSpeech">
       Cette version est publiée sans les notes : certaines diapositives n’y sont pas commentées.
     </p>
-    <p class="facts print-only">
-      {{ facts }}
-      <template v-if="publicUrl()"
-        >En ligne : <a :href="publicUrl()">{{ publicUrl() }}</a>.</template
-      >
-    </p>
+    <div class="colophon print-only">
+      <a v-if="publicUrl() && hasPaperFigures" class="code" :href="publicUrl()">
+        <QrCode :text="publicUrl()" label="Code QR : le site de la conférence" />
+      </a>
+      <div>
+        <p v-if="publicUrl()">
+          Les simulations se rejouent en ligne :
+          <a :href="publicUrl()"
+            ><strong>{{ publicUrl() }}</strong></a
+          >
+        </p>
+        <p class="facts">{{ facts }}</p>
+      </div>
+    </div>
   </header>
 </template>
 
 <style scoped>
 .event {
   color: var(--ink-soft);
+}
+.colophon {
+  display: flex;
+  gap: 4mm;
+  align-items: center;
+  overflow-wrap: anywhere;
+}
+.code {
+  flex: 0 0 28mm;
 }
 .facts {
   color: var(--ink-soft);

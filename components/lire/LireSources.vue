@@ -30,4 +30,15 @@ li {
 li:focus {
   background: var(--warning-tint);
 }
+@media print {
+  ol {
+    padding-left: 7mm;
+    font-size: 10pt;
+    line-height: 1.2;
+  }
+  li {
+    margin-bottom: 0.2em;
+    break-inside: avoid;
+  }
+}
 </style>

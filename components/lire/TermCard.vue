@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A popup with a term's definition or a source, next to its link. It closes on a tap elsewhere, on Escape, when the link
- * scrolls out of view, or after enough time to read it.
+ * A popup with a term's definition or a source, next to its link. It closes on a tap elsewhere, on Escape, when the
+ * link scrolls out of view, or after enough time to read it.
  */
 import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef } from 'vue'
 import { useEventListener } from '@vueuse/core'

@@ -23,9 +23,9 @@ export function resolveAnchor(anchor: string): string {
 
 /** What follows the chapters. */
 export const BACK_MATTER = [
+  ...(article.sources.length > 0 ? [{ id: 'notes-et-sources', label: 'Sources' }] : []),
   { id: 'fiche', label: 'Fiche pratique' },
   { id: 'glossaire', label: 'Glossaire' },
-  ...(article.sources.length > 0 ? [{ id: 'notes-et-sources', label: 'Sources' }] : []),
 ]
 
 export function blockText(block: Section['blocks'][number]): string {

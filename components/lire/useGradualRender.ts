@@ -6,7 +6,7 @@ import { onMounted, onScopeDispose, ref, type Ref } from 'vue'
 import { sections } from './reading.ts'
 
 const SECTIONS_PER_STEP = 3
-/** The summary, the glossary and the sources follow the sections, and take a step each. */
+/** The sources, the summary and the glossary follow the sections, and take a step each. */
 const PART_COUNT = sections.length + 3
 
 /** The prerendered sections down to the reader. They are counted now, since mounting the page erases them. */

@@ -3,7 +3,7 @@
 import { h, onMounted } from 'vue'
 import { useEventListener, useMounted, useMutationObserver } from '@vueuse/core'
 import { slidesTitle } from '../../composables/slidev.ts'
-import { pageTitle, type SitePage } from './pages.ts'
+import { PAGE_MARGINS_MM, pageTitle, type SitePage } from './pages.ts'
 import SiteLinks from './SiteLinks.vue'
 
 const { page } = defineProps<{
@@ -15,15 +15,20 @@ const isMounted = useMounted()
 
 // A style sheet would keep these rules for the slides too. Pages have no side margins, so that all have the width of a
 // `sheet`: Chromium shrinks what is wider than the first page.
-const FOOTER = 'font: 9pt "Atkinson Hyperlegible Next Variable", sans-serif; color: #3d4454; padding: 0 20mm'
+const MARGIN_TEXT = 'font: 9pt "Atkinson Hyperlegible Next Variable", sans-serif; color: #3d4454; padding: 0 17mm'
+const WITHOUT_HEAD_OR_FOOT = ['top-left', 'bottom-left', 'bottom-right']
+  .map(box => `@${box} { content: none }`)
+  .join(' ')
 const PAGE_RULES = `
 @page {
   size: 210mm 297mm;
-  margin: 15mm 0 17mm;
-  @bottom-left { content: ${JSON.stringify(slidesTitle).replaceAll('<', '\\3C ')}; ${FOOTER} }
-  @bottom-right { content: counter(page); ${FOOTER} }
+  margin: ${PAGE_MARGINS_MM.top}mm 0 ${PAGE_MARGINS_MM.bottom}mm;
+  @top-left { ${MARGIN_TEXT} }
+  @bottom-left { content: ${JSON.stringify(slidesTitle).replaceAll('<', '\\3C ')}; ${MARGIN_TEXT} }
+  @bottom-right { content: counter(page); ${MARGIN_TEXT} }
 }
-@page sheet { margin: 0; @bottom-left { content: none } @bottom-right { content: none } }`
+@page :first { ${WITHOUT_HEAD_OR_FOOT} }
+@page sheet { margin: 0; ${WITHOUT_HEAD_OR_FOOT} }`
 /** In the body, it overrides the page size that Slidev adds to the head. */
 const PageStyle = () => h('style', { innerHTML: PAGE_RULES })
 

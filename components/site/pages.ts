@@ -17,3 +17,6 @@ export const PUBLISHED_PDFS = [
   { format: 'summary', file: 'fiche.pdf', label: 'la fiche' },
   { format: 'pdf-per-slide', file: 'diapositives.pdf', label: 'les diapositives' },
 ] as const
+
+/** Above and below the text of a printed page. */
+export const PAGE_MARGINS_MM = { top: 16, bottom: 15 } as const

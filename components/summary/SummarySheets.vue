@@ -48,7 +48,7 @@ onMounted(async () => {
     />
     <footer>
       <span class="origin">{{ slidesTitle }} {{ address }}</span
-      ><AuditLink v-if="address" /><span>Fiche, page {{ i + 1 }}</span>
+      ><AuditLink v-if="address" /><span class="sheet-number">Fiche, page {{ i + 1 }}</span>
       <span v-if="authors" class="authors">{{ authors }}</span>
     </footer>
     <Logos v-if="i === 0" />

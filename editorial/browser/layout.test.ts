@@ -8,7 +8,6 @@ import { startDeck, type Deck } from '../../e2e/support.ts'
 import { DIST } from '../../scripts/build/build.ts'
 import { ROOT } from '../../scripts/build/deck.ts'
 import { renderDocument } from '../../scripts/build/export/documents.ts'
-import { textsOf } from '../../scripts/build/export/print.ts'
 import { countForSuite } from '../../test-support/amount.ts'
 import { failOnProblems } from '../report.ts'
 
@@ -55,7 +54,10 @@ it('the A4 pages of the summary fit, even when a phone lays them out', async () 
   failOnProblems(alerts, 'Shorten these pages of docs/fiche.md.')
 })
 
-it('the handout is legible, with no stranded heading', async () => {
-  const pages = await textsOf(await renderDocument(DIST, ROOT, 'handout', undefined))
-  failOnProblems(await findHandoutProblems(deck, pages), 'Open /lire. Enlarge the text of these slides.')
+it('the handout is legible, with good page breaks and true page numbers', async () => {
+  const pdf = await renderDocument(DIST, ROOT, 'handout', undefined)
+  failOnProblems(
+    await findHandoutProblems(deck, pdf),
+    'Export the handout. Enlarge the text of these slides, or shorten what comes before a figure.',
+  )
 })

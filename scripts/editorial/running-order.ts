@@ -282,8 +282,8 @@ function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, 
     if (numberOrZero(slide.frontmatter[key]) > lastClick)
       report(`« ${key} » (${String(slide.frontmatter[key])}) dépasse « clicks » (${lastClick})`, key)
   for (const part of splitAtFrames(slide.written ?? ''))
-    if (typeof part !== 'string' && !isCue(part.click ?? 0))
-      report(`[image ${part.click}] dépasse « clicks » (${lastClick})`, 'clicks')
+    if (typeof part !== 'string' && !isCue(Math.max(part.click ?? 0, part.before ?? 0)))
+      report(`[image ${Math.max(part.click ?? 0, part.before ?? 0)}] dépasse « clicks » (${lastClick})`, 'clicks')
 }
 
 /** Side-by-side runs must have the same number of cues. */

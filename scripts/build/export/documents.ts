@@ -8,6 +8,7 @@ import { selectedCut } from '../cut.ts'
 import { readDeck } from '../deck.ts'
 import { plainTitle } from '../reading/slide-html.ts'
 import { serveDist } from '../server.ts'
+import { printBooklet } from './booklet.ts'
 import { setBookmarks } from './bookmarks.ts'
 import { renderPptx } from './pptx.ts'
 import { printSheets, type PrintedSheets } from './print.ts'
@@ -73,6 +74,7 @@ export async function renderDocument(
       if (format === 'pdf') return await withBookmarks(clicks, root)
       return await renderScript(browser, scriptOf(await readDeck(root), clicks.sheets, selectedCut()), clicks.pdf)
     }
+    if (format === 'handout') return (await printSheets(browser, source, { tagged: true }, printBooklet)).pdf
     return (await printSheets(browser, source, { outline: true, tagged: true })).pdf
   } finally {
     await Promise.all([browser?.close(), server.close()])

@@ -14,17 +14,21 @@ export interface PrintedSheets {
   sheets: Sheet[]
 }
 
-/** @throws Error naming the pages that are incomplete, on screen or in the PDF */
+/**
+ * @param layOut makes the PDF, with as many calls to `print` as it needs
+ * @throws Error naming the pages that are incomplete, on screen or in the PDF
+ */
 export function printSheets(
   browser: Browser,
   source: SheetSource,
   options: Parameters<Page['pdf']>[0],
+  layOut = (_: Page, print: () => Promise<Uint8Array>) => print(),
 ): Promise<PrintedSheets> {
   return withSheets(browser, source, async (page, sheets) => {
     await page.addStyleTag({ content: HIDE_AFTER_SHEETS })
     await page.evaluate(removeLocalLinks)
     const visibleTexts = await page.locator(source.sheetSelector).evaluateAll(findVisibleTexts)
-    const pdf = await page.pdf({ preferCSSPageSize: true, printBackground: true, ...options })
+    const pdf = await layOut(page, () => page.pdf({ preferCSSPageSize: true, printBackground: true, ...options }))
     const printedTexts = (await textsOf(pdf)).map(toComparable)
     if (!source.isFlowed && printedTexts.length !== sheets.length)
       throw new Error(`${sheets.length} sheets became ${printedTexts.length} pages.`)

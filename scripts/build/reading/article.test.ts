@@ -96,6 +96,23 @@ it('colours the letters that name a site, and no other', () => {
   )
 })
 
+it('shows the later click of an event, and prints both', () => {
+  const [frame] = articleWith([{ written: '[image 0 2] Fin.' }]).chapters[0].sections[0].blocks
+  expect(frame).toMatchObject({
+    click: 2,
+    panels: [
+      { click: 0, label: 'Avant', captionHtml: '' },
+      { click: 2, label: 'Après', captionHtml: 'Fin.' },
+    ],
+  })
+})
+
+it('gives a link the address to print, unless it shows it', () => {
+  expect(contentOf({ written: '[FAQ](https://etcd.io/faq/) <https://etcd.io>' })).toEqual([
+    '<p><a href="https://etcd.io/faq/" data-address="etcd.io/faq">FAQ</a> <a href="https://etcd.io">https://etcd.io</a></p>',
+  ])
+})
+
 it('describes an image file instead of linking to it', () => {
   expect(contentOf({ written: '![Le plan](/plan.png)' })).toEqual(['<p>Le plan</p>'])
 })

@@ -1,5 +1,5 @@
 /** Builds the talk's text: each slide's written version, or else its key frame and its speech. */
-import type { Article, FrameBlock, GlossaryGroup, ReadingSlide, Section } from 'virtual:deck-reading'
+import type { Article, FrameBlock, GlossaryGroup, Panel, ReadingSlide, Section } from 'virtual:deck-reading'
 import { assignChapters, chapterLabel, type Chapter } from '../../../components/frame/chapters.ts'
 import { escapePlaceholders } from '../../../components/handout/notes.ts'
 import { keyClickOf } from '../../../components/handout/slide-content.ts'
@@ -7,17 +7,17 @@ import { colourSites, textOf } from '../../../components/lire/markup.ts'
 import { withChoiceTitles } from '../../../components/speaker/choice-passages.ts'
 import { escapeHtml } from '../../../composables/html.ts'
 import { applyLabels, parseLabels } from '../../../composables/wording/labels.ts'
-import { outcomeOf } from '../../../sim/run/choices.ts'
+import { findChoice, outcomeCueOf, outcomeOf } from '../../../sim/run/choices.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { renamerOf } from '../application.ts'
 import type { SourceDeck, SourceSlide } from '../deck.ts'
 import { listImages } from '../images/references.ts'
 import { blocksOf } from '../summary.ts'
 import { createTermLinker } from './glossary.ts'
-import { aliasesBySlide, resolveSlideLinks, type Aliases } from './links.ts'
+import { aliasesBySlide, resolveSlideLinks, withPrintedAddresses, type Aliases } from './links.ts'
 import { asSectionText, boardOf, inlineHtml, plainText } from './slide-html.ts'
 import { withSourceCalls } from './sources.ts'
-import { CONTINUATION_LINE, speechByClick, splitAtFrames } from './written.ts'
+import { CONTINUATION_LINE, speechByClick, splitAtFrames, type FrameLine } from './written.ts'
 
 type Block = Section['blocks'][number]
 
@@ -44,7 +44,7 @@ export function articleOf(
 
   const sections = slides.map((slide, i): Section => {
     const ownBlocks = slideBlocks(slide, { ...texts[i], ...runTexts(slide, rename) }, hasNotes)
-    const linkedBlocks = mapHtml(ownBlocks, html => resolveSlideLinks(html, aliases))
+    const linkedBlocks = mapHtml(ownBlocks, html => withPrintedAddresses(resolveSlideLinks(html, aliases)))
     const blocks = withSourceCalls(linkedBlocks, String(slide.frontmatter.source ?? ''), sources)
     return {
       no: i + 1,
@@ -94,7 +94,7 @@ const mapHtml = (blocks: readonly Block[], transform: (html: string) => string):
 function slideBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): Block[] {
   if (slide.written === undefined) return spokenBlocks(slide, text, hasNotes)
   return splitAtFrames(slide.written.replace(CONTINUATION_LINE, '')).flatMap(part =>
-    typeof part === 'string' ? markdownBlocks(part) : frameOf(slide, text, part.click, part.caption),
+    typeof part === 'string' ? markdownBlocks(part) : frameOf(slide, text, part),
   )
 }
 
@@ -110,7 +110,7 @@ function spokenBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): B
     ...(hasPicture && listed.length === 0 ? [frameOf(slide, text)] : []),
     ...(text.html && layout !== 'cover' ? [{ kind: 'text', html: text.html } as const] : []),
     ...clicks.flatMap(click => [
-      ...(listed.includes(click) ? [frameOf(slide, text, click)] : []),
+      ...(listed.includes(click) ? [frameOf(slide, text, { click })] : []),
       ...markdownBlocks(speech[click] ?? ''),
     ]),
   ]
@@ -146,21 +146,45 @@ function runTexts(
 function frameOf(
   slide: SourceSlide,
   { title, html, alts, captions, choices, uprightRatio }: SlideText,
-  click = keyClickOf(slide.frontmatter),
-  caption = '',
+  line: FrameLine = {},
 ): FrameBlock {
+  const askedClick = line.click ?? keyClickOf(slide.frontmatter)
+  const click = captions.length > 0 ? Math.min(askedClick, captions.length - 1) : askedClick
   const runCaption = captions[click] ?? ''
+  const captionHtml = line.caption ? inlineHtml(escapePlaceholders(line.caption)) : escapeHtml(runCaption)
   // Cropping would distort a layout built around an image.
   const isDrawing = alts.length > 0 && !hasImage(slide)
   return {
     kind: 'frame',
-    click: captions.length > 0 ? Math.min(click, captions.length - 1) : click,
+    click,
     choices,
     uprightRatio,
     board: boardOf(slide.content, click),
     crop: slide.scenarios?.scenario ? 'run' : isDrawing ? 'drawing' : 'slide',
     lastClick: (isDrawing && Number(slide.frontmatter.clicks)) || undefined,
-    captionHtml: caption ? inlineHtml(escapePlaceholders(caption)) : escapeHtml(runCaption),
+    captionHtml,
+    panels: panelsOf(slide, { captions, choices }, line, { click, captionHtml, label: '' }),
     alt: [runCaption, ...alts].join(' ').trim() || `${title}. ${textOf(html).replaceAll(/\s+/g, ' ')}`.trim(),
   }
+}
+
+/** @param shown the frame that the screen shows */
+function panelsOf(
+  { scenarios }: SourceSlide,
+  { captions, choices }: Pick<SlideText, 'captions' | 'choices'>,
+  { before, showsChoices }: FrameLine,
+  shown: Panel,
+): Panel[] {
+  if (showsChoices && choices.length > 0 && !scenarios?.beside)
+    return choices.map(({ name, label, caption }) => ({
+      click: outcomeCueOf(findChoice(scenarios!.scenario!, name)!),
+      choice: name,
+      label,
+      captionHtml: escapeHtml(caption),
+    }))
+  if (before === undefined) return [shown]
+  return [
+    { click: before, label: 'Avant', captionHtml: escapeHtml(captions[before] ?? '') },
+    { ...shown, label: 'Après' },
+  ]
 }

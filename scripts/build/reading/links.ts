@@ -64,6 +64,15 @@ export function resolveSlideLinks(html: string, aliases: Aliases, page = ''): st
   )
 }
 
+/** Gives a link to another site the address to print after it, unless its words are that address. */
+export function withPrintedAddresses(html: string): string {
+  return html.replaceAll(
+    /<a href="(https?:\/\/([^"]*?)\/?)"(?=[^>]*>(.*?)<\/a>)/gs,
+    (start, _, address: string, label: string) =>
+      label.includes(address) ? start : `${start} data-address="${address}"`,
+  )
+}
+
 export function linkGlossary(groups: readonly GlossaryGroup[], aliases: Aliases): GlossaryGroup[] {
   return groups.map(group => ({
     ...group,

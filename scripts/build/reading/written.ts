@@ -4,8 +4,19 @@ import { withoutPrivateNotes } from '../../../components/handout/notes.ts'
 const FENCED_CODE = /^[ \t]*(`{3,}|~{3,})[\s\S]*?^[ \t]*\1/gm
 const MARKER = /^::[ \t]*texte[ \t]*::[ \t]*$/gim
 
-/** `[image 2] Caption` on a line of its own. Without a number, it is the slide's key frame. */
-export const FRAME_LINE = /^\[image(?:\s+(\d+))?\](?![(:])[ \t]*(.*)$/gim
+/**
+ * `[image 2] Caption` on a line of its own. Without a number, it is the slide's key frame. On paper, `[image 0 2]` is
+ * before and after, and `[image choix]` the outcomes of the run's choices.
+ */
+export const FRAME_LINE = /^\[image(?:\s+(\d+(?:\s+\d+)?|choix))?\](?![(:])[ \t]*(.*)$/gim
+
+export interface FrameLine {
+  click?: number
+  /** The click to print first. */
+  before?: number
+  showsChoices?: boolean
+  caption?: string
+}
 
 /** `[suite alias]` as the first line: the text goes on under the heading of that slide, or of the previous one. */
 export const CONTINUATION_LINE = /^\[suite(?:[ \t]+([^\]\s]+))?\][ \t]*(?=\r?\n|$)/i
@@ -32,12 +43,13 @@ export function splitWritten(content: string): { shown: string; written?: string
 }
 
 /** Splits a written version into Markdown and the frames that it places. */
-export function splitAtFrames(written: string): (string | { click?: number; caption: string })[] {
+export function splitAtFrames(written: string): (string | FrameLine)[] {
   let end = 0
-  const parts = matchOutsideCode(written, FRAME_LINE).flatMap(({ index, 0: line, 1: click, 2: caption }) => {
+  const parts = matchOutsideCode(written, FRAME_LINE).flatMap(({ index, 0: line, 1: argument = '', 2: caption }) => {
     const before = written.slice(end, index)
     end = index + line.length
-    return [before, { click: click ? Number(click) : undefined, caption: caption.trim() }]
+    const [click, earlier] = (argument.match(/\d+/g) ?? []).map(Number).reverse()
+    return [before, { click, before: earlier, showsChoices: /choix/i.test(argument), caption: caption.trim() }]
   })
   return [...parts, written.slice(end)]
 }

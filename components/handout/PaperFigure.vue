@@ -1,0 +1,111 @@
+<script setup lang="ts">
+/**
+ * A frame of the text as it is printed. Paper cannot move, so an event or a choice is several panels. With a public
+ * URL, a run has the QR code of its slide.
+ */
+import { defineAsyncComponent, reactive } from 'vue'
+import type { FrameBlock, Section } from 'virtual:deck-reading'
+import { publicHref } from '../../composables/place.ts'
+
+const { frame, section, isFirst } = defineProps<{ frame: FrameBlock; section: Section; isFirst: boolean }>()
+
+const PaperScene = defineAsyncComponent(() => import('./PaperScene.vue'))
+const PaperStill = defineAsyncComponent(() => import('./PaperStill.vue'))
+const QrCode = defineAsyncComponent(() => import('../share/QrCode.vue'))
+
+const isScene = section.runs === 'single'
+const isSideBySide = isScene && frame.panels.length > 1
+const perRow = isSideBySide ? 2 : 1
+const rows = frame.panels.flatMap((_, i) => (i % perRow === 0 ? [frame.panels.slice(i, i + perRow)] : []))
+const slideUrl = isFirst && section.runs !== 'none' ? publicHref(`/${section.aliases[0]}`) : ''
+/** The captions that the slide draws inside its figure, by click. */
+const ownCaptions = reactive<Record<number, string>>({})
+</script>
+
+<!-- eslint-disable vue/no-v-html -- the deck's own text, rendered when it is built -->
+<template>
+  <div class="paper-figure" :data-slidev-no="section.no">
+    <div
+      v-for="(row, i) in rows"
+      :key="i"
+      class="paper-row"
+      :class="{ 'side-by-side': isSideBySide, 'beside-code': slideUrl }"
+    >
+      <figure v-for="{ click, choice, label, captionHtml } in row" :key="label">
+        <div role="img" :aria-label="frame.alt" data-waitfor=".drawn, [role=alert]">
+          <PaperScene v-if="isScene" :slide-no="section.no" :click="click" :choice="choice" :narrow="isSideBySide" />
+          <PaperStill
+            v-else
+            :slide-no="section.no"
+            :click="click"
+            :crop="frame.crop"
+            @caption="ownCaptions[click] = $event"
+          />
+        </div>
+        <figcaption v-if="label || captionHtml || ownCaptions[click]">
+          <strong v-if="label">{{ `${label}. ` }}</strong>
+          <span v-if="captionHtml" v-html="captionHtml" /><span v-else>{{ ownCaptions[click] }}</span>
+        </figcaption>
+      </figure>
+      <a v-if="slideUrl && i === 0" class="replay-code" :href="slideUrl" data-waitfor=".qr">
+        <QrCode :text="slideUrl" :label="`Rejouer : ${section.title}`" />Rejouer
+      </a>
+    </div>
+  </div>
+</template>
+
+<style src="./paper-colours.css"></style>
+<style scoped>
+/* At these widths, the smallest labels of a drawing print at 7 pt. */
+.paper-row {
+  --panel-width: 126mm;
+
+  position: relative;
+  display: flex;
+  justify-content: center;
+  margin: 2.5mm 0;
+  break-inside: avoid;
+}
+.side-by-side {
+  --panel-width: 78.5mm;
+}
+.side-by-side.beside-code {
+  justify-content: start;
+}
+.side-by-side figure + figure {
+  box-sizing: content-box;
+  margin-left: 2mm;
+  padding-left: 2mm;
+  border-left: 1px solid var(--ink);
+}
+figure {
+  flex: none;
+  width: var(--panel-width);
+}
+figcaption {
+  margin-top: 1mm;
+  color: var(--ink-soft);
+  font-size: 10pt;
+  font-style: italic;
+  line-height: 1.2;
+}
+figcaption strong {
+  color: var(--ink);
+  font-style: normal;
+}
+.replay-code {
+  position: absolute;
+  inset: 0 -3mm auto auto;
+  width: 17mm;
+  font-size: 8pt;
+  text-align: center;
+}
+/* Laid out but unseen, because a drawing measures itself. */
+@media screen {
+  .paper-figure {
+    height: 0;
+    overflow: hidden;
+    visibility: hidden;
+  }
+}
+</style>

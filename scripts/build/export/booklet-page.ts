@@ -1,0 +1,74 @@
+/** The steps of `booklet.ts` that run in the browser. Each function is sent there on its own, so it uses no other. */
+
+export interface ContentsEntry {
+  id: string
+  title: string
+  children: ContentsEntry[]
+}
+
+/** Consecutive elements that stay on one page. `height`, in px, includes the space after them. */
+interface Block {
+  first: HTMLElement
+  height: number
+}
+
+export function readContents(): ContentsEntry[] {
+  const entriesOf = (list: Element | null): ContentsEntry[] =>
+    [...(list?.children ?? [])].map(item => {
+      const link = item.querySelector('a')!
+      return {
+        id: link.getAttribute('href')!.slice(1),
+        title: link.text.trim(),
+        children: entriesOf(item.querySelector('ol')),
+      }
+    })
+  return entriesOf(document.querySelector('.paper-contents > ol'))
+}
+
+/** @param heads the running head of each page */
+export function writePageNumbers({ pages, heads }: { pages: Record<string, number>; heads: string[] }): void {
+  // Before the first pass, a number of the usual width holds the place.
+  for (const link of document.querySelectorAll<HTMLElement>('.lire a[href^="#"]:not(.term, .source-call)'))
+    link.dataset.page = String(pages[link.getAttribute('href')!.slice(1)] ?? 10)
+  for (const [i, number] of document.querySelectorAll('.summary-sheet .sheet-number').entries())
+    number.textContent = String((pages.fiche ?? 10) + i)
+
+  // A counter style is the only way for a page's margin to hold a text that depends on the page.
+  const symbols = [...heads, ...Array<string>(20).fill(heads.at(-1) ?? '')].map(head => JSON.stringify(head))
+  const style = document.getElementById('running-heads') ?? document.body.appendChild(document.createElement('style'))
+  style.id = 'running-heads'
+  style.textContent = `@counter-style running-head { system: fixed; symbols: ${symbols.join(' ')} }
+    @page { @top-left { content: counter(page, running-head) } }`
+}
+
+/** The blocks of the chapters and the sources, without the breaks of an earlier pass. A paragraph is never split. */
+export function measureBlocks(): Block[] {
+  const chapters = [...document.querySelectorAll('.lire main > :is(.chapter, .lire-sources)')]
+  const parts = chapters
+    .flatMap(chapter => [
+      ...chapter.querySelectorAll<HTMLElement>(
+        ':scope > h2, .lire-slide > .anchor, .passage > :not(.paper-figure), .paper-row, .lire-sources li',
+      ),
+    ])
+    .filter(part => part.matches('.anchor') || part.offsetHeight > 0)
+  for (const { style } of parts) style.breakBefore = style.marginTop = ''
+
+  // A line or two atop a page would look stranded, so they stay with what comes before, unless a figure follows.
+  const isShort = (part: HTMLElement) =>
+    part.matches('.summary-text:not(.before-figure)') &&
+    part.offsetHeight < 2.5 * parseFloat(getComputedStyle(part).lineHeight)
+  const firsts = parts.filter(
+    (part, i) => i === 0 || (getComputedStyle(parts[i - 1]).breakAfter !== 'avoid' && !isShort(part)),
+  )
+  const tops = [
+    ...firsts.map(part => part.getBoundingClientRect().top),
+    chapters.at(-1)!.getBoundingClientRect().bottom,
+  ]
+  return firsts.map((first, i) => ({ first, height: tops[i + 1] - tops[i] }))
+}
+
+export function breakBefore(blocks: Block[], indexes: number[]): void {
+  for (const index of indexes) blocks[index].first.style.breakBefore = 'page'
+  // After a forced break, a margin would be kept.
+  for (const index of [0, ...indexes]) blocks[index].first.style.marginTop = '0'
+}
