@@ -51,7 +51,8 @@ function membershipItems(
   view: EtcdView,
   { name, standing, status, role }: MemberView,
 ): readonly ActionItem<EtcdAction>[] {
-  const leader = view.members.find(m => m.role === 'leader' && m.status === 'up')
+  // A deposed leader may not know it yet, so take the one with the highest term.
+  const leader = view.members.toSorted((a, b) => b.term - a.term).find(m => m.role === 'leader' && m.status === 'up')
   const operator = view.clients.find(
     c => leader !== undefined && !c.stopped && !isSiteTrafficBlocked(view, c.site, leader.site),
   )
