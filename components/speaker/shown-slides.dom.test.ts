@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { shownAliases } from './shown-slides.ts'
+import { shownAliases, useSpokenNote } from './shown-slides.ts'
 
 it.each([
   ['before the timer starts', '', '', 'abcde'],
@@ -11,4 +11,10 @@ it.each([
 ])('knows what the room sees %s', (_, visited, skipped, shown) => {
   const visitLog = { visits: [...visited].map(slide => ({ slide, at: 0 })), rehearsal: null, skipped: [...skipped] }
   expect([...shownAliases([...'abcde'], visitLog)].join('')).toBe(shown)
+})
+
+it('shows a choice’s title as text', () => {
+  const note = useSpokenNote(() => '<p>[choix <x-typed>] Dit. [/choix]</p>')
+  expect(note.value).toContain('&lt;x-typed&gt;')
+  expect(note.value).not.toContain('<x-typed')
 })

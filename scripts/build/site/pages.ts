@@ -84,7 +84,7 @@ function describe(blocks: Section['blocks']): string {
 }
 
 /** The title, where the slide will show it. `composables/prerendered.ts` removes it. */
-function slidePlaceholder(title: string, layout: string): string {
+export function slidePlaceholder(title: string, layout: string): string {
   return `<div class="slide-placeholder" data-layout="${escapeHtml(layout)}"><h1>${escapeHtml(title)}</h1></div>`
 }
 

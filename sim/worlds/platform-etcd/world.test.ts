@@ -267,3 +267,23 @@ describe('after a forced new cluster on B, with the link cut', () => {
     expect(run.view().store).toMatchObject({ isSplit: false, leader: 'cp3', members: [{ role: '' }, { role: '' }, {}] })
   })
 })
+
+it('while a cut-off leader has not stepped down, the view names its successor', () => {
+  const listedFirst = new Set<string>()
+  for (let seed = 1; seed <= 12; seed++) {
+    const run = startRun(clusterWithControlPlanesOn(['A', 'B', 'C']), seed)
+    run.at(5)
+    const deposed = run.store().leader
+    const from = 'ABC'[Number(deposed.slice(2)) - 1]
+    for (const to of 'ABC'.replace(from, '')) run.at(5, { type: 'cut', from, to })
+    for (let tenths = 60; tenths < 70; tenths++) {
+      run.at(tenths / 10)
+      const { leader, members } = run.store()
+      const leaders = members.filter(({ role }) => role === 'leader').map(({ name }) => name)
+      if (leaders.length < 2) continue
+      expect(leaders.filter(name => name !== deposed)).toEqual([leader])
+      listedFirst.add(leaders[0] === deposed ? 'deposed' : 'successor')
+    }
+  }
+  expect([...listedFirst].sort()).toEqual(['deposed', 'successor'])
+})

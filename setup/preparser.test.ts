@@ -1,0 +1,27 @@
+import { join } from 'node:path'
+import { parse } from '@slidev/parser'
+import { afterEach, expect, it, vi } from 'vitest'
+import { FIXTURE_DECK } from '../test-support/project.ts'
+import setUpPreparser from './preparser.ts'
+
+const SLIDE = '# Titre\n\n<!--\n[A] Avant. [privé] SECRET [/privé] Après.\n\n[privé] UNCLOSED\n-->\n'
+
+async function noteOf(markdown: string) {
+  const filepath = join(FIXTURE_DECK, 'slides.md')
+  const { slides } = await parse(markdown, filepath, await setUpPreparser({ filepath, headmatter: {} }))
+  return slides[0].note
+}
+
+afterEach(() => {
+  vi.unstubAllEnvs()
+})
+
+it('removes private notes from a public build, and keeps the speech', async () => {
+  vi.stubEnv('DECK_PUBLIC', '1')
+  expect(await noteOf(SLIDE)).toMatch(/^\[A\] Avant\.\s+Après\.$/)
+})
+
+it.each([undefined, ''])('keeps private notes when DECK_PUBLIC is %j', async value => {
+  vi.stubEnv('DECK_PUBLIC', value)
+  expect(await noteOf(SLIDE)).toMatch(/SECRET[^]*UNCLOSED/)
+})
