@@ -22,7 +22,7 @@ const { renderer, controller, source, image } = defineProps<{
 }>()
 const emit = defineEmits<{ close: [] }>()
 
-// Pause so the scene behind the dialog matches what is shared.
+// Mounted each time the dialog opens, so nothing below is reactive. Pausing keeps the scene behind it as it is shared.
 controller.pause()
 const frame = controller.frame.value
 const sharedRun = toSharedRun(controller, source)
@@ -57,8 +57,8 @@ function videoSource(): VideoSource {
 const sides = frame ? [{ frame, verdict: renderer.verdictOf?.(frame.view, frame.at) }] : []
 const downloads: Downloads = {
   name: `${titleSlug}-a-${timeSlug(sharedRun.at)}`,
-  ...(frame ? { picture: () => renderImageSvg(image ?? { sides }, renderOptions) } : {}),
-  ...(frame && frame.at > 0 ? { video: videoSource() } : {}),
+  picture: frame ? () => renderImageSvg(image ?? { sides }, renderOptions) : undefined,
+  video: frame && frame.at > 0 ? videoSource() : undefined,
   trace: () => exportTrace(sharedRun),
 }
 </script>

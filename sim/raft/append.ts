@@ -20,17 +20,18 @@ export function handleAppend(node: RaftNode, m: Message): void {
   const { log } = node
   // Committed entries are never replaced, so tell the leader to continue after them.
   if (m.index < log.committed) {
-    sendAfterAppend(node, createMessage(node, MsgType.AppResp, m.from, log.committed))
+    sendAfterAppend(node, createMessage(node, MsgType.AppResp, m.from, { index: log.committed }))
     return
   }
   if (acceptAppend(node, m)) {
-    sendAfterAppend(node, createMessage(node, MsgType.AppResp, m.from, m.index + m.entries.length))
+    sendAfterAppend(node, createMessage(node, MsgType.AppResp, m.from, { index: m.index + m.entries.length }))
     return
   }
   // The hint is the last index at which this log may still match the leader's.
   const hint = findConflictByTerm(log, Math.min(m.index, lastIndex(log)), m.logTerm)
   emitNote(node, Note.AppendRefused, m.from, m.index, hint)
-  sendAfterAppend(node, createRejection(node, MsgType.AppResp, m.from, m.index, termAt(log, hint), hint))
+  const rejected = { index: m.index, logTerm: termAt(log, hint), rejectHint: hint }
+  sendAfterAppend(node, createRejection(node, MsgType.AppResp, m.from, rejected))
 }
 
 /** Appends the entries if the log matches just before them (log.go maybeAppend). */
@@ -55,7 +56,7 @@ export function acceptAppend(node: RaftNode, m: Message): boolean {
 export function handleHeartbeat(node: RaftNode, m: Message): void {
   learnCommit(node, m.commit)
   // Index, log term and commit are unused (0). Echoing `context` acknowledges the leader's pending reads.
-  send(node, createMessage(node, MsgType.HeartbeatResp, m.from, 0, 0, 0, node.term, m.context))
+  send(node, createMessage(node, MsgType.HeartbeatResp, m.from, { context: m.context }))
 }
 
 function learnCommit(node: RaftNode, index: number): void {

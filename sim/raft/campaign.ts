@@ -53,14 +53,14 @@ function startElection(node: RaftNode): void {
   askForVotes(node, MsgType.Vote, MsgType.VoteResp, node.term)
 }
 
-/** The zeros passed to `createMessage` are unused index, log term and commit fields. */
 function askForVotes(node: RaftNode, requestType: MsgType, responseType: MsgType, term: number, context = 0): void {
   const { id: ownId } = node.config
+  const request = { index: lastIndex(node.log), logTerm: lastTerm(node.log), term, context }
   for (const { id } of node.progress) {
     if (!isVoter(node, id)) continue
     // The node's own vote counts only once it is persisted, like any other.
-    if (id === ownId) sendAfterAppend(node, createMessage(node, responseType, ownId, 0, 0, 0, term))
-    else send(node, createMessage(node, requestType, id, lastIndex(node.log), lastTerm(node.log), 0, term, context))
+    if (id === ownId) sendAfterAppend(node, createMessage(node, responseType, ownId, { term }))
+    else send(node, createMessage(node, requestType, id, request))
   }
 }
 
@@ -79,7 +79,7 @@ export function handleVote(node: RaftNode, m: Message): void {
       node.vote = m.from
     }
     emitNote(node, Note.VoteGranted, m.from, m.term, preVote ? 1 : 0)
-    sendAfterAppend(node, createMessage(node, responseType, m.from, 0, 0, 0, m.term))
+    sendAfterAppend(node, createMessage(node, responseType, m.from, { term: m.term }))
     return
   }
   if (mayVote) emitNote(node, Note.VoteRefused, m.from, m.term, Reason.LogBehind, lastIndex(node.log))

@@ -225,7 +225,7 @@ export function appendAsLeader(node: RaftNode, proposed: readonly ProposedEntry[
   append(node.log, entries)
   const last = lastIndex(node.log)
   emitNote(node, Note.Appended, first, last, term)
-  sendAfterAppend(node, createMessage(node, MsgType.AppResp, node.config.id, last))
+  sendAfterAppend(node, createMessage(node, MsgType.AppResp, node.config.id, { index: last }))
 }
 
 function reset(node: RaftNode, term: number): void {
@@ -257,16 +257,20 @@ function clearVotes(node: RaftNode): void {
   node.votes = node.progress.map(() => 0)
 }
 
+type MessageFields<Name extends keyof Message> = Partial<Pick<Message, Name>>
+
 /** Creates a message without entries. The term defaults to the node's, and the other fields to 0. */
 export function createMessage(
   node: RaftNode,
   type: MsgType,
   to: NodeId,
-  index = 0,
-  logTerm = 0,
-  commit = 0,
-  term = node.term,
-  context = 0,
+  {
+    index = 0,
+    logTerm = 0,
+    commit = 0,
+    term = node.term,
+    context = 0,
+  }: MessageFields<'index' | 'logTerm' | 'commit' | 'term' | 'context'> = {},
 ): Message {
   return {
     type,
@@ -288,9 +292,7 @@ export function createRejection(
   node: RaftNode,
   type: MsgType,
   to: NodeId,
-  index = 0,
-  logTerm = 0,
-  rejectHint = 0,
+  { index = 0, logTerm = 0, rejectHint = 0 }: MessageFields<'index' | 'logTerm' | 'rejectHint'> = {},
 ): Message {
   return {
     type,

@@ -57,7 +57,7 @@ function lastReadSequence(node: RaftNode): number {
 export function sendHeartbeat(node: RaftNode, progress: Progress): void {
   // Capped at the follower's match index, because a heartbeat does not check that the logs match.
   const commit = Math.min(progress.match, node.log.committed)
-  send(node, createMessage(node, MsgType.Heartbeat, progress.id, 0, 0, commit, node.term, lastReadSequence(node)))
+  send(node, createMessage(node, MsgType.Heartbeat, progress.id, { commit, context: lastReadSequence(node) }))
   progress.sentCommit = commit
 }
 
@@ -81,5 +81,5 @@ export function releaseWaitingReads(node: RaftNode): void {
 function answerRead(node: RaftNode, to: NodeId, context: number, index: number): void {
   emitNote(node, Note.ReadConfirmed, to, index, node.term)
   if (to === node.config.id) node.readStates = [...node.readStates, { index, context }]
-  else send(node, createMessage(node, MsgType.ReadIndexResp, to, index, 0, 0, node.term, context))
+  else send(node, createMessage(node, MsgType.ReadIndexResp, to, { index, context }))
 }

@@ -54,10 +54,10 @@ export function handleSnapshot(node: RaftNode, m: Message): void {
   if (reason === Reason.None) {
     restoreSnapshot(node, m.snapshot)
     emitNote(node, Note.SnapshotRestored, m.snapshot.index, m.snapshot.term, m.from)
-    sendAfterAppend(node, createMessage(node, MsgType.AppResp, m.from, lastIndex(log)))
+    sendAfterAppend(node, createMessage(node, MsgType.AppResp, m.from, { index: lastIndex(log) }))
   } else {
     emitNote(node, Note.SnapshotIgnored, m.snapshot.index, m.snapshot.term, log.committed, reason)
-    sendAfterAppend(node, createMessage(node, MsgType.AppResp, m.from, log.committed))
+    sendAfterAppend(node, createMessage(node, MsgType.AppResp, m.from, { index: log.committed }))
   }
 }
 

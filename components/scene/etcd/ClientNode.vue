@@ -28,14 +28,31 @@ const { client, place, detail, served } = defineProps<{
 const emit = defineEmits<{ open: [] }>()
 
 const MAX_REQUESTS = 6
+/** Positions are measured from the centre of the icon. The name and the badges start at the left, or are centred. */
+const INLINE = {
+  iconSize: 36,
+  haloRadius: 22,
+  left: -22,
+  nameX: 26,
+  chipsY: 42,
+  hitBox: { x: -22, y: -28, width: 160, height: 60 },
+}
+const STACKED = {
+  iconSize: 46,
+  haloRadius: 28,
+  nameY: 40,
+  chipsY: 77,
+  hitBox: { x: -60, y: -30, width: 120, height: 92 },
+}
+
 const reword = useReword()
 const width = computed(() => place.cell.width / place.scale)
 const nameLayout = computed(() =>
-  place.inline ? { x: 26, anchor: 'start' as const, width: width.value - 48 } : { y: 40, width: width.value },
+  place.inline
+    ? { x: INLINE.nameX, anchor: 'start' as const, width: width.value + INLINE.left - INLINE.nameX }
+    : { y: STACKED.nameY, width: width.value },
 )
-const hitBox = computed(() =>
-  place.inline ? { x: -22, y: -28, width: 160, height: 60 } : { x: -60, y: -30, width: 120, height: 92 },
-)
+const geometry = computed(() => (place.inline ? INLINE : STACKED))
 
 /** One badge per response. The oldest are dropped until the row fits. A watch shows its last event. */
 const chips = computed(() => {
@@ -53,7 +70,8 @@ const chips = computed(() => {
   return visibleChips.map((chip, i) => ({
     ...chip,
     size,
-    ...(place.inline ? { x: widthOf(visibleChips.slice(0, i)) + widthOf([chip]) / 2 - 22, y: 42 } : { y: 77 }),
+    y: geometry.value.chipsY,
+    ...(place.inline && { x: INLINE.left + widthOf(visibleChips.slice(0, i)) + widthOf([chip]) / 2 }),
   }))
 })
 </script>
@@ -67,15 +85,15 @@ const chips = computed(() => {
     <KitButton
       class="square"
       :class="{ stopped: client.stopped }"
-      :box="hitBox"
+      :box="geometry.hitBox"
       :label="describeClient(client)"
       :interactive="interactive"
       @open="emit('open')"
     >
-      <circle v-if="highlight" :r="place.inline ? 22 : 28" fill="var(--gold)" />
+      <circle v-if="highlight" :r="geometry.haloRadius" fill="var(--gold)" />
       <KitLabelledIcon
         :icon="client.name === 'ops' ? 'user-gear' : 'user'"
-        :size="place.inline ? 36 : 46"
+        :size="geometry.iconSize"
         :tone="highlight ? 'black' : 'ink'"
         :lost="client.stopped"
       />

@@ -2,6 +2,7 @@
 import { ADDRESS_KINDS, ADDRESS_NAMES } from './description.ts'
 import { PENDING_REASON_NAMES } from './kubernetes/api-objects.ts'
 
+/** Public names of the `StuckReason` values, in their order. */
 export const STUCK_REASON_NAMES = [
   'local-disk',
   'site-lost',
@@ -12,6 +13,7 @@ export const STUCK_REASON_NAMES = [
   'must-rule',
 ] as const
 
+/** For each kind of event field, the public name of each code: `stuck` is `StuckReason`, and `copy` is `BootSource`. */
 export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
   stuck: STUCK_REASON_NAMES,
   copy: ['disk', 'replica', 'backup', 'snapshot'],
@@ -23,10 +25,11 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
   addressKind: ADDRESS_KINDS,
 }
 
+/** Why a VM does not restart. Named by `STUCK_REASON_NAMES`. */
 export const StuckReason = {
   LocalDisk: 0,
   SiteLost: 1,
-  NeedsManualFailover: 2,
+  CopyNeedsAPerson: 2,
   NoWitness: 3,
   NoFailover: 4,
   StaleCopy: 5,
@@ -35,4 +38,4 @@ export const StuckReason = {
 /** The VM's own disk, or a copy. The lower-case keys are the values of `DiskCopy.kind`. */
 export const BootSource = { Disk: 0, replica: 1, backup: 2, snapshot: 3 } as const
 /** Why a Pod object was removed. Named by `ENUM_NAMES.gone`. */
-export const RemovalCause = { Stopped: 0, Forced: 1, NeverBound: 2, OutOfService: 3, NodeDeleted: 4 } as const
+export const RemovalCause = { Stopped: 0, Forced: 1, NeverPlaced: 2, OutOfService: 3, NodeDeleted: 4 } as const

@@ -65,7 +65,7 @@ export const BOOT_SOURCE_TEXTS: Readonly<Record<number, string>> = {
 export const STUCK_REASON_TEXTS: Readonly<Record<number, string>> = {
   [StuckReason.LocalDisk]: 'son disque est resté sur l’hôte perdu',
   [StuckReason.SiteLost]: 'son disque n’existe que sur le site perdu',
-  [StuckReason.NeedsManualFailover]: 'il existe une copie sur l’autre site, mais quelqu’un doit décider de la démarrer',
+  [StuckReason.CopyNeedsAPerson]: 'il existe une copie sur l’autre site, mais quelqu’un doit décider de la démarrer',
   [StuckReason.NoFailover]: 'il n’a pas de licence pour la bascule automatique',
   [StuckReason.NoWitness]: 'sans témoin ni l’autre site, le stockage étiré s’arrête',
   [StuckReason.StaleCopy]: 'la copie qui reste est périmée',

@@ -83,7 +83,7 @@ export function refreshTraffic(state: PlatformState, kernel: Kernel): void {
   if (state.description.service === undefined) return
   accumulateTraffic(state, kernel)
   const before = state.traffic.flow
-  const failed = routeRequests(state)
+  const failed = distributeInflow(state)
   updateOverload(state, kernel)
   const flow = flowOf(state, failed)
   if (flow.served === before.served && flow.degraded === before.degraded && flow.failed === before.failed) return
@@ -101,7 +101,7 @@ export function refreshTraffic(state: PlatformState, kernel: Kernel): void {
 const toRequestsPerSecond = (rate: number) => Math.round(rate / MILLI)
 
 /** Sets each server's inflow, and returns the rate of the requests that reach none. */
-function routeRequests(state: PlatformState): number {
+function distributeInflow(state: PlatformState): number {
   const { traffic } = state
   const rate = traffic.rate * MILLI
   const entrySites =
@@ -111,14 +111,15 @@ function routeRequests(state: PlatformState): number {
   if (entrySites.length === 0) return rate
   let failed = 0
   for (const [i, site] of entrySites.entries())
-    failed += routeFromSite(state, site, integerShare(rate, entrySites.length, i))
+    failed += addInflowFromSite(state, site, integerShare(rate, entrySites.length, i))
   return failed
 }
 
 /** The i-th of n integer shares that add up to `rate`. */
 const integerShare = (rate: number, n: number, i: number) => Math.floor(rate / n) + (i < rate % n ? 1 : 0)
 
-function routeFromSite(state: PlatformState, site: number, rate: number): number {
+/** Shares a site's requests among its targets, and returns the rate of those whose target cannot answer. */
+function addInflowFromSite(state: PlatformState, site: number, rate: number): number {
   const targets = targetsOf(state, site)
   if (targets.length === 0) return rate
   let failed = 0

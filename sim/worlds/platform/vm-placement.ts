@@ -45,7 +45,7 @@ export function stuckReasonOf(state: PlatformState, vm: Vm): number {
   if (vm.placement === 'must' && hostsWithDisk(state, vm).length > 0) return StuckReason.MustRule
   if (vm.disk === 'local') return StuckReason.LocalDisk
   if (vm.disk === 'stretched') return isRefusedAsStale(state) ? StuckReason.StaleCopy : StuckReason.NoWitness
-  return vm.disk === 'replicated' ? StuckReason.NeedsManualFailover : StuckReason.SiteLost
+  return vm.disk === 'replicated' ? StuckReason.CopyNeedsAPerson : StuckReason.SiteLost
 }
 
 const isAtHome = ({ hosts }: PlatformState, vm: Vm, host: number) => hosts[host].site === vm.homeSite

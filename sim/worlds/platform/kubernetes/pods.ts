@@ -35,7 +35,7 @@ export function bindPod(state: PlatformState, pod: Pod, node: number): void {
 
 /** Sets deletionTimestamp. The pod stays Terminating until its kubelet confirms that the container has stopped. */
 export function deletePod(state: PlatformState, kernel: Kernel, pod: Pod): void {
-  if (!isBound(pod)) return removePod(state, kernel, pod, RemovalCause.NeverBound)
+  if (!isBound(pod)) return removePod(state, kernel, pod, RemovalCause.NeverPlaced)
   pod.deletedAt = kernel.now
   pod.ready = false
   enqueuePod(state, kernel, pod)
