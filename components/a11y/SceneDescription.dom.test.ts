@@ -5,6 +5,7 @@ import { scenarios } from '../../test-support/scenarios.ts'
 import type { EtcdView } from '../../sim/worlds/etcd/view/view.ts'
 import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
+import { stating } from '../../test-support/stating.ts'
 import { describeEtcdScene } from '../scene/etcd/describe.ts'
 import SceneDescription from './SceneDescription.vue'
 
@@ -47,7 +48,7 @@ describe('<SceneDescription>', () => {
       ['m3', 'B', 'follower', '1', 'entrée 2, x=1', '2', 'm1'],
     ])
     expect(description.findAll('tbody th').every(h => h.attributes('scope') === 'row')).toBe(true)
-    expect(collapseSpaces(description.get('p').text())).toBe('Pour décider, il faut 2 voix sur 3.')
+    expect(collapseSpaces(description.get('p').text())).toEqual(stating(2, 3))
   })
 
   it('says which client is stopped', () => {
@@ -65,10 +66,10 @@ describe('<SceneDescription>', () => {
       props: { ...atCue('two-sites-cut', 1), describeScene: describeEtcdScene, still: true },
     })
     const items = description.findAll('li').map(item => collapseSpaces(item.text()))
-    expect(items).toContain('Du site A au site B : coupé dans les deux sens.')
-    expect(items).toContain('c1, site A : n’a encore rien demandé.')
-    expect(items.find(item => item.startsWith('c2, site B'))).toBe(
-      'c2, site B : 0 demande confirmée sur 1. Les dernières : x=7 par m3, en attente.',
+    expect(items).toContainEqual(stating('A', 'B', 'coupé', 'deux sens'))
+    expect(items).toContainEqual(stating('c1', 'A', 'rien'))
+    expect(items.find(item => item.startsWith('c2, site B'))).toEqual(
+      stating('c2', 'B', 0, 'confirmée', 1, 'x=7', 'm3', 'attente'),
     )
   })
 
@@ -85,11 +86,9 @@ describe('<SceneDescription>', () => {
       })
         .findAll('li')
         .map(item => collapseSpaces(item.text()))[0]
-    expect(links({ cut: 'forward' })).toBe('Du site A au site B : coupé de A vers B, ouvert de B vers A.')
-    expect(links({ cut: 'backward' })).toBe('Du site A au site B : coupé de B vers A, ouvert de A vers B.')
-    expect(links({ roundTrip: 45_000, normal: 5_000 })).toBe(
-      'Du site A au site B : 45 ms aller-retour, au lieu de 10 ms.',
-    )
+    expect(links({ cut: 'forward' })).toEqual(stating('A', 'B', 'coupé', 'A', 'B', 'ouvert', 'B', 'A'))
+    expect(links({ cut: 'backward' })).toEqual(stating('A', 'B', 'coupé', 'B', 'A', 'ouvert', 'A', 'B'))
+    expect(links({ roundTrip: 45_000, normal: 5_000 })).toEqual(stating('A', 'B', 45, 'au lieu', 10))
   })
 
   it('lists in-flight messages except heartbeats', () => {

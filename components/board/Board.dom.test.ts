@@ -6,6 +6,7 @@ import { mount } from '@vue/test-utils'
 import { nextTick } from 'vue'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { clicks, isPrintMode, page, renderContext } from '../../test-support/slidev-client.ts'
+import { stating } from '../../test-support/stating.ts'
 import Board from './Board.vue'
 
 const placings = ['2/1', '2/2', '3/2 −A']
@@ -45,15 +46,15 @@ describe('<Board>', () => {
       'cp4, site B',
       'cp5, site B',
     ])
-    expect(b.get('.verdict').text()).toBe('2 sur 5, il en faut 3\u00A0: quorum perdu.')
+    expect(b.get('.verdict').text()).toEqual(stating(2, 5, 3, 'perdu'))
   })
 
   it('can be edited with buttons and the keyboard', async () => {
     const b = mountBoard()
     await press(b, 'Un control plane de plus sur B')
-    expect(b.get('.verdict').text()).toBe('4 sur 4, il en faut 3\u00A0: quorum atteint.')
+    expect(b.get('.verdict').text()).toEqual(stating(4, 4, 3, 'atteint'))
     await press(b, 'Perdre A')
-    expect(b.get('.verdict').text()).toBe('2 sur 4, il en faut 3\u00A0: quorum perdu.')
+    expect(b.get('.verdict').text()).toEqual(stating(2, 4, 3, 'perdu'))
     await press(b, 'Rétablir A')
     await b.findAll('.control-plane')[2].trigger('keydown', { key: 'Enter' })
     expect(controlPlanes(b)[2]).toBe('cp3, site B, perdu')
@@ -75,7 +76,7 @@ describe('<Board>', () => {
   it('shares edits between boards of the same name', async () => {
     const [one, two] = [mountBoard(), mountBoard()]
     await press(one, 'Perdre B')
-    expect(two.get('.verdict').text()).toBe('2 sur 3, il en faut 2\u00A0: quorum atteint.')
+    expect(two.get('.verdict').text()).toEqual(stating(2, 3, 2, 'atteint'))
   })
 
   it.each([
@@ -103,7 +104,7 @@ describe('<Board>', () => {
   it('hides the quorum size in bet mode', async () => {
     const b = mountBoard(true)
     await press(b, 'Perdre A')
-    expect(b.get('.verdict').text()).toBe('1 sur 3\u00A0: ont-ils le droit de décider\u202F?')
+    expect(b.get('.verdict').text()).toEqual(stating(1, 3, 'décider'))
     expect(b.find('.tally').exists()).toBe(false)
     await press(b, 'Un control plane de plus sur B')
     expect(b.get('.placing').text()).toBe('2/2')

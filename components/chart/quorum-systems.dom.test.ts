@@ -4,6 +4,7 @@ import { nextTick } from 'vue'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { clearFigureOverrides } from '../../composables/run/overrides.ts'
 import { clicks, isPrintMode, page, renderContext } from '../../test-support/slidev-client.ts'
+import { stating } from '../../test-support/stating.ts'
 import EightNames from './EightNames.vue'
 import { captionOf, PRODUCTS, tileAriaLabel } from './quorum-systems.ts'
 import { SITUATION_BY_CLICK, evaluateSystems } from '../../composables/study/quorums.ts'
@@ -37,25 +38,25 @@ describe('scripted clicks', () => {
     const chart = mountChart()
     expect(chart.findAll('.tile b').map(b => b.text())).toEqual(Object.values(PRODUCTS).map(n => n.name))
     expect([caption(chart), ...new Set(tallies(chart))]).toEqual([
-      'Deux sites\u00A0: les huit tiennent.',
+      stating('deux sites', 'les huit', 'tiennent'),
       '3 sur 3 ✓',
       '5 sur 5 ✓',
     ])
     await goTo(1)
     expect([caption(chart), ...new Set(tallies(chart))]).toEqual([
-      'Deux sites, A perdu\u00A0: les huit s’arrêtent.',
+      stating('deux sites', 'A', 'les huit', 's’arrêtent'),
       '1 sur 3 ✕',
       '2 sur 5 ✕',
     ])
     await goTo(2)
     expect([caption(chart), ...new Set(tallies(chart))]).toEqual([
-      'Deux sites, B perdu\u00A0: les huit tiennent.',
+      stating('deux sites', 'B', 'les huit', 'tiennent'),
       '2 sur 3 ✓',
       '3 sur 5 ✓',
     ])
     await goTo(3)
     expect([caption(chart), ...new Set(tallies(chart))]).toEqual([
-      'Trois zones, A perdue\u00A0: les huit tiennent. Sans B, ou sans C\u00A0: de même.',
+      stating('trois zones', 'A', 'les huit', 'tiennent', 'B', 'C', 'de même'),
       '2 sur 3 ✓',
       '3 sur 5 ✓',
     ])
@@ -67,13 +68,14 @@ describe('scripted clicks', () => {
     expect(chart.findAll('.tile').map(t => t.findAll('.crown').length)).toEqual(Array.from({ length: 8 }, () => 1))
     await goTo(1)
     expect(chart.findAll('.tile .crown')).toHaveLength(0)
-    expect(chart.findAll('.tile .sites')[5].attributes('aria-label')).toBe(
-      'DRBD, nœuds\u00A0: A votant perdu, B votant, A témoin sans disque perdu. 1 sur 3, il en faut 2\u00A0: arrêt.',
-    )
+    const labelOf = (tile: number) => chart.findAll('.tile .sites')[tile].attributes('aria-label')!
+    const drbdNodes = ['A', 'votant', 'perdu', 'B', 'votant', 'A', 'sans disque', 'perdu']
+    expect(labelOf(5)).toEqual(stating('DRBD', ...drbdNodes, 1, 3, 2, 'arrêt'))
+    expect(labelOf(5).match(/perdu/g)).toHaveLength(2)
     await goTo(3)
-    expect(chart.findAll('.tile .sites')[4].attributes('aria-label')).toBe(
-      'Ceph, moniteurs\u00A0: A votant perdu, A votant perdu, B leader, B votant, C témoin. 3 sur 5, il en faut 3\u00A0: il tient.',
-    )
+    const cephNodes = ['A', 'votant', 'perdu', 'A', 'votant', 'perdu', 'B', 'leader', 'B', 'votant', 'C', 'témoin']
+    expect(labelOf(4)).toEqual(stating('Ceph', ...cephNodes, 3, 5, 3, 'tient'))
+    expect(labelOf(4).match(/perdu/g)).toHaveLength(2)
   })
 })
 
@@ -84,14 +86,27 @@ describe('user interaction', () => {
     expect(button(chart, 'Sans A').attributes('aria-pressed')).toBe('true')
     await press(chart, 'Sans C')
     expect(button(chart, 'Sans C').attributes('aria-pressed')).toBe('true')
-    expect(caption(chart)).toBe('Trois zones, A et C perdues\u00A0: les huit s’arrêtent.')
+    expect(caption(chart)).toEqual(stating('trois zones', 'A', 'C', 'les huit', 's’arrêtent'))
     await press(chart, 'Revenir', 'Laisser le temps')
-    expect(caption(chart)).toBe(
-      'Trois zones, A perdue\u00A0: les huit tiennent. MicroK8s a promu un suppléant. Elasticsearch ne compte plus que 3 voix.',
+    expect(caption(chart)).toEqual(
+      stating('trois zones', 'A', 'les huit', 'tiennent', 'MicroK8s', 'suppléant', 'Elasticsearch', 3),
     )
     await press(chart, 'Sans C')
-    expect(caption(chart)).toBe(
-      'Trois zones, A et C perdues\u00A0: seuls MicroK8s, DRBD et Elasticsearch tiennent. MicroK8s a promu un suppléant. Elasticsearch ne compte plus que 3 voix.',
+    expect(caption(chart)).toEqual(
+      stating(
+        'trois zones',
+        'A',
+        'C',
+        'seuls',
+        'MicroK8s',
+        'DRBD',
+        'Elasticsearch',
+        'tiennent',
+        'MicroK8s',
+        'suppléant',
+        'Elasticsearch',
+        3,
+      ),
     )
     expect(tallies(chart)).toEqual([
       '1 sur 3 ✕',
@@ -109,19 +124,17 @@ describe('user interaction', () => {
     await goTo(3)
     const chart = mountChart()
     await press(chart, 'Sans C', 'Sans C')
-    expect(caption(chart)).toBe(
-      'Trois zones, A perdue\u00A0: tous tiennent, sauf DRBD. DRBD\u00A0: un témoin sans disque ne rend pas un quorum perdu.',
-    )
+    expect(caption(chart)).toEqual(stating('trois zones', 'A', 'tiennent', 'sauf', 'DRBD', 'DRBD', 'témoin'))
     await press(chart, 'Sans A')
-    expect(caption(chart)).toBe('Trois zones\u00A0: les huit tiennent.')
+    expect(caption(chart)).toEqual(stating('trois zones', 'les huit', 'tiennent'))
   })
 
   it('is shared between instances and reset by the next click', async () => {
     const [chart, other] = [mountChart(), mountChart()]
     await press(chart, 'Trois zones', 'Sans B')
-    expect(caption(other)).toBe('Trois zones, B perdue\u00A0: les huit tiennent. Sans A, ou sans C\u00A0: de même.')
+    expect(caption(other)).toEqual(stating('trois zones', 'B', 'les huit', 'tiennent', 'A', 'C', 'de même'))
     await goTo(1)
-    expect(caption(chart)).toBe('Deux sites, A perdu\u00A0: les huit s’arrêtent.')
+    expect(caption(chart)).toEqual(stating('deux sites', 'A', 'les huit', 's’arrêtent'))
     expect(button(chart, 'Revenir')).toBeUndefined()
   })
 
@@ -151,7 +164,7 @@ describe('user interaction', () => {
     await press(mountChart(), 'Sans B')
     enterMode()
     const chart = mountChart()
-    expect(caption(chart)).toBe('Deux sites\u00A0: les huit tiennent.')
+    expect(caption(chart)).toEqual(stating('deux sites', 'les huit', 'tiennent'))
     expect(chart.findAll('button')).toEqual([])
   })
 })

@@ -8,6 +8,7 @@ import type { EtcdView } from '../../sim/worlds/etcd/view/view.ts'
 import type { AnyWorld } from '../../sim/kernel/world.ts'
 import { cueInstant, frameAt, openRun, playStory } from '../../sim/run/run.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
+import { stating, type Fact } from '../../test-support/stating.ts'
 import { customClusterScenario, DEFAULT_CUSTOM_CLUSTER } from '../lab/custom-cluster.ts'
 import { forecastRecovery } from '../stage/recovery-forecast.ts'
 import type { Verdict } from '../stage/renderer.ts'
@@ -34,93 +35,98 @@ const worlds: Record<string, AnyWorld> = Object.fromEntries(
   await Promise.all(Object.keys(VERDICTS).map(async id => [id, await loadWorld(id)])),
 )
 
-/** Formats the verdict and advice at a cue. A star marks a recovery without intervention. */
-function verdictAt(id: string, cue: number): string {
+/** The verdict and advice at a cue. The tone is 'good unaided' after a recovery without intervention. */
+function verdictAt(id: string, cue: number) {
   const scenario = scenarios.find(s => s.id === id)!
   const run = openRun(worlds[scenario.world], scenario)
   const at = cueInstant(run, cue)
   const { verdict, next } = forecastRecovery(VERDICTS[scenario.world], run, frameAt(run, at).view, at)
-  const { tone } = verdict
-  return `${tone}: ${verdictText(verdict)}${next && ` ${next}`}${tone === 'good' && hadNoIntervention(run, at) ? ' *' : ''}`.replaceAll(
-    /\s/g,
-    ' ',
-  )
+  const isUnaided = verdict.tone === 'good' && hadNoIntervention(run, at)
+  return { tone: isUnaided ? 'good unaided' : verdict.tone, text: `${verdictText(verdict)} ${next}` }
 }
 
-it.each([
-  ['election', 0, 'waiting: Pas encore de leader : on vote. Attendez : cela se fait tout seul.'],
+/** Advice that may name no site or machine, so `stating` would not notice it where it does not belong. */
+const ADVICE = ['attendez', 'intervenir', 'trois sites', 'rétablissez', 'sauvegarde', 'abaissez', 'basculez']
+
+it.each<[id: string, cue: number, tone: string, facts: Fact[]]>([
+  ['election', 0, 'waiting', ['pas encore de leader', 'on vote', 'attendez']],
   // Two of the three members have different cluster tokens, so no election ever succeeds.
-  ['wrong-token', 1, 'bad: Pas encore de leader : on vote. Il faut intervenir.'],
-  ['election', 3, 'good: Tout va bien : m1 est leader.'],
-  ['three-zones', 1, 'good: m2 est leader : 2 voix sur 3 suffisent. *'],
-  // No star: an operator has restored A in the meantime.
-  ['three-zones', 2, 'good: m1 est leader : 2 voix sur 3 suffisent.'],
-  ['two-two-one', 3, 'bad: Personne ne peut écrire : 2 voix sur 5, il en faut 3. Redémarrez m1 ou m2.'],
+  ['wrong-token', 1, 'bad', ['pas encore de leader', 'on vote', 'intervenir']],
+  ['election', 3, 'good', ['tout va bien', 'm1', 'est leader']],
+  ['three-zones', 1, 'good unaided', ['m2', 'est leader', 2, 3, 'suffisent']],
+  // Not unaided: an operator has restored A in the meantime.
+  ['three-zones', 2, 'good', ['m1', 'est leader', 2, 3, 'suffisent']],
+  ['two-two-one', 3, 'bad', ['personne ne peut écrire', 2, 5, 3, 'redémarrez', 'm1', 'ou', 'm2']],
   [
     'forced-loss',
     1,
-    'bad: Personne ne peut écrire : 0 voix sur 3, il en faut 2. Trois sites, une voix chacun, auraient tenu. Rétablissez A, sinon isolez A, copiez m3 et repartez de lui.',
+    'bad',
+    ['personne ne peut écrire', 0, 3, 2, 'trois sites', 'rétablissez', 'A', 'isolez', 'A', 'copiez', 'm3'],
   ],
-  ['split-brain-no-quorum', 4, 'bad: Une écriture confirmée est perdue.'],
-  [
-    'kafka-min-three',
-    2,
-    'bad: « commandes » refuse les écritures : 2 copies à jour, il en faut 3. Abaissez le minimum.',
-  ],
-  ['kafka-min-three', 3, expect.stringMatching(/^bad: On écrit, mais .* que sur B\./)],
+  ['split-brain-no-quorum', 4, 'bad', ['une écriture', 'perdue']],
+  ['kafka-min-three', 2, 'bad', ['commandes', 'refuse', 2, 3, 'abaissez']],
   [
     'kafka-controllers-lost',
     1,
-    'bad: Personne n’écrit dans « commandes » : 1 contrôleur sur 3, il en faut 2. Trois sites, une voix chacun, auraient tenu. Rétablissez A, sinon basculez sur un autre cluster.',
+    'bad',
+    ['personne n’écrit', 'commandes', 1, 3, 2, 'trois sites', 'rétablissez', 'A', 'basculez'],
   ],
-  [
-    'es-two-one',
-    3,
-    'bad: Personne ne peut écrire : 1 voix sur 3, il en faut 2. Trois sites, une voix chacun, auraient tenu. Rétablissez A, sinon repartez d’une sauvegarde.',
-  ],
-  ['es-tiebreaker', 3, 'bad: es-b est master : on écrit, mais il manque une copie. Rétablissez A.'],
-  [
-    'es-crowded',
-    1,
-    'waiting: es-b est master : on écrit, mais il manque une copie. Attendez : cela se fait tout seul.',
-  ],
-  ['es-one-by-one', 1, 'good: es-a2 est master : le service tient malgré la panne. *'],
-  ['edge-probe', 2, 'bad: Deux primaires : n1 et n2 écrivent chacun de leur côté. Rétablissez le lien n1–n2.'],
+  ['es-two-one', 3, 'bad', ['personne ne peut écrire', 1, 3, 2, 'trois sites', 'rétablissez', 'A', 'sauvegarde']],
+  ['es-tiebreaker', 3, 'bad', ['es-b', 'est master', 'on écrit', 'manque une copie', 'rétablissez', 'A']],
+  ['es-crowded', 1, 'waiting', ['es-b', 'est master', 'on écrit', 'manque une copie', 'attendez']],
+  ['es-one-by-one', 1, 'good unaided', ['es-a2', 'est master', 'panne']],
+  ['edge-probe', 2, 'bad', ['deux primaires', 'n1', 'n2', 'rétablissez', 'n1–n2']],
   // This client must be rerouted manually even though a primary exists.
-  ['edge-arbiter', 1, 'bad: « caisse 1 » n’écrit plus depuis 1,2 s ; n2 est primaire. Envoyez « caisse 1 » vers n2.'],
-  [
-    'edge-fencing',
-    2,
-    'waiting: « caisse 1 » n’écrit plus depuis 1,0 s ; n2 est primaire. Attendez : cela se fait tout seul.',
-  ],
-  ['edge-fencing', 3, 'bad: Personne n’écrit depuis 3,7 s. Rétablissez le lien n1–n2.'],
-  ['two-clusters', 3, 'bad: Personne n’écrit depuis 1,4 s. Faites de B le primaire.'],
-  ['stretched-lost', 2, 'bad: Personne n’écrit depuis 1,4 s. Restaurez le quorum sur B.'],
-  [
-    'mono-cp-stretched',
-    1,
-    'waiting: « boutique » ne répond qu’à 67 % des demandes, et personne ne décide : 0 voix sur 1, il en faut 1. Attendez : cela se fait tout seul.',
-  ],
+  ['edge-arbiter', 1, 'bad', ['caisse 1', 'n’écrit plus', '1,2', 'n2', 'est primaire', 'envoyez', 'caisse 1', 'n2']],
+  ['edge-fencing', 2, 'waiting', ['caisse 1', 'n’écrit plus', '1,0', 'n2', 'est primaire', 'attendez']],
+  ['edge-fencing', 3, 'bad', ['personne n’écrit', '3,7', 'rétablissez', 'n1–n2']],
+  ['two-clusters', 3, 'bad', ['personne n’écrit', '1,4', 'faites', 'B']],
+  ['stretched-lost', 2, 'bad', ['personne n’écrit', '1,4', 'restaurez', 'quorum', 'B']],
+  ['mono-cp-stretched', 1, 'waiting', ['boutique', 'ne répond', 67, 'personne ne décide', 0, 1, 1, 'attendez']],
   // One healthy application must not hide the failed ones.
-  ['site-loss', 3, 'bad: « vitrine » répond, mais « imprimante » et « commandes » ne tournent plus. Rétablissez A.'],
-  ['split-brain', 2, 'bad: Deux clusters acceptent des écritures. Éteignez l’un des deux.'],
-  [
-    'two-two-witness',
-    1,
-    'waiting: L’API répond, mais le control plane se remet de la panne. Attendez : cela se fait tout seul.',
-  ],
-  ['three-zero', 1, 'good: « boutique » répond, l’API aussi : le service tient malgré la panne. *'],
+  ['site-loss', 3, 'bad', ['vitrine', 'répond', 'imprimante', 'commandes', 'ne tournent plus', 'rétablissez', 'A']],
+  ['split-brain', 2, 'bad', ['deux clusters', 'éteignez']],
+  ['two-two-witness', 1, 'waiting', ['répond', 'panne', 'attendez']],
+  ['three-zero', 1, 'good unaided', ['boutique', 'répond', 'panne']],
   [
     'three-zero',
     2,
-    'bad: « boutique » ne répond plus, et personne ne décide : 0 voix sur 3, il en faut 2. Trois sites, une voix chacun, auraient tenu. Rétablissez A, sinon isolez A et restaurez la sauvegarde.',
+    'bad',
+    [
+      'boutique',
+      'ne répond plus',
+      'personne ne décide',
+      0,
+      3,
+      2,
+      'trois sites',
+      'rétablissez',
+      'A',
+      'isolez',
+      'A',
+      'restaurez',
+      'sauvegarde',
+    ],
   ],
-])('%s, cue %i: %s', (id, cue, verdict) => {
-  expect(verdictAt(id, cue)).toEqual(verdict)
+])('%s, cue %i: %s, %j', (id, cue, tone, facts) => {
+  const verdict = verdictAt(id, cue)
+  expect(verdict).toEqual({ tone, text: stating(...facts) })
+  const adviceGiven = ADVICE.filter(advice => verdict.text.toLowerCase().includes(advice))
+  expect(facts).toEqual(expect.arrayContaining(adviceGiven))
+})
+
+it('warns when the writes that Kafka accepts are on one site only', () => {
+  expect(verdictAt('kafka-min-three', 3)).toEqual({
+    tone: 'bad',
+    text: expect.stringMatching(/^On écrit.* que sur B\b/),
+  })
 })
 
 it('after a restore, reports the cluster that accepts writes, and what the backup lacked', () => {
-  expect(verdictAt('revision-bumped', 3)).toMatch(/^bad: m\d est leader, mais attention : 3 écritures perdues\.$/)
+  expect(verdictAt('revision-bumped', 3)).toEqual({
+    tone: 'bad',
+    text: expect.stringMatching(/^m\d est leader\D+3\sécritures perdues/),
+  })
 })
 
 it('an early member addition is refused with a retry time at which it succeeds', () => {
@@ -140,20 +146,20 @@ it('an early member addition is refused with a retry time at which it succeeds',
     return adviceOf(frameAt<EtcdView>(run, at).view, at)?.text.replaceAll(/\s/g, ' ') ?? ''
   }
   const earlyAdvice = adviceAt(2_500_000, 2_900_000)
-  const retrySeconds = /Réessayez à partir de t = ([\d,]+) s\.$/.exec(earlyAdvice)?.[1]
-  expect(earlyAdvice).toMatch(/^etcd refuse .* \(unhealthy cluster\) : les membres doivent s’entendre depuis 5 s\./)
+  const retrySeconds = /t = ([\d,]+) s/.exec(earlyAdvice)?.[1]
+  expect(earlyAdvice).toEqual(stating('refuse', 'm4', 'unhealthy cluster', 5, retrySeconds!))
   const retryAt = Number(retrySeconds!.replace(',', '.')) * 1_000_000
   expect(adviceAt(retryAt, retryAt + 400_000)).toBe('')
   // A request sent before the first election waits for a leader and is then refused.
   expect(adviceAt(1_000_000, 2_900_000)).toBe(earlyAdvice)
   const earlierAction = (type: string, fields: object) => ({ at: 8_000_000, id: 'first', action: { type, ...fields } })
-  expect(adviceAt(9_000_000, 9_400_000, earlierAction('cut', { from: 'm1', to: 'm2' }))).toMatch(
-    /m1 et m2 ne s’entendent pas\. Rétablissez leur lien d’abord\.$/,
+  expect(adviceAt(9_000_000, 9_400_000, earlierAction('cut', { from: 'm1', to: 'm2' }))).toEqual(
+    stating('refuse', 'm4', 'm1', 'm2', 'rétablissez'),
   )
   // Only 3.4 treats a paused member as disconnected.
   expect(adviceAt(14_000_000, 14_400_000, earlierAction('pause', { member: 'm3' }))).toBe('')
   scenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, hasSpares: true, version: '3.4.23' }, 1)
-  expect(adviceAt(14_000_000, 14_400_000, earlierAction('pause', { member: 'm3' }))).toMatch(
-    /m3 est figé\. Reprenez-le d’abord\.$/,
+  expect(adviceAt(14_000_000, 14_400_000, earlierAction('pause', { member: 'm3' }))).toEqual(
+    stating('refuse', 'm4', 'm3', 'figé', 'reprenez'),
   )
 })

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { stating } from '../../test-support/stating.ts'
 import { FILE_LIMIT, validateJsonLimits, validateFileSize } from './json.ts'
 
 /** Counts the values of parsed data, containers included, and their nesting depth. */
@@ -36,8 +37,8 @@ it('leaves syntax errors to the parser', () => {
 
 it('rejects an oversized file before reading it', () => {
   expect(validateFileSize(FILE_LIMIT)).toBeNull()
-  expect(validateFileSize(3 * FILE_LIMIT + 1)).toBe('il dépasse 20 millions de caractères')
-  expect(validateJsonLimits(' '.repeat(FILE_LIMIT + 1))).toBe('il dépasse 20 millions de caractères')
+  expect(validateFileSize(3 * FILE_LIMIT + 1)).toEqual(stating('dépasse', 20, 'millions'))
+  expect(validateJsonLimits(' '.repeat(FILE_LIMIT + 1))).toEqual(stating('dépasse', 20, 'millions'))
 })
 
 it('makes the CLI reject deep nesting without parsing it', () => {

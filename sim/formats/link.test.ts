@@ -6,6 +6,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { decodeLink } from '../../test-support/links.ts'
 import { scenariosOfWorld } from '../../test-support/scenarios.ts'
+import { stating, type Fact } from '../../test-support/stating.ts'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { randomInt } from '../kernel/random.ts'
@@ -298,71 +299,54 @@ describe('an invalid link gives an error message', () => {
   const validFragment = encodeLink({ ...baseRun, at: 5_000_000, log: crashAndRestart })
 
   it('when empty, too long, in an unknown format or not base64url', () => {
-    expect(errorOf('')).toBe('Ce lien est vide.')
-    expect(errorOf(`1${'A'.repeat(LINK_LIMIT)}`)).toBe(`Ce lien dépasse ${LINK_LIMIT} caractères.`)
-    expect(errorOf(`3${validFragment.slice(1)}`)).toBe(
-      'Ce lien est du format «\u00a03\u00a0»\u202f; ici se lisent les formats «\u00a01\u00a0» et «\u00a02\u00a0».',
-    )
-    expect(errorOf(`<script>${validFragment}`)).toBe(
-      'Ce lien est d’un format inconnu\u202f; ici se lisent les formats «\u00a01\u00a0» et «\u00a02\u00a0».',
-    )
-    expect(errorOf(`${validFragment.slice(0, -2)}=+`)).toBe('Ce lien est incomplet ou abîmé.')
-    expect(errorOf(undefined as never)).toBe('Ce lien est vide.')
+    expect(errorOf('')).toEqual(stating('vide'))
+    expect(errorOf(`1${'A'.repeat(LINK_LIMIT)}`)).toEqual(stating('dépasse', LINK_LIMIT))
+    expect(errorOf(`3${validFragment.slice(1)}`)).toEqual(stating('format', '3', '1', '2'))
+    expect(errorOf(`<script>${validFragment}`)).toEqual(stating('format', 'inconnu', '1', '2'))
+    expect(errorOf(`${validFragment.slice(0, -2)}=+`)).toEqual(stating('abîmé'))
+    expect(errorOf(undefined as never)).toEqual(stating('vide'))
   })
 
   it('when truncated or with one character changed', () => {
     for (let i = 1; i < validFragment.length; i++) {
-      expect(errorOf(validFragment.slice(0, i))).toBe('Ce lien est incomplet ou abîmé.')
+      expect(errorOf(validFragment.slice(0, i))).toEqual(stating('abîmé'))
       expect(
         errorOf(`${validFragment.slice(0, i)}${validFragment[i] === 'A' ? 'B' : 'A'}${validFragment.slice(i + 1)}`),
         `character ${i}`,
-      ).toBe('Ce lien est incomplet ou abîmé.')
+      ).toEqual(stating('abîmé'))
     }
   })
 
   it('for an unknown or malformed scenario id', () => {
-    expect(errorOf(encodeLink({ ...baseRun, scenario: { ...election, id: 'perdu' } }))).toBe(
-      'Ce lien mène à un scénario inconnu, «\u00a0perdu\u00a0».',
+    expect(errorOf(encodeLink({ ...baseRun, scenario: { ...election, id: 'perdu' } }))).toEqual(
+      stating('inconnu', 'perdu'),
     )
-    expect(errorOf(encodeLink({ ...baseRun, scenario: { ...election, id: '' } }))).toBe(
-      'Ce lien n’est pas valable\u00a0: le nom du scénario ne peut pas être vide.',
-    )
-    expect(errorOf(encodeLink({ ...baseRun, scenario: { ...election, id: 'per\ndu' } }))).toBe(
-      'Ce lien n’est pas valable\u00a0: le nom du scénario contient un caractère invisible.',
-    )
+    expect(errorOf(encodeLink({ ...baseRun, scenario: { ...election, id: '' } }))).toEqual(stating('vide'))
+    expect(errorOf(encodeLink({ ...baseRun, scenario: { ...election, id: 'per\ndu' } }))).toEqual(stating('invisible'))
   })
 
-  it.each<[sentence: string, change: Partial<SharedRun>]>([
-    ['«\u00a0seed\u00a0» dépasse 4\u202f294\u202f967\u202f295', { seed: 2 ** 32 }],
-    ['l’instant dépasse un jour', { at: 86_400_000_001 }],
-    ['il n’y a pas de repère 4', { cue: 4 }],
-    ['«\u00a0settings.fsync\u00a0» dépasse une heure', { settings: { fsync: 1e12 } }],
-    ['«\u00a0settings.quorum\u00a0» n’est pas un champ connu', { settings: { quorum: 1 } }],
-    ['«\u00a0fsync\u00a0» n’est pas un réglage', { settings: { fsync: [1] } }],
+  it.each<[facts: Fact[], change: Partial<SharedRun>]>([
+    [['seed', 'dépasse', 4_294_967_295], { seed: 2 ** 32 }],
+    [['instant', 'dépasse', 'jour'], { at: 86_400_000_001 }],
+    [['repère', 4], { cue: 4 }],
+    [['settings.fsync', 'dépasse', 'heure'], { settings: { fsync: 1e12 } }],
+    [['settings.quorum', 'champ connu'], { settings: { quorum: 1 } }],
+    [['fsync', 'réglage'], { settings: { fsync: [1] } }],
+    [['settings', 'élection', 'plus de', 50], { settings: { heartbeatInterval: 10_000_000 } }],
     [
-      '«\u00a0settings\u00a0» donne un délai d’élection de plus de 50 s',
-      { settings: { heartbeatInterval: 10_000_000 } },
-    ],
-    [
-      '«\u00a0log.0.at\u00a0» dépasse un jour',
+      ['log.0.at', 'dépasse', 'jour'],
       { log: [{ at: 86_400_000_001, id: 'a', action: { type: 'crash', member: 'm1' } }] },
     ],
+    [[2, 'member', 'manque'], { log: logOf({ type: 'crash', member: 'm1' }, { type: 'crash' }) }],
+    [[1, 'type', 'action connue'], { log: logOf({ type: 'reboot', member: 'm1' }) }],
     [
-      'l’action 2 du journal\u00a0: «\u00a0member\u00a0» manque',
-      { log: logOf({ type: 'crash', member: 'm1' }, { type: 'crash' }) },
-    ],
-    [
-      'l’action 1 du journal\u00a0: «\u00a0type\u00a0» n’est pas une action connue',
-      { log: logOf({ type: 'reboot', member: 'm1' }) },
-    ],
-    [
-      '«\u00a0log.0.action.__proto__\u00a0» n’est pas un champ connu',
+      ['log.0.action.__proto__', 'champ connu'],
       { log: logOf(JSON.parse('{"type":"crash","member":"m1","__proto__":{"x":1}}')) },
     ],
-  ])('%s', (errorMessage, change) => {
+  ])('for an invalid value: %j', (facts, change) => {
     expect(decode(encodeLink({ ...baseRun, ...change }))).toEqual({
       ok: false,
-      error: `Ce lien n’est pas valable\u00a0: ${errorMessage}.`,
+      error: stating(...facts),
       scenario: election,
     })
   })
@@ -374,17 +358,19 @@ describe('an invalid link gives an error message', () => {
       action: { type: 'crash', member: 'm1' },
     }))
     expect(decode(encodeLink({ ...baseRun, log: full })).ok).toBe(true)
-    expect(errorOf(encodeLink({ ...baseRun, log: [...full, full[0]].sort((a, b) => a.at - b.at) }))).toBe(
-      'Le journal de ce lien compte plus de 2000 actions.',
+    expect(errorOf(encodeLink({ ...baseRun, log: [...full, full[0]].sort((a, b) => a.at - b.at) }))).toEqual(
+      stating('plus de', 2000),
     )
   })
 
   it('preceded by the notice that any link from another engine version gets', () => {
-    const notice = `Ce lien vient d’une autre version du simulateur (99, ici ${ENGINE_VERSION})\u00a0: l’histoire peut se dérouler autrement.`
-    expect(decode(encodeLink(baseRun, { engine: 99 }))).toEqual({ ok: true, run: baseRun, notice })
-    expect(errorOf(encodeLink({ ...baseRun, cue: 99 }, { engine: 99 }))).toBe(
-      `${notice} Ce lien n’est pas valable\u00a0: il n’y a pas de repère 99.`,
-    )
+    const noticeFacts = ['version', 99, ENGINE_VERSION]
+    expect(decode(encodeLink(baseRun, { engine: 99 }))).toEqual({
+      ok: true,
+      run: baseRun,
+      notice: stating(...noticeFacts),
+    })
+    expect(errorOf(encodeLink({ ...baseRun, cue: 99 }, { engine: 99 }))).toEqual(stating(...noticeFacts, 'repère', 99))
   })
 
   it('with extra or missing bytes despite a valid checksum', () => {

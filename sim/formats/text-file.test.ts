@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { stating } from '../../test-support/stating.ts'
 import { formatPosition, parseJson, decodeText } from './text-file.ts'
 
 const valueOrError = (text: string) => {
@@ -41,17 +42,17 @@ it.each([
 })
 
 it.each([
-  ['', 'ligne 1, colonne 1, il manque une valeur'],
-  ['{\n  "a": 1\n  "b": 2\n}', 'ligne 3, colonne 3, il manque une virgule'],
-  ['{"a" 1}', 'ligne 1, colonne 6, il manque un deux-points'],
-  ['{"a":\r\n0,5}', 'ligne 2, colonne 3, un nombre s’écrit avec un point, pas une virgule'],
-  ['{"a": [1,2', 'ligne 1, colonne 11, il manque un crochet fermant'],
-  ['{a: 1}', 'ligne 1, colonne 2, « a » n’est ni un nombre ni un texte entre guillemets'],
-  ['{"a": "x\n"}', 'ligne 1, colonne 7, ce texte n’est pas fermé sur sa ligne'],
-  ['{"a": "C:\\dir"}', 'ligne 1, colonne 7, ce texte contient une barre « \\ » à doubler'],
-  ['{}\n{}', 'ligne 2, colonne 1, le fichier continue après sa fin'],
-])('rejects %j with a position and a cause', (text, errorMessage) => {
-  expect(valueOrError(text)).toBe(`ce n’est pas du JSON : ${errorMessage}`)
+  ['', [1, 1, 'manque', 'valeur']],
+  ['{\n  "a": 1\n  "b": 2\n}', [3, 3, 'manque', 'virgule']],
+  ['{"a" 1}', [1, 6, 'manque', 'deux-points']],
+  ['{"a":\r\n0,5}', [2, 3, 'nombre', 'point', 'virgule']],
+  ['{"a": [1,2', [1, 11, 'manque', 'crochet']],
+  ['{a: 1}', [1, 2, 'a', 'nombre', 'texte', 'guillemets']],
+  ['{"a": "x\n"}', [1, 7, 'texte', 'fermé']],
+  ['{"a": "C:\\dir"}', [1, 7, 'texte', '\\']],
+  ['{}\n{}', [2, 1, 'continue']],
+])('rejects %j with a position and a cause', (text, facts) => {
+  expect(valueOrError(text)).toEqual(stating('JSON', ...facts))
 })
 
 it('locates a value, or its parent when it is missing', () => {

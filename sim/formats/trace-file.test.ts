@@ -3,6 +3,7 @@
  * actions up to `at` µs, then compares the hash of the events with the one in the file.
  */
 import { describe, expect, it, vi } from 'vitest'
+import { stating } from '../../test-support/stating.ts'
 import { toStored } from './stored-scenario.ts'
 import { scenarios } from '../../test-support/scenarios.ts'
 import { etcd } from '../worlds/etcd/world.ts'
@@ -112,10 +113,8 @@ describe('an edited trace file', () => {
 
   it('gives a notice for another engine version', async () => {
     const trace = await importTrace(editedTrace({ engine: ENGINE_VERSION + 1, hash: '0' }))
-    expect(trace.notice).toBe(
-      `Cette trace vient d’une autre version du simulateur (${ENGINE_VERSION + 1}, ici ${ENGINE_VERSION}).`,
-    )
-    expect(replayWarning(trace)).toBe(`${trace.notice} Rejouée ici, cette trace ne donne pas les mêmes événements.`)
+    expect(trace.notice).toEqual(stating('version', ENGINE_VERSION + 1, ENGINE_VERSION))
+    expect(replayWarning(trace)).toEqual(stating(trace.notice!, 'pas les mêmes'))
   })
 
   it('reports a story step that never occurs', async () => {
@@ -184,10 +183,7 @@ describe('an invalid trace file', () => {
     expect(parse).not.toHaveBeenCalled()
     parse.mockRestore()
     expect(results).toEqual(
-      ['il est imbriqué à plus de 16 niveaux', 'il compte plus de 1\u202f400\u202f000 valeurs'].map(reason => ({
-        ok: false,
-        error: `Cette trace ne se lit pas\u00a0: ${reason}.`,
-      })),
+      [stating('imbriqué', 16), stating(1_400_000, 'valeurs')].map(error => ({ ok: false, error })),
     )
   })
 

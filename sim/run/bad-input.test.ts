@@ -6,6 +6,7 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import { decodeLink } from '../../test-support/links.ts'
 import { scenariosOfWorld } from '../../test-support/scenarios.ts'
+import { stating, type Fact } from '../../test-support/stating.ts'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { randomInt, type Stream } from '../kernel/random.ts'
@@ -178,67 +179,47 @@ describe('regression cases: rejects', () => {
   const refusalFor = (at: unknown, action: unknown) => dryRunAction(run(), at as number, action as never)
   const crash = { type: 'crash', member: 'm1' }
 
-  it.each<[what: string, sentence: string, change: object]>([
+  it.each<[what: string, facts: Fact[], change: object]>([
     [
       'a step with a field « act » that holds nothing',
-      '«\u00a0story.0.act\u00a0» manque',
+      ['story.0.act', 'manque'],
       { story: [{ cue: 'Début.', act: undefined }] },
     ],
     [
       'a list for settings',
-      '«\u00a0settings\u00a0» est un objet',
+      ['settings', 'objet'],
       { description: { ...(election.description as object), settings: [] } },
     ],
-    [
-      'a list for conditions',
-      '«\u00a0story.0.where\u00a0» est un objet',
-      { story: [{ cue: 'Début.', event: 'started', where: [] }] },
-    ],
-    [
-      'an id that is an object with a broken toString',
-      '«\u00a0id\u00a0» doit être un texte',
-      { id: { toString: 'no' } },
-    ],
-    [
-      'a field named to reach a prototype',
-      '«\u00a0__proto__\u00a0» n’est pas un champ connu',
-      JSON.parse('{"__proto__": {"seed": 1}}'),
-    ],
-    ['a field with an invisible name', '«\u00a0a\ufffdb\u00a0» n’est pas un champ connu', { 'a\nb': 1 }],
-    ['a field with a long name', `«\u00a0${'k'.repeat(80)}…\u00a0» n’est pas un champ connu`, { ['k'.repeat(500)]: 1 }],
-    [
-      'a caption that has a bidirectional override',
-      '«\u00a0story.0.cue\u00a0» contient un caractère invisible',
-      { story: [{ cue: '\u202eDébut.' }] },
-    ],
+    ['a list for conditions', ['story.0.where', 'objet'], { story: [{ cue: 'Début.', event: 'started', where: [] }] }],
+    ['an id that is an object with a broken toString', ['id', 'texte'], { id: { toString: 'no' } }],
+    ['a field named to reach a prototype', ['__proto__', 'champ connu'], JSON.parse('{"__proto__": {"seed": 1}}')],
+    ['a field with an invisible name', ['a\ufffdb', 'champ connu'], { 'a\nb': 1 }],
+    ['a field with a long name', [`${'k'.repeat(80)}…`, 'champ connu'], { ['k'.repeat(500)]: 1 }],
+    ['a caption that has a bidirectional override', ['story.0.cue', 'invisible'], { story: [{ cue: '\u202eDébut.' }] }],
     [
       'an infinite condition',
-      '«\u00a0story.0.where.index\u00a0» n’est pas un nombre fini',
+      ['story.0.where.index', 'nombre', 'fini'],
       { story: [{ cue: 'Début.', event: 'committed', where: { index: Infinity } }] },
     ],
-    [
-      'another world’s name',
-      '«\u00a0world\u00a0» nomme «\u00a0kafka\u00a0», et non «\u00a0etcd\u00a0»',
-      { world: 'kafka' },
-    ],
+    ['another world’s name', ['world', 'kafka', 'etcd'], { world: 'kafka' }],
     [
       'a story’s action without its member',
-      'l’étape 2\u00a0: «\u00a0member\u00a0» manque',
+      [2, 'member', 'manque'],
       { story: [{ cue: 'Début.' }, { act: { type: 'crash' } }] },
     ],
-  ])('%s', (_, errorMessage, change) => {
+  ])('%s', (_, facts, change) => {
     // `assign` would set a prototype instead of copying the field.
     const scenario = Object.defineProperties({ ...election }, Object.getOwnPropertyDescriptors(change)) as Scenario
-    expect(validateForWorld(etcd, scenario)).toBe(errorMessage)
-    expect(() => openRun(etcd, scenario)).toThrow(errorMessage)
+    expect(validateForWorld(etcd, scenario)).toEqual(stating(...facts))
+    expect(() => openRun(etcd, scenario)).toThrow(validateForWorld(etcd, scenario)!)
   })
 
   it('a cyclic or oversized scenario', () => {
     const cyclic: Record<string, unknown> = { ...election }
     cyclic.description = cyclic
     expect(validateForWorld(etcd, cyclic)).toMatch(/est imbriqué à plus de 16 niveaux$/)
-    expect(validateForWorld(etcd, { ...election, story: new Array(200_000).fill({ cue: 'x' }) })).toBe(
-      'le scénario compte plus de 100000 valeurs',
+    expect(validateForWorld(etcd, { ...election, story: new Array(200_000).fill({ cue: 'x' }) })).toEqual(
+      stating('plus de', 100_000),
     )
   })
 
@@ -246,33 +227,17 @@ describe('regression cases: rejects', () => {
     expect(refusalFor(at, crash)).toMatchObject({ refused: 'malformed', subject: expect.stringMatching(/^l’instant /) })
   })
 
-  it.each<[what: string, action: unknown, sentence: string]>([
-    ['nothing', null, 'l’action est un objet'],
-    [
-      'an object with a broken toString',
-      { type: 'crash', member: { toString: 'no' } },
-      '«\u00a0member\u00a0» doit être un texte',
-    ],
-    [
-      'an object without a prototype',
-      { type: 'lose-site', site: Object.create(null) },
-      '«\u00a0site\u00a0» doit être un texte',
-    ],
-    [
-      'a link between objects',
-      { type: 'cut', from: { valueOf: 1, toString: 1 }, to: 'm2' },
-      '«\u00a0from\u00a0» doit être un texte',
-    ],
-    ['a function', { type: 'crash', member: () => 'm1' }, '«\u00a0member\u00a0» n’est pas une donnée'],
-    ['inherited fields', Object.create(crash), 'l’action n’est pas une donnée simple'],
-    ['of a type inherited from Object', { type: 'toString' }, '«\u00a0type\u00a0» n’est pas une action connue'],
-    [
-      'a flag that is a text',
-      { type: 'cut', from: 'A', to: 'B', oneWay: 'false' },
-      '«\u00a0oneWay\u00a0» est vrai ou faux',
-    ],
-  ])('an action that is %s', (_, action, errorMessage) => {
-    expect(refusalFor(1_000, action)).toEqual({ refused: 'malformed', subject: errorMessage })
+  it.each<[what: string, action: unknown, facts: Fact[]]>([
+    ['nothing', null, ['objet']],
+    ['an object with a broken toString', { type: 'crash', member: { toString: 'no' } }, ['member', 'texte']],
+    ['an object without a prototype', { type: 'lose-site', site: Object.create(null) }, ['site', 'texte']],
+    ['a link between objects', { type: 'cut', from: { valueOf: 1, toString: 1 }, to: 'm2' }, ['from', 'texte']],
+    ['a function', { type: 'crash', member: () => 'm1' }, ['member', 'donnée']],
+    ['inherited fields', Object.create(crash), ['donnée simple']],
+    ['of a type inherited from Object', { type: 'toString' }, ['type', 'action connue']],
+    ['a flag that is a text', { type: 'cut', from: 'A', to: 'B', oneWay: 'false' }, ['oneWay', 'vrai ou faux']],
+  ])('an action that is %s', (_, action, facts) => {
+    expect(refusalFor(1_000, action)).toEqual({ refused: 'malformed', subject: stating(...facts) })
     expect(() => openRun(etcd, election, [{ at: 0, id: 'a', action: action as never }])).toThrow(
       /^Scénario « election » : /,
     )

@@ -3,6 +3,7 @@
  * applies an action (`act`) or shows a cue.
  */
 import { describe, expect, it } from 'vitest'
+import { errorStating, stating, type Fact } from '../../test-support/stating.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { twoSites } from '../worlds/etcd/test-support.ts'
 import { compileEventMatcher } from './match.ts'
@@ -33,53 +34,47 @@ describe('scenario validation', () => {
     ).toBeNull()
   })
 
-  it.each<[sentence: string, candidate: unknown]>([
-    ['le scénario est un objet', null],
-    ['le scénario est un objet', 'election'],
-    ['« id » manque', { ...validScenario, id: undefined }],
-    ['« id » doit être un texte', { ...validScenario, id: 7 }],
-    ['« id » ne peut pas être vide', { ...validScenario, id: '' }],
-    ['« title » ne peut pas être vide', { ...validScenario, title: '' }],
-    ['« world » manque', { ...validScenario, world: undefined }],
-    ['« seed » manque', { ...validScenario, seed: undefined }],
-    ['« seed » est un nombre entier', { ...validScenario, seed: '1' }],
-    ['« seed » est un nombre entier', { ...validScenario, seed: 1.5 }],
-    ['« seed » ne peut pas être négatif', { ...validScenario, seed: -1 }],
-    ['« seed » dépasse 4 294 967 295', { ...validScenario, seed: 2 ** 32 }],
-    ['« tail » ne peut pas être négatif', { ...validScenario, tail: -1 }],
-    ['« story » manque', { ...validScenario, story: undefined }],
-    ['« story » est une liste d’étapes', { ...validScenario, story: {} }],
-    ['« story » n’a aucun repère (« cue »)', { ...validScenario, story: [] }],
-    ['« story » n’a aucun repère (« cue »)', { ...validScenario, story: [{ act: { type: 'crash' } }] }],
-    [`« story » compte plus de ${STEP_LIMIT} étapes`, { ...validScenario, story: new Array(STEP_LIMIT + 1).fill(cue) }],
+  it.each<[facts: Fact[], candidate: unknown]>([
+    [['objet'], null],
+    [['objet'], 'election'],
+    [['id', 'manque'], { ...validScenario, id: undefined }],
+    [['id', 'texte'], { ...validScenario, id: 7 }],
+    [['id', 'vide'], { ...validScenario, id: '' }],
+    [['title', 'vide'], { ...validScenario, title: '' }],
+    [['world', 'manque'], { ...validScenario, world: undefined }],
+    [['seed', 'manque'], { ...validScenario, seed: undefined }],
+    [['seed', 'nombre', 'entier'], { ...validScenario, seed: '1' }],
+    [['seed', 'nombre', 'entier'], { ...validScenario, seed: 1.5 }],
+    [['seed', 'négatif'], { ...validScenario, seed: -1 }],
+    [['seed', 'dépasse', 4_294_967_295], { ...validScenario, seed: 2 ** 32 }],
+    [['tail', 'négatif'], { ...validScenario, tail: -1 }],
+    [['story', 'manque'], { ...validScenario, story: undefined }],
+    [['story', 'liste'], { ...validScenario, story: {} }],
+    [['story', 'aucun repère', 'cue'], { ...validScenario, story: [] }],
+    [['story', 'aucun repère', 'cue'], { ...validScenario, story: [{ act: { type: 'crash' } }] }],
+    [['story', 'plus de', STEP_LIMIT], { ...validScenario, story: new Array(STEP_LIMIT + 1).fill(cue) }],
+    [['story.1', 'soit', 'repère', 'cue', 'soit', 'act'], { ...validScenario, story: [cue, { delay: 1 }] }],
     [
-      '« story.1 » est soit un repère (« cue »), soit une action (« act »)',
-      { ...validScenario, story: [cue, { delay: 1 }] },
-    ],
-    [
-      '« story.0 » est soit un repère (« cue »), soit une action (« act »)',
+      ['story.0', 'soit', 'repère', 'cue', 'soit', 'act'],
       { ...validScenario, story: [{ ...cue, act: { type: 'crash' } }] },
     ],
-    ['« story.0.cue » ne peut pas être vide', { ...validScenario, story: [{ cue: '' }] }],
-    ['« story.0.act.type » manque', { ...validScenario, story: [{ act: { member: 'm1' } }, cue] }],
-    ['« story.0.act » est une action, nommée par son « type »', { ...validScenario, story: [{ act: 'crash' }, cue] }],
-    ['« story.0.event » ne peut pas être vide', { ...validScenario, story: [{ ...cue, event: '' }] }],
+    [['story.0.cue', 'vide'], { ...validScenario, story: [{ cue: '' }] }],
+    [['story.0.act.type', 'manque'], { ...validScenario, story: [{ act: { member: 'm1' } }, cue] }],
+    [['story.0.act', 'type'], { ...validScenario, story: [{ act: 'crash' }, cue] }],
+    [['story.0.event', 'vide'], { ...validScenario, story: [{ ...cue, event: '' }] }],
+    [['story.0', 'where', 'nth', 'sans', 'event'], { ...validScenario, story: [{ ...cue, where: { member: 'm1' } }] }],
+    [['story.0', 'where', 'nth', 'sans', 'event'], { ...validScenario, story: [{ ...cue, nth: 2 }] }],
     [
-      '« story.0 » a « where » ou « nth » sans « event »',
-      { ...validScenario, story: [{ ...cue, where: { member: 'm1' } }] },
-    ],
-    ['« story.0 » a « where » ou « nth » sans « event »', { ...validScenario, story: [{ ...cue, nth: 2 }] }],
-    [
-      '« story.0.where.member » est un texte ou un nombre',
+      ['story.0.where.member', 'texte', 'nombre'],
       { ...validScenario, story: [{ ...cue, event: 'started', where: { member: true } }] },
     ],
-    ['« story.0.nth » est un nombre entier', { ...validScenario, story: [{ ...cue, event: 'started', nth: 1.5 }] }],
-    ['« story.0.nth » compte à partir de 1', { ...validScenario, story: [{ ...cue, event: 'started', nth: 0 }] }],
-    ['« story.0.delay » est un nombre entier de µs', { ...validScenario, story: [{ ...cue, delay: 0.5 }] }],
-    ['« story.0.delay » ne peut pas être négatif', { ...validScenario, story: [{ ...cue, delay: -1 }] }],
-    ['« story.0.delay » dépasse un jour', { ...validScenario, story: [{ ...cue, delay: 86_400_000_001 }] }],
-  ])('%s', (errorMessage, candidate) => {
-    expect(validateScenario(candidate)).toBe(errorMessage)
+    [['story.0.nth', 'nombre', 'entier'], { ...validScenario, story: [{ ...cue, event: 'started', nth: 1.5 }] }],
+    [['story.0.nth', 'à partir', 1], { ...validScenario, story: [{ ...cue, event: 'started', nth: 0 }] }],
+    [['story.0.delay', 'nombre', 'entier', 'µs'], { ...validScenario, story: [{ ...cue, delay: 0.5 }] }],
+    [['story.0.delay', 'négatif'], { ...validScenario, story: [{ ...cue, delay: -1 }] }],
+    [['story.0.delay', 'dépasse', 'jour'], { ...validScenario, story: [{ ...cue, delay: 86_400_000_001 }] }],
+  ])('refuses: %j', (facts, candidate) => {
+    expect(validateScenario(candidate)).toEqual(stating(...facts))
   })
 
   it('names an unknown step field', () => {
@@ -89,12 +84,10 @@ describe('scenario validation', () => {
   })
 
   it('runs in openRun, whose error names the scenario', () => {
-    expect(() => openRun(etcd, { ...validScenario, seed: -1 })).toThrow(
-      'Scénario « test » : « seed » ne peut pas être négatif.',
-    )
-    expect(() => openRun(etcd, null as never)).toThrow('le scénario est un objet')
+    expect(() => openRun(etcd, { ...validScenario, seed: -1 })).toThrow(errorStating('test', 'seed', 'négatif'))
+    expect(() => openRun(etcd, null as never)).toThrow(errorStating('?', 'objet'))
     expect(() => openRun(etcd, { ...validScenario, description: { ...twoSites(), members: [] } })).toThrow(
-      'Scénario « test » : « members » compte de 1 à 51 membres.',
+      errorStating('test', 'members', 1, 51),
     )
   })
 
@@ -118,16 +111,16 @@ describe('a step’s condition', () => {
     ])
   })
 
-  it.each<[sentence: string, wait: Wait]>([
-    ['l’événement « role-change » n’existe pas', { event: 'role-change' }],
-    ['l’événement « started » n’a pas de champ « leader »', { event: 'started', where: { leader: 'm1' } }],
-    ['« m9 » n’est pas une valeur de « member »', { event: 'started', where: { member: 'm9' } }],
-    ['« chef » n’est pas une valeur de « to »', { event: 'role-changed', where: { to: 'chef' } }],
-    ['« deux » n’est pas une valeur de « term »', { event: 'role-changed', where: { term: 'deux' } }],
-  ])('fails with: %s', (errorMessage, wait) => {
-    expect(() => compileCondition(wait)).toThrow(errorMessage)
+  it.each<[facts: Fact[], wait: Wait]>([
+    [['role-change', 'n’existe pas', 'role-changed'], { event: 'role-change' }],
+    [['started', 'pas de champ', 'leader'], { event: 'started', where: { leader: 'm1' } }],
+    [['m9', 'valeur', 'member', 'm1'], { event: 'started', where: { member: 'm9' } }],
+    [['chef', 'valeur', 'to'], { event: 'role-changed', where: { to: 'chef' } }],
+    [['deux', 'valeur', 'term'], { event: 'role-changed', where: { term: 'deux' } }],
+  ])('fails with: %j', (facts, wait) => {
+    expect(() => compileCondition(wait)).toThrow(errorStating(...facts))
     const run = openRun(etcd, { ...validScenario, story: [{ cue: 'Début.' }, { ...wait, cue: 'Jamais.' }] })
-    expect(() => playStory(run)).toThrow(`Scénario « test », étape 2 : ${errorMessage}`)
+    expect(() => playStory(run)).toThrow(errorStating('test', 'étape', 2, ...facts))
   })
 
   it('fails the run if not met within a minute', () => {
@@ -140,7 +133,7 @@ describe('a step’s condition', () => {
       ...validScenario,
       story: [{ cue: 'Début.' }, { act: { type: 'restart', member: 'm1' }, delay: 1000 }],
     })
-    expect(() => playStory(run)).toThrow('Scénario « test », étape 2 : action refusée (already-up, m1).')
+    expect(() => playStory(run)).toThrow(errorStating('test', 2, 'refusée', 'already-up', 'm1'))
   })
 })
 
@@ -150,8 +143,6 @@ describe('a world', () => {
   })
 
   it.each(['zookeeper', 'toString', ''])('named "%s" is rejected with the list of known worlds', async name => {
-    await expect(loadWorld(name)).rejects.toThrow(
-      `Monde inconnu : « ${name} ». Mondes connus : ${worldNames.join(', ')}.`,
-    )
+    await expect(loadWorld(name)).rejects.toThrow(errorStating('inconnu', name, ...worldNames))
   })
 })

@@ -5,6 +5,7 @@
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { startCluster } from '../../../test-support/cluster.ts'
+import { stating } from '../../../test-support/stating.ts'
 import LogTable from './LogTable.vue'
 
 const text = (s: string) => s.replace(/\s+/g, ' ').trim()
@@ -20,8 +21,9 @@ describe('<LogTable>', () => {
     const last = table.findAll('tbody tr').at(-1)!
     expect(last.get('th').text()).toBe(String(view.members[0].lastIndex))
     expect(last.findAll('.visually-hidden').map(s => s.text())).toEqual(
-      Array.from({ length: 3 }, () => `mandat ${view.members[0].term}, x=7, commitée, appliquée`),
+      Array.from({ length: 3 }, () => stating(view.members[0].term, 'x=7', 'commitée', 'appliquée')),
     )
+    expect(last.text()).not.toMatch(/\bpas\b/)
     expect(last.findAll('.committed')).toHaveLength(3)
   })
 
@@ -57,7 +59,7 @@ describe('<LogTable>', () => {
     for (const cell of cells) {
       expect(cell.classes()).toContain('volatile')
       expect(cell.classes()).not.toContain('committed')
-      expect(cell.attributes('title')).toMatch(/pas commitée, pas encore sur disque$/)
+      expect(cell.attributes('title')).toMatch(/pas commitée.*pas.*disque/)
     }
   })
 
@@ -76,7 +78,7 @@ describe('<LogTable>', () => {
     const view = startCluster().view()
     const empty = { ...view, members: view.members.map(m => ({ ...m, lastIndex: 0, log: [] })) }
     const table = mount(LogTable, { props: { view: empty } })
-    expect(table.text()).toContain('Tous les journaux sont vides.')
+    expect(table.text()).toEqual(stating('vides'))
     expect(table.find('table').exists()).toBe(false)
   })
 })

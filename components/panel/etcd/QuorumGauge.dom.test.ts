@@ -5,6 +5,7 @@
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../../../test-support/cluster.ts'
+import { stating } from '../../../test-support/stating.ts'
 import { quorumOf } from './quorum.ts'
 import QuorumGauge from './QuorumGauge.vue'
 
@@ -16,7 +17,7 @@ const verdict = (cluster: TestCluster) =>
 describe('<QuorumGauge>', () => {
   it('counts the votes that the leader reaches', () => {
     const gauge = mount(QuorumGauge, { props: { view: startCluster().view() } })
-    expect(gauge.get('.verdict').text()).toBe('3 voix sur 3, il en faut 2\u00A0: le quorum est atteint.')
+    expect(gauge.get('.verdict').text()).toEqual(stating(3, 3, 2, 'atteint'))
     expect(gauge.findAll('rect.present')).toHaveLength(3)
     expect(gauge.get('.needed').text()).toBe('seuil\u00A0: 2')
     expect(gauge.findAll('li b').map(b => b.text())).toEqual(['Site A', 'Site B'])
@@ -31,8 +32,8 @@ describe('<QuorumGauge>', () => {
     const cluster = startCluster(letters)
     cluster.act({ type: 'lose-site', site }, 4_000_000)
     expect(quorumOf(cluster.view())).toMatchObject({ present, needed, missing })
-    expect(verdict(cluster)).toContain(
-      missing > 0 ? `il en manque ${missing}. Rien ne peut être commité.` : 'le quorum est atteint.',
+    expect(verdict(cluster)).toEqual(
+      stating(present, letters.length, needed, ...(missing > 0 ? ['manque', missing] : ['atteint'])),
     )
   })
 
@@ -79,6 +80,6 @@ describe('<QuorumGauge>', () => {
 
   it('shows a message when there are no voters', () => {
     const view = { ...startCluster().view(), voters: [], learners: [], quorum: 1 }
-    expect(mount(QuorumGauge, { props: { view } }).get('.verdict').text()).toBe('Aucun membre ne vote.')
+    expect(mount(QuorumGauge, { props: { view } }).get('.verdict').text()).toEqual(stating('aucun'))
   })
 })

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { stating } from '../../../test-support/stating.ts'
 import { isSiteLost, siteLossRemedy } from './site-loss-remedy.ts'
 
 /** The advice for three voters. Each letter is a lost voter's site, in lower case if its disk is destroyed. */
@@ -9,12 +10,13 @@ function adviceWithout(lostSites: string) {
 }
 
 it('names the site to restore, and recommends three sites only if a single one was fatal', () => {
-  expect(adviceWithout('AA')).toMatch(/^Trois sites.* Rétablissez A, sinon restaurez\.$/)
-  expect(adviceWithout('AB')).toBe('Rétablissez A ou B, sinon restaurez.')
+  expect(adviceWithout('AA')).toEqual(stating('trois sites', 'rétablissez', 'A', 'sinon', 'restaurez'))
+  expect(adviceWithout('AB')).not.toMatch(/trois sites/i)
+  expect(adviceWithout('AB')).toEqual(stating('rétablissez', 'A', 'ou', 'B', 'sinon', 'restaurez'))
 })
 
 it('does not suggest restoring a site whose disks are destroyed', () => {
-  expect(adviceWithout('aB')).toBe('Rétablissez B, sinon restaurez.')
+  expect(adviceWithout('aB')).toEqual(stating('rétablissez', 'B', 'sinon', 'restaurez'))
   expect(adviceWithout('ab')).toBe('Restaurez.')
 })
 

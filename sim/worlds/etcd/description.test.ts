@@ -1,5 +1,6 @@
 /** Tests the defaults and the French validation errors of the data that describes a simulated etcd cluster. */
 import { describe, expect, it } from 'vitest'
+import { stating, type Fact } from '../../../test-support/stating.ts'
 import { validateDescription, serverTimeout, type EtcdDescription } from './description.ts'
 import { cluster, open, twoSites } from './test-support.ts'
 
@@ -15,36 +16,36 @@ describe('the description of a cluster', () => {
       expect(validateDescription(cluster({ members: count, client: { endpoints: ['m1'] } }))).toBeNull()
   })
 
-  it.each<[sentence: string, change: unknown]>([
-    ['« sites » manque', { sites: undefined }],
-    ['« sites » est vide', { sites: [] }],
-    ['« members » manque', { members: undefined }],
-    ['« members » compte de 1 à 51 membres', { members: [] }],
-    ['« members » compte de 1 à 51 membres', { members: createMembers(52) }],
-    ['« members.0.name » ne peut pas être vide', { members: [{ name: '', site: 'A' }] }],
-    ['« members.0.name » dépasse 20 caractères', { members: [{ name: 'm'.repeat(21), site: 'A' }] }],
-    ['« members.0.startAt » ne peut pas être négatif', { members: [{ name: 'm1', site: 'A', startAt: -1 }] }],
-    ['« clients.0.endpoints » est vide', { clients: [{ ...client, endpoints: [] }] }],
-    ['« clients.0.deadline » doit être positif', { clients: [{ ...client, deadline: 0 }] }],
-    ['« clients.0.every » est plus court qu’une milliseconde', { clients: [{ ...client, every: 999 }] }],
-    ['« links.0.latency » est un nombre entier de µs', { links: [{ ...link, latency: 0.5 }] }],
-    ['« links.0.jitter » ne peut pas être négatif', { links: [{ ...link, jitter: -1 }] }],
-    ['« links.0.loss » va de 0 à 1', { links: [{ ...link, loss: 1.01 }] }],
-    ['« settings.heartbeatInterval » doit être positif', { settings: { heartbeatInterval: 0 } }],
-    ['« settings.electionTicks » est d’au moins 5 battements', { settings: { electionTicks: 4 } }],
-    ['« settings.fsync » est un nombre entier de µs', { settings: { fsync: 1.5 } }],
-    ['le nom « m1 » est donné deux fois', { members: [...createMembers(2), { name: 'm1', site: 'B' }] }],
-    ['le nom « A » est donné deux fois', { clients: [{ ...client, name: 'A' }] }],
-    ['« m1 » est sur un site inconnu, « C »', { members: [{ name: 'm1', site: 'C' }] }],
-    ['« c1 » est sur un site inconnu, « C »', { clients: [{ ...client, site: 'C' }] }],
-    ['« c1 » s’adresse à un membre inconnu, « m9 »', { clients: [{ ...client, endpoints: ['m1', 'm9'] }] }],
-    ['un lien mène à un site inconnu, « C »', { links: [{ ...link, between: ['A', 'C'] }] }],
-  ])('%s', (errorMessage, overrides) => {
-    expect(validateDescription({ ...validDescription, ...(overrides as object) })).toBe(errorMessage)
+  it.each<[facts: Fact[], change: unknown]>([
+    [['sites', 'manque'], { sites: undefined }],
+    [['sites', 'vide'], { sites: [] }],
+    [['members', 'manque'], { members: undefined }],
+    [['members', 1, 51], { members: [] }],
+    [['members', 1, 51], { members: createMembers(52) }],
+    [['members.0.name', 'vide'], { members: [{ name: '', site: 'A' }] }],
+    [['members.0.name', 'dépasse', 20], { members: [{ name: 'm'.repeat(21), site: 'A' }] }],
+    [['members.0.startAt', 'négatif'], { members: [{ name: 'm1', site: 'A', startAt: -1 }] }],
+    [['clients.0.endpoints', 'vide'], { clients: [{ ...client, endpoints: [] }] }],
+    [['clients.0.deadline', 'positif'], { clients: [{ ...client, deadline: 0 }] }],
+    [['clients.0.every', 'milliseconde'], { clients: [{ ...client, every: 999 }] }],
+    [['links.0.latency', 'nombre', 'entier', 'µs'], { links: [{ ...link, latency: 0.5 }] }],
+    [['links.0.jitter', 'négatif'], { links: [{ ...link, jitter: -1 }] }],
+    [['links.0.loss', 0, 1], { links: [{ ...link, loss: 1.01 }] }],
+    [['settings.heartbeatInterval', 'positif'], { settings: { heartbeatInterval: 0 } }],
+    [['settings.electionTicks', 'au moins', 5], { settings: { electionTicks: 4 } }],
+    [['settings.fsync', 'nombre', 'entier', 'µs'], { settings: { fsync: 1.5 } }],
+    [['m1', 'deux fois'], { members: [...createMembers(2), { name: 'm1', site: 'B' }] }],
+    [['A', 'deux fois'], { clients: [{ ...client, name: 'A' }] }],
+    [['m1', 'site', 'inconnu', 'C'], { members: [{ name: 'm1', site: 'C' }] }],
+    [['c1', 'site', 'inconnu', 'C'], { clients: [{ ...client, site: 'C' }] }],
+    [['c1', 'membre', 'inconnu', 'm9'], { clients: [{ ...client, endpoints: ['m1', 'm9'] }] }],
+    [['site', 'inconnu', 'C'], { links: [{ ...link, between: ['A', 'C'] }] }],
+  ])('is refused: %j', (facts, overrides) => {
+    expect(validateDescription({ ...validDescription, ...(overrides as object) })).toEqual(stating(...facts))
   })
 
   it('must be an object', () => {
-    expect(validateDescription(null)).toBe('la description du cluster est un objet')
+    expect(validateDescription(null)).toEqual(stating('objet'))
   })
 
   it('defaults to a 100 ms heartbeat, 10 election ticks and a 7 s request timeout', () => {

@@ -4,6 +4,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import { ACTIONS } from '../../../test-support/mutate.ts'
+import { stating, type Fact } from '../../../test-support/stating.ts'
 import { actionSchemas, validateAction } from './actions.ts'
 import { REQUEST_LIMITS } from './clients/call-schema.ts'
 import { LINE_LIMIT } from './console/console.ts'
@@ -23,57 +24,42 @@ describe('action schemas', () => {
     for (const action of ACTIONS) expect(validateAction(action), JSON.stringify(action)).toBeNull()
   })
 
-  it.each<[sentence: string, action: unknown]>([
-    ['l’action est un objet', 'crash'],
-    ['«\u00a0type\u00a0» manque', { member: 'm1' }],
-    ['«\u00a0type\u00a0» n’est pas une action connue', { type: 'reboot' }],
-    ['«\u00a0member\u00a0» manque', { type: 'crash' }],
-    ['«\u00a0member\u00a0» dépasse 20 caractères', { type: 'crash', member: 'm'.repeat(21) }],
-    ['«\u00a0force\u00a0» n’est pas un champ connu', { type: 'crash', member: 'm1', force: true }],
-    ['«\u00a0oneWay\u00a0» est vrai ou faux', { type: 'cut', from: 'A', to: 'B', oneWay: 1 }],
-    ['«\u00a0latency\u00a0» manque', { type: 'delay', from: 'A', to: 'B' }],
-    ['«\u00a0loss\u00a0» va de 0 à 1', { type: 'delay', from: 'A', to: 'B', latency: 1, loss: 30 }],
-    ['«\u00a0fsync\u00a0» est un nombre entier de µs', { type: 'slow-disk', member: 'm1', fsync: 0.5 }],
-    ['«\u00a0key\u00a0» dépasse 40 caractères', { type: 'write', client: 'c1', key: 'k'.repeat(41) }],
-    ['«\u00a0line\u00a0» dépasse 4000 caractères', { type: 'etcdctl', client: 'c1', line: 'x'.repeat(LINE_LIMIT + 1) }],
-    ['«\u00a0call.key\u00a0» ne peut pas être vide', requestAction({ ...put, key: '' })],
+  it.each<[facts: Fact[], action: unknown]>([
+    [['objet'], 'crash'],
+    [['type', 'manque'], { member: 'm1' }],
+    [['type', 'action connue'], { type: 'reboot' }],
+    [['member', 'manque'], { type: 'crash' }],
+    [['member', 'dépasse', 20], { type: 'crash', member: 'm'.repeat(21) }],
+    [['force', 'champ connu'], { type: 'crash', member: 'm1', force: true }],
+    [['oneWay', 'vrai ou faux'], { type: 'cut', from: 'A', to: 'B', oneWay: 1 }],
+    [['latency', 'manque'], { type: 'delay', from: 'A', to: 'B' }],
+    [['loss', 0, 1], { type: 'delay', from: 'A', to: 'B', latency: 1, loss: 30 }],
+    [['fsync', 'nombre', 'entier', 'µs'], { type: 'slow-disk', member: 'm1', fsync: 0.5 }],
+    [['key', 'dépasse', 40], { type: 'write', client: 'c1', key: 'k'.repeat(41) }],
+    [['line', 'dépasse', 4000], { type: 'etcdctl', client: 'c1', line: 'x'.repeat(LINE_LIMIT + 1) }],
+    [['call.key', 'vide'], requestAction({ ...put, key: '' })],
+    [['call.key', 'dépasse', 100], requestAction({ ...put, key: 'k'.repeat(REQUEST_LIMITS.key + 1) })],
+    [['call.value', 'dépasse', 1000], requestAction({ ...put, value: 'v'.repeat(REQUEST_LIMITS.value + 1) })],
+    [['call.lease', 'négatif'], requestAction({ ...put, lease: -1 })],
+    [['call.ttl', 'dépasse', 9_000_000_000], requestAction({ kind: 'lease-grant', id: 0, ttl: 9_000_000_001 })],
+    [['call.revision', 'manque'], requestAction({ kind: 'compact' })],
     [
-      '«\u00a0call.key\u00a0» dépasse 100 caractères',
-      requestAction({ ...put, key: 'k'.repeat(REQUEST_LIMITS.key + 1) }),
-    ],
-    [
-      '«\u00a0call.value\u00a0» dépasse 1000 caractères',
-      requestAction({ ...put, value: 'v'.repeat(REQUEST_LIMITS.value + 1) }),
-    ],
-    ['«\u00a0call.lease\u00a0» ne peut pas être négatif', requestAction({ ...put, lease: -1 })],
-    [
-      '«\u00a0call.ttl\u00a0» dépasse 9\u202f000\u202f000\u202f000',
-      requestAction({ kind: 'lease-grant', id: 0, ttl: 9_000_000_001 }),
-    ],
-    ['«\u00a0call.revision\u00a0» manque', requestAction({ kind: 'compact' })],
-    [
-      '«\u00a0call.compare.0.target\u00a0» est «\u00a0version\u00a0», «\u00a0create\u00a0», «\u00a0mod\u00a0», «\u00a0lease\u00a0» ou «\u00a0value\u00a0»',
+      ['call.compare.0.target', 'version', 'create', 'mod', 'lease', 'value'],
       requestAction({ ...txn, compare: [{ ...compare, target: 'size' }] }),
     ],
     [
-      '«\u00a0call.compare.0.operand\u00a0» est un texte ou un nombre entier',
+      ['call.compare.0.operand', 'texte', 'nombre', 'entier'],
       requestAction({ ...txn, compare: [{ ...compare, operand: null }] }),
     ],
+    [['call.success.0.kind', 'put', 'range', 'delete'], requestAction({ ...txn, success: [{ kind: 'txn' }] })],
     [
-      '«\u00a0call.success.0.kind\u00a0» est une opération «\u00a0put\u00a0», «\u00a0range\u00a0» ou «\u00a0delete\u00a0»',
-      requestAction({ ...txn, success: [{ kind: 'txn' }] }),
-    ],
-    [
-      '«\u00a0call.failure\u00a0» compte plus de 20 éléments',
+      ['call.failure', 'plus de', 20],
       requestAction({ ...txn, failure: new Array(21).fill({ kind: 'delete', key: 'x' }) }),
     ],
-    ['«\u00a0call.kind\u00a0» est une demande connue', requestAction({ kind: 'downgrade' })],
-    [
-      '«\u00a0state\u00a0» est «\u00a0new\u00a0» ou «\u00a0existing\u00a0»',
-      { type: 'start', member: 'm4', state: 'old' },
-    ],
-    ['«\u00a0initialCluster\u00a0» est vide', { type: 'restore', member: 'm1', backup: 0, initialCluster: [] }],
-  ])('%s', (errorMessage, action) => {
-    expect(validateAction(action)).toBe(errorMessage)
+    [['call.kind', 'demande connue'], requestAction({ kind: 'downgrade' })],
+    [['state', 'new', 'existing'], { type: 'start', member: 'm4', state: 'old' }],
+    [['initialCluster', 'vide'], { type: 'restore', member: 'm1', backup: 0, initialCluster: [] }],
+  ])('refuses: %j', (facts, action) => {
+    expect(validateAction(action)).toEqual(stating(...facts))
   })
 })

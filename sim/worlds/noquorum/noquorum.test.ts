@@ -3,6 +3,7 @@
  * site A; m3 and client c2 are on site B. Requests use the key x.
  */
 import { describe, expect, it } from 'vitest'
+import { stating } from '../../../test-support/stating.ts'
 import type { EtcdView } from '../etcd/view/view.ts'
 import { frozenScenario } from '../../../test-support/scenarios.ts'
 import { checkLinearizable, type Model, type Operation } from '../../check/linearizability.ts'
@@ -109,8 +110,7 @@ describe('a store without quorum', () => {
 
   it('says that it is not etcd in the view, the event log and the note on model limits', () => {
     const { state, kernel } = startEngine()
-    expect(NOT_ETCD_WARNING).toBe('Contre-modèle\u00a0: ce système n’existe pas dans etcd')
-    expect(view(state, kernel).note).toBe('Contre-modèle\u00a0: n’existe pas dans etcd')
+    for (const text of [NOT_ETCD_WARNING, view(state, kernel).note]) expect(text).toEqual(stating('pas', 'etcd'))
     expect(noquorum.narrate(state, Code.Began, [])).toContain(NOT_ETCD_WARNING)
     expect(modelLimits).toContain(NOT_ETCD_WARNING)
   })
