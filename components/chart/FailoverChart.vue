@@ -1,10 +1,11 @@
 <script setup lang="ts">
 /** Histogram and summary table of recorded and simulated failover times, for one pre-vote setting. */
 import { computed } from 'vue'
+import { secondsTextOfMs } from '../../sim/kernel/durations.ts'
 import type { Failover } from '../../sim/study/failovers.ts'
 import { recordedFailovers, summaryOf } from '../../composables/study/failovers.ts'
 import { layOutHistogram, FRAME } from './histogram.ts'
-import { countText, percentText, secondsText } from './number-formats.ts'
+import { countText, percentText } from './number-formats.ts'
 
 const { preVote, simulated } = defineProps<{ preVote: boolean; simulated: readonly Failover[] }>()
 
@@ -41,9 +42,9 @@ const rows = computed(() => [
         <tr v-for="{ key, name, summary } in rows" :key="key">
           <th scope="row"><span :class="['key', key]" aria-hidden="true" />{{ countText(summary.runs) }} {{ name }}</th>
           <td>
-            <b>{{ secondsText(summary.medianMs) }}</b>
+            <b>{{ secondsTextOfMs(summary.medianMs) }}</b>
           </td>
-          <td>{{ secondsText(summary.maxMs) }}</td>
+          <td>{{ secondsTextOfMs(summary.maxMs) }}</td>
           <td>
             <template v-if="key === 'real'">{{ summary.multiCampaignCount }} sur {{ summary.runs }}</template>
             <template v-else>{{ percentText(summary.multiCampaignCount / summary.runs) }}</template>

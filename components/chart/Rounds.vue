@@ -6,8 +6,9 @@
 import { computed } from 'vue'
 import { winProbabilityByFormula, cumulativeWinRates } from '../../composables/study/rounds.ts'
 import { useStudy } from '../../composables/study/useStudy.ts'
+import { measureTextOfMs } from '../../sim/kernel/durations.ts'
 import StudyProgress from './StudyProgress.vue'
-import { countText, millisText, shareText } from './number-formats.ts'
+import { countText, shareText } from './number-formats.ts'
 
 /** One-way latencies. */
 const DELAYS_MS = [5, 10, 20, 50]
@@ -56,7 +57,7 @@ const rows = computed(() =>
       </thead>
       <tbody v-for="{ delayMs, sources } in rows" :key="delayMs">
         <tr v-for="({ key, name, shares }, i) in sources" :key="key" :class="key">
-          <th v-if="i === 0" :rowspan="sources.length" scope="rowgroup">{{ millisText(delayMs) }}</th>
+          <th v-if="i === 0" :rowspan="sources.length" scope="rowgroup">{{ measureTextOfMs(delayMs) }}</th>
           <th scope="row"><span class="key" aria-hidden="true" />{{ name }}</th>
           <td v-for="(n, a) in ATTEMPTS" :key="n">
             <span class="bar" aria-hidden="true"><span v-if="shares" :style="{ width: `${shares[a] * 100}%` }" /></span>

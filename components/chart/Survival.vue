@@ -9,10 +9,10 @@ import { exposeToPlayer, revealsLayout, usePortrait } from '../../composables/re
 import { useLive, useSlideContext } from '../../composables/slidev.ts'
 import { nameOf, SHOWN_LAYOUTS, yearlyDowntimeMinutes } from '../../composables/study/survival.ts'
 import { useAudienceLayout } from '../../composables/useBoard.ts'
+import { downtimeTextOfMinutes } from '../../sim/kernel/durations.ts'
 import type { Layout } from '../../sim/study/layout.ts'
 import { captionAt } from '../figure/captions.ts'
 import KitText from '../scene/kit/KitText.vue'
-import { downtimeText } from './number-formats.ts'
 import { survivalLayout } from './tile-layout.ts'
 import SurvivalTile from './SurvivalTile.vue'
 
@@ -49,7 +49,7 @@ const layouts = computed(() =>
 const showsGain = computed(() => $clicks.value >= GAIN_CLICK)
 const gain = [2, 3]
   .map(siteCount => Math.min(...SHOWN_LAYOUTS.filter(({ length }) => length === siteCount).map(yearlyDowntimeMinutes)))
-  .map(downtimeText)
+  .map(downtimeTextOfMinutes)
   .join(' → ')
 const drawing = computed(() => survivalLayout(layouts.value.length, showsGain.value, isPortrait.value))
 </script>

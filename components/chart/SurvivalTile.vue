@@ -4,12 +4,12 @@
  * that site.
  */
 import { computed } from 'vue'
+import { downtimeTextOfMinutes } from '../../sim/kernel/durations.ts'
 import type { Layout } from '../../sim/study/layout.ts'
 import { nameOf, votesWithout, yearlyDowntimeMinutes } from '../../composables/study/survival.ts'
 import KitChip from '../scene/kit/KitChip.vue'
 import KitIcon from '../scene/kit/KitIcon.vue'
 import KitText from '../scene/kit/KitText.vue'
-import { downtimeText } from './number-formats.ts'
 import { CARD_HEIGHT, TILE_WIDTH, tileSites, type CardPlace } from './tile-layout.ts'
 import TileSite from './TileSite.vue'
 
@@ -72,7 +72,7 @@ const safe = computed(() => revealed && sites.value.every(site => site.keepsQuor
     <template v-if="showsDowntime">
       <KitText
         class="downtime"
-        :text="downtimeText(yearlyDowntimeMinutes(layout))"
+        :text="downtimeTextOfMinutes(yearlyDowntimeMinutes(layout))"
         :y="264"
         :size="68"
         :tone="safe ? 'good' : 'bad'"

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A slider over a list of durations, in ms. The slot is its label. */
-import { millisText } from '../chart/number-formats.ts'
+import { measureTextOfMs } from '../../sim/kernel/durations.ts'
 
 defineProps<{ steps: readonly number[] }>()
 const ms = defineModel<number>({ required: true })
@@ -13,10 +13,10 @@ const ms = defineModel<number>({ required: true })
       type="range"
       :max="steps.length - 1"
       :value="steps.indexOf(ms)"
-      :aria-valuetext="millisText(ms)"
+      :aria-valuetext="measureTextOfMs(ms)"
       @input="ms = steps[Number(($event.target as HTMLInputElement).value)]"
     />
-    <output>{{ millisText(ms) }}</output>
+    <output>{{ measureTextOfMs(ms) }}</output>
   </label>
 </template>
 

@@ -6,7 +6,7 @@
 import { computed, reactive, watch } from 'vue'
 import { tuningFor } from '../../composables/study/tuning.ts'
 import { useStudy } from '../../composables/study/useStudy.ts'
-import { millisText } from '../chart/number-formats.ts'
+import { measureTextOfMs } from '../../sim/kernel/durations.ts'
 import type { EtcdDescription } from '../../sim/worlds/etcd/description.ts'
 import { timingsOf, placementText, withCurrentValue } from './sliders.ts'
 import DurationSlider from './DurationSlider.vue'
@@ -55,9 +55,9 @@ const guideline = computed(() => {
     election: minElection,
   } = tuningFor(rtt)
   return {
-    minHeartbeat: millisText(minHeartbeat),
-    maxHeartbeat: millisText(maxHeartbeat),
-    minElection: millisText(minElection),
+    minHeartbeat: measureTextOfMs(minHeartbeat),
+    maxHeartbeat: measureTextOfMs(maxHeartbeat),
+    minElection: measureTextOfMs(minElection),
     isElectionLongEnough: election >= minElection,
     isHeartbeatShort: heartbeat < minHeartbeat,
   }

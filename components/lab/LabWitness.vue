@@ -3,7 +3,7 @@
 import { computed, ref, watch } from 'vue'
 import { BUDGETS, isWithinBudget } from '../../composables/study/tuning.ts'
 import { useStudy } from '../../composables/study/useStudy.ts'
-import { millisText } from '../chart/number-formats.ts'
+import { measureTextOfMs } from '../../sim/kernel/durations.ts'
 import type { EtcdDescription } from '../../sim/worlds/etcd/description.ts'
 import { timingsOf, spreadOverThreeZones, placementText, withCurrentValue } from './sliders.ts'
 import DurationSlider from './DurationSlider.vue'
@@ -56,16 +56,16 @@ const budgets = computed(() => BUDGETS.map(budget => ({ ...budget, isMet: isWith
       <tbody>
         <tr v-for="b in budgets" :key="b.label">
           <th scope="row">{{ b.label }}</th>
-          <td>{{ b.isExclusive ? 'moins de' : 'au plus' }} {{ millisText(b.rtt) }}</td>
+          <td>{{ b.isExclusive ? 'moins de' : 'au plus' }} {{ measureTextOfMs(b.rtt) }}</td>
           <td>{{ b.isMet ? '✓ tenu' : '✕ dépassé' }}</td>
         </tr>
       </tbody>
     </table>
     <p v-if="threeZoneCluster">
       Ce cluster{{ hasAddedZones ? ', étendu à trois zones' : '' }} : {{ placementText(threeZoneCluster) }} ;
-      {{ millisText(mainSitesRttMs) }} d’aller-retour entre {{ zones[0] }} et {{ zones[1] }}. Médianes de simulations,
-      leader sur {{ zones[0] }}. Un témoin de stockage n’est pas un membre etcd : celui-ci vote à chaque écriture dès
-      qu’un site manque.
+      {{ measureTextOfMs(mainSitesRttMs) }} d’aller-retour entre {{ zones[0] }} et {{ zones[1] }}. Médianes de
+      simulations, leader sur {{ zones[0] }}. Un témoin de stockage n’est pas un membre etcd : celui-ci vote à chaque
+      écriture dès qu’un site manque.
     </p>
     <p v-else>Il faut un membre par zone, trois au moins : ce cluster n’en a pas assez pour mesurer une écriture.</p>
   </section>

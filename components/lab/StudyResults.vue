@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The durations that a study measures, by label, then its needless elections. `result` is absent while it runs. */
-import { millisText } from '../chart/number-formats.ts'
+import { measureTextOfMs } from '../../sim/kernel/durations.ts'
 
 defineProps<{ result?: { spuriousElections: number }; durations: Record<string, number | null | undefined> }>()
 </script>
@@ -9,7 +9,7 @@ defineProps<{ result?: { spuriousElections: number }; durations: Record<string, 
   <dl :aria-busy="!result">
     <div v-for="(ms, label) in durations" :key="label">
       <dt>{{ label }}</dt>
-      <dd>{{ !result ? '…' : ms == null ? 'jamais' : millisText(ms) }}</dd>
+      <dd>{{ !result ? '…' : ms == null ? 'jamais' : measureTextOfMs(ms) }}</dd>
     </div>
     <div>
       <dt>Élections pour rien, en une minute</dt>

@@ -4,12 +4,12 @@ import { getCurrentInstance } from 'vue'
 import { defaultClip, timingOf } from '../../composables/share/clip.ts'
 import { labUrl, toSharedRun, exportTrace, type RunSource } from '../../composables/share/sharing.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
+import { tickText } from '../../sim/kernel/durations.ts'
 import { normalizeForSearch } from '../lire/normalize.ts'
 import type { AnyRenderer } from '../stage/renderer.ts'
 import type { Downloads, ImageContent, VideoSource } from './downloads.ts'
 import { renderImageSvg } from './drawing.ts'
 import SharePanel from './SharePanel.vue'
-import { timeText } from './typed-time.ts'
 
 const { renderer, controller, source, image } = defineProps<{
   renderer: AnyRenderer
@@ -38,7 +38,7 @@ const renderOptions = {
 const titleSlug = normalizeForSearch(title)
   .replaceAll(/[^a-z0-9]+/g, '-')
   .replaceAll(/^-|-$/g, '')
-const timeSlug = (at: number) => timeText(at).replaceAll(/\s/g, '')
+const timeSlug = (at: number) => tickText(at).replaceAll(/\s/g, '')
 
 function videoSource(): VideoSource {
   const run = controller.run()

@@ -2,11 +2,11 @@
 /** Form for exporting part of a run as a video. */
 import { computed, onUnmounted, ref, useId, useTemplateRef } from 'vue'
 import { MAX_VIDEO_MS, type Clip } from '../../composables/share/clip.ts'
-import { spanText } from '../../composables/times.ts'
+import { spanTextOfMs, tickText } from '../../sim/kernel/durations.ts'
 import type { VideoSource } from './downloads.ts'
 import { hasVideoEncoder, exportVideo, estimateBytes } from './video.ts'
 import { saveFile } from './save.ts'
-import { timeText, parseTime } from './typed-time.ts'
+import { parseTime } from './typed-time.ts'
 
 const props = defineProps<{ source: VideoSource }>()
 
@@ -23,7 +23,7 @@ const GIF_FALLBACK_NOTICE = window.isSecureContext
   : 'Un navigateur n’encode de vidéo que sur une page en https : ici, ce sera un GIF, moins fin.'
 
 const clip = ref(props.source.defaultClip)
-const inputTexts = ref({ from: timeText(clip.value.from), to: timeText(clip.value.to) })
+const inputTexts = ref({ from: tickText(clip.value.from), to: tickText(clip.value.to) })
 const inputError = ref('')
 const progress = ref<number | null>(null)
 const status = ref('')
@@ -35,10 +35,10 @@ let controller = new AbortController()
 const durationMs = computed(() => props.source.durationMsOf(clip.value))
 const isTooLong = computed(() => durationMs.value > MAX_VIDEO_MS)
 const estimateText = computed(() => {
-  const durationText = spanText(Math.round(durationMs.value / 1_000) * 1_000_000)
+  const lengthText = spanTextOfMs(durationMs.value)
   return isTooLong.value
-    ? `Il durerait ${durationText}, et un film va jusqu’à 2 min : prenez un passage plus court, ou une autre vitesse.`
-    : `Il durera ${durationText} et pèsera environ ${sizeText(estimateBytes(durationMs.value))}.`
+    ? `Il durerait ${lengthText}, et un film va jusqu’à 2 min : prenez un passage plus court, ou une autre vitesse.`
+    : `Il durera ${lengthText} et pèsera environ ${sizeText(estimateBytes(durationMs.value))}.`
 })
 
 function sizeText(bytes: number): string {
@@ -60,13 +60,13 @@ function setBound(bound: 'from' | 'to', text: string): void {
   if (from === to) {
     inputError.value =
       at > clamped
-        ? `La simulation s’arrête à ${timeText(clamped)}.`
+        ? `La simulation s’arrête à ${tickText(clamped)}.`
         : 'Le film commence et finit au même instant : changez l’un des deux.'
     return
   }
   clip.value = { ...clip.value, from, to }
-  inputTexts.value = { from: timeText(from), to: timeText(to) }
-  if (at > clamped) inputError.value = `La simulation s’arrête à ${timeText(clamped)} : le film aussi.`
+  inputTexts.value = { from: tickText(from), to: tickText(to) }
+  if (at > clamped) inputError.value = `La simulation s’arrête à ${tickText(clamped)} : le film aussi.`
 }
 
 const isReady = computed(

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { timeText, parseTime } from './typed-time.ts'
+import { tickText } from '../../sim/kernel/durations.ts'
+import { parseTime } from './typed-time.ts'
 
 it.each([
   ['3,5', 3.5],
@@ -22,12 +23,12 @@ it.each(['', 'abc', '3 x', '-3', '1e9', '3 s après'])('rejects « %s »', text 
 })
 
 it('formats times so that they parse back', () => {
-  expect([0, 100_000, 3_500_000, 10_000_000, 100_000_000].map(timeText)).toEqual([
+  expect([0, 100_000, 3_500_000, 10_000_000, 100_000_000].map(tickText)).toEqual([
     '0\u00A0s',
     '0,1\u00A0s',
     '3,5\u00A0s',
     '10\u00A0s',
     '100\u00A0s',
   ])
-  for (const at of [3_507_000, 10_000_000, 750_000_000]) expect(parseTime(timeText(at))).toBe(at)
+  for (const at of [3_507_000, 10_000_000, 750_000_000]) expect(parseTime(tickText(at))).toBe(at)
 })

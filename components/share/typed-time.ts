@@ -1,5 +1,4 @@
 /** Parses and formats user-entered times such as "3,5", "3.5 s", "1 min 20", "1:20" and "2 j 3 h". */
-import { clockText, LONG_FORMAT_THRESHOLD } from '../../composables/times.ts'
 
 const MICROS_PER_MS = 1_000
 const UNITS: readonly (readonly [names: RegExp, micros: number])[] = [
@@ -36,7 +35,3 @@ export function parseTime(text: string): number | null {
   }
   return Math.round(sum / MICROS_PER_MS) * MICROS_PER_MS
 }
-
-/** Formats a time without trailing zeros, for inputs and file names: "3,5 s". */
-export const timeText = (at: number): string =>
-  at < LONG_FORMAT_THRESHOLD ? clockText(at).replace(/,?0+(?=\s)/, '') : clockText(at)

@@ -2,11 +2,12 @@
 /** The presenter's pacing panel: time per chapter, slides to skip, rehearsal controls and shortcuts. */
 import { computed, onMounted, onUnmounted } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import { formatClock, secondsOf } from '../../composables/speaker/pacing.ts'
+import { secondsOf } from '../../composables/speaker/pacing.ts'
 import { hrefOf } from '../../composables/place.ts'
 import { createRehearsal, useRehearsals, withRehearsal } from '../../composables/speaker/rehearsal.ts'
 import { isPacingVisible } from '../../composables/speaker/key-actions.ts'
 import { startRehearsal } from '../../composables/speaker/visits.ts'
+import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
 import KeyList from './KeyList.vue'
 import NewSession from './NewSession.vue'
 import type { usePacing } from './usePacing.ts'
@@ -50,14 +51,14 @@ onUnmounted(() => document.body.classList.remove('pacing-open'))
   <aside id="cadence" class="speaker pacing-panel" aria-label="Cadence">
     <p v-if="status !== 'stopped'">
       <template v-if="secondsLeft >= 0"
-        >Sur cette diapositive jusqu’à <b>{{ formatClock(elapsed + secondsLeft) }}</b>, encore
-        {{ formatClock(secondsLeft) }}.</template
+        >Sur cette diapositive jusqu’à <b>{{ timerTextOfSeconds(elapsed + secondsLeft) }}</b>, encore
+        {{ timerTextOfSeconds(secondsLeft) }}.</template
       >
       <template v-else
-        >Cette diapositive devait finir à <b>{{ formatClock(elapsed + secondsLeft) }}</b>.</template
+        >Cette diapositive devait finir à <b>{{ timerTextOfSeconds(elapsed + secondsLeft) }}</b>.</template
       >
       Le plan est à la {{ pacing.expectedSlide.no }}, {{ `« ${pacing.expectedSlide.title} »` }}. Si la suite tient ses
-      temps, fin à <b>{{ formatClock(pacing.projectedEndSeconds) }}</b>.
+      temps, fin à <b>{{ timerTextOfSeconds(pacing.projectedEndSeconds) }}</b>.
     </p>
     <p v-else>Le chronomètre est arrêté : lancez-le en commençant à parler.</p>
 
@@ -74,12 +75,12 @@ onUnmounted(() => document.body.classList.remove('pacing-open'))
             <b>{{ no }}</b>
           </td>
           <td class="titles">{{ title }}</td>
-          <td>{{ formatClock(seconds) }}</td>
+          <td>{{ timerTextOfSeconds(seconds) }}</td>
         </tr>
       </tbody>
     </table>
     <p v-if="unrecoverableSeconds >= 1">
-      Il reste <b>{{ formatClock(unrecoverableSeconds) }}</b> à reprendre en parlant.
+      Il reste <b>{{ timerTextOfSeconds(unrecoverableSeconds) }}</b> à reprendre en parlant.
     </p>
 
     <table>
@@ -98,9 +99,9 @@ onUnmounted(() => document.body.classList.remove('pacing-open'))
           :aria-current="chapter.isCurrent || undefined"
         >
           <td>{{ chapter.no }} · {{ chapter.title }}</td>
-          <td>{{ formatClock(chapter.plannedSeconds) }}</td>
+          <td>{{ timerTextOfSeconds(chapter.plannedSeconds) }}</td>
           <td :class="{ over: chapter.spentSeconds > chapter.plannedSeconds }">
-            {{ chapter.spentSeconds > 0 ? formatClock(chapter.spentSeconds) : '–' }}
+            {{ chapter.spentSeconds > 0 ? timerTextOfSeconds(chapter.spentSeconds) : '–' }}
           </td>
         </tr>
       </tbody>

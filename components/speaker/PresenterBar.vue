@@ -4,12 +4,12 @@
  * is placed outside Slidev's navigation bar, which fades when another window has the focus.
  */
 import { computed, ref } from 'vue'
+import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
 import './speaker.css'
 import PacingPanel from './PacingPanel.vue'
 import PhoneControls from './PhoneControls.vue'
 import { keepNotesInView } from '../../composables/speaker/notes.ts'
 import { isPacingVisible } from '../../composables/speaker/key-actions.ts'
-import { formatClock } from '../../composables/speaker/pacing.ts'
 import ShortenButtons from './ShortenButtons.vue'
 import TimerSetting from './TimerSetting.vue'
 import { usePacing } from './usePacing.ts'
@@ -27,7 +27,7 @@ keepNotesInView()
       <TimerSetting v-if="isEditing" :talk="talk" @close="isEditing = false" />
       <template v-else>
         <span v-if="visitLog.rehearsal !== null" class="rehearsing">Répétition</span>
-        <span v-if="reserveSeconds" class="reserve">Sondage : {{ formatClock(reserveSeconds) }}</span>
+        <span v-if="reserveSeconds" class="reserve">Sondage : {{ timerTextOfSeconds(reserveSeconds) }}</span>
         <ShortenButtons :talk="talk" />
         <button
           type="button"

@@ -12,7 +12,7 @@ import {
   type ComparedTimes,
   type RehearsalComparison,
 } from '../../composables/speaker/rehearsal.ts'
-import { formatClock } from '../../composables/speaker/pacing.ts'
+import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
 
 defineProps<{ comparison: RehearsalComparison }>()
 
@@ -56,7 +56,7 @@ const formatSums = ({ planned, actual, difference, previous }: ComparedTimes, ha
         <tr v-for="{ slide, planned, actual, difference, previous } in chapter.slides" :key="slide.no">
           <td>{{ slide.no }}</td>
           <th scope="row">{{ escapeFormula(slide.title) }} <small v-if="slide.optional">(facultative)</small></th>
-          <td>{{ formatClock(planned) }}</td>
+          <td>{{ timerTextOfSeconds(planned) }}</td>
           <td>{{ formatTime(actual) }}</td>
           <td>
             <span :class="paceClass(difference)">{{ formatChange(difference) }}</span>

@@ -2,14 +2,15 @@
 /** Shortens the rest of the talk to the time left, and undoes that. Each button appears only when it has work to do. */
 import { computed } from 'vue'
 import { plural } from '../../composables/plural.ts'
-import { formatClock, secondsOf } from '../../composables/speaker/pacing.ts'
+import { secondsOf } from '../../composables/speaker/pacing.ts'
+import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
 import type { usePacing } from './usePacing.ts'
 
 const props = defineProps<{ /** The talk's timer and pacing. */ talk: ReturnType<typeof usePacing> }>()
 
 const { proposedSkips, upcomingSkips } = props.talk
 const listOf = (slides: readonly { no: number }[]) => slides.map(({ no }) => no).join(', ')
-const savedTime = computed(() => formatClock(secondsOf(proposedSkips.value)))
+const savedTime = computed(() => timerTextOfSeconds(secondsOf(proposedSkips.value)))
 </script>
 
 <template>

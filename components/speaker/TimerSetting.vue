@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** An inline form that sets the timer from the remaining time or from the talk's start time. */
 import { onMounted, ref, useTemplateRef } from 'vue'
-import { formatClock } from '../../composables/speaker/pacing.ts'
+import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
 import { parseRemainingSeconds, parseTimeOfDay } from './parse-time.ts'
 import type { usePacing } from './usePacing.ts'
 
@@ -22,7 +22,7 @@ function submit(): void {
   if (startInput.value && startTime !== null) talk.setStart(startTime)
   else if (startInput.value) errorMessage.value = 'Une heure, comme 14:05.'
   else if (remainingInput.value && seconds === null) errorMessage.value = 'Une durée, comme 37:20.'
-  else if (seconds !== null && seconds > total.value) errorMessage.value = `${formatClock(total.value)} au plus.`
+  else if (seconds !== null && seconds > total.value) errorMessage.value = `${timerTextOfSeconds(total.value)} au plus.`
   else if (seconds !== null) talk.setRemaining(seconds)
   if (!errorMessage.value) emit('close')
 }

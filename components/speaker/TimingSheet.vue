@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The printable `/minutage` page: time left at each chapter, slides to skip when late, and appendix slides. */
 import { computed } from 'vue'
-import { formatClock } from '../../composables/speaker/pacing.ts'
+import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
 import { chapterLabel } from '../frame/chapters.ts'
 import PaperDocument from '../handout/PaperDocument.vue'
 import { usePlan } from './plan.ts'
@@ -16,14 +16,14 @@ const sheets = computed(() =>
       rows: timing.value.chapters.map(({ chapter, no, secondsLeft }) => [
         chapterLabel(chapter),
         no,
-        formatClock(secondsLeft),
+        timerTextOfSeconds(secondsLeft),
       ]),
     },
     {
       header: ['En retard : ce qui peut sauter', 'On gagne', 'Aller à'],
       rows: timing.value.optional.map(({ no, title, seconds, resumeAt }) => [
         `${no}. ${title}`,
-        formatClock(seconds),
+        timerTextOfSeconds(seconds),
         resumeAt ?? 'la fin',
       ]),
     },
@@ -35,7 +35,7 @@ const sheets = computed(() =>
 <template>
   <PaperDocument>
     <section v-for="(tables, page) in sheets" :key="page" class="sheet timing-sheet">
-      <h1>Minutage : {{ formatClock(timing.seconds) }}</h1>
+      <h1>Minutage : {{ timerTextOfSeconds(timing.seconds) }}</h1>
       <p>Pour aller à une diapositive : G, son numéro, Entrée.</p>
       <table v-for="{ header, rows } in tables" :key="header[0]">
         <thead>

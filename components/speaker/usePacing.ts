@@ -2,7 +2,6 @@
 import { computed, shallowRef } from 'vue'
 import { useIntervalFn } from '@vueuse/core'
 import {
-  formatClock,
   elapsedSeconds,
   computePacing,
   MIN_OVERRUN_SECONDS,
@@ -16,6 +15,7 @@ import { sharedState, useNav } from '../../composables/slidev.ts'
 import { setTimer } from '../../composables/speaker/timer.ts'
 import { usePlaceInTalk } from '../../composables/speaker/useJump.ts'
 import { adjustTimer, previousTimer, useVisitLog } from '../../composables/speaker/visits.ts'
+import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
 import { slidesToDrop } from './cut.ts'
 import { usePlan } from './plan.ts'
 
@@ -60,7 +60,7 @@ export function usePacing() {
   }
 
   const formatRemaining = (timer: Timer) =>
-    formatClock(Math.ceil(total.value - elapsedSeconds(timer, Math.max(now.value, timer.startedAt))))
+    timerTextOfSeconds(Math.ceil(total.value - elapsedSeconds(timer, Math.max(now.value, timer.startedAt))))
   const undoTimer = computed(() => previousTimer(visitLog.value, now.value))
   /** The scheduled start in epoch ms, while it is still in the future. */
   const startsAt = computed(() => {
@@ -73,7 +73,7 @@ export function usePacing() {
     if (status.value === 'stopped') return 'Cadence'
     if (startsAt.value !== null) return `début à ${timeFormat.format(startsAt.value)}`
     if (Math.abs(lateSeconds) < 1) return 'à l’heure'
-    return `${lateSeconds > 0 ? 'retard' : 'avance'} ${formatClock(Math.abs(lateSeconds))}`
+    return `${lateSeconds > 0 ? 'retard' : 'avance'} ${timerTextOfSeconds(Math.abs(lateSeconds))}`
   })
   const paceClass = computed(() => {
     const { lateSeconds } = pacing.value

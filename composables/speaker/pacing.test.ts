@@ -2,7 +2,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
-  formatClock,
   elapsedSeconds,
   computePacing,
   secondsBySlide,
@@ -185,15 +184,4 @@ describe('the timer', () => {
     const ahead: Timer = { ...STOPPED_TIMER, status: 'running', startedAt: 2000 }
     expect(elapsedSeconds(ahead, 1000)).toBe(0)
   })
-})
-
-it.each([
-  [0, '0:00'],
-  [59.9, '0:59'],
-  [61, '1:01'],
-  [3060, '51:00'],
-  [-65, '−1:05'],
-  [-0.5, '0:00'],
-])('formats %d s as %s', (seconds, text) => {
-  expect(formatClock(seconds)).toBe(text)
 })

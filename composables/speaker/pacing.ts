@@ -138,13 +138,6 @@ export function groupByChapter<T>(items: readonly T[], slideOf: (item: T) => Pla
   return [...chapters.values()]
 }
 
-/** Formats a duration as 51:00 or −1:05. */
-export function formatClock(seconds: number): string {
-  const wholeSeconds = Math.floor(Math.abs(seconds))
-  const sign = seconds < 0 && wholeSeconds > 0 ? '−' : ''
-  return `${sign}${Math.floor(wholeSeconds / 60)}:${String(wholeSeconds % 60).padStart(2, '0')}`
-}
-
 /** The planned time that has not been used, but no less and no more than the remaining clicks take. */
 function secondsLeftOn(slide: PlannedSlide, spentSeconds: number, clicks: Required<Progress>['clicks']): number {
   const { seconds, reserveSeconds = 0 } = slide

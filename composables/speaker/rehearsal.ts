@@ -5,8 +5,9 @@
  * so a single chapter can be rehearsed.
  */
 import type { Ref } from 'vue'
+import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
 import { matchesShape, usePersisted } from '../windows/persisted.ts'
-import { groupByChapter, formatClock, secondsBySlide, type PlannedSlide, type Visit } from './pacing.ts'
+import { groupByChapter, secondsBySlide, type PlannedSlide, type Visit } from './pacing.ts'
 import { aliasOfReleasedTitle } from '../released-titles.ts'
 
 export interface Rehearsal {
@@ -140,7 +141,7 @@ export function toCsv({ chapters }: RehearsalComparison): string {
 
 export function toText({ chapters, total }: RehearsalComparison): string {
   const line = (label: string, { planned, actual, difference }: ComparedTimes): string =>
-    `${label} : prévu ${formatClock(planned)}, réel ${formatTime(actual)}, écart ${formatDifference(difference)}`
+    `${label} : prévu ${timerTextOfSeconds(planned)}, réel ${formatTime(actual)}, écart ${formatDifference(difference)}`
   return [
     ...chapters
       .filter(({ presentedCount }) => presentedCount > 0)
@@ -156,13 +157,13 @@ export function toText({ chapters, total }: RehearsalComparison): string {
 }
 
 export function formatTime(seconds: number | null): string {
-  return seconds === null ? '–' : formatClock(seconds)
+  return seconds === null ? '–' : timerTextOfSeconds(seconds)
 }
 
 export function formatDifference(seconds: number | null): string {
   if (seconds === null) return '–'
   // A difference under one second shows as 0:00, without a sign.
-  return seconds >= 1 ? `+${formatClock(seconds)}` : formatClock(seconds)
+  return seconds >= 1 ? `+${timerTextOfSeconds(seconds)}` : timerTextOfSeconds(seconds)
 }
 
 function sumTimes(slides: readonly ComparedSlide[]): ComparedTimes & { presentedCount: number } {

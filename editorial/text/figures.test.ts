@@ -1,8 +1,8 @@
 /** Numbers written on slides match what the simulator computes. Slides are found by their component or scenario. */
 import { expect, it } from 'vitest'
-import { downtimeText, secondsText } from '../../components/chart/number-formats.ts'
 import { parseBoard } from '../../composables/board.ts'
 import { SHOWN_LAYOUTS, yearlyDowntimeMinutes } from '../../composables/study/survival.ts'
+import { downtimeTextOfMinutes, secondsTextOfMs } from '../../sim/kernel/durations.ts'
 import { recordedFailovers, summaryOf } from '../../sim/study/failovers.ts'
 import { countVotes, nameOf, faultToleranceOf } from '../../sim/study/layout.ts'
 import { readDeck, type SourceSlide } from '../../scripts/build/deck.ts'
@@ -25,7 +25,7 @@ it('gives the recorded failover times and the number of simulated runs', () => {
   for (const slide of slidesWith('<Failovers')) {
     for (const preVote of [false, true]) {
       const { medianMs, maxMs, multiCampaignCount, runs } = summaryOf(recordedFailovers(preVote))
-      checkFigures(slide, [secondsText(medianMs), secondsText(maxMs), `${multiCampaignCount} fois sur ${runs}`])
+      checkFigures(slide, [secondsTextOfMs(medianMs), secondsTextOfMs(maxMs), `${multiCampaignCount} fois sur ${runs}`])
     }
     const runCount = /:runs="(\d+)"/.exec(slide.content)?.[1]
     if (runCount) checkFigures(slide, [Number(runCount).toLocaleString('fr')])
@@ -35,7 +35,7 @@ it('gives the recorded failover times and the number of simulated runs', () => {
 it('gives the yearly downtime of each site layout', () => {
   for (const slide of slidesWith('<Survival'))
     for (const layout of SHOWN_LAYOUTS)
-      checkFigures(slide, [nameOf(layout), downtimeText(yearlyDowntimeMinutes(layout))])
+      checkFigures(slide, [nameOf(layout), downtimeTextOfMinutes(yearlyDowntimeMinutes(layout))])
 })
 
 it('gives the majority and fault tolerance of one to seven members', () => {

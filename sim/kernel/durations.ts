@@ -29,7 +29,7 @@ export const millisText = (span: Micros, maxDecimals = 1): string => `${shortDec
 
 /** "0,25 ms", "1 500 ms". */
 export const latencyText = (latency: Micros, maxDecimals = 2): string =>
-  millisText(latency, maxDecimals).replace(/\d(?=(\d{3})+\D)/g, '$&\u202F')
+  groupThousands(millisText(latency, maxDecimals))
 
 /** "2,5 ms", then "1,5 s", "90 s". */
 export const delayText = (delay: Micros): string =>
@@ -49,6 +49,10 @@ export const measureTextOfMs = (ms: Millis): string =>
 /** "0,85 s", "1,26 s". */
 export const secondsTextOfMs = (ms: Millis): string => `${decimal(ms * MS, SECOND, 2)}\u00A0s`
 
+/** A year's downtime, in whole hours, or whole minutes under an hour: "53 min", "175 h". */
+export const downtimeTextOfMinutes = (minutes: number): string =>
+  minutes >= 60 ? groupThousands(`${Math.round(minutes / 60)}\u00A0h`) : `${Math.round(minutes)}\u00A0min`
+
 /** An instant: "1,208 s", then "12 min 30 s", "9 h 55", "4 j 18 h". */
 export const clockText = (at: Micros): string => instantText(at, decimal(at, SECOND, 3))
 
@@ -64,6 +68,8 @@ export function timerTextOfSeconds(seconds: Seconds): string {
   const sign = seconds < 0 && wholeSeconds > 0 ? '−' : ''
   return `${sign}${Math.floor(wholeSeconds / 60)}:${String(wholeSeconds % 60).padStart(2, '0')}`
 }
+
+const groupThousands = (text: string) => text.replace(/\d(?=(\d{3})+\D)/g, '$&\u202F')
 
 const roundTo = (span: Micros, step: Micros): Micros => Math.round(span / step) * step
 

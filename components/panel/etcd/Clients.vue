@@ -1,10 +1,11 @@
 <script setup lang="ts">
 /** Panel showing availability, and each client request as a bar on a time axis that ends at the playhead. */
 import { computed } from 'vue'
+import { responseTimeText } from '../../../sim/kernel/durations.ts'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { OUTCOMES } from '../../scene/request-outcomes.ts'
 import { stableItems } from '../../scene/stable.ts'
-import { availabilityOf, durationText, lanesOf, axisDurationOf } from './clients.ts'
+import { availabilityOf, lanesOf, axisDurationOf } from './clients.ts'
 import Panel from '../Panel.vue'
 import ScrollArea from '../ScrollArea.vue'
 
@@ -26,7 +27,7 @@ const hasRequests = computed(() => lanes.value.some(lane => lane.bars.length > 0
     <p v-if="view.clients.length === 0" class="none">Ce cluster n’a pas de client.</p>
     <template v-else>
       <p v-if="hasRequests" class="axis" aria-hidden="true">
-        <span>il y a {{ durationText(axisDurationOf(view.clients, at)) }}</span
+        <span>il y a {{ responseTimeText(axisDurationOf(view.clients, at)) }}</span
         ><span>maintenant</span>
       </p>
       <ScrollArea label="Demandes des clients, la dernière d’abord">

@@ -2,8 +2,8 @@
  * Lays out client requests as bars on a time axis that ends at the playhead, and computes availability. Times are in
  * µs.
  */
+import { responseTimeText } from '../../../sim/kernel/durations.ts'
 import type { ClientView, EtcdView, RequestView } from '../../../sim/worlds/etcd/view/view.ts'
-import { briefText, latencyText, spanText } from '../../../composables/times.ts'
 import { lastActivityAt } from '../../scene/etcd/labels.ts'
 
 const MAX_REQUESTS_PER_CLIENT = 10
@@ -50,7 +50,7 @@ export function lanesOf(clients: readonly ClientView[], at: number): readonly La
           from: axisFraction(request.sentAt),
           to: axisFraction(end),
           startsBeforeAxis: at - request.sentAt > axisDuration,
-          elapsedText: durationText(end - request.sentAt),
+          elapsedText: responseTimeText(end - request.sentAt),
         }
       }),
   }))
@@ -60,13 +60,6 @@ const lastActivity = ({ requests }: ClientView) => Math.max(-1, ...requests.map(
 
 /** Whole per cent, rounded down: 100 means all. */
 export const percent = (part: number, total: number) => `${Math.floor((100 * part) / total)}\u00A0%`
-
-/** "3,66 ms", "201 ms", "1,2 s", "2 min 30 s" from µs. */
-export function durationText(micros: number): string {
-  if (micros >= 60_000_000) return spanText(micros)
-  if (micros >= 1_000_000) return briefText(micros)
-  return latencyText(micros < 10_000 ? micros : Math.round(micros / 1_000) * 1_000)
-}
 
 export interface AvailabilityRatio {
   readonly name: string
@@ -91,7 +84,7 @@ export function availabilityOf({
       name: 'Écriture possible',
       share: served.of ? served.could / served.of : 0,
       text: served.of
-        ? `${durationText(served.could)} sur ${durationText(served.of)} (${percent(served.could, served.of)})`
+        ? `${responseTimeText(served.could)} sur ${responseTimeText(served.of)} (${percent(served.could, served.of)})`
         : 'pas encore de leader',
     },
   ]

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { escapeHtml } from '../../../../composables/html.ts'
-import { formatClock } from '../../../../composables/speaker/pacing.ts'
+import { timerTextOfSeconds } from '../../../../sim/kernel/durations.ts'
 import { ROOT } from '../../deck.ts'
 import type { Script, ScriptRow, ScriptSlide } from './content.ts'
 import type { Passage } from './passages.ts'
@@ -41,7 +41,7 @@ function slideHtml(slide: ScriptSlide, script: Script): string {
       <div class="place"><span>${escapeHtml(chapter)}</span><span>${escapeHtml(edition)}</span></div>
       <div class="heading">
         <h1>${no} · ${escapeHtml(title)}</h1>
-        ${secondsLeft === undefined ? '' : `<span class="time">il reste ${formatClock(secondsLeft)}</span>`}
+        ${secondsLeft === undefined ? '' : `<span class="time">il reste ${timerTextOfSeconds(secondsLeft)}</span>`}
       </div>
     </th></tr></thead>
     ${rows.map(row => rowHtml(row, script.voices)).join('\n')}
