@@ -11,6 +11,7 @@ const props = defineProps<{
   /** False while the simulation is not being viewed, as in print. Nothing is then rendered or announced. */
   enabled: boolean
   playing: boolean
+  /** The playhead, µs. */
   at: number
   caption: string
   /** The cluster's status, such as « Plus de leader », on pages that show it. */

@@ -10,7 +10,9 @@ import type { SceneText } from '../stage/renderer.ts'
 const props = defineProps<{
   describeScene: (view: never) => SceneText
   view: unknown
+  /** Instant of the frame, µs. */
   at: number
+  /** Whether playback is paused. */
   still: boolean
 }>()
 

@@ -11,6 +11,7 @@ import StudyBar from './StudyBar.vue'
 import { countText } from './number-formats.ts'
 
 const { runs } = defineProps<{
+  /** Failovers per setting. */
   runs: number
   alt: string
 }>()

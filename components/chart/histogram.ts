@@ -20,6 +20,7 @@ export interface Histogram {
 }
 
 const BIN_PIXELS = (FRAME.width - FRAME.left - FRAME.right) / AXIS.bins
+/** The top of the chart stands for at least this share of the failovers. */
 const MIN_TOP_SHARE = 0.22
 const TICKS_MS = [1_000, 1_500, 2_000, 2_500]
 

@@ -13,6 +13,7 @@ import type { NodeKind } from '../../sim/study/quorums.ts'
 import type { LogoName } from '../figure/logos.ts'
 import type { IconName } from '../scene/kit/icons.ts'
 
+/** By system id. `votersLabel` says what casts the votes in that product. */
 export const PRODUCTS: Readonly<
   Record<string, { readonly icon: IconName | LogoName; readonly name: string; readonly votersLabel: string }>
 > = {

@@ -3,6 +3,7 @@ import type { IconName } from '../scene/kit/icons.ts'
 import type { TerminalLine } from '../scene/kit/text.ts'
 import type { Tone } from '../scene/kit/tones.ts'
 
+/** Left, top, width, height, in units of the picture's own `size`. */
 export type Bounds = readonly [x: number, y: number, width: number, height: number]
 
 /** A labelled area. Tones `a`, `b` and `c` are the sites, and `plain` is not a site. */
@@ -91,6 +92,7 @@ export interface Picture {
 
 type PictureFrame = Pick<Picture, 'zones' | 'things' | 'arrows'>
 
+/** Returns the picture after `clicks` steps. Extra clicks have no effect. */
 export function frameAt(picture: Picture, clicks: number): PictureFrame {
   return (picture.steps ?? [])
     .slice(0, Math.max(0, clicks))

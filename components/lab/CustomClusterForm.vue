@@ -18,6 +18,7 @@ const memberCount = computed(() => draft.membersPerSite.reduce((a, b) => a + b, 
 
 function setSiteCount(sites: number): void {
   const { membersPerSite } = draft
+  // Members of a removed site move to the first site.
   const movedCount = membersPerSite.slice(sites).reduce((a, b) => a + b, 0)
   draft.membersPerSite = Array.from({ length: sites }, (_, i) => (membersPerSite[i] ?? 1) + (i === 0 ? movedCount : 0))
 }
@@ -26,6 +27,7 @@ function setMemberCount(site: number, members: number): void {
   draft.membersPerSite = draft.membersPerSite.map((n, i) => (i === site ? members : n))
 }
 
+/** The form shows round-trip time, as `ping` does. The cluster stores one-way latency. */
 const roundTrip = computed({
   get: () => 2 * draft.latencyMs,
   set: ms => {

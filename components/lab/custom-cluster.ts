@@ -10,11 +10,13 @@ import type { Scenario } from '../../sim/run/scenario.ts'
 export interface CustomCluster {
   /** One to three sites. */
   readonly membersPerSite: readonly number[]
+  /** One-way delay between sites. */
   readonly latencyMs: number
   /** Writes per second from each site's client; 0 for manual writes only. */
   readonly writesPerSecond: number
   readonly preVote: boolean
   readonly fsyncMs: number
+  /** etcd's --heartbeat-interval and --election-timeout. */
   readonly heartbeatMs: number
   readonly electionTimeoutMs: number
   readonly version: string

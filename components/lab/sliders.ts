@@ -17,6 +17,7 @@ export interface ClusterTimings {
   readonly election: number
 }
 
+/** Returns a cluster's timings in ms, with etcd's defaults for missing settings. */
 export function timingsOf({ sites, links, settings }: EtcdDescription): ClusterTimings {
   const interSiteLatencies = links.filter(l => l.between[0] !== l.between[1]).map(l => l.latency)
   const heartbeat = (settings?.heartbeatInterval ?? 100_000) / 1_000

@@ -11,6 +11,10 @@ const HISTORY_SIZE = 8
 const isUsable = (element: HTMLElement | SVGElement) =>
   element.isConnected && !element.matches(':disabled') && isRendered(element)
 
+/**
+ * @param page the element to observe
+ * @param fallback receives focus when no earlier element is usable
+ */
 export function useFocusRecovery(page: Readonly<Ref<HTMLElement | null>>, fallback: () => HTMLElement | null): void {
   let focusHistory: (HTMLElement | SVGElement)[] = []
 

@@ -13,6 +13,7 @@ const { controller, cue, at } = defineProps<{ controller: PlaybackController<unk
 const emit = defineEmits<{ step: [step: Step] }>()
 
 const stillFrames = useSteps(controller, () => cue)
+/** The step that is shown, from 1; 0 before the first. */
 const stepNumber = computed(() => stillFrames.value.findLastIndex(s => s.at <= at) + 1)
 const isLast = computed(() => stepNumber.value === stillFrames.value.length)
 

@@ -58,6 +58,7 @@ const LARGE_CHAR_WIDTH = 10.2
 const LABEL_GAP = 8
 const MIN_TIME_LABEL_GAP_PX = 70
 
+/** @param width px */
 export function layOutTimeline({ axis, timeline, cues, actions }: TimelineData, width: number): TimelineLayout {
   const pxAt = (at: number) => axis.fractionAt(at) * width
   const leaderBars = leaderBarsOf(timeline.leaderPeriods, axis.end, pxAt)

@@ -9,6 +9,7 @@ import { spokenText } from './playlist.ts'
 import type { Position } from './usePosition.ts'
 
 const TICK_MS = 200
+/** Time to read the caption, which appears when the animation ends. */
 const CAPTION_SECONDS = 3
 const BET_SECONDS = 6
 /** A voice that never reports its end holds a step for at most this many times its duration. */

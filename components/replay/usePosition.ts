@@ -16,6 +16,7 @@ export function usePosition() {
   const allSlides = computed(() => buildPlaylist(nav.slides.value, preferences.value.isShort, choice.value))
   const slides = computed(() => allSlides.value.filter(each => each.isInShortVersion || !preferences.value.isShort))
   const slide = computed(() => allSlides.value[no.value - 1])
+  /** The talk or the appendix, whichever the visitor is in. */
   const part = computed(() => slides.value.filter(each => each.chapter.appendix === slide.value.chapter.appendix))
   const isAtEnd = computed(() => click.value >= nav.clicksTotal.value && !neighbourOf(part.value, no.value, 1))
 
@@ -45,6 +46,7 @@ export function usePosition() {
     key: computed(() => `${no.value}/${click.value}/${choice.value}`),
     step: computed(() => slide.value.steps[click.value] ?? SILENT_STEP),
     secondsLeft: computed(() => secondsFrom(part.value, no.value, click.value)),
+    /** Slides that the short version leaves out just before this one. */
     skippedCount: computed(() => no.value - 1 - (neighbourOf(slides.value, no.value, -1)?.no ?? 0)),
     hasShortVersion: computed(() => allSlides.value.some(each => !each.isInShortVersion)),
     hasNotes: computed(() => allSlides.value.some(each => each.steps.some(step => step.html !== ''))),

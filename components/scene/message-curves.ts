@@ -28,6 +28,7 @@ const CROSS_ROW_SLOPE = 0.06
 
 const cache = new WeakMap<EndpointPositions, Map<string, MessageCurve | null>>()
 
+/** Null when the sender or the receiver is not in the scene. */
 export function curveBetween(layout: EndpointPositions, from: string, to: string): MessageCurve | null {
   let curves = cache.get(layout)
   if (!curves) cache.set(layout, (curves = new Map()))
@@ -83,6 +84,7 @@ function parameterAtRadius(curve: Curve, radius: number): number {
   return high
 }
 
+/** The point at a curve parameter from 0 to 1. */
 export function pointOn({ from, controlPoint, to }: Curve, share: number): Point {
   const rest = 1 - share
   return {
@@ -91,6 +93,7 @@ export function pointOn({ from, controlPoint, to }: Curve, share: number): Point
   }
 }
 
+/** The position of a message at time `at`, between the sender's edge and the receiver's. */
 export function positionAt(curve: MessageCurve, sentAt: number, arrivesAt: number, at: number): Point {
   const share = arrivesAt > sentAt ? Math.min(Math.max((at - sentAt) / (arrivesAt - sentAt), 0), 1) : 1
   return pointOn(curve, curve.startParameter + share * (curve.endParameter - curve.startParameter))

@@ -35,6 +35,7 @@ function onPointerDown(event: PointerEvent): void {
 }
 
 function closeOnBackdropClick(event: MouseEvent): void {
+  // Ignore backdrop clicks during a video export.
   if (pressedBackdrop && event.target === dialog.value && !dialog.value?.querySelector('progress'))
     dialog.value?.close()
 }

@@ -7,6 +7,7 @@ export const QUIET_ZONE = 4
 export interface QrPath {
   /** Width and height in modules, the quiet zone included. */
   readonly size: number
+  /** Path data of the dark modules, one unit each, with horizontal runs merged. */
   readonly d: string
 }
 

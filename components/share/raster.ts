@@ -1,5 +1,6 @@
 /** Rasterizes a standalone SVG, for PNG export and video frames. */
 
+/** Decodes SVG source into an image. Rejects if the SVG is invalid. */
 export async function imageOf(svg: string): Promise<HTMLImageElement> {
   const image = new Image()
   image.src = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }))

@@ -9,6 +9,7 @@ export const MARGIN = 16
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg'
 
+/** CSS properties to inline, each with its initial value, which is omitted from the output. */
 const PROPERTIES: Readonly<Record<string, string>> = {
   'fill': 'rgb(0, 0, 0)',
   'fill-opacity': '1',

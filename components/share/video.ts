@@ -24,6 +24,7 @@ export function estimateBytes(durationMs: number): number {
   return (durationMs / 1_000) * BYTES_PER_SECOND[hasVideoEncoder() ? 'video' : 'gif']
 }
 
+/** Encodes in the best format that works. Rejects with an AbortError if the signal is aborted. */
 export async function exportVideo(video: Video, options: EncodeOptions): Promise<VideoFile> {
   try {
     const file = hasVideoEncoder() ? await encodeWithWebCodecs(video, options) : null

@@ -21,6 +21,7 @@ const paceClass = (difference: number | null) =>
   difference === null || Math.abs(difference) < HIGHLIGHT_SECONDS ? '' : difference > 0 ? 'late' : 'early'
 const formatTrend = (actual: number | null, previous: number | null) =>
   formatChange(actual === null || previous === null ? null : actual - previous)
+/** `escapeFormula` keeps a spreadsheet from reading the sign of a pasted cell as a formula. */
 const formatChange = (seconds: number | null) => escapeFormula(formatDifference(seconds))
 const formatSums = ({ planned, actual, difference, previous }: ComparedTimes, hasPlan = true) => [
   formatTime(hasPlan ? planned : null),

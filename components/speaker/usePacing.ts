@@ -118,6 +118,7 @@ export function usePacing() {
     setStart(at: number) {
       adjustTimer(visitLog, { status: 'running', startedAt: at, pausedAt: 0 })
     },
+    /** Planned length of the talk, s. */
     total,
   }
 }

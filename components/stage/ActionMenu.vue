@@ -5,6 +5,7 @@ import { onClickOutside } from '@vueuse/core'
 
 const props = defineProps<{
   title: string
+  /** Items marked `more` stay hidden until the user expands the menu. */
   items: readonly Item[]
   /** Position of the clicked element, as fractions of the scene's size. */
   x: number

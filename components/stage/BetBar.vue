@@ -10,6 +10,7 @@ import BetChoices from './BetChoices.vue'
 const { controller, cue, arrived, chosen } = defineProps<{
   controller: PlaybackController<unknown>
   cue: number
+  /** Whether playback has reached the cue. */
   arrived: boolean
   chosen: number
 }>()

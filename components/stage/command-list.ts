@@ -42,6 +42,7 @@ export function commandsOf(
     .filter(group => group.items.length > 0)
 }
 
+/** Lower ranks are listed first. */
 const RANKS = { literal: { primary: 0, secondary: 1 }, synonym: { primary: 2, secondary: 3 } } as const
 const STOP_WORDS = new Set(['le', 'la', 'les', 'l', 'un', 'une', 'du', 'de', 'des', 'd', 'en', 'au'])
 const MACHINE_WORD = /^(?:noeuds?|serveurs?|machines?|membres?|brokers?|instances?)$/

@@ -13,6 +13,7 @@ import type { Frame } from '../../sim/run/run.ts'
 export interface ActionItem<A = Action> {
   readonly label: string
   readonly action: A
+  /** A secondary item, hidden until the user expands the menu. */
   readonly more?: true
   /** Apply exactly at the playhead. By the next whole ms, the targeted message may have arrived. */
   readonly now?: true
@@ -67,6 +68,7 @@ export interface Verdict {
   readonly detail?: string
   /** Screen reader text without the running timer, so that it is announced only once. */
   readonly spoken?: string
+  /** What the user can do if the system does not recover by itself. */
   readonly remedy?: string
   /** The outage affects only some users, or only the redundancy. */
   readonly isPartialOutage?: true
@@ -110,6 +112,7 @@ export interface Renderer<V, T, A> {
   readonly describeScene: (view: V) => SceneText
   /** Returns the status displayed above the scene on pages. `at` is the view's time, µs. */
   readonly verdictOf?: (view: V, at: number) => Verdict
+  /** Returns advice if the latest request was refused for a reason the user can fix. */
   readonly adviceOf?: (view: V, at: number) => Advice | null
   /** Cluster-wide outcomes the user can request, such as a split vote. */
   readonly goalItems?: readonly (MenuItem & { readonly goal: Goal })[]

@@ -1,6 +1,7 @@
 /** Formats a verdict: the status sentence shown above a simulation. */
 import type { Verdict } from './renderer.ts'
 
+/** Punctuates a verdict's headline and detail. A missing detail becomes an empty string. */
 export function verdictParts({ headline, detail }: Verdict): { headline: string; detail: string } {
   return detail ? { headline: `${headline}\u00A0:`, detail: `${detail}.` } : { headline: `${headline}.`, detail: '' }
 }

@@ -31,6 +31,7 @@ export const WORLDS: Readonly<Record<string, Entry>> = {
 
 const loadedRenderers = shallowReactive(new Map<string, AnyRenderer>())
 
+/** Loads a world's renderer, once per window. Rejects for an unknown world. */
 export async function loadRenderer(world: string): Promise<AnyRenderer> {
   const cached = loadedRenderers.get(world)
   if (cached) return cached
@@ -40,6 +41,7 @@ export async function loadRenderer(world: string): Promise<AnyRenderer> {
   return renderer
 }
 
+/** The world's renderer; null while it loads or if no world is given. */
 export function useRenderer(
   world: () => string | undefined,
   onError: (reason: unknown) => void,

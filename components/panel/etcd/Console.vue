@@ -48,6 +48,7 @@ const pasteHint = computed(() =>
 )
 /** Position in `history`. Equal to its length while the user edits a new line. */
 let historyIndex = 0
+/** The unsent line, kept while the user browses the history. */
 let draft = ''
 watch(
   () => history.value.length,

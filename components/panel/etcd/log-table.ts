@@ -53,6 +53,7 @@ export function tableOf(view: Pick<EtcdView, 'members'>): LogTableData {
   return { columns, rows: rowsOf(view), leaderName: leader?.name ?? '' }
 }
 
+/** The leader of the highest term, whose view of the others is shown. */
 function leaderOf({ members }: Pick<EtcdView, 'members'>): MemberView | undefined {
   return members.filter(m => m.role === 'leader' && m.status !== 'down').sort((a, b) => b.term - a.term)[0]
 }

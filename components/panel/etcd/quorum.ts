@@ -15,10 +15,13 @@ interface MemberPresence {
 export interface Quorum {
   /** A member name; '' if no voter is up. */
   readonly countedFrom: string
+  /** Whether `countedFrom` is a leader that reaches a majority. */
   readonly hasWorkingLeader: boolean
+  /** Number of votes available, and number needed for a majority. */
   readonly present: number
   readonly needed: number
   readonly voterCount: number
+  /** Additional votes needed for a majority. */
   readonly missing: number
   readonly sites: readonly { readonly name: string; readonly voters: readonly MemberPresence[] }[]
   readonly learners: readonly MemberPresence[]

@@ -1,5 +1,6 @@
 /** How kubectl writes an age: HumanDuration of k8s.io/apimachinery. */
 
+/** @param micros less than a day */
 export function ageText(micros: number): string {
   const seconds = Math.floor(micros / 1_000_000)
   const minutes = Math.floor(seconds / 60)

@@ -22,6 +22,7 @@ export function modeLabel(node: NodeView): string {
   return node.eligible ? 'candidat' : 'sans master'
 }
 
+/** Says whether a node is in the voting configuration. Empty if it is not master-eligible. */
 export function voterLabel(node: NodeView): string {
   if (!node.eligible) return ''
   return node.voter ? 'vote' : 'ne vote pas'
@@ -59,6 +60,7 @@ function statusSentences({ masters, cluster, minimumMasterNodes }: ElasticView):
   ]
 }
 
+/** "P0 · 3 doc": the primary of shard 0 with three documents. */
 export function copyText(copy: CopyView): string {
   const kind = copy.prirep === 'p' ? 'P' : 'R'
   // The chip only has room for a short node name.

@@ -42,6 +42,7 @@ export function describeMember(m: MemberView, visibleLabel = detailedRoleLabel(m
   return `${m.name}, ${visibleLabel}, mandat ${m.term}, site ${m.site}, ${log}`
 }
 
+/** Returns a message's short label. Empty for a plain heartbeat. */
 export function messageText(m: MessageView): string {
   switch (m.type) {
     case 'MsgPreVote':
@@ -105,6 +106,7 @@ export function messageCategory(m: MessageView): MessageCategory {
   }
 }
 
+/** Returns an in-flight message's accessible name, starting with its visible text. */
 export function describeMessage(m: MessageView): string {
   const label = messageText(m)
   const typeLabel = m.type === 'request' ? 'requête' : m.type === 'answer' ? 'réponse' : m.type

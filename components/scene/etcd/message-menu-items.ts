@@ -17,6 +17,7 @@ export const inspectMessageItem = (id: number): MenuItem<never> => ({
   viewOptions: { subject: { kind: 'message', id } },
 })
 
+/** Returns the menu of an in-flight message. Empty once it has arrived. */
 export function messageItems(view: EtcdView, id: number): readonly MenuItem<EtcdAction>[] {
   const message = view.messages.find(m => m.id === id)
   if (message === undefined) return []

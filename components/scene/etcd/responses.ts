@@ -65,9 +65,11 @@ export function isOutdated(request: RequestView, served: Pick<EtcdView['served']
   return served.can ? ['unknown', 'failed', 'local'].includes(responseKind(request)) : request.outcome === 'ok'
 }
 
+/** A client's most recently sent or answered requests, oldest first. */
 export const latestRequests = ({ requests }: ClientView, count: number) =>
   requests.toSorted((a, b) => lastActivityAt(a) - lastActivityAt(b) || a.id - b.id).slice(-count)
 
+/** The latest request of the highlighted clients (those named in `focus`), or of all clients if none is highlighted. */
 export function latestClientRequest(
   { clients }: EtcdView,
   focus?: readonly string[] | null,

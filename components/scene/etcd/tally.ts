@@ -93,6 +93,7 @@ function partitionSideName(view: EtcdView, member: MemberView): string {
   return reachable.every(isLocal) && !unreachable.some(isLocal) ? member.site : member.name
 }
 
+/** The running voters that have a two-way link to a member, itself included. */
 function reachableVoters(view: EtcdView, member: MemberView): MemberView[] {
   const cutOffNames = view.links
     .filter(link => link.kind === 'member' && link.cut !== 'none')

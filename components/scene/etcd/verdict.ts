@@ -8,8 +8,10 @@ import { areLinked } from '../topology/labels.ts'
 import { etcdRecovery, isSiteLost, repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 import { clientConsequences, isSplitBrain } from './responses.ts'
 
+/** A shorter outage is reported without its duration. */
 const MIN_TIMED_OUTAGE_MICROS = 100_000
 
+/** @param at the instant of the view, µs */
 export function verdictOf(view: EtcdView, at: number): Verdict {
   if (isSplitBrain(view))
     return { tone: 'bad', headline: 'Deux clusters acceptent des écritures', remedy: 'Éteignez l’un des deux.' }

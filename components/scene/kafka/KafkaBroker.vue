@@ -22,6 +22,7 @@ const { broker, box, columns, isCompact, hasLogLabels, detail } = defineProps<{
   columns: Readonly<Record<string, readonly RecordColumn[]>>
   /** Logs go under the name instead of beside it. */
   isCompact: boolean
+  /** Each log has a line of text under it. */
   hasLogLabels: boolean
   /** Adds offsets, record numbers and the broker's state. */
   detail: boolean

@@ -18,6 +18,7 @@ const {
   r?: number
   tone?: Tone
   leader?: boolean
+  /** A member without a vote has a dotted ring. */
   learner?: boolean
   lost?: boolean
   highlight?: boolean

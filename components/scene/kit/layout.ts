@@ -19,6 +19,7 @@ export interface LinkEnds {
 }
 
 export interface LinkPlace {
+  /** In order from `from` to `to`. */
   readonly points: readonly Point[]
   readonly middle: Point
   readonly label?: Point & { readonly anchor: 'start' | 'middle' | 'end'; readonly width?: number }
@@ -106,6 +107,7 @@ export function grid(box: Box, count: number, columns = count, gap = 0): Box[] {
   }))
 }
 
+/** The point at `share` (0 to 1) of a polyline's length. */
 export function pointAlong(points: readonly Point[], share: number): Point {
   const lengths = points.slice(1).map((to, i) => Math.hypot(to.x - points[i].x, to.y - points[i].y))
   let remainingLength = Math.max(0, share) * lengths.reduce((sum, length) => sum + length, 0)

@@ -2,7 +2,9 @@
 import type { MessageMode } from '../message-filter.ts'
 
 export interface SceneProps {
+  /** Time of the view, µs. */
   readonly at: number
+  /** Whether elements open menus. */
   readonly interactive: boolean
   /** Names of the elements to highlight in gold while playback is paused on a caption. Null otherwise. */
   readonly focus?: readonly string[] | null

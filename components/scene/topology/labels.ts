@@ -23,6 +23,7 @@ export const isSlowed = ({ roundTrip, normal }: AnyLink) => normal !== undefined
 export const blockedDirection = ({ cut, from, to }: AnyLink) =>
   cut === 'forward' ? [from, to] : cut === 'backward' ? [to, from] : null
 
+/** Returns the link's visible label, which may be empty. */
 export function linkLabel(link: AnyLink): string {
   if (isCut(link)) return 'coupé'
   if (isSaturated(link)) return 'saturé'
