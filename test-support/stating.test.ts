@@ -31,3 +31,10 @@ it('checks the message of an error', () => {
   expect(fail).toThrow(errorStating('seed', 'manque'))
   expect(fail).not.toThrow(errorStating('seed', 'vide'))
 })
+
+it('skips what an ellipsis stands for, and nothing else', () => {
+  const text = '1 voix sur 13. Rétablissez A, sinon isolez B.'
+  expect(text).toEqual(stating('…', 'rétablissez', 'A', 'sinon', '…'))
+  expect(text).not.toEqual(stating('…', 'rétablissez', 'A'))
+  expect(text).not.toEqual(stating('…', 3, '…'))
+})

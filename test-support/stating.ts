@@ -8,7 +8,7 @@ const UNLISTED_FACT = /[\d«»]|(?<![\p{L}’])[A-E](?![\p{L}’])/u
 
 /**
  * For `toEqual`. Matches a text that has these names, numbers and key words in this order, and no other number, quoted
- * name or site. A lower-case fact also matches at the start of a sentence.
+ * name or site. A lower-case fact also matches at the start of a sentence. '…' stands for any text.
  */
 export function stating(...facts: readonly Fact[]): unknown {
   return {
@@ -24,6 +24,7 @@ export const errorStating = (...facts: readonly Fact[]) =>
 
 function states(text: string, [fact, ...laterFacts]: readonly Fact[]): boolean {
   if (fact === undefined) return !UNLISTED_FACT.test(text)
+  if (fact === '…') return [...text.matchAll(/^|(?<= )|$/g)].some(({ index }) => states(text.slice(index), laterFacts))
   return [...text.matchAll(patternOf(fact))].some(
     ({ 0: match, index }) =>
       !UNLISTED_FACT.test(text.slice(0, index)) && states(text.slice(index + match.length), laterFacts),

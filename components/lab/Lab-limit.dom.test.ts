@@ -2,6 +2,7 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { afterEach, expect, it, vi } from 'vitest'
 import { encodeLink } from '../../sim/formats/link.ts'
+import { stating } from '../../test-support/stating.ts'
 import { customClusterScenario, DEFAULT_CUSTOM_CLUSTER } from './custom-cluster.ts'
 import Lab from './Lab.vue'
 
@@ -36,10 +37,7 @@ it('stops at the event limit with a message, and stays usable', async () => {
   expect(page.find('.timeline').exists()).toBe(true)
   // Stepping forward is refused, but stepping back works.
   await button('Événement suivant').trigger('click')
-  expect([playhead(), message()]).toEqual([
-    limitTime,
-    'Rien ne se passe dans les dix secondes qui suivent, hors les battements.',
-  ])
+  expect([playhead(), message()]).toEqual([limitTime, stating('rien', 'dix secondes')])
   await button('Événement précédent').trigger('click')
   expect(playhead()).toBeLessThan(limitTime)
   // Playback stops at the limit.

@@ -4,6 +4,7 @@ import { SECOND } from '../../sim/kernel/time.ts'
 import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
 import { frozenStart } from '../../test-support/explore/frozen.ts'
 import { drawPicture } from '../../test-support/explore/picture.ts'
+import { stating } from '../../test-support/stating.ts'
 import { forecastRecovery } from '../stage/recovery-forecast.ts'
 import { verdictText } from '../stage/verdict-text.ts'
 
@@ -24,52 +25,42 @@ async function play(id: string, cue: number, steps: string) {
 }
 
 it.each([
-  ['cloud-third-site', 2, 'lose-site B, 5', 'Rétablissez A, B et le lien B–C, sinon'],
+  ['cloud-third-site', 2, 'lose-site B, 5', ['…', 'rétablissez', 'A', 'B', 'B–C', 'sinon', '…']],
   [
     'cloud-third-site',
     0,
     'lose-site A, lose-site B, lose-site C, 1',
-    'Rétablissez A, B et C, sinon isolez A, B et C et',
+    ['…', 'rétablissez', 'A', 'B', 'C', 'sinon', 'isolez', 'A', 'B', 'C', '…'],
   ],
   // m1 was already stopped, but cannot restart without its site.
-  ['shop-follower-then-leader', 3, 'lose-site A, 5', 'Rétablissez A, sinon'],
+  ['shop-follower-then-leader', 3, 'lose-site A, 5', ['…', 'rétablissez', 'A', 'sinon', '…']],
   // The cut link fences the former cluster.
-  ['shop-force-new-cluster', 4, 'lose-site B, 1', 'Rétablissez B, sinon'],
-  ['shop-force-new-cluster', 4, 'lose-site B, restore-site A, 5', 'est leader, mais attention : 1 écriture perdue.'],
-  ['shop-member-replaced', 3, 'lose-site B, 1, restore-site B, 5', 'Tout va bien'],
-  ['shop-two-one', 0, 'cut A B, write kubectl, 10', 'de kubectl sans réponse. Rétablissez le lien A–B.'],
-  ['shop-two-one', 4, 'lose-site B, 10', 'Rétablissez B et le lien A–B.'],
-  ['split-brain', 4, 'write c1, 10', 'Dirigez c1 vers m3.'],
-  ['shop-split-brain', 0, 'cut A B, 5', 'de leur côté. Rétablissez le lien A–B.'],
-  ['shop-split-brain', 0, 'write kubectl B, 0.001, cut A B, 0.1, heal A B, 6', 'de kubectl B sans réponse.'],
-  ['kafka-two-two', 0, 'lose-site B, 20', 'b1 attend b3, qu’aucun contrôleur ne peut écarter. Rétablissez B.'],
-  ['kafka-two-two', 0, 'cut A Clients, 5', 'b1, le leader, est injoignable. Rétablissez le lien A–Clients.'],
+  ['shop-force-new-cluster', 4, 'lose-site B, 1', ['…', 'rétablissez', 'B', 'sinon', '…']],
+  ['shop-force-new-cluster', 4, 'lose-site B, restore-site A, 5', ['…', 'est leader', 1, 'perdue', '…']],
+  ['shop-member-replaced', 3, 'lose-site B, 1, restore-site B, 5', ['…', 'tout va bien', '…']],
+  ['shop-two-one', 0, 'cut A B, write kubectl, 10', ['…', 'kubectl', 'sans réponse', 'rétablissez', 'A–B']],
+  ['shop-two-one', 4, 'lose-site B, 10', ['…', 'rétablissez', 'B', 'A–B']],
+  ['split-brain', 4, 'write c1, 10', ['…', 'dirigez', 'c1', 'm3']],
+  ['shop-split-brain', 0, 'cut A B, 5', ['…', 'de leur côté', 'rétablissez', 'A–B']],
   [
-    'kafka-three-sites',
+    'shop-split-brain',
     0,
-    'cut B C, lose-site A, 20',
-    '1 contrôleur sur 3, il en faut 2. Rétablissez A et le lien B–C',
+    'write kubectl B, 0.001, cut A B, 0.1, heal A B, 6',
+    ['…', 'kubectl', 'B', 'sans réponse', '…'],
   ],
+  ['kafka-two-two', 0, 'lose-site B, 20', ['…', 'b1', 'attend', 'b3', 'écarter', 'rétablissez', 'B']],
+  ['kafka-two-two', 0, 'cut A Clients, 5', ['…', 'b1', 'injoignable', 'rétablissez', 'A–Clients']],
+  ['kafka-three-sites', 0, 'cut B C, lose-site A, 20', ['…', 1, 3, 2, 'rétablissez', 'A', 'B–C', '…']],
   // Only B has the current copies.
-  ['kafka-third-controller', 0, 'lose-site A, 60, lose-site B, 20', 'Rétablissez A et B, sinon'],
+  ['kafka-third-controller', 0, 'lose-site A, 60, lose-site B, 20', ['…', 'rétablissez', 'A', 'B', 'sinon', '…']],
   // The election comes after more than a minute.
-  ['es-tiebreaker', 1, 'lose-site A, 0.1', 'Attendez'],
-  ['es-tiebreaker', 3, 'cut B C, 90', '1 voix sur 3, il en faut 2. Rétablissez A et le lien B–C'],
-  [
-    'es-no-tiebreaker',
-    0,
-    'cut A B, 90',
-    'cB ne peut pas écrire : son site est coupé du master. Rétablissez le lien A–B.',
-  ],
-  [
-    'edge-probe',
-    0,
-    'cut n1 n2, 8, lose-site n2, 3',
-    'sa base est périmée : ce qu’il confirme sera perdu au retour de n2.',
-  ],
-  ['edge-store', 0, 'lose-site Magasin, lose-site Siège, 3', 'Rétablissez Magasin et Siège.'],
-])('%s, cue %i, %s: %s', async (id, cue, steps, text) => {
-  expect((await play(id, cue, steps)).banner).toContain(text)
+  ['es-tiebreaker', 1, 'lose-site A, 0.1', ['…', 'attendez', '…']],
+  ['es-tiebreaker', 3, 'cut B C, 90', ['…', 1, 3, 2, 'rétablissez', 'A', 'B–C', '…']],
+  ['es-no-tiebreaker', 0, 'cut A B, 90', ['…', 'cB', 'ne peut pas écrire', 'coupé', 'rétablissez', 'A–B']],
+  ['edge-probe', 0, 'cut n1 n2, 8, lose-site n2, 3', ['…', 'périmée', 'perdu', 'n2', '…']],
+  ['edge-store', 0, 'lose-site Magasin, lose-site Siège, 3', ['…', 'rétablissez', 'Magasin', 'Siège']],
+])('%s, cue %i, %s: %j', async (id, cue, steps, facts) => {
+  expect((await play(id, cue, steps)).banner).toEqual(stating(...facts))
 })
 
 it.each([

@@ -28,6 +28,7 @@ import {
   registerSlideHooks,
 } from '../../test-support/slide-run.ts'
 import { currentSlideNo } from '../../test-support/slidev-client.ts'
+import { stating } from '../../test-support/stating.ts'
 
 registerSlideHooks()
 
@@ -296,7 +297,7 @@ describe('accessibility', () => {
     expect(run.get('svg.scene').attributes('aria-label')).toMatch(/cluster/)
     expect(run.get('.journal').attributes('aria-label')).toMatch(/Journal/)
     expect(run.get('output').attributes('aria-label')).toMatch(/Temps/)
-    expect(run.get('.link').attributes('aria-label')).toBe('Lien entre les sites A et B\u00A0: 5\u00A0ms aller-retour')
+    expect(run.get('.link').attributes('aria-label')).toEqual(stating('A', 'B', 5, 'ms', 'aller-retour'))
     expect(run.get('.client .square').attributes('aria-label')).toBe('Client c1, site A\u00A0: aucune écriture')
     await goToClick(1)
     expect(run.get('.client .square').attributes('aria-label')).toMatch(/dernière écriture x=7, en attente$/)

@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
+import { stating } from '../../test-support/stating.ts'
 import { formatProblem, readDeck, type SourceSlide } from '../build/deck.ts'
 import { formatTable } from './outline.ts'
 import { countWords } from '../../components/speaker/click-durations.ts'
@@ -92,7 +93,7 @@ describe('the minutes', () => {
     delete withoutMinutes.frontmatter.minutes
     expect(problemsOf(withoutMinutes, slide())).toEqual(['pages/x.md:10: il manque « minutes »'])
     expect(problemsOf(slide({ minutes: 'deux' }), slide())).toEqual([
-      'pages/x.md:11: « minutes » n’est pas un nombre : "deux"',
+      stating('pages/x.md:11', 'minutes', 'nombre', 'deux'),
     ])
     expect(problemsOf(slide({ minutes: 0.123 }), slide({ minutes: 50.877 }))[0]).toContain('nombre entier de secondes')
   })
@@ -126,7 +127,7 @@ describe('routeAlias', () => {
   it('cannot be among the aliases of another slide', () => {
     expect(
       problemsOf(slide({ minutes: 1, routeAlias: 'quorum' }), slide({ minutes: 50, aliases: ['voix', 'quorum'] })),
-    ).toEqual([expect.stringContaining('pages/x.md:12: « quorum »')])
+    ).toEqual([stating('pages/x.md:12', 'quorum', '…')])
   })
 
   it.each([42, '27', 'Élection', 'deux/sites', 'labo'])('rejects %j', routeAlias => {
@@ -142,7 +143,7 @@ describe('routeAlias', () => {
         slide({ minutes: 1, routeAlias: 'quorum' }, { title: 'Un' }),
         slide({ minutes: 50, routeAlias: 'quorum' }),
       ),
-    ).toEqual(['pages/x.md:12: « quorum » est déjà l’adresse de « Un »'])
+    ).toEqual([stating('pages/x.md:12', 'quorum', 'déjà', 'Un')])
     expect(runningOrder([slide({ routeAlias: 'quorum' })], catalogue, FULL_LENGTH).rows[0].address).toBe('quorum')
   })
 })

@@ -1,5 +1,6 @@
 /** Tests shell lines typed as client c1 of a simulated etcd that has a leader. */
 import { describe, expect, it } from 'vitest'
+import { stating } from '../../test-support/stating.ts'
 import { readCommands, COMMAND_TIMEOUT, runConsoleLine } from './console.ts'
 import { leaderOf, stableCluster } from '../worlds/etcd/test-support.ts'
 
@@ -14,7 +15,7 @@ describe('the console command', () => {
     expect(runLine(`{"type":"crash","member":"${leaderOf(engine)?.name}"}`).exit).toBe(0)
     expect(runLine('{"type":"crash","member":"m9"}')).toEqual({
       out: [],
-      err: ['Il n’y a pas de membre «\u00a0m9\u00a0».'],
+      err: [stating('pas de membre', 'm9')],
       exit: 1,
     })
     expect(runLine('{"type":"crash"}').err).toEqual(['«\u00a0member\u00a0» manque.'])

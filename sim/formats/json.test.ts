@@ -24,7 +24,7 @@ it('counts the same values and depth as the parsed data has', () => {
       for (let i = 0; i < levels; i++) value = i % 2 === 0 ? [value] : { 'a': value, '["': '\\' }
       const { values, depth } = measure(value)
       const json = JSON.stringify(value, null, indent)
-      expect(validateJsonLimits(json, values)).toBe(depth > 16 ? 'il est imbriqué à plus de 16 niveaux' : null)
+      expect(validateJsonLimits(json, values)).toEqual(depth > 16 ? stating('imbriqué', 16) : null)
       if (depth <= 16) expect(validateJsonLimits(json, values - 1)).toContain('valeurs')
     }),
     { seed: 1, numRuns: 300 },
@@ -47,6 +47,6 @@ it('makes the CLI reject deep nesting without parsing it', () => {
   writeFileSync(file, '['.repeat(1_000_000))
   const { stderr, status } = spawnSync(process.execPath, ['sim/cli.ts', 'run', file], { encoding: 'utf8' })
   rmSync(folder, { recursive: true })
-  expect(stderr).toBe(`« ${file} » ne se lit pas : il est imbriqué à plus de 16 niveaux.\n`)
+  expect(stderr).toEqual(stating(file, 'imbriqué', 16))
   expect(status).toBe(2)
 })

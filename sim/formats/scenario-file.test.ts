@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { scenarios } from '../../test-support/scenarios.ts'
+import { stating } from '../../test-support/stating.ts'
 import { readScenario } from './scenario-file.ts'
 import { openShared, readTrace, verifyTrace } from './trace-file.ts'
 import { loadWorld } from '../run/worlds.ts'
@@ -79,23 +80,19 @@ describe('a scenario written by hand', () => {
   })
 
   it.each([
-    ['"seed": 4', '"seed": "quatre"', 'ligne 5, colonne 3 : « seed » est un nombre entier'],
-    ['"seed": 4', '"seed": "1,500"', 'ligne 5, colonne 3 : « seed » est un nombre entier'],
-    ['"seed": 4,', '', 'ligne 1, colonne 1 : « seed » manque'],
-    ['"latency": 300', '"latency": 0.5', 'ligne 18, colonne 9 : « links.0.latency » est un nombre entier de µs'],
-    ['"3.6"', '"2.3"', 'n’est pas une version d’etcd connue ici'],
-    ['"preVote": true', '"preVote": "peut-être"', '« settings.preVote » est vrai ou faux'],
-    ['"plus"', '"puls"', '« story.1.puls » n’est pas un champ connu'],
-    [
-      '"type": "crash"',
-      '"type": "crash", "force": 1',
-      'ligne 59, colonne 26 : « story.1.act.force » n’est pas un champ connu',
-    ],
-    ['"crash"', '"reboot"', '« type » n’est pas une action connue'],
-    ['"world": "etcd"', '"world": "zookeeper"', 'ligne 4, colonne 3 : Monde inconnu'],
-  ])('replacing %s with %s gives an error with its position', async (from, to, errorMessage) => {
+    ['"seed": 4', '"seed": "quatre"', [5, 3, 'seed', 'nombre', 'entier', '…']],
+    ['"seed": 4', '"seed": "1,500"', [5, 3, 'seed', 'nombre', 'entier', '…']],
+    ['"seed": 4,', '', [1, 1, 'seed', 'manque', '…']],
+    ['"latency": 300', '"latency": 0.5', [18, 9, 'links.0.latency', 'nombre', 'entier', 'µs', '…']],
+    ['"3.6"', '"2.3"', ['…', 'version', 'connue', '…']],
+    ['"preVote": true', '"preVote": "peut-être"', ['…', 'settings.preVote', 'vrai ou faux', '…']],
+    ['"plus"', '"puls"', ['…', 'story.1.puls', 'champ connu', '…']],
+    ['"type": "crash"', '"type": "crash", "force": 1', [59, 26, 'story.1.act.force', 'champ connu', '…']],
+    ['"crash"', '"reboot"', ['…', 'type', 'action connue', '…']],
+    ['"world": "etcd"', '"world": "zookeeper"', [4, 3, 'inconnu', '…']],
+  ])('replacing %s with %s gives an error with its position', async (from, to, facts) => {
     expect(validJson).toContain(from)
-    expect(await errorOf(validJson.replace(from, to))).toContain(errorMessage)
+    expect(await errorOf(validJson.replace(from, to))).toEqual(stating(...facts))
   })
 
   it('ignores case in bet answers and enum values', async () => {

@@ -217,7 +217,7 @@ describe('regression cases: rejects', () => {
   it('a cyclic or oversized scenario', () => {
     const cyclic: Record<string, unknown> = { ...election }
     cyclic.description = cyclic
-    expect(validateForWorld(etcd, cyclic)).toMatch(/est imbriqué à plus de 16 niveaux$/)
+    expect(validateForWorld(etcd, cyclic)).toEqual(stating('…', 'imbriqué', 16))
     expect(validateForWorld(etcd, { ...election, story: new Array(200_000).fill({ cue: 'x' }) })).toEqual(
       stating('plus de', 100_000),
     )

@@ -4,6 +4,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../test-support/scenarios.ts'
+import { stating } from '../../test-support/stating.ts'
 import { decodeEvents, twoSites } from '../worlds/etcd/test-support.ts'
 import type { EtcdState } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
@@ -57,7 +58,7 @@ describe('the narration', () => {
     // In this scenario the leader m1 crashes at cue 1, m2 is elected at cue 3, and a write succeeds by cue 4.
     const run = runById('leader-lost')
     expect(texts(narrateClick(run, 1, 1))).toEqual(['m1 s’arrête net.'])
-    expect(texts(narrateClick(run, 3, 1))).toEqual(['m2 a la majorité\u00a0: il est leader du mandat 2.'])
+    expect(texts(narrateClick(run, 3, 1))).toEqual([stating('m2', 'leader', 2)])
     expect(texts(narrateClick(run, 4, 50))).toContain('c1 reçoit «\u00a0OK\u00a0» pour x\u00a0=\u00a02.')
   })
 

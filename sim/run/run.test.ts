@@ -6,6 +6,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { countForSuite, sampleForSuite } from '../../test-support/amount.ts'
 import { scenariosOfWorld } from '../../test-support/scenarios.ts'
+import { errorStating } from '../../test-support/stating.ts'
 import { decodeEvents, twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { hashOf, checkpointOf } from '../kernel/trace.ts'
@@ -132,8 +133,7 @@ describe('a scenario’s steps', () => {
   it('has no cue beyond its last', () => {
     const run = openEtcdRun(scenarioWith({ cue: 'a', delay: 1000 }))
     expect(cueInstant(run, 0)).toBe(1000)
-    for (const cue of [-1, 1])
-      expect(() => cueInstant(run, cue)).toThrow(`Scénario « test » : il n’y a pas de repère ${cue}.`)
+    for (const cue of [-1, 1]) expect(() => cueInstant(run, cue)).toThrow(errorStating('test', 'repère', cue))
   })
 
   it('is not played further than asked for', () => {

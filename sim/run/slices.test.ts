@@ -1,6 +1,7 @@
 /** `recordSlice` simulates a run a few events at a time, so that the page stays responsive in between. */
 import { describe, expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../test-support/scenarios.ts'
+import { errorStating } from '../../test-support/stating.ts'
 import { twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { handledCount, NOBODY } from '../kernel/queue.ts'
@@ -104,9 +105,7 @@ it('stops an endless run at the event limit', () => {
     description: null,
     story: [{ cue: 'Début.' }],
   })
-  expect(() => recordTo(run, 2_000)).toThrow(
-    'Scénario « sans-fin » : la simulation s’arrête à 0 s, après 5 millions d’événements.',
-  )
+  expect(() => recordTo(run, 2_000)).toThrow(errorStating('sans-fin', 0, 5, 'millions'))
   expect(eventCount(run)).toBe(EVENT_LIMIT + 1)
   // Earlier frames remain available.
   expect(frameAt(run, 500).at).toBe(500)

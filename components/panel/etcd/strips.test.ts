@@ -4,6 +4,7 @@
 import { describe, expect, it } from 'vitest'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { startCluster } from '../../../test-support/cluster.ts'
+import { stating } from '../../../test-support/stating.ts'
 import { shortenCommand } from './console-strip.ts'
 import { briefQuorum, quorumOf } from './quorum.ts'
 
@@ -32,9 +33,9 @@ describe('briefQuorum', () => {
 
   it('lists the voters and the number of missing votes', () => {
     const cluster = startCluster()
-    expect(summary(cluster.view())).toEqual(['3 voix sur 3 : c’est la majorité', 'm1✓ m2✓ m3✓', false])
+    expect(summary(cluster.view())).toEqual([stating(3, 3, 'majorité'), 'm1✓ m2✓ m3✓', false])
     for (const member of ['m1', 'm2']) cluster.act({ type: 'crash', member })
-    expect(summary(cluster.view())).toEqual(['1 voix sur 3 : il en manque 1', 'm1✕ m2✕ m3✓', true])
+    expect(summary(cluster.view())).toEqual([stating(1, 3, 'manque', 1), 'm1✕ m2✕ m3✓', true])
   })
 
   it('includes a member whose addition was just rejected', () => {
@@ -58,6 +59,6 @@ describe('briefQuorum', () => {
         },
       ],
     }
-    expect(summary({ ...view, clients: [refused] })).toEqual(['2 voix sur 4 : il en manque 1', 'm1✓ m2✓ m3✕ m4✕', true])
+    expect(summary({ ...view, clients: [refused] })).toEqual([stating(2, 4, 'manque', 1), 'm1✓ m2✓ m3✕ m4✕', true])
   })
 })

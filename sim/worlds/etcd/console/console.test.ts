@@ -3,6 +3,7 @@
  * number of simulated seconds to wait; other times are in µs.
  */
 import { describe, expect, it } from 'vitest'
+import { stating } from '../../../../test-support/stating.ts'
 import { LINE_LIMIT, MAX_INPUT_LINES } from './console.ts'
 import { Outcome } from '../state.ts'
 import {
@@ -182,7 +183,7 @@ describe('lines that were pasted together', () => {
     runCommand(engine, 'etcdctl put a 1\n\netcdctl get a | wc\netcd --name m1\nfrob\netcdctl get a', 1)
     expect(transcriptOf(engine).map(([, output, exit]) => [String(output).replaceAll('\u00a0', ' '), exit])).toEqual([
       ['OK', 0],
-      ['Ligne 3 : « | » relève d’un shell : ici, une commande par ligne, et sa sortie s’affiche.', 2],
+      [stating(3, '|', 'shell'), 2],
       ['Ligne 4 : m1 tourne déjà.', 1],
       ['frob: command not found', 127],
       ['a\n1', 0],

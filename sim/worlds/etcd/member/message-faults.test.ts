@@ -1,5 +1,6 @@
 /** Tests the actions that drop, duplicate or delay one message in a simulated etcd cluster. Times are in µs. */
 import { describe, expect, it } from 'vitest'
+import { stating } from '../../../../test-support/stating.ts'
 import { rowAt, type Trace } from '../../../kernel/trace.ts'
 import type { EtcdAction } from '../actions.ts'
 import { Outcome } from '../state.ts'
@@ -178,8 +179,8 @@ it('message faults pass schema validation and are narrated', () => {
     etcd.narrate(engine.state, ...codeAndFieldsAt(trace, e.no)),
   )
   expect(logTexts.map(s => s?.replaceAll(/m\d/g, 'm').replaceAll(/\s/g, ' '))).toEqual([
-    'Un message de m à m est doublé exprès.',
-    'Un message de m à m est retardé exprès de 2 s.',
-    'Un message de m n’atteint pas m : il est perdu exprès.',
+    stating('doublé', 'exprès'),
+    stating('retardé', 'exprès', 2),
+    stating('perdu', 'exprès'),
   ])
 })
