@@ -16,12 +16,19 @@ const REPLICAS = 5
 function generateDump(nodeCount: number, format: string): string {
   const workers = Array.from({ length: nodeCount - 3 }, (_, i) => `n${i}`)
   const env = Array.from({ length: 20 }, (_, i) => ({ name: `SETTING_${i}`, value: 'x'.repeat(40) }))
-  const containers = [{ env, resources: { requests: { cpu: '200m', memory: '512Mi' } } }]
+  const resources = { requests: { cpu: '200m', memory: '512Mi' } }
   // Pods go to the workers in turn. One workload in five is spread over zones, and one in ten is a StatefulSet.
+  // Each has a Service, and calls the StatefulSet before it.
   const workloads = Array.from({ length: (nodeCount * PODS_PER_NODE) / REPLICAS }, (_, i) => {
     const nodes = Array.from({ length: REPLICAS }, (_, pod) => workers[(i * REPLICAS + pod) % workers.length])
+    const containers = [{ env: [...env, { name: 'DB_URL', value: `db://w${i - (i % 10)}:5432/app` }], resources }]
+    const service = {
+      kind: 'Service',
+      metadata: { namespace: 'production', name: `w${i}` },
+      spec: { selector: { app: `w${i}` } },
+    }
     const spec = { containers, ...(i % 5 === 1 && spreadOverZones(`w${i}`)) }
-    return createWorkload(i % 10 === 0 ? 'StatefulSet' : 'Deployment', `w${i}`, nodes, spec)
+    return [service, ...createWorkload(i % 10 === 0 ? 'StatefulSet' : 'Deployment', `w${i}`, nodes, spec)]
   })
   const items = [
     // `true` makes the node a control plane.

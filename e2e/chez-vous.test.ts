@@ -116,8 +116,8 @@ it('audits a table of unlabelled nodes and the form, on a phone', async () => {
     await click('Placer')
   }
   await summary.getByRole('heading', { name: 'Sans Metz' }).waitFor()
-  await page.getByLabel('répartiteur de charge').selectOption('Brest')
-  await summary.getByText('répartiteur perdu').waitFor()
+  await page.getByLabel('load balancer').selectOption('Brest')
+  await summary.getByText('load balancer perdu').waitFor()
 
   await click('Sans cluster')
   await page.getByLabel('Control planes, site 2').fill('2')

@@ -40,7 +40,8 @@ const USAGE = `usage: ${COMMAND_PREFIX} list
        ${COMMAND_PREFIX} console <id or file> [--at MS] [--client NAME]
        ${COMMAND_PREFIX} audit <files, folder or -> [--json] [--site-label LABEL] [--site SITE=NODE,NODE]
            [--etcd stacked|managed|SITE,SITE] [--load-balancer redundant|SITE] [--failover none|control-plane|all]
-           [--storage-survives] [--namespace NAME] [--acknowledge NAMESPACE/NAME[@SITE][=OUTCOME]]
+           [--storage-survives] [--storage-class CLASS=redundant|SITE]
+           [--namespace NAME] [--acknowledge NAMESPACE/NAME[@SITE][=OUTCOME]]
        ${COMMAND_PREFIX} failover --runs N [--pre-vote true|false] [--json]
        ${COMMAND_PREFIX} fuzz [--world NAME] --seeds A..B --seconds S [--json]`
 
@@ -138,7 +139,7 @@ async function playUntil(name: string, untilMs: number | undefined): Promise<Eng
   return seek(run, untilMs === undefined ? playStory(run) : untilMs * 1_000) as Engine<EtcdState>
 }
 
-/** Exit code 1 means that the cluster does not survive, so every error exits with 2. */
+/** Exit code 1 means that the audit found something, so every error exits with 2. */
 async function audit(args: string[]): Promise<void> {
   try {
     const { values, positionals } = parseArgs({
@@ -152,6 +153,7 @@ async function audit(args: string[]): Promise<void> {
         'load-balancer': { type: 'string' },
         'failover': { type: 'string' },
         'storage-survives': { type: 'boolean' },
+        'storage-class': { type: 'string', multiple: true },
         'namespace': { type: 'string', short: 'n', multiple: true },
         'acknowledge': { type: 'string', multiple: true },
       },

@@ -4,7 +4,7 @@ import { computed, ref, watch } from 'vue'
 import { labelOf, listSiteLabels } from '../../composables/audit/presentation.ts'
 import type { Answers, Setup } from '../../sim/audit/types.ts'
 
-const { setup } = defineProps<{ setup: Setup; sites: readonly string[] }>()
+const { setup } = defineProps<{ setup: Setup; sites: readonly string[]; storageClasses: readonly string[] }>()
 const emit = defineEmits<{ answer: [changes: Answers] }>()
 
 /** '' lets the audit infer it from the cluster. */
@@ -13,7 +13,8 @@ const etcdSites = ref('')
 const siteLabel = ref('')
 const loadBalancer = ref('')
 const failover = ref<Answers['failover']>('none')
-const storageSurvives = ref(false)
+/** By storage class. A class that has no answer is absent or empty. */
+const storageSites = ref<Record<string, string>>({})
 const nameFilter = ref('')
 const siteToAssign = ref('')
 /** An empty site leaves it to the label. Edited locally, so that a render does not erase what is being typed. */
@@ -30,12 +31,20 @@ function submit(): void {
     siteLabel: siteLabel.value || undefined,
     loadBalancer: loadBalancer.value || undefined,
     failover: failover.value,
-    storageSurvives: storageSurvives.value,
+    storageClasses: Object.fromEntries(Object.entries(storageSites.value).filter(([, site]) => site)),
     sites: Object.fromEntries(nodeSites.value.map(({ name, site }) => [name, site])),
   })
 }
-watch(siteLabel, () => (loadBalancer.value = ''))
-watch([siteLabel, etcdLocation, loadBalancer, failover, storageSurvives], submit)
+
+function answerStorage(name: string, { target }: Event): void {
+  storageSites.value = { ...storageSites.value, [name]: (target as HTMLSelectElement).value }
+}
+
+watch(siteLabel, () => {
+  loadBalancer.value = ''
+  storageSites.value = {}
+})
+watch([siteLabel, etcdLocation, loadBalancer, failover, storageSites], submit)
 
 function assignListedNodes(): void {
   for (const node of listedNodes.value) node.site = siteToAssign.value
@@ -66,7 +75,7 @@ function assignListedNodes(): void {
       <input v-model="etcdSites" placeholder="A, A, B" @change="submit" />
     </label>
     <label class="audit-field">
-      Où est le répartiteur de charge de l’API ?
+      Où est le load balancer de l’API ?
       <select v-model="loadBalancer">
         <option value="">Je ne sais pas</option>
         <option value="redundant">Sur plusieurs sites</option>
@@ -82,7 +91,14 @@ function assignListedNodes(): void {
       </select>
     </label>
     <template v-if="!setup.cluster.form">
-      <label><input v-model="storageSurvives" type="checkbox" />Le stockage partagé survit à la perte d’un site</label>
+      <label v-for="name in storageClasses" :key="name" class="audit-field">
+        Où sont les données du stockage « {{ name }} » ?
+        <select :value="storageSites[name] ?? ''" @change="answerStorage(name, $event)">
+          <option value="">Je ne sais pas</option>
+          <option value="redundant">Elles survivent à chaque site</option>
+          <option v-for="site in sites" :key="site" :value="site">Seulement à {{ site }}</option>
+        </select>
+      </label>
       <details :open="hasUnlabelledNodes">
         <summary>Sur quel site est chaque nœud ?</summary>
         <form class="assign" @submit.prevent="assignListedNodes">

@@ -2,7 +2,7 @@
 /** Takes kubectl's output, pasted or as files. The text is kept if it is unreadable, and erased once it is read. */
 import { ref, useTemplateRef } from 'vue'
 import { chosenFiles } from '../../composables/audit/dump-files.ts'
-import { DUMP_COMMAND, LIMITS, TABLE_COMMAND } from '../../composables/audit/presentation.ts'
+import { DUMP_COMMAND, LIMITS, OPTIONAL_KINDS, TABLE_COMMAND } from '../../composables/audit/presentation.ts'
 import type { DumpFile } from '../../sim/audit/input/read-files.ts'
 
 const { load } = defineProps<{ load: (files: readonly DumpFile[]) => Promise<boolean> }>()
@@ -43,6 +43,12 @@ function openFiles(): void {
     <code class="audit-command"
       ><template v-for="part in DUMP_COMMAND.split(/(?<=,)/)" :key="part">{{ part }}<wbr /></template
     ></code>
+    <small>
+      À ajouter à cette liste
+      <template v-for="(kinds, product, i) in OPTIONAL_KINDS" :key="product"
+        >{{ i > 0 ? ', ' : '' }}avec {{ product }} : <code>{{ kinds }}</code></template
+      >.
+    </small>
     <!-- Spell checkers may send the text to a server, and autocomplete saves it with the session. -->
     <textarea
       v-model="text"

@@ -25,15 +25,24 @@ const isInputOpen = ref(true)
 const namespace = ref('')
 /** Kept from the last report, so that the questions do not lose their choices during a simulation. */
 const sites = ref<string[]>([])
+const storageClasses = ref<readonly string[]>([])
+/** It heads the printed page. A dump rarely has it, so it can be changed. */
+const clusterName = ref('')
 
 const namespaces = computed(() => [...new Set(setup.value?.cluster.workloads.map(each => each.namespace))].sort())
 const shownReport = computed(
-  () => report.value && keepNamespaces(report.value, namespace.value ? [namespace.value] : []),
+  () =>
+    report.value &&
+    keepNamespaces(
+      { ...report.value, clusterName: clusterName.value || undefined },
+      namespace.value ? [namespace.value] : [],
+    ),
 )
 
 watch(report, value => {
   if (value === null) return
   sites.value = [...new Set(value.zones.map(({ zone }) => zone))].sort()
+  storageClasses.value = value.storageClasses
   // The form stays open while the result waits for an answer.
   if (value.zones.length === 0 || value.zones.some(({ api }) => api === 'unknown')) isInputOpen.value = true
 })
@@ -53,7 +62,14 @@ async function loadCluster(source: ClusterSource): Promise<boolean> {
   namespace.value = ''
   const isRead = await load(source)
   isInputOpen.value = !isRead
+  clusterName.value = setup.value?.cluster.name ?? ''
+  storageClasses.value = []
   return isRead
+}
+
+function showQuestions(): void {
+  isInputOpen.value = true
+  scrollTo(0, 0)
 }
 
 function loadDump(files: readonly DumpFile[]): Promise<boolean> {
@@ -91,13 +107,20 @@ async function loadDroppedFiles(event: DragEvent): Promise<void> {
         </section>
         <section v-if="setup" class="audit-card">
           <h2>Ce que kubectl ne dit pas</h2>
-          <AuditAnswers :setup="setup" :sites="sites" @answer="updateAnswers" />
+          <AuditAnswers :setup="setup" :sites="sites" :storage-classes="storageClasses" @answer="updateAnswers" />
         </section>
       </div>
     </details>
     <AuditProgress v-if="!selection" :worker="worker" />
     <template v-if="setup && shownReport">
       <AuditSummary :report="shownReport" :cluster="setup.cluster" :source-kind="sourceKind" @show="selection = $event">
+        <label class="audit-row screen-only">
+          Nom du cluster
+          <input v-model.trim="clusterName" class="name" maxlength="63" autocomplete="off" />
+        </label>
+        <button v-if="storageClasses.length > 0" type="button" class="screen-only" @click="showQuestions">
+          Répondre sur le stockage
+        </button>
         <label v-if="namespaces.length > 1" class="audit-row screen-only">
           Namespace
           <select v-model="namespace">
@@ -113,3 +136,8 @@ async function loadDroppedFiles(event: DragEvent): Promise<void> {
 </template>
 
 <style src="./audit.css"></style>
+<style scoped>
+.name {
+  width: 11em;
+}
+</style>

@@ -35,6 +35,11 @@ const stepSeconds = computed(() => {
   const steps = results.value.flatMap(result => result.replay.steps)
   return [...new Set(steps.map(step => step.secondsSinceLoss))].sort((a, b) => a - b)
 })
+/** The fixes change the control plane and the replacement of pods, which say nothing to a product's own quorum. */
+const offersFixes = computed(() => {
+  const { replay, zoneReport } = withoutFixes.value ?? {}
+  return replay?.world === 'platform' || (replay?.world === 'members' && zoneReport?.api === 'down')
+})
 const lastStepIndex = computed(() => stepSeconds.value.length - 1)
 const secondsSinceLoss = computed(() => stepSeconds.value[stepIndex.value] ?? -1)
 const clockText = computed(() =>
@@ -80,7 +85,7 @@ onMounted(async () => {
         <h2 id="audit-replay-title">{{ selection.application?.name ?? 'L’API' }} sans le site {{ selection.site }}</h2>
         <button type="button" @click="dialog?.close()">Fermer</button>
       </header>
-      <div v-if="withoutFixes?.replay.world === 'platform'" class="audit-row" role="group" aria-label="Remèdes">
+      <div v-if="offersFixes" class="audit-row" role="group" aria-label="Remèdes">
         <strong>Essayer un remède :</strong>
         <label v-for="(label, fix) in FIX_LABELS" :key="fix"
           ><input v-model="fixes" type="checkbox" :value="fix" />{{ label }}</label

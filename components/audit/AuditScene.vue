@@ -5,10 +5,11 @@
  */
 import { computed, ref } from 'vue'
 import { useMediaQuery } from '@vueuse/core'
-import { API_LABELS, isSameWorkload, tallyOutcomes } from '../../composables/audit/presentation.ts'
+import { API_LABELS, isSameWorkload, listCells, tallyOutcomes } from '../../composables/audit/presentation.ts'
 import { BREAKPOINTS } from '../../composables/breakpoints.ts'
-import type { Replay, WorkloadId, ZoneReport } from '../../sim/audit/types.ts'
+import type { MembersView, Replay, WorkloadId, ZoneReport } from '../../sim/audit/types.ts'
 import { useRenderer } from '../stage/worlds.ts'
+import AuditMembers from './AuditMembers.vue'
 import AuditVerdict from './AuditVerdict.vue'
 
 const { replay, zoneReport, secondsSinceLoss, application } = defineProps<{
@@ -23,7 +24,7 @@ const MICROS_PER_SECOND = 1_000_000
 
 const hasRendererFailed = ref(false)
 const renderer = useRenderer(
-  () => replay.world,
+  () => (replay.world === 'members' ? undefined : replay.world),
   () => (hasRendererFailed.value = true),
 )
 const portrait = useMediaQuery(BREAKPOINTS.portrait)
@@ -36,7 +37,8 @@ const line = computed(() => zoneReport.applications.find(each => isSameWorkload(
 <template>
   <section class="audit-card" :aria-label="title">
     <h3>{{ title }}</h3>
-    <div v-if="renderer" :class="{ landscape: !portrait, tall: replay.world !== 'platform' }">
+    <AuditMembers v-if="replay.world === 'members'" :view="step.view as MembersView" />
+    <div v-else-if="renderer" :class="{ landscape: !portrait, tall: replay.world !== 'platform' }">
       <component
         :is="renderer.scene"
         :view="step.view"
@@ -56,7 +58,7 @@ const line = computed(() => zoneReport.applications.find(each => isSameWorkload(
       <strong>{{ API_LABELS[zoneReport.api] }}.</strong> {{ zoneReport.apiReason }}
     </p>
     <p class="audit-row">
-      <AuditVerdict v-for="tally in tallyOutcomes(zoneReport.applications)" :key="tally.outcome" :line="tally" />
+      <AuditVerdict v-for="tally in tallyOutcomes(listCells(zoneReport))" :key="tally.outcome" :line="tally" />
     </p>
   </section>
 </template>

@@ -1,7 +1,17 @@
 <script setup lang="ts">
-/** The audit's first page: one sentence, the applications at risk against the sites, and the fixes that change most. */
+/** The audit's first page: what was found for each site, the applications at risk, and what to do first. */
 import { computed } from 'vue'
-import { brokenText, headlineOf, listFixes, scopeText, tableOf } from '../../composables/audit/presentation.ts'
+import {
+  brokenText,
+  clusterTitle,
+  listFixes,
+  listHeadlines,
+  OUTCOME_LABELS,
+  OUTCOMES,
+  scopeText,
+  tableOf,
+  unseenText,
+} from '../../composables/audit/presentation.ts'
 import type { ReportSelection, ClusterSource } from '../../composables/audit/tasks.ts'
 import { plural } from '../../composables/plural.ts'
 import type { Cluster, Report } from '../../sim/audit/types.ts'
@@ -9,6 +19,7 @@ import { saveFile } from '../share/save.ts'
 import AuditFold from './AuditFold.vue'
 import AuditRemedy from './AuditRemedy.vue'
 import AuditTable from './AuditTable.vue'
+import AuditVerdict from './AuditVerdict.vue'
 
 const { report } = defineProps<{ report: Report; cluster: Cluster; sourceKind: ClusterSource['kind'] }>()
 const emit = defineEmits<{ show: [selection: ReportSelection] }>()
@@ -23,7 +34,7 @@ const folds = computed(() => {
   const otherRows = atRisk.slice(MAX_ROWS)
   return [
     { rows: otherRows, label: plural(otherRows.length, 'autre application à risque', 'autres applications à risque') },
-    { rows: holding, label: plural(holding.length, 'application tient', 'applications tiennent') },
+    { rows: holding, label: `Aucun arrêt trouvé : ${holding.length}` },
     { rows: platform, label: `Plateforme : ${platform.length}` },
   ].filter(({ rows }) => rows.length > 0)
 })
@@ -39,14 +50,20 @@ const download = () =>
 
 <template>
   <section class="audit-stack" aria-label="Synthèse">
-    <h2 class="audit-headline">{{ headlineOf(report) }}</h2>
-    <header class="audit-row">
-      <p class="scope">
-        <mark>{{ SOURCE_LABELS[sourceKind] }}</mark>
-        {{ plural(cluster.nodes.length, 'nœud', 'nœuds') }}, {{ scopeText(report) }} · {{ today }}
-      </p>
-      <slot />
-    </header>
+    <p class="scope">
+      <mark>{{ clusterTitle(report) ?? SOURCE_LABELS[sourceKind] }}</mark>
+      {{ plural(cluster.nodes.length, 'nœud', 'nœuds') }}, {{ scopeText(report) }} · {{ today }}
+    </p>
+    <h2 class="headlines">
+      <span v-for="headline in listHeadlines(report)" :key="headline">{{ headline }}</span>
+    </h2>
+    <p>{{ unseenText(report) }}</p>
+    <div class="audit-row screen-only"><slot /></div>
+    <ul class="audit-row legend" aria-label="Légende">
+      <li v-for="outcome in OUTCOMES" :key="outcome">
+        <AuditVerdict :line="{ outcome, summary: OUTCOME_LABELS[outcome] }" />
+      </li>
+    </ul>
     <AuditTable
       v-if="table.atRisk.length > 0"
       :zones="table.columns"
@@ -97,6 +114,15 @@ const download = () =>
 .scope,
 .notes {
   color: var(--ink-soft);
+}
+.headlines span {
+  display: block;
+  margin-bottom: 0.2em;
+  font-size: clamp(1em, 2.3vw, 1.35em);
+}
+.legend {
+  gap: 2px 0.9em;
+  font-size: 0.875em;
 }
 .folds {
   column-gap: 28px;

@@ -5,8 +5,8 @@ import { useMediaQuery } from '@vueuse/core'
 import { qualifiedName } from '../../composables/audit/presentation.ts'
 import { BREAKPOINTS } from '../../composables/breakpoints.ts'
 import type { ReportSelection } from '../../composables/audit/tasks.ts'
-import type { Row } from '../../sim/audit/summary.ts'
-import type { ApplicationReport, ZoneReport } from '../../sim/audit/types.ts'
+import type { Cell, Row } from '../../sim/audit/table.ts'
+import type { ZoneReport } from '../../sim/audit/types.ts'
 import AuditVerdict from './AuditVerdict.vue'
 
 const { zones } = defineProps<{ zones: readonly ZoneReport[]; rows: readonly Row[] }>()
@@ -20,8 +20,8 @@ const hasHeader = computed(() => zones.length <= MAX_COLUMNS[isPhone.value ? 'ph
 /** As in the scenes, colours follow the alphabetical order of the sites. */
 const colourOf = (site: string) => `var(--site-${'ab'[zones.filter(({ zone }) => zone < site).length] ?? 'c'})`
 
-function show(line: ApplicationReport, { zone, siteLabel }: ZoneReport): void {
-  emit('show', { site: zone, siteLabel, application: line.kind === 'API' ? undefined : line })
+function show(line: Cell, { zone, siteLabel }: ZoneReport): void {
+  emit('show', { site: zone, siteLabel, application: line.kind === 'API' ? undefined : line.subject })
 }
 </script>
 
@@ -65,7 +65,7 @@ table {
   table-layout: fixed;
 }
 thead td {
-  width: 42%;
+  width: 30%;
 }
 tbody tr {
   border-bottom: 1.5px solid var(--rule);
@@ -132,6 +132,9 @@ button:hover strong {
 @media print {
   table {
     font-size: 1em;
+  }
+  table td button[type] {
+    min-height: 0;
   }
 }
 </style>

@@ -38,10 +38,8 @@ export const tasks = {
   audit: auditCluster,
   replay({ setup, site, siteLabel, application }: ReportSelection & { setup: Setup }, onProgress: OnProgress) {
     const labelledSetup = withSiteLabel(setup, siteLabel)
-    return {
-      zoneReport: auditSite(labelledSetup, site, onProgress),
-      replay: replayLoss(labelledSetup, site, application),
-    }
+    const zoneReport = auditSite(labelledSetup, site, onProgress)
+    return { zoneReport, replay: replayLoss(labelledSetup, site, application, zoneReport) }
   },
 }
 

@@ -1,30 +1,48 @@
 /**
- * Groups workloads into applications. A known product is judged on the votes, the copies and the primary that outlive
- * the site, and its workloads take that verdict. Any other workload is an application by itself.
+ * Judges applications. A known product is judged on the votes, the copies and the primary that outlive the site, and a
+ * split set on all its pods. Their workloads take that verdict. Any other workload is an application by itself.
  */
 import { plural } from '../kernel/plural.ts'
 import { majorityOf } from '../worlds/platform/rules.ts'
 import { CAVEATS, caveatsWhere, type Caveat } from './caveats.ts'
 import { groupBy } from './group-by.ts'
-import type { Product } from './products.ts'
-import { isEssential, matches } from './traits.ts'
-import type { ApplicationReport, ReadyPod, Verdict, Workload, WorkloadId, WorkloadReport } from './types.ts'
-import { countBySiteText, durationText, isStopped, keyOf, lossText, summaryOf } from './wording.ts'
-import { appendCaveats, type AssessedWorkload, type PodCounts } from './workload-report.ts'
+import { LONGHORN_DRIVER, type Product } from './products.ts'
+import { applicationIdOf, isEssential, matches, productOf } from './traits.ts'
+import type { ApplicationReport, ReadyPod, Verdict, Workload, WorkloadReport } from './types.ts'
+import {
+  countBySiteText,
+  doubtText,
+  durationText,
+  isSameWorkload,
+  isStopped,
+  keyOf,
+  lossText,
+  summaryOf,
+} from './wording.ts'
+import { appendCaveats, sum, type AssessedWorkload } from './workload-report.ts'
 
 export interface ApplicationContext {
   readonly siteOfPod: (pod: ReadyPod) => string
   readonly site: string
   /** Why nothing can act through the API, if that is so. */
   readonly controlPlaneObstacle?: 'api' | 'controllers'
-  readonly storageSurvives: boolean
+  /** Whether the user said that the storage system of this member survives. */
+  readonly isVouchedFor: (member: Workload) => boolean
   /** Every workload of the cluster, among which operators are looked for. */
   readonly all: Members
+}
+
+export interface AssessedApplication {
+  readonly members: Members
+  readonly application: ApplicationReport
+  /** In the order of `members`. */
+  readonly workloads: readonly WorkloadReport[]
 }
 
 interface Finding extends Omit<Verdict, 'caveats'> {
   readonly summary: string
   readonly caveats?: readonly Caveat[]
+  readonly assumption?: string
   /** An outage that its own pods do not show. */
   readonly outageSeconds?: number
 }
@@ -32,47 +50,41 @@ interface Finding extends Omit<Verdict, 'caveats'> {
 type Members = readonly AssessedWorkload[]
 
 /** These are about replacing pods, as are those with `onlyIfPodsLost`: surviving members do not care. */
-const REPLACEMENT_CAVEATS: readonly Caveat[] = ['order', 'partial', 'mismatch']
-
-function productOf({ membership }: Workload): Product | undefined {
-  return membership?.product.voters || membership?.product.copies ? membership.product : undefined
-}
-
-export function applicationIdOf(workload: Workload): WorkloadId {
-  const { namespace, kind, name, membership } = workload
-  return {
-    namespace,
-    kind: productOf(workload)?.name ?? kind,
-    name: productOf(workload) ? membership!.installation : name,
-  }
-}
+const REPLACEMENT_CAVEATS: readonly Caveat[] = ['order', 'partial', 'mismatch', 'longhorn-policy']
 
 export const groupApplications = (workloads: Members) => [
   ...groupBy(workloads, ({ workload }) => keyOf(applicationIdOf(workload))).values(),
 ]
 
-export function toApplication(report: WorkloadReport, isPlatform: boolean, unit = ['pod', 'pods']): ApplicationReport {
-  const { namespace, kind, name, desired, outcome, cause, caveats, reason } = report
-  const description = `${kind} : ${plural(desired, unit[0], unit[1])}`
+export function toApplication(report: WorkloadReport, isPlatform: boolean, description: string): ApplicationReport {
+  const { namespace, kind, name, outcome, cause, caveats, reason } = report
   return { namespace, kind, name, isPlatform, description, outcome, cause, caveats, reason, summary: summaryOf(report) }
 }
 
-export function assessApplication(
-  members: Members,
-  context: ApplicationContext,
-): { application: ApplicationReport; workloads: WorkloadReport[] } {
-  const [{ workload, report }] = members
+export function assessApplication(members: Members, context: ApplicationContext): AssessedApplication {
+  const [{ workload, report, setReport }] = members
   const product = productOf(workload)
-  if (product === undefined)
-    return { application: toApplication(report, workload.role !== 'application'), workloads: [report] }
-  const { summary, outageSeconds = 0, ...verdict } = judge(product, members, context)
+  if (product === undefined) {
+    const whole = setReport ?? report
+    const sites = countBySiteText(podsOf(members).map(context.siteOfPod))
+    const description = `${plural(whole.desired, 'pod', 'pods')}${sites && ` (${sites})`}`
+    const { outcome, cause, caveats, reason, outageSeconds } = whole
+    return {
+      members,
+      application: toApplication(whole, workload.role !== 'application', description),
+      workloads: members.map(member => ({ ...member.report, outcome, cause, caveats, reason, outageSeconds })),
+    }
+  }
+  const { summary, assumption, outageSeconds = 0, ...verdict } = judge(product, members, context)
   const description = describe(product, members, context)
   return {
+    members,
     application: {
       ...applicationIdOf(workload),
       isPlatform: product.csiDriver !== undefined,
       description,
       summary,
+      assumption,
       ...verdict,
     },
     workloads: members.map(({ report: member, counts }) => ({
@@ -92,8 +104,6 @@ export function assessApplication(
 const votersOf = (members: Members) => members.filter(({ workload }) => workload.membership?.isVoter)
 const copiesOf = (members: Members) => members.filter(({ workload }) => workload.membership?.holdsData)
 const podsOf = (members: Members) => members.flatMap(({ workload }) => workload.pods)
-export const sum = (members: Members, key: keyof PodCounts) =>
-  members.reduce((total, { counts }) => total + counts[key], 0)
 
 function judge(product: Product, members: Members, context: ApplicationContext): Finding & Verdict {
   const [voters, copies] = [votersOf(members), copiesOf(members)]
@@ -128,35 +138,59 @@ function judge(product: Product, members: Members, context: ApplicationContext):
     }
   // If no member is known to hold the data, any may.
   const losesCopies = copies.length > 0 ? copiesLeft < sum(copies, 'before') : hasLosses
+  const setting = losesCopies ? product.ifAnyCopyLost : undefined
+  const assumption = setting && losesOneCopyOfThree(product, copies, context) ? CAVEATS[setting].assumption : undefined
+  const isSettled = assumption || (setting === 'storage' && context.isVouchedFor(members[0].workload))
   const caveats = [
     ...new Set([
       ...(finding.caveats ?? []),
-      ...(losesCopies ? [product.ifAnyCopyLost] : []),
+      ...(isSettled ? [] : [setting]),
       ...(losesCopies && sum(copies, 'atEnd') < majorityOf(sum(counted, 'desired')) ? [product.ifMostCopiesLost] : []),
       // Its voters run elsewhere, as with Kafka and a separate ZooKeeper.
-      ...caveatsWhere({ quorum: product.voters !== undefined && voters.length === 0 }),
+      ...caveatsWhere({
+        quorum:
+          product.voters !== undefined &&
+          voters.length === 0 &&
+          findNamedVoters(product, members, context.all).length === 0,
+      }),
       ...memberCaveats.filter(caveat => !CAVEATS[caveat].onlyIfPodsLost && !REPLACEMENT_CAVEATS.includes(caveat)),
     ]),
-  ].filter((caveat): caveat is Caveat => caveat !== undefined && !(caveat === 'storage' && context.storageSurvives))
+  ].filter(caveat => caveat !== undefined)
   const reason = `${lossText(members.map(({ report }) => report))} ${finding.reason}`.trim()
   const lacksPlacement = caveats.includes('no-site') || caveats.includes('no-pods')
-  if (isStopped(finding) && !lacksPlacement) return { ...finding, reason, caveats: [] }
+  if (isStopped(finding) && !lacksPlacement) {
+    // These two decide whether tainting the lost nodes is enough, and whether it is needed.
+    const open = memberCaveats.filter(
+      each => finding.cause === 'fencing' && ['storage', 'longhorn-policy'].includes(each),
+    )
+    return { ...finding, reason: appendCaveats(reason, open), caveats: open }
+  }
   const isUnknown = caveats.some(caveat => CAVEATS[caveat].makesOutcomeUnknown)
   if (isUnknown)
     return {
       outcome: 'unknown',
       cause: 'not-modelled',
-      summary: 'non évalué',
+      summary: `non évalué : ${CAVEATS[caveats.find(caveat => CAVEATS[caveat].makesOutcomeUnknown)!].short}`,
       caveats,
       reason: appendCaveats('Non évalué.', caveats),
     }
-  const doubt = caveats.map(caveat => CAVEATS[caveat].short).find(Boolean) ?? 'sous condition'
+  const storageClasses = [...new Set(members.flatMap(({ report }) => report.storageClasses ?? []))]
+  const doubt = caveats.length > 0 && doubtText(caveats[0], storageClasses)
   return {
     ...finding,
-    ...(caveats.length > 0 && { outcome: 'conditional' as const, summary: `${finding.summary}, ${doubt}` }),
+    ...(doubt && { outcome: 'conditional' as const, summary: hasLosses ? `${finding.summary}, ${doubt}` : doubt }),
     caveats,
-    reason: appendCaveats(reason, caveats),
+    assumption,
+    reason: appendCaveats(assumption ? `${reason} Hypothèse : ${assumption}.` : reason, caveats),
   }
+}
+
+/** The layout that these products recommend: copies on three sites, of which the lost one has a single member. */
+function losesOneCopyOfThree({ minCopyNodes }: Product, copies: Members, { site, siteOfPod }: ApplicationContext) {
+  const pods = podsOf(copies)
+  // Such a product counts nodes, whatever the number of its daemons on each.
+  const lost = new Set(pods.filter(pod => siteOfPod(pod) === site).map(pod => (minCopyNodes ? pod.node : pod)))
+  return new Set(pods.map(siteOfPod)).size >= 3 && lost.size === 1
 }
 
 /** If too few members are left: whether enough of them return by themselves, after a person acts, or never. */
@@ -164,10 +198,12 @@ function checkCount(group: Members, needed: number, loss: Omit<Finding, 'outcome
   if (sum(group, 'before') < needed || sum(group, 'afterLoss') >= needed) return undefined
   const finding = group.some(({ report }) => report.cause === 'storage-down') ? STORAGE_DOWN : loss
   if (sum(group, 'atEnd') >= needed) return { ...RESTART, cause: finding.cause }
-  const mayLackVolumes = group.some(({ report }) => report.caveats.includes('storage'))
-  return { ...finding, outcome: sum(group, 'afterFencing') >= needed && !mayLackVolumes ? 'manual' : 'down' }
+  if (sum(group, 'afterFencing') < needed) return { ...finding, outcome: 'down' }
+  // Copies that return once their nodes are tainted were not lost.
+  return { ...finding, ...(finding.cause === 'copies' && AWAITS_FENCING), outcome: 'manual' }
 }
 
+const AWAITS_FENCING = { cause: 'fencing', summary: 'attend une intervention' } as const
 const STORAGE_DOWN = {
   cause: 'storage-down',
   summary: 'stockage arrêté',
@@ -198,8 +234,20 @@ function checkCopies({ minCopyNodes = 0 }: Product, copies: Members, { site, sit
   })
 }
 
-/** Only a namespace's sole installation is taken for the one that these members use. */
-function findExternalVoters({ externalVoters }: Product, [{ workload: member }]: Members, all: Members): Members {
+/** The installation of the voting product that these members name in their settings. */
+function findNamedVoters({ externalVoters }: Product, members: Members, all: Members): Members {
+  const named = members
+    .flatMap(({ workload }) => workload.links ?? [])
+    .flatMap(link => link.backends.map(i => all[i].workload))
+    .find(workload => externalVoters !== undefined && productOf(workload)?.name === externalVoters)
+  return named ? all.filter(({ workload }) => isSameWorkload(applicationIdOf(workload), named.application)) : []
+}
+
+/** If the members name none, only a namespace's sole installation is taken for the one that they use. */
+function findExternalVoters(product: Product, members: Members, all: Members): Members {
+  const [{ externalVoters }, [{ workload: member }]] = [product, members]
+  const named = findNamedVoters(product, members, all)
+  if (named.length > 0) return named
   const installations = groupApplications(
     all.filter(
       ({ workload }) => workload.namespace === member.namespace && productOf(workload)?.name === externalVoters,
@@ -216,11 +264,23 @@ function checkQuorum(product: Product, members: Members, context: ApplicationCon
   if (total === 0 || left >= needed) return undefined
   if (left === sum(voters, 'before'))
     return { outcome: 'conditional', cause: 'unready', summary: 'déjà sans quorum', reason: 'N’a déjà plus de quorum.' }
-  const reason = `Il reste ${left} voix sur ${total}${isExternal ? ` au ${product.externalVoters} de son namespace` : ''}, il en faut ${needed}.`
+  const reason = `Il reste ${left} voix sur ${total}${isExternal ? ` au ${product.externalVoters} ${applicationIdOf(voters[0].workload).name}` : ''}, il en faut ${needed}.`
   const loss = { cause: product.quorumCause ?? 'quorum', summary: `quorum perdu : ${left} sur ${total}`, reason }
   // If the quorum is already lost, the loss of the site only makes it worse.
   const finding = checkCount(voters, needed, loss) ?? { ...loss, outcome: 'down' }
-  if (product.promotedBy !== 'voters' || !isStopped(finding)) return finding
+  if (!isStopped(finding)) return finding
+  const listedCount = Math.max(...voters.map(({ workload }) => workload.listedVoterCount ?? 0))
+  const isTie = 2 * left === total
+  const mayKeepMajority =
+    listedCount > total
+      ? left + listedCount - total >= majorityOf(listedCount)
+      : isTie && listedCount === 0 && product.hasOutsideArbitrators
+  if (mayKeepMajority && finding.cause !== 'storage-down')
+    return { ...loss, outcome: 'conditional', summary: `${left} sur ${total}`, caveats: ['outside-voter'] }
+  if (product.promotedBy !== 'voters' && finding.outcome === 'manual' && voters.some(mayLoseAllReplicas))
+    return { ...finding, outcome: 'down', reason: `${finding.reason} ${UNPLACED_REPLICAS_TEXT}` }
+  if (product.promotedBy !== 'voters')
+    return isTie ? { ...finding, reason: appendCaveats(finding.reason, ['outside-voter']) } : finding
   const keepsPrimary = !mayLosePrimary(members, context)
   return {
     outcome: keepsPrimary ? 'degraded' : 'manual',
@@ -229,6 +289,14 @@ function checkQuorum(product: Product, members: Members, context: ApplicationCon
     reason: `${reason} ${keepsPrimary ? 'Le primaire reste en service.' : 'Si le primaire est sur ce site, rien ne le remplace.'}`,
   }
 }
+
+/** A voter returns only with its own data, and Longhorn may keep all the replicas of a volume on one site. */
+const mayLoseAllReplicas = ({ workload, report }: AssessedWorkload) =>
+  report.caveats.includes('storage') &&
+  workload.pods.some(pod => pod.volumes.some(volume => volume.csiDriver === LONGHORN_DRIVER))
+
+const UNPLACED_REPLICAS_TEXT =
+  'Une intervention ne ramène les membres perdus que si Longhorn a une copie de leurs volumes ailleurs : l’export ne le montre pas.'
 
 /** If no label shows the primary, it may be any copy. */
 function mayLosePrimary(members: Members, { site, siteOfPod }: ApplicationContext): boolean {
@@ -244,7 +312,9 @@ function checkPrimary(product: Product, members: Members, context: ApplicationCo
     const reason = 'Sans API, Patroni rétrograde son primaire, sauf avec failsafe_mode si tous ses membres répondent.'
     return { outcome: 'manual', cause: 'api', summary: 'lecture seule sans API', reason }
   }
-  if (promotedBy === undefined || !mayLosePrimary(members, context)) return undefined
+  if (promotedBy === undefined) return undefined
+  const operators = context.all.filter(({ workload }) => matches(product.operator, workload.traits))
+  if (!mayLosePrimary(members, context)) return checkIsolation(product, members, operators, context)
   const noFailover = {
     outcome: 'manual',
     reason: 'Le primaire est perdu, et rien ne promeut un réplica : plus d’écritures.',
@@ -255,7 +325,6 @@ function checkPrimary(product: Product, members: Members, context: ApplicationCo
       cause: obstacle,
       summary: obstacle === 'api' ? 'pas de bascule sans API' : 'pas de bascule',
     }
-  const operators = context.all.filter(({ workload }) => matches(product.operator, workload.traits))
   const returning = operators.filter(({ counts }) => counts.atEnd > 0)
   if (promotedBy === 'operator' && operators.length > 0 && returning.length === 0)
     return { ...noFailover, cause: 'primary', summary: 'pas de bascule sans opérateur' }
@@ -275,6 +344,24 @@ function checkPrimary(product: Product, members: Members, context: ApplicationCo
       }),
       ...(awaited?.caveats ?? []),
     ],
+  }
+}
+
+function checkIsolation(
+  { stopsIsolatedPrimary }: Product,
+  members: Members,
+  operators: Members,
+  { controlPlaneObstacle }: ApplicationContext,
+): Finding | undefined {
+  const isIsolated = controlPlaneObstacle === 'api' && sum(members, 'afterLoss') < sum(members, 'before')
+  if (!isIsolated || !stopsIsolatedPrimary) return undefined
+  if (operators.some(({ workload }) => matches(stopsIsolatedPrimary.exceptWith, workload.traits))) return undefined
+  return {
+    outcome: 'manual',
+    cause: 'api',
+    summary: 'le primaire, isolé, s’arrête',
+    reason:
+      'Le primaire ne joint plus ni l’API ni certaines instances : il s’arrête de lui-même, sauf si isolationCheck est désactivé ou si l’opérateur est antérieur à la version 1.27.',
   }
 }
 

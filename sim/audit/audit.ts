@@ -3,22 +3,30 @@
  * Each loss is run in several eviction and scheduling orders, and the worst is reported. A caveat flags something that
  * is not modelled and could change a result. The report's fields call a site a `zone`.
  */
+import { plural } from '../kernel/plural.ts'
 import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
-import { assessApplication, groupApplications, toApplication, type ApplicationContext } from './applications.ts'
-import { caveatsWhere } from './caveats.ts'
+import {
+  assessApplication,
+  groupApplications,
+  toApplication,
+  type ApplicationContext,
+  type AssessedApplication,
+} from './applications.ts'
 import { assessControlPlane, auditIsolation } from './control-plane.ts'
 import { findBlockedWorkloads, findInterrupted, findInterruptedWebhooks } from './dependencies.ts'
-import { failoverOf } from './infrastructure.ts'
+import { groupBy } from './group-by.ts'
 import { checkCount, LIMITS } from './input/limits.ts'
-import { listNotes } from './notes.ts'
+import { listNotes, listUnseen } from './notes.ts'
 import { simulateFormProducts } from './product-simulations.ts'
+import { followLinks } from './propagation.ts'
 import { searchOrders } from './search.ts'
 import { countUnplacedNodes, indexSites, listSites, listSiteSetups, nodeNamesOn } from './sites.ts'
 import { compareZones, listFindings } from './summary.ts'
-import type { Report, Setup, Workload, ZoneReport } from './types.ts'
-import { createVolumeAssessor, findStorageOutages } from './volumes.ts'
+import type { Report, Setup, ZoneReport } from './types.ts'
+import { findStorageOutages, isSystemVouchedFor } from './volumes.ts'
 import { isStopped, keyOf, sortWorstFirst } from './wording.ts'
-import { assessWorkload, type AssessedWorkload, type LossContext } from './workload-report.ts'
+import type { AssessedWorkload } from './workload-report.ts'
+import { createWorkloadAssessor } from './workloads.ts'
 
 /** @param onProgress receives the share of the simulations done so far */
 export function auditCluster(setup: Setup, onProgress?: (share: number) => void): Report {
@@ -32,7 +40,11 @@ export function auditCluster(setup: Setup, onProgress?: (share: number) => void)
     workloads.some(({ pods }) => pods.length > 0) &&
     gap !== 'unscoped' &&
     setups.every(each => countUnplacedNodes(each) === 0)
+  const openClasses = [
+    ...new Set(zones.flatMap(zone => zone.workloads.flatMap(each => each.storageClasses ?? []))),
+  ].sort()
   return {
+    clusterName: setup.cluster.name,
     survives: isComplete && listFindings(zones).length === 0,
     isComplete,
     zones: zones.sort(compareZones),
@@ -44,69 +56,32 @@ export function auditCluster(setup: Setup, onProgress?: (share: number) => void)
       // Two sites have only one link.
       return (sites.length > 2 ? sites : sites.slice(0, -1)).map(site => auditIsolation(each, site))
     }),
-    notes: listNotes(setups),
+    storageClasses: [...new Set([...openClasses, ...Object.keys(setup.answers.storageClasses ?? {})])].sort(),
+    unseen: listUnseen(setups[0], openClasses),
+    notes: listNotes(setups, zones),
   }
 }
 
 export function auditSite(setup: Setup, site: string, onProgress?: (share: number) => void): ZoneReport {
-  const { nodes, workloads, database, form, gap } = setup.cluster
-  const { storageSurvives = false, siteLabel = ZONE_LABEL } = setup.answers
+  const { workloads, form } = setup.cluster
+  const { siteLabel = ZONE_LABEL } = setup.answers
   const blocked = findBlockedWorkloads(setup, site)
   const { state, runs } = searchOrders(setup, { site, blocked }, onProgress)
   const { api, apiReason, controlPlane } = assessControlPlane(setup, site, state)
 
   const lostNodes = nodeNamesOn(setup, site)
-  const assessVolume = createVolumeAssessor(setup, lostNodes)
   const [lostDns, lostIngresses] = (['dns', 'ingress'] as const).map(role =>
     findInterrupted(workloads, role, lostNodes),
   )
   // Without an API, no pod is created for a webhook to refuse.
   const webhooks = api === 'down' ? [] : findInterruptedWebhooks(setup, site)
-  const webhookTargets = new Set(webhooks.flatMap(webhook => webhook.possibleTargets))
-  const clusterCaveats = caveatsWhere({
-    'no-site': countUnplacedNodes(setup) > 0,
-    'api-unknown': api === 'unknown',
-    'capacity': !form && nodes.some(node => node.ready && node.nodeFields.allocatable?.cpu === undefined),
-  })
-  function caveatsOf({ caveats, pods, role, kind }: Workload, i: number) {
-    const volumes = pods.flatMap(pod => pod.volumes)
-    const unplacedVolumes = volumes.filter(volume => assessVolume(volume) === 'unknown')
-    const placementCaveats = caveatsWhere({
-      'one-replica': unplacedVolumes.some(volume => volume.hasOneReplica),
-      'storage': unplacedVolumes.length > 0,
-      'moved-volume': failoverOf(setup) !== 'none' && volumes.some(volume => volume.affinity),
-      'dns': lostDns.length > 0 && role !== 'dns',
-      'ingress': lostIngresses.length > 0 && role === 'application',
-      'webhook': webhookTargets.has(i) && !blocked.has(i),
-      // The kubelets keep a DaemonSet's pods as they are, and nothing else is asked of it.
-      'api-down': api === 'down' && kind !== 'DaemonSet',
-      'partial': gap !== undefined && kind !== 'Job' && pods.every(pod => lostNodes.has(pod.node)),
-    })
-    return [...caveats, ...placementCaveats, ...clusterCaveats].filter(
-      caveat => caveat !== 'storage' || !storageSurvives,
-    )
-  }
-  const assessAll = (storageOutages: LossContext['storageOutages']) =>
-    workloads.map((workload, i) =>
-      assessWorkload(
-        workload,
-        runs.map(run => run.results[i]),
-        {
-          caveats: caveatsOf(workload, i),
-          lostNodes,
-          isVolumeLost: volume => assessVolume(volume) === 'lost',
-          storageOutages,
-          blockedBy: blocked.get(i),
-          isOnlySite: lostNodes.size === nodes.length,
-          isDatabase: workload.name === database?.workload,
-        },
-      ),
-    )
+  const results = runs.map(run => run.results)
+  const assessAll = createWorkloadAssessor(setup, { site, api, blocked, results, lostDns, lostIngresses, webhooks })
   const siteByNode = indexSites(setup)
   const contextOf = (all: readonly AssessedWorkload[]): ApplicationContext => ({
     all,
     site,
-    storageSurvives,
+    isVouchedFor: member => isSystemVouchedFor(setup, member),
     siteOfPod: pod => siteByNode.get(pod.node)!,
     controlPlaneObstacle: api === 'down' ? 'api' : controlPlane.cause === 'controllers' ? 'controllers' : undefined,
   })
@@ -120,9 +95,15 @@ export function auditSite(setup: Setup, site: string, onProgress?: (share: numbe
   }
   const stoppedStorage = new Set([...storageOutages.values()].flat().map(keyOf))
   const webhookBackends = webhooks.flatMap(({ backends }) => backends.map(i => workloads[i]))
-  function assessGroup(members: readonly AssessedWorkload[]) {
+  const context = contextOf(all)
+  const applications = followLinks(
+    groupApplications(all).map(members => assessApplication(members, context)),
+    { all, lostNodes, lostDns: lostDns.map(workload => workloads.indexOf(workload)) },
+  )
+  function toLines({ members, application, workloads: reports }: AssessedApplication) {
+    // What is already down is not blamed on the loss, but programs still find it among the workloads.
+    if (members.every(isAlreadyDown)) return { applications: [], reports: members.map(({ report }) => report) }
     const [{ workload, counts }] = members
-    const { application, workloads: reports } = assessApplication(members, contextOf(all))
     const isStorage = workload.membership?.product.csiDriver !== undefined && isStopped(application)
     const dependency = Object.entries({
       'le DNS': lostDns.includes(workload),
@@ -130,12 +111,17 @@ export function auditSite(setup: Setup, site: string, onProgress?: (share: numbe
       'un webhook d’admission': webhookBackends.includes(workload) && counts.afterLoss === 0,
       'le stockage': isStorage || reports.some(report => stoppedStorage.has(keyOf(report))),
     }).find(([, applies]) => applies)?.[0]
-    // What is already down is not blamed on the loss, but programs still find it among the workloads.
-    return members.every(isAlreadyDown)
-      ? { applications: [], reports: members.map(({ report }) => report) }
-      : { applications: [{ ...application, dependency }], reports }
+    const volumes =
+      storageOutages.size > 0 ? members.flatMap(each => each.workload.pods.flatMap(pod => pod.volumes)) : []
+    const providers = volumes.flatMap(volume => storageOutages.get(volume) ?? []).map(outage => outage.provider)
+    const dependsOn = [...groupBy([...(application.dependsOn ?? []), ...providers], keyOf).values()].map(([id]) => id)
+    const names = members.map(each => each.workload.name)
+    return {
+      applications: [{ ...application, dependency, dependsOn, release: workload.release, workloads: names }],
+      reports,
+    }
   }
-  const assessed = groupApplications(all).map(assessGroup)
+  const assessed = applications.map(toLines)
   const formReports = form ? simulateFormProducts(form, site).map(({ report }) => report) : []
   return {
     zone: site,
@@ -145,7 +131,7 @@ export function auditSite(setup: Setup, site: string, onProgress?: (share: numbe
     controlPlane,
     applications: sortWorstFirst([
       ...assessed.flatMap(each => each.applications),
-      ...formReports.map(report => toApplication(report, false, ['machine', 'machines'])),
+      ...formReports.map(report => toApplication(report, false, plural(report.desired, 'machine', 'machines'))),
     ]),
     workloads: sortWorstFirst([...assessed.flatMap(each => each.reports), ...formReports]),
   }

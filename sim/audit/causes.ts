@@ -3,6 +3,8 @@
 export interface CauseText {
   readonly title: string
   readonly remedy?: string
+  /** The remedy as the first page words it, if `remedy` names a setting or a command. */
+  readonly advice?: string
   readonly slide?: string
 }
 
@@ -13,12 +15,13 @@ const CAUSE_TEXTS = {
     slide: 'trois-zones',
   },
   'load-balancer': {
-    title: 'Le répartiteur de charge de l’API tombe avec le site',
-    remedy: 'Doublez le répartiteur de l’API sur un autre site, avec une adresse qui bascule.',
+    title: 'Le load balancer de l’API tombe avec le site',
+    remedy: 'Doublez le load balancer de l’API sur un autre site, avec une adresse qui bascule.',
     slide: 'point-d-entree',
   },
   'controllers': {
     title: 'Il ne reste aucun controller-manager ou aucun scheduler prêt',
+    advice: 'Gardez un control plane complet sur chaque site qui en a un.',
     remedy: 'Gardez un kube-controller-manager et un kube-scheduler prêts sur chaque site du control plane.',
     slide: 'multi-control-plane',
   },
@@ -44,11 +47,13 @@ const CAUSE_TEXTS = {
   },
   'webhook': {
     title: 'Un webhook d’admission en panne refuse les nouveaux pods',
+    advice: 'Répartissez entre les sites le service qui autorise les nouveaux pods.',
     remedy: 'Répartissez les pods du webhook entre les sites, et excluez son namespace de ses règles.',
     slide: 'topologie',
   },
   'cannot-create': {
     title: 'Son contrôleur ne parvient déjà pas à créer de pods',
+    advice: 'Cherchez ce qui refuse déjà ses nouveaux pods, par exemple un quota.',
     remedy:
       'Cherchez ce qui refuse ses pods (quota, admission…) avec kubectl get events -A --field-selector reason=FailedCreate',
   },
@@ -58,16 +63,18 @@ const CAUSE_TEXTS = {
   },
   'volume-zone': {
     title: 'Le volume reste sur le site perdu',
-    remedy: 'Répliquez les données sur l’autre site, par l’application ou par le stockage.',
+    remedy: 'Répliquez les données sur un autre site, par l’application ou par le stockage.',
     slide: 'trois-classes',
   },
   'fencing': {
     title: 'Kubernetes attend la preuve que l’ancien pod est arrêté',
+    advice: 'Prévoyez qui, le jour venu, confirme à Kubernetes que les machines perdues sont éteintes.',
     remedy: 'Prévoyez qui, le jour venu, vérifie que les nœuds sont éteints et leur pose le taint out-of-service.',
     slide: 'trois-classes',
   },
   'spread': {
     title: 'La contrainte de répartition bloque les remplaçants',
+    advice: 'Assouplissez la règle de répartition, qui empêche de remplacer les pods perdus.',
     remedy: 'Assouplissez la répartition : nodeTaintsPolicy à Honor, sans minDomains, ou ScheduleAnyway.',
     slide: 'topologie-remede',
   },
@@ -83,6 +90,7 @@ const CAUSE_TEXTS = {
   },
   'no-node': {
     title: 'Aucun nœud restant ne convient',
+    advice: 'Prévoyez sur un autre site des machines qui acceptent ces pods.',
     remedy: 'Prévoyez sur chaque site des nœuds dont les labels et les taints conviennent.',
     slide: 'trois-classes',
   },
@@ -93,11 +101,13 @@ const CAUSE_TEXTS = {
   },
   'toleration': {
     title: 'Les pods tolèrent un nœud injoignable',
+    advice: 'Limitez le temps que ces pods passent sur une machine injoignable.',
     remedy: 'Limitez la tolérance aux nœuds injoignables avec tolerationSeconds.',
     slide: 'trois-classes',
   },
   'bare-pod': {
     title: 'Aucun contrôleur ne recrée ce pod',
+    advice: 'Faites recréer ces pods automatiquement.',
     remedy: 'Confiez les pods sans contrôleur à un Deployment ou à un StatefulSet.',
     slide: 'trois-classes',
   },
@@ -132,9 +142,10 @@ const CAUSE_TEXTS = {
     remedy: 'Répartissez au moins deux pods entre les sites.',
     slide: 'topologie',
   },
+  'dependency': { title: 'Une application dont elle dépend est touchée' },
   'election': { title: 'Un autre membre prend le relais' },
   'not-modelled': { title: 'Le simulateur ne peut pas conclure' },
-  'none': { title: 'Aucun blocage dans la simulation' },
+  'none': { title: 'Aucun arrêt trouvé' },
 } satisfies Record<string, CauseText>
 
 export type Cause = keyof typeof CAUSE_TEXTS

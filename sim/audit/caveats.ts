@@ -5,8 +5,12 @@
 
 interface CaveatRule {
   readonly text: string
-  /** Replaces « sous condition » in the table. */
-  readonly short?: string
+  /** The fact that would settle it, as the table names it. */
+  readonly short: string
+  /** It is about the replacement of lost pods, so it says nothing against those that are left. */
+  readonly isAboutNewPods?: true
+  /** What is assumed instead, for a product that is spread over three sites and loses one member. */
+  readonly assumption?: string
   /** The caveat matters only if the workload has a pod on the lost site. */
   readonly onlyIfPodsLost?: true
   /** The simulated counts mean nothing, so none is reported. */
@@ -14,37 +18,69 @@ interface CaveatRule {
 }
 
 const RULES = {
-  'no-site': { makesOutcomeUnknown: true, text: 'Le site de certains nœuds est inconnu.' },
-  'no-pods': { makesOutcomeUnknown: true, text: 'Ses pods ou leurs nœuds manquent dans l’export.' },
-  'no-volume': { makesOutcomeUnknown: true, text: 'Ses PV ou ses PVC manquent dans l’export.' },
-  'mismatch': { makesOutcomeUnknown: true, text: 'Le modèle ne reproduit pas son état avant la panne.' },
+  'no-site': {
+    short: 'site de certains nœuds inconnu',
+    makesOutcomeUnknown: true,
+    text: 'Le site de certains nœuds est inconnu.',
+  },
+  'no-pods': {
+    short: 'pods absents de l’export',
+    makesOutcomeUnknown: true,
+    text: 'Ses pods ou leurs nœuds manquent dans l’export.',
+  },
+  'no-volume': {
+    short: 'volumes absents de l’export',
+    makesOutcomeUnknown: true,
+    text: 'Ses PV ou ses PVC manquent dans l’export.',
+  },
+  'mismatch': {
+    short: 'état de départ non reproduit',
+    makesOutcomeUnknown: true,
+    text: 'Le modèle ne reproduit pas son état avant la panne.',
+  },
   'scheduler': {
+    isAboutNewPods: true,
+    short: 'selon son propre placement',
     makesOutcomeUnknown: true,
     onlyIfPodsLost: true,
     text: 'Un autre scheduler, ou un champ nodeName, place ses pods.',
   },
   'owner': {
+    isAboutNewPods: true,
     onlyIfPodsLost: true,
     short: 'selon son opérateur',
     text: 'Le remplacement de ses pods dépend d’un opérateur non simulé.',
   },
   'unreadable': {
+    isAboutNewPods: true,
+    short: 'réglage inconnu de l’audit',
     makesOutcomeUnknown: true,
     onlyIfPodsLost: true,
     text: 'Un champ de ses pods a une valeur que l’audit ne connaît pas.',
   },
   'devices': {
+    isAboutNewPods: true,
+    short: 'selon le matériel libre',
     makesOutcomeUnknown: true,
     onlyIfPodsLost: true,
     text: 'Ses pods demandent du matériel par une ResourceClaim.',
   },
   'selector': {
+    isAboutNewPods: true,
+    short: 'selon ses règles de placement',
     makesOutcomeUnknown: true,
     onlyIfPodsLost: true,
     text: 'Son placement dépend de labels de namespace ou propres à un pod.',
   },
-  'operator': { onlyIfPodsLost: true, text: 'Un opérateur ou un contrôleur externe peut intervenir sur ses pods.' },
+  'operator': {
+    isAboutNewPods: true,
+    short: 'selon son opérateur',
+    onlyIfPodsLost: true,
+    text: 'Un opérateur ou un contrôleur externe peut intervenir sur ses pods.',
+  },
   'mixed': {
+    isAboutNewPods: true,
+    short: 'selon le déploiement en cours',
     onlyIfPodsLost: true,
     text: 'Ses pods diffèrent entre eux ou de leur modèle : un déploiement est-il en cours ?',
   },
@@ -54,14 +90,38 @@ const RULES = {
     text: 'Son propre quorum, ou la bascule de son primaire, reste à vérifier.',
   },
   'local-disk': {
+    isAboutNewPods: true,
+    short: 'si elle se passe du disque du nœud',
     onlyIfPodsLost: true,
     text: 'Ses pods utilisent un dossier du nœud, dont le contenu ne les suit pas.',
   },
-  'capacity': { onlyIfPodsLost: true, text: 'La capacité des nœuds est inconnue.' },
-  'contention': { onlyIfPodsLost: true, text: 'D’autres pods peuvent prendre la place de ses remplaçants.' },
-  'moved-volume': { onlyIfPodsLost: true, text: 'Son volume doit suivre la VM sur l’autre site.' },
-  'no-controller': { text: 'Son contrôleur manque dans l’export : le nombre de pods voulu est déduit.' },
-  'storage': { short: 'selon le stockage', text: 'Rien ne dit que son stockage survit à la perte de ce site.' },
+  'capacity': {
+    isAboutNewPods: true,
+    short: 'selon la place libre',
+    onlyIfPodsLost: true,
+    text: 'La capacité des nœuds est inconnue.',
+  },
+  'contention': {
+    isAboutNewPods: true,
+    short: 'selon la place libre',
+    onlyIfPodsLost: true,
+    text: 'D’autres pods peuvent prendre la place de ses remplaçants.',
+  },
+  'moved-volume': {
+    isAboutNewPods: true,
+    short: 'si son volume suit la VM',
+    onlyIfPodsLost: true,
+    text: 'Son volume doit suivre la VM sur l’autre site.',
+  },
+  'no-controller': {
+    short: 'selon le nombre de pods voulu',
+    text: 'Son contrôleur manque dans l’export : le nombre de pods voulu est déduit.',
+  },
+  'storage': {
+    short: 'selon le stockage',
+    assumption: 'chaque donnée a trois copies, sur trois nœuds',
+    text: 'Rien ne dit que son stockage survit à la perte de ce site.',
+  },
   'one-replica': {
     short: 'volume à une seule copie',
     text: 'Son volume Longhorn n’a qu’une copie, peut-être sur ce site.',
@@ -74,40 +134,86 @@ const RULES = {
     short: 'selon ses clients',
     text: 'Sans son opérateur, le Service du primaire ne suit pas : seuls reviennent les clients qui interrogent les sentinelles.',
   },
-  'preemption': { text: 'La préemption, non simulée, peut évincer des pods au profit de pods prioritaires.' },
-  'order': { text: 'Le résultat varie avec l’ordre des évictions et le choix des nœuds : voici le pire observé.' },
-  'api-unknown': { text: 'Le calcul suppose que l’API survit.' },
-  'api-down': { short: 'doit se passer de l’API', text: 'Ses pods doivent pouvoir se passer de l’API.' },
+  'preemption': {
+    short: 'selon les pods prioritaires',
+    text: 'La préemption, non simulée, peut évincer des pods au profit de pods prioritaires.',
+  },
+  'order': {
+    isAboutNewPods: true,
+    short: 'selon l’ordre des remplacements',
+    text: 'Le résultat varie avec l’ordre des évictions et le choix des nœuds : voici le pire observé.',
+  },
+  'api-unknown': { short: 'si l’API survit', text: 'Le calcul suppose que l’API survit.' },
+  'api-down': { short: 'si elle se passe de l’API', text: 'Ses pods doivent pouvoir se passer de l’API.' },
   'search': {
+    isAboutNewPods: true,
+    short: 'selon l’ordre des remplacements',
     onlyIfPodsLost: true,
     text: 'La recherche est écourtée sur ce grand cluster : un autre ordre des évictions peut donner pire.',
   },
-  'partial': { short: 'export partiel', text: 'Des pods absents de l’export peuvent empêcher son retour.' },
-  'unready': { onlyIfPodsLost: true, text: 'Il lui manque déjà des pods : ses remplaçants peuvent échouer aussi.' },
-  'dns': { short: 'DNS interrompu', text: 'Le DNS du cluster est interrompu.' },
-  'ingress': { short: 'ingress interrompu', text: 'Un ingress est interrompu : ce qu’il publie est injoignable.' },
+  'partial': {
+    isAboutNewPods: true,
+    short: 'export partiel',
+    text: 'Des pods absents de l’export peuvent empêcher son retour.',
+  },
+  'unready': {
+    isAboutNewPods: true,
+    short: 'si ses nouveaux pods démarrent',
+    onlyIfPodsLost: true,
+    text: 'Il lui manque déjà des pods : ses remplaçants peuvent échouer aussi.',
+  },
+  'dns': { short: 'si elle se passe du DNS', text: 'Le DNS du cluster est interrompu.' },
+  'ingress': {
+    short: 'si l’ingress perdu ne la publie pas',
+    text: 'Un ingress est interrompu, et l’export ne montre pas ce qu’il publie.',
+  },
   'webhook': {
+    isAboutNewPods: true,
     onlyIfPodsLost: true,
     short: 'selon un webhook',
     text: 'Un webhook d’admission est en panne : s’il est bloquant, il refuse les remplaçants.',
   },
-  'rejoin': { text: 'Les membres recréés doivent retrouver leur identité et leurs données.' },
+  'rejoin': {
+    short: 'si ses membres se retrouvent',
+    text: 'Les membres recréés doivent retrouver leur identité et leurs données.',
+  },
   'min-isr': {
-    short: 'selon min.insync.replicas',
+    short: 'selon le minimum de copies exigé',
+    assumption: 'chaque topic a trois copies, dont deux suffisent pour écrire',
     text: 'Les écritures dépendent de min.insync.replicas et de l’emplacement des partitions.',
   },
   'queues': {
     short: 'selon le type des files',
+    assumption: 'les files sont des files quorum',
     text: 'Seules tiennent les files quorum dont la majorité des membres est hors de ce site.',
   },
   'synchronous': {
-    short: 'selon la réplication',
+    short: 'si sa réplication est asynchrone',
     text: 'Si les écritures attendent un réplica synchrone ou la majorité des copies, elles se bloquent.',
   },
-  'acks': { text: 'Un message acquitté peut n’exister que sur le site perdu.' },
+  'acks': { short: 'selon les copies acquittées', text: 'Un message acquitté peut n’exister que sur le site perdu.' },
   'awareness': {
-    short: 'selon l’awareness',
+    short: 'si ses copies sont réparties par site',
+    assumption: 'chaque index a un réplica',
     text: 'Sans répartition par zone, toutes les copies d’un shard peuvent être sur ce site.',
+  },
+  'replication': {
+    short: 'selon son facteur de réplication',
+    assumption: 'chaque donnée a trois copies, dont deux suffisent',
+    text: 'Il faut que chaque donnée garde assez de copies hors de ce site.',
+  },
+  'outside-voter': {
+    short: 'arrêt sauf arbitre extérieur',
+    text: 'Seul un votant absent de l’export (arbitre, membre externe) lui garderait la majorité.',
+  },
+  'longhorn-policy': {
+    isAboutNewPods: true,
+    short: 'selon un réglage de Longhorn',
+    text: 'Le réglage node-down-pod-deletion-policy de Longhorn, absent de l’export, peut lui éviter cette attente.',
+  },
+  'dependency': {
+    short: 'selon ce dont elle dépend',
+    text: 'L’export ne dit pas si elle peut s’en passer.',
   },
 } satisfies Record<string, CaveatRule>
 

@@ -1,6 +1,6 @@
 /** Builds small clusters for the audit's tests: a control plane on each of A, B and C, and the workers `a` and `b`. */
 import { auditSite } from './audit.ts'
-import { createNode, createWorkload } from './example.ts'
+import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
 import { importCluster } from './input/import-cluster.ts'
 import { collectObjects } from './input/read-dump.ts'
 import type { Answers, Fix } from './types.ts'
@@ -54,3 +54,22 @@ export const auditWithoutSiteA = (objects: object[], answers?: Answers) =>
 
 export const auditWebWithoutSiteA = (objects: object[], answers?: Answers) =>
   auditWithoutSiteA(objects, answers).workloads.find(report => report.name.startsWith('web'))!
+
+export const service = (name: string, selector: object, spec = {}, namespace = 'production') => ({
+  kind: 'Service',
+  metadata: { namespace, name },
+  spec: { selector, ...spec },
+})
+
+export const withVariables = (variables: Record<string, string>, container = {}) => ({
+  containers: [{ env: Object.entries(variables).map(([name, value]) => ({ name, value })), ...container }],
+})
+
+/** A StatefulSet with one pod on each of `nodes` ('aab'), whose volume stays on the pod's site. */
+export function statefulSet(name: string, nodes: string, image: string, labels = {}, container = {}): object[] {
+  const spec = (i: number) => ({ ...mountClaim(`${name}-${i}`), containers: [{ image, ...container }] })
+  return [
+    ...createWorkload('StatefulSet', name, [...nodes], spec, { labels }),
+    ...[...nodes].flatMap((node, i) => createVolume(`${name}-${i}`, [node.toUpperCase()])),
+  ]
+}

@@ -28,9 +28,14 @@ it('lists findings as they can be acknowledged, which does not change `survives`
   expect(JSON.parse(output)).toMatchObject({ survives: false, unacknowledged: [] })
 })
 
-it.each([{ namespace: ['typo'] }, { 'site-label': 'typo' }, { 'load-balancer': 'typo' }, { acknowledge: ['typo'] }])(
-  'refuses %j and names the option',
-  flags => expect(runAudit(FILES, flags)).rejects.toThrow(`--${Object.keys(flags)[0]}`),
+it.each([
+  { namespace: ['typo'] },
+  { 'site-label': 'typo' },
+  { 'load-balancer': 'typo' },
+  { acknowledge: ['typo'] },
+  { 'storage-class': ['typo=A'] },
+])('refuses %j and names the option', flags =>
+  expect(runAudit(FILES, flags)).rejects.toThrow(`--${Object.keys(flags)[0]}`),
 )
 
 it('reads several files, compressed or not, as one dump', async () => {
@@ -45,3 +50,14 @@ it.each([
 ])('names the file that it cannot read (%#)', (content, message) =>
   expect(runAudit([...FILES, fileOf(content, 'other')], {})).rejects.toThrow(message),
 )
+
+it('skips the unrelated files of a folder, and names them', async () => {
+  const others = [fileOf('replicas: 3', 'values.yaml'), fileOf('{ // comment\n}', 'tsconfig.json')]
+  const { output } = await runAudit([fileOf(JSON.stringify(NODES)), ...others], {})
+  expect(output).toContain('values.yaml, tsconfig.json')
+})
+
+it('advises logging in when kubectl was not authenticated', () =>
+  expect(runAudit([fileOf('error: You must be logged in to the server (Unauthorized)')], {})).rejects.toThrow(
+    'Reconnectez',
+  ))

@@ -1,12 +1,12 @@
 /** `sim audit`: reads a kubectl dump and returns a report on the loss of each site. `sim/cli.ts` does the I/O. */
 import { auditCluster } from './audit.ts'
-import { InputError } from './input/limits.ts'
+import { InputError, OPTIONAL_KINDS } from './input/limits.ts'
 import { toPlainText } from './input/objects.ts'
 import { readCluster, type DumpFile } from './input/read-files.ts'
-import { labelOf, listSiteLabels, listSites, listSiteSetups } from './sites.ts'
+import { countUnplacedNodes, labelOf, listSiteLabels, listSites, listSiteSetups } from './sites.ts'
 import { keepNamespaces, listFindings } from './summary.ts'
 import { formatReport } from './text-report.ts'
-import type { Answers, Cluster, Report } from './types.ts'
+import type { Answers, Cluster, Report, Setup } from './types.ts'
 import { OUTCOMES, qualifiedName } from './wording.ts'
 
 interface Flags {
@@ -17,13 +17,14 @@ interface Flags {
   readonly 'load-balancer'?: string
   readonly 'failover'?: string
   readonly 'storage-survives'?: boolean
+  readonly 'storage-class'?: readonly string[]
   readonly 'namespace'?: readonly string[]
   readonly 'acknowledge'?: readonly string[]
 }
 
 const ACKNOWLEDGEMENT_PATTERN = new RegExp(`^(api|[^@=/]+/[^@=]+)(?:@([^=]+))?(?:=(${OUTCOMES.join('|')}))?$`)
 
-/** `passes` is true if the cluster survives, or if every finding is acknowledged. */
+/** `passes` is true if the input is complete and every listed finding, if any, is acknowledged. */
 export async function runAudit(files: readonly DumpFile[], flags: Flags) {
   const cluster = await readCluster(files)
   const namespaces = splitList(flags.namespace)
@@ -31,13 +32,33 @@ export async function runAudit(files: readonly DumpFile[], flags: Flags) {
   if (unknownNamespace !== undefined)
     throw new InputError(`--namespace : l’export n’a aucune application dans « ${unknownNamespace} ».`)
   const acknowledgements = splitList(flags.acknowledge).map(parseAcknowledgement)
-  const report = keepNamespaces(auditCluster({ cluster, answers: toAnswers(cluster, flags) }), namespaces)
+  const setup = { cluster, answers: toAnswers(cluster, flags) }
+  const report = keepNamespaces(auditCluster(setup), namespaces)
   const unacknowledged = listUnacknowledged(report, acknowledgements)
   const passes = report.isComplete && unacknowledged.length === 0
   if (flags.json) return { passes, output: `${JSON.stringify({ ...report, unacknowledged })}\n` }
   const remainder =
     acknowledgements.length > 0 ? `\nConstats non acquittés : ${unacknowledged.join(', ') || 'aucun'}.\n` : ''
-  return { passes, output: formatReport(report) + remainder }
+  return { passes, output: formatReport(report, listHints(setup, report)) + remainder }
+}
+
+/** The report names no option, because the page shows it too. */
+function listHints(setup: Setup, { zones, storageClasses }: Report): string[] {
+  const { cluster, answers } = setup
+  const setups = listSiteSetups(setup)
+  const labels = listSiteLabels(cluster).join(', ')
+  const openClasses = storageClasses.filter(name => !Object.hasOwn(answers.storageClasses ?? {}, name))
+  const hints = [
+    (setups.length > 1 || listSites(setups[0]).length < 2 || countUnplacedNodes(setups[0]) > 0) &&
+      `Les sites : --site SITE=NODE,NODE, ou --site-label LABEL${labels && ` (${labels})`}`,
+    zones.some(({ api }) => api === 'unknown') &&
+      'etcd : --etcd stacked, --etcd managed, ou --etcd A,A,B s’il est externe',
+    !answers.loadBalancer && answers.etcd !== 'managed' && 'Le load balancer de l’API : --load-balancer redundant|SITE',
+    ...openClasses.map(name => `Le stockage ${name} : --storage-class '${name}=redundant', ou '${name}=SITE'`),
+    cluster.workloads.some(({ membership }) => membership?.product.name === 'Longhorn') &&
+      `Longhorn : exportez aussi ${OPTIONAL_KINDS.Longhorn}`,
+  ]
+  return hints.filter(hint => typeof hint === 'string')
 }
 
 const splitList = (values: readonly string[] = []) =>
@@ -58,6 +79,8 @@ function listUnacknowledged({ zones }: Report, known: readonly ReturnType<typeof
   return listFindings(zones)
     .map(({ zone, line }) => ({
       name: line.namespace ? qualifiedName(line) : 'api',
+      // A finding on a whole set may have been acknowledged under the name of one of its workloads.
+      aliases: line.workloads?.map(name => `${line.namespace}/${name}`) ?? [],
       site: zone,
       outcome: line.outcome,
     }))
@@ -65,7 +88,7 @@ function listUnacknowledged({ zones }: Report, known: readonly ReturnType<typeof
       finding =>
         !known.some(
           ({ name, site = finding.site, outcome = finding.outcome }) =>
-            name === finding.name && site === finding.site && outcome === finding.outcome,
+            [finding.name, ...finding.aliases].includes(name) && site === finding.site && outcome === finding.outcome,
         ),
     )
     .map(({ name, site, outcome }) => `${name}@${site}=${outcome}`)
@@ -103,5 +126,18 @@ function toAnswers(cluster: Cluster, { site = [], etcd, failover = 'none', ...fl
   const etcdSites = isKeyword ? [] : splitList([etcd])
   if (loadBalancer !== undefined && !['redundant', ...knownSites, ...etcdSites].includes(loadBalancer))
     throw new InputError('--load-balancer attend redundant, ou le nom d’un site du cluster.')
-  return { ...answers, etcd: isKeyword ? etcd : etcdSites, loadBalancer }
+  const storageClasses = parseStorageClasses(cluster, splitList(flags['storage-class']), knownSites)
+  return { ...answers, etcd: isKeyword ? etcd : etcdSites, loadBalancer, storageClasses }
+}
+
+function parseStorageClasses({ workloads }: Cluster, values: readonly string[], sites: readonly string[]) {
+  const classes = new Set(
+    workloads.flatMap(({ pods }) => pods.flatMap(pod => pod.volumes.map(each => each.storageClass))),
+  )
+  const entries = values.map(value => value.split('='))
+  if (entries.some(([name, site]) => !classes.has(name) || !['redundant', ...sites].includes(site)))
+    throw new InputError(
+      `--storage-class attend CLASSE=redundant ou CLASSE=SITE. Classes de l’export : ${[...classes].join(', ') || 'aucune'}.`,
+    )
+  return Object.fromEntries(entries) as Record<string, string>
 }

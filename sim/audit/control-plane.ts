@@ -18,11 +18,8 @@ import { siteOfNode } from './sites.ts'
 import type { CutReport, Outcome, Setup, ZoneReport } from './types.ts'
 import { countBySiteText, durationText } from './wording.ts'
 
-const EXTERNAL_ETCD_EXAMPLE = '--etcd A,A,B'
-
 const UNKNOWN_ETCD_TEXT =
-  'L’export ne dit pas où tournent etcd et le control plane. Précisez-le : --etcd stacked si etcd tourne sur les ' +
-  `control planes hors d’un pod (Kubespray, Talos), ${EXTERNAL_ETCD_EXAMPLE} s’il est externe, --etcd managed s’il est géré.`
+  'L’export ne dit pas où tourne etcd : sur les control planes hors d’un pod (Kubespray, Talos), sur d’autres machines, ou chez un fournisseur.'
 
 /** Whether the dump shows controller managers or schedulers, and none that is Ready outlives the site. */
 export function losesControllers(setup: Setup, site: string): boolean {
@@ -60,7 +57,7 @@ export function assessControlPlane(
     if (members.length > 0 && voteCount < majorityOf(members.length))
       return verdict('down', 'quorum', `quorum perdu : ${voteCount} sur ${members.length}`, votesText)
     return loadBalancerSite(setup) === site
-      ? verdict('down', 'load-balancer', 'répartiteur perdu', 'Son seul répartiteur de charge est sur ce site.')
+      ? verdict('down', 'load-balancer', 'load balancer perdu', 'Son seul load balancer est sur ce site.')
       : verdict('down', 'api', 'aucun API server', 'Il ne reste aucun API server prêt.')
   }
   if (!isControlPlaneKnown(setup)) return verdict('unknown', 'not-modelled', 'où tourne etcd ?', UNKNOWN_ETCD_TEXT)

@@ -3,7 +3,9 @@ import type { Cause } from './causes.ts'
 import { losesControllers } from './control-plane.ts'
 import { simulateLoss, startSimulation } from './site-loss.ts'
 import { nodeNamesOn } from './sites.ts'
+import { applicationIdOf, isDataStore, matches, PROXIES_WITH_OWN_ROUTES } from './traits.ts'
 import type { Role, Setup, Webhook, Workload } from './types.ts'
+import { isSameWorkload } from './wording.ts'
 
 const losesAllPods = ({ pods }: Workload, lostNodes: ReadonlySet<string>) => pods.every(pod => lostNodes.has(pod.node))
 
@@ -41,7 +43,7 @@ export function findBlockedWorkloads(setup: Setup, site: string): Map<number, Ca
 
 /**
  * The workloads of a role that are left without a pod. Several DNS workloads of one kind in one namespace stand in for
- * each other; each ingress publishes its own routes.
+ * each other, as do the members of a split set; otherwise each ingress publishes its own routes.
  */
 export function findInterrupted(
   workloads: readonly Workload[],
@@ -52,6 +54,17 @@ export function findInterrupted(
   const peersOf = (provider: Workload) =>
     role === 'dns'
       ? providers.filter(({ namespace, kind }) => namespace === provider.namespace && kind === provider.kind)
-      : [provider]
+      : providers.filter(peer => isSameWorkload(applicationIdOf(peer), applicationIdOf(provider)))
   return providers.filter(provider => peersOf(provider).every(peer => losesAllPods(peer, lostNodes)))
 }
+
+/** Whether an ingress may publish applications through routes that the dump does not show. */
+export function hasUnseenRoutes(workloads: readonly Workload[], ingress: Workload): boolean {
+  const routed = workloads.flatMap(({ entries = [] }) => entries.flatMap(link => link.backends))
+  if (routed.includes(workloads.indexOf(ingress))) return false
+  return workloads.every(({ entries }) => !entries) || matches(PROXIES_WITH_OWN_ROUTES, ingress.traits)
+}
+
+/** Such routes may lead to any application that has a Service, but hardly to a database. */
+export const mayBePublished = (workload: Workload) =>
+  workload.role === 'application' && !workload.entries && !workload.isUnexposed && !isDataStore(workload)

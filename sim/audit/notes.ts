@@ -3,54 +3,88 @@ import { plural } from '../kernel/plural.ts'
 import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
 import type { Caveat } from './caveats.ts'
 import { etcdMembers, failoverOf } from './infrastructure.ts'
-import { countUnplacedNodes, listSiteLabels, listSites, nodeNamesOn } from './sites.ts'
-import type { Setup } from './types.ts'
+import { LONGHORN_DRIVER } from './products.ts'
+import { countUnplacedNodes, listSites, nodeNamesOn } from './sites.ts'
+import { productOf } from './traits.ts'
+import type { Setup, ZoneReport } from './types.ts'
+import { listText } from './wording.ts'
+
+const MAX_FILE_NAMES = 3
+
+/** The limits that stand beside the headline. @param openClasses the storage classes whose survival is unknown */
+export function listUnseen({ cluster }: Setup, openClasses: readonly string[]): string[] {
+  const { workloads, hasPods, hasServices, form, gap } = cluster
+  if (!hasPods) return ['les applications']
+  const hasUnroutedIngress = workloads.some(({ role }) => role === 'ingress') && !workloads.some(each => each.entries)
+  const candidates = [
+    gap && 'les namespaces absents de l’export',
+    openClasses.length > 0 && `où le stockage garde ses données (${openClasses.join(', ')})`,
+    hasServices ? 'les dépendances écrites dans des fichiers ou des secrets' : 'les dépendances entre applications',
+    hasUnroutedIngress && 'ce que publie chaque ingress',
+    !form && workloads.some(productOf) && 'les réglages de réplication',
+    'les services hors du cluster',
+    'le réseau',
+    'la charge',
+  ]
+  return candidates.filter(text => typeof text === 'string')
+}
 
 /** @param setups one per meaning of "site" that was played */
-export function listNotes(setups: readonly Setup[]): string[] {
+export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]): string[] {
   const [setup] = setups
   const { cluster, answers } = setup
   const someWorkloadHas = (caveat: Caveat) => cluster.workloads.some(workload => workload.caveats.includes(caveat))
   const unplacedNodeCount = Math.max(...setups.map(countUnplacedNodes))
-  const otherLabels = listSiteLabels(cluster).filter(label => label !== answers.siteLabel)
-  const labelAdvice = `un autre label avec --site-label${otherLabels.length > 0 ? ` (${otherLabels.join(', ')})` : ''}`
+  const { skippedFiles = [] } = cluster
+  const assumptions = zones.flatMap(zone =>
+    zone.applications.flatMap(({ kind, assumption }) => (assumption ? `Hypothèse pour ${kind} : ${assumption}.` : [])),
+  )
+  const answeredClasses = Object.entries(answers.storageClasses ?? {}).map(
+    ([name, site]) => `${name} ${site === 'redundant' ? 'survit à la perte de chaque site' : `n’est qu’à ${site}`}`,
+  )
   const hasLonghornVolumes = cluster.workloads.some(({ pods }) =>
-    pods.some(pod => pod.volumes.some(volume => volume.csiDriver === 'driver.longhorn.io' && !volume.replicaNodes)),
+    pods.some(pod => pod.volumes.some(volume => volume.csiDriver === LONGHORN_DRIVER && !volume.replicaNodes)),
   )
   const unreadyNodeCount = cluster.nodes.filter(node => !node.ready).length
   const emptySites = listSites(setup).filter(site => nodeNamesOn(setup, site).size === 0)
   const notes: [applies: unknown, text: string][] = [
     [
       unplacedNodeCount,
-      `${plural(unplacedNodeCount, 'nœud', 'nœuds')} sans label de site : précisez le site de chacun avec --site, ou ${labelAdvice}.`,
+      `${plural(unplacedNodeCount, 'nœud', 'nœuds')} sans label de site : précisez le site de chacun, ou choisissez un autre label.`,
     ],
-    [setups.length > 1, 'Régions et zones diffèrent : les deux sont jouées. Choisissez avec --site-label.'],
+    [setups.length > 1, 'Régions et zones diffèrent : les deux sont jouées.'],
     [setups.length === 1 && answers.siteLabel !== ZONE_LABEL, `Le label ${answers.siteLabel} donne le site des nœuds.`],
     [
       unplacedNodeCount === 0 && listSites(setup).length === 1,
-      `Tous les nœuds sont sur le même site. Si ce n’est pas le cas, utilisez --site, ou ${labelAdvice}.`,
+      `Tous les nœuds sont sur le même site. Si ce n’est pas le cas, précisez le site de chacun, ou choisissez un autre label.`,
     ],
     [unreadyNodeCount, `${plural(unreadyNodeCount, 'nœud', 'nœuds')} déjà hors service avant la panne.`],
     [emptySites.length, `Aucun nœud sur ${emptySites.join(', ')} : vérifiez qu’il s’agit bien d’un site distinct.`],
     [
       !cluster.hasPods,
-      'L’export ne contient aucun pod : seul le control plane est évalué. Exportez aussi les pods, avec -A.',
+      'L’export ne contient aucun pod : seul le control plane est évalué. Exportez aussi les pods de tous les namespaces.',
     ],
-    [cluster.gap, 'L’export est partiel : il y manque des namespaces, donc des pods. Refaites-le avec -A.'],
+    [
+      cluster.gap,
+      'L’export est partiel : il y manque des namespaces, donc des pods. Refaites-le pour tous les namespaces.',
+    ],
     [cluster.hasPods && !cluster.form && !cluster.gap, 'Hypothèse : l’export couvre tous les namespaces.'],
     [
       !answers.loadBalancer && answers.etcd !== 'managed',
-      'Hypothèse : le répartiteur de charge de l’API survit. S’il est sur un seul site, précisez-le (--load-balancer).',
+      'Hypothèse : le load balancer de l’API survit à la perte de chaque site.',
     ],
-    [hasLonghornVolumes, 'Pour situer les copies de Longhorn, ajoutez replicas.longhorn.io aux objets exportés.'],
+    [hasLonghornVolumes, 'L’export ne situe pas les copies des volumes de Longhorn : ajoutez-y ses objets Replica.'],
+    [
+      skippedFiles.length,
+      `${plural(skippedFiles.length, 'fichier ignoré', 'fichiers ignorés')}, sans rapport avec un export : ${skippedFiles.slice(0, MAX_FILE_NAMES).join(', ')}${skippedFiles.length > MAX_FILE_NAMES ? '…' : '.'}`,
+    ],
+    ...[...new Set(assumptions)].map((text): [boolean, string] => [true, text]),
+    [answeredClasses.length, `Selon vos réponses, le stockage ${listText(answeredClasses)}.`],
     [
       someWorkloadHas('no-controller'),
       'Des contrôleurs manquent dans l’export : leurs applications sont déduites des pods.',
     ],
-    [
-      someWorkloadHas('no-volume'),
-      'Des PV ou des PVC manquent dans l’export : leurs applications ne sont pas évaluées.',
-    ],
+    [someWorkloadHas('no-volume'), 'Des volumes manquent dans l’export : leurs applications ne sont pas évaluées.'],
     [!answers.etcd && etcdMembers(setup).length > 0, 'Hypothèse : etcd tourne sur les nœuds du control plane.'],
     [answers.storageSurvives, 'Selon votre réponse, le stockage partagé survit à la perte de chaque site.'],
     [
@@ -64,7 +98,7 @@ export function listNotes(setups: readonly Setup[]): string[] {
     [cluster.hasPods, 'Les durées supposent les réglages par défaut de Kubernetes et des pods prêts en 10 s.'],
     [
       true,
-      'Non évalués : les dépendances entre applications, la charge, les quotas, les webhooks absents de l’export, le registre d’images et l’accès réseau au cluster. Seul un exercice réel les vérifie.',
+      'Non évalués : les quotas, le registre d’images et tout ce que l’export ne montre pas. Seul un exercice réel les vérifie.',
     ],
   ]
   return notes.filter(([applies]) => applies).map(([, text]) => text)

@@ -61,7 +61,7 @@ export function simulateFormProducts(form: Form, site: string): ApplicationResul
 }
 
 /** A dump shows no topic and no index, so the replay uses common settings, which it states. */
-export function replayProduct(world: 'kafka' | 'elasticsearch', layout: Layout, site: string): Replay {
+export function replayProduct(world: 'kafka' | 'elasticsearch', layout: Layout, site: string): ApplicationResult {
   const replicationFactor = Math.min(3, layout.copies.length)
   const settings = {
     replicationFactor,
@@ -79,8 +79,11 @@ export function replayProduct(world: 'kafka' | 'elasticsearch', layout: Layout, 
           `un topic à ${plural(replicationFactor, 'copie', 'copies')}, un rack par site et min.insync.replicas=${settings.minInsyncReplicas}`,
         ]
       : [describeElasticsearch(layout, settings, sites), 'un index à un réplica, réparti par zone']
-  const { replay } = simulateWorstSeed(application, site)
-  return { ...replay, assumption: `L’export ne montre pas vos réglages : la scène suppose ${assumption}.` }
+  const { replay, report } = simulateWorstSeed(application, site)
+  return {
+    report,
+    replay: { ...replay, assumption: `L’export ne montre pas vos réglages : la scène suppose ${assumption}.` },
+  }
 }
 
 function simulateWorstSeed(application: Application, site: string): ApplicationResult {

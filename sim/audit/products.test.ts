@@ -52,6 +52,7 @@ const WITH_QUORUM: [string, Shape][] = [
   ['Kafka', { kind: 'StrimziPodSet', labels: { ...STRIMZI, 'strimzi.io/controller-role': 'true' } }],
   ['Kafka', { labels: app('kafka', 'controller-eligible') }],
   ['ZooKeeper', { containers: [{ image: 'registry.test/zookeeper:3.9' }] }],
+  ['ClickHouse Keeper', { containers: [{ image: 'clickhouse-keeper' }] }],
   ['Elasticsearch', eck('master')],
   ['Elasticsearch', searchChart('elasticsearch')],
   ['Elasticsearch', withEnv('elasticsearch', { 'cluster.name': 'db', 'node.master': 'true' })],
@@ -95,6 +96,7 @@ it('has an example of every product of the table', () => {
     ...WITH_PRIMARY.map(([shape]) => shape),
     SPOTAHOME,
     LONGHORN,
+    { labels: { 'cassandra.datastax.com/cluster': 'db' } },
     PROMETHEUS,
   ]
   const recognised = examples.map(
@@ -161,10 +163,10 @@ it('does not clear the coordinating nodes of Elasticsearch with its masters', ()
 
 describe.each([eck, (roles: string) => searchChart('elasticsearch', roles)])('Elasticsearch (%#)', shapeOf => {
   it.each([
-    ['master', 'master,voting_only,data', 'down', 'platform'],
+    ['master', 'master,voting_only,data', 'down', 'members'],
     ['master,voting_only', 'master,data', 'serving', 'elasticsearch'],
-    ['data_hot', 'master,data_content,data_warm', 'down', 'platform'],
-    ['data_content', 'master,data_hot', 'down', 'platform'],
+    ['data_hot', 'master,data_content,data_warm', 'down', 'members'],
+    ['data_content', 'master,data_hot', 'down', 'members'],
     ['data_hot', 'master,data', 'conditional', 'elasticsearch'],
   ])('with %s on the lost site and %s elsewhere is %s, and is replayed in %s', (lost, kept, outcome, world) => {
     const objects = [...members('a', { name: 'lost', ...shapeOf(lost) }), ...members('bb', shapeOf(kept))]
@@ -234,7 +236,7 @@ describe.each(WITH_PRIMARY)('PostgreSQL (%#)', (shape, roleLabel) => {
     const pinnedOperator = operator('a', PINNED)
     const outcomes = [verdictOf([...database('abb'), ...pinnedOperator]), verdictOf(database('bb'), { etcd: ['A'] })]
     expect(outcomes.map(({ outcome }) => outcome)).toEqual(
-      shape === CNPG ? ['manual', 'conditional'] : ['recovers', 'manual'],
+      shape === CNPG ? ['manual', 'serving'] : ['recovers', 'manual'],
     )
   })
 })

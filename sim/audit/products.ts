@@ -7,7 +7,8 @@ import type { Caveat } from './caveats.ts'
 
 /**
  * A pod's labels, and under keys that no label can have: its workload's `$namespace`, `$kind`, `$name` and `$owner`
- * kind; each `$image`, `$container`, `$port` and `$volume` type, one per line; and the variables of `KEPT_VARIABLES`.
+ * kind; the first image's `$tag`; each `$image`, `$container`, `$port` and `$volume` type, one per line; and the
+ * variables of `KEPT_VARIABLES`.
  */
 export type Traits = Readonly<Record<string, string>>
 
@@ -35,6 +36,10 @@ export interface Product {
   readonly voters?: Matcher
   readonly voterNouns?: readonly [string, string]
   readonly quorumCause?: Cause
+  /** Voters without data that are installed on their own. Each joins the installation that it votes for. */
+  readonly arbitrators?: Matcher
+  /** An even number of voters usually comes with an arbitrator, which may run outside the cluster. */
+  readonly hasOutsideArbitrators?: true
   /** The product that votes for an installation that has no voter. It is looked for in the same namespace. */
   readonly externalVoters?: string
   /** The members that hold data. */
@@ -53,6 +58,8 @@ export interface Product {
   readonly promotedBy?: 'voters' | 'operator' | 'api'
   /** With `voters`, the operator only points the primary's Service at the new primary. */
   readonly operator?: Matcher
+  /** The primary stops if it reaches neither the API nor one of the other instances, unless the operator matches. */
+  readonly stopsIsolatedPrimary?: { readonly exceptWith: Matcher }
   /** A setting that the dump does not show, and that matters once any copy is lost, or once most are. */
   readonly ifAnyCopyLost?: Caveat
   readonly ifMostCopiesLost?: Caveat
@@ -62,8 +69,9 @@ export interface Product {
 }
 
 export const NAME = 'app.kubernetes.io/name'
-const INSTANCE = 'app.kubernetes.io/instance'
+export const INSTANCE = 'app.kubernetes.io/instance'
 export const COMPONENT = 'app.kubernetes.io/component'
+export const LONGHORN_DRIVER = 'driver.longhorn.io'
 const ALL: Matcher = [{}]
 const STATEFUL = { $kind: /^StatefulSet$/ }
 
@@ -133,6 +141,7 @@ const POSTGRESQL = {
 
 const MONGODB = {
   name: 'MongoDB',
+  hasOutsideArbitrators: true,
   voters: [{ [COMPONENT]: /^(?!nonVoting)/ }],
   copies: [{ [COMPONENT]: /^(?!.*(?:arbiter|hidden|nonVoting))/, $name: /(?<!-arb)$/ }],
   ifMostCopiesLost: 'synchronous',
@@ -145,6 +154,8 @@ const SENTINEL = {
   copies: [{ $container: /^(?:redis|valkey)$/m }],
   promotedBy: 'voters',
 } as const
+
+const GARBD: Matcher = ['$image', '$container', NAME].map(key => ({ [key]: /garbd?$|galera-arbitrator$/m }))
 
 export const PRODUCTS: readonly Product[] = [
   {
@@ -174,6 +185,21 @@ export const PRODUCTS: readonly Product[] = [
     voters: ALL,
   },
   {
+    name: 'ClickHouse Keeper',
+    source: 'Altinity/clickhouse-operator, pkg/model/chk',
+    members: [{ ...STATEFUL, $image: /^clickhouse-keeper$/m }],
+    voters: ALL,
+  },
+  {
+    name: 'Cassandra',
+    source: 'k8ssandra/cass-operator, pkg/reconciliation/construct_statefulset.go',
+    members: [{ ...STATEFUL, 'cassandra.datastax.com/cluster': /./ }],
+    groupBy: ['cassandra.datastax.com/cluster'],
+    copies: ALL,
+    copyNouns: ['nœud', 'nœuds'],
+    ifAnyCopyLost: 'replication',
+  },
+  {
     ...SEARCH_ENGINE,
     name: 'Elasticsearch',
     source: 'elastic/cloud-on-k8s, pkg/controller/elasticsearch/label/label.go',
@@ -198,6 +224,8 @@ export const PRODUCTS: readonly Product[] = [
     primary: [{ 'cnpg.io/instanceRole': /^primary$/ }, { role: /^primary$/ }],
     promotedBy: 'operator',
     operator: [{ [NAME]: /^cloudnative-pg$/ }, { $name: /^cnpg-controller-manager$/ }],
+    // The check is on by default since 1.27. The simulator has the same rule, in `isolation-check.ts`.
+    stopsIsolatedPrimary: { exceptWith: [{ $tag: /^v?1\.(?:1?\d|2[0-6])\./ }] },
   },
   {
     ...POSTGRESQL,
@@ -224,7 +252,10 @@ export const PRODUCTS: readonly Product[] = [
       { ...STATEFUL, [NAME]: /^percona-xtradb-cluster$/, [COMPONENT]: /^pxc$/ },
       // Only Galera's replication port tells it from a MariaDB with asynchronous replicas.
       { ...STATEFUL, $image: /mariadb|mysql/, $port: /^4567$/m },
+      ...GARBD,
     ],
+    arbitrators: GARBD,
+    hasOutsideArbitrators: true,
     voters: ALL,
   },
   {

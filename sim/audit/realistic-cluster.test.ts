@@ -5,9 +5,10 @@
 import { readFileSync } from 'node:fs'
 import { brotliDecompressSync } from 'node:zlib'
 import { expect, it } from 'vitest'
+import { listFixes } from './advice.ts'
 import { auditCluster } from './audit.ts'
 import { setupOf } from './cluster-test-support.ts'
-import { listFixes, tableOf } from './summary.ts'
+import { tableOf } from './table.ts'
 
 const archive = readFileSync(new URL('realistic-cluster.json.br', import.meta.url))
 const report = auditCluster(setupOf([JSON.parse(brotliDecompressSync(archive).toString())]))

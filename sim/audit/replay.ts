@@ -6,34 +6,59 @@ import { plural } from '../kernel/plural.ts'
 import { SECOND } from '../kernel/time.ts'
 import type { PlatformView } from '../worlds/platform/view.ts'
 import { platform } from '../worlds/platform/world.ts'
-import { applicationIdOf } from './applications.ts'
+import { auditSite } from './audit.ts'
+import type { Cause } from './causes.ts'
+import { CAVEATS } from './caveats.ts'
 import { findBlockedWorkloads } from './dependencies.ts'
+import { drawMembers } from './members.ts'
 import { replayProduct, simulateFormProducts, type Layout } from './product-simulations.ts'
 import { searchOrders } from './search.ts'
 import { compareWorstFirst, LOSS_AT, simulateLoss, startSimulation, type Loss, type Order } from './site-loss.ts'
 import { indexSites } from './sites.ts'
-import { isEssential } from './traits.ts'
-import type { Replay, ReplayStep, Setup, Workload, WorkloadId } from './types.ts'
-import { isSameWorkload } from './wording.ts'
+import { applicationIdOf, productOf } from './traits.ts'
+import type { ApplicationReport, Replay, ReplayStep, Setup, Workload, WorkloadId, ZoneReport } from './types.ts'
+import { isSafe, isSameWorkload, isStopped } from './wording.ts'
 
 /** Beyond this, nodes are too small to draw, so pods are drawn directly on their site. */
 const MAX_NODES_DRAWN = 8
 /** The most that the Kafka and Elasticsearch scenes can draw. */
 const MAX_DRAWN = { sites: 3, votersPerSite: 3, copiesPerSite: 4 }
 
-/** @param application without it, only the control plane is shown */
-export function replayLoss(setup: Setup, site: string, application?: WorkloadId): Replay {
+/** No scene has a dependency or a storage system. */
+const UNMODELLED_CAUSES: readonly Cause[] = ['dependency', 'storage-down']
+
+/**
+ * A scene is used only if it models the cause of the verdict. Otherwise, the members are drawn by site.
+ * @param application without it, only the control plane is shown
+ */
+export function replayLoss(setup: Setup, site: string, application?: WorkloadId, zoneReport?: ZoneReport): Replay {
+  if (application === undefined) return replayPods(setup, site)
   const { form, workloads } = setup.cluster
   const members = workloads.filter(workload => isSameWorkload(applicationIdOf(workload), application))
-  if (form && application && members.length === 0)
+  if (form && members.length === 0)
     return simulateFormProducts(form, site).find(({ report }) => isSameWorkload(report, application))!.replay
-  const world = members.at(0)?.membership?.product.world
-  const layout = world && findLayout(setup, members, site)
-  if (layout) return replayProduct(world, layout, site)
+  const zone = zoneReport ?? auditSite(setup, site)
+  const line = zone.applications.find(each => isSameWorkload(each, application))!
+  if (UNMODELLED_CAUSES.includes(line.cause) || line.dependsOn?.length) return drawMembers(setup, zone, line)
+  const isPlainWorkload = members.length === 1 && !productOf(members[0])
+  // The Kubernetes scene shows customers who are served as soon as a pod runs.
+  if (isPlainWorkload && (isStopped(line) || line.caveats.every(caveat => CAVEATS[caveat].isAboutNewPods)))
+    return replayPods(setup, site, members[0])
+  return replayInOwnScene(setup, site, members, line) ?? drawMembers(setup, zone, line)
+}
 
-  // The Kubernetes scene follows one workload: the one with the most votes.
-  const votesOf = ({ membership, pods }: Workload) => (membership?.isVoter ? pods.length : 0)
-  const target = members.toSorted((a, b) => votesOf(b) - votesOf(a)).at(0)
+/** The scene assumes settings, and has no voting-only master or data tier, so it may disagree with the verdict. */
+function replayInOwnScene(setup: Setup, site: string, members: readonly Workload[], line: ApplicationReport) {
+  const world = members[0].membership?.product.world
+  const layout = world && findLayout(setup, members, site)
+  if (!layout) return undefined
+  const { replay, report } = replayProduct(world, layout, site)
+  const agrees = isStopped(report) ? !isSafe(line) : !isStopped(line)
+  return agrees ? replay : undefined
+}
+
+function replayPods(setup: Setup, site: string, target?: Workload): Replay {
+  const { workloads } = setup.cluster
   const loss = { site, blocked: findBlockedWorkloads(setup, site) }
   const index = target && workloads.indexOf(target)
   const simulation = startSimulation(
@@ -63,10 +88,6 @@ export function replayLoss(setup: Setup, site: string, application?: WorkloadId)
   return {
     world: platform.id,
     steps: steps.map(step => ({ ...step, view: keepNodes(step.view, usedNodes) })),
-    assumption:
-      target?.membership || target?.pods.some(pod => pod.volumes.some(volume => volume.csiDriver))
-        ? `La scène suit les pods de ${target.name}, pas leur quorum, leur primaire ni leur système de stockage.`
-        : undefined,
   }
 }
 
@@ -86,14 +107,7 @@ function findLayout(setup: Setup, members: readonly Workload[], lostSite: string
   )
   const fits = (group: typeof voters, limit: number) =>
     group.length > 0 && group.every(({ site }) => group.filter(machine => machine.site === site).length <= limit)
-  const survives = (group: typeof voters) => group.some(({ site }) => site !== lostSite)
-  // The scene has neither voting-only masters nor data tiers, so it would keep serving.
-  const hidesOutage = members[0].membership?.product.essentials?.some(essential => {
-    const group = machines.filter((_, i) => isEssential(essential, members[i].traits)).flat()
-    return group.length > 0 && !survives(group) && survives(voters) && survives(copies)
-  })
   const isDrawable =
-    !hidesOutage &&
     members.every(({ pods, desired, name }) => pods.length === desired && !name.endsWith('-zookeeper')) &&
     new Set([lostSite, ...machines.flat().map(({ site }) => site)]).size <= MAX_DRAWN.sites &&
     fits(voters, MAX_DRAWN.votersPerSite) &&

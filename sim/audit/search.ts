@@ -27,8 +27,8 @@ export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: numb
     isCutShort,
   )
   const runs = [firstRun]
-  // Without an API nothing moves, in any order.
-  const orderCount = state.apiUp && !isCutShort ? FULL_SEARCH.orderCount : 0
+  // Without an API, or without a pod to replace, nothing moves in any order.
+  const orderCount = state.apiUp && lostPods.length > 0 && !isCutShort ? FULL_SEARCH.orderCount : 0
   for (let index = 0; index < orderCount; index++) {
     if (index === FIRST_ORDER) continue
     onProgress?.(index / orderCount)

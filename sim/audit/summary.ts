@@ -1,40 +1,40 @@
-/** Reduces a report to what a manager reads: one sentence, a table of applications against sites, and a few fixes. */
+/** Reduces a report to what was found for each site, and narrows it to some namespaces. */
 import { plural } from '../kernel/plural.ts'
-import { CAUSES, type Cause } from './causes.ts'
 import { groupBy } from './group-by.ts'
+import { isProminent, listCells } from './table.ts'
 import type { ApplicationReport, Report, WorkloadId, ZoneReport } from './types.ts'
-import { isDoubtful, isSafe, isStopped, keyOf, listText, OUTCOMES, qualifiedName } from './wording.ts'
-
-/** One application, with its verdict for each of the table's `columns`. */
-export type Row = readonly ApplicationReport[]
-
-const MAX_FIXES = 3
-const MAX_NAMES_PER_FIX = 6
-const QUORUM_CAUSES: readonly Cause[] = ['quorum', 'kafka-quorum', 'elastic-quorum']
-/** How much a fix gains for each line that it concerns. */
-const WEIGHTS = { shared: 30, stopped: 10, other: 2, platform: 1 }
+import { isDoubtful, isSafe, isStopped, keyOf, listText } from './wording.ts'
 
 export const listFindings = (zones: readonly ZoneReport[]) =>
   zones.flatMap(({ zone, controlPlane, applications }) =>
     [controlPlane, ...applications].filter(line => !isSafe(line)).map(line => ({ zone, line })),
   )
 
-/** Keeps the API, these namespaces, and the platform components that take applications down. */
+/** Lists the API, these namespaces, what they depend on, and the platform components that take applications down. */
 export function keepNamespaces(report: Report, namespaces: readonly string[]): Report {
   if (namespaces.length === 0) return report
   const isChosen = ({ namespace }: WorkloadId) => namespaces.includes(namespace)
-  const shared = new Set(report.zones.flatMap(zone => zone.applications.filter(line => line.dependency).map(keyOf)))
+  const lines = report.zones.flatMap(zone => zone.applications)
+  const linesByKey = groupBy(lines, keyOf)
+  const listed = new Set(lines.filter(line => isChosen(line) || line.dependency).map(keyOf))
+  // A Set's iterator also visits what is added meanwhile, so this follows whole chains.
+  for (const key of listed)
+    for (const provider of linesByKey.get(key)?.flatMap(line => line.dependsOn ?? []) ?? []) listed.add(keyOf(provider))
   const zones = report.zones.map(zone => ({
     ...zone,
-    applications: zone.applications.filter(line => isChosen(line) || shared.has(keyOf(line))),
+    applications: zone.applications.filter(line => listed.has(keyOf(line))),
     workloads: zone.workloads.filter(isChosen),
   }))
+  const hiddenStopCount = new Set(lines.filter(line => isStopped(line) && !listed.has(keyOf(line))).map(keyOf)).size
+  const hiddenText = hiddenStopCount > 0 ? ` (${plural(hiddenStopCount, 'arrêt trouvé', 'arrêts trouvés')})` : ''
   return {
     ...report,
+    namespaces,
     survives: report.isComplete && listFindings(zones).length === 0,
     zones: zones.sort(compareZones),
     alreadyBroken: report.alreadyBroken.filter(isChosen),
     notes: [`Ce rapport se limite à : ${namespaces.join(', ')}.`, ...report.notes],
+    unseen: [`les autres namespaces${hiddenText}`, ...report.unseen],
   }
 }
 
@@ -50,94 +50,53 @@ export function compareZones(a: ZoneReport, b: ZoneReport): number {
   )
 }
 
-export function headlineOf({ survives, isComplete, zones, alreadyBroken }: Report): string {
-  const lines = zones.flatMap(zone => [zone.controlPlane, ...zone.applications])
-  if (survives && lines.some(line => line.outcome === 'recovers' && (isProminent(line) || line.kind === 'API')))
-    return 'Ce cluster se remet seul de la perte d’un site, après une coupure.'
-  if (survives)
-    return alreadyBroken.length > 0
-      ? 'La perte d’un site n’arrête rien de plus.'
-      : 'Ce cluster survit à la perte d’un site.'
-  if (zones.length === 1 && isComplete) return `Ce cluster n’a qu’un site : sans ${zones[0].zone}, tout s’arrête.`
-  if (lines.some(isStopped)) return `Sans ${zones[0].zone}, ${stoppedText(zones[0])}.`
-  if (lines.some(line => line.outcome === 'degraded')) return 'La perte d’un site laisse un service réduit.'
-  return 'Il reste des points à vérifier avant de conclure.'
-}
-
-function stoppedText({ api, applications }: ZoneReport): string {
-  const stopped = applications.filter(isStopped)
-  const ownCount = stopped.filter(line => !line.isPlatform && !line.dependency).length
-  const shared = new Set([...(api === 'down' ? ['l’API'] : []), ...stopped.flatMap(line => line.dependency ?? [])])
-  const count = shared.size + ownCount || stopped.length
-  const subjects = [...shared, ...(ownCount > 0 ? [`${ownCount} de vos applications`] : [])]
-  const subject = listText(subjects) || platformText(count)
-  return `${subject} ${count > 1 ? 's’arrêtent' : 's’arrête'}`
-}
-
-/** `atRisk` comes worst first, after the API. The two other groups are folded. Sites are in alphabetical order. */
-export function tableOf({ zones }: Report) {
-  const columns = zones.toSorted((a, b) => (`${a.siteLabel} ${a.zone}` < `${b.siteLabel} ${b.zone}` ? -1 : 1))
-  const rows = groupBy(
-    columns.flatMap(zone => zone.applications),
-    keyOf,
+/** One sentence for each site, worst first. Sites with the same findings share theirs. */
+export function listHeadlines({ zones, isComplete }: Report): string[] {
+  if (zones.length === 0) return ['Aucun site n’est connu : rien n’a été évalué.']
+  if (zones.length === 1 && isComplete) return [`Ce cluster n’a qu’un site : sans ${zones[0].zone}, tout s’arrête.`]
+  return [...groupBy(zones, findingsText)].map(
+    ([text, alike]) => `Sans ${listText(alike.map(({ zone }) => zone).sort(), 'ou')} : ${text}.`,
   )
-  const rankOf = (row: Row) => Math.min(...row.map(line => OUTCOMES.indexOf(line.outcome)))
-  const sorted = [...rows.values()].sort((a, b) => rankOf(a) - rankOf(b))
-  const isAtRisk = (row: Row) => row.some(line => line.dependency || isStopped(line) || isDoubtful(line))
-  const prominent = sorted.filter(row => row.some(isProminent))
-  return {
-    columns,
-    atRisk: [...(zones.length > 0 ? [columns.map(zone => zone.controlPlane)] : []), ...prominent.filter(isAtRisk)],
-    holding: prominent.filter(row => !isAtRisk(row)),
-    platform: sorted.filter(row => !row.some(isProminent)),
-  }
 }
 
-export function scopeText({ zones }: Report): string {
-  const lines = zones.at(0)?.applications ?? []
-  const platformCount = lines.filter(line => line.isPlatform).length
-  return `${plural(lines.length - platformCount, 'application', 'applications')}, ${platformText(platformCount)}`
+export const clusterTitle = ({ clusterName }: Report) =>
+  clusterName && (/^cluster/i.test(clusterName) ? clusterName : `Cluster ${clusterName}`)
+
+export const unseenText = ({ unseen }: Report) => `Hors de vue : ${listText(unseen)}.`
+
+export function scopeText({ zones, namespaces }: Report): string {
+  const cells = zones.slice(0, 1).flatMap(listCells)
+  const platformCount = cells.filter(cell => cell.isPlatform).length
+  const applications = plural(cells.length - platformCount, 'application', 'applications')
+  const counts = platformCount > 0 ? `${applications}, ${platformText(platformCount)}` : applications
+  return namespaces ? `${counts}, pour ${listText(namespaces)} seulement` : counts
 }
 
 const platformText = (count: number) => plural(count, 'composant de plateforme', 'composants de plateforme')
 
-/** The remedies that change most, across all sites. What waits for the API counts for the remedy of the API. */
-export function listFixes({ zones }: Report) {
-  const fixes = new Map<Cause, { gain: number; names: Set<string> }>()
-  for (const { controlPlane, applications } of zones) {
-    for (const line of [
-      controlPlane,
-      ...applications.filter(isProminent),
-      ...applications.filter(each => !isProminent(each) && isStopped(each)),
-    ]) {
-      const waitsForApi = line !== controlPlane && (line.cause === 'api' || line.cause === 'controllers')
-      const ownCause = waitsForApi ? controlPlane.cause : line.cause
-      const cause = QUORUM_CAUSES.includes(ownCause) ? 'quorum' : ownCause
-      if (!CAUSES[cause].remedy) continue
-      const fix = fixes.get(cause) ?? { gain: 0, names: new Set() }
-      fixes.set(cause, fix)
-      fix.gain += line === controlPlane ? WEIGHTS.shared : weightOf(line)
-      if (line === controlPlane && cause === 'quorum') fix.names.add('etcd')
-      else if (line !== controlPlane && !waitsForApi) fix.names.add(qualifiedName(line))
-    }
-  }
-  return [...fixes]
-    .sort(([, a], [, b]) => b.gain - a.gain)
-    .slice(0, MAX_FIXES)
-    .map(([cause, { names }]) => {
-      const hiddenCount = names.size - MAX_NAMES_PER_FIX
-      const shownNames = [...names].slice(0, MAX_NAMES_PER_FIX)
-      return {
-        ...CAUSES[cause],
-        names: listText(hiddenCount > 0 ? [...shownNames, plural(hiddenCount, 'autre', 'autres')] : shownNames),
-      }
-    })
+function findingsText(zone: ZoneReport): string {
+  const cells = listCells(zone)
+  const running = cells.filter(cell => isProminent(cell) && !isStopped(cell))
+  const firm = running.filter(cell => !isDoubtful(cell))
+  const countOf = (outcome: string) => firm.filter(cell => cell.outcome === outcome).length
+  const doubtCount = running.length - firm.length
+  const parts = [
+    stoppedText(zone, cells.filter(isStopped)),
+    zone.api === 'unknown' && 'API non évaluée',
+    zone.controlPlane.outcome === 'degraded' && 'aucun pod n’est remplacé',
+    zone.controlPlane.outcome === 'recovers' && 'coupure de l’API',
+    doubtCount > 0 && `${doubtCount} à vérifier`,
+    countOf('degraded') > 0 && `${countOf('degraded')} en service réduit`,
+    countOf('recovers') > 0 && plural(countOf('recovers'), 'coupure passagère', 'coupures passagères'),
+  ]
+  return parts.filter(Boolean).join(', ')
 }
 
-function weightOf(line: ApplicationReport): number {
-  if (line.dependency) return WEIGHTS.shared
-  if (line.isPlatform) return WEIGHTS.platform
-  return isStopped(line) ? WEIGHTS.stopped : WEIGHTS.other
+function stoppedText({ api }: ZoneReport, stopped: readonly ApplicationReport[]): string {
+  const ownCount = stopped.filter(line => !line.isPlatform && !line.dependency).length
+  const shared = new Set([...(api === 'down' ? ['l’API'] : []), ...stopped.flatMap(line => line.dependency ?? [])])
+  const count = shared.size + ownCount || stopped.length
+  if (count === 0) return 'aucun arrêt trouvé'
+  const subjects = [...shared, ...(ownCount > 0 ? [plural(ownCount, 'application', 'applications')] : [])]
+  return `${listText(subjects) || platformText(count)} ${count > 1 ? 's’arrêtent' : 's’arrête'}`
 }
-
-const isProminent = (line: ApplicationReport) => !line.isPlatform || line.dependency !== undefined

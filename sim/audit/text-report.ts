@@ -1,6 +1,8 @@
 /** The report as `sim audit` prints it: the summary, then each site's findings by cause. */
 import { plural } from '../kernel/plural.ts'
-import { headlineOf, listFixes, scopeText, tableOf, type Row } from './summary.ts'
+import { listFixes } from './advice.ts'
+import { clusterTitle, listHeadlines, scopeText, unseenText } from './summary.ts'
+import { tableOf, type Row } from './table.ts'
 import type { Report, ZoneReport } from './types.ts'
 import {
   API_LABELS,
@@ -12,7 +14,8 @@ import {
   qualifiedName,
 } from './wording.ts'
 
-export function formatReport(report: Report): string {
+/** @param hints the options that would answer the report's open questions */
+export function formatReport(report: Report, hints: readonly string[]): string {
   const { columns, atRisk, holding } = tableOf(report)
   const formatRow = (row: Row) => [
     `${qualifiedName(row[0])}  ${row[0].description}`.trim(),
@@ -21,9 +24,13 @@ export function formatReport(report: Report): string {
   const fixes = listFixes(report).map(({ remedy, names }, i) => `  ${i + 1}. ${remedy}${names && ` (${names})`}`)
   const titled = (title: string, lines: readonly string[]) => (lines.length > 0 ? [title, ...lines] : [])
   const sections = [
-    [headlineOf(report), `${scopeText(report)}.`],
+    [
+      `${[clusterTitle(report), scopeText(report)].filter(Boolean).join(' : ')}.`,
+      ...listHeadlines(report),
+      unseenText(report),
+    ],
     atRisk.flatMap(formatRow),
-    holding.length > 0 ? [`${plural(holding.length, 'application tient', 'applications tiennent')}.`] : [],
+    holding.length > 0 ? [`Aucun arrêt trouvé pour ${plural(holding.length, 'application', 'applications')}.`] : [],
     titled('À faire d’abord', fixes),
     titled(
       'Déjà en panne',
@@ -32,6 +39,10 @@ export function formatReport(report: Report): string {
     ...report.zones.map(formatZone),
     report.cuts.map(isolationText),
     report.notes,
+    titled(
+      'Pour préciser ce rapport',
+      hints.map(hint => `  ${hint}`),
+    ),
   ]
   return `${sections
     .filter(lines => lines.length > 0)

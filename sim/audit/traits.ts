@@ -1,6 +1,6 @@
 /** Recognises a workload by its traits: which product it is a member of, and what it does for the others. */
-import { COMPONENT, NAME, PRODUCTS, type Essential, type Matcher, type Traits } from './products.ts'
-import type { Membership, Role } from './types.ts'
+import { COMPONENT, NAME, PRODUCTS, type Essential, type Matcher, type Product, type Traits } from './products.ts'
+import type { Membership, Role, Workload, WorkloadId } from './types.ts'
 
 /** Helpers that an operator runs on each node without a DaemonSet. They take room, but have no verdict. */
 export const NODE_HELPERS: Matcher = [
@@ -13,6 +13,20 @@ export const NODE_HELPERS: Matcher = [
 export const QUORUM_PROGRAMS: Matcher = [
   { $image: /^(?:elasticsearch|opensearch|(?:cp-)?zookeeper|etcd|(?:redis|valkey)-sentinel|mariadb-galera)$/m },
   { $image: /^(?:redis|valkey)$/m, $container: /sentinel/ },
+]
+
+/** Programs that others keep their data in. This only says who may call whom: it gives them no verdict of their own. */
+const DATA_STORES: Matcher = ['$image', NAME].map(key => ({
+  [key]:
+    /^(?:postgres(?:ql)?(?:-repmgr)?|postgis|timescaledb|mysql(?:-server)?|mariadb|mongo(?:db)?|redis|valkey|minio|clickhouse(?:-server)?|cassandra|cockroach|influxdb|couchdb|.*-db)$/m,
+}))
+
+/** Ingress controllers that also have route kinds of their own, which the audit does not read. */
+export const PROXIES_WITH_OWN_ROUTES: Matcher = [{ $name: /traefik|istio|envoy|contour|kong/ }, { istio: /./ }]
+
+/** Platform components that do their work through the API, beyond controllers and webhooks. */
+const API_CLIENTS: Matcher = [
+  { $name: /controller|operator|manager|metrics|csi-|provisioner|injector|deployer|argocd/ },
 ]
 
 /**
@@ -92,6 +106,24 @@ export const isEssential = ({ members, except }: Essential, traits: Traits) =>
 
 export const roleOf = (traits: Traits): Role =>
   ROLES.find(([, matcher]) => matches(matcher, traits))?.[0] ?? 'application'
+
+/** Undefined for a product whose replicas are independent, which is judged like any workload. */
+export function productOf({ membership }: Workload): Product | undefined {
+  return membership?.product.voters || membership?.product.copies ? membership.product : undefined
+}
+
+export const applicationIdOf = ({ application, namespace, kind, name }: Workload): WorkloadId =>
+  application ?? { namespace, kind, name }
+
+export function isDataStore(workload: Workload): boolean {
+  const product = productOf(workload)
+  return product ? product.csiDriver === undefined : workload.kind !== 'Job' && matches(DATA_STORES, workload.traits)
+}
+
+/** The kubelets keep a DaemonSet's pods as they are, and nothing else is asked of it. */
+export const needsApi = ({ role, kind, traits }: Workload) =>
+  kind !== 'DaemonSet' &&
+  (role === 'controller' || role === 'admission' || (role === 'platform' && matches(API_CLIENTS, traits)))
 
 export function membershipOf(traits: Traits): Membership | undefined {
   const product = PRODUCTS.find(({ members }) => matches(members, traits))

@@ -38,14 +38,24 @@ export interface Membership {
 
 export interface Volume {
   readonly name: string
+  readonly storageClass: string
   readonly csiDriver: string
+  /** Set if it names its Ceph cluster, which Rook names after its namespace. */
+  readonly cephNamespace?: string
   readonly affinity?: NodeSelector
   /** The nodes of its healthy replicas, if the dump has Longhorn's Replica objects. */
   readonly replicaNodes?: readonly string[]
-  readonly hasOneReplica?: boolean
+  /** The number of replicas that a Longhorn volume asks for. */
+  readonly replicaCount?: number
   /** The traits of each group of pods that it needs one of: NFS server, CephFS metadata servers, share manager. */
   readonly servers: readonly Labels[]
 }
+
+/**
+ * `stranded`: only nodes of the lost site can mount it. `lost`: others could, but its data is gone. `unknown`: nodes of
+ * both sides can mount it, which says nothing about where its data is.
+ */
+export type VolumeFate = 'kept' | 'stranded' | 'lost' | 'unknown'
 
 export interface ReadyPod {
   readonly name: string
@@ -64,7 +74,29 @@ export interface Webhook {
   readonly possibleTargets: readonly number[]
 }
 
+/** Something that a workload needs: any one of `backends`, which are positions in `Cluster.workloads`. */
+export interface Link {
+  readonly backends: readonly number[]
+  /** False if the dump only suggests it, as when a database is in the same Helm release. */
+  readonly isCertain: boolean
+  /** Set if it names some pods of a headless Service, and not the Service. */
+  readonly pods?: readonly string[]
+}
+
 export interface Workload extends WorkloadId {
+  /** Set if it is judged with others, or as a known product. */
+  readonly application?: WorkloadId
+  /** The name of its Helm release or of its owner. */
+  readonly release?: string
+  /** What it calls. */
+  readonly links?: readonly Link[]
+  /** The proxies that publish it, if a route of the dump leads to it. */
+  readonly entries?: readonly Link[]
+  /** The dump has Services, and none that a route could use leads to it. */
+  readonly isUnexposed?: boolean
+  readonly isStateful?: boolean
+  /** How many voters its own settings list, which may include machines outside the dump. */
+  readonly listedVoterCount?: number
   readonly role: Role
   readonly traits: Traits
   readonly membership?: Membership
@@ -80,6 +112,11 @@ export interface Workload extends WorkloadId {
 }
 
 export interface Cluster {
+  /** From the labels of its nodes, or else the name of the file. */
+  readonly name?: string
+  /** Files of a folder that are no kubectl output. */
+  readonly skippedFiles?: readonly string[]
+  readonly hasServices?: boolean
   readonly nodes: readonly ClusterNode[]
   readonly workloads: readonly Workload[]
   /** Pods that take room but count for no workload: unready, node helpers, or part of the control plane. */
@@ -109,6 +146,8 @@ export interface Answers {
   readonly failover?: 'none' | 'control-plane' | 'all'
   /** Whether volumes that are tied to no site survive the loss of any site. */
   readonly storageSurvives?: boolean
+  /** By storage class: the only site that has its data, or `redundant`. It takes precedence over `storageSurvives`. */
+  readonly storageClasses?: Readonly<Record<string, string>>
 }
 
 /** What-if changes: control planes in three zones, failover of their VMs, or `nodeTaintsPolicy: Honor`. */
@@ -144,11 +183,21 @@ export interface WorkloadReport extends WorkloadId, Verdict {
   readonly readyAtBest: number | null
   /** Time with no pod serving; null if it does not end or is unknown. */
   readonly outageSeconds: number | null
+  /** The storage classes that the `storage` caveat is about. */
+  readonly storageClasses?: readonly string[]
 }
 
-/** The workloads of one installation of a known product, which is then its `kind`, or any other workload alone. */
+/** One installation of a known product, which is then its `kind`, a set split into several workloads, or a workload. */
 export interface ApplicationReport extends WorkloadId, Verdict {
   readonly isPlatform: boolean
+  /** The names of its workloads. */
+  readonly workloads?: readonly string[]
+  /** Its Helm release or its owner. Applications of one namespace that share it have one row in the table. */
+  readonly release?: string
+  /** A usual setting that the dump does not show, and on which a safe verdict rests, in French. */
+  readonly assumption?: string
+  /** The applications that made its verdict worse. */
+  readonly dependsOn?: readonly WorkloadId[]
   /** Set when applications suffer from its loss: what it is to them, such as « le DNS ». */
   readonly dependency?: string
   /** A few French words each: what it is made of, and the verdict. */
@@ -178,7 +227,10 @@ export interface CutReport {
 }
 
 export interface Report {
-  /** The API and every workload survive the loss of any site, and nothing is unknown or conditional. */
+  readonly clusterName?: string
+  /** Set if the report lists only these namespaces. */
+  readonly namespaces?: readonly string[]
+  /** For every site, the API and each listed application serve or recover. It says nothing of what is `unseen`. */
   readonly survives: boolean
   /** False if the input lacks pods, sites or namespaces, so that no result could clear the cluster. */
   readonly isComplete: boolean
@@ -187,6 +239,10 @@ export interface Report {
   /** Worst first. */
   readonly zones: readonly ZoneReport[]
   readonly cuts: readonly CutReport[]
+  /** The storage classes for which an answer is needed, or was given. */
+  readonly storageClasses: readonly string[]
+  /** What the audit could not see, in a few French words each. */
+  readonly unseen: readonly string[]
   /** What the input lacks and what is assumed, in French. */
   readonly notes: readonly string[]
 }
@@ -200,8 +256,25 @@ export interface ReplayStep<View = unknown> {
   readonly view: View
 }
 
+export interface MemberGroup {
+  readonly application: string
+  readonly kind: 'votes' | 'copies' | 'pods'
+  /** Those that are ready before the loss, out of `total`. */
+  readonly members: readonly { readonly name: string; readonly site: string; readonly isPrimary: boolean }[]
+  readonly total: number
+  readonly needed?: number
+  /** Set on the first group of each application. */
+  readonly verdict?: ApplicationReport
+}
+
+export interface MembersView {
+  readonly sites: readonly string[]
+  readonly lostSite?: string
+  readonly groups: readonly MemberGroup[]
+}
+
 export interface Replay {
-  /** The id of the simulator that produced the views, which selects their renderer. */
+  /** The id of the simulator that produced the views, which selects their renderer, or `members`. */
   readonly world: string
   readonly steps: readonly ReplayStep[]
   /** What the scene assumes beyond the input, in French. */

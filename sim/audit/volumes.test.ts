@@ -3,7 +3,8 @@ import { expect, it } from 'vitest'
 import { auditCluster } from './audit.ts'
 import { auditWebWithoutSiteA, extend, NODES, NOT_READY, setupOf, webDeployment } from './cluster-test-support.ts'
 import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
-import { keepNamespaces, tableOf } from './summary.ts'
+import { keepNamespaces } from './summary.ts'
+import { tableOf } from './table.ts'
 
 const PINNED = { nodeSelector: { 'topology.kubernetes.io/zone': 'A' } }
 const RBD = { csi: { driver: 'rook-ceph.rbd.csi.ceph.com' } }

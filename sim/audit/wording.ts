@@ -1,7 +1,7 @@
 /** Sorts, groups and words (in French) the cluster audit's report, for both the web page and the command line. */
 import { plural } from '../kernel/plural.ts'
 import { CAUSES } from './causes.ts'
-import { CAVEATS } from './caveats.ts'
+import { CAVEATS, type Caveat } from './caveats.ts'
 import { groupBy } from './group-by.ts'
 import type { ApplicationReport, CutReport, Outcome, Report, Verdict, WorkloadId, WorkloadReport } from './types.ts'
 
@@ -25,18 +25,19 @@ export const isStopped = ({ outcome }: Pick<Verdict, 'outcome'>) => outcome === 
 export const isDoubtful = ({ outcome, caveats }: Verdict) =>
   outcome === 'unknown' ||
   outcome === 'conditional' ||
-  (outcome === 'degraded' && doubtOf(caveats, outcome) !== undefined)
+  (outcome === 'degraded' && caveats.some(caveat => DOUBTS_ON_SURVIVORS.includes(caveat)))
 
-const doubtOf = (caveats: Verdict['caveats'], outcome: Outcome) =>
-  caveats
-    .filter(caveat => outcome !== 'degraded' || ['storage', 'dns', 'ingress'].includes(caveat))
-    .map(caveat => CAVEATS[caveat].short)
-    .find(Boolean)
+const DOUBTS_ON_SURVIVORS: readonly Caveat[] = ['storage', 'dns', 'ingress', 'dependency']
+
+export const doubtText = (caveat: Caveat, storageClasses: readonly string[] = []) =>
+  caveat === 'storage' && storageClasses.length > 0
+    ? `${CAVEATS.storage.short} ${listText(storageClasses.map(name => `«\u00a0${name}\u00a0»`))}`
+    : CAVEATS[caveat].short
 
 export const qualifiedName = ({ namespace, name }: WorkloadId) => (namespace ? `${namespace}/${name}` : name)
 
-export const listText = (items: readonly string[]) =>
-  items.length > 1 ? `${items.slice(0, -1).join(', ')} et ${items.at(-1)}` : items.join('')
+export const listText = (items: readonly string[], conjunction = 'et') =>
+  items.length > 1 ? `${items.slice(0, -1).join(', ')} ${conjunction} ${items.at(-1)}` : items.join('')
 
 export const countBySiteText = (sites: readonly string[]) =>
   [...groupBy(sites.toSorted(), site => site)].map(([site, { length }]) => `${length} à ${site}`).join(', ')
@@ -68,12 +69,21 @@ export function lossText(reports: readonly Pick<WorkloadReport, 'lostPods' | 'lo
 
 export function summaryOf(report: WorkloadReport): string {
   const { outcome, cause, caveats, lostPods, lostVolumes, readyAtEnd, desired, outageSeconds } = report
-  const doubt = doubtOf(caveats, outcome)
-  if (outcome === 'conditional' && doubt) return doubt
+  const { readyAfterLoss, storageClasses } = report
+  if (outcome === 'unknown')
+    return `non évalué : ${doubtText(caveats.find(each => CAVEATS[each].makesOutcomeUnknown)!)}`
+  if (outcome === 'conditional' && caveats.includes('quorum') && readyAfterLoss! > 0) {
+    const fact = 2 * readyAfterLoss! > desired ? 'si ses données sont répliquées' : 'arrêt s’il lui faut une majorité'
+    return `${readyAfterLoss} sur ${desired}, ${fact}`
+  }
+  if (outcome === 'conditional') return doubtText(caveats[0], storageClasses)
+  const doubt = caveats.find(caveat => DOUBTS_ON_SURVIVORS.includes(caveat))
+  const podsText = `${plural(readyAtEnd!, 'pod', 'pods')} sur ${desired}`
   if (outcome === 'recovers') return `coupure de ${durationText(outageSeconds!)}`
   if (outcome === 'serving' && lostPods === 0) return 'pas touchée'
+  if (outcome === 'serving' && readyAtEnd! < desired && report.kind !== 'DaemonSet') return `continue, avec ${podsText}`
   if (outcome === 'degraded' && lostPods === 0 && cause === 'api') return 'inactif sans API'
-  if (outcome === 'degraded') return `${plural(readyAtEnd!, 'pod', 'pods')} sur ${desired}${doubt ? `, ${doubt}` : ''}`
+  if (outcome === 'degraded') return doubt ? `${podsText}, ${doubtText(doubt, storageClasses)}` : podsText
   if (outcome === 'manual' && cause === 'api') return 'pas de retour sans API'
   if (isStopped(report) && cause === 'storage-down') return 'stockage arrêté'
   if (outcome === 'down' && lostVolumes > 0) return plural(lostVolumes, 'volume perdu', 'volumes perdus')

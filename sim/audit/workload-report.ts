@@ -6,18 +6,21 @@ import type { Cause } from './causes.ts'
 import { CAVEATS, caveatsWhere, type Caveat } from './caveats.ts'
 import type { SimulationResult } from './diagnosis.ts'
 import { compareWorstFirst } from './site-loss.ts'
-import type { Outcome, Volume, Workload, WorkloadReport } from './types.ts'
+import type { Outcome, Volume, VolumeFate, Workload, WorkloadReport } from './types.ts'
 import { durationText, isStopped, lossText, sortWorstFirst } from './wording.ts'
 
 type StorageOutage = Pick<WorkloadReport, 'outcome' | 'caveats' | 'outageSeconds'>
 
 const ALL_REPLICAS_LOST: StorageOutage = { outcome: 'down', caveats: [], outageSeconds: null }
+/** With a third of the pods lost, these keep them from returning in any cluster that is spread as it should be. */
+const SPREAD_CAUSES: readonly Cause[] = ['affinity', 'spread', 'host-port', 'no-node', 'volume-zone', 'fencing']
 
 export interface LossContext {
   readonly caveats: readonly Caveat[]
   readonly lostNodes: ReadonlySet<string>
-  /** Whether all the volume's data is on the lost site. */
-  readonly isVolumeLost: (volume: Volume) => boolean
+  readonly assessVolume: (volume: Volume) => VolumeFate
+  /** Its pods, or the cluster's workers, are on three sites or more. */
+  readonly isOnThreeSites: boolean
   readonly storageOutages: ReadonlyMap<Volume, readonly StorageOutage[]>
   readonly blockedBy?: Cause
   readonly isOnlySite: boolean
@@ -31,7 +34,12 @@ export interface AssessedWorkload {
   readonly workload: Workload
   readonly report: WorkloadReport
   readonly counts: PodCounts
+  /** For a member of a split set that is no known product: the report of the whole set. */
+  readonly setReport?: WorkloadReport
 }
+
+export const sum = (members: readonly AssessedWorkload[], key: keyof PodCounts) =>
+  members.reduce((total, { counts }) => total + counts[key], 0)
 
 export function assessWorkload(
   workload: Workload,
@@ -40,11 +48,18 @@ export function assessWorkload(
 ): AssessedWorkload {
   const { namespace, kind, name, desired, pods } = workload
   const lostPods = pods.filter(pod => context.lostNodes.has(pod.node)).length
-  const lostVolumes = new Set(pods.flatMap(pod => pod.volumes.filter(context.isVolumeLost).map(volume => volume.name)))
-    .size
+  const volumes = pods.flatMap(pod => pod.volumes).map(volume => ({ ...volume, fate: context.assessVolume(volume) }))
+  const lostVolumes = new Set(
+    volumes.filter(({ fate }) => fate === 'stranded' || fate === 'lost').map(each => each.name),
+  ).size
+  const unplacedVolumes = volumes.filter(({ fate }) => fate === 'unknown')
   const { results, survivorCount } = discountStalledPods(workload, simulated, context)
   const [worst] = results.toSorted(compareWorstFirst)
   const candidateCaveats = new Set([
+    ...caveatsWhere({
+      'one-replica': unplacedVolumes.some(volume => volume.replicaCount === 1),
+      'storage': unplacedVolumes.length > 0,
+    }),
     ...context.caveats,
     ...results.flatMap(result => result.caveats),
     ...caveatsWhere({
@@ -52,8 +67,19 @@ export function assessWorkload(
       mismatch: results.some(result => result.servingBefore !== pods.length),
     }),
   ])
-  const caveats = [...candidateCaveats].filter(caveat => lostPods > 0 || !CAVEATS[caveat].onlyIfPodsLost)
-  const facts = { namespace, kind, name, desired, lostPods, lostVolumes, caveats }
+  // On three sites, a workload is meant to do without the pods of one of them.
+  const losesOnlyItsShare = context.isOnThreeSites && survivorCount > 0 && 2 * survivorCount >= pods.length
+  function applies(caveat: Caveat): boolean {
+    const { onlyIfPodsLost, isAboutNewPods, makesOutcomeUnknown } = CAVEATS[caveat]
+    if (onlyIfPodsLost && lostPods === 0) return false
+    if (caveat === 'longhorn-policy') return worst.servingAtEnd === 0 && worst.servingAfterFencing > 0
+    // Members without a volume have no data to lose, so a majority of them is enough.
+    if (caveat === 'quorum') return !(losesOnlyItsShare && 2 * survivorCount > desired && volumes.length === 0)
+    return !(losesOnlyItsShare && isAboutNewPods && !makesOutcomeUnknown && caveat !== 'order')
+  }
+  const caveats = [...candidateCaveats].filter(applies)
+  const storageClasses = [...new Set(unplacedVolumes.map(volume => volume.storageClass))]
+  const facts = { namespace, kind, name, desired, lostPods, lostVolumes, caveats, storageClasses }
   // What the model ignores about placement only adds constraints, so it cannot save pods that no node can take.
   const blockingCaveats = caveats.filter(
     caveat => CAVEATS[caveat].makesOutcomeUnknown && !(worst.placementObstacle && CAVEATS[caveat].onlyIfPodsLost),
@@ -70,7 +96,7 @@ export function assessWorkload(
     const noCounts = { readyAfterLoss: null, readyAtEnd: null, readyAtBest: null, outageSeconds: null }
     return { workload, counts, report: { ...facts, ...noCounts, outcome: 'unknown', cause: 'not-modelled', reason } }
   }
-  const { outcome, cause, text } = judge(workload, { ...worst, caveats }, context, lostPods)
+  const { outcome, cause, text } = judge(workload, { ...worst, caveats }, context, lostPods, losesOnlyItsShare)
   const isShort = outcome === 'degraded' || worst.servingAtEnd === 0
   return {
     workload,
@@ -91,12 +117,35 @@ export function assessWorkload(
   }
 }
 
+/** The members of a split set as one workload, with their results added up in each order. */
+export function mergeMembers(members: readonly Workload[], results: readonly (readonly SimulationResult[])[]) {
+  const workload: Workload = {
+    ...members[0],
+    ...members[0].application,
+    desired: members.reduce((total, { desired }) => total + desired, 0),
+    pods: members.flatMap(({ pods }) => pods),
+  }
+  const merged = results.map((order): SimulationResult => {
+    const total = (key: keyof SimulationResult & `serving${string}`) => order.reduce((all, each) => all + each[key], 0)
+    const affected = order.find(each => each.servingAtEnd < each.servingBefore) ?? order[0]
+    return {
+      ...affected,
+      servingBefore: total('servingBefore'),
+      servingAfterLoss: total('servingAfterLoss'),
+      servingAtEnd: total('servingAtEnd'),
+      servingAfterFencing: total('servingAfterFencing'),
+      outageSeconds: Math.min(...order.map(each => each.outageSeconds)),
+      settledSeconds: Math.max(...order.map(each => each.settledSeconds)),
+      caveats: order.flatMap(each => each.caveats),
+    }
+  })
+  return { workload, results: merged }
+}
+
 /** The simulator has no storage system: pods whose volume stops with the site are taken out of its counts here. */
 function discountStalledPods({ pods }: Workload, results: readonly SimulationResult[], context: LossContext) {
   const outagesOf = (volume: Volume) =>
-    volume.replicaNodes && context.isVolumeLost(volume)
-      ? [ALL_REPLICAS_LOST]
-      : (context.storageOutages.get(volume) ?? [])
+    context.assessVolume(volume) === 'lost' ? [ALL_REPLICAS_LOST] : (context.storageOutages.get(volume) ?? [])
   const outagesByPod = pods.map(pod => pod.volumes.flatMap(outagesOf))
   const survivorCount = pods.filter((pod, i) => outagesByPod[i].length === 0 && !context.lostNodes.has(pod.node)).length
   const outage = sortWorstFirst(outagesByPod.flat()).at(0)
@@ -119,13 +168,25 @@ function discountStalledPods({ pods }: Workload, results: readonly SimulationRes
   }
 }
 
-function judge(workload: Workload, result: SimulationResult, context: LossContext, lostPods: number) {
+function judge(
+  workload: Workload,
+  result: SimulationResult,
+  context: LossContext,
+  lostPods: number,
+  losesOnlyItsShare: boolean,
+) {
   const { servingBefore, servingAtEnd, outageSeconds, caveats } = result
   // A workload is compared with what it had before the loss, and needs no per-node pod on a node that is gone.
   const isPerNode = workload.kind === 'DaemonSet' || workload.kind === 'Node'
   if (servingAtEnd < Math.max(1, servingBefore - (isPerNode ? lostPods : 0))) {
     const cause = causeOfShortfall(workload, result, context, lostPods)
-    return { outcome: outcomeOfShortfall(result, cause), cause, text: describeResult(result, cause, false) }
+    const text = describeResult(result, cause, false)
+    // The remaining pods of an unknown stateful application may have lost their quorum or their primary.
+    if (servingAtEnd > 0 && caveats.includes('quorum'))
+      return { outcome: 'conditional', cause: cause === 'volume-zone' ? 'not-modelled' : cause, text } as const
+    if (losesOnlyItsShare && SPREAD_CAUSES.includes(cause))
+      return { outcome: outcomeOfSurvivor(0, caveats), cause: cause === 'spread' ? cause : 'none', text } as const
+    return { outcome: outcomeOfShortfall(result, cause), cause, text }
   }
   if (workload.role === 'controller' && caveats.includes('api-down'))
     return { outcome: 'degraded', cause: 'api', text: 'Ce contrôleur ne peut rien faire sans API.' } as const
@@ -142,9 +203,8 @@ export function outcomeOfSurvivor(outageSeconds: number, caveats: readonly Cavea
 export const appendCaveats = (result: string, caveats: readonly Caveat[]) =>
   [result, ...caveats.map(caveat => CAVEATS[caveat].text)].join(' ')
 
-function outcomeOfShortfall({ servingAtEnd, servingAfterFencing, caveats }: SimulationResult, cause: Cause): Outcome {
-  // The remaining pods of an unknown stateful application may have lost their quorum or their primary.
-  if (servingAtEnd > 0) return caveats.includes('quorum') ? 'conditional' : 'degraded'
+function outcomeOfShortfall({ servingAtEnd, servingAfterFencing }: SimulationResult, cause: Cause): Outcome {
+  if (servingAtEnd > 0) return 'degraded'
   return servingAfterFencing > 0 || ['api', 'bare-pod', 'primary'].includes(cause) ? 'manual' : 'down'
 }
 

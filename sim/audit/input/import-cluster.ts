@@ -4,14 +4,19 @@
  */
 import type { WorkloadDescription } from '../../worlds/platform/description.ts'
 import { caveatsWhere } from '../caveats.ts'
-import type { Traits } from '../products.ts'
+import { INSTANCE, type Traits } from '../products.ts'
 import { matches, membershipOf, NODE_HELPERS, QUORUM_PROGRAMS, roleOf } from '../traits.ts'
-import type { Cluster, Workload, WorkloadId } from '../types.ts'
+import type { Cluster, ClusterNode, Workload, WorkloadId } from '../types.ts'
 import { importNodes, isSystemStaticPod, staticPodName } from './import-nodes.ts'
+import { findApplications } from './installations.ts'
 import { checkCount, LIMITS } from './limits.ts'
+import { findLinks } from './links.ts'
 import { hasReadyCondition, type Dump, type ObjectOf, type Pod } from './objects.ts'
 import { findPlacementCaveats, toPodFields } from './pod-fields.ts'
-import { importStorage, indexReplicas } from './storage.ts'
+import { findEntries } from './routes.ts'
+import { indexBackends, type ImportedWorkload } from './services.ts'
+import { settingsKeyOf } from './settings.ts'
+import { doesLonghornDeletePods, importStorage, indexReplicas } from './storage.ts'
 import { importWebhooks } from './webhooks.ts'
 
 interface PodGroup extends WorkloadId {
@@ -22,6 +27,7 @@ interface PodGroup extends WorkloadId {
 /** The kinds whose objects are read, and those that replace pods like a Deployment but are known by their pods only. */
 const CONTROLLER_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet'] as const
 const PLAIN_OWNER_KINDS = ['ReplicaSet', 'ReplicationController', 'Job']
+const CLUSTER_NAME_LABEL = /(?:^|\/)cluster(?:-?name)?$/
 
 export function importCluster(dump: Dump): Cluster {
   // A Terminating pod frees its room long before the first eviction.
@@ -37,9 +43,15 @@ export function importCluster(dump: Dump): Cluster {
   )
   const perPodLabels = new Set(groups.flatMap(findPerPodLabels))
   const replicas = indexReplicas(dump)
-  const workloads = groups
-    .map(group => toWorkload(dump, group, perPodLabels, replicas))
-    .filter(({ desired }) => desired > 0)
+  const nodes = importNodes(dump)
+  const imported = groups
+    .map(group => ({
+      ...group,
+      workload: toWorkload(dump, group, perPodLabels, replicas),
+      settings: [...new Set(group.pods.map(settingsKeyOf))].flatMap(key => dump.settings.get(key) ?? []),
+    }))
+    .filter(({ workload }) => workload.desired > 0)
+  const workloads = relateWorkloads(dump, imported, nodes)
   checkCount(
     workloads.reduce((sum, { desired }) => sum + desired, 0),
     LIMITS.pods,
@@ -48,7 +60,9 @@ export function importCluster(dump: Dump): Cluster {
   const countedPods = new Set(groups.flatMap(group => group.pods.filter(pod => isServing(dump, pod))))
   const version = [...dump.Node.values()][0].status.nodeInfo?.kubeletVersion ?? ''
   return {
-    nodes: importNodes(dump),
+    name: Object.entries(nodes[0].nodeFields.labels ?? {}).find(([key]) => CLUSTER_NAME_LABEL.test(key))?.[1],
+    hasServices: dump.Service.size > 0,
+    nodes,
     workloads,
     otherPods: pods
       .filter(pod => dump.Node.has(pod.spec.nodeName) && !countedPods.has(pod))
@@ -58,6 +72,27 @@ export function importCluster(dump: Dump): Cluster {
     hasPods: pods.length > 0,
     gap: findGap(dump, pods),
   }
+}
+
+/** Adds to each workload its application, what it calls and what publishes it. */
+function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], nodes: readonly ClusterNode[]): Workload[] {
+  const backends = indexBackends(dump, imported)
+  const applications = findApplications(imported, backends, nodes)
+  const grouped = imported.map((each, i) => {
+    const application = applications.get(i)
+    // An arbitrator of no known installation is an ordinary workload.
+    const membership = application || !each.workload.membership?.isVoter ? each.workload.membership : undefined
+    return { ...each, workload: { ...each.workload, application, membership } }
+  })
+  const [links, entries] = [findLinks(grouped, backends), findEntries(dump, grouped, backends)]
+  const exposed = new Set([...backends.values()].flat())
+  return grouped.map(({ workload, settings }, i) => ({
+    ...workload,
+    links: links[i],
+    entries: entries.get(i),
+    isUnexposed: backends.size > 0 && !exposed.has(i),
+    listedVoterCount: Math.max(0, ...settings.map(each => each.listedVoterCount)),
+  }))
 }
 
 /** Every cluster runs pods in a system namespace, and a bound volume's claim exists in some namespace. */
@@ -130,11 +165,20 @@ function traitsOf({ namespace, kind, name, controller, pods }: PodGroup): Traits
     $kind: kind,
     $name: name,
     $owner: controller?.metadata.ownerReferences.at(0)?.kind ?? '',
-    $image: containers.map(container => container.image).join('\n'),
+    $image: containers.map(container => container.image.split(':')[0]).join('\n'),
+    $tag: containers.at(0)?.image.split(':')[1] ?? '',
     $container: containers.map(container => container.name).join('\n'),
     $port: containers.flatMap(({ ports }) => ports.map(port => port.containerPort)).join('\n'),
     $volume: spec?.volumes.map(volume => volume.type).join('\n') ?? '',
   }
+}
+
+function releaseOf({ controller }: PodGroup, traits: Traits): string | undefined {
+  const { annotations, ownerReferences = [], labels = {} } = controller?.metadata ?? {}
+  const helmRelease = annotations?.['meta.helm.sh/release-name']
+  // The `release` label may also mean `stable` or `canary`, or only be there for Prometheus to select the pod.
+  const legacyRelease = [traits, labels].find(each => each.release && (each.chart || each.heritage))?.release
+  return [helmRelease, ownerReferences.at(0)?.name, traits[INSTANCE], legacyRelease, labels[INSTANCE]].find(Boolean)
 }
 
 function toWorkload(
@@ -151,10 +195,27 @@ function toWorkload(
   const cannotCreatePods = controller?.status.conditions.some(
     ({ type, status }) => type === 'ReplicaFailure' && status === 'True',
   )
-  const identity = { namespace, kind, name, desired, traits, membership, role: roleOf(traits), cannotCreatePods }
+  const identity = {
+    namespace,
+    kind,
+    name,
+    desired,
+    traits,
+    membership,
+    role: roleOf(traits),
+    release: releaseOf(group, traits),
+    cannotCreatePods,
+  }
   if (group.pods.length === 0) {
     const model = { name, kind: 'pod', replicas: 0, on: [] } as const
-    return { ...identity, priority: 0, model, pods: [], caveats: caveatsWhere({ 'no-pods': !cannotCreatePods }) }
+    return {
+      ...identity,
+      isStateful: kind === 'StatefulSet',
+      priority: 0,
+      model,
+      pods: [],
+      caveats: caveatsWhere({ 'no-pods': !cannotCreatePods }),
+    }
   }
   const ordinalOf = (pod: Pod) => (kind === 'StatefulSet' ? Number(pod.metadata.name.split('-').at(-1)) : 0)
   const servingPods = group.pods.filter(pod => isServing(dump, pod)).sort((a, b) => ordinalOf(a) - ordinalOf(b))
@@ -163,10 +224,19 @@ function toWorkload(
   const storage = importStorage(dump, pods, replicas)
   const isRead = CONTROLLER_KINDS.some(readKind => readKind === kind)
   const hasOperator = !isRead && ![...PLAIN_OWNER_KINDS, 'Pod', 'Node'].includes(kind)
-  const modelKind = modelKindOf(kind, hasOperator && storage.volume !== undefined)
+  const isQuorumProgram = kind !== 'Job' && matches(QUORUM_PROGRAMS, traits)
+  const isDeletedByLonghorn = storage.isOnLonghorn && isRead && doesLonghornDeletePods(dump, kind)
+  // Once Longhorn has deleted the old pod, nothing holds its name or its volume, as for a Deployment without one.
+  const modelKind = isDeletedByLonghorn
+    ? 'deployment'
+    : modelKindOf(
+        kind,
+        hasOperator && (storage.volume !== undefined || (storage.hasClaims && membership !== undefined)),
+      )
   const isReplaced = modelKind !== 'pod'
   return {
     ...identity,
+    isStateful: kind === 'StatefulSet' || storage.volume !== undefined || isQuorumProgram,
     priority: pods[0].spec.priority,
     pods: servingPods.map(({ metadata, spec }, i) => ({
       name: metadata.name,
@@ -186,7 +256,10 @@ function toWorkload(
       on: servingPods.map(pod => pod.spec.nodeName),
       podNames: servingPods.map(pod => pod.metadata.name),
       podManagementPolicy: hasOperator ? 'Parallel' : controller?.spec.podManagementPolicy,
-      ...(isReplaced && { volume: storage.volume, persistentVolumes: storage.persistentVolumes }),
+      ...(isReplaced && {
+        volume: isDeletedByLonghorn ? undefined : storage.volume,
+        persistentVolumes: storage.persistentVolumes,
+      }),
     },
     caveats: [
       ...storage.caveats,
@@ -196,10 +269,8 @@ function toWorkload(
         'no-controller': isRead && !controller,
         'unreadable': [controller, ...pods].some(object => object?.hasUnreadField),
         'owner': hasOperator,
-        'quorum':
-          !membership &&
-          (((kind === 'StatefulSet' || hasOperator) && desired > 1) ||
-            (kind !== 'Job' && matches(QUORUM_PROGRAMS, traits))),
+        'quorum': !membership && (((kind === 'StatefulSet' || hasOperator) && desired > 1) || isQuorumProgram),
+        'longhorn-policy': isDeletedByLonghorn === undefined,
         'mixed': servingPods.length > desired,
         'unready': isReplaced && servingPods.length < desired,
       }),

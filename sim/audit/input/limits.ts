@@ -15,7 +15,13 @@ export const LIMITS = {
 export class InputError extends Error {}
 
 export const DUMP_COMMAND =
-  'kubectl get nodes,ns,pods,svc,deploy,sts,ds,pv,pvc,validatingwebhookconfigurations,mutatingwebhookconfigurations -A -o json'
+  'kubectl get nodes,ns,pods,svc,deploy,sts,ds,pv,pvc,csidrivers,ingresses,ingressclasses,validatingwebhookconfigurations,mutatingwebhookconfigurations -A -o json'
+/** kubectl refuses the whole command if one of its kinds is not installed, so these are suggested apart. */
+export const OPTIONAL_KINDS = {
+  'Gateway API': 'gateways,httproutes',
+  'OpenShift': 'routes',
+  'Longhorn': 'replicas.longhorn.io,settings.longhorn.io',
+} as const
 export const TABLE_COMMAND = 'kubectl get nodes -L topology.kubernetes.io/zone'
 
 const COMPACT_DUMP_COMMAND = `${DUMP_COMMAND} | jq -c .`

@@ -63,10 +63,10 @@ const variables = v.pipe(
   ),
   v.array(object({ name: text, value: optional(text, '') })),
 )
-/** An image's last path segment, without its registry, tag or digest. */
+/** An image's last path segment, with its tag, but without its registry or digest. */
 const imageName = v.pipe(
   v.string(),
-  v.transform(image => image.slice(image.lastIndexOf('/') + 1).split(/[:@]/)[0]),
+  v.transform(image => image.slice(image.lastIndexOf('/') + 1).split('@')[0]),
 )
 const containers = list(
   object({
@@ -84,12 +84,14 @@ const volume = v.pipe(
   v.looseObject({
     persistentVolumeClaim: optional(object({ claimName: text })),
     nfs,
+    csi: optional(object({ driver: optional(text, '') })),
     hostPath: optional(object({ path: optional(v.string(), '') })),
   }),
   v.transform(source => ({
     type: Object.keys(source).find(key => key !== 'name') ?? 'emptyDir',
     claim: source.persistentVolumeClaim?.claimName,
     nfsServer: source.nfs?.server,
+    csiDriver: source.csi?.driver,
     holdsNodeData: source.hostPath !== undefined && !SYSTEM_PATH_PATTERN.test(source.hostPath.path),
   })),
 )
@@ -144,11 +146,20 @@ const metadata = object({
 /** Set by the reader when it had to drop a field of `spec`. */
 const hasUnreadField = optional(v.boolean())
 
+const annotatedMetadata = <Name extends string>(annotation: Name) =>
+  object({
+    ...metadata.entries,
+    annotations: v.nullish(
+      object({ [annotation]: optional(text) } as Record<Name, v.OptionalSchema<typeof text, undefined>>),
+    ),
+  })
+
 const controller = object({
-  metadata,
+  metadata: annotatedMetadata('meta.helm.sh/release-name'),
   hasUnreadField,
   spec: object({
     replicas: optional(count, 1),
+    serviceName: optional(text),
     podManagementPolicy: optional(v.picklist(['OrderedReady', 'Parallel'])),
     template: optional(object({ metadata: v.nullish(object({ labels }), {}), spec: optional(podSpec) })),
   }),
@@ -167,6 +178,37 @@ const webhookConfiguration = object({
       matchConditions: list(object({})),
     }),
   ),
+})
+
+const loadBalancerStatus = v.nullish(
+  object({ loadBalancer: optional(object({ ingress: list(object({ ip: optional(text) })) })) }),
+)
+const ingressBackend = optional(object({ service: optional(object({ name: text })) }))
+const ingress = v.pipe(
+  object({
+    metadata: annotatedMetadata('kubernetes.io/ingress.class'),
+    spec: object({
+      ingressClassName: optional(text),
+      defaultBackend: ingressBackend,
+      rules: list(object({ http: optional(object({ paths: list(object({ backend: ingressBackend })) })) })),
+    }),
+    status: loadBalancerStatus,
+  }),
+  v.transform(({ metadata, spec, status }) => ({
+    metadata,
+    className: spec.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'] ?? '',
+    services: [spec.defaultBackend, ...spec.rules.flatMap(rule => rule.http?.paths.map(path => path.backend))].flatMap(
+      backend => backend?.service ?? [],
+    ),
+    addresses: status?.loadBalancer?.ingress.flatMap(({ ip }) => ip ?? []) ?? [],
+  })),
+)
+const gatewayRoute = object({
+  metadata,
+  spec: object({
+    parentRefs: list(object({ kind: optional(text, 'Gateway'), namespace: optional(text), name: text })),
+    rules: list(object({ backendRefs: list(object({ namespace: optional(text), name: text })) })),
+  }),
 })
 
 export const SCHEMAS = {
@@ -202,14 +244,23 @@ export const SCHEMAS = {
     spec: object({
       accessModes: list(text),
       nodeAffinity: optional(object({ required: nodeSelector })),
+      storageClassName: optional(text),
       hostPath: presenceOnly,
+      cephfs: presenceOnly,
+      glusterfs: presenceOnly,
+      azureFile: presenceOnly,
       nfs,
       csi: v.nullish(
         object({
           driver: optional(text, ''),
           volumeHandle: optional(text, ''),
           volumeAttributes: v.nullish(
-            object({ server: optional(text), fsName: optional(text), numberOfReplicas: optional(text) }),
+            object({
+              server: optional(text),
+              fsName: optional(text),
+              clusterID: optional(text),
+              numberOfReplicas: optional(text),
+            }),
             {},
           ),
         }),
@@ -223,9 +274,33 @@ export const SCHEMAS = {
   Namespace: object({ metadata }),
   Service: object({
     metadata,
-    spec: object({ selector: labels, clusterIP: optional(text) }),
-    status: optional(object({ loadBalancer: optional(object({ ingress: list(object({ ip: optional(text) })) })) })),
+    spec: object({ selector: labels, clusterIP: optional(text), externalName: optional(text) }),
+    status: loadBalancerStatus,
   }),
+  Ingress: ingress,
+  IngressClass: v.pipe(
+    object({ metadata: annotatedMetadata('ingressclass.kubernetes.io/is-default-class') }),
+    v.transform(({ metadata }) => ({
+      metadata,
+      isDefault: metadata.annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true',
+    })),
+  ),
+  Gateway: object({
+    metadata,
+    spec: object({ gatewayClassName: text }),
+    status: v.nullish(object({ addresses: list(object({ value: text })) }), {}),
+  }),
+  HTTPRoute: gatewayRoute,
+  GRPCRoute: gatewayRoute,
+  TLSRoute: gatewayRoute,
+  TCPRoute: gatewayRoute,
+  /** OpenShift's. */
+  Route: object({
+    metadata,
+    spec: object({ to: object({ name: text }) }),
+    status: v.nullish(object({ ingress: list(object({ routerName: optional(text, '') })) }), {}),
+  }),
+  CSIDriver: object({ metadata, spec: object({ attachRequired: optional(v.boolean(), true) }) }),
   ValidatingWebhookConfiguration: webhookConfiguration,
   MutatingWebhookConfiguration: webhookConfiguration,
   /** Longhorn's. A replica is usable once it has a `healthyAt`, and until it has a `failedAt`. */
@@ -233,14 +308,45 @@ export const SCHEMAS = {
     metadata,
     spec: object({ volumeName: text, nodeID: optional(text, ''), healthyAt: optional(text), failedAt: optional(text) }),
   }),
+  /** Longhorn's. Only the policy for the pods of a lost node has such a value, and the other settings are dropped. */
+  Setting: object({ metadata, value: v.pipe(text, v.regex(/^(?:do-nothing|delete-[a-z-]+-pod)$/)) }),
 }
 
 export type Kind = keyof typeof SCHEMAS
 export type ObjectOf<K extends Kind> = v.InferOutput<(typeof SCHEMAS)[K]>
 export type Pod = ObjectOf<'Pod'>
 
-/** Objects by kind, then by `namespace/name`. Nodes, Namespaces and PersistentVolumes are keyed by name. */
-export type Dump = { readonly [K in Kind]: Map<string, ObjectOf<K>> }
+export interface ServiceAddress {
+  /** `namespace/name` */
+  readonly service: string
+  /** Set for a name such as `db-0.db`, which leads to one pod of a headless Service. */
+  readonly pod?: string
+}
+
+interface NamedService extends ServiceAddress {
+  readonly isCertain: boolean
+  /** The position of the variable or of the command line that names it. */
+  readonly setting: number
+}
+
+/** What is left of the environment and the arguments of a pod, once `settings.ts` has read them. */
+export interface PodSettings {
+  readonly services: readonly NamedService[]
+  /** The Secrets from which its variables come. */
+  readonly secrets: readonly string[]
+  /** An address may come from a Secret or a ConfigMap that the audit does not see. */
+  readonly hasHiddenAddresses: boolean
+  /** The length of its list of voters, or 0. */
+  readonly listedVoterCount: number
+  /** The classes of the dump's Ingresses that its arguments claim. */
+  readonly ingressClasses: readonly string[]
+}
+
+/** Objects by kind, then by `namespace/name`. Those that have no namespace are keyed by name. */
+export type Dump = { readonly [K in Kind]: Map<string, ObjectOf<K>> } & {
+  /** By `settingsKeyOf`. */
+  readonly settings: Map<string, PodSettings>
+}
 
 export const hasReadyCondition = ({ status }: ObjectOf<'Node' | 'Pod'>) =>
   status.conditions.some(({ type, status }) => type === 'Ready' && status === 'True')

@@ -3,7 +3,8 @@ import * as v from 'valibot'
 import { readJson, readYaml } from './documents.ts'
 import { checkCount, checkSize, DUMP_COMMAND, InputError, LIMITS } from './limits.ts'
 import { NODE_TABLE_HEADER, readNodeTable } from './node-table.ts'
-import { SCHEMAS, toPlainText, type Dump, type Kind } from './objects.ts'
+import { SCHEMAS, toPlainText, type Dump, type Kind, type Pod } from './objects.ts'
+import { readSettings, settingsKeyOf, type RawObjects } from './settings.ts'
 
 /** Unindented lines that a terminal or a chat adds: code fences, warnings, commands and bare prompts. */
 const NOISE_PATTERNS = [
@@ -17,6 +18,16 @@ const NOISE_PATTERNS = [
 
 /** The containers' logs in the output of `kubectl cluster-info dump`. */
 const LOGS_PATTERN = /^==== START logs for (.*) ====$[^]*?(?:==== END logs for \1 ====$|(?![^]))/gm
+const KUBECTL_ERROR_PATTERN = /^(?:Error from server|error:|Unable to connect|The connection to the server).*/m
+/** By what the error says. The first that matches wins. */
+const KUBECTL_ADVICE: readonly (readonly [RegExp, string])[] = [
+  [/Unauthorized|logged in|credentials|token/i, 'Reconnectez-vous au cluster, puis refaites l’export.'],
+  [/have a resource type/, 'Ce cluster ne connaît pas l’un des types demandés : retirez-le de la commande.'],
+  [/connect|timeout/i, 'Le cluster ne répond pas : vérifiez le réseau et kubectl config current-context.'],
+  [/^/, 'Vérifiez vos droits avec kubectl auth can-i --list.'],
+]
+/** A workload whose volume or Service is missing gets a caveat, and other projects reuse the names of these kinds. */
+const SKIPPABLE_KIND = /^(?:PersistentVolume|Service|Replica|Setting|Ingress|Gateway|CSIDriver|\w*Route)/
 const REDO_ADVICE = `Refaites l’export : ${DUMP_COMMAND}`
 
 export const readDump = (source: string) => collectObjects(readValues(source))
@@ -25,12 +36,11 @@ export const readDump = (source: string) => collectObjects(readValues(source))
 export function* readValues(source: string, onProgress?: (share: number) => void): Generator<unknown> {
   checkSize(source.length)
   const text = removeNoise(source)
-  const kubectlError = /^(?:Error from server|error:|Unable to connect|The connection to the server)/m.exec(text)
+  const kubectlError = KUBECTL_ERROR_PATTERN.exec(text)
   if (kubectlError) {
     const line = text.slice(0, kubectlError.index).split('\n').length
-    throw new InputError(
-      `La ligne ${line} est une erreur de kubectl : l’export est incomplet. Vérifiez vos droits avec kubectl auth can-i --list.`,
-    )
+    const [, advice] = KUBECTL_ADVICE.find(([pattern]) => pattern.test(kubectlError[0]))!
+    throw new InputError(`La ligne ${line} est une erreur de kubectl : l’export est incomplet. ${advice}`)
   }
   const isJson = /^\s*[[{]/.test(text)
   if (isJson || /^[ -]*(?:apiVersion|kind|items):/m.test(text)) {
@@ -46,11 +56,17 @@ export function* readValues(source: string, onProgress?: (share: number) => void
     )
 }
 
+/** Whether a text that cannot be read was meant to be kubectl's output, unlike a Helm template. */
+export const resemblesDump = (text: string) =>
+  KUBECTL_ERROR_PATTERN.test(text) || /"items"\s*:\s*\[|^items:|\bresourceVersion"?:|"apiVersion"\s*:/m.test(text)
+
 /** Takes objects and lists of objects. Other kinds, such as Secrets, are ignored. */
 export function collectObjects(values: Iterable<unknown>): Dump {
-  const dump = Object.fromEntries(Object.keys(SCHEMAS).map(kind => [kind, new Map()])) as Dump
-  for (const value of values) collect(dump, value, '', 0)
+  const dump = Object.fromEntries([...Object.keys(SCHEMAS), 'settings'].map(kind => [kind, new Map()])) as Dump
+  const raw: RawObjects = { pods: new Map(), configMaps: new Map() }
+  for (const value of values) collect(dump, raw, value, '', 0)
   if (dump.Node.size === 0) throw new InputError(`Cet export ne contient aucun objet Node. ${REDO_ADVICE}`)
+  readSettings(dump, raw)
   return dump
 }
 
@@ -65,32 +81,39 @@ function removeNoise(source: string): string {
 }
 
 /** @param listedKind the kind of the items of a typed list, such as a NodeList, in which they omit it */
-function collect(dump: Dump, value: unknown, listedKind: string, depth: number): void {
+function collect(dump: Dump, raw: RawObjects, value: unknown, listedKind: string, depth: number): void {
   if (typeof value !== 'object' || value === null) return
   if (depth > LIMITS.depth) throw new InputError(`L’imbrication dépasse ${LIMITS.depth} niveaux.`)
   const { kind = listedKind, items = value } = value as { kind?: unknown; items?: unknown }
   if (typeof kind !== 'string') return
-  if (Array.isArray(items)) for (const item of items) collect(dump, item, kind.replace(/List$/, ''), depth + 1)
-  else if (Object.hasOwn(SCHEMAS, kind)) addObject(dump, kind as Kind, value)
+  if (Array.isArray(items)) for (const item of items) collect(dump, raw, item, kind.replace(/List$/, ''), depth + 1)
+  else if (Object.hasOwn(SCHEMAS, kind)) addObject(dump, raw, kind as Kind, value)
+  else if (kind === 'ConfigMap') {
+    const { metadata, data } = value as { metadata?: { namespace?: string; name?: string }; data?: unknown }
+    raw.configMaps.set(`${metadata?.namespace}/${metadata?.name}`, data)
+  }
 }
 
 /** An unknown value costs a workload its verdict, but not the whole dump. */
-function addObject(dump: Dump, kind: Kind, value: object): void {
+function addObject(dump: Dump, raw: RawObjects, kind: Kind, value: object): void {
   const objects: Map<string, unknown> = dump[kind]
+  const { spec } = value as { spec?: Record<string, unknown> }
   const result = v.safeParse(SCHEMAS[kind], value, { abortEarly: true })
   if (result.success) {
     const { namespace, name } = result.output.metadata
-    objects.set(/^(?:Node|Namespace|PersistentVolume)$/.test(kind) ? name : `${namespace}/${name}`, result.output)
+    objects.set(
+      /^(?:Node|Namespace|PersistentVolume|CSIDriver)$/.test(kind) ? name : `${namespace}/${name}`,
+      result.output,
+    )
+    if (kind === 'Pod') raw.pods.set(settingsKeyOf(result.output as Pod), { pod: result.output as Pod, spec })
     if (kind !== 'Node') return checkCount(objects.size, LIMITS.pods, `objets ${kind}`)
     return checkCount(objects.size, LIMITS.nodes, 'nœuds', 'Choisissez-en avec kubectl get nodes -l LABEL -o json.')
   }
   const path = v.getDotPath(result.issues[0]) ?? ''
   const [section, field] = path.split('.')
-  const { spec } = value as { spec?: Record<string, unknown> }
   if ('hasUnreadField' in SCHEMAS[kind].entries && section === 'spec' && spec?.[field] !== undefined)
-    return addObject(dump, kind, { ...value, hasUnreadField: true, spec: { ...spec, [field]: undefined } })
-  // A workload whose volume or Service is missing gets a caveat.
-  if (/^(?:PersistentVolume|Service|Replica)/.test(kind)) return
+    return addObject(dump, raw, kind, { ...value, hasUnreadField: true, spec: { ...spec, [field]: undefined } })
+  if (SKIPPABLE_KIND.test(kind)) return
   throw new InputError(
     `Objet ${kind} numéro ${objects.size + 1} : le champ « ${toPlainText(path).slice(0, 200)} » manque ou est mal formé. ${REDO_ADVICE}`,
   )

@@ -4,7 +4,7 @@ import type { Cluster } from '../types.ts'
 import { importCluster } from './import-cluster.ts'
 import { checkSize, InputError } from './limits.ts'
 import { toPlainText } from './objects.ts'
-import { collectObjects, readValues } from './read-dump.ts'
+import { collectObjects, readValues, resemblesDump } from './read-dump.ts'
 
 export interface DumpFile {
   /** Empty for pasted text. */
@@ -30,16 +30,27 @@ export async function readCluster(files: readonly DumpFile[], onProgress?: (shar
     totalSize += bytes.length
     texts.push(decodeText(bytes))
   }
+  const skippedFiles: string[] = []
   function* values() {
     for (const [i, text] of texts.entries()) {
       try {
         yield* readValues(text, share => onProgress?.((i + share) / texts.length))
       } catch (error) {
-        throw error instanceof InputError && files.length > 1 ? inFile(files[i].name, error) : error
+        if (!(error instanceof InputError) || files.length === 1) throw error
+        if (resemblesDump(text)) throw inFile(files[i].name, error)
+        skippedFiles.push(toPlainText(files[i].name))
       }
     }
   }
-  return importCluster(collectObjects(values()))
+  const cluster = importCluster(collectObjects(values()))
+  return { ...cluster, name: cluster.name ?? nameOf(files), skippedFiles }
+}
+
+/** The name of the only file, or of the deepest folder that holds them all. */
+function nameOf(files: readonly DumpFile[]): string | undefined {
+  const paths = files.map(({ name }) => name.split(/[\\/]/))
+  const common = paths[0].filter((_, depth) => paths.every(path => path[depth] === paths[0][depth]))
+  return toPlainText(common.at(-1) ?? '').replace(/\.(?:json|ya?ml|txt)(?:\.gz)?$/i, '') || undefined
 }
 
 /** Stops as soon as the size limit is passed, counting the `sizeBefore` bytes of earlier files. */

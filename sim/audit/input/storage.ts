@@ -6,11 +6,17 @@ import type { Labels, NodeSelector, PersistentVolume } from '../../worlds/platfo
 import { matchesNodeSelector, toLabelMap } from '../../worlds/platform/kubernetes/selectors.ts'
 import { caveatsWhere } from '../caveats.ts'
 import { groupBy } from '../group-by.ts'
+import { LONGHORN_DRIVER } from '../products.ts'
 import { ZONE_LABELS } from '../sites.ts'
 import type { Volume } from '../types.ts'
 import type { Dump, ObjectOf, Pod } from './objects.ts'
 
 const NODE_LOCAL_VOLUME_TYPES = ['emptyDir', 'configMap', 'secret', 'projected', 'downwardAPI', 'hostPath', 'image']
+
+/** File systems that a node mounts without attaching them, for dumps that have no CSIDriver. */
+const UNATTACHED_DRIVER = /^(?:nfs|smb)\.csi\.k8s\.io$|^efs\.csi\.aws\.com$|^file\.csi\.azure\.com$|^filestore\.csi\./
+/** It contains a space, so no storage class can equal it. */
+const NO_CLASS = 'sans classe'
 
 /** Longhorn's healthy replicas, by volume handle. */
 export const indexReplicas = (dump: Dump) =>
@@ -22,36 +28,50 @@ export const indexReplicas = (dump: Dump) =>
 export function importStorage(dump: Dump, pods: readonly Pod[], replicas: ReturnType<typeof indexReplicas>) {
   function toVolume(volume: ObjectOf<'PersistentVolume'>): Volume {
     const { driver, volumeHandle, volumeAttributes } = volume.spec.csi
-    const { server = volume.spec.nfs?.server, fsName, numberOfReplicas } = volumeAttributes
-    const isLonghorn = driver === 'driver.longhorn.io'
+    const { server = volume.spec.nfs?.server, fsName, clusterID, numberOfReplicas } = volumeAttributes
+    const isLonghorn = driver === LONGHORN_DRIVER
+    // The id of a RADOS namespace or of a subvolume group is a hash.
+    const cephNamespace = clusterID && !/^[\da-f]{32}$/.test(clusterID) ? clusterID : undefined
     const servers = findService(dump, server)
     if (isLonghorn && volume.spec.accessModes.includes('ReadWriteMany'))
       servers.push({ 'longhorn.io/share-manager': volumeHandle })
     if (/\.(?:cephfs|nfs)\.csi\.ceph\.com$/.test(driver))
-      servers.push({ app: 'rook-ceph-mds', ...(fsName && { rook_file_system: fsName }) })
+      servers.push({
+        app: 'rook-ceph-mds',
+        ...(fsName && { rook_file_system: fsName }),
+        ...(cephNamespace && { $namespace: cephNamespace }),
+      })
     return {
       name: volume.metadata.name,
+      storageClass: volume.spec.storageClassName || driver || (server ? 'NFS' : NO_CLASS),
       csiDriver: driver,
+      cephNamespace,
       affinity: affinityOf(volume).at(0),
       replicaNodes: replicas.get(volumeHandle)?.map(({ spec }) => spec.nodeID),
-      hasOneReplica: isLonghorn && numberOfReplicas === '1',
+      replicaCount: isLonghorn ? Number(numberOfReplicas) || undefined : undefined,
       servers,
     }
   }
   const inlineVolumesOf = ({ spec }: Pod): Volume[] =>
-    spec.volumes.flatMap(({ nfsServer: name }) =>
-      name ? { name, csiDriver: '', servers: findService(dump, name) } : [],
-    )
+    spec.volumes
+      // An inline CSI volume holds secrets or certificates, unless it is a file share.
+      .filter(({ type, claim, csiDriver }) =>
+        csiDriver === undefined ? !claim && !NODE_LOCAL_VOLUME_TYPES.includes(type) : UNATTACHED_DRIVER.test(csiDriver),
+      )
+      .map(({ type, nfsServer }) => ({
+        name: nfsServer ?? type,
+        storageClass: type === 'nfs' ? 'NFS' : NO_CLASS,
+        csiDriver: '',
+        servers: findService(dump, nfsServer),
+      }))
   const volumesByPod = pods.map(pod => volumesOf(dump, pod))
   const volumes = volumesByPod.flat().filter(volume => volume !== undefined)
-  const isExclusive = volumes.some(
-    ({ spec }) => !spec.accessModes.includes('ReadWriteMany') && spec.accessModes.join() !== 'ReadOnlyMany',
-  )
-  const hasInlineStorage = pods.some(({ spec }) =>
-    spec.volumes.some(({ type, claim }) => !claim && !NODE_LOCAL_VOLUME_TYPES.includes(type)),
-  )
+  const exclusiveVolumes = volumes.filter(volume => isExclusive(dump, volume))
   return {
-    volume: isExclusive ? ('single' as const) : undefined,
+    hasClaims: volumesByPod.some(podVolumes => podVolumes.length > 0),
+    volume: exclusiveVolumes.length > 0 ? ('single' as const) : undefined,
+    isOnLonghorn:
+      exclusiveVolumes.length > 0 && exclusiveVolumes.every(({ spec }) => spec.csi.driver === LONGHORN_DRIVER),
     persistentVolumes: volumesByPod.map(podVolumes => mergeVolumeAffinities(dump, podVolumes.flatMap(affinityOf))),
     volumesByPod: volumesByPod.map((podVolumes, i) => [
       ...podVolumes.flatMap(volume => (volume ? toVolume(volume) : [])),
@@ -59,10 +79,24 @@ export function importStorage(dump: Dump, pods: readonly Pod[], replicas: Return
     ]),
     caveats: caveatsWhere({
       'no-volume': volumesByPod.flat().includes(undefined),
-      'storage': hasInlineStorage,
       'local-disk': volumes.some(({ spec }) => spec.hostPath && !spec.nodeAffinity),
     }),
   }
+}
+
+/** Whether Longhorn force-deletes this kind's pods on a lost node. Undefined if the dump lacks its settings. */
+export function doesLonghornDeletePods(dump: Dump, kind: string): boolean | undefined {
+  const setting = [...dump.Setting.values()].find(({ metadata }) => metadata.name === 'node-down-pod-deletion-policy')
+  return setting?.value.includes(kind.toLowerCase())
+}
+
+/** Whether a lost node keeps the volume from the others. ReadWriteOnce is enforced only when a volume is attached. */
+function isExclusive(dump: Dump, { spec }: ObjectOf<'PersistentVolume'>): boolean {
+  const { accessModes, csi, nfs, cephfs, glusterfs, azureFile } = spec
+  if (accessModes.includes('ReadWriteOncePod')) return true
+  if (accessModes.includes('ReadWriteMany') || accessModes.join() === 'ReadOnlyMany') return false
+  if (nfs ?? cephfs ?? glusterfs ?? azureFile) return false
+  return dump.CSIDriver.get(csi.driver)?.spec.attachRequired ?? !UNATTACHED_DRIVER.test(csi.driver)
 }
 
 /** The traits of the pods behind the Service that has this IP address or DNS name, if the cluster has one. */

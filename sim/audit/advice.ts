@@ -1,0 +1,77 @@
+/** The advice of the first page: what to change or to check, starting with the worst finding. */
+import { plural } from '../kernel/plural.ts'
+import { CAUSES, type Cause, type CauseText } from './causes.ts'
+import { groupBy } from './group-by.ts'
+import { isProminent } from './table.ts'
+import type { ApplicationReport, Report, ZoneReport } from './types.ts'
+import { isStopped, listText, OUTCOMES, qualifiedName } from './wording.ts'
+
+interface Finding {
+  readonly text: CauseText
+  /** Lower is worse. */
+  readonly rank: number
+  /** How many applications it stands for. */
+  readonly weight: number
+  readonly name?: string
+}
+
+/** Up to `usual` pieces of advice, or more if each is about an application that stops. */
+const MAX_FIXES = { usual: 3, stops: 6 }
+const MAX_NAMES_PER_FIX = 6
+const QUORUM_CAUSES: readonly Cause[] = ['quorum', 'kafka-quorum', 'elastic-quorum']
+const RANKS = { down: 0, manual: 1, doubt: 2, other: 3, platform: OUTCOMES.length + 3 }
+/** The API, the DNS or the storage take many applications with them. */
+const SHARED_WEIGHT = 3
+
+const CHECK: CauseText = { title: 'À vérifier', remedy: 'Levez les doutes que le tableau signale.' }
+
+export function listFixes({ zones }: Report) {
+  const fixes = [...groupBy(zones.flatMap(listFindings), finding => finding.text).values()].map(findings => ({
+    findings: findings.toSorted((a, b) => a.rank - b.rank),
+    rank: Math.min(...new Set(findings.map(({ rank }) => rank))),
+    weight: findings.reduce((total, { weight }) => total + weight, 0),
+  }))
+  return fixes
+    .sort((a, b) => a.rank - b.rank || b.weight - a.weight)
+    .filter(({ rank }, i) => i < (rank <= RANKS.manual ? MAX_FIXES.stops : MAX_FIXES.usual))
+    .map(({ findings }) => {
+      const { text } = findings[0]
+      const names = [...new Set(findings.flatMap(({ name }) => name ?? []))]
+      const hiddenCount = names.length - MAX_NAMES_PER_FIX
+      const shown = names.slice(0, MAX_NAMES_PER_FIX)
+      return {
+        ...text,
+        remedy: text.advice ?? text.remedy,
+        names: listText(hiddenCount > 0 ? [...shown, plural(hiddenCount, 'autre', 'autres')] : shown),
+      }
+    })
+}
+
+function listFindings({ controlPlane, applications }: ZoneReport): Finding[] {
+  const textOf = (cause: Cause) => CAUSES[QUORUM_CAUSES.includes(cause) ? 'quorum' : cause]
+  const apiFinding = {
+    text: textOf(controlPlane.cause),
+    rank: RANKS.down,
+    weight: SHARED_WEIGHT,
+    name: controlPlane.cause === 'quorum' ? 'etcd' : undefined,
+  }
+  function toFinding(line: ApplicationReport): Finding | never[] {
+    // What waits for the API counts for the remedy of the API, and what stops with another for the remedy of that one.
+    if (line.cause === 'api' || line.cause === 'controllers')
+      return { ...apiFinding, name: undefined, weight: Number(isProminent(line)) }
+    if (line.outcome === 'serving' || line.cause === 'dependency') return []
+    if (!isProminent(line) && !isStopped(line)) return []
+    const isDoubt = line.outcome === 'conditional' || line.outcome === 'unknown'
+    const text = isDoubt ? CHECK : textOf(line.cause)
+    return { text, rank: rankOf(line, isDoubt), weight: line.dependency ? SHARED_WEIGHT : 1, name: qualifiedName(line) }
+  }
+  const needed = new Set(
+    applications.flatMap(line => (isStopped(line) ? (line.dependsOn ?? []) : [])).map(qualifiedName),
+  )
+  function rankOf(line: ApplicationReport, isDoubt: boolean): number {
+    if (!isProminent(line) && !needed.has(qualifiedName(line))) return RANKS.platform
+    if (line.outcome === 'down' || line.outcome === 'manual') return RANKS[line.outcome]
+    return isDoubt ? RANKS.doubt : RANKS.other + OUTCOMES.indexOf(line.outcome)
+  }
+  return [apiFinding, ...applications.flatMap(toFinding)].filter(({ text }) => text.remedy)
+}

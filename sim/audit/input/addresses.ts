@@ -1,0 +1,72 @@
+/** Finds the host names in the value of a variable or of an argument, and the Service that a host name leads to. */
+import type { Dump, ServiceAddress } from './objects.ts'
+
+export interface Address {
+  readonly host: string
+  /** False for a word that may be something else than a host, and for a service that a program may do without. */
+  readonly isCertain: boolean
+}
+
+/** Settings whose hosts a program does not need in order to serve: telemetry, allowed callers, images, passwords. */
+const IGNORED_SETTING =
+  /otel|otlp|jaeger|zipkin|tracing|telemetry|statsd|sentry|fluent|syslog|no_proxy|cors|allowed|trusted|advertis|related_image|(?:origins?|image|(?<!proxy.)pass(?:word|wd)?|secret|token)$/i
+const OPTIONAL_SETTING = /smtp|mail|webhook|notif|backup|alertmanager|metric|trace|(?:^|_)apm_/i
+const ADDRESS_SETTING =
+  /(?:host(?:_?name)?|addr(?:ess)?|server|ur[il]|endpoint|service(?:_name)?|svc|broker|bootstrap|node|seed|peer|upstream|target|dsn|connect|join|contact.?point|data.?source|^-*backend)(?:e?s)?(?:_?\d+|_r[ow]|_primary|_master)?$|^-h$/i
+/** In these, `postgres` is a user or a driver, even beside a Service of that name. */
+const WORD_SETTING =
+  /(?:name|user|type|kind|driver|vendor|dialect|engine|adapter|client|provider|mode|scheme|protocol|schema|[a-z].?(?:database|db)|namespace|id|key|prefix|bucket|topic|queue|group|role|label|class|set|app|env|release|instance|component)s?$/i
+const SEPARATORS = /[\s,;"'()[\]{}|&?]+/
+/** `scheme://user@host:port/path`, where only the host is required. */
+const URL_PATTERN = /^(.*?:\/\/)?(?:[^/]*@)?([a-z\d][a-z\d.-]*)(:\d+)?(?:[/:].*)?$/i
+/** Longer values are certificates or scripts. */
+const MAX_CHARACTERS = { value: 20_000, word: 1_000 }
+const MAX_ALIASES = 4
+
+/** @param setting the name of the variable, or an empty string for a command line */
+export function findAddresses(setting: string, value: string): Address[] {
+  if (IGNORED_SETTING.test(setting)) return []
+  const words = value
+    .slice(0, MAX_CHARACTERS.value)
+    .split(SEPARATORS)
+    .filter(word => word.length <= MAX_CHARACTERS.word && word !== ':' && word !== '')
+  return words.flatMap((word, i) => {
+    // The nearest name tells what a word is: `host=db`, `--host db`, `"host": "db"`, or else the variable's.
+    const equalsAt = word.lastIndexOf('=')
+    const previous = (words[i - 1] ?? '').replace(/:$/, '')
+    const isNamedByPrevious = /^-[^=]+$/.test(previous) || (setting !== '' && /^(?:host|server|url)$/i.test(previous))
+    const name = equalsAt >= 0 ? word.slice(0, equalsAt) : isNamedByPrevious ? previous : setting
+    const [, scheme, host, port] = URL_PATTERN.exec(word.slice(equalsAt + 1)) ?? []
+    if (!host || IGNORED_SETTING.test(name)) return []
+    const isAddress = Boolean(scheme ?? port) || host.includes('.') || ADDRESS_SETTING.test(name)
+    // The first word of a command is a program.
+    if (!isAddress && (WORD_SETTING.test(name) || (setting === '' && i === 0))) return []
+    return { host: host.toLowerCase(), isCertain: isAddress && !OPTIONAL_SETTING.test(`${setting} ${name}`) }
+  })
+}
+
+/** Resolves a host as the cluster's DNS does for a pod of `namespace`, through ExternalName Services too. */
+export function createResolver({ Service: services }: Dump) {
+  const servicesByIp = new Map<string | undefined, string>()
+  for (const [key, { spec, status }] of services)
+    for (const ip of [spec.clusterIP, ...(status?.loadBalancer?.ingress.map(each => each.ip) ?? [])])
+      servicesByIp.set(ip, key)
+
+  function findService([name, ...domain]: readonly string[], namespace: string): string | undefined {
+    const key = `${domain.at(0) ?? namespace}/${name}`
+    return (domain.length < 2 || domain[1] === 'svc') && services.has(key) ? key : undefined
+  }
+
+  return function resolve(host: string, namespace: string, aliasCount = 0): ServiceAddress | undefined {
+    const labels = host.replace(/\.$/, '').split('.')
+    const service = servicesByIp.get(host) ?? findService(labels, namespace)
+    if (service === undefined) {
+      const parent = labels.length > 1 && /-\d+$/.test(labels[0]) && findService(labels.slice(1), namespace)
+      return parent ? { service: parent, pod: labels[0] } : undefined
+    }
+    const { externalName } = services.get(service)!.spec
+    if (externalName === undefined) return { service }
+    // An external name is absolute: no namespace completes it.
+    return aliasCount < MAX_ALIASES ? resolve(externalName, '', aliasCount + 1) : undefined
+  }
+}

@@ -1,0 +1,86 @@
+/** Finds what each workload calls: the Services that its settings name, and the data stores that it probably uses. */
+import { groupBy } from '../group-by.ts'
+import { INSTANCE } from '../products.ts'
+import { applicationIdOf, isDataStore, productOf } from '../traits.ts'
+import type { Link, Workload } from '../types.ts'
+import { keyOf } from '../wording.ts'
+import type { Backends, ImportedWorkload } from './services.ts'
+
+/** The links of each workload, by position. The workloads must already have their `application`. */
+export function findLinks(imported: readonly ImportedWorkload[], backends: Backends): Link[][] {
+  const workloads = imported.map(({ workload }) => workload)
+  const keys = workloads.map(workload => keyOf(applicationIdOf(workload)))
+  const membersByKey = groupBy(workloads.keys(), i => keys[i])
+
+  function namedLinksOf({ settings }: ImportedWorkload, position: number): Link[] {
+    const named = settings
+      .flatMap(({ services }) => services)
+      .map(each => ({ ...each, targets: backends.get(each.service) ?? [] }))
+      .filter(({ targets }) => targets.length > 0 && !targets.some(i => keys[i] === keys[position]))
+    // The members of one set stand in for each other, as do the servers of one program that one setting lists.
+    const alternatives = groupBy(named, ({ targets: [first], setting, isCertain }) =>
+      [
+        isCertain,
+        workloads[first].application ? keys[first] : `${setting} ${workloads[first].traits.$image || first}`,
+      ].join(),
+    )
+    return [...alternatives.values()].map(group => ({
+      backends: [...new Set(group.flatMap(({ targets }) => targets.flatMap(widen)))],
+      isCertain: group[0].isCertain,
+      pods: group.every(({ pod }) => pod) ? group.map(({ pod }) => pod!) : undefined,
+    }))
+  }
+  /** The Service of a primary follows it to any member. */
+  const widen = (i: number) => (productOf(workloads[i])?.primary ? membersByKey.get(keys[i])! : i)
+
+  const namedLinks = imported.map(namedLinksOf)
+  const namedKeys = new Set(namedLinks.flat().flatMap(link => link.backends.map(i => keys[i])))
+  const stores = groupBy(
+    [...membersByKey.values()].filter(([first]) => isDataStore(workloads[first]) || isOwnStore(workloads[first])),
+    ([first]) => workloads[first].namespace,
+  )
+
+  /** Most charts keep the address of their database in a Secret or a file, which the dump does not show. */
+  function probableLinksOf({ workload, settings }: ImportedWorkload, position: number): Link[] {
+    const neighbours = stores.get(workload.namespace)
+    if (!neighbours || isDataStore(workload) || workload.role === 'controller' || workload.kind === 'DaemonSet')
+      return []
+    const namedPrograms = namedLinks[position].flatMap(link => link.backends.map(i => workloads[i].traits.$image))
+    const secrets = settings.flatMap(each => each.secrets)
+    return neighbours
+      .filter(([first]) => {
+        const store = workloads[first]
+        if (namedPrograms.includes(store.traits.$image)) return false
+        if (!isDataStore(store)) return !workload.isStateful && isInstalledWith(workload, store)
+        return (
+          isInstalledWith(workload, store) ||
+          secrets.some(secret => isNamedAfter(secret, applicationIdOf(store).name)) ||
+          (settings.some(each => each.hasHiddenAddresses) && !namedKeys.has(keys[first]) && !isClaimed(store))
+        )
+      })
+      .map(members => ({ backends: members, isCertain: false }))
+  }
+  const releasesWithClients = new Set(
+    workloads.filter(each => each.release && !isDataStore(each)).map(each => `${each.namespace}/${each.release}`),
+  )
+  const isClaimed = ({ namespace, release }: Workload) => releasesWithClients.has(`${namespace}/${release}`)
+
+  return imported.map((each, i) => [...namedLinks[i], ...probableLinksOf(each, i)])
+}
+
+/** An unknown program with volumes may be the database of its own release. */
+const isOwnStore = ({ kind, membership, role, pods }: Workload) =>
+  kind === 'StatefulSet' && !membership && role === 'application' && pods.some(pod => pod.volumes.length > 0)
+
+/** They have the same release, or the label with which an operator marks a database and its proxies. */
+function isInstalledWith({ release, traits }: Workload, store: Workload): boolean {
+  const labels = [INSTANCE, ...(productOf(store)?.groupBy?.slice(0, 1) ?? [])].filter(key => !key.startsWith('$'))
+  return (
+    (release !== undefined && release === store.release) ||
+    labels.some(key => traits[key] && traits[key] === store.traits[key])
+  )
+}
+
+/** Operators and charts name credentials after their database: `db`, `db-app`, `owner.db.credentials`. */
+const isNamedAfter = (secret: string, name: string) =>
+  secret.split('.').some(part => part === name || part.startsWith(`${name}-`))

@@ -1,0 +1,149 @@
+/**
+ * Passes verdicts along links: an application stops with what it calls, and with the proxies that publish it. A link
+ * that the dump only suggests passes a doubt, never a stop.
+ */
+import type { AssessedApplication } from './applications.ts'
+import { CAVEATS, type Caveat } from './caveats.ts'
+import { productOf } from './traits.ts'
+import type { Link, Outcome, Verdict, WorkloadId } from './types.ts'
+import { durationText, isSafe, isStopped, OUTCOMES, qualifiedName } from './wording.ts'
+import { sum, type AssessedWorkload } from './workload-report.ts'
+
+/** What the callers of an application get. */
+interface Service {
+  readonly outcome: Extract<Outcome, 'down' | 'manual' | 'conditional' | 'recovers' | 'serving'>
+  readonly outageSeconds: number
+}
+
+/** What a link does to the application at its start. */
+interface Effect extends Service {
+  readonly provider: AssessedApplication
+  /** The link is not certain, and the provider stops. */
+  readonly isGuess?: boolean
+}
+
+export interface LinkContext {
+  /** Every workload of the cluster, at the positions that links use. */
+  readonly all: readonly AssessedWorkload[]
+  readonly lostNodes: ReadonlySet<string>
+  /** The DNS workloads that are left without a pod. Every call by name needs them. */
+  readonly lostDns: readonly number[]
+}
+
+const SERVING: Service = { outcome: 'serving', outageSeconds: 0 }
+/** These concern the caller by themselves, or not at all. */
+const PRIVATE_CAVEATS: readonly Caveat[] = ['ingress', 'dns', 'api-down', 'api-unknown', 'no-site', 'no-controller']
+/** A provider with only these doubts keeps its majority: too little to worry a caller that may not even use it. */
+const SETTING_CAVEATS: readonly Caveat[] = ['min-isr', 'awareness', 'queues', 'replication', 'synchronous']
+
+const compareWorstFirst = (a: Service, b: Service) =>
+  OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) || b.outageSeconds - a.outageSeconds
+
+export function followLinks(applications: readonly AssessedApplication[], context: LinkContext): AssessedApplication[] {
+  const { all, lostNodes, lostDns } = context
+  const applicationOf = new Map(applications.flatMap(each => each.members.map(member => [member, each] as const)))
+  const inherited = new Map<AssessedApplication, Effect>()
+  const serviceOf = (application: AssessedApplication) => inherited.get(application) ?? ownServiceOf(application)
+
+  /** The backends stand in for each other, so the one that fares best decides. Those already down do not count. */
+  function effectOf({ backends, isCertain, pods }: Link): Effect | undefined {
+    const effects = backends
+      .filter(i => all[i].counts.before > 0 || all[i].report.caveats.includes('no-pods'))
+      .map((i): Effect => {
+        const { workload, report, counts } = all[i]
+        const provider = applicationOf.get(all[i])!
+        const { outcome, outageSeconds } = serviceOf(provider)
+        // A set may serve while the only member that the caller names is gone.
+        if (isStopped(report) && counts.atEnd === 0 && !isStopped({ outcome }))
+          return { provider, outcome: report.outcome as 'down' | 'manual', outageSeconds: 0 }
+        const namedPods = workload.pods.filter(pod => pods?.includes(pod.name))
+        const losesNamedPods = namedPods.length > 0 && namedPods.every(pod => lostNodes.has(pod.node))
+        return losesNamedPods && isSafe({ outcome }) && counts.atEnd < counts.before
+          ? { provider, outcome: 'conditional', outageSeconds }
+          : { provider, outcome, outageSeconds }
+      })
+    const best = effects.sort(compareWorstFirst).at(-1)
+    if (best === undefined || isCertain) return best
+    const { caveats } = best.provider.application
+    const isMinor = !isStopped(best) && caveats.length > 0 && caveats.every(caveat => SETTING_CAVEATS.includes(caveat))
+    return isSafe(best) || isMinor
+      ? { ...best, ...SERVING }
+      : { ...best, outcome: 'conditional', isGuess: isStopped(best) }
+  }
+  const effectsOf = (links: readonly Link[]) => links.flatMap(link => effectOf(link) ?? []).sort(compareWorstFirst)
+
+  const callers = applications.flatMap(application => {
+    const links = application.members.flatMap(({ workload }) => workload.links ?? [])
+    const dnsLinks = links.some(link => link.isCertain) ? [{ backends: lostDns, isCertain: true }] : []
+    return links.length > 0 ? { application, links: [...links, ...dnsLinks] } : []
+  })
+  // A service only gets worse, so this ends, and a cycle of links never blames the first failure on its victims.
+  for (let hasChanged = true; hasChanged;) {
+    hasChanged = false
+    for (const { application, links } of callers) {
+      const worst = effectsOf(links).at(0)
+      if (worst === undefined || compareWorstFirst(worst, serviceOf(application)) >= 0) continue
+      inherited.set(application, worst)
+      hasChanged = true
+    }
+  }
+
+  // Callers inside the cluster do not go through an application's proxies, so these effects travel no further.
+  return applications.map(application => {
+    const entries = effectsOf(application.members.flatMap(({ workload }) => workload.entries ?? []))
+    const [worstEntry, bestEntry] = [entries.at(0), entries.at(-1)]
+    const keepsAnEntry = worstEntry && isStopped(worstEntry) && !isStopped(bestEntry!)
+    const entry = keepsAnEntry ? { ...worstEntry, outcome: 'conditional' as const, isGuess: true } : worstEntry
+    const effect = entry && compareWorstFirst(entry, serviceOf(application)) < 0 ? entry : inherited.get(application)
+    return effect ? applyEffect(application, effect) : application
+  })
+}
+
+function ownServiceOf({ application, members, workloads }: AssessedApplication): Service {
+  const { outcome, caveats } = application
+  if (outcome === 'down' || outcome === 'manual') return { outcome, outageSeconds: 0 }
+  const needsNewPods = sum(members, 'afterLoss') === 0 || productOf(members[0].workload) !== undefined
+  const outageSeconds = Math.min(...workloads.map(report => report.outageSeconds ?? Infinity))
+  const knownSeconds = Number.isFinite(outageSeconds) ? outageSeconds : 0
+  if (caveats.some(caveat => !PRIVATE_CAVEATS.includes(caveat) && (needsNewPods || !CAVEATS[caveat].isAboutNewPods)))
+    return { outcome: 'conditional', outageSeconds: knownSeconds }
+  return outcome === 'recovers' || knownSeconds > 0 ? { outcome: 'recovers', outageSeconds: knownSeconds } : SERVING
+}
+
+function applyEffect(assessed: AssessedApplication, effect: Effect): AssessedApplication {
+  const { application, workloads } = assessed
+  const { namespace, kind, name } = effect.provider.application
+  const provider: WorkloadId = { namespace, kind, name }
+  const clause = describeEffect(effect, namespace === application.namespace ? name : qualifiedName(provider))
+  const isDoubt = effect.outcome === 'conditional'
+  const prevails = OUTCOMES.indexOf(effect.outcome) <= OUTCOMES.indexOf(application.outcome)
+  const question = effect.isGuess ? ` ${CAVEATS.dependency.text}` : ''
+  // What its own pods do is no longer the answer, and « Continue de servir » would contradict it.
+  const ownReason = isSafe(application) || (isStopped(effect) && !isStopped(application)) ? '' : application.reason
+  const verdict: Verdict = {
+    outcome: prevails ? effect.outcome : application.outcome,
+    cause: prevails && !isStopped(application) ? 'dependency' : application.cause,
+    caveats: isStopped(effect) ? [] : [...(isDoubt ? (['dependency'] as const) : []), ...application.caveats],
+    reason: `${application.name} ${clause}.${question} ${ownReason}`.trim(),
+  }
+  const summary = prevails ? clause : isDoubt ? `${application.summary}, ${clause}` : application.summary
+  return {
+    ...assessed,
+    application: { ...application, ...verdict, summary, dependsOn: [provider, ...(application.dependsOn ?? [])] },
+    workloads: workloads.map(report => ({
+      ...report,
+      ...verdict,
+      outageSeconds:
+        isStopped(verdict) || report.outageSeconds === null
+          ? null
+          : Math.max(report.outageSeconds, effect.outageSeconds),
+    })),
+  }
+}
+
+function describeEffect({ outcome, outageSeconds, isGuess }: Effect, provider: string): string {
+  if (isGuess) return `dépend peut-être de ${provider}, qui s’arrête`
+  if (outcome === 'conditional') return `dépend de ${provider}, à vérifier`
+  if (outcome !== 'recovers') return `dépend de ${provider}, qui s’arrête`
+  return `dépend de ${provider}, qui ${outageSeconds > 0 ? `revient après ${durationText(outageSeconds)}` : 'bascule'}`
+}

@@ -1,0 +1,94 @@
+/** Gathers what the loss of a site means for each workload, beyond its pod counts, and has each one assessed. */
+import { caveatsWhere } from './caveats.ts'
+import { hasUnseenRoutes, mayBePublished } from './dependencies.ts'
+import type { SimulationResult } from './diagnosis.ts'
+import { groupBy } from './group-by.ts'
+import { failoverOf } from './infrastructure.ts'
+import type { Loss } from './site-loss.ts'
+import { countUnplacedNodes, indexSites, nodeNamesOn } from './sites.ts'
+import { needsApi, productOf } from './traits.ts'
+import type { Setup, Webhook, Workload, ZoneReport } from './types.ts'
+import { createVolumeAssessor } from './volumes.ts'
+import { keyOf } from './wording.ts'
+import { assessWorkload, mergeMembers, type AssessedWorkload, type LossContext } from './workload-report.ts'
+
+interface SimulatedLoss extends Loss {
+  readonly api: ZoneReport['api']
+  /** By order, then by workload. */
+  readonly results: readonly (readonly SimulationResult[])[]
+  /** What is left without a pod. */
+  readonly lostDns: readonly Workload[]
+  readonly lostIngresses: readonly Workload[]
+  readonly webhooks: readonly Webhook[]
+}
+
+/** Returns a function, because storage outages are known only once the storage's own workloads are assessed. */
+export function createWorkloadAssessor(setup: Setup, simulated: SimulatedLoss) {
+  const { nodes, workloads, database, form, gap } = setup.cluster
+  const { site, api, blocked, results, lostDns, lostIngresses, webhooks } = simulated
+  const lostNodes = nodeNamesOn(setup, site)
+  const assessVolume = createVolumeAssessor(setup, site)
+  const losesUnroutedIngress = lostIngresses.some(ingress => hasUnseenRoutes(workloads, ingress))
+  const webhookTargets = new Set(webhooks.flatMap(webhook => webhook.possibleTargets))
+  const clusterCaveats = caveatsWhere({
+    'no-site': countUnplacedNodes(setup) > 0,
+    'api-unknown': api === 'unknown',
+    'capacity': !form && nodes.some(node => node.ready && node.nodeFields.allocatable?.cpu === undefined),
+  })
+  function caveatsOf(workload: Workload, i: number) {
+    const { caveats, pods, role, kind, links = [] } = workload
+    const placementCaveats = caveatsWhere({
+      'moved-volume': failoverOf(setup) !== 'none' && pods.some(pod => pod.volumes.some(volume => volume.affinity)),
+      // Where the dump shows that a workload needs the DNS or an ingress, `followLinks` gives a firm verdict instead.
+      'dns': lostDns.length > 0 && role !== 'dns' && !links.some(link => link.isCertain),
+      'ingress': losesUnroutedIngress && mayBePublished(workload),
+      'webhook': webhookTargets.has(i) && !blocked.has(i),
+      'api-down': api === 'down' && needsApi(workload),
+      'partial': gap !== undefined && kind !== 'Job' && pods.every(pod => lostNodes.has(pod.node)),
+    })
+    return [...caveats, ...placementCaveats, ...clusterCaveats]
+  }
+  const siteByNode = indexSites(setup)
+  const countSites = (names: readonly string[]) => new Set(names.map(name => siteByNode.get(name))).size
+  const workers = nodes.filter(({ ready, nodeFields }) => ready && !nodeFields.taints?.length)
+  const hasWorkersOnThreeSites = countSites(workers.map(node => node.name)) >= 3
+  const splitSets = groupBy(
+    [...workloads.keys()].filter(i => workloads[i].application && !productOf(workloads[i])),
+    i => keyOf(workloads[i].application!),
+  )
+  return function assessAll(storageOutages: LossContext['storageOutages']): AssessedWorkload[] {
+    const lossOf = (workload: Workload, i: number): LossContext => ({
+      caveats: caveatsOf(workload, i),
+      lostNodes,
+      assessVolume,
+      storageOutages,
+      blockedBy: blocked.get(i),
+      isOnlySite: lostNodes.size === nodes.length,
+      isOnThreeSites: hasWorkersOnThreeSites || countSites(workload.pods.map(pod => pod.node)) >= 3,
+      isDatabase: workload.name === database?.workload,
+    })
+    const all = workloads.map((workload, i) =>
+      assessWorkload(
+        workload,
+        results.map(order => order[i]),
+        lossOf(workload, i),
+      ),
+    )
+    for (const positions of splitSets.values()) {
+      const members = positions.map(i => workloads[i])
+      const { workload, results: merged } = mergeMembers(
+        members,
+        results.map(order => positions.map(i => order[i])),
+      )
+      const loss = lossOf(workload, positions[0])
+      const caveats = [
+        ...loss.caveats,
+        ...members.flatMap(each => each.caveats),
+        ...caveatsWhere({ quorum: workload.isStateful }),
+      ]
+      const { report } = assessWorkload(workload, merged, { ...loss, caveats })
+      for (const i of positions) all[i] = { ...all[i], setReport: report }
+    }
+    return all
+  }
+}
