@@ -8,7 +8,8 @@ import { join } from 'node:path'
 import type { BrowserContextOptions } from 'playwright-chromium'
 import { extractText } from 'unpdf'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { createExample, createWorkload } from '../sim/audit/example.ts'
+import { service, withVariables } from '../sim/audit/cluster-test-support.ts'
+import { createExample, createVolume, createWorkload, mountClaim } from '../sim/audit/example.ts'
 import { audit, AXE_SOURCE } from './audit.ts'
 import { startDeck, type Deck } from './support.ts'
 
@@ -16,11 +17,18 @@ const SECRET = 'planted-secret'
 const MARKUP_NAME = '<img src=x>'
 /**
  * kubectl output for an example cluster with two control planes in Paris and one in Lyon, plus a Deployment whose only
- * pod is on n1 (Paris). Its name must be shown as text, and its secret must be kept nowhere.
+ * pod is on n1 (Paris). Its name must be shown as text, and its secret must be kept nowhere. `client`, in
+ * Lyon, calls it with that secret, and has a volume that is tied to no site.
  */
 const DUMP = JSON.stringify([
   ...createExample(),
   ...createWorkload('Deployment', MARKUP_NAME, ['n1'], { containers: [{ env: [{ value: SECRET }] }] }),
+  service('api', { app: MARKUP_NAME }),
+  ...createWorkload('Deployment', 'client', ['n3'], {
+    ...withVariables({ URL: `http://me:${SECRET}@api/${SECRET}` }),
+    ...mountClaim('files'),
+  }),
+  ...createVolume('files'),
 ])
 
 let deck: Deck
@@ -63,6 +71,14 @@ it('audits a dump, compares a fix and prints, without sending or storing anythin
   await page.getByRole('dialog').getByText('broker-2').first().waitFor()
   await click('Fermer')
 
+  await click('Voir client sans Paris')
+  await page.getByRole('dialog').getByText('Paris, perdu').first().waitFor()
+  await click('Fermer')
+  await click('Répondre sur le stockage')
+  await page.getByLabel('données du stockage').selectOption('Paris')
+  await page.getByText('Selon vos réponses').waitFor()
+  await page.getByLabel('Nom du cluster').fill('prod-1')
+
   const [download] = await Promise.all([page.waitForEvent('download'), click('Enregistrer')])
   const saved = await readFile(await download.path(), 'utf8')
   const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, location.href, history.state]))
@@ -73,8 +89,16 @@ it('audits a dump, compares a fix and prints, without sending or storing anythin
   expect(requests.filter(request => !/^GET assets\/[\w./-]+\.(?:js|css|woff2)$/.test(request))).toEqual([])
 
   const { text: pages } = await extractText(new Uint8Array(await page.pdf({ preferCSSPageSize: true })))
-  for (const name of ['API Kubernetes', 'production/bus', 'À faire d’abord', 'Hypothèses'])
+  for (const name of [
+    'prod-1',
+    'attend une intervention',
+    'API Kubernetes',
+    'production/bus',
+    'À faire d’abord',
+    'Hypothèses',
+  ])
     expect(pages[0]).toContain(name)
+  expect(pages[0]).not.toMatch(/--\w/)
   expect(pages[1]).toMatch(/^Perte du site Paris/)
   await page.getByLabel('Namespace').selectOption('kube-system')
   await page.getByRole('rowheader', { name: 'production/bus' }).waitFor({ state: 'detached' })

@@ -64,7 +64,8 @@ export function simulateOrder(setup: Setup, loss: Loss, order: Order, isSearchCu
   const podStats = simulateLoss(simulation)
   const obstacles = findObstacles(simulation)
   const caveats = findContentionCaveats(simulation, setup.cluster.workloads, podStats, isSearchCutShort)
-  const servingAfterFencing = simulateFencing(simulation)
+  const isBack = podStats.every(stats => stats.servingAtEnd >= Math.max(1, stats.servingBefore))
+  const servingAfterFencing = isBack ? podStats.map(stats => stats.servingAtEnd) : simulateFencing(simulation)
   const obstaclesAfterFencing = findObstacles(simulation)
   const results = podStats.map((stats, i): SimulationResult => ({
     ...stats,

@@ -13,6 +13,7 @@ export interface ParsedValue {
   readonly end: number
 }
 
+const SPACE = 0x20
 const TRUNCATED_MESSAGE =
   'le fichier est tronqué. Refaites l’export en le redirigeant vers un fichier, avec > cluster.json'
 const INVALID_JSON_MESSAGE = 'ce n’est pas du JSON valide. Refaites l’export avec -o json > cluster.json'
@@ -26,6 +27,8 @@ const errorAt = (text: string, offset: number, cause: string) =>
 export function* readJson(text: string): Generator<ParsedValue> {
   let [depth, start] = [0, 0]
   for (let i = 0; i < text.length; i++) {
+    // Most of kubectl's output is indentation.
+    while (text.charCodeAt(i) === SPACE) i++
     const character = text[i]
     if (character === '"') {
       // Skips the string, whose brackets do not count.

@@ -9,11 +9,11 @@ import { readSettings, settingsKeyOf, type RawObjects } from './settings.ts'
 /** Unindented lines that a terminal or a chat adds: code fences, warnings, commands and bare prompts. */
 const NOISE_PATTERNS = [
   // Code fences, kubectl warnings and klog lines such as `E0102 15:04`.
-  /^(?:```|Warning: |Cluster info dumped to |[EWI]\d{4} \d\d:).*/gm,
+  /^(?:```|Warning: |Cluster info dumped to |[EWI]\d{4} \d\d:).*/,
   // A `kubectl … get` command after an optional prompt. The lookahead spares lines of JSON and YAML.
-  /^(?:(?![\s{"]|- |\[\s*\{).{0,200}?[\s$>#%])?(?:kubectl|oc|k)(?:\.exe)? (?:.{0,200} )?get .*/gm,
+  /^(?:(?![\s{"]|- |\[\s*\{).{0,200}?[\s$>#%])?(?:kubectl|oc|k)(?:\.exe)? (?:.{0,200} )?get .*/,
   // A prompt with no command.
-  /^(?:(?![\s{"]|- |\w+: ).{0,200})?[$>#%❯] *$/gm,
+  /^(?:(?![\s{"]|- |\w+: ).{0,200})?[$>#%❯] *$/,
 ]
 
 /** The containers' logs in the output of `kubectl cluster-info dump`. */
@@ -72,12 +72,14 @@ export function collectObjects(values: Iterable<unknown>): Dump {
 
 /** Empties lines instead of deleting them, so that errors give the right line numbers. */
 function removeNoise(source: string): string {
-  const text = source
-    .replace(/\uFEFF/g, '')
-    .replace(/\r\n?/g, '\n')
-    .replace(/\u00A0/g, ' ')
-    .replace(LOGS_PATTERN, logs => logs.replace(/[^\n]+/g, ''))
-  return NOISE_PATTERNS.reduce((cleaned, pattern) => cleaned.replace(pattern, ''), text)
+  const text = source.replaceAll('\uFEFF', '').replaceAll('\r\n', '\n').replaceAll('\r', '\n').replaceAll('\u00A0', ' ')
+  const withoutLogs = text.includes('==== START')
+    ? text.replace(LOGS_PATTERN, logs => logs.replace(/[^\n]+/g, ''))
+    : text
+  // Nearly every line of a dump is indented, so one pass finds the few that are worth testing.
+  return withoutLogs.replace(/^[^\s{}\]"].*/gm, line =>
+    NOISE_PATTERNS.some(pattern => pattern.test(line)) ? '' : line,
+  )
 }
 
 /** @param listedKind the kind of the items of a typed list, such as a NodeList, in which they omit it */
