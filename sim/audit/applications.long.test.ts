@@ -150,6 +150,7 @@ describe('a dependency', () => {
       ],
       { web: 'down' },
     ],
+    ['is suspected from a name', [app('wiki', 'bc'), database('wiki-db', 'a')], { wiki: 'conditional' }],
     [
       'includes the DNS',
       [calling('web', 'api'), app('api', 'bc'), app('coredns', 'a', PINNED)],

@@ -43,6 +43,7 @@ interface Finding extends Omit<Verdict, 'caveats'> {
   readonly summary: string
   readonly caveats?: readonly Caveat[]
   readonly assumption?: string
+  readonly dependsOn?: ApplicationReport['dependsOn']
   /** An outage that its own pods do not show. */
   readonly outageSeconds?: number
 }
@@ -75,7 +76,7 @@ export function assessApplication(members: Members, context: ApplicationContext)
       workloads: members.map(member => ({ ...member.report, outcome, cause, caveats, reason, outageSeconds })),
     }
   }
-  const { summary, assumption, outageSeconds = 0, ...verdict } = judge(product, members, context)
+  const { summary, assumption, dependsOn, outageSeconds = 0, ...verdict } = judge(product, members, context)
   const description = describe(product, members, context)
   return {
     members,
@@ -85,6 +86,7 @@ export function assessApplication(members: Members, context: ApplicationContext)
       description,
       summary,
       assumption,
+      dependsOn,
       ...verdict,
     },
     workloads: members.map(({ report: member, counts }) => ({
@@ -265,7 +267,12 @@ function checkQuorum(product: Product, members: Members, context: ApplicationCon
   if (left === sum(voters, 'before'))
     return { outcome: 'conditional', cause: 'unready', summary: 'déjà sans quorum', reason: 'N’a déjà plus de quorum.' }
   const reason = `Il reste ${left} voix sur ${total}${isExternal ? ` au ${product.externalVoters} ${applicationIdOf(voters[0].workload).name}` : ''}, il en faut ${needed}.`
-  const loss = { cause: product.quorumCause ?? 'quorum', summary: `quorum perdu : ${left} sur ${total}`, reason }
+  const loss = {
+    cause: product.quorumCause ?? 'quorum',
+    summary: `quorum perdu : ${left} sur ${total}`,
+    reason,
+    dependsOn: isExternal ? [applicationIdOf(voters[0].workload)] : undefined,
+  }
   // If the quorum is already lost, the loss of the site only makes it worse.
   const finding = checkCount(voters, needed, loss) ?? { ...loss, outcome: 'down' }
   if (!isStopped(finding)) return finding

@@ -3,7 +3,8 @@ import { createRandom, randomInt, streamOf } from '../kernel/random.ts'
 import { SECOND } from '../kernel/time.ts'
 import { createEngine, runUntil, type Engine } from '../kernel/world.ts'
 import type { PlatformDescription, WorkloadDescription } from '../worlds/platform/description.ts'
-import { isRunning } from '../worlds/platform/reachability.ts'
+import { isBound, isTerminating, type Pod } from '../worlds/platform/kubernetes/api-objects.ts'
+import { isRunning, vmOfNode } from '../worlds/platform/reachability.ts'
 import { findReadyContainer } from '../worlds/platform/services.ts'
 import type { PlatformState } from '../worlds/platform/state.ts'
 import { platform } from '../worlds/platform/world.ts'
@@ -159,6 +160,19 @@ export function simulateLoss(simulation: SiteLossSimulation, onSample?: () => vo
 /** Taints the stopped nodes out-of-service, as an operator would. Returns the settled counts. */
 export function simulateFencing(simulation: SiteLossSimulation): number[] {
   const { state, kernel } = simulation.engine
+  // The garbage collector would delete these one by one, which is slow in a large cluster. Nothing waits for them.
+  const isLeftover = (pod: Pod) => {
+    const { kind, volume } = state.workloads[pod.workload]
+    return (
+      kind === 'deployment' &&
+      volume === undefined &&
+      isBound(pod) &&
+      isTerminating(pod) &&
+      !isRunning(vmOfNode(state, pod.node))
+    )
+  }
+  const { pods } = state.objects
+  for (const pod of pods.splice(0)) if (!isLeftover(pod)) pods.push(pod)
   for (const vm of state.vms) if (!isRunning(vm)) platform.act(state, kernel, { type: 'out-of-service', node: vm.name })
   runUntilSettled(simulation)
   return countServing(simulation)

@@ -80,6 +80,7 @@ function findingsText(zone: ZoneReport): string {
   const firm = running.filter(cell => !isDoubtful(cell))
   const countOf = (outcome: string) => firm.filter(cell => cell.outcome === outcome).length
   const doubtCount = running.length - firm.length
+  const unsurePlatformCount = cells.filter(cell => !isProminent(cell) && !isSafe(cell)).length
   const parts = [
     stoppedText(zone, cells.filter(isStopped)),
     zone.api === 'unknown' && 'API non évaluée',
@@ -88,6 +89,8 @@ function findingsText(zone: ZoneReport): string {
     doubtCount > 0 && `${doubtCount} à vérifier`,
     countOf('degraded') > 0 && `${countOf('degraded')} en service réduit`,
     countOf('recovers') > 0 && plural(countOf('recovers'), 'coupure passagère', 'coupures passagères'),
+    // Otherwise, nothing would explain why the command fails.
+    !cells.some(isStopped) && unsurePlatformCount > 0 && `${platformText(unsurePlatformCount)} à surveiller`,
   ]
   return parts.filter(Boolean).join(', ')
 }

@@ -13,7 +13,15 @@ type StorageOutage = Pick<WorkloadReport, 'outcome' | 'caveats' | 'outageSeconds
 
 const ALL_REPLICAS_LOST: StorageOutage = { outcome: 'down', caveats: [], outageSeconds: null }
 /** With a third of the pods lost, these keep them from returning in any cluster that is spread as it should be. */
-const SPREAD_CAUSES: readonly Cause[] = ['affinity', 'spread', 'host-port', 'no-node', 'volume-zone', 'fencing']
+const SPREAD_CAUSES: readonly Cause[] = [
+  'affinity',
+  'spread',
+  'host-port',
+  'no-node',
+  'volume-zone',
+  'fencing',
+  'toleration',
+]
 
 export interface LossContext {
   readonly caveats: readonly Caveat[]

@@ -54,6 +54,9 @@ const isClosingBracket = (char: string) => char === ']' || char === '}'
 
 /** Index of the quote that closes the string at `from`. */
 export function endOfString(text: string, from: number): number {
+  // Most strings have no escaped quote, and a native search is much faster on a large file.
+  const quote = text.indexOf('"', from + 1)
+  if (quote >= 0 && text[quote - 1] !== '\\') return quote
   let i = from + 1
   while (i < text.length && text[i] !== '"') i += text[i] === '\\' ? 2 : 1
   return i

@@ -19,6 +19,8 @@ const WORD_SETTING =
 const SEPARATORS = /[\s,;"'()[\]{}|&?]+/
 /** `scheme://user@host:port/path`, where only the host is required. */
 const URL_PATTERN = /^(.*?:\/\/)?(?:[^/]*@)?([a-z\d][a-z\d.-]*)(:\d+)?(?:[/:].*)?$/i
+/** What may precede a host: a member's number (`0:db`), or a way to resolve it (`dns:///`, `dnssrv+_grpc._tcp.`). */
+const HOST_PREFIX = /^(?:\d+:(?=[a-z])|dns:\/\/\/|dns\w*\+(?:_[\w-]+\.)*)/
 /** Longer values are certificates or scripts. */
 const MAX_CHARACTERS = { value: 20_000, word: 1_000 }
 const MAX_ALIASES = 4
@@ -36,7 +38,7 @@ export function findAddresses(setting: string, value: string): Address[] {
     const previous = (words[i - 1] ?? '').replace(/:$/, '')
     const isNamedByPrevious = /^-[^=]+$/.test(previous) || (setting !== '' && /^(?:host|server|url)$/i.test(previous))
     const name = equalsAt >= 0 ? word.slice(0, equalsAt) : isNamedByPrevious ? previous : setting
-    const [, scheme, host, port] = URL_PATTERN.exec(word.slice(equalsAt + 1)) ?? []
+    const [, scheme, host, port] = URL_PATTERN.exec(word.slice(equalsAt + 1).replace(HOST_PREFIX, '')) ?? []
     if (!host || IGNORED_SETTING.test(name)) return []
     const isAddress = Boolean(scheme ?? port) || host.includes('.') || ADDRESS_SETTING.test(name)
     // The first word of a command is a program.

@@ -177,8 +177,11 @@ function releaseOf({ controller }: PodGroup, traits: Traits): string | undefined
   const { annotations, ownerReferences = [], labels = {} } = controller?.metadata ?? {}
   const helmRelease = annotations?.['meta.helm.sh/release-name']
   // The `release` label may also mean `stable` or `canary`, or only be there for Prometheus to select the pod.
-  const legacyRelease = [traits, labels].find(each => each.release && (each.chart || each.heritage))?.release
-  return [helmRelease, ownerReferences.at(0)?.name, traits[INSTANCE], legacyRelease, labels[INSTANCE]].find(Boolean)
+  const legacyRelease = [traits.release, labels.release].find(
+    name => name && !/^(?:stable|canary|latest)$|prom/.test(name),
+  )
+  const owner = ownerReferences.at(0)?.name
+  return [helmRelease, owner, traits[INSTANCE], labels[INSTANCE], legacyRelease].find(Boolean)
 }
 
 function toWorkload(

@@ -44,6 +44,8 @@ it.each<[Record<string, string>, string]>([
   [{ DB_HOST: 'alias' }, 'far'],
   [{ UPSTREAMS: 'pg:1,far.data:2' }, 'pg,far'],
   [{ TOKEN_URL: 'http://pg/token', PROXY_PASS: 'http://far.data' }, 'pg,far'],
+  [{ X: '0:pg-0.pg-hl:5432' }, 'pg'],
+  [{ X: 'dns:///pg:80', Y: 'dnssrv+_grpc._tcp.far.data.svc' }, 'pg,far'],
   [{ DB_HOST_1: 'pg' }, 'pg'],
   [{ CACHE: 'pg' }, 'pg?'],
   [{ SMTP_HOST: 'pg' }, 'pg?'],

@@ -4,7 +4,10 @@ import { INSTANCE } from '../products.ts'
 import { applicationIdOf, isDataStore, productOf } from '../traits.ts'
 import type { Link, Workload } from '../types.ts'
 import { keyOf } from '../wording.ts'
+import type { ServiceAddress } from './objects.ts'
 import type { Backends, ImportedWorkload } from './services.ts'
+
+const STORE_SUFFIX = /-(?:db|database|pg|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis)$/
 
 /** The links of each workload, by position. The workloads must already have their `application`. */
 export function findLinks(imported: readonly ImportedWorkload[], backends: Backends): Link[][] {
@@ -12,10 +15,13 @@ export function findLinks(imported: readonly ImportedWorkload[], backends: Backe
   const keys = workloads.map(workload => keyOf(applicationIdOf(workload)))
   const membersByKey = groupBy(workloads.keys(), i => keys[i])
 
+  const targetsOf = ({ service, pod }: ServiceAddress) =>
+    (backends.get(service) ?? []).filter(i => !pod || imported[i].pods.some(({ metadata }) => metadata.name === pod))
+
   function namedLinksOf({ settings }: ImportedWorkload, position: number): Link[] {
     const named = settings
       .flatMap(({ services }) => services)
-      .map(each => ({ ...each, targets: backends.get(each.service) ?? [] }))
+      .map(each => ({ ...each, targets: targetsOf(each) }))
       .filter(({ targets }) => targets.length > 0 && !targets.some(i => keys[i] === keys[position]))
     // The members of one set stand in for each other, as do the servers of one program that one setting lists.
     const alternatives = groupBy(named, ({ targets: [first], setting, isCertain }) =>
@@ -54,8 +60,11 @@ export function findLinks(imported: readonly ImportedWorkload[], backends: Backe
         if (!isDataStore(store)) return !workload.isStateful && isInstalledWith(workload, store)
         return (
           isInstalledWith(workload, store) ||
+          isNamedAfter(workload.name, applicationIdOf(store).name.replace(STORE_SUFFIX, '')) ||
           secrets.some(secret => isNamedAfter(secret, applicationIdOf(store).name)) ||
-          (settings.some(each => each.hasHiddenAddresses) && !namedKeys.has(keys[first]) && !isClaimed(store))
+          ((settings.some(each => each.hasHiddenAddresses) || /configMap|secret/.test(workload.traits.$volume)) &&
+            !namedKeys.has(keys[first]) &&
+            !isClaimed(store))
         )
       })
       .map(members => ({ backends: members, isCertain: false }))
@@ -81,6 +90,6 @@ function isInstalledWith({ release, traits }: Workload, store: Workload): boolea
   )
 }
 
-/** Operators and charts name credentials after their database: `db`, `db-app`, `owner.db.credentials`. */
-const isNamedAfter = (secret: string, name: string) =>
-  secret.split('.').some(part => part === name || part.startsWith(`${name}-`))
+/** Credentials and clients are often named after their database: `db-app`, `owner.db.credentials`. */
+const isNamedAfter = (text: string, name: string) =>
+  text.split('.').some(part => part === name || part.startsWith(`${name}-`))

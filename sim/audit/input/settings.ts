@@ -3,7 +3,7 @@
  * this module: it returns only the names of objects of the dump, and counts.
  */
 import * as v from 'valibot'
-import { createResolver, findAddresses } from './addresses.ts'
+import { createResolver, findAddresses, type Address } from './addresses.ts'
 import type { Dump, Pod } from './objects.ts'
 
 /** Objects as they were parsed: a pod of each owner by `settingsKeyOf`, and ConfigMaps by `namespace/name`. */
@@ -42,6 +42,13 @@ export const settingsKeyOf = ({ metadata: { namespace, name, ownerReferences } }
 
 export function readSettings(dump: Dump, { pods, configMaps }: RawObjects): void {
   const resolve = createResolver(dump)
+  // Many workloads have the same variables.
+  const addressesBySetting = new Map<string, Address[]>()
+  function addressesOf(name: string, value: string): Address[] {
+    const key = `${name}=${value}`
+    if (!addressesBySetting.has(key)) addressesBySetting.set(key, findAddresses(name, value))
+    return addressesBySetting.get(key)!
+  }
   const classes = new Set([...dump.Ingress.values()].map(ingress => ingress.className))
   for (const [key, { pod, spec }] of pods) {
     const { namespace } = pod.metadata
@@ -56,7 +63,7 @@ export function readSettings(dump: Dump, { pods, configMaps }: RawObjects): void
       return [...values].map(([name, value]) => ({ name, value, isRunning: !init || init.restartPolicy === 'Always' }))
     })
     const services = (dump.Service.size > 0 ? values : []).flatMap(({ name, value, isRunning }, setting) =>
-      findAddresses(name, value).flatMap(({ host, isCertain }) => {
+      addressesOf(name, value).flatMap(({ host, isCertain }) => {
         const address = resolve(host, namespace)
         if (address === undefined) return []
         const isPodKnown = dump.Pod.has(`${address.service.split('/')[0]}/${address.pod}`)
