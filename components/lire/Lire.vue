@@ -14,7 +14,7 @@ import TermCard from './TermCard.vue'
 import { searchTermsOf } from './normalize.ts'
 import { article, resolveAnchor, sections } from './reading.ts'
 import { useGradualRender } from './useGradualRender.ts'
-import { usePrinting } from './usePrinting.ts'
+import { hasPaperFigures, usePrinting } from './usePrinting.ts'
 import { addressOf, useReadingPosition } from './useReadingPosition.ts'
 
 const { drawsAllFrames } = defineProps<{ drawsAllFrames?: boolean }>()
@@ -102,7 +102,7 @@ useEventListener('click', onClick)
         tabindex="-1"
       >
         <h2 class="screen-only"><a class="heading-link" href="#fiche">Fiche pratique</a></h2>
-        <SummaryPages :depth="2" />
+        <SummaryPages :depth="2" :without-sheets="!hasPaperFigures" />
       </section>
       <LireGlossary v-if="renderedCount > sections.length + 2" />
       <p v-if="licencesUrl" class="screen-only"><a :href="licencesUrl">Licences des logiciels et des polices</a></p>

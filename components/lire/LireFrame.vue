@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A figure of the article: a run that plays, or else a still picture of the slide, drawn once it is near. */
-import { defineAsyncComponent, ref, useTemplateRef } from 'vue'
+import { defineAsyncComponent, ref, useTemplateRef, watch } from 'vue'
 import { useElementSize, whenever } from '@vueuse/core'
 import type { FrameBlock, Section } from 'virtual:deck-reading'
 import { SLIDE_CONTENT_SELECTOR } from '../handout/slide-content.ts'
@@ -15,10 +15,15 @@ const Still = defineAsyncComponent(() => import('./Still.vue'))
 
 const click = ref(frame.lastClick ? Math.min(frame.click, frame.lastClick) : frame.click)
 const still = useTemplateRef('still')
-const { width } = useElementSize(still)
+const { width, height } = useElementSize(still)
 const isUpright = useIsUpright()
 const wasNearViewport = ref(false)
 whenever(useIsNearViewport(still), () => (wasNearViewport.value = true))
+// A chart drawn above the reader may grow. Safari, unlike other browsers, would let it push the text down.
+watch([width, height], ([newWidth, newHeight], [oldWidth, oldHeight]) => {
+  if (newWidth !== oldWidth || CSS.supports('overflow-anchor', 'auto')) return
+  if (still.value!.getBoundingClientRect().top + oldHeight < 0) scrollBy(0, newHeight - oldHeight)
+})
 </script>
 
 <!-- eslint-disable vue/no-v-html -- the deck's own text, rendered when it is built -->

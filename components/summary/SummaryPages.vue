@@ -1,19 +1,25 @@
 <script setup lang="ts">
 /** The summary: one column on screen, A4 sheets on paper. The sheets stay laid out, to warn when one overflows. */
+import { computed } from 'vue'
 import { useMounted } from '@vueuse/core'
 import reading from 'virtual:deck-reading'
 import SummaryContent from './SummaryContent.vue'
 import SummarySheets from './SummarySheets.vue'
 
-defineProps<{ depth?: number }>()
+const { withoutSheets } = defineProps<{
+  depth?: number
+  /** The column is then also what a browser prints. */
+  withoutSheets?: boolean
+}>()
 const isMounted = useMounted()
+const hasSheets = computed(() => isMounted.value && !withoutSheets)
 </script>
 
 <template>
-  <div class="column" :class="{ 'screen-only': isMounted }">
+  <div class="column" :class="{ 'screen-only': hasSheets }">
     <SummaryContent v-for="(page, i) in reading.summary" :key="i" :page="page" :depth="depth" online />
   </div>
-  <div v-if="isMounted" class="summary-sheets"><SummarySheets :depth="depth" /></div>
+  <div v-if="hasSheets" class="summary-sheets"><SummarySheets :depth="depth" /></div>
 </template>
 
 <style scoped>
