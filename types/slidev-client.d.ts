@@ -137,7 +137,7 @@ declare module '@slidev/client/composables/useClicks.ts' {
   import type { ClicksContext } from '@slidev/types'
   import type { SlideRoute } from '@slidev/client'
 
-  export function createFixedClicks(route?: SlideRoute, current?: number): ClicksContext
+  export function createFixedClicks(route?: SlideRoute, current?: number | (() => number)): ClicksContext
 }
 
 declare module '@slidev/client/composables/useDrawings.ts' {
