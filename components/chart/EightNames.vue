@@ -33,6 +33,7 @@ const resetWithSites = (sites: 2 | 3) => set({ sites, moves: [] })
 
 <template>
   <div class="eight" role="group" :aria-label="alt">
+    <p class="caption" :class="{ long: caption.length > 76 }" role="status">{{ caption }}</p>
     <div class="tiles">
       <QuorumTile v-for="status in statuses" :key="status.system.id" :status="status" :zones="zones" />
     </div>
@@ -68,7 +69,6 @@ const resetWithSites = (sites: 2 | 3) => set({ sites, moves: [] })
         <button v-if="isOverridden" type="button" @pointerdown.prevent @click="reset">Revenir</button>
       </PointerControls>
     </div>
-    <p class="caption" :class="{ long: caption.length > 76 }" role="status">{{ caption }}</p>
   </div>
 </template>
 
@@ -79,7 +79,7 @@ const resetWithSites = (sites: 2 | 3) => set({ sites, moves: [] })
   gap: 8px;
 }
 .eight .caption {
-  margin: auto 0 0;
+  margin: 0;
   font-size: 26px;
   line-height: 1.15;
 }
@@ -89,8 +89,7 @@ const resetWithSites = (sites: 2 | 3) => set({ sites, moves: [] })
 .tiles {
   display: grid;
   grid-template-columns: repeat(4, minmax(0, 1fr));
-  gap: 18px 26px;
-  margin-top: 6px;
+  gap: 8px 26px;
 }
 .foot {
   position: relative;
@@ -105,7 +104,7 @@ const resetWithSites = (sites: 2 | 3) => set({ sites, moves: [] })
   margin: 0;
   padding: 0;
   list-style: none;
-  font-size: 19px;
+  font-size: 20px;
   line-height: 26px;
   color: var(--ink-soft);
 }

@@ -43,14 +43,16 @@ const sites = computed(() =>
   line-height: 30px;
   white-space: nowrap;
 }
-.tally {
+.tile .tally {
+  font-size: 32px;
+  line-height: 40px;
   border-radius: 6px;
   background: var(--good-fill);
   color: var(--white);
   font-weight: 700;
   text-align: center;
 }
-.stops .tally {
+.tile.stops .tally {
   background: var(--bad-fill);
 }
 .sites {

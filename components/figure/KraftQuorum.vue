@@ -1,8 +1,9 @@
 <script setup lang="ts">
-/** Who votes for Kafka on two sites. It opens on ZooKeeper; click 1 replaces it with KRaft, click 2 loses site A. */
+/** Who votes for Kafka on two sites. It opens on ZooKeeper; click 1 replaces it with KRaft, click 2 loses site B. */
 import { computed } from 'vue'
 import { usePortrait } from '../../composables/replay/state.ts'
 import { useSlideContext } from '../../composables/slidev.ts'
+import KitCrown from '../scene/kit/KitCrown.vue'
 import KitHighlight from '../scene/kit/KitHighlight.vue'
 import KitSiteMap from '../scene/kit/KitSiteMap.vue'
 import KitTally from '../scene/kit/KitTally.vue'
@@ -17,39 +18,41 @@ import { KRAFT_CAPTIONS, KRAFT_LABELS } from './kraft-quorum.ts'
 
 defineProps<{ alt: string }>()
 
-const VOTER_SITES = ['A', 'A', 'B']
+/** As in the Kafka scene that follows. */
+const VOTER_SITES = ['A', 'B', 'B']
+const LOST_SITE = 'B'
 const LINKS = [{ from: 'A', to: 'B', cut: false }]
 
 /** `brokers` is relative to a site's corner. `highlights` frame the voters alone, then voters and brokers. */
 const LANDSCAPE = {
   layout: sceneLayout(['A', 'B']),
-  viewBox: '0 0 1168 552',
+  viewBox: '0 -56 1168 556',
   voters: [
-    { x: 150, y: 154 },
-    { x: 350, y: 154 },
-    { x: 892, y: 154 },
+    { x: 276, y: 146 },
+    { x: 792, y: 146 },
+    { x: 992, y: 146 },
   ],
-  brokers: { y: 286, label: { x: 240, width: 270, anchor: 'start' } },
+  brokers: { y: 290, label: { x: 244, y: -4, width: 270, anchor: 'start' } },
   highlights: [
-    { x: 28, y: 82, width: 1112, height: 146 },
-    { x: 28, y: 82, width: 1112, height: 254 },
+    { x: 28, y: 82, width: 1112, height: 130 },
+    { x: 28, y: 82, width: 1112, height: 264 },
   ],
-  caption: { y: 530, size: 34, width: 1168 },
+  caption: { y: -34, size: 34, width: 1168 },
 } as const
 const PORTRAIT = {
   layout: sceneLayout(['A', 'B'], { portrait: true, heightOf: () => 160, footer: 104 }),
-  viewBox: '0 0 600 844',
+  viewBox: '0 -76 600 844',
   voters: [
-    { x: 384, y: 154 },
-    { x: 504, y: 154 },
-    { x: 444, y: 426 },
+    { x: 444, y: 154 },
+    { x: 384, y: 426 },
+    { x: 504, y: 426 },
   ],
-  brokers: { y: 130, label: { x: 150, y: 58, width: 270 } },
+  brokers: { y: 146, label: { x: 150, y: 58, width: 270 } },
   highlights: [
     { x: 316, y: 80, width: 256, height: 428 },
     { x: 12, y: 80, width: 576, height: 428 },
   ],
-  caption: { y: 808, size: 28, width: 600, lines: 2 },
+  caption: { y: -42, size: 28, width: 600, lines: 2 },
 } as const
 
 const { $clicks, $frontmatter } = useSlideContext()
@@ -59,7 +62,12 @@ const settings = computed((): TerminalLine[] => [
   { text: KRAFT_LABELS[`${mode.value}Comment`] },
   { text: KRAFT_LABELS[`${mode.value}Setting`], kind: 'changed' },
 ])
-const isLost = (site: string) => step.value === 2 && site === 'A'
+const isLost = (site: string) => step.value === 2 && site === LOST_SITE
+/** The partition's leader is on the site that is lost, and its copy on the other. */
+function brokersLabel(site: string) {
+  if (site === LOST_SITE) return { text: KRAFT_LABELS[isLost(site) ? 'lostLeader' : 'leader'] }
+  return isLost(LOST_SITE) ? ({ text: KRAFT_LABELS.noLeader, tone: 'bad' } as const) : { text: KRAFT_LABELS.brokers }
+}
 const sites = computed(() => ['A', 'B'].map(name => ({ name, lost: isLost(name) })))
 const isPortrait = usePortrait()
 const geometry = computed(() => (isPortrait.value ? PORTRAIT : LANDSCAPE))
@@ -79,10 +87,11 @@ const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, .
       />
       <g :transform="`translate(${layout.sites[site].x} ${layout.sites[site].y + geometry.brokers.y})`">
         <KitLabelledIcon v-for="x in [110, 190]" :key="x" icon="hard-drives" :x="x" :size="60" :lost="isLost(site)" />
-        <KitText :text="KRAFT_LABELS.brokers" v-bind="geometry.brokers.label" />
+        <KitCrown v-if="site === LOST_SITE && !isLost(site)" :x="110" :y="-28" :size="40" />
+        <KitText v-bind="{ ...geometry.brokers.label, ...brokersLabel(site) }" />
       </g>
     </KitSiteMap>
-    <KitHighlight :box="geometry.highlights[Math.min(step, 1)]" :label="KRAFT_LABELS[mode]" />
+    <KitHighlight v-if="step < 2" :box="geometry.highlights[step]" :label="KRAFT_LABELS[mode]" />
     <KitTerminal :box="layout.command" :lines="settings" />
     <KitTally
       v-bind="centreOf(layout.result)"
@@ -91,6 +100,7 @@ const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, .
       :width="layout.result.width"
     />
     <KitText
+      class="caption"
       :text="captionAt($clicks, KRAFT_CAPTIONS, $frontmatter)"
       v-bind="geometry.caption"
       anchor="start"

@@ -3,11 +3,14 @@
 export const KRAFT_CAPTIONS = [
   'Avant : un second cluster, ZooKeeper, tient le quorum pour Kafka.',
   'KRaft : Kafka a ses propres contrôleurs, qui votent avec Raft.',
-  'Sans A, plus de quorum : aucun leader de partition ne peut être élu.',
+  'Sans B, plus de quorum : personne ne peut nommer un autre leader.',
 ]
 
 export const KRAFT_LABELS = {
   brokers: 'brokers Kafka',
+  leader: 'brokers, et le leader',
+  lostLeader: 'leader perdu',
+  noLeader: 'brokers sans leader',
   zookeeper: 'ZooKeeper, à part',
   zookeeperComment: '# jusqu’à Kafka 3.9',
   zookeeperSetting: 'zookeeper.connect=z1:2181,z2:2181,z3:2181',

@@ -37,9 +37,8 @@ story:
 
   - plus: 1min
     act: { type: lose-site, site: A }
-  - event: vm-stuck
-    where: { vm: cp2 }
-    plus: 1s
+  # Before the operator’s Lease expires, which is the next click.
+  - plus: 3s
     cue: "Les trois tombent. Sans licence de bascule, rien ne repart sur B."
     focus: [clients]
 

@@ -14,12 +14,7 @@ story:
 
   - plus: 5.05s
     act: { type: lose-site, site: A }
-  - event: node-not-ready
-    where: { node: n1 }
-    plus: 1s
-    act: { type: kubectl, client: kubectl, verb: get, resource: nodes }
-  - event: request-ended
-    plus: 1s
+  - plus: 10s
     cue: "La VIP a déjà rejoint B. Les clients, eux, ont l’adresse de A en cache."
     focus: [kubectl]
     expect: { controlPlane.downtime: 4s, nodes.n2.ready: true, service.served: 0 }

@@ -17,8 +17,6 @@ story:
 
   - plus: 5.05s
     act: { type: lose-site, site: A }
-  - plus: 5s
-    act: { type: kubectl, client: kubectl, verb: get, resource: nodes }
   - event: node-not-ready
     where: { node: n2 }
     plus: 1s

@@ -14,18 +14,18 @@ description:
 story:
   - plus: 25s
     cue: "La même boutique, le même opérateur, et un control plane par zone."
-    focus: [operateur, targetRef]
+    focus: [operateur]
 
   - plus: 5.05s
     act: { type: lose-site, site: A }
   - event: service-changed
     plus: 5s
-    cue: "A tombe avec la base. Mais cette fois, l’API répond."
-    focus: [base-0, clients]
+    cue: "A tombe avec la base. L’opérateur appelle l’API…"
+    focus: [operateur]
     expect: { controlPlane.answers: true, service.served: 0 }
 
   - event: service-restored
     plus: 1s
-    cue: "L’opérateur promeut le réplica, et met le Service à jour."
-    focus: [base-1, targetRef]
+    cue: "Elle répond : l’opérateur promeut le réplica, et met le Service à jour."
+    focus: [base-1]
     expect: { primary: base-1, service.failed: 0 }

@@ -8,7 +8,7 @@ description:
 
 story:
   - plus: 3s
-    cue: "Un cluster complet par site. B copie la base de A, avec du retard."
+    cue: "Un cluster complet par site. B a un réplica de la base, en retard."
     focus: [A–B]
 
   - plus: 700ms
@@ -27,4 +27,4 @@ story:
     where: { users: clients A, why: served, write: "yes" }
     plus: 1ms
     cue: "Quelqu’un promeut B. Ce qui n’était pas copié est perdu."
-    focus: [B/database]
+    focus: [B/person]

@@ -11,12 +11,16 @@ description:
     - { name: cp1, host: esx-a, role: control-plane, disk: stretched }
     - { name: cp2, host: esx-a, role: control-plane, disk: stretched }
     - { name: cp3, host: esx-b, role: control-plane, disk: stretched }
+    - { name: n1, host: esx-a, role: node, disk: stretched }
+    - { name: n2, host: esx-b, role: node, disk: stretched }
   storage: { witness: C, preferred: A }
+  workloads: [{ name: boutique, kind: deployment, replicas: 2, on: [n1, n2] }]
+  service: { name: boutique, rate: 180, workload: boutique, capacity: 200 }
   clients: [{ name: kubectl, site: B }]
 
 story:
   - plus: 25s
-    cue: "Stockage hyperconvergé : chaque disque est écrit sur A et sur B."
+    cue: "Stockage étiré : chaque disque est écrit sur A et sur B."
     focus: [disks]
 
   - plus: 5s
@@ -28,15 +32,11 @@ story:
 
   - event: vm-booting
     plus: 3s
-    cue: "Grâce au témoin, B garde les disques : vSphere HA y relance les VM."
+    cue: "Le témoin du stockage vote pour B : vSphere HA y relance les VM."
     focus: [disks, witness]
 
   - event: api-restored
-    plus: 1s
-    act: { type: kubectl, client: kubectl, verb: get, resource: nodes }
-  - event: request-ended
-    where: { outcome: ok }
-    plus: 1s
-    cue: "Raft élit un leader, kubectl répond. Personne n’est intervenu."
+    plus: 30s
+    cue: "L’API revient, et tous les clients sont servis. Personne n’est intervenu."
     focus: [cp1, cp2]
-    expect: { controlPlane.downtime: 2min 18s }
+    expect: { controlPlane.downtime: 2min 18s, service.failed: 0 }

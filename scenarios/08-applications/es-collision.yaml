@@ -25,7 +25,7 @@ story:
   - event: join-refused
     nth: 2
     plus: 30ms
-    cue: "es-a tombe. Deux délais trop proches : chacun vote pour soi."
+    cue: "Le master tombe. Deux délais trop proches : chacun vote pour soi."
     focus: [es-b, es-c]
 
   - event: mode-changed

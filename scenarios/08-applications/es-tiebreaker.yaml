@@ -3,6 +3,17 @@
 title: "Elasticsearch : deux zones et une troisième voix"
 extends: ../commun/elasticsearch-deux-zones.yaml
 
+description:
+  # Two nodes per site. B needs a second one, or there would be nowhere to rebuild the copy anyway.
+  nodes:
+    es-a: { roles: [master, data] }
+    es-b: { roles: [master, data] }
+    a2: null
+    b2: null
+    tb: null
+    es-c: { site: C, roles: [master, voting_only], startAt: null }
+  clients: { cB: { nodes: [b1] } }
+
 story:
   # Once the replica shard has started.
   - event: shard-started
@@ -12,17 +23,15 @@ story:
     focus: [a1, b1]
 
   - plus: 200ms
-    act: { type: start, node: tb }
+    act: { type: start, node: es-c }
   - event: config-changed
     where: { voters: 3 }
     plus: 500ms
     cue: "Un témoin arrive dans une troisième zone : trois voix, une par zone."
-    focus: [tb]
+    focus: [es-c]
 
   - plus: 300ms
     act: { type: lose-site, site: A }
-  - plus: 1s
-    act: { type: count, client: cB }
   - event: mode-changed
     where: { node: es-b, to: leader }
     plus: 20ms
@@ -35,5 +44,5 @@ story:
   - event: shard-kept-unassigned
     where: { why: forced-awareness }
     plus: 500ms
-    cue: "Le master promeut b1. Le réglage, lui, évite de tout recopier sur B."
+    cue: "La copie de B devient primaire. Le réglage évite de tout recopier sur B."
     focus: [b1]

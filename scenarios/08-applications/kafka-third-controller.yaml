@@ -45,5 +45,5 @@ story:
     act: { type: configure, topic: commandes, minInsyncReplicas: 2 }
   - event: ended
     plus: 500ms
-    cue: "Quelqu’un abaisse le minimum : les commandes en attente passent."
+    cue: "Quelqu’un abaisse le minimum : on vend de nouveau, sur B seul."
     expect: { partitions.commandes.lost: 0, clients.boutique.counts.waiting: 0 }

@@ -44,7 +44,6 @@ story:
     nth: 4
     plus: 1s
     cue: "Passé 50 s, Kubernetes sait que A ne répond plus. Il attend 5 min."
-    focus: [kubectl]
 
   - event: pod-evicted
     where: { workload: imprimante }

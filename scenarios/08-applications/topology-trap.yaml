@@ -42,5 +42,5 @@ story:
     nth: 2
     plus: 2s
     cue: "La zone morte compte pour 0 pod : les remplaçants restent Pending."
-    focus: [whenUnsatisfiable, pending]
+    focus: [kubectl, pending]
     expect: { workloads.boutique.alive: 2 }

@@ -13,7 +13,7 @@ description:
 
 story:
   - plus: 3s
-    cue: "Trois petites machines dans le magasin. Le siège ne garde qu’une copie."
+    cue: "Trois petites machines dans le magasin. Le siège ne garde qu’un réplica."
 
   - plus: 300ms
     act: { type: cut, from: Magasin, to: Siège }

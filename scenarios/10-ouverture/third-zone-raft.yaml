@@ -16,19 +16,20 @@ description:
     - { name: n1, host: esx-a, role: node }
     - { name: n2, host: esx-b, role: node }
     - { name: n3, host: esx-b, role: node }
+  entryPoint: { sites: [A, B] }
   # The clock starts at 10:52:30: A is lost at 10:53, before the 11:00 release.
   settings: { startsAt: 10h 52min 30s }
 
 story:
   - plus: 25s
-    cue: "La même boutique, avec une troisième zone. Il est presque onze heures."
-    focus: [cp3]
+    cue: "La même boutique, avec une voix par site et deux load balancers."
+    focus: [cp2, cp3, load-balancer]
 
   - plus: 5.05s
     act: { type: lose-site, site: A }
   # At 10:59, past the pod’s eviction, so that the next click goes straight to the release.
   - plus: 6min 50s
-    cue: "A s’éteint, mais B et C gardent le quorum : le pod perdu est remplacé."
+    cue: "A s’éteint, le quorum tient. Six minutes après, le pod est remplacé."
     focus: [cp2, cp3]
 
   # At eleven o’clock.

@@ -19,14 +19,14 @@ story:
 
   - plus: 5s
     act: { type: lose-site, site: C }
-  - plus: 5s
+  - plus: 30s
     cue: "Le témoin s’éteint : il reste un 2/2, et l’API répond."
     focus: [C]
 
   - plus: 5s
     act: { type: lose-site, site: A }
   - plus: 10s
-    cue: "Sans témoin, perdre un site fait perdre le quorum."
+    cue: "A tombe aussi : deux sites perdus, c’est un de trop."
     focus: [cp3, cp4]
 
   - plus: 1s
@@ -34,5 +34,5 @@ story:
   - event: node-not-ready
     nth: 2
     plus: 1s
-    cue: "Avec le témoin, B a trois voix sur cinq : l’API répond sans A."
+    cue: "C revient, et l’arrêt prend fin : trois voix sur cinq, même sans A."
     focus: [cp5]

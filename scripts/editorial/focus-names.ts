@@ -90,7 +90,8 @@ function focusNamesOf(world: string, view: unknown): string[] {
     links?: Parameters<typeof linkName>[0][]
   }
   const siteNames = sites.map(site => (typeof site === 'string' ? site : site.name))
-  const fleetParts = world === 'fleet' ? siteNames.flatMap(site => [`${site}/app`, `${site}/database`]) : []
+  const fleetParts =
+    world === 'fleet' ? siteNames.flatMap(site => [`${site}/app`, `${site}/database`, `${site}/person`]) : []
   // Links come first, so that « A–B » rather than « A » is proposed for « A-B ».
   return [
     ...new Set([...links.map(linkName), ...siteNames, ...namesIn(view), ...fleetParts, ...(SCENE_PARTS[world] ?? [])]),

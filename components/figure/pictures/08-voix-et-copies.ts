@@ -28,7 +28,7 @@ export default inBothOrientations(choose => {
     text(label, centreX(product, 1), origins[product][1] + y, width, options)
 
   return {
-    alt: 'Kafka et Elasticsearch, chacun sur les sites A et B et dans une petite salle, C. Chacun a une voix par site, et ses copies sur A et sur B. La petite salle suffit-elle ? Pour Elasticsearch, oui. Pour Kafka, non : il lui faut aussi des copies sur C.',
+    alt: 'Kafka et Elasticsearch, chacun sur les sites A et B et dans une petite salle, C. Chacun a une voix par site, et ses copies sur A et sur B. La petite salle suffit-elle ? Pour Elasticsearch, oui. Pour Kafka, non : il lui faut aussi des copies sur C.',
     caption: 'Une voix par site, et les copies sur A et sur B.',
     zones: products.flatMap(sitesOf),
     things: products.flatMap(product => [
@@ -40,7 +40,7 @@ export default inBothOrientations(choose => {
       ),
       copies(product, 0),
       copies(product, 2),
-      line(product, 'La petite salle suffit ?', answerY, { id: `${product} answer`, size: choose(42, 34) }),
+      line(product, 'La petite salle suffit ?', answerY, { id: `${product} answer`, size: choose(42, 34) }),
     ]),
     steps: [
       {

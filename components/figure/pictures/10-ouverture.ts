@@ -9,8 +9,7 @@ export default inBothOrientations(choose => {
   const [hubWidth, hubHeight, top, bottom] = choose([520, 120, 170, 466], [440, 120, 220, 720])
   const hub = plainZone('méta-cluster', [middle - hubWidth / 2, 0, hubWidth, hubHeight])
   const hubNames = text('ACM, Anthos', middle, 86, hubWidth, { size: 44, tone: 'vote' })
-  const arrowFromHub = (x: number) =>
-    arrow(middle + (x - middle) * choose(0.45, 0.6), hubHeight + 6, x + (middle - x) * choose(0.2, 0), top - 4)
+  const arrowFromHub = (x: number) => arrow(middle + (x - middle) * choose(0.45, 0.6), hubHeight + 6, x, top - 6)
 
   const [votersY, podY] = choose([top + 116, top + 226], [top + 130, top + 270])
   const cluster = (x: number, radius: number): Shape[] => [

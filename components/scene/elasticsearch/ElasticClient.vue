@@ -33,7 +33,7 @@ const isOutdated = computed(
 )
 const face = computed(() => FACES[(!isOutdated.value && lastRequest.value?.outcome) || 'idle'])
 const text = computed(() => {
-  if (!lastRequest.value) return named || detail ? client.name : 'aucune requête'
+  if (!lastRequest.value) return named || detail ? client.name : 'client'
   if (detail) return `${client.name} : ${client.requests.slice(-3).map(requestText).join(' ')}`
   const answer = isOutdated.value
     ? 'écrit avant la panne'
@@ -43,7 +43,13 @@ const text = computed(() => {
 </script>
 
 <template>
-  <KitButton class="client" :box="box" :label="`${text}, client du site ${client.site}`" @open="$emit('open')">
+  <KitButton
+    class="client"
+    :class="{ 'pointer-only': !lastRequest && !detail }"
+    :box="box"
+    :label="`${text}, client du site ${client.site}`"
+    @open="$emit('open')"
+  >
     <KitIcon v-bind="face" :x="box.x + 22" :y="box.y + box.height / 2" :size="52" />
     <KitText
       v-bind="{ text, x: box.x + 56, y: box.y + box.height / 2 - 2, width: box.width - 56, tone: face.tone }"

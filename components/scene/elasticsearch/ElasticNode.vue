@@ -16,7 +16,7 @@ const { node, committedTerm, singleShard, detail } = defineProps<{
   place: NodePlacement
   /** A vote in a later term belongs to an election in progress. */
   committedTerm: number
-  /** The cluster has one shard, so its copies can be labelled « primaire » and « réplique » without a number. */
+  /** The cluster has one shard, so its copies can be labelled « primaire » and « copie » without a number. */
   singleShard: boolean
   detail: boolean
   highlight?: boolean
@@ -34,7 +34,7 @@ const label = computed(() => {
 
 function copyLabel(copy: CopyView): string {
   if (detail || !singleShard || copy.relocatingTo) return copyText(copy)
-  return copy.prirep === 'p' ? 'primaire' : 'réplique'
+  return copy.prirep === 'p' ? 'primaire' : 'copie'
 }
 </script>
 

@@ -20,9 +20,9 @@ export function settingLines(view: ElasticView): TerminalLine[] {
     return [{ kind: 'changed', text: `discovery.zen.minimum_master_nodes: ${minimumMasterNodes}` }]
   if (indices.length === 0)
     return [
-      { text: '# par défaut' },
+      { text: '# par défaut, à laisser tels quels' },
       { text: `cluster.election.initial_timeout: ${ELECTION_TIMING.initial / 1_000}ms` },
-      { kind: 'changed', text: `cluster.election.back_off_time: ${ELECTION_TIMING.backOff / 1_000}ms` },
+      { text: `cluster.election.back_off_time: ${ELECTION_TIMING.backOff / 1_000}ms` },
     ]
   if (awareness && forcedZones.length > 0 && cluster?.health === 'yellow')
     return [
@@ -33,7 +33,7 @@ export function settingLines(view: ElasticView): TerminalLine[] {
   const tiebreaker = nodes.find(node => node.votingOnly && node.status === 'up')
   if (tiebreaker && forcedZones.length > 0)
     return [
-      { text: `# ${tiebreaker.name}, le témoin du site ${tiebreaker.site}` },
+      { text: `# le témoin, sur le site ${tiebreaker.site}` },
       { kind: 'changed', text: `node.roles: [${tiebreaker.data ? 'data, ' : ''}master, voting_only]` },
     ]
   const [request, body] = [`PUT ${indices[0].name}/_settings`, `{"number_of_replicas":${indices[0].replicas}}`]
@@ -47,7 +47,7 @@ export function settingLines(view: ElasticView): TerminalLine[] {
 }
 
 export function statusLines(view: ElasticView, detail: boolean): OutcomeLine[] {
-  const fontSize = view.clients.length > 0 ? 28 : 40
+  const fontSize = view.clients.length > 0 ? 30 : 40
   return [masterLine(view, detail), ...healthOrElectionLines(view)].map(line => ({ ...line, size: fontSize }))
 }
 

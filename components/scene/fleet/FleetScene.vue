@@ -18,7 +18,7 @@ import FleetTools from './FleetTools.vue'
 import FleetUsers from './FleetUsers.vue'
 import { fleetLayout, routeBetween } from './layout.ts'
 import type { FleetTarget } from './menu-items.ts'
-import { lossText, messageKindLabel, siteHeading } from './labels.ts'
+import { lossText, messageKindLabel, siteHeading, stoppedSuccessor } from './labels.ts'
 
 const {
   view,
@@ -83,7 +83,7 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
       v-bind="{ users, at, interactive, portrait, detail }"
       :site-up="sites.some(site => site.name === users.to && site.up)"
       :box="layout.users[users.name]"
-      :writes-lost="lossText(fleet) !== ''"
+      :writes-at-risk="fleet.data.primaries.length > 1 || stoppedSuccessor(fleet) !== undefined"
       @open="open({ kind: 'users', name: users.name }, centreOf(layout.users[users.name]))"
     />
     <KitText v-if="lossText(fleet)" class="loss" :text="lossText(fleet)" v-bind="layout.loss" tone="bad" />

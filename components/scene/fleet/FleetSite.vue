@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /**
  * Draws what runs on one site of a fleet: a Kubernetes cluster, a database instance or arbiter, the management hub. Its
- * parts are focused as `SITE/app` and `SITE/database`.
+ * parts are focused as `SITE/app`, `SITE/database` and `SITE/person`.
  */
 import { computed } from 'vue'
 import type { ClusterView, FleetView, SiteView } from '../../../sim/worlds/fleet/view.ts'
+import KitChip from '../kit/KitChip.vue'
 import KitCrown from '../kit/KitCrown.vue'
 import KitHighlight from '../kit/KitHighlight.vue'
-import KitIcon from '../kit/KitIcon.vue'
 import KitPod from '../kit/KitPod.vue'
 import KitText from '../kit/KitText.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
@@ -16,7 +16,7 @@ import { centreOf, inset, interiorOf, type Box } from '../kit/layout.ts'
 import { ROW, rowsOf } from './layout.ts'
 import { controlPlaneText, databaseRoleText, databaseStatusText } from './labels.ts'
 
-const { site, cluster, box, failover, mode, focus } = defineProps<{
+const { site, cluster, box, failover, mode, focus, detail } = defineProps<{
   site: SiteView
   cluster?: ClusterView
   box: Box
@@ -29,6 +29,7 @@ const { site, cluster, box, failover, mode, focus } = defineProps<{
 }>()
 
 const ICON_COLUMN_WIDTH = 120
+const MIN_WIDTH_FOR_PERSON = 480
 const interior = computed(() => interiorOf(box))
 const centre = computed(() => centreOf(interior.value))
 const rows = computed(() =>
@@ -61,6 +62,19 @@ const role = computed(() => {
   const isReplica = site.up && holder.role !== 'primary' && holder.role !== 'arbiter'
   return isReplica ? `${roleName} ${mode === 'async' ? 'asynchrone' : 'synchrone'}` : roleName
 })
+/** Whoever promoted the database: large where the site has room beside its rows. */
+const person = computed(() => {
+  const { x, width } = interior.value
+  return cluster && !detail && width >= MIN_WIDTH_FOR_PERSON
+    ? {
+        x: x + width - 100,
+        y: centre.value.y - 24,
+        size: 150,
+        label: 'un humain',
+        highlight: focus?.includes(`${site.name}/person`),
+      }
+    : { x: x + width - 28, y: database.value.icon.y - (detail ? 40 : 0), size: 48 }
+})
 const databaseHighlight = computed(() => {
   if (!focus?.includes(`${site.name}/database`)) return undefined
   return cluster ? inset(rowsOf(box)[ROW.database], -6) : inset(interior.value, 24, -2)
@@ -82,7 +96,7 @@ const databaseHighlight = computed(() => {
       v-bind="rows[ROW.controlPlane].label"
       :size="26"
       :lines="2"
-      :tone="site.up && !site.decides ? 'bad' : 'ink'"
+      :tone="site.up && !site.decides ? 'bad' : cluster.registered && cluster.policy > 0 ? 'vote' : 'ink'"
     />
     <KitPod
       v-bind="rows[ROW.app].icon"
@@ -107,16 +121,20 @@ const databaseHighlight = computed(() => {
       v-bind="database.label"
       :size="detail ? 22 : cluster ? 26 : 34"
     />
-    <KitIcon
+    <KitLabelledIcon
       v-if="isActivePrimary && failover === 'person' && site.holder.epoch > 1"
       class="operator"
-      name="user-gear"
-      :x="interior.x + interior.width - 28"
-      :y="database.icon.y - (detail ? 40 : 0)"
+      icon="user-gear"
+      v-bind="person"
     />
   </template>
   <template v-if="site.hub && !cluster && !site.holder">
-    <KitText text="ACM, flottes GKE" :x="centre.x" :y="centre.y - 19" :width="interior.width" />
-    <KitText :text="`réglages v${site.hub.policy}`" :x="centre.x" :y="centre.y + 19" :size="26" regular />
+    <KitText text="ACM, flottes GKE" :x="centre.x" :y="centre.y - 27" :size="26" :width="interior.width" />
+    <KitChip
+      :text="`réglages v${site.hub.policy}`"
+      v-bind="{ x: centre.x, y: centre.y + 19, size: 34, width: interior.width, lost: !site.up || !site.hub.up }"
+      :tone="site.hub.policy > 0 ? 'vote' : 'ink'"
+      round
+    />
   </template>
 </template>

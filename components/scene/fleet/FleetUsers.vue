@@ -8,11 +8,11 @@ import KitText from '../kit/KitText.vue'
 import type { Box } from '../kit/layout.ts'
 import { usersText } from './labels.ts'
 
-const { users, at, siteUp, writesLost, portrait } = defineProps<{
+const { users, at, siteUp, writesAtRisk, portrait } = defineProps<{
   users: UsersView
   siteUp: boolean
-  /** Acknowledged writes are lost, or will be once a split brain ends. */
-  writesLost: boolean
+  /** The writes acknowledged now may be lost, because the database has another primary. */
+  writesAtRisk: boolean
   at: number
   box: Box
   /** There is no room for an arrow to the site, so the text names it. */
@@ -25,7 +25,7 @@ const summary = computed(() => usersText(users, at).join(' '))
 const faces = computed(() => {
   const name = portrait ? `${users.name} → ${users.to}` : users.name
   if (!siteUp) return { served: 0, tone: 'bad', text: `${users.name} : sans réponse` } as const
-  if (users.downSince < 0 && writesLost) return { served: 0, waiting: 1, tone: 'ink', text: name } as const
+  if (users.downSince < 0 && writesAtRisk) return { served: 0, waiting: 1, tone: 'ink', text: name } as const
   if (users.downSince < 0) return { served: 1, tone: 'good', text: name } as const
   return { served: 0, waiting: 1, tone: 'warning', text: `${users.name} : lecture seule` } as const
 })

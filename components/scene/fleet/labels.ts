@@ -22,14 +22,14 @@ export function databaseStatusText({ role, seq, behind, silent, doubts }: Databa
   if (!up) return role === 'arbiter' ? 'voix perdue' : 'base hors d’atteinte'
   if (role === 'arbiter') return '3ᵉ voix, sans données'
   if (role === 'primary') return silent ? `primaire muet, n° ${seq}` : `primaire, n° ${seq}`
-  if (doubts) return `copie qui doute, n° ${seq}`
-  return behind > 0 ? `copie, n° ${seq} (−${behind})` : `copie, n° ${seq}`
+  if (doubts) return `réplica qui doute, n° ${seq}`
+  return behind > 0 ? `réplica, n° ${seq} (−${behind})` : `réplica, n° ${seq}`
 }
 
 export function databaseRoleText({ role, silent }: DatabaseNodeView, up: boolean): string {
   if (!up) return 'injoignable'
   if (role === 'primary') return silent ? 'primaire muet' : 'primaire'
-  return role === 'arbiter' ? '3ᵉ voix' : 'copie'
+  return role === 'arbiter' ? '3ᵉ voix' : 'réplica'
 }
 
 export function controlPlaneText({ up, decides }: SiteView, { registered, policy, restored }: ClusterView): string {
@@ -80,9 +80,9 @@ export function usersText({ served, failed, downSince }: UsersView, at: number):
 const FAILOVER_LABELS = {
   person: 'une personne',
   operator: 'l’opérateur du cluster',
-  probe: 'la copie, sur un silence',
-  fencing: 'la copie, l’autre éteint',
-  arbiter: 'la copie et l’arbitre',
+  probe: 'le réplica, sur un silence',
+  fencing: 'le réplica, l’autre éteint',
+  arbiter: 'le réplica et le témoin',
 } as const
 export const failoverText = ({ data }: FleetView) => FAILOVER_LABELS[data.failover]
 

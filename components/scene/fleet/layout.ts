@@ -44,14 +44,19 @@ export function fleetLayout({ sites, users }: FleetView, portrait: boolean, deta
   const bottom = scene.height + (detail ? 32 : 0)
   // `loss` is the text about lost writes. It goes between two user groups if possible, otherwise below them.
   const isLossBetweenUsers = !portrait && users.length === 2
-  const userBoxes = grid(usersRow, users.length, users.length, isLossBetweenUsers ? 476 : 12)
+  // Users of the only cluster stay under it, so that their requests seem to cross no link.
+  const clusterSites = sites.filter(site => site.cluster)
+  const home = !portrait && clusterSites.length === 1 ? scene.sites[clusterSites[0].name] : undefined
+  const userBoxes = home
+    ? grid({ ...usersRow, x: home.x, width: home.width }, users.length)
+    : grid(usersRow, users.length, users.length, isLossBetweenUsers ? 476 : 12)
   return {
     ...scene,
     hasTools,
     height: bottom + (isLossBetweenUsers ? 0 : 48),
     users: Object.fromEntries(users.map(({ name }, i) => [name, userBoxes[i]])),
     loss: isLossBetweenUsers
-      ? { ...centreOf(usersRow), width: 430, size: 38, lines: 2 }
+      ? { ...centreOf(usersRow), ...(home && { x: scene.width - centreOf(home).x }), width: 430, size: 38, lines: 2 }
       : { x: scene.width / 2, y: bottom + 26, width: scene.width, size: 32 },
   }
 }

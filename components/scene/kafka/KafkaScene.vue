@@ -47,12 +47,7 @@ const cluster = stableComputed<KafkaView>(() => ({
   })),
 }))
 const layout = stableComputed(() => kafkaLayout(cluster.value, portrait, detail, narrow))
-const sites = stableComputed(() =>
-  layout.value.siteNames.map(name => ({
-    ...siteHeading(cluster.value, name),
-    roofTaken: layout.value.roofTaken[name],
-  })),
-)
+const sites = stableComputed(() => layout.value.siteNames.map(name => siteHeading(cluster.value, name)))
 // Nothing flows to a lost site, so its link is not drawn as saturated.
 const links = stableItems(() =>
   cluster.value.links.map(link => {

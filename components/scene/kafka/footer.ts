@@ -52,9 +52,18 @@ export function outcomeLines(view: KafkaView, client: ClientView): OutcomeLine[]
       { text: plural(uncommittedCount, 'écrite, non confirmée', 'écrites, non confirmées'), tone: 'warning', size: 26 },
       { ...worstOutcome(view, client), size: 34 },
     ]
+  // Once the other sites are destroyed, records on one site are the expected result: the news is that none is lost.
+  const survivingSites = new Set(view.brokers.filter(({ status }) => status !== 'destroyed').map(({ site }) => site))
+  const worst = worstOutcome(view, client)
+  if (isOnlyProducer && survivingSites.size === 1 && worst.text === singleSiteRecordsText(view))
+    return [
+      { text: total, tone: 'good', size: 28 },
+      { text: '0 perdue', tone: 'good', size: 42 },
+      { ...worst, size: 24 },
+    ]
   return [
     { text: total, tone: 'good', size: isOnlyProducer ? 32 : 24 },
-    { ...worstOutcome(view, client), size: isOnlyProducer ? 42 : 24 },
+    { ...worst, size: isOnlyProducer ? 42 : 24 },
   ]
 }
 

@@ -1,19 +1,9 @@
 /**
- * Computes positions in the Kafka drawing. Its controllers go on the roof if they fit, otherwise under the brokers. A
- * site without brokers is narrow, and has its controllers inside. The detailed view adds one row per client.
+ * Computes positions in the Kafka drawing. A site's controllers go under its brokers, and a site without brokers is
+ * narrow. The detailed view adds one row per client.
  */
 import type { KafkaView } from '../../../sim/worlds/kafka/view.ts'
-import {
-  boxAround,
-  centreOf,
-  CHIMNEY_HEIGHT,
-  grid,
-  inset,
-  interiorOf,
-  ROOF_HEIGHT,
-  sceneLayout,
-  type Box,
-} from '../kit/layout.ts'
+import { boxAround, centreOf, grid, inset, interiorOf, sceneLayout, type Box } from '../kit/layout.ts'
 
 /** Heights of a broker's heading when it is above its logs, of one log, and of a log's label. */
 export const BROKER_HEIGHTS = { heading: 72, log: 50, label: 28 }
@@ -32,13 +22,12 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean,
   const dataSites = siteNames.filter(site => brokersIn(site).length > 0)
   const isCompact =
     narrow || (!portrait && dataSites.length > 2) || machines.some(m => m.name.length > 2 || m.site.length > 2)
-  const hasControllersOnRoof = !isCompact && siteNames.every(site => controllersIn(site).length <= 3)
   const hasLogLabels = detail || view.partitions.length > 1
   const maxLogsPerBroker = Math.max(1, ...view.brokers.map(broker => broker.replicas.length))
   const rowHeight =
     maxLogsPerBroker * (BROKER_HEIGHTS.log + (hasLogLabels ? BROKER_HEIGHTS.label : 0)) +
-    (isCompact ? BROKER_HEIGHTS.heading + 8 : hasLogLabels ? 54 : 66)
-  const reservedHeight = ISR_LABEL_HEIGHT + (hasControllersOnRoof ? 0 : CONTROLLER_ROW_HEIGHT)
+    (isCompact ? BROKER_HEIGHTS.heading + 8 : hasLogLabels ? 54 : 44)
+  const reservedHeight = ISR_LABEL_HEIGHT + CONTROLLER_ROW_HEIGHT
   const producers = view.clients.filter(client => client.kind === 'producer')
   const scene = sceneLayout(siteNames, {
     portrait,
@@ -51,8 +40,6 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean,
     footer: Math.max(portrait ? 104 : 120, 36 * view.partitions.length, 60 * producers.length),
   })
 
-  const roofTaken = (site: string) =>
-    hasControllersOnRoof && dataSites.includes(site) ? 28 + controllersIn(site).length * 54 : 0
   const boxes: Record<string, Box> = {}
   for (const site of siteNames) {
     const [siteBox, interior] = [scene.sites[site], interiorOf(scene.sites[site])]
@@ -70,12 +57,7 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean,
       { ...interior, y: interior.y + height + ISR_LABEL_HEIGHT + 10, height: 52 },
       controllers.length,
     )
-    controllers.forEach(({ name }, i) => {
-      const x = siteBox.x + siteBox.width - roofTaken(site) + i * 54
-      boxes[name] = hasControllersOnRoof
-        ? boxAround({ x, y: siteBox.y + CHIMNEY_HEIGHT + ROOF_HEIGHT / 2 }, 52)
-        : controllerBoxes[i]
-    })
+    controllers.forEach(({ name }, i) => (boxes[name] = controllerBoxes[i]))
   }
   const clientArea = {
     x: 0,
@@ -90,7 +72,6 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean,
     ...scene,
     height: scene.height + clientArea.height,
     siteNames,
-    roofTaken: Object.fromEntries(siteNames.map(site => [site, roofTaken(site) + 26])),
     boxes,
     clientRows,
     isCompact,

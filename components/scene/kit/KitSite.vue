@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** A site: a building with its name on the roof, dark when lost. Slot content uses scene coordinates. */
 import { computed } from 'vue'
-import { siteName } from '../../../composables/site-names.ts'
 import KitButton from './KitButton.vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
@@ -9,15 +8,7 @@ import { CHIMNEY_HEIGHT, ROOF_OVERHANG, ROOF_HEIGHT, type Box } from './layout.t
 import { fitHeading, headingParts } from './site-heading.ts'
 import { fillOf, siteTone, tintOf } from './tones.ts'
 
-const {
-  name,
-  index,
-  box,
-  lost,
-  title,
-  status,
-  roofTaken = 0,
-} = defineProps<{
+const { name, index, box, lost, title, status } = defineProps<{
   name: string
   /** Selects the colour: 0 for A, 1 for B, 2 for the third zone. */
   index: number
@@ -27,8 +18,6 @@ const {
   title?: string
   /** Follows the title. Defaults to « éteint » on a lost site. */
   status?: string
-  /** Width that the scene uses at the right end of the roof. A site's name stays clear of it. */
-  roofTaken?: number
   highlight?: boolean
   interactive?: boolean
 }>()
@@ -43,7 +32,7 @@ const walls = computed(() => ({
 }))
 const roofFill = computed(() => (lost ? 'var(--lost-roof)' : fillOf(siteTone(index))))
 const heading = computed(() => ({ site: name, title, status: status ?? (lost ? 'éteint' : '') }))
-const headingWidth = computed(() => box.width - Math.max(lost ? 80 : 40, siteName(name) ? roofTaken + 32 : 0))
+const headingWidth = computed(() => box.width - (lost ? 80 : 40))
 </script>
 
 <template>

@@ -10,7 +10,7 @@ import { linkName, ROOF_HEIGHT, type Point, type SceneLayout } from './layout.ts
 
 const { layout } = defineProps<{
   layout: SceneLayout
-  sites: readonly { name: string; lost: boolean; title?: string; status?: string; roofTaken?: number }[]
+  sites: readonly { name: string; lost: boolean; title?: string; status?: string }[]
   links: readonly AnyLink[]
   focus?: readonly string[] | null
   interactive: boolean

@@ -6,7 +6,16 @@ import KitText from './KitText.vue'
 import { PORTRAIT_WIDTH, type Box } from './layout.ts'
 import { fitText, MIN_PHONE_SIZE, PROMPT_WIDTH, stackLines, wrapTerminalLines, type TerminalLine } from './text.ts'
 
-const { box, lines } = defineProps<{ box: Box; lines: readonly TerminalLine[] }>()
+const {
+  box,
+  lines,
+  maxSize = 26,
+} = defineProps<{
+  box: Box
+  lines: readonly TerminalLine[]
+  /** A snippet with room to spare grows up to this size. */
+  maxSize?: number
+}>()
 
 const TONES = { command: 'white', output: 'white', error: 'bad', success: 'good', changed: 'gold' } as const
 const reword = useReword()
@@ -17,14 +26,18 @@ const shown = computed(() =>
   box.width <= PORTRAIT_WIDTH ? wrapTerminalLines(reworded.value, textWidth.value, MIN_PHONE_SIZE) : reworded.value,
 )
 /** All the lines of a snippet shrink together, so that its indentation stays aligned. */
-const size = computed(() =>
-  shown.value.length < 4
-    ? 26
-    : Math.min(
-        Math.floor((box.height - 10) / shown.value.length),
-        ...shown.value.map(({ text }) => fitText(text, { size: 25, width: textWidth.value, mono: true }).size),
-      ),
-)
+const sizeToFit = (largest: number) =>
+  Math.min(
+    ...shown.value.map(({ text, kind }) => {
+      const width = textWidth.value - (kind === 'command' ? PROMPT_WIDTH : 0)
+      return fitText(text, { size: largest, width, mono: true }).size
+    }),
+  )
+const size = computed(() => {
+  const lineHeight = Math.floor((box.height - 10) / shown.value.length)
+  const roomySize = sizeToFit(Math.min(maxSize, Math.floor(lineHeight * 0.7)))
+  return Math.max(roomySize, shown.value.length < 4 ? 26 : Math.min(lineHeight, sizeToFit(25)))
+})
 const rows = computed(() =>
   stackLines(
     shown.value.map(({ text, kind = 'output' }) => ({

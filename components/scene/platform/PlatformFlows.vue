@@ -55,7 +55,14 @@ const routes = stableComputed(() =>
     .sort((a, b) => Number(a.alive) - Number(b.alive)),
 )
 
-/** From the nearest caller on another site to the database's primary, or else from the farthest on its own. */
+/** Whether there is an empty cell, and no pod, between two pods of a row. */
+function isClearBetween(left: Box, right: Box): boolean {
+  const pods = layout.siteLayouts.flatMap(siteLayout => siteLayout.pods)
+  const isBetween = ({ x, y }: Box) => y === left.y && x > left.x && x < right.x
+  return left.y === right.y && right.x - left.x > 1.5 * left.width && !pods.some(({ box }) => isBetween(box))
+}
+
+/** From the nearest caller on another site to the database's primary, or else from one on its own. */
 const databaseCall = computed(() => {
   // With load balancers in the rows of pods, the arrow would have no clear path.
   const target = showsArrows && !view.entryPoint ? podBox(layout, view.primary) : undefined
@@ -65,26 +72,32 @@ const databaseCall = computed(() => {
     .flatMap(({ site, pods }) => pods.map(pod => ({ ...pod, site, isLocal: site === primarySite })))
     .filter(pod => view.service?.endpoints.some(({ name }) => name === pod.name))
     .sort((a, b) => Math.abs(a.box.x - target.x) - Math.abs(b.box.x - target.x))
-  const caller = callers.find(({ isLocal }) => !isLocal) ?? callers.at(-1)
+  const caller =
+    callers.find(({ isLocal }) => !isLocal) ?? callers.find(({ box }) => isClearBetween(box, target)) ?? callers.at(-1)
   if (!caller) return null
   const [from, to] = [centreOf(caller.box), centreOf(target)]
   const margin = 56 * Math.sign(to.x - from.x)
-  // Within a site, the arrow passes under the row of pods.
+  // Within a site, the arrow passes under the row of pods unless an empty cell leaves it a straight path.
   const bottom = target.y + target.height
-  const points = caller.isLocal
+  const isStraight = !caller.isLocal || isClearBetween(caller.box, target)
+  const points = isStraight
     ? [
+        { x: from.x + margin, y: from.y - 14 },
+        { x: to.x - margin, y: to.y - 14 },
+      ]
+    : [
         { x: from.x, y: bottom + 10 },
         { x: from.x, y: bottom + 22 },
         { x: to.x, y: bottom + 22 },
         { x: to.x, y: bottom + 7 },
       ]
-    : [
-        { x: from.x + margin, y: from.y - 14 },
-        { x: to.x - margin, y: to.y - 14 },
-      ]
+  // A short arrow has its label under it, so that its head shows.
+  const label = pointAlong(points, 0.5)
+  const labelPoint = caller.isLocal && isStraight ? { ...label, y: label.y + 38 } : label
   const isCut = !areLinked(view, caller.site, primarySite)
   const isDead = !view.pods.some(pod => pod.name === view.primary && pod.alive)
-  return { points, dead: isDead || isCut, note: isDead ? ', qui est mort' : isCut ? ', qui est injoignable' : '' }
+  const note = isDead ? ', qui est mort' : isCut ? ', qui est injoignable' : ''
+  return { points, labelPoint, dead: isDead || isCut, note }
 })
 
 const copiesInTransit = computed(() =>
@@ -125,7 +138,7 @@ const copiesInTransit = computed(() =>
       <KitChip
         text="Service"
         :size="24"
-        v-bind="pointAlong(databaseCall.points, 0.55)"
+        v-bind="databaseCall.labelPoint"
         :tone="databaseCall.dead ? 'bad' : 'ink'"
         round
       />

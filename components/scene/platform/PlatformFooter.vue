@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The footer of the Kubernetes cluster drawing: a kubectl terminal or the RPO/RTO timeline on the left, Pending pods
- * and the impact on users on the right.
+ * The footer of the Kubernetes cluster drawing: a kubectl terminal, the control plane's status or the RPO/RTO timeline
+ * on the left, Pending pods and the impact on users on the right.
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
@@ -19,6 +19,7 @@ import KitHighlight from '../kit/KitHighlight.vue'
 import KitOutcome from '../kit/KitOutcome.vue'
 import KitTerminal from '../kit/KitTerminal.vue'
 import KitText from '../kit/KitText.vue'
+import ControlPlaneStatus from './ControlPlaneStatus.vue'
 import PlatformPod from './PlatformPod.vue'
 import PlatformResult from './PlatformResult.vue'
 import RecoveryTimeline from './RecoveryTimeline.vue'
@@ -35,7 +36,7 @@ const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
 const MAX_PENDING_DRAWN = 4
 
-const terminalContent = stableComputed(() => terminalLines(view, at, focus))
+const terminalContent = stableComputed(() => terminalLines(view, at, focus, detail))
 /** When pods are in rows by workload, a row already shows its waiting pod. */
 const pendingPods = computed(() =>
   layout.grouping === 'workload'
@@ -81,7 +82,8 @@ const statisticsLines = computed(() => {
     :interactive="interactive && view.clients.length > 0"
     @open="emit('open', { kind: 'client', name: view.clients[0].name }, layout.command)"
   >
-    <KitTerminal :box="layout.command" :lines="terminalContent" />
+    <KitTerminal v-if="terminalContent.length > 0" :box="layout.command" :lines="terminalContent" :max-size="34" />
+    <ControlPlaneStatus v-else :view="view" :box="layout.command" />
   </KitButton>
   <RecoveryTimeline
     v-else-if="layout.command.width * layout.command.height > 0"

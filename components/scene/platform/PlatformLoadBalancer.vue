@@ -31,7 +31,7 @@ const badges = computed(() => {
 const icon = computed(() => {
   const { x, y } = centreOf(box)
   if (!isNarrow.value) return { x: x - 16, y: y - 18, size: 68 }
-  return { x: x - (badges.value.length > 0 ? 36 : 0), y: y - 18, size: 54 }
+  return { x: x - (badges.value.length > 0 ? 36 : 0), y: y - 18, size: badges.value.length > 0 ? 54 : 66 }
 })
 </script>
 
@@ -42,7 +42,7 @@ const icon = computed(() => {
       :label="isNarrow ? undefined : 'load balancer'"
       v-bind="{ ...icon, lost, highlight }"
     />
-    <KitText v-if="isNarrow" text="load balancer" :x="centreOf(box).x" :y="icon.y + 54" :size="24" :width="box.width" />
+    <KitText v-if="isNarrow" text="load balancer" :x="centreOf(box).x" :y="icon.y + 58" :size="24" :width="box.width" />
     <KitChip v-for="badge in badges" :key="badge.text" v-bind="badge" :size="24" :tone="lost ? 'bad' : 'good'" round />
   </g>
 </template>

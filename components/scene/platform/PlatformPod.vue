@@ -3,8 +3,10 @@
 import { computed } from 'vue'
 import { useReword } from '../../../composables/wording/useReword.ts'
 import { centreOf, splitLeft, type Box } from '../kit/layout.ts'
+import type { Tone } from '../kit/tones.ts'
 import type { Target } from './menu-items.ts'
 import type { PodAppearance } from './pod-appearance.ts'
+import type { PodDisplayState } from './pod-display.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitOutcome from '../kit/KitOutcome.vue'
@@ -23,6 +25,7 @@ const { pod, textMode } = defineProps<{
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
 const MIN_SIZE_WITH_CAPTION = 90
+const TONES: Partial<Record<PodDisplayState, Tone>> = { blocked: 'bad', isolated: 'warning', released: 'vote' }
 
 const hasCaption = computed(
   () => textMode === 'caption' && Math.min(pod.box.width, pod.box.height) >= MIN_SIZE_WITH_CAPTION,
@@ -51,7 +54,7 @@ const isLost = computed(() => pod.displayState === 'dead' || pod.displayState ==
     <KitPod
       v-bind="shape"
       :icon="pod.icon"
-      :tone="overloaded || pod.displayState === 'blocked' ? 'bad' : pod.displayState === 'released' ? 'vote' : 'good'"
+      :tone="overloaded ? 'bad' : (TONES[pod.displayState] ?? 'good')"
       :pending="pod.displayState === 'starting' || pod.displayState === 'unscheduled'"
       :lost="isLost"
       :highlight="highlight"

@@ -4,19 +4,18 @@
  * or the API server's status and downtime when no customer traffic (`view.service`) is simulated.
  */
 import { computed } from 'vue'
-import { briefText } from '../../../composables/times.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { boxAround, centreOf, grid, inset, type Box } from '../kit/layout.ts'
 import { podGroupingOf } from './contents.ts'
 import { iconOf } from './pod-appearance.ts'
-import { customersText, lossText, secondsText } from './labels.ts'
+import { customersText, faceCountOf, storeLossText } from './labels.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitFaces from '../kit/KitFaces.vue'
 import KitHighlight from '../kit/KitHighlight.vue'
 import KitIcon from '../kit/KitIcon.vue'
-import KitOutcome from '../kit/KitOutcome.vue'
+import ApiStatus from './ApiStatus.vue'
 
-const { view, box, detail } = defineProps<{
+const { view, box } = defineProps<{
   view: PlatformView
   box: Box
   highlight: boolean
@@ -25,9 +24,6 @@ const { view, box, detail } = defineProps<{
   interactive: boolean
 }>()
 const emit = defineEmits<{ open: [service: string] }>()
-
-/** A shorter outage is etcd's election, which is only the start of what clients notice. */
-const ELECTION_LIMIT_MICROS = 10_000_000
 
 const area = computed(() => boxAround(centreOf(box), Math.min(440, box.width), box.height))
 const applications = computed(() => {
@@ -49,31 +45,12 @@ const lossLine = computed(() => {
   const { service, vms } = view
   const isServingAll = service === null || service.failed + service.degraded === 0
   if (!isServingAll || vms.some(vm => vm.role === 'app')) return ''
-  return view.store?.isSplit ? 'deux clusters etcd' : lossText(view)
+  return storeLossText(view)
 })
 const customersLine = computed(() => lossLine.value || customersText(view.service!))
 const applicationsLabel = computed(() =>
   applications.value.map(({ name, isServing }) => `${name} : ${isServing ? 'répond' : 'sans réponse'}`).join(', '),
 )
-const apiLines = computed(() => {
-  const { answers: isApiUp, downtime, disruption, up: runningCount, members: memberCount } = view.controlPlane
-  const statusLine = {
-    text: isApiUp ? 'L’API répond' : 'API arrêtée',
-    tone: isApiUp ? 'good' : 'bad',
-    size: 44,
-  } as const
-  if (!isApiUp)
-    return downtime === 0 ? [statusLine] : [statusLine, { text: `depuis ${secondsText(downtime)}`, size: 36 }]
-  if (lossLine.value) return [statusLine, { text: lossLine.value, tone: 'bad' as const, size: 32 }]
-  const isRepaired = runningCount === memberCount && !view.sites.some(site => site.lost)
-  if (Math.max(downtime, disruption) === 0 || (isRepaired && !detail)) return [statusLine]
-  if (downtime >= ELECTION_LIMIT_MICROS) return [statusLine, { text: `arrêt : ${secondsText(downtime)}`, size: 36 }]
-  return [
-    { ...statusLine, size: 36 },
-    { text: `perturbée${view.controlPlane.isDisrupted ? ' depuis' : ' :'} ${secondsText(disruption)}`, size: 32 },
-    { text: downtime > 0 ? `dont élection : ${briefText(downtime)}` : 'sans élection', size: 26 },
-  ]
-})
 </script>
 
 <template>
@@ -95,14 +72,10 @@ const apiLines = computed(() => {
       :box="area"
       :served="view.service.served / view.service.rate"
       :waiting="view.service.degraded / view.service.rate"
+      :count="faceCountOf(view.service)"
       :text="customersLine"
       :tone="lossLine ? 'bad' : undefined"
     />
   </KitButton>
-  <KitOutcome
-    v-else-if="view.controlPlane.members > 0"
-    :box="area"
-    :lines="apiLines"
-    :icon="view.controlPlane.answers ? 'smiley' : 'smiley-sad'"
-  />
+  <ApiStatus v-else-if="view.controlPlane.members > 0" :view="view" :box="area" :detail="detail" />
 </template>

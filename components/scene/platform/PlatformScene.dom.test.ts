@@ -8,6 +8,7 @@ import { frameAt, openRun, playStory, dryRunAction, type Run } from '../../../si
 import { titleOf } from '../topology/menu-items.ts'
 import { menuItemsFor, targetsOf } from './menu-items.ts'
 import { startRun, threeSites } from '../../../sim/worlds/platform/test-support.ts'
+import { faceCountOf } from './labels.ts'
 import PlatformScene from './PlatformScene.vue'
 import { renderer } from './renderer.ts'
 
@@ -39,8 +40,19 @@ describe('the scene', () => {
     // Site A is off. It held the only control plane and one of the three pods.
     const scene = drawCue('cold-open', 2)
     expect(scene.get('.stale').attributes('aria-label')).toContain('boutique-1')
-    expect(scene.get('.kubectl').text()).toMatch(/rollout restart.*Unable to connect/)
+    expect(scene.get('.kubectl').text()).toMatch(/set image.*:v2.*Unable to connect/)
     expect(scene.get('.users').text()).toMatch(/1\D+3/)
+  })
+
+  it('shows a terminal only once a command is sent, or in the detailed view', () => {
+    const scenes = [drawCue('cold-open', 0), drawCue('cold-open', 2), drawCue('cold-open', 0, true)]
+    expect(scenes.map(scene => scene.find('.terminal').exists())).toEqual([false, true, true])
+  })
+
+  it('draws an idle VM beside a mirror until the failover, and none beside a backup', () => {
+    const scenes = [0, -1].map(cue => drawCue('active-passive-mirror', cue))
+    expect(scenes.map(scene => scene.find('.standby').exists())).toEqual([true, false])
+    expect(drawCue('active-passive-backup', 0).find('.standby').exists()).toBe(false)
   })
 
   it('adds request rates and the reasons of Pending pods in the detailed view', () => {
@@ -85,6 +97,7 @@ describe('the scene', () => {
     const [healthy, lost, blocked] = [1, 2, 3].map(cue => drawCue('three-zero', cue))
     expect(healthy.get('.service').classes()).not.toContain('dead')
     expect(lost.get('.service').classes()).toContain('dead')
+    expect([healthy, blocked].map(scene => scene.find('.operator-call').exists())).toEqual([false, true])
     expect([healthy, blocked].map(scene => scene.findAll('.blocked').length)).toEqual([0, 1])
   })
 
@@ -121,11 +134,11 @@ describe('three zones', () => {
     return draw(run.view())
   }
 
-  it('shows a quorum, a failing kubectl and a running pod on a NotReady node without the load balancer', () => {
+  it('shows a quorum, an unreachable API and an isolated pod without the load balancer', () => {
     const scene = drawWithout('A', threeSites(1, 1, { ...shop, entryPoint: { sites: ['A'] } }))
     expect(scene.get('.tally').text()).toMatch(/2\D+3/)
-    expect(scene.get('.kubectl').text()).toContain('Unable to connect')
-    expect(scene.get('.pod.alive').text()).toBe('NotReady')
+    expect(scene.get('.kubectl').text()).toContain('injoignable')
+    expect(scene.findAll('.pod.isolated')).toHaveLength(1)
   })
 
   it('puts each address on the load balancer that its clients use', () => {
@@ -133,12 +146,20 @@ describe('three zones', () => {
     expect(scene.findAll('.load-balancer').map(each => each.text().match(/VIP|DNS/g))).toEqual([['DNS'], ['VIP']])
   })
 
-  it('counts the votes of running sites only, and lists all five control planes', () => {
+  it('counts the votes of running sites only', () => {
     const cluster = threeSites(0, 0)
     const more = cluster.vms.slice(0, 2).map(vm => ({ ...vm, name: `${vm.name}2` }))
     const scene = drawWithout('C', { ...cluster, vms: [...cluster.vms, ...more] })
-    expect(scene.get('.tally').text()).toMatch(/A et B\s*4\D+5/)
-    expect(scene.get('.kubectl').text()).toMatch(/cpC\s+NotReady\s*cpB cpA cpB2 cpA2\s+Ready/)
+    expect(scene.get('.tally').text()).toMatch(/4\D+5/)
+  })
+
+  it.each([
+    [4, 1],
+    [5, 1],
+    [3, 2],
+  ])('with one pod lost out of %i, draws %i unhappy face(s) in that proportion', (podCount, sadCount) => {
+    const { service } = startRun(threeSites(1, 1, shop)).view()
+    expect(faceCountOf({ ...service!, rate: 60, failed: 60 / podCount })).toBe(podCount * sadCount)
   })
 
   it('counts no votes while the control planes share one site', () => {

@@ -10,9 +10,11 @@ import { boxAround, centreOf, linkName, pointAlong, type Box, type LinkPlace } f
 import type { SceneProps } from '../kit/props.ts'
 import { createMenuOpener } from '../pressable.ts'
 import { stableComputed, stableFields, stableItems } from '../stable.ts'
+import { hasSpreadControlPlanes, isAboutEntryPoint } from './contents.ts'
 import { layoutOf, vmBox } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import KitLink from '../kit/KitLink.vue'
+import EntryPointScene from './EntryPointScene.vue'
 import PlatformFlows from './PlatformFlows.vue'
 import PlatformFooter from './PlatformFooter.vue'
 import PlatformSite from './PlatformSite.vue'
@@ -44,6 +46,7 @@ const placedVms = stableItems(() =>
         vm,
         box: boxAround(pointAlong([centreOf(from), centreOf(to)], progress), to.width, to.height),
         member: stableView.store?.members.find(({ name }) => name === vm.name),
+        showsRole: detail || hasSpreadControlPlanes(stableView),
         overloaded: stableView.service?.loads.some(load => load.site === vm.site && load.collapsed),
       }
     }),
@@ -62,6 +65,11 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
 <template>
   <StorageScene
     v-if="isAboutStorage(view)"
+    v-bind="{ view, at, focus, portrait, narrow, interactive }"
+    @open="(...args) => emit('open', ...args)"
+  />
+  <EntryPointScene
+    v-else-if="!detail && isAboutEntryPoint(view)"
     v-bind="{ view, at, focus, portrait, narrow, interactive }"
     @open="(...args) => emit('open', ...args)"
   />

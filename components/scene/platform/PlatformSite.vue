@@ -6,23 +6,25 @@
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
-import { inset, splitTop, type Box } from '../kit/layout.ts'
+import { centreOf, splitTop, type Box } from '../kit/layout.ts'
 import { stableItems } from '../stable.ts'
-import { podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
-import { podDisplayOf } from './pod-display.ts'
+import { outageOf, podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { podAppearanceOf } from './pod-appearance.ts'
 import { describeNode, nodeStatusText, secondsText } from './labels.ts'
+import KitArrow from '../kit/KitArrow.vue'
 import KitButton from '../kit/KitButton.vue'
-import KitOutcome from '../kit/KitOutcome.vue'
 import KitSite from '../kit/KitSite.vue'
+import KitText from '../kit/KitText.vue'
 import KitVm from '../kit/KitVm.vue'
 import LoadGauge from './LoadGauge.vue'
 import PlatformLoadBalancer from './PlatformLoadBalancer.vue'
 import PlatformPod from './PlatformPod.vue'
 import PlatformStorage from './PlatformStorage.vue'
 import SiteNote from './SiteNote.vue'
+import StandbyVm from './StandbyVm.vue'
+import WorkloadRow from './WorkloadRow.vue'
 
 const { view, at, layout, index, focus, detail } = defineProps<{
   view: PlatformView
@@ -73,17 +75,25 @@ const nodes = computed(() =>
     }
   }),
 )
-const workloadLabels = stableItems(() =>
-  siteLayout.value.workloads.map(({ name, box }) => {
-    const newestPod = siteLayout.value.pods.map(pod => podNamed(pod.name)).findLast(pod => pod.workload === name)!
-    const { displayState, note: podNote } = podDisplayOf(view, newestPod)
-    const note = displayState === 'replaced' ? 'pod remplacé' : podNote
-    const runsElsewhere = view.workloads.some(workload => workload.name === name && workload.alive > 0)
-    const tone = displayState !== 'dead' ? 'good' : runsElsewhere ? 'warning' : 'bad'
-    const noteLine = { text: note, size: 24, tone } as const
-    return { box: inset(box, 8, 7), lines: [{ text: name, size: 28 }, ...(note ? [noteLine] : [])] }
+const hasPodOf = (workload: string) => siteLayout.value.pods.some(({ name }) => podNamed(name).workload === workload)
+/** The places of the application VMs that this site mirrors and does not run. */
+const standbyVms = computed(() =>
+  siteLayout.value.vms.filter(({ name }) => {
+    const { role, site: vmSite, copies } = view.vms.find(vm => vm.name === name)!
+    const isMirrored = copies.some(copy => copy.kind === 'replica' && copy.site === site.value.name)
+    return role === 'app' && isMirrored && vmSite !== site.value.name
   }),
 )
+/** The arrow that takes the place of the control planes once the hypervisor has restarted them all elsewhere. */
+const failover = computed(() => {
+  const { topRow } = siteLayout.value
+  const vms = view.vms.filter(vm => vm.role === 'control-plane' && vm.initialSite === site.value.name)
+  const haveLeft = vms.length > 0 && vms.every(vm => vm.disk === 'stretched' && vm.site !== site.value.name)
+  if (!topRow || !site.value.lost || !haveLeft) return null
+  const { x, y } = centreOf(topRow)
+  const points = [topRow.x + 16, topRow.x + topRow.width - 16].map(end => ({ x: end, y: y + 36 }))
+  return { label: { x, y: y - 16, width: topRow.width }, points: index === 0 ? points : points.toReversed() }
+})
 /** Pod count for the site's title. Like the scheduler's topology spread, it leaves out terminating pods. */
 const podCount = computed(() => {
   const count = siteLayout.value.pods.filter(({ name }) => podNamed(name).status !== 'Terminating').length
@@ -91,8 +101,10 @@ const podCount = computed(() => {
 })
 /** Text after the site's name where time or placement is the point: outage duration, pod count, overload. */
 const status = computed(() => {
-  if (podGroupingOf(view) === 'site' && !view.entryPoint) return undefined
   const { name, lost } = site.value
+  // A recovery from a copy is for a site that will not come back.
+  if (lost && view.vms.some(vm => vm.role === 'app' && vm.copies.length > 0)) return 'perdu'
+  if (podGroupingOf(view) === 'site' && !view.entryPoint) return undefined
   // In a scene about topology spread, say whether the scheduler still counts the lost zone. It does, unless
   // nodeTaintsPolicy is Honor.
   if (
@@ -103,14 +115,14 @@ const status = computed(() => {
     return soleSpreadConstraintOf(view)?.nodeTaintsPolicy === 'Honor'
       ? 'éteint · ne compte plus'
       : `éteint · compte pour ${podCount.value}`
-  // When the site's last VM stopped; negative if none is down.
-  const lostAt = Math.max(...view.vms.filter(vm => vm.site === name).map(vm => vm.lostAt))
-  const parts = [
-    lost && (lostAt < 0 ? 'éteint' : `éteint (${secondsText(Math.max(0, at - lostAt))})`),
-    soleSpreadConstraintOf(view) && podCount.value,
-    load.value?.collapsed && 'en surcharge',
-  ]
-  return parts.filter(Boolean).join(' · ')
+  const outage = outageOf(view, name, at)
+  // A clock already shows how much time has passed.
+  if (lost) return outage === null || view.startsAt !== null ? 'éteint' : `éteint (${secondsText(outage)})`
+  if (!soleSpreadConstraintOf(view)) return load.value?.collapsed ? 'en surcharge' : ''
+  // The pods are overloaded, not the site, which has room for more.
+  return load.value?.collapsed
+    ? `${podCount.value} ${podCount.value.endsWith('s') ? 'saturés' : 'saturé'}`
+    : podCount.value
 })
 const minutesAfterMidnight = computed(() => Math.floor(((view.startsAt ?? 0) + at) / 60_000_000))
 const box = computed(() => layout.sites[site.value.name])
@@ -151,7 +163,14 @@ const title = computed(() => (status.value && box.value.width < 240 ? site.value
       :interactive="interactive"
       @open="(target, from) => emit('open', target, from)"
     />
-    <KitOutcome v-for="(row, i) in workloadLabels" :key="i" v-bind="row" />
+    <WorkloadRow
+      v-for="row in siteLayout.workloads"
+      :key="row.name"
+      v-bind="{ ...row, view }"
+      :site="site.name"
+      :has-pods="hasPodOf(row.name)"
+    />
+    <StandbyVm v-for="vm in standbyVms" :key="vm.name" v-bind="vm" :lost="site.lost" />
     <PlatformStorage
       v-for="(storage, i) in siteLayout.storage"
       :key="i"
@@ -170,9 +189,13 @@ const title = computed(() => (status.value && box.value.width < 240 ? site.value
       :highlight="focus.includes('load-balancer')"
     />
     <LoadGauge v-if="siteLayout.load && load" :load="load" :box="siteLayout.load" :highlight="focus.includes('load')" />
+    <template v-if="failover">
+      <KitText text="vSphere HA" v-bind="failover.label" :size="52" tone="gold" />
+      <KitArrow :points="failover.points" tone="gold" />
+    </template>
     <SiteNote
-      v-if="siteLayout.note"
-      v-bind="{ view, minutesAfterMidnight, layout }"
+      v-else-if="siteLayout.note"
+      v-bind="{ view, minutesAfterMidnight, layout, detail }"
       :site="site.name"
       :box="siteLayout.note"
     />

@@ -8,11 +8,13 @@ import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { centreOf, type Box } from '../kit/layout.ts'
 import type { StorageItem } from './contents.ts'
 import { COPY_LABELS, oldAdjectiveFor, secondsText, stretchedCopyText } from './labels.ts'
+import { witnessAnswerOf } from './storage-sides.ts'
 import KitButton from '../kit/KitButton.vue'
+import KitChip from '../kit/KitChip.vue'
 import KitText from '../kit/KitText.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 
-const { view, at, storage, site, lost } = defineProps<{
+const { view, at, storage, site, lost, highlight } = defineProps<{
   view: PlatformView
   at: number
   site: string
@@ -36,6 +38,12 @@ const lines = computed(() => {
   // The copy that exists when the simulation starts is outside the backup schedule, so its age is not shown.
   if (takenAt === 0 && vm.role === 'app' && vm.lostAt < 0) return [COPY_LABELS[kind], '']
   return [COPY_LABELS[kind], storage.box.width < 220 ? age : `${oldAdjectiveFor(kind)} de ${age}`]
+})
+/** Shown once it has an effect, so that it is not taken for a vote in etcd. */
+const vote = computed(() => {
+  const hasEffect = highlight || view.vms.some(vm => vm.site !== vm.initialSite)
+  const answer = storage.kind === 'witness' && view.stretchedStorage && hasEffect ? witnessAnswerOf(view) : null
+  return answer && !answer.isRefusal ? `vote pour ${answer.site}` : ''
 })
 const icon = computed(() => {
   const { x, y } = centreOf(storage.box)
@@ -71,4 +79,11 @@ const icon = computed(() => {
       />{{ ' ' }}</template
     >
   </KitButton>
+  <KitChip
+    v-if="vote"
+    class="witness-vote"
+    v-bind="{ text: vote, x: icon.x, y: storage.box.y + storage.box.height + 12, size: 28 }"
+    tone="gold"
+    round
+  />
 </template>

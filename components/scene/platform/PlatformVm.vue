@@ -19,6 +19,8 @@ const { vm, box, member, overloaded, detail } = defineProps<{
   vm: VmView
   box: Box
   member?: MemberView
+  /** False draws no crown, for a scene in which nobody has spoken of a leader yet. */
+  showsRole: boolean
   overloaded?: boolean
   highlight: boolean
   detail: boolean
@@ -63,7 +65,7 @@ const tone = computed(() => (isLost.value ? 'lost' : isBooting.value ? 'warning'
       v-if="vm.role === 'control-plane'"
       v-bind="{ ...circle, lost: isLost, highlight }"
       :name="vm.name"
-      :leader="member?.role === 'leader'"
+      :leader="showsRole && member?.role === 'leader'"
       :tone="warning ? 'warning' : member?.role === 'candidate' ? 'vote' : 'ink'"
     >
       <KitChip

@@ -11,12 +11,16 @@ import { centreOf, type Box } from '../kit/layout.ts'
 import { inkOf } from '../kit/tones.ts'
 import { secondsText } from './labels.ts'
 import KitArrow from '../kit/KitArrow.vue'
+import KitChip from '../kit/KitChip.vue'
 import KitText from '../kit/KitText.vue'
 
 const { view, at, box } = defineProps<{ view: PlatformView; at: number; box: Box; focus: readonly string[] }>()
 
 const HOUR_MICROS = 3_600_000_000
 const SCALE_HOURS = 8
+/** The first seconds of an outage would distract from the data that it lost. */
+const MIN_OUTAGE_MICROS = 60_000_000
+const ACRONYM_WIDTH = 96
 /** Between the centres of two labels above the axis. */
 const MIN_LABEL_DISTANCE = 196
 
@@ -29,6 +33,7 @@ const spans = computed(() => {
   const { copiedAt, lostAt, recoveredAt } = recoveryTimes.value
   const rpo = lostAt === null || copiedAt === null ? 0 : lostAt - copiedAt
   const rto = lostAt === null ? 0 : (recoveredAt ?? at) - lostAt
+  const isOutageShown = rto >= MIN_OUTAGE_MICROS || (rto > 0 && recoveredAt !== null)
   const scale = Math.max(SCALE_HOURS * HOUR_MICROS, rpo, rto)
   const layOutSpan = (span: number, side: -1 | 1) => {
     const width = span > 0 ? Math.max(4, ((halfWidth.value - 40) * span) / scale) : 0
@@ -47,11 +52,11 @@ const spans = computed(() => {
       text: `${rpo ? secondsText(rpo) : 'données'} perdues`,
     },
     {
-      ...layOutSpan(rto, 1),
+      ...layOutSpan(isOutageShown ? rto : 0, 1),
       id: 'rto',
       tone: 'bad',
       mark: markText('reprise', recoveredAt),
-      text: `${rto ? secondsText(rto) : 'durée'} d’arrêt${rto && !recoveredAt ? '…' : ''}`,
+      text: isOutageShown ? `${secondsText(rto)} d’arrêt${recoveredAt ? '' : '…'}` : 'durée d’arrêt',
     },
   ] as const
 })
@@ -66,9 +71,15 @@ const spans = computed(() => {
       <KitText :text="mark" :x="markX" :y="-38" :size="24" :width="MIN_LABEL_DISTANCE - 8" />
       <KitText
         :text="text"
-        v-bind="{ x: side * 20, y: 40, size: bar.width ? 32 : 28, width: halfWidth - 24 }"
+        v-bind="{ x: side * 20, y: 40, size: bar.width ? 32 : 28, width: halfWidth - ACRONYM_WIDTH - 28 }"
         :anchor="side < 0 ? 'end' : 'start'"
         :tone="bar.width ? tone : 'ink'"
+      />
+      <KitChip
+        :text="id.toUpperCase()"
+        v-bind="{ x: side * (halfWidth - ACRONYM_WIDTH / 2), y: 42, size: 30, width: ACRONYM_WIDTH }"
+        :tone="focus.includes(id) ? 'gold' : 'ink'"
+        round
       />
     </g>
     <path d="M0 -22v76" stroke="var(--ink)" stroke-width="3" />

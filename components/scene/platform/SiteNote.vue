@@ -1,27 +1,27 @@
 <script setup lang="ts">
 /**
- * Draws one note next to a site's control planes. `noteKind` picks the first that applies: a vSphere HA failover, a
- * zone without workers, a blocked database operator, the API's status, the quorum count, what the entry point relies
- * on, or the time of day.
+ * Draws one note next to a site's control planes. `noteKind` picks the first that applies: a zone without workers, the
+ * database operator's call, the only control plane's status, the time of day, the votes that the site gathers, or
+ * what the entry point relies on.
  */
 import { computed } from 'vue'
-import type { PlatformView, VmView } from '../../../sim/worlds/platform/view.ts'
-import { boxAround, centreOf, type Box } from '../kit/layout.ts'
+import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
+import { boxAround, centreOf, inset, type Box } from '../kit/layout.ts'
 import { listText } from '../topology/labels.ts'
-import { isSiteLost, soleSpreadConstraintOf, reachableVoters } from './contents.ts'
-import { secondsText } from './labels.ts'
+import { hasSpreadControlPlanes, isSiteLost, soleSpreadConstraintOf, reachableVoters } from './contents.ts'
+import { addressText } from './labels.ts'
 import type { PlatformLayout } from './layout.ts'
-import KitArrow from '../kit/KitArrow.vue'
-import KitChip from '../kit/KitChip.vue'
 import KitOutcome from '../kit/KitOutcome.vue'
 import KitText from '../kit/KitText.vue'
+import OperatorCall from './OperatorCall.vue'
 
-const { view, minutesAfterMidnight, layout, site, box } = defineProps<{
+const { view, minutesAfterMidnight, layout, site, box, detail } = defineProps<{
   view: PlatformView
   minutesAfterMidnight: number
   layout: PlatformLayout
   site: string
   box: Box
+  detail: boolean
 }>()
 
 const centre = computed(() => centreOf(box))
@@ -30,27 +30,34 @@ const controlPlanes = computed(() => view.vms.filter(vm => vm.role === 'control-
 const isPartitioned = computed(() => view.links.some(link => link.cut) && !isSiteLost(view, site))
 const controlPlaneNode = computed(() => view.controlPlaneNodes.find(node => node.site === site))
 
+const siteLayout = computed(() => layout.siteLayouts.find(each => each.site === site)!)
+/** The operator needs the API once its primary is down. The call stays drawn after the promotion. */
+const isOperatorCalling = computed(() => {
+  const { operatorLeader = '', promotionCount = 0 } = view.managedDatabase ?? {}
+  const isHere = siteLayout.value.pods.some(({ name }) =>
+    view.operatorBlocked
+      ? view.pods.some(pod => pod.name === name && pod.workload === view.operator)
+      : name === operatorLeader,
+  )
+  const isPrimaryDown = !view.pods.some(pod => pod.name === view.primary && pod.alive)
+  const isNeeded = view.operatorBlocked || (view.controlPlane.answers && (isPrimaryDown || promotionCount > 0))
+  return isHere && isNeeded && !isSiteLost(view, site) && siteLayout.value.hasOperatorOnTop
+})
+
 const noteKind = computed(() => {
-  const hasControlPlane = controlPlanes.value.some(vm => vm.site === site)
-  const hasRestartedElsewhere = (vm: VmView) =>
-    vm.disk === 'stretched' && vm.initialSite === site && vm.site !== site && vm.since > 0
-  if (isSiteLost(view, site) && controlPlanes.value.some(hasRestartedElsewhere)) return 'failover'
   if (soleSpreadConstraintOf(view) && controlPlaneNode.value?.zone && !view.nodes.some(node => node.site === site))
     return 'no-worker'
   // Each of the two clusters has a count of its own.
   if (view.store?.isSplit) return 'none'
-  if (view.operatorBlocked && !hasControlPlane) return 'operator'
-  if (controlPlanes.value.length === 1 && hasControlPlane) return 'api'
-  // Only the last surviving site with room for a note shows the count. During a partition, each shows its own.
-  const quorumCountSite = layout.siteLayouts.findLast(
-    siteLayout => siteLayout.note && !isSiteLost(view, siteLayout.site),
-  )?.site
-  // Votes add nothing when the control planes share one site, and the talk shows that case before it explains them.
-  const isSpread = new Set(controlPlanes.value.map(vm => vm.initialSite)).size > 1
+  if (isOperatorCalling.value) return 'operator'
+  if (controlPlanes.value.length === 1 && controlPlanes.value[0].site === site) return 'control-plane'
   if (controlPlanes.value.length > 1 && isPartitioned.value) return 'tally'
-  if (controlPlanes.value.length > 1 && site === quorumCountSite) return isSpread ? 'tally' : 'api'
-  if (view.entryPoint && view.entryPoint.sites.length > 1) return 'entry-point'
-  return view.startsAt === null ? 'none' : 'clock'
+  const sitesWithNote = layout.siteLayouts.filter(each => each.note).map(each => each.site)
+  // In the detailed view the footer is a terminal, so the last surviving site with room for a note shows the count.
+  const isLastSurvivor = site === sitesWithNote.findLast(name => !isSiteLost(view, name))
+  if (detail && isLastSurvivor && hasSpreadControlPlanes(view)) return 'tally'
+  if (view.startsAt !== null && (detail || site === sitesWithNote.at(-1))) return 'clock'
+  return detail && view.entryPoint && view.entryPoint.sites.length > 1 ? 'entry-point' : 'none'
 })
 
 const voters = computed(() => reachableVoters(view, site))
@@ -76,22 +83,9 @@ const timeOfDayText = computed(
   () =>
     `${Math.floor(minutesAfterMidnight / 60) % 24}\u00A0h\u00A0${String(minutesAfterMidnight % 60).padStart(2, '0')}`,
 )
-const arrowToOtherSite = computed(() => {
-  const points = [box.x + 16, box.x + box.width - 16].map(x => ({ x, y: centre.value.y + 24 }))
-  return site === view.sites[0].name ? points : points.toReversed()
-})
-const apiLines = computed(() => {
-  const { answers: isApiUp } = view.controlPlane
-  const status = { text: isApiUp ? 'l’API répond' : 'plus d’API', size: 30, tone: isApiUp ? 'good' : 'bad' } as const
-  return controlPlanes.value.length === 1 ? [{ text: 'control plane', size: 30 }, status] : [{ ...status, size: 44 }]
-})
 const entryPointLines = computed(() => {
-  const { api, service, ttl, isOneSubnet } = view.entryPoint!
-  const texts = {
-    vip: isOneSubnet ? 'VIP : un sous-réseau' : 'VIP : hors sous-réseau',
-    dns: `DNS : TTL de ${secondsText(ttl)}`,
-  }
-  return [...new Set([api.kind, service.kind])].map(kind => ({ text: texts[kind], size: 26 }))
+  const { api, service } = view.entryPoint!
+  return [...new Set([api.kind, service.kind])].map(kind => ({ text: addressText(view.entryPoint!, kind), size: 26 }))
 })
 </script>
 
@@ -108,23 +102,19 @@ const entryPointLines = computed(() => {
     <KitText v-bind="quorumCount" :x="centre.x" :y="card.y + 60" :size="32" :width="card.width - 16" />
   </g>
   <KitOutcome v-else-if="noteKind === 'no-worker'" :box="box" :lines="zoneLines" />
-  <KitOutcome v-else-if="noteKind === 'api'" :box="box" :lines="apiLines" />
+  <KitOutcome
+    v-else-if="noteKind === 'control-plane'"
+    :box="inset(box, 24, 0)"
+    :lines="[{ text: 'control plane', size: 36 }]"
+  />
   <KitOutcome v-else-if="noteKind === 'entry-point'" :box="box" :lines="entryPointLines" />
   <KitText
     v-else-if="noteKind === 'clock'"
     class="clock"
     :text="timeOfDayText"
     v-bind="centre"
-    :size="64"
+    :size="80"
     :width="box.width"
   />
-  <g v-else-if="noteKind === 'failover'">
-    <KitText text="vSphere HA" :x="centre.x" :y="centre.y - 16" :size="38" :width="box.width" tone="gold" />
-    <KitArrow :points="arrowToOtherSite" tone="gold" />
-  </g>
-  <g v-else-if="noteKind === 'operator'">
-    <KitText text="« Allô, l’API ? »" :x="centre.x" :y="centre.y - 26" :size="34" :width="box.width" tone="bad" />
-    <KitArrow :points="arrowToOtherSite" tone="bad" dashed />
-    <KitChip text="sans réponse" :x="centre.x" :y="arrowToOtherSite[0].y" tone="bad" round />
-  </g>
+  <OperatorCall v-else-if="noteKind === 'operator'" :view="view" :box="box" />
 </template>

@@ -48,6 +48,24 @@ export function siteContentsOf(view: PlatformView, site: string) {
 
 export type SiteContents = ReturnType<typeof siteContentsOf>
 
+/** Whether the scenario compares a VIP with the DNS, and has nothing else to show. */
+export const isAboutEntryPoint = ({ entryPoint, workloads, service }: PlatformView) =>
+  entryPoint !== undefined &&
+  entryPoint.sites.length > 1 &&
+  entryPoint.api.kind !== entryPoint.service.kind &&
+  service !== null &&
+  workloads.length === 1
+
+/** Votes add nothing when the control planes share one site, and the talk shows that case before it explains them. */
+export const hasSpreadControlPlanes = ({ vms }: PlatformView) =>
+  new Set(vms.filter(vm => vm.role === 'control-plane').map(vm => vm.initialSite)).size > 1
+
+/** Time since a lost site's last VM stopped, µs. Null if the site runs or has no stopped VM. */
+export function outageOf(view: PlatformView, site: string, at: number): number | null {
+  const lostAt = Math.max(...view.vms.filter(vm => vm.site === site).map(vm => vm.lostAt))
+  return isSiteLost(view, site) && lostAt >= 0 ? Math.max(0, at - lostAt) : null
+}
+
 export const isSiteLost = ({ sites }: PlatformView, site: string) => sites.some(s => s.name === site && s.lost)
 
 export const areLinked = (view: PlatformView, a: string, b: string) =>

@@ -2,7 +2,9 @@
  * French labels and screen reader descriptions for the platform scene. The platform is the simulated Kubernetes cluster
  * with its VMs and hypervisors.
  */
+import type { AddressKind } from '../../../sim/worlds/platform/description.ts'
 import type {
+  EntryPointView,
   MemberView,
   NodeView,
   PlatformView,
@@ -91,7 +93,7 @@ export const DISK_LABELS = {
   replicated: 'disque répliqué',
   stretched: 'disque étiré',
 } as const
-export const COPY_LABELS = { replica: 'réplique', backup: 'sauvegarde', snapshot: 'snapshot' } as const
+export const COPY_LABELS = { replica: 'copie', backup: 'sauvegarde', snapshot: 'snapshot' } as const
 /** « vieux » or « vieille », to agree with the copy's French name. */
 export const oldAdjectiveFor = (kind: VmView['copies'][number]['kind']) => (kind === 'snapshot' ? 'vieux' : 'vieille')
 export function describeVm(vm: VmView): string {
@@ -103,12 +105,20 @@ export function describeMember({ role, panicked, votes }: MemberView): string {
   return `membre ${panicked ? (votes ? 'arrêté en panique' : 'retiré du cluster') : ROLE_LABELS[role]}`
 }
 
+const denominatorOf = (share: number) => [2, 3, 4, 5, 6].find(n => Math.abs(share * n - Math.round(share * n)) < 0.002)
+
+/** Six faces, unless the share of failures is in quarters or fifths, which six cannot show. */
+export function faceCountOf({ rate, failed }: ServiceView): number {
+  const denominator = denominatorOf(failed / rate) ?? 6
+  return 6 % denominator === 0 ? 6 : denominator
+}
+
 /** Says how many customers get no answer, as « 1 client sur 3 » when the share is a simple fraction. */
 export function customersText({ rate, failed, degraded }: ServiceView): string {
   const share = failed / rate
   if (share < 0.001) return degraded > 0 ? 'les clients attendent' : 'tous les clients servis'
   if (share > 0.999) return 'aucun client servi'
-  const denominator = [2, 3, 4, 5, 6].find(n => Math.abs(share * n - Math.round(share * n)) < 0.002)
+  const denominator = denominatorOf(share)
   if (denominator === undefined) return `${percentText(share)} sans réponse`
   const numerator = Math.round(share * denominator)
   return `${numerator} client${numerator > 1 ? 's' : ''} sur ${denominator} sans réponse`
@@ -127,6 +137,14 @@ export function lossText(view: PlatformView): string {
   if (lostRequests === 1) return '1 requête perdue'
   if (rollback > 0) return `etcd a perdu ${secondsText(rollback)}`
   return view.store?.lostWrites ? 'etcd a perdu des écritures' : ''
+}
+
+export const storeLossText = (view: PlatformView) => (view.store?.isSplit ? 'deux clusters etcd' : lossText(view))
+
+/** A kind of address, and what it depends on. */
+export function addressText({ ttl, isOneSubnet }: EntryPointView, kind: AddressKind): string {
+  if (kind === 'dns') return `DNS : TTL de ${secondsText(ttl)}`
+  return isOneSubnet ? 'VIP : même sous-réseau' : 'VIP : hors sous-réseau'
 }
 
 /** The state of a site's copy of the stretched storage, in a word; empty if it is in use and current. */

@@ -31,9 +31,13 @@ interface SiteLayout {
   readonly vms: NamedBox[]
   readonly nodes: NamedBox[]
   readonly pods: NamedBox[]
-  /** The label at the end of each workload's row. */
+  /** The label at the end of each workload's row, or the whole row if the site has none of its pods. */
   readonly workloads: NamedBox[]
   readonly storage: (StorageItem & { readonly box: Box })[]
+  /** Above the pods, when the control planes are in a row. */
+  topRow?: Box
+  /** The database's operator ends the top row, after the note. */
+  hasOperatorOnTop?: boolean
   note?: Box
   load?: Box
   loadBalancer?: Box
@@ -54,9 +58,13 @@ interface LayoutContext {
 }
 
 const CONTROL_PLANE_SIZE = { width: 124, height: 150, narrowWidth: 92 }
-const NOTE_WIDTH = 236
+const NOTE_WIDTH = 220
+const NOTE_HEIGHT = 96
+const OPERATOR_WIDTH = 120
+/** The least that holds a pod and its caption. */
+const POD_WIDTH = 104
 /** The least that holds a load balancer's label. */
-const LOAD_BALANCER_WIDTH = 136
+const LOAD_BALANCER_WIDTH = 156
 const LOAD_HEIGHT = 64
 const ROW_HEIGHT = 120
 const NODE_SIZE = { height: 130, headingHeight: 46, podRowHeight: 52, gap: 10 }
@@ -72,7 +80,7 @@ export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean,
   const scene = sceneLayout([...contents.keys()], {
     portrait,
     narrow,
-    footer: soleSpreadConstraintOf(view) ? (portrait ? 190 : 214) : view.service ? 120 : 140,
+    footer: soleSpreadConstraintOf(view) ? (portrait ? 190 : 214) : 120,
     commandWidth: hasTerminalOrTimeline ? 764 : 0,
     heightOf: site => heightOf(contents.get(site)!, context),
     // Relative width of a site. A third site with no workload and at most one control plane is narrower.
@@ -82,17 +90,28 @@ export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean,
       // Beside a third site, the pods of a database and its callers need more than half of the room that is left.
       const isBesideThirdSite = view.database !== '' && view.sites.length > 2 && !detail
       if (isBesideThirdSite && view.entryPoint && !hasLoadBalancer) return 0.42
-      if (!isSmall) return isBesideThirdSite && (nodes.length > 1 || hasLoadBalancer) ? 1.4 : 1
+      const isCrowded = isBesideThirdSite ? nodes.length > 1 || hasLoadBalancer : nodes.length > 1 && hasLoadBalancer
+      if (!isSmall) return isCrowded && view.sites.length > 2 && !detail ? 1.55 : 1
       if (hasLoadBalancer) return 0.7
       return soleSpreadConstraintOf(view) ? 0.8 : 0.42
     },
   })
+  const sites = { ...scene.sites }
+  // The arrow to the database passes under a third site that holds only control planes.
+  const third = view.sites.at(2)?.name
+  if (third && view.database !== '' && !portrait && !detail) {
+    const { nodes, storage, appVms, hasLoadBalancer } = contents.get(third)!
+    const pastTopRow = interiorOf(sites[third]).height - CONTROL_PLANE_SIZE.height
+    if (nodes.length + storage.length + appVms.length === 0 && !hasLoadBalancer)
+      sites[third] = { ...sites[third], height: sites[third].height - Math.max(0, pastTopRow) }
+  }
   return {
     ...scene,
+    sites,
     height: scene.height + (detail ? STATISTICS_HEIGHT : 0),
     grouping,
     siteLayouts: [...contents].map(([site, siteContents]) =>
-      placeSite(site, siteContents, interiorOf(scene.sites[site]), context),
+      placeSite(site, siteContents, interiorOf(sites[site]), context),
     ),
   }
 }
@@ -153,10 +172,22 @@ function placeSite(site: string, contents: SiteContents, interior: Box, context:
   const isGrouped = grouping !== 'site' && nodes.length > 0
   // The database's callers come first, so that their arrow to the other site crosses no pod.
   const callerRank = (pod: PodView) => Number(![view.database, view.operator].includes(pod.workload))
-  const ungroupedPods = isGrouped ? [] : contents.pods.toSorted((a, b) => callerRank(b) - callerRank(a))
-  const count = storage.length + appVms.length + ungroupedPods.length + Number(hasLoadBalancer)
+  const unplacedPods = contents.pods.filter(pod => !siteLayout.pods.some(({ name }) => name === pod.name))
+  const ungroupedPods = isGrouped ? [] : unplacedPods.toSorted((a, b) => callerRank(b) - callerRank(a))
+  const itemCount = storage.length + appVms.length + ungroupedPods.length + Number(hasLoadBalancer)
+  // Where there is room, an empty cell after the callers holds their arrow to a database on the same site.
+  const callerCount = ungroupedPods.filter(callerRank).length
+  const hasDatabase = ungroupedPods.some(pod => pod.workload === view.database)
+  const hasArrowCell =
+    siteLayout.topRow !== undefined &&
+    callerCount > 0 &&
+    hasDatabase &&
+    !view.entryPoint &&
+    remainingBox.width >= (itemCount + 1) * POD_WIDTH
+  const count = itemCount + Number(hasArrowCell)
   const [row, groupsBox] = splitTop(remainingBox, isGrouped ? Math.sign(count) * ROW_HEIGHT : remainingBox.height)
-  let cells = packCells(row, count, count > ungroupedPods.length ? 256 : 150)
+  let cells = packCells(row, count, itemCount > ungroupedPods.length ? 256 : 150)
+  if (hasArrowCell) cells.splice(storage.length + appVms.length + callerCount, 1)
   if (hasLoadBalancer) siteLayout.loadBalancer = cells.pop()
   // In a crowded row, the load balancer keeps its size and the others share what is left.
   if (siteLayout.loadBalancer && siteLayout.loadBalancer.width < LOAD_BALANCER_WIDTH && count > 1) {
@@ -196,19 +227,35 @@ function placeControlPlanes(
   }
 
   // Otherwise they take the top row. Without workers or application VMs, the note goes below, beside the storage.
-  const [top, remainingBox] = splitTop(interior, CONTROL_PLANE_SIZE.height)
+  const [topRow, remainingBox] = splitTop(interior, CONTROL_PLANE_SIZE.height)
+  siteLayout.topRow = topRow
+  // A database's operator goes beside the control planes that it calls.
+  const operators = grouping === 'site' ? contents.pods.filter(pod => pod.workload === view.operator) : []
+  const operatorsWidth = operators.length * OPERATOR_WIDTH
+  siteLayout.hasOperatorOnTop =
+    operators.length > 0 && topRow.width >= controlPlanes.length * CONTROL_PLANE_SIZE.width + operatorsWidth
+  const [top, operatorsBox] = splitLeft(topRow, topRow.width - (siteLayout.hasOperatorOnTop ? operatorsWidth : 0))
+  if (siteLayout.hasOperatorOnTop) {
+    const row = { ...operatorsBox, y: operatorsBox.y + 20, height: ROW_HEIGHT }
+    siteLayout.pods.push(...toNamedBoxes(operators, grid(row, operators.length)))
+  }
   if (
     view.nodes.length + appVms.length === 0 &&
     remainingBox.width - storage.length * CONTROL_PLANE_SIZE.width >= NOTE_WIDTH
   ) {
     const [left, note] = splitLeft(remainingBox, storage.length * CONTROL_PLANE_SIZE.width)
     siteLayout.note = note
-    placeIn(top)
+    placeIn(storage.length > 0 ? top : { ...top, height: Math.max(top.height, interior.height - NOTE_HEIGHT) })
+    if (storage.length === 0 && note.height > NOTE_HEIGHT)
+      siteLayout.note = splitTop(note, note.height - NOTE_HEIGHT)[1]
     return left
   }
   // Failing that, the note shares the top row if there is room.
   const spareWidth = top.width - controlPlanes.length * CONTROL_PLANE_SIZE.width
-  const [left, note] = splitLeft(top, controlPlanes.length === 0 ? 0 : top.width - (NOTE_WIDTH + spareWidth) / 2)
+  const [left, note] = splitLeft(
+    top,
+    controlPlanes.length === 0 ? 0 : top.width - Math.max(spareWidth - 16, NOTE_WIDTH),
+  )
   if (spareWidth >= NOTE_WIDTH) siteLayout.note = note
   placeIn(siteLayout.note ? left : top)
   return remainingBox
@@ -241,11 +288,14 @@ function placeWorkloads(
   for (const [i, row] of grid(area, view.workloads.length, portrait ? 2 : 1).entries()) {
     const { name } = view.workloads[i]
     const workloadPods = pods.filter(pod => pod.workload === name)
-    if (workloadPods.length === 0) continue
     const width = Math.min(
       workloadPods.length * (portrait ? 48 : row.height),
       Math.max(row.width / 2.2, row.width - WORKLOAD_SIZE.labelWidth),
     )
+    if (workloadPods.length === 0) {
+      siteLayout.workloads.push({ name, box: row })
+      continue
+    }
     const [left, box] = splitLeft(row, width)
     siteLayout.pods.push(...toNamedBoxes(workloadPods, packCells(left, workloadPods.length)))
     siteLayout.workloads.push({ name, box })

@@ -153,7 +153,7 @@ function clientItems(view: PlatformView, client: string): readonly ActionItem<Pl
     ...view.workloads
       .filter(w => w.kind === 'deployment')
       .map((w): ActionItem<PlatformAction> => ({
-        label: `kubectl rollout restart deployment/${w.name}`,
+        label: `kubectl set image deployment/${w.name} …`,
         action: { ...kubectl, verb: 'deploy', workload: w.name },
       })),
     ...view.workloads

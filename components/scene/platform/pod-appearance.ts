@@ -38,7 +38,7 @@ export function podAppearanceOf(view: PlatformView, pod: PodView, box: Box, deta
   const role = pod.workload === view.operator ? 'opérateur' : pod.workload
   // A pod shows its note, such as « réplica », unless it is dead. A blocked operator has a note of its own on the site.
   const showsNote =
-    ['alive', 'released', 'starting'].includes(displayState) ||
+    ['alive', 'released', 'isolated', 'starting'].includes(displayState) ||
     (displayState === 'blocked' && pod.workload !== view.operator)
   const caption = showsNote && note ? note : role
   return {

@@ -62,7 +62,7 @@ it('does not list a pending pod that its dead predecessor already represents', (
 
 it('marks a new release, a blocked operator and a database replica', () => {
   expect(podsAt('third-zone', 3).filter(t => t.startsWith('B'))).toEqual(
-    Array.from({ length: 3 }, () => expect.stringMatching(/^B boutique-\d released redéployé$/) as string),
+    Array.from({ length: 3 }, () => expect.stringMatching(/^B boutique-\d released v2$/) as string),
   )
   expect(podsAt('mono-cp-lost', 2)).toEqual([
     'A base-0 dead',

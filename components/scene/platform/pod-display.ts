@@ -9,6 +9,8 @@ export type PodDisplayState =
   /** Running: the initial release, or a later one. */
   | 'alive'
   | 'released'
+  /** It runs on a node that the API no longer hears from. */
+  | 'isolated'
   /** Its node runs, but its process has exited and keeps restarting, or is a primary that must stop. */
   | 'blocked'
   | 'starting'
@@ -41,9 +43,9 @@ export function podDisplayOf(view: PodContext, pod: PodView): PodDisplay {
     return display('blocked', 'primaire aussi')
   // A kubelet that cannot reach the API keeps its pods running, even those that the API has evicted.
   if (pod.alive && view.nodes.some(node => node.name === pod.node && !node.ready))
-    return display('alive', pod.status === 'Terminating' ? pod.status : 'NotReady')
+    return display('isolated', pod.status === 'Terminating' ? pod.status : 'isolé')
   if (pod.alive && pod.status !== 'Terminating') {
-    if (pod.release > 1) return display('released', 'redéployé')
+    if (pod.release > 1) return display('released', `v${pod.release}`)
     // Pod 0 of the database starts as its primary.
     if (pod.name === view.primary && !pod.name.endsWith('-0')) return display('alive', 'promu')
     return display('alive', isReplica(view, pod) ? 'réplica' : '')

@@ -13,9 +13,9 @@ import { terminalLines } from './terminal.ts'
 const topologyHonor = frozenScenario('topology-honor')
 const topologyTrap = frozenScenario('topology-trap')
 
-function terminalText(scenario: Scenario, focus: string[]): string {
+function terminalText(scenario: Scenario, focus: string[], detail = false): string {
   const { view } = frameAt<PlatformView>(openRun(platformEtcd, scenario), 0)
-  return terminalLines(view, 0, focus)
+  return terminalLines(view, 0, focus, detail)
     .map(line => line.text)
     .join('\n')
 }
@@ -24,17 +24,26 @@ it.each([topologyTrap, topologyHonor])(
   '$id: prints the constraint that the scheduler uses, as valid YAML',
   scenario => {
     const { topologySpreadConstraints } = podTemplateOf((scenario.description as PlatformDescription).workloads![0])
-    expect(parse(terminalText(scenario, []))).toEqual({ topologySpreadConstraints })
+    expect(parse(terminalText(scenario, [], true))).toEqual({ topologySpreadConstraints })
   },
 )
 
-it('prints one labelling command per zone', () => {
+it('keeps the field that a longer constraint adds, on a slide', () => {
+  expect(parse(terminalText(topologyHonor, []))).toEqual({
+    topologySpreadConstraints: [{ maxSkew: 1, nodeTaintsPolicy: 'Honor' }],
+  })
+})
+
+it('lists pods in the columns of kubectl, under their headings', () => {
+  const [, heading, ...rows] = terminalText(topologyTrap, ['kubectl']).split('\n')
+  expect(heading.split(/ +/)).toEqual(['NAME', 'READY', 'STATUS'])
+  expect(rows.map(row => row.indexOf('Running'))).toEqual(Array(3).fill(heading.indexOf('STATUS')))
+})
+
+it('prints the command that labels the workers of the first zone', () => {
   expect(
     terminalText(topologyTrap, ['labels'])
       .replace(/\\\n +/g, '')
       .split('\n'),
-  ).toEqual([
-    'kubectl label node cp1 cp2 n1 n2 topology.kubernetes.io/region=paris topology.kubernetes.io/zone=A',
-    'kubectl label node cp3 n3 n4 topology.kubernetes.io/region=paris topology.kubernetes.io/zone=B',
-  ])
+  ).toEqual(['kubectl label node n1 n2 topology.kubernetes.io/region=paris topology.kubernetes.io/zone=A'])
 })

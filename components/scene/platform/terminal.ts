@@ -2,7 +2,7 @@
 import type { TopologySpreadConstraint } from '../../../sim/worlds/platform/kubernetes/api-types.ts'
 import type { EntryPointView, PlatformView, PodView, RequestView } from '../../../sim/worlds/platform/view.ts'
 import type { TerminalLine } from '../kit/text.ts'
-import { podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
+import { hasSpreadControlPlanes, podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
 
 interface Row {
   readonly name: string
@@ -12,14 +12,27 @@ interface Row {
 
 /** Simulated time for which a command and its reply stay displayed before the default content returns. */
 const REPLY_DISPLAY_MICROS = 1_500_000
-const MAX_SPREAD_LINES = 5
-const MAX_NAMES_LENGTH = 30
+const MAX_SPREAD_LINES = 4
+const MAX_COMMAND_LENGTH = 48
+const HEADINGS: Readonly<Record<string, readonly [name: string, status: string]>> = {
+  nodes: ['NAME', 'STATUS'],
+  pods: ['NAME', 'READY   STATUS'],
+  events: ['REASON', 'OBJECT'],
+}
 const ELLIPSIS: TerminalLine = { text: '…' }
 
 const command = (text: string): TerminalLine => ({ kind: 'command', text })
 
-/** `focus` may hold `labels`, `controlPlaneEndpoint` or `targetRef`, to show it, or fields of the spread constraint. */
-export function terminalLines(view: PlatformView, at: number, focus: readonly string[]): TerminalLine[] {
+/**
+ * Empty when no command or setting is the point, unless `detail` asks for a terminal. `focus` may hold `kubectl`,
+ * `labels`, `controlPlaneEndpoint` or `targetRef`, to show it, or fields of the spread constraint.
+ */
+export function terminalLines(
+  view: PlatformView,
+  at: number,
+  focus: readonly string[],
+  detail = false,
+): TerminalLine[] {
   if (focus.includes('labels')) return labelLines(view)
   if (focus.includes('controlPlaneEndpoint') && view.entryPoint) return endpointLines(view.entryPoint)
   if (focus.includes('targetRef') && view.primary) return primaryLines(view.primary)
@@ -31,27 +44,36 @@ export function terminalLines(view: PlatformView, at: number, focus: readonly st
     // An older reply stays only while it agrees with whether the API is up, and no taint or manifest needs the room.
     const matchesApiStatus = (request.outcome === 'ok') === view.controlPlane.answers
     if (isRecent || (matchesApiStatus && !spread && outOfServiceNodes.length === 0))
-      return [command(request.label), ...replyTo(request, view)]
+      return [...commandLines(request.label), ...replyTo(request, view)]
   }
   if (outOfServiceNodes.length > 0) return taintLines(outOfServiceNodes)
-  if (spread) return spreadLines(spread, focus)
+  if (spread && !focus.includes('kubectl')) return spreadLines(spread, focus, detail)
+  // Without customers or votes to count, nothing else would take the terminal's place.
+  const hasStatus = view.service !== null || hasSpreadControlPlanes(view)
+  if (hasStatus && !detail && !focus.includes('kubectl')) return []
   const isBeforeEvictions = podGroupingOf(view) === 'workload' && view.pods.every(pod => pod.status === 'Running')
   const resource = view.workloads.length === 0 || isBeforeEvictions ? 'nodes' : 'pods'
   return [command(`kubectl get ${resource}`), ...listingLines(view, resource)]
 }
 
-function labelLines(view: PlatformView): TerminalLine[] {
-  const nodes = [...view.controlPlaneNodes, ...view.nodes]
-  const zones = [...new Set(nodes.map(node => node.zone))].filter(Boolean)
-  return zones.slice(0, 2).flatMap(zone => {
-    const zoneNodes = nodes.filter(node => node.zone === zone)
-    const { region } = zoneNodes[0]
-    return [
-      command(`kubectl label node ${zoneNodes.map(node => node.name).join(' ')} \\`),
-      ...(region ? [{ text: `    topology.kubernetes.io/region=${region} \\` }] : []),
-      { kind: 'changed' as const, text: `    topology.kubernetes.io/zone=${zone}` },
-    ]
-  })
+/** A long command continues on a second line, with its last argument. */
+function commandLines(text: string): TerminalLine[] {
+  if (text.length <= MAX_COMMAND_LENGTH) return [command(text)]
+  const lastSpace = text.lastIndexOf(' ')
+  return [command(`${text.slice(0, lastSpace)} \\`), { kind: 'changed', text: `   ${text.slice(lastSpace)}` }]
+}
+
+/** The command for the first zone's workers. The others differ only by their names. */
+function labelLines({ nodes }: PlatformView): TerminalLine[] {
+  const labelled = nodes.find(node => node.zone)
+  if (!labelled) return []
+  const { zone, region } = labelled
+  const names = nodes.filter(node => node.zone === zone).map(node => node.name)
+  return [
+    command(`kubectl label node ${names.join(' ')} \\`),
+    ...(region ? [{ text: `  topology.kubernetes.io/region=${region} \\` }] : []),
+    { kind: 'changed', text: `  topology.kubernetes.io/zone=${zone}` },
+  ]
 }
 
 const endpointLines = ({ sites }: EntryPointView): TerminalLine[] => [
@@ -64,15 +86,14 @@ const primaryLines = (pod: string): TerminalLine[] => [
   { kind: 'changed', text: `targetRef: {kind: Pod, name: ${pod}}` },
 ]
 
-function spreadLines(spread: TopologySpreadConstraint, focus: readonly string[]): TerminalLine[] {
+/** A slide has room for four fields. Of a longer constraint, it shows the first and the last. */
+function spreadLines(spread: TopologySpreadConstraint, focus: readonly string[], detail: boolean): TerminalLine[] {
   const fields = Object.entries(spread).map(([key, value], i): TerminalLine => {
     const flowYaml = JSON.stringify(value).replaceAll('"', '').replace(/[:,]/g, '$& ')
     return { text: `${i === 0 ? '-' : ' '} ${key}: ${flowYaml}`, kind: focus.includes(key) ? 'changed' : 'output' }
   })
-  return [
-    { text: 'topologySpreadConstraints:' },
-    ...(fields.length > MAX_SPREAD_LINES ? [...fields.slice(0, MAX_SPREAD_LINES - 1), ELLIPSIS] : fields),
-  ]
+  const fits = fields.length <= MAX_SPREAD_LINES + Number(detail)
+  return [{ text: 'topologySpreadConstraints:' }, ...(fits ? fields : [fields[0], { text: '  # …' }, fields.at(-1)!])]
 }
 
 /** The last line is not indented, so that a shell joins it to the taint's key. */
@@ -88,7 +109,9 @@ function replyTo({ id, outcome, error, command: sentCommand }: RequestView, view
   if (sentCommand.verb === 'get') return listingLines(view, sentCommand.resource)
   if (sentCommand.verb === 'create') return [{ kind: 'success', text: `configmap/test-${id} created` }]
   const { kind, name } = view.workloads[sentCommand.workload]
-  return [{ kind: 'success', text: `${kind}.apps/${name} ${sentCommand.verb === 'scale' ? 'scaled' : 'restarted'}` }]
+  return [
+    { kind: 'success', text: `${kind}.apps/${name} ${sentCommand.verb === 'scale' ? 'scaled' : 'image updated'}` },
+  ]
 }
 
 /** Keeps the first clause of kubectl's message. */
@@ -97,30 +120,26 @@ const errorLine = (error: string): TerminalLine => ({
   text: `${error.split(/(?<!^error): | - | the server was/)[0]}: …`,
 })
 
-/** The first rows of `kubectl get`. An ellipsis marks a list that goes on. */
+/**
+ * An excerpt of `kubectl get`, in its columns and its order. Few rows fit, so those that went wrong are kept first. An
+ * ellipsis marks a list that goes on.
+ */
 function listingLines(view: PlatformView, resource: string): TerminalLine[] {
   const { answers: isApiUp, up: runningCount, quorum, error } = view.controlPlane
   if (!isApiUp) return [runningCount >= quorum && !view.entryPoint?.isDown ? ELLIPSIS : errorLine(error)]
-  const maxRows = view.service ? 2 : 3
-  const allRows = rowsOf(view, resource)
-  const rows = resource === 'nodes' && allRows.length > maxRows ? groupByStatus(allRows) : allRows
+  const maxRows = soleSpreadConstraintOf(view) ? 3 : 2
+  const rows = rowsOf(view, resource)
   const visibleRows = rows.slice(0, maxRows)
-  const width = Math.max(...visibleRows.map(({ name }) => name.length))
-  return visibleRows.map(({ name, status, healthy }, i) => ({
-    kind: healthy ? 'success' : 'error',
-    text: `${name.padEnd(width)}   ${status}${i === visibleRows.length - 1 && rows.length > visibleRows.length ? '   …' : ''}`,
-  }))
-}
-
-/** One row for the nodes of each status, so that none that is NotReady falls below the last line. */
-function groupByStatus(rows: readonly Row[]): Row[] {
-  const groups = [false, true].map(healthy => rows.filter(row => row.healthy === healthy))
-  return groups
-    .filter(group => group.length > 0)
-    .map(group => {
-      const names = group.map(row => row.name).join(' ')
-      return { ...group[0], name: names.length > MAX_NAMES_LENGTH ? `${group[0].name} (+${group.length - 1})` : names }
-    })
+  if (resource !== 'events') visibleRows.sort((a, b) => (a.name < b.name ? -1 : 1))
+  const [nameHeading, statusHeading] = HEADINGS[resource]
+  const width = Math.max(nameHeading.length, ...visibleRows.map(({ name }) => name.length))
+  return [
+    { text: `${nameHeading.padEnd(width)}   ${statusHeading}` },
+    ...visibleRows.map(({ name, status, healthy }, i): TerminalLine => ({
+      kind: healthy ? 'success' : 'error',
+      text: `${name.padEnd(width)}   ${status}${i === maxRows - 1 && rows.length > maxRows ? '   …' : ''}`,
+    })),
+  ]
 }
 
 function rowsOf(view: PlatformView, resource: string): Row[] {
@@ -129,12 +148,12 @@ function rowsOf(view: PlatformView, resource: string): Row[] {
   if (resource === 'nodes')
     return [...view.nodes, ...view.controlPlaneNodes]
       .filter(node => node.registered)
+      .sort((a, b) => Number(a.ready) - Number(b.ready))
       .map(({ name, ready }) => ({ name, status: ready ? 'Ready' : 'NotReady', healthy: ready }))
-  // Few rows fit, so the pods that most recently went wrong come first.
   const isRunning = (pod: PodView) => pod.status === 'Running'
   return [...view.pods.filter(pod => !isRunning(pod)).reverse(), ...view.pods.filter(isRunning)].map(pod => ({
     name: pod.name,
-    status: `${pod.ready}   ${pod.status}`,
+    status: `${pod.ready}     ${pod.status}`,
     healthy: isRunning(pod),
   }))
 }

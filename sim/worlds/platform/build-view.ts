@@ -73,6 +73,7 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
       kind: workload.kind,
       replicas: state.objects.replicas[i],
       pinned: workload.pinned ?? '',
+      volume: workload.volume ?? 'none',
       alive: aliveCounts[i],
       topologySpreadConstraints: podTemplateOf(workload).topologySpreadConstraints,
     })),

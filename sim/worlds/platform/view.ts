@@ -170,6 +170,7 @@ interface WorkloadView {
   readonly alive: number
   /** The only node that can run its pods; empty if none. */
   readonly pinned: string
+  readonly volume: NonNullable<WorkloadDescription['volume']>
   readonly topologySpreadConstraints: readonly TopologySpreadConstraint[]
 }
 

@@ -200,6 +200,6 @@ it('requests are labelled with their kubectl command line', () => {
     'kubectl get pods',
     'kubectl get nodes',
     'kubectl scale statefulset/db --replicas=2',
-    'kubectl rollout restart deployment/web',
+    'kubectl set image deployment/web web=web:v2',
   ])
 })

@@ -46,7 +46,7 @@ export function errorText({ workloads }: PlatformState, failure: ApiFailure, com
   if (failure === 'unreachable') return `${summary}: dial tcp ${API_ADDRESS}: i/o timeout`
   if (failure === 'refused') return `${summary} - did you specify the right host or port?`
   if (command.verb === 'create') return LOST_WRITE_ERROR
-  // `scale` and `rollout restart` read the object first, so they fail before writing anything.
+  // `scale` and `set image` read the object first, so they fail before writing anything.
   const target =
     command.verb === 'get'
       ? command.resource

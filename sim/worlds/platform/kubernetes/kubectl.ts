@@ -89,7 +89,7 @@ function commandLine(state: PlatformState, command: KubectlCommand, id: number):
   const { kind, name } = state.workloads[command.workload]
   return command.verb === 'scale'
     ? `kubectl scale ${kind}/${name} --replicas=${command.replicas}`
-    : `kubectl rollout restart ${kind}/${name}`
+    : `kubectl set image ${kind}/${name} ${name}=${name}:v${state.objects.generations[command.workload] + 1}`
 }
 
 function execute(state: PlatformState, kernel: Kernel, id: number, command: KubectlCommand): void {

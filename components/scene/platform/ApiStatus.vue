@@ -1,0 +1,48 @@
+<script setup lang="ts">
+/** Says in large type whether the Kubernetes API answers, and how long it was stopped or disrupted. */
+import { computed } from 'vue'
+import { briefText } from '../../../composables/times.ts'
+import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
+import KitOutcome from '../kit/KitOutcome.vue'
+import type { Box } from '../kit/layout.ts'
+import { secondsText, storeLossText } from './labels.ts'
+
+const { view, detail } = defineProps<{
+  view: PlatformView
+  box: Box
+  /** Keeps the API's downtime displayed once the failure is fully repaired. */
+  detail: boolean
+}>()
+
+/** A shorter outage is etcd's election, which is only the start of what clients notice. */
+const ELECTION_LIMIT_MICROS = 10_000_000
+
+const lines = computed(() => {
+  const { answers: isApiUp, downtime, disruption, up: runningCount, members: memberCount } = view.controlPlane
+  const statusLine = {
+    text: isApiUp ? 'L’API répond' : view.entryPoint?.isDown ? 'API injoignable' : 'API arrêtée',
+    tone: isApiUp ? 'good' : 'bad',
+    size: 44,
+  } as const
+  // Beside the customers' faces, which tell the rest, only a long stop is worth a figure.
+  if (view.service)
+    return isApiUp && downtime >= ELECTION_LIMIT_MICROS
+      ? [statusLine, { text: `arrêt : ${secondsText(downtime)}`, size: 36 }]
+      : [statusLine]
+  if (!isApiUp)
+    return downtime === 0 ? [statusLine] : [statusLine, { text: `depuis ${secondsText(downtime)}`, size: 36 }]
+  if (storeLossText(view)) return [statusLine, { text: storeLossText(view), tone: 'bad' as const, size: 32 }]
+  const isRepaired = runningCount === memberCount && !view.sites.some(site => site.lost)
+  if (Math.max(downtime, disruption) === 0 || (isRepaired && !detail)) return [statusLine]
+  if (downtime >= ELECTION_LIMIT_MICROS) return [statusLine, { text: `arrêt : ${secondsText(downtime)}`, size: 36 }]
+  return [
+    { ...statusLine, size: 36 },
+    { text: `perturbée${view.controlPlane.isDisrupted ? ' depuis' : ' :'} ${secondsText(disruption)}`, size: 32 },
+    { text: downtime > 0 ? `dont élection : ${briefText(downtime)}` : 'sans élection', size: 26 },
+  ]
+})
+</script>
+
+<template>
+  <KitOutcome :box="box" :lines="lines" :icon="view.controlPlane.answers ? 'check-circle' : 'x-circle'" />
+</template>

@@ -1,0 +1,38 @@
+<script setup lang="ts">
+/** Takes the terminal's place while no command is the point: the count of votes, and the API's status. */
+import { computed } from 'vue'
+import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
+import KitTally from '../kit/KitTally.vue'
+import { centreOf, splitLeft, type Box } from '../kit/layout.ts'
+import ApiStatus from './ApiStatus.vue'
+import { hasSpreadControlPlanes, reachableVoters } from './contents.ts'
+
+const { view, box } = defineProps<{ view: PlatformView; box: Box }>()
+
+const TALLY_SHARE = 0.42
+const TALLY_HEIGHT = 92
+const MAX_TALLY_SCALE = 1.3
+
+/** Of the side that has the most. A split etcd is two clusters, and has no single count. */
+const votes = computed(() =>
+  hasSpreadControlPlanes(view) && !view.store?.isSplit
+    ? Math.max(...view.sites.map(({ name }) => reachableVoters(view, name).length))
+    : null,
+)
+// Without customers, the API's status is the scene's result and the count has this box to itself.
+const boxes = computed(() => splitLeft(box, votes.value === null ? 0 : box.width * (view.service ? TALLY_SHARE : 1)))
+const scale = computed(() => (view.service ? 1 : Math.min(MAX_TALLY_SCALE, box.height / TALLY_HEIGHT)))
+const centre = computed(() => centreOf(boxes.value[0]))
+</script>
+
+<template>
+  <g v-if="votes !== null" :transform="`translate(${centre.x} ${centre.y}) scale(${scale})`">
+    <KitTally
+      :votes="votes"
+      :total="view.controlPlane.members"
+      :needed="view.controlPlane.quorum"
+      :width="boxes[0].width / scale - 12"
+    />
+  </g>
+  <ApiStatus v-if="view.service" :view="view" :box="boxes[1]" :detail="false" />
+</template>

@@ -1,0 +1,52 @@
+<script setup lang="ts">
+/**
+ * The label of a workload's row on one site: its name, and what decides whether it can restart elsewhere. What a
+ * stopped workload waits for is written on a running site, where its pod is expected.
+ */
+import { computed } from 'vue'
+import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
+import KitIcon from '../kit/KitIcon.vue'
+import KitOutcome from '../kit/KitOutcome.vue'
+import { centreOf, inset, splitLeft, type Box } from '../kit/layout.ts'
+import type { OutcomeLine } from '../kit/text.ts'
+import { isSiteLost } from './contents.ts'
+import { podDisplayOf } from './pod-display.ts'
+
+const { view, name, site, box, hasPods } = defineProps<{
+  view: PlatformView
+  name: string
+  site: string
+  box: Box
+  hasPods: boolean
+}>()
+
+const VOLUME_WIDTH = 48
+const MIN_WIDTH_WITH_VOLUME = 224
+
+const workload = computed(() => view.workloads.find(each => each.name === name)!)
+const trait = computed(() => {
+  const { kind, pinned, volume } = workload.value
+  if (kind === 'statefulset') return 'StatefulSet'
+  if (pinned) return 'nœud imposé'
+  return volume === 'shared' ? 'volume partagé' : ''
+})
+const waitText = computed(() => {
+  if (workload.value.alive > 0 || isSiteLost(view, site)) return ''
+  const newestPod = view.pods.findLast(pod => pod.workload === name && pod.node !== '')
+  return newestPod ? podDisplayOf(view, newestPod).note : ''
+})
+const lines = computed((): OutcomeLine[] => {
+  if (!hasPods) return waitText.value ? [{ text: waitText.value, size: 32, tone: 'bad' }] : []
+  const secondLine = waitText.value
+    ? ({ text: waitText.value, tone: 'bad' } as const)
+    : { text: trait.value, regular: true }
+  return [{ text: name, size: 28 }, ...(secondLine.text ? [{ ...secondLine, size: 24 }] : [])]
+})
+const hasVolume = computed(() => hasPods && workload.value.volume !== 'none' && box.width >= MIN_WIDTH_WITH_VOLUME)
+const boxes = computed(() => splitLeft(box, box.width - (hasVolume.value ? VOLUME_WIDTH : 0)))
+</script>
+
+<template>
+  <KitOutcome :box="inset(boxes[0], 6, 7)" :lines="lines" />
+  <KitIcon v-if="hasVolume" name="hard-drive" v-bind="centreOf(boxes[1])" :size="VOLUME_WIDTH" />
+</template>
