@@ -20,7 +20,7 @@ story:
     act: { type: lose-site, site: A }
   - event: service-changed
     plus: 5s
-    cue: "A tombe avec la base. L’opérateur appelle l’API…"
+    cue: "A tombe avec la base. L’opérateur appelle l’API."
     focus: [operateur]
     expect: { controlPlane.answers: true, service.served: 0 }
 

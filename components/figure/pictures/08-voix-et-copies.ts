@@ -46,8 +46,8 @@ export default inBothOrientations(choose => {
       {
         caption: 'Pour ne rien perdre ni refuser, Kafka veut un vrai troisième site.',
         things: {
-          'Kafka answer': { label: 'Non : des copies sur C', tone: 'bad' },
-          'Elasticsearch answer': { label: 'Oui : une voix suffit', tone: 'good' },
+          'Kafka answer': { label: 'Non : des copies sur C', tone: 'bad' },
+          'Elasticsearch answer': { label: 'Oui : une voix suffit', tone: 'good' },
           'Elasticsearch 1': { highlight: true },
         },
         addThings: [copies('Kafka', 1, { highlight: true })],

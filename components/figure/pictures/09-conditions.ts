@@ -7,12 +7,12 @@ export default inBothOrientations(choose => {
   const { width, siteWidth, gap, xA, xB, height, sites } = sideBySide(choose)
   const y = height / 2 + 30
   return {
-    alt: 'Quatre vérifications. Le lien : moins de 5 ms d’aller-retour entre A et B. Sur deux sites : le site préféré du stockage est celui qui a deux voix, et les règles de placement disent « should », car avec « must » les VM ne repartent pas sur B. Sur trois zones : un volume reste dans sa zone, donc la base se réplique elle-même, et il faut au lien entre A et B un second chemin ou une règle. Enfin, le registre d’images, l’annuaire et le DNS ne vivent parfois que sur A : éteignez A pour de vrai.',
-    caption: 'Le lien : chaque écriture attend l’autre site.',
+    alt: 'Quatre vérifications. Le lien : moins de 5 ms d’aller-retour entre A et B. Sur deux sites : le site préféré du stockage est celui qui a deux voix, et les règles de placement disent « should », car avec « must » les VM ne repartent pas sur B. Sur trois zones : un volume reste dans sa zone, donc la base se réplique elle-même, et il faut au lien entre A et B un second chemin ou une règle. Enfin, le registre d’images, l’annuaire et le DNS ne vivent parfois que sur A : éteignez A pour de vrai.',
+    caption: 'Le lien : chaque écriture attend l’autre site.',
     zones: sites,
     things: [
       ...[xA, xB].map(x => icon('hard-drive', x, y, choose(150, 100))),
-      text('moins de 5 ms', width / 2, y - choose(90, 110), gap, { size: choose(64, 44) }),
+      text('moins de 5 ms', width / 2, y - choose(90, 110), gap, { size: choose(64, 44) }),
       text('aller-retour', width / 2, y + 76, gap, { size: 36, regular: true }),
     ],
     arrows: [
@@ -42,7 +42,7 @@ function twoSiteRules(choose: Choose): Step {
   ]
   return {
     clears: true,
-    caption: 'Deux sites : VMware groupe même ses control planes sur un seul.',
+    caption: 'Deux sites : VMware groupe même ses control planes sur un seul.',
     addZones: sites,
     addThings: [
       member('cp1', xA - choose(66, 0), shouldY, 52),
@@ -51,8 +51,8 @@ function twoSiteRules(choose: Choose): Step {
       icon('hard-drive', xA, diskY, 96, { highlight: true }),
       icon('hard-drive', xB, diskY, 96),
       text('site préféré', xA, diskY + choose(96, 110), siteWidth - 24, { size: choose(40, 30) }),
-      ...rule('« should »', 'les VM repartent sur B', shouldY, 'good'),
-      ...rule('« must »', 'elles restent éteintes', mustY, 'bad'),
+      ...rule('« should »', 'les VM repartent sur B', shouldY, 'good'),
+      ...rule('« must »', 'elles restent éteintes', mustY, 'bad'),
       box('bar', '', [siteWidth + 12, mustY - 4, gap / 2 - 44, 8], { tone: 'bad' }),
       icon('x-circle', width / 2, mustY + 2, 44, { tone: 'bad' }),
     ],
@@ -74,7 +74,7 @@ function threeZoneRules(choose: Choose): Step {
   })
   return {
     clears: true,
-    caption: 'Trois zones : un volume reste dans sa zone, sauf si on le réplique.',
+    caption: 'Trois zones : un volume reste dans sa zone, sauf si on le réplique.',
     addZones: (['A', 'C', 'B'] as const).map((id, i) => ({
       id,
       at: [xs[i] - siteWidth / 2, 0, siteWidth, id === 'C' ? thirdHeight : height],

@@ -36,7 +36,7 @@ export default inBothOrientations(choose => {
   const [x1, y1, x2, y2] = cutLink.way
 
   return {
-    alt: 'Un cluster complet sur le site A, un autre sur le site B. Au-dessus, un méta-cluster les administre : ACM ou Anthos. Submariner relie leurs réseaux, et Spinnaker déploie sur les deux. Puis la même idée en edge : un mini cluster dans chaque magasin, qui vend encore quand son lien est coupé.',
+    alt: 'Un cluster complet sur le site A, un autre sur le site B. Au-dessus, un méta-cluster les administre : ACM ou Anthos. Submariner relie leurs réseaux, et Spinnaker déploie sur les deux. Puis la même idée en edge : un mini cluster dans chaque magasin, qui vend encore quand son lien est coupé.',
     caption: 'Un cluster par site, et un méta-cluster pour les administrer.',
     zones: [
       hub,
@@ -58,7 +58,7 @@ export default inBothOrientations(choose => {
     steps: [
       {
         clears: true,
-        caption: 'Edge : un mini cluster par magasin, qui vend même sans réseau.',
+        caption: 'Edge : un mini cluster par magasin, qui vend même sans réseau.',
         addZones: [hub, ...shops],
         addThings: [
           hubNames,
@@ -67,9 +67,12 @@ export default inBothOrientations(choose => {
             pod(x - choose(64, 0), podY),
             icon('smiley', x + choose(64, 0), podY + choose(0, 130), 96, { tone: 'good' }),
           ]),
-          icon('x-circle', (x1 + x2) / 2, (y1 + y2) / 2 - choose(6, 0), 48, { tone: 'bad', highlight: true }),
+          icon('x-circle', x2 + choose(30, 0), y2 - 28, 64, { tone: 'bad' }),
         ],
-        addArrows: shopXs.slice(0, 2).map(arrowFromHub),
+        addArrows: [
+          ...shopXs.slice(0, 2).map(arrowFromHub),
+          { ...arrow(x1, y1, x2 - choose(8, 26), y2 - choose(24, 56)), tone: 'bad' },
+        ],
       },
     ],
   }

@@ -58,7 +58,10 @@ const links = stableItems(() =>
 const brokers = stableItems(() => cluster.value.brokers)
 const controllers = stableItems(() => cluster.value.controllers)
 const columns = stableComputed(() => recordColumns(cluster.value))
-const isrBoxes = stableComputed(() => isrFrames(cluster.value, layout.value, portrait))
+/** A frame ends a little lower than its brokers, so that its label hides no record. */
+const isrBoxes = stableComputed(() =>
+  isrFrames(cluster.value, layout.value, portrait).map(box => ({ ...box, height: box.height + 11 })),
+)
 /** A dead broker stays in the ISR until its session expires. */
 const isrLabel = computed(() => {
   const [{ isr, replicas }] = cluster.value.partitions

@@ -13,12 +13,13 @@ const TALLY_SHARE = 0.42
 const TALLY_HEIGHT = 92
 const MAX_TALLY_SCALE = 1.3
 
-/** Of the side that has the most. A split etcd is two clusters, and has no single count. */
-const votes = computed(() =>
-  hasSpreadControlPlanes(view) && !view.store?.isSplit
-    ? Math.max(...view.sites.map(({ name }) => reachableVoters(view, name).length))
-    : null,
-)
+/** Counted from the leader, or else from the side that has the most. A split etcd has no single count. */
+const votes = computed(() => {
+  if (!hasSpreadControlPlanes(view) || view.store?.isSplit) return null
+  const leader = view.vms.find(({ name, status }) => name === view.store?.leader && status === 'running')
+  const sites = leader && view.controlPlane.answers ? [leader.site] : view.sites.map(({ name }) => name)
+  return Math.max(...sites.map(site => reachableVoters(view, site).length))
+})
 // Without customers, the API's status is the scene's result and the count has this box to itself.
 const boxes = computed(() => splitLeft(box, votes.value === null ? 0 : box.width * (view.service ? TALLY_SHARE : 1)))
 const scale = computed(() => (view.service ? 1 : Math.min(MAX_TALLY_SCALE, box.height / TALLY_HEIGHT)))

@@ -64,8 +64,7 @@ function isClearBetween(left: Box, right: Box): boolean {
 
 /** From the nearest caller on another site to the database's primary, or else from one on its own. */
 const databaseCall = computed(() => {
-  // With load balancers in the rows of pods, the arrow would have no clear path.
-  const target = showsArrows && !view.entryPoint ? podBox(layout, view.primary) : undefined
+  const target = showsArrows ? podBox(layout, view.primary) : undefined
   if (!target) return null
   const primarySite = layout.siteLayouts.find(({ pods }) => pods.some(({ name }) => name === view.primary))!.site
   const callers = layout.siteLayouts
@@ -75,7 +74,19 @@ const databaseCall = computed(() => {
   const caller =
     callers.find(({ isLocal }) => !isLocal) ?? callers.find(({ box }) => isClearBetween(box, target)) ?? callers.at(-1)
   if (!caller) return null
+  const isCut = !areLinked(view, caller.site, primarySite)
+  const isDead = !view.pods.some(pod => pod.name === view.primary && pod.alive)
+  const note = isDead ? ', qui est mort' : isCut ? ', qui est injoignable' : ''
   const [from, to] = [centreOf(caller.box), centreOf(target)]
+  // With load balancers in the rows of pods, the only clear path is between the sites: it shows what a cut link stops.
+  if (view.entryPoint) {
+    if (!isCut || isDead || isSiteLost(view, caller.site) || view.sites.length < 3) return null
+    const points = layout.links[linkName({ from: caller.site, to: primarySite })].points.map(({ x }) => ({
+      x,
+      y: from.y - 14,
+    }))
+    return { points, label: 'vers la base', labelPoint: pointAlong(points, 0.5), dead: true, note }
+  }
   const margin = 56 * Math.sign(to.x - from.x)
   // Within a site, the arrow passes under the row of pods unless an empty cell leaves it a straight path.
   const bottom = target.y + target.height
@@ -92,12 +103,9 @@ const databaseCall = computed(() => {
         { x: to.x, y: bottom + 7 },
       ]
   // A short arrow has its label under it, so that its head shows.
-  const label = pointAlong(points, 0.5)
-  const labelPoint = caller.isLocal && isStraight ? { ...label, y: label.y + 38 } : label
-  const isCut = !areLinked(view, caller.site, primarySite)
-  const isDead = !view.pods.some(pod => pod.name === view.primary && pod.alive)
-  const note = isDead ? ', qui est mort' : isCut ? ', qui est injoignable' : ''
-  return { points, labelPoint, dead: isDead || isCut, note }
+  const middle = pointAlong(points, 0.5)
+  const labelPoint = caller.isLocal && isStraight ? { ...middle, y: middle.y + 38 } : middle
+  return { points, label: 'Service', labelPoint, dead: isDead || isCut, note }
 })
 
 const copiesInTransit = computed(() =>
@@ -136,7 +144,7 @@ const copiesInTransit = computed(() =>
     >
       <KitArrow :points="databaseCall.points" :tone="databaseCall.dead ? 'bad' : 'ink'" :dashed="databaseCall.dead" />
       <KitChip
-        text="Service"
+        :text="databaseCall.label"
         :size="24"
         v-bind="databaseCall.labelPoint"
         :tone="databaseCall.dead ? 'bad' : 'ink'"

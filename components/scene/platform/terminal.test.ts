@@ -12,10 +12,12 @@ import { terminalLines } from './terminal.ts'
 
 const topologyHonor = frozenScenario('topology-honor')
 const topologyTrap = frozenScenario('topology-trap')
+/** etcd has elected its leader, and nothing has failed yet. */
+const API_UP_AT = 20_000_000
 
 function terminalText(scenario: Scenario, focus: string[], detail = false): string {
-  const { view } = frameAt<PlatformView>(openRun(platformEtcd, scenario), 0)
-  return terminalLines(view, 0, focus, detail)
+  const { view } = frameAt<PlatformView>(openRun(platformEtcd, scenario), API_UP_AT)
+  return terminalLines(view, API_UP_AT, focus, detail)
     .map(line => line.text)
     .join('\n')
 }
