@@ -42,7 +42,7 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean,
 
   const boxes: Record<string, Box> = {}
   for (const site of siteNames) {
-    const [siteBox, interior] = [scene.sites[site], interiorOf(scene.sites[site])]
+    const interior = interiorOf(scene.sites[site])
     const [brokers, controllers] = [brokersIn(site), controllersIn(site)]
     if (brokers.length === 0) {
       grid(interior, controllers.length, 1).forEach(

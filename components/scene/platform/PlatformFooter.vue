@@ -74,6 +74,14 @@ const statisticsLines = computed(() => {
 
 <template>
   <KitHighlight v-if="focus.includes('kubectl')" :box="inset(layout.command, -4)" />
+  <!-- The button over it has the same facts in its label. -->
+  <g
+    v-if="view.controlPlane.members > 0 && terminalContent.length === 0"
+    class="control-plane-status"
+    aria-hidden="true"
+  >
+    <ControlPlaneStatus :view="view" :box="layout.command" />
+  </g>
   <KitButton
     v-if="view.controlPlane.members > 0"
     class="kubectl"
@@ -83,7 +91,6 @@ const statisticsLines = computed(() => {
     @open="emit('open', { kind: 'client', name: view.clients[0].name }, layout.command)"
   >
     <KitTerminal v-if="terminalContent.length > 0" :box="layout.command" :lines="terminalContent" :max-size="34" />
-    <ControlPlaneStatus v-else :view="view" :box="layout.command" />
   </KitButton>
   <RecoveryTimeline
     v-else-if="layout.command.width * layout.command.height > 0"

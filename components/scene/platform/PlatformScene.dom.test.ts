@@ -137,7 +137,7 @@ describe('three zones', () => {
   it('shows a quorum, an unreachable API and an isolated pod without the load balancer', () => {
     const scene = drawWithout('A', threeSites(1, 1, { ...shop, entryPoint: { sites: ['A'] } }))
     expect(scene.get('.tally').text()).toMatch(/2\D+3/)
-    expect(scene.get('.kubectl').text()).toContain('injoignable')
+    expect(scene.get('.control-plane-status').text()).toContain('injoignable')
     expect(scene.findAll('.pod.isolated')).toHaveLength(1)
   })
 
