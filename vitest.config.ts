@@ -2,8 +2,8 @@
  * Test projects (see docs/testing.md). They do not use Slidev's Vite configuration, which needs a whole deck.
  *
  * `unit` and `mutants` run in Node, `dom` mounts components in happy-dom, `e2e` opens the fixture deck in a browser,
- * `talk` opens the real talk, and `editorial` checks its wording and layout. `maxWorkers` is set because Vitest would
- * leave one core idle.
+ * `talk` opens the real talk, `editorial` checks its wording and layout, and `published` opens the site that Pages
+ * deploys. `maxWorkers` is set because Vitest would leave one core idle.
  */
 import process from 'node:process'
 import vue from '@vitejs/plugin-vue'
@@ -120,6 +120,7 @@ export default defineConfig({
         test: { ...BROWSER_TESTS, name: 'e2e', include: ['e2e/**/*.test.ts'], exclude: LONG },
       },
       { test: { ...BROWSER_TESTS, name: 'talk', include: ['editorial/talk.test.ts'] } },
+      { test: { ...BROWSER_TESTS, name: 'published', include: ['editorial/published.test.ts'] } },
       {
         test: {
           ...SHARED,

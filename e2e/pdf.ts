@@ -1,6 +1,6 @@
 /** Reads the text, structure and links of exported PDFs. */
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { resolve } from 'node:path'
 import { getDocumentProxy } from 'unpdf'
 import { textsOf } from '../scripts/build/export/print.ts'
 import { FIXTURE_PROJECT } from '../test-support/project.ts'
@@ -8,9 +8,9 @@ import { FIXTURE_PROJECT } from '../test-support/project.ts'
 /** Collapses whitespace, because PDF text has arbitrary line breaks and no no-break spaces. */
 export const normalizeSpaces = (text: string) => text.replace(/\u2060/g, '').replace(/\s+/g, ' ')
 
-const bytesOf = (path: string) => new Uint8Array(readFileSync(join(FIXTURE_PROJECT, path)))
+const bytesOf = (path: string) => new Uint8Array(readFileSync(resolve(FIXTURE_PROJECT, path)))
 
-/** @param path relative to the fixture project */
+/** @param path absolute, or relative to the fixture project */
 export function openPdf(path: string) {
   return getDocumentProxy(bytesOf(path), { verbosity: 0 })
 }

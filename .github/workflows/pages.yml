@@ -39,6 +39,9 @@ jobs:
           DECK_PUBLIC: "1"
           # Public URL: links and QR codes begin with it.
           DECK_URL: ${{ steps.pages.outputs.base_url }}
+      - run: npm run test:published
+        env:
+          DECK_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

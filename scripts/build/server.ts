@@ -124,7 +124,7 @@ function normalizeRange(header: string, size: number): string | undefined {
   return start <= end ? `bytes=${start}-${end}` : `bytes=${size}-`
 }
 
-function baseOf(dir: string): string {
+export function baseOf(dir: string): string {
   const page = resolve(dir, 'index.html')
   return (
     (existsSync(page) && /<script type="module"[^>]* src="(\/[^"]*?)assets\//.exec(readFileSync(page, 'utf8'))?.[1]) ||
