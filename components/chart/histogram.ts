@@ -2,6 +2,7 @@
  * Lays out a histogram of simulated failovers (bars) and recorded ones (a dot each). Both are normalized by their
  * sample size and use the same scale.
  */
+import type { Millis } from '../../sim/kernel/time.ts'
 import type { Failover } from '../../sim/study/failovers.ts'
 import { histogramOf } from '../../composables/study/failovers.ts'
 import { briefText } from '../../composables/times.ts'
@@ -24,7 +25,7 @@ const BIN_PIXELS = (FRAME.width - FRAME.left - FRAME.right) / AXIS.bins
 const MIN_TOP_SHARE = 0.22
 const TICKS_MS = [1_000, 1_500, 2_000, 2_500]
 
-export const xOf = (ms: number): number => FRAME.left + ((ms - AXIS.from) / AXIS.width) * BIN_PIXELS
+export const xOf = (ms: Millis): number => FRAME.left + ((ms - AXIS.from) / AXIS.width) * BIN_PIXELS
 
 export function layOutHistogram(recorded: readonly Failover[], simulated: readonly Failover[]): Histogram {
   const { from, width, bins } = AXIS

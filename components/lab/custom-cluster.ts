@@ -3,6 +3,7 @@
  * actions. The scenario is plain data, so it fits in a link.
  */
 import { SITES } from '../../composables/board.ts'
+import type { Millis } from '../../sim/kernel/time.ts'
 import type { EtcdDescription, EtcdSettings } from '../../sim/worlds/etcd/description.ts'
 import type { SharedRun } from '../../sim/formats/link.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
@@ -11,14 +12,14 @@ export interface CustomCluster {
   /** One to three sites. */
   readonly membersPerSite: readonly number[]
   /** One-way delay between sites. */
-  readonly latencyMs: number
+  readonly latencyMs: Millis
   /** Writes per second from each site's client; 0 for manual writes only. */
   readonly writesPerSecond: number
   readonly preVote: boolean
-  readonly fsyncMs: number
+  readonly fsyncMs: Millis
   /** etcd's --heartbeat-interval and --election-timeout. */
-  readonly heartbeatMs: number
-  readonly electionTimeoutMs: number
+  readonly heartbeatMs: Millis
+  readonly electionTimeoutMs: Millis
   readonly version: string
   /** Adds a spare machine to each site, which the user can add as a member. */
   readonly hasSpares: boolean
@@ -67,7 +68,7 @@ export function validateCustomCluster({
   return null
 }
 
-const toMicros = (ms: number) => Math.round(ms * 1_000)
+const toMicros = (ms: Millis) => Math.round(ms * 1_000)
 
 /** Time by which a new cluster has a leader and accepts writes, µs. */
 const WARM_UP = 2_900_000

@@ -7,6 +7,7 @@
  *
  * Times are seconds on the talk's timer, which excludes pauses.
  */
+import type { Seconds } from '../../sim/kernel/time.ts'
 import type { SharedState } from '../slidev.ts'
 
 /** A shorter overrun is made up by speaking. */
@@ -16,9 +17,9 @@ export interface PlannedSlide {
   readonly no: number
   readonly alias: string
   readonly title: string
-  readonly seconds: number
+  readonly seconds: Seconds
   /** The part of `seconds` that is set aside for a poll. */
-  readonly reserveSeconds?: number
+  readonly reserveSeconds?: Seconds
   readonly optional: boolean
   /** The longest version that leaves this slide out, in minutes. */
   readonly cut?: number
@@ -43,18 +44,18 @@ interface Progress {
 interface ChapterPacing {
   readonly no: number
   readonly title: string
-  readonly plannedSeconds: number
-  readonly spentSeconds: number
+  readonly plannedSeconds: Seconds
+  readonly spentSeconds: Seconds
   readonly isCurrent: boolean
 }
 
 export interface Pacing {
   /** Negative when early; 0 when on time. */
-  readonly lateSeconds: number
+  readonly lateSeconds: Seconds
   readonly expectedSlide: PlannedSlide
-  readonly slideEndSeconds: number
+  readonly slideEndSeconds: Seconds
   /** Length of the talk if all that follows takes its planned time. */
-  readonly projectedEndSeconds: number
+  readonly projectedEndSeconds: Seconds
   readonly chapters: readonly ChapterPacing[]
 }
 
@@ -139,7 +140,7 @@ export function groupByChapter<T>(items: readonly T[], slideOf: (item: T) => Pla
 }
 
 /** The planned time that has not been used, but no less and no more than the remaining clicks take. */
-function secondsLeftOn(slide: PlannedSlide, spentSeconds: number, clicks: Required<Progress>['clicks']): number {
+function secondsLeftOn(slide: PlannedSlide, spentSeconds: Seconds, clicks: Required<Progress>['clicks']): number {
   const { seconds, reserveSeconds = 0 } = slide
   const clickSeconds = Math.max(0, seconds - reserveSeconds) / (clicks.total + 1)
   const least = Math.max(0, clicks.total - clicks.current) * clickSeconds

@@ -6,6 +6,7 @@
  */
 import type { Ref } from 'vue'
 import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
+import type { Seconds } from '../../sim/kernel/time.ts'
 import { matchesShape, usePersisted } from '../windows/persisted.ts'
 import { groupByChapter, secondsBySlide, type PlannedSlide, type Visit } from './pacing.ts'
 import { aliasOfReleasedTitle } from '../released-titles.ts'
@@ -156,11 +157,11 @@ export function toText({ chapters, total }: RehearsalComparison): string {
   ].join('\n')
 }
 
-export function formatTime(seconds: number | null): string {
+export function formatTime(seconds: Seconds | null): string {
   return seconds === null ? '–' : timerTextOfSeconds(seconds)
 }
 
-export function formatDifference(seconds: number | null): string {
+export function formatDifference(seconds: Seconds | null): string {
   if (seconds === null) return '–'
   // A difference under one second shows as 0:00, without a sign.
   return seconds >= 1 ? `+${timerTextOfSeconds(seconds)}` : timerTextOfSeconds(seconds)

@@ -1,5 +1,6 @@
 /** Persists the talk's timer, which Slidev holds only in memory, and corrects it when the system clock goes back. */
 import { watch } from 'vue'
+import type { Millis } from '../../sim/kernel/time.ts'
 import { parseStored, safeStorage } from '../windows/persisted.ts'
 import { STOPPED_TIMER, type Timer } from './pacing.ts'
 import { sharedState } from '../slidev.ts'
@@ -53,7 +54,7 @@ export function restoreTimer(stored: string | null, now: number): Timer | null {
 }
 
 /** Moves a running timer's start back with the system clock, so that the elapsed time is unchanged. */
-export function adjustForClockRewind(timer: Timer, clockBefore: number, rewindMs: number): Timer {
+export function adjustForClockRewind(timer: Timer, clockBefore: number, rewindMs: Millis): Timer {
   return timer.status === 'running' && timer.startedAt <= clockBefore
     ? { ...timer, startedAt: timer.startedAt - rewindMs }
     : timer

@@ -3,6 +3,7 @@
  * The formula ignores pre-vote: each candidate starts at a random time in its backoff window, and one wins if the two
  * times differ by at least the network delay.
  */
+import type { Millis } from '../kernel/time.ts'
 import type { ElasticDescription } from '../worlds/elasticsearch/description.ts'
 import { Mode } from '../worlds/elasticsearch/state.ts'
 import { elasticsearch } from '../worlds/elasticsearch/world.ts'
@@ -10,7 +11,7 @@ import { createEngine, runUntil, stepEngine } from '../kernel/world.ts'
 import { backoffWindow } from '../worlds/elasticsearch/discovery.ts'
 
 /** Probability that an election succeeds within `attempts` attempts. `delayMs` is the one-way latency. */
-export function winProbabilityByFormula(delayMs: number, attempts: number): number {
+export function winProbabilityByFormula(delayMs: Millis, attempts: number): number {
   let allFailProbability = 1
   for (let attempt = 0; attempt < attempts; attempt++) {
     // Two uniform times in a window w differ by at least d with probability (1 − d / w)².
@@ -24,7 +25,7 @@ const STARTUP_TIME = 10_000_000
 const ELECTION_DEADLINE = 60_000_000
 
 /** Kills the master of three nodes that are `delayMs` apart, and returns the attempts its successor needed. */
-export function simulateAttemptCount(delayMs: number, seed: number): number {
+export function simulateAttemptCount(delayMs: Millis, seed: number): number {
   const sites = ['A', 'B', 'C']
   const description: ElasticDescription = {
     sites: sites.map(name => ({ name })),
@@ -55,7 +56,7 @@ export function simulateAttemptCount(delayMs: number, seed: number): number {
 export const cumulativeWinRates = (attemptCounts: readonly number[], attempts: number): readonly number[] =>
   Array.from({ length: attempts }, (_, i) => attemptCounts.filter(n => n <= i + 1).length / attemptCounts.length)
 
-export function simulateWinRates(delayMs: number, runs: number, attempts: number): readonly number[] {
+export function simulateWinRates(delayMs: Millis, runs: number, attempts: number): readonly number[] {
   return cumulativeWinRates(
     Array.from({ length: runs }, (_, i) => simulateAttemptCount(delayMs, i + 1)),
     attempts,

@@ -3,6 +3,7 @@
  * it.
  */
 import { quantile } from '../check/statistics.ts'
+import type { Millis } from '../kernel/time.ts'
 import { withoutPreVote, withPreVote, type RecordedFailover } from '../worlds/etcd/recorded/recorded-failovers.ts'
 
 /** Time from the leader's crash to the next election, ms, and the number of campaigns needed. */
@@ -10,8 +11,8 @@ export type Failover = Pick<RecordedFailover, 'electedMs' | 'campaigns'>
 
 export interface FailoverSummary {
   readonly runs: number
-  readonly medianMs: number
-  readonly maxMs: number
+  readonly medianMs: Millis
+  readonly maxMs: Millis
   readonly multiCampaignCount: number
 }
 
@@ -33,8 +34,8 @@ export function summaryOf(failovers: readonly Failover[]): FailoverSummary {
 /** Counts failovers by duration. Outliers go into the first or last bin. */
 export function histogramOf(
   failovers: readonly Failover[],
-  fromMs: number,
-  binWidthMs: number,
+  fromMs: Millis,
+  binWidthMs: Millis,
   binCount: number,
 ): readonly number[] {
   const counts = Array<number>(binCount).fill(0)

@@ -6,7 +6,7 @@ import { quantile } from '../check/statistics.ts'
 import type { EtcdDescription, EtcdSettings } from '../worlds/etcd/description.ts'
 import { Outcome, type EtcdState, type Member } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
-import type { Micros } from '../kernel/time.ts'
+import type { Micros, Millis } from '../kernel/time.ts'
 import { runUntil, createEngine, type Engine } from '../kernel/world.ts'
 import { Role } from '../raft/index.ts'
 
@@ -17,7 +17,7 @@ const WRITE_INTERVAL = 6_000_000
 const TRANSFER_ATTEMPTS = 3
 const TRANSFER_WAIT = 2_000_000
 
-export const msToMicros = (ms: number) => Math.round(ms * 1_000)
+export const msToMicros = (ms: Millis) => Math.round(ms * 1_000)
 
 /** A cluster without clients, with one member on each item of `memberSites`. */
 export const clusterOn = (memberSites: readonly string[]): EtcdDescription => ({

@@ -2,6 +2,7 @@
  * Inputs and results of the batch simulations behind the deck's charts, which run in a worker. Separate from
  * `run-task.ts`, so that callers do not load the engine.
  */
+import type { Millis } from '../kernel/time.ts'
 import type { Failover } from './failovers.ts'
 import type { TimingConditions, Timings } from './timings.ts'
 import type { WitnessConditions, WitnessTimings } from './witness.ts'
@@ -12,7 +13,7 @@ interface TaskTypes {
   /** Elasticsearch elections, with seeds 1 to `runs` for each one-way network delay. One result per election. */
   'election-attempts': {
     readonly task: { readonly delaysMs: readonly number[]; readonly runs: number }
-    readonly result: { readonly delayMs: number; readonly attempts: number }
+    readonly result: { readonly delayMs: Millis; readonly attempts: number }
   }
   'timings': { readonly task: TimingConditions; readonly result: Timings }
   'witness': { readonly task: WitnessConditions; readonly result: WitnessTimings }

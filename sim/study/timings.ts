@@ -3,7 +3,7 @@
  * time and leader stability.
  */
 import { quantile } from '../check/statistics.ts'
-import { MINUTE } from '../kernel/time.ts'
+import { MINUTE, type Millis } from '../kernel/time.ts'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { stepEngine } from '../kernel/world.ts'
@@ -33,7 +33,7 @@ export interface TimingConditions {
 /** Medians in ms, or null if the operation mostly failed. */
 export interface Timings {
   /** Write latency with the leader on each site. */
-  readonly writes: readonly { readonly site: string; readonly ms: number | null }[]
+  readonly writes: readonly { readonly site: string; readonly ms: Millis | null }[]
   readonly failover: number | null
   /** Elections during one minute without faults. A stable cluster has none. */
   readonly spuriousElections: number

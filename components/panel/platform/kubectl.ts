@@ -1,7 +1,8 @@
 /** How kubectl writes an age: HumanDuration of k8s.io/apimachinery. */
+import type { Micros } from '../../../sim/kernel/time.ts'
 
 /** @param micros less than a day */
-export function ageText(micros: number): string {
+export function ageText(micros: Micros): string {
   const seconds = Math.floor(micros / 1_000_000)
   const minutes = Math.floor(seconds / 60)
   const hours = Math.floor(minutes / 60)

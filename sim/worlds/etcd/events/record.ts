@@ -5,7 +5,7 @@ import type { EtcdState, Member } from '../state.ts'
 import { Code } from './index.ts'
 import { raftEvents } from './raft.ts'
 
-/** `raftEvents` lists its events in the order of `Note`, which `index.test.ts` checks. So a code is this plus a note. */
+/** `raftEvents` lists its events in the order of `Note`, which `index.test.ts` checks. A code is this plus a note. */
 const FIRST_RAFT_EVENT_CODE = Code.RoleChanged
 
 /** A note takes `NOTE_WORDS` numbers of the flat array `words`: its kind, then four fields. Offsets from its start. */
