@@ -27,3 +27,24 @@ story:
     plus: 500ms
     cue: "Onze heures : pas de mise en production, et un mort resté Running."
     focus: [boutique-1, kubectl]
+
+choices:
+  - name: eteindre-a
+    label: "Éteindre A"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: A }
+      - plus: 7min
+        cue: "Sans A, plus d’API : personne ne remplace le pod perdu."
+        focus: [kubectl]
+        expect: { controlPlane.answers: false, workloads.boutique.alive: 2 }
+
+  - name: eteindre-b
+    label: "Éteindre B"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: B }
+      - plus: 7min
+        cue: "Sans B, l’API répond : Kubernetes a remplacé les pods perdus."
+        focus: [clients]
+        expect: { controlPlane.answers: true, workloads.boutique.alive: 3, service.failed: 0 }

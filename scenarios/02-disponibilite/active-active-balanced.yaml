@@ -34,3 +34,19 @@ story:
     plus: 2s
     cue: "A s’éteint de nouveau : 120 % pour B, qui ne sert plus personne."
     focus: [load, clients]
+
+choices:
+  - { name: quarante, label: "40 % par site", default: true }
+
+  - name: soixante
+    label: "60 % par site"
+    story:
+      - plus: 1s
+        act: { type: set-rate, rate: 600 }
+      - plus: 20s
+        act: { type: lose-site, site: A }
+      - event: overloaded
+        plus: 2s
+        cue: "A s’éteint. B reçoit 120 % et ne sert plus personne."
+        focus: [load]
+        expect: { service.served: 0 }

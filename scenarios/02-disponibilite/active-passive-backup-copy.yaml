@@ -28,3 +28,32 @@ story:
     cue: "On rouvre enfin sur B. Cet arrêt tient-il dans votre RTO ?"
     focus: [boutique, rto]
     expect: { recoveries.0.rpo: 8h, recoveries.0.rto: 6h 0min }
+
+choices:
+  - name: tot
+    label: "Panne à 3 h"
+    story:
+      - plus: 59min
+        act: { type: lose-site, site: A }
+      - event: vm-stuck
+        plus: $decision - 18s
+        act: { type: restore-backup, vm: boutique }
+      - event: recovered
+        plus: 1min
+        cue: "Juste après la copie, on ne perd qu’une heure de commandes."
+        focus: [rpo]
+        expect: { recoveries.0.rpo: 1h }
+
+  - name: tard
+    label: "Panne à 23 h"
+    story:
+      - plus: 20h 59min
+        act: { type: lose-site, site: A }
+      - event: vm-stuck
+        plus: $decision - 18s
+        act: { type: restore-backup, vm: boutique }
+      - event: recovered
+        plus: 1min
+        cue: "En fin de journée, on perd 21 h de commandes."
+        focus: [rpo]
+        expect: { recoveries.0.rpo: 21h }

@@ -29,3 +29,32 @@ story:
     cue: "Le temps de décider et de basculer, la boutique rouvre sur B."
     focus: [boutique, rto]
     expect: { recoveries.0.rpo: 3min, recoveries.0.rto: 15min }
+
+choices:
+  - name: avant
+    label: "Avant la copie"
+    story:
+      - plus: 3min
+        act: { type: lose-site, site: A }
+      - event: vm-stuck
+        plus: $decision - 18s + $appFailover
+        act: { type: fail-over, vm: boutique }
+      - event: recovered
+        plus: 30s
+        cue: "Juste avant la copie suivante, on perd quatre minutes."
+        focus: [rpo]
+        expect: { recoveries.0.rpo: 4min }
+
+  - name: apres
+    label: "Après la copie"
+    story:
+      - plus: 5min
+        act: { type: lose-site, site: A }
+      - event: vm-stuck
+        plus: $decision - 18s + $appFailover
+        act: { type: fail-over, vm: boutique }
+      - event: recovered
+        plus: 30s
+        cue: "Juste après une copie, on ne perd qu’une minute."
+        focus: [rpo]
+        expect: { recoveries.0.rpo: 1min }

@@ -46,3 +46,27 @@ story:
     plus: 1s
     cue: "Aucune API ne répond à l’opérateur de B : il redémarre en boucle."
     focus: [operateur]
+
+choices:
+  - { name: une-vm, label: "Perdre une VM", default: true }
+
+  - name: eteindre-a
+    label: "Éteindre A"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: A }
+      - event: operator-blocked
+        plus: 1s
+        cue: "Sans A, plus d’API : le réplica de B n’est jamais promu."
+        focus: [clients]
+        expect: { controlPlane.answers: false, service.served: 0 }
+
+  - name: eteindre-b
+    label: "Éteindre B"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: B }
+      - plus: 7min
+        cue: "Sans B, l’API répond, et les pods perdus repartent sur A."
+        focus: [clients]
+        expect: { controlPlane.answers: true, service.failed: 0 }

@@ -59,3 +59,48 @@ story:
     cue: "Seul le lien est coupé : A déploie, mais m3 entend le même silence."
     focus: [A–B, m3]
     expect: { served.can: true, members.m3.role: candidate }
+
+choices:
+  - name: eteindre-a
+    label: "Éteindre A"
+    story:
+      - plus: 50ms
+        act: { type: lose-site, site: A }
+      - plus: 50ms
+        act: { type: write, client: kubectl B, key: image, value: v2 }
+      - event: request-ended
+        where: { why: deadline }
+        plus: 20ms
+        cue: "m3 est seul : plus aucune écriture ne passe."
+        focus: [m3]
+        expect: { served.can: false, members.m3.role: candidate }
+
+  - name: eteindre-b
+    label: "Éteindre B"
+    story:
+      - plus: 50ms
+        act: { type: lose-site, site: B }
+      - plus: 50ms
+        act: { type: write, client: kubectl A, key: image, value: v2 }
+      - event: request-ended
+        where: { outcome: ok }
+        plus: 20ms
+        cue: "A garde deux voix sur trois : les écritures passent."
+        focus: [kubectl A]
+        expect: { served.can: true }
+
+  - name: couper
+    label: "Couper le lien"
+    story:
+      - plus: 50ms
+        act: { type: cut, from: A, to: B }
+      - plus: 50ms
+        act: { type: write, client: kubectl B, key: image, value: v3 }
+      - plus: 3s
+        act: { type: write, client: kubectl A, key: image, value: v2 }
+      - event: request-ended
+        where: { why: deadline }
+        plus: 20ms
+        cue: "A écrit toujours, mais m3 entend le même silence."
+        focus: [m3]
+        expect: { served.can: true, members.m3.role: candidate }

@@ -41,3 +41,32 @@ story:
       answers:
         - { text: Il rattrape, event: applied, where: { member: m3, index: 4 } }
         - { text: Il panique, event: panicked }
+
+choices:
+  - name: redemarrer
+    label: "Redémarrer"
+    story:
+      - plus: 50ms
+        act: { type: crash, member: m3 }
+      - plus: 300ms
+        act: { type: restart, member: m3 }
+      - plus: 1s
+        cue: "m3 revient avec son disque, et reprend sa place."
+        focus: [m3]
+        expect: { members.m3.status: up, members.m3.role: follower }
+
+  - name: snapshot
+    label: "Remettre le snapshot"
+    story:
+      - plus: 50ms
+        act: { type: crash, member: m3 }
+      - plus: 50ms
+        act: { type: roll-back-disk, member: m3, entries: 1 }
+      - plus: 250ms
+        act: { type: restart, member: m3 }
+      - event: panicked
+        where: { member: m3 }
+        plus: 20ms
+        cue: "m3 revient sans une ligne qu’il avait confirmée : il panique."
+        focus: [m3]
+        expect: { members.m3.status: down }

@@ -40,3 +40,48 @@ story:
     cue: "kubectl reçoit son « OK », alors que m3 n’a pas encore la v2."
     focus: [kubectl]
     expect: { members.m1.lastIndex: 4, members.m3.lastIndex: 3 }
+
+choices:
+  - name: sans-m3
+    label: "Sans m3"
+    story:
+      - plus: 50ms
+        act: { type: crash, member: m3 }
+      - plus: 50ms
+        act: { type: write, client: kubectl, key: image, value: v2 }
+      - event: request-ended
+        where: { outcome: ok }
+        plus: 20µs
+        cue: "m1 et m2 suffisent : la v2 est commitée sans quitter A."
+        focus: [m2]
+        expect: { members.m2.lastIndex: 4, members.m3.lastIndex: 3 }
+
+  - name: sans-m2
+    label: "Sans m2"
+    story:
+      - plus: 50ms
+        act: { type: crash, member: m2 }
+      - plus: 50ms
+        act: { type: write, client: kubectl, key: image, value: v2 }
+      - event: request-ended
+        where: { outcome: ok }
+        plus: 20µs
+        cue: "Le « OK » a dû attendre m3, sur l’autre site."
+        focus: [m3]
+        expect: { members.m2.lastIndex: 3, members.m3.lastIndex: 4 }
+
+  - name: seul
+    label: "m1 seul"
+    story:
+      - plus: 50ms
+        act: { type: crash, member: m2 }
+      - plus: 50ms
+        act: { type: crash, member: m3 }
+      - plus: 50ms
+        act: { type: write, client: kubectl, key: image, value: v2 }
+      - event: request-ended
+        where: { why: deadline }
+        plus: 20ms
+        cue: "Une copie sur trois : la v2 n’est pas commitée."
+        focus: [m1]
+        expect: { served.can: false, members.m1.lastIndex: 4 }

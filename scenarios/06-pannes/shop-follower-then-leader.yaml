@@ -50,3 +50,38 @@ story:
     plus: 20ms
     cue: "Deux voix sur trois font un nouveau leader, et la v3 passe."
     focus: [kubectl]
+
+choices:
+  - { name: tuer-m3, label: "Tuer m3", default: true }
+
+  - name: tuer-m1
+    label: "Tuer m1"
+    story:
+      - plus: 50ms
+        act: { type: crash, member: m1 }
+      - event: role-changed
+        where: { to: leader }
+        plus: 20ms
+        act: { type: write, client: kubectl, key: image, value: v2 }
+      - event: request-ended
+        where: { outcome: ok }
+        plus: 20ms
+        cue: "Après un délai et une élection, les écritures reprennent."
+        focus: [kubectl]
+        expect: { served.can: true, members.m1.status: down }
+
+  - name: arreter-m1
+    label: "Arrêter m1"
+    story:
+      - plus: 50ms
+        act: { type: terminate, member: m1 }
+      - event: role-changed
+        where: { to: leader }
+        plus: 200ms
+        act: { type: write, client: kubectl, key: image, value: v2 }
+      - event: request-ended
+        where: { outcome: ok }
+        plus: 20ms
+        cue: "Arrêté proprement, m1 a passé la main avant de partir."
+        focus: [kubectl]
+        expect: { served.can: true, members.m1.status: down }

@@ -63,3 +63,53 @@ story:
     plus: 20ms
     cue: "On le relance sans l’option : kubectl répond, avec un seul membre."
     focus: [kubectl]
+
+choices:
+  - name: rallumer-a
+    label: "Rallumer A"
+    story:
+      - plus: 50ms
+        act: { type: restore-site, site: A }
+      - event: role-changed
+        where: { to: leader }
+        plus: 20ms
+        act: { type: write, client: kubectl, key: image, value: v3 }
+      - event: request-ended
+        where: { outcome: ok }
+        plus: 20ms
+        cue: "A revient : le quorum se reforme seul, sans rien forcer."
+        focus: [kubectl]
+        expect: { served.can: true, voters.length: 3 }
+
+  - name: forcer-m3
+    label: "Forcer m3"
+    story:
+      - plus: 50ms
+        act: { type: crash, member: m3 }
+      - plus: 50ms
+        act: { type: etcdctl, client: ops, line: 'etcd --name m3 --force-new-cluster' }
+      - event: role-changed
+        where: { to: leader }
+        plus: 20ms
+        cue: "m3 oublie les deux autres, et fait le quorum à lui seul."
+        focus: [m3]
+        expect: { members.m3.role: leader, voters.length: 1 }
+
+  - name: les-deux
+    label: "Les deux"
+    story:
+      - plus: 50ms
+        act: { type: cut, from: A, to: B }
+      - plus: 50ms
+        act: { type: crash, member: m3 }
+      - plus: 50ms
+        act: { type: etcdctl, client: ops, line: 'etcd --name m3 --force-new-cluster' }
+      - event: role-changed
+        where: { to: leader }
+        plus: 500ms
+        act: { type: restore-site, site: A }
+      - event: role-changed
+        where: { to: leader }
+        plus: 500ms
+        cue: "A se rallume derrière un lien coupé : deux clusters, deux leaders."
+        expect: { members.m3.role: leader, served.can: true }

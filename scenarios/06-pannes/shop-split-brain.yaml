@@ -40,3 +40,28 @@ story:
   - plus: 2s
     cue: "C’est le split brain : au retour du lien, la v2, confirmée, est jetée."
     focus: [kubectl A]
+
+choices:
+  - name: lien-intact
+    label: "Lien intact"
+    story:
+      - plus: 50ms
+        act: { type: write, client: kubectl A, key: image, value: v2 }
+      - plus: 500ms
+        act: { type: write, client: kubectl B, key: image, value: v3 }
+      - plus: 1s
+        cue: "Un seul leader met la v2, puis la v3 : tous sont d’accord."
+        expect: { members.m3.role: follower }
+
+  - name: lien-coupe
+    label: "Lien coupé"
+    story:
+      - plus: 50ms
+        act: { type: cut, from: A, to: B }
+      - plus: 3s
+        act: { type: write, client: kubectl A, key: image, value: v2 }
+      - plus: 50ms
+        act: { type: write, client: kubectl B, key: image, value: v3 }
+      - plus: 8s
+        cue: "Deux leaders, deux « OK » : la v2 sur A, la v3 sur B."
+        expect: { members.m1.role: leader, members.m3.role: leader }

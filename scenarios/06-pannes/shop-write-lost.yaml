@@ -48,3 +48,42 @@ story:
     plus: 20ms
     cue: "m1 revient : le leader lui impose son journal, et la v2 est écrasée."
     focus: [m1, kubectl A]
+
+choices:
+  - name: breve
+    label: "Coupure brève"
+    story:
+      - plus: 50ms
+        act: { type: isolate, member: m1 }
+      - plus: 50ms
+        act: { type: write, client: kubectl A, key: image, value: v2 }
+      - plus: 300ms
+        act: { type: rejoin, member: m1 }
+      - event: request-ended
+        where: { outcome: ok }
+        plus: 20ms
+        cue: "m1 revient avant toute élection : la v2 est commitée."
+        focus: [m1]
+        expect: { members.m1.role: leader, members.m2.lastIndex: 4 }
+
+  - name: longue
+    label: "Coupure longue"
+    story:
+      - plus: 50ms
+        act: { type: isolate, member: m1 }
+      - plus: 50ms
+        act: { type: write, client: kubectl A, key: image, value: v2 }
+      - event: role-changed
+        where: { to: leader }
+        plus: 20ms
+        act: { type: write, client: kubectl B, key: replicas, value: '5' }
+      - event: request-ended
+        where: { outcome: ok }
+        plus: 70ms
+        act: { type: rejoin, member: m1 }
+      - event: applied
+        where: { member: m1, index: 5 }
+        plus: 20ms
+        cue: "m1 revient après l’élection : sa v2 est écrasée."
+        focus: [m1]
+        expect: { members.m1.role: follower }

@@ -43,3 +43,29 @@ story:
     plus: 1s
     cue: "B est revenu, et on perd C : ça tient toujours, sans intervention."
     focus: [cp1, cp2]
+
+choices:
+  - { name: eteindre-a, label: "Éteindre A", default: true }
+
+  - name: eteindre-c
+    label: "Éteindre C"
+    story:
+      - plus: 5s
+        act: { type: lose-site, site: C }
+      - event: node-not-ready
+        plus: 1s
+        cue: "Sans C, A et B gardent le quorum."
+        focus: [cp1, cp2]
+        expect: { controlPlane.answers: true, controlPlane.up: 2 }
+
+  - name: eteindre-a-et-b
+    label: "Éteindre A et B"
+    story:
+      - plus: 5s
+        act: { type: lose-site, site: A }
+      - plus: 5s
+        act: { type: lose-site, site: B }
+      - plus: 1min
+        cue: "Deux sites perdus : une voix sur trois ne suffit plus."
+        focus: [cp3]
+        expect: { controlPlane.answers: false, controlPlane.up: 1 }

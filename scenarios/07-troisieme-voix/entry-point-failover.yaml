@@ -25,3 +25,26 @@ story:
     cue: "Le dernier client ne revient qu’une fois le TTL écoulé."
     focus: [clients]
     expect: { service.failed: 0 }
+
+choices:
+  - name: eteindre-a
+    label: "Éteindre A"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: A }
+      - event: service-changed
+        where: { failed: 0 }
+        plus: 500ms
+        cue: "L’API revient vite. Les clients, eux, ont attendu la fin du TTL."
+        focus: [clients]
+        expect: { controlPlane.answers: true, service.failed: 0 }
+
+  - name: eteindre-b
+    label: "Éteindre B"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: B }
+      - plus: 90s
+        cue: "La VIP et le DNS désignaient déjà A : rien à basculer."
+        focus: [clients]
+        expect: { controlPlane.answers: true, service.failed: 0 }

@@ -23,3 +23,16 @@ story:
     cue: "Le quorum tient. Mais la seule porte d’entrée était sur A."
     focus: [load-balancer]
     expect: { controlPlane.up: 2, controlPlane.answers: false, service.served: 0, nodes.n2.ready: false }
+
+choices:
+  - { name: eteindre-a, label: "Éteindre A", default: true }
+
+  - name: eteindre-b
+    label: "Éteindre B"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: B }
+      - plus: 90s
+        cue: "Sans B, le load balancer est toujours là : tout répond."
+        focus: [clients]
+        expect: { controlPlane.answers: true, service.failed: 0 }

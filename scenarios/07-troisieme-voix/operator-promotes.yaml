@@ -29,3 +29,27 @@ story:
     cue: "Elle répond : l’opérateur promeut le réplica, et met le Service à jour."
     focus: [base-1]
     expect: { primary: base-1, service.failed: 0 }
+
+choices:
+  - name: eteindre-a
+    label: "Éteindre A"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: A }
+      - event: service-restored
+        plus: 1s
+        cue: "L’opérateur joint l’API, et promeut le réplica de B."
+        focus: [base-1]
+        expect: { primary: base-1, service.failed: 0 }
+
+  - name: eteindre-a-et-c
+    label: "Éteindre A et C"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: A }
+      - plus: 1s
+        act: { type: lose-site, site: C }
+      - plus: 3min
+        cue: "Sans quorum, plus d’API : l’opérateur ne peut rien promouvoir."
+        focus: [clients]
+        expect: { controlPlane.answers: false, primary: base-0 }

@@ -26,3 +26,31 @@ story:
   - plus: 100ms
     cue: "Le témoin ne vote que pour un côté : un seul continue d’écrire."
     expect: { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: false }
+
+choices:
+  - name: couper-a-b
+    label: "Couper A–B"
+    story:
+      - plus: 100ms
+        act: { type: cut, from: A, to: B }
+      - plus: 100ms
+        cue: "Le témoin vote pour A, le site préféré : B s’arrête."
+        expect: { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: false }
+
+  - name: eteindre-a
+    label: "Éteindre A"
+    story:
+      - plus: 100ms
+        act: { type: lose-site, site: A }
+      - plus: 100ms
+        cue: "Le témoin vote pour B, qui continue d’écrire."
+        expect: { sites.B.hasStretchedStorage: true }
+
+  - name: eteindre-c
+    label: "Éteindre C"
+    story:
+      - plus: 100ms
+        act: { type: lose-site, site: C }
+      - plus: 100ms
+        cue: "Sans le témoin, A et B ont encore deux voix sur trois."
+        expect: { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: true }

@@ -28,3 +28,18 @@ story:
     plus: 1ms
     cue: "Quelqu’un promeut B. Ce qui n’était pas copié est perdu."
     focus: [B/person]
+
+choices:
+  - { name: eteindre-a, label: "Éteindre A", default: true }
+
+  - name: eteindre-b
+    label: "Éteindre B"
+    story:
+      - plus: 700ms
+        act: { type: lose-site, site: B }
+      - plus: 2s
+        act: { type: route, users: clients B, to: A }
+      - plus: 3s
+        cue: "A a déjà le primaire : il suffit d’y envoyer les clients de B."
+        focus: [A/database]
+        expect: { sites.A.holder.role: primary, users.clients B.to: A }

@@ -40,3 +40,25 @@ story:
     cue: "L’API revient, et tous les clients sont servis. Personne n’est intervenu."
     focus: [cp1, cp2]
     expect: { controlPlane.downtime: 2min 18s, service.failed: 0 }
+
+choices:
+  - name: eteindre-a
+    label: "Éteindre A"
+    story:
+      - plus: 5s
+        act: { type: lose-site, site: A }
+      - event: api-restored
+        plus: 30s
+        cue: "Les VM de A redémarrent sur B : l’API revient seule."
+        expect: { controlPlane.answers: true, vms.cp1.site: B }
+
+  - name: eteindre-c-et-a
+    label: "Éteindre C, puis A"
+    story:
+      - plus: 5s
+        act: { type: lose-site, site: C }
+      - plus: 5s
+        act: { type: lose-site, site: A }
+      - plus: 5min
+        cue: "Sans témoin, le stockage de B s’arrête : rien ne repart."
+        expect: { controlPlane.answers: false, sites.B.hasStretchedStorage: false }

@@ -28,3 +28,15 @@ story:
     plus: 500ms
     cue: "A tombe : B n’a ni le quorum, ni les données."
     focus: [es-b]
+
+choices:
+  - { name: eteindre-a, label: "Éteindre A", default: true }
+
+  - name: eteindre-b
+    label: "Éteindre B"
+    story:
+      - plus: 300ms
+        act: { type: lose-site, site: B }
+      - plus: 5s
+        cue: "La voix et les deux copies étaient sur A : le cluster continue."
+        expect: { masters.length: 1 }

@@ -46,3 +46,29 @@ story:
     plus: 500ms
     cue: "La copie de B devient primaire. Le réglage évite de tout recopier sur B."
     focus: [b1]
+
+choices:
+  - name: sans-temoin
+    label: "Sans témoin"
+    story:
+      - plus: 300ms
+        act: { type: lose-site, site: A }
+      - plus: 5s
+        cue: "A tombe avec la seule voix : B ne peut élire aucun master."
+        focus: [es-b]
+        expect: { masters.length: 0 }
+
+  - name: avec-temoin
+    label: "Avec témoin"
+    story:
+      - plus: 200ms
+        act: { type: start, node: es-c }
+      - event: config-changed
+        where: { voters: 3 }
+        plus: 800ms
+        act: { type: lose-site, site: A }
+      - event: shard-promoted
+        plus: 500ms
+        cue: "A tombe. Avec la voix de C, es-b devient master."
+        focus: [es-b]
+        expect: { masters.length: 1 }

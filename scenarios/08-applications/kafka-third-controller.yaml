@@ -47,3 +47,27 @@ story:
     plus: 500ms
     cue: "Quelqu’un abaisse le minimum : on vend de nouveau, sur B seul."
     expect: { partitions.commandes.lost: 0, clients.boutique.counts.waiting: 0 }
+
+choices:
+  - { name: couper-a-b, label: "Couper A–B", default: true }
+
+  - name: bruler-a
+    label: "Brûler A"
+    story:
+      - plus: 1s
+        act: { type: burn-site, site: A }
+      - event: retried
+        where: { error: NOT_ENOUGH_REPLICAS }
+        plus: 1ms
+        cue: "Rien n’est perdu, mais B n’a que deux copies : Kafka refuse."
+        expect: { partitions.commandes.lost: 0, partitions.commandes.isr.length: 2 }
+
+  - name: eteindre-c
+    label: "Éteindre C"
+    story:
+      - plus: 1s
+        act: { type: lose-site, site: C }
+      - event: ended
+        plus: 500ms
+        cue: "C ne portait qu’une voix : les commandes passent toujours."
+        expect: { partitions.commandes.isr.length: 4, clients.boutique.counts.acknowledged: 3 }

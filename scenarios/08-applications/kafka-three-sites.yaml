@@ -34,3 +34,25 @@ story:
     plus: 500ms
     cue: "Après 30 s au moins, il renvoie tout à b2 : rien n’est perdu."
     expect: { partitions.commandes.lost: 0, clients.producteur.counts.acknowledged: 6 }
+
+choices:
+  - name: bruler-a
+    label: "Brûler A"
+    story:
+      - plus: 1s
+        act: { type: burn-site, site: A }
+      - event: ended
+        plus: 500ms
+        cue: "Il reste deux copies : tout est confirmé, rien n’est perdu."
+        expect: { partitions.commandes.lost: 0, partitions.commandes.isr.length: 2 }
+
+  - name: bruler-c
+    label: "Brûler C"
+    story:
+      - plus: 1s
+        act: { type: burn-site, site: C }
+      - event: ended
+        where: { outcome: acknowledged }
+        plus: 500ms
+        cue: "b3 sort de l’ISR, et b1 continue avec b2."
+        expect: { partitions.commandes.leader: b1, partitions.commandes.isr.length: 2 }

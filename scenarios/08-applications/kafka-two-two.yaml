@@ -45,3 +45,30 @@ story:
     plus: 500ms
     cue: "On force l’élection sur B : Kafka repart, sans ces commandes."
     focus: [b3]
+
+choices:
+  - name: bruler-a
+    label: "Brûler A"
+    story:
+      - plus: 1s
+        act: { type: burn-site, site: A }
+      - event: ended
+        where: { outcome: acknowledged }
+        plus: 500ms
+        cue: "B était dans l’ISR : il prend la suite, sans rien perdre."
+        expect: { partitions.commandes.lost: 0, partitions.commandes.leader: b3 }
+
+  - name: saturer-puis-bruler
+    label: "Saturer, puis brûler A"
+    story:
+      - plus: 500ms
+        act: { type: throttle, from: A, to: B, bandwidth: 20000 }
+      - event: ended
+        where: { outcome: acknowledged }
+        nth: 3
+        plus: 1.5s
+        act: { type: burn-site, site: A }
+      - event: offline
+        plus: 2s
+        cue: "B était sorti de l’ISR : des commandes confirmées brûlent avec A."
+        expect: { partitions.commandes.lost: 3 }

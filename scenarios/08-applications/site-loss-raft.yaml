@@ -64,3 +64,35 @@ story:
     plus: 500ms
     cue: "Machine éteinte, vérifié : le taint out-of-service libère les commandes."
     focus: [commandes, kubectl]
+
+choices:
+  - name: une-minute
+    label: "Après 1 min"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: A }
+      - plus: 1min
+        cue: "Seule la vitrine répond : elle avait déjà un pod sur B."
+        expect: { workloads.vitrine.alive: 1, workloads.photos.alive: 0 }
+
+  - name: dix-minutes
+    label: "Après 10 min"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: A }
+      - plus: 10min
+        cue: "Les photos sont reparties. L’imprimante et les commandes attendent."
+        expect: { workloads.photos.alive: 1, workloads.imprimante.alive: 0, workloads.commandes.alive: 0 }
+
+  - name: taint
+    label: "Avec le taint"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: A }
+      - plus: 1min
+        act: { type: out-of-service, node: n2 }
+      - event: pod-ready
+        where: { workload: commandes }
+        plus: 500ms
+        cue: "Le taint sur leur nœud libère les commandes, sans attendre."
+        expect: { workloads.commandes.alive: 1 }

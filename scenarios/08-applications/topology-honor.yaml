@@ -24,3 +24,23 @@ story:
     cue: "La zone morte ne compte plus : les remplaçants démarrent sur A."
     focus: [nodeTaintsPolicy, boutique-5, boutique-6]
     expect: { workloads.boutique.alive: 4 }
+
+choices:
+  - name: eteindre-b
+    label: "Éteindre B"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: B }
+      - plus: 8min
+        cue: "Huit minutes après, les quatre pods tournent sur A."
+        focus: [clients]
+        expect: { workloads.boutique.alive: 4 }
+
+  - name: eteindre-a
+    label: "Éteindre A"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: A }
+      - plus: 8min
+        cue: "Sans A, plus de quorum : aucun réglage ne remplace les pods."
+        expect: { controlPlane.answers: false, workloads.boutique.alive: 2 }

@@ -44,3 +44,28 @@ story:
     cue: "La zone morte compte pour 0 pod : les remplaçants restent Pending."
     focus: [kubectl, pending]
     expect: { workloads.boutique.alive: 2 }
+
+choices:
+  - name: eteindre-b
+    label: "Éteindre B"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: B }
+      - plus: 8min
+        cue: "Huit minutes après, les remplaçants sont toujours Pending."
+        focus: [pending]
+        expect: { workloads.boutique.alive: 2 }
+
+  - name: rallumer-b
+    label: "Puis le rallumer"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: B }
+      - plus: 7min
+        act: { type: restore-site, site: B }
+      - event: service-changed
+        where: { failed: 0, degraded: 0 }
+        plus: 2s
+        cue: "Les remplaçants ne démarrent qu’au retour de B."
+        focus: [clients]
+        expect: { workloads.boutique.alive: 4 }

@@ -20,3 +20,15 @@ story:
   - plus: 3s
     cue: "Le lien est coupé : le quorum est sur place, et les caisses vendent."
     focus: [Magasin–Siège]
+
+choices:
+  - { name: couper, label: "Couper le lien", default: true }
+
+  - name: eteindre-le-siege
+    label: "Éteindre le siège"
+    story:
+      - plus: 300ms
+        act: { type: lose-site, site: Siège }
+      - plus: 3s
+        cue: "Le magasin n’a pas besoin du siège pour vendre."
+        expect: { sites.Magasin.decides: true, sites.Magasin.holder.role: primary }

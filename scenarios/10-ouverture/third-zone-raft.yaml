@@ -40,3 +40,42 @@ story:
     plus: 500ms
     cue: "Onze heures : la mise en production est passée."
     focus: [kubectl]
+
+choices:
+  - name: eteindre-a
+    label: "Éteindre A"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: A }
+      - plus: 6min 59.95s
+        act: { type: kubectl, client: kubectl, verb: deploy, workload: boutique }
+      - event: pod-gone
+        nth: 3
+        plus: 500ms
+        cue: "Sans A, B et C gardent le quorum : la mise en production passe."
+        focus: [kubectl]
+        expect: { controlPlane.answers: true, service.failed: 0 }
+
+  - name: eteindre-b
+    label: "Éteindre B"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: B }
+      - plus: 7min
+        cue: "Sans B, A et C gardent le quorum : les pods repartent sur A."
+        focus: [clients]
+        expect: { controlPlane.answers: true, service.failed: 0 }
+
+  - name: eteindre-c
+    label: "Éteindre C"
+    story:
+      - plus: 5.05s
+        act: { type: lose-site, site: C }
+      - plus: 6min 59.95s
+        act: { type: kubectl, client: kubectl, verb: deploy, workload: boutique }
+      - event: pod-gone
+        nth: 3
+        plus: 500ms
+        cue: "Sans C, A et B gardent le quorum : la mise en production passe."
+        focus: [kubectl]
+        expect: { controlPlane.answers: true, service.failed: 0 }

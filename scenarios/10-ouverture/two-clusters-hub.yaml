@@ -27,3 +27,23 @@ story:
   - plus: 1.2s
     cue: "Le hub est mort : le trafic continue, sans gestion centrale."
     focus: [A/app, B/app]
+
+choices:
+  - name: arreter-le-hub
+    label: "Arrêter le hub"
+    story:
+      - plus: 500ms
+        act: { type: stop-hub }
+      - plus: 2s
+        cue: "Sans le hub, les deux clusters servent toujours leurs clients."
+        expect: { sites.A.decides: true, sites.B.decides: true }
+
+  - name: eteindre-a
+    label: "Éteindre A"
+    story:
+      - plus: 500ms
+        act: { type: lose-site, site: A }
+      - plus: 5s
+        cue: "Le hub tourne, mais il ne bascule pas la base sur B."
+        focus: [B/database]
+        expect: { sites.B.holder.role: copy }
