@@ -14,6 +14,7 @@ import { endBlackScreen, useBlackScreen } from './composables/speaker/key-action
 
 const SpeakerTools = defineAsyncComponent(() => import('./components/speaker/SpeakerTools.vue'))
 const ReplayPlayer = defineAsyncComponent(() => import('./components/replay/ReplayPlayer.vue'))
+const ReplayOffer = defineAsyncComponent(() => import('./components/replay/ReplayOffer.vue'))
 const Notice = defineAsyncComponent(() => import('./components/frame/Notice.vue'))
 
 const { currentSlideNo, isEmbedded, isPresenter, isPrintMode } = useNav()
@@ -46,6 +47,7 @@ if (isEnabled && !isPresenter.value) {
 <template>
   <SpeakerTools v-if="showsTools" :initial-slide-no="from" />
   <ReplayPlayer v-if="showsPlayer" />
+  <ReplayOffer v-else-if="showsTools && !isPresenter" />
   <Notice v-if="isEnabled && isPresenter && notices.length > 0" />
   <Teleport v-if="blank" to="body">
     <div v-if="isPresenter" class="blank-mark" role="status">

@@ -1,9 +1,9 @@
 /** Steps through a deck in the replay player on an upright phone, and checks that each click fills and fits it. */
 import { audit, AXE_SOURCE } from './audit.ts'
-import { control, findUnreachableControls, SCREENS } from './replay-support.ts'
+import { findUnreachableControls, nextControl, readToEnd, SCREENS } from './replay-support.ts'
 import { findOverflows, waitForSlide, type Deck } from './support.ts'
 
-const LIMITS = { textPx: 12, targetPx: 44, sceneWidthShare: 0.9 }
+const LIMITS = { textPx: 12, targetPx: 44, sceneWidthShare: 0.9, speechPx: 96 }
 
 /** Lists what is drawn too small: the slide's texts and scenes, and the page's controls. Runs in the browser. */
 function findSmallParts(slide: Element, { textPx, targetPx, sceneWidthShare }: typeof LIMITS): string[] {
@@ -29,6 +29,22 @@ function findSmallParts(slide: Element, { textPx, targetPx, sceneWidthShare }: t
   return [...texts, ...scenes, ...targets]
 }
 
+/** The whole picture and four lines of speech must be on screen together. Runs in the browser. */
+function findHiddenParts({ speechPx }: typeof LIMITS): string[] {
+  const speech = document.querySelector('.replay-speech')!.getBoundingClientRect()
+  const shownSpeechPx =
+    Math.min(speech.bottom, document.querySelector('.replay-bar')!.getBoundingClientRect().top) - speech.top
+  const hiddenPx = [...document.querySelectorAll('#slideshow :is(svg, table, button)')]
+    .filter(part => part.checkVisibility())
+    .map(part => part.getBoundingClientRect())
+    .map(({ top, bottom }) => Math.round(Math.max(-top, bottom - speech.top)))
+    .reduce((a, b) => Math.max(a, b), 0)
+  return [
+    ...(shownSpeechPx < speechPx ? [`only ${Math.round(shownSpeechPx)} px of speech in view`] : []),
+    ...(hiddenPx > 1 ? [`${hiddenPx} px of the picture are out of view`] : []),
+  ]
+}
+
 /** Returns the problems of every click. The last click of each slide is also audited for accessibility. */
 export async function checkPortrait(deck: Deck): Promise<string[]> {
   const { context, browserErrors } = await deck.open(SCREENS.phone)
@@ -38,10 +54,13 @@ export async function checkPortrait(deck: Deck): Promise<string[]> {
   const problems: string[] = []
   for (const { no, title, clicks } of deck.slides) {
     for (let click = 0; click <= clicks; click++) {
-      if (no > 1 || click > 0) await control(page, 'Suivant').tap()
-      else await control(page, 'Suivant').waitFor()
+      if (no > 1 || click > 0) await nextControl(page).tap()
+      else await nextControl(page).waitFor()
       await waitForSlide(page, no, click)
+      const hiddenParts = await page.evaluate(findHiddenParts, LIMITS)
+      await readToEnd(page)
       const found = [
+        ...hiddenParts,
         ...(await findOverflows(page, no)),
         ...(await page.locator(`#slideshow .slidev-page-${no}`).evaluate(findSmallParts, LIMITS)),
         ...(await findUnreachableControls(page)),

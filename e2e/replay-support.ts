@@ -30,6 +30,21 @@ export const control = (page: Page, name: string | RegExp) =>
 export const speechOf = (page: Page) => page.getByRole('region', { name: 'Ce qui se dit' })
 export const slideNo = (deck: Deck, alias: string) => deck.slides.find(row => row.address === alias)!.no
 
+const hasHiddenSpeech = (page: Page) => page.locator('.replay-speech.has-more').isVisible()
+
+/** Presses « Suivant » until the end of the speech is in view, and returns the number of presses. */
+export async function readToEnd(page: Page, press = INPUTS.touch): Promise<number> {
+  let presses = 0
+  for (; await hasHiddenSpeech(page); presses++) {
+    expect(presses, 'the end of the speech is never reached').toBeLessThan(15)
+    await press(control(page, 'Suivant'))
+  }
+  return presses
+}
+
+/** The button that leads to the next step, once the speech is read. */
+export const nextControl = (page: Page) => control(page, /^(?:Suivant|Sans parier)$/)
+
 /** Lists the controls of the bar and the cards, such as a bet's, that are clipped or covered without scrolling. */
 export const findUnreachableControls = (page: Page) =>
   page.locator(':is(.replay-bar, .replay-card) :is(button, a):visible').evaluateAll(controls =>
@@ -53,7 +68,9 @@ export async function visitPlayer(deck: Deck, screen: keyof typeof SCREENS, inpu
   await page.goto(`${deck.url}${no}?replay`)
   const spoken = speechOf(page).locator('.spoken')
   const firstSpeech = await spoken.innerText()
-  await press(control(page, 'Suivant'))
+  await waitForSlide(page, no, 0)
+  await readToEnd(page, press)
+  await press(nextControl(page))
   await waitForSlide(page, no, 1)
   expect(await spoken.innerText()).not.toBe(firstSpeech)
 

@@ -3,7 +3,15 @@
  * `replay.long.test.ts` has the other screens and inputs.
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { control, findUnreachableControls, SCREENS, slideNo, speechOf, visitPlayer } from './replay-support.ts'
+import {
+  control,
+  findUnreachableControls,
+  readToEnd,
+  SCREENS,
+  slideNo,
+  speechOf,
+  visitPlayer,
+} from './replay-support.ts'
 import { findOverflows, waitForSlide, startDeck, type Deck } from './support.ts'
 
 let deck: Deck
@@ -20,21 +28,18 @@ it('fits the quorum board, a long speech and a picture on an upright phone, and 
   // The board places control planes on two sites, starting with two on A and one on B.
   const [boardSlideNo, pictureSlideNo] = [slideNo(deck, 'faites-vos-jeux'), slideNo(deck, 'contexte')]
   await page.goto(`${deck.url}${boardSlideNo}?replay`)
-  await control(page, 'Suivant').waitFor()
+  await speechOf(page).waitFor()
   const addButton = page.getByRole('button', { name: 'Un control plane de plus sur B' })
   expect((await addButton.boundingBox())!.height).toBeGreaterThanOrEqual(44)
   await addButton.tap()
   await page.getByRole('button', { name: 'cp4, site B' }).waitFor()
   expect(await findOverflows(page, boardSlideNo)).toEqual([])
 
+  // « Suivant » turns the pages of a long speech, the last of which is the bet, before it leaves the step.
+  expect(await readToEnd(page)).toBeGreaterThan(0)
+  await control(page, 'Sans parier').waitFor()
+  await waitForSlide(page, boardSlideNo, 0)
   expect(await findUnreachableControls(page)).toEqual([])
-
-  const more = control(page, /^Lire la suite/)
-  for (let taps = 0; taps === 0 || (await more.isVisible()); taps++) {
-    expect(taps, 'the end of the speech is never reached').toBeLessThan(10)
-    await more.tap()
-    await waitForSlide(page, boardSlideNo, 0)
-  }
   const lastLine = speechOf(page).locator('.spoken p').last()
   const [line, bet] = [(await lastLine.boundingBox())!, (await page.locator('.replay-card').boundingBox())!]
   expect(line.y + line.height).toBeLessThanOrEqual(bet.y + 8)
@@ -72,9 +77,33 @@ it('loads only on request on localhost, checks a quiz answer, and closes when a 
     .waitFor()
 
   await (await context.newPage()).goto(`${deck.url}presenter/1?replay`)
-  await control(page, 'Suivant').waitFor({ state: 'detached' })
+  await speechOf(page).waitFor({ state: 'detached' })
   // One download per page load of the visitor's window, and none by the presenter's.
   expect(downloads).toHaveLength(2)
+  expect(browserErrors).toEqual([])
+  await context.close()
+})
+
+it('offers the player on a bare slide when the mouse moves, unless a presenter’s window is open', async () => {
+  const { context, browserErrors } = await deck.open()
+  const page = await context.newPage()
+  await page.goto(`${deck.url}contexte`)
+  await waitForSlide(page, slideNo(deck, 'contexte'), 0)
+  // Any key loads the window's tools at once.
+  await page.keyboard.press('Shift')
+  const offer = page.locator('.replay-offer')
+  await offer.waitFor({ state: 'attached' })
+  expect(await offer.isVisible()).toBe(false)
+
+  const presenter = await context.newPage()
+  await presenter.goto(`${deck.url}presenter/contexte`)
+  await offer.waitFor({ state: 'detached' })
+  await presenter.close({ runBeforeUnload: true })
+  await page.reload()
+  await offer.waitFor({ state: 'attached' })
+  await page.mouse.move(300, 300, { steps: 3 })
+  await offer.getByRole('button').click()
+  await speechOf(page).waitFor()
   expect(browserErrors).toEqual([])
   await context.close()
 })

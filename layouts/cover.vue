@@ -8,25 +8,17 @@ import Logos from '../components/frame/Logos.vue'
 import Speakers from '../components/frame/Speakers.vue'
 import SiteLinks from '../components/site/SiteLinks.vue'
 import type { Verdict } from '../components/stage/renderer.ts'
-import { useIsPresenting } from '../composables/windows/useIsPresenting.ts'
 import { hrefOf } from '../composables/place.ts'
-import { isVisited, useRouter } from '../composables/replay/mode.ts'
+import { useHasAudience, useRouter } from '../composables/replay/mode.ts'
 import { isPortrait, replayLayout } from '../composables/replay/state.ts'
 import { useResumeLink } from '../composables/replay/useResumeLink.ts'
-import { useLive, useNav } from '../composables/slidev.ts'
-import { themeText } from '../composables/theme-config.ts'
+import { useLive } from '../composables/slidev.ts'
 
 defineOptions({ inheritAttrs: false })
 
-const nav = useNav()
 const resumeLink = useResumeLink()
 const live = useLive()
-const onStage = useIsPresenting()
-const hasSpeakers = themeText('speakers') !== ''
-const hasAudience = computed(
-  // A deck that names its speakers and runs on their machine may be projected from a plain window.
-  () => onStage.value || nav.isPresenter.value || nav.isEmbedded.value || (hasSpeakers && !isVisited()),
-)
+const hasAudience = useHasAudience()
 const alone = computed(() => live.value && !hasAudience.value)
 const verdict = ref<Verdict | null>(null)
 useFittedText(useTemplateRef('cover'), alone)

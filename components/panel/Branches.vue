@@ -4,13 +4,14 @@ import { plural } from '../../composables/plural.ts'
 import type { Branch } from '../../composables/run/playback.ts'
 import OutlinedButton from './OutlinedButton.vue'
 
-defineProps<{ branches: readonly Branch[]; currentBranch: string }>()
+defineProps<{ branches: readonly Branch[]; currentBranch: string; inLab?: boolean }>()
 const emit = defineEmits<{ show: [id: string]; undo: []; back: [] }>()
 </script>
 
 <template>
   <div class="branches">
-    <div role="radiogroup" aria-label="Suites">
+    <!-- In the lab, a visitor with a single branch has nothing to choose between. -->
+    <div v-if="!inLab || branches.length > 1 || currentBranch === ''" role="radiogroup" aria-label="Suites">
       <OutlinedButton role="radio" :aria-checked="currentBranch === ''" @click="emit('show', '')">
         Scénario
       </OutlinedButton>
@@ -26,7 +27,9 @@ const emit = defineEmits<{ show: [id: string]; undo: []; back: [] }>()
       </OutlinedButton>
     </div>
     <OutlinedButton v-if="currentBranch !== ''" @click="emit('undo')">Annuler</OutlinedButton>
-    <OutlinedButton class="back" @click="emit('back')">Revenir au scénario</OutlinedButton>
+    <OutlinedButton class="back" @click="emit('back')">{{
+      inLab ? 'Recommencer' : 'Revenir au scénario'
+    }}</OutlinedButton>
   </div>
 </template>
 

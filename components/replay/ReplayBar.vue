@@ -10,8 +10,14 @@ import ReplayIcon from './ReplayIcon.vue'
 import ReplayLinks from './ReplayLinks.vue'
 import type { Autoplay } from './useAutoplay.ts'
 import type { Position } from './usePosition.ts'
+import type { SpeechPages } from './useSpeechPages.ts'
 
-const { position, autoplay } = defineProps<{ position: Position; autoplay: Autoplay }>()
+const { position, autoplay, pages, awaitsBet } = defineProps<{
+  position: Position
+  autoplay: Autoplay
+  pages: SpeechPages
+  awaitsBet: boolean
+}>()
 const emit = defineEmits<{ open: [dialog: 'menu' | 'keys'] }>()
 const { next, prev, hasNext, hasPrev } = useNav()
 const preferences = usePreferences()
@@ -22,6 +28,8 @@ const playLabel = computed(() => {
   if (autoplay.isInterrupted) return 'Reprendre'
   return position.isAtEnd ? 'Revoir' : 'Lecture'
 })
+/** The bet is in view and unanswered: its answers are then the main buttons. */
+const skipsBet = computed(() => awaitsBet && !pages.hasMore)
 
 function cycleSpeed(): void {
   preferences.value.speed = SPEEDS[(SPEEDS.indexOf(replaySpeed.value) + 1) % SPEEDS.length]
@@ -64,11 +72,11 @@ function cycleSpeed(): void {
       <button
         type="button"
         class="replay-button next"
-        :class="{ primary: !autoplay.isInterrupted && !position.isAtEnd }"
-        :aria-disabled="!hasNext"
-        @click="next()"
+        :class="{ primary: !autoplay.isInterrupted && !skipsBet && (pages.hasMore || !position.isAtEnd) }"
+        :aria-disabled="!hasNext && !pages.hasMore"
+        @click="pages.hasMore ? pages.turn() : next()"
       >
-        Suivant<ReplayIcon name="next" />
+        {{ skipsBet ? 'Sans parier' : 'Suivant' }}<ReplayIcon name="next" />
       </button>
     </div>
   </div>

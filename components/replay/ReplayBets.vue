@@ -3,7 +3,7 @@
  * Lets a visitor who replays the talk answer the speakers' audience polls (bets): what the current run will do next, or
  * whether the control plane layout on the quorum board, such as "2/1", survives a site loss.
  */
-import { computed } from 'vue'
+import { computed, onUnmounted, watchEffect } from 'vue'
 import { proposedLayout } from '../../composables/board.ts'
 import { layoutBetName, layoutBetOf } from '../../composables/replay/layout-bet.ts'
 import { usePreferences } from '../../composables/replay/preferences.ts'
@@ -11,6 +11,7 @@ import { checkedLayout, currentBoard, currentRun as run, revealsLayout } from '.
 import BetBar from '../stage/BetBar.vue'
 import BetChoices from '../stage/BetChoices.vue'
 
+const emit = defineEmits<{ awaits: [awaits: boolean] }>()
 const preferences = usePreferences()
 /** '' when the slide has no board to bet on. */
 const layout = computed(() => (currentBoard.value ? proposedLayout(currentBoard.value.board.value).join('/') : ''))
@@ -20,6 +21,16 @@ const chosen = computed(() => preferences.value.bets[betName.value] ?? -1)
 const settledBets = computed(() =>
   Object.keys(preferences.value.bets).filter(name => revealsLayout.value?.(layoutBetOf(name).layout)),
 )
+
+const awaitsAnswer = computed(() => {
+  if (!run.value?.live.value) return layout.value !== '' && chosen.value < 0
+  const { step, playback } = run.value
+  return (
+    run.value.isPausedAtCue(step.value) && !!run.value.betAt(step.value + 1) && playback.value?.viewOptions.bet === -1
+  )
+})
+watchEffect(() => emit('awaits', awaitsAnswer.value))
+onUnmounted(() => emit('awaits', false))
 
 function resultOf(name: string): string {
   const { rightAnswers, explanation } = layoutBetOf(name)
@@ -36,7 +47,7 @@ function check(): void {
 </script>
 
 <template>
-  <div class="replay-card">
+  <div class="replay-card" :class="{ awaits: awaitsAnswer }">
     <BetBar
       v-if="run?.live.value && run.playback.value"
       :controller="run"
@@ -80,6 +91,32 @@ function check(): void {
   min-width: 44px;
   min-height: 44px;
   font-size: inherit;
+}
+.awaits {
+  border: 2px solid var(--ink);
+  background: var(--mark);
+}
+.awaits :deep(.bet button) {
+  flex: auto;
+  font-weight: 700;
+}
+/* Beside a large slide, a small card goes unnoticed. */
+@media (--large) {
+  .replay-card {
+    font-size: clamp(17px, 1.35vw, 26px);
+  }
+  .awaits {
+    padding: 14px 14px 16px;
+    font-size: clamp(20px, 1.7vw, 32px);
+    line-height: 1.2;
+  }
+  .awaits :deep(.bet) {
+    gap: 10px;
+  }
+  .awaits :deep(.bet button) {
+    flex-basis: 180px;
+    min-height: 52px;
+  }
 }
 p + p {
   margin-top: 8px;

@@ -15,7 +15,9 @@ import ReplayMenu from './ReplayMenu.vue'
 import ReplaySpeech from './ReplaySpeech.vue'
 import { canReflow } from './reflow.ts'
 import { useAutoplay } from './useAutoplay.ts'
+import { useFittedDrawings } from './useFittedDrawings.ts'
 import { usePosition } from './usePosition.ts'
+import { useSpeechPages } from './useSpeechPages.ts'
 import { BREAKPOINTS } from '../../composables/breakpoints.ts'
 import { hasModifier, isField } from '../../composables/focus.ts'
 
@@ -23,6 +25,9 @@ const { currentFrontmatter, currentLayout } = useNav()
 const preferences = usePreferences()
 const position = usePosition()
 const autoplay = useAutoplay(position)
+const pages = useSpeechPages(position, autoplay)
+const awaitsBet = shallowRef(false)
+useFittedDrawings(position)
 
 const isPortraitScreen = useMediaQuery(BREAKPOINTS.portrait)
 const { dataset } = document.documentElement
@@ -63,8 +68,11 @@ onKeyStroke(event => {
         :position="position"
         :autoplay="autoplay"
         :is-small="isPortraitScreen && replayLayout === 'scaled'"
+        :has-more="pages.hasMore"
+        @box="pages.box = $event"
+        @awaits-bet="awaitsBet = $event"
       />
-      <ReplayBar :position="position" :autoplay="autoplay" @open="dialog = $event" />
+      <ReplayBar v-bind="{ position, autoplay, pages, awaitsBet }" @open="dialog = $event" />
       <ReplayDialog
         v-if="dialog"
         :title="dialog === 'menu' ? 'Sommaire et réglages' : 'Touches'"

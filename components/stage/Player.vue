@@ -43,6 +43,7 @@ const {
   cue: number
   live: boolean
   portrait?: boolean
+  narrow?: boolean
   panel?: string
   /** Keeps room for a strip that only some clicks show. */
   reservesStrip?: boolean
@@ -107,7 +108,10 @@ defineExpose({ openCommandList: interaction.openCommandList })
       :next="interaction.outlook"
       :mobile="isPhone"
     />
-    <div class="stage-row" :class="{ alone: !hasSidePanel }">
+    <div
+      class="stage-row"
+      :class="{ 'alone': !hasSidePanel, 'with-legend': shownPanel === LEGEND.id && viewOptions.subject === null }"
+    >
       <div class="stage-scene">
         <component
           :is="renderer.scene"
@@ -118,6 +122,7 @@ defineExpose({ openCommandList: interaction.openCommandList })
           :messages="viewOptions.messages"
           :detail="showsDetail"
           :portrait="portrait"
+          :narrow="narrow"
           @open="interaction.openMenu"
         />
         <ActionMenu
@@ -175,7 +180,14 @@ defineExpose({ openCommandList: interaction.openCommandList })
         <SlideCaption :text="spokenCaption" :cues="controller.hasBranches.value ? [] : controller.captions.value" />
       </slot>
       <slot v-if="!hasSidePanel" name="beside" />
-      <PlayerChoices v-if="live" :controller="controller" :cue="cue" :bet-only="isPhone" @revert="emit('revert')" />
+      <PlayerChoices
+        v-if="live"
+        :controller="controller"
+        :cue="cue"
+        :bet-only="isPhone"
+        :in-lab="isLab"
+        @revert="emit('revert')"
+      />
     </div>
     <Narration
       :enabled="live"
@@ -218,6 +230,7 @@ defineExpose({ openCommandList: interaction.openCommandList })
           v-if="isPhone"
           :controller="controller"
           :cue="cue"
+          in-lab
           @bet="isMoreOpen = false"
           @revert="((isMoreOpen = false), emit('revert'))"
         />

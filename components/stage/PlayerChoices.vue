@@ -8,7 +8,7 @@ import type { PlaybackController } from '../../composables/run/usePlaybackContro
 import Branches from '../panel/Branches.vue'
 import BetBar from './BetBar.vue'
 
-defineProps<{ controller: PlaybackController<unknown>; cue: number; betOnly?: boolean }>()
+defineProps<{ controller: PlaybackController<unknown>; cue: number; betOnly?: boolean; inLab?: boolean }>()
 const emit = defineEmits<{ revert: []; bet: [] }>()
 </script>
 
@@ -17,6 +17,7 @@ const emit = defineEmits<{ revert: []; bet: [] }>()
     v-if="controller.hasBranches.value && !betOnly"
     :branches="controller.playback.value!.branches"
     :current-branch="controller.branch.value"
+    :in-lab="inLab"
     @show="controller.showBranch"
     @undo="controller.undo"
     @back="emit('revert')"

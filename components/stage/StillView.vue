@@ -42,7 +42,7 @@ const hasPanel = computed(() => panel !== 'none' && !strip.value)
       :interactive="false"
       :focus="focus"
       messages="all"
-      :portrait="watched && isPortrait"
+      :narrow="watched && isPortrait"
     />
     <SidePanel
       v-if="hasPanel"

@@ -6,6 +6,7 @@ import { computed, shallowRef, watch, type Ref } from 'vue'
 import type { AppContext } from '@slidev/types'
 import { BREAKPOINTS } from '../breakpoints.ts'
 import { useNav } from '../slidev.ts'
+import { themeText } from '../theme-config.ts'
 import { useIsPresenting } from '../windows/useIsPresenting.ts'
 import { useSession } from '../windows/session.ts'
 
@@ -30,8 +31,17 @@ function isPublished({ protocol, hostname }: Location): boolean {
 }
 
 /** Whether this window is a visitor's: the deck is published, or the URL opens or closes the player. */
-export function isVisited(): boolean {
+function isVisited(): boolean {
   return isPublished(location) || router.currentRoute.value.query.replay !== undefined
+}
+
+/** Whether an audience may be watching this window, which then shows nothing meant for a lone visitor. */
+export function useHasAudience(): Readonly<Ref<boolean>> {
+  const { isEmbedded, isPresenter } = useNav()
+  const onStage = useIsPresenting()
+  // A deck that names its speakers and runs on their machine may be projected from a plain window.
+  const hasSpeakers = themeText('speakers') !== ''
+  return computed(() => onStage.value || isPresenter.value || isEmbedded.value || (hasSpeakers && !isVisited()))
 }
 
 export function useShowsPlayer(): Readonly<Ref<boolean>> {

@@ -1,0 +1,46 @@
+<script setup lang="ts">
+/**
+ * Offers the replay player to a visitor who has reached the bare slides. Like Slidev's controls, it appears only when
+ * the pointer moves, and never before an audience.
+ */
+import { requestReplay, useHasAudience } from '../../composables/replay/mode.ts'
+import { useNav } from '../../composables/slidev.ts'
+
+const { currentLayout, isPlaying } = useNav()
+const hasAudience = useHasAudience()
+</script>
+
+<template>
+  <!-- The cover has its own button. -->
+  <Teleport v-if="isPlaying && !hasAudience && currentLayout !== 'cover'" to="body">
+    <aside class="replay-offer" aria-label="Conférence en ligne">
+      <button type="button" @pointerdown.prevent @click="requestReplay(true)">Suivre avec le texte des orateurs</button>
+    </aside>
+  </Teleport>
+</template>
+
+<style scoped>
+.replay-offer {
+  position: fixed;
+  z-index: 20;
+  top: 0;
+  left: 50%;
+  translate: -50%;
+}
+:root:not(.pointer-active) .replay-offer:not(:focus-within) {
+  display: none;
+}
+button {
+  min-height: 44px;
+  padding: 0 16px;
+  border-radius: 0 0 10px 10px;
+  background: var(--ink);
+  color: var(--surface);
+  font: 600 17px var(--font-text);
+  white-space: nowrap;
+}
+button:hover,
+button:focus-visible {
+  outline: 3px solid var(--accent);
+}
+</style>
