@@ -13,6 +13,7 @@ afterAll(() => deck?.close())
 it.each([
   ['touch', { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true }],
   ['keyboard', { viewport: { width: 1366, height: 768 } }],
+  ['keyboard, zoomed to 200 %', { viewport: { width: 720, height: 400 } }],
 ])('wins the first challenge by %s, and goes on to the next', async (input, options) => {
   const { context, browserErrors } = await deck.open(options)
   await context.addInitScript({ content: AXE_SOURCE })
@@ -23,6 +24,21 @@ it.each([
   const card = page.getByRole('region', { name: 'Défi' })
 
   await page.goto(`${deck.url}labo#defis`)
+  const scene = page.locator('.stage-scene svg.scene')
+  async function expectWholeScene(): Promise<void> {
+    const { y, height } = (await scene.boundingBox())!
+    expect(height).toBeGreaterThan(250)
+    expect([y >= 0, y + height <= options.viewport.height]).toEqual([true, true])
+  }
+  await expectWholeScene()
+  await activate(card.getByRole('button', { name: 'Arrêter m5' }))
+  await activate(card.getByRole('button', { name: 'Arrêter m1' }))
+  await card.getByText('Perdu.').waitFor()
+  await scene.getByText('on peut écrire').waitFor()
+  const waysBack = page.getByRole('button', { name: /Recommencer|Rejouer|Revenir/ })
+  expect(await waysBack.count()).toBe(1)
+  await activate(waysBack)
+
   await activateByRole('button', 'Indice')
   await activateByRole('button', /^Site A/)
   await activateByRole('menuitem', 'Perdre le site A')
@@ -32,8 +48,7 @@ it.each([
   await activateByRole('button', 'Avancer')
   await card.getByText(/Gagné en 2/).waitFor()
   expect(await audit(page)).toEqual([])
-  const control = (await page.getByRole('button', { name: 'Plus de commandes' }).boundingBox())!
-  expect(control.y + control.height).toBeLessThanOrEqual(options.viewport.height)
+  await expectWholeScene()
 
   await page.reload()
   await activateByRole('link', 'Défi suivant')

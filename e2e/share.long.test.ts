@@ -194,13 +194,12 @@ it('the dialog traps and restores focus, and fits a phone', async () => {
   const { context, browserErrors } = await deck.open()
   const page = await context.newPage()
   await page.goto(`${deck.url}labo`)
-  const more = page.getByRole('button', { name: 'Plus de commandes' })
   const dialog = page.locator('dialog.share')
   const focusLocation = () =>
     page.evaluate(() =>
       document.activeElement?.closest('dialog.share')
         ? 'inside'
-        : (document.activeElement?.getAttribute('aria-label') ?? 'nowhere'),
+        : (document.activeElement?.closest('button')?.textContent.trim() ?? 'nowhere'),
     )
   const closeActions = [
     () => page.keyboard.press('Escape'),
@@ -208,15 +207,13 @@ it('the dialog traps and restores focus, and fits a phone', async () => {
     () => page.mouse.click(4, 4),
   ]
   for (const close of closeActions) {
-    await more.press('Enter')
     await page.getByRole('button', { name: 'Partager…' }).press('Enter')
     await dialog.waitFor()
     expect(await focusLocation()).toBe('inside')
     await close()
     await dialog.waitFor({ state: 'detached' })
-    expect(await focusLocation()).toBe('Plus de commandes')
+    expect(await focusLocation()).toBe('Partager…')
   }
-  await more.press('Enter')
   await page.getByRole('button', { name: 'Partager…' }).press('Enter')
   await page.setViewportSize({ width: 360, height: 640 })
   const controls = await dialog.locator('button, input').count()

@@ -23,6 +23,10 @@ const wonIds = useWonChallenges()
 </template>
 
 <style scoped>
+nav > a {
+  padding-inline: 8px;
+  font-size: 15px;
+}
 @media (--narrow) {
   strong {
     flex-basis: 100%;

@@ -359,8 +359,6 @@ describe('playback controls', () => {
 
   it('share a link to the displayed run', async () => {
     await open(encodeLink(withUserAction))
-    await button('Plus de commandes').trigger('click')
-    await settle()
     await button('Partager…').trigger('click')
     await settle()
     await vi.waitFor(() => expect(page.find('#share-link').exists()).toBe(true))
@@ -533,4 +531,33 @@ it.each([
     await settle()
   }
   expect(page.get('.challenge').classes()).toContain('won')
+})
+
+it('draws both leaders of the challenge with a crown, although one is frozen', async () => {
+  await open('defi-leaders')
+  const leader = page.get('.member.leader .name').text()
+  for (const label of [`Figer ${leader}`, 'Avancer']) {
+    await button(label).trigger('click')
+    await settle()
+  }
+  expect(page.findAll('.stage-scene .crown')).toHaveLength(2)
+})
+
+it('the Kafka challenge loses the confirmed orders that it said were on A alone, and draws them', async () => {
+  await open('defi-kafka')
+  async function play(...labels: string[]): Promise<number[]> {
+    for (const label of labels) {
+      await page
+        .findAll('.challenge button')
+        .find(each => each.text().startsWith(label))!
+        .trigger('click')
+      await settle()
+    }
+    return page.get('.stage-scene .outcome').text().match(/\d+/g)!.map(Number)
+  }
+  const [confirmed, onlyOnA] = await play('Saturer', 'Attendre')
+  expect(onlyOnA).toBeLessThan(confirmed)
+  const [, lost] = await play('Perdre le site A', 'Attendre', 'Attendre', 'Attendre', 'Forcer', 'Avancer')
+  expect(lost).toBe(onlyOnA)
+  expect(page.find('.lost-record').exists()).toBe(true)
 })

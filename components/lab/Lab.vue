@@ -25,6 +25,7 @@ import LabCues from './LabCues.vue'
 import LabGallery from './LabGallery.vue'
 import LabHead from './LabHead.vue'
 import './lab.css'
+import './challenge.css'
 import { BREAKPOINTS } from '../../composables/breakpoints.ts'
 import { hasModifier, onSlashKey } from '../../composables/focus.ts'
 
@@ -45,6 +46,9 @@ const hint = computed(() => `${isTouchScreen.value ? 'Touchez' : 'Cliquez sur'} 
 /** Null for other scenarios and while loading. */
 const customCluster = computed(() => (lab.ready.value || error.value ? customClusterOf(source.value.scenario) : null))
 const challenge = computed(() => challengeOf(source.value))
+const listsChallenges = computed(() => customCluster.value !== null || challenge.value !== undefined)
+const isLarge = useMediaQuery(BREAKPOINTS.large)
+const hasRoomAbove = computed(() => isLarge.value && !isMobile.value)
 const caption = computed(() => {
   // After a user action, the scripted captions no longer apply.
   if (lab.branch.value) return ''
@@ -143,6 +147,7 @@ function toggleComparison(): void {
       </button>
     </p>
     <main class="run" :data-digest="digest" :data-at="frame?.at">
+      <ChallengeList v-if="listsChallenges && hasRoomAbove" :current="source.scenario.id" />
       <div class="lab-stage">
         <LabChallenge v-if="challenge" :key="challenge.scenario.id" v-bind="{ challenge, lab, renderer }" />
         <p v-if="error" class="error" role="alert">{{ error }}</p>
@@ -161,8 +166,9 @@ function toggleComparison(): void {
           :cue="cue"
           :cue-count="captions.length"
           :live="live"
-          :portrait="isMobile && isUpright"
-          :panel="isMobile ? 'none' : 'legend'"
+          :portrait="isMobile && isUpright && !challenge"
+          :narrow="isNarrow && isUpright && !!challenge"
+          :panel="isMobile || challenge ? 'none' : 'legend'"
           @revert="lab.revert"
           @share="isSharing = true"
           @go-to-cue="lab.goToCue"
@@ -185,6 +191,7 @@ function toggleComparison(): void {
         >
           Comparer avec une variante
         </button>
+        <button v-if="!isMobile && frame && renderer" type="button" @click="isSharing = true">Partager…</button>
       </div>
       <template v-if="frame && renderer">
         <LabComparison
@@ -209,7 +216,7 @@ function toggleComparison(): void {
           @close="isSharing = false"
         />
       </template>
-      <ChallengeList v-if="customCluster || challenge" :current="source.scenario.id" />
+      <ChallengeList v-if="listsChallenges && !hasRoomAbove" :current="source.scenario.id" />
       <CustomClusterForm v-if="customCluster" :cluster="customCluster" @build="build" />
       <LabAdvanced v-if="!challenge" :lab="lab" :renderer="renderer" />
       <a v-if="customCluster" class="to-audit" :href="hrefOf('/chez-vous')">Rejouer la panne sur votre cluster</a>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Shows the goal, hint, move count and result of a challenge, a puzzle solved by acting on a simulated cluster. */
-import { computed, ref, watch, watchEffect } from 'vue'
+import { computed, ref, useTemplateRef, watch, watchEffect } from 'vue'
 import { findSlide } from '../../composables/aliases.ts'
 import { challenges, createJudge, forecastWin } from '../../composables/lab/challenges.ts'
 import type { Lab } from '../../composables/lab/useLab.ts'
@@ -48,56 +48,77 @@ watchEffect(() => {
 const isShown = computed(() => currentRun.value !== null && lab.live.value)
 watch(isShown, shown => shown && challenge.panel && lab.setViewOptions({ panel: challenge.panel }), { immediate: true })
 
+// The winning state may be brief, so the picture stops on it. A paused run stays where the visitor has put it.
+watch(
+  () => result.value.wonAt,
+  wonAt => wonAt !== undefined && lab.playing.value && lab.seek(wonAt),
+)
+// The election that follows a vain last move would look like a win, so the picture skips it.
+watch(
+  () => result.value.recoveredAt,
+  recoveredAt => recoveredAt !== undefined && recoveredAt > playhead.value && lab.seek(recoveredAt),
+)
+// On a phone the last move may be played below the card.
+const card = useTemplateRef('card')
+watch([() => result.value.status, isWinning], () => card.value?.scrollIntoView?.({ block: 'nearest' }), {
+  flush: 'post',
+})
+
 const restart = () => lab.open(startOf(challenge.scenario))
 </script>
 
 <template>
   <section class="challenge" :class="isWinning ? 'winning' : result.status" aria-label="Défi">
-    <p role="status">
-      <template v-if="result.status === 'won'"
-        ><strong>Gagné en {{ moves }} !</strong> {{ challenge.explanation }}</template
-      >
-      <template v-else-if="result.status === 'lost'"><strong>Perdu.</strong> {{ result.reason }}</template>
-      <strong v-else-if="isWinning">{{ challenge.progressText ?? 'C’est le bon coup.' }}</strong>
-      <template v-else
-        ><strong>Défi {{ index + 1 }}/{{ challenges.length }}.</strong> {{ challenge.goal }}
-        <em>{{ result.reason }}</em></template
-      >
-    </p>
-    <div class="lab-buttons">
-      <template v-if="result.status === 'won'">
-        <a class="primary" :href="hrefOfLab(nextChallengeId)">{{
-          nextChallengeId ? 'Défi suivant' : 'Retour au labo'
-        }}</a>
-        <a v-if="hasSlide" :href="hrefOf(`/${challenge.slide}`)">Voir la diapositive</a>
-      </template>
-      <template v-else-if="isWinning">
-        <span role="timer">Gagné dans {{ briefText(Math.max(winTime! - playhead, 100_000)) }}</span>
-        <button type="button" class="primary" @click="lab.seek(winTime!)">Avancer</button>
-      </template>
-      <template v-else>
-        <span>{{ moves }}</span>
-        <button type="button" :aria-expanded="showsHint" @click="showsHint = !showsHint">Indice</button>
-        <button
-          v-if="result.status === 'playing' && result.moves > 0 && !challenge.placement"
-          type="button"
-          @click="lab.seek(playhead + challenge.effectDelay)"
+    <div ref="card" class="challenge-card">
+      <p role="status">
+        <template v-if="result.status === 'won'"
+          ><strong>Gagné en {{ moves }} !</strong> {{ challenge.explanation }}</template
         >
-          Attendre {{ tickText(challenge.effectDelay) }}
+        <template v-else-if="result.status === 'lost'"><strong>Perdu.</strong> {{ result.reason }}</template>
+        <strong v-else-if="isWinning">{{ challenge.progressText ?? 'C’est le bon coup.' }}</strong>
+        <template v-else
+          ><strong>Défi {{ index + 1 }}/{{ challenges.length }}.</strong> {{ challenge.goal }}
+          <em>{{ result.reason }}</em></template
+        >
+      </p>
+      <div class="lab-buttons">
+        <template v-if="result.status === 'won'">
+          <a class="primary" :href="hrefOfLab(nextChallengeId)">{{
+            nextChallengeId ? 'Défi suivant' : 'Retour au labo'
+          }}</a>
+          <a v-if="hasSlide" :href="hrefOf(`/${challenge.slide}?replay=1`)">Explication</a>
+        </template>
+        <template v-else-if="isWinning">
+          <span role="timer">Gagné dans {{ briefText(Math.max(winTime! - playhead, 100_000)) }}</span>
+          <button type="button" class="primary" @click="lab.seek(winTime!)">Avancer</button>
+        </template>
+        <template v-else>
+          <span class="moves">{{ moves }}</span>
+          <button type="button" :aria-expanded="showsHint" @click="showsHint = !showsHint">Indice</button>
+          <button
+            v-if="result.status === 'playing' && result.moves > 0 && !challenge.placement"
+            type="button"
+            @click="lab.seek(playhead + challenge.effectDelay)"
+          >
+            Attendre {{ tickText(challenge.effectDelay) }}
+          </button>
+        </template>
+        <button v-if="result.moves > 0" type="button" :class="{ primary: result.status === 'lost' }" @click="restart">
+          Recommencer
         </button>
-      </template>
-      <button v-if="result.moves > 0" type="button" @click="restart">Rejouer</button>
-      <a v-else-if="nextChallengeId" :href="hrefOfLab(nextChallengeId)">Passer</a>
+        <a v-else-if="nextChallengeId" :href="hrefOfLab(nextChallengeId)">Passer</a>
+      </div>
+      <p v-if="showsHint && result.status !== 'won'" class="hint">{{ challenge.hint }}</p>
     </div>
-    <p v-if="showsHint && result.status !== 'won'" class="hint">{{ challenge.hint }}</p>
     <ChallengeActions
       v-if="challenge.offers && result.status === 'playing' && !isWinning && renderer && lab.frame.value"
-      class="actions"
+      class="challenge-moves"
       v-bind="{ renderer, view: lab.frame.value.view, offers: challenge.offers }"
       @act="lab.act($event)"
     />
     <MemberPlacement
       v-if="challenge.placement"
+      class="challenge-moves"
       :scenario="lab.source.value.scenario"
       @place="lab.open({ ...lab.source.value, scenario: $event })"
     />
@@ -105,7 +126,11 @@ const restart = () => lab.open(startOf(challenge.scenario))
 </template>
 
 <style scoped>
+/* `challenge.css` places the scene between the card and the moves. */
 .challenge {
+  display: contents;
+}
+.challenge-card {
   display: flex;
   flex-wrap: wrap;
   align-items: center;
@@ -125,30 +150,31 @@ em {
   font-style: normal;
   font-weight: 600;
 }
-.hint,
-.actions {
+.hint {
   flex-basis: 100%;
 }
 [role='timer'] {
   font-weight: 700;
   font-variant-numeric: tabular-nums;
 }
-.winning,
-.won {
+:is(.winning, .won) > .challenge-card {
   border-color: var(--good);
   background: var(--good-tint);
 }
-.lost {
+.lost > .challenge-card {
   border-color: var(--bad-text);
   background: var(--bad-tint);
 }
-.mobile .challenge {
-  padding: 6px 8px;
-}
-.mobile .actions :deep(button) {
-  font-size: 15px;
-}
-.mobile p {
-  font-size: 16px;
+@media (--narrow), (--phone-height) {
+  .challenge-card {
+    gap: 4px 8px;
+    padding: 4px 8px;
+  }
+  p {
+    font-size: 16px;
+  }
+  .challenge :deep(.lab-buttons > *) {
+    font-size: 15px;
+  }
 }
 </style>

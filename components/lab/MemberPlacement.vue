@@ -31,9 +31,6 @@ function move(name: string, event: Event): void {
 </template>
 
 <style scoped>
-.placement {
-  flex-basis: 100%;
-}
 /* Five selectors fit on one line of a phone. */
 .lab.mobile .placement > select {
   flex: 1;

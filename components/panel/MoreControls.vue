@@ -15,6 +15,8 @@ defineProps<{
   /** Cluster-wide outcomes the user can request, such as a split vote. */
   goalItems: readonly MenuItem[]
   filterable: boolean
+  /** False where the page has its own button. */
+  offersSharing: boolean
 }>()
 const emit = defineEmits<{
   speed: [speed: Speed]
@@ -88,11 +90,11 @@ const MESSAGES = [
       </OutlinedButton>
     </div>
     <div>
+      <OutlinedButton v-if="offersSharing" @click="emit('share')">Partager…</OutlinedButton>
       <OutlinedButton @click="emit('list')">Toutes les actions <kbd>/</kbd></OutlinedButton>
       <OutlinedButton v-for="goal in goalItems" :key="goal.label" @click="emit('choose', goal)">
         {{ goal.label }}
       </OutlinedButton>
-      <OutlinedButton @click="emit('share')">Partager…</OutlinedButton>
       <slot />
       <OutlinedButton :aria-expanded="modelLimitsOpen" @click="modelLimitsOpen = !modelLimitsOpen">
         Limites de la simulation

@@ -116,6 +116,7 @@ onClickOutside(
         :panels="[layout === 'slide' ? NO_PANEL : LEGEND, JOURNAL, ...renderer.panels]"
         :goal-items="renderer.goalItems ?? []"
         :filterable="renderer.hasProtocol ?? false"
+        :offers-sharing="layout !== 'page'"
         @speed="controller.setSpeed"
         @messages="controller.setViewOptions({ messages: $event })"
         @close="isMoreOpen = false"

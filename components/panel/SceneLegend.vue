@@ -77,6 +77,8 @@ li {
   align-items: center;
   gap: 10px;
   margin-top: 6px;
+  font-size: 15px;
+  line-height: 1.2;
 }
 svg {
   flex: none;

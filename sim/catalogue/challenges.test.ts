@@ -60,7 +60,8 @@ const follower = leader === 'm3' ? 'm2' : 'm3'
 it.each<[challenge: string, label: string, status: string, moves: Move[]]>([
   ['ecritures', 'a site and a member', 'won', [lose('A'), crash('m5')]],
   ['ecritures', 'a site and a link', 'won', [lose('C'), { type: 'cut', from: 'A', to: 'B' }]],
-  ['ecritures', 'two members', 'playing', [crash('m1'), crash('m3')]],
+  ['ecritures', 'two members', 'lost', [crash('m1'), crash('m3')]],
+  ['ecritures', 'a third move while waiting to win', 'lost', [lose('A'), crash('m5'), 1, crash('m3')]],
   ['ecritures', 'three members', 'lost', [crash('m1'), crash('m2'), crash('m3')]],
   ['leaders', 'isolating the leader', 'won', [{ type: 'isolate', member: leader }]],
   ['leaders', 'pausing the leader', 'won', [{ type: 'pause', member: leader }]],
@@ -104,6 +105,12 @@ it('no single failure stops writes, so two is the minimum', async () => {
     // `more` marks the secondary items of the context menu.
     if ('action' in item && !item.more && !('oneWay' in item.action))
       expect((await play('ecritures', [item.action])).status, item.label).toBe('playing')
+})
+
+it('loses at the last allowed move, if waiting cannot win', async () => {
+  const { judge, start } = await play('ecritures', [crash('m5'), 1, crash('m1')])
+  const lastMoveAt = start + 1_000_000
+  expect([judge(lastMoveAt - 1).status, judge(lastMoveAt).status]).toEqual(['playing', 'lost'])
 })
 
 it('keeps a win after further moves, but not after rewinding', async () => {

@@ -26,7 +26,7 @@ const stopWrites: Challenge = {
   effectDelay: 10 * SECOND,
   offers: ({ type }) => isOneOf(type, ['lose-site', 'crash']),
   progressText: 'Plus aucune écriture ne passe.',
-  maxMoves: 2,
+  moveLimit: { count: 2, text: 'Ces deux pannes laissent une majorité, qui peut écrire.' },
   rule: {
     allows: type => !isOneOf(type, ['etcdctl', 'ask', 'stop-client']),
     text: 'Seules comptent les pannes de membres, de sites et de liens.',
@@ -74,7 +74,8 @@ const recoverStatefulSet: Challenge = {
   offers: ({ type }) => isOneOf(type, ['force-delete', 'out-of-service', 'delete-node']),
   progressText: 'base-0 va repartir sur B.',
   rule: { allows: type => !isOneOf(type, ['restore-site', 'restore-host']), text: 'Ce qui est perdu ne revient pas.' },
-  isMet: ({ pods }: PlatformView) => pods.some(pod => pod.name === 'base-0' && pod.alive),
+  isMet: ({ pods, service }: PlatformView) =>
+    pods.some(pod => pod.name === 'base-0' && pod.alive) && service?.failed === 0,
 }
 
 const loseMessage: Challenge = {

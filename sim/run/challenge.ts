@@ -23,7 +23,8 @@ export interface Challenge {
   readonly offers?: (action: TimedAction['action']) => boolean
   /** Shown between the winning move and the win. */
   readonly progressText?: string
-  readonly maxMoves?: number
+  /** The last allowed move loses, with `text` as the reason, unless waiting is then enough to win. */
+  readonly moveLimit?: { readonly count: number; readonly text: string }
   /** A move whose action type is not allowed loses, with `text` as the reason. */
   readonly rule?: { readonly allows: (type: string) => boolean; readonly text: string }
   /** The player assigns members to sites, and the condition must hold after the loss of each site. */
@@ -36,7 +37,15 @@ export interface ChallengeResult {
   readonly status: 'playing' | 'won' | 'lost'
   readonly moves: number
   readonly wonAt?: Micros
+  /** For a last move that was not enough: when the cluster has visibly got over it. */
+  readonly recoveredAt?: Micros
   readonly reason?: string
+}
+
+interface Loss {
+  readonly at: Micros
+  readonly reason: string
+  readonly recoveredAt?: Micros
 }
 
 export interface Placement {
@@ -46,6 +55,8 @@ export interface Placement {
 
 /** The condition is checked at this interval, and at every narrated event so that a brief state is not missed. */
 const CHECK_INTERVAL: Micros = 1_000_000
+/** How many times its `effectDelay` the last allowed move is given to win. */
+const PATIENCE = 3
 
 /** Returns a function that gives the run's result at an instant. Later moves do not cancel a win. */
 export function createJudge(challenge: Challenge, run: Run): (at: Micros) => ChallengeResult {
@@ -53,21 +64,14 @@ export function createJudge(challenge: Challenge, run: Run): (at: Micros) => Cha
     const result = evaluatePlacement(challenge, run.world, run.scenario)
     return () => result
   }
-  const illegalMove = firstIllegalMove(challenge, run)
+  const loss = vainLastMove(challenge, run) ?? firstIllegalMove(challenge, run)
   const movesUntil = (at: Micros) => run.log.filter(move => move.at <= at).length
-  // Nothing counts as a win before the player's first move.
-  let checkedUntil = (run.log[0]?.at ?? Infinity) - 1
-  let wonAt = Infinity
+  const winBy = createWinSearch(challenge, run)
   return at => {
-    const until = Math.min(at, (illegalMove?.at ?? Infinity) - 1)
-    if (wonAt === Infinity && until > checkedUntil) {
-      const isMetAt = (instant: Micros) => challenge.isMet(frameAt<never>(run, instant).view, instant)
-      wonAt = instantsToCheck(run, checkedUntil, until).find(isMetAt) ?? Infinity
-      checkedUntil = until
-    }
-    if (wonAt <= at) return { status: 'won', moves: movesUntil(wonAt), wonAt }
-    if (illegalMove && illegalMove.at <= at)
-      return { status: 'lost', moves: movesUntil(at), reason: illegalMove.reason }
+    const wonAt = winBy(Math.min(at, (loss?.at ?? Infinity) - 1))
+    if (wonAt !== undefined) return { status: 'won', moves: movesUntil(wonAt), wonAt }
+    if (loss && loss.at <= at)
+      return { status: 'lost', moves: movesUntil(at), reason: loss.reason, recoveredAt: loss.recoveredAt }
     return { status: 'playing', moves: movesUntil(at) }
   }
 }
@@ -84,13 +88,39 @@ export function withPlacement(scenario: Scenario, sites: readonly string[]): Sce
   return { ...scenario, description: { ...description, members } }
 }
 
-function firstIllegalMove({ rule, maxMoves = Infinity }: Challenge, run: Run): { at: Micros; reason: string } | null {
+/** Returns a function that gives the first instant, up to `until`, at which the condition holds. */
+function createWinSearch(challenge: Challenge, run: Run): (until: Micros) => Micros | undefined {
+  // Nothing counts as a win before the player's first move.
+  let checkedUntil = (run.log[0]?.at ?? Infinity) - 1
+  let wonAt: Micros | undefined
+  return until => {
+    if (wonAt === undefined && until > checkedUntil) {
+      wonAt = instantsToCheck(run, checkedUntil, until).find(at => challenge.isMet(frameAt<never>(run, at).view, at))
+      checkedUntil = until
+    }
+    return wonAt !== undefined && wonAt <= until ? wonAt : undefined
+  }
+}
+
+/** The last allowed move, if the moves up to it are legal and waiting does not win. It simulates a copy. */
+function vainLastMove(challenge: Challenge, { world, scenario, log }: Run): Loss | null {
+  const { moveLimit, effectDelay } = challenge
+  if (!moveLimit || log.length < moveLimit.count) return null
+  const run = openRun(world, scenario, log.slice(0, moveLimit.count))
+  if (firstIllegalMove(challenge, run)) return null
+  const { at } = run.log.at(-1)!
+  return createWinSearch(challenge, run)(at + PATIENCE * effectDelay) === undefined
+    ? { at, reason: moveLimit.text, recoveredAt: at + effectDelay }
+    : null
+}
+
+function firstIllegalMove({ rule, moveLimit }: Challenge, run: Run): Loss | null {
   const start = cueInstant(openRun(run.world, run.scenario), 0)
   for (const [i, { at, action }] of run.log.entries()) {
     // An earlier action would cancel the steps that set up the problem.
     if (at < start) return { at, reason: 'Ce coup précède le début du défi.' }
     if (rule && !rule.allows(action.type)) return { at, reason: rule.text }
-    if (i >= maxMoves) return { at, reason: `${maxMoves} coups suffisent.` }
+    if (i === moveLimit?.count) return { at, reason: `${moveLimit.count} coups suffisent.` }
   }
   return null
 }

@@ -84,12 +84,14 @@ const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value 
         :stroke-dasharray="`${100 * timer} 100`"
       />
       <g
-        v-if="status.isIsolatedLeader"
+        v-if="status.isIsolatedLeader || status.isFrozenLeader"
         :transform="`translate(0 ${-radius - (highlight ? 32 : 24)}) scale(${radius / 48})`"
       >
         <KitIcon class="crown" name="crown" :size="50" tone="quiet" />
-        <path d="M-28 16L28 -16" stroke="var(--surface)" stroke-width="9" />
-        <path d="M-28 16L28 -16" stroke="var(--bad)" stroke-width="5" stroke-linecap="round" />
+        <template v-if="status.isIsolatedLeader">
+          <path d="M-28 16L28 -16" stroke="var(--surface)" stroke-width="9" />
+          <path d="M-28 16L28 -16" stroke="var(--bad)" stroke-width="5" stroke-linecap="round" />
+        </template>
       </g>
       <g v-if="status.label.icon" :transform="`translate(${radius * 1.1} ${-radius * 0.6})`">
         <circle :r="radius * 0.56" :fill="fillOf(status.label.tone)" stroke="var(--surface)" stroke-width="3" />

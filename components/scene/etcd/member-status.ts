@@ -26,6 +26,8 @@ export interface MemberStatus {
   readonly isLearner: boolean
   /** It believes that it leads, but cannot reach a quorum. */
   readonly isIsolatedLeader: boolean
+  /** It was frozen while it led, and will believe that it still does when it wakes. */
+  readonly isFrozenLeader: boolean
   readonly isWiped: boolean
   /** For a candidate: elections since the last leader that it knew. Otherwise 0. */
   readonly electionCount: number
@@ -61,6 +63,7 @@ export function memberStatuses(view: EtcdView, at: number, focus?: readonly stri
       label,
       isLearner: member.standing === 'learner',
       isIsolatedLeader: isLeader(member) && !hasQuorum(view, member),
+      isFrozenLeader: status === 'paused' && role === 'leader',
       isWiped: !member.hasData && member.diskChange?.kind === 'wiped',
       electionCount: status === 'up' && role === 'candidate' ? term - (log.at(-1)?.term ?? 0) : 0,
       value: hasBrokenDisk ? undefined : latestValue(view, member, leaderOrFallback),
@@ -76,7 +79,8 @@ function statusLabelOf(
 ): StatusLabel {
   const { status, diskChange, restartedAt } = member
   const text = briefRoleLabel(member)
-  if (status === 'paused') return { text, tone: 'warning', icon: 'pause' }
+  if (status === 'paused')
+    return { text: member.role === 'leader' ? 'leader figé' : text, tone: 'warning', icon: 'pause' }
   if (status === 'down') {
     const isInMemberList = [...votersOf(view, leaderOrFallback), ...view.learners].includes(member.name)
     // As after `member add`. If the whole cluster is stopped, what happened to the disk is shown instead.

@@ -94,12 +94,11 @@ function currentRefusal(client: ClientView) {
     : client.sent.find(({ fate, error }) => fate === 'waiting' && error === 'NOT_ENOUGH_REPLICAS')
 }
 
-/** Describes the committed records that have not left the leader's site. Empty if there are none. */
+/** Describes the confirmed records that have not left the leader's site. Empty if there are none. */
 function singleSiteRecordsText({ partitions, brokers }: KafkaView): string {
-  const leader = brokers.find(({ name }) => name === partitions[0].leader)
+  const [{ leader: leaderName, onLeaderSiteOnly: count }] = partitions
+  const leader = brokers.find(({ name }) => name === leaderName)
   if (!leader || partitions.length > 1) return ''
-  const remoteReplicas = brokers.flatMap(b => (b.site === leader.site || b.status === 'destroyed' ? [] : b.replicas))
-  const count = leader.replicas[0].highWatermark - Math.max(0, ...remoteReplicas.map(replica => replica.end))
   return count > 0 ? `${plural(count, 'n’est', 'ne sont')} que sur ${leader.site}` : ''
 }
 

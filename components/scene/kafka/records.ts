@@ -1,5 +1,5 @@
 /** Lists each partition's latest records, so that all replicas draw a record in the same column. */
-import type { KafkaView } from '../../../sim/worlds/kafka/view.ts'
+import type { KafkaView, PartitionView } from '../../../sim/worlds/kafka/view.ts'
 
 export interface RecordColumn {
   readonly number: number
@@ -15,18 +15,22 @@ export function recordColumns({ partitions, brokers, clients }: KafkaView): Reco
     .flatMap(client => client.sent)
     .filter(({ fate }) => ONCE_ACKNOWLEDGED_STATUSES.includes(fate))
   const replicas = brokers.flatMap(broker => broker.replicas)
-  const columnsOf = (partition: string) => {
+  const columnsOf = ({ name: partition, lastLost }: PartitionView) => {
     const cells = replicas.flatMap(replica => (replica.partition === partition ? replica.cells : []))
     // A lost record is in no log any more, but keeps its column.
     const deliveryStatuses = new Map(confirmed.filter(m => m.partition === partition).map(m => [m.number, m.fate]))
-    return [...new Set([...cells.map(cell => cell.number), ...deliveryStatuses.keys()])]
+    for (const number of lastLost) deliveryStatuses.set(number, 'lost')
+    // Newer records do not push the loss out of the drawing.
+    const others = [...new Set([...cells.map(cell => cell.number), ...deliveryStatuses.keys()])]
+      .filter(number => !lastLost.includes(number))
       .sort((a, b) => a - b)
-      .slice(-MAX_COLUMNS)
+    return [...lastLost, ...others.slice(lastLost.length - MAX_COLUMNS)]
+      .sort((a, b) => a - b)
       .map(number => ({
         number,
         isCommitted: deliveryStatuses.has(number) || cells.some(cell => cell.number === number && cell.committed),
         isLost: deliveryStatuses.get(number) === 'lost',
       }))
   }
-  return Object.fromEntries(partitions.map(({ name }) => [name, columnsOf(name)]))
+  return Object.fromEntries(partitions.map(partition => [partition.name, columnsOf(partition)]))
 }

@@ -9,6 +9,7 @@ import { isUnfenced, minIsrOf, type Image, type Partition } from './image.ts'
 import { deliveryStatusOf, leaderOf, type DeliveryStatus } from './losses.ts'
 import {
   ACKS_ALL,
+  Outcome,
   ScheduledKind,
   ErrorCode,
   isClient,
@@ -90,6 +91,10 @@ export interface PartitionView {
   readonly forced: boolean
   /** Number of acknowledged messages lost. */
   readonly lost: number
+  /** The numbers of the last `MAX_LOST_RECORDS` acknowledged messages that are lost. */
+  readonly lastLost: readonly number[]
+  /** Acknowledged messages that no broker outside the leader's site has received. */
+  readonly onLeaderSiteOnly: number
 }
 
 interface SentMessageView {
@@ -159,6 +164,7 @@ export interface KafkaView {
 }
 
 const MAX_LOG_RECORDS = 10
+const MAX_LOST_RECORDS = 4
 const MAX_CLIENT_MESSAGES = 20
 
 export function view(state: KafkaState, kernel: Kernel): KafkaView {
@@ -266,7 +272,31 @@ function partitionView(state: KafkaState, kernel: Kernel, partitionIndex: number
     unclean: image.topics[partition.topic].allowsUncleanElection,
     forced: state.forcedElectionEpochs[partitionIndex] === partition.leaderEpoch,
     lost: state.lostMessageCounts[partitionIndex],
+    lastLost: lastLostNumbers(state, kernel, partitionIndex),
+    onLeaderSiteOnly: countOnLeaderSiteOnly(state, partitionIndex, partition.leader),
   }
+}
+
+function lastLostNumbers(state: KafkaState, kernel: Kernel, partition: number): number[] {
+  if (state.lostMessageCounts[partition] === 0) return []
+  return state.messages
+    .filter(m => m.partition === partition && deliveryStatusOf(state, kernel, m) === 'lost')
+    .slice(-MAX_LOST_RECORDS)
+    .map(m => m.id + 1)
+}
+
+/** A committed record may be unacknowledged: its producer can give up before the ISR shrinks. */
+function countOnLeaderSiteOnly(state: KafkaState, partition: number, leaderIndex: number): number {
+  const leader = state.brokers.find(broker => broker.index === leaderIndex)
+  if (!leader) return 0
+  const siteOf = (broker: Broker) => siteNameOf(state.network, broker.index)
+  const replicaOf = (broker: Broker) => broker.replicas.find(replica => replica.partition === partition)
+  const remoteEnds = state.brokers
+    .filter(broker => siteOf(broker) !== siteOf(leader) && !broker.isDestroyed)
+    .map(broker => replicaOf(broker)?.records.length ?? 0)
+  const { records = [], highWatermark = 0 } = replicaOf(leader) ?? {}
+  const ids = new Set(records.slice(Math.max(0, ...remoteEnds), highWatermark).map(record => record.messageId))
+  return [...ids].filter(id => state.messages[id].outcome === Outcome.Acknowledged).length
 }
 
 function clientView(state: KafkaState, kernel: Kernel, client: Client): ClientView {
