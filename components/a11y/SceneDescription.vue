@@ -4,7 +4,7 @@
  * change mid-read.
  */
 import { computed, shallowRef, watch } from 'vue'
-import { clockText } from '../../composables/times.ts'
+import { clockText } from '../../sim/kernel/durations.ts'
 import type { SceneText } from '../stage/renderer.ts'
 
 const props = defineProps<{

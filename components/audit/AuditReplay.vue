@@ -5,10 +5,10 @@
  */
 import { computed, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useIntervalFn, usePreferredReducedMotion } from '@vueuse/core'
-import { durationText } from '../../composables/audit/presentation.ts'
 import type { ReportSelection, TaskResult } from '../../composables/audit/tasks.ts'
 import type { AuditWorker } from '../../composables/audit/useAuditWorker.ts'
 import type { Fix, Setup } from '../../sim/audit/types.ts'
+import { spanTextOfSeconds } from '../../sim/kernel/durations.ts'
 import AuditProgress from './AuditProgress.vue'
 import AuditScene from './AuditScene.vue'
 
@@ -43,7 +43,7 @@ const offersFixes = computed(() => {
 const lastStepIndex = computed(() => stepSeconds.value.length - 1)
 const secondsSinceLoss = computed(() => stepSeconds.value[stepIndex.value] ?? -1)
 const clockText = computed(() =>
-  secondsSinceLoss.value < 0 ? 'Avant la panne' : `Panne + ${durationText(secondsSinceLoss.value)}`,
+  secondsSinceLoss.value < 0 ? 'Avant la panne' : `Panne + ${spanTextOfSeconds(secondsSinceLoss.value)}`,
 )
 const { isActive, pause, resume } = useIntervalFn(advance, STEP_MS, { immediate: false })
 

@@ -1,7 +1,7 @@
 /** The rows of the comparison tables: each architecture's measured outcomes, and the French words for them. */
 import { architectures } from '../../composables/study/architectures.ts'
-import { spanText } from '../../composables/times.ts'
 import type { Outcome } from '../../sim/catalogue/outcomes.ts'
+import { spanText } from '../../sim/kernel/durations.ts'
 
 const MINUTE = 60_000_000
 
@@ -20,11 +20,7 @@ export const ARCHITECTURES: readonly Architecture[] = [
   { id: 'twoOne', name: '2/1', voters: [2, 1], needs: 'survivant sur B' },
   { id: 'vmFailover', name: '2/1 + bascule VM', voters: [2, 1, 0], needs: 'stockage étiré, témoin' },
   { id: 'thirdZone', name: 'Trois zones', voters: [1, 1, 1], needs: 'troisième site proche' },
-  { id: 'twoClusters',
-    name: 'Deux clusters',
-    voters: [3, 3],
-    needs: 'tout déployer deux fois',
-  },
+  { id: 'twoClusters', name: 'Deux clusters', voters: [3, 3], needs: 'tout déployer deux fois' },
 ]
 
 /** A single control plane takes each failure as 3/0 does, so a slide gives them one row. */

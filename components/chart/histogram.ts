@@ -2,10 +2,10 @@
  * Lays out a histogram of simulated failovers (bars) and recorded ones (a dot each). Both are normalized by their
  * sample size and use the same scale.
  */
+import { briefText } from '../../sim/kernel/durations.ts'
 import type { Millis } from '../../sim/kernel/time.ts'
 import type { Failover } from '../../sim/study/failovers.ts'
 import { histogramOf } from '../../composables/study/failovers.ts'
-import { briefText } from '../../composables/times.ts'
 import type { Box, Point } from '../scene/kit/layout.ts'
 
 /** `left`, `right` and `top` are margins, and `base` is the y of the axis. */

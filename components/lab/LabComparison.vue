@@ -6,7 +6,7 @@
 import { computed, onMounted, useTemplateRef } from 'vue'
 import type { Lab } from '../../composables/lab/useLab.ts'
 import { useComparison } from '../../composables/lab/useComparison.ts'
-import { clockText } from '../../composables/times.ts'
+import { clockText } from '../../sim/kernel/durations.ts'
 import type { Frame, Run } from '../../sim/run/run.ts'
 import { forecastRecovery } from '../stage/recovery-forecast.ts'
 import type { AnyRenderer, ComparisonVariant } from '../stage/renderer.ts'

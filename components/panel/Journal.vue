@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The run's event log in French sentences, newest at the bottom, with an optional filter by event group. */
 import { computed, ref } from 'vue'
+import { clockText } from '../../sim/kernel/durations.ts'
 import type { EventGroup } from '../../sim/kernel/world.ts'
-import { clockText } from '../../composables/times.ts'
 
 const { groups = [], group = '' } = defineProps<{
   entries: readonly { rowIndex: number; at: number; text: string }[]

@@ -6,7 +6,7 @@
 import { computed, ref, useTemplateRef } from 'vue'
 import { useElementSize } from '@vueuse/core'
 import type { TimelineData } from '../../composables/run/useTimeline.ts'
-import { briefText, clockText } from '../../composables/times.ts'
+import { briefText, clockText } from '../../sim/kernel/durations.ts'
 import { slimTimeline, layOutTimeline, clipTimeline } from './timeline-layout.ts'
 import TimelineTrack from './TimelineTrack.vue'
 

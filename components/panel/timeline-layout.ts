@@ -1,7 +1,7 @@
 /** Computes the positions of timeline marks for a given width, and which labels fit. */
 import type { TimelineData } from '../../composables/run/useTimeline.ts'
+import { tickText } from '../../sim/kernel/durations.ts'
 import type { TimelineRequest, LeaderPeriod } from '../../sim/run/timeline.ts'
-import { tickText } from '../../composables/times.ts'
 import { OUTCOMES } from '../scene/request-outcomes.ts'
 
 interface LeaderBar {

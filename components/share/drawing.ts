@@ -1,8 +1,8 @@
 /** Renders simulation states (frames) as standalone SVG files, by mounting their Vue drawing (scene) off screen. */
 import { h, nextTick, render, type AppContext, type VNode } from 'vue'
+import { clockText } from '../../sim/kernel/durations.ts'
 import type { Frame } from '../../sim/run/run.ts'
 import type { MessageMode } from '../scene/message-filter.ts'
-import { clockText } from '../../composables/times.ts'
 import { renameApplication } from '../../composables/wording/reword.ts'
 import type { AnyRenderer, SceneText } from '../stage/renderer.ts'
 import type { ImageContent } from './downloads.ts'

@@ -3,8 +3,8 @@
  * action.
  */
 import { captionAt, frameOf, timingOf, type Clip } from '../../composables/share/clip.ts'
-import { clockText } from '../../composables/times.ts'
 import { renameApplication } from '../../composables/wording/reword.ts'
+import { clockText } from '../../sim/kernel/durations.ts'
 import type { Run } from '../../sim/run/run.ts'
 import { hadNoIntervention } from '../stage/intervention.ts'
 import { labelActions } from './action-labels.ts'

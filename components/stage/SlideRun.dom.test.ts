@@ -8,6 +8,7 @@
 import { flushPromises } from '@vue/test-utils'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { loadWorldOf, runOf } from '../../composables/run/runs.ts'
+import { clockText } from '../../sim/kernel/durations.ts'
 import { scenarios } from '../../test-support/scenarios.ts'
 import { digestOf } from '../../sim/run/digest.ts'
 import { journalOf } from '../../sim/run/journal.ts'
@@ -44,7 +45,6 @@ import {
   renderContext,
   resetSlide,
 } from '../../test-support/slidev-client.ts'
-import { clockText } from '../../composables/times.ts'
 import { loadRenderer } from './worlds.ts'
 
 registerSlideHooks()

@@ -4,11 +4,11 @@
  * own link.
  */
 import { computed } from 'vue'
+import { briefText } from '../../sim/kernel/durations.ts'
 import type { Frame } from '../../sim/run/run.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import SceneDescription from '../a11y/SceneDescription.vue'
 import { isPortrait, replayLayout } from '../../composables/replay/state.ts'
-import { briefText } from '../../composables/times.ts'
 import RunPrintLink from '../share/RunPrintLink.vue'
 import StoryLink from '../share/StoryLink.vue'
 import SidePanel from './SidePanel.vue'

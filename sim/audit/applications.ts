@@ -2,6 +2,7 @@
  * Judges applications. A known product is judged on the votes, the copies and the primary that outlive the site, and a
  * split set on all its pods. Their workloads take that verdict. Any other workload is an application by itself.
  */
+import { spanTextOfSeconds } from '../kernel/durations.ts'
 import { plural } from '../kernel/plural.ts'
 import { majorityOf } from '../worlds/platform/rules.ts'
 import { CAVEATS, caveatsWhere, type Caveat } from './caveats.ts'
@@ -9,16 +10,7 @@ import { groupBy } from './group-by.ts'
 import { LONGHORN_DRIVER, type Product } from './products.ts'
 import { applicationIdOf, isEssential, matches, productOf } from './traits.ts'
 import type { ApplicationReport, ReadyPod, Verdict, Workload, WorkloadReport } from './types.ts'
-import {
-  countBySiteText,
-  doubtText,
-  durationText,
-  isSameWorkload,
-  isStopped,
-  keyOf,
-  lossText,
-  summaryOf,
-} from './wording.ts'
+import { countBySiteText, doubtText, isSameWorkload, isStopped, keyOf, lossText, summaryOf } from './wording.ts'
 import { appendCaveats, sum, type AssessedWorkload } from './workload-report.ts'
 
 export interface ApplicationContext {
@@ -337,12 +329,12 @@ function checkPrimary(product: Product, members: Members, context: ApplicationCo
     return { ...noFailover, cause: 'primary', summary: 'pas de bascule sans opérateur' }
   const awaited = sum(operators, 'afterLoss') === 0 ? returning.at(0)?.report : undefined
   const outageSeconds = awaited?.outageSeconds ?? 0
-  const delay = awaited ? ` après environ ${durationText(outageSeconds)}, au retour de l’opérateur` : ''
+  const delay = awaited ? ` après environ ${spanTextOfSeconds(outageSeconds)}, au retour de l’opérateur` : ''
   return {
     outcome: 'recovers',
     cause: 'election',
     outageSeconds,
-    summary: awaited ? `bascule après ${durationText(outageSeconds)}` : 'bascule du primaire',
+    summary: awaited ? `bascule après ${spanTextOfSeconds(outageSeconds)}` : 'bascule du primaire',
     reason: `Un réplica prend le relais${delay}. Si la réplication est asynchrone, les dernières écritures sont perdues.`,
     caveats: [
       ...caveatsWhere({

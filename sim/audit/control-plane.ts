@@ -1,4 +1,5 @@
 /** What the loss or the isolation of a site does to the API, the controller manager and the scheduler. */
+import { spanTextOfSeconds } from '../kernel/durations.ts'
 import { SECOND } from '../kernel/time.ts'
 import { createEngine } from '../kernel/world.ts'
 import { canReachApi } from '../worlds/platform/reachability.ts'
@@ -16,7 +17,7 @@ import {
 } from './infrastructure.ts'
 import { siteOfNode } from './sites.ts'
 import type { CutReport, Outcome, Setup, ZoneReport } from './types.ts'
-import { countBySiteText, durationText } from './wording.ts'
+import { countBySiteText } from './wording.ts'
 
 const UNKNOWN_ETCD_TEXT =
   'L’export ne dit pas où tourne etcd : sur les control planes hors d’un pod (Kubespray, Talos), sur d’autres machines, ou chez un fournisseur.'
@@ -69,7 +70,7 @@ export function assessControlPlane(
     return verdict('serving', 'none', 'gérée', 'Selon votre réponse, le fournisseur l’assure.')
   // -1: the API never went down.
   if (state.apiLostAt < 0) return verdict('serving', 'none', `${voteCount} sur ${members.length}`, votesText)
-  const outageText = durationText(Math.round((state.apiRestoredAt - state.apiLostAt) / SECOND))
+  const outageText = spanTextOfSeconds(Math.round((state.apiRestoredAt - state.apiLostAt) / SECOND))
   const reason = `Elle revient après environ ${outageText} d’arrêt, par la bascule des VM.`
   return verdict('recovers', 'none', `coupure de ${outageText}`, reason)
 }

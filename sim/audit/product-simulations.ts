@@ -2,6 +2,7 @@
  * Simulates the loss of a site for a Kafka or Elasticsearch cluster, from the audit's form or from a dump. Each runs in
  * its own simulator (`world`), and yields a report and the snapshots that replay it.
  */
+import { spanTextOfSeconds } from '../kernel/durations.ts'
 import { plural } from '../kernel/plural.ts'
 import { SECOND } from '../kernel/time.ts'
 import { createEngine, runUntil, type AnyWorld } from '../kernel/world.ts'
@@ -16,7 +17,6 @@ import { caveatsWhere, type Caveat } from './caveats.ts'
 import { listMachines, type Form } from './form.ts'
 import type { Replay, ReplayStep, WorkloadReport } from './types.ts'
 import { appendCaveats, outcomeOfSurvivor } from './workload-report.ts'
-import { durationText } from './wording.ts'
 
 const LOSS_AT = 30 * SECOND
 const DURATION_SECONDS = 120
@@ -172,7 +172,7 @@ function simulateApplication(application: Application, site: string, seed: numbe
   }
   const recoveryText =
     outageSeconds > 0
-      ? `Les écritures reprennent après environ ${durationText(outageSeconds)}.`
+      ? `Les écritures reprennent après environ ${spanTextOfSeconds(outageSeconds)}.`
       : 'Les écritures restent possibles.'
   steps.push(capture(DURATION_SECONDS, obstacle ? `${CAUSES[obstacle].title}.` : recoveryText))
   const survivorCount = machines.filter(machine => machine.site !== site).length

@@ -1,5 +1,6 @@
 /** Tests that each known product is recognised by what it puts on its pods, and judged on its votes and copies. */
 import { describe, expect, it } from 'vitest'
+import { spanTextOfSeconds } from '../kernel/durations.ts'
 import type { KafkaView } from '../worlds/kafka/view.ts'
 import {
   auditWebWithoutSiteA,
@@ -13,7 +14,6 @@ import { createExample, createVolume, createWorkload, mountClaim } from './examp
 import { PRODUCTS } from './products.ts'
 import { replayLoss } from './replay.ts'
 import type { Answers } from './types.ts'
-import { durationText } from './wording.ts'
 
 type Shape = { kind?: string; name?: string; labels?: object; containers?: object[] }
 
@@ -209,7 +209,7 @@ it('counts the wait for the operator in the outage of CloudNativePG', () => {
     auditWithoutSiteA(objects).workloads.find(report => report.name === name)!,
   )
   expect(database).toMatchObject({ outcome: 'recovers', outageSeconds: operator.outageSeconds })
-  expect(database.reason).toContain(durationText(operator.outageSeconds!))
+  expect(database.reason).toContain(spanTextOfSeconds(operator.outageSeconds!))
 })
 
 it('leaves an unknown stateful application conditional, but not Prometheus', () => {

@@ -2,11 +2,12 @@
  * Passes verdicts along links: an application stops with what it calls, and with the proxies that publish it. A link
  * that the dump only suggests passes a doubt, never a stop.
  */
+import { spanTextOfSeconds } from '../kernel/durations.ts'
 import type { AssessedApplication } from './applications.ts'
 import { CAVEATS, type Caveat } from './caveats.ts'
 import { productOf } from './traits.ts'
 import type { Link, Outcome, Verdict, WorkloadId } from './types.ts'
-import { durationText, isSafe, isStopped, OUTCOMES, qualifiedName } from './wording.ts'
+import { isSafe, isStopped, OUTCOMES, qualifiedName } from './wording.ts'
 import { sum, type AssessedWorkload } from './workload-report.ts'
 
 /** What the callers of an application get. */
@@ -145,5 +146,5 @@ function describeEffect({ outcome, outageSeconds, isGuess }: Effect, provider: s
   if (isGuess) return `dépend peut-être de ${provider}, qui s’arrête`
   if (outcome === 'conditional') return `dépend de ${provider}, à vérifier`
   if (outcome !== 'recovers') return `dépend de ${provider}, qui s’arrête`
-  return `dépend de ${provider}, qui ${outageSeconds > 0 ? `revient après ${durationText(outageSeconds)}` : 'bascule'}`
+  return `dépend de ${provider}, qui ${outageSeconds > 0 ? `revient après ${spanTextOfSeconds(outageSeconds)}` : 'bascule'}`
 }

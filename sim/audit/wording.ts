@@ -1,4 +1,5 @@
 /** Sorts, groups and words (in French) the cluster audit's report, for both the web page and the command line. */
+import { spanTextOfSeconds } from '../kernel/durations.ts'
 import { plural } from '../kernel/plural.ts'
 import { CAUSES } from './causes.ts'
 import { CAVEATS, type Caveat } from './caveats.ts'
@@ -49,12 +50,6 @@ export const keyOf = ({ namespace, kind, name }: WorkloadId) => `${namespace}/${
 
 export const isSameWorkload = (a: WorkloadId, b?: WorkloadId) => b !== undefined && keyOf(a) === keyOf(b)
 
-export function durationText(seconds: number): string {
-  const [minutes, remainingSeconds] = [Math.floor(seconds / 60), seconds % 60]
-  if (minutes === 0) return `${remainingSeconds} s`
-  return remainingSeconds === 0 ? `${minutes} min` : `${minutes} min ${remainingSeconds} s`
-}
-
 /** What is certain whatever the outcome. Empty if nothing is lost. */
 export function lossText(reports: readonly Pick<WorkloadReport, 'lostPods' | 'lostVolumes' | 'desired'>[]): string {
   const [pods, volumes, desired] = (['lostPods', 'lostVolumes', 'desired'] as const).map(key =>
@@ -79,7 +74,7 @@ export function summaryOf(report: WorkloadReport): string {
   if (outcome === 'conditional') return doubtText(caveats[0], storageClasses)
   const doubt = caveats.find(caveat => DOUBTS_ON_SURVIVORS.includes(caveat))
   const podsText = `${plural(readyAtEnd!, 'pod', 'pods')} sur ${desired}`
-  if (outcome === 'recovers') return `coupure de ${durationText(outageSeconds!)}`
+  if (outcome === 'recovers') return `coupure de ${spanTextOfSeconds(outageSeconds!)}`
   if (outcome === 'serving' && lostPods === 0) return 'pas touchée'
   if (outcome === 'serving' && readyAtEnd! < desired && report.kind !== 'DaemonSet') return `continue, avec ${podsText}`
   if (outcome === 'degraded' && lostPods === 0 && cause === 'api') return 'inactif sans API'

@@ -2,12 +2,13 @@
  * Turns a workload's pod counts after a simulated site loss into its line of the audit report: outcome, cause and
  * French explanation. Caveats (factors that are not modelled) can make the outcome conditional or unknown.
  */
+import { spanTextOfSeconds } from '../kernel/durations.ts'
 import type { Cause } from './causes.ts'
 import { CAVEATS, caveatsWhere, type Caveat } from './caveats.ts'
 import type { SimulationResult } from './diagnosis.ts'
 import { compareWorstFirst } from './site-loss.ts'
 import type { Outcome, Volume, VolumeFate, Workload, WorkloadReport } from './types.ts'
-import { durationText, isStopped, lossText, sortWorstFirst } from './wording.ts'
+import { isStopped, lossText, sortWorstFirst } from './wording.ts'
 
 type StorageOutage = Pick<WorkloadReport, 'outcome' | 'caveats' | 'outageSeconds'>
 
@@ -253,12 +254,13 @@ function describeResult(result: SimulationResult, cause: Cause, hasAllPods: bool
     result.caveats.length > 0
       ? ['Des pods repartent', 'Des pods restent en marche']
       : ['Revient seul', 'Continue de servir']
-  const serviceText = outageSeconds > 0 ? `${recoveryText} après environ ${durationText(outageSeconds)}` : noOutageText
+  const serviceText =
+    outageSeconds > 0 ? `${recoveryText} après environ ${spanTextOfSeconds(outageSeconds)}` : noOutageText
   if (cause === 'api' || cause === 'controllers')
     return `${serviceText}, mais une part du trafic va toujours aux pods perdus.`
   if (!hasAllPods) return `${serviceText}, mais pas au complet : ${servingAtEnd} à la fin.`
   const regainsPodsLater = servingAtEnd > servingAfterLoss && settledSeconds > outageSeconds
   return regainsPodsLater
-    ? `${serviceText} ; au complet après environ ${durationText(settledSeconds)}.`
+    ? `${serviceText} ; au complet après environ ${spanTextOfSeconds(settledSeconds)}.`
     : `${serviceText}.`
 }

@@ -73,8 +73,8 @@ const groupThousands = (text: string) => text.replace(/\d(?=(\d{3})+\D)/g, '$&\u
 
 const roundTo = (span: Micros, step: Micros): Micros => Math.round(span / step) * step
 
-const instantText = (at: Micros, secondsText: string) =>
-  at < LONG_FORMAT_THRESHOLD ? `${secondsText}\u00A0s` : twoUnitsText(at)
+const instantText = (at: Micros, secondsDigits: string) =>
+  at < LONG_FORMAT_THRESHOLD ? `${secondsDigits}\u00A0s` : twoUnitsText(at)
 
 /** Rounds before `toFixed`, which would round some halves down. */
 const decimal = (span: Micros, unit: Micros, decimals: number) =>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Summary panel for a fleet: the primary, acknowledged and lost writes, RTO, RPO and the failover mechanism. */
 import { computed } from 'vue'
+import { spanText } from '../../../sim/kernel/durations.ts'
 import type { FleetView } from '../../../sim/worlds/fleet/view.ts'
 import { failoverText } from '../../scene/fleet/labels.ts'
-import { spanText } from '../../../composables/times.ts'
 import Panel from '../Panel.vue'
 
 const { view, at } = defineProps<{ view: FleetView; at: number }>()

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 /** Metrics panel: availability, downtime, and the RPO and RTO of each recovered VM. */
+import { elapsedText } from '../../../sim/kernel/durations.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import Panel from '../Panel.vue'
-import { countText, percentText, secondsText } from '../../scene/platform/labels.ts'
+import { countText, percentText } from '../../scene/platform/labels.ts'
 
 defineProps<{ view: PlatformView }>()
 const RECOVERY_LABELS = {
@@ -19,7 +20,7 @@ const RECOVERY_LABELS = {
       <dt>Requêtes servies</dt>
       <dd>{{ percentText(view.service.availability) }}</dd>
       <dt>Arrêt complet</dt>
-      <dd>{{ secondsText(view.service.down) }}</dd>
+      <dd>{{ elapsedText(view.service.down) }}</dd>
       <dt>Servies, puis perdues</dt>
       <dd>{{ countText(view.service.lost) }}</dd>
     </dl>
@@ -29,9 +30,9 @@ const RECOVERY_LABELS = {
       <dt>{{ r.vm }}</dt>
       <dd>{{ RECOVERY_LABELS[r.kind] }}</dd>
       <dt>Perte</dt>
-      <dd>{{ secondsText(r.rpo) }}</dd>
+      <dd>{{ elapsedText(r.rpo) }}</dd>
       <dt>Arrêt</dt>
-      <dd>{{ secondsText(r.rto) }}</dd>
+      <dd>{{ elapsedText(r.rto) }}</dd>
     </dl>
   </Panel>
 </template>

@@ -1,6 +1,6 @@
 /** Reads the times of a VM's last copy, failure and recovery from the simulated cluster, and lays them out. */
+import { clockText, spanText } from '../../../sim/kernel/durations.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
-import { clockText, spanText } from '../../../composables/times.ts'
 
 /** Instants, µs; null for what has not happened. */
 export interface RecoveryTimes {

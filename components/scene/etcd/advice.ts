@@ -1,5 +1,5 @@
 /** Explains why etcd just rejected a membership change, and how or when to retry. */
-import { briefText } from '../../../composables/times.ts'
+import { briefText } from '../../../sim/kernel/durations.ts'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { Advice } from '../../stage/renderer.ts'
 

@@ -1,5 +1,5 @@
 /** Builds the verdict of an etcd cluster: whether it can commit writes, and how to fix it if not. */
-import { briefText } from '../../../composables/times.ts'
+import { briefText } from '../../../sim/kernel/durations.ts'
 import type { EtcdView, MemberView } from '../../../sim/worlds/etcd/view/view.ts'
 import { quorumOf, type Quorum } from '../../panel/etcd/quorum.ts'
 import type { Verdict } from '../../stage/renderer.ts'

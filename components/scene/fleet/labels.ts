@@ -1,4 +1,5 @@
 /** French labels and screen reader descriptions for the fleet scene. */
+import { spanText } from '../../../sim/kernel/durations.ts'
 import type {
   ClusterView,
   FleetView,
@@ -8,7 +9,6 @@ import type {
   UsersView,
 } from '../../../sim/worlds/fleet/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'
-import { spanText } from '../../../composables/times.ts'
 import { describeLinkWithEnds } from '../topology/labels.ts'
 import { plural } from '../../../composables/plural.ts'
 

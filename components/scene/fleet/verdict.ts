@@ -1,5 +1,5 @@
 /** The status of a fleet, displayed above the scene on pages. */
-import { briefText } from '../../../composables/times.ts'
+import { briefText } from '../../../sim/kernel/durations.ts'
 import type { FleetView, UsersView } from '../../../sim/worlds/fleet/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
 import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Says in large type whether the Kubernetes API answers, and how long it was stopped or disrupted. */
 import { computed } from 'vue'
-import { briefText } from '../../../composables/times.ts'
+import { briefText, elapsedText } from '../../../sim/kernel/durations.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import KitOutcome from '../kit/KitOutcome.vue'
 import type { Box } from '../kit/layout.ts'
-import { secondsText, storeLossText } from './labels.ts'
+import { storeLossText } from './labels.ts'
 
 const { view, detail } = defineProps<{
   view: PlatformView
@@ -27,17 +27,17 @@ const lines = computed(() => {
   // Beside the customers' faces, which tell the rest, only a long stop is worth a figure.
   if (view.service)
     return isApiUp && downtime >= ELECTION_LIMIT_MICROS
-      ? [statusLine, { text: `arrêt : ${secondsText(downtime)}`, size: 36 }]
+      ? [statusLine, { text: `arrêt : ${elapsedText(downtime)}`, size: 36 }]
       : [statusLine]
   if (!isApiUp)
-    return downtime === 0 ? [statusLine] : [statusLine, { text: `depuis ${secondsText(downtime)}`, size: 36 }]
+    return downtime === 0 ? [statusLine] : [statusLine, { text: `depuis ${elapsedText(downtime)}`, size: 36 }]
   if (storeLossText(view)) return [statusLine, { text: storeLossText(view), tone: 'bad' as const, size: 32 }]
   const isRepaired = runningCount === memberCount && !view.sites.some(site => site.lost)
   if (Math.max(downtime, disruption) === 0 || (isRepaired && !detail)) return [statusLine]
-  if (downtime >= ELECTION_LIMIT_MICROS) return [statusLine, { text: `arrêt : ${secondsText(downtime)}`, size: 36 }]
+  if (downtime >= ELECTION_LIMIT_MICROS) return [statusLine, { text: `arrêt : ${elapsedText(downtime)}`, size: 36 }]
   return [
     { ...statusLine, size: 36 },
-    { text: `perturbée${view.controlPlane.isDisrupted ? ' depuis' : ' :'} ${secondsText(disruption)}`, size: 32 },
+    { text: `perturbée${view.controlPlane.isDisrupted ? ' depuis' : ' :'} ${elapsedText(disruption)}`, size: 32 },
     { text: downtime > 0 ? `dont élection : ${briefText(downtime)}` : 'sans élection', size: 26 },
   ]
 })

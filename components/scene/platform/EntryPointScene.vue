@@ -4,6 +4,7 @@
  * each address leads now, and whether its users get an answer.
  */
 import { computed } from 'vue'
+import { elapsedText } from '../../../sim/kernel/durations.ts'
 import type { EntryPointView, PlatformView } from '../../../sim/worlds/platform/view.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitButton from '../kit/KitButton.vue'
@@ -18,7 +19,7 @@ import type { SceneProps } from '../kit/props.ts'
 import { createMenuOpener } from '../pressable.ts'
 import SceneFrame from '../SceneFrame.vue'
 import { isSiteLost, outageOf } from './contents.ts'
-import { addressText, secondsText } from './labels.ts'
+import { addressText } from './labels.ts'
 import type { Target } from './menu-items.ts'
 import PlatformResult from './PlatformResult.vue'
 
@@ -48,7 +49,7 @@ const layout = computed(() =>
 const sites = computed(() =>
   view.sites.map(site => {
     const outage = outageOf(view, site.name, at)
-    return { ...site, status: outage === null ? undefined : `éteint (${secondsText(outage)})` }
+    return { ...site, status: outage === null ? undefined : `éteint (${elapsedText(outage)})` }
   }),
 )
 /** A site's three places: the API's address, the load balancer, the customers' address. */

@@ -5,6 +5,7 @@
  * 'load' for the gauge, 'load-balancer', or a kind of storage.
  */
 import { computed } from 'vue'
+import { elapsedText } from '../../../sim/kernel/durations.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { centreOf, splitTop, type Box } from '../kit/layout.ts'
 import { stableItems } from '../stable.ts'
@@ -12,7 +13,7 @@ import { outageOf, podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { podAppearanceOf } from './pod-appearance.ts'
-import { describeNode, nodeStatusText, secondsText } from './labels.ts'
+import { describeNode, nodeStatusText } from './labels.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitButton from '../kit/KitButton.vue'
 import KitSite from '../kit/KitSite.vue'
@@ -117,7 +118,7 @@ const status = computed(() => {
       : `éteint · compte pour ${podCount.value}`
   const outage = outageOf(view, name, at)
   // A clock already shows how much time has passed.
-  if (lost) return outage === null || view.startsAt !== null ? 'éteint' : `éteint (${secondsText(outage)})`
+  if (lost) return outage === null || view.startsAt !== null ? 'éteint' : `éteint (${elapsedText(outage)})`
   if (!soleSpreadConstraintOf(view)) return load.value?.collapsed ? 'en surcharge' : ''
   // The pods are overloaded, not the site, which has room for more.
   return load.value?.collapsed

@@ -4,10 +4,11 @@
  * across two sites, or the witness that arbitrates between both sides.
  */
 import { computed } from 'vue'
+import { elapsedText } from '../../../sim/kernel/durations.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { centreOf, type Box } from '../kit/layout.ts'
 import type { StorageItem } from './contents.ts'
-import { COPY_LABELS, oldAdjectiveFor, secondsText, stretchedCopyText } from './labels.ts'
+import { COPY_LABELS, oldAdjectiveFor, stretchedCopyText } from './labels.ts'
 import { witnessAnswerOf } from './storage-sides.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
@@ -34,7 +35,7 @@ const lines = computed(() => {
   const { kind, takenAt } = vm.copies.find(copy => copy.kind === storage.copy)!
   if (site === vm.site && kind !== 'snapshot') return [COPY_LABELS[kind], '']
   // The age stands for the data at risk, so it stops growing when the VM is lost. Until then, `lostAt` is negative.
-  const age = secondsText(Math.max(0, (vm.lostAt < 0 ? at : vm.lostAt) - takenAt))
+  const age = elapsedText(Math.max(0, (vm.lostAt < 0 ? at : vm.lostAt) - takenAt))
   // The copy that exists when the simulation starts is outside the backup schedule, so its age is not shown.
   if (takenAt === 0 && vm.role === 'app' && vm.lostAt < 0) return [COPY_LABELS[kind], '']
   return [COPY_LABELS[kind], storage.box.width < 220 ? age : `${oldAdjectiveFor(kind)} de ${age}`]

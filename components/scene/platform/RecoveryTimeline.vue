@@ -4,12 +4,11 @@
  * same for all spans of up to eight hours, so that slides can be compared.
  */
 import { computed } from 'vue'
-import { clockText } from '../../../composables/times.ts'
+import { clockText, elapsedText } from '../../../sim/kernel/durations.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { recoveryTimesOf } from '../../panel/platform/recovery.ts'
 import { centreOf, type Box } from '../kit/layout.ts'
 import { inkOf } from '../kit/tones.ts'
-import { secondsText } from './labels.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitText from '../kit/KitText.vue'
@@ -49,14 +48,14 @@ const spans = computed(() => {
       id: 'rpo',
       tone: 'warning',
       mark: markText('copie', lostAt === null ? null : copiedAt),
-      text: `${rpo ? secondsText(rpo) : 'données'} perdues`,
+      text: `${rpo ? elapsedText(rpo) : 'données'} perdues`,
     },
     {
       ...layOutSpan(isOutageShown ? rto : 0, 1),
       id: 'rto',
       tone: 'bad',
       mark: markText('reprise', recoveredAt),
-      text: isOutageShown ? `${secondsText(rto)} d’arrêt${recoveredAt ? '' : '…'}` : 'durée d’arrêt',
+      text: isOutageShown ? `${elapsedText(rto)} d’arrêt${recoveredAt ? '' : '…'}` : 'durée d’arrêt',
     },
   ] as const
 })

@@ -1,5 +1,6 @@
 /** Describes the platform scene for screen readers. */
 import { siteLabel } from '../../../composables/site-names.ts'
+import { elapsedText } from '../../../sim/kernel/durations.ts'
 import type { PlatformView, VmView } from '../../../sim/worlds/platform/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'
 import {
@@ -13,7 +14,6 @@ import {
   percentText,
   podStatusText,
   rateText,
-  secondsText,
   stretchedCopyText,
   pendingReasonText,
 } from './labels.ts'
@@ -32,7 +32,7 @@ export function describeScene(view: PlatformView): SceneText {
                 n.site,
                 nodeStatusText(n),
                 // Time since the node last renewed its Lease.
-                `il y a ${secondsText(n.silent)}`,
+                `il y a ${elapsedText(n.silent)}`,
                 n.running ? 'tourne' : 'arrêté',
               ]),
             },
@@ -85,7 +85,7 @@ export function describeScene(view: PlatformView): SceneText {
       },
       {
         title: 'Reprises',
-        items: view.recoveries.map(r => `${r.vm} : perte ${secondsText(r.rpo)}, arrêt ${secondsText(r.rto)}.`),
+        items: view.recoveries.map(r => `${r.vm} : perte ${elapsedText(r.rpo)}, arrêt ${elapsedText(r.rto)}.`),
       },
     ].filter(({ items }) => items.length > 0),
   }
@@ -103,7 +103,7 @@ const storageSentences = (view: PlatformView) =>
   })
 
 const describeVmWithCopies = (vm: VmView) =>
-  `${describeVm(vm)}${vm.copies.map(c => ` ; ${COPY_LABELS[c.kind]} sur ${c.site}, ${oldAdjectiveFor(c.kind)} de ${secondsText(c.age)}`).join('')}.`
+  `${describeVm(vm)}${vm.copies.map(c => ` ; ${COPY_LABELS[c.kind]} sur ${c.site}, ${oldAdjectiveFor(c.kind)} de ${elapsedText(c.age)}`).join('')}.`
 
 function summaryOf(view: PlatformView): string {
   const { service } = view

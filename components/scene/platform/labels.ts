@@ -2,6 +2,7 @@
  * French labels and screen reader descriptions for the platform scene. The platform is the simulated Kubernetes cluster
  * with its VMs and hypervisors.
  */
+import { elapsedText } from '../../../sim/kernel/durations.ts'
 import type { AddressKind } from '../../../sim/worlds/platform/description.ts'
 import type {
   EntryPointView,
@@ -12,9 +13,6 @@ import type {
   ServiceView,
   VmView,
 } from '../../../sim/worlds/platform/view.ts'
-import { spanText } from '../../../composables/times.ts'
-
-export const secondsText = (micros: number) => spanText(micros - (micros % 1_000_000))
 
 /** Formats a fraction ("68,7 %"), rounded down so that any failure shows as less than 100 %. */
 export function percentText(share: number): string {
@@ -84,7 +82,7 @@ export function describePod(pod: PodView, visibleTexts: readonly string[]): stri
 }
 
 export function describeNode(node: NodeView): string {
-  return `${node.name}${node.tainted ? ', taint' : ''}, ${nodeStatusText(node)}, dernier bail il y a ${secondsText(node.silent)}`
+  return `${node.name}${node.tainted ? ', taint' : ''}, ${nodeStatusText(node)}, dernier bail il y a ${elapsedText(node.silent)}`
 }
 
 export const DISK_LABELS = {
@@ -135,7 +133,7 @@ export function lossText(view: PlatformView): string {
   const [lostRequests, rollback] = [view.service?.lost ?? 0, etcdRollbackOf(view)]
   if (lostRequests > 1) return `${countText(lostRequests)} requêtes perdues`
   if (lostRequests === 1) return '1 requête perdue'
-  if (rollback > 0) return `etcd a perdu ${secondsText(rollback)}`
+  if (rollback > 0) return `etcd a perdu ${elapsedText(rollback)}`
   return view.store?.lostWrites ? 'etcd a perdu des écritures' : ''
 }
 
@@ -143,7 +141,7 @@ export const storeLossText = (view: PlatformView) => (view.store?.isSplit ? 'deu
 
 /** A kind of address, and what it depends on. */
 export function addressText({ ttl, isOneSubnet }: EntryPointView, kind: AddressKind): string {
-  if (kind === 'dns') return `DNS : TTL de ${secondsText(ttl)}`
+  if (kind === 'dns') return `DNS : TTL de ${elapsedText(ttl)}`
   return isOneSubnet ? 'VIP : même sous-réseau' : 'VIP : hors sous-réseau'
 }
 
@@ -161,7 +159,7 @@ export function trafficText(service: ServiceView): string {
   return [
     `${rate} requêtes/s : ${rateText(served)} servies, ${rateText(degraded)} en retard, ${rateText(failed)} en échec`,
     `depuis le début : ${percentText(availability)} servies`,
-    ...(downtime > 0 ? [`arrêt ${secondsText(downtime)}`] : []),
+    ...(downtime > 0 ? [`arrêt ${elapsedText(downtime)}`] : []),
     ...(lostRequests > 0 ? [`${countText(lostRequests)} perdues`] : []),
   ].join(' · ')
 }

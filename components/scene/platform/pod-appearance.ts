@@ -14,6 +14,7 @@ export interface PodAppearance {
   readonly caption: string
   /** Shown beside the pod in the detailed view. */
   readonly status: string
+  /** The accessible name. */
   readonly label: string
   /** The pod is dead but the API still reports it as Running. */
   readonly isStale: boolean
@@ -41,6 +42,8 @@ export function podAppearanceOf(view: PlatformView, pod: PodView, box: Box, deta
     ['alive', 'released', 'isolated', 'starting'].includes(displayState) ||
     (displayState === 'blocked' && pod.workload !== view.operator)
   const caption = showsNote && note ? note : role
+  // An accessible name starts with the visible text, which on a slide is the caption.
+  const needsCaption = !detail && !pod.name.startsWith(caption)
   return {
     name: pod.name,
     box,
@@ -48,7 +51,7 @@ export function podAppearanceOf(view: PlatformView, pod: PodView, box: Box, deta
     displayState,
     caption,
     status,
-    label: describePod(pod, [...(detail || pod.name.startsWith(caption) ? [] : [caption]), pod.name, status]),
+    label: describePod(pod, needsCaption ? [caption, pod.name, status] : [pod.name, status]),
     isStale: isStaleRunning(pod),
     isNodeLost: view.nodes.some(node => node.name === pod.node && !node.running),
   }

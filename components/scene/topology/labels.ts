@@ -1,5 +1,5 @@
 /** French labels for network links, shared by all simulations. Latency is always displayed as a round trip. */
-import { latencyText } from '../../../composables/times.ts'
+import { latencyText } from '../../../sim/kernel/durations.ts'
 import type { LinkView } from '../../../sim/topology/view.ts'
 
 /**
