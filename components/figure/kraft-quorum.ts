@@ -1,5 +1,6 @@
 /** The default texts of `KraftQuorum.vue`, apart from it so that a slide's `labels` can be checked against them. */
 
+/** By click. */
 export const KRAFT_CAPTIONS = [
   'Avant : un second cluster, ZooKeeper, tient le quorum pour Kafka.',
   'KRaft : Kafka a ses propres contrôleurs, qui votent avec Raft.',

@@ -55,6 +55,7 @@ const caption = computed(() => {
   if (customCluster.value) return hint.value
   return captions.value.length === 1 || lab.isPausedAtCue(cue.value) ? captions.value[cue.value] : ''
 })
+/** The same cluster with one setting changed, for comparison. A custom scenario may have none. */
 const variants = computed(() => renderer.value?.variantsOf?.(lab.scenario.value.description as never) ?? [])
 const selectedVariant = computed(() => variants.value.find(({ id }) => id === variantId.value))
 /** The open `<LabComparison>`. It exposes its two sides and summary, from which `<RunShare>` draws its `image`. */

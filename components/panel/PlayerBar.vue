@@ -23,6 +23,7 @@ const {
   layout: PlayerLayout
   renderer: AnyRenderer
   controller: PlaybackController<unknown>
+  /** The playhead, in simulated µs. */
   at: number
   cue: number
   cueCount?: number

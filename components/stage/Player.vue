@@ -87,6 +87,7 @@ const root = useTemplateRef('root')
 watch([() => cue, () => live], () => {
   step.value = null
 })
+// Only one overlay is open at a time.
 watch([() => interaction.menu, () => interaction.isCommandListOpen], overlays => {
   if (overlays.some(Boolean)) isMoreOpen.value = false
 })

@@ -31,6 +31,7 @@ const panel = computed(() => {
   return typeof panelId === 'string' && (!Array.isArray(panelAt) || panelAt.includes(step.value)) ? panelId : 'none'
 })
 const renderer = useRenderer(() => run.world, run.showError)
+/** Whether the panel has a strip, whose room is kept even at the clicks that hide it. */
 const reservesStrip = computed(() => renderer.value?.strips?.some(({ id }) => id === $frontmatter.panel))
 const offersChoices = $frontmatter.choices === true && !still
 const { isPrintMode } = useNav()

@@ -197,6 +197,7 @@ function findContentionCaveats(
   return caveats
 }
 
+/** Counts the nodes that have room for one more pod of a workload. */
 function createRoomCounter(state: PlatformState): (workload: number) => number {
   const snapshot = createSnapshot(state)
   // Many workloads of a large cluster have the same needs.

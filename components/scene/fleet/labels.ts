@@ -67,6 +67,7 @@ const MESSAGE_LABELS: Partial<Readonly<Record<FlightView['parcel'], string>>> = 
   orders: 'réglages',
   forward: 'écriture',
 }
+/** Returns a message's label, or '' for unlabelled kinds. */
 export const messageKindLabel = ({ parcel }: FlightView) => MESSAGE_LABELS[parcel] ?? ''
 
 export function usersText({ served, failed, downSince }: UsersView, at: number): readonly [string, string] {

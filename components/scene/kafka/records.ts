@@ -4,6 +4,7 @@ import type { KafkaView, PartitionView } from '../../../sim/worlds/kafka/view.ts
 export interface RecordColumn {
   readonly number: number
   readonly isCommitted: boolean
+  /** Acknowledged, then lost. */
   readonly isLost: boolean
 }
 

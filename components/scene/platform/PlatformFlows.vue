@@ -14,6 +14,7 @@ import KitMessage from '../kit/KitMessage.vue'
 
 const { view, at, layout, showsArrows, isPlaying } = defineProps<{
   view: PlatformView
+  /** Simulated time, µs. */
   at: number
   layout: PlatformLayout
   /** The sites are side by side and their pods in one row, which leaves a clear path to each. */

@@ -26,6 +26,7 @@ import RecoveryTimeline from './RecoveryTimeline.vue'
 
 const { view, at, layout, focus, detail } = defineProps<{
   view: PlatformView
+  /** Simulated time, µs. */
   at: number
   layout: PlatformLayout
   focus: readonly string[]

@@ -29,8 +29,10 @@ import WorkloadRow from './WorkloadRow.vue'
 
 const { view, at, layout, index, focus, detail } = defineProps<{
   view: PlatformView
+  /** Simulated time, µs. */
   at: number
   layout: PlatformLayout
+  /** Position of the site in `view.sites`. */
   index: number
   focus: readonly string[]
   /** Adds the names and statuses that a slide has no room for. */

@@ -17,6 +17,7 @@ import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 
 const { view, at, storage, site, lost, highlight } = defineProps<{
   view: PlatformView
+  /** Simulated time, µs. */
   at: number
   site: string
   storage: StorageItem & { box: Box }

@@ -18,6 +18,7 @@ import KitVoter from '../kit/KitVoter.vue'
 const { vm, box, member, overloaded, detail } = defineProps<{
   vm: VmView
   box: Box
+  /** The etcd member on this control plane, if etcd is simulated. */
   member?: MemberView
   /** False draws no crown, for a scene in which nobody has spoken of a leader yet. */
   showsRole: boolean

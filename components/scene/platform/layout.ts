@@ -44,6 +44,7 @@ interface SiteLayout {
 }
 
 export interface PlatformLayout extends SceneLayout {
+  /** Pods are drawn directly on their 'site', in one row per 'workload', or inside their 'node'. */
   readonly grouping: PodGrouping
   readonly siteLayouts: readonly SiteLayout[]
 }
@@ -72,6 +73,7 @@ const WORKLOAD_SIZE = { height: 64, labelWidth: 190 }
 /** Two lines under the footer. */
 const STATISTICS_HEIGHT = 60
 
+/** `portrait` stacks the sites for a phone. `detail` is the lab page, which draws pods inside their nodes. */
 export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean, narrow = false): PlatformLayout {
   const grouping = detail && view.nodes.length > 0 ? 'node' : podGroupingOf(view)
   const context = { view, grouping, portrait, narrow, detail }

@@ -10,6 +10,7 @@ import { InputError, LIMITS } from './limits.ts'
 
 export interface ParsedValue {
   readonly value: unknown
+  /** Offset of the end of the value in the text. */
   readonly end: number
 }
 
