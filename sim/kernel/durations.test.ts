@@ -86,7 +86,9 @@ describe('virtual time', () => {
 
 it.each([
   [spanTextOfMs(89_600), '1 min 30 s'],
+  [spanTextOfSeconds(40), '40 s'],
   [spanTextOfSeconds(340), '5 min 40 s'],
+  [spanTextOfSeconds(3_900), '65 min'],
   [elapsedText(59_999_999), '59 s'],
   [millisText(2_450), '2,5 ms'],
   [millisText(100_000), '100 ms'],

@@ -19,7 +19,12 @@ export const roundedSpanText = (span: Micros, step: Micros): string => spanText(
 /** To the nearest second. */
 export const spanTextOfMs = (ms: Millis): string => roundedSpanText(ms * MS, SECOND)
 
-export const spanTextOfSeconds = (seconds: Seconds): string => spanText(seconds * SECOND)
+/** Like `spanText`, but never in hours: "40 s", "5 min 40 s", "65 min". */
+export function spanTextOfSeconds(seconds: Seconds): string {
+  const [minutes, rest] = [Math.floor(seconds / 60), seconds % 60]
+  if (minutes === 0) return spanText(rest * SECOND)
+  return rest === 0 ? `${minutes}\u00A0min` : `${minutes}\u00A0min\u00A0${spanText(rest * SECOND)}`
+}
 
 /** Whole seconds, rounded down, for a count that advances on screen. */
 export const elapsedText = (span: Micros): string => spanText(span - (span % SECOND))
