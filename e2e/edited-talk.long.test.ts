@@ -29,6 +29,7 @@ const THEME = {
   sites: { A: 'Saint-Quentin-en-Yvelines', B: 'Villeneuve-d’Ascq Haute Borne', C: 'Clermont-Ferrand La Pardieu' },
   colors: { A: '#00796b', B: '#ff8c00', C: '#6a1b9a', accent: '#ad1457' },
   application: 'le portail des sinistres',
+  facts: 'Faits vérifiés en septembre 2027 ; relevés sur etcd 3.7.',
   font: '/police.woff2',
   logos: ['/large.svg', '/carre.svg'],
 }
@@ -199,7 +200,9 @@ it('prints the names on each page of the summary, and its logos, with nothing ov
   const parts = page.locator('.summary-sheet > :is(footer, .logos, .sites, .continued)')
   expect(await parts.evaluateAll(findCovered)).toEqual([])
   // The export fails if a page overflows.
-  for (const text of await printedPages('summary')) expect(text).toContain(withoutSpaces(NAMES.speakers))
+  const credits = [NAMES.speakers, new URL(THEME.publicUrl).host, THEME.facts.split(';')[0]]
+  for (const text of await printedPages('summary'))
+    for (const credit of credits) expect(text).toContain(withoutSpaces(credit))
 })
 
 it('prints every value on the first page of the handout', async () => {

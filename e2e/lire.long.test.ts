@@ -295,7 +295,7 @@ describe.each(
       out: [...document.querySelectorAll('.lire *')]
         .filter(
           each =>
-            !each.closest('.still, .sheet, table *, .comparison > *, pre[tabindex] > *') &&
+            !each.closest('.still, .sheet, table *, pre[tabindex] > *') &&
             each.getBoundingClientRect().right > innerWidth + 0.5,
         )
         .map(each => each.outerHTML.slice(0, 120)),

@@ -57,7 +57,7 @@ it('shows every column of the comparison on a laptop', async () => {
   const { context } = await deck.open({ javaScriptEnabled: false })
   const page = await context.newPage()
   await page.goto(`${deck.url}fiche/`)
-  const hiddenPx = await page.locator('.comparison:visible').evaluate(box => box.scrollWidth - box.clientWidth)
+  const hiddenPx = await page.locator('.architectures:visible').evaluate(box => box.scrollWidth - box.clientWidth)
   await context.close()
   expect(hiddenPx).toBe(0)
 })

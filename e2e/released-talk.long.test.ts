@@ -132,7 +132,7 @@ describe('in the speakers’ own words', () => {
       '.interactive .still .recovery',
       ['Zscène', 'Zgraphique', 'Ztableau', 'deployment portail-des-sinistres'],
     ],
-    ['fiche', '.sheet .measured', ['Du portail des sinistres', 'Trois zones']],
+    ['fiche', '.sheet .measured', ['du portail des sinistres', 'Trois zones']],
     ['presenter/site-eteint', '.slidev-note', ['Un portail des sinistres, trois pods']],
     ['site-eteint?replay', '.spoken', ['Zscène', 'Un portail des sinistres, trois pods']],
     ['labo', 'svg.scene', []],

@@ -47,7 +47,7 @@ declare module 'virtual:deck-reading' {
   export type SummaryBlock =
     | { readonly kind: 'text'; readonly html: string }
     | { readonly kind: 'code'; readonly name: string; readonly code: string }
-    | { readonly kind: 'comparison' }
+    | { readonly kind: 'comparison' | 'decision' }
     | { readonly kind: 'flow'; readonly flow: Flow }
 
   /** The sections of one page of docs/fiche.md. `level` is that of the heading. */

@@ -41,5 +41,3 @@ export function durationText(micros: number | null): string {
   if (micros === 0) return 'aucun'
   return spanText(micros < 10 * MINUTE ? micros : Math.round(micros / MINUTE) * MINUTE)
 }
-
-export const lossText = ({ lost, losesLag }: Row) => (lost > 0 ? durationText(lost) : losesLag ? '≈\u00A00' : 'rien')

@@ -3,6 +3,7 @@
 import type { SummaryBlock } from 'virtual:deck-reading'
 import ArchitectureDetails from '../chart/ArchitectureDetails.vue'
 import SummaryCode from './SummaryCode.vue'
+import SummaryDecision from './SummaryDecision.vue'
 import SummaryFlow from './SummaryFlow.vue'
 
 defineProps<{ block: SummaryBlock; online?: boolean }>()
@@ -13,36 +14,37 @@ defineProps<{ block: SummaryBlock; online?: boolean }>()
   <SummaryCode v-if="block.kind === 'code'" :code="block.code" :copyable="online" />
   <SummaryFlow v-else-if="block.kind === 'flow'" :flow="block.flow" :online="online" />
   <div v-else-if="block.kind === 'text'" class="summary-text" v-html="block.html" />
-  <div v-else class="comparison" role="group" aria-label="Comparaison" :tabindex="online ? 0 : undefined">
-    <ArchitectureDetails />
+  <!-- A prerendered page cannot know the screen, so it has both shapes. -->
+  <div v-else-if="block.kind === 'decision'" class="decision" :class="{ online }">
+    <SummaryDecision /><SummaryDecision v-if="online" class="upright" upright />
   </div>
+  <ArchitectureDetails v-else :class="{ online }" />
 </template>
 
 <style scoped>
-.comparison {
-  overflow-x: auto;
-  padding-left: 0.3em;
+.decision {
+  width: 72%;
+  margin: 0.5em auto;
 }
-.comparison :deep(table) {
-  white-space: nowrap;
+.decision.online {
+  width: min(100%, 36em);
+}
+.decision > .upright {
+  display: none;
+}
+@media screen and (--phone-width) {
+  .decision.online > svg {
+    display: none;
+  }
+  .decision.online > .upright {
+    display: block;
+    max-width: 22em;
+    margin-inline: auto;
+  }
 }
 @media screen {
-  .comparison[tabindex] {
-    font-size: 15px;
-  }
-  .comparison[tabindex] :deep(td:last-child) {
-    white-space: normal;
-  }
-}
-@media screen and (--narrow) {
-  .comparison[tabindex] {
-    font-size: 12px;
-  }
-  .comparison[tabindex] :deep(table) {
-    white-space: normal;
-  }
-  .comparison[tabindex] :deep(:is(th, td)) {
-    padding-inline: 0 5px;
+  .architectures.online {
+    font-size: clamp(14px, 2vw, 16px);
   }
 }
 .summary-text :deep(blockquote) {

@@ -1,13 +1,19 @@
 <script setup lang="ts">
 /** The `/fiche` page: the summary on its own. */
+import { themeText } from '../../composables/theme-config.ts'
 import Speakers from '../frame/Speakers.vue'
 import SitePage from '../site/SitePage.vue'
 import SummaryPages from './SummaryPages.vue'
+
+const facts = themeText('facts')
 </script>
 
 <template>
   <SitePage page="fiche">
-    <main><SummaryPages /><Speakers class="screen-only" /></main>
+    <main>
+      <SummaryPages /><Speakers class="screen-only" />
+      <p v-if="facts" class="screen-only">{{ facts }}</p>
+    </main>
   </SitePage>
 </template>
 

@@ -13,6 +13,8 @@ import SummaryContent from './SummaryContent.vue'
 defineProps<{ depth?: number }>()
 const authors = [themeText('speakers'), themeText('company')].filter(Boolean).join(' · ')
 const address = publicUrl().replace(/^https?:\/\//, '')
+/** The rest of `facts` lists versions, which the pages name where they matter. */
+const factsDate = themeText('facts').split(';')[0].trim()
 const hasLogos = themeList('logos').length > 0
 const sheets = useTemplateRef('sheets')
 const overflows = ref<boolean[]>()
@@ -43,13 +45,16 @@ onMounted(async () => {
       :class="{
         'measured': overflows,
         'full-width': page.every(({ level }) => level < 3),
+        'with-figures': page.some(({ blocks }) => blocks.some(({ kind }) => kind === 'decision')),
         'beside-logos': hasLogos && i === 0,
       }"
     />
     <footer>
       <span class="origin">{{ slidesTitle }} {{ address }}</span
       ><AuditLink v-if="address" /><span class="sheet-number">Fiche, page {{ i + 1 }}</span>
-      <span v-if="authors" class="authors">{{ authors }}</span>
+      <span v-if="authors || factsDate" class="credits"
+        ><b v-if="authors">{{ authors }} </b>{{ factsDate }}</span
+      >
     </footer>
     <Logos v-if="i === 0" />
     <p v-if="continuedTitles[i]" class="continued" v-html="continuedTitles[i]" />
@@ -68,8 +73,8 @@ onMounted(async () => {
 .summary-content {
   columns: 2;
   column-gap: 5mm;
-  font-size: 10.5pt;
-  line-height: 1.3;
+  font-size: 10pt;
+  line-height: 1.28;
 }
 .summary-content :deep(section) {
   break-inside: avoid;
@@ -77,7 +82,7 @@ onMounted(async () => {
 .summary-content :deep(.wide) {
   column-span: all;
 }
-/* Fits 102 characters across the page and 48 in a column. */
+/* Fits 48 characters in a column. */
 .summary-content :deep(.snippet pre) {
   font-size: 7.8pt;
 }
@@ -92,9 +97,8 @@ onMounted(async () => {
 .origin {
   flex: 1 1 0;
 }
-.authors {
+.credits {
   flex: 100%;
-  font-weight: 700;
 }
 .logos {
   position: absolute;
@@ -119,16 +123,22 @@ onMounted(async () => {
 .continued {
   color: var(--ink-soft);
 }
-/* A page without columns holds a procedure, read while typing: larger text, and 88 characters of code. */
+/* A page without columns holds a procedure, read while typing: larger text. */
 .full-width {
   columns: auto;
   font-size: 11pt;
+  line-height: 1.3;
 }
-.full-width :deep(.snippet pre) {
+/* Fits 88 characters across the page. */
+.summary-content :deep(.wide .snippet pre) {
   font-size: 9pt;
 }
 .full-width :deep(.summary-text) {
   margin: 0.35em 0;
+}
+.with-figures {
+  font-size: 10.5pt;
+  line-height: 1.25;
 }
 .too-long {
   position: fixed;

@@ -18,6 +18,10 @@ it.each([
   ])
 })
 
+it('places the decision rule where its tag is', () => {
+  expect(parseSummary('<Decision />')[0][0].blocks).toEqual([{ kind: 'decision' }])
+})
+
 it('draws only a parcours block as a diagram', () => {
   const kindOf = (info: string) => parseSummary(`\`\`\`${info}\na\n- b >\nc\n\`\`\``)[0][0].blocks[0].kind
   expect(['parcours', 'sh parcours', ''].map(kindOf)).toEqual(['flow', 'code', 'code'])

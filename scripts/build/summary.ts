@@ -71,6 +71,7 @@ function blockOf(tokens: Tokens): SummaryBlock {
   if (type === 'fence' && info.trim() === 'parcours') return { kind: 'flow', flow: parseFlow(content) }
   if (type === 'fence') return { kind: 'code', name: info.trim().split(/\s+/)[1] ?? '', code: content.trimEnd() }
   if (/^<Architectures\s*\/>$/.test(content.trim())) return { kind: 'comparison' }
+  if (/^<Decision\s*\/>$/.test(content.trim())) return { kind: 'decision' }
   return { kind: 'text', html: keepPunctuationWithCode(markdown.renderer.render(tokens, markdown.options, {})) }
 }
 

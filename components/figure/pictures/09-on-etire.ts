@@ -15,12 +15,14 @@ function sitesAround(centreX: number, y: number, sites: readonly Site[]): Shape[
   let nextLeft = centreX - widths.reduce((sum, width) => sum + width + SITE_GAP, -SITE_GAP) / 2
   return sites.flatMap(([tone, count], i) => {
     const middle = nextLeft + widths[i] / 2
-    const site = box('bar', '', [nextLeft, y - 30, widths[i], 60], { tone })
+    const site = box('bar', '', [nextLeft, y - 36, widths[i], 74], { tone })
     nextLeft += widths[i] + SITE_GAP
     const voters = Array.from({ length: count }, (_, n) =>
-      member('', middle + (n - (count - 1) / 2) * VOTER_PITCH, y, 12),
+      member('', middle + (n - (count - 1) / 2) * VOTER_PITCH, y + 18, 12),
     )
-    return [site, ...(count > 0 ? voters : [icon('scales', middle, y, 42, { tone: 'white' })])]
+    // The letter tells the sites apart in black and white.
+    const letter = text(tone.toUpperCase(), middle, y - 16, widths[i], { size: 28, tone: 'white' })
+    return [site, letter, ...(count > 0 ? voters : [icon('scales', middle, y + 18, 36, { tone: 'white' })])]
   })
 }
 
