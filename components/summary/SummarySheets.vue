@@ -4,6 +4,7 @@ import { onMounted, ref, useTemplateRef } from 'vue'
 import reading, { type SummaryPage } from 'virtual:deck-reading'
 import { siteLegend } from '../../composables/site-names.ts'
 import { publicUrl } from '../../composables/place.ts'
+import { isPublished } from '../../composables/replay/mode.ts'
 import { slidesTitle } from '../../composables/slidev.ts'
 import { themeList, themeText } from '../../composables/theme-config.ts'
 import AuditLink from '../audit/AuditLink.vue'
@@ -16,6 +17,8 @@ const address = publicUrl().replace(/^https?:\/\//, '')
 /** The rest of `facts` lists versions, which the pages name where they matter. */
 const factsDate = themeText('facts').split(';')[0].trim()
 const hasLogos = themeList('logos').length > 0
+/** The warning is for the authors. A visitor's browser may set the text a line longer. */
+const warns = !isPublished(location)
 const sheets = useTemplateRef('sheets')
 const overflows = ref<boolean[]>()
 const findOverflows = () =>
@@ -53,13 +56,14 @@ onMounted(async () => {
       <span class="origin">{{ slidesTitle }} {{ address }}</span
       ><AuditLink v-if="address" /><span class="sheet-number">Fiche, page {{ i + 1 }}</span>
       <span v-if="authors || factsDate" class="credits"
-        ><b v-if="authors">{{ authors }} </b>{{ factsDate }}</span
+        ><b v-if="authors">{{ `${authors} ` }}</b
+        >{{ factsDate }}</span
       >
     </footer>
     <Logos v-if="i === 0" />
     <p v-if="continuedTitles[i]" class="continued" v-html="continuedTitles[i]" />
     <p v-if="siteLegend()" class="sites">{{ siteLegend() }}</p>
-    <p v-if="overflows?.[i]" class="too-long" role="alert">
+    <p v-if="overflows?.[i] && warns" class="too-long" role="alert">
       La page {{ i + 1 }} de la fiche déborde : raccourcissez-la, ou coupez-la par une ligne de trois tirets.
     </p>
   </section>
@@ -127,7 +131,7 @@ onMounted(async () => {
 .full-width {
   columns: auto;
   font-size: 11pt;
-  line-height: 1.3;
+  line-height: 1.26;
 }
 /* Fits 88 characters across the page. */
 .summary-content :deep(.wide .snippet pre) {

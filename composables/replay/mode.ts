@@ -26,7 +26,7 @@ export function requestReplay(isWanted: boolean): void {
 }
 
 /** Speakers present from their own machine: with `npm start`, the development server or the single file. */
-function isPublished({ protocol, hostname }: Location): boolean {
+export function isPublished({ protocol, hostname }: Location): boolean {
   return import.meta.env.PROD && protocol !== 'file:' && !['localhost', '127.0.0.1', '[::1]'].includes(hostname)
 }
 
