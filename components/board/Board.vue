@@ -37,7 +37,15 @@ const hidesAnswer = computed(() => bet && checkedLayout.value !== proposedLayout
 <template>
   <div class="board" role="group" :aria-label="alt">
     <BoardSites :board="board" :live="live" :portrait="isPortrait" @move="move" />
-    <BoardPanel :board="board" :changed="isOverridden" :live="live" :bet="hidesAnswer" @move="move" @reset="reset" />
+    <BoardPanel
+      :board="board"
+      :changed="isOverridden"
+      :live="live"
+      :bet="hidesAnswer"
+      :versus="versus"
+      @move="move"
+      @reset="reset"
+    />
   </div>
 </template>
 

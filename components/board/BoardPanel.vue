@@ -10,23 +10,26 @@ import BoardVotes from './BoardVotes.vue'
 import { verdictOf } from './verdict.ts'
 import OutlinedButton from '../panel/OutlinedButton.vue'
 
-const { board, changed, live, bet } = defineProps<{
+const { board, changed, live, bet, versus } = defineProps<{
   board: Board
   changed: boolean
   live: boolean
   /** Hides the answer, so that the audience can guess. */
   bet: boolean
+  /** The layout that the bet compares the board with, such as "2/1". */
+  versus?: string
 }>()
 const emit = defineEmits<{ move: [move: Move]; reset: [] }>()
 
 const votes = computed(() => votesOf(board))
-const verdict = computed(() => verdictOf(votes.value, bet))
+const placing = computed(() => proposedLayout(board).join('/'))
+const verdict = computed(() => verdictOf(votes.value, bet, versus === placing.value ? undefined : versus))
 const countOn = (site: string) => board.controlPlanes.filter(c => c.site === site).length
 </script>
 
 <template>
   <div class="panel" :class="{ 'several-sites': board.sites.length > 1 }">
-    <strong v-if="bet" class="placing">{{ proposedLayout(board).join('/') }}</strong>
+    <strong v-if="bet" class="placing">{{ placing }}</strong>
     <BoardVotes v-else class="votes" :present="votes.present" :declared="votes.configured" />
     <p class="verdict" :class="{ stopped: !bet && !votes.hasQuorum }" role="status">{{ verdict }}</p>
     <PointerControls v-if="live" class="manual-controls">
@@ -73,6 +76,9 @@ const countOn = (site: string) => board.controlPlanes.filter(c => c.site === sit
 .placing {
   font-size: 64px;
   line-height: 1;
+}
+.panel .placing + .verdict {
+  font-size: 30px;
 }
 .votes {
   width: 220px;

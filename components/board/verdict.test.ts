@@ -20,3 +20,7 @@ it('never reveals the quorum size or the outcome in bet mode', () => {
     expect(verdictOf(votesOf(parseBoard(placing)), true)).not.toMatch(/faut|quorum/)
   }
 })
+
+it('names the layout that a bet compares with', () => {
+  expect(verdictOf(votesOf(parseBoard('2/2')), true, '3/0')).toContain('3/0')
+})
