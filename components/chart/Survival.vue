@@ -26,7 +26,7 @@ const CAPTIONS = [
   'Un point, une voix. Le quorum tient-il sans ce site ?',
   'Le temps sans quorum, si chaque site est disponible à 99,9 %.',
   'Avec une voix sur un troisième site, on peut perdre n’importe lequel.',
-  'Le temps sans quorum par an, de deux sites à trois, s’ils sont indépendants.',
+  'L’arrêt par an, de deux sites à trois, s’ils sont indépendants.',
 ]
 const GAIN_CLICK = 3
 

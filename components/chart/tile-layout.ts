@@ -17,7 +17,7 @@ export interface CardPlace extends Point {
 /** A caption, the gain if it is shown, then `count` cards as large as fit: in one row, or two columns in portrait. */
 export function survivalLayout(count: number, hasGain: boolean, isPortrait: boolean) {
   const width = isPortrait ? PORTRAIT_WIDTH : CANVAS.width
-  const caption = isPortrait ? { y: 34, size: 28, lines: 2, width } : { y: 18, size: 34, width }
+  const caption = isPortrait ? { y: 37, size: 28, lines: 2, width } : { y: 23, size: 34, width }
   const gain = { x: width / 2, y: isPortrait ? 134 : 122, size: isPortrait ? 96 : 150, width }
   const top = hasGain ? 204 : isPortrait ? 96 : 62
   const columns = isPortrait ? 2 : count

@@ -18,8 +18,8 @@ import PictureShape from './PictureShape.vue'
 const { picture, click = 0 } = defineProps<{ picture: Picture; click?: number }>()
 
 /** The caption is above the drawing, which moves down by its `height`. */
-const CAPTION = { height: 54, text: { y: 18, size: 34 } }
-const PORTRAIT_CAPTION = { height: 74, text: { y: 34, size: 28, lines: 2 } }
+const CAPTION = { height: 54, text: { y: 23, size: 34 } }
+const PORTRAIT_CAPTION = { height: 74, text: { y: 37, size: 28, lines: 2 } }
 
 const { $frontmatter } = useSlideContext()
 const ownCaptions = computed(() => [picture, ...(picture.steps ?? [])].map(({ caption }) => caption))

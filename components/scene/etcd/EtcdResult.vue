@@ -17,10 +17,10 @@ const { box } = defineProps<{
 }>()
 
 const ACROSS = {
-  tally: { x: 0, y: 0, width: 580, size: 40 },
+  tally: { x: 0, y: -5, width: 580, size: 40 },
   noteSize: 28,
-  icon: { x: 636, y: 0, size: 64 },
-  consequence: { x: 680, y: 0, width: 488, size: 54 },
+  icon: { x: 636, y: -5, size: 64 },
+  consequence: { x: 680, y: -5, width: 488, size: 54 },
 }
 const stacked = (width: number) => ({
   tally: { x: 0, y: -28, width, size: 28 },
