@@ -88,13 +88,15 @@ watch([command, isDrawn], () => {
         :pressed="run?.choice === name"
         @click="command = loaded => loaded.choose(name)"
       />
-      <FigureButton icon="reset" label="Revenir au départ" @click="command = loaded => loaded.reset()" />
-      <FigureButton
-        class="play"
-        :icon="run?.isActive ? 'pause' : 'play'"
-        :label="run?.isActive ? 'Pause' : 'Jouer'"
-        @click="command = loaded => loaded.playOrPause()"
-      />
+      <div class="buttons">
+        <FigureButton icon="reset" label="Revenir au départ" @click="command = loaded => loaded.reset()" />
+        <FigureButton
+          class="play"
+          :icon="run?.isActive ? 'pause' : 'play'"
+          :label="run?.isActive ? 'Pause' : 'Jouer'"
+          @click="command = loaded => loaded.playOrPause()"
+        />
+      </div>
     </div>
   </figure>
 </template>

@@ -18,19 +18,20 @@ const CLIENT_ROW_HEIGHT = 46
 export function elasticLayout(view: ElasticView, portrait: boolean, detail: boolean, narrow = false) {
   const nodesIn = (site: string) => view.nodes.filter(node => node.site === site)
   const hasLongNames = view.nodes.some(node => node.name.length > 8)
-  const columnCount = hasLongNames ? (portrait ? 1 : 2) : 3
-  const radius = portrait && !hasLongNames ? 34 : 48
+  const columnCount = narrow ? 1 : hasLongNames ? (portrait ? 1 : 2) : 3
+  const hasLabelsBeside = portrait || narrow
+  const radius = hasLabelsBeside && !hasLongNames ? 34 : 48
   const shardCount = view.indices.reduce((sum, index) => sum + index.shards, 0)
   const copyRows = (site: string) => (nodesIn(site).some(node => node.data) ? shardCount : 0)
   const rowHeight = (site: string) =>
-    portrait
+    hasLabelsBeside
       ? Math.max(3 * radius + 2, 60 + COPY_ROW_HEIGHT * copyRows(site))
       : (detail ? 232 : 208) + COPY_ROW_HEIGHT * copyRows(site)
   const clientsHeight = CLIENT_ROW_HEIGHT * view.clients.length
   const scene = sceneLayout(view.sites, {
     portrait,
     narrow,
-    shareOf: site => (view.sites.length === 2 ? 1 : 0.5 + Math.min(columnCount, nodesIn(site).length)),
+    shareOf: site => (view.sites.length === 2 ? 1 : 0.5 + Math.min(narrow ? 1.4 : columnCount, nodesIn(site).length)),
     heightOf: site => Math.ceil(nodesIn(site).length / columnCount) * rowHeight(site),
     footer: Math.max(120, 64 + clientsHeight),
   })
@@ -41,7 +42,7 @@ export function elasticLayout(view: ElasticView, portrait: boolean, detail: bool
   for (const site of view.sites) {
     const members = nodesIn(site)
     grid(interiorOf(scene.sites[site]), members.length, Math.min(columnCount, members.length)).forEach((box, i) => {
-      nodes[members[i].name] = placeNode(box, radius, portrait)
+      nodes[members[i].name] = placeNode(box, radius, hasLabelsBeside)
       anchors[members[i].name] = nodes[members[i].name].centre
     })
   }
@@ -51,9 +52,9 @@ export function elasticLayout(view: ElasticView, portrait: boolean, detail: bool
   return { ...scene, nodes, anchors, status, clients, singleShard: shardCount === 1 }
 }
 
-function placeNode(box: Box, radius: number, portrait: boolean): NodePlacement {
-  if (portrait) {
-    const width = Math.min(260, box.width - 84)
+function placeNode(box: Box, radius: number, hasLabelBeside: boolean): NodePlacement {
+  if (hasLabelBeside) {
+    const width = Math.min(260, box.width - 76)
     const label = { x: box.x + 2 * radius + 10 + width / 2, y: box.y + 38, width }
     return { box, centre: { x: box.x + radius + 3, y: box.y + 2 * radius - 2 }, radius, label, labelLines: 2 }
   }

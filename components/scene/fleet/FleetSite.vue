@@ -33,16 +33,18 @@ const MIN_WIDTH_FOR_PERSON = 480
 const interior = computed(() => interiorOf(box))
 const centre = computed(() => centreOf(interior.value))
 const rows = computed(() =>
-  rowsOf(box).map(row => ({
-    icon: { x: row.x + ICON_COLUMN_WIDTH / 2, y: centreOf(row).y },
-    size: row.height * 0.66,
-    label: {
-      x: row.x + ICON_COLUMN_WIDTH + 12,
-      y: centreOf(row).y,
-      width: row.width - ICON_COLUMN_WIDTH - 12,
-      anchor: 'start' as const,
-    },
-  })),
+  rowsOf(box).map(row => {
+    const { x, y } = centreOf(row)
+    // A tall and narrow row has its label under its icon.
+    if (row.width < 1.5 * row.height)
+      return { icon: { x, y: y - 32 }, size: row.height * 0.4, label: { x, y: y + 46, width: row.width + 16 } }
+    const labelX = ICON_COLUMN_WIDTH + 12
+    return {
+      icon: { x: row.x + ICON_COLUMN_WIDTH / 2, y },
+      size: row.height * 0.66,
+      label: { x: row.x + labelX, y, width: row.width - labelX, anchor: 'start' as const },
+    }
+  }),
 )
 /** Without a cluster, the database fills the site. */
 const database = computed(() => {
@@ -129,7 +131,13 @@ const databaseHighlight = computed(() => {
     />
   </template>
   <template v-if="site.hub && !cluster && !site.holder">
-    <KitText text="ACM, flottes GKE" :x="centre.x" :y="centre.y - 27" :size="26" :width="interior.width" />
+    <KitText
+      :text="interior.width < 200 ? 'ACM, GKE' : 'ACM, flottes GKE'"
+      :x="centre.x"
+      :y="centre.y - 27"
+      :size="26"
+      :width="interior.width"
+    />
     <KitChip
       :text="`réglages v${site.hub.policy}`"
       v-bind="{ x: centre.x, y: centre.y + 19, size: 34, width: interior.width, lost: !site.up || !site.hub.up }"

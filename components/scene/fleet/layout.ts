@@ -20,6 +20,7 @@ export type FleetLayout = ReturnType<typeof fleetLayout>
 
 const HUB_HEIGHT = 168
 const USERS_HEIGHT = 108
+const LOSS_HEIGHT = 48
 
 /** Indexes into the result of `rowsOf`. */
 export const ROW = { controlPlane: 0, app: 1, database: 2 }
@@ -35,15 +36,18 @@ export function fleetLayout({ sites, users }: FleetView, portrait: boolean, deta
     portrait,
     narrow,
     commandWidth: 0,
+    // The narrow canvas cannot grow for the text about lost writes.
+    ...(narrow && { footer: 120 + LOSS_HEIGHT }),
     gap: sites.length > 3 ? 48 : 100,
     shareOf: site => (sites.length === 3 && site === names[2] ? 0.8 : 1),
     heightOf: site => (site === hubOnlySite ? 64 : 180),
   })
-  const scene = hasTools ? alignLinksWithRows(base, names) : base
-  const usersRow = { ...scene.footer, y: scene.height - USERS_HEIGHT, height: USERS_HEIGHT }
-  const bottom = scene.height + (detail ? 32 : 0)
+  const scene = hasTools ? alignLinksWithRows(base, names, narrow) : base
+  const usersBottom = scene.height - (narrow ? LOSS_HEIGHT : 0)
+  const usersRow = { ...scene.footer, y: usersBottom - USERS_HEIGHT, height: USERS_HEIGHT }
+  const bottom = usersBottom + (detail ? 32 : 0)
   // `loss` is the text about lost writes. It goes between two user groups if possible, otherwise below them.
-  const isLossBetweenUsers = !portrait && users.length === 2
+  const isLossBetweenUsers = !portrait && !narrow && users.length === 2
   // Users of the only cluster stay under it, so that their requests seem to cross no link.
   const clusterSites = sites.filter(site => site.cluster)
   const home = !portrait && clusterSites.length === 1 ? scene.sites[clusterSites[0].name] : undefined
@@ -53,7 +57,7 @@ export function fleetLayout({ sites, users }: FleetView, portrait: boolean, deta
   return {
     ...scene,
     hasTools,
-    height: bottom + (isLossBetweenUsers ? 0 : 48),
+    height: bottom + (isLossBetweenUsers ? 0 : LOSS_HEIGHT),
     users: Object.fromEntries(users.map(({ name }, i) => [name, userBoxes[i]])),
     loss: isLossBetweenUsers
       ? { ...centreOf(usersRow), ...(home && { x: scene.width - centreOf(home).x }), width: 430, size: 38, lines: 2 }
@@ -70,7 +74,7 @@ export function routeBetween(layout: FleetLayout, from: string, to: string): rea
   return [start, { x: start.x, y: start.y - 10 }, { x: end.x, y: start.y - 10 }, end]
 }
 
-function alignLinksWithRows(scene: SceneLayout, [left, right, hub]: readonly string[]): SceneLayout {
+function alignLinksWithRows(scene: SceneLayout, [left, right, hub]: readonly string[], narrow: boolean): SceneLayout {
   const links = { ...scene.links }
   const connect = (from: string, to: string, row: number) => {
     const [a, b] = [scene.sites[from], scene.sites[to]]
@@ -79,8 +83,9 @@ function alignLinksWithRows(scene: SceneLayout, [left, right, hub]: readonly str
       { x: a.x + a.width - ROOF_OVERHANG, y },
       { x: b.x + ROOF_OVERHANG, y },
     ]
-    links[linkName({ from, to })] = straightLink(ends[0], ends[1])
-    links[linkName({ from: to, to: from })] = straightLink(ends[1], ends[0])
+    const unlabelled = narrow && { label: undefined }
+    links[linkName({ from, to })] = { ...straightLink(ends[0], ends[1]), ...unlabelled }
+    links[linkName({ from: to, to: from })] = { ...straightLink(ends[1], ends[0]), ...unlabelled }
   }
   connect(left, hub, ROW.controlPlane)
   connect(hub, right, ROW.controlPlane)

@@ -23,6 +23,9 @@ const { name, index, box, lost, title, status } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [] }>()
 
+/** On a narrower roof, the icon of a lost site would leave no room for its name. */
+const MIN_WIDTH_WITH_ICON = 150
+
 const roof = computed(() => ({ ...box, y: box.y + CHIMNEY_HEIGHT, height: ROOF_HEIGHT }))
 const walls = computed(() => ({
   x: box.x + ROOF_OVERHANG,
@@ -32,7 +35,8 @@ const walls = computed(() => ({
 }))
 const roofFill = computed(() => (lost ? 'var(--lost-roof)' : fillOf(siteTone(index))))
 const heading = computed(() => ({ site: name, title, status: status ?? (lost ? 'éteint' : '') }))
-const headingWidth = computed(() => box.width - (lost ? 80 : 40))
+const hasIcon = computed(() => lost && box.width >= MIN_WIDTH_WITH_ICON)
+const headingWidth = computed(() => box.width - (hasIcon.value ? 80 : 40))
 </script>
 
 <template>
@@ -74,7 +78,7 @@ const headingWidth = computed(() => box.width - (lost ? 80 : 40))
         tone="white"
       />
       <KitIcon
-        v-if="lost"
+        v-if="hasIcon"
         name="lightning-slash"
         :x="box.x + box.width - 32"
         :y="roof.y + ROOF_HEIGHT / 2"

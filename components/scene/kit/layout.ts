@@ -68,6 +68,8 @@ const PADDING = 12
 const ROOF_AND_PADDING_HEIGHT = CHIMNEY_HEIGHT + ROOF_HEIGHT + 2 * PADDING
 /** Room for the link from A to B to pass the third zone. */
 const BYPASS_GAP = 56
+/** Of the narrow canvas: the least that holds a site's name and a control plane. */
+const MIN_NARROW_SHARE = 0.2
 
 export const linkName = ({ from, to }: LinkEnds) => `${from}–${to}`
 export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
@@ -136,10 +138,13 @@ export function sceneLayout(names: readonly string[], options: LayoutOptions = {
   return options.portrait ? portraitLayout(order, options) : landscapeLayout(order, options)
 }
 
+const defaultShareOf = (order: readonly string[]) => (site: string) =>
+  order.length === 3 && site === order[1] ? 0.6 : 1
+
 function landscapeLayout(order: readonly string[], options: LayoutOptions): SceneLayout {
   const thirdZone = order.length === 3 ? order[1] : undefined
   const {
-    shareOf = site => (site === thirdZone ? 0.6 : 1),
+    shareOf = defaultShareOf(order),
     heightOf = () => 0,
     footer = 120,
     commandWidth = 716,
@@ -181,7 +186,16 @@ function narrowLayout(order: readonly string[], options: LayoutOptions): SceneLa
   const { footer = 120, commandWidth } = options
   const belowResult = commandWidth === 0 || footer === 0 ? 0 : footer + PADDING
   const gap = order.length > 2 ? 20 : 44
-  const scene = landscapeLayout(order, { ...options, canvas: NARROW_CANVAS, gap, footer: footer + belowResult })
+  const { shareOf: askedShareOf = defaultShareOf(order) } = options
+  const totalShare = order.reduce((sum, site) => sum + askedShareOf(site), 0)
+  const shareOf = (site: string) => Math.max(askedShareOf(site), MIN_NARROW_SHARE * totalShare)
+  const scene = landscapeLayout(order, {
+    ...options,
+    canvas: NARROW_CANVAS,
+    gap,
+    shareOf,
+    footer: footer + belowResult,
+  })
   return {
     ...scene,
     links: Object.fromEntries(Object.entries(scene.links).map(([name, link]) => [name, { ...link, label: undefined }])),

@@ -8,11 +8,15 @@ import KitText from '../kit/KitText.vue'
 
 const { load, box } = defineProps<{ load: ServiceView['loads'][number]; box: Box; highlight: boolean }>()
 
+const MIN_WIDTH_WITH_WORDS = 340
+
 const percent = computed(() => Math.round((100 * load.inflow) / load.capacity))
 const tone = computed(() => (percent.value > 100 || load.collapsed ? 'bad' : 'good'))
-const text = computed(() =>
-  percent.value > 100 ? `${percent.value}\u00A0%\u00A0: débordé` : `charge ${percent.value}\u00A0%`,
-)
+const text = computed(() => {
+  const share = `${percent.value}\u00A0%`
+  if (box.width < MIN_WIDTH_WITH_WORDS) return share
+  return percent.value > 100 ? `${share}\u00A0: débordé` : `charge ${share}`
+})
 const labelWidth = computed(() => box.width * 0.56)
 const bar = computed(() => ({
   x: box.x + labelWidth.value,

@@ -42,7 +42,14 @@ const icon = computed(() => {
       :label="isNarrow ? undefined : 'load balancer'"
       v-bind="{ ...icon, lost, highlight }"
     />
-    <KitText v-if="isNarrow" text="load balancer" :x="centreOf(box).x" :y="icon.y + 58" :size="24" :width="box.width" />
+    <KitText
+      v-if="isNarrow"
+      text="load balancer"
+      :x="centreOf(box).x"
+      :y="icon.y + 58"
+      :size="24"
+      :width="box.width + 12"
+    />
     <KitChip v-for="badge in badges" :key="badge.text" v-bind="badge" :size="24" :tone="lost ? 'bad' : 'good'" round />
   </g>
 </template>

@@ -37,6 +37,13 @@ const shape = computed(() => {
   const captionHeight = hasCaption.value ? 28 : 0
   return { x, y: y - captionHeight / 2, r: Math.min(48, box.width * 0.47, (box.height - captionHeight) * 0.46) }
 })
+/** Beside the pod, or above it in a tall box, which a narrow site has. */
+const staleStatus = computed(() => {
+  const { x, y, r } = shape.value
+  return pod.box.height > 1.5 * pod.box.width
+    ? { x, y: y - r - 36, labelY: y - r - 80 }
+    : { x: x + 146, y, labelY: y + r + 21 }
+})
 const reword = useReword()
 const isCaptionLong = computed(() => reword(pod.caption).length > 12)
 const isLost = computed(() => pod.displayState === 'dead' || pod.displayState === 'replaced')
@@ -79,7 +86,7 @@ const isLost = computed(() => pod.displayState === 'dead' || pod.displayState ==
     />
   </KitButton>
   <g v-if="showsStaleStatus && pod.isStale && hasCaption" aria-hidden="true">
-    <KitChip text="Running" :x="shape.x + 146" :y="shape.y" :size="32" mono />
-    <KitText text="dernier état lu" :x="shape.x + 146" :y="shape.y + shape.r + 21" :size="24" regular />
+    <KitChip text="Running" :x="staleStatus.x" :y="staleStatus.y" :size="32" mono />
+    <KitText text="dernier état lu" :x="staleStatus.x" :y="staleStatus.labelY" :size="24" regular />
   </g>
 </template>

@@ -49,9 +49,17 @@ const answer = computed(() => witnessAnswerOf(view))
       aria-hidden="true"
       pointer-events="none"
     >
-      <KitChip v-if="isAlone" :text="`${peer} est mort ? Ou le lien ?`" :y="-146" :size="28" tone="ink" hollow round />
+      <KitChip
+        v-if="isAlone"
+        :text="`${peer} ${narrow ? '' : 'est '}mort ? Ou le lien ?`"
+        :y="-146"
+        :size="narrow ? 24 : 28"
+        tone="ink"
+        hollow
+        round
+      />
       <KitLabelledIcon icon="hard-drive" :y="-58" :size="110" :tone="APPEARANCES[state].tone" />
-      <KitText v-bind="APPEARANCES[state]" :y="22" :size="44" />
+      <KitText v-bind="APPEARANCES[state]" :y="22" :size="44" :width="layout.sites[name].width - 32" />
       <KitTally :votes="votes" :total="view.sites.length" :y="122" :width="300" />
     </g>
     <g v-if="witness" :class="{ 'on-dark': witness.lost }" aria-hidden="true" pointer-events="none">

@@ -93,7 +93,7 @@ export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean,
       const isBesideThirdSite = view.database !== '' && view.sites.length > 2 && !detail
       if (isBesideThirdSite && view.entryPoint && !hasLoadBalancer) return 0.42
       const isCrowded = isBesideThirdSite ? nodes.length > 1 || hasLoadBalancer : nodes.length > 1 && hasLoadBalancer
-      if (!isSmall) return isCrowded && view.sites.length > 2 && !detail ? 1.55 : 1
+      if (!isSmall) return isCrowded && view.sites.length > 2 && !detail ? (narrow ? 1.3 : 1.55) : 1
       if (hasLoadBalancer) return 0.7
       return soleSpreadConstraintOf(view) ? 0.8 : 0.42
     },
@@ -212,14 +212,14 @@ function placeControlPlanes(
   interior: Box,
   context: LayoutContext,
 ): Box {
-  const { view, grouping, portrait, detail } = context
+  const { view, grouping, portrait, narrow, detail } = context
   const { controlPlanes, nodes, storage, appVms } = contents
   const placeIn = (box: Box) =>
     siteLayout.vms.push(...toNamedBoxes(controlPlanes, packCells(box, controlPlanes.length, 160)))
   if (view.controlPlane.members === 0 || controlPlanes.length + nodes.length === 0) return interior
 
   // When height is scarce, the control planes go on the left.
-  if (portrait || (grouping !== 'site' && !detail)) {
+  if (portrait || (narrow ? grouping === 'node' : grouping !== 'site' && !detail)) {
     const columns = portrait ? Math.min(4, controlPlanes.length) : Math.ceil(controlPlanes.length / 2)
     const [left, remainingBox] = splitLeft(interior, columns * CONTROL_PLANE_SIZE.narrowWidth)
     const hasOnlyControlPlanes = nodes.length + storage.length + appVms.length === 0 && !contents.hasLoadBalancer
@@ -285,13 +285,13 @@ function placeWorkloads(
   siteLayout: SiteLayout,
   { pods }: SiteContents,
   area: Box,
-  { view, portrait }: LayoutContext,
+  { view, portrait, narrow }: LayoutContext,
 ): void {
   for (const [i, row] of grid(area, view.workloads.length, portrait ? 2 : 1).entries()) {
     const { name } = view.workloads[i]
     const workloadPods = pods.filter(pod => pod.workload === name)
     const width = Math.min(
-      workloadPods.length * (portrait ? 48 : row.height),
+      workloadPods.length * (portrait || narrow ? 48 : row.height),
       Math.max(row.width / 2.2, row.width - WORKLOAD_SIZE.labelWidth),
     )
     if (workloadPods.length === 0) {
