@@ -12,6 +12,8 @@ const LONG_MS = 50
 const SETTLE_MS = 5_000
 const SCROLL_PX_PER_SECOND = 600
 const SCROLL_SECONDS = 40
+/** At that speed a figure leaves the screen as it starts to move, so a second pass stops at each for this long. */
+const WATCH_MS = 6_000
 
 export async function measureArticle(browser: Browser, { talk, stock }: SiteUrls): Promise<Figure[]> {
   const rounds: Round[] = []
@@ -20,16 +22,15 @@ export async function measureArticle(browser: Browser, { talk, stock }: SiteUrls
       await blockingAtLoad(browser, `${talk}lire/`, '.lire.interactive'),
       await blockingAtLoad(browser, stock, '.slidev-layout'),
     ])
-  const { slowShare, playingShare } = await scrollArticle(browser, `${talk}lire/`)
   return [
     summarizeRounds('lire-blocking', 'ms', rounds),
-    figure('lire-scroll', '%', 100 * slowShare),
-    figure('lire-scroll-playing', '%', 100 * playingShare),
+    figure('lire-scroll', '%', await slowPercentWhileScrolling(browser, `${talk}lire/`, 0)),
+    figure('lire-watch', '%', await slowPercentWhileScrolling(browser, `${talk}lire/`, WATCH_MS)),
   ]
 }
 
 /** The total blocking time: what each task takes beyond 50 ms, from the request until the page has settled. */
-export async function blockingAtLoad(browser: Browser, url: string, readySelector: string): Promise<number> {
+async function blockingAtLoad(browser: Browser, url: string, readySelector: string): Promise<number> {
   const page = await openSlowPhone(browser)
   await page.addInitScript(longMs => {
     new PerformanceObserver(tasks => {
@@ -46,32 +47,37 @@ export async function blockingAtLoad(browser: Browser, url: string, readySelecto
   return blockedMs
 }
 
-/** The shares of the time spent in frames over 50 ms, and with a figure playing. */
-export async function scrollArticle(browser: Browser, url: string, seconds = SCROLL_SECONDS) {
+/** The share of the time spent in frames over 50 ms. `watchMs` is the stop at each figure that starts to play. */
+async function slowPercentWhileScrolling(browser: Browser, url: string, watchMs: number): Promise<number> {
   const page = await openSlowPhone(browser)
   await page.goto(url)
   await page.waitForFunction(() => document.querySelector('.lire.interactive') !== null, null, { polling: 250 })
   await page.waitForTimeout(SETTLE_MS)
-  const shares = await page.evaluate(
-    async ([totalMs, pxPerMs, longMs]) => {
+  const { slowShare, playedCount } = await page.evaluate(
+    async ([totalMs, pxPerMs, longMs, stopMs]) => {
       const nextFrame = () => new Promise<number>(requestAnimationFrame)
       const playingFigures = document.getElementsByClassName('run-figure playing')
       const start = await nextFrame()
-      let [now, slowMs, playingMs] = [start, 0, 0]
+      const played = new Set<Element>()
+      let [now, slowMs, top, stoppedUntil] = [start, 0, 0, 0]
       while (now - start < totalMs) {
-        scrollTo(0, (now - start) * pxPerMs)
+        scrollTo(0, top)
         const frameMs = (await nextFrame()) - now
         now += frameMs
         // Frame times are multiples of 16.7 ms, and three of them are not over 50 ms.
         if (Math.round(frameMs) > longMs) slowMs += frameMs
-        if (playingFigures.length > 0) playingMs += frameMs
+        if (now > stoppedUntil) top += frameMs * pxPerMs
+        if (playingFigures.length === 0 || played.has(playingFigures[0])) continue
+        played.add(playingFigures[0])
+        stoppedUntil = now + stopMs
       }
-      return { slowShare: slowMs / (now - start), playingShare: playingMs / (now - start) }
+      return { slowShare: slowMs / (now - start), playedCount: played.size }
     },
-    [1_000 * seconds, SCROLL_PX_PER_SECOND / 1_000, LONG_MS],
+    [1_000 * SCROLL_SECONDS, SCROLL_PX_PER_SECOND / 1_000, LONG_MS, watchMs],
   )
   await page.close()
-  return shares
+  if (playedCount === 0) throw new Error('No figure played while the article scrolled.')
+  return 100 * slowShare
 }
 
 async function openSlowPhone(browser: Browser): Promise<Page> {

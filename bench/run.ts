@@ -120,7 +120,7 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'title-slide': 'of a slide’s alias; likewise',
   'lire-blocking': 'blocking time while /lire loads on a phone, CPU four times slower; over that deck',
   'lire-scroll': 'time in frames over 50 ms while it scrolls at 600 px/s (≤ 3 %)',
-  'lire-scroll-playing': 'time with a figure playing during that scroll',
+  'lire-watch': 'the same with a stop of six seconds at each figure that plays (≤ 3 %)',
 }
 
 const TARGETS: Readonly<Record<string, { min?: number; max?: number }>> = {

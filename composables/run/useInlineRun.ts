@@ -3,7 +3,7 @@
  * caption to be read. The reader may interrupt it with a choice or an action of their own, which a reload keeps.
  */
 import { computed, onScopeDispose, ref, watch, type ComputedRef, type Ref } from 'vue'
-import { useDocumentVisibility, useEventListener, useTimeoutFn } from '@vueuse/core'
+import { promiseTimeout, useDocumentVisibility, useEventListener, useTimeoutFn } from '@vueuse/core'
 import { cueInstant } from '../../sim/run/run.ts'
 import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
 import { loadPlayback, savePlayback } from './persisted-runs.ts'
@@ -146,9 +146,14 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
   }
 
   const loading = new AbortController()
-  loadWorldOf(scenario)
-    .then(() => recordInSlices(scriptedRun(), ['end'], loading.signal))
-    .then(() => loading.signal.aborted || restoreOrStart(), controller.showError)
+  /** Simulating and drawing each get their own task, since the reader is scrolling meanwhile. */
+  async function load(): Promise<void> {
+    await Promise.all([loadWorldOf(scenario), promiseTimeout(0)])
+    await recordInSlices(scriptedRun(), ['end'], loading.signal)
+    await promiseTimeout(0)
+    if (!loading.signal.aborted) restoreOrStart()
+  }
+  load().catch(controller.showError)
 
   const isFree = useTurnToPlay(() => isActive.value, finish)
   const isTabShown = useDocumentVisibility()
