@@ -28,6 +28,7 @@ export interface MemberStatus {
   readonly isIsolatedLeader: boolean
   /** It was frozen while it led, and will believe that it still does when it wakes. */
   readonly isFrozenLeader: boolean
+  /** It is stopped and its data directory was erased. */
   readonly isWiped: boolean
   /** For a candidate: elections since the last leader that it knew. Otherwise 0. */
   readonly electionCount: number
