@@ -52,6 +52,10 @@ const reworded = (text: string) =>
   text
     .replaceAll('Commisjusqu', 'Commitéjusqu')
     .replaceAll(':décide', ':alequorum')
+    .replaceAll('lacopieetl’arbitre', 'leréplicaetletémoin')
+    .replaceAll(/(?<=par:)lacopie/g, 'leréplica')
+    .replaceAll(/(?<=aucun|alequorum)copie,/g, 'réplica,')
+    .replaceAll('répliquesur', 'copiesur')
     .replace(/(?<=(?:mandat\d+|pasdemaster),)(?=\dvoix)/, 'ilfaut')
 const withoutSpaces = (text: string) => text.replaceAll(/\s+/g, '')
 
