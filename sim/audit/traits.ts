@@ -120,10 +120,10 @@ export function isDataStore(workload: Workload): boolean {
   return product ? product.csiDriver === undefined : workload.kind !== 'Job' && matches(DATA_STORES, workload.traits)
 }
 
-/** The kubelets keep a DaemonSet's pods as they are, and nothing else is asked of it. */
+/** The DNS reads its records from the API. The kubelets keep a DaemonSet's pods, and nothing else is asked of it. */
 export const needsApi = ({ role, kind, traits }: Workload) =>
   kind !== 'DaemonSet' &&
-  (role === 'controller' || role === 'admission' || (role === 'platform' && matches(API_CLIENTS, traits)))
+  (['controller', 'admission', 'dns'].includes(role) || (role === 'platform' && matches(API_CLIENTS, traits)))
 
 export function membershipOf(traits: Traits): Membership | undefined {
   const product = PRODUCTS.find(({ members }) => matches(members, traits))
