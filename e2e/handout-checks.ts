@@ -164,7 +164,7 @@ function readOutline() {
     references: linksOf('.passage > .summary-text a[href^="#"]:not(.term, .source-call, .screen-only *)'),
     openings: [...document.querySelectorAll('.lire-slide > h3')].map(heading => {
       const passage = heading.parentElement!.querySelector('.passage')!
-      const row = passage.querySelector(':scope > .paper-figure:nth-child(-n + 3) > .paper-row')
+      const row = passage.querySelector(':scope > .paper-figure:nth-child(-n + 5) > .paper-row')
       const labels = [...(row?.querySelectorAll('figcaption, text') ?? [])].filter(label =>
         label.checkVisibility({ opacityProperty: true, visibilityProperty: true }),
       )

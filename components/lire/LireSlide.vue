@@ -26,12 +26,10 @@ const anchor = anchorOf(section)
 .anchor {
   scroll-margin-top: 64px;
 }
-/* With `break-spaces`, the space at a line break stays in the PDF bookmark. */
 h3 {
   margin: 1.6em 0 0.4em;
   font-size: 1.3em;
   line-height: 1.2;
   font-weight: 700;
-  white-space: break-spaces;
 }
 </style>

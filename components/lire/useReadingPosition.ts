@@ -4,7 +4,7 @@
  * section being read, so that it can be shared at any time.
  */
 import { nextTick, onMounted, ref, type Ref } from 'vue'
-import { useDebounceFn, useEventListener, useThrottleFn } from '@vueuse/core'
+import { useDebounceFn, useEventListener, useResizeObserver, useThrottleFn } from '@vueuse/core'
 import { isRendered } from '../../composables/visibility.ts'
 
 /** Stored in `history.state`, so its keys must not change. */
@@ -94,7 +94,7 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     if (position !== undefined) scrollToPosition(position)
   })
 
-  /** The position restored on load, reapplied until the first input because late fonts reflow the text. */
+  /** The position restored on load, reapplied until the first input because late fonts and figures move the text. */
   let initialPosition: ReadingPosition | null | undefined
   useEventListener(
     ['pointerdown', 'wheel', 'keydown'],
@@ -102,6 +102,23 @@ export function useReadingPosition(scrollToAnchor: () => void): {
       initialPosition = undefined
     },
     { passive: true },
+  )
+
+  let restored = { y: 0, height: 0 }
+  function restoreInitialPosition(): void {
+    if (initialPosition === undefined) return
+    scrollToPosition(initialPosition)
+    restored = { y: scrollY, height: document.body.offsetHeight }
+  }
+  useResizeObserver(
+    () => globalThis.document?.body,
+    () => {
+      if (restored.height === 0) return
+      // The browser may have made up for the change, but a longer scroll is the reader's, by a link or the scroll bar.
+      if (Math.abs(scrollY - restored.y) > Math.abs(document.body.offsetHeight - restored.height) + 1)
+        initialPosition = undefined
+      restoreInitialPosition()
+    },
   )
 
   let lastWindowWidth = 0
@@ -121,11 +138,7 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     initialPosition = loadPosition()
     await nextTick()
     if (initialPosition === undefined) return scrollToAnchor()
-    scrollToPosition(initialPosition)
-    await document.fonts.ready
-    requestAnimationFrame(() => {
-      if (initialPosition !== undefined) scrollToPosition(initialPosition)
-    })
+    restoreInitialPosition()
   })
   return { headingId, savePosition }
 }

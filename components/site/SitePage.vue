@@ -19,11 +19,13 @@ const MARGIN_TEXT = 'font: 9pt "Atkinson Hyperlegible Next Variable", sans-serif
 const WITHOUT_HEAD_OR_FOOT = ['top-left', 'bottom-left', 'bottom-right']
   .map(box => `@${box} { content: none }`)
   .join(' ')
+/** The handout's export redefines `running-head`, with the chapter of each page. */
 const PAGE_RULES = `
+@counter-style running-head { system: cyclic; symbols: "" }
 @page {
   size: 210mm 297mm;
   margin: ${PAGE_MARGINS_MM.top}mm 0 ${PAGE_MARGINS_MM.bottom}mm;
-  @top-left { ${MARGIN_TEXT} }
+  @top-left { content: counter(page, running-head); ${MARGIN_TEXT} }
   @bottom-left { content: ${JSON.stringify(slidesTitle).replaceAll('<', '\\3C ')}; ${MARGIN_TEXT} }
   @bottom-right { content: counter(page); ${MARGIN_TEXT} }
 }

@@ -37,8 +37,7 @@ export function writePageNumbers({ pages, heads }: { pages: Record<string, numbe
   const symbols = [...heads, ...Array<string>(20).fill(heads.at(-1) ?? '')].map(head => JSON.stringify(head))
   const style = document.getElementById('running-heads') ?? document.body.appendChild(document.createElement('style'))
   style.id = 'running-heads'
-  style.textContent = `@counter-style running-head { system: fixed; symbols: ${symbols.join(' ')} }
-    @page { @top-left { content: counter(page, running-head) } }`
+  style.textContent = `@counter-style running-head { system: fixed; symbols: ${symbols.join(' ')} }`
 }
 
 /** The blocks of the chapters and the sources, without the breaks of an earlier pass. A paragraph is never split. */
@@ -53,12 +52,12 @@ export function measureBlocks(): Block[] {
     .filter(part => part.matches('.anchor') || part.offsetHeight > 0)
   for (const { style } of parts) style.breakBefore = style.marginTop = ''
 
-  // A line or two atop a page would look stranded, so they stay with what comes before, unless a figure follows.
-  const isShort = (part: HTMLElement) =>
-    part.matches('.summary-text:not(.before-figure)') &&
+  // A section's last line or two would look stranded atop a page, so they stay with what comes before.
+  const isShortEnd = (part: HTMLElement) =>
+    part.matches('.summary-text') && !parts[parts.indexOf(part) + 1]?.matches('.passage *') &&
     part.offsetHeight < 2.5 * parseFloat(getComputedStyle(part).lineHeight)
   const firsts = parts.filter(
-    (part, i) => i === 0 || (getComputedStyle(parts[i - 1]).breakAfter !== 'avoid' && !isShort(part)),
+    (part, i) => i === 0 || (getComputedStyle(parts[i - 1]).breakAfter !== 'avoid' && !isShortEnd(part)),
   )
   const tops = [
     ...firsts.map(part => part.getBoundingClientRect().top),
