@@ -47,10 +47,10 @@ const PORTRAIT = {
     { x: 384, y: 426 },
     { x: 504, y: 426 },
   ],
-  brokers: { y: 146, label: { x: 150, y: 58, width: 270 } },
+  brokers: { y: 140, label: { x: 160, y: 52, width: 270 } },
   highlights: [
-    { x: 316, y: 80, width: 256, height: 428 },
-    { x: 12, y: 80, width: 576, height: 428 },
+    { x: 316, y: 80, width: 256, height: 438 },
+    { x: 12, y: 80, width: 576, height: 438 },
   ],
   caption: { y: -42, size: 28, width: 600, lines: 2 },
 } as const

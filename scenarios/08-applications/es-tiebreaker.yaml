@@ -19,7 +19,7 @@ story:
   - event: shard-started
     where: { primary: 0 }
     plus: 300ms
-    cue: "L’awareness sépare les copies. Un seul nœud vote, pour rester impair."
+    cue: "L’allocation awareness range la copie en face de son primaire."
     focus: [a1, b1]
 
   - plus: 200ms

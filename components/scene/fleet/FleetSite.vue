@@ -66,12 +66,12 @@ const role = computed(() => {
 })
 /** Whoever promoted the database: large where the site has room beside its rows. */
 const person = computed(() => {
-  const { x, width } = interior.value
+  const { x, width, height } = interior.value
   return cluster && !detail && width >= MIN_WIDTH_FOR_PERSON
     ? {
         x: x + width - 100,
         y: centre.value.y - 24,
-        size: 150,
+        size: Math.min(150, height * 0.6),
         label: 'un humain',
         highlight: focus?.includes(`${site.name}/person`),
       }

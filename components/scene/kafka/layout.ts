@@ -26,7 +26,7 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean,
   const maxLogsPerBroker = Math.max(1, ...view.brokers.map(broker => broker.replicas.length))
   const rowHeight =
     maxLogsPerBroker * (BROKER_HEIGHTS.log + (hasLogLabels ? BROKER_HEIGHTS.label : 0)) +
-    (isCompact ? BROKER_HEIGHTS.heading + 8 : hasLogLabels ? 54 : 44)
+    (isCompact ? BROKER_HEIGHTS.heading + 8 : hasLogLabels ? 54 : portrait ? 36 : 44)
   const reservedHeight = ISR_LABEL_HEIGHT + CONTROLLER_ROW_HEIGHT
   const producers = view.clients.filter(client => client.kind === 'producer')
   const scene = sceneLayout(siteNames, {

@@ -5,6 +5,7 @@ import { briefText, elapsedText } from '../../../sim/kernel/durations.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import KitOutcome from '../kit/KitOutcome.vue'
 import type { Box } from '../kit/layout.ts'
+import { reachableVoters } from './contents.ts'
 import { storeLossText } from './labels.ts'
 
 const { view, detail } = defineProps<{
@@ -17,13 +18,17 @@ const { view, detail } = defineProps<{
 /** A shorter outage is etcd's election, which is only the start of what clients notice. */
 const ELECTION_LIMIT_MICROS = 10_000_000
 
+const status = computed(() => {
+  if (view.controlPlane.answers) return { text: 'L’API répond', tone: 'good', icon: 'check-circle' } as const
+  if (view.entryPoint?.isDown) return { text: 'API injoignable', tone: 'bad', icon: 'x-circle' } as const
+  // With a majority, the API is only waiting for an election.
+  return view.sites.some(({ name }) => reachableVoters(view, name).length >= view.controlPlane.quorum)
+    ? ({ text: 'L’API hésite', tone: 'warning', icon: 'hourglass-medium' } as const)
+    : ({ text: 'API arrêtée', tone: 'bad', icon: 'x-circle' } as const)
+})
 const lines = computed(() => {
   const { answers: isApiUp, downtime, disruption, up: runningCount, members: memberCount } = view.controlPlane
-  const statusLine = {
-    text: isApiUp ? 'L’API répond' : view.entryPoint?.isDown ? 'API injoignable' : 'API arrêtée',
-    tone: isApiUp ? 'good' : 'bad',
-    size: 44,
-  } as const
+  const statusLine = { text: status.value.text, tone: status.value.tone, size: 44 }
   // Beside the customers' faces, which tell the rest, only a long stop is worth a figure.
   if (view.service)
     return isApiUp && downtime >= ELECTION_LIMIT_MICROS
@@ -44,5 +49,5 @@ const lines = computed(() => {
 </script>
 
 <template>
-  <KitOutcome :box="box" :lines="lines" :icon="view.controlPlane.answers ? 'check-circle' : 'x-circle'" />
+  <KitOutcome :box="box" :lines="lines" :icon="status.icon" />
 </template>

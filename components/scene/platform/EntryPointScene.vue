@@ -42,7 +42,7 @@ const layout = computed(() =>
       narrow,
       footer: 104 + TITLE_HEIGHT + (isStacked.value ? 0 : ROUTES_HEIGHT),
       shareOf: site => (hasLoadBalancer(site) ? 1 : 0.32),
-      heightOf: site => (hasLoadBalancer(site) ? 180 : 0),
+      heightOf: site => (hasLoadBalancer(site) ? 164 : 0),
     },
   ),
 )

@@ -56,6 +56,11 @@ const icon = computed(() => {
     size: Math.max(16, Math.min(104, storage.box.width * 0.6, (storage.box.height - textHeight) * 0.7)),
   }
 })
+/** Under the label, or beside it in a site that is wider than high. */
+const votePoint = computed(() => {
+  const { y, width, height } = storage.box
+  return width > 1.5 * height ? { x: icon.value.x + 160, y: y + height / 2 } : { x: icon.value.x, y: y + height + 12 }
+})
 </script>
 
 <template>
@@ -81,11 +86,5 @@ const icon = computed(() => {
       />{{ ' ' }}</template
     >
   </KitButton>
-  <KitChip
-    v-if="vote"
-    class="witness-vote"
-    v-bind="{ text: vote, x: icon.x, y: storage.box.y + storage.box.height + 12, size: 28 }"
-    tone="gold"
-    round
-  />
+  <KitChip v-if="vote" class="witness-vote" v-bind="{ text: vote, ...votePoint, size: 28 }" tone="gold" round />
 </template>

@@ -20,7 +20,7 @@ const { view, name, site, box, hasPods } = defineProps<{
   hasPods: boolean
 }>()
 
-const VOLUME_WIDTH = 48
+const VOLUME_WIDTH = 42
 const MIN_WIDTH_WITH_VOLUME = 224
 
 const workload = computed(() => view.workloads.find(each => each.name === name)!)
@@ -47,6 +47,6 @@ const boxes = computed(() => splitLeft(box, box.width - (hasVolume.value ? VOLUM
 </script>
 
 <template>
-  <KitOutcome :box="inset(boxes[0], 6, 7)" :lines="lines" />
+  <KitOutcome :box="inset(boxes[0], 2, 7)" :lines="lines" />
   <KitIcon v-if="hasVolume" name="hard-drive" v-bind="centreOf(boxes[1])" :size="VOLUME_WIDTH" />
 </template>

@@ -65,7 +65,7 @@ const OPERATOR_WIDTH = 120
 /** The least that holds a pod and its caption. */
 const POD_WIDTH = 104
 /** The least that holds a load balancer's label. */
-const LOAD_BALANCER_WIDTH = 156
+const LOAD_BALANCER_WIDTH = 164
 const LOAD_HEIGHT = 64
 const ROW_HEIGHT = 120
 const NODE_SIZE = { height: 130, headingHeight: 46, podRowHeight: 52, gap: 10 }

@@ -36,7 +36,7 @@ export function iconOf({ workloads, operator }: PlatformView, workload: string):
 export function podAppearanceOf(view: PlatformView, pod: PodView, box: Box, detail: boolean): PodAppearance {
   const { displayState, note } = podDisplayOf(view, pod)
   const status = podStatusText(pod, view)
-  const role = pod.workload === view.operator ? 'opérateur' : pod.workload
+  const role = pod.workload === view.operator ? 'opérateur' : pod.name === view.primary ? 'primaire' : pod.workload
   // A pod shows its note, such as « réplica », unless it is dead. A blocked operator has a note of its own on the site.
   const showsNote =
     ['alive', 'released', 'isolated', 'starting'].includes(displayState) ||
