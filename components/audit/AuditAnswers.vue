@@ -92,7 +92,7 @@ function assignListedNodes(): void {
     </label>
     <template v-if="!setup.cluster.form">
       <label v-for="name in storageClasses" :key="name" class="audit-field">
-        Où sont les données du stockage « {{ name }} » ?
+        Où sont les données du stockage {{ name }} ?
         <select :value="storageSites[name] ?? ''" @change="answerStorage(name, $event)">
           <option value="">Je ne sais pas</option>
           <option value="redundant">Elles survivent à chaque site</option>

@@ -50,11 +50,11 @@ function listHints(setup: Setup, { zones, storageClasses }: Report): string[] {
   const openClasses = storageClasses.filter(name => !Object.hasOwn(answers.storageClasses ?? {}, name))
   const hints = [
     (setups.length > 1 || listSites(setups[0]).length < 2 || countUnplacedNodes(setups[0]) > 0) &&
-      `Les sites : --site SITE=NODE,NODE, ou --site-label LABEL${labels && ` (${labels})`}`,
+      `Les sites : --site SITE=NŒUDS ou --site-label LABEL${labels && ` (${labels})`}`,
     zones.some(({ api }) => api === 'unknown') &&
-      'etcd : --etcd stacked, --etcd managed, ou --etcd A,A,B s’il est externe',
+      'etcd : --etcd stacked, --etcd managed, ou le site de chaque membre s’il est externe',
     !answers.loadBalancer && answers.etcd !== 'managed' && 'Le load balancer de l’API : --load-balancer redundant|SITE',
-    ...openClasses.map(name => `Le stockage ${name} : --storage-class '${name}=redundant', ou '${name}=SITE'`),
+    ...openClasses.map(name => `Le stockage ${name} : --storage-class CLASSE=redundant|SITE`),
     cluster.workloads.some(({ membership }) => membership?.product.name === 'Longhorn') &&
       `Longhorn : exportez aussi ${OPTIONAL_KINDS.Longhorn}`,
   ]

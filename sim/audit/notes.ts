@@ -73,10 +73,10 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
       !answers.loadBalancer && answers.etcd !== 'managed',
       'Hypothèse : le load balancer de l’API survit à la perte de chaque site.',
     ],
-    [hasLonghornVolumes, 'L’export ne situe pas les copies des volumes de Longhorn : ajoutez-y ses objets Replica.'],
+    [hasLonghornVolumes, 'L’export ne situe pas les copies des volumes de Longhorn : ajoutez-y replicas.longhorn.io.'],
     [
       skippedFiles.length,
-      `${plural(skippedFiles.length, 'fichier ignoré', 'fichiers ignorés')}, sans rapport avec un export : ${skippedFiles.slice(0, MAX_FILE_NAMES).join(', ')}${skippedFiles.length > MAX_FILE_NAMES ? '…' : '.'}`,
+      `${plural(skippedFiles.length, 'fichier ignoré', 'fichiers ignorés')}, sans rapport avec un export : ${skippedFiles.slice(0, MAX_FILE_NAMES).join(', ')}${skippedFiles.length > MAX_FILE_NAMES ? '…' : '.'}`,
     ],
     ...[...new Set(assumptions)].map((text): [boolean, string] => [true, text]),
     [answeredClasses.length, `Selon vos réponses, le stockage ${listText(answeredClasses)}.`],

@@ -23,7 +23,7 @@ const KUBECTL_ERROR_PATTERN = /^(?:Error from server|error:|Unable to connect|Th
 const KUBECTL_ADVICE: readonly (readonly [RegExp, string])[] = [
   [/Unauthorized|logged in|credentials|token/i, 'Reconnectez-vous au cluster, puis refaites l’export.'],
   [/have a resource type/, 'Ce cluster ne connaît pas l’un des types demandés : retirez-le de la commande.'],
-  [/connect|timeout/i, 'Le cluster ne répond pas : vérifiez le réseau et kubectl config current-context.'],
+  [/connect|timeout/i, 'Le cluster ne répond pas : vérifiez le réseau et le contexte de kubectl.'],
   [/^/, 'Vérifiez vos droits avec kubectl auth can-i --list.'],
 ]
 /** A workload whose volume or Service is missing gets a caveat, and other projects reuse the names of these kinds. */
