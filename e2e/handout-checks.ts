@@ -11,7 +11,7 @@ interface Line {
 
 const A4_HEIGHT = 842
 /** The running head and the footer are within this distance of an edge. */
-const MARGIN = 38
+const MARGIN = 36
 const HEADING_SIZES = [12, 16]
 
 /** Keeps letters and digits: a PDF changes spaces, hyphens and ligatures. */

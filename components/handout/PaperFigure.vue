@@ -6,6 +6,7 @@
 import { defineAsyncComponent, reactive } from 'vue'
 import type { FrameBlock, Section } from 'virtual:deck-reading'
 import { publicHref } from '../../composables/place.ts'
+import { textOf } from '../lire/markup.ts'
 
 const { frame, section, isFirst } = defineProps<{ frame: FrameBlock; section: Section; isFirst: boolean }>()
 
@@ -32,7 +33,11 @@ const ownCaptions = reactive<Record<number, string>>({})
       :class="{ 'side-by-side': isSideBySide, 'beside-code': slideUrl }"
     >
       <figure v-for="{ click, choice, label, captionHtml } in row" :key="label">
-        <div role="img" :aria-label="frame.alt" data-waitfor=".drawn, [role=alert]">
+        <div
+          role="img"
+          :aria-label="label ? `${label}. ${textOf(captionHtml)}` : frame.alt"
+          data-waitfor=".drawn, [role=alert]"
+        >
           <PaperScene v-if="isScene" :slide-no="section.no" :click="click" :choice="choice" :narrow="isSideBySide" />
           <PaperStill
             v-else

@@ -19,4 +19,4 @@ export const PUBLISHED_PDFS = [
 ] as const
 
 /** Above and below the text of a printed page. */
-export const PAGE_MARGINS_MM = { top: 16, bottom: 15 } as const
+export const PAGE_MARGINS_MM = { top: 14, bottom: 13 } as const

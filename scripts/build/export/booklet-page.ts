@@ -52,10 +52,11 @@ export function measureBlocks(): Block[] {
     .filter(part => part.matches('.anchor') || part.offsetHeight > 0)
   for (const { style } of parts) style.breakBefore = style.marginTop = ''
 
-  // A section's last line or two would look stranded atop a page, so they stay with what comes before.
+  // A section's last three lines would look stranded atop a page, so they stay with what comes before.
   const isShortEnd = (part: HTMLElement) =>
-    part.matches('.summary-text') && !parts[parts.indexOf(part) + 1]?.matches('.passage *') &&
-    part.offsetHeight < 2.5 * parseFloat(getComputedStyle(part).lineHeight)
+    part.matches('.summary-text') &&
+    !parts[parts.indexOf(part) + 1]?.matches('.passage *') &&
+    part.offsetHeight < 3.5 * parseFloat(getComputedStyle(part).lineHeight)
   const firsts = parts.filter(
     (part, i) => i === 0 || (getComputedStyle(parts[i - 1]).breakAfter !== 'avoid' && !isShortEnd(part)),
   )

@@ -101,8 +101,8 @@ it('shows the later click of an event, and prints both', () => {
   expect(frame).toMatchObject({
     click: 2,
     panels: [
-      { click: 0, label: 'Avant', captionHtml: '' },
-      { click: 2, label: 'Après', captionHtml: 'Fin.' },
+      { click: 0, label: 'D’abord', captionHtml: '' },
+      { click: 2, label: 'Ensuite', captionHtml: 'Fin.' },
     ],
   })
 })

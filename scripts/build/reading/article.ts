@@ -184,7 +184,7 @@ function panelsOf(
     }))
   if (before === undefined) return [shown]
   return [
-    { click: before, label: 'Avant', captionHtml: escapeHtml(captions[before] ?? '') },
-    { ...shown, label: 'Après' },
+    { click: before, label: 'D’abord', captionHtml: escapeHtml(captions[before] ?? '') },
+    { ...shown, label: 'Ensuite' },
   ]
 }
