@@ -1,6 +1,7 @@
 /** Tests the A4 handout, which is the reading page once printed. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { PDFDocument } from 'pdf-lib'
 import { getDocumentProxy } from 'unpdf'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { exportDocument, exportPath } from '../scripts/build/export.ts'
@@ -79,6 +80,14 @@ it('tags its tables, headings and figures', async () => {
 it('has legible body text, good page breaks and true page numbers', async () => {
   const problems = await findHandoutProblems(deck, readFileSync(join(FIXTURE_PROJECT, HANDOUT)))
   expect(problems.filter(problem => !problem.endsWith('than 7 pt'))).toEqual([])
+})
+
+it('is checked by something that notices a missing page', async () => {
+  const document = await PDFDocument.load(readFileSync(join(FIXTURE_PROJECT, HANDOUT)))
+  document.removePage(4)
+  expect(await findHandoutProblems(deck, await document.save())).toEqual(
+    expect.arrayContaining(['the contents give a wrong page for “Glossaire”', 'page 5 does not have its number']),
+  )
 })
 
 it.each(['', '?replay=1'])('prints the whole of a slide on one page, from the browser (%s)', async query => {
