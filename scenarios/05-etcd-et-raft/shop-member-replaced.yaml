@@ -10,7 +10,7 @@ story:
   - event: role-changed
     where: { to: leader }
     plus: 550ms
-    act: { type: write, client: kubectl, key: image, value: v1 }
+    act: { type: write, client: kubectl, key: image, value: v2 }
   # etcd refuses membership changes until its members have been connected for 5 s.
   - plus: 6s
     act: { type: crash, member: m3 }

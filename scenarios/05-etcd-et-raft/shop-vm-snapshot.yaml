@@ -26,7 +26,7 @@ story:
   - plus: 50ms
     act: { type: roll-back-disk, member: m3, entries: 1 }
   - plus: 20ms
-    cue: "On remet le snapshot : m3 a oublié une ligne qu’il avait confirmée."
+    cue: "On restaure le snapshot : m3 a oublié une ligne qu’il avait confirmée."
     focus: [m3]
 
   - plus: 50ms

@@ -31,7 +31,7 @@ story:
   - plus: 50ms
     act: { type: etcdctl, client: ops, line: "# site A : éteint, hors du load balancer" }
   - plus: 20ms
-    cue: "On isole A : éteint pour de bon, et retiré du load balancer."
+    cue: "On éteint A pour de bon, et on le retire du load balancer."
     focus: [m1, m2]
 
   - plus: 50ms

@@ -38,7 +38,7 @@ story:
   - event: pod-gone
     nth: 3
     plus: 500ms
-    cue: "Onze heures : la mise en production est passée."
+    cue: "Onze heures : on déploie la v2, avec A toujours éteint."
     focus: [kubectl]
 
 choices:

@@ -4,12 +4,12 @@ import type { Bounds, Shape, Step, Zone } from '../picture.ts'
 import { arrow, icon, member, plainZone, siteLink, text, twoSites } from '../shapes.ts'
 
 const BRANCHES = [
-  { condition: 'Il reste un survivant', source: 'Repartir de lui', loss: 'on perd son retard', first: 'm3' },
+  { condition: 'Il reste un survivant', source: 'Repartir de lui', loss: 'on perd ce qu’il n’a pas reçu', first: 'm3' },
   { condition: 'Il n’en reste aucun', source: 'La sauvegarde', loss: 'on perd tout ce qui l’a suivie', first: 'm4' },
 ]
 
 export default inBothOrientations(choose => ({
-  alt: 'Si le site A peut revenir, on attend, et rien n’est perdu. Au premier clic, il ne reviendra pas : on l’isole. Au deuxième, il reste un survivant, m3 : on repart de lui, et seul son retard est perdu. Au troisième, il n’en reste aucun : on restaure la sauvegarde sur une machine neuve, m4, et tout ce qui l’a suivie est perdu. Au dernier, dans les deux cas, on rajoute les autres membres.',
+  alt: 'Si le site A peut revenir, on attend, et rien n’est perdu. Au premier clic, il ne reviendra pas : on l’éteint pour de bon. Au deuxième, il reste un survivant, m3 : on repart de lui, et seul son retard est perdu. Au troisième, il n’en reste aucun : on restaure la sauvegarde sur une machine neuve, m4, et tout ce qui l’a suivie est perdu. Au dernier, dans les deux cas, on rajoute les autres membres.',
   caption: 'Si A peut revenir à temps, le quorum revient avec lui, sans perte.',
   zones: lostSites(choose),
   things: [
@@ -27,10 +27,10 @@ export default inBothOrientations(choose => ({
         ...members(choose),
         icon('x-circle', ...choose([584, 170], [300, 240]), 76, { tone: 'bad', highlight: true }),
         icon('lightning-slash', ...choose([340, 390], [300, 520]), 130, { tone: 'bad' }),
-        text('Isoler A', ...choose([660, 390], [300, 660]), 480, { size: 104, tone: 'bad' }),
+        text('Éteint pour de bon', ...choose([660, 390, 720], [300, 660, 480]), { size: 76, tone: 'bad' }),
       ],
     },
-    { clears: true, caption: 'A isolé, le survivant refait un cluster à lui seul.', ...branch(choose, 0) },
+    { clears: true, caption: 'Sans A, le survivant refait un cluster à lui seul.', ...branch(choose, 0) },
     { caption: 'La sauvegarde ne sert que s’il ne reste aucun membre.', ...branch(choose, 1) },
     {
       caption: 'Dans les deux cas : un seul membre, puis les autres, un par un.',

@@ -54,7 +54,7 @@ const lostWrite = computed(() => {
   if (!request.lost || !focus?.includes(client.name)) return null
   const { x, y, shape, scale } = layout.members[request.member]
   const from = isLow.value ? undefined : { x, y: y + (shape.valueY + 34) * scale }
-  return { request, y: footerCentre.value.y, from }
+  return { request, client: client.name, y: footerCentre.value.y, from }
 })
 </script>
 

@@ -8,7 +8,7 @@ import type { Point } from '../kit/layout.ts'
 import { formatKeyValue } from './labels.ts'
 
 /** `y` is the middle of the footer, and `from` a point under the write's member. A low footer has no `from`. */
-defineProps<{ request: RequestView; y: number; from?: Point }>()
+defineProps<{ request: RequestView; client: string; y: number; from?: Point }>()
 </script>
 
 <template>
@@ -32,13 +32,13 @@ defineProps<{ request: RequestView; y: number; from?: Point }>()
       mono
       struck
     />
-    <KitText text="perdue" :x="660" :y="y - 8" :size="from ? 88 : 56" tone="bad" />
-    <KitIcon name="user" :x="880" :y="from ? y : y - 8" :size="from ? 76 : 60" />
+    <KitText text="perdue" :x="620" :y="y - 8" :size="from ? 88 : 56" tone="bad" />
+    <KitIcon name="user" :x="800" :y="from ? y : y - 8" :size="from ? 76 : 60" />
     <KitText
-      :text="request.outcome === 'ok' ? 'avait pourtant reçu « OK »' : 'n’a jamais reçu de « OK »'"
-      :x="934"
+      :text="`${client} ${request.outcome === ’ok’ ? ’avait pourtant reçu « OK »’ : ’n’a jamais reçu de « OK »’}`"
+      :x="850"
       :y="from ? y : y - 8"
-      :width="220"
+      :width="310"
       :lines="2"
       anchor="start"
       regular

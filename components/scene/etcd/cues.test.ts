@@ -140,6 +140,14 @@ it.each([
   expect(responseTo(sceneAt(id, cue).request!).kind).toBe(kind)
 })
 
+it('shows a client that its write is lost only if it had been confirmed', () => {
+  const request = sceneAt('shop-write-lost', 4).request!
+  expect(responseTo(request).word).toBe(responseTo({ ...request, lost: false }).word)
+  expect(responseTo({ ...request, outcome: 'ok' }).word).not.toBe(
+    responseTo({ ...request, outcome: 'ok', lost: false }).word,
+  )
+})
+
 it('shows a write latency of zero, one or two round trips between the sites', () => {
   const roundTripMicros = 40_000
   const requests = [0, 1, 2, 3].map(cue => sceneAt('shop-latency', cue).request!)

@@ -38,7 +38,9 @@ const RESPONSES = {
 
 export function responseTo(request: RequestView) {
   const kind = responseKind(request)
-  return { kind, ...RESPONSES[kind] }
+  // A client that got no OK cannot know that its write is lost, so a slide shows what it saw.
+  const { word } = RESPONSES[kind === 'lost' && request.outcome !== 'ok' ? request.outcome : kind]
+  return { kind, ...RESPONSES[kind], word }
 }
 
 function responseKind({

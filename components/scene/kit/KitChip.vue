@@ -32,6 +32,8 @@ const {
   hollow?: boolean
   /** Tilted and struck out: discarded. */
   struck?: boolean
+  /** With a light border, to stand out over a roof of its own colour. */
+  bordered?: boolean
   lost?: boolean
   highlight?: boolean
 }>()
@@ -54,7 +56,7 @@ const textTone = computed(() => {
     <rect
       v-bind="background"
       :fill="lost ? 'var(--lost)' : isOutlined ? 'var(--surface)' : fillOf(tone)"
-      :stroke="isOutlined ? inkOf(textTone) : 'none'"
+      :stroke="isOutlined ? inkOf(textTone) : bordered ? 'var(--surface)' : 'none'"
       :stroke-width="size / 8"
       :stroke-dasharray="lost ? '8 8' : undefined"
     />

@@ -25,7 +25,7 @@ const { tone = 'ink' } = defineProps<{
     :aria-label="label"
     :aria-hidden="label ? undefined : true"
   >
-    <KitChip v-if="text" :text="text" :size="24" :tone="tone" :hollow="hollow" round />
+    <KitChip v-if="text" :text="text" :size="24" :tone="tone" :hollow="hollow" round bordered />
     <template v-else>
       <circle
         :r="icon ? 26 : 8"
