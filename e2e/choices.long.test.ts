@@ -1,18 +1,23 @@
-/** Tests a slide that offers choices (`test-support/choices.ts`): in two windows, in the player and on paper. */
+/**
+ * Tests a slide that offers choices (`test-support/choices.ts`): in two windows, in the player and on paper. Then the
+ * article's comparison, where the reader chooses the failure.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { BrowserContextOptions, Page } from 'playwright-chromium'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { outcomeOf } from '../sim/run/choices.ts'
 import { CHOICES_YAML, scenarioWithChoices as scenario } from '../test-support/choices.ts'
 import { buildProject, copyProject } from '../test-support/project.ts'
+import { architectureFiles } from '../test-support/scenarios.ts'
 import { openPair, slideOf, type Pair } from './pair.ts'
-import { startDeck, waitForSlide, type Deck } from './support.ts'
+import { startDeck, TIMEOUT_MS, waitForSlide, type Deck } from './support.ts'
 
 const SLIDES = `---
 theme: none
 title: Choix
+fonts: { provider: none }
 duration: 5min
 ---
 
@@ -27,6 +32,10 @@ choices: true
 # Au choix
 
 <Run />
+
+::texte::
+
+[pannes]
 
 <!--
 [A] Votez.
@@ -50,8 +59,12 @@ beforeAll(async () => {
   writeFileSync(join(source, 'slides.md'), SLIDES)
   writeFileSync(join(source, 'cas.yaml'), CHOICES_YAML.replace(/^.*then-m3.*\n/m, ''))
   copyProject(root, source)
-  await buildProject(root)
-  deck = await startDeck(join(root, 'dist'))
+  for (const [id, file] of Object.entries(architectureFiles)) {
+    const name = id.replace(/[A-Z]/g, '-$&').toLowerCase()
+    writeFileSync(join(root, `scenarios/comparaison/${name}.json`), JSON.stringify(file))
+  }
+  await buildProject(root, [], { DECK_URL: 'https://example.org' })
+  deck = await startDeck(join(root, 'dist'), '/', root)
 }, 300_000)
 
 afterAll(async () => {
@@ -142,7 +155,62 @@ it('offers buttons on a phone, and gives the speech of the played choice only', 
 })
 
 it('prints every outcome', async () => {
-  const page = await openPage(`${NO}?print&clicks=1`)
+  const page = await openPage(`${NO}?print=clicks&clicks=1`)
   for (const { caption } of [byDefault, other])
     await slideOf(page, NO).locator('figure', { hasText: caption }).locator('.scene').waitFor()
+})
+
+describe('the article’s comparison', () => {
+  const POLL = { timeout: TIMEOUT_MS }
+  const laneOf = (page: Page, name: string) => page.locator('.lane', { has: page.getByText(name, { exact: true }) })
+  const statusOf = (page: Page, name: string) => laneOf(page, name).locator('.status').innerText()
+
+  async function openComparison(options: BrowserContextOptions): Promise<Page> {
+    const page = await openPage('lire/', { viewport: { width: 390, height: 664 }, ...options })
+    if (options.javaScriptEnabled !== false) await page.locator('.interactive').waitFor()
+    await page.locator('.comparison-figure').scrollIntoViewIfNeeded()
+    return page
+  }
+
+  it('shows the same end without scripts as with reduced motion, and starts no worker', async () => {
+    const pages = [
+      await openComparison({ javaScriptEnabled: false }),
+      await openComparison({ reducedMotion: 'reduce' }),
+    ]
+    const [prerendered, live] = await Promise.all(
+      pages.map(page => page.locator('.lane .status:visible').allInnerTexts()),
+    )
+    expect(new Set(prerendered).size).toBeGreaterThan(3)
+    expect(live).toEqual(prerendered)
+    expect(pages[1].workers()).toEqual([])
+    expect((await pages[1].locator('.comparison-figure').boundingBox())!.height).toBeLessThan(664)
+  })
+
+  it('plays the chosen failure from its start', async () => {
+    const page = await openComparison({ reducedMotion: 'no-preference' })
+    await page.getByRole('button', { name: 'Lien coupé' }).click()
+    await expect.poll(() => statusOf(page, '2/1'), POLL).toContain('échouent')
+    await expect.poll(() => statusOf(page, '2/1'), POLL).toContain('tout seul')
+  })
+
+  it('recomputes the manual recoveries, and only those, with a slower decision', async () => {
+    const page = await openComparison({ reducedMotion: 'reduce' })
+    const minutesOf = async (name: string) => Number(/(\d+)\smin/.exec(await statusOf(page, name))?.[1])
+    const [manual, automatic] = [await minutesOf('2/1'), await statusOf(page, 'Trois zones')]
+    // From 5 to 10 minutes.
+    await page.getByRole('slider', { name: 'Se lever' }).press('ArrowRight')
+    await expect.poll(() => minutesOf('2/1'), POLL).toBe(manual + 5)
+    expect(await statusOf(page, 'Trois zones')).toBe(automatic)
+  })
+
+  it.each(['Trois zones', 'Deux clusters'])('opens « %s » on a scene that follows the clock', async name => {
+    const page = await openComparison({ reducedMotion: 'reduce' })
+    await laneOf(page, name).click()
+    const scene = page.locator('.comparison-figure .scene')
+    const atEnd = await scene.textContent()
+    await page.getByRole('slider', { name: 'Temps' }).fill('0.01')
+    await expect.poll(() => scene.textContent(), POLL).not.toBe(atEnd)
+    await page.getByRole('button', { name: 'Revoir les six' }).click()
+    expect(await page.locator('.lane:visible').count()).toBe(6)
+  })
 })

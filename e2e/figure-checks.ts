@@ -39,7 +39,7 @@ export const heightOf = (figure: Locator): Promise<number> => figure.evaluate(el
 
 export async function scrollToFigure(figure: Locator): Promise<void> {
   await figure.evaluate(element => element.scrollIntoView({ block: 'center' }))
-  await figure.locator('svg.scene, svg.drawing, .slidev-layout').first().waitFor({ timeout: TIMEOUT_MS })
+  await figure.locator('svg.scene, svg.drawing, .slidev-layout, .lane').first().waitFor({ timeout: TIMEOUT_MS })
 }
 
 /** With reduced motion, so that each figure and each choice shows its outcome at once. */

@@ -97,7 +97,7 @@ declare module 'virtual:deck-reading' {
      * section, only the anchor remains.
      */
     readonly role: 'titled' | 'opening' | 'continued' | 'omitted'
-    readonly blocks: readonly (SummaryBlock | FrameBlock)[]
+    readonly blocks: readonly (SummaryBlock | FrameBlock | { readonly kind: 'comparison-figure' })[]
     /** A `single` run can be played in the page. */
     readonly runs: 'none' | 'single' | 'pair'
   }

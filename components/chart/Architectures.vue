@@ -6,6 +6,7 @@
 import { computed } from 'vue'
 import { usePortrait } from '../../composables/replay/state.ts'
 import { architectures } from '../../composables/study/architectures.ts'
+import { MINUTE } from '../../sim/kernel/time.ts'
 import InlineIcon from '../figure/InlineIcon.vue'
 import { inkOf } from '../scene/kit/tones.ts'
 import { durationText, SLIDE_ARCHITECTURES, withConditions } from './architecture-rows.ts'
@@ -20,7 +21,6 @@ const { step = 1 } = defineProps<{
 }>()
 
 const FAILURES = ['lostA', 'lostB', 'linkCut'] as const
-const MINUTE = 60_000_000
 
 const isPortrait = usePortrait()
 const { results } = architectures

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
+import { MINUTE } from '../../sim/kernel/time.ts'
 import { afterLosingA, ARCHITECTURES } from './architecture-rows.ts'
 import { cellOf, howItReturns, whatIsLost, whoGetsUp } from './failure-cells.ts'
 
-const MINUTE = 60_000_000
 const outcome = (api: number | null, shop: number | null, manual: boolean) => ({
   ...afterLosingA(ARCHITECTURES[0]),
   api,

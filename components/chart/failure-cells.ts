@@ -1,6 +1,7 @@
 /** The cells of the tables of failures: who gets up, and what a failure does to the API, the shop and the data. */
 import { architectures } from '../../composables/study/architectures.ts'
 import type { Failure, Outcome } from '../../sim/catalogue/outcomes.ts'
+import { MINUTE } from '../../sim/kernel/time.ts'
 import type { IconName } from '../scene/kit/icons.ts'
 import type { Tone } from '../scene/kit/tones.ts'
 import { durationText } from './architecture-rows.ts'
@@ -32,7 +33,6 @@ export const FAILURE_TITLES: Readonly<Record<Failure, string>> = {
 
 export type Aspect = 'api' | 'shop' | 'data'
 
-const MINUTE = 60_000_000
 /** The longest outage that counts as brief. */
 export const BRIEF = 2 * MINUTE
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The paragraphs, listings and frames of a section, with the search terms highlighted. */
 import type { Section } from 'virtual:deck-reading'
+import ComparisonFigure from '../comparison/ComparisonFigure.vue'
 import PaperFigure from '../handout/PaperFigure.vue'
 import SummaryBlockView from '../summary/SummaryBlockView.vue'
 import { withDeckLinks } from './deck-links.ts'
@@ -37,6 +38,7 @@ const prepare = (html: string) => withDeckLinks(highlight(html, searchTerms))
         </div>
         <PaperFigure v-if="hasPaperFigures" :frame="block" :section="section" :is-first="i === firstFrameIndex" />
       </template>
+      <ComparisonFigure v-else-if="block.kind === 'comparison-figure'" />
       <SummaryBlockView
         v-else
         :class="{ 'before-figure': i < firstFrameIndex && firstFrameIndex <= MAX_BLOCKS_KEPT_WITH_FIGURE }"

@@ -7,11 +7,23 @@ import process from 'node:process'
 import type { Plugin } from 'vite'
 import { ROOT } from './deck.ts'
 import { SINGLE_FILE_ENV, singleFileWorker } from './single-file.ts'
+import { replaceCode } from './slidev-patches.ts'
 
 /** Matches the creation of a module worker, and captures its file. */
 const WORKER = /new Worker\(new URL\('(\.\/[\w-]+\.ts)', import\.meta\.url\), \{ type: 'module' \}\)/
 
-export function bundledWorkers(): Plugin {
+export function bundledWorkers(): Plugin[] {
+  return [
+    workerChunks(),
+    // Before an `import()`, Vite adds preloading links to the document, and a worker has none.
+    {
+      ...replaceCode('no-preload-in-workers', /vite\/preload-helper/, 'deps.length > 0', '$& && self.document'),
+      apply: 'build',
+    },
+  ]
+}
+
+function workerChunks(): Plugin {
   return {
     name: 'deck:workers',
     enforce: 'pre',

@@ -24,6 +24,9 @@ type Block = Section['blocks'][number]
 /** `captions` are those of the slide's runs, by click. */
 type SlideText = ReadingSlide & Pick<FrameBlock, 'choices'> & { captions: readonly string[] }
 
+/** `[pannes]`, as a paragraph, places the comparison of architectures that a reader can play. */
+const COMPARISON_MARK = /^\[pannes\][ \t]*\r?$/im
+
 /** `[essai] …` says what to try on a figure, which paper leaves out. */
 const TRY_PARAGRAPH = /<p>\[essai\]\s*/gi
 const TRY_TAG = '<p class="try screen-only">'
@@ -117,6 +120,11 @@ function spokenBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): B
 }
 
 const markdownBlocks = (markdown: string): Block[] =>
+  markdown
+    .split(COMPARISON_MARK)
+    .flatMap((part, i): Block[] => (i === 0 ? textBlocks(part) : [{ kind: 'comparison-figure' }, ...textBlocks(part)]))
+
+const textBlocks = (markdown: string): Block[] =>
   blocksOf(escapePlaceholders(markdown)).map(block =>
     block.kind === 'text' ? { ...block, html: asSectionText(block.html).replaceAll(TRY_PARAGRAPH, TRY_TAG) } : block,
   )

@@ -11,7 +11,7 @@ const WITHOUT_SCRIPTS = `<noscript><style>
 .run-figure .drawing { aspect-ratio: 1168 / 500 !important }
 .run-figure .drawing:empty { display: none }
 .still:not(.crop-run)::before { content: attr(aria-label); font-style: italic }
-.site-page :is(button, .try, .lire-frame .buttons, .board-figure fieldset, .lire-search) { display: none !important }
+.site-page :is(button, .try, .lire-frame .buttons, .board-figure fieldset, .comparison-figure :is(input, .conditions), .lire-search) { display: none !important }
 </style></noscript>`
 
 /** Laying out the whole text would delay its title, so that waits for one frame, unless the page opens further down.
