@@ -46,7 +46,7 @@ figure {
 }
 figcaption {
   min-height: 2lh;
-  font-size: 20px;
+  font-size: 17px;
   line-height: 1.15;
 }
 .drawing {

@@ -8,7 +8,7 @@ import { cueInstant, openRun, recordTo, type Run } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { DEFAULT_VIEW_OPTIONS, mergePlaybacks, type Playback } from './playback.ts'
-import { pausedAtCue, MAX_PLAYHEAD, playheadAt, playingToCue } from './playhead.ts'
+import { pausedAtCue, MAX_CHOICE_MS, MAX_PLAYHEAD, playheadAt, playingToCue } from './playhead.ts'
 import { applyChange } from './change.ts'
 
 const scenarios = scenariosOfWorld('etcd')
@@ -261,4 +261,16 @@ describe('mergePlaybacks', () => {
       }),
     )
   })
+})
+
+it('hurries a choice whose key events would keep the room waiting', () => {
+  const crashes = Array.from({ length: 10 }, () => [
+    { delay: 4_000_000, act: { type: 'lose-site', site: 'A' } },
+    { delay: 4_000_000, act: { type: 'restore-site', site: 'A' } },
+  ])
+  const story = [{ delay: 3_000_000, cue: 'Avant.' }, ...crashes.flat(), { delay: 4_000_000, cue: 'Après.' }]
+  const run = openRun(world, { ...openScenario('replication').scenario, story })
+  const click = playingToCue(run, 1, NOON, 1, 'a')
+  const hasArrived = (playback: Playback) => playheadAt(run, playback, NOON + MAX_CHOICE_MS + 1, 8_000).arrived
+  expect([hasArrived(click), hasArrived({ ...click, choice: 'a' })]).toEqual([false, true])
 })

@@ -19,6 +19,9 @@ const RECORDING_CHUNK: Micros = 10_000_000
 /** Simulated time at which open-ended playback stops, µs. */
 export const MAX_PLAYHEAD: Micros = 600_000_000
 
+/** A tempo may overrun its budget to show its key events, but whoever picked a choice waits at most this long. */
+export const MAX_CHOICE_MS = 12_000
+
 export function pausedAtCue(run: Run, cue: number, version: number, windowId: string): Playback {
   return pausedAt(cue, cueInstant(run, cue), version, windowId)
 }
@@ -119,6 +122,7 @@ export function playheadAt(
     const key = `${start}-${stop}-${appliedBudgetMs}`
     const durationMs =
       cache.durationsMs.get(key) ?? playbackLengthMs(tempoOf(run, cache, start, stop, key, appliedBudgetMs))
+    if (playback.choice && appliedBudgetMs < Infinity) elapsedMs *= Math.max(1, durationMs / MAX_CHOICE_MS)
     if (elapsedMs < durationMs)
       return { at: virtualTimeAt(tempoOf(run, cache, start, stop, key, appliedBudgetMs), elapsedMs), arrived: false }
     elapsedMs -= durationMs
