@@ -7,7 +7,7 @@ import { computed, defineAsyncComponent, ref, shallowRef, useTemplateRef, watch 
 import { useElementVisibility, whenever } from '@vueuse/core'
 import { architectures } from '../../composables/study/architectures.ts'
 import { useOutcomes } from '../../composables/study/trials.ts'
-import { spanText } from '../../composables/times.ts'
+import { spanText } from '../../sim/kernel/durations.ts'
 import { ARCHITECTURES, withConditions } from '../chart/architecture-rows.ts'
 import { FAILURE_TITLES } from '../chart/failure-cells.ts'
 import FigureButton from '../lire/FigureButton.vue'

@@ -127,7 +127,7 @@ button::after {
   z-index: 1;
   inset: 0;
 }
-.name:has(+ button:hover) {
+.lane:hover .name {
   text-decoration: underline;
 }
 </style>
