@@ -11,7 +11,7 @@ import { startDeck, TIMEOUT_MS, type Deck } from './support.ts'
 
 const LONG_TEXT = 'Un paragraphe qui éloigne les figures les unes des autres.\n\n'.repeat(60)
 const runSlide = (alias: string, text: string) =>
-  `---\nrouteAlias: ${alias}\nlayout: scene\nscenario: choix\nclicks: 2\n---\n\n# ${alias}\n\n<Run />\n\n::texte::\n\n${text}\n`
+  `---\nrouteAlias: ${alias}\nlayout: scene\nscenario: scenarios/choix.yaml\nclicks: 2\n---\n\n# ${alias}\n\n<Run />\n\n::texte::\n\n${text}\n`
 const SLIDES = [
   '---\ntheme: none\ntitle: Figures\nfonts: { provider: none }\nrouteAlias: accueil\n---\n\n# Figures\n\n::texte::\n',
   LONG_TEXT,

@@ -48,7 +48,7 @@ const icon = computed(() => {
       :x="centreOf(box).x"
       :y="icon.y + 58"
       :size="24"
-      :width="box.width + 12"
+      :width="box.width + 32"
     />
     <KitChip v-for="badge in badges" :key="badge.text" v-bind="badge" :size="24" :tone="lost ? 'bad' : 'good'" round />
   </g>

@@ -82,7 +82,7 @@ const votePoint = computed(() => {
         :x="icon.x"
         :y="icon.y + icon.size * 0.55 + 24 + i * 27"
         :size="24"
-        :width="storage.box.width"
+        :width="storage.box.width + (storage.kind === 'witness' ? 24 : 0)"
       />{{ ' ' }}</template
     >
   </KitButton>

@@ -101,7 +101,7 @@ export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean,
   const sites = { ...scene.sites }
   // The arrow to the database passes under a third site that holds only control planes.
   const third = view.sites.at(2)?.name
-  if (third && view.database !== '' && !portrait && !detail) {
+  if (third && view.database !== '' && !portrait && !narrow && !detail) {
     const { nodes, storage, appVms, hasLoadBalancer } = contents.get(third)!
     const pastTopRow = interiorOf(sites[third]).height - CONTROL_PLANE_SIZE.height
     if (nodes.length + storage.length + appVms.length === 0 && !hasLoadBalancer)
@@ -192,7 +192,7 @@ function placeSite(site: string, contents: SiteContents, interior: Box, context:
   if (hasArrowCell) cells.splice(storage.length + appVms.length + callerCount, 1)
   if (hasLoadBalancer) siteLayout.loadBalancer = cells.pop()
   // In a crowded row, the load balancer keeps its size and the others share what is left.
-  if (siteLayout.loadBalancer && siteLayout.loadBalancer.width < LOAD_BALANCER_WIDTH && count > 1) {
+  if (!context.narrow && siteLayout.loadBalancer && siteLayout.loadBalancer.width < LOAD_BALANCER_WIDTH && count > 1) {
     const [left, right] = splitLeft(row, row.width - LOAD_BALANCER_WIDTH)
     cells = packCells(left, count - 1, 150)
     siteLayout.loadBalancer = right

@@ -139,3 +139,15 @@ it('takes the short answer from the cover, and omits a slide whose written versi
   expect(shortAnswer).toEqual([{ kind: 'text', html: '<p>Non.</p>\n' }])
   expect(chapters[0].sections.map(({ role }) => role)).toEqual(['omitted', 'omitted', 'titled'])
 })
+
+it.each([
+  [
+    `<Board name="a" bet versus="2/1" :placings="['2/1', '2/2 −A']" alt="x" />`,
+    { placing: '2/2 −A', bet: true, versus: '2/1' },
+  ],
+  [`<Board name="a" :placings="['3']" alt="un bet perdu" />`, { placing: '3', bet: false }],
+  ['<Board name="a" :placings="$frontmatter.placings" alt="x" />', undefined],
+])('makes %s playable if its placings are written out', (content, board) => {
+  const [frame] = articleWith([{ content, written: '[image]' }]).chapters[0].sections[0].blocks
+  expect(frame.kind === 'frame' && frame.board).toEqual(board)
+})
