@@ -65,7 +65,7 @@ watch([command, isDrawn], () => {
   <figure
     class="lire-frame run-figure screen-only"
     :class="{ playing: run?.isActive }"
-    :aria-label="`Simulation : ${section.title}`"
+    :aria-label="`Simulation\u00A0: ${section.title}`"
     :data-slidev-no="section.no"
   >
     <div ref="box" class="drawing">

@@ -1,17 +1,15 @@
 <script setup lang="ts">
 /** The scene of a run at one cue. Only the build renders it, for readers without scripts. */
-import { loadWorldOf, runOf } from '../../composables/run/runs.ts'
-import { cueInstant, frameAt } from '../../sim/run/run.ts'
+import { cueFramesOf } from '../../composables/run/cueFrames.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import { loadRenderer } from '../stage/worlds.ts'
 
 const { scenario, cue } = defineProps<{ scenario: Scenario; cue: number }>()
 
-const [{ scene }] = await Promise.all([loadRenderer(scenario.world), loadWorldOf(scenario)])
-const run = runOf(scenario, [])
-const { view, at } = frameAt(run, cueInstant(run, cue))
+const [{ scene }, frames] = await Promise.all([loadRenderer(scenario.world), cueFramesOf(scenario)])
+const { view, at } = frames[cue].frame
 </script>
 
 <template>
-  <component :is="scene" :view="view" :at="at" :focus="run.cues[cue].focus" :interactive="false" />
+  <component :is="scene" :view="view" :at="at" :focus="frames[cue].cue.focus" :interactive="false" />
 </template>

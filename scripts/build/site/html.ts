@@ -14,8 +14,10 @@ const WITHOUT_SCRIPTS = `<noscript><style>
 .site-page :is(button, .try, .lire-frame .buttons, .board-figure fieldset, .comparison-figure :is(input, .conditions), .lire-search) { display: none !important }
 </style></noscript>`
 
-/** Laying out the whole text would delay its title, so that waits for one frame, unless the page opens further down.
- * Until the reader acts, only the chapters near the viewport are laid out: each font that arrives would redo them all. */
+/**
+ * Laying out the whole text would delay its title, so that waits for one frame, unless the page opens further down.
+ * Until the reader acts, only the chapters near the viewport are laid out: each font that arrives would redo them all.
+ */
 const TITLE_FIRST = `<script>if (!location.hash && performance.getEntriesByType('navigation')[0]?.type === 'navigate') {
 const style = document.head.appendChild(document.createElement('style'))
 style.textContent = '@media screen { .lire.prerendered > main { display: none } }'
