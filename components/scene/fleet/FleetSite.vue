@@ -30,6 +30,7 @@ const { site, cluster, box, failover, mode, focus, detail } = defineProps<{
 
 const ICON_COLUMN_WIDTH = 120
 const MIN_WIDTH_FOR_PERSON = 480
+const MIN_HEIGHT_FOR_PERSON = 450
 const interior = computed(() => interiorOf(box))
 const centre = computed(() => centreOf(interior.value))
 const rows = computed(() =>
@@ -66,16 +67,20 @@ const role = computed(() => {
 })
 /** Whoever promoted the database: large where the site has room beside its rows. */
 const person = computed(() => {
-  const { x, width, height } = interior.value
-  return cluster && !detail && width >= MIN_WIDTH_FOR_PERSON
-    ? {
-        x: x + width - 100,
-        y: centre.value.y - 24,
-        size: Math.min(150, height * 0.6),
-        label: 'un humain',
-        highlight: focus?.includes(`${site.name}/person`),
-      }
-    : { x: x + width - 28, y: database.value.icon.y - (detail ? 40 : 0), size: 48 }
+  const { x, y, width, height } = interior.value
+  const highlight = focus?.includes(`${site.name}/person`)
+  if (cluster && !detail && width >= MIN_WIDTH_FOR_PERSON)
+    return {
+      x: x + width - 100,
+      y: centre.value.y - 24,
+      size: Math.min(150, height * 0.6),
+      label: 'un humain',
+      highlight,
+    }
+  // A tall site has room between the labels of its last two rows.
+  if (cluster && height >= MIN_HEIGHT_FOR_PERSON)
+    return { x: x + width - 80, y: y + (2 * height) / 3, size: 90, highlight }
+  return { x: x + width - 28, y: database.value.icon.y - (detail ? 40 : 0), size: 48 }
 })
 const databaseHighlight = computed(() => {
   if (!focus?.includes(`${site.name}/database`)) return undefined

@@ -23,6 +23,7 @@ const { view, at, layout, showsArrows, isPlaying } = defineProps<{
 }>()
 
 const DOT_SPACING = 26
+const CALL_ABOVE_LINK = 62
 /** Simulated time for a dot to reach the next one's place. */
 const DOT_PERIOD_MICROS = 1_700_000
 
@@ -82,9 +83,9 @@ const databaseCall = computed(() => {
   // With load balancers in the rows of pods, the only clear path is between the sites: it shows what a cut link stops.
   if (view.entryPoint) {
     if (!isCut || isDead || isSiteLost(view, caller.site) || view.sites.length < 3) return null
-    const points = layout.links[linkName({ from: caller.site, to: primarySite })].points.map(({ x }) => ({
+    const points = layout.links[linkName({ from: caller.site, to: primarySite })].points.map(({ x, y }) => ({
       x,
-      y: from.y - 14,
+      y: y - CALL_ABOVE_LINK,
     }))
     return { points, label: 'vers la base', labelPoint: pointAlong(points, 0.5), dead: true, note }
   }

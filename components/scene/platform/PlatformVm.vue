@@ -29,6 +29,9 @@ const { vm, box, member, overloaded, detail } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
+/** In a narrower box, « démarre » would be too small to read. */
+const MIN_WIDTH_FOR_CHIP = 110
+
 /** A `stuck` VM is one that the hypervisor cannot restart. */
 const isLost = computed(() => vm.status === 'lost' || vm.status === 'stuck')
 const isBooting = computed(() => vm.status === 'booting')
@@ -69,8 +72,15 @@ const tone = computed(() => (isLost.value ? 'lost' : isBooting.value ? 'warning'
       :leader="showsRole && member?.role === 'leader'"
       :tone="warning ? 'warning' : member?.role === 'candidate' ? 'vote' : 'ink'"
     >
+      <KitIcon
+        v-if="isBooting && box.width < MIN_WIDTH_FOR_CHIP"
+        name="hourglass-medium"
+        :y="member ? -circle.r - 22 : circle.r + 22"
+        :size="40"
+        tone="warning"
+      />
       <KitChip
-        v-if="warning"
+        v-else-if="warning"
         :text="warning"
         :y="member ? -circle.r - 14 : circle.r + 6"
         :size="24"

@@ -6,6 +6,7 @@ import {
   grid,
   inset,
   interiorOf,
+  linkName,
   sceneLayout,
   splitLeft,
   splitTop,
@@ -103,7 +104,9 @@ export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean,
   const third = view.sites.at(2)?.name
   if (third && view.database !== '' && !portrait && !narrow && !detail) {
     const { nodes, storage, appVms, hasLoadBalancer } = contents.get(third)!
-    const pastTopRow = interiorOf(sites[third]).height - CONTROL_PLANE_SIZE.height
+    const belowLinks =
+      sites[third].height - scene.links[linkName({ from: view.sites[0].name, to: third })].middle.y - 24
+    const pastTopRow = Math.min(belowLinks, interiorOf(sites[third]).height - CONTROL_PLANE_SIZE.height)
     if (nodes.length + storage.length + appVms.length === 0 && !hasLoadBalancer)
       sites[third] = { ...sites[third], height: sites[third].height - Math.max(0, pastTopRow) }
   }
@@ -260,6 +263,12 @@ function placeControlPlanes(
   )
   if (spareWidth >= NOTE_WIDTH) siteLayout.note = note
   placeIn(siteLayout.note ? left : top)
+  // A narrow site is tall enough to give the operator's call a row of its own.
+  if (context.narrow && siteLayout.hasOperatorOnTop && !siteLayout.note && !view.entryPoint) {
+    const [callRow, podsBox] = splitTop(remainingBox, CONTROL_PLANE_SIZE.height)
+    siteLayout.note = callRow
+    return podsBox
+  }
   return remainingBox
 }
 
