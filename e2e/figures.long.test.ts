@@ -136,7 +136,7 @@ it('without scripts, a figure shows its key frame and no button', async () => {
   expect(await far.getByRole('button').count()).toBe(0)
   await far.page().goto(address.href)
   expect(await far.page().locator('text:visible').allTextContents()).toEqual(expect.arrayContaining(['m1', 'm2', 'm3']))
-  expect(await far.page().locator('svg > svg[id]:visible').count()).toBe(1)
+  expect(await far.page().locator('svg > svg[id][viewBox]:visible').count()).toBe(1)
 })
 
 it('says what to try on screen, but not on paper', async () => {

@@ -25,7 +25,8 @@ export async function keyFramesSvg({ slides }: SourceDeck, render: Render): Prom
       if (block.kind !== 'frame') continue
       const scenario = slides[no - 1].scenarios!.scenario
       const svg = await render('/components/site/KeyFrame.vue', { scenario, cue: block.click })
-      frames.push(svg.replace('<svg', `<svg id="${keyFrameId(no, block.click)}"`))
+      // Vue writes that attribute in lower case, which HTML accepts and XML does not.
+      frames.push(svg.replace('<svg', `<svg id="${keyFrameId(no, block.click)}"`).replace('viewbox', 'viewBox'))
     }
   }
   const colours = readFileSync(join(ROOT, 'styles/colours.css'), 'utf8')
