@@ -9,8 +9,10 @@ import { ROOT, type SourceDeck } from '../deck.ts'
 import { readingOf } from '../reading/plugin.ts'
 import type { Render } from './renderer.ts'
 
-/** An image cannot load the deck's fonts. */
-const STYLE = `:root { font-family: Arial, sans-serif; color: var(--ink); --font-code: monospace }
+/** An image cannot load a font, so it embeds the one that the labels were fitted with. */
+const TEXT_FONT =
+  '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2'
+const STYLE = `:root { font-family: labels, sans-serif; color: var(--ink); --font-code: monospace }
 :root > svg:not(:target), .pointer-only { display: none }
 text { white-space: pre }`
 /** They only serve scripts, scoped styles and screen readers. An attribute without a value is not even XML. */
@@ -30,8 +32,10 @@ export async function keyFramesSvg({ slides }: SourceDeck, render: Render): Prom
     }
   }
   const colours = readFileSync(join(ROOT, 'styles/colours.css'), 'utf8')
+  const font = readFileSync(join(ROOT, 'node_modules', TEXT_FONT), 'base64')
+  const fontRule = `@font-face { font-family: labels; font-weight: 200 800; src: url(data:font/woff2;base64,${font}) }`
   const body = frames.join('').replaceAll(/<[^>]+>/g, shortenTag)
-  return `<svg xmlns="http://www.w3.org/2000/svg"><style><![CDATA[${colours}${STYLE}]]></style>${body}</svg>`
+  return `<svg xmlns="http://www.w3.org/2000/svg"><style><![CDATA[${colours}${fontRule}${STYLE}]]></style>${body}</svg>`
 }
 
 const shortenTag = (tag: string): string =>
