@@ -31,15 +31,18 @@ const cssClassOf = ({ status, role }: MemberView) =>
   status !== 'up' ? 'stopped' : role === 'leader' ? 'leader' : role === 'follower' ? 'member' : 'candidate'
 
 const BUBBLE_HALF_WIDTH = 192
-/** The tail crosses the roof, unless a site's name is written there. */
-const TAIL_END_Y = siteLegend() ? 80 : 132
+/** From a site's left edge to the end of « Site A ». */
+const HEADING_WIDTH = 105
 
 function createBubble(name: string, text: string) {
   const { x } = props.layout.members[name]
+  // The tail crosses the roof, unless a site's name is written there.
+  const isUnderName = Object.values(props.layout.sites).some(site => x > site.x && x < site.x + HEADING_WIDTH)
+  const tailEndY = siteLegend() || isUnderName ? 80 : 132
   return {
     text,
     x: Math.min(Math.max(x, BUBBLE_HALF_WIDTH), props.layout.width - BUBBLE_HALF_WIDTH),
-    tail: `M${x + 14} 50h26L${x + 14} ${TAIL_END_Y}z`,
+    tail: `M${x + 14} 50h26L${x + 14} ${tailEndY}z`,
   }
 }
 

@@ -34,6 +34,7 @@ export function writePageNumbers({ pages, heads }: { pages: Record<string, numbe
     number.textContent = String((pages.fiche ?? 10) + i)
 
   // A counter style is the only way for a page's margin to hold a text that depends on the page.
+  // The last head is repeated, for a part that goes on for several pages.
   const symbols = [...heads, ...Array<string>(20).fill(heads.at(-1) ?? '')].map(head => JSON.stringify(head))
   const style = document.getElementById('running-heads') ?? document.body.appendChild(document.createElement('style'))
   style.id = 'running-heads'

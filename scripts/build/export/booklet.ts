@@ -2,6 +2,7 @@
  * Prints the handout as a booklet. Chromium can neither balance pages nor refer to one, so this chooses the page
  * breaks, prints, reads from the PDF where each anchor fell, writes those numbers in the page, and prints again.
  */
+import { isDeepStrictEqual } from 'node:util'
 import { PDFDocument } from 'pdf-lib'
 import { getDocumentProxy } from 'unpdf'
 import type { Page } from 'playwright-chromium'
@@ -13,6 +14,14 @@ import { breakBefore, measureBlocks, readContents, writePageNumbers, type Conten
 /** Page numbers, from 1, by anchor. */
 type PageByAnchor = Record<string, number>
 
+interface Place {
+  id: string
+  pageNo: number
+  isAtTop: boolean
+}
+
+/** A destination above this is on the first line. Chromium leaves the top margin out of its height, of 842 at most. */
+const TOP_PT = 820
 /** Less a millimetre, for rounding. */
 const TEXT_HEIGHT_PX = ((297 - PAGE_MARGINS_MM.top - PAGE_MARGINS_MM.bottom - 1) / 25.4) * 96
 /** Writing a number can move a line, and so change a number. */
@@ -25,35 +34,47 @@ const MAX_PASSES = 4
 export async function printBooklet(page: Page, print: () => Promise<Uint8Array>): Promise<Uint8Array> {
   const contents = await page.evaluate(readContents)
   let pages: PageByAnchor = {}
+  let heads: string[] = []
   for (let pass = 0; pass < MAX_PASSES; pass++) {
-    await page.evaluate(writePageNumbers, { pages, heads: runningHeadsOf(contents, pages) })
+    await page.evaluate(writePageNumbers, { pages, heads })
     const blocks = await page.evaluateHandle(measureBlocks)
     const heights = await blocks.evaluate(all => all.map(({ height }) => height))
     const firstBlocks = paginate(heights, TEXT_HEIGHT_PX, 0).map(({ from }) => from)
     await blocks.evaluate(breakBefore, firstBlocks.slice(1))
 
     const pdf = await print()
-    const printed = await pagesOfAnchors(pdf)
-    if (Object.entries(printed).every(([id, no]) => pages[id] === no)) return withBookmarks(pdf, contents, pages)
-    pages = printed
+    const places = await placesOfAnchors(pdf)
+    const printed = {
+      pages: Object.fromEntries(places.map(({ id, pageNo }) => [id, pageNo])),
+      heads: runningHeadsOf(contents, places),
+    }
+    if (isDeepStrictEqual(printed, { pages, heads })) return withBookmarks(pdf, contents, pages)
+    pages = printed.pages
+    heads = printed.heads
   }
   throw new Error(`The page numbers of the handout still change after ${MAX_PASSES} passes.`)
 }
 
 /** Chromium gives a named destination to each element that a link leads to. */
-async function pagesOfAnchors(pdf: Uint8Array): Promise<PageByAnchor> {
+async function placesOfAnchors(pdf: Uint8Array): Promise<Place[]> {
   const document = await getDocumentProxy(new Uint8Array(pdf), { verbosity: 0 })
-  const pages: PageByAnchor = {}
-  for (const [id, [pageRef]] of Object.entries(await document.getDestinations()))
-    pages[decodeURIComponent(id)] = (await document.getPageIndex(pageRef)) + 1
+  const places: Place[] = []
+  for (const [id, [pageRef, , , y]] of Object.entries(await document.getDestinations()))
+    places.push({ id: decodeURIComponent(id), pageNo: (await document.getPageIndex(pageRef)) + 1, isAtTop: y > TOP_PT })
   await document.destroy()
-  return pages
+  return places
 }
 
-/** By page, from the first: the chapter in which it ends. */
-function runningHeadsOf(chapters: readonly ContentsEntry[], pages: PageByAnchor): string[] {
-  const pageCount = Math.max(0, ...Object.values(pages))
-  return Array.from({ length: pageCount }, (_, i) => chapters.findLast(({ id }) => pages[id] <= i + 1)?.title ?? '')
+/** By page, from the first: the chapter of its first line. */
+function runningHeadsOf(chapters: readonly ContentsEntry[], places: readonly Place[]): string[] {
+  const firstHeadedPages = chapters.map(chapter => {
+    const { pageNo, isAtTop } = places.find(({ id }) => id === chapter.id)!
+    return isAtTop ? pageNo : pageNo + 1
+  })
+  return Array.from(
+    { length: Math.max(...firstHeadedPages) },
+    (_, i) => chapters[firstHeadedPages.findLastIndex(pageNo => pageNo <= i + 1)]?.title ?? '',
+  )
 }
 
 async function withBookmarks(pdf: Uint8Array, contents: ContentsEntry[], pages: PageByAnchor): Promise<Uint8Array> {
