@@ -35,7 +35,7 @@ defineProps<{ request: RequestView; client: string; y: number; from?: Point }>()
     <KitText text="perdue" :x="620" :y="y - 8" :size="from ? 88 : 56" tone="bad" />
     <KitIcon name="user" :x="800" :y="from ? y : y - 8" :size="from ? 76 : 60" />
     <KitText
-      :text="`${client} ${request.outcome === ’ok’ ? ’avait pourtant reçu « OK »’ : ’n’a jamais reçu de « OK »'}`"
+      :text="`${client} ${request.outcome === 'ok' ? 'avait pourtant reçu « OK »' : 'n’a jamais reçu de « OK »'}`"
       :x="850"
       :y="from ? y : y - 8"
       :width="310"
