@@ -142,9 +142,9 @@ it.each([
 
 it('shows a client that its write is lost only if it had been confirmed', () => {
   const request = sceneAt('shop-write-lost', 4).request!
-  expect(responseTo(request).word).toBe(responseTo({ ...request, lost: false }).word)
+  expect(responseTo(request).word).toBe(responseTo({ ...request, lost: undefined }).word)
   expect(responseTo({ ...request, outcome: 'ok' }).word).not.toBe(
-    responseTo({ ...request, outcome: 'ok', lost: false }).word,
+    responseTo({ ...request, outcome: 'ok', lost: undefined }).word,
   )
 })
 
