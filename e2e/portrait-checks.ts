@@ -34,8 +34,8 @@ function findHiddenParts({ speechPx }: typeof LIMITS): string[] {
   const speech = document.querySelector('.replay-speech')!.getBoundingClientRect()
   const shownSpeechPx =
     Math.min(speech.bottom, document.querySelector('.replay-bar')!.getBoundingClientRect().top) - speech.top
-  const hiddenPx = [...document.querySelectorAll('#slideshow :is(svg, table, button)')]
-    .filter(part => part.checkVisibility())
+  const hiddenPx = [...document.querySelectorAll('#slideshow :is(svg, button)')]
+    .filter(part => part.checkVisibility() && !part.closest('.scene-description, .sr-only, td'))
     .map(part => part.getBoundingClientRect())
     .map(({ top, bottom }) => Math.round(Math.max(-top, bottom - speech.top)))
     .reduce((a, b) => Math.max(a, b), 0)

@@ -11,24 +11,37 @@ import type { Position } from './usePosition.ts'
 const MIN_TEXT_PX = 12.05
 /** The usual size of a label, which may appear later in the step. */
 const LABEL_UNITS = 24
-/** Narrower drawings are icons or tiles, which the styles lay out. */
-const MIN_WIDTH_SHARE = 0.8
+/** Narrower drawings are icons. */
+const MIN_WIDTH_SHARE = 0.4
 
 export function useFittedDrawings(position: Position): void {
   const frame = document.getElementById('app')!
   const slides = document.getElementById('slideshow')!
   let drawings: SVGSVGElement[] = []
 
+  /** `portrait.css` gives the frame what the speech and the bar leave. */
+  const excess = () => frame.scrollHeight - frame.clientHeight
+
   function fit(): void {
     for (const drawing of drawings) drawing.style.maxHeight = ''
     drawings = isPortrait.value ? wideDrawings(slides) : []
-    // `portrait.css` gives the frame what the speech and the bar leave.
-    const excess = frame.scrollHeight - frame.clientHeight
-    if (excess <= 0 || drawings.length === 0) return
-    const sizes = drawings.map(drawing => ({ height: drawing.clientHeight, minScale: minScaleOf(drawing) }))
-    const scale = 1 - excess / sizes.reduce((sum, { height }) => sum + height, 0)
-    for (const [i, { height, minScale }] of sizes.entries())
-      drawings[i].style.maxHeight = `${height * Math.max(scale, minScale)}px`
+    if (excess() > 0 && drawings.length > 0) shrink()
+    // The keyboard must be able to scroll what is left.
+    if (excess() > 0) frame.tabIndex = 0
+    else frame.removeAttribute('tabindex')
+  }
+
+  function shrink(): void {
+    const sizes = drawings.map(drawing => ({ height: drawing.clientHeight, minScale: Math.min(1, minScaleOf(drawing)) }))
+    /** @param share from 0, their full size, to 1, their smallest */
+    function shrinkBy(share: number): void {
+      for (const [i, { height, minScale }] of sizes.entries())
+        drawings[i].style.maxHeight = `${height * (1 - share * (1 - minScale))}px`
+    }
+    // Drawings may be side by side, so the height that they can give up is measured.
+    const [needed, fullHeight] = [excess(), slides.offsetHeight]
+    shrinkBy(1)
+    shrinkBy(Math.min(1, (needed + 1) / (fullHeight - slides.offsetHeight)))
     const [first, last] = [drawings[0], drawings.at(-1)!].map(drawing => drawing.getBoundingClientRect())
     frame.scrollBy(0, Math.min(first.top, last.bottom - frame.clientHeight))
   }
