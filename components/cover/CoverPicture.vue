@@ -44,7 +44,7 @@ const isSimulationLoaded = ref(false)
     <path :d="`M${layout.sites.A.x + 20} 270H${layout.sites.B.x + 20}`" stroke="var(--link)" stroke-width="8" />
     <g class="zone" :transform="`translate(${layout.zoneX} 0)`">
       <path d="M-76 124V236H76V124M-82 124V84H82V124Z" />
-      <KitText text="3ᵉ zone" :x="0" :y="104" :size="24" tone="quiet" />
+      <KitText text="3ᵉ zone" :x="0" :y="104" :size="narrow ? 26 : 24" tone="quiet" />
       <KitText text="?" :x="0" :y="180" :size="64" tone="quiet" />
     </g>
     <KitSite v-for="(box, name, i) in layout.sites" :key="name" :name="name" :index="i" :box="box" />

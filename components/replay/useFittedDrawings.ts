@@ -32,7 +32,10 @@ export function useFittedDrawings(position: Position): void {
   }
 
   function shrink(): void {
-    const sizes = drawings.map(drawing => ({ height: drawing.clientHeight, minScale: Math.min(1, minScaleOf(drawing)) }))
+    const sizes = drawings.map(drawing => ({
+      height: drawing.clientHeight,
+      minScale: Math.min(1, minScaleOf(drawing)),
+    }))
     /** @param share from 0, their full size, to 1, their smallest */
     function shrinkBy(share: number): void {
       for (const [i, { height, minScale }] of sizes.entries())
@@ -42,8 +45,7 @@ export function useFittedDrawings(position: Position): void {
     const [needed, fullHeight] = [excess(), slides.offsetHeight]
     shrinkBy(1)
     shrinkBy(Math.min(1, (needed + 1) / (fullHeight - slides.offsetHeight)))
-    const [first, last] = [drawings[0], drawings.at(-1)!].map(drawing => drawing.getBoundingClientRect())
-    frame.scrollBy(0, Math.min(first.top, last.bottom - frame.clientHeight))
+    frame.scrollBy(0, drawings[0].getBoundingClientRect().top)
   }
 
   // Resizing inside the observer's callback would make the browser report a loop.

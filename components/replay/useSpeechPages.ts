@@ -4,10 +4,12 @@ import { useEventListener, useResizeObserver } from '@vueuse/core'
 import type { Autoplay } from './useAutoplay.ts'
 import type { Position } from './usePosition.ts'
 
-/** The last margin and the padding, which hold no text. */
-const MAX_HIDDEN_PX = 12
-/** Left above the first line of a page, and unread below the last. */
+/** A line's box is a little taller than its letters. */
+const TOLERANCE_PX = 2
+/** Left above the first line of a page. */
 const MARGIN_PX = 4
+/** The last pixels of the box fade out, so a line that ends there is shown again on the next page. */
+const FADED_PX = 8
 
 export type SpeechPages = ReturnType<typeof useSpeechPages>
 
@@ -18,7 +20,8 @@ export function useSpeechPages(position: Position, autoplay: Autoplay) {
   const hiddenHeight = ({ scrollHeight, clientHeight }: HTMLElement) => scrollHeight - clientHeight
 
   function measure(): void {
-    hasMore.value = box.value !== null && hiddenHeight(box.value) - box.value.scrollTop > MAX_HIDDEN_PX
+    const bottom = (box.value?.getBoundingClientRect().bottom ?? 0) + TOLERANCE_PX
+    hasMore.value = box.value !== null && linesAndCards(box.value).some(part => part.bottom > bottom)
   }
   useResizeObserver(
     () => (box.value ? [box.value, ...box.value.querySelectorAll<HTMLElement>(':scope > *')] : []),
@@ -50,7 +53,7 @@ export function useSpeechPages(position: Position, autoplay: Autoplay) {
     stopScrolling()
     const { top, bottom, height } = box.value!.getBoundingClientRect()
     const firstCut = linesAndCards(box.value!).find(
-      part => part.bottom > bottom - MARGIN_PX && part.top > top + 2 * MARGIN_PX,
+      part => part.bottom > bottom - FADED_PX && part.top > top + 2 * MARGIN_PX,
     )
     box.value!.scrollBy(0, Math.min(height, (firstCut?.top ?? bottom) - top) - MARGIN_PX)
     measure()

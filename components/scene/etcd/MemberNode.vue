@@ -35,6 +35,12 @@ const VALUE_REMARKS = {
 }
 const radius = computed(() => place.shape.radius)
 const width = computed(() => place.cell.width / place.scale - 4)
+/** Under this width, « image: v2 » would be too small to read, so the key is left out. */
+const MIN_WIDTH_FOR_KEY = 132
+const valueText = computed(() => {
+  const text = status.value?.text ?? ''
+  return width.value < MIN_WIDTH_FOR_KEY ? text.replace(/^.*: /, '') : text
+})
 const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value && VALUE_REMARKS[status.value.state]))
 </script>
 
@@ -110,7 +116,7 @@ const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value 
       <KitChip
         v-else-if="status.value && !hasLog"
         class="value"
-        :text="status.value.text"
+        :text="valueText"
         :y="place.shape.valueY"
         :size="width < 200 || place.shape.compact ? 24 : 26"
         :width="width"

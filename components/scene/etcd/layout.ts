@@ -70,6 +70,8 @@ export interface Layout extends SceneLayout {
 }
 
 const MEMBER_MIN_WIDTH = 136
+/** Five members fit across the narrow canvas at full size. */
+const NARROW_MEMBER_MIN_WIDTH = 128
 /** The height of a footer with a single line. */
 export const LOW_FOOTER = 64
 const CLIENT_COLUMN = { width: 136, height: 134 }
@@ -128,7 +130,7 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
     const shape = memberArea.height < 0.9 * usualShape.height ? smallerShape : usualShape
     for (const { name, cell, scale } of packInGrid(membersIn(site), memberArea, {
       ...shape,
-      width: MEMBER_MIN_WIDTH,
+      width: narrow ? NARROW_MEMBER_MIN_WIDTH : MEMBER_MIN_WIDTH,
     })) {
       const outline = { radius: (shape.radius + 14) * scale }
       members.push([name, { x: centreOf(cell).x, y: cell.y + shape.centreY * scale, cell, scale, shape, outline }])
