@@ -6,7 +6,7 @@ const emit = defineEmits<{ choose: [answer: number] }>()
 
 <template>
   <div class="bet" role="radiogroup" :aria-label="question">
-    <span class="question">Pariez : {{ question }}</span>
+    <span class="question">Pariez ! {{ question }}</span>
     <button
       v-for="(answer, i) in answers"
       :key="answer"
