@@ -27,7 +27,7 @@ export default inBothOrientations(choose => ({
         ...members(choose),
         icon('x-circle', ...choose([584, 170], [300, 240]), 76, { tone: 'bad', highlight: true }),
         icon('lightning-slash', ...choose([340, 390], [300, 520]), 130, { tone: 'bad' }),
-        text('Éteint pour de bon', ...choose([660, 390, 720], [300, 660, 480]), { size: 76, tone: 'bad' }),
+        text('Éteint pour de bon', ...choose([660, 390, 720], [300, 650, 580]), { size: choose(76, 56), tone: 'bad' }),
       ],
     },
     { clears: true, caption: 'Sans A, le survivant refait un cluster à lui seul.', ...branch(choose, 0) },
