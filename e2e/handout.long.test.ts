@@ -93,9 +93,10 @@ it('is checked by something that notices a missing page', async () => {
 it.each(['', '?replay=1'])('prints the whole of a slide on one page, from the browser (%s)', async query => {
   const { context } = await deck.open({ viewport: { width: 1920, height: 1080 } })
   const page = await context.newPage()
-  const { no, title } = deck.slides.find(slide => slide.scenario)!
+  const { no } = deck.slides.find(slide => slide.scenario)!
   await page.goto(`${deck.url}${no}${query}`)
   await page.locator(`html${query && '[data-replay]'} #slideshow .slidev-page-${no} svg.scene`).waitFor()
+  const title = await page.locator(`#slideshow .slidev-page-${no} h1`).innerText()
   const pdf = await getDocumentProxy(new Uint8Array(await page.pdf({ preferCSSPageSize: true })))
   await context.close()
   expect(pdf.numPages).toBe(1)
