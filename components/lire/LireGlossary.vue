@@ -52,11 +52,8 @@ dd {
   dd {
     display: inline;
   }
-  dd {
-    margin-left: 0.3em;
-  }
   dd::before {
-    content: '· ';
+    content: ' · ';
   }
 }
 </style>
