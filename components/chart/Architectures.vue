@@ -37,11 +37,10 @@ const rows = computed(() =>
 
 const outcomes = SLIDE_ARCHITECTURES.flatMap(({ id }) => FAILURES.map(failure => results[id][failure]!))
 const longestUnattended = Math.max(...outcomes.filter(({ manual }) => !manual).map(outageOf))
+const slowText = longestUnattended < 10 * MINUTE ? 'quelques minutes' : `jusqu’à ${durationText(longestUnattended)}`
 const legend = [
   { ...GOOD, text: `${durationText(BRIEF)} au plus` },
-  ...(longestUnattended > BRIEF
-    ? [{ ...SLOW, text: `${durationText(Math.ceil(longestUnattended / MINUTE) * MINUTE)} environ` }]
-    : []),
+  ...(longestUnattended > BRIEF ? [{ ...SLOW, text: slowText }] : []),
   { ...MANUAL, text: 'le temps de se lever, décider, réparer' },
 ]
 </script>

@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import { usePortrait } from '../../composables/replay/state.ts'
 import { architectures } from '../../composables/study/architectures.ts'
 import type { Failure } from '../../sim/catalogue/outcomes.ts'
-import { SLIDE_ARCHITECTURES, withConditions } from './architecture-rows.ts'
+import { ARCHITECTURES, withConditions } from './architecture-rows.ts'
 import { cellOf, FAILURE_TITLES } from './failure-cells.ts'
 import OutcomeTable from './OutcomeTable.vue'
 
@@ -24,7 +24,7 @@ const aspect = computed(() => ASPECTS[Math.min(step, ASPECTS.length - 1)])
 
 /** Each architecture is followed by the same with its conditions, if it has some. */
 const rows = computed(() =>
-  SLIDE_ARCHITECTURES.flatMap(({ id, name, voters }) => {
+  ARCHITECTURES.flatMap(({ id, name, voters }) => {
     const resultsOf = (key: string) => {
       const outcomes = (Object.keys(FAILURE_TITLES) as Failure[]).map(failure =>
         failure === 'lostC' && voters.length < 3 ? undefined : architectures.results[key][failure],

@@ -47,6 +47,6 @@ choices:
         act: { type: cut, from: A, to: B }
       - act: { type: cut, from: A, to: C }
       - plus: 4min
-        cue: "B a pris la base, mais les clients entrent toujours par A."
+        cue: "Une VIP de chaque côté : les achats passés par A sont perdus."
         focus: [base-1, clients]
         expect: { controlPlane.answers: true, primary: base-1, service.served: 0, service.lost: 18900 }
