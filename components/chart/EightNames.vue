@@ -95,7 +95,7 @@ const resetWithSites = (sites: 2 | 3) => set({ sites, moves: [] })
   position: relative;
 }
 .legend svg {
-  width: 28px;
+  width: 34px;
 }
 .legend {
   display: flex;
@@ -104,7 +104,7 @@ const resetWithSites = (sites: 2 | 3) => set({ sites, moves: [] })
   margin: 0;
   padding: 0;
   list-style: none;
-  font-size: 20px;
+  font-size: 24px;
   line-height: 26px;
   color: var(--ink-soft);
 }

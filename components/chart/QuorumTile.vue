@@ -5,21 +5,26 @@ import type { SystemStatus } from '../../composables/study/quorums.ts'
 import InlineIcon from '../figure/InlineIcon.vue'
 import { PRODUCTS, nodesOf, tallyText, tileAriaLabel } from './quorum-systems.ts'
 import NodeMark from './NodeMark.vue'
-import { TILE_WIDTH, tileSites, tileVoters } from './tile-layout.ts'
+import { markScale, TILE_WIDTH, tileSites, tileVoters } from './tile-layout.ts'
 import TileSite from './TileSite.vue'
 
 const { status, zones } = defineProps<{ status: SystemStatus; zones: readonly string[] }>()
 
 const HEIGHT = 86
+const INTERIOR_HEIGHT = 62
 const product = computed(() => PRODUCTS[status.system.id])
-const sites = computed(() =>
-  tileSites(zones.length, HEIGHT).map((box, index) => {
-    const nodes = nodesOf(status).filter(node => node.zone === zones[index])
-    const positions = tileVoters(nodes.length, box)
+const sites = computed(() => {
+  const boxes = tileSites(zones.length, HEIGHT)
+  const interior = { width: boxes[0].width - 6, height: INTERIOR_HEIGHT }
+  const nodesByZone = zones.map(zone => nodesOf(status).filter(node => node.zone === zone))
+  // One size for the whole tile, since all its votes are equal.
+  const scale = Math.min(...nodesByZone.map(nodes => markScale(nodes.length, interior)))
+  return nodesByZone.map((nodes, index) => {
+    const positions = tileVoters(nodes.length, interior, scale)
     const marks = nodes.map(({ mark, isLeader, isLost }, i) => ({ mark, isLeader, isLost, ...positions[i] }))
-    return { box, marks, lost: status.state.lost.some(zone => zone === zones[index]) }
-  }),
-)
+    return { box: boxes[index], marks, lost: status.state.lost.some(zone => zone === zones[index]) }
+  })
+})
 </script>
 
 <template>
@@ -39,7 +44,7 @@ const sites = computed(() =>
 <style scoped>
 .tile p {
   margin: 0;
-  font-size: 23px;
+  font-size: 24px;
   line-height: 30px;
   white-space: nowrap;
 }

@@ -3,6 +3,9 @@ import { CANVAS, grid, PORTRAIT_WIDTH, type Box, type Point } from '../scene/kit
 
 export const TILE_WIDTH = 204
 const PITCH = 28
+const MAX_MARK_SCALE = 1.8
+
+type Size = Pick<Box, 'width' | 'height'>
 
 export const CARD_HEIGHT = 330
 const CARD_MIN_WIDTH = 284
@@ -35,13 +38,20 @@ export function tileSites(count: number, height: number): Box[] {
   return grid({ x: 0, y: 0, width: TILE_WIDTH, height }, count, count, 5)
 }
 
-/** Centres `count` voters on one or two rows around (0, 0), scaled down if they would leave the site. */
-export function tileVoters(count: number, { width }: Box): (Point & { scale: number })[] {
-  const columns = count * PITCH <= width - 6 ? count : Math.ceil(count / 2)
-  const scale = Math.min(1, (width - 6) / (columns * PITCH))
+/** The scale at which `count` marks fit in a site's interior, on one or two rows. */
+export function markScale(count: number, interior: Size): number {
+  return Math.min(MAX_MARK_SCALE, Math.max(scaleOnRows(1, count, interior), scaleOnRows(2, count, interior)))
+}
+
+/** Centres `count` marks around (0, 0), on one row if they fit at this scale, otherwise on two. */
+export function tileVoters(count: number, interior: Size, scale: number): (Point & { scale: number })[] {
+  const columns = scaleOnRows(1, count, interior) >= scale ? count : Math.ceil(count / 2)
   return Array.from({ length: count }, (_, i) => {
     const inRow = i < columns ? columns : count - columns
     const row = columns === count ? 0 : Math.floor(i / columns) - 0.5
     return { x: ((i % columns) - (inRow - 1) / 2) * PITCH * scale, y: row * PITCH * scale, scale }
   })
 }
+
+const scaleOnRows = (rows: number, count: number, { width, height }: Size) =>
+  Math.min(width / Math.ceil(count / rows), height / rows) / PITCH

@@ -17,7 +17,7 @@ story:
     where: { users: clients B, why: timeout }
     nth: 2
     plus: 1ms
-    cue: "A est perdu. L’API de B répond, mais sa base ne fait que lire."
+    cue: "A est perdu. L’API de B répond, mais sa base est en lecture seule."
 
   - plus: $decision + $commands
     act: { type: promote, site: B }

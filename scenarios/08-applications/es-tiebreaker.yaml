@@ -20,7 +20,7 @@ story:
     where: { primary: 0 }
     plus: 300ms
     cue: "L’allocation awareness range la copie en face de son primaire."
-    focus: [a1, b1]
+    focus: [a1, b1, copies]
 
   - plus: 200ms
     act: { type: start, node: es-c }

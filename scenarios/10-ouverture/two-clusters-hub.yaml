@@ -1,4 +1,4 @@
-# A hub administers one cluster per site. Losing it does not affect users or releases.
+# A hub administers one cluster per site. Losing it does not affect users.
 title: "Un méta-cluster : le hub tombe"
 extends: ../labo/fleet/two-clusters.yaml
 
@@ -16,15 +16,11 @@ story:
     nth: 2
     plus: 1ms
     cue: "On écrit un réglage sur le hub, et chaque cluster vient l’y chercher."
-    focus: [Hub]
+    focus: [A/policy, B/policy]
 
   - plus: 500ms
     act: { type: stop-hub }
-  - plus: 500ms
-    act: { type: deploy, cluster: A }
-  - plus: 300ms
-    act: { type: deploy, cluster: B }
-  - plus: 1.2s
+  - plus: 2s
     cue: "Le hub est mort : le trafic continue, sans gestion centrale."
     focus: [A/app, B/app]
 

@@ -13,7 +13,7 @@ import { runOf, viewAtClick } from './played-run.ts'
 
 const PLATFORM_PARTS = [
   ...['clients', 'kubectl', 'pending', 'load', 'load-balancer', 'copies', 'disks', 'witness', 'rpo', 'rto'],
-  ...['labels', 'controlPlaneEndpoint', 'targetRef'],
+  ...['labels', 'controlPlaneEndpoint', 'targetRef', 'votes'],
   ...['maxSkew', 'topologyKey', 'whenUnsatisfiable', 'labelSelector', 'minDomains'],
   ...['nodeAffinityPolicy', 'nodeTaintsPolicy'],
 ]
@@ -23,6 +23,7 @@ const SCENE_PARTS: Readonly<Record<string, readonly string[]>> = {
   'platform': PLATFORM_PARTS,
   'platform-etcd': PLATFORM_PARTS,
   'etcd': ['broken-disk'],
+  'elasticsearch': ['copies'],
 }
 
 export async function checkFocusNames(slides: readonly SourceSlide[], root: string): Promise<Problem[]> {
@@ -91,7 +92,9 @@ function focusNamesOf(world: string, view: unknown): string[] {
   }
   const siteNames = sites.map(site => (typeof site === 'string' ? site : site.name))
   const fleetParts =
-    world === 'fleet' ? siteNames.flatMap(site => [`${site}/app`, `${site}/database`, `${site}/person`]) : []
+    world === 'fleet'
+      ? siteNames.flatMap(site => ['policy', 'app', 'database', 'person'].map(part => `${site}/${part}`))
+      : []
   // Links come first, so that « A–B » rather than « A » is proposed for « A-B ».
   return [
     ...new Set([...links.map(linkName), ...siteNames, ...namesIn(view), ...fleetParts, ...(SCENE_PARTS[world] ?? [])]),

@@ -42,7 +42,7 @@ function twoSiteRules(choose: Choose): Step {
   ]
   return {
     clears: true,
-    caption: 'Deux sites : VMware groupe même ses control planes sur un seul.',
+    caption: 'Deux sites : des règles « should », et deux voix sur le site préféré.',
     addZones: sites,
     addThings: [
       member('cp1', xA - choose(66, 0), shouldY, 52),

@@ -38,7 +38,7 @@ function answer(at: Bounds, tone: Shape['tone'], verdict: string, detail: string
 }
 
 export default inBothOrientations(choose => ({
-  alt: 'Un cluster ne s’étire pas comme une VM ; à deux sites, il y en a un à ne pas perdre ; les applications ont le même problème. Au clic, la règle. Avec un control plane dans un troisième lieu, étirez sur trois zones. Sinon, si les VM repartent seules sur un stockage synchrone dont le témoin est ailleurs, étirez sur deux sites. Sinon, faites un cluster par site.',
+  alt: 'Un cluster ne s’étire pas comme une VM ; à deux sites, il y en a un à ne pas perdre ; les applications ont le même problème. Au clic, la règle. Avec un control plane dans un troisième site, étirez sur trois zones. Sinon, si les VM repartent seules sur un stockage synchrone dont le témoin est ailleurs, étirez sur deux sites. Sinon, faites un cluster par site.',
   things: [
     icon('desktop-tower', ...choose([186, 190, 160], [130, 130, 130])),
     text('Un cluster ne s’étire pas comme une VM', ...choose([186, 330], [440, 130]), choose(350, 300), {
@@ -63,7 +63,7 @@ export default inBothOrientations(choose => ({
       clears: true,
       addThings: [
         box('group', '', choose([4, 10, 350, 170], [4, 30, 246, 160])),
-        text('Un control plane dans un 3ᵉ lieu ?', ...choose([179, 95], [127, 110]), choose(310, 226), {
+        text('Un control plane dans un 3ᵉ site ?', ...choose([179, 95], [127, 110]), choose(310, 226), {
           size: choose(34, 26),
         }),
         box('group', '', choose([450, 10, 490, 170], [4, 280, 246, 240])),

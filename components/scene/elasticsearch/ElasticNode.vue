@@ -11,11 +11,12 @@ import KitVoter from '../kit/KitVoter.vue'
 import { COPY_ROW_HEIGHT, type NodePlacement } from './layout.ts'
 import { copyText, describeNode, modeLabel, voterLabel } from './labels.ts'
 
-const { node, committedTerm, singleShard, detail } = defineProps<{
+const { node, committedTerm, showsVotes, singleShard, detail } = defineProps<{
   node: NodeView
   place: NodePlacement
   /** A vote in a later term belongs to an election in progress. */
   committedTerm: number
+  showsVotes: boolean
   /** The cluster has one shard, so its copies can be labelled « primaire » and « copie » without a number. */
   singleShard: boolean
   detail: boolean
@@ -28,6 +29,7 @@ const isVoting = computed(() => node.mode === 'candidate' && node.votedFor !== '
 const label = computed(() => {
   if (!node.eligible) return node.name
   if (isDown.value) return node.unborn ? 'à venir' : 'arrêté'
+  if (!showsVotes) return ''
   if (isVoting.value) return node.votedFor === node.name ? 'vote pour soi' : `pour ${node.votedFor}`
   return node.votingOnly && node.voter ? 'témoin' : voterLabel(node)
 })
@@ -45,7 +47,7 @@ function copyLabel(copy: CopyView): string {
       v-bind="{ ...place.centre, name: node.name, r: place.radius, highlight }"
       :lost="isDown && !node.unborn"
       :leader="node.mode === 'master'"
-      :learner="!node.voter"
+      :learner="!node.voter && (showsVotes || isDown)"
       :tone="node.mode === 'candidate' && !isDown ? 'vote' : 'ink'"
     />
     <KitLabelledIcon

@@ -37,7 +37,9 @@ const nodes = stableItems(() => view.nodes)
 const clients = stableItems(() => view.clients)
 const committedTerm = computed(() => view.cluster?.term ?? 0)
 const settings = stableComputed(() => settingLines(view))
-const status = stableComputed(() => statusLines(view, detail))
+/** A cue about `copies` leaves the votes for later. */
+const showsVotes = computed(() => detail || !focus?.includes('copies'))
+const status = stableComputed(() => statusLines(view, detail).slice(showsVotes.value ? 0 : 1))
 const isBlocked = computed(() => view.masters.every(({ health }) => health === 'red'))
 const messagesInTransit = computed(() =>
   // Messages would hide the nodes in focus.
@@ -62,7 +64,7 @@ const open = createMenuOpener<Target>(emit, layout)
       <ElasticNode
         v-for="node in nodes.filter(n => n.site === site)"
         :key="node.name"
-        v-bind="{ node, committedTerm, interactive, detail, singleShard: layout.singleShard }"
+        v-bind="{ node, committedTerm, showsVotes, interactive, detail, singleShard: layout.singleShard }"
         :place="layout.nodes[node.name]"
         :highlight="focus?.includes(node.name)"
         @open="open({ kind: 'node', name: node.name }, layout.anchors[node.name])"

@@ -75,11 +75,17 @@ function healthOrElectionLines(view: ElasticView): OutcomeLine[] {
   const [{ health, shards }] = masters
   // Health stays green until the master notices the failure.
   const unreachable = shards.filter(copy => isUnreachable(view, shards, copy))
-  if (health === 'green' && unreachable.length > 0)
-    return [{ text: plural(unreachable.length, 'copie injoignable', 'copies injoignables'), tone: 'warning' }]
+  if (health === 'green' && unreachable.length > 0) return [{ text: unreachableText(unreachable), tone: 'warning' }]
   const unassignedCount = shards.filter(copy => copy.state === 'UNASSIGNED').length
   const reason = unassignedCount > 0 ? ` : ${plural(unassignedCount, 'copie manque', 'copies manquent')}` : ''
   return shards.length > 0 ? [{ text: `index ${HEALTH_LABELS[health]}${reason}`, tone: HEALTH_TONES[health] }] : []
+}
+
+function unreachableText(copies: readonly CopyView[]): string {
+  const primaryCount = copies.filter(copy => copy.prirep === 'p').length
+  return primaryCount > 0
+    ? plural(primaryCount, 'primaire injoignable', 'primaires injoignables')
+    : plural(copies.length, 'copie injoignable', 'copies injoignables')
 }
 
 /** Counts from the master if there is one, otherwise from the running voter that reaches the most. */

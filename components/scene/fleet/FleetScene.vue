@@ -75,7 +75,7 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
         :box="layout.sites[site]"
       />
     </KitSiteMap>
-    <FleetTools v-if="layout.hasTools" :view="fleet" :layout="layout" />
+    <FleetTools v-if="layout.hasTools" :view="fleet" :layout="layout" :detail="detail" />
     <KitArrow v-for="(points, i) in routes" :key="i" :points="points" tone="quiet" />
     <FleetUsers
       v-for="users in fleet.users"

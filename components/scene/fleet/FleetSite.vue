@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * Draws what runs on one site of a fleet: a Kubernetes cluster, a database instance or arbiter, the management hub. Its
- * parts are focused as `SITE/app`, `SITE/database` and `SITE/person`.
+ * parts are focused as `SITE/policy`, `SITE/app`, `SITE/database` and `SITE/person`.
  */
 import { computed } from 'vue'
 import type { ClusterView, FleetView, SiteView } from '../../../sim/worlds/fleet/view.ts'
@@ -82,6 +82,12 @@ const person = computed(() => {
     return { x: x + width - 80, y: y + (2 * height) / 3, size: 90, highlight }
   return { x: x + width - 28, y: database.value.icon.y - (detail ? 40 : 0), size: 48 }
 })
+const policyBox = computed(() => inset(rowsOf(box)[ROW.controlPlane], -10, -2))
+const policyChip = computed(() => {
+  const { label } = rows.value[ROW.controlPlane]
+  const width = label.width - 8
+  return { x: 'anchor' in label ? label.x + width / 2 : label.x, y: label.y, width, size: 34 }
+})
 const databaseHighlight = computed(() => {
   if (!focus?.includes(`${site.name}/database`)) return undefined
   return cluster ? inset(rowsOf(box)[ROW.database], -6) : inset(interior.value, 24, -2)
@@ -98,7 +104,12 @@ const databaseHighlight = computed(() => {
       v-bind="{ y: rows[ROW.controlPlane].icon.y, r: voterSpacing * 0.38, lost: !site.up }"
       :tone="site.decides ? 'ink' : 'bad'"
     />
+    <template v-if="focus?.includes(`${site.name}/policy`)">
+      <KitHighlight :box="policyBox" />
+      <KitChip :text="`réglages v${cluster.policy}`" v-bind="policyChip" tone="vote" round />
+    </template>
     <KitText
+      v-else
       :text="controlPlaneText(site, cluster)"
       v-bind="rows[ROW.controlPlane].label"
       :size="26"
@@ -137,7 +148,7 @@ const databaseHighlight = computed(() => {
   </template>
   <template v-if="site.hub && !cluster && !site.holder">
     <KitText
-      :text="interior.width < 200 ? 'ACM, GKE' : 'ACM, flottes GKE'"
+      :text="detail ? 'ACM, flottes GKE' : 'méta-cluster'"
       :x="centre.x"
       :y="centre.y - 27"
       :size="26"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Draws the multi-cluster tools between two clusters: Spinnaker for delivery, Submariner for the network, and a "pull"
- * arrow to the management hub (the third site) from each cluster that reaches it and has quorum.
+ * Draws a "pull" arrow to the management hub (the third site) from each cluster that reaches it and has quorum. The
+ * detail layer adds the other multi-cluster tools: Spinnaker for delivery, and Submariner for the network.
  */
 import { computed } from 'vue'
 import type { FleetView } from '../../../sim/worlds/fleet/view.ts'
@@ -12,7 +12,7 @@ import { centreOf, linkName } from '../kit/layout.ts'
 import { stableComputed } from '../stable.ts'
 import { ROW, rowsOf, type FleetLayout } from './layout.ts'
 
-const { view, layout } = defineProps<{ view: FleetView; layout: FleetLayout }>()
+const { view, layout } = defineProps<{ view: FleetView; layout: FleetLayout; detail: boolean }>()
 
 const spinnakerPosition = computed(() => ({
   x: layout.width / 2,
@@ -37,9 +37,11 @@ const sides = stableComputed(() =>
         <KitArrow :points="points" tone="vote" />
         <KitText text="pull" :x="middle.x" :y="middle.y + 30" tone="vote" />
       </g>
-      <KitArrow v-if="up" :points="[spinnakerPosition, { x: points[0].x, y: spinnakerPosition.y }]" />
+      <KitArrow v-if="up && detail" :points="[spinnakerPosition, { x: points[0].x, y: spinnakerPosition.y }]" />
     </template>
-    <KitChip text="Spinnaker déploie" v-bind="spinnakerPosition" tone="ink" hollow round />
-    <KitText text="Submariner relie" :x="spinnakerPosition.x" :y="spinnakerPosition.y + 128" :size="26" />
+    <template v-if="detail">
+      <KitChip text="Spinnaker déploie" v-bind="spinnakerPosition" tone="ink" hollow round />
+      <KitText text="Submariner relie" :x="spinnakerPosition.x" :y="spinnakerPosition.y + 128" :size="26" />
+    </template>
   </g>
 </template>

@@ -68,6 +68,13 @@ describe('<KafkaScene>', () => {
     }
   })
 
+  it('frames each site’s brokers apart when a controller is between them', () => {
+    const view = viewOf('kafka-two-two', 0)
+    const controllers = [...view.controllers, { ...view.controllers[0], name: 'k9', site: 'C' }]
+    const withThirdSite = { ...view, sites: ['A', 'B', 'C'], controllers }
+    expect([view, withThirdSite].map(each => draw(each).findAll('.highlight').length)).toEqual([1, 2])
+  })
+
   it('shows the minimum in force when it changes during the run', () => {
     expect(draw(viewOf('kafka-min-three', 2)).text()).toContain('min.insync.replicas=3')
     expect(draw(viewOf('kafka-min-three', 3)).text()).toContain('min.insync.replicas=2')

@@ -79,11 +79,17 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean,
   }
 }
 
-/** Frames around the in-sync brokers: one for all if it encloses no other broker, else one per site or per broker. */
-export function isrFrames({ brokers, partitions }: KafkaView, { boxes }: KafkaLayout, portrait: boolean): Box[] {
+/** Frames around the in-sync brokers: one for all if it encloses no other machine, else one per site or per broker. */
+export function isrFrames(
+  { brokers, controllers, partitions }: KafkaView,
+  { boxes }: KafkaLayout,
+  portrait: boolean,
+): Box[] {
   if (partitions.length !== 1) return []
   const inSync = brokers.filter(({ name }) => partitions[0].isr.includes(name))
-  const others = brokers.filter(broker => !inSync.includes(broker)).map(({ name }) => inset(boxes[name], 1))
+  const others = [...brokers.filter(broker => !inSync.includes(broker)), ...controllers].map(({ name }) =>
+    inset(boxes[name], 1),
+  )
   if (inSync.length === 0) return []
   const bySite = [...new Set(inSync.map(b => b.site))].map(site => inSync.filter(b => b.site === site))
   const grouped = (portrait ? [bySite] : [[inSync], bySite])

@@ -20,6 +20,8 @@ const {
   y?: number
   width?: number
   text?: string
+  /** Whose votes these are, where something else votes too. */
+  subject?: string
 }>()
 
 const quorum = computed(() => needed ?? Math.floor(total / 2) + 1)
@@ -54,6 +56,11 @@ const summary = computed(() =>
         stroke-dasharray="6 4"
       />
     </template>
-    <KitText :text="text ?? summary" :y="28" :width="width" :tone="hasQuorum ? 'good' : 'bad'" />
+    <KitText
+      :text="text ?? (subject ? `${subject}\u00A0: ${summary}` : summary)"
+      :y="28"
+      :width="width"
+      :tone="hasQuorum ? 'good' : 'bad'"
+    />
   </g>
 </template>

@@ -8,11 +8,12 @@ import type { Box } from '../kit/layout.ts'
 import { reachableVoters } from './contents.ts'
 import { storeLossText } from './labels.ts'
 
-const { view, detail } = defineProps<{
+const { view, detail, hidesDurations } = defineProps<{
   view: PlatformView
   box: Box
   /** Keeps the API's downtime displayed once the failure is fully repaired. */
   detail: boolean
+  hidesDurations?: boolean
 }>()
 
 /** A shorter outage is etcd's election, which is only the start of what clients notice. */
@@ -29,6 +30,7 @@ const status = computed(() => {
 const lines = computed(() => {
   const { answers: isApiUp, downtime, disruption, up: runningCount, members: memberCount } = view.controlPlane
   const statusLine = { text: status.value.text, tone: status.value.tone, size: 44 }
+  if (hidesDurations) return [statusLine]
   // Beside the customers' faces, which tell the rest, only a long stop is worth a figure.
   if (view.service)
     return isApiUp && downtime >= ELECTION_LIMIT_MICROS

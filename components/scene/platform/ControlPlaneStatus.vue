@@ -7,7 +7,7 @@ import { centreOf, splitLeft, type Box } from '../kit/layout.ts'
 import ApiStatus from './ApiStatus.vue'
 import { hasSpreadControlPlanes, reachableVoters } from './contents.ts'
 
-const { view, box } = defineProps<{ view: PlatformView; box: Box }>()
+const { view, box, focus } = defineProps<{ view: PlatformView; box: Box; focus: readonly string[] }>()
 
 const TALLY_SHARE = 0.42
 const TALLY_HEIGHT = 92
@@ -24,6 +24,13 @@ const votes = computed(() => {
 const boxes = computed(() => splitLeft(box, votes.value === null ? 0 : box.width * (view.service ? TALLY_SHARE : 1)))
 const scale = computed(() => (view.service ? 1 : Math.min(MAX_TALLY_SCALE, box.height / TALLY_HEIGHT)))
 const centre = computed(() => centreOf(boxes.value[0]))
+/** A cue on the operator's call leaves the API's answer to the next one. */
+const isAnswerAwaited = computed(
+  () =>
+    focus.includes(view.operator) &&
+    view.controlPlane.answers &&
+    !view.pods.some(pod => pod.name === view.primary && pod.alive),
+)
 </script>
 
 <template>
@@ -32,8 +39,9 @@ const centre = computed(() => centreOf(boxes.value[0]))
       :votes="votes"
       :total="view.controlPlane.members"
       :needed="view.controlPlane.quorum"
+      :subject="view.stretchedStorage ? 'etcd' : undefined"
       :width="boxes[0].width / scale - 12"
     />
   </g>
-  <ApiStatus v-if="view.service" :view="view" :box="boxes[1]" :detail="false" />
+  <ApiStatus v-if="view.service && !isAnswerAwaited" :view="view" :box="boxes[1]" :detail="false" />
 </template>

@@ -29,6 +29,8 @@ const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 const TITLE_HEIGHT = 44
 /** Between the sites and the footer, for the arrows. */
 const ROUTES_HEIGHT = 44
+/** Under the footer, so that a highlight stays clear of the slide's source line. */
+const BOTTOM_MARGIN = 16
 
 /** On a phone the two addresses are one above the other, with no arrows. */
 const isStacked = computed(() => portrait || narrow)
@@ -40,7 +42,7 @@ const layout = computed(() =>
     {
       portrait,
       narrow,
-      footer: 104 + TITLE_HEIGHT + (isStacked.value ? 0 : ROUTES_HEIGHT),
+      footer: 104 + TITLE_HEIGHT + (isStacked.value ? 0 : ROUTES_HEIGHT + BOTTOM_MARGIN),
       shareOf: site => (hasLoadBalancer(site) ? 1 : 0.32),
       heightOf: site => (hasLoadBalancer(site) ? 164 : 0),
     },
@@ -62,7 +64,8 @@ const placesOf = (site: string) => {
 
 const addresses = computed(() => {
   const { footer, command, result } = layout.value
-  const areas: Box[] = isStacked.value ? [command, result] : grid(splitTop(footer, ROUTES_HEIGHT)[1], 2, 2, 64)
+  const [, row] = splitTop({ ...footer, height: footer.height - BOTTOM_MARGIN }, ROUTES_HEIGHT)
+  const areas: Box[] = isStacked.value ? [command, result] : grid(row, 2, 2, 64)
   return [entryPoint.value.api, entryPoint.value.service].map((address, i) => {
     const [title, outcome] = splitTop(areas[i], TITLE_HEIGHT)
     const start = { x: centreOf(title).x, y: title.y - 4 }

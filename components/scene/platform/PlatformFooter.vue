@@ -81,7 +81,7 @@ const statisticsLines = computed(() => {
     class="control-plane-status"
     aria-hidden="true"
   >
-    <ControlPlaneStatus :view="view" :box="layout.command" />
+    <ControlPlaneStatus :view="view" :box="layout.command" :focus="focus" />
   </g>
   <KitButton
     v-if="view.controlPlane.members > 0"
@@ -115,6 +115,7 @@ const statisticsLines = computed(() => {
     :box="boxes.resultBox"
     :detail="detail"
     :highlight="focus.includes('clients')"
+    :hides-durations="focus.includes('votes')"
     :interactive="interactive"
     @open="name => emit('open', { kind: 'service', name }, boxes.resultBox)"
   />

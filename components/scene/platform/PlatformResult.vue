@@ -21,6 +21,7 @@ const { view, box } = defineProps<{
   highlight: boolean
   /** Keeps the API's downtime displayed once the failure is fully repaired. */
   detail: boolean
+  hidesDurations?: boolean
   interactive: boolean
 }>()
 const emit = defineEmits<{ open: [service: string] }>()
@@ -77,5 +78,5 @@ const applicationsLabel = computed(() =>
       :tone="lossLine ? 'bad' : undefined"
     />
   </KitButton>
-  <ApiStatus v-else-if="view.controlPlane.members > 0" :view="view" :box="area" :detail="detail" />
+  <ApiStatus v-else-if="view.controlPlane.members > 0" v-bind="{ view, detail, hidesDurations }" :box="area" />
 </template>

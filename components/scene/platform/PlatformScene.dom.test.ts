@@ -2,6 +2,7 @@
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { HOUR } from '../../../sim/kernel/time.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { platform } from '../../../sim/worlds/platform/world.ts'
 import { frameAt, openRun, playStory, dryRunAction, type Run } from '../../../sim/run/run.ts'
@@ -42,6 +43,12 @@ describe('the scene', () => {
     expect(scene.get('.stale').attributes('aria-label')).toContain('boutique-1')
     expect(scene.get('.kubectl').text()).toMatch(/set image.*:v2.*Unable to connect/)
     expect(scene.get('.users').text()).toMatch(/1\D+3/)
+  })
+
+  it('keeps the clock on a narrow canvas where every site has a control plane', () => {
+    const { view } = startRun(threeSites(1, 1, { settings: { startsAt: 11 * HOUR } }))
+    const scene = mount(PlatformScene, { props: { view: view(), at: 0, interactive: false, narrow: true } })
+    expect(scene.get('.clock').text()).toMatch(/11\D+00/)
   })
 
   it('shows a terminal only once a command is sent, or in the detailed view', () => {

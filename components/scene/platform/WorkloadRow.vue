@@ -35,14 +35,19 @@ const waitText = computed(() => {
   const newestPod = view.pods.findLast(pod => pod.workload === name && pod.node !== '')
   return newestPod ? podDisplayOf(view, newestPod).note : ''
 })
+/** Any volume but a zonal one can be mounted on every site, so it is drawn on those without a pod too. */
+const isReplicated = computed(() => !['none', 'zone'].includes(workload.value.volume))
 const lines = computed((): OutcomeLine[] => {
-  if (!hasPods) return waitText.value ? [{ text: waitText.value, size: 32, tone: 'bad' }] : []
+  if (!hasPods && waitText.value) return [{ text: waitText.value, size: 32, tone: 'bad' }]
+  if (!hasPods) return isReplicated.value ? [{ text: 'volume répliqué', size: 26, regular: true }] : []
   const secondLine = waitText.value
     ? ({ text: waitText.value, tone: 'bad' } as const)
     : { text: trait.value, regular: true }
   return [{ text: name, size: 28 }, ...(secondLine.text ? [{ ...secondLine, size: 24 }] : [])]
 })
-const hasVolume = computed(() => hasPods && workload.value.volume !== 'none' && box.width >= MIN_WIDTH_WITH_VOLUME)
+const hasVolume = computed(
+  () => (isReplicated.value || (hasPods && workload.value.volume === 'zone')) && box.width >= MIN_WIDTH_WITH_VOLUME,
+)
 const boxes = computed(() => splitLeft(box, box.width - (hasVolume.value ? VOLUME_WIDTH : 0)))
 </script>
 

@@ -62,6 +62,7 @@ interface LayoutContext {
 const CONTROL_PLANE_SIZE = { width: 124, height: 150, narrowWidth: 92 }
 const NOTE_WIDTH = 220
 const NOTE_HEIGHT = 96
+const CLOCK_HEIGHT = 64
 const OPERATOR_WIDTH = 120
 /** The least that holds a pod and its caption. */
 const POD_WIDTH = 104
@@ -267,6 +268,12 @@ function placeControlPlanes(
   if (context.narrow && siteLayout.hasOperatorOnTop && !siteLayout.note && !view.entryPoint) {
     const [callRow, podsBox] = splitTop(remainingBox, CONTROL_PLANE_SIZE.height)
     siteLayout.note = callRow
+    return podsBox
+  }
+  // Likewise for the clock, on the second site.
+  if (narrow && view.startsAt !== null && !siteLayout.note && siteLayout.site === view.sites[1]?.name) {
+    const [clockRow, podsBox] = splitTop(remainingBox, CLOCK_HEIGHT)
+    siteLayout.note = clockRow
     return podsBox
   }
   return remainingBox
