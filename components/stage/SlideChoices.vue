@@ -12,7 +12,7 @@ import ChoiceBar from './ChoiceBar.vue'
 const { run } = defineProps<{ run: SlideRun<unknown> }>()
 
 const { drawingEnabled } = useDrawings()
-/** Before the click that plays a choice, and on it. At other clicks, the buttons only keep their room. */
+/** Before the click that plays a choice, and on it. At other clicks, the buttons are hidden. */
 const isOffered = computed(() => run.choices.value.some(({ from = 0 }) => [from, from + 1].includes(run.step.value)))
 
 /** On an AZERTY keyboard, the top row types digits only with Shift. */
@@ -41,7 +41,22 @@ useEventListener('keydown', event => {
 <style scoped>
 .slide-choices {
   flex: none;
-  font-size: 20px;
+}
+/* Beside the title, so that the scene keeps its size and heads do not hide the choices. */
+.slide-choices:not(.portrait) {
+  position: absolute;
+  inset: auto 0 100% auto;
+  width: 350px;
+  font-size: 19px;
+}
+.slide-choices:not(.portrait) :deep(.choice-bar) {
+  gap: 5px;
+}
+.slide-choices:not(.portrait) :deep(button) {
+  flex-basis: 40%;
+  justify-content: start;
+  min-height: 35px;
+  padding: 0 0.3em;
 }
 .withheld {
   visibility: hidden;
