@@ -10,7 +10,7 @@ description:
 
 story:
   - plus: 5s
-    cue: "Chaque écriture va sur A et sur B. Comment savoir si l’autre est mort ?"
+    cue: "Chaque écriture va sur A et sur B. Comment savoir si l’autre est mort ?"
 
   - plus: 100ms
     act: { type: lose-site, site: C }

@@ -34,5 +34,5 @@ story:
   - event: node-not-ready
     nth: 2
     plus: 1s
-    cue: "C revient : trois voix sur cinq, et l’API répond sans A."
+    cue: "C revient : trois voix sur cinq, et l’API répond sans A."
     focus: [cp5, votes]
