@@ -17,6 +17,8 @@ const { entryPoint, site, box } = defineProps<{
 
 /** In a narrower box, the icon shrinks and moves aside for the badges. */
 const FULL_WIDTH = 200
+/** In a narrower box, the label takes two lines. */
+const ONE_LINE_WIDTH = 120
 
 const isNarrow = computed(() => box.width < FULL_WIDTH)
 const badges = computed(() => {
@@ -46,7 +48,8 @@ const icon = computed(() => {
       v-if="isNarrow"
       text="load balancer"
       :x="centreOf(box).x"
-      :y="icon.y + 58"
+      :y="icon.y + (box.width < ONE_LINE_WIDTH ? 66 : 58)"
+      :lines="box.width < ONE_LINE_WIDTH ? 2 : 1"
       :size="24"
       :width="box.width + 32"
     />

@@ -10,7 +10,7 @@ import { boxAround, centreOf, inset, type Box } from '../kit/layout.ts'
 import { listText } from '../topology/labels.ts'
 import { hasSpreadControlPlanes, isSiteLost, soleSpreadConstraintOf, reachableVoters } from './contents.ts'
 import { addressText } from './labels.ts'
-import type { PlatformLayout } from './layout.ts'
+import { NOTE_WIDTH, type PlatformLayout } from './layout.ts'
 import KitOutcome from '../kit/KitOutcome.vue'
 import KitText from '../kit/KitText.vue'
 import OperatorCall from './OperatorCall.vue'
@@ -51,7 +51,7 @@ const noteKind = computed(() => {
   if (view.store?.isSplit) return 'none'
   if (isOperatorCalling.value) return 'operator'
   if (controlPlanes.value.length === 1 && controlPlanes.value[0].site === site) return 'control-plane'
-  if (controlPlanes.value.length > 1 && isPartitioned.value) return 'tally'
+  if (controlPlanes.value.length > 1 && isPartitioned.value && box.width >= NOTE_WIDTH) return 'tally'
   const sitesWithNote = layout.siteLayouts.filter(each => each.note).map(each => each.site)
   // In the detailed view the footer is a terminal, so the last surviving site with room for a note shows the count.
   const isLastSurvivor = site === sitesWithNote.findLast(name => !isSiteLost(view, name))

@@ -60,9 +60,10 @@ interface LayoutContext {
 }
 
 const CONTROL_PLANE_SIZE = { width: 124, height: 150, narrowWidth: 92 }
-const NOTE_WIDTH = 220
+export const NOTE_WIDTH = 220
 const NOTE_HEIGHT = 96
-const CLOCK_HEIGHT = 64
+/** The least that holds a legible time of day. */
+const CLOCK_WIDTH = 110
 const OPERATOR_WIDTH = 120
 /** The least that holds a pod and its caption. */
 const POD_WIDTH = 104
@@ -95,7 +96,8 @@ export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean,
       const isBesideThirdSite = view.database !== '' && view.sites.length > 2 && !detail
       if (isBesideThirdSite && view.entryPoint && !hasLoadBalancer) return 0.42
       const isCrowded = isBesideThirdSite ? nodes.length > 1 || hasLoadBalancer : nodes.length > 1 && hasLoadBalancer
-      if (!isSmall) return isCrowded && view.sites.length > 2 && !detail ? (narrow ? 1.3 : 1.55) : 1
+      const crowdedShare = !narrow ? 1.55 : hasLoadBalancer ? 1.3 : 1.6
+      if (!isSmall) return isCrowded && view.sites.length > 2 && !detail ? crowdedShare : 1
       if (hasLoadBalancer) return 0.7
       return soleSpreadConstraintOf(view) ? 0.8 : 0.42
     },
@@ -258,22 +260,15 @@ function placeControlPlanes(
   }
   // Failing that, the note shares the top row if there is room.
   const spareWidth = top.width - controlPlanes.length * CONTROL_PLANE_SIZE.width
-  const [left, note] = splitLeft(
-    top,
-    controlPlanes.length === 0 ? 0 : top.width - Math.max(spareWidth - 16, NOTE_WIDTH),
-  )
-  if (spareWidth >= NOTE_WIDTH) siteLayout.note = note
+  const hasNarrowClock = narrow && view.startsAt !== null && siteLayout.site === view.sites[1]?.name
+  const noteWidth = hasNarrowClock ? CLOCK_WIDTH : NOTE_WIDTH
+  const [left, note] = splitLeft(top, controlPlanes.length === 0 ? 0 : top.width - Math.max(spareWidth - 16, noteWidth))
+  if (spareWidth >= noteWidth) siteLayout.note = note
   placeIn(siteLayout.note ? left : top)
   // A narrow site is tall enough to give the operator's call a row of its own.
   if (context.narrow && siteLayout.hasOperatorOnTop && !siteLayout.note && !view.entryPoint) {
     const [callRow, podsBox] = splitTop(remainingBox, CONTROL_PLANE_SIZE.height)
     siteLayout.note = callRow
-    return podsBox
-  }
-  // Likewise for the clock, on the second site.
-  if (narrow && view.startsAt !== null && !siteLayout.note && siteLayout.site === view.sites[1]?.name) {
-    const [clockRow, podsBox] = splitTop(remainingBox, CLOCK_HEIGHT)
-    siteLayout.note = clockRow
     return podsBox
   }
   return remainingBox
