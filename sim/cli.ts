@@ -34,14 +34,23 @@ import { scenarioSchema } from './commands/json-schema.ts'
 const IS_CHECKOUT = import.meta.url.endsWith('.ts')
 const COMMAND_PREFIX = IS_CHECKOUT ? 'npm run --silent sim --' : 'npx deux-sites-trois-voix sim'
 
+const AUDIT_USAGE = `${COMMAND_PREFIX} audit <files, folder or -> [--json] [--site-label LABEL] [--site SITE=NODE,NODE]
+           [--etcd stacked|managed|SITE,SITE] [--load-balancer redundant|SITE] [--failover none|control-plane|all]
+           [--storage-survives] [--storage-class CLASS=redundant|SITE]
+           [--namespace NAME] [--acknowledge NAMESPACE/NAME[@SITE][=OUTCOME]]`
+
+const AUDIT_HELP = `usage: ${AUDIT_USAGE}
+
+Joue la perte de chaque site sur un export, sans contacter le cluster :
+  ${DUMP_COMMAND} > cluster.json
+
+Code de sortie : 0 sans constat, 1 avec un constat ou un export incomplet, 2 en cas d’erreur.`
+
 const USAGE = `usage: ${COMMAND_PREFIX} list
        ${COMMAND_PREFIX} schema
        ${COMMAND_PREFIX} run <id or file> [--seed N] [--until MS]
        ${COMMAND_PREFIX} console <id or file> [--at MS] [--client NAME]
-       ${COMMAND_PREFIX} audit <files, folder or -> [--json] [--site-label LABEL] [--site SITE=NODE,NODE]
-           [--etcd stacked|managed|SITE,SITE] [--load-balancer redundant|SITE] [--failover none|control-plane|all]
-           [--storage-survives] [--storage-class CLASS=redundant|SITE]
-           [--namespace NAME] [--acknowledge NAMESPACE/NAME[@SITE][=OUTCOME]]
+       ${AUDIT_USAGE}
        ${COMMAND_PREFIX} failover --runs N [--pre-vote true|false] [--json]
        ${COMMAND_PREFIX} fuzz [--world NAME] --seeds A..B --seconds S [--json]`
 
@@ -282,7 +291,9 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 
 try {
   const [command, ...rest] = process.argv.slice(2)
-  if (command === 'list' && rest.length === 0) await listScenarios()
+  if ([command, ...rest].some(word => word === '--help' || word === '-h'))
+    printLine(command === 'audit' ? AUDIT_HELP : USAGE)
+  else if (command === 'list' && rest.length === 0) await listScenarios()
   else if (command === 'schema' && rest.length === 0) printLine(JSON.stringify(scenarioSchema(), null, 2))
   else if (command === 'run') await runScenario(rest)
   else if (command === 'console') await runConsole(rest)

@@ -1,6 +1,7 @@
 /** The advice of the first page: what to change or to check, starting with the worst finding. */
 import { plural } from '../kernel/plural.ts'
 import { CAUSES, type Cause, type CauseText } from './causes.ts'
+import { CAVEATS } from './caveats.ts'
 import { groupBy } from './group-by.ts'
 import { isProminent } from './table.ts'
 import type { ApplicationReport, Report, ZoneReport } from './types.ts'
@@ -23,10 +24,15 @@ const RANKS = { down: 0, manual: 1, doubt: 2, other: 3, platform: OUTCOMES.lengt
 /** The API, the DNS or the storage take many applications with them. */
 const SHARED_WEIGHT = 3
 
-const CHECK: CauseText = { title: 'À vérifier', remedy: 'Levez les doutes que le tableau signale.' }
+const DRILL = 'En préproduction, arrêtez les nœuds d’un site et regardez si ces applications répondent encore.'
+
+function checkOf({ caveats }: ApplicationReport): CauseText {
+  const remedy = caveats.map(caveat => CAVEATS[caveat].check).find(Boolean) ?? DRILL
+  return { title: remedy, remedy }
+}
 
 export function listFixes({ zones }: Report) {
-  const fixes = [...groupBy(zones.flatMap(listFindings), finding => finding.text).values()].map(findings => ({
+  const fixes = [...groupBy(zones.flatMap(listFindings), finding => finding.text.title).values()].map(findings => ({
     findings: findings.toSorted((a, b) => a.rank - b.rank),
     rank: Math.min(...new Set(findings.map(({ rank }) => rank))),
     weight: findings.reduce((total, { weight }) => total + weight, 0),
@@ -62,7 +68,7 @@ function listFindings({ controlPlane, applications }: ZoneReport): Finding[] {
     if (line.outcome === 'serving' || line.cause === 'dependency') return []
     if (!isProminent(line) && !isStopped(line)) return []
     const isDoubt = line.outcome === 'conditional' || line.outcome === 'unknown'
-    const text = isDoubt ? CHECK : textOf(line.cause)
+    const text = isDoubt ? checkOf(line) : textOf(line.cause)
     return { text, rank: rankOf(line, isDoubt), weight: line.dependency ? SHARED_WEIGHT : 1, name: qualifiedName(line) }
   }
   const needed = new Set(

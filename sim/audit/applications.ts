@@ -29,6 +29,8 @@ export interface AssessedApplication {
   readonly application: ApplicationReport
   /** In the order of `members`. */
   readonly workloads: readonly WorkloadReport[]
+  /** The Service that selects its leader is left without a pod, and nothing can change that. */
+  readonly isLeaderServiceEmpty?: boolean
 }
 
 interface Finding extends Omit<Verdict, 'caveats'> {
@@ -50,8 +52,20 @@ export const groupApplications = (workloads: Members) => [
 ]
 
 export function toApplication(report: WorkloadReport, isPlatform: boolean, description: string): ApplicationReport {
-  const { namespace, kind, name, outcome, cause, caveats, reason } = report
-  return { namespace, kind, name, isPlatform, description, outcome, cause, caveats, reason, summary: summaryOf(report) }
+  const { namespace, kind, name, outcome, cause, caveats, reason, assumption } = report
+  return {
+    namespace,
+    kind,
+    name,
+    isPlatform,
+    description,
+    outcome,
+    cause,
+    caveats,
+    reason,
+    assumption,
+    summary: summaryOf(report),
+  }
 }
 
 export function assessApplication(members: Members, context: ApplicationContext): AssessedApplication {

@@ -16,6 +16,7 @@ import { assessControlPlane, auditIsolation } from './control-plane.ts'
 import { findBlockedWorkloads, findInterrupted, findInterruptedWebhooks } from './dependencies.ts'
 import { groupBy } from './group-by.ts'
 import { checkCount, LIMITS } from './input/limits.ts'
+import { checkLeaderService } from './leader-service.ts'
 import { listNotes, listUnseen } from './notes.ts'
 import { simulateFormProducts } from './product-simulations.ts'
 import { followLinks } from './propagation.ts'
@@ -97,7 +98,7 @@ export function auditSite(setup: Setup, site: string, onProgress?: (share: numbe
   const webhookBackends = webhooks.flatMap(({ backends }) => backends.map(i => workloads[i]))
   const context = contextOf(all)
   const applications = followLinks(
-    groupApplications(all).map(members => assessApplication(members, context)),
+    groupApplications(all).map(members => checkLeaderService(assessApplication(members, context), context)),
     { all, lostNodes, lostDns: lostDns.map(workload => workloads.indexOf(workload)) },
   )
   function toLines({ members, application, workloads: reports }: AssessedApplication) {

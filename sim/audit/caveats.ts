@@ -9,8 +9,10 @@ interface CaveatRule {
   readonly short: string
   /** It is about the replacement of lost pods, so it says nothing against those that are left. */
   readonly isAboutNewPods?: true
-  /** What is assumed instead, for a product that is spread over three sites and loses one member. */
+  /** What is assumed instead, where the application keeps its majority in a usual layout. */
   readonly assumption?: string
+  /** How to settle it, if there is a quicker way than a drill. */
+  readonly check?: string
   /** The caveat matters only if the workload has a pod on the lost site. */
   readonly onlyIfPodsLost?: true
   /** The simulated counts mean nothing, so none is reported. */
@@ -19,16 +21,19 @@ interface CaveatRule {
 
 const RULES = {
   'no-site': {
+    check: 'Indiquez le site de chaque nœud.',
     short: 'site de certains nœuds inconnu',
     makesOutcomeUnknown: true,
     text: 'Le site de certains nœuds est inconnu.',
   },
   'no-pods': {
+    check: 'Refaites l’export avec tous les pods et tous les nœuds.',
     short: 'pods absents de l’export',
     makesOutcomeUnknown: true,
     text: 'Ses pods ou leurs nœuds manquent dans l’export.',
   },
   'no-volume': {
+    check: 'Ajoutez à l’export les volumes et leurs demandes (PV et PVC).',
     short: 'volumes absents de l’export',
     makesOutcomeUnknown: true,
     text: 'Ses PV ou ses PVC manquent dans l’export.',
@@ -85,8 +90,11 @@ const RULES = {
     text: 'Ses pods diffèrent entre eux ou de leur modèle : un déploiement est-il en cours ?',
   },
   'quorum': {
+    check:
+      'Cherchez dans ses réglages combien de copies a chaque donnée, et s’il lui faut une majorité de ses membres.',
     onlyIfPodsLost: true,
     short: 'selon son quorum',
+    assumption: 'les données sont répliquées entre les sites, et une majorité des membres suffit',
     text: 'Son propre quorum, ou la bascule de son primaire, reste à vérifier.',
   },
   'local-disk': {
@@ -118,6 +126,8 @@ const RULES = {
     text: 'Son contrôleur manque dans l’export : le nombre de pods voulu est déduit.',
   },
   'storage': {
+    check:
+      'Demandez à l’équipe du stockage sur quels sites chaque classe garde ses données, puis donnez la réponse à l’audit.',
     short: 'selon le stockage',
     assumption: 'chaque donnée a trois copies, sur trois nœuds',
     text: 'Rien ne dit que son stockage survit à la perte de ce site.',
@@ -133,6 +143,15 @@ const RULES = {
   'primary-service': {
     short: 'selon ses clients',
     text: 'Sans son opérateur, le Service du primaire ne suit pas : seuls reviennent les clients qui interrogent les sentinelles.',
+  },
+  'leader-service': {
+    short: 'sauf par le Service de son primaire',
+    text: 'Rien ne peut déplacer ce label : seuls reviennent les clients qui passent par un autre Service.',
+  },
+  'relabel': {
+    check: 'Cherchez ce qui pose le label du primaire, et vérifiez qu’il tourne aussi sur un autre site.',
+    short: 'si un autre pod reçoit le label du primaire',
+    text: 'L’export ne montre pas ce qui poserait ce label sur un autre pod.',
   },
   'preemption': {
     short: 'selon les pods prioritaires',
@@ -164,6 +183,7 @@ const RULES = {
   },
   'dns': { short: 'si elle se passe du DNS', text: 'Le DNS du cluster est interrompu.' },
   'ingress': {
+    check: 'Ajoutez à l’export les Ingress et les routes.',
     short: 'si l’ingress perdu ne la publie pas',
     text: 'Un ingress est interrompu, et l’export ne montre pas ce qu’il publie.',
   },
@@ -178,31 +198,37 @@ const RULES = {
     text: 'Les membres recréés doivent retrouver leur identité et leurs données.',
   },
   'min-isr': {
+    check: 'Vérifiez que chaque topic garde, hors de chaque site, le minimum de copies exigé pour écrire.',
     short: 'selon le minimum de copies exigé',
     assumption: 'chaque topic a trois copies, dont deux suffisent pour écrire',
     text: 'Les écritures dépendent de min.insync.replicas et de l’emplacement des partitions.',
   },
   'queues': {
+    check: 'Vérifiez que les files sont des files quorum, avec un membre sur chaque nœud.',
     short: 'selon le type des files',
     assumption: 'les files sont des files quorum',
     text: 'Seules tiennent les files quorum dont la majorité des membres est hors de ce site.',
   },
   'synchronous': {
+    check: 'Regardez si les écritures attendent un réplica, et sur quel site il se trouve.',
     short: 'si sa réplication est asynchrone',
     text: 'Si les écritures attendent un réplica synchrone ou la majorité des copies, elles se bloquent.',
   },
   'acks': { short: 'selon les copies acquittées', text: 'Un message acquitté peut n’exister que sur le site perdu.' },
   'awareness': {
+    check: 'Vérifiez que chaque index a un réplica, et que les copies sont réparties par site.',
     short: 'si ses copies sont réparties par site',
     assumption: 'chaque index a un réplica',
     text: 'Sans répartition par zone, toutes les copies d’un shard peuvent être sur ce site.',
   },
   'replication': {
+    check: 'Vérifiez que chaque donnée a assez de copies hors de chaque site.',
     short: 'selon son facteur de réplication',
     assumption: 'chaque donnée a trois copies, dont deux suffisent',
     text: 'Il faut que chaque donnée garde assez de copies hors de ce site.',
   },
   'outside-voter': {
+    check: 'Listez ses membres, et cherchez un arbitre sur un troisième site.',
     short: 'arrêt sauf arbitre extérieur',
     text: 'Seul un votant absent de l’export (arbitre, membre externe) lui garderait la majorité.',
   },

@@ -37,6 +37,7 @@ it('stops decompressing at the size limit', () => {
 })
 
 it.each([
+  [0, ['--help'], ''],
   [1, ['-', '--site', 'A=cp-B'], dump],
   [1, ['-', '--etcd', 'A,A,B'], dump],
   [2, ['-', '--etcd', 'external'], dump],

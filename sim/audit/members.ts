@@ -24,7 +24,11 @@ export function drawMembers(setup: Setup, zone: ZoneReport, application: Applica
       kind,
       total: members.reduce((total, { desired }) => total + desired, 0),
       members: members.flatMap(({ pods }) =>
-        pods.map(({ name, node, isPrimary }) => ({ name, isPrimary, site: siteByNode.get(node)! })),
+        pods.map(({ name, node, isPrimary, isLeader = false }) => ({
+          name,
+          isPrimary: isPrimary || isLeader,
+          site: siteByNode.get(node)!,
+        })),
       ),
     })
     const voters = toGroup(

@@ -1,13 +1,14 @@
 /** The closing notes of the cluster audit's report, in French: what the user's input lacks and what is assumed. */
 import { plural } from '../kernel/plural.ts'
 import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
-import type { Caveat } from './caveats.ts'
+import { CAVEATS, type Caveat } from './caveats.ts'
+import { groupBy } from './group-by.ts'
 import { etcdMembers, failoverOf } from './infrastructure.ts'
 import { LONGHORN_DRIVER } from './products.ts'
 import { countUnplacedNodes, listSites, nodeNamesOn } from './sites.ts'
 import { productOf } from './traits.ts'
 import type { Setup, ZoneReport } from './types.ts'
-import { listText } from './wording.ts'
+import { listText, qualifiedName } from './wording.ts'
 
 const MAX_FILE_NAMES = 3
 
@@ -16,10 +17,11 @@ export function listUnseen({ cluster }: Setup, openClasses: readonly string[]): 
   const { workloads, hasPods, hasServices, form, gap } = cluster
   if (!hasPods) return ['les applications']
   const hasUnroutedIngress = workloads.some(({ role }) => role === 'ingress') && !workloads.some(each => each.entries)
+  const hiddenSources = cluster.lacksConfigMaps ? 'des ConfigMaps ou des Secrets' : 'des Secrets ou des images'
   const candidates = [
     gap && 'les namespaces absents de l’export',
     openClasses.length > 0 && `où le stockage garde ses données (${openClasses.join(', ')})`,
-    hasServices ? 'les dépendances écrites dans des fichiers ou des secrets' : 'les dépendances entre applications',
+    hasServices ? `les dépendances écrites dans ${hiddenSources}` : 'les dépendances entre applications',
     hasUnroutedIngress && 'ce que publie chaque ingress',
     !form && workloads.some(productOf) && 'les réglages de réplication',
     'les services hors du cluster',
@@ -36,9 +38,11 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
   const someWorkloadHas = (caveat: Caveat) => cluster.workloads.some(workload => workload.caveats.includes(caveat))
   const unplacedNodeCount = Math.max(...setups.map(countUnplacedNodes))
   const { skippedFiles = [] } = cluster
-  const assumptions = zones.flatMap(zone =>
-    zone.applications.flatMap(({ kind, assumption }) => (assumption ? `Hypothèse pour ${kind} : ${assumption}.` : [])),
-  )
+  const assuming = zones.flatMap(zone => zone.applications.filter(line => line.assumption))
+  const assumptions = [...groupBy(assuming, line => line.assumption)].map(([assumption, lines]) => {
+    const subjects = lines.map(line => (assumption === CAVEATS.quorum.assumption ? qualifiedName(line) : line.kind))
+    return `Hypothèse pour ${listText([...new Set(subjects)])} : ${assumption}.`
+  })
   const answeredClasses = Object.entries(answers.storageClasses ?? {}).map(
     ([name, site]) => `${name} ${site === 'redundant' ? 'survit à la perte de chaque site' : `n’est qu’à ${site}`}`,
   )
@@ -78,7 +82,7 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
       skippedFiles.length,
       `${plural(skippedFiles.length, 'fichier ignoré', 'fichiers ignorés')}, sans rapport avec un export : ${skippedFiles.slice(0, MAX_FILE_NAMES).join(', ')}${skippedFiles.length > MAX_FILE_NAMES ? '…' : '.'}`,
     ],
-    ...[...new Set(assumptions)].map((text): [boolean, string] => [true, text]),
+    ...assumptions.map((text): [boolean, string] => [true, text]),
     [answeredClasses.length, `Selon vos réponses, le stockage ${listText(answeredClasses)}.`],
     [
       someWorkloadHas('no-controller'),

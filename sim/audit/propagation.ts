@@ -19,7 +19,7 @@ interface Service {
 /** What a link does to the application at its start. */
 interface Effect extends Service {
   readonly provider: AssessedApplication
-  /** The link is not certain, and the provider stops. */
+  /** The link is not certain, and the provider stops, for good or for a while. */
   readonly isGuess?: boolean
 }
 
@@ -33,9 +33,7 @@ export interface LinkContext {
 
 const SERVING: Service = { outcome: 'serving', outageSeconds: 0 }
 /** These concern the caller by themselves, or not at all. */
-const PRIVATE_CAVEATS: readonly Caveat[] = ['ingress', 'dns', 'api-down', 'api-unknown', 'no-site', 'no-controller']
-/** A provider with only these doubts keeps its majority: too little to worry a caller that may not even use it. */
-const SETTING_CAVEATS: readonly Caveat[] = ['min-isr', 'awareness', 'queues', 'replication', 'synchronous']
+const PRIVATE_CAVEATS: readonly Caveat[] = ['ingress', 'dns', 'api-unknown', 'no-site', 'no-controller']
 
 const compareWorstFirst = (a: Service, b: Service) =>
   OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) || b.outageSeconds - a.outageSeconds
@@ -47,13 +45,15 @@ export function followLinks(applications: readonly AssessedApplication[], contex
   const serviceOf = (application: AssessedApplication) => inherited.get(application) ?? ownServiceOf(application)
 
   /** The backends stand in for each other, so the one that fares best decides. Those already down do not count. */
-  function effectOf({ backends, isCertain, pods }: Link): Effect | undefined {
+  function effectOf({ backends, isCertain, isMentioned, pods, followsLeader }: Link): Effect | undefined {
     const effects = backends
       .filter(i => all[i].counts.before > 0 || all[i].report.caveats.includes('no-pods'))
       .map((i): Effect => {
         const { workload, report, counts } = all[i]
         const provider = applicationOf.get(all[i])!
         const { outcome, outageSeconds } = serviceOf(provider)
+        if (followsLeader && provider.isLeaderServiceEmpty && !isStopped({ outcome }))
+          return { provider, outcome: 'manual', outageSeconds: 0 }
         // A set may serve while the only member that the caller names is gone.
         if (isStopped(report) && counts.atEnd === 0 && !isStopped({ outcome }))
           return { provider, outcome: report.outcome as 'down' | 'manual', outageSeconds: 0 }
@@ -65,11 +65,8 @@ export function followLinks(applications: readonly AssessedApplication[], contex
       })
     const best = effects.sort(compareWorstFirst).at(-1)
     if (best === undefined || isCertain) return best
-    const { caveats } = best.provider.application
-    const isMinor = !isStopped(best) && caveats.length > 0 && caveats.every(caveat => SETTING_CAVEATS.includes(caveat))
-    return isSafe(best) || isMinor
-      ? { ...best, ...SERVING }
-      : { ...best, outcome: 'conditional', isGuess: isStopped(best) }
+    if (!isSafe(best)) return { ...best, outcome: 'conditional', isGuess: isStopped(best) }
+    return isMentioned ? { ...best, isGuess: true } : { ...best, ...SERVING }
   }
   const effectsOf = (links: readonly Link[]) => links.flatMap(link => effectOf(link) ?? []).sort(compareWorstFirst)
 
@@ -95,7 +92,9 @@ export function followLinks(applications: readonly AssessedApplication[], contex
     const [worstEntry, bestEntry] = [entries.at(0), entries.at(-1)]
     const keepsAnEntry = worstEntry && isStopped(worstEntry) && !isStopped(bestEntry!)
     const entry = keepsAnEntry ? { ...worstEntry, outcome: 'conditional' as const, isGuess: true } : worstEntry
-    const effect = entry && compareWorstFirst(entry, serviceOf(application)) < 0 ? entry : inherited.get(application)
+    const gates = effectsOf(application.members.flatMap(({ workload }) => workload.gates ?? []))
+    const worst = [...(entry ? [entry] : []), ...gates].sort(compareWorstFirst).at(0)
+    const effect = worst && compareWorstFirst(worst, serviceOf(application)) < 0 ? worst : inherited.get(application)
     return effect ? applyEffect(application, effect) : application
   })
 }
@@ -118,7 +117,7 @@ function applyEffect(assessed: AssessedApplication, effect: Effect): AssessedApp
   const clause = describeEffect(effect, namespace === application.namespace ? name : qualifiedName(provider))
   const isDoubt = effect.outcome === 'conditional'
   const prevails = OUTCOMES.indexOf(effect.outcome) <= OUTCOMES.indexOf(application.outcome)
-  const question = effect.isGuess ? ` ${CAVEATS.dependency.text}` : ''
+  const question = effect.isGuess && isDoubt ? ` ${CAVEATS.dependency.text}` : ''
   // What its own pods do is no longer the answer, and « Continue de servir » would contradict it.
   const ownReason = isSafe(application) || (isStopped(effect) && !isStopped(application)) ? '' : application.reason
   const verdict: Verdict = {
@@ -143,8 +142,8 @@ function applyEffect(assessed: AssessedApplication, effect: Effect): AssessedApp
 }
 
 function describeEffect({ outcome, outageSeconds, isGuess }: Effect, provider: string): string {
-  if (isGuess) return `dépend peut-être de ${provider}, qui s’arrête`
-  if (outcome === 'conditional') return `dépend de ${provider}, à vérifier`
-  if (outcome !== 'recovers') return `dépend de ${provider}, qui s’arrête`
-  return `dépend de ${provider}, qui ${outageSeconds > 0 ? `revient après ${spanTextOfSeconds(outageSeconds)}` : 'bascule'}`
+  const subject = `dépend ${isGuess ? 'peut-être ' : ''}de ${provider}`
+  if (outcome === 'conditional' && !isGuess) return `${subject}, à vérifier`
+  if (outcome !== 'recovers') return `${subject}, qui s’arrête`
+  return `${subject}, qui ${outageSeconds > 0 ? `revient après ${spanTextOfSeconds(outageSeconds)}` : 'bascule'}`
 }

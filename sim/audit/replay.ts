@@ -40,6 +40,10 @@ export function replayLoss(setup: Setup, site: string, application?: WorkloadId,
   const zone = zoneReport ?? auditSite(setup, site)
   const line = zone.applications.find(each => isSameWorkload(each, application))!
   if (UNMODELLED_CAUSES.includes(line.cause) || line.dependsOn?.length) return drawMembers(setup, zone, line)
+  // Nor does a scene know that running pods may be useless without the API, or without a label.
+  const { isController, pods } = members[0]
+  if ((isController && zone.api === 'down') || (!productOf(members[0]) && pods.some(pod => pod.isLeader)))
+    return drawMembers(setup, zone, line)
   const isPlainWorkload = members.length === 1 && !productOf(members[0])
   // The Kubernetes scene shows customers who are served as soon as a pod runs.
   if (isPlainWorkload && (isStopped(line) || line.caveats.every(caveat => CAVEATS[caveat].isAboutNewPods)))

@@ -98,8 +98,13 @@ function findingsText(zone: ZoneReport): string {
 function stoppedText({ api }: ZoneReport, stopped: readonly ApplicationReport[]): string {
   const ownCount = stopped.filter(line => !line.isPlatform && !line.dependency).length
   const shared = new Set([...(api === 'down' ? ['l’API'] : []), ...stopped.flatMap(line => line.dependency ?? [])])
-  const count = shared.size + ownCount || stopped.length
+  const platformCount = stopped.filter(line => line.isPlatform && !line.dependency).length
+  const count = shared.size + ownCount + platformCount
   if (count === 0) return 'aucun arrêt trouvé'
-  const subjects = [...shared, ...(ownCount > 0 ? [plural(ownCount, 'application', 'applications')] : [])]
-  return `${listText(subjects) || platformText(count)} ${count > 1 ? 's’arrêtent' : 's’arrête'}`
+  const subjects = [
+    ...shared,
+    ...(ownCount > 0 ? [plural(ownCount, 'application', 'applications')] : []),
+    ...(platformCount > 0 ? [platformText(platformCount)] : []),
+  ]
+  return `${listText(subjects)} ${count > 1 ? 's’arrêtent' : 's’arrête'}`
 }

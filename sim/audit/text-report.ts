@@ -1,6 +1,7 @@
 /** The report as `sim audit` prints it: the summary, then each site's findings by cause. */
 import { plural } from '../kernel/plural.ts'
 import { listFixes } from './advice.ts'
+import { groupBy } from './group-by.ts'
 import { clusterTitle, listHeadlines, scopeText, unseenText } from './summary.ts'
 import { tableOf, type Row } from './table.ts'
 import type { Report, ZoneReport } from './types.ts'
@@ -10,17 +11,31 @@ import {
   groupByCause,
   isolationText,
   isSafe,
+  listText,
   OUTCOME_LABELS,
   qualifiedName,
 } from './wording.ts'
 
 /** @param hints the options that would answer the report's open questions */
 export function formatReport(report: Report, hints: readonly string[]): string {
-  const { columns, atRisk, holding } = tableOf(report)
+  const { columns, atRisk, holding, platform } = tableOf(report)
   const formatRow = (row: Row) => [
     `${qualifiedName(row[0])}  ${row[0].description}`.trim(),
     ...row.map((line, i) => `  sans ${columns[i].zone} : ${line.summary}`),
   ]
+  function remarksOf(row: Row): string {
+    const remarks = row.flatMap((line, i) =>
+      line.outcome === 'serving' && !line.assumption ? [] : { site: columns[i].zone, text: line.summary },
+    )
+    const texts = [...groupBy(remarks, ({ text }) => text)].map(
+      ([text, alike]) =>
+        `sans ${listText(
+          alike.map(({ site }) => site),
+          'ou',
+        )} : ${text}`,
+    )
+    return texts.length > 0 ? `  ${texts.join(' ; ')}` : ''
+  }
   const fixes = listFixes(report).map(({ remedy, names }, i) => `  ${i + 1}. ${remedy}${names && ` (${names})`}`)
   const titled = (title: string, lines: readonly string[]) => (lines.length > 0 ? [title, ...lines] : [])
   const sections = [
@@ -30,7 +45,11 @@ export function formatReport(report: Report, hints: readonly string[]): string {
       unseenText(report),
     ],
     atRisk.flatMap(formatRow),
-    holding.length > 0 ? [`Aucun arrêt trouvé pour ${plural(holding.length, 'application', 'applications')}.`] : [],
+    titled('Plateforme', platform.filter(row => !row.every(isSafe)).flatMap(formatRow)),
+    titled(
+      `Aucun arrêt trouvé pour ${plural(holding.length, 'application', 'applications')}`,
+      holding.map(row => `  ${qualifiedName(row[0])}${remarksOf(row)}`),
+    ),
     titled('À faire d’abord', fixes),
     titled(
       'Déjà en panne',
@@ -55,8 +74,8 @@ function formatZone({ zone, api, apiReason, applications }: ZoneReport): string[
   return [
     `Perte du site ${zone}. ${API_LABELS[api]}. ${apiReason}`,
     ...groupByCause(applications.filter(line => !line.isPlatform || line.dependency || !isSafe(line))).flatMap(
-      ({ title, remedy, slide, lines }) => [
-        `  ${[`${title}.`, remedy, slide && `(diapositive /${slide})`].filter(Boolean).join(' ')}`,
+      ({ title, remedy, lines }) => [
+        `  ${[`${title}.`, remedy].filter(Boolean).join(' ')}`,
         ...lines.map(
           line => `    [${OUTCOME_LABELS[line.outcome]}] ${line.kind} ${qualifiedName(line)}. ${line.reason}`,
         ),

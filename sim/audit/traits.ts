@@ -29,6 +29,12 @@ const API_CLIENTS: Matcher = [
   { $name: /controller|operator|manager|metrics|csi-|provisioner|injector|deployer|argocd/ },
 ]
 
+const CONTROLLER_NAMES: Matcher = ['$name', COMPONENT].map(key => ({
+  [key]: /(?:^|-)(?:controller|operator|controller-manager|cainjector)$/,
+}))
+/** A proxy keeps its last routes without the API, even if it is called a controller. */
+const PROXY_NAMES: Matcher = [{ $name: /ingress|gateway|proxy|router/ }]
+
 /**
  * The first role that matches wins. Beyond `dns`, `ingress` and `admission`, a role changes no exit code. Each comment
  * names the repositories in whose charts or manifests the next line was read.
@@ -120,10 +126,22 @@ export function isDataStore(workload: Workload): boolean {
   return product ? product.csiDriver === undefined : workload.kind !== 'Job' && matches(DATA_STORES, workload.traits)
 }
 
+/** It is named or elects its leader as controllers do, and nothing shows that it serves requests or keeps data. */
+export function isController(workload: Workload, electsLeaderInApi: boolean, isCalled: boolean): boolean {
+  const { role, kind, traits, membership, entries, pods } = workload
+  const mayServe = ['dns', 'ingress'].includes(role) || ['DaemonSet', 'Job', 'Node'].includes(kind)
+  if (mayServe || membership || entries || pods.some(pod => pod.volumes.length > 0)) return false
+  if (role === 'controller') return true
+  if (role === 'application' && isCalled) return false
+  return (electsLeaderInApi || matches(CONTROLLER_NAMES, traits)) && !matches(PROXY_NAMES, traits)
+}
+
 /** The DNS reads its records from the API. The kubelets keep a DaemonSet's pods, and nothing else is asked of it. */
-export const needsApi = ({ role, kind, traits }: Workload) =>
+export const needsApi = ({ role, kind, traits, isController = false }: Workload) =>
   kind !== 'DaemonSet' &&
-  (['controller', 'admission', 'dns'].includes(role) || (role === 'platform' && matches(API_CLIENTS, traits)))
+  (isController ||
+    ['controller', 'admission', 'dns'].includes(role) ||
+    (role === 'platform' && matches(API_CLIENTS, traits)))
 
 export function membershipOf(traits: Traits): Membership | undefined {
   const product = PRODUCTS.find(({ members }) => matches(members, traits))

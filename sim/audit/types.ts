@@ -61,6 +61,8 @@ export interface ReadyPod {
   readonly name: string
   readonly node: string
   readonly isPrimary: boolean
+  /** A Service selects it, and not the other members, by a label such as `role=master`. */
+  readonly isLeader?: boolean
   readonly volumes: readonly Volume[]
 }
 
@@ -79,9 +81,15 @@ export interface Link {
   readonly backends: readonly number[]
   /** False if the dump only suggests it, as when a database is in the same Helm release. */
   readonly isCertain: boolean
-  /** Set if it names some pods of a headless Service, and not the Service. */
+  /** A file or a public host name leads to it: less than a variable, but more than a shared release. */
+  readonly isMentioned?: boolean
+  /** Set if it leads to some pods only: those that it names, or that its Service selects for good. */
   readonly pods?: readonly string[]
+  /** Its Service selects the leader by a label. */
+  readonly followsLeader?: boolean
 }
+
+export type Replication = 'peers' | 'fixed-primary' | 'shards'
 
 export interface Workload extends WorkloadId {
   /** Set if it is judged with others, or as a known product. */
@@ -92,6 +100,14 @@ export interface Workload extends WorkloadId {
   readonly links?: readonly Link[]
   /** The proxies that publish it, if a route of the dump leads to it. */
   readonly entries?: readonly Link[]
+  /** What those proxies call for each of its requests, such as an authentication service. */
+  readonly gates?: readonly Link[]
+  /** All that it does goes through the API. */
+  readonly isController?: boolean
+  /** The controllers that may move the label of its leader, by position. */
+  readonly operators?: readonly number[]
+  /** What its settings suggest, if it is no known product. `fixed-primary`: its first pod is the others' source. */
+  readonly replication?: Replication
   /** The dump has Services, and none that a route could use leads to it. */
   readonly isUnexposed?: boolean
   readonly isStateful?: boolean
@@ -117,6 +133,8 @@ export interface Cluster {
   /** Files of a folder that are no kubectl output. */
   readonly skippedFiles?: readonly string[]
   readonly hasServices?: boolean
+  /** Some pods use ConfigMaps that the dump does not have. */
+  readonly lacksConfigMaps?: boolean
   readonly nodes: readonly ClusterNode[]
   readonly workloads: readonly Workload[]
   /** Pods that take room but count for no workload: unready, node helpers, or part of the control plane. */
@@ -185,6 +203,8 @@ export interface WorkloadReport extends WorkloadId, Verdict {
   readonly outageSeconds: number | null
   /** The storage classes that the `storage` caveat is about. */
   readonly storageClasses?: readonly string[]
+  /** As for an application. */
+  readonly assumption?: string
 }
 
 /** One installation of a known product, which is then its `kind`, a set split into several workloads, or a workload. */

@@ -28,7 +28,7 @@ export const isDoubtful = ({ outcome, caveats }: Verdict) =>
   outcome === 'conditional' ||
   (outcome === 'degraded' && caveats.some(caveat => DOUBTS_ON_SURVIVORS.includes(caveat)))
 
-const DOUBTS_ON_SURVIVORS: readonly Caveat[] = ['storage', 'dns', 'ingress', 'dependency']
+const DOUBTS_ON_SURVIVORS: readonly Caveat[] = ['storage', 'dns', 'ingress', 'dependency', 'relabel', 'leader-service']
 
 export const doubtText = (caveat: Caveat, storageClasses: readonly string[] = []) =>
   caveat === 'storage' && storageClasses.length > 0
@@ -76,8 +76,10 @@ export function summaryOf(report: WorkloadReport): string {
   const podsText = `${plural(readyAtEnd!, 'pod', 'pods')} sur ${desired}`
   if (outcome === 'recovers') return `coupure de ${spanTextOfSeconds(outageSeconds!)}`
   if (outcome === 'serving' && lostPods === 0) return 'pas touchée'
+  if (outcome === 'serving' && report.assumption)
+    return `${readyAfterLoss} sur ${desired}, données supposées répliquées`
   if (outcome === 'serving' && readyAtEnd! < desired && report.kind !== 'DaemonSet') return `continue, avec ${podsText}`
-  if (outcome === 'degraded' && lostPods === 0 && cause === 'api') return 'inactif sans API'
+  if (outcome === 'manual' && readyAtEnd! > 0 && cause === 'api') return 'inactif sans API'
   if (outcome === 'degraded') return doubt ? `${podsText}, ${doubtText(doubt, storageClasses)}` : podsText
   if (outcome === 'manual' && cause === 'api') return 'pas de retour sans API'
   if (isStopped(report) && cause === 'storage-down') return 'stockage arrêté'

@@ -78,12 +78,19 @@ export function assessWorkload(
   ])
   // On three sites, a workload is meant to do without the pods of one of them.
   const losesOnlyItsShare = context.isOnThreeSites && survivorCount > 0 && 2 * survivorCount >= pods.length
+  const keepsMajority = 2 * survivorCount > desired
+  const isAssumedToHold =
+    candidateCaveats.has('quorum') &&
+    lostPods > 0 &&
+    keepsMajority &&
+    (context.isOnThreeSites || lostPods === 1) &&
+    seemsReplicated(workload, context)
   function applies(caveat: Caveat): boolean {
     const { onlyIfPodsLost, isAboutNewPods, makesOutcomeUnknown } = CAVEATS[caveat]
     if (onlyIfPodsLost && lostPods === 0) return false
     if (caveat === 'longhorn-policy') return worst.servingAtEnd === 0 && worst.servingAfterFencing > 0
     // Members without a volume have no data to lose, so a majority of them is enough.
-    if (caveat === 'quorum') return !(losesOnlyItsShare && 2 * survivorCount > desired && volumes.length === 0)
+    if (caveat === 'quorum') return !isAssumedToHold && !(losesOnlyItsShare && keepsMajority && volumes.length === 0)
     return !(losesOnlyItsShare && isAboutNewPods && !makesOutcomeUnknown && caveat !== 'order')
   }
   const caveats = [...candidateCaveats].filter(applies)
@@ -105,8 +112,15 @@ export function assessWorkload(
     const noCounts = { readyAfterLoss: null, readyAtEnd: null, readyAtBest: null, outageSeconds: null }
     return { workload, counts, report: { ...facts, ...noCounts, outcome: 'unknown', cause: 'not-modelled', reason } }
   }
-  const { outcome, cause, text } = judge(workload, { ...worst, caveats }, context, lostPods, losesOnlyItsShare)
-  const isShort = outcome === 'degraded' || worst.servingAtEnd === 0
+  const { outcome, cause, text } = judge(
+    workload,
+    { ...worst, caveats },
+    context,
+    lostPods,
+    losesOnlyItsShare || isAssumedToHold,
+  )
+  const isShort = outcome === 'degraded' || isStopped({ outcome })
+  const assumption = isAssumedToHold ? CAVEATS.quorum.assumption : undefined
   return {
     workload,
     counts: { ...counts, atEnd: worst.servingAtEnd, afterFencing: worst.servingAfterFencing },
@@ -115,15 +129,23 @@ export function assessWorkload(
       readyAfterLoss: worst.servingAfterLoss,
       readyAtEnd: worst.servingAtEnd,
       readyAtBest: Math.max(...results.map(result => result.servingAtEnd)),
-      outageSeconds: worst.servingAtEnd > 0 ? worst.outageSeconds : null,
+      outageSeconds: isStopped({ outcome }) ? null : worst.outageSeconds,
+      assumption,
       outcome,
       cause,
       reason: appendCaveats(
-        `${lossText([facts])} ${text}`.trim(),
+        `${lossText([facts])} ${text}${assumption ? ` Hypothèse : ${assumption}.` : ''}`.trim(),
         caveats.filter(caveat => !isShort || caveat !== 'api-down'),
       ),
     },
   }
+}
+
+/** A majority of pods proves nothing if each has its own share of the data, or if they all copy one that is lost. */
+function seemsReplicated({ replication, pods }: Workload, { lostNodes }: LossContext): boolean {
+  if (replication === 'shards') return false
+  if (pods.some(pod => pod.isLeader)) return true
+  return replication === 'peers' || (replication === 'fixed-primary' && !lostNodes.has(pods[0].node))
 }
 
 /** The members of a split set as one workload, with their results added up in each order. */
@@ -185,6 +207,8 @@ function judge(
   losesOnlyItsShare: boolean,
 ) {
   const { servingBefore, servingAtEnd, outageSeconds, caveats } = result
+  if (workload.isController && caveats.includes('api-down') && servingAtEnd > 0)
+    return { outcome: 'manual', cause: 'api', text: 'Ce contrôleur ne peut rien faire sans API.' } as const
   // A workload is compared with what it had before the loss, and needs no per-node pod on a node that is gone.
   const isPerNode = workload.kind === 'DaemonSet' || workload.kind === 'Node'
   if (servingAtEnd < Math.max(1, servingBefore - (isPerNode ? lostPods : 0))) {
@@ -197,8 +221,6 @@ function judge(
       return { outcome: outcomeOfSurvivor(0, caveats), cause: cause === 'spread' ? cause : 'none', text } as const
     return { outcome: outcomeOfShortfall(result, cause), cause, text }
   }
-  if (workload.role === 'controller' && caveats.includes('api-down'))
-    return { outcome: 'degraded', cause: 'api', text: 'Ce contrôleur ne peut rien faire sans API.' } as const
   const outageCause = result.waitsForStorage ? 'storage-down' : context.isDatabase ? 'election' : 'one-site'
   const cause: Cause = outageSeconds > 0 ? outageCause : 'none'
   return { outcome: outcomeOfSurvivor(outageSeconds, caveats), cause, text: describeResult(result, cause, true) }

@@ -25,6 +25,8 @@ const HOST_PREFIX = /^(?:\d+:(?=[a-z])|dns:\/\/\/|dns\w*\+(?:_[\w-]+\.)*)/
 const MAX_CHARACTERS = { value: 20_000, word: 1_000 }
 const MAX_ALIASES = 4
 
+export const isDispensable = (setting: string) => IGNORED_SETTING.test(setting) || OPTIONAL_SETTING.test(setting)
+
 /** @param setting the name of the variable, or an empty string for a command line */
 export function findAddresses(setting: string, value: string): Address[] {
   if (IGNORED_SETTING.test(setting)) return []
@@ -71,4 +73,14 @@ export function createResolver({ Service: services }: Dump) {
     // An external name is absolute: no namespace completes it.
     return aliasCount < MAX_ALIASES ? resolve(externalName, '', aliasCount + 1) : undefined
   }
+}
+
+/** The Services that the dump's Ingresses publish, by public host name. */
+export function indexPublicHosts({ Ingress: ingresses }: Dump): Map<string, string[]> {
+  const servicesByHost = new Map<string, string[]>()
+  for (const { metadata, hosts, services } of ingresses.values()) {
+    const keys = services.map(({ name }) => `${metadata.namespace}/${name}`)
+    for (const host of hosts) servicesByHost.set(host, [...new Set([...(servicesByHost.get(host) ?? []), ...keys])])
+  }
+  return servicesByHost
 }

@@ -5,15 +5,16 @@
 import type { WorkloadDescription } from '../../worlds/platform/description.ts'
 import { caveatsWhere } from '../caveats.ts'
 import { INSTANCE, type Traits } from '../products.ts'
-import { matches, membershipOf, NODE_HELPERS, QUORUM_PROGRAMS, roleOf } from '../traits.ts'
+import { isController, matches, membershipOf, NODE_HELPERS, QUORUM_PROGRAMS, roleOf } from '../traits.ts'
 import type { Cluster, ClusterNode, Workload, WorkloadId } from '../types.ts'
 import { importNodes, isSystemStaticPod, staticPodName } from './import-nodes.ts'
 import { findApplications } from './installations.ts'
+import { findOperators, findSelections } from './leaders.ts'
 import { checkCount, LIMITS } from './limits.ts'
 import { findLinks } from './links.ts'
 import { hasReadyCondition, type Dump, type ObjectOf, type Pod } from './objects.ts'
 import { findPlacementCaveats, toPodFields } from './pod-fields.ts'
-import { findEntries } from './routes.ts'
+import { findEntries, findGates } from './routes.ts'
 import { indexBackends, type ImportedWorkload } from './services.ts'
 import { settingsKeyOf } from './settings.ts'
 import { doesLonghornDeletePods, importStorage, indexReplicas } from './storage.ts'
@@ -62,6 +63,7 @@ export function importCluster(dump: Dump): Cluster {
   return {
     name: Object.entries(nodes[0].nodeFields.labels ?? {}).find(([key]) => CLUSTER_NAME_LABEL.test(key))?.[1],
     hasServices: dump.Service.size > 0,
+    lacksConfigMaps: imported.some(({ settings }) => settings.some(each => each.lacksConfigMaps)),
     nodes,
     workloads,
     otherPods: pods
@@ -84,15 +86,39 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
     const membership = application || !each.workload.membership?.isVoter ? each.workload.membership : undefined
     return { ...each, workload: { ...each.workload, application, membership } }
   })
-  const [links, entries] = [findLinks(grouped, backends), findEntries(dump, grouped, backends)]
+  const selections = findSelections(dump, grouped, backends)
+  const leaders = new Set(
+    [...selections].flatMap(([service, { pods, followsLeader }]) =>
+      followsLeader ? pods.map(pod => `${service.split('/')[0]}/${pod}`) : [],
+    ),
+  )
+  const links = findLinks(grouped, backends, selections)
+  const [entries, gates] = [findEntries(dump, grouped, backends), findGates(dump, backends)]
   const exposed = new Set([...backends.values()].flat())
-  return grouped.map(({ workload, settings }, i) => ({
-    ...workload,
-    links: links[i],
-    entries: entries.get(i),
-    isUnexposed: backends.size > 0 && !exposed.has(i),
-    listedVoterCount: Math.max(0, ...settings.map(each => each.listedVoterCount)),
-  }))
+  const called = new Set(links.flat().flatMap(link => (link.isCertain ? link.backends : [])))
+  const related = grouped.map((each, i) => {
+    const { namespace, pods } = each.workload
+    const workload: Workload = {
+      ...each.workload,
+      pods: pods.map(pod => (leaders.has(`${namespace}/${pod.name}`) ? { ...pod, isLeader: true } : pod)),
+      links: links[i],
+      entries: entries.get(i),
+      gates: gates.get(i),
+      isUnexposed: backends.size > 0 && !exposed.has(i),
+      listedVoterCount: Math.max(0, ...each.settings.map(({ listedVoterCount }) => listedVoterCount)),
+      replication: each.settings.at(0)?.replication,
+    }
+    const electsLeaderInApi = each.settings.some(settings => settings.electsLeaderInApi)
+    return {
+      ...each,
+      workload: { ...workload, isController: isController(workload, electsLeaderInApi, called.has(i)) },
+    }
+  })
+  return related.map(each =>
+    each.workload.pods.some(pod => pod.isLeader)
+      ? { ...each.workload, operators: findOperators(each, related) }
+      : each.workload,
+  )
 }
 
 /** Every cluster runs pods in a system namespace, and a bound volume's claim exists in some namespace. */

@@ -4,13 +4,18 @@ import { INSTANCE } from '../products.ts'
 import { applicationIdOf, isDataStore, productOf } from '../traits.ts'
 import type { Link, Workload } from '../types.ts'
 import { keyOf } from '../wording.ts'
+import type { Selection } from './leaders.ts'
 import type { ServiceAddress } from './objects.ts'
 import type { Backends, ImportedWorkload } from './services.ts'
 
 const STORE_SUFFIX = /-(?:db|database|pg|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis)$/
 
 /** The links of each workload, by position. The workloads must already have their `application`. */
-export function findLinks(imported: readonly ImportedWorkload[], backends: Backends): Link[][] {
+export function findLinks(
+  imported: readonly ImportedWorkload[],
+  backends: Backends,
+  selections: ReadonlyMap<string, Selection>,
+): Link[][] {
   const workloads = imported.map(({ workload }) => workload)
   const keys = workloads.map(workload => keyOf(applicationIdOf(workload)))
   const membersByKey = groupBy(workloads.keys(), i => keys[i])
@@ -18,26 +23,35 @@ export function findLinks(imported: readonly ImportedWorkload[], backends: Backe
   const targetsOf = ({ service, pod }: ServiceAddress) =>
     (backends.get(service) ?? []).filter(i => !pod || imported[i].pods.some(({ metadata }) => metadata.name === pod))
 
-  function namedLinksOf({ settings }: ImportedWorkload, position: number): Link[] {
+  function namedLinksOf({ workload, settings }: ImportedWorkload, position: number): Link[] {
     const named = settings
       .flatMap(({ services }) => services)
+      // The files of a shared proxy list what it publishes, and it outlives any of them.
+      .filter(({ isMentioned }) => !isMentioned || (workload.role !== 'ingress' && workload.role !== 'dns'))
       .map(each => ({ ...each, targets: targetsOf(each) }))
       .filter(({ targets }) => targets.length > 0 && !targets.some(i => keys[i] === keys[position]))
     // The members of one set stand in for each other, as do the servers of one program that one setting lists.
-    const alternatives = groupBy(named, ({ targets: [first], setting, isCertain }) =>
+    const alternatives = groupBy(named, ({ targets: [first], setting, isCertain, isMentioned }) =>
       [
         isCertain,
+        isMentioned,
         workloads[first].application ? keys[first] : `${setting} ${workloads[first].traits.$image || first}`,
       ].join(),
     )
-    return [...alternatives.values()].map(group => ({
-      backends: [...new Set(group.flatMap(({ targets }) => targets.flatMap(widen)))],
-      isCertain: group[0].isCertain,
-      pods: group.every(({ pod }) => pod) ? group.map(({ pod }) => pod!) : undefined,
-    }))
+    return [...alternatives.values()].map(group => {
+      const followsLeader = group.every(({ service, pod }) => !pod && selections.get(service)?.followsLeader)
+      const pods = group.map(({ service, pod }) => (pod ? [pod] : selections.get(service)?.pods))
+      // The Service of a primary follows it to any member.
+      const widen = (i: number) => (followsLeader || productOf(workloads[i])?.primary ? membersByKey.get(keys[i])! : i)
+      return {
+        backends: [...new Set(group.flatMap(({ targets }) => targets.flatMap(widen)))],
+        isCertain: group[0].isCertain,
+        isMentioned: group[0].isMentioned,
+        followsLeader,
+        pods: !followsLeader && pods.every(names => names !== undefined) ? pods.flat() : undefined,
+      }
+    })
   }
-  /** The Service of a primary follows it to any member. */
-  const widen = (i: number) => (productOf(workloads[i])?.primary ? membersByKey.get(keys[i])! : i)
 
   const namedLinks = imported.map(namedLinksOf)
   const namedKeys = new Set(namedLinks.flat().flatMap(link => link.backends.map(i => keys[i])))

@@ -2,6 +2,7 @@
 import * as v from 'valibot'
 import { object, optional } from 'valibot'
 import { QUANTITY_PATTERN } from '../../worlds/platform/kubernetes/quantity.ts'
+import type { Replication } from '../types.ts'
 
 /** Replaces control and bidirectional characters, which could rewrite a terminal's output. */
 export const toPlainText = (text: string) => text.replace(/[\p{Cc}\p{Cf}]/gu, '\uFFFD')
@@ -190,7 +191,9 @@ const ingress = v.pipe(
     spec: object({
       ingressClassName: optional(text),
       defaultBackend: ingressBackend,
-      rules: list(object({ http: optional(object({ paths: list(object({ backend: ingressBackend })) })) })),
+      rules: list(
+        object({ host: optional(text), http: optional(object({ paths: list(object({ backend: ingressBackend })) })) }),
+      ),
     }),
     status: loadBalancerStatus,
   }),
@@ -200,6 +203,7 @@ const ingress = v.pipe(
     services: [spec.defaultBackend, ...spec.rules.flatMap(rule => rule.http?.paths.map(path => path.backend))].flatMap(
       backend => backend?.service ?? [],
     ),
+    hosts: spec.rules.flatMap(({ host }) => host ?? []),
     addresses: status?.loadBalancer?.ingress.flatMap(({ ip }) => ip ?? []) ?? [],
   })),
 )
@@ -323,9 +327,11 @@ export interface ServiceAddress {
   readonly pod?: string
 }
 
-interface NamedService extends ServiceAddress {
+export interface NamedService extends ServiceAddress {
   readonly isCertain: boolean
-  /** The position of the variable or of the command line that names it. */
+  /** It is named in a file, or by the public host name of its Ingress. */
+  readonly isMentioned?: boolean
+  /** The position of the variable, the command line or the file that names it. */
   readonly setting: number
 }
 
@@ -336,6 +342,9 @@ export interface PodSettings {
   readonly secrets: readonly string[]
   /** An address may come from a Secret or a ConfigMap that the audit does not see. */
   readonly hasHiddenAddresses: boolean
+  readonly lacksConfigMaps: boolean
+  readonly electsLeaderInApi: boolean
+  readonly replication?: Replication
   /** The length of its list of voters, or 0. */
   readonly listedVoterCount: number
   /** The classes of the dump's Ingresses that its arguments claim. */
@@ -346,6 +355,8 @@ export interface PodSettings {
 export type Dump = { readonly [K in Kind]: Map<string, ObjectOf<K>> } & {
   /** By `settingsKeyOf`. */
   readonly settings: Map<string, PodSettings>
+  /** The Services that the annotations of an Ingress name, by `namespace/name` of Ingress. */
+  readonly gates: Map<string, readonly Omit<NamedService, 'setting'>[]>
 }
 
 export const hasReadyCondition = ({ status }: ObjectOf<'Node' | 'Pod'>) =>

@@ -4,7 +4,7 @@ import { readJson, readYaml } from './documents.ts'
 import { checkCount, checkSize, DUMP_COMMAND, InputError, LIMITS } from './limits.ts'
 import { NODE_TABLE_HEADER, readNodeTable } from './node-table.ts'
 import { SCHEMAS, toPlainText, type Dump, type Kind, type Pod } from './objects.ts'
-import { readSettings, settingsKeyOf, type RawObjects } from './settings.ts'
+import { readGates, readSettings, settingsKeyOf, type RawObjects } from './settings.ts'
 
 /** Unindented lines that a terminal or a chat adds: code fences, warnings, commands and bare prompts. */
 const NOISE_PATTERNS = [
@@ -62,11 +62,12 @@ export const resemblesDump = (text: string) =>
 
 /** Takes objects and lists of objects. Other kinds, such as Secrets, are ignored. */
 export function collectObjects(values: Iterable<unknown>): Dump {
-  const dump = Object.fromEntries([...Object.keys(SCHEMAS), 'settings'].map(kind => [kind, new Map()])) as Dump
-  const raw: RawObjects = { pods: new Map(), configMaps: new Map() }
+  const dump = Object.fromEntries([...Object.keys(SCHEMAS), 'settings', 'gates'].map(kind => [kind, new Map()])) as Dump
+  const raw: RawObjects = { pods: new Map(), configMaps: new Map(), ingressAnnotations: new Map() }
   for (const value of values) collect(dump, raw, value, '', 0)
   if (dump.Node.size === 0) throw new InputError(`Cet export ne contient aucun objet Node. ${REDO_ADVICE}`)
   readSettings(dump, raw)
+  readGates(dump, raw)
   return dump
 }
 
@@ -99,7 +100,7 @@ function collect(dump: Dump, raw: RawObjects, value: unknown, listedKind: string
 /** An unknown value costs a workload its verdict, but not the whole dump. */
 function addObject(dump: Dump, raw: RawObjects, kind: Kind, value: object): void {
   const objects: Map<string, unknown> = dump[kind]
-  const { spec } = value as { spec?: Record<string, unknown> }
+  const { spec, metadata } = value as { spec?: Record<string, unknown>; metadata?: { annotations?: unknown } }
   const result = v.safeParse(SCHEMAS[kind], value, { abortEarly: true })
   if (result.success) {
     const { namespace, name } = result.output.metadata
@@ -108,6 +109,7 @@ function addObject(dump: Dump, raw: RawObjects, kind: Kind, value: object): void
       result.output,
     )
     if (kind === 'Pod') raw.pods.set(settingsKeyOf(result.output as Pod), { pod: result.output as Pod, spec })
+    if (kind === 'Ingress') raw.ingressAnnotations.set(`${namespace}/${name}`, metadata?.annotations)
     if (kind !== 'Node') return checkCount(objects.size, LIMITS.pods, `objets ${kind}`)
     return checkCount(objects.size, LIMITS.nodes, 'nœuds', 'Choisissez-en avec kubectl get nodes -l LABEL -o json.')
   }

@@ -1,4 +1,5 @@
 /** Follows Ingresses, Gateway API routes and OpenShift Routes, from published workloads to their proxies. */
+import { groupBy } from '../group-by.ts'
 import { INSTANCE, NAME, type Matcher } from '../products.ts'
 import { matches } from '../traits.ts'
 import type { Link, Workload } from '../types.ts'
@@ -103,4 +104,24 @@ export function findEntries(
     publish([spec.to], metadata.namespace, linksTo('router', routers))
   }
   return entries
+}
+
+/** What the Ingresses of each workload call before they pass it a request, by position. */
+export function findGates(dump: Dump, backends: Backends): Map<number, Link[]> {
+  const routes = [...dump.Ingress].flatMap(([key, { metadata, services }]) =>
+    [...new Set(services.flatMap(({ name }) => backends.get(`${metadata.namespace}/${name}`) ?? []))].map(position => ({
+      position,
+      gates: dump.gates.get(key) ?? [],
+    })),
+  )
+  const linksOf = (own: typeof routes): Link[] =>
+    own
+      .flatMap(({ gates }) => gates)
+      .map(({ service, isCertain }) => ({
+        backends: backends.get(service) ?? [],
+        // A route without that gate still leads to the workload.
+        isCertain: isCertain && own.every(({ gates }) => gates.some(gate => gate.service === service)),
+        isMentioned: true,
+      }))
+  return new Map([...groupBy(routes, route => route.position)].map(([position, own]) => [position, linksOf(own)]))
 }
