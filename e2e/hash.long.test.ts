@@ -18,7 +18,7 @@ it('works under a base path with hash routing, and says when it was built withou
     // The third slide's anchor on the reading page (`/lire`); `address` is the slide's alias.
     const thirdAnchor = `diapositive-${slides[2].address}`
     await page.goto(`${url}#/lire`)
-    await page.locator('.lire-slide').first().waitFor()
+    await page.locator('.lire.interactive').waitFor()
     expect(await page.locator('.lire header').textContent()).toContain('sans les notes')
     expect(await page.locator('.lire').getByText('Bonjour à toutes').count()).toBe(0)
     expect(await page.locator('.lire-slide').count()).toBe(slides.length)

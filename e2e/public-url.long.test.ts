@@ -231,9 +231,9 @@ it('every QR code can be scanned and opens its run at its cue', async () => {
   expect(printed).toContain(challengesUrl)
   const codes = printed.filter(code => code !== challengesUrl)
   expect(codes).toHaveLength(cues.length)
-  // The handout has one code per run, plus the invitation.
+  // The handout has one code per run. It draws only the scene, without the invitation around the last one.
   const slideUrls = simulationSlides.map(({ address }) => `${PUBLIC_URL}/${address}`)
-  expect(await codesOf(exportPath('handout'), slideUrls)).toEqual([...slideUrls, challengesUrl])
+  expect(await codesOf(exportPath('handout'), slideUrls)).toEqual(slideUrls)
   const { context, browserErrors } = await deck.open()
   const lab = await context.newPage()
   for (const [i, { no, click, scenario }] of cues.entries()) {
