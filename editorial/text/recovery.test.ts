@@ -45,9 +45,12 @@ it('compares 2/1 by its survivor, and three zones by more than their election', 
   expect(thirdZone.api).toBeGreaterThanOrEqual(15_000_000)
 })
 
-it('gives a single control plane the outcomes of 3/0, whose row it shares on the slides', () => {
+it('gives a single control plane the outcomes of 3/0, whose row it shares on a slide', () => {
   const { single, threeZero } = architectures.results
   for (const key of ['api', 'shop', 'lost'] as const)
     expect(single.lostA![key]! / threeZero.lostA![key]!).toBeCloseTo(1, 1)
-  expect({ ...single, lostA: null }).toEqual({ ...threeZero, lostA: null })
+  // The phases also count the running control planes, which the shared row does not show.
+  const withoutVoters = ({ lostA: _lostA, ...others }: typeof single) =>
+    JSON.stringify(others, (name, value: unknown) => (name === 'voters' ? undefined : value))
+  expect(withoutVoters(single)).toBe(withoutVoters(threeZero))
 })
