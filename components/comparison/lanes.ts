@@ -31,7 +31,7 @@ export function statusAt(outcome: Outcome, time: number, awakeAt: number): Cell 
   const outage = outageOf(outcome)
   if (time >= outage) {
     const who = whoGetsUp(outcome, outcome)
-    const text = outage === 0 ? 'aucun arrêt' : `${outcome.manual ? 'avec vous' : 'seul'}, ${durationText(outage)}`
+    const text = outage === 0 ? 'aucun arrêt' : `${durationText(outage)}, ${outcome.manual ? 'avec vous' : 'sans vous'}`
     return { ...who, text }
   }
   if (outcome.manual && time >= awakeAt)

@@ -3,7 +3,7 @@
  * The line that stays atop the text: the current chapter, which opens the contents and the search, and links to the
  * current section's slide and simulation. `/` opens the search; Escape clears it and closes the menu.
  */
-import { computed, nextTick, useTemplateRef } from 'vue'
+import { computed, nextTick, useTemplateRef, watch } from 'vue'
 import { computedAsync, onClickOutside, onKeyStroke } from '@vueuse/core'
 import { onSlashKey } from '../../composables/focus.ts'
 import { hrefOf, hrefOfLab } from '../../composables/place.ts'
@@ -58,6 +58,8 @@ onKeyStroke('Escape', () => {
 function onPanelClick({ target }: MouseEvent): void {
   if ((target as Element).closest('a')) close()
 }
+// The results replace the contents, which may have been scrolled to the current section.
+watch(query, () => menu.value?.querySelector('.panel')?.scrollTo({ top: 0 }))
 function showCurrentEntry(): void {
   const panel = menu.value?.querySelector('.panel')
   const entry = panel?.querySelector<HTMLElement>('[aria-current]')

@@ -13,10 +13,11 @@ describe('search', () => {
     ['cœur et Cœur', 'coeur', ['cœur', 'Cœur']],
     ['l’écriture', "L'écriture", ['l’écriture']],
     ['deux\u00A0sites', 'sites deux', ['deux', 'sites']],
-    ['majorité', 'jorit', ['jorit']],
+    ['majorité', 'majo', ['majo']],
+    ['les clients, le lien', 'lien', ['lien']],
     ['aaa', 'aa', ['aa']],
     ['rien', 'tout', []],
-    ['abcd', 'ab bc', ['abc']],
+    ['ab-cd', 'ab-c cd', ['ab-cd']],
     ['💥 panne', 'panne', ['panne']],
   ])('in the text %j, the query %j matches %j', (text, query, expectedMatches) => {
     expect(findMatches(text, searchTermsOf(query)).map(({ from, to }) => text.slice(from, to))).toEqual(expectedMatches)

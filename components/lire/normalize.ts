@@ -44,13 +44,19 @@ export function searchTermsOf(query: string): string[] {
     .filter(term => term !== '')
 }
 
+/** Where a search term starts a word of a normalized text, so that « lien » does not find « client ». */
+export function positionsOf(term: string, normalized: string): number[] {
+  const positions: number[] = []
+  for (let i = normalized.indexOf(term); i >= 0; i = normalized.indexOf(term, i + 1))
+    if (i === 0 || !/^\p{L}{2}/u.test(normalized.slice(i - 1, i + 1))) positions.push(i)
+  return positions
+}
+
 export function findMatches(text: string, searchTerms: readonly string[]): { from: number; to: number }[] {
   const { text: normalized, offsets } = normalizeWithOffsets(text)
   const matches: { from: number; to: number }[] = []
   for (const term of searchTerms) {
-    for (let i = normalized.indexOf(term); i >= 0; i = normalized.indexOf(term, i + term.length)) {
-      matches.push({ from: offsets[i], to: offsets[i + term.length] })
-    }
+    for (const i of positionsOf(term, normalized)) matches.push({ from: offsets[i], to: offsets[i + term.length] })
   }
   matches.sort((a, b) => a.from - b.from || a.to - b.to)
   const merged: { from: number; to: number }[] = []

@@ -1,7 +1,7 @@
 /** Searches the talk's text, the summary and the glossary. */
 import reading from 'virtual:deck-reading'
 import { textOf } from './markup.ts'
-import { findMatches, normalizeForSearch } from './normalize.ts'
+import { findMatches, normalizeForSearch, positionsOf } from './normalize.ts'
 import { anchorOf, blockText, sections, terms } from './reading.ts'
 
 export interface SearchResult {
@@ -20,7 +20,7 @@ export function search(searchTerms: readonly string[]): SearchResult[] {
   if (searchTerms.length === 0) return []
   const matches = (text: string) => {
     const normalized = normalizeForSearch(text)
-    return searchTerms.every(word => normalized.includes(word))
+    return searchTerms.every(word => positionsOf(word, normalized).length > 0)
   }
   const definitions = terms
     .filter(({ term, english }) => matches(`${term} ${english}`))

@@ -35,7 +35,7 @@ it.each([
   [{ head: 'themeConfig:\n  application: l’intranet' }, /^slides.md:3: .*genre/],
   [{ head: 'themeConfig:\n  application: { name: la paie, icone: globe }' }, /« icon »/],
   [{ slide: 'captions:\n  0: a\n  3: b', content: PICTURE }, /^page.md:4: .*de 0 à 0/],
-  [{ slide: 'labels:\n  réseau: fibre\n  hyperviser: ESXi', content: PICTURE }, /^page.md:4: .*« hyperviseur »/],
+  [{ slide: 'labels:\n  réseau: fibre\n  hyperviser: ESXi', content: PICTURE }, /^page.md:4: .*« hyperviseurs »/],
   [{ slide: 'labels: { Site A: Lyon }', content: PICTURE }, /themeConfig.sites/],
   [{ imported: 'chaptre: Un' }, /^slides.md:9: .*« chapter »/],
   [{ head: 'themeConfig:\n  font: Arial\n  colours: {}' }, /^slides.md:4: .*« colors »/],
@@ -58,7 +58,7 @@ it.each([
   { slide: 'labels: { Tout va bien: a }', content: `<DecisionTree :ends="['Tout va bien', 'b', 'c']" />` },
   {
     head: 'themeConfig: { application: le portail }',
-    slide: 'labels: { "image: portail:v1": a, /registry/deployments/default/boutique: b }',
+    slide: 'labels: { /registry/services/specs/default/portail: a, /registry/deployments/default/boutique: b }',
     content: '<Picture name="05-etcd" />',
   },
   { slide: 'labels: { brokers Kafka: brokers }', content: '<KraftQuorum alt="" />' },
