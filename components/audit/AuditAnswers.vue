@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Asks what kubectl cannot tell. A cluster from the form has no question about storage or the sites of its nodes. */
 import { computed, ref, watch } from 'vue'
-import { labelOf, listSiteLabels } from '../../composables/audit/presentation.ts'
+import { labelOf, listSiteLabels } from '../../sim/audit/sites.ts'
 import type { Answers, Setup } from '../../sim/audit/types.ts'
 
 const { setup } = defineProps<{ setup: Setup; sites: readonly string[]; storageClasses: readonly string[] }>()

@@ -2,7 +2,7 @@
 /** Takes kubectl's output, pasted or as files. The text is kept if it is unreadable, and erased once it is read. */
 import { ref, useTemplateRef } from 'vue'
 import { chosenFiles } from '../../composables/audit/dump-files.ts'
-import { DUMP_COMMAND, LIMITS, OPTIONAL_KINDS, TABLE_COMMAND } from '../../composables/audit/presentation.ts'
+import { DUMP_COMMAND, LIMITS, OPTIONAL_KINDS, TABLE_COMMAND } from '../../sim/audit/input/limits.ts'
 import type { DumpFile } from '../../sim/audit/input/read-files.ts'
 
 const { load } = defineProps<{ load: (files: readonly DumpFile[]) => Promise<boolean> }>()

@@ -3,7 +3,7 @@
 import { computed, ref, shallowRef, watch } from 'vue'
 import { useEventListener } from '@vueuse/core'
 import { droppedFiles } from '../../composables/audit/dump-files.ts'
-import { keepNamespaces } from '../../composables/audit/presentation.ts'
+import { keepNamespaces } from '../../sim/audit/summary.ts'
 import type { ClusterSource, ReportSelection } from '../../composables/audit/tasks.ts'
 import { useAudit } from '../../composables/audit/useAudit.ts'
 import { slidesTitle } from '../../composables/slidev.ts'

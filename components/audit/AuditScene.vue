@@ -5,7 +5,8 @@
  */
 import { computed, ref } from 'vue'
 import { useMediaQuery } from '@vueuse/core'
-import { API_LABELS, isSameWorkload, listCells, tallyOutcomes } from '../../composables/audit/presentation.ts'
+import { API_LABELS, isSameWorkload, tallyOutcomes } from '../../sim/audit/wording.ts'
+import { listCells } from '../../sim/audit/table.ts'
 import { BREAKPOINTS } from '../../composables/breakpoints.ts'
 import type { MembersView, Replay, WorkloadId, ZoneReport } from '../../sim/audit/types.ts'
 import { useRenderer } from '../stage/worlds.ts'

@@ -1,20 +1,12 @@
 <script setup lang="ts">
 /** The audit's first page: what was found for each site, the applications at risk, and what to do first. */
 import { computed } from 'vue'
-import {
-  brokenText,
-  clusterTitle,
-  isStopped,
-  listFixes,
-  listHeadlines,
-  OUTCOME_LABELS,
-  OUTCOMES,
-  scopeText,
-  tableOf,
-  unseenText,
-} from '../../composables/audit/presentation.ts'
+import { brokenText, isStopped, OUTCOME_LABELS, OUTCOMES } from '../../sim/audit/wording.ts'
+import { clusterTitle, listHeadlines, scopeText, unseenText } from '../../sim/audit/summary.ts'
+import { listFixes } from '../../sim/audit/advice.ts'
+import { tableOf } from '../../sim/audit/table.ts'
 import type { ReportSelection, ClusterSource } from '../../composables/audit/tasks.ts'
-import { plural } from '../../composables/plural.ts'
+import { plural } from '../../sim/kernel/plural.ts'
 import type { Cluster, Report } from '../../sim/audit/types.ts'
 import { saveFile } from '../share/save.ts'
 import AuditFold from './AuditFold.vue'

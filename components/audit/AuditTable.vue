@@ -2,7 +2,7 @@
 /** Applications against the sites that may be lost. Each verdict opens its replay. */
 import { computed } from 'vue'
 import { useMediaQuery } from '@vueuse/core'
-import { qualifiedName } from '../../composables/audit/presentation.ts'
+import { qualifiedName } from '../../sim/audit/wording.ts'
 import { BREAKPOINTS } from '../../composables/breakpoints.ts'
 import type { ReportSelection } from '../../composables/audit/tasks.ts'
 import type { Cell, Row } from '../../sim/audit/table.ts'

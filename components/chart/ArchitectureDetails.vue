@@ -3,7 +3,7 @@
  * The summary sheet's table: how each architecture takes each failure, and what the loss of site A costs in data. It
  * says everything in words, so that it reads in black and white.
  */
-import { architectures } from '../../composables/study/architectures.ts'
+import { architectures } from '../../sim/catalogue/architectures.ts'
 import InlineIcon from '../figure/InlineIcon.vue'
 import { inkOf } from '../scene/kit/tones.ts'
 import { durationText, SLIDE_ARCHITECTURES, withConditions } from './architecture-rows.ts'

@@ -5,7 +5,7 @@
  */
 import { computed } from 'vue'
 import { usePortrait } from '../../composables/replay/state.ts'
-import { architectures } from '../../composables/study/architectures.ts'
+import { architectures } from '../../sim/catalogue/architectures.ts'
 import { MINUTE } from '../../sim/kernel/time.ts'
 import InlineIcon from '../figure/InlineIcon.vue'
 import { inkOf } from '../scene/kit/tones.ts'

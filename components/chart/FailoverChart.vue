@@ -2,8 +2,7 @@
 /** Histogram and summary table of recorded and simulated failover times, for one pre-vote setting. */
 import { computed } from 'vue'
 import { secondsTextOfMs } from '../../sim/kernel/durations.ts'
-import type { Failover } from '../../sim/study/failovers.ts'
-import { recordedFailovers, summaryOf } from '../../composables/study/failovers.ts'
+import { recordedFailovers, summaryOf, type Failover } from '../../sim/study/failovers.ts'
 import { layOutHistogram, FRAME } from './histogram.ts'
 import { countText, percentText } from './number-formats.ts'
 

@@ -2,7 +2,7 @@
 /** Compares architectures over five failures, one aspect at a time. The build plays `scenarios/comparaison` for it. */
 import { computed } from 'vue'
 import { usePortrait } from '../../composables/replay/state.ts'
-import { architectures } from '../../composables/study/architectures.ts'
+import { architectures } from '../../sim/catalogue/architectures.ts'
 import type { Failure } from '../../sim/catalogue/outcomes.ts'
 import { ARCHITECTURES, withConditions } from './architecture-rows.ts'
 import { cellOf, FAILURE_TITLES } from './failure-cells.ts'

@@ -4,7 +4,7 @@
  * simulation with the closed-form formula. A simulated row is filled only when all its runs are done.
  */
 import { computed } from 'vue'
-import { winProbabilityByFormula, cumulativeWinRates } from '../../composables/study/rounds.ts'
+import { winProbabilityByFormula, cumulativeWinRates } from '../../sim/study/election-attempts.ts'
 import { useStudy } from '../../composables/study/useStudy.ts'
 import { measureTextOfMs } from '../../sim/kernel/durations.ts'
 import StudyProgress from './StudyProgress.vue'

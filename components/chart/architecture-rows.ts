@@ -1,5 +1,5 @@
 /** The rows of the comparison tables: each architecture's measured outcomes, and the French words for them. */
-import { architectures } from '../../composables/study/architectures.ts'
+import { architectures } from '../../sim/catalogue/architectures.ts'
 import type { Outcome } from '../../sim/catalogue/outcomes.ts'
 import { spanText } from '../../sim/kernel/durations.ts'
 

@@ -1,5 +1,5 @@
 /** The cells of the tables of failures: who gets up, and what a failure does to the API, the shop and the data. */
-import { architectures } from '../../composables/study/architectures.ts'
+import { architectures } from '../../sim/catalogue/architectures.ts'
 import type { Failure, Outcome } from '../../sim/catalogue/outcomes.ts'
 import { MINUTE } from '../../sim/kernel/time.ts'
 import type { IconName } from '../scene/kit/icons.ts'

@@ -4,8 +4,7 @@
  */
 import { briefText } from '../../sim/kernel/durations.ts'
 import type { Millis } from '../../sim/kernel/time.ts'
-import type { Failover } from '../../sim/study/failovers.ts'
-import { histogramOf } from '../../composables/study/failovers.ts'
+import { histogramOf, type Failover } from '../../sim/study/failovers.ts'
 import type { Box, Point } from '../scene/kit/layout.ts'
 
 /** `left`, `right` and `top` are margins, and `base` is the y of the axis. */

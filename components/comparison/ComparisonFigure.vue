@@ -5,7 +5,7 @@
  */
 import { computed, defineAsyncComponent, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useElementVisibility, whenever } from '@vueuse/core'
-import { architectures } from '../../composables/study/architectures.ts'
+import { architectures } from '../../sim/catalogue/architectures.ts'
 import { useOutcomes } from '../../composables/study/trials.ts'
 import { spanText } from '../../sim/kernel/durations.ts'
 import { ARCHITECTURES, withConditions } from '../chart/architecture-rows.ts'

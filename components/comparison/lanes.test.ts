@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { architectures } from '../../composables/study/architectures.ts'
+import { architectures } from '../../sim/catalogue/architectures.ts'
 import { MINUTE } from '../../sim/kernel/time.ts'
 import { horizonOf, spansOf, statusAt } from './lanes.ts'
 

@@ -6,7 +6,7 @@ import { challenges, createJudge, forecastWin } from '../../composables/lab/chal
 import type { Lab } from '../../composables/lab/useLab.ts'
 import { useWonChallenges } from '../../composables/lab/won-challenges.ts'
 import { hrefOf, hrefOfLab } from '../../composables/place.ts'
-import { plural } from '../../composables/plural.ts'
+import { plural } from '../../sim/kernel/plural.ts'
 import { startOf } from '../../composables/run/runs.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { briefText, tickText } from '../../sim/kernel/durations.ts'

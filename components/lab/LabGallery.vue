@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Searchable gallery of the talk's scenarios: featured ones first, then the rest grouped by question. */
 import { computed, ref } from 'vue'
-import { plural } from '../../composables/plural.ts'
+import { plural } from '../../sim/kernel/plural.ts'
 import { catalogue } from '../../composables/run/runs.ts'
 import { captionsOf } from '../../composables/run/story.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'

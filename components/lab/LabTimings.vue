@@ -4,7 +4,7 @@
  * guidelines. The sliders start at the current cluster's values.
  */
 import { computed, reactive, watch } from 'vue'
-import { tuningFor } from '../../composables/study/tuning.ts'
+import { tuningFor } from '../../sim/study/tuning.ts'
 import { useStudy } from '../../composables/study/useStudy.ts'
 import { measureTextOfMs } from '../../sim/kernel/durations.ts'
 import type { EtcdDescription } from '../../sim/worlds/etcd/description.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Slider for the round-trip time to a third zone. Shows its simulated effect on writes, next to vendors' limits. */
 import { computed, ref, watch } from 'vue'
-import { BUDGETS, isWithinBudget } from '../../composables/study/tuning.ts'
+import { BUDGETS, isWithinBudget } from '../../sim/study/budgets.ts'
 import { useStudy } from '../../composables/study/useStudy.ts'
 import { measureTextOfMs } from '../../sim/kernel/durations.ts'
 import type { EtcdDescription } from '../../sim/worlds/etcd/description.ts'

@@ -2,7 +2,7 @@
 /** The search field and its results, whose number is announced to screen readers. The slot shows while it is empty. */
 import { computed, useTemplateRef } from 'vue'
 import { escapeHtml } from '../../composables/html.ts'
-import { plural } from '../../composables/plural.ts'
+import { plural } from '../../sim/kernel/plural.ts'
 import { highlight } from './markup.ts'
 import { search } from './search.ts'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Acting on a simulation forks its scripted scenario into a branch. */
-import { plural } from '../../composables/plural.ts'
+import { plural } from '../../sim/kernel/plural.ts'
 import type { Branch } from '../../composables/run/playback.ts'
 import OutlinedButton from './OutlinedButton.vue'
 

@@ -2,7 +2,7 @@
 /** The slides of the talk by chapter, or those that match a search in the titles, then in the speech. */
 import { computed, shallowRef } from 'vue'
 import { BREAKPOINTS } from '../../composables/breakpoints.ts'
-import { plural } from '../../composables/plural.ts'
+import { plural } from '../../sim/kernel/plural.ts'
 import { replaySpeed } from '../../composables/replay/state.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { plainTitle, searchSlides } from '../../composables/speaker/slide-search.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** What the speakers say at the current click, then what the visitor can do: resume, bet or return to the talk. */
 import { computed, useTemplateRef, watchEffect } from 'vue'
-import { plural } from '../../composables/plural.ts'
+import { plural } from '../../sim/kernel/plural.ts'
 import { usePreferences } from '../../composables/replay/preferences.ts'
 import { currentRun } from '../../composables/replay/state.ts'
 import { useNav } from '../../composables/slidev.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shortens the rest of the talk to the time left, and undoes that. Each button appears only when it has work to do. */
 import { computed } from 'vue'
-import { plural } from '../../composables/plural.ts'
+import { plural } from '../../sim/kernel/plural.ts'
 import { secondsOf } from '../../composables/speaker/pacing.ts'
 import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
 import type { usePacing } from './usePacing.ts'

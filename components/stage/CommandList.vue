@@ -3,7 +3,7 @@
 import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { onClickOutside } from '@vueuse/core'
 import { isPageKey } from '../../composables/focus.ts'
-import { plural } from '../../composables/plural.ts'
+import { plural } from '../../sim/kernel/plural.ts'
 import type { ActionItem } from './renderer.ts'
 import { searchCommands, type CommandGroup, type SearchWordsOf } from './command-list.ts'
 

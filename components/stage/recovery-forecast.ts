@@ -2,7 +2,7 @@
  * Predicts whether an outage will end without intervention, by simulating ahead on a copy of the run. If so, the status
  * banner gets the tone 'waiting' and tells the user to wait. Otherwise it gets 'bad' and tells the user to intervene.
  */
-import { happensWithoutIntervention } from '../../composables/run/forecast.ts'
+import { happensWithoutIntervention } from '../../sim/run/forecast.ts'
 import type { Run } from '../../sim/run/run.ts'
 import type { Verdict } from './renderer.ts'
 

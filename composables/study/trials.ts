@@ -4,7 +4,7 @@
  */
 import { computed, onScopeDispose, ref, shallowReactive, shallowRef, watch } from 'vue'
 import type { Outcome } from '../../sim/catalogue/outcomes.ts'
-import { architectures } from './architectures.ts'
+import { architectures } from '../../sim/catalogue/architectures.ts'
 import type { Trial, TrialFrame, TrialReply, TrialRequest } from './failure-worker.ts'
 
 export type { Trial }

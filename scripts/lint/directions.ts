@@ -28,6 +28,17 @@ const SIM_PACKAGES = /^(?!vue|@vue|@vueuse\/|@slidev\/|node:)/
 const ANY_BUT_SLIDEV = /^(?!@slidev\/client)/
 const ANY = /^/
 
+/** The modules of sim/ that components may call: pure definitions, so that a picture cannot disagree with a run. */
+const PURE_SIM = [
+  'kernel/(?:time|durations|plural)',
+  'raft/quorum',
+  'run/forecast',
+  'worlds/[^/]+/constants',
+  'catalogue/architectures',
+  'study/(?:budgets|election-attempts|failovers|tuning)',
+  'audit/(?:advice|form|input/limits|sites|summary|table|wording)',
+].join('|')
+
 /** The first match wins. Tests and test support may import any project file. */
 export const layers: Layer[] = [
   { files: /^test-support\//, allowed: ANY, packages: ANY, rule: 'test support may import anything' },
@@ -134,7 +145,8 @@ export const layers: Layer[] = [
   },
   {
     files: /^composables\//,
-    allowed: /^composables\/|^sim\/(?:run|formats|catalogue|study|audit)\/|^sim\/kernel\/(?:time|durations)\.ts$/,
+    allowed:
+      /^composables\/|^sim\/(?:run|formats|catalogue|study|audit)\/|^sim\/kernel\/(?:time|durations|plural)\.ts$/,
     typeOnly: /^sim\/(?:kernel|check)\//,
     packages: ANY_BUT_SLIDEV,
     rule: 'composables import composables, sim/run, sim/catalogue, sim/study, sim/audit, durations and types of sim/kernel; Slidev through composables/slidev.ts',
@@ -149,9 +161,7 @@ export const layers: Layer[] = [
   },
   {
     files: /^components\//,
-    // Scenes share a few pure definitions with the simulator, so that they cannot disagree with it.
-    allowed:
-      /^(?:components|composables)\/|^sim\/(?:worlds\/[^/]+\/constants|raft\/quorum|kernel\/(?:time|durations))\.ts$/,
+    allowed: new RegExp(`^(?:components|composables)/|^sim/(?:${PURE_SIM})\\.ts$`),
     typeOnly: /^sim\//,
     packages: ANY_BUT_SLIDEV,
     rule: 'components import components, composables and types of sim/; Slidev through composables/slidev.ts',

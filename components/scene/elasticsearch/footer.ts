@@ -2,7 +2,7 @@
  * The texts under the drawing of an Elasticsearch cluster: the settings that explain the current state, and the
  * cluster's status.
  */
-import { plural } from '../../../composables/plural.ts'
+import { plural } from '../../../sim/kernel/plural.ts'
 import { ELECTION_TIMING } from '../../../sim/worlds/elasticsearch/constants.ts'
 import type { CopyView, ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 import type { OutcomeLine, TerminalLine } from '../kit/text.ts'

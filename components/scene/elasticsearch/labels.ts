@@ -1,5 +1,5 @@
 /** French labels and screen reader descriptions for the Elasticsearch scene. */
-import { plural } from '../../../composables/plural.ts'
+import { plural } from '../../../sim/kernel/plural.ts'
 import type {
   ClientView,
   ClusterView,

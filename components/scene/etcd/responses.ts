@@ -1,5 +1,5 @@
 /** Describes what the clients of an etcd cluster get: the response to each request, and the overall consequence. */
-import { plural } from '../../../composables/plural.ts'
+import { plural } from '../../../sim/kernel/plural.ts'
 import type { ClientView, EtcdView, RequestView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { IconName } from '../kit/icons.ts'
 import { linkName } from '../kit/layout.ts'

@@ -10,7 +10,7 @@ import type {
 } from '../../../sim/worlds/fleet/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'
 import { describeLinkWithEnds } from '../topology/labels.ts'
-import { plural } from '../../../composables/plural.ts'
+import { plural } from '../../../sim/kernel/plural.ts'
 
 function clusterText({ up, cluster, decides }: SiteView, { restored }: ClusterView): string {
   if (!up) return `cluster ${cluster} : arrêté`

@@ -1,5 +1,5 @@
 /** Builds the texts under the Kafka drawing: the current topic settings, and each producer's results. */
-import { plural } from '../../../composables/plural.ts'
+import { plural } from '../../../sim/kernel/plural.ts'
 import type { ClientView, KafkaView, PartitionView } from '../../../sim/worlds/kafka/view.ts'
 import type { OutcomeLine, TerminalLine } from '../kit/text.ts'
 import { areLinked } from '../topology/labels.ts'

@@ -2,7 +2,7 @@
  * Builds the verdict displayed above a Kafka cluster: whether producers can write, why not, and whether records were
  * lost.
  */
-import { plural } from '../../../composables/plural.ts'
+import { plural } from '../../../sim/kernel/plural.ts'
 import type { BrokerView, ControllerView, KafkaView, PartitionView } from '../../../sim/worlds/kafka/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
 import type { OutcomeLine } from '../kit/text.ts'
