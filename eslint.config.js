@@ -76,7 +76,7 @@ export default tseslint.config(
     rules: { 'max-lines': ['error', 400] },
   },
   {
-    files: ['{components,composables,layouts,setup}/**/*.{ts,vue}', '*.vue'],
+    files: ['{components,composables,core,layouts,setup}/**/*.{ts,vue}', '*.vue'],
     ignores: ['**/*.test.ts'],
     plugins: { compat },
     rules: { 'compat/compat': 'error', 'no-restricted-properties': ['error', ...unsupportedProperties] },

@@ -5,7 +5,7 @@
  */
 import { defineAsyncComponent, onMounted, shallowRef } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import { SLIDE_CONTENT_SELECTOR } from './components/handout/slide-content.ts'
+import { SLIDE_CONTENT_SELECTOR } from './core/paper/slide-content.ts'
 import { notices } from './composables/notices.ts'
 import { removePlaceholder } from './composables/prerendered.ts'
 import { useShowsPlayer } from './composables/replay/mode.ts'

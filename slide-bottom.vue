@@ -6,7 +6,7 @@
  * slide, then its source.
  */
 import { computed } from 'vue'
-import { chapterLabel, chapterOf } from './components/frame/chapters.ts'
+import { chapterLabel, chapterOf } from './core/chapters.ts'
 import { useNav, useSlideContext } from './composables/slidev.ts'
 
 const { $frontmatter, $page } = useSlideContext()

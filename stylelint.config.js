@@ -5,7 +5,7 @@ export default {
   rules: {
     'media-feature-name-disallowed-list': [
       [/width|height|orientation/],
-      { message: 'Use a name of composables/breakpoints.ts, as in @media (--narrow)' },
+      { message: 'Use a name of core/breakpoints.ts, as in @media (--narrow)' },
     ],
     'plugin/no-unsupported-browser-features': [
       true,

@@ -94,7 +94,7 @@ export default defineConfig({
           ...SHARED,
           ...NATIVE_SIMULATOR,
           name: 'unit',
-          include: ['{sim,scripts,composables,components,setup,bench,test-support}/**/*.test.ts'],
+          include: ['{sim,scripts,core,composables,components,setup,bench,test-support}/**/*.test.ts'],
           exclude: ['**/*.dom.test.ts', ...MUTANTS, ...LONG, '**/node_modules/**'],
         },
       },

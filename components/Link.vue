@@ -4,7 +4,7 @@
  * the written version, and a link to a slide that this version leaves out becomes plain text.
  */
 import { computed } from 'vue'
-import { findSlide } from '../composables/aliases.ts'
+import { findSlide } from '../core/aliases.ts'
 import { useRouter } from '../composables/replay/mode.ts'
 import { useNav } from '../composables/slidev.ts'
 

@@ -5,8 +5,8 @@
  */
 import { computed } from 'vue'
 import { useNav, useSlideContext } from '../composables/slidev.ts'
-import { plainTitle } from '../composables/speaker/slide-search.ts'
-import { chapterOf, chaptersOf } from './frame/chapters.ts'
+import { plainTitle } from '../core/speaker/slide-search.ts'
+import { chapterOf, chaptersOf } from '../core/chapters.ts'
 
 const {
   columns = 2,

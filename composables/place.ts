@@ -2,7 +2,7 @@
  * Builds the deck's paths and URLs. The public URL comes from `DECK_URL` at build time, otherwise from `publicUrl` in
  * the headmatter of `slides.md`. Paths work in any copy of the deck, even without a public URL.
  */
-import { normalizePublicUrl } from './public-address.ts'
+import { normalizePublicUrl } from '../core/public-address.ts'
 import { configs, pathPrefix } from './slidev.ts'
 
 /** The part of a slide's route that names the slide. */

@@ -1,7 +1,7 @@
 /** Hands the window over from the HTML that the build wrote to the running deck, without a blank frame in between. */
 import { watch, type Ref } from 'vue'
 import { useRafFn } from '@vueuse/core'
-import { isRendered } from './visibility.ts'
+import { isRendered } from '../core/visibility.ts'
 import { useSession } from './windows/session.ts'
 
 /**

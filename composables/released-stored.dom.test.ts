@@ -65,7 +65,7 @@ describe.each(['36fe56c', '594a066', '53439ae0', 'd61fc179'])('localStorage of %
 
   it('keeps the actions applied to a run', async () => {
     const { openSession } = await import('./windows/session.ts')
-    const { migrateRunKey } = await import('./released-slides.ts')
+    const { migrateRunKey } = await import('../core/released-slides.ts')
     const { deckId } = await import('./slidev.ts')
     const { toStoredPlayback } = await import('./run/stored-playback.ts')
     const session = openSession({

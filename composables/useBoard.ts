@@ -3,7 +3,7 @@
  * preset placement that the user can edit, such as "2/1 −A": two on site A, one on B, and A is lost.
  */
 import { computed, type ComputedRef } from 'vue'
-import { parseBoard, applyMove, proposedLayout, type Board, type Move } from './board.ts'
+import { parseBoard, applyMove, proposedLayout, type Board, type Move } from '../core/board.ts'
 import { useOverridable, useOverride, type Overridable } from './run/overrides.ts'
 import { useSlideContext } from './slidev.ts'
 import type { Layout } from '../sim/study/layout.ts'

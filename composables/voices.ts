@@ -3,8 +3,8 @@
  * displayed as the names from the `speakers` headmatter, or as coloured symbols if it does not have two. A single
  * speaker says everything, and needs no label.
  */
-import { escapeHtml } from './html.ts'
-import { speakerLabels, splitSpeakers } from './speaker-names.ts'
+import { escapeHtml } from '../core/html.ts'
+import { speakerLabels, splitSpeakers } from '../core/speaker-names.ts'
 import { themeText } from './theme-config.ts'
 
 interface Voice {

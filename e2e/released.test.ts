@@ -1,7 +1,7 @@
 /** URLs of the first release (commit 36fe56c) still open the same pages. */
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { aliasOfReleasedSlide } from '../composables/released-slides.ts'
+import { aliasOfReleasedSlide } from '../core/released-slides.ts'
 import type { OutlineSlide } from '../scripts/editorial/running-order.ts'
 import { waitForSlide, startDeck, type Deck } from './support.ts'
 

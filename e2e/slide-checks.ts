@@ -1,6 +1,6 @@
 /** Steps through a deck and checks every click: overflow, simulated frame, text size, accessibility, console errors. */
-import { SLIDE_CONTENT_SELECTOR } from '../components/handout/slide-content.ts'
-import { labelKey } from '../composables/wording/labels.ts'
+import { SLIDE_CONTENT_SELECTOR } from '../core/paper/slide-content.ts'
+import { labelKey } from '../core/wording/labels.ts'
 import { readDeck } from '../scripts/build/deck.ts'
 import type { OutlineSlide } from '../scripts/editorial/running-order.ts'
 import { FIXTURE_DECK } from '../test-support/project.ts'

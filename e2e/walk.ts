@@ -1,7 +1,7 @@
 /** Steps through every click and page of a deck, and lists what is broken: errors, empty scenes, outside requests. */
 import type { Page } from 'playwright-chromium'
 import type { App } from 'vue'
-import { SLIDE_CONTENT_SELECTOR } from '../components/handout/slide-content.ts'
+import { SLIDE_CONTENT_SELECTOR } from '../core/paper/slide-content.ts'
 import type { OutlineSlide } from '../scripts/editorial/running-order.ts'
 import { disablePreloading, TIMEOUT_MS, waitForSlide, type Deck } from './support.ts'
 

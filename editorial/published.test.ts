@@ -5,8 +5,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { withoutPrivateNotes } from '../components/handout/notes.ts'
-import { PUBLISHED_PDFS } from '../components/site/pages.ts'
+import { withoutPrivateNotes } from '../core/notes/notes.ts'
+import { PUBLISHED_PDFS } from '../core/site-pages.ts'
 import { linksOf, pageTexts } from '../e2e/pdf.ts'
 import { startDeck, TIMEOUT_MS, waitForSlide, type Deck } from '../e2e/support.ts'
 import { visitPages } from '../e2e/walk.ts'
@@ -35,7 +35,7 @@ async function privatePhrases(): Promise<string[]> {
   const notes = (await readDeck()).slides.map(({ raw }) => raw)
   const publicText = [
     ...notes.map(withoutPrivateNotes),
-    ...['docs', 'scenarios', 'components', 'sim'].flatMap(folder =>
+    ...['docs', 'scenarios', 'components', 'core', 'sim'].flatMap(folder =>
       textsIn(join(ROOT, folder), /\.(?:md|yaml|vue|ts)$/),
     ),
   ].join('\n')

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A chapter slide: number, title, question and a drawing of the two sites. */
 import { computed } from 'vue'
-import { chapterOf, chaptersOf } from '../components/frame/chapters.ts'
+import { chapterOf, chaptersOf } from '../core/chapters.ts'
 import { pictureOf } from '../components/frame/pictures.ts'
 import Progress from '../components/frame/Progress.vue'
 import PictureDrawing from '../components/figure/PictureDrawing.vue'

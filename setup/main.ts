@@ -1,6 +1,6 @@
 /** Applies `themeConfig`, and sets router hooks. They follow former aliases and drop a `clicks` that is no number. */
 import { defineAppSetup } from '@slidev/types'
-import { findSlide } from '../composables/aliases.ts'
+import { findSlide } from '../core/aliases.ts'
 import { slideAlias } from '../composables/place.ts'
 import { setRouter } from '../composables/replay/mode.ts'
 import { siteNames } from '../composables/site-names.ts'

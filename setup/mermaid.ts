@@ -1,6 +1,6 @@
 /** Gives Mermaid blocks the deck's font and colours. Mermaid derives shades, so it cannot take CSS variables. */
 import { defineMermaidSetup } from '@slidev/types'
-import { cssValueOf } from '../composables/css-value.ts'
+import { cssValueOf } from '../core/css-value.ts'
 
 export default defineMermaidSetup(async () => {
   const font = cssValueOf('font-text')

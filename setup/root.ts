@@ -12,7 +12,7 @@ import { trackPointerActivity } from '../composables/windows/pointer-activity.ts
 import { safeStorage } from '../composables/windows/persisted.ts'
 import { maintainLandmarks } from '../composables/landmarks.ts'
 import { guardProjectorWindow } from '../composables/windows/projector.ts'
-import { migrateRunKey } from '../composables/released-slides.ts'
+import { migrateRunKey } from '../core/released-slides.ts'
 import { openSession, setSession, type NavigationIntent, type Position } from '../composables/windows/session.ts'
 import { deckId, sharedState, syncDirections, useNav, whenRouted } from '../composables/slidev.ts'
 import { persistTimer } from '../composables/speaker/timer.ts'

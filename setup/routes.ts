@@ -1,6 +1,6 @@
 /** Routes other than slides: print, handout, summary, timing table, lab, audit, rehearsals and the reading page. */
 import { defineRoutesSetup } from '@slidev/types'
-import { BREAKPOINTS } from '../composables/breakpoints.ts'
+import { BREAKPOINTS } from '../core/breakpoints.ts'
 import { loadPrint } from '../composables/slidev.ts'
 
 /**

@@ -1,8 +1,8 @@
 /** Applies the colours and the font of `themeConfig`. Loaded only by a deck that sets one of them. */
 import { measureWith } from '../components/figure/text-width.ts'
-import { cssValueOf } from '../composables/css-value.ts'
+import { cssValueOf } from '../core/css-value.ts'
 import { themeList, themeMap } from '../composables/theme-config.ts'
-import { colourRules } from '../composables/theme/colours.ts'
+import { colourRules } from '../core/theme/colours.ts'
 import { fontRules } from '../composables/theme/font.ts'
 
 export async function applyTheme(): Promise<void> {

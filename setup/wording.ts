@@ -2,7 +2,7 @@
 import { watch } from 'vue'
 import type { Router } from 'vue-router'
 import { configs, slides } from '../composables/slidev.ts'
-import { createRenamer, parseApplication } from '../composables/wording/application.ts'
+import { createRenamer, parseApplication } from '../core/wording/application.ts'
 import { rewordDocument } from '../composables/wording/document.ts'
 import { renamedApplication } from '../composables/wording/reword.ts'
 

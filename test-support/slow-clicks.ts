@@ -2,7 +2,7 @@
  * Finds the slide clicks after which the audience waits more than a second for something to happen. A click plays the
  * simulation from one cue to the next, paced to fit the time that its speaker notes take to say.
  */
-import { clickDurationsOf } from '../components/speaker/click-durations.ts'
+import { clickDurationsOf } from '../core/notes/click-durations.ts'
 import type { SourceSlide } from '../scripts/build/deck.ts'
 import { firstRowAfter, rowOf } from '../sim/run/rows.ts'
 import { cueInstant, openRun, type Run } from '../sim/run/run.ts'

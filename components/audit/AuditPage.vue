@@ -2,9 +2,9 @@
 /** The `/chez-vous` page: replays the loss of each site on the visitor's own cluster. */
 import { computed, ref, shallowRef, watch } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import { droppedFiles } from '../../composables/audit/dump-files.ts'
+import { droppedFiles } from '../../core/audit/dump-files.ts'
 import { keepNamespaces } from '../../sim/audit/summary.ts'
-import type { ClusterSource, ReportSelection } from '../../composables/audit/tasks.ts'
+import type { ClusterSource, ReportSelection } from '../../core/audit/tasks.ts'
 import { useAudit } from '../../composables/audit/useAudit.ts'
 import { slidesTitle } from '../../composables/slidev.ts'
 import type { DumpFile } from '../../sim/audit/input/read-files.ts'

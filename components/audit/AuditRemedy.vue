@@ -4,7 +4,7 @@
  * The link opens a new tab, because the report is not saved.
  */
 import { computed } from 'vue'
-import { findSlide } from '../../composables/aliases.ts'
+import { findSlide } from '../../core/aliases.ts'
 import { hrefOf } from '../../composables/place.ts'
 import { useNav } from '../../composables/slidev.ts'
 import type { CauseText } from '../../sim/audit/causes.ts'

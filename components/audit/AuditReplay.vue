@@ -5,7 +5,7 @@
  */
 import { computed, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useIntervalFn, usePreferredReducedMotion } from '@vueuse/core'
-import type { ReportSelection, TaskResult } from '../../composables/audit/tasks.ts'
+import type { ReportSelection, TaskResult } from '../../core/audit/tasks.ts'
 import type { AuditWorker } from '../../composables/audit/useAuditWorker.ts'
 import type { Fix, Setup } from '../../sim/audit/types.ts'
 import { spanTextOfSeconds } from '../../sim/kernel/durations.ts'

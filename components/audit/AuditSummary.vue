@@ -5,7 +5,7 @@ import { brokenText, isStopped, OUTCOME_LABELS, OUTCOMES } from '../../sim/audit
 import { clusterTitle, listHeadlines, scopeText, unseenText } from '../../sim/audit/summary.ts'
 import { listFixes } from '../../sim/audit/advice.ts'
 import { tableOf } from '../../sim/audit/table.ts'
-import type { ReportSelection, ClusterSource } from '../../composables/audit/tasks.ts'
+import type { ReportSelection, ClusterSource } from '../../core/audit/tasks.ts'
 import { plural } from '../../sim/kernel/plural.ts'
 import type { Cluster, Report } from '../../sim/audit/types.ts'
 import { saveFile } from '../share/save.ts'

@@ -4,7 +4,7 @@
  * whether a majority remains.
  */
 import { computed } from 'vue'
-import { proposedLayout } from '../../composables/board.ts'
+import { proposedLayout } from '../../core/board.ts'
 import { checkedLayout, currentBoard, exposeToPlayer, isPortrait } from '../../composables/replay/state.ts'
 import { useBoard } from '../../composables/useBoard.ts'
 import BoardPanel from './BoardPanel.vue'

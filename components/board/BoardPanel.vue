@@ -4,7 +4,7 @@
  */
 import { computed } from 'vue'
 import { siteLabel } from '../../composables/site-names.ts'
-import { MAX_CONTROL_PLANES, proposedLayout, votesOf, type Board, type Move } from '../../composables/board.ts'
+import { MAX_CONTROL_PLANES, proposedLayout, votesOf, type Board, type Move } from '../../core/board.ts'
 import PointerControls from '../figure/PointerControls.vue'
 import BoardVotes from './BoardVotes.vue'
 import { verdictOf } from './verdict.ts'

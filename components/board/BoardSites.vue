@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The drawing of a quorum board. If `live`, a control plane can be pressed to fail it, or dragged to another site. */
 import { computed, useTemplateRef } from 'vue'
-import { isLost, type Board, type Move, type Site } from '../../composables/board.ts'
+import { isLost, type Board, type Move, type Site } from '../../core/board.ts'
 import KitSite from '../scene/kit/KitSite.vue'
 import { pathThrough, type Point } from '../scene/kit/layout.ts'
 import BoardMember from './BoardMember.vue'

@@ -1,5 +1,5 @@
 /** Computes the SVG positions of the sites and control planes on the interactive quorum board. */
-import type { Board } from '../../composables/board.ts'
+import type { Board } from '../../core/board.ts'
 import { CANVAS, centreOf, grid, interiorOf, PORTRAIT_WIDTH, sceneLayout, type Point } from '../scene/kit/layout.ts'
 
 export interface VoterPlace extends Point {

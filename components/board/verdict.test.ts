@@ -1,6 +1,6 @@
 /** Tests the quorum board's status sentence. In bet mode the audience has to guess, so the answer is hidden. */
 import { expect, it } from 'vitest'
-import { parseBoard, votesOf } from '../../composables/board.ts'
+import { parseBoard, votesOf } from '../../core/board.ts'
 import { stating } from '../../test-support/stating.ts'
 import { verdictOf } from './verdict.ts'
 

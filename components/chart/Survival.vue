@@ -7,7 +7,7 @@
 import { computed } from 'vue'
 import { exposeToPlayer, revealsLayout, usePortrait } from '../../composables/replay/state.ts'
 import { useLive, useSlideContext } from '../../composables/slidev.ts'
-import { nameOf, SHOWN_LAYOUTS, yearlyDowntimeMinutes } from '../../composables/study/survival.ts'
+import { nameOf, SHOWN_LAYOUTS, yearlyDowntimeMinutes } from '../../core/study/survival.ts'
 import { useAudienceLayout } from '../../composables/useBoard.ts'
 import { downtimeTextOfMinutes } from '../../sim/kernel/durations.ts'
 import type { Layout } from '../../sim/study/layout.ts'

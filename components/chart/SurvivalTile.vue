@@ -6,7 +6,7 @@
 import { computed } from 'vue'
 import { downtimeTextOfMinutes } from '../../sim/kernel/durations.ts'
 import type { Layout } from '../../sim/study/layout.ts'
-import { nameOf, votesWithout, yearlyDowntimeMinutes } from '../../composables/study/survival.ts'
+import { nameOf, votesWithout, yearlyDowntimeMinutes } from '../../core/study/survival.ts'
 import KitChip from '../scene/kit/KitChip.vue'
 import KitIcon from '../scene/kit/KitIcon.vue'
 import KitText from '../scene/kit/KitText.vue'

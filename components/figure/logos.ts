@@ -11,7 +11,7 @@ import longhorn from 'simple-icons/icons/longhorn.svg?raw'
 import zfs from 'simple-icons/icons/openzfs.svg?raw'
 import spinnaker from 'simple-icons/icons/spinnaker.svg?raw'
 import talos from 'simple-icons/icons/talos.svg?raw'
-import type { LOGO_NAMES } from './logo-names.ts'
+import type { LOGO_NAMES } from '../../core/drawing/logo-names.ts'
 
 export type LogoName = (typeof LOGO_NAMES)[number]
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Chapter progress drawn like a Raft log: past chapters are filled (committed) and the current one is gold. */
-import type { Chapter } from './chapters.ts'
+import type { Chapter } from '../../core/chapters.ts'
 
 defineProps<{
   chapters: Chapter[]

@@ -6,7 +6,7 @@
 import { defineAsyncComponent, reactive } from 'vue'
 import type { FrameBlock, Section } from 'virtual:deck-reading'
 import { publicHref } from '../../composables/place.ts'
-import { textOf } from '../lire/markup.ts'
+import { textOf } from '../../core/article/markup.ts'
 
 const { frame, section, isFirst } = defineProps<{ frame: FrameBlock; section: Section; isFirst: boolean }>()
 

@@ -4,7 +4,7 @@ import { onMounted, ref, useTemplateRef } from 'vue'
 import { useMutationObserver } from '@vueuse/core'
 import type { FrameBlock } from 'virtual:deck-reading'
 import Still from '../lire/Still.vue'
-import { SLIDE_CONTENT_SELECTOR } from './slide-content.ts'
+import { SLIDE_CONTENT_SELECTOR } from '../../core/paper/slide-content.ts'
 
 const { crop } = defineProps<{ slideNo: number; click: number; crop: FrameBlock['crop'] }>()
 const emit = defineEmits<{ caption: [text: string] }>()

@@ -26,7 +26,7 @@ import LabGallery from './LabGallery.vue'
 import LabHead from './LabHead.vue'
 import './lab.css'
 import './challenge.css'
-import { BREAKPOINTS } from '../../composables/breakpoints.ts'
+import { BREAKPOINTS } from '../../core/breakpoints.ts'
 import { hasModifier, onSlashKey } from '../../composables/focus.ts'
 
 const LabComparison = defineAsyncComponent(() => import('./LabComparison.vue'))

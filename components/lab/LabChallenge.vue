@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows the goal, hint, move count and result of a challenge, a puzzle solved by acting on a simulated cluster. */
 import { computed, ref, useTemplateRef, watch, watchEffect } from 'vue'
-import { findSlide } from '../../composables/aliases.ts'
+import { findSlide } from '../../core/aliases.ts'
 import { challenges, createJudge, forecastWin } from '../../composables/lab/challenges.ts'
 import type { Lab } from '../../composables/lab/useLab.ts'
 import { useWonChallenges } from '../../composables/lab/won-challenges.ts'

@@ -2,7 +2,7 @@
  * Converts the etcd cluster that a user configures in a form (« Banc libre ») to and from a scenario with no scripted
  * actions. The scenario is plain data, so it fits in a link.
  */
-import { SITES } from '../../composables/board.ts'
+import { SITES } from '../../core/board.ts'
 import type { Millis } from '../../sim/kernel/time.ts'
 import type { EtcdDescription, EtcdSettings } from '../../sim/worlds/etcd/description.ts'
 import type { SharedRun } from '../../sim/formats/link.ts'

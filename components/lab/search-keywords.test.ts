@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { searchTermsOf } from '../lire/normalize.ts'
+import { searchTermsOf } from '../../core/article/normalize.ts'
 import { topicsOf } from './search-keywords.ts'
 
 it('maps products and synonyms to one topic, and other words to none', () => {

@@ -4,7 +4,7 @@
  */
 import type { Ref } from 'vue'
 import { useEventListener, useMutationObserver } from '@vueuse/core'
-import { isRendered } from '../../composables/visibility.ts'
+import { isRendered } from '../../core/visibility.ts'
 
 const HISTORY_SIZE = 8
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The bet under a quorum board of the article. The reader answers, then reads on or asks for the result at once. */
 import { computed, ref } from 'vue'
-import { layoutBetOf } from '../../composables/replay/layout-bet.ts'
+import { layoutBetOf } from '../../core/replay/layout-bet.ts'
 import FigureButton from './FigureButton.vue'
 
 const { name } = defineProps<{ name: string }>()

@@ -2,8 +2,8 @@
 /** A slide's quorum board in the article. With a bet, it keeps the quorum to itself until the reader asks for it. */
 import { computed, ref, shallowRef } from 'vue'
 import type { BoardBlock } from 'virtual:deck-reading'
-import { applyMove, layoutOf, MAX_CONTROL_PLANES, parseBoard, votesOf, type Move } from '../../composables/board.ts'
-import { layoutBetName } from '../../composables/replay/layout-bet.ts'
+import { applyMove, layoutOf, MAX_CONTROL_PLANES, parseBoard, votesOf, type Move } from '../../core/board.ts'
+import { layoutBetName } from '../../core/replay/layout-bet.ts'
 import BoardSites from '../board/BoardSites.vue'
 import { verdictOf } from '../board/verdict.ts'
 import BoardBet from './BoardBet.vue'

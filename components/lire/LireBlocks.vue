@@ -6,7 +6,7 @@ import PaperFigure from '../handout/PaperFigure.vue'
 import SummaryBlockView from '../summary/SummaryBlockView.vue'
 import { withDeckLinks } from './deck-links.ts'
 import LireFrame from './LireFrame.vue'
-import { highlight } from './markup.ts'
+import { highlight } from '../../core/article/markup.ts'
 import { anchorOf } from './reading.ts'
 import { hasPaperFigures } from './usePrinting.ts'
 

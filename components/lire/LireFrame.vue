@@ -3,7 +3,7 @@
 import { defineAsyncComponent, ref, useTemplateRef, watch } from 'vue'
 import { useElementSize, whenever } from '@vueuse/core'
 import type { FrameBlock, Section } from 'virtual:deck-reading'
-import { SLIDE_CONTENT_SELECTOR } from '../handout/slide-content.ts'
+import { SLIDE_CONTENT_SELECTOR } from '../../core/paper/slide-content.ts'
 import BoardFigure from './BoardFigure.vue'
 import FigureSteps from './FigureSteps.vue'
 import RunFigure from './RunFigure.vue'

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** The search field and its results, whose number is announced to screen readers. The slot shows while it is empty. */
 import { computed, useTemplateRef } from 'vue'
-import { escapeHtml } from '../../composables/html.ts'
+import { escapeHtml } from '../../core/html.ts'
 import { plural } from '../../sim/kernel/plural.ts'
-import { highlight } from './markup.ts'
+import { highlight } from '../../core/article/markup.ts'
 import { search } from './search.ts'
 
 const query = defineModel<string>({ required: true })

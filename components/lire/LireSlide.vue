@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** The part of the talk's text that one slide provides. Its anchor exists even when it has no heading. */
 import type { Section } from 'virtual:deck-reading'
-import { escapeHtml } from '../../composables/html.ts'
+import { escapeHtml } from '../../core/html.ts'
 import LireBlocks from './LireBlocks.vue'
-import { highlight } from './markup.ts'
+import { highlight } from '../../core/article/markup.ts'
 import { anchorOf } from './reading.ts'
 
 const { section } = defineProps<{ section: Section; searchTerms: readonly string[] }>()

@@ -9,7 +9,7 @@ import type { FrameBlock, Section } from 'virtual:deck-reading'
 import { publicUrl } from '../../composables/place.ts'
 import FigureButton from './FigureButton.vue'
 import type InlineRunComponent from './InlineRun.vue'
-import { KEY_FRAMES_FILE, keyFrameId } from './key-frames.ts'
+import { KEY_FRAMES_FILE, keyFrameId } from '../../core/article/key-frames.ts'
 import { useIsNearViewport, useIsUpright } from './viewport.ts'
 
 const { frame, section } = defineProps<{ frame: FrameBlock; section: Section; storageKey: string }>()

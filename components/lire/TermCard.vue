@@ -5,7 +5,7 @@
  */
 import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import { textOf } from './markup.ts'
+import { textOf } from '../../core/article/markup.ts'
 import { withDeckLinks } from './deck-links.ts'
 import { article, terms } from './reading.ts'
 

@@ -1,7 +1,7 @@
 /** Anchors and reading time of the talk's article version (`/lire`). */
 import reading, { type Section } from 'virtual:deck-reading'
-import { aliasOfReleasedSlide } from '../../composables/released-slides.ts'
-import { textOf } from './markup.ts'
+import { aliasOfReleasedSlide } from '../../core/released-slides.ts'
+import { textOf } from '../../core/article/markup.ts'
 
 export const { article } = reading
 /** In alphabetical order. */

@@ -1,7 +1,7 @@
 /** Searches the talk's text, the summary and the glossary. */
 import reading from 'virtual:deck-reading'
-import { textOf } from './markup.ts'
-import { findMatches, normalizeForSearch, positionsOf } from './normalize.ts'
+import { textOf } from '../../core/article/markup.ts'
+import { findMatches, normalizeForSearch, positionsOf } from '../../core/article/normalize.ts'
 import { anchorOf, blockText, sections, terms } from './reading.ts'
 
 export interface SearchResult {

@@ -5,7 +5,7 @@
  */
 import { nextTick, onMounted, ref, type Ref } from 'vue'
 import { useDebounceFn, useEventListener, useResizeObserver, useThrottleFn } from '@vueuse/core'
-import { isRendered } from '../../composables/visibility.ts'
+import { isRendered } from '../../core/visibility.ts'
 
 /** Stored in `history.state`, so its keys must not change. */
 interface ReadingPosition {

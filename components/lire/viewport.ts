@@ -1,7 +1,7 @@
 /** What a figure of the article needs to know about the screen. */
 import { ref, type Ref } from 'vue'
 import { createSharedComposable, useIntersectionObserver, useMediaQuery, type MaybeElementRef } from '@vueuse/core'
-import { BREAKPOINTS } from '../../composables/breakpoints.ts'
+import { BREAKPOINTS } from '../../core/breakpoints.ts'
 
 /** True from one screen away, and until two screens away, so that scrolling back and forth redraws nothing. */
 export function useIsNearViewport(element: MaybeElementRef): Ref<boolean> {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Acting on a simulation forks its scripted scenario into a branch. */
 import { plural } from '../../sim/kernel/plural.ts'
-import type { Branch } from '../../composables/run/playback.ts'
+import type { Branch } from '../../core/run/playback.ts'
 import OutlinedButton from './OutlinedButton.vue'
 
 defineProps<{ branches: readonly Branch[]; currentBranch: string; inLab?: boolean }>()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Popup of secondary controls: speed, panel, message filter, command list, sharing and the model's limits. */
 import { onBeforeUnmount, ref, useTemplateRef } from 'vue'
-import type { ViewOptions, Speed } from '../../composables/run/playback.ts'
+import type { ViewOptions, Speed } from '../../core/run/playback.ts'
 import type { MenuItem } from '../stage/renderer.ts'
 import OutlinedButton from './OutlinedButton.vue'
 

@@ -4,8 +4,8 @@
  * whether the control plane layout on the quorum board, such as "2/1", survives a site loss.
  */
 import { computed, onUnmounted, watchEffect } from 'vue'
-import { proposedLayout } from '../../composables/board.ts'
-import { layoutBetName, layoutBetOf } from '../../composables/replay/layout-bet.ts'
+import { proposedLayout } from '../../core/board.ts'
+import { layoutBetName, layoutBetOf } from '../../core/replay/layout-bet.ts'
 import { usePreferences } from '../../composables/replay/preferences.ts'
 import { checkedLayout, currentBoard, currentRun as run, revealsLayout } from '../../composables/replay/state.ts'
 import BetBar from '../stage/BetBar.vue'

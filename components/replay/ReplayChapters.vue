@@ -2,9 +2,9 @@
 /** The progress bar: one segment per chapter. On a small or touch screen it has no names: the menu navigates. */
 import { useMediaQuery } from '@vueuse/core'
 import { useNav } from '../../composables/slidev.ts'
-import { chapterLabel } from '../frame/chapters.ts'
+import { chapterLabel } from '../../core/chapters.ts'
 import type { Position } from './usePosition.ts'
-import { BREAKPOINTS } from '../../composables/breakpoints.ts'
+import { BREAKPOINTS } from '../../core/breakpoints.ts'
 
 defineProps<{ chapters: Position['chapters'] }>()
 const nav = useNav()

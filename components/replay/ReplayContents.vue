@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** The slides of the talk by chapter, or those that match a search in the titles, then in the speech. */
 import { computed, shallowRef } from 'vue'
-import { BREAKPOINTS } from '../../composables/breakpoints.ts'
+import { BREAKPOINTS } from '../../core/breakpoints.ts'
 import { plural } from '../../sim/kernel/plural.ts'
 import { replaySpeed } from '../../composables/replay/state.ts'
 import { useNav } from '../../composables/slidev.ts'
-import { plainTitle, searchSlides } from '../../composables/speaker/slide-search.ts'
-import { chapterLabel } from '../frame/chapters.ts'
+import { plainTitle, searchSlides } from '../../core/speaker/slide-search.ts'
+import { chapterLabel } from '../../core/chapters.ts'
 import type { Position } from './usePosition.ts'
 
 const { position } = defineProps<{ position: Position }>()

@@ -18,7 +18,7 @@ import { useAutoplay } from './useAutoplay.ts'
 import { useFittedDrawings } from './useFittedDrawings.ts'
 import { usePosition } from './usePosition.ts'
 import { useSpeechPages } from './useSpeechPages.ts'
-import { BREAKPOINTS } from '../../composables/breakpoints.ts'
+import { BREAKPOINTS } from '../../core/breakpoints.ts'
 import { hasModifier, isField } from '../../composables/focus.ts'
 
 const { currentFrontmatter, currentLayout } = useNav()

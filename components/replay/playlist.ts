@@ -2,12 +2,12 @@
  * Builds the playlist of the self-guided talk: each slide's chapter, and the spoken text and duration of each click.
  */
 import type { SlideRoute } from '../../composables/slidev.ts'
-import { noteForChoice } from '../speaker/choice-passages.ts'
-import { noteForSlides } from '../speaker/passages.ts'
-import type { Chapter } from '../frame/chapters.ts'
-import { splitNotesByClick } from '../handout/notes.ts'
-import { countWords, WORDS_PER_MINUTE } from '../speaker/click-durations.ts'
-import { slidesCutFrom } from '../speaker/cut.ts'
+import { noteForChoice } from '../../core/notes/choice-passages.ts'
+import { noteForSlides } from '../../core/notes/passages.ts'
+import type { Chapter } from '../../core/chapters.ts'
+import { splitNotesByClick } from '../../core/notes/notes.ts'
+import { countWords, WORDS_PER_MINUTE } from '../../core/notes/click-durations.ts'
+import { slidesCutFrom } from '../../core/speaker/cut.ts'
 import { planOf } from '../speaker/plan.ts'
 
 /** Length of the short version, as in `--cut 20`. */

@@ -2,7 +2,7 @@
  * Labels the actions that a user applied to a simulation (`run.log`), for the captions of an exported video. Uses the
  * text of the menu item that triggers the action, or else the timeline's description of that instant.
  */
-import { frameOf, describeInstant } from '../../composables/share/clip.ts'
+import { frameOf, describeInstant } from '../../core/share/clip.ts'
 import type { Micros } from '../../sim/kernel/time.ts'
 import type { Run, TimedAction } from '../../sim/run/run.ts'
 import type { AnyRenderer } from '../stage/renderer.ts'

@@ -1,5 +1,5 @@
 /** The files that can be downloaded for a run. */
-import type { Clip } from '../../composables/share/clip.ts'
+import type { Clip } from '../../core/share/clip.ts'
 import type { Frame } from '../../sim/run/run.ts'
 import type { Verdict } from '../stage/renderer.ts'
 import type { Video } from './encoding.ts'

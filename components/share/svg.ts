@@ -1,7 +1,7 @@
 /**
  * Exports an SVG element as a standalone file: inlines computed styles and fonts, and removes interactive attributes.
  */
-import { cssValueOf } from '../../composables/css-value.ts'
+import { cssValueOf } from '../../core/css-value.ts'
 import { inset } from '../scene/kit/layout.ts'
 
 /** Room around the canvas, for the highlights that extend past it. */

@@ -2,7 +2,7 @@
  * Turns a time range (clip) of a simulation into video frames: the drawing, its verdict, and the caption or latest user
  * action.
  */
-import { captionAt, frameOf, timingOf, type Clip } from '../../composables/share/clip.ts'
+import { captionAt, frameOf, timingOf, type Clip } from '../../core/share/clip.ts'
 import { renameApplication } from '../../composables/wording/reword.ts'
 import { clockText } from '../../sim/kernel/durations.ts'
 import type { Run } from '../../sim/run/run.ts'

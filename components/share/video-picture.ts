@@ -2,7 +2,7 @@
  * Paints one video frame on a canvas: the verdict, the simulation's drawing (scene), and a caption or user action. Text
  * is sized to be legible at half size on a phone.
  */
-import { cssValueOf } from '../../composables/css-value.ts'
+import { cssValueOf } from '../../core/css-value.ts'
 import type { Verdict } from '../stage/renderer.ts'
 
 interface Banner {

@@ -2,7 +2,7 @@
 /** Links between the pages of the site. The talk opens where the visitor left it. */
 import { hrefOf } from '../../composables/place.ts'
 import { useResumeLink } from '../../composables/replay/useResumeLink.ts'
-import { SITE_PAGES, type SitePage } from './pages.ts'
+import { SITE_PAGES, type SitePage } from '../../core/site-pages.ts'
 
 const { current, hidesCurrent } = defineProps<{ current: SitePage; hidesCurrent?: boolean }>()
 const pages = (Object.keys(SITE_PAGES) as SitePage[]).filter(page => !hidesCurrent || page !== current)

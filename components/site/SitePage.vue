@@ -3,7 +3,7 @@
 import { h, onMounted } from 'vue'
 import { useEventListener, useMounted, useMutationObserver } from '@vueuse/core'
 import { slidesTitle } from '../../composables/slidev.ts'
-import { PAGE_MARGINS_MM, pageTitle, type SitePage } from './pages.ts'
+import { PAGE_MARGINS_MM, pageTitle, type SitePage } from '../../core/site-pages.ts'
 import SiteLinks from './SiteLinks.vue'
 
 const { page } = defineProps<{

@@ -2,7 +2,7 @@
 /** The dialog of the G key. It replaces Slidev's (see `vite.config.ts`), whose fuzzy search reads titles only. */
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import { showGotoDialog, useNav } from '../../composables/slidev.ts'
-import { plainTitle, searchSlides } from '../../composables/speaker/slide-search.ts'
+import { plainTitle, searchSlides } from '../../core/speaker/slide-search.ts'
 import { useJump } from '../../composables/speaker/useJump.ts'
 
 const { slides } = useNav()

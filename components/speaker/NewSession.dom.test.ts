@@ -1,7 +1,7 @@
 /** Tests the button that clears what a rehearsal left behind before the real talk. */
 import { mount } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { DEFAULT_VIEW_OPTIONS } from '../../composables/run/playback.ts'
+import { DEFAULT_VIEW_OPTIONS } from '../../core/run/playback.ts'
 import { openSession, setSession, type Session } from '../../composables/windows/session.ts'
 import { useBlackScreen } from '../../composables/speaker/key-actions.ts'
 import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'

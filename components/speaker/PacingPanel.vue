@@ -2,7 +2,7 @@
 /** The presenter's pacing panel: time per chapter, slides to skip, rehearsal controls and shortcuts. */
 import { computed, onMounted, onUnmounted } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import { secondsOf } from '../../composables/speaker/pacing.ts'
+import { secondsOf } from '../../core/speaker/pacing.ts'
 import { hrefOf } from '../../composables/place.ts'
 import { createRehearsal, useRehearsals, withRehearsal } from '../../composables/speaker/rehearsal.ts'
 import { isPacingVisible } from '../../composables/speaker/key-actions.ts'

@@ -2,7 +2,7 @@
 /** Shortens the rest of the talk to the time left, and undoes that. Each button appears only when it has work to do. */
 import { computed } from 'vue'
 import { plural } from '../../sim/kernel/plural.ts'
-import { secondsOf } from '../../composables/speaker/pacing.ts'
+import { secondsOf } from '../../core/speaker/pacing.ts'
 import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
 import type { usePacing } from './usePacing.ts'
 

@@ -2,7 +2,7 @@
 import { mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { defineComponent, h } from 'vue'
-import { STOPPED_TIMER } from '../../composables/speaker/pacing.ts'
+import { STOPPED_TIMER } from '../../core/speaker/pacing.ts'
 import { sharedState } from '../../composables/slidev.ts'
 import { setTimer } from '../../composables/speaker/timer.ts'
 import { trackVisits, EMPTY_VISIT_LOG, startRehearsal, useVisitLog } from '../../composables/speaker/visits.ts'

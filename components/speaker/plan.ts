@@ -1,10 +1,10 @@
 /** The plan of the talk, read from its slides: title, minutes, chapter, what can be dropped. */
 import { computed, type ComputedRef } from 'vue'
-import type { PlannedSlide } from '../../composables/speaker/pacing.ts'
+import type { PlannedSlide } from '../../core/speaker/pacing.ts'
 import { slideAlias, type SlideInfo } from '../../composables/place.ts'
 import { useNav } from '../../composables/slidev.ts'
-import { assignChapters } from '../frame/chapters.ts'
-import { timingOf } from './cut.ts'
+import { assignChapters } from '../../core/chapters.ts'
+import { timingOf } from '../../core/speaker/cut.ts'
 
 /** Every slide, in order. */
 export function planOf(slides: readonly SlideInfo[]): PlannedSlide[] {

@@ -1,12 +1,12 @@
 /** Follows which slides the room sees during the talk, and words the notes accordingly. */
 import { computed, type ComputedRef } from 'vue'
-import { escapeHtml } from '../../composables/html.ts'
+import { escapeHtml } from '../../core/html.ts'
 import { slideAlias } from '../../composables/place.ts'
 import { currentRun } from '../../composables/replay/state.ts'
 import { slides } from '../../composables/slidev.ts'
 import { withVoices } from '../../composables/voices.ts'
-import { choiceTitle, replaceChoicePassages } from './choice-passages.ts'
-import { noteForSlides } from './passages.ts'
+import { choiceTitle, replaceChoicePassages } from '../../core/notes/choice-passages.ts'
+import { noteForSlides } from '../../core/notes/passages.ts'
 import { useVisitLog, type VisitLog } from '../../composables/speaker/visits.ts'
 
 /**

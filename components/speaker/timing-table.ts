@@ -1,7 +1,7 @@
 /** The rows of the speakers' timing table. */
-import { secondsOf, type PlannedSlide } from '../../composables/speaker/pacing.ts'
-import { paginate } from '../handout/sheets.ts'
-import { slidesToDrop } from './cut.ts'
+import { secondsOf, type PlannedSlide } from '../../core/speaker/pacing.ts'
+import { paginate } from '../../core/paper/sheets.ts'
+import { slidesToDrop } from '../../core/speaker/cut.ts'
 
 interface Table {
   readonly header: readonly string[]

@@ -10,13 +10,13 @@ import {
   STOPPED_TIMER,
   toggleTimer,
   type Timer,
-} from '../../composables/speaker/pacing.ts'
+} from '../../core/speaker/pacing.ts'
 import { sharedState, useNav } from '../../composables/slidev.ts'
 import { setTimer } from '../../composables/speaker/timer.ts'
 import { usePlaceInTalk } from '../../composables/speaker/useJump.ts'
 import { adjustTimer, previousTimer, useVisitLog } from '../../composables/speaker/visits.ts'
 import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
-import { slidesToDrop } from './cut.ts'
+import { slidesToDrop } from '../../core/speaker/cut.ts'
 import { usePlan } from './plan.ts'
 
 const REFRESH_MS = 500

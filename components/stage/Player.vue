@@ -5,7 +5,7 @@
  */
 import { computed, defineAsyncComponent, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import type { Frame } from '../../sim/run/run.ts'
-import { DEFAULT_VIEW_OPTIONS } from '../../composables/run/playback.ts'
+import { DEFAULT_VIEW_OPTIONS } from '../../core/run/playback.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import { replayLayout } from '../../composables/replay/state.ts'
 import Narration from '../a11y/Narration.vue'

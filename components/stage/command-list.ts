@@ -1,6 +1,6 @@
 /** Lists the available actions grouped by target, and searches them with French synonyms. */
 import { renameApplication } from '../../composables/wording/reword.ts'
-import { normalizeForSearch, searchTermsOf } from '../lire/normalize.ts'
+import { normalizeForSearch, searchTermsOf } from '../../core/article/normalize.ts'
 import type { AnyRenderer, ActionItem } from './renderer.ts'
 
 export interface CommandGroup {

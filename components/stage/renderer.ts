@@ -4,7 +4,7 @@
  * `worlds.ts`.
  */
 import type { Component } from 'vue'
-import type { ViewOptions } from '../../composables/run/playback.ts'
+import type { ViewOptions } from '../../core/run/playback.ts'
 import type { Action, PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import type { Goal } from '../../sim/kernel/world.ts'
 import type { Frame } from '../../sim/run/run.ts'

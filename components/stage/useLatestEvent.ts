@@ -4,7 +4,7 @@
  */
 import { computed, ref, watch, type Ref } from 'vue'
 import { refThrottled } from '@vueuse/core'
-import { actionLogOf } from '../../composables/run/playback.ts'
+import { actionLogOf } from '../../core/run/playback.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 
 /** Time needed to read a sentence. */

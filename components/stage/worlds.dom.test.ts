@@ -6,7 +6,7 @@
  */
 import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { DEFAULT_VIEW_OPTIONS } from '../../composables/run/playback.ts'
+import { DEFAULT_VIEW_OPTIONS } from '../../core/run/playback.ts'
 import { loadWorldOf } from '../../composables/run/runs.ts'
 import { resetSlide } from '../../test-support/slidev-client.ts'
 import { evening } from '../../test-support/lamps.ts'

@@ -4,7 +4,7 @@
  */
 import { ref, shallowRef } from 'vue'
 import type { Answers, Report, Setup } from '../../sim/audit/types.ts'
-import type { ClusterSource } from './tasks.ts'
+import type { ClusterSource } from '../../core/audit/tasks.ts'
 import { useAuditWorker } from './useAuditWorker.ts'
 
 export function useAudit() {

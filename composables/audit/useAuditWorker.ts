@@ -1,6 +1,6 @@
 /** Runs one audit task at a time in a Web Worker. A new task cancels the one in progress. */
 import { onScopeDispose, ref } from 'vue'
-import type { WorkerReply, TaskInput, TaskName, TaskResult } from './tasks.ts'
+import type { WorkerReply, TaskInput, TaskName, TaskResult } from '../../core/audit/tasks.ts'
 
 export function useAuditWorker() {
   const progress = ref<{ task: TaskName; percent: number } | null>(null)
@@ -21,7 +21,7 @@ export function useAuditWorker() {
   }
 
   function startWorker(): Worker {
-    const newWorker = new Worker(new URL('./audit-worker.ts', import.meta.url), { type: 'module' })
+    const newWorker = new Worker(new URL('../../core/audit/audit-worker.ts', import.meta.url), { type: 'module' })
     newWorker.addEventListener('error', () => stop('Le calcul a échoué. Rechargez la page.'))
     newWorker.addEventListener('message', ({ data }: MessageEvent<WorkerReply>) => {
       if (worker !== newWorker || progress.value === null) return

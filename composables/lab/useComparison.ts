@@ -5,7 +5,7 @@
 import { computed, type ComputedRef } from 'vue'
 import { frameAt, playStory, type Run, type TimedAction } from '../../sim/run/run.ts'
 import { createComparison, type Difference } from '../../sim/run/comparison.ts'
-import { actionLogOf } from '../run/playback.ts'
+import { actionLogOf } from '../../core/run/playback.ts'
 import { runOf } from '../run/runs.ts'
 import type { Lab } from './useLab.ts'
 

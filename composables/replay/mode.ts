@@ -4,7 +4,7 @@
  */
 import { computed, shallowRef, watch, type Ref } from 'vue'
 import type { AppContext } from '@slidev/types'
-import { BREAKPOINTS } from '../breakpoints.ts'
+import { BREAKPOINTS } from '../../core/breakpoints.ts'
 import { useNav } from '../slidev.ts'
 import { themeText } from '../theme-config.ts'
 import { useIsPresenting } from '../windows/useIsPresenting.ts'

@@ -1,6 +1,6 @@
 /** The link that opens the talk in the replay player, where the visitor left it. */
 import { computed } from 'vue'
-import { findSlide } from '../aliases.ts'
+import { findSlide } from '../../core/aliases.ts'
 import { slideAlias, slidePath } from '../place.ts'
 import { useNav } from '../slidev.ts'
 import { usePreferences } from './preferences.ts'

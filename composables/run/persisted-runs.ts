@@ -2,7 +2,7 @@
  * Saves each simulation's position and user actions on the talk's reading page, so they survive a search, a reload or
  * back navigation. Uses `sessionStorage` because, like the scroll position, this state belongs to one tab.
  */
-import type { Playback } from './playback.ts'
+import type { Playback } from '../../core/run/playback.ts'
 import { deckId } from '../slidev.ts'
 import { fromStoredPlayback, toStoredPlayback } from './stored-playback.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { DEFAULT_VIEW_OPTIONS } from './playback.ts'
+import { DEFAULT_VIEW_OPTIONS } from '../../core/run/playback.ts'
 import { fromStoredPlayback, toStoredPlayback } from './stored-playback.ts'
 
 const log = [{ at: 2_000, id: 'a1', action: { type: 'crash', member: 'm1' } }]

@@ -1,6 +1,6 @@
 /** Converts a playback to and from browser storage, where its fields keep their released names. */
 import { matchesShape } from '../windows/persisted.ts'
-import type { Playback } from './playback.ts'
+import type { Playback } from '../../core/run/playback.ts'
 
 type StoredPlayback = ReturnType<typeof toStoredPlayback>
 

@@ -5,7 +5,7 @@
 import { computed, onScopeDispose, ref, watch, type ComputedRef } from 'vue'
 import { useIntervalFn } from '@vueuse/core'
 import { cover } from '../../sim/catalogue/cover.ts'
-import { pausedAtCue } from './playhead.ts'
+import { pausedAtCue } from '../../core/run/playhead.ts'
 import { loadWorldOf, runOf } from './runs.ts'
 import { usePlaybackController } from './usePlaybackController.ts'
 

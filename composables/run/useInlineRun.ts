@@ -7,7 +7,7 @@ import { promiseTimeout, useDocumentVisibility, useEventListener, useTimeoutFn }
 import { cueInstant } from '../../sim/run/run.ts'
 import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
 import { loadPlayback, savePlayback } from './persisted-runs.ts'
-import { pausedAtCue, playingToCue } from './playhead.ts'
+import { pausedAtCue, playingToCue } from '../../core/run/playhead.ts'
 import { recordInSlices } from './replay.ts'
 import { loadWorldOf, runOf } from './runs.ts'
 import { usePlaybackController, type Action, type PlaybackController } from './usePlaybackController.ts'

@@ -23,11 +23,11 @@ import {
   type TimedAction,
 } from '../../sim/run/run.ts'
 import { cuesOf, type Bet, type Choice, type Scenario } from '../../sim/run/scenario.ts'
-import { newId } from '../windows/ids.ts'
-import { actionLogOf, displayedBranchId, type ViewOptions, type Playback, type Speed } from './playback.ts'
-import { playheadAt } from './playhead.ts'
+import { newId } from '../../core/windows/ids.ts'
+import { actionLogOf, displayedBranchId, type ViewOptions, type Playback, type Speed } from '../../core/run/playback.ts'
+import { playheadAt } from '../../core/run/playhead.ts'
 import { runOf } from './runs.ts'
-import { applyChange, type Change } from './change.ts'
+import { applyChange, type Change } from '../../core/run/change.ts'
 import type { JournalEntry } from '../../sim/run/types.ts'
 
 export type Action = TimedAction['action']

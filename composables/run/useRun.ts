@@ -10,14 +10,14 @@ import { withChoice } from '../../sim/run/choices.ts'
 import { cueInstant } from '../../sim/run/run.ts'
 import { slideAlias } from '../place.ts'
 import { currentRun, exposeToPlayer, replaySpeed } from '../replay/state.ts'
-import { DEFAULT_VIEW_OPTIONS, isNewer, includesActionsOf, type Playback } from './playback.ts'
-import { pausedAtCue, playingToCue } from './playhead.ts'
+import { DEFAULT_VIEW_OPTIONS, isNewer, includesActionsOf, type Playback } from '../../core/run/playback.ts'
+import { pausedAtCue, playingToCue } from '../../core/run/playhead.ts'
 import { clickCountOf, loadWorldOf, runOf, scenarioOf } from './runs.ts'
 import { useSession } from '../windows/session.ts'
 import { useLive, useSlideContext } from '../slidev.ts'
 import { onSimulationShortcut } from '../speaker/key-actions.ts'
 import { CHOICE_SECONDS, usePlaybackController } from './usePlaybackController.ts'
-import type { SlideRun } from './slide-run.ts'
+import type { SlideRun } from '../../core/run/slide-run.ts'
 
 /** Version of a local-only playback. Any playback from another window supersedes it. */
 const UNPUBLISHED = 0

@@ -7,7 +7,7 @@ import type { Micros } from '../../sim/kernel/time.ts'
 import { axisOf, TEMPO_LIMIT, type Axis } from '../../sim/run/axis.ts'
 import { playStory, recordAhead, type Cue, type Run } from '../../sim/run/run.ts'
 import { timelineOf, type Timeline } from '../../sim/run/timeline.ts'
-import { actionLogOf } from './playback.ts'
+import { actionLogOf } from '../../core/run/playback.ts'
 import type { PlaybackController } from './usePlaybackController.ts'
 
 export interface TimelineData {

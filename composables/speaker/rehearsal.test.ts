@@ -1,6 +1,6 @@
 /** Tests how rehearsal times are stored, compared with the schedule and exported. */
 import { describe, expect, it } from 'vitest'
-import type { PlannedSlide } from './pacing.ts'
+import type { PlannedSlide } from '../../core/speaker/pacing.ts'
 import {
   compareRehearsal,
   MAX_REHEARSALS,

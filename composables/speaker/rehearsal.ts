@@ -8,8 +8,8 @@ import type { Ref } from 'vue'
 import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
 import type { Seconds } from '../../sim/kernel/time.ts'
 import { matchesShape, usePersisted } from '../windows/persisted.ts'
-import { groupByChapter, secondsBySlide, type PlannedSlide, type Visit } from './pacing.ts'
-import { aliasOfReleasedTitle } from '../released-titles.ts'
+import { groupByChapter, secondsBySlide, type PlannedSlide, type Visit } from '../../core/speaker/pacing.ts'
+import { aliasOfReleasedTitle } from '../../core/released-titles.ts'
 
 export interface Rehearsal {
   /** Epoch ms. */

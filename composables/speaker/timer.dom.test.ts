@@ -1,7 +1,7 @@
 /** Checks that the presenter's timer survives a reload and a change of the system clock. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { effectScope, nextTick, type EffectScope } from 'vue'
-import { elapsedSeconds, STOPPED_TIMER, toggleTimer } from './pacing.ts'
+import { elapsedSeconds, STOPPED_TIMER, toggleTimer } from '../../core/speaker/pacing.ts'
 import { sharedState } from '../slidev.ts'
 import { adjustForClockRewind, persistTimer, setTimer, restoreTimer } from './timer.ts'
 

@@ -2,7 +2,7 @@
 import { watch } from 'vue'
 import type { Millis } from '../../sim/kernel/time.ts'
 import { parseStored, safeStorage } from '../windows/persisted.ts'
-import { STOPPED_TIMER, type Timer } from './pacing.ts'
+import { STOPPED_TIMER, type Timer } from '../../core/speaker/pacing.ts'
 import { sharedState } from '../slidev.ts'
 
 /** An older stored timer is assumed to belong to another talk. */

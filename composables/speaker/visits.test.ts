@@ -3,7 +3,7 @@
  * timer, the slide shown, the wall-clock time in ms and optionally the previous timer.
  */
 import { describe, expect, it } from 'vitest'
-import { withElapsed, STOPPED_TIMER, toggleTimer } from './pacing.ts'
+import { withElapsed, STOPPED_TIMER, toggleTimer } from '../../core/speaker/pacing.ts'
 import { recordVisit, EMPTY_VISIT_LOG, previousTimer } from './visits.ts'
 
 describe('the visit log', () => {

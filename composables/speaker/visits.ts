@@ -6,9 +6,9 @@
 import { onScopeDispose, watch, type Ref } from 'vue'
 import { createGlobalState } from '@vueuse/core'
 import { matchesShape, usePersisted } from '../windows/persisted.ts'
-import { elapsedSeconds, STOPPED_TIMER, toggleTimer, type Timer, type Visit } from './pacing.ts'
+import { elapsedSeconds, STOPPED_TIMER, toggleTimer, type Timer, type Visit } from '../../core/speaker/pacing.ts'
 import { slideAlias } from '../place.ts'
-import { aliasOfReleasedSlide } from '../released-slides.ts'
+import { aliasOfReleasedSlide } from '../../core/released-slides.ts'
 import { deckId, sharedState, useNav } from '../slidev.ts'
 import { setTimer, MAX_TIMER_AGE_MS } from './timer.ts'
 

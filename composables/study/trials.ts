@@ -5,7 +5,7 @@
 import { computed, onScopeDispose, ref, shallowReactive, shallowRef, watch } from 'vue'
 import type { Outcome } from '../../sim/catalogue/outcomes.ts'
 import { architectures } from '../../sim/catalogue/architectures.ts'
-import type { Trial, TrialFrame, TrialReply, TrialRequest } from './failure-worker.ts'
+import type { Trial, TrialFrame, TrialReply, TrialRequest } from '../../core/study/failure-worker.ts'
 
 export type { Trial }
 
@@ -13,7 +13,9 @@ export type { Trial }
 function useWorker() {
   let worker: Worker | undefined
   function ask<Result>(request: TrialRequest): Promise<Result> {
-    const asked = (worker ??= new Worker(new URL('./failure-worker.ts', import.meta.url), { type: 'module' }))
+    const asked = (worker ??= new Worker(new URL('../../core/study/failure-worker.ts', import.meta.url), {
+      type: 'module',
+    }))
     return new Promise((resolve, reject) => {
       asked.onmessage = ({ data }: MessageEvent<TrialReply>) =>
         'error' in data ? reject(new Error(data.error)) : resolve(data.result as Result)

@@ -40,7 +40,7 @@ function openStudy(task: Task): Study<TaskKind> {
     if (state.value === 'running' || state.value === 'done') return
     results.value = []
     state.value = 'running'
-    worker = new Worker(new URL('./study-worker.ts', import.meta.url), { type: 'module' })
+    worker = new Worker(new URL('../../core/study/study-worker.ts', import.meta.url), { type: 'module' })
     worker.addEventListener('message', ({ data }: MessageEvent<readonly TaskResult<TaskKind>[]>) => {
       results.value = [...results.value, ...data]
       if (results.value.length >= expectedResultCount) finish('done')

@@ -3,8 +3,8 @@
  * wider one is scaled down (`size-adjust`) until a sentence takes the same room.
  */
 import { resolveAssetUrl } from '../slidev.ts'
-import { cssValueOf } from '../css-value.ts'
-import { installedSource, isFontFile } from './font-sources.ts'
+import { cssValueOf } from '../../core/css-value.ts'
+import { installedSource, isFontFile } from '../../core/theme/font-sources.ts'
 
 const FAMILY = 'Theme Font'
 const SAMPLE = 'Le site A tombe : 2 voix sur 3, le control plane de B garde le quorum et Kubernetes écrit.'

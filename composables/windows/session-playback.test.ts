@@ -4,9 +4,9 @@
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createBroadcastBus, type BroadcastBus } from '../../test-support/fake-broadcast.ts'
-import { DEFAULT_VIEW_OPTIONS, type Playback } from '../run/playback.ts'
+import { DEFAULT_VIEW_OPTIONS, type Playback } from '../../core/run/playback.ts'
 import { REPLY_TIMEOUT_MS, openSession, type Session } from './session.ts'
-import type { Change } from '../run/change.ts'
+import type { Change } from '../../core/run/change.ts'
 import { toStoredPlayback } from '../run/stored-playback.ts'
 
 /** Identifies a playback by slide and scenario. */

@@ -5,7 +5,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createBroadcastBus, type BroadcastBus } from '../../test-support/fake-broadcast.ts'
 import { REPLY_TIMEOUT_MS, openSession, type NavigationIntent } from './session.ts'
-import { DEFAULT_VIEW_OPTIONS, type Playback } from '../run/playback.ts'
+import { DEFAULT_VIEW_OPTIONS, type Playback } from '../../core/run/playback.ts'
 
 let bus: BroadcastBus
 beforeEach(() => {

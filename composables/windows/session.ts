@@ -7,10 +7,10 @@
  */
 import { reactive, ref, shallowRef, type Ref } from 'vue'
 import { openChannel, type Channel } from './channel.ts'
-import { newId } from './ids.ts'
+import { newId } from '../../core/windows/ids.ts'
 import { parseStored } from './persisted.ts'
-import { mergePlaybacks, type Playback } from '../run/playback.ts'
-import type { Change } from '../run/change.ts'
+import { mergePlaybacks, type Playback } from '../../core/run/playback.ts'
+import type { Change } from '../../core/run/change.ts'
 import { fromStoredPlayback, toStoredPlayback } from '../run/stored-playback.ts'
 
 export interface Position {

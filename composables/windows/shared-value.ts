@@ -6,7 +6,7 @@
  */
 import { shallowRef, type Ref } from 'vue'
 import { openChannel, type Channel } from './channel.ts'
-import { newId } from './ids.ts'
+import { newId } from '../../core/windows/ids.ts'
 
 type Message<T> = { readonly kind: 'request' } | ({ readonly kind: 'write' } & Write<T>)
 

@@ -6,7 +6,7 @@ import KitPod from '../../components/scene/kit/KitPod.vue'
 import KitTerminal from '../../components/scene/kit/KitTerminal.vue'
 import KitText from '../../components/scene/kit/KitText.vue'
 import { frontmatter, resetSlide } from '../../test-support/slidev-client.ts'
-import { createRenamer, parseApplication, type Application } from './application.ts'
+import { createRenamer, parseApplication, type Application } from '../../core/wording/application.ts'
 import { rewordDocument } from './document.ts'
 import { renamedApplication } from './reword.ts'
 

@@ -3,7 +3,7 @@
  * fitting it, and `document.ts` rewords all other text once it is in the page.
  */
 import { shallowRef } from 'vue'
-import { applyLabels, parseLabels } from './labels.ts'
+import { applyLabels, parseLabels } from '../../core/wording/labels.ts'
 
 /** Null if the application keeps its name. `setup/wording.ts` sets it for the current page. */
 export const renamedApplication = shallowRef<{ rename: (text: string) => string; icon: string } | null>(null)

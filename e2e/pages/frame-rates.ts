@@ -3,7 +3,7 @@
  * is shown, so that tests can compare frame rates.
  */
 import { ref, shallowRef } from 'vue'
-import { pausedAtCue, playingToCue } from '../../composables/run/playhead.ts'
+import { pausedAtCue, playingToCue } from '../../core/run/playhead.ts'
 import { loadWorldOf } from '../../composables/run/runs.ts'
 import { usePlaybackController, type PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import { scenarios } from '../../test-support/scenarios.ts'

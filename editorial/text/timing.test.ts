@@ -1,7 +1,7 @@
 /** Checks that the talk fits its planned duration, and that each animation fits the time needed to say its notes. */
 import { it } from 'vitest'
-import { slidesCutFrom, timingOf } from '../../components/speaker/cut.ts'
-import { secondsOf } from '../../composables/speaker/pacing.ts'
+import { slidesCutFrom, timingOf } from '../../core/speaker/cut.ts'
+import { secondsOf } from '../../core/speaker/pacing.ts'
 import { measureClickTimings } from '../../scripts/editorial/click-timings.ts'
 import { formatProblem, readDeck } from '../../scripts/build/deck.ts'
 import { deckOutline } from '../../scripts/editorial/outline.ts'

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseDocument } from 'yaml'
-import { createRenamer, parseApplication } from '../../composables/wording/application.ts'
+import { createRenamer, parseApplication } from '../../core/wording/application.ts'
 
 /** The targets of links and images, and the attributes that name something rather than describe it. */
 const REFERENCE = /(\]\([^)]*\)|\s(?:src|href|to|id|class|name|scenario|data-[\w-]+)="[^"]*")/

@@ -1,6 +1,6 @@
 import postcss from 'postcss'
 import { expect, it } from 'vitest'
-import { BREAKPOINTS } from '../../composables/breakpoints.ts'
+import { BREAKPOINTS } from '../../core/breakpoints.ts'
 import { namedBreakpoints } from './breakpoints.ts'
 
 const expand = (query: string) => postcss(namedBreakpoints).process(`@media ${query} {}`, { from: undefined }).css

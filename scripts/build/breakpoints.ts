@@ -1,6 +1,6 @@
 /** A PostCSS plugin that expands `@media (--narrow)` from the table that scripts also read. */
 import type { AtRule, Plugin } from 'postcss'
-import { BREAKPOINTS } from '../../composables/breakpoints.ts'
+import { BREAKPOINTS } from '../../core/breakpoints.ts'
 
 export const namedBreakpoints: Plugin = { postcssPlugin: 'named-breakpoints', AtRule: { media: expand } }
 

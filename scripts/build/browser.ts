@@ -21,7 +21,7 @@ import { delimiter, dirname, join, win32 } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { chromium, type Browser } from 'playwright-chromium'
-import { escapeHtml } from '../../composables/html.ts'
+import { escapeHtml } from '../../core/html.ts'
 
 type BrowserSource = 'environment' | 'playwright' | 'system' | 'npm'
 

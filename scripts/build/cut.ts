@@ -5,7 +5,7 @@
  */
 import process from 'node:process'
 import type { SlideInfo, SlidevData } from '@slidev/types'
-import { parseCut, slidesCutFrom, timingOf } from '../../components/speaker/cut.ts'
+import { parseCut, slidesCutFrom, timingOf } from '../../core/speaker/cut.ts'
 
 type Deck = Pick<SlidevData, 'slides' | 'headmatter'>
 

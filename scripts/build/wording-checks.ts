@@ -1,7 +1,7 @@
 /** Finds the mistakes in `themeConfig.application` and in a slide's `labels`. */
-import { ICON_NAMES } from '../../components/scene/kit/icon-names.ts'
-import { APPLICATION_KEYS, parseApplication } from '../../composables/wording/application.ts'
-import { labelKey, PART_SEPARATOR } from '../../composables/wording/labels.ts'
+import { ICON_NAMES } from '../../core/drawing/icon-names.ts'
+import { APPLICATION_KEYS, parseApplication } from '../../core/wording/application.ts'
+import { labelKey, PART_SEPARATOR } from '../../core/wording/labels.ts'
 import { isFields } from '../../sim/catalogue/merge.ts'
 import { suggestName } from '../../sim/kernel/nearest-name.ts'
 import { readThemeConfig, renamerOf } from './application.ts'

@@ -1,5 +1,5 @@
 /** Checks a slide that offers its scenario's choices (`choices: true`), and the passages of its notes for them. */
-import { CHOICE_MARK, choicePassagesOf, replaceChoicePassages } from '../../components/speaker/choice-passages.ts'
+import { CHOICE_MARK, choicePassagesOf, replaceChoicePassages } from '../../core/notes/choice-passages.ts'
 import { suggestName } from '../../sim/kernel/nearest-name.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 

@@ -1,6 +1,6 @@
 /** Checks that the family named by `themeConfig.font` is installed. Font files are checked with the images. */
 import { spawnSync } from 'node:child_process'
-import { installedSource, isFontFile } from '../../composables/theme/font-sources.ts'
+import { installedSource, isFontFile } from '../../core/theme/font-sources.ts'
 import { isFields } from '../../sim/catalogue/merge.ts'
 import { nearestName } from '../../sim/kernel/nearest-name.ts'
 import type { Problem } from '../build/deck.ts'

@@ -1,9 +1,9 @@
 /** Finds unknown icons, in `<InlineIcon>` and in the figures that the slides show, and unknown figures. */
 import { readdirSync } from 'node:fs'
 import { join, parse } from 'node:path'
-import { LOGO_NAMES } from '../../components/figure/logo-names.ts'
+import { LOGO_NAMES } from '../../core/drawing/logo-names.ts'
 import { pictureOf } from '../../components/frame/pictures.ts'
-import { ICON_NAMES } from '../../components/scene/kit/icon-names.ts'
+import { ICON_NAMES } from '../../core/drawing/icon-names.ts'
 import { suggestName } from '../../sim/kernel/nearest-name.ts'
 import { ROOT, type Problem, type SourceSlide } from '../build/deck.ts'
 import { picturesOf } from '../build/figures.ts'

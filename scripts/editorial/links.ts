@@ -1,5 +1,5 @@
 /** Finds links to slides that were deleted or hidden. A link to a slide that `--cut` leaves out becomes plain text. */
-import { aliasesOf } from '../../composables/aliases.ts'
+import { aliasesOf } from '../../core/aliases.ts'
 import { nearestName } from '../../sim/kernel/nearest-name.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 import { linkedAlias } from '../build/reading/links.ts'

@@ -4,7 +4,7 @@
  */
 import process from 'node:process'
 import { parseArgs } from 'node:util'
-import { timingOf } from '../../components/speaker/cut.ts'
+import { timingOf } from '../../core/speaker/cut.ts'
 import { loadCatalogue } from '../../sim/catalogue/files.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { checkChoices } from './choices.ts'

@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { stating } from '../../test-support/stating.ts'
 import { formatProblem, readDeck, type SourceSlide } from '../build/deck.ts'
 import { formatTable } from './outline.ts'
-import { countWords } from '../../components/speaker/click-durations.ts'
+import { countWords } from '../../core/notes/click-durations.ts'
 import { roundedTimerText, expectedWords, hasWrongWordCount, runningOrder } from './running-order.ts'
 
 const catalogue = [{ id: 'election', cues: [1, 2, 3, 4] }]

@@ -5,11 +5,11 @@
  * a simulation scenario, each click leads to the next cue, so `clicks` must match the cues: Slidev needs the number
  * before the simulation loads, or a reload loses the current click.
  */
-import { countWords, WORDS_PER_MINUTE } from '../../components/speaker/click-durations.ts'
+import { countWords, WORDS_PER_MINUTE } from '../../core/notes/click-durations.ts'
 import { parseTimeString } from '@slidev/parser/utils'
-import { assignChapters } from '../../components/frame/chapters.ts'
-import { parseCut, slidesToDrop, timingOf } from '../../components/speaker/cut.ts'
-import { isBulletNote } from '../../components/handout/notes.ts'
+import { assignChapters } from '../../core/chapters.ts'
+import { parseCut, slidesToDrop, timingOf } from '../../core/speaker/cut.ts'
+import { isBulletNote } from '../../core/notes/notes.ts'
 import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
 import type { Seconds } from '../../sim/kernel/time.ts'
 import { RESERVED_ALIASES } from '../build/reading/links.ts'

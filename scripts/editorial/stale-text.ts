@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { basename } from 'node:path'
 import { parseSync } from '@slidev/parser/core'
-import { countWords } from '../../components/speaker/click-durations.ts'
+import { countWords } from '../../core/notes/click-durations.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 import { speechByClick, splitWritten } from '../build/reading/written.ts'
 import type { AllSlides } from './all-slides.ts'

@@ -1,6 +1,6 @@
 /** Checks what ties a slide to others: its `needs`, and the conditional passages of its notes. */
-import { timingOf } from '../../components/speaker/cut.ts'
-import { PASSAGE_MARK, slidePassagesOf } from '../../components/speaker/passages.ts'
+import { timingOf } from '../../core/speaker/cut.ts'
+import { PASSAGE_MARK, slidePassagesOf } from '../../core/notes/passages.ts'
 import { nearestName } from '../../sim/kernel/nearest-name.ts'
 import type { Problem, SourceDeck } from '../build/deck.ts'
 

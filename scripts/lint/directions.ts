@@ -1,8 +1,8 @@
 /**
  * An ESLint rule that enforces the import directions between the project's layers.
  *
- * pages → components → composables → sim/run → sim/kernel. Worlds import sim/topology, sim/raft and sim/kernel, but not
- * each other. Relative imports are resolved to project paths before they are checked.
+ * pages → components → composables → core → sim/run → sim/kernel. Worlds import sim/topology, sim/raft and sim/kernel,
+ * but not each other. Relative imports are resolved to project paths before they are checked.
  */
 import { posix } from 'node:path'
 import type { TSESTree } from '@typescript-eslint/utils'
@@ -138,15 +138,22 @@ export const layers: Layer[] = [
     rule: 'nothing under sim/ knows Vue, Slidev, Node or the page',
   },
   {
+    files: /^core\//,
+    allowed: /^core\/|^sim\/(?:run|formats|catalogue|study|audit)\/|^sim\/kernel\/(?:time|durations|plural)\.ts$/,
+    typeOnly: /^sim\/|^composables\//,
+    packages: SIM_PACKAGES,
+    rule: 'core is plain TypeScript for the build and the page: it knows sim/, and neither Vue nor Node',
+  },
+  {
     files: /^composables\/slidev\.ts$/,
-    allowed: /^composables\//,
+    allowed: /^(?:composables|core)\//,
     packages: ANY,
     rule: 'the adapter to Slidev knows composables only',
   },
   {
     files: /^composables\//,
     allowed:
-      /^composables\/|^sim\/(?:run|formats|catalogue|study|audit)\/|^sim\/kernel\/(?:time|durations|plural)\.ts$/,
+      /^(?:composables|core)\/|^sim\/(?:run|formats|catalogue|study|audit)\/|^sim\/kernel\/(?:time|durations|plural)\.ts$/,
     typeOnly: /^sim\/(?:kernel|check)\//,
     packages: ANY_BUT_SLIDEV,
     rule: 'composables import composables, sim/run, sim/catalogue, sim/study, sim/audit, durations and types of sim/kernel; Slidev through composables/slidev.ts',
@@ -161,27 +168,27 @@ export const layers: Layer[] = [
   },
   {
     files: /^components\//,
-    allowed: new RegExp(`^(?:components|composables)/|^sim/(?:${PURE_SIM})\\.ts$`),
+    allowed: new RegExp(`^(?:components|composables|core)/|^sim/(?:${PURE_SIM})\\.ts$`),
     typeOnly: /^sim\//,
     packages: ANY_BUT_SLIDEV,
     rule: 'components import components, composables and types of sim/; Slidev through composables/slidev.ts',
   },
   {
     files: /^setup\/preparser\.ts$/,
-    allowed: /^(?:scripts|components)\//,
+    allowed: /^(?:scripts|core)\//,
     packages: ANY,
-    rule: 'the preparser runs in Node, and imports scripts and components',
+    rule: 'the preparser runs in Node, and imports scripts and core',
   },
   {
     files: /^setup\//,
-    allowed: /^(?:setup|composables|components|styles)\//,
+    allowed: /^(?:setup|composables|components|core|styles)\//,
     typeOnly: /^sim\//,
     packages: ANY,
     rule: 'setup wires composables and components into Slidev',
   },
   {
     files: /^(?:layouts\/|[^/]+\.vue$)/,
-    allowed: /^(?:layouts|components|composables)\//,
+    allowed: /^(?:layouts|components|composables|core)\//,
     typeOnly: /^sim\//,
     packages: ANY_BUT_SLIDEV,
     rule: 'layouts import components and composables; Slidev through composables/slidev.ts',

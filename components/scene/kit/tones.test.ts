@@ -1,7 +1,7 @@
 /** Checks the WCAG contrast of the drawings' named colours (tones) in the light and dark themes. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { colourRules } from '../../../composables/theme/colours.ts'
+import { colourRules } from '../../../core/theme/colours.ts'
 import { fillOf, inkOf, tintOf } from './tones.ts'
 
 const defaultCss = readFileSync(new URL('../../../styles/colours.css', import.meta.url), 'utf8').replaceAll(

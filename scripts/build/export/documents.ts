@@ -2,7 +2,7 @@
 import { pathToFileURL } from 'node:url'
 import { PDFDocument } from 'pdf-lib'
 import type { Browser } from 'playwright-chromium'
-import { SLIDE_CONTENT_SELECTOR } from '../../../components/handout/slide-content.ts'
+import { SLIDE_CONTENT_SELECTOR } from '../../../core/paper/slide-content.ts'
 import { launchBrowser } from '../browser.ts'
 import { selectedCut } from '../cut.ts'
 import { readDeck } from '../deck.ts'

@@ -6,8 +6,8 @@
  */
 import PptxGenJS from 'pptxgenjs'
 import type { Browser } from 'playwright-chromium'
-import { escapePlaceholders } from '../../../components/handout/notes.ts'
-import { withChoiceTitles } from '../../../components/speaker/choice-passages.ts'
+import { escapePlaceholders } from '../../../core/notes/notes.ts'
+import { withChoiceTitles } from '../../../core/notes/choice-passages.ts'
 import type { SourceDeck } from '../deck.ts'
 import { plainText, plainTitle } from '../reading/slide-html.ts'
 import { notesByClick } from '../reading/written.ts'

@@ -1,6 +1,6 @@
 /** Parses the tables of `docs/glossaire.md`, and links the talk's text to them. */
 import type { GlossaryGroup, GlossaryTerm } from 'virtual:deck-reading'
-import { createTermFinder, linkTerms } from '../../../components/lire/markup.ts'
+import { createTermFinder, linkTerms } from '../../../core/article/markup.ts'
 import { inlineHtml } from './slide-html.ts'
 
 /** Ends the heading of terms that are only listed: too common to link, or with several meanings. */

@@ -1,6 +1,6 @@
 /** The links to slides that speakers write in the text, the summary and the glossary. */
 import type { GlossaryGroup, SummaryPage } from 'virtual:deck-reading'
-import { aliasesOf } from '../../../composables/aliases.ts'
+import { aliasesOf } from '../../../core/aliases.ts'
 import type { SourceSlide } from '../deck.ts'
 
 /** URL segments used by the deck's other pages and files. */

@@ -1,7 +1,7 @@
 /** Tests the extraction of slide text and glossary terms for the reading page, the talk's article version. */
 import { expect, it } from 'vitest'
 import { readDeck } from '../deck.ts'
-import { linkTerms, createTermFinder } from '../../../components/lire/markup.ts'
+import { linkTerms, createTermFinder } from '../../../core/article/markup.ts'
 import { FIXTURE_DECK } from '../../../test-support/project.ts'
 import { glossaryOf } from './glossary.ts'
 import { readingOf } from './plugin.ts'

@@ -4,7 +4,7 @@
  */
 import { createMarkdownExit } from 'markdown-exit'
 import type { BoardBlock } from 'virtual:deck-reading'
-import { unescapeHtml } from '../../../components/lire/markup.ts'
+import { unescapeHtml } from '../../../core/article/markup.ts'
 import { mapMarkdownImages } from '../images/references.ts'
 
 const markdown = createMarkdownExit({ html: true })

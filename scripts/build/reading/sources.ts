@@ -1,6 +1,6 @@
 /** Turns the sources of a section into numbered notes. */
 import type { Section } from 'virtual:deck-reading'
-import { escapeHtml } from '../../../composables/html.ts'
+import { escapeHtml } from '../../../core/html.ts'
 
 type Block = Section['blocks'][number]
 

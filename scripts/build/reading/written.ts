@@ -1,5 +1,5 @@
 /** The written version of a slide: the Markdown between a `::texte::` line and the notes. */
-import { withoutPrivateNotes } from '../../../components/handout/notes.ts'
+import { withoutPrivateNotes } from '../../../core/notes/notes.ts'
 
 const FENCED_CODE = /^[ \t]*(`{3,}|~{3,})[\s\S]*?^[ \t]*\1/gm
 const MARKER = /^::[ \t]*texte[ \t]*::[ \t]*$/gim

@@ -1,5 +1,5 @@
 /** Fills Slidev's `index.html` with one page's title, link preview and prerendered content. */
-import { escapeHtml } from '../../../composables/html.ts'
+import { escapeHtml } from '../../../core/html.ts'
 import type { Page } from './pages.ts'
 
 /** In `public/`, at the standard preview size of 1200 × 630. */

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { keyFrameId } from '../../../components/lire/key-frames.ts'
+import { keyFrameId } from '../../../core/article/key-frames.ts'
 import { ROOT, type SourceDeck } from '../deck.ts'
 import { readingOf } from '../reading/plugin.ts'
 import type { Render } from './renderer.ts'

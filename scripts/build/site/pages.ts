@@ -1,9 +1,9 @@
 /** Lists the files of the published site: the root, the pages beside the talk, and each slide under its aliases. */
 import type { Section } from 'virtual:deck-reading'
-import { unescapeHtml } from '../../../components/lire/markup.ts'
-import { pageTitle, SITE_PAGES, type SitePage } from '../../../components/site/pages.ts'
-import { BREAKPOINTS } from '../../../composables/breakpoints.ts'
-import { escapeHtml } from '../../../composables/html.ts'
+import { unescapeHtml } from '../../../core/article/markup.ts'
+import { pageTitle, SITE_PAGES, type SitePage } from '../../../core/site-pages.ts'
+import { BREAKPOINTS } from '../../../core/breakpoints.ts'
+import { escapeHtml } from '../../../core/html.ts'
 import { ROOT, type SourceDeck } from '../deck.ts'
 import { readingOf } from '../reading/plugin.ts'
 import { plainText } from '../reading/slide-html.ts'

@@ -1,7 +1,7 @@
 /** Adds to a built site the PDFs that its reading page offers. None has the private cues. */
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { PUBLISHED_PDFS } from '../../../components/site/pages.ts'
+import { PUBLISHED_PDFS } from '../../../core/site-pages.ts'
 import { ROOT } from '../deck.ts'
 import { renderDocument } from '../export/documents.ts'
 

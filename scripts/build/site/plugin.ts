@@ -3,7 +3,7 @@
  * then answers 200, links get a preview, and the page shows before its scripts arrive.
  */
 import type { Plugin, ResolvedConfig, Rolldown } from 'vite'
-import { KEY_FRAMES_FILE } from '../../../components/lire/key-frames.ts'
+import { KEY_FRAMES_FILE } from '../../../core/article/key-frames.ts'
 import { readDeck } from '../deck.ts'
 import { HASH_ROUTER_TAG } from '../server.ts'
 import { siteUrl } from './address.ts'

@@ -2,8 +2,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { CHOICE_MARK } from '../../../components/speaker/choice-passages.ts'
-import { PASSAGE_MARK } from '../../../components/speaker/passages.ts'
+import { CHOICE_MARK } from '../../../core/notes/choice-passages.ts'
+import { PASSAGE_MARK } from '../../../core/notes/passages.ts'
 import { scenarios } from '../../../sim/catalogue/index.ts'
 import { choiceTextsOf } from '../../../sim/run/choices.ts'
 import { cuesOf, type Scenario } from '../../../sim/run/scenario.ts'
@@ -176,7 +176,7 @@ async function pictureTexts(path: string): Promise<PictureText[]> {
 }
 
 export function interfaceTexts(root: string = ROOT): DeckText[] {
-  const files = filesUnder(root, ['components', 'layouts', 'sim', 'composables', 'setup'])
+  const files = filesUnder(root, ['components', 'layouts', 'sim', 'composables', 'core', 'setup'])
   const rootComponents = readdirSync(root).filter(name => name.endsWith('.vue'))
   const extract = (file: string, texts: CodeText[]): DeckText[] =>
     texts.map(({ line, text }) => ({

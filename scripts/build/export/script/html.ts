@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
-import { escapeHtml } from '../../../../composables/html.ts'
+import { escapeHtml } from '../../../../core/html.ts'
 import { timerTextOfSeconds } from '../../../../sim/kernel/durations.ts'
 import { ROOT } from '../../deck.ts'
 import type { Script, ScriptRow, ScriptSlide } from './content.ts'

@@ -1,6 +1,6 @@
 /** Splits a slide's notes into passages, each with one click, one speaker and well-formed HTML. */
 import { createMarkdownExit } from 'markdown-exit'
-import { escapePlaceholders } from '../../../../components/handout/notes.ts'
+import { escapePlaceholders } from '../../../../core/notes/notes.ts'
 import { asSectionText } from '../../reading/slide-html.ts'
 
 export interface Passage {

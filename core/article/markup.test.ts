@@ -3,7 +3,7 @@ import type { GlossaryTerm } from 'virtual:deck-reading'
 import { readDeck } from '../../scripts/build/deck.ts'
 import { FIXTURE_DECK } from '../../test-support/project.ts'
 import { normalizeWithOffsets, normalizeForSearch, findMatches, searchTermsOf } from './normalize.ts'
-import { escapeHtml } from '../../composables/html.ts'
+import { escapeHtml } from '../html.ts'
 import { linkTerms, highlight, createTermFinder, textOf } from './markup.ts'
 
 describe('search', () => {

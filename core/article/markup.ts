@@ -1,6 +1,6 @@
 /** Highlights and links words in the deck's own HTML (slides, notes, glossary) without altering its tags. */
 import type { GlossaryTerm } from 'virtual:deck-reading'
-import { escapeHtml } from '../../composables/html.ts'
+import { escapeHtml } from '../html.ts'
 import { normalizeWithOffsets, findMatches } from './normalize.ts'
 
 const ENTITIES: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
 /** The slide search of the G key and the replay player. It is not fuzzy: no match beats the wrong slide. */
-import type { SlideInfo } from '../place.ts'
+import type { SlideInfo } from '../../composables/place.ts'
 
 /**
  * The slides in which every word of the query starts a word of the title, question, alias or chapter title, best

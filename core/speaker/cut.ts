@@ -5,7 +5,7 @@
  * priority: when more must go, `optional` slides go first, then those with the highest `cut`. A slide with neither
  * stays, unless it `needs` one that goes.
  */
-import { secondsOf, type PlannedSlide } from '../../composables/speaker/pacing.ts'
+import { secondsOf, type PlannedSlide } from './pacing.ts'
 
 export type TimedSlide = Pick<PlannedSlide, 'alias' | 'seconds' | 'reserveSeconds' | 'optional' | 'cut' | 'needs'>
 

@@ -2,7 +2,7 @@
  * Estimates how long each click lasts: the time to say its notes, plus its share of the slide's silent
  * minutes. Animations are paced to fit in that time.
  */
-import { isBulletNote, withoutPrivateNotes } from '../handout/notes.ts'
+import { isBulletNote, withoutPrivateNotes } from './notes.ts'
 import { noteForChoice } from './choice-passages.ts'
 
 export const WORDS_PER_MINUTE = 145

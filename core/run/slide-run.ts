@@ -1,6 +1,6 @@
 /** The run of a slide, as `useRun` returns it and the replay player reads it. */
 import type { ComputedRef, Ref } from 'vue'
-import type { PlaybackController } from './usePlaybackController.ts'
+import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 
 export interface SlideRun<V> extends PlaybackController<V> {
   /** World id. Undefined for an unknown scenario. */

@@ -1,7 +1,7 @@
 /** Tests which slides a shortened talk leaves out. Each slide below lasts one minute, unless it says otherwise. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { secondsOf } from '../../composables/speaker/pacing.ts'
+import { secondsOf } from './pacing.ts'
 import { slidesCutFrom, slidesToDrop, timingOf } from './cut.ts'
 
 const talkOf = (slides: Record<string, object>) =>
