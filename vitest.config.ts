@@ -9,8 +9,8 @@ import process from 'node:process'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { frozenScenarios } from './test-support/frozen-scenarios-plugin.ts'
-import { withoutSlidev } from './test-support/slidev-alias.ts'
+import { frozenScenarios } from './tests/support/frozen-scenarios-plugin.ts'
+import { withoutSlidev } from './tests/support/slidev-alias.ts'
 
 const IS_LONG = process.env.DECK_TESTS === 'long'
 
@@ -94,7 +94,10 @@ export default defineConfig({
           ...SHARED,
           ...NATIVE_SIMULATOR,
           name: 'unit',
-          include: ['{sim,scripts,core,composables,components,setup,bench,test-support}/**/*.test.ts'],
+          include: [
+            '{sim,scripts,core,composables,components,setup}/**/*.test.ts',
+            'tests/{bench,compare,explore,support,tools}/**/*.test.ts',
+          ],
           exclude: ['**/*.dom.test.ts', ...MUTANTS, ...LONG, '**/node_modules/**'],
         },
       },
@@ -111,23 +114,23 @@ export default defineConfig({
           server: { deps: { external: [/\/sim\/(?:kernel|raft|topology|check|worlds|study)\/(?!.*test).*\.ts$/] } },
           name: 'dom',
           environment: 'happy-dom',
-          setupFiles: ['test-support/dom-setup.ts'],
+          setupFiles: ['tests/support/dom-setup.ts'],
           include: ['{composables,components,layouts,setup}/**/*.dom.test.ts'],
         },
       },
       {
         plugins: [frozenScenarios()],
-        test: { ...BROWSER_TESTS, name: 'e2e', include: ['e2e/**/*.test.ts'], exclude: LONG },
+        test: { ...BROWSER_TESTS, name: 'e2e', include: ['tests/e2e/**/*.test.ts'], exclude: LONG },
       },
-      { test: { ...BROWSER_TESTS, name: 'talk', include: ['editorial/talk.test.ts'] } },
-      { test: { ...BROWSER_TESTS, name: 'published', include: ['editorial/published.test.ts'] } },
+      { test: { ...BROWSER_TESTS, name: 'talk', include: ['tests/editorial/talk.test.ts'] } },
+      { test: { ...BROWSER_TESTS, name: 'published', include: ['tests/editorial/published.test.ts'] } },
       {
         test: {
           ...SHARED,
           ...NATIVE_SIMULATOR,
           name: 'editorial',
           sequence: { groupOrder: 2 },
-          include: ['editorial/*/*.test.ts'],
+          include: ['tests/editorial/*/*.test.ts'],
           exclude: LONG,
           testTimeout: 900_000,
           hookTimeout: 300_000,

@@ -3,7 +3,7 @@ import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { loadWorldOf, scenarioOf } from '../composables/run/runs.ts'
 import type { Scenario } from '../sim/run/scenario.ts'
-import { currentSlideNo, isPrintMode, page, renderContext, resetSlide } from '../test-support/slidev-client.ts'
+import { currentSlideNo, isPrintMode, page, renderContext, resetSlide } from '../tests/support/slidev-client.ts'
 import Run from './Run.vue'
 
 let run: VueWrapper

@@ -1,7 +1,7 @@
 /** Tests the ARIA landmarks and other accessibility fixes applied to Slidev's pages. */
 import { nextTick, effectScope, type EffectScope } from 'vue'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { currentSlideNo, isPresenter, resetSlide } from '../test-support/slidev-client.ts'
+import { currentSlideNo, isPresenter, resetSlide } from '../tests/support/slidev-client.ts'
 import { maintainLandmarks } from './landmarks.ts'
 
 const PRESENTER = `

@@ -10,7 +10,7 @@ import type { Rehearsal } from './speaker/rehearsal.ts'
  */
 const PREFIX = 'Deux sites, trois voix / · '
 const scope = effectScope()
-const readFixture = (path: string) => JSON.parse(readFileSync(`test-support/released/${path}.json`, 'utf8'))
+const readFixture = (path: string) => JSON.parse(readFileSync(`tests/support/released/${path}.json`, 'utf8'))
 
 function fill(storage: Storage, values: object): void {
   for (const [key, value] of Object.entries(values)) storage.setItem(key, JSON.stringify(value))

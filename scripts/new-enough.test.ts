@@ -32,7 +32,7 @@ function errorOutputOf(file: string, version: string): string | null {
 
 it.each([
   ['scripts/new-enough.cjs', ['8.0.0', '20.20.2', '22.18.0', '24.1.0'], ['24.2.0', '24.21.0', '26.0.0']],
-  ['bin/deux-sites-trois-voix.cjs', ['8.0.0', '18.20.0'], ['20.0.0', '24.1.0']],
+  ['scripts/bin/deux-sites-trois-voix.cjs', ['8.0.0', '18.20.0'], ['20.0.0', '24.1.0']],
 ])('%s reports the required and the installed version', (file, oldVersions, supportedVersions) => {
   for (const version of oldVersions)
     expect(errorOutputOf(file, version)).toMatch(

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { parse } from '@slidev/parser'
 import { afterEach, expect, it, vi } from 'vitest'
-import { FIXTURE_DECK } from '../test-support/project.ts'
+import { FIXTURE_DECK } from '../tests/support/project.ts'
 import setUpPreparser from './preparser.ts'
 
 const SLIDE = '# Titre\n\n<!--\n[A] Avant. [privé] SECRET [/privé] Après.\n\n[privé] UNCLOSED\n-->\n'

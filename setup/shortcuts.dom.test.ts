@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { effectScope, watch, type EffectScope, type Ref } from 'vue'
 import type { NavOperations, ShortcutOptions } from '@slidev/types'
-import { setKeyPressed } from '../test-support/slidev-client.ts'
+import { setKeyPressed } from '../tests/support/slidev-client.ts'
 import setup from './shortcuts.ts'
 
 let scope: EffectScope

@@ -1,11 +1,11 @@
 /** Tests the text version of the etcd drawing that screen readers get. */
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import type { EtcdView } from '../../sim/worlds/etcd/view/view.ts'
 import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
-import { stating } from '../../test-support/stating.ts'
+import { stating } from '../../tests/support/stating.ts'
 import { describeEtcdScene } from '../scene/etcd/describe.ts'
 import SceneDescription from './SceneDescription.vue'
 

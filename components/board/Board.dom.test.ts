@@ -5,8 +5,8 @@
 import { mount } from '@vue/test-utils'
 import { nextTick } from 'vue'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { clicks, isPrintMode, page, renderContext } from '../../test-support/slidev-client.ts'
-import { stating } from '../../test-support/stating.ts'
+import { clicks, isPrintMode, page, renderContext } from '../../tests/support/slidev-client.ts'
+import { stating } from '../../tests/support/stating.ts'
 import Board from './Board.vue'
 
 const placings = ['2/1', '2/2', '3/2 −A']

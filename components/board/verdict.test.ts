@@ -1,7 +1,7 @@
 /** Tests the quorum board's status sentence. In bet mode the audience has to guess, so the answer is hidden. */
 import { expect, it } from 'vitest'
 import { parseBoard, votesOf } from '../../core/board.ts'
-import { stating } from '../../test-support/stating.ts'
+import { stating } from '../../tests/support/stating.ts'
 import { verdictOf } from './verdict.ts'
 
 // Placement, bet mode, then the votes left, the voters and the votes needed. "2/1 −A": two control planes on A and one

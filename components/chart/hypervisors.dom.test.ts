@@ -2,7 +2,7 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { beforeEach, expect, it } from 'vitest'
 import { loadRecoveries, SCENARIO_IDS } from '../../composables/study/recoveries.ts'
-import { clicks, currentSlideNo, page, resetSlide } from '../../test-support/slidev-client.ts'
+import { clicks, currentSlideNo, page, resetSlide } from '../../tests/support/slidev-client.ts'
 import { lossText } from './recovery-picture.ts'
 import Hypervisors from './Hypervisors.vue'
 

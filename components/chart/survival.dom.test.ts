@@ -7,7 +7,7 @@ import { nextTick } from 'vue'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { clearFigureOverrides } from '../../composables/run/overrides.ts'
 import { useBoard } from '../../composables/useBoard.ts'
-import { clicks, resetSlide } from '../../test-support/slidev-client.ts'
+import { clicks, resetSlide } from '../../tests/support/slidev-client.ts'
 import Survival from './Survival.vue'
 
 beforeEach(() => resetSlide())

@@ -1,6 +1,6 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { clicks, resetSlide } from '../../test-support/slidev-client.ts'
+import { clicks, resetSlide } from '../../tests/support/slidev-client.ts'
 import type { Picture as Data } from './picture.ts'
 import Picture from './Picture.vue'
 

@@ -2,7 +2,7 @@
 import { mount } from '@vue/test-utils'
 import { nextTick } from 'vue'
 import { beforeEach, expect, it } from 'vitest'
-import { clicks, frontmatter, isPrintMode, isPrintWithClicks, resetSlide } from '../../test-support/slidev-client.ts'
+import { clicks, frontmatter, isPrintMode, isPrintWithClicks, resetSlide } from '../../tests/support/slidev-client.ts'
 import AskedTitle from './AskedTitle.vue'
 
 beforeEach(() => {

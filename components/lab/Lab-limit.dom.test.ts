@@ -2,7 +2,7 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { afterEach, expect, it, vi } from 'vitest'
 import { encodeLink } from '../../sim/formats/link.ts'
-import { stating } from '../../test-support/stating.ts'
+import { stating } from '../../tests/support/stating.ts'
 import { customClusterScenario, DEFAULT_CUSTOM_CLUSTER } from './custom-cluster.ts'
 import Lab from './Lab.vue'
 

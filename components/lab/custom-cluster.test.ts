@@ -5,8 +5,8 @@ import { encodeLink } from '../../sim/formats/link.ts'
 import { frameAt, openRun, playStory, type TimedAction } from '../../sim/run/run.ts'
 import { validateScenario } from '../../sim/run/scenario.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
-import { scenarios } from '../../test-support/scenarios.ts'
-import { decodeLink } from '../../test-support/links.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
+import { decodeLink } from '../../tests/support/links.ts'
 import {
   customClusterScenario,
   DEFAULT_CUSTOM_CLUSTER,

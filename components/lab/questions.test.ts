@@ -1,6 +1,6 @@
 /** Checks the scenario gallery's index, which groups scenario ids by the question they answer. */
 import { expect, it } from 'vitest'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { FEATURED, QUESTIONS, SUPERSEDED } from './questions.ts'
 
 it('lists every scenario exactly once, as featured, superseded or under a question', () => {

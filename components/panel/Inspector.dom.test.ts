@@ -2,7 +2,7 @@
 import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import { etcd } from '../../sim/worlds/etcd/world.ts'
-import { startCluster } from '../../test-support/cluster.ts'
+import { startCluster } from '../../tests/support/cluster.ts'
 import Inspector from './Inspector.vue'
 
 it('shows a member’s state as captioned tables', () => {

@@ -1,7 +1,7 @@
 /** Tests the layout of the seek bar under a simulation: leadership periods, faults, requests and labels. */
 import { describe, expect, it } from 'vitest'
 import { axisOf, type Axis } from '../../sim/run/axis.ts'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { openRun, playStory, type Run } from '../../sim/run/run.ts'
 import { timelineOf } from '../../sim/run/timeline.ts'
 import { loadWorld, worldNames } from '../../sim/run/worlds.ts'

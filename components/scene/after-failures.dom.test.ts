@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest'
 import { SECOND } from '../../sim/kernel/time.ts'
 import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
-import { frozenStart } from '../../test-support/explore/frozen.ts'
-import { drawPicture } from '../../test-support/explore/picture.ts'
-import { stating } from '../../test-support/stating.ts'
+import { frozenStart } from '../../tests/support/explore/frozen.ts'
+import { drawPicture } from '../../tests/support/explore/picture.ts'
+import { stating } from '../../tests/support/stating.ts'
 import { forecastRecovery } from '../stage/recovery-forecast.ts'
 import { verdictText } from '../stage/verdict-text.ts'
 

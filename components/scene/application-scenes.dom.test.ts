@@ -1,8 +1,8 @@
 /** Checks the Kafka, Elasticsearch and multi-cluster (fleet) drawings at each cue of a scenario. */
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
-import { sampleForSuite } from '../../test-support/amount.ts'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { sampleForSuite } from '../../tests/support/amount.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { frameAt, openRun, playStory } from '../../sim/run/run.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { renderer as elasticsearch } from './elasticsearch/renderer.ts'

@@ -5,11 +5,11 @@
 import { h } from 'vue'
 import { renderToString } from 'vue/server-renderer'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { frameAt, openRun, playStory, type Run } from '../../sim/run/run.ts'
 import { playbackLengthMs, shortenedTempoBetween, virtualTimeAt } from '../../sim/run/tempo.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
-import { sampleForSuite } from '../../test-support/amount.ts'
+import { sampleForSuite } from '../../tests/support/amount.ts'
 import type { AnyRenderer } from '../stage/renderer.ts'
 import { loadRenderer } from '../stage/worlds.ts'
 

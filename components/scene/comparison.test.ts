@@ -3,7 +3,7 @@
  * valid and have the documented effect.
  */
 import { describe, expect, it } from 'vitest'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { createComparison } from '../../sim/run/comparison.ts'
 import type { ElasticView } from '../../sim/worlds/elasticsearch/view.ts'
 import type { KafkaView } from '../../sim/worlds/kafka/view.ts'

@@ -1,9 +1,9 @@
 /** A seeded sample of what `npm run explore` plays on the real talk. See docs/verification.md. */
 import { expect, it } from 'vitest'
-import { seedsForSuite } from '../../test-support/amount.ts'
-import { exploreAtRandom } from '../../test-support/explore/explore.ts'
-import { frozenStart } from '../../test-support/explore/frozen.ts'
-import { createReport, formatFinding } from '../../test-support/explore/report.ts'
+import { seedsForSuite } from '../../tests/support/amount.ts'
+import { exploreAtRandom } from '../../tests/support/explore/explore.ts'
+import { frozenStart } from '../../tests/support/explore/frozen.ts'
+import { createReport, formatFinding } from '../../tests/support/explore/report.ts'
 
 it.each([
   ['storage-witness', 0, 2],

@@ -3,7 +3,7 @@
  * complete and correct result, at each cue of every scenario.
  */
 import { describe, expect, it } from 'vitest'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import type { Inspection } from '../../sim/kernel/world.ts'
 import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
 import { loadWorld, worldNames } from '../../sim/run/worlds.ts'

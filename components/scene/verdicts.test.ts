@@ -3,12 +3,12 @@
  * outage ends without intervention. The custom cluster is the one that users configure on the lab page.
  */
 import { expect, it } from 'vitest'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import type { EtcdView } from '../../sim/worlds/etcd/view/view.ts'
 import type { AnyWorld } from '../../sim/kernel/world.ts'
 import { cueInstant, frameAt, openRun, playStory } from '../../sim/run/run.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
-import { stating, type Fact } from '../../test-support/stating.ts'
+import { stating, type Fact } from '../../tests/support/stating.ts'
 import { customClusterScenario, DEFAULT_CUSTOM_CLUSTER } from '../lab/custom-cluster.ts'
 import { forecastRecovery } from '../stage/recovery-forecast.ts'
 import type { Verdict } from '../stage/renderer.ts'

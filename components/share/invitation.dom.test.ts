@@ -1,7 +1,7 @@
 /** Tests the links and QR codes at the end of the talk. */
 import { flushPromises, mount } from '@vue/test-utils'
 import { afterEach, expect, it } from 'vitest'
-import { clicks, frontmatter } from '../../test-support/slidev-client.ts'
+import { clicks, frontmatter } from '../../tests/support/slidev-client.ts'
 import { configs } from '../../composables/slidev.ts'
 import Invitation from './Invitation.vue'
 

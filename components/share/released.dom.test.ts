@@ -2,7 +2,7 @@
 import { mount } from '@vue/test-utils'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { frameAt } from '../../sim/run/run.ts'
 import { openLink } from '../../sim/formats/share.ts'
 import { openShared } from '../../sim/formats/trace-file.ts'

@@ -6,7 +6,7 @@ import { STOPPED_TIMER } from '../../core/speaker/pacing.ts'
 import { sharedState } from '../../composables/slidev.ts'
 import { setTimer } from '../../composables/speaker/timer.ts'
 import { trackVisits, EMPTY_VISIT_LOG, startRehearsal, useVisitLog } from '../../composables/speaker/visits.ts'
-import { currentSlideNo, slides } from '../../test-support/slidev-client.ts'
+import { currentSlideNo, slides } from '../../tests/support/slidev-client.ts'
 import TimerSetting from './TimerSetting.vue'
 import { usePacing } from './usePacing.ts'
 

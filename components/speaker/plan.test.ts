@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { readDeck } from '../../scripts/build/deck.ts'
 import { deckOutline } from '../../scripts/editorial/outline.ts'
-import { FIXTURE_DECK } from '../../test-support/project.ts'
+import { FIXTURE_DECK } from '../../tests/support/project.ts'
 import { planOf } from './plan.ts'
 
 it('agrees with the outline on aliases, titles, chapters, durations and optional slides', async () => {

@@ -5,8 +5,8 @@
  */
 import { mount, type VueWrapper } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
-import { startCluster } from '../../test-support/cluster.ts'
-import { commandListProps, search } from '../../test-support/commands.ts'
+import { startCluster } from '../../tests/support/cluster.ts'
+import { commandListProps, search } from '../../tests/support/commands.ts'
 import CommandList from './CommandList.vue'
 
 const mountList = () => mount(CommandList, { props: commandListProps(), attachTo: document.body })

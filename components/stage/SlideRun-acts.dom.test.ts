@@ -26,9 +26,9 @@ import {
   scenario,
   mountLoadedRun,
   registerSlideHooks,
-} from '../../test-support/slide-run.ts'
-import { currentSlideNo } from '../../test-support/slidev-client.ts'
-import { stating } from '../../test-support/stating.ts'
+} from '../../tests/support/slide-run.ts'
+import { currentSlideNo } from '../../tests/support/slidev-client.ts'
+import { stating } from '../../tests/support/stating.ts'
 
 registerSlideHooks()
 

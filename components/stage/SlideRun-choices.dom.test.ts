@@ -6,7 +6,7 @@ import type { SlideRoute } from '../../composables/slidev.ts'
 import { withChoice } from '../../sim/run/choices.ts'
 import { digestOf } from '../../sim/run/digest.ts'
 import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
-import { scenarioWithChoices } from '../../test-support/choices.ts'
+import { scenarioWithChoices } from '../../tests/support/choices.ts'
 import {
   advanceTimers,
   displayedDigest,
@@ -17,8 +17,8 @@ import {
   registerSlideHooks,
   run,
   world,
-} from '../../test-support/slide-run.ts'
-import { clicks, drawingEnabled, resetSlide, showOverview } from '../../test-support/slidev-client.ts'
+} from '../../tests/support/slide-run.ts'
+import { clicks, drawingEnabled, resetSlide, showOverview } from '../../tests/support/slidev-client.ts'
 
 const scenario = { ...scenarioWithChoices, choices: scenarioWithChoices.choices!.slice(0, 2) }
 

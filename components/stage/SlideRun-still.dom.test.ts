@@ -8,10 +8,10 @@ import { flushPromises } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { LAB_PATH } from '../../composables/place.ts'
 import { loadWorldOf } from '../../composables/run/runs.ts'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { cueInstant } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
-import { decodeLink } from '../../test-support/links.ts'
+import { decodeLink } from '../../tests/support/links.ts'
 import {
   animationFrameSpy,
   displayedTime,
@@ -29,8 +29,8 @@ import {
   mountLoadedRun,
   registerSlideHooks,
   world,
-} from '../../test-support/slide-run.ts'
-import { clicks, isPresenter, isPrintMode, resetSlide } from '../../test-support/slidev-client.ts'
+} from '../../tests/support/slide-run.ts'
+import { clicks, isPresenter, isPrintMode, resetSlide } from '../../tests/support/slidev-client.ts'
 import { loadRenderer } from './worlds.ts'
 
 registerSlideHooks()

@@ -12,7 +12,7 @@ import { playheadAt } from '../../core/run/playhead.ts'
 import { DEFAULT_VIEW_OPTIONS, actionLogOf, type Playback } from '../../core/run/playback.ts'
 import { LOG_LIMIT } from '../../sim/run/limits.ts'
 import { cueInstant, openRun, type TimedAction } from '../../sim/run/run.ts'
-import { createBroadcastBus, type BroadcastBus } from '../../test-support/fake-broadcast.ts'
+import { createBroadcastBus, type BroadcastBus } from '../../tests/support/fake-broadcast.ts'
 import {
   displayedTime,
   button,
@@ -30,8 +30,8 @@ import {
   mountLoadedRun,
   registerSlideHooks,
   world,
-} from '../../test-support/slide-run.ts'
-import { clicks, currentSlideNo, isPrintMode } from '../../test-support/slidev-client.ts'
+} from '../../tests/support/slide-run.ts'
+import { clicks, currentSlideNo, isPrintMode } from '../../tests/support/slidev-client.ts'
 
 registerSlideHooks()
 

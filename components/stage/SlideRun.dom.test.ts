@@ -9,12 +9,12 @@ import { flushPromises } from '@vue/test-utils'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { loadWorldOf, runOf } from '../../composables/run/runs.ts'
 import { clockText } from '../../sim/kernel/durations.ts'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { digestOf } from '../../sim/run/digest.ts'
 import { journalOf } from '../../sim/run/journal.ts'
 import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
-import { sampleForSuite } from '../../test-support/amount.ts'
+import { sampleForSuite } from '../../tests/support/amount.ts'
 import {
   LONG_WAIT_MS,
   animationFrameSpy,
@@ -36,7 +36,7 @@ import {
   mountLoadedRun,
   registerSlideHooks,
   world,
-} from '../../test-support/slide-run.ts'
+} from '../../tests/support/slide-run.ts'
 import {
   clicks,
   currentSlideNo,
@@ -44,7 +44,7 @@ import {
   page,
   renderContext,
   resetSlide,
-} from '../../test-support/slidev-client.ts'
+} from '../../tests/support/slidev-client.ts'
 import { loadRenderer } from './worlds.ts'
 
 registerSlideHooks()

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { cueInstant, openRun, recordTo, type TimedAction } from '../../sim/run/run.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { hadNoIntervention } from './intervention.ts'
 
 type Action = TimedAction['action']

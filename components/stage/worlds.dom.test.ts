@@ -8,8 +8,8 @@ import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { DEFAULT_VIEW_OPTIONS } from '../../core/run/playback.ts'
 import { loadWorldOf } from '../../composables/run/runs.ts'
-import { resetSlide } from '../../test-support/slidev-client.ts'
-import { evening } from '../../test-support/lamps.ts'
+import { resetSlide } from '../../tests/support/slidev-client.ts'
+import { evening } from '../../tests/support/lamps.ts'
 import Run from './SlideRun.vue'
 import Lab from '../lab/Lab.vue'
 import { worldNames } from '../../sim/run/worlds.ts'
@@ -18,17 +18,17 @@ import { loadRenderer, WORLDS } from './worlds.ts'
 // Registers a toy world next to the real ones.
 vi.mock(import('../../sim/run/worlds.ts'), async original => {
   const real = await original()
-  const { lamps } = await import('../../test-support/lamps.ts')
+  const { lamps } = await import('../../tests/support/lamps.ts')
   return { ...real, loadWorld: name => (name === 'lamps' ? Promise.resolve(lamps) : real.loadWorld(name)) }
 })
 vi.mock(import('../../sim/catalogue/index.ts'), async original => {
-  const { evening } = await import('../../test-support/lamps.ts')
+  const { evening } = await import('../../tests/support/lamps.ts')
   const real = await original()
   return { ...real, scenarios: [...real.scenarios, evening] }
 })
 vi.mock(import('./worlds.ts'), async original => {
   const real = await original()
-  Object.assign(real.WORLDS, { lamps: { title: 'Lampes', load: () => import('../../test-support/lamps.ts') } })
+  Object.assign(real.WORLDS, { lamps: { title: 'Lampes', load: () => import('../../tests/support/lamps.ts') } })
   return real
 })
 

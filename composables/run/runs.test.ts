@@ -1,6 +1,6 @@
 /** Tests scenario lookup, lazy loading of worlds, and the LRU cache of simulation runs. */
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { scenarios, scenariosOfWorld } from '../../test-support/scenarios.ts'
+import { scenarios, scenariosOfWorld } from '../../tests/support/scenarios.ts'
 import type { TimedAction } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import type * as Runs from './runs.ts'

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { openLink } from '../../sim/formats/share.ts'
-import { frozenScenario, unarchivedIds } from '../../test-support/scenarios.ts'
+import { frozenScenario, unarchivedIds } from '../../tests/support/scenarios.ts'
 import { fragmentOfRun } from './sharing.ts'
 
 it('embeds a scenario that is not archived, so that its link outlives the next edit', async () => {

@@ -3,7 +3,7 @@
  * scenario id per kind of VM storage.
  */
 import { expect, it } from 'vitest'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import type { PlatformView } from '../../sim/worlds/platform/view.ts'
 import { platform } from '../../sim/worlds/platform/world.ts'
 import { frameAt, openRun, playStory } from '../../sim/run/run.ts'

@@ -5,7 +5,7 @@
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { TimedAction } from '../../sim/run/run.ts'
-import { createBroadcastBus, type BroadcastBus } from '../../test-support/fake-broadcast.ts'
+import { createBroadcastBus, type BroadcastBus } from '../../tests/support/fake-broadcast.ts'
 import { DEFAULT_VIEW_OPTIONS, actionLogOf, type Playback } from '../../core/run/playback.ts'
 import { openSession } from './session.ts'
 import { applyChange, type Change } from '../../core/run/change.ts'

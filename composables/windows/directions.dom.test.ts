@@ -1,6 +1,6 @@
 /** Tests the cleanup of Slidev's sync direction setting, which earlier releases changed for the whole origin. */
 import { afterEach, expect, it } from 'vitest'
-import { syncDirections } from '../../test-support/slidev-client.ts'
+import { syncDirections } from '../../tests/support/slidev-client.ts'
 import { setSyncDirections, ORIGIN_WIDE_KEY } from './directions.ts'
 
 const DEFAULTS = { viewerSend: true, viewerReceive: true, presenterSend: true, presenterReceive: true }

@@ -1,7 +1,7 @@
 /** Tests the guards against mouse accidents in the projected window. */
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { effectScope, nextTick, ref, type EffectScope } from 'vue'
-import { contextMenu, fullscreen, sharedState } from '../../test-support/slidev-client.ts'
+import { contextMenu, fullscreen, sharedState } from '../../tests/support/slidev-client.ts'
 import { guardProjectorWindow } from './projector.ts'
 import { setSession, type Session } from './session.ts'
 

@@ -3,7 +3,7 @@
  * the presenter's window, and the result is persisted.
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createBroadcastBus, type BroadcastBus } from '../../test-support/fake-broadcast.ts'
+import { createBroadcastBus, type BroadcastBus } from '../../tests/support/fake-broadcast.ts'
 import { DEFAULT_VIEW_OPTIONS, type Playback } from '../../core/run/playback.ts'
 import { REPLY_TIMEOUT_MS, openSession, type Session } from './session.ts'
 import type { Change } from '../../core/run/change.ts'

@@ -3,7 +3,7 @@
  * window forwards to the presenter's.
  */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { createBroadcastBus, type BroadcastBus } from '../../test-support/fake-broadcast.ts'
+import { createBroadcastBus, type BroadcastBus } from '../../tests/support/fake-broadcast.ts'
 import { REPLY_TIMEOUT_MS, openSession, type NavigationIntent } from './session.ts'
 import { DEFAULT_VIEW_OPTIONS, type Playback } from '../../core/run/playback.ts'
 

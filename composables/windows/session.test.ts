@@ -5,7 +5,7 @@
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { isReactive, reactive } from 'vue'
-import { createBroadcastBus, type BroadcastBus } from '../../test-support/fake-broadcast.ts'
+import { createBroadcastBus, type BroadcastBus } from '../../tests/support/fake-broadcast.ts'
 import { DEFAULT_VIEW_OPTIONS, isNewer, type Playback } from '../../core/run/playback.ts'
 import { REPLY_TIMEOUT_MS, openSession, type NavigationIntent, type Position, type Session } from './session.ts'
 

@@ -1,7 +1,7 @@
 /** Tests the last-writer-wins value shared between browser windows. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'
+import { createBroadcastBus } from '../../tests/support/fake-broadcast.ts'
 import { shareValue } from './shared-value.ts'
 
 it('propagates a write to all windows', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { GlossaryTerm } from 'virtual:deck-reading'
 import { readDeck } from '../../scripts/build/deck.ts'
-import { FIXTURE_DECK } from '../../test-support/project.ts'
+import { FIXTURE_DECK } from '../../tests/support/project.ts'
 import { normalizeWithOffsets, normalizeForSearch, findMatches, searchTermsOf } from './normalize.ts'
 import { escapeHtml } from '../html.ts'
 import { linkTerms, highlight, createTermFinder, textOf } from './markup.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { largeClusterWarning } from './large-cluster.ts'
 
 it('warns about 51 members but not about any catalogue scenario', () => {

@@ -1,8 +1,8 @@
 /** Tests how the simulated time on screen (the playhead) follows from the player's state and the wall clock. */
 import fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { countForSuite } from '../../test-support/amount.ts'
-import { scenariosOfWorld } from '../../test-support/scenarios.ts'
+import { countForSuite } from '../../tests/support/amount.ts'
+import { scenariosOfWorld } from '../../tests/support/scenarios.ts'
 import type { AnyWorld } from '../../sim/kernel/world.ts'
 import { cueInstant, openRun, recordTo, type Run } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'

@@ -3,7 +3,7 @@
  * important events.
  */
 import { describe, expect, it } from 'vitest'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { etcd } from '../../sim/worlds/etcd/world.ts'
 import { openRun, playStory, recordTo, type TimedAction } from '../../sim/run/run.ts'
 import { captionAt, MAX_VIDEO_MS, describeInstant, defaultClip, timingOf } from './clip.ts'

@@ -31,7 +31,7 @@ export function checkApplication(setting: unknown, warn: Warn): void {
 
 /**
  * A label that matches nothing is reported if all the slide's texts are known without a browser. The visit of the talk
- * (`e2e/slide-checks.ts`) reports it on the other slides.
+ * (`tests/e2e/slide-checks.ts`) reports it on the other slides.
  *
  * @param figureTexts those of the slide's static figures
  */

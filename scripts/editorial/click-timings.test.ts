@@ -3,8 +3,8 @@
  * frontmatter, `watch` adds time for watching, and `still` disables the animation.
  */
 import { expect, it } from 'vitest'
-import { FIXTURE_DECK } from '../../test-support/project.ts'
-import { frozenScenario } from '../../test-support/scenarios.ts'
+import { FIXTURE_DECK } from '../../tests/support/project.ts'
+import { frozenScenario } from '../../tests/support/scenarios.ts'
 import { measureClickTimings } from './click-timings.ts'
 import { readDeck } from '../build/deck.ts'
 

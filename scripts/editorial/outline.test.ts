@@ -11,7 +11,7 @@ import { deckOutline } from './outline.ts'
 type Files = Record<string, string>
 
 /** An etcd scenario with members m1 to m3. Its second caption is on line 10. */
-const SCENARIO = readFileSync('e2e/fixtures/authoring/pages/cas.yaml', 'utf8')
+const SCENARIO = readFileSync('tests/e2e/fixtures/authoring/pages/cas.yaml', 'utf8')
 
 /** Its content starts on line 8. */
 const slide = (alias: string, content = '', key = 'minutes: 1') =>

@@ -64,7 +64,11 @@ describe('import boundaries', () => {
     ['components/stage/worlds.ts', `import Scene from '../scene/Scene.vue'`, 'loads renderers with import() only'],
     ['layouts/cover.vue', `import { useNav } from '@slidev/client'`, 'Slidev through composables/slidev.ts'],
     ['global-top.vue', `import { useNav } from '@slidev/client'`, 'Slidev through composables/slidev.ts'],
-    ['e2e/support.ts', `import '@slidev/client'`, 'Slidev’s client is reached through composables/slidev.ts only'],
+    [
+      'tests/e2e/support.ts',
+      `import '@slidev/client'`,
+      'Slidev’s client is reached through composables/slidev.ts only',
+    ],
   ])('%s may not contain %s', async (path, text, rule) => {
     const messages = await lint(path, text)
     expect(messages).toHaveLength(1)

@@ -41,9 +41,9 @@ const PURE_SIM = [
 
 /** The first match wins. Tests and test support may import any project file. */
 export const layers: Layer[] = [
-  { files: /^test-support\//, allowed: ANY, packages: ANY, rule: 'test support may import anything' },
+  { files: /^tests\/support\//, allowed: ANY, packages: ANY, rule: 'test support may import anything' },
   {
-    files: /(?:\.test|-test-support)\.ts$|^(?:e2e|editorial|bench|scripts)\//,
+    files: /(?:\.test|-test-support)\.ts$|^(?:tests|scripts)\//,
     allowed: ANY,
     packages: ANY_BUT_SLIDEV,
     rule: 'Slidev’s client is reached through composables/slidev.ts only',

@@ -2,7 +2,7 @@
  * Compares the ready pods that the audit predicts from a kubectl dump with those that a real control plane had after
  * the same node loss, as recorded by `npm run check:kubernetes -- --dump`.
  */
-import type { Recording } from '../../scripts/compare/kubernetes/recordings.ts'
+import type { Recording } from '../../tests/compare/kubernetes/recordings.ts'
 import { auditSite } from './audit.ts'
 import { importCluster } from './input/import-cluster.ts'
 import { readDump } from './input/read-dump.ts'

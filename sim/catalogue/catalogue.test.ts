@@ -13,7 +13,7 @@ import { loadWorldWithInvariants } from '../commands/tooling.ts'
 import { rowOf } from '../run/rows.ts'
 import { openRun, playStory, runHash, type Run } from '../run/run.ts'
 import { cuesOf, validateScenario, type Scenario } from '../run/scenario.ts'
-import { scenarios, scenariosOfWorld } from '../../test-support/scenarios.ts'
+import { scenarios, scenariosOfWorld } from '../../tests/support/scenarios.ts'
 
 interface GoldenTrace {
   readonly hash: string

@@ -5,7 +5,7 @@ import type { EtcdView } from '../worlds/etcd/view/view.ts'
 import { frameAt, openRun, playStory } from '../run/run.ts'
 import type { Scenario } from '../run/scenario.ts'
 import { loadWorld } from '../run/worlds.ts'
-import { frozenScenario } from '../../test-support/scenarios.ts'
+import { frozenScenario } from '../../tests/support/scenarios.ts'
 
 const memberAdded = frozenScenario('member-added')
 const memberLearner = frozenScenario('member-learner')

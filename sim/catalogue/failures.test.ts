@@ -5,7 +5,7 @@
  * second start.
  */
 import { describe, expect, it } from 'vitest'
-import { firstEvent, areInOrder, leadersOf, playScenario, valuesOf } from '../../test-support/played.ts'
+import { firstEvent, areInOrder, leadersOf, playScenario, valuesOf } from '../../tests/support/played.ts'
 
 const OK = 'ok'
 const DEADLINE_EXCEEDED = 'unknown: context deadline exceeded'

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { archiveRevisions } from '../../scripts/build/scenarios/archive.ts'
 import { toModule } from '../../scripts/build/scenarios/compile.ts'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import type * as Files from './files.ts'
 
 const REAL_MODULE = './files.ts?real'

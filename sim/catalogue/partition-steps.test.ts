@@ -4,7 +4,7 @@ import type { EtcdView } from '../worlds/etcd/view/view.ts'
 import { cueInstant, frameAt, openRun, playStory } from '../run/run.ts'
 import { eventsOf } from '../formats/trace-file.ts'
 import { loadWorld } from '../run/worlds.ts'
-import { frozenScenario } from '../../test-support/scenarios.ts'
+import { frozenScenario } from '../../tests/support/scenarios.ts'
 
 const splitBrainWithoutQuorum = frozenScenario('split-brain-no-quorum')
 const oneMajority = frozenScenario('one-majority')

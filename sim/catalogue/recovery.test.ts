@@ -12,7 +12,7 @@ import {
   playScenario,
   valuesOf,
   type PlayedScenario,
-} from '../../test-support/played.ts'
+} from '../../tests/support/played.ts'
 
 const OK = 'ok'
 const DEADLINE_EXCEEDED = 'unknown: context deadline exceeded'

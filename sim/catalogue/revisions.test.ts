@@ -5,7 +5,7 @@ import { openRun, playStory, stepTimesOf, type Run } from '../run/run.ts'
 import { cuesOf, type Scenario } from '../run/scenario.ts'
 import { findRevision, loadRevisions, revisionOf, withFixedTimes } from '../formats/revisions.ts'
 import { loadWorld } from '../run/worlds.ts'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 
 async function play(scenario: Scenario): Promise<Run> {
   const run = openRun(await loadWorld(scenario.world), scenario)

@@ -1,6 +1,6 @@
 /** Checks which failures the three-zone scenarios survive, and the latency that the third zone adds. */
 import { describe, expect, it } from 'vitest'
-import { firstEvent, leadersOf, playScenario, valuesOf, type PlayedScenario } from '../../test-support/played.ts'
+import { firstEvent, leadersOf, playScenario, valuesOf, type PlayedScenario } from '../../tests/support/played.ts'
 
 const OK = 'ok'
 const latenciesMsOf = (run: PlayedScenario) =>

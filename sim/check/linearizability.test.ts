@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { countForSuite } from '../../test-support/amount.ts'
+import { countForSuite } from '../../tests/support/amount.ts'
 import { createRandom, randomInt, happens, streamOf } from '../kernel/random.ts'
 import { checkLinearizable, STEP_BUDGET, type Model, type Operation } from './linearizability.ts'
 

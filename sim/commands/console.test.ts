@@ -1,6 +1,6 @@
 /** Tests shell lines typed as client c1 of a simulated etcd that has a leader. */
 import { describe, expect, it } from 'vitest'
-import { stating } from '../../test-support/stating.ts'
+import { stating } from '../../tests/support/stating.ts'
 import { readCommands, COMMAND_TIMEOUT, runConsoleLine } from './console.ts'
 import { leaderOf, stableCluster } from '../worlds/etcd/test-support.ts'
 

@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { sampleForSuite } from '../../test-support/amount.ts'
+import { sampleForSuite } from '../../tests/support/amount.ts'
 import { mutants } from '../worlds/etcd/verification/mutants-test-support.ts'
 import { worldNames } from '../run/worlds.ts'
 

@@ -1,14 +1,14 @@
 import { Ajv2020 } from 'ajv/dist/2020.js'
 import { describe, expect, it } from 'vitest'
 import { toStored } from '../formats/stored-scenario.ts'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { validateForWorld } from '../run/validate.ts'
 import type { Scenario } from '../run/scenario.ts'
 import { loadWorld, worldNames } from '../run/worlds.ts'
 import { scenarioSchema } from './json-schema.ts'
-import { countForSuite } from '../../test-support/amount.ts'
-import { mutationStream, mutate, sampleScenario } from '../../test-support/mutate.ts'
+import { countForSuite } from '../../tests/support/amount.ts'
+import { mutationStream, mutate, sampleScenario } from '../../tests/support/mutate.ts'
 
 const schema = scenarioSchema()
 /**

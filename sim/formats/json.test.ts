@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { stating } from '../../test-support/stating.ts'
+import { stating } from '../../tests/support/stating.ts'
 import { FILE_LIMIT, validateJsonLimits, validateFileSize } from './json.ts'
 
 /** Counts the values of parsed data, containers included, and their nesting depth. */

@@ -9,8 +9,8 @@
  */
 import { readdir, readFile } from 'node:fs/promises'
 import { describe, expect, it } from 'vitest'
-import { sampleForSuite } from '../../test-support/amount.ts'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { sampleForSuite } from '../../tests/support/amount.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { checksum } from './bytes.ts'
 import * as codebook1 from './codebook-1.ts'
 import * as codebook2 from './codebook-2.ts'

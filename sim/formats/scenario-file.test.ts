@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { scenarios } from '../../test-support/scenarios.ts'
-import { stating } from '../../test-support/stating.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
+import { stating } from '../../tests/support/stating.ts'
 import { readScenario } from './scenario-file.ts'
 import { openShared, readTrace, verifyTrace } from './trace-file.ts'
 import { loadWorld } from '../run/worlds.ts'

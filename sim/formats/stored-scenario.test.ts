@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import released from '../../test-support/released/53439ae0/scenarios.json' with { type: 'json' }
-import { scenarios } from '../../test-support/scenarios.ts'
+import released from '../../tests/support/released/53439ae0/scenarios.json' with { type: 'json' }
+import { scenarios } from '../../tests/support/scenarios.ts'
 import * as api from '../index.ts'
 import { encodeLink, readPayload } from './link.ts'
 import { openShared, writeTrace } from './trace-file.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { stating } from '../../test-support/stating.ts'
+import { stating } from '../../tests/support/stating.ts'
 import { formatPosition, parseJson, decodeText } from './text-file.ts'
 
 const valueOrError = (text: string) => {

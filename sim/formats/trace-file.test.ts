@@ -3,9 +3,9 @@
  * actions up to `at` µs, then compares the hash of the events with the one in the file.
  */
 import { describe, expect, it, vi } from 'vitest'
-import { stating } from '../../test-support/stating.ts'
+import { stating } from '../../tests/support/stating.ts'
 import { toStored } from './stored-scenario.ts'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { hashOf, checkpointOf } from '../kernel/trace.ts'
 import { createEngine, runUntil } from '../kernel/world.ts'

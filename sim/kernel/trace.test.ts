@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { countForSuite } from '../../test-support/amount.ts'
+import { countForSuite } from '../../tests/support/amount.ts'
 import {
   codeAt,
   createTrace,

@@ -1,6 +1,6 @@
 /** A bet is a multiple-choice question for the audience, attached to a cue. */
 import { describe, expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../tests/support/scenarios.ts'
 import { betOf, settleBet } from './bet.ts'
 import { openRun } from './run.ts'
 import { cuesOf, validateScenario, type Scenario } from './scenario.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { CHOICES_YAML, scenarioWithChoices as scenario } from '../../test-support/choices.ts'
+import { CHOICES_YAML, scenarioWithChoices as scenario } from '../../tests/support/choices.ts'
 import { encodeLink } from '../formats/link.ts'
 import { revisionOf } from '../formats/revisions.ts'
 import { readScenario } from '../formats/scenario-file.ts'

@@ -3,7 +3,7 @@
  * runs, up to `until` µs.
  */
 import { expect, it } from 'vitest'
-import { scenarios } from '../../test-support/scenarios.ts'
+import { scenarios } from '../../tests/support/scenarios.ts'
 import { openRun, playStory } from './run.ts'
 import type { Scenario } from './scenario.ts'
 import { createComparison } from './comparison.ts'

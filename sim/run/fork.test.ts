@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../tests/support/scenarios.ts'
 import { digestOf } from './digest.ts'
 import { frameAt, forkRun, openRun, playStory, recordTo, runHash, type TimedAction } from './run.ts'
 import { loadWorld } from './worlds.ts'

@@ -3,8 +3,8 @@
  * `narrateClick` narrates one click of the presenter, from the previous cue to the given one.
  */
 import { describe, expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../test-support/scenarios.ts'
-import { stating } from '../../test-support/stating.ts'
+import { scenariosOfWorld } from '../../tests/support/scenarios.ts'
+import { stating } from '../../tests/support/stating.ts'
 import { decodeEvents, twoSites } from '../worlds/etcd/test-support.ts'
 import type { EtcdState } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'

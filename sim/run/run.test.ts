@@ -4,9 +4,9 @@
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { countForSuite, sampleForSuite } from '../../test-support/amount.ts'
-import { scenariosOfWorld } from '../../test-support/scenarios.ts'
-import { errorStating } from '../../test-support/stating.ts'
+import { countForSuite, sampleForSuite } from '../../tests/support/amount.ts'
+import { scenariosOfWorld } from '../../tests/support/scenarios.ts'
+import { errorStating } from '../../tests/support/stating.ts'
 import { decodeEvents, twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { hashOf, checkpointOf } from '../kernel/trace.ts'

@@ -3,7 +3,7 @@
  * applies an action (`act`) or shows a cue.
  */
 import { describe, expect, it } from 'vitest'
-import { errorStating, stating, type Fact } from '../../test-support/stating.ts'
+import { errorStating, stating, type Fact } from '../../tests/support/stating.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { twoSites } from '../worlds/etcd/test-support.ts'
 import { compileEventMatcher } from './match.ts'

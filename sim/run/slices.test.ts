@@ -1,7 +1,7 @@
 /** `recordSlice` simulates a run a few events at a time, so that the page stays responsive in between. */
 import { describe, expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../test-support/scenarios.ts'
-import { errorStating } from '../../test-support/stating.ts'
+import { scenariosOfWorld } from '../../tests/support/scenarios.ts'
+import { errorStating } from '../../tests/support/stating.ts'
 import { twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { handledCount, NOBODY } from '../kernel/queue.ts'

@@ -3,7 +3,7 @@
  * `stillFrameTimes` picks their times, in simulated µs.
  */
 import { describe, expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../tests/support/scenarios.ts'
 import { decodeEvents, twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { frameAt, openRun, playStory, recordTo, type Run } from './run.ts'

@@ -3,7 +3,7 @@
  * Times are in µs.
  */
 import { describe, expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../tests/support/scenarios.ts'
 import { axisOf, tickIntervalFor, TEMPO_LIMIT } from './axis.ts'
 import { eventAfter, eventBefore, LOOK_AHEAD } from './events.ts'
 import { frameAt, openRun, playStory, recordTo, type Run, type TimedAction } from './run.ts'

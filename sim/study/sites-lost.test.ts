@@ -1,6 +1,6 @@
 /** Checks the talk's site-loss table and its three-zone scenarios by writing to a simulated etcd cluster. */
 import { describe, expect, it } from 'vitest'
-import { frozenScenario } from '../../test-support/scenarios.ts'
+import { frozenScenario } from '../../tests/support/scenarios.ts'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import { Outcome } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'

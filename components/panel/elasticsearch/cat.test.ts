@@ -1,6 +1,6 @@
 /** Tests the simulated `_cat` tables, at the step of the `crowded` scenario where two shard copies are moving. */
 import { expect, it } from 'vitest'
-import { frozenScenario } from '../../../test-support/scenarios.ts'
+import { frozenScenario } from '../../../tests/support/scenarios.ts'
 import { cueInstant, frameAt, openRun } from '../../../sim/run/run.ts'
 import type { ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 import { elasticsearch } from '../../../sim/worlds/elasticsearch/world.ts'

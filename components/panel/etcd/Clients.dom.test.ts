@@ -5,7 +5,7 @@
  */
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
-import { startCluster, type TestCluster } from '../../../test-support/cluster.ts'
+import { startCluster, type TestCluster } from '../../../tests/support/cluster.ts'
 import { availabilityOf, lanesOf } from './clients.ts'
 import Clients from './Clients.vue'
 

@@ -2,7 +2,7 @@
 import { mount, type VueWrapper } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { etcd } from '../../../sim/worlds/etcd/world.ts'
-import { startCluster, type TestCluster } from '../../../test-support/cluster.ts'
+import { startCluster, type TestCluster } from '../../../tests/support/cluster.ts'
 import Console from './Console.vue'
 
 const propsOf = (cluster: TestCluster) => ({

@@ -4,8 +4,8 @@
  */
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
-import { startCluster } from '../../../test-support/cluster.ts'
-import { stating } from '../../../test-support/stating.ts'
+import { startCluster } from '../../../tests/support/cluster.ts'
+import { stating } from '../../../tests/support/stating.ts'
 import LogTable from './LogTable.vue'
 
 const text = (s: string) => s.replace(/\s+/g, ' ').trim()

@@ -4,8 +4,8 @@
  */
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
-import { startCluster, type TestCluster } from '../../../test-support/cluster.ts'
-import { stating } from '../../../test-support/stating.ts'
+import { startCluster, type TestCluster } from '../../../tests/support/cluster.ts'
+import { stating } from '../../../tests/support/stating.ts'
 import { quorumOf } from './quorum.ts'
 import QuorumGauge from './QuorumGauge.vue'
 

@@ -3,8 +3,8 @@
  */
 import { describe, expect, it } from 'vitest'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
-import { startCluster } from '../../../test-support/cluster.ts'
-import { stating } from '../../../test-support/stating.ts'
+import { startCluster } from '../../../tests/support/cluster.ts'
+import { stating } from '../../../tests/support/stating.ts'
 import { shortenCommand } from './console-strip.ts'
 import { briefQuorum, quorumOf } from './quorum.ts'
 

@@ -1,7 +1,7 @@
 /** Tests the panels that imitate `kubectl get` for the simulated cluster. */
 import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { platform } from '../../../sim/worlds/platform/world.ts'
 import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'

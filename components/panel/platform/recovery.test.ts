@@ -1,6 +1,6 @@
 /** Tests the timeline strip of a VM's last copy, failure and recovery, with its RPO and RTO. */
 import { describe, expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { platform } from '../../../sim/worlds/platform/world.ts'
 import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'

@@ -7,7 +7,7 @@ import { mount, type DOMWrapper } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { stepEngine } from '../../../sim/kernel/world.ts'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
-import { startCluster, type TestCluster } from '../../../test-support/cluster.ts'
+import { startCluster, type TestCluster } from '../../../tests/support/cluster.ts'
 import { messageCategory } from './labels.ts'
 import Scene from './EtcdScene.vue'
 

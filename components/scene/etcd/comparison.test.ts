@@ -3,7 +3,7 @@
  * is the etcd cluster that users configure on the lab page.
  */
 import { expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import { settingsOf, type EtcdDescription } from '../../../sim/worlds/etcd/description.ts'
 import { etcd } from '../../../sim/worlds/etcd/world.ts'
 import { customClusterScenario, DEFAULT_CUSTOM_CLUSTER, ETCD_VERSIONS } from '../../lab/custom-cluster.ts'

@@ -4,7 +4,7 @@
  * talk.
  */
 import { describe, expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import { cueInstant, frameAt, openRun } from '../../../sim/run/run.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'

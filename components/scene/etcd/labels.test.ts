@@ -1,7 +1,7 @@
 /** Tests the French labels, accessible names and colours of the etcd drawing. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import { ENUM_NAMES } from '../../../sim/worlds/etcd/events/enums.ts'
 import type { EtcdView, MemberView, MessageView } from '../../../sim/worlds/etcd/view/view.ts'
 import { rowAt } from '../../../sim/kernel/trace.ts'

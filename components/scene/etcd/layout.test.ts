@@ -1,7 +1,7 @@
 /** Tests the positions of members and clients in the etcd drawing. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import type { EtcdDescription } from '../../../sim/worlds/etcd/description.ts'
 import { CANVAS, inset, type Box } from '../kit/layout.ts'
 import { arbitraryPlacement } from './placement-test-support.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { startCluster, type TestCluster } from '../../../test-support/cluster.ts'
+import { startCluster, type TestCluster } from '../../../tests/support/cluster.ts'
 import { logLinesOf } from './log-lines.ts'
 
 const linesOf = (cluster: TestCluster, name: string) =>

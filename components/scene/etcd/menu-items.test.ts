@@ -4,14 +4,14 @@
  * leader) and m2 on site A, m3 on site B, and client c1 on A.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import type { EtcdAction } from '../../../sim/worlds/etcd/actions.ts'
 import type { EtcdDescription } from '../../../sim/worlds/etcd/description.ts'
 import type { EtcdView, MemberView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { AnyWorld } from '../../../sim/kernel/world.ts'
 import { cueInstant, frameAt, openRun, playStory, dryRunAction, withAction, type Run } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
-import { countForSuite, sampleForSuite } from '../../../test-support/amount.ts'
+import { countForSuite, sampleForSuite } from '../../../tests/support/amount.ts'
 import type { ActionItem } from '../../stage/renderer.ts'
 import { actionItemsFor, targetsOf, titleOf } from './menu-items.ts'
 import type { Target } from './target.ts'

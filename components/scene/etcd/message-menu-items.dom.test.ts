@@ -1,13 +1,13 @@
 /** Tests the menu items that drop, duplicate or delay a message in the simulated etcd cluster. */
 import { expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { encodeLink } from '../../../sim/formats/link.ts'
 import { cueInstant, frameAt, openRun, playStory, dryRunAction, withAction, type Run } from '../../../sim/run/run.ts'
 import { hashAt, openShared, readTrace, verifyTrace, writeTrace } from '../../../sim/formats/trace-file.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
-import { search } from '../../../test-support/commands.ts'
-import { decodeLink } from '../../../test-support/links.ts'
+import { search } from '../../../tests/support/commands.ts'
+import { decodeLink } from '../../../tests/support/links.ts'
 import type { MenuItem, ActionItem } from '../../stage/renderer.ts'
 import { menuItemsFor } from './menu-items.ts'
 

@@ -1,6 +1,6 @@
 /** Tests the fleet's menus and descriptions, at each cue and at times in between. */
 import { describe, expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import type { FleetDescription } from '../../../sim/worlds/fleet/description.ts'
 import { fleet } from '../../../sim/worlds/fleet/world.ts'
 import type { FleetView } from '../../../sim/worlds/fleet/view.ts'

@@ -5,7 +5,7 @@
  */
 import { mount } from '@vue/test-utils'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import { kafka } from '../../../sim/worlds/kafka/world.ts'
 import type { KafkaView } from '../../../sim/worlds/kafka/view.ts'
 import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'

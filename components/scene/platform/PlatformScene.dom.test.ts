@@ -1,7 +1,7 @@
 /** Tests the drawing and menus of the simulated Kubernetes cluster and its VMs. */
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import { HOUR } from '../../../sim/kernel/time.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { platform } from '../../../sim/worlds/platform/world.ts'

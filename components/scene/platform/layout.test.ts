@@ -1,6 +1,6 @@
 /** Tests the positions of VMs, nodes and pods in the drawing of the simulated Kubernetes cluster. */
 import { expect, it } from 'vitest'
-import { scenarios } from '../../../test-support/scenarios.ts'
+import { scenarios } from '../../../tests/support/scenarios.ts'
 import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'

@@ -1,6 +1,6 @@
 /** Tests a pod's display state, derived from its API status and whether it really runs. */
 import { expect, it } from 'vitest'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { platform } from '../../../sim/worlds/platform/world.ts'
 import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'

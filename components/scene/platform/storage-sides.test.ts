@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { cueInstant, frameAt, openRun } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
-import { frozenScenario } from '../../../test-support/scenarios.ts'
+import { frozenScenario } from '../../../tests/support/scenarios.ts'
 import { storageSidesOf, witnessAnswerOf } from './storage-sides.ts'
 
 const cut = (from: string, to: string) => ({ type: 'cut', from, to })

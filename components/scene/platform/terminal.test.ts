@@ -1,7 +1,7 @@
 /** Tests the commands and YAML shown under the drawing of the simulated Kubernetes cluster. */
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { frozenScenario } from '../../../test-support/scenarios.ts'
+import { frozenScenario } from '../../../tests/support/scenarios.ts'
 import { frameAt, openRun } from '../../../sim/run/run.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import type { PlatformDescription } from '../../../sim/worlds/platform/description.ts'

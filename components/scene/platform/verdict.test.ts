@@ -4,7 +4,7 @@ import { cueInstant, frameAt, openRun } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import type { PlatformDescription } from '../../../sim/worlds/platform/description.ts'
 import { threeSites } from '../../../sim/worlds/platform/test-support.ts'
-import { frozenScenario } from '../../../test-support/scenarios.ts'
+import { frozenScenario } from '../../../tests/support/scenarios.ts'
 import { forecastRecovery } from '../../stage/recovery-forecast.ts'
 import { verdictOf } from './verdict.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { stating } from '../../../test-support/stating.ts'
+import { stating } from '../../../tests/support/stating.ts'
 import { isSiteLost, siteLossRemedy } from './site-loss-remedy.ts'
 
 /** The advice for three voters. Each letter is a lost voter's site, in lower case if its disk is destroyed. */

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { readDeck } from '../deck.ts'
 import { linkTerms, createTermFinder } from '../../../core/article/markup.ts'
-import { FIXTURE_DECK } from '../../../test-support/project.ts'
+import { FIXTURE_DECK } from '../../../tests/support/project.ts'
 import { glossaryOf } from './glossary.ts'
 import { readingOf } from './plugin.ts'
 import { componentAlts, slideHtml } from './slide-html.ts'

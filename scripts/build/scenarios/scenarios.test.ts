@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { injectPreparserExtensionLoader, load } from '@slidev/parser/fs'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { stringify } from 'yaml'
-import { CHOICES_YAML } from '../../../test-support/choices.ts'
-import { frozenScenario, scenarios } from '../../../test-support/scenarios.ts'
+import { CHOICES_YAML } from '../../../tests/support/choices.ts'
+import { frozenScenario, scenarios } from '../../../tests/support/scenarios.ts'
 import { readScenario } from '../../../sim/formats/scenario-file.ts'
 import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
@@ -21,7 +21,7 @@ import { toStored } from '../../../sim/formats/stored-scenario.ts'
  * A valid etcd scenario with three captions, so two clicks. It has `world` on line 1, `links` on line 4, the members on
  * line 5, a crash of m1 on line 9, and the second caption (`plus: 500ms`) on line 10.
  */
-const YAML = readFileSync('e2e/fixtures/authoring/pages/cas.yaml', 'utf8')
+const YAML = readFileSync('tests/e2e/fixtures/authoring/pages/cas.yaml', 'utf8')
 
 /** A deck whose only slide is in `pages/a.md`, beside `pages/cas.yaml`. */
 function createDeck(frontmatter: string, yaml: string | Buffer = YAML): string {

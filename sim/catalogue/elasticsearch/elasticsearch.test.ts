@@ -8,7 +8,7 @@ import type { ElasticView } from '../../worlds/elasticsearch/view.ts'
 import { elasticsearch } from '../../worlds/elasticsearch/world.ts'
 import { rowAt } from '../../kernel/trace.ts'
 import { frameAt, openRun, playStory } from '../../run/run.ts'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 
 const scenarios = scenariosOfWorld('elasticsearch')
 

@@ -11,7 +11,7 @@ import { createEngine, runUntil } from '../../kernel/world.ts'
 import type { KafkaDescription } from '../../worlds/kafka/description.ts'
 import type { KafkaState } from '../../worlds/kafka/state.ts'
 import type { KafkaView } from '../../worlds/kafka/view.ts'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 
 const scenarios = scenariosOfWorld('kafka')
 

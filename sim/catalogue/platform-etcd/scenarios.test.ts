@@ -8,7 +8,7 @@ import type { PlatformEtcdState } from '../../worlds/platform-etcd/sync.ts'
 import type { PlatformView } from '../../worlds/platform/view.ts'
 import { rowOf } from '../../run/rows.ts'
 import { frameAt, openRun, playStory } from '../../run/run.ts'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 
 const scenarios = scenariosOfWorld('platform-etcd')
 

@@ -8,7 +8,7 @@ import { rowAt } from '../../kernel/trace.ts'
 import { forkRun, frameAt, openRun, playStory } from '../../run/run.ts'
 import type { PlatformView } from '../../worlds/platform/view.ts'
 import { platform } from '../../worlds/platform/world.ts'
-import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 
 const scenarios = scenariosOfWorld('platform')
 

@@ -4,7 +4,7 @@
  * paper's safety properties (figure 3) must hold after each step, and the group must recover once the faults stop.
  */
 import { describe, expect, it } from 'vitest'
-import { seedsForSuite } from '../../../test-support/amount.ts'
+import { seedsForSuite } from '../../../tests/support/amount.ts'
 import { applyConfChange } from '../membership.ts'
 import { termAt } from '../log.ts'
 import { createNode, DRAWS_AHEAD, type RaftNode } from '../node.ts'

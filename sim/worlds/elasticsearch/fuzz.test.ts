@@ -1,6 +1,6 @@
 /** Fuzzes the Elasticsearch simulation: each seed generates a random cluster, faults and client requests. */
 import { expect, it } from 'vitest'
-import { describeFuzzCases } from '../../../test-support/fuzz.ts'
+import { describeFuzzCases } from '../../../tests/support/fuzz.ts'
 import { findSharedMutation } from '../../check/keyframes.ts'
 import { createEngine, stepEngine } from '../../kernel/world.ts'
 import { fuzz } from './fuzz.ts'

@@ -1,4 +1,4 @@
-/** Tests relocations in progress. `scripts/compare/opensearch` compares final placements with a real cluster. */
+/** Tests relocations in progress. `tests/compare/opensearch` compares final placements with a real cluster. */
 import { describe, expect, it } from 'vitest'
 import { stepEngine } from '../../kernel/world.ts'
 import type { IndexDescription } from './description.ts'

@@ -1,6 +1,6 @@
 /** Tests the defaults and the French validation errors of the data that describes a simulated etcd cluster. */
 import { describe, expect, it } from 'vitest'
-import { stating, type Fact } from '../../../test-support/stating.ts'
+import { stating, type Fact } from '../../../tests/support/stating.ts'
 import { validateDescription, serverTimeout, type EtcdDescription } from './description.ts'
 import { cluster, open, twoSites } from './test-support.ts'
 

@@ -3,8 +3,8 @@
  * or null for a valid action.
  */
 import { describe, expect, it } from 'vitest'
-import { ACTIONS } from '../../../test-support/mutate.ts'
-import { stating, type Fact } from '../../../test-support/stating.ts'
+import { ACTIONS } from '../../../tests/support/mutate.ts'
+import { stating, type Fact } from '../../../tests/support/stating.ts'
 import { actionSchemas, validateAction } from './actions.ts'
 import { REQUEST_LIMITS } from './clients/call-schema.ts'
 import { LINE_LIMIT } from './console/console.ts'
@@ -19,7 +19,7 @@ describe('action schemas', () => {
     expect(validateAction({ type: 'write', client: 'c1', member: undefined })).toBeNull()
   })
 
-  it('accept the shared samples in test-support/mutate.ts, which cover every type', () => {
+  it('accept the shared samples in tests/support/mutate.ts, which cover every type', () => {
     expect(new Set(ACTIONS.map(a => a.type))).toEqual(new Set(Object.keys(actionSchemas)))
     for (const action of ACTIONS) expect(validateAction(action), JSON.stringify(action)).toBeNull()
   })

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import type { FleetDescription } from './description.ts'
-import { frozenScenario, scenariosOfWorld } from '../../../test-support/scenarios.ts'
+import { frozenScenario, scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import { rowAt } from '../../kernel/trace.ts'
 import { createEngine, runUntil, type Engine } from '../../kernel/world.ts'
 import { openRun, playStory, dryRunAction } from '../../run/run.ts'

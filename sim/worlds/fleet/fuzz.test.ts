@@ -3,7 +3,7 @@
  * after repairs. `mutants.test.ts` checks that the invariants can fail.
  */
 import { expect, it } from 'vitest'
-import { describeFuzzCases } from '../../../test-support/fuzz.ts'
+import { describeFuzzCases } from '../../../tests/support/fuzz.ts'
 import { findSharedMutation } from '../../check/keyframes.ts'
 import { createEngine } from '../../kernel/world.ts'
 import { FAILOVERS } from './description.ts'

@@ -4,7 +4,7 @@
  * are liveness checks, made after all faults are repaired.
  */
 import { expect, it, vi } from 'vitest'
-import { describeMutants, type Mutant } from '../../../test-support/mutants.ts'
+import { describeMutants, type Mutant } from '../../../tests/support/mutants.ts'
 import type * as hub from './hub.ts'
 import { dropReplica } from './replication.ts'
 import type * as replication from './replication.ts'

@@ -3,7 +3,7 @@
  * describes, and names the invariant and the fuzz seed that must catch it.
  */
 import { expect, it, vi } from 'vitest'
-import { describeMutants, type Mutant } from '../../../test-support/mutants.ts'
+import { describeMutants, type Mutant } from '../../../tests/support/mutants.ts'
 import type * as election from './election.ts'
 import type * as follower from './follower.ts'
 import type * as isr from './isr.ts'

@@ -3,7 +3,7 @@
  * properties are those checked after all links are restored.
  */
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { describeFuzzCases } from '../../../test-support/fuzz.ts'
+import { describeFuzzCases } from '../../../tests/support/fuzz.ts'
 import { createCheckedRunner } from '../../commands/fuzz.ts'
 import { fuzz, generateFuzzCase } from './fuzz.ts'
 import type * as member from './member.ts'

@@ -3,9 +3,9 @@
  * site A; m3 and client c2 are on site B. Requests use the key x.
  */
 import { describe, expect, it } from 'vitest'
-import { stating } from '../../../test-support/stating.ts'
+import { stating } from '../../../tests/support/stating.ts'
 import type { EtcdView } from '../etcd/view/view.ts'
-import { frozenScenario } from '../../../test-support/scenarios.ts'
+import { frozenScenario } from '../../../tests/support/scenarios.ts'
 import { checkLinearizable, type Model, type Operation } from '../../check/linearizability.ts'
 import { findSharedMutation } from '../../check/keyframes.ts'
 import { runChecked, createMonitor } from '../../check/properties.ts'

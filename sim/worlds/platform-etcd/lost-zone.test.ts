@@ -3,7 +3,7 @@
  * holds the controller manager's Lease, and a new `kubectl create` starts every 0.5 s. Times are in s after the loss.
  */
 import { describe, expect, it } from 'vitest'
-import record from '../../../scripts/compare/kubeadm/lost-zone.json' with { type: 'json' }
+import record from '../../../tests/compare/kubeadm/lost-zone.json' with { type: 'json' }
 import { RequestOutcome } from '../platform/state.ts'
 import { SECOND, startWorld, threeSites } from '../platform/test-support.ts'
 import { platformEtcd } from './world.ts'

@@ -3,7 +3,7 @@
  * cover the link between the Kubernetes and etcd simulations, plus one rule of each to show that its own invariants are
  * checked here too.
  */
-import type { Mutant } from '../../../test-support/mutants.ts'
+import type { Mutant } from '../../../tests/support/mutants.ts'
 import type * as availability from '../etcd/clients/availability.ts'
 import type * as exit from '../etcd/member/exit.ts'
 import type * as network from '../../kernel/network.ts'

@@ -1,6 +1,6 @@
 /** Plays the talk's scripted etcd scenarios and checks which writes are shown as lost, and when. */
 import { expect, it } from 'vitest'
-import { scenarios } from '../../../../test-support/scenarios.ts'
+import { scenarios } from '../../../../tests/support/scenarios.ts'
 import { cueInstant, frameAt, openRun, playStory } from '../../../run/run.ts'
 import type { EtcdView } from '../view/view.ts'
 import { etcd } from '../world.ts'

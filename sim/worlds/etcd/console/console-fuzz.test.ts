@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { randomInt } from '../../../kernel/random.ts'
 import { rowAt } from '../../../kernel/trace.ts'
-import { mutationStream, pick } from '../../../../test-support/mutate.ts'
+import { mutationStream, pick } from '../../../../tests/support/mutate.ts'
 import { cluster, open, advanceBy, type EtcdEngine } from '../test-support.ts'
 import { etcd } from '../world.ts'
 import { Code } from '../events/index.ts'

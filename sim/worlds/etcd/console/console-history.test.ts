@@ -1,8 +1,8 @@
 /** Tests that etcd console commands and their output are logged, displayed and replayed deterministically. */
 import { describe, expect, it } from 'vitest'
 import { findSharedMutation } from '../../../check/keyframes.ts'
-import { decodeLink } from '../../../../test-support/links.ts'
-import { frozenScenario } from '../../../../test-support/scenarios.ts'
+import { decodeLink } from '../../../../tests/support/links.ts'
+import { frozenScenario } from '../../../../tests/support/scenarios.ts'
 import { encodeLink } from '../../../formats/link.ts'
 import { frameAt, openRun, runHash, type TimedAction } from '../../../run/run.ts'
 import { createEngine } from '../../../kernel/world.ts'

@@ -3,7 +3,7 @@
  * number of simulated seconds to wait; other times are in µs.
  */
 import { describe, expect, it } from 'vitest'
-import { stating } from '../../../../test-support/stating.ts'
+import { stating } from '../../../../tests/support/stating.ts'
 import { LINE_LIMIT, MAX_INPUT_LINES } from './console.ts'
 import { Outcome } from '../state.ts'
 import {

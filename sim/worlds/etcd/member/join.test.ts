@@ -1,4 +1,4 @@
-/** Joining while a member is paused. The real sessions are `join-paused-*` in scripts/compare/etcd/recorded. */
+/** Joining while a member is paused. The real sessions are `join-paused-*` in tests/compare/etcd/recorded. */
 import { expect, it } from 'vitest'
 import { act, advanceBy, ask, cluster, memberOf, stableCluster, type EtcdEngine } from '../test-support.ts'
 

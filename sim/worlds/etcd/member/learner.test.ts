@@ -1,5 +1,5 @@
 /**
- * Learner behaviour that the sessions of scripts/compare/etcd/recorded do not cover: other versions and longer
+ * Learner behaviour that the sessions of tests/compare/etcd/recorded do not cover: other versions and longer
  * sequences.
  */
 import { describe, expect, it } from 'vitest'

@@ -1,6 +1,6 @@
 /** Tests the actions that drop, duplicate or delay one message in a simulated etcd cluster. Times are in µs. */
 import { describe, expect, it } from 'vitest'
-import { stating } from '../../../../test-support/stating.ts'
+import { stating } from '../../../../tests/support/stating.ts'
 import { rowAt, type Trace } from '../../../kernel/trace.ts'
 import type { EtcdAction } from '../actions.ts'
 import { Outcome } from '../state.ts'

@@ -3,7 +3,7 @@
  * README.md, which must quote the simulated range.
  */
 import { describe, expect, it } from 'vitest'
-import { documentedRows, formatQuantiles } from '../../../../test-support/documented-measurements.ts'
+import { documentedRows, formatQuantiles } from '../../../../tests/support/documented-measurements.ts'
 import { kolmogorovSmirnov } from '../../../check/statistics.ts'
 import { sampleFailover } from './failover.ts'
 import { withoutPreVote, withPreVote } from './recorded-failovers.ts'

@@ -3,8 +3,8 @@
  * `documentedRows`, quote those measurements correctly.
  */
 import { describe, expect, it } from 'vitest'
-import { documentedRows, formatFrenchNumber } from '../../../../test-support/documented-measurements.ts'
-import { scenariosOfWorld } from '../../../../test-support/scenarios.ts'
+import { documentedRows, formatFrenchNumber } from '../../../../tests/support/documented-measurements.ts'
+import { scenariosOfWorld } from '../../../../tests/support/scenarios.ts'
 import { recordedAnswers, recordedTimes, type RecordedBehaviour } from './recorded-behaviours.ts'
 import { withoutPreVote, withPreVote, type RecordedFailover } from './recorded-failovers.ts'
 

@@ -8,7 +8,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import { kolmogorovSmirnov, quantile } from '../../../check/statistics.ts'
-import { documentedRows, formatQuantiles } from '../../../../test-support/documented-measurements.ts'
+import { documentedRows, formatQuantiles } from '../../../../tests/support/documented-measurements.ts'
 import { recordedTimes } from './recorded-behaviours.ts'
 import {
   bootstrap,

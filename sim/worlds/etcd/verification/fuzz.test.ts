@@ -1,6 +1,6 @@
 /** Fuzzes the simulated etcd, and checks that the generated cases cover every kind of fault and request. */
 import { describe, expect, it } from 'vitest'
-import { seedsForSuite } from '../../../../test-support/amount.ts'
+import { seedsForSuite } from '../../../../tests/support/amount.ts'
 import { createCheckedRunner } from '../../../commands/fuzz.ts'
 import type { Call } from '../clients/calls.ts'
 import { fuzz, fuzzCaseOf } from './fuzz.ts'

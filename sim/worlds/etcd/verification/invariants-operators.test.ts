@@ -4,7 +4,7 @@
  * member that is due a snapshot while one from the leader is pending.
  */
 import { describe, expect, it } from 'vitest'
-import { seedsForSuite } from '../../../../test-support/amount.ts'
+import { seedsForSuite } from '../../../../tests/support/amount.ts'
 import { runChecked, createMonitor } from '../../../check/properties.ts'
 import { randomInt, createRandom, happens, streamOf, type Stream } from '../../../kernel/random.ts'
 import { createEngine } from '../../../kernel/world.ts'

@@ -3,7 +3,7 @@
  * invariant alone must detect. Disk operations are covered by `invariant-observer.test.ts`.
  */
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { seedsForSuite } from '../../../../test-support/amount.ts'
+import { seedsForSuite } from '../../../../tests/support/amount.ts'
 import { runChecked, createMonitor, type Violation } from '../../../check/properties.ts'
 import { createEngine } from '../../../kernel/world.ts'
 import type * as wal from '../member/wal.ts'

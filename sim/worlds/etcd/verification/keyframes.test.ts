@@ -3,7 +3,7 @@
  * `etcd.immutableProperties` are shared with those copies instead of cloned, so mutating one would corrupt the past.
  */
 import { describe, expect, it } from 'vitest'
-import { seedsForSuite } from '../../../../test-support/amount.ts'
+import { seedsForSuite } from '../../../../tests/support/amount.ts'
 import { findSharedMutation } from '../../../check/keyframes.ts'
 import { createEngine, type World } from '../../../kernel/world.ts'
 import { generateFuzzCase } from './fuzz-case.ts'

@@ -2,7 +2,7 @@
  * Deliberate bugs (mutants) that show that the fuzzer's checks can fail. Each replaces exported functions of `module`
  * to introduce the bug that `rule` describes, and names the property that must detect it and a seed on which it does.
  */
-import type { Mutant } from '../../../../test-support/mutants.ts'
+import type { Mutant } from '../../../../tests/support/mutants.ts'
 import type * as commit from '../../../raft/commit.ts'
 import type * as config from '../../../raft/config.ts'
 import { commitTo } from '../../../raft/log.ts'

@@ -2,7 +2,7 @@
  * Injects deliberate bugs (mutants) into the simulated etcd, and expects the fuzzer or a targeted test to detect each.
  */
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { seedsForSuite } from '../../../../test-support/amount.ts'
+import { seedsForSuite } from '../../../../tests/support/amount.ts'
 import { readFields } from '../../../kernel/event-table.ts'
 import { rowAt } from '../../../kernel/trace.ts'
 import { createEngine, runUntil } from '../../../kernel/world.ts'

@@ -1,7 +1,7 @@
 /** Runs random Kubernetes clusters on VMs through random faults, and checks what the generated cases cover. */
 import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, it } from 'vitest'
-import { describeFuzzCases } from '../../../../test-support/fuzz.ts'
+import { describeFuzzCases } from '../../../../tests/support/fuzz.ts'
 import { createCheckedRunner } from '../../../commands/fuzz.ts'
 import { fuzz } from './fuzz.ts'
 import { generateEntryPointCase, generateFuzzCase } from './fuzz-case.ts'

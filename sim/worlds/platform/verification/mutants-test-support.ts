@@ -2,7 +2,7 @@
  * Mutation tests for the Kubernetes model. Each mutant replaces a function with a deliberately buggy one, and names the
  * invariant and the fuzz seed that must detect the bug.
  */
-import type { Mutant } from '../../../../test-support/mutants.ts'
+import type { Mutant } from '../../../../tests/support/mutants.ts'
 import type * as copies from '../disk-copies.ts'
 import type * as hypervisor from '../hypervisor.ts'
 import type * as controllerManager from '../kubernetes/controller-manager.ts'

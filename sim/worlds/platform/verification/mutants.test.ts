@@ -1,6 +1,6 @@
 /** Checks that fuzzing detects each deliberate bug (mutant), which is injected by mocking a module. */
 import { expect, it, vi } from 'vitest'
-import { describeMutants } from '../../../../test-support/mutants.ts'
+import { describeMutants } from '../../../../tests/support/mutants.ts'
 import { invariants } from './invariants.ts'
 import { mutants } from './mutants-test-support.ts'
 

@@ -1,0 +1,157 @@
+/**
+ * Tests `/chez-vous`, the page that simulates site losses on the user's own cluster: its three inputs (kubectl JSON, a
+ * node table, a form), the comparison with a fix, privacy and printing.
+ */
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { BrowserContextOptions } from 'playwright-chromium'
+import { extractText } from 'unpdf'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { service, withVariables } from '../../sim/audit/cluster-test-support.ts'
+import { createExample, createVolume, createWorkload, mountClaim } from '../../sim/audit/example.ts'
+import { audit, AXE_SOURCE } from './audit.ts'
+import { startDeck, type Deck } from './support.ts'
+
+const SECRET = 'planted-secret'
+const MARKUP_NAME = '<img src=x>'
+/**
+ * kubectl output for an example cluster with two control planes in Paris and one in Lyon, plus a Deployment whose only
+ * pod is on n1 (Paris). Its name must be shown as text, and its secret must be kept nowhere. `client`, in
+ * Lyon, calls it with that secret, and has a volume that is tied to no site.
+ */
+const DUMP = JSON.stringify([
+  ...createExample(),
+  ...createWorkload('Deployment', MARKUP_NAME, ['n1'], { containers: [{ env: [{ value: SECRET }] }] }),
+  service('api', { app: MARKUP_NAME }),
+  ...createWorkload('Deployment', 'client', ['n3'], {
+    ...withVariables({ URL: `http://me:${SECRET}@api/${SECRET}` }),
+    ...mountClaim('files'),
+  }),
+  ...createVolume('files'),
+])
+
+let deck: Deck
+beforeAll(async () => {
+  deck = await startDeck()
+})
+afterAll(() => deck?.close())
+
+async function openPage(options?: BrowserContextOptions) {
+  const { context, browserErrors } = await deck.open(options)
+  const page = await context.newPage()
+  await page.goto(`${deck.url}chez-vous`)
+  const summary = page.getByRole('region', { name: 'Synthèse' })
+  await summary.waitFor()
+  const click = (name: string) => page.getByRole('button', { name }).first().click()
+  return { context, page, summary, click, browserErrors }
+}
+
+it('audits a dump, compares a fix and prints, without sending or storing anything', async () => {
+  const { context, page, click, browserErrors } = await openPage()
+  const requests: string[] = []
+  context.on('request', request => requests.push(`${request.method()} ${request.url().replace(deck.url, '')}`))
+  const input = page.getByLabel('Sortie de kubectl')
+  await input.fill(DUMP.slice(0, -9))
+  await click('Analyser')
+  await page.getByRole('alert').getByText('tronqué').waitFor()
+  expect(await input.inputValue()).toBe(DUMP.slice(0, -9))
+
+  await input.fill(DUMP)
+  await click('Analyser')
+  await click(`Voir ${MARKUP_NAME} sans Paris`)
+  expect(await input.isVisible()).toBe(false)
+  await page.getByLabel('Control plane sur trois zones').check()
+  await page.getByRole('region', { name: 'Aujourd’hui' }).getByText('0 pod en service').waitFor()
+  await page.getByRole('region', { name: 'Avec le remède' }).getByText('1 pod en service').waitFor()
+  await page.locator('svg.scene').nth(1).waitFor()
+  await click('Fermer')
+
+  await click('Voir bus sans Paris')
+  await page.getByRole('dialog').getByText('broker-2').first().waitFor()
+  await click('Fermer')
+
+  await click('Voir client sans Paris')
+  await page.getByRole('dialog').getByText('Paris, perdu').first().waitFor()
+  await click('Fermer')
+  await click('Répondre sur le stockage')
+  await page.getByLabel('données du stockage').selectOption('Paris')
+  await page.getByText('Selon vos réponses').waitFor()
+  await page.getByLabel('Nom du cluster').fill('prod-1')
+
+  const [download] = await Promise.all([page.waitForEvent('download'), click('Enregistrer')])
+  const saved = await readFile(await download.path(), 'utf8')
+  const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, location.href, history.state]))
+  expect(saved).toContain(MARKUP_NAME)
+  expect(stored).not.toContain(MARKUP_NAME)
+  expect(saved + stored + (await page.content()) + (await input.inputValue())).not.toContain(SECRET)
+  // Only the deck's own code and fonts may load.
+  expect(requests.filter(request => !/^GET assets\/[\w./-]+\.(?:js|css|woff2)$/.test(request))).toEqual([])
+
+  const { text: pages } = await extractText(new Uint8Array(await page.pdf({ preferCSSPageSize: true })))
+  for (const name of [
+    'prod-1',
+    'attend une intervention',
+    'API Kubernetes',
+    'production/bus',
+    'À faire d’abord',
+    'Hypothèses',
+  ])
+    expect(pages[0]).toContain(name)
+  expect(pages[0]).not.toMatch(/--\w/)
+  expect(pages[1]).toMatch(/^Perte du site Paris/)
+  await page.getByLabel('Namespace').selectOption('kube-system')
+  await page.getByRole('rowheader', { name: 'production/bus' }).waitFor({ state: 'detached' })
+  await page.evaluate(AXE_SOURCE)
+  expect([...(await audit(page)), ...browserErrors]).toEqual([])
+})
+
+it('reads the JSON files of a chosen folder, and not its logs', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'audit-'))
+  onTestFinished(() => rm(folder, { recursive: true }))
+  await mkdir(join(folder, 'production'))
+  await writeFile(join(folder, 'all.json'), JSON.stringify(createExample()))
+  await writeFile(
+    join(folder, 'production', 'pods.json'),
+    JSON.stringify(createWorkload('Deployment', 'extra', ['n1'])),
+  )
+  await writeFile(join(folder, 'production', 'logs.txt'), 'error: not a dump')
+  const { page, summary, click, browserErrors } = await openPage()
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click('Ouvrir un dossier')])
+  await chooser.setFiles(folder)
+  await summary.getByRole('rowheader', { name: 'production/extra' }).waitFor()
+  expect(browserErrors).toEqual([])
+})
+
+it('audits a table of unlabelled nodes and the form, on a phone', async () => {
+  const { page, summary, click, browserErrors } = await openPage({ viewport: { width: 360, height: 740 } })
+  // `kubectl get nodes` as PowerShell saves it: UTF-16 with a byte order mark, and CRLF.
+  const rows = ['est-1', 'est-2', 'ouest-1'].map(name => `${name} Ready master 1d v1.30.1`)
+  const buffer = Buffer.from(['\uFEFFNAME STATUS ROLES AGE VERSION ZONE', ...rows].join('\r\n'), 'utf16le')
+  await page.locator('[type=file]').setInputFiles({ name: 'nodes.txt', mimeType: 'text/plain', buffer })
+  await summary.getByText('3 nœuds sans label').waitFor()
+  // Assigns sites by node name: all three to Metz, then ouest-1 to Brest.
+  for (const [filter, site] of [
+    ['', 'Metz'],
+    ['ouest', 'Brest'],
+  ]) {
+    await page.getByLabel('Nom contenant').fill(filter)
+    await page.getByLabel('Leur site').fill(site)
+    await click('Placer')
+  }
+  await summary.getByRole('heading', { name: 'Sans Metz' }).waitFor()
+  await page.getByLabel('load balancer').selectOption('Brest')
+  await summary.getByText('load balancer perdu').waitFor()
+
+  await click('Sans cluster')
+  await page.getByLabel('Control planes, site 2').fill('2')
+  await click('Simuler')
+  await summary.getByText('2 sur 4').first().waitFor()
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360)
+  for (const name of ['Kafka', 'Elasticsearch', 'base']) {
+    await click(`Voir ${name}`)
+    await page.locator('svg.scene').waitFor()
+    await click('Fermer')
+  }
+  expect(browserErrors).toEqual([])
+})

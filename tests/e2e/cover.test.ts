@@ -1,0 +1,90 @@
+/** The cover's live cluster: interactive for a visitor, automatic during a talk, and loaded lazily. */
+import { gzipSync } from 'node:zlib'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { isLongSuite } from '../support/amount.ts'
+import { waitForSlide, startDeck, disablePreloading, type Deck } from './support.ts'
+
+let deck: Deck
+
+beforeAll(async () => {
+  deck = await startDeck()
+})
+afterAll(() => deck?.close())
+
+const WITH_ANIMATIONS = { reducedMotion: 'no-preference' } as const
+
+it('lets a visitor stop members, shows the outcome and offers three ways to continue', async () => {
+  const { context, browserErrors } = await deck.open()
+  const page = await context.newPage()
+  await page.goto(deck.url)
+  await page.getByText('Arrêtez-moi').waitFor()
+  await page.getByRole('button', { name: 'Arrêter m1' }).click()
+  await expect.poll(() => page.locator('.verdict').innerText()).toMatch(/^m[23] est leader\s: 2 voix sur 3 suffisent/)
+  const newLeaderNo = /^m(.)/.exec(await page.locator('.verdict').innerText())![1]
+  await page.getByRole('button', { name: `Arrêter m${newLeaderNo}` }).click()
+  await expect
+    .poll(() => page.locator('.verdict').innerText())
+    .toMatch(/^Personne ne peut écrire\s: 1 voix sur 3, il en faut 2/)
+  await page.getByRole('button', { name: 'Relancer m1' }).press('Enter')
+  await expect.poll(() => page.locator('.verdict').innerText()).toMatch(/est leader/)
+  const startLinks = page.getByRole('navigation', { name: 'Par où commencer' })
+  expect(
+    await startLinks
+      .getByRole('link')
+      .evaluateAll(links => links.map(link => new URL((link as HTMLAnchorElement).href).pathname)),
+  ).toEqual(['/lire', '/fiche', '/labo', '/chez-vous'])
+  await page.keyboard.press('PageDown')
+  await waitForSlide(page, 2, 0)
+  await page.keyboard.press('PageUp')
+  await startLinks.getByRole('button').click()
+  await page.getByRole('button', { name: 'Suivant', exact: true }).click()
+  await waitForSlide(page, 2, 0)
+  await context.close()
+  expect(browserErrors).toEqual([])
+})
+
+it('hides the visitor prompts during a talk, and advances on the first click', async () => {
+  const { context, browserErrors } = await deck.open(WITH_ANIMATIONS)
+  const presenter = await context.newPage()
+  await presenter.goto(`${deck.url}presenter/1`)
+  const projector = await context.newPage()
+  await projector.goto(`${deck.url}1`)
+  await projector.locator('.live-cluster').waitFor()
+  await expect.poll(() => projector.locator('.start-links').count()).toBe(0)
+  expect(await projector.locator('.asks').count()).toBe(0)
+  // The automatic failover is slow, so only the long suite waits for it.
+  if (isLongSuite()) {
+    await projector.locator('.live-cluster .stopped').waitFor({ timeout: 60_000 })
+    await projector.locator('.live-cluster .leader').waitFor({ timeout: 60_000 })
+  }
+  expect(await projector.locator('.verdict').count()).toBe(0)
+  await presenter.keyboard.press('PageDown')
+  await waitForSlide(projector, 2, 0)
+  await context.close()
+  expect(browserErrors).toEqual([])
+})
+
+it('loads the static picture before the simulation, each within its size budget', async () => {
+  const { context } = await deck.open()
+  await context.addInitScript(disablePreloading)
+  const page = await context.newPage()
+  const scripts: [string, Promise<number>][] = []
+  page.on('response', response => {
+    if (response.url().endsWith('.js'))
+      scripts.push([response.url(), response.body().then(body => gzipSync(body).length)])
+  })
+  await page.goto(deck.url)
+  await page.locator('.live-cluster').waitFor()
+  await context.close()
+  const simulationIndex = scripts.findIndex(([url]) => url.includes('LiveCluster'))
+  const totalKb = async (part: typeof scripts) =>
+    (await Promise.all(part.map(([, size]) => size))).reduce((a, b) => a + b, 0) / 1000
+  const [staticKb, simulationKb] = [
+    await totalKb(scripts.slice(0, simulationIndex)),
+    await totalKb(scripts.slice(simulationIndex)),
+  ]
+  console.log(`Cover: ${staticKb.toFixed(1)} kB of JavaScript, then ${simulationKb.toFixed(1)} kB, gzipped.`)
+  expect(simulationIndex).toBeGreaterThan(0)
+  expect(staticKb).toBeLessThanOrEqual(208)
+  expect(simulationKb).toBeLessThanOrEqual(150)
+})

@@ -1,0 +1,75 @@
+/** Synchronisation through the development server: between two windows, and with another device. */
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import type { Page } from 'playwright-chromium'
+import { startDevDeck } from './dev-server.ts'
+import { expectedDigest } from './frames.ts'
+import { waitForSlide, displayedDigest, type Deck } from './support.ts'
+import type { OutlineSlide } from '../../scripts/editorial/running-order.ts'
+
+let deck: Deck
+let electionSlide: OutlineSlide
+
+beforeAll(async () => {
+  deck = await startDevDeck()
+  electionSlide = deck.slides.find(r => r.scenario === 'election') as OutlineSlide
+})
+afterAll(() => deck?.close())
+
+/** Waits until the slide is at this click, and the hash of its simulated state matches Node's. */
+async function expectClick(page: Page, click: number): Promise<void> {
+  await waitForSlide(page, electionSlide.no, click)
+  const expected = await expectedDigest(electionSlide.scenario as string, click)
+  await expect.poll(() => displayedDigest(page, electionSlide.no), { timeout: 20_000 }).toBe(expected)
+}
+
+it('keeps presenter and projector in sync through key presses and reloads', async () => {
+  const { context, browserErrors } = await deck.open()
+  const presenter = await context.newPage()
+  await presenter.goto(`${deck.url}presenter/${electionSlide.no}`)
+  await expectClick(presenter, 0)
+  const projector = await context.newPage()
+  await projector.goto(`${deck.url}1`)
+  await expectClick(projector, 0)
+  await projector.keyboard.press('PageDown')
+  await Promise.all([expectClick(presenter, 1), expectClick(projector, 1)])
+  await presenter.bringToFront()
+  await presenter.keyboard.press('PageDown')
+  await Promise.all([expectClick(presenter, 2), expectClick(projector, 2)])
+  await projector.reload()
+  await expectClick(projector, 2)
+  await presenter.reload()
+  await Promise.all([expectClick(presenter, 2), expectClick(projector, 2)])
+  await context.close()
+  expect(browserErrors).toEqual([])
+})
+
+it('sends clicks and user actions to another device, even one that joins late', async () => {
+  const [speakerDevice, otherDevice, lateDevice] = [await deck.open(), await deck.open(), await deck.open()]
+  const presenter = await speakerDevice.context.newPage()
+  await presenter.goto(`${deck.url}presenter/${electionSlide.no}`)
+  await expectClick(presenter, 0)
+  const follower = await otherDevice.context.newPage()
+  await follower.goto(`${deck.url}1`)
+  await expectClick(follower, 0)
+  await presenter.keyboard.press('PageDown')
+  await Promise.all([expectClick(presenter, 1), expectClick(follower, 1)])
+  const slideIn = (page: Page) => page.locator(`#slideshow .slidev-page-${electionSlide.no}`)
+  await slideIn(presenter).locator('.member[aria-label^="m2,"]').click()
+  await slideIn(presenter).getByRole('menuitem', { name: 'Arrêter m2' }).click()
+  const lateFollower = await lateDevice.context.newPage()
+  await lateFollower.goto(`${deck.url}1`)
+  for (const page of [presenter, follower, lateFollower]) {
+    await waitForSlide(page, electionSlide.no, 1)
+    await slideIn(page).locator('.member.down[aria-label^="m2,"]').waitFor()
+    await slideIn(page).getByRole('radio', { name: 'Suite 1' }).waitFor()
+  }
+  await slideIn(presenter).locator('.timeline').press('End')
+  await expect.poll(() => displayedDigest(presenter, electionSlide.no), { timeout: 10_000 }).not.toBe('')
+  const presenterDigest = await displayedDigest(presenter, electionSlide.no)
+  for (const page of [follower, lateFollower])
+    await expect.poll(() => displayedDigest(page, electionSlide.no), { timeout: 10_000 }).toBe(presenterDigest)
+  for (const { context, browserErrors } of [speakerDevice, otherDevice, lateDevice]) {
+    await context.close()
+    expect(browserErrors).toEqual([])
+  }
+})

@@ -1,0 +1,148 @@
+/** Tests the figures of the article on a phone and on a laptop: how they play, their choices, and the board's bet. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { BrowserContextOptions, Locator } from 'playwright-chromium'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { CHOICES_YAML } from '../support/choices.ts'
+import { buildProject, copyProject } from '../support/project.ts'
+import { checkFigures, heightOf, READER_SCREENS, scrollToFigure } from './figure-checks.ts'
+import { startDeck, TIMEOUT_MS, type Deck } from './support.ts'
+
+const LONG_TEXT = 'Un paragraphe qui éloigne les figures les unes des autres.\n\n'.repeat(60)
+const runSlide = (alias: string, text: string) =>
+  `---\nrouteAlias: ${alias}\nlayout: scene\nscenario: scenarios/choix.yaml\nclicks: 2\n---\n\n# ${alias}\n\n<Run />\n\n::texte::\n\n${text}\n`
+const SLIDES = [
+  '---\ntheme: none\ntitle: Figures\nfonts: { provider: none }\nrouteAlias: accueil\n---\n\n# Figures\n\n::texte::\n',
+  LONG_TEXT,
+  runSlide('premier', '[image 1]'),
+  runSlide('voisin', `[image 1]\n\n[essai] Essayez.\n\n${LONG_TEXT}`),
+  runSlide('lointain', `[image]\n\n${LONG_TEXT}`),
+  `---\nrouteAlias: pari\nclicks: 1\n---\n\n# Pari\n\n<Board name="pari" bet versus="2/1" :placings="['2/1', '2/2']" alt="Deux sites." />\n`,
+  '---\nrouteAlias: dessin\n---\n\n# Dessin\n\n<Picture name="01-contexte" />\n',
+].join('\n')
+const POLL = { timeout: TIMEOUT_MS, interval: 100 }
+
+const root = mkdtempSync(join(tmpdir(), 'deck-figures-'))
+let deck: Deck
+beforeAll(async () => {
+  copyProject(root)
+  writeFileSync(join(root, 'scenarios/choix.yaml'), CHOICES_YAML)
+  writeFileSync(join(root, 'slides.md'), SLIDES)
+  await buildProject(root, [], { DECK_URL: 'https://example.org' })
+  deck = await startDeck(join(root, 'dist'), '/', root)
+})
+afterAll(async () => {
+  await deck?.close()
+  rmSync(root, { recursive: true, force: true })
+})
+
+async function openArticle(options: BrowserContextOptions) {
+  const { context, browserErrors } = await deck.open({ reducedMotion: 'no-preference', ...options })
+  onTestFinished(async () => {
+    await context.close()
+    expect(browserErrors).toEqual([])
+  })
+  const page = await context.newPage()
+  await page.goto(`${deck.url}lire/`)
+  if (options.javaScriptEnabled !== false) await page.locator('.interactive').waitFor()
+  const [first, neighbour, far] = await page.locator('.run-figure').all()
+  return { page, first, neighbour, far }
+}
+
+const expectResult = (figure: Locator, text: string) =>
+  expect.poll(() => figure.locator('.result').innerText(), POLL).toBe(text)
+const isPlaying = (figure: Locator) => figure.evaluate(element => element.classList.contains('playing'))
+const press = (figure: Locator, name: string) => figure.getByRole('button', { name, exact: true }).click()
+
+describe.each(Object.entries(READER_SCREENS))('on a %s', (_, screen) => {
+  it('every figure and every choice is legible, fits the screen and keeps its size', async () => {
+    expect(await checkFigures(deck, screen)).toEqual([])
+  })
+
+  it('a figure plays once, from the healthy state, and exists only near the viewport', async () => {
+    const { page, first, far } = await openArticle(screen)
+    expect(await page.locator('.run-figure .scene').count()).toBe(0)
+    const height = await heightOf(far)
+    await scrollToFigure(far)
+    for (const caption of ['Tout va bien.', 'm1 est arrêté.', 'm1 est revenu.']) {
+      await expectResult(far, caption)
+      expect(await heightOf(far)).toBe(height)
+    }
+    await expect.poll(() => isPlaying(far), POLL).toBe(false)
+
+    await scrollToFigure(first)
+    await far.locator('.scene').waitFor({ state: 'detached' })
+    await scrollToFigure(far)
+    await expectResult(far, 'm1 est revenu.')
+    expect(await isPlaying(far)).toBe(false)
+  })
+
+  it('a choice interrupts the story, and a reset returns to the healthy state', async () => {
+    const { far } = await openArticle(screen)
+    await scrollToFigure(far)
+    await press(far, 'Arrêter m2')
+    await expectResult(far, 'm2 est arrêté.')
+    expect(await isPlaying(far)).toBe(false)
+    await press(far, 'Revenir au départ')
+    await expectResult(far, 'Tout va bien.')
+    expect(await far.locator('[aria-pressed=true]').count()).toBe(0)
+  })
+
+  it('the board answers the bet only when asked', async () => {
+    const { page } = await openArticle(screen)
+    const board = page.locator('.board-figure')
+    const height = await heightOf(board)
+    await press(board, 'Éteindre B')
+    expect(await board.locator('.result').innerText()).toMatch(/2 sur 4(?!.*quorum)/)
+    await press(board, 'Pire')
+    await press(board, 'La réponse')
+    await board.getByText('Pari gagné').waitFor()
+    expect(await board.locator('.result').innerText()).toContain('quorum perdu')
+    await press(board, 'Un control plane de plus sur A')
+    expect(await board.locator('.result').innerText()).toMatch(/3 sur 5.*quorum atteint/)
+    expect(await heightOf(board)).toBe(height)
+  })
+})
+
+it('of two figures in view, one waits for the other, and a choice stops the one that plays', async () => {
+  const { page, first, neighbour } = await openArticle({ viewport: { width: 1440, height: 1200 } })
+  const mostPlaying = await page.evaluateHandle(() => {
+    const seen = { count: 0 }
+    new MutationObserver(() => {
+      seen.count = Math.max(seen.count, document.querySelectorAll('.run-figure.playing').length)
+    }).observe(document.body, { subtree: true, attributeFilter: ['class'] })
+    return seen
+  })
+  await first.evaluate(element => scrollBy(0, element.getBoundingClientRect().top - 80))
+  await expect.poll(() => isPlaying(first), POLL).toBe(true)
+  await expect.poll(() => isPlaying(neighbour), POLL).toBe(true)
+  await press(first, 'Arrêter m2')
+  await expectResult(neighbour, 'm1 est arrêté.')
+  await expectResult(first, 'm2 est arrêté.')
+  expect(await mostPlaying.evaluate(({ count }) => count)).toBe(1)
+})
+
+it('with reduced motion, a figure shows its key frame and does not play', async () => {
+  const { far } = await openArticle({ reducedMotion: 'reduce' })
+  await scrollToFigure(far)
+  await expectResult(far, 'm1 est revenu.')
+  expect(await isPlaying(far)).toBe(false)
+})
+
+it('without scripts, a figure shows its key frame and no button', async () => {
+  const { far } = await openArticle({ javaScriptEnabled: false })
+  const address = new URL((await far.getByRole('img', { name: 'm1 est revenu.' }).getAttribute('src'))!, deck.url)
+  expect(await far.getByRole('button').count()).toBe(0)
+  await far.page().goto(address.href)
+  expect(await far.page().locator('text:visible').allTextContents()).toEqual(expect.arrayContaining(['m1', 'm2', 'm3']))
+  expect(await far.page().locator('svg > svg[id][viewBox]:visible').count()).toBe(1)
+})
+
+it('says what to try on screen, but not on paper', async () => {
+  const { page } = await openArticle({})
+  const hint = page.getByText('Essayez.', { exact: true })
+  expect(await hint.isVisible()).toBe(true)
+  await page.emulateMedia({ media: 'print' })
+  expect(await hint.isVisible()).toBe(false)
+})

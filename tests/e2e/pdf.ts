@@ -1,0 +1,40 @@
+/** Reads the text, structure and links of exported PDFs. */
+import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { getDocumentProxy } from 'unpdf'
+import { textsOf } from '../../scripts/build/export/print.ts'
+import { FIXTURE_PROJECT } from '../support/project.ts'
+
+/** Collapses whitespace, because PDF text has arbitrary line breaks and no no-break spaces. */
+export const normalizeSpaces = (text: string) => text.replace(/\u2060/g, '').replace(/\s+/g, ' ')
+
+const bytesOf = (path: string) => new Uint8Array(readFileSync(resolve(FIXTURE_PROJECT, path)))
+
+/** @param path absolute, or relative to the fixture project */
+export function openPdf(path: string) {
+  return getDocumentProxy(bytesOf(path), { verbosity: 0 })
+}
+
+export async function pageTexts(path: string): Promise<string[]> {
+  return (await textsOf(bytesOf(path))).map(normalizeSpaces)
+}
+
+/** The structure tags, in reading order: `H1`, `Table`, `TH`… */
+export async function rolesOf(path: string): Promise<string[]> {
+  const pdf = await openPdf(path)
+  const roles: string[] = []
+  const visit = (node: object): void => {
+    if ('role' in node) roles.push(String(node.role))
+    if ('children' in node) (node.children as object[]).forEach(visit)
+  }
+  for (let no = 1; no <= pdf.numPages; no++) visit((await (await pdf.getPage(no)).getStructTree()) ?? {})
+  return roles
+}
+
+export async function linksOf(path: string): Promise<string[]> {
+  const pdf = await openPdf(path)
+  const pages = await Promise.all(
+    Array.from({ length: pdf.numPages }, async (_, i) => (await pdf.getPage(i + 1)).getAnnotations()),
+  )
+  return pages.flat().flatMap(({ url }: { url?: string }) => url ?? [])
+}

@@ -1,0 +1,161 @@
+/**
+ * A speaker's folder of release d61fc179, with its own `scenarios/`, still builds and shows every click and page. So
+ * does the same folder with the application renamed and labels replaced.
+ */
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { BrowserContextOptions } from 'playwright-chromium'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { renderDocument } from '../../scripts/build/export/documents.ts'
+import { textsOf } from '../../scripts/build/export/print.ts'
+import { buildProject, copyProject, releasedTalk } from '../support/project.ts'
+import { findHandoutProblems } from './handout-checks.ts'
+import { unusedLabels } from './slide-checks.ts'
+import { findOverflows, startDeck, TIMEOUT_MS, type Deck } from './support.ts'
+import { visitPages, walkSlides } from './walk.ts'
+
+/** Builds the folder for the tests of a `describe`, after `edit` has changed each of its Markdown files. */
+function useReleasedTalk(edit = (markdown: string) => markdown) {
+  const talk = { root: mkdtempSync(join(tmpdir(), 'deck-released-talk-')) } as { root: string; deck: Deck }
+  beforeAll(async () => {
+    const { root } = talk
+    copyProject(root, releasedTalk('d61fc179'))
+    for (const file of ['slides.md', ...readdirSync(join(root, 'pages')).map(name => join('pages', name))])
+      writeFileSync(join(root, file), edit(readFileSync(join(root, file), 'utf8')))
+    await buildProject(root)
+    talk.deck = await startDeck(join(root, 'dist'), '/', root)
+  })
+  afterAll(async () => {
+    await talk.deck?.close()
+    rmSync(talk.root, { recursive: true })
+  })
+  return talk
+}
+
+describe('as released', () => {
+  const talk = useReleasedTalk()
+
+  it('renders every click, with no error or empty scene', async () => {
+    const { context, browserErrors } = await talk.deck.open()
+    onTestFinished(() => context.close())
+    expect(await walkSlides(talk.deck, await context.newPage(), browserErrors, async () => {})).toEqual([])
+  })
+
+  it('renders every other page', async () => {
+    expect(await visitPages(talk.deck)).toEqual([])
+  })
+
+  it('has a handout whose contents and cross-references give true pages', async () => {
+    const pdf = await renderDocument(join(talk.root, 'dist'), talk.root, 'handout', undefined)
+    expect((await textsOf(pdf)).join(' ').match(/\(p\.\s\d+\)/g)?.length).toBeGreaterThan(10)
+    const problems = await findHandoutProblems(talk.deck, pdf)
+    expect(problems.filter(problem => !problem.endsWith('than 7 pt'))).toEqual([])
+  }, 600_000)
+})
+
+describe('in the speakers’ own words', () => {
+  const APPLICATION = '{ name: le portail des sinistres, icon: globe }'
+  /** By slide: a scene, a terminal, a chart, a table, and a label that matches nothing. */
+  const LABELS = {
+    'site-eteint': { 'portail-des-sinistres': 'Zscène' },
+    'force-new-cluster': { 'kubectl apply -f boutique.yaml': 'Zterminal' },
+    'trois-hyperviseurs': { témoin: 'Zgraphique' },
+    'comparaison': { 'Trois zones': 'Ztableau' },
+    'kafka': { introuvable: 'Zabsent' },
+  }
+  const SHOP = /.{0,30}(?<!arrière-)boutique.{0,30}/gi
+  const talk = useReleasedTalk(markdown =>
+    Object.entries(LABELS).reduce(
+      (text, [alias, labels]) => text.replace(`routeAlias: ${alias}\n`, `$&labels: ${JSON.stringify(labels)}\n`),
+      markdown.replace('themeConfig:\n', `$&  application: ${APPLICATION}\n`),
+    ),
+  )
+
+  async function open(path: string, options?: BrowserContextOptions) {
+    const { context } = await talk.deck.open(options)
+    onTestFinished(() => context.close())
+    const page = await context.newPage()
+    await page.goto(talk.deck.url + path)
+    return page
+  }
+
+  /** The text and the accessible names. Runs in the browser. */
+  const wordsOf = (root: Element) =>
+    [root, ...root.querySelectorAll('[aria-label], [title], [alt]')]
+      .flatMap(each =>
+        each === root ? root.textContent : ['aria-label', 'title', 'alt'].map(n => each.getAttribute(n)),
+      )
+      .join('\n')
+
+  it('draws no « boutique » and overflows at no click, and uses every label that matches a text', async () => {
+    const { context, browserErrors } = await talk.deck.open()
+    onTestFinished(() => context.close())
+    const page = await context.newPage()
+    let words = ''
+    const overflows: string[] = []
+    const faults = await walkSlides(talk.deck, page, browserErrors, async ({ no }) => {
+      overflows.push(...(await findOverflows(page, no)))
+      words += await page.locator('body').evaluate(wordsOf)
+    })
+    expect([...faults, ...overflows]).toEqual([])
+    expect(unusedLabels(Object.assign({}, ...Object.values(LABELS)), words)).toEqual([
+      expect.stringMatching('introuvable'),
+    ])
+    expect(words.match(SHOP)).toBeNull()
+    const renamed = ['Le portail des sinistres et sa base', 'portail-des-sinistres v1', 'f portail-des-sinistres.yaml']
+    expect(renamed.filter(text => !words.includes(text))).toEqual([])
+  })
+
+  it('keeps the words on every frame of an animation', async () => {
+    const page = await open('site-eteint', { reducedMotion: 'no-preference' })
+    await page.getByText('Zscène').first().waitFor()
+    const [frames] = await Promise.all([
+      page.locator('#slideshow').evaluate(async slides => {
+        const texts = []
+        while (!slides.querySelector('.run[data-cue="1"]')) {
+          await new Promise(requestAnimationFrame)
+          texts.push(slides.querySelector('.run[data-cue]')!.textContent)
+        }
+        return texts
+      }),
+      page.keyboard.press('PageDown'),
+    ])
+    expect(new Set(frames).size).toBeGreaterThan(1)
+    expect(frames.filter(text => !text.includes('Zscène') || text.match(SHOP))).toEqual([])
+  })
+
+  it.each([
+    ['print?print=true', '.print-slide-container .recovery', ['Zscène', 'Zgraphique', 'Ztableau']],
+    [
+      'handout',
+      '.interactive .still .recovery',
+      ['Zscène', 'Zgraphique', 'Ztableau', 'deployment portail-des-sinistres'],
+    ],
+    ['fiche', '.sheet .measured', ['du portail des sinistres', 'Trois zones']],
+    ['presenter/site-eteint', '.slidev-note', ['Un portail des sinistres, trois pods']],
+    ['site-eteint?replay', '.spoken', ['Zscène', 'Un portail des sinistres, trois pods']],
+    ['labo', 'svg.scene', []],
+  ])('has them on /%s', async (path, selector, texts) => {
+    const page = await open(path)
+    await page.locator(selector).first().waitFor({ state: 'attached' })
+    const words = () => page.locator('body').evaluate(wordsOf)
+    for (const text of texts) await expect.poll(words, { timeout: TIMEOUT_MS }).toContain(text)
+    expect((await words()).match(SHOP)).toBeNull()
+  })
+
+  it('has them in a figure of /lire', async () => {
+    const page = await open('lire#diapositive-site-eteint')
+    const frame = page.locator('.interactive .lire-frame').first()
+    await frame.locator('.scene').getByText('Zscène').first().waitFor()
+    expect((await page.locator('body').evaluate(wordsOf)).match(SHOP)).toBeNull()
+  })
+
+  it('has them in the prerendered pages', () => {
+    const dist = join(talk.root, 'dist')
+    const pages = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(name => name.endsWith('.html'))
+    const html = pages.map(name => readFileSync(join(dist, name), 'utf8')).join('\n')
+    expect(html).toContain('Du portail des sinistres')
+    expect(html.match(SHOP)).toBeNull()
+  })
+})

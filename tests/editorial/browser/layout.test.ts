@@ -1,0 +1,63 @@
+/** Checks that the built slides fit the screen, and that the handout fits its pages. */
+import { afterAll, beforeAll, it } from 'vitest'
+import { checkFigures, READER_SCREENS } from '../../e2e/figure-checks.ts'
+import { findHandoutProblems } from '../../e2e/handout-checks.ts'
+import { checkPortrait } from '../../e2e/portrait-checks.ts'
+import { checkSlides, SCREEN_SIZES } from '../../e2e/slide-checks.ts'
+import { startDeck, type Deck } from '../../e2e/support.ts'
+import { DIST } from '../../../scripts/build/build.ts'
+import { ROOT } from '../../../scripts/build/deck.ts'
+import { renderDocument } from '../../../scripts/build/export/documents.ts'
+import { countForSuite } from '../../support/amount.ts'
+import { failOnProblems } from '../report.ts'
+
+let deck: Deck
+beforeAll(async () => {
+  deck = await startDeck(DIST, '/', ROOT)
+})
+afterAll(() => deck?.close())
+
+// Each pass gives a slide another screen size. Only the long suite runs more than one.
+it.each([...SCREEN_SIZES.keys()].slice(0, countForSuite(1, SCREEN_SIZES.length)))(
+  'every click fits, is legible and logs no error (pass %i)',
+  async pass => {
+    // The first pass also audits every slide for accessibility.
+    const { faults, problems } = await checkSlides(deck, ROOT, pass, pass === 0 ? deck.slides : [])
+    failOnProblems(
+      [...faults, ...problems],
+      'Open these slides with “npm run dev”. Shorten or split what does not fit, and darken faint text.',
+    )
+  },
+)
+
+it('every click fills and fits an upright phone in the replay player', async () => {
+  failOnProblems(
+    await checkPortrait(deck),
+    'Open these slides with ?replay in a 390 × 664 window. Shorten the labels that shrink, or enlarge what is small.',
+  )
+})
+
+it.each(Object.entries(READER_SCREENS))('the figures of the article and their choices fit a %s', async (_, screen) => {
+  failOnProblems(
+    await checkFigures(deck, screen),
+    'Open /lire at this size. Shorten the labels that shrink, the captions and the names of the choices.',
+  )
+})
+
+it('the A4 pages of the summary fit, even when a phone lays them out', async () => {
+  const { context } = await deck.open({ viewport: { width: 360, height: 700 } })
+  const page = await context.newPage()
+  await page.goto(`${deck.url}fiche/`)
+  await page.locator('.measured').first().waitFor({ state: 'attached' })
+  const alerts = await page.getByRole('alert').allInnerTexts()
+  await context.close()
+  failOnProblems(alerts, 'Shorten these pages of docs/fiche.md.')
+})
+
+it('the handout is legible, with good page breaks and true page numbers', async () => {
+  const pdf = await renderDocument(DIST, ROOT, 'handout', undefined)
+  failOnProblems(
+    await findHandoutProblems(deck, pdf),
+    'Export the handout. Enlarge the text of these slides, or shorten what comes before a figure.',
+  )
+})

@@ -1,0 +1,24 @@
+/** The talk works, as `npm run build:talk` built it. Layout only gives warnings, so that an ordinary edit passes. */
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { checkSlides } from '../e2e/slide-checks.ts'
+import { startDeck, type Deck } from '../e2e/support.ts'
+import { visitPages } from '../e2e/walk.ts'
+import { ROOT } from '../../scripts/build/deck.ts'
+import { TALK_DIST } from '../support/project.ts'
+
+let deck: Deck
+beforeAll(async () => {
+  deck = await startDeck(TALK_DIST, '/', ROOT)
+})
+afterAll(() => deck?.close())
+
+it('every click of the talk renders, with no error, empty scene or request outside localhost', async () => {
+  const { faults, problems, count } = await checkSlides(deck, ROOT)
+  for (const problem of problems) console.warn(`warning: ${problem}`)
+  expect(faults).toEqual([])
+  expect(count.clicks).toBeGreaterThanOrEqual(deck.slides.length)
+})
+
+it('every other page of the talk renders, with no error or request outside localhost', async () => {
+  expect(await visitPages(deck)).toEqual([])
+})

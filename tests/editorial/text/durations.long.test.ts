@@ -1,0 +1,71 @@
+/** The durations of `scenarios/durees.yaml` reach every simulation that measures a recovery. */
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { loadCatalogue, PROJECT_ROOT } from '../../../sim/catalogue/files.ts'
+import { eventsOf } from '../../../sim/formats/trace-file.ts'
+import { openRun, playStory } from '../../../sim/run/run.ts'
+import type { Scenario } from '../../../sim/run/scenario.ts'
+import { loadWorld } from '../../../sim/run/worlds.ts'
+
+const MINUTE = 60_000_000
+/** In minutes. */
+const DURATIONS = { decision: 5, restore: 10, commands: 10, vmStart: 2, appFailover: 8, appRestore: 60 }
+/** What a person does to bring a service back on the other site. */
+const REPAIRS = ['fail-over', 'restore-backup', 'promote', 'restore-quorum']
+/** Its failover repairs nothing: the API never stops, and the caption quotes the replica's age. */
+const WITHOUT_OUTAGE = ['replica-among-members']
+
+async function loadWith(changes: Partial<typeof DURATIONS>) {
+  const root = mkdtempSync(join(tmpdir(), 'deck-durations-'))
+  try {
+    cpSync(join(PROJECT_ROOT, 'scenarios'), join(root, 'scenarios'), { recursive: true })
+    const durations = Object.entries({ ...DURATIONS, backupAge: 43, backupInterval: 60, ...changes })
+    writeFileSync(join(root, 'scenarios/durees.yaml'), durations.map(([name, min]) => `${name}: ${min}min\n`).join(''))
+    return await loadCatalogue({ root })
+  } finally {
+    rmSync(root, { recursive: true })
+  }
+}
+
+/** In minutes: from the last loss of a site to the first repair, and the longest outage of a VM. */
+async function measure(scenario: Scenario) {
+  const run = openRun(await loadWorld(scenario.world), scenario)
+  const events = eventsOf(run, playStory(run)) as { event: string; rto?: number }[]
+  const repair = run.actions.find(({ action }) => REPAIRS.includes(action.type))
+  const loss = run.actions.findLast(({ action, at }) => action.type === 'lose-site' && at <= (repair?.at ?? 0))
+  const outages = events.flatMap(({ event, rto }) => (event === 'recovered' && rto ? [(rto * 1_000) / MINUTE] : []))
+  return {
+    wait: repair && loss && (repair.at - loss.at) / MINUTE,
+    // The fleet world has no VM.
+    outage: scenario.world !== 'fleet' && outages.length > 0 ? Math.max(...outages) : undefined,
+  }
+}
+
+const before = await loadWith({})
+const after = await loadWith({ decision: DURATIONS.decision + 3, vmStart: DURATIONS.vmStart + 4 })
+
+it('every scenario still plays to its end with other durations', () => {
+  expect([...before.errors, ...after.errors]).toEqual([])
+})
+
+it('a slower decision delays every manual repair, and a slower start every VM’s return', async () => {
+  const delays: Record<string, number> = {}
+  const expected: Record<string, number> = {}
+  for (const scenario of before.scenarios) {
+    if (!/^(?:platform|fleet)/.test(scenario.world) || WITHOUT_OUTAGE.includes(scenario.id)) continue
+    const [old, slower] = [await measure(scenario), await measure(after.scenarios.find(s => s.id === scenario.id)!)]
+    const decisionDelay = old.wait === undefined ? 0 : 3
+    for (const [figure, delay] of [
+      ['wait', decisionDelay],
+      ['outage', decisionDelay + 4],
+    ] as const) {
+      if (old[figure] === undefined) continue
+      delays[`${scenario.id} ${figure}`] = Math.round(slower[figure]! - old[figure])
+      expected[`${scenario.id} ${figure}`] = delay
+    }
+  }
+  expect(Object.keys(delays)).not.toEqual([])
+  expect(delays).toEqual(expected)
+})

@@ -1,0 +1,38 @@
+/** Spelling and typography of all French text: slides, notes, captions and interface. */
+import { readFileSync } from 'node:fs'
+import dictionary from 'dictionary-fr'
+import nspell from 'nspell'
+import { it } from 'vitest'
+import { deckTexts } from '../../../scripts/editorial/text/deck-text.ts'
+import { lexiconOf, unknownWords } from '../../../scripts/editorial/text/spelling.ts'
+import { findingsIn } from '../../../scripts/editorial/text/typography.ts'
+import { failOnProblems } from '../report.ts'
+
+const texts = await deckTexts()
+const french = nspell(dictionary)
+const projectWords = readFileSync('docs/mots.txt', 'utf8').split(/\r?\n/).filter(Boolean)
+
+it('follows French typography', () => {
+  const problems = texts.flatMap(({ file, line, text }) =>
+    findingsIn(text).map(({ rule, excerpt }) => `${file}:${line}: ${excerpt} → ${rule.remedy}`),
+  )
+  failOnProblems(problems, 'Correct the typography (⍽ is U+00A0, ⎵ is U+202F, ▢ is code or English).')
+})
+
+it('has no unknown word', () => {
+  const lexicon = lexiconOf(french, projectWords)
+  const problems = texts
+    // Most sources have English titles, which frontmatter cannot mark as such.
+    .filter(({ kind }) => kind !== 'source')
+    .flatMap(({ file, line, text }) => unknownWords(text, lexicon).map(word => `${file}:${line}: ${word}`))
+  failOnProblems(problems, 'Correct these words, add them to docs/mots.txt, or mark English with <span lang="en">.')
+})
+
+it('keeps docs/mots.txt sorted and free of dictionary words', () => {
+  const misplaced = projectWords.filter((word, i) => i > 0 && projectWords[i - 1].localeCompare(word, 'fr') >= 0)
+  failOnProblems(misplaced, 'Keep docs/mots.txt in alphabetical order, without duplicates.')
+  failOnProblems(
+    projectWords.filter(word => french.correct(word)),
+    'Remove these words from docs/mots.txt: the dictionary has them.',
+  )
+})

@@ -1,0 +1,118 @@
+/** What must hold of etcd whatever a visitor does, judged from the clients' answers and the members' stores. */
+import { MS } from '../../../../sim/kernel/time.ts'
+import type { Entry } from '../../../../sim/raft/index.ts'
+import { Outcome, type Command, type EtcdState, type Member } from '../../../../sim/worlds/etcd/state.ts'
+import type { KeyRecord } from '../../../../sim/worlds/etcd/store/records.ts'
+import type { EtcdView } from '../../../../sim/worlds/etcd/view/view.ts'
+import { textsOf } from '../picture.ts'
+import { bannerOf, numberBefore, serviceReturns } from '../properties.ts'
+import type { Exploration, Moment, Property } from '../types.ts'
+import { isEveryClientServed, probesOf, SCENE_PROPERTIES, type Write } from './shared.ts'
+
+/** A write is “key=value”. */
+interface Evidence {
+  readonly writes: readonly (Write & { readonly text: string })[]
+  /** By member: every write in its store's history. */
+  readonly stores: Readonly<Record<string, readonly string[]>>
+  /** By member: the writes in the log on its disk, applied or not. */
+  readonly logs: Readonly<Record<string, readonly string[]>>
+}
+type EtcdMoment = Moment<EtcdView, Evidence>
+type EtcdProperty = Property<EtcdView, Evidence>
+
+function evidenceOf({ requests, members }: EtcdState): Evidence {
+  return {
+    writes: requests.flatMap(({ call, sentAt, outcome }) =>
+      call.kind === 'put' ? { text: `${call.key}=${call.value}`, sentAt, isConfirmed: outcome === Outcome.Ok } : [],
+    ),
+    stores: Object.fromEntries(members.map(member => [member.name, historyOf(member)])),
+    logs: Object.fromEntries(members.map(({ name, wal }) => [name, wal.entries.flatMap(writeOf)])),
+  }
+}
+
+function writeOf({ data }: Entry): string[] {
+  const body = (data as Command | null)?.body
+  return body?.kind === 'put' ? [`${body.key}=${body.value}`] : []
+}
+
+function historyOf({ store }: Member): string[] {
+  const chain = (record: KeyRecord | null): string[] =>
+    record ? [`${record.key}=${record.value}`, ...chain(record.previous)] : []
+  return [...store.newest.values()].flatMap(chain)
+}
+
+const confirmed = (writes: Evidence['writes']) => writes.filter(write => write.isConfirmed).map(({ text }) => text)
+const saysSplitBrain = ({ verdict }: EtcdMoment) => verdict.headline.startsWith('Deux clusters')
+export const crownedMembersOf = ({ picture }: Pick<Moment, 'picture'>) =>
+  [...picture!.scene.querySelectorAll('.member')]
+    .filter(member => member.querySelector('.crown'))
+    .map(member => member.querySelector('text')!.textContent)
+
+const disksNeverGoBack: EtcdProperty = ({ evidence: { stores, logs } }, past) => {
+  for (const [name, store] of Object.entries(past.at(-1)?.evidence.stores ?? {})) {
+    const gone = store.find(text => !stores[name].includes(text) && !logs[name].includes(text))
+    if (gone) return `${name} had applied ${gone}, and no longer has it`
+  }
+  return null
+}
+
+const twoWritersAreReported: EtcdProperty = (now, past) => {
+  if (now.stage !== 'probed' || saysSplitBrain(now)) return null
+  const texts = confirmed(probesOf(now, past.at(-1)!))
+  const isInOneStore = Object.values(now.evidence.stores).some(store => texts.every(text => store.includes(text)))
+  return !isInOneStore && `no member has all of ${texts.join(', ')}, all confirmed, under ${bannerOf(now)}`
+}
+
+const lossIsReported: EtcdProperty = now => {
+  if (now.stage === 'changing' || now.verdict.tone !== 'good') return null
+  const [leader] = crownedMembersOf(now)
+  const lost = leader && confirmed(now.evidence.writes).find(text => !now.evidence.stores[leader].includes(text))
+  return lost && `${leader} leads without the confirmed ${lost}, under ${bannerOf(now)}`
+}
+
+/** The banner before the probe predicts its answers, and the one after reports them. */
+const bannerAgreesWithClients: EtcdProperty = (now, past) => {
+  if (now.stage !== 'probed') return null
+  const before = past.at(-1)!
+  const probes = probesOf(now, before)
+  const confirmedCount = confirmed(probes).length
+  if (confirmedCount > 0 && [before, now].some(({ verdict }) => /^Personne|leader depuis/.test(verdict.headline)))
+    return `a write is confirmed after ${bannerOf(before)}`
+  if (confirmedCount === probes.length) return null
+  if (before.verdict.headline === 'Tout va bien') return `a write fails after ${bannerOf(before)}`
+  return now.verdict.tone === 'good' && `a write has just failed, under ${bannerOf(now)}`
+}
+
+const votesAgree: EtcdProperty = now => {
+  if (now.stage === 'changing') return null
+  const [banner, crowned] = [bannerOf(now), crownedMembersOf(now)]
+  const leader = /(\w+) est leader/.exec(banner)?.[1] ?? ''
+  if (saysSplitBrain(now) ? crowned.length < 2 : String(crowned) !== leader)
+    return `${banner} above the crowns of [${crowned}]`
+  const [, votes, voters] = /(\d+) voix sur (\d+)/.exec(banner) ?? []
+  if (votes === undefined) return null
+  const { lead } = now.picture!.description
+  if (!lead!.endsWith(`sur ${voters}.`)) return `${banner}, but a screen reader hears “${lead}”`
+  // During a partition, the tally counts one side and names it.
+  const tally = textsOf(now.picture!, '.footer text').find(text => /^\d+ voix/.test(text))
+  return tally && numberBefore('voix', tally) !== Number(votes) && `${banner} above the tally “${tally}”`
+}
+
+export const etcd: Exploration<EtcdState, EtcdView, Evidence> = {
+  lookTimes: [5, 200, 1_500, 4_000, 15_000].map(ms => ms * MS),
+  randomSequences: 24,
+  evidenceOf,
+  probe: {
+    actionsOf: ({ clients }) => clients.map(({ name }) => ({ type: 'write', client: name })),
+    answerTime: 10_000 * MS,
+  },
+  properties: {
+    ...SCENE_PROPERTIES,
+    'disks-never-go-back': disksNeverGoBack,
+    'two-writers-are-reported': twoWritersAreReported,
+    'loss-is-reported': lossIsReported,
+    'banner-agrees-with-clients': bannerAgreesWithClients,
+    'votes-agree': votesAgree,
+    'service-returns': serviceReturns(isEveryClientServed),
+  },
+}

@@ -1,0 +1,82 @@
+/** What must hold of Kafka whatever a visitor does, judged from the producers' answers and the brokers' logs. */
+import { SECOND } from '../../../../sim/kernel/time.ts'
+import { Outcome, type KafkaState } from '../../../../sim/worlds/kafka/state.ts'
+import type { KafkaView } from '../../../../sim/worlds/kafka/view.ts'
+import { textsOf } from '../picture.ts'
+import { bannerOf, numberBefore, serviceReturns } from '../properties.ts'
+import type { Exploration, Moment, Property } from '../types.ts'
+import { SCENE_PROPERTIES } from './shared.ts'
+
+/** Counts of messages. */
+interface Evidence {
+  readonly confirmed: number
+  /** Confirmed, and on no disk or missing from the log of the latest leader. */
+  readonly lost: number
+  /** When the last confirmation came, or -1. */
+  readonly confirmedAt: number
+}
+type KafkaProperty = Property<KafkaView, Evidence>
+
+/** Longer than the interval between two messages of the talk's producers. */
+const SILENCE = 40 * SECOND
+
+function evidenceOf({ messages, brokers }: KafkaState): Evidence {
+  const confirmed = messages.filter(({ outcome }) => outcome === Outcome.Acknowledged)
+  const logsOf = (partition: number) => {
+    const replicas = brokers.flatMap(broker => broker.replicas).filter(replica => replica.partition === partition)
+    // A broker that has just restarted knows no epoch but that of its records.
+    const epoch = Math.max(...replicas.flatMap(replica => [replica.leaderEpoch, replica.records.at(-1)?.epoch ?? 0]))
+    const leader = replicas.find(replica => replica.leaderState && replica.leaderEpoch === epoch)
+    return leader ? [leader] : replicas
+  }
+  return {
+    confirmed: confirmed.length,
+    lost: confirmed.filter(
+      ({ id, partition }) => !logsOf(partition).some(({ records }) => records.some(record => record.messageId === id)),
+    ).length,
+    confirmedAt: Math.max(-1, ...confirmed.map(({ endedAt }) => endedAt)),
+  }
+}
+
+const isServed = ({ at, evidence }: Moment<KafkaView, Evidence>) => at - evidence.confirmedAt < SILENCE
+
+/** A lost site keeps its disks, so with acks=all only an unclean election can lose a message. */
+const confirmedMessagesStay: KafkaProperty = ({ evidence, view }, [start]) =>
+  evidence.lost > start?.evidence.lost &&
+  view.clients.every(({ kind, acks }) => kind !== 'producer' || acks === 'all') &&
+  view.partitions.every(({ unclean }) => !unclean) &&
+  `${evidence.lost - start.evidence.lost} more confirmed messages are lost`
+
+const countersAgree: KafkaProperty = now => {
+  const { picture, evidence, verdict } = now
+  if (!picture) return null
+  const outcome = textsOf(picture, '.outcome text').join(', ')
+  const drawnCount = [...outcome.matchAll(/(\d+) (?:\S+ )?confirmée/g)].reduce((sum, [, n]) => sum + Number(n), 0)
+  if (drawnCount !== evidence.confirmed) return `“${outcome}” for ${evidence.confirmed} confirmed messages`
+  if ((numberBefore('perdue', outcome) ?? 0) !== evidence.lost) return `“${outcome}” for ${evidence.lost} lost messages`
+  const spokenCount = picture.description.tables[0].rows.reduce((sum, row) => sum + Number(row.at(-1)), 0)
+  if (spokenCount !== evidence.lost) return `a screen reader hears of ${spokenCount} lost messages for ${evidence.lost}`
+  return evidence.lost > 0 && verdict.tone === 'good' && `${bannerOf(now)} after ${evidence.lost} lost messages`
+}
+
+const bannerAgreesWithClients: KafkaProperty = now => {
+  if (now.stage === 'changing') return null
+  const saysWritable = /^(?:On écrit|Tout va bien)/.test(now.verdict.headline)
+  return saysWritable !== isServed(now) && `${bannerOf(now)} while messages are ${isServed(now) ? '' : 'not '}confirmed`
+}
+
+export const kafka: Exploration<KafkaState, KafkaView, Evidence> = {
+  // A producer gives up on a message after 120 s.
+  lookTimes: [1, 12, 50, 100, 180].map(seconds => seconds * SECOND),
+  randomSequences: 40,
+  evidenceOf,
+  otherRepairs: ({ links }) =>
+    links.filter(link => link.bandwidth < link.normalBandwidth).map(({ from, to }) => ({ type: 'throttle', from, to })),
+  properties: {
+    ...SCENE_PROPERTIES,
+    'confirmed-messages-stay': confirmedMessagesStay,
+    'counters-agree': countersAgree,
+    'banner-agrees-with-clients': bannerAgreesWithClients,
+    'service-returns': serviceReturns(isServed),
+  },
+}

@@ -1,0 +1,73 @@
+/** Copies of the project with other slides, so that no test of the software depends on the talk. */
+import { execFile } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { cpSync, existsSync, mkdirSync, readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import process from 'node:process'
+import { ROOT } from '../../scripts/build/deck.ts'
+import { frozenFiles } from './scenarios.ts'
+
+/** A subset of the slides of release 594a066. Never edit them: they also prove that released Markdown still works. */
+export const FIXTURE_DECK = join(ROOT, 'tests/support/released/594a066/deck')
+
+/**
+ * The whole talk of a release, with every frontmatter key and component that it used. That of d61fc179 also has its
+ * `scenarios/`. Never edit them.
+ */
+export const releasedTalk = (release: string) => join(ROOT, 'tests/support/released', release, 'deck')
+
+/**
+ * Where `npm run build:fixture` copies this checkout with the fixture deck.
+ * It cannot be in `node_modules/.cache`, where Node refuses to run TypeScript.
+ */
+export const FIXTURE_PROJECT = join(
+  realpathSync(tmpdir()),
+  `deck-fixture-${createHash('sha256').update(ROOT).digest('hex').slice(0, 12)}`,
+)
+
+export const FIXTURE_DIST = join(FIXTURE_PROJECT, 'dist')
+
+/** Where `npm run build:talk` builds the real talk, since `dist/` may be about to be published. */
+export const TALK_DIST = join(ROOT, 'node_modules/.cache/talk')
+
+const NOT_COPIED = /^(?:\..*|node_modules|dist|exports|lib|tests|slides\.md|pages|scenarios|global-bottom\.vue)$/
+
+/** Copies the project without the talk into `root`, then adds `deck`, with the frozen scenarios if it has none. */
+export function copyProject(root: string, deck = FIXTURE_DECK): void {
+  for (const name of readdirSync(ROOT))
+    if (!NOT_COPIED.test(name)) cpSync(join(ROOT, name), join(root, name), { recursive: true })
+  const scenarioFiles = existsSync(join(deck, 'scenarios')) ? {} : frozenFiles
+  for (const [name, data] of Object.entries(scenarioFiles)) {
+    mkdirSync(dirname(join(root, 'scenarios', name)), { recursive: true })
+    writeFileSync(join(root, 'scenarios', name), JSON.stringify(data))
+  }
+  cpSync(deck, root, { recursive: true })
+  symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction')
+}
+
+const SCRIPTS = {
+  build: 'scripts/build/build.ts',
+  export: 'scripts/build/export.ts',
+  outline: 'scripts/editorial/outline.ts',
+}
+
+/** Runs the file behind an npm script in a copy, with extra environment variables. */
+export function runScript(
+  root: string,
+  [name, ...args]: [keyof typeof SCRIPTS, ...string[]],
+  env: Record<string, string> = {},
+): Promise<{ ok: boolean; output: string }> {
+  const options = { cwd: root, env: { ...process.env, ...env } }
+  return new Promise(resolve => {
+    execFile(process.execPath, [SCRIPTS[name], ...args], options, (error, stdout, stderr) =>
+      resolve({ ok: error === null, output: stdout + stderr }),
+    )
+  })
+}
+
+/** Runs `npm run build` in a copy, and throws its output if it fails. */
+export async function buildProject(root: string, args: string[] = [], env?: Record<string, string>): Promise<void> {
+  const { ok, output } = await runScript(root, ['build', ...args], env)
+  if (!ok) throw new Error(output)
+}

@@ -1,0 +1,46 @@
+/**
+ * Finds the slide clicks after which the audience waits more than a second for something to happen. A click plays the
+ * simulation from one cue to the next, paced to fit the time that its speaker notes take to say.
+ */
+import { clickDurationsOf } from '../../core/notes/click-durations.ts'
+import type { SourceSlide } from '../../scripts/build/deck.ts'
+import { firstRowAfter, rowOf } from '../../sim/run/rows.ts'
+import { cueInstant, openRun, type Run } from '../../sim/run/run.ts'
+import { cuesOf } from '../../sim/run/scenario.ts'
+import { shortenedTempoBetween, playbackMsAt } from '../../sim/run/tempo.ts'
+import { loadWorld } from '../../sim/run/worlds.ts'
+
+const MAX_WAIT_MS = 1_000
+
+export async function findSlowClicks(slides: readonly SourceSlide[]): Promise<string[]> {
+  const problems: string[] = []
+  for (const { file, line, note = '', frontmatter, scenarios } of slides) {
+    const scenario = scenarios?.scenario
+    if (!scenario || frontmatter.still) continue
+    const run = openRun(await loadWorld(scenario.world), scenario)
+    const speakingSeconds = clickDurationsOf(note, cuesOf(scenario).length - 1, Number(frontmatter.watch ?? 0))
+    for (let click = 1; click < speakingSeconds.length; click++) {
+      const waitMs = waitAfterClick(run, click, speakingSeconds[click])
+      if (waitMs > MAX_WAIT_MS) problems.push(`${file}:${line}: click ${click} waits ${Math.round(waitMs)} ms`)
+    }
+  }
+  return problems
+}
+
+/** Screen time in ms until both the first visible event and the click's fault, if any, have been shown. */
+function waitAfterClick(run: Run, click: number, spokenSeconds: number): number {
+  const [from, to] = [cueInstant(run, click - 1), cueInstant(run, click)]
+  const firstEventIndex = firstRowAfter(run, from)
+  // The events logged between the two cues. Those that playback slows down for count as visible.
+  const events = Array.from({ length: firstRowAfter(run, to) - firstEventIndex }, (_, i) =>
+    rowOf(run, firstEventIndex + i),
+  )
+  const visibleAt = events.find(({ code, fields }) => run.world.slowMotionOf(code, fields))?.at ?? to
+  const firstAction = run.actions
+    .filter(({ at }) => at > from && at <= to)
+    .map(({ at, action }) => ({ at, kind: run.world.classifyAction(run.recorder.state, action).kind }))
+    .find(({ kind }) => kind !== 'repair')
+  const faultAt = firstAction?.kind === 'fault' ? firstAction.at : from
+  // Converts simulated time to playback time.
+  return playbackMsAt(shortenedTempoBetween(run, from, to, 1_000 * spokenSeconds), Math.max(visibleAt, faultAt))
+}
