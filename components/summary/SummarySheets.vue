@@ -56,8 +56,8 @@ onMounted(async () => {
       <span class="origin">{{ slidesTitle }} {{ address }}</span
       ><AuditLink v-if="address" /><span class="sheet-number">Fiche, page {{ i + 1 }}</span>
       <span v-if="authors || factsDate" class="credits"
-        ><b v-if="authors">{{ `${authors} ` }}</b
-        >{{ factsDate }}</span
+        ><b v-if="authors">{{ authors }}</b
+        >{{ authors && factsDate && ' · ' }}{{ factsDate }}</span
       >
     </footer>
     <Logos v-if="i === 0" />
@@ -92,7 +92,7 @@ onMounted(async () => {
 }
 /* The footer grows into the bottom margin, so that no name or address can make a page overflow. */
 .summary-sheet > footer {
-  inset: 285mm 12mm auto;
+  inset: 282.5mm 12mm auto;
   flex-wrap: wrap;
   column-gap: 3mm;
   font-size: 8pt;
