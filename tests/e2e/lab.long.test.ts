@@ -139,6 +139,7 @@ describe.each(
     await page.getByRole('button', { name: 'Comparer avec une variante' }).click()
     await page.locator('.comparison').waitFor()
     await check('comparison')
+    if (options === PHONE) await page.getByRole('button', { name: 'Plus de commandes' }).click()
     await page.getByRole('button', { name: 'Partager…' }).click()
     await page.getByRole('button', { name: 'Code QR' }).click()
     await check('share')
