@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shown once a visitor has acted on a slide's simulation: what has just happened, and how to share it or go back. */
 import { defineAsyncComponent, shallowRef } from 'vue'
-import type { SlideRun } from '../../core/run/slide-run.ts'
+import type { SlideRun } from '../../composables/run/slide-run.ts'
 import { useLatestEvent } from '../stage/useLatestEvent.ts'
 import { useRenderer } from '../stage/worlds.ts'
 

@@ -4,7 +4,7 @@
  */
 import { computed, inject, provide, shallowRef, watch, type ComputedRef, type InjectionKey, type ShallowRef } from 'vue'
 import type { BoardOnSlide } from '../useBoard.ts'
-import type { SlideRun } from '../../core/run/slide-run.ts'
+import type { SlideRun } from '../run/slide-run.ts'
 
 /** Null without the player. `portrait` lays the slide out for an upright screen; `scaled` keeps its shape. */
 export const replayLayout = shallowRef<'scaled' | 'portrait' | null>(null)

@@ -17,7 +17,7 @@ import { useSession } from '../windows/session.ts'
 import { useLive, useSlideContext } from '../slidev.ts'
 import { onSimulationShortcut } from '../speaker/key-actions.ts'
 import { CHOICE_SECONDS, usePlaybackController } from './usePlaybackController.ts'
-import type { SlideRun } from '../../core/run/slide-run.ts'
+import type { SlideRun } from './slide-run.ts'
 
 /** Version of a local-only playback. Any playback from another window supersedes it. */
 const UNPUBLISHED = 0

@@ -1,7 +1,8 @@
 /**
  * `npm run build`: checks the slides, then builds the static deck into `dist/`.
  *
- * `--cut`, `--single-file` and `--with-pdfs` are handled here. Other options, such as `--base /talk/`, go to `slidev build`.
+ * `--cut`, `--single-file` and `--with-pdfs` are handled here. Other options, such as `--base /talk/`, go to `slidev
+ * build`.
  */
 import { copyFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'

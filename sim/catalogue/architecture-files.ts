@@ -1,4 +1,4 @@
-/** The compared architectures, for a reader who assumes other durations. A build replaces this module with its value. */
+/** The compared architectures, for a reader who assumes other durations. A build inlines this module's value. */
 import { readArchitectureFiles } from './comparison.ts'
 
 export const architectureFiles = readArchitectureFiles()

@@ -83,8 +83,8 @@ export function fullTempoBetween(run: Run, from: Micros, to: Micros, minImportan
  * Like `fullTempoBetween`, but tries to fit in `budgetMs`. Used when the presenter clicks to advance a slide.
  *
  * It shortens the wait for the main event (usually the fault being shown, see `keyMomentsOf`) and the waits between
- * later events. Then it stops slowing down for events, least important first, and last of all waiting for repeated ones. Events of the highest importance, such as
- * a new leader, keep their time even if that exceeds the budget.
+ * later events. Then it stops slowing down for events, least important first, and last of all waiting for repeated
+ * ones. Events of the highest importance, such as a new leader, keep their time even if that exceeds the budget.
  */
 export function shortenedTempoBetween(run: Run, from: Micros, to: Micros, budgetMs: number): Tempo {
   const { mainEventAt, narratedTimes, firstTimes } = keyMomentsOf(run, from, to)

@@ -1,7 +1,8 @@
 /**
  * Measures `sim audit` on a generated cluster with 30 pods per node, whose API survives every loss (the slow case).
  *
- * `node tests/bench/audit.ts NODES [json|yaml]` prints the CPU seconds of each stage and the peak memory of the process.
+ * `node tests/bench/audit.ts NODES [json|yaml]` prints the CPU seconds of each stage and the peak memory of the
+ * process.
  */
 import process from 'node:process'
 import { stringify } from 'yaml'

@@ -1,6 +1,6 @@
 /**
- * Cold-start time to open a simulation and compute the state to draw at its first cue. `node tests/bench/open.ts` prints `{
- * ms }`.
+ * Cold-start time to open a simulation and compute the state to draw at its first cue.
+ * `node tests/bench/open.ts` prints `{ ms }`.
  */
 import { etcd } from '../../sim/worlds/etcd/world.ts'
 import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'

@@ -1,7 +1,7 @@
 /**
- * `npm run check:firefox`: checks that the system's Firefox computes the same runs as Node (`tests/e2e/pages/hashes.ts`) and
- * can present the single-file deck. It is not part of `npm test`, because npm provides no Firefox. It uses Puppeteer
- * (WebDriver BiDi), because Playwright only drives its own build.
+ * `npm run check:firefox`: checks that the system's Firefox computes the same runs as Node
+ * (`tests/e2e/pages/hashes.ts`) and can present the single-file deck. It is not part of `npm test`, because npm
+ * provides no Firefox. It uses Puppeteer (WebDriver BiDi), because Playwright only drives its own build.
  */
 import { existsSync } from 'node:fs'
 import { createServer } from 'node:http'
