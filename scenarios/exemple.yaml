@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../docs/reference/scenario.schema.json
-# Sur une diapositive : « scenario: ./scenarios/exemple.yaml ». Tous les champs : docs/scenarios.md.
+# Sur une diapositive : « scenario: ./scenarios/exemple.yaml ». Tous les champs : docs/orateurs/scenarios.md.
 title: Le site B tombe, puis revient
 world: etcd
 seed: 1

@@ -45,7 +45,7 @@ export function editorSchema(): JsonSchema {
   const root = loosen(base, {}, true)
   return {
     ...root,
-    description: 'Un scénario : voir docs/scenarios.md.',
+    description: 'Un scénario : voir docs/orateurs/scenarios.md.',
     properties: {
       ...root.properties,
       $schema: { type: 'string' },
