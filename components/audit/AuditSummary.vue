@@ -23,12 +23,13 @@ const MAX_ROWS = 12
 
 const table = computed(() => tableOf(report))
 const folds = computed(() => {
-  const { atRisk, holding, platform } = table.value
+  const { atRisk, interrupted, holding, platform } = table.value
   const otherRows = atRisk.slice(MAX_ROWS)
   const stoppedCount = platform.filter(row => row.some(isStopped)).length
   const stoppedText = stoppedCount > 0 ? `, dont ${stoppedCount} à l’arrêt` : ''
   return [
     { rows: otherRows, label: plural(otherRows.length, 'autre application à risque', 'autres applications à risque') },
+    { rows: interrupted, label: `Coupure passagère : ${interrupted.length}` },
     { rows: holding, label: `Aucun arrêt trouvé : ${holding.length}` },
     { rows: platform, label: `Plateforme : ${platform.length}${stoppedText}` },
   ].filter(({ rows }) => rows.length > 0)

@@ -72,6 +72,11 @@ const CAUSE_TEXTS = {
     remedy: 'Prévoyez qui, le jour venu, vérifie que les nœuds sont éteints et leur pose le taint out-of-service.',
     slide: 'trois-classes',
   },
+  'stateless-set': {
+    title: 'Un StatefulSet ne remplace pas seul ses pods perdus',
+    remedy: 'Ces pods n’ont pas de volume : s’ils se passent d’un nom fixe, confiez-les à un Deployment.',
+    slide: 'trois-classes',
+  },
   'spread': {
     title: 'La contrainte de répartition bloque les remplaçants',
     advice: 'Assouplissez la règle de répartition, qui empêche de remplacer les pods perdus.',

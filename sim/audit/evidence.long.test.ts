@@ -7,11 +7,13 @@ import { createNode, createWorkload } from './example.ts'
 import { collectObjects } from './input/read-dump.ts'
 import { replayLoss } from './replay.ts'
 import { listHeadlines } from './summary.ts'
+import { listCells, tableOf } from './table.ts'
 import { formatReport } from './text-report.ts'
 import type { Answers } from './types.ts'
 
 const PINNED = { nodeSelector: { 'topology.kubernetes.io/zone': 'A' } }
 const NO_API = { etcd: ['A'] }
+const ACCOUNT = { serviceAccountName: 'own' }
 const SECRET = 'hunter2'
 
 const objectsOf = (objects: object[][]) => [...NODES, createNode('c', 'C'), ...objects.flat()]
@@ -22,6 +24,7 @@ const app = (name: string, nodes: string, spec = {}) => [
   ...createWorkload('Deployment', name, [...nodes], spec),
   service(name, { app: name }),
 ]
+const withArguments = (...args: string[]) => ({ containers: [{ args }] })
 const mounting = (file: string) => [
   ...app('web', 'bc', { volumes: [{ name: 'config', configMap: { name: 'config' } }] }),
   { kind: 'ConfigMap', metadata: { namespace: 'production', name: 'config' }, data: { file } },
@@ -123,6 +126,24 @@ describe('without the API', () => {
     ['that elects its leader', electing('--leader-elect'), 'manual'],
     ['that elects none', electing('--leader-elect=false'), 'degraded'],
     ['that is published', [...app('tour-operator', 'b'), ...ingress('tour-operator', 'tours')], 'conditional'],
+    ['that says what it reads there', app('sync', 'b', withArguments('--source=ingress')), 'manual'],
+    ['that reads something else', app('sync', 'b', withArguments('--source=service.example.com')), 'serving'],
+    [
+      'of the system that nothing calls',
+      createWorkload('Deployment', 'x-metrics', ['b'], {}, { namespace: 'kube-system' }),
+      'manual',
+    ],
+    ['with its own token', app('sync', 'b', ACCOUNT), 'conditional'],
+    ['that turns its token down', app('sync', 'b', { ...ACCOUNT, automountServiceAccountToken: false }), 'serving'],
+    ['with a token and a route', [...app('web', 'b', ACCOUNT), ...ingress('web', 'web')], 'serving'],
+    [
+      'with a token and a load balancer',
+      [
+        ...createWorkload('Deployment', 'web', ['b'], ACCOUNT),
+        service('web', { app: 'web' }, { type: 'LoadBalancer' }),
+      ],
+      'serving',
+    ],
     ['that keeps data', statefulSet('wifi-controller', 'b', 'x'), 'serving'],
   ])('a workload %s', (_, objects, outcome) => {
     expect(Object.values(outcomesOf([objects], NO_API))).toEqual([outcome])
@@ -157,6 +178,27 @@ describe('an unknown StatefulSet', () => {
     expect(outcomesOf([running(nodes, args)]).db).toBe(outcome)
   })
 
+  it.each([
+    ['abc', 2, 'db', 'serving'],
+    ['abc', 1, 'db', 'conditional'],
+    ['abcabc', 2, 'db', 'conditional'],
+    ['abc', 2, 'other', 'conditional'],
+  ])('on %s, written %i times by a client of the release %s, is %s', (nodes, factor, release, outcome) => {
+    const spec = withArguments('--node=db:8400', `--replicationFactor=${factor}`)
+    const store = [...statefulSet('db', nodes, 'x', { release: 'db' }), service('db', { app: 'db' })]
+    const client = createWorkload('Deployment', 'writer', ['b'], spec, { labels: { release } })
+    expect(outcomesOf([store, client])).toEqual({ db: outcome, writer: outcome })
+  })
+
+  it.each([
+    ['no sign of peers', {}, { outcome: 'degraded', cause: 'stateless-set', caveats: [] }],
+    ['peers', withArguments('--join=cache'), { outcome: 'conditional' }],
+    ['hidden settings', { volumes: [{ secret: {} }] }, { outcome: 'conditional' }],
+  ])('without a volume, with %s', (_, spec, verdict) => {
+    const setup = setupOf([...NODES, ...createWorkload('StatefulSet', 'cache', ['a', 'b'], spec)])
+    expect(auditSite(setup, 'A').applications).toMatchObject([verdict])
+  })
+
   it('passes on three sites, and the report names it with its assumption', () => {
     const report = auditCluster(setupWith([running('abc', '--join=db')]))
     expect(report.survives).toBe(true)
@@ -166,6 +208,51 @@ describe('an unknown StatefulSet', () => {
   it('gets other advice than another kind of doubt', () => {
     const report = auditCluster(setupWith([running('abc', ''), statefulSet('mq', 'abbcc', 'rabbitmq')]))
     expect(listFixes(report).map(fix => fix.names)).toEqual(['production/db', 'production/mq'])
+  })
+})
+
+describe('the words of the report', () => {
+  const lineOf = (objects: object[][], name: string, answers?: Answers) =>
+    auditSite(setupWith(objects, answers), 'A').applications.find(line => line.name === name)!
+  const unsure = [...statefulSet('sso', 'ab', 'x'), service('sso', { app: 'sso' })]
+  const calling = (host: string, name = 'web', nodes = 'bc') => app(name, nodes, withVariables({ HOST: host }))
+
+  it.each([
+    [[calling('sso'), unsure], /^dépend de sso, qui risque/],
+    [[mounting('host: sso'), unsure], /^dépend peut-être de sso, qui risque/],
+    [[mounting('host: sso'), calling('db', 'sso'), app('db', 'a', PINNED)], /^dépend peut-être de sso, qui s’arrête/],
+  ])('tell a doubt on the link from a doubt on the provider (%#)', (objects, summary) => {
+    expect(lineOf(objects, 'web').summary).toMatch(summary)
+  })
+
+  it('name a stop that the provider itself inherits', () => {
+    const provider = [...statefulSet('sso', 'ab', 'x', {}, { args: ['--db=db:5432'] }), service('sso', { app: 'sso' })]
+    expect(lineOf([mounting('host: sso'), provider, app('db', 'a', PINNED)], 'web').summary).toMatch(/qui s’arrête/)
+  })
+
+  it('do not say that pods serve while what they call is in doubt', () => {
+    const { outcome, reason } = lineOf([calling('sso', 'web', 'ab'), unsure], 'web', NO_API)
+    expect(outcome).toBe('degraded')
+    expect(reason).not.toMatch(/continue de servir/i)
+  })
+
+  it('name the cause in the row of a group', () => {
+    const labels = { release: 'shop' }
+    const web = createWorkload('Deployment', 'web', ['b'], withVariables({ HOST: 'db' }), { labels })
+    const db = [...statefulSet('db', 'a', 'x', labels), service('db', { app: 'db' })]
+    expect(listCells(auditSite(setupWith([web, db]), 'A'))).toMatchObject([
+      { summary: expect.stringMatching(/^db\s: 1 volume/) },
+    ])
+  })
+
+  it('count the outages of the platform too, and keep an outage apart from what holds', () => {
+    const agent = createWorkload('Deployment', 'agent', ['a'], {}, { namespace: 'kube-system' })
+    const report = auditCluster(setupWith([agent, app('lone', 'a'), app('kept', 'bc')]))
+    expect(listHeadlines(report).join()).toContain('2 coupures')
+    expect(tableOf(report)).toMatchObject({
+      interrupted: [[{ name: 'lone' }, {}, {}]],
+      holding: [[{ name: 'kept' }, {}, {}]],
+    })
   })
 })
 

@@ -7,19 +7,21 @@ import type { AssessedApplication } from './applications.ts'
 import { CAVEATS, type Caveat } from './caveats.ts'
 import { productOf } from './traits.ts'
 import type { Link, Outcome, Verdict, WorkloadId } from './types.ts'
-import { isSafe, isStopped, OUTCOMES, qualifiedName } from './wording.ts'
-import { sum, type AssessedWorkload } from './workload-report.ts'
+import { isSafe, isStopped, lossText, OUTCOMES, qualifiedName } from './wording.ts'
+import { appendCaveats, sum, type AssessedWorkload } from './workload-report.ts'
 
 /** What the callers of an application get. */
 interface Service {
   readonly outcome: Extract<Outcome, 'down' | 'manual' | 'conditional' | 'recovers' | 'serving'>
   readonly outageSeconds: number
+  /** It is `conditional` only because the link is not certain: the provider does stop. */
+  readonly isProviderStopped?: boolean
 }
 
 /** What a link does to the application at its start. */
 interface Effect extends Service {
   readonly provider: AssessedApplication
-  /** The link is not certain, and the provider stops, for good or for a while. */
+  /** The link is not certain. */
   readonly isGuess?: boolean
 }
 
@@ -36,7 +38,9 @@ const SERVING: Service = { outcome: 'serving', outageSeconds: 0 }
 const PRIVATE_CAVEATS: readonly Caveat[] = ['ingress', 'dns', 'api-unknown', 'no-site', 'no-controller']
 
 const compareWorstFirst = (a: Service, b: Service) =>
-  OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) || b.outageSeconds - a.outageSeconds
+  OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) ||
+  Number(b.isProviderStopped ?? false) - Number(a.isProviderStopped ?? false) ||
+  b.outageSeconds - a.outageSeconds
 
 export function followLinks(applications: readonly AssessedApplication[], context: LinkContext): AssessedApplication[] {
   const { all, lostNodes, lostDns } = context
@@ -65,7 +69,7 @@ export function followLinks(applications: readonly AssessedApplication[], contex
       })
     const best = effects.sort(compareWorstFirst).at(-1)
     if (best === undefined || isCertain) return best
-    if (!isSafe(best)) return { ...best, outcome: 'conditional', isGuess: isStopped(best) }
+    if (!isSafe(best)) return { ...best, outcome: 'conditional', isGuess: true, isProviderStopped: isStopped(best) }
     return isMentioned ? { ...best, isGuess: true } : { ...best, ...SERVING }
   }
   const effectsOf = (links: readonly Link[]) => links.flatMap(link => effectOf(link) ?? []).sort(compareWorstFirst)
@@ -91,7 +95,9 @@ export function followLinks(applications: readonly AssessedApplication[], contex
     const entries = effectsOf(application.members.flatMap(({ workload }) => workload.entries ?? []))
     const [worstEntry, bestEntry] = [entries.at(0), entries.at(-1)]
     const keepsAnEntry = worstEntry && isStopped(worstEntry) && !isStopped(bestEntry!)
-    const entry = keepsAnEntry ? { ...worstEntry, outcome: 'conditional' as const, isGuess: true } : worstEntry
+    const entry = keepsAnEntry
+      ? { ...worstEntry, outcome: 'conditional' as const, isGuess: true, isProviderStopped: true }
+      : worstEntry
     const gates = effectsOf(application.members.flatMap(({ workload }) => workload.gates ?? []))
     const worst = [...(entry ? [entry] : []), ...gates].sort(compareWorstFirst).at(0)
     const effect = worst && compareWorstFirst(worst, serviceOf(application)) < 0 ? worst : inherited.get(application)
@@ -118,13 +124,11 @@ function applyEffect(assessed: AssessedApplication, effect: Effect): AssessedApp
   const isDoubt = effect.outcome === 'conditional'
   const prevails = OUTCOMES.indexOf(effect.outcome) <= OUTCOMES.indexOf(application.outcome)
   const question = effect.isGuess && isDoubt ? ` ${CAVEATS.dependency.text}` : ''
-  // What its own pods do is no longer the answer, and « Continue de servir » would contradict it.
-  const ownReason = isSafe(application) || (isStopped(effect) && !isStopped(application)) ? '' : application.reason
   const verdict: Verdict = {
     outcome: prevails ? effect.outcome : application.outcome,
     cause: prevails && !isStopped(application) ? 'dependency' : application.cause,
     caveats: isStopped(effect) ? [] : [...(isDoubt ? (['dependency'] as const) : []), ...application.caveats],
-    reason: `${application.name} ${clause}.${question} ${ownReason}`.trim(),
+    reason: `${application.name} ${clause}.${question} ${ownReasonOf(assessed, effect)}`.trim(),
   }
   const summary = prevails ? clause : isDoubt ? `${application.summary}, ${clause}` : application.summary
   return {
@@ -141,9 +145,17 @@ function applyEffect(assessed: AssessedApplication, effect: Effect): AssessedApp
   }
 }
 
-function describeEffect({ outcome, outageSeconds, isGuess }: Effect, provider: string): string {
+/** What its own pods do is no longer the answer, and « Continue de servir » would contradict it. */
+function ownReasonOf({ application, workloads }: AssessedApplication, effect: Effect): string {
+  if (isSafe(application) || (isStopped(effect) && !isStopped(application))) return ''
+  return application.outcome === 'degraded' && effect.outcome === 'conditional'
+    ? appendCaveats(lossText(workloads), application.caveats)
+    : application.reason
+}
+
+function describeEffect({ outcome, outageSeconds, isGuess, isProviderStopped }: Effect, provider: string): string {
   const subject = `dépend ${isGuess ? 'peut-être ' : ''}de ${provider}`
-  if (outcome === 'conditional' && !isGuess) return `${subject}, à vérifier`
+  if (outcome === 'conditional' && !isProviderStopped) return `${subject}, qui risque de s’arrêter`
   if (outcome !== 'recovers') return `${subject}, qui s’arrête`
   return `${subject}, qui ${outageSeconds > 0 ? `revient après ${spanTextOfSeconds(outageSeconds)}` : 'bascule'}`
 }

@@ -38,11 +38,13 @@ it('gives a firm verdict to at least four workloads in five, for each site', () 
 })
 
 it('puts the applications first, and sets aside node helpers and what is already broken', () => {
-  const { atRisk, holding, platform } = tableOf(report)
+  const { atRisk, interrupted, holding, platform } = tableOf(report)
   expect(atRisk.filter(([line]) => line.isPlatform).map(([line]) => line.kind)).toEqual(['API'])
-  expect([...atRisk, ...holding, ...platform].filter(([line]) => /instance-manager|maquette/.test(line.name))).toEqual(
-    [],
-  )
+  expect(
+    [...atRisk, ...interrupted, ...holding, ...platform].filter(([line]) =>
+      /instance-manager|maquette/.test(line.name),
+    ),
+  ).toEqual([])
   expect(report.alreadyBroken).toMatchObject([{ name: 'maquette', ready: 0 }])
   expect(listFixes(report).slice(0, 2)).toMatchObject([
     { names: expect.stringMatching(/^etcd.*kafka/) },

@@ -74,33 +74,32 @@ export function scopeText({ zones, namespaces }: Report): string {
 
 const platformText = (count: number) => plural(count, 'composant de plateforme', 'composants de plateforme')
 
+/** Counts each cell of the site's column once, those of the platform included. */
 function findingsText(zone: ZoneReport): string {
   const cells = listCells(zone)
-  const running = cells.filter(cell => isProminent(cell) && !isStopped(cell))
+  const running = cells.filter(cell => !isStopped(cell))
   const firm = running.filter(cell => !isDoubtful(cell))
   const countOf = (outcome: string) => firm.filter(cell => cell.outcome === outcome).length
   const doubtCount = running.length - firm.length
-  const unsurePlatformCount = cells.filter(cell => !isProminent(cell) && !isSafe(cell)).length
+  const hasOutages = countOf('recovers') > 0 || zone.controlPlane.outcome === 'recovers'
   const parts = [
-    stoppedText(zone, cells.filter(isStopped)),
+    stoppedText(zone, cells.filter(isStopped)) ?? (hasOutages ? 'aucun arrêt durable trouvé' : 'aucun arrêt trouvé'),
     zone.api === 'unknown' && 'API non évaluée',
     zone.controlPlane.outcome === 'degraded' && 'aucun pod n’est remplacé',
     zone.controlPlane.outcome === 'recovers' && 'coupure de l’API',
     doubtCount > 0 && `${doubtCount} à vérifier`,
     countOf('degraded') > 0 && `${countOf('degraded')} en service réduit`,
     countOf('recovers') > 0 && plural(countOf('recovers'), 'coupure passagère', 'coupures passagères'),
-    // Otherwise, nothing would explain why the command fails.
-    !cells.some(isStopped) && unsurePlatformCount > 0 && `${platformText(unsurePlatformCount)} à surveiller`,
   ]
   return parts.filter(Boolean).join(', ')
 }
 
-function stoppedText({ api }: ZoneReport, stopped: readonly ApplicationReport[]): string {
+function stoppedText({ api }: ZoneReport, stopped: readonly ApplicationReport[]): string | undefined {
   const ownCount = stopped.filter(line => !line.isPlatform && !line.dependency).length
   const shared = new Set([...(api === 'down' ? ['l’API'] : []), ...stopped.flatMap(line => line.dependency ?? [])])
   const platformCount = stopped.filter(line => line.isPlatform && !line.dependency).length
   const count = shared.size + ownCount + platformCount
-  if (count === 0) return 'aucun arrêt trouvé'
+  if (count === 0) return undefined
   const subjects = [
     ...shared,
     ...(ownCount > 0 ? [plural(ownCount, 'application', 'applications')] : []),

@@ -2,7 +2,7 @@
 import { plural } from '../kernel/plural.ts'
 import { groupBy } from './group-by.ts'
 import type { ApplicationReport, Report, WorkloadId, ZoneReport } from './types.ts'
-import { isDoubtful, isStopped, keyOf, OUTCOMES } from './wording.ts'
+import { isDoubtful, isSameWorkload, isStopped, keyOf, OUTCOMES } from './wording.ts'
 
 /** The verdict of a row for one site: that of its worst application, the `subject`. */
 export interface Cell extends ApplicationReport {
@@ -16,7 +16,7 @@ const MAX_PARTS_NAMED = 4
 
 export const isProminent = (line: ApplicationReport) => !line.isPlatform || line.dependency !== undefined
 
-/** `atRisk` comes worst first, after the API. The two other groups are folded. Sites are in alphabetical order. */
+/** `atRisk` comes worst first, after the API. The other groups are folded. Sites are in alphabetical order. */
 export function tableOf({ zones }: Report) {
   const columns = zones.toSorted((a, b) => (`${a.siteLabel} ${a.zone}` < `${b.siteLabel} ${b.zone}` ? -1 : 1))
   const rows = groupBy(columns.flatMap(listCells), keyOf)
@@ -24,11 +24,14 @@ export function tableOf({ zones }: Report) {
   const sorted = [...rows.values()].sort((a, b) => rankOf(a) - rankOf(b))
   const isAtRisk = (row: Row) => row.some(line => line.dependency || isStopped(line) || isDoubtful(line))
   const prominent = sorted.filter(row => row.some(isProminent))
+  const others = prominent.filter(row => !isAtRisk(row))
+  const hasOutage = (row: Row) => row.some(line => line.outcome === 'recovers')
   const apiRow: Row = columns.map(({ controlPlane }) => toCell([controlPlane]))
   return {
     columns,
     atRisk: [...(zones.length > 0 ? [apiRow] : []), ...prominent.filter(isAtRisk)],
-    holding: prominent.filter(row => !isAtRisk(row)),
+    interrupted: others.filter(hasOutage),
+    holding: others.filter(row => !hasOutage(row)),
     platform: sorted.filter(row => !row.some(isProminent)),
   }
 }
@@ -52,8 +55,9 @@ function toCell(parts: readonly ApplicationReport[]): Cell {
     .map(shortNameOf)
     .sort()
   const namesText = `${names.slice(0, MAX_PARTS_NAMED).join(', ')}${names.length > MAX_PARTS_NAMED ? '…' : ''}`
-  const alsoStopped = others.filter(part => isStopped(part) && worst.cause !== 'dependency').length
-  const prefix = worst.name === name || worst.outcome === 'serving' ? '' : `${shortNameOf(worst)} : `
+  const origin = findOrigin(worst, others)
+  const alsoStopped = others.filter(isStopped).length
+  const prefix = origin.name === name || origin.outcome === 'serving' ? '' : `${shortNameOf(origin)} : `
   return {
     ...worst,
     subject,
@@ -62,8 +66,21 @@ function toCell(parts: readonly ApplicationReport[]): Cell {
     isPlatform: parts.every(part => part.isPlatform),
     dependency: parts.find(part => part.dependency)?.dependency,
     description: main ? `${main.description}, avec ${namesText}` : `${parts.length} composants : ${namesText}`,
-    summary: `${prefix}${worst.summary}${alsoStopped > 0 ? ` (et ${plural(alsoStopped, 'autre arrêt', 'autres arrêts')})` : ''}`,
+    summary: `${prefix}${origin.summary}${alsoStopped > 0 ? ` (et ${plural(alsoStopped, 'autre arrêt', 'autres arrêts')})` : ''}`,
   }
+}
+
+/** The part of the group from which `line` inherits its verdict, if that part's own words say as much. */
+function findOrigin(line: ApplicationReport, others: readonly ApplicationReport[]): ApplicationReport {
+  const inherits = line.cause === 'dependency' || line.caveats.includes('dependency')
+  const provider = others.find(part => inherits && isSameWorkload(part, line.dependsOn?.at(0)))
+  const saysAsMuch = provider && (provider.outcome === line.outcome || (isDoubtful(provider) && isDoubtful(line)))
+  return saysAsMuch
+    ? findOrigin(
+        provider,
+        others.filter(part => part !== provider),
+      )
+    : line
 }
 
 /** Among equal outcomes, « dépend de X, qui s’arrête » tells of two applications, and « pas touchée » of none. */

@@ -18,7 +18,7 @@ import {
 
 /** @param hints the options that would answer the report's open questions */
 export function formatReport(report: Report, hints: readonly string[]): string {
-  const { columns, atRisk, holding, platform } = tableOf(report)
+  const { columns, atRisk, interrupted, holding, platform } = tableOf(report)
   const formatRow = (row: Row) => [
     `${qualifiedName(row[0])}  ${row[0].description}`.trim(),
     ...row.map((line, i) => `  sans ${columns[i].zone} : ${line.summary}`),
@@ -38,6 +38,7 @@ export function formatReport(report: Report, hints: readonly string[]): string {
   }
   const fixes = listFixes(report).map(({ remedy, names }, i) => `  ${i + 1}. ${remedy}${names && ` (${names})`}`)
   const titled = (title: string, lines: readonly string[]) => (lines.length > 0 ? [title, ...lines] : [])
+  const formatShortRow = (row: Row) => `  ${qualifiedName(row[0])}${remarksOf(row)}`
   const sections = [
     [
       `${[clusterTitle(report), scopeText(report)].filter(Boolean).join(' : ')}.`,
@@ -45,10 +46,14 @@ export function formatReport(report: Report, hints: readonly string[]): string {
       unseenText(report),
     ],
     atRisk.flatMap(formatRow),
-    titled('Plateforme', platform.filter(row => !row.every(isSafe)).flatMap(formatRow)),
+    titled('Plateforme', platform.filter(row => row.some(line => line.outcome !== 'serving')).flatMap(formatRow)),
+    titled(
+      `Coupure passagère pour ${plural(interrupted.length, 'application', 'applications')}`,
+      interrupted.map(formatShortRow),
+    ),
     titled(
       `Aucun arrêt trouvé pour ${plural(holding.length, 'application', 'applications')}`,
-      holding.map(row => `  ${qualifiedName(row[0])}${remarksOf(row)}`),
+      holding.map(formatShortRow),
     ),
     titled('À faire d’abord', fixes),
     titled(

@@ -126,20 +126,41 @@ export function isDataStore(workload: Workload): boolean {
   return product ? product.csiDriver === undefined : workload.kind !== 'Job' && matches(DATA_STORES, workload.traits)
 }
 
-/** It is named or elects its leader as controllers do, and nothing shows that it serves requests or keeps data. */
-export function isController(workload: Workload, electsLeaderInApi: boolean, isCalled: boolean): boolean {
-  const { role, kind, traits, membership, entries, pods } = workload
-  const mayServe = ['dns', 'ingress'].includes(role) || ['DaemonSet', 'Job', 'Node'].includes(kind)
-  if (mayServe || membership || entries || pods.some(pod => pod.volumes.length > 0)) return false
-  if (role === 'controller') return true
-  if (role === 'application' && isCalled) return false
-  return (electsLeaderInApi || matches(CONTROLLER_NAMES, traits)) && !matches(PROXY_NAMES, traits)
+interface ApiSigns {
+  readonly electsLeaderInApi: boolean
+  readonly readsApi: boolean
+  readonly hasOwnToken: boolean
+  /** The variables or the arguments of another workload name it. */
+  readonly isCalled: boolean
+  /** Anything at all leads to it: a link, even a doubtful one, or a Service that is open to the outside. */
+  readonly isReached: boolean
+}
+
+/**
+ * A controller is named, elects its leader or reads the API as controllers do, and nothing shows that it serves
+ * requests or keeps data. A token alone only raises a doubt, because most charts create one whether it is used or not.
+ */
+export function findApiUse(workload: Workload, signs: ApiSigns): Pick<Workload, 'isController' | 'mayNeedApi'> {
+  const { namespace, role, kind, traits, membership, entries, pods } = workload
+  const { electsLeaderInApi, readsApi, hasOwnToken, isCalled, isReached } = signs
+  if (['dns', 'ingress'].includes(role) || ['DaemonSet', 'Job', 'Node'].includes(kind) || membership) return {}
+  if (entries || pods.some(pod => pod.volumes.length > 0)) return { mayNeedApi: readsApi }
+  if (role === 'controller') return { isController: true }
+  const isSystemClient = namespace === 'kube-system' && matches(API_CLIENTS, traits)
+  const actsAsController =
+    ((electsLeaderInApi || matches(CONTROLLER_NAMES, traits)) && !(role === 'application' && isCalled)) ||
+    ((readsApi || isSystemClient) && !isReached)
+  return {
+    isController: actsAsController && !matches(PROXY_NAMES, traits),
+    mayNeedApi: readsApi || (hasOwnToken && !isReached && !isDataStore(workload)),
+  }
 }
 
 /** The DNS reads its records from the API. The kubelets keep a DaemonSet's pods, and nothing else is asked of it. */
-export const needsApi = ({ role, kind, traits, isController = false }: Workload) =>
+export const needsApi = ({ role, kind, traits, isController = false, mayNeedApi = false }: Workload) =>
   kind !== 'DaemonSet' &&
   (isController ||
+    mayNeedApi ||
     ['controller', 'admission', 'dns'].includes(role) ||
     (role === 'platform' && matches(API_CLIENTS, traits)))
 

@@ -104,6 +104,12 @@ export interface Workload extends WorkloadId {
   readonly gates?: readonly Link[]
   /** All that it does goes through the API. */
   readonly isController?: boolean
+  /** Something suggests that it works through the API, but does not prove it. */
+  readonly mayNeedApi?: boolean
+  /** A StatefulSet whose pods keep no data and show no sign of knowing each other, such as a cache. */
+  readonly hasIndependentPods?: boolean
+  /** The number of copies that its settings declare, or those of its clients in the same release. */
+  readonly replicationFactor?: number
   /** The controllers that may move the label of its leader, by position. */
   readonly operators?: readonly number[]
   /** What its settings suggest, if it is no known product. `fixed-primary`: its first pod is the others' source. */

@@ -103,8 +103,10 @@ export function tallyOutcomes(applications: readonly ApplicationReport[]) {
   return [...groups].map(([outcome, { length }]) => ({ outcome, summary: `${OUTCOME_LABELS[outcome]} : ${length}` }))
 }
 
-/** Groups are in the order of their worst outcome. */
+/** Groups are in the order of their worst outcome. A doubt is never filed with what holds. */
 export function groupByCause(applications: readonly ApplicationReport[]) {
-  const groups = groupBy(sortWorstFirst(applications), line => line.cause)
+  const groups = groupBy(sortWorstFirst(applications), line =>
+    line.cause === 'none' && !isSafe(line) ? 'not-modelled' : line.cause,
+  )
   return [...groups].map(([cause, lines]) => ({ cause, ...CAUSES[cause], lines }))
 }

@@ -84,11 +84,13 @@ export function assessWorkload(
     lostPods > 0 &&
     keepsMajority &&
     (context.isOnThreeSites || lostPods === 1) &&
-    seemsReplicated(workload, context)
+    !workload.hasIndependentPods &&
+    seemsReplicated(workload, context, lostPods)
   function applies(caveat: Caveat): boolean {
     const { onlyIfPodsLost, isAboutNewPods, makesOutcomeUnknown } = CAVEATS[caveat]
     if (onlyIfPodsLost && lostPods === 0) return false
     if (caveat === 'longhorn-policy') return worst.servingAtEnd === 0 && worst.servingAfterFencing > 0
+    if (caveat === 'quorum' && workload.hasIndependentPods) return false
     // Members without a volume have no data to lose, so a majority of them is enough.
     if (caveat === 'quorum') return !isAssumedToHold && !(losesOnlyItsShare && keepsMajority && volumes.length === 0)
     return !(losesOnlyItsShare && isAboutNewPods && !makesOutcomeUnknown && caveat !== 'order')
@@ -142,7 +144,9 @@ export function assessWorkload(
 }
 
 /** A majority of pods proves nothing if each has its own share of the data, or if they all copy one that is lost. */
-function seemsReplicated({ replication, pods }: Workload, { lostNodes }: LossContext): boolean {
+function seemsReplicated(workload: Workload, { lostNodes }: LossContext, lostPods: number): boolean {
+  const { replication, replicationFactor = 1, pods } = workload
+  if (replication !== 'fixed-primary' && replicationFactor > lostPods) return true
   if (replication === 'shards') return false
   if (pods.some(pod => pod.isLeader)) return true
   return replication === 'peers' || (replication === 'fixed-primary' && !lostNodes.has(pods[0].node))
@@ -219,7 +223,12 @@ function judge(
       return { outcome: 'conditional', cause: cause === 'volume-zone' ? 'not-modelled' : cause, text } as const
     if (losesOnlyItsShare && SPREAD_CAUSES.includes(cause))
       return { outcome: outcomeOfSurvivor(0, caveats), cause: cause === 'spread' ? cause : 'none', text } as const
-    return { outcome: outcomeOfShortfall(result, cause), cause, text }
+    const isNeedlessWait = cause === 'fencing' && workload.hasIndependentPods && servingAtEnd > 0
+    return {
+      outcome: outcomeOfShortfall(result, cause),
+      cause: isNeedlessWait ? ('stateless-set' as const) : cause,
+      text,
+    }
   }
   const outageCause = result.waitsForStorage ? 'storage-down' : context.isDatabase ? 'election' : 'one-site'
   const cause: Cause = outageSeconds > 0 ? outageCause : 'none'

@@ -5,13 +5,13 @@
 import type { WorkloadDescription } from '../../worlds/platform/description.ts'
 import { caveatsWhere } from '../caveats.ts'
 import { INSTANCE, type Traits } from '../products.ts'
-import { isController, matches, membershipOf, NODE_HELPERS, QUORUM_PROGRAMS, roleOf } from '../traits.ts'
+import { findApiUse, isDataStore, matches, membershipOf, NODE_HELPERS, QUORUM_PROGRAMS, roleOf } from '../traits.ts'
 import type { Cluster, ClusterNode, Workload, WorkloadId } from '../types.ts'
 import { importNodes, isSystemStaticPod, staticPodName } from './import-nodes.ts'
 import { findApplications } from './installations.ts'
 import { findOperators, findSelections } from './leaders.ts'
 import { checkCount, LIMITS } from './limits.ts'
-import { findLinks } from './links.ts'
+import { findLinks, findReplicationFactors } from './links.ts'
 import { hasReadyCondition, type Dump, type ObjectOf, type Pod } from './objects.ts'
 import { findPlacementCaveats, toPodFields } from './pod-fields.ts'
 import { findEntries, findGates } from './routes.ts'
@@ -28,6 +28,7 @@ interface PodGroup extends WorkloadId {
 /** The kinds whose objects are read, and those that replace pods like a Deployment but are known by their pods only. */
 const CONTROLLER_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet'] as const
 const PLAIN_OWNER_KINDS = ['ReplicaSet', 'ReplicationController', 'Job']
+const DATALESS_VOLUME = /^(?:configMap|projected|downwardAPI|emptyDir|)$/
 const CLUSTER_NAME_LABEL = /(?:^|\/)cluster(?:-?name)?$/
 
 export function importCluster(dump: Dump): Cluster {
@@ -96,6 +97,13 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
   const [entries, gates] = [findEntries(dump, grouped, backends), findGates(dump, backends)]
   const exposed = new Set([...backends.values()].flat())
   const called = new Set(links.flat().flatMap(link => (link.isCertain ? link.backends : [])))
+  const reached = new Set([
+    ...[...links, ...gates.values()].flat().flatMap(link => link.backends),
+    ...[...backends].flatMap(([key, positions]) =>
+      ['LoadBalancer', 'NodePort'].includes(dump.Service.get(key)?.spec.type ?? '') ? positions : [],
+    ),
+  ])
+  const factors = findReplicationFactors(grouped, links)
   const related = grouped.map((each, i) => {
     const { namespace, pods } = each.workload
     const workload: Workload = {
@@ -107,17 +115,38 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
       isUnexposed: backends.size > 0 && !exposed.has(i),
       listedVoterCount: Math.max(0, ...each.settings.map(({ listedVoterCount }) => listedVoterCount)),
       replication: each.settings.at(0)?.replication,
+      replicationFactor: factors.get(i),
     }
-    const electsLeaderInApi = each.settings.some(settings => settings.electsLeaderInApi)
+    const apiUse = findApiUse(workload, {
+      electsLeaderInApi: each.settings.some(settings => settings.electsLeaderInApi),
+      readsApi: each.settings.some(settings => settings.readsApi),
+      hasOwnToken: each.settings.some(settings => settings.hasOwnToken),
+      isCalled: called.has(i),
+      isReached: reached.has(i),
+    })
     return {
       ...each,
-      workload: { ...workload, isController: isController(workload, electsLeaderInApi, called.has(i)) },
+      workload: { ...workload, ...apiUse, hasIndependentPods: hasIndependentPods({ ...each, workload }) },
     }
   })
   return related.map(each =>
     each.workload.pods.some(pod => pod.isLeader)
       ? { ...each.workload, operators: findOperators(each, related) }
       : each.workload,
+  )
+}
+
+/** Settings that the dump does not show, in a Secret or a missing ConfigMap, could still describe a quorum. */
+function hasIndependentPods({ workload, settings }: ImportedWorkload): boolean {
+  const { kind, application, membership, replication, traits, pods } = workload
+  return (
+    kind === 'StatefulSet' &&
+    !(application ?? membership ?? replication) &&
+    !matches(QUORUM_PROGRAMS, traits) &&
+    !isDataStore(workload) &&
+    !pods.some(pod => pod.isLeader) &&
+    traits.$volume.split('\n').every(type => DATALESS_VOLUME.test(type)) &&
+    !settings.some(each => each.lacksConfigMaps || each.hasHiddenAddresses)
   )
 }
 

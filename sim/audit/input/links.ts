@@ -91,6 +91,22 @@ export function findLinks(
   return imported.map((each, i) => [...namedLinks[i], ...probableLinksOf(each, i)])
 }
 
+/** By position. Some stores are replicated by their clients, so the factor is in the settings of those. */
+export function findReplicationFactors(imported: readonly ImportedWorkload[], links: readonly (readonly Link[])[]) {
+  const factors = new Map<number, number>()
+  for (const [position, { workload, settings }] of imported.entries()) {
+    const factor = settings.at(0)?.replicationFactor
+    if (factor === undefined) continue
+    const stores = links[position]
+      .flatMap(link => (link.isCertain ? link.backends : []))
+      .filter(
+        i => imported[i].workload.namespace === workload.namespace && isInstalledWith(workload, imported[i].workload),
+      )
+    for (const i of [position, ...stores]) factors.set(i, Math.min(factor, factors.get(i) ?? factor))
+  }
+  return factors
+}
+
 /** An unknown program with volumes may be the database of its own release. */
 const isOwnStore = ({ kind, membership, role, pods }: Workload) =>
   kind === 'StatefulSet' && !membership && role === 'application' && pods.some(pod => pod.volumes.length > 0)

@@ -278,7 +278,7 @@ export const SCHEMAS = {
   Namespace: object({ metadata }),
   Service: object({
     metadata,
-    spec: object({ selector: labels, clusterIP: optional(text), externalName: optional(text) }),
+    spec: object({ selector: labels, type: optional(text), clusterIP: optional(text), externalName: optional(text) }),
     status: loadBalancerStatus,
   }),
   Ingress: ingress,
@@ -344,6 +344,12 @@ export interface PodSettings {
   readonly hasHiddenAddresses: boolean
   readonly lacksConfigMaps: boolean
   readonly electsLeaderInApi: boolean
+  /** Its command line says which objects of the API it reads, or how to reach them. */
+  readonly readsApi: boolean
+  /** It has a ServiceAccount of its own, and does not turn down the token. */
+  readonly hasOwnToken: boolean
+  /** The lowest that its variables and arguments declare. */
+  readonly replicationFactor?: number
   readonly replication?: Replication
   /** The length of its list of voters, or 0. */
   readonly listedVoterCount: number

@@ -41,6 +41,9 @@ interface FileSource {
 const VOTER_LIST_VARIABLE = /^(?:ETCD_INITIAL_CLUSTER|ZOO(?:KEEPER)?_SERVERS|\w*QUORUM_VOTERS|\w*CLUSTER_ADDRESS)$/
 const HIDDEN_ADDRESS_VARIABLE = /host|addr|server|ur[il]|dsn|endpoint|connection|database|(?:^|_)db(?:_|$)/i
 const LEADER_ELECTION = /leader.?elect(?:ion)?(?![\w-]*[= ]false)/i
+const API_OPTION =
+  /--(?:kube-?config|kubelet-|watch-?namespace|(?:source|resource|watch)s?[= ](?:ingress|service|pod|node|crd)(?:e?s)?(?![\w./:-]))/i
+const REPLICATION_FACTOR = /replication.?factor\W{1,4}(\d)\b/i
 const AUTHENTICATION_ANNOTATION = /auth-url$|forward-?auth/
 /** These name hosts that no request waits for. */
 const PASSIVE_ANNOTATION = /last-applied|mirror|default-backend|redirect|alias|vhost|link|monitor|homepage|external-dns/
@@ -122,12 +125,18 @@ export function readSettings(dump: Dump, { pods, configMaps }: RawObjects): void
     const mayHoldData = !STATELESS_OWNERS.includes(pod.metadata.ownerReferences.at(0)?.kind ?? '')
     const portNames = listOf(containers).flatMap(container => listOf(container.ports).map(port => port?.name))
     const voterLists = values.filter(({ name }) => VOTER_LIST_VARIABLE.test(name))
+    const factors = lines.flatMap(line => REPLICATION_FACTOR.exec(line)?.[1] ?? []).map(Number)
+    const { serviceAccountName, automountServiceAccountToken } = spec as Record<string, unknown>
     dump.settings.set(key, {
       services,
       secrets: environments.flatMap(({ secrets }) => secrets),
       hasHiddenAddresses: environments.some(({ hasHiddenAddresses }) => hasHiddenAddresses),
       lacksConfigMaps: lacksFiles || environments.some(({ lacksConfigMaps }) => lacksConfigMaps),
       electsLeaderInApi: lines.some(line => LEADER_ELECTION.test(line)),
+      readsApi: values.some(({ name, value, isRunning }) => name === '' && isRunning && API_OPTION.test(value)),
+      hasOwnToken:
+        Boolean(serviceAccountName) && serviceAccountName !== 'default' && automountServiceAccountToken !== false,
+      replicationFactor: factors.length > 0 ? Math.min(...factors) : undefined,
       replication: mayHoldData
         ? findReplication(pod.metadata.name, [...lines, ...portNames, ...files.flatMap(withoutComments)].join('\n'))
         : undefined,
