@@ -291,8 +291,8 @@ describe('the first page', () => {
       app(name, 'a').map((each, i) => (i === 1 ? withLabels(each, RELEASE) : each)),
     )
     const report = auditCluster(setupWith([...parts, database('zk', 'aab', 'zookeeper')]))
-    const { atRisk, holding } = tableOf(report)
-    expect([...atRisk, ...holding].map(([cell]) => cell.name)).toEqual(['API Kubernetes', 'zk', 'shop'])
+    const { atRisk, interrupted } = tableOf(report)
+    expect([...atRisk, ...interrupted].map(([cell]) => cell.name)).toEqual(['API Kubernetes', 'zk', 'shop'])
     expect(listFixes(report)[0].names).toBe('production/zk')
   })
 

@@ -211,7 +211,7 @@ describe('a workload with something that is not modelled', () => {
     ['no-site', [...webDeployment(), createNode('c', '')]],
     ['mismatch', webDeployment({}, ['b', ''])],
     ['mixed', [...webDeployment(), webDeployment({ nodeSelector: { disk: 'ssd' } })[0]]],
-    ['quorum', createWorkload('StatefulSet', 'web', ['a', 'b'])],
+    ['quorum', createWorkload('StatefulSet', 'web', ['a', 'b'], { containers: [{ args: ['--join=web'] }] })],
     [
       'preemption',
       [
