@@ -39,12 +39,14 @@ const AUDIT_USAGE = `${COMMAND_PREFIX} audit <files, folder or -> [--json] [--si
            [--storage-survives] [--storage-class CLASS=redundant|SITE]
            [--namespace NAME] [--acknowledge NAMESPACE/NAME[@SITE][=OUTCOME]]`
 
-const AUDIT_HELP = `usage: ${AUDIT_USAGE}
-
-Joue la perte de chaque site sur un export, sans contacter le cluster :
-  ${DUMP_COMMAND} > cluster.json
-
-Code de sortie : 0 sans constat, 1 avec un constat ou un export incomplet, 2 en cas d’erreur.`
+const AUDIT_HELP = [
+  `usage: ${AUDIT_USAGE}`,
+  '',
+  'Joue la perte de chaque site sur un export, sans contacter le cluster :',
+  `  ${DUMP_COMMAND} > cluster.json`,
+  '',
+  'Code de sortie : 0 sans constat, 1 avec un constat ou un export incomplet, 2 en cas d’erreur.',
+].join('\n')
 
 const USAGE = `usage: ${COMMAND_PREFIX} list
        ${COMMAND_PREFIX} schema

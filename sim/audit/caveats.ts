@@ -146,7 +146,7 @@ const RULES = {
   },
   'leader-service': {
     short: 'sauf par le Service de son primaire',
-    text: 'Rien ne peut déplacer ce label : seuls reviennent les clients qui passent par un autre Service.',
+    text: 'Rien ne peut déplacer ce label : seuls reviennent les clients qui passent par un autre Service.',
   },
   'relabel': {
     check: 'Cherchez ce qui pose le label du primaire, et vérifiez qu’il tourne aussi sur un autre site.',

@@ -83,7 +83,7 @@ function judgeRelabelling({ members }: AssessedApplication, context: Application
       ...stop,
       cause: 'primary',
       summary: 'pas de bascule sans opérateur',
-      reason: `Son opérateur, ${operators[0].workload.name}, s’arrête aussi : rien ne déplace le label.`,
+      reason: `Son opérateur, ${operators[0].workload.name}, s’arrête aussi : rien ne déplace le label.`,
     }
   if (sum(operators, 'afterLoss') > 0) return { ...failover, reason: 'Son opérateur pose le label sur un autre pod.' }
   const { outageSeconds, caveats } = returning.report
