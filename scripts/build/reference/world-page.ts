@@ -23,7 +23,7 @@ export function worldPage(world: AnyWorld, scenarios: readonly Scenario[]): stri
   const other = SAME_FIELDS_AS[world.id]
   const sections = [
     `# Le monde \`${world.id}\``,
-    'Page produite par `npm run reference`. Pour commencer : [écrire une simulation](../scenarios.md).',
+    'Page produite par `npm run reference`. Pour commencer : [écrire une simulation](../orateurs/scenarios.md).',
     ...(other ? [`Ses champs et ses actions sont ceux de [\`${other}\`](${other}.md).`] : schemaSections(world.id)),
     ...eventSections(world, scenarios),
   ]
