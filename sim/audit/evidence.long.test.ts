@@ -173,6 +173,7 @@ describe('an unknown StatefulSet', () => {
     ['abc', '--join=db --shards=3 --replication-factor=3', 'serving'],
     ['abc', '--join=db --replication-factor=1', 'conditional'],
     ['abc', '--replication --primary=db-0.db', 'conditional'],
+    ['abc', '--masters=db-0.db:7100,db-1.db:7100,db-2.db:7100', 'serving'],
     ['bac', '--replication --primary=db-0.db', 'serving'],
   ])('on %s with %s is %s', (nodes, args, outcome) => {
     expect(outcomesOf([running(nodes, args)]).db).toBe(outcome)

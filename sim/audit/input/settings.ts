@@ -52,6 +52,8 @@ const REPLICATION_SIGNS: readonly (readonly [Replication, RegExp])[] = [
   ['shards', /replication.?factor\W{1,4}1\b/i],
   ['peers', /replication.?factor\W{1,4}[3-9]\b/i],
   ['shards', /shard|slots|hash.?ring|cluster-enabled\W+yes|(?:redis|valkey).cluster/i],
+  // A list of several masters names no fixed one.
+  ['peers', /master.{0,80}-0\b[^\s,]{0,120},[^\s,]{0,80}-1\b/i],
   ['fixed-primary', /(?:master|primary|replicaof|slaveof).{0,80}-0\b/i],
   // A way to find the other members, or the address of a second one.
   ['peers', /(?<![a-z])(?:join|peers?|seeds?|raft|gossip|serf|p2p|quorum|memberlist|replication)(?![a-z])/i],
