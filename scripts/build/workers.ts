@@ -10,7 +10,7 @@ import { SINGLE_FILE_ENV, singleFileWorker } from './single-file.ts'
 import { replaceCode } from './slidev-patches.ts'
 
 /** Matches the creation of a module worker, and captures its file. */
-const WORKER = /new Worker\(new URL\('(\.\/[\w-]+\.ts)', import\.meta\.url\), \{ type: 'module' \}\)/
+const WORKER = /new Worker\(new URL\('(\.[\w./-]+\.ts)', import\.meta\.url\), \{\s*type: 'module',?\s*\}\)/
 
 export function bundledWorkers(): Plugin[] {
   return [
@@ -29,9 +29,9 @@ function workerChunks(): Plugin {
     enforce: 'pre',
     apply: 'build',
     transform: {
-      filter: { code: WORKER },
+      filter: { code: /new Worker\(\s*new URL/, id: { exclude: /node_modules/ } },
       handler(source, importer) {
-        const [call, file] = WORKER.exec(source)!
+        const [call, file] = WORKER.exec(source) ?? this.error(`Create the worker in this form: ${WORKER.source}`)
         const id = join(dirname(importer), file)
         if (process.env[SINGLE_FILE_ENV]) {
           const { fileName, creation } = singleFileWorker(relative(ROOT, id))
