@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { SHORTCUTS } from './keys.ts'
 
-it('docs/orateurs/scenes.md lists every shortcut', () => {
-  const guide = readFileSync(new URL('../../docs/orateurs/scenes.md', import.meta.url), 'utf8')
+it('docs/orateurs/presenter.md lists every shortcut', () => {
+  const guide = readFileSync(new URL('../../docs/orateurs/presenter.md', import.meta.url), 'utf8')
   const listed = guide
     .split('\n')
     .filter(line => line.startsWith('| `'))

@@ -1,4 +1,4 @@
-/** The shortcuts listed in the pacing panel. A test checks that `docs/orateurs/scenes.md` has them all. */
+/** The shortcuts listed in the pacing panel. A test checks that `docs/orateurs/presenter.md` has them all. */
 
 export const SHORTCUTS: readonly (readonly [names: readonly string[], effect: string])[] = [
   [['→', 'Page suivante', 'Espace'], 'clic suivant'],

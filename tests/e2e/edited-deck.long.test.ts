@@ -1,5 +1,5 @@
 /**
- * Edits a copy of the deck as docs/orateurs/personnaliser.md describes, builds and exports it, and checks every output.
+ * Edits a copy of the deck as the guides of docs/orateurs describe, builds and exports it, and checks every output.
  *
  * The edited slides are in `edited-deck/`. They have images, a hidden slide (« Masquée »), a slide that the 30-minute
  * version leaves out (« Coupée », `--cut 30`), text revealed by a click (« Révélation »), a Mermaid diagram (« Lyon »),

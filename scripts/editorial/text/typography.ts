@@ -90,7 +90,7 @@ export const rules: readonly Rule[] = [
       `${WORD_START}(?:split-brain|suiveurs?|esclaves?|pulsations?|serveurs? d’API|committée?s?|committer|timeouts?|fail-over|failover|digital)${WORD_END}`,
       'iu',
     ),
-    remedy: 'prendre le mot de docs/orateurs/vocabulaire.md',
+    remedy: 'voir « Les mots à employer » dans docs/orateurs/personnaliser.md',
   },
 ]
 

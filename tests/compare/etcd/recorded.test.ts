@@ -64,11 +64,11 @@ describe('known differences', () => {
   const differing = new Recordings(new URL('differing/', import.meta.url))
 
   it.each(sessionsOf(differing))(
-    '%s, on %s: only the last output differs, and docs/orateurs/fidelite.md lists it',
+    '%s, on %s: only the last output differs, and README.md lists it',
     async (name, version) => {
       const real = differing.read(name, version)
       expect(firstDifference(real.exchanges, await simulate(real))?.line).toBe(real.exchanges.length)
-      expect(readFileSync(new URL('../../../docs/orateurs/fidelite.md', import.meta.url), 'utf8')).toContain(`\`${name}\``)
+      expect(readFileSync(new URL('README.md', import.meta.url), 'utf8')).toContain(`\`${name}\``)
     },
   )
 })

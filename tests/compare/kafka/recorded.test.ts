@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { listRecordings, readRecording } from './recordings.ts'
 import { judge } from './verdict.ts'
 
-/** By recording and topic. docs/orateurs/fidelite.md explains each one. */
+/** By recording and topic. README.md explains each one. */
 const KNOWN_DIFFERENCES: Record<string, Record<string, string[]>> = {
   'defi-kafka': { commandes: ['course', 'records'] },
   'last-replica': { t: ['records'] },

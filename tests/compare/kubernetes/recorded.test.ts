@@ -7,7 +7,7 @@ import { generatePlan } from './random-plan.ts'
 import { listRecordings, readRecording, type Recording } from './recordings.ts'
 import { compareWithSimulator } from './replay.ts'
 
-/** The differences that docs/orateurs/fidelite.md explains, by recording. Any other one fails, and so does a fixed one. */
+/** The differences that README.md explains, by recording. Any other one fails, and so does a fixed one. */
 const KNOWN_DIFFERENCES: Record<string, string[]> = knownDifferences
 
 it.each(listRecordings())('the simulator matches the recording of %s, apart from known differences', async name => {
