@@ -1,4 +1,4 @@
-/** `npm run check:kafka`: compares the simulator with real Kafka. See docs/verification.md. */
+/** `npm run check:kafka`: compares the simulator with real Kafka. See METHOD.md. */
 import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { PROJECT_ROOT, toError } from '../../../sim/catalogue/files.ts'

@@ -36,7 +36,7 @@ const KUBERNETES_PROGRAMS = [
   'kube-scheduler',
 ] as const
 const ADVICE =
-  'Install the programs listed in docs/check-kubernetes.md, then add their folder to PATH or set KUBE_BIN to it.'
+  'Install the programs listed in tests/compare/kubernetes/METHOD.md, then add their folder to PATH or set KUBE_BIN.'
 
 /** The hosts have neither a container runtime, which the preflight checks need, nor systemd. */
 const SCRIPTS = {

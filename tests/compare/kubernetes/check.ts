@@ -1,4 +1,4 @@
-/** `npm run check:kubernetes`: compares the simulator with a real control plane. See docs/check-kubernetes.md. */
+/** `npm run check:kubernetes`: compares the simulator with a real control plane. See METHOD.md. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'

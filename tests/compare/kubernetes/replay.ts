@@ -1,6 +1,6 @@
 /**
  * Checks that a recording of real Kubernetes is one of the outcomes that the simulator allows. The simulator is given
- * only the results of Kubernetes' races and arbitrary choices, which docs/check-kubernetes.md lists.
+ * only the results of Kubernetes' races and arbitrary choices, which METHOD.md lists.
  */
 import { createRandom, nextUint32, streamOf } from '../../../sim/kernel/random.ts'
 import type { VmDescription, WorkloadDescription } from '../../../sim/worlds/platform/description.ts'

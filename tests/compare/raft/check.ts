@@ -1,4 +1,4 @@
-/** `npm run check:raft -- DIR`: runs the test scripts of an etcd-io/raft checkout on sim/raft. See docs/mesures.md. */
+/** `npm run check:raft -- DIR`: runs an etcd-io/raft checkout's test scripts on sim/raft. See docs/verification.md. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'

@@ -1,4 +1,4 @@
-/** The failures that the recovery runbook is checked on. docs/check-kubernetes.md says what each must show. */
+/** The failures that the recovery runbook is checked on. ../kubernetes/METHOD.md says what each must show. */
 import { FIRST_MEMBERS, type ClusterOptions } from '../kubeadm/cluster.ts'
 
 export interface Failure extends ClusterOptions {
