@@ -10,10 +10,12 @@ story:
   - event: role-changed
     where: { to: leader }
     plus: 550ms
-    act: { type: write, client: kubectl, key: image, value: v2 }
+    act: { type: write, client: kubectl, key: image, value: v1 }
   # etcd refuses membership changes until its members have been connected for 5 s.
   - plus: 6s
     act: { type: crash, member: m3 }
+  - plus: 50ms
+    act: { type: write, client: kubectl, key: image, value: v2 }
   - plus: 1.5s
     cue: "m3 est mort. Le quorum tient, et une machine neuve attend : m4."
     focus: [m3]

@@ -12,9 +12,9 @@ export default inBothOrientations(choose => {
       siteLink(choose, choose(336, 470)),
       box('group', 'Un seul Kubernetes, étiré', choose([32, 112, 1104, 330], [20, 126, 560, 540]), { id: 'cluster' }),
       box('bar', 'une seule API', choose([62, 160, 1044, 110], [36, 180, 528, 130]), { id: 'api', size: apiSize }),
-      pod(...choose([265, 336], [129, 470]), { sub: 'nœud 1' }),
-      pod(...choose([823, 336], [471, 386]), { sub: 'nœud 2' }),
-      pod(...choose([983, 336], [471, 546]), { sub: 'nœud 3' }),
+      pod(...choose([265, 336], [129, 470]), { sub: 'boutique' }),
+      pod(...choose([823, 336], [471, 386]), { sub: 'boutique' }),
+      pod(...choose([983, 336], [471, 546]), { sub: 'boutique' }),
     ],
     steps: [
       {

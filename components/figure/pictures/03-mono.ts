@@ -19,7 +19,7 @@ export default inBothOrientations(choose => ({
   arrows: [
     {
       way: choose([796, 168, 522, 168], [366, 250, 256, 390]),
-      label: choose('appellent l’API', ''),
+      label: choose('kubelet → API', ''),
       labelAt: [688, 136],
     },
     arrow(...choose([796, 370, 522, 214], [366, 460, 256, 426])),

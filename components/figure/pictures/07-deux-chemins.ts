@@ -25,8 +25,7 @@ export default inBothOrientations(choose => ({
       addZones: lostSites(choose),
       addThings: [
         ...members(choose),
-        icon('x-circle', ...choose([584, 170], [300, 240]), 76, { tone: 'bad', highlight: true }),
-        icon('lightning-slash', ...choose([340, 390], [300, 520]), 130, { tone: 'bad' }),
+        icon('lightning-slash', ...choose([220, 390], [300, 520]), 130, { tone: 'bad', highlight: true }),
         text('Éteint pour de bon', ...choose([660, 390, 720], [300, 650, 580]), { size: choose(76, 56), tone: 'bad' }),
       ],
     },

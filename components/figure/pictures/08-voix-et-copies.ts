@@ -46,7 +46,7 @@ export default inBothOrientations(choose => {
       {
         caption: 'Pour ne rien perdre ni refuser, Kafka veut un vrai troisième site.',
         things: {
-          'Kafka answer': { label: 'Non : des copies sur C', tone: 'bad' },
+          'Kafka answer': { label: 'Non : il y faut des copies', tone: 'bad' },
           'Elasticsearch answer': { label: 'Oui : une voix suffit', tone: 'good' },
           'Elasticsearch 1': { highlight: true },
         },

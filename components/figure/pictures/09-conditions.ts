@@ -63,11 +63,13 @@ function twoSiteRules(choose: Choose): Step {
 function threeZoneRules(choose: Choose): Step {
   const { width, height } = sideBySide(choose)
   const [siteWidth, thirdHeight, databaseY, volumeY, linkY] = choose(
-    [250, 320, 126, 232, 420],
+    [250, 308, 126, 232, 420],
     [160, 440, 160, 300, 640],
   )
   const xs = [siteWidth / 2, width / 2, width - siteWidth / 2]
   const gap = width - 2 * siteWidth
+  // The primary feeds B directly, so that replication outlives C.
+  const underThirdY = thirdHeight + choose(24, 50)
   const replication = (from: number, to: number) => ({
     ...arrow(from + 60, databaseY, to - 60, databaseY),
     label: choose('se réplique', ''),
@@ -89,7 +91,7 @@ function threeZoneRules(choose: Choose): Step {
       box('link', '', [siteWidth - 8, linkY + 18, gap + 16, 8]),
       text('un second chemin, ou une règle', width / 2, linkY - choose(40, 64), gap - 12, { size: choose(40, 30) }),
     ],
-    addArrows: [replication(xs[0], xs[1]), replication(xs[1], xs[2])],
+    addArrows: [replication(xs[0], xs[1]), arrow(xs[0] + 60, underThirdY, xs[2] - 60, underThirdY)],
   }
 }
 

@@ -33,7 +33,7 @@ export function settingLines(view: ElasticView): TerminalLine[] {
   const tiebreaker = nodes.find(node => node.votingOnly && node.status === 'up')
   if (tiebreaker && forcedZones.length > 0)
     return [
-      { text: `# le témoin, sur le site ${tiebreaker.site}` },
+      { text: `# le témoin, sur ${tiebreaker.site} : jamais élu` },
       { kind: 'changed', text: `node.roles: [${tiebreaker.data ? 'data, ' : ''}master, voting_only]` },
     ]
   const [request, body] = [`PUT ${indices[0].name}/_settings`, `{"number_of_replicas":${indices[0].replicas}}`]
