@@ -16,7 +16,7 @@ interface Packed {
 
 it('contains the deck, the CLI and the simulator, and works on its own', async () => {
   const source = createTempFolder()
-  for (const name of ['package.json', 'README.md', 'bin', 'sim'])
+  for (const name of ['package.json', 'README.md', 'scripts/bin', 'sim'])
     cpSync(join(ROOT, name), join(source, name), { recursive: true })
   mkdirSync(join(source, 'lib'))
   // In its own process, since this one sees the frozen scenarios and the checkout's command does not.
