@@ -27,7 +27,7 @@ keepNotesInView()
       <TimerSetting v-if="isEditing" :talk="talk" @close="isEditing = false" />
       <template v-else>
         <span v-if="visitLog.rehearsal !== null" class="rehearsing">Répétition</span>
-        <span v-if="reserveSeconds" class="reserve">Sondage : {{ timerTextOfSeconds(reserveSeconds) }}</span>
+        <span v-if="reserveSeconds" class="reserve">Réserve : {{ timerTextOfSeconds(reserveSeconds) }}</span>
         <ShortenButtons :talk="talk" />
         <button
           type="button"
