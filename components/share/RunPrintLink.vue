@@ -27,7 +27,7 @@ const RunAddress = defineAsyncComponent({ loader: () => import('./RunAddress.vue
 .run .print-link.print-link {
   position: absolute;
   z-index: 2;
-  top: var(--caption-room, 40px);
+  bottom: 0;
   right: 0;
   width: 96px;
   margin: 0;

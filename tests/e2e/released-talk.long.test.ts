@@ -103,7 +103,11 @@ describe('in the speakers’ own words', () => {
       expect.stringMatching('introuvable'),
     ])
     expect(words.match(SHOP)).toBeNull()
-    const renamed = ['Le portail des sinistres et sa base', 'portail-des-sinistres v1', 'f portail-des-sinistres.yaml']
+    const renamed = [
+      'Le portail des sinistres tourne dans des pods',
+      'portail-des-sinistres v1',
+      'f portail-des-sinistres.yaml',
+    ]
     expect(renamed.filter(text => !words.includes(text))).toEqual([])
   })
 
@@ -155,7 +159,7 @@ describe('in the speakers’ own words', () => {
     const dist = join(talk.root, 'dist')
     const pages = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(name => name.endsWith('.html'))
     const html = pages.map(name => readFileSync(join(dist, name), 'utf8')).join('\n')
-    expect(html).toContain('Du portail des sinistres')
+    expect(html).toContain('et du portail des sinistres')
     expect(html.match(SHOP)).toBeNull()
   })
 })
