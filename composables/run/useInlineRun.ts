@@ -155,7 +155,11 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
   }
   load().catch(controller.showError)
 
-  const isFree = useTurnToPlay(() => isActive.value, finish)
+  const isFree = useTurnToPlay(
+    () => isActive.value,
+    finish,
+    () => isInView.value && !hasPlayed.value && controller.error.value === '',
+  )
   const isTabShown = useDocumentVisibility()
   const isWatched = computed(() => isInView.value && isTabShown.value === 'visible')
   watch([ready, isWatched, isFree], () => {

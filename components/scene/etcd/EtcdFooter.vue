@@ -28,6 +28,8 @@ const { view, layout, focus, half } = defineProps<{
 }>()
 
 const TALLY_HEIGHT = 92
+/** Under a narrower site, its own tally would be too small to read. */
+const MIN_SITE_TALLY_WIDTH = 360
 
 const clientRequest = computed(() => latestClientRequest(view, focus))
 const lines = stableComputed(() => terminalLines(view, clientRequest.value))
@@ -40,7 +42,10 @@ const joinedLine = computed(() => ({
 const isWide = computed(() => layout.width === CANVAS.width)
 const isLow = computed(() => layout.footer.height === LOW_FOOTER)
 const hasTerminal = computed(() => needsTerminal(lines.value) && (isLow.value || layout.command.height > 0))
-const siteTallies = stableComputed(() => (isWide.value && !view.note ? talliesBySite(view) : []))
+const siteTallies = stableComputed(() => {
+  const tallies = isWide.value && !view.note ? talliesBySite(view) : []
+  return tallies.every(({ site }) => layout.sites[site].width >= MIN_SITE_TALLY_WIDTH) ? tallies : []
+})
 const tally = stableComputed(() => tallyOf(view, focus, clientRequest.value?.request.member))
 const consequence = stableComputed(() =>
   half ? consistencyOf(view) : focusedConsequenceOf(view, clientRequest.value?.request, focus),

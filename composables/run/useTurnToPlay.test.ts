@@ -1,0 +1,35 @@
+import { expect, it, onTestFinished } from 'vitest'
+import { effectScope, nextTick, ref } from 'vue'
+import { useTurnToPlay } from './useTurnToPlay.ts'
+
+function figureInView() {
+  const [isPlaying, isWaiting] = [ref(false), ref(true)]
+  const scope = effectScope()
+  onTestFinished(() => scope.stop())
+  const stop = () => void (isPlaying.value = false)
+  const isFree = scope.run(() =>
+    useTurnToPlay(
+      () => isPlaying.value,
+      stop,
+      () => isWaiting.value,
+    ),
+  )!
+  return { isPlaying, isWaiting, isFree, scope }
+}
+
+it('lets figures start in the order in which they came into view, one at a time', async () => {
+  const [upper, lower] = [figureInView(), figureInView()]
+  expect([upper.isFree.value, lower.isFree.value]).toEqual([true, false])
+  upper.isWaiting.value = false
+  upper.isPlaying.value = true
+  await nextTick()
+  expect(lower.isFree.value).toBe(false)
+  upper.isPlaying.value = false
+  expect(lower.isFree.value).toBe(true)
+})
+
+it('gives the turn of a removed figure to the next', () => {
+  const [upper, lower] = [figureInView(), figureInView()]
+  upper.scope.stop()
+  expect(lower.isFree.value).toBe(true)
+})
