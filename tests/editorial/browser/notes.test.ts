@@ -44,7 +44,9 @@ function problemsAt(page: Page, address: string, click: number, width: number): 
       while (walker.nextNode()) if (walker.currentNode.textContent!.trim()) texts.push(walker.currentNode as Text)
       const parentOf = (text: Text) => text.parentElement!
       // Slidev fades the notes of the other clicks. `.private-cue` is a reminder that is not spoken.
-      const currentTexts = texts.filter(text => !parentOf(text).closest('.slidev-note-fade, .private-cue'))
+      // Nor is the line of a choice that is not played.
+      const notSpoken = '.slidev-note-fade, .private-cue, .choice-passage[aria-current=false]'
+      const currentTexts = texts.filter(text => !parentOf(text).closest(notSpoken))
       const lastCurrentText = currentTexts.at(-1)
       const nextText =
         lastCurrentText &&
