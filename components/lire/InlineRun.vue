@@ -27,6 +27,7 @@ if (typeof scenario === 'string') throw new Error(scenario)
 const run = useInlineRun(scenario, {
   firstCue,
   keyCue,
+  slideNo,
   storageKey,
   isInView: toRef(() => isInView),
   hasPlayed,

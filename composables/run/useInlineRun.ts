@@ -24,6 +24,8 @@ interface InlineRunOptions {
   /** The cues at which the story starts and ends. */
   readonly firstCue: number
   readonly keyCue: number
+  /** Of two figures in view, the one with the lower number plays first. */
+  readonly slideNo: number
   readonly storageKey: string
   readonly isInView: Readonly<Ref<boolean>>
   /** Whether the story has started before, or the reader has acted. It then no longer starts by itself. */
@@ -41,7 +43,7 @@ export interface InlineRun extends PlaybackController<unknown> {
 }
 
 export function useInlineRun(scenario: Scenario, options: InlineRunOptions): InlineRun {
-  const { firstCue, keyCue, storageKey, isInView, hasPlayed } = options
+  const { firstCue, keyCue, slideNo, storageKey, isInView, hasPlayed } = options
   const ready = ref(false)
   const controller = usePlaybackController<unknown>({
     scenario: ref(scenario),
@@ -158,7 +160,7 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
   const isFree = useTurnToPlay(
     () => isActive.value,
     finish,
-    () => isInView.value && !hasPlayed.value && controller.error.value === '',
+    () => (isInView.value && !hasPlayed.value && controller.error.value === '' ? slideNo : null),
   )
   const isTabShown = useDocumentVisibility()
   const isWatched = computed(() => isInView.value && isTabShown.value === 'visible')

@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { effectScope, nextTick, ref } from 'vue'
 import { useTurnToPlay } from './useTurnToPlay.ts'
 
-function figureInView() {
+function figureInView(position: number) {
   const [isPlaying, isWaiting] = [ref(false), ref(true)]
   const scope = effectScope()
   onTestFinished(() => scope.stop())
@@ -11,14 +11,14 @@ function figureInView() {
     useTurnToPlay(
       () => isPlaying.value,
       stop,
-      () => isWaiting.value,
+      () => (isWaiting.value ? position : null),
     ),
   )!
   return { isPlaying, isWaiting, isFree, scope }
 }
 
-it('lets figures start in the order in which they came into view, one at a time', async () => {
-  const [upper, lower] = [figureInView(), figureInView()]
+it('lets figures start in reading order, one at a time', async () => {
+  const [lower, upper] = [figureInView(2), figureInView(1)]
   expect([upper.isFree.value, lower.isFree.value]).toEqual([true, false])
   upper.isWaiting.value = false
   upper.isPlaying.value = true
@@ -29,7 +29,7 @@ it('lets figures start in the order in which they came into view, one at a time'
 })
 
 it('gives the turn of a removed figure to the next', () => {
-  const [upper, lower] = [figureInView(), figureInView()]
+  const [lower, upper] = [figureInView(2), figureInView(1)]
   upper.scope.stop()
   expect(lower.isFree.value).toBe(true)
 })
