@@ -38,7 +38,7 @@ export function prerenderedSite(): Plugin {
         const fontTag = `<link rel="preload" as="font" crossorigin href="${site.base}${font}">`
         await withRenderer(deck, site.base, async render => {
           for (const page of [home, ...others]) {
-            const head = [font ? fontTag : '', ...assetTags(bundle, page.module, site)].join('')
+            const head = [font ? fontTag : '', styleTag(bundle, page.module, site.shell)].join('')
             const source = pageHtml(site, page, { head, body: await page.body?.(render) })
             // Every static host serves a folder's index; only some add “.html” to a path.
             if (page === home) index.source = source
@@ -56,8 +56,11 @@ export function prerenderedSite(): Plugin {
 const markRouter = ({ define }: ResolvedConfig): string =>
   String(define?.__SLIDEV_HASH_ROUTE__) === 'true' ? HASH_ROUTER_TAG : ''
 
-/** Links to the style sheets that a lazily loaded page needs, in the order in which Vite would add them. */
-function assetTags(bundle: Rolldown.OutputBundle, module: string | undefined, site: { shell: string; base: string }) {
+/**
+ * The styles that a lazily loaded page needs, in the order in which Vite would add them. As a dozen links, they would
+ * delay the first paint by several round trips.
+ */
+function styleTag(bundle: Rolldown.OutputBundle, module: string | undefined, shell: string): string {
   const chunks = Object.values(bundle).filter(file => file.type === 'chunk')
   const visited = new Set<Rolldown.OutputChunk>()
   const stylesOf = (chunk?: Rolldown.OutputChunk): string[] =>
@@ -67,7 +70,9 @@ function assetTags(bundle: Rolldown.OutputBundle, module: string | undefined, si
           ...chunk.imports.flatMap(name => stylesOf(chunks.find(({ fileName }) => fileName === name))),
           ...(chunk.viteMetadata?.importedCss ?? []),
         ]
-  return stylesOf(module ? chunks.find(({ moduleIds }) => moduleIds.some(id => id.endsWith(module))) : undefined)
-    .filter(name => !site.shell.includes(name))
-    .map(name => `<link rel="stylesheet" crossorigin href="${site.base}${name}">`)
+  const css = stylesOf(module ? chunks.find(({ moduleIds }) => moduleIds.some(id => id.endsWith(module))) : undefined)
+    .filter(name => !shell.includes(name))
+    .map(name => String((bundle[name] as Rolldown.OutputAsset).source))
+    .join('')
+  return css && `<style>${css}</style>`
 }
