@@ -1,4 +1,7 @@
-/** Parses a `parcours` block: the diagram of a procedure that forks once. docs/orateurs/personnaliser.md gives the syntax. */
+/**
+ * Parses a `parcours` block: the diagram of a procedure that forks once. docs/orateurs/personnaliser.md gives the
+ * syntax.
+ */
 import type { Flow, FlowPath } from 'virtual:deck-reading'
 
 /** @throws Error unless the text has a first line, branches that start with a dash, and a last line */
