@@ -41,9 +41,9 @@ describe('<Picture>', () => {
   })
 
   it('takes labels from the slide, and keeps a caption until the next one', async () => {
-    resetSlide({ labels: { 'NŒUD 1': 'lyon-1', 'Kubernetes B': 'Secours' }, captions: { 0: 'Chez nous.' } })
+    resetSlide({ labels: { 'UNE SEULE API': 'lyon-1', 'Kubernetes B': 'Secours' }, captions: { 0: 'Chez nous.' } })
     const picture = await draw('02-cluster-etire')
-    expect(picture.text()).toMatch(/^Chez nous\..*lyon-1.*nœud 2/s)
+    expect(picture.text()).toMatch(/^Chez nous\..*lyon-1.*boutique/s)
     clicks.value = 1
     await flushPromises()
     expect(picture.text()).toMatch(/^L’alternative.*lyon-1.*Secours/s)
