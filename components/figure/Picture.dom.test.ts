@@ -41,9 +41,9 @@ describe('<Picture>', () => {
   })
 
   it('takes labels from the slide, and keeps a caption until the next one', async () => {
-    resetSlide({ labels: { 'UNE SEULE API': 'lyon-1', 'Kubernetes B': 'Secours' }, captions: { 0: 'Chez nous.' } })
+    resetSlide({ labels: { 'BOUTIQUE': 'lyon-1', 'Kubernetes B': 'Secours' }, captions: { 0: 'Chez nous.' } })
     const picture = await draw('02-cluster-etire')
-    expect(picture.text()).toMatch(/^Chez nous\..*lyon-1.*boutique/s)
+    expect(picture.text()).toMatch(/^Chez nous\..*une seule API.*lyon-1/s)
     clicks.value = 1
     await flushPromises()
     expect(picture.text()).toMatch(/^L’alternative.*lyon-1.*Secours/s)
