@@ -9,7 +9,7 @@ description:
 
 story:
   - plus: 25s
-    cue: "Un load balancer par site. Une VIP pour l’API, le DNS pour les clients."
+    cue: "Un de chaque côté. Une VIP pour l’API, le DNS pour les clients."
     focus: [load-balancer]
 
   - plus: 5.05s

@@ -87,6 +87,7 @@ function threeZoneRules(choose: Choose): Step {
         pod(x, databaseY, { icon: 'database' }),
         icon('hard-drive', x, volumeY, 64, { label: 'volume', highlight: true }),
       ]),
+      ...choose([text('se réplique', (xs[1] + xs[2]) / 2, underThirdY - 26, 200, { size: 28 })], []),
       box('link', '', [siteWidth - 8, linkY - 4, gap + 16, 8]),
       box('link', '', [siteWidth - 8, linkY + 18, gap + 16, 8]),
       text('un second chemin, ou une règle', width / 2, linkY - choose(40, 64), gap - 12, { size: choose(40, 30) }),
