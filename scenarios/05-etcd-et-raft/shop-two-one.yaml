@@ -42,7 +42,7 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: "A revient : un leader est élu, et le déploiement, relancé, passe."
+    cue: "A revient : un leader est élu, et les écritures reprennent."
     focus: [A]
 
   - plus: 50ms
