@@ -49,6 +49,9 @@ export function tallyOf(view: EtcdView, focus?: readonly string[] | null, contac
     return { votes, total, text: `${votes} ${unit}${votes < needed ? `, il en faut ${needed}` : ` sur ${total}`}` }
   }
   if (!member) return tallyFor(0)
+  // A removed member may campaign, but its own vote counts for nothing.
+  if (isCandidate(member) && !view.voters.includes(member.name))
+    return tallyFor(reachableVoters(view, member).filter(m => view.voters.includes(m.name)).length)
   if (isCandidate(member)) return tallyFor(votesWon(member))
   const reachable = reachableVoters(view, member)
   if (!isLeader(member))
@@ -76,7 +79,7 @@ export function talliesBySite(view: EtcdView): (Tally & { readonly site: string 
     if (!member || partitionSideName(view, member) !== site) return []
     const [votes, total] = [reachableVoters(view, member).length, votersOf(view, member).length]
     const withQuorum = isLeader(member) ? `${site} continue d’écrire` : `${site} attend un leader`
-    const text = hasQuorum(view, member) ? withQuorum : `${votes} voix, il en faut ${majorityOf(total)}`
+    const text = hasQuorum(view, member) ? withQuorum : `${site}\u00A0: ${votes} voix sur ${total}`
     return { site, votes, total, text }
   })
   const isCut = view.links.some(link => link.kind === 'site' && link.cut === 'both')
