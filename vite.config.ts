@@ -10,6 +10,7 @@ import { frontmatterErrors } from './scripts/build/frontmatter.ts'
 import { markImageParagraphs } from './scripts/build/images/paragraphs.ts'
 import { slideImages } from './scripts/build/images/plugin.ts'
 import { bundledLicences } from './scripts/build/licences.ts'
+import { formerPictureImports } from './scripts/build/picture-files.ts'
 import { readingPage } from './scripts/build/reading/plugin.ts'
 import { windowRelay } from './scripts/build/relay.ts'
 import { buildConstants } from './scripts/build/site/constants.ts'
@@ -33,6 +34,7 @@ export default defineConfig(({ command }) => ({
     slidevPatches(),
     readingPage(),
     slideImages(),
+    formerPictureImports(),
     windowRelay(),
     compileScenarios(),
     watchScenarioFiles(),

@@ -2,7 +2,7 @@
 /** A chapter slide: number, title, question and a drawing of the two sites. */
 import { computed } from 'vue'
 import { chapterOf, chaptersOf } from '../core/chapters.ts'
-import { pictureOf } from '../components/frame/pictures.ts'
+import { pictureOf } from '../core/drawing/chapter-pictures.ts'
 import Progress from '../components/frame/Progress.vue'
 import PictureDrawing from '../components/figure/PictureDrawing.vue'
 import { useNav, useSlideContext } from '../composables/slidev.ts'

@@ -5,7 +5,7 @@
  */
 import { architectures } from '../../sim/catalogue/architectures.ts'
 import InlineIcon from '../figure/InlineIcon.vue'
-import { inkOf } from '../scene/kit/tones.ts'
+import { inkOf } from '../../core/drawing/tones.ts'
 import { durationText, SLIDE_ARCHITECTURES, withConditions } from './architecture-rows.ts'
 import { FAILURE_TITLES, howItReturns, whatIsLost } from './failure-cells.ts'
 

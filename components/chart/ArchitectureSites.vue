@@ -2,7 +2,7 @@
 /** The pictogram of an architecture: its sites, with a dot for each control plane and scales for a storage witness. */
 import type { Failure } from '../../sim/catalogue/outcomes.ts'
 import InlineIcon from '../figure/InlineIcon.vue'
-import { fillOf, siteTone } from '../scene/kit/tones.ts'
+import { fillOf, siteTone } from '../../core/drawing/tones.ts'
 
 defineProps<{
   /** Control planes on A, B and C. */

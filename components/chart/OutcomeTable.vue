@@ -5,7 +5,7 @@
  */
 import { usePortrait } from '../../composables/replay/state.ts'
 import InlineIcon from '../figure/InlineIcon.vue'
-import { inkOf } from '../scene/kit/tones.ts'
+import { inkOf } from '../../core/drawing/tones.ts'
 import ArchitectureSites from './ArchitectureSites.vue'
 import type { OutcomeRow } from './failure-cells.ts'
 
@@ -16,7 +16,9 @@ const isPortrait = usePortrait()
 <template>
   <div class="outcomes" :class="{ upright: isPortrait }" :style="{ '--columns': headings.length }" role="table">
     <div class="headings" role="row">
-      <div role="columnheader"><slot><span class="sr-only">Architecture</span></slot></div>
+      <div role="columnheader">
+        <slot><span class="sr-only">Architecture</span></slot>
+      </div>
       <div v-for="heading in headings" :key="heading" role="columnheader">{{ heading }}</div>
     </div>
     <div v-for="(row, index) in rows" :key="index" :class="{ recommended: row.isRecommended }" role="row">
@@ -26,7 +28,9 @@ const isPortrait = usePortrait()
       <div v-for="(cell, i) in row.cells" :key="i" role="cell" :style="cell && { color: inkOf(cell.tone) }">
         <template v-if="cell">
           <InlineIcon :name="cell.icon" :tone="cell.tone" />
-          <span>{{ cell.text }} <small v-if="cell.note">{{ cell.note }}</small></span>
+          <span
+            >{{ cell.text }} <small v-if="cell.note">{{ cell.note }}</small></span
+          >
         </template>
         <template v-else>–</template>
       </div>

@@ -2,7 +2,7 @@
 /** A site small enough for a chart's tile. Slot content is positioned from the middle of its interior. */
 import KitText from '../scene/kit/KitText.vue'
 import type { Box } from '../scene/kit/layout.ts'
-import { fillOf, siteTone, tintOf } from '../scene/kit/tones.ts'
+import { fillOf, siteTone, tintOf } from '../../core/drawing/tones.ts'
 
 defineProps<{ index: number; box: Box; lost?: boolean }>()
 const ROOF = 22

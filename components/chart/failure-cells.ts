@@ -2,8 +2,8 @@
 import { architectures } from '../../sim/catalogue/architectures.ts'
 import type { Failure, Outcome } from '../../sim/catalogue/outcomes.ts'
 import { MINUTE } from '../../sim/kernel/time.ts'
-import type { IconName } from '../scene/kit/icons.ts'
-import type { Tone } from '../scene/kit/tones.ts'
+import type { IconName } from '../../core/drawing/icon-names.ts'
+import type { Tone } from '../../core/drawing/tones.ts'
 import { durationText } from './architecture-rows.ts'
 
 export interface Cell {

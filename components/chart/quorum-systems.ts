@@ -11,7 +11,7 @@ import {
 } from '../../composables/study/quorums.ts'
 import type { NodeKind } from '../../sim/study/quorums.ts'
 import type { LogoName } from '../figure/logos.ts'
-import type { IconName } from '../scene/kit/icons.ts'
+import type { IconName } from '../../core/drawing/icon-names.ts'
 
 /** By system id. `votersLabel` says what casts the votes in that product. */
 export const PRODUCTS: Readonly<

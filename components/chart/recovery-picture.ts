@@ -2,9 +2,9 @@
 import type { Recovery } from '../../composables/study/recoveries.ts'
 import { roundedSpanText, spanText } from '../../sim/kernel/durations.ts'
 import { HOUR, MINUTE, SECOND, type Micros } from '../../sim/kernel/time.ts'
-import { inBothOrientations, type Choose } from '../figure/orientation.ts'
-import type { Picture, Shape, Step, Zone } from '../figure/picture.ts'
-import { box, icon, text } from '../figure/shapes.ts'
+import { inBothOrientations, type Choose } from '../../core/drawing/orientation.ts'
+import type { Picture, Shape, Step, Zone } from '../../core/drawing/picture.ts'
+import { box, icon, text } from '../../core/drawing/shapes.ts'
 
 export const STORAGES = {
   backup: {

@@ -5,7 +5,7 @@ import type { Failure, Outcome } from '../../sim/catalogue/outcomes.ts'
 import type { Architecture } from '../chart/architecture-rows.ts'
 import ArchitectureSites from '../chart/ArchitectureSites.vue'
 import InlineIcon from '../figure/InlineIcon.vue'
-import { inkOf } from '../scene/kit/tones.ts'
+import { inkOf } from '../../core/drawing/tones.ts'
 import { phaseAt, spansOf, statusAt } from './lanes.ts'
 
 const { architecture, outcome, time, horizon, awakeAt } = defineProps<{

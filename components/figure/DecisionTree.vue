@@ -4,9 +4,9 @@
  * placed inside `<Run>`.
  */
 import { computed } from 'vue'
-import { inBothOrientations } from './orientation.ts'
+import { inBothOrientations } from '../../core/drawing/orientation.ts'
 import PictureDrawing from './PictureDrawing.vue'
-import { box, icon, text } from './shapes.ts'
+import { box, icon, text } from '../../core/drawing/shapes.ts'
 
 const { questions, ends, path, alt } = defineProps<{
   questions: readonly [first: string, second: string]

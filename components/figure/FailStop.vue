@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Draws the fail-stop illustration at the current click. */
 import { useSlideContext } from '../../composables/slidev.ts'
-import { failStopPicture } from './fail-stop.ts'
+import { failStopPicture } from '../../core/drawing/fail-stop.ts'
 import PictureDrawing from './PictureDrawing.vue'
 
 defineProps<{

@@ -1,6 +1,6 @@
 import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
-import type { IconName } from '../scene/kit/icons.ts'
+import type { IconName } from '../../core/drawing/icon-names.ts'
 import InlineIcon from './InlineIcon.vue'
 
 const pathOf = (name: string) =>

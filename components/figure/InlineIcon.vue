@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** A kit icon or a product logo in a line of text. It is decorative: the text beside it names it. */
 import KitIcon from '../scene/kit/KitIcon.vue'
-import type { IconName } from '../scene/kit/icons.ts'
-import type { Tone } from '../scene/kit/tones.ts'
+import type { IconName } from '../../core/drawing/icon-names.ts'
+import type { Tone } from '../../core/drawing/tones.ts'
 import { isLogo, logoPath, type LogoName } from './logos.ts'
 
 defineProps<{ name: IconName | LogoName; tone?: Tone }>()

@@ -12,9 +12,9 @@ import KitText from '../scene/kit/KitText.vue'
 import KitLabelledIcon from '../scene/kit/KitLabelledIcon.vue'
 import KitVoter from '../scene/kit/KitVoter.vue'
 import { centreOf, sceneLayout } from '../scene/kit/layout.ts'
-import type { TerminalLine } from '../scene/kit/text.ts'
+import type { TerminalLine } from '../../core/drawing/terminal-line.ts'
 import { captionAt } from './captions.ts'
-import { KRAFT_CAPTIONS, KRAFT_LABELS } from './kraft-quorum.ts'
+import { KRAFT_CAPTIONS, KRAFT_LABELS } from '../../core/drawing/kraft-quorum.ts'
 
 defineProps<{ alt: string }>()
 

@@ -1,12 +1,12 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { clicks, resetSlide } from '../../tests/support/slidev-client.ts'
-import type { Picture as Data } from './picture.ts'
+import type { Picture as Data } from '../../core/drawing/picture.ts'
 import Picture from './Picture.vue'
 
-const pictures = import.meta.glob<Data>('./pictures/*.ts', { import: 'default', eager: true })
+const pictures = import.meta.glob<Data>('../../core/drawing/pictures/*.ts', { import: 'default', eager: true })
 const all = Object.entries(pictures).map(([path, data]) => ({
-  name: path.slice('./pictures/'.length, -'.ts'.length),
+  name: path.slice(path.lastIndexOf('/') + 1, -'.ts'.length),
   data,
 }))
 /** A picture with at least one step. */

@@ -2,25 +2,27 @@
 /** Draws the illustration defined in `pictures/<name>.ts` at the current click. */
 import { shallowRef, watchEffect } from 'vue'
 import { useSlideContext } from '../../composables/slidev.ts'
-import type { Picture } from './picture.ts'
+import type { Picture } from '../../core/drawing/picture.ts'
 import PictureDrawing from './PictureDrawing.vue'
 
 const props = defineProps<{
-  /** File name in `components/figure/pictures/`, without the extension. */
+  /** File name in `core/drawing/pictures/`, without the extension. */
   name: string
   alt?: string
 }>()
 
 const { $clicks } = useSlideContext()
-const pictures: Record<string, (() => Promise<Picture>) | undefined> = import.meta.glob<Picture>('./pictures/*.ts', {
-  import: 'default',
-})
+const pictures: Record<string, (() => Promise<Picture>) | undefined> = import.meta.glob<Picture>(
+  ['./pictures/*.ts', '../../core/drawing/pictures/*.ts'],
+  { import: 'default' },
+)
 const picture = shallowRef<Picture>()
 const error = shallowRef('')
 
 watchEffect(async () => {
   const { name } = props
-  const load = pictures[`./pictures/${name}.ts`]
+  // A speaker's picture may still be in the folder of release d61fc179.
+  const load = pictures[`./pictures/${name}.ts`] ?? pictures[`../../core/drawing/pictures/${name}.ts`]
   picture.value = undefined
   error.value = load ? '' : `Illustration inconnue : « ${name} ».`
   const loaded = await load?.()

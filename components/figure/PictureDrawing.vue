@@ -12,7 +12,7 @@ import KitSite from '../scene/kit/KitSite.vue'
 import KitText from '../scene/kit/KitText.vue'
 import { CANVAS } from '../scene/kit/layout.ts'
 import { captionAt } from './captions.ts'
-import { frameAt, type Bounds, type Picture } from './picture.ts'
+import { frameAt, type Bounds, type Picture } from '../../core/drawing/picture.ts'
 import PictureShape from './PictureShape.vue'
 
 const { picture, click = 0 } = defineProps<{ picture: Picture; click?: number }>()

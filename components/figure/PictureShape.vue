@@ -8,10 +8,10 @@ import KitText from '../scene/kit/KitText.vue'
 import KitLabelledIcon from '../scene/kit/KitLabelledIcon.vue'
 import KitVm from '../scene/kit/KitVm.vue'
 import KitVoter from '../scene/kit/KitVoter.vue'
-import type { IconName } from '../scene/kit/icons.ts'
+import type { IconName } from '../../core/drawing/icon-names.ts'
 import { centreOf, type Box } from '../scene/kit/layout.ts'
-import { fillOf, inkOf } from '../scene/kit/tones.ts'
-import type { Shape } from './picture.ts'
+import { fillOf, inkOf } from '../../core/drawing/tones.ts'
+import type { Shape } from '../../core/drawing/picture.ts'
 
 const { shape, box } = defineProps<{ shape: Shape; box: Box }>()
 

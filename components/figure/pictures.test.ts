@@ -2,17 +2,17 @@
 import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { frameAt, type Picture } from './picture.ts'
+import { frameAt, type Picture } from '../../core/drawing/picture.ts'
 import { fitText } from '../scene/kit/text.ts'
 
-const folder = fileURLToPath(new URL('./pictures/', import.meta.url))
+const folder = fileURLToPath(new URL('../../core/drawing/pictures/', import.meta.url))
 const names = readdirSync(folder)
   .filter(file => file.endsWith('.ts'))
   .map(file => file.slice(0, -'.ts'.length))
   .sort()
 
 describe.each(names)('picture %s', name => {
-  const load = async () => ((await import(`./pictures/${name}.ts`)) as { default: Picture }).default
+  const load = async () => ((await import(`../../core/drawing/pictures/${name}.ts`)) as { default: Picture }).default
 
   it('has the same members, settings and commands in portrait, at every click', async () => {
     const picture = await load()

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Explains the shapes of a world's scene, drawn with the scene's own components. */
 import { computed, h, type VNode } from 'vue'
-import type { IconName } from '../scene/kit/icons.ts'
+import type { IconName } from '../../core/drawing/icon-names.ts'
 import KitChip from '../scene/kit/KitChip.vue'
 import KitIcon from '../scene/kit/KitIcon.vue'
 import KitPod from '../scene/kit/KitPod.vue'
 import KitVoter from '../scene/kit/KitVoter.vue'
-import type { Tone } from '../scene/kit/tones.ts'
+import type { Tone } from '../../core/drawing/tones.ts'
 import Panel from './Panel.vue'
 
 const { world } = defineProps<{ world: string }>()

@@ -1,4 +1,4 @@
-import type { LinkEnds } from './kit/layout.ts'
+import type { LinkEnds } from '../../core/drawing/link-name.ts'
 
 /** Message filter: all, protocol only (no client traffic or heartbeats), or those between two members. */
 export type MessageMode = 'all' | 'protocol' | readonly [string, string]

@@ -2,7 +2,7 @@
 /** The talk's decision rule, as its slide draws it at the last click. */
 import { providePortrait } from '../../composables/replay/state.ts'
 import PictureDrawing from '../figure/PictureDrawing.vue'
-import decision from '../figure/pictures/09-on-etire.ts'
+import decision from '../../core/drawing/pictures/09-on-etire.ts'
 
 const { upright } = defineProps<{ upright?: boolean }>()
 providePortrait(() => upright)

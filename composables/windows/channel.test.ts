@@ -1,7 +1,8 @@
 /** Tests messaging between browser windows through the development server. */
 import { expect, it } from 'vitest'
 import { windowRelay } from '../../scripts/build/relay.ts'
-import { openRelayChannel, RELAY_EVENT, type Channel } from './channel.ts'
+import { RELAY_EVENT } from '../../core/windows/relay-event.ts'
+import { openRelayChannel, type Channel } from './channel.ts'
 
 type Listener = (data: unknown, sender: Client) => void
 interface Client {

@@ -3,6 +3,7 @@
  * (`scripts/build/relay.ts`), so other devices get them too. Both deliver in order to every window except the sender.
  */
 import type { ViteHotContext } from 'vite/types/hot.js'
+import { RELAY_EVENT } from '../../core/windows/relay-event.ts'
 import { notify } from '../notices.ts'
 
 export interface Channel {
@@ -11,8 +12,6 @@ export interface Channel {
   readonly addEventListener: (type: 'message', listener: (event: MessageEvent) => void) => void
   readonly close: () => void
 }
-
-export const RELAY_EVENT = 'deck:windows'
 
 interface RelayedMessage {
   readonly name: string

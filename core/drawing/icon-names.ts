@@ -34,3 +34,5 @@ export const ICON_NAMES = [
   'warning',
   'x-circle',
 ] as const
+
+export type IconName = (typeof ICON_NAMES)[number]

@@ -1,32 +1,28 @@
 /** Finds the static figures of a slide, with the texts that they show. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
-import { failStopPicture } from '../../components/figure/fail-stop.ts'
-import { KRAFT_TEXTS } from '../../components/figure/kraft-quorum.ts'
-import type { Picture } from '../../components/figure/picture.ts'
-import { pictureOf } from '../../components/frame/pictures.ts'
+import { failStopPicture } from '../../core/drawing/fail-stop.ts'
+import { KRAFT_TEXTS } from '../../core/drawing/kraft-quorum.ts'
+import type { Picture } from '../../core/drawing/picture.ts'
+import { pictureOf } from '../../core/drawing/chapter-pictures.ts'
 import { ROOT, type SourceSlide } from './deck.ts'
+import { loadPicture, pictureFileOf } from './picture-files.ts'
 
 const TEXT_FIELDS = ['label', 'sub', 'text', 'caption']
 
 /** The data of each `<Picture>`, and whether its tag has an `alt` of its own. Unknown names are left out. */
-export async function picturesOf(content: string): Promise<{ picture: Picture; hasAlt: boolean }[]> {
-  const pictures = []
-  for (const [tag] of content.matchAll(/<Picture\b(?:[^>"]|"[^"]*")*>/g)) {
-    const path = join(ROOT, `components/figure/pictures/${/\sname="([^"]+)"/.exec(tag)?.[1]}.ts`)
-    if (!existsSync(path)) continue
-    const module = (await import(/* @vite-ignore */ pathToFileURL(path).href)) as { default: Picture }
-    pictures.push({ picture: module.default, hasAlt: /\salt="/.test(tag) })
-  }
-  return pictures
+export function picturesOf(content: string): { picture: Picture; hasAlt: boolean }[] {
+  return [...content.matchAll(/<Picture\b(?:[^>"]|"[^"]*")*>/g)].flatMap(([tag]) => {
+    const path = join(ROOT, pictureFileOf(ROOT, /\sname="([^"]+)"/.exec(tag)?.[1] ?? ''))
+    return existsSync(path) ? { picture: loadPicture(path), hasAlt: /\salt="/.test(tag) } : []
+  })
 }
 
 /** The texts that `labels:` can replace, or undefined if the slide has no static figure. */
-export async function figureLabelsOf({ content, frontmatter }: SourceSlide): Promise<string[] | undefined> {
+export function figureLabelsOf({ content, frontmatter }: SourceSlide): string[] | undefined {
   const panic = /<FailStop\b[^>]*?\spanic="([^"]*)"/.exec(content)?.[1]
   const pictures = [
-    ...(await picturesOf(content)).map(({ picture }) => picture),
+    ...picturesOf(content).map(({ picture }) => picture),
     frontmatter.layout === 'chapter' ? pictureOf(frontmatter) : undefined,
     panic === undefined ? undefined : failStopPicture(panic, ''),
   ]

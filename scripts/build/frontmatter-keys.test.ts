@@ -12,7 +12,7 @@ afterAll(() => rmSync(root, { recursive: true }))
 async function warnings({ head = 'title: Essai', imported = '', slide = 'minutes: 1', content = '' }) {
   writeFileSync(join(root, 'slides.md'), `---\n${head}\n---\n\n# Titre\n\n---\nsrc: ./page.md\n${imported}\n---\n`)
   writeFileSync(join(root, 'page.md'), `---\n${slide}\n---\n\n# Une\n\n${content}\n\n---\n\n# Autre\n`)
-  const problems = await checkFrontmatterKeys((await readDeck(root)).slides, root)
+  const problems = checkFrontmatterKeys((await readDeck(root)).slides, root)
   return problems.map(problem => formatProblem(problem).replaceAll(/\s/g, ' '))
 }
 

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { getDefaultConfig } from '@slidev/parser/core'
-import { PICTURE_NAMES } from '../../components/frame/pictures.ts'
+import { PICTURE_NAMES } from '../../core/drawing/chapter-pictures.ts'
 import { COLOUR_KEYS, isColour } from '../../core/theme/colours.ts'
 import { nearestName, suggestName } from '../../sim/kernel/nearest-name.ts'
 import { ROOT, type Problem, type SourceSlide } from './deck.ts'
@@ -61,7 +61,7 @@ const THEME_KEYS = [
 /** `path` leads to the key, from the top of the frontmatter. */
 type Warn = (path: readonly string[], message: string) => void
 
-export async function checkFrontmatterKeys(slides: readonly SourceSlide[], root: string): Promise<Problem[]> {
+export function checkFrontmatterKeys(slides: readonly SourceSlide[], root: string): Problem[] {
   const problems = new Map<string, Problem>()
   const entry = { file: 'slides.md', line: 1, raw: readFileSync(join(root, 'slides.md'), 'utf8') }
   for (const slide of slides) {
@@ -75,7 +75,7 @@ export async function checkFrontmatterKeys(slides: readonly SourceSlide[], root:
     const isHeadmatter = slide.file === entry.file && slide.line === 1
     checkKnownKeys(slide, isHeadmatter, root, warn)
     if (isHeadmatter) checkTheme(slide.frontmatter, warn)
-    await checkEffects(slide, root, warn)
+    checkEffects(slide, root, warn)
   }
   return [...problems.values()]
 }
@@ -106,7 +106,7 @@ function keysOfLayout(layout: string, root: string): string[] {
   return [...props.matchAll(/(\w+)(?:\??:|')/g), ...source.matchAll(/frontmatter\.(\w+)/g)].map(([, key]) => key)
 }
 
-async function checkEffects(slide: SourceSlide, root: string, warn: Warn): Promise<void> {
+function checkEffects(slide: SourceSlide, root: string, warn: Warn): void {
   const { frontmatter, content, raw } = slide
   const isSet = (key: string) => frontmatter[key] !== undefined && offsetOf(raw, [key]) >= 0
   const warnIneffective = (key: string, missing: string) => warn([key], `« ${key} » est sans effet sans ${missing}`)
@@ -118,7 +118,7 @@ async function checkEffects(slide: SourceSlide, root: string, warn: Warn): Promi
   else if (isSet('picture') && !PICTURE_NAMES.includes(picture))
     warn(['picture'], `« ${picture} » n’est pas un dessin de chapitre${suggestName(picture, PICTURE_NAMES)}`)
 
-  const labels = await figureLabelsOf(slide)
+  const labels = figureLabelsOf(slide)
   if (isSet('labels')) checkLabels(slide, labels ?? [], root, warn)
   // The captions of a simulation are checked with its scenario.
   if (!isSet('captions') || frontmatter.scenario !== undefined) return

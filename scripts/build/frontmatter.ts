@@ -17,7 +17,7 @@ export function frontmatterErrors(root: string = ROOT): Plugin {
       async function reportErrors(): Promise<void> {
         const deck = await readDeck(root)
         const problems = [...deck.problems, ...checkImages(deck.slides, root)].filter(({ fatal }) => fatal)
-        const warnings = [...deck.problems, ...(await checkFrontmatterKeys(deck.slides, root))]
+        const warnings = [...deck.problems, ...checkFrontmatterKeys(deck.slides, root)]
           .filter(({ advisory }) => advisory)
           .map(formatProblem)
         for (const warning of warnings) if (!printedWarnings.includes(warning)) console.warn(`attention : ${warning}`)

@@ -1,6 +1,6 @@
 /** Checks that each name under a cue's `focus` is something that the scene shows at that cue. */
 import { join } from 'node:path'
-import { linkName } from '../../components/scene/kit/layout.ts'
+import { linkName } from '../../core/drawing/link-name.ts'
 import { locateScenarioField } from '../../sim/catalogue/load.ts'
 import { isFields } from '../../sim/catalogue/merge.ts'
 import { suggestName } from '../../sim/kernel/nearest-name.ts'

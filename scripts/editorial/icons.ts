@@ -1,27 +1,25 @@
 /** Finds unknown icons, in `<InlineIcon>` and in the figures that the slides show, and unknown figures. */
-import { readdirSync } from 'node:fs'
-import { join, parse } from 'node:path'
 import { LOGO_NAMES } from '../../core/drawing/logo-names.ts'
-import { pictureOf } from '../../components/frame/pictures.ts'
+import { pictureOf } from '../../core/drawing/chapter-pictures.ts'
 import { ICON_NAMES } from '../../core/drawing/icon-names.ts'
 import { suggestName } from '../../sim/kernel/nearest-name.ts'
 import { ROOT, type Problem, type SourceSlide } from '../build/deck.ts'
 import { picturesOf } from '../build/figures.ts'
+import { pictureFileOf, pictureNames } from '../build/picture-files.ts'
 import { placeOf, readSource, withoutCode, type Source } from './source-lines.ts'
 
-const PICTURES_FOLDER = 'components/figure/pictures'
-const CHAPTER_PICTURES_FILE = 'components/frame/pictures.ts'
+const CHAPTER_PICTURES_FILE = 'core/drawing/chapter-pictures.ts'
 
-export async function checkIcons(slides: readonly SourceSlide[]): Promise<Problem[]> {
-  const pictureNames = readdirSync(join(ROOT, PICTURES_FOLDER)).map(file => parse(file).name)
+export function checkIcons(slides: readonly SourceSlide[]): Problem[] {
+  const knownPictures = pictureNames(ROOT)
   const problems: Problem[] = []
   for (const slide of slides) {
     for (const { name, offset } of namedTags(slide, 'InlineIcon'))
       problems.push(...checkName('l’icône', name, [...ICON_NAMES, ...LOGO_NAMES], slide, offset))
     for (const { name, offset } of namedTags(slide, 'Picture')) {
-      problems.push(...checkName('la figure', name, pictureNames, slide, offset))
-      const [found] = await picturesOf(`<Picture name="${name}" />`)
-      problems.push(...checkPicture(found?.picture, readSource(ROOT, `${PICTURES_FOLDER}/${name}.ts`)))
+      problems.push(...checkName('la figure', name, knownPictures, slide, offset))
+      const [found] = picturesOf(`<Picture name="${name}" />`)
+      problems.push(...checkPicture(found?.picture, readSource(ROOT, pictureFileOf(ROOT, name))))
     }
     if (slide.frontmatter.layout === 'chapter')
       problems.push(...checkPicture(pictureOf(slide.frontmatter), readSource(ROOT, CHAPTER_PICTURES_FILE)))

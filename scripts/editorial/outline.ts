@@ -46,7 +46,7 @@ async function outlineOf(deck: SourceDeck, root: string, cut: number | undefined
     scenarios.map(scenario => ({ id: scenario.id, cues: cuesOf(scenario) })),
     { duration: headmatter.duration, cut },
   )
-  const keyProblems = await checkFrontmatterKeys(slides, root)
+  const keyProblems = checkFrontmatterKeys(slides, root)
   const allSlides = await readAllSlides(root)
   const all = [
     ...errors.map(error => ({ ...error, fatal: true })),
@@ -57,7 +57,7 @@ async function outlineOf(deck: SourceDeck, root: string, cut: number | undefined
     ...checkChoices(deck.slides),
     ...(await checkStatedResults(slides, root)),
     ...(await checkFocusNames(slides, root)),
-    ...(await checkIcons(slides)),
+    ...checkIcons(slides),
     ...(await checkFont(headmatter, root)),
     ...checkLinks(slides, allSlides, root),
     ...order.problems,

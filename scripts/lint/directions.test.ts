@@ -53,6 +53,7 @@ describe('import boundaries', () => {
     ['sim/words.ts', `import fs from 'node:fs'`, 'nothing under sim/ knows Vue, Slidev, Node'],
     ['sim/words.ts', `import '../components/x.ts'`, 'nothing under sim/ knows Vue'],
     ['sim/words.ts', `import '../composables/x.ts'`, 'nothing under sim/ knows Vue'],
+    ['scripts/build/figures.ts', `import '../../components/figure/logos.ts'`, 'scripts run in Node'],
     ['sim/cli.ts', `import { ref } from 'vue'`, 'the command line knows sim/ and Node only'],
     ['composables/useRun.ts', `import '../components/scene/geometry.ts'`, 'composables import composables, sim/run'],
     ['composables/useRun.ts', `import '../sim/worlds/etcd/member.ts'`, 'composables import composables, sim/run'],

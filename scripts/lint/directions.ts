@@ -43,10 +43,16 @@ const PURE_SIM = [
 export const layers: Layer[] = [
   { files: /^tests\/support\//, allowed: ANY, packages: ANY, rule: 'test support may import anything' },
   {
-    files: /(?:\.test|-test-support)\.ts$|^(?:tests|scripts)\//,
+    files: /(?:\.test|-test-support)\.ts$|^tests\//,
     allowed: ANY,
     packages: ANY_BUT_SLIDEV,
     rule: 'Slidev’s client is reached through composables/slidev.ts only',
+  },
+  {
+    files: /^scripts\//,
+    allowed: /^(?!components\/|composables\/|layouts\/)/,
+    packages: ANY_BUT_SLIDEV,
+    rule: 'scripts run in Node: what they share with the page is in core',
   },
   {
     files: /^sim\/cli\.ts$/,

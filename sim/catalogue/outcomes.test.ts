@@ -42,7 +42,12 @@ it('gives no time to what never comes back', async () => {
 })
 
 it('brings 2/1 back from its survivor, without loss, once a person has acted', async () => {
-  const { api, shop, phases: _phases, ...rest } = await measure(loseA('A', ['A', 'B'], { type: 'force-new-cluster', vm: 'cpB' }))
+  const {
+    api,
+    shop,
+    phases: _phases,
+    ...rest
+  } = await measure(loseA('A', ['A', 'B'], { type: 'force-new-cluster', vm: 'cpB' }))
   expect(api).toBeGreaterThan(60 * SECOND)
   expect(shop).toBeGreaterThan(api!)
   expect(rest).toEqual({ lost: 0, losesLag: true, databaseLoss: 'none', manual: true })

@@ -125,7 +125,8 @@ function measureUnattended(world: AnyWorld, scenario: Scenario, faults: readonly
   for (const fault of faults) world.act(engine.state, engine.kernel, fault)
   const samples: Health[] = []
   const hasRecovered = () =>
-    samples.length > MIN_WATCH_SECONDS && samples.slice(-60).every(health => works(health, 'api') && works(health, 'shop'))
+    samples.length > MIN_WATCH_SECONDS &&
+    samples.slice(-60).every(health => works(health, 'api') && works(health, 'shop'))
   while (samples.length <= MAX_WATCH_SECONDS + (2 * vmStart) / SECOND && !hasRecovered()) {
     runUntil(engine, FAULT_TIME + samples.length * SECOND)
     samples.push(healthOf(world.view(engine.state, engine.kernel)))
@@ -151,7 +152,8 @@ function outcomeOf(samples: readonly Health[]): Outcome {
   }
 }
 
-const works = ({ phase }: Health, part: 'api' | 'shop') => (part === 'api' ? phase.api === 'up' : phase.served === 'all')
+const works = ({ phase }: Health, part: 'api' | 'shop') =>
+  part === 'api' ? phase.api === 'up' : phase.served === 'all'
 
 const servedOf = (served: number, failed: number) => (failed === 0 ? 'all' : served > 0 ? 'some' : 'none')
 

@@ -2,7 +2,7 @@
  * A speaker's folder of release d61fc179, with its own `scenarios/`, still builds and shows every click and page. So
  * does the same folder with the application renamed and labels replaced.
  */
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { BrowserContextOptions } from 'playwright-chromium'
@@ -15,6 +15,14 @@ import { unusedLabels } from './slide-checks.ts'
 import { findOverflows, startDeck, TIMEOUT_MS, type Deck } from './support.ts'
 import { visitPages, walkSlides } from './walk.ts'
 
+/** A picture that a speaker has edited, in the folder and with the imports of that release. */
+const EDITED_PICTURE = `
+import { inBothOrientations } from '../orientation.ts'
+import { text } from '../shapes.ts'
+
+export default inBothOrientations(() => ({ alt: 'Zdescription', things: [text('Zdessin', 300, 200, 400)] }))
+`
+
 /** Builds the folder for the tests of a `describe`, after `edit` has changed each of its Markdown files. */
 function useReleasedTalk(edit = (markdown: string) => markdown) {
   const talk = { root: mkdtempSync(join(tmpdir(), 'deck-released-talk-')) } as { root: string; deck: Deck }
@@ -23,6 +31,8 @@ function useReleasedTalk(edit = (markdown: string) => markdown) {
     copyProject(root, releasedTalk('d61fc179'))
     for (const file of ['slides.md', ...readdirSync(join(root, 'pages')).map(name => join('pages', name))])
       writeFileSync(join(root, file), edit(readFileSync(join(root, file), 'utf8')))
+    mkdirSync(join(root, 'components/figure/pictures'))
+    writeFileSync(join(root, 'components/figure/pictures/01-contexte.ts'), EDITED_PICTURE)
     await buildProject(root)
     talk.deck = await startDeck(join(root, 'dist'), '/', root)
   })
@@ -40,6 +50,15 @@ describe('as released', () => {
     const { context, browserErrors } = await talk.deck.open()
     onTestFinished(() => context.close())
     expect(await walkSlides(talk.deck, await context.newPage(), browserErrors, async () => {})).toEqual([])
+  })
+
+  it('draws and describes a picture from the speakers’ former folder', async () => {
+    const { context } = await talk.deck.open()
+    onTestFinished(() => context.close())
+    const page = await context.newPage()
+    await page.goto(`${talk.deck.url}contexte`)
+    await page.getByText('Zdessin').first().waitFor()
+    expect(readFileSync(join(talk.root, 'dist/lire/index.html'), 'utf8')).toContain('Zdescription')
   })
 
   it('renders every other page', async () => {

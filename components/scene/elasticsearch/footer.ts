@@ -5,7 +5,8 @@
 import { plural } from '../../../sim/kernel/plural.ts'
 import { ELECTION_TIMING } from '../../../sim/worlds/elasticsearch/constants.ts'
 import type { CopyView, ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
-import type { OutcomeLine, TerminalLine } from '../kit/text.ts'
+import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
+import type { OutcomeLine } from '../kit/text.ts'
 import { areLinked } from '../topology/labels.ts'
 import { HEALTH_LABELS } from './labels.ts'
 

@@ -11,7 +11,7 @@ import type {
 } from '../../../sim/worlds/elasticsearch/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'
 import { describeLinkState } from '../topology/labels.ts'
-import type { Tone } from '../kit/tones.ts'
+import type { Tone } from '../../../core/drawing/tones.ts'
 import { OUTCOMES } from '../request-outcomes.ts'
 
 export function modeLabel(node: NodeView): string {

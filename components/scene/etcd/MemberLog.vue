@@ -2,7 +2,7 @@
 /** The end of a member's Raft log, oldest line first, with the state of its last line. */
 import { computed } from 'vue'
 import KitText from '../kit/KitText.vue'
-import { fillOf, inkOf } from '../kit/tones.ts'
+import { fillOf, inkOf } from '../../../core/drawing/tones.ts'
 import type { MemberPlace } from './layout.ts'
 import type { LogLine } from './log-lines.ts'
 

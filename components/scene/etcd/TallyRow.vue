@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import KitTally from '../kit/KitTally.vue'
 import KitText from '../kit/KitText.vue'
-import type { Tone } from '../kit/tones.ts'
+import type { Tone } from '../../../core/drawing/tones.ts'
 import type { Tally } from './tally.ts'
 
 const { tally, size } = defineProps<{ tally: Tally; x: number; y: number; width: number; size: number; tone?: Tone }>()

@@ -3,8 +3,8 @@
  * its latest value.
  */
 import type { EtcdView, MemberView } from '../../../sim/worlds/etcd/view/view.ts'
-import type { IconName } from '../kit/icons.ts'
-import type { Tone } from '../kit/tones.ts'
+import type { IconName } from '../../../core/drawing/icon-names.ts'
+import type { Tone } from '../../../core/drawing/tones.ts'
 import { isSplitBrain } from './responses.ts'
 import { hasQuorum, isCandidate, isLeader, findLeaderOrFallback, votersOf } from './tally.ts'
 import { describeMember, isStoppedWithoutData, briefRoleLabel, formatKeyValue } from './labels.ts'

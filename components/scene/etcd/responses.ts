@@ -1,9 +1,9 @@
 /** Describes what the clients of an etcd cluster get: the response to each request, and the overall consequence. */
 import { plural } from '../../../sim/kernel/plural.ts'
 import type { ClientView, EtcdView, RequestView } from '../../../sim/worlds/etcd/view/view.ts'
-import type { IconName } from '../kit/icons.ts'
-import { linkName } from '../kit/layout.ts'
-import type { Tone } from '../kit/tones.ts'
+import type { IconName } from '../../../core/drawing/icon-names.ts'
+import { linkName } from '../../../core/drawing/link-name.ts'
+import type { Tone } from '../../../core/drawing/tones.ts'
 import { NORMAL_WAIT_MICROS } from '../serving-verdict.ts'
 import { hasQuorum, isLeader } from './tally.ts'
 import { lastActivityAt, formatKeyValue } from './labels.ts'

@@ -1,7 +1,7 @@
 /** Fills the terminal under the etcd scene with the latest command, request, disk operation or panic of the run. */
 import type { ConsoleCommandView } from '../../../sim/worlds/etcd/console/console-view.ts'
 import type { ClientView, EtcdView, MemberView, RequestView } from '../../../sim/worlds/etcd/view/view.ts'
-import type { TerminalLine } from '../kit/text.ts'
+import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
 import type { ClientRequest } from './responses.ts'
 import { isKubectl, lastActivityAt, formatKeyValue } from './labels.ts'
 

@@ -3,12 +3,12 @@
  * and database. When a management hub sits between two clusters, each row is aligned with the tool that manages it.
  */
 import type { FleetView } from '../../../sim/worlds/fleet/view.ts'
+import { linkName } from '../../../core/drawing/link-name.ts'
 import {
   centreOf,
   ROOF_OVERHANG,
   grid,
   interiorOf,
-  linkName,
   sceneLayout,
   straightLink,
   type Box,

@@ -7,7 +7,7 @@ import { computed } from 'vue'
 import type { ReplicaView } from '../../../sim/worlds/kafka/view.ts'
 import KitIcon from '../kit/KitIcon.vue'
 import KitText from '../kit/KitText.vue'
-import { inkOf } from '../kit/tones.ts'
+import { inkOf } from '../../../core/drawing/tones.ts'
 import type { RecordColumn } from './records.ts'
 
 const { replica, columns, width, isBrokerDown, detail } = defineProps<{

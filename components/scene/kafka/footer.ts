@@ -1,7 +1,8 @@
 /** Builds the texts under the Kafka drawing: the current topic settings, and each producer's results. */
 import { plural } from '../../../sim/kernel/plural.ts'
 import type { ClientView, KafkaView, PartitionView } from '../../../sim/worlds/kafka/view.ts'
-import type { OutcomeLine, TerminalLine } from '../kit/text.ts'
+import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
+import type { OutcomeLine } from '../kit/text.ts'
 import { areLinked } from '../topology/labels.ts'
 import { recordColumns } from './records.ts'
 

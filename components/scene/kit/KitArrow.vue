@@ -2,7 +2,7 @@
 /** An arrow through `points`, with its head on the last one. */
 import { computed } from 'vue'
 import { pathThrough, type Point } from './layout.ts'
-import { inkOf, type Tone } from './tones.ts'
+import { inkOf, type Tone } from '../../../core/drawing/tones.ts'
 
 const { points, tone = 'ink' } = defineProps<{ points: readonly Point[]; tone?: Tone; dashed?: boolean }>()
 

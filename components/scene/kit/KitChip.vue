@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import { useReword } from '../../../composables/wording/useReword.ts'
 import KitText from './KitText.vue'
 import { measureText } from './text.ts'
-import { fillOf, inkOf, type Tone } from './tones.ts'
+import { fillOf, inkOf, type Tone } from '../../../core/drawing/tones.ts'
 
 const {
   text,

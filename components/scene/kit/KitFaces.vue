@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
 import type { Box } from './layout.ts'
-import type { Tone } from './tones.ts'
+import type { Tone } from '../../../core/drawing/tones.ts'
 
 const {
   box,

@@ -2,8 +2,9 @@
 /** A Phosphor icon centred on (x, y). The speakers' icon for their application replaces the shop front. */
 import { computed } from 'vue'
 import { renamedApplication } from '../../../composables/wording/reword.ts'
-import { ICON_GRID, iconPath, type IconName } from './icons.ts'
-import { inkOf, type Tone } from './tones.ts'
+import type { IconName } from '../../../core/drawing/icon-names.ts'
+import { ICON_GRID, iconPath } from './icons.ts'
+import { inkOf, type Tone } from '../../../core/drawing/tones.ts'
 
 const {
   name,

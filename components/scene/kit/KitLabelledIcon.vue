@@ -3,8 +3,8 @@
 import { computed } from 'vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
-import type { IconName } from './icons.ts'
-import type { Tone } from './tones.ts'
+import type { IconName } from '../../../core/drawing/icon-names.ts'
+import type { Tone } from '../../../core/drawing/tones.ts'
 
 const {
   x = 0,

@@ -2,8 +2,8 @@
 /** A message in flight: a pill with `text`, a disc with `icon`, or a dot. Hollow if refused or about to be dropped. */
 import KitChip from './KitChip.vue'
 import KitIcon from './KitIcon.vue'
-import type { IconName } from './icons.ts'
-import { fillOf, inkOf, type Tone } from './tones.ts'
+import type { IconName } from '../../../core/drawing/icon-names.ts'
+import { fillOf, inkOf, type Tone } from '../../../core/drawing/tones.ts'
 
 const { tone = 'ink' } = defineProps<{
   x: number

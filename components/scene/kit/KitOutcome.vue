@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
-import type { IconName } from './icons.ts'
+import type { IconName } from '../../../core/drawing/icon-names.ts'
 import type { Box } from './layout.ts'
 import { stackLines, type OutcomeLine } from './text.ts'
 

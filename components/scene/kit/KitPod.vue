@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** A pod: a hexagon around its application’s icon. It is hollow while pending. */
 import KitIcon from './KitIcon.vue'
-import type { IconName } from './icons.ts'
-import { fillOf, inkOf, type Tone } from './tones.ts'
+import type { IconName } from '../../../core/drawing/icon-names.ts'
+import { fillOf, inkOf, type Tone } from '../../../core/drawing/tones.ts'
 
 const {
   x = 0,

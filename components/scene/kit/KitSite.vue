@@ -6,7 +6,7 @@ import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
 import { CHIMNEY_HEIGHT, ROOF_OVERHANG, ROOF_HEIGHT, type Box } from './layout.ts'
 import { fitHeading, headingParts } from './site-heading.ts'
-import { fillOf, siteTone, tintOf } from './tones.ts'
+import { fillOf, siteTone, tintOf } from '../../../core/drawing/tones.ts'
 
 const { name, index, box, lost, title, status } = defineProps<{
   name: string

@@ -6,7 +6,8 @@
 import type { AnyLink } from '../topology/labels.ts'
 import KitLink from './KitLink.vue'
 import KitSite from './KitSite.vue'
-import { linkName, ROOF_HEIGHT, type Point, type SceneLayout } from './layout.ts'
+import { linkName } from '../../../core/drawing/link-name.ts'
+import { ROOF_HEIGHT, type Point, type SceneLayout } from './layout.ts'
 
 const { layout } = defineProps<{
   layout: SceneLayout

@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
-import { inkOf } from './tones.ts'
+import { inkOf } from '../../../core/drawing/tones.ts'
 
 const {
   votes,

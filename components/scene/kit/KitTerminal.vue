@@ -4,7 +4,8 @@ import { computed } from 'vue'
 import { useReword } from '../../../composables/wording/useReword.ts'
 import KitText from './KitText.vue'
 import { PORTRAIT_WIDTH, type Box } from './layout.ts'
-import { fitText, MIN_PHONE_SIZE, PROMPT_WIDTH, stackLines, wrapTerminalLines, type TerminalLine } from './text.ts'
+import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
+import { fitText, MIN_PHONE_SIZE, PROMPT_WIDTH, stackLines, wrapTerminalLines } from './text.ts'
 
 const {
   box,

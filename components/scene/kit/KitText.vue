@@ -6,7 +6,7 @@
 import { computed } from 'vue'
 import { useReword } from '../../../composables/wording/useReword.ts'
 import { fitText } from './text.ts'
-import { inkOf, type Tone } from './tones.ts'
+import { inkOf, type Tone } from '../../../core/drawing/tones.ts'
 
 const {
   text,

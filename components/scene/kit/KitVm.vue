@@ -2,9 +2,9 @@
 /** A VM or a node: a card with a 44-high heading. Slot content uses scene coordinates. */
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
-import type { IconName } from './icons.ts'
+import type { IconName } from '../../../core/drawing/icon-names.ts'
 import type { Box } from './layout.ts'
-import { inkOf, type Tone } from './tones.ts'
+import { inkOf, type Tone } from '../../../core/drawing/tones.ts'
 
 const { icon = 'desktop-tower', tone = 'ink' } = defineProps<{
   box: Box

@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import KitCrown from './KitCrown.vue'
 import KitText from './KitText.vue'
-import { inkOf, type Tone } from './tones.ts'
+import { inkOf, type Tone } from '../../../core/drawing/tones.ts'
 
 const {
   name,

@@ -32,9 +32,7 @@ import user from '@phosphor-icons/core/fill/user-fill.svg?raw'
 import userGear from '@phosphor-icons/core/fill/user-gear-fill.svg?raw'
 import warning from '@phosphor-icons/core/fill/warning-fill.svg?raw'
 import xCircle from '@phosphor-icons/core/fill/x-circle-fill.svg?raw'
-import type { ICON_NAMES } from '../../../core/drawing/icon-names.ts'
-
-export type IconName = (typeof ICON_NAMES)[number]
+import type { IconName } from '../../../core/drawing/icon-names.ts'
 
 const FILES: Record<IconName, string> = {
   'arrow-counter-clockwise': arrowCounterClockwise,

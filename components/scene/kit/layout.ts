@@ -2,6 +2,7 @@
  * Geometry shared by all simulation drawings: sites drawn as buildings, network links, and a footer with a command and
  * its result. One unit is one pixel of a 1280 × 720 slide.
  */
+import { linkName } from '../../../core/drawing/link-name.ts'
 
 export interface Point {
   readonly x: number
@@ -11,11 +12,6 @@ export interface Point {
 export interface Box extends Point {
   readonly width: number
   readonly height: number
-}
-
-export interface LinkEnds {
-  readonly from: string
-  readonly to: string
 }
 
 export interface LinkPlace {
@@ -71,7 +67,6 @@ const BYPASS_GAP = 56
 /** Of the narrow canvas: the least that holds a site's name and a control plane. */
 const MIN_NARROW_SHARE = 0.2
 
-export const linkName = ({ from, to }: LinkEnds) => `${from}–${to}`
 export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
 export const pathThrough = (points: readonly Point[]) => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`
 

@@ -1,13 +1,8 @@
 /** Fits text without a browser, so that slides, exports and tests get the same layout. */
 import { textWidth } from '../../figure/text-width.ts'
+import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
 import type { Box } from './layout.ts'
-import type { Tone } from './tones.ts'
-
-export interface TerminalLine {
-  readonly text: string
-  /** `command` adds a prompt. `changed` is the setting to look at. */
-  readonly kind?: 'command' | 'output' | 'error' | 'success' | 'changed'
-}
+import type { Tone } from '../../../core/drawing/tones.ts'
 
 export interface OutcomeLine {
   readonly text: string

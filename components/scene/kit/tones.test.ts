@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { colourRules } from '../../../core/theme/colours.ts'
-import { fillOf, inkOf, tintOf } from './tones.ts'
+import { fillOf, inkOf, tintOf } from '../../../core/drawing/tones.ts'
 
 const defaultCss = readFileSync(new URL('../../../styles/colours.css', import.meta.url), 'utf8').replaceAll(
   /\/\*.*?\*\//gs,

@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import type { ServiceView } from '../../../sim/worlds/platform/view.ts'
 import { centreOf, type Box } from '../kit/layout.ts'
-import { fillOf } from '../kit/tones.ts'
+import { fillOf } from '../../../core/drawing/tones.ts'
 import KitText from '../kit/KitText.vue'
 
 const { load, box } = defineProps<{ load: ServiceView['loads'][number]; box: Box; highlight: boolean }>()

@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import { useReword } from '../../../composables/wording/useReword.ts'
 import { centreOf, splitLeft, type Box } from '../kit/layout.ts'
-import type { Tone } from '../kit/tones.ts'
+import type { Tone } from '../../../core/drawing/tones.ts'
 import type { Target } from './menu-items.ts'
 import type { PodAppearance } from './pod-appearance.ts'
 import type { PodDisplayState } from './pod-display.ts'

@@ -1,12 +1,12 @@
 /** Computes a box for each VM, node, pod and storage item in the drawing of the Kubernetes cluster. */
 import type { PlatformView, PodView } from '../../../sim/worlds/platform/view.ts'
+import { linkName } from '../../../core/drawing/link-name.ts'
 import {
   boxAround,
   centreOf,
   grid,
   inset,
   interiorOf,
-  linkName,
   sceneLayout,
   splitLeft,
   splitTop,

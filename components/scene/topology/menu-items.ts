@@ -5,7 +5,7 @@ import { siteLabel } from '../../../composables/site-names.ts'
 import type { TopologyAction } from '../../../sim/topology/actions.ts'
 import type { LinkView } from '../../../sim/topology/view.ts'
 import { inspectItem, type MenuItem, type ActionItem } from '../../stage/renderer.ts'
-import type { LinkEnds } from '../kit/layout.ts'
+import type { LinkEnds } from '../../../core/drawing/link-name.ts'
 import type { AnyLink } from './labels.ts'
 
 /** A scene element that has a menu. `K` adds world-specific kinds. */

@@ -21,26 +21,24 @@ export async function readingOf(root: string): Promise<Reading> {
   const rename = (markup: string) => renameInMarkup(markup, root)
   const glossary = linkGlossary(glossaryOf(rename(readFileSync(join(ROOT, 'docs/glossaire.md'), 'utf8'))), aliases)
   const summary = linkSummary(parseSummary(rename(summarySource())), aliases)
-  const slides = await Promise.all(
-    deck.slides.map(async ({ title, content }, index) => ({
-      // The cover shows the deck's own title.
-      title: plainTitle(title?.includes('configs.title') ? String(deck.headmatter.title) : title, index + 1),
-      html: slideHtml(content),
-      alts: [...(await pictureAlts(content)).map(rename), ...componentAlts(content)],
-      uprightRatio: await uprightRatioOf(content),
-    })),
-  )
+  const slides = deck.slides.map(({ title, content }, index) => ({
+    // The cover shows the deck's own title.
+    title: plainTitle(title?.includes('configs.title') ? String(deck.headmatter.title) : title, index + 1),
+    html: slideHtml(content),
+    alts: [...pictureAlts(content).map(rename), ...componentAlts(content)],
+    uprightRatio: uprightRatioOf(content),
+  }))
   // This option of `slidev build` reaches no Vite plugin.
   const hasNotes = !process.argv.includes('--without-notes')
   return { slides, article: articleOf(deck, slides, glossary, hasNotes), summary, glossary }
 }
 
-async function pictureAlts(content: string): Promise<string[]> {
-  return (await picturesOf(content)).flatMap(({ picture, hasAlt }) => (hasAlt ? [] : [picture.alt]))
+function pictureAlts(content: string): string[] {
+  return picturesOf(content).flatMap(({ picture, hasAlt }) => (hasAlt ? [] : [picture.alt]))
 }
 
-async function uprightRatioOf(content: string): Promise<number | undefined> {
-  const [first] = await picturesOf(content)
+function uprightRatioOf(content: string): number | undefined {
+  const [first] = picturesOf(content)
   const [width, height] = (first?.picture.portrait ?? first?.picture)?.size ?? []
   return first && width! / height!
 }

@@ -129,10 +129,10 @@ describe('a deck on disk', () => {
   afterAll(() => rmSync(root, { recursive: true, force: true }))
 
   it('yields the text of its slides, pictures and diagrams, with file and line', async () => {
-    mkdirSync(join(root, 'components/figure/pictures'), { recursive: true })
+    mkdirSync(join(root, 'core/drawing/pictures'), { recursive: true })
     mkdirSync(join(root, 'components/figure/mermaid'), { recursive: true })
     writeFileSync(
-      join(root, 'components/figure/pictures/01-x.ts'),
+      join(root, 'core/drawing/pictures/01-x.ts'),
       "export default {\n  alt: 'Deux sites.',\n  zones: [{ id: 'A', label: 'Site A' }],\n  steps: [{ things: { m: { sub: 'figé' } } }],\n}\n",
     )
     writeFileSync(join(root, 'components/figure/mermaid/y.mmd'), 'flowchart TD\n  a[début]\n')
@@ -146,9 +146,9 @@ describe('a deck on disk', () => {
       ['slides.md', 11, 'Deux', 'title', 'Deux'],
       ['slides.md', 14, 'Deux', 'alt', 'Un début.'],
       ['slides.md', 8, 'Deux', 'source', 'un livre'],
-      ['components/figure/pictures/01-x.ts', 2, 'Deux', 'alt', 'Deux sites.'],
-      ['components/figure/pictures/01-x.ts', 3, 'Deux', 'label', 'Site A'],
-      ['components/figure/pictures/01-x.ts', 4, 'Deux', 'label', 'figé'],
+      ['core/drawing/pictures/01-x.ts', 2, 'Deux', 'alt', 'Deux sites.'],
+      ['core/drawing/pictures/01-x.ts', 3, 'Deux', 'label', 'Site A'],
+      ['core/drawing/pictures/01-x.ts', 4, 'Deux', 'label', 'figé'],
       ['components/figure/mermaid/y.mmd', 2, 'Deux', 'label', 'début'],
       ['slides.md', 17, 'Deux', 'note', 'Bonjour.'],
     ])

@@ -1,13 +1,13 @@
 /** Collects the French text of slides, notes and code, with file and line, for the spelling and typography checks. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import { CHOICE_MARK } from '../../../core/notes/choice-passages.ts'
 import { PASSAGE_MARK } from '../../../core/notes/passages.ts'
 import { scenarios } from '../../../sim/catalogue/index.ts'
 import { choiceTextsOf } from '../../../sim/run/choices.ts'
 import { cuesOf, type Scenario } from '../../../sim/run/scenario.ts'
 import { readDeck, ROOT, type SourceSlide } from '../../build/deck.ts'
+import { isPictureFile, loadPicture, pictureFileOf } from '../../build/picture-files.ts'
 import { CONTINUATION_LINE, FRAME_LINE } from '../../build/reading/written.ts'
 import { lineOf } from '../running-order.ts'
 import { stringsOf, vueTexts, type CodeText } from './code-text.ts'
@@ -60,7 +60,7 @@ export interface SlideText {
 
 export async function slideTexts(root: string = ROOT): Promise<SlideText[]> {
   const { slides } = await readDeck(root)
-  return Promise.all(slides.map(slide => slideText(slide, root)))
+  return slides.map(slide => slideText(slide, root))
 }
 
 /** The text of the slides and of the interface, without duplicates. */
@@ -73,7 +73,7 @@ export async function deckTexts(root: string = ROOT): Promise<DeckText[]> {
   })
 }
 
-async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
+function slideText(slide: SourceSlide, root: string): SlideText {
   const { file, frontmatter, raw, content } = slide
   // The cover shows the deck's own title.
   const title = plainTitle(slide.title?.includes('{{') ? String(frontmatter.title) : (slide.title ?? ''))
@@ -100,10 +100,10 @@ async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
   if (typeof frontmatter.source === 'string')
     add('source', keyLine('source'), inlineText(frontmatter.source).replaceAll(QUOTED_TITLE, `$1${MASK}$2`))
 
-  for (const path of figuresOf(content).filter(path => existsSync(join(root, path)))) {
+  for (const path of figuresOf(content, root).filter(path => existsSync(join(root, path)))) {
     const found = path.endsWith('.mmd')
       ? mermaidTexts(readFileSync(join(root, path), 'utf8')).map(text => ({ ...text, kind: 'label' as const }))
-      : await pictureTexts(join(root, path))
+      : pictureTexts(join(root, path))
     for (const { kind, line, text } of found) add(kind, line, text, countProseWords(text), path)
   }
 
@@ -124,9 +124,9 @@ async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
   return { file, line: slide.line, title, frontmatter, texts }
 }
 
-export function figuresOf(content: string): string[] {
+export function figuresOf(content: string, root = ROOT): string[] {
   return [...content.matchAll(/<(Picture|Schema)\b[^>]*?\sname="([^"]+)"/g)].map(([, component, name]) =>
-    component === 'Picture' ? `components/figure/pictures/${name}.ts` : `components/figure/mermaid/${name}.mmd`,
+    component === 'Picture' ? pictureFileOf(root, name) : `components/figure/mermaid/${name}.mmd`,
   )
 }
 
@@ -149,8 +149,8 @@ export function plainTitle(title: string): string {
 }
 
 /** The alt text and labels of a picture module, found at any depth of its default export. Code listings are skipped. */
-async function pictureTexts(path: string): Promise<PictureText[]> {
-  const { default: picture } = (await import(/* @vite-ignore */ pathToFileURL(path).href)) as { default: unknown }
+function pictureTexts(path: string): PictureText[] {
+  const picture = loadPicture(path)
   const lines = readFileSync(path, 'utf8').split('\n')
   const found = new Map<string, PictureText>()
   const visit = (value: unknown): void => {
@@ -185,14 +185,13 @@ export function interfaceTexts(root: string = ROOT): DeckText[] {
     }))
   const read = (file: string): string => readFileSync(join(root, file), 'utf8')
   const catalogue = filesUnder(root, ['scenarios']).map(file => ({ file, source: read(file) }))
-  // Pictures are read with the slides that show them.
-  const isInterfaceFile = (file: string): boolean => !file.startsWith('components/figure/pictures/')
   return [
     ...[...files, ...rootComponents]
       .filter(file => file.endsWith('.vue'))
       .flatMap(file => extract(file, vueTexts(read(file)))),
     ...files
-      .filter(file => file.endsWith('.ts') && isInterfaceFile(file))
+      // Pictures are read with the slides that show them.
+      .filter(file => file.endsWith('.ts') && !isPictureFile(file))
       .flatMap(file => extract(file, stringsOf(read(file)))),
     // A row is « | French | English | definition | ». Italics in the French term mark English.
     ...read('docs/glossaire.md')

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { it } from 'vitest'
-import type { Picture } from '../../../components/figure/picture.ts'
+import { loadPicture } from '../../../scripts/build/picture-files.ts'
 import { linkTerms, createTermFinder } from '../../../core/article/markup.ts'
 import { aliasesOf } from '../../../core/aliases.ts'
 import { readDeck, ROOT } from '../../../scripts/build/deck.ts'
@@ -69,13 +69,13 @@ it('defines every acronym', () => {
   failOnProblems(problems, 'Define these acronyms in docs/glossaire.md.')
 })
 
-it('names existing pictures, with a click for each of their steps', async () => {
+it('names existing pictures, with a click for each of their steps', () => {
   const problems: string[] = []
   for (const { file, line, content, frontmatter } of slides) {
     for (const path of figuresOf(content)) {
       if (!existsSync(path)) problems.push(`${file}:${line}: ${path} does not exist`)
       else if (path.endsWith('.ts')) {
-        const { steps = [] } = ((await import(join(ROOT, path))) as { default: Picture }).default
+        const { steps = [] } = loadPicture(join(ROOT, path))
         if (Number(frontmatter.clicks ?? 0) < steps.length)
           problems.push(`${file}:${line}: needs “clicks: ${steps.length}”`)
       }

@@ -1,5 +1,5 @@
 /** A restore moves etcd's revision backwards, unless it is bumped. 454 and 355 come from a recorded restore. */
-import type { TerminalLine } from '../../scene/kit/text.ts'
+import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
 import { inBothOrientations } from '../orientation.ts'
 import type { Arrow, Bounds } from '../picture.ts'
 import { arrow, box, icon, text } from '../shapes.ts'

@@ -1,7 +1,7 @@
 /** Data model of a static illustration: zones, shapes, arrows and the changes at each click. */
-import type { IconName } from '../scene/kit/icons.ts'
-import type { TerminalLine } from '../scene/kit/text.ts'
-import type { Tone } from '../scene/kit/tones.ts'
+import type { IconName } from '../../core/drawing/icon-names.ts'
+import type { TerminalLine } from '../../core/drawing/terminal-line.ts'
+import type { Tone } from './tones.ts'
 
 /** Left, top, width, height, in units of the picture's own `size`. */
 export type Bounds = readonly [x: number, y: number, width: number, height: number]

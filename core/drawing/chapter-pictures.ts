@@ -1,7 +1,7 @@
 /** The drawings of the two sites that open the chapters. Each shows the chapter's question, not its answer. */
-import { chooseLandscape, choosePortrait, type Choose } from '../figure/orientation.ts'
-import type { Picture, Shape, Zone } from '../figure/picture.ts'
-import { box, icon, member, pod, siteLink, twoSites } from '../figure/shapes.ts'
+import { chooseLandscape, choosePortrait, type Choose } from './orientation.ts'
+import type { Picture, Shape, Zone } from './picture.ts'
+import { box, icon, member, pod, siteLink, twoSites } from './shapes.ts'
 
 const LOST = { state: 'lost' } as const
 

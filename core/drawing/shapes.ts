@@ -2,7 +2,7 @@
  * Shorthands for the data of a picture. A shape takes its centre (x, y), then its size or width. A box is
  * [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
  */
-import type { IconName } from '../scene/kit/icons.ts'
+import type { IconName } from '../../core/drawing/icon-names.ts'
 import type { Choose } from './orientation.ts'
 import type { Arrow, Bounds, Shape, Zone } from './picture.ts'
 

@@ -1,5 +1,5 @@
 /** The log of a real etcd member after its leader was killed, under a timeline of the same events. */
-import type { TerminalLine } from '../../scene/kit/text.ts'
+import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
 import { inBothOrientations } from '../orientation.ts'
 import { box, icon, member, text } from '../shapes.ts'
 
