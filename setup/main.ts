@@ -1,5 +1,6 @@
 /** Applies `themeConfig`, and sets router hooks. They follow former aliases and drop a `clicks` that is no number. */
 import { defineAppSetup } from '@slidev/types'
+import { promiseTimeout } from '@vueuse/core'
 import { findSlide } from '../core/aliases.ts'
 import { slideAlias } from '../composables/place.ts'
 import { setRouter } from '../composables/replay/mode.ts'
@@ -35,5 +36,8 @@ export default defineAppSetup(async ({ router }) => {
   if (import.meta.env.DEV || configs.themeConfig?.application || hasLabels)
     (await import('./wording.ts')).applyWording(router)
   // Mounting erases a prerendered page, so the page's own code must have arrived.
-  if (document.querySelector('#app > .site-page')) await router.isReady()
+  if (!document.querySelector('#app > .site-page')) return
+  await router.isReady()
+  // Running that code and mounting it each get a task, since the page is being read meanwhile.
+  await promiseTimeout(0)
 })

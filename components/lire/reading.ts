@@ -3,11 +3,7 @@ import reading, { type Section } from 'virtual:deck-reading'
 import { aliasOfReleasedSlide } from '../../core/released-slides.ts'
 import { textOf } from '../../core/article/markup.ts'
 
-export const { article } = reading
-/** In alphabetical order. */
-export const terms = reading.glossary
-  .flatMap(group => group.terms)
-  .sort((a, b) => a.term.localeCompare(b.term, 'fr', { ignorePunctuation: true }))
+export const { article, glossary: terms } = reading
 export const sections = article.chapters.flatMap(chapter => chapter.sections)
 
 export const anchorOf = ({ aliases }: Section): string => `diapositive-${aliases[0]}`

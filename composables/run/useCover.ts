@@ -6,7 +6,8 @@ import { computed, onScopeDispose, ref, watch, type ComputedRef } from 'vue'
 import { useIntervalFn } from '@vueuse/core'
 import { cover } from '../../sim/catalogue/cover.ts'
 import { pausedAtCue } from '../../core/run/playhead.ts'
-import { loadWorldOf, runOf } from './runs.ts'
+import { prepareRun } from './prepare.ts'
+import { runOf } from './runs.ts'
 import { usePlaybackController } from './usePlaybackController.ts'
 
 /** Seconds before the leader is stopped, then before it is restarted: slow enough to follow at a glance. */
@@ -40,7 +41,7 @@ export function useCover<V extends CoverView>(live: ComputedRef<boolean>, isInte
     const start = pausedAtCue(runOf(cover, []), 0, 1, WINDOW_ID)
     controller.setPlayback(reducedMotion.value ? start : { ...start, startedAt: Date.now() })
   }
-  void loadWorldOf(cover).then(() => {
+  void prepareRun(cover).then(() => {
     ready.value = true
     restart()
   })

@@ -3,13 +3,13 @@
  * caption to be read. The reader may interrupt it with a choice or an action of their own, which a reload keeps.
  */
 import { computed, onScopeDispose, ref, watch, type ComputedRef, type Ref } from 'vue'
-import { promiseTimeout, useDocumentVisibility, useEventListener, useTimeoutFn } from '@vueuse/core'
+import { useDocumentVisibility, useEventListener, useTimeoutFn } from '@vueuse/core'
 import { cueInstant } from '../../sim/run/run.ts'
 import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
 import { loadPlayback, savePlayback } from './persisted-runs.ts'
 import { pausedAtCue, playingToCue } from '../../core/run/playhead.ts'
-import { recordInSlices } from './replay.ts'
-import { loadWorldOf, runOf } from './runs.ts'
+import { prepareRun } from './prepare.ts'
+import { runOf } from './runs.ts'
 import { usePlaybackController, type Action, type PlaybackController } from './usePlaybackController.ts'
 import { useTurnToPlay } from './useTurnToPlay.ts'
 
@@ -148,14 +148,7 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
   }
 
   const loading = new AbortController()
-  /** Simulating and drawing each get their own task, since the reader is scrolling meanwhile. */
-  async function load(): Promise<void> {
-    await Promise.all([loadWorldOf(scenario), promiseTimeout(0)])
-    await recordInSlices(scriptedRun(), ['end'], loading.signal)
-    await promiseTimeout(0)
-    if (!loading.signal.aborted) restoreOrStart()
-  }
-  load().catch(controller.showError)
+  prepareRun(scenario, loading.signal).then(restoreOrStart).catch(controller.showError)
 
   const isFree = useTurnToPlay(
     () => isActive.value,

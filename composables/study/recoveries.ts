@@ -4,7 +4,8 @@
  */
 import { playStory, type Run } from '../../sim/run/run.ts'
 import { eventsOf } from '../../sim/formats/trace-file.ts'
-import { loadWorldOf, runOf, scenarioOf } from '../run/runs.ts'
+import { prepareRun } from '../run/prepare.ts'
+import { scenarioOf } from '../run/runs.ts'
 
 /** From worst to best: disk on A only, replicated periodically, written synchronously to both sites. */
 export const SCENARIO_IDS = ['mono-cp-local', 'mono-cp-replicated', 'mono-cp-stretched'] as const
@@ -53,13 +54,15 @@ export function recoveryOf(run: Run): Recovery {
 
 let cached: Promise<readonly Recovery[]> | undefined
 
-export function loadRecoveries(): Promise<readonly Recovery[]> {
-  return (cached ??= Promise.all(
-    SCENARIO_IDS.map(async id => {
-      const scenario = scenarioOf(id)
-      if (typeof scenario === 'string') throw new Error(scenario)
-      await loadWorldOf(scenario)
-      return recoveryOf(runOf(scenario, []))
-    }),
-  ))
+export const loadRecoveries = (): Promise<readonly Recovery[]> => (cached ??= measureRecoveries())
+
+/** One after the other, or their slices would add up between two frames. */
+async function measureRecoveries(): Promise<readonly Recovery[]> {
+  const recoveries: Recovery[] = []
+  for (const id of SCENARIO_IDS) {
+    const scenario = scenarioOf(id)
+    if (typeof scenario === 'string') throw new Error(scenario)
+    recoveries.push(recoveryOf(await prepareRun(scenario)))
+  }
+  return recoveries
 }

@@ -24,6 +24,13 @@ export function slidevPatches(): Plugin[] {
       'routes.forEach(preloadRoute)',
       'routes.forEach(route => route.load())',
     ),
+    // Slidev starts in the task that runs its modules. A prerendered page is being read by then, so it gets a turn.
+    replaceCode(
+      'start-in-own-task',
+      /@slidev\/client\/main\.ts$/,
+      /(?=const app = createApp)/,
+      `if (document.querySelector('#app > .site-page')) await new Promise(resolve => setTimeout(resolve));`,
+    ),
     // A slide that is shown once, in the overview or the PDF of one page per slide, shows its key frame.
     ...['PrintSlide', 'QuickOverview'].map(name =>
       replaceCode(

@@ -118,7 +118,8 @@ declare module 'virtual:deck-reading' {
   export interface Reading {
     readonly slides: readonly ReadingSlide[]
     readonly article: Article
-    readonly glossary: readonly GlossaryGroup[]
+    /** In alphabetical order. */
+    readonly glossary: readonly GlossaryTerm[]
     readonly summary: readonly SummaryPage[]
   }
 

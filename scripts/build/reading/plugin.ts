@@ -30,7 +30,10 @@ export async function readingOf(root: string): Promise<Reading> {
   }))
   // This option of `slidev build` reaches no Vite plugin.
   const hasNotes = !process.argv.includes('--without-notes')
-  return { slides, article: articleOf(deck, slides, glossary, hasNotes), summary, glossary }
+  const terms = glossary
+    .flatMap(group => group.terms)
+    .sort((a, b) => a.term.localeCompare(b.term, 'fr', { ignorePunctuation: true }))
+  return { slides, article: articleOf(deck, slides, glossary, hasNotes), summary, glossary: terms }
 }
 
 function pictureAlts(content: string): string[] {

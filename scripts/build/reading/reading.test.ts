@@ -80,14 +80,13 @@ it('renders every slide without components, clicks or notes, and gives terms uni
     ).toBe(true)
     expect(alts).toHaveLength((slides[i].content.match(/<Picture\b|<[A-Z][^>]*\salt="/g) ?? []).length)
   }
-  const ids = reading.glossary.flatMap(({ terms }) => terms.map(({ id }) => id))
+  const ids = reading.glossary.map(({ id }) => id)
   expect(ids.length).toBeGreaterThan(40)
   expect(new Set(ids).size).toBe(ids.length)
 })
 
 it('defines each key term in at most two sentences', async () => {
-  const { glossary } = await readingOf(FIXTURE_DECK)
-  const terms = glossary.flatMap(group => group.terms)
+  const { glossary: terms } = await readingOf(FIXTURE_DECK)
   for (const { term, definition } of terms) {
     const sentences = definition
       .replaceAll(/<[^>]+>/g, '')
