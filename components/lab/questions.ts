@@ -40,7 +40,7 @@ export interface Question {
 
 export const QUESTIONS: readonly Question[] = [
   {
-    title: 'Que survit-il si A brûle ?',
+    title: 'Que reste-t-il si A brûle ?',
     scenarioIds: [
       'site-loss',
       'third-zone',

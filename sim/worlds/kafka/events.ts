@@ -320,8 +320,8 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
   },
 })
 
-/** Listed last, because an event's code is its position. */
-const RESTART_EVENTS = defineEvents<Names>()({
+/** New events go at the end of this table, because an event's code is its position. */
+const LATER_EVENTS = defineEvents<Names>()({
   'registration-timed-out': {
     fields: [['broker', 'endpoint']],
     group: 'control',
@@ -337,7 +337,7 @@ const RESTART_EVENTS = defineEvents<Names>()({
   },
 })
 
-export const EVENTS = { ...CLUSTER_EVENTS, ...CLIENT_EVENTS, ...RESTART_EVENTS }
+export const EVENTS = { ...CLUSTER_EVENTS, ...CLIENT_EVENTS, ...LATER_EVENTS }
 
 export const Code = codesOf(EVENTS)
 export const eventMethods = createEventMethods(EVENTS, namesOf)
