@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A slide's quorum board in the article. With a bet, it keeps the quorum to itself until the reader asks for it. */
-import { computed, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef, useTemplateRef } from 'vue'
 import type { BoardBlock } from 'virtual:deck-reading'
 import { applyMove, layoutOf, MAX_CONTROL_PLANES, parseBoard, votesOf, type Move } from '../../core/board.ts'
 import { layoutBetName } from '../../core/replay/layout-bet.ts'
@@ -8,6 +8,7 @@ import BoardSites from '../board/BoardSites.vue'
 import { verdictOf } from '../board/verdict.ts'
 import BoardBet from './BoardBet.vue'
 import FigureButton from './FigureButton.vue'
+import { KEYS_HINT, useSingleTabStop } from './useSingleTabStop.ts'
 import { useIsUpright } from './viewport.ts'
 
 const { settings } = defineProps<{ settings: BoardBlock; alt: string }>()
@@ -16,6 +17,7 @@ const start = parseBoard(settings.placing)
 const board = shallowRef(start)
 const move = (change: Move) => (board.value = applyMove(board.value, change))
 const isUpright = useIsUpright()
+useSingleTabStop(useTemplateRef('figure'))
 const hasSites = start.sites.length > 1
 const counts = computed(() => layoutOf(board.value))
 
@@ -31,7 +33,7 @@ const resultText = computed(() => {
 </script>
 
 <template>
-  <figure class="lire-frame board-figure screen-only" :aria-label="alt">
+  <figure ref="figure" class="lire-frame board-figure screen-only" :aria-label="alt" :aria-description="KEYS_HINT">
     <BoardSites
       class="drawing"
       :class="{ 'one-site': !hasSites }"

@@ -5,14 +5,17 @@ import { refDebounced, useEventListener } from '@vueuse/core'
 import PaperContents from '../handout/PaperContents.vue'
 import SitePage from '../site/SitePage.vue'
 import SummaryPages from '../summary/SummaryPages.vue'
+import LireChapter from './LireChapter.vue'
+import LireEnd from './LireEnd.vue'
+import LireFold from './LireFold.vue'
 import LireGlossary from './LireGlossary.vue'
 import LireHeader from './LireHeader.vue'
 import LireMenu from './LireMenu.vue'
-import LireSlide from './LireSlide.vue'
 import LireSources from './LireSources.vue'
 import TermCard from './TermCard.vue'
 import { searchTermsOf } from '../../core/article/normalize.ts'
-import { article, resolveAnchor, sections } from './reading.ts'
+import { article, mainSections, resolveAnchor, sections } from './reading.ts'
+import { unfold } from './unfold.ts'
 import { useGradualRender } from './useGradualRender.ts'
 import { hasPaperFigures, usePrinting } from './usePrinting.ts'
 import { addressOf, useReadingPosition } from './useReadingPosition.ts'
@@ -42,6 +45,7 @@ const { print, isPreparing } = usePrinting(drawsAllFrames, () => {
 /** Scrolls to an element and focuses it, without going through the router. */
 function goToAnchor(id: string, scrolls = true): void {
   const target = document.getElementById(id)
+  if (target) unfold(target)
   if (scrolls) target?.scrollIntoView()
   target?.focus({ preventScroll: true })
 }
@@ -82,17 +86,10 @@ useEventListener('click', onClick)
     <LireMenu v-model="query" class="screen-only" :heading-id="headingId" :search-terms="searchTerms" />
     <PaperContents />
     <main id="contenu" tabindex="-1">
-      <section
-        v-for="chapter in chapters"
-        :key="chapter.no"
-        class="chapter"
-        :aria-labelledby="`chapitre-${chapter.no}`"
-      >
-        <h2 :id="`chapitre-${chapter.no}`" tabindex="-1">
-          <a class="heading-link" :href="`#chapitre-${chapter.no}`">{{ chapter.label }}</a>
-        </h2>
-        <LireSlide v-for="each in chapter.sections" :key="each.no" :section="each" :search-terms="searchTerms" />
-      </section>
+      <template v-for="chapter in chapters" :key="chapter.no">
+        <LireChapter :chapter="chapter" :search-terms="searchTerms" />
+        <LireEnd v-if="chapter.sections.at(-1) === mainSections.at(-1)" />
+      </template>
       <LireSources v-if="renderedCount > sections.length" />
       <section
         v-if="renderedCount > sections.length + 1"
@@ -102,7 +99,9 @@ useEventListener('click', onClick)
         tabindex="-1"
       >
         <h2 class="screen-only"><a class="heading-link" href="#fiche">Fiche pratique</a></h2>
-        <SummaryPages :depth="2" :without-sheets="!hasPaperFigures" />
+        <LireFold label="L’architecture à choisir, les réglages, la procédure de reprise">
+          <SummaryPages :depth="2" :without-sheets="!hasPaperFigures" />
+        </LireFold>
       </section>
       <LireGlossary v-if="renderedCount > sections.length + 2" />
       <p v-if="licencesUrl" class="screen-only"><a :href="licencesUrl">Licences des logiciels et des polices</a></p>

@@ -6,7 +6,7 @@ import PaperFigure from '../handout/PaperFigure.vue'
 import SummaryBlockView from '../summary/SummaryBlockView.vue'
 import { withDeckLinks } from './deck-links.ts'
 import LireFrame from './LireFrame.vue'
-import { highlight } from '../../core/article/markup.ts'
+import { highlight, TRY_TAG } from '../../core/article/markup.ts'
 import { anchorOf } from './reading.ts'
 import { hasPaperFigures } from './usePrinting.ts'
 
@@ -20,6 +20,8 @@ const { blocks, section, searchTerms } = defineProps<{
 const MAX_BLOCKS_KEPT_WITH_FIGURE = 3
 
 const firstFrameIndex = blocks.findIndex(({ kind }) => kind === 'frame')
+const isTry = (block: Section['blocks'][number]) => block.kind === 'text' && block.html.startsWith(TRY_TAG)
+const printedOpeningLength = blocks.slice(0, firstFrameIndex).filter(block => !isTry(block)).length
 const storageKeyOf = (index: number) => anchorOf(section) + (index === firstFrameIndex ? '' : `/${index}`)
 
 const prepare = (html: string) => withDeckLinks(highlight(html, searchTerms))
@@ -41,7 +43,7 @@ const prepare = (html: string) => withDeckLinks(highlight(html, searchTerms))
       <ComparisonFigure v-else-if="block.kind === 'comparison-figure'" />
       <SummaryBlockView
         v-else
-        :class="{ 'before-figure': i < firstFrameIndex && firstFrameIndex <= MAX_BLOCKS_KEPT_WITH_FIGURE }"
+        :class="{ 'before-figure': i < firstFrameIndex && printedOpeningLength <= MAX_BLOCKS_KEPT_WITH_FIGURE }"
         :block="block.kind === 'text' ? { ...block, html: prepare(block.html) } : block"
         online
       />

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 /** The glossary, in alphabetical order: each term, its English equivalent if it differs, and its definition. */
+import { plural } from '../../sim/kernel/plural.ts'
 import { withDeckLinks } from './deck-links.ts'
+import LireFold from './LireFold.vue'
 import { terms } from './reading.ts'
 </script>
 
@@ -8,14 +10,15 @@ import { terms } from './reading.ts'
 <template>
   <section class="lire-glossary" aria-labelledby="glossaire">
     <h2 id="glossaire" tabindex="-1"><a class="heading-link" href="#glossaire">Glossaire</a></h2>
-    <dl>
-      <div v-for="{ id, term, english, definition } in terms" :key="id">
-        <dt :id="id" tabindex="-1">
-          {{ term }} <span v-if="english" lang="en">{{ english }}</span>
-        </dt>
-        <dd v-html="withDeckLinks(definition)" />
-      </div>
-    </dl>
+    <LireFold :label="plural(terms.length, 'terme', 'termes')"
+      ><dl>
+        <div v-for="{ id, term, english, definition } in terms" :key="id">
+          <dt :id="id" tabindex="-1">
+            {{ term }} <span v-if="english" lang="en">{{ english }}</span>
+          </dt>
+          <dd v-html="withDeckLinks(definition)" />
+        </div></dl
+    ></LireFold>
   </section>
 </template>
 

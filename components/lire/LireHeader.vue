@@ -12,7 +12,7 @@ import Speakers from '../frame/Speakers.vue'
 import { PUBLISHED_PDFS } from '../../core/site-pages.ts'
 import LireBlocks from './LireBlocks.vue'
 import LireCover from './LireCover.vue'
-import { article, readingMinutesFrom, sections } from './reading.ts'
+import { article, mainSections, readingMinutesOf, sections } from './reading.ts'
 import { hasPaperFigures } from './usePrinting.ts'
 
 defineProps<{ isPreparing: boolean }>()
@@ -51,8 +51,8 @@ const facts = themeText('facts')
       En PDF : <a v-for="{ file, label } in pdfs" :key="file" :href="pdfHref(file)" download>{{ label }}</a>
     </p>
     <p class="screen-only">
-      À lire en {{ readingMinutesFrom(1) }} minutes environ. Les simulations se jouent, et un mot souligné de points
-      s’explique.
+      À lire en {{ readingMinutesOf(mainSections) }} minutes environ. Les simulations se jouent, et un mot souligné de
+      points s’explique.
     </p>
     <p v-if="siteLegend()">Sites : {{ siteLegend() }}.</p>
     <p v-if="article.lacksSpeech">

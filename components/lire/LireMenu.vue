@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The line that stays atop the text: the current chapter, which opens the contents and the search, and links to the
- * current section's slide and simulation. `/` opens the search; Escape clears it and closes the menu.
+ * The line that stays atop the text: the current chapter, which opens the contents and the search, the reader's
+ * progress, and links to the section's slide and simulation. `/` opens the search; Escape clears it and closes the menu.
  */
 import { computed, nextTick, useTemplateRef, watch } from 'vue'
 import { computedAsync, onClickOutside, onKeyStroke } from '@vueuse/core'
@@ -10,7 +10,7 @@ import { hrefOf, hrefOfLab } from '../../composables/place.ts'
 import { useNav } from '../../composables/slidev.ts'
 import LireContents from './LireContents.vue'
 import LireSearch from './LireSearch.vue'
-import { anchorOf, article, BACK_MATTER, readingMinutesFrom } from './reading.ts'
+import { anchorOf, article, BACK_MATTER, remainingFrom } from './reading.ts'
 
 const query = defineModel<string>({ required: true })
 const { headingId } = defineProps<{
@@ -31,6 +31,8 @@ const section = computed(() => {
 const label = computed(
   () => chapter.value?.label ?? BACK_MATTER.find(({ id }) => id === headingId)?.label ?? 'Sommaire et recherche',
 )
+/** Nothing of the main text remains under a heading that belongs to no chapter. */
+const remaining = computed(() => remainingFrom(section.value?.no ?? (headingId && !chapter.value ? Infinity : 1)))
 
 const { slides } = useNav()
 const labHref = computedAsync(async () => {
@@ -81,12 +83,13 @@ function showCurrentEntry(): void {
     </details>
     <button v-if="query" type="button" @click="query = ''">Effacer la recherche</button>
     <template v-else-if="section">
-      <span class="time-left">encore {{ readingMinutesFrom(section.no) }} min</span>
+      <span v-if="remaining.minutes > 0" class="time-left">encore {{ remaining.minutes }} min</span>
       <a v-if="labHref" :href="labHref" :aria-label="`Labo : ${section.title}`">Labo</a>
       <a :href="hrefOf(`/${section.aliases[0]}?replay=1`)" :aria-label="`Diapositive : ${section.title}`"
         >Diapositive</a
       >
     </template>
+    <span class="progress" :style="{ scale: `${1 - remaining.share} 1` }" />
   </nav>
 </template>
 
@@ -153,8 +156,17 @@ summary::after {
 .time-left {
   color: var(--ink-quiet);
 }
+.progress {
+  position: absolute;
+  inset: auto 0 -1px;
+  height: 3px;
+  background: var(--accent);
+  transform-origin: left;
+}
+/* There is room for the time left or for the links, which come with the open menu. */
 @media (--narrow) {
-  .time-left {
+  details[open] ~ .time-left,
+  details:not([open]) ~ a {
     display: none;
   }
 }

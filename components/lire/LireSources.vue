@@ -1,6 +1,8 @@
 <script setup lang="ts">
 /** The notes that the text calls: its sources, in order. */
+import { plural } from '../../sim/kernel/plural.ts'
 import { withDeckLinks } from './deck-links.ts'
+import LireFold from './LireFold.vue'
 import { article } from './reading.ts'
 </script>
 
@@ -8,11 +10,12 @@ import { article } from './reading.ts'
 <template>
   <section v-if="article.sources.length > 0" class="lire-sources" aria-labelledby="notes-et-sources">
     <h2 id="notes-et-sources" tabindex="-1"><a class="heading-link" href="#notes-et-sources">Sources</a></h2>
-    <ol>
-      <li v-for="(html, i) in article.sources" :id="`source-${i + 1}`" :key="i" tabindex="-1">
-        <p v-html="withDeckLinks(html)" />
-      </li>
-    </ol>
+    <LireFold :label="plural(article.sources.length, 'note', 'notes')"
+      ><ol>
+        <li v-for="(html, i) in article.sources" :id="`source-${i + 1}`" :key="i" tabindex="-1">
+          <p v-html="withDeckLinks(html)" />
+        </li></ol
+    ></LireFold>
   </section>
 </template>
 

@@ -10,6 +10,7 @@ import { publicUrl } from '../../composables/place.ts'
 import FigureButton from './FigureButton.vue'
 import type InlineRunComponent from './InlineRun.vue'
 import { KEY_FRAMES_FILE, keyFrameId } from '../../core/article/key-frames.ts'
+import { KEYS_HINT, useSingleTabStop } from './useSingleTabStop.ts'
 import { useIsNearViewport, useIsUpright } from './viewport.ts'
 
 const { frame, section } = defineProps<{ frame: FrameBlock; section: Section; storageKey: string }>()
@@ -32,6 +33,7 @@ const keyFrameUrl =
     : ''
 
 const box = useTemplateRef('box')
+useSingleTabStop(box)
 const isNearViewport = useIsNearViewport(box)
 const isUpright = useIsUpright()
 const isInView = ref(false)
@@ -66,6 +68,7 @@ watch([command, isDrawn], () => {
     class="lire-frame run-figure screen-only"
     :class="{ playing: run?.isActive }"
     :aria-label="`Simulation\u00A0: ${section.title}`"
+    :aria-description="KEYS_HINT"
     :data-slidev-no="section.no"
   >
     <div ref="box" class="drawing">
@@ -103,9 +106,6 @@ watch([command, isDrawn], () => {
 
 <style src="./figure.css"></style>
 <style scoped>
-.run-figure {
-  position: relative;
-}
 /* The shapes of `CANVAS` and `NARROW_CANVAS`. The limit keeps the buttons in view on a short screen. */
 .drawing {
   position: relative;

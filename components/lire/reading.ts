@@ -5,6 +5,8 @@ import { textOf } from '../../core/article/markup.ts'
 
 export const { article, glossary: terms } = reading
 export const sections = article.chapters.flatMap(chapter => chapter.sections)
+/** Without the appendix. */
+export const mainSections = article.chapters.flatMap(chapter => (chapter.isAppendix ? [] : chapter.sections))
 
 export const anchorOf = ({ aliases }: Section): string => `diapositive-${aliases[0]}`
 
@@ -35,8 +37,12 @@ export function blockText(block: Section['blocks'][number]): string {
 const WORDS_PER_MINUTE = 200
 
 const wordCounts = sections.map(({ blocks }) => blocks.map(blockText).join(' ').split(/\s+/).length)
+const wordCountOf = (part: readonly Section[]) => part.reduce((sum, { no }) => sum + wordCounts[no - 1], 0)
 
-/** From the section of this slide to the end. */
-export function readingMinutesFrom(slideNo: number): number {
-  return Math.ceil(wordCounts.slice(slideNo - 1).reduce((sum, count) => sum + count, 0) / WORDS_PER_MINUTE)
+export const readingMinutesOf = (part: readonly Section[]): number => Math.ceil(wordCountOf(part) / WORDS_PER_MINUTE)
+
+/** Of the main text, from the section of this slide to its end. `share` is between 0 and 1. */
+export function remainingFrom(slideNo: number): { minutes: number; share: number } {
+  const rest = mainSections.filter(({ no }) => no >= slideNo)
+  return { minutes: readingMinutesOf(rest), share: wordCountOf(rest) / wordCountOf(mainSections) }
 }

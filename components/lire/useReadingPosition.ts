@@ -6,6 +6,7 @@
 import { nextTick, onMounted, ref, type Ref } from 'vue'
 import { useDebounceFn, useEventListener, useResizeObserver, useThrottleFn } from '@vueuse/core'
 import { isRendered } from '../../core/visibility.ts'
+import { unfold } from './unfold.ts'
 
 /** Stored in `history.state`, so its keys must not change. */
 interface ReadingPosition {
@@ -47,7 +48,7 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     const headings = [
       ...document.querySelectorAll<HTMLElement>('.lire main :is(h2[id], .summary, .lire-slide > .anchor)'),
     ]
-    const heading = headings.findLast(element => element.getBoundingClientRect().top < HEADING_PASSED_PX)
+    const heading = headings.findLast(each => each.getBoundingClientRect().top < HEADING_PASSED_PX && isRendered(each))
     headingId.value = heading?.id ?? ''
     return (lastPosition = heading ? { id: heading.id, ...positionUnder(heading) } : null)
   }
@@ -74,6 +75,7 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     const heading = position && document.getElementById(position.id)
     if (!heading) return void scrollTo({ top: 0, behavior: 'instant' })
     const blocks = blocksOf(heading)
+    if ((blocks[position.line] ?? heading).closest('.fold')) unfold(heading)
     // If that block is collapsed, use the next visible one.
     const block = blocks.slice(position.line).find(isRendered) ?? heading
     const offset = block === blocks[position.line] ? position.read : 0

@@ -3,6 +3,9 @@ import type { GlossaryTerm } from 'virtual:deck-reading'
 import { escapeHtml } from '../html.ts'
 import { normalizeWithOffsets, findMatches } from './normalize.ts'
 
+/** Opens a paragraph that says what to try on the next figure. */
+export const TRY_TAG = '<p class="try screen-only">'
+
 const ENTITIES: Readonly<Record<string, string>> = {
   '&amp;': '&',
   '&lt;': '<',

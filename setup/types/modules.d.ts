@@ -111,7 +111,12 @@ declare module 'virtual:deck-reading' {
     readonly lacksSpeech: boolean
     /** The notes that the text calls, as HTML. The first has the number 1. */
     readonly sources: readonly string[]
-    readonly chapters: readonly { readonly no: number; readonly label: string; readonly sections: readonly Section[] }[]
+    readonly chapters: readonly {
+      readonly no: number
+      readonly label: string
+      readonly isAppendix: boolean
+      readonly sections: readonly Section[]
+    }[]
   }
 
   /** Content of the reading page, built from the slides and the docs by scripts/build/reading/plugin.ts. */

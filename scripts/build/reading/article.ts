@@ -3,7 +3,7 @@ import type { Article, FrameBlock, GlossaryGroup, Panel, ReadingSlide, Section }
 import { assignChapters, chapterLabel, type Chapter } from '../../../core/chapters.ts'
 import { escapePlaceholders } from '../../../core/notes/notes.ts'
 import { keyClickOf } from '../../../core/paper/slide-content.ts'
-import { colourSites, textOf } from '../../../core/article/markup.ts'
+import { colourSites, textOf, TRY_TAG } from '../../../core/article/markup.ts'
 import { withChoiceTitles } from '../../../core/notes/choice-passages.ts'
 import { escapeHtml } from '../../../core/html.ts'
 import { applyLabels, parseLabels } from '../../../core/wording/labels.ts'
@@ -29,7 +29,6 @@ const COMPARISON_MARK = /^\[pannes\][ \t]*\r?$/im
 
 /** `[essai] …` says what to try on a figure, which paper leaves out. */
 const TRY_PARAGRAPH = /<p>\[essai\]\s*/gi
-const TRY_TAG = '<p class="try screen-only">'
 
 /** @param texts what each slide of the deck shows */
 export function articleOf(
@@ -69,6 +68,7 @@ export function articleOf(
     chapters: [...new Set(chapters)].map(chapter => ({
       no: chapter.no,
       label: chapterLabel(chapter),
+      isAppendix: chapter.appendix === true,
       sections: sections.filter((_, i) => chapters[i] === chapter),
     })),
   }

@@ -1,0 +1,45 @@
+<script setup lang="ts">
+/**
+ * A part that follows the main text, closed until the reader wants it. Links open it (`unfold.ts`), as does the
+ * browser's own search, and paper always has it.
+ */
+import { useTemplateRef } from 'vue'
+import { useEventListener } from '@vueuse/core'
+import { hasPaperFigures } from './usePrinting.ts'
+
+defineProps<{
+  /** What is inside. */
+  label: string
+}>()
+
+const fold = useTemplateRef('fold')
+// For browsers without `::details-content`.
+useEventListener('beforeprint', () => {
+  const details = fold.value!
+  if (details.open) return
+  details.open = true
+  addEventListener('afterprint', () => (details.open = false), { once: true })
+})
+</script>
+
+<template>
+  <details ref="fold" class="fold" :open="hasPaperFigures">
+    <summary class="screen-only">{{ label }}</summary>
+    <slot />
+  </details>
+</template>
+
+<style scoped>
+summary {
+  padding: 10px 0;
+  color: var(--accent-text);
+  font-size: 1rem;
+  line-height: 24px;
+  cursor: pointer;
+}
+@media print {
+  .fold::details-content {
+    content-visibility: visible;
+  }
+}
+</style>
