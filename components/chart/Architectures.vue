@@ -76,9 +76,9 @@ figcaption {
   font-weight: 700;
 }
 .architectures.upright {
-  font-size: 14px;
+  font-size: clamp(14px, 4.4vw, 17px);
 }
 .upright figcaption {
-  font-size: 12px;
+  font-size: 14px;
 }
 </style>

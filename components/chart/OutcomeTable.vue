@@ -86,8 +86,8 @@ small {
 .upright [role='row'] {
   flex: none;
   grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
-  gap: 3px 0;
-  padding-block: 4px;
+  gap: var(--row-padding, 3px) 0;
+  padding-block: var(--row-padding, 4px);
 }
 .upright [role='row'] > :first-child {
   grid-column: 1 / -1;

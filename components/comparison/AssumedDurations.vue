@@ -67,7 +67,9 @@ input:focus-visible {
 }
 @media screen and (--portrait) {
   .durations {
-    font-size: 13px;
+    gap: 0 10px;
+    font-size: min(14px, 3.8vw);
+    line-height: 1.25;
   }
   b {
     display: block;

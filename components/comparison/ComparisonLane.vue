@@ -55,7 +55,7 @@ const bars = computed(() =>
       <span v-else class="status">calcul…</span>
     </span>
     <span v-for="{ label, spans } in bars" :key="label" class="bar" aria-hidden="true">
-      {{ label }}
+      <span class="label">{{ label }}</span>
       <span class="track">
         <span v-for="({ level, share }, i) in spans" :key="i" :class="level" :style="{ flexGrow: share }" />
         <span class="future" :style="{ scale: `${1 - time / horizon} 1` }" />
@@ -129,5 +129,34 @@ button::after {
 }
 .lane:hover .name {
   text-decoration: underline;
+}
+/* The pictogram moves beside the bars, which leaves a whole line to the name and the state. */
+@media screen and (--portrait) {
+  .lane {
+    padding: 2px 0 5px;
+    border-top: 1px solid var(--rule);
+  }
+  .heading {
+    margin-bottom: 1px;
+  }
+  .heading .sites {
+    position: absolute;
+    bottom: 12px;
+    font-size: 14px;
+  }
+  .status {
+    font-size: 0.94em;
+  }
+  .bar {
+    font-size: 13px;
+    line-height: 16px;
+  }
+  .label {
+    padding-right: 6px;
+    text-align: right;
+  }
+  .track {
+    height: 12px;
+  }
 }
 </style>

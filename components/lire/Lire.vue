@@ -45,8 +45,8 @@ const { print, isPreparing } = usePrinting(drawsAllFrames, () => {
 /** Scrolls to an element and focuses it, without going through the router. */
 function goToAnchor(id: string, scrolls = true): void {
   const target = document.getElementById(id)
-  if (target) unfold(target)
-  if (scrolls) target?.scrollIntoView()
+  const wasFolded = target !== null && unfold(target)
+  if (scrolls || wasFolded) target?.scrollIntoView()
   target?.focus({ preventScroll: true })
 }
 

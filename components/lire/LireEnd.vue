@@ -4,13 +4,13 @@ import { hrefOf, hrefOfLab } from '../../composables/place.ts'
 </script>
 
 <template>
-  <aside id="fin" class="lire-end screen-only" aria-label="Fin du texte" tabindex="-1">
+  <section id="fin" class="lire-end screen-only" aria-label="Fin du texte" tabindex="-1">
     <strong>Fin du texte</strong>
     <p>
       Pour passer à la pratique, <a :href="hrefOf('/chez-vous')">examinez votre cluster</a> ou
       <a :href="hrefOfLab('defis')">relevez un défi au labo</a>. Ce qui suit se déplie au besoin.
     </p>
-  </aside>
+  </section>
 </template>
 
 <style scoped>
@@ -20,6 +20,7 @@ import { hrefOf, hrefOfLab } from '../../composables/place.ts'
   border-radius: 10px;
   background: var(--warning-tint);
   text-align: center;
+  scroll-margin-top: 56px;
 }
 strong {
   font-size: 1.55em;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A figure of the article: a run that plays, or else a still picture of the slide, drawn once it is near. */
-import { defineAsyncComponent, ref, useTemplateRef, watch } from 'vue'
+import { defineAsyncComponent, ref, useTemplateRef } from 'vue'
 import { useElementSize, whenever } from '@vueuse/core'
 import type { FrameBlock, Section } from 'virtual:deck-reading'
 import { SLIDE_CONTENT_SELECTOR } from '../../core/paper/slide-content.ts'
@@ -19,11 +19,6 @@ const { width, height } = useElementSize(still)
 const isUpright = useIsUpright()
 const wasNearViewport = ref(false)
 whenever(useIsNearViewport(still), () => (wasNearViewport.value = true))
-// A chart drawn above the reader may grow. Safari, unlike other browsers, would let it push the text down.
-watch([width, height], ([newWidth, newHeight], [oldWidth, oldHeight]) => {
-  if (newWidth !== oldWidth || CSS.supports('overflow-anchor', 'auto')) return
-  if (still.value!.getBoundingClientRect().top + oldHeight < 0) scrollBy(0, newHeight - oldHeight)
-})
 </script>
 
 <!-- eslint-disable vue/no-v-html -- the deck's own text, rendered when it is built -->
@@ -45,6 +40,7 @@ watch([width, height], ([newWidth, newHeight], [oldWidth, oldHeight]) => {
         :slide-no="section.no"
         :click="click"
         :upright="isUpright && frame.crop === 'drawing'"
+        :max-height="height"
       />
     </div>
     <FigureSteps v-if="frame.lastClick" v-model="click" class="screen-only" :last="frame.lastClick" />
@@ -79,19 +75,22 @@ figcaption {
   font-size: 0.92em;
   line-height: 1.3;
 }
-/* A drawing takes its upright layout. The build knows the shape of an illustration, but not that of a chart. */
+/* A drawing takes its upright layout. The build knows the shape of an illustration, and a chart is fitted to one height. */
 @media screen and (--portrait) {
   .still {
     margin: 0 -12px 4px;
   }
   .crop-drawing {
-    min-height: 420px;
-    aspect-ratio: auto;
-    contain: inline-size layout;
+    --row-padding: 7px;
+
+    display: grid;
+    align-content: center;
+    grid-template-columns: minmax(0, 1fr);
+    aspect-ratio: var(--upright-ratio, auto);
+    contain: size layout;
   }
-  .crop-drawing.has-ratio {
-    min-height: auto;
-    aspect-ratio: var(--upright-ratio);
+  .crop-drawing:not(.has-ratio) {
+    height: 520px;
   }
 }
 @media print {

@@ -1,23 +1,34 @@
 <script setup lang="ts">
 /** A static picture of a slide at one click, as in Slidev's overview, without what the text around it already says. */
-import { defineAsyncComponent } from 'vue'
+import { computed, defineAsyncComponent, useTemplateRef } from 'vue'
+import { useElementSize } from '@vueuse/core'
 import { providePortrait } from '../../composables/replay/state.ts'
 import { createFixedClicks, loadSlide, useNav } from '../../composables/slidev.ts'
 
-const { slideNo, click, upright } = defineProps<{
+const {
+  slideNo,
+  click,
+  upright,
+  maxHeight = Infinity,
+} = defineProps<{
   slideNo: number
   click: number
   /** Lays a drawing out for an upright phone, instead of scaling it down. */
   upright?: boolean
+  /** A taller upright drawing is scaled down to this, px. */
+  maxHeight?: number
 }>()
 providePortrait(() => upright)
 const Slide = defineAsyncComponent(loadSlide)
 const route = useNav().slides.value[slideNo - 1]
 const clicks = createFixedClicks(route, () => click)
+
+const { height } = useElementSize(useTemplateRef('root'))
+const scale = computed(() => (upright && height.value > maxHeight ? maxHeight / height.value : undefined))
 </script>
 
 <template>
-  <div :class="upright ? 'upright-figure' : 'scaled'" aria-hidden="true" inert>
+  <div ref="root" :class="upright ? 'upright-figure' : 'scaled'" :style="{ scale }" aria-hidden="true" inert>
     <Slide :clicks-context="clicks" render-context="overview" :route="route" />
   </div>
 </template>

@@ -1,4 +1,10 @@
-/** Opens the closed part of the article (`LireFold.vue`) that holds this element, or that it is the heading of. */
-export function unfold(target: Element): void {
-  target.closest('main > section')?.querySelector(':scope > .fold')?.setAttribute('open', '')
+/**
+ * Opens the closed part of the article (`LireFold.vue`) that holds this element, or that it is the heading of.
+ *
+ * @returns whether there was one
+ */
+export function unfold(target: Element): boolean {
+  const fold = target.closest('main > section')?.querySelector(':scope > .fold:not([open])')
+  fold?.setAttribute('open', '')
+  return Boolean(fold)
 }

@@ -46,7 +46,7 @@ export function useReadingPosition(scrollToAnchor: () => void): {
 
   function measurePosition(): ReadingPosition | null {
     const headings = [
-      ...document.querySelectorAll<HTMLElement>('.lire main :is(h2[id], .summary, .lire-slide > .anchor)'),
+      ...document.querySelectorAll<HTMLElement>('.lire main :is(h2[id], .summary, .lire-end, .lire-slide > .anchor)'),
     ]
     const heading = headings.findLast(each => each.getBoundingClientRect().top < HEADING_PASSED_PX && isRendered(each))
     headingId.value = heading?.id ?? ''

@@ -49,18 +49,17 @@ export async function checkFigures(deck: Deck, screen: BrowserContextOptions): P
   await page.goto(`${deck.url}lire/`)
   await page.locator('.interactive').waitFor({ timeout: TIMEOUT_MS })
   await page.evaluate(() => document.fonts.ready)
+  for (const summary of await page.locator('.chapter > .fold > summary').all()) await summary.click()
   const figures = await page.locator('.lire-frame:visible').all()
   const reservedHeights = await Promise.all(figures.map(heightOf))
   const problems = figures.length === 0 ? ['the article has no figure'] : []
 
   for (const [i, figure] of figures.entries()) {
     const title = await figure.evaluate(element => element.closest('article')?.ariaLabel)
-    // On a phone, a chart takes the height that it needs, a screen before it is reached.
-    const isSizeKnown = (await figure.locator('.crop-drawing:not(.has-ratio)').count()) === 0
     const check = async (state: string) => {
       const found = await figure.evaluate(findFaults, { minTextPx: MIN_TEXT_PX, menuHeightPx: MENU_HEIGHT_PX })
       const height = await heightOf(figure)
-      if (isSizeKnown && Math.abs(height - reservedHeights[i]) > 1)
+      if (Math.abs(height - reservedHeights[i]) > 1)
         found.push(`its height goes from ${reservedHeights[i]} to ${height} px`)
       problems.push(...[...found, ...browserErrors.splice(0)].map(fault => `“${title}”, ${state}: ${fault}`))
     }

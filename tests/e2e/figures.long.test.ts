@@ -16,10 +16,11 @@ const SLIDES = [
   '---\ntheme: none\ntitle: Figures\nfonts: { provider: none }\nrouteAlias: accueil\n---\n\n# Figures\n\n::texte::\n',
   LONG_TEXT,
   runSlide('premier', '[image 1]'),
-  runSlide('voisin', `[image 1]\n\n[essai] Essayez.\n\n${LONG_TEXT}`),
+  runSlide('voisin', `[essai] Essayez.\n\n[image 1]\n\n${LONG_TEXT}`),
   runSlide('lointain', `[image]\n\n${LONG_TEXT}`),
   `---\nrouteAlias: pari\nclicks: 1\n---\n\n# Pari\n\n<Board name="pari" bet versus="2/1" :placings="['2/1', '2/2']" alt="Deux sites." />\n`,
   '---\nrouteAlias: dessin\n---\n\n# Dessin\n\n<Picture name="01-contexte" />\n',
+  '---\nrouteAlias: annexe\nappendix: true\nclicks: 1\n---\n\n# Annexe\n\n<Architectures :step="$clicks" alt="Un tableau." />\n\n::texte::\n\nUn détail.\n\n[image]\n',
 ].join('\n')
 const POLL = { timeout: TIMEOUT_MS, interval: 100 }
 
@@ -145,4 +146,50 @@ it('says what to try on screen, but not on paper', async () => {
   expect(await hint.isVisible()).toBe(true)
   await page.emulateMedia({ media: 'print' })
   expect(await hint.isVisible()).toBe(false)
+})
+
+it('the objects of a figure are one tab stop, and the arrow keys go through them', async () => {
+  const { page, far } = await openArticle({ reducedMotion: 'reduce' })
+  await scrollToFigure(far)
+  const focused = () => far.locator('.scene :focus').getAttribute('aria-label')
+  const firstChoice = far.locator('.choice').first()
+  await firstChoice.press('Shift+Tab')
+  const first = await focused()
+  await page.keyboard.press('ArrowRight')
+  const second = await focused()
+  expect(second).not.toBe(first)
+  await page.keyboard.press('Tab')
+  expect(await firstChoice.evaluate(button => button.matches(':focus'))).toBe(true)
+  await page.keyboard.press('Shift+Tab')
+  expect(await focused()).toBe(second)
+  await page.keyboard.press('Shift+Tab')
+  expect(await far.locator(':focus').count()).toBe(0)
+})
+
+it('on a phone, the time left goes down as the reader goes on', async () => {
+  const { page, first, far } = await openArticle(READER_SCREENS.phone)
+  const minutesLeft = async () => Number(/\d+/.exec(await page.locator('.time-left:visible').innerText()))
+  await scrollToFigure(first)
+  const atFirst = await minutesLeft()
+  await far.evaluate(element => element.scrollIntoView())
+  await expect.poll(minutesLeft, POLL).toBeLessThan(atFirst)
+})
+
+it('folds what follows the main text, and unfolds it for a search, a reload and paper', async () => {
+  const { page } = await openArticle({})
+  const parts = [page.locator('.passage').getByText('Un détail.'), page.locator('.lire-glossary dt').first()]
+  const visibility = () => Promise.all(parts.map(part => part.isVisible()))
+  expect(await page.locator('.lire-end + .chapter .fold').count()).toBe(1)
+  expect(await visibility()).toEqual([false, false])
+  await page.emulateMedia({ media: 'print' })
+  expect(await visibility()).toEqual([true, true])
+  await page.emulateMedia({ media: 'screen' })
+
+  await page.keyboard.press('/')
+  await page.locator('#lire-recherche').fill('Un détail')
+  await page.locator('.results a[href="#diapositive-annexe"]').click()
+  await expect.poll(visibility, POLL).toEqual([true, false])
+  await page.reload()
+  await page.locator('.interactive').waitFor()
+  await expect.poll(visibility, POLL).toEqual([true, false])
 })

@@ -63,6 +63,19 @@ describe('<Scene>', () => {
     expect(Math.min(Number(width), Number(height))).toBeGreaterThanOrEqual(44)
   })
 
+  it('draws the terms of a frozen leader and of its successor', () => {
+    const cluster = startCluster()
+    const termsOf = () =>
+      mountScene(cluster)
+        .findAll('.member-node')
+        .flatMap(node => node.text().match(/mandat\s\d+/) ?? [])
+    expect(termsOf()).toEqual([])
+    cluster.act({ type: 'pause', member: cluster.leader() }, 5_000_000)
+    const leaders = cluster.view().members.filter(({ role }) => role === 'leader')
+    expect(leaders).toHaveLength(2)
+    expect(termsOf()).toEqual(leaders.map(({ term }) => `mandat ${term}`))
+  })
+
   it('has no buttons when it is not interactive', () => {
     const scene = mountScene(runUntilInFlight(startCluster(), 'MsgHeartbeat'), { interactive: false })
     expect(scene.find('[tabindex]').exists()).toBe(false)

@@ -141,7 +141,9 @@ function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
     <g v-for="({ name, site }, i) in placement.members" :key="name" :class="{ 'on-dark': lostSites.includes(site) }">
       <MemberNode
         :status="statuses[i]"
-        :term="clients.length === 0 && format !== 'detail' ? view.members[i].term : undefined"
+        :term="
+          (clients.length === 0 || statuses[i].isRivalLeader) && format !== 'detail' ? view.members[i].term : undefined
+        "
         :timer="electionTimerProgress(view.members[i])"
         :place="layout.members[name]"
         :has-log="layout.hasLogs"

@@ -11,7 +11,7 @@ import { pressable } from '../pressable.ts'
 import type { MemberPlace } from './layout.ts'
 import type { MemberStatus } from './member-status.ts'
 
-const { status, place } = defineProps<{
+const { status, place, term } = defineProps<{
   /** Its labels. The kind 'unborn' is a stopped member without data. */
   status: MemberStatus
   place: MemberPlace
@@ -19,7 +19,7 @@ const { status, place } = defineProps<{
   highlight?: boolean
   /** Elapsed share of its election timeout, 0 to 1. */
   timer?: number
-  /** Shown in place of the value, in a scenario without writes. */
+  /** Shown in place of the value, in a scenario without writes or for a rival leader. */
   term?: number
   /** Its log is drawn in place of the value. */
   hasLog?: boolean
@@ -41,6 +41,7 @@ const valueText = computed(() => {
   const text = status.value?.text ?? ''
   return width.value < MIN_WIDTH_FOR_KEY ? text.replace(/^.*: /, '') : text
 })
+const showsRivalTerm = computed(() => status.isRivalLeader && term !== undefined)
 const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value && VALUE_REMARKS[status.value.state]))
 </script>
 
@@ -114,7 +115,7 @@ const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value 
       />
       <KitDisk v-if="status.isWiped" :y="place.shape.valueY + 2" :size="radius * 1.1" wiped />
       <KitChip
-        v-else-if="status.value && !hasLog"
+        v-else-if="status.value && !hasLog && !showsRivalTerm"
         class="value"
         :text="valueText"
         :y="place.shape.valueY"
@@ -133,7 +134,7 @@ const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value 
         tone="vote"
       />
       <KitText
-        v-if="remark && !place.shape.compact"
+        v-if="remark && !showsRivalTerm && !place.shape.compact"
         :text="remark"
         :y="place.shape.valueY + 42"
         :size="24"

@@ -32,6 +32,8 @@ export interface MemberStatus {
   readonly isWiped: boolean
   /** For a candidate: elections since the last leader that it knew. Otherwise 0. */
   readonly electionCount: number
+  /** One of several leaders, of which one is frozen. Only their terms tell the former from the current. */
+  readonly isRivalLeader: boolean
   readonly value?: { readonly text: string; readonly state: ValueState }
 }
 
@@ -53,6 +55,8 @@ export function memberStatuses(view: EtcdView, at: number, focus?: readonly stri
   // Members can disagree on the member list and the log, so each is compared with the leader. Without a leader, another
   // running member is used. Undefined if all are stopped.
   const leaderOrFallback = findLeaderOrFallback(view)
+  const leaders = view.members.filter(member => isLeader(member) || isFrozenLeader(member))
+  const rivals = leaders.length > 1 && leaders.some(isFrozenLeader) ? leaders : []
   return view.members.map((member): MemberStatus => {
     const { name, status, role, term, log } = member
     const hasBrokenDisk = status === 'down' && focus?.includes('broken-disk') && focus.includes(name)
@@ -64,13 +68,16 @@ export function memberStatuses(view: EtcdView, at: number, focus?: readonly stri
       label,
       isLearner: member.standing === 'learner',
       isIsolatedLeader: isLeader(member) && !hasQuorum(view, member),
-      isFrozenLeader: status === 'paused' && role === 'leader',
+      isFrozenLeader: isFrozenLeader(member),
+      isRivalLeader: rivals.includes(member),
       isWiped: !member.hasData && member.diskChange?.kind === 'wiped',
       electionCount: status === 'up' && role === 'candidate' ? term - (log.at(-1)?.term ?? 0) : 0,
       value: hasBrokenDisk ? undefined : latestValue(view, member, leaderOrFallback),
     }
   })
 }
+
+const isFrozenLeader = ({ status, role }: MemberView) => status === 'paused' && role === 'leader'
 
 function statusLabelOf(
   view: EtcdView,

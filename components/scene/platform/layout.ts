@@ -80,7 +80,7 @@ const STATISTICS_HEIGHT = 60
 export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean, narrow = false): PlatformLayout {
   const grouping = detail && view.nodes.length > 0 ? 'node' : podGroupingOf(view)
   const context = { view, grouping, portrait, narrow, detail }
-  const contents = new Map(view.sites.map(({ name }) => [name, siteContentsOf(view, name)]))
+  const contents = new Map(view.sites.map(({ name }) => [name, drawnContentsOf(name, context)]))
   const hasTerminalOrTimeline = view.vms.some(vm => vm.role === 'control-plane' || vm.copies.length > 0)
   const scene = sceneLayout([...contents.keys()], {
     portrait,
@@ -105,7 +105,7 @@ export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean,
   const sites = { ...scene.sites }
   // The arrow to the database passes under a third site that holds only control planes.
   const third = view.sites.at(2)?.name
-  if (third && view.database !== '' && !portrait && !narrow && !detail) {
+  if (third && view.database !== '' && !portrait && (!narrow || view.entryPoint) && !detail) {
     const { nodes, storage, appVms, hasLoadBalancer } = contents.get(third)!
     const belowLinks =
       sites[third].height - scene.links[linkName({ from: view.sites[0].name, to: third })].middle.y - 24
@@ -149,6 +149,13 @@ const podsOn = (pods: readonly PodView[], node: string) => pods.filter(pod => po
 
 const nodeHeight = (podCount: number) =>
   NODE_SIZE.headingHeight + Math.max(1, Math.ceil(podCount / 2)) * NODE_SIZE.podRowHeight + NODE_SIZE.gap
+
+/** On a phone, three sites with load balancers leave no room for the database's operator. */
+function drawnContentsOf(site: string, { view, narrow }: LayoutContext): SiteContents {
+  const contents = siteContentsOf(view, site)
+  if (!narrow || !view.entryPoint || view.sites.length < 3) return contents
+  return { ...contents, pods: contents.pods.filter(pod => pod.workload !== view.operator) }
+}
 
 function heightOf(contents: SiteContents, context: LayoutContext): number {
   const { controlPlanes, nodes, pods, appVms, storage, hasLoadBalancer } = contents
@@ -197,6 +204,14 @@ function placeSite(site: string, contents: SiteContents, interior: Box, context:
   let cells = packCells(row, count, itemCount > ungroupedPods.length ? 256 : 150)
   if (hasArrowCell) cells.splice(storage.length + appVms.length + callerCount, 1)
   if (hasLoadBalancer) siteLayout.loadBalancer = cells.pop()
+  // Alone on the last row, it takes the whole of it.
+  if (
+    siteLayout.loadBalancer &&
+    cells.length > 0 &&
+    cells.every(({ y }) => y < siteLayout.loadBalancer!.y) &&
+    context.narrow
+  )
+    siteLayout.loadBalancer = { ...siteLayout.loadBalancer, x: row.x, width: row.width }
   // In a crowded row, the load balancer keeps its size and the others share what is left.
   if (!context.narrow && siteLayout.loadBalancer && siteLayout.loadBalancer.width < LOAD_BALANCER_WIDTH && count > 1) {
     const [left, right] = splitLeft(row, row.width - LOAD_BALANCER_WIDTH)

@@ -44,7 +44,7 @@ export function prerenderedSite(): Plugin {
             if (page === home) index.source = source
             else this.emitFile({ type: 'asset', fileName: `${page.path}/index.html`, source })
           }
-          // Like link previews, these take time and only serve a published site.
+          // Like link previews, these only serve a published site, and they would add a tenth to the size of any other.
           if (site.url)
             this.emitFile({ type: 'asset', fileName: KEY_FRAMES_FILE, source: await keyFramesSvg(deck, render) })
         })
