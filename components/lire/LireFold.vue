@@ -39,6 +39,7 @@ summary {
 }
 @media print {
   .fold::details-content {
+    /* stylelint-disable-next-line plugin/no-unsupported-browser-features -- others get `beforeprint` */
     content-visibility: visible;
   }
 }

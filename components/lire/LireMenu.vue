@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * The line that stays atop the text: the current chapter, which opens the contents and the search, the reader's
- * progress, and links to the section's slide and simulation. `/` opens the search; Escape clears it and closes the menu.
+ * progress, and links to the section's slide and simulation. `/` opens the search; Escape clears and closes it.
  */
 import { computed, nextTick, useTemplateRef, watch } from 'vue'
 import { computedAsync, onClickOutside, onKeyStroke } from '@vueuse/core'
