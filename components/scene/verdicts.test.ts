@@ -3,8 +3,10 @@
  * outage ends without intervention. The custom cluster is the one that users configure on the lab page.
  */
 import { expect, it } from 'vitest'
+import { startCluster } from '../../tests/support/cluster.ts'
 import { scenarios } from '../../tests/support/scenarios.ts'
 import type { EtcdView } from '../../sim/worlds/etcd/view/view.ts'
+import { SECOND } from '../../sim/kernel/time.ts'
 import type { AnyWorld } from '../../sim/kernel/world.ts'
 import { cueInstant, frameAt, openRun, playStory } from '../../sim/run/run.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
@@ -128,6 +130,26 @@ it('after a restore, reports the cluster that accepts writes, and what the backu
     text: expect.stringMatching(/^m\d est leader\D+3\sécritures perdues/),
   })
 })
+
+it.each([
+  ['a member that it does not call', ['m1'], undefined],
+  ['only one of its endpoints', ['m3', 'm1'], undefined],
+  ['its only endpoint', ['m3'], stating('dirigez', 'c1', 'vers', '…')],
+])(
+  'advises a client to call another member only if it has none left: a site is lost with %s',
+  (_, endpoints, remedy) => {
+    const cluster = startCluster('AAC', {
+      sites: [{ name: 'A' }, { name: 'B' }, { name: 'C' }],
+      clients: [{ name: 'c1', site: 'B', endpoints }],
+    })
+    cluster.act({ type: 'lose-site', site: 'C' }, 10 * SECOND)
+    cluster.act({ type: 'cut', from: 'A', to: 'B' })
+    cluster.act({ type: 'write', client: 'c1' }, 10 * SECOND)
+    cluster.act({ type: 'heal', from: 'A', to: 'B' })
+    const verdict = etcdVerdict(cluster.view(), cluster.at())
+    expect([verdict.detail, verdict.remedy]).toEqual([stating('c1', 'sans réponse'), remedy])
+  },
+)
 
 it('an early member addition is refused with a retry time at which it succeeds', () => {
   let scenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, hasSpares: true }, 1)

@@ -58,15 +58,16 @@ export function verdictOf(view: EtcdView, at: number): Verdict {
 function remedyForClients(view: EtcdView, leader: string): Pick<Verdict, 'remedy'> {
   const { clients, members, served } = view
   const leaderSite = members.find(m => m.name === leader)!.site
-  for (const { name, site, requests } of clients) {
+  for (const { name, site, endpoints, requests } of clients) {
     const last = requests.at(-1)
     if (!last || last.outcome === 'ok' || last.answeredAt < served.since) continue
     const lostSites = members.some(m => m.site === site && isInLostSite(view, m)) ? [site] : []
+    const calledMembers = members.filter(m => endpoints.includes(m.name))
+    const hasLostEndpoints = calledMembers.every(m => m.status === 'down') && calledMembers.some(m => m.exit)
     const steps = [
       !areLinked(view.links, site, leaderSite) &&
         repairRemedy(lostSites, linksBetween(view, [site, leaderSite])).remedy,
-      // It reached none of its endpoints.
-      last.member === '' && members.some(m => m.exit) && `Dirigez ${name} vers ${leader}.`,
+      last.member === '' && hasLostEndpoints && `Dirigez ${name} vers ${leader}.`,
     ].filter(Boolean)
     if (steps.length > 0) return { remedy: steps.join(' ') }
   }

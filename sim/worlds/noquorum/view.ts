@@ -35,12 +35,13 @@ export function view(state: State, kernel: Kernel) {
     members: members.map(m => memberView(state, m)),
     messages: messageViews(state, kernel),
     links: linkViews(network, members.length),
-    clients: clients.map(({ name, networkAddress }, i) => {
+    clients: clients.map(({ name, networkAddress, memberIds }, i) => {
       const clientRequests = state.requests.filter(r => r.clientIndex === i)
       const ok = clientRequests.filter(r => r.answeredAt >= 0).length
       return {
         name,
         site: siteNameOf(state.network, networkAddress),
+        endpoints: memberIds.map(id => members[id - 1].name),
         stopped: false,
         requests: clientRequests.slice(-MAX_REQUESTS).map(r => requestView(state, kernel, r)),
         ok,

@@ -6,6 +6,8 @@ import { siteNameOf } from '../../../kernel/network.ts'
 export interface ClientView {
   readonly name: string
   readonly site: string
+  /** The members that it may call. */
+  readonly endpoints: readonly string[]
   readonly stopped: boolean
   /** µs; absent while it runs. */
   readonly stoppedAt?: number
@@ -25,6 +27,7 @@ export function clientView(state: EtcdState, client: Client, isLost: (request: R
   return {
     name: client.description.name,
     site: siteNameOf(state.network, client.endpoint),
+    endpoints: client.description.endpoints,
     stopped: client.stopped,
     ...(client.stopped && { stoppedAt: client.stoppedAt }),
     ...(!client.stopped && client.restarted && { restarted: true as const }),
