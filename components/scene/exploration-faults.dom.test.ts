@@ -1,5 +1,6 @@
 /** Plants a fault in a model, a view or a banner for each property of the exploration, which must report it. */
 import { expect, it } from 'vitest'
+import { h } from 'vue'
 import type { Kernel } from '../../sim/kernel/world.ts'
 import type { ElasticState } from '../../sim/worlds/elasticsearch/state.ts'
 import type { ElasticView } from '../../sim/worlds/elasticsearch/view.ts'
@@ -64,6 +65,13 @@ const together =
 const alwaysFine = inBanner(() => ({ tone: 'good', headline: 'Tout va bien', detail: 'on écrit' }))
 const noRemedy = inBanner(() => ({ remedy: undefined }))
 const neverRestored = together(ignoring('restore-site'), noRemedy)
+const alwaysSmiling: Fault = ({ renderer }) => ({
+  renderer: {
+    ...renderer,
+    scene: ({ view, ...props }: { view: PlatformView }) =>
+      h(renderer.scene, { ...props, view: { ...view, service: { ...view.service!, served: view.service!.rate } } }),
+  },
+})
 const wipedLogs = afterAction<KafkaState>('lose-site', ({ brokers }) => {
   for (const replica of brokers.flatMap(broker => broker.replicas)) replica.records.length = 0
 })
@@ -171,6 +179,7 @@ const FAULTS: readonly [property: string, scenario: string, cue: number, actions
     })),
   ],
   ['customers-agree', 'active-passive-backup-copy', 0, 1, alwaysFine],
+  ['customers-agree', 'active-passive-backup-copy', 0, 1, alwaysSmiling],
   [
     'votes-agree',
     'each-zone-lost',

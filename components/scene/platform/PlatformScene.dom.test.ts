@@ -9,7 +9,6 @@ import { frameAt, openRun, playStory, dryRunAction, type Run } from '../../../si
 import { titleOf } from '../topology/menu-items.ts'
 import { menuItemsFor, targetsOf } from './menu-items.ts'
 import { startRun, threeSites } from '../../../sim/worlds/platform/test-support.ts'
-import { faceCountOf } from './labels.ts'
 import PlatformScene from './PlatformScene.vue'
 import { renderer } from './renderer.ts'
 
@@ -161,12 +160,18 @@ describe('three zones', () => {
   })
 
   it.each([
-    [4, 1],
-    [5, 1],
-    [3, 2],
-  ])('with one pod lost out of %i, draws %i unhappy face(s) in that proportion', (podCount, sadCount) => {
-    const { service } = startRun(threeSites(1, 1, shop)).view()
-    expect(faceCountOf({ ...service!, rate: 60, failed: 60 / podCount })).toBe(podCount * sadCount)
+    [15, 1, 4],
+    [45, 3, 4],
+    [12, 1, 5],
+    [20, 2, 6],
+  ])('with %i requests failing out of 60, draws %i unhappy faces out of %i', (failed, sadCount, faceCount) => {
+    const view = startRun(threeSites(1, 1, shop)).view()
+    const scene = draw({ ...view, service: { ...view.service!, rate: 60, served: 60 - failed, degraded: 0, failed } })
+    const faces = scene.findAll('.faces > :not(text)')
+    expect([faces.filter(face => face.html().includes('var(--bad')).length, faces.length]).toEqual([
+      sadCount,
+      faceCount,
+    ])
   })
 
   it('counts no votes while the control planes share one site', () => {
