@@ -1,124 +1,33 @@
-/** Tests the lab. Its URL fragment encodes a run: scenario, seed, user actions and time. */
-import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { loadWorldOf } from '../../composables/run/runs.ts'
+/** Tests the lab's gallery, controls and challenges. */
+import { flushPromises } from '@vue/test-utils'
+import { describe, expect, it, vi } from 'vitest'
 import { exportTrace } from '../../composables/share/sharing.ts'
 import { SUPERSEDED } from './questions.ts'
 import { scenarios } from '../../tests/support/scenarios.ts'
-import { digestOf } from '../../sim/run/digest.ts'
-import { encodeLink, playedScenario, type SharedRun } from '../../sim/formats/link.ts'
-import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
-import type { AnyWorld } from '../../sim/kernel/world.ts'
-import type { Scenario } from '../../sim/run/scenario.ts'
-import { loadWorld } from '../../sim/run/worlds.ts'
+import { encodeLink } from '../../sim/formats/link.ts'
+import { cueInstant, openRun } from '../../sim/run/run.ts'
 import { sampleForSuite } from '../../tests/support/amount.ts'
-import { readLink } from '../../tests/support/links.ts'
+import { stating } from '../../tests/support/stating.ts'
 import Timeline from '../panel/Timeline.vue'
-import { WORLDS } from '../stage/worlds.ts'
 import { customClusterScenario, DEFAULT_CUSTOM_CLUSTER } from './custom-cluster.ts'
-import Lab from './Lab.vue'
+import {
+  atThirdCue,
+  button,
+  expectedDigest,
+  followLink,
+  fragment,
+  open,
+  page,
+  pageDigest,
+  referenceRun,
+  runInUrl,
+  settle,
+  twoSitesCut,
+  withUserAction,
+  worldOf,
+} from './lab-test-support.ts'
 
-const etcd = await loadWorld('etcd')
-const worlds = Object.fromEntries(
-  await Promise.all(Object.keys(WORLDS).map(async (id): Promise<[string, AnyWorld]> => [id, await loadWorld(id)])),
-)
-const worldOf = (scenario: Scenario) => worlds[scenario.world]
-
-/** Three etcd members and five cues: the link between sites A (m1, m2) and B (m3, the leader) is cut, then healed. */
 const listed = scenarios.filter(({ id }) => !SUPERSEDED.includes(id))
-const twoSitesCut = scenarios.find(s => s.id === 'two-sites-cut')!
-const referenceRun = openRun(etcd, twoSitesCut)
-/**
- * A link records a cue and its time, so that it can be shifted if another engine version reaches that cue later or
- * earlier.
- */
-const anchor = { cue: 2, at: cueInstant(referenceRun, 2) }
-const atThirdCue: SharedRun = {
-  scenario: twoSitesCut,
-  seed: twoSitesCut.seed,
-  settings: {},
-  log: [],
-  at: anchor.at,
-  cue: 2,
-  anchor,
-}
-const withUserAction: SharedRun = {
-  ...atThirdCue,
-  at: atThirdCue.at + 5_000_000,
-  log: [{ at: atThirdCue.at + 1_000, id: 'a', action: { type: 'crash', member: 'm1' } }],
-}
-
-/** A real link navigation. Other hashchange events are blocked, since happy-dom also fires one on `replaceState`. */
-class LinkNavigationEvent extends Event {
-  constructor() {
-    super('hashchange')
-  }
-}
-window.addEventListener(
-  'hashchange',
-  event => {
-    if (!(event instanceof LinkNavigationEvent)) event.stopImmediatePropagation()
-  },
-  { capture: true },
-)
-
-let page: VueWrapper
-
-beforeEach(async () => {
-  vi.spyOn(window, 'matchMedia').mockImplementation(
-    query =>
-      ({
-        matches: query.includes('reduce'),
-        media: query,
-        addEventListener() {},
-        removeEventListener() {},
-      }) as unknown as MediaQueryList,
-  )
-  HTMLDialogElement.prototype.showModal ??= function (this: HTMLDialogElement) {
-    this.open = true
-  }
-  await loadWorldOf(twoSitesCut)
-})
-afterEach(() => {
-  page?.unmount()
-  vi.restoreAllMocks()
-  vi.useRealTimers()
-  history.replaceState(null, '', '#')
-})
-
-const fragment = () => location.hash.slice(1)
-const runInUrl = () => {
-  const link = readLink(fragment(), id => scenarios.find(s => s.id === id))
-  if (!link.ok) throw new Error(link.error)
-  return link.run
-}
-/** Hash of the state that the page should show, computed by simulating the URL's run without the UI. */
-const expectedDigest = () => {
-  const run = runInUrl()
-  return digestOf(frameAt(openRun(worldOf(run.scenario), playedScenario(run), run.log), run.at))
-}
-const pageDigest = () => page.get('main').attributes('data-digest')
-const button = (name: string) =>
-  page.findAll('button').find(each => each.text() === name || each.attributes('aria-label') === name)!
-
-async function settle(): Promise<void> {
-  await flushPromises()
-  await vi.dynamicImportSettled()
-  await vi.waitFor(() => expect(page.find('.replaying').exists()).toBe(false), { timeout: 30_000, interval: 5 })
-  await flushPromises()
-}
-
-async function open(hash = ''): Promise<void> {
-  history.replaceState(null, '', `#${hash}`)
-  page = mount(Lab, { attachTo: document.body })
-  await settle()
-}
-
-async function followLink(hash: string): Promise<void> {
-  history.replaceState(null, '', `#${hash}`)
-  window.dispatchEvent(new LinkNavigationEvent())
-  await settle()
-}
 
 /** Follows a card of the gallery. */
 const openCard = (title: string) =>
@@ -198,125 +107,6 @@ describe('without a URL fragment', () => {
   })
 })
 
-describe('a link', () => {
-  it.each([
-    ['without user actions', atThirdCue],
-    ['with a user action', withUserAction],
-  ])('opens at the saved time and survives a reload (%s)', async (_, run) => {
-    await open(encodeLink(run))
-    expect(pageDigest()).toBe(digestOf(frameAt(openRun(etcd, twoSitesCut, run.log), run.at)))
-    expect([pageDigest(), fragment()]).toEqual([expectedDigest(), encodeLink(run)])
-    const before = pageDigest()
-    page.unmount()
-    await open(fragment())
-    expect(pageDigest()).toBe(before)
-  })
-
-  it('shows a notice when damaged, and the lab stays usable', async () => {
-    await open(encodeLink(atThirdCue).slice(0, -3))
-    expect(page.get('.notice').text()).toBe('Ce lien est incomplet ou abîmé.')
-    expect(page.find('.scene').exists()).toBe(true)
-    await followLink(encodeLink(withUserAction))
-    expect(page.find('.notice').exists()).toBe(false)
-    expect(pageDigest()).toBe(expectedDigest())
-  })
-
-  it('starts from the beginning when only its scenario is valid', async () => {
-    await open(encodeLink({ ...atThirdCue, cue: 77 }))
-    expect(page.get('.notice').text()).toMatch(/il n’y a pas de repère 77/)
-    expect(runInUrl()).toMatchObject({ scenario: { id: twoSitesCut.id }, at: cueInstant(referenceRun, 0) })
-  })
-
-  it('from another version of the engine opens, with a notice', async () => {
-    await open(encodeLink(atThirdCue, { engine: 99 }))
-    expect(page.get('.notice').text()).toMatch(/une autre version du simulateur \(99/)
-    expect(pageDigest()).toBe(expectedDigest())
-  })
-
-  it('shows an error and clears the scene when its cue is unreachable under its seed', async () => {
-    await open(encodeLink(atThirdCue))
-    await followLink(encodeLink({ ...atThirdCue, seed: 1, at: 0, cue: 4 }))
-    expect(page.get('[role=alert]').text()).toMatch(/^Scénario « two-sites-cut », étape \d+ : /)
-    expect(page.find('.scene').exists()).toBe(false)
-    await followLink(encodeLink(atThirdCue))
-    expect(pageDigest()).toBe(expectedDigest())
-  })
-
-  it('opens with a notice when its scenario fails partway', async () => {
-    // Found by following random links: under this seed the second leader is not the one that the scenario waits for.
-    await open(encodeLink({ scenario: twoSitesCut, seed: 502_818_944, settings: {}, log: [], at: 1_605_229 }))
-    expect(page.get('.notice').text()).toMatch(/^Scénario « two-sites-cut », étape \d+ : /)
-    expect(page.find('.scene').exists()).toBe(true)
-    expect(page.find('.timeline').exists()).toBe(true)
-    expect(pageDigest()).toBe(expectedDigest())
-    await button('Comparer avec une variante').trigger('click')
-    await settle()
-    expect(page.find('.comparison svg').exists()).toBe(true)
-  })
-
-  it('supersedes a link that is still loading', async () => {
-    await open(encodeLink(atThirdCue))
-    history.replaceState(null, '', `#${encodeLink(withUserAction)}`)
-    window.dispatchEvent(new LinkNavigationEvent())
-    await followLink(encodeLink({ ...atThirdCue, at: 0, cue: 0 }))
-    expect(runInUrl()).toMatchObject({ log: [], at: cueInstant(referenceRun, 0) })
-  })
-})
-
-describe('a link to a long and busy run', () => {
-  const customScenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, writesPerSecond: 50 }, 1)
-  const waitForReplay = () => vi.waitFor(() => expect(page.find('.replaying').exists()).toBe(true), { interval: 1 })
-  const busyRun: SharedRun = {
-    scenario: customScenario,
-    seed: 1,
-    settings: {},
-    at: 60_000_000,
-    log: [{ at: 5_000_000, id: 'a', action: { type: 'crash', member: 'm2' } }],
-  }
-  const startOpening = async (run: SharedRun) => {
-    history.replaceState(null, '', `#${encodeLink(run, { whole: true })}`)
-    page = mount(Lab, { attachTo: document.body })
-    await waitForReplay()
-  }
-
-  it('shows progress and leaves the URL unchanged while replaying', async () => {
-    await startOpening(busyRun)
-    const progressValues = new Set<number>()
-    const initialFragment = fragment()
-    while (page.find('.replaying').exists()) {
-      progressValues.add(page.get<HTMLProgressElement>('.replaying progress').element.value)
-      expect(fragment()).toBe(initialFragment)
-      await new Promise(done => {
-        setTimeout(done)
-      })
-    }
-    expect(progressValues.size).toBeGreaterThan(2)
-    expect([...progressValues]).toEqual([...progressValues].sort((a, b) => a - b))
-    await settle()
-    expect(runInUrl()).toMatchObject({ at: busyRun.at, log: [{ action: { type: 'crash', member: 'm2' } }] })
-    expect(pageDigest()).toBe(expectedDigest())
-  })
-
-  it('can be cancelled, which shows the start of the scenario and a notice', async () => {
-    await startOpening({ ...busyRun, seed: 2 })
-    await page.get('.replaying button').trigger('click')
-    await settle()
-    expect(page.get('.notice').text()).toBe('Simulation interrompue\u00a0: voici le début de l’histoire.')
-    expect(runInUrl()).toMatchObject({ at: 0, log: [] })
-    expect(pageDigest()).toBe(expectedDigest())
-    await button('Événement suivant').trigger('click')
-    await settle()
-    expect(runInUrl().at).toBeGreaterThan(0)
-    // A cancelled seek changes nothing.
-    const before = fragment()
-    page.getComponent(Timeline).vm.$emit('seek', 59_000_000)
-    await waitForReplay()
-    await page.get('.replaying button').trigger('click')
-    await settle()
-    expect([page.get('.notice').text(), fragment()]).toEqual(['Simulation interrompue\u00a0: rien n’a changé.', before])
-  })
-})
-
 describe('playback controls', () => {
   it('step through the cues and their captions', async () => {
     await open(encodeLink({ ...atThirdCue, at: cueInstant(referenceRun, 0), cue: 0 }))
@@ -377,30 +167,6 @@ describe('playback controls', () => {
     await settle()
     expect(page.get('.trace-drop [role=status]').text()).toContain('les événements sont les mêmes')
     expect(runInUrl().log).toMatchObject([{ action: { type: 'crash', member: 'm1' } }])
-  })
-})
-
-describe('seeds', () => {
-  it('« Autre tirage » picks the next seed under which the scenario completes', async () => {
-    await open(encodeLink(atThirdCue))
-    await button('Autre tirage').trigger('click')
-    await vi.waitFor(() => expect(runInUrl().seed).not.toBe(twoSitesCut.seed), { timeout: 4_000 })
-    const { seed } = runInUrl()
-    expect(page.find('[role=alert]').exists()).toBe(false)
-    for (let skippedSeed = twoSitesCut.seed + 1; skippedSeed < seed; skippedSeed++)
-      expect(() => cueInstant(openRun(etcd, { ...twoSitesCut, seed: skippedSeed }), 4)).toThrow()
-    expect(pageDigest()).toBe(expectedDigest())
-  })
-
-  it('accepts a valid seed and ignores invalid ones', async () => {
-    await open()
-    await page.get('.setup input').setValue('4294967295')
-    await settle()
-    expect(runInUrl().seed).toBe(4_294_967_295)
-    for (const invalid of ['-1', '4294967296', '1.5']) await page.get('.setup input').setValue(invalid)
-    await settle()
-    expect(runInUrl().seed).toBe(4_294_967_295)
-    expect(pageDigest()).toBe(expectedDigest())
   })
 })
 
@@ -496,9 +262,29 @@ it('a refusal message temporarily replaces the caption', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   page.getComponent(Timeline).vm.$emit('seek', 0)
   await button('Événement précédent').trigger('click')
-  expect(page.get('.run-caption').text()).toBe('Rien ne s’est passé avant cet instant.')
+  expect(page.get('.run-caption').text()).toEqual(stating('rien', 'avant'))
   await vi.advanceTimersByTimeAsync(15_000)
-  expect(page.get('.run-caption').text()).not.toContain('Rien ne s’est passé')
+  expect(page.get('.run-caption').text()).not.toEqual(stating('rien', 'avant', '…'))
+})
+
+it('explains why an early member addition is refused and when to retry', async () => {
+  const scenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, writesPerSecond: 0, hasSpares: true }, 1)
+  await open(encodeLink({ scenario, seed: 1, settings: {}, log: [], at: 2_000_000 }, { whole: true }))
+  window.dispatchEvent(new KeyboardEvent('keydown', { key: '/' }))
+  await settle()
+  await page
+    .findAll('.listing [role=option]')
+    .find(each => each.text().includes('Ajouter m4 au cluster'))!
+    .trigger('click')
+  const message = () => page.get('.run-caption').text()
+  for (let steps = 0; steps < 20 && !message().includes('unhealthy cluster'); steps++) {
+    await button('Événement suivant').trigger('click')
+    await flushPromises()
+  }
+  const [retrySeconds] = /5,\d/.exec(message())!
+  expect(message()).toEqual(
+    stating('etcd refuse', 'm4', 'unhealthy cluster', '5 s', 'réessayez', `${retrySeconds} s`, '…'),
+  )
 })
 
 it('opens the console for the challenge that needs it', async () => {
