@@ -2,6 +2,7 @@
 import { mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { NarratedEvent } from '../../sim/run/narration.ts'
+import { stating } from '../../tests/support/stating.ts'
 import Narration from './Narration.vue'
 import { MAX_EVENTS_WHILE_PAUSED, BATCH_INTERVAL_MS, MAX_EVENTS_WHILE_PLAYING, PAUSE_DEBOUNCE_MS } from './speech.ts'
 
@@ -99,7 +100,7 @@ describe('the narration', () => {
     await vi.advanceTimersByTimeAsync(PAUSE_DEBOUNCE_MS)
     await narration.setProps({ at: 7_000_000, caption: 'Plus loin.' })
     await vi.advanceTimersByTimeAsync(PAUSE_DEBOUNCE_MS)
-    expect(announcement()).toBe('Plus loin. Fait 7. Et 3 faits semblables.')
+    expect(announcement()).toEqual(stating('Plus loin.', 'Fait 7.', 3, 'semblables'))
   })
 
   it('announces only the caption after seeking backwards', async () => {
@@ -140,10 +141,10 @@ describe('the narration', () => {
     await vi.advanceTimersByTimeAsync(PAUSE_DEBOUNCE_MS)
     await narration.setProps({ at: 4e6, step: { number: 2, total: 3, at: 4e6, from: 2e6 } })
     await vi.advanceTimersByTimeAsync(PAUSE_DEBOUNCE_MS)
-    expect(announcement()).toBe('Étape 2 sur 3. Fait 3. Fait 4.')
+    expect(announcement()).toEqual(stating('étape', 2, 3, 'Fait 3.', 'Fait 4.'))
     await narration.setProps({ at: 9e6, step: { number: 3, total: 3, at: 9e6, from: 4e6 } })
     await vi.advanceTimersByTimeAsync(PAUSE_DEBOUNCE_MS)
-    expect(announcement()).toBe('Étape 3 sur 3. Fait 5. Fait 6. Fait 7. Et 3 faits semblables. Fait 8.')
+    expect(announcement()).toEqual(stating('étape', 3, 3, 'Fait 5.', 'Fait 6.', 'Fait 7.', 3, 'semblables', 'Fait 8.'))
     // Normal narration resumes after leaving the step.
     await narration.setProps({ at: 10e6 })
     await vi.advanceTimersByTimeAsync(PAUSE_DEBOUNCE_MS)

@@ -30,8 +30,9 @@ it('stops at the event limit with a message, and stays usable', async () => {
   const message = () => page.get('.refused').text()
   const playhead = () => Number(page.get('main').attributes('data-at'))
   const button = (name: string) => page.findAll('button').find(each => each.attributes('aria-label') === name)!
-  expect(message()).toMatch(/la simulation s’arrête à \d+ s, après /)
   const limitTime = playhead()
+  const limitMessage = stating(scenario.id, 's’arrête', `${Math.floor(limitTime / 1e6)} s`, '…', 'd’événements')
+  expect(message()).toEqual(limitMessage)
   expect(limitTime).toBeGreaterThan(5_000_000)
   expect(limitTime).toBeLessThan(60_000_000)
   expect(page.find('.timeline').exists()).toBe(true)
@@ -42,7 +43,7 @@ it('stops at the event limit with a message, and stays usable', async () => {
   expect(playhead()).toBeLessThan(limitTime)
   // Playback stops at the limit.
   await button('Lire la suite').trigger('click')
-  await vi.waitFor(() => expect(message()).toMatch(/la simulation s’arrête/), { timeout: 20_000 })
+  await vi.waitFor(() => expect(message()).toEqual(limitMessage), { timeout: 20_000 })
   await flushPromises()
   expect([playhead(), button('Lire la suite').exists()]).toEqual([limitTime, true])
   expect(page.find('[role=alert]').exists()).toBe(false)

@@ -3,6 +3,7 @@ import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import { etcd } from '../../sim/worlds/etcd/world.ts'
 import { startCluster } from '../../tests/support/cluster.ts'
+import { stating } from '../../tests/support/stating.ts'
 import Inspector from './Inspector.vue'
 
 it('shows a member’s state as captioned tables', () => {
@@ -30,5 +31,5 @@ it('closes by its button and by Escape', async () => {
 })
 
 it('shows a message when the subject no longer exists', () => {
-  expect(mount(Inspector, { props: { inspection: null } }).text()).toContain('Ce message est arrivé, ou perdu.')
+  expect(mount(Inspector, { props: { inspection: null } }).text()).toEqual(stating('message', 'arrivé', 'perdu'))
 })

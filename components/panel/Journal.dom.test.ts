@@ -2,6 +2,7 @@
 import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import { etcd } from '../../sim/worlds/etcd/world.ts'
+import { stating } from '../../tests/support/stating.ts'
 import Journal from './Journal.vue'
 
 const entries = [{ rowIndex: 8, at: 1_208_000, text: 'm2 donne sa voix à m1.' }]
@@ -30,7 +31,7 @@ it('shows the active filter and emits filter changes', async () => {
 })
 
 it('shows a placeholder when empty', () => {
-  expect(mount(Journal, { props: { entries: [] } }).text()).toContain('Il ne s’est encore rien passé.')
+  expect(mount(Journal, { props: { entries: [] } }).text()).toEqual(stating('rien', 'passé'))
   expect(mount(Journal, { props: { entries: [], groups, group: 'failures' } }).text()).toContain(
     'rien passé de cet ordre.',
   )

@@ -7,6 +7,7 @@ import { etcd } from '../../sim/worlds/etcd/world.ts'
 import type { SharedRun } from '../../sim/formats/link.ts'
 import { openShared, writeTrace } from '../../sim/formats/trace-file.ts'
 import { decodeLink } from '../../tests/support/links.ts'
+import { stating } from '../../tests/support/stating.ts'
 import SharePanel from './SharePanel.vue'
 import TraceDrop from './TraceDrop.vue'
 import { coversText } from './svg.ts'
@@ -148,7 +149,7 @@ describe('an imported trace', () => {
     await vi.waitFor(() => expect(dropZone.emitted('open')).toHaveLength(1))
     expect(dropZone.get('[role=status]').text()).toContain('les événements sont les mêmes')
     drop('{}')
-    await vi.waitFor(() => expect(dropZone.get('[role=status]').text()).toContain('Cette trace ne se lit pas'))
+    await vi.waitFor(() => expect(dropZone.get('[role=status]').text()).toEqual(stating('trace', 'format', '…')))
     expect(dropZone.emitted('open')).toHaveLength(1)
   })
 })

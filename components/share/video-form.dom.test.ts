@@ -2,6 +2,7 @@
 import { mount } from '@vue/test-utils'
 import { afterEach, expect, it, vi } from 'vitest'
 import type { Clip } from '../../core/share/clip.ts'
+import { stating } from '../../tests/support/stating.ts'
 import type { VideoSource } from './downloads.ts'
 import VideoForm from './VideoForm.vue'
 
@@ -40,7 +41,8 @@ it('defaults to the played clip and estimates its length and size', () => {
   vi.stubGlobal('VideoEncoder', class {})
   const form = open()
   expect(boundTexts(form)).toEqual(['3 s', '8 s'])
-  expect(hintText(form)).toMatch(/^Il durera 20 s et pèsera environ [\d,]+ Mo\.$/)
+  const [size] = /[\d,]+ Mo/.exec(hintText(form))!
+  expect(hintText(form)).toEqual(stating('20 s', size))
 })
 
 it('swaps, clamps and validates the entered times', async () => {
@@ -49,15 +51,15 @@ it('swaps, clamps and validates the entered times', async () => {
   expect(boundTexts(form)).toEqual(['8 s', '9 s'])
   await type(form, 1, '1 min')
   expect(boundTexts(form)).toEqual(['8 s', '12 s'])
-  expect(hintText(form)).toContain('La simulation s’arrête à 12 s')
+  expect(hintText(form)).toEqual(stating('s’arrête', '12 s', '…'))
   await type(form, 1, 'bientôt')
-  expect(hintText(form)).toContain('« bientôt » n’est pas un instant')
+  expect(hintText(form)).toEqual(stating('bientôt', 'pas un instant', '…'))
   await form.get('.make').trigger('click')
   expect(requestedClips).toEqual([])
   await type(form, 1, '10,5 s')
   await form.get('.make').trigger('click')
   expect(requestedClips).toEqual([{ from: 8_000_000, to: 10_500_000, speed: 'tempo' }])
-  await vi.waitFor(() => expect(form.get('.made').text()).toMatch(/n’a pas pu être fait.: rien/))
+  await vi.waitFor(() => expect(form.get('.made').text()).toEqual(stating('pas pu', 'rien')))
 })
 
 it('refuses to export a video that is too long', async () => {

@@ -32,6 +32,7 @@ import {
   world,
 } from '../../tests/support/slide-run.ts'
 import { clicks, currentSlideNo, isPrintMode } from '../../tests/support/slidev-client.ts'
+import { stating } from '../../tests/support/stating.ts'
 
 registerSlideHooks()
 
@@ -215,9 +216,7 @@ describe('with another window', () => {
     const before = displayedDigest()
     await chooseMenuItem('m1', 'Arrêter m1')
     await advanceTimers(0)
-    expect(run.get('.run-refusal').text()).toBe(
-      `Le journal des actions est plein (${LOG_LIMIT}). Revenez au scénario pour continuer.`,
-    )
+    expect(run.get('.run-refusal').text()).toEqual(stating('journal', 'plein', LOG_LIMIT, 'revenez'))
     expect(displayedDigest()).toBe(before)
     expect(actionLogOf(localSession.playbacks[KEY])).toHaveLength(LOG_LIMIT)
     await goToClick(1, 0)

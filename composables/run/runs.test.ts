@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { scenarios, scenariosOfWorld } from '../../tests/support/scenarios.ts'
 import type { TimedAction } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
+import { stating } from '../../tests/support/stating.ts'
 import type * as Runs from './runs.ts'
 
 const etcdScenarios = scenariosOfWorld('etcd')
@@ -28,13 +29,11 @@ describe('scenario lookup', () => {
   })
 
   it.each(['leader-perdu', 'ELECTION', '', 7, null])('reports %j as unknown and lists the known ids', id => {
-    expect(runs.scenarioOf(id)).toBe(`Scénario inconnu\u00A0: «\u00A0${id}\u00A0». Scénarios connus\u00A0: ${ids}.`)
+    expect(runs.scenarioOf(id)).toEqual(stating('inconnu', `« ${id} »`, ids))
   })
 
   it('points to the frontmatter when the id is missing', () => {
-    expect(runs.scenarioOf(undefined)).toBe(
-      `Cette diapositive place <Run /> sans «\u00A0scenario:\u00A0» dans son en-tête. Scénarios connus\u00A0: ${ids}.`,
-    )
+    expect(runs.scenarioOf(undefined)).toEqual(stating('<Run />', 'scenario:', 'en-tête', ids))
   })
 
   it('needs a click for each cue after the first', () => {

@@ -36,6 +36,6 @@ it('includes each licence text, or refers to a package with the same licence', (
   )
   expect(vue).toMatch(/^vue [\d.]+ \(MIT\)\n\n[\s\S]*Permission is hereby granted/)
   expect(font).toContain('SIL OPEN FONT LICENSE')
-  expect(icons).toMatch(/\(Apache-2\.0\)\n\n\S.*\nMêmes termes que fuse\.js, dans cette page\.$/)
+  expect(icons).toMatch(/\(Apache-2\.0\)\n\n\S.*\n.* fuse\.js\b.*$/)
   expect(search).toContain('Apache License')
 })

@@ -7,6 +7,7 @@ import { FIXTURE_DECK } from '../../tests/support/project.ts'
 import { frozenScenario } from '../../tests/support/scenarios.ts'
 import { measureClickTimings } from './click-timings.ts'
 import { readDeck } from '../build/deck.ts'
+import { stating } from '../../tests/support/stating.ts'
 
 it('no animation in the fixture deck outlasts the notes of its click', async () => {
   const { slides } = await readDeck(FIXTURE_DECK)
@@ -37,7 +38,7 @@ it('reports an animation that outlasts its notes, with both durations', async ()
       file: 'pages/x.md',
       line: 3,
       advisory: true,
-      message: expect.stringMatching(/^le clic 2 .* \d+(?:\.\d)? s, pour 2\.7 s/) as string,
+      message: stating('clic', 2, `${clickTimings[2].shown} s`, '2.7 s', 'watch'),
     },
   ])
 })

@@ -55,23 +55,25 @@ describe('the minutes', () => {
   it('must add up to the talk, to the second', () => {
     expect(problemsOf(slide({ minutes: 50.5 }), slide({ minutes: 0.5 }))).toEqual([])
     expect(problemsOf(slide({ minutes: 50.75 }), slide({ minutes: 0.5 }))).toEqual([
-      expect.stringMatching(/^slides.md:1: .*51:15.*0:15 de plus que 51:00/),
+      stating('slides.md:1', '51:15', '0:15', 'plus', '51:00', '…'),
     ])
-    expect(problemsOf(slide({ minutes: 50 }))[0]).toContain('50:00, soit 1:00 de moins que 51:00')
+    expect(problemsOf(slide({ minutes: 50 }))[0]).toEqual(
+      stating('slides.md:1', '50:00', '1:00', 'moins', '51:00', '…'),
+    )
   })
 
   it.each([
     [{ duration: '40min' }, undefined],
     [{ duration: '40:00' }, undefined],
-    [{ duration: '1h' }, '20:00 de moins que 60:00'],
-    [{ duration: 'longue' }, 'donnez la durée'],
-    [{}, 'donnez la durée'],
+    [{ duration: '1h' }, ['40:00', '20:00', 'moins', '60:00']],
+    [{ duration: 'longue' }, ['donnez', 'durée']],
+    [{}, ['donnez', 'durée']],
     [{ ...FULL_LENGTH, cut: 42 }, undefined],
-    [{ ...FULL_LENGTH, cut: 39 }, '1:00 de plus que 39:00'],
-    [{ ...FULL_LENGTH, cut: 45 }, '5:00 de moins que 45:00'],
-  ])('of a 40-minute deck are checked against %j', (length, message) => {
+    [{ ...FULL_LENGTH, cut: 39 }, ['40:00', '1:00', 'plus', '39:00']],
+    [{ ...FULL_LENGTH, cut: 45 }, ['40:00', '5:00', 'moins', '45:00']],
+  ])('of a 40-minute deck are checked against %j', (length, facts) => {
     const { problems } = runningOrder([slide({ minutes: 40 })], catalogue, length)
-    expect(problems.map(formatProblem)).toEqual(message ? [expect.stringContaining(message)] : [])
+    expect(problems.map(formatProblem)).toEqual(facts ? [stating('…', ...facts, '…')] : [])
     expect(problems.filter(({ fatal }) => fatal)).toEqual([])
   })
 

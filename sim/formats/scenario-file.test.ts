@@ -125,7 +125,7 @@ describe('a scenario written by hand', () => {
     expect(verifyTrace(result, openShared(result.run, await loadWorld('etcd')))).toBeNull()
     expect(await readTrace(validJson.replace('"seed": 4,', ''), findScenario)).toEqual({
       ok: false,
-      error: expect.stringMatching(/^Ce scénario ne se lit pas.: ligne 1, colonne 1/),
+      error: stating('scénario', 'ligne', 1, 'colonne', 1, '…'),
     })
   })
 })

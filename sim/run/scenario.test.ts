@@ -125,7 +125,7 @@ describe('a step’s condition', () => {
 
   it('fails the run if not met within a minute', () => {
     const run = openRun(etcd, { ...validScenario, story: [{ cue: 'Début.' }, { event: 'stopped', cue: 'Jamais.' }] })
-    expect(() => playStory(run)).toThrow(/étape 2.*stopped.*ne survient pas en 60.s/)
+    expect(() => playStory(run)).toThrow(errorStating('test', 'étape', 2, 'stopped', '60 s', '…'))
   })
 
   it('fails the run with the reason if its action is refused', () => {

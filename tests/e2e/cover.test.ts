@@ -2,6 +2,7 @@
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { isLongSuite } from '../support/amount.ts'
+import { stating } from '../support/stating.ts'
 import { waitForSlide, startDeck, disablePreloading, type Deck } from './support.ts'
 
 let deck: Deck
@@ -19,12 +20,12 @@ it('lets a visitor stop members, shows the outcome and offers three ways to cont
   await page.goto(deck.url)
   await page.getByText('Arrêtez-moi').waitFor()
   await page.getByRole('button', { name: 'Arrêter m1' }).click()
-  await expect.poll(() => page.locator('.verdict').innerText()).toMatch(/^m[23] est leader\s: 2 voix sur 3 suffisent/)
-  const newLeaderNo = /^m(.)/.exec(await page.locator('.verdict').innerText())![1]
-  await page.getByRole('button', { name: `Arrêter m${newLeaderNo}` }).click()
   await expect
     .poll(() => page.locator('.verdict').innerText())
-    .toMatch(/^Personne ne peut écrire\s: 1 voix sur 3, il en faut 2/)
+    .toBeOneOf(['m2', 'm3'].map(leader => stating(leader, 'est leader', 2, 3, 'suffisent', '…')))
+  const newLeaderNo = /^m(.)/.exec(await page.locator('.verdict').innerText())![1]
+  await page.getByRole('button', { name: `Arrêter m${newLeaderNo}` }).click()
+  await expect.poll(() => page.locator('.verdict').innerText()).toEqual(stating('personne', 'écrire', 1, 3, 2, '…'))
   await page.getByRole('button', { name: 'Relancer m1' }).press('Enter')
   await expect.poll(() => page.locator('.verdict').innerText()).toMatch(/est leader/)
   const startLinks = page.getByRole('navigation', { name: 'Par où commencer' })

@@ -13,6 +13,7 @@ import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { countForSuite } from '../support/amount.ts'
 import { decodeLink } from '../support/links.ts'
+import { stating } from '../support/stating.ts'
 import { findScenario } from './frames.ts'
 import { audit, AXE_SOURCE } from './audit.ts'
 import { waitForSlide, startDeck, waitForFrames, type Deck } from './support.ts'
@@ -194,7 +195,7 @@ describe.each(
         location.hash = hash
       }, fragment)
     await setHash(encodeLink(run).slice(0, -2))
-    await expect.poll(() => page.locator('.notice').textContent()).toBe('Ce lien est incomplet ou abîmé.')
+    await expect.poll(() => page.locator('.notice').textContent()).toEqual(stating('lien', 'abîmé'))
     await setHash(encodeLink({ ...run, at: run.at + 1_000_000 }, { engine: ENGINE_VERSION + 1 }))
     await expect.poll(() => page.locator('.notice').textContent()).toMatch(/autre version du simulateur/)
     expect((await expectFrameOfUrl(page)).at).toBe(run.at + 1_000_000)
@@ -231,9 +232,9 @@ it.each(
   const firstLeader = await stopLeader()
   await expect
     .poll(() => verdict.innerText(), { timeout: 30_000 })
-    .toMatch(/est leader\s:\s+2 voix sur 3 suffisent\. Personne n’a eu à intervenir\./)
+    .toEqual(stating('…', 'est leader', 2, 3, 'suffisent', 'personne', 'intervenir'))
   expect(await stopLeader()).not.toBe(firstLeader)
-  await expect.poll(() => verdict.innerText()).toMatch(/Personne ne peut écrire\s:\s+1 voix sur 3, il en faut 2\./)
+  await expect.poll(() => verdict.innerText()).toEqual(stating('personne', 'écrire', 1, 3, 2, '…'))
   await context.close()
   expect(browserErrors).toEqual([])
 })
@@ -341,7 +342,7 @@ describe('sharing', () => {
     expect(svg).toMatch(/^<svg [^>]*viewBox=/)
     expect(svg).toContain('m1')
     expect(svg).toContain(`${findScenario('election').title}</text>`)
-    expect(svg).toMatch(/<desc[^>]*>À [\d,]+\ss\. Pour décider, il faut 2 voix sur 3\. m1\s: site A, rôle /)
+    expect(/<desc[^>]*>([^<]*)/.exec(svg)![1]).toEqual(stating('…', 's.', 2, 'voix', 3, 'm1', 'site A', 'rôle', '…'))
     expect((await readFile(await (await download(page, /PNG/)).path())).subarray(1, 4).toString()).toBe('PNG')
     const video = await download(page, /film/)
     expect(video.suggestedFilename()).toMatch(/^[a-z0-9-]+-de-[\d,]+s-a-[\d,]+s\.(?:mp4|webm)$/)

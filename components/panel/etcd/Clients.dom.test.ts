@@ -6,6 +6,7 @@
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../../../tests/support/cluster.ts'
+import { stating } from '../../../tests/support/stating.ts'
 import { availabilityOf, lanesOf } from './clients.ts'
 import Clients from './Clients.vue'
 
@@ -83,7 +84,11 @@ describe('<Clients>', () => {
   })
 
   it('shows placeholders for an idle client and for no clients', () => {
-    expect(mountPanel(startCluster()).text()).toContain('Il n’a encore rien demandé.')
-    expect(mountPanel(startCluster('AAB', { clients: [] })).text()).toContain('Ce cluster n’a pas de client.')
+    expect(mountPanel(startCluster()).get('.none').text()).toEqual(stating('rien', 'demandé'))
+    expect(
+      mountPanel(startCluster('AAB', { clients: [] }))
+        .get('.none')
+        .text(),
+    ).toEqual(stating('pas de client'))
   })
 })

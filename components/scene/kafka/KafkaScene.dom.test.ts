@@ -12,6 +12,7 @@ import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'
 import Messages from '../../panel/kafka/Messages.vue'
 import Partitions from '../../panel/kafka/Partitions.vue'
 import { titleOf } from '../topology/menu-items.ts'
+import { stating } from '../../../tests/support/stating.ts'
 import { menuItemsFor, targetsOf } from './menu-items.ts'
 import { describeScene } from './describe.ts'
 import KafkaScene from './KafkaScene.vue'
@@ -52,7 +53,7 @@ describe('<KafkaScene>', () => {
     expect(healthy.get('.highlight').text()).toContain('4 sur 4')
     expect(onlyOnA.get('.highlight').text()).toContain('2 sur 4')
     expect(onlyOnA.findAll('.replica').map(log => log.findAll('.missing-record').length)).toEqual([0, 0, 3, 3])
-    expect(onlyOnA.get('.outcome').text()).toMatch(/3.ne sont que sur A/)
+    expect(onlyOnA.get('.outcome text:last-child').text()).toEqual(stating(3, 'que sur', 'A'))
     expect(destroyed.get('.replica').findAll('.lost-record')).toHaveLength(3)
     expect(destroyed.find('.crown').exists()).toBe(false)
     expect(destroyed.get('.terminal').text()).not.toContain('unclean')
@@ -121,7 +122,7 @@ it('panels and descriptions are complete and use Kafka’s error names', () => {
   const messages = mount(Messages, { props: { view: viewOf('kafka-min-three', 2) } })
   expect(messages.text()).toContain('NOT_ENOUGH_REPLICAS')
   const partitions = mount(Partitions, { props: { view: viewOf('kafka-controllers-lost', 1) } })
-  expect(partitions.text()).toContain('1 sur 3 en marche, 2 nécessaires. Aucun actif.')
+  expect(partitions.get('p.bad').text()).toEqual(stating(1, 3, 'en marche', 2, 'nécessaires', 'aucun actif'))
   for (const views of cueViewsByScenario.values()) {
     for (const view of views) {
       const { lead, tables, lists } = describeScene(view)

@@ -16,6 +16,7 @@ import { checkChoices } from '../../editorial/choices.ts'
 import { deckOutline } from '../../editorial/outline.ts'
 import { scenarioPreparser } from './preparser.ts'
 import { toStored } from '../../../sim/formats/stored-scenario.ts'
+import { stating } from '../../../tests/support/stating.ts'
 
 /**
  * A valid etcd scenario with three captions, so two clicks. It has `world` on line 1, `links` on line 4, the members on
@@ -249,7 +250,7 @@ describe('the choices of a scenario', () => {
   it('have their results and focus checked', async () => {
     expect(await messagesOf('')).toEqual([])
     const wrong = CHOICES_YAML.replace('members.m1.status', 'members.m2.status')
-    expect(await messagesOf('', wrong)).toEqual([expect.stringContaining('members.m2.status est annoncé à up')])
+    expect(await messagesOf('', wrong)).toEqual([stating('…', 'members.m2.status', 'annoncé', 'up', 'down', '…')])
     expect(await messagesOf('', CHOICES_YAML.replace('[m2]', '[m22]'))).toEqual([expect.stringContaining('m22')])
   })
 

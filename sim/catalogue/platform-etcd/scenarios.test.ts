@@ -9,6 +9,7 @@ import type { PlatformView } from '../../worlds/platform/view.ts'
 import { rowOf } from '../../run/rows.ts'
 import { frameAt, openRun, playStory } from '../../run/run.ts'
 import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
+import { stating } from '../../../tests/support/stating.ts'
 
 const scenarios = scenariosOfWorld('platform-etcd')
 
@@ -70,7 +71,7 @@ describe('leader-machine-lost', () => {
     expect(restored - lost).toBeLessThan(2 * timeout)
     expect(result.events('etcd-role-changed').find(e => e.to === 'leader' && e.member === 'cp2')?.at).toBe(restored)
     expect(result.events('host-lost')[0].at).toBe(lost)
-    expect(result.narrations('api-lost')[0]).toContain('aucun leader qui joigne une majorité')
+    expect(result.narrations('api-lost')[0]).toEqual(stating('…', 'aucun leader', 'majorité'))
   })
 
   it('cp1 restarts on the site’s other host and follows the new leader', () => {
@@ -119,7 +120,7 @@ describe('replica-among-members', () => {
     )
     const [{ rpo }] = result.events('recovered')
     expect(rpo).toBe(240_000)
-    expect(result.narrations('recovered')[0]).toMatch(/son disque a 4.min de retard/)
+    expect(result.narrations('recovered')[0]).toEqual(stating('…', 'disque', '4 min', 'retard'))
     expect(result.viewAtCue(3)).toMatchObject({ controlPlane: { answers: true, up: 2, members: 3 } })
     // A stopped member has an empty role.
     expect(result.viewAtCue(3).store?.members[0]).toMatchObject({ role: '', panicked: true })
