@@ -138,5 +138,10 @@ img {
   .drawing :deep(.action-menu button) {
     white-space: normal;
   }
+  /* A label takes two lines before the buttons take two rows. */
+  .buttons > .choice {
+    flex: 1 1 min-content;
+    max-width: max-content;
+  }
 }
 </style>
