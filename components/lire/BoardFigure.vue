@@ -8,7 +8,7 @@ import BoardSites from '../board/BoardSites.vue'
 import { verdictOf } from '../board/verdict.ts'
 import BoardBet from './BoardBet.vue'
 import FigureButton from './FigureButton.vue'
-import { KEYS_HINT, useSingleTabStop } from './useSingleTabStop.ts'
+import { useSingleTabStop } from './useSingleTabStop.ts'
 import { useIsUpright } from './viewport.ts'
 
 const { settings } = defineProps<{ settings: BoardBlock; alt: string }>()
@@ -33,7 +33,7 @@ const resultText = computed(() => {
 </script>
 
 <template>
-  <figure ref="figure" class="lire-frame board-figure screen-only" :aria-label="alt" :aria-description="KEYS_HINT">
+  <figure ref="figure" class="lire-frame board-figure screen-only" :aria-label="alt">
     <BoardSites
       class="drawing"
       :class="{ 'one-site': !hasSites }"

@@ -10,7 +10,7 @@ import { publicUrl } from '../../composables/place.ts'
 import FigureButton from './FigureButton.vue'
 import type InlineRunComponent from './InlineRun.vue'
 import { KEY_FRAMES_FILE, keyFrameId } from '../../core/article/key-frames.ts'
-import { KEYS_HINT, useSingleTabStop } from './useSingleTabStop.ts'
+import { useSingleTabStop } from './useSingleTabStop.ts'
 import { useIsNearViewport, useIsUpright } from './viewport.ts'
 
 const { frame, section } = defineProps<{ frame: FrameBlock; section: Section; storageKey: string }>()
@@ -32,8 +32,8 @@ const keyFrameUrl =
     ? `${import.meta.env.BASE_URL}${KEY_FRAMES_FILE}#${keyFrameId(section.no, frame.click)}`
     : ''
 
+useSingleTabStop(useTemplateRef('figure'))
 const box = useTemplateRef('box')
-useSingleTabStop(box)
 const isNearViewport = useIsNearViewport(box)
 const isUpright = useIsUpright()
 const isInView = ref(false)
@@ -65,10 +65,10 @@ watch([command, isDrawn], () => {
 <!-- eslint-disable vue/no-v-html -- the deck's own text, rendered when it is built -->
 <template>
   <figure
+    ref="figure"
     class="lire-frame run-figure screen-only"
     :class="{ playing: run?.isActive }"
     :aria-label="`Simulation\u00A0: ${section.title}`"
-    :aria-description="KEYS_HINT"
     :data-slidev-no="section.no"
   >
     <div ref="box" class="drawing">

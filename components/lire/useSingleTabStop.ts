@@ -1,13 +1,14 @@
 /** Makes the objects of a drawing one stop for the Tab key. The arrow keys go from one object to the next. */
-import type { Ref } from 'vue'
+import { onMounted, type Ref } from 'vue'
 import { useEventListener } from '@vueuse/core'
 
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }
 
 /** Spoken with the figure, and shown while one of its objects has the keyboard's focus. */
-export const KEYS_HINT = 'Flèches\u00A0: changer d’objet. Entrée\u00A0: agir.'
+const KEYS_HINT = 'Flèches\u00A0: changer d’objet. Entrée\u00A0: agir.'
 
 export function useSingleTabStop(figure: Readonly<Ref<Element | null>>): void {
+  onMounted(() => figure.value!.setAttribute('aria-description', KEYS_HINT))
   const objects = () => [...(figure.value?.querySelectorAll<SVGElement>('svg [role="button"]') ?? [])]
 
   // Objects come and go as the story plays, so the stop is chosen just before the browser moves the focus.
