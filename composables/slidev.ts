@@ -13,7 +13,6 @@ export {
   resolveAssetUrl,
   sharedState,
   slidesTitle,
-  useIsSlideActive,
   useNav,
   useSlideContext,
 } from '@slidev/client'

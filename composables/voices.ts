@@ -21,7 +21,7 @@ const LETTERS = ['A', 'B']
 
 const speakerNames = () => splitSpeakers(themeText('speakers'))
 
-export const hasOneSpeaker = (): boolean => speakerNames().length === 1
+const hasOneSpeaker = (): boolean => speakerNames().length === 1
 
 export function voices(): readonly Voice[] {
   const names = speakerNames()

@@ -27,7 +27,7 @@ export interface CustomCluster {
 
 /** etcd recommends at most seven members, and a much larger scene is hard to read. */
 export const MAX_MEMBERS = 9
-export const CUSTOM_CLUSTER_ID = 'banc-libre'
+const CUSTOM_CLUSTER_ID = 'banc-libre'
 
 export const DEFAULT_CUSTOM_CLUSTER: CustomCluster = {
   membersPerSite: [2, 1],

@@ -1,6 +1,7 @@
 /** Tests the share dialog, the import of a saved simulation (a trace), and font selection for SVG export. */
 import { flushPromises, mount } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { fragmentOfRun } from '../../composables/share/sharing.ts'
 import { importTrace } from '../../composables/share/traceFile.ts'
 import { scenarios } from '../../tests/support/scenarios.ts'
 import { etcd } from '../../sim/worlds/etcd/world.ts'
@@ -116,7 +117,7 @@ describe('an imported trace', () => {
     const result = await importText(traceText)
     expect(result).toMatchObject({ ok: true, notice: null, run: { at: run.at } })
     if (result.ok)
-      expect(decodeLink(result.fragment, id => scenarios.find(s => s.id === id), etcd)).toMatchObject({
+      expect(decodeLink(fragmentOfRun(result.run), id => scenarios.find(s => s.id === id), etcd)).toMatchObject({
         ok: true,
         run: { at: run.at, seed: run.seed },
       })

@@ -28,15 +28,10 @@ export async function cueFragment(scenarioId: unknown, click: number): Promise<s
   return encodeLink({ ...startOf(scenario), at, cue: click, anchor: { cue: click, at } })
 }
 
-/** Returns one caption per cue, merged with those of `besideId`, shown on the left. Empty for an unknown scenario. */
-export function captionsOf(scenarioId: unknown, besideId?: unknown): readonly string[] {
-  const [captions, leftCaptions] = [scenarioId, besideId].map(id => {
-    const scenario = scenarioOf(id)
-    return typeof scenario === 'string' ? [] : cuesOf(scenario)
-  })
-  return captions.map((caption, cue) =>
-    leftCaptions[cue] ? `À gauche : ${leftCaptions[cue]} À droite : ${caption}` : caption,
-  )
+/** Returns one caption per cue. Empty for an unknown scenario. */
+export function captionsOf(scenarioId: unknown): readonly string[] {
+  const scenario = scenarioOf(scenarioId)
+  return typeof scenario === 'string' ? [] : cuesOf(scenario)
 }
 
 /** What each choice of a scenario ends on. Call `loadWorldOf` first. */

@@ -92,8 +92,6 @@ export interface PlaybackController<V> {
   readonly choices: ComputedRef<readonly Choice[]>
   /** Name of the choice being shown, or ''. The story shows the default one at its cue. */
   readonly choice: ComputedRef<string>
-  /** The caption of that choice while the run is paused on its outcome, otherwise ''. */
-  readonly choiceCaption: ComputedRef<string>
   /** Plays a choice from the cue where it starts, whatever was played or done before. */
   readonly choose: (name: string) => void
   readonly journalEntries: (limit: number, group?: string) => readonly JournalEntry[]
@@ -334,10 +332,6 @@ export function usePlaybackController<V>({
     },
     choices,
     choice: computed(() => choice.value?.name ?? ''),
-    choiceCaption: computed(() => {
-      const cue = choice.value ? outcomeCueOf(choice.value) : -1
-      return cue > 0 && isPausedAtCue(cue) ? captions.value[cue] : ''
-    }),
     choose,
     journalEntries: (limit, group) =>
       frame.value && scenario.value ? journalOf(runAtFrame(), frame.value.rows, limit, group || undefined) : [],

@@ -3,15 +3,15 @@
  * trusts the events listed in the file.
  */
 import { validateFileSize } from '../../sim/formats/json.ts'
-import { encodeLink, playedScenario, type SharedRun } from '../../sim/formats/link.ts'
+import { playedScenario, type SharedRun } from '../../sim/formats/link.ts'
 import { readTrace, verifyTrace } from '../../sim/formats/trace-file.ts'
 import { decodeText } from '../../sim/formats/text-file.ts'
 import { recordInSlices } from '../run/replay.ts'
 import { catalogue, loadWorldOf, runOf } from '../run/runs.ts'
 
 export type TraceImport =
-  /** `fragment` opens the same run in the lab; `notice` is a sentence to show, or null. */
-  | { readonly ok: true; readonly run: SharedRun; readonly fragment: string; readonly notice: string | null }
+  /** `notice` is a sentence to show, or null. */
+  | { readonly ok: true; readonly run: SharedRun; readonly notice: string | null }
   | { readonly ok: false; readonly error: string }
 
 /** Replays a trace file. Rejects only if the file is unreadable or the signal is aborted. */
@@ -31,13 +31,7 @@ export async function importTrace(
     const replayed = runOf(playedScenario(run), run.log)
     await recordInSlices(replayed, [run.at, 'end'], signal, onProgress)
     const notice = verifyTrace(trace, replayed)
-    return {
-      ok: true,
-      run,
-      // `whole` embeds a scenario that is not built in.
-      fragment: encodeLink(run, { whole: findInCatalogue(run.scenario.id) !== run.scenario }),
-      notice: notice ?? trace.notice,
-    }
+    return { ok: true, run, notice: notice ?? trace.notice }
   } catch (error) {
     if (signal.aborted) throw error
     return { ok: false, error: (error as Error).message }

@@ -59,7 +59,7 @@ export function lanesOf(clients: readonly ClientView[], at: number): readonly La
 const lastActivity = ({ requests }: ClientView) => Math.max(-1, ...requests.map(lastActivityAt))
 
 /** Whole per cent, rounded down: 100 means all. */
-export const percent = (part: number, total: number) => `${Math.floor((100 * part) / total)}\u00A0%`
+const percent = (part: number, total: number) => `${Math.floor((100 * part) / total)}\u00A0%`
 
 export interface AvailabilityRatio {
   readonly name: string

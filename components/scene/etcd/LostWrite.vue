@@ -12,7 +12,7 @@ defineProps<{ request: RequestView; client: string; y: number; from?: Point }>()
 </script>
 
 <template>
-  <g class="lost-write">
+  <g>
     <path
       v-if="from"
       :d="`M${from.x} ${from.y}C${from.x} ${y - 40} 250 ${y - 110} 250 ${y - 40}`"

@@ -84,7 +84,7 @@ export function latestClientRequest(
 }
 
 /** Returns the most serious problem of the cluster or of `request`, the one on display. Otherwise reports success. */
-export function consequenceOf(view: EtcdView, request?: RequestView): Consequence {
+function consequenceOf(view: EtcdView, request?: RequestView): Consequence {
   const badConsequence = (text: string, icon: IconName = 'smiley-sad'): Consequence => ({ text, tone: 'bad', icon })
   const kind = request && responseKind(request)
   if (request?.lost) return badConsequence(`${formatKeyValue(request.label)} perdue`)

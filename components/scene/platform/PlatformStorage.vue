@@ -86,5 +86,5 @@ const votePoint = computed(() => {
       />{{ ' ' }}</template
     >
   </KitButton>
-  <KitChip v-if="vote" class="witness-vote" v-bind="{ text: vote, ...votePoint, size: 28 }" tone="gold" round />
+  <KitChip v-if="vote" v-bind="{ text: vote, ...votePoint, size: 28 }" tone="gold" round />
 </template>

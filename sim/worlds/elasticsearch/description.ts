@@ -38,7 +38,7 @@ export function settingsOf({ settings }: ElasticDescription): ElasticSettings {
 /** How long a write waits for a master or a primary (`timeout=1m`), µs. */
 export const WRITE_TIMEOUT = 60_000_000
 
-export const LIMITS = {
+const LIMITS = {
   nodes: 15,
   sites: 5,
   clients: 6,

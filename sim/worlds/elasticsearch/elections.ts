@@ -114,7 +114,7 @@ export function handleJoin(state: ElasticState, kernel: Kernel, node: NodeState,
   }
 }
 
-export function countVote(state: ElasticState, kernel: Kernel, node: NodeState, join: Join): void {
+function countVote(state: ElasticState, kernel: Kernel, node: NodeState, join: Join): void {
   if (
     join.to !== node.index ||
     join.term !== node.term ||

@@ -258,6 +258,6 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
   },
 })
 
-export const EVENTS = { ...COORDINATION_EVENTS, ...SHARD_EVENTS }
+const EVENTS = { ...COORDINATION_EVENTS, ...SHARD_EVENTS }
 export const EventCode = codesOf(EVENTS)
 export const eventMethods = createEventMethods(EVENTS, namesOf)

@@ -122,7 +122,7 @@ export function updateMaxTermSeen(state: ElasticState, kernel: Kernel, node: Nod
   ensureTermAtLeast(state, kernel, node, node.index, node.maxTermSeen)
 }
 
-export function failPublication(kernel: Kernel, node: NodeState, reason: number): void {
+function failPublication(kernel: Kernel, node: NodeState, reason: number): void {
   const { publication } = node
   if (publication === null) return
   node.publication = null

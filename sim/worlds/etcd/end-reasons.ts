@@ -1,59 +1,50 @@
-/**
- * The reasons why a request can end, numbered so that traces can store them. `definite` means that the request had no
- * effect; otherwise a write may have been committed, or may be later.
- */
+/** The reasons why a request can end, numbered so that traces can store them. */
 import { ERRORS, type EtcdError } from './errors.ts'
 
 interface EndReasonInfo {
   /** As written in scenario conditions. */
   readonly name: string
   readonly text: string
-  readonly definite: boolean
   /** gRPC's Unavailable: clientv3 tries a read again elsewhere. */
   readonly unavailable: boolean
 }
 
-const definiteFailure = (name: string, { text, code }: EtcdError): EndReasonInfo => ({
+const fromError = (name: string, { text, code }: EtcdError): EndReasonInfo => ({
   name,
   text,
-  definite: true,
   unavailable: code === 'Unavailable',
-})
-const unknownOutcome = (name: string, error: EtcdError): EndReasonInfo => ({
-  ...definiteFailure(name, error),
-  definite: false,
 })
 
 const REASONS_BY_NAME = {
-  None: { name: 'none', text: '', definite: true, unavailable: false },
+  None: { name: 'none', text: '', unavailable: false },
   /** The client's deadline passed, or a proposal never found a leader. */
-  Deadline: unknownOutcome('deadline', ERRORS.deadlineExceeded),
-  ServerTimeout: unknownOutcome('server-timeout', ERRORS.timeout),
+  Deadline: fromError('deadline', ERRORS.deadlineExceeded),
+  ServerTimeout: fromError('server-timeout', ERRORS.timeout),
   /** gRPC's error when the server process exits during a request. */
-  ConnectionLost: unknownOutcome('connection-lost', { text: 'error reading from server: EOF', code: 'Unavailable' }),
+  ConnectionLost: fromError('connection-lost', { text: 'error reading from server: EOF', code: 'Unavailable' }),
   /** On a member that became leader itself within two election timeouts (server.go parseProposeCtxErr). */
-  LeaderFailed: unknownOutcome('leader-failed', ERRORS.timeoutLeaderFailure),
-  ConnectionFailed: unknownOutcome('connection-failed', ERRORS.timeoutConnectionLost),
-  LeaderChanged: unknownOutcome('leader-changed', ERRORS.leaderChanged),
-  NoLeader: definiteFailure('no-leader', ERRORS.noLeader),
-  NotLeader: definiteFailure('not-leader', ERRORS.notLeader),
-  Unhealthy: definiteFailure('unhealthy', ERRORS.unhealthyCluster),
-  NotEnoughStarted: definiteFailure('not-enough-started', ERRORS.notEnoughStartedMembers),
-  LearnerRefuses: definiteFailure('learner-refuses', ERRORS.notSupportedForLearner),
-  TooManyLearners: definiteFailure('too-many-learners', ERRORS.tooManyLearners),
-  LearnerNotReady: definiteFailure('learner-not-ready', ERRORS.learnerNotReady),
-  NotLearner: definiteFailure('not-learner', ERRORS.memberNotLearner),
-  MemberNotFound: definiteFailure('member-not-found', ERRORS.memberNotFound),
-  PeerUrlExists: definiteFailure('peer-url-exists', ERRORS.peerUrlExists),
-  /** Not definite: the write that crosses the quota is applied despite this error (apply.go quotaApplierV3). */
-  NoSpace: unknownOutcome('no-space', ERRORS.noSpace),
-  BadTransferee: definiteFailure('bad-transferee', ERRORS.badLeaderTransferee),
-  Stopped: definiteFailure('stopped', ERRORS.stopped),
+  LeaderFailed: fromError('leader-failed', ERRORS.timeoutLeaderFailure),
+  ConnectionFailed: fromError('connection-failed', ERRORS.timeoutConnectionLost),
+  LeaderChanged: fromError('leader-changed', ERRORS.leaderChanged),
+  NoLeader: fromError('no-leader', ERRORS.noLeader),
+  NotLeader: fromError('not-leader', ERRORS.notLeader),
+  Unhealthy: fromError('unhealthy', ERRORS.unhealthyCluster),
+  NotEnoughStarted: fromError('not-enough-started', ERRORS.notEnoughStartedMembers),
+  LearnerRefuses: fromError('learner-refuses', ERRORS.notSupportedForLearner),
+  TooManyLearners: fromError('too-many-learners', ERRORS.tooManyLearners),
+  LearnerNotReady: fromError('learner-not-ready', ERRORS.learnerNotReady),
+  NotLearner: fromError('not-learner', ERRORS.memberNotLearner),
+  MemberNotFound: fromError('member-not-found', ERRORS.memberNotFound),
+  PeerUrlExists: fromError('peer-url-exists', ERRORS.peerUrlExists),
+  /** The write that crosses the quota is applied despite this error (apply.go quotaApplierV3). */
+  NoSpace: fromError('no-space', ERRORS.noSpace),
+  BadTransferee: fromError('bad-transferee', ERRORS.badLeaderTransferee),
+  Stopped: fromError('stopped', ERRORS.stopped),
   /** Rejected by the store or by validation; the reply holds the message. */
-  Refused: { name: 'refused', text: '', definite: true, unavailable: false },
-  Compacted: definiteFailure('compacted', ERRORS.compacted),
+  Refused: { name: 'refused', text: '', unavailable: false },
+  Compacted: fromError('compacted', ERRORS.compacted),
   /** The caller cancelled, e.g. with Ctrl-C (context.Canceled). */
-  Interrupted: { name: 'interrupted', text: 'context canceled', definite: false, unavailable: false },
+  Interrupted: { name: 'interrupted', text: 'context canceled', unavailable: false },
 } as const satisfies Readonly<Record<string, EndReasonInfo>>
 
 export const END_REASONS: readonly EndReasonInfo[] = Object.values(REASONS_BY_NAME)

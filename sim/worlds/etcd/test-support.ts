@@ -58,7 +58,6 @@ export function twoSites(): EtcdDescription {
 }
 
 export type EtcdEngine = Engine<EtcdState>
-export type EtcdWorld = typeof etcd
 
 export function open(description: EtcdDescription = cluster(), seed = 1): EtcdEngine {
   return createEngine(etcd, description, { seed, keepTrace: true })

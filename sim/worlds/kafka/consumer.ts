@@ -35,7 +35,7 @@ export function handleConsumerRefetch(
 }
 
 /** Fetches from the current offset. A new correlation id makes stale responses and retries recognizable. */
-export function consume(state: KafkaState, kernel: Kernel, client: Client, position: ConsumerPosition): void {
+function consume(state: KafkaState, kernel: Kernel, client: Client, position: ConsumerPosition): void {
   const { partition, offset, lastEpoch } = position
   const connection = connect(state, kernel, client, partition)
   position.correlationId++

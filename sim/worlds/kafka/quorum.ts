@@ -161,7 +161,7 @@ function traceRoleChanges(state: KafkaState, kernel: Kernel, machine: Machine, n
 }
 
 /** A new active controller restarts the session timeout of every broker. */
-export function becomeActive(kernel: Kernel, controller: Controller): void {
+function becomeActive(kernel: Kernel, controller: Controller): void {
   const { image } = controller.metadata
   controller.active = {
     draft: image,

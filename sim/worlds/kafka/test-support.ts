@@ -59,7 +59,7 @@ export { runFor } from '../../topology/test-support.ts'
 export const applyAction = mustApply<KafkaAction>
 
 /** Decodes the whole trace, with names instead of numeric ids. */
-export function decodeTrace(engine: KafkaEngine): LoggedEvent[] {
+function decodeTrace(engine: KafkaEngine): LoggedEvent[] {
   const { trace } = engine.kernel as { trace: Trace }
   return Array.from({ length: trace.count }, (_, rowIndex) => {
     const { at, code, fields } = rowAt(trace, rowIndex)

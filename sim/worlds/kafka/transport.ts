@@ -84,7 +84,7 @@ export function isTraced(body: Rpc): boolean {
   }
 }
 
-export function partitionOf(state: KafkaState, body: Rpc): number {
+function partitionOf(state: KafkaState, body: Rpc): number {
   switch (body.kind) {
     case 'produce':
     case 'produced':

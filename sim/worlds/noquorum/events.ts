@@ -49,7 +49,7 @@ const memberPairFields = [
   ['to', 'node'],
 ] as const
 
-export const EVENTS = defineEvents<Names>()({
+const EVENTS = defineEvents<Names>()({
   'began': {
     fields: [],
     group: 'primaries',

@@ -54,7 +54,7 @@ export const isPrimary = ({ instances }: ManagedDatabase, { ordinal }: Pick<Cont
   instances.get(ordinal)?.isPrimary ?? false
 
 /** The primary that the database's Service leads to from this site, if it runs and can be reached. */
-export function primaryFrom(state: PlatformState, site: number): Container | null {
+function primaryFrom(state: PlatformState, site: number): Container | null {
   const target = findReadyContainer(state, state.routes[site].databasePod)
   if (target === null || !areLinked(state, site, siteOf(state, target.vm))) return null
   return state.database === null || isPrimary(state.database, target.container) ? target.container : null

@@ -17,7 +17,7 @@ export function clusterKeyOf(state: EtcdState, { data }: Member): string {
 }
 
 /** The response header and member list that a console command prints; null for other requests. */
-export function responderOf(state: EtcdState, member: Member, requestId: number): Responder | null {
+function responderOf(state: EtcdState, member: Member, requestId: number): Responder | null {
   const { node, data } = member
   if (node === null || data === null || !commandRequestOf(state, requestId)) return null
   return {

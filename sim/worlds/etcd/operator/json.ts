@@ -48,7 +48,7 @@ function serialize(value: Json): string {
 const decimalIdJson = (hex: string): RawJson => ({ raw: hexToDecimal(hex) })
 const keepEmpty = (value: number | boolean | string): RawJson => ({ raw: JSON.stringify(value) })
 
-export const base64 = (text: string) => btoa(String.fromCharCode(...new TextEncoder().encode(text)))
+const base64 = (text: string) => btoa(String.fromCharCode(...new TextEncoder().encode(text)))
 
 /** Pass revision 0 for responses that do not involve the store. */
 function headerJson(header: Header, revision = header.revision): Record<string, Json> {
