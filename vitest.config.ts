@@ -127,7 +127,8 @@ export default defineConfig({
       {
         test: {
           ...SHARED,
-          ...NATIVE_SIMULATOR,
+          // Nothing is mocked here, so Node loads the catalogue and the build's modules too, and only once.
+          server: { deps: { external: [/\/(?:sim|scripts|core)\/(?!.*test).*\.ts$/] } },
           name: 'editorial',
           sequence: { groupOrder: 2 },
           include: ['tests/editorial/*/*.test.ts'],
