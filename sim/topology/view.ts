@@ -18,6 +18,10 @@ export interface LinkView {
 const STATUSES = ['up', 'down', 'paused'] as const
 export const statusOf = ({ processes }: Kernel, machine: number) => STATUSES[processes[machine].status]
 
+/** Whether `isolate` has cut the machine from every other. A cut between sites does not count. */
+export const isIsolated = ({ endpoints, endpointCuts }: Network, { processes }: Kernel, machine: number) =>
+  processes.every((_, other) => other === machine || endpointCuts[machine * endpoints.length + other] === 1)
+
 /**
  * One link per pair of sites (measured between their first endpoints), then one per pair of machines.
  *

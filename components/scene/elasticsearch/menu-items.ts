@@ -30,14 +30,13 @@ export function targetsOf({ nodes, sites, links, clients }: ElasticView): readon
 
 export function menuItemsFor(view: ElasticView, target: Target): readonly MenuItem<ElasticAction>[] {
   switch (target.kind) {
-    case 'node':
-      return buildMenu(target.name, [
-        ...machineItems('node', target.name, view.nodes.find(n => n.name === target.name)?.status),
-        ...[false, true].map((isolated): ActionItem<ElasticAction> => ({
-          ...isolationItem('node', target.name, isolated),
-          more: true,
-        })),
+    case 'node': {
+      const node = view.nodes.find(n => n.name === target.name)
+      return buildMenu<ElasticAction>(target.name, [
+        ...machineItems('node', target.name, node?.status),
+        { ...isolationItem('node', target.name, node?.isolated ?? false), more: true },
       ])
+    }
     case 'site':
       return siteItems(target.name, view.nodes)
     case 'link':

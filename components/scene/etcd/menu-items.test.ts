@@ -193,8 +193,8 @@ describe('menus reflect the current state', () => {
 
   it('an isolated member can rejoin and be isolated again', () => {
     const isolated = choose(openScenario('replication'), m2, 'Isoler m2 du réseau')
-    expect(primaryLabels(isolated, m2)).toEqual(['Arrêter m2', 'Figer m2', 'Rejoindre m2 au réseau'])
-    expect(primaryLabels(choose(isolated, m2, 'Rejoindre m2 au réseau'), m2)).toEqual(
+    expect(primaryLabels(isolated, m2)).toEqual(['Arrêter m2', 'Figer m2', 'Reconnecter m2 au réseau'])
+    expect(primaryLabels(choose(isolated, m2, 'Reconnecter m2 au réseau'), m2)).toEqual(
       primaryLabels(openScenario('replication'), m2),
     )
   })

@@ -1,5 +1,5 @@
 /** Builds what the UI shows of the Elasticsearch cluster at one instant: plain data, with names instead of ids. */
-import { linkViews, statusOf, type LinkView } from '../../topology/view.ts'
+import { isIsolated, linkViews, statusOf, type LinkView } from '../../topology/view.ts'
 import { isLostInTransit } from '../../kernel/network.ts'
 import { pendingEntries } from '../../kernel/queue.ts'
 import type { Kernel } from '../../kernel/world.ts'
@@ -48,6 +48,7 @@ export interface NodeView {
   readonly status: 'up' | 'down' | 'paused'
   /** It has never run. */
   readonly unborn?: true
+  readonly isolated?: true
   readonly eligible: boolean
   readonly votingOnly: boolean
   readonly data: boolean
@@ -206,6 +207,7 @@ function nodeView(state: ElasticState, kernel: Kernel, node: NodeState, newest: 
     site: state.network.sites[site],
     status: statusOf(kernel, node.index),
     ...(kernel.processes[node.index].incarnation === 0 && { unborn: true as const }),
+    ...(isIsolated(state.network, kernel, node.index) && { isolated: true as const }),
     eligible: isMasterEligible,
     votingOnly: isVotingOnly,
     data: isDataNode,
