@@ -131,7 +131,7 @@ button::after {
   text-decoration: underline;
 }
 /* The pictogram moves beside the bars, which leaves a whole line to the name and the state. */
-@media screen and (--portrait) {
+@media screen {
   .lane {
     padding: 2px 0 5px;
     border-top: 1px solid var(--rule);
