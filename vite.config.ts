@@ -5,6 +5,7 @@ import { join, relative } from 'node:path'
 import { defineConfig, normalizePath } from 'vite'
 import manifest from './package.json' with { type: 'json' }
 import { namedBreakpoints } from './scripts/build/breakpoints.ts'
+import { plainClassSelectors } from './scripts/build/class-selectors.ts'
 import { exactFontRanges } from './scripts/build/font-ranges.ts'
 import { frontmatterErrors } from './scripts/build/frontmatter.ts'
 import { markImageParagraphs } from './scripts/build/images/paragraphs.ts'
@@ -44,7 +45,7 @@ export default defineConfig(({ command }) => ({
     bundledWorkers(),
     singleFileBuild(),
   ],
-  css: { postcss: { plugins: [namedBreakpoints, exactFontRanges] } },
+  css: { postcss: { plugins: [namedBreakpoints, exactFontRanges, plainClassSelectors] } },
   // Only `.vue` files are auto-registered as components, not the `.ts` modules beside them.
   slidev: {
     markdown: { markdownSetup: markImageParagraphs },
