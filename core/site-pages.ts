@@ -9,6 +9,9 @@ export const SITE_PAGES = {
 
 export type SitePage = keyof typeof SITE_PAGES
 
+/** The element that holds a page of text as the build wrote it. */
+export const PRERENDERED_PAGE_ID = 'prerendered-page'
+
 export const pageTitle = (page: SitePage, deckTitle: string): string => `${deckTitle} · ${SITE_PAGES[page].label}`
 
 /** The files that `npm run build -- --with-pdfs` adds to the site. `format` is that of `npm run export`. */

@@ -3,6 +3,7 @@ import { defineAppSetup } from '@slidev/types'
 import { promiseTimeout } from '@vueuse/core'
 import { findSlide } from '../core/aliases.ts'
 import { slideAlias } from '../composables/place.ts'
+import { findPrerenderedPage } from '../composables/prerendered-page.ts'
 import { setRouter } from '../composables/replay/mode.ts'
 import { siteNames } from '../composables/site-names.ts'
 import { configs, slides } from '../composables/slidev.ts'
@@ -24,7 +25,9 @@ export default defineAppSetup(async ({ router }) => {
   const sites = themeMap('sites')
   // Lets a page style <html> and <body>; Firefox 115 has no parent selector.
   router.afterEach(() => {
-    document.documentElement.dataset.page = String(router.currentRoute.value.name)
+    const page = String(router.currentRoute.value.name)
+    if (page !== document.documentElement.dataset.page) findPrerenderedPage()?.remove()
+    document.documentElement.dataset.page = page
     // That page shows a visitor's own cluster, whose zone A is not the speakers'.
     siteNames.value = router.currentRoute.value.name === 'chez-vous' ? {} : sites
   })
@@ -35,8 +38,8 @@ export default defineAppSetup(async ({ router }) => {
   const hasLabels = slides.value.some(({ meta }) => meta.slide.frontmatter.labels)
   if (import.meta.env.DEV || configs.themeConfig?.application || hasLabels)
     (await import('./wording.ts')).applyWording(router)
-  // Mounting erases a prerendered page, so the page's own code must have arrived.
-  if (!document.querySelector('#app > .site-page')) return
+  if (!findPrerenderedPage()) return
+  // Until the page's own code has arrived, Slidev would give the tab the deck's title.
   await router.isReady()
   // Running that code and mounting it each get a task, since the page is being read meanwhile.
   await promiseTimeout(0)

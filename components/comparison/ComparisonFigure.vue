@@ -11,6 +11,7 @@ import { spanText } from '../../sim/kernel/durations.ts'
 import { ARCHITECTURES, withConditions } from '../chart/architecture-rows.ts'
 import { FAILURE_TITLES } from '../chart/failure-cells.ts'
 import FigureButton from '../lire/FigureButton.vue'
+import GradualPart from '../lire/GradualPart.vue'
 import AssumedDurations from './AssumedDurations.vue'
 import ComparisonLane from './ComparisonLane.vue'
 import { horizonOf } from './lanes.ts'
@@ -78,7 +79,7 @@ watch([trials, isMeasured], () => (isMeasured.value ? restart() : seek(0)))
       />
     </div>
     <div ref="lanes">
-      <template v-for="(architecture, index) in ARCHITECTURES" :key="architecture.id">
+      <GradualPart v-for="(architecture, index) in ARCHITECTURES" :key="architecture.id">
         <ComparisonLane
           :class="{ 'print-only': openIndex >= 0 && index !== openIndex }"
           v-bind="{ architecture, failure, time, horizon }"
@@ -91,7 +92,7 @@ watch([trials, isMeasured], () => (isMeasured.value ? restart() : seek(0)))
           <div class="drawing"><ComparisonScene :trial="trials[index]" :time="time" /></div>
           <FigureButton label="Revoir les six" @click="openIndex = -1" />
         </div>
-      </template>
+      </GradualPart>
     </div>
     <p class="legend">
       <span><i class="good" /> normal</span>

@@ -5,6 +5,7 @@ import { refDebounced, useEventListener } from '@vueuse/core'
 import PaperContents from '../handout/PaperContents.vue'
 import SitePage from '../site/SitePage.vue'
 import SummaryPages from '../summary/SummaryPages.vue'
+import GradualPart from './GradualPart.vue'
 import LireChapter from './LireChapter.vue'
 import LireEnd from './LireEnd.vue'
 import LireFold from './LireFold.vue'
@@ -14,7 +15,7 @@ import LireMenu from './LireMenu.vue'
 import LireSources from './LireSources.vue'
 import TermCard from './TermCard.vue'
 import { searchTermsOf } from '../../core/article/normalize.ts'
-import { article, mainSections, resolveAnchor, sections } from './reading.ts'
+import { article, mainSections, resolveAnchor } from './reading.ts'
 import { unfold } from './unfold.ts'
 import { useGradualRender } from './useGradualRender.ts'
 import { hasPaperFigures, usePrinting } from './usePrinting.ts'
@@ -26,12 +27,7 @@ const { drawsAllFrames } = defineProps<{ drawsAllFrames?: boolean }>()
 const licencesUrl = import.meta.env.PROD ? `${import.meta.env.BASE_URL}licences.txt` : ''
 
 const isPrerendered = import.meta.env.SSR
-const { count: renderedCount, renderAll } = useGradualRender(drawsAllFrames)
-const chapters = computed(() =>
-  article.chapters
-    .map(chapter => ({ ...chapter, sections: chapter.sections.filter(({ no }) => no <= renderedCount.value) }))
-    .filter(chapter => chapter.sections.length > 0),
-)
+const { isComplete, renderAll } = useGradualRender(drawsAllFrames)
 
 const query = ref('')
 // Highlighting the whole text on every keystroke would be slow.
@@ -61,7 +57,7 @@ const { headingId, savePosition } = useReadingPosition(() => {
 /** Handles in-page links: a term or a source opens in place, and any other link scrolls to its target. */
 async function onClick(event: MouseEvent): Promise<void> {
   const link = (event.target as Element).closest<HTMLElement>('a[href^="#"]:not([href^="#/"])')
-  if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return
+  if (!link || link.closest('.prerendered') || event.ctrlKey || event.metaKey || event.shiftKey) return
   event.preventDefault()
   renderAll()
   await nextTick()
@@ -80,33 +76,37 @@ useEventListener('click', onClick)
 </script>
 
 <template>
-  <SitePage page="lire" class="lire" :class="{ prerendered: isPrerendered }" :is-partial="renderedCount < Infinity">
+  <SitePage page="lire" class="lire" :class="{ prerendered: isPrerendered }" :is-partial="!isComplete">
     <template #skip><a class="skip screen-only" href="#contenu">Aller au contenu</a></template>
-    <LireHeader :is-preparing="isPreparing" @print="print" />
-    <LireMenu v-model="query" class="screen-only" :heading-id="headingId" :search-terms="searchTerms" />
-    <PaperContents />
+    <GradualPart><LireHeader :is-preparing="isPreparing" @print="print" /></GradualPart>
+    <GradualPart>
+      <LireMenu v-model="query" class="screen-only" :heading-id="headingId" :search-terms="searchTerms" />
+    </GradualPart>
+    <GradualPart :slide-no="Infinity"><PaperContents /></GradualPart>
     <main id="contenu" tabindex="-1">
-      <template v-for="chapter in chapters" :key="chapter.no">
+      <GradualPart v-for="chapter in article.chapters" :key="chapter.no" :slide-no="chapter.sections[0].no">
         <LireChapter :chapter="chapter" :search-terms="searchTerms" />
-        <LireEnd v-if="chapter.sections.at(-1) === mainSections.at(-1)" />
-      </template>
-      <LireSources v-if="renderedCount > sections.length" />
-      <section
-        v-if="renderedCount > sections.length + 1"
-        id="fiche"
-        class="summary"
-        aria-label="Fiche pratique"
-        tabindex="-1"
-      >
-        <h2 class="screen-only"><a class="heading-link" href="#fiche">Fiche pratique</a></h2>
-        <LireFold label="L’architecture à choisir, les réglages, la procédure de reprise">
-          <SummaryPages :depth="2" :without-sheets="!hasPaperFigures" />
-        </LireFold>
-      </section>
-      <LireGlossary v-if="renderedCount > sections.length + 2" />
-      <p v-if="licencesUrl" class="screen-only"><a :href="licencesUrl">Licences des logiciels et des polices</a></p>
+        <GradualPart v-if="chapter.sections.at(-1) === mainSections.at(-1)" :slide-no="chapter.sections.at(-1)!.no">
+          <LireEnd />
+        </GradualPart>
+      </GradualPart>
+      <GradualPart :slide-no="Infinity"><LireSources /></GradualPart>
+      <GradualPart :slide-no="Infinity">
+        <section id="fiche" class="summary" aria-label="Fiche pratique" tabindex="-1">
+          <h2 class="screen-only"><a class="heading-link" href="#fiche">Fiche pratique</a></h2>
+          <LireFold label="L’architecture à choisir, les réglages, la procédure de reprise">
+            <SummaryPages :depth="2" :without-sheets="!hasPaperFigures" />
+          </LireFold>
+        </section>
+      </GradualPart>
+      <GradualPart :slide-no="Infinity">
+        <LireGlossary />
+        <p v-if="licencesUrl" class="screen-only">
+          <a :href="licencesUrl">Licences des logiciels et des polices</a>
+        </p>
+      </GradualPart>
     </main>
-    <TermCard ref="termCard" class="screen-only" />
+    <GradualPart><TermCard ref="termCard" class="screen-only" /></GradualPart>
   </SitePage>
 </template>
 

@@ -5,6 +5,7 @@ import ComparisonFigure from '../comparison/ComparisonFigure.vue'
 import PaperFigure from '../handout/PaperFigure.vue'
 import SummaryBlockView from '../summary/SummaryBlockView.vue'
 import { withDeckLinks } from './deck-links.ts'
+import GradualPart from './GradualPart.vue'
 import LireFrame from './LireFrame.vue'
 import { highlight, TRY_TAG } from '../../core/article/markup.ts'
 import { anchorOf } from './reading.ts'
@@ -30,7 +31,7 @@ const prepare = (html: string) => withDeckLinks(highlight(html, searchTerms))
 <template>
   <div class="passage">
     <template v-for="(block, i) in blocks" :key="i">
-      <template v-if="block.kind === 'frame'">
+      <GradualPart v-if="block.kind === 'frame'">
         <div :class="{ 'screen-only': hasPaperFigures }">
           <LireFrame
             :frame="{ ...block, captionHtml: prepare(block.captionHtml) }"
@@ -39,8 +40,8 @@ const prepare = (html: string) => withDeckLinks(highlight(html, searchTerms))
           />
         </div>
         <PaperFigure v-if="hasPaperFigures" :frame="block" :section="section" :is-first="i === firstFrameIndex" />
-      </template>
-      <ComparisonFigure v-else-if="block.kind === 'comparison-figure'" />
+      </GradualPart>
+      <GradualPart v-else-if="block.kind === 'comparison-figure'"><ComparisonFigure /></GradualPart>
       <SummaryBlockView
         v-else
         :class="{ 'before-figure': i < firstFrameIndex && printedOpeningLength <= MAX_BLOCKS_KEPT_WITH_FIGURE }"

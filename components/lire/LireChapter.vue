@@ -2,6 +2,7 @@
 /** A chapter of the talk's text. The appendix is folded. */
 import type { Article } from 'virtual:deck-reading'
 import { plural } from '../../sim/kernel/plural.ts'
+import GradualPart from './GradualPart.vue'
 import LireFold from './LireFold.vue'
 import LireSlide from './LireSlide.vue'
 import { readingMinutesOf } from './reading.ts'
@@ -18,8 +19,12 @@ const summaryOf = ({ sections }: Article['chapters'][number]) =>
       <a class="heading-link" :href="`#chapitre-${chapter.no}`">{{ chapter.label }}</a>
     </h2>
     <LireFold v-if="chapter.isAppendix" :label="summaryOf(chapter)">
-      <LireSlide v-for="each in chapter.sections" :key="each.no" :section="each" :search-terms="searchTerms" />
+      <GradualPart v-for="each in chapter.sections" :key="each.no" :slide-no="each.no">
+        <LireSlide :section="each" :search-terms="searchTerms" />
+      </GradualPart>
     </LireFold>
-    <LireSlide v-for="each in chapter.sections" v-else :key="each.no" :section="each" :search-terms="searchTerms" />
+    <GradualPart v-for="each in chapter.sections" v-else :key="each.no" :slide-no="each.no">
+      <LireSlide :section="each" :search-terms="searchTerms" />
+    </GradualPart>
   </section>
 </template>

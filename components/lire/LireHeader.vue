@@ -10,6 +10,7 @@ import { themeText } from '../../composables/theme-config.ts'
 import Logos from '../frame/Logos.vue'
 import Speakers from '../frame/Speakers.vue'
 import { PUBLISHED_PDFS } from '../../core/site-pages.ts'
+import GradualPart from './GradualPart.vue'
 import LireBlocks from './LireBlocks.vue'
 import LireCover from './LireCover.vue'
 import { article, mainSections, readingMinutesOf, sections } from './reading.ts'
@@ -31,9 +32,11 @@ const facts = themeText('facts')
   <header>
     <Logos v-if="isMounted" class="print-only" />
     <h1>{{ slidesTitle }}</h1>
-    <LireCover
-      ><p>{{ article.description }}</p></LireCover
-    >
+    <GradualPart>
+      <LireCover>
+        <p>{{ article.description }}</p>
+      </LireCover>
+    </GradualPart>
     <Speakers />
     <p v-if="event" class="event">{{ event }}</p>
     <section v-if="article.shortAnswer.length > 0" id="reponse" class="short-answer" tabindex="-1">

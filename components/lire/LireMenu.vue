@@ -8,6 +8,7 @@ import { computedAsync, onClickOutside, onKeyStroke } from '@vueuse/core'
 import { onSlashKey } from '../../composables/focus.ts'
 import { hrefOf, hrefOfLab } from '../../composables/place.ts'
 import { useNav } from '../../composables/slidev.ts'
+import GradualPart from './GradualPart.vue'
 import LireContents from './LireContents.vue'
 import LireSearch from './LireSearch.vue'
 import { anchorOf, article, BACK_MATTER, remainingFrom } from './reading.ts'
@@ -77,7 +78,7 @@ function showCurrentEntry(): void {
       </summary>
       <div class="panel" @click="onPanelClick">
         <LireSearch ref="search" v-model="query" :search-terms="searchTerms">
-          <LireContents :current-id="headingId" />
+          <GradualPart :slide-no="Infinity"><LireContents :current-id="headingId" /></GradualPart>
         </LireSearch>
       </div>
     </details>

@@ -1,17 +1,19 @@
 <script setup lang="ts">
 /** A page of text that scrolls on screen and prints on A4. The build prerenders it. */
-import { h, onMounted } from 'vue'
+import { h, onMounted, watchEffect } from 'vue'
 import { useEventListener, useMounted, useMutationObserver } from '@vueuse/core'
+import { findPrerenderedPage } from '../../composables/prerendered-page.ts'
 import { slidesTitle } from '../../composables/slidev.ts'
 import { PAGE_MARGINS_MM, pageTitle, type SitePage } from '../../core/site-pages.ts'
 import SiteLinks from './SiteLinks.vue'
 
-const { page } = defineProps<{
+const { page, isPartial } = defineProps<{
   page: SitePage
   /** The page is still adding its content. */
   isPartial?: boolean
 }>()
 const isMounted = useMounted()
+watchEffect(() => isPartial || findPrerenderedPage()?.remove())
 
 // A style sheet would keep these rules for the slides too. Pages have no side margins, so that all have the width of a
 // `sheet`: Chromium shrinks what is wider than the first page.

@@ -2,6 +2,7 @@
 /** A block of Markdown, in the summary sheet or the talk's text. Sizes follow the surrounding font size. */
 import type { SummaryBlock } from 'virtual:deck-reading'
 import ArchitectureDetails from '../chart/ArchitectureDetails.vue'
+import GradualPart from '../lire/GradualPart.vue'
 import SummaryCode from './SummaryCode.vue'
 import SummaryDecision from './SummaryDecision.vue'
 import SummaryFlow from './SummaryFlow.vue'
@@ -16,7 +17,7 @@ defineProps<{ block: SummaryBlock; online?: boolean }>()
   <div v-else-if="block.kind === 'text'" class="summary-text" v-html="block.html" />
   <!-- A prerendered page cannot know the screen, so it has both shapes. -->
   <div v-else-if="block.kind === 'decision'" class="decision" :class="{ online }">
-    <SummaryDecision /><SummaryDecision v-if="online" class="upright" upright />
+    <SummaryDecision /><GradualPart v-if="online"><SummaryDecision class="upright" upright /></GradualPart>
   </div>
   <ArchitectureDetails v-else :class="{ online }" />
 </template>

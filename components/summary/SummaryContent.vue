@@ -2,6 +2,7 @@
 /** One page of the talk's cheat sheet (`docs/fiche.md`), printed or online. Sizes follow the surrounding font size. */
 import type { SummaryPage } from 'virtual:deck-reading'
 import { withDeckLinks } from '../lire/deck-links.ts'
+import GradualPart from '../lire/GradualPart.vue'
 import SummaryBlockView from './SummaryBlockView.vue'
 
 defineProps<{
@@ -23,12 +24,12 @@ defineProps<{
         :class="level === 1 ? 'page-title' : 'section-title'"
         ><span v-html="titleHtml"
       /></component>
-      <SummaryBlockView
-        v-for="(block, j) in blocks"
-        :key="j"
-        :block="block.kind === 'text' ? { ...block, html: withDeckLinks(block.html) } : block"
-        :online="online"
-      />
+      <GradualPart v-for="(block, j) in blocks" :key="j">
+        <SummaryBlockView
+          :block="block.kind === 'text' ? { ...block, html: withDeckLinks(block.html) } : block"
+          :online="online"
+        />
+      </GradualPart>
     </section>
   </div>
 </template>

@@ -28,7 +28,7 @@ it('records in several tasks the same story as in one', async () => {
 it('simulates nothing for a reader who has left', async () => {
   const scenario = { ...cover, id: 'left' }
   const loading = new AbortController()
-  const prepared = prepareRun(scenario, loading.signal)
+  const prepared = prepareRun(scenario, { signal: loading.signal })
   loading.abort()
   await expect(prepared).rejects.toThrow()
   expect(runOf(scenario, []).recorder.kernel.now).toBe(0)

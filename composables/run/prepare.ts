@@ -1,5 +1,6 @@
 /** Gets a run ready to be drawn without holding up a page that is being read or scrolled. */
 import { promiseTimeout } from '@vueuse/core'
+import type { Micros } from '../../sim/kernel/time.ts'
 import { recordSlice, StoppedRun, type Run } from '../../sim/run/run.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import { loadWorldOf, runOf } from './runs.ts'
@@ -7,11 +8,17 @@ import { loadWorldOf, runOf } from './runs.ts'
 /** About half a frame. */
 const SLICE_MS = 8
 
+interface Options {
+  /** How far to record: by default, to the end of the story. */
+  readonly until?: Micros | 'end'
+  readonly signal?: AbortSignal
+}
+
 /**
- * Loads the scenario's world, opens its run and records its story, in short tasks. The caller also gets a task of its
- * own to draw in. Rejects if the signal is aborted.
+ * Loads the scenario's world, opens its run and records it, in short tasks. The caller also gets a task of its own to
+ * draw in. Rejects if the signal is aborted.
  */
-export async function prepareRun(scenario: Scenario, signal?: AbortSignal): Promise<Run> {
+export async function prepareRun(scenario: Scenario, { until = 'end', signal }: Options = {}): Promise<Run> {
   async function nextTask(): Promise<void> {
     await promiseTimeout(0)
     signal?.throwIfAborted()
@@ -20,17 +27,17 @@ export async function prepareRun(scenario: Scenario, signal?: AbortSignal): Prom
   await nextTask()
   const run = runOf(scenario, [])
   do await nextTask()
-  while (!recordForAWhile(run))
+  while (!recordForAWhile(run, until))
   await nextTask()
   return run
 }
 
 /** Returns true once there is nothing left to record. */
-function recordForAWhile(run: Run): boolean {
+function recordForAWhile(run: Run, until: Micros | 'end'): boolean {
   // A hidden tab draws nothing, and would wait a second between slices.
   const end = globalThis.document?.hidden ? Infinity : performance.now() + SLICE_MS
   try {
-    while (!recordSlice(run, 'end', 0).done) if (performance.now() > end) return false
+    while (!recordSlice(run, until, 0).done) if (performance.now() > end) return false
   } catch (error) {
     // A stopped run is reported later, when it is displayed.
     if (!(error instanceof StoppedRun)) throw error

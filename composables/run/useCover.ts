@@ -5,7 +5,7 @@
 import { computed, onScopeDispose, ref, watch, type ComputedRef } from 'vue'
 import { useIntervalFn } from '@vueuse/core'
 import { cover } from '../../sim/catalogue/cover.ts'
-import { pausedAtCue } from '../../core/run/playhead.ts'
+import { pausedAtCue, RECORDING_CHUNK } from '../../core/run/playhead.ts'
 import { prepareRun } from './prepare.ts'
 import { runOf } from './runs.ts'
 import { usePlaybackController } from './usePlaybackController.ts'
@@ -41,7 +41,8 @@ export function useCover<V extends CoverView>(live: ComputedRef<boolean>, isInte
     const start = pausedAtCue(runOf(cover, []), 0, 1, WINDOW_ID)
     controller.setPlayback(reducedMotion.value ? start : { ...start, startedAt: Date.now() })
   }
-  void prepareRun(cover).then(() => {
+  // Playback starts at the cue, and at once needs the chunk that follows it.
+  void prepareRun(cover, { until: 2 * RECORDING_CHUNK }).then(() => {
     ready.value = true
     restart()
   })

@@ -148,7 +148,7 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
   }
 
   const loading = new AbortController()
-  prepareRun(scenario, loading.signal).then(restoreOrStart).catch(controller.showError)
+  prepareRun(scenario, { signal: loading.signal }).then(restoreOrStart).catch(controller.showError)
 
   const isFree = useTurnToPlay(
     () => isActive.value,

@@ -15,7 +15,7 @@ import {
 import { DEFAULT_VIEW_OPTIONS, type Playback } from './playback.ts'
 
 /** Open-ended playback is recorded just in time, in chunks of this much simulated time. */
-const RECORDING_CHUNK: Micros = 10_000_000
+export const RECORDING_CHUNK: Micros = 10_000_000
 /** Simulated time at which open-ended playback stops, µs. */
 export const MAX_PLAYHEAD: Micros = 600_000_000
 

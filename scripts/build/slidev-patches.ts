@@ -3,6 +3,7 @@
  * moved, so that an upgrade cannot silently drop one. `docs/dependencies.md` gives the reasons.
  */
 import type { Plugin } from 'vite'
+import { PRERENDERED_PAGE_ID } from '../../core/site-pages.ts'
 
 const EMPTY_PLUGIN = '\0deck:empty-vue-plugin'
 
@@ -29,7 +30,7 @@ export function slidevPatches(): Plugin[] {
       'start-in-own-task',
       /@slidev\/client\/main\.ts$/,
       /(?=const app = createApp)/,
-      `if (document.querySelector('#app > .site-page')) await new Promise(resolve => setTimeout(resolve));`,
+      `if (document.getElementById('${PRERENDERED_PAGE_ID}')) await new Promise(resolve => setTimeout(resolve));`,
     ),
     // A slide that is shown once, in the overview or the PDF of one page per slide, shows its key frame.
     ...['PrintSlide', 'QuickOverview'].map(name =>

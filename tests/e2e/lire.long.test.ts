@@ -178,6 +178,7 @@ it('plays an embedded run, and keeps user actions and scroll position across a r
     for (const name of Object.keys(sessionStorage)) sessionStorage.setItem(name, '{"cue":1}')
   })
   await page.reload()
+  await page.locator('.interactive').waitFor()
   await scrollToFigure(firstRun)
   expect(await siteB.textContent()).not.toContain('éteint')
   await context.close()

@@ -53,6 +53,45 @@ it.each([
   expect(browserErrors).toEqual([])
 })
 
+it('keeps in place, at every frame, the text that a reader reached before the scripts of /lire', async () => {
+  const { context, browserErrors } = await deck.open({ viewport: { width: 390, height: 700 } })
+  const page = await context.newPage()
+  let sendScripts = () => {}
+  const scripts = new Promise<void>(resolve => (sendScripts = resolve))
+  await page.route('**/assets/index-*.js', route => scripts.then(() => route.continue()))
+  await page.goto(`${deck.url}lire/`, { waitUntil: 'commit' })
+  await page.locator('#glossaire').waitFor()
+  await page.keyboard.press('Shift')
+  await page.waitForFunction(() => document.fonts.status === 'loaded')
+  const id = await page.locator('h3.anchor').nth(6).getAttribute('id')
+  const watched = page.evaluate(async headingId => {
+    const heading = () => document.getElementById(headingId!)!
+    heading().scrollIntoView()
+    const tops: number[] = []
+    for (let isDone = false; !isDone; await new Promise(requestAnimationFrame)) {
+      tops.push(heading().getBoundingClientRect().top)
+      isDone = document.querySelector('.lire.interactive') !== null
+    }
+    return tops
+  }, id)
+  await page.waitForFunction(() => scrollY > 0)
+  sendScripts()
+  const tops = await watched
+  expect(Math.max(...tops) - Math.min(...tops)).toBeLessThan(3)
+  expect(await page.locator('.lire').count()).toBe(1)
+  await context.close()
+  expect(browserErrors).toEqual([])
+})
+
+it('drops a prerendered page whose address leads to another', async () => {
+  const { context } = await deck.open()
+  const page = await context.newPage()
+  await page.goto(`${deck.url}lire/#/chez-vous`)
+  await page.locator('html[data-page="chez-vous"] #app h1').waitFor()
+  expect(await page.locator('.lire').count()).toBe(0)
+  await context.close()
+})
+
 it('shows every column of the comparison on a laptop', async () => {
   const { context } = await deck.open({ javaScriptEnabled: false })
   const page = await context.newPage()

@@ -1,5 +1,6 @@
 /** Fills Slidev's `index.html` with one page's title, link preview and prerendered content. */
 import { escapeHtml } from '../../../core/html.ts'
+import { PRERENDERED_PAGE_ID } from '../../../core/site-pages.ts'
 import type { Page } from './pages.ts'
 
 /** In `public/`, at the standard preview size of 1200 × 630. */
@@ -68,7 +69,9 @@ export function pageHtml(site: Site, page: Page, { head, body }: { head: string;
     .replace(script, '')
     .replace('</body>', () => `${script.replace(' src', ' async src')}</body>`)
   return page.module
-    ? shell.replace('<html', `<html data-page="${page.path}"`).replace('<div id="app">', app => app + body)
+    ? shell
+        .replace('<html', `<html data-page="${page.path}"`)
+        .replace('<div id="app">', app => `<div id="${PRERENDERED_PAGE_ID}">${body}</div>${app}`)
     : shell.replace('<div id="app">', app => `<div id="prerendered">${body}</div>${guard(site.base + page.path)}${app}`)
 }
 
