@@ -1,5 +1,7 @@
 <script setup lang="ts">
 /** The table of contents of the talk's text. */
+import { textOf } from '../../core/article/markup.ts'
+import { summaryParts } from '../summary/parts.ts'
 import { anchorOf, article, BACK_MATTER } from './reading.ts'
 
 defineProps<{ currentId?: string }>()
@@ -19,6 +21,11 @@ defineProps<{ currentId?: string }>()
     </li>
     <li v-for="{ id, label } in BACK_MATTER" :key="id">
       <a :href="`#${id}`">{{ label }}</a>
+      <ol v-if="id === 'fiche'">
+        <li v-for="part in summaryParts" :key="part.id">
+          <a :href="`#${part.id}`">{{ textOf(part.titleHtml) }}</a>
+        </li>
+      </ol>
     </li>
   </ol>
 </template>

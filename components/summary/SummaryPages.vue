@@ -1,8 +1,9 @@
 <script setup lang="ts">
 /** The summary: one column on screen, A4 sheets on paper. The sheets stay laid out, to warn when one overflows. */
 import { computed } from 'vue'
-import { useMounted } from '@vueuse/core'
+import { useMediaQuery, useMounted } from '@vueuse/core'
 import reading from 'virtual:deck-reading'
+import { anchorOfPage } from './parts.ts'
 import SummaryContent from './SummaryContent.vue'
 import SummarySheets from './SummarySheets.vue'
 
@@ -13,19 +14,33 @@ const { withoutSheets } = defineProps<{
 }>()
 const isMounted = useMounted()
 const hasSheets = computed(() => isMounted.value && !withoutSheets)
+const isOnPaper = useMediaQuery('print')
+/** An anchor is on the copy that is shown. */
+const showsSheets = computed(() => hasSheets.value && isOnPaper.value)
 </script>
 
 <template>
   <div class="column" :class="{ 'screen-only': hasSheets }">
-    <SummaryContent v-for="(page, i) in reading.summary" :key="i" :page="page" :depth="depth" online />
+    <SummaryContent
+      v-for="(page, i) in reading.summary"
+      :id="showsSheets ? undefined : anchorOfPage(i)"
+      :key="i"
+      :page="page"
+      :depth="depth"
+      tabindex="-1"
+      online
+    />
   </div>
-  <div v-if="hasSheets" class="summary-sheets"><SummarySheets :depth="depth" /></div>
+  <div v-if="hasSheets" class="summary-sheets"><SummarySheets :depth="depth" :has-anchors="showsSheets" /></div>
 </template>
 
 <style scoped>
 /* Its margins must not depend on what follows it. */
 .column {
   display: flow-root;
+}
+.column > * {
+  scroll-margin-top: 64px;
 }
 @media screen {
   .summary-sheets {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The summary as A4 sheets. A page that overflows shows an alert, which also stops the export. */
 import { onMounted, ref, useTemplateRef } from 'vue'
-import reading, { type SummaryPage } from 'virtual:deck-reading'
+import reading from 'virtual:deck-reading'
 import { siteLegend } from '../../composables/site-names.ts'
 import { publicUrl } from '../../composables/place.ts'
 import { isPublished } from '../../composables/replay/mode.ts'
@@ -9,9 +9,10 @@ import { slidesTitle } from '../../composables/slidev.ts'
 import { themeList, themeText } from '../../composables/theme-config.ts'
 import AuditLink from '../audit/AuditLink.vue'
 import Logos from '../frame/Logos.vue'
+import { anchorOfPage, summaryParts } from './parts.ts'
 import SummaryContent from './SummaryContent.vue'
 
-defineProps<{ depth?: number }>()
+defineProps<{ depth?: number; hasAnchors: boolean }>()
 const authors = [themeText('speakers'), themeText('company')].filter(Boolean).join(' · ')
 const address = publicUrl().replace(/^https?:\/\//, '')
 /** The rest of `facts` lists versions, which the pages name where they matter. */
@@ -26,10 +27,9 @@ const findOverflows = () =>
     ({ children: [content, footer] }) => content.getBoundingClientRect().bottom > footer.getBoundingClientRect().top,
   )
 /** A page that continues a document, such as the runbook, repeats its title in the top margin. */
-const continuedTitles = reading.summary.map((page, index) => {
-  const isTitle = ({ level, titleHtml }: SummaryPage[number]) => level === 1 && titleHtml
-  return page.some(isTitle) ? '' : reading.summary.slice(0, index).flat().findLast(isTitle)?.titleHtml
-})
+const continuedTitles = reading.summary.map((_, index) =>
+  anchorOfPage(index) ? '' : summaryParts.findLast(({ pageIndex }) => pageIndex < index)?.titleHtml,
+)
 
 onMounted(async () => {
   // Force a layout first: that is what starts loading the fonts.
@@ -41,7 +41,13 @@ onMounted(async () => {
 
 <!-- eslint-disable vue/no-v-html -- docs/fiche.md, rendered when the deck is built -->
 <template>
-  <section v-for="(page, i) in reading.summary" :key="i" ref="sheets" class="sheet summary-sheet">
+  <section
+    v-for="(page, i) in reading.summary"
+    :id="hasAnchors ? anchorOfPage(i) : undefined"
+    :key="i"
+    ref="sheets"
+    class="sheet summary-sheet"
+  >
     <SummaryContent
       :page="page"
       :depth="depth"
@@ -130,12 +136,13 @@ onMounted(async () => {
 /* A page without columns holds a procedure, read while typing: larger text. */
 .full-width {
   columns: auto;
-  font-size: 11pt;
+  font-size: 10.5pt;
   line-height: 1.26;
 }
 /* Fits 88 characters across the page. */
 .summary-content :deep(.wide .snippet pre) {
   font-size: 9pt;
+  line-height: 1.28;
 }
 .full-width :deep(.summary-text) {
   margin: 0.35em 0;

@@ -146,7 +146,7 @@ function readOutline() {
   }
   const targetOf = (id: string): string => {
     const anchor = document.getElementById(id)!
-    if (id === 'fiche') return anchor.querySelector('.sheet .page-title')!.textContent
+    if (/^fiche(?:-\d+)?$/.test(id)) return anchor.querySelector('.sheet .page-title')!.textContent
     if (id === 'glossaire') return anchor.textContent + document.querySelector('.lire-glossary dt')!.textContent
     if (id === 'notes-et-sources') return `${anchor.textContent}1${firstWordsOf(document.getElementById('source-1'))}`
     const next = anchor.matches('h2') ? anchor.parentElement!.querySelector('.lire-slide') : anchor.closest('article')

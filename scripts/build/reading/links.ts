@@ -24,7 +24,7 @@ export const RESERVED_ALIASES = [
 ]
 
 /** The anchors of the reading page that are not slides. */
-const OTHER_ANCHOR = /^(?:fiche|glossaire|reponse|notes-et-sources|(?:chapitre|source)-\d+|terme-.*)$/
+const OTHER_ANCHOR = /^(?:fiche|glossaire|reponse|notes-et-sources|(?:chapitre|source|fiche)-\d+|terme-.*)$/
 const READING_ANCHOR = /^(?:\/lire)?#(?:diapositive-)?(.+)$/
 const SLIDE_PATH = /^\/?([^/.:?#]+)\/?(?:\?.*)?$/
 
