@@ -68,8 +68,7 @@ describe('as released', () => {
   it('has a handout whose contents and cross-references give true pages', async () => {
     const pdf = await renderDocument(join(talk.root, 'dist'), talk.root, 'handout', undefined)
     expect((await textsOf(pdf)).join(' ').match(/\(p\.\s\d+\)/g)?.length).toBeGreaterThan(10)
-    const problems = await findHandoutProblems(talk.deck, pdf)
-    expect(problems.filter(problem => !problem.endsWith('than 7 pt'))).toEqual([])
+    expect(await findHandoutProblems(talk.deck, pdf)).toEqual([])
   }, 600_000)
 })
 

@@ -19,6 +19,7 @@ import ClientNode from './ClientNode.vue'
 import EtcdFooter from './EtcdFooter.vue'
 import EtcdMessage from './EtcdMessage.vue'
 import { placeMessages } from './flights.ts'
+import { useIsOnPaper } from '../kit/paper.ts'
 import { layoutOf, placementOf } from './layout.ts'
 import { logLinesOf } from './log-lines.ts'
 import { memberStatuses } from './member-status.ts'
@@ -47,7 +48,8 @@ const format = computed(() => (narrow ? 'narrow' : portrait ? 'portrait' : half 
 // `placement` says which site each member and client is on. `layout` turns it into coordinates, and a `place` prop is
 // one element's entry in `layout`.
 const placement = stableComputed(() => placementOf(view))
-const layout = computed(() => layoutOf(placement.value, format.value))
+const isOnPaper = useIsOnPaper()
+const layout = computed(() => layoutOf(placement.value, format.value, isOnPaper))
 const openMenu = createMenuOpener<Target>(emit, layout)
 
 const statuses = stableItems(() => memberStatuses(view, at, focus))

@@ -4,6 +4,7 @@ import {
   grid,
   inset,
   interiorOf,
+  NARROW_CANVAS,
   sceneLayout,
   splitLeft,
   splitTop,
@@ -83,9 +84,11 @@ export function placementOf({ sites, members, clients, drawLogs }: Placement): P
   return { sites, members: members.map(nameAndSite), clients: clients.map(nameAndSite), drawLogs }
 }
 
-export function layoutOf(placement: Placement, format: Format = 'slide'): Layout {
+/** @param isOnPaper a narrow scene is then no taller than its content, provided that its members take one row */
+export function layoutOf(placement: Placement, format: Format = 'slide', isOnPaper = false): Layout {
   const portrait = format === 'portrait'
   const narrow = format === 'narrow'
+  const isLow = narrow && isOnPaper && placement.members.length <= 3
   const hasClientsBelow = format === 'detail' || format === 'half' || narrow
   const hasLogs = placement.drawLogs === true && placement.clients.length > 0 && (!hasClientsBelow || narrow)
   // kubectl only ever applies the same file, so its command needs no terminal.
@@ -105,11 +108,12 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
       0.15 + Math.max(1, membersIn(site).length + (!hasClientsBelow && clientsIn(site).length > 0 ? 0.7 : 0)),
     heightOf(site) {
       if (portrait) return usualShape.height * (membersIn(site).length > 4 ? 2 : 1)
-      return format === 'detail' ? usualShape.height + clientsHeight : 0
+      return format === 'detail' || isLow ? usualShape.height + clientsHeight : 0
     },
     ...((placement.clients.length === 0 || (hasOnlyKubectl && !hasLogs)) && { commandWidth: 0 }),
     ...((hasLogs || usualShape === TALL_SHAPE) && !narrow && { footer: LOW_FOOTER }),
     ...(portrait && { footer: 104 }),
+    ...(isLow && { canvas: { ...NARROW_CANVAS, height: 0 } }),
     ...(format === 'half' && HALF_WIDTH_OPTIONS),
   })
   const members: [string, MemberPlace][] = []

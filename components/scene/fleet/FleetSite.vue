@@ -82,6 +82,13 @@ const person = computed(() => {
     return { x: x + width - 80, y: y + (2 * height) / 3, size: 90, highlight }
   return { x: x + width - 28, y: database.value.icon.y - (detail ? 40 : 0), size: 48 }
 })
+const hasPerson = computed(() => isActivePrimary.value && failover === 'person' && site.holder!.epoch > 1)
+/** A long name must not run under the large person. */
+const appLabel = computed(() => {
+  const { label } = rows.value[ROW.app]
+  const { x, size } = person.value
+  return hasPerson.value && person.value.label ? { ...label, width: x - size * 0.6 - label.x } : label
+})
 const policyBox = computed(() => inset(rowsOf(box)[ROW.controlPlane], -10, -2))
 const policyChip = computed(() => {
   const { label } = rows.value[ROW.controlPlane]
@@ -122,7 +129,7 @@ const databaseHighlight = computed(() => {
       :lost="!site.up"
       :highlight="focus?.includes(`${site.name}/app`)"
     />
-    <KitText :text="`boutique v${cluster.revision + 1}`" v-bind="rows[ROW.app].label" :size="26" :lines="2" />
+    <KitText :text="`boutique v${cluster.revision + 1}`" v-bind="appLabel" :size="26" :lines="2" />
   </template>
   <template v-if="site.holder">
     <KitHighlight v-if="databaseHighlight" :box="databaseHighlight" />
@@ -139,12 +146,7 @@ const databaseHighlight = computed(() => {
       v-bind="database.label"
       :size="detail ? 22 : cluster ? 26 : 34"
     />
-    <KitLabelledIcon
-      v-if="isActivePrimary && failover === 'person' && site.holder.epoch > 1"
-      class="operator"
-      icon="user-gear"
-      v-bind="person"
-    />
+    <KitLabelledIcon v-if="hasPerson" class="operator" icon="user-gear" v-bind="person" />
   </template>
   <template v-if="site.hub && !cluster && !site.holder">
     <KitText

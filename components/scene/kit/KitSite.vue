@@ -5,6 +5,7 @@ import KitButton from './KitButton.vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
 import { CHIMNEY_HEIGHT, ROOF_OVERHANG, ROOF_HEIGHT, type Box } from './layout.ts'
+import { useIsOnPaper } from './paper.ts'
 import { fitHeading, headingParts } from './site-heading.ts'
 import { fillOf, siteTone, tintOf } from '../../../core/drawing/tones.ts'
 
@@ -35,6 +36,7 @@ const walls = computed(() => ({
 }))
 const roofFill = computed(() => (lost ? 'var(--lost-roof)' : fillOf(siteTone(index))))
 const heading = computed(() => ({ site: name, title, status: status ?? (lost ? 'éteint' : '') }))
+const isOnPaper = useIsOnPaper()
 const hasIcon = computed(() => lost && box.width >= MIN_WIDTH_WITH_ICON)
 const headingWidth = computed(() => box.width - (hasIcon.value ? 80 : 40))
 </script>
@@ -70,7 +72,7 @@ const headingWidth = computed(() => box.width - (hasIcon.value ? 80 : 40))
     >
       <rect v-bind="roof" rx="8" :fill="roofFill" />
       <KitText
-        v-bind="fitHeading(heading, headingWidth)"
+        v-bind="fitHeading(heading, headingWidth, isOnPaper)"
         :x="box.x + 24"
         :y="roof.y + ROOF_HEIGHT / 2"
         :width="headingWidth"

@@ -5,6 +5,7 @@ import { useReword } from '../../../composables/wording/useReword.ts'
 import KitText from './KitText.vue'
 import { PORTRAIT_WIDTH, type Box } from './layout.ts'
 import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
+import { MIN_PAPER_SIZE, useIsOnPaper } from './paper.ts'
 import { fitText, MIN_PHONE_SIZE, PROMPT_WIDTH, stackLines, wrapTerminalLines } from './text.ts'
 
 const {
@@ -34,10 +35,11 @@ const sizeToFit = (largest: number) =>
       return fitText(text, { size: largest, width, mono: true }).size
     }),
   )
+const minSize = useIsOnPaper() ? MIN_PAPER_SIZE : 0
 const size = computed(() => {
   const lineHeight = Math.floor((box.height - 10) / shown.value.length)
   const roomySize = sizeToFit(Math.min(maxSize, Math.floor(lineHeight * 0.7)))
-  return Math.max(roomySize, shown.value.length < 4 ? 26 : Math.min(lineHeight, sizeToFit(25)))
+  return Math.max(roomySize, shown.value.length < 4 ? 26 : Math.min(lineHeight, Math.max(minSize, sizeToFit(25))))
 })
 const rows = computed(() =>
   stackLines(

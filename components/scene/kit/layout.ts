@@ -186,7 +186,7 @@ function narrowLayout(order: readonly string[], options: LayoutOptions): SceneLa
   const shareOf = (site: string) => Math.max(askedShareOf(site), MIN_NARROW_SHARE * totalShare)
   const scene = landscapeLayout(order, {
     ...options,
-    canvas: NARROW_CANVAS,
+    canvas: options.canvas ?? NARROW_CANVAS,
     gap,
     shareOf,
     footer: footer + belowResult,

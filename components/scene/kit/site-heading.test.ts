@@ -21,3 +21,11 @@ it('wraps a long name, then shortens it, then drops it, to keep the status', () 
   expect(at(64).text).toBe('A · éteint')
   expect(at(30).text).toBe('A')
 })
+
+it('leaves a name out on paper rather than wrap or cut it', () => {
+  siteNames.value = { A: 'Saint-Quentin-en-Yvelines' }
+  const at = (width: number) => fitHeading({ site: 'A', status: 'éteint' }, width, true)
+  expect([450, 240, 80, 30].map(at)).toEqual(
+    ['A · Saint-Quentin-en-Yvelines · éteint', 'Site A · éteint', 'Site A', 'A'].map(text => ({ text })),
+  )
+})

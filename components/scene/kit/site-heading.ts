@@ -20,13 +20,25 @@ export function headingParts({ site, title, status }: Heading): string[] {
   return status ? [fullTitle, status] : [fullTitle]
 }
 
-/** A long name takes two lines. A longer one is cut, then left out, before the status is, which changes in a run. */
-export function fitHeading(heading: Heading, width: number): { text: string; size?: number; lines?: number } {
+/**
+ * A long name takes two lines. A longer one is cut, then left out, before the status is, which changes in a run. On
+ * paper, two lines would be too small, so a name that needs them is left out: the cover gives it.
+ */
+export function fitHeading(
+  heading: Heading,
+  width: number,
+  isOnPaper = false,
+): { text: string; size?: number; lines?: number } {
   const { site, title = site, status } = heading
   const name = [...siteName(site)]
   const parts = headingParts(heading)
   if (name.length === 0)
     return { text: measureText(joinParts(...parts), MIN_SIZE) <= width ? joinParts(...parts) : parts[0] }
+  if (isOnPaper) {
+    const unnamed = heading.title ?? `Site ${site}`
+    const texts = [joinParts(...parts), joinParts(unnamed, status), parts[0], unnamed]
+    return { text: texts.find(each => measureText(each, MIN_NAMED_SIZE) <= width) ?? title }
+  }
   const names = [name.join('')]
   for (let length = name.length - 1; length >= MIN_NAME_LENGTH; length--)
     names.push(

@@ -12,6 +12,7 @@ import KitChip from '../kit/KitChip.vue'
 import KitOutcome from '../kit/KitOutcome.vue'
 import KitPod from '../kit/KitPod.vue'
 import KitText from '../kit/KitText.vue'
+import { useIsOnPaper } from '../kit/paper.ts'
 
 const { pod, textMode } = defineProps<{
   pod: PodAppearance
@@ -45,7 +46,9 @@ const staleStatus = computed(() => {
     : { x: x + 146, y, labelY: y + r + 21 }
 })
 const reword = useReword()
-const isCaptionLong = computed(() => reword(pod.caption).length > 12)
+// Two small lines could not be read on paper.
+const isOnPaper = useIsOnPaper()
+const hasTwoLines = computed(() => !isOnPaper && reword(pod.caption).length > 12)
 const isLost = computed(() => pod.displayState === 'dead' || pod.displayState === 'replaced')
 </script>
 
@@ -71,9 +74,9 @@ const isLost = computed(() => pod.displayState === 'dead' || pod.displayState ==
       :text="pod.caption"
       :x="shape.x"
       :y="shape.y + shape.r + 21"
-      :size="isCaptionLong ? 16 : 24"
+      :size="hasTwoLines ? 16 : 24"
       :width="pod.box.width - 4"
-      :lines="isCaptionLong ? 2 : 1"
+      :lines="hasTwoLines ? 2 : 1"
     />
     <KitOutcome
       v-if="textMode === 'status'"
