@@ -1,25 +1,36 @@
 <script setup lang="ts">
-/** The handout's second page. The export writes the page numbers; a browser prints it without them. */
+/** The handout's contents, and a key to its figures. Only the export writes the page numbers. */
 import LireContents from '../lire/LireContents.vue'
 </script>
 
 <template>
   <nav class="paper-contents print-only" aria-label="Sommaire imprimé">
-    <p>Sommaire</p>
+    <p class="title">Sommaire</p>
     <LireContents />
+    <p class="key">
+      <strong>Pour lire les figures.</strong> Un cercle a une voix&nbsp;: c’est un control plane (cp1) ou un membre
+      d’etcd (m1), et la couronne désigne le leader. Un hexagone est un pod, un visage un client. Ce qui est perdu est
+      en pointillé, et un halo entoure ce qu’il faut regarder.
+    </p>
   </nav>
 </template>
 
 <style scoped>
 .paper-contents {
-  --link-padding: 0.8mm;
+  --link-padding: 0.45mm;
 
   break-after: page;
 }
-p {
-  margin-bottom: 6mm;
+.title {
+  margin-bottom: 4mm;
   font-size: 18pt;
   font-weight: 700;
+}
+.key {
+  margin-top: 4mm;
+  padding-top: 2mm;
+  border-top: 1px solid var(--link);
+  break-inside: avoid;
 }
 .paper-contents :deep(a) {
   align-items: last baseline;

@@ -1,18 +1,21 @@
 <script setup lang="ts">
 /**
- * A frame of the text as it is printed. Paper cannot move, so an event or a choice is several panels. With a public
- * URL, a run has the QR code of its slide.
+ * A frame of the text as it is printed. Paper cannot move, so an event or a choice is several panels. A single panel
+ * has its caption in the margin. With a public URL, a run has the QR code of its slide.
  */
 import { defineAsyncComponent, reactive } from 'vue'
 import type { FrameBlock, Section } from 'virtual:deck-reading'
 import { publicHref } from '../../composables/place.ts'
 import { textOf } from '../../core/article/markup.ts'
+import { provideOnPaper } from '../scene/kit/paper.ts'
 
 const { frame, section, isFirst } = defineProps<{ frame: FrameBlock; section: Section; isFirst: boolean }>()
 
 const PaperScene = defineAsyncComponent(() => import('./PaperScene.vue'))
 const PaperStill = defineAsyncComponent(() => import('./PaperStill.vue'))
 const QrCode = defineAsyncComponent(() => import('../share/QrCode.vue'))
+
+provideOnPaper()
 
 const isScene = section.runs === 'single'
 const isSideBySide = isScene && frame.panels.length > 1
@@ -30,7 +33,7 @@ const ownCaptions = reactive<Record<number, string>>({})
       v-for="(row, i) in rows"
       :key="i"
       class="paper-row"
-      :class="{ 'side-by-side': isSideBySide, 'beside-code': slideUrl }"
+      :class="[isSideBySide ? 'side-by-side' : 'single', { 'under-code': slideUrl && i === 0 }]"
     >
       <figure v-for="{ click, choice, label, captionHtml } in row" :key="label">
         <div
@@ -61,21 +64,33 @@ const ownCaptions = reactive<Record<number, string>>({})
 
 <style src="./paper-colours.css"></style>
 <style scoped>
-/* At these widths, the smallest labels of a drawing print at 7 pt. */
 .paper-row {
-  --panel-width: 126mm;
-
   position: relative;
   display: flex;
-  justify-content: center;
   margin: 2.5mm 0;
   break-inside: avoid;
 }
-.side-by-side {
-  --panel-width: 78.5mm;
+/* Up to four outcomes are on one page, to be compared. */
+.paper-row:nth-child(odd):not(:last-child) {
+  break-after: avoid;
 }
-.side-by-side.beside-code {
-  justify-content: start;
+/* At 126 mm, and 78.5 mm for a narrow scene, the smallest labels print at 7 pt. */
+.single figure {
+  display: grid;
+  flex: 1;
+  grid-template-columns: 126mm minmax(0, 1fr);
+  column-gap: 5mm;
+  align-items: end;
+}
+.under-code.single figcaption {
+  padding-top: 23mm;
+}
+.side-by-side figure {
+  flex: none;
+  width: 78.5mm;
+}
+.side-by-side figcaption {
+  margin-top: 1.5mm;
 }
 .side-by-side figure + figure {
   box-sizing: content-box;
@@ -83,12 +98,7 @@ const ownCaptions = reactive<Record<number, string>>({})
   padding-left: 2mm;
   border-left: 1px solid var(--ink);
 }
-figure {
-  flex: none;
-  width: var(--panel-width);
-}
 figcaption {
-  margin-top: 1mm;
   color: var(--ink-soft);
   font-size: 10pt;
   font-style: italic;
@@ -104,6 +114,9 @@ figcaption strong {
   width: 17mm;
   font-size: 8pt;
   text-align: center;
+}
+.single .replay-code {
+  right: 28mm;
 }
 /* Laid out but unseen, because a drawing measures itself. */
 @media screen {

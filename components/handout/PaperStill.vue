@@ -32,9 +32,11 @@ function measure(): void {
   }
 }
 
-/** A shape, or an element that has text of its own. */
+/** A shape, or an element that has text of its own, unless it belongs to another click. */
 const isPainted = (part: Element): boolean =>
-  part.childElementCount === 0 || [...part.childNodes].some(node => node instanceof Text && node.data.trim() !== '')
+  (part.childElementCount === 0 ||
+    [...part.childNodes].some(node => node instanceof Text && node.data.trim() !== '')) &&
+  part.checkVisibility?.({ opacityProperty: true }) !== false
 
 // A chart is drawn as its computation advances.
 useMutationObserver(still, measure, { childList: true, subtree: true, characterData: true })

@@ -31,6 +31,10 @@ const facts = themeText('facts')
 <template>
   <header>
     <Logos v-if="isMounted" class="print-only" />
+    <p v-if="!hasPaperFigures" class="without-figures print-only">
+      <strong>Il manque des figures.</strong> Le menu du navigateur imprime sans attendre qu’elles soient dessinées.
+      Annulez, puis utilisez le bouton «&nbsp;Imprimer&nbsp;» en haut de la page, ou Ctrl+P (⌘P sur Mac).
+    </p>
     <h1>{{ slidesTitle }}</h1>
     <GradualPart>
       <LireCover>
@@ -79,6 +83,10 @@ const facts = themeText('facts')
 </template>
 
 <style scoped>
+.without-figures {
+  padding: 3mm;
+  border: 2px solid var(--ink);
+}
 .event {
   color: var(--ink-soft);
 }

@@ -43,5 +43,5 @@ export function paginateTables(tables: readonly Table[]): Table[][] {
     })),
   )
   const heights = parts.map(({ rows }) => rows.length + HEADER_LINES)
-  return paginate(heights, LINES_PER_SHEET, 0).map(({ from, to }) => parts.slice(from, to))
+  return paginate(heights, LINES_PER_SHEET).map(({ from, to }) => parts.slice(from, to))
 }

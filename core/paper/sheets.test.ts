@@ -31,13 +31,21 @@ it.each([
   ],
   ['returns no page for no items', [], []],
 ])('%s (page height 100, gap 5)', (_, heights, expectedRanges) => {
-  expect(paginate(heights, 100, 5).map(({ from, to }) => [from, to])).toEqual(expectedRanges)
+  expect(paginate(heights, 100, { gaps: heights.map(() => 5) }).map(({ from, to }) => [from, to])).toEqual(
+    expectedRanges,
+  )
+})
+
+it('leaves the last sheet short rather than another one too blank', () => {
+  const firstsOf = (maxBlank?: number) => paginate([55, 40, 20], 100, { maxBlank }).map(({ from }) => from)
+  expect(firstsOf()).toEqual([0, 1])
+  expect(firstsOf(33)).toEqual([0, 2])
 })
 
 it('places every item in order, on the fewest pages, without overflow', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 1, max: 100 })), heights => {
-      const sheets = paginate(heights, 100, 5)
+      const sheets = paginate(heights, 100, { gaps: heights.map(() => 5) })
       expect(sheets.flatMap(({ from, to }) => heights.slice(from, to))).toEqual(heights)
       for (const { from, to } of sheets)
         expect(heights.slice(from, to).reduce((sum, height) => sum + height + 5, -5)).toBeLessThanOrEqual(100)

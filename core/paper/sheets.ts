@@ -1,4 +1,4 @@
-/** Pagination of a printed table. */
+/** Pagination of the timing table and of the handout. */
 
 /** The items of one sheet; `to` is exclusive. */
 export interface SheetRange {
@@ -6,25 +6,41 @@ export interface SheetRange {
   readonly to: number
 }
 
+interface Options {
+  /** The space after each item. The last item of a sheet needs none. */
+  readonly gaps?: readonly number[]
+  /** More unused height than this is avoided before all else, except on the last sheet. */
+  readonly maxBlank?: number
+}
+
 /**
  * Distributes items in order over the fewest sheets, filled as evenly as possible. Items are never split; one that is
  * taller than a sheet gets its own. All sizes use the same unit.
  */
-export function paginate(heights: readonly number[], pageHeight: number, gap: number): SheetRange[] {
+export function paginate(
+  heights: readonly number[],
+  pageHeight: number,
+  { gaps = [], maxBlank = Infinity }: Options = {},
+): SheetRange[] {
   // Dynamic programming: `best[n]` is the best layout of the first n items, whose last sheet starts at `from`.
   // `unevenness` is the sum of the squares of each sheet's unused height.
-  const best = [{ sheetCount: 0, unevenness: 0, from: 0 }]
+  const best = [{ tooBlankCount: 0, sheetCount: 0, unevenness: 0, from: 0 }]
   for (let to = 1; to <= heights.length; to++) {
-    best[to] = { sheetCount: Infinity, unevenness: Infinity, from: 0 }
-    let usedHeight = -gap
+    const layouts = []
+    let blank = pageHeight + (gaps[to - 1] ?? 0)
     for (let from = to - 1; from >= 0; from--) {
-      usedHeight += heights[from] + gap
-      if (usedHeight > pageHeight && from < to - 1) break
-      const sheetCount = best[from].sheetCount + 1
-      const unevenness = best[from].unevenness + (pageHeight - usedHeight) ** 2
-      if (sheetCount < best[to].sheetCount || (sheetCount === best[to].sheetCount && unevenness < best[to].unevenness))
-        best[to] = { sheetCount, unevenness, from }
+      blank -= heights[from] + (gaps[from] ?? 0)
+      if (blank < 0 && from < to - 1) break
+      layouts.push({
+        tooBlankCount: best[from].tooBlankCount + Number(blank > maxBlank && to < heights.length),
+        sheetCount: best[from].sheetCount + 1,
+        unevenness: best[from].unevenness + blank ** 2,
+        from,
+      })
     }
+    best[to] = layouts.sort(
+      (a, b) => a.tooBlankCount - b.tooBlankCount || a.sheetCount - b.sheetCount || a.unevenness - b.unevenness,
+    )[0]
   }
   const ranges: SheetRange[] = []
   for (let to = heights.length; to > 0; to = best[to].from) ranges.unshift({ from: best[to].from, to })

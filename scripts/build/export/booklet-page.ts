@@ -6,10 +6,11 @@ export interface ContentsEntry {
   children: ContentsEntry[]
 }
 
-/** Consecutive elements that stay on one page. `height`, in px, includes the space after them. */
+/** Consecutive elements that stay on one page. `gap` is the space after them. Sizes are in px. */
 interface Block {
   first: HTMLElement
   height: number
+  gap: number
 }
 
 export function readContents(): ContentsEntry[] {
@@ -27,9 +28,13 @@ export function readContents(): ContentsEntry[] {
 
 /** @param heads the running head of each page */
 export function writePageNumbers({ pages, heads }: { pages: Record<string, number>; heads: string[] }): void {
-  // Before the first pass, a number of the usual width holds the place.
-  for (const link of document.querySelectorAll<HTMLElement>('.lire a[href^="#"]:not(.term, .source-call)'))
-    link.dataset.page = String(pages[link.getAttribute('href')!.slice(1)] ?? 10)
+  // Before the first pass, a number of the usual width holds the place. Afterwards, a link to nothing has no number.
+  const placeholder = heads.length === 0 ? 10 : undefined
+  for (const link of document.querySelectorAll<HTMLElement>('.lire a[href^="#"]:not(.term, .source-call)')) {
+    const pageNo = pages[link.getAttribute('href')!.slice(1)] ?? placeholder
+    if (pageNo) link.dataset.page = String(pageNo)
+    else delete link.dataset.page
+  }
   for (const [i, number] of document.querySelectorAll('.summary-sheet .sheet-number').entries())
     number.textContent = String((pages.fiche ?? 10) + i)
 
@@ -58,14 +63,16 @@ export function measureBlocks(): Block[] {
     part.matches('.summary-text') &&
     !parts[parts.indexOf(part) + 1]?.matches('.passage *') &&
     part.offsetHeight < 3.5 * parseFloat(getComputedStyle(part).lineHeight)
-  const firsts = parts.filter(
-    (part, i) => i === 0 || (getComputedStyle(parts[i - 1]).breakAfter !== 'avoid' && !isShortEnd(part)),
-  )
-  const tops = [
-    ...firsts.map(part => part.getBoundingClientRect().top),
-    chapters.at(-1)!.getBoundingClientRect().bottom,
-  ]
-  return firsts.map((first, i) => ({ first, height: tops[i + 1] - tops[i] }))
+  // The comparison has no caption but the sentence before it.
+  const staysWithPrevious = (part: HTMLElement, i: number) =>
+    getComputedStyle(parts[i - 1]).breakAfter === 'avoid' || isShortEnd(part) || part.matches('.comparison-figure')
+  const firsts = parts.filter((part, i) => i === 0 || !staysWithPrevious(part, i))
+  return firsts.map((first, i) => {
+    const next = firsts.at(i + 1)
+    const { top } = first.getBoundingClientRect()
+    const { bottom } = parts.at(next ? parts.indexOf(next) - 1 : -1)!.getBoundingClientRect()
+    return { first, height: bottom - top, gap: next ? next.getBoundingClientRect().top - bottom : 0 }
+  })
 }
 
 export function breakBefore(blocks: Block[], indexes: number[]): void {

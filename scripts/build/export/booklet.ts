@@ -22,8 +22,8 @@ interface Place {
 
 /** A destination above this is on the first line. Chromium leaves the top margin out of its height, of 842 at most. */
 const TOP_PT = 820
-/** Less a millimetre, for rounding. */
-const TEXT_HEIGHT_PX = ((297 - PAGE_MARGINS_MM.top - PAGE_MARGINS_MM.bottom - 1) / 25.4) * 96
+/** Less 2 mm, for rounding and for the top margin of a first paragraph. */
+const TEXT_HEIGHT_PX = ((297 - PAGE_MARGINS_MM.top - PAGE_MARGINS_MM.bottom - 2) / 25.4) * 96
 /** Writing a number can move a line, and so change a number. */
 const MAX_PASSES = 4
 
@@ -39,7 +39,10 @@ export async function printBooklet(page: Page, print: () => Promise<Uint8Array>)
     await page.evaluate(writePageNumbers, { pages, heads })
     const blocks = await page.evaluateHandle(measureBlocks)
     const heights = await blocks.evaluate(all => all.map(({ height }) => height))
-    const firstBlocks = paginate(heights, TEXT_HEIGHT_PX, 0).map(({ from }) => from)
+    const gaps = await blocks.evaluate(all => all.map(({ gap }) => gap))
+    const firstBlocks = paginate(heights, TEXT_HEIGHT_PX, { gaps, maxBlank: TEXT_HEIGHT_PX / 3 }).map(
+      ({ from }) => from,
+    )
     await blocks.evaluate(breakBefore, firstBlocks.slice(1))
 
     const pdf = await print()
