@@ -32,11 +32,9 @@ function measure(): void {
   }
 }
 
-/** A shape, or an element that has text of its own, unless it belongs to another click. */
+/** A shape, or an element that has text of its own. */
 const isPainted = (part: Element): boolean =>
-  (part.childElementCount === 0 ||
-    [...part.childNodes].some(node => node instanceof Text && node.data.trim() !== '')) &&
-  part.checkVisibility?.({ opacityProperty: true }) !== false
+  part.childElementCount === 0 || [...part.childNodes].some(node => node instanceof Text && node.data.trim() !== '')
 
 // A chart is drawn as its computation advances.
 useMutationObserver(still, measure, { childList: true, subtree: true, characterData: true })

@@ -21,15 +21,9 @@ const showsSheets = computed(() => hasSheets.value && isOnPaper.value)
 
 <template>
   <div class="column" :class="{ 'screen-only': hasSheets }">
-    <SummaryContent
-      v-for="(page, i) in reading.summary"
-      :id="showsSheets ? undefined : anchorOfPage(i)"
-      :key="i"
-      :page="page"
-      :depth="depth"
-      tabindex="-1"
-      online
-    />
+    <div v-for="(page, i) in reading.summary" :id="showsSheets ? undefined : anchorOfPage(i)" :key="i" tabindex="-1">
+      <SummaryContent :page="page" :depth="depth" online />
+    </div>
   </div>
   <div v-if="hasSheets" class="summary-sheets"><SummarySheets :depth="depth" :has-anchors="showsSheets" /></div>
 </template>

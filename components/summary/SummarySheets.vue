@@ -59,7 +59,7 @@ onMounted(async () => {
       }"
     />
     <footer>
-      <span class="origin">{{ slidesTitle }} {{ address }}</span
+      <span class="origin">{{ slidesTitle }}{{ address && ` · ${address}` }}</span
       ><AuditLink v-if="address" /><span class="sheet-number">Fiche, page {{ i + 1 }}</span>
       <span v-if="authors || factsDate" class="credits"
         ><b v-if="authors">{{ authors }}</b

@@ -42,6 +42,12 @@ it('leaves the last sheet short rather than another one too blank', () => {
   expect(firstsOf(33)).toEqual([0, 2])
 })
 
+it('avoids a costly break, unless that takes another sheet', () => {
+  const firstsOf = (heights: number[]) => paginate(heights, 100, { breakCosts: [0, 50, 0] }).map(({ from }) => from)
+  expect(firstsOf([50, 10, 45])).toEqual([0, 2])
+  expect(firstsOf([95, 10, 45])).toEqual([0, 1])
+})
+
 it('places every item in order, on the fewest pages, without overflow', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 1, max: 100 })), heights => {

@@ -11,6 +11,8 @@ interface Options {
   readonly gaps?: readonly number[]
   /** More unused height than this is avoided before all else, except on the last sheet. */
   readonly maxBlank?: number
+  /** By item: starting a sheet with it is as bad as leaving this much height unused. */
+  readonly breakCosts?: readonly number[]
 }
 
 /**
@@ -20,10 +22,10 @@ interface Options {
 export function paginate(
   heights: readonly number[],
   pageHeight: number,
-  { gaps = [], maxBlank = Infinity }: Options = {},
+  { gaps = [], maxBlank = Infinity, breakCosts = [] }: Options = {},
 ): SheetRange[] {
   // Dynamic programming: `best[n]` is the best layout of the first n items, whose last sheet starts at `from`.
-  // `unevenness` is the sum of the squares of each sheet's unused height.
+  // `unevenness` is the sum of the squares of each sheet's unused height and break cost.
   const best = [{ tooBlankCount: 0, sheetCount: 0, unevenness: 0, from: 0 }]
   for (let to = 1; to <= heights.length; to++) {
     const layouts = []
@@ -34,7 +36,7 @@ export function paginate(
       layouts.push({
         tooBlankCount: best[from].tooBlankCount + Number(blank > maxBlank && to < heights.length),
         sheetCount: best[from].sheetCount + 1,
-        unevenness: best[from].unevenness + blank ** 2,
+        unevenness: best[from].unevenness + blank ** 2 + (breakCosts[from] ?? 0) ** 2,
         from,
       })
     }

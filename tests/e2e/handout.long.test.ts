@@ -37,6 +37,17 @@ it('has the text and the figures that printing /lire gives', async () => {
   expect(browserErrors).toEqual([])
 }, 300_000)
 
+it('says on its first page how to get the figures, only when the browser’s menu prints it without them', async () => {
+  const { context } = await deck.open()
+  const page = await context.newPage()
+  await page.goto(`${deck.url}lire`)
+  await page.locator('.interactive').waitFor()
+  const [cover] = await textsOf(await page.pdf({ preferCSSPageSize: true }))
+  await context.close()
+  expect(cover).toContain('Ctrl+P')
+  expect((await pageTexts(HANDOUT))[0]).not.toContain('Ctrl+P')
+})
+
 it('holds the pages of the summary, which is also exported on its own', async () => {
   await exportDocument(FIXTURE_DIST, 'summary', FIXTURE_PROJECT)
   const withoutNumber = (text: string) => text.replaceAll(/Fiche, page|[\d\s]/g, '')

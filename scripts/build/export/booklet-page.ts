@@ -11,6 +11,7 @@ interface Block {
   first: HTMLElement
   height: number
   gap: number
+  hasHeading: boolean
 }
 
 export function readContents(): ContentsEntry[] {
@@ -71,7 +72,8 @@ export function measureBlocks(): Block[] {
     const next = firsts.at(i + 1)
     const { top } = first.getBoundingClientRect()
     const { bottom } = parts.at(next ? parts.indexOf(next) - 1 : -1)!.getBoundingClientRect()
-    return { first, height: bottom - top, gap: next ? next.getBoundingClientRect().top - bottom : 0 }
+    const gap = next ? next.getBoundingClientRect().top - bottom : 0
+    return { first, height: bottom - top, gap, hasHeading: first.matches('h2, h3') }
   })
 }
 

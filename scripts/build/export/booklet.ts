@@ -24,6 +24,8 @@ interface Place {
 const TOP_PT = 820
 /** Less 2 mm, for rounding and for the top margin of a first paragraph. */
 const TEXT_HEIGHT_PX = ((297 - PAGE_MARGINS_MM.top - PAGE_MARGINS_MM.bottom - 2) / 25.4) * 96
+/** A page that starts in the middle of a section is as bad as this much blank. */
+const SPLIT_SECTION_COST_PX = TEXT_HEIGHT_PX / 5
 /** Writing a number can move a line, and so change a number. */
 const MAX_PASSES = 4
 
@@ -38,11 +40,16 @@ export async function printBooklet(page: Page, print: () => Promise<Uint8Array>)
   for (let pass = 0; pass < MAX_PASSES; pass++) {
     await page.evaluate(writePageNumbers, { pages, heads })
     const blocks = await page.evaluateHandle(measureBlocks)
-    const heights = await blocks.evaluate(all => all.map(({ height }) => height))
-    const gaps = await blocks.evaluate(all => all.map(({ gap }) => gap))
-    const firstBlocks = paginate(heights, TEXT_HEIGHT_PX, { gaps, maxBlank: TEXT_HEIGHT_PX / 3 }).map(
-      ({ from }) => from,
-    )
+    const sizes = await blocks.evaluate(all => all.map(({ height, gap, hasHeading }) => ({ height, gap, hasHeading })))
+    const firstBlocks = paginate(
+      sizes.map(({ height }) => height),
+      TEXT_HEIGHT_PX,
+      {
+        gaps: sizes.map(({ gap }) => gap),
+        maxBlank: TEXT_HEIGHT_PX / 3,
+        breakCosts: sizes.map(({ hasHeading }) => (hasHeading ? 0 : SPLIT_SECTION_COST_PX)),
+      },
+    ).map(({ from }) => from)
     await blocks.evaluate(breakBefore, firstBlocks.slice(1))
 
     const pdf = await print()
