@@ -75,6 +75,13 @@ const label = computed(() => ({
     </template>
     <KitChip v-else-if="box.height < MIN_CARD_HEIGHT" v-bind="label" hollow />
     <KitVm v-else v-bind="appearance" :box="box" :name="shape.label" :icon="shape.icon ?? CARD_ICONS[shape.kind]" />
-    <KitText v-if="shape.sub" :text="shape.sub" :x="centre.x" :y="box.y + box.height + 32" :size="26" />
+    <KitText
+      v-if="shape.sub"
+      :text="shape.sub"
+      :x="centre.x"
+      :y="box.y + box.height + 32"
+      :size="26"
+      :width="shape.subWidth"
+    />
   </g>
 </template>

@@ -1,14 +1,24 @@
 <script setup lang="ts">
 /** A snippet, with a button that copies it. */
+import { computed } from 'vue'
 import { useClipboard } from '@vueuse/core'
+import { renameApplication } from '../../composables/wording/reword.ts'
 
-defineProps<{ code: string; copyable?: boolean }>()
+const { code } = defineProps<{ code: string; copyable?: boolean }>()
+/** A sheet shrinks the snippet to fit it: a command that wraps would be typed wrongly. */
+const longestLine = computed(() =>
+  Math.max(
+    ...renameApplication(code)
+      .split('\n')
+      .map(line => line.length),
+  ),
+)
 // The Clipboard API is missing on a deck served over plain HTTP.
 const { copy, copied } = useClipboard({ legacy: true })
 </script>
 
 <template>
-  <div class="snippet">
+  <div class="snippet" :style="copyable ? undefined : { '--longest-line': longestLine }">
     <pre lang="en" :tabindex="copyable ? 0 : undefined">{{ code }}</pre>
     <button v-if="copyable" type="button" aria-live="polite" @click="copy(code)">
       {{ copied ? 'Copié' : 'Copier' }}

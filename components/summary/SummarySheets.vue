@@ -94,7 +94,7 @@ onMounted(async () => {
 }
 /* Fits 48 characters in a column. */
 .summary-content :deep(.snippet pre) {
-  font-size: 7.8pt;
+  font-size: clamp(6.5pt, 7.8pt * 48 / var(--longest-line), 7.8pt);
 }
 /* The footer grows into the bottom margin, so that no name or address can make a page overflow. */
 .summary-sheet > footer {
@@ -141,7 +141,7 @@ onMounted(async () => {
 }
 /* Fits 88 characters across the page. */
 .summary-content :deep(.wide .snippet pre) {
-  font-size: 9pt;
+  font-size: clamp(6.5pt, 9pt * 88 / var(--longest-line), 9pt);
   line-height: 1.28;
 }
 .full-width :deep(.summary-text) {

@@ -40,6 +40,8 @@ export interface Shape {
   readonly label: string
   /** Secondary label below the shape. */
   readonly sub?: string
+  /** The room for `sub`, where a longer word would meet its neighbour. */
+  readonly subWidth?: number
   readonly state?: 'leader' | 'lost' | 'pending'
   readonly highlight?: boolean
   readonly tone?: Tone

@@ -4,6 +4,7 @@ import { box, pod, siteLink, twoSites } from '../shapes.ts'
 
 export default inBothOrientations(choose => {
   const apiSize = choose(64, 38)
+  const podName = { sub: 'boutique', subWidth: choose(154, 210) }
   return {
     alt: 'Notre hypothèse : un seul Kubernetes, étiré, avec une seule API pour les pods des deux sites. Au clic, l’alternative, gardée pour la fin : un Kubernetes entier par site, chacun avec son API.',
     caption: 'Le cluster étiré : une seule API, en actif/actif sur les deux sites.',
@@ -12,9 +13,9 @@ export default inBothOrientations(choose => {
       siteLink(choose, choose(336, 470)),
       box('group', 'Un seul Kubernetes, étiré', choose([32, 112, 1104, 330], [20, 126, 560, 540]), { id: 'cluster' }),
       box('bar', 'une seule API', choose([62, 160, 1044, 110], [36, 180, 528, 130]), { id: 'api', size: apiSize }),
-      pod(...choose([265, 336], [129, 470]), { sub: 'boutique' }),
-      pod(...choose([823, 336], [471, 386]), { sub: 'boutique' }),
-      pod(...choose([983, 336], [471, 546]), { sub: 'boutique' }),
+      pod(...choose([265, 336], [129, 470]), podName),
+      pod(...choose([823, 336], [471, 386]), podName),
+      pod(...choose([983, 336], [471, 546]), podName),
     ],
     steps: [
       {
