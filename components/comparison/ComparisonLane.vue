@@ -159,4 +159,10 @@ button::after {
     height: 12px;
   }
 }
+@media screen and (--large) {
+  .bar {
+    font-size: 15px;
+    line-height: 18px;
+  }
+}
 </style>

@@ -7,10 +7,10 @@ const { twoOne, thirdZone, twoClusters } = architectures.results
 const iconsAt = (outcome: Parameters<typeof statusAt>[0], minutes: number[]) =>
   minutes.map(minute => statusAt(outcome, minute * MINUTE, 5 * MINUTE).icon)
 
-it('stops the clock after the last recovery, and follows an endless outage for a while', () => {
+it('stops the clock after the last recovery, and gives short and endless outages one scale', () => {
   expect(horizonOf([thirdZone.lostA!, twoOne.lostA!])).toBeGreaterThan(twoOne.lostA!.shop!)
   expect(horizonOf([thirdZone.linkCut!])).toBe(5 * MINUTE)
-  expect(horizonOf([twoClusters.linkCut!])).toBe(MINUTE)
+  expect(horizonOf([twoClusters.linkCut!])).toBe(5 * MINUTE)
 })
 
 it('draws the customers’ outage at its measured length', () => {

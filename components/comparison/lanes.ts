@@ -4,15 +4,18 @@ import { MINUTE } from '../../sim/kernel/time.ts'
 import { durationText } from '../chart/architecture-rows.ts'
 import { MANUAL, outageOf, whoGetsUp, type Cell } from '../chart/failure-cells.ts'
 
-/** How long the clock follows an outage that never ends. */
-const ENDLESS_SPAN = 5 * MINUTE
+/** Short outages share one scale, so that their bars compare. It is also how long an endless one is followed. */
+const MIN_HORIZON = 5 * MINUTE
 
 const LEVELS = { up: 'good', slow: 'partial', down: 'bad', all: 'good', some: 'partial', none: 'bad' } as const
 
 /** Where the clock stops: the whole minute that follows the last recovery. */
 export function horizonOf(outcomes: readonly Outcome[]): number {
-  const ends = outcomes.map(outageOf).map(outage => (outage === Infinity ? ENDLESS_SPAN : 1.05 * outage))
-  return Math.ceil(Math.max(1, ...ends) / MINUTE) * MINUTE
+  const ends = outcomes
+    .map(outageOf)
+    .filter(Number.isFinite)
+    .map(outage => 1.05 * outage)
+  return Math.ceil(Math.max(MIN_HORIZON, ...ends) / MINUTE) * MINUTE
 }
 
 export const phaseAt = ({ phases }: Outcome, time: number): Phase => phases.findLast(({ from }) => from <= time)!

@@ -2,7 +2,11 @@
 /** Moves a drawing of the article through the clicks of its slide. */
 import FigureButton from './FigureButton.vue'
 
-const { last } = defineProps<{ last: number }>()
+const { last } = defineProps<{
+  last: number
+  /** Steps that pass by themselves must not talk over a screen reader. */
+  isPlaying: boolean
+}>()
 const click = defineModel<number>({ required: true })
 
 /** The ends are joined, so that neither button is ever disabled while it has the focus. */
@@ -12,7 +16,7 @@ const moveBy = (step: number) => (click.value = (click.value + step + last + 1) 
 <template>
   <div class="buttons">
     <FigureButton icon="previous" label="Étape précédente" @click="moveBy(-1)" />
-    <span role="status">Étape {{ click + 1 }} sur {{ last + 1 }}</span>
+    <span role="status" :aria-live="isPlaying ? 'off' : undefined">Étape {{ click + 1 }} sur {{ last + 1 }}</span>
     <FigureButton icon="next" label="Étape suivante" @click="moveBy(1)" />
   </div>
 </template>

@@ -7,18 +7,21 @@ import { SLIDE_CONTENT_SELECTOR } from '../../core/paper/slide-content.ts'
 import BoardFigure from './BoardFigure.vue'
 import FigureSteps from './FigureSteps.vue'
 import RunFigure from './RunFigure.vue'
+import { useSteps } from './useSteps.ts'
 import { useIsNearViewport, useIsUpright } from './viewport.ts'
 
 const { frame, section } = defineProps<{ frame: FrameBlock; section: Section; storageKey: string }>()
 
 const Still = defineAsyncComponent(() => import('./Still.vue'))
 
-const click = ref(frame.lastClick ? Math.min(frame.click, frame.lastClick) : frame.click)
 const still = useTemplateRef('still')
 const { width, height } = useElementSize(still)
 const isUpright = useIsUpright()
 const wasNearViewport = ref(false)
 whenever(useIsNearViewport(still), () => (wasNearViewport.value = true))
+const { click, isPending } = frame.lastClick
+  ? useSteps(still, Math.min(frame.click, frame.lastClick), wasNearViewport)
+  : { click: ref(frame.click), isPending: ref(false) }
 </script>
 
 <!-- eslint-disable vue/no-v-html -- the deck's own text, rendered when it is built -->
@@ -43,7 +46,13 @@ whenever(useIsNearViewport(still), () => (wasNearViewport.value = true))
         :max-height="height"
       />
     </div>
-    <FigureSteps v-if="frame.lastClick" v-model="click" class="screen-only" :last="frame.lastClick" />
+    <FigureSteps
+      v-if="frame.lastClick"
+      v-model="click"
+      class="screen-only"
+      :last="frame.lastClick"
+      :is-playing="isPending"
+    />
     <figcaption v-if="frame.captionHtml" v-html="frame.captionHtml" />
   </figure>
 </template>
@@ -78,7 +87,7 @@ figcaption {
 /* A drawing takes its upright layout. The build knows the shape of an illustration, and a chart is fitted to one height. */
 @media screen and (--portrait) {
   .still {
-    margin: 0 -12px 4px;
+    margin: 0 -4px 4px;
   }
   .crop-drawing {
     --row-padding: 7px;

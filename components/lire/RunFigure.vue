@@ -25,6 +25,8 @@ const firstCue = Math.max(
   0,
   ...section.blocks.map(block => (block.kind === 'frame' && block.click < frame.click ? block.click : 0)),
 )
+/** With the same buttons, it would look like a copy of the first. */
+const choices = firstCue === 0 ? frame.choices : []
 
 /** Only in the prerendered page of a published site. */
 const keyFrameUrl =
@@ -84,7 +86,7 @@ watch([command, isDrawn], () => {
     <p v-else class="result" :class="{ bad: run!.isBad }">{{ run!.resultText }}</p>
     <div class="buttons">
       <FigureButton
-        v-for="{ name, label } in frame.choices"
+        v-for="{ name, label } in choices"
         :key="name"
         class="choice"
         :label="label"

@@ -1,5 +1,5 @@
 /** Searches the talk's text, the summary and the glossary. */
-import reading from 'virtual:deck-reading'
+import reading, { type Section } from 'virtual:deck-reading'
 import { textOf } from '../../core/article/markup.ts'
 import { findMatches, normalizeForSearch, positionsOf } from '../../core/article/normalize.ts'
 import { anchorOf, blockText, sections, terms } from './reading.ts'
@@ -15,7 +15,7 @@ export interface SearchResult {
 const EXCERPT_LENGTH = 130
 const LENGTH_BEFORE_MATCH = 40
 
-/** The entries that hold every search term, in any order. Terms that are defined come first. */
+/** The entries that hold every search term, in any order. Definitions come first, then matching headings. */
 export function search(searchTerms: readonly string[]): SearchResult[] {
   if (searchTerms.length === 0) return []
   const matches = (text: string) => {
@@ -36,10 +36,15 @@ export function search(searchTerms: readonly string[]): SearchResult[] {
     { id: 'fiche', title: 'Fiche pratique', blocks: reading.summary.flat().flatMap(({ blocks }) => blocks) },
   ].flatMap(({ id, title, blocks }) => {
     const text = blocks.map(blockText).join(' ')
-    return matches(`${title} ${text}`) ? [{ id, title, excerpt: excerptOf(text, searchTerms) }] : []
+    if (!matches(`${title} ${text}`)) return []
+    const heading = [title, ...blocks.flatMap(subheadingsOf)].find(matches)
+    return [{ id, title: heading ?? title, excerpt: excerptOf(text, searchTerms), isInHeading: heading !== undefined }]
   })
-  return [...definitions, ...passages]
+  return [...definitions, ...passages.sort((a, b) => Number(b.isInHeading) - Number(a.isInHeading))]
 }
+
+const subheadingsOf = (block: Section['blocks'][number]): string[] =>
+  block.kind === 'text' && block.html.startsWith('<h4>') ? [blockText(block).trim()] : []
 
 function excerptOf(text: string, searchTerms: readonly string[]): string {
   const matchAt = findMatches(text, searchTerms)[0]?.from ?? 0

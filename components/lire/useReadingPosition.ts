@@ -93,7 +93,8 @@ export function useReadingPosition(scrollToAnchor: () => void): {
   useEventListener('popstate', async () => {
     await nextTick()
     const position = loadPosition()
-    if (position !== undefined) scrollToPosition(position)
+    // Chromium scrolls to the address's anchor after this event.
+    if (position !== undefined) requestAnimationFrame(() => scrollToPosition(position))
   })
 
   /** The position restored on load, reapplied until the first input because late fonts and figures move the text. */

@@ -20,7 +20,7 @@ const SLIDES = [
   runSlide('lointain', `[image]\n\n${LONG_TEXT}`),
   `---\nrouteAlias: pari\nclicks: 1\n---\n\n# Pari\n\n<Board name="pari" bet versus="2/1" :placings="['2/1', '2/2']" alt="Deux sites." />\n`,
   '---\nrouteAlias: dessin\n---\n\n# Dessin\n\n<Picture name="01-contexte" />\n',
-  '---\nrouteAlias: annexe\nappendix: true\nclicks: 1\n---\n\n# Annexe\n\n<Architectures :step="$clicks" alt="Un tableau." />\n\n::texte::\n\nUn détail.\n\n[image]\n',
+  '---\nrouteAlias: annexe\nappendix: true\nclicks: 1\n---\n\n# Annexe\n\n<Architectures :step="$clicks" alt="Un tableau." />\n\n::texte::\n\n## Des figures en annexe\n\nUn détail.\n\n[image]\n',
 ].join('\n')
 const POLL = { timeout: TIMEOUT_MS, interval: 100 }
 
@@ -192,4 +192,23 @@ it('folds what follows the main text, and unfolds it for a search, a reload and 
   await page.reload()
   await page.locator('.interactive').waitFor()
   await expect.poll(visibility, POLL).toEqual([true, false])
+})
+
+it('finds a heading before the passages that only mention the words', async () => {
+  const { page } = await openArticle({})
+  await page.keyboard.press('/')
+  await page.locator('#lire-recherche').fill('des figures')
+  await expect.poll(() => page.locator('.results strong').first().innerText(), POLL).toBe('Des figures en annexe')
+})
+
+it('a drawing with steps plays them from the first, and Back returns to the place of a link', async () => {
+  const { page, far } = await openArticle(READER_SCREENS.phone)
+  await far.evaluate(element => scrollBy(0, element.getBoundingClientRect().top + 300))
+  const top = () => far.evaluate(element => Math.round(element.getBoundingClientRect().top))
+  await page.locator('.lire-menu summary').tap()
+  await page.locator('.lire-contents a[href="#diapositive-annexe"]').tap()
+  const step = page.locator('.chapter .fold .lire-frame [role=status]')
+  for (const text of ['Étape 1 sur 2', 'Étape 2 sur 2']) await expect.poll(() => step.innerText(), POLL).toBe(text)
+  await page.goBack()
+  await expect.poll(async () => Math.abs((await top()) + 300), POLL).toBeLessThan(5)
 })

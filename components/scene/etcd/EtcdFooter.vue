@@ -28,6 +28,7 @@ const { view, layout, focus, half } = defineProps<{
 }>()
 
 const TALLY_HEIGHT = 92
+const STACKED_ROW_HEIGHT = 54
 /** Under a narrower site, its own tally would be too small to read. */
 const MIN_SITE_TALLY_WIDTH = 360
 
@@ -42,9 +43,17 @@ const joinedLine = computed(() => ({
 const isWide = computed(() => layout.width === CANVAS.width)
 const isLow = computed(() => layout.footer.height === LOW_FOOTER)
 const hasTerminal = computed(() => needsTerminal(lines.value) && (isLow.value || layout.command.height > 0))
+/** Each under its site, or one above the other on a phone. */
 const siteTallies = stableComputed(() => {
-  const tallies = isWide.value && !view.note ? talliesBySite(view) : []
-  return tallies.every(({ site }) => layout.sites[site].width >= MIN_SITE_TALLY_WIDTH) ? tallies : []
+  const tallies = view.note ? [] : talliesBySite(view)
+  if (isWide.value && tallies.some(({ site }) => layout.sites[site].width < MIN_SITE_TALLY_WIDTH)) return []
+  return tallies.map((tally, i) => {
+    const hasMajority = tally.votes > tally.total / 2
+    const { x, width } = isWide.value ? layout.sites[tally.site] : layout.result
+    const y = isWide.value ? centreOf(layout.footer).y : centreOf(layout.result).y + (i - 0.5) * STACKED_ROW_HEIGHT
+    const size = !isWide.value ? 34 : hasMajority ? 48 : 36
+    return { tally, x, y, width, size, tone: hasMajority ? ('good' as const) : ('bad' as const) }
+  })
 })
 const tally = stableComputed(() => tallyOf(view, focus, clientRequest.value?.request.member))
 const consequence = stableComputed(() =>
@@ -88,16 +97,7 @@ const lostWrite = computed(() => {
       <EtcdResult :box="layout.result" :tally="tally" :consequence="consequence" :note="view.note" />
     </template>
     <template v-else-if="siteTallies.length > 0">
-      <TallyRow
-        v-for="each in siteTallies"
-        :key="each.site"
-        :tally="each"
-        :x="layout.sites[each.site].x"
-        :y="footerCentre.y"
-        :width="layout.sites[each.site].width"
-        :size="each.votes > each.total / 2 ? 48 : 36"
-        :tone="each.votes > each.total / 2 ? 'good' : 'bad'"
-      />
+      <TallyRow v-for="row in siteTallies" :key="row.tally.site" v-bind="row" />
     </template>
     <EtcdResult
       v-else

@@ -76,6 +76,12 @@ describe('<Scene>', () => {
     expect(termsOf()).toEqual(leaders.map(({ term }) => `mandat ${term}`))
   })
 
+  it('counts the votes of both sides of a cut link on a phone', () => {
+    const cluster = startCluster()
+    cluster.act({ type: 'cut', from: 'A', to: 'B' }, 10_000_000)
+    expect(mountScene(cluster, { narrow: true }).get('.footer').text()).toMatch(/A continue.*B\s:\s1\svoix/s)
+  })
+
   it('has no buttons when it is not interactive', () => {
     const scene = mountScene(runUntilInFlight(startCluster(), 'MsgHeartbeat'), { interactive: false })
     expect(scene.find('[tabindex]').exists()).toBe(false)

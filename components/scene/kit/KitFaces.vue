@@ -22,13 +22,16 @@ function faceCountFor(share: number): number {
 }
 
 const spacing = computed(() => Math.min(70, box.width / count))
-const faces = computed(() =>
-  Array.from({ length: count }, (_, i) => {
-    if (i < faceCountFor(1 - served - waiting)) return { name: 'smiley-sad', tone: 'bad' } as const
-    if (i < faceCountFor(1 - served)) return { name: 'smiley-meh', tone: 'warning' } as const
-    return { name: 'smiley', tone: 'good' } as const
-  }),
-)
+const faces = computed(() => {
+  const [failedCount, unhappyCount] = [faceCountFor(1 - served - waiting), faceCountFor(1 - served)]
+  // Unhappy faces are spread along the row. Side by side, they would seem to be the customers of the site above them.
+  return Array.from({ length: count }, (_, i) => {
+    const rank = (i * unhappyCount) / count
+    if ((i * unhappyCount) % count >= unhappyCount) return { name: 'smiley', tone: 'good' } as const
+    if (Math.floor(rank) < failedCount) return { name: 'smiley-sad', tone: 'bad' } as const
+    return { name: 'smiley-meh', tone: 'warning' } as const
+  })
+})
 </script>
 
 <template>

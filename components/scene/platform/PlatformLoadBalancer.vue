@@ -30,6 +30,10 @@ const badges = computed(() => {
   const column = { x: x + (isNarrow.value ? -6 : 32), y: y - 60, width: 72, height: 84 }
   return grid(column, texts.length, 1).map((cell, i) => ({ text: texts[i], ...centreOf(cell) }))
 })
+/** A VIP that both sides hold is a fault. */
+const isVipShared = computed(() =>
+  [entryPoint.api, entryPoint.service].some(({ kind, holders }) => kind === 'vip' && holders.length > 1),
+)
 const icon = computed(() => {
   const { x, y } = centreOf(box)
   if (!isNarrow.value) return { x: x - 16, y: y - 18, size: 68 }
@@ -53,6 +57,13 @@ const icon = computed(() => {
       :size="24"
       :width="box.width + 32"
     />
-    <KitChip v-for="badge in badges" :key="badge.text" v-bind="badge" :size="24" :tone="lost ? 'bad' : 'good'" round />
+    <KitChip
+      v-for="badge in badges"
+      :key="badge.text"
+      v-bind="badge"
+      :size="24"
+      :tone="lost ? 'bad' : isVipShared && badge.text === 'VIP' ? 'warning' : 'good'"
+      round
+    />
   </g>
 </template>
