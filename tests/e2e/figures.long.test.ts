@@ -206,7 +206,7 @@ it('a drawing with steps plays them from the first, and Back returns to the plac
   await far.evaluate(element => scrollBy(0, element.getBoundingClientRect().top + 300))
   const top = () => far.evaluate(element => Math.round(element.getBoundingClientRect().top))
   await page.locator('.lire-menu summary').tap()
-  await page.locator('.lire-contents a[href="#diapositive-annexe"]').tap()
+  await page.locator('.lire-menu a[href="#diapositive-annexe"]').tap()
   const step = page.locator('.chapter .fold .lire-frame [role=status]')
   for (const text of ['Étape 1 sur 2', 'Étape 2 sur 2']) await expect.poll(() => step.innerText(), POLL).toBe(text)
   await page.goBack()
