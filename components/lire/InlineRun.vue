@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The scene of a run in the article, with its menus. `RunFigure.vue` has its result line and its buttons. */
 import { computed, reactive, ref, toRef, watch } from 'vue'
+import { whenever } from '@vueuse/core'
 import { scenarioOf } from '../../composables/run/runs.ts'
 import { useInlineRun } from '../../composables/run/useInlineRun.ts'
 import { provideFrontmatter, useNav } from '../../composables/slidev.ts'
@@ -34,7 +35,13 @@ const run = useInlineRun(scenario, {
 })
 const { frame, cue, caption, refusal, error } = run
 const renderer = useRenderer(() => scenario.world, run.showError)
-const isDrawn = computed(() => frame.value !== null && renderer.value !== null)
+/** Mounting a scene takes most of a frame on a phone, so it starts just after one, with nothing else to do. */
+const isDrawn = ref(false)
+whenever(
+  () => frame.value && renderer.value,
+  () => requestAnimationFrame(() => setTimeout(() => (isDrawn.value = true))),
+  { once: true },
+)
 
 const interaction = reactive(
   useInteraction(() => ({
@@ -78,7 +85,7 @@ defineExpose({
 
 <template>
   <p v-if="error" class="error" role="alert">{{ error }}</p>
-  <template v-else-if="frame && renderer">
+  <template v-else-if="isDrawn && frame && renderer">
     <component
       :is="renderer.scene"
       :view="frame.view"

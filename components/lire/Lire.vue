@@ -59,12 +59,12 @@ async function onClick(event: MouseEvent): Promise<void> {
   const link = (event.target as Element).closest<HTMLElement>('a[href^="#"]:not([href^="#/"])')
   if (!link || link.closest('.prerendered') || event.ctrlKey || event.metaKey || event.shiftKey) return
   event.preventDefault()
-  renderAll()
-  await nextTick()
   // `detail` is 0 for a click made with the keyboard, which could not reach the links of a source in the card.
   const isByKeyboard = event.detail === 0
   const opensInPlace = link.matches(isByKeyboard ? '.term' : '.term, .source-call')
   if (opensInPlace && (await termCard.value?.toggle(link, isByKeyboard))) return
+  renderAll()
+  await nextTick()
   const id = (link.getAttribute('href') as string).slice(1)
   // Save the position, so that Back returns to the link.
   savePosition()

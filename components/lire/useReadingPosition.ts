@@ -22,6 +22,7 @@ interface ReadingPosition {
 const HEADING_PASSED_PX = 160
 /** The reading line is just under the chapter menu. */
 const READING_LINE_PX = 60
+const HEADING_SELECTOR = '.lire main :is(h2[id], .summary, .lire-end, .lire-slide > .anchor)'
 const BLOCK_SELECTOR = 'h2, h3, p, li, tr, dt, dd, figure'
 
 /** The blocks of a heading's section, including the heading and collapsed blocks. */
@@ -44,11 +45,19 @@ export function useReadingPosition(scrollToAnchor: () => void): {
   const headingId = ref('')
   let lastPosition: ReadingPosition | null = null
 
+  /** Finding them takes a good part of a frame on a phone, so they are kept once the page is whole. */
+  let allHeadings: HTMLElement[] = []
+  function headings(): HTMLElement[] {
+    if (allHeadings.length > 0 && allHeadings.every(each => each.isConnected)) return allHeadings
+    const found = [...document.querySelectorAll<HTMLElement>(HEADING_SELECTOR)]
+    if (document.querySelector('.lire.interactive')) allHeadings = found
+    return found
+  }
+
   function measurePosition(): ReadingPosition | null {
-    const headings = [
-      ...document.querySelectorAll<HTMLElement>('.lire main :is(h2[id], .summary, .lire-end, .lire-slide > .anchor)'),
-    ]
-    const heading = headings.findLast(each => each.getBoundingClientRect().top < HEADING_PASSED_PX && isRendered(each))
+    const heading = headings().findLast(
+      each => each.getBoundingClientRect().top < HEADING_PASSED_PX && isRendered(each),
+    )
     headingId.value = heading?.id ?? ''
     return (lastPosition = heading ? { id: heading.id, ...positionUnder(heading) } : null)
   }
