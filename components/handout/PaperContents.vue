@@ -8,9 +8,9 @@ import LireContents from '../lire/LireContents.vue'
     <p class="title">Sommaire</p>
     <LireContents />
     <p class="key">
-      <strong>Pour lire les figures.</strong> Un cercle a une voix&nbsp;: c’est un control plane (cp1) ou un membre
-      d’etcd (m1), et la couronne désigne le leader. Un hexagone est un pod, un visage un client. Ce qui est perdu est
-      en pointillé, et un halo entoure ce qu’il faut regarder.
+      <strong>Pour lire les figures.</strong> Les pannes y sont simulées. Un cercle a une voix&nbsp;: c’est un control
+      plane (cp1) ou un membre d’etcd (m1), et la couronne désigne le leader. Un hexagone est un pod, un visage un
+      client. Ce qui est perdu est en pointillé, et un halo entoure ce qu’il faut regarder.
     </p>
   </nav>
 </template>
