@@ -23,16 +23,19 @@ import { text } from '../shapes.ts'
 export default inBothOrientations(() => ({ alt: 'Zdescription', things: [text('Zdessin', 300, 200, 400)] }))
 `
 
-/** Builds the folder for the tests of a `describe`, after `edit` has changed each of its Markdown files. */
-function useReleasedTalk(edit = (markdown: string) => markdown) {
+/** Builds the folder for a `describe`, after `edit` has changed each Markdown file, or else with the edited picture. */
+function useReleasedTalk(edit?: (markdown: string) => string) {
   const talk = { root: mkdtempSync(join(tmpdir(), 'deck-released-talk-')) } as { root: string; deck: Deck }
   beforeAll(async () => {
     const { root } = talk
     copyProject(root, releasedTalk('d61fc179'))
-    for (const file of ['slides.md', ...readdirSync(join(root, 'pages')).map(name => join('pages', name))])
-      writeFileSync(join(root, file), edit(readFileSync(join(root, file), 'utf8')))
-    mkdirSync(join(root, 'components/figure/pictures'))
-    writeFileSync(join(root, 'components/figure/pictures/01-contexte.ts'), EDITED_PICTURE)
+    if (edit) {
+      for (const file of ['slides.md', ...readdirSync(join(root, 'pages')).map(name => join('pages', name))])
+        writeFileSync(join(root, file), edit(readFileSync(join(root, file), 'utf8')))
+    } else {
+      mkdirSync(join(root, 'components/figure/pictures'))
+      writeFileSync(join(root, 'components/figure/pictures/01-contexte.ts'), EDITED_PICTURE)
+    }
     await buildProject(root)
     talk.deck = await startDeck(join(root, 'dist'), '/', root)
   })
@@ -128,6 +131,11 @@ describe('in the speakers’ own words', () => {
     ]
     expect(renamed.filter(text => !words.includes(text))).toEqual([])
   })
+
+  it('has a legible handout, although the name is long', async () => {
+    const pdf = await renderDocument(join(talk.root, 'dist'), talk.root, 'handout', undefined)
+    expect(await findHandoutProblems(talk.deck, pdf)).toEqual([])
+  }, 600_000)
 
   it('keeps the words on every frame of an animation', async () => {
     const page = await open('site-eteint', { reducedMotion: 'no-preference' })
