@@ -66,7 +66,10 @@ export function measureBlocks(): Block[] {
     part.offsetHeight < 3.5 * parseFloat(getComputedStyle(part).lineHeight)
   // The comparison has no caption but the sentence before it.
   const staysWithPrevious = (part: HTMLElement, i: number) =>
-    getComputedStyle(parts[i - 1]).breakAfter === 'avoid' || isShortEnd(part) || part.matches('.comparison-figure')
+    getComputedStyle(parts[i - 1]).breakAfter === 'avoid' ||
+    parts[i - 1].querySelector(':scope > h4') !== null ||
+    isShortEnd(part) ||
+    part.matches('.comparison-figure')
   const firsts = parts.filter((part, i) => i === 0 || !staysWithPrevious(part, i))
   return firsts.map((first, i) => {
     const next = firsts.at(i + 1)
