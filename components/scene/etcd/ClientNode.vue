@@ -15,7 +15,7 @@ import { describeClient } from './describe.ts'
 import type { ClientPlace } from './layout.ts'
 import { isOutdated, latestRequests, responseTo } from './responses.ts'
 
-const { client, place, detail, served } = defineProps<{
+const { client, place, detail, served, lostMembers } = defineProps<{
   client: ClientView
   /** Its position and its room (`cell`) in the scene. `inline` puts the name beside the icon instead of under it. */
   place: ClientPlace
@@ -24,6 +24,8 @@ const { client, place, detail, served } = defineProps<{
   detail?: boolean
   /** Whether the cluster `can` commit writes, and `since` when, µs. */
   served: { can: boolean; since: number }
+  /** Members of lost sites. Their successes date from before the loss. */
+  lostMembers: readonly string[]
 }>()
 const emit = defineEmits<{ open: [] }>()
 
@@ -59,6 +61,7 @@ const chips = computed(() => {
   const size = detail ? 20 : 24
   const responses = latestRequests(client, detail ? MAX_REQUESTS : 1)
     .filter(r => detail || !isOutdated(r, served))
+    .filter(r => detail || r.lost || r.outcome !== 'ok' || !lostMembers.includes(r.member))
     .map(request => {
       const { word, mark, tone } = responseTo(request)
       return { text: detail ? `${request.seen ?? request.label} ${mark}` : word, tone }

@@ -43,6 +43,15 @@ describe('<Scene>', () => {
     }
   })
 
+  it('drops the « OK » of a member whose site is then lost, although the cluster still works', () => {
+    const cluster = startCluster()
+    const chipCount = () => mountScene(cluster).findAll('.client .chip').length
+    cluster.act({ type: 'write', client: 'c1', key: 'x', value: '1', member: 'm3' })
+    expect(chipCount()).toBe(1)
+    cluster.act({ type: 'lose-site', site: 'B' })
+    expect([cluster.view().served.can, chipCount()]).toEqual([true, 0])
+  })
+
   it('makes a heartbeat a 44 px button that opens its menu by click or keyboard', async () => {
     const cluster = runUntilInFlight(startCluster(), 'MsgHeartbeat')
     const scene = mountScene(cluster)

@@ -60,6 +60,7 @@ const clients = stableItems(() => view.clients)
 const served = stableComputed(() => ({ can: view.served.can, since: view.served.since }))
 const siteLinks = stableItems(() => view.links.filter(l => l.kind === 'site' && linkName(l) in layout.value.links))
 const lostSites = stableComputed(() => view.sites.filter(site => isSiteLost(view.members, site)))
+const lostMembers = stableComputed(() => view.members.filter(m => lostSites.value.includes(m.site)).map(m => m.name))
 const placedMessages = computed(() =>
   placeMessages(
     view.messages.filter(m => matchesMessageMode(messages, m)),
@@ -169,6 +170,7 @@ function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
       :class="{ 'on-dark': lostSites.includes(client.site) }"
       :client="client"
       :served="served"
+      :lost-members="lostMembers"
       :place="layout.clients[client.name]"
       :detail="format === 'detail'"
       :highlight="focus?.includes(client.name)"
