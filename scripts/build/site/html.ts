@@ -55,7 +55,7 @@ export function pageHtml(site: Site, page: Page, { head, body }: { head: string;
     head,
     page.module ? WITHOUT_SCRIPTS + TITLE_FIRST : '',
   ]
-  const html = site.shell
+  const html = withoutScriptComments(site.shell)
     .replaceAll(
       /<title>.*?<\/title>|<meta (?:name="description"|property="og:(?:title|description)") content="[^"]*">/g,
       '',
@@ -74,6 +74,10 @@ export function pageHtml(site: Site, page: Page, { head, body }: { head: string;
         .replace('<div id="app">', app => `<div id="${PRERENDERED_PAGE_ID}">${body}</div>${app}`)
     : shell.replace('<div id="app">', app => `<div id="prerendered">${body}</div>${guard(site.base + page.path)}${app}`)
 }
+
+/** Vite leaves inline scripts as they are, and the shell is copied for every slide. */
+const withoutScriptComments = (shell: string) =>
+  shell.replaceAll(/<script>.*?<\/script>/gs, script => script.replaceAll(/^ *\/\/ .*\n/gm, ''))
 
 /**
  * Hosts also answer unknown paths with the root's file, and a projector or an export wants nothing but the slide. The

@@ -40,7 +40,7 @@ export async function sitePages({ slides, headmatter }: SourceDeck, base: string
       title: section.title === deckTitle ? deckTitle : `${section.title} · ${deckTitle}`,
       description: describe(blocks) || article.description,
       body: async render =>
-        slidePlaceholder(heading, String(layout)) +
+        slidePlaceholder(heading, String(layout ?? 'default')) +
         `<noscript>${await render('/components/site/SlideText.vue', { section: { ...section, blocks } })}</noscript>`,
     }
   })
