@@ -94,6 +94,9 @@ watch([trials, isMeasured], () => (isMeasured.value ? restart() : seek(0)))
         </div>
       </GradualPart>
     </div>
+    <label class="conditions" :class="{ 'screen-only': !hasConditions }">
+      <input v-model="hasConditions" type="checkbox" /> Avec leurs conditions (bascule VM, trois zones)
+    </label>
     <p class="legend">
       <span><i class="good" /> normal</span>
       <span><i class="partial" /> perturbé</span>
@@ -101,9 +104,6 @@ watch([trials, isMeasured], () => (isMeasured.value ? restart() : seek(0)))
       <span>Simulé, avec ces durées supposées&nbsp;:</span>
     </p>
     <AssumedDurations v-model="durations" />
-    <label class="conditions" :class="{ 'screen-only': !hasConditions }">
-      <input v-model="hasConditions" type="checkbox" /> Avec leurs conditions (bascule VM, trois zones)
-    </label>
   </figure>
 </template>
 

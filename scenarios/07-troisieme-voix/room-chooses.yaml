@@ -11,9 +11,16 @@ story:
   - plus: 5s
     act: { type: cut, from: A, to: B }
   - plus: 6min
-    cue: "Six minutes après : l’API répond, un client sur deux échoue."
+    cue: "Six minutes après : tout est Ready, et un client sur deux échoue."
     focus: [A–B, clients]
-    expect: { controlPlane.answers: true, controlPlane.downtime: 0, service.served: 90, service.failed: 90 }
+    expect:
+      controlPlane.answers: true
+      controlPlane.downtime: 0
+      nodes.n1.ready: true
+      nodes.n2.ready: true
+      nodes.n3.ready: true
+      service.served: 90
+      service.failed: 90
 
 choices:
   - name: eteindre-a
