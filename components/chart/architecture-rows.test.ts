@@ -1,6 +1,7 @@
 /** The table of failures and the sheet print the same downtimes, whatever the durations. */
 import { expect, it } from 'vitest'
-import { afterLosingA, ARCHITECTURES, durationText } from './architecture-rows.ts'
+import { architectures } from '../../sim/catalogue/architectures.ts'
+import { durationText } from './architecture-rows.ts'
 import { cellOf } from './failure-cells.ts'
 
 const SECOND = 1_000_000
@@ -12,7 +13,7 @@ function secondsIn(text: string): number {
   return Number(major) * UNITS[unit][0] + Number(minor) * (UNITS[unit][1] ?? 0)
 }
 
-const row = afterLosingA(ARCHITECTURES[0])
+const row = architectures.results.single.lostA!
 const onSlide = (seconds: number) => secondsIn(cellOf({ ...row, manual: false, shop: seconds * SECOND }, 'shop').text)
 /** Every second of two hours, then a sample of the day. */
 const DOWNTIMES = Array.from({ length: 8_000 }, (_, i) => (i < 7_200 ? i + 1 : 7_200 + (i - 7_199) * 97))

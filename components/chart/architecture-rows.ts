@@ -1,6 +1,5 @@
 /** The rows of the comparison tables: each architecture's measured outcomes, and the French words for them. */
 import { architectures } from '../../sim/catalogue/architectures.ts'
-import type { Outcome } from '../../sim/catalogue/outcomes.ts'
 import { spanText } from '../../sim/kernel/durations.ts'
 
 const MINUTE = 60_000_000
@@ -28,13 +27,6 @@ export const SLIDE_ARCHITECTURES = [{ ...ARCHITECTURES[1], name: 'Mono-CP, 3/0' 
 
 /** The key of an architecture with the settings that it needs for every failure; its own if it has no such file. */
 export const withConditions = (id: string) => (`${id}Conditions` in architectures.results ? `${id}Conditions` : id)
-
-export type Row = Architecture & Outcome
-
-export const afterLosingA = (architecture: Architecture): Row => ({
-  ...architecture,
-  ...architectures.results[architecture.id].lostA!,
-})
 
 export function durationText(micros: number | null): string {
   if (micros === null) return 'sans fin'

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
+import { architectures } from '../../sim/catalogue/architectures.ts'
 import { MINUTE } from '../../sim/kernel/time.ts'
-import { afterLosingA, ARCHITECTURES } from './architecture-rows.ts'
 import { cellOf, howItReturns, whatIsLost, whoGetsUp } from './failure-cells.ts'
 
 const outcome = (api: number | null, shop: number | null, manual: boolean) => ({
-  ...afterLosingA(ARCHITECTURES[0]),
+  ...architectures.results.single.lostA!,
   api,
   shop,
   manual,
