@@ -64,11 +64,13 @@ export function measureBlocks(): Block[] {
     part.matches('.summary-text') &&
     !parts[parts.indexOf(part) + 1]?.matches('.passage *') &&
     part.offsetHeight < 3.5 * parseFloat(getComputedStyle(part).lineHeight)
+  const isIntroducedList = (part: HTMLElement) => part.matches('.summary-text + .summary-text:has(> :is(ol, ul))')
   // The comparison has no caption but the sentence before it.
   const staysWithPrevious = (part: HTMLElement, i: number) =>
     getComputedStyle(parts[i - 1]).breakAfter === 'avoid' ||
     parts[i - 1].querySelector(':scope > h4') !== null ||
     isShortEnd(part) ||
+    isIntroducedList(part) ||
     part.matches('.comparison-figure')
   const firsts = parts.filter((part, i) => i === 0 || !staysWithPrevious(part, i))
   return firsts.map((first, i) => {
