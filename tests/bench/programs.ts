@@ -8,6 +8,11 @@ import { fileURLToPath } from 'node:url'
 import { build, type Rolldown } from 'vite'
 import { perSecond, type Throughput, type Round } from './figures.ts'
 
+const NODE_FLAGS: Readonly<Record<string, readonly string[]>> = {
+  // A compilation pending on another thread keeps the warm-up's run alive, which is then subtracted from the measure.
+  'memory.ts': ['--no-concurrent-recompilation', '--no-concurrent-osr'],
+}
+
 const bundles = new Map<string, Promise<string>>()
 
 async function bundle(program: string): Promise<string> {
@@ -30,7 +35,7 @@ function runNode<T>(script: readonly string[], args: readonly string[], input = 
 
 export async function runBenchmark<T>(program: string, ...args: string[]): Promise<T> {
   const script = await (bundles.get(program) ?? bundles.set(program, bundle(program)).get(program)!)
-  return runNode(['--input-type=module', '-'], args, script)
+  return runNode([...(NODE_FLAGS[program] ?? []), '--input-type=module', '-'], args, script)
 }
 
 /** Measures the baseline's events/s, then the simulator's messages/s. */

@@ -203,6 +203,8 @@ it('a click during an animation skips to its end and starts the next one, in bot
     for (const each of pair.both) {
       const run = slideOf(each, animatedSlide.no).locator('.run')
       await expect.poll(async () => Number(await run.getAttribute('data-at'))).toBeGreaterThan(cueTimes[click])
+      // The samples are one frame behind, and the next press must not come in between.
+      await waitForFrames(each, 1)
     }
   }
   const samplesByWindow = await Promise.all(recordings)
