@@ -84,6 +84,8 @@ const databaseCall = computed(() => {
   // With load balancers in the rows of pods, the only clear path is between the sites: it shows what a cut link stops.
   if (view.entryPoint) {
     if (!isCut || isDead || isSiteLost(view, caller.site) || view.sites.length < 3) return null
+    // No request reaches that caller.
+    if (view.service!.failed === 0) return null
     const points = layout.links[linkName({ from: caller.site, to: primarySite })].points.map(({ x, y }) => ({
       x,
       y: y - CALL_ABOVE_LINK,

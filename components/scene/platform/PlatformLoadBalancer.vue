@@ -7,8 +7,8 @@ import KitChip from '../kit/KitChip.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import KitText from '../kit/KitText.vue'
 
-const { entryPoint, site, box } = defineProps<{
-  entryPoint: EntryPointView
+const { addresses, site, box } = defineProps<{
+  addresses: readonly EntryPointView['api'][]
   site: string
   box: Box
   lost: boolean
@@ -22,18 +22,15 @@ const ONE_LINE_WIDTH = 120
 
 const isNarrow = computed(() => box.width < FULL_WIDTH)
 const badges = computed(() => {
-  const addresses = [entryPoint.api, entryPoint.service].filter(({ kind, sites, holders }) =>
-    (kind === 'vip' ? holders : sites).includes(site),
-  )
-  const texts = entryPoint.sites.length > 1 ? [...new Set(addresses.map(({ kind }) => kind.toUpperCase()))] : []
+  const texts = addresses
+    .filter(({ kind, sites, holders }) => (kind === 'vip' ? holders : sites).includes(site))
+    .map(({ kind }) => kind.toUpperCase())
   const { x, y } = centreOf(box)
   const column = { x: x + (isNarrow.value ? -6 : 32), y: y - 60, width: 72, height: 84 }
   return grid(column, texts.length, 1).map((cell, i) => ({ text: texts[i], ...centreOf(cell) }))
 })
 /** A VIP that both sides hold is a fault. */
-const isVipShared = computed(() =>
-  [entryPoint.api, entryPoint.service].some(({ kind, holders }) => kind === 'vip' && holders.length > 1),
-)
+const isVipShared = computed(() => addresses.some(({ kind, holders }) => kind === 'vip' && holders.length > 1))
 const icon = computed(() => {
   const { x, y } = centreOf(box)
   if (!isNarrow.value) return { x: x - 16, y: y - 18, size: 68 }

@@ -9,7 +9,7 @@ import { elapsedText } from '../../../sim/kernel/durations.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { centreOf, splitTop, type Box } from '../kit/layout.ts'
 import { stableItems } from '../stable.ts'
-import { outageOf, podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
+import { drawnAddressesOf, outageOf, podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { podAppearanceOf } from './pod-appearance.ts'
@@ -185,7 +185,7 @@ const title = computed(() => (status.value && box.value.width < 240 ? site.value
     />
     <PlatformLoadBalancer
       v-if="view.entryPoint && siteLayout.loadBalancer"
-      :entry-point="view.entryPoint"
+      :addresses="drawnAddressesOf(view)"
       :site="site.name"
       :box="siteLayout.loadBalancer"
       :lost="site.lost"

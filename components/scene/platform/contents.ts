@@ -48,6 +48,13 @@ export function siteContentsOf(view: PlatformView, site: string) {
 
 export type SiteContents = ReturnType<typeof siteContentsOf>
 
+/** Two addresses of one kind would share a badge, so it follows the customers', whose faces are in view. */
+export function drawnAddressesOf({ entryPoint, service }: PlatformView) {
+  if (entryPoint === undefined || entryPoint.sites.length < 2) return []
+  if (service === null) return [entryPoint.api]
+  return entryPoint.api.kind === entryPoint.service.kind ? [entryPoint.service] : [entryPoint.api, entryPoint.service]
+}
+
 /** Whether the scenario compares a VIP with the DNS, and has nothing else to show. */
 export const isAboutEntryPoint = ({ entryPoint, workloads, service }: PlatformView) =>
   entryPoint !== undefined &&

@@ -3,6 +3,7 @@ import { siteLabel } from '../../../composables/site-names.ts'
 import { elapsedText } from '../../../sim/kernel/durations.ts'
 import type { PlatformView, VmView } from '../../../sim/worlds/platform/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'
+import { drawnAddressesOf } from './contents.ts'
 import {
   apiText,
   COPY_LABELS,
@@ -91,9 +92,8 @@ export function describeScene(view: PlatformView): SceneText {
   }
 }
 
-const holdsVip = ({ entryPoint }: PlatformView, site: string) =>
-  entryPoint!.sites.length > 1 &&
-  [entryPoint!.api, entryPoint!.service].some(({ kind, holders }) => kind === 'vip' && holders.includes(site))
+const holdsVip = (view: PlatformView, site: string) =>
+  drawnAddressesOf(view).some(({ kind, holders }) => kind === 'vip' && holders.includes(site))
 
 /** Only the copies that are not in use and current. */
 const storageSentences = (view: PlatformView) =>
