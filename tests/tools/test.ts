@@ -8,22 +8,17 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 
-const PREPARATION = ['lint', 'typecheck', 'build:fixture', 'build:talk']
-const WARNINGS = '--silent test:warnings'
+const PARALLEL_GROUPS = [['lint', 'typecheck', 'build:fixture', 'build:talk'], ['test:built']]
 
-/** The scripts of a group run together. Browser tests wait for animations, which leaves time to the others. */
-const GROUPS = [PREPARATION, ['test:unit', 'test:browser', WARNINGS]]
-/** The long browser tests build decks of their own, and need the processors to themselves. */
-const LONG_GROUPS = [PREPARATION, ['test:built'], ['test:editorial'], ['explore']]
-
-/** @returns its output too, unless it was streamed */
-async function runNpmScript(script: string, env: NodeJS.ProcessEnv, streamsOutput: boolean) {
+/** Runs an npm script and returns whether it passed. Parallel scripts print their output when they end. */
+async function runNpmScript(script: string, env: NodeJS.ProcessEnv, streamsOutput: boolean): Promise<boolean> {
   const stdio = streamsOutput ? 'inherit' : 'pipe'
   const child = spawn(`npm run ${script}`, { shell: true, env, stdio })
   const output: Buffer[] = []
   for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk: Buffer) => output.push(chunk))
   const [code] = await once(child, 'close')
-  return { script, hasPassed: code === 0, output: Buffer.concat(output) }
+  process.stdout.write(Buffer.concat(output))
+  return code === 0
 }
 
 const { values } = parseArgs({ options: { long: { type: 'boolean', default: false } } })
@@ -36,15 +31,12 @@ const env = {
   ...(values.long && { DECK_TESTS: 'long' }),
 }
 const failedScripts: string[] = []
-for (const group of values.long ? LONG_GROUPS : GROUPS) {
-  // One script shows its progress. The others' output follows it, in order.
-  const results = await Promise.all(group.map((script, i) => runNpmScript(script, env, i === 0)))
-  for (const { script, hasPassed, output } of results) {
-    process.stdout.write(output)
-    if (!hasPassed && script !== WARNINGS) failedScripts.push(script)
-  }
+for (const group of values.long ? [...PARALLEL_GROUPS, ['test:editorial'], ['explore']] : PARALLEL_GROUPS) {
+  const passed = await Promise.all(group.map(script => runNpmScript(script, env, group.length === 1)))
+  failedScripts.push(...group.filter((_, i) => !passed[i]))
   // The long suite runs unattended, so one run must report every failure.
   if (failedScripts.length > 0 && !values.long) break
 }
 for (const script of failedScripts) console.error(`“npm run ${script}” failed.`)
 if (failedScripts.length > 0) process.exitCode = 1
+else if (!values.long) await runNpmScript('--silent test:warnings', env, true)
