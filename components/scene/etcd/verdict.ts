@@ -3,6 +3,7 @@ import { briefText } from '../../../sim/kernel/durations.ts'
 import type { EtcdView, MemberView } from '../../../sim/worlds/etcd/view/view.ts'
 import { quorumOf, type Quorum } from '../../panel/etcd/quorum.ts'
 import type { Verdict } from '../../stage/renderer.ts'
+import type { OutcomeLine } from '../kit/text.ts'
 import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
 import { areLinked } from '../topology/labels.ts'
 import { etcdRecovery, isSiteLost, repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
@@ -28,7 +29,7 @@ export function verdictOf(view: EtcdView, at: number): Verdict {
     const { remedy } = remedyForClients(view, leader)
     const verdict = servingVerdict({
       headline: `${leader} est leader`,
-      outcomes: clientConsequences(view, at),
+      outcomes: [...clientConsequences(view, at), ...forgottenWriteWarnings(view, leader)],
       areOutcomesFinal: view.served.can && !remedy,
       failure: hasWorkingLeader ? votes : 'on écrit',
       links: view.links,
@@ -52,6 +53,14 @@ export function verdictOf(view: EtcdView, at: number): Verdict {
     detail: 'on vote',
     spoken,
   }
+}
+
+/** A member that runs on an older disk still counts as a voter, until it panics or catches up. */
+function forgottenWriteWarnings({ members }: EtcdView, leader: string): OutcomeLine[] {
+  const { commit } = members.find(m => m.name === leader)!
+  return members
+    .filter(m => m.status === 'up' && m.diskChange?.kind === 'rolled-back' && m.lastIndex < commit)
+    .map(m => ({ text: `${m.name} est en retard, sur un ancien disque`, tone: 'warning' }))
 }
 
 /** For a client that got no answer from a working cluster, and would get none again. */
