@@ -201,14 +201,21 @@ it('finds a heading before the passages that only mention the words', async () =
   await expect.poll(() => page.locator('.results strong').first().innerText(), POLL).toBe('Des figures en annexe')
 })
 
-it('a drawing with steps plays them from the first, and Back returns to the place of a link', async () => {
+it('a drawing with steps plays them from the first', async () => {
+  const { page } = await openArticle(READER_SCREENS.phone)
+  await page.locator('.lire-menu summary').tap()
+  await page.locator('.lire-menu a[href="#diapositive-annexe"]').tap()
+  const step = page.locator('.chapter .fold .lire-frame [role=status]')
+  for (const text of ['Étape 1 sur 2', 'Étape 2 sur 2']) await expect.poll(() => step.innerText(), POLL).toBe(text)
+})
+
+it('Back returns to where the reader was before following a link', async () => {
   const { page, far } = await openArticle(READER_SCREENS.phone)
   await far.evaluate(element => scrollBy(0, element.getBoundingClientRect().top + 300))
   const top = () => far.evaluate(element => Math.round(element.getBoundingClientRect().top))
   await page.locator('.lire-menu summary').tap()
   await page.locator('.lire-menu a[href="#diapositive-annexe"]').tap()
-  const step = page.locator('.chapter .fold .lire-frame [role=status]')
-  for (const text of ['Étape 1 sur 2', 'Étape 2 sur 2']) await expect.poll(() => step.innerText(), POLL).toBe(text)
+  await expect.poll(top, POLL).toBeLessThan(-600)
   await page.goBack()
   await expect.poll(async () => Math.abs((await top()) + 300), POLL).toBeLessThan(5)
 })

@@ -82,10 +82,9 @@ const customersAgree: PlatformProperty = now => {
   const [{ service, store }, faces] = [now.view, now.picture?.scene.querySelector('.faces')]
   if (!service || !faces) return null
   const share = service.failed / service.rate
-  // There are six faces, or four or five for a share in quarters or fifths.
   const allFaces = [...faces.children].filter(face => face.tagName !== 'text')
   const sadCount = allFaces.filter(face => face.outerHTML.includes('var(--bad')).length
-  if (allFaces.length < 4 || Math.abs(sadCount - allFaces.length * share) >= 1)
+  if (allFaces.length < 4 || Math.abs(sadCount / allFaces.length - share) >= 1 / 6)
     return `${sadCount} sad faces out of ${allFaces.length} while ${share} of requests fail`
   // That banner is about something worse.
   if (store?.isSplit) return null
