@@ -1,6 +1,7 @@
 /** Tests when `<Run>`, the simulation embedded in a slide, lazily loads the simulator. */
 import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { mockMediaQueries } from '../tests/support/media-queries.ts'
 import { loadWorldOf, scenarioOf } from '../composables/run/runs.ts'
 import type { Scenario } from '../sim/run/scenario.ts'
 import { currentSlideNo, isPrintMode, page, renderContext, resetSlide } from '../tests/support/slidev-client.ts'
@@ -10,10 +11,7 @@ let run: VueWrapper
 
 beforeEach(async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
-  vi.spyOn(window, 'matchMedia').mockImplementation(
-    query =>
-      ({ matches: false, media: query, addEventListener() {}, removeEventListener() {} }) as unknown as MediaQueryList,
-  )
+  mockMediaQueries(() => false)
   resetSlide({ scenario: 'replication' })
   await loadWorldOf(scenarioOf('replication') as Scenario)
 })

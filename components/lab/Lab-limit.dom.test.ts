@@ -1,16 +1,14 @@
 /** Tests the lab, the simulator's sandbox page, when a simulation reaches its maximum number of events. */
 import { flushPromises, mount } from '@vue/test-utils'
 import { afterEach, expect, it, vi } from 'vitest'
+import { mockMediaQueries } from '../../tests/support/media-queries.ts'
 import { encodeLink } from '../../sim/formats/link.ts'
 import { stating } from '../../tests/support/stating.ts'
 import { customClusterScenario, DEFAULT_CUSTOM_CLUSTER } from './custom-cluster.ts'
 import Lab from './Lab.vue'
 
 vi.mock('../../sim/run/limits.ts', async original => ({ ...(await original<object>()), EVENT_LIMIT: 20_000 }))
-vi.spyOn(window, 'matchMedia').mockImplementation(
-  query =>
-    ({ matches: false, media: query, addEventListener() {}, removeEventListener() {} }) as unknown as MediaQueryList,
-)
+mockMediaQueries(() => false)
 
 // Unlike browsers, happy-dom fires hashchange on `replaceState`.
 window.addEventListener('hashchange', event => event.stopImmediatePropagation(), { capture: true })

@@ -1,6 +1,7 @@
 /** Tests the phone controls of the lab. */
 import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { mockMediaQueries } from '../../tests/support/media-queries.ts'
 import { loadWorldOf } from '../../composables/run/runs.ts'
 import { scenarios } from '../../tests/support/scenarios.ts'
 import { encodeLink } from '../../sim/formats/link.ts'
@@ -16,15 +17,7 @@ window.addEventListener('hashchange', event => event.stopImmediatePropagation(),
 
 let page: VueWrapper
 beforeEach(async () => {
-  vi.spyOn(window, 'matchMedia').mockImplementation(
-    query =>
-      ({
-        matches: /coarse|reduce|portrait/.test(query),
-        media: query,
-        addEventListener() {},
-        removeEventListener() {},
-      }) as unknown as MediaQueryList,
-  )
+  mockMediaQueries(query => /coarse|reduce|portrait/.test(query))
   await loadWorldOf(leaderLost)
   history.replaceState(
     null,

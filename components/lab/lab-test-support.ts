@@ -1,6 +1,7 @@
 /** Mounts the lab, whose URL fragment encodes a run. Importing it adds the hooks that reset the page between tests. */
 import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, vi } from 'vitest'
+import { mockMediaQueries } from '../../tests/support/media-queries.ts'
 import { loadWorldOf } from '../../composables/run/runs.ts'
 import { scenarios } from '../../tests/support/scenarios.ts'
 import { digestOf } from '../../sim/run/digest.ts'
@@ -59,15 +60,7 @@ window.addEventListener(
 export let page: VueWrapper
 
 beforeEach(async () => {
-  vi.spyOn(window, 'matchMedia').mockImplementation(
-    query =>
-      ({
-        matches: query.includes('reduce'),
-        media: query,
-        addEventListener() {},
-        removeEventListener() {},
-      }) as unknown as MediaQueryList,
-  )
+  mockMediaQueries(query => query.includes('reduce'))
   HTMLDialogElement.prototype.showModal ??= function (this: HTMLDialogElement) {
     this.open = true
   }

@@ -10,15 +10,16 @@ import { terms } from './reading.ts'
 <template>
   <section class="lire-glossary" aria-labelledby="glossaire">
     <h2 id="glossaire" tabindex="-1"><a class="heading-link" href="#glossaire">Glossaire</a></h2>
-    <LireFold :label="plural(terms.length, 'terme', 'termes')"
-      ><dl>
+    <LireFold :label="plural(terms.length, 'terme', 'termes')">
+      <dl>
         <div v-for="{ id, term, english, definition } in terms" :key="id">
           <dt :id="id" tabindex="-1">
             {{ term }} <span v-if="english" lang="en">{{ english }}</span>
           </dt>
           <dd v-html="withDeckLinks(definition)" />
-        </div></dl
-    ></LireFold>
+        </div>
+      </dl>
+    </LireFold>
   </section>
 </template>
 

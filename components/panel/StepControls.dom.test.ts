@@ -1,6 +1,7 @@
 /** Tests the previous and next buttons that replace animation for users who prefer reduced motion. */
 import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { mockMediaQueries } from '../../tests/support/media-queries.ts'
 import { loadWorldOf } from '../../composables/run/runs.ts'
 import { scenarios } from '../../tests/support/scenarios.ts'
 import { digestOf } from '../../sim/run/digest.ts'
@@ -32,15 +33,7 @@ beforeEach(async () => {
   vi.useFakeTimers()
   prefersReducedMotion = true
   animationFrameSpy = vi.spyOn(globalThis, 'requestAnimationFrame')
-  vi.spyOn(window, 'matchMedia').mockImplementation(
-    query =>
-      ({
-        matches: prefersReducedMotion && query.includes('reduce'),
-        media: query,
-        addEventListener() {},
-        removeEventListener() {},
-      }) as unknown as MediaQueryList,
-  )
+  mockMediaQueries(query => prefersReducedMotion && query.includes('reduce'))
   resetSlide({ scenario: ID })
   await loadWorldOf(scenario)
 })

@@ -6,6 +6,7 @@
  */
 import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { mockMediaQueries } from '../../tests/support/media-queries.ts'
 import { DEFAULT_VIEW_OPTIONS } from '../../core/run/playback.ts'
 import { loadWorldOf } from '../../composables/run/runs.ts'
 import { resetSlide } from '../../tests/support/slidev-client.ts'
@@ -34,15 +35,7 @@ vi.mock(import('./worlds.ts'), async original => {
 
 let page: VueWrapper
 beforeEach(() => {
-  vi.spyOn(window, 'matchMedia').mockImplementation(
-    query =>
-      ({
-        matches: query.includes('reduce'),
-        media: query,
-        addEventListener() {},
-        removeEventListener() {},
-      }) as unknown as MediaQueryList,
-  )
+  mockMediaQueries(query => query.includes('reduce'))
 })
 afterEach(() => {
   page?.unmount()

@@ -1,4 +1,7 @@
-/** Gets a run ready to be drawn without holding up a page that is being read or scrolled. */
+/**
+ * Gets a run ready to be drawn without holding up a page that is being read or scrolled. Unlike `replay.ts`, it builds
+ * no timeline, and its slices are limited by time rather than by a count of events.
+ */
 import { promiseTimeout } from '@vueuse/core'
 import type { Micros } from '../../sim/kernel/time.ts'
 import { recordSlice, StoppedRun, type Run } from '../../sim/run/run.ts'

@@ -1,6 +1,7 @@
 /**
  * Finds and loads the file of a `<Picture>`. Release d61fc179 kept the pictures in another folder: a speaker's file
- * that is still there takes precedence, and its imports are resolved as if it had been moved.
+ * that is still there takes precedence, and its imports are resolved as if it had been moved. `rootDirs`, in
+ * tsconfig.json, does the same for the type check.
  */
 import { existsSync, readdirSync } from 'node:fs'
 import { createRequire, registerHooks } from 'node:module'

@@ -1,6 +1,7 @@
 /** Helpers for tests of `SlideRun.vue`: mount the `replication` scenario with fake timers and find its controls. */
 import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, vi } from 'vitest'
+import { mockMediaQueries } from './media-queries.ts'
 import SlideRun from '../../components/stage/SlideRun.vue'
 import { loadRenderer } from '../../components/stage/worlds.ts'
 import { loadWorldOf } from '../../composables/run/runs.ts'
@@ -33,15 +34,7 @@ export function registerSlideHooks(): void {
     vi.useFakeTimers()
     animationFrameSpy = vi.spyOn(globalThis, 'requestAnimationFrame')
     prefersReducedMotion = false
-    vi.spyOn(window, 'matchMedia').mockImplementation(
-      query =>
-        ({
-          matches: prefersReducedMotion && query.includes('reduce'),
-          media: query,
-          addEventListener() {},
-          removeEventListener() {},
-        }) as unknown as MediaQueryList,
-    )
+    mockMediaQueries(query => prefersReducedMotion && query.includes('reduce'))
     // In happy-dom the body matches `:focus-visible`, which would look like keyboard focus.
     vi.spyOn(document.body, 'matches').mockReturnValue(false)
     resetSlide({ scenario: SCENARIO_ID, panel: 'journal' })
