@@ -54,26 +54,22 @@ function firstMutation(world: AnyWorld, snapshots: readonly Snapshot[]): string 
   for (const { keyframe, copy } of snapshots) {
     const { kernel, state } = restoreKeyframe(world, keyframe)
     const difference = firstDifferencePath({ kernel: withoutTrace(kernel), state }, copy)
-    if (difference !== null) return `${difference} of the keyframe at ${keyframe.at} µs`
+    if (difference !== null) return `${difference.join('.')} of the keyframe at ${keyframe.at} µs`
   }
   return null
 }
 
 /** Path of the first difference between two pieces of plain data, or null. */
-function firstDifferencePath(actual: unknown, expected: unknown, path = ''): string | null {
+function firstDifferencePath(actual: unknown, expected: unknown): string[] | null {
   if (Object.is(actual, expected)) return null
-  if (typeof actual !== 'object' || typeof expected !== 'object' || actual === null || expected === null) return path
-  if (actual instanceof Map && expected instanceof Map) return firstDifferencePath([...actual], [...expected], path)
-  if (actual instanceof Set && expected instanceof Set) return firstDifferencePath([...actual], [...expected], path)
+  if (typeof actual !== 'object' || typeof expected !== 'object' || actual === null || expected === null) return []
+  if (actual instanceof Map && expected instanceof Map) return firstDifferencePath([...actual], [...expected])
+  if (actual instanceof Set && expected instanceof Set) return firstDifferencePath([...actual], [...expected])
   const [keys, expectedKeys] = [Object.keys(actual), Object.keys(expected)]
-  if (keys.join() !== expectedKeys.join()) return path
+  if (keys.length !== expectedKeys.length || keys.some((key, i) => key !== expectedKeys[i])) return []
   for (const key of keys) {
-    const difference = firstDifferencePath(
-      actual[key as never],
-      expected[key as never],
-      path === '' ? key : `${path}.${key}`,
-    )
-    if (difference !== null) return difference
+    const difference = firstDifferencePath(actual[key as never], expected[key as never])
+    if (difference !== null) return [key, ...difference]
   }
   return null
 }

@@ -37,11 +37,14 @@ export function createMonitor(world: AnyWorld | WorldWithInvariants): InvariantM
 
 function combineInvariants(invariants: readonly Invariant<unknown>[]): InvariantChecker<unknown> {
   const checks = invariants.map(({ id, start }) => ({ invariant: id, check: start() }))
-  return (state, kernel) =>
-    checks.flatMap(({ invariant, check }) => {
+  return (state, kernel) => {
+    const broken: BrokenInvariant[] = []
+    for (const { invariant, check } of checks) {
       const message = check(state, kernel)
-      return message === null ? [] : [{ invariant, sentence: message }]
-    })
+      if (message !== null) broken.push({ invariant, sentence: message })
+    }
+    return broken
+  }
 }
 
 /**

@@ -12,49 +12,59 @@ export type ImmutableProperties = readonly string[]
 type PlainObject = Record<string, unknown>
 
 export function cloneState<T>(state: T, immutableProperties: ImmutableProperties): T {
-  const immutable = new Set(immutableProperties)
+  // By property name: null if it is deeply immutable, otherwise its flag.
   const flagByProperty = new Map(
-    immutableProperties
-      .filter(name => name.endsWith(']'))
-      .map(name => name.slice(0, -1).split('[') as [string, string]),
+    immutableProperties.map((name): [string, string | null] =>
+      name.endsWith(']') ? (name.slice(0, -1).split('[') as [string, string]) : [name, null],
+    ),
   )
   const copies = new Map<object, unknown>()
 
-  /** @param flag for an array or Map, the property that marks an item as immutable; '' if all items are */
-  function copy(value: unknown, flag?: string): unknown {
-    if (typeof value === 'function' || typeof value === 'symbol')
-      throw new Error(`invariant clone/plain: a state holds a ${typeof value}`)
-    if (typeof value !== 'object' || value === null) return value
-    const existingCopy = copies.get(value)
-    if (existingCopy !== undefined) return existingCopy
-    const register = <C extends object>(clone: C): C => {
-      copies.set(value, clone)
-      return clone
-    }
-    const isImmutableItem = (item: unknown) =>
-      flag === '' || (flag !== undefined && (item as PlainObject | null)?.[flag] === true)
-    if (Array.isArray(value)) {
-      const list = register<unknown[]>(value.slice())
-      for (let i = 0; flag !== '' && i < list.length; i++)
-        if (typeof list[i] !== 'number' && !isImmutableItem(list[i])) list[i] = copy(list[i])
-      return list
-    }
-    if (value instanceof Map) {
-      const map = register(new Map<unknown, unknown>())
-      for (const [key, item] of value) map.set(key, isImmutableItem(item) ? item : copy(item))
-      return map
-    }
-    if (value instanceof Set) return register(new Set<unknown>(value))
-    if (ArrayBuffer.isView(value)) return register((value as Int32Array).slice())
-    if (Object.getPrototypeOf(value) !== Object.prototype)
-      throw new Error('invariant clone/plain: a state holds an instance of a class')
-    const record = register({ ...value } as PlainObject)
-    for (const name in record) {
-      const field = record[name]
-      if (typeof field !== 'number' && !immutable.has(name)) record[name] = copy(field, flagByProperty.get(name))
-    }
-    return record
+  function register<C extends object>(original: object, clone: C): C {
+    copies.set(original, clone)
+    return clone
   }
 
-  return copy(state) as T
+  /** @param flag for an array or Map, the property that marks an item as immutable; '' if all items are */
+  function copy(value: object, flag?: string): unknown {
+    const existingCopy = copies.get(value)
+    if (existingCopy !== undefined) return existingCopy
+    if (Array.isArray(value)) {
+      const list = register<unknown[]>(value, value.slice())
+      for (let i = 0; flag !== '' && i < list.length; i++) {
+        const item = list[i]
+        if (isMutableItem(item, flag)) list[i] = copy(item)
+      }
+      return list
+    }
+    if (Object.getPrototypeOf(value) === Object.prototype) {
+      const record = register(value, { ...value } as PlainObject)
+      for (const name in record) {
+        const field = record[name]
+        if (!needsCopy(field)) continue
+        const fieldFlag = flagByProperty.get(name)
+        if (fieldFlag !== null) record[name] = copy(field, fieldFlag)
+      }
+      return record
+    }
+    if (value instanceof Map) {
+      const map = register(value, new Map<unknown, unknown>())
+      for (const [key, item] of value) map.set(key, isMutableItem(item, flag) ? copy(item) : item)
+      return map
+    }
+    if (value instanceof Set) return register(value, new Set<unknown>(value))
+    if (ArrayBuffer.isView(value)) return register(value, (value as Int32Array).slice())
+    throw new Error(
+      `invariant clone/plain: a state holds ${typeof value === 'object' ? 'an instance of a class' : `a ${typeof value}`}`,
+    )
+  }
+
+  return needsCopy(state) ? (copy(state) as T) : state
 }
+
+/** Also true of functions and symbols, which the copy rejects. */
+const needsCopy = (value: unknown): value is object =>
+  typeof value === 'object' ? value !== null : typeof value === 'function' || typeof value === 'symbol'
+
+const isMutableItem = (item: unknown, flag: string | undefined): item is object =>
+  flag !== '' && needsCopy(item) && (flag === undefined || (item as PlainObject)[flag] !== true)

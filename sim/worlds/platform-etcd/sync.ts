@@ -154,9 +154,14 @@ export function refreshServing(state: PlatformEtcdState, kernel: Kernel): void {
   const storeKernel = nestedKernel(kernel, storeOffsets)
   const { serving: before, knowsLeader } = platformState.store!
   detectRollback(state, kernel)
-  for (let i = 0; i < syncedVms.length; i++) knowsLeader[i] = (storeState.members[i].node?.lead ?? 0) !== 0
-  const serving = syncedVms.map((_, i) => canAcknowledgeWritesVia(storeState, storeKernel, storeState.members[i]))
-  if (serving.every((isServing, i) => isServing === before[i])) return
+  // This runs after every event, and almost never finds a change.
+  let serving = before
+  for (let i = 0; i < syncedVms.length; i++) {
+    const member = storeState.members[i]
+    knowsLeader[i] = (member.node?.lead ?? 0) !== 0
+    if (canAcknowledgeWritesVia(storeState, storeKernel, member) !== before[i]) serving = serving.with(i, !before[i])
+  }
+  if (serving === before) return
   state.platformChangeCount++
   accumulateTraffic(platformState, kernel)
 

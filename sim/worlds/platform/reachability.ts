@@ -20,24 +20,28 @@ export const holdsDiskLock = ({ hosts }: PlatformState, vm: Vm) => isRunning(vm)
 export const controlPlanes = (state: PlatformState) => state.controlPlanes.map(index => state.vms[index])
 
 /**
- * Control planes whose API server can write. A simulated etcd (`store`) decides; without one, they are those that
- * reach a majority of the control planes, themselves included.
+ * Whether this control plane's API server can write. A simulated etcd (`store`) decides; without one, it must reach a
+ * majority of the control planes, itself included.
  */
-export function controlPlanesWithQuorum(state: PlatformState): readonly Vm[] {
-  const allControlPlanes = controlPlanes(state)
-  const { store } = state
-  if (store !== null) return allControlPlanes.filter((cp, i) => isRunning(cp) && store.serving[i])
-  const runningControlPlanes = allControlPlanes.filter(isRunning)
-  return runningControlPlanes.filter(
-    cp =>
-      runningControlPlanes.filter(other => areLinked(state, siteOf(state, cp), siteOf(state, other))).length >=
-      majorityOf(allControlPlanes.length),
-  )
+export function hasQuorum(state: PlatformState, controlPlane: Vm): boolean {
+  if (!isRunning(controlPlane)) return false
+  if (state.store !== null) return state.store.serving[state.controlPlanes.indexOf(controlPlane.index)]
+  const site = siteOf(state, controlPlane)
+  let reachedCount = 0
+  for (const index of state.controlPlanes) {
+    const other = state.vms[index]
+    if (isRunning(other) && areLinked(state, site, siteOf(state, other))) reachedCount++
+  }
+  return reachedCount >= majorityOf(state.controlPlanes.length)
 }
+
+export const controlPlanesWithQuorum = (state: PlatformState): readonly Vm[] =>
+  controlPlanes(state).filter(vm => hasQuorum(state, vm))
 
 /** Whether this site reaches an API server that has quorum. Pods connect this way, without the load balancer. */
 export function canReachApi(state: PlatformState, site: number): boolean {
-  return controlPlanesWithQuorum(state).some(cp => areLinked(state, site, siteOf(state, cp)))
+  const { vms } = state
+  return state.controlPlanes.some(i => areLinked(state, site, siteOf(state, vms[i])) && hasQuorum(state, vms[i]))
 }
 
 /** The site of the load balancer that the API's address leads to from this site, or -1 if it cannot be reached. */
@@ -67,8 +71,10 @@ export const isEntryPointDown = (state: PlatformState) =>
 /** The control plane on which an `ElectedComponent` holds its Lease and can write to the API, or null. */
 export function activeLeader(state: PlatformState, component: number): Vm | null {
   const { holder, renewedAt } = state.leaderLeases[component]
+  if (holder < 0) return null
+  const vm = state.vms[holder]
   // After a reboot, the process on the same VM is no longer the one that holds the Lease.
-  return controlPlanesWithQuorum(state).find(vm => vm.index === holder && vm.phaseStartedAt <= renewedAt) ?? null
+  return vm.phaseStartedAt <= renewedAt && hasQuorum(state, vm) ? vm : null
 }
 
 export const activeControllerManager = (state: PlatformState) => activeLeader(state, ElectedComponent.ControllerManager)

@@ -28,7 +28,7 @@ import { tickNodeMonitor, tickPodGc } from './kubernetes/controller-manager.ts'
 import { recordKubeEvents } from './kubernetes/event-recorder.ts'
 import { connect, endRequest, retryBlockedRequests, timeOutRequest } from './kubernetes/kubectl.ts'
 import { markContainerReady, renewNodeLease, type ContainerStart } from './kubernetes/kubelet.ts'
-import { pollLeaderLease, renewLeaderLeases } from './kubernetes/leader-election.ts'
+import { pollLeaderLease, renewLeaderLeases, type Candidate } from './kubernetes/leader-election.ts'
 import { dropBackend, refreshLoadBalancer } from './kubernetes/load-balancer.ts'
 import { taintQueuedNodes } from './kubernetes/node-lifecycle.ts'
 import { reconcile } from './kubernetes/reconcile.ts'
@@ -137,7 +137,7 @@ function dispatchTimer(state: PlatformState, kernel: Kernel, { kind, owner, body
     case ScheduledKind.LeaderElectionRound:
       return renewLeaderLeases(state, kernel)
     case ScheduledKind.PollLeaderLease:
-      return pollLeaderLease(state, kernel, body as { vm: number; component: number })
+      return pollLeaderLease(state, kernel, body as Candidate)
     case ScheduledKind.DropBackend:
       return dropBackend(state, kernel, body as number)
     case ScheduledKind.StorageChange:

@@ -60,19 +60,28 @@ export function canAcknowledgeWritesVia(state: EtcdState, kernel: Kernel, member
 const isUp = (kernel: Kernel, machineId: number) => kernel.processes[machineId - 1].status === ProcessStatus.Up
 
 /** A joint configuration needs a majority of both the incoming and the outgoing voters. */
-function reachesMajorities({ network, machineIds, members }: EtcdState, kernel: Kernel, { id, node }: Member): boolean {
-  const canReach = (raftId: number) => {
-    const machineId = machineIds[raftId]
-    if (machineId === id) return true
-    return (
-      machineId > 0 &&
-      members[machineId - 1].node !== null &&
-      isUp(kernel, machineId) &&
-      isOpenBothWays(network, id - 1, machineId - 1)
-    )
-  }
+function reachesMajorities(state: EtcdState, kernel: Kernel, { id, node }: Member): boolean {
   const { voters, votersOutgoing } = node!.conf
-  return [voters, votersOutgoing].every(
-    voterSet => voterSet.length === 0 || voterSet.filter(canReach).length >= majorityOf(voterSet.length),
-  )
+  return reachesMajority(state, kernel, id, voters) && reachesMajority(state, kernel, id, votersOutgoing)
+}
+
+/** @param voters raft ids; none counts as a majority */
+function reachesMajority(
+  { network, machineIds, members }: EtcdState,
+  kernel: Kernel,
+  fromMachineId: number,
+  voters: readonly number[],
+): boolean {
+  let reachedCount = 0
+  for (const raftId of voters) {
+    const machineId = machineIds[raftId]
+    const isReached =
+      machineId === fromMachineId ||
+      (machineId > 0 &&
+        members[machineId - 1].node !== null &&
+        isUp(kernel, machineId) &&
+        isOpenBothWays(network, fromMachineId - 1, machineId - 1))
+    if (isReached) reachedCount++
+  }
+  return voters.length === 0 || reachedCount >= majorityOf(voters.length)
 }

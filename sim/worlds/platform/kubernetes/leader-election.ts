@@ -6,7 +6,7 @@ import { NOBODY } from '../../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../../kernel/random.ts'
 import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
-import { activeLeader, controlPlanesWithQuorum, isRunning } from '../reachability.ts'
+import { activeLeader, controlPlanesWithQuorum, hasQuorum, isRunning } from '../reachability.ts'
 import { isLeaseExpired } from '../rules.ts'
 import { ScheduledKind, type PlatformState, type Vm } from '../state.ts'
 import { startControllerManager } from './controller-manager.ts'
@@ -16,9 +16,11 @@ import { enqueueAll } from './work-queue.ts'
 /** A standby reads the Lease every 1 to 2.2 retry periods (JitterFactor in client-go). */
 const JITTER_FACTOR = 1.2
 
-interface Candidate {
+export interface Candidate {
   readonly vm: number
   readonly component: number
+  /** Of its random stream. Kept, since building it at each poll takes longer than the poll. */
+  readonly streamName: string
 }
 
 export function startLeaderElection(state: PlatformState, kernel: Kernel): void {
@@ -26,7 +28,8 @@ export function startLeaderElection(state: PlatformState, kernel: Kernel): void 
   if (firstControlPlane === undefined) return
   for (const component of state.leaderLeases.keys()) {
     becomeLeader(state, kernel, component, firstControlPlane)
-    for (const vm of state.controlPlanes) schedulePoll(state, kernel, { vm, component })
+    for (const vm of state.controlPlanes)
+      schedulePoll(state, kernel, { vm, component, streamName: `${state.vms[vm].name}/leader-election/${component}` })
   }
   schedule(kernel, 0, ScheduledKind.LeaderElectionRound, NOBODY, null)
 }
@@ -40,11 +43,11 @@ export function renewLeaderLeases(state: PlatformState, kernel: Kernel): void {
 export function pollLeaderLease(state: PlatformState, kernel: Kernel, candidate: Candidate): void {
   schedulePoll(state, kernel, candidate)
   const vm = state.vms[candidate.vm]
-  if (controlPlanesWithQuorum(state).includes(vm)) tryAcquire(state, kernel, candidate.component, vm)
+  if (hasQuorum(state, vm)) tryAcquire(state, kernel, candidate.component, vm)
 }
 
-function schedulePoll({ settings, vms }: PlatformState, kernel: Kernel, candidate: Candidate): void {
-  const stream = streamOf(kernel.random, `${vms[candidate.vm].name}/leader-election/${candidate.component}`)
+function schedulePoll({ settings }: PlatformState, kernel: Kernel, candidate: Candidate): void {
+  const stream = streamOf(kernel.random, candidate.streamName)
   const jitter = randomInt(stream, Math.round(JITTER_FACTOR * settings.leaderElectRetryPeriod))
   schedule(kernel, settings.leaderElectRetryPeriod + jitter, ScheduledKind.PollLeaderLease, NOBODY, candidate)
 }
