@@ -20,7 +20,7 @@ import {
 import { delimiter, dirname, join, win32 } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { chromium, type Browser } from 'playwright-chromium'
+import type { Browser } from 'playwright-chromium'
 import { escapeHtml } from '../../core/html.ts'
 
 type BrowserSource = 'environment' | 'playwright' | 'system' | 'npm'
@@ -38,7 +38,7 @@ export interface Candidate {
 export interface Probes {
   environment: () => string | undefined
   /** Playwright's own browser, installed or not. */
-  playwright: () => Candidate[]
+  playwright: () => Candidate[] | Promise<Candidate[]>
   system: () => Candidate[]
   npm: () => Promise<Candidate[]>
   canStart: (candidate: Candidate) => Promise<boolean>
@@ -87,9 +87,12 @@ export async function resolveBrowser(probes: Probes = machineProbes): Promise<Re
   throw new Error('No browser found: install Chrome, Chromium or Edge, or set DECK_BROWSER to the path of one.')
 }
 
+/** Playwright is slow to load, and most builds need no browser. */
+const loadChromium = async () => (await import('playwright-chromium')).chromium
+
 export async function launchBrowser(probes: Probes = machineProbes): Promise<Browser> {
   const { executablePath, args, env } = await resolveBrowser(probes)
-  return chromium.launch({
+  return (await loadChromium()).launch({
     executablePath,
     args,
     // The sandbox is unavailable as root, in containers and on some distributions. Only the deck's pages are opened.
@@ -100,7 +103,7 @@ export async function launchBrowser(probes: Probes = machineProbes): Promise<Bro
 
 const machineProbes: Probes = {
   environment: () => process.env.DECK_BROWSER || undefined,
-  playwright: () => [{ executablePath: chromium.executablePath() }],
+  playwright: async () => [{ executablePath: (await loadChromium()).executablePath() }],
   system: () => systemPaths().map(executablePath => ({ executablePath })),
   npm: unpackNpmBrowser,
   canStart,

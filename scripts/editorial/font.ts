@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { installedSource, isFontFile } from '../../core/theme/font-sources.ts'
 import { isFields } from '../../sim/catalogue/merge.ts'
 import { nearestName } from '../../sim/kernel/nearest-name.ts'
+import { launchBrowser } from '../build/browser.ts'
 import type { Problem } from '../build/deck.ts'
 import { placeOf, readSource } from './source-lines.ts'
 
@@ -22,8 +23,6 @@ export async function checkFont({ themeConfig }: Record<string, unknown>, root: 
 
 /** Asks a browser, as the slides will: Node has no list of fonts on macOS or Windows. */
 async function browserFinds(family: string): Promise<boolean> {
-  // Playwright is slow to load, and most decks do not need it here.
-  const { launchBrowser } = await import('../build/browser.ts')
   const browser = await launchBrowser()
   try {
     const page = await browser.newPage()
