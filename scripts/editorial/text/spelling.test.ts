@@ -1,5 +1,6 @@
+import nspell from 'nspell'
 import { describe, expect, it } from 'vitest'
-import { lexiconOf, unknownWords } from './spelling.ts'
+import { lexiconOf, unknownWords, withoutElisions } from './spelling.ts'
 
 describe('unknownWords', () => {
   // A fake dictionary, which lacks even « et », then the project's own words, whose capitals are required.
@@ -22,4 +23,11 @@ describe('unknownWords', () => {
   ])('in the text %j, reports %j', (text, expected) => {
     expect(unknownWords(text, lexicon)).toEqual(expected)
   })
+})
+
+it('accepts elided words, and no misspelt one, with a dictionary that has lost its rules for elisions', () => {
+  const aff = "FLAG long\nPFX L' Y 1\nPFX L' 0 l' .\nPFX Re Y 1\nPFX Re 0 ré .\n"
+  const dictionary = nspell({ aff: withoutElisions(aff), dic: Buffer.from("1\nélection/L'Re\n") })
+  expect(dictionary.correct("l'élection")).toBe(false)
+  expect(unknownWords('l’élection, réélection, l’éléction', lexiconOf(dictionary, []))).toEqual(['l’éléction'])
 })

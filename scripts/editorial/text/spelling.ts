@@ -8,7 +8,7 @@ interface Lexicon {
   knows: (word: string) => boolean
 }
 
-const ELIDED = /^(?:[ldjmtsnc]|qu|jusqu|lorsqu|puisqu|quoiqu|quelqu|presqu)’(?=.)/i
+const ELIDED = /^(?:[ldjmtsncç]|qu|jusqu|lorsqu|puisqu|quoiqu|quelqu|presqu)’(?=.)/i
 const CLITIC =
   /(?<=.)-(?:t-(?:il|elle|on|ils|elles)|je|tu|ce|il|elle|on|nous|vous|ils|elles|moi|toi|lui|leur|le|la|les|y|en|là|ci|m’en|t’en)$/i
 const TECHNICAL_TOKEN = /[\p{L}\d]\.[\p{L}\d]|[_=@\\<>{}\d]|^\/|\/$|^-/u
@@ -33,6 +33,12 @@ function isKnown(word: string, lexicon: Lexicon): boolean {
   const parts = plain.split('-')
   return parts.length > 1 && parts.every(part => part !== '' && isKnown(part, lexicon))
 }
+
+/**
+ * Hunspell affix rules without those that add an elision, which `unknownWords` splits off itself. nspell expands every
+ * rule in advance, and these take most of its time.
+ */
+export const withoutElisions = (affixRules: string) => affixRules.replaceAll(/^PFX (?:.'|Q[*j]) .*\n/gm, '')
 
 /** Adds the project's words to a dictionary. Lowercase entries also match when capitalised. */
 export function lexiconOf(dictionary: { correct: (word: string) => boolean }, projectWords: Iterable<string>): Lexicon {

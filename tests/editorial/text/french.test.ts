@@ -4,12 +4,12 @@ import dictionary from 'dictionary-fr'
 import nspell from 'nspell'
 import { it } from 'vitest'
 import { deckTexts } from '../../../scripts/editorial/text/deck-text.ts'
-import { lexiconOf, unknownWords } from '../../../scripts/editorial/text/spelling.ts'
+import { lexiconOf, unknownWords, withoutElisions } from '../../../scripts/editorial/text/spelling.ts'
 import { findingsIn } from '../../../scripts/editorial/text/typography.ts'
 import { failOnProblems } from '../report.ts'
 
 const texts = await deckTexts()
-const french = nspell(dictionary)
+const french = nspell({ ...dictionary, aff: withoutElisions(Buffer.from(dictionary.aff).toString()) })
 const projectWords = readFileSync('docs/mots.txt', 'utf8').split(/\r?\n/).filter(Boolean)
 
 it('follows French typography', () => {
