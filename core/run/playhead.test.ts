@@ -89,8 +89,7 @@ describe('towards a cue', () => {
     let ms = 0
     for (; ms < HOUR; ms += 7) {
       const { at, arrived } = playheadAt(run, playback, NOON + ms)
-      expect(at).toBeGreaterThanOrEqual(before)
-      expect(at).toBeLessThanOrEqual(target)
+      if (!(at >= before && at <= target)) expect.fail(`after ${ms} ms, ${at} is outside ${before}..${target}`)
       before = at
       if (arrived) break
     }

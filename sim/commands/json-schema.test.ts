@@ -15,7 +15,7 @@ const schema = scenarioSchema()
  * Randomly altered scenarios per simulated system (world): 200, or 2,000 in the long suite. etcd gets ten times more.
  */
 const MUTATION_COUNT = countForSuite(200, 2_000)
-const isValid = new Ajv2020({ strict: false, strictNumbers: true }).compile(schema)
+const isValid = new Ajv2020({ strict: false, strictNumbers: true, code: { optimize: false } }).compile(schema)
 
 /** Error messages of the rules that JSON Schema cannot express. */
 const INEXPRESSIBLE =

@@ -27,7 +27,7 @@ describe('after “npm run reference”', () => {
 })
 
 describe('the editors’ schema', () => {
-  const isValid = new Ajv2020({ strict: false }).compile(schema)
+  const isValid = new Ajv2020({ strict: false, code: { optimize: false } }).compile(schema)
   const accepts = (text: string) => isValid(parse(text))
 
   it.each([
