@@ -11,6 +11,8 @@ export default tseslint.config(
   { ignores: ['dist/', 'exports/', 'lib/', 'node_modules/', '.slidev/', 'coverage/'] },
   ...tseslint.configs.recommended,
   { plugins: { vue: pluginVue } },
+  // No rule reads the types in comments, or needs the thousands of global types, which are slow to set up in each file.
+  { languageOptions: { parserOptions: { jsDocParsingMode: 'none', lib: [] } } },
   // These hundred rules are slow to set up, and can find nothing outside the UI.
   { files: ['**/*.vue'], extends: pluginVue.configs['flat/recommended-error'] },
   {

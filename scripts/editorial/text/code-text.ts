@@ -18,7 +18,12 @@ const FRENCH_HINT =
   /[À-ÖØ-öø-ɏ«»\u00A0\u202F]|(?:\b[cdjlmnst]|qu)’(?!s\b)|(?:^|\s)(?:le|la|les|un|une|de|du|des|est|par|sur|vers|et|au|aux|en|ne|pas|sans|avec|dans|pour|aucune?)\s/i
 
 export function stringsOf(source: string, firstLine = 1, shouldKeep = looksFrench): CodeText[] {
-  const file = ts.createSourceFile('source.ts', source, ts.ScriptTarget.Latest, true)
+  // Most expressions of a template have no string.
+  if (!/['"`]/.test(source)) return []
+  const file = ts.createSourceFile('source.ts', source, {
+    languageVersion: ts.ScriptTarget.Latest,
+    jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
+  })
   const texts: CodeText[] = []
   const visit = (node: ts.Node): void => {
     if (ts.isImportDeclaration(node)) return
@@ -26,7 +31,7 @@ export function stringsOf(source: string, firstLine = 1, shouldKeep = looksFrenc
     if (text === null) return ts.forEachChild(node, visit)
     if (/\p{L}/u.test(text) && shouldKeep(text))
       texts.push({
-        line: firstLine + file.getLineAndCharacterOfPosition(node.getStart()).line,
+        line: firstLine + file.getLineAndCharacterOfPosition(node.getStart(file)).line,
         text: text.trim().replaceAll(/`[^`]+`/g, MASK),
       })
     // Interpolated expressions may contain strings too.

@@ -81,10 +81,12 @@ const isRule = (invariant: Invariant<EtcdState>): invariant is Rule => 'createCh
 
 function combineRules(rules: readonly Rule[]): InvariantChecker<EtcdState> {
   const checkers = rules.map(({ createCheck }) => createCheck())
-  const ruleIndexesByMask = (...scopes: RuleScope[]) =>
-    Array.from({ length: 1 << CHANGE_KIND_COUNT }, (_, changeMask) =>
-      rules.flatMap((rule, i) => (rule.triggerMask & changeMask && scopes.includes(rule.scope) ? [i] : [])),
+  const ruleIndexesByMask = (...scopes: RuleScope[]) => {
+    const inScope = [...rules.keys()].filter(i => scopes.includes(rules[i].scope))
+    return Array.from({ length: 1 << CHANGE_KIND_COUNT }, (_, changeMask) =>
+      inScope.filter(i => rules[i].triggerMask & changeMask),
     )
+  }
   const leaderRules = ruleIndexesByMask('in-fault-model', 'leaders', 'all')
   const nonLeaderRules = ruleIndexesByMask('in-fault-model', 'all')
   const outsideFaultModelRules = ruleIndexesByMask('all')

@@ -141,6 +141,7 @@ const areConnected = ({ sites, isSiteLost, linkCuts }: PlatformState, a: number,
 function createWriterReader() {
   let [topology, changedAt] = ['', 0]
   return ({ vms, hosts, isSiteLost, linkCuts }: PlatformState, now: number): number[] => {
+    if (!vms.some(vm => vm.disk === 'stretched')) return []
     const writers = vms.filter(vm => vm.disk === 'stretched' && vm.phase === VmPhase.Running)
     const current = `${isSiteLost.join()} ${linkCuts.join()}`
     if (current !== topology) [topology, changedAt] = [current, now]
