@@ -1,25 +1,45 @@
 /**
- * `npm test`: lints, type-checks and builds the fixture deck and the talk in parallel, then tests both.
+ * `npm test`: lints, type-checks, builds the fixture deck and the talk, and tests both.
  * Editorial checks of the talk only warn, so that speakers can edit it freely; with `--long` they must pass.
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { availableParallelism } from 'node:os'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { runSteps, type Step } from './steps.ts'
 
-const PARALLEL_GROUPS = [['lint', 'typecheck', 'build:fixture', 'build:talk'], ['test:built']]
-
-/** Runs an npm script and returns whether it passed. Parallel scripts print their output when they end. */
-async function runNpmScript(script: string, env: NodeJS.ProcessEnv, streamsOutput: boolean): Promise<boolean> {
-  const stdio = streamsOutput ? 'inherit' : 'pipe'
-  const child = spawn(`npm run ${script}`, { shell: true, env, stdio })
-  const output: Buffer[] = []
-  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk: Buffer) => output.push(chunk))
-  const [code] = await once(child, 'close')
-  process.stdout.write(Buffer.concat(output))
-  return code === 0
+interface Command extends Step {
+  readonly line: string
+  /** It cannot fail the suite, and its output comes last. */
+  readonly isAdvisory?: boolean
+  /** Its output is shown as it comes. That of the others is shown when they end, so that they do not mix. */
+  readonly runsAlone?: boolean
 }
+
+const script = (name: string): Command => ({ line: `npm run ${name}` })
+
+const [lint, typecheck, buildTalk, buildFixture] = ['lint', 'typecheck', 'build:talk', 'build:fixture'].map(script)
+
+/**
+ * Each Vitest worker loads and optimizes the simulator again, so a project shares the cores with other steps instead
+ * of taking them all. A build comes first, to fill the compile cache, then the longest step. The browser tests come
+ * late, since a busy machine adds to their work, and the warnings use the time that they spend waiting.
+ */
+const SHORT_SUITE: Command[] = [
+  buildTalk,
+  lint,
+  { line: 'vitest run --project unit --maxWorkers=50%' },
+  typecheck,
+  buildFixture,
+  { line: 'vitest run --project dom --maxWorkers=50%' },
+  { line: 'vitest run --project e2e --project talk', needs: [buildTalk, buildFixture] },
+  { line: 'npm run --silent test:warnings -- --maxWorkers=50%', isAdvisory: true },
+]
+
+const LONG_PREPARATION = [typecheck, buildTalk, buildFixture, lint]
+const LONG_TESTS = ['test:built', 'test:editorial', 'explore'].map(name => ({ ...script(name), runsAlone: true }))
 
 const { values } = parseArgs({ options: { long: { type: 'boolean', default: false } } })
 const env = {
@@ -30,13 +50,27 @@ const env = {
   NODE_OPTIONS: `--max-semi-space-size=128 ${process.env.NODE_OPTIONS ?? ''}`,
   ...(values.long && { DECK_TESTS: 'long' }),
 }
-const failedScripts: string[] = []
-for (const group of values.long ? [...PARALLEL_GROUPS, ['test:editorial'], ['explore']] : PARALLEL_GROUPS) {
-  const passed = await Promise.all(group.map(script => runNpmScript(script, env, group.length === 1)))
-  failedScripts.push(...group.filter((_, i) => !passed[i]))
-  // The long suite runs unattended, so one run must report every failure.
-  if (failedScripts.length > 0 && !values.long) break
+const advice: Buffer[] = []
+
+async function runCommand({ line, isAdvisory, runsAlone }: Command): Promise<boolean> {
+  console.log(`Starting “${line}”.`)
+  const child = spawn(line, { shell: true, env, stdio: runsAlone ? 'inherit' : 'pipe' })
+  const output: Buffer[] = isAdvisory ? advice : []
+  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk: Buffer) => output.push(chunk))
+  const [code] = await once(child, 'close')
+  if (isAdvisory) return true
+  process.stdout.write(Buffer.concat(output))
+  return code === 0
 }
-for (const script of failedScripts) console.error(`“npm run ${script}” failed.`)
-if (failedScripts.length > 0) process.exitCode = 1
-else if (!values.long) await runNpmScript('--silent test:warnings', env, true)
+
+const concurrency = availableParallelism()
+// The long suite runs unattended, so one run must report every failure.
+const failed = values.long
+  ? [
+      ...(await runSteps(LONG_PREPARATION, runCommand, { concurrency, stopsAtFailure: false })),
+      ...(await runSteps(LONG_TESTS, runCommand, { concurrency: 1, stopsAtFailure: false })),
+    ]
+  : await runSteps(SHORT_SUITE, runCommand, { concurrency, stopsAtFailure: true })
+for (const { line } of failed) console.error(`“${line}” failed.`)
+if (failed.length > 0) process.exitCode = 1
+else process.stdout.write(Buffer.concat(advice))
