@@ -24,13 +24,13 @@ const [lint, typecheck, buildTalk, buildFixture] = ['lint', 'typecheck', 'build:
 
 /**
  * Each Vitest worker loads and optimizes the simulator again, so a project shares the cores with other steps instead
- * of taking them all. A build comes first, to fill the compile cache, then the longest step. The browser tests come
- * late, since a busy machine adds to their work, and the warnings use the time that they spend waiting.
+ * of taking them all. The longest step starts first, beside a build that fills the compile cache. The browser tests
+ * come late, since a busy machine adds to their work, and the warnings use the time that they spend waiting.
  */
 const SHORT_SUITE: Command[] = [
+  { line: 'vitest run --project unit --maxWorkers=50%' },
   buildTalk,
   lint,
-  { line: 'vitest run --project unit --maxWorkers=50%' },
   typecheck,
   buildFixture,
   { line: 'vitest run --project dom --maxWorkers=50%' },
