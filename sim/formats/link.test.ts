@@ -15,7 +15,7 @@ import { ACTIONS, mutationStream, pick } from '../../tests/support/mutate.ts'
 import { checksum, fromBase64url, toBase64url } from './bytes.ts'
 import { ENGINE_VERSION, LINK_LIMIT, LOG_LIMIT } from '../run/limits.ts'
 import { encodeLink, playedScenario, type SharedRun } from './link.ts'
-import { openRun, playStory, dryRunAction, runHash, withAction, type TimedAction } from '../run/run.ts'
+import { openRun, playStory, dryRunAction, forkRun, runHash, withAction, type TimedAction } from '../run/run.ts'
 import { cuesOf, type Scenario } from '../run/scenario.ts'
 import { openLink } from './share.ts'
 
@@ -220,9 +220,10 @@ describe('link length for a catalogue scenario', () => {
       ])()
     let entries: readonly TimedAction[] = []
     let at = 1_000_000
+    let run = openRun(etcd, scenario)
     while (entries.length < 20) {
       at += Math.max(1, randomInt(random, 3_000_000 / timeStepMicros)) * timeStepMicros
-      const run = openRun(etcd, scenario, entries)
+      run = forkRun(run, entries)
       let entry = randomAction()
       while (dryRunAction(run, at, entry) !== null) entry = randomAction()
       entries = withAction(run, { at, id: `a${entries.length}`, action: entry })
