@@ -58,15 +58,21 @@ export default defineRootSetup(() => {
   const currentPosition = () => positionKey(position())
   // A position received from another window must not be echoed back.
   let receivedPosition = ''
+  let navigationToReceivedPosition = Promise.resolve()
 
   function navigate(to: NavigationIntent): void {
     // A string is the name of a relative move, such as 'next'.
     if (typeof to === 'string') void nav[to]()
     else if (positionKey(to) !== currentPosition()) {
       receivedPosition = positionKey(to)
-      void nav.go(to.no, to.clicks)
+      navigationToReceivedPosition = nav.go(to.no, to.clicks)
     }
   }
+
+  /** Until the presenter publishes its position, Slidev's shared state holds the first slide. */
+  const isAtPresenterPosition = () =>
+    sharedState.lastUpdate?.type === 'presenter' &&
+    currentPosition() === positionKey({ no: sharedState.page, clicks: sharedState.clicks })
 
   // Presenter and print modes are known only once the first route has resolved.
   whenRouted(() => {
@@ -99,17 +105,19 @@ export default defineRootSetup(() => {
     useEventListener(window, 'pageshow', event => {
       if (event.persisted) location.reload()
     })
-    void session.handshake.then(() => {
+    // Forwards a viewer's other moves (a swipe, the overview, a jump) to the presenter. This does not wait for the
+    // handshake: a presenter that starts later than this window never answers its `hello`.
+    watch(currentPosition, key => {
+      if (key !== receivedPosition && !isAtPresenterPosition()) session.requestNavigation(position())
+      receivedPosition = ''
+    })
+    void session.handshake.then(async () => {
+      // Otherwise a new presenter would publish the slide in its URL, and the projector would show it briefly.
+      await navigationToReceivedPosition
       applyRole()
       watch(nav.isPresenter, () => {
         session.announceRole()
         applyRole()
-      })
-      // Forwards a viewer's other moves (a swipe, the overview, a jump) to the presenter.
-      watch(currentPosition, key => {
-        const fromPresenter = positionKey({ no: sharedState.page, clicks: sharedState.clicks })
-        if (key !== receivedPosition && key !== fromPresenter) session.requestNavigation(position())
-        receivedPosition = ''
       })
     })
   })

@@ -32,11 +32,7 @@ export async function openPair(deck: Deck, options?: BrowserContextOptions): Pro
       await settleBoth(no, click)
     },
     async restart(no, from = presenter) {
-      await from.bringToFront()
-      await from.keyboard.press('g')
-      await from.locator('#slidev-goto-dialog input:focus').waitFor()
-      await from.keyboard.type(String(no))
-      await from.keyboard.press('Enter')
+      await jumpTo(from, no)
       await settleBoth(no, 0)
       await presenter.bringToFront()
       await presenter.keyboard.press('p')
@@ -46,6 +42,15 @@ export async function openPair(deck: Deck, options?: BrowserContextOptions): Pro
     },
     close: () => context.close(),
   }
+}
+
+/** Uses the G dialog. */
+export async function jumpTo(page: Page, no: number): Promise<void> {
+  await page.bringToFront()
+  await page.keyboard.press('g')
+  await page.locator('#slidev-goto-dialog input:focus').waitFor()
+  await page.keyboard.type(String(no))
+  await page.keyboard.press('Enter')
 }
 
 export const slideOf = (page: Page, no: number) => page.locator(`#slideshow .slidev-page-${no}`)

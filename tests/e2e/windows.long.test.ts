@@ -2,8 +2,9 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { Page } from 'playwright-chromium'
 import { expectedDigest } from './frames.ts'
-import { openPair, slideOf, type Pair } from './pair.ts'
+import { jumpTo, openPair, slideOf, type Pair } from './pair.ts'
 import { waitForSlide, displayedDigest, startDeck, type Deck } from './support.ts'
+import { REPLY_TIMEOUT_MS } from '../../composables/windows/session.ts'
 import type { OutlineSlide } from '../../scripts/editorial/running-order.ts'
 
 let deck: Deck
@@ -99,6 +100,39 @@ it('a presenter window opened later jumps to the projector’s position', async 
   const latePresenter = await projector.context().newPage()
   await latePresenter.goto(`${deck.url}presenter/1`)
   await Promise.all([latePresenter, projector].map(page => expectClick(page, 1)))
+})
+
+it('a presenter window opened later does not move the projector meanwhile', async () => {
+  await presenter.goto('about:blank')
+  const visitedPaths = new Set([new URL(projector.url()).pathname])
+  projector.on('framenavigated', frame => visitedPaths.add(new URL(frame.url()).pathname))
+  await presenter.goto(`${deck.url}presenter/1`)
+  await expectBothAt(0)
+  expect([...visitedPaths]).toHaveLength(1)
+})
+
+it('the presenter follows a jump made while the projector still waits for a reply to its hello', async () => {
+  // When both windows reload, the first to start gets no reply. A longer timeout keeps it waiting during the jump.
+  await projector.addInitScript(replyTimeoutMs => {
+    const originalSetTimeout = window.setTimeout
+    Object.assign(window, {
+      setTimeout: (work: () => void, ms?: number) => originalSetTimeout(work, ms === replyTimeoutMs ? 600_000 : ms),
+    })
+  }, REPLY_TIMEOUT_MS)
+  await presenter.goto('about:blank')
+  await projector.reload()
+  await waitForSlide(projector, leaderLostSlide.no, 0)
+  await presenter.goto(`${deck.url}presenter/${leaderLostSlide.no}`)
+  await expectClick(presenter, 0)
+  await jumpTo(projector, 2)
+  await pair.settle(2, 0)
+})
+
+it('the presenter follows a reloaded projector’s jump to the first slide', async () => {
+  await projector.reload()
+  await expectClick(projector, 0)
+  await jumpTo(projector, 1)
+  await pair.settle(1, 0)
 })
 
 it('both windows show actions made in either, and the clicker still works', async () => {
