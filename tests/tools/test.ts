@@ -50,12 +50,12 @@ const env = {
   NODE_OPTIONS: `--max-semi-space-size=128 ${process.env.NODE_OPTIONS ?? ''}`,
   ...(values.long && { DECK_TESTS: 'long' }),
 }
-const advice: Buffer[] = []
+const advisoryOutput: Buffer[] = []
 
 async function runCommand({ line, isAdvisory, runsAlone }: Command): Promise<boolean> {
   console.log(`Starting “${line}”.`)
   const child = spawn(line, { shell: true, env, stdio: runsAlone ? 'inherit' : 'pipe' })
-  const output: Buffer[] = isAdvisory ? advice : []
+  const output: Buffer[] = isAdvisory ? advisoryOutput : []
   for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk: Buffer) => output.push(chunk))
   const [code] = await once(child, 'close')
   if (isAdvisory) return true
@@ -73,4 +73,4 @@ const failed = values.long
   : await runSteps(SHORT_SUITE, runCommand, { concurrency, stopsAtFailure: true })
 for (const { line } of failed) console.error(`“${line}” failed.`)
 if (failed.length > 0) process.exitCode = 1
-else process.stdout.write(Buffer.concat(advice))
+else process.stdout.write(Buffer.concat(advisoryOutput))

@@ -65,7 +65,7 @@ function reachesMajorities(state: EtcdState, kernel: Kernel, { id, node }: Membe
   return reachesMajority(state, kernel, id, voters) && reachesMajority(state, kernel, id, votersOutgoing)
 }
 
-/** @param voters raft ids; none counts as a majority */
+/** @param voters raft ids. The result is true for an empty list, as outside a joint configuration. */
 function reachesMajority(
   { network, machineIds, members }: EtcdState,
   kernel: Kernel,

@@ -19,8 +19,8 @@ const JITTER_FACTOR = 1.2
 export interface Candidate {
   readonly vm: number
   readonly component: number
-  /** Of its random stream. Kept, since building it at each poll takes longer than the poll. */
-  readonly streamName: string
+  /** Stored, because building the name takes longer than a poll. */
+  readonly randomStreamName: string
 }
 
 export function startLeaderElection(state: PlatformState, kernel: Kernel): void {
@@ -29,7 +29,11 @@ export function startLeaderElection(state: PlatformState, kernel: Kernel): void 
   for (const component of state.leaderLeases.keys()) {
     becomeLeader(state, kernel, component, firstControlPlane)
     for (const vm of state.controlPlanes)
-      schedulePoll(state, kernel, { vm, component, streamName: `${state.vms[vm].name}/leader-election/${component}` })
+      schedulePoll(state, kernel, {
+        vm,
+        component,
+        randomStreamName: `${state.vms[vm].name}/leader-election/${component}`,
+      })
   }
   schedule(kernel, 0, ScheduledKind.LeaderElectionRound, NOBODY, null)
 }
@@ -47,7 +51,7 @@ export function pollLeaderLease(state: PlatformState, kernel: Kernel, candidate:
 }
 
 function schedulePoll({ settings }: PlatformState, kernel: Kernel, candidate: Candidate): void {
-  const stream = streamOf(kernel.random, candidate.streamName)
+  const stream = streamOf(kernel.random, candidate.randomStreamName)
   const jitter = randomInt(stream, Math.round(JITTER_FACTOR * settings.leaderElectRetryPeriod))
   schedule(kernel, settings.leaderElectRetryPeriod + jitter, ScheduledKind.PollLeaderLease, NOBODY, candidate)
 }
