@@ -211,6 +211,34 @@ it('restores the scroll position after a reload and on return from the lab or gl
   await context.close()
 })
 
+it.each([
+  ['further down', 3000],
+  ['back to the top', -1_000_000],
+])('stays where a reader scrolled after a reload and before the scripts: %s', async (_, deltaY) => {
+  const { context, browserErrors } = await deck.open()
+  const page = await context.newPage()
+  await openReadingPage(page, 'lire/')
+  const slides = page.locator('.lire-slide')
+  await waitForSavedPosition(page, () => slides.nth(5).evaluate(slide => slide.scrollIntoView()))
+  let sendScripts = () => {}
+  const scripts = new Promise<void>(resolve => (sendScripts = resolve))
+  await page.route('**/assets/index-*.js', route => scripts.then(() => route.continue()))
+  await page.reload({ waitUntil: 'commit' })
+  await page.locator('#glossaire').waitFor()
+  await page.waitForFunction(() => scrollY > 0 && document.fonts.status === 'loaded')
+  const currentY = () => page.evaluate(() => scrollY)
+  const reloadedY = await currentY()
+  await page.mouse.wheel(0, deltaY)
+  const chosenY = Math.max(0, reloadedY + deltaY)
+  await expect.poll(async () => Math.abs((await currentY()) - chosenY)).toBeLessThan(100)
+  sendScripts()
+  await page.locator('.interactive').waitFor()
+  await waitForFrames(page, 5)
+  expect(Math.abs((await currentY()) - chosenY)).toBeLessThan(100)
+  await context.close()
+  expect(browserErrors).toEqual([])
+})
+
 it('searches regardless of case and accents, leads to what it found, and clears on Escape', async () => {
   const { context, browserErrors } = await deck.open()
   const page = await context.newPage()

@@ -28,6 +28,15 @@ requestAnimationFrame(show)
 for (const type of ['click', 'keydown']) addEventListener(type, () => style.remove(), { capture: true, once: true })
 }</script>`
 
+/**
+ * After a reload, the article's scripts return to the saved position (`useReadingPosition.ts`), or else to the anchor.
+ * A reader who scrolls before they arrive has chosen another place, so both are dropped.
+ */
+const KEEP_EARLY_SCROLL = `<script>if (history.state?.reading !== undefined) {
+const dropPosition = () => document.getElementById('${PRERENDERED_PAGE_ID}') && history.state?.reading !== undefined && history.replaceState({ ...history.state, reading: undefined }, '', location.pathname + location.search)
+for (const type of ['pointerdown', 'wheel', 'keydown']) addEventListener(type, () => addEventListener('scroll', dropPosition, { once: true }), { passive: true, once: true })
+}</script>`
+
 interface Site {
   /** Slidev's `index.html`. */
   shell: string
@@ -53,7 +62,7 @@ export function pageHtml(site: Site, page: Page, { head, body }: { head: string;
     ...Object.entries(openGraph).map(([name, text]) => `<meta property="og:${name}" content="${escapeHtml(text)}">`),
     '<meta name="twitter:card" content="summary_large_image">',
     head,
-    page.module ? WITHOUT_SCRIPTS + TITLE_FIRST : '',
+    page.module ? WITHOUT_SCRIPTS + TITLE_FIRST + KEEP_EARLY_SCROLL : '',
   ]
   const html = withoutScriptComments(site.shell)
     .replaceAll(
