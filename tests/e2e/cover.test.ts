@@ -1,5 +1,6 @@
 /** The cover's live cluster: interactive for a visitor, automatic during a talk, and loaded lazily. */
 import { gzipSync } from 'node:zlib'
+import type { Request } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { isLongSuite } from '../support/amount.ts'
 import { stating } from '../support/stating.ts'
@@ -69,21 +70,18 @@ it('loads the static picture before the simulation, each within its size budget'
   const { context } = await deck.open()
   await context.addInitScript(disablePreloading)
   const page = await context.newPage()
-  const scripts: [string, Promise<number>][] = []
-  page.on('response', response => {
-    if (response.url().endsWith('.js'))
-      scripts.push([response.url(), response.body().then(body => gzipSync(body).length)])
+  // In the order of the requests: the simulation's files are fetched together, and may arrive in any order.
+  const scripts: Request[] = []
+  page.on('request', request => {
+    if (request.url().endsWith('.js')) scripts.push(request)
   })
   await page.goto(deck.url)
   await page.locator('.live-cluster').waitFor()
+  const sizes = await Promise.all(scripts.map(async script => gzipSync(await (await script.response())!.body()).length))
   await context.close()
-  const simulationIndex = scripts.findIndex(([url]) => url.includes('LiveCluster'))
-  const totalKb = async (part: typeof scripts) =>
-    (await Promise.all(part.map(([, size]) => size))).reduce((a, b) => a + b, 0) / 1000
-  const [staticKb, simulationKb] = [
-    await totalKb(scripts.slice(0, simulationIndex)),
-    await totalKb(scripts.slice(simulationIndex)),
-  ]
+  const simulationIndex = scripts.findIndex(script => script.url().includes('LiveCluster'))
+  const totalKb = (part: number[]) => part.reduce((a, b) => a + b, 0) / 1000
+  const [staticKb, simulationKb] = [totalKb(sizes.slice(0, simulationIndex)), totalKb(sizes.slice(simulationIndex))]
   console.log(`Cover: ${staticKb.toFixed(1)} kB of JavaScript, then ${simulationKb.toFixed(1)} kB, gzipped.`)
   expect(simulationIndex).toBeGreaterThan(0)
   expect(staticKb).toBeLessThanOrEqual(208)
