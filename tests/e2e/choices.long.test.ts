@@ -198,6 +198,7 @@ describe('the article’s comparison', () => {
     const minutesOf = async (name: string) => Number(/(\d+)\smin/.exec(await statusOf(page, name))?.[1])
     const [manual, automatic] = [await minutesOf('2/1'), await statusOf(page, 'Trois zones')]
     // From 5 to 10 minutes.
+    await page.locator('.comparison-figure summary').click()
     await page.getByRole('slider', { name: 'Se lever' }).press('ArrowRight')
     await expect.poll(() => minutesOf('2/1'), POLL).toBe(manual + 5)
     expect(await statusOf(page, 'Trois zones')).toBe(automatic)

@@ -35,10 +35,11 @@ async function progressAfter(ms: number): Promise<number> {
   return Number(slider().element.value)
 }
 
-it('rests on the end, then plays once in view, faster and faster, for nine seconds', async () => {
+it('is complete until the reader chooses a failure, then plays faster and faster for nine seconds', async () => {
   mountFigure()
-  expect(await progressAfter(2 * FRAME_MS)).toBe(1)
   await scrollTo('in-view')
+  expect(await progressAfter(2 * FRAME_MS)).toBe(1)
+  await chooseSecondFailure()
   expect(await progressAfter(6 * FRAME_MS)).toBeCloseTo(0.25)
   expect(playButton().attributes('aria-label')).toBe('Pause')
   expect(await progressAfter(6 * FRAME_MS)).toBe(1)
@@ -62,6 +63,8 @@ it.each([
 ])('jumps to the end when the reader %s', async (_, interrupt) => {
   mountFigure()
   await scrollTo('in-view')
+  await chooseSecondFailure()
+  expect(await progressAfter(2 * FRAME_MS)).toBeLessThan(1)
   await interrupt()
   expect(await progressAfter(0)).toBe(1)
 })

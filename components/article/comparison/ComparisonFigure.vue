@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * The article's comparison: the six architectures take one failure on one clock, under the reader's durations. Any of
- * them opens on its whole scene. Without scripts and on paper, it shows the end of the loss of A.
+ * them opens on its whole scene. Until the reader chooses a failure, and on paper, it shows the end of the loss of A.
  */
 import { computed, defineAsyncComponent, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useElementVisibility, useEventListener, whenever } from '@vueuse/core'
@@ -13,6 +13,7 @@ import { ARCHITECTURES, withConditions } from '../../figure/chart/architecture-r
 import { FAILURE_TITLES } from '../../figure/chart/failure-cells.ts'
 import FigureButton from '../figures/FigureButton.vue'
 import { useTurnToPlay } from '../figures/useTurnToPlay.ts'
+import ArticleFold from '../ArticleFold.vue'
 import GradualPart from '../GradualPart.vue'
 import AssumedDurations from './AssumedDurations.vue'
 import ComparisonLane from './ComparisonLane.vue'
@@ -48,9 +49,7 @@ const { position, isPlaying, seek, finish, restart, toggle } = useClock(() => 1,
 const time = computed(() => Math.round((position.value * horizon.value) / SECOND) * SECOND)
 const clockText = computed(() => `${FAILURE_TITLES[failure.value]}, ${spanText(time.value)} après`)
 
-const isFree = useTurnToPlay(() => isPlaying.value, finish)
-const isInView = useElementVisibility(useTemplateRef('lanes'), { rootMargin: '-35% 0px' })
-whenever(() => isInView.value && isFree.value, restart, { once: true })
+useTurnToPlay(() => isPlaying.value, finish)
 const isOnScreen = useElementVisibility(useTemplateRef('figure'))
 whenever(() => !isOnScreen.value && isPlaying.value, finish)
 useEventListener('beforeprint', finish)
@@ -88,7 +87,7 @@ watch([trials, isMeasured], () => (isMeasured.value ? restart() : seek(0)))
         @input="seek(Number(($event.target as HTMLInputElement).value))"
       />
     </div>
-    <div ref="lanes">
+    <div>
       <GradualPart v-for="(architecture, index) in ARCHITECTURES" :key="architecture.id">
         <ComparisonLane
           :class="{ 'print-only': openIndex >= 0 && index !== openIndex }"
@@ -104,16 +103,18 @@ watch([trials, isMeasured], () => (isMeasured.value ? restart() : seek(0)))
         </div>
       </GradualPart>
     </div>
-    <label class="conditions" :class="{ 'screen-only': !hasConditions }">
-      <input v-model="hasConditions" type="checkbox" /> Avec leurs réglages (bascule VM, trois zones)
-    </label>
     <p class="legend">
       <span><i class="good" /> normal</span>
       <span><i class="partial" /> perturbé</span>
       <span><i class="bad" /> arrêté</span>
-      <span>Simulé, avec ces durées supposées&nbsp;:</span>
     </p>
-    <AssumedDurations v-model="durations" />
+    <label class="conditions" :class="{ 'screen-only': !hasConditions }">
+      <input v-model="hasConditions" type="checkbox" /> Avec leurs réglages (bascule VM, trois zones)
+    </label>
+    <ArticleFold label="Changer les durées supposées">
+      <p class="print-only">Simulé, avec ces durées supposées&nbsp;:</p>
+      <AssumedDurations v-model="durations" />
+    </ArticleFold>
   </figure>
 </template>
 

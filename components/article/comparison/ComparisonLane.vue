@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One architecture of the comparison: its sites, its state, and a bar each for the API and the customers. */
+/** One architecture of the comparison: its sites, its state, and a bar for the customers. Opening it adds the API's. */
 import { computed } from 'vue'
 import type { Failure, Outcome } from '../../../sim/ui/catalogue.ts'
 import type { Architecture } from '../../figure/chart/architecture-rows.ts'
@@ -8,7 +8,7 @@ import InlineIcon from '../../figure/InlineIcon.vue'
 import { inkOf } from '../../../core/drawing/tones.ts'
 import { phaseAt, spansOf, statusAt } from './lanes.ts'
 
-const { architecture, outcome, time, horizon, awakeAt } = defineProps<{
+const { architecture, outcome, time, horizon, awakeAt, isOpen } = defineProps<{
   architecture: Architecture
   failure: Failure
   /** Undefined while it is being measured. */
@@ -31,7 +31,10 @@ const voters = computed(() =>
 )
 const status = computed(() => outcome && statusAt(outcome, time, awakeAt))
 const bars = computed(() =>
-  BARS.map(({ part, label }) => ({ label, spans: outcome ? spansOf(outcome, part, horizon) : [] })),
+  BARS.filter(({ part }) => isOpen || part === 'served').map(({ part, label }) => ({
+    label,
+    spans: outcome ? spansOf(outcome, part, horizon) : [],
+  })),
 )
 </script>
 
@@ -133,15 +136,15 @@ button::after {
 /* The pictogram moves beside the bars, which leaves a whole line to the name and the state. */
 @media screen {
   .lane {
-    padding: 2px 0 5px;
+    padding: 5px 0 9px;
     border-top: 1px solid var(--rule);
   }
   .heading {
-    margin-bottom: 1px;
+    margin-bottom: 4px;
   }
   .heading .sites {
     position: absolute;
-    bottom: 12px;
+    bottom: 9px;
     font-size: 14px;
   }
   .status {
