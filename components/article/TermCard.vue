@@ -86,7 +86,7 @@ function scheduleClose(): void {
   )
 }
 
-useEventListener(['scroll', 'resize'], positionCard, { passive: true })
+useEventListener(() => (term.value ? window : null), ['scroll', 'resize'], positionCard, { passive: true })
 useEventListener(
   'pointerdown',
   event => {

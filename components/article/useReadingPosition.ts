@@ -3,10 +3,11 @@
  * is a paragraph and an offset rather than pixels, because the layout may have changed by then. The address names the
  * section being read, so that it can be shared at any time.
  */
-import { nextTick, onMounted, ref, type Ref } from 'vue'
-import { useDebounceFn, useEventListener, useResizeObserver, useThrottleFn } from '@vueuse/core'
+import { nextTick, onMounted, ref, watch, type Ref } from 'vue'
+import { useDebounceFn, useEventListener, useResizeObserver } from '@vueuse/core'
 import { isRendered } from '../../core/visibility.ts'
 import { unfold } from './unfold.ts'
+import { useScrolling } from './viewport.ts'
 
 /** Stored in `history.state`, so its keys must not change. */
 interface ReadingPosition {
@@ -22,6 +23,7 @@ interface ReadingPosition {
 const HEADING_PASSED_PX = 160
 /** The reading line is just under the chapter menu. */
 const READING_LINE_PX = 60
+const SAVE_DELAY_MS = 200
 const HEADING_SELECTOR = '.lire main :is(h2[id], .summary, .lire-end, .lire-slide > .anchor)'
 const BLOCK_SELECTOR = 'h2, h3, p, li, tr, dt, dd, figure'
 
@@ -55,9 +57,12 @@ export function useReadingPosition(scrollToAnchor: () => void): {
   }
 
   function measurePosition(): ReadingPosition | null {
-    const heading = headings().findLast(
-      each => each.getBoundingClientRect().top < HEADING_PASSED_PX && isRendered(each),
-    )
+    let heading: HTMLElement | undefined
+    for (const each of headings()) {
+      if (!isRendered(each)) continue
+      if (each.getBoundingClientRect().top >= HEADING_PASSED_PX) break
+      heading = each
+    }
     headingId.value = heading?.id ?? ''
     return (lastPosition = heading ? { id: heading.id, ...positionUnder(heading) } : null)
   }
@@ -96,8 +101,11 @@ export function useReadingPosition(scrollToAnchor: () => void): {
   /** Undefined if nothing is saved; null if the reader was above the first heading. */
   const loadPosition = () => (history.state as { reading?: ReadingPosition | null } | null)?.reading
 
-  useEventListener('scroll', useThrottleFn(measurePosition, 150, true), { passive: true })
-  useEventListener(['scroll', 'resize'], useDebounceFn(savePosition, 300, { maxWait: 500 }), { passive: true })
+  const { isScrolling, sampledTop } = useScrolling()
+  const saveSoon = useDebounceFn(savePosition, SAVE_DELAY_MS)
+  watch(sampledTop, measurePosition)
+  watch(isScrolling, () => isScrolling.value || void saveSoon())
+  useEventListener('resize', saveSoon, { passive: true })
   useEventListener('pagehide', savePosition)
   useEventListener('popstate', async () => {
     await nextTick()

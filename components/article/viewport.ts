@@ -1,16 +1,54 @@
-/** What a figure of the article needs to know about the screen. */
-import { ref, type Ref } from 'vue'
-import { createSharedComposable, useIntersectionObserver, useMediaQuery, type MaybeElementRef } from '@vueuse/core'
+/**
+ * What a figure of the article needs to know about the screen. Each observer and each scroll listener costs time at
+ * every frame of a scroll, so there are as few as possible.
+ */
+import { ref, watch, type Ref } from 'vue'
+import {
+  createSharedComposable,
+  defaultWindow,
+  useEventListener,
+  useIntersectionObserver,
+  useIntervalFn,
+  useMediaQuery,
+  type MaybeComputedElementRef,
+} from '@vueuse/core'
 import { BREAKPOINTS } from '../../core/breakpoints.ts'
 
+const SCROLL_SAMPLE_MS = 150
+
+/** Follows the page's scrolling by samples. It is at rest when two samples are equal. */
+export const useScrolling = createSharedComposable(() => {
+  const sampledTop = ref(0)
+  const { isActive, resume, pause } = useIntervalFn(
+    () => (scrollY === sampledTop.value ? pause() : (sampledTop.value = scrollY)),
+    SCROLL_SAMPLE_MS,
+    { immediate: false },
+  )
+  useEventListener(
+    () => (isActive.value ? null : defaultWindow),
+    'scroll',
+    () => {
+      sampledTop.value = scrollY
+      resume()
+    },
+    { passive: true },
+  )
+  return { isScrolling: isActive, sampledTop }
+})
+
+/** True once the page comes to rest with a figure in view, and until the figure leaves. Passing by starts nothing. */
+export function useHasStoppedOn(isInView: Readonly<Ref<boolean>>): Readonly<Ref<boolean>> {
+  const { isScrolling } = useScrolling()
+  const hasStopped = ref(false)
+  watch([isInView, isScrolling], () => (hasStopped.value = isInView.value && (hasStopped.value || !isScrolling.value)))
+  return hasStopped
+}
+
 /** True from one screen away, and until two screens away, so that scrolling back and forth redraws nothing. */
-export function useIsNearViewport(element: MaybeElementRef): Ref<boolean> {
+export function useIsNearViewport(element: MaybeComputedElementRef): Ref<boolean> {
   const isNear = ref(false)
-  useIntersectionObserver(element, entries => (isNear.value ||= entries.at(-1)!.isIntersecting), {
-    rootMargin: '100% 0px',
-  })
-  useIntersectionObserver(element, entries => (isNear.value &&= entries.at(-1)!.isIntersecting), {
-    rootMargin: '200% 0px',
+  useIntersectionObserver(element, entries => (isNear.value = entries.at(-1)!.isIntersecting), {
+    rootMargin: () => (isNear.value ? '200% 0px' : '100% 0px'),
   })
   return isNear
 }

@@ -41,6 +41,15 @@ function mountFigure(frame: Partial<FrameBlock>, section: Partial<Section> = {})
   return figures.at(-1)!
 }
 
+/** Moves the page every 50 ms, without a rest. */
+async function keepScrolling(durationMs: number): Promise<void> {
+  for (let elapsed = 0; elapsed < durationMs; elapsed += 50) {
+    vi.stubGlobal('scrollY', scrollY + 30)
+    dispatchEvent(new Event('scroll'))
+    await vi.advanceTimersByTimeAsync(50)
+  }
+}
+
 describe('a drawing with steps', () => {
   const mountDrawing = () => mountFigure({ click: 2, lastClick: 3 })
   const clickOf = (figure: VueWrapper) => Number(/\d+/.exec(figure.get('[role="status"]').text())) - 1
@@ -63,6 +72,17 @@ describe('a drawing with steps', () => {
     await scrollTo('far')
     await scrollTo('in-view')
     expect(await clickAfter(STEP_MS, figure)).toBe(2)
+  })
+
+  it('starts only when the page comes to rest, and goes on if it moves again', async () => {
+    const figure = mountDrawing()
+    await keepScrolling(50)
+    await scrollTo('in-view')
+    await keepScrolling(2 * STEP_MS)
+    expect(clickOf(figure)).toBe(0)
+    expect(await clickAfter(STEP_MS + 500, figure)).toBe(1)
+    await keepScrolling(STEP_MS)
+    expect(clickOf(figure)).toBe(2)
   })
 
   it('stays on its key frame with reduced motion', async () => {
@@ -111,11 +131,14 @@ describe('a drawing with steps', () => {
 })
 
 describe('a run', () => {
-  async function mountRun(start: FrameBlock['start'] = 'plays'): Promise<VueWrapper> {
+  async function mountRun(
+    start: FrameBlock['start'] = 'plays',
+    distance: 'near' | 'in-view' = 'in-view',
+  ): Promise<VueWrapper> {
     slides.value = [{ no: 1, meta: { slide: { frontmatter: { scenario: 'replication' } } } }]
     await Promise.all([loadWorld('etcd'), loadRenderer('etcd')])
     const figure = mountFigure({ click: 1, captionHtml: 'La fin.', start }, { runs: 'single' })
-    await scrollTo('in-view')
+    await scrollTo(distance)
     await vi.waitFor(() => figure.get('svg.scene'))
     return figure
   }
@@ -127,6 +150,18 @@ describe('a run', () => {
     await scrollTo('near')
     expect(figure.get('.play').attributes('aria-label')).toBe('Jouer')
     expect(figure.get('.result').text()).toBe('La fin.')
+  })
+
+  it('keeps its story for later when the reader only scrolls past', async () => {
+    const figure = await mountRun('plays', 'near')
+    await keepScrolling(50)
+    await scrollTo('in-view')
+    await keepScrolling(1_000)
+    expect(figure.get('.play').attributes('aria-label')).toBe('Jouer')
+    await scrollTo('near')
+    await scrollTo('in-view')
+    await vi.advanceTimersByTimeAsync(500)
+    expect(figure.get('.play').attributes('aria-label')).toBe('Pause')
   })
 
   it('waits for the reader, alive and on its first caption, and again after a reset', async () => {

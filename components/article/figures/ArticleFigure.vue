@@ -15,11 +15,13 @@ const { frame, section } = defineProps<{ frame: FrameBlock; section: Section; st
 
 const Still = defineAsyncComponent(() => import('./Still.vue'))
 
+const isOnlyPrinted = section.runs === 'single' || Boolean(frame.board || frame.hasRemedies)
 const still = useTemplateRef('still')
-const { width, height } = useElementSize(still)
+const { width, height } = useElementSize(() => (isOnlyPrinted ? null : still.value))
 const isUpright = useIsUpright()
 const wasNearViewport = ref(false)
-whenever(useIsNearViewport(still), () => (wasNearViewport.value = true))
+const isNearViewport = useIsNearViewport(() => (isOnlyPrinted || wasNearViewport.value ? null : still.value))
+whenever(isNearViewport, () => (wasNearViewport.value = true))
 const keyClick = Math.min(frame.click, frame.lastClick ?? Infinity)
 const { click, isPending } = frame.lastClick
   ? useSteps(still, keyClick, wasNearViewport)
@@ -31,7 +33,7 @@ const { click, isPending } = frame.lastClick
   <RemediesFigure v-if="frame.hasRemedies" />
   <RunFigure v-else-if="section.runs === 'single'" v-bind="{ frame, section, storageKey }" />
   <BoardFigure v-else-if="frame.board" :settings="frame.board" :alt="frame.alt" />
-  <figure class="lire-frame" :class="{ 'print-only': section.runs === 'single' || frame.board || frame.hasRemedies }">
+  <figure class="lire-frame" :class="{ 'print-only': isOnlyPrinted }">
     <div
       ref="still"
       class="still"

@@ -11,7 +11,7 @@ import FigureButton from './FigureButton.vue'
 import type InlineRunComponent from './InlineRun.vue'
 import { KEY_FRAMES_FILE, keyFrameId } from '../../../core/article/key-frames.ts'
 import { useSingleTabStop } from './useSingleTabStop.ts'
-import { useIsNearViewport, useIsUpright } from '../viewport.ts'
+import { useHasStoppedOn, useIsNearViewport, useIsUpright } from '../viewport.ts'
 
 const { frame, section } = defineProps<{ frame: FrameBlock; section: Section; storageKey: string }>()
 
@@ -40,13 +40,16 @@ const isNearViewport = useIsNearViewport(box)
 const isUpright = useIsUpright()
 const isInView = ref(false)
 useIntersectionObserver(
-  box,
+  () => (isNearViewport.value ? box.value : null),
   entries => {
     const { intersectionRatio } = entries.at(-1)!
     isInView.value = intersectionRatio >= (isInView.value ? STOP_RATIO : START_RATIO)
   },
   { threshold: [STOP_RATIO, START_RATIO] },
 )
+// A jump takes the figure out of view and far away at once, which ends the observation before it reports.
+watch(isNearViewport, () => (isInView.value &&= isNearViewport.value))
+const isLookedAt = useHasStoppedOn(isInView)
 
 const run = useTemplateRef<Run>('run')
 const hasPlayed = ref(false)
@@ -79,7 +82,7 @@ watch([command, isDrawn], () => {
         v-if="isNearViewport"
         ref="run"
         v-model:has-played="hasPlayed"
-        v-bind="{ slideNo: section.no, firstCue, storageKey, isInView, narrow: isUpright }"
+        v-bind="{ slideNo: section.no, firstCue, storageKey, isInView: isLookedAt, narrow: isUpright }"
         :key-cue="frame.click"
         :start="frame.start"
       />

@@ -4,7 +4,7 @@
  * text asks the reader to break it, it waits for them instead.
  */
 import { computed, onScopeDispose, ref, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
-import { useDocumentVisibility, useEventListener, useTimeoutFn } from '@vueuse/core'
+import { useDocumentVisibility, useEventListener, useTimeoutFn, whenever } from '@vueuse/core'
 import type { FrameBlock } from 'virtual:deck-reading'
 import { cueInstant, cuesOf, type Scenario } from '../../../sim/ui/run.ts'
 import { loadPlayback, savePlayback } from '../../player/playback/persisted-runs.ts'
@@ -163,11 +163,19 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
       // The playback was saved by an incompatible version of the deck, so start over.
     }
     if (start === 'waits' && !hasPlayed.value) return reset()
-    showCue(isDueToPlay() && !reducedMotion.value ? firstCue : keyCue)
+    showCue(openingCue())
+  }
+
+  function openingCue(): number {
+    if (start === 'waits' && !hasPlayed.value) return 0
+    return isDueToPlay() && !reducedMotion.value ? firstCue : keyCue
   }
 
   const loading = new AbortController()
-  prepareRun(scenario, { signal: loading.signal }).then(restoreOrStart).catch(controller.showError)
+  const prepareUntil = (lastCue: number) => prepareRun(scenario, { lastCue, signal: loading.signal })
+  prepareUntil(openingCue()).then(restoreOrStart).catch(controller.showError)
+  // A reader who scrolls past needs only the first picture.
+  whenever(isWatched, () => prepareUntil(keyCue).catch(controller.showError), { once: true })
 
   const isFree = useTurnToPlay(
     () => isActive.value,

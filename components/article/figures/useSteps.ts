@@ -3,6 +3,7 @@ import { computed, ref, watch, type Ref } from 'vue'
 import { useElementVisibility, useEventListener, whenever } from '@vueuse/core'
 import { useClock } from '../../../composables/useClock.ts'
 import { useTurnToPlay } from './useTurnToPlay.ts'
+import { useHasStoppedOn } from '../viewport.ts'
 
 /** Enough to read a caption. */
 const STEP_MS = 3_500
@@ -26,7 +27,8 @@ export function useSteps(drawing: Readonly<Ref<HTMLElement | null>>, keyClick: n
   whenever(() => isNear.value && !clock.prefersStill(), rewind, { once: true })
   const isFree = useTurnToPlay(() => clock.isPlaying.value, finish)
   const isInView = useElementVisibility(() => (isPending.value ? drawing.value : null), { rootMargin: '-35% 0px' })
-  whenever(() => isPending.value && isInView.value && isFree.value, clock.play)
+  const isLookedAt = useHasStoppedOn(isInView)
+  whenever(() => isPending.value && isLookedAt.value && isFree.value, clock.play)
   watch(isInView, () => isInView.value || finish())
   useEventListener('beforeprint', finish)
 

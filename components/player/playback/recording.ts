@@ -21,14 +21,15 @@ const sliceWithTimeline: Slice = (run, until) => {
   return result
 }
 
-/** For a page that is being read or scrolled. */
-const briefSlice: Slice = (run, until) => {
+/** For a page that is being read or scrolled. It goes no further than `lastCue`. */
+function briefSlice(run: Run, until: Target, lastCue: number): ReturnType<Slice> {
   // A hidden tab draws nothing, and would wait a second between slices.
   const end = globalThis.document?.hidden ? Infinity : performance.now() + BRIEF_SLICE_MS
-  let result
-  do result = recordSlice(run, until, 0)
-  while (!result.done && performance.now() <= end)
-  return result
+  while (run.cues.length <= lastCue) {
+    const result = recordSlice(run, until, 0)
+    if (result.done || performance.now() > end) return result
+  }
+  return { done: true, progress: 1 }
 }
 
 interface Options {
@@ -67,13 +68,13 @@ export function recordNextSlice(run: Run, targets: RecordingTargets, slice = sli
  */
 export async function prepareRun(
   scenario: Scenario,
-  { until = 'end', signal }: { until?: Target; signal?: AbortSignal } = {},
+  { until = 'end', lastCue = Infinity, signal }: { until?: Target; lastCue?: number; signal?: AbortSignal } = {},
 ): Promise<Run> {
   await loadWorldOf(scenario)
   await nextTask(signal)
   const run = runOf(scenario, [])
   await nextTask(signal)
-  await recordInSlices(run, [until], { signal, slice: briefSlice })
+  await recordInSlices(run, [until], { signal, slice: () => briefSlice(run, until, lastCue) })
   await nextTask(signal)
   return run
 }
