@@ -122,8 +122,8 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'title-fiche': 'of /fiche; likewise',
   'title-slide': 'of a slide’s alias; likewise',
   'lire-blocking': 'blocking time while /lire loads on a phone, CPU four times slower; over that deck',
-  'lire-scroll': 'time in frames over 50 ms while it scrolls at 600 px/s (≤ 3 %)',
-  'lire-watch': 'the same with a stop of six seconds at each figure that plays (≤ 3 %)',
+  'lire-scroll':
+    'CPU time of the main thread while it scrolls at 600 px/s; over the same page with its scripts blocked',
 }
 
 const TARGETS: Readonly<Record<string, { min?: number; max?: number }>> = {
@@ -134,6 +134,7 @@ const TARGETS: Readonly<Record<string, { min?: number; max?: number }>> = {
   'lab-outcomes': { max: 0.25 },
   'video': { max: 1 },
   'lire-blocking': { max: 1 },
+  'lire-scroll': { max: 1.5 },
   ...Object.fromEntries(['home', 'lire', 'fiche', 'slide'].map(page => [`title-${page}`, { max: 0.6 }])),
 }
 
