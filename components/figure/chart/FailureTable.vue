@@ -34,7 +34,7 @@ const rows = computed(() =>
       }
     }
     const row = { name, voters, ...resultsOf(id) }
-    return withConditions(id) === id ? [row] : [row, { name: 'avec ses conditions', ...resultsOf(withConditions(id)) }]
+    return withConditions(id) === id ? [row] : [row, { name: 'avec ses réglages', ...resultsOf(withConditions(id)) }]
   }),
 )
 </script>
