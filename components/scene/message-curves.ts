@@ -16,6 +16,7 @@ export interface MessageCurve {
 export interface EndpointPositions {
   readonly members: Readonly<Record<string, Point & { readonly outline: { readonly radius: number } }>>
   readonly clients: Readonly<Record<string, Point>>
+  readonly hasLogs?: boolean
 }
 
 export const CLIENT_RADIUS = 17
@@ -25,6 +26,9 @@ const CURVE_HEIGHTS = { backward: 18, forward: 44 }
 const SLOPE = 0.22
 /** Replaces `SLOPE` for members on different rows, which have no member between them. */
 const CROSS_ROW_SLOPE = 0.06
+
+/** Logs push the members up: a higher curve would lie on the site's roof. */
+const MAX_HEIGHTS_WITH_LOGS = { backward: 106, forward: 116 }
 
 /** Half the height of a labelled message. */
 const CLEARANCE = 18
@@ -51,8 +55,11 @@ function computeCurve(layout: EndpointPositions, from: string, to: string): Mess
     const isSteep = Math.abs(dy) > Math.abs(dx)
     // Horizontal curves bend up and vertical ones bend right, in both directions.
     const isForward = isSteep ? dy > 0 : dx > 0
-    const curveHeight =
-      CURVE_HEIGHTS[isForward ? 'forward' : 'backward'] + length * (Math.abs(dy) > 1 ? CROSS_ROW_SLOPE : SLOPE)
+    const direction = isForward ? 'forward' : 'backward'
+    const curveHeight = Math.min(
+      CURVE_HEIGHTS[direction] + length * (Math.abs(dy) > 1 ? CROSS_ROW_SLOPE : SLOPE),
+      layout.hasLogs ? MAX_HEIGHTS_WITH_LOGS[direction] : Infinity,
+    )
     controlPoint.x += ((isForward ? dy : -dy) / length) * curveHeight
     controlPoint.y -= ((isForward ? dx : -dx) / length) * curveHeight
   } else {

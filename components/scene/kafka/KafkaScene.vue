@@ -60,7 +60,7 @@ const controllers = stableItems(() => cluster.value.controllers)
 const columns = stableComputed(() => recordColumns(cluster.value))
 /** A frame ends a little lower than its brokers, so that its label hides no record. */
 const isrBoxes = stableComputed(() =>
-  isrFrames(cluster.value, layout.value, portrait).map(box => ({ ...box, height: box.height + 11 })),
+  isrFrames(cluster.value, layout.value, portrait).map(box => ({ ...box, height: box.height + 6 })),
 )
 /** A dead broker stays in the ISR until its session expires. Frames that hold only a part of it give no total. */
 function isrLabel({ x, y, width, height }: Box): string {
