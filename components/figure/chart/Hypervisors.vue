@@ -11,7 +11,11 @@ import PointerControls from '../PointerControls.vue'
 import StoryLink from '../../share/StoryLink.vue'
 import { downtimeOf, lossText, recoveryPicture, STORAGES } from './recovery-picture.ts'
 
-const { alt } = defineProps<{ alt: string }>()
+const { alt, startsHealthy } = defineProps<{
+  alt: string
+  /** Adds a first click, which loses the site. */
+  startsHealthy?: boolean
+}>()
 const { $clicks } = useSlideContext()
 const isDisplayed = useIsDisplayed()
 const { isPresenter } = useNav()
@@ -33,8 +37,8 @@ watch(
   { immediate: true },
 )
 
-const picture = computed(() => (measured.value.length > 0 ? recoveryPicture(measured.value, alt) : null))
-const current = computed(() => measured.value.slice(0, $clicks.value).at(-1))
+const picture = computed(() => (measured.value.length > 0 ? recoveryPicture(measured.value, alt, startsHealthy) : null))
+const current = computed(() => measured.value.slice(0, Math.max(0, $clicks.value - (startsHealthy ? 1 : 0))).at(-1))
 </script>
 
 <template>

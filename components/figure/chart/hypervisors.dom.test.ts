@@ -8,9 +8,9 @@ import Hypervisors from './Hypervisors.vue'
 
 beforeEach(() => resetSlide())
 
-async function mountChart() {
+async function mountChart(startsHealthy = false) {
   await loadRecoveries()
-  const figure = mount(Hypervisors, { props: { alt: 'Trois hyperviseurs.' } })
+  const figure = mount(Hypervisors, { props: { alt: 'Trois hyperviseurs.', startsHealthy } })
   await flushPromises()
   return figure
 }
@@ -30,6 +30,19 @@ it('gives each storage’s simulated loss, and a downtime and a witness only whe
   expect(await drawn(2)).toEqual({ sites: 2, durations: [minutes(replica.rpo)] })
   expect(await drawn(3)).toEqual({ sites: 3, durations: [minutes(stretched.rto)] })
   expect(figure.get('[role="img"]').attributes('aria-label')).toBe('Trois hyperviseurs.')
+})
+
+it('can keep the loss of the site, and its snapshot, for a first click', async () => {
+  const figure = await mountChart(true)
+  const textAt = async (click: number) => {
+    clicks.value = click
+    await flushPromises()
+    return figure.findAll('.thing text').map(text => text.text())
+  }
+  expect(await textAt(0)).not.toContain('snapshot')
+  expect(await textAt(1)).toContain('snapshot')
+  expect(figure.find('p.sr-only').exists()).toBe(false)
+  expect(await textAt(4)).toContain('Synchrone')
 })
 
 it('gives a loss of less than a minute in seconds', async () => {

@@ -31,24 +31,47 @@ export const lossText = ({ rpo }: Recovery) => (rpo === 0 ? 'rien' : roundedText
 export const downtimeOf = ({ rto, operatorActedAt }: Recovery) =>
   operatorActedAt === null ? roundedText(rto) : 'attend un humain'
 
-export function recoveryPicture(recoveries: readonly Recovery[], alt: string): Picture {
-  return inBothOrientations(choose => ({
-    alt,
-    size: choose([1168, 510], [600, 810]),
+/** @param startsHealthy site A is then lost at the first click, instead of from the start */
+export function recoveryPicture(recoveries: readonly Recovery[], alt: string, startsHealthy: boolean): Picture {
+  return inBothOrientations(choose => {
+    const loss = lossScene(choose)
+    const lossStep = { clears: true, caption: loss.caption, addZones: loss.zones, addThings: loss.things }
+    return {
+      alt,
+      size: choose([1168, 510], [600, 810]),
+      ...(startsHealthy ? healthyScene(choose) : loss),
+      steps: [...(startsHealthy ? [lossStep] : []), ...recoveries.map(recovery => recoveryStep(choose, recovery))],
+    }
+  })
+}
+
+function healthyScene(choose: Choose) {
+  return {
+    caption: 'L’unique control plane est une VM, sur le site A.',
+    zones: sites(choose, false),
+    things: [
+      box('vm', 'VM', choose([28, 78, 384, 228], [18, 78, 222, 320])),
+      icon('hard-drive', ...choose([310, 188], [129, 306]), choose(96, 72), { label: 'disque' }),
+      icon('steering-wheel', ...choose([130, 188], [129, 172]), choose(96, 72), { label: 'API' }),
+    ],
+  }
+}
+
+function lossScene(choose: Choose) {
+  return {
     caption: 'A est perdu, avec la VM et tout ce qui est rangé avec elle.',
-    zones: sites(choose),
+    zones: sites(choose, true),
     things: [
       ...lostOnA(choose, true),
       icon('question', ...choose([948, 190], [471, 260]), 130, { tone: 'quiet' }),
       text('Qu’y a-t-il sur B ?', ...choose([584, 400], [300, 540]), 600, { size: 64 }),
     ],
-    steps: recoveries.map(recovery => recoveryStep(choose, recovery)),
-  }))
+  }
 }
 
-function sites(choose: Choose): Zone[] {
+function sites(choose: Choose, isALost: boolean): Zone[] {
   return [
-    { id: 'A', at: choose([0, 0, 440, 320], [0, 0, 258, 420]), tone: 'a', lost: true },
+    { id: 'A', at: choose([0, 0, 440, 320], [0, 0, 258, 420]), tone: 'a', lost: isALost },
     { id: 'B', at: choose([728, 0, 440, 320], [342, 0, 258, 420]), tone: 'b' },
   ]
 }
@@ -79,7 +102,7 @@ function recoveryStep(choose: Choose, recovery: Recovery): Step {
   return {
     clears: true,
     caption: `${storage.name}\u00A0: ${storage.outcome}.`,
-    addZones: [...sites(choose), ...witness],
+    addZones: [...sites(choose, true), ...witness],
     addThings: [
       ...lostOnA(choose, false),
       icon(storage.icon, ...choose([848, 178], [471, 150]), choose(96, 72), { label: storage.label, highlight: true }),
