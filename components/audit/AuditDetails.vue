@@ -2,7 +2,7 @@
 /** The reason for each verdict, by site and by cause, worst first. It is folded on screen, and printed from page 2. */
 import { ref } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import { API_LABELS, brokenText, groupByCause, isolationText, qualifiedName, type Report } from '../../sim/ui/audit.ts'
+import { apiLabel, brokenText, groupByCause, isolationText, qualifiedName, type Report } from '../../sim/ui/audit.ts'
 import AuditRemedy from './AuditRemedy.vue'
 import AuditVerdict from './AuditVerdict.vue'
 
@@ -21,7 +21,7 @@ useEventListener(['beforeprint', 'afterprint'], ({ type }) => (isPrinting.value 
     <section v-for="(zone, i) in report.zones" :key="i" :aria-label="`Perte du site ${zone.zone}`">
       <h2 class="audit-headline">Perte du site {{ zone.zone }}</h2>
       <p>
-        <strong>{{ API_LABELS[zone.api] }}.</strong> {{ zone.apiReason }}
+        <strong>{{ apiLabel(zone) }}.</strong> {{ zone.apiReason }}
       </p>
       <template v-for="group in groupByCause(zone.applications)" :key="group.cause">
         <h3>{{ group.title }}</h3>

@@ -6,7 +6,7 @@
 import { computed, ref } from 'vue'
 import { useMediaQuery } from '@vueuse/core'
 import {
-  API_LABELS,
+  apiLabel,
   isSameWorkload,
   listCells,
   tallyOutcomes,
@@ -59,7 +59,7 @@ const line = computed(() => zoneReport.applications.find(each => isSameWorkload(
     <p v-if="line"><AuditVerdict :line="line" /><br />{{ line.reason }}</p>
     <h4>Bilan pour tout le cluster</h4>
     <p>
-      <strong>{{ API_LABELS[zoneReport.api] }}.</strong> {{ zoneReport.apiReason }}
+      <strong>{{ apiLabel(zoneReport) }}.</strong> {{ zoneReport.apiReason }}
     </p>
     <p class="audit-row">
       <AuditVerdict v-for="tally in tallyOutcomes(listCells(zoneReport))" :key="tally.outcome" :line="tally" />

@@ -296,7 +296,7 @@ describe('the first page', () => {
     )
     expect([report.survives, listHeadlines(report), listFixes(report)]).toEqual([
       true,
-      ['Sans A, B ou C\u00a0: aucun arrêt trouvé.'],
+      ['Sans A, B ou C\u00a0: aucun arrêt trouvé, API sous condition.'],
       [],
     ])
   })

@@ -183,7 +183,7 @@ function judge(product: Product, members: Members, context: ApplicationContext):
       reason: appendCaveats('Non évalué.', caveats),
     }
   const storageClasses = [...new Set(members.flatMap(({ report }) => report.storageClasses ?? []))]
-  const isOnlyAssumed = assumption && caveats.length === 1 && !isSettled
+  const isOnlyAssumed = assumption && caveats.length === 1
   const doubt = isOnlyAssumed ? `si ${assumption}` : caveats.length > 0 && doubtText(caveats[0], storageClasses)
   return {
     ...finding,

@@ -9,10 +9,8 @@ interface CaveatRule {
   readonly short: string
   /** It is about the replacement of lost pods, so it says nothing against those that are left. */
   readonly isAboutNewPods?: true
-  /** What settles it for an application that loses one member and keeps its majority. */
+  /** The usual setting with which the verdict would be safe. The dump does not show it. */
   readonly assumption?: string
-  /** The product does so by default, so only a setting of the dump can put it in doubt. */
-  readonly isDefault?: true
   /** How to settle it, if there is a quicker way than a drill. */
   readonly check?: string
   /** The caveat matters only if the workload has a pod on the lost site. */
@@ -103,6 +101,12 @@ const RULES = {
     short: 'arrêt sauf si sa parité a été relevée',
     text: 'Il perd plus de disques que n’en couvre sa parité, déclarée ou par défaut.',
   },
+  'default-parity': {
+    check: 'Vérifiez que sa parité couvre les disques de chaque site.',
+    short: 'si sa parité n’a pas été abaissée',
+    assumption: 'sa parité n’a pas été abaissée',
+    text: 'Sa parité par défaut couvre les disques perdus, mais l’export ne montre pas celle qui est réglée.',
+  },
   'start': {
     check:
       'Vérifiez qu’un nouveau pod démarre sans ce site : registre d’images, secrets, webhooks et conteneurs d’initialisation.',
@@ -151,7 +155,6 @@ const RULES = {
       'Demandez à l’équipe du stockage sur quels sites chaque classe garde ses données, puis donnez la réponse à l’audit.',
     short: 'selon le stockage',
     assumption: 'chaque donnée a trois copies, sur trois nœuds',
-    isDefault: true,
     text: 'Rien ne dit que son stockage survit à la perte de ce site.',
   },
   'one-replica': {
@@ -183,6 +186,18 @@ const RULES = {
     isAboutNewPods: true,
     short: 'selon l’ordre des remplacements',
     text: 'Le résultat varie avec l’ordre des évictions et le choix des nœuds : voici le pire observé.',
+  },
+  'stacked-etcd': {
+    check: 'Cherchez sur quelles machines tourne etcd, puis donnez la réponse à l’audit.',
+    short: 'si etcd est sur les control planes',
+    assumption: 'etcd tourne sur les control planes',
+    text: 'L’export ne montre pas où tourne etcd.',
+  },
+  'load-balancer': {
+    check: 'Cherchez sur quels sites tourne le load balancer de l’API, puis donnez la réponse à l’audit.',
+    short: 'si son load balancer survit',
+    assumption: 'son load balancer survit à la perte de ce site',
+    text: 'L’export ne montre pas son load balancer.',
   },
   'api-unknown': { short: 'si l’API survit', text: 'Le calcul suppose que l’API survit.' },
   'api-down': { short: 'si elle se passe de l’API', text: 'Ses pods doivent pouvoir se passer de l’API.' },
@@ -241,7 +256,6 @@ const RULES = {
     check: 'Vérifiez que chaque index a un réplica, et que les copies sont réparties par site.',
     short: 'si ses copies sont réparties par site',
     assumption: 'chaque index a un réplica',
-    isDefault: true,
     text: 'Sans répartition par zone, toutes les copies d’un shard peuvent être sur ce site.',
   },
   'replication': {

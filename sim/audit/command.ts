@@ -1,5 +1,6 @@
 /** `sim audit`: reads a kubectl dump and returns a report on the loss of each site. `sim/cli.ts` does the I/O. */
 import { auditCluster } from './audit.ts'
+import { isEtcdAssumed, isLoadBalancerAssumed } from './infrastructure.ts'
 import { InputError, OPTIONAL_KINDS } from './input/limits.ts'
 import { toPlainText } from './input/objects.ts'
 import { readCluster, type DumpFile } from './input/read-files.ts'
@@ -51,9 +52,9 @@ function listHints(setup: Setup, { zones, storageClasses }: Report): string[] {
   const hints = [
     (setups.length > 1 || listSites(setups[0]).length < 2 || countUnplacedNodes(setups[0]) > 0) &&
       `Les sites : --site SITE=NŒUDS ou --site-label LABEL${labels && ` (${labels})`}`,
-    zones.some(({ api }) => api === 'unknown') &&
+    (isEtcdAssumed(setup) || zones.some(({ api }) => api === 'unknown')) &&
       'etcd : --etcd stacked, --etcd managed, ou le site de chaque membre s’il est externe',
-    !answers.loadBalancer && answers.etcd !== 'managed' && 'Le load balancer de l’API : --load-balancer redundant|SITE',
+    isLoadBalancerAssumed(setup) && 'Le load balancer de l’API : --load-balancer redundant|SITE',
     cluster.workloads.some(each => each.lacksConfigMaps) &&
       'Les adresses écrites dans des ConfigMaps : exportez aussi configmaps',
     ...openClasses.map(name => `Le stockage ${name} : --storage-class CLASSE=redundant|SITE`),

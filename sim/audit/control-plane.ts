@@ -7,17 +7,21 @@ import { majorityOf } from '../worlds/platform/rules.ts'
 import type { PlatformState } from '../worlds/platform/state.ts'
 import { platform } from '../worlds/platform/world.ts'
 import type { Cause } from './causes.ts'
+import { CAVEATS, caveatsWhere } from './caveats.ts'
 import {
   apiServers,
   describeInfrastructure,
   etcdMembers,
   failoverOf,
   isControlPlaneKnown,
+  isEtcdAssumed,
+  isLoadBalancerAssumed,
   loadBalancerSite,
 } from './infrastructure.ts'
 import { siteOfNode } from './sites.ts'
-import type { CutReport, Outcome, Setup, ZoneReport } from './types.ts'
-import { countBySiteText } from './wording.ts'
+import type { ApplicationReport, CutReport, Outcome, Setup, ZoneReport } from './types.ts'
+import { countBySiteText, listText } from './wording.ts'
+import { appendCaveats } from './workload-report.ts'
 
 const UNKNOWN_ETCD_TEXT =
   'L’export ne dit pas où tourne etcd : sur les control planes hors d’un pod (Kubespray, Talos), sur d’autres machines, ou chez un fournisseur.'
@@ -43,14 +47,37 @@ export function assessControlPlane(
 ): Pick<ZoneReport, 'api' | 'apiReason' | 'controlPlane'> {
   const members = etcdMembers(setup)
   const description = members.length > 0 ? `etcd : ${countBySiteText(members.map(member => member.site))}` : ''
-  function verdict(outcome: Outcome, cause: Cause, summary: string, reason: string) {
+  function verdict(
+    outcome: Outcome,
+    cause: Cause,
+    summary: string,
+    reason: string,
+    details: Partial<ApplicationReport> = {},
+  ) {
     const identity = { namespace: '', kind: 'API', name: 'API Kubernetes', isPlatform: true, description }
     const api = !state.apiUp ? 'down' : outcome === 'unknown' ? 'unknown' : 'up'
     return {
       api,
       apiReason: reason,
-      controlPlane: { ...identity, outcome, cause, caveats: [], summary, reason },
+      controlPlane: { ...identity, outcome, cause, caveats: [], summary, reason, ...details },
     } as const
+  }
+  /** The API outlives the site, which is green only if the dump or the user placed etcd and the load balancer. */
+  function survival(summary: string, reason: string, outageSeconds?: number) {
+    const caveats = caveatsWhere({
+      'stacked-etcd': isEtcdAssumed(setup),
+      'load-balancer': isLoadBalancerAssumed(setup),
+    })
+    if (caveats.length === 0)
+      return verdict(outageSeconds === undefined ? 'serving' : 'recovers', 'none', summary, reason, { outageSeconds })
+    const assumption = caveats.map(caveat => CAVEATS[caveat].assumption).join(', et ')
+    return verdict(
+      'conditional',
+      'none',
+      `${summary}, ${listText(caveats.map(caveat => CAVEATS[caveat].short))}`,
+      `${appendCaveats(reason, caveats)} Hypothèse : ${assumption}. Le remplacement des pods perdus en dépend aussi.`,
+      { caveats, assumption, outageSeconds },
+    )
   }
   const voteCount = members.filter(member => member.isUp && member.site !== site).length
   const votesText = `Il reste ${voteCount} voix sur ${members.length}, il en faut ${majorityOf(members.length)}.`
@@ -69,10 +96,11 @@ export function assessControlPlane(
   if (setup.answers.etcd === 'managed')
     return verdict('serving', 'none', 'gérée', 'Selon votre réponse, le fournisseur l’assure.')
   // -1: the API never went down.
-  if (state.apiLostAt < 0) return verdict('serving', 'none', `${voteCount} sur ${members.length}`, votesText)
-  const outageText = spanTextOfSeconds(Math.round((state.apiRestoredAt - state.apiLostAt) / SECOND))
+  if (state.apiLostAt < 0) return survival(`${voteCount} sur ${members.length}`, votesText)
+  const outageSeconds = Math.round((state.apiRestoredAt - state.apiLostAt) / SECOND)
+  const outageText = spanTextOfSeconds(outageSeconds)
   const reason = `Elle revient après environ ${outageText} d’arrêt, par la bascule des VM.`
-  return verdict('recovers', 'none', `coupure de ${outageText}`, reason)
+  return survival(`coupure de ${outageText}`, reason, outageSeconds)
 }
 
 /** Cuts the links between the site `zone` and all others, and finds the sites that can still reach the API. */

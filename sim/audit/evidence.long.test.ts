@@ -174,7 +174,7 @@ describe('an unknown StatefulSet', () => {
   it.each([
     ['abc', '--join=db', 'conditional'],
     ['abc', '--raft-addr=:4002', 'serving'],
-    ['abcabc', 'http://db-{0...5}.db/data', 'serving'],
+    ['abcabc', 'http://db-{0...5}.db/data', 'conditional'],
     ['abcabcab', 'http://db-{0...7}.db/data-{0...1}', 'conditional'],
     ['abcabcab', 'MINIO_STORAGE_CLASS_STANDARD=EC:6 http://db-{0...7}.db/data-{0...1}', 'serving'],
     ['abc', 'http://db-{0...2}.db/data-{1...5}', 'conditional'],

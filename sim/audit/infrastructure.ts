@@ -55,6 +55,13 @@ export function loadBalancerSite(setup: Setup): string | undefined {
     : resolveSite(setup, loadBalancer)
 }
 
+export const isLoadBalancerAssumed = ({ answers, fixes }: Setup) =>
+  !answers.loadBalancer && answers.etcd !== 'managed' && !fixes?.includes('third-zone')
+
+/** Only the nodes' roles suggest where etcd is. The three-zone fix places it itself. */
+export const isEtcdAssumed = ({ cluster, answers, fixes }: Setup) =>
+  !answers.etcd && !fixes?.includes('third-zone') && cluster.nodes.some(node => node.runsEtcd && node.isEtcdAssumed)
+
 export function isControlPlaneKnown(setup: Setup): boolean {
   if (setup.answers.etcd === 'managed') return true
   const servers = apiServers(setup)

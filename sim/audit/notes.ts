@@ -3,7 +3,7 @@ import { plural } from '../kernel/plural.ts'
 import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
 import { CAVEATS, type Caveat } from './caveats.ts'
 import { groupBy } from './group-by.ts'
-import { etcdMembers, failoverOf } from './infrastructure.ts'
+import { failoverOf, isEtcdAssumed, isLoadBalancerAssumed } from './infrastructure.ts'
 import { LONGHORN_DRIVER } from './products.ts'
 import { countUnplacedNodes, listSites, nodeNamesOn } from './sites.ts'
 import { productOf } from './traits.ts'
@@ -12,6 +12,8 @@ import { listText, qualifiedName, shortListText } from './wording.ts'
 
 const MAX_FILE_NAMES = 3
 const MAX_WORKLOAD_NAMES = 6
+/** These are made for programs that are no known product, whose `kind` would only say StatefulSet. */
+const UNNAMED_PRODUCT_ASSUMPTIONS = [CAVEATS.quorum.assumption, CAVEATS['default-parity'].assumption]
 
 /** The limits that stand beside the headline. @param openClasses the storage classes whose survival is unknown */
 export function listUnseen({ cluster }: Setup, openClasses: readonly string[]): string[] {
@@ -43,7 +45,9 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
   const { skippedFiles = [] } = cluster
   const assuming = zones.flatMap(zone => zone.applications.filter(line => line.assumption))
   const assumptions = [...groupBy(assuming, line => line.assumption)].map(([assumption, lines]) => {
-    const subjects = lines.map(line => (assumption === CAVEATS.quorum.assumption ? qualifiedName(line) : line.kind))
+    const subjects = lines.map(line =>
+      UNNAMED_PRODUCT_ASSUMPTIONS.includes(assumption) ? qualifiedName(line) : line.kind,
+    )
     return `Hypothèse pour ${listText([...new Set(subjects)])} : ${assumption}.`
   })
   const answeredClasses = Object.entries(answers.storageClasses ?? {}).map(
@@ -83,10 +87,7 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
       `L’export n’a pas les ConfigMaps de ${shortListText(withUnreadSettings.map(qualifiedName), MAX_WORKLOAD_NAMES)} : une dépendance qui y est écrite n’est pas vue. Ajoutez configmaps à la liste de kubectl get, et refaites l’export.`,
     ],
     [cluster.hasPods && !cluster.gap, 'Hypothèse : l’export couvre tous les namespaces.'],
-    [
-      !answers.loadBalancer && answers.etcd !== 'managed',
-      'Hypothèse : le load balancer de l’API survit à la perte de chaque site.',
-    ],
+    [isLoadBalancerAssumed(setup), 'Hypothèse : le load balancer de l’API survit à la perte de chaque site.'],
     [hasLonghornVolumes, 'L’export ne situe pas les copies des volumes de Longhorn : ajoutez-y replicas.longhorn.io.'],
     [
       skippedFiles.length,
@@ -99,7 +100,7 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
       'Des contrôleurs manquent dans l’export : leurs applications sont déduites des pods.',
     ],
     [someWorkloadHas('no-volume'), 'Des volumes manquent dans l’export : leurs applications ne sont pas évaluées.'],
-    [!answers.etcd && etcdMembers(setup).length > 0, 'Hypothèse : etcd tourne sur les nœuds du control plane.'],
+    [isEtcdAssumed(setup), 'Hypothèse : etcd tourne sur les nœuds du control plane.'],
     [answers.storageSurvives, 'Selon votre réponse, le stockage partagé survit à la perte de chaque site.'],
     [
       failoverOf(setup) !== 'none',

@@ -7,9 +7,15 @@ import { isDoubtful, isSafe, isStopped, keyOf, listText, shortListText } from '.
 
 const MAX_CAUSES_NAMED = 3
 
+/**
+ * What decides `survives` and the exit code. A conditional API only awaits the user's answers on its load balancer and
+ * etcd: counting it would fail the check of clusters in which nothing was found, and that released versions passed.
+ */
 export const listFindings = (zones: readonly ZoneReport[]) =>
   zones.flatMap(({ zone, controlPlane, applications }) =>
-    [controlPlane, ...applications].filter(line => !isSafe(line)).map(line => ({ zone, line })),
+    [...(controlPlane.outcome === 'conditional' ? [] : [controlPlane]), ...applications]
+      .filter(line => !isSafe(line))
+      .map(line => ({ zone, line })),
   )
 
 /** Lists the API, these namespaces, what they depend on, and the platform components that take applications down. */
@@ -94,12 +100,14 @@ function findingsText(zone: ZoneReport): string {
   const firm = running.filter(cell => !isDoubtful(cell))
   const countOf = (outcome: string) => firm.filter(cell => cell.outcome === outcome).length
   const doubtCount = running.length - firm.length
-  const hasOutages = countOf('recovers') > 0 || zone.controlPlane.outcome === 'recovers'
+  const hasApiOutage = zone.controlPlane.outageSeconds !== undefined
+  const hasOutages = countOf('recovers') > 0 || hasApiOutage
   const parts = [
     stoppedText(zone, cells.filter(isStopped)) ?? (hasOutages ? 'aucun arrêt durable trouvé' : 'aucun arrêt trouvé'),
     zone.api === 'unknown' && 'API non évaluée',
     zone.controlPlane.outcome === 'degraded' && 'aucun pod n’est remplacé',
-    zone.controlPlane.outcome === 'recovers' && 'coupure de l’API',
+    hasApiOutage && 'coupure de l’API',
+    zone.controlPlane.outcome === 'conditional' && 'API sous condition',
     doubtCount > 0 && `${doubtCount} à vérifier`,
     countOf('degraded') > 0 && `${countOf('degraded')} en service réduit`,
     countOf('recovers') > 0 && plural(countOf('recovers'), 'coupure passagère', 'coupures passagères'),

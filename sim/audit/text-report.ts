@@ -6,7 +6,7 @@ import { clusterTitle, listHeadlines, scopeText, unseenText } from './summary.ts
 import { tableOf, type Row } from './table.ts'
 import type { Report, ZoneReport } from './types.ts'
 import {
-  API_LABELS,
+  apiLabel,
   brokenText,
   groupByCause,
   isolationText,
@@ -25,7 +25,7 @@ export function formatReport(report: Report, hints: readonly string[]): string {
   ]
   function remarksOf(row: Row): string {
     const remarks = row.flatMap((line, i) =>
-      line.outcome === 'serving' && !line.assumption ? [] : { site: columns[i].zone, text: line.summary },
+      line.outcome === 'serving' ? [] : { site: columns[i].zone, text: line.summary },
     )
     const texts = [...groupBy(remarks, ({ text }) => text)].map(
       ([text, alike]) =>
@@ -75,9 +75,10 @@ export function formatReport(report: Report, hints: readonly string[]): string {
 }
 
 /** Platform components that are safe are left out. */
-function formatZone({ zone, api, apiReason, applications }: ZoneReport): string[] {
+function formatZone(report: ZoneReport): string[] {
+  const { zone, apiReason, applications } = report
   return [
-    `Perte du site ${zone}. ${API_LABELS[api]}. ${apiReason}`,
+    `Perte du site ${zone}. ${apiLabel(report)}. ${apiReason}`,
     ...groupByCause(applications.filter(line => !line.isPlatform || line.dependency || !isSafe(line))).flatMap(
       ({ title, remedy, lines }) => [
         `  ${[`${title}.`, remedy].filter(Boolean).join(' ')}`,

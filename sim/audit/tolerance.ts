@@ -1,6 +1,6 @@
 /**
- * Whether an application's data outlives the members that it loses. Only the dump, the user or a product's default can
- * settle that. Anything less is an assumption, and the verdict is conditional.
+ * Whether an application's data outlives the members that it loses. Only the dump or the user can settle that. Anything
+ * less, even a product's default, is an assumption, and the verdict is conditional.
  */
 import { CAVEATS, type Caveat } from './caveats.ts'
 import type { ReadyPod, Workload } from './types.ts'
@@ -27,9 +27,10 @@ export function weighSetting(
   if (setting === 'storage' && sites.isVouchedFor(workloads[0])) return { isSettled: true }
   if (!setting || !losesOneCopyOfThree(workloads, sites)) return { isSettled: false }
   const declared = workloads.flatMap(({ toleratedLosses }) => toleratedLosses ?? [])
-  if (declared.length > 0) return { isSettled: Math.min(...declared) > 0 }
-  const { assumption, isDefault = false } = CAVEATS[setting]
-  return { assumption, isSettled: isDefault }
+  if (declared.includes(0)) return { isSettled: false }
+  // A storage system's default size says nothing of each pool, nor of its failure domain.
+  if (declared.length > 0 && setting !== 'storage') return { isSettled: true }
+  return { isSettled: false, assumption: CAVEATS[setting].assumption }
 }
 
 /** The layout that these products recommend: copies on three sites, of which the lost one has a single member. */

@@ -14,6 +14,8 @@ export interface ClusterNode {
   readonly ready: boolean
   readonly runsApiServer: boolean
   readonly runsEtcd: boolean
+  /** `runsEtcd` comes from the control-plane role alone. */
+  readonly isEtcdAssumed: boolean
   /** Whether each of its control-plane pods is Ready. A component that runs outside a pod is absent. */
   readonly components: Readonly<Partial<Record<ControlPlaneComponent, boolean>>>
   readonly nodeFields: NodeFields
@@ -88,8 +90,8 @@ export interface Link {
   readonly followsLeader?: boolean
 }
 
-/** `drives`: each object is striped over the drives of several pods, with parity. */
-export type Replication = 'peers' | 'consensus' | 'fixed-primary' | 'shards' | 'drives'
+/** `drives`: each object is striped over the drives of several pods. `default-drives`: no setting gives the parity. */
+export type Replication = 'peers' | 'consensus' | 'fixed-primary' | 'shards' | 'drives' | 'default-drives'
 
 export interface Workload extends WorkloadId {
   /** Set if it is judged with others, or as a known product. */
@@ -161,7 +163,7 @@ export interface Cluster {
 export interface Answers {
   /** The node label that names the site. By default, the zone, and the region too if it groups nodes differently. */
   readonly siteLabel?: string
-  /** The only site of the API's load balancer, or `redundant`, which is also assumed by default. */
+  /** The only site of the API's load balancer, or `redundant`. Without an answer, the API is at best conditional. */
   readonly loadBalancer?: string
   /** Site by node name. It takes precedence over the zone label, but does not label the node. */
   readonly sites?: Readonly<Record<string, string>>
@@ -221,8 +223,10 @@ export interface ApplicationReport extends WorkloadId, Verdict {
   readonly workloads?: readonly string[]
   /** Its Helm release or its owner. Applications of one namespace that share it have one row in the table. */
   readonly release?: string
-  /** A usual setting that the dump does not show, in French. Only a product's default leaves the verdict safe. */
+  /** A usual setting that the dump does not show, in French. A safe verdict never has one. */
   readonly assumption?: string
+  /** Set on the API if it returns after an outage, which a `conditional` outcome would hide. */
+  readonly outageSeconds?: number
   /** The applications that made its verdict worse. */
   readonly dependsOn?: readonly WorkloadId[]
   /** Set when applications suffer from its loss: what it is to them, such as « le DNS ». */
@@ -257,7 +261,7 @@ export interface Report {
   readonly clusterName?: string
   /** Set if the report lists only these namespaces. */
   readonly namespaces?: readonly string[]
-  /** For every site, the API and each listed application serve or recover. It says nothing of what is `unseen`. */
+  /** No site has a finding: see `listFindings`. It says nothing of what is `unseen`. */
   readonly survives: boolean
   /** False if the input lacks pods, sites or namespaces, so that no result could clear the cluster. */
   readonly isComplete: boolean

@@ -31,8 +31,8 @@ export function createVolumeAssessor(setup: Setup, site: string): (volume: Volum
       ...new Set(members.flatMap(each => (each.membership!.holdsData ? each.pods.map(pod => pod.node) : []))),
     ]
     const lostHostCount = hosts.filter(isLost).length
-    const isOnThreeSites = new Set(hosts.map(node => siteByNode.get(node))).size >= 3
-    return hosts.length > lostHostCount && lostHostCount < (volume.replicaCount ?? (isOnThreeSites ? 2 : 1))
+    // If the volume declares no number of copies, any lost host may have had the only one.
+    return hosts.length > lostHostCount && lostHostCount < (volume.replicaCount ?? 1)
   }
 
   return volume => {

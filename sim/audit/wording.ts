@@ -4,7 +4,16 @@ import { plural } from '../kernel/plural.ts'
 import { CAUSES } from './causes.ts'
 import { CAVEATS, type Caveat } from './caveats.ts'
 import { groupBy } from './group-by.ts'
-import type { ApplicationReport, CutReport, Outcome, Report, Verdict, WorkloadId, WorkloadReport } from './types.ts'
+import type {
+  ApplicationReport,
+  CutReport,
+  Outcome,
+  Report,
+  Verdict,
+  WorkloadId,
+  WorkloadReport,
+  ZoneReport,
+} from './types.ts'
 
 /** Worst first. */
 export const OUTCOME_LABELS: Readonly<Record<Outcome, string>> = {
@@ -18,7 +27,10 @@ export const OUTCOME_LABELS: Readonly<Record<Outcome, string>> = {
 }
 export const OUTCOMES = Object.keys(OUTCOME_LABELS) as Outcome[]
 
-export const API_LABELS = { down: 'L’API s’arrête', unknown: 'API non évaluée', up: 'L’API survit' } as const
+const API_LABELS = { down: 'L’API s’arrête', unknown: 'API non évaluée', up: 'L’API survit' } as const
+
+export const apiLabel = ({ api, controlPlane }: ZoneReport) =>
+  controlPlane.outcome === 'conditional' ? 'API sous condition' : API_LABELS[api]
 
 export const isSafe = ({ outcome }: Pick<Verdict, 'outcome'>) => outcome === 'serving' || outcome === 'recovers'
 export const isStopped = ({ outcome }: Pick<Verdict, 'outcome'>) => outcome === 'down' || outcome === 'manual'

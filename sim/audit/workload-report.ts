@@ -91,7 +91,9 @@ export function assessWorkload(
     (context.isOnThreeSites || lostPods === 1) &&
     !workload.hasIndependentPods
   const { isSettled: holds, assumption } = mayHold ? weighMajority(workload, lost) : { isSettled: false }
-  if (mayHold && !holds && workload.replication === 'drives') candidateCaveats.add('parity')
+  const assumesParity = workload.replication === 'default-drives'
+  if (mayHold && !holds && (assumesParity || workload.replication === 'drives')) candidateCaveats.add('parity')
+  if (holds && assumesParity) candidateCaveats.add('default-parity')
   function applies(caveat: Caveat): boolean {
     const { onlyIfPodsLost, isAboutNewPods, makesOutcomeUnknown } = CAVEATS[caveat]
     if (onlyIfPodsLost && lostPods === 0) return false
@@ -131,7 +133,11 @@ export function assessWorkload(
       readyAtEnd: worst.servingAtEnd,
       readyAtBest: Math.max(...results.map(result => result.servingAtEnd)),
       outageSeconds: isStopped({ outcome }) ? null : worst.outageSeconds,
-      assumption: caveats.includes('quorum') ? assumption : undefined,
+      assumption: caveats.includes('quorum')
+        ? assumption
+        : caveats.includes('default-parity')
+          ? CAVEATS['default-parity'].assumption
+          : undefined,
       outcome,
       cause,
       reason: appendCaveats(

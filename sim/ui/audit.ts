@@ -34,7 +34,7 @@ export type {
   ZoneReport,
 } from '../audit/types.ts'
 export {
-  API_LABELS,
+  apiLabel,
   brokenText,
   groupByCause,
   isolationText,

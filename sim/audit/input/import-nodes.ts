@@ -45,6 +45,7 @@ export function importNodes(dump: Dump): ClusterNode[] {
       ready: hasReadyCondition(node),
       runsApiServer,
       runsEtcd: assumesStackedEtcd ? runsApiServer : hasRole(node, 'etcd') || 'etcd' in components,
+      isEtcdAssumed: assumesStackedEtcd,
       components,
       nodeFields: {
         ...node.spec,

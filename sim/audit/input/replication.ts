@@ -18,8 +18,11 @@ const STRIPE = { maxDrives: 16, maxDefaultParity: 4 }
 const USUAL_COPIES = 3
 
 /** A name may reveal shards, but `cluster` in a name does not show that the pods copy each other. */
-export const findReplication = (name: string, settings: string) =>
-  REPLICATION_SIGNS.find(([kind, sign]) => sign.test(settings) || (kind === 'shards' && sign.test(name)))?.[0]
+export function findReplication(name: string, settings: string): Replication | undefined {
+  const [found] =
+    REPLICATION_SIGNS.find(([kind, sign]) => sign.test(settings) || (kind === 'shards' && sign.test(name))) ?? []
+  return found === 'drives' && !signs.PARITY.test(settings) ? 'default-drives' : found
+}
 
 /** The lowest figure that any of the settings gives. Undefined if none gives any. */
 export function findToleratedLosses(settings: readonly string[]): number | undefined {

@@ -1,0 +1,86 @@
+/** No verdict is safe on an assumption that would reverse it: it is conditional, and names the assumption. */
+import { describe, expect, it } from 'vitest'
+import { extend, NODES, setupOf, statefulSet, staticPod, webDeployment } from '../../tests/support/sim/audit/cluster.ts'
+import { auditCluster, auditSite } from './audit.ts'
+import { runAudit } from './command.ts'
+import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
+import { listHeadlines } from './summary.ts'
+import type { Answers } from './types.ts'
+import { isSafe } from './wording.ts'
+
+const CLUSTER = [...NODES, createNode('c', 'C')]
+const ETCD_PODS = ['cp0', 'cp1', 'cp2'].map(node => staticPod('etcd', node))
+const withoutA = (objects: object[], answers?: Answers) => auditSite(setupOf([...CLUSTER, ...objects], answers), 'A')
+
+const searchEngine = (name: string) => (setting: string) =>
+  statefulSet(
+    'db',
+    'abc',
+    'x',
+    { 'app.kubernetes.io/name': name },
+    {
+      args: [setting],
+      env: [{ name: 'node.roles', value: 'master,data' }],
+    },
+  )
+const minio = (setting: string) =>
+  statefulSet('db', 'abcabc', 'x', {}, { args: [`${setting} http://db-{0...5}.db/data`] })
+
+it.each([
+  ['Elasticsearch', searchEngine('elasticsearch'), 'number_of_replicas=1', 'number_of_replicas=0'],
+  ['OpenSearch', searchEngine('opensearch'), 'number_of_replicas=1', 'number_of_replicas=0'],
+  ['MinIO', minio, 'MINIO_STORAGE_CLASS_STANDARD=EC:2', 'MINIO_STORAGE_CLASS_STANDARD=EC:1'],
+])('%s is safe only if the dump shows enough copies', (_, create, enough, tooFew) => {
+  const [unseen, ...seen] = ['', enough, tooFew].map(setting => withoutA(create(setting)).applications[0])
+  expect(seen.map(isSafe)).toEqual([true, false])
+  expect(seen.map(line => line.assumption)).toEqual([undefined, undefined])
+  expect(unseen.outcome).toBe('conditional')
+  expect(unseen.summary).toContain(`si ${unseen.assumption}`)
+})
+
+it('keeps Ceph and its clients conditional until the user vouches for the storage', () => {
+  const [claim, volume] = createVolume('files')
+  const objects = [
+    ...['mon', 'osd'].flatMap(role =>
+      [...'abc'].flatMap(node =>
+        createWorkload('Deployment', `${role}-${node}`, [node], {}, { labels: { app: `rook-ceph-${role}` } }),
+      ),
+    ),
+    ...createWorkload('Deployment', 'web', ['b'], mountClaim('files')),
+    claim,
+    extend(volume, 'spec', { csi: { driver: 'rook-ceph.rbd.csi.ceph.com' } }),
+  ]
+  expect(withoutA(objects).applications).toMatchObject([
+    { kind: 'Ceph', outcome: 'conditional', assumption: expect.stringContaining('trois copies') },
+    { name: 'web', outcome: 'conditional', caveats: ['storage'] },
+  ])
+  expect(withoutA(objects, { storageSurvives: true }).applications.map(isSafe)).toEqual([true, true])
+})
+
+describe('the API', () => {
+  it.each<[string, object[], Answers, Answers, Answers]>([
+    ['load-balancer', ETCD_PODS, {}, { loadBalancer: 'redundant' }, { loadBalancer: 'A' }],
+    ['stacked-etcd', [], { loadBalancer: 'redundant' }, { etcd: 'stacked' }, { etcd: ['A', 'A', 'B'] }],
+  ])('is conditional on %s until an answer decides', (caveat, objects, known, good, bad) => {
+    const lines = [{}, good, bad].map(answer => withoutA(objects, { ...known, ...answer }).controlPlane)
+    expect(lines).toMatchObject([
+      { outcome: 'conditional', caveats: [caveat], assumption: expect.any(String) },
+      { outcome: 'serving' },
+      { outcome: 'down' },
+    ])
+  })
+
+  it('keeps its outage in the headline when it is also conditional', () => {
+    const report = auditCluster(
+      setupOf([...CLUSTER, ...webDeployment()], { sites: { cp1: 'A' }, failover: 'control-plane' }),
+    )
+    expect(listHeadlines(report).join()).toContain('coupure de l’API, API sous condition')
+  })
+
+  it('does not fail the command when it only awaits an answer', async () => {
+    const content = new Blob([JSON.stringify([...CLUSTER, ...ETCD_PODS, ...webDeployment()])])
+    const { passes, output } = await runAudit([{ name: 'dump', content }], {})
+    expect(passes).toBe(true)
+    expect(output).toContain('aucun arrêt trouvé, API sous condition')
+  })
+})
