@@ -134,9 +134,11 @@ describe('a run', () => {
   async function mountRun(
     start: FrameBlock['start'] = 'plays',
     distance: 'near' | 'in-view' = 'in-view',
+    scenario = 'replication',
   ): Promise<VueWrapper> {
-    slides.value = [{ no: 1, meta: { slide: { frontmatter: { scenario: 'replication' } } } }]
-    await Promise.all([loadWorld('etcd'), loadRenderer('etcd')])
+    slides.value = [{ no: 1, meta: { slide: { frontmatter: { scenario } } } }]
+    const { world } = frozenScenario(scenario)
+    await Promise.all([loadWorld(world), loadRenderer(world)])
     const figure = mountFigure({ click: 1, captionHtml: 'La fin.', start }, { runs: 'single' })
     await scrollTo(distance)
     await vi.waitFor(() => figure.get('svg.scene'))
@@ -183,6 +185,14 @@ describe('a run', () => {
     expect(figure.get('.result').text()).toBe(firstCaption)
     // Out of view, it asks for no frame.
     expect(vi.getTimerCount()).toBe(0)
+  })
+
+  it('shows traffic while it waits in a world that draws no heartbeat, until the story starts', async () => {
+    const figure = await mountRun('waits', 'in-view', 'kafka-two-two')
+    await vi.advanceTimersByTimeAsync(100)
+    expect(figure.find('animateMotion').exists()).toBe(true)
+    await figure.get('[aria-label="Jouer"]').trigger('click')
+    expect(figure.find('animateMotion').exists()).toBe(false)
   })
 
   it('shows the key frame of a still figure at once', async () => {

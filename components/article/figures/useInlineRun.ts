@@ -44,6 +44,7 @@ export interface InlineRun extends PlaybackController<unknown> {
   /** Empty between cues and after an action of the reader's. */
   readonly caption: ComputedRef<string>
   readonly isWaiting: ComputedRef<boolean>
+  readonly showsTraffic: ComputedRef<boolean>
   /** Also true while the story stops at a cue, but not while the run waits. */
   readonly isActive: ComputedRef<boolean>
   readonly playOrPause: () => void
@@ -64,7 +65,7 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
 
   const isTabShown = useDocumentVisibility()
   const isWatched = computed(() => isInView.value && isTabShown.value === 'visible')
-  const { isWaiting, startWaiting } = useWaitingRun(controller, isWatched)
+  const { isWaiting, showsTraffic, startWaiting } = useWaitingRun(controller, isWatched)
   const isTellingStory = ref(false)
   const isActive = computed(() => isTellingStory.value || (playing.value && !isWaiting.value))
   const isScripted = computed(() => branch.value === '' && !playback.value?.choice)
@@ -199,5 +200,5 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
     controller.stop()
   })
 
-  return { ...controller, act, choose, pause, cue, caption, isWaiting, isActive, playOrPause, reset }
+  return { ...controller, act, choose, pause, cue, caption, isWaiting, showsTraffic, isActive, playOrPause, reset }
 }

@@ -50,7 +50,10 @@ export function useWaitingRun(controller: PlaybackController<unknown>, isWatched
   // What the reader starts plays at the usual pace.
   watch(isWaiting, waits => !waits && playback.value?.speed !== 'tempo' && controller.setSpeed('tempo'))
 
-  return { isWaiting, startWaiting: () => controller.backToScenario(0, WAITING) }
+  /** At real speed, a healthy run may change nothing in its picture. */
+  const showsTraffic = computed(() => isWaiting.value && playing.value && playback.value?.speed === 1)
+
+  return { isWaiting, showsTraffic, startWaiting: () => controller.backToScenario(0, WAITING) }
 }
 
 /** A heartbeat in slow motion if the world shows some, since it lasts less than a frame. Otherwise, real time. */

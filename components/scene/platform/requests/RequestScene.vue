@@ -8,6 +8,7 @@ import KitChip from '../../kit/KitChip.vue'
 import KitIcon from '../../kit/KitIcon.vue'
 import KitLink from '../../kit/KitLink.vue'
 import KitText from '../../kit/KitText.vue'
+import KitTraffic from '../../kit/KitTraffic.vue'
 import { centreOf, type Box } from '../../kit/layout.ts'
 import type { SceneProps } from '../../kit/props.ts'
 import { createMenuOpener } from '../../pressable.ts'
@@ -59,7 +60,10 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
     />
     <g pointer-events="none">
       <KitIcon name="users-three" v-bind="layout.customers" :size="layout.isUpright ? 46 : 76" />
-      <KitArrow v-for="(hop, i) in hops" :key="i" class="hop" :points="arrowOf(hop, view, layout)" :tone="hop.tone" />
+      <template v-for="(hop, i) in hops" :key="i">
+        <KitArrow class="hop" :points="arrowOf(hop, view, layout)" :tone="hop.tone" />
+        <KitTraffic v-if="hop.tone !== 'bad'" :points="arrowOf(hop, view, layout)" />
+      </template>
       <KitChip
         v-if="(view.managedDatabase?.primaries.length ?? 0) > 1"
         text="deux primaires"

@@ -1,0 +1,58 @@
+/** Cuts the link in the figure of the remedies, with the real simulation in a worker that the test drives. */
+import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { FakeWorker, stubWorker } from '../../../tests/support/fake-worker.ts'
+import { mockMediaQueries } from '../../../tests/support/media-queries.ts'
+import { mockScrolling } from '../../../tests/support/scrolling.ts'
+import { loadRenderer } from '../../player/worlds.ts'
+import RemediesFigure from './RemediesFigure.vue'
+import './RemediesScene.vue'
+
+let scrollTo: ReturnType<typeof mockScrolling>
+let prefersReducedMotion: boolean
+let figure: VueWrapper
+
+beforeEach(async () => {
+  scrollTo = mockScrolling()
+  prefersReducedMotion = false
+  mockMediaQueries(query => prefersReducedMotion && query.includes('reduce'))
+  await Promise.all([stubWorker(() => import('../comparison/failure-worker.ts')), loadRenderer('platform')])
+})
+afterEach(() => figure.unmount())
+
+async function settle(): Promise<void> {
+  await flushPromises()
+  await FakeWorker.newest?.deliverAll()
+}
+
+async function mountInView(): Promise<void> {
+  figure = mount(RemediesFigure)
+  await scrollTo('in-view')
+  await vi.waitFor(() => settle().then(() => figure.get('svg.scene')), { timeout: 30_000 })
+  await settle()
+}
+
+const cutLink = () => figure.get('[aria-label="Panne"] button').trigger('click').then(settle)
+const showsTraffic = () => figure.find('animateMotion').exists()
+const isBad = () => figure.get('.result').classes('bad')
+
+it('shows traffic only while it is healthy and in view', async () => {
+  await mountInView()
+  expect(showsTraffic()).toBe(true)
+  await scrollTo('near')
+  expect(showsTraffic()).toBe(false)
+  await scrollTo('in-view')
+  await cutLink()
+  expect(showsTraffic()).toBe(false)
+})
+
+it('fails on a cut link until requests stay in their zone, without motion if the reader wants none', async () => {
+  prefersReducedMotion = true
+  await mountInView()
+  expect([isBad(), showsTraffic()]).toEqual([false, false])
+  await cutLink()
+  expect(isBad()).toBe(true)
+  await figure.get('input').setValue(true)
+  await settle()
+  expect([figure.find('.link.cut').exists(), isBad()]).toEqual([true, false])
+})
