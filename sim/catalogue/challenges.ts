@@ -95,7 +95,7 @@ const loseMessage: Challenge = {
 const restoreQuorum: Challenge = {
   scenario: startOf('defi-quorum'),
   goal: 'A a brûlé. Depuis la console, repartez du survivant, m3, avec ses données.',
-  hint: '« etcd --name m3 » le démarre, mais il attend les autres. Il lui faut l’option --force-new-cluster.',
+  hint: '« etcd --name m3 --data-dir /var/lib/etcd » le démarre, mais il attend les autres. Il lui faut l’option --force-new-cluster.',
   explanation:
     'Seul, m3 a la majorité, et ne perd que son retard. Il reste à retirer l’option, puis à lancer kubeadm join.',
   slide: 'force-new-cluster',

@@ -37,6 +37,19 @@ describe('<Console>', () => {
     panel.unmount()
   })
 
+  it.each([
+    ['etcd --name m3 --force-new-cluster', './m3.etcd'],
+    ['etcd --name m3 --data-dir /var/lib/etcd --force-new-cluster', undefined],
+    ['etcd --name m3', undefined],
+  ])('after %s, warns of an empty cluster in %s', (line, directory) => {
+    const cluster = startCluster()
+    cluster.act({ type: 'crash', member: 'm3' })
+    cluster.act({ type: 'etcdctl', client: 'c1', line })
+    const panel = mountConsole(cluster)
+    expect(/cluster vide dans (\S+)\./.exec(panel.text())?.[1]).toBe(directory)
+    panel.unmount()
+  })
+
   it('sends nothing when nothing is typed', async () => {
     const panel = mountConsole(startCluster())
     await panel.get('input').setValue('  ')

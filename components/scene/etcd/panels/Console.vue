@@ -7,6 +7,7 @@ import { computed, nextTick, ref, watch } from 'vue'
 import { isPageKey } from '../../../../composables/focus.ts'
 import type { ConsoleView } from '../../../../sim/ui/etcd.ts'
 import type { Completion } from '../../../../sim/ui/run.ts'
+import { warningFor } from './command-warning.ts'
 import {
   applyCompletion,
   encodeLineBreaks,
@@ -162,6 +163,7 @@ function onKey(event: KeyboardEvent): void {
               v-if="c.output.length"
             ><span v-for="(out, i) in c.output" :key="i" :class="{ error: out.error, table: /^[+|]/.test(out.text) }">{{ out.error ? '! ' : '' }}{{ out.text }}{{ '\n' }}</span></pre>
             <p v-if="c.exit > 0" class="exit">code {{ c.exit }}</p>
+            <p v-else-if="interactive && warningFor(c.line)" class="warning">{{ warningFor(c.line) }}</p>
           </article>
         </div>
       </div>
@@ -245,6 +247,9 @@ p {
 .error,
 .exit {
   color: var(--bad-text);
+}
+.warning {
+  color: var(--gold);
 }
 .state code {
   padding: 0;
