@@ -12,6 +12,7 @@ export {
   COMPARED,
   comparedKeyOf,
   ENTRY_POINTS,
+  hasThirdSite,
   hasVoteOnC,
   missingFor,
   REMEDIES,

@@ -89,11 +89,14 @@ async function cause(trial: LabTrial & { readonly outcome: Outcome }) {
   return { cause: causeOf({ ...trial, events }) }
 }
 
-const cure = async ({ architecture, failure, durations }: LabTrial) => ({
-  cure: await findCure(architecture, failure, (tried, each) =>
-    outcome({ architecture: tried, failure: each, durations }),
-  ),
-})
+async function cure({ architecture, failure, durations }: LabTrial, onProgress: (trialNumber: number) => void) {
+  let trialNumber = 0
+  function measure(tried: Architecture, each: Failure) {
+    onProgress(++trialNumber)
+    return outcome({ architecture: tried, failure: each, durations })
+  }
+  return { cure: await findCure(architecture, failure, measure) }
+}
 
 const tasks = { outcome, frame, cause, cure }
 

@@ -59,7 +59,7 @@ const remedies = computed(() =>
         </select>
       </label>
       <label class="choice">
-        Entrée
+        Load balancer
         <select v-model="entryPoint">
           <option v-for="each in ENTRY_POINTS" :key="each" :value="each">{{ ENTRY_LABELS[each] }}</option>
         </select>
@@ -104,6 +104,7 @@ legend,
   display: grid;
   grid-template-columns: 4.8em minmax(0, 1fr);
   align-items: center;
+  line-height: 1.1;
 }
 select {
   height: 38px;

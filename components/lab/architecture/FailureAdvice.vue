@@ -7,7 +7,7 @@ import type { AnyRenderer } from '../../player/renderer.ts'
 import { verdictText } from '../../player/verdict-text.ts'
 import { useAdvice } from './useAdvice.ts'
 import type { Playing } from './usePlayedTrial.ts'
-import { cureText, recoveryText, sideEffectText, summaryText, thirdSiteText } from './wording.ts'
+import { cureText, recoveryText, sameFailureText, sideEffectText, summaryText, thirdSiteText } from './wording.ts'
 
 const { architecture, failure, durations, outcomes, playing, renderer } = defineProps<{
   architecture: Architecture
@@ -47,7 +47,7 @@ function applyCure({ currentTarget }: Event): void {
       <b>{{ summary }}</b>
     </p>
     <p v-else-if="harmOf(outcome) === Harm.None">
-      {{ recoveryText(outcome) }} <b>{{ summary }}</b>
+      {{ sameFailureText(failure, architecture) }} {{ recoveryText(outcome) }} <b>{{ summary }}</b>
     </p>
     <template v-else>
       <p v-if="advice.cause"><b>Pourquoi ?</b> {{ advice.cause }}</p>
@@ -57,7 +57,12 @@ function applyCure({ currentTarget }: Event): void {
         }}<span>y remédie en simulation. {{ sideEffectText(advice.cure) }} {{ thirdSiteText(advice.cure) }}</span>
       </p>
       <p v-else-if="advice.cure === null">Aucun des réglages de cette page n’y remédie.</p>
-      <p v-else class="pending">{{ advice.error ?? 'Le simulateur essaie les remèdes…' }}</p>
+      <p v-else-if="advice.error" class="pending">{{ advice.error }}</p>
+      <p v-else class="pending">
+        Le simulateur cherche un remède…
+        <!-- A screen reader would announce each number. -->
+        <span aria-hidden="true">essai&nbsp;{{ advice.trialNumber ?? 1 }}</span>
+      </p>
     </template>
     <p v-if="!outcome || harmOf(outcome) === Harm.None" class="below">
       Les réglages et le lien à envoyer sont plus bas.

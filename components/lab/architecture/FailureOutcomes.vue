@@ -40,6 +40,7 @@ defineEmits<{ play: [failure: Failure] }>()
   grid-template-columns: repeat(5, minmax(0, 1fr));
   gap: 8px;
   padding-block: 4px;
+  font-size: clamp(14px, 1.25vw, 16px);
 }
 button {
   display: flex;

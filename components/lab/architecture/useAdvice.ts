@@ -15,6 +15,8 @@ export interface Question {
 interface Advice {
   readonly cause?: string | null
   readonly cure?: Cure | null
+  /** Of the simulation that the search for a cure is running, from 1. */
+  readonly trialNumber?: number
   readonly error?: string
 }
 
@@ -22,6 +24,10 @@ export function useAdvice(question: () => Question) {
   const worker = useTrialWorker()
   const advice = shallowRef<Advice>({})
   let isBusy = false
+
+  function showProgress(trialNumber: number): void {
+    advice.value = { ...advice.value, trialNumber }
+  }
 
   async function advise({ architecture, failure, durations, outcome }: Question): Promise<void> {
     if (isBusy) worker.stop()
@@ -31,7 +37,7 @@ export function useAdvice(question: () => Question) {
     isBusy = true
     try {
       for (const task of ['cause', 'cure'] as const) {
-        const answer = await worker.call(task, { architecture, failure, durations, outcome })
+        const answer = await worker.call(task, { architecture, failure, durations, outcome }, showProgress)
         if (answer === null) return
         advice.value = { ...advice.value, ...answer }
       }

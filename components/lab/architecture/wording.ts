@@ -1,12 +1,20 @@
 /** The French of « Tester mon architecture »: its settings, outcomes and cures. */
-import type { Architecture, Change, Cure, EntryPoint, missingFor, Remedy } from '../../../sim/ui/architecture.ts'
+import {
+  hasThirdSite,
+  type Architecture,
+  type Change,
+  type Cure,
+  type EntryPoint,
+  type missingFor,
+  type Remedy,
+} from '../../../sim/ui/architecture.ts'
 import type { Failure, Outcome } from '../../../sim/ui/catalogue.ts'
 import { durationText } from '../../figure/chart/architecture-rows.ts'
 import { FAILURE_TITLES, outageOf, whoGetsUp, type Cell } from '../../figure/chart/failure-cells.ts'
 import { listText } from '../../scene/topology/labels.ts'
 
 export const ENTRY_LABELS: Record<EntryPoint, string> = {
-  single: 'Un seul load balancer',
+  single: 'Un seul',
   vip: 'Un par site, avec une VIP',
   dns: 'Un par site, avec le DNS',
 }
@@ -40,19 +48,35 @@ const CHANGE_TEXTS: Record<Change, string> = {
   failoverDelay: 'laisser au primaire le temps de redémarrer',
 }
 
-/** The third site of two clusters is their hub. */
-export const failureTitle = (failure: Failure, { clusters }: Architecture) =>
-  failure === 'lostC' && clusters === 2 ? 'Le hub s’éteint' : FAILURE_TITLES[failure]
+/** Names the links that are cut, since A's customers still reach it. The third site of two clusters is their hub. */
+export function failureTitle(failure: Failure, architecture: Architecture): string {
+  const hasHub = architecture.clusters === 2
+  if (failure === 'lostC' && hasHub) return 'Le hub s’éteint'
+  if (failure === 'linkCut') return 'Lien A–B coupé'
+  if (failure !== 'isolatedA') return FAILURE_TITLES[failure]
+  if (hasHub) return 'A coupé de B et du hub'
+  return hasThirdSite(architecture) ? 'A coupé de B et\u00A0C' : 'A coupé de B'
+}
+
+/** Explains why two failures have the same outcome; empty for the others. */
+export const sameFailureText = (failure: Failure | null, architecture: Architecture): string =>
+  failure === 'isolatedA' && architecture.clusters === 1 && !hasThirdSite(architecture)
+    ? 'À deux sites, c’est la même panne que le lien coupé.'
+    : ''
 
 type Line = Pick<Cell, 'tone' | 'text'>
 
 /** Who repairs and how long it takes, then what is lost. */
 export function outcomeLines(outcome: Outcome): [Line, Line] {
-  const { tone } = whoGetsUp(outcome)
+  return [{ tone: whoGetsUp(outcome).tone, text: outageText(outcome) }, lossLine(outcome)]
+}
+
+function outageText(outcome: Outcome): string {
   const outage = outageOf(outcome)
-  if (outage === 0) return [{ tone, text: 'rien ne se voit' }, lossLine(outcome)]
-  if (outage === Infinity) return [{ tone, text: 'il faut un humain' }, lossLine(outcome)]
-  return [{ tone, text: `${outcome.manual ? 'un humain' : 'seul'}, ${durationText(outage)}` }, lossLine(outcome)]
+  if (outage === 0) return 'aucun arrêt'
+  if (outage === Infinity) return 'il faut un humain'
+  if (outcome.manual) return `un humain répare en ${durationText(outage)}`
+  return `${outcome.shop === 0 ? 'l’API revient seule' : 'revient seul'} en ${durationText(outage)}`
 }
 
 function lossLine(outcome: Outcome): Line {
@@ -62,7 +86,7 @@ function lossLine(outcome: Outcome): Line {
   if (databaseLoss === 'lag') return { tone: 'warning', text: 'derniers achats perdus' }
   // What the repair would lose is not simulated.
   return outageOf(outcome) === Infinity
-    ? { tone: 'bad', text: 'en panne d’ici là' }
+    ? { tone: 'bad', text: 'ne revient pas seul' }
     : { tone: 'good', text: 'rien de perdu' }
 }
 
@@ -70,7 +94,7 @@ function lossLine(outcome: Outcome): Line {
 export function recoveryText({ api, shop }: Outcome): string {
   const shopText =
     shop === 0 ? 'Tous les clients restent servis' : `Tous les clients sont servis après ${durationText(shop)}`
-  return `${shopText}, et l’API ${api === 0 ? 'ne s’arrête pas' : `revient en ${durationText(api)}`}.`
+  return `${shopText}, et l’API ${api === 0 ? 'ne s’arrête pas' : `revient en ${durationText(api)}`}, sans rien réparer.`
 }
 
 export function cureText({ changes }: Cure): string {
