@@ -16,7 +16,7 @@ const Lab = defineAsyncComponent(() => import('./Lab.vue'))
 const LabGallery = defineAsyncComponent(() => import('./LabGallery.vue'))
 
 const fragment = ref(fragmentOf(location.href))
-/** Counts the links followed, because one may lead back to the fragment that the page has since replaced. */
+/** Counts the links followed and the uses of Back, which may lead to a fragment that the page has since left. */
 const visit = ref(0)
 const showsStories = computed(() => fragment.value === STORIES_FRAGMENT)
 const title = computed(() => {
@@ -30,10 +30,12 @@ watchEffect(() => {
   if (title.value) document.title = `${title.value} · Labo · ${slidesTitle}`
 })
 useEventListener(window, 'hashchange', async () => {
+  const previousTitle = title.value
   fragment.value = fragmentOf(location.href)
   visit.value++
   await nextTick()
-  heading.value?.focus()
+  // Undoing a change must not scroll away from it.
+  if (title.value !== previousTitle) heading.value?.focus()
 })
 </script>
 
@@ -46,7 +48,7 @@ useEventListener(window, 'hashchange', async () => {
         <a :href="hrefOf('/chez-vous')">Avec mon vrai cluster</a>
       </LabLinks>
       <LabGallery v-else-if="showsStories" />
-      <ArchitectureLab v-else :key="visit" :opened-fragment="fragment" />
+      <ArchitectureLab v-else :visit="visit" :opened-fragment="fragment" />
     </template>
     <SiteLinks current="labo" />
   </div>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** « Tester mon architecture », the screen that `/labo` opens on: settings, a picture, and five failures. */
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useClipboard } from '@vueuse/core'
 import { labUrlOf } from '../../../composables/place.ts'
 import { COMPARED, type Architecture, type ComparedKey } from '../../../sim/ui/architecture.ts'
@@ -16,14 +16,20 @@ import { usePlayedTrial } from './usePlayedTrial.ts'
 
 const SettingsFiles = defineAsyncComponent(() => import('./SettingsFiles.vue'))
 
-const { openedFragment } = defineProps<{ openedFragment: string }>()
+const { openedFragment, visit } = defineProps<{
+  openedFragment: string
+  /** Changes whenever a link or the history leads here, even to the same fragment. */
+  visit: number
+}>()
 
-const { architecture, durations, failure, subject, outcomes, outcome, fragment, notice, error } =
-  useArchitecture(openedFragment)
-const trial = computed(() => ({ ...subject.value, failure: failure.value }))
+const opened = computed(() => ({ fragment: openedFragment, visit }))
+const { architecture, durations, failure, isWaiting, subject, outcomes, fragment, notice, error } = useArchitecture(
+  () => opened.value,
+)
+const trial = computed(() => ({ ...subject.value, failure: isWaiting.value ? null : failure.value }))
 const playing = usePlayedTrial(
   () => trial.value,
-  () => outcome.value,
+  () => (trial.value.failure ? outcomes.value.get(trial.value.failure) : undefined),
 )
 const renderer = useRenderer(
   () => playing.frame.value?.world,
@@ -31,6 +37,7 @@ const renderer = useRenderer(
 )
 const startingPoints = ARCHITECTURES.map(({ id, name }) => ({ name, settings: COMPARED[id as ComparedKey] }))
 const showsFiles = ref(false)
+watch(opened, () => (showsFiles.value = false))
 const url = computed(() => labUrlOf(fragment.value))
 // The Clipboard API is missing on a deck served over plain HTTP.
 const { copy, copied, text: copiedUrl } = useClipboard({ legacy: true, copiedDuring: 4_000 })
@@ -41,6 +48,7 @@ const shapeOf = ({ clusters, controlPlanes, witness }: Architecture) => [cluster
 function play(chosen: Failure): void {
   if (chosen === failure.value) playing.replay()
   failure.value = chosen
+  isWaiting.value = false
 }
 
 function repairAll(): void {
@@ -63,7 +71,13 @@ function repairAll(): void {
       </button>
     </div>
     <p v-if="notice || error" class="problem" role="alert">{{ notice || error }}</p>
-    <ArchitectureScene class="picture" v-bind="{ playing, renderer }" @repair="repairAll" />
+    <ArchitectureScene
+      class="picture"
+      v-bind="{ playing, renderer }"
+      :is-waiting="isWaiting && !playing.isByHand.value"
+      @start="isWaiting = false"
+      @repair="repairAll"
+    />
     <FailureOutcomes
       class="outcomes"
       v-bind="{ architecture, outcomes }"
@@ -76,7 +90,8 @@ function repairAll(): void {
       @apply="architecture = $event"
     />
     <div class="side">
-      <ArchitectureSettings v-model="architecture" v-model:durations="durations" />
+      <!-- The sliders keep their own position. -->
+      <ArchitectureSettings :key="visit" v-model="architecture" v-model:durations="durations" />
       <div class="share lab-buttons">
         <button type="button" class="primary" aria-live="polite" @click="copy(url)">
           {{ copied && copiedUrl === url ? 'Lien copié' : 'Copier le lien' }}
@@ -104,8 +119,9 @@ function repairAll(): void {
 }
 .architecture-lab .lab-buttons > button {
   justify-content: center;
+  min-width: 44px;
   min-height: 44px;
-  padding-inline: 14px;
+  padding-inline: clamp(6px, 3vw - 24px, 14px);
   font-weight: 700;
 }
 .problem {

@@ -11,8 +11,13 @@ import type { ActionItem, AnyRenderer } from '../../player/renderer.ts'
 import RunScene from '../../player/RunScene.vue'
 import type { Playing } from './usePlayedTrial.ts'
 
-const { playing, renderer } = defineProps<{ playing: Playing; renderer: AnyRenderer | null }>()
-defineEmits<{ repair: [] }>()
+const { playing, renderer } = defineProps<{
+  playing: Playing
+  renderer: AnyRenderer | null
+  /** A failure is chosen, and has not been played yet. */
+  isWaiting: boolean
+}>()
+defineEmits<{ start: []; repair: [] }>()
 const { frame, error, span, elapsed, position, isPlaying } = playing
 
 const isPortrait = useMediaQuery(BREAKPOINTS.portrait)
@@ -74,22 +79,27 @@ function choose({ action }: ActionItem): void {
       </template>
       <p v-else role="status">Chargement de la simulation…</p>
     </div>
-    <div v-if="span > 0" class="clock">
+    <div v-if="span > 0 || isWaiting" class="clock">
+      <!-- One button for both roles, so that it keeps the keyboard's focus. -->
       <FigureButton
-        :icon="isPlaying ? 'pause' : 'play'"
-        :label="isPlaying ? 'Pause' : 'Jouer'"
-        @click="playing.toggle"
+        :class="{ start: isWaiting }"
+        :icon="isWaiting ? undefined : isPlaying ? 'pause' : 'play'"
+        :label="isWaiting ? 'Jouer la panne' : isPlaying ? 'Pause' : 'Jouer'"
+        @click="isWaiting ? $emit('start') : playing.toggle()"
       />
-      <input
-        v-model.number="position"
-        type="range"
-        max="1"
-        step="0.005"
-        aria-label="Temps depuis la panne"
-        :aria-valuetext="spanText(elapsed)"
-      />
-      <b>+&nbsp;{{ spanText(elapsed) }}</b>
-      <FigureButton label="Annuler la panne" @click="$emit('repair')" />
+      <span v-if="isWaiting" class="hint">Pour l’instant, tout fonctionne.</span>
+      <template v-else>
+        <input
+          v-model.number="position"
+          type="range"
+          max="1"
+          step="0.005"
+          aria-label="Temps depuis la panne"
+          :aria-valuetext="spanText(elapsed)"
+        />
+        <b>+&nbsp;{{ spanText(elapsed) }}</b>
+        <FigureButton label="Annuler la panne" @click="$emit('repair')" />
+      </template>
     </div>
     <p v-else class="clock hint">Choisissez une panne, ou cassez ce que vous voulez dans le dessin.</p>
   </div>
@@ -98,7 +108,7 @@ function choose({ action }: ActionItem): void {
 <style scoped>
 .drawing {
   position: relative;
-  height: clamp(240px, 100svh - 360px, 460px);
+  height: clamp(240px, 100svh - 380px, 460px);
   margin-top: 8px;
 }
 .drawing > p {
@@ -118,6 +128,10 @@ function choose({ action }: ActionItem): void {
 .clock button {
   height: 36px;
 }
+.clock .start {
+  background: var(--ink);
+  color: var(--surface);
+}
 .hint {
   color: var(--ink-soft);
   line-height: 1.2;
@@ -135,7 +149,7 @@ b {
 }
 @media (--portrait) {
   .drawing {
-    height: clamp(240px, 100svh - 380px, 100vw);
+    height: clamp(240px, 100svh - 400px, 100vw);
     margin-top: 4px;
   }
   .clock {

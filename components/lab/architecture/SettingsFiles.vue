@@ -25,10 +25,16 @@ const files = Object.entries(TEXTS).flatMap(([path, text]) => {
 })
 const dialog = useTemplateRef('dialog')
 onMounted(() => dialog.value?.showModal())
+
+/** A click on the backdrop has the dialog as its target, like one on its padding. */
+function closeFromBackdrop({ clientX, clientY }: MouseEvent): void {
+  const { left, right, top, bottom } = dialog.value!.getBoundingClientRect()
+  if (clientX < left || clientX > right || clientY < top || clientY > bottom) dialog.value!.close()
+}
 </script>
 
 <template>
-  <dialog ref="dialog" aria-labelledby="settings-files-title" @close="$emit('close')">
+  <dialog ref="dialog" aria-labelledby="settings-files-title" @close="$emit('close')" @click.self="closeFromBackdrop">
     <form method="dialog" class="lab-buttons">
       <h2 id="settings-files-title">Vos réglages</h2>
       <button type="submit">Fermer</button>
@@ -50,7 +56,7 @@ dialog {
   width: min(920px, 100vw - 16px);
   max-width: none;
   margin: 4svh auto auto;
-  padding: 12px 16px;
+  padding: 0 16px 12px;
   border: 2px solid var(--ink);
   border-radius: 12px;
   background: var(--surface);
@@ -59,9 +65,14 @@ dialog {
 dialog::backdrop {
   background: rgb(0 0 0 / 50%);
 }
+/* « Fermer » stays in view above a long file. */
 form {
+  position: sticky;
+  z-index: 2;
+  top: 0;
   justify-content: space-between;
-  margin-bottom: 8px;
+  padding-block: 12px 8px;
+  background: var(--surface);
 }
 code {
   font-family: var(--font-code);

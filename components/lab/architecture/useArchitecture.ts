@@ -1,4 +1,4 @@
-/** The visitor's architecture, failure and durations, which the URL mirrors, and the outcome of each failure. */
+/** The visitor's architecture, failure and durations, which the history records, and the outcome of each failure. */
 import { computed, shallowRef, watch } from 'vue'
 import {
   COMPARED,
@@ -6,20 +6,20 @@ import {
   decodeArchitectureLink,
   encodeArchitectureLink,
   failuresOf,
+  type Architecture,
 } from '../../../sim/ui/architecture.ts'
-import { architectures } from '../../../sim/ui/catalogue.ts'
+import { architectures, type Failure } from '../../../sim/ui/catalogue.ts'
 import { useOutcomes } from '../../article/comparison/trials.ts'
-import { replaceFragment } from '../fragment.ts'
+import { pushFragment } from '../fragment.ts'
 
-/** @param openedFragment a link to an architecture, or '' for the talk's shop in 2/1 */
-export function useArchitecture(openedFragment: string) {
-  const link = openedFragment === '' ? null : decodeArchitectureLink(openedFragment)
-  const opened = typeof link === 'string' ? null : link
-  const notice = shallowRef(typeof link === 'string' ? `${link} Voici la boutique en 2/1.` : '')
-
-  const architecture = shallowRef(opened?.architecture ?? COMPARED.twoOne)
-  const durations = shallowRef({ ...architectures.assumed, ...opened?.durations })
-  const chosenFailure = shallowRef(opened?.failure ?? null)
+/** @param opened the link that was followed last: one to an architecture, or '' for the talk's shop in 2/1 */
+export function useArchitecture(opened: () => { readonly fragment: string }) {
+  const notice = shallowRef('')
+  const architecture = shallowRef<Architecture>(COMPARED.twoOne)
+  const durations = shallowRef(architectures.assumed)
+  const chosenFailure = shallowRef<Failure | null>(null)
+  /** A link's failure waits to be played, so that its receiver first sees the architecture intact. */
+  const isWaiting = shallowRef(false)
   const failures = computed(() => failuresOf(architecture.value))
   /** Null while nothing is broken. Site C may have been removed since its loss was chosen. */
   const failure = computed({
@@ -33,18 +33,36 @@ export function useArchitecture(openedFragment: string) {
     durations: durations.value,
   }))
   const trials = computed(() => failures.value.map(each => ({ ...subject.value, failure: each })))
-  const { outcomes: measured, error } = useOutcomes(() => trials.value)
-  /** A failure that does not apply has no entry, and one that is being measured has no outcome. */
-  const outcomes = computed(() => new Map(failures.value.map((each, i) => [each, measured.value[i]])))
-  const outcome = computed(() => (failure.value ? outcomes.value.get(failure.value) : undefined))
-
   const fragment = computed(() =>
     encodeArchitectureLink({ architecture: architecture.value, failure: failure.value, durations: durations.value }),
   )
-  watch(fragment, latest => {
-    notice.value = ''
-    replaceFragment(latest)
-  })
+  /** What the current step of the history shows. Its URL may be shorter, or damaged. */
+  let currentStep = ''
 
-  return { architecture, durations, failure, subject, outcomes, outcome, fragment, notice, error }
+  function open({ fragment: text }: ReturnType<typeof opened>): void {
+    const link = text === '' ? null : decodeArchitectureLink(text)
+    const shared = typeof link === 'string' ? null : link
+    notice.value = typeof link === 'string' ? `${link} Voici la boutique en 2/1.` : ''
+    architecture.value = shared?.architecture ?? COMPARED.twoOne
+    durations.value = { ...architectures.assumed, ...shared?.durations }
+    chosenFailure.value = shared?.failure ?? null
+    isWaiting.value = chosenFailure.value !== null
+    currentStep = fragment.value
+  }
+
+  function addStep(latest: string): void {
+    if (latest === currentStep) return
+    currentStep = latest
+    notice.value = ''
+    isWaiting.value = false
+    pushFragment(latest)
+  }
+
+  watch(opened, open, { immediate: true })
+  watch(fragment, addStep)
+  const { outcomes: measured, error } = useOutcomes(() => trials.value)
+  /** A failure that does not apply has no entry, and one that is being measured has no outcome. */
+  const outcomes = computed(() => new Map(failures.value.map((each, i) => [each, measured.value[i]])))
+
+  return { architecture, durations, failure, isWaiting, subject, outcomes, fragment, notice, error }
 }
