@@ -22,7 +22,8 @@ afterEach(() => figure.unmount())
 
 async function settle(): Promise<void> {
   await flushPromises()
-  await FakeWorker.newest?.deliverAll()
+  // The outcome's worker comes last, and the frame's waits for it.
+  for (const worker of FakeWorker.all.toReversed()) await worker.deliverAll()
 }
 
 async function mountInView(): Promise<void> {
