@@ -140,7 +140,7 @@ it('audits a table of unlabelled nodes, on a phone', async () => {
     await click('Placer')
   }
   await summary.getByRole('heading', { name: 'Sans Metz' }).waitFor()
-  await page.getByLabel('load balancer').selectOption('Brest')
+  await page.getByLabel('Où est le load balancer').selectOption('Brest')
   await summary.getByText('load balancer perdu').waitFor()
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360)
   expect(browserErrors).toEqual([])
