@@ -20,8 +20,8 @@ async function cpuMs(work: () => Promise<unknown>): Promise<number> {
   return median(times)
 }
 
-/** The slowest of the compared architectures, each built from its settings as the lab does. */
-export async function measureArchitecture(): Promise<Figure> {
+/** The slowest and the median of the compared architectures, each built from its settings as the lab does. */
+export async function measureArchitectures(): Promise<Figure[]> {
   const files = readArchitectureFiles()
   // Also warms up the simulator.
   const { assumed } = await compareArchitectures()
@@ -30,5 +30,9 @@ export async function measureArchitecture(): Promise<Figure> {
     const build = () => architectureWith(composeFile(settings, files), assumed)
     times.push(await cpuMs(async () => measureFailures(await build(), assumed.vmStart)))
   }
-  return figure('lab-outcomes', 'ms', Math.max(...times), await cpuMs(compareArchitectures))
+  const wholeMs = await cpuMs(compareArchitectures)
+  return [
+    figure('lab-outcomes', 'ms', Math.max(...times), wholeMs),
+    figure('lab-outcomes-median', 'ms', median(times), wholeMs),
+  ]
 }

@@ -1,7 +1,7 @@
 /** `npm run bench [-- --json]`: prints each benchmark with its baseline. A missed target does not make it fail. */
 import { parseArgs } from 'node:util'
 import { launchBrowser } from '../../scripts/build/browser.ts'
-import { measureArchitecture } from './architecture.ts'
+import { measureArchitectures } from './architecture.ts'
 import { measureArticle } from './article.ts'
 import { measureEngine } from './engine.ts'
 import { figure, median, summarizeRounds, type Figure } from './figures.ts'
@@ -85,7 +85,7 @@ async function measure(): Promise<Figure[]> {
     summarizeRounds('log-100k', 'µs', await measureScaleRounds('log')),
     ...(await measureMemory(1000 / queue.value)),
     ...measureEngine(queue.value),
-    await measureArchitecture(),
+    ...(await measureArchitectures()),
     ...(await measureInBrowser()),
   ]
 }
@@ -107,6 +107,7 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'frame-next': 'the next frame; likewise',
   'frame-before': 'the frame before; likewise',
   'lab-outcomes': 'the five outcomes of the slowest compared architecture; over the whole comparison',
+  'lab-outcomes-median': 'of the median one; likewise',
   'scene': 'script of a frame of scene and journal alone, headless Chromium; over nothing drawn',
   'stage-7x50':
     'the whole stage, 7 members, 50 writes/s, log table, journal and timeline, at the tempo; likewise (≤ 1 ms)',
@@ -132,6 +133,7 @@ const TARGETS: Readonly<Record<string, { min?: number; max?: number }>> = {
   'members-51': { max: 2 },
   'log-100k': { max: 1.2 },
   'lab-outcomes': { max: 0.25 },
+  'lab-outcomes-median': { max: 0.25 },
   'video': { max: 1 },
   'lire-blocking': { max: 1 },
   'lire-scroll': { max: 1.5 },
