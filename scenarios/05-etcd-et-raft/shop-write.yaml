@@ -30,7 +30,7 @@ story:
   - event: committed
     where: { member: m1 }
     plus: 20µs
-    cue: "m2 l’a aussi : à deux sur trois, elle est commitée, sans quitter le site A."
+    cue: "m2 l’a aussi : à deux sur trois, elle est commitée, sans attendre le site B."
     focus: [m2]
     expect: { members.m1.role: leader, quorum: 2 }
 
@@ -52,7 +52,7 @@ choices:
       - event: request-ended
         where: { outcome: ok }
         plus: 20µs
-        cue: "m1 et m2 suffisent : la v2 est commitée sans quitter A."
+        cue: "m1 et m2 suffisent : la v2 est commitée sans attendre B."
         focus: [m2]
         expect: { members.m2.lastIndex: 4, members.m3.lastIndex: 3 }
 
