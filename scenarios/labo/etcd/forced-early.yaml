@@ -28,7 +28,7 @@ story:
     cue: "m3 est arrêté. A vit, et commite x = 2 à deux."
 
   - plus: 500ms
-    act: { type: etcdctl, client: ops, line: etcd --name m3 --force-new-cluster }
+    act: { type: etcdctl, client: ops, line: etcd --name m3 --data-dir /var/lib/etcd --force-new-cluster }
   # A member exits on learning that it was removed.
   - event: gone
     plus: 1ms

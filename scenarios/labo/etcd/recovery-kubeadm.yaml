@@ -45,7 +45,7 @@ story:
     focus: [m3]
 
   - plus: 50ms
-    act: { type: etcdctl, client: ops, line: "etcd --name m3 --force-new-cluster" }
+    act: { type: etcdctl, client: ops, line: "etcd --name m3 --data-dir /var/lib/etcd --force-new-cluster" }
   - event: role-changed
     where: { to: leader }
     plus: 20ms

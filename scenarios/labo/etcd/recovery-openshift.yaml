@@ -51,7 +51,7 @@ story:
     cue: "OpenShift d’abord : etcd arrêté sur les autres hôtes. Ici A est éteint, son lien coupé ; sur B, le script arrête le reste."
 
   - plus: 500ms
-    act: { type: etcdctl, client: ops, line: etcd --name m3 --force-new-cluster }
+    act: { type: etcdctl, client: ops, line: etcd --name m3 --data-dir /var/lib/etcd --force-new-cluster }
   - event: role-changed
     where: { member: m3, to: leader }
     plus: 50ms

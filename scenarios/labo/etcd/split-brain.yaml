@@ -27,7 +27,7 @@ story:
   - plus: 600ms
     act: { type: crash, member: m3 }
   - plus: 500ms
-    act: { type: etcdctl, client: c2, line: etcd --name m3 --force-new-cluster }
+    act: { type: etcdctl, client: c2, line: etcd --name m3 --data-dir /var/lib/etcd --force-new-cluster }
   - event: role-changed
     where: { member: m3, to: leader }
     plus: 20ms
