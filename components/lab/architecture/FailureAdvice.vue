@@ -22,11 +22,7 @@ const { frame, isByHand, isPlaying } = playing
 
 const outcome = computed(() => (failure ? outcomes.get(failure) : undefined))
 const advice = useAdvice(() => ({ architecture, failure, durations, outcome: outcome.value }))
-/** Empty until every failure is measured. */
-const summary = computed(() => {
-  const measured = [...outcomes.values()].filter(each => each !== undefined)
-  return measured.length === outcomes.size ? summaryText(measured) : ''
-})
+const summary = computed(() => summaryText(outcomes, architecture))
 const byHandText = computed(() => {
   const verdict = frame.value && renderer?.verdictOf?.(frame.value.view, frame.value.at)
   if (!verdict) return ''
@@ -53,8 +49,7 @@ function applyCure({ currentTarget }: Event): void {
       <p v-if="advice.cause"><b>Pourquoi ?</b> {{ advice.cause }}</p>
       <p v-if="advice.cure">
         <button type="button" @click="applyCure">{{ cureText(advice.cure) }}</button>
-        {{ ' '
-        }}<span>y remédie en simulation. {{ sideEffectText(advice.cure) }} {{ thirdSiteText(advice.cure) }}</span>
+        {{ ' ' }}<span>{{ sideEffectText(advice.cure) }} Ce remède a été simulé. {{ thirdSiteText(advice.cure) }}</span>
       </p>
       <p v-else-if="advice.cure === null">Aucun des réglages de cette page n’y remédie.</p>
       <p v-else-if="advice.error" class="pending">{{ advice.error }}</p>

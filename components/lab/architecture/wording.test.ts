@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { COMPARED } from '../../../sim/ui/architecture.ts'
-import type { Outcome } from '../../../sim/ui/catalogue.ts'
+import type { Failure, Outcome } from '../../../sim/ui/catalogue.ts'
 import { MINUTE, SECOND } from '../../../sim/ui/numbers.ts'
-import { failureTitle, outcomeLines, sameFailureText } from './wording.ts'
+import { failureTitle, outcomeLines, sameFailureText, summaryText } from './wording.ts'
 
 const UNHARMED: Outcome = { api: 0, shop: 0, lost: 0, losesLag: false, databaseLoss: 'none', manual: false, phases: [] }
 
@@ -25,4 +25,19 @@ it.each([
 ] as const)('names the sites that A is cut from in %s', (key, title, isLinkCut) => {
   expect(failureTitle('isolatedA', COMPARED[key])).toBe(title)
   expect(sameFailureText('isolatedA', COMPARED[key]) !== '').toBe(isLinkCut)
+})
+
+it('names the failures that wake somebody, once all are measured', () => {
+  const summaryWith = (linkCut: Outcome | undefined) =>
+    summaryText(
+      new Map<Failure, Outcome | undefined>([
+        ['lostA', UNHARMED],
+        ['linkCut', linkCut],
+      ]),
+      COMPARED.thirdZone,
+    ).replaceAll(/\s/g, ' ')
+  const summary = summaryWith({ ...UNHARMED, shop: null, manual: true })
+  expect(summary).toContain(failureTitle('linkCut', COMPARED.thirdZone))
+  expect(summary).not.toContain(failureTitle('lostA', COMPARED.thirdZone))
+  expect(summaryWith(undefined)).toBe('')
 })

@@ -102,11 +102,11 @@ export function cureText({ changes }: Cure): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
-export function sideEffectText({ worsened, architecture }: Cure): string {
-  if (worsened.length === 0) return ''
-  const titles = worsened.map(failure => `« ${failureTitle(failure, architecture)} »`.replaceAll(' ', '\u00A0'))
-  return `Il faudra alors régler ${listText(titles)}.`
-}
+const quotedTitles = (failures: readonly Failure[], architecture: Architecture) =>
+  listText(failures.map(failure => `« ${failureTitle(failure, architecture)} »`.replaceAll(' ', '\u00A0')))
+
+export const sideEffectText = ({ worsened, architecture }: Cure): string =>
+  worsened.length === 0 ? '' : `Il faudra alors régler ${quotedTitles(worsened, architecture)}.`
 
 /** Empty unless the cure gives a vote to a third site. */
 export const thirdSiteText = ({ changes }: Cure): string =>
@@ -114,9 +114,14 @@ export const thirdSiteText = ({ changes }: Cure): string =>
     ? 'Sur deux sites, il y en a toujours un qu’on ne peut pas perdre.'
     : ''
 
-export function summaryText(outcomes: readonly Outcome[]): string {
-  const count = outcomes.filter(({ manual }) => manual).length
-  if (count > 0) return count === 1 ? 'Une panne vous réveille.' : `${count} pannes vous réveillent.`
-  const losesData = outcomes.some(({ databaseLoss }) => databaseLoss !== 'none')
+/** Empty until every failure is measured. */
+export function summaryText(outcomes: ReadonlyMap<Failure, Outcome | undefined>, architecture: Architecture): string {
+  const measured = [...outcomes.values()].filter(each => each !== undefined)
+  if (measured.length < outcomes.size) return ''
+  const waking = [...outcomes.keys()].filter(failure => outcomes.get(failure)!.manual)
+  const titles = quotedTitles(waking, architecture)
+  if (waking.length === 1) return `La panne ${titles} vous réveille.`
+  if (waking.length > 1) return `Les pannes ${titles} vous réveillent.`
+  const losesData = measured.some(({ databaseLoss }) => databaseLoss !== 'none')
   return `Aucune de ces pannes ne vous réveille${losesData ? ', mais des achats peuvent se perdre' : ''}.`
 }
