@@ -24,3 +24,9 @@ it('shows a person only where one is needed, and once awake', () => {
   expect(iconsAt(thirdZone.lostA!, [1, 6])).toEqual(['smiley-sad', 'check-circle'])
   expect(iconsAt(thirdZone.linkCut!, [1, 6])).toEqual(['smiley-meh', 'user-gear'])
 })
+
+it('says that an outage was the API’s when no customer saw it', () => {
+  const textWith = (shop: number) => statusAt({ ...thirdZone.lostA!, api: MINUTE, shop }, 5 * MINUTE, 5 * MINUTE).text
+  expect(textWith(0)).toContain('API')
+  expect(textWith(MINUTE)).not.toContain('API')
+})

@@ -35,7 +35,8 @@ export function statusAt(outcome: Outcome, time: number, awakeAt: number): Cell 
   if (time >= outage) {
     const who = whoGetsUp(outcome)
     const text = outage === 0 ? 'aucun arrêt' : `${durationText(outage)}, ${outcome.manual ? 'avec vous' : 'sans vous'}`
-    return { ...who, text }
+    // The bar shows only the customers, so it would not explain this duration.
+    return { ...who, text: outage > 0 && outcome.shop === 0 ? `API\u00A0: ${text}` : text }
   }
   if (outcome.manual && time >= awakeAt)
     return { ...MANUAL, text: outage === Infinity ? 'on vous attend' : 'vous réparez' }

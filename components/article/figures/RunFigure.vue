@@ -10,6 +10,7 @@ import { publicUrl } from '../../../composables/place.ts'
 import FigureButton from './FigureButton.vue'
 import type InlineRunComponent from './InlineRun.vue'
 import { KEY_FRAMES_FILE, keyFrameId } from '../../../core/article/key-frames.ts'
+import { MAX_LENGTH } from './status-line.ts'
 import { useSingleTabStop } from './useSingleTabStop.ts'
 import { useHasStoppedOn, useIsNearViewport, useIsUpright } from '../viewport.ts'
 
@@ -90,7 +91,9 @@ watch([command, isDrawn], () => {
     </div>
     <p v-if="!isDrawn" class="result"><noscript v-if="isPrerendered" v-html="frame.captionHtml" /></p>
     <p v-else-if="showsKeyCaption" class="result" :class="{ bad: run?.isBad }" v-html="frame.captionHtml" />
-    <p v-else class="result" :class="{ bad: run!.isBad }">{{ run!.resultText }}</p>
+    <p v-else class="result" :class="{ bad: run!.isBad, long: run!.resultText.length > MAX_LENGTH }">
+      {{ run!.resultText }}
+    </p>
     <div class="buttons">
       <FigureButton
         v-for="{ name, label } in choices"

@@ -3,7 +3,7 @@ import type { Verdict } from '../../player/renderer.ts'
 import { verdictText } from '../../player/verdict-text.ts'
 
 /** What fits in two lines on a phone. */
-const MAX_LENGTH = 80
+export const MAX_LENGTH = 80
 
 /**
  * A verdict's remedy is left out, and usually its detail, because they explain what later sections are about. The

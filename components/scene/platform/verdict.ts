@@ -3,7 +3,7 @@ import type { PlatformView } from '../../../sim/ui/platform.ts'
 import type { Verdict } from '../../player/renderer.ts'
 import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
 import { listText } from '../topology/labels.ts'
-import { lossText } from './labels.ts'
+import { apiStatusOf, lossText } from './labels.ts'
 import { isCutUnnoticed, remedyOf } from './remedy.ts'
 
 export function verdictOf(view: PlatformView): Verdict {
@@ -43,7 +43,8 @@ function describeHealth(view: PlatformView): Verdict {
   // A scenario with VMs but no Kubernetes has no API to lose.
   const isApiAvailable = memberCount === 0 || controlPlane.answers
   // With a majority running, an election restores the API. Otherwise someone must restart a member.
-  const apiOutageText = runningCount < quorum ? 'personne ne décide' : 'l’API ne répond pas'
+  const apiText = apiStatusOf(view).tone === 'warning' ? 'l’API hésite' : 'l’API ne répond pas'
+  const apiOutageText = runningCount < quorum ? 'personne ne décide' : apiText
   const detail =
     !isApiAvailable && runningCount < quorum
       ? `${runningCount} voix sur ${memberCount}, il en faut ${quorum}`

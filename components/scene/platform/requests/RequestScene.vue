@@ -66,10 +66,10 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
       </template>
       <KitChip
         v-if="(view.managedDatabase?.primaries.length ?? 0) > 1"
-        text="deux primaires"
+        :text="view.managedDatabase!.isSynchronous ? 'un seul confirme' : 'deux primaires'"
         v-bind="layout.note"
         :size="layout.isUpright ? 20 : 32"
-        tone="bad"
+        :tone="view.managedDatabase!.isSynchronous ? 'good' : 'bad'"
         round
       />
       <KitText
