@@ -27,7 +27,7 @@ things:
 steps:
   - caption: Un index se reconstruit. Une commande, non.
     things:
-      kafka-reponse: { label: "Non : il y faut des copies", tone: bad }
+      kafka-reponse: { label: "Il faut des copies sur C", tone: bad }
       kafka-copies-c: { kind: icon, icon: hard-drive, label: copies, highlight: true, in: kafka-c, at: [50, 70], size: 76, phone: { size: 56 } }
-      elastic-reponse: { label: "Oui : une voix suffit", tone: good }
+      elastic-reponse: { label: "Une voix sur C suffit", tone: good }
       elastic-voix-c: { highlight: true }
