@@ -30,7 +30,7 @@ story:
   - event: committed
     where: { member: m1 }
     plus: 20µs
-    cue: "m2 l’a aussi : à deux sur trois, elle est commitée, sans attendre le site B."
+    cue: "m2 l’a aussi : à deux sur trois, elle est commitée, sans attendre B."
     focus: [m2]
     expect: { members.m1.role: leader, quorum: 2 }
 
