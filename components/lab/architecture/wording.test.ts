@@ -9,7 +9,7 @@ const UNHARMED: Outcome = { api: 0, shop: 0, lost: 0, losesLag: false, databaseL
 it.each([
   [{}, 'aucun arrêt, rien de perdu'],
   [{ shop: 51 * SECOND }, 'revient seul en 51 s, rien de perdu'],
-  [{ api: 17 * SECOND }, 'l’API revient seule en 17 s, rien de perdu'],
+  [{ api: 17 * SECOND }, 'seule l’API s’arrête, 17 s, rien de perdu'],
   [{ shop: 16 * MINUTE, manual: true }, 'un humain répare en 16 min, rien de perdu'],
   [{ shop: null, manual: true }, 'il faut un humain, ne revient pas seul'],
 ])('says who ends the outage of %o, and when', (change, expected) => {

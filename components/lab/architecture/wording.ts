@@ -76,7 +76,7 @@ function outageText(outcome: Outcome): string {
   if (outage === 0) return 'aucun arrêt'
   if (outage === Infinity) return 'il faut un humain'
   if (outcome.manual) return `un humain répare en ${durationText(outage)}`
-  return `${outcome.shop === 0 ? 'l’API revient seule' : 'revient seul'} en ${durationText(outage)}`
+  return `${outcome.shop === 0 ? 'seule l’API s’arrête,' : 'revient seul en'} ${durationText(outage)}`
 }
 
 function lossLine(outcome: Outcome): Line {
