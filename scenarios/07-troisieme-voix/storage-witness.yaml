@@ -8,6 +8,7 @@ description:
   vms: [{ name: base, host: esx-a, role: app, disk: stretched }]
   storage: { witness: C, preferred: A }
 
+# Writes pause for five seconds when a side goes missing, so the captions wait six.
 story:
   - plus: 5s
     cue: "Chaque écriture va sur A et sur B. Comment savoir si l’autre est mort ?"
@@ -23,9 +24,9 @@ story:
 
   - plus: 100ms
     act: { type: restore-site, site: C }
-  - plus: 100ms
+  - plus: 6s
     cue: "Le témoin ne vote que pour un côté : un seul continue d’écrire."
-    expect: { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: false }
+    expect: { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: false, stretchedStorage.isPaused: false }
 
 choices:
   - name: couper-a-b
@@ -33,18 +34,18 @@ choices:
     story:
       - plus: 100ms
         act: { type: cut, from: A, to: B }
-      - plus: 100ms
+      - plus: 6s
         cue: "Le témoin vote pour A, le site préféré : B s’arrête."
-        expect: { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: false }
+        expect: { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: false, stretchedStorage.isPaused: false }
 
   - name: eteindre-a
     label: "Éteindre A"
     story:
       - plus: 100ms
         act: { type: lose-site, site: A }
-      - plus: 100ms
+      - plus: 6s
         cue: "Le témoin vote pour B, qui continue d’écrire."
-        expect: { sites.B.hasStretchedStorage: true }
+        expect: { sites.B.hasStretchedStorage: true, stretchedStorage.isPaused: false }
 
   - name: eteindre-c
     label: "Éteindre C"
@@ -53,4 +54,4 @@ choices:
         act: { type: lose-site, site: C }
       - plus: 100ms
         cue: "Sans le témoin, A et B ont encore deux voix sur trois."
-        expect: { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: true }
+        expect: { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: true, stretchedStorage.isPaused: false }
