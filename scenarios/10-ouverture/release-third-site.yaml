@@ -48,7 +48,7 @@ choices:
       - plus: 1.05s
         act: { type: lose-site, site: A }
       - plus: 7min
-        cue: "Sans A, B et C gardent le quorum : le pod perdu est remplacé."
+        cue: "B et C gardent le quorum : le pod perdu est remplacé."
         focus: [clients]
         expect: { controlPlane.answers: true, service.failed: 0 }
 

@@ -52,7 +52,7 @@ choices:
       - event: pod-gone
         nth: 3
         plus: 500ms
-        cue: "Sans A, B et C gardent le quorum : la mise en production passe."
+        cue: "B et C gardent le quorum : la mise en production passe."
         focus: [kubectl]
         expect: { controlPlane.answers: true, service.failed: 0 }
 
