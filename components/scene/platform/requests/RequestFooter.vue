@@ -81,7 +81,7 @@ const settings = computed(() => {
   const rows = grid(layout.status, 3, 1, 6)
   return [
     { name: 'trafficDistribution', text: 'Chaque requête reste dans sa zone', isOn: service.value.prefersSameZone },
-    { name: 'synchronous', text: 'La base écrit sur deux sites', isOn: view.managedDatabase?.isSynchronous },
+    { name: 'synchronous', text: 'La base écrit sur 2 sites sur 3', isOn: view.managedDatabase?.isSynchronous },
     { name: 'releaseVip', text: 'Le côté en panne lâche sa VIP', isOn: view.entryPoint!.releasesVip },
   ]
     .filter(({ isOn }) => isOn)
