@@ -95,7 +95,7 @@ export async function settle(): Promise<void> {
   // The part of the lab that has just loaded loads its own world and renderer.
   await flushPromises()
   await vi.dynamicImportSettled()
-  await vi.waitFor(() => expect(page.find('.replaying').exists()).toBe(false), { timeout: 30_000, interval: 5 })
+  await vi.waitFor(() => expect(page.find('.recording').exists()).toBe(false), { timeout: 30_000, interval: 5 })
   await flushPromises()
 }
 
