@@ -67,7 +67,9 @@ const ownCaptions = reactive<Record<number, string>>({})
 .paper-row {
   position: relative;
   display: flex;
-  margin: 2.5mm 0;
+  margin: 2.2mm 0 2.5mm;
+  /* At the top of a page, a roof's outline would otherwise print on the previous one. */
+  padding-top: 0.3mm;
   break-inside: avoid;
 }
 /* Up to four outcomes are on one page, to be compared. */
