@@ -77,3 +77,15 @@ it('plays only on request with reduced motion', async () => {
   await playButton().trigger('click')
   expect(await progressAfter(2 * FRAME_MS)).toBeCloseTo(0.01)
 })
+
+it('starts with the settings on, without which three zones do not recover when A is cut off', async () => {
+  mountFigure({ reducedMotion: true })
+  await scrollTo('in-view')
+  const statuses = () => figure.findAll('.lane .status').map(status => status.text())
+  await figure.findAll('[aria-label="Panne"] button')[3].trigger('click')
+  await progressAfter(FRAME_MS)
+  expect(statuses().at(-2)).toContain('sans vous')
+  await figure.get('.conditions input').setValue(false)
+  await progressAfter(FRAME_MS)
+  expect(statuses().at(-2)).not.toContain('sans vous')
+})

@@ -26,7 +26,8 @@ const PLAY_MS = 9_000
 
 const failure = ref<(typeof FAILURES)[number]>('lostA')
 const durations = shallowRef(architectures.assumed)
-const hasConditions = ref(false)
+/** On at first, as in the table that precedes the figure, so that both give the same durations. */
+const hasConditions = ref(true)
 /** Index of the architecture whose scene is shown, or -1. */
 const openIndex = ref(-1)
 
