@@ -67,7 +67,7 @@ story:
 
 choices:
   - name: une-minute
-    label: "Après 1 min"
+    label: "Attendre 1 min"
     story:
       - plus: 5.05s
         act: { type: lose-site, site: A }
@@ -76,7 +76,7 @@ choices:
         expect: { workloads.vitrine.alive: 1, workloads.photos.alive: 0 }
 
   - name: dix-minutes
-    label: "Après 10 min"
+    label: "Attendre 10 min"
     story:
       - plus: 5.05s
         act: { type: lose-site, site: A }
@@ -85,7 +85,7 @@ choices:
         expect: { workloads.photos.alive: 1, workloads.imprimante.alive: 0, workloads.commandes.alive: 0 }
 
   - name: taint
-    label: "Avec le taint"
+    label: "Poser le taint"
     story:
       - plus: 5.05s
         act: { type: lose-site, site: A }
