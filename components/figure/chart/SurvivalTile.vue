@@ -77,7 +77,7 @@ const safe = computed(() => revealed && sites.value.every(site => site.keepsQuor
         :size="68"
         :tone="safe ? 'good' : 'bad'"
       />
-      <KitText text="d’arrêt par an" :y="308" :size="24" regular />
+      <KitText text="sans quorum par an" :y="308" :size="24" regular />
     </template>
   </g>
 </template>
