@@ -204,7 +204,10 @@ it('restores the scroll position after a reload and on return from the lab or gl
   await page.goBack()
   await page.locator('.interactive').waitFor()
   await expectSamePosition()
-  await page.locator('.lire-contents a[href="#glossaire"]').first().evaluate(link => (link as HTMLElement).click())
+  await page
+    .locator('.lire-contents a[href="#glossaire"]')
+    .first()
+    .evaluate(link => (link as HTMLElement).click())
   await expect.poll(() => new URL(page.url()).hash).toBe('#glossaire')
   await page.goBack()
   await expectSamePosition()

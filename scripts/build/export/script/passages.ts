@@ -56,7 +56,8 @@ export function passagesOf(
     const speaker = variant?.isReplacement ? shortened : usual
     const marked = wordsOf(passage).replaceAll(TEXT_NODE, text => {
       if (text.trim() === '') return text
-      const label = variant?.label === lastLabel ? '' : `<b class="condition">${variant?.label}</b>${/^\s/.test(text) ? '' : ' '}`
+      const label =
+        variant?.label === lastLabel ? '' : `<b class="condition">${variant?.label}</b>${/^\s/.test(text) ? '' : ' '}`
       lastLabel = variant?.label
       return variant ? `<span class="${variant.isReplacement ? 'replacement' : 'usual'}">${label}${text}</span>` : text
     })
