@@ -6,7 +6,7 @@
 import { computed, onScopeDispose, ref, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
 import { useDocumentVisibility, useEventListener, useTimeoutFn, whenever } from '@vueuse/core'
 import type { FrameBlock } from 'virtual:deck-reading'
-import { cueInstant, cuesOf, type Scenario } from '../../../sim/ui/run.ts'
+import { cueInstant, cuesOf, WAITING, withChoice, type Scenario } from '../../../sim/ui/run.ts'
 import { loadPlayback, savePlayback } from '../../player/playback/persisted-runs.ts'
 import { pausedAtCue, playingToCue } from '../../player/playback/playhead.ts'
 import { prepareRun } from '../../player/playback/recording.ts'
@@ -17,7 +17,7 @@ import {
   type PlaybackController,
 } from '../../player/playback/usePlaybackController.ts'
 import { useTurnToPlay } from './useTurnToPlay.ts'
-import { useWaitingRun, withWaitingChoice } from './useWaitingRun.ts'
+import { useWaitingRun } from './useWaitingRun.ts'
 
 const WINDOW_ID = 'texte'
 /** How far to skip ahead to show an action's outcome without animation, µs. */
@@ -55,7 +55,7 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
   const { firstCue, keyCue, start, position, storageKey, isInView, hasPlayed } = options
   const ready = ref(false)
   const controller = usePlaybackController<unknown>({
-    scenario: shallowRef(withWaitingChoice(scenario)),
+    scenario: shallowRef(scenario),
     ready,
     live: ready,
     clickDurations: cuesOf(scenario).map(() => MAX_TRANSITION_SECONDS),
@@ -65,7 +65,7 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
 
   const isTabShown = useDocumentVisibility()
   const isWatched = computed(() => isInView.value && isTabShown.value === 'visible')
-  const { isWaiting, showsTraffic, startWaiting } = useWaitingRun(controller, isWatched)
+  const { isWaiting, showsTraffic } = useWaitingRun(controller, isWatched)
   const isTellingStory = ref(false)
   const isActive = computed(() => isTellingStory.value || (playing.value && !isWaiting.value))
   const isScripted = computed(() => branch.value === '' && !playback.value?.choice)
@@ -77,9 +77,12 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
   const scriptedRun = () => runOf(scenario, [])
   const nextVersion = () => (playback.value?.version ?? 0) + 1
 
-  function showCue(shownCue: number): void {
+  function showCue(shownCue: number, choice?: string): void {
     controller.refusal.value = ''
-    captureErrors(() => controller.setPlayback(pausedAtCue(scriptedRun(), shownCue, nextVersion(), WINDOW_ID)))
+    captureErrors(() => {
+      const run = runOf(withChoice(scenario, choice), [])
+      controller.setPlayback({ ...pausedAtCue(run, shownCue, nextVersion(), WINDOW_ID), choice })
+    })
   }
 
   const stopAtCue = useTimeoutFn(playToNextCue, () => (cue.value === firstCue ? FIRST_STOP_MS : STOP_MS), {
@@ -147,13 +150,13 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
 
   function reset(): void {
     endStory()
-    showCue(0)
-    if (start !== 'waits') return
+    if (start !== 'waits') return showCue(0)
     hasPlayed.value = false
-    startWaiting()
+    showCue(0, WAITING)
   }
 
   const isDueToPlay = () => start === 'plays' && !hasPlayed.value
+  const openingChoice = () => (start === 'waits' && !hasPlayed.value ? WAITING : undefined)
 
   function restoreOrStart(): void {
     ready.value = true
@@ -163,18 +166,18 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
     } catch {
       // The playback was saved by an incompatible version of the deck, so start over.
     }
-    if (start === 'waits' && !hasPlayed.value) return reset()
-    showCue(openingCue())
+    showCue(openingCue(), openingChoice())
   }
 
   function openingCue(): number {
-    if (start === 'waits' && !hasPlayed.value) return 0
+    if (openingChoice() === WAITING) return 0
     return isDueToPlay() && !reducedMotion.value ? firstCue : keyCue
   }
 
   const loading = new AbortController()
-  const prepareUntil = (lastCue: number) => prepareRun(scenario, { lastCue, signal: loading.signal })
-  prepareUntil(openingCue()).then(restoreOrStart).catch(controller.showError)
+  const prepareUntil = (lastCue: number, choice?: string) =>
+    prepareRun(withChoice(scenario, choice), { lastCue, signal: loading.signal })
+  prepareUntil(openingCue(), openingChoice()).then(restoreOrStart).catch(controller.showError)
   // A reader who scrolls past needs only the first picture.
   whenever(isWatched, () => prepareUntil(keyCue).catch(controller.showError), { once: true })
 

@@ -4,12 +4,10 @@
  */
 import { computed, watch, type Ref } from 'vue'
 import { SECOND, type Micros } from '../../../sim/ui/numbers.ts'
-import { cueInstant, frameAt, recordAhead, type Run, type Scenario } from '../../../sim/ui/run.ts'
+import { cueInstant, frameAt, recordAhead, WAITING, type Run } from '../../../sim/ui/run.ts'
 import type { Speed } from '../../player/playback/playback.ts'
 import type { PlaybackController } from '../../player/playback/usePlaybackController.ts'
 
-/** No author can give a choice this name. */
-export const WAITING = '(attente)'
 export const WAITING_SPAN = 10 * SECOND
 /** Room for a round trip between two sites, then a rest. */
 const HEARTBEAT_SPAN: Micros = 18_000
@@ -23,12 +21,6 @@ interface Loop {
   readonly speed: Speed
 }
 
-export const withWaitingChoice = (scenario: Scenario): Scenario => ({
-  ...scenario,
-  choices: [...(scenario.choices ?? []), { name: WAITING, label: '', story: [] }],
-})
-
-/** @param controller plays a scenario that has the waiting choice */
 export function useWaitingRun(controller: PlaybackController<unknown>, isWatched: Readonly<Ref<boolean>>) {
   const { playback, branch, playing, reducedMotion } = controller
   const isWaiting = computed(() => playback.value?.choice === WAITING && branch.value === '')
@@ -53,7 +45,7 @@ export function useWaitingRun(controller: PlaybackController<unknown>, isWatched
   /** At real speed, a healthy run may change nothing in its picture. */
   const showsTraffic = computed(() => isWaiting.value && playing.value && playback.value?.speed === 1)
 
-  return { isWaiting, showsTraffic, startWaiting: () => controller.backToScenario(0, WAITING) }
+  return { isWaiting, showsTraffic }
 }
 
 /** A heartbeat in slow motion if the world shows some, since it lasts less than a frame. Otherwise, real time. */
