@@ -54,6 +54,18 @@ it.each([
   expect(browserErrors).toEqual([])
 })
 
+it('does not download the styles that /lire already holds', async () => {
+  const { context } = await deck.open()
+  const page = await context.newPage()
+  const sheets: Promise<string>[] = []
+  page.on('response', response => response.url().endsWith('.css') && sheets.push(response.text()))
+  const html = await (await page.goto(`${deck.url}lire/`))!.text()
+  await page.locator('.interactive').waitFor()
+  expect(sheets.length).toBeGreaterThan(0)
+  expect((await Promise.all(sheets)).filter(css => html.includes(css)).length).toBe(0)
+  await context.close()
+})
+
 it('keeps in place, at every frame, the text that a reader reached before the scripts of /lire', async () => {
   const { context, browserErrors } = await deck.open({ viewport: { width: 390, height: 700 } })
   const page = await context.newPage()

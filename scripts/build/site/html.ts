@@ -45,7 +45,7 @@ const FOLLOW_DARK_MODE = `if (matchMedia('(prefers-color-scheme: dark)').matches
 
 const IS_SPEAKER_HOST = `${JSON.stringify(SPEAKER_HOSTS)}.includes(location.hostname)`
 
-interface Site {
+export interface Site {
   /** Slidev's `index.html`. */
   shell: string
   base: string

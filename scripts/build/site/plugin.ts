@@ -8,7 +8,7 @@ import { canFollowReader } from '../../../core/theme/reader-scheme.ts'
 import { readDeck } from '../deck.ts'
 import { HASH_ROUTER_TAG } from '../server.ts'
 import { siteUrl } from './address.ts'
-import { pageHtml } from './html.ts'
+import { pageHtml, type Site } from './html.ts'
 import { keyFramesSvg } from './key-frames.ts'
 import { sitePages } from './pages.ts'
 import { withRenderer } from './renderer.ts'
@@ -40,7 +40,7 @@ export function prerenderedSite(): Plugin {
         const fontTag = `<link rel="preload" as="font" crossorigin href="${site.base}${font}">`
         await withRenderer(deck, site.base, async render => {
           for (const page of [home, ...others]) {
-            const head = [font ? fontTag : '', styleTag(bundle, page.module, site.shell)].join('')
+            const head = [font ? fontTag : '', styleTags(bundle, page.module, site)].join('')
             const source = pageHtml(site, page, { head, body: await page.body?.(render) })
             // Every static host serves a folder's index; only some add “.html” to a path.
             if (page === home) index.source = source
@@ -60,9 +60,10 @@ const markRouter = ({ define }: ResolvedConfig): string =>
 
 /**
  * The styles that a lazily loaded page needs, in the order in which Vite would add them. As a dozen links, they would
- * delay the first paint by several round trips.
+ * delay the first paint by several round trips. Vite would load them again unless the page links to them, so each gets
+ * a link of a type that browsers do not fetch.
  */
-function styleTag(bundle: Rolldown.OutputBundle, module: string | undefined, shell: string): string {
+function styleTags(bundle: Rolldown.OutputBundle, module: string | undefined, { shell, base }: Site): string {
   const chunks = Object.values(bundle).filter(file => file.type === 'chunk')
   const visited = new Set<Rolldown.OutputChunk>()
   const stylesOf = (chunk?: Rolldown.OutputChunk): string[] =>
@@ -72,9 +73,9 @@ function styleTag(bundle: Rolldown.OutputBundle, module: string | undefined, she
           ...chunk.imports.flatMap(name => stylesOf(chunks.find(({ fileName }) => fileName === name))),
           ...(chunk.viteMetadata?.importedCss ?? []),
         ]
-  const css = stylesOf(module ? chunks.find(({ moduleIds }) => moduleIds.some(id => id.endsWith(module))) : undefined)
-    .filter(name => !shell.includes(name))
-    .map(name => String((bundle[name] as Rolldown.OutputAsset).source))
-    .join('')
-  return css && `<style>${css}</style>`
+  const pageChunk = module ? chunks.find(({ moduleIds }) => moduleIds.some(id => id.endsWith(module))) : undefined
+  const files = stylesOf(pageChunk).filter(name => !shell.includes(name))
+  const css = files.map(name => String((bundle[name] as Rolldown.OutputAsset).source)).join('')
+  const links = files.map(name => `<link rel="stylesheet" type="text/plain" href="${base}${name}">`).join('')
+  return css && `<style>${css}</style>${links}`
 }
