@@ -5,7 +5,6 @@
  */
 import { architectures } from '../../../sim/ui/catalogue.ts'
 import { durationText } from './architecture-rows.ts'
-import { BRIEF } from './failure-cells.ts'
 import OutcomeTable from './OutcomeTable.vue'
 import { SHEET_HEADINGS, sheetRows } from './sheet-rows.ts'
 import WithoutSettings from './WithoutSettings.vue'
@@ -19,9 +18,9 @@ const rows = sheetRows(architectures.results)
     <WithoutSettings :rows="rows" />
     <figcaption>
       Arrêts de l’API ou des clients, simulés et arrondis, si une VM démarre en
-      {{ durationText(architectures.assumed.vmStart) }}. Un arrêt bref dure moins d’une minute&#8239;; le sablier en
-      marque un de plus de {{ durationText(BRIEF) }}. Seules les dernières écritures se perdent. Un point est un control
-      plane&#8239;; Mono-CP n’en a qu’un. Partout, B a un load balancer, de la place et un réplica de la base.
+      {{ durationText(architectures.assumed.vmStart) }}. Un arrêt bref dure moins d’une minute. Seules les dernières
+      écritures se perdent. Un point est un control plane&#8239;; Mono-CP n’en a qu’un. Partout, B a un load balancer,
+      de la place et un réplica de la base.
     </figcaption>
   </figure>
 </template>

@@ -24,7 +24,8 @@ const warnings = rows
 <template>
   <div v-if="warnings.length > 0" class="without-settings">
     <b :style="{ color: inkOf(MANUAL.tone) }">
-      <InlineIcon :name="MANUAL.icon" :tone="MANUAL.tone" /> Sans ces réglages, une coupure vous réveille aussi.
+      <InlineIcon :name="MANUAL.icon" :tone="MANUAL.tone" /> Lignes encadrées&nbsp;: sans réglages, une coupure vous
+      réveille.
     </b>
     <div v-for="{ name, cases } in brief ? [] : warnings" :key="name">{{ name }}&nbsp;: {{ cases.join(', ou ') }}.</div>
   </div>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { architectures } from '../../../sim/catalogue/architectures.ts'
 import { MINUTE } from '../../../sim/kernel/time.ts'
-import { cellOf, whoGetsUp } from './failure-cells.ts'
+import { cellOf, severityOf, whoGetsUp } from './failure-cells.ts'
 
 const outcome = (api: number | null, shop: number | null, manual: boolean) => ({
   ...architectures.results.single.lostA!,
@@ -12,8 +12,13 @@ const outcome = (api: number | null, shop: number | null, manual: boolean) => ({
 const brief = outcome(0, MINUTE, false)
 
 it('tells a brief outage from a longer one, by the slower of the API and the shop', () => {
-  expect(whoGetsUp(brief).tone).toBe('good')
-  expect(whoGetsUp(outcome(3 * MINUTE, MINUTE, false)).tone).toBe('warning')
+  expect(severityOf(brief)).toBe('good')
+  expect(severityOf(outcome(3 * MINUTE, MINUTE, false))).toBe('warning')
+})
+
+it('answers who gets up in the same way for every outage that ends by itself', () => {
+  expect(whoGetsUp(outcome(3 * MINUTE, MINUTE, false))).toEqual(whoGetsUp(brief))
+  expect(whoGetsUp(outcome(0, MINUTE, true)).tone).not.toBe(whoGetsUp(brief).tone)
 })
 
 it('gives no duration where a person must act', () => {

@@ -35,7 +35,7 @@ export const FAILURE_TITLES: Readonly<Record<Failure, string>> = {
 export type Aspect = 'api' | 'shop' | 'data'
 
 /** The longest outage that counts as brief. */
-export const BRIEF = 2 * MINUTE
+const BRIEF = 2 * MINUTE
 
 export const GOOD = { icon: 'check-circle', tone: 'good' } as const
 export const SLOW = { icon: 'hourglass-medium', tone: 'warning' } as const
@@ -44,9 +44,13 @@ export const MANUAL = { icon: 'user-gear', tone: 'bad' } as const
 /** Until both the API and the shop are back. */
 export const outageOf = ({ api, shop }: Outcome): number => Math.max(api ?? Infinity, shop ?? Infinity)
 
-export function whoGetsUp(outcome: Outcome): Cell {
-  if (outcome.manual) return { ...MANUAL, text: 'vous' }
-  return { ...(outageOf(outcome) <= BRIEF ? GOOD : SLOW), text: 'personne' }
+export const whoGetsUp = ({ manual }: Outcome): Cell =>
+  manual ? { ...MANUAL, text: 'vous' } : { ...GOOD, text: 'personne' }
+
+/** Also tells a brief outage from a longer one. */
+export function severityOf(outcome: Outcome): Tone {
+  if (outcome.manual) return MANUAL.tone
+  return outageOf(outcome) <= BRIEF ? GOOD.tone : SLOW.tone
 }
 
 export function cellOf(outcome: Outcome, aspect: Aspect): Cell {

@@ -10,7 +10,7 @@ import {
 } from '../../../sim/ui/architecture.ts'
 import type { Failure, Outcome } from '../../../sim/ui/catalogue.ts'
 import { durationText } from '../../figure/chart/architecture-rows.ts'
-import { FAILURE_TITLES, outageOf, whoGetsUp, type Cell } from '../../figure/chart/failure-cells.ts'
+import { FAILURE_TITLES, outageOf, severityOf, type Cell } from '../../figure/chart/failure-cells.ts'
 import { listText } from '../../scene/topology/labels.ts'
 
 export const ENTRY_LABELS: Record<EntryPoint, string> = {
@@ -68,7 +68,7 @@ type Line = Pick<Cell, 'tone' | 'text'>
 
 /** Who repairs and how long it takes, then what is lost. */
 export function outcomeLines(outcome: Outcome): [Line, Line] {
-  return [{ tone: whoGetsUp(outcome).tone, text: outageText(outcome) }, lossLine(outcome)]
+  return [{ tone: severityOf(outcome), text: outageText(outcome) }, lossLine(outcome)]
 }
 
 function outageText(outcome: Outcome): string {
