@@ -26,7 +26,7 @@ const PLAY_MS = 9_000
 
 const failure = ref<(typeof FAILURES)[number]>('lostA')
 const durations = shallowRef(architectures.assumed)
-/** On at first, as in the table that precedes the figure, so that both give the same durations. */
+/** On at first, as on the summary sheet, so that both give the same durations. */
 const hasConditions = ref(true)
 /** Index of the architecture whose scene is shown, or -1. */
 const openIndex = ref(-1)
@@ -68,6 +68,9 @@ watch([trials, isMeasured], () => (isMeasured.value ? restart() : seek(0)))
         @click="each === failure ? restart() : (failure = each)"
       />
     </div>
+    <label class="conditions" :class="{ 'screen-only': !hasConditions }">
+      <input v-model="hasConditions" type="checkbox" /> Bascule VM et trois zones&nbsp;: avec leurs réglages
+    </label>
     <div class="clock">
       <FigureButton
         class="screen-only"
@@ -109,9 +112,6 @@ watch([trials, isMeasured], () => (isMeasured.value ? restart() : seek(0)))
       <span><i class="partial" /> perturbé</span>
       <span><i class="bad" /> arrêté</span>
     </p>
-    <label class="conditions" :class="{ 'screen-only': !hasConditions }">
-      <input v-model="hasConditions" type="checkbox" /> Avec leurs réglages (bascule VM, trois zones)
-    </label>
     <ArticleFold label="Changer les durées supposées">
       <p class="print-only">Simulé, avec ces durées supposées&nbsp;:</p>
       <AssumedDurations v-model="durations" />
