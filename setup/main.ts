@@ -10,7 +10,7 @@ import { canFollowReader } from '../core/theme/reader-scheme.ts'
 import { slideAlias } from '../composables/place.ts'
 import { redirectMistyped } from '../components/site/landing.ts'
 import { followReaderScheme, isRead } from '../components/site/reader-scheme.ts'
-import { findPrerenderedPage } from '../components/site/prerendered-page.ts'
+import { findPrerenderedPage, removePrerenderedPage } from '../components/site/prerendered-page.ts'
 import { setRouter } from '../components/replay/mode.ts'
 import { reloadAfterRedeploy } from '../composables/redeploy.ts'
 import { siteNames } from '../composables/site-names.ts'
@@ -42,7 +42,7 @@ export default defineAppSetup(async ({ router }) => {
   // Lets a page style <html> and <body>; Firefox 115 has no parent selector.
   router.afterEach(() => {
     const page = String(router.currentRoute.value.name)
-    if (page !== document.documentElement.dataset.page) findPrerenderedPage()?.remove()
+    if (page !== document.documentElement.dataset.page) removePrerenderedPage()
     document.documentElement.dataset.page = page
     // For a slide, it depends on whether the player is shown.
     if (page !== 'play') isRead.value = page in SITE_PAGES

@@ -3,9 +3,10 @@
  * A part that follows the main text, closed until the reader wants it. Links open it (`unfold.ts`), as does the
  * browser's own search, and paper always has it.
  */
-import { useTemplateRef } from 'vue'
+import { provide, ref, useTemplateRef } from 'vue'
 import { useEventListener } from '@vueuse/core'
 import { hasPaperFigures } from './usePrinting.ts'
+import { IS_UNFOLDED } from './viewport.ts'
 
 defineProps<{
   /** What is inside. */
@@ -13,6 +14,9 @@ defineProps<{
 }>()
 
 const fold = useTemplateRef('fold')
+const isOpen = ref(false)
+provide(IS_UNFOLDED, isOpen)
+
 // For browsers without `::details-content`.
 useEventListener('beforeprint', () => {
   const details = fold.value!
@@ -23,7 +27,7 @@ useEventListener('beforeprint', () => {
 </script>
 
 <template>
-  <details ref="fold" class="fold" :open="hasPaperFigures">
+  <details ref="fold" class="fold" :open="hasPaperFigures" @toggle="isOpen = Boolean(fold?.open)">
     <summary class="screen-only">{{ label }}</summary>
     <slot />
   </details>

@@ -5,7 +5,7 @@
  */
 import { inject, nextTick, onMounted, onScopeDispose, provide, ref, type InjectionKey, type Ref } from 'vue'
 import { promiseTimeout } from '@vueuse/core'
-import { findPrerenderedPage } from '../site/prerendered-page.ts'
+import { findPrerenderedPage, removePrerenderedPage } from '../site/prerendered-page.ts'
 import { isRendered } from '../../core/visibility.ts'
 import { positionOf } from './reading.ts'
 
@@ -38,13 +38,12 @@ function loadFonts(): Promise<unknown> {
 
 export function useGradualRender(isImmediate: boolean): { isComplete: Ref<boolean>; renderAll: () => void } {
   const isComplete = ref(import.meta.env.SSR || isImmediate || opensFurtherDown())
-  const prerendered = findPrerenderedPage()
   /** The parts up to this position in the text do not wait. */
-  let lastImmediateNo = prerendered ? -1 : FIRST_SECTIONS
+  let lastImmediateNo = findPrerenderedPage() ? -1 : FIRST_SECTIONS
   const waiting: { readonly position: number; readonly isShown: Ref<boolean> }[] = []
   /** The parts inside the one just rendered go before those that follow it. */
   let insertAt = 0
-  let fonts: Promise<unknown>
+  let fonts: Promise<unknown> | undefined
 
   provide(TURN, slideNo => {
     const position = slideNo && positionOf(slideNo)
@@ -58,8 +57,7 @@ export function useGradualRender(isImmediate: boolean): { isComplete: Ref<boolea
     for (const { isShown } of waiting.splice(0)) isShown.value = true
   }
 
-  async function scheduleStep(): Promise<void> {
-    if (!prerendered?.isConnected) await fonts
+  function scheduleStep(): void {
     // After a frame, which lays the previous step out. A hidden tab draws no frame.
     if (waiting.length === 0 || document.hidden) renderAll()
     else requestAnimationFrame(() => setTimeout(step))
@@ -67,16 +65,20 @@ export function useGradualRender(isImmediate: boolean): { isComplete: Ref<boolea
 
   async function step(): Promise<void> {
     lastImmediateNo = -1
+    // Not on mounting, where reading a style would restyle the page within an already long task.
+    fonts ??= loadFonts()
+    if (!findPrerenderedPage()) await fonts
     if (!replacePrerendered()) await renderNextParts()
-    await scheduleStep()
+    scheduleStep()
   }
 
   /** Returns true if it did so now. */
   function replacePrerendered(): boolean {
-    if (!prerendered?.isConnected) return false
+    const prerendered = findPrerenderedPage()
+    if (!prerendered) return false
     const reachedNo = countReachedSections(prerendered)
     if (waiting.some(({ position }) => position <= reachedNo)) return false
-    prerendered.remove()
+    removePrerenderedPage()
     return true
   }
 
@@ -88,10 +90,7 @@ export function useGradualRender(isImmediate: boolean): { isComplete: Ref<boolea
     }
   }
 
-  onMounted(() => {
-    fonts = loadFonts()
-    void scheduleStep()
-  })
+  onMounted(scheduleStep)
   onScopeDispose(renderAll)
   return { isComplete, renderAll }
 }

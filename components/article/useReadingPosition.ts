@@ -154,7 +154,8 @@ export function useReadingPosition(scrollToAnchor: () => void): {
   })
 
   onMounted(async () => {
-    lastWindowWidth = innerWidth
+    // On a phone, reading the width lays the page out, which the next frame has to do anyway.
+    requestAnimationFrame(() => (lastWindowWidth = innerWidth))
     initialPosition = loadPosition()
     await nextTick()
     if (initialPosition === undefined) return scrollToAnchor()

@@ -2,7 +2,7 @@
  * What a figure of the article needs to know about the screen. Each observer and each scroll listener costs time at
  * every frame of a scroll, so there are as few as possible.
  */
-import { ref, watch, type Ref } from 'vue'
+import { inject, ref, toValue, watch, type InjectionKey, type Ref } from 'vue'
 import {
   createSharedComposable,
   defaultWindow,
@@ -15,6 +15,9 @@ import {
 import { BREAKPOINTS } from '../../core/breakpoints.ts'
 
 const SCROLL_SAMPLE_MS = 150
+
+/** Whether the fold around a figure is open. Most figures are in a closed one, and need no observer. */
+export const IS_UNFOLDED: InjectionKey<Readonly<Ref<boolean>>> = Symbol('is unfolded')
 
 /** Follows the page's scrolling by samples. It is at rest when two samples are equal. */
 export const useScrolling = createSharedComposable(() => {
@@ -47,7 +50,10 @@ export function useHasStoppedOn(isInView: Readonly<Ref<boolean>>): Readonly<Ref<
 /** True from one screen away, and until two screens away, so that scrolling back and forth redraws nothing. */
 export function useIsNearViewport(element: MaybeComputedElementRef): Ref<boolean> {
   const isNear = ref(false)
-  useIntersectionObserver(element, entries => (isNear.value = entries.at(-1)!.isIntersecting), {
+  const isUnfolded = inject(IS_UNFOLDED, ref(true))
+  watch(isUnfolded, () => (isNear.value = false))
+  const observed = () => (isUnfolded.value ? toValue(element) : null)
+  useIntersectionObserver(observed, entries => (isNear.value = entries.at(-1)!.isIntersecting), {
     rootMargin: () => (isNear.value ? '200% 0px' : '100% 0px'),
   })
   return isNear

@@ -2,7 +2,7 @@
 /** A page of text that scrolls on screen and prints on A4. The build prerenders it. */
 import { h, onMounted, watchEffect } from 'vue'
 import { useEventListener, useMounted, useMutationObserver } from '@vueuse/core'
-import { findPrerenderedPage } from './prerendered-page.ts'
+import { removePrerenderedPage } from './prerendered-page.ts'
 import { slidesTitle } from '../../composables/slidev.ts'
 import { PAGE_MARGINS_MM, pageTitle, type SitePage } from '../../core/site-pages.ts'
 import SiteLinks from './SiteLinks.vue'
@@ -13,7 +13,7 @@ const { page, isPartial } = defineProps<{
   isPartial?: boolean
 }>()
 const isMounted = useMounted()
-watchEffect(() => isPartial || findPrerenderedPage()?.remove())
+watchEffect(() => isPartial || removePrerenderedPage())
 
 // A style sheet would keep these rules for the slides too. Pages have no side margins, so that all have the width of a
 // `sheet`: Chromium shrinks what is wider than the first page.

@@ -1,6 +1,7 @@
 /** Scrolls to the article's figures: a drawing that has steps, and a run. */
 import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { h } from 'vue'
 import type { FrameBlock, Section } from 'virtual:deck-reading'
 import { frameWith, sectionWith } from '../../../tests/support/deck-reading.ts'
 import { mockMediaQueries } from '../../../tests/support/media-queries.ts'
@@ -9,7 +10,9 @@ import { mockScrolling } from '../../../tests/support/scrolling.ts'
 import { slides } from '../../../tests/support/slidev-client.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
+import { runOf } from '../../player/playback/runs.ts'
 import { loadRenderer } from '../../player/worlds.ts'
+import ArticleFold from '../ArticleFold.vue'
 import ArticleFigure from './ArticleFigure.vue'
 import './InlineRun.vue'
 
@@ -49,6 +52,18 @@ async function keepScrolling(durationMs: number): Promise<void> {
     await vi.advanceTimersByTimeAsync(50)
   }
 }
+
+it('draws a folded figure only once its fold is open', async () => {
+  const figure = () => h(ArticleFigure, { frame: frameWith({}), section: sectionWith({}), storageKey: 'figure' })
+  const fold = mount(ArticleFold, { props: { label: 'Annexe' }, slots: { default: figure } })
+  figures.push(fold)
+  await scrollTo('in-view')
+  expect(fold.find('.undrawn').exists()).toBe(true)
+  fold.element.open = true
+  await fold.trigger('toggle')
+  await flushPromises()
+  expect(fold.find('.undrawn').exists()).toBe(false)
+})
 
 describe('a drawing with steps', () => {
   const mountDrawing = () => mountFigure({ click: 2, lastClick: 3 })
@@ -204,6 +219,14 @@ describe('a run', () => {
     await figure.get('.site-name').trigger('click')
     await vi.advanceTimersByTimeAsync(100)
     expect(figure.find('[role="menu"]').exists()).toBe(false)
+    expect(figure.find('.site.off').exists()).toBe(true)
+  })
+
+  it('still answers after other figures have pushed its run out of the cache', async () => {
+    const figure = await mountRun('still')
+    for (let seed = 1_000; seed < 1_020; seed++) runOf({ ...frozenScenario('replication'), seed }, [])
+    await figure.get('.site-name').trigger('click')
+    await vi.advanceTimersByTimeAsync(100)
     expect(figure.find('.site.off').exists()).toBe(true)
   })
 

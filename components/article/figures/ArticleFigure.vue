@@ -17,11 +17,12 @@ const Still = defineAsyncComponent(() => import('./Still.vue'))
 
 const isOnlyPrinted = section.runs === 'single' || Boolean(frame.board || frame.hasRemedies)
 const still = useTemplateRef('still')
-const { width, height } = useElementSize(() => (isOnlyPrinted ? null : still.value))
 const isUpright = useIsUpright()
 const wasNearViewport = ref(false)
 const isNearViewport = useIsNearViewport(() => (isOnlyPrinted || wasNearViewport.value ? null : still.value))
 whenever(isNearViewport, () => (wasNearViewport.value = true))
+// Measuring lays the page out, even inside a closed fold.
+const { width, height } = useElementSize(() => (wasNearViewport.value ? still.value : null))
 const keyClick = Math.min(frame.click, frame.lastClick ?? Infinity)
 const { click, isPending } = frame.lastClick
   ? useSteps(still, keyClick, wasNearViewport)
