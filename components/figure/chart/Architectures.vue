@@ -35,7 +35,7 @@ const rows = computed(() =>
 <template>
   <ArchitectureDetails v-if="detailed" />
   <figure v-else class="architectures" :class="{ upright: isPortrait }">
-    <figcaption>Au départ, A porte la base et reçoit les clients.</figcaption>
+    <figcaption>A porte la base. Même coupé de tout, il reste joignable par les clients.</figcaption>
     <OutcomeTable :headings="SHEET_HEADINGS" :rows="rows" />
     <WithoutSettings :class="{ invisible: step === 0 }" :rows="allRows" brief />
   </figure>
