@@ -13,7 +13,8 @@ import { useVisitLog } from './visits.ts'
 /** Navigation keys that would also scroll the notes after a click on them. */
 const SCROLL_KEYS = new Set(['PageDown', 'PageUp', ' '])
 
-const PLAYED_CHOICE = '.choice-passage[aria-current="true"]'
+/** Its title, because what is scrolled to is centred on the first line, and a whole passage would lose its top. */
+const PLAYED_CHOICE = '.choice-passage[aria-current="true"] .choice-title'
 
 const findNotes = () => document.querySelector<HTMLElement>('.slidev-presenter .slidev-note')
 
