@@ -14,7 +14,7 @@ import KitIcon from '../../kit/KitIcon.vue'
 import KitTerminal from '../../kit/KitTerminal.vue'
 import KitText from '../../kit/KitText.vue'
 import { boxAround, centreOf, grid, inset, splitTop, type Box } from '../../kit/layout.ts'
-import { apiStatusOf, countText, customersText, faceCountOf, nodeStatusText, storeLossText } from '../labels.ts'
+import { apiStatusOf, customersText, faceCountOf, nodeStatusText, storeLossText } from '../labels.ts'
 import type { Target } from '../menu-items.ts'
 import type { RequestLayout } from './layout.ts'
 
@@ -63,11 +63,7 @@ const facesBox = computed(() => {
   const [row] = splitTop(layout.result, sizes.value.faces)
   return boxAround(centreOf(row), Math.min(row.width, faceCountOf(service.value) * row.height), row.height)
 })
-const lossText = computed(() => {
-  const { lost } = service.value
-  if (lost === 0) return storeLossText(view)
-  return lost > 1 ? `${countText(lost)} achats perdus` : '1 achat perdu'
-})
+const lossText = computed(() => storeLossText(view))
 const parcelCount = computed(() =>
   Math.min(MAX_PARCELS, Math.ceil(service.value.lost / (service.value.rate * SECONDS_OF_SALES_PER_PARCEL))),
 )
