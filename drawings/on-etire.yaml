@@ -38,6 +38,7 @@ steps:
       voix-deux-sites: { kind: votes, votes: { A: 2, C: 0, B: 1 }, in: deux-sites, at: [50, 21] }
       verdict-deux-sites: { kind: text, label: Étirez, tone: good, font: 48, in: deux-sites, at: [50, 51], phone: { at: [50, 53], font: 38 } }
       sur deux sites: { kind: text, tone: good, font: 32, in: deux-sites, at: [50, 71] }
+      plus le témoin: { kind: text, tone: good, font: 32, regular: true, in: deux-sites, at: [50, 87], phone: { font: 26 } }
 
       un-par-site: { kind: group, label: "", at: [84.7, 75.5], size: [350, 240], phone: { at: [23, 86.8], size: [266, 206] } }
       voix-un-par-site: { kind: votes, votes: { A: 3, B: 3 }, in: un-par-site, at: [50, 21] }
