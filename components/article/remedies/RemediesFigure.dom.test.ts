@@ -47,6 +47,15 @@ it('shows traffic only while it is healthy and in view', async () => {
   expect(showsTraffic()).toBe(false)
 })
 
+it('says that a failure is still playing', async () => {
+  await mountInView()
+  const isInProgress = () => !figure.get('.in-progress').classes('invisible')
+  expect(isInProgress()).toBe(false)
+  await cutLink()
+  await settle()
+  expect(isInProgress()).toBe(true)
+})
+
 it('fails on a cut link until requests stay in their zone, without motion if the reader wants none', async () => {
   prefersReducedMotion = true
   await mountInView()

@@ -45,6 +45,8 @@ function reset(): void {
         @click="each === failure ? scene?.replay() : (failure = each)"
       />
       <FigureButton icon="reset" label="Revenir au départ" @click="reset" />
+      <!-- A failure can look harmless for several seconds before its outcome. -->
+      <small class="in-progress" :class="{ invisible: !scene?.isPlaying }">en cours…</small>
     </div>
     <div class="remedies" role="group" aria-label="Réglages">
       <label v-for="remedy in REMEDIES" :key="remedy">
@@ -67,6 +69,11 @@ function reset(): void {
   max-height: max(180px, 100svh - 280px);
   aspect-ratio: 1168 / 500;
   contain: size layout;
+}
+.in-progress {
+  color: var(--warning);
+  font-size: 0.875rem;
+  font-weight: 700;
 }
 .remedies {
   display: flex;
