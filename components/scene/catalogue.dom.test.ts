@@ -7,7 +7,8 @@ import { renderToString } from 'vue/server-renderer'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { scenarios } from '../../tests/support/scenarios.ts'
 import { frameAt, openRun, playStory, type Run } from '../../sim/run/run.ts'
-import { playbackLengthMs, shortenedTempoBetween, virtualTimeAt } from '../../sim/run/tempo.ts'
+import { fittedTempoBetween } from '../../sim/run/fitted-tempo.ts'
+import { playbackLengthMs, virtualTimeAt } from '../../sim/run/tempo.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { sampleForSuite } from '../../tests/support/amount.ts'
 import type { AnyRenderer } from '../player/renderer.ts'
@@ -45,7 +46,7 @@ describe.each(sampleForSuite(scenarios, 12))('$id', scenario => {
 
   it('changes the picture or reaches the cue within a second of each click', async () => {
     for (const [previous, cue] of run.cues.slice(1).entries()) {
-      const tempo = shortenedTempoBetween(run, run.cues[previous].at, cue.at, Infinity)
+      const tempo = fittedTempoBetween(run, run.cues[previous].at, cue.at, Infinity)
       let changed = playbackLengthMs(tempo) <= 1_000
       for (let ms = 1_000; ms > 0 && !changed; ms -= 200)
         changed = visibleContent(await draw(virtualTimeAt(tempo, ms))) !== visibleContent(markupAtCues[previous])

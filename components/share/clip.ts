@@ -8,7 +8,7 @@ import {
   playbackLengthMs,
   playbackMsAt,
   recordAhead,
-  shortenedTempoBetween,
+  fittedTempoBetween,
   timelineOf,
   virtualTimeAt,
   type Cue,
@@ -70,7 +70,7 @@ export function timingOf(run: Run, { from, to, speed }: Clip): VideoTiming {
   // A piecewise linear map from video ms (`playbackTimes`) to simulated µs (`virtualTimes`).
   const tempo: Tempo =
     speed === 'tempo'
-      ? shortenedTempoBetween(run, from, end, TARGET_MS)
+      ? fittedTempoBetween(run, from, end, TARGET_MS)
       : { playbackTimes: [0, (end - from) / speed / 1_000], virtualTimes: [from, end] }
   // A caption only shows on its cue, so the video pauses there.
   const pauseStartsMs = run.cues

@@ -5,7 +5,8 @@
 import { isBulletNote } from '../../core/notes/markdown.ts'
 import { clickDurationsOf } from '../../core/notes/click-durations.ts'
 import { cueInstant } from '../../sim/run/run.ts'
-import { playbackLengthMs, shortenedTempoBetween } from '../../sim/run/tempo.ts'
+import { fittedTempoBetween } from '../../sim/run/fitted-tempo.ts'
+import { playbackLengthMs } from '../../sim/run/tempo.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
 import { runOf } from './played-run.ts'
@@ -63,7 +64,7 @@ async function animationSeconds(scenario: Scenario | undefined, speakingSeconds:
       click === 0
         ? 0
         : playbackLengthMs(
-            shortenedTempoBetween(run, cueInstant(run, click - 1), cueInstant(run, click), 1000 * seconds),
+            fittedTempoBetween(run, cueInstant(run, click - 1), cueInstant(run, click), 1000 * seconds),
           ) / 1000,
     )
 }

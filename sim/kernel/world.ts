@@ -187,6 +187,8 @@ export type Importance = 0 | 1 | 2 | 3
 export interface SlowMotion {
   readonly virtualDuration: Micros
   readonly playbackMs: number
+  /** Slows down the wait before the event, such as a timer running out. It starts no earlier than its cause. */
+  readonly leadIn?: Pick<SlowMotion, 'virtualDuration' | 'playbackMs'>
 }
 
 /**

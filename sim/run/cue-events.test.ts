@@ -39,8 +39,8 @@ describe('the main event of a click', () => {
     expect(mainEventDelay(restart)).toBe(300_000)
   })
 
-  it('skips a repair that directly precedes a fault', () => {
-    expect(mainEventDelay(restart, cut)).toBe(1_000_000)
+  it('is a repair that precedes a fault, so that each is seen', () => {
+    expect(mainEventDelay(restart, cut)).toBe(300_000)
     expect(mainEventDelay(restart, write, cut)).toBe(300_000)
   })
 })

@@ -1,10 +1,10 @@
 /**
  * Finds the key moments of the interval that one click of the presenter plays: the main event, which is what the click
- * is meant to show, and the narrated events, which have a sentence in the on-screen log. `tempo.ts` speeds up playback
- * between them.
+ * is meant to show, and the narrated events, which have a sentence in the on-screen log. `fitted-tempo.ts` speeds up
+ * playback between them.
  */
 import type { Micros } from '../kernel/time.ts'
-import type { Importance, Landmark } from '../kernel/world.ts'
+import type { Importance } from '../kernel/world.ts'
 import { rowsAfter } from './rows.ts'
 import type { Run } from './run.ts'
 
@@ -17,11 +17,6 @@ interface KeyMoments {
   readonly firstTimes: readonly Micros[]
 }
 
-interface MarkedAction {
-  readonly at: Micros
-  readonly kinds: Set<Landmark['kind']>
-}
-
 /**
  * The key moments in (`from`, `to`], which must be recorded.
  *
@@ -29,10 +24,8 @@ interface MarkedAction {
  * it is the first event for which playback slows down.
  */
 export function keyMomentsOf(run: Run, from: Micros, to: Micros): KeyMoments {
-  const { world, recorder } = run
-  const actions = run.actions
-    .filter(({ at }) => at > from && at <= to)
-    .map(({ at }): MarkedAction => ({ at, kinds: new Set() }))
+  const { world } = run
+  const firstAction = run.actions.find(({ at }) => at > from && at <= to)
   const narratedTimes: Micros[] = []
   const firstTimeByEvent = new Map<string, Micros>()
   let firstSlowedEventAt = to
@@ -40,24 +33,19 @@ export function keyMomentsOf(run: Run, from: Micros, to: Micros): KeyMoments {
   for (const { at, code, fields } of rowsAfter(run, from)) {
     if (at > to) break
     const importance = world.importance(code, fields)
-    if (world.slowMotionOf(code, fields)) firstSlowedEventAt = Math.min(firstSlowedEventAt, at)
+    const slowMotion = world.slowMotionOf(code, fields)
+    if (slowMotion) {
+      const slowedFrom = Math.max(from, at - (slowMotion.leadIn?.virtualDuration ?? 0))
+      firstSlowedEventAt = Math.min(firstSlowedEventAt, slowedFrom)
+    }
     if (importance === TOP_IMPORTANCE) firstTopEventAt = Math.min(firstTopEventAt, at)
     if (importance > 0 && narratedTimes.at(-1) !== at) narratedTimes.push(at)
     const event = importance > 0 && `${code} ${String(fields)}`
     if (event && !firstTimeByEvent.has(event)) firstTimeByEvent.set(event, at)
-    const kind = world.landmark(recorder.state, code, fields)?.kind
-    if (kind) actions.find(action => action.at === at)?.kinds.add(kind)
   }
-  const main = mainAction(actions)
   return {
-    mainEventAt: main && actions[0].at <= firstTopEventAt ? main.at : firstSlowedEventAt,
+    mainEventAt: firstAction && firstAction.at <= firstTopEventAt ? firstAction.at : firstSlowedEventAt,
     narratedTimes,
     firstTimes: [...new Set(firstTimeByEvent.values())],
   }
-}
-
-/** Skips repairs that only set up a fault, such as restoring one site before losing another. */
-function mainAction(actions: readonly MarkedAction[]): MarkedAction | undefined {
-  const firstNonRepair = actions.find(({ kinds }) => !kinds.has('repair'))
-  return firstNonRepair?.kinds.has('fault') ? firstNonRepair : actions[0]
 }

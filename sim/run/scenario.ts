@@ -28,6 +28,8 @@ export interface Wait {
   readonly nth?: number
   /** Time after the event, or after the step before. */
   readonly delay?: Micros
+  /** When the audience sees the step, in µs of real time after the click. It changes nothing in the run. */
+  readonly afterClick?: Micros
 }
 
 /** A question put to the audience at the previous cue. The answer whose event occurs first wins. */
@@ -126,6 +128,7 @@ const stepSchema = (delayField: 'delay' | 'plus') =>
       where: v.optional(rejectArrays(eventFilterSchema)),
       nth: v.optional(integer(1, 1_000_000, { below: 'compte à partir de 1' })),
       ...({ [delayField]: v.optional(dayMicros()) } as object),
+      afterClick: v.optional(micros(100_000, 'dure au moins 100 ms : écrivez son unité, comme « 4s »')),
       // Code tells steps apart with `'cue' in step`, so an explicit undefined is invalid.
       cue: v.exactOptional(text(CAPTION_LIMIT)),
       focus: v.optional(list(text(ID_LIMIT), 1, CONDITION_LIMIT)),

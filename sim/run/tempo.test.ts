@@ -9,13 +9,14 @@ import { decodeEvents, twoSites } from '../../tests/support/sim/etcd/helpers.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { openRun, playStory, recordTo, type Run, type TimedAction } from './run.ts'
 import { keyMomentsOf } from './cue-events.ts'
+import { fittedTempoBetween } from './fitted-tempo.ts'
 import {
   fullTempoBetween,
   playbackLengthMs,
-  shortenedTempoBetween,
   virtualTimeAt,
   playbackMsAt,
   type Tempo,
+  playedTempoBetween,
 } from './tempo.ts'
 
 const scenarios = scenariosOfWorld('etcd')
@@ -167,13 +168,13 @@ describe('the full tempo', () => {
   })
 })
 
-describe('the shortened tempo between two cues', () => {
+describe('the fitted tempo between two cues', () => {
   const clicksOf = (run: Run) => run.cues.slice(1).map(({ at: to }, i) => ({ from: run.cues[i].at, to }))
 
   it.each(finishedRuns)('of $id only shortens the opening wait when the full tempo fits', ({ run }) => {
     for (const { from, to } of clicksOf(run)) {
-      const full = fullTempoBetween(run, from, to)
-      const fitted = shortenedTempoBetween(run, from, to, playbackLengthMs(full))
+      const full = playedTempoBetween(run, from, to)
+      const fitted = fittedTempoBetween(run, from, to, playbackLengthMs(full))
       expect([
         isNonDecreasing(fitted.playbackTimes),
         isNonDecreasing(fitted.virtualTimes),
@@ -191,11 +192,11 @@ describe('the shortened tempo between two cues', () => {
 
   it.each(finishedRuns)('of $id drops less important events as the time budget shrinks', ({ run }) => {
     for (const { from, to } of clicksOf(run)) {
-      const lengths = [Infinity, 8_000, 4_000, 2_000, 0].map(ms =>
-        playbackLengthMs(shortenedTempoBetween(run, from, to, ms)),
+      const lengths = [60_000, 8_000, 4_000, 2_000, 0].map(ms =>
+        playbackLengthMs(fittedTempoBetween(run, from, to, ms)),
       )
-      expect(lengths.every((length, n) => n === 0 || length <= lengths[n - 1])).toBe(true)
-      expect(lengths.at(-1)).toBeLessThanOrEqual(playbackLengthMs(fullTempoBetween(run, from, to, 3)) + 1e-6)
+      expect(lengths.every((length, n) => n === 0 || length <= lengths[n - 1] + 1e-6)).toBe(true)
+      expect(lengths.at(-1)).toBeLessThanOrEqual(playbackLengthMs(playedTempoBetween(run, from, to, 3)) + 1e-6)
     }
   })
 
@@ -216,8 +217,8 @@ describe('the shortened tempo between two cues', () => {
     playStory(run)
     const [from, to] = run.cues.map(({ at }) => at)
     expect(playbackLengthMs(fullTempoBetween(run, from, to))).toBeGreaterThan(30_000)
-    // 35 ms until m2 stops, a 400 ms pause on it, then the capped wait.
-    expect(playbackMsAt(shortenedTempoBetween(run, from, to, Infinity), to - 1)).toBeCloseTo(35 + 400 + 3_000, 6)
+    // 35 ms until m2 stops, a 900 ms pause on it, then the capped wait.
+    expect(playbackMsAt(fittedTempoBetween(run, from, to, Infinity), to - 1)).toBeCloseTo(35 + 900 + 3_000, 6)
   })
 })
 
@@ -225,5 +226,5 @@ it('does not wait for each pre-vote of a cut-off member when time is short', () 
   const run = idleRun([{ at: 4_000_000, id: 'cut', action: { type: 'cut', from: 'A', to: 'B' } }])
   recordTo(run, 200_000_000)
   expect(keyMomentsOf(run, 3_000_000, 200_000_000).narratedTimes.length).toBeGreaterThan(50)
-  expect(playbackLengthMs(shortenedTempoBetween(run, 3_000_000, 200_000_000, 8_000))).toBeLessThan(8_000)
+  expect(playbackLengthMs(fittedTempoBetween(run, 3_000_000, 200_000_000, 8_000))).toBeLessThan(8_000)
 })

@@ -3,14 +3,12 @@
  * virtual time (µs in the simulation). An election takes a second or two and a message a third of a millisecond, so no
  * constant speed shows both. Playback slows down or pauses on important events, and speeds up while nothing happens.
  *
- * The map is piecewise linear and monotonic. Each segment depends only on the events that overlap it, so a user action
- * does not change the playback of what precedes it.
+ * The map is piecewise linear and monotonic. `fitted-tempo.ts` fits it to the time that a click may take.
  */
 import type { Micros } from '../kernel/time.ts'
-import type { Importance } from '../kernel/world.ts'
+import type { ActionKind, Importance } from '../kernel/world.ts'
 import { rowsAfter } from './rows.ts'
 import type { Run } from './run.ts'
-import { keyMomentsOf } from './cue-events.ts'
 
 export interface Tempo {
   /** The map's breakpoints, as parallel non-decreasing arrays. A repeated virtual time is a pause. */
@@ -25,10 +23,9 @@ export interface Tempo {
 const MS_PER_IDLE_SECOND = 350
 const MS_PER_FAST_SECOND = 60
 const FAST_FORWARD_AFTER: Micros = 2_000_000
-/** The main event must show within a second of the presenter's click, including rendering. */
-const MAX_MAIN_EVENT_DELAY_MS = 800
-/** Maximum wait between two events that appear in the on-screen log. */
-const MAX_WAIT_MS = 3_000
+/** The time to notice a cause, before its effects start. */
+const CAUSE_PAUSE_MS = 900
+const CAUSE_KINDS: readonly ActionKind[] = ['fault', 'repair', 'intervention']
 
 interface SlowMotionSpan {
   readonly from: Micros
@@ -37,12 +34,39 @@ interface SlowMotionSpan {
   readonly msPerMicro: number
 }
 
+interface SlowMotions {
+  readonly spans: readonly SlowMotionSpan[]
+  readonly pauseMsByTime: ReadonlyMap<Micros, number>
+}
+
 /**
  * The tempo of an already simulated interval, however long it takes to play. Each event gets the slow motion or pause
- * that its world asks for, unless its importance (0 to 3) is below `minImportance`.
+ * that its world asks for. A segment depends on no later event, so a user action does not move what precedes it on the
+ * timeline.
  */
-export function fullTempoBetween(run: Run, from: Micros, to: Micros, minImportance: Importance = 0): Tempo {
-  const { spans, pauseMsByTime } = collectSlowMotions(run, from, to, minImportance)
+export function fullTempoBetween(run: Run, from: Micros, to: Micros): Tempo {
+  return buildTempo(from, to, collectSlowMotions(run, from, to, 0))
+}
+
+/**
+ * The tempo that a viewer sees: the full one, with a pause on each cause and a slower wait before the events that have
+ * a lead-in. Events whose importance (0 to 3) is below `minImportance` take no time.
+ */
+export function playedTempoBetween(run: Run, from: Micros, to: Micros, minImportance: Importance = 0): Tempo {
+  const { spans, leadIns, pauseMsByTime } = collectSlowMotions(run, from, to, minImportance)
+  const causeTimes = run.actions
+    .filter(({ at }) => at > from && at <= to)
+    .filter(({ action }) => CAUSE_KINDS.includes(run.world.classifyAction(run.recorder.state, action).kind))
+    .map(({ at }) => at)
+  for (const at of causeTimes) pauseMsByTime.set(at, Math.max(pauseMsByTime.get(at) ?? 0, CAUSE_PAUSE_MS))
+  const waits = leadIns.map(span => ({
+    ...span,
+    from: Math.max(span.from, causeTimes.findLast(at => at <= span.to) ?? from),
+  }))
+  return buildTempo(from, to, { spans: [...spans, ...waits], pauseMsByTime })
+}
+
+function buildTempo(from: Micros, to: Micros, { spans, pauseMsByTime }: SlowMotions): Tempo {
   const boundaries = [...new Set([from, to, ...pauseMsByTime.keys(), ...spans.flatMap(s => [s.from, s.to])])]
     .filter(at => at >= from && at <= to)
     .sort((a, b) => a - b)
@@ -80,65 +104,6 @@ export function fullTempoBetween(run: Run, from: Micros, to: Micros, minImportan
 }
 
 /**
- * Like `fullTempoBetween`, but tries to fit in `budgetMs`. Used when the presenter clicks to advance a slide.
- *
- * It shortens the wait for the main event (usually the fault being shown, see `keyMomentsOf`) and the waits between
- * later events. Then it stops slowing down for events, least important first, and last of all waiting for repeated
- * ones. Events of the highest importance, such as a new leader, keep their time even if that exceeds the budget.
- */
-export function shortenedTempoBetween(run: Run, from: Micros, to: Micros, budgetMs: number): Tempo {
-  const { mainEventAt, narratedTimes, firstTimes } = keyMomentsOf(run, from, to)
-  const tempoWithoutEventsBelow = (minImportance: Importance, times = narratedTimes) =>
-    shortenWaits(fullTempoBetween(run, from, to, minImportance), [
-      mainEventAt,
-      ...times.filter(at => at > mainEventAt && at < to),
-      to,
-    ])
-  let shortest = tempoWithoutEventsBelow(0)
-  for (const minImportance of [1, 2, 3] as const) {
-    if (playbackLengthMs(shortest) <= budgetMs) break
-    const tempo = tempoWithoutEventsBelow(minImportance)
-    if (playbackLengthMs(tempo) < playbackLengthMs(shortest)) shortest = tempo
-  }
-  if (playbackLengthMs(shortest) <= budgetMs) return shortest
-  const withoutRepeats = tempoWithoutEventsBelow(3, firstTimes)
-  return playbackLengthMs(withoutRepeats) < playbackLengthMs(shortest) ? withoutRepeats : shortest
-}
-
-/**
- * Speeds up playback so that the first key time comes within `MAX_MAIN_EVENT_DELAY_MS`, and later ones within
- * `MAX_WAIT_MS`.
- */
-function shortenWaits(tempo: Tempo, keyTimes: readonly Micros[]): Tempo {
-  const { playbackTimes, virtualTimes } = withBreakpoints(tempo, keyTimes)
-  const shortenedTimes = [0]
-  let i = 0
-  for (const [keyIndex, keyTime] of keyTimes.entries()) {
-    const breakpointIndex = virtualTimes.indexOf(keyTime, i)
-    const scale = Math.min(
-      1,
-      (keyIndex === 0 ? MAX_MAIN_EVENT_DELAY_MS : MAX_WAIT_MS) / (playbackTimes[breakpointIndex] - playbackTimes[i]),
-    )
-    for (; i < breakpointIndex; i++)
-      shortenedTimes.push(shortenedTimes[i] + (playbackTimes[i + 1] - playbackTimes[i]) * scale)
-    // A pause on a key time keeps its length.
-    for (; virtualTimes[i + 1] === keyTime; i++)
-      shortenedTimes.push(shortenedTimes[i] + playbackTimes[i + 1] - playbackTimes[i])
-  }
-  return { playbackTimes: shortenedTimes, virtualTimes }
-}
-
-function withBreakpoints(tempo: Tempo, keyTimes: readonly Micros[]): Tempo {
-  const existing = new Set(tempo.virtualTimes)
-  const points = [
-    ...tempo.virtualTimes.map((at, i) => ({ at, ms: tempo.playbackTimes[i] })),
-    ...keyTimes.filter(at => !existing.has(at)).map(at => ({ at, ms: playbackMsAt(tempo, at) })),
-  ]
-  points.sort((a, b) => a.at - b.at || a.ms - b.ms)
-  return { playbackTimes: points.map(({ ms }) => ms), virtualTimes: points.map(({ at }) => at) }
-}
-
-/**
  * Playback ms per virtual µs between consecutive boundaries; 0 when idle. Spans start and end on these boundaries or
  * outside their range. Where spans overlap, the slowest wins.
  */
@@ -166,12 +131,20 @@ function msPerMicroBetween(spans: readonly SlowMotionSpan[], boundaries: readonl
 /** Reads the interval's events. A slow motion of zero virtual duration is a pause. */
 function collectSlowMotions(run: Run, from: Micros, to: Micros, minImportance: Importance) {
   const spans: SlowMotionSpan[] = []
+  const leadIns: SlowMotionSpan[] = []
   const pauseMsByTime = new Map<Micros, number>()
   // A message sent shortly before `from` may still be in flight.
   for (const { at, code, fields } of rowsAfter(run, from - 1_000_000)) {
-    if (at >= to) break
+    if (at > to) break
     const slowMotion = run.world.slowMotionOf(code, fields)
     if (slowMotion === null || (minImportance > 0 && run.world.importance(code, fields) < minImportance)) continue
+    const { leadIn } = slowMotion
+    if (leadIn && at > from)
+      leadIns.push({
+        from: at - leadIn.virtualDuration,
+        to: at,
+        msPerMicro: leadIn.playbackMs / leadIn.virtualDuration,
+      })
     if (slowMotion.virtualDuration > 0) {
       if (at + slowMotion.virtualDuration > from)
         spans.push({
@@ -183,7 +156,7 @@ function collectSlowMotions(run: Run, from: Micros, to: Micros, minImportance: I
       pauseMsByTime.set(at, Math.max(pauseMsByTime.get(at) ?? 0, slowMotion.playbackMs))
     }
   }
-  return { spans, pauseMsByTime }
+  return { spans, leadIns, pauseMsByTime }
 }
 
 export function playbackLengthMs(tempo: Tempo): number {

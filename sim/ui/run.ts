@@ -36,14 +36,8 @@ export {
 } from '../run/run.ts'
 export { cuesOf, type Bet, type Choice, type Scenario } from '../run/scenario.ts'
 export { stillFrameTimes } from '../run/steps.ts'
-export {
-  fullTempoBetween,
-  playbackLengthMs,
-  playbackMsAt,
-  shortenedTempoBetween,
-  virtualTimeAt,
-  type Tempo,
-} from '../run/tempo.ts'
+export { fittedTempoBetween } from '../run/fitted-tempo.ts'
+export { playbackLengthMs, playbackMsAt, virtualTimeAt, type Tempo, playedTempoBetween } from '../run/tempo.ts'
 export { timelineOf, type LeaderPeriod, type Timeline, type TimelineRequest } from '../run/timeline.ts'
 export type { JournalEntry } from '../run/types.ts'
 export { loadWorld, type WorldId } from '../run/worlds.ts'

@@ -7,7 +7,8 @@ import type { SourceSlide } from '../../scripts/build/deck.ts'
 import { firstRowAfter, rowOf } from '../../sim/run/rows.ts'
 import { cueInstant, openRun, type Run } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
-import { shortenedTempoBetween, playbackMsAt } from '../../sim/run/tempo.ts'
+import { fittedTempoBetween } from '../../sim/run/fitted-tempo.ts'
+import { playbackMsAt } from '../../sim/run/tempo.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 
 const MAX_WAIT_MS = 1_000
@@ -27,7 +28,7 @@ export async function findSlowClicks(slides: readonly SourceSlide[]): Promise<st
   return problems
 }
 
-/** Screen time in ms until both the first visible event and the click's fault, if any, have been shown. */
+/** Screen time in ms until the click's opening fault is shown, or else its first visible event. */
 function waitAfterClick(run: Run, click: number, spokenSeconds: number): number {
   const [from, to] = [cueInstant(run, click - 1), cueInstant(run, click)]
   const firstEventIndex = firstRowAfter(run, from)
@@ -35,12 +36,21 @@ function waitAfterClick(run: Run, click: number, spokenSeconds: number): number 
   const events = Array.from({ length: firstRowAfter(run, to) - firstEventIndex }, (_, i) =>
     rowOf(run, firstEventIndex + i),
   )
-  const visibleAt = events.find(({ code, fields }) => run.world.slowMotionOf(code, fields))?.at ?? to
+  const visibleAt = events.reduce((earliest, { at, code, fields }) => {
+    const slowMotion = run.world.slowMotionOf(code, fields)
+    return slowMotion ? Math.min(earliest, at - (slowMotion.leadIn?.virtualDuration ?? 0)) : earliest
+  }, to)
   const firstAction = run.actions
     .filter(({ at }) => at > from && at <= to)
     .map(({ at, action }) => ({ at, kind: run.world.classifyAction(run.recorder.state, action).kind }))
-    .find(({ kind }) => kind !== 'repair')
-  const faultAt = firstAction?.kind === 'fault' ? firstAction.at : from
+    .at(0)
+  // Playback pauses on a cause, whether or not its events ask for it.
+  const isCause = firstAction && ['fault', 'repair', 'intervention'].includes(firstAction.kind)
+  const shownAt = !isCause
+    ? visibleAt
+    : firstAction.kind === 'fault'
+      ? firstAction.at
+      : Math.min(visibleAt, firstAction.at)
   // Converts simulated time to playback time.
-  return playbackMsAt(shortenedTempoBetween(run, from, to, 1_000 * spokenSeconds), Math.max(visibleAt, faultAt))
+  return playbackMsAt(fittedTempoBetween(run, from, to, 1_000 * spokenSeconds), shownAt)
 }

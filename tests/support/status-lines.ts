@@ -8,7 +8,8 @@ import { loadRenderer } from '../../components/player/worlds.ts'
 import { WAITING, withChoice } from '../../sim/run/choices.ts'
 import { cueInstant, frameAt, openRun, recordTo, type Run } from '../../sim/run/run.ts'
 import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
-import { playbackLengthMs, shortenedTempoBetween, virtualTimeAt } from '../../sim/run/tempo.ts'
+import { fittedTempoBetween } from '../../sim/run/fitted-tempo.ts'
+import { playbackLengthMs, virtualTimeAt } from '../../sim/run/tempo.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { drawPicture, textsOf, type Picture } from './explore/picture.ts'
 import { bannerAgreesWithColours } from './explore/properties.ts'
@@ -43,7 +44,7 @@ export function contradictedClaimOf(line: string, picture: Picture): string | un
 /** The times of the frames that a reader sees between two times of a run. */
 function shownTimes(run: Run, from: number, to: number, frameMs: number): number[] {
   recordTo(run, to)
-  const tempo = shortenedTempoBetween(run, from, to, TRANSITION_MS)
+  const tempo = fittedTempoBetween(run, from, to, TRANSITION_MS)
   const length = Math.ceil(playbackLengthMs(tempo) / frameMs)
   return [...new Set([...Array.from({ length }, (_, i) => virtualTimeAt(tempo, i * frameMs)), to])]
 }

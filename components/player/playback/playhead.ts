@@ -6,10 +6,10 @@
 import type { Micros } from '../../../sim/ui/numbers.ts'
 import {
   cueInstant,
-  fullTempoBetween,
+  playedTempoBetween,
   playbackLengthMs,
   recordAhead,
-  shortenedTempoBetween,
+  fittedTempoBetween,
   virtualTimeAt,
   type Run,
   type Tempo,
@@ -80,7 +80,7 @@ function tempoOf(run: Run, cache: TempoCache, from: Micros, to: Micros, key: str
   // The run may stop before `to`.
   const end = Math.max(from, recordAhead(run, to))
   const tempo =
-    budgetMs === Infinity ? fullTempoBetween(run, from, end) : shortenedTempoBetween(run, from, end, budgetMs)
+    budgetMs === Infinity ? playedTempoBetween(run, from, end) : fittedTempoBetween(run, from, end, budgetMs)
   cache.durationsMs.set(key, playbackLengthMs(tempo))
   cache.tempos = [{ key, tempo }, ...cache.tempos].slice(0, MAX_CACHED_TEMPOS)
   return tempo

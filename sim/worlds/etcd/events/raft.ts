@@ -6,7 +6,7 @@
  */
 import { defineEvents, type EventFields, type NamedFields } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
-import type { Landmark } from '../../../kernel/world.ts'
+import type { Landmark, SlowMotion } from '../../../kernel/world.ts'
 import { Role, Reason } from '../../../raft/index.ts'
 import { memberField, type Names, type Narrator } from './phrases.ts'
 
@@ -30,6 +30,15 @@ const roleChangeNarrators: Record<number, Narrator<'member', 'from' | 'term' | '
 
 /** A follower that only advances its term, which is of little interest. */
 const staysFollower = (event: EventFields<'from' | 'to'>) => event.from === Role.Follower && event.to === Role.Follower
+
+/** An election timeout of one to two seconds must look longer than a message's trip. */
+const TIMER_RACE = { virtualDuration: 2_000_000, playbackMs: 4_000 }
+
+function roleChangeScreenTime(event: EventFields<'from' | 'to' | 'why'>): SlowMotion | null {
+  if (staysFollower(event)) return null
+  const hasTimedOut = event.from === Role.Follower && event.why !== Reason.Transfer
+  return { virtualDuration: 0, playbackMs: 500, ...(hasTimedOut && { leadIn: TIMER_RACE }) }
+}
 
 /** Timeline marker for the start or end of a leadership, or for a candidacy ('contest'). `no` is the term. */
 function leadershipLandmark(event: NamedFields<'member', 'from' | 'to' | 'term'>): Landmark | null {
@@ -65,7 +74,7 @@ export const raftEvents = defineEvents<Names>()({
   'role-changed': {
     fields: [...memberField, ['from', 'role'], ['to', 'role'], ['term', 'int'], ['why', 'why']],
     group: 'votes',
-    screenTime: event => (staysFollower(event) ? null : 500),
+    screenTime: roleChangeScreenTime,
     importance: event => (staysFollower(event) ? 1 : event.to === Role.PreCandidate ? 2 : 3),
     narrate: (event, names) => roleChangeNarrators[event.to](event, names),
     landmark: leadershipLandmark,
