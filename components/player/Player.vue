@@ -119,6 +119,7 @@ defineExpose({ openCommandList: interaction.openCommandList })
           :renderer="renderer"
           :frame="frame"
           :interactive="live"
+          :alive="live && controller.isAlive.value"
           :focus="controller.focusAt(cue)"
           :messages="viewOptions.messages"
           :detail="showsDetail"
@@ -172,11 +173,7 @@ defineExpose({ openCommandList: interaction.openCommandList })
         </p>
       </template>
       <slot v-else name="caption">
-        <SlideCaption
-          :text="spokenCaption"
-          :previous="controller.isOnWayTo(cue) ? controller.captions.value[cue - 1] : undefined"
-          :cues="controller.hasBranches.value ? [] : controller.captions.value"
-        />
+        <SlideCaption :text="spokenCaption" :cues="controller.hasBranches.value ? [] : controller.captions.value" />
       </slot>
       <slot v-if="!hasSidePanel" name="beside" />
       <PlayerChoices

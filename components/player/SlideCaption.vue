@@ -9,8 +9,6 @@ import { textWidth } from '../../core/drawing/text-width.ts'
 
 const { cues } = defineProps<{
   text: string
-  /** Stays, in grey, while a click plays: the next caption would tell the result before it happens. */
-  previous?: string
   cues: readonly string[]
   announced?: boolean
 }>()
@@ -21,7 +19,7 @@ const longest = computed(() => cues.map(reword).sort((a, b) => textWidth(b, 1) -
 
 <template>
   <div class="slide-caption" :data-longest="longest">
-    <p :class="{ previous }" :aria-live="announced ? 'polite' : undefined">{{ previous ?? text }}</p>
+    <p :aria-live="announced ? 'polite' : undefined">{{ text }}</p>
   </div>
 </template>
 
@@ -43,8 +41,5 @@ const longest = computed(() => cues.map(reword).sort((a, b) => textWidth(b, 1) -
   margin: 0;
   font-size: inherit;
   line-height: inherit;
-}
-.slide-caption .previous {
-  color: var(--ink-quiet);
 }
 </style>

@@ -35,7 +35,14 @@ const hasPanel = computed(() => panel !== 'none' && !strip.value)
 
 <template>
   <div class="still-row">
-    <RunScene class="still-scene" :renderer="renderer" :frame="frame" :focus="focus" :narrow="watched && isPortrait" />
+    <RunScene
+      class="still-scene"
+      :renderer="renderer"
+      :frame="frame"
+      :focus="focus"
+      :alive="watched"
+      :narrow="watched && isPortrait"
+    />
     <SidePanel
       v-if="hasPanel"
       class="still-panel"

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The scene of a run in the article, with its menus. `RunFigure.vue` has its result line and its buttons. */
-import { computed, provide, reactive, ref, toRef, watch } from 'vue'
+import { computed, reactive, ref, toRef, watch } from 'vue'
 import { whenever } from '@vueuse/core'
 import type { FrameBlock } from 'virtual:deck-reading'
 import { scenarioOf } from '../../player/playback/runs.ts'
@@ -13,7 +13,6 @@ import ActionMenu from '../../player/ActionMenu.vue'
 import { useInteraction } from '../../player/useInteraction.ts'
 import { useRenderer } from '../../player/worlds.ts'
 import RunScene from '../../player/RunScene.vue'
-import { SHOWS_TRAFFIC } from '../../scene/kit/traffic.ts'
 
 const { slideNo, firstCue, keyCue, start, storageKey, isInView } = defineProps<{
   slideNo: number
@@ -41,7 +40,6 @@ const run = useInlineRun(scenario, {
   hasPlayed,
 })
 const { frame, cue, caption, refusal, error } = run
-provide(SHOWS_TRAFFIC, () => run.showsTraffic.value)
 const renderer = useRenderer(() => scenario.world, run.showError)
 /** Mounting a scene takes most of a frame on a phone, so it starts just after one, with nothing else to do. */
 const isDrawn = ref(false)
@@ -102,6 +100,7 @@ defineExpose({
       :renderer="renderer"
       :frame="frame"
       interactive
+      :alive="isInView && run.isAlive.value"
       :focus="run.focusAt(cue)"
       :messages="run.playback.value!.viewOptions.messages"
       :narrow="narrow"

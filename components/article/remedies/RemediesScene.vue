@@ -1,13 +1,12 @@
 <script setup lang="ts">
 /** Plays a failure on the reader's settings, as the lab does. `RemediesFigure.vue` has the controls and the result. */
-import { computed, provide, useTemplateRef } from 'vue'
-import { useElementVisibility, usePreferredReducedMotion } from '@vueuse/core'
+import { computed, useTemplateRef } from 'vue'
+import { useElementVisibility } from '@vueuse/core'
 import { comparedKeyOf, type Architecture } from '../../../sim/ui/architecture.ts'
 import { architectures, type Failure } from '../../../sim/ui/catalogue.ts'
 import { usePlayedTrial } from '../../lab/architecture/usePlayedTrial.ts'
 import RunScene from '../../player/RunScene.vue'
 import { useRenderer } from '../../player/worlds.ts'
-import { SHOWS_TRAFFIC } from '../../scene/kit/traffic.ts'
 import { useOutcomes } from '../comparison/trials.ts'
 import { statusLineOf } from '../figures/status-line.ts'
 import { useTurnToPlay } from '../figures/useTurnToPlay.ts'
@@ -29,8 +28,6 @@ const { frame, error, isPlaying, finish, replay } = usePlayedTrial(
 useTurnToPlay(() => isPlaying.value, finish)
 
 const isLookedAt = useHasStoppedOn(useElementVisibility(useTemplateRef('scene')))
-const motion = usePreferredReducedMotion()
-provide(SHOWS_TRAFFIC, () => failure === null && isLookedAt.value && motion.value !== 'reduce')
 
 const isUpright = useIsUpright()
 const renderer = useRenderer(
@@ -49,5 +46,5 @@ defineExpose({ status, isPlaying, replay })
 </script>
 
 <template>
-  <RunScene v-if="frame && renderer" ref="scene" v-bind="{ renderer, frame }" :narrow="isUpright" />
+  <RunScene v-if="frame && renderer" ref="scene" v-bind="{ renderer, frame }" :alive="isLookedAt" :narrow="isUpright" />
 </template>

@@ -4,7 +4,6 @@ import { computed } from 'vue'
 import KitButton from './KitButton.vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
-import KitTraffic from './KitTraffic.vue'
 import {
   blockedDirection,
   isCut,
@@ -59,7 +58,6 @@ const accessibleName = computed(
       <circle :cx="place.middle.x" :cy="place.middle.y" r="23" fill="var(--paper)" />
       <KitIcon :name="cut ? 'x-circle' : 'hourglass-medium'" v-bind="place.middle" :size="cut ? 54 : 42" tone="bad" />
     </template>
-    <KitTraffic v-else :points="place.points" both-ways />
     <KitText
       v-if="visibleLabel && place.label"
       class="outlined"

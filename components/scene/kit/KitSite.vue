@@ -44,7 +44,7 @@ const headingWidth = computed(() => box.width - (hasIcon.value ? 80 : 40))
 </script>
 
 <template>
-  <g class="site" :class="{ off: lost }">
+  <g class="site" :class="{ off: lost }" :data-name="name">
     <rect
       v-bind="walls"
       rx="8"

@@ -34,7 +34,7 @@ const nameLayout = computed(() =>
 </script>
 
 <template>
-  <g :transform="`translate(${x} ${y})`">
+  <g class="voter" :data-name="name" :transform="`translate(${x} ${y})`">
     <circle v-if="highlight" :r="r + 14" fill="var(--gold)" />
     <circle v-if="lost" :r="r + 5" fill="var(--lost)" />
     <circle

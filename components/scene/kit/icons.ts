@@ -16,8 +16,10 @@ import gitBranch from '@phosphor-icons/core/fill/git-branch-fill.svg?raw'
 import globe from '@phosphor-icons/core/fill/globe-fill.svg?raw'
 import hardDrive from '@phosphor-icons/core/fill/hard-drive-fill.svg?raw'
 import hardDrives from '@phosphor-icons/core/fill/hard-drives-fill.svg?raw'
+import heart from '@phosphor-icons/core/fill/heart-fill.svg?raw'
 import hourglassMedium from '@phosphor-icons/core/fill/hourglass-medium-fill.svg?raw'
 import lightningSlash from '@phosphor-icons/core/fill/lightning-slash-fill.svg?raw'
+import lock from '@phosphor-icons/core/fill/lock-fill.svg?raw'
 import magnifyingGlass from '@phosphor-icons/core/fill/magnifying-glass-fill.svg?raw'
 import parcel from '@phosphor-icons/core/fill/package-fill.svg?raw'
 import pause from '@phosphor-icons/core/fill/pause-fill.svg?raw'
@@ -54,8 +56,10 @@ const FILES: Record<IconName, string> = {
   'globe': globe,
   'hard-drive': hardDrive,
   'hard-drives': hardDrives,
+  'heart': heart,
   'hourglass-medium': hourglassMedium,
   'lightning-slash': lightningSlash,
+  'lock': lock,
   'magnifying-glass': magnifyingGlass,
   'package': parcel,
   'pause': pause,

@@ -104,9 +104,14 @@ export function grid(box: Box, count: number, columns = count, gap = 0): Box[] {
   }))
 }
 
+const segmentLengthsOf = (points: readonly Point[]) =>
+  points.slice(1).map((to, i) => Math.hypot(to.x - points[i].x, to.y - points[i].y))
+
+export const lengthOf = (points: readonly Point[]) => segmentLengthsOf(points).reduce((sum, length) => sum + length, 0)
+
 /** The point at `share` (0 to 1) of a polyline's length. */
 export function pointAlong(points: readonly Point[], share: number): Point {
-  const lengths = points.slice(1).map((to, i) => Math.hypot(to.x - points[i].x, to.y - points[i].y))
+  const lengths = segmentLengthsOf(points)
   let remainingLength = Math.max(0, share) * lengths.reduce((sum, length) => sum + length, 0)
   for (const [i, length] of lengths.entries()) {
     const [from, to, part] = [points[i], points[i + 1], remainingLength / length]

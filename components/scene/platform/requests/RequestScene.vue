@@ -8,7 +8,6 @@ import KitChip from '../../kit/KitChip.vue'
 import KitIcon from '../../kit/KitIcon.vue'
 import KitLink from '../../kit/KitLink.vue'
 import KitText from '../../kit/KitText.vue'
-import KitTraffic from '../../kit/KitTraffic.vue'
 import { centreOf, type Box } from '../../kit/layout.ts'
 import type { SceneProps } from '../../kit/props.ts'
 import { createMenuOpener } from '../../pressable.ts'
@@ -62,7 +61,6 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
       <KitIcon name="users-three" v-bind="layout.customers" :size="layout.isUpright ? 46 : 76" />
       <template v-for="(hop, i) in hops" :key="i">
         <KitArrow class="hop" :points="arrowOf(hop, view, layout)" :tone="hop.tone" />
-        <KitTraffic v-if="hop.tone !== 'bad'" :points="arrowOf(hop, view, layout)" />
       </template>
       <KitChip
         v-if="(view.managedDatabase?.primaries.length ?? 0) > 1"
