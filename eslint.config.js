@@ -9,7 +9,7 @@ import { unsupportedProperties } from './scripts/lint/browser-support.ts'
 
 export default tseslint.config(
   {
-    ignores: ['dist/', 'exports/', 'lib/', 'node_modules/', '.slidev/', 'coverage/', 'tests/support/released/*/deck/'],
+    ignores: ['dist/', 'exports/', 'lib/', 'node_modules/', '.slidev/', 'coverage/'],
   },
   ...tseslint.configs.recommended,
   { plugins: { vue: pluginVue } },

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { effectScope } from 'vue'
 import type { Rehearsal } from '../components/speaker/rehearsal.ts'
+import { RELEASES, releasesSince } from '../tests/support/released/releases.ts'
 
 /**
  * Starts every storage key. The French names that follow are 'séance' (simulation states), 'répétitions' (rehearsals),
@@ -16,7 +17,7 @@ function fill(storage: Storage, values: object): void {
   for (const [key, value] of Object.entries(values)) storage.setItem(key, JSON.stringify(value))
 }
 
-describe.each(['36fe56c', '594a066', '53439ae0', 'd61fc179', '5e33a1bd'])('localStorage of %s', release => {
+describe.each(RELEASES)('localStorage of %s', release => {
   const fixture = readFixture(`${release}/stored`)
   const stored = (name: string) => fixture[PREFIX + name]
   // The first release identified slides by title or number instead of alias.
@@ -85,22 +86,19 @@ describe.each(['36fe56c', '594a066', '53439ae0', 'd61fc179', '5e33a1bd'])('local
   })
 })
 
-it.each(['53439ae0', 'd61fc179', '5e33a1bd'])(
-  'keeps the challenges won and the replay settings of %s',
-  async release => {
-    const fixture = readFixture(`${release}/stored`)
-    vi.resetModules()
-    fill(localStorage, fixture)
-    const { useWonChallenges } = await import('../components/lab/won-challenges.ts')
-    const { usePreferences } = await import('../components/replay/preferences.ts')
-    expect(scope.run(() => [useWonChallenges().value, usePreferences().value])).toEqual([
-      fixture[`${PREFIX}challenges`],
-      fixture[`${PREFIX}replay`],
-    ])
-  },
-)
+it.each(releasesSince('53439ae0'))('keeps the challenges won and the replay settings of %s', async release => {
+  const fixture = readFixture(`${release}/stored`)
+  vi.resetModules()
+  fill(localStorage, fixture)
+  const { useWonChallenges } = await import('../components/lab/won-challenges.ts')
+  const { usePreferences } = await import('../components/replay/preferences.ts')
+  expect(scope.run(() => [useWonChallenges().value, usePreferences().value])).toEqual([
+    fixture[`${PREFIX}challenges`],
+    fixture[`${PREFIX}replay`],
+  ])
+})
 
-it.each(['594a066', '53439ae0', 'd61fc179', '5e33a1bd'])(
+it.each(releasesSince('594a066'))(
   'restores the runs of the reading page from the sessionStorage of %s',
   async release => {
     const fixture = readFixture(`${release}/stored-tab`)

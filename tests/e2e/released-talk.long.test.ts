@@ -33,6 +33,10 @@ const PICTURE_EDITS: Record<string, (root: string) => void> = {
     editFile(join(root, 'core/drawing/pictures/01-contexte.ts'), code =>
       code.replace("'VM 1'", "'Zdessin'").replace("alt: '", '$&Zdescription. '),
     ),
+  'aaf31d1a': root =>
+    editFile(join(root, 'drawings/contexte.yaml'), yaml =>
+      yaml.replace('VM 1', 'Zdessin').replace(/^alt: "?/m, '$&Zdescription. '),
+    ),
 }
 
 function editFile(path: string, edit: (text: string) => string): void {

@@ -7,15 +7,17 @@ import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { ROOT } from '../../scripts/build/deck.ts'
 import { frozenFiles } from './scenarios.ts'
-
-/** A subset of the slides of release 594a066. Never edit them: they also prove that released Markdown still works. */
-export const FIXTURE_DECK = join(ROOT, 'tests/support/released/594a066/deck')
+import { unpackArchive } from './text-archive.ts'
 
 /**
- * The whole talk of a release, with every frontmatter key and component that it used. Since d61fc179 it has its
- * `scenarios/`, and since 5e33a1bd its pictures. Never edit them.
+ * A folder with a release's talk, and every frontmatter key and component that it used. Since d61fc179 it has its
+ * `scenarios/`, since 5e33a1bd its pictures, and since aaf31d1a its summary and recovery guide. Never edit them.
  */
-export const releasedTalk = (release: string) => join(ROOT, 'tests/support/released', release, 'deck')
+export const releasedTalk = (release: string) =>
+  unpackArchive(join(ROOT, 'tests/support/released', release, 'deck.txtar'))
+
+/** A subset of the slides of release 594a066. Never edit them: they also prove that released Markdown still works. */
+export const FIXTURE_DECK = releasedTalk('594a066')
 
 /**
  * Where `npm run build:fixture` copies this checkout with the fixture deck.

@@ -1,7 +1,7 @@
 /**
  * A speaker's folder of a past release still gives the same scenarios and texts. That of d61fc179 uses `extends`,
- * `expect`, `::texte::` and the `$name` durations of `durees.yaml`; 5e33a1bd adds choices, `needs` and `[si]`.
- * `released.test.ts` runs `outline` on it.
+ * `expect`, `::texte::` and the `$name` durations of `durees.yaml`; 5e33a1bd adds choices, `needs` and `[si]`;
+ * aaf31d1a adds YAML drawings. `released.test.ts` runs `outline` on it.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -15,7 +15,10 @@ import { withChoice } from '../../sim/run/choices.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { sampleForSuite } from '../support/amount.ts'
 import { releasedTalk } from '../support/project.ts'
+import { contentOf } from '../support/released/drawing-content.ts'
+import { releasesSince } from '../support/released/releases.ts'
 import { readDeck } from '../../scripts/build/deck.ts'
+import { compileDrawing } from '../../scripts/build/drawings/compile.ts'
 import { resolveScenarios } from '../../scripts/build/scenarios/resolve.ts'
 
 const REAL_MODULE = '../../sim/catalogue/files.ts?real'
@@ -33,10 +36,10 @@ interface AdjustedSlide {
   fragment: string
 }
 
-describe.each(['d61fc179', '5e33a1bd'])('the scenarios of %s', release => {
+describe.each(releasesSince('d61fc179'))('the scenarios of %s', release => {
   const root = releasedTalk(release)
 
-  it.each(sampleForSuite(readFixture<StoredScenario>(release, 'scenarios'), 6))(
+  it.each(sampleForSuite(readFixture<StoredScenario>(release, 'scenarios'), 4))(
     'loads $id from its YAML files as the release did',
     async released => {
       const { scenarios, ...problems } = await loadCatalogue({ root, only: released.id })
@@ -76,15 +79,14 @@ it('sets the written text of each slide apart, and fills in the durations that s
   expect(texts).toMatch(/5\smin pour décider,\s10\smin pour restaurer,\s2\smin pour démarrer/)
 })
 
-describe('the talk of 5e33a1bd', () => {
-  const release = '5e33a1bd'
+describe.each(releasesSince('5e33a1bd'))('the talk of %s', release => {
   const root = releasedTalk(release)
   /** `fragment` is a link to the choice's outcome. */
   type PlayedChoice = { id: string; name: string; revision: number; captions: string[]; fragment: string }
   /** `notes` has those that use `[si]` or `[sans]`, by alias. */
   type ShorterVersion = { minutes: number; aliases: string[]; notes: Record<string, string> }
 
-  it.each(sampleForSuite(readFixture<PlayedChoice>(release, 'choices'), 3))(
+  it.each(sampleForSuite(readFixture<PlayedChoice>(release, 'choices'), 2))(
     'has the same steps for the choice $name of $id, and opens its link',
     async ({ id, name, revision, captions, fragment }) => {
       const { scenarios } = await loadCatalogue({ root, only: id })
@@ -102,6 +104,19 @@ describe('the talk of 5e33a1bd', () => {
       const noteByAlias = Object.fromEntries(slides.map(({ frontmatter, note }) => [frontmatter.routeAlias, note]))
       expect(Object.keys(noteByAlias)).toEqual(aliases)
       expect(noteByAlias).toMatchObject(notes)
+    },
+  )
+})
+
+describe.each(releasesSince('aaf31d1a'))('the drawings of %s', release => {
+  const root = releasedTalk(release)
+
+  it.each(readFixture<{ file: string }>(release, 'drawings'))(
+    '$file shows the same things at each click',
+    ({ file, ...content }) => {
+      const { picture, problems } = compileDrawing(readFileSync(join(root, 'drawings', file), 'utf8'), file)
+      expect(problems).toEqual([])
+      expect(contentOf(picture!)).toMatchObject(content)
     },
   )
 })

@@ -10,6 +10,7 @@ import process from 'node:process'
 import { text } from 'node:stream/consumers'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { figure } from '../bench/figures.ts'
+import { decodeArchitectureLink, type SharedArchitecture } from '../../sim/architecture/link.ts'
 import { fromStored, toStored } from '../../sim/formats/stored-scenario.ts'
 import * as api from '../../sim/index.ts'
 import { createEngine } from '../../sim/kernel/world.ts'
@@ -19,6 +20,7 @@ import type { Scenario } from '../../sim/run/scenario.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { isLongSuite, sampleForSuite } from '../support/amount.ts'
 import { COMMANDS, FIGURES, OPTIONS, type Command } from '../support/released/commands.ts'
+import { RELEASES, releasesSince } from '../support/released/releases.ts'
 import { breakingChanges, schemaNames, shapeOf, type Shape } from '../support/shapes.ts'
 import { readScenario } from '../../sim/formats/scenario-file.ts'
 import { loadRevisions, revisionOf } from '../../sim/formats/revisions.ts'
@@ -50,8 +52,6 @@ async function runCommand(
 /** Two tests read the list, for which the command loads every scenario file. */
 const listing = runCommand({ line: 'sim list' })
 
-const RELEASES = ['36fe56c', '594a066', '53439ae0', 'd61fc179', '5e33a1bd']
-const releasesSince = (first: string) => RELEASES.slice(RELEASES.indexOf(first))
 /** The same fixture from every release. */
 const readFromEachRelease = <T>(name: string) => RELEASES.map(release => readFixture<T>(`${release}/${name}`))
 const releasedOutputShapes = readFromEachRelease<Record<string, Shape>>('printed')
@@ -172,7 +172,9 @@ describe.each(readFixture<Scenario[]>('36fe56c/scenarios').map(fromStored))('a s
   })
 })
 
-describe.each(sampleForSuite(releasesSince('594a066'), 2))('the package API of %s', release => {
+const apiReleases = [...sampleForSuite(releasesSince('594a066').slice(0, -1), 1), ...RELEASES.slice(-1)]
+
+describe.each(apiReleases)('the package API of %s', release => {
   const released = readFixture<{ api: Shape; frames: Record<string, Shape> }>(`${release}/package`)
   const files = readFixture<api.Scenario[]>(`${release}/scenarios`)
 
@@ -232,6 +234,11 @@ describe.each(releasesSince('53439ae0'))('the links and scenario files of %s', r
     const yaml = readFileSync(`tests/support/released/${release}/files/${fileName}`, 'utf8')
     expect(await readScenario(yaml, { fileName, play: true })).toMatchObject({ ok: true })
   })
+})
+
+it.each(releasesSince('aaf31d1a'))('opens the architecture links of %s with all their settings', release => {
+  const links = readFixture<(SharedArchitecture & { fragment: string })[]>(`${release}/architecture-links`)
+  for (const { fragment, ...shared } of links) expect(decodeArchitectureLink(fragment), fragment).toMatchObject(shared)
 })
 
 type ReleasedAudit = { arguments: string; exit: number; report: object | null }

@@ -6,6 +6,7 @@ import { parse } from 'yaml'
 import { pictureFilesOf } from '../../../core/drawing/picture-names.ts'
 import { frameAt, type Bounds, type Picture } from '../../../core/drawing/picture.ts'
 import { textWidth } from '../../../core/drawing/text-width.ts'
+import { releasedTalk } from '../../../tests/support/project.ts'
 import { ROOT } from '../deck.ts'
 import { pictureFileOf } from '../picture-files.ts'
 import { compileDrawing } from './compile.ts'
@@ -223,7 +224,7 @@ it('gives editors a schema that accepts the talk’s drawings and refuses an unk
 })
 
 it('finds a drawing for each released name, and prefers a speaker’s TypeScript under either name', () => {
-  const released = join(ROOT, 'tests/support/released/5e33a1bd/deck')
+  const released = releasedTalk('5e33a1bd')
   for (const file of readdirSync(join(released, 'core/drawing/pictures'))) {
     const name = file.replace('.ts', '')
     expect(readFileSync(join(ROOT, pictureFileOf(ROOT, name)), 'utf8')).toContain('things')

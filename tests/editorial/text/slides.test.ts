@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { it } from 'vitest'
+import { releasesSince } from '../../support/released/releases.ts'
 import { loadPicture } from '../../../scripts/build/picture-files.ts'
 import { linkTerms, createTermFinder } from '../../../core/article/markup.ts'
 import { aliasesOf } from '../../../core/aliases.ts'
@@ -92,7 +93,7 @@ it('does not load KaTeX by accident', () => {
 })
 
 it('keeps every published slide alias', () => {
-  const released = ['594a066', '53439ae0', 'd61fc179', '5e33a1bd'].flatMap(
+  const released = releasesSince('594a066').flatMap(
     release => JSON.parse(readFileSync(`tests/support/released/${release}/aliases.json`, 'utf8')) as string[],
   )
   const missing = released.filter(alias => !slides.some(({ frontmatter }) => aliasesOf(frontmatter).includes(alias)))
