@@ -11,6 +11,7 @@ export interface Bounds {
 export interface Shape {
   readonly tag: string
   readonly attributes: Readonly<Record<string, string>>
+  readonly classes: readonly string[]
   readonly parent?: Shape
   readonly children: Shape[]
   /** Its origin on the canvas. Rotations are ignored. */
@@ -24,7 +25,7 @@ export interface Shape {
 const ICON_BOX = [24, 24, 208, 208]
 
 export function parseShapes(markup: string): Shape {
-  let open: Shape = { tag: '', attributes: {}, children: [], x: 0, y: 0, scale: 1, text: '' }
+  let open: Shape = { tag: '', attributes: {}, classes: [], children: [], x: 0, y: 0, scale: 1, text: '' }
   for (const [, closes, tag, source, text] of markup
     .replace(/<!--.*?-->/gs, '')
     .matchAll(/<(\/?)(\w+)([^>]*)>([^<]*)/g)) {
@@ -32,20 +33,33 @@ export function parseShapes(markup: string): Shape {
       open = open.parent!
       continue
     }
-    const attributes = Object.fromEntries([...source.matchAll(/([\w-]+)="([^"]*)"/g)].map(match => match.slice(1)))
+    const attributes: Record<string, string> = {}
+    const parts = source.split('"')
+    for (let i = 1; i < parts.length; i += 2)
+      attributes[parts[i - 1].slice(parts[i - 1].lastIndexOf(' ') + 1, -1)] = parts[i]
     let { x, y, scale } = open
     for (const [, kind, a, b] of (attributes.transform ?? '').matchAll(/(translate|scale)\(([^ ,)]+)[ ,]*([^)]*)\)/g)) {
       if (kind === 'scale') scale *= Number(a)
       else [x, y] = [x + scale * Number(a), y + scale * Number(b)]
     }
-    const shape: Shape = { tag, attributes, parent: open, children: [], x, y, scale, text: text.trim() }
+    const shape: Shape = {
+      tag,
+      attributes,
+      classes: attributes.class?.split(' ') ?? [],
+      parent: open,
+      children: [],
+      x,
+      y,
+      scale,
+      text: text.trim(),
+    }
     open.children.push(shape)
     open = shape
   }
   return open
 }
 
-export const hasClass = ({ attributes }: Shape, name: string) => ` ${attributes.class} `.includes(` ${name} `)
+export const hasClass = ({ classes }: Shape, name: string) => classes.includes(name)
 export const isWithin = (shape: Shape | undefined, name: string): boolean =>
   shape !== undefined && (hasClass(shape, name) || isWithin(shape.parent, name))
 
