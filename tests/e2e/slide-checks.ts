@@ -63,6 +63,7 @@ export async function checkSlides(
   if (auditedSlides.length > 0) await context.addInitScript({ content: AXE_SOURCE })
   const page = await context.newPage()
   const problems: string[] = []
+  const wrongFrames: string[] = []
   const count = { clicks: 0, comparedDigests: 0, audits: 0, svgTexts: 0 }
   let firstPosition = ''
   let drawnText = ''
@@ -95,7 +96,8 @@ export async function checkSlides(
         .evaluateAll(scenePositions)
       if (click === 0) firstPosition = position
       else if (position !== firstPosition) clickProblems.push(`the scene moves from ${firstPosition} to ${position}`)
-      if (actualDigest !== expected) clickProblems.push(`shows frame ${actualDigest}, Node computes ${expected}`)
+      if (actualDigest !== expected)
+        wrongFrames.push(`${label}: shows frame ${actualDigest}, Node computes ${expected}`)
       clickProblems.push(
         ...(await page
           .locator(`#slideshow .slidev-page-${outlineSlide.no} .scene :is(rect, path)`)
@@ -117,5 +119,5 @@ export async function checkSlides(
   const presenter = withPresenter ? await context.newPage() : undefined
   const faults = await walkSlides(deck, page, browserErrors, inspect, presenter)
   await context.close()
-  return { faults, problems: [...new Set(problems)], count }
+  return { faults: [...faults, ...wrongFrames], problems: [...new Set(problems)], count }
 }

@@ -16,7 +16,7 @@ it('every page beside the slides renders, with no error or request outside local
   expect(await visitPages(deck, ['presenter/1'])).toEqual([])
 })
 
-it('presenter and projector show every click together, with no error, empty scene or request outside localhost', async () => {
+it('presenter and projector show every click as Node computes it, with no error or request outside localhost', async () => {
   const { faults, problems, count } = await checkSlides(deck, ROOT, { withPresenter: true })
   for (const problem of problems) console.warn(`warning: ${problem}`)
   expect(faults).toEqual([])
