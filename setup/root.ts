@@ -3,6 +3,7 @@
  * keeps the presenter's and the audience's windows on the same slide and click.
  */
 import { watch } from 'vue'
+import { useRouter } from 'vue-router'
 import { useEventListener } from '@vueuse/core'
 import { defineRootSetup } from '@slidev/types'
 import { restrictSyncToDeck } from '../components/windows/deck-sync.ts'
@@ -28,6 +29,7 @@ const TRANSLATION_DELAY_MS = 3000
 
 export default defineRootSetup(() => {
   const nav = useNav()
+  const router = useRouter()
   registerSlideScenarios(nav.slides)
   restrictSyncToDeck(deckId)
   // Sets which windows send and receive Slidev's state. A stored timer means that the deck has run in this browser.
@@ -95,7 +97,7 @@ export default defineRootSetup(() => {
     watch(
       nav.currentSlideNo,
       no => {
-        session.enterSlide(slideAlias(nav.slides.value[no - 1]))
+        session.enterSlide(slideAlias(nav.slides.value[no - 1]), Number(router.currentRoute.value.query.clicks ?? 0))
         clearFigureOverrides(no)
       },
       { flush: 'sync' },

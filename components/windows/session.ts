@@ -81,8 +81,11 @@ export interface Session {
   readonly requestChange: (key: string, change: Change) => boolean
   /** Registers a simulation's handler for remote changes and timed-out local ones. Returns an unregister function. */
   readonly onChangeRequest: (key: string, applyChange: (change: Change) => void) => () => void
-  /** Call on each change of slide, with its alias: discards what an earlier visit did to its simulations. */
-  readonly enterSlide: (slide: string) => void
+  /**
+   * Call on each change of slide, with its alias: discards what an earlier visit did to its simulations, unless it
+   * comes back to the click at which the room's choice was left.
+   */
+  readonly enterSlide: (slide: string, click?: number) => void
   /** Clears all playbacks in every window and in storage (« Nouvelle séance »). */
   readonly reset: () => void
   readonly close: () => void
@@ -280,9 +283,12 @@ export function openSession(options: SessionOptions): Session {
         if (changeHandlers.get(key) === applyChange) changeHandlers.delete(key)
       }
     },
-    enterSlide(slide) {
+    enterSlide(slide, click) {
       if (adoptedSlideNo !== options.position().no) adoptedSlideNo = null
-      if (!isFollowing()) clearInAllWindows(slide)
+      const resumesChoice = Object.entries(playbacks).some(
+        ([key, { choice, cue }]) => key.startsWith(`${slide}/`) && choice && cue === click,
+      )
+      if (!isFollowing() && !resumesChoice) clearInAllWindows(slide)
     },
     reset: () => clearInAllWindows(),
     announceRole() {

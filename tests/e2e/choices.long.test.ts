@@ -136,6 +136,21 @@ it('keeps the choice when the projector’s window is reloaded', async () => {
   await expectOutcome(both, other)
 })
 
+it.each(['presenter', 'projector'] as const)(
+  'keeps the choice after a question opened in the %s’s window',
+  async name => {
+    const pair = await openWindows()
+    await pair[name].keyboard.press('2')
+    await expectOutcome(pair.both, other)
+    await pair[name].keyboard.press('g')
+    await pair[name].locator('input:focus').fill('1')
+    await pair[name].keyboard.press('Enter')
+    for (const page of pair.both) await waitForSlide(page, 1, 0)
+    await pair[name].keyboard.press('Backspace')
+    await expectOutcome(pair.both, other)
+  },
+)
+
 it('leaves digits to the G dialog', async () => {
   const { projector, restart } = await openWindows()
   await restart(NO, projector)

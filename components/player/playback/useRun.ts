@@ -131,7 +131,7 @@ export function useRun<V = unknown>(): SlideRun<V> {
     const version = live.value ? Math.max(playback.value?.version ?? 0, latestVersion()) + 1 : UNPUBLISHED
     const animates = live.value && cue === previousCue + 1 && !reducedMotion.value
     // A choice lasts as long as its click. It is published again, in case another window has played the default.
-    const choice = playback.value?.cue === cue ? playback.value.choice : undefined
+    const choice = [playback.value, live.value ? remote : undefined].find(each => each?.cue === cue)?.choice
     const scripted = animates
       ? playingToCue(scriptedRun(choice), cue, Date.now(), version, windowId())
       : pausedAtCue(scriptedRun(choice), cue, version, windowId())
