@@ -99,7 +99,7 @@ describe('towards a cue', () => {
     }
   })
 
-  it('applies the click’s time budget until the user changes the speed', () => {
+  it('applies the click’s time budget, also once the user is back to its speed', () => {
     const durationMsOf = (playback: Playback, budgetMs?: number) => {
       // A fresh run, as in a window that has recorded nothing yet.
       const run = openScenario('two-sites-cut')
@@ -122,7 +122,18 @@ describe('towards a cue', () => {
       NOON,
       'b',
     )
-    expect(durationMsOf(restored, 4_000)).toBe(durationMsOf(restored))
+    expect(durationMsOf(restored, 4_000)).toBeLessThan(durationMsOf(click, 4_000))
+  })
+
+  it.each(['to its cue', 'without an end'])('keeps the time of a step when a click is resumed %s', ending => {
+    const { world, scenario } = openScenario('replication')
+    const story = scenario.story.map(step => ('cue' in step ? { ...step, afterClick: 30_000_000 } : step))
+    const run = openRun(world, { ...scenario, story })
+    const click = playingToCue(run, 2, NOON, 1, 'a')
+    const { at } = playheadAt(run, click, NOON + 10_000)
+    const resumed = { ...click, from: at, to: ending === 'to its cue' ? click.to : null }
+    expect(playheadAt(run, resumed, NOON + 19_000).at).toBeLessThan(click.to!)
+    expect(playheadAt(run, resumed, NOON + 21_000).at).toBeGreaterThanOrEqual(click.to!)
   })
 
   it('a window whose clock is behind waits at the start', () => {

@@ -6,9 +6,12 @@
 import type { Micros } from '../../../sim/ui/numbers.ts'
 import {
   cueInstant,
+  cuesOf,
   playedTempoBetween,
   playbackLengthMs,
+  playbackMsAt,
   recordAhead,
+  StoppedRun,
   fittedTempoBetween,
   virtualTimeAt,
   type Run,
@@ -64,6 +67,14 @@ export function playingToCue(run: Run, cue: number, nowMs: number, version: numb
   }
 }
 
+/** A part of a run that has one tempo. */
+interface Interval {
+  readonly from: Micros
+  readonly to: Micros
+  /** Set if it is in a click of the story, whose tempo is kept wherever playback starts. */
+  readonly click?: { readonly from: Micros; readonly budgetMs: number }
+}
+
 /** Caches tempos (mappings from real to simulated time) by interval: every duration, but only the latest tempos. */
 interface TempoCache {
   readonly durationsMs: Map<string, number>
@@ -74,30 +85,44 @@ interface TempoCache {
 const MAX_CACHED_TEMPOS = 4
 const tempoCaches = new WeakMap<Run, TempoCache>()
 
-function tempoOf(run: Run, cache: TempoCache, from: Micros, to: Micros, key: string, budgetMs: number): Tempo {
+const keyOf = ({ from, to, click }: Interval) => `${from}-${to}-${click?.budgetMs}`
+
+function tempoOf(run: Run, cache: TempoCache, interval: Interval): Tempo {
+  const { from, to, click } = interval
+  const key = keyOf(interval)
   const cached = cache.tempos.find(t => t.key === key)
   if (cached) return cached.tempo
   // The run may stop before `to`.
   const end = Math.max(from, recordAhead(run, to))
-  const tempo =
-    budgetMs === Infinity ? playedTempoBetween(run, from, end) : fittedTempoBetween(run, from, end, budgetMs)
-  cache.durationsMs.set(key, playbackLengthMs(tempo))
+  const tempo = click ? fittedTempoBetween(run, click.from, end, click.budgetMs) : playedTempoBetween(run, from, end)
+  cache.durationsMs.set(key, playbackLengthMs(tempo) - playbackMsAt(tempo, from))
   cache.tempos = [{ key, tempo }, ...cache.tempos].slice(0, MAX_CACHED_TEMPOS)
   return tempo
 }
 
-/** Whether the playback is still the unmodified transition that a slide click started. */
-function startsAtPreviousCue(run: Run, { cue, from, to }: Playback): boolean {
-  if (to === null) return false
-  // The playback may come from a window that has recorded further than this one.
-  recordAhead(run, to)
-  return run.cues[cue - 1]?.at === from
+/** The first cue after `at`; -1 if the story is over, was left by a user's action, or stops before it. */
+function cueAfter(run: Run, at: Micros): number {
+  if (run.log.length > 0) return -1
+  try {
+    return cuesOf(run.scenario).findIndex((_, cue) => cueInstant(run, cue) > at)
+  } catch (error) {
+    if (error instanceof StoppedRun) return -1
+    throw error
+  }
+}
+
+function intervalFrom(run: Run, playback: Playback, from: Micros, budgetMs: number): Interval {
+  const cue = cueAfter(run, from)
+  if (cue < 0) return { from, to: playback.to ?? Math.min(from + RECORDING_CHUNK, MAX_PLAYHEAD) }
+  const to = Math.min(run.cues[cue].at, playback.to ?? Infinity)
+  if (cue === 0) return { from, to }
+  return { from, to, click: { from: run.cues[cue - 1].at, budgetMs: cue === playback.cue ? budgetMs : Infinity } }
 }
 
 /**
  * Returns the playhead at wall-clock time `nowMs`, and whether it has reached its target.
  *
- * @param budgetMs time budget for a click's transition, ms; ignored once the user changes the playback
+ * @param budgetMs time budget for the click that leads to the playback's cue, ms
  */
 export function playheadAt(
   run: Run,
@@ -115,20 +140,18 @@ export function playheadAt(
   }
   const cache = tempoCaches.get(run) ?? { durationsMs: new Map(), tempos: [] }
   tempoCaches.set(run, cache)
-  const appliedBudgetMs = startsAtPreviousCue(run, playback) ? budgetMs : Infinity
-  // Walks the run interval by interval (a single one if `to` is set), subtracting each one's real duration until the
-  // elapsed time falls inside one.
+  // Walks the run interval by interval, subtracting each one's real duration until the elapsed time falls inside one.
   let start = from
   while (start < end) {
-    const stop = Math.min(to === null ? start + RECORDING_CHUNK : to, end)
-    const key = `${start}-${stop}-${appliedBudgetMs}`
-    const durationMs =
-      cache.durationsMs.get(key) ?? playbackLengthMs(tempoOf(run, cache, start, stop, key, appliedBudgetMs))
-    if (playback.choice && appliedBudgetMs < Infinity) elapsedMs *= Math.max(1, durationMs / MAX_CHOICE_MS)
-    if (elapsedMs < durationMs)
-      return { at: virtualTimeAt(tempoOf(run, cache, start, stop, key, appliedBudgetMs), elapsedMs), arrived: false }
-    elapsedMs -= durationMs
-    start = stop
+    const interval = intervalFrom(run, playback, start, budgetMs)
+    const tempo = () => tempoOf(run, cache, interval)
+    const skippedMs = () => playbackMsAt(tempo(), interval.from)
+    const durationMs = cache.durationsMs.get(keyOf(interval)) ?? playbackLengthMs(tempo()) - skippedMs()
+    const rate = playback.choice && interval.click ? Math.max(1, playbackLengthMs(tempo()) / MAX_CHOICE_MS) : 1
+    if (elapsedMs * rate < durationMs)
+      return { at: virtualTimeAt(tempo(), skippedMs() + elapsedMs * rate), arrived: false }
+    elapsedMs -= durationMs / rate
+    start = interval.to
   }
-  return { at: end, arrived: true }
+  return { at: to ?? start, arrived: true }
 }
