@@ -2,7 +2,7 @@
 /** The bar of the player with which visitors go through the talk on their own: progress, links and controls. */
 import { computed } from 'vue'
 import { SPEEDS, usePreferences } from './preferences.ts'
-import { replaySpeed } from './state.ts'
+import { isClickUnfinished, replaySpeed } from './state.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { chapterLabel } from '../../core/chapters.ts'
 import ReplayChapters from './ReplayChapters.vue'
@@ -73,8 +73,8 @@ function cycleSpeed(): void {
         type="button"
         class="replay-button next"
         :class="{ primary: !autoplay.isInterrupted && !skipsBet && (pages.hasMore || !position.isAtEnd) }"
-        :aria-disabled="!hasNext && !pages.hasMore"
-        @click="pages.hasMore ? pages.turn() : next()"
+        :aria-disabled="!hasNext && !pages.hasMore && !isClickUnfinished"
+        @click="pages.hasMore && !isClickUnfinished ? pages.turn() : next()"
       >
         {{ skipsBet ? 'Sans parier' : 'Suivant' }}<ReplayIcon name="next" />
       </button>

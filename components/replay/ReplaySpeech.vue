@@ -3,7 +3,7 @@
 import { computed, useTemplateRef, watchEffect } from 'vue'
 import { plural } from '../../sim/ui/numbers.ts'
 import { usePreferences } from './preferences.ts'
-import { currentRun } from './state.ts'
+import { currentRun, isClickUnfinished } from './state.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { withVoices } from '../../composables/voices.ts'
 import { chapterLabel } from '../../core/chapters.ts'
@@ -48,7 +48,8 @@ watchEffect(() => emit('box', box.value))
       <p v-if="position.click === 0 && position.skippedCount > 0" class="hint">
         Version courte&nbsp;: {{ plural(position.skippedCount, 'diapositive sautée', 'diapositives sautées') }}.
       </p>
-      <div class="spoken" aria-live="polite" v-html="withVoices(position.step.html)" />
+      <div class="spoken" aria-live="polite" :aria-busy="isClickUnfinished" v-html="withVoices(position.shownSpeech)" />
+      <p v-if="isClickUnfinished" class="hint">Regardez l’image… <b>Suivant</b> va droit au résultat.</p>
       <p v-if="!position.hasNotes" class="hint">Cette version est publiée sans le texte des orateurs.</p>
       <p v-if="isSmall && position.click === 0 && currentLayout !== 'chapter' && !isFirst" class="hint">
         Tournez le téléphone pour agrandir l’image.
@@ -72,7 +73,7 @@ watchEffect(() => emit('box', box.value))
       </div>
       <ReplayOffScript v-if="autoplay.isOffScript && currentRun" :key="position.slide.no" :controller="currentRun" />
       <ReplayBets v-else @awaits="emit('awaitsBet', $event)" />
-      <p v-if="position.isAtEnd && hasNext" class="replay-card" role="status">
+      <p v-if="position.isAtEnd && hasNext && !isClickUnfinished" class="replay-card" role="status">
         <span>Fin de la conférence. <b>Suivant</b> ouvre les annexes.</span>
       </p>
     </div>

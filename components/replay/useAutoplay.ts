@@ -1,11 +1,12 @@
 /** Plays the talk unattended: moves on once a step's speech has been read and its animation has ended. */
-import { computed, nextTick, reactive, shallowRef, watch } from 'vue'
+import { computed, nextTick, onScopeDispose, reactive, shallowRef, watch } from 'vue'
 import { useEventListener, useIntervalFn } from '@vueuse/core'
 import { usePreferences } from './preferences.ts'
-import { currentBoard, currentRun, replaySpeed } from './state.ts'
+import { currentBoard, currentRun, isClickUnfinished, isReplayPaused, replaySpeed } from './state.ts'
 import { useReadAloud } from './useReadAloud.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { spokenText } from './playlist.ts'
+import { secondsToSay } from './timed-speech.ts'
 import type { Position } from './usePosition.ts'
 
 const TICK_MS = 200
@@ -14,6 +15,8 @@ const CAPTION_SECONDS = 3
 const BET_SECONDS = 6
 /** A voice that never reports its end holds a step for at most this many times its duration. */
 const MAX_SPEECH_FACTOR = 2
+/** Reading is faster than speaking, which makes up for the time that the text has waited for its picture. */
+const MAX_READING_RATE = 1.6
 
 export type Autoplay = ReturnType<typeof useAutoplay>
 
@@ -29,23 +32,45 @@ export function useAutoplay(position: Position) {
   const elapsedSeconds = shallowRef(0)
   /** Time since the simulation stopped moving, or since the step began. */
   let secondsAtRest = 0
+  /** How far `elapsedSeconds` is behind, for having waited for the picture. */
+  let lateSeconds = 0
   let lastTickMs = 0
+  /** How many characters of the step the voice has been given. Null while it must stay silent. */
+  let voicedLength: number | null = null
 
   const stepSeconds = computed(() => {
     const hasBet = currentBoard.value || currentRun.value?.betAt(position.click + 1)
     return position.step.seconds + (hasBet ? BET_SECONDS : 0)
   })
-  // Once the voice has finished, leave one second of speech time.
-  watch(voice.state, now => {
-    if (now === 'finished') elapsedSeconds.value = position.step.seconds - 1
-  })
+
+  /** Gives the voice the sentences that have appeared since it last started. */
+  function speakShownSpeech(): void {
+    if (voicedLength === null || voice.state.value === 'speaking') return
+    const text = spokenText(position.shownSpeech)
+    if (text.length > voicedLength) {
+      voice.speak(text.slice(voicedLength))
+      voicedLength = text.length
+    } else if (voice.state.value === 'finished' && !isClickUnfinished.value) {
+      // Leave one second of speech time.
+      elapsedSeconds.value = position.step.seconds - 1
+      lateSeconds = 0
+    }
+  }
+
+  function advanceSpeech(seconds: number): void {
+    const shownSeconds = isClickUnfinished.value ? secondsToSay(position.shownSpeech) : Infinity
+    const rate = voice.state.value === 'speaking' ? 1 : MAX_READING_RATE
+    const readSeconds = Math.min(lateSeconds + seconds, rate * seconds, shownSeconds - elapsedSeconds.value)
+    elapsedSeconds.value += readSeconds
+    lateSeconds += seconds - readSeconds
+  }
 
   function tick(): void {
     const seconds = ((performance.now() - lastTickMs) / 1_000) * replaySpeed.value
     lastTickMs = performance.now()
     // A slide may come back with the actions of an earlier visit.
     if (isOffScript.value) currentRun.value?.restartStep()
-    elapsedSeconds.value += seconds
+    advanceSpeech(seconds)
     secondsAtRest = currentRun.value?.playing.value ? 0 : secondsAtRest + seconds
     const limit = stepSeconds.value * (voice.state.value === 'speaking' ? MAX_SPEECH_FACTOR : 1)
     if (elapsedSeconds.value < limit || secondsAtRest < CAPTION_SECONDS) return
@@ -61,15 +86,29 @@ export function useAutoplay(position: Position) {
   })
 
   function startStep(): void {
-    elapsedSeconds.value = secondsAtRest = 0
+    elapsedSeconds.value = secondsAtRest = lateSeconds = 0
+    isReplayPaused.value = false
     if (state.value === 'paused') state.value = 'stopped'
-    if (preferences.value.readsAloud) voice.speak(spokenText(position.step.html))
-    else voice.stop()
+    voice.stop()
+    voicedLength = preferences.value.readsAloud ? 0 : null
+    speakShownSpeech()
   }
-  watch([() => position.key, () => preferences.value.readsAloud], startStep)
+  watch(
+    [() => position.key, () => preferences.value.readsAloud, () => position.shownSpeech, voice.state],
+    ([key, readsAloud], [previousKey, didReadAloud]) =>
+      key === previousKey && readsAloud === didReadAloud ? speakShownSpeech() : startStep(),
+    // The slide's run must have followed the click.
+    { flush: 'post' },
+  )
+  // An action of the visitor's also ends the pause.
+  watch([isPlaying, () => currentRun.value?.playing.value], plays => {
+    if (plays.some(Boolean)) isReplayPaused.value = false
+  })
+  onScopeDispose(() => (isReplayPaused.value = false))
 
   function interrupt(): void {
     if (isPlaying.value) state.value = 'paused'
+    voicedLength = null
     voice.stop()
   }
   useEventListener(document.getElementById('slideshow'), ['pointerdown', 'focusin'], interrupt, { capture: true })
@@ -80,6 +119,7 @@ export function useAutoplay(position: Position) {
     const run = currentRun.value
     if (isPlaying.value) {
       interrupt()
+      isReplayPaused.value = true
       return run?.pause()
     }
     if (isOffScript.value) {

@@ -6,6 +6,7 @@ import { skipSlides } from '../speaker/slide-order.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { SILENT_STEP } from '../../core/notes/steps.ts'
 import { buildPlaylist, neighbourOf, secondsFrom, spokenText } from './playlist.ts'
+import { useShownSpeech } from './useShownSpeech.ts'
 
 export type Position = ReturnType<typeof usePosition>
 
@@ -17,6 +18,7 @@ export function usePosition() {
   const allSlides = computed(() => buildPlaylist(nav.slides.value, preferences.value.isShort, choice.value))
   const slides = computed(() => allSlides.value.filter(each => each.isInShortVersion || !preferences.value.isShort))
   const slide = computed(() => allSlides.value[no.value - 1])
+  const step = computed(() => slide.value.steps[click.value] ?? SILENT_STEP)
   /** The talk or the appendix, whichever the visitor is in. */
   const part = computed(() => slides.value.filter(each => each.chapter.appendix === slide.value.chapter.appendix))
   const isAtEnd = computed(() => click.value >= nav.clicksTotal.value && !neighbourOf(part.value, no.value, 1))
@@ -45,7 +47,8 @@ export function usePosition() {
     isAtEnd,
     /** Changes at each step. */
     key: computed(() => `${no.value}/${click.value}/${choice.value}`),
-    step: computed(() => slide.value.steps[click.value] ?? SILENT_STEP),
+    step,
+    shownSpeech: useShownSpeech(() => step.value.html),
     secondsLeft: computed(() => secondsFrom(part.value, no.value, click.value)),
     /** Slides that the short version leaves out just before this one. */
     skippedCount: computed(() => no.value - 1 - (neighbourOf(slides.value, no.value, -1)?.no ?? 0)),

@@ -54,6 +54,11 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       [/currentSlideNo\.value \+ 1/g, `${adjacentSlide(1)} ?? currentSlideNo.value`],
       [/currentSlideNo\.value - 1(?!])/g, `${adjacentSlide(-1)} ?? currentSlideNo.value`],
     ]),
+    // Keys, swipes and buttons all call `next`. In the replay player, it first finishes the click that is playing.
+    ...replaceEach('finish-click', /@slidev\/client\/composables\/useNav\.ts$/, [
+      [/^/, `import { finishClickInPlayer } from '/components/replay/state.ts';`],
+      [/(?<=async function next\(\) \{)/, 'if (finishClickInPlayer()) return;'],
+    ]),
     // Slidev has no margins. `v-drag` must know that they shrink the slide.
     ...replaceEach('margins', /@slidev\/client\/internals\/SlideWrapper\.vue$/, [
       [/(?=import \{ getSlideClass)/, `import { fitOf, marginVariables } from '/core/theme/margins.ts';`],

@@ -15,5 +15,7 @@ export interface SlideRun<V> extends PlaybackController<V> {
   readonly isViewed: ComputedRef<boolean>
   readonly revert: () => void
   readonly restartStep: () => void
+  /** Resumes a paused click. */
   readonly finishStep: () => void
+  readonly skipToCue: () => void
 }

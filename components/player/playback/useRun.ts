@@ -191,6 +191,7 @@ export function useRun<V = unknown>(): SlideRun<V> {
     revert: () => controller.backToScenario(step.value, playback.value?.choice),
     restartStep: () => captureErrors(() => moveTo(step.value, Math.max(0, step.value - 1))),
     finishStep: () => captureErrors(finishStep),
+    skipToCue: () => captureErrors(() => controller.seek(cueInstant(controller.run(), step.value))),
   }
   // The R key discards the user's actions.
   onSimulationShortcut('scenario', () => {
