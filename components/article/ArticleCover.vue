@@ -9,14 +9,16 @@ import CoverPicture from '../slide/cover/CoverPicture.vue'
 import CoverVerdict from '../slide/cover/CoverVerdict.vue'
 import type { Verdict } from '../player/renderer.ts'
 import { hasPaperFigures } from './usePrinting.ts'
+import { useScrolling } from './viewport.ts'
 
 const isInView = useElementVisibility(useTemplateRef('root'))
+const { isScrolling } = useScrolling()
 const verdict = ref<Verdict | null>(null)
 </script>
 
 <template>
   <div ref="root" class="lire-cover">
-    <CoverPicture :live="isInView && !hasPaperFigures" alone narrow @verdict="verdict = $event" />
+    <CoverPicture :live="isInView && !hasPaperFigures" :still="isScrolling" alone narrow @verdict="verdict = $event" />
     <div class="legend screen-only">
       <p v-if="!verdict"><b>3 voix sur 3.</b> Chaque rond est un control plane, et la couronne marque leur leader.</p>
       <CoverVerdict :verdict="verdict" />

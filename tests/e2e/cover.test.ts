@@ -15,7 +15,7 @@ afterAll(() => deck?.close())
 
 const WITH_ANIMATIONS = { reducedMotion: 'no-preference' } as const
 
-it('lets a visitor stop a site or members, shows the outcome and offers three ways to continue', async () => {
+it('lets a visitor stop a site or members and move a vote, shows the outcome and offers three ways to continue', async () => {
   const { context, browserErrors } = await deck.open()
   const page = await context.newPage()
   await page.goto(deck.url)
@@ -33,6 +33,12 @@ it('lets a visitor stop a site or members, shows the outcome and offers three wa
   await expect.poll(() => page.locator('.verdict').innerText()).toEqual(stating('personne', 'écrire', 1, 3, 2, '…'))
   await page.getByRole('button', { name: 'Relancer m1' }).press('Enter')
   await expect.poll(() => page.locator('.verdict').innerText()).toMatch(/est leader/)
+  await page.getByRole('button', { name: 'Éteindre le site A' }).press('Enter')
+  await page.getByRole('button', { name: '3ᵉ zone' }).press('Space')
+  await page.getByText('Éteignez-moi').click()
+  await expect
+    .poll(() => page.locator('.verdict').innerText())
+    .toBeOneOf(['m2', 'm3'].map(leader => stating(leader, 'est leader', 2, 3, 'suffisent', '…')))
   const startLinks = page.getByRole('navigation', { name: 'Par où commencer' })
   await startLinks.waitFor()
   expect(

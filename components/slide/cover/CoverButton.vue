@@ -18,7 +18,7 @@ function press(): void {
 <template>
   <g
     class="touch"
-    :transform="at && `translate(${at.x} ${at.y})`"
+    :style="at && { transform: `translate(${at.x}px, ${at.y}px)` }"
     :role="label && 'button'"
     :tabindex="label && 0"
     :aria-label="label"

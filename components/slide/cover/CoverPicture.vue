@@ -5,10 +5,10 @@
  */
 import { computed, defineAsyncComponent, onMounted, ref } from 'vue'
 import KitSite from '../../scene/kit/KitSite.vue'
-import KitText from '../../scene/kit/KitText.vue'
 import KitVoter from '../../scene/kit/KitVoter.vue'
 import type { Verdict } from '../../player/renderer.ts'
-import { coverLayout, MEMBER_RADIUS } from './positions.ts'
+import MissingZone from './MissingZone.vue'
+import { coverLayout, LINK_Y } from './positions.ts'
 
 const LiveCluster = defineAsyncComponent(() => import('./LiveCluster.vue'))
 
@@ -17,6 +17,8 @@ const { narrow } = defineProps<{
   alone: boolean
   /** A tighter layout, for phones. */
   narrow?: boolean
+  /** Stops the heartbeats. */
+  still?: boolean
 }>()
 const emit = defineEmits<{ verdict: [verdict: Verdict | null] }>()
 
@@ -39,30 +41,27 @@ const isSimulationLoaded = ref(false)
     :width="layout.width"
     height="318"
     :role="alone ? 'group' : 'img'"
-    aria-label="Deux sites reliés : m1 et m2 sur le site A, m3 sur le site B. m1 est leader. Entre eux, en pointillé, une troisième zone, absente."
+    aria-label="Au départ, deux sites reliés : m1 et m2 sur le site A, m3 sur le site B. m1 est leader. Entre eux, en pointillé, une troisième zone, absente."
   >
-    <path :d="`M${layout.sites.A.x + 20} 270H${layout.sites.B.x + 20}`" stroke="var(--link)" stroke-width="8" />
-    <g class="zone" :transform="`translate(${layout.zoneX} 0)`">
-      <path d="M-76 124V236H76V124M-82 124V84H82V124Z" />
-      <KitText text="3ᵉ zone" :x="0" :y="104" :size="narrow ? 26 : 24" tone="quiet" />
-      <KitText text="?" :x="0" :y="180" :size="64" tone="quiet" />
-    </g>
+    <path :d="`M${layout.sites.A.x + 20} ${LINK_Y}H${layout.sites.B.x + 20}`" stroke="var(--link)" stroke-width="8" />
     <g v-if="!isSimulationLoaded">
+      <MissingZone :x="layout.zoneMember.x" />
       <KitSite v-for="(box, name, i) in layout.sites" :key="name" :name="name" :index="i" :box="box" />
       <KitVoter
-        v-for="({ x, y }, name) in layout.members"
+        v-for="({ x, y, r }, name) in layout.members"
         :key="name"
         :name="name"
         :leader="name === 'm1'"
         :x="x"
         :y="y"
-        :r="MEMBER_RADIUS"
+        :r="r"
       />
     </g>
     <LiveCluster
       v-if="live && isIdle"
       :layout="layout"
       :running="live"
+      :still="still"
       :interactive="alone"
       @loaded="isSimulationLoaded = $event"
       @verdict="emit('verdict', $event)"
@@ -74,13 +73,5 @@ const isSimulationLoaded = ref(false)
 .picture {
   flex: none;
   color: var(--ink);
-}
-
-.zone path {
-  fill: none;
-  stroke: var(--link);
-  stroke-width: 3;
-  stroke-dasharray: 0.1 8;
-  stroke-linecap: round;
 }
 </style>

@@ -1,10 +1,9 @@
 <script setup lang="ts">
 /** The cover's simulated sites and members. If `interactive`, the visitor can click one to stop or restart it. */
-import { computed, onBeforeUnmount, ref, watch } from 'vue'
-import { useCover } from './useCover.ts'
+import { computed, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue'
+import { refAutoReset } from '@vueuse/core'
+import { MOVED_MEMBER, THIRD_ZONE, useCover } from './useCover.ts'
 import type { MemberView } from '../../../sim/ui/etcd.ts'
-import EtcdMessage from '../../scene/etcd/EtcdMessage.vue'
-import { placeMessages } from '../../scene/etcd/flights.ts'
 import { isCandidate, isLeader } from '../../scene/etcd/tally.ts'
 import { verdictOf } from '../../scene/etcd/verdict.ts'
 import KitChip from '../../scene/kit/KitChip.vue'
@@ -13,19 +12,28 @@ import KitVoter from '../../scene/kit/KitVoter.vue'
 import { isSiteLost } from '../../scene/topology/site-loss-remedy.ts'
 import type { Verdict } from '../../player/renderer.ts'
 import CoverButton from './CoverButton.vue'
+import CoverMessages from './CoverMessages.vue'
+import MissingZone from './MissingZone.vue'
+import { useSteadyFlows } from '../../player/useSteadyFlows.ts'
 import { MEMBER_RADIUS, type CoverLayout } from './positions.ts'
 import { verdictText } from '../../player/verdict-text.ts'
 
-const props = defineProps<{ running: boolean; interactive: boolean; layout: CoverLayout }>()
+const props = defineProps<{ running: boolean; interactive: boolean; still?: boolean; layout: CoverLayout }>()
 const emit = defineEmits<{ loaded: [isLoaded: boolean]; verdict: [verdict: Verdict | null] }>()
-const { frame, members, isSiteOff, toggleSite, toggleMember } = useCover(
+const { frame, members, hasThirdZone, isSiteOff, toggleSite, toggleMember } = useCover(
   computed(() => props.running),
   computed(() => props.interactive),
 )
 
-const placedMessages = computed(() =>
-  frame.value ? placeMessages(frame.value.view.messages, props.layout, frame.value.at).filter(({ text }) => text) : [],
-)
+useSteadyFlows(() => props.running && !props.still, useTemplateRef<SVGElement>('cluster'))
+
+const MOVE_MS = 1_200
+const isMoving = refAutoReset(false, MOVE_MS)
+const places = computed<CoverLayout['members']>(() => ({
+  ...props.layout.members,
+  ...(hasThirdZone.value && { [MOVED_MEMBER]: props.layout.zoneMember }),
+}))
+const zoneLabel = computed(() => (hasThirdZone.value ? siteLabel(THIRD_ZONE) : '3ᵉ zone\u202F? Y déplacer une voix'))
 const siteLabel = (site: string) => `${isSiteLost(members.value, site) ? 'Rallumer' : 'Éteindre'} le site ${site}`
 const memberLabel = ({ name, status, role }: MemberView) =>
   status === 'up' ? `Arrêter ${name}${role === 'leader' ? ', le leader' : ''}` : `Relancer ${name}`
@@ -50,9 +58,20 @@ function press(toggle: (name: string) => void, name: string): void {
   toggle(name)
 }
 
-const verdict = computed(() =>
-  hasInteracted.value && frame.value ? verdictOf(frame.value.view, frame.value.at) : null,
-)
+function pressZone(): void {
+  // A double click would switch the new site off.
+  if (isMoving.value) return
+  if (hasThirdZone.value) return press(toggleSite, THIRD_ZONE)
+  hasThirdZone.value = isMoving.value = true
+  hasInteracted.value = false
+}
+
+const verdict = computed(() => {
+  if (!frame.value || !(hasInteracted.value || hasThirdZone.value)) return null
+  // The cover draws no client.
+  const current = verdictOf({ ...frame.value.view, clients: [] }, frame.value.at)
+  return hasInteracted.value ? current : { ...current, detail: 'une voix par site' }
+})
 watch(
   () => verdict.value && verdictText(verdict.value),
   () => emit('verdict', verdict.value),
@@ -68,7 +87,13 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <g v-if="frame" class="live-cluster">
+  <g v-if="frame" ref="cluster" class="live-cluster">
+    <path
+      v-if="hasThirdZone"
+      :d="`M${layout.sites.A.x + 20} ${layout.zoneMember.y}H${layout.sites.B.x + 20}`"
+      stroke="var(--link)"
+      stroke-width="8"
+    />
     <CoverButton
       v-for="(box, name, i) in layout.sites"
       :key="name"
@@ -78,13 +103,16 @@ onBeforeUnmount(() => {
       <KitSite :name="name" :index="i" :box="box" :lost="isSiteOff(name)" />
       <rect v-if="interactive" class="hit" v-bind="box" rx="10" />
     </CoverButton>
-    <g pointer-events="none">
-      <EtcdMessage v-for="placed in placedMessages" :key="placed.message.id" :placed="placed" />
-    </g>
+    <CoverButton :label="interactive ? zoneLabel : undefined" @press="pressZone">
+      <KitSite v-if="hasThirdZone" :name="THIRD_ZONE" :index="2" :box="layout.zone" :lost="isSiteOff(THIRD_ZONE)" />
+      <MissingZone v-else :x="layout.zoneMember.x" />
+      <rect v-if="interactive" class="hit" v-bind="layout.zone" rx="10" />
+    </CoverButton>
     <CoverButton
       v-for="m in members"
       :key="m.name"
-      :at="layout.members[m.name]"
+      :at="places[m.name]"
+      :class="{ moving: isMoving }"
       :label="interactive ? memberLabel(m) : undefined"
       @press="press(toggleMember, m.name)"
     >
@@ -92,12 +120,13 @@ onBeforeUnmount(() => {
       <KitVoter
         :class="cssClassOf(m)"
         :name="m.name"
-        :r="MEMBER_RADIUS"
+        :r="places[m.name].r"
         :leader="isLeader(m)"
         :lost="m.status !== 'up'"
-        :highlight="isCandidate(m)"
+        :highlight="isCandidate(m) || (isMoving && m.name === MOVED_MEMBER)"
       />
     </CoverButton>
+    <CoverMessages v-if="!isMoving" :view="frame.view" :at="frame.at" :layout="{ ...layout, members: places }" />
     <g v-if="hint" class="asks" @pointerdown.prevent @click="press(toggleSite, hint.site)">
       <path :d="`M${hint.x + 10} 48h28l-14 32z`" fill="var(--vote-fill)" />
       <KitChip :text="hint.text" :x="hint.x" :y="32" tone="vote" round />
@@ -108,5 +137,11 @@ onBeforeUnmount(() => {
 <style scoped>
 .asks {
   cursor: pointer;
+}
+@media (prefers-reduced-motion: no-preference) {
+  .moving {
+    /* A little under `MOVE_MS`. */
+    transition: transform 1s ease-in-out;
+  }
 }
 </style>

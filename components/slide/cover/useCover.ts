@@ -1,12 +1,14 @@
 /**
- * The simulated cluster on the cover slide. Online readers can stop and restart members and sites. During a
- * presentation its leader fails automatically while the audience arrives. It is not synchronized between windows.
+ * The simulated cluster on the cover slide. Online readers can stop and restart members and sites, and move a vote to
+ * the third zone. During a presentation its leader fails automatically while the audience arrives. It is not
+ * synchronized between windows.
  */
 import { computed, onScopeDispose, ref, watch, type ComputedRef } from 'vue'
 import { useIntervalFn } from '@vueuse/core'
 import { cover } from '../../../sim/ui/catalogue.ts'
-import type { EtcdView } from '../../../sim/ui/etcd.ts'
-import { pausedAtCue, RECORDING_CHUNK } from '../../player/playback/playhead.ts'
+import { majorityOf, type EtcdDescription, type EtcdView } from '../../../sim/ui/etcd.ts'
+import type { Scenario } from '../../../sim/ui/run.ts'
+import { MAX_PLAYHEAD, pausedAtCue } from '../../player/playback/playhead.ts'
 import { prepareRun } from '../../player/playback/recording.ts'
 import { runOf } from '../../player/playback/runs.ts'
 import { usePlaybackController } from '../../player/playback/usePlaybackController.ts'
@@ -18,6 +20,15 @@ const DOWN_SECONDS = 9
 /** Enough time for a new leader to be elected, µs. */
 const ELECTION_TIME = 4_000_000
 const WINDOW_ID = 'accueil'
+export const THIRD_ZONE = 'C'
+export const MOVED_MEMBER = 'm2'
+
+function withThirdZone(scenario: Scenario): Scenario {
+  const description = scenario.description as EtcdDescription
+  const sites = [...description.sites.filter(({ name }) => name !== THIRD_ZONE), { name: THIRD_ZONE }]
+  const members = description.members.map(m => (m.name === MOVED_MEMBER ? { ...m, site: THIRD_ZONE } : m))
+  return { ...scenario, description: { ...description, sites, members } }
+}
 
 /**
  * @param live whether the cover is visible
@@ -25,31 +36,49 @@ const WINDOW_ID = 'accueil'
  */
 export function useCover(live: ComputedRef<boolean>, isInteractive: ComputedRef<boolean>) {
   const ready = ref(false)
+  const hasThirdZone = ref(false)
+  const scenario = computed(() => (hasThirdZone.value ? withThirdZone(cover) : cover))
   const controller = usePlaybackController<EtcdView>({
-    scenario: ref(cover),
+    scenario,
     ready,
     live: computed(() => live.value && ready.value),
     windowId: () => WINDOW_ID,
   })
-  const { reducedMotion } = controller
+  const { frame, playing, refusal, reducedMotion } = controller
   onScopeDispose(controller.stop)
 
   function restart(): void {
-    const start = pausedAtCue(runOf(cover, []), 0, 1, WINDOW_ID)
-    controller.setPlayback(reducedMotion.value ? start : { ...start, startedAt: Date.now() })
+    controller.setPlayback(pausedAtCue(runOf(scenario.value, []), 0, 1, WINDOW_ID))
   }
-  // Playback starts at the cue, and at once needs the chunk that follows it.
-  void prepareRun(cover, { until: 2 * RECORDING_CHUNK }).then(() => {
+  void prepareRun(cover).then(() => {
     ready.value = true
     restart()
   })
+  // A cluster without a quorum could not move a member, so the other layout starts with everything running.
+  watch(hasThirdZone, restart, { flush: 'sync' })
+  watch(isInteractive, () => (hasThirdZone.value = false))
+
+  /** The run then rests, and only its heartbeats move. */
+  function playElectionTime(): void {
+    const end = frame.value!.at + ELECTION_TIME
+    if (reducedMotion.value) controller.seek(end)
+    else controller.resume(end)
+  }
 
   function act(action: Parameters<typeof controller.act>[0]): void {
     controller.act(action)
-    if (reducedMotion.value) controller.seek(controller.frame.value!.at + ELECTION_TIME)
+    playElectionTime()
   }
 
-  const members = computed(() => controller.frame.value?.view.members ?? [])
+  const members = computed(() => frame.value?.view.members ?? [])
+  // A split vote takes longer, and the run must not rest on a message in flight.
+  watch([frame, playing], () => {
+    if (!frame.value || playing.value || refusal.value) return
+    const { served, messages } = frame.value.view
+    const hasMajority = members.value.filter(m => m.status === 'up').length >= majorityOf(members.value.length)
+    if ((hasMajority && !served.can) || messages.some(({ type }) => type === 'MsgVote')) playElectionTime()
+  })
+
   /** Switched off as a whole, rather than member by member. */
   const isSiteOff = (site: string) => members.value.some(m => m.site === site && m.exit === 'site-lost')
 
@@ -70,6 +99,8 @@ export function useCover(live: ComputedRef<boolean>, isInteractive: ComputedRef<
       const stoppedMember = members.value.find(m => m.status !== 'up')
       if (++idleSeconds < (stoppedMember ? DOWN_SECONDS : UP_SECONDS)) return
       idleSeconds = 0
+      // The cover may stay up for hours, and a run keeps its whole history.
+      if (!stoppedMember && (frame.value?.at ?? 0) > MAX_PLAYHEAD) return restart()
       const next = stoppedMember ?? members.value.find(m => m.role === 'leader')
       if (next) toggleMember(next.name)
     },
@@ -84,10 +115,6 @@ export function useCover(live: ComputedRef<boolean>, isInteractive: ComputedRef<
     },
     { immediate: true },
   )
-  // Playback stops after ten simulated minutes, so loop.
-  watch(controller.playing, isPlaying => {
-    if (!isPlaying && live.value && !reducedMotion.value) restart()
-  })
 
-  return { frame: controller.frame, members, isSiteOff, toggleSite, toggleMember }
+  return { frame, members, hasThirdZone, isSiteOff, toggleSite, toggleMember }
 }
