@@ -7,6 +7,7 @@ type Pace = { readonly stepMs: number } | { readonly advance: (position: number,
 
 export function useClock(end: () => number, pace: Pace) {
   const position = ref(end())
+  const isPaused = ref(false)
   const motion = usePreferredReducedMotion()
   const prefersStill = () => motion.value === 'reduce'
   const { isActive, pause, resume } =
@@ -30,7 +31,14 @@ export function useClock(end: () => number, pace: Pace) {
 
   function play(): void {
     if (position.value >= end()) position.value = 0
+    isPaused.value = false
     resume()
+  }
+
+  function toggle(): void {
+    if (!isActive.value) return play()
+    isPaused.value = true
+    pause()
   }
 
   /** For an animation that nobody asked to play: with reduced motion, it shows its end. */
@@ -43,11 +51,13 @@ export function useClock(end: () => number, pace: Pace) {
     /** Setting it pauses. */
     position: computed({ get: () => position.value, set: seek }),
     isPlaying: isActive,
+    /** Stopped by « Pause », rather than at rest. */
+    isPaused,
     prefersStill,
     seek,
     finish,
     play,
     restart,
-    toggle: () => (isActive.value ? pause() : play()),
+    toggle,
   }
 }

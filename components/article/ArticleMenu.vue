@@ -8,6 +8,7 @@ import { computedAsync, onClickOutside, onKeyStroke } from '@vueuse/core'
 import { onSlashKey } from '../../composables/focus.ts'
 import { hrefOf, hrefOfLab } from '../../composables/place.ts'
 import { useNav } from '../../composables/slidev.ts'
+import FlowsOption from '../player/FlowsOption.vue'
 import SiteLinks from '../site/SiteLinks.vue'
 import GradualPart from './GradualPart.vue'
 import ArticleContents from './ArticleContents.vue'
@@ -80,6 +81,7 @@ function showCurrentEntry(): void {
       <div class="panel" @click="onPanelClick">
         <ArticleSearch ref="search" v-model="query" :search-terms="searchTerms">
           <GradualPart :slide-no="Infinity">
+            <FlowsOption />
             <ArticleContents :current-id="headingId" />
             <SiteLinks current="lire" />
           </GradualPart>

@@ -106,6 +106,7 @@ onMounted(async () => {
           :title="i === 0 ? 'Aujourd’hui' : 'Avec le remède'"
           v-bind="result"
           :seconds-since-loss="secondsSinceLoss"
+          :alive="isPlaying"
           :application="selection.application"
         />
       </div>

@@ -27,6 +27,7 @@ const { animation, zoneReport, secondsSinceLoss, application } = defineProps<{
   zoneReport: ZoneReport
   secondsSinceLoss: number
   application: WorkloadId | undefined
+  alive: boolean
 }>()
 
 const MICROS_PER_SECOND = 1_000_000
@@ -50,7 +51,7 @@ const line = computed(() => zoneReport.applications.find(each => isSameWorkload(
     <h3>{{ title }}</h3>
     <AuditMembers v-if="animation.world === 'members'" :view="step.view as MembersView" />
     <div v-else-if="renderer" :class="{ landscape: !portrait, tall: animation.world !== 'platform' }">
-      <RunScene :renderer="renderer" :frame="{ view: step.view, at }" :focus="[]" :portrait="portrait" />
+      <RunScene :renderer="renderer" :frame="{ view: step.view, at }" :focus="[]" :alive="alive" :portrait="portrait" />
     </div>
     <p v-else-if="hasRendererFailed" role="alert">La scène n’a pas pu être chargée.</p>
     <p aria-live="polite">

@@ -79,7 +79,7 @@ defineExpose({ sides, summary })
       <figure v-for="(side, i) in sides" :key="i">
         <figcaption>{{ side.label }}</figcaption>
         <VerdictLine v-if="side.verdict" :verdict="side.verdict" next="" />
-        <RunScene :renderer="renderer" :frame="side.frame" />
+        <RunScene :renderer="renderer" :frame="side.frame" :alive="lab.isAlive.value" />
       </figure>
     </div>
     <div class="lab-buttons">

@@ -14,6 +14,7 @@ import type { Step } from './narration/speech.ts'
 import PlayerBar from './controls/PlayerBar.vue'
 import ActionMenu from './ActionMenu.vue'
 import { commandsOf } from './command-list.ts'
+import FlowsOption from './FlowsOption.vue'
 import PlayerChoices from './PlayerChoices.vue'
 import { JOURNAL, LEGEND, type AnyRenderer, type PlayerLayout } from './renderer.ts'
 import SidePanel from './panels/SidePanel.vue'
@@ -235,7 +236,7 @@ defineExpose({ openCommandList: interaction.openCommandList })
           <input v-model="showsDetail" type="checkbox" />Détails
         </label>
       </template>
-      <template #more><slot name="more" /></template>
+      <template #more><slot name="more" /><FlowsOption v-if="isLab" /></template>
     </PlayerBar>
   </div>
 </template>

@@ -4,6 +4,7 @@ import { requestReplay } from './mode.ts'
 import { SPEEDS, usePreferences } from './preferences.ts'
 import { replaySpeed } from './state.ts'
 import { useNav } from '../../composables/slidev.ts'
+import FlowsOption from '../player/FlowsOption.vue'
 import SiteLinks from '../site/SiteLinks.vue'
 import ReplayContents from './ReplayContents.vue'
 import ReplayLinks from './ReplayLinks.vue'
@@ -40,11 +41,15 @@ function goTo(no: number): void {
     </button>
   </div>
   <ReplayOptions :has-short-version="position.hasShortVersion" :can-read-aloud="autoplay.canReadAloud" />
+  <FlowsOption />
   <p class="row"><b>Cette diapositive</b><ReplayLinks :alias="position.slide.alias" /></p>
   <button type="button" class="replay-button" @click="requestReplay(false)">Diapositives seules, pour projeter</button>
 </template>
 
 <style scoped>
+.flows-option {
+  font-weight: 600;
+}
 .row {
   display: flex;
   flex-wrap: wrap;

@@ -1,7 +1,8 @@
 /** Renders simulation states (frames) as standalone SVG files, by mounting their Vue drawing (scene) off screen. */
-import { h, nextTick, render, type AppContext, type VNode } from 'vue'
+import { defineComponent, h, nextTick, provide, render, shallowRef, type AppContext, type VNode } from 'vue'
 import { clockText } from '../../sim/ui/numbers.ts'
 import type { Frame } from '../../sim/ui/run.ts'
+import { FLOW_CLOCK } from '../scene/kit/flow-clock.ts'
 import type { MessageMode } from '../scene/message-filter.ts'
 import { renameApplication } from '../../composables/wording/reword.ts'
 import type { AnyRenderer, SceneText } from '../player/renderer.ts'
@@ -19,8 +20,8 @@ export interface DrawingOptions {
 }
 
 export interface OffscreenScene {
-  /** Returns SVG source. `focus` lists the names to highlight; null highlights nothing. */
-  readonly svgOf: (frame: Frame<unknown>, focus?: readonly string[] | null) => Promise<string>
+  /** Returns SVG source. `focus` lists the names to highlight, and `videoMs` places the steady flows. */
+  readonly svgOf: (frame: Frame<unknown>, focus: readonly string[] | null, videoMs: number) => Promise<string>
   readonly close: () => void
 }
 
@@ -31,9 +32,17 @@ const EXPORT_CSS =
 
 export function openOffscreenScene({ renderer, title, messages, app }: DrawingOptions): OffscreenScene {
   const { draw, close } = openHost(app)
+  const clock = shallowRef<number | null>(null)
+  const WithClock = defineComponent((_, { slots }) => {
+    provide(FLOW_CLOCK, clock)
+    return () => slots.default!()
+  })
   return {
-    svgOf(frame, focus = null) {
-      const svg = draw(h(RunScene, { renderer, frame, messages, focus }))
+    async svgOf(frame, focus, videoMs) {
+      const svg = draw(h(WithClock, () => h(RunScene, { renderer, frame, messages, focus })))
+      // Set after the scene has mounted, so that a video opens on flows that are already under way.
+      clock.value = videoMs
+      await nextTick()
       return standaloneSvg(svg, { title, desc: describeFrame(renderer, frame) })
     },
     close,

@@ -33,7 +33,7 @@ export async function createRunVideo(
       const frame = frameOf(run, simulatedTimeAt(ms))
       const { view, at } = frame
       const cue = run.cues[frame.cue]
-      const svg = await drawing.svgOf(frame, cue?.at === at && cue.focus.length > 0 ? cue.focus : null)
+      const svg = await drawing.svgOf(frame, cue?.at === at && cue.focus.length > 0 ? cue.focus : null, ms)
       if (svg !== drawn.svg) drawn = { svg, scene: await imageOf(svg) }
       const verdict = renderer.verdictOf?.(view, at) ?? null
       const noInterventionNote =

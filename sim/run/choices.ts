@@ -7,9 +7,8 @@ import { cuesOf, type Choice, type Scenario, type Step } from './scenario.ts'
 /** Runs are cached by scenario object, so a choice must give the same object each time. */
 const scenariosByChoice = new WeakMap<Scenario, Map<string, Scenario>>()
 
-/** A choice that every scenario has, in which nothing happens after the first cue. No author can use this name. */
-export const WAITING = '(attente)'
-const WAITING_CHOICE: Choice = { name: WAITING, label: '', story: [] }
+/** Nothing happens after the first cue. Released articles stored their readers' actions under this choice. */
+const WAITING: Choice = { name: '(attente)', label: '', story: [] }
 
 export const findChoice = ({ choices }: Pick<Scenario, 'choices'>, name: string | undefined): Choice | undefined =>
   choices?.find(choice => choice.name === name)
@@ -19,7 +18,7 @@ export const outcomeCueOf = ({ from = 0 }: Choice): number => from + 1
 
 /** The scenario that plays a choice. For the default choice or an unknown name, that is the scenario itself. */
 export function withChoice(scenario: Scenario, name: string | undefined): Scenario {
-  const choice = name === WAITING ? WAITING_CHOICE : findChoice(scenario, name)
+  const choice = name === WAITING.name ? WAITING : findChoice(scenario, name)
   if (!choice?.story) return scenario
   const known = scenariosByChoice.get(scenario) ?? new Map<string, Scenario>()
   scenariosByChoice.set(scenario, known)

@@ -10,7 +10,7 @@ export {
   type ChallengeResult,
   type Placement,
 } from '../run/challenge.ts'
-export { findChoice, outcomeCueOf, WAITING, withChoice } from '../run/choices.ts'
+export { findChoice, outcomeCueOf, withChoice } from '../run/choices.ts'
 export { createComparison, type Difference } from '../run/comparison.ts'
 export { digestOf } from '../run/digest.ts'
 export { eventAfter, eventBefore } from '../run/events.ts'

@@ -275,7 +275,7 @@ it('searches regardless of case and accents, leads to what it found, and clears 
 })
 
 // `.still` is a slide's picture, which holds a copy of the slide while it is mounted.
-it('on a phone, renders only the slides near the viewport, and stops animating', async () => {
+it('on a phone, renders only the slides near the viewport, and stops animating if the reader asks', async () => {
   const { context, browserErrors } = await deck.open({ ...PHONE, reducedMotion: 'no-preference' })
   const page = await context.newPage()
   await page.addInitScript(() => {
@@ -292,6 +292,8 @@ it('on a phone, renders only the slides near the viewport, and stops animating',
   await openReadingPage(page, `lire#diapositive-${simulationSlide.address}`)
   await page.locator('.run-figure .scene').first().waitFor()
   expect(await page.locator('.still > *, .run-figure .scene').count()).toBeLessThanOrEqual(8)
+  await page.locator('.lire-menu summary').first().click()
+  await page.getByRole('checkbox', { name: 'Animer le trafic' }).uncheck()
   const frames = () => page.evaluate(() => (window as unknown as { frames: number }).frames)
   // The count includes the frames that this test asks for.
   const countPageFrames = async () => {

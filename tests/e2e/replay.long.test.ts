@@ -68,6 +68,43 @@ it('pauses when the simulation is touched, and plays on after « Reprendre »', 
   await waitForSlide(page, no, 2)
 })
 
+it('tells a result only with its picture, which « Suivant » and the arrow key show before moving on', async () => {
+  const page = await newPage()
+  const no = slideNo(deck, 'follower-perdu')
+  await page.goto(`${deck.url}${no}?replay`)
+  await waitForSlide(page, no, 0)
+  const spoken = speechOf(page).locator('.spoken')
+  await spoken.waitFor()
+  // No animation can then end by itself.
+  await page.evaluate(accelerateClocks, 0.001)
+  const presses = [() => control(page, 'Suivant').click(), () => page.keyboard.press('ArrowRight')]
+  for (const [previousClick, press] of presses.entries()) {
+    await page.keyboard.press('PageDown')
+    await expect.poll(() => spoken.textContent()).toBe('')
+    await press()
+    await expect.poll(() => spoken.textContent()).not.toBe('')
+    await waitForSlide(page, no, previousClick + 1)
+  }
+})
+
+it('stops the heartbeats of a resting scene on « Pause »', async () => {
+  const page = await newPage()
+  const no = slideNo(deck, 'follower-perdu')
+  await page.goto(`${deck.url}${no}?replay`)
+  await waitForSlide(page, no, 0)
+  const moves = () =>
+    page.locator(`.slidev-page-${no} svg.scene`).evaluate(async scene => {
+      const before = scene.innerHTML
+      for (let frame = 0; frame < 40; frame++) await new Promise(requestAnimationFrame)
+      return scene.innerHTML !== before
+    })
+  await control(page, 'Lecture').click()
+  await control(page, 'Pause').click()
+  expect(await moves()).toBe(false)
+  await control(page, 'Reprendre').click()
+  expect(await moves()).toBe(true)
+})
+
 it('finds a slide from the menu, and typing does not drive the player', async () => {
   const page = await newPage()
   await page.goto(`${deck.url}contexte?replay`)

@@ -3,9 +3,8 @@
  * read from its markup, so these rules share nothing with the verdicts.
  */
 import { statusLineOf } from '../../components/article/figures/status-line.ts'
-import { WAITING_SPAN } from '../../components/article/figures/useWaitingRun.ts'
 import { loadRenderer } from '../../components/player/worlds.ts'
-import { WAITING, withChoice } from '../../sim/run/choices.ts'
+import { withChoice } from '../../sim/run/choices.ts'
 import { cueInstant, frameAt, openRun, recordTo, type Run } from '../../sim/run/run.ts'
 import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
 import { fittedTempoBetween } from '../../sim/run/fitted-tempo.ts'
@@ -79,12 +78,10 @@ export async function findFalseLines(scenario: Scenario, frameMs: number): Promi
   return [...found]
 }
 
-/** A figure that waits keeps its first caption, so it must stay as healthy as it starts. */
-export async function staysHealthy(scenario: Scenario): Promise<boolean> {
+/** A figure that waits for the reader to break it rests at its first cue. */
+export async function startsHealthy(scenario: Scenario): Promise<boolean> {
   const [world, renderer] = [await loadWorld(scenario.world), await loadRenderer(scenario.world)]
-  const run = openRun(world, withChoice(scenario, WAITING))
+  const run = openRun(world, scenario)
   const start = cueInstant(run, 0)
-  return shownTimes(run, start, start + WAITING_SPAN, 100).every(
-    at => renderer.verdictOf!(frameAt(run, at).view, at).tone === 'good',
-  )
+  return renderer.verdictOf!(frameAt(run, start).view, start).tone === 'good'
 }

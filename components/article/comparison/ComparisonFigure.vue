@@ -43,7 +43,7 @@ const isMeasured = computed(() => !outcomes.value.includes(undefined))
 const horizon = computed(() => horizonOf(outcomes.value.filter(outcome => outcome !== undefined)))
 
 /** The share of the horizon that has passed. It speeds up: automatic recoveries take seconds, manual ones minutes. */
-const { position, isPlaying, seek, finish, restart, toggle } = useClock(() => 1, {
+const { position, isPlaying, isPaused, seek, finish, restart, toggle } = useClock(() => 1, {
   advance: (share, elapsedMs) => (Math.sqrt(share) + elapsedMs / PLAY_MS) ** 2,
 })
 /** Whole seconds since the failure, in µs. */
@@ -102,7 +102,7 @@ watch([trials, isMeasured], () => (isMeasured.value ? restart() : seek(0)))
           @toggle="openIndex = index === openIndex ? -1 : index"
         />
         <div v-if="index === openIndex" class="opened screen-only">
-          <div class="drawing"><ComparisonScene :trial="trials[index]" :time="time" /></div>
+          <div class="drawing"><ComparisonScene :trial="trials[index]" :time="time" :is-paused="isPaused" /></div>
           <FigureButton label="Revoir les six" @click="openIndex = -1" />
         </div>
       </GradualPart>

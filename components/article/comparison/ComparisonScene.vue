@@ -1,13 +1,14 @@
 <script setup lang="ts">
 /** The whole scene of one architecture of the comparison, `time` µs after the failure. */
 import { useTrialFrame, type Trial } from './trials.ts'
-import { useIsUpright } from '../viewport.ts'
+import { useIsUpright, useScrolling } from '../viewport.ts'
 import { useRenderer } from '../../player/worlds.ts'
 import RunScene from '../../player/RunScene.vue'
 
-const { trial, time } = defineProps<{ trial: Trial; time: number }>()
+const { trial, time } = defineProps<{ trial: Trial; time: number; isPaused: boolean }>()
 
 const isUpright = useIsUpright()
+const { isScrolling } = useScrolling()
 const { frame, error } = useTrialFrame(
   () => trial,
   () => time,
@@ -24,6 +25,7 @@ const renderer = useRenderer(
     v-else-if="frame && renderer"
     :renderer="renderer"
     :frame="frame"
+    :alive="!isPaused && !isScrolling"
     messages="protocol"
     :narrow="isUpright"
     shows-control-plane

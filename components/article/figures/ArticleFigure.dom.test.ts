@@ -10,6 +10,7 @@ import { mockScrolling } from '../../../tests/support/scrolling.ts'
 import { slides } from '../../../tests/support/slidev-client.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
+import { wantsFlows } from '../../player/flows-option.ts'
 import { runOf } from '../../player/playback/runs.ts'
 import { loadRenderer } from '../../player/worlds.ts'
 import ArticleFold from '../ArticleFold.vue'
@@ -34,6 +35,7 @@ beforeEach(() => {
 })
 afterEach(() => {
   for (const figure of figures) figure.unmount()
+  wantsFlows.value = true
   sessionStorage.clear()
   localStorage.clear()
 })
@@ -202,12 +204,27 @@ describe('a run', () => {
     expect(vi.getTimerCount()).toBe(0)
   })
 
-  it('shows traffic while it waits in a world that draws no heartbeat, until the story starts', async () => {
-    const figure = await mountRun('waits', 'in-view', 'kafka-two-two')
-    await vi.advanceTimersByTimeAsync(100)
-    expect(figure.find('animateMotion').exists()).toBe(true)
+  async function movesDuring(figure: VueWrapper, wait: (ms: number) => Promise<unknown> = vi.advanceTimersByTimeAsync) {
+    await wait(350)
+    const before = figure.get('svg.scene').html()
+    await wait(450)
+    return figure.get('svg.scene').html() !== before
+  }
+
+  it('stops its flows while the page scrolls, and when the reader switches them off', async () => {
+    const figure = await mountRun('waits')
+    expect(await movesDuring(figure, keepScrolling)).toBe(false)
+    expect(await movesDuring(figure)).toBe(true)
+    wantsFlows.value = false
+    expect(await movesDuring(figure)).toBe(false)
+  })
+
+  it('stops its flows on a pause at a cue, until it plays again', async () => {
+    const figure = await mountRun()
+    await figure.get('[aria-label="Pause"]').trigger('click')
+    expect(await movesDuring(figure)).toBe(false)
     await figure.get('[aria-label="Jouer"]').trigger('click')
-    expect(figure.find('animateMotion').exists()).toBe(false)
+    expect(await movesDuring(figure)).toBe(true)
   })
 
   it('shows the key frame of a still figure at once', async () => {

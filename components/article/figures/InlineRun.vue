@@ -5,6 +5,7 @@ import { whenever } from '@vueuse/core'
 import type { FrameBlock } from 'virtual:deck-reading'
 import { scenarioOf } from '../../player/playback/runs.ts'
 import { positionOf } from '../reading.ts'
+import { useScrolling } from '../viewport.ts'
 import { statusLineOf } from './status-line.ts'
 import { useInlineRun } from './useInlineRun.ts'
 import { provideFrontmatter, useNav } from '../../../composables/slidev.ts'
@@ -34,12 +35,14 @@ const run = useInlineRun(scenario, {
   firstCue,
   keyCue,
   start,
+  clickDurations: frontmatter.clickDurations,
   position: positionOf(slideNo),
   storageKey,
   isInView: toRef(() => isInView),
   hasPlayed,
 })
 const { frame, cue, caption, refusal, error } = run
+const { isScrolling } = useScrolling()
 const renderer = useRenderer(() => scenario.world, run.showError)
 /** Mounting a scene takes most of a frame on a phone, so it starts just after one, with nothing else to do. */
 const isDrawn = ref(false)
@@ -65,7 +68,7 @@ function openMenu(target: unknown, x: number, y: number): void {
   // A menu of one item would only ask for a second touch.
   if (offered.length === 1) interaction.choose(offered[0])
   // The next cue would close the menu.
-  else if (run.branch.value === '' && !run.isWaiting.value) run.pause()
+  else if (run.branch.value === '' && run.isActive.value) run.pause()
 }
 
 const verdict = computed(() => (isDrawn.value ? renderer.value!.verdictOf?.(frame.value!.view, frame.value!.at) : null))
@@ -73,7 +76,7 @@ const resultText = computed(() => refusal.value || caption.value || (verdict.val
 
 /** A story that starts by itself must not talk over a screen reader. */
 const isNarrated = ref(false)
-watch([run.branch, () => run.playback.value?.choice], () => (isNarrated.value = !run.isWaiting.value))
+watch([run.branch, () => run.playback.value?.choice], () => (isNarrated.value = true))
 
 defineExpose({
   isDrawn,
@@ -81,8 +84,6 @@ defineExpose({
   isBad: computed(() => refusal.value !== '' || (verdict.value?.tone === 'bad' && !verdict.value.over)),
   isAtKeyFrame: computed(() => !run.playback.value?.choice && caption.value !== '' && cue.value === keyCue),
   isActive: run.isActive,
-  /** Also true while it waits for the reader, in view. */
-  isMoving: computed(() => run.isActive.value || run.playing.value),
   choice: run.choice,
   choose: run.choose,
   reset: run.reset,
@@ -100,7 +101,7 @@ defineExpose({
       :renderer="renderer"
       :frame="frame"
       interactive
-      :alive="isInView && run.isAlive.value"
+      :alive="isInView && !isScrolling && run.isAlive.value"
       :focus="run.focusAt(cue)"
       :messages="run.playback.value!.viewOptions.messages"
       :narrow="narrow"

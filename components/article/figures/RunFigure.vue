@@ -74,7 +74,7 @@ watch([command, isDrawn], () => {
   <figure
     ref="figure"
     class="lire-frame run-figure screen-only"
-    :class="{ playing: run?.isActive, moving: run?.isMoving }"
+    :class="{ playing: run?.isActive }"
     :aria-label="`Simulation\u00A0: ${section.title}`"
     :data-slidev-no="section.no"
   >

@@ -6,7 +6,7 @@
 import { computed, onScopeDispose, ref, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
 import { useDocumentVisibility, useEventListener, useTimeoutFn, whenever } from '@vueuse/core'
 import type { FrameBlock } from 'virtual:deck-reading'
-import { cueInstant, cuesOf, WAITING, withChoice, type Scenario } from '../../../sim/ui/run.ts'
+import { cueInstant, cuesOf, type Scenario } from '../../../sim/ui/run.ts'
 import { loadPlayback, savePlayback } from '../../player/playback/persisted-runs.ts'
 import { pausedAtCue, playingToCue } from '../../player/playback/playhead.ts'
 import { prepareRun } from '../../player/playback/recording.ts'
@@ -17,12 +17,12 @@ import {
   type PlaybackController,
 } from '../../player/playback/usePlaybackController.ts'
 import { useTurnToPlay } from './useTurnToPlay.ts'
-import { useWaitingRun } from './useWaitingRun.ts'
 
 const WINDOW_ID = 'texte'
 /** How far to skip ahead to show an action's outcome without animation, µs. */
 const SKIP_AHEAD = 4_000_000
-const MAX_TRANSITION_SECONDS = 5
+/** A click that has few words on stage still gets the time to show its cause, then its effect. */
+const MIN_CLICK_SECONDS = 8
 const FIRST_STOP_MS = 1_200
 const STOP_MS = 2_400
 
@@ -31,6 +31,8 @@ interface InlineRunOptions {
   readonly firstCue: number
   readonly keyCue: number
   readonly start: FrameBlock['start']
+  /** The slide's, in seconds, since the story's steps are timed for them. */
+  readonly clickDurations?: readonly number[]
   /** Of two figures in view, the one with the lower position plays first. */
   readonly position: number
   readonly storageKey: string
@@ -43,9 +45,7 @@ export interface InlineRun extends PlaybackController<unknown> {
   readonly cue: ComputedRef<number>
   /** Empty between cues and after an action of the reader's. */
   readonly caption: ComputedRef<string>
-  readonly isWaiting: ComputedRef<boolean>
-  readonly showsTraffic: ComputedRef<boolean>
-  /** Also true while the story stops at a cue, but not while the run waits. */
+  /** Also true while the story stops at a cue. */
   readonly isActive: ComputedRef<boolean>
   readonly playOrPause: () => void
   readonly reset: () => void
@@ -58,31 +58,31 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
     scenario: shallowRef(scenario),
     ready,
     live: ready,
-    clickDurations: cuesOf(scenario).map(() => MAX_TRANSITION_SECONDS),
+    clickDurations: cuesOf(scenario).map((_, click) =>
+      Math.max(MIN_CLICK_SECONDS, options.clickDurations?.[click] ?? 0),
+    ),
     windowId: () => WINDOW_ID,
   })
   const { playback, frame, playing, reducedMotion, branch, captureErrors } = controller
 
   const isTabShown = useDocumentVisibility()
   const isWatched = computed(() => isInView.value && isTabShown.value === 'visible')
-  const { isWaiting, showsTraffic } = useWaitingRun(controller, isWatched)
   const isTellingStory = ref(false)
-  const isActive = computed(() => isTellingStory.value || (playing.value && !isWaiting.value))
+  const isActive = computed(() => isTellingStory.value || playing.value)
+  /** Stopped by « Pause », which may be pressed while the story stops at a cue. */
+  const isPaused = ref(false)
+  whenever(isActive, () => (isPaused.value = false))
+  const isAlive = computed(() => controller.isAlive.value && !isPaused.value)
   const isScripted = computed(() => branch.value === '' && !playback.value?.choice)
   const cue = computed(() => Math.max(0, frame.value?.cue ?? 0))
-  const caption = computed(() =>
-    isWaiting.value || controller.isPausedAtCue(cue.value) ? controller.captions.value[cue.value] : '',
-  )
+  const caption = computed(() => (controller.isPausedAtCue(cue.value) ? controller.captions.value[cue.value] : ''))
 
   const scriptedRun = () => runOf(scenario, [])
   const nextVersion = () => (playback.value?.version ?? 0) + 1
 
-  function showCue(shownCue: number, choice?: string): void {
+  function showCue(shownCue: number): void {
     controller.refusal.value = ''
-    captureErrors(() => {
-      const run = runOf(withChoice(scenario, choice), [])
-      controller.setPlayback({ ...pausedAtCue(run, shownCue, nextVersion(), WINDOW_ID), choice })
-    })
+    captureErrors(() => controller.setPlayback(pausedAtCue(scriptedRun(), shownCue, nextVersion(), WINDOW_ID)))
   }
 
   const stopAtCue = useTimeoutFn(playToNextCue, () => (cue.value === firstCue ? FIRST_STOP_MS : STOP_MS), {
@@ -130,6 +130,7 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
   }
 
   function playOrPause(): void {
+    isPaused.value = isActive.value
     if (isActive.value) pause()
     else if (branch.value !== '' && reducedMotion.value) controller.seek(frame.value!.at + SKIP_AHEAD)
     else if (branch.value !== '') controller.resume(null)
@@ -150,13 +151,12 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
 
   function reset(): void {
     endStory()
-    if (start !== 'waits') return showCue(0)
-    hasPlayed.value = false
-    showCue(0, WAITING)
+    isPaused.value = false
+    if (start === 'waits') hasPlayed.value = false
+    showCue(0)
   }
 
   const isDueToPlay = () => start === 'plays' && !hasPlayed.value
-  const openingChoice = () => (start === 'waits' && !hasPlayed.value ? WAITING : undefined)
 
   function restoreOrStart(): void {
     ready.value = true
@@ -166,18 +166,17 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
     } catch {
       // The playback was saved by an incompatible version of the deck, so start over.
     }
-    showCue(openingCue(), openingChoice())
+    showCue(openingCue())
   }
 
   function openingCue(): number {
-    if (openingChoice() === WAITING) return 0
+    if (start === 'waits' && !hasPlayed.value) return 0
     return isDueToPlay() && !reducedMotion.value ? firstCue : keyCue
   }
 
   const loading = new AbortController()
-  const prepareUntil = (lastCue: number, choice?: string) =>
-    prepareRun(withChoice(scenario, choice), { lastCue, signal: loading.signal })
-  prepareUntil(openingCue(), openingChoice()).then(restoreOrStart).catch(controller.showError)
+  const prepareUntil = (lastCue: number) => prepareRun(scenario, { lastCue, signal: loading.signal })
+  prepareUntil(openingCue()).then(restoreOrStart).catch(controller.showError)
   // A reader who scrolls past needs only the first picture.
   whenever(isWatched, () => prepareUntil(keyCue).catch(controller.showError), { once: true })
 
@@ -194,7 +193,7 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
   function save(): void {
     if (!playback.value || !frame.value) return
     const paused = { ...playback.value, from: frame.value.at, startedAt: null, to: null }
-    savePlayback(storageKey, isScripted.value || isWaiting.value ? null : paused)
+    savePlayback(storageKey, isScripted.value ? null : paused)
   }
   useEventListener(window, 'pagehide', save)
   onScopeDispose(() => {
@@ -203,5 +202,5 @@ export function useInlineRun(scenario: Scenario, options: InlineRunOptions): Inl
     controller.stop()
   })
 
-  return { ...controller, act, choose, pause, cue, caption, isWaiting, showsTraffic, isActive, playOrPause, reset }
+  return { ...controller, act, choose, pause, cue, caption, isAlive, isActive, playOrPause, reset }
 }

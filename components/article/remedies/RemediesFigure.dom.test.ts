@@ -34,17 +34,22 @@ async function mountInView(): Promise<void> {
 }
 
 const cutLink = () => figure.get('[aria-label="Panne"] button').trigger('click').then(settle)
-const showsTraffic = () => figure.find('animateMotion').exists()
+
+async function moves(): Promise<boolean> {
+  const before = figure.get('svg.scene').html()
+  vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 700)
+  await new Promise(requestAnimationFrame)
+  await flushPromises()
+  return figure.get('svg.scene').html() !== before
+}
+
 const isBad = () => figure.get('.result').classes('bad')
 
-it('shows traffic only while it is healthy and in view', async () => {
+it('moves its requests only while it is in view', async () => {
   await mountInView()
-  expect(showsTraffic()).toBe(true)
+  expect(await moves()).toBe(true)
   await scrollTo('near')
-  expect(showsTraffic()).toBe(false)
-  await scrollTo('in-view')
-  await cutLink()
-  expect(showsTraffic()).toBe(false)
+  expect(await moves()).toBe(false)
 })
 
 it('says that a failure is still playing', async () => {
@@ -59,7 +64,7 @@ it('says that a failure is still playing', async () => {
 it('fails on a cut link until requests stay in their zone, without motion if the reader wants none', async () => {
   prefersReducedMotion = true
   await mountInView()
-  expect([isBad(), showsTraffic()]).toEqual([false, false])
+  expect([isBad(), await moves()]).toEqual([false, false])
   await cutLink()
   expect(isBad()).toBe(true)
   await figure.get('input').setValue(true)

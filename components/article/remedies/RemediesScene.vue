@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** Plays a failure on the reader's settings, as the lab does. `RemediesFigure.vue` has the controls and the result. */
-import { computed, useTemplateRef } from 'vue'
-import { useElementVisibility } from '@vueuse/core'
+import { computed } from 'vue'
 import { comparedKeyOf, type Architecture } from '../../../sim/ui/architecture.ts'
 import { architectures, type Failure } from '../../../sim/ui/catalogue.ts'
 import { usePlayedTrial } from '../../lab/architecture/usePlayedTrial.ts'
@@ -10,7 +9,7 @@ import { useRenderer } from '../../player/worlds.ts'
 import { useOutcomes } from '../comparison/trials.ts'
 import { statusLineOf } from '../figures/status-line.ts'
 import { useTurnToPlay } from '../figures/useTurnToPlay.ts'
-import { useHasStoppedOn, useIsUpright } from '../viewport.ts'
+import { useIsUpright, useScrolling } from '../viewport.ts'
 
 const { architecture, failure } = defineProps<{ architecture: Architecture; failure: Failure | null }>()
 
@@ -27,8 +26,7 @@ const { frame, error, isPlaying, finish, replay } = usePlayedTrial(
 )
 useTurnToPlay(() => isPlaying.value, finish)
 
-const isLookedAt = useHasStoppedOn(useElementVisibility(useTemplateRef('scene')))
-
+const { isScrolling } = useScrolling()
 const isUpright = useIsUpright()
 const renderer = useRenderer(
   () => frame.value?.world,
@@ -46,5 +44,5 @@ defineExpose({ status, isPlaying, replay })
 </script>
 
 <template>
-  <RunScene v-if="frame && renderer" ref="scene" v-bind="{ renderer, frame }" :alive="isLookedAt" :narrow="isUpright" />
+  <RunScene v-if="frame && renderer" v-bind="{ renderer, frame }" :alive="!isScrolling" :narrow="isUpright" />
 </template>

@@ -6,6 +6,7 @@ import { labUrlOf } from '../../../composables/place.ts'
 import { COMPARED, type Architecture, type ComparedKey } from '../../../sim/ui/architecture.ts'
 import type { Failure } from '../../../sim/ui/catalogue.ts'
 import { ARCHITECTURES } from '../../figure/chart/architecture-rows.ts'
+import FlowsOption from '../../player/FlowsOption.vue'
 import { useRenderer } from '../../player/worlds.ts'
 import ArchitectureScene from './ArchitectureScene.vue'
 import ArchitectureSettings from './ArchitectureSettings.vue'
@@ -98,6 +99,7 @@ function repairAll(): void {
         </button>
         <button type="button" @click="showsFiles = true">Voir les réglages</button>
       </div>
+      <FlowsOption />
     </div>
     <SettingsFiles v-if="showsFiles" :remedies="architecture.remedies" @close="showsFiles = false" />
   </main>

@@ -18,7 +18,7 @@ const { playing, renderer } = defineProps<{
   isWaiting: boolean
 }>()
 defineEmits<{ start: []; repair: [] }>()
-const { frame, error, span, elapsed, position, isPlaying } = playing
+const { frame, error, span, elapsed, position, isPlaying, isPaused } = playing
 
 const isPortrait = useMediaQuery(BREAKPOINTS.portrait)
 const menu = shallowRef<{ target: unknown; x: number; y: number; keyboard: boolean } | null>(null)
@@ -58,6 +58,7 @@ function choose({ action }: ActionItem): void {
           interactive
           shows-control-plane
           messages="protocol"
+          :alive="!isPaused"
           :narrow="isPortrait"
           @open="openMenu"
         />

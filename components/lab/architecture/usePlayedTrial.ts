@@ -34,6 +34,7 @@ export function usePlayedTrial(trial: () => PlayedTrial, outcome: () => Outcome 
 
   function replay(): void {
     actions.value = []
+    clock.isPaused.value = false
     const measured = outcome()
     if (!measured) return clock.seek(0)
     const isRepaired = measured.manual && outageOf(measured) < Infinity

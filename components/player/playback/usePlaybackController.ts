@@ -71,7 +71,7 @@ export interface PlaybackController<V> {
   /** Why the last user action was refused, or ''. */
   readonly refusal: Ref<string>
   readonly playing: ComputedRef<boolean>
-  /** Whether steady flows go on: the run plays or rests at a cue. A pause anywhere else stops them. */
+  /** Whether steady flows go on: the run plays or has reached its cue. A pause on the way stops them. */
   readonly isAlive: ComputedRef<boolean>
   readonly reducedMotion: ComputedRef<boolean>
   readonly hasBranches: ComputedRef<boolean>
@@ -335,7 +335,7 @@ export function usePlaybackController<V>({
     captureErrors,
     reducedMotion,
     playing: computed(() => playback.value !== null && playback.value.startedAt !== null),
-    isAlive: computed(() => playback.value?.startedAt != null || isPausedAtCue(frame.value?.cue ?? 0)),
+    isAlive: computed(() => playback.value?.startedAt != null || isPausedAtCue(playback.value?.cue ?? 0)),
     branch: computed(() => (playback.value ? displayedBranchId(playback.value) : '')),
     hasBranches: computed(() => (playback.value?.branches.length ?? 0) > 0),
     speed: computed(() => playback.value?.speed ?? 'tempo'),

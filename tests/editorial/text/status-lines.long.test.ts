@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { readDeck, ROOT } from '../../../scripts/build/deck.ts'
 import { readingOf } from '../../../scripts/build/reading/plugin.ts'
-import { findFalseLines, staysHealthy } from '../../support/status-lines.ts'
+import { findFalseLines, startsHealthy } from '../../support/status-lines.ts'
 
 const FRAME_MS = 1_000 / 60
 
@@ -20,5 +20,5 @@ it.each(figures)('$alias has a true line at every frame', async ({ scenario }) =
 })
 
 it.each(figures.filter(({ frame }) => frame.start === 'waits'))('$alias waits healthy', async ({ scenario }) => {
-  expect(await staysHealthy(scenario)).toBe(true)
+  expect(await startsHealthy(scenario)).toBe(true)
 })
