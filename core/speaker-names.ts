@@ -1,4 +1,5 @@
 /** Reads `themeConfig.speakers`, in the browser and in the export. */
+import { withoutMarkup } from './html.ts'
 
 const SEPARATOR = /\s*(?:,|;|&|\/|·|\bet\b|\band\b|\+)\s*/i
 
@@ -6,10 +7,15 @@ const SEPARATOR = /\s*(?:,|;|&|\/|·|\bet\b|\band\b|\+)\s*/i
 export function splitSpeakers(speakers: unknown): string[] {
   return [speakers]
     .flat()
-    .flatMap(names => String(names ?? '').split(SEPARATOR))
+    .flatMap(names => withoutMarkup(String(names ?? '')).split(SEPARATOR))
     .map(name => name.trim())
     .filter(name => name !== '')
 }
+
+export const speakersOf = ({ themeConfig }: Record<string, unknown>): string[] =>
+  splitSpeakers((themeConfig as { speakers?: unknown } | null | undefined)?.speakers)
+
+export const isSoloTalk = (headmatter: Record<string, unknown>): boolean => speakersOf(headmatter).length === 1
 
 /** The first names of two speakers, or their full names if those are identical. Undefined unless there are two. */
 export function speakerLabels(names: string[]): string[] | undefined {

@@ -6,9 +6,9 @@ import setUpPreparser from './preparser.ts'
 
 const SLIDE = '# Titre\n\n<!--\n[A] Avant. [privé] SECRET [/privé] Après.\n\n[privé] UNCLOSED\n-->\n'
 
-async function noteOf(markdown: string) {
+async function noteOf(markdown: string, headmatter = {}) {
   const filepath = join(FIXTURE_DECK, 'slides.md')
-  const { slides } = await parse(markdown, filepath, await setUpPreparser({ filepath, headmatter: {}, mode: 'build' }))
+  const { slides } = await parse(markdown, filepath, await setUpPreparser({ filepath, headmatter, mode: 'build' }))
   return slides[0].note
 }
 
@@ -34,4 +34,13 @@ it('keeps the cluster’s cover for the first slide and for `accueil`, and gives
   const extensions = await setUpPreparser({ filepath, headmatter: { layout: 'cover', title: 'Talk' }, mode: 'build' })
   const { slides } = await parse(markdown, filepath, extensions)
   expect(slides.map(({ frontmatter }) => frontmatter.layout as string)).toEqual(['cover', 'intro', 'cover'])
+})
+
+it.each([
+  ['Camille Martin', 'Je'],
+  [['Camille'], 'Je'],
+  ['Camille et Dominique', 'Nous'],
+  [null, 'Nous'],
+])('gives the presenter and the player the speech of %j', async (speakers, speech) => {
+  expect(await noteOf('<!-- [si solo]Je[/si][sans solo]Nous[/sans] -->', { themeConfig: { speakers } })).toBe(speech)
 })

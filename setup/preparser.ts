@@ -12,7 +12,8 @@ import { escapePlaceholders } from '../core/notes/markdown.ts'
 import { withoutPrivateNotes } from '../core/notes/private-cues.ts'
 import { keyClickOf } from '../core/paper/slide-content.ts'
 import { clickDurationsOf } from '../core/notes/click-durations.ts'
-import { noteForCut, noteForSlides } from '../core/notes/conditions.ts'
+import { noteForCut, noteForSlides, noteForSpeakers } from '../core/notes/conditions.ts'
+import { isSoloTalk } from '../core/speaker-names.ts'
 import { cutPreparser } from '../scripts/build/cut-preparser.ts'
 import { selectedCut } from '../scripts/build/cut.ts'
 import { splitWritten } from '../scripts/build/reading/written.ts'
@@ -32,7 +33,7 @@ const coverExtension = (headmatter: object): SlidevPreparserExtension => ({
   },
 })
 
-const slideExtensions = (filepath: string): SlidevPreparserExtension[] => [
+const slideExtensions = (filepath: string, isSolo: boolean): SlidevPreparserExtension[] => [
   {
     name: 'deck:written',
     transformSlide: content => Promise.resolve(splitWritten(content).shown),
@@ -47,7 +48,7 @@ const slideExtensions = (filepath: string): SlidevPreparserExtension[] => [
       )
     },
     transformNote(uncutNote, frontmatter) {
-      const note = uncutNote && noteForCut(uncutNote, selectedCut())
+      const note = uncutNote && noteForSpeakers(noteForCut(uncutNote, selectedCut()), isSolo)
       if (frontmatter.scenario)
         frontmatter.clickDurations = clickDurationsOf(
           // Animations keep the pace of the full talk, since slides can be skipped after the build.
@@ -66,5 +67,9 @@ const slideExtensions = (filepath: string): SlidevPreparserExtension[] => [
 export default definePreparserSetup(async ({ filepath, headmatter, mode }) =>
   mode === undefined
     ? []
-    : [...(await cutPreparser(filepath)), coverExtension(headmatter), ...slideExtensions(filepath)],
+    : [
+        ...(await cutPreparser(filepath)),
+        coverExtension(headmatter),
+        ...slideExtensions(filepath, isSoloTalk(headmatter)),
+      ],
 )

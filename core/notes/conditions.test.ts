@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { noteForSlides } from './conditions.ts'
+import { mentionedAliases, noteForSlides, noteForSpeakers } from './conditions.ts'
 
 const said = (note: string, ...shown: string[]) => noteForSlides(note, new Set(shown))
 
@@ -20,4 +20,19 @@ it('leaves no empty paragraph or bullet in rendered notes', () => {
 
 it.each(['[si on demande] why', '[si a]no end', 'no start[/sans]'])('leaves « %s » as it is', note => {
   expect(said(note)).toBe(note)
+})
+
+it.each([
+  ['[si solo]I[/si][sans solo][B] we[/sans].', 'I.', '[B] we.'],
+  ['[si a]1[si solo]2[/si]3[/si]', '[si a]123[/si]', '[si a]13[/si]'],
+  ['[sans solo]1[sans a]2[/sans]3[/sans]4', '4', '1[sans a]2[/sans]34'],
+  ['[si solo, a]1[/si]', '1', '[si solo, a]1[/si]'],
+  ['[si solo]1[click]2[/si]3', '1[click]23', '[click]3'],
+  ['[privé]1[sans solo]2[/sans][/privé]', '[privé]1[/privé]', '[privé]12[/privé]'],
+])('words “%s” for one speaker and for two', (note, solo, pair) => {
+  expect([noteForSpeakers(note, true), noteForSpeakers(note, false)]).toEqual([solo, pair])
+})
+
+it('finds the slides that are mentioned aloud', () => {
+  expect(mentionedAliases('[si a]soon[/si][sans b]no[/sans][si c][privé]hush[/privé][/si]')).toEqual(['a'])
 })

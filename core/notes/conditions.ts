@@ -6,10 +6,13 @@
  * because a slide can be skipped during the talk.
  *
  * `[max 30] … [/max]` and `[min 31] … [/min]` depend on `--cut` alone, and the build resolves them before Slidev counts
- * the clicks.
+ * the clicks. It also resolves `[si solo]` and `[sans solo]`, which depend on the number of speakers.
  */
 import { withoutEmptyBlocks } from './html-fragments.ts'
 import { clickMarkOf, parseNote, sourceOf, startsWithPaired, type Condition } from './parse.ts'
+
+/** In place of an alias: it holds when `speakers` has one name. */
+export const SOLO = 'solo'
 
 /**
  * The notes as they are said when these slides are shown.
@@ -35,4 +38,27 @@ export function noteForCut(note: string, talkMinutes = Infinity): string {
     .filter(({ conditions }) => !conditions.some(fails))
     .map(passage => (startsWithPaired(passage, 'min', 'max') ? passage.text : sourceOf([passage])))
     .join('')
+}
+
+/** The notes as one speaker, or a pair, says them. A condition that still depends on a slide keeps its marks. */
+export function noteForSpeakers(note: string, isSolo: boolean): string {
+  const isDecided = (condition: Condition) =>
+    'aliases' in condition && condition.aliases.includes(SOLO) && (isSolo || condition.aliases.length === 1)
+  let previousCount = 0
+  return parseNote(note)
+    .map(passage => {
+      const decided = passage.conditions.filter(isDecided)
+      const startsWithDecidedMark = decided.length !== previousCount
+      previousCount = decided.length
+      if (decided.some(({ keyword }) => (keyword === 'si') !== isSolo)) return clickMarkOf(passage)
+      return startsWithDecidedMark ? passage.text : sourceOf([passage])
+    })
+    .join('')
+}
+
+/** The slides that these notes speak of aloud, in a `[si]` passage. */
+export function mentionedAliases(note: string): string[] {
+  return parseNote(note)
+    .filter(({ isPrivate, text }) => !isPrivate && text.trim() !== '')
+    .flatMap(({ conditions }) => conditions.flatMap(each => (each.keyword === 'si' ? each.aliases : [])))
 }

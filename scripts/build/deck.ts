@@ -3,7 +3,8 @@ import { join, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { load } from '@slidev/parser/fs'
 import { setCoverLayout } from '../../core/cover.ts'
-import { noteForCut, noteForSlides } from '../../core/notes/conditions.ts'
+import { noteForCut, noteForSlides, noteForSpeakers } from '../../core/notes/conditions.ts'
+import { isSoloTalk } from '../../core/speaker-names.ts'
 import { SCENARIO_FILE } from '../../sim/formats/scenario-file.ts'
 import { causeOfYamlError } from '../../sim/formats/yaml-file.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
@@ -82,6 +83,7 @@ export async function readDeck(root: string = ROOT, cut = selectedCut()): Promis
       })
     }
   }
+  const isSolo = isSoloTalk(deck.headmatter)
   const fill = (markdown?: string) => markdown && fillMarkdown(markdown, root)
   const slides = visible.map(({ frontmatter, content, note, title, source }): SourceSlide => ({
     file: fromRoot(source.filepath),
@@ -92,7 +94,7 @@ export async function readDeck(root: string = ROOT, cut = selectedCut()): Promis
     written: fill(splitWritten(source.contentRaw).written),
     // YAML reads `title: 2027` as a number.
     title: fill(title?.toString()),
-    note: fill(note && noteForSlides(noteForCut(note, cut), shownAliases)),
+    note: fill(note && noteForSlides(noteForSpeakers(noteForCut(note, cut), isSolo), shownAliases)),
     uncutNote: fill(note),
     frontmatter: { ...(deck.headmatter.defaults as object | undefined), ...frontmatter },
   }))

@@ -1,5 +1,6 @@
 /** Checks what ties a slide to others: its `needs`, and the conditional passages of its notes. */
 import { timingOf } from '../../core/speaker/cut.ts'
+import { SOLO } from '../../core/notes/conditions.ts'
 import { parseNote } from '../../core/notes/parse.ts'
 import { nearestName } from '../../sim/kernel/nearest-name.ts'
 import type { Problem, SourceDeck } from '../build/deck.ts'
@@ -8,11 +9,14 @@ import type { Problem, SourceDeck } from '../build/deck.ts'
 const MAX_TYPO_LETTERS = 2
 
 export function checkTransitions({ slides, cutSlides }: Pick<SourceDeck, 'slides' | 'cutSlides'>): Problem[] {
-  const aliases = [...slides, ...cutSlides].map(({ frontmatter }) => String(frontmatter.routeAlias))
+  const aliases = [...slides, ...cutSlides].map(({ frontmatter }) => String(frontmatter.routeAlias)).concat(SOLO)
   return slides.flatMap(({ file, line, frontmatter, note = '', uncutNote = '' }) => {
     const problems: Problem[] = []
     const report = (message: string, severity?: Pick<Problem, 'advisory'>) =>
       problems.push({ file, line, message, ...severity })
+
+    if (frontmatter.routeAlias === SOLO)
+      report(`dans les notes, [si ${SOLO}] désigne un orateur seul, et non cette diapositive`, { advisory: true })
 
     for (const alias of timingOf(frontmatter).needs ?? [])
       if (!aliases.includes(alias))

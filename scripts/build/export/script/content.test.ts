@@ -117,3 +117,12 @@ describe('scriptOf', () => {
     expect(scriptFor([{}], speakers).voices).toEqual(voices)
   })
 })
+
+it.each([
+  ['Camille Martin', 'Je parie.'],
+  ['Camille et Dominique', 'Tu paries.'],
+  ['', 'Tu paries.'],
+])('prints only the speech of “%s”', (speakers, speech) => {
+  const { slides } = scriptFor([{ note: '[si solo]Je parie.[/si][sans solo]Tu paries.[/sans]' }], speakers)
+  expect(slides[0].rows[0].passages.map(textOf)).toEqual([speech])
+})

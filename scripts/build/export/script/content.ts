@@ -1,9 +1,9 @@
 /** What the script says about each slide: its place in the talk, the time left, and the words of each click. */
 import { assignChapters, chapterLabel } from '../../../../core/chapters.ts'
 import { withChoiceTitles } from '../../../../core/notes/choices.ts'
-import { noteForCut } from '../../../../core/notes/conditions.ts'
+import { noteForCut, noteForSpeakers } from '../../../../core/notes/conditions.ts'
 import { slidesToDrop, timingOf } from '../../../../core/speaker/cut.ts'
-import { speakerLabels, splitSpeakers } from '../../../../core/speaker-names.ts'
+import { speakerLabels, speakersOf } from '../../../../core/speaker-names.ts'
 import { runningOrder, secondsOf } from '../../../editorial/running-order.ts'
 import type { SourceDeck, SourceSlide } from '../../deck.ts'
 import { plainText, plainTitle } from '../../reading/slide-html.ts'
@@ -44,7 +44,8 @@ const UNNAMED_VOICES = ['Voix 1', 'Voix 2']
 /** @param sheets one per click, as rendered: only Slidev knows how many clicks a slide has */
 export function scriptOf({ slides, headmatter }: SourceDeck, sheets: readonly Sheet[], cut?: number): Script {
   const title = plainText(String(headmatter.title ?? ''))
-  const speakers = splitSpeakers((headmatter.themeConfig as { speakers?: unknown } | undefined)?.speakers)
+  const speakers = speakersOf(headmatter)
+  const isSolo = speakers.length === 1
   const chapters = assignChapters(slides)
   const { rows: timings, marginSeconds } = runningOrder(slides, [], { duration: headmatter.duration, cut })
   const plan = slides.map(({ frontmatter }, i) => ({ no: i + 1, alias: timings[i].address, ...timingOf(frontmatter) }))
@@ -52,14 +53,17 @@ export function scriptOf({ slides, headmatter }: SourceDeck, sheets: readonly Sh
   const shown = plan.map(slide => ({ ...slide, isSkippable: skippable.includes(slide) }))
   const passagesOfSlide = ({ uncutNote = '', scenarios }: SourceSlide) =>
     passagesOf(
-      withChoiceTitles(withoutUnsaid(noteForCut(uncutNote, cut), shown), scenarios?.scenario?.choices),
+      withChoiceTitles(
+        withoutUnsaid(noteForSpeakers(noteForCut(uncutNote, cut), isSolo), shown),
+        scenarios?.scenario?.choices,
+      ),
       conditions => variantOf(conditions, shown),
     )
   return {
     title,
     cut,
     speakers,
-    voices: speakers.length === 1 ? [] : (speakerLabels(speakers) ?? UNNAMED_VOICES),
+    voices: isSolo ? [] : (speakerLabels(speakers) ?? UNNAMED_VOICES),
     slides: slides.map((slide, index) => ({
       no: index + 1,
       // The cover shows the deck's own title.
