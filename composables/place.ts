@@ -8,7 +8,13 @@ import { configs, pathPrefix } from './slidev.ts'
 /** The part of a slide's route that names the slide. */
 export interface SlideInfo {
   readonly no: number
-  readonly meta: { readonly slide: { readonly title?: string; readonly frontmatter: Record<string, unknown> } }
+  readonly meta: {
+    readonly slide: {
+      readonly title?: string
+      readonly noteHTML?: string
+      readonly frontmatter: Record<string, unknown>
+    }
+  }
 }
 
 export const LAB_PATH = '/labo'

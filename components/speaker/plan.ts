@@ -5,6 +5,7 @@ import { secondsOf, type PlannedSlide } from '../../core/speaker/pacing.ts'
 import { slideAlias, type SlideInfo } from '../../composables/place.ts'
 import { configs, useNav } from '../../composables/slidev.ts'
 import { assignChapters } from '../../core/chapters.ts'
+import { mentionedAliases } from '../../core/notes/conditions.ts'
 import { timingOf } from '../../core/speaker/cut.ts'
 import { marginOf } from '../../core/speaker/margin.ts'
 
@@ -16,6 +17,7 @@ export function planOf(slides: readonly SlideInfo[]): PlannedSlide[] {
     chapter: chapters[index],
     alias: slideAlias({ no, meta: { slide } }),
     title: slide.title ?? '',
+    mentions: slide.noteHTML ? mentionedAliases(slide.noteHTML) : undefined,
     ...timingOf(slide.frontmatter),
   }))
 }

@@ -60,3 +60,10 @@ it('saves the time asked for whenever that is possible, and leaves no slide with
     { seed: 1 },
   )
 })
+
+it('drops last a slide that has been promised, and the one that it needs', () => {
+  const [first, ...others] = talkOf({ a: {}, b: { optional: true }, c: { cut: 9, needs: 'b' }, d: { cut: 2 } })
+  const talk = [{ ...first, mentions: ['c'] }, ...others]
+  expect([60, 180].map(seconds => aliasesOf(slidesToDrop(talk, seconds, 1)))).toEqual(['d', 'bcd'])
+  expect(aliasesOf(slidesToDrop(talk, 60, 0)), 'nothing has been said yet').toBe('bc')
+})

@@ -3,11 +3,14 @@
  *
  * `cut: 30` in a slide's frontmatter drops it from versions of 30 minutes or less. It is also the speakers' order of
  * priority: when more must go, `optional` slides go first, then those with the highest `cut`. A slide with neither
- * stays, unless it `needs` one that goes.
+ * stays, unless it `needs` one that goes. On stage, a slide that the speech has already promised goes last.
  */
 import { secondsOf, type PlannedSlide } from './pacing.ts'
 
-export type TimedSlide = Pick<PlannedSlide, 'alias' | 'seconds' | 'reserveSeconds' | 'optional' | 'cut' | 'needs'>
+export type TimedSlide = Pick<
+  PlannedSlide,
+  'alias' | 'seconds' | 'reserveSeconds' | 'optional' | 'cut' | 'needs' | 'mentions'
+>
 
 /** Appendix slides take no time. */
 export function timingOf(frontmatter: Record<string, unknown>): Omit<TimedSlide, 'alias'> {
@@ -41,12 +44,15 @@ export function slidesCutFrom<T extends TimedSlide>(slides: readonly T[], talkMi
  */
 export function slidesToDrop<T extends TimedSlide>(slides: readonly T[], excessSeconds: number, begunCount = 0): T[] {
   const begun = slides.slice(0, begunCount)
+  const promised = begun.flatMap(({ mentions = [] }) => mentions)
+  const breaksPromise = (slide: T) => withDependants([slide], slides).some(({ alias }) => promised.includes(alias))
   const candidates = slides
     .slice(begunCount)
     .filter(slide => slide.seconds > 0 && (slide.optional || slide.cut !== undefined))
     // Among equals, the later slide goes first: it is the more likely to build on the other.
     .reverse()
     .sort((a, b) => Number(b.optional) - Number(a.optional) || (b.cut ?? 0) - (a.cut ?? 0))
+    .sort((a, b) => Number(breaksPromise(a)) - Number(breaksPromise(b)))
     .filter(slide => !withDependants([slide], slides).some(each => begun.includes(each)))
   const isEnough = (chosen: readonly T[]) => secondsOf(withDependants(chosen, slides)) >= excessSeconds
 

@@ -25,6 +25,8 @@ export interface PlannedSlide {
   readonly cut?: number
   /** Aliases of the slides without which this one makes no sense. */
   readonly needs?: readonly string[]
+  /** Aliases of the slides that its speech refers to. */
+  readonly mentions?: readonly string[]
   readonly chapter: { readonly no: number; readonly title: string; readonly appendix?: true }
 }
 
