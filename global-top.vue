@@ -50,7 +50,7 @@ if (isEnabled && !isPresenter.value) {
   <ReplayPlayer v-if="showsPlayer" />
   <ReplayOffer v-else-if="showsTools && !isPresenter" />
   <Notice v-if="isEnabled && isPresenter && notices.length > 0" />
-  <Teleport v-if="blank" to="body">
+  <Teleport v-if="blank" defer :to="isPresenter ? '.slidev-presenter .grid-section.main' : 'body'">
     <div v-if="isPresenter" class="blank-mark" role="status">
       Écran noir dans la salle · <kbd>B</kbd> ou clic suivant pour revenir
     </div>
@@ -68,7 +68,7 @@ if (isEnabled && !isPresenter.value) {
 }
 
 .blank-mark {
-  position: fixed;
+  position: absolute;
   z-index: 10000;
   top: 12px;
   left: 110px;

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** A dismissible banner in the presenter view that lists the features this browser lacks. */
+/** A dismissible banner that lists the features this browser lacks. The presenter's slide shrinks to make room. */
 import { notices } from '../../composables/notices.ts'
 </script>
 
 <template>
-  <Teleport to="body">
+  <Teleport defer to=".slidev-presenter .grid-section.main">
     <div class="notice" role="status">
       <div>
         <p v-for="sentence in notices" :key="sentence">{{ sentence }}</p>
@@ -16,21 +16,17 @@ import { notices } from '../../composables/notices.ts'
 
 <style scoped>
 .notice {
-  position: fixed;
-  z-index: 9999;
-  top: 12px;
-  left: 50%;
   display: flex;
   gap: 16px;
   align-items: center;
-  max-width: min(900px, 92vw);
-  padding: 8px 16px;
+  justify-content: space-between;
+  margin: 0 8px 8px;
+  padding: 4px 12px;
   border: 2px solid var(--ink);
   border-radius: 8px;
   background: var(--surface);
   color: var(--ink);
-  font: 18px / 1.35 var(--font-text);
-  translate: -50%;
+  font: 16px / 1.35 var(--font-text);
 }
 
 button {

@@ -4,11 +4,13 @@ import { ref } from 'vue'
 import './speaker.css'
 import ShortenButtons from './ShortenButtons.vue'
 import TimerSetting from './TimerSetting.vue'
+import { startTimerAfterCover } from './timer-start.ts'
 import { usePacing } from './usePacing.ts'
 
 const talk = usePacing()
 const { remaining, remainingAfterUndo, paceClass, pacing, status, paceLabel } = talk
 const isEditing = ref(false)
+startTimerAfterCover()
 </script>
 
 <template>

@@ -60,7 +60,7 @@ onUnmounted(() => document.body.classList.remove('pacing-open'))
       Le plan est à la {{ pacing.expectedSlide.no }}, {{ `« ${pacing.expectedSlide.title} »` }}. Si la suite tient ses
       temps, fin à <b>{{ timerTextOfSeconds(pacing.projectedEndSeconds) }}</b>.
     </p>
-    <p v-else>Le chronomètre est arrêté : lancez-le en commençant à parler.</p>
+    <p v-else>Le chronomètre est arrêté : il part quand vous quittez la couverture.</p>
 
     <table v-for="{ heading, slides } in skipLists" :key="heading">
       <thead>

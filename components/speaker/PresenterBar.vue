@@ -12,6 +12,7 @@ import { keepNotesInView } from './notes.ts'
 import { isPacingVisible } from './key-actions.ts'
 import ShortenButtons from './ShortenButtons.vue'
 import TimerSetting from './TimerSetting.vue'
+import { startTimerAfterCover } from './timer-start.ts'
 import { usePacing } from './usePacing.ts'
 
 const talk = usePacing()
@@ -19,6 +20,7 @@ const { visitLog, remaining, remainingAfterUndo, paceClass, pacing, currentSlide
 const reserveSeconds = computed(() => talk.plan.value[currentSlideNo.value - 1]?.reserveSeconds)
 const isEditing = ref(false)
 keepNotesInView()
+startTimerAfterCover()
 </script>
 
 <template>

@@ -3,7 +3,7 @@
  * which has none, nor after a resize. Also highlights private reminders so that nobody reads them aloud.
  */
 import { nextTick, watch } from 'vue'
-import { useEventListener, useResizeObserver } from '@vueuse/core'
+import { useEventListener, useMutationObserver, useResizeObserver } from '@vueuse/core'
 import { hasModifier, isField } from '../../composables/focus.ts'
 import { currentRun } from '../replay/state.ts'
 import { useNav } from '../../composables/slidev.ts'
@@ -51,8 +51,15 @@ export function keepNotesInView(): void {
     },
     { flush: 'post', immediate: true },
   )
+  const section = document.querySelector<HTMLElement>('.slidev-presenter .grid-section.note')
+  // Editing the notes replaces their elements.
+  useMutationObserver(
+    section,
+    () => section!.querySelectorAll<HTMLElement>('.slidev-note').forEach(markPrivateReminders),
+    { childList: true, subtree: true },
+  )
   useResizeObserver(
-    document.querySelector<HTMLElement>('.slidev-presenter .grid-section.note'),
+    section,
     () =>
       void nextTick(() => {
         const note = findNotes()

@@ -68,6 +68,10 @@ it('works and warns once without storage or BroadcastChannel, and ignores an inv
   await waitForSlide(page, electionSlide.no, 0)
   await page.getByText('Ce navigateur refuse').waitFor()
   expect(await page.locator('.notice p').count()).toBe(2)
+  const [notice, notes] = await Promise.all(
+    ['.notice', '.grid-section.note'].map(name => page.locator(name).boundingBox()),
+  )
+  expect(notice!.x + notice!.width).toBeLessThanOrEqual(notes!.x)
   await page.getByRole('button', { name: 'Compris' }).click()
   await page.keyboard.press('PageDown')
   await waitForSlide(page, electionSlide.no, 1)

@@ -51,6 +51,22 @@ it('starts, pauses and resets the timer from the keyboard', async () => {
   await poll(() => presenterBar(page).innerText()).toContain(TALK_LENGTH)
 })
 
+it('starts the timer when the clicker leaves the cover, unless it was paused', async () => {
+  const [presenter, projector] = [await openWindow('presenter/1'), await openWindow('1')]
+  await presenter.locator('[role="timer"].stopped').waitFor()
+  await projector.keyboard.press('ArrowDown')
+  await poll(() => presenterBar(presenter).innerText()).toContain('à l’heure')
+  await presenter.getByRole('button', { name: 'Mettre le chronomètre en pause' }).click()
+  for (const [key, no] of [
+    ['ArrowUp', 1],
+    ['ArrowDown', 2],
+  ] as const) {
+    await presenter.keyboard.press(key)
+    await presenter.locator(`#slideshow .slidev-page-${no}`).waitFor()
+  }
+  expect(await presenter.locator('[role="timer"].paused').count()).toBe(1)
+})
+
 it('sets the timer in both windows, and undoes a reset', async () => {
   const [presenter, projector] = [await openWindow('presenter/3'), await openWindow('3')]
   await projector.keyboard.press('p')

@@ -64,10 +64,17 @@ export async function walkSlides(
       if (found.some(fault => fault.includes('did not render'))) return faults
       // The other clicks of a broken slide would repeat its faults.
       if (found.length > 0) isLastClick = true
+      if (presenter && isLastClick && !slide.appendix && deck.slides[slide.no]?.appendix) await resetTimer(presenter)
       await windows[0].keyboard.press(found.length > 0 ? 'ArrowDown' : 'PageDown')
     }
   }
   return faults
+}
+
+/** It started when the cover was left, and keeps the clicker out of the appendix. */
+async function resetTimer(presenter: Page): Promise<void> {
+  await presenter.getByRole('button', { name: 'Mettre le chronomètre en pause' }).click()
+  await presenter.getByRole('button', { name: 'Remettre le chronomètre à zéro' }).click()
 }
 
 /** @param visitedPaths those that another test opens */

@@ -1,0 +1,19 @@
+/** Starts the timer for a speaker who has only a clicker in hand. */
+import { watch } from 'vue'
+import { sharedState, useNav } from '../../composables/slidev.ts'
+import { useSession } from '../windows/session.ts'
+import { usePlan } from './plan.ts'
+import { setTimer } from './timer.ts'
+
+/** Runs until the current scope is disposed. A timer that is paused or set for later is left alone. */
+export function startTimerAfterCover(): void {
+  const plan = usePlan()
+  const session = useSession()
+  watch(useNav().currentSlideNo, (no, previousNo) => {
+    if (previousNo !== 1 || sharedState.timer.status !== 'stopped') return
+    // A window that has just opened on the cover moves to where the other one is.
+    if (session.value?.isFollowing() || plan.value[no - 1].chapter.appendix) return
+    // The cover's words have been said by now.
+    setTimer({ status: 'running', startedAt: Date.now() - 1000 * plan.value[0].seconds, pausedAt: 0 })
+  })
+}
