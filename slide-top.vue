@@ -1,9 +1,14 @@
 <script setup lang="ts">
 /** The source, slide number and logos, on every slide except the cover. */
+import { defineAsyncComponent } from 'vue'
 import Logos from './components/slide/Logos.vue'
-import { useSlideContext } from './composables/slidev.ts'
+import { useNav, useSlideContext } from './composables/slidev.ts'
 
 const { $frontmatter, $page } = useSlideContext()
+const OverflowWarning =
+  import.meta.env.DEV && !useNav().isPrintMode.value
+    ? defineAsyncComponent(() => import('./components/editing/OverflowWarning.vue'))
+    : undefined
 </script>
 
 <template>
@@ -12,6 +17,7 @@ const { $frontmatter, $page } = useSlideContext()
     <b class="slide-number">{{ $page }}</b>
   </div>
   <Logos v-if="$frontmatter.layout !== 'cover'" class="frame-logos" />
+  <OverflowWarning v-if="OverflowWarning" />
 </template>
 
 <style scoped>

@@ -2,10 +2,11 @@
 import { pathToFileURL } from 'node:url'
 import { PDFDocument } from 'pdf-lib'
 import type { Browser } from 'playwright-chromium'
+import { OVERFLOW_ADVICE } from '../../../core/paper/overflow.ts'
 import { SLIDE_CONTENT_SELECTOR } from '../../../core/paper/slide-content.ts'
 import { launchBrowser } from '../browser.ts'
 import { selectedCut } from '../cut.ts'
-import { readDeck } from '../deck.ts'
+import { formatProblem, readDeck, ROOT } from '../deck.ts'
 import { downloadFiles, recoveryFiles } from '../downloads.ts'
 import { plainTitle } from '../reading/slide-html.ts'
 import { serveDist } from '../server.ts'
@@ -80,7 +81,12 @@ export async function renderDocument(
   cache: RenderCache = {},
 ): Promise<Uint8Array> {
   const server = await serveDist(folder, { port: 0 })
-  const source = { ...SOURCES[format], url: server.url + SOURCES[format].url, onProgress }
+  const source = {
+    ...SOURCES[format],
+    url: server.url + SOURCES[format].url,
+    onProgress,
+    onOverflow: overflowReporter(root),
+  }
   let browser: Browser | undefined
   try {
     browser = await launchBrowser()
@@ -111,9 +117,22 @@ export async function verifySingleFile(file: string): Promise<void> {
   const browser = await launchBrowser().catch(() => undefined)
   if (!browser) return console.warn('warning: no browser was found, so the HTML file has not been opened to check it.')
   try {
-    await withSheets(browser, { ...SLIDE_SHEETS, url: `${pathToFileURL(file).href}?print=true#/print` }, () => {})
+    const url = `${pathToFileURL(file).href}?print=true#/print`
+    await withSheets(browser, { ...SLIDE_SHEETS, url, onOverflow: overflowReporter(ROOT) }, () => {})
   } finally {
     await browser.close()
+  }
+}
+
+/** Each click and each format would report the same slide. */
+const reportedOverflows = new Set<string>()
+
+const overflowReporter = (root: string) => async (slideNos: number[]) => {
+  const { slides } = await readDeck(root)
+  for (const no of slideNos) {
+    const warning = formatProblem({ ...slides[no - 1], message: `la diapositive ${no} déborde : ${OVERFLOW_ADVICE}` })
+    if (!reportedOverflows.has(warning)) console.warn(`attention : ${warning}`)
+    reportedOverflows.add(warning)
   }
 }
 

@@ -1,6 +1,7 @@
 /** Opens a printable route of the built deck and checks that its sheets, one per exported page, are fully rendered. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser, Page } from 'playwright-chromium'
+import { findOverflowingSlides } from '../../../core/paper/overflow.ts'
 import { replaceVideos } from './videos.ts'
 
 export interface SheetSource {
@@ -17,6 +18,8 @@ export interface SheetSource {
   /** Device pixel ratio, for screenshots. */
   scale?: number
   onProgress?: (renderedCount: number, total: number) => void
+  /** Gets the numbers of the slides whose content does not fit, if there are any. */
+  onOverflow?: (slideNos: number[]) => Promise<void>
 }
 
 export interface Sheet {
@@ -65,6 +68,11 @@ export async function withSheets<T>(
     if (messages.length > 0) throw new Error(messages.join('\n'))
     if (source.style) await page.addStyleTag({ content: source.style })
     await page.evaluate(async () => void (await document.fonts.ready))
+    if (source.onOverflow && sheets[0].slide !== undefined) {
+      const overflows = await page.locator(source.sheetSelector).evaluateAll(findOverflowingSlides)
+      if (overflows.includes(true))
+        await source.onOverflow(sheets.flatMap(({ slide }, i) => (overflows[i] ? slide! : [])))
+    }
     return await use(page, sheets)
   } finally {
     await page.close()

@@ -1,0 +1,38 @@
+<script setup lang="ts">
+/** Under the development server, tells the author that the slide's content does not fit. */
+import { ref, useTemplateRef } from 'vue'
+import { useIntervalFn } from '@vueuse/core'
+import { fullscreen, useIsDisplayed } from '../../composables/slidev.ts'
+import { findOverflowingSlides, OVERFLOW_ADVICE } from '../../core/paper/overflow.ts'
+
+/** An edit, a click, a font or an image may each change the layout. */
+const CHECK_INTERVAL_MS = 1000
+
+const warning = useTemplateRef('warning')
+const isDisplayed = useIsDisplayed()
+const overflows = ref(false)
+
+useIntervalFn(() => {
+  const slide = warning.value?.closest('.slidev-page')
+  // In full screen, the room is watching.
+  overflows.value = !!slide && isDisplayed.value && !fullscreen.isFullscreen.value && findOverflowingSlides([slide])[0]
+}, CHECK_INTERVAL_MS)
+</script>
+
+<template>
+  <div v-show="overflows" ref="warning" class="frame-overflow">
+    <template v-if="overflows">Cette diapositive déborde&nbsp;: {{ OVERFLOW_ADVICE }}.</template>
+  </div>
+</template>
+
+<style scoped>
+.frame-overflow {
+  position: absolute;
+  inset: 0 0 auto;
+  padding: 8px 16px;
+  background: var(--ink);
+  color: var(--surface);
+  font: 18px / 1.35 var(--font-text);
+  pointer-events: none;
+}
+</style>

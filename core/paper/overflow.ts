@@ -1,0 +1,37 @@
+/** Finds content that does not fit on its slide, for the development server and for the export. */
+
+export const OVERFLOW_ADVICE = 'raccourcissez-la, coupez-la en deux, ou écrivez `zoom: 0.8` dans son en-tête'
+
+/**
+ * For each slide, or sheet around one, whether a text or an image leaves it or is cut by its code block. Drawings fit
+ * themselves. The export sends this function to the browser, so it uses nothing outside itself.
+ */
+export function findOverflowingSlides(slides: Element[]): boolean[] {
+  const range = document.createRange()
+
+  function sticksOut(box: DOMRect, container: Element): boolean {
+    const { left, top, right, bottom } = container.getBoundingClientRect()
+    // The box of a line is slightly taller than its letters.
+    return Math.max(left - box.left, top - box.top, box.right - right, box.bottom - bottom) > (right - left) / 200
+  }
+
+  function overflows(node: Node, containers: Element[]): boolean {
+    if (node instanceof Text ? node.data.trim() : node.nodeName === 'IMG' || node.nodeName === 'VIDEO') {
+      range.selectNode(node)
+      const box = range.getBoundingClientRect()
+      return box.width > 0 && containers.some(container => sticksOut(box, container))
+    }
+    if (!(node instanceof HTMLElement)) return false
+    const { overflow, visibility } = getComputedStyle(node)
+    // What a click moves in, or what is given a height to scroll in, is out of view on purpose.
+    if (visibility === 'hidden' || node.style.maxHeight || node.style.transform) return false
+    const clips = overflow !== 'visible'
+    if (clips && !node.matches('.slidev-layout, .slidev-code-wrapper, pre, table')) return false
+    return [...node.childNodes].some(child => overflows(child, clips ? [...containers, node] : containers))
+  }
+
+  return slides.map(slide => {
+    const page = slide.querySelector('.slidev-page') ?? slide
+    return [...page.children].some(child => overflows(child, [page]))
+  })
+}
