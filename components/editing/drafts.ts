@@ -2,8 +2,8 @@
  * The text in Slidev's editors, under the development server: the author's source, saved shortly after each change. It
  * follows the file on disk, unless it has changes that are not saved yet.
  */
-import { createApp, reactive } from 'vue'
-import { useDebounceFn } from '@vueuse/core'
+import { createApp, h, reactive, ref } from 'vue'
+import { promiseTimeout, useDebounceFn } from '@vueuse/core'
 import SaveErrors from './SaveErrors.vue'
 import { SOURCES_CHANGED, type SlideSource } from '../../core/notes/slide-source.ts'
 
@@ -17,6 +17,7 @@ export interface Draft {
 }
 
 const SAVE_DELAY_MS = 400
+const RETRY_MS = 500
 const FRONTMATTER = /^---\n([^]*?)\n?^---$/m
 
 const drafts = new Map<number, Draft & { refresh: () => void; hasUnsavedChanges: () => boolean }>()
@@ -24,12 +25,35 @@ const drafts = new Map<number, Draft & { refresh: () => void; hasUnsavedChanges:
 /** Why a text is not saved, by its name. */
 export const saveErrors = reactive(new Map<string, string>())
 
-createApp(SaveErrors, { errors: saveErrors }).mount(document.body.appendChild(document.createElement('div')))
+const isReloadPending = ref(false)
+
+class NoAnswer extends Error {
+  override message = 'le serveur ne répond pas. Gardez cette page ouverte : votre texte sera enregistré à son retour.'
+}
+
+createApp(() => h(SaveErrors, { errors: saveErrors, isReloadPending: isReloadPending.value })).mount(
+  document.body.appendChild(document.createElement('div')),
+)
 
 import.meta.hot?.on(SOURCES_CHANGED, () => drafts.forEach(draft => draft.refresh()))
 
+const hasUnsavedText = () => saveErrors.size > 0 || [...drafts.values()].some(draft => draft.hasUnsavedChanges())
+const isTyping = () => document.hasFocus() && document.activeElement instanceof HTMLTextAreaElement
+
+// Slidev restarts or reloads for a new setting, or for two `$` on a line. Vite waits for these listeners before it
+// reloads the page, which would close the editor in the middle of a sentence.
+for (const event of ['vite:ws:disconnect', 'vite:beforeFullReload']) import.meta.hot?.on(event, waitForEditors)
+
+async function waitForEditors(): Promise<void> {
+  while (isTyping() || hasUnsavedText()) {
+    isReloadPending.value = true
+    await promiseTimeout(RETRY_MS)
+  }
+  isReloadPending.value = false
+}
+
 addEventListener('beforeunload', event => {
-  if ([...drafts.values()].some(draft => draft.hasUnsavedChanges())) event.preventDefault()
+  if (hasUnsavedText()) event.preventDefault()
 })
 
 export function draftOf(no: number): Draft {
@@ -46,6 +70,7 @@ function createDraft(no: number) {
   function enqueue(task: () => Promise<void>): void {
     requests = requests.then(task).catch((error: Error) => {
       if (hasUnsavedChanges()) saveErrors.set(name, error.message)
+      if (error instanceof NoAnswer) void saveSoon()
     })
   }
 
@@ -56,14 +81,23 @@ function createDraft(no: number) {
     Object.assign(draft, { text: frontmatter + source.content, note: source.note, saved: source })
   }
 
+  /** The server may have written it just before stopping, so it is sent again before any later text. */
+  let unanswered: SlideSource | undefined
+  async function send(source: SlideSource): Promise<void> {
+    unanswered = undefined
+    draft.saved = await request(no, source).catch((error: Error) => {
+      if (error instanceof NoAnswer) unanswered = source
+      throw error
+    })
+  }
+
   async function save(): Promise<void> {
     if (!hasUnsavedChanges()) return
+    // If that text is refused, the current one may still be valid.
+    if (unanswered) await send(unanswered).catch(() => {})
+    if (unanswered) throw new NoAnswer()
     const count = editCount
-    draft.saved = await request(no, {
-      ...splitFrontmatter(draft.text),
-      note: draft.note,
-      revision: draft.saved!.revision,
-    })
+    await send({ ...splitFrontmatter(draft.text), note: draft.note, revision: draft.saved!.revision })
     savedEditCount = count
     saveErrors.delete(name)
   }
@@ -97,9 +131,13 @@ function splitFrontmatter(text: string): { frontmatterRaw: string; content: stri
 
 /** Saves `source` if there is one, and returns the slide as it is on disk. */
 async function request(no: number, source?: SlideSource): Promise<SlideSource> {
-  const options = source && { method: 'POST', body: JSON.stringify(source) }
+  const options = source && {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(source),
+  }
   const response = await fetch(`/__slidev/slides/${no}.json`, options).catch(() => {
-    throw new Error('le serveur ne répond pas. Copiez votre texte, puis redémarrez le serveur.')
+    throw new NoAnswer()
   })
   if (!response.ok) throw new Error((await response.text()) || 'elle n’existe plus.')
   return ((await response.json()) as { written: SlideSource }).written

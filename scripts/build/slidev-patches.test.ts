@@ -1,6 +1,8 @@
+import { globSync, readFileSync } from 'node:fs'
+import { compileScript, parse } from 'vue/compiler-sfc'
 import { build, type Plugin, type Rolldown } from 'vite'
 import { expect, it } from 'vitest'
-import { redirectImport, replaceCode } from './slidev-patches.ts'
+import { editorPatches, redirectImport, replaceCode } from './slidev-patches.ts'
 
 async function bundle(patch: Plugin): Promise<string> {
   const entry: Plugin = { name: 'entry', resolveId: id => id, load: id => (id === 'entry' ? 'alert("before")' : null) }
@@ -23,4 +25,22 @@ it.each([
   ['the import is gone', redirectImport('example', /other/, id => id)],
 ])('fails the build and names the patch when %s', async (_, patch) => {
   await expect(bundle(patch)).rejects.toThrow('“example”')
+})
+
+// No build applies these, since they are for the development server.
+it('applies every editor patch to the installed Slidev, whose components still compile', () => {
+  const paths = globSync('node_modules/@slidev/client/{internals,pages}/*.vue').map(path => path.replaceAll('\\', '/'))
+  const patched = new Map<string, string>()
+  for (const { name, transform } of editorPatches()) {
+    const { filter, handler } = transform as { filter: { id: RegExp }; handler: (source: string) => { code: string } }
+    const path = paths.find(each => filter.id.test(each)) ?? expect.fail(`${name} matches no file`)
+    const server = { environment: { mode: 'dev' }, error: (message: string) => expect.fail(message) }
+    patched.set(path, handler.call(server, patched.get(path) ?? readFileSync(path, 'utf8')).code)
+  }
+  expect(patched.size).toBe(3)
+  for (const [id, code] of patched) {
+    const { content } = compileScript(parse(code).descriptor, { id, inlineTemplate: true })
+    expect(content.match(/_ctx\.\w+/g), `names that the template of ${id} no longer finds`).toBeNull()
+    expect(content, 'Slidev’s own saving').not.toMatch(/\bupdate\(/)
+  }
 })

@@ -124,7 +124,7 @@ function noTwoslash(): Plugin {
 }
 
 /** Slidev's editors would show the preparser's text, and save it over a file that has changed meanwhile. */
-function editorPatches(): Plugin[] {
+export function editorPatches(): Plugin[] {
   const importModels: [RegExp, string] = [
     /(?<=<script setup lang="ts">)/,
     `import { useAllNotes, useDraft } from '/components/editing/editors.ts';`,

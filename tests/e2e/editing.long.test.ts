@@ -77,11 +77,12 @@ async function editNotes(page: Page) {
 
 it('leaves every file identical when each slide is saved unchanged', async () => {
   const before = readFiles()
+  const headers = { 'content-type': 'application/json' }
   for (let no = 1; no <= slideCount; no++) {
     const url = `${deck.url}__slidev/slides/${no}.json`
     const { note, written } = (await (await fetch(url)).json()) as { note: string; written: SlideSource }
     for (const edit of [{ note }, written])
-      expect((await fetch(url, { method: 'POST', body: JSON.stringify(edit) })).status).toBe(200)
+      expect((await fetch(url, { method: 'POST', headers, body: JSON.stringify(edit) })).status).toBe(200)
   }
   expect(readFiles()).toEqual(before)
 })
@@ -210,4 +211,27 @@ it('leaves the browser its shortcuts', async () => {
   expect(await isFullScreen()).toBe(false)
   await page.keyboard.press('f')
   await poll(isFullScreen).toBe(true)
+})
+
+it('says that a slide overflows, until it fits', async () => {
+  const { page } = await open('presenter/muette')
+  const before = read(CHAPTER)
+  const warning = page.locator('#slideshow .frame-overflow:visible')
+  await page.locator(`#slideshow .slidev-page-${slideCount} h1`).waitFor()
+  writeFileSync(CHAPTER, before.replace(/(?<=routeAlias: muette[^#]*# .*\r\n)/, '- ligne\r\n'.repeat(22)))
+  await warning.waitFor()
+  writeFileSync(CHAPTER, before)
+  await warning.waitFor({ state: 'detached' })
+})
+
+it('keeps what is typed while the server restarts', async () => {
+  const { page } = await open('presenter/muette')
+  const notes = await editNotes(page)
+  await notes.fill('Exporter $KUBECONFIG et $ETCDCTL_API.')
+  await page.locator('.save-errors').waitFor()
+  await page.keyboard.type(' Pendant.')
+  await poll(() => read(CHAPTER)).toContain('$ETCDCTL_API. Pendant.')
+  await page.keyboard.type(' Et ensuite.', { delay: 200 })
+  await Promise.all([page.waitForEvent('load'), page.keyboard.press('Escape')])
+  expect(read(CHAPTER)).toContain('$ETCDCTL_API. Pendant. Et ensuite.')
 })

@@ -53,8 +53,6 @@ export async function whenLoaded(deck: LoadedDeck): Promise<void> {
 export function saveEdit(deck: LoadedDeck, slide: SlideInfo, edit: Edit): void {
   const { filepath, index } = slide.source
   const current = readSource(slide)
-  if (edit.revision === undefined ? !isLoaded(deck, filepath) : edit.revision !== current.revision)
-    throw new RefusedEdit(CHANGED_ON_DISK)
   const bytes = readFileSync(filepath)
   if (!isUtf8(bytes)) throw new RefusedEdit(`enregistrez d’abord ${basename(filepath)} en UTF-8.`)
 
@@ -63,5 +61,9 @@ export function saveEdit(deck: LoadedDeck, slide: SlideInfo, edit: Edit): void {
     edit.skipHmr && edit.content ? withDraggedPositions(current.content, slide.content, edit.content) : edit.content
   const file = bytes.toString()
   const patched = patchSlide(file, index, { ...edit, content })
-  if (patched !== file) writeFileSync(filepath, patched)
+  // An editor repeats a save that got no answer, with the revision that it had before.
+  if (patched === file) return
+  if (edit.revision === undefined ? !isLoaded(deck, filepath) : edit.revision !== current.revision)
+    throw new RefusedEdit(CHANGED_ON_DISK)
+  writeFileSync(filepath, patched)
 }

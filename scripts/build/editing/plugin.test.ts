@@ -76,8 +76,14 @@ afterAll(async () => {
 
 const urlOf = (no: number) => `http://127.0.0.1:${(http.address() as AddressInfo).port}/__slidev/slides/${no}.json`
 const get = async (no: number) => (await (await fetch(urlOf(no))).json()) as { note: string; written: SlideSource }
-const post = async (no: number, edit: Edit) =>
-  (await fetch(urlOf(no), { method: 'POST', body: JSON.stringify(edit) })).status
+const post = async (no: number, edit: Edit, headers = {}) =>
+  (
+    await fetch(urlOf(no), {
+      method: 'POST',
+      headers: { 'content-type': 'application/json', ...headers },
+      body: JSON.stringify(edit),
+    })
+  ).status
 
 /** A slide of a chapter, whose file is restored after the test. */
 function slideToEdit() {
@@ -126,6 +132,25 @@ it.each([
   writeFileSync(path, change(before))
   expect(await post(no, { ...written, note: 'Perdu' })).toBe(409)
   expect(readFileSync(path).equals(change(before))).toBe(true)
+})
+
+it.each([
+  [{ origin: 'https://other.example' }, 403],
+  [{ origin: 'http://127.0.0.1:1' }, 403],
+  [{ origin: 'null' }, 403],
+  [{ 'content-type': 'text/plain; application/json' }, 415],
+  [{ 'content-type': 'application/x-www-form-urlencoded' }, 415],
+])('refuses a request with %j', async (headers, status) => {
+  const { no, path, before } = slideToEdit()
+  expect(await post(no, { note: 'Intrus' }, headers)).toBe(status)
+  expect(readFileSync(path, 'utf8')).toBe(before)
+})
+
+it('accepts a save from its own page, even when it is repeated', async () => {
+  const { no, path } = slideToEdit()
+  const edit = { ...(await get(no)).written, note: 'AJOUT' }
+  for (const _ of [1, 2]) expect(await post(no, edit, { origin: new URL(urlOf(no)).origin })).toBe(200)
+  expect(readFileSync(path, 'utf8')).toContain('AJOUT')
 })
 
 it('gives the author’s text to the commands of Slidev that save without a server', async () => {

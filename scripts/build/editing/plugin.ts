@@ -9,6 +9,7 @@ import type { Plugin, ViteDevServer } from 'vite'
 import { SOURCES_CHANGED } from '../../../core/notes/slide-source.ts'
 import { readSource, saveEdit, whenLoaded, type Edit, type LoadedDeck } from './files.ts'
 import { guardMcpRequest } from './mcp.ts'
+import { refusalOf } from './request-guard.ts'
 
 const SLIDE_URL = /^\/__slidev\/slides\/(\d+)\.json$/
 const MCP_URL = /^\/__mcp\/?(?:\?|$)/
@@ -41,12 +42,13 @@ export function sourceEditing(deck: LoadedDeck): Plugin {
       order: 'pre',
       handler(server) {
         server.middlewares.use((request, response, next) => {
+          const refuse = (status: number, reason: string): void =>
+            void response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(reason)
+          const refusal = refusalOf(request)
+          if (refusal) return refuse(refusal.status, refusal.reason)
           handle(server, request, response).then(
             () => next(),
-            (error: Error) => {
-              response.writeHead(409, { 'content-type': 'text/plain; charset=utf-8' })
-              response.end(error.message)
-            },
+            (error: Error) => refuse(error instanceof SyntaxError ? 400 : 409, error.message),
           )
         })
       },
