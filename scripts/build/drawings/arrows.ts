@@ -31,6 +31,8 @@ const CARD_REACH = 70
 const BEND_COST = 60
 /** How far from a box an arrow turns around it: midway between two rows, or between two sites. */
 const CLEARANCES = [22, 48]
+/** The search takes the square of the number of corners, so it turns only around the boxes nearest to its way. */
+const MAX_BOXES_TO_TURN_AROUND = 24
 /** Points of a box, as shares of its width and height. */
 const CORNERS = [0, 1].flatMap(x => [0, 1].map(y => ({ x, y })))
 const PORTS = [0.5, 0.2, 0.8].flatMap(along =>
@@ -47,10 +49,11 @@ export function isBlocked(link: Link, layout: Layout): boolean {
 }
 
 /** In the order of the layout's arrows. */
-export function arrowsOf(layout: Layout): Arrow[] {
+export function arrowsOf(layout: Layout, avoidsBoxes: boolean): Arrow[] {
   const paths = layout.arrows.map(link => straightPath(link, layout))
   for (const [i, link] of layout.arrows.entries())
-    if (isBlocked(link, layout)) paths[i] = pathAround(link, paths.toSpliced(i, 1).flat(), layout) ?? paths[i]
+    if (avoidsBoxes && isBlocked(link, layout))
+      paths[i] = pathAround(link, paths.toSpliced(i, 1).flat(), layout) ?? paths[i]
   const taken = [...obstaclesOf(layout), ...edgesOf(layout)]
   return layout.arrows.map((link, i): Arrow => {
     const { from, to, label } = link
@@ -150,9 +153,15 @@ function pathAround(link: Link, used: readonly Point[], layout: Layout): Point[]
   const obstacles = [...obstaclesOf(layout, link), ...ends]
   const walls = obstacles.map(box => grown(box, END_GAP - 3))
   const [starts, goals] = ends.map(box => pointsOf(grown(box, END_GAP), PORTS))
-  const corners = obstacles.flatMap(box => CLEARANCES.flatMap(clearance => pointsOf(grown(box, clearance), CORNERS)))
-  const open = new Set([...starts, ...corners.filter(point => crossing(point, point, layout.canvas)), ...goals])
+  const detourBy = (box: Box) => sum(ends.map(end => distance(centreOf(end), centreOf(box))))
+  const nearest = obstacles.toSorted((a, b) => detourBy(a) - detourBy(b)).slice(0, MAX_BOXES_TO_TURN_AROUND)
+  const corners = obstacles
+    .filter(box => nearest.includes(box))
+    .flatMap(box => CLEARANCES.flatMap(clearance => pointsOf(grown(box, clearance), CORNERS)))
+  const isReachable = (point: Point) => crossing(point, point, layout.canvas) && isClear(point, point, walls)
+  const open = new Set([...starts, ...corners.filter(isReachable), ...goals])
   const crowdingAt = (point: Point) => 2 * BEND_COST * used.filter(each => distance(each, point) < 2 * END_GAP).length
+  const crowding = new Map([...open].map(point => [point, crowdingAt(point)]))
   const best = new Map(starts.map(point => [point, { cost: crowdingAt(point), path: [point] }]))
   // An arrow leaves and meets a box from the front, instead of running along it.
   const faces = (far: Point, port: Point, box: Box) =>
@@ -163,7 +172,7 @@ function pathAround(link: Link, used: readonly Point[], layout: Layout): Point[]
     if (!reached || goals.includes(point)) return reached?.path ?? null
     open.delete(point)
     for (const next of open) {
-      const cost = reached.cost + distance(point, next) + BEND_COST + crowdingAt(next)
+      const cost = reached.cost + distance(point, next) + BEND_COST + crowding.get(next)!
       if (cost >= (best.get(next)?.cost ?? Infinity) || !isClear(point, next, walls)) continue
       if (reached.path.length === 1 && !faces(next, point, ends[0])) continue
       if (!goals.includes(next) || faces(point, next, ends[1])) best.set(next, { cost, path: [...reached.path, next] })

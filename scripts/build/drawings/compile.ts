@@ -20,6 +20,8 @@ export interface CompiledDrawing {
 const CAPTION_HEIGHT = { landscape: 54, portrait: 74 }
 /** A slide scales a taller drawing down. Below this scale, labels of 24 px are under 20. */
 const MIN_LEGIBLE_SCALE = 20 / 24
+/** With more things at once, trying up to 270 layouts and routing each arrow takes seconds. */
+const MANY_THINGS = 40
 /** An arrow that must bend is as bad as this much extra height. */
 const BLOCKED_ARROW_COST = 20
 /** From beside the sites, it may have to go around a whole site. */
@@ -75,7 +77,7 @@ function pictureOf(
 
   const [first, ...later] = layouts.map((layout, click) => ({
     ...drawnAt(click, layout),
-    arrows: arrowsOf(layout).filter((_, i) => layout.arrows[i].click <= click),
+    arrows: arrowsOf(layout, !isOverfull(layout, fullHeight)).filter((_, i) => layout.arrows[i].click <= click),
     caption: captions[click],
   }))
   const steps = later.map(({ zones, things, arrows, caption }) => ({
@@ -102,8 +104,11 @@ function layoutsOf(frames: Frame[], isPortrait: boolean, size: Size): Layout[] {
     sides: ['row', 'row'],
     perRow: {},
   }))
+  const plain = scenes.map(scene => layOut(scene, size))
+  if (plain.some(layout => isOverfull(layout, size.height))) return plain
   const inRows = scenes.map(scene => bestLayout(scene, size))
   if (isPortrait || inRows.every(({ canvas }) => canvas.height <= size.height)) return inRows
+  if (scenes.every(scene => childrenOf(undefined, scene).every(({ kind }) => kind === 'site'))) return inRows
   const candidates = SIDES.before.flatMap(before =>
     SIDES.after.map(after =>
       scenes.map((scene, click) => {
@@ -114,6 +119,10 @@ function layoutsOf(frames: Frame[], isPortrait: boolean, size: Size): Layout[] {
   )
   return cheapest(candidates, layouts => sum(layouts.map(layout => costOf(layout, size, DETOUR_COST))))
 }
+
+/** No search would make it legible, and its author is told so. */
+const isOverfull = ({ things, canvas, crowded }: Layout, height: number): boolean =>
+  things.length > MANY_THINGS && (canvas.height > 2 * height || crowded.length > 0)
 
 /** Tries each site's contents in rows and in columns, and keeps what fits with the fewest arrows in the way. */
 function bestLayout(scene: Scene, size: Size): Layout {

@@ -61,6 +61,9 @@ export function movedInside(box: Box, room: Box): Box {
 
 /** The shares of the segment at which it enters and leaves the box, or null if it misses it. */
 export function crossing(from: Point, to: Point, box: Box): { enter: number; leave: number } | null {
+  // Routing an arrow asks this of every box, and most are far from the segment.
+  if (Math.max(from.y, to.y) < box.y - 1 || Math.min(from.y, to.y) > box.y + box.height + 1) return null
+  if (Math.max(from.x, to.x) < box.x - 1 || Math.min(from.x, to.x) > box.x + box.width + 1) return null
   let [enter, leave] = [0, 1]
   for (const axis of ['x', 'y'] as const) {
     const [low, step] = [box[axis] - from[axis], to[axis] - from[axis]]

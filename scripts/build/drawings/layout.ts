@@ -273,8 +273,10 @@ function nearestFreeBox(thing: Thing, wanted: Box, layout: Layout): Box {
     .filter(other => layout.boxes.has(other.name) && !ancestors.includes(other))
     .filter(({ kind }) => SOLID.includes(kind) || (!thing.at && WRITING.includes(kind)))
     .map(other => footprintOf(other, layout.boxes.get(other.name)!))
-  const isFree = (box: Box, margin: number) =>
-    taken.every(other => !sharedArea(grown(footprintOf(thing, box), margin), other))
+  const isFree = (box: Box, margin: number) => {
+    const needed = grown(footprintOf(thing, box), margin)
+    return taken.every(other => !sharedArea(needed, other))
+  }
   if (isFree(wanted, -6)) return wanted
 
   const [container] = ancestors
