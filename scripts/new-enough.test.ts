@@ -111,3 +111,15 @@ it.each([
   const env = { ...process.env, npm_config_global: '', ...variables }
   expect(execFileSync(process.execPath, ['scripts/prepare.js'], { env, encoding: 'utf8' })).toBe('')
 })
+
+it.each([
+  ['20.18.3', 1],
+  ['20.19.0', 0],
+  ['21.7.3', 1],
+  ['22.11.0', 1],
+  ['22.12.0', 0],
+])('npm ci under Node %s ends with code %i', (version, code) => {
+  const env = { npm_command: 'ci', INIT_CWD: process.cwd(), npm_config_user_agent: `npm/10.9.0 node/v${version} linux` }
+  const { status, stderr } = spawnSync(process.execPath, ['scripts/prepare.js'], { env, encoding: 'utf8' })
+  expect([status, stderr.includes(version)]).toEqual([code, code === 1])
+})
