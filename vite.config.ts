@@ -20,6 +20,7 @@ import { buildConstants } from './scripts/build/site/constants.ts'
 import { prerenderedSite } from './scripts/build/site/plugin.ts'
 import { VUE_OPTIONS } from './scripts/build/site/renderer.ts'
 import { singleFileBuild } from './scripts/build/single-file.ts'
+import { privateCueGuard } from './scripts/build/privacy/plugin.ts'
 import { pureSimulator } from './scripts/build/pure-simulator.ts'
 import { compileScenarios } from './scripts/build/scenarios/compile.ts'
 import { watchScenarioFiles } from './scripts/build/scenarios/watch.ts'
@@ -41,6 +42,7 @@ export default defineConfig(({ command }) => ({
     prerenderedSite(),
     bundledWorkers(),
     singleFileBuild(),
+    privateCueGuard(),
   ],
   css: { postcss: { plugins: [namedBreakpoints, exactFontRanges, plainClassSelectors] } },
   slidev: {

@@ -17,7 +17,7 @@ import { renderDocument, verifySingleFile, type DocumentFormat, type RenderCache
 import { runMain } from '../main.ts'
 import { checkDeck } from '../editorial/outline.ts'
 import { applyDeckOptions } from './options.ts'
-import { privateCueWarning } from './private-cues.ts'
+import { privateCueWarning } from './privacy/warning.ts'
 import { showCount, withProgress } from './progress.ts'
 
 type Format = DocumentFormat | 'html'

@@ -11,7 +11,7 @@ import { ROOT, type Problem, type SourceSlide } from './deck.ts'
 import { figureLabelsOf } from './figures.ts'
 import { checkApplication, checkLabels } from './wording-checks.ts'
 
-const SLIDE_KEYS = [
+export const SLIDE_KEYS = [
   // This deck's, described in docs/slides.md.
   ...[
     'minutes',

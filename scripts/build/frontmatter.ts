@@ -1,11 +1,14 @@
 /**
  * In development, shows errors in the slides in Vite's overlay, with their file and line. Slidev ignores them silently.
- * Ignored keys are reported in the terminal.
+ * Ignored keys and doubtful private cues are reported in the terminal.
  */
 import type { Plugin } from 'vite'
+import { readAllSlides } from '../editorial/all-slides.ts'
+import { checkPageSyntax } from '../editorial/page-syntax.ts'
 import { formatProblem, readDeck, ROOT } from './deck.ts'
 import { checkFrontmatterKeys } from './frontmatter-keys.ts'
 import { checkImages } from './images/files.ts'
+import { checkPrivateMarks } from './privacy/sources.ts'
 
 export function frontmatterErrors(root: string = ROOT): Plugin {
   return {
@@ -16,9 +19,17 @@ export function frontmatterErrors(root: string = ROOT): Plugin {
       let printedWarnings: string[] = []
       async function reportErrors(): Promise<void> {
         const deck = await readDeck(root)
-        const problems = [...deck.problems, ...checkImages(deck.slides, root)].filter(({ fatal }) => fatal)
+        const all = await readAllSlides(root)
+        const syntaxProblems = checkPageSyntax(all, root)
+        const problems = [...syntaxProblems, ...deck.problems, ...checkImages(deck.slides, root)].filter(
+          ({ fatal }) => fatal,
+        )
         const warnings = [...deck.problems, ...checkFrontmatterKeys(deck.slides, root)]
           .filter(({ advisory }) => advisory)
+          .concat(
+            syntaxProblems.filter(({ fatal }) => !fatal),
+            checkPrivateMarks(all, root),
+          )
           .map(formatProblem)
         for (const warning of warnings) if (!printedWarnings.includes(warning)) console.warn(`attention : ${warning}`)
         printedWarnings = warnings
@@ -28,9 +39,15 @@ export function frontmatterErrors(root: string = ROOT): Plugin {
         else if (hadErrors) ws.send({ type: 'full-reload' })
         hadErrors = problems.length > 0
       }
-      ws.on('connection', () => void reportErrors())
+      // Slidev throws on a headmatter that is not YAML, which must not end the server.
+      const report = () =>
+        void reportErrors().catch(({ message }: Error) => {
+          hadErrors = true
+          ws.send({ type: 'error', err: { message, stack: '' } })
+        })
+      ws.on('connection', report)
       watcher.on('change', file => {
-        if (file.endsWith('.md')) void reportErrors()
+        if (file.endsWith('.md')) report()
       })
     },
   }

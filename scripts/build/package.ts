@@ -11,7 +11,7 @@ import { withBuiltDeck } from './build.ts'
 import { ROOT } from './deck.ts'
 import { exitWithNpm } from '../exit-with-npm.ts'
 import { bundledLicences } from './licences.ts'
-import { privateCueWarning } from './private-cues.ts'
+import { privateCueWarning } from './privacy/warning.ts'
 import { compileScenarios } from './scenarios/compile.ts'
 import { checkDeck } from '../editorial/outline.ts'
 

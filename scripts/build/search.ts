@@ -6,13 +6,13 @@ import type { PreparedAnswer, SearchData } from 'virtual:deck-search'
 import type { Plugin } from 'vite'
 import { choiceTextsOf } from '../../sim/run/choices.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
+import { ANSWERS_FILE } from '../editorial/source-lines.ts'
 import { renameInMarkup } from './application.ts'
 import { readDeck, ROOT, type SourceSlide } from './deck.ts'
 import { figureLabelsOf } from './figures.ts'
 import { componentAlts, plainText, slideHtml } from './reading/slide-html.ts'
 
 const MODULE_ID = 'virtual:deck-search'
-const ANSWERS_FILE = 'docs/orateurs/questions-prevues.md'
 
 export async function searchDataOf(root: string): Promise<SearchData> {
   const { slides } = await readDeck(root)

@@ -8,6 +8,9 @@ import { deckUrl } from './site/address.ts'
 
 export const SLIDEV_BIN = join(ROOT, 'node_modules/@slidev/cli/bin/slidev.mjs')
 
+/** Set when one of our commands has started Slidev, and prints the warnings itself. */
+export const OWN_COMMAND_ENV = 'DECK_OWN_COMMAND'
+
 /** Slidev's search for components reads these characters of a path as a pattern, and silently finds none. */
 export function checkProjectFolder(folder = ROOT): void {
   const character = /[[\]{}*?]/.exec(folder)?.[0]
@@ -28,7 +31,7 @@ export async function runSlidev(args: string[], env: Record<string, string> = {}
   const child = spawn(process.execPath, [SLIDEV_BIN, ...args], {
     cwd: ROOT,
     // A test runner's NODE_ENV would produce a development build.
-    env: { ...process.env, NODE_ENV: undefined, ...env },
+    env: { ...process.env, NODE_ENV: undefined, [OWN_COMMAND_ENV]: '1', ...env },
     // A program that prints JSON cannot share its output with Slidev's banner.
     stdio: ['ignore', process.argv.includes('--json') ? 'ignore' : 'inherit', 'inherit'],
   })

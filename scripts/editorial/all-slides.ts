@@ -1,15 +1,24 @@
 /** Every slide of the project's files, whichever version of the talk is being checked. */
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative, sep } from 'node:path'
 import { load, parse } from '@slidev/parser/fs'
 import type { SourceSlideInfo } from '@slidev/types'
+import type { Source } from './source-lines.ts'
 
 export interface AllSlides {
   /** Those of the full talk: a slide that `--cut` leaves out is here. */
   shown: SourceSlideInfo[]
   /** With `hide: true`, on the slide or on its chapter. */
   hidden: SourceSlideInfo[]
+  /** The `src:` blocks of the chapters that are shown. */
+  imports: SourceSlideInfo[]
 }
+
+export const sourceOfSlide = ({ filepath, start, raw }: SourceSlideInfo, root: string): Source => ({
+  file: relative(root, filepath).replaceAll(sep, '/'),
+  line: start + 1,
+  raw,
+})
 
 export async function readAllSlides(root: string): Promise<AllSlides> {
   const deck = await load({ userRoot: root, roots: [root], allowedRoots: [root] }, join(root, 'slides.md'))
@@ -20,7 +29,8 @@ export async function readAllSlides(root: string): Promise<AllSlides> {
   // Slidev does not read the file of a hidden chapter.
   const hiddenChapters = others.filter(({ frontmatter, imports }) => frontmatter.src && !imports)
   const inHiddenChapters = await Promise.all(hiddenChapters.map(slide => readChapter(root, slide)))
-  return { shown, hidden: [...others, ...inHiddenChapters.flat()] }
+  const hidden = [...others.filter(({ imports }) => !imports), ...inHiddenChapters.flat()]
+  return { shown, hidden, imports: others.filter(({ imports }) => imports) }
 }
 
 async function readChapter(root: string, { frontmatter }: SourceSlideInfo): Promise<SourceSlideInfo[]> {

@@ -1,4 +1,4 @@
-/** Finds links to slides that were deleted or hidden. A link to a slide that `--cut` leaves out becomes plain text. */
+/** Finds links to slides that do not exist. A link to a slide that is hidden or cut becomes plain text. */
 import { aliasesOf } from '../../core/aliases.ts'
 import { nearestName, suggestName } from '../../sim/kernel/nearest-name.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
@@ -6,8 +6,7 @@ import { mapMarkdownImages } from '../build/images/references.ts'
 import { linkedAlias } from '../build/reading/links.ts'
 import { planOf } from '../build/reading/order.ts'
 import type { AllSlides } from './all-slides.ts'
-import { GUIDE_FILE } from '../build/recovery-guide.ts'
-import { GLOSSARY_FILE, placeOf, readSource, SUMMARY_FILE, withoutCode } from './source-lines.ts'
+import { placeOf, PUBLISHED_DOCUMENTS, readSource, withoutCode } from './source-lines.ts'
 
 /** The target of `[words](target)`, `[label]: target`, `<a href="target">` or `<Link to="target">`. */
 const LINK = new RegExp(
@@ -22,15 +21,16 @@ const LINK = new RegExp(
 
 export function checkLinks(slides: readonly SourceSlide[], { shown, hidden }: AllSlides, root: string): Problem[] {
   const [known, hiddenAliases] = [shown, hidden].map(list => list.flatMap(({ frontmatter }) => aliasesOf(frontmatter)))
-  const sources = [...slides, ...[SUMMARY_FILE, GUIDE_FILE, GLOSSARY_FILE].map(file => readSource(root, file))]
+  const sources = [...slides, ...PUBLISHED_DOCUMENTS.map(file => readSource(root, file))]
   return sources.flatMap(source =>
     [...withoutImages(withoutCode(source.raw)).matchAll(LINK)].flatMap(({ 0: target, index }) => {
       const alias = linkedAlias(target)
       if (alias === undefined || known.includes(alias)) return []
-      const cause = hiddenAliases.includes(alias)
-        ? 'mène à une diapositive masquée : retirez-le, et relisez sa phrase'
+      const advisory = hiddenAliases.includes(alias)
+      const cause = advisory
+        ? 'mène à une diapositive masquée : il n’en reste que les mots, relisez sa phrase'
         : `ne mène à aucune diapositive : ${adviceFor(alias, known)}`
-      return { ...placeOf(source, index), message: `le lien « ${target} » ${cause}` }
+      return { ...placeOf(source, index), message: `le lien « ${target} » ${cause}`, advisory }
     }),
   )
 }

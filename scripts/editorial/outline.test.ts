@@ -1,14 +1,11 @@
 /** Tests what `outline` finds in a deck on disk, beyond its timing: links, names and text that an edit left behind. */
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { createDeck, write, type Files } from '../../tests/support/deck-files.ts'
 import { formatProblem } from '../build/deck.ts'
 import { checkPicture } from './icons.ts'
 import { deckOutline } from './outline.ts'
-
-type Files = Record<string, string>
 
 /** An etcd scenario with members m1 to m3. Its second caption is on line 10. */
 const SCENARIO = readFileSync('tests/e2e/fixtures/authoring/pages/cas.yaml', 'utf8')
@@ -17,20 +14,6 @@ const SCENARIO = readFileSync('tests/e2e/fixtures/authoring/pages/cas.yaml', 'ut
 const slide = (alias: string, content = '', key = 'minutes: 1') =>
   `---\nrouteAlias: ${alias}\n${key}\n---\n\n# ${alias}\n\n${content}\n\n`
 const chapter = (file: string, key = '') => `---\nsrc: ./pages/${file}\n${key}\n---\n\n`
-
-function write(root: string, files: Files): string {
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(root, path)), { recursive: true })
-    writeFileSync(join(root, path), text)
-  }
-  return root
-}
-
-function createDeck(files: Files): string {
-  const root = mkdtempSync(join(tmpdir(), 'deck-outline-'))
-  onTestFinished(() => rmSync(root, { recursive: true }))
-  return write(root, files)
-}
 
 /** These decks have no timing, so each test keeps the problems of its subject. */
 async function problemsAbout(subject: RegExp, root: string, cut?: number): Promise<string[]> {
@@ -206,4 +189,21 @@ describe('a slide written as in any Slidev deck', () => {
   ])('is told about %j with %j', async (key, content, remark) => {
     expect(await remarksOn(`---\n${key}\n---\n\n${content}\n`)).toEqual(matching(remark))
   })
+})
+
+it('does not fail on what the deck handles: a link to a hidden chapter, no minutes, no notes, time to spare', async () => {
+  const root = createDeck({
+    'slides.md': slide('un', '[a](#loin)', 'duration: 9min') + slide('deux') + chapter('a.md', 'hide: true'),
+    'pages/a.md': slide('loin'),
+  })
+  expect((await deckOutline(root)).problems.filter(({ advisory }) => !advisory)).toEqual([])
+})
+
+it.each([
+  ['Camille', 1],
+  ['Camille et Dominique', 3],
+])('times the words of “%s”', async (speakers, noteWords) => {
+  const note = '<!-- [si solo]Moi[/si][sans solo]Toi et moi[/sans] -->'
+  const root = createDeck({ 'slides.md': slide('un', note, `themeConfig: { speakers: ${speakers} }`) })
+  expect((await deckOutline(root)).rows).toMatchObject([{ noteWords }])
 })

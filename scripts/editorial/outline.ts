@@ -14,6 +14,7 @@ import { commandArguments } from '../build/options.ts'
 import { formatProblem, readDeck, ROOT, type Problem, type SourceDeck } from '../build/deck.ts'
 import { checkFrontmatterKeys } from '../build/frontmatter-keys.ts'
 import { checkImages } from '../build/images/files.ts'
+import { checkPrivateMarks, checkUnshownFiles } from '../build/privacy/sources.ts'
 import { runMain } from '../main.ts'
 import {
   roundedTimerText,
@@ -30,6 +31,7 @@ import { checkFont } from './font.ts'
 import { checkDiagrams, checkIcons } from './icons.ts'
 import { checkArticlePlan, checkLinks } from './links.ts'
 import { checkDeadClicks, checkWrittenMarkup } from './leftovers.ts'
+import { checkPageSyntax } from './page-syntax.ts'
 import { listProblems, summarizeProblems } from './report.ts'
 import { checkChapterOrder, checkPublishedNotes, checkRemovedProducts, checkRewrittenSlides } from './stale-text.ts'
 import { checkStatedResults } from './stated-results.ts'
@@ -50,7 +52,12 @@ async function outlineOf(deck: SourceDeck, root: string, cut: number | undefined
   )
   const keyProblems = checkFrontmatterKeys(slides, root)
   const allSlides = await readAllSlides(root)
+  const syntaxProblems = checkPageSyntax(allSlides, root)
+  if (syntaxProblems.some(({ fatal }) => fatal)) return { ...order, problems: syntaxProblems }
   const all = [
+    ...syntaxProblems,
+    ...checkPrivateMarks(allSlides, root),
+    ...checkUnshownFiles(slides, allSlides, root),
     ...errors.map(error => ({ ...error, fatal: true })),
     ...(await checkStatedResults(slides, root)),
     ...problems,

@@ -81,6 +81,9 @@ export interface RunningOrder {
   problems: Problem[]
 }
 
+/** For what the deck handles by itself. */
+const ADVICE = { advisory: true }
+
 const MINUTE_KEYS = ['minutes', 'watch']
 const INTEGER_KEYS = ['reserve', 'clicks', 'keyClick', 'handoutClick']
 const BOOLEAN_KEYS = ['optional', 'draft', 'still', 'appendix']
@@ -141,16 +144,17 @@ export function runningOrder(
     // Only the appendix slides that end the deck are in the appendix chapter.
     if (appendix && !chapters[index].appendix) report('placez cette annexe après la dernière diapositive', 'appendix')
     const isPlanned = !appendix && !isOrdinary(slide)
-    if (frontmatter.minutes === undefined && isPlanned) report('il manque « minutes »')
-    if (row.watch > row.minutes) report(`« watch » (${row.watch}) dépasse « minutes » (${row.minutes})`, 'watch')
-    if (row.noteWords === 0 && !row.draft && isPlanned) report('il manque les notes')
+    if (frontmatter.minutes === undefined && isPlanned) report('il manque « minutes »', undefined, ADVICE)
+    if (frontmatter.minutes !== undefined && row.watch > row.minutes)
+      report(`« watch » (${row.watch}) dépasse « minutes » (${row.minutes})`, 'watch')
+    if (row.noteWords === 0 && !row.draft && isPlanned) report('il manque les notes', undefined, ADVICE)
     else if (row.minutes > 0 && row.noteWords > 0 && hasWrongWordCount(row) && !row.draft && !row.bullets)
       report(
         `${row.noteWords} mots pour ${roundedTimerText((row.minutes - row.watch) * 60)} de parole : visez ${expectedWords(row)}, à un tiers près`,
         'minutes',
-        { advisory: true },
+        ADVICE,
       )
-    if (row.title === '' && !isOrdinary(slide)) report('il manque un titre')
+    if (row.title === '' && !isOrdinary(slide)) report('il manque un titre', undefined, ADVICE)
     if (frontmatter.question !== undefined && (typeof frontmatter.question !== 'string' || row.clicks === 0))
       report(
         row.clicks === 0
@@ -163,7 +167,9 @@ export function runningOrder(
 
   const targetSeconds = length.cut === undefined ? parseDuration(length.duration) : length.cut * 60
   const line = slides[0]?.file === 'slides.md' ? lineOf(slides[0], 'duration') : 1
-  checkLength(rows, targetSeconds, length.cut, message => problems.push({ file: 'slides.md', line, message }))
+  checkLength(rows, targetSeconds, length.cut, (message, _, severity) =>
+    problems.push({ file: 'slides.md', line, message, ...severity }),
+  )
   const plan = slides.map(({ frontmatter }, i) => ({ alias: rows[i].address, row: rows[i], ...timingOf(frontmatter) }))
   const droppableSeconds = secondsOf(slidesToDrop(plan, Infinity).map(({ row }) => row))
   const seconds = secondsOf(rows)
@@ -214,16 +220,19 @@ function checkLength(
   if (cut !== undefined) {
     if (excessSeconds > 0)
       report(`${totalText} : tout ce qui pouvait sauter est retiré ; donnez un « cut » à d’autres diapositives`)
-    else if (-excessSeconds > target * CUT_TOLERANCE) report(totalText)
+    else if (-excessSeconds > target * CUT_TOLERANCE) report(totalText, undefined, ADVICE)
     return
   }
   const marginSeconds = marginOf(seconds, target)
-  if (excessSeconds + marginSeconds !== 0) report(`${totalText} : changez « duration » ou les « minutes »`)
+  if (excessSeconds + marginSeconds !== 0)
+    report(`${totalText} : changez « duration » ou les « minutes »`, undefined, excessSeconds < 0 ? ADVICE : undefined)
   const optionalSeconds = secondsOf(rows.filter(row => row.optional))
   const requiredSeconds = Math.round(target * OPTIONAL_SHARE) - marginSeconds
   if (optionalSeconds < requiredSeconds)
     report(
       `les diapositives « optional » font ${roundedTimerText(optionalSeconds)} : il faut pouvoir sauter ${roundedTimerText(requiredSeconds)}`,
+      undefined,
+      ADVICE,
     )
 }
 
@@ -236,7 +245,8 @@ function checkTypes(frontmatter: Record<string, unknown>, report: Report): void 
     else if (INTEGER_KEYS.includes(key) && !Number.isInteger(value))
       report(`« ${key} » n’est pas un entier : ${value}`, key)
     else if (value < 0) report(`« ${key} » est inférieur à 0 : ${value}`, key)
-    else if (!isWholeSeconds(value)) report(`« ${key} » ne fait pas un nombre entier de secondes : ${value}`, key)
+    else if (!isWholeSeconds(value))
+      report(`« ${key} » ne fait pas un nombre entier de secondes : ${value}`, key, ADVICE)
   }
   const { cut, chapter } = frontmatter
   if (cut !== undefined && parseCut(cut) === undefined)

@@ -9,6 +9,9 @@ export type Source = Pick<SourceSlide, 'file' | 'line' | 'raw'>
 
 export const SUMMARY_FILE = 'docs/fiche.md'
 export const GLOSSARY_FILE = 'docs/glossaire.md'
+export const ANSWERS_FILE = 'docs/orateurs/questions-prevues.md'
+/** The Markdown that the site shows besides the slides. */
+export const PUBLISHED_DOCUMENTS = [SUMMARY_FILE, 'docs/reprise.md', GLOSSARY_FILE]
 
 const CODE = new RegExp(`${FENCED_CODE}|${INLINE_CODE}`, 'gm')
 
@@ -22,6 +25,10 @@ export function readSource(root: string, file: string): Source {
 export function placeOf({ file, line, raw }: Source, offset: number): Pick<Problem, 'file' | 'line'> {
   return { file, line: line + raw.slice(0, Math.max(0, offset)).split('\n').length - 1 }
 }
+
+/** Replaces the matches of a global pattern with spaces, so that offsets and lines do not change. */
+export const blankOut = (text: string, pattern: RegExp): string =>
+  text.replaceAll(pattern, match => match.replaceAll(/[^\n]/g, ' '))
 
 /** Replaces fenced and inline code with spaces, so that offsets do not change. */
 export const withoutCode = (markdown: string): string => markdown.replaceAll(CODE, code => ' '.repeat(code.length))

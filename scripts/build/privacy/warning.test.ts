@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
-import { privateCueWarning } from './private-cues.ts'
+import { privateCueWarning } from './warning.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 

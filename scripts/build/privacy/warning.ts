@@ -1,7 +1,7 @@
 /** Warns that what a command has just built holds the speakers' private cues. */
 import process from 'node:process'
-import { withoutPrivateNotes } from '../../core/notes/private-cues.ts'
-import { readDeck, ROOT } from './deck.ts'
+import { withoutPrivateNotes } from '../../../core/notes/private-cues.ts'
+import { readDeck, ROOT } from '../deck.ts'
 
 /**
  * The last line of a build, or an empty string if the build has no private cue.

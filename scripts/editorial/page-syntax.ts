@@ -1,0 +1,154 @@
+/** Finds the pages that Slidev would silently read otherwise than their author meant. */
+import { isUtf8 } from 'node:buffer'
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { SourceSlideInfo } from '@slidev/types'
+import { FENCED_CODE, INLINE_CODE } from '../../core/markdown-code.ts'
+import { parseNote } from '../../core/notes/parse.ts'
+import { isFields } from '../../sim/catalogue/merge.ts'
+import type { Problem } from '../build/deck.ts'
+import { SLIDE_KEYS } from '../build/frontmatter-keys.ts'
+import { sourceOfSlide, type AllSlides } from './all-slides.ts'
+import { ANSWERS_FILE, blankOut, placeOf, PUBLISHED_DOCUMENTS, withoutCode } from './source-lines.ts'
+
+interface Finding extends Pick<Problem, 'message' | 'fatal'> {
+  /** In the text that was searched; -1 if it has no such mistake. */
+  offset: number
+}
+
+const COMMENT = /<!--[^]*?-->/g
+/** Where headers and the ends of comments are only text. */
+const VERBATIM = new RegExp(
+  String.raw`${COMMENT.source}|${FENCED_CODE}|${INLINE_CODE}|<(?<tag>style|script|pre)\b[^]*?</\k<tag>>|\n\n(?: {4}.*\n?)+`,
+  'gm',
+)
+/** No sentence looks like these lines. A formatter makes a heading of the one before `---`. */
+const HEADER_LINE =
+  /^(?:## | {0,3})(?:src: .*\.md\b.*|(?:routeAlias|layout|scenario): \S+|(?:minutes|clicks): [\d.]+|(?:hide|disabled): true) *$/m
+const STARTS_WITH_KEY = new RegExp(String.raw`^(?:## )?(?:${SLIDE_KEYS.join('|')}):\s`)
+
+/** After a fatal problem, the other checks would only describe its consequences. */
+export function checkPageSyntax({ shown, imports, hidden }: AllSlides, root: string): Problem[] {
+  const slides = [...imports, ...shown]
+  const pages = new Set(['slides.md', ...slides.map(slide => sourceOfSlide(slide, root).file)])
+  const fileProblems = [...pages, ...PUBLISHED_DOCUMENTS, ANSWERS_FILE].flatMap(file => checkFile(file, root))
+  if (fileProblems.some(({ fatal }) => fatal)) return fileProblems
+  // A hidden slide can swallow the next one.
+  const neighbours = hidden.filter(slide => pages.has(sourceOfSlide(slide, root).file))
+  const slideProblems = [...slides, ...neighbours].flatMap(slide => {
+    const finding = findingsOf(slide).find(({ offset }) => offset >= 0)
+    if (!finding) return []
+    return { ...placeOf(sourceOfSlide(slide, root), finding.offset), message: finding.message, fatal: finding.fatal }
+  })
+  // A formatter breaks every header of a file in the same way.
+  const isFirst = (problem: Problem) =>
+    problem === slideProblems.find(({ file, message }) => file === problem.file && message === problem.message)
+  return [...fileProblems, ...slideProblems.filter(isFirst)]
+}
+
+function checkFile(file: string, root: string): Problem[] {
+  if (!existsSync(join(root, file))) return []
+  const bytes = readFileSync(join(root, file))
+  const raw = bytes.toString()
+  const encodedAs = (name: string) => `ce fichier est en ${name} : enregistrez-le en UTF-8`
+  const findings: Finding[] = [
+    { offset: raw.indexOf('\0'), message: encodedAs('UTF-16'), fatal: true },
+    {
+      offset: isUtf8(bytes) ? -1 : raw.indexOf('\uFFFD'),
+      message: encodedAs('Windows-1252 (ANSI) ou dans un codage voisin'),
+      fatal: true,
+    },
+    {
+      offset: raw.search(/\r(?!\n)/),
+      message: 'une ligne finit par un CR seul : enregistrez ce fichier avec des fins de ligne LF ou CRLF',
+      fatal: true,
+    },
+    {
+      offset: withoutCode(raw).search(/^(?:<{7}|>{7}) /m),
+      message:
+        'un conflit de Git est resté ici : gardez le bon texte, et effacez les lignes <<<<<<<, ======= et >>>>>>>',
+      fatal: true,
+    },
+    {
+      offset: withoutCode(raw).search(/\uFFFD|Ã[©¨]|â€™/),
+      message:
+        'les accents sont abîmés, car ce texte a été ouvert dans un autre codage : reprenez sa version précédente',
+    },
+  ]
+  const finding = findings.find(({ offset }) => offset >= 0)
+  return finding
+    ? [{ ...placeOf({ file, line: 1, raw }, finding.offset), message: finding.message, fatal: finding.fatal }]
+    : []
+}
+
+/** Each cause comes before those that it could be mistaken for. */
+function findingsOf({ raw, content, frontmatter, frontmatterRaw = '', frontmatterStyle }: SourceSlideInfo): Finding[] {
+  const contentStart = raw.indexOf(content, raw.indexOf(frontmatterRaw) + frontmatterRaw.length)
+  const inContent = (offset = -1) => (offset < 0 ? -1 : contentStart + offset)
+  const text = blankOut(content, VERBATIM)
+  const comments = [...withoutCode(content).matchAll(COMMENT)]
+  const swallowsText =
+    frontmatterStyle === 'frontmatter' &&
+    (!isFields(frontmatter) ||
+      /^(?:<!--|::texte::)/m.test(frontmatterRaw) ||
+      (content === '' && /^# /m.test(frontmatterRaw) && !frontmatter.src))
+  const unclosedComment = '« <!-- » n’est pas refermé, et masque la suite : terminez les notes par « --> »'
+  return [
+    {
+      offset: swallowsText ? 0 : -1,
+      message:
+        'du texte est lu comme un en-tête : écrivez des lignes « clé: valeur » puis une ligne ---, ou laissez une ligne vide après ce ---',
+      fatal: true,
+    },
+    {
+      offset: [...withoutCode(raw).matchAll(COMMENT)].find(([comment]) => /^---[^]*<!--/m.test(comment))?.index ?? -1,
+      message: unclosedComment,
+      fatal: true,
+    },
+    { offset: inContent(text.indexOf('<!--')), message: unclosedComment, fatal: true },
+    {
+      offset: inContent(unclosedCodeOffset(content)),
+      message: 'ce bloc de code n’est pas refermé : terminez-le par une ligne ```',
+    },
+    {
+      offset: inContent(!frontmatterStyle && STARTS_WITH_KEY.test(text) ? 0 : text.search(HEADER_LINE)),
+      message:
+        'cet en-tête s’afficherait comme du texte : il lui faut une ligne --- juste avant, sans ligne vide, et une autre après. ' +
+        'Si un formateur comme Prettier a récrit ce fichier, annulez sa modification',
+      fatal: true,
+    },
+    {
+      offset: inContent(strayEndOffset(text, comments)),
+      message:
+        'un « --> » est de trop, ou son « <!-- » manque, et les notes ne sont plus lues comme telles : dans une note, écrivez une flèche « → »',
+      fatal: true,
+    },
+    {
+      offset: inContent(comments.find(([comment]) => parseNote(comment).length > 1)?.index),
+      message: 'ces notes sont ignorées : elles doivent former un seul commentaire, tout à la fin de la diapositive',
+    },
+    {
+      offset: inContent(text.search(/^(?!::[ \t]*texte[ \t]*::[ \t]*$)[ \t]*:+[ \t]*text(?:es?)?[ \t]*:*[ \t]*$/im)),
+      message: 'le texte à lire commence par une ligne « ::texte:: », écrite ainsi',
+    },
+    {
+      offset: frontmatter.src && text.trim() !== '' ? contentStart : -1,
+      message:
+        'ce texte suit un bloc « src », et ne s’affiche pas : écrivez avant lui une ligne ---, puis une ligne vide',
+    },
+  ]
+}
+
+/** Where the notes end too early, or end without a start. An arrow within a line of the slide is only text. */
+function strayEndOffset(text: string, comments: readonly RegExpExecArray[]): number {
+  const offset = text.search(/--> *$|^ *-->|<![–—]/m)
+  const ended = comments.findLast(({ index }) => index < offset)
+  return ended ? ended.index + ended[0].length : offset
+}
+
+/** Such a block goes on to the code of a later slide, if there is one. A block of Markdown may show a header. */
+function unclosedCodeOffset(content: string): number {
+  const blocks = new RegExp(FENCED_CODE, 'gm')
+  const holdsSlide = ([code]: string[]) => /^---\nrouteAlias:/m.test(code) && !/^\s*`+(?:md|markdown)/.test(code)
+  return [...content.matchAll(blocks)].find(holdsSlide)?.index ?? blankOut(content, blocks).search(/^```[^`\n]*$/m)
+}
