@@ -15,7 +15,7 @@ const OTHER_BRACKETS = /!\[[^[\]]*\]|\[[^[\]]*\]\(<?[^\s)]*[/#.][^)]*\)|\[(?:si|
 const BRACKETED = /[[［【]([^[\]:\n]{1,60})[\]:]?/g
 
 const WORD = String.raw`priv[\p{L}\p{M}]{0,3}`
-/** The word between other signs, or with its closing bracket only. « un cloud (privé) » and « public/privé » are prose. */
+/** Between other signs, or with a closing bracket only. « un cloud (privé) » and « public/privé » are prose. */
 const OTHERWISE_DELIMITED = new RegExp(
   [
     String.raw`(?:[{<]|::|\( *\/|^ *\()[ /]*${WORD}\s*[}>):]`,
