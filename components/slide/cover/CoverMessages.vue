@@ -2,7 +2,7 @@
 /** What the cover's members send each other: the leader's heartbeats, and the calls and votes of an election. */
 import { computed } from 'vue'
 import type { EtcdView } from '../../../sim/ui/etcd.ts'
-import { isLeader } from '../../scene/etcd/tally.ts'
+import { isCandidate, isLeader } from '../../scene/etcd/tally.ts'
 import KitFlow from '../../scene/kit/KitFlow.vue'
 import KitIcon from '../../scene/kit/KitIcon.vue'
 import KitMessage from '../../scene/kit/KitMessage.vue'
@@ -14,6 +14,8 @@ const { view, at, layout } = defineProps<{ view: EtcdView; at: number; layout: C
 
 const HEARTBEAT_PERIOD_MS = 1_800
 const HEARTBEAT_TRIP_SECONDS = 1.4
+const CALL_RHYTHM = { periodMs: 3_000, lingerMs: 800 }
+const CALL_TEXT = 'voix\u202F?'
 
 const routeOf = (from: string, to: string) => routeBetween(layout, layout.members[from], layout.members[to])
 const running = computed(() => view.members.filter(({ status }) => status === 'up'))
@@ -27,14 +29,23 @@ const heartbeats = computed(() =>
   }),
 )
 
+/** A lone candidate calls both others. One call is drawn, since two would cover each other. */
+const unansweredCall = computed(() => {
+  const [caller, ...others] = running.value
+  if (!caller || others.length > 0 || !isCandidate(caller)) return null
+  const [from, to] = [caller.name, view.members.find(member => member !== caller)!.name]
+  return { ends: { from, to }, flow: { route: routeOf(from, to), ...CALL_RHYTHM } }
+})
+
 const ballots = computed(() =>
   view.messages
     .filter(({ type, refused }) => type === 'MsgVote' || (type === 'MsgVoteResp' && !refused))
-    .filter(({ from }) => running.value.some(({ name }) => name === from))
+    .filter(({ from, to }) => [from, to].every(end => running.value.some(({ name }) => name === end)))
     .map(({ id, type, from, to, sentAt, arrivesAt }) => ({
       id,
       isCall: type === 'MsgVote',
-      message: { from, to, ...pointAlong(routeOf(from, to), (at - sentAt) / (arrivesAt - sentAt)) },
+      ends: { from, to },
+      ...pointAlong(routeOf(from, to), (at - sentAt) / (arrivesAt - sentAt)),
     })),
 )
 </script>
@@ -43,8 +54,16 @@ const ballots = computed(() =>
   <KitFlow v-for="{ from, to, flow } in heartbeats" :key="`${from} ${to}`" :flow="flow">
     <KitMessage class="heartbeat" :from="from" :to="to"><KitIcon name="heart" :size="36" tone="vote" /></KitMessage>
   </KitFlow>
-  <template v-for="{ id, isCall, message } in ballots" :key="id">
-    <KitMessage v-if="isCall" v-bind="message" :text="'voix\u202F?'" tone="vote" />
-    <KitVote v-else v-bind="message" />
-  </template>
+  <KitFlow v-if="unansweredCall" v-slot="{ hasArrived }" :flow="unansweredCall.flow">
+    <KitMessage
+      v-bind="unansweredCall.ends"
+      :text="CALL_TEXT"
+      :tone="hasArrived ? 'bad' : 'vote'"
+      :hollow="hasArrived"
+    />
+  </KitFlow>
+  <g v-for="{ id, isCall, ends, x, y } in ballots" :key="id" :transform="`translate(${x} ${y})`">
+    <KitMessage v-if="isCall" v-bind="ends" :text="CALL_TEXT" tone="vote" />
+    <g v-else transform="scale(0.75)"><KitVote v-bind="ends" /></g>
+  </g>
 </template>

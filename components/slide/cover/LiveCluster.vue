@@ -70,7 +70,9 @@ const verdict = computed(() => {
   if (!frame.value || !(hasInteracted.value || hasThirdZone.value)) return null
   // The cover draws no client.
   const current = verdictOf({ ...frame.value.view, clients: [] }, frame.value.at)
-  return hasInteracted.value ? current : { ...current, detail: 'une voix par site' }
+  return hasInteracted.value
+    ? current
+    : { ...current, detail: isMoving.value ? 'on déplace une voix' : 'une voix par site' }
 })
 watch(
   () => verdict.value && verdictText(verdict.value),

@@ -45,7 +45,7 @@ export function coverLayout(narrow = false): CoverLayout {
 export function routeBetween({ zoneMember }: CoverLayout, from: MemberPlace, to: MemberPlace): Point[] {
   function wayOut({ x, y, r }: MemberPlace, towards: Point): Point[] {
     const side = Math.sign(towards.x - x)
-    if (from === zoneMember || to === zoneMember) return [{ x: x + side * (r + 20), y: zoneMember.y }]
+    if (from === zoneMember || to === zoneMember) return [{ x: x + side * (r + 28), y: zoneMember.y }]
     return [
       { x: x + side * r, y: y + r },
       { x: x + side * (LINK_Y - y), y: LINK_Y },

@@ -71,12 +71,11 @@ export function useCover(live: ComputedRef<boolean>, isInteractive: ComputedRef<
   }
 
   const members = computed(() => frame.value?.view.members ?? [])
-  // A split vote takes longer, and the run must not rest on a message in flight.
+  // A split vote takes longer.
   watch([frame, playing], () => {
     if (!frame.value || playing.value || refusal.value) return
-    const { served, messages } = frame.value.view
     const hasMajority = members.value.filter(m => m.status === 'up').length >= majorityOf(members.value.length)
-    if ((hasMajority && !served.can) || messages.some(({ type }) => type === 'MsgVote')) playElectionTime()
+    if (hasMajority && !frame.value.view.served.can) playElectionTime()
   })
 
   /** Switched off as a whole, rather than member by member. */
