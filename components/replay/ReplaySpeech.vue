@@ -49,7 +49,7 @@ watchEffect(() => emit('box', box.value))
         Version courte&nbsp;: {{ plural(position.skippedCount, 'diapositive sautée', 'diapositives sautées') }}.
       </p>
       <div class="spoken" aria-live="polite" :aria-busy="isClickUnfinished" v-html="withVoices(position.shownSpeech)" />
-      <p v-if="isClickUnfinished" class="hint">Regardez l’image… <b>Suivant</b> va droit au résultat.</p>
+      <p v-if="isClickUnfinished" class="hint">Regardez l’image… <b>Suivant</b> termine l’animation.</p>
       <p v-if="!position.hasNotes" class="hint">Cette version est publiée sans le texte des orateurs.</p>
       <p v-if="isSmall && position.click === 0 && currentLayout !== 'chapter' && !isFirst" class="hint">
         Tournez le téléphone pour agrandir l’image.
