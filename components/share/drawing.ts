@@ -33,13 +33,19 @@ const EXPORT_CSS =
 export function openOffscreenScene({ renderer, title, messages, app }: DrawingOptions): OffscreenScene {
   const { draw, close } = openHost(app)
   const clock = shallowRef<number | null>(null)
+  let attempt = 0
   const WithClock = defineComponent((_, { slots }) => {
     provide(FLOW_CLOCK, clock)
     return () => slots.default!()
   })
   return {
     async svgOf(frame, focus, videoMs) {
-      const svg = draw(h(WithClock, () => h(RunScene, { renderer, frame, messages, focus })))
+      // The GIF that replaces a failed video starts again from zero, and a mounted flow cannot go back in time.
+      if (videoMs < (clock.value ?? 0)) {
+        attempt++
+        clock.value = null
+      }
+      const svg = draw(h(WithClock, { key: attempt }, () => h(RunScene, { renderer, frame, messages, focus })))
       // Set after the scene has mounted, so that a video opens on flows that are already under way.
       clock.value = videoMs
       await nextTick()

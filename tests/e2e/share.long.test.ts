@@ -167,6 +167,12 @@ it('renders the same video frames whatever the state of the page', async () => {
   expect(new Set(first).size).toBe(instants.length)
 })
 
+it('moves the heartbeats on the video’s own time, even while the run is held', async () => {
+  const [first, held, firstAgain] = await callPage('pictures', [0, 600, 0])
+  expect(held).not.toBe(first)
+  expect(firstAgain).toBe(first)
+})
+
 it('falls back to a GIF of the same duration, merging identical frames', async () => {
   const { type, bytes, progress } = await callPage('withoutWebCodecs', 1_000)
   expect(type).toBe('image/gif')
