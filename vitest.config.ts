@@ -123,7 +123,7 @@ export default defineConfig({
           name: 'dom',
           environment: 'happy-dom',
           setupFiles: ['tests/support/dom-setup.ts'],
-          include: ['{composables,components,layouts,setup}/**/*.dom.test.ts'],
+          include: ['{composables,components,layouts,setup,tests/support}/**/*.dom.test.ts'],
         },
       },
       {

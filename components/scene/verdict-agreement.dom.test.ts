@@ -80,6 +80,9 @@ it('counts the same votes in the banner and in the picture once 2/1/1 has lost A
   const run = openRun(world, scenario, [{ at: 5 * SECOND, id: 'loss', action: { type: 'lose-site', site: 'A' } }])
   for (let at = 9 * SECOND; at < 12 * SECOND; at += 1_000) {
     const { view } = frameAt<EtcdView>(run, at)
-    expect([renderer.verdictOf!(view, at).detail, tallyOf(view).votes]).toEqual([expect.stringMatching(/^2 voix/), 2])
+    expect([renderer.verdictOf!(view, at).detail, tallyOf(view, at).votes]).toEqual([
+      expect.stringMatching(/^2 voix/),
+      2,
+    ])
   }
 })

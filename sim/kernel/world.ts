@@ -142,6 +142,16 @@ export interface World<Description, State, Action, View> {
   view(state: State, kernel: Kernel): View
   /** How playback slows down for an event; null if it does not. */
   slowMotionOf(code: number, fields: ArrayLike<number>): SlowMotion | null
+  /**
+   * Replaces `slowMotionOf` during a click, for the events that are drawn or not depending on the state at their
+   * instant. Undefined for the others.
+   */
+  clickSlowMotionOf?(
+    state: State,
+    kernel: Kernel,
+    code: number,
+    fields: ArrayLike<number>,
+  ): SlowMotion | null | undefined
   /** An event's priority in playback and for screen readers, from 0 (routine) to 3 (a new leader, a lost site). */
   importance(code: number, fields: ArrayLike<number>): Importance
   /** A French sentence that gives the event and its cause; null to leave it out of the on-screen log. */
@@ -187,6 +197,8 @@ export type Importance = 0 | 1 | 2 | 3
 export interface SlowMotion {
   readonly virtualDuration: Micros
   readonly playbackMs: number
+  /** It keeps its time in a short click, whatever the event's importance, as the vote that elects a leader must. */
+  readonly isEssential?: boolean
   /** Slows down the wait before the event, such as a timer running out. It starts no earlier than its cause. */
   readonly leadIn?: Pick<SlowMotion, 'virtualDuration' | 'playbackMs'>
 }

@@ -7,6 +7,7 @@ import type { Micros } from '../kernel/time.ts'
 import type { Importance } from '../kernel/world.ts'
 import { rowsAfter } from './rows.ts'
 import type { Run } from './run.ts'
+import { drawnEventsBetween } from './slowed-events.ts'
 
 const TOP_IMPORTANCE: Importance = 3
 
@@ -23,21 +24,23 @@ interface KeyMoments {
  * The main event is the first action, such as a crash. If there is none, or an event of `TOP_IMPORTANCE` precedes it,
  * it is the first event for which playback slows down.
  */
-export function keyMomentsOf(run: Run, from: Micros, to: Micros): KeyMoments {
+export function keyMomentsOf(
+  run: Run,
+  from: Micros,
+  to: Micros,
+  events = drawnEventsBetween(run, from, to),
+): KeyMoments {
   const { world } = run
   const firstAction = run.actions.find(({ at }) => at > from && at <= to)
   const narratedTimes: Micros[] = []
   const firstTimeByEvent = new Map<string, Micros>()
-  let firstSlowedEventAt = to
+  const firstSlowedEventAt = events
+    .map(({ at, slowMotion }) => Math.max(from, at - (slowMotion.leadIn?.virtualDuration ?? 0)))
+    .reduce((earliest, at) => Math.min(earliest, at), to)
   let firstTopEventAt = to
   for (const { at, code, fields } of rowsAfter(run, from)) {
     if (at > to) break
     const importance = world.importance(code, fields)
-    const slowMotion = world.slowMotionOf(code, fields)
-    if (slowMotion) {
-      const slowedFrom = Math.max(from, at - (slowMotion.leadIn?.virtualDuration ?? 0))
-      firstSlowedEventAt = Math.min(firstSlowedEventAt, slowedFrom)
-    }
     if (importance === TOP_IMPORTANCE) firstTopEventAt = Math.min(firstTopEventAt, at)
     if (importance > 0 && narratedTimes.at(-1) !== at) narratedTimes.push(at)
     const event = importance > 0 && `${code} ${String(fields)}`

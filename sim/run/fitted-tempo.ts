@@ -3,6 +3,7 @@ import type { Micros } from '../kernel/time.ts'
 import type { Importance } from '../kernel/world.ts'
 import { keyMomentsOf } from './cue-events.ts'
 import type { Run } from './run.ts'
+import { drawnEventsBetween } from './slowed-events.ts'
 import { playbackLengthMs, playbackMsAt, playedTempoBetween, type Tempo } from './tempo.ts'
 
 /** The main event must show within a second of the presenter's click, including rendering. */
@@ -32,7 +33,8 @@ interface Breakpoint {
  * leader, are shown even if that exceeds the budget.
  */
 export function fittedTempoBetween(run: Run, from: Micros, to: Micros, budgetMs: number): Tempo {
-  const { mainEventAt, narratedTimes, firstTimes } = keyMomentsOf(run, from, to)
+  const events = drawnEventsBetween(run, from, to)
+  const { mainEventAt, narratedTimes, firstTimes } = keyMomentsOf(run, from, to, events)
   const timedSteps = timedStepsBetween(run, from, to)
   const levelsOfDetail: [Importance, readonly Micros[]][] = [
     [0, narratedTimes],
@@ -46,7 +48,8 @@ export function fittedTempoBetween(run: Run, from: Micros, to: Micros, budgetMs:
     let shortest: Tempo | undefined
     for (const [minImportance, times] of levelsOfDetail) {
       const keyTimes = [mainEventAt, ...times.filter(at => at > mainEventAt && at < to), to]
-      const part = slice(shortenWaits(playedTempoBetween(run, from, to, minImportance), keyTimes), start, end)
+      const shownEvents = events.filter(event => event.importance >= minImportance || event.slowMotion.isEssential)
+      const part = slice(shortenWaits(playedTempoBetween(run, from, to, shownEvents), keyTimes), start, end)
       if (!shortest || playbackLengthMs(part) < playbackLengthMs(shortest)) shortest = part
       if (playbackLengthMs(shortest) <= availableMs * MAX_SPEED_UP) break
     }

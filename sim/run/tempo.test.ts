@@ -9,6 +9,7 @@ import { decodeEvents, twoSites } from '../../tests/support/sim/etcd/helpers.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { openRun, playStory, recordTo, type Run, type TimedAction } from './run.ts'
 import { keyMomentsOf } from './cue-events.ts'
+import { drawnEventsBetween } from './slowed-events.ts'
 import { fittedTempoBetween } from './fitted-tempo.ts'
 import {
   fullTempoBetween,
@@ -171,9 +172,9 @@ describe('the full tempo', () => {
 describe('the fitted tempo between two cues', () => {
   const clicksOf = (run: Run) => run.cues.slice(1).map(({ at: to }, i) => ({ from: run.cues[i].at, to }))
 
-  it.each(finishedRuns)('of $id only shortens the opening wait when the full tempo fits', ({ run }) => {
+  it.each(finishedRuns)('of $id only shortens long waits when the full tempo fits', ({ run }) => {
     for (const { from, to } of clicksOf(run)) {
-      const full = playedTempoBetween(run, from, to)
+      const full = playedTempoBetween(run, from, to, drawnEventsBetween(run, from, to))
       const fitted = fittedTempoBetween(run, from, to, playbackLengthMs(full))
       expect([
         isNonDecreasing(fitted.playbackTimes),
@@ -181,11 +182,13 @@ describe('the fitted tempo between two cues', () => {
         fitted.virtualTimes[0],
         fitted.virtualTimes.at(-1),
       ]).toEqual([true, true, from, to])
-      const { mainEventAt } = keyMomentsOf(run, from, to)
+      const { mainEventAt, narratedTimes } = keyMomentsOf(run, from, to)
       expect(playbackMsAt(fitted, mainEventAt)).toBeCloseTo(Math.min(800, playbackMsAt(full, mainEventAt)), 6)
       const savedMs = playbackMsAt(full, mainEventAt) - playbackMsAt(fitted, mainEventAt)
-      // These scenarios have no later wait over three seconds.
-      for (const at of full.virtualTimes.filter(at => at > mainEventAt))
+      const keyTimes = [mainEventAt, ...narratedTimes.filter(at => at > mainEventAt), to]
+      const waitMsAfter = (i: number) => playbackMsAt(full, keyTimes[i + 1] ?? to) - playbackMsAt(full, keyTimes[i] + 1)
+      const longWaitAt = keyTimes.find((_, i) => waitMsAfter(i) > 3_000) ?? to
+      for (const at of full.virtualTimes.filter(at => at > mainEventAt && at <= longWaitAt))
         expect(playbackMsAt(fitted, at)).toBeCloseTo(playbackMsAt(full, at) - savedMs, 6)
     }
   })
@@ -196,7 +199,16 @@ describe('the fitted tempo between two cues', () => {
         playbackLengthMs(fittedTempoBetween(run, from, to, ms)),
       )
       expect(lengths.every((length, n) => n === 0 || length <= lengths[n - 1] + 1e-6)).toBe(true)
-      expect(lengths.at(-1)).toBeLessThanOrEqual(playbackLengthMs(playedTempoBetween(run, from, to, 3)) + 1e-6)
+      expect(lengths.at(-1)).toBeLessThanOrEqual(
+        playbackLengthMs(
+          playedTempoBetween(
+            run,
+            from,
+            to,
+            drawnEventsBetween(run, from, to).filter(e => e.importance === 3),
+          ),
+        ) + 1e-6,
+      )
     }
   })
 

@@ -6,9 +6,9 @@
  * The map is piecewise linear and monotonic. `fitted-tempo.ts` fits it to the time that a click may take.
  */
 import type { Micros } from '../kernel/time.ts'
-import type { ActionKind, Importance } from '../kernel/world.ts'
-import { rowsAfter } from './rows.ts'
+import type { ActionKind } from '../kernel/world.ts'
 import type { Run } from './run.ts'
+import { slowedEventsBetween, type SlowedEvent } from './slowed-events.ts'
 
 export interface Tempo {
   /** The map's breakpoints, as parallel non-decreasing arrays. A repeated virtual time is a pause. */
@@ -45,24 +45,31 @@ interface SlowMotions {
  * timeline.
  */
 export function fullTempoBetween(run: Run, from: Micros, to: Micros): Tempo {
-  return buildTempo(from, to, collectSlowMotions(run, from, to, 0))
+  return buildTempo(from, to, slowMotionsOf(slowedEventsBetween(run, from, to)))
 }
 
 /**
  * The tempo that a viewer sees: the full one, with a pause on each cause and a slower wait before the events that have
- * a lead-in. Events whose importance (0 to 3) is below `minImportance` take no time.
+ * a lead-in.
  */
-export function playedTempoBetween(run: Run, from: Micros, to: Micros, minImportance: Importance = 0): Tempo {
-  const { spans, leadIns, pauseMsByTime } = collectSlowMotions(run, from, to, minImportance)
+export function playedTempoBetween(
+  run: Run,
+  from: Micros,
+  to: Micros,
+  events = slowedEventsBetween(run, from, to),
+): Tempo {
+  const { spans, leadIns, pauseMsByTime } = slowMotionsOf(events)
   const causeTimes = run.actions
     .filter(({ at }) => at > from && at <= to)
     .filter(({ action }) => CAUSE_KINDS.includes(run.world.classifyAction(run.recorder.state, action).kind))
     .map(({ at }) => at)
   for (const at of causeTimes) pauseMsByTime.set(at, Math.max(pauseMsByTime.get(at) ?? 0, CAUSE_PAUSE_MS))
-  const waits = leadIns.map(span => ({
-    ...span,
-    from: Math.max(span.from, causeTimes.findLast(at => at <= span.to) ?? from),
-  }))
+  const waits = leadIns
+    .filter(span => span.to > from)
+    .map(span => ({
+      ...span,
+      from: Math.max(span.from, causeTimes.findLast(at => at <= span.to) ?? from),
+    }))
   return buildTempo(from, to, { spans: [...spans, ...waits], pauseMsByTime })
 }
 
@@ -128,33 +135,22 @@ function msPerMicroBetween(spans: readonly SlowMotionSpan[], boundaries: readonl
   return msPerMicroBySegment
 }
 
-/** Reads the interval's events. A slow motion of zero virtual duration is a pause. */
-function collectSlowMotions(run: Run, from: Micros, to: Micros, minImportance: Importance) {
+/** A slow motion of zero virtual duration is a pause. */
+function slowMotionsOf(events: readonly SlowedEvent[]) {
   const spans: SlowMotionSpan[] = []
   const leadIns: SlowMotionSpan[] = []
   const pauseMsByTime = new Map<Micros, number>()
-  // A message sent shortly before `from` may still be in flight.
-  for (const { at, code, fields } of rowsAfter(run, from - 1_000_000)) {
-    if (at > to) break
-    const slowMotion = run.world.slowMotionOf(code, fields)
-    if (slowMotion === null || (minImportance > 0 && run.world.importance(code, fields) < minImportance)) continue
-    const { leadIn } = slowMotion
-    if (leadIn && at > from)
+  for (const { at, slowMotion } of events) {
+    const { virtualDuration, playbackMs, leadIn } = slowMotion
+    if (virtualDuration > 0)
+      spans.push({ from: at, to: at + virtualDuration, msPerMicro: playbackMs / virtualDuration })
+    else pauseMsByTime.set(at, Math.max(pauseMsByTime.get(at) ?? 0, playbackMs))
+    if (leadIn)
       leadIns.push({
         from: at - leadIn.virtualDuration,
         to: at,
         msPerMicro: leadIn.playbackMs / leadIn.virtualDuration,
       })
-    if (slowMotion.virtualDuration > 0) {
-      if (at + slowMotion.virtualDuration > from)
-        spans.push({
-          from: at,
-          to: at + slowMotion.virtualDuration,
-          msPerMicro: slowMotion.playbackMs / slowMotion.virtualDuration,
-        })
-    } else if (at > from) {
-      pauseMsByTime.set(at, Math.max(pauseMsByTime.get(at) ?? 0, slowMotion.playbackMs))
-    }
   }
   return { spans, leadIns, pauseMsByTime }
 }

@@ -4,7 +4,7 @@
  */
 import { clickDurationsOf } from '../../core/notes/click-durations.ts'
 import type { SourceSlide } from '../../scripts/build/deck.ts'
-import { firstRowAfter, rowOf } from '../../sim/run/rows.ts'
+import { drawnEventsBetween } from '../../sim/run/slowed-events.ts'
 import { cueInstant, openRun, type Run } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { fittedTempoBetween } from '../../sim/run/fitted-tempo.ts'
@@ -31,15 +31,9 @@ export async function findSlowClicks(slides: readonly SourceSlide[]): Promise<st
 /** Screen time in ms until the click's opening fault is shown, or else its first visible event. */
 function waitAfterClick(run: Run, click: number, spokenSeconds: number): number {
   const [from, to] = [cueInstant(run, click - 1), cueInstant(run, click)]
-  const firstEventIndex = firstRowAfter(run, from)
-  // The events logged between the two cues. Those that playback slows down for count as visible.
-  const events = Array.from({ length: firstRowAfter(run, to) - firstEventIndex }, (_, i) =>
-    rowOf(run, firstEventIndex + i),
-  )
-  const visibleAt = events.reduce((earliest, { at, code, fields }) => {
-    const slowMotion = run.world.slowMotionOf(code, fields)
-    return slowMotion ? Math.min(earliest, at - (slowMotion.leadIn?.virtualDuration ?? 0)) : earliest
-  }, to)
+  const visibleAt = drawnEventsBetween(run, from, to)
+    .map(({ at, slowMotion }) => at - (slowMotion.leadIn?.virtualDuration ?? 0))
+    .reduce((earliest, at) => Math.min(earliest, at), to)
   const firstAction = run.actions
     .filter(({ at }) => at > from && at <= to)
     .map(({ at, action }) => ({ at, kind: run.world.classifyAction(run.recorder.state, action).kind }))

@@ -11,6 +11,7 @@ import SilenceScene from '../../scene/etcd/SilenceScene.vue'
 import RunPrintLink from '../../share/RunPrintLink.vue'
 import { useRun } from '../playback/useRun.ts'
 import RunBox from '../RunBox.vue'
+import { useSteadyFlows } from '../useSteadyFlows.ts'
 import { useSecondRun } from './useSecondRun.ts'
 
 const { $frontmatter } = useSlideContext()
@@ -44,6 +45,7 @@ const description = computed(() =>
 // The title, header and footer are outside this component, and Slidev has no class that follows the clicks.
 const box = useTemplateRef('box')
 watchPostEffect(() => box.value?.$el.closest('.slidev-page')?.toggleAttribute('data-dark', isDark.value))
+useSteadyFlows(() => isViewed.value, box)
 </script>
 
 <template>

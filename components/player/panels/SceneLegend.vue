@@ -18,6 +18,7 @@ const voter = (lost = false) => h(KitVoter, { name: '', r: 24, lost })
 const ETCD: Entry[] = [
   [voter(), 'Un membre : une voix'],
   [icon('crown', 'crown'), 'Le leader'],
+  [icon('heart', 'vote'), 'Un battement, au ralenti'],
   [h(KitChip, { text: 'v2' }), 'Écriture commitée'],
   [h(KitChip, { text: 'v3', tone: 'warning', hollow: true }), 'Écriture pas encore commitée'],
   [icon('user'), 'Un client, et sa dernière réponse'],

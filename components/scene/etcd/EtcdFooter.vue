@@ -19,9 +19,10 @@ import { talliesBySite, tallyOf } from './tally.ts'
 import TallyRow from './TallyRow.vue'
 import { needsTerminal, terminalLines } from './terminal.ts'
 
-const { view, layout, focus, half } = defineProps<{
+const { view, at, layout, focus, half } = defineProps<{
   /** `note` is set only by the store without a quorum, to warn that it is not etcd. It replaces the tally. */
   view: EtcdView & { readonly note?: string }
+  at: number
   layout: Layout
   focus?: readonly string[] | null
   half?: boolean
@@ -32,7 +33,16 @@ const STACKED_ROW_HEIGHT = 54
 /** Under a narrower site, its own tally would be too small to read. */
 const MIN_SITE_TALLY_WIDTH = 360
 
-const clientRequest = computed(() => latestClientRequest(view, focus))
+/** Where the drawing shows a write being overwritten, the footer says so at once, until something else fails. */
+const subjects = computed(() => {
+  const isWhole =
+    view.served.can &&
+    view.links.every(({ cut }) => cut === 'none') &&
+    view.members.every(({ status }) => status === 'up')
+  if (focus || !isWhole || !(view.drawLogs || view.note)) return focus
+  return view.clients.filter(({ requests }) => requests.at(-1)?.lost).map(({ name }) => name)
+})
+const clientRequest = computed(() => latestClientRequest(view, subjects.value))
 const lines = stableComputed(() => terminalLines(view, clientRequest.value))
 const reword = useReword()
 /** In a low footer, the terminal has a single line. A label may replace the command alone. */
@@ -55,17 +65,19 @@ const siteTallies = stableComputed(() => {
     return { tally, x, y, width, size, tone: hasMajority ? ('good' as const) : ('bad' as const) }
   })
 })
-const tally = stableComputed(() => tallyOf(view, focus, clientRequest.value?.request.member))
+const tally = stableComputed(() => tallyOf(view, at, focus, clientRequest.value?.request))
+/** Under the logs, a full tally would be read as a count of copies. */
+const shownTally = computed(() => (layout.hasLogs && tally.value.votes === tally.value.total ? undefined : tally.value))
 const consequence = stableComputed(() =>
   half ? consistencyOf(view) : focusedConsequenceOf(view, clientRequest.value?.request, focus),
 )
 const footerCentre = computed(() => centreOf(layout.footer))
 
-/** A lost write takes the whole footer while the caption is about its client. */
+/** A lost write takes the whole footer while its client is the subject. */
 const lostWrite = computed(() => {
   if (!clientRequest.value || !isWide.value) return null
   const { client, request } = clientRequest.value
-  if (!request.lost || !focus?.includes(client.name)) return null
+  if (!request.lost || !subjects.value?.includes(client.name)) return null
   const { x, y, shape, scale } = layout.members[request.member]
   const from = isLow.value ? undefined : { x, y: y + (shape.valueY + 34) * scale }
   return { request, client: client.name, y: footerCentre.value.y, from }
@@ -94,7 +106,7 @@ const lostWrite = computed(() => {
     </g>
     <template v-else-if="hasTerminal">
       <KitTerminal :box="layout.command" :lines="lines" />
-      <EtcdResult :box="layout.result" :tally="tally" :consequence="consequence" :note="view.note" />
+      <EtcdResult :box="layout.result" :tally="shownTally" :consequence="consequence" :note="view.note" />
     </template>
     <template v-else-if="siteTallies.length > 0">
       <TallyRow v-for="row in siteTallies" :key="row.tally.site" v-bind="row" />
@@ -102,7 +114,7 @@ const lostWrite = computed(() => {
     <EtcdResult
       v-else
       :box="isWide ? layout.footer : layout.result"
-      :tally="tally"
+      :tally="shownTally"
       :consequence="consequence"
       :note="view.note"
     />

@@ -10,7 +10,7 @@ import TallyRow from './TallyRow.vue'
 
 const { box } = defineProps<{
   box: Box
-  tally: Tally
+  tally?: Tally
   consequence: Consequence
   /** Replaces the tally. */
   note?: string
@@ -42,7 +42,7 @@ const places = computed(() => (box.width === CANVAS.width ? ACROSS : stacked(box
       anchor="start"
       tone="bad"
     />
-    <TallyRow v-else :tally="tally" v-bind="places.tally" />
+    <TallyRow v-else-if="tally" :tally="tally" v-bind="places.tally" />
     <KitIcon :name="consequence.icon" v-bind="places.icon" :tone="consequence.tone" />
     <KitText
       class="consequence"

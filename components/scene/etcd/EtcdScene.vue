@@ -4,21 +4,21 @@
  * quorum-less store that demonstrates split brain, whose state has the same shape.
  */
 import { computed } from 'vue'
-import type { EtcdView, MemberView } from '../../../sim/ui/etcd.ts'
-import { matchesMessageMode } from '../message-filter.ts'
-import KitIcon from '../kit/KitIcon.vue'
+import type { EtcdView } from '../../../sim/ui/etcd.ts'
+import KitArrow from '../kit/KitArrow.vue'
 import KitLink from '../kit/KitLink.vue'
-import KitSite from '../kit/KitSite.vue'
-import { linkName, type LinkEnds } from '../../../core/drawing/link-name.ts'
+import { linkName } from '../../../core/drawing/link-name.ts'
 import type { SceneProps } from '../kit/props.ts'
 import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
 import { stableComputed, stableItems } from '../stable.ts'
-import { curveBetween } from '../message-curves.ts'
+import { deliveryShareOf } from './arrival.ts'
 import ClientNode from './ClientNode.vue'
+import { memberCutsOf } from './cuts.ts'
 import EtcdFooter from './EtcdFooter.vue'
 import EtcdMessage from './EtcdMessage.vue'
-import { placeMessages } from './flights.ts'
+import EtcdSite from './EtcdSite.vue'
+import { toneOf } from './flights.ts'
 import { useIsOnPaper } from '../kit/paper.ts'
 import { layoutOf, placementOf } from './layout.ts'
 import { logLinesOf } from './log-lines.ts'
@@ -27,8 +27,10 @@ import MemberCut from './MemberCut.vue'
 import MemberDetail from './MemberDetail.vue'
 import MemberLog from './MemberLog.vue'
 import MemberNode from './MemberNode.vue'
-import { isSiteLost } from './labels.ts'
+import { isSiteFenced, isSiteLost } from './labels.ts'
+import SteadyFlows from './SteadyFlows.vue'
 import type { Target } from './target.ts'
+import { useTraffic } from './useTraffic.ts'
 
 const {
   view,
@@ -61,75 +63,44 @@ const served = stableComputed(() => ({ can: view.served.can, since: view.served.
 const siteLinks = stableItems(() => view.links.filter(l => l.kind === 'site' && linkName(l) in layout.value.links))
 const lostSites = stableComputed(() => view.sites.filter(site => isSiteLost(view.members, site)))
 const lostMembers = stableComputed(() => view.members.filter(m => lostSites.value.includes(m.site)).map(m => m.name))
-const placedMessages = computed(() =>
-  placeMessages(
-    view.messages.filter(m => matchesMessageMode(messages, m)),
-    layout.value,
-    at,
-    detail,
-  ),
-)
-/** Cut links between two members, except those that a cut between their sites already shows. */
-const memberCuts = computed(() =>
-  view.links
-    .filter(link => link.kind === 'member' && link.cut !== 'none' && !crossesCutSiteLink(link))
-    .map(link => ({ link, curve: curveBetween(layout.value, link.from, link.to)! })),
+const memberCuts = stableItems(() => memberCutsOf(view, layout.value))
+const { placedMessages, flows, timerOf } = useTraffic(() => ({ view, at, focus, detail, messages }), layout)
+const trails = stableItems(() =>
+  placedMessages.value
+    .filter(({ trail }) => trail.length > 1)
+    .map(placed => ({ points: placed.trail, tone: toneOf(placed) })),
 )
 
-/**
- * Elapsed share of a running voter's election timeout, or undefined to hide the timer. Slides show it only while the
- * cluster cannot commit writes.
- */
-const electionTimerProgress = ({ status, standing, elapsed, timeout }: MemberView) =>
-  status === 'up' && standing === 'voter' && timeout > 0 && (detail || !view.served.can) ? elapsed / timeout : undefined
-
-const isCloud = (site: string) => site.toLowerCase() === 'cloud'
-/** At the right end of the roof. */
-function cloudPlace(site: string) {
-  const { x, y, width } = layout.value.sites[site]
-  return { x: x + width - 34, y: y + 38, size: 44 }
-}
-
-function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
-  const sites = view.members.filter(m => m.name === from || m.name === to).map(m => m.site)
-  return siteLinks.value.some(link => link.cut !== 'none' && sites.includes(link.from) && sites.includes(link.to))
-}
+/** How far a member has taken in the write that is reaching it, from 0 to 1. */
+const incomingShareOf = (name: string) =>
+  Math.max(
+    0,
+    ...view.messages
+      .filter(m => m.to === name && m.write && m.significance !== 'routine')
+      .map(m => deliveryShareOf(m, at)),
+  )
 </script>
 
 <template>
   <SceneSvg :layout="layout" :portrait="portrait" label="Le cluster, ses sites et ses clients">
-    <KitSite
+    <EtcdSite
       v-for="(name, i) in view.sites"
       :key="name"
       :name="name"
       :index="i"
       :box="layout.sites[name]"
       :lost="lostSites.includes(name)"
+      :fenced="isSiteFenced(view, name)"
       :highlight="focus?.includes(name)"
       :interactive="interactive"
       @open="openMenu({ kind: 'site', name }, { x: layout.sites[name].x + 80, y: layout.sites[name].y + 40 })"
-    >
-      <KitIcon v-if="isCloud(name) && !lostSites.includes(name)" name="cloud" v-bind="cloudPlace(name)" tone="white" />
-    </KitSite>
-    <!--
-      Messages pass under links, members and clients, which stay readable and clickable. A slide paused on a caption
-      (`focus` without `detail`) hides the unlabelled ones; the lab page keeps them.
-    -->
-    <EtcdMessage
-      v-for="placed in placedMessages"
-      :key="placed.message.id"
-      :placed="placed"
-      :paused-on-caption="!!focus && !detail"
-      :interactive="interactive && !half"
-      @open="openMenu($event, placed.point)"
     />
     <MemberCut
-      v-for="{ link, curve } in memberCuts"
-      :key="linkName(link)"
-      :link="link"
-      :curve="curve"
+      v-for="cut in memberCuts"
+      :key="linkName(cut.link)"
+      v-bind="cut"
       :interactive="interactive"
-      @open="openMenu({ kind: 'link', from: link.from, to: link.to }, curve.controlPoint)"
+      @open="openMenu({ kind: 'link', from: cut.link.from, to: cut.link.to }, cut.cross)"
     />
     <KitLink
       v-for="link in siteLinks"
@@ -141,13 +112,23 @@ function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
       :interactive="interactive"
       @open="openMenu({ kind: 'link', from: link.from, to: link.to }, layout.links[linkName(link)].middle)"
     />
+    <SteadyFlows :flows="flows" />
+    <KitArrow v-for="(trail, i) in trails" :key="i" v-bind="trail" style="stroke-width: 3; pointer-events: none" />
+    <!-- Their pointer targets are larger than they are, and must not take the clicks meant for a member. -->
+    <EtcdMessage
+      v-for="placed in placedMessages"
+      :key="placed.message.id"
+      :placed="placed"
+      :interactive="interactive && !half"
+      @open="openMenu($event, placed.point)"
+    />
     <g v-for="({ name, site }, i) in placement.members" :key="name" :class="{ 'on-dark': lostSites.includes(site) }">
       <MemberNode
         :status="statuses[i]"
         :term="
           (clients.length === 0 || statuses[i].isRivalLeader) && format !== 'detail' ? view.members[i].term : undefined
         "
-        :timer="electionTimerProgress(view.members[i])"
+        :timer="timerOf(view.members[i])"
         :place="layout.members[name]"
         :has-log="layout.hasLogs"
         :highlight="!layout.hasLogs && focus?.includes(name)"
@@ -159,6 +140,7 @@ function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
         :lines="logs[i]"
         :place="layout.members[name]"
         :is-shorter="logs.some(other => other.length > logs[i].length)"
+        :incoming="incomingShareOf(name)"
         :voter-count="view.voters.length"
         :highlight="focus?.includes(name)"
       />
@@ -177,6 +159,6 @@ function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
       :interactive="interactive"
       @open="openMenu({ kind: 'client', name: client.name }, layout.clients[client.name])"
     />
-    <EtcdFooter :view="view" :layout="layout" :focus="focus" :half="half" />
+    <EtcdFooter :view="view" :at="at" :layout="layout" :focus="focus" :half="half" />
   </SceneSvg>
 </template>

@@ -1,20 +1,44 @@
 <script setup lang="ts">
 /** The second site with its only etcd member, which calls out while it stands for election. */
 import { computed } from 'vue'
-import type { MemberView } from '../../../sim/ui/etcd.ts'
+import type { EtcdView, MemberView } from '../../../sim/ui/etcd.ts'
 import KitSite from '../kit/KitSite.vue'
 import KitText from '../kit/KitText.vue'
 import KitVoter from '../kit/KitVoter.vue'
 import { centreOf, interiorOf, type Box } from '../kit/layout.ts'
+import { pillSizeOf } from './flights.ts'
+import { CALL_TEXT, flowOf, steadyMessagesOf } from './steady-flows.ts'
+import SteadyFlows from './SteadyFlows.vue'
+import SteadyTimer from './SteadyTimer.vue'
 
-const { box, radius, lines } = defineProps<{ member: MemberView; box: Box; radius: number; lines: number }>()
+const { view, member, box, radius, lines, callEndX } = defineProps<{
+  view: EtcdView
+  member: MemberView
+  box: Box
+  radius: number
+  lines: number
+  /** How far left its calls can be seen. */
+  callEndX: number
+}>()
 
 const LINE_HEIGHT = 34
-const GAP = 16
+const GAP = 22
 
 const place = computed(() => {
   const { x, y } = centreOf(interiorOf(box))
   return { x, voterY: y - (GAP + lines * LINE_HEIGHT) / 2, textY: y + radius + GAP / 2 }
+})
+const call = computed(() => {
+  const message = steadyMessagesOf(view).find(({ from, type }) => from === member.name && type === 'MsgVote')
+  const small = lines > 1
+  const halfWidth = small ? 18 : pillSizeOf(CALL_TEXT).width / 2
+  const { x, y } = centreOf(interiorOf(box))
+  const route = [
+    { x: x - radius - halfWidth - 12, y: place.value.voterY },
+    { x: box.x + halfWidth, y },
+    { x: callEndX + halfWidth, y },
+  ]
+  return message && { message, small, flow: flowOf(message, route) }
 })
 </script>
 
@@ -27,7 +51,10 @@ const place = computed(() => {
       :r="radius"
       :leader="member.role === 'leader'"
       :lost="member.status === 'down'"
-    />
+    >
+      <SteadyTimer v-if="call" :r="radius + 8" follows="MsgVote" />
+    </KitVoter>
+    <SteadyFlows v-if="call" :flows="[call]" />
     <KitText
       v-if="member.role.endsWith('candidate')"
       text="«&nbsp;Quelqu’un m’entend&#x202F;?&nbsp;»"

@@ -6,12 +6,14 @@ import { fillOf, inkOf } from '../../../core/drawing/tones.ts'
 import type { MemberPlace } from './layout.ts'
 import type { LogLine } from './log-lines.ts'
 
-const { lines, place, voterCount, isShorter } = defineProps<{
+const { lines, place, voterCount, isShorter, incoming } = defineProps<{
   lines: readonly LogLine[]
   place: MemberPlace
   voterCount: number
   /** Another log has more lines, so this one's last line is not the one to comment on. */
   isShorter: boolean
+  /** From 0 to 1 as the leader's write comes in, and pushes a conflicting line out. */
+  incoming: number
   highlight?: boolean
 }>()
 
@@ -28,11 +30,14 @@ const boxOf = (row: number) => ({
   height: LINE_HEIGHT,
   rx: 8,
 })
+const isPushed = ({ state }: LogLine) => state === 'conflicting' && incoming > 0
 const remark = computed(() => {
   const last = lines.at(-1)
-  if (!last || isShorter) return null
+  if (!last || isShorter || isPushed(last)) return null
   const copies = `${last.copies} ${last.copies > 1 ? 'copies' : 'copie'} sur ${voterCount}`
-  const text = { committed: 'commitée', uncommitted: copies, conflicting: copies, forgotten: 'oubliée' }[last.state]
+  const committed =
+    last.copies < voterCount && width.value >= 220 ? `commitée, ${last.copies} sur ${voterCount}` : 'commitée'
+  const text = { committed, uncommitted: copies, conflicting: copies, forgotten: 'oubliée' }[last.state]
   return { text, tone: TONES[last.state], y: yOf(lines.length) - 4 }
 })
 </script>
@@ -46,7 +51,12 @@ const remark = computed(() => {
       stroke="var(--gold)"
       stroke-width="14"
     />
-    <g v-for="({ text, state }, row) in lines" :key="row" :class="state">
+    <g
+      v-for="({ text, state }, row) in lines"
+      :key="row"
+      :class="state"
+      :transform="`translate(0 ${isPushed(lines[row]) ? incoming * LINE_SPACING : 0})`"
+    >
       <rect
         v-bind="boxOf(row)"
         :fill="state === 'committed' ? fillOf('good') : 'var(--surface)'"

@@ -5,20 +5,22 @@ import KitChip from '../kit/KitChip.vue'
 import KitDisk from '../kit/KitDisk.vue'
 import KitIcon from '../kit/KitIcon.vue'
 import KitText from '../kit/KitText.vue'
+import KitTimer from '../kit/KitTimer.vue'
 import KitVoter from '../kit/KitVoter.vue'
 import { fillOf } from '../../../core/drawing/tones.ts'
 import { pressable } from '../pressable.ts'
 import type { MemberPlace } from './layout.ts'
 import type { MemberStatus } from './member-status.ts'
+import SteadyTimer from './SteadyTimer.vue'
+import type { Timer } from './useTraffic.ts'
 
-const { status, place, term } = defineProps<{
+const { status, place, term, hasLog } = defineProps<{
   /** Its labels. The kind 'unborn' is a stopped member without data. */
   status: MemberStatus
   place: MemberPlace
   interactive: boolean
   highlight?: boolean
-  /** Elapsed share of its election timeout, 0 to 1. */
-  timer?: number
+  timer?: Timer
   /** Shown in place of the value, in a scenario without writes or for a rival leader. */
   term?: number
   /** Its log is drawn in place of the value. */
@@ -31,9 +33,10 @@ const VALUE_REMARKS = {
   offline: '',
   uncommitted: 'non commitée',
   behind: 'en retard',
-  diverged: 'autre vérité',
+  diverged: '',
 }
-const radius = computed(() => place.shape.radius)
+const REMOVED_RADIUS = 28
+const radius = computed(() => (status.isRemoved ? REMOVED_RADIUS : place.shape.radius))
 const width = computed(() => place.cell.width / place.scale - 4)
 /** Under this width, « image: v2 » would be too small to read, so the key is left out. */
 const MIN_WIDTH_FOR_KEY = 132
@@ -43,6 +46,8 @@ const valueText = computed(() => {
 })
 const showsRivalTerm = computed(() => status.isRivalLeader && term !== undefined)
 const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value && VALUE_REMARKS[status.value.state]))
+/** A first election is no news. */
+const showsElectionCount = computed(() => status.electionCount > 1 && !hasLog && !remark.value)
 </script>
 
 <template>
@@ -57,16 +62,28 @@ const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value 
       :aria-label="status.accessibleName"
       v-bind="pressable(interactive, () => emit('open'))"
     >
+      <circle v-if="highlight && timer !== undefined" :r="radius + 20" fill="var(--gold)" />
       <KitVoter
         class="name"
         :name="status.name"
         :r="radius"
         :tone="status.label.tone === 'vote' ? 'vote' : 'ink'"
         :leader="status.kind === 'leader' && !status.isIsolatedLeader"
-        :learner="status.isLearner || status.kind === 'unborn'"
-        :lost="status.kind === 'down'"
+        :learner="status.isLearner || status.kind === 'unborn' || status.awaitsRestart"
+        :lost="status.kind === 'down' && !status.awaitsRestart"
         :highlight="highlight"
-      />{{ ' ' }}
+      >
+        <g
+          v-if="status.isIsolatedLeader || status.isFrozenLeader"
+          :transform="`translate(0 ${-radius - (highlight ? 32 : 24)}) scale(${radius / 48})`"
+        >
+          <KitIcon class="crown" name="crown" :size="50" tone="quiet" />
+          <template v-if="status.isIsolatedLeader">
+            <path d="M-28 16L28 -16" stroke="var(--surface)" stroke-width="9" />
+            <path d="M-28 16L28 -16" stroke="var(--bad)" stroke-width="5" stroke-linecap="round" />
+          </template>
+        </g> </KitVoter
+      >{{ ' ' }}
       <KitText
         class="role"
         :text="status.label.text"
@@ -79,39 +96,19 @@ const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value 
     </g>
     <!-- Outside the button, whose accessible name must start with all of its visible text. -->
     <g aria-hidden="true" pointer-events="none">
-      <circle
-        v-if="timer !== undefined"
-        class="timer"
-        :r="radius - 6"
-        transform="rotate(-90)"
-        fill="none"
-        stroke="var(--vote)"
-        stroke-width="7"
-        pathLength="100"
-        :stroke-dasharray="`${100 * timer} 100`"
-      />
-      <g
-        v-if="status.isIsolatedLeader || status.isFrozenLeader"
-        :transform="`translate(0 ${-radius - (highlight ? 32 : 24)}) scale(${radius / 48})`"
-      >
-        <KitIcon class="crown" name="crown" :size="50" tone="quiet" />
-        <template v-if="status.isIsolatedLeader">
-          <path d="M-28 16L28 -16" stroke="var(--surface)" stroke-width="9" />
-          <path d="M-28 16L28 -16" stroke="var(--bad)" stroke-width="5" stroke-linecap="round" />
-        </template>
-      </g>
-      <g v-if="status.label.icon" :transform="`translate(${radius * 1.1} ${-radius * 0.6})`">
+      <SteadyTimer v-if="typeof timer === 'string'" :r="radius + 8" :follows="timer" />
+      <KitTimer v-else-if="timer !== undefined" :r="radius + 8" :remaining="timer" />
+      <g v-if="status.label.icon" :transform="`translate(${radius * 1.3} ${radius * 0.2})`">
         <circle :r="radius * 0.56" :fill="fillOf(status.label.tone)" stroke="var(--surface)" stroke-width="3" />
         <KitIcon :name="status.label.icon" :size="radius * 0.76" tone="white" />
       </g>
-      <KitChip
-        v-if="status.electionCount > 0"
+      <KitText
+        v-if="showsElectionCount && !place.shape.compact"
         :text="`élection n° ${status.electionCount}`"
-        :y="22 - place.shape.centreY"
+        :y="place.shape.valueY + 44"
         :size="24"
         :width="width"
         tone="vote"
-        round
       />
       <KitDisk v-if="status.isWiped" :y="place.shape.valueY + 2" :size="radius * 1.1" wiped />
       <KitChip
@@ -121,7 +118,7 @@ const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value 
         :y="place.shape.valueY"
         :size="width < 200 || place.shape.compact ? 24 : 26"
         :width="width"
-        :tone="status.value.state === 'diverged' ? 'bad' : remark ? 'warning' : 'good'"
+        :tone="status.value.tone ?? (remark ? 'warning' : 'good')"
         :hollow="status.value.state === 'uncommitted'"
         :lost="status.value.state === 'offline'"
         :mono="!place.shape.compact"

@@ -15,6 +15,8 @@ import SceneSvg from '../SceneSvg.vue'
 import { isCut } from '../topology/labels.ts'
 import { isSiteLost } from './labels.ts'
 import LoneMember from './LoneMember.vue'
+import { flowOf, HEART_SIZE, steadyMessagesOf } from './steady-flows.ts'
+import SteadyFlows from './SteadyFlows.vue'
 
 const { views, member, dark, narrow } = defineProps<{
   views: readonly EtcdView[]
@@ -40,6 +42,8 @@ const nearBox = (y: number, height: number): Box => {
 const memberOf = (view: EtcdView) => view.members.find(({ name }) => name === member)!
 const isLeader = ({ status, role }: MemberView) => status === 'up' && role === 'leader'
 
+const cutX = computed(() => (canvas.value.farWidth + nearBox(0, 0).x - MARGIN) / 2)
+
 const rows = computed(() =>
   views.map((view, i) => {
     const { farWidth, rowHeight } = canvas.value
@@ -63,9 +67,27 @@ const rows = computed(() =>
         lost: each.status === 'down',
       })),
       link: `M${far.width - ROOF_OVERHANG} ${y}H${near.x + ROOF_OVERHANG}`,
-      cut: view.links.some(isCut) && { x: (far.width + near.x - MARGIN) / 2, y },
+      cut: view.links.some(isCut) && { x: cutX.value, y },
     }
   }),
+)
+/** Those that stay within the far site, for each row. */
+const heartbeats = computed(() =>
+  rows.value.map(({ voters }, i) =>
+    steadyMessagesOf(views[i]).flatMap(message => {
+      const [from, to] = [message.from, message.to].map(name => voters.find(voter => voter.name === name))
+      if (!from || !to || message.fate !== 'delivered') return []
+      const step = Math.sign(to.x - from.x) * from.r
+      const [low, high] = [from.y - from.r, from.y - from.r - HEART_SIZE / 2]
+      const trail = [
+        { x: from.x + step, y: low },
+        { x: from.x + 1.4 * step, y: high },
+        { x: to.x - 1.4 * step, y: high },
+        { x: to.x - step, y: low },
+      ]
+      return { message, trail, flow: flowOf(message, trail) }
+    }),
+  ),
 )
 const frame = computed(() => {
   const { x, y, width, height } = rows.value.at(-1)!.near
@@ -93,7 +115,14 @@ const alone = computed(() => {
         stroke-width="8"
         stroke-dasharray="5 15"
       />
-      <LoneMember :member="memberOf(views[0])" :box="alone.box" :radius="68" :lines="canvas.lines" />
+      <LoneMember
+        :view="views[0]"
+        :call-end-x="canvas.farWidth - 120"
+        :member="memberOf(views[0])"
+        :box="alone.box"
+        :radius="68"
+        :lines="canvas.lines"
+      />
     </SceneSvg>
     <SceneSvg v-else :layout="canvas" :portrait="false" :label="label">
       <KitHighlight :box="frame" />
@@ -112,8 +141,16 @@ const alone = computed(() => {
           :status="row.isWriting ? 'écrit toujours' : undefined"
         >
           <KitVoter v-for="voter in row.voters" :key="voter.name" v-bind="voter" />
+          <SteadyFlows :flows="heartbeats[i]" />
         </KitSite>
-        <LoneMember :member="memberOf(views[i])" :box="row.near" :radius="48" :lines="canvas.lines" />
+        <LoneMember
+          :view="views[i]"
+          :call-end-x="cutX + 0.42 * canvas.cutSize"
+          :member="memberOf(views[i])"
+          :box="row.near"
+          :radius="48"
+          :lines="canvas.lines"
+        />
       </g>
     </SceneSvg>
     <div class="run-caption">

@@ -29,7 +29,7 @@ function sceneAt(id: string, cue: number) {
   return {
     view,
     members: Object.fromEntries(memberStatuses(view, at, focus).map(status => [status.name, status])),
-    tally: tallyOf(view, focus, clientRequest?.request.member),
+    tally: tallyOf(view, at, focus, clientRequest?.request),
     request: clientRequest?.request,
     consequence: focusedConsequenceOf(view, clientRequest?.request, focus).text,
     hasTerminal: needsTerminal(terminalLines(view, clientRequest)),
@@ -40,7 +40,7 @@ function sceneAt(id: string, cue: number) {
 it.each([
   // Votes out of voters, as "votes/total", for each cue in order.
   ['election', ['0/3', '1/3', '2/3', '3/3']],
-  ['shop-write', ['3/3', '3/3', '1/3', '2/3', '3/3']],
+  ['shop-write', ['3/3', '3/3', '3/3', '3/3', '3/3']],
   ['shop-two-one', ['3/3', '1/3', '1/3', '3/3', '1/3']],
   ['shop-member-replaced', ['2/3', '2/3', '2/2', '2/3', '3/3']],
   ['shop-regrow', ['1/1', '1/1', '1/2', '2/2', '2/3', '3/3']],

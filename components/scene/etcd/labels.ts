@@ -1,5 +1,5 @@
 /** French labels and accessible names for the etcd scene. */
-import type { MemberView, MessageView, RequestView } from '../../../sim/ui/etcd.ts'
+import type { EtcdView, MemberView, MessageView, RequestView } from '../../../sim/ui/etcd.ts'
 import { isCandidate } from './tally.ts'
 
 /** Selects a message's colour and is its CSS class. 'beat' is a heartbeat. */
@@ -35,6 +35,12 @@ export function isSiteLost(members: readonly MemberView[], site: string): boolea
   return siteMembers.every(m => m.status === 'down') && siteMembers.some(m => m.exit === 'site-lost')
 }
 
+/** Whether a site is off and unplugged in a recovery, which is a scenario with an operator. */
+export const isSiteFenced = ({ members, links, clients }: EtcdView, site: string) =>
+  isSiteLost(members, site) &&
+  clients.some(({ name }) => name === 'ops') &&
+  links.every(({ kind, from, to, cut }) => kind !== 'site' || cut === 'both' || (from !== site && to !== site))
+
 /** Returns a member's accessible name. It starts with the visible text, for voice control (WCAG 2.5.3). */
 export function describeMember(m: MemberView, visibleLabel = detailedRoleLabel(m)): string {
   const log =
@@ -56,6 +62,8 @@ export function messageText(m: MessageView): string {
       return m.entries === 0 ? `commité : ${m.commit}` : m.label || `mandat ${m.term}`
     case 'MsgAppResp':
       return m.refused ? 'refus' : 'reçu'
+    case 'MsgTimeoutNow':
+      return 'à toi'
     case 'MsgSnap':
       return 'snapshot'
     case 'MsgReadIndex':
@@ -85,6 +93,7 @@ export function messageCategory(m: MessageView): MessageCategory {
     case 'MsgVoteResp':
     case 'MsgPreVote':
     case 'MsgPreVoteResp':
+    case 'MsgTimeoutNow':
       return 'vote'
     case 'MsgApp':
       return m.entries > 0 ? 'entry' : 'ack'

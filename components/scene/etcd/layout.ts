@@ -8,7 +8,9 @@ import {
   sceneLayout,
   splitLeft,
   splitTop,
+  straightLink,
   type Box,
+  type LinkPlace,
   type Point,
   type SceneLayout,
 } from '../kit/layout.ts'
@@ -38,7 +40,7 @@ const TALL_SHAPE = { ...FULL_SHAPE, radius: 60, centreY: 124, stateY: 92, valueY
 /** Without clients nothing is written, so the circle takes the value's room. */
 const LARGE_SHAPE = { ...FULL_SHAPE, radius: 64, centreY: 126, stateY: 94, valueY: 126 }
 /** `valueY` is that of the log's first line. */
-const LOG_SHAPE = { ...COMPACT_SHAPE, centreY: 68, stateY: 58, valueY: 98, height: 320 }
+const LOG_SHAPE = { ...COMPACT_SHAPE, centreY: 84, stateY: 62, valueY: 100, height: 326 }
 const SHAPES = {
   slide: FULL_SHAPE,
   detail: { ...FULL_SHAPE, height: 350 },
@@ -51,14 +53,14 @@ export interface MemberPlace extends Point {
   readonly shape: typeof FULL_SHAPE
   /** Below 1 in a crowded site. */
   readonly scale: number
-  /** Distance from the centre at which messages start and end. */
-  readonly outline: { readonly radius: number }
+  readonly site: string
 }
 
 /** The point is the centre of the client's icon. */
 export interface ClientPlace extends Point {
   readonly cell: Box
   readonly scale: number
+  readonly site: string
   /** The name is beside the icon rather than under it. */
   readonly inline: boolean
 }
@@ -136,16 +138,34 @@ export function layoutOf(placement: Placement, format: Format = 'slide', isOnPap
       ...shape,
       width: narrow ? NARROW_MEMBER_MIN_WIDTH : MEMBER_MIN_WIDTH,
     })) {
-      const outline = { radius: (shape.radius + 14) * scale }
-      members.push([name, { x: centreOf(cell).x, y: cell.y + shape.centreY * scale, cell, scale, shape, outline }])
+      members.push([name, { x: centreOf(cell).x, y: cell.y + shape.centreY * scale, cell, scale, shape, site }])
     }
     for (const { name, cell, scale } of packInGrid(clientsIn(site), clientArea, clientShape)) {
       const { x, y } = centreOf(cell)
       const icon = isRow ? { x: cell.x + 22 * scale, y: y - 16 * scale } : { x, y: y - 38 * scale }
-      clients.push([name, { ...icon, cell, scale, inline: isRow }])
+      clients.push([name, { ...icon, cell, scale, site, inline: isRow }])
     }
   }
-  return { ...scene, hasLogs, members: Object.fromEntries(members), clients: Object.fromEntries(clients) }
+  const links = portrait ? scene.links : linksOnLane(scene)
+  return { ...scene, links, hasLogs, members: Object.fromEntries(members), clients: Object.fromEntries(clients) }
+}
+
+/** Messages travel along a lane above the members of a site, or of one of its rows. */
+export const laneOf = (row: Box) => row.y + 14
+
+/** Raises the links between neighbouring sites, so that the lane goes straight through them. */
+function linksOnLane({ sites, links }: SceneLayout): SceneLayout['links'] {
+  const boxes = Object.values(sites)
+  const y = laneOf(interiorOf(boxes[0]))
+  // Beside a third site, messages go down the walls to the link that passes under it.
+  const labelY = boxes.length > 2 ? y - 44 : y + 46
+  const raised = (link: LinkPlace): LinkPlace => {
+    const passesUnderSite = boxes.some(({ x, width }) => link.middle.x > x && link.middle.x < x + width)
+    if (passesUnderSite) return { ...link, label: link.label && { ...link.label, y: link.middle.y + 34 } }
+    const [from, to] = link.points
+    return { ...straightLink({ ...from, y }, { ...to, y }), label: link.label && { ...link.label, y: labelY } }
+  }
+  return Object.fromEntries(Object.entries(links).map(([name, link]) => [name, raised(link)]))
 }
 
 function packInGrid(items: readonly SiteOccupant[], area: Box, size: Pick<Box, 'width' | 'height'>) {

@@ -17,6 +17,10 @@ export function linkOf(view: EtcdView, from: string, to: string): LinkView | und
   return link?.kind === 'member' && crossesPartition(view, link) ? undefined : link
 }
 
+/** In whichever direction the view lists it. */
+export const memberLinkOf = ({ links }: EtcdView, a: string, b: string) =>
+  links.find(({ kind, from, to }) => kind === 'member' && ((from === a && to === b) || (from === b && to === a)))
+
 /** Whether the sites of two members are cut off from each other, in either direction. */
 export function crossesPartition(view: EtcdView, { from, to }: LinkView): boolean {
   const [a, b] = [from, to].map(name => view.members.find(m => m.name === name)?.site)

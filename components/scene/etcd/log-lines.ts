@@ -15,6 +15,10 @@ export interface LogLine {
   readonly copies: number
 }
 
+/** A commit is a fact about the cluster, which a follower learns late and a stopped member may not have saved. */
+export const isCommitted = ({ members }: Pick<EtcdView, 'members'>, { index, term, label }: LogCell) =>
+  members.some(({ log }) => log.some(e => e.committed && e.index === index && e.term === term && e.label === label))
+
 /** One list per member. Entries that write no key, such as the one that opens a term, are left out. */
 export function logLinesOf({ members }: Pick<EtcdView, 'members'>): LogLine[][] {
   const writesOf = ({ log }: MemberView) => log.filter(entry => entry.write)
@@ -27,7 +31,7 @@ export function logLinesOf({ members }: Pick<EtcdView, 'members'>): LogLine[][] 
     copies: entriesAt(entry).filter(({ term }) => term === entry.term).length,
   })
   const stateOf = (entry: LogCell) => {
-    if (entry.committed) return 'committed'
+    if (isCommitted({ members }, entry)) return 'committed'
     return entriesAt(entry).some(other => other.committed && other.term !== entry.term) ? 'conflicting' : 'uncommitted'
   }
   const [mostAdvanced] = members.toSorted((a, b) => b.commit - a.commit)

@@ -4,8 +4,9 @@
  */
 import type { EtcdView, MemberView } from '../../../sim/ui/etcd.ts'
 import type { IconName } from '../../../core/drawing/icon-names.ts'
-import type { Tone } from '../../../core/drawing/tones.ts'
-import { isSplitBrain } from './responses.ts'
+import { siteTone, type Tone } from '../../../core/drawing/tones.ts'
+import { isCommitted } from './log-lines.ts'
+import { hasTwoTruths } from './responses.ts'
 import { hasQuorum, isCandidate, isLeader, findLeaderOrFallback, votersOf } from './tally.ts'
 import { describeMember, isStoppedWithoutData, briefRoleLabel, formatKeyValue } from './labels.ts'
 
@@ -24,6 +25,9 @@ export interface MemberStatus {
   readonly accessibleName: string
   readonly label: StatusLabel
   readonly isLearner: boolean
+  readonly isRemoved: boolean
+  /** It was stopped only to be given an older disk, so it is not drawn as dead. */
+  readonly awaitsRestart: boolean
   /** It believes that it leads, but cannot reach a quorum. */
   readonly isIsolatedLeader: boolean
   /** It was frozen while it led, and will believe that it still does when it wakes. */
@@ -34,11 +38,12 @@ export interface MemberStatus {
   readonly electionCount: number
   /** One of several leaders, of which one is frozen. Only their terms tell the former from the current. */
   readonly isRivalLeader: boolean
-  readonly value?: { readonly text: string; readonly state: ValueState }
+  readonly value?: { readonly text: string; readonly state: ValueState; readonly tone?: Tone }
 }
 
 const RECENT_RESTART_MICROS = 3_000_000
 const BROKEN_DISK_LABEL: StatusLabel = { text: 'disque illisible', tone: 'bad', icon: 'x-circle' }
+const REMOVED_LABEL: StatusLabel = { text: 'retiré', tone: 'quiet' }
 const DISK_LABELS = {
   'intact': { text: 'disque intact', tone: 'good', icon: 'hard-drive' },
   'wiped': { text: 'disque vidé', tone: 'bad', icon: 'eraser' },
@@ -66,16 +71,22 @@ export function memberStatuses(view: EtcdView, at: number, focus?: readonly stri
       kind: status === 'up' ? role : isStoppedWithoutData(member) ? 'unborn' : status,
       accessibleName: describeMember(member, label.text),
       label,
-      isLearner: member.standing === 'learner',
+      isLearner: isLearner(view, member),
+      isRemoved: label === REMOVED_LABEL,
+      awaitsRestart: status === 'down' && !member.exit && member.diskChange?.kind === 'rolled-back',
       isIsolatedLeader: isLeader(member) && !hasQuorum(view, member),
       isFrozenLeader: isFrozenLeader(member),
       isRivalLeader: rivals.includes(member),
       isWiped: !member.hasData && member.diskChange?.kind === 'wiped',
       electionCount: status === 'up' && role === 'candidate' ? term - (log.at(-1)?.term ?? 0) : 0,
-      value: hasBrokenDisk ? undefined : latestValue(view, member, leaderOrFallback),
+      value: hasBrokenDisk || label === REMOVED_LABEL ? undefined : latestValue(view, member, leaderOrFallback),
     }
   })
 }
+
+/** A new member is the last to know its own standing, so the cluster's list comes first. */
+const isLearner = ({ learners, voters }: EtcdView, { name, standing }: MemberView) =>
+  learners.includes(name) || (standing === 'learner' && !voters.includes(name))
 
 const isFrozenLeader = ({ status, role }: MemberView) => status === 'paused' && role === 'leader'
 
@@ -95,7 +106,7 @@ function statusLabelOf(
     const awaitsFirstStart = isStoppedWithoutData(member) && isInMemberList && (leaderOrFallback || !diskChange)
     if (awaitsFirstStart) return { text: 'déclaré', tone: 'warning' }
     if (diskChange) return DISK_LABELS[diskChange.kind]
-    if (!isInMemberList) return { text: member.hasData ? 'retiré' : 'en réserve', tone: 'quiet' }
+    if (!isInMemberList) return member.hasData ? REMOVED_LABEL : { text: 'en réserve', tone: 'quiet' }
     return member.panic ? { text, tone: 'bad', icon: 'warning' } : { text, tone: 'quiet' }
   }
   if (isCandidate(member)) return { text, tone: 'vote' }
@@ -107,7 +118,7 @@ function statusLabelOf(
     if (isLeader(member)) return { ...diskLabel, text }
     return diskChange?.kind === 'wiped' ? { ...diskLabel, text: 'reparti à vide', tone: 'quiet' } : diskLabel
   }
-  return { text: member.standing === 'learner' ? 'learner' : text, tone: 'ink' }
+  return { text: isLearner(view, member) ? 'learner' : text, tone: 'ink' }
 }
 
 function latestValue(view: EtcdView, member: MemberView, leaderOrFallback?: MemberView): MemberStatus['value'] {
@@ -120,12 +131,11 @@ function latestValue(view: EtcdView, member: MemberView, leaderOrFallback?: Memb
   if (keyValue === undefined) return undefined
   const text = formatKeyValue(keyValue)
   if (member.status === 'down') return { text, state: member.diskChange?.kind === 'rolled-back' ? 'behind' : 'offline' }
-  if (latestWrite && !latestWrite.committed) return { text, state: 'uncommitted' }
-  if (latestWrite && isSplitBrain(view)) {
-    // Neither side is right. The first leader listed is the baseline, and the other side is marked as diverged.
-    const baselineLeader = view.members.find(isLeader)!
-    const baselineWrite = baselineLeader.log.findLast(e => e.write && e.committed)
-    if (member.leader !== baselineLeader.name && baselineWrite?.label !== keyValue) return { text, state: 'diverged' }
+  if (latestWrite && !isCommitted(view, latestWrite)) return { text, state: 'uncommitted' }
+  if (latestWrite && hasTwoTruths(view)) {
+    // Neither side is right, so each value takes the colour of a site that holds it.
+    const { site } = view.members.find(m => m.log.findLast(e => e.write && e.committed)?.label === keyValue) ?? member
+    return { text, state: 'diverged', tone: siteTone(view.sites.indexOf(site)) }
   }
   const newestCommittedWrite = leaderOrFallback?.log.findLast(e => e.write && e.committed)
   const isBehind = newestCommittedWrite && !isLeader(member) && newestCommittedWrite.index > member.lastIndex

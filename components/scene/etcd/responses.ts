@@ -1,12 +1,13 @@
 /** Describes what the clients of an etcd cluster get: the response to each request, and the overall consequence. */
 import { plural } from '../../../sim/ui/numbers.ts'
-import type { ClientView, EtcdView, RequestView } from '../../../sim/ui/etcd.ts'
+import type { ClientView, EtcdView, MemberView, RequestView } from '../../../sim/ui/etcd.ts'
 import type { IconName } from '../../../core/drawing/icon-names.ts'
 import { linkName } from '../../../core/drawing/link-name.ts'
 import type { Tone } from '../../../core/drawing/tones.ts'
 import { NORMAL_WAIT_MICROS } from '../serving-verdict.ts'
 import { hasQuorum, isLeader } from './tally.ts'
 import { lastActivityAt, formatKeyValue } from './labels.ts'
+import { logLinesOf } from './log-lines.ts'
 
 export interface ClientRequest {
   readonly client: ClientView
@@ -88,7 +89,8 @@ function consequenceOf(view: EtcdView, request?: RequestView): Consequence {
   const badConsequence = (text: string, icon: IconName = 'smiley-sad'): Consequence => ({ text, tone: 'bad', icon })
   const kind = request && responseKind(request)
   if (request?.lost) return badConsequence(`${formatKeyValue(request.label)} perdue`)
-  if (isSplitBrain(view)) return badConsequence(leadersDisagree(view) ? 'deux vérités' : 'deux leaders', 'warning')
+  if (hasTwoTruths(view)) return badConsequence('deux vérités', 'warning')
+  if (isSplitBrain(view)) return badConsequence('deux leaders', 'warning')
   if (kind === 'stale') return badConsequence('lecture périmée', 'clock')
   if (!view.served.can)
     return kind === 'local' ? badConsequence('peut-être périmée', 'clock') : badConsequence('écritures bloquées')
@@ -118,9 +120,18 @@ export function focusedConsequenceOf(
 ): Consequence {
   const consequence = consequenceOf(view, request)
   if (consequence.tone !== 'good') return consequence
+  if (
+    view.drawLogs &&
+    logLinesOf(view)
+      .flat()
+      .some(({ state }) => state === 'conflicting')
+  )
+    return { text: 'journaux différents', tone: 'warning', icon: 'warning' }
+  const commit = Math.max(...view.members.map(m => m.commit))
+  const rolledBack = view.members.find(m => m.diskChange?.kind === 'rolled-back' && m.lastIndex < commit)
+  if (rolledBack && (view.drawLogs || focus?.includes(rolledBack.name)))
+    return { text: `${rolledBack.name} a oublié`, tone: 'bad', icon: 'camera' }
   const member = view.members.find(({ name }) => focus?.includes(name))
-  if (member?.status === 'down' && member.diskChange?.kind === 'rolled-back')
-    return { text: `${member.name} a oublié`, tone: 'bad', icon: 'camera' }
   if (member && view.learners.includes(member.name))
     return { text: `${member.name} ne vote pas`, tone: 'warning', icon: 'hourglass-medium' }
   const isAboutLatency = view.links.some(link => link.cut === 'none' && focus?.includes(linkName(link)))
@@ -149,9 +160,13 @@ export function consistencyOf(view: EtcdView): Consequence {
   return consequence.tone === 'good' ? { ...consequence, text: 'une seule vérité' } : consequence
 }
 
-function leadersDisagree({ members }: EtcdView): boolean {
-  const lastWrites = members.filter(isLeader).map(m => m.log.findLast(e => e.write && e.committed)?.label)
-  return new Set(lastWrites).size > 1
+/** Whether rival leaders hold different values. Without a quorum: from a write on each side until the logs merge. */
+export function hasTwoTruths(view: EtcdView): boolean {
+  const writesOf = ({ log }: MemberView) => log.filter(e => e.write && e.committed).map(e => e.label)
+  if (!('note' in view))
+    return isSplitBrain(view) && new Set(view.members.filter(isLeader).map(m => writesOf(m).at(-1))).size > 1
+  const histories = view.members.map(writesOf).filter(writes => writes.length > 0)
+  return histories.some(a => histories.some(b => !a.includes(b.at(-1)!) && !b.includes(a.at(-1)!)))
 }
 
 /** Whether several leaders can each commit. A deposed leader that has not heard of its successor cannot. */

@@ -1,5 +1,6 @@
-/** Counts the votes, or the copies of a pending write, shown under the drawing of an etcd cluster. */
-import { majorityOf, type EtcdView, type MemberView } from '../../../sim/ui/etcd.ts'
+/** Counts the votes shown under the drawing of an etcd cluster. */
+import { majorityOf, type EtcdView, type MemberView, type RequestView } from '../../../sim/ui/etcd.ts'
+import { deliveryShareOf, isGrantedVote } from './arrival.ts'
 
 export interface Tally {
   readonly votes: number
@@ -22,6 +23,7 @@ export function findLeaderOrFallback(view: EtcdView): MemberView | undefined {
   const running = view.members.filter(m => m.status === 'up').sort((a, b) => b.term - a.term)
   return (
     running.find(m => isLeader(m) && hasQuorum(view, m)) ??
+    running.find(m => isCandidate(m) && hasQuorum(view, m)) ??
     running.find(isCandidate) ??
     running.find(isLeader) ??
     running[0]
@@ -30,9 +32,13 @@ export function findLeaderOrFallback(view: EtcdView): MemberView | undefined {
 
 /**
  * During a partition, counts one side and names it: that of a candidate or leader among the highlighted names
- * (`focus`), else that of `contactedMember`, which received the request on display.
+ * (`focus`), else that of the member that received the `request` on display, unless an election has started since.
  */
-export function tallyOf(view: EtcdView, focus?: readonly string[] | null, contactedMember?: string): Tally {
+export function tallyOf(view: EtcdView, at: number, focus?: readonly string[] | null, request?: RequestView): Tally {
+  const hasNewerElection = view.served.can
+    ? view.served.since > (request?.sentAt ?? 0)
+    : view.members.some(m => isCandidate(m) && hasQuorum(view, m))
+  const contactedMember = hasNewerElection ? undefined : request?.member
   // Votes are counted from this member's point of view.
   const member =
     view.members.find(m => (isCandidate(m) || isLeader(m)) && focus?.includes(m.name)) ??
@@ -42,10 +48,10 @@ export function tallyOf(view: EtcdView, focus?: readonly string[] | null, contac
     findLeaderOrFallback(view)
   const side = member && partitionSideName(view, member)
   const total = votersOf(view, member).length
-  const tallyFor = (votes: number, unit = 'voix') => {
-    if (side) return { votes, total, text: `côté ${side} : ${votes} ${unit} sur ${total}` }
+  const tallyFor = (votes: number) => {
+    if (side) return { votes, total, text: `côté ${side} : ${votes} voix sur ${total}` }
     const needed = majorityOf(total)
-    return { votes, total, text: `${votes} ${unit}${votes < needed ? `, il en faut ${needed}` : ` sur ${total}`}` }
+    return { votes, total, text: `${votes} voix${votes < needed ? `, il en faut ${needed}` : ` sur ${total}`}` }
   }
   if (!member) return tallyFor(0)
   // A removed member may campaign, but its own vote counts for nothing.
@@ -53,19 +59,17 @@ export function tallyOf(view: EtcdView, focus?: readonly string[] | null, contac
     return tallyFor(reachableVoters(view, member).filter(m => view.voters.includes(m.name)).length)
   const reachable = reachableVoters(view, member)
   // A candidate that cannot win shows the votes within its reach, as the verdict does, not those of its current round.
-  if (isCandidate(member)) return tallyFor(hasQuorum(view, member) ? votesWon(member) : reachable.length)
+  if (isCandidate(member) && !hasQuorum(view, member)) return tallyFor(reachable.length)
+  // A pre-vote only asks: counting it would fill the tally twice.
+  if (member.role === 'pre-candidate') return tallyFor(1)
+  if (isCandidate(member)) {
+    const arrived = view.messages.filter(
+      m => isGrantedVote(m) && m.to === member.name && m.term === member.term && deliveryShareOf(m, at) > 0,
+    )
+    return tallyFor(Math.min(total, votesWon(member) + arrived.length))
+  }
   if (!isLeader(member))
     return hasQuorum(view, member) ? { votes: 0, total, text: 'pas de leader' } : tallyFor(reachable.length)
-  // Until every reachable voter has the leader's latest write, count its copies instead of votes.
-  const write = member.log.findLast(entry => entry.write)
-  if (write) {
-    const hasCopy = (m: MemberView) =>
-      m.commit >= write.index || m.log.some(e => e.index === write.index && e.term === write.term)
-    const copyCount = reachable.filter(hasCopy).length
-    if (!write.committed) return tallyFor(copyCount, copyCount > 1 ? 'copies' : 'copie')
-    if (copyCount >= majorityOf(total) && copyCount < reachable.length)
-      return { votes: copyCount, total, text: `commitée à ${copyCount} sur ${total}` }
-  }
   // A leader that was just elected has a majority's votes, although no follower knows it yet.
   const followerCount = reachable.filter(m => m.leader === member.name).length
   return tallyFor(Math.max(followerCount, Math.min(reachable.length, member.votes.needed)))

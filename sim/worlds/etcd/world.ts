@@ -38,6 +38,7 @@ import { createStore } from './store/store.ts'
 import { handleTransferCheck } from './member/transfer.ts'
 import { dropMessageIfCut } from './member/transport.ts'
 import { rulesOf } from './versions.ts'
+import { clickSlowMotionOf } from './view/notable-messages.ts'
 import { view, type EtcdView } from './view/view.ts'
 import { emptyWal } from './member/wal.ts'
 import { handleWatchClose, handleWatchOpen } from './member/watches.ts'
@@ -68,6 +69,7 @@ export const etcd: World<EtcdDescription, EtcdState, EtcdAction, EtcdView> = {
   handle,
   deferWhilePaused: bufferWhilePaused,
   view,
+  clickSlowMotionOf,
   actionForGoal,
   groups: GROUPS,
   inspect,

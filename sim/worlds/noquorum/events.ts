@@ -59,7 +59,7 @@ const EVENTS = defineEvents<Names>()({
   'primary-became': {
     fields: [memberField, ['epoch', 'int']],
     group: 'primaries',
-    screenTime: 600,
+    screenTime: { virtualDuration: 0, playbackMs: 600, leadIn: { virtualDuration: 2_000_000, playbackMs: 3_000 } },
     importance: 3,
     narrate: event =>
       event.epoch === 1
@@ -76,7 +76,8 @@ const EVENTS = defineEvents<Names>()({
   'primary-gone': {
     fields: [memberField, ['to', 'node'], ['epoch', 'int']],
     group: 'primaries',
-    screenTime: 600,
+    // The lead-in is the trip of the rival's heartbeat between two sites.
+    screenTime: { virtualDuration: 0, playbackMs: 400, leadIn: { virtualDuration: 2_700, playbackMs: 900 } },
     importance: 3,
     narrate: event => `${event.member} rencontre ${event.to}, nommé après lui\u00a0: il redevient réplica.`,
     landmark: event => ({ kind: 'leadership-ended', owner: event.ids.member }),

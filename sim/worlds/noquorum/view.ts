@@ -7,7 +7,7 @@ import { isLostInTransit, siteNameOf } from '../../kernel/network.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { requestLabel, SHORT_NOT_ETCD_WARNING } from './events.ts'
 import { isNewer } from './member.ts'
-import { memberById, networkAddressOf, type Member, type Request, type State } from './state.ts'
+import { HEARTBEAT_INTERVAL, memberById, networkAddressOf, type Member, type Request, type State } from './state.ts'
 import { ScheduledKind, pendingEntries } from './scheduled.ts'
 
 /** Only the latest log entries of each member, and the latest requests of each client, are shown. */
@@ -23,7 +23,7 @@ export function view(state: State, kernel: Kernel) {
   return {
     note: SHORT_NOT_ETCD_WARNING,
     sites: network.sites,
-    members: members.map(m => memberView(state, m)),
+    members: members.map(m => memberView(state, kernel, m)),
     messages: messageViews(state, kernel),
     links: linkViews(network, members.length),
     clients: clients.map(({ name, networkAddress, memberIds }, i) => {
@@ -50,7 +50,7 @@ export function view(state: State, kernel: Kernel) {
   }
 }
 
-function memberView(state: State, m: Member) {
+function memberView(state: State, { now }: Kernel, m: Member) {
   const lastIndex = m.log.length
   return {
     name: m.name,
@@ -79,8 +79,9 @@ function memberView(state: State, m: Member) {
       }))
       .slice(-MAX_LOG_ENTRIES),
     votes: { granted: 0, refused: 0, needed: 1 },
-    elapsed: 0,
-    timeout: 0,
+    elapsed: m.isPrimary ? 0 : Math.floor((now - m.primaryHeardAt) / HEARTBEAT_INTERVAL),
+    timeout: Math.ceil(m.failoverTimeout / HEARTBEAT_INTERVAL),
+    tick: { phase: m.primaryHeardAt, period: HEARTBEAT_INTERVAL },
     writing: false,
     fsync: 0,
     store: [...m.store].map(([key, { value }]) => [key, value] as const),
@@ -101,15 +102,20 @@ function messageViews(state: State, kernel: Kernel) {
             : message.kind === 'state'
               ? 'état'
               : ''
+        const receiver = memberById(state, to)
+        const isRoutine = message.kind === 'beat' && !(receiver.isPrimary && message.epoch > receiver.epoch)
+        const newest = message.kind === 'state' && message.entries.toSorted((a, b) => a.writtenAt - b.writtenAt).at(-1)
         return [
           {
             ...common,
             from: memberById(state, from).name,
-            to: memberById(state, to).name,
+            to: receiver.name,
             type: message.kind === 'beat' ? 'MsgHeartbeat' : 'MsgApp',
             term: message.epoch,
             entries: message.kind === 'beat' ? 0 : 1,
             label,
+            ...(newest && { write: `${newest.key}=${newest.value}` }),
+            significance: isRoutine ? ('routine' as const) : ('notable' as const),
             sentAt,
             doomed: isLostInTransit(state.network, networkAddressOf(from), networkAddressOf(to), sentAt),
           },
@@ -136,8 +142,10 @@ function messageViews(state: State, kernel: Kernel) {
     .sort((a, b) => a.id - b.id)
 }
 
-/** Whether a write was discarded in favour of a newer one whose primary had not seen it. */
+/** Whether a write was discarded everywhere, in favour of a newer one whose primary had not seen it. */
 function isLost({ members }: State, requestId: number): boolean {
+  const isStillServed = members.some(({ store }) => [...store.values()].some(entry => entry.requestId === requestId))
+  if (isStillServed) return false
   return members.some(({ id, log }) => {
     // Looks for a member that had itself accepted a newer write to the key before this one reached its log.
     const logIndex = log.findIndex(entry => entry.requestId === requestId)

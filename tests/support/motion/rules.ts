@@ -5,7 +5,6 @@ import {
   byClass,
   distanceTo,
   findAll,
-  hasClass,
   isWithin,
   overlapOf,
   parseShapes,
@@ -113,7 +112,7 @@ const radiusOf = ({ children, scale }: Shape) =>
 
 const crownedIn = (root: Shape) =>
   byClass(root, 'voter')
-    .filter(voter => voter.children.some(child => hasClass(child, 'crown')))
+    .filter(voter => byClass(voter, 'crown').length > 0)
     .map(nameOf)
 
 const countMarks = ({ children }: Shape) => ({

@@ -32,7 +32,7 @@ const roleChangeNarrators: Record<number, Narrator<'member', 'from' | 'term' | '
 const staysFollower = (event: EventFields<'from' | 'to'>) => event.from === Role.Follower && event.to === Role.Follower
 
 /** An election timeout of one to two seconds must look longer than a message's trip. */
-const TIMER_RACE = { virtualDuration: 2_000_000, playbackMs: 4_000 }
+const TIMER_RACE = { virtualDuration: 2_000_000, playbackMs: 3_000 }
 
 function roleChangeScreenTime(event: EventFields<'from' | 'to' | 'why'>): SlowMotion | null {
   if (staysFollower(event)) return null

@@ -31,7 +31,9 @@ import { clientView, type ClientView } from './view-clients.ts'
 import type { Answer, RequestMessage } from '../clients/messages.ts'
 import { isDelivery, routeOf } from '../member/route.ts'
 import { isHeartbeat } from '../events/host-narration.ts'
-import { pendingEntries } from '../scheduled.ts'
+import { pendingEntries, ScheduledKind } from '../scheduled.ts'
+import { tickPeriod } from '../member/member.ts'
+import { significanceOf, type Significance } from './notable-messages.ts'
 
 export type { LinkView } from '../../../topology/view.ts'
 export type { ClientView } from './view-clients.ts'
@@ -94,6 +96,8 @@ export interface MemberView {
   /** Ticks since it last heard from a leader, out of `timeout`; 0 for a leader. */
   readonly elapsed: number
   readonly timeout: number
+  /** A running member ticks at `phase`, then every `period`, µs. */
+  readonly tick?: { readonly phase: number; readonly period: number }
   /** A disk sync is in progress. */
   readonly writing: boolean
   /** Time of one sync of its disk, µs. */
@@ -117,6 +121,10 @@ export interface MessageView {
   readonly checks?: true
   /** Label of its last entry, e.g. "x=7"; empty if there is none or it is a term's empty entry. */
   readonly label: string
+  /** Label of the last write among its entries, if there is one. */
+  readonly write?: string
+  /** Omitted for a client's request or answer, which is always notable. */
+  readonly significance?: Significance
   /** Start and end of its animation. A delayed message has an adjusted `sentAt`. */
   readonly sentAt: number
   readonly arrivesAt: number
@@ -247,6 +255,7 @@ function memberView(state: EtcdState, kernel: Kernel, member: Member): MemberVie
     votes: { granted: node.votes.filter(v => v > 0).length, refused: node.votes.filter(v => v < 0).length, needed },
     elapsed: node.role === Role.Leader ? 0 : node.electionElapsed,
     timeout: node.randomizedElectionTimeout,
+    tick: { phase: member.tickPhase, period: tickPeriod(state, member) },
     writing: member.disk.syncing >= 0,
   }
 }
@@ -335,6 +344,7 @@ function messageViews(state: EtcdState, kernel: Kernel): MessageView[] {
         to: route.to,
         type: route.message,
         ...('request' in body ? clientMessageContent(state, body) : raftMessageContent(state, body)),
+        ...(delivery.kind === ScheduledKind.Message && { significance: significanceOf(state, delivery) }),
         sentAt: body.animationSentAt ?? route.sentAt,
         arrivesAt: delivery.at,
         doomed: route.willBeLost,
@@ -344,6 +354,7 @@ function messageViews(state: EtcdState, kernel: Kernel): MessageView[] {
 
 function raftMessageContent(state: EtcdState, { type, term, entries, commit, index, reject, context }: Message) {
   const last = entries.at(-1)
+  const lastWrite = entries.findLast(isWrite)
   return {
     term,
     entries: entries.length,
@@ -351,6 +362,7 @@ function raftMessageContent(state: EtcdState, { type, term, entries, commit, ind
     index,
     refused: reject,
     ...(isHeartbeat(type) && context > 0 && { checks: true as const }),
+    ...(lastWrite && { write: entryLabel(state, lastWrite) }),
     label: last ? entryLabel(state, last) : '',
   }
 }

@@ -1,0 +1,22 @@
+<script setup lang="ts">
+/** A site of the etcd scene, with a cloud on its roof if that is its name, or a padlock once it is fenced. */
+import KitIcon from '../kit/KitIcon.vue'
+import KitSite from '../kit/KitSite.vue'
+import { centreOf, type Box } from '../kit/layout.ts'
+
+defineProps<{ name: string; index: number; box: Box; lost: boolean; fenced: boolean }>()
+</script>
+
+<template>
+  <KitSite v-bind="{ name, index, box, lost }">
+    <KitIcon v-if="fenced" name="lock" :x="centreOf(box).x" :y="box.y + 104" :size="64" tone="gold" />
+    <KitIcon
+      v-if="name.toLowerCase() === 'cloud' && !lost"
+      name="cloud"
+      :x="box.x + box.width - 34"
+      :y="box.y + 38"
+      :size="44"
+      tone="white"
+    />
+  </KitSite>
+</template>

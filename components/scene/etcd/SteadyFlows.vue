@@ -1,0 +1,53 @@
+<script setup lang="ts">
+/** Heartbeats and calls for votes, on dotted paths. One that ends at a cut or at a stopped member turns red. */
+import { linkName } from '../../../core/drawing/link-name.ts'
+import KitFlow from '../kit/KitFlow.vue'
+import KitIcon from '../kit/KitIcon.vue'
+import KitMessage from '../kit/KitMessage.vue'
+import type { Flow } from '../kit/flow.ts'
+import { pathThrough, type Point } from '../kit/layout.ts'
+import { CALL_TEXT, HEART_SIZE, type SteadyMessage } from './steady-flows.ts'
+
+interface PlacedFlow {
+  readonly message: SteadyMessage
+  readonly flow: Flow
+  readonly trail?: readonly Point[]
+  /** The route leaves no room for a label. */
+  readonly small?: boolean
+}
+defineProps<{ flows: readonly PlacedFlow[] }>()
+</script>
+
+<template>
+  <g
+    fill="none"
+    stroke="var(--vote)"
+    stroke-width="3"
+    stroke-linecap="round"
+    stroke-dasharray="1 9"
+    pointer-events="none"
+  >
+    <template v-for="({ trail }, i) in flows" :key="i"><path v-if="trail" :d="pathThrough(trail)" /></template>
+  </g>
+  <KitFlow
+    v-for="{ message, flow, small } in flows"
+    :key="`${message.type} ${linkName(message)} ${message.fate}`"
+    v-slot="{ hasArrived }"
+    :flow="flow"
+  >
+    <KitMessage v-if="message.type === 'MsgHeartbeat'" class="heartbeat" :from="message.from" :to="message.to">
+      <KitIcon name="heart" :size="small ? 0.7 * HEART_SIZE : HEART_SIZE" :tone="hasArrived ? 'bad' : 'vote'" />
+    </KitMessage>
+    <KitMessage
+      v-else
+      class="call"
+      :from="message.from"
+      :to="message.to"
+      :text="small ? '' : CALL_TEXT"
+      icon="question"
+      :r="16"
+      :tone="hasArrived ? 'bad' : 'vote'"
+      :hollow="hasArrived"
+    />
+  </KitFlow>
+</template>

@@ -1,0 +1,71 @@
+/** What an etcd cluster keeps sending while nothing changes: a leader's heartbeats, a lone candidate's calls. */
+import type { LinkEnds } from '../../../core/drawing/link-name.ts'
+import type { EtcdView, MemberView } from '../../../sim/ui/etcd.ts'
+import { phaseMsOf, type Flow } from '../kit/flow.ts'
+import { lengthOf, type Point } from '../kit/layout.ts'
+import { blockedDirection, isCut } from '../topology/labels.ts'
+import { memberLinkOf } from './links.ts'
+import { hasQuorum, isCandidate, isLeader, votersOf } from './tally.ts'
+
+export interface SteadyMessage extends LinkEnds {
+  readonly type: 'MsgHeartbeat' | 'MsgVote'
+  /** `blocked`: by a cut. `unanswered`: its receiver is not running. */
+  readonly fate: 'delivered' | 'blocked' | 'unanswered'
+}
+
+export const CALL_TEXT = 'voix\u202F?'
+export const HEART_SIZE = 42
+
+/** Far slower than etcd's ten heartbeats a second, so that one can talk over them. */
+const PERIODS_MS = { MsgHeartbeat: 1_600, MsgVote: 3_000 }
+/** Canvas units per second. Calls along one lane travel as one, so that none covers another. */
+const CALL_SPEED = 220
+/** The share of a ring that drains between two heartbeats. */
+const DRAIN_PER_HEARTBEAT = 0.2
+
+/** Heartbeats to a stopped member are left out: they would change nothing, and hide that it is gone. */
+export function steadyMessagesOf(view: EtcdView): SteadyMessage[] {
+  return view.members.flatMap(sender =>
+    view.members.flatMap((receiver): SteadyMessage[] => {
+      if (receiver === sender) return []
+      const ends = { from: sender.name, to: receiver.name }
+      const fate = isBlocked(view, ends) ? 'blocked' : receiver.status === 'up' ? 'delivered' : 'unanswered'
+      const isVoter = votersOf(view, sender).includes(receiver.name)
+      if (isLeader(sender) && receiver.status === 'up' && (isVoter || view.learners.includes(receiver.name)))
+        return fate === 'blocked' || receiver.leader === sender.name ? [{ ...ends, type: 'MsgHeartbeat', fate }] : []
+      const callsInVain = isCandidate(sender) && isVoter && fate !== 'delivered' && !hasQuorum(view, sender)
+      return callsInVain ? [{ ...ends, type: 'MsgVote', fate }] : []
+    }),
+  )
+}
+
+/** Milliseconds then take seconds on screen, so a heartbeat has no place there. */
+export const isMidExchange = ({ messages, members }: EtcdView) =>
+  messages.some(({ significance }) => significance !== 'routine') || members.some(m => m.status === 'up' && m.writing)
+
+/** A heartbeat arrives as the next one leaves. What is lost stays a moment where it ends. */
+export function flowOf({ type, fate }: SteadyMessage, route: readonly Point[]): Flow {
+  const periodMs = PERIODS_MS[type]
+  const lingerMs = fate === 'delivered' ? 0 : 0.4 * periodMs
+  const length = Math.max(1, lengthOf(route))
+  const speed = type === 'MsgVote' ? Math.min(CALL_SPEED, length) : (1_000 * length) / (periodMs - lingerMs)
+  return { route, periodMs, speed, lingerMs }
+}
+
+/** What is left of a ring that each heartbeat refills on arrival, or that each call restarts. */
+export function steadyTimerAt(type: SteadyMessage['type'], nowMs: number | null): number {
+  const periodMs = PERIODS_MS[type]
+  const drain = type === 'MsgHeartbeat' ? DRAIN_PER_HEARTBEAT : 1
+  return 1 - drain * (nowMs === null ? 0.5 : phaseMsOf({ periodMs }, nowMs) / periodMs)
+}
+
+/** What is left of a member's election timeout at time `at`, µs, from 1 to 0. */
+export function timerAt({ elapsed, timeout, tick }: MemberView, at: number): number {
+  const sinceTick = tick ? Math.max(0, ((at - tick.phase) % tick.period) / tick.period) : 0
+  return Math.max(0, 1 - (elapsed + sinceTick) / timeout)
+}
+
+function isBlocked(view: EtcdView, ends: LinkEnds): boolean {
+  const link = memberLinkOf(view, ends.from, ends.to)
+  return link !== undefined && isCut(link) && blockedDirection(link)?.[0] !== ends.to
+}

@@ -1,0 +1,84 @@
+/** Chooses what moves in the etcd scene: the messages of an exchange, or else the steady flows, and the timers. */
+import { computed, type Ref } from 'vue'
+import type { EtcdView, MemberView } from '../../../sim/ui/etcd.ts'
+import { useFlowClock } from '../kit/flow-clock.ts'
+import type { SceneProps } from '../kit/props.ts'
+import { matchesMessageMode } from '../message-filter.ts'
+import { stableComputed } from '../stable.ts'
+import { pillSizeOf, placeMessages } from './flights.ts'
+import type { Layout } from './layout.ts'
+import {
+  CALL_TEXT,
+  flowOf,
+  HEART_SIZE,
+  isMidExchange,
+  steadyMessagesOf,
+  steadyTimerAt,
+  timerAt,
+  type SteadyMessage,
+} from './steady-flows.ts'
+import { hasQuorum, isCandidate, isLeader } from './tally.ts'
+import { tripOf } from './trips.ts'
+
+/** The share of an election timeout that is left, or the steady flow that it follows. */
+export type Timer = number | SteadyMessage['type']
+
+export function useTraffic(
+  props: () => Omit<SceneProps, 'interactive'> & { readonly view: EtcdView },
+  layout: Readonly<Ref<Layout>>,
+) {
+  const clock = useFlowClock()
+  /** Between two cues, a pause or the lab's details show the very messages in flight, which a user can then act on. */
+  const isExact = computed(() => !props().focus && (props().detail === true || clock.value === null))
+  const isWanted = (message: Parameters<typeof matchesMessageMode>[1]) =>
+    matchesMessageMode(props().messages ?? 'all', message)
+  const isStopped = (name: string) => props().view.members.some(m => m.name === name && m.status !== 'up')
+
+  const placedMessages = computed(() => {
+    const { view, at, detail } = props()
+    // Playback pauses on the instant of a cause, which must be seen before the messages that it sends.
+    const shown = view.messages.filter(
+      m =>
+        isExact.value ||
+        detail ||
+        (m.significance !== 'routine' && (m.sentAt < at || props().focus) && !isStopped(m.from)),
+    )
+    return placeMessages(view, shown.filter(isWanted), layout.value, at, detail)
+  })
+
+  const steadyMessages = stableComputed(() => steadyMessagesOf(props().view))
+  const flowingMessages = stableComputed(() => {
+    if (isExact.value || isMidExchange(props().view)) return []
+    // While the run plays, it sends its own calls, except into a cut.
+    return steadyMessages.value.filter(message => isWanted(message) && (props().focus || message.fate !== 'unanswered'))
+  })
+  /** Changes far less often than the view, and so do the routes. */
+  const routedView = computed<{ key: string; view: EtcdView }>(previous => {
+    const { view } = props()
+    const key = [view.links.map(({ cut }) => cut), view.members.map(isLeader)].join()
+    return previous?.key === key ? previous : { key, view }
+  })
+  const flows = computed(() =>
+    flowingMessages.value.map(message => {
+      const size = message.type === 'MsgVote' ? pillSizeOf(CALL_TEXT) : { width: HEART_SIZE, height: HEART_SIZE }
+      const { travelled, trail } = tripOf(routedView.value.view, layout.value, message, size)!
+      const highestEnd = Math.min(layout.value.members[message.from].y, layout.value.members[message.to].y)
+      const leavesLane = travelled.some(({ y }) => y > highestEnd)
+      return { message, trail, flow: flowOf(message, travelled), small: leavesLane }
+    }),
+  )
+
+  function timerOf(member: MemberView): Timer | undefined {
+    const { view, at, focus } = props()
+    const { name, status, standing } = member
+    if (status !== 'up' || standing !== 'voter' || isLeader(member) || view.learners.includes(name)) return undefined
+    if (isExact.value) return timerAt(member, at)
+    if (isCandidate(member) && hasQuorum(view, member)) return undefined
+    const isHeard = ({ to, fate }: SteadyMessage) => to === name && fate === 'delivered'
+    if (flowingMessages.value.some(isHeard)) return 'MsgHeartbeat'
+    if (steadyMessages.value.some(isHeard)) return steadyTimerAt('MsgHeartbeat', null)
+    return focus && flowingMessages.value.some(({ from }) => from === name) ? 'MsgVote' : timerAt(member, at)
+  }
+
+  return { placedMessages, flows, timerOf }
+}

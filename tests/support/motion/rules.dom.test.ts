@@ -1,0 +1,55 @@
+/** A scenario without pace settings passes the rules, and each rule finds its fault once it is planted in the film. */
+import { expect, it } from 'vitest'
+import type { EtcdView } from '../../../sim/ui/etcd.ts'
+import type { Scenario } from '../../../sim/run/scenario.ts'
+import { every, film, type FilmFrame } from './film.ts'
+import { findMotionFaults } from './rules.ts'
+
+const elected = { event: 'role-changed', where: { to: 'leader' }, delay: 50_000, cue: 'Élu.' }
+const scenario: Scenario = {
+  id: 'election',
+  title: 'Élection',
+  world: 'etcd',
+  seed: 17,
+  description: {
+    sites: [{ name: 'A' }, { name: 'B' }],
+    links: [],
+    members: [...'AAB'].map((site, i) => ({ name: `m${i + 1}`, site })),
+    clients: [],
+    settings: { version: '3.4.23' },
+  },
+  story: [elected, { delay: 50_000, act: { type: 'crash', member: 'm1' } }, elected],
+}
+const frames = await film({ name: '', scenario, seconds: [0, 12] }, every(250))
+
+const redrawn = (pattern: RegExp, replacement: string) => (frame: FilmFrame) => ({
+  ...frame,
+  markup: frame.markup.replace(pattern, replacement),
+})
+const withState = (list: 'members' | 'links', change: object) => (frame: FilmFrame) => {
+  const view = frame.view as EtcdView
+  return { ...frame, view: { ...view, [list]: view[list].map(item => ({ ...item, ...change })) } }
+}
+
+it('finds no fault in an election', () => {
+  expect(findMotionFaults(frames)).toEqual([])
+})
+
+it('shows the second tick before the crown', () => {
+  const firstWith = (text: string) =>
+    frames.findIndex(({ click, ms, markup }) => click === 1 && ms > 0 && markup.includes(text))
+  expect(firstWith('2 voix')).toBeGreaterThan(firstWith('granted-vote'))
+  expect(firstWith('2 voix')).toBeLessThan(firstWith('class="crown"'))
+})
+
+it.each([
+  [/without a majority/, redrawn(/class="tally"/g, '')],
+  [/no vote reached/, redrawn(/granted-vote/g, '')],
+  [/is stopped/, withState('members', { status: 'down' })],
+  [/past a cut/, withState('links', { cut: 'both' })],
+  [/overlaps m2/, redrawn(/class="flow"/g, 'transform="translate(0 100)"')],
+  [/covers “Site.B/, redrawn(/class="flow"/g, 'transform="translate(0 -50)"')],
+  [/flickers/, (frame: FilmFrame) => (frame.ms === 750 ? { ...frame, markup: frames[0].markup } : frame)],
+])('finds the fault %s', (fault, plant) => {
+  expect(findMotionFaults(frames.map(plant)).join()).toMatch(fault)
+})
