@@ -23,8 +23,7 @@ story:
   - plus: 50ms
     act: { type: crash, member: m3 }
   # `entries` is the number of log entries that the disk loses.
-  - plus: 50ms
-    act: { type: roll-back-disk, member: m3, entries: 1 }
+  - act: { type: roll-back-disk, member: m3, entries: 1 }
   - plus: 20ms
     cue: "On restaure le snapshot : m3 a oublié une ligne qu’il avait confirmée."
     focus: [m3]
@@ -60,8 +59,7 @@ choices:
     story:
       - plus: 50ms
         act: { type: crash, member: m3 }
-      - plus: 50ms
-        act: { type: roll-back-disk, member: m3, entries: 1 }
+      - act: { type: roll-back-disk, member: m3, entries: 1 }
       - plus: 250ms
         act: { type: restart, member: m3 }
       - event: panicked

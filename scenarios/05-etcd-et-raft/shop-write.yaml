@@ -23,13 +23,15 @@ story:
     act: { type: write, client: kubectl, key: image, value: v2 }
   - event: appended
     where: { member: m1 }
-    plus: 150µs
+    plus: 55µs
+    afterClick: 3s
     cue: "Le leader ajoute la v2 à son journal : une seule copie, rien n’est acquis."
     focus: [m1]
 
   - event: committed
     where: { member: m1 }
     plus: 20µs
+    afterClick: 4.5s
     cue: "m2 l’a aussi : à deux sur trois, elle est commitée, sans attendre B."
     focus: [m2]
     expect: { members.m1.role: leader, quorum: 2 }

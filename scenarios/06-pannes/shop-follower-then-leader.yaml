@@ -3,9 +3,6 @@ title: Un follower tombe, puis le leader
 extends: ../commun/etcd-boutique.yaml
 seed: 37
 
-description:
-  clients: [{ name: kubectl, site: A, endpoints: [m2] }]
-
 story:
   - event: role-changed
     where: { to: leader }
@@ -33,23 +30,18 @@ story:
     where: { member: m3, index: 3 }
     # Until m3 is no longer drawn as just restarted.
     plus: 3.05s
+    cue: "À son retour, m3 reçoit ce qu’il a manqué."
+    focus: [m3]
+
+  - plus: 50ms
     act: { type: crash, member: m1 }
   - event: role-changed
-    where: { to: candidate }
-    plus: 100µs
-    act: { type: write, client: kubectl, key: image, value: v3 }
-  - event: message-sent
-    where: { message: MsgVote }
-    plus: 900µs
-    cue: "m3 est revenu, et le leader tombe : la v3 attend une élection."
-    focus: [m1]
-    expect: { served.can: false }
-
-  - event: request-ended
-    where: { outcome: ok }
+    where: { to: leader }
     plus: 20ms
-    cue: "Deux voix sur trois font un nouveau leader, et la v3 passe."
-    focus: [kubectl]
+    afterClick: 6.5s
+    cue: "Le leader tombe : les écritures reprennent après une élection."
+    focus: [m1]
+    expect: { served.can: true }
 
 choices:
   - { name: tuer-m3, label: "Tuer m3", default: true }

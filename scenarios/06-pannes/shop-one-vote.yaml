@@ -14,17 +14,18 @@ story:
 
   - plus: 50ms
     act: { type: lose-site, site: A }
-  - plus: 50ms
-    act: { type: write, client: kubectl B, key: image, value: v2 }
   - event: role-changed
     where: { member: m3, to: candidate }
     plus: 20ms
     cue: "A est perdu. m3 se présente : il a une voix, il lui en faut deux."
     focus: [m3]
 
+  - plus: 50ms
+    act: { type: write, client: kubectl B, key: image, value: v2 }
   - event: request-ended
     where: { why: deadline }
     plus: 20ms
+    afterClick: 7.5s
     cue: "m3 recommence, élection après élection. kubectl abandonne."
     focus: [m3, kubectl B]
     expect: { served.can: false, members.m3.role: candidate }

@@ -38,6 +38,7 @@ story:
   - plus: 50ms
     act: { type: heal, from: A, to: B }
   - plus: 2s
+    afterClick: 5.5s
     cue: "C’est le split brain : au retour du lien, la v2, confirmée, est jetée."
     focus: [kubectl A]
 

@@ -22,23 +22,29 @@ story:
     expect: { members.m1.role: leader }
 
   - plus: 50ms
-    act: { type: isolate, member: m1 }
-  - plus: 50ms
     act: { type: write, client: kubectl A, key: image, value: v2 }
-  - event: sync-ended
+  - event: appended
     where: { member: m1 }
-    plus: 20ms
+    plus: 10µs
+    afterClick: 3.5s
+    act: { type: isolate, member: m1 }
+  - plus: 20ms
+    afterClick: 6s
     cue: "m1 est coupé de tout. Lui seul a la v2 : elle n’est pas commitée."
     focus: [m1]
 
   - event: role-changed
     where: { to: leader }
     plus: 20ms
+    afterClick: 5s
+    cue: "Les deux autres élisent un leader, qui n’a pas la v2."
+
+  - plus: 20ms
     act: { type: write, client: kubectl B, key: replicas, value: "5" }
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: "Les deux autres élisent un leader, et commitent une autre ligne."
+    cue: "À la même place du journal, ils commitent une autre ligne."
     focus: [m1]
 
   - plus: 50ms
@@ -84,6 +90,7 @@ choices:
       - event: applied
         where: { member: m1, index: 5 }
         plus: 20ms
+        afterClick: 12s
         cue: "m1 revient après l’élection : sa v2 est écrasée."
         focus: [m1]
         expect: { members.m1.role: follower }
