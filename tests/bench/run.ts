@@ -6,6 +6,7 @@ import { measureArticle } from './article.ts'
 import { measureEngine } from './engine.ts'
 import { figure, median, summarizeRounds, type Figure } from './figures.ts'
 import { measureMessagesRound, measureScaleRounds, runBenchmark } from './programs.ts'
+import { measureRest, RESTING_SLIDES } from './rest.ts'
 import { measureScene } from './scene.ts'
 import { withSites } from './site.ts'
 import { measureStage } from './stage.ts'
@@ -69,6 +70,7 @@ async function measureInBrowser(): Promise<Figure[]> {
     const figures = [...(await measureScene(browser)), ...(await measureStage(browser)), await measureVideo(browser)]
     await withSites(async urls => {
       figures.push(...(await measureTitles(browser, urls)), ...(await measureArticle(browser, urls)))
+      figures.push(...(await measureRest(browser, urls)))
     })
     return figures
   } finally {
@@ -117,6 +119,8 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'stage-platform': 'eight nodes, sixteen pods, a site that is lost; likewise',
   'stage-fleet': 'two clusters and their hub, 40 requests/s, a site that is lost; likewise',
   'stage-7x50-1x': 'the same in real time, where every frame has new events',
+  'rest-battements': 'main thread per frame of a resting slide; over a bare SVG page that moves as many shapes',
+  'rest-memory': 'heap of a resting slide after 51 minutes of its clock; over the same after one',
   'video': 'the export of a video; over its duration',
   'title-home': 'the title of / on slow 4G; over a stock Slidev deck of one slide',
   'title-lire': 'of /lire; likewise',
@@ -135,6 +139,8 @@ const TARGETS: Readonly<Record<string, { min?: number; max?: number }>> = {
   'lab-outcomes': { max: 0.25 },
   'lab-outcomes-median': { max: 0.25 },
   'video': { max: 1 },
+  ...Object.fromEntries(RESTING_SLIDES.map(alias => [`rest-${alias}`, { max: 2 }])),
+  'rest-memory': { max: 1.02 },
   'lire-blocking': { max: 1 },
   'lire-scroll': { max: 1.5 },
   ...Object.fromEntries(['home', 'lire', 'fiche', 'slide'].map(page => [`title-${page}`, { max: 0.6 }])),
