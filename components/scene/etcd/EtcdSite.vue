@@ -4,11 +4,20 @@ import KitIcon from '../kit/KitIcon.vue'
 import KitSite from '../kit/KitSite.vue'
 import { centreOf, type Box } from '../kit/layout.ts'
 
-defineProps<{ name: string; index: number; box: Box; lost: boolean; fenced: boolean }>()
+defineProps<{
+  name: string
+  index: number
+  box: Box
+  lost: boolean
+  fenced: boolean
+  highlight?: boolean
+  interactive: boolean
+}>()
+defineEmits<{ open: [] }>()
 </script>
 
 <template>
-  <KitSite v-bind="{ name, index, box, lost }">
+  <KitSite v-bind="{ name, index, box, lost, highlight, interactive }" @open="$emit('open')">
     <KitIcon v-if="fenced" name="lock" :x="centreOf(box).x" :y="box.y + 104" :size="64" tone="gold" />
     <KitIcon
       v-if="name.toLowerCase() === 'cloud' && !lost"

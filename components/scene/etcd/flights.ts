@@ -1,5 +1,6 @@
 /** Places and labels the messages in flight between etcd members and clients. */
 import { linkName } from '../../../core/drawing/link-name.ts'
+import type { Tone } from '../../../core/drawing/tones.ts'
 import type { EtcdView, MessageView } from '../../../sim/ui/etcd.ts'
 import { interiorOf, lengthOf, pointAlong, type Point } from '../kit/layout.ts'
 import { measureText } from '../kit/text.ts'
@@ -27,7 +28,7 @@ const LANE_DEPTH = 60
 const MEMBER_CHANGES: Record<string, string> = { '+': 'ajouter', '−': 'retirer', '↑': 'promouvoir' }
 const TONES = { vote: 'vote', entry: 'a', ack: 'good', client: 'ink', beat: 'vote' } as const
 
-export const toneOf = ({ message, isBlocked }: PlacedMessage) =>
+export const toneOf = ({ message, isBlocked }: PlacedMessage): Tone =>
   message.refused || isBlocked ? 'bad' : TONES[messageCategory(message)]
 
 export const pillSizeOf = (text: string): Size => ({ width: measureText(text, 24) + 24, height: 40 })
