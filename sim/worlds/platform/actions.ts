@@ -10,6 +10,7 @@ import { recordEvent, type Kernel, type Refusal } from '../../kernel/world.ts'
 import { CUT, HEAL, LOSE_SITE, RESTORE_SITE } from '../../topology/common-actions.ts'
 import { LIMITS } from './description.ts'
 import { takeCopy, newestCopy } from './disk-copies.ts'
+import { CUT_LINK_SETTINGS, enableSetting } from './enable-setting.ts'
 import { Code } from './events/index.ts'
 import {
   bootVm,
@@ -22,6 +23,7 @@ import {
   revertToSnapshot,
 } from './hypervisor.ts'
 import { kubernetesActions } from './kubernetes/actions.ts'
+import { oneOf } from './kubernetes/api-schema.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
 import { refreshPrimaryHosts } from './primary-host.ts'
 import { areLinked, controlPlanes, isRunning, siteOf } from './reachability.ts'
@@ -110,6 +112,13 @@ const infrastructureActions = defineActions<PlatformState>()({
     kind: ({ rate }, { description }) => (rate > (description.service?.rate ?? 0) ? 'fault' : 'client'),
     description: 'Change le trafic, en requêtes par seconde.',
     apply: (state, kernel, { rate }) => changeRequestRate(state, kernel, rate),
+  },
+  'enable-setting': {
+    fields: { setting: oneOf(CUT_LINK_SETTINGS) },
+    kind: 'intervention',
+    description:
+      'Active `trafficDistribution`, `synchronous` ou `releaseVip`, sur tous les sites à la fois, même coupés.',
+    apply: (state, _kernel, { setting }) => enableSetting(state, setting),
   },
 })
 

@@ -56,6 +56,7 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
   return {
     startsAt: state.settings.startsAt ?? null,
     ...(state.settings.hideVotes && { hideVotes: true }),
+    ...(state.settings.drawing && { drawing: state.settings.drawing }),
     sites: sites.map((name, i) => ({
       name,
       lost: state.isSiteLost[i],
@@ -263,6 +264,7 @@ function serviceView(state: PlatformState, kernel: Kernel): ServiceView | null {
     longest: Math.max(traffic.longestOutage, currentOutage),
     failingFor: traffic.flow.failed > 0 ? floorToSecond(kernel.now - traffic.failingSince) : 0,
     prefersSameZone: service.trafficDistribution !== undefined,
+    workload: service.workload ?? '',
     lost: Math.round((traffic.lostRequests + lostWrites(state)) / 1e9),
     loads: loadViews(state),
   }

@@ -13,7 +13,15 @@ import {
 } from '../../kernel/schema.ts'
 import { firstDuplicate } from '../../topology/description.ts'
 import { nodeEntries, oneOf, persistentVolumeSchema, podEntries } from './kubernetes/api-schema.ts'
-import { ADDRESS_KINDS, LIMITS, settingsOf, type PlatformDescription, type WorkloadDescription } from './description.ts'
+import {
+  ADDRESS_KINDS,
+  DRAWINGS,
+  LIMITS,
+  settingsOf,
+  type PlatformDescription,
+  type WorkloadDescription,
+} from './description.ts'
+import { validateDrawing } from './drawings.ts'
 
 /** vSphere Replication's shortest RPO without a further licence. */
 const MIN_RPO = 300_000_000
@@ -112,6 +120,7 @@ export const descriptionSchema = fields({
     sample: v.optional(micros(1_000_000)),
     startsAt: v.optional(dayMicros()),
     hideVotes: optionalBoolean,
+    drawing: v.optional(oneOf(DRAWINGS)),
     nodeMonitorPeriod: period,
     nodeMonitorGracePeriod: period,
     nodeEvictionRate: v.optional(
@@ -132,6 +141,7 @@ export function validateDescription(candidate: unknown): string | null {
   return (
     firstIssue(descriptionSchema, candidate, 'la description de la plateforme') ??
     validateReferences(candidate as PlatformDescription) ??
+    validateDrawing(candidate as PlatformDescription) ??
     validateKubernetes(candidate as PlatformDescription)
   )
 }

@@ -165,6 +165,8 @@ export interface PlatformSettings {
   readonly startsAt?: number
   /** Draws neither the count of votes nor the leader, for an audience that does not know them yet. */
   readonly hideVotes?: boolean
+  /** Without it, the drawing is inferred from what the cluster has. */
+  readonly drawing?: Drawing
   /** --node-monitor-period, µs. */
   readonly nodeMonitorPeriod: number
   /** --node-monitor-grace-period, µs. */
@@ -252,3 +254,6 @@ export const LIMITS = {
   podName: 63,
   rate: 100_000,
 } as const
+
+export const DRAWINGS = ['sites', 'requests', 'entry-point', 'storage'] as const
+export type Drawing = (typeof DRAWINGS)[number]

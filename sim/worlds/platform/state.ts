@@ -248,7 +248,7 @@ export interface Recovery {
 }
 
 export interface PlatformState {
-  readonly description: PlatformDescription
+  description: PlatformDescription
   readonly settings: PlatformSettings
   readonly workloads: readonly WorkloadDescription[]
   readonly sites: readonly string[]

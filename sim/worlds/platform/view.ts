@@ -1,5 +1,5 @@
 /** What the UI shows of the simulated VMs and cluster at one time: plain data, with names instead of indexes. */
-import type { AddressKind, Disk, PlacementRule, WorkloadDescription } from './description.ts'
+import type { AddressKind, Disk, Drawing, PlacementRule, WorkloadDescription } from './description.ts'
 import type { STUCK_REASON_NAMES } from './enums.ts'
 import type { PENDING_REASON_NAMES, KubeEvent } from './kubernetes/api-objects.ts'
 import type { TopologySpreadConstraint } from './kubernetes/api-types.ts'
@@ -155,6 +155,8 @@ export interface ServiceView extends RequestCounts {
   /** For how long some requests have been failing, µs, rounded down to the second; 0 while none does. */
   readonly failingFor: number
   readonly prefersSameZone: boolean
+  /** Empty if the service runs on VMs. */
+  readonly workload: string
   /** Requests that were served, then lost with a disk or in a failover of the database. */
   readonly lost: number
   /** Incoming load and capacity of each serving site, in requests per second. */
@@ -242,6 +244,8 @@ export interface PlatformView {
   /** Time of day at the start of the run, µs after midnight; null if the clock shows elapsed time. */
   readonly startsAt: number | null
   readonly hideVotes?: true
+  /** Absent unless the scenario names it. */
+  readonly drawing?: Drawing
   readonly sites: readonly SiteView[]
   readonly links: readonly LinkView[]
   readonly hosts: readonly HostView[]
