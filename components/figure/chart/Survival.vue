@@ -23,7 +23,7 @@ const { room } = defineProps<{
 }>()
 
 const CAPTIONS = [
-  'Un point, une voix. Le quorum tient-il sans ce site ?',
+  'Un rond, une voix. Le quorum tient-il sans ce site ?',
   'Le temps sans quorum, si chaque site est disponible à 99,9 %.',
   'Avec une voix sur un troisième site, on peut perdre n’importe lequel.',
   'L’arrêt par an, de deux sites à trois, s’ils sont indépendants.',

@@ -29,10 +29,14 @@ const INDICATORS = {
   stops: { name: 'x-circle', tone: 'bad' },
 } as const
 
-/** One row of solid dots, which are quicker to count than rings. */
+/** One row of rings, like the scenes' living voters: a dark one would be dead. */
 function dotsOf(count: number, width: number) {
   const pitch = Math.min(26, (width - 8) / count)
-  return Array.from({ length: count }, (_, i) => ({ cx: (i - (count - 1) / 2) * pitch, r: pitch * 0.4 }))
+  return Array.from({ length: count }, (_, i) => ({
+    'cx': (i - (count - 1) / 2) * pitch,
+    'r': pitch * 0.38,
+    'stroke-width': pitch * 0.11,
+  }))
 }
 
 const sites = computed(() =>
@@ -64,7 +68,7 @@ const safe = computed(() => revealed && sites.value.every(site => site.keepsQuor
     <KitChip v-if="proposed" text="vous" :x="place.width / 2 - 46" :size="24" tone="gold" round />
     <g :transform="`translate(0 72) scale(${SITES_SCALE}) translate(${-TILE_WIDTH / 2} 0)`">
       <TileSite v-for="({ box, voters, state, name }, index) in sites" :key="name" :index="index" :box="box">
-        <circle v-for="(dot, i) in voters" :key="i" v-bind="dot" fill="var(--ink)" />
+        <circle v-for="(dot, i) in voters" :key="i" v-bind="dot" fill="var(--surface)" stroke="var(--ink)" />
         <KitIcon :class="state" v-bind="INDICATORS[state]" :y="39" :size="40" />
         <KitText :text="`sans ${name}`" :y="69" :size="19" regular />
       </TileSite>

@@ -9,6 +9,7 @@ import { clearFigureOverrides } from '../../player/playback/overrides.ts'
 import { useBoard } from '../board/useBoard.ts'
 import { clicks, resetSlide } from '../../../tests/support/slidev-client.ts'
 import Survival from './Survival.vue'
+import { tileSites } from './tile-layout.ts'
 
 beforeEach(() => resetSlide())
 afterEach(() => clearFigureOverrides())
@@ -45,6 +46,12 @@ it('gives no answer early: two sites are judged, then three appear, then the gai
   expect(await shownAt(2)).toEqual([all[0], ['9 h', '18 h'], []])
   expect(await shownAt(3)).toEqual([...all, ['9 h → 2 min']])
   expect(textsOf(figure, '.safe .name')).toEqual(['1/1/1', '2/2/1'])
+})
+
+it('puts the third site between the other two', () => {
+  const [a, b, c] = tileSites(3, 58).map(({ x }) => x)
+  expect(c).toBeGreaterThan(a)
+  expect(c).toBeLessThan(b)
 })
 
 // Voters added on B to a 2/1 board, the resulting layout, and the tile count. The chart has four tiles, and adds one

@@ -33,9 +33,10 @@ export function survivalLayout(count: number, hasGain: boolean, isPortrait: bool
   return { width, height, caption, gain, tiles }
 }
 
-/** The boxes of sites A, B and C, in the order of a layout's name such as 2/2/1. */
+/** The boxes of sites A, B and C. As in the scenes, C stands between the other two. */
 export function tileSites(count: number, height: number): Box[] {
-  return grid({ x: 0, y: 0, width: TILE_WIDTH, height }, count, count, 5)
+  const boxes = grid({ x: 0, y: 0, width: TILE_WIDTH, height }, count, count, 5)
+  return count === 3 ? [boxes[0], boxes[2], boxes[1]] : boxes
 }
 
 /** The scale at which `count` marks fit in a site's interior, on one or two rows. */
