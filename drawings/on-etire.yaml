@@ -1,5 +1,5 @@
-# La fiche à emporter reprend le dernier clic.
-alt: Un cluster ne s’étire pas comme une VM ; à deux sites, il y en a un à ne pas perdre ; les applications ont le même problème. Au clic, la règle. Avec un control plane dans un troisième site proche, étirez sur trois zones, base comprise. Sinon, si les VM repartent seules sur un stockage synchrone dont le témoin est ailleurs, étirez sur deux sites. Sinon, faites un cluster par site.
+# La fiche à emporter et la diapositive `merci` reprennent le dernier clic.
+alt: Un cluster ne s’étire pas comme une VM ; à deux sites, il y en a un à ne pas perdre ; les applications ont le même problème. Au clic, la règle. Avec un control plane dans un troisième site, à moins de 10 ms, étirez sur trois zones, base comprise. Sinon, si les VM repartent seules sur un stockage synchrone dont le témoin est ailleurs, étirez sur deux sites. Sinon, faites deux clusters, un par site.
 things:
   lecon-1: { kind: frame, size: [372, 400], phone: { size: [600, 240] } }
   vm: { kind: icon, icon: desktop-tower, in: lecon-1, at: [50, 31], size: 160, phone: { at: [22, 50], size: 130 } }
@@ -21,7 +21,7 @@ steps:
     things:
       question-1: { kind: group, label: "", at: [15.3, 18], size: [350, 170], phone: { at: [21, 13.6], size: [246, 160] } }
       troisieme-site: { kind: text, label: "Un control plane dans un 3ᵉ site,", in: question-1, at: [50, 38], font: 34, width: 310, phone: { font: 26, width: 226 } }
-      proche: { kind: text, label: "assez proche ?", in: question-1, at: [50, 73], font: 34, phone: { at: [50, 67], font: 26 } }
+      proche: { kind: text, label: "à moins de 10 ms ?", in: question-1, at: [50, 73], font: 34, phone: { at: [50, 67], font: 26 } }
 
       question-2: { kind: group, label: "", at: [59.5, 18], size: [490, 170], phone: { at: [21, 49.4], size: [246, 240] } }
       vm-seules: { kind: text, label: "Les VM repartent seules ?", in: question-2, at: [50, 22], font: 34, phone: { font: 26, width: 226 } }
@@ -42,8 +42,8 @@ steps:
 
       un-par-site: { kind: group, label: "", at: [84.7, 75.5], size: [350, 240], phone: { at: [23, 86.8], size: [266, 206] } }
       voix-un-par-site: { kind: votes, votes: { A: 3, B: 3 }, in: un-par-site, at: [50, 21] }
-      Un cluster: { kind: text, font: 48, in: un-par-site, at: [50, 51], phone: { at: [50, 53], font: 38 } }
-      par site: { kind: text, font: 32, in: un-par-site, at: [50, 71] }
+      Deux clusters: { kind: text, font: 48, in: un-par-site, at: [50, 51], phone: { at: [50, 53], font: 38 } }
+      un par site: { kind: text, font: 32, in: un-par-site, at: [50, 71] }
     arrows:
       - { from: question-1, to: trois-zones, label: oui, tone: good }
       - { from: question-1, to: question-2, label: non }

@@ -42,6 +42,16 @@ describe('<Picture>', () => {
     expect(picture.html()).toBe(last)
   })
 
+  it('stays on the step that it is given', async () => {
+    const fixed = mount(Picture, { props: { name, click: 1 } })
+    const following = await draw(name)
+    await flushPromises()
+    const shown = fixed.html()
+    clicks.value = 1
+    await flushPromises()
+    expect(shown).toBe(following.html())
+  })
+
   it('takes labels from the slide, and keeps a caption until the next one', async () => {
     resetSlide({ labels: { 'BOUTIQUE': 'lyon-1', 'Kubernetes B': 'Secours' }, captions: { 0: 'Chez nous.' } })
     const picture = await draw('02-cluster-etire')

@@ -10,6 +10,8 @@ const props = defineProps<{
   /** File name in `drawings/`, without the extension. */
   name: string
   alt?: string
+  /** Stays on this step, whatever the slide's click. */
+  click?: number
 }>()
 
 const { $clicks } = useSlideContext()
@@ -36,7 +38,7 @@ watchEffect(async () => {
     <PictureDrawing
       v-if="loaded.default"
       :picture="{ ...loaded.default, alt: alt ?? loaded.default.alt }"
-      :click="$clicks"
+      :click="click ?? $clicks"
     />
     <FigureProblems :problems="loaded.problems" />
   </div>

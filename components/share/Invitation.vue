@@ -82,8 +82,15 @@ const showsLinks = computed(() => replayLayout.value || (codes.length === 0 && !
 .default > .invitation + :deep(.speakers) {
   margin-block: -6px -52px;
 }
-.default > .invitation.list-only + :deep(.speakers) {
+.default > .invitation.list-only:not(:has(.picture)) + :deep(.speakers) {
   margin-top: 36px;
+}
+/* A picture needs the height, so it also takes the spacing around it. */
+.default > .invitation:has(.picture) {
+  margin-top: -12px;
+}
+.default > .invitation:has(.picture):last-child {
+  margin-bottom: -43px;
 }
 .with-links {
   flex-direction: column;
@@ -96,6 +103,12 @@ const showsLinks = computed(() => replayLayout.value || (codes.length === 0 && !
   justify-content: center;
   min-width: 0;
   min-height: 0;
+}
+.half > :deep(.picture + p) {
+  margin: 8px 0 0;
+  font-size: 26px;
+  line-height: 1.2;
+  text-align: center;
 }
 .half > :deep(ol) {
   font-size: 30px;
@@ -165,5 +178,21 @@ strong {
 }
 .several-codes .half > :deep(ol) {
   font-size: 27px;
+}
+/* Beside a picture, width is what is short. */
+.several-codes:has(.picture) .codes {
+  width: 230px;
+}
+.several-codes:has(.picture) .codes a {
+  grid-template-columns: none;
+  gap: 0;
+  place-items: center;
+  text-align: center;
+}
+.several-codes:has(.picture) .qr {
+  width: 136px;
+}
+.several-codes:has(.picture) strong {
+  font-size: 20px;
 }
 </style>
