@@ -1,6 +1,6 @@
 /** What the `platform` world’s scene draws, and the actions that its menus offer. */
 export type { PlatformAction } from '../worlds/platform/actions.ts'
-export { TRANSFER_ANIMATION } from '../worlds/platform/constants.ts'
+export { COMMAND_ANIMATION, TRANSFER_ANIMATION, WITNESS_VOTE_ANIMATION } from '../worlds/platform/constants.ts'
 export type { AddressKind, Disk, PlatformDescription, WorkloadDescription } from '../worlds/platform/description.ts'
 export type { TopologySpreadConstraint } from '../worlds/platform/kubernetes/api-types.ts'
 export type {
@@ -12,6 +12,8 @@ export type {
   PodView,
   RequestPathView,
   RequestView,
+  ServiceRouteView,
   ServiceView,
   VmView,
+  VoteMessageView,
 } from '../worlds/platform/view.ts'

@@ -6,7 +6,7 @@ import KitFlow from './KitFlow.vue'
 import KitIcon from './KitIcon.vue'
 import KitMessage from './KitMessage.vue'
 
-const { flow } = defineProps<{ flow: Flow; from?: string; to?: string; failing?: boolean }>()
+const { flow } = defineProps<{ flow: Flow; from?: string; to?: string; failing?: boolean; late?: boolean }>()
 
 const RADIUS = 17
 const lingeringFlow = computed(() => ({ lingerMs: Math.min(600, 0.7 * flow.periodMs), ...flow }))
@@ -16,7 +16,8 @@ const lingeringFlow = computed(() => ({ lingerMs: Math.min(600, 0.7 * flow.perio
   <KitFlow v-slot="{ hasArrived }" :flow="lingeringFlow">
     <KitMessage v-if="hasArrived" v-bind="{ from, to }">
       <circle :r="RADIUS + 2" fill="var(--surface)" />
-      <KitIcon :name="failing ? 'smiley-sad' : 'smiley'" :size="2.5 * RADIUS" :tone="failing ? 'bad' : 'good'" />
+      <KitIcon v-if="late" name="smiley-meh" :size="2.5 * RADIUS" tone="warning" />
+      <KitIcon v-else :name="failing ? 'smiley-sad' : 'smiley'" :size="2.5 * RADIUS" :tone="failing ? 'bad' : 'good'" />
     </KitMessage>
     <KitMessage v-else v-bind="{ from, to }" icon="user" :r="RADIUS" hollow />
   </KitFlow>

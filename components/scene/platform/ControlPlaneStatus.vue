@@ -2,36 +2,40 @@
 /** Takes the terminal's place while no command is the point: the count of votes, and the API's status. */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
+import KitClock from '../kit/KitClock.vue'
 import KitTally from '../kit/KitTally.vue'
 import { centreOf, splitLeft, type Box } from '../kit/layout.ts'
 import ApiStatus from './ApiStatus.vue'
-import { hasSpreadControlPlanes, podGroupingOf, reachableVoters } from './contents.ts'
+import { hasReachableMajority, hasSpreadControlPlanes, podGroupingOf } from './contents.ts'
+import { gatheredVotesOf } from './votes.ts'
 
-const { view, box, focus } = defineProps<{ view: PlatformView; box: Box; focus: readonly string[] }>()
+const { view, box } = defineProps<{
+  view: PlatformView
+  box: Box
+  /** The wait that playback is skipping, µs. */
+  wait?: number
+}>()
 
 const TALLY_SHARE = 0.42
 const TALLY_HEIGHT = 92
 const MAX_TALLY_SCALE = 1.3
 
-/** Counted from the leader, or else from the side that has the most. A split etcd has no single count. */
+/** A split etcd has no single count. */
 const votes = computed(() => {
   if (!hasSpreadControlPlanes(view) || view.store?.isSplit) return null
   // A scene that compares applications needs the votes only to explain an API that is down.
   if (podGroupingOf(view) === 'workload' && view.service && view.controlPlane.answers) return null
-  const leader = view.vms.find(({ name, status }) => name === view.store?.leader && status === 'running')
-  const sites = leader && view.controlPlane.answers ? [leader.site] : view.sites.map(({ name }) => name)
-  return Math.max(...sites.map(site => reachableVoters(view, site).length))
+  return gatheredVotesOf(view)
 })
 // Without customers, the API's status is the scene's result and the count has this box to itself.
 const boxes = computed(() => splitLeft(box, votes.value === null ? 0 : box.width * (view.service ? TALLY_SHARE : 1)))
 const scale = computed(() => (view.service ? 1 : Math.min(MAX_TALLY_SCALE, box.height / TALLY_HEIGHT)))
 const centre = computed(() => centreOf(boxes.value[0]))
-/** A cue on the operator's call leaves the API's answer to the next one. */
-const isAnswerAwaited = computed(
-  () =>
-    focus.includes(view.operator) &&
-    view.controlPlane.answers &&
-    !view.pods.some(pod => pod.name === view.primary && pod.alive),
+/** A majority that has not voted yet must not pass for a lost quorum. */
+const electionText = computed(() =>
+  votes.value! < view.controlPlane.quorum && hasReachableMajority(view)
+    ? `élection\u00A0: ${votes.value} voix`
+    : undefined,
 )
 </script>
 
@@ -41,9 +45,11 @@ const isAnswerAwaited = computed(
       :votes="votes"
       :total="view.controlPlane.members"
       :needed="view.controlPlane.quorum"
+      :text="electionText"
       :subject="view.stretchedStorage ? 'etcd' : undefined"
       :width="boxes[0].width / scale - 12"
     />
   </g>
-  <ApiStatus v-if="view.service && !isAnswerAwaited" :view="view" :box="boxes[1]" :detail="false" />
+  <ApiStatus v-if="view.service" :view="view" :box="boxes[1]" :detail="false" :hides-durations="!!wait" />
+  <KitClock v-if="view.service && wait" :x="boxes[1].x + 86" :y="box.y + box.height - 16" :elapsed="wait" />
 </template>

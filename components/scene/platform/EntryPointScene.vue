@@ -4,7 +4,6 @@
  * each address leads now, and whether its users get an answer.
  */
 import { computed } from 'vue'
-import { elapsedText } from '../../../sim/ui/numbers.ts'
 import type { EntryPointView, PlatformView } from '../../../sim/ui/platform.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitButton from '../kit/KitButton.vue'
@@ -18,8 +17,11 @@ import { centreOf, grid, inset, interiorOf, sceneLayout, splitTop, type Box } fr
 import type { SceneProps } from '../kit/props.ts'
 import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
+import { stableComputed } from '../stable.ts'
 import { isSiteLost, outageOf } from './contents.ts'
-import { addressText } from './labels.ts'
+import { flowsAlong } from './customer-flows.ts'
+import CustomerRequests from './CustomerRequests.vue'
+import { addressText, outageText } from './labels.ts'
 import type { Target } from './menu-items.ts'
 import PlatformResult from './PlatformResult.vue'
 
@@ -51,7 +53,7 @@ const layout = computed(() =>
 const sites = computed(() =>
   view.sites.map(site => {
     const outage = outageOf(view, site.name, at)
-    return { ...site, status: outage === null ? undefined : `éteint (${elapsedText(outage)})` }
+    return { ...site, status: outage === null ? undefined : outageText(outage, layout.value.sites[site.name].width) }
   }),
 )
 /** A site's three places: the API's address, the load balancer, the customers' address. */
@@ -69,8 +71,8 @@ const addresses = computed(() => {
   return [entryPoint.value.api, entryPoint.value.service].map((address, i) => {
     const [title, outcome] = splitTop(areas[i], TITLE_HEIGHT)
     const start = { x: centreOf(title).x, y: title.y - 4 }
-    // Each address has its own lane, so that the two arrows never merge.
-    const laneY = footer.y + (i === 0 ? 16 : -6)
+    // Below the customers' lane.
+    const laneY = footer.y + 22
     const targets = (address.kind === 'vip' ? address.holders : address.sites).map(site => {
       const point = placesOf(site)[2 * i]
       const corners = [start, { ...start, y: laneY }, { ...point, y: laneY }, { ...point, y: point.y + 44 }]
@@ -79,6 +81,16 @@ const addresses = computed(() => {
     return { area: areas[i], title, outcome, targets, kind: address.kind, focusName: i === 0 ? 'kubectl' : 'clients' }
   })
 })
+const requests = stableComputed(() =>
+  flowsAlong(view.service!.routes, ({ entry }) => {
+    const [end, { footer, sites: boxes }] = [placesOf(entry)[2], layout.value]
+    const foot = { ...end, y: end.y + 54 }
+    if (portrait && !narrow) return [{ ...foot, x: boxes[entry].width - 20 }, foot]
+    const start = { x: centreOf(addresses.value[1].title).x, y: addresses.value[1].title.y - 12 }
+    const y = Math.min(start.y, footer.y - 6)
+    return [start, { ...start, y }, { ...end, y }, foot]
+  }),
+)
 const kubectlLine = computed(() =>
   view.controlPlane.answers
     ? ({ text: 'kubectl répond', tone: 'good', size: 44 } as const)
@@ -111,7 +123,7 @@ const openMenu = createMenuOpener<Target>(emit, layout)
       </g>
     </KitSiteMap>
     <template v-for="{ kind, area, title, targets, focusName } in addresses" :key="kind">
-      <template v-if="!isStacked">
+      <template v-if="!isStacked && focusName === 'kubectl'">
         <KitArrow v-for="{ site, corners, tone } in targets" :key="site" :points="corners" :tone="tone" />
       </template>
       <KitHighlight v-if="focus?.includes(focusName)" :box="inset(area, 4, -2)" />
@@ -123,6 +135,7 @@ const openMenu = createMenuOpener<Target>(emit, layout)
         :width="title.width - 32"
       />
     </template>
+    <CustomerRequests :flows="requests" />
     <KitButton
       class="kubectl"
       :box="addresses[0].outcome"
@@ -138,6 +151,7 @@ const openMenu = createMenuOpener<Target>(emit, layout)
     </KitButton>
     <PlatformResult
       v-bind="{ view, interactive, box: addresses[1].outcome, detail: false, highlight: false }"
+      :awaits-requests="!focus && at === view.service?.previous.until"
       @open="name => openMenu({ kind: 'service', name }, centreOf(addresses[1].outcome))"
     />
   </SceneSvg>

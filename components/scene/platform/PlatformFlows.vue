@@ -1,60 +1,25 @@
 <script setup lang="ts">
-/** Draws the traffic of the Kubernetes platform scene: customer requests, database calls and VM disk replication. */
+/** Draws what the machines of the platform scene send each other: database calls and copies of VM disks. */
 import { computed } from 'vue'
-import { TRANSFER_ANIMATION, type PlatformView, type ServiceView } from '../../../sim/ui/platform.ts'
+import { TRANSFER_ANIMATION, type PlatformView } from '../../../sim/ui/platform.ts'
 import { linkName } from '../../../core/drawing/link-name.ts'
-import { centreOf, pathThrough, pointAlong, type Box } from '../kit/layout.ts'
-import { inkOf } from '../../../core/drawing/tones.ts'
-import { stableComputed } from '../stable.ts'
-import { areLinked, isSiteLost } from './contents.ts'
+import { centreOf, pointAlong, type Box } from '../kit/layout.ts'
+import { areLinked, drawnPrimaryOf } from './contents.ts'
 import { podBox, vmBox, type PlatformLayout } from './layout.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitMessage from '../kit/KitMessage.vue'
 
-const { view, at, layout, showsArrows, isPlaying } = defineProps<{
+const { view, at, layout, showsArrows } = defineProps<{
   view: PlatformView
   /** Simulated time, µs. */
   at: number
   layout: PlatformLayout
   /** The sites are side by side and their pods in one row, which leaves a clear path to each. */
   showsArrows: boolean
-  isPlaying: boolean
 }>()
 
-const DOT_SPACING = 26
-/** Simulated time for a dot to reach the next one's place. */
-const DOT_PERIOD_MICROS = 1_700_000
-
-/** Where customers send their requests. Routes to pods would clutter a still picture, so they show only in playback. */
-function targetsOf({ endpoints }: ServiceView): { box?: Box; alive: boolean; isVm?: boolean }[] {
-  if (view.entryPoint)
-    return view.entryPoint.service.sites.map(site => ({
-      box: layout.siteLayouts.find(each => each.site === site)?.loadBalancer,
-      alive: !isSiteLost(view, site),
-    }))
-  return endpoints.map(({ name, alive }) => {
-    const vm = view.vms.find(each => each.name === name && each.role === 'app')
-    return { box: vm ? vmBox(layout, name, vm.site) : isPlaying ? podBox(layout, name) : undefined, alive, isVm: !!vm }
-  })
-}
-
-const routes = stableComputed(() =>
-  (showsArrows && view.service ? targetsOf(view.service) : [])
-    .flatMap(({ box, alive, isVm }) => {
-      // A dead endpoint is drawn only while some requests fail, and every route is red once they all do.
-      if (!box || (!alive && view.service!.failed === 0)) return []
-      const [from, to, y] = [centreOf(layout.result).x, centreOf(box).x, layout.footer.y - 12]
-      const path = pathThrough([
-        { x: from, y: y + 16 },
-        { x: from, y },
-        { x: to, y },
-        { x: to, y: box.y + box.height + (isVm ? -8 : 8) },
-      ])
-      return [{ path, alive: alive && view.service!.failed < view.service!.rate }]
-    })
-    .sort((a, b) => Number(a.alive) - Number(b.alive)),
-)
+const primary = computed(() => drawnPrimaryOf(view))
 
 /** Whether there is an empty cell, and no pod, between two pods of a row. */
 function isClearBetween(left: Box, right: Box): boolean {
@@ -65,9 +30,9 @@ function isClearBetween(left: Box, right: Box): boolean {
 
 /** From the nearest caller on another site to the database's primary, or else from one on its own. */
 const databaseCall = computed(() => {
-  const target = showsArrows ? podBox(layout, view.primary) : undefined
+  const target = showsArrows ? podBox(layout, primary.value) : undefined
   if (!target) return null
-  const primarySite = layout.siteLayouts.find(({ pods }) => pods.some(({ name }) => name === view.primary))!.site
+  const primarySite = layout.siteLayouts.find(({ pods }) => pods.some(({ name }) => name === primary.value))!.site
   const callers = layout.siteLayouts
     .flatMap(({ site, pods }) => pods.map(pod => ({ ...pod, site, isLocal: site === primarySite })))
     .filter(pod => view.service?.endpoints.some(({ name }) => name === pod.name))
@@ -80,23 +45,23 @@ const databaseCall = computed(() => {
   const note = isDead ? ', qui est mort' : isCut ? ', qui est injoignable' : ''
   const [from, to] = [centreOf(caller.box), centreOf(target)]
   const margin = 56 * Math.sign(to.x - from.x)
-  // Within a site, the arrow passes under the row of pods unless an empty cell leaves it a straight path.
-  const bottom = target.y + target.height
+  // Within a site, the arrow passes over the row of pods unless an empty cell leaves it a straight path.
+  const top = to.y - 60
   const isStraight = !caller.isLocal || isClearBetween(caller.box, target)
   const points = isStraight
     ? [
-        { x: from.x + margin, y: from.y - 14 },
-        { x: to.x - margin, y: to.y - 14 },
+        { x: from.x + margin, y: from.y },
+        { x: to.x - margin, y: to.y },
       ]
     : [
-        { x: from.x, y: bottom + 10 },
-        { x: from.x, y: bottom + 22 },
-        { x: to.x, y: bottom + 22 },
-        { x: to.x, y: bottom + 7 },
+        { x: from.x, y: top - 4 },
+        { x: from.x, y: top - 22 },
+        { x: to.x, y: top - 22 },
+        { x: to.x, y: top - 2 },
       ]
   // A short arrow has its label under it, so that its head shows.
   const middle = pointAlong(points, 0.5)
-  const labelPoint = caller.isLocal && isStraight ? { ...middle, y: middle.y + 38 } : middle
+  const labelPoint = caller.isLocal && isStraight ? { ...middle, y: middle.y + 34 } : middle
   return { points, labelPoint, dead: isDead || isCut, note }
 })
 
@@ -119,20 +84,11 @@ const copiesInTransit = computed(() =>
 <template>
   <g pointer-events="none">
     <g
-      fill="none"
-      stroke-width="11"
-      stroke-linecap="round"
-      :stroke-dasharray="`0 ${DOT_SPACING}`"
-      :stroke-dashoffset="DOT_SPACING * (1 - ((at / DOT_PERIOD_MICROS) % 1))"
-    >
-      <path v-for="({ path, alive }, i) in routes" :key="i" :d="path" :stroke="inkOf(alive ? 'good' : 'bad')" />
-    </g>
-    <g
       v-if="databaseCall"
       class="service"
       :class="{ dead: databaseCall.dead }"
       role="img"
-      :aria-label="`Service : vise ${view.primary}${databaseCall.note}`"
+      :aria-label="`Service : vise ${primary}${databaseCall.note}`"
     >
       <KitArrow :points="databaseCall.points" :tone="databaseCall.dead ? 'bad' : 'ink'" :dashed="databaseCall.dead" />
       <KitChip
@@ -143,6 +99,6 @@ const copiesInTransit = computed(() =>
         round
       />
     </g>
-    <KitMessage v-for="(point, i) in copiesInTransit" :key="i" v-bind="point" icon="hard-drive" />
+    <KitMessage v-for="(point, i) in copiesInTransit" :key="i" class="disk-copy" v-bind="point" icon="hard-drive" />
   </g>
 </template>

@@ -13,8 +13,10 @@ import { packCells, type PlatformLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { podAppearanceOf } from './pod-appearance.ts'
 import { terminalLines } from './terminal.ts'
+import { skippedWaitOf } from './wait.ts'
 import { apiText, trafficText, pendingReasonText } from './labels.ts'
 import KitButton from '../kit/KitButton.vue'
+import KitClock from '../kit/KitClock.vue'
 import KitHighlight from '../kit/KitHighlight.vue'
 import KitOutcome from '../kit/KitOutcome.vue'
 import KitTerminal from '../kit/KitTerminal.vue'
@@ -24,12 +26,13 @@ import PlatformPod from './PlatformPod.vue'
 import PlatformResult from './PlatformResult.vue'
 import RecoveryTimeline from './RecoveryTimeline.vue'
 
-const { view, at, layout, focus, detail } = defineProps<{
+const { view, at, layout, focus, detail, isPlaying } = defineProps<{
   view: PlatformView
   /** Simulated time, µs. */
   at: number
   layout: PlatformLayout
   focus: readonly string[]
+  isPlaying: boolean
   detail: boolean
   interactive: boolean
 }>()
@@ -38,6 +41,7 @@ const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 const MAX_PENDING_DRAWN = 4
 
 const terminalContent = stableComputed(() => terminalLines(view, at, focus, detail))
+const wait = computed(() => (isPlaying && !detail && !layout.isStacked ? skippedWaitOf(view, at) : 0))
 /** When pods are in rows by workload, a row already shows its waiting pod. */
 const pendingPods = computed(() =>
   layout.grouping === 'workload'
@@ -81,7 +85,7 @@ const statisticsLines = computed(() => {
     class="control-plane-status"
     aria-hidden="true"
   >
-    <ControlPlaneStatus :view="view" :box="layout.command" :focus="focus" />
+    <ControlPlaneStatus :view="view" :box="layout.command" :wait="wait" />
   </g>
   <KitButton
     v-if="view.controlPlane.members > 0"
@@ -98,6 +102,7 @@ const statisticsLines = computed(() => {
     v-bind="{ view, at, focus }"
     :box="layout.command"
   />
+  <KitClock v-else-if="wait" :x="0" :y="layout.footer.y + 94" :elapsed="wait" />
   <g v-if="pendingPods.length > 0" class="pending-pods">
     <PlatformPod
       v-for="pod in pendingAppearances"
@@ -115,6 +120,7 @@ const statisticsLines = computed(() => {
     :box="boxes.resultBox"
     :detail="detail"
     :highlight="focus.includes('clients')"
+    :awaits-requests="isPlaying && at === view.service?.previous.until"
     :hides-durations="focus.includes('votes')"
     :interactive="interactive"
     @open="name => emit('open', { kind: 'service', name }, boxes.resultBox)"

@@ -26,30 +26,25 @@ const badges = computed(() => {
     .filter(({ kind, sites, holders }) => (kind === 'vip' ? holders : sites).includes(site))
     .map(({ kind }) => kind.toUpperCase())
   const { x, y } = centreOf(box)
-  const column = { x: x + (isNarrow.value ? -6 : 32), y: y - 60, width: 72, height: 84 }
+  const column = { x: x + (isNarrow.value ? -6 : 38), y: y - 24, width: 72, height: 84 }
   return grid(column, texts.length, 1).map((cell, i) => ({ text: texts[i], ...centreOf(cell) }))
 })
 /** A VIP that both sides hold is a fault. */
 const isVipShared = computed(() => addresses.some(({ kind, holders }) => kind === 'vip' && holders.length > 1))
 const icon = computed(() => {
   const { x, y } = centreOf(box)
-  if (!isNarrow.value) return { x: x - 16, y: y - 18, size: 68 }
-  return { x: x - (badges.value.length > 0 ? 36 : 0), y: y - 18, size: badges.value.length > 0 ? 54 : 66 }
+  if (!isNarrow.value) return { x, y: y + 18, size: 68 }
+  return { x: x - (badges.value.length > 0 ? 36 : 0), y: y + 18, size: badges.value.length > 0 ? 54 : 66 }
 })
 </script>
 
 <template>
   <g class="load-balancer">
-    <KitLabelledIcon
-      icon="arrows-split"
-      :label="isNarrow ? undefined : 'load balancer'"
-      v-bind="{ ...icon, lost, highlight }"
-    />
+    <KitLabelledIcon icon="arrows-split" v-bind="{ ...icon, lost, highlight }" />
     <KitText
-      v-if="isNarrow"
       text="load balancer"
       :x="centreOf(box).x"
-      :y="icon.y + (box.width < ONE_LINE_WIDTH ? 66 : 58)"
+      :y="icon.y - (box.width < ONE_LINE_WIDTH ? 72 : 64)"
       :lines="box.width < ONE_LINE_WIDTH ? 2 : 1"
       :size="24"
       :width="box.width + 32"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Draws a pod in its box: without text, above a caption, or beside its name and kubectl status. */
+/** Draws a pod in its box: without text, with a caption, or beside its name and kubectl status. */
 import { computed } from 'vue'
 import { useReword } from '../../../composables/wording/useReword.ts'
 import { centreOf, splitLeft, type Box } from '../kit/layout.ts'
@@ -7,6 +7,8 @@ import type { Tone } from '../../../core/drawing/tones.ts'
 import type { Target } from './menu-items.ts'
 import type { PodAppearance } from './pod-appearance.ts'
 import type { PodDisplayState } from './pod-display.ts'
+import RestartLoop from './RestartLoop.vue'
+import { fitsCaption, podShapeOf } from './shapes.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitOutcome from '../kit/KitOutcome.vue'
@@ -25,25 +27,20 @@ const { pod, textMode } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
-const MIN_SIZE_WITH_CAPTION = 90
 const TONES: Partial<Record<PodDisplayState, Tone>> = { blocked: 'bad', isolated: 'warning', released: 'vote' }
 
-const hasCaption = computed(
-  () => textMode === 'caption' && Math.min(pod.box.width, pod.box.height) >= MIN_SIZE_WITH_CAPTION,
+const hasCaption = computed(() => textMode === 'caption' && fitsCaption(pod.box))
+const shape = computed(() =>
+  textMode === 'status'
+    ? { x: pod.box.x + 22, y: centreOf(pod.box).y, r: 21 }
+    : podShapeOf(pod.box, hasCaption.value ? pod.captionSide : 'none'),
 )
-const shape = computed(() => {
-  const { box } = pod
-  const { x, y } = centreOf(box)
-  if (textMode === 'status') return { x: box.x + 22, y, r: 21 }
-  const captionHeight = hasCaption.value ? 28 : 0
-  return { x, y: y - captionHeight / 2, r: Math.min(48, box.width * 0.47, (box.height - captionHeight) * 0.46) }
-})
 /** Beside the pod, or above it in a tall box, which a narrow site has. */
 const staleStatus = computed(() => {
   const { x, y, r } = shape.value
   return pod.box.height > 1.5 * pod.box.width
-    ? { x, y: y - r - 36, labelY: y - r - 80 }
-    : { x: x + 146, y, labelY: y + r + 21 }
+    ? { x, y: y - r - 66, labelY: y - r - 108 }
+    : { x: x + 146, y, labelY: y - r - 22 }
 })
 const reword = useReword()
 // Two small lines could not be read on paper.
@@ -69,11 +66,14 @@ const isLost = computed(() => pod.displayState === 'dead' || pod.displayState ==
       :lost="isLost"
       :highlight="highlight"
     />
+    <RestartLoop v-if="pod.isRestarting" v-bind="shape" />
     <KitText
       v-if="hasCaption"
       :text="pod.caption"
       :x="shape.x"
-      :y="shape.y + shape.r + 21"
+      :y="
+        pod.captionSide === 'below' ? shape.y + shape.r + 21 : shape.y - shape.r - (highlight || hasTwoLines ? 22 : 15)
+      "
       :size="hasTwoLines ? 16 : 24"
       :width="pod.box.width - 4"
       :lines="hasTwoLines ? 2 : 1"

@@ -5,6 +5,7 @@
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
+import { useFlowClock } from '../kit/flow-clock.ts'
 import { boxAround, centreOf, grid, inset, type Box } from '../kit/layout.ts'
 import { podGroupingOf } from './contents.ts'
 import { iconOf } from './pod-appearance.ts'
@@ -15,23 +16,34 @@ import KitHighlight from '../kit/KitHighlight.vue'
 import KitIcon from '../kit/KitIcon.vue'
 import ApiStatus from './ApiStatus.vue'
 
-const { view, box } = defineProps<{
+const { view, box, awaitsRequests } = defineProps<{
   view: PlatformView
   box: Box
   highlight: boolean
   /** Keeps the API's downtime displayed once the failure is fully repaired. */
   detail: boolean
   hidesDurations?: boolean
+  /** Playback is pausing on a change of the traffic, which the requests show before the faces do. */
+  awaitsRequests?: boolean
   interactive: boolean
 }>()
 const emit = defineEmits<{ open: [service: string] }>()
 
+const clock = useFlowClock()
+const areRequestsMoving = computed(() => clock.value !== null)
+const traffic = computed(() => {
+  const service = view.service!
+  if (!awaitsRequests || !areRequestsMoving.value) return service
+  const { served, degraded, failed } = service.previous
+  const rate = served + degraded + failed
+  return rate > 0 ? { ...service, served, degraded, failed, rate } : service
+})
 const area = computed(() => boxAround(centreOf(box), Math.min(440, box.width), box.height))
 const applications = computed(() => {
   if (podGroupingOf(view) !== 'workload') return []
   const cells = grid(area.value, view.workloads.length)
   return view.workloads.map(({ name, alive: runningPodCount }, i) => {
-    const isPartlyFailing = name === view.service?.name && view.service.failed > 0
+    const isPartlyFailing = name === view.service?.name && traffic.value.failed > 0
     const [face, tone] =
       runningPodCount === 0
         ? (['smiley-sad', 'bad'] as const)
@@ -48,7 +60,7 @@ const lossLine = computed(() => {
   if (!isServingAll || vms.some(vm => vm.role === 'app')) return ''
   return storeLossText(view)
 })
-const customersLine = computed(() => lossLine.value || customersText(view.service!))
+const customersLine = computed(() => lossLine.value || customersText(traffic.value))
 const applicationsLabel = computed(() =>
   applications.value.map(({ name, isServing }) => `${name} : ${isServing ? 'répond' : 'sans réponse'}`).join(', '),
 )
@@ -71,9 +83,9 @@ const applicationsLabel = computed(() =>
     <KitFaces
       v-if="applications.length === 0"
       :box="area"
-      :served="view.service.served / view.service.rate"
-      :waiting="view.service.degraded / view.service.rate"
-      :count="faceCountOf(view.service)"
+      :served="traffic.served / traffic.rate"
+      :waiting="traffic.degraded / traffic.rate"
+      :count="faceCountOf(traffic)"
       :text="customersLine"
       :tone="lossLine ? 'bad' : undefined"
     />

@@ -36,10 +36,6 @@ function drawCue(id: string, cue: number, detail = false) {
 }
 
 describe('the scene', () => {
-  it('names the site on which the hypervisor restarts the VMs', () => {
-    expect(drawCue('mono-cp-stretched', -1).get('.destination').text()).toMatch(/ B$/)
-  })
-
   it('shows a dead pod still reported as Running, the failed command and the unserved customers', () => {
     // Site A is off. It held the only control plane and one of the three pods.
     const scene = drawCue('cold-open', 2)
@@ -95,12 +91,12 @@ describe('the scene', () => {
       Number(
         /[\d.]+/.exec(
           drawAt(run, takenAt + delay)
-            .get('.message')
+            .get('.disk-copy')
             .attributes('transform')!,
         ),
       )
     expect(xAfter(1_500_000)).toBeGreaterThan(xAfter(500_000))
-    expect(drawAt(run, run.cues[1].at).find('.message').exists()).toBe(false)
+    expect(drawAt(run, run.cues[1].at).find('.disk-copy').exists()).toBe(false)
   })
 
   it('marks a Service that targets a dead primary, and a blocked operator', () => {

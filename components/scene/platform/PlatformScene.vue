@@ -4,24 +4,32 @@
  * operators and customers.
  */
 import { computed } from 'vue'
-import { TRANSFER_ANIMATION, type PlatformView } from '../../../sim/ui/platform.ts'
+import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { linkName } from '../../../core/drawing/link-name.ts'
-import { boxAround, centreOf, pointAlong, type Box, type LinkPlace } from '../kit/layout.ts'
+import { centreOf, type Box, type LinkPlace } from '../kit/layout.ts'
 import type { SceneProps } from '../kit/props.ts'
 import { createMenuOpener } from '../pressable.ts'
 import { stableComputed, stableFields, stableItems } from '../stable.ts'
 import { hasSpreadControlPlanes, isAboutEntryPoint, isAboutRequests } from './contents.ts'
-import { layoutOf, vmBox } from './layout.ts'
+import { customerFlowsOf } from './customer-flows.ts'
+import { layoutOf } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import KitLink from '../kit/KitLink.vue'
+import CommandMessage from './CommandMessage.vue'
+import CustomerRequests from './CustomerRequests.vue'
 import EntryPointScene from './EntryPointScene.vue'
+import MemberMessages from './MemberMessages.vue'
 import PlatformFlows from './PlatformFlows.vue'
 import PlatformFooter from './PlatformFooter.vue'
 import PlatformSite from './PlatformSite.vue'
-import PlatformVm from './PlatformVm.vue'
+import PlatformVms from './PlatformVms.vue'
+import RefusedPlacement from './RefusedPlacement.vue'
 import RequestScene from './requests/RequestScene.vue'
 import StorageScene from './StorageScene.vue'
 import { isAboutStorage } from './storage-sides.ts'
+import { witnessRouteOf } from './vm-motion.ts'
+import VoteMessage from './VoteMessage.vue'
+import { witnessMessageOf } from './witness-vote.ts'
 import SceneSvg from '../SceneSvg.vue'
 
 const { view, at, focus, portrait = false, narrow, detail = false } = defineProps<SceneProps & { view: PlatformView }>()
@@ -34,25 +42,10 @@ const isDetailed = computed(() => detail && !portrait)
 const layout = stableComputed(() => layoutOf(stableView, portrait, isDetailed.value, narrow))
 const links = stableItems(() => stableView.links)
 const highlightedNames = computed(() => focus ?? [])
-
-/** A VM that restarts on another site or migrates to it follows their link, so that it never crosses the third. */
-const placedVms = stableItems(() =>
-  stableView.vms
-    .filter(vm => vm.role !== 'node')
-    .map(vm => {
-      const [from, to] = [vm.initialSite, vm.site].map(site => vmBox(layout.value, vm.name, site)!)
-      const leftAt = vm.status === 'booting' && vm.disk === 'stretched' ? vm.since : vm.movedAt
-      const progress = leftAt === undefined ? 1 : (at - leftAt) / TRANSFER_ANIMATION.virtualDuration
-      const link = layout.value.links[linkName({ from: vm.initialSite, to: vm.site })]
-      const path = [centreOf(from), ...(link?.points ?? []), centreOf(to)]
-      return {
-        vm,
-        box: boxAround(pointAlong(path, progress), to.width, to.height),
-        member: stableView.store?.members.find(({ name }) => name === vm.name),
-        showsRole: detail || hasSpreadControlPlanes(stableView),
-        overloaded: stableView.service?.loads.some(load => load.site === vm.site && load.collapsed),
-      }
-    }),
+const showsRole = computed(() => detail || hasSpreadControlPlanes(stableView))
+const customerFlows = stableItems(() => customerFlowsOf(stableView, layout.value))
+const witnessVote = computed(() =>
+  witnessMessageOf(stableView, at, (from, to) => witnessRouteOf(layout.value, from, to)),
 )
 
 /** The customers' route runs just above the footer, through a label that would be there. */
@@ -99,25 +92,26 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
       :detail="isDetailed"
       @open="openMenu"
     />
-    <PlatformFlows
-      v-bind="{ view: stableView, at, layout }"
-      :shows-arrows="!portrait && layout.grouping === 'site'"
-      :is-playing="!focus"
-    />
-    <PlatformVm
-      v-for="placedVm in placedVms"
-      :key="placedVm.vm.name"
-      v-bind="placedVm"
-      :highlight="highlightedNames.includes(placedVm.vm.name)"
-      :detail="isDetailed"
-      :interactive="interactive"
-      @open="openMenu"
-    />
-    <PlatformFooter
-      v-bind="{ view: stableView, at, layout, interactive }"
+    <PlatformFlows v-bind="{ view: stableView, at, layout }" :shows-arrows="!portrait && layout.grouping === 'site'" />
+    <PlatformVms
+      v-bind="{ view: stableView, at, layout, showsRole, interactive }"
       :focus="highlightedNames"
       :detail="isDetailed"
       @open="openMenu"
     />
+    <PlatformFooter
+      v-bind="{ view: stableView, at, layout, interactive }"
+      :is-playing="!focus"
+      :focus="highlightedNames"
+      :detail="isDetailed"
+      @open="openMenu"
+    />
+    <CustomerRequests :flows="customerFlows" />
+    <template v-if="!portrait">
+      <RefusedPlacement v-if="layout.grouping === 'node'" :view="stableView" :layout="layout" />
+      <CommandMessage v-bind="{ view: stableView, at, layout }" />
+    </template>
+    <MemberMessages v-if="view.store && showsRole" v-bind="{ view: stableView, at, layout }" />
+    <VoteMessage v-if="witnessVote" v-bind="witnessVote" />
   </SceneSvg>
 </template>

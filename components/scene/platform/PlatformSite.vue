@@ -5,20 +5,19 @@
  * 'load' for the gauge, 'load-balancer', or a kind of storage.
  */
 import { computed } from 'vue'
-import { elapsedText } from '../../../sim/ui/numbers.ts'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
-import { centreOf, splitTop, type Box } from '../kit/layout.ts'
+import { splitTop, type Box } from '../kit/layout.ts'
 import { stableItems } from '../stable.ts'
-import { drawnAddressesOf, outageOf, podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
+import { drawnAddressesOf, isOverloaded, outageOf, podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { podAppearanceOf } from './pod-appearance.ts'
-import { describeNode, nodeStatusText } from './labels.ts'
-import KitArrow from '../kit/KitArrow.vue'
+import { describeNode, nodeStatusText, outageText } from './labels.ts'
+import { voterShapeOf } from './shapes.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitSite from '../kit/KitSite.vue'
-import KitText from '../kit/KitText.vue'
 import KitVm from '../kit/KitVm.vue'
+import KitVoter from '../kit/KitVoter.vue'
 import LoadGauge from './LoadGauge.vue'
 import PlatformLoadBalancer from './PlatformLoadBalancer.vue'
 import PlatformPod from './PlatformPod.vue'
@@ -87,23 +86,16 @@ const standbyVms = computed(() =>
     return role === 'app' && isMirrored && vmSite !== site.value.name
   }),
 )
-/** The arrow that takes the place of the control planes once the hypervisor has restarted them all elsewhere. */
-const failover = computed(() => {
-  const { topRow } = siteLayout.value
-  const vms = view.vms.filter(vm => vm.role === 'control-plane' && vm.initialSite === site.value.name)
-  const haveLeft = vms.length > 0 && vms.every(vm => vm.disk === 'stretched' && vm.site !== site.value.name)
-  if (!topRow || !site.value.lost || !haveLeft) return null
-  const { x, y } = centreOf(topRow)
-  /** The point at this share of the row's width, in the arrow's direction. */
-  const along = (share: number) => ({ x: x + (share - 0.5) * topRow.width * (index === 0 ? 1 : -1), y: y + 36 })
-  // The arrow may point at a site that lies in between, so its tip names the destination.
-  const destinations = [...new Set(vms.map(vm => vm.site))].join(' et ')
-  return {
-    label: { x, y: y - 16, width: topRow.width },
-    points: [along(0.04), along(0.46)],
-    destination: { ...along(0.76), text: `vers ${destinations}`, width: topRow.width * 0.46 },
-  }
-})
+/** A control plane that was restarted elsewhere did not leave: its stopped machine stays on the lost site. */
+const stoppedControlPlanes = computed(() =>
+  siteLayout.value.vms.flatMap(({ name, box: slot }) => {
+    const vm = view.vms.find(each => each.name === name)!
+    const wasRestarted = vm.initialSite === site.value.name && vm.site !== vm.initialSite && vm.movedAt === undefined
+    return site.value.lost && vm.role === 'control-plane' && wasRestarted
+      ? [{ name, ...voterShapeOf(slot, view.store !== null) }]
+      : []
+  }),
+)
 /** Pod count for the site's title. Like the scheduler's topology spread, it leaves out terminating pods. */
 const podCount = computed(() => {
   const count = siteLayout.value.pods.filter(({ name }) => podNamed(name).status !== 'Terminating').length
@@ -127,10 +119,11 @@ const status = computed(() => {
       : `éteint · compte pour ${podCount.value}`
   const outage = outageOf(view, name, at)
   // A clock already shows how much time has passed.
-  if (lost) return outage === null || view.startsAt !== null ? 'éteint' : `éteint (${elapsedText(outage)})`
+  if (lost) return outage === null || view.startsAt !== null ? 'éteint' : outageText(outage, box.value.width)
   if (!soleSpreadConstraintOf(view)) return load.value?.collapsed ? 'en surcharge' : ''
   // The pods are overloaded, not the site, which has room for more.
-  return load.value?.collapsed
+  const activePods = siteLayout.value.pods.filter(pod => podNamed(pod.name).status !== 'Terminating')
+  return load.value?.collapsed && activePods.every(pod => isOverloaded(view, pod.name))
     ? `${podCount.value} ${podCount.value.endsWith('s') ? 'saturés' : 'saturé'}`
     : podCount.value
 })
@@ -166,7 +159,7 @@ const title = computed(() => (status.value && box.value.width < 240 ? site.value
       v-for="pod in pods"
       :key="pod.name"
       :pod="pod"
-      :overloaded="load?.collapsed && view.service?.endpoints.some(({ name }) => name === pod.name)"
+      :overloaded="isOverloaded(view, pod.name)"
       :highlight="pod.highlight"
       :text-mode="detail ? 'status' : pod.hasCaption ? 'caption' : 'none'"
       :shows-stale-status="pods.length === 1 && view.workloads.length === 1 && focus.includes(pod.name)"
@@ -199,13 +192,9 @@ const title = computed(() => (status.value && box.value.width < 240 ? site.value
       :highlight="focus.includes('load-balancer')"
     />
     <LoadGauge v-if="siteLayout.load && load" :load="load" :box="siteLayout.load" :highlight="focus.includes('load')" />
-    <template v-if="failover">
-      <KitText text="vSphere HA" v-bind="failover.label" :size="52" tone="gold" />
-      <KitArrow :points="failover.points" tone="gold" />
-      <KitText class="destination" v-bind="failover.destination" :size="44" tone="gold" />
-    </template>
+    <KitVoter v-for="voter in stoppedControlPlanes" :key="voter.name" v-bind="voter" lost aria-hidden="true" />
     <SiteNote
-      v-else-if="siteLayout.note"
+      v-if="siteLayout.note"
       v-bind="{ view, minutesAfterMidnight, layout, detail }"
       :site="site.name"
       :box="siteLayout.note"

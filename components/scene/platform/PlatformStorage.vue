@@ -10,6 +10,7 @@ import { centreOf, type Box } from '../kit/layout.ts'
 import type { StorageItem } from './contents.ts'
 import { COPY_LABELS, oldAdjectiveFor, stretchedCopyText } from './labels.ts'
 import { witnessAnswerOf } from './storage-sides.ts'
+import { isWitnessVoteAwaited } from './witness-vote.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitText from '../kit/KitText.vue'
@@ -28,7 +29,10 @@ const { view, at, storage, site, lost, highlight } = defineProps<{
 const emit = defineEmits<{ open: [vm: string] }>()
 
 const ownerVm = computed(() => (storage.kind === 'copies' ? storage.vm : ''))
-const warning = computed(() => (storage.kind === 'disks' && !lost ? stretchedCopyText(view, site) : ''))
+const isVoteAwaited = computed(() => isWitnessVoteAwaited(view, at))
+const warning = computed(() =>
+  storage.kind === 'disks' && !lost && !isVoteAwaited.value ? stretchedCopyText(view, site) : '',
+)
 const lines = computed(() => {
   if (storage.kind !== 'copies')
     return storage.kind === 'witness' ? ['témoin du', 'stockage'] : ['disques', warning.value].filter(Boolean)
@@ -41,10 +45,9 @@ const lines = computed(() => {
   if (takenAt === 0 && vm.role === 'app' && vm.lostAt < 0) return [COPY_LABELS[kind], '']
   return [COPY_LABELS[kind], storage.box.width < 220 ? age : `${oldAdjectiveFor(kind)} de ${age}`]
 })
-/** Shown once it has an effect, so that it is not taken for a vote in etcd. */
 const vote = computed(() => {
-  const hasEffect = highlight || view.vms.some(vm => vm.site !== vm.initialSite)
-  const answer = storage.kind === 'witness' && view.stretchedStorage && hasEffect ? witnessAnswerOf(view) : null
+  const answer =
+    storage.kind === 'witness' && view.stretchedStorage && !isVoteAwaited.value ? witnessAnswerOf(view) : null
   return answer && !answer.isRefusal ? `vote pour ${answer.site}` : ''
 })
 const icon = computed(() => {
@@ -73,7 +76,7 @@ const votePoint = computed(() => {
   >
     <KitLabelledIcon
       :icon="storage.kind === 'witness' ? 'scales' : 'hard-drive'"
-      :tone="warning ? 'warning' : undefined"
+      :tone="warning || (isVoteAwaited && storage.kind === 'disks') ? 'warning' : undefined"
       v-bind="{ ...icon, lost, highlight }"
     />
     <template v-for="(line, i) in lines" :key="i"

@@ -8,6 +8,7 @@ import type { MemberView, VmView } from '../../../sim/ui/platform.ts'
 import { centreOf, inset, splitTop, type Box } from '../kit/layout.ts'
 import type { Target } from './menu-items.ts'
 import { describeMember, describeVm, DISK_LABELS, vmStatusText } from './labels.ts'
+import { voterShapeOf } from './shapes.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitIcon from '../kit/KitIcon.vue'
@@ -41,12 +42,7 @@ const warning = computed(() => {
   return isBooting.value || (vm.isolated && !isLost.value) ? vmStatusText(vm) : ''
 })
 
-/** An etcd member sits lower in its box, under the room for its crown. */
-const circle = computed(() => {
-  const { x, y } = centreOf(box)
-  const r = Math.min(56, box.width * 0.38, box.height * (member ? 0.31 : 0.4))
-  return { x: x - (box.width < 100 ? 6 : 0), y: y + (member ? r * 0.4 : -6), r }
-})
+const circle = computed(() => voterShapeOf(box, member !== undefined))
 const card = computed(() => inset(box, 4, 8))
 const shopIcon = computed(() => ({
   ...centreOf(splitTop(card.value, warning.value || detail ? 10 : 36)[1]),

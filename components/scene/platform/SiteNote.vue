@@ -8,7 +8,13 @@ import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { boxAround, centreOf, inset, type Box } from '../kit/layout.ts'
 import { listText } from '../topology/labels.ts'
-import { hasSpreadControlPlanes, isSiteLost, soleSpreadConstraintOf, reachableVoters } from './contents.ts'
+import {
+  hasReachableMajority,
+  hasSpreadControlPlanes,
+  isSiteLost,
+  soleSpreadConstraintOf,
+  reachableVoters,
+} from './contents.ts'
 import { addressText } from './labels.ts'
 import { NOTE_WIDTH, type PlatformLayout } from './layout.ts'
 import KitOutcome from '../kit/KitOutcome.vue'
@@ -40,7 +46,9 @@ const isOperatorCalling = computed(() => {
       : name === operatorLeader,
   )
   const isPrimaryDown = !view.pods.some(pod => pod.name === view.primary && pod.alive)
-  const isNeeded = view.operatorBlocked || (view.controlPlane.answers && (isPrimaryDown || promotionCount > 0))
+  // The loss of the whole API is seen before the call that it leaves unanswered.
+  const isJustLost = !hasReachableMajority(view) && view.controlPlane.downtime === 0
+  const isNeeded = view.operatorBlocked || (isPrimaryDown ? !isJustLost : promotionCount > 0)
   return isHere && isNeeded && !isSiteLost(view, site) && siteLayout.value.hasOperatorOnTop
 })
 

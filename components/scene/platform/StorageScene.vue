@@ -11,10 +11,15 @@ import { centreOf, interiorOf, sceneLayout } from '../kit/layout.ts'
 import type { SceneProps } from '../kit/props.ts'
 import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
+import { stableComputed } from '../stable.ts'
+import { linkBetween, withLinksAt } from './links.ts'
 import type { Target } from './menu-items.ts'
 import { storageSidesOf, witnessAnswerOf } from './storage-sides.ts'
+import StorageTraffic from './StorageTraffic.vue'
+import VoteMessage from './VoteMessage.vue'
+import { isWitnessVoteAwaited, witnessMessageOf } from './witness-vote.ts'
 
-const { view, portrait = false, narrow } = defineProps<SceneProps & { view: PlatformView }>()
+const { view, at, portrait = false, narrow } = defineProps<SceneProps & { view: PlatformView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
 const APPEARANCES = {
@@ -25,18 +30,34 @@ const APPEARANCES = {
   stopped: { text: 'n’écrit plus', tone: 'bad' },
 } as const
 
-const sides = computed(() => storageSidesOf(view))
+/** From the centre of a site. */
+const DISK_Y = -58
+
+const isVoteAwaited = computed(() => isWitnessVoteAwaited(view, at))
+const sides = computed(() =>
+  storageSidesOf(view).map(side => (isVoteAwaited.value ? { ...side, votes: 1, state: 'paused' as const } : side)),
+)
 const witness = computed(() => view.sites.find(site => site.witness))
-const layout = computed(() =>
-  sceneLayout(
+const layout = stableComputed(() => {
+  const scene = sceneLayout(
     view.sites.map(({ name }) => name),
     // The footer is room for the label of a cut link.
     { portrait, narrow, footer: portrait ? 0 : 8, heightOf: site => (site === witness.value?.name ? 210 : 340) },
-  ),
-)
+  )
+  return portrait ? scene : withLinksAt(scene, centreOf(interiorOf(scene.sites[view.sites[0].name])).y + DISK_Y)
+})
 const openMenu = createMenuOpener<Target>(emit, layout)
 const centreOfSite = (site: string) => centreOf(interiorOf(layout.value.sites[site]))
-const answer = computed(() => witnessAnswerOf(view))
+const answer = computed(() => (isVoteAwaited.value ? null : witnessAnswerOf(view)))
+const vote = computed(() =>
+  witnessMessageOf(view, at, (from, to) => {
+    const { points, middle } = linkBetween(layout.value, from, to)!
+    if (portrait) return [...points]
+    const [start, end] = [centreOfSite(from).x, centreOfSite(to).x]
+    const margin = Math.sign(end - start) * (narrow ? 40 : 80)
+    return [start + margin, end - margin].map(x => ({ x, y: middle.y }))
+  }),
+)
 </script>
 
 <template>
@@ -58,7 +79,7 @@ const answer = computed(() => witnessAnswerOf(view))
         hollow
         round
       />
-      <KitLabelledIcon icon="hard-drive" :y="-58" :size="110" :tone="APPEARANCES[state].tone" />
+      <KitLabelledIcon icon="hard-drive" :y="DISK_Y" :size="110" :tone="APPEARANCES[state].tone" />
       <KitText v-bind="APPEARANCES[state]" :y="22" :size="44" :width="layout.sites[name].width - 32" />
       <KitTally :votes="votes" :total="view.sites.length" :y="122" :width="300" />
     </g>
@@ -81,5 +102,7 @@ const answer = computed(() => witnessAnswerOf(view))
         />
       </KitLabelledIcon>
     </g>
+    <StorageTraffic v-bind="{ view, layout }" />
+    <VoteMessage v-if="vote" v-bind="vote" />
   </SceneSvg>
 </template>

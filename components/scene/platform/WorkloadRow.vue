@@ -5,6 +5,7 @@
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
+import KitChip from '../kit/KitChip.vue'
 import KitIcon from '../kit/KitIcon.vue'
 import KitOutcome from '../kit/KitOutcome.vue'
 import { centreOf, inset, splitLeft, type Box } from '../kit/layout.ts'
@@ -37,6 +38,12 @@ const waitText = computed(() => {
 })
 /** Any volume but a zonal one can be mounted on every site, so it is drawn on those without a pod too. */
 const isReplicated = computed(() => !['none', 'zone'].includes(workload.value.volume))
+/** The taint is what a StatefulSet waits for, so it is written on its row, unless its pod is on another node. */
+const taintText = computed(() => {
+  const isPodOn = (node: string) => view.pods.some(pod => pod.workload === name && pod.node === node)
+  const node = view.nodes.find(each => each.site === site && each.outOfService && (!hasPods || isPodOn(each.name)))
+  return node && workload.value.kind === 'statefulset' ? `${node.name} hors service` : ''
+})
 const lines = computed((): OutcomeLine[] => {
   if (!hasPods && waitText.value) return [{ text: waitText.value, size: 32, tone: 'bad' }]
   if (!hasPods) return isReplicated.value ? [{ text: 'volume répliqué', size: 26, regular: true }] : []
@@ -52,6 +59,15 @@ const boxes = computed(() => splitLeft(box, box.width - (hasVolume.value ? VOLUM
 </script>
 
 <template>
-  <KitOutcome :box="inset(boxes[0], 2, 7)" :lines="lines" />
+  <KitChip
+    v-if="taintText"
+    :text="taintText"
+    v-bind="centreOf(boxes[0])"
+    :width="boxes[0].width"
+    :size="26"
+    tone="gold"
+    round
+  />
+  <KitOutcome v-else :box="inset(boxes[0], 2, 7)" :lines="lines" />
   <KitIcon v-if="hasVolume" name="hard-drive" v-bind="centreOf(boxes[1])" :size="VOLUME_WIDTH" />
 </template>

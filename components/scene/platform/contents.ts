@@ -96,3 +96,14 @@ export function reachableVoters(view: PlatformView, site: string): VmView[] {
       vm.role === 'control-plane' && vm.status === 'running' && areLinked(view, site, vm.site) && !hasNoVote(vm.name),
   )
 }
+
+/** A lost primary keeps its name and the Service's arrow until another is promoted. */
+export const drawnPrimaryOf = ({ primary, managedDatabase }: Pick<PlatformView, 'primary' | 'managedDatabase'>) =>
+  primary || (managedDatabase?.lastPrimary ?? '')
+
+/** @param name of a pod or a VM */
+export const isOverloaded = ({ service }: PlatformView, name: string) =>
+  service?.routes.some(({ target, outcome }) => target === name && outcome === 'overloaded') ?? false
+
+export const hasReachableMajority = (view: PlatformView) =>
+  view.sites.some(({ name }) => reachableVoters(view, name).length >= view.controlPlane.quorum)

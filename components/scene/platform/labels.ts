@@ -13,7 +13,7 @@ import type {
   ServiceView,
   VmView,
 } from '../../../sim/ui/platform.ts'
-import { isAboutRequests, reachableVoters } from './contents.ts'
+import { isAboutRequests, hasReachableMajority } from './contents.ts'
 
 /** Formats a fraction ("68,7 %"), rounded down so that any failure shows as less than 100 %. */
 export function percentText(share: number): string {
@@ -78,7 +78,7 @@ export function apiStatusOf(view: PlatformView) {
   if (view.controlPlane.answers) return { text: 'L’API répond', tone: 'good', icon: 'check-circle' } as const
   if (view.entryPoint?.isDown) return { text: 'API injoignable', tone: 'bad', icon: 'x-circle' } as const
   // With a majority, the API is only waiting for an election.
-  return view.sites.some(({ name }) => reachableVoters(view, name).length >= view.controlPlane.quorum)
+  return hasReachableMajority(view)
     ? ({ text: 'L’API hésite', tone: 'warning', icon: 'hourglass-medium' } as const)
     : ({ text: 'API arrêtée', tone: 'bad', icon: 'x-circle' } as const)
 }
@@ -180,3 +180,7 @@ export function trafficText(service: ServiceView): string {
     ...(lostRequests > 0 ? [`${countText(lostRequests)} perdues`] : []),
   ].join(' · ')
 }
+
+/** Follows a lost site's name. A narrow roof has room only for the time. */
+export const outageText = (outage: number, roofWidth: number) =>
+  roofWidth < 400 ? elapsedText(outage) : `éteint (${elapsedText(outage)})`

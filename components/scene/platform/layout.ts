@@ -14,6 +14,7 @@ import {
   type SceneLayout,
 } from '../kit/layout.ts'
 import {
+  hasSpreadControlPlanes,
   siteContentsOf,
   podGroupingOf,
   soleSpreadConstraintOf,
@@ -21,6 +22,7 @@ import {
   type SiteContents,
   type StorageItem,
 } from './contents.ts'
+import { withLinksAt } from './links.ts'
 
 interface NamedBox {
   readonly name: string
@@ -48,6 +50,8 @@ export interface PlatformLayout extends SceneLayout {
   /** Pods are drawn directly on their 'site', in one row per 'workload', or inside their 'node'. */
   readonly grouping: PodGrouping
   readonly siteLayouts: readonly SiteLayout[]
+  /** The sites are one above the other. */
+  readonly isStacked: boolean
 }
 
 interface LayoutContext {
@@ -73,6 +77,10 @@ const LOAD_HEIGHT = 64
 const ROW_HEIGHT = 120
 const NODE_SIZE = { height: 130, headingHeight: 46, podRowHeight: 52, gap: 10 }
 const WORKLOAD_SIZE = { height: 64, labelWidth: 190 }
+/** Votes travel above the control planes, where the crown then appears. */
+const VOTE_LANE_Y = 94
+/** The least that holds a pod without its caption. */
+const BARE_POD_WIDTH = 56
 /** Two lines under the footer. */
 const STATISTICS_HEIGHT = 60
 
@@ -112,9 +120,11 @@ export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean,
     if (nodes.length + storage.length + appVms.length === 0 && !hasLoadBalancer)
       sites[third] = { ...sites[third], height: sites[third].height - Math.max(0, pastTopRow) }
   }
+  const drawsVotes = view.store !== null && (detail || hasSpreadControlPlanes(view)) && !soleSpreadConstraintOf(view)
   return {
-    ...scene,
+    ...(drawsVotes && !portrait ? withLinksAt(scene, VOTE_LANE_Y) : scene),
     sites,
+    isStacked: portrait,
     height: scene.height + (detail ? STATISTICS_HEIGHT : 0),
     grouping,
     siteLayouts: [...contents].map(([site, siteContents]) =>
@@ -139,6 +149,12 @@ export function packCells(box: Box, count: number, maxWidth = Infinity): Box[] {
     count,
     bestColumnCount,
   )
+}
+
+/** Requests come from below, so one row leaves a clear way to each pod. */
+function rowOfPods(box: Box, count: number, maxWidth: number): Box[] {
+  if (box.width < count * BARE_POD_WIDTH) return packCells(box, count, maxWidth)
+  return grid(boxAround(centreOf(box), Math.min(box.width, count * maxWidth), box.height), count)
 }
 
 const toNamedBoxes = (items: readonly { name: string }[], boxes: readonly Box[]) =>
@@ -169,7 +185,7 @@ function heightOf(contents: SiteContents, context: LayoutContext): number {
 
 function placeSite(site: string, contents: SiteContents, interior: Box, context: LayoutContext): SiteLayout {
   const { view, grouping } = context
-  const { appVms, storage, nodes, hasLoadBalancer } = contents
+  const { appVms, nodes, hasLoadBalancer } = contents
   const siteLayout: SiteLayout = { site, vms: [], nodes: [], pods: [], workloads: [], storage: [] }
   let remainingBox = placeControlPlanes(siteLayout, contents, interior, context)
   const sharesLoad = view.vms.filter(vm => vm.role === 'app').length > 1
@@ -177,6 +193,20 @@ function placeSite(site: string, contents: SiteContents, interior: Box, context:
     [siteLayout.load, remainingBox] = splitTop(remainingBox, LOAD_HEIGHT)
 
   const isGrouped = grouping !== 'site' && nodes.length > 0
+  // A narrow site is tall enough to give its storage a row above the pods.
+  const hasStorageRow =
+    context.narrow &&
+    !isGrouped &&
+    nodes.length > 0 &&
+    contents.storage.length > 0 &&
+    remainingBox.height >= 2 * ROW_HEIGHT
+  if (hasStorageRow) {
+    const [storageRow, podsBox] = splitTop(remainingBox, remainingBox.height - ROW_HEIGHT)
+    const boxes = grid(storageRow, contents.storage.length)
+    siteLayout.storage.push(...contents.storage.map((item, i) => ({ ...item, box: boxes[i] })))
+    remainingBox = podsBox
+  }
+  const storage = hasStorageRow ? [] : contents.storage
   // The database's callers come first, so that their arrow to the other site crosses no pod.
   const callerRank = (pod: PodView) => Number(![view.database, view.operator].includes(pod.workload))
   const unplacedPods = contents.pods.filter(pod => !siteLayout.pods.some(({ name }) => name === pod.name))
@@ -192,19 +222,12 @@ function placeSite(site: string, contents: SiteContents, interior: Box, context:
     remainingBox.width >= (itemCount + 1) * POD_WIDTH
   const count = itemCount + Number(hasArrowCell)
   const [row, groupsBox] = splitTop(remainingBox, isGrouped ? Math.sign(count) * ROW_HEIGHT : remainingBox.height)
-  let cells = packCells(row, count, itemCount > ungroupedPods.length ? 256 : 150)
+  const arrange = storage.length + appVms.length === 0 ? rowOfPods : packCells
+  let cells = arrange(row, count, itemCount > ungroupedPods.length ? 256 : 150)
   if (hasArrowCell) cells.splice(storage.length + appVms.length + callerCount, 1)
   if (hasLoadBalancer) siteLayout.loadBalancer = cells.pop()
-  // Alone on the last row, it takes the whole of it.
-  if (
-    siteLayout.loadBalancer &&
-    cells.length > 0 &&
-    cells.every(({ y }) => y < siteLayout.loadBalancer!.y) &&
-    context.narrow
-  )
-    siteLayout.loadBalancer = { ...siteLayout.loadBalancer, x: row.x, width: row.width }
   // In a crowded row, the load balancer keeps its size and the others share what is left.
-  if (!context.narrow && siteLayout.loadBalancer && siteLayout.loadBalancer.width < LOAD_BALANCER_WIDTH && count > 1) {
+  if (siteLayout.loadBalancer && siteLayout.loadBalancer.width < LOAD_BALANCER_WIDTH && count > 1) {
     const [left, right] = splitLeft(row, row.width - LOAD_BALANCER_WIDTH)
     cells = packCells(left, count - 1, 150)
     siteLayout.loadBalancer = right
@@ -259,7 +282,11 @@ function placeControlPlanes(
   ) {
     const [left, note] = splitLeft(remainingBox, storage.length * CONTROL_PLANE_SIZE.width)
     siteLayout.note = note
-    placeIn(storage.length > 0 ? top : { ...top, height: Math.max(top.height, interior.height - NOTE_HEIGHT) })
+    placeIn(
+      storage.length > 0 || (narrow && view.controlPlane.members > view.sites.length)
+        ? top
+        : { ...top, height: Math.max(top.height, interior.height - NOTE_HEIGHT) },
+    )
     if (storage.length === 0 && note.height > NOTE_HEIGHT)
       siteLayout.note = splitTop(note, note.height - NOTE_HEIGHT)[1]
     return left
@@ -274,7 +301,8 @@ function placeControlPlanes(
   // A narrow site is tall enough to give the operator's call a row of its own.
   if (context.narrow && siteLayout.hasOperatorOnTop && !siteLayout.note) {
     const [callRow, podsBox] = splitTop(remainingBox, CONTROL_PLANE_SIZE.height)
-    siteLayout.note = callRow
+    // The Service's arrow passes under it.
+    siteLayout.note = { ...callRow, height: NOTE_HEIGHT + 12 }
     return podsBox
   }
   return remainingBox
@@ -304,11 +332,15 @@ function placeWorkloads(
   area: Box,
   { view, portrait, narrow }: LayoutContext,
 ): void {
-  for (const [i, row] of grid(area, view.workloads.length, portrait ? 2 : 1).entries()) {
-    const { name } = view.workloads[i]
+  // The customers' workload is last, nearest to them.
+  const workloads = view.workloads.toSorted(
+    (a, b) => Number(a.name === view.service?.workload) - Number(b.name === view.service?.workload),
+  )
+  for (const [i, row] of grid(area, workloads.length, portrait ? 2 : 1).entries()) {
+    const { name } = workloads[i]
     const workloadPods = pods.filter(pod => pod.workload === name)
     const width = Math.min(
-      workloadPods.length * (portrait || narrow ? 48 : row.height),
+      workloadPods.length * (portrait || narrow ? 48 : Math.min(72, row.height)),
       Math.max(row.width / 2.2, row.width - WORKLOAD_SIZE.labelWidth),
     )
     if (workloadPods.length === 0) {

@@ -2,6 +2,7 @@
 import type { PlatformView, PodView } from '../../../sim/ui/platform.ts'
 import type { IconName } from '../../../core/drawing/icon-names.ts'
 import type { Box } from '../kit/layout.ts'
+import { drawnPrimaryOf } from './contents.ts'
 import { podDisplayOf, type PodDisplayState } from './pod-display.ts'
 import { describePod, isStaleRunning, podStatusText } from './labels.ts'
 
@@ -10,14 +11,17 @@ export interface PodAppearance {
   readonly box: Box
   readonly icon: IconName
   readonly displayState: PodDisplayState
-  /** Shown under the pod on a slide. */
+  /** Shown on a slide. */
   readonly caption: string
+  /** Above a pod that receives the customers' requests, which come from below. */
+  readonly captionSide: 'above' | 'below'
   /** Shown beside the pod in the detailed view. */
   readonly status: string
   /** The accessible name. */
   readonly label: string
   /** The pod is dead but the API still reports it as Running. */
   readonly isStale: boolean
+  readonly isRestarting: boolean
   readonly isNodeLost: boolean
 }
 
@@ -34,9 +38,14 @@ export function iconOf({ workloads, operator }: PlatformView, workload: string):
 }
 
 export function podAppearanceOf(view: PlatformView, pod: PodView, box: Box, detail: boolean): PodAppearance {
-  const { displayState, note } = podDisplayOf(view, pod)
+  // A pod follows its node's VM to the site that restarts it.
+  const isNodeBooting = isStaleRunning(pod) && view.vms.some(vm => vm.name === pod.node && vm.status === 'booting')
+  const { displayState, note } = isNodeBooting
+    ? ({ displayState: 'starting', note: '' } as const)
+    : podDisplayOf(view, pod)
   const status = podStatusText(pod, view)
-  const role = pod.workload === view.operator ? 'opérateur' : pod.name === view.primary ? 'primaire' : pod.workload
+  const role =
+    pod.workload === view.operator ? 'opérateur' : pod.name === drawnPrimaryOf(view) ? 'primaire' : pod.workload
   // A pod shows its note, such as « réplica », unless it is dead. A blocked operator has a note of its own on the site.
   const showsNote =
     ['alive', 'released', 'isolated', 'starting'].includes(displayState) ||
@@ -50,9 +59,11 @@ export function podAppearanceOf(view: PlatformView, pod: PodView, box: Box, deta
     icon: iconOf(view, pod.workload),
     displayState,
     caption,
+    captionSide: pod.workload === view.service?.workload ? 'above' : 'below',
     status,
     label: describePod(pod, needsCaption ? [caption, pod.name, status] : [pod.name, status]),
     isStale: isStaleRunning(pod),
+    isRestarting: pod.isRestarting,
     isNodeLost: view.nodes.some(node => node.name === pod.node && !node.running),
   }
 }

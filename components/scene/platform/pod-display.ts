@@ -3,6 +3,7 @@
  * undetected, waiting for something, or already replaced.
  */
 import type { PlatformView, PodView } from '../../../sim/ui/platform.ts'
+import { drawnPrimaryOf } from './contents.ts'
 import { isStaleRunning, isStarting } from './labels.ts'
 
 export type PodDisplayState =
@@ -78,8 +79,10 @@ const PENDING_NOTES: Readonly<Record<PodView['why'], string>> = {
   'pod-anti-affinity': 'anti-affinité',
 }
 
-const isReplica = ({ pods, primary }: Pick<PodContext, 'pods' | 'primary'>, pod: PodView) =>
-  pod.name !== primary && pods.some(p => p.name === primary && p.workload === pod.workload)
+function isReplica(view: PodContext, pod: PodView): boolean {
+  const primary = drawnPrimaryOf(view)
+  return pod.name !== primary && view.pods.some(p => p.name === primary && p.workload === pod.workload)
+}
 
 const replacementsOf = ({ pods }: PodContext, pod: PodView) =>
   pods.slice(pods.indexOf(pod) + 1).filter(p => p.workload === pod.workload && p.status !== 'Terminating')

@@ -97,6 +97,8 @@ function spreadLines(spread: TopologySpreadConstraint, focus: readonly string[],
     const flowYaml = JSON.stringify(value).replaceAll('"', '').replace(/[:,]/g, '$& ')
     return { text: `${i === 0 ? '-' : ' '} ${key}: ${flowYaml}`, kind: focus.includes(key) ? 'changed' : 'output' }
   })
+  if (focus.includes('nodeTaintsPolicy') && !spread.nodeTaintsPolicy)
+    fields.push({ text: '  # il manque nodeTaintsPolicy: Honor', kind: 'changed' })
   const fits = fields.length <= MAX_SPREAD_LINES + Number(detail)
   return [{ text: 'topologySpreadConstraints:' }, ...(fits ? fields : [fields[0], { text: '  # …' }, fields.at(-1)!])]
 }

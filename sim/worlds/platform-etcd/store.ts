@@ -69,7 +69,7 @@ const ROLES = {
 export function storeViewOf(
   { members, clients }: EtcdState,
   platform: PlatformState,
-): Omit<StoreView, 'isSplit' | 'lostWrites'> {
+): Omit<StoreView, 'isSplit' | 'lostWrites' | 'voteMessages' | 'candidateVotes'> {
   // A deposed leader may not know it yet, so take the one with the highest term.
   const leader = members
     .filter(m => m.node?.role === Role.Leader)

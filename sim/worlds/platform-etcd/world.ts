@@ -17,6 +17,7 @@ import { controlPlanes, siteOf } from '../platform/reachability.ts'
 import type { PlatformState } from '../platform/state.ts'
 import type { PlatformView } from '../platform/view.ts'
 import { platform } from '../platform/world.ts'
+import { electionSlowMotionOf, electionViewOf } from './election.ts'
 import { buildStore, forceNewCluster, storeViewOf } from './store.ts'
 import { captureImage, refreshServing, syncStore, type PlatformEtcdState } from './sync.ts'
 
@@ -35,7 +36,6 @@ const NARRATED_EVENTS = new Set([
   EtcdCode.DataChanged,
   EtcdCode.Started,
 ])
-const PACED_EVENTS = new Set([EtcdCode.RoleChanged, EtcdCode.Panicked])
 /** The only etcd faults marked on the timeline; the platform already marks lost VMs and links. */
 const MEMBER_STOP_EVENTS = new Set([EtcdCode.Stopped, EtcdCode.Panicked])
 
@@ -67,10 +67,13 @@ export const platformEtcd: World<PlatformDescription, PlatformEtcdState, Platfor
   view: viewOf,
   slowMotionOf(code, fields) {
     if (isPlatformEvent(code)) return platform.slowMotionOf(code, fields)
-    return PACED_EVENTS.has(etcdCodeOf(code)) ? etcd.slowMotionOf(etcdCodeOf(code), fields) : null
+    const etcdCode = etcdCodeOf(code)
+    return etcdCode === EtcdCode.Panicked ? etcd.slowMotionOf(etcdCode, fields) : electionSlowMotionOf(etcdCode, fields)
   },
   importance(code, fields) {
     if (isPlatformEvent(code)) return platform.importance(code, fields)
+    // Even a hurried click shows the vote that leads to a crown.
+    if (electionSlowMotionOf(etcdCodeOf(code), fields)) return 3
     return NARRATED_EVENTS.has(etcdCodeOf(code)) ? etcd.importance(etcdCodeOf(code), fields) : 0
   },
   narrate(state, code, fields) {
@@ -123,7 +126,7 @@ function viewOf(state: PlatformEtcdState, kernel: Kernel): PlatformView {
   const up = voters.filter(m => m.role !== '').length
   return {
     ...view,
-    store: { ...store, isSplit, lostWrites: state.lostWrites },
+    store: { ...store, ...electionViewOf(state, kernel), isSplit, lostWrites: state.lostWrites },
     controlPlane: { ...view.controlPlane, members: voters.length, up, quorum: store.quorum },
   }
 }

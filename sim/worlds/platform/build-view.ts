@@ -24,9 +24,10 @@ import {
   siteOf,
   vmOfNode,
 } from './reachability.ts'
+import { routeViews } from './route-views.ts'
 import { majorityOf } from './rules.ts'
 import { findReadyContainer } from './services.ts'
-import { RequestOutcome, VmPhase, type PlatformState, type Vm } from './state.ts'
+import { RequestOutcome, VmPhase, type PlatformState, type RequestCounts, type Vm } from './state.ts'
 import { isStretchedStorageAvailable } from './stretched-storage.ts'
 import type { NodeView, PlatformView, PodView, ServiceView, VmView } from './view.ts'
 import { findRestartHost } from './vm-placement.ts'
@@ -64,7 +65,11 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
       hasStretchedStorage: isStretchedStorageAvailable(state, i),
     })),
     links: sites.flatMap((from, a) =>
-      sites.slice(a + 1).map((to, i) => ({ from, to, cut: state.linkCuts[a * sites.length + a + 1 + i] === 1 })),
+      sites.slice(a + 1).map((to, i) => {
+        const index = a * sites.length + a + 1 + i
+        const cut = state.linkCuts[index] === 1
+        return { from, to, cut, ...(cut && { cutAt: state.linkCutTimes[index] }) }
+      }),
     ),
     hosts: hosts.map(h => ({ name: h.name, site: sites[h.site], up: h.up, isolated: h.isolated })),
     vms: vms.map(vm => vmView(state, kernel, vm, vm === activeControllerVm)),
@@ -254,11 +259,12 @@ function serviceView(state: PlatformState, kernel: Kernel): ServiceView | null {
   const currentOutage = traffic.downSince < 0 ? 0 : kernel.now - traffic.downSince
   return {
     name: service.name,
+    workload: service.workload ?? '',
     rate: traffic.rate,
-    served: traffic.flow.served / 1_000,
-    degraded: traffic.flow.degraded / 1_000,
-    failed: traffic.flow.failed / 1_000,
+    ...perSecond(traffic.flow),
     endpoints: endpointViews(state),
+    routes: routeViews(state),
+    previous: { ...perSecond(traffic.previousFlow), until: traffic.flowChangedAt },
     availability: totalRequests === 0 ? 1 : (sum('served') + sum('degraded')) / totalRequests,
     down: traffic.totalDowntime + currentOutage,
     longest: Math.max(traffic.longestOutage, currentOutage),
@@ -269,6 +275,12 @@ function serviceView(state: PlatformState, kernel: Kernel): ServiceView | null {
     loads: loadViews(state),
   }
 }
+
+const perSecond = ({ served, degraded, failed }: RequestCounts): RequestCounts => ({
+  served: served / 1_000,
+  degraded: degraded / 1_000,
+  failed: failed / 1_000,
+})
 
 function endpointViews(state: PlatformState): ServiceView['endpoints'] {
   const { service } = state.description

@@ -5,3 +5,7 @@
  * screen.
  */
 export const TRANSFER_ANIMATION = { virtualDuration: 2_000_000, playbackMs: 1_200 } as const
+/** The storage's witness decides at once. Its vote is drawn just after that: the request, then the answer. */
+export const WITNESS_VOTE_ANIMATION = { virtualDuration: 50_000, playbackMs: 2_400 } as const
+/** A kubectl command on its way to the API. */
+export const COMMAND_ANIMATION = { virtualDuration: 200, playbackMs: 1_000 } as const

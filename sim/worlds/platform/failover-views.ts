@@ -12,12 +12,13 @@ import { endpointsFor, followRequest } from './traffic.ts'
 import type { EntryPointView, ManagedDatabaseView, RequestPathView, StretchedStorageView } from './view.ts'
 
 export function stretchedStorageView(state: PlatformState): StretchedStorageView {
-  const { dataSites, preferred, staleSite, resyncEndsAt, soleVoter } = state.stretchedStorage
+  const { dataSites, preferred, staleSite, staleSince, resyncEndsAt, soleVoter } = state.stretchedStorage
   const nameOf = (site: number) => state.sites[site] ?? ''
   return {
     sites: dataSites.map(nameOf),
     preferred: nameOf(preferred),
     staleSite: nameOf(staleSite),
+    staleSince,
     isResyncing: resyncEndsAt >= 0,
     isPaused: isStoragePaused(state),
     soleVoter: nameOf(soleVoter),
@@ -87,6 +88,7 @@ export function managedDatabaseView(state: PlatformState, database: ManagedDatab
     stopping: primaries.filter(({ container }) => container.stoppingSince >= 0).map(nameOf),
     operatorLeader: leader ? nameOf(leader) : '',
     promotionCount: database.promotionCount,
+    lastPrimary: `${state.workloads[database.workload].name}-${state.objects.primaryOrdinal}`,
   }
 }
 

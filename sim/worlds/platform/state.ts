@@ -51,6 +51,7 @@ export interface StretchedStorage {
   activeSites: readonly number[]
   /** The site whose copy has missed writes. */
   staleSite: number
+  staleSince: Micros
   /** The site that has a majority on its own, since the votes were recounted. */
   soleVoter: number
   /** Until then no write is confirmed, and a site that has lost the quorum keeps its VMs. */
@@ -158,6 +159,9 @@ export interface Traffic {
   servers: Server[]
   /** Current rates, in 10⁻³ requests per second. */
   flow: RequestCounts
+  /** The rates until `flowChangedAt`. */
+  previousFlow: RequestCounts
+  flowChangedAt: Micros
   /** Totals up to `accumulatedUntil`, in 10⁻⁹ requests. */
   total: RequestCounts
   accumulatedUntil: Micros

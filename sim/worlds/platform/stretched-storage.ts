@@ -42,6 +42,7 @@ export function createStretchedStorage(description: PlatformDescription): Stretc
     preferred: storage?.preferred === undefined ? dataSites[0] : indexOf(storage.preferred),
     activeSites: dataSites,
     staleSite: -1,
+    staleSince: -1,
     soleVoter: -1,
     pausedUntil: -1,
     resyncEndsAt: -1,
@@ -107,12 +108,15 @@ function changeActiveSites(state: PlatformState, kernel: Kernel, sites: readonly
 
 function markOtherCopyStale({ stretchedStorage: storage }: PlatformState, kernel: Kernel, site: number): void {
   storage.staleSite = storage.dataSites.find(other => other !== site) ?? -1
-  if (storage.staleSite >= 0) recordEvent(kernel, Code.CopyStale, storage.staleSite, site)
+  if (storage.staleSite < 0) return
+  storage.staleSince = kernel.now
+  recordEvent(kernel, Code.CopyStale, storage.staleSite, site)
 }
 
 function finishResync(storage: StretchedStorage, kernel: Kernel): void {
   recordEvent(kernel, Code.ResyncFinished, storage.staleSite)
   storage.staleSite = -1
+  storage.staleSince = -1
   storage.soleVoter = -1
   storage.resyncEndsAt = -1
 }

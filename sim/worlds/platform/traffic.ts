@@ -26,6 +26,8 @@ export function createTraffic(rate: number): Traffic {
     rate,
     servers: [],
     flow: zero,
+    previousFlow: zero,
+    flowChangedAt: -1,
     total: zero,
     accumulatedUntil: 0,
     totalDowntime: 0,
@@ -77,7 +79,8 @@ function writeData(state: PlatformState, kernel: Kernel, elapsed: number): void 
   }
 }
 
-const appVms = ({ vms, description: { service } }: PlatformState) => vms.filter(vm => service?.vms?.includes(vm.name))
+export const appVms = ({ vms, description: { service } }: PlatformState) =>
+  vms.filter(vm => service?.vms?.includes(vm.name))
 
 export function refreshTraffic(state: PlatformState, kernel: Kernel): void {
   if (!state.needsRefresh) return
@@ -89,6 +92,8 @@ export function refreshTraffic(state: PlatformState, kernel: Kernel): void {
   updateOverload(state, kernel)
   const flow = flowOf(state, failed)
   if (flow.served === before.served && flow.degraded === before.degraded && flow.failed === before.failed) return
+  if (state.traffic.flowChangedAt < kernel.now) state.traffic.previousFlow = kernel.now === 0 ? flow : before
+  state.traffic.flowChangedAt = kernel.now
   state.traffic.flow = flow
   if (before.failed === 0) state.traffic.failingSince = kernel.now
   recordEvent(
@@ -103,14 +108,17 @@ export function refreshTraffic(state: PlatformState, kernel: Kernel): void {
 
 const toRequestsPerSecond = (rate: number) => Math.round(rate / MILLI)
 
+/** One site per equal share of the customers. */
+export const entrySitesOf = ({ addresses, sites, hosts }: PlatformState): readonly number[] =>
+  addresses?.service.clientRoutes.map(route => route.value) ??
+  [...sites.keys()].filter(site => hosts.some(host => host.site === site && host.up))
+
 /** Sets each server's inflow, and returns the rate of the requests that reach none. */
 function distributeInflow(state: PlatformState): number {
   const { traffic } = state
   const rate = traffic.rate * MILLI
   const address = state.addresses?.service
-  const entrySites =
-    address?.clientRoutes.map(route => route.value) ??
-    [...state.sites.keys()].filter(site => state.hosts.some(h => h.site === site && h.up))
+  const entrySites = entrySitesOf(state)
   for (const server of traffic.servers) server.inflow = 0
   if (entrySites.length === 0) return rate
   let failed = 0
@@ -139,7 +147,7 @@ function addInflowFromSite(state: PlatformState, site: number, rate: number): nu
 
 type Target = Pick<Server, 'id' | 'capacity' | 'databaseOrdinal'>
 
-const targetsOf = (state: PlatformState, site: number) =>
+export const targetsOf = (state: PlatformState, site: number) =>
   state.description.service?.vms === undefined ? podTargets(state, site) : hostTargets(state, site)
 
 /** Whether some of the requests that enter through this site reach a pod or VM that can answer them. */
@@ -234,13 +242,18 @@ export function handleQueueThreshold(state: PlatformState, timerId: number): voi
   if (timerId === state.traffic.queueTimerId) state.needsRefresh = true
 }
 
+export function outcomeAt(state: PlatformState, { inflow, capacity, backlog, isOverloaded }: Server) {
+  if (isOverloaded) return 'overloaded'
+  return backlog > 0 || inflow > capacity || isWaitingForStorage(state) ? 'late' : 'served'
+}
+
 function flowOf(state: PlatformState, unrouted: number): RequestCounts {
-  const isWaiting = isWaitingForStorage(state)
   let [served, degraded, failed] = [0, 0, unrouted]
-  for (const { inflow, capacity, backlog, isOverloaded } of state.traffic.servers) {
-    if (isOverloaded) failed += inflow
-    else if (isWaiting || backlog > 0 || inflow > capacity) degraded += inflow
-    else served += inflow
+  for (const server of state.traffic.servers) {
+    const outcome = outcomeAt(state, server)
+    if (outcome === 'overloaded') failed += server.inflow
+    else if (outcome === 'late') degraded += server.inflow
+    else served += server.inflow
   }
   return { served, degraded, failed }
 }

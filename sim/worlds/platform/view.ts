@@ -20,6 +20,8 @@ export interface StretchedStorageView {
   readonly preferred: string
   /** The site whose copy has missed writes. */
   readonly staleSite: string
+  /** When the other site went on without it, with the witness's vote, µs; -1 if no copy is stale. */
+  readonly staleSince: number
   readonly isResyncing: boolean
   /** A site has just lost the quorum, and no write is confirmed for a few seconds. */
   readonly isPaused: boolean
@@ -31,6 +33,8 @@ export interface LinkView {
   readonly from: string
   readonly to: string
   readonly cut: boolean
+  /** µs. Absent unless it is cut. */
+  readonly cutAt?: number
 }
 interface HostView {
   readonly name: string
@@ -79,6 +83,15 @@ export interface MemberView {
   readonly panicked: boolean
 }
 
+/** A candidate's request for a vote, or the answer, on its way to a member that will receive it. Times are in µs. */
+export interface VoteMessageView {
+  readonly kind: 'request' | 'granted' | 'refused'
+  readonly from: string
+  readonly to: string
+  readonly sentAt: number
+  readonly arrivesAt: number
+}
+
 export interface StoreView {
   readonly name: string
   /** Empty when there is no leader; `term` is then the highest known. */
@@ -91,6 +104,10 @@ export interface StoreView {
   readonly lostWrites: number
   /** By control plane. */
   readonly members: readonly MemberView[]
+  /** Without pre-votes. */
+  readonly voteMessages: readonly VoteMessageView[]
+  /** The most votes that a candidate has, its own included; 0 if there is no candidate. */
+  readonly candidateVotes: number
 }
 
 export interface PodView {
@@ -141,12 +158,28 @@ export interface EventView extends Pick<KubeEvent, 'type' | 'reason' | 'object' 
   readonly last: number
 }
 
+/** The customers' requests that enter through one site and are sent to one pod or VM. */
+export interface ServiceRouteView {
+  readonly entry: string
+  /** Empty if the site has nowhere to send them. */
+  readonly target: string
+  /** Requests per second. */
+  readonly rate: number
+  /** Those of an `overloaded` target fail too. */
+  readonly outcome: 'served' | 'late' | 'overloaded' | 'failed'
+}
+
 export interface ServiceView extends RequestCounts {
   readonly name: string
+  /** Empty if it runs on VMs. */
+  readonly workload: string
   /** Requests per second sent by users: the sum of `served`, `degraded` and `failed`. */
   readonly rate: number
   /** The pods or VMs that traffic is routed to. */
   readonly endpoints: readonly { readonly name: string; readonly alive: boolean }[]
+  readonly routes: readonly ServiceRouteView[]
+  /** The rates before their latest change, and the time of that change, µs. */
+  readonly previous: RequestCounts & { readonly until: number }
   /** Share of all requests so far that were served, on time or late, from 0 to 1. */
   readonly availability: number
   /** Total downtime, µs. Both this and the `longest` outage include the current one. */
@@ -238,6 +271,8 @@ export interface ManagedDatabaseView {
   /** The operator's pod that holds its Lease; empty if none. */
   readonly operatorLeader: string
   readonly promotionCount: number
+  /** The pod that was last made primary, even if it is no longer behind the Service. */
+  readonly lastPrimary: string
 }
 
 export interface PlatformView {

@@ -1,6 +1,7 @@
 /** Simulator events about the Kubernetes API, leader election and kubectl. */
 import { defineEvents } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
+import { COMMAND_ANIMATION } from '../constants.ts'
 import type { Names } from '../french.ts'
 import { ElectedComponent } from '../kubernetes/controller-state.ts'
 import { RequestOutcome } from '../state.ts'
@@ -55,7 +56,7 @@ export const CONTROL_PLANE_EVENTS = defineEvents<Names>()({
       ['request', 'int'],
     ],
     group: 'service',
-    screenTime: 250,
+    screenTime: () => COMMAND_ANIMATION,
     importance: 2,
     narrate: (event, names) => `${event.client} : ${names.request(event.request)}.`,
     landmark: (event, names) => ({

@@ -3,12 +3,19 @@ import { defineEvents } from '../../../kernel/event-table.ts'
 import type { Names } from '../french.ts'
 import { POD } from './fields.ts'
 
+/** The calls that precede the operator's exit are seen to fail. */
+const UNANSWERED_CALLS = {
+  virtualDuration: 0,
+  playbackMs: 500,
+  leadIn: { virtualDuration: 10_000_000, playbackMs: 2_500 },
+}
+
 export const DATABASE_EVENTS = defineEvents<Names>()({
   // The operator's process exits for lack of an API. `restarts` is 0 when it loses its Lease, then counts its attempts.
   'operator-blocked': {
     fields: [...POD, ['restarts', 'int']],
     group: 'service',
-    screenTime: event => (event.restarts === 0 ? 500 : null),
+    screenTime: event => (event.restarts === 0 ? UNANSWERED_CALLS : null),
     importance: event => (event.restarts === 0 ? 3 : 1),
     narrate: event =>
       event.restarts === 0

@@ -3,7 +3,7 @@ import { spanTextOfMs } from '../../../kernel/durations.ts'
 import { fault, repair, defineEvents, SITE_PAIR_FIELDS } from '../../../kernel/event-table.ts'
 import { BOOT_SOURCE_TEXTS, STUCK_REASON_TEXTS, type Names } from '../french.ts'
 import { BootSource } from '../enums.ts'
-import { TRANSFER_ANIMATION } from '../constants.ts'
+import { TRANSFER_ANIMATION, WITNESS_VOTE_ANIMATION } from '../constants.ts'
 import { VM, VM_ON_HOST } from './fields.ts'
 
 export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
@@ -59,7 +59,6 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
   'vm-stuck': {
     fields: [...VM, ['why', 'stuck']],
     group: 'machines',
-    screenTime: 250,
     importance: 3,
     narrate: event => `L’hyperviseur ne redémarre pas ${event.vm} : ${STUCK_REASON_TEXTS[event.why]}.`,
   },
@@ -67,7 +66,7 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
     fields: [...VM_ON_HOST, ['from', 'copy']],
     group: 'machines',
     screenTime: () => TRANSFER_ANIMATION,
-    importance: 2,
+    importance: 3,
     narrate: event =>
       event.from === BootSource.Disk
         ? `${event.vm} redémarre à froid sur ${event.host}, avec son disque.`
@@ -89,7 +88,7 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
   'recovered': {
     fields: [...VM_ON_HOST, ['from', 'copy'], ['rpo', 'int'], ['rto', 'int']],
     group: 'machines',
-    screenTime: 500,
+    screenTime: 900,
     importance: 3,
     narrate: event =>
       `${event.vm} tourne de nouveau, au bout de ${spanTextOfMs(event.rto)}${event.from === BootSource.Disk ? ', sans rien perdre' : ` ; ${spanTextOfMs(event.rpo)} d’écritures sont perdues`}.`,
@@ -162,8 +161,8 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
       ['writer', 'site'],
     ],
     group: 'machines',
-    screenTime: 250,
-    importance: 2,
+    screenTime: () => WITNESS_VOTE_ANIMATION,
+    importance: 3,
     narrate: event => `${event.writer} écrit seul sur le stockage étiré : la copie de ${event.site} est périmée.`,
   },
   'resync-started': {

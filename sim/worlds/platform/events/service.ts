@@ -8,6 +8,8 @@ import { RATES } from './fields.ts'
 
 /** Playback time between two samples, ms. It sets the pace while nothing else happens. */
 const SAMPLE_SCREEN_TIME = 230
+/** The time to see a request succeed or fail, before the customers' faces change, ms. */
+const REQUEST_SCREEN_TIME = 1_100
 
 const ADDRESS_ON_SITE = [
   ['address', 'address'],
@@ -31,7 +33,7 @@ export const SERVICE_EVENTS = defineEvents<Names>()({
   'service-changed': {
     fields: RATES,
     group: 'service',
-    screenTime: 250,
+    screenTime: REQUEST_SCREEN_TIME,
     importance: 2,
     narrate: event =>
       `Sur ${event.served + event.degraded + event.failed} requêtes par seconde : ${event.served} servies${event.degraded > 0 ? `, ${event.degraded} en retard` : ''}${event.failed > 0 ? `, ${event.failed} en échec` : ''}.`,

@@ -29,7 +29,6 @@ export const WORKLOAD_EVENTS = defineEvents<Names>()({
   'node-tainted': {
     fields: [...NODE, ['silent', 'int']],
     group: 'pods',
-    screenTime: 250,
     importance: 2,
     narrate: (event, names) =>
       `${event.node} reçoit le taint unreachable:NoExecute : par défaut, un pod le tolère ${names.defaultTolerationSeconds} s.`,
@@ -70,6 +69,7 @@ export const WORKLOAD_EVENTS = defineEvents<Names>()({
   'pod-bound': {
     fields: POD_ON_NODE,
     group: 'pods',
+    screenTime: 400,
     importance: 1,
     narrate: event => `Le scheduler place ${event.pod} sur ${event.node}.`,
   },
@@ -120,6 +120,7 @@ export const WORKLOAD_EVENTS = defineEvents<Names>()({
   'out-of-service': {
     fields: NODE,
     group: 'pods',
+    screenTime: 2_000,
     importance: 3,
     narrate: event => `${event.node} reçoit le taint out-of-service : une personne affirme qu’il est éteint.`,
   },

@@ -1,0 +1,118 @@
+/** The customers' requests as steady flows: from their faces to the pod that serves them, or to where they fail. */
+import type { PlatformView, ServiceRouteView } from '../../../sim/ui/platform.ts'
+import type { Flow } from '../kit/flow.ts'
+import { centreOf, type Box, type Point } from '../kit/layout.ts'
+import { areLinked, isSiteLost, soleSpreadConstraintOf } from './contents.ts'
+import type { PlatformLayout } from './layout.ts'
+import { linkBetween } from './links.ts'
+import { podShapeOf } from './shapes.ts'
+
+export interface CustomerFlow {
+  readonly flow: Flow
+  readonly outcome: ServiceRouteView['outcome']
+}
+
+/** One drawn customer stands for this many requests, within the limits of what one can follow. */
+const REQUESTS_PER_CUSTOMER = 200
+const INTERVAL_MS = { min: 220, max: 1_100 }
+const MAX_LINGER_MS = 1_100
+
+/** Between the sites and the footer. */
+export const laneYOf = ({ footer }: PlatformLayout) => footer.y - 10
+
+export const customerFlowsOf = (view: PlatformView, layout: PlatformLayout) =>
+  flowsAlong(view.service?.routes ?? [], route => pointsOf(view, layout, route))
+
+/** Routes that are drawn alike become one flow. The flows take turns, at a pace that follows their rates. */
+export function flowsAlong(
+  routes: readonly ServiceRouteView[],
+  place: (route: ServiceRouteView) => Point[],
+): CustomerFlow[] {
+  const merged = new Map<string, ServiceRouteView & { points: Point[] }>()
+  for (const route of routes.filter(({ rate }) => rate > 0)) {
+    const points = place(route)
+    const id = JSON.stringify([points, route.outcome])
+    merged.set(id, { ...route, points, rate: route.rate + (merged.get(id)?.rate ?? 0) })
+  }
+  const totalRate = routes.reduce((sum, { rate }) => sum + rate, 0)
+  const intervalMs = Math.min(
+    INTERVAL_MS.max,
+    Math.max(INTERVAL_MS.min, Math.round((1_000 * REQUESTS_PER_CUSTOMER) / totalRate)),
+  )
+  return [...merged.values()].map(({ points, rate, outcome }, i) => {
+    const periodMs = Math.round((intervalMs * totalRate) / rate)
+    const flow = { route: points, periodMs, offsetMs: i * intervalMs, lingerMs: Math.min(MAX_LINGER_MS, periodMs) }
+    return { flow, outcome }
+  })
+}
+
+function pointsOf(view: PlatformView, layout: PlatformLayout, { entry, target }: ServiceRouteView): Point[] {
+  // With no VM left to serve them, customers still ask for the first.
+  const name = target || (view.entryPoint ? '' : view.service!.endpoints.at(0)?.name)
+  const node = view.pods.find(pod => pod.name === name)?.node ?? name
+  const site = view.vms.find(vm => vm.name === node)?.site ?? entry
+  const isCut = !isSiteLost(view, site) && !areLinked(view, entry, site)
+  if (layout.isStacked) return alongLeftWall(layout, isCut ? entry : site)
+
+  const link = linkBetween(layout, entry, site)
+  const end = arrivalAt(layout, site, name)
+  const loadBalancer = layout.siteLayouts.find(each => each.site === entry)?.loadBalancer
+  const beforeCut = isCut &&
+    link && { ...link.points[0], x: link.points[0].x - 12 * Math.sign(link.middle.x - link.points[0].x) }
+  if (!loadBalancer || !isClearBelow(layout, entry, loadBalancer)) return fromFacesTo(view, layout, beforeCut || end)
+
+  const entrance = { x: centreOf(loadBalancer).x, y: centreOf(loadBalancer).y + 48 }
+  const toEntrance = fromFacesTo(view, layout, entrance)
+  if (!target) return toEntrance
+  if (beforeCut) return [...toEntrance, beforeCut]
+  const y = link?.middle.y ?? entrance.y
+  return [...toEntrance, ...(link?.points ?? []), { x: end.x, y }, end]
+}
+
+/** At the foot of the pod or VM, or at the foot of its site if something is in the way. */
+function arrivalAt(layout: PlatformLayout, site: string, name?: string): Point {
+  const { pods, vms, nodes } = layout.siteLayouts.find(each => each.site === site)!
+  const [pod, vm] = [pods, vms].map(items => items.find(item => item.name === name)?.box)
+  // In the detailed view, a pod is a line of text in its node.
+  const isListed = pod && nodes.length > 0 && pod.height < 60
+  if (pod && !isListed && isClearBelow(layout, site, pod)) {
+    const { x, y, r } = podShapeOf(pod, layout.grouping === 'site' ? 'above' : 'none')
+    return { x, y: y + r - 4 }
+  }
+  if (vm && isClearBelow(layout, site, vm)) return { x: centreOf(vm).x, y: vm.y + vm.height - 2 }
+  const box = layout.sites[site]
+  return { x: centreOf(pod ?? box).x, y: box.y + box.height }
+}
+
+function isClearBelow(layout: PlatformLayout, site: string, box: Box): boolean {
+  const { pods, vms, storage, workloads } = layout.siteLayouts.find(each => each.site === site)!
+  const { x, y } = centreOf(box)
+  return ![...pods, ...vms, ...storage, ...workloads].some(
+    ({ box: other }) => other.y > y && other.x <= x && x <= other.x + other.width,
+  )
+}
+
+function fromFacesTo(view: PlatformView, layout: PlatformLayout, end: Point): Point[] {
+  const [start, y] = [departureOf(view, layout), laneYOf(layout)]
+  return [start, { x: start.x, y }, { x: end.x, y }, end]
+}
+
+function departureOf(view: PlatformView, { result, grouping }: PlatformLayout): Point {
+  const { x } = centreOf(result)
+  const facesWidth = Math.min(440, result.width)
+  // Pending pods are above the faces, so the requests pass beside them.
+  if (soleSpreadConstraintOf(view)) return { x: x + (facesWidth / 2 + 18) * (result.x > 0 ? -1 : 1), y: result.y + 126 }
+  // Each workload has a face of its own.
+  const index = grouping === 'workload' ? view.workloads.findIndex(({ name }) => name === view.service!.workload) : -1
+  return { x: index < 0 ? x : x + facesWidth * ((index + 0.5) / view.workloads.length - 0.5), y: result.y + 4 }
+}
+
+function alongLeftWall({ sites, result }: PlatformLayout, site: string): Point[] {
+  const [x, startY, endY] = [8, result.y + 30, sites[site].y + sites[site].height - 8]
+  return [
+    { x: x + 56, y: startY },
+    { x, y: startY },
+    { x, y: endY },
+    { x: x + 32, y: endY },
+  ]
+}

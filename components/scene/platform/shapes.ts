@@ -1,0 +1,24 @@
+/** Where a pod or a control plane is drawn in its box, which is also where its messages start and end. */
+import { centreOf, type Box } from '../kit/layout.ts'
+
+const MIN_SIZE_WITH_CAPTION = 90
+const CAPTION_HEIGHT = 28
+
+export const fitsCaption = ({ width, height }: Box) => Math.min(width, height) >= MIN_SIZE_WITH_CAPTION
+
+export function podShapeOf(box: Box, caption: 'above' | 'below' | 'none') {
+  const { x, y } = centreOf(box)
+  const captionHeight = caption !== 'none' && fitsCaption(box) ? CAPTION_HEIGHT : 0
+  return {
+    x,
+    y: y + (caption === 'above' ? captionHeight : -captionHeight) / 2,
+    r: Math.min(48, box.width * 0.47, (box.height - captionHeight) * 0.46),
+  }
+}
+
+/** An etcd member sits lower in its box, under the room for its crown. */
+export function voterShapeOf(box: Box, isMember = true) {
+  const { x, y } = centreOf(box)
+  const r = Math.min(56, box.width * 0.38, box.height * (isMember ? 0.31 : 0.4))
+  return { x: x - (box.width < 100 ? 6 : 0), y: y + (isMember ? r * 0.4 : -6), r }
+}

@@ -1,0 +1,78 @@
+/** What the control planes' etcd members send each other, and the votes that one of them gathers. */
+import type { PlatformView } from '../../../sim/ui/platform.ts'
+import type { Flow } from '../kit/flow.ts'
+import type { Point } from '../kit/layout.ts'
+import { hasReachableMajority, reachableVoters } from './contents.ts'
+import { vmBox, type PlatformLayout } from './layout.ts'
+import { isBypass, linkBetween } from './links.ts'
+import { voterShapeOf } from './shapes.ts'
+
+interface MemberFlow {
+  readonly kind: 'heartbeat' | 'call'
+  readonly from: string
+  readonly to: string
+  readonly flow: Flow
+}
+
+/** From the edge of a member to the centre of its message. */
+const CLEARANCE = 27
+const HEARTBEAT_PERIOD_MS = 1_600
+const CALL_TIMING = { periodMs: 3_000, lingerMs: 900 }
+
+const siteOf = ({ vms }: PlatformView, member: string) => vms.find(({ name }) => name === member)!.site
+
+/** The votes behind one member: the leader, a candidate, or one of the largest minority. */
+export function gatheredVotesOf(view: PlatformView): number {
+  const { store, controlPlane } = view
+  const behindLeader = store?.leader ? reachableVoters(view, siteOf(view, store.leader)).length : 0
+  if (behindLeader >= controlPlane.quorum) return behindLeader
+  if (store && hasReachableMajority(view)) return Math.max(1, store.candidateVotes)
+  return Math.max(...view.sites.map(({ name }) => reachableVoters(view, name).length))
+}
+
+/** Along the drawn link: above the members, or below them where it passes under the third site. */
+export function routeBetweenMembers(view: PlatformView, layout: PlatformLayout, from: string, to: string): Point[] {
+  const [fromSite, toSite] = [siteOf(view, from), siteOf(view, to)]
+  const side = isBypass(layout, fromSite, toSite) && !layout.isStacked ? 1 : -1
+  const [start, end] = [from, to].map(name => {
+    const { x, y, r } = voterShapeOf(vmBox(layout, name, siteOf(view, name))!)
+    return { x, y: y + side * (r + CLEARANCE) }
+  })
+  const link = linkBetween(layout, fromSite, toSite)
+  if (!link || layout.isStacked) return [start, ...(link?.points ?? []), end]
+  return [start, { x: start.x, y: link.middle.y }, { x: end.x, y: link.middle.y }, end]
+}
+
+/** The leader's heartbeats, or else a minority's unanswered call. Empty during an election. */
+export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): MemberFlow[] {
+  const { leader, members } = view.store!
+  const from = leader || members.find(({ role }) => role === 'candidate')?.name
+  if (!from || (!leader && hasReachableMajority(view))) return []
+  const site = siteOf(view, from)
+  const reached = reachableVoters(view, site).map(({ name }) => name)
+  if (leader) {
+    return reached
+      .filter(to => to !== from)
+      .map(to => ({
+        kind: 'heartbeat',
+        from,
+        to,
+        flow: { route: routeBetweenMembers(view, layout, from, to), periodMs: HEARTBEAT_PERIOD_MS },
+      }))
+  }
+  // One call per site is enough to show that nobody answers.
+  const silentBySite = new Map(
+    members.filter(({ name }) => !reached.includes(name)).map(({ name }) => [siteOf(view, name), name]),
+  )
+  return [...silentBySite].map(([farSite, to]) => {
+    const whole = routeBetweenMembers(view, layout, from, to)
+    const link = linkBetween(layout, site, farSite)
+    const isCut = view.links.some(
+      each => each.cut && [site, farSite].every(end => end === each.from || end === each.to),
+    )
+    // A call stops short of a member that is starting, which has a label above it.
+    const isStarting = view.vms.some(vm => vm.site === farSite && vm.status === 'booting')
+    const route = link && (isCut || isStarting) ? [...whole.slice(0, 2), link.points[0]] : whole
+    return { kind: 'call', from, to, flow: { route, ...CALL_TIMING } }
+  })
+}
