@@ -27,15 +27,18 @@ story:
   # After the hypervisor has given up, so that the next click goes straight to the release.
   - plus: 55s
     cue: "A s’éteint. Le control plane de B tourne, et pourtant l’API est arrêtée."
+    afterClick: 4s
     focus: [cp3]
     expect: { controlPlane.answers: false, controlPlane.up: 1 }
 
   # At eleven o’clock.
   - plus: 6min 4.95s
     act: { type: kubectl, client: kubectl, verb: deploy, workload: boutique }
+    afterClick: 900ms
   # Just before the request times out, so that the next click shows the error at once.
   - plus: 59s
     cue: "Onze heures : on lance la mise en production."
+    afterClick: 3s
     focus: [kubectl]
     expect: { clients.kubectl.requests.0.outcome: waiting }
 
@@ -43,6 +46,7 @@ story:
     where: { outcome: failed }
     plus: 500ms
     cue: "Pas de mise en production, et un pod mort resté Running."
+    afterClick: 800ms
     focus: [boutique-1, kubectl]
 
 choices:

@@ -16,23 +16,29 @@ story:
 
   - plus: 5s
     act: { type: lose-site, site: A }
-  - plus: 1min
+  - plus: 5s
     cue: "A s’éteint. B sert tout le monde, à 80 % de charge : ça tient."
     focus: [load]
 
   - plus: 5s
     act: { type: restore-site, site: A }
-  - plus: $vmStart + 1min
+    afterClick: 200ms
+  - event: recovered
+    plus: 1s
     act: { type: set-rate, rate: 600 }
-  - plus: 20s
+    afterClick: 3.8s
+  - plus: 2s
     cue: "A est revenu, avec un projet de plus : 60 % par site. Tout est vert."
+    afterClick: 5s
     focus: [load]
+    expect: { service.served: 600 }
 
   - plus: 5s
     act: { type: lose-site, site: A }
   - event: overloaded
     plus: 2s
     cue: "A s’éteint de nouveau : 120 % pour B, qui ne sert plus personne."
+    afterClick: 5s
     focus: [load, clients]
 
 choices:

@@ -33,18 +33,20 @@ story:
   - event: controller-elected
     plus: 5s
     cue: "Une VM tombe : deux control planes sur trois suffisent."
+    afterClick: 2.5s
     focus: [cp2, cp3]
 
   - plus: 1min
     act: { type: lose-site, site: A }
   # Before the operator’s Lease expires, which is the next click.
-  - plus: 3s
+  - plus: 500ms
     cue: "Les trois tombent. Sans licence de bascule, rien ne repart sur B."
     focus: [clients]
 
   - event: operator-blocked
     plus: 1s
     cue: "Aucune API ne répond à l’opérateur de B : il redémarre en boucle."
+    afterClick: 10s
     focus: [operateur]
 
 choices:

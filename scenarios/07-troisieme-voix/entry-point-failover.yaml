@@ -16,6 +16,7 @@ story:
     act: { type: lose-site, site: A }
   - plus: 10s
     cue: "La VIP a déjà rejoint B. Les clients, eux, ont l’adresse de A en cache."
+    afterClick: 3.5s
     focus: [kubectl]
     expect: { controlPlane.downtime: 4s, nodes.n2.ready: true, service.served: 0 }
 
@@ -23,6 +24,7 @@ story:
     where: { failed: 0 }
     plus: 500ms
     cue: "Le dernier client ne revient qu’une fois le TTL écoulé."
+    afterClick: 9s
     focus: [clients]
     expect: { service.failed: 0 }
 

@@ -2,14 +2,15 @@
 title: "Trois zones : l’opérateur bascule la base"
 extends: ../commun/boutique-avec-base.yaml
 world: platform-etcd
-seed: 2
+# With this seed, cp1 leads, then cp3 with C’s vote.
+seed: 20
 
 description:
   sites: { C: {} }
   hosts: { esx-c: { site: C } }
   vms:
-    cp2: { host: esx-b, role: control-plane, disk: site }
-    cp3: { host: esx-c, role: control-plane, disk: site }
+    cp2: { host: esx-c, role: control-plane, disk: site }
+    cp3: { host: esx-b, role: control-plane, disk: site }
 
 story:
   - plus: 25s
@@ -18,15 +19,16 @@ story:
 
   - plus: 5.05s
     act: { type: lose-site, site: A }
-  - event: service-changed
-    plus: 5s
+  # Before etcd’s election, which is the next click.
+  - plus: 500ms
     cue: "A tombe avec la base. L’opérateur appelle l’API."
     focus: [operateur]
-    expect: { controlPlane.answers: true, service.served: 0 }
+    expect: { controlPlane.answers: false, service.served: 0 }
 
   - event: service-restored
     plus: 1s
     cue: "Elle répond : l’opérateur promeut le réplica, et met le Service à jour."
+    afterClick: 7.5s
     focus: [base-1]
     expect: { primary: base-1, service.failed: 0 }
 

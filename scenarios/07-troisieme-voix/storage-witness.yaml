@@ -17,8 +17,10 @@ story:
     act: { type: lose-site, site: C }
   - plus: 100ms
     act: { type: cut, from: A, to: B }
+    afterClick: 1.8s
   - plus: 100ms
     cue: "Sans témoin, lien coupé : aucun ne sait si l’autre écrit. Tout s’arrête."
+    afterClick: 3s
     focus: [A–B]
     expect: { sites.A.hasStretchedStorage: false, sites.B.hasStretchedStorage: false }
 
@@ -26,6 +28,7 @@ story:
     act: { type: restore-site, site: C }
   - plus: 6s
     cue: "Le témoin ne vote que pour un côté : un seul continue d’écrire."
+    afterClick: 4.2s
     expect: { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: false, stretchedStorage.isPaused: false }
 
 choices:

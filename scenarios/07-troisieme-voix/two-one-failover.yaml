@@ -25,7 +25,8 @@ story:
 
   - plus: 5s
     act: { type: lose-site, site: A }
-  - plus: 17.5s
+  # Before the storage gives up on A and asks the witness.
+  - plus: 4.5s
     cue: "A s’éteint. Une voix sur trois : le quorum est perdu."
     focus: [cp3]
     expect: { controlPlane.up: 1, controlPlane.members: 3 }
@@ -33,11 +34,13 @@ story:
   - event: vm-booting
     plus: 3s
     cue: "Le témoin du stockage vote pour B : vSphere HA y relance les VM."
-    focus: [disks, witness]
+    afterClick: 6s
+    focus: [witness]
 
   - event: api-restored
     plus: 30s
     cue: "L’API revient, et tous les clients sont servis. Personne n’est intervenu."
+    afterClick: 7s
     focus: [cp1, cp2]
     expect: { controlPlane.downtime: 2min 18s, service.failed: 0 }
 

@@ -1,27 +1,26 @@
-# A site is lost while the control plane keeps quorum. Of four applications, one has a second replica, one is
-# rescheduled, one is pinned to a lost node, and one needs an administrator.
-title: "Quatre applications, avec etcd : A tombe, le quorum tient"
+# A site is lost while the control plane keeps quorum. Of three applications, one has a second replica, one is
+# rescheduled, and one needs an administrator.
+title: "Trois applications, avec etcd : A tombe, le quorum tient"
 extends: ../commun/hotes-trois-zones.yaml
 world: platform-etcd
 # The seed selects the first etcd leader.
-seed: 2
+seed: 1
 
 description:
   vms:
-    - { name: cp2, host: esx-b, role: control-plane }
+    - { name: cp3, host: esx-b, role: control-plane }
     - { name: cp1, host: esx-a, role: control-plane }
-    - { name: cp3, host: esx-c, role: control-plane }
+    - { name: cp2, host: esx-c, role: control-plane }
     - { name: n1, host: esx-a, role: node }
     - { name: n2, host: esx-a, role: node }
     - { name: n3, host: esx-a, role: node }
     - { name: n4, host: esx-a, role: node }
     - { name: n5, host: esx-b, role: node }
     - { name: n6, host: esx-b, role: node }
-  # `on`: initial nodes. `pinned`: the only possible node. A `shared` volume is ReadWriteMany, a `single` one RWO.
+  # `on`: initial nodes. A `shared` volume is ReadWriteMany, a `single` one RWO.
   workloads:
     - { name: vitrine, kind: deployment, replicas: 2, on: [n3, n5], spread: soft }
     - { name: photos, kind: deployment, replicas: 1, on: [n2], volume: shared }
-    - { name: imprimante, kind: deployment, replicas: 1, on: [n4], pinned: n4 }
     - { name: commandes, kind: statefulset, replicas: 1, on: [n1], volume: single }
   service: { name: vitrine, rate: 100, workload: vitrine, capacity: 150 }
   # Kubelets renew their Leases together, so A’s nodes become NotReady together.
@@ -29,7 +28,7 @@ description:
 
 story:
   - plus: 25s
-    cue: "Quatre applications de la boutique, dont une seule en double."
+    cue: "Trois applications de la boutique, dont une seule en double."
     focus: [vitrine]
 
   # Just after the Lease renewals at 30 s, so that detection takes the whole grace period.
@@ -44,25 +43,28 @@ story:
     nth: 4
     plus: 1s
     cue: "Passé 50 s, Kubernetes sait que A ne répond plus. Il attend 5 min."
+    afterClick: 4s
 
-  - event: pod-evicted
-    where: { workload: imprimante }
-    plus: 3s
-    cue: "Les photos renaissent sur B. L’imprimante attend son nœud."
-    focus: [photos-2, imprimante]
+  - event: pod-ready
+    where: { workload: vitrine }
+    plus: 1s
+    cue: "Les photos renaissent sur B. Les commandes attendent."
+    afterClick: 3s
+    focus: [photos-2]
     bet:
       question: "Qui renaît le premier sur B ?"
       answers:
         - { text: photos, event: pod-ready, where: { workload: photos } }
-        - { text: imprimante, event: pod-ready, where: { workload: imprimante } }
         - { text: commandes, event: pod-ready, where: { workload: commandes } }
 
   - plus: 30s
     act: { type: out-of-service, node: n1 }
+    afterClick: 5s
   - event: pod-ready
     where: { workload: commandes }
     plus: 500ms
     cue: "Le nœud de A est bien éteint : ce taint libère les commandes."
+    afterClick: 9s
     focus: [commandes, kubectl]
 
 choices:
@@ -81,8 +83,8 @@ choices:
       - plus: 5.05s
         act: { type: lose-site, site: A }
       - plus: 10min
-        cue: "Les photos sont reparties. L’imprimante et les commandes attendent."
-        expect: { workloads.photos.alive: 1, workloads.imprimante.alive: 0, workloads.commandes.alive: 0 }
+        cue: "Les photos sont reparties. Les commandes attendent."
+        expect: { workloads.photos.alive: 1, workloads.commandes.alive: 0 }
 
   - name: taint
     label: "Poser le taint"

@@ -35,6 +35,7 @@ story:
   - event: overloaded
     plus: 2s
     cue: "B s’éteint. Le quorum tient, mais les deux pods de A sont débordés."
+    afterClick: 7s
     focus: [clients]
 
   - event: pod-pending
@@ -42,8 +43,14 @@ story:
     nth: 2
     plus: 2s
     cue: "La zone morte compte pour 0 pod : les remplaçants restent Pending."
+    afterClick: 3s
     focus: [kubectl, pending]
     expect: { workloads.boutique.alive: 2 }
+
+  # `topology-honor` plays the same failure with that line.
+  - plus: 100ms
+    cue: "Il manque une ligne, pour ne compter que les nœuds utilisables."
+    focus: [nodeTaintsPolicy]
 
 choices:
   - name: eteindre-b

@@ -1,6 +1,8 @@
 # The talk's finale: the opening's cluster, failure and release, after one control plane has moved from A to C.
 title: "Une voix passe sur C : la mise en production aussi"
 extends: ../01-contexte/release-two-one.yaml
+# With this seed, cp1 leads, then cp3 with C’s vote.
+seed: 20
 
 description:
   sites: [{ name: A }, { name: B }, { name: C }]
@@ -22,13 +24,14 @@ story:
   # At 10:59, past the pod’s eviction, so that the next click goes straight to the release.
   - plus: 6min 50s
     cue: "A s’éteint, le quorum tient. Six minutes après, le pod est remplacé."
+    afterClick: 9s
     focus: [cp2, cp3]
     expect: { controlPlane.answers: true, workloads.boutique.alive: 3 }
 
   # At eleven o’clock. The cue comes before the API has answered.
   - plus: 9.95s
     act: { type: kubectl, client: kubectl, verb: deploy, workload: boutique }
-  - plus: 1µs
+  - plus: 200µs
     cue: "Onze heures : la même commande."
     focus: [kubectl]
     expect: { clients.kubectl.requests.0.outcome: waiting }
@@ -37,6 +40,7 @@ story:
     nth: 3
     plus: 500ms
     cue: "Trois pods neufs, et A est toujours éteint."
+    afterClick: 2.5s
     focus: [kubectl]
     expect: { clients.kubectl.requests.0.outcome: ok, service.failed: 0 }
 

@@ -11,8 +11,8 @@ description:
   hosts: { esx-c: { site: C } }
   vms:
     - { name: cp1, host: esx-a, role: control-plane, disk: site }
-    - { name: cp2, host: esx-b, role: control-plane, disk: site }
-    - { name: cp3, host: esx-c, role: control-plane, disk: site }
+    - { name: cp2, host: esx-c, role: control-plane, disk: site }
+    - { name: cp3, host: esx-b, role: control-plane, disk: site }
     - { name: n1, host: esx-a, role: node }
     - { name: n2, host: esx-b, role: node }
     - { name: n3, host: esx-b, role: node }

@@ -25,6 +25,7 @@ story:
   - event: pod-ready
     plus: 1s
     cue: "Six minutes plus tard, A a remplacé le pod de B, qui tourne toujours."
+    afterClick: 5s
     focus: [boutique-2, boutique-3]
     expect: { workloads.boutique.alive: 3, pods.boutique-2.status: Terminating }
 
@@ -33,5 +34,6 @@ story:
   - event: pod-gone
     plus: 12s
     cue: "Le lien revient : le kubelet de B apprend l’éviction, et arrête son pod."
+    afterClick: 3.5s
     focus: [B]
     expect: { workloads.boutique.alive: 2 }

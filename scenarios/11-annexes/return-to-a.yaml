@@ -18,6 +18,7 @@ story:
   - event: pod-ready
     plus: 1s
     cue: "A est éteint : son pod a été remplacé sur B."
+    afterClick: 6s
     focus: [boutique-3]
 
   - plus: 5s
@@ -26,5 +27,6 @@ story:
     where: { node: n1 }
     plus: 2min
     cue: "A revient, et reste vide : Kubernetes ne déplace pas un pod qui tourne."
+    afterClick: 3.5s
     focus: [A]
     expect: { nodes.n1.ready: true, pods.boutique-2.node: n2, pods.boutique-3.node: n2 }

@@ -35,4 +35,5 @@ story:
     nth: 2
     plus: 1s
     cue: "C revient : trois voix sur cinq, et l’API répond sans A."
+    afterClick: 5s
     focus: [cp5, votes]

@@ -1,11 +1,12 @@
 # One control plane in each of three zones, with etcd. All kubelets renew their Lease at the same instant.
 extends: hotes-trois-zones.yaml
 world: platform-etcd
-seed: 2
+# With this seed, cp1 leads, then cp3 with C’s vote.
+seed: 20
 
 description:
   vms:
     - { name: cp1, host: esx-a, role: control-plane, disk: site }
-    - { name: cp2, host: esx-b, role: control-plane, disk: site }
-    - { name: cp3, host: esx-c, role: control-plane, disk: site }
+    - { name: cp2, host: esx-c, role: control-plane, disk: site }
+    - { name: cp3, host: esx-b, role: control-plane, disk: site }
   settings: { leaseSpread: 0 }
