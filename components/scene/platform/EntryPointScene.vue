@@ -53,7 +53,11 @@ const layout = computed(() =>
 const sites = computed(() =>
   view.sites.map(site => {
     const outage = outageOf(view, site.name, at)
-    return { ...site, status: outage === null ? undefined : outageText(outage, layout.value.sites[site.name].width) }
+    return {
+      ...site,
+      title: narrow && site.lost ? site.name : undefined,
+      status: outage === null ? undefined : outageText(outage, layout.value.sites[site.name].width),
+    }
   }),
 )
 /** A site's three places: the API's address, the load balancer, the customers' address. */

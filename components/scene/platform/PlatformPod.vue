@@ -29,11 +29,12 @@ const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
 const TONES: Partial<Record<PodDisplayState, Tone>> = { blocked: 'bad', isolated: 'warning', released: 'vote' }
 
-const hasCaption = computed(() => textMode === 'caption' && fitsCaption(pod.box))
+const reword = useReword()
+const hasCaption = computed(() => textMode === 'caption' && fitsCaption(pod.box, reword(pod.caption)))
 const shape = computed(() =>
   textMode === 'status'
     ? { x: pod.box.x + 22, y: centreOf(pod.box).y, r: 21 }
-    : podShapeOf(pod.box, hasCaption.value ? pod.captionSide : 'none'),
+    : podShapeOf(pod.box, textMode === 'caption' ? pod.captionSide : 'none'),
 )
 /** Beside the pod, or above it in a tall box, which a narrow site has. */
 const staleStatus = computed(() => {
@@ -42,7 +43,6 @@ const staleStatus = computed(() => {
     ? { x, y: y - r - 66, labelY: y - r - 108 }
     : { x: x + 146, y, labelY: y - r - 22 }
 })
-const reword = useReword()
 // Two small lines could not be read on paper.
 const isOnPaper = useIsOnPaper()
 const hasTwoLines = computed(() => !isOnPaper && reword(pod.caption).length > 12)

@@ -12,7 +12,7 @@ import { drawnAddressesOf, isOverloaded, outageOf, podGroupingOf, soleSpreadCons
 import type { PlatformLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { podAppearanceOf } from './pod-appearance.ts'
-import { describeNode, nodeStatusText, outageText } from './labels.ts'
+import { describeNode, nodeStatusText, outageText, WIDE_ROOF } from './labels.ts'
 import { voterShapeOf } from './shapes.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitSite from '../kit/KitSite.vue'
@@ -101,6 +101,9 @@ const podCount = computed(() => {
   const count = siteLayout.value.pods.filter(({ name }) => podNamed(name).status !== 'Terminating').length
   return `${count} pod${count > 1 ? 's' : ''}`
 })
+const spreadCount = computed(() =>
+  soleSpreadConstraintOf(view)?.nodeTaintsPolicy === 'Honor' ? 'ne compte plus' : `compte pour ${podCount.value}`,
+)
 /** Text after the site's name where time or placement is the point: outage duration, pod count, overload. */
 const status = computed(() => {
   const { name, lost } = site.value
@@ -114,9 +117,7 @@ const status = computed(() => {
     soleSpreadConstraintOf(view) &&
     siteLayout.value.pods.some(pod => podNamed(pod.name).status === 'Terminating')
   )
-    return soleSpreadConstraintOf(view)?.nodeTaintsPolicy === 'Honor'
-      ? 'éteint · ne compte plus'
-      : `éteint · compte pour ${podCount.value}`
+    return box.value.width < WIDE_ROOF ? spreadCount.value : `éteint · ${spreadCount.value}`
   const outage = outageOf(view, name, at)
   // A clock already shows how much time has passed.
   if (lost) return outage === null || view.startsAt !== null ? 'éteint' : outageText(outage, box.value.width)
@@ -130,7 +131,9 @@ const status = computed(() => {
 const minutesAfterMidnight = computed(() => Math.floor(((view.startsAt ?? 0) + at) / 60_000_000))
 const box = computed(() => layout.sites[site.value.name])
 /** Replaces the default title with the bare name when a narrow site also has a status to show. */
-const title = computed(() => (status.value && box.value.width < 240 ? site.value.name : undefined))
+const title = computed(() =>
+  status.value && box.value.width < (site.value.lost ? WIDE_ROOF : 240) ? site.value.name : undefined,
+)
 </script>
 
 <template>

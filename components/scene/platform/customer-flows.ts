@@ -15,6 +15,8 @@ export interface CustomerFlow {
 /** One drawn customer stands for this many requests, within the limits of what one can follow. */
 const REQUESTS_PER_CUSTOMER = 200
 const INTERVAL_MS = { min: 220, max: 1_100 }
+/** From its centre. Any nearer, a face would hide a small pod. */
+const MIN_DISTANCE_TO_POD = 38
 const MAX_LINGER_MS = 1_100
 
 /** Between the sites and the footer. */
@@ -77,7 +79,7 @@ function arrivalAt(layout: PlatformLayout, site: string, name?: string): Point {
   const isListed = pod && nodes.length > 0 && pod.height < 60
   if (pod && !isListed && isClearBelow(layout, site, pod)) {
     const { x, y, r } = podShapeOf(pod, layout.grouping === 'site' ? 'above' : 'none')
-    return { x, y: y + r - 4 }
+    return { x, y: y + Math.max(r, MIN_DISTANCE_TO_POD) }
   }
   if (vm && isClearBelow(layout, site, vm)) return { x: centreOf(vm).x, y: vm.y + vm.height - 2 }
   const box = layout.sites[site]

@@ -181,6 +181,9 @@ export function trafficText(service: ServiceView): string {
   ].join(' · ')
 }
 
-/** Follows a lost site's name. A narrow roof has room only for the time. */
+/** A narrower roof has no room for both « éteint » and a figure. */
+export const WIDE_ROOF = 400
+
+/** Follows a lost site's name. */
 export const outageText = (outage: number, roofWidth: number) =>
-  roofWidth < 400 ? elapsedText(outage) : `éteint (${elapsedText(outage)})`
+  roofWidth < WIDE_ROOF ? elapsedText(outage) : `éteint (${elapsedText(outage)})`

@@ -1,14 +1,16 @@
 /** Where a pod or a control plane is drawn in its box, which is also where its messages start and end. */
 import { centreOf, type Box } from '../kit/layout.ts'
+import { measureText } from '../kit/text.ts'
 
 const MIN_SIZE_WITH_CAPTION = 90
 const CAPTION_HEIGHT = 28
 
-export const fitsCaption = ({ width, height }: Box) => Math.min(width, height) >= MIN_SIZE_WITH_CAPTION
+export const fitsCaption = ({ width, height }: Box, caption: string) =>
+  height >= MIN_SIZE_WITH_CAPTION && (width >= MIN_SIZE_WITH_CAPTION || measureText(caption, 24) < width - 4)
 
 export function podShapeOf(box: Box, caption: 'above' | 'below' | 'none') {
   const { x, y } = centreOf(box)
-  const captionHeight = caption !== 'none' && fitsCaption(box) ? CAPTION_HEIGHT : 0
+  const captionHeight = caption !== 'none' && box.height >= MIN_SIZE_WITH_CAPTION ? CAPTION_HEIGHT : 0
   return {
     x,
     y: y + (caption === 'above' ? captionHeight : -captionHeight) / 2,

@@ -1,11 +1,11 @@
 /** What the platform's scene draws of etcd's elections, and the time that playback gives them. */
 import { readFields } from '../../kernel/event-table.ts'
 import { toNestedEntry } from '../../kernel/nest.ts'
-import { pendingEntries } from '../../kernel/queue.ts'
 import type { Kernel, SlowMotion } from '../../kernel/world.ts'
 import { MsgType, Role } from '../../raft/index.ts'
 import { Code, EVENTS } from '../etcd/events/index.ts'
 import { isDelivery, routeOf } from '../etcd/member/route.ts'
+import { pendingEntries, type Scheduled } from '../etcd/scheduled.ts'
 import type { VoteMessageView } from '../platform/view.ts'
 import type { PlatformEtcdState } from './sync.ts'
 
@@ -22,7 +22,7 @@ export function electionViewOf(state: PlatformEtcdState, kernel: Kernel) {
 
 function voteMessagesOf({ store, storeOffsets }: PlatformEtcdState, kernel: Kernel): VoteMessageView[] {
   return pendingEntries(kernel.queue).flatMap(entry => {
-    const delivery = toNestedEntry(storeOffsets, entry)
+    const delivery = toNestedEntry(storeOffsets, entry) as Scheduled | null
     if (!delivery || !isDelivery(delivery) || 'request' in delivery.body) return []
     const { type, reject } = delivery.body
     if (type !== MsgType.Vote && type !== MsgType.VoteResp) return []
