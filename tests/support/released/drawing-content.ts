@@ -1,4 +1,4 @@
-/** What `drawings.json` holds of a drawing: its content at each click. Positions are left out, since layout may improve. */
+/** What `drawings.json` holds of a drawing: its content at each click. Not positions, since the layout may improve. */
 import { frameAt, type Picture } from '../../../core/drawing/picture.ts'
 
 export function contentOf(picture: Picture) {
