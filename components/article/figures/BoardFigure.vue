@@ -34,14 +34,7 @@ const resultText = computed(() => {
 
 <template>
   <figure ref="figure" class="lire-frame board-figure screen-only" :aria-label="alt">
-    <BoardSites
-      class="drawing"
-      :class="{ 'one-site': !hasSites }"
-      :board="board"
-      :portrait="isUpright"
-      live
-      @move="move"
-    />
+    <BoardSites class="drawing" :hides-quorum="hidesQuorum" :board="board" :portrait="isUpright" live @move="move" />
     <p class="result" :class="{ bad: !hidesQuorum && !votes.hasQuorum }" role="status">{{ resultText }}</p>
     <div class="buttons">
       <div v-for="(site, i) in board.sites" :key="site" class="buttons">
@@ -82,18 +75,12 @@ const resultText = computed(() => {
   aspect-ratio: 1168 / 310;
   overflow: visible;
 }
-.one-site {
-  aspect-ratio: 1168 / 210;
-}
 .buttons > .buttons {
   margin-right: 12px;
 }
 @media (--portrait) {
   .drawing {
     aspect-ratio: 600 / 310;
-  }
-  .one-site {
-    aspect-ratio: 600 / 210;
   }
 }
 </style>

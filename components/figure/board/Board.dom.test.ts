@@ -49,6 +49,23 @@ describe('<Board>', () => {
     expect(b.get('.verdict').text()).toEqual(stating(2, 5, 3, 'perdu'))
   })
 
+  it.each([
+    ['3', 3 / 2],
+    ['3 −1', 1],
+    ['3 −2 −3', 1 / 2],
+    ['2/2 −A', 2 / 3],
+  ])('fills the bar of %s to its share of the quorum line, and hides it during a bet', (placing, share) => {
+    const props = { name: `test ${name}`, placings: [placing], alt: '' }
+    const bar = mount(Board, { props }).get('.vote-bar')
+    const { x, width } = bar.get('.filled').attributes()
+    expect(Number(width) / (Number(bar.get('line').attributes('x1')) - Number(x))).toBeCloseTo(share)
+    expect(
+      mount(Board, { props: { ...props, bet: true } })
+        .find('.vote-bar')
+        .exists(),
+    ).toBe(false)
+  })
+
   it('can be edited with buttons and the keyboard', async () => {
     const b = mountBoard()
     await press(b, 'Un control plane de plus sur B')

@@ -36,7 +36,7 @@ const hidesAnswer = computed(() => bet && checkedLayout.value !== proposedLayout
 
 <template>
   <div class="board" role="group" :aria-label="alt">
-    <BoardSites :board="board" :live="live" :portrait="isPortrait" @move="move" />
+    <BoardSites :board="board" :live="live" :portrait="isPortrait" :hides-quorum="hidesAnswer" @move="move" />
     <BoardPanel
       :board="board"
       :changed="isOverridden"

@@ -30,7 +30,9 @@ const countOn = (site: string) => board.controlPlanes.filter(c => c.site === sit
 <template>
   <div class="panel" :class="{ 'several-sites': board.sites.length > 1 }">
     <strong v-if="bet" class="placing">{{ placing }}</strong>
-    <BoardVotes v-else class="votes" :present="votes.present" :declared="votes.configured" />
+    <svg v-else-if="board.sites.length > 1" class="votes" viewBox="0 0 350 124" aria-hidden="true">
+      <BoardVotes :votes="votes" :width="350" />
+    </svg>
     <p class="verdict" :class="{ stopped: !bet && !votes.hasQuorum }" role="status">{{ verdict }}</p>
     <PointerControls v-if="live" class="manual-controls">
       <div v-for="site in board.sites" :key="site" class="site" role="group" :aria-label="siteLabel(site)">
@@ -68,7 +70,7 @@ const countOn = (site: string) => board.controlPlanes.filter(c => c.site === sit
   display: flex;
   align-items: center;
   gap: 16px;
-  height: 68px;
+  height: 44px;
 }
 .several-sites {
   height: 78px;
@@ -91,7 +93,7 @@ const countOn = (site: string) => board.controlPlanes.filter(c => c.site === sit
   line-height: 1.15;
 }
 .panel:not(.several-sites) .verdict {
-  font-size: 30px;
+  font-size: 34px;
 }
 .panel .manual-controls {
   display: grid;

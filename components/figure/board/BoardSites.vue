@@ -1,13 +1,14 @@
 <script setup lang="ts">
 /** The drawing of a quorum board. If `live`, a control plane can be pressed to fail it, or dragged to another site. */
 import { computed, useTemplateRef } from 'vue'
-import { isLost, type Board, type Move, type Site } from './board.ts'
+import { isLost, votesOf, type Board, type Move, type Site } from './board.ts'
 import KitSite from '../../scene/kit/KitSite.vue'
 import { pathThrough, type Point } from '../../scene/kit/layout.ts'
 import BoardMember from './BoardMember.vue'
-import { boardLayout } from './layout.ts'
+import BoardVotes from './BoardVotes.vue'
+import { boardLayout, VOTES_TOP } from './layout.ts'
 
-const { board, portrait } = defineProps<{ board: Board; live: boolean; portrait: boolean }>()
+const { board, portrait } = defineProps<{ board: Board; live: boolean; portrait: boolean; hidesQuorum: boolean }>()
 const emit = defineEmits<{ move: [move: Move] }>()
 
 const layout = computed(() => boardLayout(board, portrait))
@@ -55,6 +56,9 @@ function drop(member: string, where: Point): void {
       @toggle="emit('move', { type: 'toggle', name: c.name })"
       @drop="where => drop(c.name, where)"
     />
+    <g v-if="board.sites.length === 1 && !hidesQuorum" :transform="`translate(0 ${VOTES_TOP})`">
+      <BoardVotes :votes="votesOf(board)" :width="layout.width" />
+    </g>
   </svg>
 </template>
 
