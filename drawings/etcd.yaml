@@ -31,12 +31,12 @@ steps:
   - clear: true
     caption: "Raft : le leader met les écritures dans l’ordre, les followers le suivent."
     things:
-      cp-1: { kind: vm, label: control plane 1, at: [50, 50], size: [310, 400], phone: { at: [50, 0], size: [280, 340] } }
-      m1: { kind: member, state: leader, sub: leader, font: 52, in: cp-1, at: [50, 54], size: 160, phone: { size: 130, font: 42 } }
-      cp-2: { kind: vm, label: control plane 2, at: [0, 50], size: [310, 400], phone: { at: [0, 100], size: [280, 340] } }
-      m2: { kind: member, sub: follower, font: 52, in: cp-2, at: [50, 54], size: 160, phone: { size: 130, font: 42 } }
-      cp-3: { kind: vm, label: control plane 3, at: [100, 50], size: [310, 400], phone: { at: [100, 100], size: [280, 340] } }
-      m3: { kind: member, sub: follower, font: 52, in: cp-3, at: [50, 54], size: 160, phone: { size: 130, font: 42 } }
+      cp-1: { kind: vm, label: control plane 1, at: [0, 46], size: [310, 370], phone: { at: [50, 0], size: [280, 340] } }
+      m1: { kind: member, state: leader, sub: leader, font: 52, in: cp-1, at: [50, 54], size: 140, phone: { size: 130, font: 42 } }
+      cp-2: { kind: vm, label: control plane 2, at: [50, 46], size: [310, 370], phone: { at: [0, 100], size: [280, 340] } }
+      m2: { kind: member, sub: follower, font: 52, in: cp-2, at: [50, 54], size: 140, phone: { size: 130, font: 42 } }
+      cp-3: { kind: vm, label: control plane 3, at: [100, 46], size: [310, 370], phone: { at: [100, 100], size: [280, 340] } }
+      m3: { kind: member, sub: follower, font: 52, in: cp-3, at: [50, 54], size: 140, phone: { size: 130, font: 42 } }
     arrows:
       - { from: cp-1, to: cp-2 }
       - { from: cp-1, to: cp-3 }

@@ -1,9 +1,10 @@
 /** Tests the chart of data loss (RPO) and downtime (RTO) after a site loss, with one click per kind of VM storage. */
 import { flushPromises, mount } from '@vue/test-utils'
 import { beforeEach, expect, it } from 'vitest'
+import { frameAt } from '../../../core/drawing/picture.ts'
 import { loadRecoveries, SCENARIO_IDS } from '../study/recoveries.ts'
 import { clicks, currentSlideNo, page, resetSlide } from '../../../tests/support/slidev-client.ts'
-import { lossText } from './recovery-picture.ts'
+import { lossText, recoveryPicture } from './recovery-picture.ts'
 import Hypervisors from './Hypervisors.vue'
 
 beforeEach(() => resetSlide())
@@ -43,6 +44,14 @@ it('can keep the loss of the site, and its snapshot, for a first click', async (
   expect(await textAt(1)).toContain('snapshot')
   expect(figure.find('p.sr-only').exists()).toBe(false)
   expect(await textAt(4)).toContain('Synchrone')
+})
+
+it('keeps what the VM holds in place when it is lost', async () => {
+  const landscape = recoveryPicture(await loadRecoveries(), '', true)
+  for (const picture of [landscape, landscape.portrait!]) {
+    const placesAt = (click: number) => frameAt(picture, click).things.map(({ label, at }) => ({ label, at }))
+    for (const click of [1, 2, 3, 4]) expect(placesAt(click)).toEqual(expect.arrayContaining(placesAt(0)))
+  }
 })
 
 it('gives a loss of less than a minute in seconds', async () => {

@@ -49,11 +49,7 @@ function healthyScene(choose: Choose) {
   return {
     caption: 'L’unique control plane est une VM, sur le site A.',
     zones: sites(choose, false),
-    things: [
-      box('vm', 'VM', choose([28, 78, 384, 228], [18, 78, 222, 320])),
-      icon('hard-drive', ...choose([310, 188], [129, 306]), choose(96, 72), { label: 'disque' }),
-      icon('steering-wheel', ...choose([130, 188], [129, 172]), choose(96, 72), { label: 'API' }),
-    ],
+    things: vmOnA(choose),
   }
 }
 
@@ -76,17 +72,19 @@ function sites(choose: Choose, isALost: boolean): Zone[] {
   ]
 }
 
+/** Leaves a place for the snapshot, which is only shown once it is lost. */
+function vmOnA(choose: Choose, appearance: Partial<Shape> = {}): Shape[] {
+  return [
+    box('vm', 'VM', choose([28, 78, 384, 228], [18, 78, 222, 320]), appearance),
+    icon('steering-wheel', ...choose([90, 188], [74, 168]), choose(84, 60), { ...appearance, label: 'API' }),
+    icon('hard-drive', ...choose([202, 188], [176, 168]), choose(84, 60), { ...appearance, label: 'disque' }),
+  ]
+}
+
 function lostOnA(choose: Choose, highlightsSnapshot: boolean): Shape[] {
   const lost = { state: 'lost', tone: 'lost' } as const
-  return [
-    box('vm', 'VM', choose([28, 78, 384, 228], [18, 78, 222, 320]), lost),
-    icon('camera', ...choose([130, 188], [129, 172]), choose(96, 72), {
-      ...lost,
-      label: 'snapshot',
-      highlight: highlightsSnapshot,
-    }),
-    icon('hard-drive', ...choose([310, 188], [129, 306]), choose(96, 72), { ...lost, label: 'disque' }),
-  ]
+  const snapshot = { ...lost, label: 'snapshot', highlight: highlightsSnapshot }
+  return [...vmOnA(choose, lost), icon('camera', ...choose([332, 188], [129, 304]), choose(84, 60), snapshot)]
 }
 
 function recoveryStep(choose: Choose, recovery: Recovery): Step {
