@@ -35,7 +35,7 @@ const run = useInlineRun(scenario, {
   firstCue,
   keyCue,
   start,
-  clickDurations: frontmatter.clickDurations,
+  clickDurations: frontmatter.clickDurations as readonly number[] | undefined,
   position: positionOf(slideNo),
   storageKey,
   isInView: toRef(() => isInView),
