@@ -95,8 +95,9 @@ function simplifiedText({ members }: EtcdView, message: MessageView): string {
 const briefWrite = (label: string) => formatKeyValue(label.replace(/^[^=]+=(?=\p{L})/u, ''))
 
 /** Labels are on the roofs, and around the members and clients. The lanes and the space between sites have none. */
-function isInTheClear({ sites, members, clients }: Layout, placed: PlacedMessage): boolean {
+function isInTheClear({ sites, members, clients, width: canvasWidth }: Layout, placed: PlacedMessage): boolean {
   const { point, width } = placed
+  if (point.x < width / 2 || point.x + width / 2 > canvasWidth) return false
   const places = [...Object.values(members), ...Object.values(clients)]
   if (places.some(place => gapBetween(point, placed, place) < radiusOf(place) - 2)) return false
   const nearSites = Object.values(sites).filter(

@@ -20,6 +20,7 @@ export const HEART_SIZE = 42
 const PERIODS_MS = { MsgHeartbeat: 1_600, MsgVote: 3_000 }
 /** Canvas units per second. Calls along one lane travel as one, so that none covers another. */
 const CALL_SPEED = 220
+const MIN_LINGER_MS = 600
 /** The share of a ring that drains between two heartbeats. */
 const DRAIN_PER_HEARTBEAT = 0.2
 
@@ -46,10 +47,11 @@ export const isMidExchange = ({ messages, members }: EtcdView) =>
 /** A heartbeat arrives as the next one leaves. What is lost stays a moment where it ends. */
 export function flowOf({ type, fate }: SteadyMessage, route: readonly Point[]): Flow {
   const periodMs = PERIODS_MS[type]
-  const lingerMs = fate === 'delivered' ? 0 : 0.4 * periodMs
   const length = Math.max(1, lengthOf(route))
-  const speed = type === 'MsgVote' ? Math.min(CALL_SPEED, length) : (1_000 * length) / (periodMs - lingerMs)
-  return { route, periodMs, speed, lingerMs }
+  const heartbeatMs = fate === 'delivered' ? periodMs : 0.6 * periodMs
+  const tripMs = type === 'MsgVote' ? 1_000 * Math.max(1, length / CALL_SPEED) : heartbeatMs
+  const lingerMs = fate === 'delivered' ? 0 : Math.max(MIN_LINGER_MS, periodMs - tripMs)
+  return { route, periodMs, speed: (1_000 * length) / tripMs, lingerMs }
 }
 
 /** What is left of a ring that each heartbeat refills on arrival, or that each call restarts. */

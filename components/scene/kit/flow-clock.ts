@@ -9,6 +9,8 @@ export type FlowClock = Readonly<Ref<number | null>>
 
 export const FLOW_CLOCK: InjectionKey<FlowClock> = Symbol('flow clock')
 const STILL: FlowClock = shallowRef(null)
+/** About 30 steps a second on any screen: enough for slow shapes, which two windows repaint for a whole talk. */
+const MIN_STEP_MS = 28
 
 /** It changes on every frame: read it only in the small component that moves. */
 export const useFlowClock = (): FlowClock => inject(FLOW_CLOCK, STILL)
@@ -22,7 +24,7 @@ export function provideFlowClock(isRunning: () => boolean): void {
       if (!runs) return
       let frameId = 0
       const tick = () => {
-        now.value = Date.now()
+        if (now.value === null || Math.abs(Date.now() - now.value) >= MIN_STEP_MS) now.value = Date.now()
         frameId = requestAnimationFrame(tick)
       }
       tick()
