@@ -93,7 +93,7 @@ it.each<[id: string, cue: number, tone: string, facts: Fact[]]>([
   ['edge-probe', 2, 'bad', ['deux primaires', 'n1', 'n2', 'rétablissez', 'n1–n2']],
   // This client must be rerouted manually even though a primary exists.
   ['edge-arbiter', 1, 'bad', ['caisse 1', 'n’écrit plus', '1,2', 'n2', 'est primaire', 'envoyez', 'caisse 1', 'n2']],
-  ['edge-fencing', 2, 'waiting', ['caisse 1', 'n’écrit plus', '1,0', 'n2', 'est primaire', 'attendez']],
+  ['edge-fencing', 2, 'good', ['on écrit', 'n2']],
   ['edge-fencing', 3, 'bad', ['personne n’écrit', '3,7', 'rétablissez', 'n1–n2']],
   ['two-clusters', 3, 'bad', ['personne n’écrit', '1,4', 'faites', 'B']],
   ['stretched-lost', 2, 'bad', ['personne n’écrit', '1,4', 'restaurez', 'quorum', 'B']],

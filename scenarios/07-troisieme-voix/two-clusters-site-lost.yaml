@@ -17,11 +17,14 @@ story:
     where: { users: clients B, why: timeout }
     nth: 2
     plus: 1ms
+    afterClick: 3s
     cue: "A est perdu. L’API de B répond, mais sa base est en lecture seule."
 
   - plus: $decision + $commands
+    afterClick: 4.5s
     act: { type: promote, site: B }
   - plus: 500ms
+    afterClick: 6.5s
     act: { type: route, users: clients A, to: B }
   - event: request-ended
     where: { users: clients A, why: served, write: "yes" }

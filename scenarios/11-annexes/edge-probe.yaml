@@ -20,11 +20,15 @@ story:
   - plus: 1s
     act: { type: restore-site, site: n1 }
   - event: demoted
-    plus: 1.5s
+    plus: 1.2s
+    cue: "n1 revient, et devient le réplica de n2."
+    focus: [n1/database]
+
+  - plus: 300ms
     act: { type: cut, from: n1, to: n2 }
   - event: two-primaries
     plus: 1.5s
-    cue: "n1 est revenu, puis le lien casse : chacun croit l’autre mort."
+    cue: "Le lien casse : chacun croit l’autre mort."
     focus: [n1/database]
 
   - plus: 300ms

@@ -2,23 +2,25 @@
 /** Draws a fleet: several Kubernetes clusters with a management hub, or edge machines with an arbiter. */
 import { computed } from 'vue'
 import type { FleetView } from '../../../sim/ui/fleet.ts'
+import { SECOND } from '../../../sim/ui/numbers.ts'
 import { matchesMessageMode } from '../message-filter.ts'
 import KitArrow from '../kit/KitArrow.vue'
-import KitMessage from '../kit/KitMessage.vue'
+import KitClock from '../kit/KitClock.vue'
 import KitSiteMap from '../kit/KitSiteMap.vue'
 import KitText from '../kit/KitText.vue'
 import { centreOf } from '../kit/layout.ts'
 import type { SceneProps } from '../kit/props.ts'
-import { transitPoint } from '../kit/transit.ts'
+import SceneTraffic from '../lanes/SceneTraffic.vue'
 import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
 import { stableComputed, stableFields, stableItems } from '../stable.ts'
 import FleetSite from './FleetSite.vue'
 import FleetTools from './FleetTools.vue'
 import FleetUsers from './FleetUsers.vue'
-import { fleetLayout, routeBetween } from './layout.ts'
+import { fleetLayout } from './layout.ts'
 import type { FleetTarget } from './menu-items.ts'
-import { lossText, messageKindLabel, siteHeading, stoppedSuccessor } from './labels.ts'
+import { lossText, siteHeading, stoppedSuccessor } from './labels.ts'
+import { flightsOf, flowsOf, routeOfUsers } from './traffic.ts'
 
 const {
   view,
@@ -31,6 +33,8 @@ const {
 } = defineProps<SceneProps & { view: FleetView }>()
 const emit = defineEmits<{ open: [target: FleetTarget, x: number, y: number] }>()
 
+const MIN_SHOWN_WAIT = 10 * SECOND
+
 // The `stable*` helpers are computed values that change only when their content does, which avoids rerendering.
 const fleet = stableFields(() => view)
 const layout = stableComputed(() => fleetLayout(fleet, portrait, detail, narrow))
@@ -38,23 +42,18 @@ const sites = stableItems(() => fleet.sites)
 const headings = stableComputed(() => sites.value.map(siteHeading))
 const clusters = stableItems(() => fleet.clusters)
 const links = stableItems(() => fleet.links)
-const routes = stableComputed(() =>
-  portrait ? [] : fleet.users.map(({ name, to }) => routeBetween(layout.value, name, to)),
-)
-const messagesInFlight = computed(() =>
-  // Messages would hide the labels while paused on a caption, which is when `focus` is set. In portrait, users'
-  // requests would cross other sites.
-  (focus && !detail ? [] : view.messages)
-    .filter(message => matchesMessageMode(messages, { ...message, type: message.parcel }))
-    .filter(message => !portrait || (message.from in layout.value.sites && message.to in layout.value.sites))
-    .map(message => ({
-      key: message.id,
-      text: messageKindLabel(message),
-      ...transitPoint(routeBetween(layout.value, message.from, message.to), message, at),
-    }))
-    // Labels are drawn over dots.
-    .sort((a, b) => a.text.length - b.text.length),
-)
+const routes = stableComputed(() => fleet.users.map(users => routeOfUsers(layout.value, users)))
+const flows = stableComputed(() => flowsOf(fleet, layout.value))
+const flights = computed(() => {
+  const shown = view.messages.filter(message => matchesMessageMode(messages, { ...message, type: message.parcel }))
+  return flightsOf(fleet, layout.value, shown, at)
+})
+/** For how long the database has been waiting for someone to promote a replica, µs; 0 if it is not. */
+const waited = computed(() => {
+  const { failover, primaries, lostAt } = fleet.data
+  const isWaiting = failover === 'person' && primaries.length === 0 && lostAt >= 0
+  return isWaiting ? Math.floor((at - lostAt) / SECOND) * SECOND : 0
+})
 
 const open = createMenuOpener<FleetTarget>(emit, layout)
 </script>
@@ -73,6 +72,8 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
         :site="sites[index]"
         :cluster="clusters.find(cluster => cluster.sites.includes(site))"
         :box="layout.sites[site]"
+        :places="layout.places[site]"
+        :is-read-only="fleet.users.some(({ to, canWrite }) => to === site && !canWrite)"
       />
     </KitSiteMap>
     <FleetTools v-if="layout.hasTools" :view="fleet" :layout="layout" :detail="detail" />
@@ -87,6 +88,7 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
       @open="open({ kind: 'users', name: users.name }, centreOf(layout.users[users.name]))"
     />
     <KitText v-if="lossText(fleet)" class="loss" :text="lossText(fleet)" v-bind="layout.loss" tone="bad" />
-    <KitMessage v-for="{ key, ...flight } in messagesInFlight" :key="key" v-bind="flight" />
+    <KitClock v-else-if="waited >= MIN_SHOWN_WAIT" :x="layout.loss.x - 90" :y="layout.loss.y" :elapsed="waited" />
+    <SceneTraffic v-bind="{ flows, flights }" />
   </SceneSvg>
 </template>

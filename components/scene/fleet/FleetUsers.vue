@@ -25,8 +25,8 @@ const summary = computed(() => usersText(users, at).join(' '))
 const faces = computed(() => {
   const name = portrait ? `${users.name} → ${users.to}` : users.name
   if (!siteUp) return { served: 0, tone: 'bad', text: `${users.name} : sans réponse` } as const
-  if (users.downSince < 0 && writesAtRisk) return { served: 0, waiting: 1, tone: 'ink', text: name } as const
-  if (users.downSince < 0) return { served: 1, tone: 'good', text: name } as const
+  if (users.canWrite && writesAtRisk) return { served: 0, waiting: 1, tone: 'ink', text: name } as const
+  if (users.canWrite) return { served: 1, tone: 'good', text: name } as const
   return { served: 0, waiting: 1, tone: 'warning', text: `${users.name} : lecture seule` } as const
 })
 </script>

@@ -31,9 +31,9 @@ export function databaseRoleText({ role, silent }: DatabaseNodeView, up: boolean
   return role === 'arbiter' ? '3ᵉ voix' : 'réplica'
 }
 
-export function controlPlaneText({ up, decides }: SiteView, { registered, policy, restored }: ClusterView): string {
-  if (up && !decides) return 'quorum perdu'
-  return `control\u00A0plane${restored && up ? ' restauré' : ''}${registered ? ` réglages\u00A0v${policy}` : ''}`
+export function apiStatusOf({ up, decides }: SiteView, { restored }: ClusterView) {
+  if (!decides) return { text: up ? 'quorum perdu' : 'API arrêtée', tone: 'bad', icon: 'x-circle' } as const
+  return { text: restored ? 'API restaurée' : 'L’API répond', tone: 'good', icon: 'check-circle' } as const
 }
 
 /** What a site's roof shows. A site that hosts only the hub goes dark when the hub stops. */

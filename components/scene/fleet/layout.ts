@@ -1,30 +1,15 @@
-/**
- * Computes positions in the fleet (multi-cluster) scene. A cluster's site has three rows: control plane, application
- * and database. When a management hub sits between two clusters, each row is aligned with the tool that manages it.
- */
+/** Computes positions in the fleet (multi-cluster) scene: sites, links and users. */
 import type { FleetView } from '../../../sim/ui/fleet.ts'
 import { linkName } from '../../../core/drawing/link-name.ts'
-import {
-  centreOf,
-  ROOF_OVERHANG,
-  grid,
-  interiorOf,
-  sceneLayout,
-  straightLink,
-  type Box,
-  type Point,
-  type SceneLayout,
-} from '../kit/layout.ts'
+import { centreOf, ROOF_OVERHANG, grid, sceneLayout, straightLink, type SceneLayout } from '../kit/layout.ts'
+import { databaseYOf, placeSite } from './site-layout.ts'
 
 export type FleetLayout = ReturnType<typeof fleetLayout>
 
 const HUB_HEIGHT = 168
-const USERS_HEIGHT = 108
+const HUB_LINK_Y = 98
+const USERS_HEIGHT = 100
 const LOSS_HEIGHT = 48
-
-/** Indexes into the result of `rowsOf`. */
-export const ROW = { controlPlane: 0, app: 1, database: 2 }
-export const rowsOf = (site: Box) => grid(interiorOf(site), 3, 1)
 
 export function fleetLayout({ sites, users }: FleetView, portrait: boolean, detail: boolean, narrow = false) {
   const names = sites.map(site => site.name)
@@ -40,9 +25,13 @@ export function fleetLayout({ sites, users }: FleetView, portrait: boolean, deta
     ...(narrow && { footer: 120 + LOSS_HEIGHT }),
     gap: sites.length > 3 ? 48 : 100,
     shareOf: site => (sites.length === 3 && site === names[2] ? 0.8 : 1),
-    heightOf: site => (site === hubOnlySite ? 64 : 180),
+    heightOf: site => (site === hubOnlySite ? 64 : sites[names.indexOf(site)].cluster ? 270 : 236),
   })
-  const scene = hasTools ? alignLinksWithRows(base, names, narrow) : base
+  const scene = !portrait && (hasTools || sites.length === 2) ? alignLinks(base, names, narrow) : withLowerLabels(base)
+  const hasHub = sites.some(site => site.hub)
+  const places = sites.map((site, i) =>
+    placeSite(site, scene.sites[site.name], { isOnRight: !portrait && i === 1, hasHub, portrait }),
+  )
   const usersBottom = scene.height - (narrow ? LOSS_HEIGHT : 0)
   const usersRow = { ...scene.footer, y: usersBottom - USERS_HEIGHT, height: USERS_HEIGHT }
   const bottom = usersBottom + (detail ? 32 : 0)
@@ -57,6 +46,8 @@ export function fleetLayout({ sites, users }: FleetView, portrait: boolean, deta
   return {
     ...scene,
     hasTools,
+    portrait,
+    places: Object.fromEntries(names.map((name, i) => [name, places[i]])),
     height: bottom + (isLossBetweenUsers ? 0 : LOSS_HEIGHT),
     users: Object.fromEntries(users.map(({ name }, i) => [name, userBoxes[i]])),
     loss: isLossBetweenUsers
@@ -65,20 +56,19 @@ export function fleetLayout({ sites, users }: FleetView, portrait: boolean, deta
   }
 }
 
-export function routeBetween(layout: FleetLayout, from: string, to: string): readonly Point[] {
-  if (layout.users[to]) return routeBetween(layout, to, from).toReversed()
-  const [users, site] = [layout.users[from], layout.sites[to]]
-  if (!users) return layout.links[linkName({ from, to })]?.points ?? [centreOf(site)]
-  const start = { x: centreOf(users).x, y: users.y }
-  const end = { x: Math.min(Math.max(start.x, site.x + 60), site.x + site.width - 60), y: site.y + site.height + 4 }
-  return [start, { x: start.x, y: start.y - 10 }, { x: end.x, y: start.y - 10 }, end]
+/** Makes room for the messages on a link that passes under a site. */
+function withLowerLabels(scene: SceneLayout): SceneLayout {
+  const links = { ...scene.links }
+  for (const [name, link] of Object.entries(links))
+    if (link.label?.anchor === 'start') links[name] = { ...link, label: { ...link.label, y: link.middle.y + 32 } }
+  return { ...scene, links }
 }
 
-function alignLinksWithRows(scene: SceneLayout, [left, right, hub]: readonly string[], narrow: boolean): SceneLayout {
+/** The link between two clusters joins their databases, and those of a hub reach their control planes. */
+function alignLinks(scene: SceneLayout, [left, right, hub]: readonly string[], narrow: boolean): SceneLayout {
   const links = { ...scene.links }
-  const connect = (from: string, to: string, row: number) => {
+  const connect = (from: string, to: string, y: number) => {
     const [a, b] = [scene.sites[from], scene.sites[to]]
-    const { y } = centreOf(rowsOf(scene.sites[left])[row])
     const ends = [
       { x: a.x + a.width - ROOF_OVERHANG, y },
       { x: b.x + ROOF_OVERHANG, y },
@@ -87,8 +77,9 @@ function alignLinksWithRows(scene: SceneLayout, [left, right, hub]: readonly str
     links[linkName({ from, to })] = { ...straightLink(ends[0], ends[1]), ...unlabelled }
     links[linkName({ from: to, to: from })] = { ...straightLink(ends[1], ends[0]), ...unlabelled }
   }
-  connect(left, hub, ROW.controlPlane)
-  connect(hub, right, ROW.controlPlane)
-  connect(left, right, ROW.database)
+  connect(left, right, databaseYOf(scene.sites[left]))
+  if (hub === undefined) return { ...scene, links }
+  connect(left, hub, HUB_LINK_Y)
+  connect(hub, right, HUB_LINK_Y)
   return { ...scene, links, sites: { ...scene.sites, [hub]: { ...scene.sites[hub], height: HUB_HEIGHT } } }
 }

@@ -16,10 +16,10 @@ export const GROUPS: readonly EventGroup[] = [
 
 /** A slow motion stretches `virtualDuration` µs of simulated time over `playbackMs` ms on screen. */
 const SHORT_SLOW_MOTION: SlowMotion = { virtualDuration: 5_000, playbackMs: 500 }
-const MAJOR_EVENT = { screenTime: { virtualDuration: 10_000, playbackMs: 1_400 }, importance: 3 } as const
+const MAJOR_EVENT = { screenTime: { virtualDuration: 10_000, playbackMs: 700 }, importance: 3 } as const
 
 /** Message kinds (`parcel`) shown in slow motion: replication, fencing, vote request, vote and policy update. */
-const ANIMATED_MESSAGES = ['copy', 'fence', 'ballot', 'voice', 'orders'].map(kind => enumCode('parcel', kind))
+const ANIMATED_MESSAGES = ['fence', 'ballot', 'voice'].map(kind => enumCode('parcel', kind))
 
 /** The timeline shows one leadership period per primary epoch, and only write requests. */
 export const EVENTS = defineEvents<Names>()({
@@ -91,7 +91,8 @@ export const EVENTS = defineEvents<Names>()({
       ['policy', 'int'],
     ],
     group: 'clusters',
-    screenTime: SHORT_SLOW_MOTION,
+    // The hub answers every poll, but only the answer that brings a new policy is drawn.
+    screenTime: { ...SHORT_SLOW_MOTION, leadIn: { virtualDuration: 2_500, playbackMs: 1_500 } },
     importance: 2,
     narrate: event => `L’agent du cluster ${event.cluster} a lu la règle : version ${event.policy} appliquée.`,
   },
@@ -170,7 +171,10 @@ export const EVENTS = defineEvents<Names>()({
     group: 'clusters',
     screenTime: event =>
       ANIMATED_MESSAGES.includes(event.parcel)
-        ? { virtualDuration: Math.max(1_000, event.delay), playbackMs: 350 }
+        ? {
+            virtualDuration: Math.max(1_000, event.delay),
+            playbackMs: event.parcel === enumCode('parcel', 'voice') ? 1_400 : 700,
+          }
         : null,
   },
   'suspected': {
@@ -179,7 +183,8 @@ export const EVENTS = defineEvents<Names>()({
       ['primary', 'site'],
     ],
     group: 'data',
-    ...MAJOR_EVENT,
+    screenTime: { virtualDuration: 0, playbackMs: 300, leadIn: { virtualDuration: 1_000_000, playbackMs: 2_000 } },
+    importance: 3,
     narrate: event =>
       `${event.site} n’entend plus ${event.primary}. Mort, ou lien coupé ? D’ici, c’est le même silence.`,
     landmark: (event, names) => ({ kind: 'contest', no: names.epoch + 1, text: `${event.site} doute` }),

@@ -10,7 +10,16 @@ import { REQUEST_TIMEOUT } from './description.ts'
 import { write } from './replication.ts'
 import { Code } from './events.ts'
 import { sendAnswer, addressOfUsers, send } from './transport.ts'
-import { clusterAt, nodeAt, type Message, type FleetState, type Request, type RequestResult } from './state.ts'
+import { mayServe } from './epochs.ts'
+import {
+  canReach,
+  clusterAt,
+  nodeAt,
+  type Message,
+  type FleetState,
+  type Request,
+  type RequestResult,
+} from './state.ts'
 import { enumCode } from './enums.ts'
 import { ScheduledKind, schedule } from './scheduled.ts'
 
@@ -39,10 +48,22 @@ export function onRequest(state: FleetState, kernel: Kernel, { to, body: request
   if (site.requestsInWindow >= capacity) return sendAnswer(state, kernel, to, request, 'overload')
   site.requestsInWindow++
   if (!request.isWrite) return sendAnswer(state, kernel, to, request, 'served')
-  // A site without a database node uses the primary known to the first node.
-  const primarySite = nodeAt(state, to)?.primarySite ?? state.nodes[0].primarySite
+  const primarySite = primaryKnownAt(state, to)
   if (primarySite === to) write(state, kernel, to, request)
   else send(state, kernel, 'forward', to, primarySite, request)
+}
+
+/** A site without a database node uses the primary known to the first node. */
+const primaryKnownAt = (state: FleetState, site: number) => (nodeAt(state, site) ?? state.nodes[0]).primarySite
+
+/** Whether a write that a site accepts now would be confirmed. */
+export function canWriteFrom(state: FleetState, kernel: Kernel, site: number): boolean {
+  const primary = nodeAt(state, primaryKnownAt(state, site))
+  if (!primary || !canReach(state, site, primary.site) || !mayServe(state, kernel, primary)) return false
+  return (
+    state.description.data.mode === 'async' ||
+    primary.syncReplicas.every(replica => canReach(state, primary.site, replica))
+  )
 }
 
 export function onAnswer(state: FleetState, kernel: Kernel, { body }: Message<'answer'>): void {
@@ -75,8 +96,11 @@ function endRequest(state: FleetState, kernel: Kernel, id: number, result: Reque
   if (isServed) group.servedCount++
   else group.failedCount++
   if (!request.isWrite) return
+  const isLatest = request.sentAt > (group.lastWrite?.sentAt ?? -1)
+  if (isLatest) group.lastWrite = { sentAt: request.sentAt, result }
   if (!isServed) {
-    if (group.writesFailingSince < 0) group.writesFailingSince = request.sentAt
+    // A write sent before a repair may time out after a later one has succeeded.
+    if (isLatest && group.writesFailingSince < 0) group.writesFailingSince = request.sentAt
     return
   }
   group.writesFailingSince = -1

@@ -82,6 +82,8 @@ interface UserGroup {
   consecutiveFailures: { read: number; write: number }
   /** Send time of the first failed write since the last successful one, or -1. */
   writesFailingSince: Micros
+  /** The most recently sent write that has ended, or null before the first. */
+  lastWrite: { readonly sentAt: Micros; readonly result: RequestResult } | null
 }
 
 export interface Request {

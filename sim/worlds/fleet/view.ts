@@ -3,7 +3,9 @@ import { isCut, settingsOf } from '../../kernel/network.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import type { Failover } from './description.ts'
 import { mayServe } from './epochs.ts'
+import { canWriteFrom } from './requests.ts'
 import {
+  canReach,
   clusterAt,
   quorumSites,
   nodeAt,
@@ -40,6 +42,8 @@ export interface DatabaseNodeView {
   readonly silent: boolean
   /** The replica has lost contact with its primary. */
   readonly doubts: boolean
+  /** The share of its timeout that is left to a replica that cannot reach its primary. Otherwise null. */
+  readonly timeoutLeft: number | null
 }
 
 export interface ClusterView {
@@ -68,6 +72,10 @@ export interface UsersView {
   readonly downSince: number
   /** Number of pending requests. */
   readonly waiting: number
+  /** A write sent now would be confirmed. `downSince` changes only once one has ended. */
+  readonly canWrite: boolean
+  /** Between two requests, µs. */
+  readonly interval: number
 }
 export interface LinkView {
   readonly from: string
@@ -156,6 +164,8 @@ export function view(state: FleetState, kernel: Kernel): FleetView {
       sent: u.sentCount,
       served: u.servedCount,
       failed: u.failedCount,
+      canWrite: canWriteFrom(state, kernel, u.targetSite) && u.lastWrite?.result !== 'overload',
+      interval: u.requestInterval,
       downSince: u.writesFailingSince,
       waiting: state.pendingRequests.filter(r => r.userGroup === i).length,
     })),
@@ -183,7 +193,10 @@ export function view(state: FleetState, kernel: Kernel): FleetView {
 function databaseNodeView(state: FleetState, kernel: Kernel, site: number): DatabaseNodeView | null {
   const node = nodeAt(state, site)
   if (!node) return null
-  const { role, epoch, seq, waitingSince, isSuspended } = node
+  const { role, epoch, seq, waitingSince, isSuspended, primarySite, lastContactAt } = node
+  const silence = kernel.now - lastContactAt[state.nodes.findIndex(other => other.site === primarySite)]
+  const isStillHearing = state.messagesInFlight.some(({ from, to }) => from === primarySite && to === site)
+  const isCutOff = !isStillHearing && role === 'copy' && state.sites[site].isUp && !canReach(state, site, primarySite)
   return {
     role,
     epoch,
@@ -191,5 +204,6 @@ function databaseNodeView(state: FleetState, kernel: Kernel, site: number): Data
     behind: role === 'arbiter' ? 0 : Math.max(0, state.writeAckTimes.length - seq),
     silent: isSuspended || (role === 'primary' && !mayServe(state, kernel, node)),
     doubts: role === 'copy' && waitingSince >= 0,
+    timeoutLeft: isCutOff ? Math.max(0, 1 - silence / state.description.data.silence) : null,
   }
 }

@@ -140,6 +140,7 @@ function build(description: FleetDescription, kernel: Kernel): FleetState {
       failedCount: 0,
       consecutiveFailures: { read: 0, write: 0 },
       writesFailingSince: -1,
+      lastWrite: null,
     })),
     writeAckTimes: [],
     epoch: 1,

@@ -1,0 +1,77 @@
+/**
+ * Places what runs on one site of a fleet. A cluster has its control plane on top. Below are the application, on the
+ * outer side, and the database, which faces the other site.
+ */
+import type { SiteView } from '../../../sim/ui/fleet.ts'
+import { centreOf, interiorOf, splitLeft, type Box, type Point } from '../kit/layout.ts'
+
+interface Sized extends Point {
+  readonly size: number
+}
+
+export interface SitePlaces {
+  readonly database: Sized
+  readonly databaseLabel: Point & { readonly width: number; readonly size: number; readonly lines: number }
+  /** Whoever promoted the database. */
+  readonly person: Sized & { readonly label?: string }
+  /** Where customers go: the application, or the database of a site without a cluster. */
+  readonly front: Sized
+  readonly controlPlane?: ControlPlanePlaces
+}
+
+export interface ControlPlanePlaces {
+  readonly voters: Box
+  readonly api: Box
+  /** Absent without a hub. */
+  readonly policy?: Box
+}
+
+const MIN_WIDE_WIDTH = 470
+const MIN_TALL_HEIGHT = 400
+const MIN_LARGE_WIDTH = 310
+
+export const databaseYOf = (site: Box) =>
+  site.y + site.height - (interiorOf(site).height >= MIN_TALL_HEIGHT ? 170 : 108)
+
+export function placeSite(
+  site: SiteView,
+  box: Box,
+  options: { isOnRight: boolean; hasHub: boolean; portrait: boolean },
+): SitePlaces {
+  const interior = interiorOf(box)
+  const { width, height } = interior
+  const y = databaseYOf(box)
+  const fromOuterWall = (distance: number) => interior.x + (options.isOnRight ? width - distance : distance)
+  if (!site.cluster) {
+    const database = { x: centreOf(box).x, y, size: 96 }
+    const databaseLabel = { x: database.x, y: y - 128, width, size: 34, lines: 1 }
+    return { database, databaseLabel, front: database, person: { x: fromOuterWall(30), y, size: 56 } }
+  }
+  const [isWide, isTall] = [width >= MIN_WIDE_WIDTH, height >= MIN_TALL_HEIGHT]
+  const isLarge = isWide || (isTall && width >= MIN_LARGE_WIDTH)
+  const labelWidth = isWide ? 190 : Math.min(isTall ? 150 : 190, width - 70)
+  const database = { x: fromOuterWall(width - labelWidth / 2 + 6), y, size: isLarge ? 84 : 62 }
+  const front = { x: fromOuterWall(isWide ? 153 : isLarge ? 48 : 40), y, size: isLarge ? 92 : 68 }
+  const smallPerson = { x: (front.x + database.x) / 2, y: y - 30, size: 44 }
+  const tallPerson = { x: centreOf(box).x, y: y - 150, size: 80, label: 'vous' }
+  return {
+    database,
+    databaseLabel: { x: database.x, y: y + (isLarge ? 74 : 62), width: labelWidth, size: 24, lines: 2 },
+    front,
+    person: isWide
+      ? { x: fromOuterWall(46), y, size: 84, label: options.portrait ? undefined : 'vous' }
+      : isTall && !options.hasHub
+        ? tallPerson
+        : smallPerson,
+    controlPlane: placeControlPlane(interior, isWide, isTall, options.hasHub),
+  }
+}
+
+function placeControlPlane(interior: Box, isWide: boolean, isTall: boolean, hasHub: boolean): ControlPlanePlaces {
+  const height = hasHub && !isTall ? 48 : 68
+  const row = (index: number) => ({ ...interior, y: interior.y + index * height, height })
+  if (isTall) return { voters: row(0), api: row(1), policy: hasHub ? row(2) : undefined }
+  if (!hasHub && !isWide) return { voters: row(0), api: { ...row(1), height: 40 } }
+  const [voters, beside] = splitLeft(row(0), interior.width * (hasHub ? 0.4 : 0.46))
+  return hasHub ? { voters, policy: beside, api: row(1) } : { voters, api: beside }
+}
