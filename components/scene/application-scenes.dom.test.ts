@@ -72,10 +72,11 @@ describe('Elasticsearch', () => {
 
   it('shows each setting when it takes effect', async () => {
     // Cue 0: two zones. Cue 1: a voting-only node joins. Cue 3: zone A is lost and a copy stays unassigned.
-    const settings = (await sceneMountersOf('es-tiebreaker')).map(mountScene => mountScene().get('.terminal').text())
-    expect(settings[0]).toContain('attributes: zone')
-    expect(settings[1]).toContain('voting_only')
-    expect(settings[3]).toContain('force.zone.values: A,B')
+    const cues = await sceneMountersOf('es-tiebreaker')
+    const settingsAt = (cue: number) => cues[cue]().get('.terminal').text()
+    expect(settingsAt(0)).toContain('attributes: zone')
+    expect(settingsAt(1)).toContain('voting_only')
+    expect(settingsAt(3)).toContain('force.zone.values: A,B')
   })
 
   it('shows a split vote, then a master', async () => {

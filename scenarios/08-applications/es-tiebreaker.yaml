@@ -28,6 +28,7 @@ story:
   - event: config-changed
     where: { voters: 3 }
     plus: 500ms
+    afterClick: 100ms
     cue: "Un témoin arrive dans une troisième zone : trois voix, une par zone."
     focus: [es-c]
 
@@ -36,16 +37,18 @@ story:
   - event: mode-changed
     where: { node: es-b, to: leader }
     plus: 20ms
+    afterClick: 10s
     cue: "A tombe. Avec la voix du témoin, es-b est élu : deux sur trois."
     focus: [es-b]
 
   - event: shard-promoted
     plus: 2s
+    afterClick: 2.5s
     act: { type: index, client: cB }
-  - event: shard-kept-unassigned
-    where: { why: forced-awareness }
-    plus: 500ms
-    cue: "La copie devient primaire. Le réglage interdit d’en refaire une sur B."
+  - event: request-ended
+    plus: 1ms
+    afterClick: 4.5s
+    cue: "La copie devient primaire : on écrit de nouveau, sur B seul."
     focus: [b1]
 
 choices:
@@ -67,6 +70,7 @@ choices:
       - event: config-changed
         where: { voters: 3 }
         plus: 800ms
+        afterClick: 1s
         act: { type: lose-site, site: A }
       - event: shard-promoted
         plus: 500ms

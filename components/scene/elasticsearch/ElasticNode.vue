@@ -7,6 +7,7 @@ import KitChip from '../kit/KitChip.vue'
 import KitIcon from '../kit/KitIcon.vue'
 import KitText from '../kit/KitText.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
+import KitTimer from '../kit/KitTimer.vue'
 import KitVoter from '../kit/KitVoter.vue'
 import { COPY_ROW_HEIGHT, type NodePlacement } from './layout.ts'
 import { copyText, describeNode, modeLabel, voterLabel } from './labels.ts'
@@ -20,16 +21,14 @@ const { node, committedTerm, showsVotes, singleShard, detail } = defineProps<{
   /** The cluster has one shard, so its copies can be labelled « primaire » and « copie » without a number. */
   singleShard: boolean
   detail: boolean
+  /** The share of its random wait that is left before it stands for election. */
+  timer?: number
   highlight?: boolean
 }>()
 defineEmits<{ open: [] }>()
 
 const isDown = computed(() => node.status === 'down')
 const isVoting = computed(() => node.mode === 'candidate' && node.votedFor !== '' && node.term > committedTerm)
-/** A voter's circle does not show that the node could also take a copy. */
-const hasFreeDisk = computed(
-  () => node.eligible && node.data && node.copies.length === 0 && singleShard && !isDown.value && !detail,
-)
 const label = computed(() => {
   if (!node.eligible) return node.name
   if (isDown.value) return node.unborn ? 'à venir' : 'arrêté'
@@ -53,7 +52,9 @@ function copyLabel(copy: CopyView): string {
       :leader="node.mode === 'master'"
       :learner="!node.voter && (showsVotes || isDown)"
       :tone="node.mode === 'candidate' && !isDown ? 'vote' : 'ink'"
-    />
+    >
+      <KitTimer v-if="timer !== undefined && !highlight" :r="place.radius + 9" :remaining="timer" />
+    </KitVoter>
     <KitLabelledIcon
       v-else
       icon="hard-drives"
@@ -65,12 +66,7 @@ function copyLabel(copy: CopyView): string {
       v-bind="{ x: place.centre.x + place.radius, y: place.centre.y - place.radius, size: 32 }"
       tone="warning"
     />
-    <KitText
-      :text="label"
-      v-bind="place.label"
-      :lines="node.data ? 1 : place.labelLines"
-      :tone="isVoting && node.eligible ? 'vote' : 'ink'"
-    />
+    <KitText :text="label" v-bind="place.label" :tone="isVoting && node.eligible ? 'vote' : 'ink'" />
     <KitText
       v-if="detail"
       :text="isDown ? voterLabel(node) : modeLabel(node)"
@@ -80,19 +76,11 @@ function copyLabel(copy: CopyView): string {
       regular
     />
     <KitChip
-      v-if="hasFreeDisk"
-      text="disque libre"
-      v-bind="{ x: place.label.x, y: place.label.y + COPY_ROW_HEIGHT, width: place.box.width - 6, size: 24 }"
-      tone="quiet"
-      hollow
-      round
-    />
-    <KitChip
       v-for="(copy, i) in node.copies"
       :key="`${copy.index} ${copy.shard}`"
       class="copy"
       :text="copyLabel(copy)"
-      :x="place.label.x"
+      :x="place.copiesX"
       :y="place.label.y + (i + 1) * COPY_ROW_HEIGHT + (detail ? 20 : 0)"
       :width="Math.min(place.label.width, place.box.width - 6)"
       :size="detail ? 20 : 24"

@@ -3,7 +3,7 @@
  * cluster's status.
  */
 import { plural } from '../../../sim/ui/numbers.ts'
-import { ELECTION_TIMING, type CopyView, type ElasticView } from '../../../sim/ui/elasticsearch.ts'
+import { ELECTION_TIMING, type CopyView, type ElasticView, type NodeView } from '../../../sim/ui/elasticsearch.ts'
 import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
 import type { OutcomeLine } from '../kit/text.ts'
 import { areLinked } from '../topology/labels.ts'
@@ -48,6 +48,28 @@ export function settingLines(view: ElasticView): TerminalLine[] {
   ]
 }
 
+/**
+ * The votes of the best-placed candidate. The winner keeps its tally until it has removed the stopped nodes of the
+ * previous term.
+ */
+export function tallyOf({ nodes, cluster, minimumMasterNodes }: ElasticView) {
+  if (!cluster || minimumMasterNodes > 0) return undefined
+  const isTakingOver = (master: NodeView) =>
+    nodes.some(({ name, status, term }) => status === 'down' && term < master.term && cluster.nodes.includes(name))
+  const tallies = nodes
+    .filter(node => node.votedFor === node.name)
+    .filter(node => node.term > cluster.term || (node.mode === 'master' && isTakingOver(node)))
+    .map(({ name, votesFrom }) => ({
+      subject: name,
+      votes: votesFrom.filter(voter => cluster.voters.includes(voter)).length,
+      total: cluster.voters.length,
+    }))
+    .sort((a, b) => b.votes - a.votes)
+  return tallies.length > 1 && tallies.at(-1)!.votes === tallies[0].votes
+    ? { ...tallies[0], subject: 'chacun' }
+    : tallies.at(0)
+}
+
 export function statusLines(view: ElasticView, detail: boolean): OutcomeLine[] {
   const fontSize = view.clients.length > 0 ? 30 : 40
   return [masterLine(view, detail), ...healthOrElectionLines(view)].map(line => ({ ...line, size: fontSize }))
@@ -70,6 +92,8 @@ function healthOrElectionLines(view: ElasticView): OutcomeLine[] {
   if (!cluster) return []
   if (masters.length === 0) {
     if (countReachableVoters(view, cluster.voters) < cluster.quorum) return [{ text: 'quorum perdu', tone: 'bad' }]
+    const isVoting = view.messages.some(({ type }) => type === 'StartJoin' || type === 'Join')
+    if (isVoting || nodes.some(node => node.mode === 'master')) return []
     // The upper bound of the random delay before a node's next election attempt, µs; 0 if none is scheduled.
     const electionWindow = Math.max(...nodes.map(node => node.electionWindow))
     return electionWindow > 0 ? [{ text: `prochain tirage : 0 à ${electionWindow / 1_000} ms` }] : []

@@ -73,6 +73,7 @@ function stopNode(state: ElasticState, kernel: Kernel, node: NodeState, isPowerL
   const process = kernel.processes[node.index]
   process.status = ProcessStatus.Down
   process.waiting = []
+  node.stoppedAt = kernel.now
   recordEvent(kernel, EventCode.Stopped, node.index + 1, isPowerLoss ? StopReason.SiteLost : StopReason.Killed)
   if (isPowerLoss) node.isPoweredOff = true
   else disconnectAll(state, kernel, node.index)

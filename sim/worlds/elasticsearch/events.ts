@@ -34,10 +34,17 @@ const NODE_PAIR_FIELDS = [
   ['to', 'node'],
 ] as const
 
-/**
- * Real time (`playbackMs`) over which playback stretches the network delay (`virtualDuration`) of a secondary message.
- */
-const SECONDARY_MESSAGE_ANIMATION_MS = 400
+/** How long each message that a slide draws stays on screen. */
+const FLIGHT_MS: Readonly<Record<number, number>> = {
+  [Msg.StartJoin]: 1_200,
+  [Msg.Join]: 1_500,
+  [Msg.PrimaryOp]: MESSAGE_ANIMATION_MS,
+  [Msg.Replicate]: MESSAGE_ANIMATION_MS,
+  [Msg.RecoveryData]: MESSAGE_ANIMATION_MS,
+}
+
+/** Shows the wait between two attempts. */
+const RETRY_WAIT = { virtualDuration: 0, playbackMs: 0, leadIn: { virtualDuration: 500_000, playbackMs: 1_800 } }
 
 const PROMINENT_MESSAGES: readonly number[] = [
   Msg.PreVoteRequest,
@@ -46,14 +53,6 @@ const PROMINENT_MESSAGES: readonly number[] = [
   Msg.Join,
   Msg.PrimaryOp,
   Msg.Replicate,
-]
-const SECONDARY_MESSAGES: readonly number[] = [
-  Msg.Publish,
-  Msg.PublishResponse,
-  Msg.ApplyCommit,
-  Msg.ReplicateAck,
-  Msg.StartRecovery,
-  Msg.RecoveryData,
 ]
 
 function termLandmark(event: NamedFields<'node', 'from' | 'to' | 'term'>): Landmark | null {
@@ -119,11 +118,7 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
     fields: [...NODE_PAIR_FIELDS, ['message', 'message'], ['term', 'int'], ['version', 'int'], ['delay', 'int']],
     group: event => (event.message <= Msg.Join ? 'votes' : event.message <= Msg.CommitAck ? 'state' : 'shards'),
     screenTime: event =>
-      PROMINENT_MESSAGES.includes(event.message)
-        ? { virtualDuration: event.delay, playbackMs: MESSAGE_ANIMATION_MS }
-        : SECONDARY_MESSAGES.includes(event.message)
-          ? { virtualDuration: event.delay, playbackMs: SECONDARY_MESSAGE_ANIMATION_MS }
-          : null,
+      event.message in FLIGHT_MS ? { virtualDuration: event.delay, playbackMs: FLIGHT_MS[event.message] } : null,
     importance: event => (PROMINENT_MESSAGES.includes(event.message) ? 1 : 0),
     narrate: narrateMessage,
   },
@@ -139,7 +134,7 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
   'mode-changed': {
     fields: [...NODE_FIELD, ['from', 'mode'], ['to', 'mode'], ['term', 'int'], ['why', 'why'], ['leader', 'node']],
     group: 'votes',
-    screenTime: event => (event.to === Mode.Leader ? 600 : 300),
+    screenTime: event => (event.to === Mode.Leader ? 1_000 : null),
     importance: event => (event.to === Mode.Leader || event.from === Mode.Leader ? 3 : 2),
     narrate: narrateModeChange,
     landmark: termLandmark,
@@ -147,6 +142,7 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
   'election-scheduled': {
     fields: [...NODE_FIELD, ['attempt', 'int'], ['delay', 'int'], ['window', 'int']],
     group: 'votes',
+    screenTime: event => (event.attempt === 1 ? { virtualDuration: event.delay, playbackMs: 1_200 } : null),
     importance: 1,
     narrate: event =>
       event.attempt > 1
@@ -156,6 +152,7 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
   'pre-vote-began': {
     fields: [...NODE_FIELD, ['term', 'int'], ['round', 'int']],
     group: 'votes',
+    screenTime: event => (event.round > 1 ? RETRY_WAIT : null),
     importance: 1,
     narrate: event => `${event.node} sonde les autres avant de se présenter, essai ${event.round}.`,
   },

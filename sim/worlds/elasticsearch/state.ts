@@ -154,6 +154,8 @@ export interface NodeState {
   copies: LocalCopy[]
   /** The machine has no power, so connections to it time out instead of being refused. */
   isPoweredOff: boolean
+  /** When it last stopped, µs, or -1. */
+  stoppedAt: number
   /** This field and the following ones are reset by a restart. */
   mode: Mode
   leader: number
@@ -170,6 +172,8 @@ export interface NodeState {
   /** Incremented when peer discovery stops or restarts, so that its earlier timers are ignored. */
   discoveryGeneration: number
   electionAttemptCount: number
+  /** The wait before its next attempt, µs. */
+  electionTimer: { readonly startedAt: number; readonly endsAt: number }
   /** Incremented when the election scheduler stops, so that its earlier timers are ignored. */
   schedulerGeneration: number
   isSchedulingElections: boolean

@@ -69,6 +69,12 @@ export interface NodeView {
   readonly votedFor: string
   /** Upper bound of the random delay before its next election attempt, µs. 0 if none is scheduled. */
   readonly electionWindow: number
+  /** The wait before that attempt, µs. Null if none is scheduled. */
+  readonly electionTimer: { readonly startedAt: number; readonly endsAt: number } | null
+  /** The nodes whose vote it has received in its current term. A master keeps them. */
+  readonly votesFrom: readonly string[]
+  /** When it last stopped, µs, or -1. */
+  readonly stoppedAt: number
   readonly copies: readonly CopyView[]
 }
 
@@ -221,6 +227,9 @@ function nodeView(state: ElasticState, kernel: Kernel, node: NodeState, newest: 
     votes: isRunning && mode === Mode.Candidate ? node.joins.length : 0,
     votedFor: isRunning && node.lastJoin?.term === term ? nameOf(state, node.lastJoin.to) : '',
     electionWindow: isRunning && node.isSchedulingElections ? backoffWindow(node.electionAttemptCount - 1) : 0,
+    electionTimer: isRunning && node.isSchedulingElections ? node.electionTimer : null,
+    votesFrom: isRunning ? node.joins.map(join => nameOf(state, join.from)) : [],
+    stoppedAt: node.stoppedAt,
     copies: node.copies.map(c => ({
       index: state.indices[fromShardKey(c.shardKey).indexId].name,
       shard: fromShardKey(c.shardKey).shardId,

@@ -1,0 +1,105 @@
+/** What moves in the Elasticsearch drawing: votes, documents, and the checks between master-eligible nodes. */
+import type { ElasticView, MessageView, NodeView } from '../../../sim/ui/elasticsearch.ts'
+import { SECOND } from '../../../sim/ui/numbers.ts'
+import { transitPoint } from '../kit/transit.ts'
+import { entryOf, isBlocked, routeBetween, type Endpoint, type Network } from '../lanes/routes.ts'
+import { VOTE_REQUEST, type Flight, type MessageLook, type SteadyFlow } from '../lanes/traffic.ts'
+import { describeMessage, messageText, messageTone } from './labels.ts'
+import type { ElasticLayout } from './layout.ts'
+
+export interface ElasticDrawing extends Network {
+  readonly layout: ElasticLayout
+  readonly view: ElasticView
+  readonly detail: boolean
+}
+
+const CHECK_PERIOD_MS = 2_400
+const UNANSWERED_CALL: MessageLook = { text: '?', tone: 'vote', hollow: true }
+/** The other messages are only in the detailed view. */
+const SLIDE_LOOKS: Readonly<Record<string, MessageLook>> = {
+  Request: { icon: 'user', hollow: true },
+  Answer: { text: 'réponse' },
+  PrimaryOp: { text: 'écriture' },
+  Replicate: { text: 'copie' },
+  RecoveryData: { text: 'copie' },
+}
+
+export function flightsOf(drawing: ElasticDrawing, messages: readonly MessageView[], at: number): Flight[] {
+  return messages.flatMap(message => {
+    const { from, to } = message
+    const look = lookOf(drawing, message)
+    const { status = 'up' } = nodeOf(drawing, from) ?? {}
+    return look && status === 'up' ? { from, to, look, ...transitPoint(routeOf(drawing, from, to), message, at) } : []
+  })
+}
+
+/** A master checks the nodes of its cluster. The others call the master, or the voters, that they cannot reach. */
+export function flowsOf(drawing: ElasticDrawing): SteadyFlow[] {
+  const { nodes, cluster, links } = drawing.view
+  const eligible = nodes.filter(node => node.eligible && !node.unborn)
+  const running = eligible.filter(({ status }) => status === 'up')
+  const flowOf = (from: NodeView, to: NodeView, look: SteadyFlow['look'], lingerMs = 0): SteadyFlow => ({
+    from: from.name,
+    to: to.name,
+    look,
+    flow: { route: routeOf(drawing, from.name, to.name), periodMs: CHECK_PERIOD_MS, speed: 300, lingerMs },
+  })
+  return running.flatMap(node => {
+    if (node.mode === 'master') {
+      const members = nodes.filter(
+        other => other !== node && other.status !== 'down' && cluster?.nodes.includes(other.name),
+      )
+      const peers = members.filter(other => other.eligible)
+      return (peers.length > 0 ? peers : members).map(other => flowOf(node, other, 'heartbeat'))
+    }
+    // The eye must be on the election, once there is one.
+    if (node.electionTimer || node.term > (cluster?.term ?? 0)) return []
+    return eligible
+      .filter(other => (node.master ? other.name === node.master : other.voter))
+      .filter(other => other.status !== 'up' || isBlocked(links, node.site, other.site))
+      .map(other => flowOf(node, other, UNANSWERED_CALL, 500))
+  })
+}
+
+/** For how long the cluster has been counting on a lost site, in whole seconds as µs; 0 if it is not. */
+export function waitedFor({ view, lostSites }: ElasticDrawing, site: string, at: number): number {
+  if (!lostSites.includes(site)) return 0
+  const awaited = view.nodes.filter(node => node.site === site && view.cluster?.nodes.includes(node.name))
+  return Math.floor(Math.max(0, ...awaited.map(({ stoppedAt }) => at - stoppedAt)) / SECOND) * SECOND
+}
+
+/** The share of a candidate's random wait that is left. Its next wait is not drawn while an attempt is under way. */
+export function timerOf({ messages, nodes }: ElasticView, { name, votingOnly, electionTimer }: NodeView, at: number) {
+  if (!electionTimer || votingOnly || nodes.some(({ mode }) => mode === 'master')) return undefined
+  const isAttempting = messages.some(
+    message => messageTone(message) === 'vote' && (message.from === name || message.to === name),
+  )
+  return isAttempting ? undefined : (electionTimer.endsAt - at) / (electionTimer.endsAt - electionTimer.startedAt)
+}
+
+function lookOf(drawing: ElasticDrawing, message: MessageView): Flight['look'] | undefined {
+  const [from, to] = [nodeOf(drawing, message.from), nodeOf(drawing, message.to)]
+  if (message.type === 'StartJoin' && to?.voter) return VOTE_REQUEST
+  // Every node joins a master, but only a voter's join to a candidate is a vote.
+  if (message.type === 'Join' && from?.voter && to?.mode === 'candidate') return 'vote'
+  if (!drawing.detail) return SLIDE_LOOKS[message.type]
+  const text = message.type === 'Join' ? 'rejoint' : messageText(message)
+  return {
+    text,
+    tone: messageTone(message),
+    hollow: message.doomed || message.refused,
+    label: describeMessage(message),
+  }
+}
+
+const nodeOf = ({ view }: ElasticDrawing, name: string) => view.nodes.find(node => node.name === name)
+
+const routeOf = (drawing: ElasticDrawing, from: string, to: string) =>
+  routeBetween(drawing, endpointOf(drawing, from), endpointOf(drawing, to))
+
+function endpointOf(drawing: ElasticDrawing, name: string): Endpoint {
+  const { layout, view } = drawing
+  const node = nodeOf(drawing, name)
+  if (node) return { ...entryOf(layout, node.site), x: layout.nodes[name].centre.x }
+  return entryOf(layout, view.clients.find(client => client.name === name)!.site)
+}
