@@ -31,17 +31,27 @@ story:
     expect: { partitions.commandes.isr.length: 2, clients.boutique.counts.acknowledged: 2 }
 
   - plus: 500ms
+    afterClick: 100ms
     act: { type: heal, from: A, to: B }
   - event: ended
-    plus: 18s
+    plus: 500ms
+    cue: "Le lien revient : B rentre dans l’ISR, et la commande passe."
+
+  - plus: 17.5s
     act: { type: burn-site, site: A }
+  - event: leads
+    plus: 1ms
+    cue: "A brûle. Élu avec la voix de C, k2 nomme un nouveau leader."
+    focus: [k2, b3]
+
   - event: retried
     where: { error: NOT_ENOUGH_REPLICAS }
     plus: 1ms
-    cue: "Le lien revient, puis le site A brûle. Rien de perdu, mais rien de vendu."
+    cue: "Il reste deux copies : rien de perdu, mais rien de vendu."
     expect: { partitions.commandes.lost: 0, partitions.commandes.leader: b3 }
 
   - plus: 500ms
+    afterClick: 100ms
     act: { type: configure, topic: commandes, minInsyncReplicas: 2 }
   - event: ended
     plus: 500ms

@@ -21,6 +21,7 @@ story:
   - event: isr-left
     where: { broker: b4 }
     plus: 1ms
+    afterClick: 8.5s
     cue: "Le lien sature : les commandes attendent B, qui finit hors de l’ISR."
     focus: [A–B]
 
@@ -28,6 +29,7 @@ story:
     where: { outcome: acknowledged }
     nth: 3
     plus: 500ms
+    afterClick: 6s
     cue: "Deux copies suffisent. Elles sont dans la même salle."
     focus: [A–B]
 
@@ -43,6 +45,7 @@ story:
   # The producer finds the new leader once its request to b1 has timed out.
   - event: ended
     plus: 500ms
+    afterClick: 7s
     cue: "On force l’élection sur B : Kafka repart, sans ces commandes."
     focus: [b3]
 

@@ -11,7 +11,7 @@ import KitText from '../kit/KitText.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import type { Box } from '../kit/layout.ts'
 import KafkaLog from './KafkaLog.vue'
-import { BROKER_HEIGHTS } from './layout.ts'
+import { placeLogs } from './layout.ts'
 import type { RecordColumn } from './records.ts'
 import { describeBroker, isDown, lagText, ISR_STATUS_LABELS, brokerStateText } from './labels.ts'
 
@@ -32,14 +32,8 @@ defineEmits<{ open: [] }>()
 
 const state = computed(() => brokerStateText(broker))
 const isBrokerDown = computed(() => isDown(broker))
-const headingY = computed(() => (isCompact ? 72 : box.height / 2 + 10))
-const logs = computed(() => {
-  const [x, step] = [isCompact ? 80 : 130, BROKER_HEIGHTS.log + (hasLogLabels ? BROKER_HEIGHTS.label : 0)]
-  const top = isCompact
-    ? BROKER_HEIGHTS.heading - (hasLogLabels ? 12 : 24)
-    : headingY.value - (step * broker.replicas.length) / 2
-  return { x, y: top + BROKER_HEIGHTS.log / 2 - (hasLogLabels ? 14 : 0), step, width: box.width - x - 14 }
-})
+const logs = computed(() => placeLogs(box, broker.replicas.length, { isCompact, hasLogLabels }))
+const headingY = computed(() => logs.value.headingY)
 
 function labelOf(replica: ReplicaView): string {
   const hasSeveralPartitions = Object.keys(columns).length > 1
@@ -59,10 +53,10 @@ function labelOf(replica: ReplicaView): string {
       v-bind="{ x: 42, y: headingY, size: 46, lost: isBrokerDown, highlight: highlight && state !== 'leader' }"
     />
     <KitCrown v-if="state === 'leader'" :x="42" :y="headingY - 21" :size="highlight ? 42 : 34" />
-    <KitText :text="broker.name" :x="82" :y="isCompact ? 30 : headingY" :width="box.width - 96" anchor="start" />
+    <KitText :text="broker.name" :x="76" :y="logs.nameY" :width="box.width - 96" anchor="start" />
     <KitText
       v-if="detail && state && state !== 'leader'"
-      v-bind="{ text: state, x: 42, y: headingY + 38, size: 20 }"
+      v-bind="{ text: state, x: 42, y: headingY + (isCompact ? -36 : 38), size: 20 }"
       tone="bad"
     />
     <g
@@ -74,7 +68,7 @@ function labelOf(replica: ReplicaView): string {
       <KitText
         v-if="hasLogLabels"
         :text="labelOf(replica)"
-        v-bind="{ y: 38, size: detail ? 20 : 24, width: logs.width }"
+        v-bind="{ y: 38, size: detail ? 20 : 24, width: logs.width + 22 }"
         :tone="replica.standing === 'isr' ? 'ink' : 'bad'"
         anchor="start"
         regular

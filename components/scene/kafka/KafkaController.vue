@@ -11,8 +11,15 @@ import KitText from '../kit/KitText.vue'
 import KitVoter from '../kit/KitVoter.vue'
 import type { Box } from '../kit/layout.ts'
 import { describeController, isDown } from './labels.ts'
+import { controllerCentre } from './layout.ts'
 
-const { controller } = defineProps<{ controller: ControllerView; box: Box; detail: boolean; highlight?: boolean }>()
+const { controller } = defineProps<{
+  controller: ControllerView
+  box: Box
+  detail: boolean
+  highlight?: boolean
+  hasJustWon?: boolean
+}>()
 defineEmits<{ open: [] }>()
 
 const nameFits = computed(() => controller.name.length <= 2)
@@ -23,20 +30,20 @@ const role = computed(() => (controller.status === 'up' ? controller.role : cont
   <KitButton class="controller" :box="box" :label="describeController(controller)" @open="$emit('open')">
     <KitVoter
       :name="nameFits ? controller.name : ''"
-      v-bind="{ x: box.x + 26, y: box.y + 26, r: 22, highlight }"
+      v-bind="{ ...controllerCentre(box), r: 22, highlight: highlight || hasJustWon }"
       :lost="isDown(controller)"
-      :leader="detail && role === 'active'"
+      :leader="detail && (role === 'active' || hasJustWon)"
       :tone="role === 'candidate' ? 'vote' : 'ink'"
     >
       <KitIcon
         v-if="role === 'paused' || role === 'candidate'"
         :name="role === 'paused' ? 'pause' : 'question'"
-        :y="-32"
+        :x="-33"
         :size="22"
       />
       {{ ' ' }}
       <KitText
-        v-if="box.width > 200 || !nameFits"
+        v-if="box.width > 190 || !nameFits"
         :text="nameFits ? 'contrôleur' : controller.name"
         v-bind="{ x: 36, size: 24, width: box.width - 66 }"
         anchor="start"

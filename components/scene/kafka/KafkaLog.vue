@@ -8,6 +8,7 @@ import type { ReplicaView } from '../../../sim/ui/kafka.ts'
 import KitIcon from '../kit/KitIcon.vue'
 import KitText from '../kit/KitText.vue'
 import { inkOf } from '../../../core/drawing/tones.ts'
+import { recordWidth } from './layout.ts'
 import type { RecordColumn } from './records.ts'
 
 const { replica, columns, width, isBrokerDown, detail } = defineProps<{
@@ -19,7 +20,7 @@ const { replica, columns, width, isBrokerDown, detail } = defineProps<{
   detail: boolean
 }>()
 
-const columnWidth = computed(() => Math.min(50, width / columns.length))
+const columnWidth = computed(() => recordWidth(width, columns.length))
 /** The detailed view shrinks the icon to leave room for the record's number. */
 const shape = computed(() =>
   detail ? { y: -10, size: Math.min(34, columnWidth.value) } : { y: 0, size: columnWidth.value },

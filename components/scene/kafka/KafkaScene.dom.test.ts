@@ -72,15 +72,18 @@ describe('<KafkaScene>', () => {
     }
   })
 
-  it('frames each site’s brokers apart when a controller is between them', () => {
+  it('frames each site’s brokers apart when the sites are stacked', () => {
     const view = viewOf('kafka-two-two', 0)
     const controllers = [...view.controllers, { ...view.controllers[0], name: 'k9', site: 'C' }]
     const withThirdSite = { ...view, sites: ['A', 'B', 'C'], controllers }
-    expect([view, withThirdSite].map(each => draw(each).findAll('.highlight').length)).toEqual([1, 2])
+    expect([false, true].map(portrait => draw(withThirdSite, { portrait }).findAll('.highlight').length)).toEqual([
+      1, 2,
+    ])
     // Each frame holds two of the four replicas.
-    for (const frame of draw(withThirdSite).findAll('.highlight')) expect(frame.text()).not.toContain('4')
+    for (const frame of draw(withThirdSite, { portrait: true }).findAll('.highlight'))
+      expect(frame.text()).not.toContain('4')
     const brokers = view.brokers.map(each => (each.site === 'A' ? { ...each, status: 'down' as const } : each))
-    const frames = draw({ ...withThirdSite, brokers }).findAll('.highlight')
+    const frames = draw({ ...withThirdSite, brokers }, { portrait: true }).findAll('.highlight')
     expect(frames.map(frame => frame.text().includes('panne'))).toEqual([true, false])
   })
 

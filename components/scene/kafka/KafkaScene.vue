@@ -7,25 +7,28 @@ import { computed } from 'vue'
 import { SECOND } from '../../../sim/ui/numbers.ts'
 import type { KafkaView } from '../../../sim/ui/kafka.ts'
 import KitButton from '../kit/KitButton.vue'
-import KitHighlight from '../kit/KitHighlight.vue'
-import KitMessage from '../kit/KitMessage.vue'
 import KitOutcome from '../kit/KitOutcome.vue'
+import KitPod from '../kit/KitPod.vue'
 import KitSiteMap from '../kit/KitSiteMap.vue'
+import KitTally from '../kit/KitTally.vue'
 import KitTerminal from '../kit/KitTerminal.vue'
 import KitText from '../kit/KitText.vue'
-import { centreOf, grid, type Box } from '../kit/layout.ts'
+import { centreOf, grid } from '../kit/layout.ts'
 import type { SceneProps } from '../kit/props.ts'
-import { transitPoint } from '../kit/transit.ts'
+import SceneTraffic from '../lanes/SceneTraffic.vue'
+import SiteLane from '../lanes/SiteLane.vue'
 import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
 import { stableComputed, stableItems } from '../stable.ts'
-import { outcomeLines, settingLines } from './footer.ts'
+import { electionOf, outcomeLines, settingLines } from './footer.ts'
 import KafkaBroker from './KafkaBroker.vue'
 import KafkaController from './KafkaController.vue'
-import { isrFrames, kafkaLayout } from './layout.ts'
+import KafkaIsr from './KafkaIsr.vue'
+import { controllerCentre, kafkaLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { recordColumns } from './records.ts'
-import { clientHistory, describeClient, isDown, messageProps, partitionText, siteHeading } from './labels.ts'
+import { clientHistory, describeClient, partitionText, siteHeading } from './labels.ts'
+import { flightsOf, flowsOf, queuedCopiesOf, waitedFor } from './traffic.ts'
 
 const {
   view,
@@ -41,6 +44,7 @@ const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 const cluster = stableComputed<KafkaView>(() => ({
   ...view,
   messages: [],
+  voteMessages: [],
   brokers: view.brokers.map(broker => ({
     ...broker,
     replicas: broker.replicas.map(replica => ({ ...replica, lag: replica.lag - (replica.lag % SECOND) })),
@@ -58,20 +62,6 @@ const links = stableItems(() =>
 const brokers = stableItems(() => cluster.value.brokers)
 const controllers = stableItems(() => cluster.value.controllers)
 const columns = stableComputed(() => recordColumns(cluster.value))
-/** A frame ends a little lower than its brokers, so that its label hides no record. */
-const isrBoxes = stableComputed(() =>
-  isrFrames(cluster.value, layout.value, portrait).map(box => ({ ...box, height: box.height + 6 })),
-)
-/** A dead broker stays in the ISR until its session expires. Frames that hold only a part of it give no total. */
-function isrLabel({ x, y, width, height }: Box): string {
-  const [{ isr, replicas }] = cluster.value.partitions
-  const downCount = cluster.value.brokers.filter(broker => {
-    const centre = centreOf(layout.value.boxes[broker.name])
-    return isDown(broker) && centre.x > x && centre.x < x + width && centre.y > y && centre.y < y + height
-  }).length
-  if (isrBoxes.value.length > 1) return downCount > 0 ? 'dans l’ISR, en panne' : 'dans l’ISR'
-  return downCount > 0 ? `ISR : ${isr.length}, dont ${downCount} en panne` : `ISR : ${isr.length} sur ${replicas}`
-}
 const settings = stableComputed(() => settingLines(cluster.value))
 const partitionBoxes = stableComputed(() => grid(layout.value.command, cluster.value.partitions.length, 1))
 const producers = stableItems(() =>
@@ -79,16 +69,20 @@ const producers = stableItems(() =>
     .filter(client => client.kind === 'producer')
     .map(client => ({ name: client.name, label: describeClient(client), lines: outcomeLines(cluster.value, client) })),
 )
-const messagesInFlight = computed(() =>
-  // While paused on a caption, a slow message would hide the records that the caption is about.
-  (focus && !detail ? [] : view.messages).flatMap(message => {
-    const ends = [layout.value.boxes[message.from], layout.value.boxes[message.to]]
-    if (!ends.every(Boolean)) return []
-    // Along the top of the rows, clear of the brokers' names.
-    const route = ends.map(box => ({ ...centreOf(box), ...(!layout.value.isCompact && { y: box.y + 18 }) }))
-    return { key: message.id, ...messageProps(message, detail), ...transitPoint(route, message, at) }
-  }),
-)
+const lostSites = stableComputed(() => sites.value.filter(({ lost }) => lost).map(({ name }) => name))
+const drawing = computed(() => ({
+  cluster: cluster.value,
+  layout: layout.value,
+  links: links.value,
+  lostSites: lostSites.value,
+  columns: columns.value,
+  detail,
+}))
+// At a cue, a message would hang over the records that the caption is about.
+const flights = computed(() => (focus && !detail ? [] : flightsOf(drawing.value, view, at)))
+const flows = stableComputed(() => flowsOf(drawing.value))
+const election = computed(() => electionOf(cluster.value))
+const controllersIn = (site: string) => controllers.value.filter(controller => controller.site === site)
 
 const open = createMenuOpener<Target>(emit, layout)
 const openOn = (kind: 'machine' | 'client', name: string) => open({ kind, name }, centreOf(layout.value.boxes[name]))
@@ -97,12 +91,23 @@ const openOn = (kind: 'machine' | 'client', name: string) => open({ kind, name }
 <template>
   <SceneSvg :layout="layout" :portrait="portrait" label="Les brokers Kafka, leurs sites et leurs clients">
     <KitSiteMap v-slot="{ site }" v-bind="{ layout, sites, links, focus, interactive, detail }" @open="open">
+      <SiteLane
+        :lane="layout.lanes[site]"
+        :machines="controllersIn(site).map(({ name }) => controllerCentre(layout.boxes[name]))"
+        :lost="lostSites.includes(site)"
+        :waited="waitedFor(drawing, site, at)"
+      />
+      <KitPod
+        v-if="cluster.clients.some(client => client.kind === 'producer' && client.site === site)"
+        v-bind="{ x: layout.lanes[site].entryX, y: layout.lanes[site].y, r: 24, lost: lostSites.includes(site) }"
+      />
       <KafkaController
-        v-for="controller in controllers.filter(c => c.site === site)"
+        v-for="controller in controllersIn(site)"
         :key="controller.name"
         v-bind="{ controller, interactive, detail }"
         :box="layout.boxes[controller.name]"
         :highlight="focus?.includes(controller.name)"
+        :has-just-won="election?.winner === controller.name"
         @open="openOn('machine', controller.name)"
       />
       <KafkaBroker
@@ -121,8 +126,13 @@ const openOn = (kind: 'machine' | 'client', name: string) => open({ kind, name }
         @open="openOn('machine', broker.name)"
       />
     </KitSiteMap>
-    <KitHighlight v-for="(box, i) in isrBoxes" :key="i" :box="box" :label="isrLabel(box)" tone="good" />
-    <KitTerminal :box="layout.command" :lines="settings" />
+    <KafkaIsr v-bind="{ cluster, layout, portrait }" />
+    <KitTally
+      v-if="election"
+      v-bind="{ ...election.tally, ...centreOf(layout.command) }"
+      :width="layout.command.width"
+    />
+    <KitTerminal v-else :box="layout.command" :lines="settings" />
     <KitButton
       v-for="(box, i) in partitionBoxes"
       :key="i"
@@ -148,6 +158,9 @@ const openOn = (kind: 'machine' | 'client', name: string) => open({ kind, name }
       anchor="start"
       regular
     />
-    <KitMessage v-for="{ key, ...flight } in messagesInFlight" :key="key" v-bind="flight" />
+    <SceneTraffic
+      :flows="flights.length > 0 ? [] : flows"
+      :flights="[...queuedCopiesOf(drawing, view, at), ...flights]"
+    />
   </SceneSvg>
 </template>

@@ -24,7 +24,7 @@ export function settingLines({ partitions, clients }: KafkaView): TerminalLine[]
     ]
   const producers = clients.filter(client => client.kind === 'producer')
   const producerSettings = new Set(producers.flatMap(p => [`acks=${p.acks}`, ...(p.canRetry ? [] : ['retries=0'])]))
-  const refusal = producers.map(currentRefusal).find(Boolean)
+  const refusal = producers.map(producer => currentRefusal(partitions, producer)).find(Boolean)
   return [
     isMinInsyncChanged
       ? { kind: 'command', text: 'kafka-configs.sh --alter … \\' }
@@ -32,6 +32,18 @@ export function settingLines({ partitions, clients }: KafkaView): TerminalLine[]
     { kind: 'changed', text: isMinInsyncChanged ? `    --add-config ${minimum}` : minimum },
     ...(refusal ? [{ kind: 'error', text: refusal.error } as const] : []),
   ]
+}
+
+/** The tally of the best-placed controller, while its cluster has no active one. */
+export function electionOf({ controllers, quorums }: KafkaView) {
+  const [candidate] = controllers.filter(({ votes }) => votes > 0).sort((a, b) => b.votes - a.votes)
+  const quorum = quorums.find(({ cluster, active }) => cluster === candidate?.cluster && active === '')
+  if (!quorum) return undefined
+  const { name, votes } = candidate
+  return {
+    tally: { votes, total: quorum.voters, subject: `contrôleur ${name}` },
+    winner: votes >= quorum.needed ? name : '',
+  }
 }
 
 export function outcomeLines(view: KafkaView, client: ClientView): OutcomeLine[] {
@@ -74,7 +86,7 @@ function worstOutcome(view: KafkaView, client: ClientView): OutcomeLine {
   if (isCutFromLeader(view, client)) return { text: 'leader injoignable', tone: 'bad' }
   const lastStatus = lastAnswer(client)?.fate
   if (lastStatus === 'refused') return { text: `${plural(refused, 'refusée', 'refusées')}, 0 perdue`, tone: 'bad' }
-  if (currentRefusal(client)) return { text: `${waiting} en attente, 0 perdue`, tone: 'bad' }
+  if (currentRefusal(view.partitions, client)) return { text: `${waiting} en attente, 0 perdue`, tone: 'bad' }
   if (lastStatus === 'unknown') return { text: `${unknown} sans réponse`, tone: 'bad' }
   if (lastStatus === 'out-of-reach') return { text: 'pas de leader', tone: 'warning' }
   const singleSiteText = singleSiteRecordsText(view)
@@ -87,12 +99,18 @@ const isCutFromLeader = ({ partitions, brokers, links }: KafkaView, { site }: Cl
 
 const lastAnswer = ({ sent }: ClientView) => sent.findLast(({ fate }) => fate !== 'waiting')
 
-/** The record that was last refused, or one that the producer keeps sending to a leader that refuses it. */
-function currentRefusal(client: ClientView) {
+/**
+ * The record that was last refused, or one that the producer keeps sending to a leader that refuses it. A refusal is
+ * out of date once its partition has a leader and enough replicas again.
+ */
+export function currentRefusal(partitions: readonly PartitionView[], client: ClientView) {
   const answer = lastAnswer(client)
-  return answer?.fate === 'refused'
-    ? answer
-    : client.sent.find(({ fate, error }) => fate === 'waiting' && error === 'NOT_ENOUGH_REPLICAS')
+  const refusal =
+    answer?.fate === 'refused'
+      ? answer
+      : client.sent.find(({ fate, error }) => fate === 'waiting' && error === 'NOT_ENOUGH_REPLICAS')
+  const isCured = partitions.some(p => p.name === refusal?.partition && p.led && p.isr.length >= p.minInsync)
+  return isCured && refusal?.error.startsWith('NOT_ENOUGH_REPLICAS') ? undefined : refusal
 }
 
 /** Describes the confirmed records that have not left the leader's site. Empty if there are none. */

@@ -107,35 +107,6 @@ export function siteHeading({ brokers, controllers, links }: KafkaView, name: st
   return { name, lost: false, status: rack && otherRacks.length === 0 ? `broker.rack=${rack}` : '' }
 }
 
-const MESSAGE_TONES = {
-  produce: 'ink',
-  copy: 'ink',
-  read: 'quiet',
-  ack: 'good',
-  error: 'bad',
-  control: 'vote',
-} as const
-
-/** Props of `KitMessage`. Records are drawn as a parcel icon, or as their number in the detailed view. */
-export function messageProps(message: MessageView, detail: boolean) {
-  const carriesRecords = !detail && (message.kind === 'produce' || message.kind === 'copy')
-  const content = carriesRecords ? { icon: 'package' as const } : { text: messageText(message) }
-  return { ...content, tone: MESSAGE_TONES[message.kind], hollow: message.doomed }
-}
-
-function messageText({ kind, label }: MessageView): string {
-  switch (kind) {
-    case 'ack':
-      return `OK ${label}`
-    case 'error':
-      return 'refus'
-    case 'control':
-      return 'ISR ?'
-    default:
-      return label
-  }
-}
-
 const MESSAGE_KIND_LABELS = {
   produce: 'message à écrire',
   ack: 'accusé',

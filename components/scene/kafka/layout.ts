@@ -1,18 +1,24 @@
 /**
- * Computes positions in the Kafka drawing. A site's controllers go under its brokers, and a site without brokers is
- * narrow. The detailed view adds one row per client.
+ * Computes positions in the Kafka drawing. A site's controllers go above its lane and its brokers below. A site
+ * without brokers is narrow. The detailed view adds one row per client.
  */
 import type { KafkaView } from '../../../sim/ui/kafka.ts'
-import { boxAround, centreOf, grid, inset, interiorOf, sceneLayout, type Box } from '../kit/layout.ts'
+import { grid, inset, sceneLayout, type Box } from '../kit/layout.ts'
+import { LANE_HEIGHT, withLanes } from '../lanes/layout.ts'
 
 /** Heights of a broker's heading when it is above its logs, of one log, and of a log's label. */
-export const BROKER_HEIGHTS = { heading: 72, log: 50, label: 28 }
-const CONTROLLER_ROW_HEIGHT = 60
+export const BROKER_HEIGHTS = { heading: 70, log: 50, label: 28 }
+const CONTROLLER_SIZE = 52
+const CROWN_HEIGHT = 22
+/** Beside each log, for the messages on their way to it. */
+const LOG_MARGIN = 46
+const MIN_WIDTH_WITH_NAME_BESIDE_LOG = 330
+const MAX_RECORD_WIDTH = 50
 const CONTROLLER_SITE_SHARE = 0.34
 const CLIENT_ROW_HEIGHT = 40
-const ISR_LABEL_HEIGHT = 22
+const ISR_LABEL_HEIGHT = 14
 
-type KafkaLayout = ReturnType<typeof kafkaLayout>
+export type KafkaLayout = ReturnType<typeof kafkaLayout>
 
 export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean, narrow = false) {
   const brokersIn = (site: string) => view.brokers.filter(broker => broker.site === site)
@@ -21,43 +27,41 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean,
   const machines = [...view.brokers, ...view.controllers]
   const dataSites = siteNames.filter(site => brokersIn(site).length > 0)
   const isCompact =
-    narrow || (!portrait && dataSites.length > 2) || machines.some(m => m.name.length > 2 || m.site.length > 2)
+    narrow || (detail && siteNames.length > 2) || machines.some(m => m.name.length > 2 || m.site.length > 2)
   const hasLogLabels = detail || view.partitions.length > 1
   const maxLogsPerBroker = Math.max(1, ...view.brokers.map(broker => broker.replicas.length))
   const rowHeight =
     maxLogsPerBroker * (BROKER_HEIGHTS.log + (hasLogLabels ? BROKER_HEIGHTS.label : 0)) +
-    (isCompact ? BROKER_HEIGHTS.heading + 8 : hasLogLabels ? 54 : portrait ? 36 : 44)
-  const reservedHeight = ISR_LABEL_HEIGHT + CONTROLLER_ROW_HEIGHT
+    (isCompact ? BROKER_HEIGHTS.heading + (hasLogLabels ? 34 : 24) : hasLogLabels ? 54 : 30)
+  const controllerColumns = (site: string) => (portrait || dataSites.includes(site) ? controllersIn(site).length : 1)
+  const controllerRows = Math.max(
+    1,
+    ...siteNames.map(site => (controllerColumns(site) === 1 ? controllersIn(site).length : 1)),
+  )
+  const controllerHeight = CONTROLLER_SIZE + (detail ? CROWN_HEIGHT : 0)
+  // The controllers start in the site's padding.
+  const heightAbove = controllerRows * controllerHeight - 8
   const producers = view.clients.filter(client => client.kind === 'producer')
-  const scene = sceneLayout(siteNames, {
+  const base = sceneLayout(siteNames, {
     portrait,
     narrow,
     shareOf: site => (dataSites.includes(site) ? 1 : CONTROLLER_SITE_SHARE),
-    heightOf: site =>
-      dataSites.includes(site)
-        ? brokersIn(site).length * rowHeight + reservedHeight
-        : controllersIn(site).length * CONTROLLER_ROW_HEIGHT,
+    heightOf: site => heightAbove + LANE_HEIGHT + brokersIn(site).length * rowHeight + ISR_LABEL_HEIGHT,
     footer: Math.max(portrait ? 104 : 120, 36 * view.partitions.length, 60 * producers.length),
   })
+  const scene = withLanes(base, { portrait, heightAbove: () => heightAbove, hasData: site => dataSites.includes(site) })
 
   const boxes: Record<string, Box> = {}
   for (const site of siteNames) {
-    const interior = interiorOf(scene.sites[site])
+    const { above, below } = scene.lanes[site]
     const [brokers, controllers] = [brokersIn(site), controllersIn(site)]
-    if (brokers.length === 0) {
-      grid(interior, controllers.length, 1).forEach(
-        (row, i) => (boxes[controllers[i].name] = boxAround(centreOf(row), 52)),
-      )
-      continue
-    }
-    const height = Math.min(interior.height - reservedHeight, brokers.length * Math.max(rowHeight, 120))
-    const rows = grid({ ...inset(interior, 6, 0), y: interior.y + 4, height }, brokers.length, 1)
+    const height = Math.min(below.height - ISR_LABEL_HEIGHT, brokers.length * (rowHeight + 20))
+    const rows = grid({ ...inset(below, 6, 0), y: below.y + 4, height }, brokers.length, 1)
     brokers.forEach(({ name }, i) => (boxes[name] = rows[i]))
-    const controllerBoxes = grid(
-      { ...interior, y: interior.y + height + ISR_LABEL_HEIGHT + 10, height: 52 },
-      controllers.length,
-    )
-    controllers.forEach(({ name }, i) => (boxes[name] = controllerBoxes[i]))
+    const area = inset(above, brokers.length === 0 && !portrait ? (above.width - CONTROLLER_SIZE) / 2 : 22, -4)
+    grid(area, controllers.length, controllerColumns(site)).forEach((cell, i) => {
+      boxes[controllers[i].name] = { ...cell, y: cell.y + cell.height - CONTROLLER_SIZE - 2, height: CONTROLLER_SIZE }
+    })
   }
   const clientArea = {
     x: 0,
@@ -76,6 +80,31 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean,
     clientRows,
     isCompact,
     hasLogLabels,
+  }
+}
+
+export const controllerCentre = ({ x, y }: Box) => ({ x: x + CONTROLLER_SIZE / 2, y: y + CONTROLLER_SIZE / 2 })
+export const recordWidth = (logWidth: number, columnCount: number) => Math.min(MAX_RECORD_WIDTH, logWidth / columnCount)
+
+/** Relative to a broker's box: the heights of its icon and name, its first log, and the step to the next. */
+export function placeLogs(
+  box: Box,
+  count: number,
+  { isCompact, hasLogLabels }: Pick<KafkaLayout, 'isCompact' | 'hasLogLabels'>,
+) {
+  const headingY = isCompact ? 50 : box.height / 2 + 8
+  const step = BROKER_HEIGHTS.log + (hasLogLabels ? BROKER_HEIGHTS.label : 0)
+  const top = isCompact ? BROKER_HEIGHTS.heading + (hasLogLabels ? 12 : 2) : (box.height - step * count) / 2
+  const isNameRaised = !isCompact && box.width < MIN_WIDTH_WITH_NAME_BESIDE_LOG
+  const x = isCompact ? 12 : isNameRaised ? 72 : 120
+  return {
+    headingY,
+    nameY: isNameRaised ? top - 4 : headingY,
+    isUnderName: isCompact || isNameRaised,
+    x,
+    y: top + BROKER_HEIGHTS.log / 2 + (isNameRaised ? 10 : 2),
+    step,
+    width: box.width - x - LOG_MARGIN,
   }
 }
 

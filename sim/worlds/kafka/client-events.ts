@@ -50,7 +50,7 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
       ['error', 'error'],
     ],
     group: 'clients',
-    screenTime: event => (event.outcome === Outcome.Acknowledged ? 150 : 400),
+    screenTime: event => (event.outcome === Outcome.Acknowledged ? null : 400),
     importance: event => (event.outcome === Outcome.Acknowledged ? 1 : 3),
     narrate: narrateOutcome,
     landmark: event => ({
@@ -79,7 +79,6 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
       ['error', 'error'],
     ],
     group: 'clients',
-    screenTime: 300,
     importance: 3,
     narrate: event => `${event.client} ne peut plus lire ${event.partition} : ${errorText(event.error)}.`,
   },
@@ -91,7 +90,6 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
       ['to', 'int'],
     ],
     group: 'clients',
-    screenTime: 400,
     importance: 3,
     narrate: event =>
       `${event.client} avait lu ${event.partition} jusqu’à ${event.from}, le leader n’a pas cette suite : il reprend à ${event.to}.`,

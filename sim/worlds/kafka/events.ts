@@ -47,8 +47,12 @@ const replicaFields = [
 ] as const
 
 /** How long a message in flight stays on screen. A fetch response that carries records takes longer. */
-const FLIGHT_MS = 450
-const REPLICATION_FLIGHT_MS = 600
+const FLIGHT_MS = 800
+const REPLICATION_FLIGHT_MS = 700
+/** A longer transfer is drawn as a queue, and its time passes like any other wait. */
+const MAX_FLIGHT_MICROS = 1_000_000
+/** Shows the round trip of the deciding vote between two sites, then its tally. */
+const ELECTION_WON = { virtualDuration: 0, playbackMs: 1_300, leadIn: { virtualDuration: 5_500, playbackMs: 2_800 } }
 const SATURATED_BELOW_KB_PER_SECOND = 1_000
 
 function epochLandmark(event: NamedFields<'broker' | 'partition', 'epoch'>, names: Names): Landmark {
@@ -131,10 +135,13 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     ],
     group: event =>
       event.message === RPC_CODES.produce || event.message === RPC_CODES.produced ? 'clients' : 'copies',
-    screenTime: event => ({
-      virtualDuration: event.delay,
-      playbackMs: event.message === RPC_CODES.fetched ? REPLICATION_FLIGHT_MS : FLIGHT_MS,
-    }),
+    screenTime: event =>
+      event.message === RPC_CODES['alter-partition'] || event.delay > MAX_FLIGHT_MICROS
+        ? null
+        : {
+            virtualDuration: event.delay,
+            playbackMs: event.message === RPC_CODES.fetched ? REPLICATION_FLIGHT_MS : FLIGHT_MS,
+          },
     importance: event => (event.message === RPC_CODES.produced ? 0 : 1),
     narrate: narrateMessage,
   },
@@ -154,6 +161,7 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
       ['why', 'why'],
     ],
     group: 'control',
+    screenTime: event => (event.to === Role.Leader ? ELECTION_WON : null),
     importance: event =>
       event.from === Role.Leader || event.to === Role.Leader ? 3 : event.to === Role.Candidate ? 2 : 0,
     narrate: narrateRoleChange,
@@ -166,7 +174,6 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
       ['term', 'int'],
     ],
     group: 'control',
-    screenTime: 400,
     importance: 2,
     narrate: event => `${event.controller} est le contrôleur actif, époque ${event.term}.`,
   },
@@ -193,7 +200,6 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
   'fenced': {
     fields: [['broker', 'endpoint']],
     group: 'control',
-    screenTime: 500,
     importance: 2,
     narrate: (event, names) =>
       `${event.broker} n’a pas donné signe de vie depuis ${names.sessionTimeout} : le contrôleur l’écarte.`,
@@ -314,7 +320,6 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
   'produce-refused': {
     fields: [...replicaFields, ['number', 'int'], ['error', 'error']],
     group: 'clients',
-    screenTime: 400,
     importance: 2,
     narrate: event => `${event.broker} refuse ${messageText(event.number)} : ${errorText(event.error)}.`,
   },

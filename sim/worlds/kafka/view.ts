@@ -23,6 +23,7 @@ import { isLostInTransfer, isInterrupted, isTraced, messageIdOf } from './transp
 import { ERROR_NAMES } from './enums.ts'
 import { activeControllerOf, newestImage } from './metadata.ts'
 import { ScheduledKind, pendingEntries } from './scheduled.ts'
+import { countVotes, voteMessageViews, type VoteMessageView } from './vote-view.ts'
 
 export type Status = 'up' | 'down' | 'paused' | 'destroyed'
 
@@ -33,6 +34,8 @@ export interface ControllerView {
   readonly status: Status
   readonly role: 'active' | 'candidate' | 'follower'
   readonly term: number
+  /** The votes that it has received, from its candidacy until it is active. Otherwise 0. */
+  readonly votes: number
 }
 
 interface LogRecordView {
@@ -65,6 +68,8 @@ export interface BrokerView {
   readonly cluster: string
   readonly status: Status
   readonly fenced: boolean
+  /** When it last stopped, µs. */
+  readonly stoppedAt: number
   readonly replicas: readonly ReplicaView[]
 }
 
@@ -104,6 +109,8 @@ interface SentMessageView {
   readonly error: string
   readonly sentAt: number
   readonly endedAt: number
+  /** The broker whose answer is awaited, or ''. */
+  readonly sentTo: string
 }
 
 export interface ClientView {
@@ -159,6 +166,7 @@ export interface KafkaView {
   readonly partitions: readonly PartitionView[]
   readonly clients: readonly ClientView[]
   readonly messages: readonly MessageView[]
+  readonly voteMessages: readonly VoteMessageView[]
   readonly links: readonly LinkView[]
 }
 
@@ -179,11 +187,13 @@ export function view(state: KafkaState, kernel: Kernel): KafkaView {
             ? 'candidate'
             : 'follower',
       term: c.metadata.node?.term ?? c.metadata.hardState.term,
+      votes: countVotes(state, c),
     })),
     brokers: state.brokers.map(b => brokerView(state, kernel, b)),
     partitions: state.partitions.map((_, number) => partitionView(state, kernel, number)),
     clients: state.clients.map(c => clientView(state, kernel, c)),
     messages: messageViews(state, kernel),
+    voteMessages: voteMessageViews(state, kernel),
     links: linkViews(state.network).map(link => withBandwidth(state, link)),
   }
 }
@@ -215,6 +225,7 @@ function brokerView(state: KafkaState, kernel: Kernel, broker: Broker): BrokerVi
   return {
     ...machineView(state, kernel, broker),
     rack: broker.rack,
+    stoppedAt: broker.stoppedAt,
     fenced: !isUnfenced(image, broker.index),
     replicas: broker.replicas.map(r =>
       replicaView(state, kernel, broker, r, image.partitions[r.partition] as Partition),
@@ -335,6 +346,7 @@ function sentMessageView(state: KafkaState, kernel: Kernel, message: Message): S
     error: errorName(message.error),
     sentAt: message.sentAt,
     endedAt: message.endedAt,
+    sentTo: state.network.endpoints[message.sentTo]?.name ?? '',
   }
 }
 
