@@ -26,12 +26,11 @@ require_no_quorum() { true; }
 require_site_a_off() { true; }
 `
 
-const runInScript = (...commands: string[]) =>
-  execFileSync('bash', {
-    input: [DEFINITIONS, NEW_MACHINE, ...commands].join('\n'),
-    encoding: 'utf8',
-    stdio: 'pipe',
-  }).trim()
+function runInScript(...commands: string[]): string {
+  const script = join(temporaryFolder(), 'reprise.sh')
+  writeFileSync(script, [DEFINITIONS, NEW_MACHINE, ...commands].join('\n'))
+  return execFileSync('bash', [script], { encoding: 'utf8', stdio: 'pipe' }).trim()
+}
 
 function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'deck-recovery-'))
