@@ -128,7 +128,7 @@ const stepSchema = (delayField: 'delay' | 'plus') =>
       where: v.optional(rejectArrays(eventFilterSchema)),
       nth: v.optional(integer(1, 1_000_000, { below: 'compte à partir de 1' })),
       ...({ [delayField]: v.optional(dayMicros()) } as object),
-      afterClick: v.optional(micros(100_000, 'dure au moins 100 ms : écrivez son unité, comme « 4s »')),
+      afterClick: v.optional(micros(100_000, 'dure au moins 100 ms : écrivez son unité, comme « 4s »')),
       // Code tells steps apart with `'cue' in step`, so an explicit undefined is invalid.
       cue: v.exactOptional(text(CAPTION_LIMIT)),
       focus: v.optional(list(text(ID_LIMIT), 1, CONDITION_LIMIT)),
