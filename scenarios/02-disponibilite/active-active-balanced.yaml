@@ -16,11 +16,13 @@ story:
 
   - plus: 5s
     act: { type: lose-site, site: A }
+    afterClick: 700ms
   - plus: 5s
     cue: "A s’éteint. B sert tout le monde, à 80 % de charge : ça tient."
+    afterClick: 2.6s
     focus: [load]
 
-  - plus: 5s
+  - plus: 1min
     act: { type: restore-site, site: A }
     afterClick: 200ms
   - event: recovered

@@ -4,7 +4,7 @@ title: "3/0, avec etcd : les trois voix tombent ensemble"
 extends: ../commun/boutique-avec-base.yaml
 world: platform-etcd
 # The seed selects the first etcd leader.
-seed: 2
+seed: 1
 
 description:
   hosts:
@@ -38,9 +38,11 @@ story:
 
   - plus: 1min
     act: { type: lose-site, site: A }
+    afterClick: 100ms
   # Before the operator’s Lease expires, which is the next click.
   - plus: 500ms
     cue: "Les trois tombent. Sans licence de bascule, rien ne repart sur B."
+    afterClick: 2s
     focus: [clients]
 
   - event: operator-blocked

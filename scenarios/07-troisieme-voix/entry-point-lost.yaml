@@ -21,7 +21,7 @@ story:
     where: { node: n2 }
     plus: 1s
     cue: "Le quorum tient. Mais la seule porte d’entrée était sur A."
-    afterClick: 5s
+    afterClick: 4.5s
     focus: [load-balancer]
     expect: { controlPlane.up: 2, controlPlane.answers: false, service.served: 0, nodes.n2.ready: false }
 

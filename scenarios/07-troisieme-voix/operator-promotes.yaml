@@ -22,6 +22,7 @@ story:
   # Before etcd’s election, which is the next click.
   - plus: 500ms
     cue: "A tombe avec la base. L’opérateur appelle l’API."
+    afterClick: 2s
     focus: [operateur]
     expect: { controlPlane.answers: false, service.served: 0 }
 

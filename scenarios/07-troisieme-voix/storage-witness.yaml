@@ -18,9 +18,9 @@ story:
   - plus: 100ms
     act: { type: cut, from: A, to: B }
     afterClick: 1.8s
-  - plus: 100ms
+  - plus: 6s
     cue: "Sans témoin, lien coupé : aucun ne sait si l’autre écrit. Tout s’arrête."
-    afterClick: 3s
+    afterClick: 6s
     focus: [A–B]
     expect: { sites.A.hasStretchedStorage: false, sites.B.hasStretchedStorage: false }
 

@@ -28,6 +28,7 @@ story:
   # Before the storage gives up on A and asks the witness.
   - plus: 4.5s
     cue: "A s’éteint. Une voix sur trois : le quorum est perdu."
+    afterClick: 2.2s
     focus: [cp3]
     expect: { controlPlane.up: 1, controlPlane.members: 3 }
 
@@ -40,7 +41,7 @@ story:
   - event: api-restored
     plus: 30s
     cue: "L’API revient, et tous les clients sont servis. Personne n’est intervenu."
-    afterClick: 7s
+    afterClick: 7.8s
     focus: [cp1, cp2]
     expect: { controlPlane.downtime: 2min 18s, service.failed: 0 }
 

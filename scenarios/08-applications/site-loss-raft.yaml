@@ -37,6 +37,7 @@ story:
   - event: service-changed
     plus: 3s
     cue: "A s’éteint. La vitrine, en double, répond encore depuis B."
+    afterClick: 2.2s
     focus: [vitrine-2]
 
   - event: node-not-ready
@@ -59,12 +60,12 @@ story:
 
   - plus: 30s
     act: { type: out-of-service, node: n1 }
-    afterClick: 5s
+    afterClick: 900ms
   - event: pod-ready
     where: { workload: commandes }
     plus: 500ms
     cue: "Le nœud de A est bien éteint : ce taint libère les commandes."
-    afterClick: 9s
+    afterClick: 8s
     focus: [commandes, kubectl]
 
 choices:

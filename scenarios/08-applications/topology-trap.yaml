@@ -48,7 +48,7 @@ story:
     expect: { workloads.boutique.alive: 2 }
 
   # `topology-honor` plays the same failure with that line.
-  - plus: 100ms
+  - plus: 1ms
     cue: "Il manque une ligne, pour ne compter que les nœuds utilisables."
     focus: [nodeTaintsPolicy]
 

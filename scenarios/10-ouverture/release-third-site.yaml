@@ -17,6 +17,7 @@ story:
     act: { type: migrate, vm: cp2, host: esx-c, withDisk: true }
   - plus: 3s
     cue: "Une seule différence : cp2 est dans un troisième lieu."
+    afterClick: 3s
     focus: [cp2]
 
   - plus: 1.05s
@@ -24,7 +25,7 @@ story:
   # At 10:59, past the pod’s eviction, so that the next click goes straight to the release.
   - plus: 6min 50s
     cue: "A s’éteint, le quorum tient. Six minutes après, le pod est remplacé."
-    afterClick: 9s
+    afterClick: 10.5s
     focus: [cp2, cp3]
     expect: { controlPlane.answers: true, workloads.boutique.alive: 3 }
 
@@ -40,7 +41,7 @@ story:
     nth: 3
     plus: 500ms
     cue: "Trois pods neufs, et A est toujours éteint."
-    afterClick: 2.5s
+    afterClick: 3s
     focus: [kubectl]
     expect: { clients.kubectl.requests.0.outcome: ok, service.failed: 0 }
 

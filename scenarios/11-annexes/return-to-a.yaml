@@ -18,7 +18,7 @@ story:
   - event: pod-ready
     plus: 1s
     cue: "A est éteint : son pod a été remplacé sur B."
-    afterClick: 6s
+    afterClick: 4.5s
     focus: [boutique-3]
 
   - plus: 5s

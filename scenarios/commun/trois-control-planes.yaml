@@ -1,8 +1,8 @@
 # One control plane in each of three zones, with etcd. All kubelets renew their Lease at the same instant.
 extends: hotes-trois-zones.yaml
 world: platform-etcd
-# With this seed, cp1 leads, then cp3 with C’s vote.
-seed: 20
+# With this seed, cp3 leads, so the loss of A needs no election.
+seed: 1
 
 description:
   vms:

@@ -5,8 +5,8 @@ description:
   sites: { C: {} }
   hosts: { esx-c: { site: C } }
   vms:
-    cp2: { host: esx-b, role: control-plane, disk: site }
-    cp3: { host: esx-c, role: control-plane, disk: site }
+    cp3: { host: esx-b, role: control-plane, disk: site }
+    cp2: { host: esx-c, role: control-plane, disk: site }
 
 story:
   - plus: 30s

@@ -19,7 +19,7 @@ const isFailing = ({ outcome }: CustomerFlow) => outcome === 'failed' || outcome
       :d="pathThrough(each.flow.route)"
       fill="none"
       :stroke="inkOf(isFailing(each) ? 'bad' : 'good')"
-      stroke-width="3"
+      stroke-width="4"
       stroke-linejoin="round"
     />
     <!-- Keyed by position, so that the requests on their way go on when their pod stops. -->

@@ -41,7 +41,7 @@ const databaseCall = computed(() => {
     callers.find(({ isLocal }) => !isLocal) ?? callers.find(({ box }) => isClearBetween(box, target)) ?? callers.at(-1)
   if (!caller) return null
   const isCut = !areLinked(view, caller.site, primarySite)
-  const isDead = !view.pods.some(pod => pod.name === view.primary && pod.alive)
+  const isDead = !view.pods.some(pod => pod.name === primary.value && pod.alive)
   const note = isDead ? ', qui est mort' : isCut ? ', qui est injoignable' : ''
   const [from, to] = [centreOf(caller.box), centreOf(target)]
   const margin = 56 * Math.sign(to.x - from.x)

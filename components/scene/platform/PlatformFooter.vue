@@ -14,6 +14,7 @@ import type { Target } from './menu-items.ts'
 import { podAppearanceOf } from './pod-appearance.ts'
 import { terminalLines } from './terminal.ts'
 import { skippedWaitOf } from './wait.ts'
+import { isWitnessVoteAwaited } from './witness-vote.ts'
 import { apiText, trafficText, pendingReasonText } from './labels.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitClock from '../kit/KitClock.vue'
@@ -42,6 +43,10 @@ const MAX_PENDING_DRAWN = 4
 
 const terminalContent = stableComputed(() => terminalLines(view, at, focus, detail))
 const wait = computed(() => (isPlaying && !detail && !layout.isStacked ? skippedWaitOf(view, at) : 0))
+const isTrafficChanging = computed(() => {
+  const changedAt = view.service?.previous.until
+  return at === changedAt || (changedAt === view.stretchedStorage?.staleSince && isWitnessVoteAwaited(view, at))
+})
 /** When pods are in rows by workload, a row already shows its waiting pod. */
 const pendingPods = computed(() =>
   layout.grouping === 'workload'
@@ -120,7 +125,7 @@ const statisticsLines = computed(() => {
     :box="boxes.resultBox"
     :detail="detail"
     :highlight="focus.includes('clients')"
-    :awaits-requests="isPlaying && at === view.service?.previous.until"
+    :awaits-requests="isPlaying && isTrafficChanging"
     :hides-durations="focus.includes('votes')"
     :interactive="interactive"
     @open="name => emit('open', { kind: 'service', name }, boxes.resultBox)"

@@ -5,12 +5,14 @@
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
-import { useFlowClock } from '../kit/flow-clock.ts'
 import { boxAround, centreOf, grid, inset, type Box } from '../kit/layout.ts'
 import { podGroupingOf } from './contents.ts'
 import { iconOf } from './pod-appearance.ts'
 import { customersText, faceCountOf, storeLossText } from './labels.ts'
+import { useAreRequestsMoving } from './useAreRequestsMoving.ts'
 import KitButton from '../kit/KitButton.vue'
+import KitChip from '../kit/KitChip.vue'
+import KitText from '../kit/KitText.vue'
 import KitFaces from '../kit/KitFaces.vue'
 import KitHighlight from '../kit/KitHighlight.vue'
 import KitIcon from '../kit/KitIcon.vue'
@@ -29,8 +31,7 @@ const { view, box, awaitsRequests } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [service: string] }>()
 
-const clock = useFlowClock()
-const areRequestsMoving = computed(() => clock.value !== null)
+const areRequestsMoving = useAreRequestsMoving()
 const traffic = computed(() => {
   const service = view.service!
   if (!awaitsRequests || !areRequestsMoving.value) return service
@@ -39,6 +40,12 @@ const traffic = computed(() => {
   return rate > 0 ? { ...service, served, degraded, failed, rate } : service
 })
 const area = computed(() => boxAround(centreOf(box), Math.min(440, box.width), box.height))
+/** In per cent, if the traffic last changed because more customers came. It needs room beside the faces. */
+const growth = computed(() => {
+  if (!view.service || box.width - area.value.width < 300) return 0
+  const { served, degraded, failed } = view.service.previous
+  return Math.round(100 * (view.service.rate / (served + degraded + failed || view.service.rate) - 1))
+})
 const applications = computed(() => {
   if (podGroupingOf(view) !== 'workload') return []
   const cells = grid(area.value, view.workloads.length)
@@ -60,7 +67,11 @@ const lossLine = computed(() => {
   if (!isServingAll || vms.some(vm => vm.role === 'app')) return ''
   return storeLossText(view)
 })
-const customersLine = computed(() => lossLine.value || customersText(traffic.value))
+const customersLine = computed(() => lossLine.value || customersText(view.service!))
+/** Blank while the faces are behind the requests: the old sentence is false, and the new one would come too soon. */
+const shownLine = computed(() =>
+  customersText(traffic.value) === customersText(view.service!) ? customersLine.value : ' ',
+)
 const applicationsLabel = computed(() =>
   applications.value.map(({ name, isServing }) => `${name} : ${isServing ? 'répond' : 'sans réponse'}`).join(', '),
 )
@@ -86,9 +97,13 @@ const applicationsLabel = computed(() =>
       :served="traffic.served / traffic.rate"
       :waiting="traffic.degraded / traffic.rate"
       :count="faceCountOf(traffic)"
-      :text="customersLine"
+      :text="shownLine"
       :tone="lossLine ? 'bad' : undefined"
     />
   </KitButton>
   <ApiStatus v-else-if="view.controlPlane.members > 0" v-bind="{ view, detail, hidesDurations }" :box="area" />
+  <g v-if="growth > 0" :transform="`translate(${area.x + area.width + 76} ${centreOf(area).y})`">
+    <KitChip :text="`+${growth}\u00A0%`" :y="-18" :size="32" tone="gold" round />
+    <KitText text="de clients" :y="34" />
+  </g>
 </template>

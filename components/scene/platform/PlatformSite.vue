@@ -8,12 +8,13 @@ import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { splitTop, type Box } from '../kit/layout.ts'
 import { stableItems } from '../stable.ts'
-import { drawnAddressesOf, isOverloaded, outageOf, podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
+import { drawnAddressesOf, isOverloaded, outageOf, soleSpreadConstraintOf } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { podAppearanceOf } from './pod-appearance.ts'
 import { describeNode, nodeStatusText, outageText, WIDE_ROOF } from './labels.ts'
 import { voterShapeOf } from './shapes.ts'
+import { hasClockOnRoof } from './wait.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitSite from '../kit/KitSite.vue'
 import KitVm from '../kit/KitVm.vue'
@@ -109,7 +110,7 @@ const status = computed(() => {
   const { name, lost } = site.value
   // A recovery from a copy is for a site that will not come back.
   if (lost && view.vms.some(vm => vm.role === 'app' && vm.copies.length > 0)) return 'perdu'
-  if (podGroupingOf(view) === 'site' && !view.entryPoint) return undefined
+  if (!hasClockOnRoof(view)) return undefined
   // In a scene about topology spread, say whether the scheduler still counts the lost zone. It does, unless
   // nodeTaintsPolicy is Honor.
   if (
@@ -194,7 +195,7 @@ const title = computed(() =>
       :lost="site.lost"
       :highlight="focus.includes('load-balancer')"
     />
-    <LoadGauge v-if="siteLayout.load && load" :load="load" :box="siteLayout.load" :highlight="focus.includes('load')" />
+    <LoadGauge v-if="siteLayout.load && load" v-bind="{ view, at, load }" :box="siteLayout.load" :highlight="focus.includes('load')" />
     <KitVoter v-for="voter in stoppedControlPlanes" :key="voter.name" v-bind="voter" lost aria-hidden="true" />
     <SiteNote
       v-if="siteLayout.note"

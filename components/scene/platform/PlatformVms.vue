@@ -23,7 +23,7 @@ const { view, at, layout } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
-const DISK_RADIUS = 26
+const DISK_RADIUS = 22
 
 const placedVms = stableItems(() =>
   view.vms
@@ -49,7 +49,8 @@ function transformOf({ growth }: VmPlace) {
 function arrowOf({ box, growth }: VmPlace) {
   if (growth?.scale !== 1) return undefined
   const voter = voterShapeOf(box, view.store !== null)
-  const line = [{ ...growth.disk, y: growth.disk.y - DISK_RADIUS }, voter]
+  const shift = Math.max(-DISK_RADIUS, Math.min(DISK_RADIUS, voter.x - growth.disk.x))
+  const line = [{ x: growth.disk.x + shift, y: growth.disk.y - DISK_RADIUS }, voter]
   return [line[0], pointAlong(line, 1 - (voter.r + 5) / lengthOf(line))]
 }
 </script>

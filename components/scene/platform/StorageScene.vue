@@ -19,7 +19,7 @@ import StorageTraffic from './StorageTraffic.vue'
 import VoteMessage from './VoteMessage.vue'
 import { isWitnessVoteAwaited, witnessMessageOf } from './witness-vote.ts'
 
-const { view, at, portrait = false, narrow } = defineProps<SceneProps & { view: PlatformView }>()
+const { view, at, focus, portrait = false, narrow } = defineProps<SceneProps & { view: PlatformView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
 const APPEARANCES = {
@@ -34,8 +34,12 @@ const APPEARANCES = {
 const DISK_Y = -58
 
 const isVoteAwaited = computed(() => isWitnessVoteAwaited(view, at))
+/** In playback, the sides are seen to call each other in vain before they stop. */
+const isUndecided = computed(() => isVoteAwaited.value || (!focus && view.stretchedStorage!.isPaused))
 const sides = computed(() =>
-  storageSidesOf(view).map(side => (isVoteAwaited.value ? { ...side, votes: 1, state: 'paused' as const } : side)),
+  storageSidesOf(view).map(side =>
+    isUndecided.value && side.isAlone ? { ...side, votes: 1, state: 'paused' as const } : side,
+  ),
 )
 const witness = computed(() => view.sites.find(site => site.witness))
 const layout = stableComputed(() => {

@@ -38,11 +38,11 @@ export function iconOf({ workloads, operator }: PlatformView, workload: string):
 }
 
 export function podAppearanceOf(view: PlatformView, pod: PodView, box: Box, detail: boolean): PodAppearance {
-  // A pod follows its node's VM to the site that restarts it.
-  const isNodeBooting = isStaleRunning(pod) && view.vms.some(vm => vm.name === pod.node && vm.status === 'booting')
-  const { displayState, note } = isNodeBooting
-    ? ({ displayState: 'starting', note: '' } as const)
-    : podDisplayOf(view, pod)
+  const display = podDisplayOf(view, pod)
+  // A pod starts again with its node's VM, possibly on another site.
+  const isNodeBack = view.vms.some(vm => vm.name === pod.node && ['booting', 'running'].includes(vm.status))
+  const isStartingAgain = display.displayState === 'dead' && isStaleRunning(pod) && isNodeBack
+  const { displayState, note } = isStartingAgain ? ({ displayState: 'starting', note: '' } as const) : display
   const status = podStatusText(pod, view)
   const role =
     pod.workload === view.operator ? 'opérateur' : pod.name === drawnPrimaryOf(view) ? 'primaire' : pod.workload

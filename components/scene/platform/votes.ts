@@ -60,10 +60,11 @@ export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): Membe
         flow: { route: routeBetweenMembers(view, layout, from, to), periodMs: HEARTBEAT_PERIOD_MS },
       }))
   }
-  // One call per site is enough to show that nobody answers.
+  // One call to each other site is enough to show that nobody answers.
   const silentBySite = new Map(
     members.filter(({ name }) => !reached.includes(name)).map(({ name }) => [siteOf(view, name), name]),
   )
+  silentBySite.delete(site)
   return [...silentBySite].map(([farSite, to]) => {
     const whole = routeBetweenMembers(view, layout, from, to)
     const link = linkBetween(layout, site, farSite)

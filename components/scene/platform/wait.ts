@@ -1,11 +1,17 @@
 import { SECOND } from '../../../sim/ui/numbers.ts'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
+import { podGroupingOf } from './contents.ts'
 
-const MIN_WAIT = 8 * SECOND
+const MIN_WAIT = 12 * SECOND
 
-/** Whole seconds since the latest failure that still lasts, in µs. 0 if it is recent, or the time of day is drawn. */
-export function skippedWaitOf({ vms, links, startsAt }: PlatformView, at: number): number {
+/** Whether the roof of a lost site says for how long it has been off. */
+export const hasClockOnRoof = (view: PlatformView) => podGroupingOf(view) !== 'site' || view.entryPoint !== undefined
+
+/** Whole seconds since the latest failure that still lasts, in µs. 0 if it is recent, or another clock is drawn. */
+export function skippedWaitOf(view: PlatformView, at: number): number {
+  const { vms, links, sites, startsAt } = view
+  if (startsAt !== null || (hasClockOnRoof(view) && sites.some(site => site.lost))) return 0
   const since = Math.max(...vms.map(vm => vm.lostAt), ...links.map(link => link.cutAt ?? -1))
-  if (startsAt !== null || since < 0 || at - since < MIN_WAIT) return 0
+  if (since < 0 || at - since < MIN_WAIT) return 0
   return Math.floor((at - since) / SECOND) * SECOND
 }

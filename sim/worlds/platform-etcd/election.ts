@@ -9,8 +9,8 @@ import { pendingEntries, type Scheduled } from '../etcd/scheduled.ts'
 import type { VoteMessageView } from '../platform/view.ts'
 import type { PlatformEtcdState } from './sync.ts'
 
-const REQUEST_MS = 900
-const ANSWER_MS = 1_200
+const REQUEST_MS = 1_000
+const ANSWER_MS = 1_500
 const NEW_LEADER_MS = 500
 
 export function electionViewOf(state: PlatformEtcdState, kernel: Kernel) {

@@ -88,7 +88,7 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
   'recovered': {
     fields: [...VM_ON_HOST, ['from', 'copy'], ['rpo', 'int'], ['rto', 'int']],
     group: 'machines',
-    screenTime: 900,
+    screenTime: 1_200,
     importance: 3,
     narrate: event =>
       `${event.vm} tourne de nouveau, au bout de ${spanTextOfMs(event.rto)}${event.from === BootSource.Disk ? ', sans rien perdre' : ` ; ${spanTextOfMs(event.rpo)} d’écritures sont perdues`}.`,
