@@ -13,11 +13,15 @@ story:
   # Just after the Lease renewals at 30 s, so that detection takes the whole grace period.
   - plus: 5.05s
     act: { type: lose-site, site: B }
+  - event: overloaded
+    plus: 2s
+    cue: "Même panne : B s’éteint, et Kubernetes attend cinq minutes."
+    focus: [clients]
+
   - event: service-changed
     where: { failed: 0, degraded: 0 }
     plus: 2s
     cue: "La zone morte ne compte plus : les remplaçants démarrent sur A."
-    afterClick: 9s
     focus: [nodeTaintsPolicy, boutique-5, boutique-6]
     expect: { workloads.boutique.alive: 4 }
 

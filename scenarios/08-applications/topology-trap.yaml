@@ -47,10 +47,15 @@ story:
     focus: [kubectl, pending]
     expect: { workloads.boutique.alive: 2 }
 
-  # `topology-honor` plays the same failure with that line.
-  - plus: 1ms
-    cue: "Il manque une ligne, pour ne compter que les nœuds utilisables."
+  - plus: 1s
+    act: { type: enable-setting, setting: nodeTaintsPolicy }
+  - event: service-changed
+    where: { failed: 0, degraded: 0 }
+    plus: 2s
+    cue: "La zone morte ne compte plus : les remplaçants démarrent sur A."
+    afterClick: 7.5s
     focus: [nodeTaintsPolicy]
+    expect: { workloads.boutique.alive: 4 }
 
 choices:
   - name: eteindre-b
@@ -74,5 +79,17 @@ choices:
         where: { failed: 0, degraded: 0 }
         plus: 2s
         cue: "Les remplaçants ne démarrent qu’au retour de B."
+        focus: [clients]
+        expect: { workloads.boutique.alive: 4 }
+
+  - name: honor
+    label: "Ajouter la ligne"
+    story:
+      - plus: 5.05s
+        act: { type: enable-setting, setting: nodeTaintsPolicy }
+      - plus: 1s
+        act: { type: lose-site, site: B }
+      - plus: 8min
+        cue: "Huit minutes après, les quatre pods tournent sur A."
         focus: [clients]
         expect: { workloads.boutique.alive: 4 }

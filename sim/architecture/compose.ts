@@ -75,14 +75,17 @@ function withoutRemedies(architecture: Architecture, fileOf: FileOf): File {
   const { witness, entryPoint, entrySite } = architecture
   const recovery = recoveryOf(architecture)
   const base = fileOf(recovery)
-  const { sites, hosts } = fileOf('thirdZone').description
+  const { sites, hosts, vms } = fileOf('thirdZone').description
   const hostNames = architecture.controlPlanes.flatMap((count, site) =>
     Array.from({ length: count }, () => hosts[site].name),
   )
   const [firstVm, ...otherVms] = base.description.vms
+  // With one per zone, they keep the names that the talk gives them.
+  const onePerZone = vms.filter(vm => vm.role === 'control-plane')
+  const isOnePerZone = onePerZone.map(vm => vm.host).join() === hostNames.join()
   const controlPlanes = hostNames.map((host, i) => ({
     ...firstVm,
-    name: `cp${i + 1}`,
+    name: isOnePerZone ? onePerZone[i].name : `cp${i + 1}`,
     host,
     // The stretched storage has its copies on A and B.
     ...(witness !== null && host !== hosts[2].name && { disk: 'stretched' as const }),

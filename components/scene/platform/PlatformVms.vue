@@ -34,7 +34,7 @@ const placedVms = stableItems(() =>
       return {
         shape: { vm, member, box: place.box, overloaded: isOverloaded(view, vm.name) },
         transform: transformOf(place),
-        arrow: vm.role === 'control-plane' ? arrowOf(place) : undefined,
+        arrow: vm.role === 'control-plane' && !layout.isStacked ? arrowOf(place) : undefined,
       }
     }),
 )

@@ -54,10 +54,11 @@ function pointsOf(view: PlatformView, layout: PlatformLayout, { entry, target }:
   const node = view.pods.find(pod => pod.name === name)?.node ?? name
   const site = view.vms.find(vm => vm.name === node)?.site ?? entry
   const isCut = !isSiteLost(view, site) && !areLinked(view, entry, site)
-  if (layout.isStacked) return alongLeftWall(layout, isCut ? entry : site)
-
   const link = linkBetween(layout, entry, site)
   const end = arrivalAt(layout, site, name)
+  if (layout.isStacked)
+    return isCut ? alongRightWall(layout, entry, link!.points[0]) : alongRightWall(layout, site, end)
+
   const loadBalancer = layout.siteLayouts.find(each => each.site === entry)?.loadBalancer
   const beforeCut = isCut &&
     link && { ...link.points[0], x: link.points[0].x - 12 * Math.sign(link.middle.x - link.points[0].x) }
@@ -73,11 +74,10 @@ function pointsOf(view: PlatformView, layout: PlatformLayout, { entry, target }:
 
 /** At the foot of the pod or VM, or at the foot of its site if something is in the way. */
 function arrivalAt(layout: PlatformLayout, site: string, name?: string): Point {
-  const { pods, vms, nodes } = layout.siteLayouts.find(each => each.site === site)!
+  const { pods, vms } = layout.siteLayouts.find(each => each.site === site)!
   const [pod, vm] = [pods, vms].map(items => items.find(item => item.name === name)?.box)
   // In the detailed view, a pod is a line of text in its node.
-  const isListed = pod && nodes.length > 0 && pod.height < 60
-  if (pod && !isListed && isClearBelow(layout, site, pod)) {
+  if (pod && !layout.isDetailed && isClearBelow(layout, site, pod)) {
     const { x, y, r } = podShapeOf(pod, layout.grouping === 'site' ? 'above' : 'none')
     return { x, y: y + Math.max(r, MIN_DISTANCE_TO_POD) }
   }
@@ -109,12 +109,7 @@ function departureOf(view: PlatformView, { result, grouping }: PlatformLayout): 
   return { x: index < 0 ? x : x + facesWidth * ((index + 0.5) / view.workloads.length - 0.5), y: result.y + 4 }
 }
 
-function alongLeftWall({ sites, result }: PlatformLayout, site: string): Point[] {
-  const [x, startY, endY] = [8, result.y + 30, sites[site].y + sites[site].height - 8]
-  return [
-    { x: x + 56, y: startY },
-    { x, y: startY },
-    { x, y: endY },
-    { x: x + 32, y: endY },
-  ]
+function alongRightWall({ sites, result, width }: PlatformLayout, site: string, end: Point): Point[] {
+  const [x, startY, y] = [width - 8, result.y + result.height - 74, sites[site].y + sites[site].height + 2]
+  return [{ x: x - 56, y: startY }, { x, y: startY }, { x, y }, { x: end.x, y }, end]
 }

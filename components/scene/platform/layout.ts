@@ -52,6 +52,7 @@ export interface PlatformLayout extends SceneLayout {
   readonly siteLayouts: readonly SiteLayout[]
   /** The sites are one above the other. */
   readonly isStacked: boolean
+  readonly isDetailed: boolean
 }
 
 interface LayoutContext {
@@ -120,11 +121,12 @@ export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean,
     if (nodes.length + storage.length + appVms.length === 0 && !hasLoadBalancer)
       sites[third] = { ...sites[third], height: sites[third].height - Math.max(0, pastTopRow) }
   }
-  const drawsVotes = view.store !== null && (detail || hasSpreadControlPlanes(view)) && !soleSpreadConstraintOf(view)
+  const drawsVotes = view.store !== null && (detail || (hasSpreadControlPlanes(view) && grouping !== 'node'))
   return {
     ...(drawsVotes && !portrait ? withLinksAt(scene, VOTE_LANE_Y) : scene),
     sites,
     isStacked: portrait,
+    isDetailed: detail,
     height: scene.height + (detail ? STATISTICS_HEIGHT : 0),
     grouping,
     siteLayouts: [...contents].map(([site, siteContents]) =>

@@ -93,12 +93,12 @@ const primaryLines = (pod: string): TerminalLine[] => [
 
 /** A slide has room for four fields. Of a longer constraint, it shows the first and the last. */
 function spreadLines(spread: TopologySpreadConstraint, focus: readonly string[], detail: boolean): TerminalLine[] {
+  // The line that changes the outcome stands out while that outcome plays.
+  const isStressed = (key: string) => focus.includes(key) || key === 'nodeTaintsPolicy'
   const fields = Object.entries(spread).map(([key, value], i): TerminalLine => {
     const flowYaml = JSON.stringify(value).replaceAll('"', '').replace(/[:,]/g, '$& ')
-    return { text: `${i === 0 ? '-' : ' '} ${key}: ${flowYaml}`, kind: focus.includes(key) ? 'changed' : 'output' }
+    return { text: `${i === 0 ? '-' : ' '} ${key}: ${flowYaml}`, kind: isStressed(key) ? 'changed' : 'output' }
   })
-  if (focus.includes('nodeTaintsPolicy') && !spread.nodeTaintsPolicy)
-    fields.push({ text: '  # il manque nodeTaintsPolicy: Honor', kind: 'changed' })
   const fits = fields.length <= MAX_SPREAD_LINES + Number(detail)
   return [{ text: 'topologySpreadConstraints:' }, ...(fits ? fields : [fields[0], { text: '  # …' }, fields.at(-1)!])]
 }

@@ -16,6 +16,9 @@ interface MemberFlow {
 
 /** From the edge of a member to the centre of its message. */
 const CLEARANCE = 27
+const [ABOVE, BELOW] = [-1, 1]
+/** A route between sites starts with the member, a corner, and the near end of the link. */
+const POINTS_UP_TO_LINK = 3
 const HEARTBEAT_PERIOD_MS = 1_600
 const CALL_TIMING = { periodMs: 3_000, lingerMs: 900 }
 
@@ -30,18 +33,37 @@ export function gatheredVotesOf(view: PlatformView): number {
   return Math.max(...view.sites.map(({ name }) => reachableVoters(view, name).length))
 }
 
-/** Along the drawn link: above the members, or below them where it passes under the third site. */
+/** Along the drawn link, and clear of the other members. */
 export function routeBetweenMembers(view: PlatformView, layout: PlatformLayout, from: string, to: string): Point[] {
   const [fromSite, toSite] = [siteOf(view, from), siteOf(view, to)]
-  const side = isBypass(layout, fromSite, toSite) && !layout.isStacked ? 1 : -1
-  const [start, end] = [from, to].map(name => {
+  const beside = (name: string, side: number) => {
     const { x, y, r } = voterShapeOf(vmBox(layout, name, siteOf(view, name))!)
     return { x, y: y + side * (r + CLEARANCE) }
-  })
+  }
   const link = linkBetween(layout, fromSite, toSite)
-  if (!link || layout.isStacked) return [start, ...(link?.points ?? []), end]
-  return [start, { x: start.x, y: link.middle.y }, { x: end.x, y: link.middle.y }, end]
+  if (!link) return [beside(from, ABOVE), beside(to, ABOVE)]
+  if (layout.isStacked) {
+    const side = link.points[0].y < link.middle.y ? BELOW : ABOVE
+    return throughColumns(beside(from, side), link.points, beside(to, -side))
+  }
+  const passesThirdSite = isBypass(layout, fromSite, toSite)
+  if (passesThirdSite && (layout.isDetailed || view.nodes.length > 0)) {
+    // The way down is taken, so the message uses the gaps between the sites.
+    const gaps = link.points.map(({ x, y }) => ({ x: x + Math.sign(link.middle.x - x) * CLEARANCE, y }))
+    return throughColumns(beside(from, ABOVE), gaps, beside(to, ABOVE))
+  }
+  const [start, end] = [from, to].map(name => beside(name, passesThirdSite ? BELOW : ABOVE))
+  return [start, { x: start.x, y: link.middle.y }, ...link.points, { x: end.x, y: link.middle.y }, end]
 }
+
+const throughColumns = (start: Point, [first, last]: readonly Point[], end: Point) => [
+  start,
+  { x: first.x, y: start.y },
+  first,
+  last,
+  { x: last.x, y: end.y },
+  end,
+]
 
 /** The leader's heartbeats, or else a minority's unanswered call. Empty during an election. */
 export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): MemberFlow[] {
@@ -67,13 +89,12 @@ export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): Membe
   silentBySite.delete(site)
   return [...silentBySite].map(([farSite, to]) => {
     const whole = routeBetweenMembers(view, layout, from, to)
-    const link = linkBetween(layout, site, farSite)
     const isCut = view.links.some(
       each => each.cut && [site, farSite].every(end => end === each.from || end === each.to),
     )
     // A call stops short of a member that is starting, which has a label above it.
     const isStarting = view.vms.some(vm => vm.site === farSite && vm.status === 'booting')
-    const route = link && (isCut || isStarting) ? [...whole.slice(0, 2), link.points[0]] : whole
+    const route = isCut || isStarting ? whole.slice(0, POINTS_UP_TO_LINK) : whole
     return { kind: 'call', from, to, flow: { route, ...CALL_TIMING } }
   })
 }

@@ -10,7 +10,7 @@ import { recordEvent, type Kernel, type Refusal } from '../../kernel/world.ts'
 import { CUT, HEAL, LOSE_SITE, RESTORE_SITE } from '../../topology/common-actions.ts'
 import { LIMITS } from './description.ts'
 import { takeCopy, newestCopy } from './disk-copies.ts'
-import { CUT_LINK_SETTINGS, enableSetting } from './enable-setting.ts'
+import { SETTINGS, enableSetting } from './enable-setting.ts'
 import { Code } from './events/index.ts'
 import {
   bootVm,
@@ -114,11 +114,11 @@ const infrastructureActions = defineActions<PlatformState>()({
     apply: (state, kernel, { rate }) => changeRequestRate(state, kernel, rate),
   },
   'enable-setting': {
-    fields: { setting: oneOf(CUT_LINK_SETTINGS) },
+    fields: { setting: oneOf(SETTINGS) },
     kind: 'intervention',
     description:
-      'Active `trafficDistribution`, `synchronous` ou `releaseVip`, sur tous les sites à la fois, même coupés.',
-    apply: (state, _kernel, { setting }) => enableSetting(state, setting),
+      'Active un réglage sur tous les sites à la fois, même coupés. `nodeTaintsPolicy` passe de `spread: hard` à `honor`, et ne recrée que les pods Pending.',
+    apply: (state, kernel, { setting }) => enableSetting(state, kernel, setting),
   },
 })
 

@@ -259,7 +259,6 @@ function serviceView(state: PlatformState, kernel: Kernel): ServiceView | null {
   const currentOutage = traffic.downSince < 0 ? 0 : kernel.now - traffic.downSince
   return {
     name: service.name,
-    workload: service.workload ?? '',
     rate: traffic.rate,
     ...perSecond(traffic.flow),
     endpoints: endpointViews(state),

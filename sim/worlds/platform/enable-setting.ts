@@ -1,17 +1,23 @@
 /**
- * Turns on a setting against a cut link in the middle of a run. It takes effect on every site at once, even one that
+ * Turns on a setting in the middle of a run. It takes effect on every site at once, even one that
  * no API reaches: how a setting is rolled out is not modelled.
  */
 import { refuse } from '../../kernel/refusals.ts'
-import type { Refusal } from '../../kernel/world.ts'
+import type { Kernel, Refusal } from '../../kernel/world.ts'
 import type { PlatformDescription } from './description.ts'
+import { recordApiWrite } from './disk-copies.ts'
+import { isBound } from './kubernetes/api-objects.ts'
+import { createPodSpecs } from './kubernetes/pod-spec.ts'
+import { deletePod } from './kubernetes/pods.ts'
+import { isApiUp } from './reachability.ts'
 import type { PlatformState } from './state.ts'
 
 /** Named after their fields in the description. */
-export const CUT_LINK_SETTINGS = ['trafficDistribution', 'synchronous', 'releaseVip'] as const
-type Setting = (typeof CUT_LINK_SETTINGS)[number]
+export const SETTINGS = ['trafficDistribution', 'synchronous', 'releaseVip', 'nodeTaintsPolicy'] as const
+type Setting = (typeof SETTINGS)[number]
 
-export function enableSetting(state: PlatformState, setting: Setting): Refusal | null {
+export function enableSetting(state: PlatformState, kernel: Kernel, setting: Setting): Refusal | null {
+  if (setting === 'nodeTaintsPolicy') return honorNodeTaints(state, kernel)
   const { service, database, entryPoint } = state.description
   const current = { ...service, ...database, ...entryPoint }
   if (current[setting]) return refuse('setting-enabled', setting)
@@ -23,10 +29,23 @@ export function enableSetting(state: PlatformState, setting: Setting): Refusal |
   return null
 }
 
+/** A pod's constraints cannot change, so Pending pods are replaced. A real rollout would replace the others too. */
+function honorNodeTaints(state: PlatformState, kernel: Kernel): Refusal | null {
+  const isStrict = state.workloads.map(({ kind, spread }) => kind === 'deployment' && spread === 'hard')
+  if (!isStrict.includes(true)) return refuse('setting-not-applicable', 'nodeTaintsPolicy')
+  if (!isApiUp(state)) return refuse('no-api', 'nodeTaintsPolicy')
+  state.workloads = state.workloads.map((workload, i) => (isStrict[i] ? { ...workload, spread: 'honor' } : workload))
+  state.podSpecs = createPodSpecs(state.workloads, state.settings.defaultUnreachableTolerationSeconds)
+  for (const pod of state.objects.pods.filter(each => isStrict[each.workload] && !isBound(each)))
+    deletePod(state, kernel, pod)
+  recordApiWrite(state, kernel)
+  return null
+}
+
 /** Null if the cluster lacks what the setting applies to. */
 function changeFor(
   { service, database, entryPoint }: PlatformDescription,
-  setting: Setting,
+  setting: Exclude<Setting, 'nodeTaintsPolicy'>,
 ): Partial<PlatformDescription> | null {
   switch (setting) {
     case 'trafficDistribution':

@@ -254,7 +254,7 @@ export interface Recovery {
 export interface PlatformState {
   description: PlatformDescription
   readonly settings: PlatformSettings
-  readonly workloads: readonly WorkloadDescription[]
+  workloads: readonly WorkloadDescription[]
   readonly sites: readonly string[]
   isSiteLost: boolean[]
   /** A symmetric site-by-site matrix, flattened; 1 where the link is cut. */
@@ -275,7 +275,7 @@ export interface PlatformState {
   /** By node index. */
   readonly nodeSpecs: readonly NodeSpec[]
   /** By workload index. */
-  readonly podSpecs: readonly PodSpec[]
+  podSpecs: readonly PodSpec[]
   readonly zones: readonly string[]
   /** By pod id. */
   readonly podNames: string[]

@@ -171,8 +171,6 @@ export interface ServiceRouteView {
 
 export interface ServiceView extends RequestCounts {
   readonly name: string
-  /** Empty if it runs on VMs. */
-  readonly workload: string
   /** Requests per second sent by users: the sum of `served`, `degraded` and `failed`. */
   readonly rate: number
   /** The pods or VMs that traffic is routed to. */
