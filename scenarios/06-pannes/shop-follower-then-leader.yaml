@@ -40,8 +40,8 @@ story:
     plus: 20ms
     afterClick: 6.5s
     cue: "Le leader tombe : les écritures reprennent après une élection."
-    focus: [m1]
-    expect: { served.can: true }
+    focus: [m2]
+    expect: { served.can: true, members.m2.role: leader }
 
 choices:
   - { name: tuer-m3, label: "Tuer m3", default: true }

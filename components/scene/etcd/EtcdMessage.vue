@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * A Raft or client message in flight, with a pointer target larger than itself. It is hollow if it carries
- * a refusal or will be lost in transit.
+ * a refusal or is lost.
  */
 import { computed } from 'vue'
 import KitButton from '../kit/KitButton.vue'
@@ -9,7 +9,7 @@ import KitMessage from '../kit/KitMessage.vue'
 import KitVote from '../kit/KitVote.vue'
 import { boxAround } from '../kit/layout.ts'
 import { isGrantedVote } from './arrival.ts'
-import { toneOf, type PlacedMessage } from './flights.ts'
+import type { PlacedMessage } from './flights.ts'
 import { describeMessage, messageCategory } from './labels.ts'
 import type { Target } from './target.ts'
 
@@ -29,8 +29,8 @@ const place = computed(() => ({ ...placed.point, from: message.value.from, to: m
     v-bind="place"
     :class="messageCategory(message)"
     :text="placed.text"
-    :tone="toneOf(placed)"
-    :hollow="message.doomed || message.refused"
+    :tone="placed.tone"
+    :hollow="placed.tone === 'bad'"
     :decisive="message.significance === 'decisive' && !message.doomed"
   />
   <KitButton

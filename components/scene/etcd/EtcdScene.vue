@@ -18,7 +18,6 @@ import { memberCutsOf } from './cuts.ts'
 import EtcdFooter from './EtcdFooter.vue'
 import EtcdMessage from './EtcdMessage.vue'
 import EtcdSite from './EtcdSite.vue'
-import { toneOf } from './flights.ts'
 import { useIsOnPaper } from '../kit/paper.ts'
 import { layoutOf, placementOf } from './layout.ts'
 import { logLinesOf } from './log-lines.ts'
@@ -68,7 +67,7 @@ const { placedMessages, flows, timerOf } = useTraffic(() => ({ view, at, focus, 
 const trails = stableItems(() =>
   placedMessages.value
     .filter(({ trail }) => trail.length > 1)
-    .map(placed => ({ points: placed.trail, tone: toneOf(placed) })),
+    .map(placed => ({ points: placed.trail, tone: placed.tone })),
 )
 
 /** How far a member has taken in the write that is reaching it, from 0 to 1. */
@@ -90,6 +89,7 @@ const incomingShareOf = (name: string) =>
       :index="i"
       :box="layout.sites[name]"
       :lost="lostSites.includes(name)"
+      :status="'note' in view && i === 0 && !half ? 'système imaginaire' : undefined"
       :fenced="isSiteFenced(view, name)"
       :highlight="focus?.includes(name)"
       :interactive="interactive"

@@ -10,6 +10,7 @@ defineProps<{
   box: Box
   lost: boolean
   fenced: boolean
+  status?: string
   highlight?: boolean
   interactive: boolean
 }>()
@@ -17,7 +18,7 @@ defineEmits<{ open: [] }>()
 </script>
 
 <template>
-  <KitSite v-bind="{ name, index, box, lost, highlight, interactive }" @open="$emit('open')">
+  <KitSite v-bind="{ name, index, box, lost, status, highlight, interactive }" @open="$emit('open')">
     <KitIcon v-if="fenced" name="lock" :x="centreOf(box).x" :y="box.y + 104" :size="64" tone="gold" />
     <KitIcon
       v-if="name.toLowerCase() === 'cloud' && !lost"

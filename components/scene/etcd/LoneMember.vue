@@ -22,6 +22,8 @@ const { view, member, box, radius, lines, callEndX } = defineProps<{
 }>()
 
 const LINE_HEIGHT = 34
+/** Slow enough for the shortest route, so that calls leave in step wherever they end. */
+const CALL_SPEED = 100
 const GAP = 22
 
 const place = computed(() => {
@@ -38,7 +40,7 @@ const call = computed(() => {
     { x: box.x + halfWidth, y },
     { x: callEndX + halfWidth, y },
   ]
-  return message && { message, small, flow: flowOf(message, route) }
+  return message && { message, small, flow: flowOf(message, route, small ? CALL_SPEED / 2 : CALL_SPEED) }
 })
 </script>
 

@@ -145,7 +145,7 @@ const alone = computed(() => {
         </KitSite>
         <LoneMember
           :view="views[i]"
-          :call-end-x="cutX + 0.42 * canvas.cutSize"
+          :call-end-x="row.cut ? cutX + 0.42 * canvas.cutSize : canvas.farWidth"
           :member="memberOf(views[i])"
           :box="row.near"
           :radius="48"

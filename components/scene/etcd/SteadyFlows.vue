@@ -19,15 +19,13 @@ defineProps<{ flows: readonly PlacedFlow[] }>()
 </script>
 
 <template>
-  <g
-    fill="none"
-    stroke="var(--vote)"
-    stroke-width="3"
-    stroke-linecap="round"
-    stroke-dasharray="1 9"
-    pointer-events="none"
-  >
-    <template v-for="({ trail }, i) in flows" :key="i"><path v-if="trail" :d="pathThrough(trail)" /></template>
+  <g fill="none" stroke-width="3" stroke-linecap="round" stroke-dasharray="1 9" pointer-events="none">
+    <template v-for="({ trail, message }, i) in flows" :key="i"
+      ><path
+        v-if="trail"
+        :d="pathThrough(trail)"
+        :stroke="message.fate === 'unanswered' ? 'var(--link)' : 'var(--vote)'"
+    /></template>
   </g>
   <KitFlow
     v-for="{ message, flow, small } in flows"

@@ -1,6 +1,6 @@
 /** Places and labels the messages in flight between etcd members and clients. */
 import { linkName } from '../../../core/drawing/link-name.ts'
-import type { Tone } from '../../../core/drawing/tones.ts'
+import { siteTone, type Tone } from '../../../core/drawing/tones.ts'
 import type { EtcdView, MessageView } from '../../../sim/ui/etcd.ts'
 import { interiorOf, lengthOf, pointAlong, type Point } from '../kit/layout.ts'
 import { measureText } from '../kit/text.ts'
@@ -9,6 +9,8 @@ import { formatKeyValue, messageCategory, messageText } from './labels.ts'
 import { laneOf, type Layout } from './layout.ts'
 import { memberLinkOf } from './links.ts'
 import { gapBetween, radiusOf, type Route, type Size } from './routes.ts'
+import { hasTwoTruths } from './responses.ts'
+import { isLeader } from './tally.ts'
 import { tripOf, type Trip } from './trips.ts'
 
 export interface PlacedMessage extends Size {
@@ -18,7 +20,7 @@ export interface PlacedMessage extends Size {
   readonly trail: Route
   /** Empty for a message drawn as a dot. */
   readonly text: string
-  readonly isBlocked: boolean
+  readonly tone: Tone
 }
 
 const VOTE_SIZE = { width: 122, height: 52 }
@@ -26,10 +28,7 @@ const DOT_SIZE = { width: 20, height: 20 }
 /** Under the lane, down to the members' names. */
 const LANE_DEPTH = 60
 const MEMBER_CHANGES: Record<string, string> = { '+': 'ajouter', '−': 'retirer', '↑': 'promouvoir' }
-const TONES = { vote: 'vote', entry: 'a', ack: 'good', client: 'ink', beat: 'vote' } as const
-
-export const toneOf = ({ message, isBlocked }: PlacedMessage): Tone =>
-  message.refused || isBlocked ? 'bad' : TONES[messageCategory(message)]
+const TONES = { vote: 'vote', ack: 'good', client: 'ink', beat: 'vote' } as const
 
 export const pillSizeOf = (text: string): Size => ({ width: measureText(text, 24) + 24, height: 40 })
 
@@ -53,7 +52,9 @@ export function placeMessages(
     if (!trip) continue
     const distance = travelledShare(view, layout, message, trip, at) * lengthOf(trip.whole)
     const point = pointAlong(trip.travelled, distance / lengthOf(trip.travelled))
-    const placed = { message, point, text, trail: text ? trip.trail : [], isBlocked: trip.isBlocked, ...size }
+    const isLost = trip.isBlocked || (message.doomed && flightShareOf(message, at) >= TRAVELLING_SHARE)
+    const tone = isLost || message.refused ? 'bad' : toneOf(view, layout, message)
+    const placed: PlacedMessage = { message, point, text, trail: text ? trip.trail : [], tone, ...size }
     const hasRoom = isInTheClear(layout, placed) && !placedMessages.some(other => other.text && overlap(placed, other))
     placedMessages.push(hasRoom ? placed : { ...placed, text: '', ...DOT_SIZE })
   }
@@ -80,7 +81,14 @@ function travelledShare(view: EtcdView, layout: Layout, message: MessageView, { 
   return linkShare + (1 - linkShare) * ((share - nearShare) / (1 - nearShare)) ** 3
 }
 
-function simplifiedText({ members }: EtcdView, message: MessageView): string {
+/** An entry has the colour of the site that it comes from. */
+function toneOf({ sites }: EtcdView, { members }: Layout, message: MessageView): Tone {
+  const category = messageCategory(message)
+  return category === 'entry' ? siteTone(sites.indexOf(members[message.from].site)) : TONES[category]
+}
+
+function simplifiedText(view: EtcdView, message: MessageView): string {
+  const { members } = view
   const { significance, type, write, from, commit } = message
   if (significance === 'routine') return ''
   if (type === 'MsgHeartbeat' && significance === 'decisive') {
@@ -88,6 +96,10 @@ function simplifiedText({ members }: EtcdView, message: MessageView): string {
     return entry ? `tu as ${briefWrite(entry.label)}` : `tu as l’entrée ${commit}`
   }
   if (type === 'MsgHeartbeat' && !message.checks) return 'suis-moi'
+  if (type === 'answer' && message.refused) return 'erreur'
+  const isFromLeader = members.some(m => m.name === from && isLeader(m))
+  // Without a quorum, the later of two writes wins.
+  if (write && isFromLeader && 'note' in view && hasTwoTruths(view)) return `${briefWrite(write)}, plus récente`
   return briefWrite(write ?? messageText(message)).replace(/^[+−↑]/, sign => `${MEMBER_CHANGES[sign]} `)
 }
 

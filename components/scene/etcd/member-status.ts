@@ -66,6 +66,8 @@ export function memberStatuses(view: EtcdView, at: number, focus?: readonly stri
     const { name, status, role, term, log } = member
     const hasBrokenDisk = status === 'down' && focus?.includes('broken-disk') && focus.includes(name)
     const label = hasBrokenDisk ? BROKEN_DISK_LABEL : statusLabelOf(view, member, leaderOrFallback, at)
+    // A lost site keeps its data, with which it could form a quorum of its own.
+    const isDiscarded = label === REMOVED_LABEL && member.exit !== 'site-lost'
     return {
       name,
       kind: status === 'up' ? role : isStoppedWithoutData(member) ? 'unborn' : status,
@@ -79,7 +81,7 @@ export function memberStatuses(view: EtcdView, at: number, focus?: readonly stri
       isRivalLeader: rivals.includes(member),
       isWiped: !member.hasData && member.diskChange?.kind === 'wiped',
       electionCount: status === 'up' && role === 'candidate' ? term - (log.at(-1)?.term ?? 0) : 0,
-      value: hasBrokenDisk || label === REMOVED_LABEL ? undefined : latestValue(view, member, leaderOrFallback),
+      value: hasBrokenDisk || isDiscarded ? undefined : latestValue(view, member, leaderOrFallback),
     }
   })
 }

@@ -1,6 +1,6 @@
 /** Describes what the clients of an etcd cluster get: the response to each request, and the overall consequence. */
 import { plural } from '../../../sim/ui/numbers.ts'
-import type { ClientView, EtcdView, MemberView, RequestView } from '../../../sim/ui/etcd.ts'
+import { majorityOf, type ClientView, type EtcdView, type MemberView, type RequestView } from '../../../sim/ui/etcd.ts'
 import type { IconName } from '../../../core/drawing/icon-names.ts'
 import { linkName } from '../../../core/drawing/link-name.ts'
 import type { Tone } from '../../../core/drawing/tones.ts'
@@ -22,6 +22,7 @@ export interface Consequence {
 }
 
 const COMMITTED = 'écriture commitée'
+const REFUSED = 'demande refusée'
 const NO_ANSWER = 'sans réponse'
 
 /** `word` is shown on slides, and `mark` after the request in the detailed view. `local` is a serializable read. */
@@ -103,7 +104,7 @@ function consequenceOf(view: EtcdView, request?: RequestView): Consequence {
   // A response from before a recovery or a disk operation says nothing about the cluster now.
   const changedAt = Math.max(view.served.since, ...view.members.map(m => m.diskChange?.at ?? 0))
   const isCurrent = request !== undefined && request.answeredAt >= changedAt
-  if (isCurrent && kind === 'failed') return badConsequence('demande refusée')
+  if (isCurrent && kind === 'failed') return badConsequence(REFUSED)
   if (isCurrent && kind === 'unknown') return badConsequence(NO_ANSWER, 'question')
   const successfulKind = isCurrent && kind === 'ok' ? request.kind : undefined
   if (view.missingWrites && !successfulKind)
@@ -119,6 +120,12 @@ export function focusedConsequenceOf(
   focus?: readonly string[] | null,
 ): Consequence {
   const consequence = consequenceOf(view, request)
+  if (consequence.text === REFUSED && request?.call.kind === 'member-add' && !request.call.learner) {
+    const total = view.voters.length + 1
+    const running = view.members.filter(m => m.status === 'up' && view.voters.includes(m.name))
+    if (running.length < majorityOf(total))
+      return { ...consequence, text: `à ${total}, il en faudrait ${majorityOf(total)}` }
+  }
   if (consequence.tone !== 'good') return consequence
   if (
     view.drawLogs &&

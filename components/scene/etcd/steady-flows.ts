@@ -44,12 +44,16 @@ export function steadyMessagesOf(view: EtcdView): SteadyMessage[] {
 export const isMidExchange = ({ messages, members }: EtcdView) =>
   messages.some(({ significance }) => significance !== 'routine') || members.some(m => m.status === 'up' && m.writing)
 
+/** A majority has no leader, which cannot last: nothing is steady. */
+export const isElectionDue = (view: EtcdView) =>
+  !view.served.can && view.members.some(m => m.status === 'up' && hasQuorum(view, m))
+
 /** A heartbeat arrives as the next one leaves. What is lost stays a moment where it ends. */
-export function flowOf({ type, fate }: SteadyMessage, route: readonly Point[]): Flow {
+export function flowOf({ type, fate }: SteadyMessage, route: readonly Point[], callSpeed = CALL_SPEED): Flow {
   const periodMs = PERIODS_MS[type]
   const length = Math.max(1, lengthOf(route))
   const heartbeatMs = fate === 'delivered' ? periodMs : 0.6 * periodMs
-  const tripMs = type === 'MsgVote' ? 1_000 * Math.max(1, length / CALL_SPEED) : heartbeatMs
+  const tripMs = type === 'MsgVote' ? 1_000 * Math.max(1, length / callSpeed) : heartbeatMs
   const lingerMs = fate === 'delivered' ? 0 : Math.max(MIN_LINGER_MS, periodMs - tripMs)
   return { route, periodMs, speed: (1_000 * length) / tripMs, lingerMs }
 }

@@ -11,6 +11,7 @@ import {
   CALL_TEXT,
   flowOf,
   HEART_SIZE,
+  isElectionDue,
   isMidExchange,
   steadyMessagesOf,
   steadyTimerAt,
@@ -49,6 +50,7 @@ export function useTraffic(
   const steadyMessages = stableComputed(() => steadyMessagesOf(props().view))
   const flowingMessages = stableComputed(() => {
     if (isExact.value || isMidExchange(props().view)) return []
+    if (props().focus && isElectionDue(props().view)) return []
     // While the run plays, it sends its own calls, except into a cut.
     return steadyMessages.value.filter(message => isWanted(message) && (props().focus || message.fate !== 'unanswered'))
   })
@@ -77,7 +79,9 @@ export function useTraffic(
     const isHeard = ({ to, fate }: SteadyMessage) => to === name && fate === 'delivered'
     if (flowingMessages.value.some(isHeard)) return 'MsgHeartbeat'
     if (steadyMessages.value.some(isHeard)) return steadyTimerAt('MsgHeartbeat', null)
-    return focus && flowingMessages.value.some(({ from }) => from === name) ? 'MsgVote' : timerAt(member, at)
+    if (!focus || flowingMessages.value.length === 0) return timerAt(member, at)
+    // Beside moving heartbeats, a frozen ring would say that silence has no effect.
+    return flowingMessages.value.some(({ from }) => from === name) ? 'MsgVote' : undefined
   }
 
   return { placedMessages, flows, timerOf }
