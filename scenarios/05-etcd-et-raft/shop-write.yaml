@@ -40,7 +40,7 @@ story:
     where: { outcome: ok }
     plus: 600µs
     cue: "kubectl reçoit son « OK », alors que m3 n’a pas encore la v2."
-    focus: [kubectl]
+    focus: [kubectl, A–B]
     expect: { members.m1.lastIndex: 4, members.m3.lastIndex: 3 }
 
 choices:

@@ -9,7 +9,7 @@ import BoardFigure from './BoardFigure.vue'
 import FigureSteps from './FigureSteps.vue'
 import RunFigure from './RunFigure.vue'
 import { useSteps } from './useSteps.ts'
-import { useIsNearViewport, useIsUpright } from '../viewport.ts'
+import { useIsNearViewport, useIsUpright, useScrolling } from '../viewport.ts'
 
 const { frame, section } = defineProps<{ frame: FrameBlock; section: Section; storageKey: string }>()
 
@@ -18,6 +18,7 @@ const Still = defineAsyncComponent(() => import('./Still.vue'))
 const isOnlyPrinted = section.runs === 'single' || Boolean(frame.board || frame.hasRemedies)
 const still = useTemplateRef('still')
 const isUpright = useIsUpright()
+const { isScrolling } = useScrolling()
 const wasNearViewport = ref(false)
 const isNearViewport = useIsNearViewport(() => (isOnlyPrinted || wasNearViewport.value ? null : still.value))
 whenever(isNearViewport, () => (wasNearViewport.value = true))
@@ -49,6 +50,7 @@ const { click, isPending } = frame.lastClick
         :slide-no="section.no"
         :click="click"
         :upright="isUpright && frame.crop === 'drawing'"
+        :alive="section.runs === 'pair' && !isScrolling"
         :max-height="height"
       />
     </div>

@@ -1,7 +1,8 @@
 <script setup lang="ts">
-/** A static picture of a slide at one click, as in Slidev's overview, without what the text around it already says. */
+/** A picture of a slide at one click, as in Slidev's overview, without what the text around it already says. */
 import { computed, defineAsyncComponent, useTemplateRef } from 'vue'
 import { useElementSize } from '@vueuse/core'
+import { useSteadyFlows } from '../../player/useSteadyFlows.ts'
 import { providePortrait } from '../../replay/state.ts'
 import { createFixedClicks, loadSlide, useNav } from '../../../composables/slidev.ts'
 
@@ -9,6 +10,7 @@ const {
   slideNo,
   click,
   upright,
+  alive,
   maxHeight = Infinity,
 } = defineProps<{
   slideNo: number
@@ -17,13 +19,17 @@ const {
   upright?: boolean
   /** A taller upright drawing is scaled down to this, px. */
   maxHeight?: number
+  /** Whether its steady flows move. */
+  alive?: boolean
 }>()
 providePortrait(() => upright)
 const Slide = defineAsyncComponent(loadSlide)
 const route = useNav().slides.value[slideNo - 1]
 const clicks = createFixedClicks(route, () => click)
 
-const { height } = useElementSize(useTemplateRef('root'))
+const root = useTemplateRef('root')
+useSteadyFlows(() => alive, root)
+const { height } = useElementSize(root)
 const scale = computed(() => (upright && height.value > maxHeight ? maxHeight / height.value : undefined))
 </script>
 

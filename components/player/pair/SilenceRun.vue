@@ -14,7 +14,7 @@ import RunBox from '../RunBox.vue'
 import { useSteadyFlows } from '../useSteadyFlows.ts'
 import { useSecondRun } from './useSecondRun.ts'
 
-const { $frontmatter } = useSlideContext()
+const { $frontmatter, $renderContext } = useSlideContext()
 const run = useRun<EtcdView>()
 const { frame, error, step, digest, isViewed } = run
 const beside = useSecondRun($frontmatter.beside, run, run.showError)
@@ -45,7 +45,8 @@ const description = computed(() =>
 // The title, header and footer are outside this component, and Slidev has no class that follows the clicks.
 const box = useTemplateRef('box')
 watchPostEffect(() => box.value?.$el.closest('.slidev-page')?.toggleAttribute('data-dark', isDark.value))
-useSteadyFlows(() => isViewed.value, box)
+// In the article, the figure around it decides.
+if ($renderContext.value !== 'overview') useSteadyFlows(() => isViewed.value, box)
 </script>
 
 <template>
