@@ -27,6 +27,8 @@ import RefusedPlacement from './RefusedPlacement.vue'
 import RequestScene from './requests/RequestScene.vue'
 import StorageScene from './StorageScene.vue'
 import { isAboutStorage } from './storage-sides.ts'
+import { withoutStaleRoutes } from './returning-site.ts'
+import { useAreRequestsMoving } from './useAreRequestsMoving.ts'
 import { witnessRouteOf } from './vm-motion.ts'
 import VoteMessage from './VoteMessage.vue'
 import { witnessMessageOf } from './witness-vote.ts'
@@ -35,8 +37,10 @@ import SceneSvg from '../SceneSvg.vue'
 const { view, at, focus, portrait = false, narrow, detail = false } = defineProps<SceneProps & { view: PlatformView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
+const areRequestsMoving = useAreRequestsMoving()
+const drawnView = computed(() => (areRequestsMoving.value && !focus ? withoutStaleRoutes(view, at) : view))
 // The `stable*` helpers are computed values that change only when their content does, which avoids rerendering.
-const stableView = stableFields(() => view)
+const stableView = stableFields(() => drawnView.value)
 /** An upright phone has no room for pod names and statistics; the side panels give the same information. */
 const isDetailed = computed(() => detail && !portrait)
 const layout = stableComputed(() => layoutOf(stableView, portrait, isDetailed.value, narrow))

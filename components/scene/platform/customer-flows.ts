@@ -83,7 +83,7 @@ function arrivalAt(layout: PlatformLayout, site: string, name?: string): Point {
   }
   if (vm && isClearBelow(layout, site, vm)) return { x: centreOf(vm).x, y: vm.y + vm.height - 2 }
   const box = layout.sites[site]
-  return { x: centreOf(pod ?? box).x, y: box.y + box.height }
+  return { x: centreOf(pod ?? box).x, y: box.y + box.height + 8 }
 }
 
 function isClearBelow(layout: PlatformLayout, site: string, box: Box): boolean {

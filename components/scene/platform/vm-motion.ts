@@ -35,11 +35,13 @@ export function witnessRouteOf(layout: PlatformLayout, witness: string, site: st
   })
   const link = linkBetween(layout, witness, site)
   if (!link || layout.isStacked) return [start, ...(link?.points ?? []), end]
+  // It comes down near the wall, clear of the site's own control plane.
+  const x = (link.points[1].x + 2 * end.x) / 3
   return [
     { ...start, y: start.y - 40 },
     { ...start, y: link.middle.y },
-    { ...end, y: link.middle.y },
-    { ...end, y: end.y - 36 },
+    { x, y: link.middle.y },
+    { x, y: end.y - 36 },
   ]
 }
 
