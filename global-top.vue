@@ -70,7 +70,7 @@ if (isEnabled && !isPresenter.value) {
 .blank-mark {
   position: absolute;
   z-index: 10000;
-  top: 12px;
+  top: 2px;
   left: 110px;
   padding: 3px 14px 4px;
   border-radius: 8px;

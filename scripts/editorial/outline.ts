@@ -33,6 +33,7 @@ import { checkArticlePlan, checkLinks } from './links.ts'
 import { checkDeadClicks, checkWrittenMarkup } from './leftovers.ts'
 import { checkPageSyntax } from './page-syntax.ts'
 import { listProblems, summarizeProblems } from './report.ts'
+import { checkSlideMarkup } from './slide-markup.ts'
 import { checkChapterOrder, checkPublishedNotes, checkRemovedProducts, checkRewrittenSlides } from './stale-text.ts'
 import { checkStatedResults } from './stated-results.ts'
 import { checkTransitions } from './transitions.ts'
@@ -56,6 +57,7 @@ async function outlineOf(deck: SourceDeck, root: string, cut: number | undefined
   if (syntaxProblems.some(({ fatal }) => fatal)) return { ...order, problems: syntaxProblems }
   const all = [
     ...syntaxProblems,
+    ...checkSlideMarkup(allSlides, root),
     ...checkPrivateMarks(allSlides, root),
     ...checkUnshownFiles(slides, allSlides, root),
     ...errors.map(error => ({ ...error, fatal: true })),

@@ -48,6 +48,11 @@ it.each([
   ['-->\n', '-->\nAjout\n', /:8: .*notes/],
   ['# Été', '# Été\n```yaml\na: 1', /:7: .*code/],
   ['# Été', '# Été\n::text::', /:7: .*::texte::/],
+  ['# Été', '#\u00A0Été', /:6: .*insécable/],
+  [PAGE, '', /:1: .*vide/],
+  ['# Été', '# Été\nkubectl drain <node>', /:7: .*balise/],
+  ['# Été', '# Été\n<v-clicks>\n\n- un', /:7: .*balise/],
+  ['# Été', '# Été\n{{ .Values.site }}', /:7: .*balise/],
   ['Été', 'EtÃ©', /:6: .*accents/],
 ])('says what is wrong when %j becomes %j', async (before, after, message) => {
   expect(await failuresOf(PAGE.replace(before, after))).toMatch(message)
@@ -56,6 +61,7 @@ it.each([
 it.each([
   'A --> B, et `<!--` ou `-->`',
   '```md\n---\nrouteAlias: exemple\n---\n<!-- a -->\n```',
+  'a<b, <5 ms, <https://etcd.io>, <nœud>, `<node>`<br> <b v-if="$clicks < 2">{{ $page }}</b>',
   '<!-- à revoir -->\nsource: un rapport',
   '<style>\nh1 {\n  layout: fixed;\n}\n</style>',
 ])('accepts %j, with CRLF and a byte order mark', async text => {

@@ -52,7 +52,11 @@ function checkFile(file: string, root: string): Problem[] {
   const raw = bytes.toString()
   const encodedAs = (name: string) => `ce fichier est en ${name} : enregistrez-le en UTF-8`
   const findings: Finding[] = [
-    { offset: raw.indexOf('\0'), message: encodedAs('UTF-16'), fatal: true },
+    {
+      offset: raw.trim() === '' && !file.startsWith('docs/') ? 0 : -1,
+      message: 'ce fichier est vide, et donne une diapositive blanche',
+    },
+    { offset: raw.indexOf('\0'), message: encodedAs('UTF-16, ou contient un caractère nul'), fatal: true },
     {
       offset: isUtf8(bytes) ? -1 : raw.indexOf('\uFFFD'),
       message: encodedAs('Windows-1252 (ANSI) ou dans un codage voisin'),
@@ -130,6 +134,11 @@ function findingsOf({ raw, content, frontmatter, frontmatterRaw = '', frontmatte
     {
       offset: inContent(text.search(/^(?!::[ \t]*texte[ \t]*::[ \t]*$)[ \t]*:+[ \t]*text(?:es?)?[ \t]*:*[ \t]*$/im)),
       message: 'le texte à lire commence par une ligne « ::texte:: », écrite ainsi',
+    },
+    {
+      offset: inContent(text.search(/^#+[\u00A0\u202F]/m)),
+      message:
+        'ce titre s’afficherait avec son « # » : remplacez l’espace insécable qui le suit par une espace ordinaire',
     },
     {
       offset: frontmatter.src && text.trim() !== '' ? contentStart : -1,

@@ -61,9 +61,9 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(root, { recursive: true, force: true }))
 
-it('fails “npm run outline”, the check of the talk’s timing, when a slide has no duration', async () => {
+it('passes “npm run outline”, with advice, when a slide has no duration', async () => {
   expect(await runScript(root, ['outline'])).toEqual({
-    ok: false,
+    ok: true,
     output: expect.stringContaining('il manque « minutes »'),
   })
 })
