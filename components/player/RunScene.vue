@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Draws a frame of a run with its world's scene. Without `interactive`, it is a picture that opens no menu. */
-import { useTemplateRef } from 'vue'
+import { useCurrentElement } from '@vueuse/core'
 import type { Frame } from '../../sim/ui/run.ts'
 import type { SceneProps } from '../scene/kit/props.ts'
 import type { AnyRenderer } from './renderer.ts'
@@ -16,14 +16,13 @@ const { alive = undefined } = defineProps<Props>()
 const emit = defineEmits<{ open: [target: unknown, x: number, y: number] }>()
 const open = (target: unknown, x: number, y: number) => emit('open', target, x, y)
 
-const scene = useTemplateRef<SVGElement>('scene')
-if (alive !== undefined) useSteadyFlows(() => alive, scene)
+// A template ref would miss a scene that replaces its drawing, as with the lab's details.
+if (alive !== undefined) useSteadyFlows(() => alive, useCurrentElement<SVGElement>())
 </script>
 
 <template>
   <component
     :is="renderer.scene"
-    ref="scene"
     :view="frame.view"
     :at="frame.at"
     v-bind="{ interactive, focus, messages, portrait, narrow, detail, showsControlPlane }"
