@@ -28,10 +28,10 @@ story:
   - event: recovered
     plus: 1s
     act: { type: set-rate, rate: 600 }
-    afterClick: 3.8s
+    afterClick: 4.4s
   - plus: 2s
     cue: "A est revenu, avec un projet de plus : 60 % par site. Tout est vert."
-    afterClick: 5s
+    afterClick: 5.5s
     focus: [load]
     expect: { service.served: 600 }
 

@@ -22,10 +22,9 @@ const isFailing = ({ outcome }: CustomerFlow) => outcome === 'failed' || outcome
       stroke-width="4"
       stroke-linejoin="round"
     />
-    <!-- Keyed by position, so that the requests on their way go on when their pod stops. -->
     <KitRequests
-      v-for="(each, i) in flows"
-      :key="i"
+      v-for="each in flows"
+      :key="each.key"
       :flow="each.flow"
       :failing="isFailing(each)"
       :late="each.outcome === 'late'"

@@ -8,6 +8,8 @@ import { linkBetween } from './links.ts'
 import { podShapeOf } from './shapes.ts'
 
 export interface CustomerFlow {
+  /** It outlives a change of outcome or of rate, so that the requests on their way go on. */
+  readonly key: string
   readonly flow: Flow
   readonly outcome: ServiceRouteView['outcome']
 }
@@ -23,12 +25,17 @@ const MAX_LINGER_MS = 1_100
 export const laneYOf = ({ footer }: PlatformLayout) => footer.y - 10
 
 export const customerFlowsOf = (view: PlatformView, layout: PlatformLayout) =>
-  flowsAlong(view.service?.routes ?? [], route => pointsOf(view, layout, route))
+  flowsAlong(
+    view.service?.routes ?? [],
+    route => pointsOf(view, layout, route),
+    route => (view.entryPoint ? route.entry : destinationOf(view, route).site),
+  )
 
 /** Routes that are drawn alike become one flow. The flows take turns, at a pace that follows their rates. */
 export function flowsAlong(
   routes: readonly ServiceRouteView[],
   place: (route: ServiceRouteView) => Point[],
+  firstSiteOf = (route: ServiceRouteView) => route.entry,
 ): CustomerFlow[] {
   const merged = new Map<string, ServiceRouteView & { points: Point[] }>()
   for (const route of routes.filter(({ rate }) => rate > 0)) {
@@ -41,23 +48,34 @@ export function flowsAlong(
     INTERVAL_MS.max,
     Math.max(INTERVAL_MS.min, Math.round((1_000 * REQUESTS_PER_CUSTOMER) / totalRate)),
   )
+  const sites = [...merged.values()].map(firstSiteOf)
   return [...merged.values()].map(({ points, rate, outcome }, i) => {
+    const key = `${sites[i]} ${sites.slice(0, i).filter(site => site === sites[i]).length}`
     const periodMs = Math.round((intervalMs * totalRate) / rate)
     const flow = { route: points, periodMs, offsetMs: i * intervalMs, lingerMs: Math.min(MAX_LINGER_MS, periodMs) }
-    return { flow, outcome }
+    return { key, flow, outcome }
   })
 }
 
-function pointsOf(view: PlatformView, layout: PlatformLayout, { entry, target }: ServiceRouteView): Point[] {
+function destinationOf(view: PlatformView, { entry, target }: ServiceRouteView) {
   // With no VM left to serve them, customers still ask for the first.
   const name = target || (view.entryPoint ? '' : view.service!.endpoints.at(0)?.name)
   const node = view.pods.find(pod => pod.name === name)?.node ?? name
-  const site = view.vms.find(vm => vm.name === node)?.site ?? entry
+  return { name, site: view.vms.find(vm => vm.name === node)?.site ?? entry }
+}
+
+function pointsOf(view: PlatformView, layout: PlatformLayout, route: ServiceRouteView): Point[] {
+  const { entry, target } = route
+  const { name, site } = destinationOf(view, route)
   const isCut = !isSiteLost(view, site) && !areLinked(view, entry, site)
   const link = linkBetween(layout, entry, site)
   const end = arrivalAt(layout, site, name)
-  if (layout.isStacked)
-    return isCut ? alongRightWall(layout, entry, link!.points[0]) : alongRightWall(layout, site, end)
+  if (layout.isStacked && isCut)
+    return alongRightWall(layout, link!.middle.y, {
+      ...link!.middle,
+      x: Math.min(link!.middle.x + 48, layout.width - 8),
+    })
+  if (layout.isStacked) return alongRightWall(layout, layout.sites[site].y + layout.sites[site].height + 2, end)
 
   const loadBalancer = layout.siteLayouts.find(each => each.site === entry)?.loadBalancer
   const beforeCut = isCut &&
@@ -109,7 +127,8 @@ function departureOf(view: PlatformView, { result, grouping }: PlatformLayout): 
   return { x: index < 0 ? x : x + facesWidth * ((index + 0.5) / view.workloads.length - 0.5), y: result.y + 4 }
 }
 
-function alongRightWall({ sites, result, width }: PlatformLayout, site: string, end: Point): Point[] {
-  const [x, startY, y] = [width - 8, result.y + result.height - 74, sites[site].y + sites[site].height + 2]
+/** @param y where the route leaves the wall */
+function alongRightWall({ result, width }: PlatformLayout, y: number, end: Point): Point[] {
+  const [x, startY] = [width - 8, result.y + result.height - 74]
   return [{ x: x - 56, y: startY }, { x, y: startY }, { x, y }, { x: end.x, y }, end]
 }

@@ -54,6 +54,8 @@ describe('requests', () => {
       each.map(({ flow }) => Math.round((40 * flows[0][0].flow.periodMs) / flow.periodMs)),
     )
     expect(percents).toEqual([[40, 40], [80], [60, 60], [120]])
+    // B's stream is not restarted when A's comes and goes.
+    expect(new Set(flows.map(each => each.at(-1)!.key)).size).toBe(1)
   })
 
   it('fail before the faces change, except in a still picture', async () => {
