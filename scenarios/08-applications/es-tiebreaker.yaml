@@ -48,7 +48,7 @@ story:
   - event: request-ended
     plus: 1ms
     afterClick: 4.5s
-    cue: "La copie devient primaire : on écrit de nouveau, sur B seul."
+    cue: "La copie devient primaire : on écrit de nouveau, sur B seul."
     focus: [b1]
 
 choices:
@@ -72,8 +72,9 @@ choices:
         plus: 800ms
         afterClick: 1s
         act: { type: lose-site, site: A }
-      - event: shard-promoted
-        plus: 500ms
+      - event: mode-changed
+        where: { node: es-b, to: leader }
+        plus: 20ms
         cue: "A tombe. Avec la voix de C, es-b devient master."
         focus: [es-b]
         expect: { masters.length: 1 }

@@ -35,7 +35,7 @@ story:
     act: { type: heal, from: A, to: B }
   - event: ended
     plus: 500ms
-    cue: "Le lien revient : B rentre dans l’ISR, et la commande passe."
+    cue: "Le lien revient : B rentre dans l’ISR, et la commande passe."
 
   - plus: 17.5s
     act: { type: burn-site, site: A }
@@ -47,7 +47,7 @@ story:
   - event: retried
     where: { error: NOT_ENOUGH_REPLICAS }
     plus: 1ms
-    cue: "Il reste deux copies : rien de perdu, mais rien de vendu."
+    cue: "Il reste deux copies : rien de perdu, mais rien de vendu."
     expect: { partitions.commandes.lost: 0, partitions.commandes.leader: b3 }
 
   - plus: 500ms

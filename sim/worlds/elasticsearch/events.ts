@@ -43,6 +43,8 @@ const FLIGHT_MS: Readonly<Record<number, number>> = {
   [Msg.RecoveryData]: MESSAGE_ANIMATION_MS,
 }
 
+/** Keeps the deciding vote in view, even when a short click leaves out the other messages. */
+const ELECTION_WON = { virtualDuration: 0, playbackMs: 1_000, leadIn: { virtualDuration: 5_200, playbackMs: 1_500 } }
 /** Shows the wait between two attempts. */
 const RETRY_WAIT = { virtualDuration: 0, playbackMs: 0, leadIn: { virtualDuration: 500_000, playbackMs: 1_800 } }
 
@@ -134,7 +136,7 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
   'mode-changed': {
     fields: [...NODE_FIELD, ['from', 'mode'], ['to', 'mode'], ['term', 'int'], ['why', 'why'], ['leader', 'node']],
     group: 'votes',
-    screenTime: event => (event.to === Mode.Leader ? 1_000 : null),
+    screenTime: event => (event.to === Mode.Leader ? ELECTION_WON : null),
     importance: event => (event.to === Mode.Leader || event.from === Mode.Leader ? 3 : 2),
     narrate: narrateModeChange,
     landmark: termLandmark,
