@@ -95,7 +95,7 @@ function healthOrElectionLines(view: ElasticView): OutcomeLine[] {
     const isVoting = view.messages.some(({ type }) => type === 'StartJoin' || type === 'Join')
     if (isVoting || nodes.some(node => node.mode === 'master')) return []
     // The upper bound of the random delay before a node's next election attempt, µs; 0 if none is scheduled.
-    const electionWindow = Math.max(...nodes.map(node => node.electionWindow))
+    const electionWindow = Math.max(0, ...nodes.filter(node => !node.votingOnly).map(node => node.electionWindow))
     return electionWindow > 0 ? [{ text: `prochain tirage : 0 à ${electionWindow / 1_000} ms` }] : []
   }
   const [{ health, shards }] = masters

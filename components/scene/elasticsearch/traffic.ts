@@ -13,7 +13,7 @@ export interface ElasticDrawing extends Network {
   readonly detail: boolean
 }
 
-const CHECK_PERIOD_MS = 2_400
+const CHECK_PERIOD_MS = 1_600
 const UNANSWERED_CALL: MessageLook = { text: '?', tone: 'vote', hollow: true }
 /** The other messages are only in the detailed view. */
 const SLIDE_LOOKS: Readonly<Record<string, MessageLook>> = {

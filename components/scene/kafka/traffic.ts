@@ -116,7 +116,7 @@ function fetchFlows(drawing: KafkaDrawing): SteadyFlow[] {
       return {
         from: leader.name,
         to: follower.name,
-        look: { icon: 'arrows-clockwise', tone: isHeldBack ? 'bad' : 'good' },
+        look: { icon: 'arrows-clockwise', tone: isHeldBack ? 'bad' : 'quiet' },
         flow: {
           route,
           periodMs: PERIOD_MS,

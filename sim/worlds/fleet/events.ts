@@ -16,6 +16,8 @@ export const GROUPS: readonly EventGroup[] = [
 
 /** A slow motion stretches `virtualDuration` µs of simulated time over `playbackMs` ms on screen. */
 const SHORT_SLOW_MOTION: SlowMotion = { virtualDuration: 5_000, playbackMs: 500 }
+/** The scene shows a running clock until someone promotes a replica. */
+const WAIT_FOR_PERSON = { virtualDuration: 1_800_000_000, playbackMs: 6_000 }
 const MAJOR_EVENT = { screenTime: { virtualDuration: 10_000, playbackMs: 700 }, importance: 3 } as const
 
 /** Message kinds (`parcel`) shown in slow motion: replication, fencing, vote request, vote and policy update. */
@@ -200,6 +202,10 @@ export const EVENTS = defineEvents<Names>()({
     ],
     group: 'data',
     ...MAJOR_EVENT,
+    screenTime: event => ({
+      ...MAJOR_EVENT.screenTime,
+      ...(FAILOVERS[event.by] === 'person' && { leadIn: WAIT_FOR_PERSON }),
+    }),
     narrate: event => narratePromotion(event.site, event.lost, event.rpo, FAILOVERS[event.by]),
     landmark: event => ({
       kind: 'leadership-started',
