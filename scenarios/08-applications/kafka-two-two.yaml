@@ -21,7 +21,7 @@ story:
   - event: isr-left
     where: { broker: b4 }
     plus: 1ms
-    afterClick: 8.5s
+    afterClick: 8s
     cue: "Le lien sature : les commandes attendent B, qui finit hors de l’ISR."
     focus: [A–B]
 
@@ -29,7 +29,7 @@ story:
     where: { outcome: acknowledged }
     nth: 3
     plus: 500ms
-    afterClick: 6s
+    afterClick: 5s
     cue: "Deux copies suffisent. Elles sont dans la même salle."
     focus: [A–B]
 

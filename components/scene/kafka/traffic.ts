@@ -40,7 +40,7 @@ const LOOKS: Readonly<Record<MessageView['kind'], MessageLook>> = {
   read: { icon: 'package', tone: 'quiet' },
   ack: { icon: 'smiley', hollow: true, tone: 'good' },
   error: { icon: 'smiley-sad', hollow: true, tone: 'bad' },
-  control: { text: 'ISR\u00A0?', tone: 'vote' },
+  control: { text: 'ISR\u202F?', tone: 'vote' },
 }
 
 export function flightsOf(drawing: KafkaDrawing, { messages, voteMessages }: KafkaView, at: number): Flight[] {

@@ -28,4 +28,4 @@ export interface SteadyFlow extends Ends {
   readonly look: MessageLook | 'heartbeat' | 'served' | 'failing'
 }
 
-export const VOTE_REQUEST: MessageLook = { text: 'voix\u00A0?', tone: 'vote' }
+export const VOTE_REQUEST: MessageLook = { text: 'voix\u202F?', tone: 'vote' }
