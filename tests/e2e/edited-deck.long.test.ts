@@ -61,10 +61,10 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(root, { recursive: true, force: true }))
 
-it('passes “npm run outline”, with advice, when a slide has no duration', async () => {
+it('fails “npm run outline” on a link to a deleted slide, and only advises a missing duration', async () => {
   expect(await runScript(root, ['outline'])).toEqual({
-    ok: true,
-    output: expect.stringContaining('il manque « minutes »'),
+    ok: false,
+    output: expect.stringMatching(/^docs.reprise.md.*lien[^]*^attention\s: pages.second.md:1: .*minutes/m),
   })
 })
 

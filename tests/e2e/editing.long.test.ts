@@ -217,7 +217,7 @@ it('says that a slide overflows, until it fits', async () => {
   const { page } = await open('presenter/muette')
   const before = read(CHAPTER)
   const warning = page.locator('#slideshow .frame-overflow:visible')
-  await page.locator(`#slideshow .slidev-page-${slideCount} h1`).waitFor()
+  await page.locator('#slideshow h1:visible').waitFor()
   writeFileSync(CHAPTER, before.replace(/(?<=routeAlias: muette[^#]*# .*\r\n)/, '- ligne\r\n'.repeat(22)))
   await warning.waitFor()
   writeFileSync(CHAPTER, before)
