@@ -9,7 +9,7 @@ import { boxAround, centreOf, grid, inset, type Box } from '../kit/layout.ts'
 import { podGroupingOf } from './contents.ts'
 import { iconOf } from './pod-appearance.ts'
 import { customersText, faceCountOf, storeLossText } from './labels.ts'
-import { useAreRequestsMoving } from './useAreRequestsMoving.ts'
+import { useShownTraffic } from './useShownTraffic.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitText from '../kit/KitText.vue'
@@ -31,14 +31,10 @@ const { view, box, awaitsRequests } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [service: string] }>()
 
-const areRequestsMoving = useAreRequestsMoving()
-const traffic = computed(() => {
-  const service = view.service!
-  if (!awaitsRequests || !areRequestsMoving.value) return service
-  const { served, degraded, failed } = service.previous
-  const rate = served + degraded + failed
-  return rate > 0 ? { ...service, served, degraded, failed, rate } : service
-})
+const traffic = useShownTraffic(
+  () => view.service!,
+  () => awaitsRequests,
+)
 const area = computed(() => boxAround(centreOf(box), Math.min(440, box.width), box.height))
 /** In per cent, if the traffic last changed because more customers came. It needs room beside the faces. */
 const growth = computed(() => {

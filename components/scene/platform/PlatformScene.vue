@@ -10,7 +10,8 @@ import { centreOf, type Box, type LinkPlace } from '../kit/layout.ts'
 import type { SceneProps } from '../kit/props.ts'
 import { createMenuOpener } from '../pressable.ts'
 import { stableComputed, stableFields, stableItems } from '../stable.ts'
-import { hasSpreadControlPlanes, isAboutEntryPoint, isAboutRequests } from './contents.ts'
+import { hasSpreadControlPlanes } from './contents.ts'
+import { drawingOf } from './drawing.ts'
 import { customerFlowsOf } from './customer-flows.ts'
 import { layoutOf } from './layout.ts'
 import type { Target } from './menu-items.ts'
@@ -26,7 +27,6 @@ import PlatformVms from './PlatformVms.vue'
 import RefusedPlacement from './RefusedPlacement.vue'
 import RequestScene from './requests/RequestScene.vue'
 import StorageScene from './StorageScene.vue'
-import { isAboutStorage } from './storage-sides.ts'
 import { withoutStaleRoutes } from './returning-site.ts'
 import { useAreRequestsMoving } from './useAreRequestsMoving.ts'
 import { witnessRouteOf } from './vm-motion.ts'
@@ -64,17 +64,17 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
 
 <template>
   <StorageScene
-    v-if="isAboutStorage(view)"
+    v-if="drawingOf(view) === 'storage'"
     v-bind="{ view, at, focus, portrait, narrow, interactive }"
     @open="(...args) => emit('open', ...args)"
   />
   <EntryPointScene
-    v-else-if="!detail && isAboutEntryPoint(view)"
+    v-else-if="!detail && drawingOf(view) === 'entry-point'"
     v-bind="{ view, at, focus, portrait, narrow, interactive }"
     @open="(...args) => emit('open', ...args)"
   />
   <RequestScene
-    v-else-if="!isDetailed && isAboutRequests(view)"
+    v-else-if="!isDetailed && drawingOf(view) === 'requests'"
     v-bind="{ view, at, focus, portrait, narrow, interactive, showsControlPlane }"
     @open="(...args) => emit('open', ...args)"
   />

@@ -55,22 +55,6 @@ export function drawnAddressesOf({ entryPoint, service }: PlatformView) {
   return entryPoint.api.kind === entryPoint.service.kind ? [entryPoint.service] : [entryPoint.api, entryPoint.service]
 }
 
-/** Whether the scenario compares a VIP with the DNS, and has nothing else to show. */
-export const isAboutEntryPoint = ({ entryPoint, workloads, service }: PlatformView) =>
-  entryPoint !== undefined &&
-  entryPoint.sites.length > 1 &&
-  entryPoint.api.kind !== entryPoint.service.kind &&
-  service !== null &&
-  workloads.length === 1
-
-/** Whether the cluster only runs a service and its database, behind load balancers on the first two sites. */
-export const isAboutRequests = ({ entryPoint, sites, workloads, database, operator }: PlatformView) =>
-  entryPoint !== undefined &&
-  entryPoint.paths.length > 0 &&
-  !entryPoint.sites.includes(sites[2]?.name) &&
-  database !== '' &&
-  workloads.filter(({ name }) => name !== database && name !== operator).length === 1
-
 /** Votes add nothing when the control planes share one site, and the talk shows that case before it explains them. */
 export const hasSpreadControlPlanes = ({ vms, hideVotes }: PlatformView) =>
   !hideVotes && new Set(vms.filter(vm => vm.role === 'control-plane').map(vm => vm.initialSite)).size > 1

@@ -13,7 +13,8 @@ import type {
   ServiceView,
   VmView,
 } from '../../../sim/ui/platform.ts'
-import { isAboutRequests, hasReachableMajority } from './contents.ts'
+import { hasReachableMajority } from './contents.ts'
+import { drawingOf } from './drawing.ts'
 
 /** Formats a fraction ("68,7 %"), rounded down so that any failure shows as less than 100 %. */
 export function percentText(share: number): string {
@@ -146,9 +147,8 @@ function etcdRollbackOf({ recoveries, controlPlane, store }: PlatformView): numb
 /** What was confirmed and is gone for good; empty if nothing is. */
 export function lossText(view: PlatformView): string {
   const [lostRequests, rollback] = [view.service?.lost ?? 0, etcdRollbackOf(view)]
-  const [one, several] = isAboutRequests(view)
-    ? ['achat perdu', 'achats perdus']
-    : ['requête perdue', 'requêtes perdues']
+  const [one, several] =
+    drawingOf(view) === 'requests' ? ['achat perdu', 'achats perdus'] : ['requête perdue', 'requêtes perdues']
   if (lostRequests > 0) return `${countText(lostRequests)} ${lostRequests > 1 ? several : one}`
   if (rollback > 0) return `etcd a perdu ${elapsedText(rollback)}`
   return view.store?.lostWrites ? 'etcd a perdu des écritures' : ''

@@ -5,7 +5,7 @@ import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { CANVAS, inset, type Box } from '../kit/layout.ts'
-import { isAboutRequests } from './contents.ts'
+import { drawingOf } from './drawing.ts'
 import { layoutOf, podBox, vmBox, type PlatformLayout } from './layout.ts'
 
 const doOverlap = (a: Box, b: Box) =>
@@ -34,7 +34,7 @@ it.each(scenarios.filter(({ world, id }) => world.startsWith('platform') && !id.
     for (const view of views) {
       expectSeparateBoxes(view, layoutOf(view, false, true))
       // Only their detailed view has this layout.
-      if (isAboutRequests(view)) continue
+      if (drawingOf(view) === 'requests') continue
       const slideLayout = layoutOf(view, false, false)
       expect(slideLayout).toMatchObject({ ...CANVAS, sites: layoutOf(views[0], false, false).sites })
       for (const layout of [slideLayout, layoutOf(view, true, false)]) expectSeparateBoxes(view, layout)

@@ -2,12 +2,6 @@
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { areLinked, isSiteLost } from './contents.ts'
 
-/** Whether the scenario has nothing to show but its stretched storage, with the witness on a site of its own. */
-export const isAboutStorage = ({ vms, service, sites, stretchedStorage }: PlatformView) =>
-  !service &&
-  vms.every(({ role, disk }) => role === 'app' && disk === 'stretched') &&
-  !sites.some(({ name, witness }) => witness && stretchedStorage?.sites.includes(name))
-
 export type SideState = 'writes' | 'paused' | 'resyncing' | 'stale' | 'stopped'
 
 export function storageSidesOf(view: PlatformView) {
