@@ -2,22 +2,26 @@
 title: "Trois zones : quatre pannes au choix"
 extends: ../comparaison/third-zone.yaml
 
+description:
+  settings: { drawing: requests }
+
 story:
   - plus: 25s
-    cue: "Une voix par zone, un pod de chaque côté, le primaire sur A."
+    cue: "Le Service envoie les clients tantôt sur A, tantôt sur B."
     expect: { service.failed: 0, primary: base-0 }
 
   - plus: 5s
     act: { type: cut, from: A, to: B }
-  - plus: 1min
+  - plus: 3s
+    afterClick: 2s
     cue: "Rien n’est éteint, et un client sur deux n’a pas de réponse."
     focus: [clients]
     expect: { service.failed: 90 }
 
-  # In all, longer than Kubernetes takes to evict the pods of a lost node.
-  - plus: 5min
+  # Longer than Kubernetes takes to evict the pods of a lost node.
+  - plus: 5min 57s
+    afterClick: 4s
     cue: "Les workers restent Ready : A envoie toujours des requêtes vers B."
-    focus: [kubectl]
     expect:
       controlPlane.answers: true
       controlPlane.downtime: 0
@@ -36,6 +40,7 @@ choices:
       - event: service-changed
         where: { failed: 0 }
         plus: 5s
+        afterClick: 6.5s
         cue: "Une minute et demie d’arrêt, puis tout repart seul sur B."
         focus: [base-1, clients]
         expect: { primary: base-1, service.failed: 0, service.down: 1.5min }
@@ -59,6 +64,7 @@ choices:
         act: { type: cut, from: A, to: B }
       - act: { type: cut, from: A, to: C }
       - plus: 3min
+        afterClick: 5s
         cue: "B a pris la base, mais A vend encore : ces achats sont perdus."
         focus: [base-0, base-1]
         expect: { primary: base-1, managedDatabase.primaries.length: 2, service.lost: 16200 }

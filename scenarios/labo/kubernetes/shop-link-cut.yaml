@@ -2,6 +2,9 @@
 title: "Trois zones : seul le lien A–B tombe"
 extends: ../../comparaison/third-zone.yaml
 
+description:
+  settings: { drawing: requests }
+
 story:
   - plus: 25s
     cue: "Trois zones. Les clients entrent par A, qui porte le primaire."

@@ -7,7 +7,15 @@ export function validateDrawing(description: PlatformDescription): string | null
   return missing && `« settings.drawing » vaut « ${description.settings!.drawing} », qui demande ${missing}`
 }
 
-function missingPartOf({ settings, sites, vms, service, entryPoint }: PlatformDescription): string | null {
+function missingPartOf({
+  settings,
+  sites,
+  hosts,
+  vms,
+  storage,
+  service,
+  entryPoint,
+}: PlatformDescription): string | null {
   switch (settings?.drawing) {
     case 'requests':
       if (service?.workload === undefined) return '« service.workload »'
@@ -16,6 +24,7 @@ function missingPartOf({ settings, sites, vms, service, entryPoint }: PlatformDe
       if (service === undefined) return '« service »'
       return entryPoint && entryPoint.sites.length > 1 ? null : '« entryPoint », sur deux sites'
     case 'storage':
+      if (hosts.some(({ site }) => site === storage?.witness)) return 'un témoin sur un site sans hôte'
       return vms.every(({ disk }) => disk === 'stretched') ? null : 'un disque « stretched » pour chaque VM'
     default:
       return null

@@ -32,6 +32,7 @@ export function entryPointView(state: PlatformState): EntryPointView {
     kind: address.kind,
     sites: [...new Set(routes.map(route => state.sites[route.value]))],
     holders: holdersOf(state, address).map(site => state.sites[site]),
+    failingChecks: state.sites.filter((_, site) => !address.isHealthy[site].next),
   })
   const subnets = state.description.sites.filter(site => entryPoint.sites.includes(site.name)).map(site => site.subnet)
   return {

@@ -230,6 +230,8 @@ interface AddressView {
   readonly sites: readonly string[]
   /** The sites that hold the VIP, one on each side of a cut link, or the one that the DNS record names. */
   readonly holders: readonly string[]
+  /** The sites whose load balancer failed its latest health check. */
+  readonly failingChecks: readonly string[]
 }
 
 /** The sites that some of the customers' requests go through. A site is empty when there is nowhere to send them. */

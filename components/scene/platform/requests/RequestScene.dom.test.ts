@@ -1,14 +1,18 @@
 /** Tests the drawing of the customers' requests against what the simulated traffic counts. */
 import { mount } from '@vue/test-utils'
+import { shallowRef } from 'vue'
 import { describe, expect, it } from 'vitest'
 import type { PlatformAction } from '../../../../sim/worlds/platform/actions.ts'
 import type { PlatformDescription } from '../../../../sim/worlds/platform/description.ts'
 import type { PlatformView } from '../../../../sim/worlds/platform/view.ts'
 import { startRun, threeSites } from '../../../../tests/support/sim/platform/helpers.ts'
+import { FLOW_CLOCK } from '../../kit/flow-clock.ts'
 import type { SceneProps } from '../../kit/props.ts'
 import PlatformScene from '../PlatformScene.vue'
-import { arrowOf, hopsOf } from './hops.ts'
+import { requestFlowsOf, writeFlowsOf } from './flows.ts'
 import { requestLayoutOf } from './layout.ts'
+import { partsOf } from './parts.ts'
+import RequestScene from './RequestScene.vue'
 
 function shop({ hasSettings = false, entries = ['A', 'B'] } = {}): PlatformDescription {
   const cluster = threeSites(1, 1)
@@ -47,37 +51,85 @@ function viewsAfter(description: PlatformDescription, faults: PlatformAction[], 
 
 const draw = (view: PlatformView, props: Partial<SceneProps> = {}) =>
   mount(PlatformScene, { props: { view, at: 0, interactive: true, ...props } })
-const hopNames = (view: PlatformView, tone: string) =>
-  hopsOf(view)
-    .filter(hop => hop.tone === tone)
-    .map(({ from, to }) => `${from?.part} ${from?.site} → ${to.part} ${to.site}`)
+const wideLayoutOf = (view: PlatformView) => requestLayoutOf(view, false, false)
+const writesOf = (view: PlatformView) =>
+  writeFlowsOf(view, wideLayoutOf(view)).map(({ key, outcome }) => `${key} ${outcome}`)
 const vipsOf = (view: PlatformView) =>
   draw(view)
     .findAll('.load-balancer')
     .map(each => each.text().includes('VIP'))
 
+it('sends the customers to each pod in turn, more often under load', () => {
+  const [[view], [busy]] = [viewsAfter(shop(), [], 0), viewsAfter(shop(), [{ type: 'set-rate', rate: 300 }], 1)]
+  const [inbound, toA, toB] = requestFlowsOf(view, wideLayoutOf(view)).map(({ flow }) => flow)
+  expect([toA.periodMs, toB.periodMs]).toEqual([2 * inbound.periodMs, 2 * inbound.periodMs])
+  expect(toB.offsetMs! - toA.offsetMs!).toBe(inbound.periodMs)
+  expect(requestFlowsOf(busy, wideLayoutOf(busy))[0].flow.periodMs).toBeLessThan(inbound.periodMs)
+})
+
+it.each([
+  [[], false, ['C']],
+  [[cut('A', 'B')], false, ['C']],
+  [[lose('B')], false, ['C']],
+  [[lose('C')], false, ['A', 'B', 'C']],
+  [[lose('A')], true, ['C']],
+  [[cut('A', 'B'), cut('A', 'C')], true, ['C']],
+])('draws the database and the VIP only if the failure involves them: %j', (faults, isInvolved, apiSites) => {
+  for (const view of viewsAfter(shop(), faults, 1, 70, 150))
+    expect(partsOf(view, [], false)).toMatchObject({ database: isInvolved, address: isInvolved, apiSites })
+})
+
+it('keeps a named drawing when a workload is added, and needs no database for it', () => {
+  const extra = { name: 'photos', kind: 'deployment', replicas: 1, on: ['n1'] } as const
+  const larger = { ...shop(), workloads: [extra, ...shop().workloads!] }
+  const sceneOf = (description: PlatformDescription) => draw(viewsAfter(description, [], 0)[0])
+  expect(sceneOf(larger).findComponent(RequestScene).exists()).toBe(false)
+  expect(
+    sceneOf({ ...shop(), settings: { drawing: 'sites' } })
+      .findComponent(RequestScene)
+      .exists(),
+  ).toBe(false)
+  const named = sceneOf({ ...larger, database: undefined, settings: { drawing: 'requests' } })
+  expect(named.findComponent(RequestScene).exists()).toBe(true)
+  expect(named.text()).not.toContain('photos')
+})
+
 describe('with the link between A and B cut', () => {
   it('ends one request in two on the link, from A towards B, beside Ready workers', () => {
     const [view] = viewsAfter(shop(), [cut('A', 'B')], 360)
-    expect(hopNames(view, 'bad')).toEqual(['entry A → pod B'])
-    const layout = requestLayoutOf(view, false, false)
-    const failingHop = hopsOf(view).find(hop => hop.tone === 'bad')!
-    expect(arrowOf(failingHop, view, layout).at(-1)!.x).toBeLessThan(layout.links['A–B'].middle.x)
-    const scene = draw(view)
+    const layout = wideLayoutOf(view)
+    const failing = requestFlowsOf(view, layout).filter(({ outcome }) => outcome === 'failed')
+    expect(failing).toMatchObject([{ from: 'A', to: 'B' }])
+    expect(failing[0].flow.route.at(-1)!.x).toBeLessThan(layout.links['A–B'].middle.x)
+    const scene = draw(view, { at: 365_000_000, focus: ['kubectl'] })
+    expect(scene.findAll('.report .message').map(report => report.attributes('data-from'))).toEqual(['A', 'B'])
     expect(scene.get('.terminal').text()).toMatch(/get nodes n1 n2.*n1\s+Ready.*n2\s+Ready/)
-    expect(scene.get('.users').text()).toMatch(/1\D+2\D+6\smin/)
-    expect(vipsOf(view)).toEqual([true, true])
+    expect(scene.get('.users').text()).toMatch(/1\D+2/)
+    expect(scene.get('.wait-clock').text()).toMatch(/6\smin/)
+  })
+
+  it('draws no report from a worker that has lost C too', () => {
+    const [view] = viewsAfter(shop(), [cut('A', 'B'), cut('B', 'C')], 15)
+    expect(partsOf(view, [], false).reportingSites).toEqual(['A'])
+  })
+
+  it('changes the faces only after the pause in which a request fails', async () => {
+    const [view] = viewsAfter(shop(), [cut('A', 'B')], 0)
+    const global = { provide: { [FLOW_CLOCK]: shallowRef(0) } }
+    const scene = mount(PlatformScene, { props: { view, at: 5_000_000, interactive: false }, global })
+    expect(scene.get('.faces').html()).not.toContain('--bad')
+    await scene.setProps({ at: 5_000_001 })
+    expect(scene.get('.faces').html()).toContain('--bad')
   })
 
   it('also fails the calls to the database when customers enter by B', () => {
     const [view] = viewsAfter(shop({ entries: ['B', 'A'] }), [cut('A', 'B')], 20)
-    expect(hopNames(view, 'bad').toSorted()).toEqual(['entry B → pod A', 'pod B → database A'])
+    expect(writesOf(view)).toEqual(['pod B A failed'])
   })
 
   it('serves everyone on A with the settings, copies the writes to C, and takes the VIP from B', () => {
     const [early, late] = viewsAfter(shop({ hasSettings: true }), [cut('A', 'B')], 10, 60)
-    expect(hopNames(late, 'bad')).toEqual([])
-    expect(hopNames(late, 'good')).toEqual(['entry A → pod A', 'pod A → database A', 'database A → database C'])
+    expect(writesOf(late)).toEqual(['pod A A kept', 'database A C kept'])
     expect([vipsOf(early), vipsOf(late)]).toEqual([
       [true, true],
       [true, false],
@@ -89,6 +141,7 @@ it('shows both primaries and counts the lost purchases while A is cut off', () =
   const [view] = viewsAfter(shop(), [cut('A', 'B'), cut('A', 'C')], 150)
   const scene = draw(view)
   expect(scene.findAll('.site').map(site => site.text().includes('primaire'))).toEqual([true, true, false])
+  expect(writesOf(view)).toEqual(['pod A A lost'])
   expect(view.service!.lost).toBeGreaterThan(0)
   expect(scene.get('.loss').text().replaceAll(/\D/g, '')).toBe(String(view.service!.lost))
 })
@@ -103,16 +156,43 @@ it('draws the control planes only when asked, and opens their menu', async () =>
   )
 })
 
+it('moves a vote from its voter to the candidate', () => {
+  const [view] = viewsAfter(shop(), [lose('A')], 1)
+  const voteMessages = [{ kind: 'granted', from: 'cpC', to: 'cpB', sentAt: 0, arrivesAt: 10 }] as const
+  const store = {
+    name: 'etcd',
+    leader: '',
+    term: 2,
+    quorum: 2,
+    isSplit: false,
+    lostWrites: 0,
+    members: [],
+    candidateVotes: 1,
+    voteMessages,
+  }
+  const xOf = (element: Element) => /translate\((\S+)/.exec(element.getAttribute('transform')!)![1]
+  for (const [at, voter] of [
+    [0, 'cpC'],
+    [10, 'cpB'],
+  ] as const) {
+    const scene = draw({ ...view, store }, { at, showsControlPlane: true })
+    expect(xOf(scene.get('.granted-vote').element.parentElement!)).toBe(xOf(scene.get(`[data-name=${voter}]`).element))
+  }
+})
+
 const FAILURES = [[lose('A')], [lose('B')], [lose('C')], [cut('A', 'B')], [cut('A', 'B'), cut('A', 'C')]]
 
 it.each([{}, { entries: ['B'] }, { hasSettings: true }, { hasSettings: true, entries: ['B', 'A'] }])(
-  'fails as many requests as the traffic does, with arrows inside the canvas: %j',
+  'fails as many requests as the traffic does, on routes inside the canvas: %j',
   options => {
     for (const view of FAILURES.flatMap(faults => viewsAfter(shop(options), faults, 1, 10, 45, 100, 420))) {
-      const hops = hopsOf(view)
-      expect(hops.reduce((sum, hop) => sum + hop.failedShare, 0)).toBeCloseTo(view.service!.failed / view.service!.rate)
       for (const layout of [requestLayoutOf(view, false, false), requestLayoutOf(view, true, true)]) {
-        const points = hops.flatMap(hop => arrowOf(hop, view, layout))
+        const requests = requestFlowsOf(view, layout)
+        const rateOf = (flows: typeof requests) => flows.reduce((sum, { flow }) => sum + 1 / flow.periodMs, 0)
+        const failedShare =
+          rateOf(requests.filter(({ outcome }) => outcome === 'failed')) / rateOf(requests.filter(({ from }) => !from))
+        expect(failedShare).toBeCloseTo(view.service!.failed / view.service!.rate)
+        const points = [...requests, ...writeFlowsOf(view, layout)].flatMap(({ flow }) => flow.route)
         expect(points.filter(({ x, y }) => !(x > 0 && x < layout.width && y > 0 && y < layout.height))).toEqual([])
       }
     }

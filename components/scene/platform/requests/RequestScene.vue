@@ -1,11 +1,9 @@
 <script setup lang="ts">
-/** Draws the way of the customers' requests, from a load balancer to a pod and its database, and where they fail. */
+/** Draws the way of the customers' requests, from the Service to a pod, and where they fail. */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { linkName } from '../../../../core/drawing/link-name.ts'
-import KitArrow from '../../kit/KitArrow.vue'
-import KitChip from '../../kit/KitChip.vue'
-import KitIcon from '../../kit/KitIcon.vue'
+import KitClock from '../../kit/KitClock.vue'
 import KitLink from '../../kit/KitLink.vue'
 import KitText from '../../kit/KitText.vue'
 import { centreOf, type Box } from '../../kit/layout.ts'
@@ -13,42 +11,43 @@ import type { SceneProps } from '../../kit/props.ts'
 import { createMenuOpener } from '../../pressable.ts'
 import SceneSvg from '../../SceneSvg.vue'
 import { stableComputed, stableFields } from '../../stable.ts'
-import { fractionText } from '../labels.ts'
 import type { Target } from '../menu-items.ts'
-import { arrowOf, hopsOf } from './hops.ts'
+import { skippedWaitOf } from '../wait.ts'
 import { requestLayoutOf } from './layout.ts'
-import RequestFooter from './RequestFooter.vue'
+import { partsOf } from './parts.ts'
+import RequestFaces from './RequestFaces.vue'
 import RequestSite from './RequestSite.vue'
+import RequestStatus from './RequestStatus.vue'
+import RequestTraffic from './RequestTraffic.vue'
+import TravellingVotes from './TravellingVotes.vue'
 
 const props = defineProps<SceneProps & { view: PlatformView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
 const view = stableFields(() => props.view)
 const layout = stableComputed(() => requestLayoutOf(view, props.portrait || props.narrow, props.showsControlPlane))
-const hops = stableComputed(() => hopsOf(view))
 const focus = stableComputed(() => props.focus ?? [])
-const shared = computed(() => ({
-  view,
-  layout: layout.value,
-  focus: focus.value,
-  interactive: props.interactive,
-  showsControlPlane: props.showsControlPlane,
-}))
-
-/** The requests that fail between two sites. When all do, the faces already say so. */
-const failuresText = computed(() => {
-  const crossing = hops.value.filter(({ from, to }) => from !== null && from.site !== to.site)
-  const share = crossing.reduce((sum, hop) => sum + hop.failedShare, 0)
-  return share > 0 && share < 0.999 ? fractionText(share, 'requête') : ''
-})
+const parts = stableComputed(() => partsOf(view, focus.value, props.showsControlPlane))
+const shared = computed(() => ({ view, layout: layout.value, focus: focus.value }))
+/** A replaced synchronous primary confirms nothing, so it is no rival. */
+const hasRivalPrimaries = computed(
+  () => view.managedDatabase?.isSynchronous === false && view.managedDatabase.primaries.length > 1,
+)
+/** Where architectures are compared, the page has its own clock. */
+const wait = computed(() => (props.showsControlPlane ? 0 : skippedWaitOf(view, props.at)))
 
 const openMenuAt = createMenuOpener<Target>(emit, layout)
 const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
 </script>
 
 <template>
-  <SceneSvg :layout="layout" :portrait="portrait" label="Le chemin des requêtes, des clients à la base">
-    <RequestSite v-for="({ name }, index) in view.sites" :key="name" v-bind="shared" :index="index" @open="openMenu" />
+  <SceneSvg :layout="layout" :portrait="portrait" label="Le chemin des requêtes, des clients aux pods">
+    <RequestSite
+      v-for="({ name }, index) in view.sites"
+      :key="name"
+      v-bind="{ ...shared, parts, index, interactive }"
+      @open="openMenu"
+    />
     <KitLink
       v-for="link in view.links"
       :key="linkName(link)"
@@ -57,27 +56,23 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
       :highlight="focus.includes(linkName(link))"
       @open="openMenu({ kind: 'link', from: link.from, to: link.to }, layout.links[linkName(link)].hit)"
     />
-    <g pointer-events="none">
-      <KitIcon name="users-three" v-bind="layout.customers" :size="layout.isUpright ? 46 : 76" />
-      <template v-for="(hop, i) in hops" :key="i">
-        <KitArrow class="hop" :points="arrowOf(hop, view, layout)" :tone="hop.tone" />
-      </template>
-      <KitChip
-        v-if="(view.managedDatabase?.primaries.length ?? 0) > 1"
-        :text="view.managedDatabase!.isSynchronous ? 'un seul confirme' : 'deux primaires'"
-        v-bind="layout.note"
-        :size="layout.isUpright ? 20 : 32"
-        :tone="view.managedDatabase!.isSynchronous ? 'good' : 'bad'"
-        round
-      />
-      <KitText
-        v-else-if="failuresText"
-        :text="failuresText"
-        v-bind="layout.note"
-        :size="layout.isUpright ? 21 : 36"
-        tone="bad"
-      />
-    </g>
-    <RequestFooter v-bind="shared" @open="openMenu" />
+    <RequestTraffic v-bind="{ view, layout, parts }" />
+    <TravellingVotes v-if="parts.votes" v-bind="{ view, at, layout }" />
+    <KitText
+      v-if="hasRivalPrimaries"
+      text="deux primaires"
+      v-bind="layout.note"
+      :size="layout.isUpright ? 20 : 30"
+      tone="bad"
+    />
+    <g v-if="wait" :transform="`translate(${layout.clock.x} ${layout.clock.y}) scale(0.9)`"
+      ><KitClock :x="0" :y="0" :elapsed="wait"
+    /></g>
+    <RequestStatus v-bind="{ ...shared, parts }" />
+    <RequestFaces
+      v-bind="{ ...shared, interactive }"
+      :awaits-requests="!props.focus && at === view.service!.previous.until"
+      @open="openMenu"
+    />
   </SceneSvg>
 </template>

@@ -1,43 +1,51 @@
 <script setup lang="ts">
-/** Draws one site with what a request meets there: its load balancer, the service's pods as one, and the database. */
+/** Draws one site with what a request meets there: the service's pods as one, and the parts that are involved. */
 import { computed } from 'vue'
 import type { PlatformView, PodView } from '../../../../sim/ui/platform.ts'
+import KitButton from '../../kit/KitButton.vue'
 import KitChip from '../../kit/KitChip.vue'
-import KitLabelledIcon from '../../kit/KitLabelledIcon.vue'
 import KitSite from '../../kit/KitSite.vue'
 import KitText from '../../kit/KitText.vue'
+import KitVoter from '../../kit/KitVoter.vue'
 import { boxAround, splitTop, type Box } from '../../kit/layout.ts'
-import { areLinked, siteContentsOf } from '../contents.ts'
+import { areLinked, drawnPrimaryOf } from '../contents.ts'
+import { describeVm } from '../labels.ts'
 import type { Target } from '../menu-items.ts'
 import PlatformPod from '../PlatformPod.vue'
 import { podAppearanceOf } from '../pod-appearance.ts'
 import type { RequestLayout } from './layout.ts'
+import { controlPlanesOn, podsOn, runsApi, type Parts } from './parts.ts'
+import SiteAddress from './SiteAddress.vue'
 import SiteVotes from './SiteVotes.vue'
 
-const { view, layout, index } = defineProps<{
+const { view, layout, index, parts } = defineProps<{
   view: PlatformView
   layout: RequestLayout
   /** Position of the site in `view.sites`. */
   index: number
   focus: readonly string[]
   interactive: boolean
-  showsControlPlane: boolean
+  parts: Parts
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
 const site = computed(() => view.sites[index])
-const places = computed(() => layout.places[index])
-const contents = computed(() => siteContentsOf(view, site.value.name))
+const places = computed(() => layout.places[site.value.name])
+const controlPlane = computed(() => controlPlanesOn(view, site.value.name).at(0))
+const apiBox = computed(() => boxAround(places.value.database, 2 * layout.radius))
+const isReporting = computed(() => parts.reportingSites.includes(site.value.name))
 const primaries = computed(() => view.managedDatabase?.primaries ?? [])
-const isPrimary = ({ name }: PodView) => name === view.primary || primaries.value.includes(name)
+const isPrimary = ({ name }: PodView) => name === drawnPrimaryOf(view) || primaries.value.includes(name)
+const isReplaced = (pod: PodView) => isPrimary(pod) && pod.name !== drawnPrimaryOf(view)
 
 const pods = computed(() => {
-  const byImportance = contents.value.pods
-    .filter(({ workload }) => workload !== view.operator)
-    .toSorted((a, b) => Number(isPrimary(b)) - Number(isPrimary(a)) || Number(b.alive) - Number(a.alive))
+  const mainPodOf = (workload: string) =>
+    podsOn(view, site.value.name, workload)
+      .toSorted((a, b) => Number(isPrimary(b)) - Number(isPrimary(a)) || Number(b.alive) - Number(a.alive))
+      .at(0)
   const shown = [
-    { part: 'pod', pod: byImportance.find(({ workload }) => workload !== view.database) },
-    { part: 'database', pod: byImportance.find(({ workload }) => workload === view.database) },
+    { part: 'pod', pod: mainPodOf(view.service!.workload) },
+    { part: 'database', pod: parts.database ? mainPodOf(view.database) : undefined },
   ].filter(({ pod }) => pod !== undefined) as { part: 'pod' | 'database'; pod: PodView }[]
   // The third site has one place, which two pods share.
   const isCrowded = index === 2 && shown.length > 1
@@ -48,29 +56,25 @@ const pods = computed(() => {
     return {
       appearance: podAppearanceOf(view, pod, box, false),
       names: [pod.name, pod.workload],
-      label: { text: isCrowded && part === 'pod' ? '' : labelOf(pod), x, y: y - layout.radius - 18 },
-      isRival: primaries.value.length > 1 && primaries.value.includes(pod.name),
+      label: { text: isCrowded && part === 'pod' ? '' : labelOf(pod), x, y: y - layout.radius - 22 },
+      isStale: isReplaced(pod),
       isOverloaded: part === 'pod' && view.service!.loads.some(load => load.site === site.value.name && load.collapsed),
     }
   })
 })
 
 function labelOf(pod: PodView): string {
-  if (pod.workload !== view.database) return pod.workload
+  if (pod.workload !== view.database) return isReporting.value ? 'worker' : pod.workload
+  if (isReplaced(pod) && view.managedDatabase?.isSynchronous) return 'bloqué'
   if (isPrimary(pod)) return 'primaire'
-  return pod.alive ? 'réplica' : 'base'
+  return pod.alive || pod.ready === '0/1' ? 'réplica' : 'base'
 }
-
-const holdsAddress = computed(() => {
-  const { kind, holders, sites } = view.entryPoint!.service
-  return view.entryPoint!.sites.length > 1 && (kind === 'vip' ? holders : sites).includes(site.value.name)
-})
 
 /** What a third site without pods is for. With A and B apart, its two links would pass for a way round. */
 const role = computed(() => {
   const { name, lost, witness } = site.value
-  if (index < 2 || lost || pods.value.length > 0) return ''
-  if (!witness && contents.value.controlPlanes.length === 0) return ''
+  if (index < 2 || lost || pods.value.length > 0 || parts.apiSites.includes(name)) return ''
+  if (!witness && !controlPlane.value) return ''
   const [a, b] = view.sites.map(each => each.name)
   const joinsBoth = areLinked(view, name, a) && areLinked(view, name, b)
   return joinsBoth && !areLinked(view, a, b) ? 'vote, mais ne relaie rien' : witness ? 'témoin' : 'vote'
@@ -85,11 +89,19 @@ const role = computed(() => {
     @open="emit('open', { kind: 'site', name: site.name }, splitTop(places.box, 80)[0])"
   >
     <SiteVotes
-      v-if="showsControlPlane"
+      v-if="parts.votes"
       v-bind="{ view, site, focus, interactive, box: places.votes }"
       @open="(target, box) => emit('open', target, box)"
     />
-    <template v-for="{ appearance, names, label, isRival, isOverloaded } in pods" :key="appearance.name">
+    <rect
+      v-if="isReporting"
+      v-bind="boxAround({ x: places.pod.x, y: places.pod.y - 17 }, 2.6 * layout.radius, 2 * layout.radius + 46)"
+      rx="12"
+      fill="var(--surface)"
+      stroke="var(--good)"
+      stroke-width="4"
+    />
+    <template v-for="{ appearance, names, label, isStale, isOverloaded } in pods" :key="appearance.name">
       <PlatformPod
         :pod="appearance"
         text-mode="none"
@@ -98,40 +110,37 @@ const role = computed(() => {
         :interactive="interactive"
         @open="(target, box) => emit('open', target, box)"
       />
-      <KitChip v-if="isRival" v-bind="label" :size="layout.textSize" tone="bad" round bordered />
+      <KitChip v-if="isStale" v-bind="label" :size="layout.textSize" tone="bad" round bordered />
       <KitText v-else v-bind="label" :size="layout.textSize" :width="layout.radius * 3.4" />
     </template>
-    <g v-if="contents.hasLoadBalancer" class="load-balancer">
-      <KitLabelledIcon
-        icon="arrows-split"
-        v-bind="places.entry"
-        :size="layout.radius * 1.5"
-        :lost="site.lost"
-        :highlight="focus.includes('load-balancer')"
+    <KitButton
+      v-if="controlPlane && parts.apiSites.includes(site.name)"
+      class="api"
+      :box="apiBox"
+      :label="`API, ${describeVm(controlPlane)}`"
+      :interactive="interactive"
+      @open="emit('open', { kind: 'vm', name: controlPlane.name }, apiBox)"
+    >
+      <KitVoter
+        name="API"
+        v-bind="places.database"
+        :r="layout.radius"
+        :lost="!runsApi(view, site.name)"
+        :highlight="focus.includes(controlPlane.name)"
       />
-      <KitText
-        v-if="!layout.isUpright"
-        text="load balancer"
-        :x="places.entry.x"
-        :y="places.entry.y + 48"
-        :size="layout.textSize"
-      />
-      <KitChip
-        v-if="holdsAddress"
-        :text="view.entryPoint!.service.kind.toUpperCase()"
-        v-bind="places.address"
-        :size="layout.textSize"
-        tone="ink"
-        round
-      />
-    </g>
+    </KitButton>
+    <SiteAddress
+      v-if="parts.address && view.entryPoint!.sites.includes(site.name)"
+      v-bind="{ places, entryPoint: view.entryPoint!, site: site.name, size: layout.textSize, lost: site.lost }"
+      :highlight="focus.includes('load-balancer')"
+    />
     <KitText
       v-if="role"
       :text="role"
       :x="places.pod.x"
       :y="places.pod.y - 12"
-      :size="layout.isUpright ? 20 : 28"
-      :width="places.box.width - 22"
+      :size="layout.isUpright ? 20 : 26"
+      :width="places.box.width - 16"
       :lines="3"
     />
   </KitSite>

@@ -7,8 +7,9 @@ import KitLabelledIcon from '../../kit/KitLabelledIcon.vue'
 import KitVoter from '../../kit/KitVoter.vue'
 import { centreOf, type Box } from '../../kit/layout.ts'
 import { describeVm, stretchedCopyText } from '../labels.ts'
-import { packCells } from '../layout.ts'
 import type { Target } from '../menu-items.ts'
+import { controlPlanesOn } from './parts.ts'
+import { voterCellsOf } from './voters.ts'
 
 const { view, site, box } = defineProps<{
   view: PlatformView
@@ -21,16 +22,15 @@ const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
 /** A smaller circle has no room for a legible name. */
 const MIN_RADIUS_WITH_NAME = 26
-const MAX_CELL_WIDTH = 72
 
-const controlPlanes = computed(() => view.vms.filter(vm => vm.role === 'control-plane' && vm.site === site.name))
+const controlPlanes = computed(() => controlPlanesOn(view, site.name))
 const storage = computed(() => {
   const state = stretchedCopyText(view, site.name)
   const disks = { icon: 'hard-drive', label: `disques étirés ${state}`, tone: state ? 'bad' : 'ink' } as const
   const witness = { icon: 'scales', label: 'témoin du stockage', tone: 'ink' } as const
   return [...(view.stretchedStorage?.sites.includes(site.name) ? [disks] : []), ...(site.witness ? [witness] : [])]
 })
-const cells = computed(() => packCells(box, controlPlanes.value.length + storage.value.length, MAX_CELL_WIDTH))
+const cells = computed(() => voterCellsOf(view, site.name, box))
 const radius = computed(() => Math.min(cells.value[0].height / 2, cells.value[0].width / 2 - 4))
 </script>
 

@@ -1,4 +1,4 @@
-/** Fixed places for the load balancer, the service and the database of each site, and the lines between them. */
+/** Fixed places for the Service, the pod and the database of each site, and the links between the sites. */
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { linkName } from '../../../../core/drawing/link-name.ts'
 import {
@@ -6,107 +6,125 @@ import {
   CANVAS,
   PORTRAIT_WIDTH,
   ROOF_OVERHANG,
-  splitLeft,
-  splitTop,
   type Box,
   type LinkPlace,
   type Point,
 } from '../../kit/layout.ts'
 
-export type Part = 'entry' | 'pod' | 'database'
-
-export interface SitePlaces extends Readonly<Record<Part, Point>> {
+export interface SitePlaces {
   readonly box: Box
   /** Under the roof, for the control planes and the stretched storage. */
   readonly votes: Box
-  /** The centre of the VIP's badge. */
+  /** Outside the site, where its customers come from. */
+  readonly customers: Point
+  readonly service: Point
+  readonly pod: Point
+  /** The API takes this place while no database is drawn there. */
+  readonly database: Point
+  /** The VIP's badge, and that of its failing health check. */
   readonly address: Point
+  readonly check: Point
 }
 
 /**
- * `columns` are abscissas on A, B and C. The ordinates leave out the row of votes: `upperY` is the row of databases,
- * and `lowerY` that of the load balancers and of the link between A and B.
+ * Site A's places, which B mirrors. The ordinates leave out the row of votes: `upperY` is the row of pods, and `lowerY`
+ * that of the Services and of the link between A and B.
  */
 const WIDE = {
   width: CANVAS.width,
   radius: 42,
-  // At least 24 on a slide that also has a band of choices.
+  // At least 24 on a slide that has two rows of choices.
   textSize: 27,
-  upperY: 142,
-  lowerY: 264,
-  bottom: 328,
-  columns: [
-    { left: 104, right: 500, entry: 204, pod: 204, database: 404, address: 262 },
-    { left: 772, right: 1168, entry: 1040, pod: 860, database: 1040, address: 1098 },
-    { left: 536, right: 736, entry: 636, pod: 636, database: 636, address: 636 },
-  ],
+  serviceSize: { width: 132, height: 48 },
+  upperY: 154,
+  lowerY: 302,
+  bottom: 338,
+  site: { left: 64, right: 462, podX: 214, databaseX: 386 },
+  thirdSiteWidth: 156,
+  customers: { x: 4, y: 302 },
+  address: { x: 122, y: 256 },
+  check: { x: 132, y: 214 },
+  clock: { x: 606, y: 376 },
+  // A slide with a row of choices has room for a drawing 450 high at full width.
+  result: { x: 808, y: 348, width: 360, height: 102 },
+  status: { x: 0, y: 350, width: 598, height: 100 },
 }
-const UPRIGHT = {
+const UPRIGHT: typeof WIDE = {
   width: PORTRAIT_WIDTH,
   radius: 32,
   textSize: 20,
-  upperY: 128,
-  lowerY: 228,
-  bottom: 276,
-  columns: [
-    { left: 0, right: 218, entry: 52, pod: 52, database: 162, address: 100 },
-    { left: 382, right: 600, entry: 534, pod: 434, database: 544, address: 560 },
-    { left: 238, right: 362, entry: 300, pod: 300, database: 300, address: 300 },
-  ],
+  serviceSize: { width: 96, height: 36 },
+  upperY: 136,
+  lowerY: 258,
+  bottom: 316,
+  site: { left: 0, right: 224, podX: 60, databaseX: 168 },
+  thirdSiteWidth: 108,
+  customers: { x: 60, y: 380 },
+  address: { x: 116, y: 296 },
+  check: { x: 130, y: 334 },
+  clock: { x: 222, y: 340 },
+  // With two rows of choices, a phone of 390 × 664 has room for a drawing 550 high.
+  result: { x: 100, y: 364, width: 400, height: 86 },
+  status: { x: 0, y: 456, width: PORTRAIT_WIDTH, height: 94 },
 }
-const VOTES_ROW = { y: 84, height: 56, room: 76 }
-const LINK_TO_THIRD_SITE_Y = 98
+/** Votes travel at `laneY`, between the sites' names and their voters. */
+export const VOTES_ROW = { y: 92, height: 52, room: 76, laneY: 74 }
+/** Beside the lab's controls, a phone has room for one line of status. */
+const STATUS_LINE_HEIGHT = 36
 
 export function requestLayoutOf({ sites }: Pick<PlatformView, 'sites'>, isUpright: boolean, showsVotes: boolean) {
   const form = isUpright ? UPRIGHT : WIDE
-  const { width, radius, textSize } = form
-  const [upperY, lowerY, bottom] = [form.upperY, form.lowerY, form.bottom].map(
-    y => y + (showsVotes ? VOTES_ROW.room : 0),
-  )
-  const places = sites.map((_, index): SitePlaces => {
-    const { left, right, entry, pod, database, address } = form.columns[index]
+  const { width, radius, textSize, serviceSize, site, thirdSiteWidth } = form
+  const shift = showsVotes ? VOTES_ROW.room : 0
+  const lowered = <T extends Point>(place: T): T => ({ ...place, y: place.y + shift })
+  const [upperY, lowerY] = [form.upperY + shift, form.lowerY + shift]
+  const sideBox = { y: 0, width: site.right - site.left, height: form.bottom + shift }
+  const boxes = [
+    { ...sideBox, x: site.left },
+    { ...sideBox, x: width - site.right },
+    { x: (width - thirdSiteWidth) / 2, y: 0, width: thirdSiteWidth, height: upperY + radius + 12 },
+  ]
+
+  function placesOf(index: number): SitePlaces {
+    const box = boxes[index]
+    const onSite = ({ x, y }: Point) => lowered({ x: [x, width - x, width / 2][index], y })
     return {
-      box: { x: left, y: 0, width: right - left, height: index === 2 ? upperY + radius + 14 : bottom },
-      votes: { x: left + 12, y: VOTES_ROW.y, width: right - left - 24, height: VOTES_ROW.height },
-      entry: { x: entry, y: lowerY },
-      // B's pod is in line with the link, so that a request from A visibly heads for it.
-      pod: { x: pod, y: index === 1 ? lowerY : upperY },
-      database: { x: database, y: upperY },
-      address: { x: address, y: lowerY - 40 },
+      box,
+      votes: { x: box.x + 12, y: VOTES_ROW.y, width: box.width - 24, height: VOTES_ROW.height },
+      customers: onSite(form.customers),
+      service: onSite({ x: site.podX, y: form.lowerY }),
+      pod: onSite({ x: site.podX, y: form.upperY }),
+      database: onSite({ x: site.databaseX, y: form.upperY }),
+      address: onSite(form.address),
+      check: onSite(form.check),
     }
-  })
+  }
+
   const links: Record<string, LinkPlace> = {}
   for (const [a, from] of sites.entries())
     for (const [b, to] of sites.entries()) {
-      const y = a === 2 || b === 2 ? LINK_TO_THIRD_SITE_Y : lowerY
-      if (a !== b) links[linkName({ from: from.name, to: to.name })] = linkBetween(places[a].box, places[b].box, y)
+      const y = a < 2 && b < 2 ? lowerY : showsVotes ? VOTES_ROW.y : upperY
+      if (a !== b) links[linkName({ from: from.name, to: to.name })] = linkBetween(boxes[a], boxes[b], y)
     }
-  const footerY = bottom + (isUpright ? 50 : 24)
-  const footer = { x: 0, y: footerY, width, height: footerHeightOf(isUpright, showsVotes) }
-  const [first, second] = isUpright ? splitTop(footer, showsVotes ? 104 : 108) : splitLeft(footer, 560)
+  const status = lowered(isUpright && showsVotes ? { ...form.status, height: STATUS_LINE_HEIGHT } : form.status)
   return {
     width,
-    height: footerY + footer.height,
+    height: status.y + status.height,
     isUpright,
     radius,
     textSize,
-    places,
+    serviceSize,
+    places: Object.fromEntries(sites.map(({ name }, index) => [name, placesOf(index)])),
     links,
-    customers: isUpright ? { x: width / 2, y: bottom + 24 } : { x: 40, y: lowerY },
-    /** Under the link between A and B. */
-    note: { x: (form.columns[0].right + form.columns[1].left) / 2, y: lowerY + (isUpright ? 38 : 52) },
-    result: isUpright ? first : second,
-    status: isUpright ? second : first,
+    /** Under the third site. */
+    note: { x: width / 2, y: boxes[2].height + 0.8 * textSize },
+    clock: lowered(form.clock),
+    result: lowered(form.result),
+    status,
   }
 }
 
 export type RequestLayout = ReturnType<typeof requestLayoutOf>
-
-function footerHeightOf(isUpright: boolean, showsVotes: boolean): number {
-  // With two rows of choices, a phone of 390 × 664 has room for a drawing 550 high.
-  if (isUpright) return showsVotes ? 148 : 220
-  return showsVotes ? 104 : 148
-}
 
 function linkBetween(a: Box, b: Box, y: number): LinkPlace {
   const [left, right] = a.x < b.x ? [a, b] : [b, a]

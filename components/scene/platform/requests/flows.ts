@@ -1,0 +1,125 @@
+/** Turns the simulated traffic into steady flows: customers to the Service, then to a pod, then their writes. */
+import type { PlatformView, ServiceRouteView } from '../../../../sim/ui/platform.ts'
+import { tripMsOf, type Flow } from '../../kit/flow.ts'
+import { areLinked, drawnPrimaryOf } from '../contents.ts'
+import type { RequestLayout } from './layout.ts'
+import { podsOn, siteOfPod } from './parts.ts'
+import { entryRoute, podRoute, untilBlocked, writeRoute } from './routes.ts'
+
+interface SiteFlow {
+  /** A failure does not change it, so the messages that are on their way meet that failure. */
+  readonly key: string
+  /** Sites. Customers come from none. */
+  readonly from?: string
+  readonly to: string
+  readonly flow: Flow
+}
+
+export interface RequestFlow extends SiteFlow {
+  /** `forwarded` requests go on as the Service's own flows. */
+  readonly outcome: ServiceRouteView['outcome'] | 'forwarded'
+}
+
+export interface WriteFlow extends SiteFlow {
+  /** A `lost` write is confirmed by a primary that has been replaced. */
+  readonly outcome: 'kept' | 'lost' | 'failed'
+}
+
+/** One drawn customer stands for this many requests, within the limits of what one can follow. */
+const REQUESTS_PER_CUSTOMER = 135
+const INTERVAL_MS = { min: 300, max: 1_100 }
+/** Canvas widths per second. */
+const SPEED = 0.15
+const TIME_IN_SERVICE_MS = 150
+/** Of a flow's period. A failure is then seen during the pause that precedes the change of the faces. */
+const FACE_SHARE = 0.7
+const WRITE_PERIOD_MS = 1_500
+
+export function requestFlowsOf(view: PlatformView, layout: RequestLayout): RequestFlow[] {
+  const { rate, routes } = view.service!
+  const intervalMs = Math.min(INTERVAL_MS.max, Math.max(INTERVAL_MS.min, (1_000 * REQUESTS_PER_CUSTOMER) / rate))
+  const timingOf = (group: readonly ServiceRouteView[]) => {
+    const periodMs = Math.round((intervalMs * rate) / group.reduce((sum, route) => sum + route.rate, 0))
+    return { periodMs, lingerMs: FACE_SHARE * periodMs, speed: SPEED * layout.width }
+  }
+  return view.entryPoint!.service.sites.flatMap((entry): RequestFlow[] => {
+    const entering = routes.filter(route => route.entry === entry)
+    const inbound = { ...timingOf(entering), route: entryRoute(view, layout, entry) }
+    if (entering.every(({ target }) => target === ''))
+      return [{ key: entry, to: entry, outcome: 'failed', flow: inbound }]
+    const outbound = destinationsOf(view, entering).map(({ site, rank, group }, turn) => ({
+      key: `${entry} ${site} ${rank}`,
+      from: entry,
+      to: site,
+      outcome: group[0].outcome,
+      flow: {
+        ...timingOf(group),
+        offsetMs: turn * inbound.periodMs,
+        route: untilBlocked(podRoute(view, layout, entry, site), view, layout, entry, site),
+      },
+    }))
+    const offsetMs = -tripMsOf(inbound) - TIME_IN_SERVICE_MS
+    return [{ key: entry, to: entry, outcome: 'forwarded', flow: { ...inbound, offsetMs, lingerMs: 0 } }, ...outbound]
+  })
+}
+
+/** A site's pods are drawn as one, which gets one flow per outcome. */
+function destinationsOf(view: PlatformView, routes: readonly ServiceRouteView[]) {
+  const siteOf = ({ target, entry }: ServiceRouteView) => {
+    const pod = [...view.pods, ...view.strays].find(({ name }) => name === target)
+    return siteOfPod(view, pod) ?? entry
+  }
+  return view.sites.flatMap(({ name: site }) => {
+    const toSite = routes.filter(route => siteOf(route) === site)
+    const outcomes = [...new Set(toSite.map(({ outcome }) => outcome))]
+    return outcomes.map((outcome, rank) => ({ site, rank, group: toSite.filter(route => route.outcome === outcome) }))
+  })
+}
+
+/** From each pod that gets requests to its primary, and from a synchronous primary to a replica. */
+export function writeFlowsOf(view: PlatformView, layout: RequestLayout): WriteFlow[] {
+  const flows = new Map<string, WriteFlow>()
+  function add(sender: 'pod' | 'database', from: string, to: string, outcome: WriteFlow['outcome']): void {
+    const route = untilBlocked(writeRoute(view, layout, sender, from, to), view, layout, from, to)
+    const key = `${sender} ${from} ${to}`
+    const flow = {
+      route,
+      periodMs: WRITE_PERIOD_MS,
+      offsetMs: sender === 'pod' ? 0 : WRITE_PERIOD_MS / 2,
+      speed: (SPEED * layout.width) / (route.length > 2 ? 1 : 2),
+      lingerMs: outcome === 'failed' ? WRITE_PERIOD_MS / 2 : 0,
+    }
+    if (route.length > 0) flows.set(key, { key, from, to, outcome, flow })
+  }
+
+  const primarySite = siteOfPod(
+    view,
+    view.pods.find(({ name }) => name === drawnPrimaryOf(view)),
+  )
+  for (const { podSite, databaseSite, failsAt } of view.entryPoint!.paths) {
+    // While its Service has no endpoint, a pod still misses the former primary.
+    const site = databaseSite || primarySite
+    if (!site || !podSite || failsAt === 'pod') continue
+    const outcome = failsAt ? 'failed' : site === primarySite ? 'kept' : 'lost'
+    add('pod', podSite, site, outcome)
+    const copySite = areLinked(view, podSite, site) && synchronousCopySite(view, site)
+    if (copySite) add('database', site, copySite, outcome)
+  }
+  return [...flows.values()]
+}
+
+/**
+ * A write waits for any one replica. The third site's is drawn when it can be, since it is next to both others. With
+ * none in reach, the copy is seen to fail.
+ */
+function synchronousCopySite(view: PlatformView, primarySite: string): string | undefined {
+  const { isSynchronous, primaries = [] } = view.managedDatabase ?? {}
+  if (!isSynchronous || !podsOn(view, primarySite, view.database).some(({ name }) => primaries.includes(name)))
+    return undefined
+  const others = view.sites
+    .map(({ name }) => name)
+    .filter(site => site !== primarySite && podsOn(view, site, view.database).length > 0)
+  const isInReach = (site: string) =>
+    areLinked(view, primarySite, site) && podsOn(view, site, view.database).some(({ alive }) => alive)
+  return others.findLast(isInReach) ?? others.at(0)
+}
