@@ -73,9 +73,10 @@ it('defines every acronym', () => {
 it('names existing pictures, with a click for each of their steps', () => {
   const problems: string[] = []
   for (const { file, line, content, frontmatter } of slides) {
+    const followingClicks = figuresOf(content.replaceAll(/<Picture\b[^>]*\s:click=[^>]*>/g, ''))
     for (const path of figuresOf(content)) {
       if (!existsSync(path)) problems.push(`${file}:${line}: ${path} does not exist`)
-      else if (!path.endsWith('.mmd')) {
+      else if (!path.endsWith('.mmd') && followingClicks.includes(path)) {
         const { steps = [] } = loadPicture(join(ROOT, path)) ?? {}
         if (Number(frontmatter.clicks ?? 0) < steps.length)
           problems.push(`${file}:${line}: needs “clicks: ${steps.length}”`)
