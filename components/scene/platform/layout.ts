@@ -342,7 +342,7 @@ function placeWorkloads(
     const { name } = workloads[i]
     const workloadPods = pods.filter(pod => pod.workload === name)
     const width = Math.min(
-      workloadPods.length * (portrait || narrow ? 48 : Math.min(72, row.height)),
+      workloadPods.length * (portrait || narrow ? 48 : Math.min(WORKLOAD_SIZE.height, row.height)),
       Math.max(row.width / 2.2, row.width - WORKLOAD_SIZE.labelWidth),
     )
     if (workloadPods.length === 0) {
