@@ -92,6 +92,10 @@ const showsLinks = computed(() => replayLayout.value || (codes.length === 0 && !
 .default > .invitation:has(.picture):last-child {
   margin-bottom: -43px;
 }
+/* An upright phone has no such spacing. */
+[data-replay='portrait'] #slideshow .invitation {
+  margin-block: 0;
+}
 .with-links {
   flex-direction: column;
   gap: 18px;
