@@ -23,7 +23,7 @@ it('reports an animation that outlasts its notes, with both durations', async ()
     line: 3,
     raw: '',
     content: '',
-    note: 'Calme.\n[click] A tombe.\n[click] Tout repart, et voilà.',
+    note: 'Calme.\n[click] A tombe.\n[click] Reprise.',
     frontmatter: { clicks: 2, watch: 0.05 },
     scenarios: { scenario: frozenScenario('active-passive-backup'), custom: [], errors: [], warnings: [] },
   }
@@ -31,14 +31,14 @@ it('reports an animation that outlasts its notes, with both durations', async ()
     clickTimings: [clickTimings],
     problems,
   } = await measureClickTimings([slide, { ...slide, frontmatter: { ...slide.frontmatter, still: true } }])
-  expect(clickTimings.map(({ said }) => said)).toEqual([1.4, 1.8, 2.7])
+  expect(clickTimings.map(({ said }) => said)).toEqual([1.4, 1.8, 1.4])
   expect(clickTimings[0].shown).toBe(0)
   expect(problems).toEqual([
     {
       file: 'pages/x.md',
       line: 3,
       advisory: true,
-      message: stating('clic', 2, `${clickTimings[2].shown} s`, '2.7 s', 'watch'),
+      message: stating('clic', 2, `${clickTimings[2].shown} s`, '1.4 s', 'watch'),
     },
   ])
 })

@@ -205,7 +205,7 @@ describe('the fitted tempo between two cues', () => {
             run,
             from,
             to,
-            drawnEventsBetween(run, from, to).filter(e => e.importance === 3),
+            drawnEventsBetween(run, from, to).filter(e => e.importance === 3 || e.slowMotion.isEssential),
           ),
         ) + 1e-6,
       )

@@ -53,4 +53,5 @@ export function fitHeading(
   return measureText(text, MIN_NAMED_SIZE) <= width ? { text } : { text, ...onTwoLines }
 }
 
-const joinParts = (...parts: (string | undefined)[]) => parts.filter(Boolean).join(' · ')
+/** A drawing's title may already be the site's name. */
+const joinParts = (...parts: (string | undefined)[]) => [...new Set(parts)].filter(Boolean).join(' · ')

@@ -16,8 +16,9 @@ const plan = slides.map(({ frontmatter }) => ({ alias: String(frontmatter.routeA
 /** The slides that make a point of the speakers' own outline. The others were added to it. */
 const REQUESTED = `
   contexte disponible actif-passif actif-actif cluster-etire mono-control-plane trois-hyperviseurs trois-zero
-  faites-vos-jeux majorite etcd snapshot-vm membres reparer-ou-effacer leader-perdu non-commise deux-un-refuse
-  election-sans-fin split-brain reprise bascule-vm trois-zones topologie kraft kafka elasticsearch on-etire ouverture
+  faites-vos-jeux majorite etcd battements snapshot-vm membres reparer-ou-effacer leader-perdu non-commise
+  deux-un-refuse election-sans-fin split-brain reprise survivant bascule-vm trois-zones topologie kraft kafka
+  elasticsearch on-etire ouverture
 `.match(/\S+/g)!
 const isRequested = ({ alias }: { alias: string }) => REQUESTED.includes(alias)
 
