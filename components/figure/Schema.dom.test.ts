@@ -20,10 +20,10 @@ describe('<Schema>', () => {
     await expect.poll(() => schema.find('svg').exists()).toBe(true)
     const shown = () => ['.node', '.flowchart-link'].map(part => schema.findAll(`${part}:not([visibility])`).length)
     expect(shown()).toEqual([2, 1])
-    clicks.value = 2
+    clicks.value = 1
     await flushPromises()
-    expect(shown()).toEqual([4, 3])
-    expect(schema.get('.node[data-new]').text()).toContain('Repartir')
+    expect(shown()).toEqual([3, 2])
+    expect(schema.get('.node[data-new]').text()).toContain('éteindre')
   })
 
   it('reports an unknown diagram name', async () => {

@@ -266,7 +266,7 @@ describe('on the active slide', () => {
     expect(animationFrameSpy).not.toHaveBeenCalled()
   })
 
-  it('the caption stays during the click, and the next is shown and announced on its cue', async () => {
+  it('shows no caption during the click, then shows and announces the next on its cue', async () => {
     await mountLoadedRun()
     const liveRegion = run.get('[aria-live="polite"]')
     const cues = cuesOf(scenario)
@@ -274,7 +274,7 @@ describe('on the active slide', () => {
       await goToClick(cue, 20)
       expect(displayedTime() < cueInstant(referenceRun, cue)).toBe(cue > 0)
       while (displayedTime() < cueInstant(referenceRun, cue)) {
-        expect(run.get('.run-caption').text()).toBe(cues[cue - 1])
+        expect(run.get('.run-caption').text()).toBe('')
         await advanceTimers(250)
       }
       await advanceTimers(LONG_WAIT_MS)
@@ -284,11 +284,11 @@ describe('on the active slide', () => {
     }
   })
 
-  it('keeps the previous caption while paused between two cues', async () => {
+  it('shows no caption while paused between two cues', async () => {
     await mountLoadedRun()
     await goToClick(1, 200)
     await run.get('[aria-label="Mettre en pause"]').trigger('click')
-    expect(run.get('.run-caption').text()).toBe(cuesOf(scenario)[0])
+    expect(run.get('.run-caption').text()).toBe('')
   })
 
   it('keeps the question as the title until the last click has played', async () => {

@@ -22,7 +22,7 @@ interface KeyMoments {
  * The key moments in (`from`, `to`], which must be recorded.
  *
  * The main event is the first action, such as a crash. If there is none, or an event of `TOP_IMPORTANCE` precedes it,
- * it is the first event for which playback slows down.
+ * it is the first event for which playback slows down. If nothing happens at all, it is the cue.
  */
 export function keyMomentsOf(
   run: Run,
@@ -46,8 +46,10 @@ export function keyMomentsOf(
     const event = importance > 0 && `${code} ${String(fields)}`
     if (event && !firstTimeByEvent.has(event)) firstTimeByEvent.set(event, at)
   }
+  const onlyWaits = !firstAction && narratedTimes.length === 0 && events.every(({ importance }) => importance === 0)
+  const firstEventAt = onlyWaits ? to : firstSlowedEventAt
   return {
-    mainEventAt: firstAction && firstAction.at <= firstTopEventAt ? firstAction.at : firstSlowedEventAt,
+    mainEventAt: firstAction && firstAction.at <= firstTopEventAt ? firstAction.at : firstEventAt,
     narratedTimes,
     firstTimes: [...new Set(firstTimeByEvent.values())],
   }

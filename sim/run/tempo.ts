@@ -7,6 +7,7 @@
  */
 import type { Micros } from '../kernel/time.ts'
 import type { ActionKind } from '../kernel/world.ts'
+import { rowsAfter } from './rows.ts'
 import type { Run } from './run.ts'
 import { slowedEventsBetween, type SlowedEvent } from './slowed-events.ts'
 
@@ -63,7 +64,9 @@ export function playedTempoBetween(
     .filter(({ at }) => at > from && at <= to)
     .filter(({ action }) => CAUSE_KINDS.includes(run.world.classifyAction(run.recorder.state, action).kind))
     .map(({ at }) => at)
-  for (const at of causeTimes) pauseMsByTime.set(at, Math.max(pauseMsByTime.get(at) ?? 0, CAUSE_PAUSE_MS))
+  const isDrawn = (at: Micros) => events.some(event => event.at === at) || hasLandmarkAt(run, at)
+  for (const at of causeTimes.filter(isDrawn))
+    pauseMsByTime.set(at, Math.max(pauseMsByTime.get(at) ?? 0, CAUSE_PAUSE_MS))
   const waits = leadIns
     .filter(span => span.to > from)
     .map(span => ({
@@ -71,6 +74,14 @@ export function playedTempoBetween(
       from: Math.max(span.from, causeTimes.findLast(at => at <= span.to) ?? from),
     }))
   return buildTempo(from, to, { spans: [...spans, ...waits], pauseMsByTime })
+}
+
+function hasLandmarkAt(run: Run, at: Micros): boolean {
+  for (const row of rowsAfter(run, at - 1)) {
+    if (row.at > at) break
+    if (run.world.landmark(run.recorder.state, row.code, row.fields)) return true
+  }
+  return false
 }
 
 function buildTempo(from: Micros, to: Micros, { spans, pauseMsByTime }: SlowMotions): Tempo {

@@ -245,7 +245,6 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
   'node-left': {
     fields: [...NODE_FIELD, ['who', 'node'], ['why', 'left'], ['nodes', 'int']],
     group: 'state',
-    screenTime: 200,
     importance: 2,
     narrate: event => `${event.node} retire ${event.who} du cluster : ${LEAVE_REASONS[event.why]}.`,
   },

@@ -50,7 +50,6 @@ export const SHARD_EVENTS = defineEvents<Names>()({
   'shard-assigned': {
     fields: [...NODE_FIELD, ...SHARD_FIELDS, ['to', 'node'], ['primary', 'int']],
     group: 'shards',
-    screenTime: 200,
     importance: 1,
     narrate: event =>
       `${nameOfShard(event)} : ${event.primary === 1 ? 'le primaire' : 'une réplique'} va sur ${event.to}.`,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { startRun, threeSites } from '../../../tests/support/sim/platform/helpers.ts'
 import type { PlatformDescription } from './description.ts'
-import { CUT_LINK_SETTINGS } from './enable-setting.ts'
+import { SETTINGS } from './enable-setting.ts'
 
 const SHOP: PlatformDescription = {
   ...threeSites(1, 1),
@@ -30,6 +30,6 @@ it.each([
   expect(run.at(71, { type: 'enable-setting', setting })?.refused).toBe('setting-enabled')
 })
 
-it.each(CUT_LINK_SETTINGS)('refuses %s on a cluster that has nothing to apply it to', setting => {
+it.each(SETTINGS)('refuses %s on a cluster that has nothing to apply it to', setting => {
   expect(startRun(threeSites(1, 1)).at(1, { type: 'enable-setting', setting })?.refused).toBe('setting-not-applicable')
 })
