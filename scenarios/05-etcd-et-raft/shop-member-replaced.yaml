@@ -24,6 +24,7 @@ story:
     act: { type: etcdctl, client: ops, line: "etcdctl --endpoints=m1:2379 member add m4 --peer-urls=http://m4:2380" }
   - event: command-ended
     plus: 20ms
+    afterClick: 2s
     cue: "Ajouter m4 d’abord ? Refusé : à quatre, il faudrait trois voix."
     focus: [ops]
 

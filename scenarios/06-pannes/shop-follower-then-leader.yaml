@@ -21,6 +21,7 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
+    afterClick: 5.2s
     cue: "Un follower tombe : les deux autres suffisent, et la v2 passe."
     focus: [m3]
 

@@ -25,7 +25,7 @@ story:
   - event: request-ended
     where: { why: deadline }
     plus: 20ms
-    afterClick: 7.5s
+    afterClick: 5.5s
     cue: "m3 recommence, élection après élection. kubectl abandonne."
     focus: [m3, kubectl B]
     expect: { served.can: false, members.m3.role: candidate }

@@ -21,7 +21,8 @@ story:
   - plus: 50ms
     act: { type: crash, member: m3 }
   - act: { type: etcdctl, client: ops, line: "# $ cp -rL /var/lib/etcd copie" }
-  - act: { type: etcdctl, client: ops, line: "etcd --name m3 --data-dir copie --force-new-cluster" }
+  - plus: 50ms
+    act: { type: etcdctl, client: ops, line: "etcd --name m3 --data-dir copie --force-new-cluster" }
   - event: role-changed
     where: { to: leader }
     # Until m3 is no longer drawn as just restarted.

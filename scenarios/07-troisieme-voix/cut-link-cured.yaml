@@ -35,7 +35,8 @@ story:
     focus: [base-0]
     expect: { primary: base-1, managedDatabase.primaries.length: 2, service.failed: 0 }
 
-  - plus: 100ms
+  # At once, so that the count of lost purchases stays the same.
+  - plus: 1µs
     act: { type: enable-setting, setting: synchronous }
   - plus: 1s
     afterClick: 2.5s

@@ -22,7 +22,7 @@ story:
   - event: node-not-ready
     plus: 1s
     cue: "On perd A : l’élection est brève, le retour à la normale plus long."
-    afterClick: 7s
+    afterClick: 6s
     focus: [cp2, cp3]
     expect: { controlPlane.downtime: 1s, controlPlane.disruption: 19s }
 
@@ -32,11 +32,11 @@ story:
   - event: node-ready
     plus: 6s
     act: { type: lose-site, site: B }
-    afterClick: 3s
+    afterClick: 2.4s
   - event: node-not-ready
     plus: 1s
     cue: "A est revenu, et on perd B : A et C gardent le quorum."
-    afterClick: 8.5s
+    afterClick: 7.5s
     focus: [cp1, cp2]
 
   - plus: 1s

@@ -29,7 +29,7 @@ story:
   - event: service-restored
     plus: 1s
     cue: "Elle répond : l’opérateur promeut le réplica, et met le Service à jour."
-    afterClick: 7.5s
+    afterClick: 6s
     focus: [base-1]
     expect: { primary: base-1, service.failed: 0 }
 

@@ -26,8 +26,8 @@ export function settingLines(view: ElasticView): TerminalLine[] {
     ]
   if (awareness && forcedZones.length > 0 && cluster?.health === 'yellow')
     return [
+      { text: '# pas de nouvelle copie dans la même zone' },
       { text: AWARENESS_SETTING },
-      { text: '  attributes: zone' },
       { kind: 'changed', text: `  force.zone.values: ${forcedZones.join(',')}` },
     ]
   const tiebreaker = nodes.find(node => node.votingOnly && node.status === 'up')

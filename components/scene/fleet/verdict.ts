@@ -28,7 +28,7 @@ export function verdictOf(view: FleetView, at: number): Verdict {
       detail: `ce qu’il confirme sera perdu au retour de ${successor.name}`,
       ...repairRemedy([successor.name], view.links),
     }
-  const failingGroups = users.filter(u => u.downSince >= 0)
+  const failingGroups = users.filter(u => u.downSince >= 0 && !u.canWrite)
   if (failingGroups.length > 0) {
     const sinceText = `depuis ${briefText(Math.max(0, at - Math.min(...failingGroups.map(u => u.downSince))))}`
     // Just after the primary is lost, the other site's users have yet to notice.

@@ -21,6 +21,7 @@ const frames = computed(() =>
       // A little lower than the brokers, so that the label hides no record.
       box: { ...box, height: box.height + 6 },
       label: labelOf(brokers.filter(isDown).length, all.length > 1, room.width),
+      tone: brokers.every(isDown) ? ('bad' as const) : ('good' as const),
       labelX: centreOf(room).x,
     }
   }),
@@ -41,5 +42,5 @@ function labelOf(downCount: number, isPartial: boolean, width: number): string {
 </script>
 
 <template>
-  <KitHighlight v-for="(frame, i) in frames" :key="i" v-bind="frame" tone="good" />
+  <KitHighlight v-for="(frame, i) in frames" :key="i" v-bind="frame" />
 </template>

@@ -20,6 +20,8 @@ const {
   y?: number
   width?: number
   text?: string
+  /** The missing votes are on their way, so they are no failure. */
+  pending?: boolean
   /** Whose votes these are, where something else votes too. */
   subject?: string
 }>()
@@ -50,7 +52,7 @@ const summary = computed(() =>
         cy="-24"
         :r="spacing * 0.35"
         fill="none"
-        :stroke="inkOf(hasQuorum ? 'quiet' : 'bad')"
+        :stroke="inkOf(hasQuorum || pending ? 'quiet' : 'bad')"
         stroke-width="4"
         pathLength="60"
         stroke-dasharray="6 4"
@@ -60,7 +62,7 @@ const summary = computed(() =>
       :text="text ?? (subject ? `${subject}\u00A0: ${summary}` : summary)"
       :y="28"
       :width="width"
-      :tone="hasQuorum ? 'good' : 'bad'"
+      :tone="hasQuorum ? 'good' : pending ? 'vote' : 'bad'"
     />
   </g>
 </template>

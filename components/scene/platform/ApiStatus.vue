@@ -36,7 +36,10 @@ const lines = computed(() => {
   if (downtime >= ELECTION_LIMIT_MICROS) return [statusLine, { text: `arrêt : ${elapsedText(downtime)}`, size: 36 }]
   return [
     { ...statusLine, size: 36 },
-    { text: `perturbée${view.controlPlane.isDisrupted ? ' depuis' : ' :'} ${elapsedText(disruption)}`, size: 32 },
+    {
+      text: `perturbée${view.controlPlane.isDisrupted ? ' depuis' : ' :'} ${disruption < 2 * downtime ? briefText(Math.max(disruption, downtime)) : elapsedText(disruption)}`,
+      size: 32,
+    },
     { text: downtime > 0 ? `dont élection : ${briefText(downtime)}` : 'sans élection', size: 26 },
   ]
 })

@@ -33,9 +33,7 @@ const scale = computed(() => (view.service ? 1 : Math.min(MAX_TALLY_SCALE, box.h
 const centre = computed(() => centreOf(boxes.value[0]))
 /** A majority that has not voted yet must not pass for a lost quorum. */
 const electionText = computed(() =>
-  votes.value! < view.controlPlane.quorum && hasReachableMajority(view)
-    ? `élection\u00A0: ${votes.value} voix`
-    : undefined,
+  votes.value! < view.controlPlane.quorum && hasReachableMajority(view) ? 'vote en cours' : undefined,
 )
 </script>
 
@@ -46,6 +44,7 @@ const electionText = computed(() =>
       :total="view.controlPlane.members"
       :needed="view.controlPlane.quorum"
       :text="electionText"
+      :pending="electionText !== undefined"
       :subject="view.stretchedStorage ? 'etcd' : undefined"
       :width="boxes[0].width / scale - 12"
     />

@@ -100,6 +100,6 @@ const applicationsLabel = computed(() =>
   <ApiStatus v-else-if="view.controlPlane.members > 0" v-bind="{ view, detail, hidesDurations }" :box="area" />
   <g v-if="growth > 0" :transform="`translate(${area.x + area.width + 76} ${centreOf(area).y})`">
     <KitChip :text="`+${growth}\u00A0%`" :y="-18" :size="32" tone="gold" round />
-    <KitText text="de clients" :y="34" />
+    <KitText text="de charge" :y="34" />
   </g>
 </template>

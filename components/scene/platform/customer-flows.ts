@@ -1,7 +1,7 @@
 /** The customers' requests as steady flows: from their faces to the pod that serves them, or to where they fail. */
 import type { PlatformView, ServiceRouteView } from '../../../sim/ui/platform.ts'
 import type { Flow } from '../kit/flow.ts'
-import { centreOf, type Box, type Point } from '../kit/layout.ts'
+import { centreOf, lengthOf, type Box, type Point } from '../kit/layout.ts'
 import { areLinked, isSiteLost, soleSpreadConstraintOf } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import { linkBetween } from './links.ts'
@@ -19,6 +19,9 @@ const REQUESTS_PER_CUSTOMER = 200
 const INTERVAL_MS = { min: 220, max: 1_100 }
 /** From its centre. Any nearer, a face would hide a small pod. */
 const MIN_DISTANCE_TO_POD = 38
+/** Canvas units per second. */
+const MAX_SPEED = 240
+const MIN_TRIP_SECONDS = 0.7
 const MAX_LINGER_MS = 1_100
 
 /** Between the sites and the footer. */
@@ -52,7 +55,15 @@ export function flowsAlong(
   return [...merged.values()].map(({ points, rate, outcome }, i) => {
     const key = `${sites[i]} ${sites.slice(0, i).filter(site => site === sites[i]).length}`
     const periodMs = Math.round((intervalMs * totalRate) / rate)
-    const flow = { route: points, periodMs, offsetMs: i * intervalMs, lingerMs: Math.min(MAX_LINGER_MS, periodMs) }
+    // A short route would be crossed between two glances.
+    const speed = Math.min(MAX_SPEED, Math.max(1, lengthOf(points)) / MIN_TRIP_SECONDS)
+    const flow = {
+      speed,
+      route: points,
+      periodMs,
+      offsetMs: i * intervalMs,
+      lingerMs: Math.min(MAX_LINGER_MS, periodMs),
+    }
     return { key, flow, outcome }
   })
 }

@@ -28,6 +28,8 @@ const traffic = useShownTraffic(
   () => view.service!,
   () => awaitsRequests,
 )
+/** While the faces are behind the requests, their sentence would be false. */
+const isCurrent = computed(() => customersText(traffic.value) === customersText(view.service!))
 const tone = computed(() => (traffic.value.failed > 0 ? 'bad' : traffic.value.degraded > 0 ? 'warning' : 'good'))
 const places = computed(() => {
   const { y, height, width } = layout.result
@@ -55,6 +57,6 @@ const places = computed(() => {
       :waiting="traffic.degraded / traffic.rate"
       :count="faceCountOf(traffic)"
     />
-    <KitText :text="customersText(traffic)" v-bind="places.text" :size="30" :tone="tone" />
+    <KitText v-if="isCurrent" :text="customersText(traffic)" v-bind="places.text" :size="30" :tone="tone" />
   </KitButton>
 </template>
