@@ -3,7 +3,7 @@
  * Ends the talk. On the slide's last click, the QR codes of the lab's challenges and of the feedback form stand beside
  * the content, if they have a public URL. A visitor, who has nothing to scan, gets links under it.
  */
-import { computed } from 'vue'
+import { computed, useTemplateRef } from 'vue'
 import { CHALLENGES_FRAGMENT, LAB_PATH, publicHref, publicUrl } from '../../composables/place.ts'
 import { replayLayout } from '../replay/state.ts'
 import { useNav, useSlideContext } from '../../composables/slidev.ts'
@@ -35,18 +35,22 @@ const hasAudience = computed(
   () => isPresenting.value || isPresenter.value || isPrintMode.value || $renderContext.value === 'overview',
 )
 const showsLinks = computed(() => replayLayout.value || (codes.length === 0 && !hasAudience.value))
+/** Firefox 115 has no `:has()`. */
+const content = useTemplateRef('content')
+const hasPicture = computed(() => Boolean(content.value?.querySelector('.picture')))
 </script>
 
 <template>
   <div
     class="invitation"
     :class="{
+      'with-picture': hasPicture,
       'with-links': showsLinks,
       'several-codes': !showsLinks && codes.length > 1,
       'list-only': !showsLinks && codes.length === 0,
     }"
   >
-    <div class="half"><slot /></div>
+    <div ref="content" class="half"><slot /></div>
     <!-- Hidden rather than absent, so that the content does not move at the last click. -->
     <FinaleLinks v-if="showsLinks" :style="isLastClick ? undefined : { visibility: 'hidden' }" />
     <div v-else-if="isLastClick && codes.length > 0" class="codes">
@@ -82,14 +86,14 @@ const showsLinks = computed(() => replayLayout.value || (codes.length === 0 && !
 .default > .invitation + :deep(.speakers) {
   margin-block: -6px -52px;
 }
-.default > .invitation.list-only:not(:has(.picture)) + :deep(.speakers) {
+.default > .invitation.list-only:not(.with-picture) + :deep(.speakers) {
   margin-top: 36px;
 }
 /* A picture needs the height, so it also takes the spacing around it. */
-.default > .invitation:has(.picture) {
+.default > .invitation.with-picture {
   margin-top: -12px;
 }
-.default > .invitation:has(.picture):last-child {
+.default > .invitation.with-picture:last-child {
   margin-bottom: -43px;
 }
 /* An upright phone has no such spacing. */
@@ -184,19 +188,19 @@ strong {
   font-size: 27px;
 }
 /* Beside a picture, width is what is short. */
-.several-codes:has(.picture) .codes {
+.several-codes.with-picture .codes {
   width: 230px;
 }
-.several-codes:has(.picture) .codes a {
+.several-codes.with-picture .codes a {
   grid-template-columns: none;
   gap: 0;
   place-items: center;
   text-align: center;
 }
-.several-codes:has(.picture) .qr {
+.several-codes.with-picture .qr {
   width: 136px;
 }
-.several-codes:has(.picture) strong {
+.several-codes.with-picture strong {
   font-size: 20px;
 }
 </style>

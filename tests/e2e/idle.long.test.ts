@@ -85,6 +85,10 @@ it.concurrent('a slide without a simulation is idle, and only its neighbours are
 
 it.concurrent('a paused simulation is idle', async ({ expect }) => {
   const { page, close } = await openAt(simulationSlide)
+  // At its cue, its steady flows would go on.
+  await play(page)
+  await page.clock.runFor(500)
+  await page.locator('#slideshow').getByRole('button', { name: 'Mettre en pause' }).click()
   await expectIdle(page, expect)
   await close()
 })
