@@ -30,7 +30,7 @@ const countOn = (site: string) => board.controlPlanes.filter(c => c.site === sit
 <template>
   <div class="panel" :class="{ 'several-sites': board.sites.length > 1 }">
     <strong v-if="bet" class="placing">{{ placing }}</strong>
-    <svg v-else-if="board.sites.length > 1" class="votes" viewBox="0 0 350 124" aria-hidden="true">
+    <svg v-else-if="board.sites.length > 1" class="votes" viewBox="0 0 350 126" aria-hidden="true">
       <BoardVotes :votes="votes" :width="350" />
     </svg>
     <p class="verdict" :class="{ stopped: !bet && !votes.hasQuorum }" role="status">{{ verdict }}</p>

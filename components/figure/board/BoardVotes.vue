@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A bar that the running control planes fill with their votes, and a line at the quorum. 120 high. */
+/** A bar that the running control planes fill with their votes, and a line at the quorum. 126 high. */
 import { computed } from 'vue'
 import { fillOf } from '../../../core/drawing/tones.ts'
 import type { VoteCount } from '../../../sim/ui/study.ts'

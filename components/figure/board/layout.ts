@@ -4,7 +4,7 @@ import { CANVAS, centreOf, grid, interiorOf, PORTRAIT_WIDTH, sceneLayout, type P
 
 const HEIGHT = 310
 /** A single site is not drawn, which leaves room for the votes under its control planes. */
-export const VOTES_TOP = 188
+export const VOTES_TOP = 184
 
 export interface VoterPlace extends Point {
   readonly r: number

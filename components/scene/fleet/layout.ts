@@ -8,7 +8,7 @@ export type FleetLayout = ReturnType<typeof fleetLayout>
 
 const HUB_HEIGHT = 168
 const HUB_LINK_Y = 98
-const USERS_HEIGHT = 100
+const USERS_HEIGHT = 108
 const LOSS_HEIGHT = 48
 
 export function fleetLayout({ sites, users }: FleetView, portrait: boolean, detail: boolean, narrow = false) {
