@@ -72,7 +72,7 @@ export async function walkSlides(
 }
 
 /** It started when the cover was left, and keeps the clicker out of the appendix. */
-async function resetTimer(presenter: Page): Promise<void> {
+export async function resetTimer(presenter: Page): Promise<void> {
   await presenter.getByRole('button', { name: 'Mettre le chronomètre en pause' }).click()
   await presenter.getByRole('button', { name: 'Remettre le chronomètre à zéro' }).click()
 }

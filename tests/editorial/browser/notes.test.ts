@@ -5,6 +5,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Page } from 'playwright-chromium'
 import { startDeck, type Deck } from '../../e2e/support.ts'
+import { resetTimer } from '../../e2e/walk.ts'
 import { countForSuite } from '../../support/amount.ts'
 import { DIST } from '../../../scripts/build/build.ts'
 import { ROOT } from '../../../scripts/build/deck.ts'
@@ -85,8 +86,10 @@ it('the current notes and the next few words are visible at every click', async 
   // Skip painting, for speed: only the layout of the notes is measured.
   await page.addStyleTag({ content: '#app { opacity: 0 } .slidev-slide-content { display: none !important }' })
   const problems: string[] = []
+  const firstAppendixNo = deck.slides.find(slide => slide.appendix)?.no
   let positionCount = 0
   for (const { no, address, clicks } of deck.slides) {
+    if (no === firstAppendixNo) await resetTimer(page)
     for (let click = 0; click <= clicks; click++) {
       // After a click on the notes, the browser's default for PageDown is to scroll them.
       if (click === 1) await page.mouse.click(page.viewportSize()!.width - 40, 200)
