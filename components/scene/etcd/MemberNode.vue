@@ -38,6 +38,11 @@ const VALUE_REMARKS = {
 const REMOVED_RADIUS = 28
 const radius = computed(() => (status.isRemoved ? REMOVED_RADIUS : place.shape.radius))
 const width = computed(() => place.cell.width / place.scale - 4)
+/** In a narrow cell the badge goes lower on the circle, so that it stays in the drawing. */
+const badgeTransform = computed(() => {
+  const [x, y] = width.value < 3 * radius.value ? [1.1, 0.65] : [1.3, 0.2]
+  return `translate(${radius.value * x} ${radius.value * y})`
+})
 /** Under this width, « image: v2 » would be too small to read, so the key is left out. */
 const MIN_WIDTH_FOR_KEY = 132
 const valueText = computed(() => {
@@ -98,7 +103,7 @@ const showsElectionCount = computed(() => status.electionCount > 1 && !hasLog &&
     <g aria-hidden="true" pointer-events="none">
       <SteadyTimer v-if="typeof timer === 'string'" :r="radius + 8" :follows="timer" />
       <KitTimer v-else-if="timer !== undefined" :r="radius + 8" :remaining="timer" />
-      <g v-if="status.label.icon" :transform="`translate(${radius * 1.3} ${radius * 0.2})`">
+      <g v-if="status.label.icon" :transform="badgeTransform">
         <circle :r="radius * 0.56" :fill="fillOf(status.label.tone)" stroke="var(--surface)" stroke-width="3" />
         <KitIcon :name="status.label.icon" :size="radius * 0.76" tone="white" />
       </g>

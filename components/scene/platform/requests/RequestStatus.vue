@@ -37,7 +37,7 @@ const loss = computed(() => {
   const isPast = view.managedDatabase?.isSynchronous && view.service!.lost > 0 && !showsApi.value
   return isPast
     ? ({ text: `${text} avant, aucun depuis`, size: 27, tone: 'ink' } as const)
-    : ({ text, size: 44, tone: 'bad' } as const)
+    : ({ text, size: layout.isUpright ? 35 : 44, tone: 'bad' } as const)
 })
 const boxes = computed(() => {
   const [tally, rest] = showsTally.value ? splitLeft(layout.status, TALLY_WIDTH) : [layout.status, layout.status]
