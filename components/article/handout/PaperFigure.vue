@@ -33,7 +33,10 @@ const ownCaptions = reactive<Record<number, string>>({})
       v-for="(row, i) in rows"
       :key="i"
       class="paper-row"
-      :class="[isSideBySide ? 'side-by-side' : 'single', { 'under-code': slideUrl && i === 0 }]"
+      :class="[
+        isSideBySide ? 'side-by-side' : 'single',
+        { 'under-code': slideUrl && i === 0, 'before-full-row': rows[i + 1]?.length === perRow },
+      ]"
     >
       <figure v-for="{ click, choice, label, captionHtml } in row" :key="label">
         <div
@@ -72,8 +75,8 @@ const ownCaptions = reactive<Record<number, string>>({})
   padding-top: 0.3mm;
   break-inside: avoid;
 }
-/* Up to four outcomes are on one page, to be compared. */
-.paper-row:nth-child(odd):not(:last-child) {
+/* Two full rows are on one page, to be compared. A lone last panel may go overleaf, to avoid a large blank. */
+.before-full-row:nth-child(odd) {
   break-after: avoid;
 }
 /* At 126 mm, and 78.5 mm for a narrow scene, the smallest labels print at 7 pt. */
