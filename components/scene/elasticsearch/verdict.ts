@@ -5,7 +5,8 @@ import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
 import { countReachableVoters, statusLines } from './footer.ts'
 import { OUTCOME_LABELS, siteHeading } from './labels.ts'
 import { areLinked } from '../topology/labels.ts'
-import { isSiteLost, repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
+import { isSiteLost } from '../topology/site-loss.ts'
+import { repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
 export function verdictOf(view: ElasticView): Verdict {
   const verdict = describeHealth(view)

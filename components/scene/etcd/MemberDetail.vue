@@ -8,7 +8,8 @@ import type { MemberView } from '../../../sim/ui/etcd.ts'
 import { hueOf } from '../hues.ts'
 import KitText from '../kit/KitText.vue'
 import type { MemberPlace } from './layout.ts'
-import { isCandidate, votesWon } from './tally.ts'
+import { isCandidate } from './roles.ts'
+import { votesWon } from './tally.ts'
 import { abbreviateEntry } from './labels.ts'
 
 const { member, place } = defineProps<{ member: MemberView; place: MemberPlace }>()

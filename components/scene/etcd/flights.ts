@@ -10,7 +10,7 @@ import { laneOf, type Layout } from './layout.ts'
 import { memberLinkOf } from './links.ts'
 import { gapBetween, radiusOf, type Route, type Size } from './routes.ts'
 import { hasTwoTruths } from './responses.ts'
-import { isLeader } from './tally.ts'
+import { isLeader } from './roles.ts'
 import { tripOf, type Trip } from './trips.ts'
 
 export interface PlacedMessage extends Size {

@@ -1,6 +1,6 @@
 /** French labels and accessible names for the etcd scene. */
 import type { EtcdView, MemberView, MessageView, RequestView } from '../../../sim/ui/etcd.ts'
-import { isCandidate } from './tally.ts'
+import { isCandidate } from './roles.ts'
 
 /** Selects a message's colour and is its CSS class. 'beat' is a heartbeat. */
 type MessageCategory = 'vote' | 'entry' | 'ack' | 'client' | 'beat'

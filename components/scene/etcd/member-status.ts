@@ -7,7 +7,8 @@ import type { IconName } from '../../../core/drawing/icon-names.ts'
 import { siteTone, type Tone } from '../../../core/drawing/tones.ts'
 import { isCommitted } from './log-lines.ts'
 import { hasTwoTruths } from './responses.ts'
-import { hasQuorum, isCandidate, isLeader, findLeaderOrFallback, votersOf } from './tally.ts'
+import { isCandidate, isLeader } from './roles.ts'
+import { hasQuorum, findLeaderOrFallback, votersOf } from './tally.ts'
 import { describeMember, isStoppedWithoutData, briefRoleLabel, formatKeyValue } from './labels.ts'
 
 interface StatusLabel {

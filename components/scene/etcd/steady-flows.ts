@@ -5,7 +5,8 @@ import { phaseMsOf, type Flow } from '../kit/flow.ts'
 import { lengthOf, type Point } from '../kit/layout.ts'
 import { blockedDirection, isCut } from '../topology/labels.ts'
 import { memberLinkOf } from './links.ts'
-import { hasQuorum, isCandidate, isLeader, votersOf } from './tally.ts'
+import { isCandidate, isLeader } from './roles.ts'
+import { hasQuorum, votersOf } from './tally.ts'
 
 export interface SteadyMessage extends LinkEnds {
   readonly type: 'MsgHeartbeat' | 'MsgVote'

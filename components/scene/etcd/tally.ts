@@ -1,6 +1,7 @@
 /** Counts the votes shown under the drawing of an etcd cluster. */
 import { majorityOf, type EtcdView, type MemberView, type RequestView } from '../../../sim/ui/etcd.ts'
 import { deliveryShareOf, isGrantedVote } from './arrival.ts'
+import { isCandidate, isLeader } from './roles.ts'
 
 export interface Tally {
   readonly votes: number
@@ -8,9 +9,6 @@ export interface Tally {
   readonly text: string
 }
 
-export const isLeader = (m: MemberView) => m.status === 'up' && m.role === 'leader'
-export const isCandidate = (m: MemberView) =>
-  m.status === 'up' && (m.role === 'candidate' || m.role === 'pre-candidate')
 /** Includes a candidate's own vote, which Raft counts only once it is on disk. */
 export const votesWon = (candidate: MemberView) => Math.max(1, candidate.votes.granted)
 /** The voters in a member's own list, which can differ from the cluster's after a restore. */

@@ -5,7 +5,7 @@ import type { Point } from '../kit/layout.ts'
 import { cutBetween } from './cuts.ts'
 import type { Layout } from './layout.ts'
 import { gapBetween, placeOf, radiusOf, routeBetween, type Route, type Size } from './routes.ts'
-import { isLeader } from './tally.ts'
+import { isLeader } from './roles.ts'
 
 export interface Trip {
   /** The positions of the message's centre if nothing stops it. */

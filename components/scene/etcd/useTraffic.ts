@@ -18,7 +18,8 @@ import {
   timerAt,
   type SteadyMessage,
 } from './steady-flows.ts'
-import { hasQuorum, isCandidate, isLeader } from './tally.ts'
+import { isCandidate, isLeader } from './roles.ts'
+import { hasQuorum } from './tally.ts'
 import { tripOf } from './trips.ts'
 
 /** The share of an election timeout that is left, or the steady flow that it follows. */

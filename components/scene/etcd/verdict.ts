@@ -6,7 +6,8 @@ import type { Verdict } from '../../player/renderer.ts'
 import type { OutcomeLine } from '../kit/text.ts'
 import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
 import { areLinked } from '../topology/labels.ts'
-import { etcdRecovery, isSiteLost, repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
+import { isSiteLost } from '../topology/site-loss.ts'
+import { etcdRecovery, repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 import { clientConsequences, isSplitBrain } from './responses.ts'
 
 /** A shorter outage is reported without its duration. */

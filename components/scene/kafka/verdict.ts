@@ -10,7 +10,8 @@ import { DESPITE_FAILURE, NORMAL_WAIT_MICROS, servingVerdict } from '../serving-
 import { outcomeLines } from './footer.ts'
 import { lagText, siteHeading } from './labels.ts'
 import { areLinked } from '../topology/labels.ts'
-import { isSiteLost, repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
+import { isSiteLost } from '../topology/site-loss.ts'
+import { repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
 export function verdictOf(view: KafkaView, at: number): Verdict {
   const verdict = describeHealth(view, at)

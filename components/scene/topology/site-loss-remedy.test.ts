@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { stating } from '../../../tests/support/stating.ts'
-import { isSiteLost, siteLossRemedy } from './site-loss-remedy.ts'
+import { isSiteLost } from './site-loss.ts'
+import { siteLossRemedy } from './site-loss-remedy.ts'
 
 /** The advice for three voters. Each letter is a lost voter's site, in lower case if its disk is destroyed. */
 function adviceWithout(lostSites: string) {

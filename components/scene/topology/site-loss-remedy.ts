@@ -61,7 +61,3 @@ export function etcdRecovery(lostVoters: SiteLoss['lostVoters'], survivor: strin
   const fence = `éteignez ${listText([...new Set(lostVoters.map(voter => voter.site))])} pour de bon`
   return survivor ? `${fence}, copiez ${survivor} et repartez de lui` : `${fence} et restaurez la sauvegarde`
 }
-
-/** Whether no machine of a site is left running or frozen, for the worlds whose frames do not name the lost sites. */
-export const isSiteLost = (machines: readonly { site: string; status: string }[], site: string): boolean =>
-  machines.every(machine => machine.site !== site || !['up', 'paused'].includes(machine.status))

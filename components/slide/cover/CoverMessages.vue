@@ -2,7 +2,7 @@
 /** What the cover's members send each other: the leader's heartbeats, and the calls and votes of an election. */
 import { computed } from 'vue'
 import type { EtcdView } from '../../../sim/ui/etcd.ts'
-import { isCandidate, isLeader } from '../../scene/etcd/tally.ts'
+import { isCandidate, isLeader } from '../../scene/etcd/roles.ts'
 import KitFlow from '../../scene/kit/KitFlow.vue'
 import KitIcon from '../../scene/kit/KitIcon.vue'
 import KitMessage from '../../scene/kit/KitMessage.vue'

@@ -1,15 +1,14 @@
 <script setup lang="ts">
 /** The cover's simulated sites and members. If `interactive`, the visitor can click one to stop or restart it. */
 import { computed, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue'
-import { refAutoReset } from '@vueuse/core'
+import { computedAsync, refAutoReset } from '@vueuse/core'
 import { MOVED_MEMBER, THIRD_ZONE, useCover } from './useCover.ts'
 import type { MemberView } from '../../../sim/ui/etcd.ts'
-import { isCandidate, isLeader } from '../../scene/etcd/tally.ts'
-import { verdictOf } from '../../scene/etcd/verdict.ts'
+import { isCandidate, isLeader } from '../../scene/etcd/roles.ts'
 import KitChip from '../../scene/kit/KitChip.vue'
 import KitSite from '../../scene/kit/KitSite.vue'
 import KitVoter from '../../scene/kit/KitVoter.vue'
-import { isSiteLost } from '../../scene/topology/site-loss-remedy.ts'
+import { isSiteLost } from '../../scene/topology/site-loss.ts'
 import type { Verdict } from '../../player/renderer.ts'
 import CoverButton from './CoverButton.vue'
 import CoverMessages from './CoverMessages.vue'
@@ -66,10 +65,16 @@ function pressZone(): void {
   hasInteracted.value = false
 }
 
+/** Null until the visitor acts, so that the first slide does not download the wording of every verdict. */
+const verdictOf = computedAsync(
+  async () =>
+    hasInteracted.value || hasThirdZone.value ? (await import('../../scene/etcd/verdict.ts')).verdictOf : null,
+  null,
+)
 const verdict = computed(() => {
-  if (!frame.value || !(hasInteracted.value || hasThirdZone.value)) return null
+  if (!frame.value || !verdictOf.value) return null
   // The cover draws no client.
-  const current = verdictOf({ ...frame.value.view, clients: [] }, frame.value.at)
+  const current = verdictOf.value({ ...frame.value.view, clients: [] }, frame.value.at)
   return hasInteracted.value
     ? current
     : { ...current, detail: isMoving.value ? 'on déplace une voix' : 'une voix par site' }

@@ -12,7 +12,7 @@ import { MAX_PLAYHEAD, pausedAtCue } from '../../player/playback/playhead.ts'
 import { prepareRun } from '../../player/playback/recording.ts'
 import { runOf } from '../../player/playback/runs.ts'
 import { usePlaybackController } from '../../player/playback/usePlaybackController.ts'
-import { isSiteLost } from '../../scene/topology/site-loss-remedy.ts'
+import { isSiteLost } from '../../scene/topology/site-loss.ts'
 
 /** Seconds before the leader is stopped, then before it is restarted: slow enough to follow at a glance. */
 const UP_SECONDS = 12
