@@ -31,7 +31,7 @@ export interface SitePlaces {
  * that of the Services and of the link between A and B.
  */
 const WIDE = {
-  width: CANVAS.width,
+  width: CANVAS.width as number,
   radius: 42,
   // At least 24 on a slide that has two rows of choices.
   textSize: 27,
