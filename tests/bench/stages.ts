@@ -105,7 +105,7 @@ export const stages = {
   'stage-platform': {
     scenario: createScenario('platform', platform, [
       steadyTrafficCue(25 * SECOND),
-      { act: { type: 'lose-site', site: 'A' }, delay: SECOND },
+      { act: { type: 'lose-site', site: 'A' }, delay: SECOND / 100 },
     ]),
     panel: 'pods',
     minElementCounts: { '.scene .pod': 16, '.panel tbody tr': 16, '.journal li': 5, '.timeline .flag': 1 },

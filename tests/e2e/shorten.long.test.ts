@@ -9,11 +9,14 @@ import { poll, presenterBar, setElapsedTime } from './speaker-support.ts'
 import { startDeck, waitForSlide, type Deck } from './support.ts'
 
 const HEADMATTER = "theme: none\ntitle: Deux sites, trois voix\ntitleTemplate: '%s'\nfonts: { provider: none }"
-/** `--cut 6` drops « extra », although its `cut` is lower. */
+/**
+ * `--cut 6` drops « extra », although its `cut` is lower. « problem » and « detail » are both promised, so their `cut`
+ * decides between them.
+ */
 const SLIDES = [
   ['start', HEADMATTER, '[si extra]Before the extra.[/si][sans extra]No extra.[/sans]'],
   ['extra', 'cut: 5', 'Extra.'],
-  ['middle', 'clicks: 1', 'Middle. [click] [si problem]A problem follows.[/si]'],
+  ['middle', 'clicks: 1', 'Middle. [click] [si problem]A problem follows.[/si] [si detail]Then a detail.[/si]'],
   ['problem', 'cut: 4', 'Problem.'],
   ['remedy', 'cut: 3\nneeds: problem', 'Remedy.'],
   ['detail', 'cut: 2', 'Detail.'],
