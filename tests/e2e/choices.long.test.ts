@@ -205,7 +205,7 @@ describe('the article’s comparison', () => {
     const page = await openComparison({ reducedMotion: 'no-preference' })
     await page.getByRole('button', { name: 'Lien coupé' }).click()
     await expect.poll(() => statusOf(page, '2/1'), POLL).toContain('échouent')
-    await expect.poll(() => statusOf(page, '2/1'), POLL).toContain('sans vous')
+    await expect.poll(() => statusOf(page, '2/1'), POLL).toContain('dépend du routeur')
   })
 
   it('recomputes the manual recoveries, and only those, with a slower decision', async () => {

@@ -5,6 +5,7 @@ import { basename, join } from 'node:path'
 import { PDFDocument } from 'pdf-lib'
 import { getDocumentProxy } from 'unpdf'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { withoutRegionMarks } from '../../core/region-marks.ts'
 import { ROOT } from '../../scripts/build/deck.ts'
 import { exportDocument, exportPath } from '../../scripts/build/export.ts'
 import { textsOf } from '../../scripts/build/export/print.ts'
@@ -98,7 +99,10 @@ it('attaches to the summary the guide and the files that it quotes', async () =>
   const quoted = [...summarySource().matchAll(/^<<< @\/([^#\s]+)/gm)].map(([, path]) => path)
   expect(attachments).toHaveProperty(['reprise.pdf'])
   expect(quoted).not.toEqual([])
-  for (const path of quoted) expect(Buffer.from(attachments[basename(path)])).toEqual(readFileSync(join(ROOT, path)))
+  for (const path of quoted) {
+    const source = readFileSync(join(ROOT, path), 'utf8')
+    expect(Buffer.from(attachments[basename(path)]).toString()).toBe(withoutRegionMarks(source))
+  }
 })
 
 it('prints the key frame of each run with its caption', async () => {

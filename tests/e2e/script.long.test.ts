@@ -51,7 +51,8 @@ beforeAll(async () => {
     uncutNote: note,
     frontmatter: { minutes: 1, chapter: 'Pannes', appendix },
   }))
-  const headmatter = { title: 'Essai', themeConfig: { speakers: 'Ada Lovelace et <Grace> Hopper' } }
+  // Without its accent, the name would be removed as a tag, as on the slides.
+  const headmatter = { title: 'Essai', themeConfig: { speakers: 'Ada Lovelace et <Grâce> Hopper' } }
   const script = scriptOf({ slides, headmatter, cutSlides: [], problems: [] }, SHEETS, 40)
   const browser = await launchBrowser()
   bytes = await renderScript(browser, script, await pictures.save()).finally(() => browser.close())
@@ -79,7 +80,7 @@ it('starts words that no page can hold beside their picture, and prints them all
 })
 
 it('prints names, titles and notes as text', () => {
-  expect(pages[0]).toMatch(/Ada Lovelace · <Grace> Hopper.*40 min.*5:00.*Ada un.*<Grace> deux.*souffler.*trois/)
+  expect(pages[0]).toMatch(/Ada Lovelace · <Grâce> Hopper.*40 min.*5:00.*Ada un.*<Grâce> deux.*souffler.*trois/)
   expect(pages.join(' ')).toMatch(/Un titre <b> très long.*<script>vu<\/script>/)
 })
 
