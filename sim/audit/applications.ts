@@ -13,7 +13,7 @@ import { weighSetting } from './tolerance.ts'
 import { applicationIdOf, isEssential, matches, productOf } from './traits.ts'
 import type { ApplicationReport, ReadyPod, Verdict, Workload, WorkloadReport } from './types.ts'
 import { countBySiteText, doubtText, isSafe, isSameWorkload, isStopped, keyOf, lossText, summaryOf } from './wording.ts'
-import { appendCaveats, copiesOf, sum, votersOf, type AssessedWorkload } from './workload-report.ts'
+import { appendCaveats, copiesOf, operatorsOf, sum, votersOf, type AssessedWorkload } from './workload-report.ts'
 
 export interface ApplicationContext {
   readonly siteOfPod: (pod: ReadyPod) => string
@@ -147,7 +147,7 @@ function judge(product: Product, members: Members, context: ApplicationContext):
   // If no member is known to hold the data, any may.
   const losesCopies = copies.length > 0 ? copiesLeft < sum(copies, 'before') : hasLosses
   const setting = losesCopies ? product.ifAnyCopyLost : undefined
-  const settingDoubt = hasLosses ? findSettingDoubt(product, members, mayLosePrimary(members, context)) : undefined
+  const settingDoubt = hasLosses ? checkSettings(product, members, context) : undefined
   const { assumption: usualSetting, isSettled } = weighSetting(setting, members, context)
   const assumption = settingDoubt ? undefined : usualSetting
   const caveats = [
@@ -315,6 +315,12 @@ function mayLosePrimary(members: Members, { site, siteOfPod }: ApplicationContex
   return (primaries.length > 0 ? primaries : pods).some(pod => siteOfPod(pod) === site)
 }
 
+const checkSettings = (product: Product, members: Members, context: ApplicationContext) =>
+  findSettingDoubt(product, members, {
+    losesPrimary: mayLosePrimary(members, context),
+    keepsOperator: !context.controlPlaneObstacle && sum(operatorsOf(product, context.all), 'afterLoss') > 0,
+  })
+
 function checkPrimary(product: Product, members: Members, context: ApplicationContext): Finding | undefined {
   const { promotedBy } = product
   const obstacle = promotedBy === 'operator' ? context.controlPlaneObstacle : undefined
@@ -323,7 +329,7 @@ function checkPrimary(product: Product, members: Members, context: ApplicationCo
     return { outcome: 'manual', cause: 'api', summary: 'lecture seule sans API', reason }
   }
   if (promotedBy === undefined) return undefined
-  const operators = context.all.filter(({ workload }) => matches(product.operator, workload.traits))
+  const operators = operatorsOf(product, context.all)
   if (!mayLosePrimary(members, context)) return checkIsolation(product, members, operators, context)
   const noFailover = {
     outcome: 'manual',

@@ -15,17 +15,21 @@ const valueIn = (settings: readonly ReplicationSetting[], name: string) =>
 export const failoverDelayOf = (members: Members) => valueIn(sourcesOf(members).flat(), 'failoverDelay') || 0
 
 /** A French clause on the first setting that the survivors may not satisfy, or that is not evaluated. */
-export function findSettingDoubt(product: Product, members: Members, losesPrimary: boolean): string | undefined {
+export function findSettingDoubt(
+  product: Product,
+  members: Members,
+  loss: Pick<Survivors, 'losesPrimary' | 'keepsOperator'>,
+): string | undefined {
   const [copies, voters, sources] = [copiesOf(members), votersOf(members), sourcesOf(members)]
   const all = sources.flat()
   const counts = {
     copies: sum(copies, 'afterLoss'),
     lostCopies: sum(copies, 'desired') - sum(copies, 'afterLoss'),
     voters: sum(voters, 'afterLoss'),
-    losesPrimary,
   }
   const doubts = sources.flatMap(source => {
-    const left = { ...counts, setting: (name: string) => valueIn(source, name) ?? valueIn(all, name) }
+    const ownSetting = (name: string) => valueIn(source, name)
+    const left = { ...loss, ...counts, ownSetting, setting: (name: string) => ownSetting(name) ?? valueIn(all, name) }
     return source.flatMap(setting => doubtOn(product, setting, left) ?? [])
   })
   return doubts.at(0) ?? doubtOnVoterList(voters)

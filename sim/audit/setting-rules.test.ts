@@ -26,7 +26,7 @@ const resource = (kind: string, spec: unknown, metadata = {}) => ({
 })
 
 /** The primary is on the first of `nodes`. */
-function cloudNativePg(nodes: string, spec: unknown, metadata = {}) {
+function cloudNativePg(nodes: string, spec: unknown, metadata = {}, operatorNode = 'b') {
   const [, primary, ...replicas] = createWorkload(
     'Cluster',
     'db',
@@ -34,7 +34,7 @@ function cloudNativePg(nodes: string, spec: unknown, metadata = {}) {
     {},
     { labels: { 'cnpg.io/cluster': 'db' } },
   )
-  const operator = createWorkload('Deployment', 'cnpg-controller-manager', ['b'])
+  const operator = createWorkload('Deployment', 'cnpg-controller-manager', [operatorNode])
   return [withLabels(primary, { role: 'primary' }), ...replicas, ...operator, resource('Cluster', spec, metadata)]
 }
 const synchronous = (number: number, others = {}) => ({
@@ -52,10 +52,16 @@ const chart =
       { ...container, args: [usual, setting] },
     )
 const kafka = chart('kafka', 'controller-eligible', 'default.replication.factor=3 min.insync.replicas=2')
+const topicResource = (spec: object) =>
+  resource('KafkaTopic', spec, { name: 'orders', labels: { 'strimzi.io/cluster': 'db' } })
+/** The minimum of the first topic applies to no other. */
 const topic = (replicas: string) => [
-  ...kafka(''),
-  resource('KafkaTopic', { replicas }, { name: 'orders', labels: { 'strimzi.io/cluster': 'db' } }),
+  ...chart('kafka', 'controller-eligible')('default.replication.factor=3'),
+  topicResource({ replicas: 2, config: { 'min.insync.replicas': 1 } }),
+  topicResource({ replicas }),
+  resource('Kafka', { kafka: { config: { 'min.insync.replicas': 2 } } }),
 ]
+const topicMinimum = (minimum: string) => [...kafka(''), topicResource({ config: { 'min.insync.replicas': minimum } })]
 const patroni = (setting: string) => statefulSet('db', 'abc', 'spilo', { application: 'spilo' }, { args: [setting] })
 const patroniAnnotation = (config: string) => [
   ...patroni(''),
@@ -73,6 +79,10 @@ const mongoClient = (options: string) => [
   service('db', { app: 'db' }),
   ...createWorkload('Deployment', 'web', ['b'], withVariables({ URL: `mongodb://db/shop?${options}` })),
 ]
+const zooKeeper = (hosts: string) => {
+  const value = [...hosts].map((host, i) => `server.${i}=${host}:2888:3888;${host}:2181`).join(' ')
+  return chart('zookeeper', 'zookeeper', '', { env: [{ name: 'ZOO_SERVERS', value }] })('')
+}
 const etcd = (list: string) => chart('etcd', 'etcd', '', { env: [{ name: 'ETCD_INITIAL_CLUSTER', value: list }] })('')
 
 function expectDoubtOnSecond(satisfied: object[], unsatisfied: object[], name: string): void {
@@ -89,21 +99,38 @@ it.each([
     synchronous(2, { dataDurability: 'required' }),
   ],
   ['failoverQuorum', 'aabbc', synchronous(2, { failoverQuorum: true }), synchronous(1, { failoverQuorum: true })],
+  ['nodeFailureDomainKeys', 'bba', synchronous(1), synchronous(1, { nodeFailureDomainKeys: ['zone'] })],
   ['standbyNamesPre', 'abc', synchronous(1, { failoverQuorum: true }), synchronous(1, { standbyNamesPre: ['other'] })],
 ])('reads %s in the Cluster of instances on %s', (name, nodes, satisfied, unsatisfied) => {
   expectDoubtOnSecond(cloudNativePg(nodes, satisfied), cloudNativePg(nodes, unsatisfied), name)
+})
+
+it.each([
+  ['synchronous.number', synchronous(2, { dataDurability: 'preferred' })],
+  ['minSyncReplicas', { minSyncReplicas: 2, maxSyncReplicas: 2 }],
+  ['maxSyncReplicas', { minSyncReplicas: 1, maxSyncReplicas: 2 }],
+  ['syncReplicaElectionConstraint', { postgresql: { syncReplicaElectionConstraint: { enabled: true } } }],
+])('needs the operator to relax %s', (name, spec) => {
+  expectDoubtOnSecond(cloudNativePg('bac', spec), cloudNativePg('bac', spec, {}, 'a'), name)
 })
 
 it.each<[string, (setting: string) => object[], string, string]>([
   ['min.isr', kafka, 'KAFKA_TRANSACTION_STATE_LOG_MIN_ISR=2', 'KAFKA_TRANSACTION_STATE_LOG_MIN_ISR=3'],
   ['offsets', kafka, 'offsets.topic.replication.factor=3', 'offsets.topic.replication.factor=2'],
   ['KafkaTopic', topic, '3', '2'],
-  ['synchronous_node_count', patroniAnnotation, '{"synchronous_node_count":1}', '{"synchronous_node_count":2}'],
+  ['min.insync.replicas', topicMinimum, '2', '3'],
+  ['pause', patroniAnnotation, '{"synchronous_mode":true,"synchronous_node_count":2}', '{"pause":true}'],
+  ['sync_priority', patroni, 'sync_priority: 1', 'sync_priority: 0'],
   ['synchronous_standby_names', patroni, "synchronous_standby_names = ''", "synchronous_standby_names = 'db_1'"],
   ['min-replicas-to-write', redis, '--min-replicas-to-write 1', '--min-replicas-to-write 2'],
   ['sentinel monitor', redis, 'sentinel monitor main db 6379 2', 'sentinel monitor main db 6379 3'],
   ['wait_for_active_shards', search, 'wait_for_active_shards: 1', 'wait_for_active_shards: all'],
   ['writeConcern', mongoClient, 'w=majority', 'w=3'],
+  ['writeConcern', mongoClient, 'w=2', 'w=eachSite'],
+  ['priority', chart('mongodb', 'mongodb'), 'priority: 0.5', 'priority: 0'],
+  ['total_shards_per_node', search, 'total_shards_per_node: -1', 'total_shards_per_node: 2'],
+  ['non_voter', chart('vault', ''), 'min_quorum = 3', 'retry_join_as_non_voter = true'],
+  ['votants', zooKeeper, 'abc', 'abcde'],
   ['pc.weight', chart('mariadb-galera', ''), 'options="pc.weight=1"', 'options="gcache.size=1G;pc.weight=3"'],
   [
     'initial_cluster_size',

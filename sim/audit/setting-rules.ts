@@ -1,7 +1,7 @@
 /**
  * The replication settings with which a known product needs more than a majority and one copy. A verdict is safe only
  * if each one that the dump shows is satisfied by the members that are left. To add one, add a rule here and a row in
- * `setting-rules.test.ts`.
+ * `setting-rules.test.ts`. The comment above a list names the repositories and the files in which it was read.
  */
 
 /** What the loss of a site leaves of one installation. */
@@ -11,6 +11,10 @@ export interface Survivors {
   readonly lostCopies: number
   readonly voters: number
   readonly losesPrimary: boolean
+  /** One of its operator's pods is left, and the control plane works. */
+  readonly keepsOperator: boolean
+  /** Another setting of the same object. */
+  readonly ownSetting: (name: string) => number | undefined
   /** Another setting of the same object or, failing that, of the installation. */
   readonly setting: (name: string) => number | undefined
 }
@@ -30,42 +34,53 @@ export interface SettingRule {
   readonly isSetByClients?: true
 }
 
-const USUAL_COPIES = 3
-/** For a setting that is only read by another rule, or by the audit itself. */
+/** For a setting that blocks nothing by itself. */
 const always = () => true
 const isPositive = (value: number) => value > 0
 const hasReplicas = (count: number, left: Survivors) => left.copies - 1 >= count
+const hasCopies = (count: number, left: Survivors) => left.copies >= count
 const hasVoters = (count: number, left: Survivors) => left.voters >= count
 const keepsMajorityOf = (size: number, left: Survivors) => size > 2 * left.lostCopies
 /** In the worst case, each lost member had one of the copies. */
 const keepsCopies = (copies: number, needed: number, left: Survivors) =>
   Math.min(copies - left.lostCopies, left.copies) >= needed
 
+/** A demand that is lowered to the number of healthy replicas, which only the operator keeps up to date. */
+const isMetOrLowered = (count: number, left: Survivors) => left.keepsOperator || hasReplicas(count, left)
+
+/**
+ * cloudnative-pg/cloudnative-pg: api/v1/cluster_types.go, pkg/postgres/replication, and replication.md, failover.md and
+ * labels_annotations.md in docs/src.
+ */
 const CLOUDNATIVE_PG: SettingRule[] = [
   {
     name: 'synchronous.number',
-    holds: (count, left) => left.setting('dataDurability') === 0 || hasReplicas(count, left),
+    holds: (count, left) =>
+      left.setting('dataDurability') === 0 ? isMetOrLowered(count, left) : hasReplicas(count, left),
   },
   { name: 'dataDurability', offWords: ['preferred'], holds: always },
   {
-    // R + W > N in its failover.md: the lost replicas must be fewer than those that confirm each write.
+    // R + W > N: the lost replicas must be fewer than those that confirm each write.
     name: 'failoverQuorum',
     isAboutFailover: true,
     holds: (value, left) => value === 0 || left.lostCopies - 1 < (left.setting('synchronous.number') ?? 1),
   },
   { name: 'failoverDelay', holds: always },
-  { name: 'minSyncReplicas', holds: hasReplicas },
-  { name: 'maxSyncReplicas', holds: always },
+  { name: 'minSyncReplicas', holds: isMetOrLowered },
+  { name: 'maxSyncReplicas', holds: isMetOrLowered },
   { name: 'maxStandbyNamesFromCluster' },
+  { name: 'podFailureDomainKeys' },
+  { name: 'nodeFailureDomainKeys' },
   { name: 'standbyNamesPre' },
   { name: 'standbyNamesPost' },
-  { name: 'syncReplicaElectionConstraint.enabled' },
+  { name: 'syncReplicaElectionConstraint.enabled', holds: (value, left) => value === 0 || left.keepsOperator },
   { name: 'replica.enabled' },
   { name: 'minApplyDelay', isAboutFailover: true },
   { name: 'fencedInstances' },
   { name: 'reconciliationLoop', isAboutFailover: true, holds: isPositive },
 ]
 
+/** patroni/patroni, in docs: dynamic_configuration.rst, yaml_configuration.rst, replication_modes.rst, pause.rst. */
 const PATRONI: SettingRule[] = [
   {
     // Only a synchronous replica is promoted, and it may be on the primary's site.
@@ -74,12 +89,20 @@ const PATRONI: SettingRule[] = [
     holds: (value, left) => value === 0 || left.lostCopies - 1 < (left.setting('synchronous_node_count') ?? 1),
   },
   { name: 'synchronous_mode_strict', holds: hasReplicas },
-  { name: 'synchronous_node_count', holds: hasReplicas },
+  // Patroni lowers it to the number of replicas that are left. Even the strict mode needs only one.
+  { name: 'synchronous_node_count', holds: always },
+  { name: 'synchronous_standby_names' },
+  { name: 'sync_priority', holds: isPositive },
   { name: 'nosync' },
   { name: 'nofailover', isAboutFailover: true },
   { name: 'failover_priority', isAboutFailover: true, holds: isPositive },
   { name: 'pause', isAboutFailover: true },
 ]
+
+/** The default of internal topics. Other topics have one copy by default, which the `min-isr` caveat covers. */
+const USUAL_COPIES = 3
+const TOPIC_COPIES = 'KafkaTopic.spec.replicas'
+const TOPIC_MINIMUM = 'KafkaTopic.spec.config.min.insync.replicas'
 
 /** An internal topic that has its own number of copies, and its own minimum. */
 const internalTopic = (topic: string): SettingRule[] => [
@@ -93,8 +116,14 @@ const internalTopic = (topic: string): SettingRule[] => [
   },
 ]
 const keepsTopicWritable = (copies: number, left: Survivors) =>
-  keepsCopies(copies, left.setting('min.insync.replicas') ?? 1, left)
+  keepsCopies(copies, left.ownSetting(TOPIC_MINIMUM) ?? left.setting('min.insync.replicas') ?? 1, left)
+const keepsTopicMinimum = (needed: number, left: Survivors) =>
+  keepsCopies(left.ownSetting(TOPIC_COPIES) ?? left.setting('default.replication.factor') ?? USUAL_COPIES, needed, left)
 
+/**
+ * elastic/elasticsearch: ActiveShardCount.java, and index-modules, allocation_filtering and total_shards in
+ * docs/reference. opensearch-project/documentation-website: cluster-settings.md.
+ */
 const SEARCH_ENGINE: SettingRule[] = [
   { name: 'number_of_replicas', holds: isPositive },
   {
@@ -102,20 +131,18 @@ const SEARCH_ENGINE: SettingRule[] = [
     isSetByClients: true,
     holds: (needed, left) => keepsCopies((left.setting('number_of_replicas') ?? 1) + 1, needed, left),
   },
-  { name: 'minimum_master_nodes', holds: hasVoters },
   { name: 'allocation.enable', offWords: ['all'] },
   { name: 'routing.allocation', pattern: /allocation[._](require|include|exclude)[._]/gi },
-  { name: 'total_shards_per_node' },
+  { name: 'total_shards_per_node', offWords: ['-1'] },
 ]
 
 /** By the name of the product. */
 export const SETTING_RULES: Readonly<Record<string, readonly SettingRule[]>> = {
-  'PostgreSQL': [...CLOUDNATIVE_PG, ...PATRONI, { name: 'synchronous_standby_names' }],
+  'PostgreSQL': [...CLOUDNATIVE_PG, ...PATRONI],
+  // apache/kafka: the classes ServerLogConfigs, ReplicationConfigs, TransactionLogConfig, ShareCoordinatorConfig,
+  // GroupCoordinatorConfig and StreamsConfig. strimzi/strimzi-kafka-operator: KafkaTopicSpec.java.
   'Kafka': [
-    {
-      name: 'min.insync.replicas',
-      holds: (needed, left) => keepsCopies(left.setting('default.replication.factor') ?? USUAL_COPIES, needed, left),
-    },
+    { name: 'min.insync.replicas', holds: keepsTopicMinimum },
     ...internalTopic('transaction.state.log'),
     ...internalTopic('share.coordinator.state.topic'),
     { name: 'default.replication.factor', holds: keepsTopicWritable },
@@ -126,10 +153,13 @@ export const SETTING_RULES: Readonly<Record<string, readonly SettingRule[]>> = {
       offWords: ['-1'],
       holds: (copies, left) => copies === 0 || keepsTopicWritable(copies, left),
     },
-    { name: 'KafkaTopic.spec.replicas', holds: keepsTopicWritable },
+    { name: TOPIC_COPIES, holds: keepsTopicWritable },
+    { name: TOPIC_MINIMUM, holds: keepsTopicMinimum },
   ],
-  'Elasticsearch': SEARCH_ENGINE,
+  // elastic/elasticsearch: docs/reference/modules/discovery/zen.asciidoc. Version 7 ignores this setting.
+  'Elasticsearch': [...SEARCH_ENGINE, { name: 'minimum_master_nodes', holds: hasVoters }],
   'OpenSearch': SEARCH_ENGINE,
+  // redis/redis: redis.conf, sentinel.conf, src/config.c. `REDIS_SENTINEL_QUORUM` is in the README of Bitnami's image.
   'Redis Sentinel': [
     { name: 'min-replicas-to-write', holds: hasReplicas },
     { name: 'min-slaves-to-write', holds: hasReplicas },
@@ -143,42 +173,52 @@ export const SETTING_RULES: Readonly<Record<string, readonly SettingRule[]>> = {
     { name: 'replica-priority', isAboutFailover: true, holds: isPositive },
     { name: 'slave-priority', isAboutFailover: true, holds: isPositive },
   ],
+  // mongodb/specifications: read-write-concern.md. mongodb/mongo: src/mongo/db/repl/member_config.idl.
   'MongoDB': [
+    { name: 'writeConcern', offWords: ['majority'], isSetByClients: true, holds: hasCopies },
     {
-      name: 'writeConcern',
+      // Any other word names a rule on the members' tags, which may ask for each site.
+      name: 'writeConcern.w',
+      pattern: /(?<![\w-])w\\?["']? ?[=:] ?\\?["']?(\w+)/g,
       offWords: ['majority'],
       isSetByClients: true,
-      holds: (count, left) => left.copies >= count,
-    },
-    {
-      name: 'writeConcern.w',
-      pattern: /\bw\\?["']? ?[=:] ?["']?(\d+)/g,
-      isSetByClients: true,
-      holds: (count, left) => left.copies >= count,
+      holds: hasCopies,
     },
     { name: 'votes', holds: isPositive },
     { name: 'priority', holds: isPositive },
     { name: 'secondaryDelaySecs' },
   ],
-  'Galera': [{ name: 'pc.weight', holds: weight => weight === 1 }, { name: 'pc.ignore_sb' }],
+  // percona/pxc-docs: docs/wsrep-provider-index.md.
+  'Galera': [{ name: 'pc.weight', holds: weight => weight === 1 }],
+  // rabbitmq/rabbitmq-server: rabbit.schema, rabbit_quorum_queue.erl, rabbit_stream_queue.erl.
+  // rabbitmq/messaging-topology-operator: api/v1beta1/queue_types.go.
   'RabbitMQ': [
     { name: 'quorum_cluster_size', holds: keepsMajorityOf },
-    { name: 'initial_cluster_size', holds: keepsMajorityOf },
+    { name: 'initial_cluster_size', isSetByClients: true, holds: keepsMajorityOf },
     { name: 'x-quorum-initial-group-size', isSetByClients: true, holds: keepsMajorityOf },
     { name: 'x-queue-type', isSetByClients: true, offWords: ['quorum', 'stream'] },
     { name: 'Queue.spec.type', offWords: ['quorum', 'stream'] },
+    // These two have no effect since versions 4.3 and 4.0.
     { name: 'cluster_partition_handling', offWords: ['ignore', 'autoheal', 'pause_minority'] },
     { name: 'ha-mode' },
   ],
+  // apache/cassandra: ConsistencyLevel.java. The names are those of the Java and Python drivers.
   'Cassandra': ['consistency', 'consistency_level'].map(name => ({
     name,
     isSetByClients: true,
-    offWords: ['any', 'one', 'local_one', 'quorum', 'local_quorum'],
+    offWords: ['any', 'one', 'local_one', 'quorum', 'local_quorum', 'serial', 'local_serial'],
   })),
+  // apache/zookeeper: QuorumPeerConfig.java, observers-guide.mdx, quorums.mdx.
   'ZooKeeper': [
     { name: 'observer', pattern: /(?:\d:|peer_?type ?= ?)(observer)/gi },
     { name: 'group/weight', pattern: /(?<![a-z])(group|weight)[._]\d+ ?=/gi },
   ],
+  // ClickHouse/ClickHouse: src/Coordination/KeeperStateManager.cpp.
   'ClickHouse Keeper': [{ name: 'can_become_leader', holds: isPositive }],
-  'Vault': [{ name: 'non_voter' }, { name: 'autopilot_redundancy_zone' }, { name: 'min_quorum', holds: always }],
+  // hashicorp/vault: its Raft backend, and the pages on autopilot and redundancy zones of its documentation.
+  'Vault': [
+    { name: 'retry_join_as_non_voter' },
+    { name: 'autopilot_redundancy_zone' },
+    { name: 'min_quorum', holds: always },
+  ],
 }

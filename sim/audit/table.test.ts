@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { listHeadlines, sortZones } from './summary.ts'
 import { listCells, tableOf } from './table.ts'
-import type { ApplicationReport, Outcome, Report, ZoneReport } from './types.ts'
+import type { ApplicationReport, Outcome, Report, WorkloadReport, ZoneReport } from './types.ts'
 import { isDoubtful, isStopped, OUTCOMES } from './wording.ts'
 
 const RUNS = { seed: 68, numRuns: 300 }
@@ -95,6 +95,21 @@ it('names the first failure of a tree of stops in each row that it reaches, or i
     }),
     RUNS,
   )
+})
+
+it('tells of the part that loses pods, among those that keep serving', () => {
+  const parts = [0, 1].map(i => lineOf(i, 'serving', { release: 'one', workloads: [idOf(i).name] }))
+  const workloads = [0, 1].map(i => ({ ...idOf(i), lostPods: i }) as WorkloadReport)
+  expect(listCells({ ...zoneOf('a', parts), workloads })[0].subject).toEqual(idOf(1))
+})
+
+it.each([
+  ['Kafka', true],
+  ['Deployment', false],
+])('keeps the description of the %s that names a row: %s', (kind, isKept) => {
+  const main = lineOf(0, 'serving', { kind, description: 'three votes' })
+  const [cell] = listCells(zoneOf('a', [main, lineOf(1, 'serving', { release: main.name })]))
+  expect(cell.description.includes(main.description)).toBe(isKept)
 })
 
 it('lists the sites in the same order in the headlines and in the columns', () => {

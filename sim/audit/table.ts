@@ -1,6 +1,7 @@
 /** The table of the first page: one row for each Helm release or owner, and one column for each site. */
 import { plural } from '../kernel/plural.ts'
 import { groupBy } from './group-by.ts'
+import { PRODUCTS } from './products.ts'
 import type { ApplicationReport, Report, WorkloadId, ZoneReport } from './types.ts'
 import { isDoubtful, isStopped, keyOf, OUTCOMES, qualifiedName } from './wording.ts'
 
@@ -18,6 +19,7 @@ export type Row = readonly Cell[]
 type Lines = ReadonlyMap<string, ApplicationReport>
 
 const MAX_PARTS_NAMED = 4
+const PRODUCT_KINDS = new Set(PRODUCTS.filter(({ voters, copies }) => voters ?? copies).map(({ name }) => name))
 
 export const isProminent = (line: ApplicationReport) => !line.isPlatform || line.dependency !== undefined
 
@@ -40,17 +42,25 @@ export function tableOf({ zones: columns }: Report) {
   }
 }
 
-export function listCells({ applications }: ZoneReport): Cell[] {
+export function listCells({ applications, workloads }: ZoneReport): Cell[] {
   const lines = new Map(applications.map(line => [keyOf(line), line]))
   const rows = groupBy(applications, line => `${line.namespace}/${line.release ?? line.name}`)
-  return [...rows.values()].map(parts => toCell(parts, lines))
+  const withLosses = new Set(workloads.filter(each => each.lostPods > 0).map(each => `${each.namespace}/${each.name}`))
+  const isAffected = ({ outcome, namespace, workloads: names = [] }: ApplicationReport) =>
+    outcome !== 'serving' || names.some(name => withLosses.has(`${namespace}/${name}`))
+  return [...rows.values()].map(parts =>
+    toCell(
+      parts.toSorted((a, b) => compareWorstFirst(a, b) || Number(isAffected(b)) - Number(isAffected(a))),
+      lines,
+    ),
+  )
 }
 
+/** @param parts worst first */
 function toCell(parts: readonly ApplicationReport[], lines: Lines): Cell {
-  const sorted = parts.toSorted(compareWorstFirst)
-  const [worst] = sorted
+  const [worst] = parts
   // Of the failures that explain the verdict, the row tells the one that takes the most parts with it.
-  const chains = sorted.filter(part => severityOf(part) === severityOf(worst)).map(part => traceFailure(part, lines))
+  const chains = parts.filter(part => severityOf(part) === severityOf(worst)).map(part => traceFailure(part, lines))
   const [[chain]] = [...groupBy(chains, each => each.at(-1)).values()].sort((a, b) => b.length - a.length)
   const [told, first] = [chain.findLast(line => parts.includes(line))!, chain.at(-1)!]
   const origin = first === told ? undefined : first
@@ -66,7 +76,7 @@ function toCell(parts: readonly ApplicationReport[], lines: Lines): Cell {
   const shortNameOf = (part: WorkloadId) =>
     part.name.startsWith(`${name}-`) ? part.name.slice(name.length + 1) : part.name
   // The row of a product and its helpers keeps the product's votes in view.
-  const main = parts.find(part => part.name === name && part.description.startsWith(part.kind))
+  const main = parts.find(part => part.name === name && PRODUCT_KINDS.has(part.kind))
   const names = parts
     .filter(part => part !== main)
     .map(shortNameOf)
@@ -82,7 +92,7 @@ function toCell(parts: readonly ApplicationReport[], lines: Lines): Cell {
     kind: 'release',
     name,
     isPlatform: parts.every(part => part.isPlatform),
-    dependency: sorted.find(part => part.dependency)?.dependency,
+    dependency: parts.find(part => part.dependency)?.dependency,
     description: main ? `${main.description}, avec ${namesText}` : `${parts.length} composants : ${namesText}`,
     summary: `${prefix}${cell.summary}${alsoStopped > 0 ? ` (et ${plural(alsoStopped, 'autre arrêt', 'autres arrêts')})` : ''}`,
   }
@@ -105,12 +115,11 @@ function traceFailure(line: ApplicationReport, lines: Lines): ApplicationReport[
 const severityOf = (line: ApplicationReport) =>
   isDoubtful(line) ? OUTCOMES.indexOf('degraded') - 0.5 : OUTCOMES.indexOf(line.outcome)
 
-/** Among equal verdicts, an application speaks before its helpers, and « pas touchée » last. */
+/** Among equal verdicts, an application comes before its helpers. */
 function compareWorstFirst(a: ApplicationReport, b: ApplicationReport): number {
-  const interestOf = (line: ApplicationReport) => 2 * Number(isProminent(line)) - Number(line.summary === 'pas touchée')
   return (
     severityOf(a) - severityOf(b) ||
     OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) ||
-    interestOf(b) - interestOf(a)
+    Number(isProminent(b)) - Number(isProminent(a))
   )
 }

@@ -64,6 +64,7 @@ const attacher = (name: string, nodes: string, spec = {}) =>
   app(name, nodes, { ...spec, containers: [{ name: 'csi-attacher' }] })
 const mounting = (source: object) => app('web', 'a', { volumes: [source] })
 const ledger = (nodes: string) => app('ledger', nodes, nodes === 'a' ? PINNED : {})
+const backOffice = JSON.parse(JSON.stringify(ledger('b')).replaceAll('production', 'back-office')) as object[]
 const exec = (line: string) => ({ exec: { command: ['sh', '-c', line] } })
 const PING = exec('pg_isready -h ledger')
 const webWith = (container: object, nodes = 'a') => app('web', nodes, { containers: [container] })
@@ -97,6 +98,7 @@ it.each<[string, object[][], string]>([
   ['a mounted script', [runningScript, ledger('a')], 'conditional'],
   ['a host outside the cluster', [webAfter('nc -z db.example.com 5432')], 'conditional'],
   ['such a host before its program', [webWith(exec('wait-for db.example.com:5432 -- web').exec)], 'conditional'],
+  ['a Service in a namespace with a hyphen', [webAfter('curl http://ledger.back-office'), backOffice], 'recovers'],
   ['a Service without pods', [webAfter('pg_isready -h legacy'), [service('legacy', {})]], 'conditional'],
   [
     'an alias of an outside host',

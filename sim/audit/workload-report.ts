@@ -6,8 +6,10 @@ import { spanTextOfSeconds } from '../kernel/durations.ts'
 import type { Cause } from './causes.ts'
 import { CAVEATS, caveatsWhere, type Caveat } from './caveats.ts'
 import type { SimulationResult } from './diagnosis.ts'
+import type { Product } from './products.ts'
 import { compareWorstFirst } from './site-loss.ts'
 import { weighMajority } from './tolerance.ts'
+import { matches } from './traits.ts'
 import type { Outcome, Volume, VolumeFate, Workload, WorkloadReport } from './types.ts'
 import { isStopped, lossText, sortWorstFirst } from './wording.ts'
 
@@ -54,6 +56,8 @@ export const votersOf = (members: readonly AssessedWorkload[]) =>
   members.filter(({ workload }) => workload.membership?.isVoter)
 export const copiesOf = (members: readonly AssessedWorkload[]) =>
   members.filter(({ workload }) => workload.membership?.holdsData)
+export const operatorsOf = ({ operator }: Product, all: readonly AssessedWorkload[]) =>
+  all.filter(({ workload }) => matches(operator, workload.traits))
 
 export const sum = (members: readonly AssessedWorkload[], key: keyof PodCounts) =>
   members.reduce((total, { counts }) => total + counts[key], 0)

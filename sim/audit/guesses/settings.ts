@@ -140,7 +140,8 @@ export const PASSIVE_ANNOTATION = guess(nameThat({ contains: [SIDE_ROUTE, FOR_OT
   spares: ['nginx.ingress.kubernetes.io/configuration-snippet'],
 })
 
-const DOMAIN_NAME = '(?:[a-z0-9-]{1,63}[.]){1,8}[a-z]{2,63}'
+/** Its last label may be a namespace, with digits and hyphens. */
+const DOMAIN_NAME = '(?:[a-z0-9-]{1,63}[.]){1,8}[a-z][a-z0-9-]{1,62}'
 const IP_ADDRESS = '(?:[0-9]{1,3}[.]){3}[0-9]{1,3}'
 const HOST = anyOf(DOMAIN_NAME, IP_ADDRESS)
 const BEFORE_HOST = anyOf(

@@ -1,6 +1,6 @@
 /** Finds the settings of `setting-rules.ts` in a pod's texts and in an operator's resources. Only numbers are kept. */
 import { REPLICATION_KEY, TUNING_KEY } from '../guesses/replication.ts'
-import { SETTING_RULES, type SettingRule } from '../setting-rules.ts'
+import { SETTING_RULES } from '../setting-rules.ts'
 import type { ReplicationSetting } from '../types.ts'
 import { withoutComments } from './files.ts'
 import { LIMITS } from './limits.ts'
@@ -19,8 +19,10 @@ interface Resource {
 const KEY = String.raw`(?<![\w./$-])([\w./-]{1,200})`
 /** As in `key=value`, `key value`, `"key": "value"` and `<key>value`. */
 const SEPARATOR = String.raw`[\\"']{0,2}(?:[ \t]{0,40}([=:>])|[ \t])[ \t\\"'[]{0,40}`
+/** A decimal number, or a word. */
+const VALUE = String.raw`(\d{1,9}\.\d{1,9}|[\w*-]{1,40})`
 /** The value is not consumed, since it may be the next key: `FLAGS=--key value`. */
-const ENTRY = new RegExp(String.raw`${KEY}${SEPARATOR}(?=([\w*-]{1,40}))`, 'g')
+const ENTRY = new RegExp(`${KEY}${SEPARATOR}(?=${VALUE})`, 'g')
 const OFF_WORDS = ['false', 'off', 'no', 'disabled']
 const ON_WORDS = ['true', 'on', 'yes', 'enabled']
 /** Unlike that of a custom resource, its group has no dot. */
@@ -42,8 +44,8 @@ export function findReplicationSettings(source: string): ReplicationSetting[] {
     ...[...text.matchAll(ENTRY)].flatMap(
       ([, key, sign, value]) => readEntry(key, value, Boolean(sign) || key.startsWith('--')) ?? [],
     ),
-    ...RULES.flatMap(({ name, pattern }) =>
-      pattern ? [...text.matchAll(pattern)].map(([, value]) => ({ name, value: toNumber(value) })) : [],
+    ...RULES.flatMap(({ name, pattern, offWords }) =>
+      pattern ? [...text.matchAll(pattern)].map(([, value]) => ({ name, value: toNumber(value, offWords) })) : [],
     ),
   ]
 }
@@ -77,7 +79,7 @@ function readEntry(key: string, text: string, isAssignment: boolean): Replicatio
   const words = wordsOf(key)
   // The longest name wins.
   const rule = words.map((_, i) => RULES_BY_KEY.get(words.slice(i).join('.'))).find(Boolean)
-  const value = toNumber(text, rule)
+  const value = toNumber(text, rule?.offWords)
   // Without a number or a switch after it, the key may be a word in a script's message.
   if (rule && (isAssignment || !Number.isNaN(value))) return { name: rule.name, value }
   if (Number.isNaN(value) || TUNING_KEY.test(words.join('.'))) return undefined
@@ -87,8 +89,8 @@ function readEntry(key: string, text: string, isAssignment: boolean): Replicatio
   return subject && isActive ? { name: `*${subject}*`, value, isUnknown: true } : undefined
 }
 
-function toNumber(text: string, rule?: SettingRule): number {
+function toNumber(text: string, offWords: readonly string[] = []): number {
   const word = text.toLowerCase()
-  if (OFF_WORDS.includes(word) || rule?.offWords?.includes(word)) return 0
+  if (OFF_WORDS.includes(word) || offWords.includes(word)) return 0
   return ON_WORDS.includes(word) ? 1 : Number(word)
 }

@@ -152,6 +152,11 @@ export function readGates(dump: Dump, { ingressAnnotations }: RawObjects): void 
   }
 }
 
-/** ZooKeeper separates its servers with spaces or with semicolons, which may also precede a client address. */
+/** ZooKeeper separates its servers with spaces or semicolons. A server has two ports, and its client address one. */
+const CLIENT_ADDRESS = /;[\w.-]+:\d+(?![\d:])/g
+
 const countVoters = (list: string) =>
-  list.split(/[\s,;]+/).filter(entry => /[a-z]|\d\.\d/i.test(entry) && !entry.startsWith('0.0.0.0:2181')).length
+  list
+    .replace(CLIENT_ADDRESS, '')
+    .split(/[\s,;]+/)
+    .filter(entry => /[a-z]|\d\.\d/i.test(entry)).length
