@@ -31,7 +31,7 @@ export interface Figures {
   readonly lastFailureAt: number | null
 }
 
-/** The simulator cannot stop a database. It has no DNS, and its probe keeps no connection. */
+/** The simulator has no shared VIP and no DNS, and its probe keeps no connection. */
 export const isSimulated = ({ failure, variant }: Case) =>
   failure !== 'database' && (variant === 'files' || variant === 'defaults')
 
