@@ -1,10 +1,14 @@
 <script setup lang="ts">
 /** Sliders for the durations that the comparison assumes. The model changes when one is released. */
-import { reactive } from 'vue'
+import { computed, reactive } from 'vue'
 import type { Durations } from '../../../sim/ui/catalogue.ts'
 import { MINUTE } from '../../../sim/ui/numbers.ts'
 import { durationText } from '../../figure/chart/architecture-rows.ts'
 
+const { unused } = defineProps<{
+  /** A duration that changes nothing in what is simulated, and so gets no slider. */
+  unused?: keyof Durations
+}>()
 const durations = defineModel<Durations>({ required: true })
 
 const HUMAN_MINUTES = [1, 2, 5, 10, 15, 20, 30, 45, 60]
@@ -15,6 +19,7 @@ const sliders = reactive([
   slider('Réparer', ['commands', 'restore'], HUMAN_MINUTES),
   slider('Démarrer une VM', ['vmStart'], [0.5, 1, 2, 3, 5, 10]),
 ])
+const shownSliders = computed(() => sliders.filter(({ names }) => names[0] !== unused))
 
 function slider(label: string, names: readonly (keyof Durations)[], minutes: readonly number[]) {
   const initial = durations.value[names[0]]!
@@ -29,7 +34,7 @@ function apply({ names, steps, index }: (typeof sliders)[number]): void {
 
 <template>
   <div class="durations" role="group" aria-label="Durées supposées">
-    <label v-for="each in sliders" :key="each.label">
+    <label v-for="each in shownSliders" :key="each.label">
       <span
         >{{ each.label }} <b>{{ durationText(each.steps[each.index]) }}</b></span
       >

@@ -90,7 +90,7 @@ const remedies = computed(() =>
     </template>
     <details class="lab-fold" :open="architecture.clusters === 2">
       <summary>Mes durées</summary>
-      <AssumedDurations v-model="durations" />
+      <AssumedDurations v-model="durations" :unused="architecture.clusters === 2 ? 'vmStart' : undefined" />
     </details>
   </form>
 </template>
