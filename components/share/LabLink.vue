@@ -19,22 +19,4 @@ const href = computed(() => labHref(toSharedRun(controller)))
   >
 </template>
 
-<style scoped>
-.lab-link {
-  display: inline-flex;
-  align-items: center;
-  min-height: 32px;
-  padding: 0 9px;
-  border: 2px solid var(--ink);
-  border-radius: 8px;
-  background: var(--surface);
-  color: inherit;
-  font-size: 16px;
-  text-decoration: none;
-}
-.lab-link:hover,
-.lab-link:focus-visible {
-  background: var(--accent-tint);
-  outline: 2px solid var(--accent);
-}
-</style>
+<style scoped src="./lab-link.css"></style>

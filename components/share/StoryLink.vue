@@ -16,27 +16,9 @@ const labUrl = computed(() => (isPrintMode.value ? publicHref : hrefOf)(`${LAB_P
 </script>
 
 <template>
-  <a v-if="fragment" class="story-link" :href="labUrl" target="_blank" rel="noopener" @pointerdown.prevent
+  <a v-if="fragment" class="lab-link story-link" :href="labUrl" target="_blank" rel="noopener" @pointerdown.prevent
     ><slot>Rejouer au labo</slot></a
   >
 </template>
 
-<style scoped>
-.story-link {
-  display: inline-flex;
-  align-items: center;
-  min-height: 32px;
-  padding: 0 9px;
-  border: 2px solid var(--ink);
-  border-radius: 8px;
-  background: var(--surface);
-  color: inherit;
-  font-size: 16px;
-  text-decoration: none;
-}
-.story-link:hover,
-.story-link:focus-visible {
-  background: var(--accent-tint);
-  outline: 2px solid var(--accent);
-}
-</style>
+<style scoped src="./lab-link.css"></style>
