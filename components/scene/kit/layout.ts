@@ -222,7 +222,7 @@ function portraitLayout(order: readonly string[], options: LayoutOptions): Scene
   const connect = (a: Box, b: Box, areAdjacent: boolean): LinkPlace => {
     const x = areAdjacent ? width / 2 : width - 34
     const link = straightLink({ x, y: a.y + a.height }, { x, y: b.y + CHIMNEY_HEIGHT })
-    return areAdjacent ? link : { ...link, label: { x: x - 18, y: a.y + a.height + 24, anchor: 'end' } }
+    return areAdjacent ? link : { ...link, label: { x: x - 18, y: a.y + a.height + 36, anchor: 'end' } }
   }
   // The result comes first, because a short screen may have to scroll to what is last.
   const result = { x: 0, y: y - gap + 12, width, height: footer }

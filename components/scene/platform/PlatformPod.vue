@@ -16,7 +16,7 @@ import KitPod from '../kit/KitPod.vue'
 import KitText from '../kit/KitText.vue'
 import { useIsOnPaper } from '../kit/paper.ts'
 
-const { pod, textMode } = defineProps<{
+const { pod, textMode, showsStaleStatus } = defineProps<{
   pod: PodAppearance
   textMode: 'none' | 'caption' | 'status'
   highlight: boolean
@@ -36,12 +36,13 @@ const shape = computed(() =>
     ? { x: pod.box.x + 22, y: centreOf(pod.box).y, r: 21 }
     : podShapeOf(pod.box, textMode === 'caption' ? pod.captionSide : 'none'),
 )
-/** Beside the pod, or above it in a tall box, which a narrow site has. */
+/** Beside the pod, or in place of its caption in a tall box, which a narrow site has. */
 const staleStatus = computed(() => {
+  if (!showsStaleStatus || !pod.isStale || !hasCaption.value) return null
   const { x, y, r } = shape.value
   return pod.box.height > 1.5 * pod.box.width
-    ? { x, y: y - r - 66, labelY: y - r - 108 }
-    : { x: x + 146, y, labelY: y - r - 22 }
+    ? { x, y: y - r - 44, labelY: y - r - 90, hidesCaption: true }
+    : { x: x + 146, y, labelY: y - r - 22, hidesCaption: false }
 })
 // Two small lines could not be read on paper.
 const isOnPaper = useIsOnPaper()
@@ -68,7 +69,7 @@ const isLost = computed(() => pod.displayState === 'dead' || pod.displayState ==
     />
     <RestartLoop v-if="pod.isRestarting" v-bind="shape" />
     <KitText
-      v-if="hasCaption"
+      v-if="hasCaption && !staleStatus?.hidesCaption"
       :text="pod.caption"
       :x="shape.x"
       :y="
@@ -88,7 +89,7 @@ const isLost = computed(() => pod.displayState === 'dead' || pod.displayState ==
       ]"
     />
   </KitButton>
-  <g v-if="showsStaleStatus && pod.isStale && hasCaption" aria-hidden="true">
+  <g v-if="staleStatus" aria-hidden="true">
     <KitChip text="Running" :x="staleStatus.x" :y="staleStatus.y" :size="32" mono />
     <KitText text="dernier état lu" :x="staleStatus.x" :y="staleStatus.labelY" :size="24" regular />
   </g>
