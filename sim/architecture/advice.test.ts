@@ -42,6 +42,12 @@ describe('the causes', () => {
       /synchrone/,
     ],
     [['requestsCross'], 'linkCut', thirdZone, /Ready/],
+    [
+      ['workersCutOff'],
+      'linkCut',
+      { ...thirdZone, ...STRETCHED, witness: 'C', entryPoint: 'dns', entrySite: 'B' },
+      /sur B/,
+    ],
     [['vipOnBothSides'], 'linkCut', twoOne, /^B.*sur A/, 'router'],
     [['vipOnBothSides', 'writesLost'], 'isolatedA', thirdZone, /^A.*sur B/],
     [
@@ -121,6 +127,11 @@ describe('a cure', () => {
     )
     const { worsened } = (await findCure(twoOne, 'lostA', simulate))!
     expect(worsened).toMatchObject([{ failure: 'isolatedA', parts: ['person'] }])
+  })
+
+  it('names a bad card that a third site adds, even if the cut link was as bad', async () => {
+    const simulate = failingWhen(({ controlPlanes: [, , c] }, failure) => c === 0 || failure === 'isolatedA')
+    expect((await findCure(twoOne, 'lostA', simulate))!.worsened).toMatchObject([{ failure: 'isolatedA' }])
   })
 
   it.each<[string, Partial<Outcome>]>([

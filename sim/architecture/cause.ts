@@ -30,6 +30,8 @@ const SENTENCES = {
   primaryLost: () => 'Le primaire de la base était sur A, et sans API, rien ne promeut son réplica.',
   requestsCross: () =>
     'Les workers des deux côtés restent Ready\u00A0: des requêtes partent toujours en face, et se perdent sur le lien coupé.',
+  workersCutOff: ({ architecture }) =>
+    `L’adresse de l’API reste sur ${architecture.entrySite}, que les workers ne joignent plus\u00A0: ceux qui redémarrent ne relancent pas leurs pods, et le Service leur envoie toujours des requêtes.`,
   vipOnBothSides: ({ outcome: { outage } }) =>
     `${entryOf(outage!)} garde la VIP et reçoit les clients, mais ne joint pas le primaire de la base, sur ${outage!.primarySite}.`,
   entryCutOff: ({ outcome: { outage } }) =>
@@ -95,7 +97,11 @@ function shopCauses(evidence: Evidence, outage: LastingOutage): Cause[] {
   if (entryPoint === 'single' && entrySite === lostSite) return ['loadBalancerLost']
   if (outage.isStorageStopped && remedies.includes('stretchedWorkers')) return ['workersStopped']
   if (outage.primarySite === lostSite) return ['primaryLost']
-  if (outage.served === 'some') return outage.areWorkersReady ? ['requestsCross'] : []
+  if (outage.served === 'some') {
+    if (outage.areWorkersReady) return ['requestsCross']
+    const haveWorkersMoved = remedies.includes('stretchedWorkers') && outage.primarySite !== entrySite
+    return entryPoint === 'dns' && haveWorkersMoved ? ['workersCutOff'] : []
+  }
 
   const causes: Cause[] = []
   const entry = entryOf(outage)

@@ -1,6 +1,6 @@
 /** Looks for changes that improve the worst ending of a failure. Each candidate is simulated. */
 import type { Failure, Outcome } from '../catalogue/outcomes.ts'
-import { failuresOf, offeredFailure } from './failures.ts'
+import { failuresOf } from './failures.ts'
 import { Harm, harmOf, worseningsOf, type Worsening } from './harm.ts'
 import {
   COMPARED,
@@ -29,7 +29,7 @@ export interface Cure {
 type Candidate = Pick<Cure, 'changes' | 'architecture'>
 type Measure = (architecture: Architecture, failure: Failure) => Promise<Outcome>
 
-/** What the loss of C did before there was a C. */
+/** What a failure is compared with when it only exists with the third site that the cure adds. */
 const UNHARMED: Outcome = { api: 0, shop: 0, lost: 0, losesLag: false, databaseLoss: 'none', manual: false, phases: [] }
 
 /** The best that settings can do, or else the smallest change of architecture that helps. Null if nothing does. */
@@ -51,9 +51,9 @@ export async function findCure(architecture: Architecture, failure: Failure, mea
 async function findWorsened(before: Architecture, after: Architecture, measure: Measure): Promise<Cure['worsened']> {
   const worsened = []
   for (const failure of failuresOf(after)) {
-    const formerFailure = offeredFailure(before, failure)
+    const former = failuresOf(before).includes(failure) ? await measure(before, failure) : UNHARMED
     const outcome = await measure(after, failure)
-    const parts = worseningsOf(formerFailure ? await measure(before, formerFailure) : UNHARMED, outcome)
+    const parts = worseningsOf(former, outcome)
     if (parts.length > 0) worsened.push({ failure, outcome, parts })
   }
   return worsened

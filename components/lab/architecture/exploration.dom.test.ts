@@ -7,7 +7,7 @@ import { assert, expect, it } from 'vitest'
 import { causesOf, needsEvents } from '../../../sim/architecture/cause.ts'
 import { composeFile } from '../../../sim/architecture/compose.ts'
 import { findCure } from '../../../sim/architecture/cure.ts'
-import { failuresOf, offeredFailure } from '../../../sim/architecture/failures.ts'
+import { failuresOf } from '../../../sim/architecture/failures.ts'
 import { Harm, harmOf } from '../../../sim/architecture/harm.ts'
 import type { Architecture } from '../../../sim/architecture/settings.ts'
 import { everyEndingOf, outcomeIn, withEnding } from '../../../sim/catalogue/endings.ts'
@@ -134,8 +134,7 @@ it.each(cured.map(architecture => [nameOf(architecture), architecture] as const)
       assert(cure, `Nothing cures ${failure}.`)
       expect(everyEndingOf(await measure(cure.architecture, failure)).some(({ manual }) => manual)).toBe(false)
       for (const other of failuresOf(cure.architecture).filter(each => each !== failure)) {
-        const former = offeredFailure(architecture, other)
-        const before = former ? await measure(architecture, former) : undefined
+        const before = failuresOf(architecture).includes(other) ? await measure(architecture, other) : undefined
         expect(checkSideEffect(cure, other, before, await measure(cure.architecture, other))).toEqual([])
       }
     }

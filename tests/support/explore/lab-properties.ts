@@ -15,6 +15,7 @@ const SHOP_CAUSES: Cause[] = [
   'workersStopped',
   'primaryLost',
   'requestsCross',
+  'workersCutOff',
   'vipOnBothSides',
   'entryCutOff',
   'noSynchronousReplica',
@@ -68,7 +69,7 @@ export function checkVotes({ outage }: Outcome, causes: readonly Cause[], view: 
 export const checkRepair = (outcome: Outcome, repaired: PlatformView): string[] =>
   broken({ 'the card warns of what the repair loses': repaired.service!.lost === 0 || /achats/.test(cardOf(outcome)) })
 
-/** @param before undefined if the cure adds the site that this failure loses */
+/** @param before undefined if the cure adds this failure's card */
 export function checkSideEffect(cure: Cure, failure: Failure, before: Outcome | undefined, after: Outcome): string[] {
   const plain = (text: string) => text.replaceAll(/\s/g, ' ')
   const said =
