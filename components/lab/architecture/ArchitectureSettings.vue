@@ -40,8 +40,9 @@ const remedies = computed(() =>
 <template>
   <form aria-label="Mon architecture" @submit.prevent>
     <p v-if="architecture.clusters === 2">
-      Chaque site a son cluster et ses trois control planes. Les clients entrent par A, ou par B si A ne répond plus. La
-      base est copiée de A vers B, et une personne décide de sa bascule&nbsp;: seules les durées se règlent.
+      Chaque site a son cluster et ses trois control planes. Au départ, la base est copiée de A vers B, et les clients
+      entrent par A, ou par B si A ne répond plus. Une personne décide de la bascule, puis du retour&nbsp;: seules les
+      durées se règlent.
     </p>
     <template v-else>
       <ControlPlaneCounts v-model="architecture" />
@@ -60,7 +61,7 @@ const remedies = computed(() =>
         </select>
       </label>
       <small v-if="witness"
-        >Lien coupé, le stockage reste sur {{ preferredSiteOf(architecture) }},
+        >Si seul le lien A–B est coupé, le stockage reste sur {{ preferredSiteOf(architecture) }},
         {{ witness === 'C' ? 'son site préféré' : 'avec son témoin' }}.</small
       >
       <label class="choice">

@@ -15,12 +15,26 @@ export function headlineText(view: LabView, verdict: Verdict): string {
 /** What has happened to parts that nobody touched, and what is due to chance. Empty if there is nothing. */
 export function consequenceText(view: LabView): string {
   const sentences =
-    'vms' in view ? [storageText(view), databaseText(view), lossText(view), chanceText(view)] : quorumTexts(view)
+    'vms' in view
+      ? [storageText(view), databaseText(view), lossText(view), chanceText(view)]
+      : [...quorumTexts(view), ...remoteWriteTexts(view)]
   return sentences.filter(Boolean).join(' ')
 }
 
 const quorumTexts = ({ sites }: FleetView) =>
-  sites.filter(({ up, decides }) => up && !decides).map(({ name }) => `Sans quorum, l’API de ${name} ne répond plus.`)
+  sites
+    .filter(({ up, cluster, decides }) => up && cluster && !decides)
+    .map(({ name }) => `Sans quorum, l’API de ${name} ne répond plus.`)
+
+/** The picture only joins a shop to the database of its own site. */
+function remoteWriteTexts({ users, data: { primaries } }: FleetView): string[] {
+  return users
+    .filter(({ to, canWrite }) => canWrite && !primaries.includes(to))
+    .map(
+      ({ to }) =>
+        `La boutique de ${to} lit sur place, et envoie ses écritures au primaire de ${primaries[0]}, par le lien.`,
+    )
+}
 
 function storageText({ stretchedStorage, sites }: PlatformView): string {
   const deprived = sites.filter(

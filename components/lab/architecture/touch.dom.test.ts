@@ -151,6 +151,12 @@ describe('in two clusters', () => {
     expect(touch('control-plane', 'A-3', 1).clusters).toMatchObject([{ decides: false }, { decides: true }])
   })
 
+  it('without the shop of A, the text says that B sends its writes to A', async () => {
+    const { touch } = await openLab<FleetView>(COMPARED.twoClusters, { users })
+    expect(consequenceText(touch('app', 'A'))).toMatch(/de B.*de A/)
+    expect(consequenceText(touch('app', 'A'))).toBe('')
+  })
+
   it.each(['site', 'database'] as const)('without the %s of A, B only reads until it is promoted', async part => {
     const { touch, hand, playLastGesture } = await openLab<FleetView>(COMPARED.twoClusters, { users })
     const view = touch(part, 'A')

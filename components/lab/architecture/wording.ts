@@ -59,8 +59,9 @@ export function failureTitle(failure: Failure): string {
   return failure === 'isolatedA' ? 'A coupé de B et\u00A0C' : FAILURE_TITLES[failure]
 }
 
-export function cureText({ changes }: Cure): string {
-  const text = listText(changes.map(change => CHANGE_TEXTS[change]))
+export function cureText({ changes, architecture }: Cure): string {
+  const noteOn = (change: Change) => (change === 'threeZones' && architecture.witness ? ' (témoin sur\u00A0C)' : '')
+  const text = listText(changes.map(change => CHANGE_TEXTS[change] + noteOn(change)))
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
@@ -85,7 +86,7 @@ export function thirdSiteText(cure: Cure, architecture: Architecture): string {
   if (hasThirdSite(architecture) || !hasThirdSite(cure.architecture)) return ''
   return architecture.clusters === 2
     ? 'Sans troisième site, gardez vos deux clusters, et répétez cette bascule\u00A0: «\u00A0Mes durées\u00A0» montre ce que vous y gagnez.'
-    : 'Aucun réglage ne suffit\u00A0: il faut un troisième site. À défaut, voyez «\u00A0Deux clusters\u00A0».'
+    : 'Sur deux sites, au moins une panne vous réveille\u00A0: il faut un troisième site. À défaut, voyez «\u00A0Deux clusters\u00A0».'
 }
 
 /** Empty until every failure is measured. */

@@ -10,6 +10,7 @@ import type {
 } from '../../../sim/ui/fleet.ts'
 import type { SceneText } from '../renderer.ts'
 import { describeLinkWithEnds } from '../topology/labels.ts'
+import { isBlocked } from '../lanes/routes.ts'
 import { runningOn } from './running.ts'
 
 function clusterText({ up, cluster, decides }: SiteView, { restored }: ClusterView): string {
@@ -93,7 +94,9 @@ export const failoverText = ({ data }: FleetView) => FAILOVER_LABELS[data.failov
 export function describeScene(view: FleetView): SceneText {
   const { sites, clusters, users, links, messages, data } = view
   const loss = lossText(view)
-  const labelledMessages = messages.filter(m => messageKindLabel(m) !== '')
+  const canArrive = ({ from, to }: FlightView) =>
+    !isBlocked(links, from, to) && !sites.some(site => site.name === to && !site.up)
+  const labelledMessages = messages.filter(m => messageKindLabel(m) !== '' && canArrive(m))
   return {
     lead: `Bascule décidée par : ${failoverText(view)}. ${data.primaries.length > 1 ? `Deux primaires : ${data.primaries.join(' et ')}.` : data.primaries.length === 0 ? 'Aucun primaire.' : `Primaire : ${data.primaries[0]}.`}${loss && ` ${loss}.`}`,
     tables: [

@@ -73,7 +73,7 @@ export const isStarting = (pod: PodView) => pod.status === 'Running' && pod.read
 export function apiText({ controlPlane, entryPoint }: PlatformView): string {
   const { members: memberCount, up: runningCount, quorum, answers: isApiUp } = controlPlane
   if (memberCount === 0) return ''
-  if (entryPoint?.isDown) return 'API\u00A0: load balancer perdu'
+  if (entryPoint?.isDown) return `API\u00A0: ${entryPoint.releasesVip ? 'VIP lâchée' : 'load balancer perdu'}`
   if (!isApiUp && runningCount >= quorum) return 'API\u00A0: aucun leader'
   return `API : ${isApiUp ? 'répond' : 'muette'} (${runningCount}/${memberCount})`
 }
