@@ -35,6 +35,8 @@ const CORRECTED: Readonly<Record<string, readonly (readonly [released: string, c
   // Lost writes are described, and a cluster without a master has no health.
   '1/edge-probe': [['Aucun primaire.', 'Aucun primaire. 2 écritures confirmées perdues.']],
   '2/es-tiebreaker': [['· ● vert', '']],
+  // A message to a lost site is said not to arrive.
+  '2/edge-probe': [['n2 : copie.', 'n2 : copie, n’arrivera pas.']],
   // The last replica keeps writing without its arbiter (DRBD 9).
   '1/edge-arbiter': [
     ['primaire muet, n°17', 'primaire, n°20'],

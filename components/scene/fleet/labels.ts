@@ -91,12 +91,16 @@ const FAILOVER_LABELS = {
 } as const
 export const failoverText = ({ data }: FleetView) => FAILOVER_LABELS[data.failover]
 
+function messageText(message: FlightView, { links, sites }: FleetView): string {
+  const { from, to } = message
+  const isDoomed = isBlocked(links, from, to) || sites.some(site => site.name === to && !site.up)
+  return `De ${from} à ${to} : ${messageKindLabel(message)}${isDoomed ? ', n’arrivera pas' : ''}.`
+}
+
 export function describeScene(view: FleetView): SceneText {
   const { sites, clusters, users, links, messages, data } = view
   const loss = lossText(view)
-  const canArrive = ({ from, to }: FlightView) =>
-    !isBlocked(links, from, to) && !sites.some(site => site.name === to && !site.up)
-  const labelledMessages = messages.filter(m => messageKindLabel(m) !== '' && canArrive(m))
+  const labelledMessages = messages.filter(m => messageKindLabel(m) !== '')
   return {
     lead: `Bascule décidée par : ${failoverText(view)}. ${data.primaries.length > 1 ? `Deux primaires : ${data.primaries.join(' et ')}.` : data.primaries.length === 0 ? 'Aucun primaire.' : `Primaire : ${data.primaries[0]}.`}${loss && ` ${loss}.`}`,
     tables: [
@@ -129,7 +133,7 @@ export function describeScene(view: FleetView): SceneText {
         ),
       },
       { title: 'Les liens', items: links.map(describeLinkWithEnds) },
-      { title: 'En chemin', items: labelledMessages.map(m => `De ${m.from} à ${m.to} : ${messageKindLabel(m)}.`) },
+      { title: 'En chemin', items: labelledMessages.map(m => messageText(m, view)) },
     ],
   }
 }
