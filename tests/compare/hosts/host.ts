@@ -51,6 +51,7 @@ export class Host {
   protected readonly network: HostContext
   private namespaces: Namespaces | null = null
   private power = new AbortController()
+  private readonly services = new Set<Service>()
   /** The host's port on the bridge. Each boot has its own, since the kernel removes the previous one late. */
   port = ''
 
@@ -160,7 +161,15 @@ export class Host {
         // The program has already ended.
       }
     }
-    return { ended: once(child, 'close').then(() => log.end()), kill }
+    const service = { ended: once(child, 'close').then(() => log.end()), kill }
+    this.services.add(service)
+    void service.ended.then(() => this.services.delete(service))
+    return service
+  }
+
+  /** Undoes a SIGSTOP. A SIGCONT sent from the host would miss `nsenter`, which stops with its child. */
+  resumeServices(): void {
+    for (const service of this.services) service.kill('SIGCONT')
   }
 
   /** `nsenter` forwards no signal, so each command gets a process group. */

@@ -35,10 +35,9 @@ export const FALSE_ALARMS: Detour = {
   async look(drill) {
     const { operator, cluster } = drill
     const { m3, m4 } = cluster.hosts
-    const etcd = await m3.run('pgrep -x etcd')
-    await m3.run(`kill -STOP ${etcd}`)
+    await m3.run('pkill -STOP -x etcd')
     await operator.expectStop('regarder', 'm3', /ne dit pas s’il a son quorum.\nDernière ligne : .*timed out/)
-    await m3.run(`kill -CONT ${etcd}`)
+    m3.resumeServices()
     await m4.run(`mount -t tmpfs -o size=64k tmpfs /var/lib`)
     await operator.expectStop('regarder', 'm4', /il faut \d+ Mo libres dans \/var\/lib/)
     await m4.run('umount /var/lib')

@@ -37,6 +37,8 @@ export const RETURN_WITH_VIP: Detour = {
     const terminal = await yieldVip(drill, 'm3')
     await drill.powerOnSiteA()
     await waitFor('the old cluster to answer on the VIP', () => cluster.kubectl('get nodes m1 m2'))
+    // The answer may have come from m2.
+    await cluster.waitForApi('m1')
     await terminal.interrupt()
     await operator.expectStop('rouvrir', 'm3', IS_ON)
     await cluster.kubectl('get nodes m1 m2', { server: 'm1' })
