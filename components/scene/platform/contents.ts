@@ -89,5 +89,13 @@ export const drawnPrimaryOf = ({ primary, managedDatabase }: Pick<PlatformView, 
 export const isOverloaded = ({ service }: PlatformView, name: string) =>
   service?.routes.some(({ target, outcome }) => target === name && outcome === 'overloaded') ?? false
 
-export const hasReachableMajority = (view: PlatformView) =>
-  view.sites.some(({ name }) => reachableVoters(view, name).length >= view.controlPlane.quorum)
+/** The most voters that one of them reaches. A site without a voter gathers none, since it relays nothing. */
+export function largestGroupOf(view: PlatformView): number {
+  const sizes = view.sites.map(({ name }) => {
+    const group = reachableVoters(view, name)
+    return group.some(({ site }) => site === name) ? group.length : 0
+  })
+  return Math.max(...sizes)
+}
+
+export const hasReachableMajority = (view: PlatformView) => largestGroupOf(view) >= view.controlPlane.quorum

@@ -2,7 +2,7 @@
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import type { Flow } from '../kit/flow.ts'
 import type { Point } from '../kit/layout.ts'
-import { hasReachableMajority, reachableVoters } from './contents.ts'
+import { hasReachableMajority, largestGroupOf, reachableVoters } from './contents.ts'
 import { vmBox, type PlatformLayout } from './layout.ts'
 import { isBypass, linkBetween } from './links.ts'
 import { voterShapeOf } from './shapes.ts'
@@ -35,9 +35,6 @@ export function gatheredVotesOf(view: PlatformView): number {
 
 /** Those of the members who reach each other, and have yet to vote. */
 export const awaitedVotesOf = (view: PlatformView) => largestGroupOf(view) - gatheredVotesOf(view)
-
-const largestGroupOf = (view: PlatformView) =>
-  Math.max(...view.sites.map(({ name }) => reachableVoters(view, name).length))
 
 /** Along the drawn link, and clear of the other members. */
 export function routeBetweenMembers(view: PlatformView, layout: PlatformLayout, from: string, to: string): Point[] {
