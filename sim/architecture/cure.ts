@@ -23,7 +23,7 @@ export interface Cure {
   /** Of the failure that it cures. */
   readonly outcome: Outcome
   /** The other failures that end worse in some way. */
-  readonly worsened: readonly { failure: Failure; outcome: Outcome; parts: readonly Worsening[] }[]
+  readonly worsened: readonly { failure: Failure; former: Outcome; outcome: Outcome; parts: readonly Worsening[] }[]
 }
 
 type Candidate = Pick<Cure, 'changes' | 'architecture'>
@@ -54,7 +54,7 @@ async function findWorsened(before: Architecture, after: Architecture, measure: 
     const former = failuresOf(before).includes(failure) ? await measure(before, failure) : UNHARMED
     const outcome = await measure(after, failure)
     const parts = worseningsOf(former, outcome)
-    if (parts.length > 0) worsened.push({ failure, outcome, parts })
+    if (parts.length > 0) worsened.push({ failure, former, outcome, parts })
   }
   return worsened
 }

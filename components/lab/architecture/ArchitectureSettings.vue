@@ -41,8 +41,8 @@ const remedies = computed(() =>
   <form aria-label="Mon architecture" @submit.prevent>
     <p v-if="architecture.clusters === 2">
       Chaque site a son cluster et ses trois control planes. Au départ, la base est copiée de A vers B, et les clients
-      entrent par A, ou par B si A ne répond plus. Une personne décide de la bascule, puis du retour&nbsp;: seules les
-      durées se règlent.
+      entrent par A. Si un seul site répond, ils y vont d’eux-mêmes. Mais c’est une personne qui promeut le réplica, et
+      qui fixe alors les clients sur son site. Ici, seules les durées se règlent.
     </p>
     <template v-else>
       <ControlPlaneCounts v-model="architecture" />

@@ -14,11 +14,13 @@ defineEmits<{ close: [] }>()
 // Bundled rather than fetched, so that the single HTML file has them too.
 const TEXTS = import.meta.glob<string>('../../../public/reglages/*', { query: '?raw', import: 'default', eager: true })
 
-const files = Object.entries(TEXTS).flatMap(([path, text]) => {
+const allFiles = Object.entries(TEXTS).map(([path, text]) => {
   const name = path.split('/').at(-1)!
   const labels = remediesIn(name, architecture).map(each => REMEDY_LABELS[each])
-  return labels.length > 0 ? { name, text, labels, href: `${import.meta.env.BASE_URL}reglages/${name}` } : []
+  return { name, text, labels, href: `${import.meta.env.BASE_URL}reglages/${name}` }
 })
+const files = allFiles.filter(({ labels }) => labels.length > 0)
+const citedFiles = allFiles.filter(file => !files.includes(file) && files.some(({ text }) => text.includes(file.name)))
 const dialog = useTemplateRef('dialog')
 onMounted(() => dialog.value?.showModal())
 
@@ -46,6 +48,10 @@ function closeFromBackdrop({ clientX, clientY }: MouseEvent): void {
       <a :href="href" download>Télécharger {{ name }}</a>
       <SummaryCode :code="withoutRegionMarks(text)" copyable />
     </details>
+    <p v-if="citedFiles.length > 0">
+      Leurs commentaires citent aussi&nbsp;:
+      <a v-for="{ name, href } in citedFiles" :key="name" :href="href" class="cited" download>{{ name }}</a>
+    </p>
   </dialog>
 </template>
 
@@ -77,6 +83,10 @@ form {
   padding: 4px 8px;
   border-left: 4px solid var(--notice);
   background: var(--notice-tint);
+}
+.cited {
+  display: inline-block;
+  margin-right: 12px;
 }
 code {
   font-family: var(--font-code);

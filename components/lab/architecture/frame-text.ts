@@ -1,13 +1,18 @@
 /** Describes a frame that a visitor has made by hand, and that no card describes. */
 import type { FleetView } from '../../../sim/ui/fleet.ts'
+import { SECOND, spanText } from '../../../sim/ui/numbers.ts'
 import { isStopped, type PlatformView } from '../../../sim/ui/platform.ts'
 import { verdictText } from '../../player/verdict-text.ts'
+import { runningOn } from '../../scene/fleet/running.ts'
 import type { Verdict } from '../../scene/renderer.ts'
+import { listText } from '../../scene/topology/labels.ts'
 import { stoppedPartsOf, type LabView } from './drawn-parts.ts'
 
 export function headlineText(view: LabView, verdict: Verdict): string {
   // « Tout va bien » would deny the loss that may follow it.
   if (verdict.tone === 'good' && stoppedPartsOf(view).length === 0) return 'Tout répond.'
+  // So would « le service tient » deny the outage that came before.
+  if (verdict.tone === 'good') return `${verdict.headline}.`
   // A verdict's own timer would disagree with the clock, which runs from the last gesture.
   return (!verdict.detail && verdict.spoken) || verdictText(verdict)
 }
@@ -16,8 +21,8 @@ export function headlineText(view: LabView, verdict: Verdict): string {
 export function consequenceText(view: LabView): string {
   const sentences =
     'vms' in view
-      ? [storageText(view), databaseText(view), lossText(view), chanceText(view)]
-      : [...quorumTexts(view), ...remoteWriteTexts(view)]
+      ? [outageText(view), storageText(view), movedText(view), databaseText(view), lossText(view), chanceText(view)]
+      : [...quorumTexts(view), ...shopTexts(view), ...remoteWriteTexts(view)]
   return sentences.filter(Boolean).join(' ')
 }
 
@@ -25,6 +30,12 @@ const quorumTexts = ({ sites }: FleetView) =>
   sites
     .filter(({ up, cluster, decides }) => up && cluster && !decides)
     .map(({ name }) => `Sans quorum, l’API de ${name} ne répond plus.`)
+
+/** The picture draws such a shop as running, which it is. */
+const shopTexts = (view: FleetView) =>
+  view.sites
+    .filter(({ name }) => runningOn(view, name).app && !runningOn(view, name).answersUsers)
+    .map(({ name }) => `Sans sa base, la boutique de ${name} ne sert personne.`)
 
 /** The picture only joins a shop to the database of its own site. */
 function remoteWriteTexts({ users, data: { primaries } }: FleetView): string[] {
@@ -36,12 +47,34 @@ function remoteWriteTexts({ users, data: { primaries } }: FleetView): string[] {
     )
 }
 
-function storageText({ stretchedStorage, sites }: PlatformView): string {
+function outageText({ service }: PlatformView): string {
+  const { down, served, degraded } = service!
+  if (down < SECOND || served + degraded === 0) return ''
+  return `Auparavant, aucun client n’a été servi pendant ${spanText(Math.round(down / SECOND) * SECOND)} en tout.`
+}
+
+function storageText({ stretchedStorage, sites, vms }: PlatformView): string {
   const deprived = sites.filter(
     site => stretchedStorage?.sites.includes(site.name) && !site.lost && !site.hasStretchedStorage,
   )
   const names = deprived.map(({ name }) => name).join(' et ')
-  return names && `Le stockage étiré s’arrête sur ${names}, et ses VM avec lui.`
+  const hasWorkers = vms.some(({ role, disk }) => role === 'node' && disk === 'stretched')
+  const owners = hasWorkers ? 'des control planes et des workers' : 'des seuls control planes'
+  return names && `Le stockage étiré, qui porte les disques ${owners}, est arrêté sur ${names}.`
+}
+
+function movedText({ vms, sites }: PlatformView): string {
+  const restarted = vms.filter(
+    vm => vm.role === 'control-plane' && vm.status === 'running' && vm.site !== vm.initialSite,
+  )
+  return sites
+    .flatMap(({ name: site }) => {
+      const names = restarted.filter(vm => vm.site === site).map(vm => vm.name)
+      return names.length > 0
+        ? `${listText(names)} ${names.length > 1 ? 'tournent' : 'tourne'} maintenant sur ${site}.`
+        : []
+    })
+    .join(' ')
 }
 
 function databaseText(view: PlatformView): string {

@@ -62,12 +62,15 @@ function lossLines(outcome: Outcome): Line[] {
 }
 
 /** In the words of the card that the visitor will get. */
-export function worseningText(part: Worsening, outcome: Outcome): string {
-  const { api, shop } = worstOf(outcome)
+export function worseningText(part: Worsening, former: Outcome, outcome: Outcome): string {
+  const change = (of: 'api' | 'shop') => {
+    const before = worstOf(former)[of]
+    return durationText(worstOf(outcome)[of]) + (before ? ` au lieu de ${durationText(before)}` : '')
+  }
   const texts: Record<Worsening, string> = {
     person: outageText(outcome),
-    shop: `clients touchés pendant ${durationText(shop)}`,
-    api: `API ${everyEndingOf(outcome).some(doesApiStop) ? 'de retour en' : 'perturbée'} ${durationText(api)}`,
+    shop: `clients touchés pendant ${change('shop')}`,
+    api: `API ${everyEndingOf(outcome).some(doesApiStop) ? 'de retour en' : 'perturbée'} ${change('api')}`,
     purchases: purchasesText(outcome),
     etcd: etcdText(outcome),
     repair: RISKY_REPAIR,

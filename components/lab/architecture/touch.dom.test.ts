@@ -7,6 +7,7 @@ import { actionsOf, type DrawnPart, type Gesture } from '../../../sim/architectu
 import { decodeArchitectureLink, encodeArchitectureLink } from '../../../sim/architecture/link.ts'
 import { COMPARED, type Architecture } from '../../../sim/architecture/settings.ts'
 import { architectureWith, FAULT_TIME } from '../../../sim/catalogue/outcomes.ts'
+import { spanText } from '../../../sim/kernel/durations.ts'
 import { SECOND } from '../../../sim/kernel/time.ts'
 import { createEngine, runUntil } from '../../../sim/kernel/world.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
@@ -16,6 +17,7 @@ import { countForSuite } from '../../../tests/support/amount.ts'
 import { architectureFiles, architectures } from '../../../tests/support/scenarios.ts'
 import RunScene from '../../player/RunScene.vue'
 import { loadRenderer } from '../../player/worlds.ts'
+import { awaitedVotesOf, gatheredVotesOf } from '../../scene/platform/votes.ts'
 import { STOPS_ON_TOUCH } from '../../scene/stops-on-touch.ts'
 import { partOf, promotableOf, stoppedPartsOf, type LabView, type PartTarget } from './drawn-parts.ts'
 import { consequenceText } from './frame-text.ts'
@@ -116,7 +118,9 @@ describe('in one cluster', () => {
 
   it('a stopped primary is replaced, and returns as a replica', async () => {
     const { touch } = await openLab(COMPARED.twoOne)
-    expect(touch('pod', 'base-0', 60).pods.filter(({ alive }) => !alive)).toMatchObject([{ name: 'base-0' }])
+    const replaced = touch('pod', 'base-0', 60)
+    expect(replaced.pods.filter(({ alive }) => !alive)).toMatchObject([{ name: 'base-0' }])
+    expect(consequenceText(replaced)).toContain(spanText(Math.round(replaced.service!.down / SECOND) * SECOND))
     const view = touch('pod', 'base-0')
     expect([view.managedDatabase!.primaries, view.pods.every(({ alive }) => alive)]).toEqual([['base-1'], true])
   })
@@ -126,6 +130,18 @@ describe('in one cluster', () => {
     expect(stoppedVms(touch('disks', 'A'))).toEqual([])
     expect(stoppedVms(touch('witness', 'C'))).toEqual(['cp1', 'cp2', 'cp3'])
     expect(stoppedVms(touch('disks', 'A'))).toEqual([])
+  })
+
+  it('a site that loses the storage keeps its workers, and the text says where its control plane went', async () => {
+    const { touch } = await openLab(COMPARED.vmFailover)
+    expect(consequenceText(touch('link', 'A-B', 90))).toMatch(/seuls control planes.*B.*cp3.*A/)
+  })
+
+  it('A and B gather no votes through a third site whose control plane is stopped', async () => {
+    const { touch } = await openLab(COMPARED.thirdZone)
+    const onC = touch('link', 'A-B', 1).vms.find(({ role, site }) => role === 'control-plane' && site === 'C')!
+    const view = touch('vm', onC.name)
+    expect([gatheredVotesOf(view), awaitedVotesOf(view)]).toEqual([1, 0])
   })
 
   it('a link cut by hand says which holder of the VIP the router follows', async () => {
@@ -163,7 +179,22 @@ describe('in two clusters', () => {
     expect(view.users).toMatchObject([{ to: 'B', canWrite: false }])
     hand.promote(promotableOf(view)!)
     expect(playLastGesture(5).users).toMatchObject([{ to: 'B', downSince: -1 }])
-    expect(touch(part, 'A')).toMatchObject({ data: { primaries: ['B'] }, users: [{ to: 'A', downSince: -1 }] })
+    expect(touch(part, 'A')).toMatchObject({ data: { primaries: ['B'] }, users: [{ to: 'B', downSince: -1 }] })
+  })
+
+  it('after a promotion, customers stay on B when the former primary returns behind a cut link', async () => {
+    const { touch, hand, playLastGesture } = await openLab<FleetView>(COMPARED.twoClusters, { users })
+    touch('link', 'A-B', 1)
+    hand.promote(promotableOf(touch('site', 'A'))!)
+    playLastGesture(5)
+    expect(touch('site', 'A')).toMatchObject({ data: { primaries: ['A', 'B'] }, users: [{ to: 'B' }] })
+  })
+
+  it('says why a shop that runs gets no customers', async () => {
+    const { touch } = await openLab<FleetView>(COMPARED.twoClusters, { users })
+    touch('database', 'B', 1)
+    const view = touch('app', 'A')
+    expect([view.users[0].to, consequenceText(view)]).toEqual(['A', expect.stringMatching(/base.*boutique de B/)])
   })
 })
 

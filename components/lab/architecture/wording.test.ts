@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { COMPARED } from '../../../sim/ui/architecture.ts'
 import type { Failure, Outcome } from '../../../sim/ui/catalogue.ts'
 import { MINUTE, SECOND } from '../../../sim/ui/numbers.ts'
-import { failureTitle, outcomeLines, summaryText, thirdSiteText } from './wording.ts'
+import { failureTitle, outcomeLines, sideEffectText, summaryText, thirdSiteText } from './wording.ts'
 
 const UNHARMED: Outcome = { api: 0, shop: 0, lost: 0, losesLag: false, databaseLoss: 'none', manual: false, phases: [] }
 const STUCK = { ...UNHARMED, shop: null, manual: true }
@@ -27,6 +27,15 @@ it('speaks of a missing third site only to those who have none', () => {
   const cure = { changes: [], architecture: COMPARED.thirdZone, outcome: UNHARMED, worsened: [] }
   expect(thirdSiteText(cure, COMPARED.twoOne)).not.toBe('')
   expect(thirdSiteText(cure, COMPARED.vmFailover)).toBe('')
+})
+
+it('gives a longer outage beside the former one, and the cost that no card shows', () => {
+  const [former, outcome] = [40, 50].map(seconds => ({ ...UNHARMED, shop: seconds * SECOND }))
+  const worsened = [{ failure: 'lostB', former, outcome, parts: ['shop'] }] as const
+  const cure = { changes: [], architecture: COMPARED.vmFailoverConditions, outcome: UNHARMED, worsened }
+  expect(sideEffectText(cure)).toMatch(/50.*40/)
+  expect(sideEffectText({ ...cure, worsened: [] })).toBe('')
+  expect(sideEffectText({ ...cure, worsened: [], changes: ['failoverDelay'] })).toMatch(/bascule/)
 })
 
 it('names the failures that wake somebody, once all are measured', () => {

@@ -53,6 +53,12 @@ const CHANGE_TEXTS: Record<Change, string> = {
   failoverDelay: 'laisser au primaire le temps de redémarrer',
 }
 
+/** What no card shows, and a visitor finds by stopping the database's pods. */
+const OTHER_COSTS: Partial<Record<Change, string>> = {
+  synchronous: 'Sans aucun réplica, les achats attendront.',
+  failoverDelay: 'Si le primaire tombe seul, sa bascule attendra aussi.',
+}
+
 /** Names the links that are cut, since A's customers still reach it. */
 export function failureTitle(failure: Failure): string {
   if (failure === 'linkCut') return 'Lien A–B coupé'
@@ -73,12 +79,13 @@ export const cureResultText = ({ outcome }: Cure): string =>
     .map(({ text }) => text)
     .join(', ')}.`
 
-export function sideEffectText({ worsened }: Cure): string {
+export function sideEffectText({ worsened, changes }: Cure): string {
   const effects = worsened.map(
-    ({ failure, outcome, parts }) =>
-      `${quotedTitle(failure)} (${parts.map(part => worseningText(part, outcome)).join('\u202F; ')})`,
+    ({ failure, former, outcome, parts }) =>
+      `${quotedTitle(failure)} (${parts.map(part => worseningText(part, former, outcome)).join('\u202F; ')})`,
   )
-  return effects.length === 0 ? '' : `En contrepartie\u00A0: ${listText(effects)}.`
+  const cards = effects.length === 0 ? [] : [`En contrepartie\u00A0: ${listText(effects)}.`]
+  return [...cards, ...changes.flatMap(change => OTHER_COSTS[change] ?? [])].join(' ')
 }
 
 /** Empty unless the cure needs a third site that the architecture lacks. */

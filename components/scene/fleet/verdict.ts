@@ -17,7 +17,7 @@ export function verdictOf(view: FleetView, at: number): Verdict {
     return {
       tone: 'bad',
       headline: 'Deux primaires',
-      detail: `${primaries.join(' et ')} écrivent chacun de leur côté`,
+      detail: `${primaries.join(' et ')} acceptent chacun des écritures`,
       ...repairRemedy([], view.links),
     }
   const [primary] = primaries

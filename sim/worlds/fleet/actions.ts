@@ -13,6 +13,7 @@ import { CUT, HEAL, LOSE_SITE, RESTORE_SITE } from '../../topology/common-action
 import { hasVotersElsewhere, updateQuorum } from './hub.ts'
 import { LIMITS } from './description.ts'
 import { Code } from './events.ts'
+import { preferSite } from './entry-point.ts'
 import { promote } from './epochs.ts'
 import { clusterAt, runsDatabase, quorumSites, nodeAt, type FleetState } from './state.ts'
 import { enumCode } from './enums.ts'
@@ -149,7 +150,7 @@ function routeUsers(state: FleetState, kernel: Kernel, action: { users: string; 
   if (to < 0) return refuse('unknown-site', action.to)
   const group = state.userGroups[users]
   group.targetSite = to
-  if (group.entrySites.length > 0) group.entrySites = [...new Set([to, ...group.entrySites])]
+  preferSite(group, to)
   recordEvent(kernel, Code.Routed, users, to)
   return null
 }
@@ -264,6 +265,8 @@ function promoteManually(state: FleetState, kernel: Kernel, site: number, name: 
   if (failover === 'operator') return refuse('operator-decides', name)
   if (failover === 'fencing' || failover === 'arbiter') return refuse('proof-decides', name)
   promote(state, kernel, node, 'person')
+  // The same person sees to it that users do not return by themselves to the former primary.
+  for (const group of state.userGroups) if (group.entrySites.includes(site)) preferSite(group, site)
   return null
 }
 

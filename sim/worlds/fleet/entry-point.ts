@@ -7,6 +7,11 @@ import { answersUsers, type FleetState } from './state.ts'
 /** How long a check must fail, or pass. Illustrative value. */
 const CHECK_DURATION = 10 * SECOND
 
+/** Makes `site` the first choice of a group that has a fallback. */
+export function preferSite(group: FleetState['userGroups'][number], site: number): void {
+  if (group.entrySites.length > 0) group.entrySites = [...new Set([site, ...group.entrySites])]
+}
+
 export function followHealthCheck(state: FleetState, kernel: Kernel, index: number): void {
   const group = state.userGroups[index]
   const site = group.entrySites.find(each => answersUsers(state, each)) ?? group.targetSite

@@ -60,7 +60,8 @@ const pods = computed(() => {
     const size = row.length > 1 ? rowWidth / row.length : layout.radius * 2.2
     const box = boxAround({ x: x + (row.indexOf(pod) - (row.length - 1) / 2) * size, y }, size)
     const isLabelled = pod === (row.find(isPrimary) ?? row.at(-1))
-    const labelX = isDatabase && index < 2 ? centreOf(box).x : x
+    // An upright site is too narrow for the label to follow the primary: it would touch the shop's.
+    const labelX = isDatabase && index < 2 && !layout.isUpright ? centreOf(box).x : x
     return {
       appearance: podAppearanceOf(view, pod, box, false),
       names: [pod.name, pod.workload],

@@ -21,7 +21,7 @@ const { view, site, box } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
-/** A smaller circle has no room for a legible name. */
+/** A smaller circle has room only for the number that ends the name. */
 const MIN_RADIUS_WITH_NAME = 26
 
 const stopsOnTouch = useStopsOnTouch()
@@ -60,7 +60,7 @@ const radius = computed(() => Math.min(cells.value[0].height / 2, cells.value[0]
     @open="emit('open', { kind: 'vm', name: vm.name }, cells[i])"
   >
     <KitVoter
-      :name="radius < MIN_RADIUS_WITH_NAME ? '' : vm.name"
+      :name="radius < MIN_RADIUS_WITH_NAME ? vm.name.replace(/^.*?(\d?)$/, '$1') : vm.name"
       v-bind="centreOf(cells[i])"
       :r="radius"
       :tone="vm.status === 'booting' ? 'warning' : 'ink'"
