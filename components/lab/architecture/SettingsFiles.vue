@@ -49,7 +49,7 @@ function closeFromBackdrop({ clientX, clientY }: MouseEvent): void {
       <SummaryCode :code="withoutRegionMarks(text)" copyable />
     </details>
     <p v-if="citedFiles.length > 0">
-      Leurs commentaires citent aussi&nbsp;:
+      Les commentaires citent aussi&nbsp;:
       <a v-for="{ name, href } in citedFiles" :key="name" :href="href" class="cited" download>{{ name }}</a>
     </p>
   </dialog>

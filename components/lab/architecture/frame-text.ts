@@ -1,6 +1,6 @@
 /** Describes a frame that a visitor has made by hand, and that no card describes. */
 import type { FleetView } from '../../../sim/ui/fleet.ts'
-import { SECOND, spanText } from '../../../sim/ui/numbers.ts'
+import { MINUTE, SECOND, spanText } from '../../../sim/ui/numbers.ts'
 import { isStopped, type PlatformView } from '../../../sim/ui/platform.ts'
 import { verdictText } from '../../player/verdict-text.ts'
 import { runningOn } from '../../scene/fleet/running.ts'
@@ -47,10 +47,12 @@ function remoteWriteTexts({ users, data: { primaries } }: FleetView): string[] {
     )
 }
 
+/** Rounded down, because a card also counts the time during which only some customers fail. */
 function outageText({ service }: PlatformView): string {
   const { down, served, degraded } = service!
   if (down < SECOND || served + degraded === 0) return ''
-  return `Auparavant, aucun client n’a été servi pendant ${spanText(Math.round(down / SECOND) * SECOND)} en tout.`
+  const unit = down < MINUTE ? SECOND : MINUTE
+  return `Auparavant, aucun client n’a été servi pendant au moins ${spanText(down - (down % unit))}.`
 }
 
 function storageText({ stretchedStorage, sites, vms }: PlatformView): string {

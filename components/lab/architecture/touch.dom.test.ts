@@ -120,7 +120,7 @@ describe('in one cluster', () => {
     const { touch } = await openLab(COMPARED.twoOne)
     const replaced = touch('pod', 'base-0', 60)
     expect(replaced.pods.filter(({ alive }) => !alive)).toMatchObject([{ name: 'base-0' }])
-    expect(consequenceText(replaced)).toContain(spanText(Math.round(replaced.service!.down / SECOND) * SECOND))
+    expect(consequenceText(replaced)).toContain(spanText(Math.floor(replaced.service!.down / SECOND) * SECOND))
     const view = touch('pod', 'base-0')
     expect([view.managedDatabase!.primaries, view.pods.every(({ alive }) => alive)]).toEqual([['base-1'], true])
   })
