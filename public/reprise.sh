@@ -6,11 +6,12 @@
 # refuse le reste.
 #
 # Essayé avec Kubernetes 1.34.3, etcd 3.6.5 et HAProxy 2.6.12, une fois par cas :
-# - deux cas où un control plane, émulé, a un vrai kubelet, systemd, containerd 1.7.24
-#   et crictl 1.34.0 ou ctr : un survivant redémarré, et la sauvegarde ;
-# - cinq cas avec un kubelet simulé, dont un avec une VIP (keepalived 2.2.7).
-# Treize autres cas à kubelet simulé, dont celui du second survivant, restent à rejouer
-# avec cette version. « rejoindre » n’y a pas tourné avec un vrai kubelet.
+# - trois cas où un ou deux control planes, émulés, ont un vrai kubelet, systemd,
+#   containerd 1.7.24 et crictl 1.34.0 ou ctr : un survivant redémarré, la sauvegarde,
+#   et deux survivants avec un StatefulSet ;
+# - dix-huit cas avec un kubelet simulé, dont trois avec une VIP (keepalived 2.2.7).
+# Avec un vrai kubelet, « rejoindre » n’a tourné que sur un second survivant, et ni la VIP,
+# ni « relancer », « oublier », « ceder » ou --sans-journal n’ont été essayés.
 # Jamais essayés : workers, volumes persistants, CRI-O, kube-vip, NFS, images officielles.
 #
 # Plan : l’aide, les étapes dans l’ordre (step_…), les remèdes, puis ce qu’ils appellent.
