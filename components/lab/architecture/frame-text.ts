@@ -4,6 +4,7 @@ import { MINUTE, SECOND, spanText } from '../../../sim/ui/numbers.ts'
 import { isStopped, type PlatformView } from '../../../sim/ui/platform.ts'
 import { verdictText } from '../../player/verdict-text.ts'
 import { runningOn } from '../../scene/fleet/running.ts'
+import { areLinked } from '../../scene/platform/contents.ts'
 import type { Verdict } from '../../scene/renderer.ts'
 import { listText } from '../../scene/topology/labels.ts'
 import { stoppedPartsOf, type LabView } from './drawn-parts.ts'
@@ -21,7 +22,7 @@ export function headlineText(view: LabView, verdict: Verdict): string {
 export function consequenceText(view: LabView): string {
   const sentences =
     'vms' in view
-      ? [outageText(view), storageText(view), movedText(view), databaseText(view), lossText(view), chanceText(view)]
+      ? [outageText, storageText, soleVoterText, movedText, databaseText, lossText, chanceText].map(text => text(view))
       : [...quorumTexts(view), ...shopTexts(view), ...remoteWriteTexts(view)]
   return sentences.filter(Boolean).join(' ')
 }
@@ -49,8 +50,9 @@ function remoteWriteTexts({ users, data: { primaries } }: FleetView): string[] {
 
 /** Rounded down, because a card also counts the time during which only some customers fail. */
 function outageText({ service }: PlatformView): string {
-  const { down, served, degraded } = service!
-  if (down < SECOND || served + degraded === 0) return ''
+  const { down, availability, served, degraded, failed } = service!
+  if (served + degraded === 0) return ''
+  if (down < SECOND) return availability < 1 && failed === 0 ? 'Auparavant, des clients sont restés sans réponse.' : ''
   const unit = down < MINUTE ? SECOND : MINUTE
   return `Auparavant, aucun client n’a été servi pendant au moins ${spanText(down - (down % unit))}.`
 }
@@ -63,6 +65,15 @@ function storageText({ stretchedStorage, sites, vms }: PlatformView): string {
   const hasWorkers = vms.some(({ role, disk }) => role === 'node' && disk === 'stretched')
   const owners = hasWorkers ? 'des control planes et des workers' : 'des seuls control planes'
   return names && `Le stockage étiré, qui porte les disques ${owners}, est arrêté sur ${names}.`
+}
+
+/** The same parts, stopped in another order or sooner, would stop the storage. */
+function soleVoterText(view: PlatformView): string {
+  const { stretchedStorage, sites } = view
+  const [site, witness] = [stretchedStorage?.soleVoter, sites.find(each => each.witness)]
+  if (!site || !witness || !sites.some(each => each.name === site && each.hasStretchedStorage)) return ''
+  const isWitnessAway = !areLinked(view, site, witness.name) || isStopped(view, 'witness', witness.name)
+  return isWitnessAway ? `Resté seul assez longtemps avec le témoin, le stockage de ${site} peut s’en passer.` : ''
 }
 
 function movedText({ vms, sites }: PlatformView): string {

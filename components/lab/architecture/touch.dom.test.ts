@@ -102,6 +102,7 @@ describe('in one cluster', () => {
     const { touch } = await openLab(COMPARED.vmFailover)
     const view = touch('vm', 'cp1', 90)
     expect([stoppedVms(view), view.controlPlane.answers, view.service!.failed]).toEqual([['cp1'], true, 0])
+    expect(consequenceText(view)).toBe('')
     expect(touch('vm', 'cp2').controlPlane.answers).toBe(false)
     expect(touch('vm', 'cp1').vms[0]).toMatchObject({ status: 'running', site: 'A' })
   })
@@ -134,7 +135,14 @@ describe('in one cluster', () => {
 
   it('a site that loses the storage keeps its workers, and the text says where its control plane went', async () => {
     const { touch } = await openLab(COMPARED.vmFailover)
-    expect(consequenceText(touch('link', 'A-B', 90))).toMatch(/seuls control planes.*B.*cp3.*A/)
+    expect(consequenceText(touch('link', 'A-B', 90))).toMatch(/sans réponse.*seuls control planes.*B.*cp3.*A/)
+  })
+
+  it('says why the storage survives its witness, once it has been alone for long', async () => {
+    const { touch } = await openLab(COMPARED.vmFailover)
+    expect(consequenceText(touch('link', 'A-B', 330))).not.toMatch(/témoin/)
+    const view = touch('witness', 'C', 10)
+    expect([stoppedVms(view), consequenceText(view)]).toEqual([[], expect.stringMatching(/témoin.*A/)])
   })
 
   it('A and B gather no votes through a third site whose control plane is stopped', async () => {
@@ -147,7 +155,7 @@ describe('in one cluster', () => {
   it('a link cut by hand says which holder of the VIP the router follows', async () => {
     const { touch } = await openLab(COMPARED.twoOne)
     expect(consequenceText(touch('link', 'A-B', 10))).toMatch(/VIP.*routeur.*A/)
-    expect(consequenceText(touch('link', 'A-B', 10))).toBe('')
+    expect(consequenceText(touch('link', 'A-B', 10))).not.toMatch(/VIP/)
   })
 
   it('a part of a lost site says so, and takes no gesture', async () => {
