@@ -328,15 +328,15 @@ describe('an invalid link gives an error message', () => {
 
   it.each<[facts: Fact[], change: Partial<SharedRun>]>([
     [['seed', 'dépasse', 4_294_967_295], { seed: 2 ** 32 }],
-    [['instant', 'dépasse', 'jour'], { at: 86_400_000_001 }],
+    [['instant', 'dépasse', 'semaine'], { at: 604_800_000_001 }],
     [['repère', 4], { cue: 4 }],
     [['settings.fsync', 'dépasse', 'heure'], { settings: { fsync: 1e12 } }],
     [['settings.quorum', 'champ connu'], { settings: { quorum: 1 } }],
     [['fsync', 'réglage'], { settings: { fsync: [1] } }],
     [['settings', 'élection', 'plus de', 50], { settings: { heartbeatInterval: 10_000_000 } }],
     [
-      ['log.0.at', 'dépasse', 'jour'],
-      { log: [{ at: 86_400_000_001, id: 'a', action: { type: 'crash', member: 'm1' } }] },
+      ['log.0.at', 'dépasse', 'semaine'],
+      { log: [{ at: 604_800_000_001, id: 'a', action: { type: 'crash', member: 'm1' } }] },
     ],
     [[2, 'member', 'manque'], { log: logOf({ type: 'crash', member: 'm1' }, { type: 'crash' }) }],
     [[1, 'type', 'reboot', 'action connue', '…'], { log: logOf({ type: 'reboot', member: 'm1' }) }],

@@ -123,7 +123,7 @@ export function groupDigits(n: number): string {
 
 /** Maximum duration of a setting, µs: it must fit a 32-bit random draw. */
 const MAX_SETTING = HOUR
-/** Maximum duration of a story or of a daily period, µs. */
+/** Maximum duration of a story's step or of a daily period, µs. */
 const MAX_PERIOD = DAY
 
 /** A duration or an instant in integer µs, at most an hour. */
@@ -135,6 +135,9 @@ export function micros(min = 0, minMessage = '') {
 export function dayMicros(min = 0, minMessage = '') {
   return duration(min, MAX_PERIOD, minMessage, 'dépasse un jour')
 }
+
+/** A time since the start of a run, in integer µs. A story that waits for a nightly backup lasts more than a day. */
+export const runTime = () => duration(0, 7 * DAY, '', 'dépasse une semaine')
 
 /** `isDuration` tells `normalize` to accept a text with a unit, such as "500ms". `$comment` is for the JSON Schema. */
 function duration(min: number, max: number, minMessage: string, maxMessage: string) {

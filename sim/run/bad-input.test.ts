@@ -223,7 +223,7 @@ describe('regression cases: rejects', () => {
     )
   })
 
-  it.each([NaN, Infinity, -1, 0.5, 86_400_000_001, '5', null])('an action at the invalid instant %s', at => {
+  it.each([NaN, Infinity, -1, 0.5, 604_800_000_001, '5', null])('an action at the invalid instant %s', at => {
     expect(refusalFor(at, crash)).toMatchObject({ refused: 'malformed', subject: expect.stringMatching(/^l’instant /) })
   })
 
@@ -267,7 +267,7 @@ describe('regression cases: rejects', () => {
   })
 })
 
-const INVALID_TIMES = [NaN, Infinity, -Infinity, -1, 0.5, 86_400_000_001, 1e300, '5', null, undefined, {}, [5], 10n]
+const INVALID_TIMES = [NaN, Infinity, -Infinity, -1, 0.5, 604_800_000_001, 1e300, '5', null, undefined, {}, [5], 10n]
 const IDS: readonly unknown[] = ['a', 'a', 'a', '', 'x'.repeat(61), 7, null, undefined, '\ud800']
 
 /** Whether the run opens. If not, checks that the error names the scenario. */

@@ -3,13 +3,13 @@
  * shape is checked here: the world refuses an action on an unknown name when it is applied.
  */
 import type { GenericSchema } from 'valibot'
-import { dayMicros, fields, firstIssue, list, text } from '../kernel/schema.ts'
+import { fields, firstIssue, list, runTime, text } from '../kernel/schema.ts'
 import type { AnyWorld } from '../kernel/world.ts'
 import { findChoiceIssue } from './choices.ts'
 import { ID_LIMIT, LOG_LIMIT } from './limits.ts'
 import { validateScenario, actionSchema, type Scenario } from './scenario.ts'
 
-const timeSchema = dayMicros()
+const timeSchema = runTime()
 export const logListOf = (entry: GenericSchema) =>
   list(entry, 0, LOG_LIMIT, { typeMessage: 'est une liste d’actions', above: `compte plus de ${LOG_LIMIT} actions` })
 
