@@ -41,6 +41,7 @@ describe('the causes', () => {
       { ...thirdZone, entryPoint: 'single', remedies: ['synchronous'] },
       /synchrone/,
     ],
+    [['noSynchronousReplica'], 'isolatedA', { controlPlanes: [3, 1, 1], remedies: ['synchronous'] }, /synchrone/],
     [['requestsCross'], 'linkCut', thirdZone, /Ready/],
     [
       ['workersCutOff'],

@@ -107,10 +107,11 @@ function shopCauses(evidence: Evidence, outage: LastingOutage): Cause[] {
   const entry = entryOf(outage)
   if (lostSite === null && entry !== outage.primarySite && outage.holders.includes(entry))
     causes.push(outage.holders.length > 1 ? 'vipOnBothSides' : 'entryCutOff')
-  if (selfStopOf(evidence) !== null) {
-    const lacksReplica = remedies.includes('synchronous') && evidence.failure === 'isolatedA'
-    causes.push(lacksReplica ? 'noSynchronousReplica' : 'primaryStopsItself')
-  }
+  const hasStopped = selfStopOf(evidence) !== null
+  const lacksReplica = remedies.includes('synchronous') && evidence.failure === 'isolatedA'
+  // With a majority of the votes on A, its primary keeps the API and runs on.
+  if (lacksReplica && (hasStopped || outage.primarySite === 'A')) causes.push('noSynchronousReplica')
+  else if (hasStopped) causes.push('primaryStopsItself')
   return causes
 }
 
