@@ -33,10 +33,13 @@ const PICTURE_EDITS: Record<string, (root: string) => void> = {
     editFile(join(root, 'core/drawing/pictures/01-contexte.ts'), code =>
       code.replace("'VM 1'", "'Zdessin'").replace("alt: '", '$&Zdescription. '),
     ),
-  'aaf31d1a': root =>
+  'aaf31d1a': root => {
     editFile(join(root, 'drawings/contexte.yaml'), yaml =>
       yaml.replace('VM 1', 'Zdessin').replace(/^alt: "?/m, '$&Zdescription. '),
-    ),
+    )
+    // This release's article leaves the picture out.
+    editSlides(root, markdown => markdown.replace('Les pannes des figures sont simulées.', '[image]\n\n$&'))
+  },
 }
 
 function editFile(path: string, edit: (text: string) => string): void {
@@ -147,7 +150,7 @@ describe('in the speakers’ own words', () => {
     expect(words.match(SHOP)).toBeNull()
     const renamed = [
       'Le portail des sinistres tourne dans des pods',
-      'portail-des-sinistres v1',
+      'deployment/portail-des-sinistres',
       'f portail-des-sinistres.yaml',
     ]
     expect(renamed.filter(text => !words.includes(text))).toEqual([])

@@ -57,6 +57,10 @@ figcaption {
   font-size: 0.92em;
   white-space: normal;
 }
+/* An outcome that depends on chance and loses data has a long note. */
+.architectures:not(.upright) :deep([role='cell'] small) {
+  white-space: normal;
+}
 .architectures.upright {
   font-size: clamp(14px, 4.4vw, 17px);
 }
