@@ -50,7 +50,8 @@ function remoteWriteTexts({ users, data: { primaries } }: FleetView): string[] {
 
 /** Rounded down, because a card also counts the time during which only some customers fail. */
 function outageText({ service }: PlatformView): string {
-  const { down, availability, served, degraded, failed } = service!
+  if (!service) return ''
+  const { down, availability, served, degraded, failed } = service
   if (served + degraded === 0) return ''
   if (down < SECOND) return availability < 1 && failed === 0 ? 'Auparavant, des clients sont restés sans réponse.' : ''
   const unit = down < MINUTE ? SECOND : MINUTE
