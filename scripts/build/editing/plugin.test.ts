@@ -153,6 +153,21 @@ it('accepts a save from its own page, even when it is repeated', async () => {
   expect(readFileSync(path, 'utf8')).toContain('AJOUT')
 })
 
+it('applies saves in the order of their arrival, when the first waits for a reload', async () => {
+  const { no, path, before } = slideToEdit()
+  const answered: string[] = []
+  writeFileSync(path, `${before} `)
+  const waiting = post(no, { note: (await get(no)).note }).then(() => answered.push('first'))
+  // Two round trips leave the first save time to arrive.
+  await get(no)
+  const next = post(no, { ...(await get(no)).written }).then(() => answered.push('second'))
+  await get(no)
+  await get(no)
+  writeFileSync(path, before)
+  await Promise.all([waiting, next])
+  expect(answered).toEqual(['first', 'second'])
+})
+
 it('gives the author’s text to the commands of Slidev that save without a server', async () => {
   const { slides } = await loadDeck()
   for (const { source } of slides) expect(source.content).toBe(source.contentRaw)

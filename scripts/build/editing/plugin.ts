@@ -16,17 +16,28 @@ const MCP_URL = /^\/__mcp\/?(?:\?|$)/
 
 /** @param deck Slidev's own data, which it updates in place */
 export function sourceEditing(deck: LoadedDeck): Plugin {
+  let lastSave: Promise<unknown> = Promise.resolve()
+
+  /** One at a time: two saves that wait for a reload could otherwise swap, and undo the later move of a drag. */
+  function saveInTurn(server: ViteDevServer, index: number, edit: Edit): Promise<void> {
+    const save = lastSave.then(async () => {
+      // Without a revision, only the slide's number says what is edited.
+      if (edit.revision === undefined) await whenLoaded(deck)
+      saveEdit(deck, deck.slides[index], edit)
+      if (edit.skipHmr) applyWithoutReload(server, deck.slides[index], edit)
+    })
+    // Its own request reports a refusal.
+    lastSave = save.catch(() => {})
+    return save
+  }
+
   /** Runs before Slidev's own handlers, unless it throws. */
   async function handle(server: ViteDevServer, request: IncomingMessage, response: ServerResponse): Promise<void> {
     if (MCP_URL.test(request.url ?? '')) await guardMcpRequest(deck, response)
     const index = Number(SLIDE_URL.exec(request.url ?? '')?.[1]) - 1
     if (!deck.slides[index]) return
     if (request.method === 'POST') {
-      const edit = (await json(request)) as Edit
-      // Without a revision, only the slide's number says what is edited.
-      if (edit.revision === undefined) await whenLoaded(deck)
-      saveEdit(deck, deck.slides[index], edit)
-      if (edit.skipHmr) applyWithoutReload(server, deck.slides[index], edit)
+      await saveInTurn(server, index, (await json(request)) as Edit)
       // Slidev's answer to a GET is the one that its client expects.
       request.method = 'GET'
     }
