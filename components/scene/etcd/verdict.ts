@@ -56,11 +56,14 @@ export function verdictOf(view: EtcdView, at: number): Verdict {
   }
 }
 
-/** A member that runs on an older disk still counts as a voter, until it panics or catches up. */
-function forgottenWriteWarnings({ members }: EtcdView, leader: string): OutcomeLine[] {
+/**
+ * A member that runs on an older disk still counts as a voter, until it panics or catches up. Where logs are drawn, the
+ * picture also reports a stopped one.
+ */
+function forgottenWriteWarnings({ members, drawLogs }: EtcdView, leader: string): OutcomeLine[] {
   const { commit } = members.find(m => m.name === leader)!
   return members
-    .filter(m => m.status === 'up' && m.diskChange?.kind === 'rolled-back' && m.lastIndex < commit)
+    .filter(m => (m.status === 'up' || drawLogs) && m.diskChange?.kind === 'rolled-back' && m.lastIndex < commit)
     .map(m => ({ text: `${m.name} est en retard, sur un ancien disque`, tone: 'warning' }))
 }
 

@@ -19,6 +19,9 @@ it.each(figures)('$alias has a true line at every frame', async ({ scenario }) =
   expect(await findFalseLines(scenario, FRAME_MS)).toEqual([])
 })
 
-it.each(figures.filter(({ frame }) => frame.start === 'waits'))('$alias waits healthy', async ({ scenario }) => {
+// On screen, the figure of the remedies plays the lab's simulation instead of the slide's.
+const waiting = figures.filter(({ frame }) => frame.start === 'waits' && !frame.hasRemedies)
+
+it.each(waiting)('$alias waits healthy', async ({ scenario }) => {
   expect(await startsHealthy(scenario)).toBe(true)
 })
