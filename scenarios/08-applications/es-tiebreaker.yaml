@@ -23,7 +23,8 @@ story:
     cue: "L’allocation awareness range la copie en face de son primaire."
     focus: [a1, b1, copies]
 
-  - plus: 200ms
+  # At once, or the picture would show for an instant a count of votes that is about to change.
+  - plus: 1µs
     act: { type: start, node: es-c }
   - event: config-changed
     where: { voters: 3 }
@@ -65,7 +66,7 @@ choices:
   - name: avec-temoin
     label: "Avec témoin"
     story:
-      - plus: 200ms
+      - plus: 1µs
         act: { type: start, node: es-c }
       - event: config-changed
         where: { voters: 3 }

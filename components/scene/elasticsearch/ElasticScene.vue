@@ -16,7 +16,7 @@ import SceneSvg from '../SceneSvg.vue'
 import { stableComputed, stableItems } from '../stable.ts'
 import ElasticClient from './ElasticClient.vue'
 import ElasticNode from './ElasticNode.vue'
-import { settingLines, statusLines, tallyOf } from './footer.ts'
+import { isTiebreakerJoining, settingLines, statusLines, tallyOf } from './footer.ts'
 import { elasticLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { siteHeading } from './labels.ts'
@@ -43,9 +43,7 @@ const settings = stableComputed(() => settingLines(view))
 /** A cue about `copies` leaves the votes for later. */
 const showsVotes = computed(() => detail || !focus?.includes('copies'))
 /** Who votes is about to change, so the nodes do not say it yet. */
-const awaitsTiebreaker = computed(
-  () => !focus && !detail && view.masters.length > 0 && view.nodes.some(node => node.votingOnly && !node.voter),
-)
+const awaitsTiebreaker = computed(() => !focus && !detail && isTiebreakerJoining(view))
 const status = stableComputed(() =>
   statusLines(view, detail).slice(showsVotes.value && !awaitsTiebreaker.value ? 0 : 1),
 )

@@ -6,7 +6,7 @@ import { plural } from '../../../sim/ui/numbers.ts'
 import { ELECTION_TIMING, type CopyView, type ElasticView, type NodeView } from '../../../sim/ui/elasticsearch.ts'
 import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
 import type { OutcomeLine } from '../kit/text.ts'
-import { areLinked } from '../topology/labels.ts'
+import { areLinked, isCut } from '../topology/labels.ts'
 import { HEALTH_LABELS } from './labels.ts'
 
 const AWARENESS_SETTING = 'cluster.routing.allocation.awareness:'
@@ -68,6 +68,15 @@ export function tallyOf({ nodes, cluster, minimumMasterNodes }: ElasticView) {
   return tallies.length > 1 && tallies.at(-1)!.votes === tallies[0].votes
     ? { ...tallies[0], subject: 'chacun' }
     : tallies.at(0)
+}
+
+/** It runs and has no vote yet, and nothing keeps the master from giving it one. */
+export function isTiebreakerJoining({ masters, nodes, links }: ElasticView): boolean {
+  const eligible = nodes.filter(node => node.eligible)
+  const areAllPresent = eligible.every(node => node.status === 'up' && !node.isolated) && !links.some(isCut)
+  // With an even number, one node stays without a vote.
+  const willAllVote = masters.length > 0 && areAllPresent && eligible.length % 2 === 1
+  return willAllVote && eligible.some(node => node.votingOnly && !node.voter)
 }
 
 export function statusLines(view: ElasticView, detail: boolean): OutcomeLine[] {
