@@ -45,7 +45,7 @@ const loss = computed(() => {
   // A synchronous database loses nothing, so these purchases date from before the setting.
   const isPast = view.managedDatabase?.isSynchronous && view.service!.lost > 0 && !showsApi.value
   return isPast
-    ? ({ text: `${text} avant, aucun depuis`, size: 27, tone: 'ink' } as const)
+    ? ({ text: `${text} avant, aucun depuis`, size: 27, tone: 'warning' } as const)
     : ({ text, size: layout.isUpright ? 35 : 44, tone: 'bad' } as const)
 })
 const boxes = computed(() => {

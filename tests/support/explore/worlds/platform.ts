@@ -65,12 +65,14 @@ const diskNeverGoesBack: PlatformProperty = (now, past) => {
   return writer && `a VM runs on ${writer}, which never received what ${earlierWriter} wrote alone`
 }
 
-const lossIsReported: PlatformProperty = now => {
+const lossIsReported: PlatformProperty = (now, past) => {
   const { missingRequests, highestRevision, revision } = now.evidence
   const { service, controlPlane, managedDatabase } = now.view
   if (service && missingRequests > service.lost)
     return `${missingRequests} served requests are gone, and ${service.lost} counted`
-  if (missingRequests > 0 && managedDatabase?.isSynchronous) return 'a synchronous database has lost writes'
+  // A story may lose writes first, and only then make its database synchronous.
+  const missingAtCue = (past[0] ?? now).evidence.missingRequests
+  if (missingRequests > missingAtCue && managedDatabase?.isSynchronous) return 'a synchronous database has lost writes'
   const hasEtcdGoneBack = now.stage !== 'changing' && controlPlane.answers && revision < highestRevision
   return (missingRequests > 0 || hasEtcdGoneBack) && now.verdict.tone === 'good' && `${bannerOf(now)} after a loss`
 }
