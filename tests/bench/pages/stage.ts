@@ -46,7 +46,9 @@ export async function measure(
   const nextFrame = () => new Promise(done => requestAnimationFrame(done))
   const frameTimesMs: number[] = []
   let fakeNowMs = FAKE_CLOCK_START_MS
-  let pendingFrame: (() => void) | null = null
+  /** By request id. These ids are negative, to tell them from those that the browser has already given. */
+  const pendingCallbacks = new Map<number, FrameRequestCallback>()
+  let lastRequestId = 0
   const controller = usePlaybackController<unknown>({
     scenario: shallowRef(scenario),
     ready: ref(true),
@@ -62,24 +64,22 @@ export async function measure(
     controller.setPlayback({ ...pausedAtCue(controller.run(), 0, 1, 'bench'), speed })
     app.mount('#app')
     await nextFrame()
-    // From here on, the player's animation frame is held in `pendingFrame`, and the loop below runs and times it.
+    // From here on, the frames that the player and the scene's flows request are held for the loop below to time.
     Date.now = () => fakeNowMs
     globalThis.requestAnimationFrame = callback => {
-      pendingFrame = () => callback(fakeNowMs)
-      return 1
+      pendingCallbacks.set(--lastRequestId, callback)
+      return lastRequestId
     }
-    globalThis.cancelAnimationFrame = () => {
-      pendingFrame = null
-    }
+    globalThis.cancelAnimationFrame = id => (id < 0 ? pendingCallbacks.delete(id) : cancelAnimationFrame(id))
     // Setting `startedAt`, the wall-clock start time, starts playback.
     controller.setPlayback({ ...controller.playback.value!, startedAt: fakeNowMs })
     for (let i = 1 - WARM_UP_FRAMES; i <= frameCount; i++) {
       await nextFrame()
       const start = performance.now()
       fakeNowMs += FRAME_INTERVAL_MS
-      const draw = pendingFrame as (() => void) | null
-      pendingFrame = null
-      draw?.()
+      const callbacks = [...pendingCallbacks.values()]
+      pendingCallbacks.clear()
+      for (const callback of callbacks) callback(fakeNowMs)
       await nextTick()
       if (i > 0) frameTimesMs.push(performance.now() - start)
       for (const selector of Object.keys(workload.minElementCounts))
