@@ -4,7 +4,7 @@
  */
 import { watch } from 'vue'
 import { useRouter } from 'vue-router'
-import { useEventListener } from '@vueuse/core'
+import { until, useEventListener } from '@vueuse/core'
 import { defineRootSetup } from '@slidev/types'
 import { restrictSyncToDeck } from '../components/windows/deck-sync.ts'
 import { setSyncDirections } from '../components/windows/directions.ts'
@@ -114,13 +114,15 @@ export default defineRootSetup(() => {
       receivedPosition = ''
     })
     void session.handshake.then(async () => {
-      // Otherwise a new presenter would publish the slide in its URL, and the projector would show it briefly.
-      await navigationToReceivedPosition
-      applyRole()
       watch(nav.isPresenter, () => {
         session.announceRole()
         applyRole()
       })
+      // Otherwise a new presenter would publish the slide in its URL, and the projector would show it briefly. A busy
+      // projector can reply after the timeout, so only a move of the presenter's own ends the wait without a reply.
+      await Promise.race([session.firstContact, until(currentPosition).changed()])
+      await navigationToReceivedPosition
+      applyRole()
     })
   })
 

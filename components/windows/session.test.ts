@@ -133,6 +133,30 @@ describe('a new window', () => {
   })
 })
 
+describe('session.firstContact', () => {
+  it('waits beyond the timeout for a late reply', async () => {
+    openWindow('viewer')
+    bus.deliver()
+    const onContact = vi.fn()
+    void openWindow('presenter').firstContact.then(onContact)
+    await vi.advanceTimersByTimeAsync(10 * REPLY_TIMEOUT_MS)
+    expect(onContact).not.toHaveBeenCalled()
+    bus.deliver()
+    await Promise.resolve()
+    expect(onContact).toHaveBeenCalled()
+  })
+
+  it('resolves when another window opens', async () => {
+    const onContact = vi.fn()
+    void openWindow('presenter').firstContact.then(onContact)
+    bus.deliver()
+    openWindow('viewer')
+    bus.deliver()
+    await Promise.resolve()
+    expect(onContact).toHaveBeenCalled()
+  })
+})
+
 describe('session.handshake', () => {
   async function isSettled(window: Session): Promise<boolean> {
     let settled = false

@@ -73,6 +73,8 @@ export interface Session {
   readonly playbacks: Record<string, Playback>
   /** Resolves on the first reply to `hello`, or on timeout. */
   readonly handshake: Promise<void>
+  /** Resolves on the first reply to `hello`, however late, or on the `hello` of another window. */
+  readonly firstContact: Promise<void>
   /** Asks the presenter to navigate. Returns false if the caller should navigate locally instead. */
   readonly requestNavigation: (intent: NavigationIntent) => boolean
   readonly announceRole: () => void
@@ -124,6 +126,10 @@ export function openSession(options: SessionOptions): Session {
     endHandshake = resolve
   })
   const handshakeTimer = setTimeout(endHandshake, REPLY_TIMEOUT_MS)
+  let reportContact = () => {}
+  const firstContact = new Promise<void>(resolve => {
+    reportContact = resolve
+  })
   // Local fallbacks for the requests not yet acknowledged, oldest first.
   let pendingFallbacks: (() => void)[] = []
   // A presenter that timed out may just be slow, and come back.
@@ -208,6 +214,7 @@ export function openSession(options: SessionOptions): Session {
           position: options.position(),
           playbacks,
         })
+        reportContact()
         break
       case 'state':
         if (message.to !== id) return
@@ -217,6 +224,7 @@ export function openSession(options: SessionOptions): Session {
         if (message.isPresenter || (!hasInitialPosition && options.isPresenter())) adoptPosition(message.position)
         hasInitialPosition = true
         endHandshake()
+        reportContact()
         break
       case 'bye':
         presenterIds.delete(message.from)
@@ -268,6 +276,7 @@ export function openSession(options: SessionOptions): Session {
     hasPresenter,
     playbacks,
     handshake,
+    firstContact,
     isAudienceDevice,
     isFollowing,
     requestNavigation(intent) {

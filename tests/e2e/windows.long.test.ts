@@ -102,8 +102,17 @@ it('a presenter window opened later jumps to the projector’s position', async 
   await Promise.all([latePresenter, projector].map(page => expectClick(page, 1)))
 })
 
-it('a presenter window opened later does not move the projector meanwhile', async () => {
+it.each([
+  ['at once', 0],
+  ['after the timeout', 6 * REPLY_TIMEOUT_MS],
+])('a presenter window opened later does not move a projector that replies %s', async (_, replyDelayMs) => {
   await presenter.goto('about:blank')
+  await projector.evaluate(delayMs => {
+    const { postMessage } = BroadcastChannel.prototype
+    BroadcastChannel.prototype.postMessage = function (message) {
+      setTimeout(() => postMessage.call(this, message), delayMs)
+    }
+  }, replyDelayMs)
   const visitedPaths = new Set([new URL(projector.url()).pathname])
   projector.on('framenavigated', frame => visitedPaths.add(new URL(frame.url()).pathname))
   await presenter.goto(`${deck.url}presenter/1`)
