@@ -53,12 +53,17 @@ it('turns sources into notes, the full reference instead of the short one, with 
     { written: '- Deux.\n\n[image]', frontmatter },
     { written: '[image]', frontmatter },
   ])
-  expect(article.sources).toEqual(['etcd, <a href="https://etcd.io">https://etcd.io</a>.', 'Court &lt;ID&gt;'])
+  expect(article.sources).toEqual(['etcd, <a href="https://etcd.io">https://etcd.io</a>.', 'Court &lt;ID&gt;.'])
   expect(htmlOf(article).map(html => /([^>]*)<sup><a [^>]*href="#(.*?)"/.exec(html)?.slice(1))).toEqual([
     ['Un.', 'source-1'],
     ['Deux.', 'source-2'],
     ['Source', 'source-2'],
   ])
+})
+
+it('makes one note of a short source with or without its full stop, and none of an empty one', () => {
+  const slides = ['calcul', 'calcul.', ''].map(source => ({ written: 'Un.', frontmatter: { source } }))
+  expect(articleWith(slides).sources).toEqual(['Calcul.'])
 })
 
 it('links a term once in the whole text: where it first appears, unless it is linked by hand', () => {

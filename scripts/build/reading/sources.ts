@@ -33,11 +33,14 @@ export function withSourceCalls(blocks: readonly Block[], shortSource: string, n
     if (note === undefined) result.push(block)
     else addCall(note)
   }
-  if (blocks.length > 0 && blocks.every(block => noteOf(block) === undefined)) addCall(escapeHtml(shortSource))
+  if (blocks.length > 0 && blocks.every(block => noteOf(block) === undefined))
+    addCall(escapeHtml(withFullStop(shortSource)))
   return result
 }
 
 const noteOf = (block: Block) => (block.kind === 'text' ? SOURCE_PARAGRAPH.exec(block.html)?.[1] : undefined)
+
+const withFullStop = (text: string): string => text.trim().replace(/[^.!?…]$/, '$&.')
 
 /** A gold box is the speakers' own advice, and what is only on screen would leave a printed note without its call. */
 const canEndWithCall = (block: Block): boolean =>
