@@ -29,7 +29,9 @@ it.each([
 
 // No build applies these, since they are for the development server.
 it('applies every editor patch to the installed Slidev, whose components still compile', () => {
-  const paths = globSync('node_modules/@slidev/client/{internals,pages}/*.vue').map(path => path.replaceAll('\\', '/'))
+  const paths = globSync('node_modules/@slidev/client/{composables,internals,pages}/*').map(path =>
+    path.replaceAll('\\', '/'),
+  )
   const patched = new Map<string, string>()
   for (const { name, transform } of editorPatches()) {
     const { filter, handler } = transform as { filter: { id: RegExp }; handler: (source: string) => { code: string } }
@@ -37,8 +39,9 @@ it('applies every editor patch to the installed Slidev, whose components still c
     const server = { environment: { mode: 'dev' }, error: (message: string) => expect.fail(message) }
     patched.set(path, handler.call(server, patched.get(path) ?? readFileSync(path, 'utf8')).code)
   }
-  expect(patched.size).toBe(3)
-  for (const [id, code] of patched) {
+  const components = [...patched].filter(([path]) => path.endsWith('.vue'))
+  expect(components).toHaveLength(3)
+  for (const [id, code] of components) {
     const { content } = compileScript(parse(code).descriptor, { id, inlineTemplate: true })
     expect(content.match(/_ctx\.\w+/g), `names that the template of ${id} no longer finds`).toBeNull()
     expect(content, 'Slidev’s own saving').not.toMatch(/\bupdate\(/)

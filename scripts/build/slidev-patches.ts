@@ -167,6 +167,8 @@ export function editorPatches(): Plugin[] {
       importModels,
       [/const note = ref\([^]*?(?=<\/script>)/, 'const note = useAllNotes(() => slides.value.length);'],
     ]),
+    // When a save ends, Slidev would forget the move made meanwhile, which is still waiting for its own save.
+    replaceCode('last-drag', /@slidev\/client\/composables\/useDragElements\.ts$/, 'newPatch = null', ''),
   ]
 }
 

@@ -6,7 +6,7 @@ import { cpSync, globSync, mkdtempSync, readFileSync, realpathSync, rmSync, writ
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import type { Page } from 'playwright-chromium'
+import type { Page, Route } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { SlideSource } from '../../core/notes/slide-source.ts'
 import { readDeck, ROOT } from '../../scripts/build/deck.ts'
@@ -142,28 +142,43 @@ it('edits the author’s slide in the side editor, and waits for half-typed fron
   expect(await page.getByRole('alert').filter({ hasText: 'YAML' }).count()).toBe(0)
 })
 
-it('saves each kind of v-drag, twice in a row', async () => {
+it('saves the last position of each kind of v-drag, even if it moves during a save', async () => {
   const { page } = await open('glisser')
   const withoutPositions = () => JSON.stringify(readFiles()).replaceAll(/\d+,\d+,150,60/g, '')
   const before = withoutPositions()
+  const heldSaves: Route[] = []
+  await page.route('**/__slidev/slides/*', route =>
+    route.request().method() === 'POST' ? heldSaves.push(route) : route.continue(),
+  )
   for (const name of ['Composant', 'Directive', 'Nommé']) {
     const element = page.locator('#slideshow').getByText(name)
     await element.dblclick()
-    for (const _ of [1, 2]) {
-      const chapter = read(CHAPTER)
-      const { x, y } = (await element.boundingBox())!
-      await page.mouse.move(x + 60, y + 30)
-      await page.mouse.down()
-      // Slidev asks for the slide's text at the first move, and saves only the moves made once it has it.
-      let distance = 0
-      const dragFurther = async () => {
-        await page.mouse.move(x + 60 + (distance += 5), y + 30)
-        await page.waitForTimeout(DRAG_SAVE_MS)
-        return read(CHAPTER)
-      }
-      await poll(dragFurther).not.toBe(chapter)
-      await page.mouse.up()
-    }
+    const { x, y } = (await element.boundingBox())!
+    await page.mouse.move(x + 60, y + 30)
+    await page.mouse.down()
+    let distance = 0
+    const dragFurther = () => page.mouse.move(x + 60 + (distance += 5), y + 30)
+    // Slidev asks for the slide's text at the first move, and saves only the moves made once it has it.
+    await poll(async () => {
+      await dragFurther()
+      await page.waitForTimeout(DRAG_SAVE_MS)
+      return heldSaves.length
+    }).toBeGreaterThan(0)
+
+    const save = heldSaves.shift()!
+    const response = await save.fetch()
+    await dragFurther()
+    await save.fulfill({ response })
+    await page.mouse.up()
+
+    const position = await element.evaluate(text => {
+      const { left, top } = text.closest<HTMLElement>('[style*="left"]')!.style
+      return [left, top].map(length => Math.round(parseFloat(length))).join()
+    })
+    await poll(async () => {
+      for (const next of heldSaves.splice(0)) await next.fulfill({ response: await next.fetch() })
+      return read(CHAPTER)
+    }).toContain(`${position},150,60`)
     await page.mouse.click(1200, 600)
   }
   expect(withoutPositions()).toBe(before)
