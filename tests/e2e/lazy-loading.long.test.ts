@@ -1,4 +1,5 @@
 /** The code of each simulated system (a world, such as etcd or Kafka) is downloaded only by the slides that use it. */
+import type { Response } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { scenarios } from '../support/scenarios.ts'
 import { startDeck, disablePreloading, type Deck } from './support.ts'
@@ -30,20 +31,12 @@ it('a slide downloads its own world and no other', async () => {
     // This slide shows an etcd run beside its own.
     const worlds = world === 'noquorum' ? ['etcd', world] : [world]
     const page = await context.newPage()
-    const loaded = new Set<string>()
-    const pending: Promise<void>[] = []
-    page.on('response', response => {
-      if (!response.url().endsWith('.js')) return
-      pending.push(
-        response.text().then(script => {
-          const name = worldIn(script)
-          if (name) loaded.add(name)
-        }),
-      )
-    })
+    const responses: Response[] = []
+    page.on('response', response => response.url().endsWith('.js') && responses.push(response))
     await page.goto(`${deck.url}${firstSlide.no}`, { waitUntil: 'networkidle' })
     await page.locator(`.slidev-page-${firstSlide.no} svg.scene`).first().waitFor()
-    await Promise.all(pending)
+    const scripts = await Promise.all(responses.map(response => response.text()))
+    const loaded = new Set(scripts.map(script => worldIn(script)).filter(Boolean))
     await page.close()
     actual.push(`${firstSlide.no}: ${[...loaded].sort().join(' ')}`)
     expected.push(`${firstSlide.no}: ${worlds.join(' ')}`)

@@ -1,6 +1,7 @@
 /** The site's pages are files with their own content, which stays in place when the scripts arrive. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { Response } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { FIXTURE_DIST } from '../support/project.ts'
 import { startDeck, type Deck } from './support.ts'
@@ -57,12 +58,13 @@ it.each([
 it('does not download the styles that /lire already holds', async () => {
   const { context } = await deck.open()
   const page = await context.newPage()
-  const sheets: Promise<string>[] = []
-  page.on('response', response => response.url().endsWith('.css') && sheets.push(response.text()))
+  const sheets: Response[] = []
+  page.on('response', response => response.url().endsWith('.css') && sheets.push(response))
   const html = await (await page.goto(`${deck.url}lire/`))!.text()
   await page.locator('.interactive').waitFor()
   expect(sheets.length).toBeGreaterThan(0)
-  expect((await Promise.all(sheets)).filter(css => html.includes(css)).length).toBe(0)
+  const styles = await Promise.all(sheets.map(sheet => sheet.text()))
+  expect(styles.filter(css => html.includes(css)).length).toBe(0)
   await context.close()
 })
 

@@ -1,5 +1,6 @@
 /** Download budgets of the built talk, for an audience on a slow network. */
 import { gzipSync } from 'node:zlib'
+import type { Response } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { startDeck, disablePreloading, type Deck } from '../../e2e/support.ts'
 import { DIST } from '../../../scripts/build/build.ts'
@@ -40,19 +41,16 @@ async function download(path: string, selector: string): Promise<(suffix: string
   await context.addInitScript(disablePreloading)
   const page = await context.newPage()
   const transferred = new Map<string, number>()
-  const pending: Promise<void>[] = []
-  page.on('response', response => {
-    const { pathname } = new URL(response.url())
-    pending.push(
-      response.body().then(body => {
-        // Static hosts compress their responses, but the local server does not.
-        transferred.set(pathname, COMPRESSED.test(pathname) ? body.length : gzipSync(body).length)
-      }),
-    )
-  })
+  const responses: Response[] = []
+  page.on('response', response => responses.push(response))
   await page.goto(deck.url + path, { waitUntil: 'networkidle' })
   await page.locator(selector).first().waitFor()
-  await Promise.all(pending)
+  for (const response of responses) {
+    const { pathname } = new URL(response.url())
+    const body = await response.body()
+    // Static hosts compress their responses, but the local server does not.
+    transferred.set(pathname, COMPRESSED.test(pathname) ? body.length : gzipSync(body).length)
+  }
   await context.close()
 
   const bytesOf = (suffix: string): number =>
