@@ -99,6 +99,14 @@ describe('setting the timer', () => {
     await type('Reste', '30:00')
     expect(talk.pacing.value.chapters[0].spentSeconds).toBe(600)
   })
+
+  it('goes on recording slides after the same start time is typed twice', async () => {
+    await advanceMinutes(5)
+    await type('ou début', '14:00')
+    await type('ou début', '14:00')
+    currentSlideNo.value = 2
+    expect(talk.visitLog.value.visits.map(({ slide }) => slide)).toEqual(['1', '2'])
+  })
 })
 
 describe('undo', () => {

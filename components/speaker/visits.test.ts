@@ -67,6 +67,15 @@ describe('the visit log', () => {
     expect(recordVisit(restored, restarted, 'quatre', 67_000, started).visits).toEqual([{ slide: 'quatre', at: 0 }])
   })
 
+  it('is restored by a window that opens after the undo', () => {
+    const saved = { visits: [{ slide: 'un', at: 0 }], rehearsal: null }
+    const reset = recordVisit(saved, STOPPED_TIMER, 'un', 61_000, started)
+    expect(recordVisit(reset, started, 'deux', 71_000)).toEqual({
+      visits: [...saved.visits, { slide: 'deux', at: 70 }],
+      rehearsal: null,
+    })
+  })
+
   it('offers no undo for an expired timer', () => {
     const reset = recordVisit(
       { visits: [{ slide: 'un', at: 0 }], rehearsal: null },

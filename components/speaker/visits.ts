@@ -44,8 +44,11 @@ export function recordVisit(
 ): VisitLog {
   const { visits, rehearsal, before } = visitLog
   // The timer saved in `before` is back, so this is an undo: restore its log, and make the undo itself undoable.
-  if (before && timer.status !== 'stopped' && timer.startedAt === before.timer.startedAt)
-    return recordVisit({ ...withoutUndo(before), ...saveUndoState(visitLog, lastTimer, now) }, timer, slide, now)
+  if (before && timer.status !== 'stopped' && timer.startedAt === before.timer.startedAt) {
+    // Saving the current timer would look like another undo, without end.
+    const undoState = lastTimer.startedAt === timer.startedAt ? {} : saveUndoState(visitLog, lastTimer, now)
+    return recordVisit({ ...withoutUndo(before), ...undoState }, timer, slide, now)
+  }
   // A reset clears the log, and keeps the old one for undo.
   if (timer.status === 'stopped') {
     if (visits.length === 0 && rehearsal === null) return visitLog
