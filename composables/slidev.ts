@@ -9,6 +9,7 @@ export {
   addSyncMethod,
   configs,
   disableBuiltinSync,
+  onSharedUpdate,
   pathPrefix,
   resolveAssetUrl,
   sharedState,

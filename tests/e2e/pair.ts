@@ -54,3 +54,13 @@ export async function jumpTo(page: Page, no: number): Promise<void> {
 }
 
 export const slideOf = (page: Page, no: number) => page.locator(`#slideshow .slidev-page-${no}`)
+
+/** Delays all that this window sends to the others, as a busy machine would. */
+export async function delayMessages(page: Page, delayMs: number): Promise<void> {
+  await page.evaluate(ms => {
+    const { postMessage } = BroadcastChannel.prototype
+    BroadcastChannel.prototype.postMessage = function (message) {
+      setTimeout(() => postMessage.call(this, message), ms)
+    }
+  }, delayMs)
+}

@@ -3,6 +3,7 @@
  * in seconds.
  */
 import { expect, it } from 'vitest'
+import { REPLY_TIMEOUT_MS } from '../../components/windows/session.ts'
 import {
   presenterBar,
   blankScreen,
@@ -17,7 +18,7 @@ import {
   plannedStartOf,
   useSpeakerDeck,
 } from './speaker-support.ts'
-import { slideOf } from './pair.ts'
+import { delayMessages, slideOf } from './pair.ts'
 import { waitForSlide, currentSlideNo } from './support.ts'
 
 /** The sum of the fixture deck's `minutes`. */
@@ -65,6 +66,17 @@ it('starts the timer when the clicker leaves the cover, unless it was paused', a
     await presenter.locator(`#slideshow .slidev-page-${no}`).waitFor()
   }
   expect(await presenter.locator('[role="timer"].paused').count()).toBe(1)
+})
+
+it('keeps the timer running when the presenter’s window answers the first click late', async () => {
+  const [presenter, projector] = [await openWindow('presenter/1'), await openWindow('1')]
+  await presenter.locator('[role="timer"].stopped').waitFor()
+  await delayMessages(presenter, 6 * REPLY_TIMEOUT_MS)
+  await projector.keyboard.press('ArrowDown')
+  await waitForSlide(projector, 2, 0)
+  await projector.keyboard.press('p')
+  await poll(() => pacingPanel(projector).innerText()).toContain('à l’heure')
+  expect(await presenter.locator('[role="timer"].running').count()).toBe(1)
 })
 
 it('sets the timer in both windows, and undoes a reset', async () => {

@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { Page } from 'playwright-chromium'
 import { expectedDigest } from './frames.ts'
-import { jumpTo, openPair, slideOf, type Pair } from './pair.ts'
+import { delayMessages, jumpTo, openPair, slideOf, type Pair } from './pair.ts'
 import { waitForSlide, displayedDigest, startDeck, type Deck } from './support.ts'
 import { REPLY_TIMEOUT_MS } from '../../components/windows/session.ts'
 import type { OutlineSlide } from '../../scripts/editorial/running-order.ts'
@@ -107,12 +107,7 @@ it.each([
   ['after the timeout', 6 * REPLY_TIMEOUT_MS],
 ])('a presenter window opened later does not move a projector that replies %s', async (_, replyDelayMs) => {
   await presenter.goto('about:blank')
-  await projector.evaluate(delayMs => {
-    const { postMessage } = BroadcastChannel.prototype
-    BroadcastChannel.prototype.postMessage = function (message) {
-      setTimeout(() => postMessage.call(this, message), delayMs)
-    }
-  }, replyDelayMs)
+  await delayMessages(projector, replyDelayMs)
   const visitedPaths = new Set([new URL(projector.url()).pathname])
   projector.on('framenavigated', frame => visitedPaths.add(new URL(frame.url()).pathname))
   await presenter.goto(`${deck.url}presenter/1`)
