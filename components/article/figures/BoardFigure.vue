@@ -10,6 +10,7 @@ import BoardBet from './BoardBet.vue'
 import FigureButton from './FigureButton.vue'
 import { useSingleTabStop } from './useSingleTabStop.ts'
 import { useIsUpright } from '../viewport.ts'
+import './figure.css'
 
 const { settings } = defineProps<{ settings: BoardBlock; alt: string }>()
 
@@ -67,7 +68,6 @@ const resultText = computed(() => {
   </figure>
 </template>
 
-<style src="./figure.css"></style>
 <style scoped>
 /* The shapes of `boardLayout`, which is only known to be upright once scripts run. */
 .drawing {

@@ -13,6 +13,7 @@ import { KEY_FRAMES_FILE, keyFrameId } from '../../../core/article/key-frames.ts
 import { MAX_LENGTH } from './status-line.ts'
 import { useSingleTabStop } from './useSingleTabStop.ts'
 import { useHasStoppedOn, useIsNearViewport, useIsUpright } from '../viewport.ts'
+import './figure.css'
 
 const { frame, section } = defineProps<{ frame: FrameBlock; section: Section; storageKey: string }>()
 
@@ -116,7 +117,6 @@ watch([command, isDrawn], () => {
   </figure>
 </template>
 
-<style src="./figure.css"></style>
 <style scoped>
 /* The shapes of `CANVAS` and `NARROW_CANVAS`. The limit keeps the buttons in view on a short screen. */
 .drawing {

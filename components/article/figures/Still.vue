@@ -5,6 +5,7 @@ import { useElementSize } from '@vueuse/core'
 import { useSteadyFlows } from '../../player/useSteadyFlows.ts'
 import { providePortrait } from '../../../composables/replay-state.ts'
 import { createFixedClicks, loadSlide, useNav } from '../../../composables/slidev.ts'
+import '../../replay/portrait-figures.css'
 
 const {
   slideNo,
@@ -39,7 +40,6 @@ const scale = computed(() => (upright && height.value > maxHeight ? maxHeight / 
   </div>
 </template>
 
-<style src="../../replay/portrait-figures.css"></style>
 <style>
 /* `ArticleFigure.vue` sets the sizes. */
 .still .scaled {

@@ -10,6 +10,7 @@ import { REMEDY_LABELS } from '../../lab/architecture/wording.ts'
 import FigureButton from '../figures/FigureButton.vue'
 import { useIsNearViewport } from '../viewport.ts'
 import type RemediesSceneComponent from './RemediesScene.vue'
+import '../figures/figure.css'
 
 const RemediesScene = defineAsyncComponent(() => import('./RemediesScene.vue'))
 
@@ -61,7 +62,6 @@ function reset(): void {
   </figure>
 </template>
 
-<style src="../figures/figure.css"></style>
 <style scoped>
 /* The shapes of a run's figure. The limit keeps the controls in view on a short screen. */
 .drawing {

@@ -11,6 +11,7 @@ import Logos from '../../slide/Logos.vue'
 import type { SummarySheet } from './parts.ts'
 import { isWide } from './rows.ts'
 import SummaryContent from './SummaryContent.vue'
+import '../handout/sheet.css'
 
 defineProps<{ sheets: readonly SummarySheet[]; depth?: number }>()
 const isOnPaper = useMediaQuery('print')
@@ -75,7 +76,6 @@ onMounted(async () => {
   </div>
 </template>
 
-<style src="../handout/sheet.css"></style>
 <style scoped>
 /* Laid out but unseen, to warn when one overflows. */
 @media screen {
