@@ -37,4 +37,4 @@ jobs:
           node-version-file: .nvmrc
           cache: npm
       - run: npm ci
-      - run: DECK_LAB=all npx vitest run --project dom components/lab/architecture
+      - run: DECK_LAB=all npx vitest run --configLoader=native --project dom components/lab/architecture

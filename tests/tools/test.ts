@@ -30,13 +30,17 @@ const [lint, typecheck, buildTalk, buildFixture] = ['lint', 'typecheck', 'build:
  * come late, since a busy machine adds to their work, and the warnings use the time that they spend waiting.
  */
 const SHORT_SUITE: Command[] = [
-  { name: 'unit tests', line: 'vitest run --project unit --maxWorkers=50%' },
+  { name: 'unit tests', line: 'vitest run --configLoader=native --project unit --maxWorkers=50%' },
   buildTalk,
   lint,
   typecheck,
   buildFixture,
-  { name: 'component tests', line: 'vitest run --project dom --maxWorkers=50%' },
-  { name: 'browser tests', line: 'vitest run --project e2e --project talk', needs: [buildTalk, buildFixture] },
+  { name: 'component tests', line: 'vitest run --configLoader=native --project dom --maxWorkers=50%' },
+  {
+    name: 'browser tests',
+    line: 'vitest run --configLoader=native --project e2e --project talk',
+    needs: [buildTalk, buildFixture],
+  },
   { name: 'editorial warnings', line: 'npm run --silent test:warnings -- --maxWorkers=50%', isAdvisory: true },
 ]
 
