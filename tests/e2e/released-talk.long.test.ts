@@ -33,13 +33,16 @@ const PICTURE_EDITS: Record<string, (root: string) => void> = {
     editFile(join(root, 'core/drawing/pictures/01-contexte.ts'), code =>
       code.replace("'VM 1'", "'Zdessin'").replace("alt: '", '$&Zdescription. '),
     ),
-  'aaf31d1a': root => {
-    editFile(join(root, 'drawings/contexte.yaml'), yaml =>
-      yaml.replace('VM 1', 'Zdessin').replace(/^alt: "?/m, '$&Zdescription. '),
-    )
-    // This release's article leaves the picture out.
-    editSlides(root, markdown => markdown.replace('Les pannes des figures sont simulées.', '[image]\n\n$&'))
-  },
+  'aaf31d1a': editYamlDrawing,
+  '4cbeeb9c': editYamlDrawing,
+}
+
+function editYamlDrawing(root: string): void {
+  editFile(join(root, 'drawings/contexte.yaml'), yaml =>
+    yaml.replace('VM 1', 'Zdessin').replace(/^alt: "?/m, '$&Zdescription. '),
+  )
+  // The article leaves the picture out.
+  editSlides(root, markdown => markdown.replace('Les pannes des figures sont simulées.', '[image]\n\n$&'))
 }
 
 function editFile(path: string, edit: (text: string) => string): void {

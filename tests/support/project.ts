@@ -11,7 +11,8 @@ import { unpackArchive } from './text-archive.ts'
 
 /**
  * A folder with a release's talk, and every frontmatter key and component that it used. Since d61fc179 it has its
- * `scenarios/`, since 5e33a1bd its pictures, and since aaf31d1a its summary and recovery guide. Never edit them.
+ * `scenarios/`, since 5e33a1bd its pictures, since aaf31d1a its summary and recovery guide, and since 4cbeeb9c the
+ * manifests that its scenarios extend. Never edit them.
  */
 export const releasedTalk = (release: string) =>
   unpackArchive(join(ROOT, 'tests/support/released', release, 'deck.txtar'))

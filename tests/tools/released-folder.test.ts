@@ -1,11 +1,13 @@
 /**
  * A speaker's folder of a past release still gives the same scenarios and texts. That of d61fc179 uses `extends`,
  * `expect`, `::texte::` and the `$name` durations of `durees.yaml`; 5e33a1bd adds choices, `needs` and `[si]`;
- * aaf31d1a adds YAML drawings. `released.test.ts` runs `outline` on it.
+ * aaf31d1a adds YAML drawings, and 4cbeeb9c `[si solo]` and `database.extends`.
+ * `released.test.ts` runs `outline` on it.
  */
-import { readFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import type * as Files from '../../sim/catalogue/files.ts'
 import { loadScenarioFile } from '../../sim/catalogue/load.ts'
 import { revisionOf } from '../../sim/formats/revisions.ts'
@@ -119,4 +121,25 @@ describe.each(releasesSince('aaf31d1a'))('the drawings of %s', release => {
       expect(contentOf(picture!)).toMatchObject(content)
     },
   )
+})
+
+it.each(releasesSince('4cbeeb9c'))('gives a single speaker the notes that %s gave', async release => {
+  const root = mkdtempSync(join(tmpdir(), 'deck-solo-'))
+  onTestFinished(() => rmSync(root, { recursive: true }))
+  cpSync(releasedTalk(release), root, { recursive: true })
+  const entry = join(root, 'slides.md')
+  writeFileSync(entry, readFileSync(entry, 'utf8').replace('speakers: ""', 'speakers: Camille'))
+  const { slides } = await readDeck(root)
+  expect(slides.map(({ frontmatter, note }) => ({ alias: frontmatter.routeAlias, note }))).toEqual(
+    expect.arrayContaining(readFixture(release, 'solo')),
+  )
+})
+
+it('reads `database.extends` and `users[].fallback` in the compared architectures of 4cbeeb9c', async () => {
+  const others = readFixture<{ path: string; revision: number }>('4cbeeb9c', 'other-revisions')
+  const folder = join(releasedTalk('4cbeeb9c'), 'scenarios')
+  for (const path of ['comparaison/vm-failover-conditions.yaml', 'comparaison/two-clusters.yaml']) {
+    const file = await loadScenarioFile(join(folder, path))
+    expect(others).toContainEqual({ path, revision: file.ok ? revisionOf(file.scenario) : file.error })
+  }
 })

@@ -26,6 +26,9 @@ require_no_quorum() { true; }
 require_site_a_off() { true; }
 `
 
+const readReleased = (release: string) =>
+  parseArchive(readFileSync(`tests/support/released/${release}/reprise.txtar`, 'utf8'))
+
 function runInScript(...commands: string[]): string {
   const script = join(temporaryFolder(), 'reprise.sh')
   writeFileSync(script, [DEFINITIONS, NEW_MACHINE, ...commands].join('\n'))
@@ -59,7 +62,7 @@ function createDepot(released: Record<string, string>): string {
 
 // The script needs GNU grep and a recent bash, as on a control plane.
 describe.runIf(process.platform === 'linux').each(releasesSince('aaf31d1a'))('reprise.sh of %s', release => {
-  const released = parseArchive(readFileSync(`tests/support/released/${release}/reprise.txtar`, 'utf8'))
+  const released = readReleased(release)
 
   it('keeps its commands, its options and the path of its settings', () => {
     const help = released['help.txt']
@@ -100,5 +103,15 @@ describe.runIf(process.platform === 'linux').each(releasesSince('aaf31d1a'))('re
     const files = released['fichiers.tar.txt'].trim().split('\n')
     const printRefused = files.map(file => `if belongs_to_machine /${file}; then echo ${file}; fi`)
     expect(runInScript('data_folder=/var/lib/etcd', 'belongs_to_machine /etc/hosts', ...printRefused)).toBe('')
+  })
+})
+
+describe.runIf(process.platform === 'linux').each(releasesSince('4cbeeb9c'))('the settings of %s', release => {
+  it('give kubeadm the options of KUBEADM', () => {
+    const options = '--cri-socket /run/cri.sock --patches=/etc/patches --ignore-preflight-errors=Swap'
+    const settings = readReleased(release)['reprise.conf'].replace('KUBEADM=""', `KUBEADM="${options}"`)
+    expect(runWithSettings(settings, 'echo "$cri_socket $patches $ignored_checks"')).toBe(
+      'unix:///run/cri.sock /etc/patches Swap,',
+    )
   })
 })

@@ -88,7 +88,7 @@ const FROZEN_SCENARIO_WARNING = /^attention\s: scenarios\/\d+\//
 /** Early releases had no written version. */
 const PUBLISHED_NOTES_WARNING = /^attention\s: .* ces notes seront publiées/
 
-it.each(isLongSuite() ? releasesSince('53439ae0') : RELEASES.slice(-1))(
+it.each(isLongSuite() ? releasesSince('53439ae0') : RELEASES.slice(-2))(
   'keeps the fields of outline --json, which accepts every slide and picture of %s',
   async release => {
     const root = mkdtempSync(join(tmpdir(), 'deck-outline-'))
@@ -172,7 +172,7 @@ describe.each(readFixture<Scenario[]>('36fe56c/scenarios').map(fromStored))('a s
   })
 })
 
-const apiReleases = [...sampleForSuite(releasesSince('594a066').slice(0, -1), 1), ...RELEASES.slice(-1)]
+const apiReleases = [...sampleForSuite(releasesSince('594a066').slice(0, -2), 1), ...RELEASES.slice(-2)]
 
 describe.each(apiReleases)('the package API of %s', release => {
   const released = readFixture<{ api: Shape; frames: Record<string, Shape> }>(`${release}/package`)
@@ -243,11 +243,11 @@ it.each(releasesSince('aaf31d1a'))('opens the architecture links of %s with all 
 
 type ReleasedAudit = { arguments: string; exit: number; report: object | null }
 
-const audits = releasesSince('53439ae0').flatMap(release =>
-  readFixture<ReleasedAudit[]>(`${release}/audits`).map(audit => ({ ...audit, release })),
-)
+const auditsOf = (release: string) =>
+  readFixture<ReleasedAudit[]>(`${release}/audits`).map(audit => ({ ...audit, release }))
+const earlierAudits = releasesSince('53439ae0').slice(0, -1).flatMap(auditsOf)
 
-it.concurrent.each(sampleForSuite(audits, 4))(
+it.concurrent.each([...sampleForSuite(earlierAudits, 4), ...sampleForSuite(auditsOf(RELEASES.at(-1)!), 2)])(
   'sim audit $arguments keeps the exit code and the JSON fields of $release',
   async released => {
     const line = `sim audit tests/support/released/${released.release}/audit/${released.arguments} --json`
