@@ -66,7 +66,7 @@ strong {
 }
 .picture {
   display: block;
-  aspect-ratio: 1168 / 500;
+  aspect-ratio: 1168 / 540;
   overflow: hidden;
   contain: strict;
   pointer-events: none;

@@ -37,7 +37,7 @@ export async function measureRest(browser: Browser, { talk }: Pick<SiteUrls, 'ta
 
 async function openBarePage(browser: Browser, shapeCount: number): Promise<Page> {
   const page = await browser.newPage(PROJECTOR)
-  await page.setContent(`<svg viewBox="0 0 1168 500">${'<circle r="20" />'.repeat(shapeCount)}</svg>`)
+  await page.setContent(`<svg viewBox="0 0 1168 540">${'<circle r="20" />'.repeat(shapeCount)}</svg>`)
   await page.evaluate(() => {
     const shapes = document.querySelectorAll('circle')
     requestAnimationFrame(function move() {

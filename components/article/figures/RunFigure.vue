@@ -123,7 +123,7 @@ watch([command, isDrawn], () => {
   position: relative;
   width: 100%;
   max-height: max(180px, 100svh - 170px);
-  aspect-ratio: 1168 / 500;
+  aspect-ratio: 1168 / 540;
   scroll-margin-top: 56px;
   contain: size layout;
   z-index: 1;

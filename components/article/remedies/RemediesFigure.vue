@@ -67,7 +67,7 @@ function reset(): void {
 .drawing {
   width: 100%;
   max-height: max(180px, 100svh - 280px);
-  aspect-ratio: 1168 / 500;
+  aspect-ratio: 1168 / 540;
   contain: size layout;
 }
 .in-progress {

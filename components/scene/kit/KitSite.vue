@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import KitButton from './KitButton.vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
-import { CHIMNEY_HEIGHT, ROOF_OVERHANG, ROOF_HEIGHT, type Box } from './layout.ts'
+import { ROOF_TOP, ROOF_OVERHANG, ROOF_HEIGHT, type Box } from './layout.ts'
 import { useIsOnPaper } from './paper.ts'
 import { fitHeading, headingParts } from './site-heading.ts'
 import { fillOf, siteTone, tintOf } from '../../../core/drawing/tones.ts'
@@ -29,12 +29,12 @@ const emit = defineEmits<{ open: [] }>()
 /** On a narrower roof, the icon of a lost site would leave no room for its name. */
 const MIN_WIDTH_WITH_ICON = 150
 
-const roof = computed(() => ({ ...box, y: box.y + CHIMNEY_HEIGHT, height: ROOF_HEIGHT }))
+const roof = computed(() => ({ ...box, y: box.y + ROOF_TOP, height: ROOF_HEIGHT }))
 const walls = computed(() => ({
   x: box.x + ROOF_OVERHANG,
   y: roof.value.y + 8,
   width: box.width - 2 * ROOF_OVERHANG,
-  height: box.height - CHIMNEY_HEIGHT - 8,
+  height: box.height - ROOF_TOP - 8,
 }))
 const roofFill = computed(() => (lost ? 'var(--lost-roof)' : fillOf(siteTone(index))))
 const heading = computed(() => ({ site: name, title, status: status ?? (lost ? 'éteint' : '') }))
@@ -53,18 +53,7 @@ const headingWidth = computed(() => box.width - (hasIcon.value ? 80 : 40))
       stroke-width="2"
       stroke-dasharray="10 8"
     />
-    <rect v-if="highlight" v-bind="walls" rx="8" fill="none" stroke="var(--gold)" stroke-width="10" />
-    <!-- Two chimneys. -->
-    <rect
-      v-for="offset in [138, 86]"
-      :key="offset"
-      :x="box.x + box.width - offset * Math.min(1, box.width / 200)"
-      :y="box.y"
-      :width="Math.min(40, box.width / 5)"
-      height="20"
-      rx="4"
-      :fill="roofFill"
-    />
+    <rect v-if="highlight" v-bind="roof" rx="8" fill="none" stroke="var(--gold)" stroke-width="16" />
     <KitButton
       class="site-name"
       :box="roof"

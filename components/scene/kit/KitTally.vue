@@ -13,6 +13,7 @@ const {
   x = 0,
   y = 0,
   width = 250,
+  inline,
 } = defineProps<{
   votes: number
   total: number
@@ -25,13 +26,20 @@ const {
   awaited?: number
   /** Whose votes these are, where something else votes too. */
   subject?: string
+  /** On one line that starts at x, with the text after the ticks. */
+  inline?: boolean
 }>()
 
 const quorum = computed(() => needed ?? Math.floor(total / 2) + 1)
 const hasQuorum = computed(() => votes >= quorum.value)
 const isPending = computed(() => !hasQuorum.value && votes + awaited >= quorum.value)
-const spacing = computed(() => Math.min(56, width / total))
-const xOf = (voter: number) => (voter - (total + 1) / 2) * spacing.value
+const spacing = computed(() => (inline ? Math.min(50, (0.4 * width) / total) : Math.min(56, width / total)))
+const xOf = (voter: number) => (voter - (inline ? 0.5 : (total + 1) / 2)) * spacing.value
+const tickY = computed(() => (inline ? 0 : -24))
+const textPlace = computed(() => {
+  const start = total * spacing.value + 14
+  return inline ? ({ x: start, width: width - start, anchor: 'start' } as const) : { y: 28, width }
+})
 const summary = computed(() => {
   if (isPending.value) return `${votes + awaited} voix, on vote`
   return hasQuorum.value ? `${votes} voix sur ${total}` : `${votes} voix, il en faut ${quorum.value}`
@@ -45,7 +53,7 @@ const summary = computed(() => {
         v-if="voter <= votes"
         name="check-circle"
         :x="xOf(voter)"
-        :y="-24"
+        :y="tickY"
         :size="spacing * 0.94"
         :tone="hasQuorum ? 'good' : 'ink'"
       />
@@ -53,7 +61,7 @@ const summary = computed(() => {
         v-else-if="isPending && voter <= votes + awaited"
         class="awaited"
         :cx="xOf(voter)"
-        cy="-24"
+        :cy="tickY"
         :r="spacing * 0.35"
         fill="none"
         :stroke="inkOf('vote')"
@@ -62,7 +70,7 @@ const summary = computed(() => {
       <circle
         v-else
         :cx="xOf(voter)"
-        cy="-24"
+        :cy="tickY"
         :r="spacing * 0.35"
         fill="none"
         :stroke="inkOf(hasQuorum || isPending ? 'quiet' : 'bad')"
@@ -73,8 +81,7 @@ const summary = computed(() => {
     </template>
     <KitText
       :text="text ?? (subject ? `${subject}\u00A0: ${summary}` : summary)"
-      :y="28"
-      :width="width"
+      v-bind="textPlace"
       :tone="hasQuorum ? 'good' : isPending ? 'vote' : 'bad'"
     />
   </g>

@@ -52,7 +52,7 @@ const baseline = (row: number) =>
 // UnoCSS would read a `font-size` attribute as a utility class.
 const style = computed(() => ({
   fontSize: `${drawnSize.value}px`,
-  fontWeight: regular ? 400 : 700,
+  fontWeight: regular ? (mono ? 600 : 400) : 700,
   fontFamily: mono ? 'var(--font-code)' : undefined,
 }))
 </script>

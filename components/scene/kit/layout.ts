@@ -50,18 +50,18 @@ export interface SceneLayout {
   readonly result: Box
 }
 
-/** The room between a slide's title and its caption. */
-export const CANVAS = { width: 1168, height: 500 } as const
+/** The room between a slide's caption and its source. */
+export const CANVAS = { width: 1168, height: 540 } as const
 export const PORTRAIT_WIDTH = 600
 /** On a phone 390 px wide, its text of 24 units is 12 px. */
 export const NARROW_CANVAS = { width: 760, height: 800 } as const
-/** A site is drawn as a building, whose roof is its title bar. */
-export const CHIMNEY_HEIGHT = 14
+/** A site is drawn as a building, whose roof is its title bar. The room above it is for a highlight. */
+export const ROOF_TOP = 14
 export const ROOF_HEIGHT = 48
 export const ROOF_OVERHANG = 8
 
 const PADDING = 12
-const ROOF_AND_PADDING_HEIGHT = CHIMNEY_HEIGHT + ROOF_HEIGHT + 2 * PADDING
+const ROOF_AND_PADDING_HEIGHT = ROOF_TOP + ROOF_HEIGHT + 2 * PADDING
 /** Room for the link from A to B to pass the third zone. */
 const BYPASS_GAP = 56
 /** Of the narrow canvas: the least that holds a site's name and a control plane. */
@@ -89,7 +89,7 @@ export const splitLeft = (box: Box, width: number): [Box, Box] => [
 ]
 
 export function interiorOf(site: Box): Box {
-  const top = CHIMNEY_HEIGHT + ROOF_HEIGHT
+  const top = ROOF_TOP + ROOF_HEIGHT
   return inset({ ...site, y: site.y + top, height: site.height - top }, ROOF_OVERHANG + PADDING, PADDING)
 }
 
@@ -221,7 +221,7 @@ function portraitLayout(order: readonly string[], options: LayoutOptions): Scene
   })
   const connect = (a: Box, b: Box, areAdjacent: boolean): LinkPlace => {
     const x = areAdjacent ? width / 2 : width - 34
-    const link = straightLink({ x, y: a.y + a.height }, { x, y: b.y + CHIMNEY_HEIGHT })
+    const link = straightLink({ x, y: a.y + a.height }, { x, y: b.y + ROOF_TOP })
     return areAdjacent ? link : { ...link, label: { x: x - 18, y: a.y + a.height + 36, anchor: 'end' } }
   }
   // The result comes first, because a short screen may have to scroll to what is last.

@@ -56,7 +56,7 @@ describe.each(THEMES.flatMap(colour => [':root', ':root.dark'].map(scheme => [sc
       expectLegible(paletteOf(':root', scheme), [inkOf('white')], [...TEXT_TONES.map(fillOf), 'var(--lost-roof)'])
     })
 
-    it('is sufficient inside a lost site and a terminal', () => {
+    it('is sufficient inside a lost site and a console', () => {
       expectLegible(paletteOf(':root', scheme, '.on-dark'), ([...TEXT_TONES, 'lost', 'gold'] as const).map(inkOf), [
         'var(--lost)',
         'var(--terminal)',

@@ -39,7 +39,7 @@ export function routeBetween({ layout, links, lostSites }: Network, from: Endpoi
   if (isBlocked(links, from.site, to.site)) return routeToObstacle(layout, from, to.site)
   const { points } = layout.links[linkName({ from: from.site, to: to.site })]
   const toWall = [...departure(layout, from, points[0]), ...points]
-  return lostSites.includes(to.site) ? toWall : [...toWall, onLane(layout, to.site, points.at(-1)!), ...arrival]
+  return lostSites.includes(to.site) ? toWall : [...toWall, ...departure(layout, to, points.at(-1)!).toReversed()]
 }
 
 export function routeToObstacle(layout: LaneLayout, from: Endpoint, toSite: string): Point[] {
@@ -59,8 +59,6 @@ export function shorten(route: readonly Point[], distance: number): Point[] {
 
 const onLane = ({ lanes }: LaneLayout, site: string, { x }: Point): Point => ({ x, y: lanes[site].y })
 
-const departure = (layout: LaneLayout, from: Endpoint, linkEnd: Point) => [
-  from,
-  onLane(layout, from.site, from),
-  onLane(layout, from.site, linkEnd),
-]
+/** An end that is level with the link faces it, and needs no lane. */
+const departure = (layout: LaneLayout, from: Endpoint, linkEnd: Point) =>
+  from.y === linkEnd.y ? [from] : [from, onLane(layout, from.site, from), onLane(layout, from.site, linkEnd)]

@@ -3,6 +3,7 @@ import type { IconName } from '../../../core/drawing/icon-names.ts'
 import type { Tone } from '../../../core/drawing/tones.ts'
 import type { Flow } from '../kit/flow.ts'
 import type { Point } from '../kit/layout.ts'
+import type { MessageEnds } from '../kit/message-ends.ts'
 
 /** Props of `KitMessage`. */
 export interface MessageLook {
@@ -13,17 +14,12 @@ export interface MessageLook {
   readonly label?: string
 }
 
-interface Ends {
-  readonly from: string
-  readonly to: string
-}
-
 /** One simulated message, where it is now. */
-export interface Flight extends Ends, Point {
+export interface Flight extends MessageEnds, Point {
   readonly look: MessageLook | 'vote'
 }
 
-export interface SteadyFlow extends Ends {
+export interface SteadyFlow extends MessageEnds {
   readonly flow: Flow
   readonly look: MessageLook | 'heartbeat' | 'served' | 'failing'
 }

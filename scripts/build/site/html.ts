@@ -11,7 +11,7 @@ export const DEFAULT_PREVIEW = 'apercu.png'
 /** Replaces each still picture by its description, gives a run's picture its shape, and hides the controls. */
 const WITHOUT_SCRIPTS = `<noscript><style>
 .still { height: auto !important; aspect-ratio: auto !important; contain: none !important; margin: 0 !important }
-.run-figure .drawing { aspect-ratio: 1168 / 500 !important }
+.run-figure .drawing { aspect-ratio: 1168 / 540 !important }
 .undrawn { outline: none !important }
 .run-figure .drawing:empty { display: none }
 .still:not(.crop-run)::before { content: attr(aria-label); font-style: italic }
