@@ -1,5 +1,5 @@
 /** Draws the frames of a scenario's clicks without a browser, at the pace of its slide. */
-import { createSSRApp, h, shallowRef } from 'vue'
+import { createSSRApp, h, shallowRef, type Component } from 'vue'
 import { renderToString } from 'vue/server-renderer'
 import { MAX_CHOICE_MS } from '../../../components/player/playback/playhead.ts'
 import { CHOICE_SECONDS } from '../../../components/player/playback/usePlaybackController.ts'
@@ -71,13 +71,17 @@ export async function film(
       const isAtRest = ms >= lengthMs
       const at = isAtRest ? cue.at : virtualTimeAt(tempo, (ms / lengthMs) * playbackLengthMs(tempo))
       const { view } = frameAt(run, at)
-      const props = { view, at, interactive: false, focus: isAtRest ? cue.focus : null, ...sceneProps }
-      const markup = await renderToString(createSSRApp(() => h(scene, props)).provide(FLOW_CLOCK, shallowRef(ms)))
+      const props = { view, at, focus: isAtRest ? cue.focus : null, ...sceneProps }
+      const markup = await drawScene(scene, props, ms)
       frames.push({ click, ms, isAtRest, view, markup })
     }
   }
   return frames
 }
+
+/** @param flowMs the time on the clock of steady flows */
+export const drawScene = (scene: Component, props: object, flowMs: number): Promise<string> =>
+  renderToString(createSSRApp(() => h(scene, { interactive: false, ...props })).provide(FLOW_CLOCK, shallowRef(flowMs)))
 
 /** Regular samples of a click, and of the two seconds of rest that follow it. */
 export const every = (stepMs: number) => (lengthMs: number) =>

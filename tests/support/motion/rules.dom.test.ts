@@ -26,6 +26,7 @@ const redrawn = (pattern: RegExp, replacement: string) => (frame: FilmFrame) => 
   ...frame,
   markup: frame.markup.replace(pattern, replacement),
 })
+const withShapes = (markup: string) => redrawn(/<\/svg>$/, `${markup}</svg>`)
 const withState = (list: 'members' | 'links', change: object) => (frame: FilmFrame) => {
   const view = frame.view as EtcdView
   return { ...frame, view: { ...view, [list]: view[list].map(item => ({ ...item, ...change })) } }
@@ -49,6 +50,14 @@ it.each([
   [/past a cut/, withState('links', { cut: 'both' })],
   [/overlaps m2/, redrawn(/class="flow"/g, 'transform="translate(0 100)"')],
   [/covers “Site.B/, redrawn(/class="flow"/g, 'transform="translate(0 -50)"')],
+  [/unknown end/, redrawn(/data-from="m2"/g, '')],
+  [/unknown end/, redrawn(/data-to="m2"/g, 'data-to="nobody"')],
+  [/no site is drawn/, redrawn(/^.*$/s, '<svg></svg>')],
+  [/no message is drawn/, redrawn(/class="message/g, 'class="')],
+  [/covers a terminal/, withShapes('<rect class="terminal" width="1168" height="300"></rect>')],
+  [/covers a highlight/, withShapes('<rect fill="none" stroke="var(--gold)" width="600" height="300"></rect>')],
+  [/things are gold/, withShapes('<g><circle fill="var(--gold)" r="1"></circle></g>'.repeat(3))],
+  [/“Site.A” overlaps “texte”/, withShapes('<text x="40" y="46">texte</text>')],
   [/flickers/, (frame: FilmFrame) => (frame.ms === 750 ? { ...frame, markup: frames[0].markup } : frame)],
 ])('finds the fault %s', (fault, plant) => {
   expect(findMotionFaults(frames.map(plant)).join()).toMatch(fault)

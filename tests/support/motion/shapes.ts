@@ -21,6 +21,8 @@ export interface Shape {
   text: string
 }
 
+/** Shapes are measured as boxes, so round ones seem to touch by this much before they do. */
+export const TOUCH = 4
 /** The part of an icon's square of 256 units that it fills. */
 const ICON_BOX = [24, 24, 208, 208]
 
@@ -59,6 +61,10 @@ export function parseShapes(markup: string): Shape {
   return open
 }
 
+export const nameOf = ({ attributes }: Shape) => attributes['data-name']
+export const radiusOf = ({ children, scale }: Shape) =>
+  scale * Math.min(...children.filter(({ tag }) => tag === 'circle').map(({ attributes }) => Number(attributes.r)))
+
 export const hasClass = ({ classes }: Shape, name: string) => classes.includes(name)
 export const isWithin = (shape: Shape | undefined, name: string): boolean =>
   shape !== undefined && (hasClass(shape, name) || isWithin(shape.parent, name))
@@ -74,7 +80,7 @@ export function findAll(root: Shape, matches: (shape: Shape) => boolean, found: 
 export const byClass = (root: Shape, name: string) => findAll(root, shape => hasClass(shape, name))
 export const textsIn = (root: Shape) => findAll(root, ({ tag, text }) => text !== '' && tag !== 'title')
 
-/** Of its rectangles, circles, icons and texts. */
+/** Of its rectangles, circles, pods, icons and texts. */
 export function boundsOf(root: Shape): Bounds {
   const all = findAll(root, () => true).flatMap(shape => {
     const box = ownBox(shape)?.map(length => length * shape.scale)
@@ -96,7 +102,7 @@ function ownBox({ tag, attributes, parent, text }: Shape): number[] | undefined 
   )
   if (tag === 'rect') return [x, y, width, height]
   if (tag === 'circle') return [cx - r, cy - r, 2 * r, 2 * r]
-  if (tag === 'path') return attributes.transform?.includes('scale') ? ICON_BOX : undefined
+  if (tag === 'path') return attributes.transform?.includes('scale') ? ICON_BOX : hexagonBox(attributes.d)
   if (text === '') return undefined
   const { style = '', 'text-anchor': anchor } = tag === 'tspan' ? parent!.attributes : attributes
   const size = Number(/font-size:\s*([\d.]+)/.exec(style)?.[1] ?? 24)
@@ -104,9 +110,14 @@ function ownBox({ tag, attributes, parent, text }: Shape): number[] | undefined 
   return [x - length * (anchor === 'middle' ? 0.5 : anchor === 'end' ? 1 : 0), y - 0.7 * size, length, 0.7 * size]
 }
 
+function hexagonBox(path = ''): number[] | undefined {
+  const [, radius, halfWidth] = /^M0 -([\d.]+)L([\d.]+) .*Z$/.exec(path)?.map(Number) ?? []
+  return radius ? [-halfWidth, -radius, 2 * halfWidth, 2 * radius] : undefined
+}
+
 /** How deep two boxes reach into each other; negative if they are apart. */
 export const overlapOf = (a: Bounds, b: Bounds) =>
   Math.min(a.right - b.left, b.right - a.left, a.bottom - b.top, b.bottom - a.top)
 
-export const distanceTo = ({ left, top, right, bottom }: Bounds, { x, y }: Shape) =>
+export const distanceTo = ({ left, top, right, bottom }: Bounds, { x, y }: Pick<Shape, 'x' | 'y'>) =>
   Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom))
