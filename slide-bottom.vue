@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * The background of every slide, and its header: its chapter and a draft badge.
+ * The background of every slide, its chapter and a draft badge.
  *
  * Slidev renders this file before the slide and `slide-top.vue` after it, so screen readers read the chapter, the
  * slide, then its source.
@@ -8,6 +8,8 @@
 import { computed } from 'vue'
 import SlideBackground from './components/slide/SlideBackground.vue'
 import { chapterLabel, chapterOf } from './core/chapters.ts'
+import { textWidth } from './core/drawing/text-width.ts'
+import { themeList } from './composables/theme-config.ts'
 import { useNav, useSlideContext } from './composables/slidev.ts'
 
 const { $frontmatter, $page } = useSlideContext()
@@ -19,10 +21,23 @@ const chapter = computed(() =>
     ? undefined
     : chapterOf(slides.value, $page.value),
 )
+
+/** What the chapter and the source can share, px. */
+const FOOTER_WIDTH = 840
+/**
+ * The chapter is on the source's line, and the title at the very top. A header above the title takes the chapter where
+ * that could cause a collision: with logos, a template, a draft badge or a long source.
+ */
+const hasHeader = computed(() => {
+  const footer = `${chapter.value ? chapterLabel(chapter.value) : ''} Source : ${$frontmatter.source ?? ''}`
+  const hasExtras = themeList('logos').length > 0 || $frontmatter.background || $frontmatter.draft
+  return hasExtras || textWidth(footer, 16) > FOOTER_WIDTH
+})
 </script>
 
 <template>
   <SlideBackground v-if="$frontmatter.background" :background="String($frontmatter.background)" />
+  <div v-if="hasHeader" class="frame-header" />
   <div v-if="chapter || $frontmatter.draft" class="frame-mark">
     <span v-if="chapter">{{ chapterLabel(chapter) }}</span>
     <span v-if="$frontmatter.draft" class="draft">en cours d’écriture</span>
@@ -32,7 +47,7 @@ const chapter = computed(() =>
 <style scoped>
 .frame-mark {
   position: absolute;
-  top: 12px;
+  bottom: 6px;
   left: 34px;
   /* Keeps the text readable over a photo. */
   padding: 0 6px;
@@ -46,6 +61,10 @@ const chapter = computed(() =>
   font-size: 16px;
   line-height: 1;
   letter-spacing: 0.5px;
+}
+
+.frame-header + .frame-mark {
+  top: 12px;
 }
 
 .draft {

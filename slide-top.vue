@@ -24,13 +24,17 @@ const OverflowWarning =
 .frame-source {
   position: absolute;
   right: 8px;
-  bottom: 12px;
+  bottom: 8px;
   display: flex;
   gap: 14px;
   color: var(--ink-quiet);
   font-size: 16px;
   line-height: 20px;
   white-space: nowrap;
+}
+
+.frame-header ~ .frame-source {
+  bottom: 12px;
 }
 
 .frame-source > * {

@@ -11,7 +11,7 @@ defineOptions({ inheritAttrs: false })
 
 <style scoped>
 .scene {
-  gap: 5px;
+  gap: 2px;
   padding-bottom: 35px;
 }
 

@@ -72,7 +72,7 @@ const { click, isPending } = frame.lastClick
 /* Sizes are in pixels of the slide. Without containment, Chromium shrinks every page to fit a slide's hidden overflow. */
 .still {
   --width: 920;
-  --height: 399;
+  --height: 429;
   --scale: calc(var(--shown-width, var(--screen-width, 0)) / var(--width));
 
   aspect-ratio: var(--width) / var(--height);

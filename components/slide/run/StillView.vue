@@ -96,12 +96,12 @@ const hasPanel = computed(() => panel !== 'none' && !strip.value)
   min-height: 52px;
   font-size: 16px;
 }
-/* The clock and link appear in the slide’s header during pointer activity. */
+/* The clock and link appear over the slide’s source during pointer activity. */
 .still-where {
   position: fixed;
   z-index: 5;
-  top: 2px;
-  right: 36px;
+  bottom: 0;
+  right: 44px;
   display: flex;
   align-items: center;
   gap: 10px;
