@@ -1,14 +1,16 @@
 alt: "Trois control planes. Chacun héberge un API server et un membre d’etcd, qui garde toute la boutique : une clé par objet, pour son déploiement, ses pods et son Service, avec l’objet pour valeur. Au clic, les rôles : m1 est leader et envoie les écritures, dans l’ordre, à m2 et m3, les followers."
 caption: Une clé par objet ; chaque membre etcd les garde toutes.
 things:
-  clé: { kind: text, font: 30, at: [33, 3], phone: { label: "" } }
-  valeur: { kind: text, font: 30, at: [84, 3], phone: { label: "" } }
-  cle-deploiement: { kind: code, label: /registry/deployments/default/boutique, font: 26, at: [0, 13], size: [780, 54], phone: { at: [0, 6], size: [600, 38], font: 21 } }
-  valeur-deploiement: { kind: code, label: "{ replicas: 3, … }", font: 26, at: [100, 13], size: [372, 54], phone: { at: [100, 11.3], size: [372, 38], font: 21 } }
-  cle-pod: { kind: code, label: /registry/pods/default/boutique-7d4b9-x2k8p, font: 26, at: [0, 26], size: [780, 54], phone: { at: [0, 17.5], size: [600, 38], font: 21 } }
-  valeur-pod: { kind: code, label: "{ nodeName: n2, … }", font: 26, at: [100, 26], size: [372, 54], phone: { at: [100, 22.8], size: [372, 38], font: 21 } }
-  cle-service: { kind: code, label: /registry/services/specs/default/boutique, font: 26, at: [0, 39], size: [780, 54], phone: { at: [0, 29], size: [600, 38], font: 21 } }
-  valeur-service: { kind: code, label: "{ port: 443, … }", font: 26, at: [100, 39], size: [372, 54], phone: { at: [100, 34.3], size: [372, 38], font: 21 } }
+  cles:
+    kind: terminal
+    at: [50, 19]
+    size: [1168, 176]
+    phone: { at: [50, 0], size: [600, 290] }
+    lines:
+      - { text: "# clé                                         valeur" }
+      - { text: "/registry/deployments/default/boutique        { replicas: 3, … }" }
+      - { text: "/registry/pods/default/boutique-7d4b9-x2k8p   { nodeName: n2, … }" }
+      - { text: "/registry/services/specs/default/boutique     { port: 443, … }" }
 
   control-planes: { kind: frame, at: [50, 74.5], size: [1168, 222], phone: { at: [50, 69], size: [600, 456] } }
 

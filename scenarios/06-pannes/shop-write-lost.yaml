@@ -11,9 +11,7 @@ description:
 story:
   - event: role-changed
     where: { to: leader }
-    plus: 550ms
-    act: { type: write, client: kubectl A, key: port, value: "443" }
-  - plus: 50ms
+    plus: 600ms
     act: { type: write, client: kubectl A, key: image, value: v1 }
   - event: request-ended
     where: { outcome: ok }
@@ -50,7 +48,7 @@ story:
   - plus: 50ms
     act: { type: rejoin, member: m1 }
   - event: applied
-    where: { member: m1, index: 5 }
+    where: { member: m1, index: 4 }
     plus: 20ms
     cue: "m1 revient : le leader lui impose son journal, et la v2 est écrasée."
     focus: [m1, kubectl A]
@@ -70,7 +68,7 @@ choices:
         plus: 20ms
         cue: "m1 revient avant toute élection : la v2 est commitée."
         focus: [m1]
-        expect: { members.m1.role: leader, members.m2.lastIndex: 4 }
+        expect: { members.m1.role: leader, members.m2.lastIndex: 3 }
 
   - name: longue
     label: "Coupure longue"
@@ -88,7 +86,7 @@ choices:
         plus: 70ms
         act: { type: rejoin, member: m1 }
       - event: applied
-        where: { member: m1, index: 5 }
+        where: { member: m1, index: 4 }
         plus: 20ms
         afterClick: 12s
         cue: "m1 revient après l’élection : sa v2 est écrasée."

@@ -18,10 +18,10 @@ const { lines, place, voterCount, isShorter, incoming } = defineProps<{
 }>()
 
 const LINE_HEIGHT = 40
-const LINE_SPACING = 46
+const LINE_SPACING = 50
 const TONES = { committed: 'good', uncommitted: 'warning', conflicting: 'bad', forgotten: 'bad' } as const
 
-const width = computed(() => Math.min(250, place.cell.width / place.scale - 24))
+const width = computed(() => Math.min(250, place.cell.width / place.scale - 30))
 const yOf = (row: number) => place.shape.valueY + row * LINE_SPACING
 const boxOf = (row: number) => ({
   x: -width.value / 2,
@@ -30,13 +30,15 @@ const boxOf = (row: number) => ({
   height: LINE_HEIGHT,
   rx: 8,
 })
+/** Earlier lines are lighter, so that the logs are compared on their last one. */
+const isSolid = (row: number) => lines[row].state === 'committed' && row === lines.length - 1 && !isShorter
 const isPushed = ({ state }: LogLine) => state === 'conflicting' && incoming > 0
 const remark = computed(() => {
   const last = lines.at(-1)
   if (!last || isShorter || isPushed(last)) return null
   const copies = `${last.copies} ${last.copies > 1 ? 'copies' : 'copie'} sur ${voterCount}`
   const committed =
-    last.copies < voterCount && width.value >= 220 ? `commitée, ${last.copies} sur ${voterCount}` : 'commitée'
+    last.copies < voterCount && width.value >= 214 ? `commitée, ${last.copies} sur ${voterCount}` : 'commitée'
   const text = { committed, uncommitted: copies, conflicting: copies, forgotten: 'oubliée' }[last.state]
   return { text, tone: TONES[last.state], y: yOf(lines.length) - 4 }
 })
@@ -59,9 +61,9 @@ const remark = computed(() => {
     >
       <rect
         v-bind="boxOf(row)"
-        :fill="state === 'committed' ? fillOf('good') : 'var(--surface)'"
-        :stroke="state === 'committed' ? 'none' : inkOf(TONES[state])"
-        stroke-width="3"
+        :fill="isSolid(row) ? fillOf('good') : state === 'committed' ? 'var(--good-tint)' : 'var(--surface)'"
+        :stroke="isSolid(row) ? 'none' : inkOf(TONES[state])"
+        :stroke-width="state === 'committed' ? 1.5 : 3"
         :stroke-dasharray="TONES[state] === 'bad' ? '8 6' : undefined"
       />
       <KitText
@@ -70,7 +72,7 @@ const remark = computed(() => {
         :y="yOf(row)"
         :size="26"
         :width="width - 8"
-        :tone="state === 'committed' ? 'white' : TONES[state]"
+        :tone="isSolid(row) ? 'white' : TONES[state]"
         mono
       />
     </g>
