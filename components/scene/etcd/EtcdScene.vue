@@ -13,22 +13,24 @@ import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
 import { stableComputed, stableItems } from '../stable.ts'
 import { deliveryShareOf } from './arrival.ts'
+import BackupFile from './BackupFile.vue'
 import ClientNode from './ClientNode.vue'
 import { memberCutsOf } from './cuts.ts'
 import EtcdFooter from './EtcdFooter.vue'
 import EtcdMessage from './EtcdMessage.vue'
 import EtcdSite from './EtcdSite.vue'
 import { useIsOnPaper } from '../kit/paper.ts'
-import { layoutOf, placementOf } from './layout.ts'
+import { BACKUP, layoutOf, placementOf } from './layout.ts'
 import { logLinesOf } from './log-lines.ts'
 import { memberStatuses } from './member-status.ts'
 import MemberCut from './MemberCut.vue'
 import MemberDetail from './MemberDetail.vue'
 import MemberLog from './MemberLog.vue'
 import MemberNode from './MemberNode.vue'
-import { isSiteFenced, isSiteLost } from './labels.ts'
+import { formatKeyValue, isSiteFenced, isSiteLost } from './labels.ts'
 import SteadyFlows from './SteadyFlows.vue'
 import type { Target } from './target.ts'
+import { tripOf } from './trips.ts'
 import { useTraffic } from './useTraffic.ts'
 
 const {
@@ -70,6 +72,15 @@ const trails = stableItems(() =>
     .map(placed => ({ points: placed.trail, tone: placed.tone })),
 )
 
+const backupValue = computed(() => formatKeyValue(view.backup?.store.at(-1)?.join('=') ?? ''))
+/** From the backup to each restored member, until it holds something newer. */
+const restores = stableItems(() =>
+  view.members
+    .filter(({ diskChange }) => view.backup && diskChange?.kind === 'restored')
+    .filter(({ log, voters = [] }) => voters.length <= 1 && !log.some(({ write }) => write))
+    .map(({ name }) => tripOf(view, layout.value, { from: BACKUP, to: name }, { width: 0, height: 0 })!.trail),
+)
+
 /** How far a member has taken in the write that is reaching it, from 0 to 1. */
 const incomingShareOf = (name: string) =>
   Math.max(
@@ -78,6 +89,11 @@ const incomingShareOf = (name: string) =>
       .filter(m => m.to === name && m.write && m.significance !== 'routine')
       .map(m => deliveryShareOf(m, at)),
   )
+
+function siteStatusOf(site: string, index: number): string | undefined {
+  if (isSiteFenced(view, site)) return 'éteint pour de bon'
+  return 'note' in view && index === 0 && !half ? 'système imaginaire' : undefined
+}
 </script>
 
 <template>
@@ -89,8 +105,7 @@ const incomingShareOf = (name: string) =>
       :index="i"
       :box="layout.sites[name]"
       :lost="lostSites.includes(name)"
-      :status="'note' in view && i === 0 && !half ? 'système imaginaire' : undefined"
-      :fenced="isSiteFenced(view, name)"
+      :status="siteStatusOf(name, i)"
       :highlight="focus?.includes(name)"
       :interactive="interactive"
       @open="openMenu({ kind: 'site', name }, { x: layout.sites[name].x + 80, y: layout.sites[name].y + 40 })"
@@ -159,6 +174,13 @@ const incomingShareOf = (name: string) =>
       :interactive="interactive"
       @open="openMenu({ kind: 'client', name: client.name }, layout.clients[client.name])"
     />
+    <BackupFile
+      v-if="view.backup"
+      :place="layout.clients[BACKUP]"
+      :value="backupValue"
+      :lost="lostSites.includes(view.backup.site)"
+    />
+    <KitArrow v-for="(points, i) in restores" :key="`restore ${i}`" :points="points" tone="good" />
     <EtcdFooter :view="view" :at="at" :layout="layout" :focus="focus" :half="half" />
   </SceneSvg>
 </template>

@@ -1,15 +1,14 @@
 <script setup lang="ts">
-/** A site of the etcd scene, with a cloud on its roof if that is its name, or a padlock once it is fenced. */
+/** A site of the etcd scene, with a cloud on its roof if that is its name. */
 import KitIcon from '../kit/KitIcon.vue'
 import KitSite from '../kit/KitSite.vue'
-import { centreOf, type Box } from '../kit/layout.ts'
+import type { Box } from '../kit/layout.ts'
 
 defineProps<{
   name: string
   index: number
   box: Box
   lost: boolean
-  fenced: boolean
   status?: string
   highlight?: boolean
   interactive: boolean
@@ -19,7 +18,6 @@ defineEmits<{ open: [] }>()
 
 <template>
   <KitSite v-bind="{ name, index, box, lost, status, highlight, interactive }" @open="$emit('open')">
-    <KitIcon v-if="fenced" name="lock" :x="centreOf(box).x" :y="box.y + 104" :size="64" tone="gold" />
     <KitIcon
       v-if="name.toLowerCase() === 'cloud' && !lost"
       name="cloud"

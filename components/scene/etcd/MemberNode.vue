@@ -58,6 +58,7 @@ const showsElectionCount = computed(() => status.electionCount > 1 && !hasLog &&
 <template>
   <g
     class="member-node"
+    data-group="members"
     :class="{ highlighted: highlight }"
     :transform="`translate(${place.x} ${place.y}) scale(${place.scale})`"
   >

@@ -21,11 +21,12 @@ interface SiteOccupant {
   readonly site: string
 }
 
-/** The part of a view that decides positions. It does not change during a run. */
+/** The part of a view that decides positions. During a run, only a first backup changes it. */
 export interface Placement {
   readonly sites: readonly string[]
   readonly members: readonly SiteOccupant[]
   readonly clients: readonly SiteOccupant[]
+  readonly backup?: Pick<SiteOccupant, 'site'>
   readonly drawLogs?: boolean
 }
 
@@ -40,7 +41,7 @@ const TALL_SHAPE = { ...FULL_SHAPE, radius: 60, centreY: 124, stateY: 92, valueY
 /** Without clients nothing is written, so the circle takes the value's room. */
 const LARGE_SHAPE = { ...FULL_SHAPE, radius: 64, centreY: 126, stateY: 94, valueY: 126 }
 /** `valueY` is that of the log's first line. */
-const LOG_SHAPE = { ...COMPACT_SHAPE, centreY: 84, stateY: 62, valueY: 100, height: 326 }
+const LOG_SHAPE = { ...COMPACT_SHAPE, centreY: 84, stateY: 62, valueY: 108, height: 350 }
 const SHAPES = {
   slide: FULL_SHAPE,
   detail: { ...FULL_SHAPE, height: 350 },
@@ -72,18 +73,29 @@ export interface Layout extends SceneLayout {
   readonly clients: Readonly<Record<string, ClientPlace>>
 }
 
+/** The backup's key in `Layout.clients`, among which it is placed. No client can have this name. */
+export const BACKUP = ''
+
 const MEMBER_MIN_WIDTH = 136
 /** Five members fit across the narrow canvas at full size. */
 const NARROW_MEMBER_MIN_WIDTH = 128
 /** The height of a footer with a single line. */
 export const LOW_FOOTER = 64
+/** Members are lowered by up to this much where there is room, which keeps the lane clear of them. */
+const MAX_LANE_CLEARANCE = 20
 const CLIENT_COLUMN = { width: 136, height: 134 }
 const CLIENT_ROW = { width: 160, height: 84 }
 const HALF_WIDTH_OPTIONS = { canvas: { width: 568, height: 452 }, gap: 36, footer: 56, commandWidth: 0 }
 
-export function placementOf({ sites, members, clients, drawLogs }: Placement): Placement {
+export function placementOf({ sites, members, clients, backup, drawLogs }: Placement): Placement {
   const nameAndSite = ({ name, site }: SiteOccupant) => ({ name, site })
-  return { sites, members: members.map(nameAndSite), clients: clients.map(nameAndSite), drawLogs }
+  return {
+    sites,
+    members: members.map(nameAndSite),
+    clients: clients.map(nameAndSite),
+    backup: backup && { site: backup.site },
+    drawLogs,
+  }
 }
 
 /** @param isOnPaper a narrow scene is then no taller than its content, provided that its members take one row */
@@ -98,7 +110,8 @@ export function layoutOf(placement: Placement, format: Format = 'slide', isOnPap
   const slideShape = placement.clients.length === 0 ? LARGE_SHAPE : hasOnlyKubectl ? TALL_SHAPE : FULL_SHAPE
   const usualShape = hasLogs ? LOG_SHAPE : format === 'slide' || narrow ? slideShape : SHAPES[format]
   const membersIn = (site: string) => placement.members.filter(m => m.site === site)
-  const clientsIn = (site: string) => placement.clients.filter(c => c.site === site)
+  const backups = placement.backup ? [{ name: BACKUP, ...placement.backup }] : []
+  const clientsIn = (site: string) => [...backups, ...placement.clients].filter(c => c.site === site)
   const mostClients = Math.max(...placement.sites.map(site => clientsIn(site).length))
   const clientsHeight = hasClientsBelow ? Math.min(mostClients, narrow ? 2 : 1) * CLIENT_ROW.height : 0
   const scene = sceneLayout(placement.sites, {
@@ -138,7 +151,9 @@ export function layoutOf(placement: Placement, format: Format = 'slide', isOnPap
       ...shape,
       width: narrow ? NARROW_MEMBER_MIN_WIDTH : MEMBER_MIN_WIDTH,
     })) {
-      members.push([name, { x: centreOf(cell).x, y: cell.y + shape.centreY * scale, cell, scale, shape, site }])
+      const spareHeight = format === 'slide' || narrow ? cell.height - shape.height * scale : 0
+      const y = cell.y + shape.centreY * scale + Math.min(MAX_LANE_CLEARANCE, spareHeight / 2)
+      members.push([name, { x: centreOf(cell).x, y, cell, scale, shape, site }])
     }
     for (const { name, cell, scale } of packInGrid(clientsIn(site), clientArea, clientShape)) {
       const { x, y } = centreOf(cell)

@@ -48,7 +48,7 @@ const REMOVED_LABEL: StatusLabel = { text: 'retiré', tone: 'quiet' }
 const DISK_LABELS = {
   'intact': { text: 'disque intact', tone: 'good', icon: 'hard-drive' },
   'wiped': { text: 'disque vidé', tone: 'bad', icon: 'eraser' },
-  'rolled-back': { text: 'ancien disque', tone: 'warning', icon: 'camera' },
+  'rolled-back': { text: 'vieux snapshot', tone: 'warning', icon: 'camera' },
   'restored': { text: 'restauré', tone: 'good', icon: 'database' },
   'forced': { text: 'forcé', tone: 'warning', icon: 'user-gear' },
 } as const satisfies Record<string, StatusLabel>

@@ -25,6 +25,9 @@ import { tripOf } from './trips.ts'
 /** The share of an election timeout that is left, or the steady flow that it follows. */
 export type Timer = number | SteadyMessage['type']
 
+/** Of the gold around a member. */
+const HALO_WIDTH = 16
+
 export function useTraffic(
   props: () => Omit<SceneProps, 'interactive'> & { readonly view: EtcdView },
   layout: Readonly<Ref<Layout>>,
@@ -61,10 +64,13 @@ export function useTraffic(
     const key = [view.links.map(({ cut }) => cut), view.members.map(isLeader)].join()
     return previous?.key === key ? previous : { key, view }
   })
+  const highlighted = stableComputed(() => (layout.value.hasLogs ? [] : (props().focus ?? [])))
   const flows = computed(() =>
     flowingMessages.value.map(message => {
       const size = message.type === 'MsgVote' ? pillSizeOf(CALL_TEXT) : { width: HEART_SIZE, height: HEART_SIZE }
-      const { travelled, trail } = tripOf(routedView.value.view, layout.value, message, size)!
+      const clearance = [message.from, message.to].some(end => highlighted.value.includes(end)) ? HALO_WIDTH : 0
+      const room = { ...size, height: size.height + 2 * clearance }
+      const { travelled, trail } = tripOf(routedView.value.view, layout.value, message, room)!
       const highestEnd = Math.min(layout.value.members[message.from].y, layout.value.members[message.to].y)
       const leavesLane = travelled.some(({ y }) => y > highestEnd)
       return { message, trail, flow: flowOf(message, travelled), small: leavesLane }

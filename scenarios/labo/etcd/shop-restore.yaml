@@ -1,6 +1,6 @@
 # The path of the guide (docs/reprise.md) for when no member survives.
 title: Sans survivant, repartir de la sauvegarde
-extends: ../commun/etcd-boutique.yaml
+extends: ../../commun/etcd-boutique.yaml
 
 description:
   members:

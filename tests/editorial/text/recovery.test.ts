@@ -15,14 +15,17 @@ function viewsAtCues(scenario: Scenario): EtcdView[] {
   return run.cues.map(({ at }) => frameAt<EtcdView>(run, at).view)
 }
 
-describe.each(named('shop-force-new-cluster', 'shop-restore', 'shop-regrow', 'recovery-kubeadm'))('$id', scenario => {
-  it('fences site A before starting a new cluster', () => {
-    const steps = scenario.story.map(step => JSON.stringify('act' in step && step.act))
-    const fence = steps.findIndex(step => step.includes('"cut"'))
-    expect(fence).toBeGreaterThan(0)
-    expect(steps.findIndex(step => /force-new-cluster|snapshot restore/.test(step))).toBeGreaterThan(fence)
-  })
-})
+describe.each(named('shop-force-new-cluster', 'shop-restore', 'shop-backup', 'shop-regrow', 'recovery-kubeadm'))(
+  '$id',
+  scenario => {
+    it('fences site A before starting a new cluster', () => {
+      const steps = scenario.story.map(step => JSON.stringify('act' in step && step.act))
+      const fence = steps.findIndex(step => step.includes('"cut"'))
+      expect(fence).toBeGreaterThan(0)
+      expect(steps.findIndex(step => /force-new-cluster|snapshot restore/.test(step))).toBeGreaterThan(fence)
+    })
+  },
+)
 
 it.each(named('shop-force-new-cluster', 'shop-restore'))('$id keeps the last write only with a survivor', scenario => {
   const [lost, ...later] = viewsAtCues(scenario)

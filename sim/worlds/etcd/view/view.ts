@@ -153,6 +153,8 @@ export interface EtcdView {
   readonly served: { readonly can: boolean; readonly since: Micros; readonly could: Micros; readonly of: Micros }
   /** Acknowledged writes that the serving cluster lacks, after a restore; omitted if there is none. */
   readonly missingWrites?: number
+  /** The latest one, on the site of the client that saved it; omitted if there is none. */
+  readonly backup?: Pick<MemberView, 'site' | 'store'>
   readonly drawLogs?: true
 }
 
@@ -172,6 +174,7 @@ export function view(state: EtcdState, kernel: Kernel): EtcdView {
   const isLost = createLostWriteDetector(state, kernel)
   const { availableDuration, measuredDuration } = availableTime(state, kernel.now)
   const missingWrites = countMissingWrites(state)
+  const backup = latestBackup(state)
   return {
     sites: state.network.sites,
     members: state.members.map(m => memberView(state, kernel, m)),
@@ -190,7 +193,20 @@ export function view(state: EtcdState, kernel: Kernel): EtcdView {
       of: measuredDuration,
     },
     ...(missingWrites > 0 && { missingWrites }),
+    ...(backup && { backup }),
     ...(state.drawLogs && { drawLogs: true as const }),
+  }
+}
+
+function latestBackup({ backups, requests, clients, network }: EtcdState): EtcdView['backup'] {
+  // Most runs have no backup, and many requests to search.
+  if (backups.length === 0) return undefined
+  const saved = requests.findLast(({ reply }) => reply?.kind === 'snapshot-save')
+  if (saved?.reply?.kind !== 'snapshot-save') return undefined
+  const { newest } = backups[saved.reply.backup].data.store
+  return {
+    site: siteNameOf(network, clients[saved.client].endpoint),
+    store: newest.filter(r => !r.deleted).map(r => [r.key, r.value] as const),
   }
 }
 
