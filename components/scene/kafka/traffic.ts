@@ -166,13 +166,13 @@ function failingOrderFlows(drawing: KafkaDrawing): SteadyFlow[] {
   })
 }
 
-/** Each running follower of each running leader. */
+/** Each running follower of each running leader. A deposed leader may still believe that it leads, in an older epoch. */
 function replicationsOf(drawing: KafkaDrawing) {
   const replicas = drawing.cluster.brokers
     .filter(({ status }) => status === 'up')
     .flatMap(broker => broker.replicas.map(replica => ({ ...replica, broker })))
-  return replicas.flatMap(({ role, partition, broker: follower, end, lag }) => {
-    const source = replicas.find(other => other.partition === partition && other.role === 'leader')
+  return replicas.flatMap(({ role, partition, epoch, broker: follower, end, lag }) => {
+    const source = replicas.find(other => other.partition === partition && other.role === 'leader' && other.epoch === epoch)
     if (!source || role === 'leader') return []
     const isHeldBack = holdsBack(drawing, source.broker.site, follower.site)
     const missing = isHeldBack && end < source.end ? source.cells.slice(end - source.end) : []
