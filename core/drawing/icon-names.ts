@@ -10,6 +10,7 @@ export const ICON_NAMES = [
   'crown',
   'database',
   'desktop-tower',
+  'dice-five',
   'eraser',
   'fire',
   'gear',

@@ -9,6 +9,7 @@ import cloud from '@phosphor-icons/core/fill/cloud-fill.svg?raw'
 import crown from '@phosphor-icons/core/fill/crown-fill.svg?raw'
 import database from '@phosphor-icons/core/fill/database-fill.svg?raw'
 import desktopTower from '@phosphor-icons/core/fill/desktop-tower-fill.svg?raw'
+import diceFive from '@phosphor-icons/core/fill/dice-five-fill.svg?raw'
 import eraser from '@phosphor-icons/core/fill/eraser-fill.svg?raw'
 import fire from '@phosphor-icons/core/fill/fire-fill.svg?raw'
 import gear from '@phosphor-icons/core/fill/gear-fill.svg?raw'
@@ -49,6 +50,7 @@ const FILES: Record<IconName, string> = {
   'crown': crown,
   'database': database,
   'desktop-tower': desktopTower,
+  'dice-five': diceFive,
   'eraser': eraser,
   'fire': fire,
   'gear': gear,
