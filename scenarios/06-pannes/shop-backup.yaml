@@ -50,4 +50,4 @@ story:
     afterClick: 5.5s
     cue: "m4 repart seul, en v1. Tout ce qui a suivi la sauvegarde est perdu."
     focus: [m4]
-    expect: { voters.length: 1, missingWrites: 1 }
+    expect: { members.m4.role: leader, missingWrites: 1 }
