@@ -26,7 +26,8 @@ export function percentText(share: number): string {
 const countFormat = new Intl.NumberFormat('fr-FR')
 export const countText = (count: number) => countFormat.format(count)
 
-export const rateText = (rate: number) => String(Math.round(rate))
+/** A low rate keeps one decimal, so that the two halves of 5 add up. */
+export const rateText = (rate: number) => (rate < 10 ? countText(Math.round(10 * rate) / 10) : String(Math.round(rate)))
 
 const VM_STATUS_LABELS = { running: 'tourne', booting: 'démarre', lost: 'perdue', stuck: 'bloquée' } as const
 export function vmStatusText(vm: VmView): string {
@@ -147,9 +148,13 @@ function etcdRollbackOf({ recoveries, controlPlane, store }: PlatformView): numb
   return hasGoneBack ? Math.max(0, ...recoveries.map(recovery => recovery.rpo)) : 0
 }
 
+/** A story that makes the database synchronous plays a failure again, so it starts a new count. */
+export const lostRequestsOf = ({ service, managedDatabase }: PlatformView) =>
+  (service?.lost ?? 0) - (managedDatabase?.lostBeforeSynchronous ?? 0)
+
 /** What was confirmed and is gone for good; empty if nothing is. */
 export function lossText(view: PlatformView): string {
-  const [lostRequests, rollback] = [view.service?.lost ?? 0, etcdRollbackOf(view)]
+  const [lostRequests, rollback] = [lostRequestsOf(view), etcdRollbackOf(view)]
   const [one, several] =
     drawingOf(view) === 'requests' ? ['achat perdu', 'achats perdus'] : ['requête perdue', 'requêtes perdues']
   if (lostRequests > 0) return `${countText(lostRequests)} ${lostRequests > 1 ? several : one}`

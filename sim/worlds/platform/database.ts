@@ -27,6 +27,7 @@ export function createDatabase({ database, workloads = [] }: PlatformDescription
     primaryFailingSince: -1,
     promotion: null,
     promotionCount: 0,
+    lostBeforeSynchronous: 0,
   }
 }
 
@@ -95,6 +96,12 @@ export const lostWrites = ({ database, objects }: PlatformState) =>
   database === null
     ? 0
     : database.confirmedRequests - (database.instances.get(objects.primaryOrdinal)?.writtenRequests ?? 0)
+
+/** The current primary's requests that no replica holds, in units of 10⁻⁹. */
+export function uncopiedWrites({ objects }: PlatformState, { instances }: ManagedDatabase): number {
+  const copies = [...instances.values()].filter(each => !each.isPrimary).map(each => each.writtenRequests)
+  return Math.max(0, (instances.get(objects.primaryOrdinal)?.writtenRequests ?? 0) - Math.max(0, ...copies))
+}
 
 /** Whether the container is a primary although its failover has started, or another instance has taken over. */
 export const isReplaced = ({ objects }: PlatformState, database: ManagedDatabase, container: Container) =>

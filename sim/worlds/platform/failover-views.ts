@@ -1,5 +1,5 @@
 /** Display data of what fails over between sites: the stretched storage, the entry point and the database. */
-import { runningPrimaries, type RunningContainer } from './database.ts'
+import { runningPrimaries, uncopiedWrites, type RunningContainer } from './database.ts'
 import { leaseHolderOf } from './database-operator.ts'
 import { DEFAULT_DNS_TTL } from './description.ts'
 import { holdersOf } from './entry-point.ts'
@@ -90,6 +90,9 @@ export function managedDatabaseView(state: PlatformState, database: ManagedDatab
     operatorLeader: leader ? nameOf(leader) : '',
     promotionCount: database.promotionCount,
     lastPrimary: `${state.workloads[database.workload].name}-${state.objects.primaryOrdinal}`,
+    successor: database.promotion ? state.podNames[database.promotion.pod] : '',
+    uncopied: Math.round(uncopiedWrites(state, database) / 1e9),
+    lostBeforeSynchronous: Math.round(database.lostBeforeSynchronous / 1e9),
   }
 }
 

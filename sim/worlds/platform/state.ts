@@ -242,6 +242,8 @@ export interface ManagedDatabase {
   /** The pod that the operator has chosen as the next primary, and when it may take over. */
   promotion: { readonly pod: number; readonly at: Micros } | null
   promotionCount: number
+  /** The requests that were already lost when the database was made synchronous, in units of 10⁻⁹. */
+  lostBeforeSynchronous: number
 }
 
 export interface Recovery {

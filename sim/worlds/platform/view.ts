@@ -275,6 +275,12 @@ export interface ManagedDatabaseView {
   readonly promotionCount: number
   /** The pod that was last made primary, even if it is no longer behind the Service. */
   readonly lastPrimary: string
+  /** The pod that the operator is promoting; empty if none. */
+  readonly successor: string
+  /** The requests that `lastPrimary` holds and no replica does. */
+  readonly uncopied: number
+  /** Of the service's `lost` requests, those from before `enable-setting` made the database synchronous. */
+  readonly lostBeforeSynchronous: number
 }
 
 export interface PlatformView {

@@ -10,6 +10,8 @@ import { RATES } from './fields.ts'
 const SAMPLE_SCREEN_TIME = 230
 /** The time to see a request succeed or fail, before the customers' faces change, ms. */
 const REQUEST_SCREEN_TIME = 1_100
+/** Events round each rate, so the parts of a lower one would visibly not add up: half of 5 is 3. */
+const MIN_DETAILED_RATE = 10
 
 const ADDRESS_ON_SITE = [
   ['address', 'address'],
@@ -35,8 +37,12 @@ export const SERVICE_EVENTS = defineEvents<Names>()({
     group: 'service',
     screenTime: REQUEST_SCREEN_TIME,
     importance: 2,
-    narrate: event =>
-      `Sur ${event.served + event.degraded + event.failed} requêtes par seconde : ${event.served} servies${event.degraded > 0 ? `, ${event.degraded} en retard` : ''}${event.failed > 0 ? `, ${event.failed} en échec` : ''}.`,
+    narrate({ served, degraded, failed }) {
+      const total = served + degraded + failed
+      if (total < MIN_DETAILED_RATE && total > Math.max(served, degraded, failed))
+        return `Une partie des requêtes est en ${failed > 0 ? 'échec' : 'retard'}.`
+      return `Sur ${total} requêtes par seconde : ${served} servies${degraded > 0 ? `, ${degraded} en retard` : ''}${failed > 0 ? `, ${failed} en échec` : ''}.`
+    },
   },
   'sampled': {
     fields: [...RATES, ['period', 'int']],
