@@ -2,19 +2,22 @@
 /** Draws stretched storage on its own: what each side knows, the votes that it gathers, and whether it may write. */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
+import KitArrow from '../kit/KitArrow.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import KitSiteMap from '../kit/KitSiteMap.vue'
 import KitTally from '../kit/KitTally.vue'
 import KitText from '../kit/KitText.vue'
-import { centreOf, interiorOf, sceneLayout } from '../kit/layout.ts'
+import { centreOf, interiorOf, sceneLayout, type Point } from '../kit/layout.ts'
 import type { SceneProps } from '../kit/props.ts'
+import { isMap, mapLayout } from '../map/layout.ts'
+import MapResult from '../map/MapResult.vue'
 import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
 import { stableComputed } from '../stable.ts'
 import { linkBetween, withLinksAt } from './links.ts'
 import type { Target } from './menu-items.ts'
-import { storageSidesOf, witnessAnswerOf } from './storage-sides.ts'
+import { answerText, storageResultOf, storageSidesOf, witnessAnswerOf } from './storage-sides.ts'
 import StorageTraffic from './StorageTraffic.vue'
 import VoteMessage from './VoteMessage.vue'
 import { isWitnessVoteAwaited, witnessMessageOf } from './witness-vote.ts'
@@ -30,8 +33,9 @@ const APPEARANCES = {
   stopped: { text: 'n’écrit plus', tone: 'bad' },
 } as const
 
-/** From the centre of a site. */
-const DISK_Y = -58
+/** From the centre of a site's interior. On the map, the disks are level with their link, under the votes. */
+const PHONE_ROWS = { question: -146, disk: -58, state: 22, tally: 122, witness: -42, name: 39, answer: 84 }
+const MAP_ROWS = { tally: -110, disk: -11, state: 74, question: 146, witness: -18, name: 48 }
 
 const isVoteAwaited = computed(() => isWitnessVoteAwaited(view, at))
 /** In playback, the sides are seen to call each other in vain before they stop. */
@@ -43,25 +47,36 @@ const sides = computed(() =>
 )
 const witness = computed(() => view.sites.find(site => site.witness))
 const layout = stableComputed(() => {
-  const scene = sceneLayout(
-    view.sites.map(({ name }) => name),
-    // The footer is room for the label of a cut link.
-    { portrait, narrow, footer: portrait ? 0 : 8, heightOf: site => (site === witness.value?.name ? 210 : 340) },
-  )
-  return portrait ? scene : withLinksAt(scene, centreOf(interiorOf(scene.sites[view.sites[0].name])).y + DISK_Y)
+  const names = view.sites.map(({ name }) => name)
+  const isWitness = (site: string) => site === witness.value?.name
+  if (!portrait && !narrow) return mapLayout(names.toSorted((a, b) => Number(isWitness(a)) - Number(isWitness(b))))
+  // The footer is room for the label of a cut link.
+  const footer = portrait ? 0 : 8
+  const scene = sceneLayout(names, { portrait, narrow, footer, heightOf: site => (isWitness(site) ? 210 : 340) })
+  return portrait ? scene : withLinksAt(scene, centreOf(interiorOf(scene.sites[names[0]])).y + PHONE_ROWS.disk)
 })
+const rows = computed(() => (isMap(layout.value) ? MAP_ROWS : PHONE_ROWS))
 const openMenu = createMenuOpener<Target>(emit, layout)
 const centreOfSite = (site: string) => centreOf(interiorOf(layout.value.sites[site]))
 const answer = computed(() => (isVoteAwaited.value ? null : witnessAnswerOf(view)))
-const vote = computed(() =>
-  witnessMessageOf(view, at, (from, to) => {
-    const { points, middle } = linkBetween(layout.value, from, to)!
-    if (portrait) return [...points]
-    const [start, end] = [centreOfSite(from).x, centreOfSite(to).x]
-    const margin = Math.sign(end - start) * (narrow ? 40 : 80)
-    return [start + margin, end - margin].map(x => ({ x, y: middle.y }))
-  }),
-)
+const result = stableComputed(() => storageResultOf(sides.value, answer.value))
+/** The vote stays in view, along the link that it took. */
+const voteArrow = stableComputed(() => {
+  if (!isMap(layout.value) || answer.value?.isRefusal !== false) return []
+  const y = layout.value.rows.voters
+  return voteRoute(witness.value!.name, answer.value.site, -36).map(({ x }) => ({ x, y }))
+})
+const vote = computed(() => witnessMessageOf(view, at, voteRoute))
+
+/** On the map, from the witness to a side's tally. `margin` adds to the gaps that a vote needs at both ends. */
+function voteRoute(from: string, to: string, margin = 0): Point[] {
+  const { points, middle } = linkBetween(layout.value, from, to)!
+  if (portrait) return [...points]
+  const [start, end] = [from, to].map(centreOfSite)
+  const [startGap, endGap] = (narrow ? [40, 40] : [100, 144]).map(gap => (gap + margin) * Math.sign(end.x - start.x))
+  const y = narrow ? middle.y : start.y + MAP_ROWS.witness
+  return [start.x + startGap, end.x - endGap].map(x => ({ x, y }))
+}
 </script>
 
 <template>
@@ -75,37 +90,43 @@ const vote = computed(() =>
       pointer-events="none"
     >
       <KitChip
-        v-if="isAlone"
+        v-if="isAlone && !answer"
         :text="`${peer} ${narrow ? '' : 'est '}mort ? Ou le lien ?`"
-        :y="-146"
+        :y="rows.question"
         :size="narrow ? 24 : 28"
         tone="ink"
         hollow
         round
       />
-      <KitLabelledIcon icon="hard-drive" :y="DISK_Y" :size="110" :tone="APPEARANCES[state].tone" />
-      <KitText v-bind="APPEARANCES[state]" :y="22" :size="44" :width="layout.sites[name].width - 32" />
-      <KitTally :votes="votes" :total="view.sites.length" :y="122" :width="300" />
+      <KitLabelledIcon icon="hard-drive" :y="rows.disk" :size="110" :tone="APPEARANCES[state].tone" />
+      <KitText v-bind="APPEARANCES[state]" :y="rows.state" :size="44" :width="layout.sites[name].width - 32" />
+      <KitTally :votes="votes" :total="view.sites.length" :y="rows.tally" :width="300" />
     </g>
-    <g v-if="witness" :class="{ 'on-dark': witness.lost }" aria-hidden="true" pointer-events="none">
+    <g
+      v-if="witness"
+      :class="{ 'on-dark': witness.lost }"
+      :transform="`translate(${centreOfSite(witness.name).x} ${centreOfSite(witness.name).y})`"
+      aria-hidden="true"
+      pointer-events="none"
+    >
       <KitLabelledIcon
         icon="scales"
-        :x="centreOfSite(witness.name).x"
-        :y="centreOfSite(witness.name).y - 42"
-        :size="100"
-        label="témoin"
+        :y="rows.witness"
+        :size="isMap(layout) ? 84 : 100"
         :lost="witness.lost"
-        :highlight="answer !== null"
-      >
-        <KitChip
-          v-if="answer"
-          :text="`${answer.isRefusal ? 'refuse' : 'vote pour'} ${answer.site}`"
-          :y="126"
-          :tone="answer.isRefusal ? 'bad' : 'gold'"
-          round
-        />
-      </KitLabelledIcon>
+        :tone="answer ? 'vote' : 'ink'"
+      />
+      <KitText text="témoin" :y="rows.name" />
+      <KitChip
+        v-if="answer && !isMap(layout)"
+        :text="answerText(answer)"
+        :y="PHONE_ROWS.answer"
+        :tone="answer.isRefusal ? 'bad' : 'gold'"
+        round
+      />
     </g>
+    <g v-if="voteArrow.length > 0" pointer-events="none"><KitArrow :points="voteArrow" tone="vote" /></g>
+    <MapResult v-if="isMap(layout)" v-bind="{ ...result, layout }" />
     <StorageTraffic v-bind="{ view, layout }" />
     <VoteMessage v-if="vote" v-bind="vote" />
   </SceneSvg>

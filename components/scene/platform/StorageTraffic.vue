@@ -3,7 +3,8 @@
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import KitFlow from '../kit/KitFlow.vue'
 import KitMessage from '../kit/KitMessage.vue'
-import { lengthOf, pointAlong, type SceneLayout } from '../kit/layout.ts'
+import { centreOf, lengthOf, pathThrough, pointAlong, type Point, type SceneLayout } from '../kit/layout.ts'
+import { isMap } from '../map/layout.ts'
 import { stableComputed } from '../stable.ts'
 import IconMessage from './IconMessage.vue'
 import { linkBetween } from './links.ts'
@@ -11,33 +12,47 @@ import { storageSidesOf } from './storage-sides.ts'
 
 const { view, layout } = defineProps<{ view: PlatformView; layout: SceneLayout }>()
 
-const WRITE_TIMING = { periodMs: 1_100, speed: 160 }
-const CALL_TIMING = { periodMs: 1_800, speed: 120, lingerMs: 900 }
-/** From the centre of the cut's cross. */
+const WRITE_TIMING = { periodMs: 1_400, speed: 200 }
+const CALL_TIMING = { periodMs: 1_800, speed: 220, lingerMs: 900 }
+/** From the centre of the cut's cross, or from the wall of a side that does not answer. */
 const CUT_CLEARANCE = 44
+const DISK_CLEARANCE = 72
 
+/** On the map, the link goes on from a site's wall to its disk. */
+function leadOf(site: string, wall: Point): Point[] {
+  const { x } = centreOf(layout.sites[site])
+  return isMap(layout) ? [{ ...wall, x: x + Math.sign(wall.x - x) * DISK_CLEARANCE }] : []
+}
+
+const leads = stableComputed(() =>
+  storageSidesOf(view).flatMap(({ name, peer }) => {
+    const wall = peer && linkBetween(layout, name, peer)?.points[0]
+    return wall ? pathThrough([wall, ...leadOf(name, wall)]) : []
+  }),
+)
 const flows = stableComputed(() =>
   storageSidesOf(view).flatMap(({ name: from, peer: to, isAlone, state }) => {
     const isWriting = state === 'writes' && view.vms.some(vm => vm.site === from && vm.status === 'running')
     if (!to || !(isAlone || isWriting)) return []
     const { points } = linkBetween(layout, from, to)!
     const isCut = view.links.some(link => link.cut && [from, to].every(end => end === link.from || end === link.to))
-    const route = isCut
-      ? [points[0], pointAlong(points, Math.max(0.1, 0.5 - CUT_CLEARANCE / lengthOf(points)))]
-      : points
+    const [start, end] = [leadOf(from, points[0]), leadOf(to, points.at(-1)!)]
+    const stop = pointAlong(points, Math.max(0.1, (isCut ? 0.5 : 1) - CUT_CLEARANCE / lengthOf(points)))
+    const route = isAlone ? [...start, points[0], stop] : [...start, ...points, ...end]
     return [{ from, to, isAlone, flow: { route, ...(isAlone ? CALL_TIMING : WRITE_TIMING) } }]
   }),
 )
 </script>
 
 <template>
+  <path :d="leads.join('')" stroke="var(--link)" stroke-width="8" />
   <KitFlow
     v-for="{ from, to, isAlone, flow } in flows"
     :key="`${from} ${isAlone}`"
     v-slot="{ hasArrived }"
     :flow="flow"
   >
-    <IconMessage v-if="isAlone" v-bind="{ from, to }" icon="question" :y="-8" :tone="hasArrived ? 'bad' : 'ink'" />
+    <IconMessage v-if="isAlone" v-bind="{ from, to }" icon="question" :tone="hasArrived ? 'bad' : 'ink'" />
     <KitMessage v-else v-bind="{ from, to }" icon="hard-drive" :r="22" tone="good" />
   </KitFlow>
 </template>

@@ -4,6 +4,11 @@ import { areLinked, isSiteLost } from './contents.ts'
 
 export type SideState = 'writes' | 'paused' | 'resyncing' | 'stale' | 'stopped'
 
+interface WitnessAnswer {
+  readonly site: string
+  readonly isRefusal: boolean
+}
+
 export function storageSidesOf(view: PlatformView) {
   const { sites: dataSites, staleSite, isPaused, soleVoter } = view.stretchedStorage!
   const witness = view.sites.find(site => site.witness && !isStopped(view, 'witness', site.name))?.name
@@ -25,11 +30,27 @@ export function storageSidesOf(view: PlatformView) {
 }
 
 /** The witness's answer while the sides are apart: the side that it votes for or refuses. Null if nobody asks. */
-export function witnessAnswerOf(view: PlatformView): { readonly site: string; readonly isRefusal: boolean } | null {
+export function witnessAnswerOf(view: PlatformView): WitnessAnswer | null {
   const witness = view.sites.find(site => site.witness && !isStopped(view, 'witness', site.name))
   const askers = storageSidesOf(view).filter(
     ({ name, isAlone }) => witness && isAlone && areLinked(view, name, witness.name),
   )
   const side = askers.find(({ hasQuorum }) => hasQuorum) ?? askers.at(0)
   return side ? { site: side.name, isRefusal: !side.hasQuorum } : null
+}
+
+export const answerText = ({ site, isRefusal }: WitnessAnswer) => `${isRefusal ? 'refuse' : 'vote pour'} ${site}`
+
+/** Where the writes go, and what the witness has to do with it. */
+export function storageResultOf(
+  sides: readonly { readonly name: string; readonly state: SideState }[],
+  answer: WitnessAnswer | null,
+) {
+  const writers = sides.filter(({ state }) => state === 'writes').map(({ name }) => name)
+  if (writers.length > 1) return { headline: 'chaque écriture', detail: `sur ${writers.join(' et sur ')}` }
+  const detail = answer ? `le témoin ${answerText(answer)}` : ''
+  if (writers.length === 1)
+    return { headline: `${writers[0]} écrit seul`, detail, highlight: answer !== null, tone: 'good' } as const
+  if (sides.some(({ state }) => state === 'paused')) return { headline: '', detail }
+  return { headline: 'tout s’arrête', detail, tone: 'bad' } as const
 }

@@ -1,21 +1,23 @@
 <script setup lang="ts">
-/** The customers' faces, and how many of them get no answer. */
+/** The customers' faces, with how many of them get no answer or what became of their purchases. */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import KitButton from '../../kit/KitButton.vue'
 import KitFaces from '../../kit/KitFaces.vue'
-import KitHighlight from '../../kit/KitHighlight.vue'
 import KitText from '../../kit/KitText.vue'
-import { boxAround, centreOf, inset, type Box } from '../../kit/layout.ts'
+import { boxAround, centreOf, splitTop, type Box, type SceneLayout } from '../../kit/layout.ts'
+import { isMap } from '../../map/layout.ts'
+import MapResult from '../../map/MapResult.vue'
 import { customersText, faceCountOf } from '../labels.ts'
 import type { Target } from '../menu-items.ts'
 import { useShownTraffic } from '../useShownTraffic.ts'
-import type { RequestLayout } from './layout.ts'
+import { customersResultOf, purchasesResultOf, type Result } from './result.ts'
 
-const { view, layout, awaitsRequests } = defineProps<{
+const { view, layout, awaitsRequests, countsPurchases } = defineProps<{
   view: PlatformView
-  layout: RequestLayout
-  focus: readonly string[]
+  layout: SceneLayout
+  highlight?: boolean
+  countsPurchases?: boolean
   /** Playback is pausing on a change of the traffic, which the requests show before the faces do. */
   awaitsRequests: boolean
   interactive: boolean
@@ -28,35 +30,45 @@ const traffic = useShownTraffic(
   () => view.service!,
   () => awaitsRequests,
 )
-/** While the faces are behind the requests, their sentence would be false. */
-const isCurrent = computed(() => customersText(traffic.value) === customersText(view.service!))
-const tone = computed(() => (traffic.value.failed > 0 ? 'bad' : traffic.value.degraded > 0 ? 'warning' : 'good'))
-const places = computed(() => {
-  const { y, height, width } = layout.result
-  const { x } = centreOf(layout.result)
-  const faceSize = height - TEXT_HEIGHT
+const faces = computed(() => {
+  const { served, degraded, rate } = traffic.value
+  return { served: served / rate, waiting: degraded / rate, count: faceCountOf(traffic.value) }
+})
+const result = computed((): Result => {
+  // While the faces are behind the requests, their sentence would be false.
+  if (customersText(traffic.value) !== customersText(view.service!)) return { headline: '', detail: '' }
+  return (countsPurchases && purchasesResultOf(view)) || customersResultOf(view.service!)
+})
+const sentence = computed(() =>
+  `${result.value.headline}${result.value.isClause ? ',' : ''} ${result.value.detail}`.trim(),
+)
+const upright = computed(() => {
+  const [row, text] = splitTop(layout.result, layout.result.height - TEXT_HEIGHT)
   return {
-    faces: boxAround({ x, y: y + 2 + faceSize / 2 }, faceCountOf(traffic.value) * faceSize, faceSize),
-    text: { x, y: y + height - TEXT_HEIGHT / 2, width },
+    faces: boxAround(centreOf(row), faces.value.count * row.height, row.height),
+    text: { ...centreOf(text), width: text.width, size: 30, tone: result.value.tone ?? 'good' },
   }
 })
 </script>
 
 <template>
-  <KitHighlight v-if="focus.includes('clients')" :box="inset(layout.result, -10, -2)" />
   <KitButton
     class="users"
     :box="layout.result"
-    :label="customersText(traffic)"
+    :label="sentence || customersText(traffic)"
     :interactive="interactive"
     @open="emit('open', { kind: 'service', name: traffic.name }, layout.result)"
   >
-    <KitFaces
-      :box="places.faces"
-      :served="traffic.served / traffic.rate"
-      :waiting="traffic.degraded / traffic.rate"
-      :count="faceCountOf(traffic)"
+    <MapResult
+      v-if="isMap(layout)"
+      v-bind="{ ...faces, layout, highlight }"
+      :headline="result.headline"
+      :detail="result.detail"
+      :tone="result.tone"
     />
-    <KitText v-if="isCurrent" :text="customersText(traffic)" v-bind="places.text" :size="30" :tone="tone" />
+    <template v-else>
+      <KitFaces v-bind="faces" :box="upright.faces" />
+      <KitText v-bind="upright.text" :text="sentence" />
+    </template>
   </KitButton>
 </template>

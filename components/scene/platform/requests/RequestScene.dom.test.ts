@@ -5,40 +5,16 @@ import { describe, expect, it } from 'vitest'
 import type { PlatformAction } from '../../../../sim/worlds/platform/actions.ts'
 import type { PlatformDescription } from '../../../../sim/worlds/platform/description.ts'
 import type { PlatformView } from '../../../../sim/worlds/platform/view.ts'
-import { startRun, threeSites } from '../../../../tests/support/sim/platform/helpers.ts'
+import { startRun } from '../../../../tests/support/sim/platform/helpers.ts'
+import { cut, lose, shop } from '../../../../tests/support/sim/platform/shop.ts'
 import { FLOW_CLOCK } from '../../kit/flow-clock.ts'
+import { CUSTOMERS } from '../../kit/message-ends.ts'
 import type { SceneProps } from '../../kit/props.ts'
 import PlatformScene from '../PlatformScene.vue'
 import { requestFlowsOf, writeFlowsOf } from './flows.ts'
 import { requestLayoutOf } from './layout.ts'
 import { partsOf } from './parts.ts'
 import RequestScene from './RequestScene.vue'
-
-function shop({ hasSettings = false, entries = ['A', 'B'] } = {}): PlatformDescription {
-  const cluster = threeSites(1, 1)
-  const instances = hasSettings ? ['n1', 'n2', 'n3'] : ['n1', 'n2']
-  return {
-    ...cluster,
-    vms: [...cluster.vms, ...(hasSettings ? [{ name: 'n3', host: 'hC', role: 'node' } as const] : [])],
-    workloads: [
-      { name: 'db', kind: 'statefulset', replicas: instances.length, on: instances, volume: 'zone' },
-      { name: 'web', kind: 'deployment', replicas: 2, on: ['n1', 'n2'] },
-      { name: 'op', kind: 'deployment', replicas: 2, on: ['n1', 'n2'] },
-    ],
-    service: {
-      name: 'web',
-      rate: 60,
-      workload: 'web',
-      capacity: 200,
-      ...(hasSettings && { trafficDistribution: 'PreferSameZone' as const }),
-    },
-    database: { workload: 'db', operator: { workload: 'op' }, synchronous: hasSettings },
-    entryPoint: { sites: entries, releaseVip: hasSettings },
-  }
-}
-
-const cut = (from: string, to: string) => ({ type: 'cut', from, to }) as const
-const lose = (site: string) => ({ type: 'lose-site', site }) as const
 
 function viewsAfter(description: PlatformDescription, faults: PlatformAction[], ...seconds: number[]): PlatformView[] {
   const run = startRun(description)
@@ -52,31 +28,36 @@ function viewsAfter(description: PlatformDescription, faults: PlatformAction[], 
 const draw = (view: PlatformView, props: Partial<SceneProps> = {}) =>
   mount(PlatformScene, { props: { view, at: 0, interactive: true, ...props } })
 const wideLayoutOf = (view: PlatformView) => requestLayoutOf(view, false, false)
+const lastingPartsOf = (view: PlatformView) => partsOf(view, [], false, true)
+const requestsOf = (view: PlatformView, layout = wideLayoutOf(view)) =>
+  requestFlowsOf(view, layout, lastingPartsOf(view))
 const writesOf = (view: PlatformView) =>
   writeFlowsOf(view, wideLayoutOf(view)).map(({ key, outcome }) => `${key} ${outcome}`)
 const vipsOf = (view: PlatformView) =>
   draw(view)
     .findAll('.load-balancer')
-    .map(each => each.text().includes('VIP'))
+    .map(each => each.classes('holder'))
 
 it('sends the customers to each pod in turn, more often under load', () => {
   const [[view], [busy]] = [viewsAfter(shop(), [], 0), viewsAfter(shop(), [{ type: 'set-rate', rate: 300 }], 1)]
-  const [inbound, toA, toB] = requestFlowsOf(view, wideLayoutOf(view)).map(({ flow }) => flow)
+  const [inbound, toA, toB] = requestsOf(view).map(({ flow }) => flow)
   expect([toA.periodMs, toB.periodMs]).toEqual([2 * inbound.periodMs, 2 * inbound.periodMs])
   expect(toB.offsetMs! - toA.offsetMs!).toBe(inbound.periodMs)
-  expect(requestFlowsOf(busy, wideLayoutOf(busy))[0].flow.periodMs).toBeLessThan(inbound.periodMs)
+  expect(requestsOf(busy)[0].flow.periodMs).toBeLessThan(inbound.periodMs)
 })
 
 it.each([
-  [[], false, ['C']],
-  [[cut('A', 'B')], false, ['C']],
-  [[lose('B')], false, ['C']],
-  [[lose('C')], false, ['A', 'B', 'C']],
-  [[lose('A')], true, ['C']],
-  [[cut('A', 'B'), cut('A', 'C')], true, ['C']],
-])('draws the database and the VIP only if the failure involves them: %j', (faults, isInvolved, apiSites) => {
-  for (const view of viewsAfter(shop(), faults, 1, 70, 150))
-    expect(partsOf(view, [], false)).toMatchObject({ database: isInvolved, address: isInvolved, apiSites })
+  [[], true],
+  [[cut('A', 'B')], false],
+  [[lose('B')], true],
+  [[lose('C')], true],
+  [[lose('A')], true],
+  [[cut('A', 'B'), cut('A', 'C')], true],
+])('leaves out the database and the VIP only for a lasting cut that spares them: %j', (faults, isDrawn) => {
+  for (const view of viewsAfter(shop(), faults, 1, 70, 150)) {
+    expect(lastingPartsOf(view)).toMatchObject({ database: isDrawn, address: isDrawn })
+    expect(partsOf(view, [], false, false)).toMatchObject({ database: true, address: true })
+  }
 })
 
 it('keeps a named drawing when a workload is added, and needs no database for it', () => {
@@ -98,19 +79,24 @@ describe('with the link between A and B cut', () => {
   it('ends one request in two on the link, from A towards B, beside Ready workers', () => {
     const [view] = viewsAfter(shop(), [cut('A', 'B')], 360)
     const layout = wideLayoutOf(view)
-    const failing = requestFlowsOf(view, layout).filter(({ outcome }) => outcome === 'failed')
+    const failing = requestsOf(view, layout).filter(({ outcome }) => outcome === 'failed')
     expect(failing).toMatchObject([{ from: 'A', to: 'B' }])
     expect(failing[0].flow.route.at(-1)!.x).toBeLessThan(layout.links['A–B'].middle.x)
     const scene = draw(view, { at: 365_000_000, focus: ['kubectl'] })
-    expect(scene.findAll('.report .message').map(report => report.attributes('data-from'))).toEqual(['A', 'B'])
-    expect(scene.get('.terminal').text()).toMatch(/get nodes n1 n2.*n1\s+Ready.*n2\s+Ready/)
+    expect(scene.findAll('.report .message').map(report => report.attributes('data-from'))).toEqual(['B'])
+    expect(
+      scene
+        .findAll('.terminal')
+        .map(each => each.text())
+        .join(),
+    ).toMatch(/n1\s+Ready.*n2\s+Ready/)
     expect(scene.get('.users').text()).toMatch(/1\D+2/)
-    expect(scene.get('.wait-clock').text()).toMatch(/6\smin/)
+    expect(draw(view, { at: 365_000_000 }).get('.wait-clock').text()).toMatch(/6\smin/)
   })
 
   it('draws no report from a worker that has lost C too', () => {
     const [view] = viewsAfter(shop(), [cut('A', 'B'), cut('B', 'C')], 15)
-    expect(partsOf(view, [], false).reportingSites).toEqual(['A'])
+    expect(lastingPartsOf(view).readySites).toEqual([])
   })
 
   it('changes the faces only after the pause in which a request fails', async () => {
@@ -143,12 +129,32 @@ it('shows both primaries and counts the lost purchases while A is cut off', () =
   expect(scene.findAll('.site').map(site => site.text().includes('primaire'))).toEqual([true, true, false])
   expect(writesOf(view)).toEqual(['pod A A lost'])
   expect(view.service!.lost).toBeGreaterThan(0)
-  expect(scene.get('.loss').text().replaceAll(/\D/g, '')).toBe(String(view.service!.lost))
+  expect(scene.get('.users').text().replaceAll(/\D/g, '')).toBe(String(view.service!.lost))
 })
 
-it('draws the control planes only when asked, and opens their menu', async () => {
+it('counts the purchases that only A has, and shows the operator before its promotion loses them', () => {
+  const seconds = Array.from({ length: 15 }, (_, i) => 10 * (i + 1))
+  const views = viewsAfter(shop(), [cut('A', 'B'), cut('A', 'C')], ...seconds)
+  const promoting = views.find(view => view.managedDatabase!.successor === 'db-1')!
+  expect([views[0], promoting].map(view => draw(view).find('.promotion').exists())).toEqual([false, true])
+  expect(promoting.service!.lost).toBe(0)
+  const count = Number(draw(promoting).get('.users').text().replaceAll(/\D/g, ''))
+  expect(count / promoting.service!.served).toBeCloseTo(seconds[views.indexOf(promoting)], -1)
+})
+
+it('leaves out the purchases that were lost before the database was made synchronous', () => {
+  const run = startRun(shop())
+  for (const to of ['B', 'C']) run.at(5, cut('A', to))
+  for (const to of ['B', 'C']) run.at(150, { type: 'heal', from: 'A', to })
+  run.at(299)
+  expect(draw(run.view()).get('.users').text()).toMatch(/\d/)
+  run.at(300, { type: 'enable-setting', setting: 'synchronous' })
+  expect(draw(run.view()).get('.users').text()).not.toMatch(/\d/)
+})
+
+it('draws the control planes and opens their menu', async () => {
   const [view] = viewsAfter(shop(), [], 0)
-  expect(draw(view).findAll('.vm')).toHaveLength(0)
+  expect(draw(view).findAll('.vm')).toHaveLength(3)
   const scene = draw(view, { showsControlPlane: true, portrait: true })
   for (const voter of scene.findAll('.vm')) await voter.trigger('click')
   expect(scene.emitted('open')!.map(([target]) => target)).toEqual(
@@ -175,7 +181,7 @@ it('moves a vote from its voter to the candidate', () => {
     [0, 'cpC'],
     [10, 'cpB'],
   ] as const) {
-    const scene = draw({ ...view, store }, { at, showsControlPlane: true })
+    const scene = draw({ ...view, store }, { at, showsControlPlane: true, portrait: true })
     expect(xOf(scene.get('.granted-vote').element.parentElement!)).toBe(xOf(scene.get(`[data-name=${voter}]`).element))
   }
 })
@@ -187,10 +193,11 @@ it.each([{}, { entries: ['B'] }, { hasSettings: true }, { hasSettings: true, ent
   options => {
     for (const view of FAILURES.flatMap(faults => viewsAfter(shop(options), faults, 1, 10, 45, 100, 420))) {
       for (const layout of [requestLayoutOf(view, false, false), requestLayoutOf(view, true, true)]) {
-        const requests = requestFlowsOf(view, layout)
+        const requests = requestsOf(view, layout)
         const rateOf = (flows: typeof requests) => flows.reduce((sum, { flow }) => sum + 1 / flow.periodMs, 0)
         const failedShare =
-          rateOf(requests.filter(({ outcome }) => outcome === 'failed')) / rateOf(requests.filter(({ from }) => !from))
+          rateOf(requests.filter(({ outcome }) => outcome === 'failed')) /
+          rateOf(requests.filter(({ from }) => from === CUSTOMERS))
         expect(failedShare).toBeCloseTo(view.service!.failed / view.service!.rate)
         const points = [...requests, ...writeFlowsOf(view, layout)].flatMap(({ flow }) => flow.route)
         expect(points.filter(({ x, y }) => !(x > 0 && x < layout.width && y > 0 && y < layout.height))).toEqual([])

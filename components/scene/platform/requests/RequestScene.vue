@@ -1,20 +1,21 @@
 <script setup lang="ts">
 /** Draws the way of the customers' requests, from the Service to a pod, and where they fail. */
 import { computed } from 'vue'
+import { SECOND } from '../../../../sim/ui/numbers.ts'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { linkName } from '../../../../core/drawing/link-name.ts'
-import KitClock from '../../kit/KitClock.vue'
 import KitLink from '../../kit/KitLink.vue'
-import KitText from '../../kit/KitText.vue'
 import { centreOf, type Box } from '../../kit/layout.ts'
 import type { SceneProps } from '../../kit/props.ts'
 import { createMenuOpener } from '../../pressable.ts'
 import SceneSvg from '../../SceneSvg.vue'
 import { stableComputed, stableFields } from '../../stable.ts'
+import { outageOf } from '../contents.ts'
 import type { Target } from '../menu-items.ts'
 import { skippedWaitOf } from '../wait.ts'
 import { requestLayoutOf } from './layout.ts'
-import { partsOf } from './parts.ts'
+import OperatorPromotion from './OperatorPromotion.vue'
+import { partsOf, promotionOf } from './parts.ts'
 import RequestFaces from './RequestFaces.vue'
 import RequestSite from './RequestSite.vue'
 import RequestStatus from './RequestStatus.vue'
@@ -30,14 +31,16 @@ const stopsOnTouch = useStopsOnTouch()
 const view = stableFields(() => props.view)
 const layout = stableComputed(() => requestLayoutOf(view, props.portrait || props.narrow, props.showsControlPlane))
 const focus = stableComputed(() => props.focus ?? [])
-const parts = stableComputed(() => partsOf(view, focus.value, props.showsControlPlane))
-const shared = computed(() => ({ view, layout: layout.value, focus: focus.value }))
-/** A replaced synchronous primary confirms nothing, so it is no rival. */
-const hasRivalPrimaries = computed(
-  () => view.managedDatabase?.isSynchronous === false && view.managedDatabase.primaries.length > 1,
-)
 /** Where architectures are compared, the page has its own clock. */
 const wait = computed(() => (props.showsControlPlane ? 0 : skippedWaitOf(view, props.at)))
+const outages = stableComputed(() =>
+  view.sites.map(({ name }) =>
+    props.showsControlPlane ? 0 : Math.floor((outageOf(view, name, props.at) ?? 0) / SECOND) * SECOND,
+  ),
+)
+const parts = stableComputed(() => partsOf(view, focus.value, props.showsControlPlane, wait.value > 0))
+const promotion = computed(() => promotionOf(view))
+const shared = computed(() => ({ view, layout: layout.value, parts: parts.value }))
 
 const openMenuAt = createMenuOpener<Target>(emit, layout)
 const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
@@ -48,7 +51,7 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
     <RequestSite
       v-for="({ name }, index) in view.sites"
       :key="name"
-      v-bind="{ ...shared, parts, index, interactive }"
+      v-bind="{ ...shared, focus, index, interactive, outage: outages[index] }"
       @open="openMenu"
     />
     <KitLink
@@ -59,29 +62,21 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
       :highlight="focus.includes(linkName(link))"
       @open="openMenu({ kind: 'link', from: link.from, to: link.to }, layout.links[linkName(link)].hit)"
     />
-    <RequestTraffic v-bind="{ view, layout, parts }" />
-    <template v-if="layout.showsLoadBalancers">
-      <SiteLoadBalancer
-        v-for="site in view.entryPoint!.sites"
-        :key="site"
-        v-bind="{ view, layout, site, interactive: stopsOnTouch }"
-        @open="openMenu"
-      />
-    </template>
-    <TravellingVotes v-if="parts.votes" v-bind="{ view, at, layout }" />
-    <KitText
-      v-if="hasRivalPrimaries"
-      text="deux primaires"
-      v-bind="layout.note"
-      :size="layout.isUpright ? 20 : 30"
-      tone="bad"
+    <RequestTraffic v-bind="shared" />
+    <SiteLoadBalancer
+      v-for="site in view.entryPoint!.sites"
+      :key="site"
+      v-bind="{ ...shared, site, interactive: stopsOnTouch }"
+      :highlight="focus.includes('load-balancer')"
+      @open="openMenu"
     />
-    <g v-if="wait" :transform="`translate(${layout.clock.x} ${layout.clock.y}) scale(0.9)`"
-      ><KitClock :x="0" :y="0" :elapsed="wait"
-    /></g>
-    <RequestStatus v-bind="{ ...shared, parts }" />
+    <OperatorPromotion v-if="promotion" v-bind="{ ...promotion, layout }" />
+    <TravellingVotes v-if="parts.comparison" v-bind="{ view, at, layout }" />
+    <RequestStatus v-bind="{ ...shared, focus, wait }" />
     <RequestFaces
-      v-bind="shared"
+      v-bind="{ view, layout }"
+      :highlight="focus.includes('clients') || focus.includes('rpo')"
+      :counts-purchases="!parts.comparison"
       :interactive="interactive && !stopsOnTouch"
       :awaits-requests="!props.focus && !stopsOnTouch && at === view.service!.previous.until"
       @open="openMenu"

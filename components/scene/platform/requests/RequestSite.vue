@@ -1,24 +1,24 @@
 <script setup lang="ts">
-/** Draws one site with what a request meets there: the service's pods as one, and the parts that are involved. */
+/** Draws one site with its voters, and what a request meets there: the service's pod and the database. */
 import { computed } from 'vue'
-import { isStopped, type PlatformView, type PodView } from '../../../../sim/ui/platform.ts'
+import { isStopped, type PlatformView } from '../../../../sim/ui/platform.ts'
 import KitButton from '../../kit/KitButton.vue'
 import KitChip from '../../kit/KitChip.vue'
+import KitPod from '../../kit/KitPod.vue'
 import KitSite from '../../kit/KitSite.vue'
 import KitText from '../../kit/KitText.vue'
-import KitVoter from '../../kit/KitVoter.vue'
-import { boxAround, centreOf, splitTop, type Box } from '../../kit/layout.ts'
-import { areLinked, drawnPrimaryOf } from '../contents.ts'
-import { describeVm } from '../labels.ts'
+import { centreOf, interiorOf, splitTop, type Box } from '../../kit/layout.ts'
+import { isMap } from '../../map/layout.ts'
+import { stableItems } from '../../stable.ts'
+import { areLinked } from '../contents.ts'
+import { outageText } from '../labels.ts'
 import type { Target } from '../menu-items.ts'
-import PlatformPod from '../PlatformPod.vue'
-import { podAppearanceOf } from '../pod-appearance.ts'
 import type { RequestLayout } from './layout.ts'
-import { controlPlanesOn, podsOn, runsApi, type Parts } from './parts.ts'
-import SiteAddress from './SiteAddress.vue'
+import { controlPlanesOn, isCutOff, runsApi, type Parts } from './parts.ts'
+import { drawnPodsOf } from './pods.ts'
 import SiteVotes from './SiteVotes.vue'
 
-const { view, layout, index, parts } = defineProps<{
+const { view, layout, index, parts, outage } = defineProps<{
   view: PlatformView
   layout: RequestLayout
   /** Position of the site in `view.sites`. */
@@ -26,154 +26,80 @@ const { view, layout, index, parts } = defineProps<{
   focus: readonly string[]
   interactive: boolean
   parts: Parts
+  /** For how long it has been off, µs; 0 to leave that out. */
+  outage: number
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
+/** « worker Ready » is wider than its pod, which is next to the outer wall. */
+const READY_SHIFT = 36
+
 const site = computed(() => view.sites[index])
+const box = computed(() => layout.sites[site.value.name])
 const places = computed(() => layout.places[site.value.name])
-const controlPlane = computed(() => controlPlanesOn(view, site.value.name).at(0))
-const apiBox = computed(() => boxAround(places.value.database, 2 * layout.radius))
-const isReporting = computed(() => parts.reportingSites.includes(site.value.name))
-const primaries = computed(() => view.managedDatabase?.primaries ?? [])
-const isPrimary = ({ name }: PodView) => name === drawnPrimaryOf(view) || primaries.value.includes(name)
-const isReplaced = (pod: PodView) => isPrimary(pod) && pod.name !== drawnPrimaryOf(view)
-
-/** Where each pod can be stopped, all are drawn, the primary nearest to the writes. Otherwise one stands for all. */
-function drawnPodsOf(workload: string): PodView[] {
-  const all = podsOn(view, site.value.name, workload)
-  const current = all.filter(({ alive, status }) => alive || status !== 'Terminating')
-  const rankOf = (pod: PodView) => (!isPrimary(pod) ? 0 : index === 0 ? -1 : 1)
-  if (parts.votes && current.length > 1) return current.toSorted((a, b) => rankOf(a) - rankOf(b))
-  return all
-    .toSorted((a, b) => Number(isPrimary(b)) - Number(isPrimary(a)) || Number(b.alive) - Number(a.alive))
-    .slice(0, 1)
-}
-
-const pods = computed(() => {
-  const shown = [...drawnPodsOf(view.service!.workload), ...(parts.database ? drawnPodsOf(view.database) : [])]
-  return shown.map(pod => {
-    const isDatabase = pod.workload === view.database
-    const { x, y } = isDatabase ? places.value.database : places.value.pod
-    // The third site has one place, which all its pods share.
-    const row = shown.filter(other => index === 2 || other.workload === pod.workload)
-    const rowWidth = index === 2 ? places.value.box.width * 0.84 : layout.radius * 3.1
-    const size = row.length > 1 ? rowWidth / row.length : layout.radius * 2.2
-    const box = boxAround({ x: x + (row.indexOf(pod) - (row.length - 1) / 2) * size, y }, size)
-    const isLabelled = pod === (row.find(isPrimary) ?? row.at(-1))
-    // An upright site is too narrow for the label to follow the primary: it would touch the shop's.
-    const labelX = isDatabase && index < 2 && !layout.isUpright ? centreOf(box).x : x
-    return {
-      appearance: podAppearanceOf(view, pod, box, false),
-      names: [pod.name, pod.workload],
-      label: { text: isLabelled ? labelOf(pod) : '', x: labelX, y: y - layout.radius - 22 },
-      isStale: isReplaced(pod) && isLabelled,
-      isOverloaded: !isDatabase && view.service!.loads.some(load => load.site === site.value.name && load.collapsed),
-    }
-  })
+const pods = stableItems(() => drawnPodsOf(view, layout, parts, site.value.name))
+const status = computed(() => {
+  if (outage > 0 && index < 2 && isMap(layout)) return outageText(outage, box.value.width)
+  const isIsolated = view.sites.length > 2 && !view.sites.some(({ lost }) => lost) && isCutOff(view, site.value.name)
+  return isIsolated ? 'isolé' : undefined
 })
-
-function labelOf(pod: PodView): string {
-  if (pod.workload !== view.database) return isReporting.value ? 'worker' : pod.workload
-  if (isReplaced(pod) && view.managedDatabase?.isSynchronous) return 'bloqué'
-  if (isPrimary(pod)) return 'primaire'
-  if (isStopped(view, 'pod', pod.name)) return 'base'
-  return pod.alive || pod.ready === '0/1' ? 'réplica' : 'base'
-}
-
-/** The synchronous replica takes the API's place on the third site, which must not seem to lose its control plane. */
-const hasApiBadge = computed(
-  () =>
-    index === 2 &&
-    !parts.votes &&
-    view.managedDatabase?.isSynchronous &&
-    pods.value.length > 0 &&
-    runsApi(view, site.value.name),
-)
+const ready = computed(() => {
+  const { x } = places.value.pod
+  return isMap(layout) ? { text: 'worker Ready', x: x + (index === 0 ? 1 : -1) * READY_SHIFT } : { text: 'Ready', x }
+})
 
 /** What a third site without pods is for. With A and B apart, its two links would pass for a way round. */
 const role = computed(() => {
   const { name, lost, witness } = site.value
-  if (index < 2 || lost || pods.value.length > 0 || parts.apiSites.includes(name)) return ''
-  if (!witness && !controlPlane.value) return ''
+  if (index < 2 || lost || pods.value.length > 0 || (!witness && controlPlanesOn(view, name).length === 0)) return ''
+  if (parts.readySites.length > 0) return 'API'
   const votes = runsApi(view, name) || (witness && !isStopped(view, 'witness', name))
   if (!votes) return 'ne vote plus'
   const [a, b] = view.sites.map(each => each.name)
   const joinsBoth = areLinked(view, name, a) && areLinked(view, name, b)
-  return joinsBoth && !areLinked(view, a, b) ? 'vote, mais ne relaie rien' : witness ? 'témoin' : 'vote'
+  if (joinsBoth && !areLinked(view, a, b) && view.service!.failed > 0) return 'ne relaie rien'
+  return witness ? 'témoin' : ''
 })
+const rolePlace = computed(() => ({
+  x: centreOf(box.value).x,
+  width: box.value.width - 16,
+  ...(isMap(layout) ? { y: interiorOf(box.value).y + 10 } : { y: places.value.pod.y, lines: 3 }),
+}))
 </script>
 
 <template>
   <KitSite
-    v-bind="{ index, interactive, name: site.name, box: places.box, lost: site.lost }"
-    :title="index === 2 && (layout.isUpright || site.lost) ? site.name : undefined"
+    v-bind="{ index, interactive, box, status, name: site.name, lost: site.lost }"
+    :title="index === 2 && (!isMap(layout) || site.lost) ? site.name : undefined"
     :highlight="focus.includes(site.name)"
-    @open="emit('open', { kind: 'site', name: site.name }, splitTop(places.box, 80)[0])"
+    @open="emit('open', { kind: 'site', name: site.name }, splitTop(box, 80)[0])"
   >
     <SiteVotes
-      v-if="parts.votes"
       v-bind="{ view, site, focus, interactive, box: places.votes }"
-      @open="(target, box) => emit('open', target, box)"
+      @open="(target, cell) => emit('open', target, cell)"
     />
-    <rect
-      v-if="isReporting"
-      v-bind="boxAround({ x: places.pod.x, y: places.pod.y - 17 }, 2.6 * layout.radius, 2 * layout.radius + 46)"
-      rx="12"
-      fill="var(--surface)"
-      stroke="var(--good)"
-      stroke-width="4"
-    />
-    <template v-for="{ appearance, names, label, isStale, isOverloaded } in pods" :key="appearance.name">
-      <PlatformPod
-        :pod="appearance"
-        text-mode="none"
-        :overloaded="isOverloaded"
-        :highlight="names.some(name => focus.includes(name))"
-        :interactive="interactive"
-        @open="(target, box) => emit('open', target, box)"
+    <template v-for="{ pod, box: cell, description, displayState, shape, label } in pods" :key="pod.name">
+      <KitButton
+        class="pod"
+        :class="displayState"
+        :data-group="pod.workload"
+        v-bind="{ interactive, box: cell, label: description }"
+        @open="emit('open', { kind: 'pod', name: pod.name }, cell)"
+      >
+        <KitPod
+          v-bind="{ ...shape, ...centreOf(cell) }"
+          :highlight="focus.includes(pod.name) || focus.includes(pod.workload)"
+        />
+      </KitButton>
+      <KitChip
+        v-if="label && parts.readySites.includes(site.name)"
+        v-bind="{ ...ready, y: label.y, size: layout.textSize }"
+        :tone="focus.includes(pod.node) ? 'gold' : 'good'"
+        :hollow="!focus.includes(pod.node)"
+        round
       />
-      <KitChip v-if="isStale" v-bind="label" :size="layout.textSize" tone="bad" round bordered />
-      <KitText v-else v-bind="label" :size="layout.textSize" :width="layout.radius * 3.4" />
+      <KitText v-else-if="label" v-bind="label" :size="layout.textSize" />
     </template>
-    <KitButton
-      v-if="controlPlane && parts.apiSites.includes(site.name)"
-      class="api"
-      :box="apiBox"
-      :label="`API, ${describeVm(controlPlane)}`"
-      :interactive="interactive"
-      @open="emit('open', { kind: 'vm', name: controlPlane.name }, apiBox)"
-    >
-      <KitVoter
-        name="API"
-        v-bind="places.database"
-        :r="layout.radius"
-        :lost="!runsApi(view, site.name)"
-        :highlight="focus.includes(controlPlane.name)"
-      />
-    </KitButton>
-    <KitChip
-      v-if="hasApiBadge"
-      text="API"
-      tone="ink"
-      :x="places.pod.x"
-      :y="places.box.height + layout.textSize / 2"
-      :size="layout.textSize"
-      hollow
-      round
-    />
-    <SiteAddress
-      v-if="parts.address && view.entryPoint!.sites.includes(site.name)"
-      v-bind="{ places, entryPoint: view.entryPoint!, site: site.name, size: layout.textSize, lost: site.lost }"
-      :highlight="focus.includes('load-balancer')"
-    />
-    <KitText
-      v-if="role"
-      :text="role"
-      :x="places.pod.x"
-      :y="places.pod.y - 12"
-      :size="layout.isUpright ? 20 : 26"
-      :width="places.box.width - 16"
-      :lines="3"
-    />
+    <KitText v-if="role" v-bind="rolePlace" :text="role" :size="layout.textSize" />
   </KitSite>
 </template>

@@ -1,19 +1,22 @@
 <script setup lang="ts">
 /**
- * Beside the faces: the workers as kubectl lists them if a cue asks for it, or the API's status where the votes
- * matter, or else the settings in force. Lost purchases go under the last two.
+ * The strip under the sites: the workers as kubectl lists them if a cue asks for it, or the quorum where it matters, or
+ * else the settings and the time since the failure.
  */
 import { computed } from 'vue'
 import { apiLevelOf, type PlatformView } from '../../../../sim/ui/platform.ts'
 import type { TerminalLine } from '../../../../core/drawing/terminal-line.ts'
+import KitClock from '../../kit/KitClock.vue'
 import KitTally from '../../kit/KitTally.vue'
 import KitTerminal from '../../kit/KitTerminal.vue'
 import KitText from '../../kit/KitText.vue'
 import { centreOf, grid, splitLeft } from '../../kit/layout.ts'
+import { isMap } from '../../map/layout.ts'
+import MapVerdict from '../../map/MapVerdict.vue'
 import { hasSpreadControlPlanes } from '../contents.ts'
-import { apiStatusOf, everyLossText, nodeStatusText, storeLossText } from '../labels.ts'
+import { apiStatusOf, everyLossText, nodeStatusText } from '../labels.ts'
 import { awaitedVotesOf, gatheredVotesOf } from '../votes.ts'
-import type { RequestLayout } from './layout.ts'
+import { UPRIGHT, type RequestLayout } from './layout.ts'
 import type { Parts } from './parts.ts'
 import RequestSettings from './RequestSettings.vue'
 
@@ -22,81 +25,80 @@ const { view, layout, parts } = defineProps<{
   layout: RequestLayout
   parts: Parts
   focus: readonly string[]
+  /** Since the failure, µs; 0 for no clock. */
+  wait: number
 }>()
 
-const TALLY_WIDTH = 260
-/** Of a line that also tells a loss. */
+const CLOCK_WIDTH = 220
+/** Of a phone's line that also tells a loss. */
 const API_SHARE = 0.38
 
-const isOneLine = computed(() => parts.votes && layout.isUpright)
-const showsApi = computed(() => parts.votes || parts.apiSites.length > 1)
-const showsTally = computed(
-  () => showsApi.value && !isOneLine.value && hasSpreadControlPlanes(view) && !view.store?.isSplit,
-)
+const showsQuorum = computed(() => parts.comparison || view.controlPlane.up < view.controlPlane.members)
 /** Where architectures are compared, the picture has the words of their measured outcomes. */
-const api = computed(() =>
-  parts.votes && apiLevelOf(view) === 'slow'
-    ? ({ text: 'API perturbée', tone: 'warning' } as const)
-    : apiStatusOf(view),
-)
-const loss = computed(() => {
-  if (parts.votes) return { text: everyLossText(view), size: 30, tone: 'bad' } as const
-  const text = storeLossText(view)
-  // A synchronous database loses nothing, so these purchases date from before the setting.
-  const isPast = view.managedDatabase?.isSynchronous && view.service!.lost > 0 && !showsApi.value
-  return isPast
-    ? ({ text: `${text} avant, aucun depuis`, size: 27, tone: 'warning' } as const)
-    : ({ text, size: layout.isUpright ? 35 : 44, tone: 'bad' } as const)
+const api = computed(() => {
+  if (parts.comparison && apiLevelOf(view) === 'slow') return { text: 'API perturbée', tone: 'warning' } as const
+  const { text, tone } = apiStatusOf(view)
+  return { text, tone }
 })
+const loss = computed(() => (parts.comparison || view.store?.isSplit ? everyLossText(view) : ''))
 const boxes = computed(() => {
-  const [tally, rest] = showsTally.value ? splitLeft(layout.status, TALLY_WIDTH) : [layout.status, layout.status]
-  const count = showsApi.value && !loss.value.text ? 1 : 2
-  const [first, second] =
-    isOneLine.value && count > 1 ? splitLeft(rest, API_SHARE * rest.width) : grid(rest, count, 1, 0)
-  return { tally, first, second }
+  const { footer } = layout
+  if (!isMap(layout)) {
+    const [verdict, rest] = splitLeft(footer, footer.width * (loss.value ? API_SHARE : 1))
+    return { verdict, loss: rest, settings: footer }
+  }
+  const { x, width } = layout.middle
+  const settings = splitLeft(footer, CLOCK_WIDTH)[1]
+  return { verdict: splitLeft(footer, x + width)[1], loss: { ...footer, x, width }, settings }
 })
+const clock = computed(() => (isMap(layout) ? { x: 0, y: centreOf(layout.footer).y } : UPRIGHT.clock))
 
-/** The command names one worker per site, because the full list would also have the control planes. */
-const terminalLines = computed((): TerminalLine[] => {
-  const workers = view.sites.flatMap(({ name }) => view.nodes.find(node => node.registered && node.site === name) ?? [])
-  const command = {
-    kind: 'command',
-    text: ['kubectl get nodes', ...workers.map(({ name }) => name)].join(' '),
-  } as const
-  if (!view.controlPlane.answers) return [command, { kind: 'error', text: view.controlPlane.error }]
-  const rows = workers.map(node => ({
-    kind: node.ready ? ('success' as const) : ('error' as const),
-    text: [node.name, nodeStatusText(node).padEnd(8, '\u00A0'), `# worker de ${node.site}`].join(' '),
-  }))
-  return [command, ...rows]
-})
+/** One worker of A and one of B, each under its site. A phone has room for the answer only. */
+const terminals = computed(() =>
+  grid(layout.footer, 2, 2, 16).flatMap((box, i) => {
+    const node = view.nodes.find(({ registered, site }) => registered && site === view.sites[i]?.name)
+    if (!node) return []
+    const command: TerminalLine = { kind: 'command', text: `kubectl get node ${node.name}` }
+    const answer: TerminalLine = view.controlPlane.answers
+      ? { kind: node.ready ? 'success' : 'error', text: `${node.name} ${nodeStatusText(node)}` }
+      : { kind: 'error', text: view.controlPlane.error }
+    return { box, lines: isMap(layout) ? [command, answer] : [answer] }
+  }),
+)
 </script>
 
 <template>
-  <KitTerminal v-if="focus.includes('kubectl') && !parts.votes" :box="layout.status" :lines="terminalLines" />
-  <g v-else :class="{ 'control-plane-status': showsApi }">
-    <KitTally
-      v-if="showsTally"
-      v-bind="centreOf(boxes.tally)"
-      :votes="gatheredVotesOf(view)"
-      :awaited="awaitedVotesOf(view)"
-      :total="view.controlPlane.members"
-      :needed="view.controlPlane.quorum"
-    />
-    <KitText
-      v-if="showsApi"
-      :text="api.text"
-      :tone="api.tone"
-      v-bind="centreOf(boxes.first)"
-      :size="30"
-      :width="boxes.first.width"
-    />
-    <RequestSettings v-else v-bind="{ view, focus, box: boxes.first }" />
-    <KitText
-      v-if="loss.text"
-      class="loss"
-      v-bind="{ ...loss, ...centreOf(boxes.second) }"
-      :width="boxes.second.width"
-    />
+  <g :class="{ 'room-for-choices': isMap(layout) }">
+    <template v-if="focus.includes('kubectl') && !parts.comparison">
+      <KitTerminal v-for="(terminal, i) in terminals" :key="i" v-bind="terminal" />
+    </template>
+    <g v-else-if="showsQuorum || loss" class="control-plane-status">
+      <template v-if="isMap(layout)">
+        <KitTally
+          v-if="hasSpreadControlPlanes(view) && !view.store?.isSplit"
+          :y="centreOf(layout.footer).y"
+          :width="layout.middle.x"
+          :votes="gatheredVotesOf(view)"
+          :awaited="awaitedVotesOf(view)"
+          :total="view.controlPlane.members"
+          :needed="view.controlPlane.quorum"
+          inline
+        />
+        <MapVerdict v-bind="api" :box="boxes.verdict" />
+      </template>
+      <KitText v-else v-bind="{ ...api, ...centreOf(boxes.verdict) }" :size="30" :width="boxes.verdict.width" />
+      <KitText
+        v-if="loss"
+        class="loss"
+        v-bind="centreOf(boxes.loss)"
+        :text="loss"
+        :width="boxes.loss.width"
+        tone="bad"
+      />
+    </g>
+    <template v-else>
+      <KitClock v-if="wait" v-bind="clock" :elapsed="wait" />
+      <RequestSettings :settings="parts.settings" :focus="focus" :box="boxes.settings" />
+    </template>
   </g>
 </template>

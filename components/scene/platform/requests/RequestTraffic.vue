@@ -3,49 +3,62 @@
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { fillOf } from '../../../../core/drawing/tones.ts'
 import KitArrow from '../../kit/KitArrow.vue'
-import KitChip from '../../kit/KitChip.vue'
 import KitFlow from '../../kit/KitFlow.vue'
 import KitMessage from '../../kit/KitMessage.vue'
 import KitRequests from '../../kit/KitRequests.vue'
 import KitText from '../../kit/KitText.vue'
-import { boxAround, pathThrough } from '../../kit/layout.ts'
+import { boxAround, lengthOf, pathThrough } from '../../kit/layout.ts'
+import { CUSTOMERS } from '../../kit/message-ends.ts'
+import { isMap } from '../../map/layout.ts'
 import { stableComputed } from '../../stable.ts'
 import { isSiteLost } from '../contents.ts'
 import { requestFlowsOf, writeFlowsOf } from './flows.ts'
 import type { RequestLayout } from './layout.ts'
-import type { Parts } from './parts.ts'
+import { holdsAddress, isCutOff, promotionOf, type Parts } from './parts.ts'
 import { reportRoute, routesBeyondCut } from './routes.ts'
 
 const { view, layout, parts } = defineProps<{ view: PlatformView; layout: RequestLayout; parts: Parts }>()
 
-const REPORT_PERIOD_MS = 2_400
+const REPORT_PERIOD_MS = 2_700
+const REPORT_LINGER_MS = 300
 
-const requests = stableComputed(() => requestFlowsOf(view, layout))
+const requests = stableComputed(() => requestFlowsOf(view, layout, parts))
 const writes = stableComputed(() => (parts.database ? writeFlowsOf(view, layout) : []))
+/** Customers who find no address never reach a Service. */
+const serviceSites = stableComputed(() =>
+  view.entryPoint!.service.sites.filter(site => !isSiteLost(view, site) && holdsAddress(view.entryPoint!, site)),
+)
 const services = stableComputed(() =>
-  view
-    .entryPoint!.service.sites.filter(site => !layout.showsLoadBalancers && !isSiteLost(view, site))
-    .map(site => layout.places[site].service),
+  parts.comparison ? [] : serviceSites.value.map(site => layout.places[site].service),
 )
 /** Requests stop short of a Service's name, but their track joins it. */
 const tracks = stableComputed(() =>
   requests.value.map(({ from, to, flow: { route } }) => {
-    const { service } = layout.places[from ?? to]
-    return pathThrough(from ? [service, ...route] : isSiteLost(view, to) ? route : [...route, service])
+    if (from !== CUSTOMERS) return pathThrough([layout.places[from].service, ...route])
+    if (!serviceSites.value.includes(to)) return pathThrough(route)
+    const { service, address } = layout.places[to]
+    return pathThrough([...route, ...(isMap(layout) ? [address] : []), service])
   }),
 )
 const unreachedTracks = stableComputed(() =>
   requests.value.flatMap(({ from, to }) =>
-    from ? routesBeyondCut(view, layout, from, to).map(route => pathThrough(route)) : [],
+    isCutOff(view, from) || promotionOf(view)
+      ? []
+      : routesBeyondCut(view, layout, from, to).map(route => pathThrough(route)),
   ),
 )
+/** Only from beyond the cut, which is the side that one would expect to go silent. */
 const reports = stableComputed(() =>
-  parts.reportingSites.map(from => {
-    const to = view.sites[2].name
-    const route = reportRoute(layout, from, to, 2 * layout.textSize + 4)
-    const speed = (1_000 * Math.abs(route[1].x - route[0].x)) / REPORT_PERIOD_MS
-    return { from, to, line: reportRoute(layout, from, to, 6), flow: { route, speed, periodMs: REPORT_PERIOD_MS } }
-  }),
+  parts.readySites
+    .filter(site => !serviceSites.value.includes(site))
+    .map(from => {
+      const to = view.sites[2].name
+      const route = reportRoute(layout, from, to)
+      const speed = (1_000 * lengthOf(route)) / (REPORT_PERIOD_MS - REPORT_LINGER_MS)
+      const { service, database } = layout.places[from]
+      const label = { x: service.x, y: database.y - layout.radius }
+      return { from, to, label, flow: { route, speed, periodMs: REPORT_PERIOD_MS, lingerMs: REPORT_LINGER_MS } }
+    }),
 )
 </script>
 
@@ -60,18 +73,19 @@ const reports = stableComputed(() =>
       <KitFlow v-slot="{ hasArrived }" :flow="flow">
         <KitMessage
           v-bind="{ from, to }"
-          :icon="hasArrived ? 'x-circle' : 'package'"
+          :icon="hasArrived && outcome === 'failed' ? 'x-circle' : 'package'"
           :r="0.42 * layout.radius"
           :tone="outcome === 'kept' ? 'good' : 'bad'"
           :hollow="outcome === 'failed'"
         />
       </KitFlow>
     </g>
-    <g v-for="{ from, to, line, flow } in reports" :key="from" class="report">
-      <KitArrow :points="line" tone="good" dashed />
-      <KitFlow :flow="flow">
-        <KitMessage v-bind="{ from, to }"><KitChip text="Ready" :size="layout.textSize" round bordered /></KitMessage>
-      </KitFlow>
+    <g v-for="{ from, to, label, flow } in reports" :key="from" class="report">
+      <KitArrow :points="flow.route" tone="vote" />
+      <KitText v-if="isMap(layout)" v-bind="label" text="« je suis là »" tone="vote" />
+      <KitFlow :flow="flow"
+        ><KitMessage v-bind="{ from, to }" icon="heart" :r="layout.radius / 2" tone="vote"
+      /></KitFlow>
     </g>
     <KitRequests
       v-for="{ key, from, to, outcome, flow } in requests"

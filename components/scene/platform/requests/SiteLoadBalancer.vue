@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A site's load balancer: filled while customers use it, outlined on standby, dark when stopped. */
+/** A site's address and its load balancer: filled while customers use it, outlined on standby, dark when stopped. */
 import { computed } from 'vue'
 import { fillOf } from '../../../../core/drawing/tones.ts'
 import { isStopped, type PlatformView } from '../../../../sim/ui/platform.ts'
@@ -9,12 +9,15 @@ import { boxAround, type Box } from '../../kit/layout.ts'
 import { isSiteLost } from '../contents.ts'
 import type { Target } from '../menu-items.ts'
 import type { RequestLayout } from './layout.ts'
+import type { Parts } from './parts.ts'
 import SiteAddress from './SiteAddress.vue'
 
 const { view, layout, site } = defineProps<{
   view: PlatformView
   layout: RequestLayout
+  parts: Parts
   site: string
+  highlight: boolean
   interactive: boolean
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
@@ -33,7 +36,6 @@ const places = computed(() => layout.places[site])
 const box = computed(() => boxAround(places.value.service, layout.serviceSize.width, layout.serviceSize.height))
 const lines = computed(() => {
   const { x, y } = places.value.service
-  if (!layout.isUpright) return [{ text: 'load balancer', x, y }]
   return ['load', 'balancer'].map((text, i) => ({ text, x, y: y + (i - 0.5) * 1.15 * layout.textSize }))
 })
 const lost = computed(() => isSiteLost(view, site) || isStopped(view, 'load-balancer', site))
@@ -45,7 +47,12 @@ const open = () => emit('open', { kind: 'load-balancer', name: site }, box.value
 </script>
 
 <template>
-  <KitButton v-bind="{ box, interactive }" :label="`load balancer de ${site}, ${look.status}`" @open="open">
+  <KitButton
+    v-if="parts.comparison"
+    v-bind="{ box, interactive }"
+    :label="`load balancer de ${site}, ${look.status}`"
+    @open="open"
+  >
     <rect v-bind="{ ...box, ...look.shape }" rx="14" stroke-width="3" />
     <!-- The space keeps the two words apart for a screen reader. -->
     <template v-for="line in lines" :key="line.text">
@@ -54,9 +61,6 @@ const open = () => emit('open', { kind: 'load-balancer', name: site }, box.value
   </KitButton>
   <!-- A click on the address counts for its holder. -->
   <g :pointer-events="interactive ? undefined : 'none'" @click.stop="open">
-    <SiteAddress
-      v-if="view.entryPoint!.sites.length > 1"
-      v-bind="{ places, site, lost, entryPoint: view.entryPoint!, size: layout.textSize, highlight: false }"
-    />
+    <SiteAddress v-if="parts.address" v-bind="{ layout, parts, site, lost, highlight, entryPoint: view.entryPoint! }" />
   </g>
 </template>

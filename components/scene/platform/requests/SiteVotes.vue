@@ -1,11 +1,12 @@
 <script setup lang="ts">
-/** Small shapes for what votes on a site: its control planes, its side of the stretched storage, the witness. */
+/** What votes on a site: its control planes, its side of the stretched storage, the witness. */
 import { computed } from 'vue'
 import { isStopped, type PlatformView } from '../../../../sim/ui/platform.ts'
 import KitButton from '../../kit/KitButton.vue'
 import KitLabelledIcon from '../../kit/KitLabelledIcon.vue'
 import KitVoter from '../../kit/KitVoter.vue'
 import { centreOf, type Box } from '../../kit/layout.ts'
+import { measureText } from '../../kit/text.ts'
 import { describeVm, stretchedCopyText } from '../labels.ts'
 import type { Target } from '../menu-items.ts'
 import { controlPlanesOn } from './parts.ts'
@@ -21,8 +22,8 @@ const { view, site, box } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
-/** A smaller circle has room only for the number that ends the name. */
-const MIN_RADIUS_WITH_NAME = 26
+/** A circle with no room for its name at this size has only the number or letter that ends it. */
+const NAME_SIZE = 28
 
 const stopsOnTouch = useStopsOnTouch()
 const controlPlanes = computed(() => controlPlanesOn(view, site.name))
@@ -46,7 +47,9 @@ const storage = computed(() => {
   }))
 })
 const cells = computed(() => voterCellsOf(view, site.name, box))
-const radius = computed(() => Math.min(cells.value[0].height / 2, cells.value[0].width / 2 - 4))
+const radius = computed(() => cells.value[0].width / 2 - 4)
+const shownNameOf = (name: string) =>
+  measureText(name, NAME_SIZE) <= 2 * radius.value ? name : /\d{1,2}$|.$/.exec(name)![0]
 </script>
 
 <template>
@@ -60,7 +63,7 @@ const radius = computed(() => Math.min(cells.value[0].height / 2, cells.value[0]
     @open="emit('open', { kind: 'vm', name: vm.name }, cells[i])"
   >
     <KitVoter
-      :name="radius < MIN_RADIUS_WITH_NAME ? vm.name.replace(/^.*?(\d?)$/, '$1') : vm.name"
+      :name="shownNameOf(vm.name)"
       v-bind="centreOf(cells[i])"
       :r="radius"
       :tone="vm.status === 'booting' ? 'warning' : 'ink'"

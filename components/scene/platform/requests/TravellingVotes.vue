@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The votes of etcd and of the storage's witness, on their way above the row of voters. */
+/** The votes of etcd and of the storage's witness, on their way. */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { transitPoint } from '../../kit/transit.ts'

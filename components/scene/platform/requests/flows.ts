@@ -1,16 +1,17 @@
 /** Turns the simulated traffic into steady flows: customers to the Service, then to a pod, then their writes. */
 import type { PlatformView, ServiceRouteView } from '../../../../sim/ui/platform.ts'
 import { tripMsOf, type Flow } from '../../kit/flow.ts'
-import { areLinked, drawnPrimaryOf } from '../contents.ts'
+import { CUSTOMERS } from '../../kit/message-ends.ts'
+import { areLinked } from '../contents.ts'
 import type { RequestLayout } from './layout.ts'
-import { podsOn, siteOfPod } from './parts.ts'
+import { isCutOff, podsOn, primarySiteOf, promotionOf, siteOfPod, type Parts } from './parts.ts'
 import { entryRoute, podRoute, untilBlocked, writeRoute } from './routes.ts'
 
 interface SiteFlow {
   /** A failure does not change it, so the messages that are on their way meet that failure. */
   readonly key: string
-  /** Sites. Customers come from none. */
-  readonly from?: string
+  /** Sites, or `CUSTOMERS`. */
+  readonly from: string
   readonly to: string
   readonly flow: Flow
 }
@@ -27,26 +28,28 @@ export interface WriteFlow extends SiteFlow {
 
 /** One drawn customer stands for this many requests, within the limits of what one can follow. */
 const REQUESTS_PER_CUSTOMER = 135
-const INTERVAL_MS = { min: 300, max: 1_100 }
+const INTERVAL_MS = { min: 300, max: 900 }
 /** Canvas widths per second. */
 const SPEED = 0.15
 const TIME_IN_SERVICE_MS = 150
 /** Of a flow's period. A failure is then seen during the pause that precedes the change of the faces. */
 const FACE_SHARE = 0.7
+/** Divisible by every count up to six. */
+const PERIOD_STEPS = 60
 const WRITE_PERIOD_MS = 1_500
 
-export function requestFlowsOf(view: PlatformView, layout: RequestLayout): RequestFlow[] {
+export function requestFlowsOf(view: PlatformView, layout: RequestLayout, parts: Parts): RequestFlow[] {
   const { rate, routes } = view.service!
   const intervalMs = Math.min(INTERVAL_MS.max, Math.max(INTERVAL_MS.min, (1_000 * REQUESTS_PER_CUSTOMER) / rate))
   const timingOf = (group: readonly ServiceRouteView[]) => {
-    const periodMs = Math.round((intervalMs * rate) / group.reduce((sum, route) => sum + route.rate, 0))
+    const periodMs = periodOf(group, rate, intervalMs)
     return { periodMs, lingerMs: FACE_SHARE * periodMs, speed: SPEED * layout.width }
   }
   return view.entryPoint!.service.sites.flatMap((entry): RequestFlow[] => {
     const entering = routes.filter(route => route.entry === entry)
-    const inbound = { ...timingOf(entering), route: entryRoute(view, layout, entry) }
+    const inbound = { ...timingOf(entering), route: entryRoute(view, layout, parts, entry) }
     if (entering.every(({ target }) => target === ''))
-      return [{ key: entry, to: entry, outcome: 'failed', flow: inbound }]
+      return [{ key: entry, from: CUSTOMERS, to: entry, outcome: 'failed', flow: inbound }]
     const outbound = destinationsOf(view, entering).map(({ site, rank, group }, turn) => ({
       key: `${entry} ${site} ${rank}`,
       from: entry,
@@ -59,8 +62,17 @@ export function requestFlowsOf(view: PlatformView, layout: RequestLayout): Reque
       },
     }))
     const offsetMs = -tripMsOf(inbound) - TIME_IN_SERVICE_MS
-    return [{ key: entry, to: entry, outcome: 'forwarded', flow: { ...inbound, offsetMs, lingerMs: 0 } }, ...outbound]
+    return [
+      { key: entry, from: CUSTOMERS, to: entry, outcome: 'forwarded', flow: { ...inbound, offsetMs, lingerMs: 0 } },
+      ...outbound,
+    ]
   })
+}
+
+/** The simulator rounds each rate. Periods that were not simple multiples of `intervalMs` would drift apart. */
+export function periodOf(routes: readonly ServiceRouteView[], totalRate: number, intervalMs: number): number {
+  const multiple = totalRate / routes.reduce((sum, { rate }) => sum + rate, 0)
+  return Math.round((intervalMs * Math.round(multiple * PERIOD_STEPS)) / PERIOD_STEPS)
 }
 
 /** A site's pods are drawn as one, which gets one flow per outcome. */
@@ -76,7 +88,7 @@ function destinationsOf(view: PlatformView, routes: readonly ServiceRouteView[])
   })
 }
 
-/** From each pod that gets requests to its primary, and from a synchronous primary to a replica. */
+/** From each pod that gets requests to its primary, and from there to a replica if the copy matters. */
 export function writeFlowsOf(view: PlatformView, layout: RequestLayout): WriteFlow[] {
   const flows = new Map<string, WriteFlow>()
   function add(sender: 'pod' | 'database', from: string, to: string, outcome: WriteFlow['outcome']): void {
@@ -86,40 +98,42 @@ export function writeFlowsOf(view: PlatformView, layout: RequestLayout): WriteFl
       route,
       periodMs: WRITE_PERIOD_MS,
       offsetMs: sender === 'pod' ? 0 : WRITE_PERIOD_MS / 2,
-      speed: (SPEED * layout.width) / (route.length > 2 ? 1 : 2),
-      lingerMs: outcome === 'failed' ? WRITE_PERIOD_MS / 2 : 0,
+      speed: (SPEED * layout.width) / (from === to ? 2 : 1),
+      lingerMs: WRITE_PERIOD_MS / (outcome === 'failed' ? 2 : 6),
     }
     if (route.length > 0) flows.set(key, { key, from, to, outcome, flow })
   }
 
-  const primarySite = siteOfPod(
-    view,
-    view.pods.find(({ name }) => name === drawnPrimaryOf(view)),
-  )
-  for (const { podSite, databaseSite, failsAt } of view.entryPoint!.paths) {
+  const primarySite = primarySiteOf(view)
+  const { paths } = view.entryPoint!
+  for (const { podSite, databaseSite, failsAt } of paths) {
     // While its Service has no endpoint, a pod still misses the former primary.
     const site = databaseSite || primarySite
     if (!site || !podSite || failsAt === 'pod') continue
+    // The operator stands on their way, and says better why they fail.
+    if (podSite !== site && podSite === promotionOf(view)?.site) continue
     const outcome = failsAt ? 'failed' : site === primarySite ? 'kept' : 'lost'
-    add('pod', podSite, site, outcome)
-    const copySite = areLinked(view, podSite, site) && synchronousCopySite(view, site)
-    if (copySite) add('database', site, copySite, outcome)
+    // Successful writes from the other site would meet the requests head-on, on their lane.
+    if (podSite === site || failsAt || !paths.some(path => path.podSite === site)) add('pod', podSite, site, outcome)
+    const copySite = areLinked(view, podSite, site) && copySiteOf(view, site)
+    if (copySite) add('database', site, copySite, areLinked(view, site, copySite) ? outcome : 'failed')
   }
   return [...flows.values()]
 }
 
 /**
- * A write waits for any one replica. The third site's is drawn when it can be, since it is next to both others. With
- * none in reach, the copy is seen to fail.
+ * A synchronous write waits for any one replica. With none in reach, the copy is seen to fail, and so is that of an
+ * asynchronous primary that is cut off, until its replica is promoted.
  */
-function synchronousCopySite(view: PlatformView, primarySite: string): string | undefined {
+function copySiteOf(view: PlatformView, primarySite: string): string | undefined {
   const { isSynchronous, primaries = [] } = view.managedDatabase ?? {}
-  if (!isSynchronous || !podsOn(view, primarySite, view.database).some(({ name }) => primaries.includes(name)))
+  const matters = isSynchronous || (isCutOff(view, primarySite) && !promotionOf(view)?.isDone)
+  if (!matters || !podsOn(view, primarySite, view.database).some(({ name }) => primaries.includes(name)))
     return undefined
   const others = view.sites
     .map(({ name }) => name)
     .filter(site => site !== primarySite && podsOn(view, site, view.database).length > 0)
   const isInReach = (site: string) =>
     areLinked(view, primarySite, site) && podsOn(view, site, view.database).some(({ alive }) => alive)
-  return others.findLast(isInReach) ?? others.at(0)
+  return others.find(isInReach) ?? others.at(0)
 }

@@ -1,138 +1,180 @@
-/** Fixed places for the Service, the pod and the database of each site, and the links between the sites. */
+/** Fixed places for the voters, the Service, the pod and the database of each site: on the map, or on a phone. */
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { linkName } from '../../../../core/drawing/link-name.ts'
 import {
   boxAround,
-  CANVAS,
   PORTRAIT_WIDTH,
   ROOF_OVERHANG,
+  splitLeft,
   type Box,
   type LinkPlace,
   type Point,
+  type SceneLayout,
 } from '../../kit/layout.ts'
+import { MAP_RADIUS, MAP_ROOM, mapLayout } from '../../map/layout.ts'
+import { podsOn } from './parts.ts'
 
 export interface SitePlaces {
-  readonly box: Box
-  /** Under the roof, for the control planes and the stretched storage. */
+  /** For the control planes and the stretched storage. */
   readonly votes: Box
-  /** Outside the site, where its customers come from. */
-  readonly customers: Point
   readonly service: Point
   readonly pod: Point
-  /** The API takes this place while no database is drawn there. */
   readonly database: Point
-  /** The VIP's badge, and that of its failing health check. */
+  /** The customers' VIP or DNS name, and its health check. */
   readonly address: Point
   readonly check: Point
+  /** The room for the pods that share one place. */
+  readonly rowWidth: number
+  /** Where messages change floors on their way to a link. */
+  readonly turnX: number
 }
 
-/**
- * Site A's places, which B mirrors. The ordinates leave out the row of votes: `upperY` is the row of pods, and `lowerY`
- * that of the Services and of the link between A and B.
- */
-const WIDE = {
-  width: CANVAS.width as number,
-  radius: 42,
-  // At least 24 on a slide that has two rows of choices.
-  textSize: 27,
-  serviceSize: { width: 132, height: 48 },
-  loadBalancerSize: { width: 196, height: 48 },
-  upperY: 154,
-  lowerY: 302,
-  bottom: 338,
-  site: { left: 64, right: 462, podX: 214, databaseX: 386 },
-  thirdSiteWidth: 156,
-  customers: { x: 4, y: 302 },
-  address: { x: 122, y: 256 },
-  check: { x: 132, y: 214 },
-  clock: { x: 606, y: 376 },
-  // A slide with a row of choices has room for a drawing 450 high at full width.
-  result: { x: 808, y: 348, width: 360, height: 102 },
-  status: { x: 0, y: 350, width: 598, height: 100 },
+export interface RequestLayout extends SceneLayout {
+  readonly radius: number
+  readonly textSize: number
+  /** Where architectures are compared, each site's load balancer is drawn in the place of its Service. */
+  readonly serviceSize: Pick<Box, 'width' | 'height'>
+  readonly places: Readonly<Record<string, SitePlaces>>
 }
-const UPRIGHT: typeof WIDE = {
-  width: PORTRAIT_WIDTH,
-  radius: 32,
-  textSize: 20,
-  serviceSize: { width: 96, height: 36 },
-  loadBalancerSize: { width: 96, height: 52 },
-  upperY: 136,
-  lowerY: 258,
-  bottom: 316,
-  site: { left: 0, right: 224, podX: 60, databaseX: 168 },
-  thirdSiteWidth: 108,
-  customers: { x: 60, y: 380 },
-  address: { x: 116, y: 296 },
-  check: { x: 130, y: 334 },
-  clock: { x: 222, y: 340 },
-  // With two rows of choices, a phone of 390 × 664 has room for a drawing 550 high.
-  result: { x: 100, y: 364, width: 400, height: 86 },
-  status: { x: 0, y: 456, width: PORTRAIT_WIDTH, height: 94 },
-}
-/** Votes travel at `laneY`, between the sites' names and their voters. */
-export const VOTES_ROW = { y: 92, height: 52, room: 76, laneY: 74 }
-/** Beside the lab's controls, a phone has room for one line of status. */
-const STATUS_LINE_HEIGHT = 36
 
-export function requestLayoutOf({ sites }: Pick<PlatformView, 'sites'>, isUpright: boolean, showsVotes: boolean) {
-  const form = isUpright ? UPRIGHT : WIDE
-  const { width, radius, textSize, site, thirdSiteWidth } = form
-  const shift = showsVotes ? VOTES_ROW.room : 0
-  const lowered = <T extends Point>(place: T): T => ({ ...place, y: place.y + shift })
-  const [upperY, lowerY] = [form.upperY + shift, form.lowerY + shift]
-  const sideBox = { y: 0, width: site.right - site.left, height: form.bottom + shift }
+/** From the outer edge of A or B. The pod's column is also the voters'. */
+const MAP_COLUMNS = { pod: 84, check: 168, database: 214, service: 292, turn: 376 }
+/** Where a site has several voters, they take two rows of these cells, which clear the database's label. */
+const VOTER_CELL = 64
+const TWO_ROWS_Y = 162
+
+/** Site A's places, which B mirrors. With two rows of choices, a phone of 390 × 664 has room for a height of 550. */
+export const UPRIGHT = {
+  site: { width: 224, height: 376 },
+  thirdSite: { width: 108, height: 256 },
+  votes: { y: 88, height: 60 },
+  /** Votes travel between the sites' names and their voters. */
+  voteLaneY: 74,
+  pod: { x: 60, y: 214 },
+  database: { x: 168, y: 214 },
+  service: { x: 60, y: 320 },
+  address: { x: 150, y: 356 },
+  check: { x: 136, y: 398 },
+  customersY: 440,
+  note: { x: 300, y: 276 },
+  clock: { x: 206, y: 398 },
+  result: { x: 0, y: 422, width: PORTRAIT_WIDTH, height: 86 },
+  footer: { x: 0, y: 510, width: PORTRAIT_WIDTH, height: 40 },
+}
+
+export const requestLayoutOf = (view: PlatformView, isUpright: boolean, showsLoadBalancers: boolean): RequestLayout =>
+  isUpright ? uprightLayout(view, showsLoadBalancers) : wideLayout(view, showsLoadBalancers)
+
+function wideLayout(view: PlatformView, showsLoadBalancers: boolean): RequestLayout {
+  const names = view.sites.map(({ name }) => name)
+  const [onA, onB = 0, onThird = 0] = names.map(site => mostVotersOn(view, site))
+  const widthOf = (voters: number) => VOTER_CELL * Math.max(2, Math.ceil(voters / 2))
+  const extraWidth = widthOf(Math.max(onA, onB)) - widthOf(0)
+  const map = mapLayout(names, {
+    sideWidth: MAP_ROOM.sideWidth + extraWidth,
+    middleWidth: onThird > 1 ? (onThird + 1) * VOTER_CELL : 0,
+  })
+  const { rows } = map
+  const hasLargeVoters = Math.max(onA, onB) === 1
+
+  function sidePlaces(index: number): SitePlaces {
+    const mirrored = (x: number) => (index === 0 ? x : map.width - x)
+    const at = (column: keyof typeof MAP_COLUMNS, y: number) => ({ x: mirrored(MAP_COLUMNS[column] + extraWidth), y })
+    const hasTwoRows = [onA, onB][index] > 2
+    const votesY = hasTwoRows ? TWO_ROWS_Y : rows.voters
+    const votesCentre = { x: mirrored(MAP_COLUMNS.pod + extraWidth / 2), y: votesY }
+    return {
+      votes: boxAround(votesCentre, widthOf(0) + extraWidth, (hasTwoRows || hasLargeVoters ? 2 : 1) * VOTER_CELL),
+      service: at('service', rows.pods),
+      pod: at('pod', rows.pods),
+      database: at('database', rows.voters),
+      address: at('service', rows.requests),
+      check: at('check', rows.requests),
+      rowWidth: 3 * MAP_RADIUS,
+      turnX: at('turn', 0).x,
+    }
+  }
+
+  /** It has one floor, which its voters share with any pod that comes. */
+  function thirdPlaces(site: string): SitePlaces {
+    const { left, right } = map.lanes[site]
+    const floor = boxAround({ x: map.width / 2, y: rows.voters }, right - left - 4, 2.2 * MAP_RADIUS)
+    const hasPods = [view.database, view.service!.workload].some(workload => podsOn(view, site, workload).length > 0)
+    const [votes, rest] = splitLeft(floor, hasPods ? (floor.width * onThird) / (onThird + 1) : floor.width)
+    const pod = { x: rest.x + rest.width / 2, y: rows.voters }
+    return { votes, pod, database: pod, service: pod, address: pod, check: pod, rowWidth: rest.width, turnX: left }
+  }
+
+  return {
+    ...map,
+    // A cross says enough, and a label would touch the third site's contents.
+    links: Object.fromEntries(Object.entries(map.links).map(([name, link]) => [name, { ...link, label: undefined }])),
+    radius: MAP_RADIUS,
+    textSize: 26,
+    serviceSize: { width: 124, height: showsLoadBalancers ? 68 : 48 },
+    places: Object.fromEntries(names.map((site, i) => [site, i < 2 ? sidePlaces(i) : thirdPlaces(site)])),
+  }
+}
+
+/** With those that the hypervisor may restart there, so that the map keeps its size. */
+function mostVotersOn({ vms, sites, stretchedStorage }: PlatformView, site: string): number {
+  const hasDisks = stretchedStorage?.sites.includes(site) ?? false
+  const controlPlanes = vms.filter(
+    vm =>
+      vm.role === 'control-plane' &&
+      ([vm.site, vm.initialSite].includes(site) || (hasDisks && vm.disk === 'stretched')),
+  )
+  return controlPlanes.length + Number(hasDisks) + Number(sites.some(({ name, witness }) => name === site && witness))
+}
+
+function uprightLayout({ sites }: PlatformView, showsLoadBalancers: boolean): RequestLayout {
+  const { site, thirdSite, votes, result, footer } = UPRIGHT
+  const width = PORTRAIT_WIDTH
   const boxes = [
-    { ...sideBox, x: site.left },
-    { ...sideBox, x: width - site.right },
-    { x: (width - thirdSiteWidth) / 2, y: 0, width: thirdSiteWidth, height: upperY + radius + 12 },
+    { ...site, x: 0, y: 0 },
+    { ...site, x: width - site.width, y: 0 },
+    { ...thirdSite, x: (width - thirdSite.width) / 2, y: 0 },
   ]
 
   function placesOf(index: number): SitePlaces {
-    const box = boxes[index]
-    const onSite = ({ x, y }: Point) => lowered({ x: [x, width - x, width / 2][index], y })
+    const onSite = ({ x, y }: Point) => ({ x: [x, width - x, width / 2][index], y })
     return {
-      box,
-      votes: { x: box.x + 12, y: VOTES_ROW.y, width: box.width - 24, height: VOTES_ROW.height },
-      customers: onSite(form.customers),
-      service: onSite({ x: site.podX, y: form.lowerY }),
-      pod: onSite({ x: site.podX, y: form.upperY }),
-      database: onSite({ x: site.databaseX, y: form.upperY }),
-      address: onSite(form.address),
-      check: onSite(form.check),
+      votes: { ...votes, x: boxes[index].x + 12, width: boxes[index].width - 24 },
+      service: onSite(UPRIGHT.service),
+      pod: onSite(UPRIGHT.pod),
+      database: onSite(UPRIGHT.database),
+      address: onSite(UPRIGHT.address),
+      check: onSite(UPRIGHT.check),
+      rowWidth: thirdSite.width - 2 * ROOF_OVERHANG,
+      turnX: onSite(UPRIGHT.database).x,
     }
   }
 
   const links: Record<string, LinkPlace> = {}
   for (const [a, from] of sites.entries())
     for (const [b, to] of sites.entries()) {
-      const y = a < 2 && b < 2 ? lowerY : showsVotes ? VOTES_ROW.y : upperY
+      const y = a < 2 && b < 2 ? UPRIGHT.service.y : votes.y
       if (a !== b) links[linkName({ from: from.name, to: to.name })] = linkBetween(boxes[a], boxes[b], y)
     }
-  const status = lowered(isUpright && showsVotes ? { ...form.status, height: STATUS_LINE_HEIGHT } : form.status)
   return {
     width,
-    height: status.y + status.height,
-    isUpright,
-    radius,
-    textSize,
-    /** Where architectures are compared, each site's load balancer is drawn in the place of its Service. */
-    showsLoadBalancers: showsVotes,
-    serviceSize: showsVotes ? form.loadBalancerSize : form.serviceSize,
+    height: footer.y + footer.height,
+    radius: 32,
+    textSize: 20,
+    serviceSize: { width: 96, height: showsLoadBalancers ? 52 : 36 },
+    sites: Object.fromEntries(sites.map(({ name }, index) => [name, boxes[index]])),
     places: Object.fromEntries(sites.map(({ name }, index) => [name, placesOf(index)])),
     links,
-    /** Under the third site. */
-    note: { x: width / 2, y: boxes[2].height + 0.8 * textSize },
-    clock: lowered(form.clock),
-    result: lowered(form.result),
-    status,
+    result,
+    footer,
+    command: footer,
   }
 }
-
-export type RequestLayout = ReturnType<typeof requestLayoutOf>
 
 function linkBetween(a: Box, b: Box, y: number): LinkPlace {
   const [left, right] = a.x < b.x ? [a, b] : [b, a]
   const points = [left.x + left.width - ROOF_OVERHANG, right.x + ROOF_OVERHANG].map(x => ({ x, y }))
   const middle = { x: (points[0].x + points[1].x) / 2, y }
-  return { points, middle, hit: boxAround(middle, Math.max(56, points[1].x - points[0].x), 64) }
+  const hit = boxAround(middle, Math.max(56, points[1].x - points[0].x), 64)
+  return { points: a.x < b.x ? points : points.toReversed(), middle, hit }
 }

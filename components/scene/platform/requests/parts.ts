@@ -1,34 +1,60 @@
-/** Decides what is drawn besides the Service and its pods: a part appears when a failure or a setting involves it. */
+/** Decides what is drawn besides the voters, the Service and its pods. */
 import { SECOND } from '../../../../sim/ui/numbers.ts'
-import type { PlatformView, PodView } from '../../../../sim/ui/platform.ts'
-import { areLinked, drawnPrimaryOf, isSiteLost } from '../contents.ts'
+import type { EntryPointView, PlatformView, PodView } from '../../../../sim/ui/platform.ts'
+import { areLinked, drawnPrimaryOf } from '../contents.ts'
+
+/** The scenario's fields, which a cue can put in `focus`. */
+export type Setting = 'trafficDistribution' | 'synchronous' | 'releaseVip'
 
 export interface Parts {
-  readonly votes: boolean
+  /** What architectures are compared on: the load balancers, every pod, the votes and the API's status. */
+  readonly comparison: boolean
   readonly database: boolean
-  /** The customers' VIP or DNS name, alone. A load balancer that is drawn has its own. */
+  /** The customers' VIP or DNS name. */
   readonly address: boolean
-  readonly apiSites: readonly string[]
-  /** The sites whose worker is seen reporting to the third site's API. */
-  readonly reportingSites: readonly string[]
+  /** The health checks on which a VIP depends. */
+  readonly checks: boolean
+  /** The sites whose worker is shown to be Ready, although requests fail. */
+  readonly readySites: readonly string[]
+  readonly settings: readonly Setting[]
 }
 
 /** A kubelet's default. A failure that lasts longer is one that the workers have reported Ready through. */
 const LEASE_RENEWAL_PERIOD = 10 * SECOND
 
-export function partsOf(view: PlatformView, focus: readonly string[], showsControlPlane: boolean): Parts {
-  const database = view.database !== '' && (showsControlPlane || involvesDatabase(view, focus))
-  const address = view.entryPoint!.sites.length > 1 && !showsControlPlane && involvesAddress(view, focus)
-  const apiSites = showsControlPlane ? [] : apiSitesOf(view, database)
-  const hasWayToApi = !database && apiSites.includes(view.sites[2]?.name)
+/** Everything, until the link between A and B has been the only failure for a while: then only what that involves. */
+export function partsOf(view: PlatformView, focus: readonly string[], comparison: boolean, hasLasted: boolean): Parts {
+  const { sites, releasesVip } = view.entryPoint!
+  const isReduced = !comparison && hasLasted && isOnlyMainLinkCut(view)
+  const database = view.database !== '' && (!isReduced || involvesDatabase(view, focus))
+  const address = sites.length > 1 && (!isReduced || involvesAddress(view, focus))
   return {
-    votes: showsControlPlane,
+    comparison,
     database,
     address,
-    apiSites,
-    reportingSites: hasWayToApi ? reportingSitesOf(view) : [],
+    checks: address && releasesVip,
+    readySites: isReduced && !database && !address ? readySitesOf(view) : [],
+    settings: settingsOf(view, focus),
   }
 }
+
+/** The operator's promotion of a replica on its own site, while the other side is out of reach. Null if none. */
+export function promotionOf(view: PlatformView): { readonly site: string; readonly isDone: boolean } | null {
+  if (!view.managedDatabase) return null
+  const { successor, lastPrimary, operatorLeader } = view.managedDatabase
+  // Pod 0 starts as the primary.
+  const promoted = successor || (lastPrimary.endsWith('-0') ? '' : lastPrimary)
+  const [site, operatorSite] = [promoted, operatorLeader].map(name => siteOfPod(view, podNamed(view, name)))
+  const [a, b, third] = view.sites.map(({ name }) => name)
+  return site && site === operatorSite && site !== third && !areLinked(view, a, b) ? { site, isDone: !successor } : null
+}
+
+export const holdsAddress = ({ service: { kind, holders, sites } }: EntryPointView, site: string) =>
+  (kind === 'vip' ? holders : sites).includes(site)
+
+const podNamed = ({ pods }: PlatformView, name: string) => pods.find(pod => pod.name === name)
+
+export const primarySiteOf = (view: PlatformView) => siteOfPod(view, podNamed(view, drawnPrimaryOf(view)))
 
 export const siteOfPod = ({ nodes }: PlatformView, pod?: Pick<PodView, 'node'>) =>
   nodes.find(({ name }) => name === pod?.node)?.site
@@ -42,14 +68,14 @@ export const controlPlanesOn = ({ vms }: PlatformView, site: string) =>
 export const runsApi = (view: PlatformView, site: string) =>
   controlPlanesOn(view, site).some(({ status }) => status === 'running')
 
-function isCutOff(view: PlatformView, site: string): boolean {
+export function isCutOff(view: PlatformView, site: string): boolean {
   const others = view.sites.filter(({ name, lost }) => name !== site && !lost)
   return others.length > 0 && !others.some(({ name }) => areLinked(view, site, name))
 }
 
 function involvesDatabase(view: PlatformView, focus: readonly string[]): boolean {
   const { pods, database, managedDatabase, entryPoint } = view
-  const primary = pods.find(({ name }) => name === drawnPrimaryOf(view))
+  const primary = podNamed(view, drawnPrimaryOf(view))
   if (!primary?.alive || isCutOff(view, siteOfPod(view, primary)!)) return true
   if (managedDatabase && (managedDatabase.isSynchronous || managedDatabase.promotionCount > 0)) return true
   const isFocused = focus.includes(database) || pods.some(pod => pod.workload === database && focus.includes(pod.name))
@@ -58,27 +84,34 @@ function involvesDatabase(view: PlatformView, focus: readonly string[]): boolean
 
 function involvesAddress(view: PlatformView, focus: readonly string[]): boolean {
   const { sites, paths, releasesVip } = view.entryPoint!
-  const isTroubled = isSiteLost(view, sites[0]) || isCutOff(view, sites[0])
-  return releasesVip || isTroubled || focus.includes('load-balancer') || paths.some(({ entry }) => entry !== sites[0])
+  return (
+    releasesVip ||
+    isCutOff(view, sites[0]) ||
+    focus.includes('load-balancer') ||
+    paths.some(({ entry }) => entry !== sites[0])
+  )
 }
 
-/** The third site's API stands for all of them while it runs. Alone and dark, it would say that none is left. */
-function apiSitesOf(view: PlatformView, showsDatabase: boolean): string[] {
+function isOnlyMainLinkCut(view: PlatformView): boolean {
   const [a, b, third] = view.sites.map(({ name }) => name)
-  const drawnWorkloads = [view.service!.workload, ...(showsDatabase ? [view.database] : [])]
-  const isThirdFree = third && drawnWorkloads.every(workload => podsOn(view, third, workload).length === 0)
-  const sites = [...(showsDatabase || runsApi(view, third) ? [] : [a, b]), ...(isThirdFree ? [third] : [])]
-  return sites.filter(site => controlPlanesOn(view, site).length > 0)
+  return !areLinked(view, a, b) && [a, b].every(site => areLinked(view, site, third))
 }
 
-/** Empty unless requests have been dying on the cut for a while, which these reports explain. */
-function reportingSitesOf(view: PlatformView): string[] {
+/** The Service's setting answers a cut link, and the other two an isolated site. */
+function settingsOf(view: PlatformView, focus: readonly string[]): Setting[] {
+  if (view.service!.prefersSameZone && (isOnlyMainLinkCut(view) || focus.includes('trafficDistribution')))
+    return ['trafficDistribution']
+  const isOn = { synchronous: view.managedDatabase?.isSynchronous, releaseVip: view.entryPoint!.releasesVip }
+  return (['synchronous', 'releaseVip'] as const).filter(setting => isOn[setting])
+}
+
+/** Empty unless requests have been dying on the cut for a while, which the workers' status explains. */
+function readySitesOf(view: PlatformView): string[] {
   const [a, b, third] = view.sites.map(({ name }) => name)
-  const isCut = view.links.some(({ from, to, cut }) => cut && from === a && to === b)
-  if (!isCut || !runsApi(view, third) || view.service!.failingFor < LEASE_RENEWAL_PERIOD) return []
+  if (!runsApi(view, third) || view.service!.failingFor < LEASE_RENEWAL_PERIOD) return []
   const reports = (pod: PodView) =>
     view.nodes.some(
       node => node.name === pod.node && node.running && node.ready && node.silent < 2 * LEASE_RENEWAL_PERIOD,
     )
-  return [a, b].filter(site => areLinked(view, site, third) && podsOn(view, site, view.service!.workload).some(reports))
+  return [a, b].filter(site => podsOn(view, site, view.service!.workload).some(reports))
 }

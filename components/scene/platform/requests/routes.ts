@@ -2,69 +2,105 @@
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { linkName } from '../../../../core/drawing/link-name.ts'
 import { pointAlong, type Point } from '../../kit/layout.ts'
+import { customerRoute, isMap, type MapLayout } from '../../map/layout.ts'
 import { isSiteLost } from '../contents.ts'
-import type { RequestLayout } from './layout.ts'
+import { UPRIGHT, type RequestLayout } from './layout.ts'
+import type { Parts } from './parts.ts'
 
 /** From the edge of a shape to the centre of a request. */
-const CLEARANCE = 14
+const CLEARANCE = 16
+/** From the centre of a pod, so as to clear its highlight too. */
+const HIGHLIGHT_CLEARANCE = 82
+const ADDRESS_CLEARANCE = 56
 const CROSS_CLEARANCE = 46
-/** Writes cross between A and B above the requests. */
+/** On a phone, writes cross between A and B above the requests. */
 const WRITE_LANE_OFFSET = 30
 
 const involvesThirdSite = ({ sites }: PlatformView, ...ends: string[]) => ends.includes(sites[2]?.name)
 /** 1 towards the right, -1 towards the left. */
-const directionOf = ({ places }: RequestLayout, from: string, to: string) =>
-  Math.sign(places[to].box.x - places[from].box.x)
+const directionOf = ({ sites }: RequestLayout, from: string, to: string) => Math.sign(sites[to].x - sites[from].x)
 
-/** Up to the Service, or to the wall of a lost site. */
-export function entryRoute(
-  view: PlatformView,
-  { places, serviceSize, isUpright }: RequestLayout,
-  site: string,
-): Point[] {
-  const { customers, service, box } = places[site]
-  if (!isSiteLost(view, site))
-    return trim([customers, service], 0, (isUpright ? serviceSize.height : serviceSize.width) / 2 + CLEARANCE)
-  const wallX = customers.x < box.x ? box.x : box.x + box.width
-  return [customers, isUpright ? { x: service.x, y: box.height } : { x: wallX, y: service.y }]
+/** Up to the address or the Service. On a phone, a lost site stops it at its wall. */
+export function entryRoute(view: PlatformView, layout: RequestLayout, parts: Parts, site: string): Point[] {
+  const { service, address } = layout.places[site]
+  const foot = { ...service, y: service.y + layout.serviceSize.height / 2 + CLEARANCE }
+  if (isMap(layout)) {
+    const route = customerRoute(layout, foot)
+    return parts.address ? trim([route[0], address], 0, ADDRESS_CLEARANCE) : route
+  }
+  return [{ ...service, y: UPRIGHT.customersY }, isSiteLost(view, site) ? { ...service, y: UPRIGHT.site.height } : foot]
 }
 
-/** From the Service of one site to the foot of a site's pod, whether or not their link is cut. */
+/** From the Service of one site to a site's pod, whether or not their link is cut. */
 export function podRoute(view: PlatformView, layout: RequestLayout, entry: string, site: string): Point[] {
   const { places, serviceSize, radius } = layout
-  const [{ service, database }, { pod }] = [places[entry], places[site]]
-  if (entry === site) return trim([service, pod], serviceSize.height / 2 + CLEARANCE, radius)
-  const serviceGap = serviceSize.width / 2 + CLEARANCE
-  const { sites, paths } = view.entryPoint!
-  const isFarServiceDrawn = layout.showsLoadBalancers ? sites.includes(site) : paths.some(path => path.entry === site)
-  const farCornerX = isFarServiceDrawn ? places[site].database.x : pod.x
-  const corner = { x: involvesThirdSite(view, site) ? database.x : farCornerX, y: service.y }
-  return trim([service, corner, pod], serviceGap, radius)
+  const [{ service, turnX }, { pod }] = [places[entry], places[site]]
+  const [sideGap, topGap] = [serviceSize.width / 2 + CLEARANCE, serviceSize.height / 2 + CLEARANCE]
+  if (!isMap(layout)) {
+    if (entry === site) return trim([service, pod], topGap, radius)
+    const corner = { x: involvesThirdSite(view, site) ? turnX : places[site].turnX, y: service.y }
+    return trim([service, corner, pod], sideGap, radius)
+  }
+  if (entry === site) return trim([service, pod], sideGap, radius + CLEARANCE)
+  const corners = involvesThirdSite(view, site)
+    ? [{ ...service, y: pod.y }, ...aroundVoters(layout, entry, site)]
+    : onMessageLane(layout, service, pod)
+  return trim([service, ...corners, pod], topGap, radius + CLEARANCE)
 }
 
 /** From a site's pod or database to another database, whether or not their link is cut. */
 export function writeRoute(
   view: PlatformView,
-  { places, radius }: RequestLayout,
+  layout: RequestLayout,
   sender: 'pod' | 'database',
   from: string,
   to: string,
 ): Point[] {
+  const { places, radius } = layout
   const [start, end] = [places[from][sender], places[to].database]
-  const through = (...corners: Point[]) => trim([start, ...corners, end], radius, radius)
   // The third site has one place for its pod and its database.
-  if (from === to) return start.x === end.x ? [] : through()
-  const underDatabase = (site: string) => ({
-    x: places[site].database.x,
-    y: places[site].service.y - WRITE_LANE_OFFSET,
-  })
-  if (!involvesThirdSite(view, from, to)) return through(underDatabase(from), underDatabase(to))
-  return start.x === places[from].database.x ? through() : through(underDatabase(from))
+  if (start.x === end.x) return []
+  if (!isMap(layout)) {
+    const turnOf = (site: string) => ({ x: places[site].turnX, y: places[site].service.y - WRITE_LANE_OFFSET })
+    const turnsToThird = start.x === places[from].turnX ? [] : [from]
+    const turns = involvesThirdSite(view, from, to) ? turnsToThird : [from, to]
+    return trim([start, ...(from === to ? [] : turns.map(turnOf)), end], radius, radius)
+  }
+  const endGap = involvesThirdSite(view, to) ? Math.min(radius, places[to].rowWidth / 2) : HIGHLIGHT_CLEARANCE
+  const through = (...corners: Point[]) => trim([start, ...corners, end], 1.5 * radius, endGap)
+  const [near, far] = [from, to].map(site => ({ x: places[site].turnX, y: layout.rows.voters }))
+  if (involvesThirdSite(view, from)) return through(...aroundVoters(layout, to, from).toReversed())
+  if (involvesThirdSite(view, to))
+    return through(
+      ...(sender === 'pod' ? [...onMessageLane(layout, start, near), near] : []),
+      ...aroundVoters(layout, from, to),
+    )
+  if (sender === 'database') return through(near, ...onMessageLane(layout, near, far), far)
+  return from === to ? through() : through(...onMessageLane(layout, start, end))
 }
 
-/** From a site's worker to the third site's API, leaving `gap` at both ends. */
-export const reportRoute = ({ places, radius }: RequestLayout, from: string, to: string, gap: number): Point[] =>
-  trim([places[from].pod, places[to].database], 1.25 * radius + gap, radius + gap)
+/** From a site's worker to the third site's API. */
+export function reportRoute(layout: RequestLayout, from: string, to: string): Point[] {
+  const { pod, service } = layout.places[from]
+  const api = { x: layout.width / 2, y: layout.places[to].pod.y }
+  const corners = isMap(layout) ? [service, { ...service, y: api.y }] : []
+  return trim([pod, ...corners, api], layout.radius + CLEARANCE, layout.radius + 1.5 * CLEARANCE)
+}
+
+const onMessageLane = ({ rows }: MapLayout, ...points: Point[]) => points.map(({ x }) => ({ x, y: rows.messages }))
+
+/** The third site's voters stand between A and its pods, so A's messages pass under them. */
+function aroundVoters(layout: RequestLayout, side: string, third: string): Point[] {
+  const { pod, turnX } = layout.places[third]
+  const [x, y] = [turnX - CLEARANCE, layout.sites[third].height]
+  return directionOf(layout, side, third) < 0
+    ? []
+    : [
+        { ...pod, x },
+        { x, y },
+        { ...pod, y },
+      ]
+}
 
 const cutBetween = ({ links }: PlatformView, from: string, to: string) =>
   links.find(link => link.cut && [link.from, link.to].every(end => end === from || end === to))
@@ -73,8 +109,8 @@ const cutBetween = ({ links }: PlatformView, from: string, to: string) =>
 export function routesBeyondCut(view: PlatformView, layout: RequestLayout, from: string, to: string): Point[][] {
   const link = cutBetween(view, from, to)
   if (!link || involvesThirdSite(view, to)) return []
-  const [left, right] = layout.links[linkName(link)].points
-  return [[directionOf(layout, from, to) > 0 ? right : left, ...podRoute(view, layout, from, to).slice(1)]]
+  const farEnd = layout.links[linkName({ from, to })].points.at(-1)!
+  return [[farEnd, ...podRoute(view, layout, from, to).slice(-2)]]
 }
 
 /** The part of a route that comes before the cross of a cut link, or the wall of a lost site. */
@@ -88,7 +124,7 @@ export function untilBlocked(
   const link = cutBetween(view, from, to)
   if (!link && !isSiteLost(view, to)) return route
   const direction = directionOf(layout, from, to)
-  const { box } = layout.places[to]
+  const box = layout.sites[to]
   const wallX = direction > 0 ? box.x : box.x + box.width
   const x = link ? layout.links[linkName(link)].middle.x - direction * CROSS_CLEARANCE : wallX
   const i = route.findIndex(point => direction * (point.x - x) >= 0)
@@ -102,9 +138,9 @@ export function untilBlocked(
   return [...route.slice(0, i), pointAlong([before, after], (x - before.x) / (after.x - before.x))]
 }
 
-/** Shortens a line at both ends. */
+/** Shortens a line at both ends, which keep their directions. */
 function trim(points: readonly Point[], startGap: number, endGap: number): Point[] {
   const moved = (end: Point, next: Point, gap: number) =>
-    pointAlong([end, next], gap / Math.hypot(next.x - end.x, next.y - end.y))
+    pointAlong([end, next], Math.min(0.9, gap / Math.hypot(next.x - end.x, next.y - end.y)))
   return [moved(points[0], points[1], startGap), ...points.slice(1, -1), moved(points.at(-1)!, points.at(-2)!, endGap)]
 }

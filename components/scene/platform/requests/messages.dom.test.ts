@@ -1,0 +1,81 @@
+/** Breaks the drawings of the requests, the entry point and the storage by hand, and checks who sends to whom. */
+import { describe, expect, it } from 'vitest'
+import type { PlatformAction } from '../../../../sim/worlds/platform/actions.ts'
+import type { PlatformDescription } from '../../../../sim/worlds/platform/description.ts'
+import { exchangesIn, filmAfter } from '../../../../tests/support/motion/messages.ts'
+import { findMotionFaults } from '../../../../tests/support/motion/rules.ts'
+import { cut, lose, shop } from '../../../../tests/support/sim/platform/shop.ts'
+
+type Case = [name: string, actions: PlatformAction[], seconds: number, exchanges: string[]]
+
+const ISOLATE_A = [cut('A', 'B'), cut('A', 'C')]
+
+async function play(description: PlatformDescription, actions: PlatformAction[], seconds: number, props = {}) {
+  const story = [{ delay: 5_000_000, cue: 'start' }]
+  const scenario = { id: 'test', title: 'test', world: 'platform', seed: 1, description, story }
+  const frames = await filmAfter(scenario, { actions, seconds }, props)
+  return { exchanges: exchangesIn(frames), faults: findMotionFaults(frames) }
+}
+
+describe('requests', () => {
+  it.each<Case>([
+    ['nothing', [], 1, ['A → A', 'A → B', 'customers → A']],
+    ['a cut', [cut('A', 'B')], 60, ['A → A', 'A → B, stopped', 'B → C', 'customers → A']],
+    ['the loss of B', [lose('B')], 5, ['A → A', 'A → B, stopped', 'customers → A']],
+    ['the loss of A', [lose('A')], 150, ['B → B', 'customers → B']],
+  ])('after %s', async (_, actions, seconds, exchanges) => {
+    expect(await play(shop(), actions, seconds)).toEqual({ exchanges, faults: [] })
+  })
+
+  it.each<Case>([
+    ['a cut', [cut('A', 'B')], 60, ['A → A', 'A → C', 'customers → A']],
+    ['A is isolated', ISOLATE_A, 10, ['A → A', 'A → B, stopped', 'customers → A']],
+    ['B has taken over', ISOLATE_A, 150, ['B → B', 'B → C', 'customers → B']],
+  ])('with the settings, after %s', async (_, actions, seconds, exchanges) => {
+    expect(await play(shop({ hasSettings: true }), actions, seconds)).toEqual({ exchanges, faults: [] })
+  })
+
+  it.each(['hA', 'hC'])('has room for five voters with long names on host %s', async host => {
+    const base = shop({ hasSettings: true })
+    const added = [1, 2, 3, 4].map(i => ({ name: `controleur-${i}`, host, role: 'control-plane' }) as const)
+    const large = { ...base, vms: [...base.vms, ...added] }
+    expect((await play(large, [cut('A', 'B')], 20, { showsControlPlane: true })).faults).toEqual([])
+  })
+})
+
+describe('entry point', () => {
+  const withEntries = (...sites: string[]): PlatformDescription => ({
+    ...shop(),
+    entryPoint: { sites, api: 'vip', service: 'dns' },
+    settings: { drawing: 'entry-point' },
+  })
+
+  it.each<Case>([
+    ['a cut', [cut('A', 'B')], 10, ['customers → A']],
+    ['the loss of A, while caches expire', [lose('A')], 200, ['customers → A', 'customers → B']],
+    ['the loss of A and the TTL', [lose('A')], 400, ['customers → B']],
+  ])('after %s', async (_, actions, seconds, exchanges) => {
+    expect(await play(withEntries('A', 'B'), actions, seconds)).toEqual({ exchanges, faults: [] })
+  })
+
+  it('has room for a load balancer on the third site', async () => {
+    expect((await play(withEntries('C', 'A'), [], 1)).faults).toEqual([])
+  })
+})
+
+describe('storage', () => {
+  const stretched: PlatformDescription = {
+    sites: ['A', 'B', 'C'].map(name => ({ name })),
+    hosts: ['A', 'B'].map(site => ({ name: `h${site}`, site })),
+    vms: [{ name: 'db', host: 'hA', role: 'app', disk: 'stretched' }],
+    storage: { witness: 'C', preferred: 'A' },
+  }
+
+  it.each<Case>([
+    ['the loss of the witness', [lose('C')], 10, ['A → B']],
+    ['a cut', [cut('A', 'B')], 10, ['A → B, stopped', 'B → A, stopped']],
+    ['the loss of A', [lose('A')], 10, ['B → A, stopped']],
+  ])('after %s', async (_, actions, seconds, exchanges) => {
+    expect(await play(stretched, actions, seconds)).toEqual({ exchanges, faults: [] })
+  })
+})
