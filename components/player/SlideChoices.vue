@@ -11,9 +11,30 @@ import ChoiceBar from './ChoiceBar.vue'
 
 const { run } = defineProps<{ run: SlideRun<unknown> }>()
 
+/** What one row of large buttons holds, and what the number and margins of each take from it. */
+const LARGE_ROW_CHARACTERS = 72
+const BUTTON_CHARACTERS = 6
+/** What a third of a row holds at the usual size. */
+const MAX_LABEL_CHARACTERS = 22
+/** In a scene's strip. Two rows also take the gap above it. */
+const STRIP_SIZES = {
+  oneRow: { '--strip-font': '21px', '--strip-height': '62px' },
+  twoRows: { '--strip-font': '19px', '--strip-height': '72px' },
+  longLabels: { '--strip-font': '15px', '--strip-height': '72px' },
+}
+
 const { drawingEnabled } = useDrawings()
 /** Before the click that plays a choice, and on it. At other clicks, the buttons are hidden. */
 const isOffered = computed(() => run.choices.value.some(({ from = 0 }) => [from, from + 1].includes(run.step.value)))
+const isVoting = computed(
+  () => run.branch.value === '' && run.choices.value.some(({ from = 0 }) => from === run.step.value),
+)
+const stripSize = computed(() => {
+  const lengths = run.choices.value.map(({ label }) => label.length)
+  if (lengths.some(length => length > MAX_LABEL_CHARACTERS)) return STRIP_SIZES.longLabels
+  const rowLength = lengths.reduce((sum, length) => sum + length + BUTTON_CHARACTERS, 0)
+  return rowLength <= LARGE_ROW_CHARACTERS ? STRIP_SIZES.oneRow : STRIP_SIZES.twoRows
+})
 
 /** On an AZERTY keyboard, the top row types digits only with Shift. */
 const digitOf = ({ key, code }: KeyboardEvent) => Number(/^\d$/.test(key) ? key : /^Digit(\d)$/.exec(code)?.[1])
@@ -31,7 +52,8 @@ useEventListener('keydown', event => {
 <template>
   <div
     class="slide-choices"
-    :class="{ withheld: !isOffered, portrait: isPortrait && run.live.value }"
+    :class="{ withheld: !isOffered, voting: isVoting, portrait: isPortrait && run.live.value }"
+    :style="stripSize"
     :inert="!run.live.value"
   >
     <ChoiceBar :choices="run.choices.value" :current="run.choice.value" :numbered="!isPortrait" @choose="run.choose" />
@@ -51,12 +73,14 @@ useEventListener('keydown', event => {
 .slide-choices:not(.portrait) :deep(button) {
   gap: 0.35em;
   max-width: calc((100% - 1em) / 3 - 1px);
-  min-height: 38px;
+  min-height: var(--choice-height, 38px);
   padding: 0 0.35em;
   text-align: start;
 }
 .slide-choices :deep(.choice-bar) {
+  flex-wrap: var(--choice-wrap, wrap);
   justify-content: center;
+  row-gap: var(--choice-row-gap, 0.5em);
 }
 .withheld {
   visibility: hidden;
@@ -66,5 +90,38 @@ useEventListener('keydown', event => {
 }
 .portrait :deep(button) {
   flex-basis: 30%;
+}
+</style>
+
+<!-- Not scoped: these rules depend on the scene. One that lends its strip, and has its slide to itself, keeps its size. -->
+<style>
+.player:has(.room-for-choices):not(:has(.stage-strip, .stage-side)):has(~ .voting) .room-for-choices {
+  visibility: hidden;
+}
+.player:has(.room-for-choices):not(:has(.stage-strip, .stage-side)) ~ .slide-choices {
+  position: absolute;
+  z-index: 2;
+  inset: auto 0 0;
+  display: grid;
+  grid-template: var(--strip-height) / 100%;
+  --choice-row-gap: 4px;
+  --choice-height: 32px;
+}
+.player:has(.room-for-choices):not(:has(.stage-strip, .stage-side)) ~ .slide-choices.voting {
+  font-size: var(--strip-font);
+}
+/* Once a choice plays, the strip is the scene's again. The buttons go over the source, during pointer activity only. */
+.player:has(.room-for-choices):not(:has(.stage-strip, .stage-side)) ~ .slide-choices:not(.voting) {
+  inset: 100% 0 auto;
+  grid-template-rows: 34px;
+  background: var(--paper);
+  font-size: calc(0.75 * var(--strip-font));
+  --choice-wrap: nowrap;
+}
+:root:not(.pointer-active)
+  .player:has(.room-for-choices):not(:has(.stage-strip, .stage-side))
+  ~ .slide-choices:not(.voting, :focus-within) {
+  opacity: 0;
+  pointer-events: none;
 }
 </style>
