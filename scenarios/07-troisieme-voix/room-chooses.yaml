@@ -1,5 +1,5 @@
 # The « Trois zones » row of the comparison table, without its conditions, so that the room sees what each failure costs.
-title: "Trois zones : quatre pannes au choix"
+title: 'Trois zones : quatre pannes au choix'
 extends: ../comparaison/third-zone.yaml
 
 description:
@@ -7,33 +7,33 @@ description:
 
 story:
   - plus: 25s
-    cue: "Le Service envoie les clients tantôt sur A, tantôt sur B."
+    cue: 'Trois voix, une VIP, une base. Le Service envoie sur A ou sur B.'
     expect: { service.failed: 0, primary: base-0 }
 
   - plus: 5s
     act: { type: cut, from: A, to: B }
   - plus: 3s
     afterClick: 2s
-    cue: "Rien n’est éteint, et un client sur deux n’a pas de réponse."
-    focus: [clients]
-    expect: { service.failed: 90 }
+    cue: 'Rien n’est éteint, et un client sur deux n’a pas de réponse.'
+    expect: { entryPoint.paths.1.share: 0.5, entryPoint.paths.1.failsAt: pod }
 
   # Longer than Kubernetes takes to evict the pods of a lost node.
   - plus: 5min 57s
     afterClick: 4s
-    cue: "Les workers restent Ready : A envoie toujours des requêtes vers B."
+    cue: 'Les workers restent Ready : A envoie toujours des requêtes vers B.'
+    focus: [n3]
     expect:
       controlPlane.answers: true
       controlPlane.downtime: 0
       nodes.n1.ready: true
       nodes.n2.ready: true
       nodes.n3.ready: true
-      service.served: 90
-      service.failed: 90
+      entryPoint.paths.1.share: 0.5
+      entryPoint.paths.1.failsAt: pod
 
 choices:
   - name: eteindre-a
-    label: "Éteindre A"
+    label: 'Éteindre A'
     story:
       - plus: 5s
         act: { type: lose-site, site: A }
@@ -41,30 +41,29 @@ choices:
         where: { failed: 0 }
         plus: 5s
         afterClick: 6.5s
-        cue: "Une minute et demie d’arrêt, puis tout repart seul sur B."
-        focus: [base-1, clients]
+        cue: 'Une minute et demie d’arrêt, puis tout repart seul sur B.'
+        focus: [base-1]
         expect: { primary: base-1, service.failed: 0, service.down: 1.5min }
 
   - name: eteindre-c
-    label: "Éteindre C"
+    label: 'Éteindre C'
     story:
       - plus: 5s
         act: { type: lose-site, site: C }
       - plus: 1min
-        cue: "Il reste deux voix sur trois, et les clients n’ont rien vu."
-        focus: [clients]
+        cue: 'Il reste deux voix sur trois, et les clients n’ont rien vu.'
         expect: { controlPlane.answers: true, controlPlane.up: 2, service.availability: 1 }
 
-  - { name: couper-a-b, label: "Couper A–B", default: true }
+  - { name: couper-a-b, label: 'Couper A–B', default: true }
 
   - name: isoler-a
-    label: "Couper A de tout"
+    label: 'Couper A de tout'
     story:
       - plus: 5s
         act: { type: cut, from: A, to: B }
       - act: { type: cut, from: A, to: C }
       - plus: 3min
-        afterClick: 5s
-        cue: "B a pris la base, mais A vend encore : ces achats sont perdus."
+        afterClick: 6.5s
+        cue: 'B a pris la base, mais A vend encore : ces achats sont perdus.'
         focus: [base-0, base-1]
-        expect: { primary: base-1, managedDatabase.primaries.length: 2, service.lost: 16200 }
+        expect: { primary: base-1, managedDatabase.primaries.length: 2, service.lost: 450 }

@@ -1,5 +1,5 @@
 # Why stretched synchronous storage needs a witness. Source: VMware, “Introduction to vSAN Stretched Clusters”.
-title: "Stockage étiré : le témoin départage"
+title: 'Stockage étiré : le témoin départage'
 extends: ../commun/hotes-deux-sites.yaml
 
 description:
@@ -11,7 +11,7 @@ description:
 # Writes pause for five seconds when a side goes missing, so the captions wait six.
 story:
   - plus: 5s
-    cue: "Chaque écriture va sur A et sur B. Comment savoir si l’autre est mort ?"
+    cue: 'Chaque écriture va sur A et sur B. Comment savoir si l’autre est mort ?'
 
   - plus: 100ms
     act: { type: lose-site, site: C }
@@ -19,42 +19,43 @@ story:
     act: { type: cut, from: A, to: B }
     afterClick: 1.8s
   - plus: 6s
-    cue: "Sans témoin, lien coupé : aucun ne sait si l’autre écrit. Tout s’arrête."
+    cue: 'Sans témoin, lien coupé : aucun ne sait si l’autre écrit. Tout s’arrête.'
     afterClick: 6s
-    focus: [A–B]
     expect: { sites.A.hasStretchedStorage: false, sites.B.hasStretchedStorage: false }
 
   - plus: 100ms
     act: { type: restore-site, site: C }
   - plus: 6s
-    cue: "Le témoin ne vote que pour un côté : un seul continue d’écrire."
+    cue: 'Le témoin ne vote que pour un côté : un seul continue d’écrire.'
     afterClick: 4.2s
     expect: { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: false, stretchedStorage.isPaused: false }
 
 choices:
   - name: couper-a-b
-    label: "Couper A–B"
+    label: 'Couper A–B'
     story:
       - plus: 100ms
         act: { type: cut, from: A, to: B }
       - plus: 6s
-        cue: "Le témoin vote pour A, le site préféré : B s’arrête."
-        expect: { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: false, stretchedStorage.isPaused: false }
+        cue: 'Le témoin vote pour A, le site préféré : B s’arrête.'
+        expect:
+          { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: false, stretchedStorage.isPaused: false }
 
   - name: eteindre-a
-    label: "Éteindre A"
+    label: 'Éteindre A'
     story:
       - plus: 100ms
         act: { type: lose-site, site: A }
       - plus: 6s
-        cue: "Le témoin vote pour B, qui continue d’écrire."
+        cue: 'Le témoin vote pour B, qui continue d’écrire.'
         expect: { sites.B.hasStretchedStorage: true, stretchedStorage.isPaused: false }
 
   - name: eteindre-c
-    label: "Éteindre C"
+    label: 'Éteindre C'
     story:
       - plus: 100ms
         act: { type: lose-site, site: C }
       - plus: 100ms
-        cue: "Sans le témoin, A et B ont encore deux voix sur trois."
-        expect: { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: true, stretchedStorage.isPaused: false }
+        cue: 'Sans le témoin, A et B ont encore deux voix sur trois.'
+        expect:
+          { sites.A.hasStretchedStorage: true, sites.B.hasStretchedStorage: true, stretchedStorage.isPaused: false }

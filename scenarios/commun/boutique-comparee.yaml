@@ -9,7 +9,8 @@ description:
   workloads:
     boutique: { on: [n1, n3] }
     operateur: { replicas: 2, on: [n1, n3] }
-  service: { rate: 180 }
+  # Every request is a purchase. One pod can serve them all.
+  service: { rate: 5, capacity: 6 }
   entryPoint: { sites: [A, B] }
   # The version on which the cut link was tried.
   settings: { minor: 34 }
