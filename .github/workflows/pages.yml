@@ -1,4 +1,4 @@
-# Publishes the deck once its tests pass. Enable Pages first: Settings > Pages > Source > GitHub Actions.
+# Publishes the deck once its tests pass, if Pages is enabled: Settings > Pages > Source > GitHub Actions.
 # The site has no private cue, but a public repository shows them in its sources: see docs/orateurs/publier.md.
 name: Pages
 
@@ -9,7 +9,7 @@ on:
 
 permissions:
   contents: read
-  # To read the site's URL.
+  # To read whether there is a site, and its URL.
   pages: read
 
 concurrency:
@@ -21,7 +21,30 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
+  site:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    outputs:
+      enabled: ${{ steps.ask.outputs.enabled }}
+    steps:
+      - name: Ask whether Pages is enabled
+        id: ask
+        env:
+          GH_TOKEN: ${{ github.token }}
+        # Only a 404 means that it is not. Any other error fails, so that a site never goes stale unnoticed.
+        run: |
+          if answer=$(gh api "repos/$GITHUB_REPOSITORY/pages" 2>&1); then
+            echo "enabled=true" >> "$GITHUB_OUTPUT"
+          elif [[ $answer == *"HTTP 404"* ]]; then
+            echo "::notice::Pages is not enabled in this repository, so nothing is published."
+          else
+            echo "$answer" >&2
+            exit 1
+          fi
+
   build:
+    needs: site
+    if: needs.site.outputs.enabled == 'true'
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7

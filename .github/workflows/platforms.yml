@@ -1,10 +1,13 @@
 # Speakers present from any laptop, with the Node that it has: there, the deck must install, start, build and export.
 name: Platforms
 
+# macOS minutes are expensive, so only a change to the installation or the build starts these jobs.
 on:
   push:
     branches: [main]
+    paths: [package.json, package-lock.json, .npmrc, vite.config.ts, "scripts/**", .github/workflows/platforms.yml]
   pull_request:
+    paths: [package.json, package-lock.json, .npmrc, vite.config.ts, "scripts/**", .github/workflows/platforms.yml]
   workflow_dispatch:
 
 concurrency:

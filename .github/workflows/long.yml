@@ -1,9 +1,8 @@
-# Every test in full, once a night: `npm test` runs only a sample of the fuzz cases and screen sizes.
-name: Nightly
+# Every test in full: `.ci/run` has only a sample of the fuzz cases and screen sizes.
+# It starts only by hand, because it takes hours, which a private repository pays for.
+name: Long suite
 
 on:
-  schedule:
-    - cron: "17 2 * * *"
   workflow_dispatch:
 
 permissions:
@@ -12,7 +11,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v7
         with:
@@ -27,7 +26,7 @@ jobs:
   # Every architecture that the lab can build, through its five failures.
   lab:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v7
         with:
@@ -37,4 +36,4 @@ jobs:
           node-version-file: .nvmrc
           cache: npm
       - run: npm ci
-      - run: DECK_LAB=all npx vitest run --configLoader=native --project dom components/lab/architecture
+      - run: DECK_LAB=all npm run test:unit -- components/lab/architecture
