@@ -85,6 +85,15 @@ export default tseslint.config(
     plugins: { compat },
     rules: { 'compat/compat': 'error', 'no-restricted-properties': ['error', ...unsupportedProperties] },
   },
+  {
+    files: ['**/*.test.ts'],
+    rules: {
+      'no-restricted-properties': [
+        'error',
+        { object: 'vi', property: 'waitFor', message: 'It gives up after a second. Use tests/support/wait-for.ts.' },
+      ],
+    },
+  },
   // Node preloads it with `-r`, which takes CommonJS in every version.
   { files: ['scripts/new-enough.cjs'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
   // Each `declare module` block has its own imports.

@@ -10,6 +10,7 @@ import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { compileDrawings } from './scripts/build/drawings/plugin.ts'
+import { TEST_TIMEOUT_MS, TIMEOUT_MS } from './tests/support/deadline.ts'
 import { frozenScenarios } from './tests/support/frozen-scenarios-plugin.ts'
 import { withoutSlidev } from './tests/support/slidev-alias.ts'
 
@@ -17,13 +18,11 @@ const IS_LONG = process.env.DECK_TESTS === 'long'
 
 const LONG = IS_LONG ? [] : ['**/*.long.test.ts']
 
-const E2E_TIMEOUT_MS = IS_LONG ? 900_000 : 300_000
-
 const SHARED = {
   environment: 'node',
-  // A busy machine is not a failure.
-  testTimeout: 60_000,
-  hookTimeout: 60_000,
+  testTimeout: TEST_TIMEOUT_MS,
+  hookTimeout: TEST_TIMEOUT_MS,
+  expect: { poll: { timeout: TIMEOUT_MS } },
   maxWorkers: '100%',
   // The tested modules have no global state, and starting a process takes longer than most test files.
   isolate: false,
@@ -56,11 +55,6 @@ const BROWSER_TESTS = {
   sequence: { groupOrder: 1 },
   // Browser tests spend about half of their time waiting for animations.
   maxWorkers: '150%',
-  testTimeout: E2E_TIMEOUT_MS,
-  // One second, the default, is less than a busy machine takes to load a page.
-  expect: { poll: { timeout: 15_000 } },
-  // Some hooks build a deck or start a development server.
-  hookTimeout: E2E_TIMEOUT_MS,
 }
 
 /** The slowest browser tests start first, so that the workers finish together. */
@@ -143,8 +137,6 @@ export default defineConfig({
           sequence: { groupOrder: 2 },
           include: ['tests/editorial/*/*.test.ts'],
           exclude: LONG,
-          testTimeout: 900_000,
-          hookTimeout: 300_000,
         },
       },
     ],

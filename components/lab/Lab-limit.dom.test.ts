@@ -6,6 +6,7 @@ import { encodeLink } from '../../sim/formats/link.ts'
 import { stating } from '../../tests/support/stating.ts'
 import { customClusterScenario, DEFAULT_CUSTOM_CLUSTER } from './custom-cluster.ts'
 import Lab from './Lab.vue'
+import { waitFor } from '../../tests/support/wait-for.ts'
 
 vi.mock('../../sim/run/limits.ts', async original => ({ ...(await original<object>()), EVENT_LIMIT: 20_000 }))
 mockMediaQueries(() => false)
@@ -24,7 +25,7 @@ it('stops at the event limit with a message, and stays usable', async () => {
     `#${encodeLink({ scenario, seed: 1, settings: {}, log: [], at: 60_000_000 }, { whole: true })}`,
   )
   const page = mount(Lab, { attachTo: document.body })
-  await vi.waitFor(() => expect(page.find('.scene').exists()).toBe(true), { timeout: 30_000 })
+  await waitFor(() => expect(page.find('.scene').exists()).toBe(true))
   const message = () => page.get('.refused').text()
   const playhead = () => Number(page.get('main').attributes('data-at'))
   const button = (name: string) => page.findAll('button').find(each => each.attributes('aria-label') === name)!
@@ -41,7 +42,7 @@ it('stops at the event limit with a message, and stays usable', async () => {
   expect(playhead()).toBeLessThan(limitTime)
   // Playback stops at the limit.
   await button('Lire la suite').trigger('click')
-  await vi.waitFor(() => expect(message()).toEqual(limitMessage), { timeout: 20_000 })
+  await waitFor(() => expect(message()).toEqual(limitMessage))
   await flushPromises()
   expect([playhead(), button('Lire la suite').exists()]).toEqual([limitTime, true])
   expect(page.find('[role=alert]').exists()).toBe(false)

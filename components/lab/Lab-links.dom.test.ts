@@ -1,5 +1,5 @@
 /** Tests how the lab opens and writes its URL fragment, which encodes a scenario, a seed, user actions and a time. */
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { digestOf } from '../../sim/run/digest.ts'
 import { encodeLink, type SharedRun } from '../../sim/formats/link.ts'
 import { ENGINE_VERSION } from '../../sim/run/limits.ts'
@@ -25,6 +25,7 @@ import {
   twoSitesCut,
   withUserAction,
 } from '../../tests/support/lab.ts'
+import { waitFor } from '../../tests/support/wait-for.ts'
 
 describe('a link', () => {
   it.each([
@@ -93,7 +94,7 @@ describe('a link', () => {
 
 describe('a link to a long and busy run', () => {
   const customScenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, writesPerSecond: 50 }, 1)
-  const waitForRecording = () => vi.waitFor(() => expect(page.find('.recording').exists()).toBe(true), { interval: 1 })
+  const waitForRecording = () => waitFor(() => expect(page.find('.recording').exists()).toBe(true), { interval: 1 })
   const busyRun: SharedRun = {
     scenario: customScenario,
     seed: 1,
@@ -148,7 +149,7 @@ describe('seeds', () => {
   it('« Autre tirage » picks the next seed under which the scenario completes', async () => {
     await open(encodeLink(atThirdCue))
     await button('Autre tirage').trigger('click')
-    await vi.waitFor(() => expect(runInUrl().seed).not.toBe(twoSitesCut.seed), { timeout: 4_000 })
+    await waitFor(() => expect(runInUrl().seed).not.toBe(twoSitesCut.seed))
     const { seed } = runInUrl()
     expect(page.find('[role=alert]').exists()).toBe(false)
     for (let skippedSeed = twoSitesCut.seed + 1; skippedSeed < seed; skippedSeed++)

@@ -29,6 +29,7 @@ import {
   withUserAction,
   worldOf,
 } from '../../tests/support/lab.ts'
+import { waitFor } from '../../tests/support/wait-for.ts'
 
 const listed = scenarios.filter(({ id }) => !SUPERSEDED.includes(id))
 
@@ -43,7 +44,7 @@ const openCard = (title: string) =>
   )
 
 describe('the gallery', () => {
-  it('shows a few scenarios, finds every other, and opens it at its first cue', { timeout: 300_000 }, async () => {
+  it('shows a few scenarios, finds every other, and opens it at its first cue', async () => {
     await open(STORIES_FRAGMENT)
     expect(page.findAll('.gallery a')).toHaveLength(listed.filter(({ id }) => FEATURED.includes(id)).length)
     for (const scenario of sampleForSuite(listed, 4)) {
@@ -150,7 +151,7 @@ describe('playback controls', () => {
     await open(encodeLink(withUserAction))
     await button('Partager…').trigger('click')
     await settle()
-    await vi.waitFor(() => expect(page.find('#share-link').exists()).toBe(true))
+    await waitFor(() => expect(page.find('#share-link').exists()).toBe(true))
     expect(page.get<HTMLInputElement>('#share-link').element.value).toBe(
       `${location.origin}/labo#${encodeLink(withUserAction)}`,
     )
@@ -162,7 +163,7 @@ describe('playback controls', () => {
     window.dispatchEvent(
       Object.assign(new Event('drop', { cancelable: true }), { dataTransfer: { types: ['Files'], files: [file] } }),
     )
-    await vi.waitFor(() => expect(page.find('.scene').exists()).toBe(true))
+    await waitFor(() => expect(page.find('.scene').exists()).toBe(true))
     await settle()
     expect(page.get('.trace-drop [role=status]').text()).toContain('les événements sont les mêmes')
     expect(runInUrl().log).toMatchObject([{ action: { type: 'crash', member: 'm1' } }])
@@ -198,7 +199,7 @@ it('offers the election rounds statistics only for Elasticsearch, and starts it 
   await followLink(encodeLink({ ...atThirdCue, scenario: tiebreaker, seed: tiebreaker.seed, at: 0, cue: 0 }))
   expect([tasks, page.find('.rounds').exists()]).toEqual([[], false])
   await button('Tours d’élection').trigger('click')
-  await vi.waitFor(() => expect(page.find('.rounds progress').exists()).toBe(true), { timeout: 20_000 })
+  await waitFor(() => expect(page.find('.rounds progress').exists()).toBe(true))
   expect(tasks).toMatchObject([{ kind: 'election-attempts', delaysMs: [5, 10, 20, 50], runs: 1_000 }])
   vi.unstubAllGlobals()
 })

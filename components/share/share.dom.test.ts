@@ -12,6 +12,7 @@ import { stating } from '../../tests/support/stating.ts'
 import SharePanel from './SharePanel.vue'
 import TraceDrop from './TraceDrop.vue'
 import { coversText } from './svg.ts'
+import { waitFor } from '../../tests/support/wait-for.ts'
 
 const LINK_URL = 'https://exemple.org/labo#1AQc'
 const election = scenarios.find(s => s.id === 'election')!
@@ -147,10 +148,10 @@ describe('an imported trace', () => {
       return event
     }
     expect(drop(traceText).defaultPrevented).toBe(true)
-    await vi.waitFor(() => expect(dropZone.emitted('open')).toHaveLength(1))
+    await waitFor(() => expect(dropZone.emitted('open')).toHaveLength(1))
     expect(dropZone.get('[role=status]').text()).toContain('les événements sont les mêmes')
     drop('{}')
-    await vi.waitFor(() => expect(dropZone.get('[role=status]').text()).toEqual(stating('trace', 'format', '…')))
+    await waitFor(() => expect(dropZone.get('[role=status]').text()).toEqual(stating('trace', 'format', '…')))
     expect(dropZone.emitted('open')).toHaveLength(1)
   })
 })

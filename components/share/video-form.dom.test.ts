@@ -5,6 +5,7 @@ import type { Clip } from './clip.ts'
 import { stating } from '../../tests/support/stating.ts'
 import type { VideoSource } from './downloads.ts'
 import VideoForm from './VideoForm.vue'
+import { waitFor } from '../../tests/support/wait-for.ts'
 
 const playedClip: Clip = { from: 3_000_000, to: 8_000_000, speed: 'tempo' }
 const requestedClips: Clip[] = []
@@ -59,7 +60,7 @@ it('swaps, clamps and validates the entered times', async () => {
   await type(form, 1, '10,5 s')
   await form.get('.make').trigger('click')
   expect(requestedClips).toEqual([{ from: 8_000_000, to: 10_500_000, speed: 'tempo' }])
-  await vi.waitFor(() => expect(form.get('.made').text()).toEqual(stating('pas pu', 'rien')))
+  await waitFor(() => expect(form.get('.made').text()).toEqual(stating('pas pu', 'rien')))
 })
 
 it('refuses to export a video that is too long', async () => {

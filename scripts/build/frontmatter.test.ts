@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { afterAll, expect, it, vi } from 'vitest'
 import type { ViteDevServer } from 'vite'
 import { frontmatterErrors } from './frontmatter.ts'
+import { waitFor } from '../../tests/support/wait-for.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'deck-'))
 const deck = join(root, 'slides.md')
@@ -22,9 +23,9 @@ it('sends YAML errors to the browser, and reloads it once they are fixed', async
 
   writeFileSync(deck, '# Un\n\n---\nminutes: 1\n---\n\n---\nsource: "jamais fermé\nminutes: 1\n---\n\n# Trois\n')
   ws.emit('connection')
-  await vi.waitFor(() => expect(ws.send).toHaveBeenLastCalledWith(error))
+  await waitFor(() => expect(ws.send).toHaveBeenLastCalledWith(error))
   writeFileSync(deck, '# Un\n\n---\nsource: "fermé"\n---\n\n# Deux\n')
   watcher.emit('change', deck)
-  await vi.waitFor(() => expect(ws.send).toHaveBeenLastCalledWith({ type: 'full-reload' }))
+  await waitFor(() => expect(ws.send).toHaveBeenLastCalledWith({ type: 'full-reload' }))
   expect(ws.send).toHaveBeenCalledTimes(2)
 })

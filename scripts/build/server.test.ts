@@ -136,7 +136,7 @@ describe('serveDist', () => {
     const files: ReadStream[] = []
     onFileSent(file => files.push(file))
     ;(await send(deck, '/film.mp4')).destroy()
-    await expect.poll(() => files[0].closed, { timeout: 30_000 }).toBe(true)
+    await expect.poll(() => files[0].closed).toBe(true)
     expect(files[0].readableEnded).toBe(false)
   })
 

@@ -31,42 +31,34 @@ it(`shrinks a failing case to fewer actions that violate the same property (${ru
   expect(actions.length).toBeLessThan(fuzzCase.actions.filter(({ at }) => at <= finding.atMs * 1_000).length / 2)
   expect(fuzzCase.actions).toEqual(expect.arrayContaining([...actions]))
   expect(fuzzCase.play(actions).finding?.property).toBe(finding.property)
-}, 60_000)
+})
 
-it.each(worldNames)(
-  'generates a passing fuzz case for %s',
-  async world => {
-    const { loadFuzzer } = await import('./fuzz.ts')
-    const fuzzCase = (await loadFuzzer(world))(3, 30)
-    expect(fuzzCase.actions.length).toBeGreaterThan(0)
-    expect(fuzzCase.play(fuzzCase.actions)).toEqual({ finding: null, undecided: false })
-  },
-  30_000,
-)
+it.each(worldNames)('generates a passing fuzz case for %s', async world => {
+  const { loadFuzzer } = await import('./fuzz.ts')
+  const fuzzCase = (await loadFuzzer(world))(3, 30)
+  expect(fuzzCase.actions.length).toBeGreaterThan(0)
+  expect(fuzzCase.play(fuzzCase.actions)).toEqual({ finding: null, undecided: false })
+})
 
 it.each([
   ['elasticsearch', '../worlds/elasticsearch/quorum.ts', { canJoin: () => true }, 'one-master-per-term'],
   ['kafka', '../worlds/kafka/isr.ts', { laggingFollowers: () => [] }, 'isr-caught-up'],
   ['noquorum', '../worlds/noquorum/member.ts', { receive: () => {} }, 'calm/one-primary'],
-] as const)(
-  'finds and shrinks a failure in a mutant of %s',
-  async (world, module, overrides, property) => {
-    vi.resetModules()
-    vi.doMock(module, async original => ({ ...(await original<object>()), ...overrides }))
-    const { loadFuzzer, shrinkFuzzCase } = await import('./fuzz.ts')
-    const generate = await loadFuzzer(world)
-    const fuzzCase = Array.from({ length: 250 }, (_, i) => generate(i + 1, 30)).find(
-      candidate => candidate.play(candidate.actions).finding?.property === property,
-    )!
-    const { finding } = fuzzCase.play(fuzzCase.actions)
-    expect(finding!.atMs).toBeGreaterThan(0)
-    const actions = shrinkFuzzCase(fuzzCase, finding!)
-    expect(actions.length).toBeLessThan(fuzzCase.actions.length)
-    expect(fuzzCase.play(actions).finding?.property).toBe(property)
-    vi.doUnmock(module)
-  },
-  60_000,
-)
+] as const)('finds and shrinks a failure in a mutant of %s', async (world, module, overrides, property) => {
+  vi.resetModules()
+  vi.doMock(module, async original => ({ ...(await original<object>()), ...overrides }))
+  const { loadFuzzer, shrinkFuzzCase } = await import('./fuzz.ts')
+  const generate = await loadFuzzer(world)
+  const fuzzCase = Array.from({ length: 250 }, (_, i) => generate(i + 1, 30)).find(
+    candidate => candidate.play(candidate.actions).finding?.property === property,
+  )!
+  const { finding } = fuzzCase.play(fuzzCase.actions)
+  expect(finding!.atMs).toBeGreaterThan(0)
+  const actions = shrinkFuzzCase(fuzzCase, finding!)
+  expect(actions.length).toBeLessThan(fuzzCase.actions.length)
+  expect(fuzzCase.play(actions).finding?.property).toBe(property)
+  vi.doUnmock(module)
+})
 
 describe('the fuzz command', () => {
   const root = new URL('../..', import.meta.url)
@@ -97,17 +89,13 @@ describe('the fuzz command', () => {
     return { stdout, stderr, status }
   }
 
-  it.each(sampleForSuite(worldNames, 3))(
-    'fuzzes %s and prints JSON',
-    world => {
-      expect(runCli(`fuzz --world ${world} --seeds 1..3 --seconds 10 --json`)).toEqual({
-        stdout: '{"seeds":3,"virtualSeconds":30,"violations":[]}\n',
-        stderr: '',
-        status: 0,
-      })
-    },
-    20_000,
-  )
+  it.each(sampleForSuite(worldNames, 3))('fuzzes %s and prints JSON', world => {
+    expect(runCli(`fuzz --world ${world} --seeds 1..3 --seconds 10 --json`)).toEqual({
+      stdout: '{"seeds":3,"virtualSeconds":30,"violations":[]}\n',
+      stderr: '',
+      status: 0,
+    })
+  })
 
   it('defaults to etcd', () => {
     expect(runCli('fuzz --seeds 1..2 --seconds 5')).toEqual({
@@ -141,5 +129,5 @@ describe('the fuzz command', () => {
     })
     const replayResult = runCli(`${violations[0].replay.split(' -- ')[1]} --json`, ignoreLaggingFollowers)
     expect(JSON.parse(replayResult.stdout)).toEqual({ seeds: 1, virtualSeconds: 25, violations: [violations[0]] })
-  }, 20_000)
+  })
 })

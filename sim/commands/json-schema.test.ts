@@ -42,26 +42,22 @@ describe('the JSON Schema of a scenario', () => {
     expect((schema.properties as { world: { enum: string[] } }).world.enum).toEqual(worldNames)
   })
 
-  it.each(worldNames)(
-    'accepts every mutated scenario that %s accepts, and rejects most others',
-    async name => {
-      const [world, samples] = [await loadWorld(name), scenarios.filter(s => s.world === name)]
-      const random = mutationStream(5)
-      const outcomeCounts = { accepted: 0, refused: 0, inexpressible: 0 }
-      for (let i = 0; i < MUTATION_COUNT; i++) {
-        const candidate = mutate(random, samples[i % samples.length], { json: true })
-        const accepted = validateForWorld(world, candidate) === null
-        const valid = isValid(asStored(candidate))
-        if (accepted) expect(valid, `${JSON.stringify(candidate)} ${JSON.stringify(isValid.errors)}`).toBe(true)
-        outcomeCounts[accepted ? 'accepted' : valid ? 'inexpressible' : 'refused']++
-      }
-      expect(Math.min(outcomeCounts.accepted, outcomeCounts.refused), JSON.stringify(outcomeCounts)).toBeGreaterThan(
-        MUTATION_COUNT / 20,
-      )
-      expect(outcomeCounts.inexpressible, JSON.stringify(outcomeCounts)).toBeLessThan(outcomeCounts.refused)
-    },
-    60_000,
-  )
+  it.each(worldNames)('accepts every mutated scenario that %s accepts, and rejects most others', async name => {
+    const [world, samples] = [await loadWorld(name), scenarios.filter(s => s.world === name)]
+    const random = mutationStream(5)
+    const outcomeCounts = { accepted: 0, refused: 0, inexpressible: 0 }
+    for (let i = 0; i < MUTATION_COUNT; i++) {
+      const candidate = mutate(random, samples[i % samples.length], { json: true })
+      const accepted = validateForWorld(world, candidate) === null
+      const valid = isValid(asStored(candidate))
+      if (accepted) expect(valid, `${JSON.stringify(candidate)} ${JSON.stringify(isValid.errors)}`).toBe(true)
+      outcomeCounts[accepted ? 'accepted' : valid ? 'inexpressible' : 'refused']++
+    }
+    expect(Math.min(outcomeCounts.accepted, outcomeCounts.refused), JSON.stringify(outcomeCounts)).toBeGreaterThan(
+      MUTATION_COUNT / 20,
+    )
+    expect(outcomeCounts.inexpressible, JSON.stringify(outcomeCounts)).toBeLessThan(outcomeCounts.refused)
+  })
 
   it('describes every field and action', () => {
     const undescribed: string[] = []
@@ -105,5 +101,5 @@ describe('the JSON Schema of a scenario', () => {
       MUTATION_COUNT,
     )
     expect(outcomeCounts.inexpressible, JSON.stringify(outcomeCounts)).toBeGreaterThan(MUTATION_COUNT / 10)
-  }, 60_000)
+  })
 })

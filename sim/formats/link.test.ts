@@ -245,16 +245,12 @@ describe('link length for a catalogue scenario', () => {
     return fragment.length
   }
 
-  it.each(scenarios)(
-    '$id: at most 350 characters with 20 actions and a changed seed and settings',
-    scenario => {
-      for (let seed = 1; seed <= countForSuite(1, 3); seed++) {
-        expect(linkLength(scenario, seed, 1_000), 'at whole ms').toBeLessThanOrEqual(350)
-        expect(linkLength(scenario, seed, 1), 'at any µs').toBeLessThanOrEqual(350)
-      }
-    },
-    60_000,
-  )
+  it.each(scenarios)('$id: at most 350 characters with 20 actions and a changed seed and settings', scenario => {
+    for (let seed = 1; seed <= countForSuite(1, 3); seed++) {
+      expect(linkLength(scenario, seed, 1_000), 'at whole ms').toBeLessThanOrEqual(350)
+      expect(linkLength(scenario, seed, 1), 'at any µs').toBeLessThanOrEqual(350)
+    }
+  })
 
   // Ids and client names newer than the frozen codebook are spelled out in the link.
   it('is at most 350 characters with 20 fully specified writes at whole ms', () => {

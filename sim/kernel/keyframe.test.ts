@@ -61,7 +61,7 @@ describe('a keyframe', () => {
       ),
       { numRuns: 40 },
     )
-  }, 60_000)
+  })
 
   it('is unchanged when the original or a restored engine advances', () => {
     const engine = startEngine(5)

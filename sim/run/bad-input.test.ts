@@ -74,88 +74,67 @@ const DESCRIPTION_COUNT = countForSuite(1_000, 20_000)
 const ACTION_COUNT = countForSuite(1_200, 25_000)
 const LINK_COUNT = countForSuite(1_500, 30_000)
 const TOTAL_COUNT = SCENARIO_COUNT + DESCRIPTION_COUNT + ACTION_COUNT + LINK_COUNT
-/** The long suite checks twenty times more inputs, and a busy machine is not a failure. */
-const TIMEOUT_MS = countForSuite(60_000, 600_000)
 
 describe(`${TOTAL_COUNT} inputs`, () => {
   afterAll(() => expect(Object.keys(Object.prototype)).toEqual([]))
 
-  it(
-    `${SCENARIO_COUNT} scenario files are each playable or rejected in French`,
-    () => {
-      const random = mutationStream(1)
-      for (let i = 0; i < SCENARIO_COUNT; i++) {
-        const candidate = mutate(random, sampleScenario(random))
-        const errorMessage = validateForWorld(etcd, candidate)
-        countOutcome('scenarios', errorMessage === null ? 'accepted' : 'refused')
-        if (errorMessage !== null) expect(errorMessage).toMatch(FRENCH_MESSAGE)
-        else if (i % 6 === 0) playBriefly(candidate as Scenario, 60)
-        if (i % 15 === 0) expect(canOpenRun(candidate as Scenario, [])).toBe(errorMessage === null)
-      }
-    },
-    TIMEOUT_MS,
-  )
+  it(`${SCENARIO_COUNT} scenario files are each playable or rejected in French`, () => {
+    const random = mutationStream(1)
+    for (let i = 0; i < SCENARIO_COUNT; i++) {
+      const candidate = mutate(random, sampleScenario(random))
+      const errorMessage = validateForWorld(etcd, candidate)
+      countOutcome('scenarios', errorMessage === null ? 'accepted' : 'refused')
+      if (errorMessage !== null) expect(errorMessage).toMatch(FRENCH_MESSAGE)
+      else if (i % 6 === 0) playBriefly(candidate as Scenario, 60)
+      if (i % 15 === 0) expect(canOpenRun(candidate as Scenario, [])).toBe(errorMessage === null)
+    }
+  })
 
-  it(
-    `${DESCRIPTION_COUNT} cluster descriptions are each playable or rejected in French`,
-    () => {
-      const random = mutationStream(2)
-      for (let i = 0; i < DESCRIPTION_COUNT; i++) {
-        const description = mutate(random, sampleScenario(random).description)
-        const errorMessage = etcd.validateDescription(description)
-        countOutcome('descriptions', errorMessage === null ? 'accepted' : 'refused')
-        if (errorMessage !== null) expect(errorMessage).toMatch(FRENCH_MESSAGE)
-        else if (i % 4 === 0) {
-          const engine = createEngine(etcd, description as EtcdDescription, { seed: i, keepTrace: true })
-          stepEvents(engine, 150)
-          expectRenderable(engine)
-        }
+  it(`${DESCRIPTION_COUNT} cluster descriptions are each playable or rejected in French`, () => {
+    const random = mutationStream(2)
+    for (let i = 0; i < DESCRIPTION_COUNT; i++) {
+      const description = mutate(random, sampleScenario(random).description)
+      const errorMessage = etcd.validateDescription(description)
+      countOutcome('descriptions', errorMessage === null ? 'accepted' : 'refused')
+      if (errorMessage !== null) expect(errorMessage).toMatch(FRENCH_MESSAGE)
+      else if (i % 4 === 0) {
+        const engine = createEngine(etcd, description as EtcdDescription, { seed: i, keepTrace: true })
+        stepEvents(engine, 150)
+        expectRenderable(engine)
       }
-    },
-    TIMEOUT_MS,
-  )
+    }
+  })
 
-  it(
-    `${ACTION_COUNT} actions on running clusters are each accepted or refused in French`,
-    () => {
-      const random = mutationStream(3)
-      const runs = scenarios.map(scenario => openRun(etcd, scenario))
-      for (let i = 0; i < ACTION_COUNT; i++) {
-        const run = pick(random, runs)
-        const at = randomInt(random, 12) > 0 ? randomInt(random, 40) * 100_000 : pick<unknown>(random, INVALID_TIMES)
-        const action = mutate(random, pick(random, ACTIONS)) as TimedAction['action']
-        const refusal = dryRunAction(run, at as number, action)
-        countOutcome(
-          'actions',
-          refusal === null ? 'accepted' : refusal.refused === 'malformed' ? 'malformed' : 'refused',
-        )
-        if (refusal) expect(etcd.explainRefusal(refusal)).toMatch(FRENCH_MESSAGE)
-        if (i % 40 === 0) tryFork(run, { at: at as number, id: pick(random, IDS) as string, action })
-      }
-    },
-    TIMEOUT_MS,
-  )
+  it(`${ACTION_COUNT} actions on running clusters are each accepted or refused in French`, () => {
+    const random = mutationStream(3)
+    const runs = scenarios.map(scenario => openRun(etcd, scenario))
+    for (let i = 0; i < ACTION_COUNT; i++) {
+      const run = pick(random, runs)
+      const at = randomInt(random, 12) > 0 ? randomInt(random, 40) * 100_000 : pick<unknown>(random, INVALID_TIMES)
+      const action = mutate(random, pick(random, ACTIONS)) as TimedAction['action']
+      const refusal = dryRunAction(run, at as number, action)
+      countOutcome('actions', refusal === null ? 'accepted' : refusal.refused === 'malformed' ? 'malformed' : 'refused')
+      if (refusal) expect(etcd.explainRefusal(refusal)).toMatch(FRENCH_MESSAGE)
+      if (i % 40 === 0) tryFork(run, { at: at as number, id: pick(random, IDS) as string, action })
+    }
+  })
 
-  it(
-    `${LINK_COUNT} links each decode to a valid run or are rejected in French`,
-    () => {
-      const random = mutationStream(4)
-      for (let i = 0; i < LINK_COUNT; i++) {
-        const fragment = mutatedFragment(random)
-        const link = decodeLink(fragment, findScenario, etcd)
-        countOutcome(
-          'links',
-          link.ok ? 'accepted' : /incomplet|format|vide|dépasse/.test(link.error) ? 'damaged' : 'refused',
-        )
-        if (!link.ok) expect(link.error).toMatch(FRENCH_MESSAGE)
-        else {
-          expect(validateRun(etcd, playedScenario(link.run), link.run.log)).toBeNull()
-          if (i % 20 === 0) openRun(etcd, playedScenario(link.run), link.run.log)
-        }
+  it(`${LINK_COUNT} links each decode to a valid run or are rejected in French`, () => {
+    const random = mutationStream(4)
+    for (let i = 0; i < LINK_COUNT; i++) {
+      const fragment = mutatedFragment(random)
+      const link = decodeLink(fragment, findScenario, etcd)
+      countOutcome(
+        'links',
+        link.ok ? 'accepted' : /incomplet|format|vide|dépasse/.test(link.error) ? 'damaged' : 'refused',
+      )
+      if (!link.ok) expect(link.error).toMatch(FRENCH_MESSAGE)
+      else {
+        expect(validateRun(etcd, playedScenario(link.run), link.run.log)).toBeNull()
+        if (i % 20 === 0) openRun(etcd, playedScenario(link.run), link.run.log)
       }
-    },
-    TIMEOUT_MS,
-  )
+    }
+  })
 
   it('cover every outcome for each kind of input', () => {
     const outcomeCounts = Object.values(counts).flatMap(outcomes => Object.values(outcomes))

@@ -172,20 +172,16 @@ describe('a frame', () => {
       allScenarios.map(s => [s.id, s] as const),
       30,
     ),
-  )(
-    'of %s is the same in any order of instants, forward and back',
-    (_, scenario) => {
-      const instants = fc.array(fc.nat(end.get(scenario.id)), { minLength: 2, maxLength: 6 })
-      fc.assert(
-        fc.property(instants, times => {
-          const run = openEtcdRun(scenario)
-          for (const at of times) expect(digestOf(frameAt(run, at)), `at ${at}`).toBe(freshDigest(scenario, at))
-        }),
-        { numRuns: countForSuite(3, 12) },
-      )
-    },
-    60_000,
-  )
+  )('of %s is the same in any order of instants, forward and back', (_, scenario) => {
+    const instants = fc.array(fc.nat(end.get(scenario.id)), { minLength: 2, maxLength: 6 })
+    fc.assert(
+      fc.property(instants, times => {
+        const run = openEtcdRun(scenario)
+        for (const at of times) expect(digestOf(frameAt(run, at)), `at ${at}`).toBe(freshDigest(scenario, at))
+      }),
+      { numRuns: countForSuite(3, 12) },
+    )
+  })
 
   it('is the same in any order after a fork, too', () => {
     const [scenario] = scenarios.filter(s => s.id === 'replication')
@@ -199,7 +195,7 @@ describe('a frame', () => {
       }),
       { numRuns: countForSuite(3, 12) },
     )
-  }, 60_000)
+  })
 
   it('before a fork is the same as without the fork', () => {
     const [scenario] = scenarios.filter(s => s.id === 'replication')
@@ -239,7 +235,7 @@ describe('a frame', () => {
     expect(run.recorder.kernel.trace.count).toBeGreaterThan(150_000)
     expect(run.keyframes.length).toBeLessThanOrEqual(KEYFRAME_LIMIT)
     expect(run.keyframes[0].keyframe.at).toBe(0)
-  }, 60_000)
+  })
 })
 
 describe('the log of user actions', () => {

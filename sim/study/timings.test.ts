@@ -17,19 +17,19 @@ describe('network and disk latency', () => {
     expect(writeMs(far, SITE_A) - writeMs(close, SITE_A)).toBeLessThan(2)
     expect(writeMs(far, SITE_B) - writeMs(close, SITE_B)).toBeGreaterThan(48)
     expect(writeMs(far, SITE_B) - writeMs(close, SITE_B)).toBeLessThan(56)
-  }, 60_000)
+  })
 
   it('every write pays at least one disk sync', () => {
     const slow = measureTimings({ ...defaults, fsync: 50 })
     expect(writeMs(slow, SITE_A)).toBeGreaterThan(50)
     expect(writeMs(slow, SITE_B)).toBeGreaterThan(55)
-  }, 60_000)
+  })
 
   it('leadership is stable within etcd’s tuning rule, and writes fail far outside it', () => {
     expect(measureTimings({ ...defaults, rtt: 100 }).spuriousElections).toBe(0)
     const outside = measureTimings({ rtt: 400, fsync: 1, heartbeat: 50, election: 250 })
     expect(outside.writes[SITE_B].ms).toBeNull()
-  }, 120_000)
+  })
 
   it('OpenShift’s slower profile, 500 and 2,500 ms, takes about 2.5 times as long to fail over', () => {
     const [standard, slower] = [
@@ -38,7 +38,7 @@ describe('network and disk latency', () => {
     ]
     expect(slower.failover! / standard.failover!).toBeGreaterThan(1.8)
     expect(slower.failover! / standard.failover!).toBeLessThan(3.2)
-  }, 120_000)
+  })
 })
 
 describe('a custom cluster', () => {
@@ -55,7 +55,7 @@ describe('a custom cluster', () => {
     expect(writes.map(w => w.site)).toEqual(['A', 'B', 'C'])
     for (const { ms } of writes) expect(ms! / 20).toBeGreaterThan(1)
     expect([failover !== null, spuriousElections]).toEqual([true, 0])
-  }, 60_000)
+  })
 
   it('pays the third zone’s RTT when quorum depends on it', () => {
     const { withAllZones, withoutB } = measureWitness({
@@ -65,7 +65,7 @@ describe('a custom cluster', () => {
     })
     expect(withoutB! / withAllZones!).toBeGreaterThan(5)
     expect(measureWitness({ rtt: 100, mainZonesRtt: 5, cluster: cluster('ABBBC') }).withoutB).toBeNull()
-  }, 60_000)
+  })
 })
 
 it('recommends the timeouts of etcd’s tuning guide', () => {

@@ -13,12 +13,12 @@ describe('the RTT to the third zone', () => {
     expect(far.withoutB! - near.withoutB!).toBeGreaterThan(42)
     expect(far.withoutB! - near.withoutB!).toBeLessThan(50)
     expect([near.spuriousElections, far.spuriousElections]).toEqual([0, 0])
-  }, 60_000)
+  })
 
   it('can be 200 ms for a vSAN witness, but would add 200 ms to each etcd write', () => {
     expect(measureWitness({ rtt: 200 }).withoutB!).toBeGreaterThan(200)
     expect(BUDGETS.map(b => isWithinBudget(b, 200))).toEqual([true, false, false, false])
-  }, 60_000)
+  })
 
   it('must be strictly below OpenShift’s 50 ms limit', () => {
     expect(BUDGETS.filter(b => isWithinBudget(b, 50)).map(b => b.rtt)).toEqual([200, 100])

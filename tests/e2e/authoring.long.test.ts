@@ -19,7 +19,7 @@ beforeAll(async () => {
   copyProject(root, join(ROOT, 'tests/e2e/fixtures/authoring'))
   await buildProject(root)
   deck = await startDeck(join(root, 'dist'))
-}, 300_000)
+})
 
 afterAll(async () => {
   await deck?.close()
@@ -96,7 +96,7 @@ it('has the custom captions on the reading page and in the handout, and a printe
   await page.goto(`${deck.url}print?print=true`)
   const link = await page.locator('a.run-address').first().getAttribute('href')
   await page.goto(link!.replace('https://talk.example/', deck.url))
-  await expect.poll(() => page.title(), { timeout: 15_000 }).toMatch(/^cas /)
+  await expect.poll(() => page.title()).toMatch(/^cas /)
 })
 
 it('gives a phone room for the notes and a large Next button', async () => {

@@ -37,7 +37,7 @@ it('two decks on one origin share no slide position, simulation state or blank s
       const page = await context.newPage()
       await page.goto(pageUrl)
       await waitForSlide(page, no, 0)
-      await expect.poll(() => displayedDigest(page, no), { timeout: 10_000 }).not.toBe('')
+      await expect.poll(() => displayedDigest(page, no)).not.toBe('')
       return page
     }
     const rootWindows = [await open(`${deck.url}presenter/${no}`), await open(`${deck.url}${no}`)]
@@ -46,9 +46,7 @@ it('two decks on one origin share no slide position, simulation state or blank s
     await rootWindows[0].bringToFront()
     await rootWindows[0].locator(`#slideshow .slidev-page-${no} .timeline`).press('End')
     await Promise.all(
-      rootWindows.map(page =>
-        expect.poll(() => displayedDigest(page, no), { timeout: 10_000 }).not.toMatch(new RegExp(`^(${digest})?$`)),
-      ),
+      rootWindows.map(page => expect.poll(() => displayedDigest(page, no)).not.toMatch(new RegExp(`^(${digest})?$`))),
     )
     await rootWindows[0].keyboard.press('PageDown')
     await rootWindows[0].keyboard.press('b')

@@ -12,7 +12,7 @@ import { CHOICES_YAML, scenarioWithChoices as scenario } from '../support/choice
 import { buildProject, copyProject } from '../support/project.ts'
 import { architectureFiles } from '../support/scenarios.ts'
 import { openPair, slideOf, type Pair } from './pair.ts'
-import { startDeck, TIMEOUT_MS, waitForSlide, type Deck } from './support.ts'
+import { startDeck, waitForSlide, type Deck } from './support.ts'
 
 const SLIDES = `---
 theme: none
@@ -65,7 +65,7 @@ beforeAll(async () => {
   }
   await buildProject(root, [], { DECK_URL: 'https://example.org' })
   deck = await startDeck(join(root, 'dist'), '/', root)
-}, 300_000)
+})
 
 afterAll(async () => {
   await deck?.close()
@@ -176,7 +176,6 @@ it('prints every outcome', async () => {
 })
 
 describe('the article’s comparison', () => {
-  const POLL = { timeout: TIMEOUT_MS }
   const laneOf = (page: Page, name: string) => page.locator('.lane', { has: page.getByText(name, { exact: true }) })
   const statusOf = (page: Page, name: string) => laneOf(page, name).locator('.status').innerText()
 
@@ -204,8 +203,8 @@ describe('the article’s comparison', () => {
   it('plays the chosen failure from its start', async () => {
     const page = await openComparison({ reducedMotion: 'no-preference' })
     await page.getByRole('button', { name: 'Lien coupé' }).click()
-    await expect.poll(() => statusOf(page, '2/1'), POLL).toContain('échouent')
-    await expect.poll(() => statusOf(page, '2/1'), POLL).toContain('dépend du routeur')
+    await expect.poll(() => statusOf(page, '2/1')).toContain('échouent')
+    await expect.poll(() => statusOf(page, '2/1')).toContain('dépend du routeur')
   })
 
   it('recomputes the manual recoveries, and only those, with a slower decision', async () => {
@@ -215,7 +214,7 @@ describe('the article’s comparison', () => {
     // From 5 to 10 minutes.
     await page.locator('.comparison-figure summary').click()
     await page.getByRole('slider', { name: 'Se lever' }).press('ArrowRight')
-    await expect.poll(() => minutesOf('2/1'), POLL).toBe(manual + 5)
+    await expect.poll(() => minutesOf('2/1')).toBe(manual + 5)
     expect(await statusOf(page, 'Trois zones')).toBe(automatic)
   })
 
@@ -225,7 +224,7 @@ describe('the article’s comparison', () => {
     const scene = page.locator('.comparison-figure .scene')
     const atEnd = await scene.textContent()
     await page.getByRole('slider', { name: 'Temps' }).fill('0.01')
-    await expect.poll(() => scene.textContent(), POLL).not.toBe(atEnd)
+    await expect.poll(() => scene.textContent()).not.toBe(atEnd)
     await page.getByRole('button', { name: 'Revoir les six' }).click()
     expect(await page.locator('.lane:visible').count()).toBe(6)
   })

@@ -46,7 +46,7 @@ async function goTo(no: number, click = 0): Promise<void> {
 /** Also waits for the hash of the slide's simulated state, which is set once it is paused. */
 async function openInBoth({ no }: OutlineSlide, click = 0): Promise<void> {
   await goTo(no, click)
-  for (const page of pair.both) await expect.poll(() => displayedDigest(page, no), { timeout: 20_000 }).not.toBe('')
+  for (const page of pair.both) await expect.poll(() => displayedDigest(page, no)).not.toBe('')
 }
 
 /** Samples the click and simulated time (`at`) on each animation frame, until 20 frames into the last click. */
@@ -277,19 +277,17 @@ it('user actions survive reloading both windows, until a new session starts', as
   await interactions['a panel chosen'](slideOf(projector, electionSlide.no), projector)
   await slideOf(projector, electionSlide.no).locator('.timeline').press('End')
   await expect
-    .poll(
-      async () =>
-        [await displayedDigest(presenter, electionSlide.no), await displayedDigest(projector, electionSlide.no)].map(
-          d => d !== '' && d !== scriptedDigest,
-        ),
-      { timeout: 10_000 },
+    .poll(async () =>
+      [await displayedDigest(presenter, electionSlide.no), await displayedDigest(projector, electionSlide.no)].map(
+        d => d !== '' && d !== scriptedDigest,
+      ),
     )
     .toEqual([true, true])
   const digestAfterAction = await displayedDigest(projector, electionSlide.no)
   await Promise.all([presenter.reload(), projector.reload()])
   await pair.settle(electionSlide.no, 1)
   for (const page of pair.both) {
-    await expect.poll(() => displayedDigest(page, electionSlide.no), { timeout: 20_000 }).toBe(digestAfterAction)
+    await expect.poll(() => displayedDigest(page, electionSlide.no)).toBe(digestAfterAction)
     await slideOf(page, electionSlide.no).locator('.member.down[aria-label^="m2,"]').waitFor()
     await slideOf(page, electionSlide.no).getByRole('region', { name: 'Majorité' }).waitFor()
   }

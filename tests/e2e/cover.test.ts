@@ -67,8 +67,8 @@ it('hides the visitor prompts during a talk, and advances on the first click', a
   expect(await projector.locator('.asks').count()).toBe(0)
   // The automatic failover is slow, so only the long suite waits for it.
   if (isLongSuite()) {
-    await projector.locator('.live-cluster .stopped').waitFor({ timeout: 60_000 })
-    await projector.locator('.live-cluster .leader').waitFor({ timeout: 60_000 })
+    await projector.locator('.live-cluster .stopped').waitFor()
+    await projector.locator('.live-cluster .leader').waitFor()
   }
   expect(await projector.locator('.verdict').count()).toBe(0)
   await presenter.keyboard.press('PageDown')

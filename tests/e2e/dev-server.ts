@@ -4,12 +4,14 @@ import { once } from 'node:events'
 import process from 'node:process'
 import { createServer, type AddressInfo } from 'node:net'
 import type { Browser } from 'playwright-chromium'
-import { expect, vi } from 'vitest'
+import { expect } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
 import { launchBrowser } from '../../scripts/build/browser.ts'
 import { deckOutline } from '../../scripts/editorial/outline.ts'
 import { FIXTURE_DECK, FIXTURE_PROJECT } from '../support/project.ts'
-import { openContext, TIMEOUT_MS, type Deck } from './support.ts'
+import { openContext, type Deck } from './support.ts'
+import { TIMEOUT_MS } from '../support/deadline.ts'
+import { waitFor } from '../support/wait-for.ts'
 
 /** What `npm run dev` passes to Node. Through npm, stopping the server would leave it running. */
 const DEV_ARGUMENTS = manifest.scripts.dev.split(' ').slice(1)
@@ -30,7 +32,7 @@ export async function startDevDeck(root?: string, env: Record<string, string> = 
     await exit
   }
   try {
-    await vi.waitFor(async () => expect((await fetch(url)).ok).toBe(true), { timeout: 4 * TIMEOUT_MS, interval: 500 })
+    await waitFor(async () => expect((await fetch(url)).ok).toBe(true), { interval: 500 })
     const browser = await launchBrowser()
     await warmUp(browser, url, rows.find(slide => slide.scenario)!.no)
     return {
@@ -64,16 +66,14 @@ async function freePort(): Promise<number> {
  */
 async function warmUp(browser: Browser, url: string, no: number): Promise<void> {
   const page = await browser.newPage()
-  const deadline = Date.now() + 8 * TIMEOUT_MS
+  page.setDefaultTimeout(TIMEOUT_MS)
+  const deadline = Date.now() + 2 * TIMEOUT_MS
   for (const path of [`presenter/${no}`, `${no}`]) {
     const tryLoad = () =>
       page
-        .goto(url + path, { timeout: 4 * TIMEOUT_MS })
+        .goto(url + path)
         .then(() =>
-          page
-            .locator(`#slideshow .slidev-page-${no} .run[data-digest]:not([data-digest=""])`)
-            .first()
-            .waitFor({ timeout: 4 * TIMEOUT_MS }),
+          page.locator(`#slideshow .slidev-page-${no} .run[data-digest]:not([data-digest=""])`).first().waitFor(),
         )
         .then(() => page.waitForLoadState('networkidle'))
         .then(

@@ -19,7 +19,7 @@ afterAll(() => deck?.close())
 async function expectClick(page: Page, click: number): Promise<void> {
   await waitForSlide(page, electionSlide.no, click)
   const expected = await expectedDigest(electionSlide.scenario as string, click)
-  await expect.poll(() => displayedDigest(page, electionSlide.no), { timeout: 20_000 }).toBe(expected)
+  await expect.poll(() => displayedDigest(page, electionSlide.no)).toBe(expected)
 }
 
 it('keeps presenter and projector in sync through key presses and reloads', async () => {
@@ -64,10 +64,10 @@ it('sends clicks and user actions to another device, even one that joins late', 
     await slideIn(page).getByRole('radio', { name: 'Suite 1' }).waitFor()
   }
   await slideIn(presenter).locator('.timeline').press('End')
-  await expect.poll(() => displayedDigest(presenter, electionSlide.no), { timeout: 10_000 }).not.toBe('')
+  await expect.poll(() => displayedDigest(presenter, electionSlide.no)).not.toBe('')
   const presenterDigest = await displayedDigest(presenter, electionSlide.no)
   for (const page of [follower, lateFollower])
-    await expect.poll(() => displayedDigest(page, electionSlide.no), { timeout: 10_000 }).toBe(presenterDigest)
+    await expect.poll(() => displayedDigest(page, electionSlide.no)).toBe(presenterDigest)
   for (const { context, browserErrors } of [speakerDevice, otherDevice, lateDevice]) {
     await context.close()
     expect(browserErrors).toEqual([])

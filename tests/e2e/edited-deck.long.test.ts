@@ -17,6 +17,7 @@ import { PDFDocument, PDFName, PDFRawStream } from 'pdf-lib'
 import type { Locator } from 'playwright-chromium'
 import { getDocumentProxy } from 'unpdf'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { TIMEOUT_MS } from '../support/deadline.ts'
 import { SLIDE_CONTENT_SELECTOR } from '../../core/paper/slide-content.ts'
 import { launchBrowser } from '../../scripts/build/browser.ts'
 import { parseFormats } from '../../scripts/build/export.ts'
@@ -79,6 +80,7 @@ it('does not take a slide that only shows its logo for a loaded one', async () =
   const deck = await startDeck(join(root, 'dist'), '/talk/')
   onTestFinished(deck.close)
   const page = await deck.browser.newPage()
+  page.setDefaultTimeout(TIMEOUT_MS)
   await page.route('**/md-*.js', () => {})
   await page.goto(`${deck.url}print?print=true`, { waitUntil: 'commit' })
   await page.locator('.print-slide-container .frame-logos').first().waitFor()
@@ -115,7 +117,7 @@ describe('the export', () => {
     const { ok, output } = await runScript(root, ['export', '--cut', '30', '--format', 'all'])
     expect(ok, output).toBe(true)
     expect(output).toMatch(/warning: page 16 \(slide 11.* video/)
-  }, 900_000)
+  })
 
   it('writes a single file that needs no other', async () => {
     await checkInBrowser(await openFile(exportedFile('.html')))

@@ -215,7 +215,7 @@ it('prints every value on the first page of the handout', async () => {
     THEME.publicUrl.slice(0, -1),
   ])
     expect(titlePage).toContain(withoutSpaces(value))
-}, 600_000)
+})
 
 it('marks only the current click’s items of bullet notes', async () => {
   const page = await openPage()

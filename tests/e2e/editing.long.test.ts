@@ -12,7 +12,7 @@ import type { SlideSource } from '../../core/notes/slide-source.ts'
 import { readDeck, ROOT } from '../../scripts/build/deck.ts'
 import { copyProject, releasedTalk } from '../support/project.ts'
 import { startDevDeck } from './dev-server.ts'
-import { TIMEOUT_MS, type Deck } from './support.ts'
+import type { Deck } from './support.ts'
 
 const CUT = 35
 /** Slidev saves a drag once the mouse has rested for 500 ms. */
@@ -22,7 +22,6 @@ const CHAPTER = join(root, 'pages/essais.md')
 let deck: Deck
 let slideCount: number
 
-const poll = <T>(get: () => T) => expect.poll(get, { timeout: 2 * TIMEOUT_MS })
 const read = (path: string) => readFileSync(path, 'utf8')
 const readFiles = () =>
   Object.fromEntries(globSync(['slides.md', 'pages/*.md'], { cwd: root }).map(name => [name, read(join(root, name))]))
@@ -54,13 +53,11 @@ afterAll(async () => {
 async function open(path: string) {
   const { context } = await deck.open()
   onTestFinished(() => context.close())
-  // The development server sends hundreds of modules.
-  context.setDefaultTimeout(4 * TIMEOUT_MS)
   const page = await context.newPage()
   await page.goto(deck.url + path)
   const before = readFiles()
   const expectChanges = (...changes: [string | RegExp, string][]) =>
-    poll(readFiles).toEqual({
+    expect.poll(readFiles).toEqual({
       ...before,
       [join('pages', 'essais.md')]: changes.reduce(
         (text, change) => text.replace(...change),
@@ -90,7 +87,7 @@ it('leaves every file identical when each slide is saved unchanged', async () =>
 it('saves a word typed in the notes, even if the speaker moves on at once', async () => {
   const { page, expectChanges } = await open('presenter/glisser')
   const notes = await editNotes(page)
-  await poll(() => notes.inputValue()).toMatch(/La boutique.*\[min 40\][^]*\[privé\]/)
+  await expect.poll(() => notes.inputValue()).toMatch(/La boutique.*\[min 40\][^]*\[privé\]/)
   await notes.press('ControlOrMeta+Home')
   await notes.pressSequentially('Un --> deux. ', { delay: 100 })
   await page.keyboard.press('Escape')
@@ -98,7 +95,7 @@ it('saves a word typed in the notes, even if the speaker moves on at once', asyn
   await expectChanges(['[A]', 'Un --&gt; deux. [A]'])
   await page.keyboard.press('ArrowUp')
   const shown = page.locator('.grid-section.note .slidev-note')
-  await poll(() => shown.innerText()).toMatch(/Un --> deux[^]*Le portail bouge\.\s*$/)
+  await expect.poll(() => shown.innerText()).toMatch(/Un --> deux[^]*Le portail bouge\.\s*$/)
 })
 
 it('adds a first note, then removes it', async () => {
@@ -114,7 +111,7 @@ it('follows the file on disk, and never saves over a change that it has not show
   const { page, expectChanges } = await open('presenter/glisser')
   const notes = await editNotes(page)
   writeFileSync(CHAPTER, read(CHAPTER).replace('Respirer', 'Souffler'))
-  await poll(() => notes.inputValue()).toContain('Souffler')
+  await expect.poll(() => notes.inputValue()).toContain('Souffler')
   await page.route('**/__slidev/slides/*', route => {
     if (route.request().method() === 'POST') writeFileSync(CHAPTER, read(CHAPTER).replace('Souffler', 'Boire'))
     return route.continue()
@@ -129,7 +126,7 @@ it('edits the author’s slide in the side editor, and waits for half-typed fron
   const { page, expectChanges } = await open('glisser')
   await page.getByRole('button', { name: 'Ouvrir l’éditeur' }).click()
   const editor = page.locator('textarea').first()
-  await poll(() => editor.inputValue()).toMatch(/question: Où va la boutique[^]*^# La boutique[^]*::texte::/m)
+  await expect.poll(() => editor.inputValue()).toMatch(/question: Où va la boutique[^]*^# La boutique[^]*::texte::/m)
   // The field is transparent, over a highlighted copy.
   expect(await page.locator('.slide-source pre').first().innerText()).toContain('# La boutique')
   const text = await editor.inputValue()
@@ -159,11 +156,13 @@ it('saves the last position of each kind of v-drag, even if it moves during a sa
     let distance = 0
     const dragFurther = () => page.mouse.move(x + 60 + (distance += 5), y + 30)
     // Slidev asks for the slide's text at the first move, and saves only the moves made once it has it.
-    await poll(async () => {
-      await dragFurther()
-      await page.waitForTimeout(DRAG_SAVE_MS)
-      return heldSaves.length
-    }).toBeGreaterThan(0)
+    await expect
+      .poll(async () => {
+        await dragFurther()
+        await page.waitForTimeout(DRAG_SAVE_MS)
+        return heldSaves.length
+      })
+      .toBeGreaterThan(0)
 
     const save = heldSaves.shift()!
     const response = await save.fetch()
@@ -175,10 +174,12 @@ it('saves the last position of each kind of v-drag, even if it moves during a sa
       const { left, top } = text.closest<HTMLElement>('[style*="left"]')!.style
       return [left, top].map(length => Math.round(parseFloat(length))).join()
     })
-    await poll(async () => {
-      for (const next of heldSaves.splice(0)) await next.fulfill({ response: await next.fetch() })
-      return read(CHAPTER)
-    }).toContain(`${position},150,60`)
+    await expect
+      .poll(async () => {
+        for (const next of heldSaves.splice(0)) await next.fulfill({ response: await next.fetch() })
+        return read(CHAPTER)
+      })
+      .toContain(`${position},150,60`)
     await page.mouse.click(1200, 600)
   }
   expect(withoutPositions()).toBe(before)
@@ -187,7 +188,7 @@ it('saves the last position of each kind of v-drag, even if it moves during a sa
 it('saves one note from the page of all notes, unless a header is mistyped', async () => {
   const { page, expectChanges } = await open('notes-edit')
   const editor = page.locator('textarea')
-  await poll(() => editor.inputValue()).toContain('Version longue')
+  await expect.poll(() => editor.inputValue()).toContain('Version longue')
   const text = await editor.inputValue()
   await editor.fill(text.replace('--- #12', '--- #1'))
   await page.getByRole('alert').filter({ hasText: 'non enregistrée' }).waitFor()
@@ -208,10 +209,10 @@ it('updates and moves a slide with Slidev’s MCP tools', async () => {
   expect(await call('slidev-get-slide', { no: slideCount - 1 })).toMatch(/::texte::.*\[privé\]/)
   await call('slidev-update-slide', { no: slideCount - 1, frontmatter: { routeAlias: 'bouger' } })
   const updated = before.replace('glisser', 'bouger')
-  await poll(() => read(CHAPTER)).toBe(updated)
+  await expect.poll(() => read(CHAPTER)).toBe(updated)
   await call('slidev-move-slide', { from: slideCount, before: slideCount - 1 })
   const [first, second] = updated.slice(1).split(/\r\n(?=---\r\nrouteAlias: muette)/)
-  await poll(() => read(CHAPTER)).toBe(`\uFEFF${second}\r\n${first}`)
+  await expect.poll(() => read(CHAPTER)).toBe(`\uFEFF${second}\r\n${first}`)
 })
 
 it('leaves the browser its shortcuts', async () => {
@@ -225,7 +226,7 @@ it('leaves the browser its shortcuts', async () => {
   const isFullScreen = () => page.evaluate(() => document.fullscreenElement !== null)
   expect(await isFullScreen()).toBe(false)
   await page.keyboard.press('f')
-  await poll(isFullScreen).toBe(true)
+  await expect.poll(isFullScreen).toBe(true)
 })
 
 it('says that a slide overflows, until it fits', async () => {
@@ -245,7 +246,7 @@ it('keeps what is typed while the server restarts', async () => {
   await notes.fill('Exporter $KUBECONFIG et $ETCDCTL_API.')
   await page.locator('.save-errors').waitFor()
   await page.keyboard.type(' Pendant.')
-  await poll(() => read(CHAPTER)).toContain('$ETCDCTL_API. Pendant.')
+  await expect.poll(() => read(CHAPTER)).toContain('$ETCDCTL_API. Pendant.')
   await page.keyboard.type(' Et ensuite.', { delay: 200 })
   await Promise.all([page.waitForEvent('load'), page.keyboard.press('Escape')])
   expect(read(CHAPTER)).toContain('$ETCDCTL_API. Pendant. Et ensuite.')

@@ -26,7 +26,7 @@ describe('npm run export', () => {
   beforeAll(async () => {
     await exportDocument(FIXTURE_DIST, 'pdf', FIXTURE_PROJECT)
     pdf = await PDFDocument.load(readFileSync(join(FIXTURE_PROJECT, PDF)))
-  }, 300_000)
+  })
 
   it('draws one page per click of every slide', async () => {
     const { rows } = await deckOutline(FIXTURE_DECK)

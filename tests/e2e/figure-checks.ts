@@ -1,6 +1,6 @@
 /** Scrolls through the article and tries every choice, checking that each figure is legible and keeps its size. */
 import type { BrowserContextOptions, Locator } from 'playwright-chromium'
-import { TIMEOUT_MS, type Deck } from './support.ts'
+import type { Deck } from './support.ts'
 
 export const READER_SCREENS = {
   phone: { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true },
@@ -39,7 +39,7 @@ export const heightOf = (figure: Locator): Promise<number> => figure.evaluate(el
 
 export async function scrollToFigure(figure: Locator): Promise<void> {
   await figure.evaluate(element => element.scrollIntoView({ block: 'center' }))
-  await figure.locator('svg.scene, svg.drawing, .slidev-layout, .lane').first().waitFor({ timeout: TIMEOUT_MS })
+  await figure.locator('svg.scene, svg.drawing, .slidev-layout, .lane').first().waitFor()
 }
 
 /** With reduced motion, so that each figure and each choice shows its outcome at once. */
@@ -47,7 +47,7 @@ export async function checkFigures(deck: Deck, screen: BrowserContextOptions): P
   const { context, browserErrors } = await deck.open(screen)
   const page = await context.newPage()
   await page.goto(`${deck.url}lire/`)
-  await page.locator('.interactive').waitFor({ timeout: TIMEOUT_MS })
+  await page.locator('.interactive').waitFor()
   await page.evaluate(() => document.fonts.ready)
   for (const summary of await page.locator('.chapter > .fold > summary').all()) await summary.click()
   const figures = await page.locator('.lire-frame:visible').all()

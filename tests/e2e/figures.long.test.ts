@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { CHOICES_YAML } from '../support/choices.ts'
 import { buildProject, copyProject } from '../support/project.ts'
 import { checkFigures, heightOf, READER_SCREENS, scrollToFigure } from './figure-checks.ts'
-import { startDeck, TIMEOUT_MS, type Deck } from './support.ts'
+import { startDeck, type Deck } from './support.ts'
 
 const LONG_TEXT = 'Un paragraphe qui éloigne les figures les unes des autres.\n\n'.repeat(60)
 const runSlide = (alias: string, text: string) =>
@@ -23,7 +23,7 @@ const SLIDES = [
   '---\nrouteAlias: dessin\n---\n\n# Dessin\n\n<Picture name="01-contexte" />\n',
   '---\nrouteAlias: annexe\nappendix: true\nclicks: 1\n---\n\n# Annexe\n\n<Architectures :step="$clicks" alt="Un tableau." />\n\n::texte::\n\n## Des figures en annexe\n\nUn détail.\n\n[image]\n',
 ].join('\n')
-const POLL = { timeout: TIMEOUT_MS, interval: 100 }
+const POLL = { interval: 100 }
 
 const root = mkdtempSync(join(tmpdir(), 'deck-figures-'))
 let deck: Deck

@@ -33,7 +33,6 @@ export async function findHandoutProblems(deck: Deck, pdf: Uint8Array): Promise<
         part.querySelector(part.dataset.waitfor || '*'),
       ),
     undefined,
-    { timeout: 120_000 },
   )
   const [smallTexts, outline] = [await page.evaluate(findSmallTexts), await page.evaluate(readOutline)]
   await context.close()

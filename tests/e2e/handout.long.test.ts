@@ -24,7 +24,7 @@ let deck: Deck
 beforeAll(async () => {
   deck = await startDeck()
   await exportDocument(FIXTURE_DIST, 'handout', FIXTURE_PROJECT)
-}, 300_000)
+})
 afterAll(() => deck?.close())
 
 it('has the text and the figures that printing /lire gives', async () => {
@@ -34,7 +34,7 @@ it('has the text and the figures that printing /lire gives', async () => {
   await page.goto(`${deck.url}lire`)
   await page.locator('.interactive').waitFor()
   await page.keyboard.press('Control+p')
-  await page.locator('[data-printed]').waitFor({ timeout: 120_000 })
+  await page.locator('[data-printed]').waitFor()
   const printed = await textsOf(await page.pdf({ preferCSSPageSize: true }))
   // Only the export has running heads, page references and attachments, and it breaks its pages elsewhere.
   // A PDF's text may have no space between two blocks, so a capital also starts a word.
@@ -50,7 +50,7 @@ it('has the text and the figures that printing /lire gives', async () => {
   expect(wordsOf(printed)).toEqual(wordsOf(exported).add('Fiche').add('page'))
   await context.close()
   expect(browserErrors).toEqual([])
-}, 300_000)
+})
 
 it('says on its first page how to get the figures, only when the browser’s menu prints it without them', async () => {
   const { context } = await deck.open()

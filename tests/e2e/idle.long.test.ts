@@ -69,6 +69,7 @@ async function countCallsDuring(page: Page, ms: number): Promise<Calls> {
 
 /** Waits for seven seconds without a callback. One-off timers, such as the one hiding the pointer, expire first. */
 async function expectIdle(page: Page, expect: ExpectStatic): Promise<void> {
+  // This limit is part of the check: a page that stays busy for longer is not idle.
   await expect.poll(() => countCallsDuring(page, 7_000), { timeout: 60_000 }).toEqual(NO_CALLS)
 }
 
@@ -116,8 +117,6 @@ it.concurrent('a playing simulation pauses in a hidden tab and resumes when visi
   await setVisibility('hidden')
   await expectIdle(page, expect)
   await setVisibility('visible')
-  await expect
-    .poll(async () => (await countCallsDuring(page, 500)).requestAnimationFrame, { timeout: 10_000 })
-    .toBeGreaterThan(3)
+  await expect.poll(async () => (await countCallsDuring(page, 500)).requestAnimationFrame).toBeGreaterThan(3)
   await close()
 })

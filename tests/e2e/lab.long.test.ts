@@ -51,9 +51,7 @@ function decodeUrl(labUrl: string): { run: SharedRun; digest: string } {
  */
 async function expectFrameOfUrl(page: Page): Promise<SharedRun> {
   await expect
-    .poll(() => page.locator('main.run').evaluate(main => (main as HTMLElement).dataset.digest ?? ''), {
-      timeout: 15_000,
-    })
+    .poll(() => page.locator('main.run').evaluate(main => (main as HTMLElement).dataset.digest ?? ''))
     .not.toBe('')
   const { run, digest } = decodeUrl(page.url())
   expect(await page.locator('main.run').getAttribute('data-digest')).toBe(digest)
@@ -245,7 +243,7 @@ it.each(
   await expect.poll(() => verdict.innerText()).toMatch(/Tout va bien\s:\s+m\d est leader\./)
   const firstLeader = await stopLeader()
   await expect
-    .poll(() => verdict.innerText(), { timeout: 30_000 })
+    .poll(() => verdict.innerText())
     .toEqual(stating('…', 'est leader', 2, 3, 'suffisent', 'personne', 'intervenir'))
   expect(await stopLeader()).not.toBe(firstLeader)
   await expect.poll(() => verdict.innerText()).toEqual(stating('personne', 'écrire', 1, 3, 2, '…'))
@@ -269,7 +267,7 @@ it('pauses a run while its tab is hidden', async () => {
   await waitForFrames(page, 12)
   expect(await readTime()).toBe(timeWhenHidden)
   await setVisibility('visible')
-  await expect.poll(readTime, { timeout: 10_000 }).toBeGreaterThan(timeWhenHidden)
+  await expect.poll(readTime).toBeGreaterThan(timeWhenHidden)
   await context.close()
 })
 
@@ -335,10 +333,7 @@ it('a focused slider receives the arrow keys', async () => {
 
 describe('sharing', () => {
   async function download(page: Page, name: RegExp): Promise<Download> {
-    const [file] = await Promise.all([
-      page.waitForEvent('download', { timeout: 60_000 }),
-      page.getByRole('button', { name }).click(),
-    ])
+    const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()])
     return file
   }
 

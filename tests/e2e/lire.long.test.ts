@@ -10,7 +10,7 @@ import { countForSuite, isLongSuite } from '../support/amount.ts'
 import { readLink } from '../support/links.ts'
 import { scrollToFigure } from './figure-checks.ts'
 import { normalizeSpaces } from './pdf.ts'
-import { startDeck, TIMEOUT_MS, waitForFrames, type Deck } from './support.ts'
+import { startDeck, waitForFrames, type Deck } from './support.ts'
 
 const AXE_PATH = createRequire(import.meta.url).resolve('axe-core')
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
@@ -301,7 +301,7 @@ it('on a phone, renders only the slides near the viewport, and stops animating i
     await waitForFrames(page, 60)
     return (await frames()) - before - 60
   }
-  await expect.poll(countPageFrames, { timeout: TIMEOUT_MS }).toBe(0)
+  await expect.poll(countPageFrames).toBe(0)
   await context.close()
   expect(browserErrors).toEqual([])
 })

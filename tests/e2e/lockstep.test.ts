@@ -23,6 +23,7 @@ import {
   type WindowState,
   type Step,
 } from './random-actions.ts'
+import { TEST_TIMEOUT_MS, TIMEOUT_MS } from '../support/deadline.ts'
 
 const STEPS_PER_SEQUENCE = 7
 /** Seeds whose actions have desynchronised the windows or lost a key press. */
@@ -36,8 +37,6 @@ const SEEDS =
   LOCKSTEP === undefined && LOCKSTEP_SEED === undefined
     ? DEFAULT_SEEDS
     : Array.from({ length: Number(LOCKSTEP ?? 50) }, (_, i) => Number(LOCKSTEP_SEED ?? 1) + i)
-/** Generous, because a busy machine is slow to reload a window. */
-const TIMEOUT_MS = 30_000
 
 let deck: Deck
 let pair: Pair
@@ -140,5 +139,6 @@ it(
     if (failures.length > 0)
       throw new AggregateError(failures, `${failures.length} sequences came apart: ${String(failures[0])}`)
   },
-  60_000 + SEEDS.length * 20_000,
+  // `LOCKSTEP` may ask for any number of sequences.
+  TEST_TIMEOUT_MS + SEEDS.length * 20_000,
 )

@@ -64,4 +64,4 @@ it('works when installed from a git URL', async () => {
   await runShell(folder, `npm install --prefer-offline "git+${pathToFileURL(repository).href}"`, node)
   expect(existsSync(join(folder, 'node_modules/@slidev'))).toBe(false)
   await checkInstalledPackage(folder, node)
-}, 900_000)
+})

@@ -1,6 +1,7 @@
 /** Where the links of a PDF lead when it holds only a part of the article. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Browser } from 'playwright-chromium'
+import { TIMEOUT_MS } from '../support/deadline.ts'
 import { launchBrowser } from '../../scripts/build/browser.ts'
 import { nameAttachments, redirectArticleLinks } from '../../scripts/build/export/paper-links.ts'
 
@@ -24,6 +25,7 @@ afterAll(() => browser?.close())
 
 async function open(body: string) {
   const page = await browser.newPage()
+  page.setDefaultTimeout(TIMEOUT_MS)
   await page.route('**', route => route.fulfill({ body, contentType: 'text/html; charset=utf-8' }))
   await page.goto('http://localhost/handout')
   return page

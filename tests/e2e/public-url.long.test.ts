@@ -134,9 +134,7 @@ it('points printed lab links to the public URL', async () => {
   await page.goto(`${deck.url}print?print=clicks`)
   const links = page.locator('a.story-link')
   await links.first().waitFor()
-  await expect
-    .poll(() => page.locator('.print-slide-container:not(:has(.slidev-layout))').count(), { timeout: 60_000 })
-    .toBe(0)
+  await expect.poll(() => page.locator('.print-slide-container:not(:has(.slidev-layout))').count()).toBe(0)
   expect(
     await links.evaluateAll(
       (all, prefix) => all.map(link => link.getAttribute('href') ?? '').filter(href => !href.startsWith(prefix)),
@@ -190,7 +188,7 @@ it('gives the handout the code of the site, and each of its runs the code of its
   await page.goto(`${deck.url}handout?print`)
   const codes = page.locator('a:has(> .qr):not(.still *)')
   const urls = [PUBLIC_URL, ...simulationSlides.map(({ address }) => `${PUBLIC_URL}/${address}`)]
-  await expect.poll(() => codes.count(), { timeout: 60_000 }).toBe(urls.length)
+  await expect.poll(() => codes.count()).toBe(urls.length)
   for (const [i, url] of urls.entries()) expect(await codes.nth(i).getAttribute('href')).toBe(url)
   expect(await page.locator('.lire > header').textContent()).toContain(PUBLIC_URL)
   await context.close()
@@ -241,10 +239,7 @@ it('every QR code can be scanned and opens its run at its cue', async () => {
     await lab.goto(codes[i].replace(`${PUBLIC_URL}/`, deck.url))
     const digest = await expectedDigest(scenario!, click)
     await expect
-      .poll(() => lab.locator('main.run').getAttribute('data-digest'), {
-        message: `slide ${no} at click ${click}`,
-        timeout: 15_000,
-      })
+      .poll(() => lab.locator('main.run').getAttribute('data-digest'), { message: `slide ${no} at click ${click}` })
       .toBe(digest)
   }
   await context.close()

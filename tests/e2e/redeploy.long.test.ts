@@ -85,10 +85,10 @@ it('the article reloads, and draws the next figures', async () => {
   const { pages, reloads } = await open('lire/')
   const [page] = pages
   const scrollUntil = (isDone: () => Promise<boolean> | boolean) =>
-    expect.poll(() => page.mouse.wheel(0, 500).then(isDone), { timeout: 45_000, interval: 700 }).toBe(true)
+    expect.poll(() => page.mouse.wheel(0, 500).then(isDone), { interval: 700 }).toBe(true)
   redeploy()
   await page.mouse.move(680, 400)
-  const loaded = page.waitForEvent('load', { timeout: 45_000 })
+  const loaded = page.waitForEvent('load')
   await scrollUntil(() => reloads[0] > 0)
   await loaded
   await page.locator('.interactive').waitFor()

@@ -12,7 +12,7 @@ import { textsOf } from '../../scripts/build/export/print.ts'
 import { buildProject, copyProject, releasedTalk } from '../support/project.ts'
 import { findHandoutProblems } from './handout-checks.ts'
 import { unusedLabels } from './slide-checks.ts'
-import { findOverflows, startDeck, TIMEOUT_MS, type Deck } from './support.ts'
+import { findOverflows, startDeck, type Deck } from './support.ts'
 import { visitPages, walkSlides } from './walk.ts'
 
 /** A picture that a speaker has edited, in the folder and with the imports of that release. */
@@ -97,7 +97,7 @@ describe.each(Object.keys(PICTURE_EDITS))('as released in %s', release => {
     const pdf = await renderDocument(join(talk.root, 'dist'), talk.root, 'handout', undefined)
     expect((await textsOf(pdf)).join(' ').match(/\(p\.\s\d+\)/g)?.length).toBeGreaterThan(10)
     expect(await findHandoutProblems(talk.deck, pdf)).toEqual([])
-  }, 600_000)
+  })
 })
 
 describe('in the speakers’ own words', () => {
@@ -162,7 +162,7 @@ describe('in the speakers’ own words', () => {
   it('has a legible handout, although the name is long', async () => {
     const pdf = await renderDocument(join(talk.root, 'dist'), talk.root, 'handout', undefined)
     expect(await findHandoutProblems(talk.deck, pdf)).toEqual([])
-  }, 600_000)
+  })
 
   it('keeps the words on every frame of an animation', async () => {
     const page = await open('site-eteint', { reducedMotion: 'no-preference' })
@@ -197,7 +197,7 @@ describe('in the speakers’ own words', () => {
     const page = await open(path)
     await page.locator(selector).first().waitFor({ state: 'attached' })
     const words = () => page.locator('body').evaluate(wordsOf)
-    for (const text of texts) await expect.poll(words, { timeout: TIMEOUT_MS }).toContain(text)
+    for (const text of texts) await expect.poll(words).toContain(text)
     expect((await words()).match(SHOP)).toBeNull()
   })
 

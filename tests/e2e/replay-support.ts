@@ -4,7 +4,7 @@ import { expect, onTestFinished } from 'vitest'
 import { readLink } from '../support/links.ts'
 import { audit, AXE_SOURCE } from './audit.ts'
 import { findScenario } from './frames.ts'
-import { openContext, waitForSlide, TIMEOUT_MS, type Deck } from './support.ts'
+import { openContext, waitForSlide, type Deck } from './support.ts'
 
 export const SCREENS = {
   laptop: { viewport: { width: 1366, height: 768 } },
@@ -107,7 +107,7 @@ export async function visitPlayer(deck: Deck, screen: keyof typeof SCREENS, inpu
   await press(page.getByRole('menuitem').first())
   const caption = () => run.locator('.slide-caption').innerText()
   await control(page, 'Reprendre').waitFor()
-  await expect.poll(() => page.locator('.latest-event').innerText(), { timeout: TIMEOUT_MS }).not.toBe('')
+  await expect.poll(() => page.locator('.latest-event').innerText()).not.toBe('')
   const labHref = await page.locator('.replay-card').getByRole('link', { name: 'Labo' }).getAttribute('href')
   expect(readLink(labHref!.split('#')[1], findScenario)).toMatchObject({ run: { log: [{ action: { member: 'm1' } }] } })
   expect(await findUnreachableControls(page)).toEqual([])
@@ -116,7 +116,7 @@ export async function visitPlayer(deck: Deck, screen: keyof typeof SCREENS, inpu
   await press(page.getByRole('dialog').getByRole('button', { name: 'Fermer' }))
   const captionOffScript = await caption()
   await press(control(page, 'Reprendre'))
-  await expect.poll(caption, { timeout: TIMEOUT_MS }).not.toBe(captionOffScript)
+  await expect.poll(caption).not.toBe(captionOffScript)
 
   await press(control(page, /^Sommaire/))
   expect(await audit(page)).toEqual([])

@@ -163,7 +163,7 @@ it.each([true, false])('offers to read aloud only with a local voice (local: %s)
   )
 })
 
-it('plays to the end unattended, and a further replay takes no more memory', { timeout: 900_000 }, async () => {
+it('plays to the end unattended, and a further replay takes no more memory', async () => {
   const page = await newPage()
   const devtools = await page.context().newCDPSession(page)
   await page.goto(`${deck.url}1?replay`)

@@ -35,8 +35,6 @@ const stopMember = async (page: Page, scope = page.locator('body')) => {
 it('over plain HTTP, keeps two windows in sync and can stop a member on a slide and in the lab', async () => {
   const { context, browserErrors } = await deck.open()
   await routeLanToLocalServer(context)
-  // Routing is slow, and a navigation queues behind the files that both windows preload.
-  context.setDefaultNavigationTimeout(120_000)
   const [presenter, projector] = [await context.newPage(), await context.newPage()]
   await presenter.goto(`${LAN_URL}presenter/${electionSlide.no}`)
   await projector.goto(`${LAN_URL}${electionSlide.no}`)

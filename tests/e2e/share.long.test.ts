@@ -4,6 +4,7 @@
  */
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { TIMEOUT_MS } from '../support/deadline.ts'
 import { MARGIN } from '../../components/share/svg.ts'
 import { fileURLToPath } from 'node:url'
 import { openEntry, type StandalonePage } from '../tools/page.ts'
@@ -43,6 +44,7 @@ beforeAll(async () => {
   standalone = await openEntry(deck.browser, fileURLToPath(new URL('pages/share.ts', import.meta.url)))
   await standalone.page.evaluate(() => document.fonts.ready)
   blankPage = await deck.browser.newPage({ viewport: { width: 800, height: 600 } })
+  blankPage.setDefaultTimeout(TIMEOUT_MS)
 })
 afterAll(() => deck?.close())
 
@@ -114,7 +116,7 @@ it('exports a self-contained SVG with a text alternative, which looks like the s
   expect(await pixelDifference(sceneScreenshot, exportScreenshot)).toBeLessThan(0.025)
   // Control: a blank image must differ much more.
   expect(await pixelDifference(sceneScreenshot, blank)).toBeGreaterThan(0.1)
-}, 60_000)
+})
 
 it('exports a PNG at twice the size', async () => {
   const { type, bytes } = await callPage('png')
@@ -157,7 +159,7 @@ it('exports a playable video with the right size and duration', async () => {
   )
   expect(metadata).toMatchObject({ videoWidth: 1280, videoHeight: 720 })
   expect(Math.abs((metadata.duration * 1_000) / durationMs - 1)).toBeLessThan(0.02)
-}, 60_000)
+})
 
 it('renders the same video frames whatever the state of the page', async () => {
   const instants = [0, 1_700, 4_000]

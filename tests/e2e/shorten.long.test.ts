@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { buildProject, copyProject } from '../support/project.ts'
-import { poll, presenterBar, setElapsedTime } from './speaker-support.ts'
+import { presenterBar, setElapsedTime } from './speaker-support.ts'
 import { startDeck, waitForSlide, type Deck } from './support.ts'
 
 const HEADMATTER = "theme: none\ntitle: Deux sites, trois voix\ntitleTemplate: '%s'\nfonts: { provider: none }"
@@ -91,7 +91,7 @@ it('skips slides in both windows and in both directions, and the notes and the t
   const { presenter, projector, press, notes, button } = await present(NO.middle, 130)
   expect(await notes()).toContain('A problem follows.')
   await button(/Raccourcir de 2:00/).click()
-  await poll(notes).not.toContain('A problem follows.')
+  await expect.poll(notes).not.toContain('A problem follows.')
   expect(await presenterBar(presenter).innerText()).not.toMatch(/retard|Raccourcir/)
 
   await press(presenter, 'PageDown', NO.middle, 1)
@@ -119,7 +119,7 @@ it('restores the skipped slides', async () => {
   const { presenter, press, notes, button } = await present(NO.middle, 130)
   await button(/Raccourcir/).click()
   await button(/Rétablir/).click()
-  await poll(notes).toContain('A problem follows.')
+  await expect.poll(notes).toContain('A problem follows.')
   await press(presenter, 'ArrowDown', NO.problem)
 })
 
@@ -134,7 +134,7 @@ it('keeps the conclusion however late the talk is, and stops there', async () =>
 it('words the notes for a jump made by hand', async () => {
   const { presenter, notes, jump } = await present(NO.middle, 70)
   await jump(presenter, NO.end)
-  await poll(notes).toBe('In short.')
+  await expect.poll(notes).toBe('In short.')
 })
 
 it('returns to the talk after several questions, asked from either window', async () => {

@@ -80,7 +80,7 @@ it('keeps two windows in sync at every click, and looks like the served deck', a
             )
             return fromFile.length === 0 ? ['nothing'] : fromFile.filter((line, i) => line !== fromServer[i])
           },
-          { message: label, timeout: 10_000 },
+          { message: label },
         )
         .toEqual([])
     }
@@ -88,7 +88,7 @@ it('keeps two windows in sync at every click, and looks like the served deck', a
   expect([...pair.browserErrors, ...browserErrors]).toEqual([])
   await pair.close()
   await context.close()
-}, 900_000)
+})
 
 it('includes the lab, shared links, the reading page and the licences', async () => {
   const { context, browserErrors } = await deck.open()

@@ -42,7 +42,6 @@ export const plannedStartOf = (no: number) =>
 export const plannedEndOf = (no: number) => plannedStartOf(no + 1)
 export const firstOptionalSlide = () => deck.slides.find(slide => slide.optional)!
 
-export const poll = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 10_000 })
 export const presenterBar = (page: Page) => page.locator('.presenter-bar')
 export const pacingPanel = (page: Page) => page.getByRole('complementary', { name: 'Cadence' })
 export const blankScreen = (page: Page) => page.locator('.blank-screen')

@@ -13,7 +13,6 @@ import {
   openWindow,
   firstOptionalSlide,
   pacingPanel,
-  poll,
   setElapsedTime,
   plannedStartOf,
   useSpeakerDeck,
@@ -28,35 +27,35 @@ useSpeakerDeck()
 
 it('shows how far ahead or behind the talk is, across reloads', async () => {
   const page = await openWindow('presenter/10')
-  await poll(() => presenterBar(page).innerText()).toContain(TALK_LENGTH)
+  await expect.poll(() => presenterBar(page).innerText()).toContain(TALK_LENGTH)
   expect(await page.locator('.slidev-presenter .grid-section.bottom > .group').isVisible(), 'Slidev’s own timer').toBe(
     false,
   )
   await setElapsedTime(page, plannedStartOf(10) + 75)
-  await poll(() => presenterBar(page).innerText()).toMatch(/retard 1:1[5-9]/)
+  await expect.poll(() => presenterBar(page).innerText()).toMatch(/retard 1:1[5-9]/)
   await setElapsedTime(page, plannedStartOf(10) - 60)
-  await poll(() => presenterBar(page).innerText()).toMatch(/avance 0:5\d/)
+  await expect.poll(() => presenterBar(page).innerText()).toMatch(/avance 0:5\d/)
   await setElapsedTime(page, plannedStartOf(10) + 5)
-  await poll(() => presenterBar(page).innerText()).toContain('à l’heure')
+  await expect.poll(() => presenterBar(page).innerText()).toContain('à l’heure')
 })
 
 it('starts, pauses and resets the timer from the keyboard', async () => {
   const page = await openWindow('presenter/1')
   await page.getByRole('button', { name: 'Lancer le chronomètre' }).press('Enter')
-  await poll(() => presenterBar(page).innerText()).toContain('26:2')
+  await expect.poll(() => presenterBar(page).innerText()).toContain('26:2')
   await page.getByRole('button', { name: 'Mettre le chronomètre en pause' }).press('Enter')
   const paused = await presenterBar(page).innerText()
   await page.reload()
-  await poll(() => presenterBar(page).innerText()).toBe(paused)
+  await expect.poll(() => presenterBar(page).innerText()).toBe(paused)
   await page.getByRole('button', { name: 'Remettre le chronomètre à zéro' }).press('Enter')
-  await poll(() => presenterBar(page).innerText()).toContain(TALK_LENGTH)
+  await expect.poll(() => presenterBar(page).innerText()).toContain(TALK_LENGTH)
 })
 
 it('starts the timer when the clicker leaves the cover, unless it was paused', async () => {
   const [presenter, projector] = [await openWindow('presenter/1'), await openWindow('1')]
   await presenter.locator('[role="timer"].stopped').waitFor()
   await projector.keyboard.press('ArrowDown')
-  await poll(() => presenterBar(presenter).innerText()).toContain('à l’heure')
+  await expect.poll(() => presenterBar(presenter).innerText()).toContain('à l’heure')
   await presenter.getByRole('button', { name: 'Mettre le chronomètre en pause' }).click()
   for (const [key, no] of [
     ['ArrowUp', 1],
@@ -75,7 +74,7 @@ it('keeps the timer running when the presenter’s window answers the first clic
   await projector.keyboard.press('ArrowDown')
   await waitForSlide(projector, 2, 0)
   await projector.keyboard.press('p')
-  await poll(() => pacingPanel(projector).innerText()).toContain('à l’heure')
+  await expect.poll(() => pacingPanel(projector).innerText()).toContain('à l’heure')
   expect(await presenter.locator('[role="timer"].running').count()).toBe(1)
 })
 
@@ -83,8 +82,8 @@ it('sets the timer in both windows, and undoes a reset', async () => {
   const [presenter, projector] = [await openWindow('presenter/3'), await openWindow('3')]
   await projector.keyboard.press('p')
   const bothShow = async (remainingTime: string) => {
-    await poll(() => presenterBar(presenter).innerText()).toContain(remainingTime)
-    await poll(() => pacingPanel(projector).innerText()).toContain(remainingTime)
+    await expect.poll(() => presenterBar(presenter).innerText()).toContain(remainingTime)
+    await expect.poll(() => pacingPanel(projector).innerText()).toContain(remainingTime)
   }
   await presenter.bringToFront()
   await presenter.getByRole('button', { name: 'Régler le chronomètre' }).click()
@@ -161,7 +160,7 @@ it('announces each slide in a polite live region', async () => {
   await page.keyboard.press('ArrowDown')
   await waitForSlide(page, 12, 0)
   const { title } = deck.slides[11]
-  await poll(() => region.innerText()).toBe(`Diapositive 12 sur ${deck.slides.length} : ${title}`)
+  await expect.poll(() => region.innerText()).toBe(`Diapositive 12 sur ${deck.slides.length} : ${title}`)
   expect(await region.evaluate(element => element.closest('#app'))).toBeNull()
 })
 
@@ -179,7 +178,7 @@ it('records rehearsal times across a reload and compares them', async () => {
     await page.reload()
     await waitForSlide(page, 2, 0)
     await page.clock.fastForward(secondSlideSeconds * 1000)
-    await poll(() => presenterBar(page).innerText()).toContain('Répétition')
+    await expect.poll(() => presenterBar(page).innerText()).toContain('Répétition')
     await page.keyboard.press('p')
     await page.getByRole('button', { name: /Terminer/ }).click()
     await page.getByRole('link', { name: /Répétitions/ }).waitFor()
@@ -213,7 +212,7 @@ it('records rehearsal times across a reload and compares them', async () => {
   ])
   expect(file.suggestedFilename()).toMatch(/^repetition-\d{4}-\d\d-\d\d\.csv$/)
   await page.getByRole('combobox').selectOption({ index: 1 })
-  await poll(async () => (await secondsInRow(titles[0]))[1]).toBeGreaterThanOrEqual(40)
+  await expect.poll(async () => (await secondsInRow(titles[0]))[1]).toBeGreaterThanOrEqual(40)
   await page.getByRole('button', { name: 'Effacer celle-ci' }).press('Enter')
   expect(await page.getByRole('option').count()).toBe(1)
   page.on('dialog', dialog => void dialog.accept())

@@ -12,7 +12,6 @@ import {
   blankIndicator,
   openWindow,
   pacingPanel,
-  poll,
   setElapsedTime,
   useSpeakerDeck,
 } from './speaker-support.ts'
@@ -56,7 +55,7 @@ it('the audience view shows the pacing panel only after P is pressed', async () 
   await page.locator('.announcer').waitFor({ state: 'attached' })
   expect(await pacingPanel(page).count()).toBe(0)
   await page.keyboard.press('p')
-  await poll(() => pacingPanel(page).innerText()).toMatch(/retard 1:\d\d/)
+  await expect.poll(() => pacingPanel(page).innerText()).toMatch(/retard 1:\d\d/)
   const shorten = pacingPanel(page).getByRole('button', { name: /Raccourcir/ })
   const [proposedNo] = (await shorten.getAttribute('title'))!.match(/\d+/)!
   expect(deck.slides[Number(proposedNo) - 1].optional).toBe(true)
@@ -64,7 +63,7 @@ it('the audience view shows the pacing panel only after P is pressed', async () 
   await page.keyboard.press('PageDown')
   await page.waitForURL(url => url.href !== `${deck.url}10`)
   await page.keyboard.press('p')
-  await poll(() => pacingPanel(page).count()).toBe(0)
+  await expect.poll(() => pacingPanel(page).count()).toBe(0)
 })
 
 it('a reloaded or newly opened window stays blanked', async () => {
@@ -203,14 +202,14 @@ it('two windows share one visit log, even when one is reloaded or closed', async
   }
   await goToNextSlide(presenter, 11)
   await goToNextSlide(presenter, 12)
-  await poll(() => loggedSlides(presenter)).toEqual([10, 11, 12])
+  await expect.poll(() => loggedSlides(presenter)).toEqual([10, 11, 12])
   await presenter.reload()
   await presenterBar(presenter).waitFor()
   await goToNextSlide(presenter, 13)
-  await poll(() => loggedSlides(projector)).toEqual([10, 11, 12, 13])
+  await expect.poll(() => loggedSlides(projector)).toEqual([10, 11, 12, 13])
   await presenter.close()
   await goToNextSlide(projector, 14)
-  await poll(() => loggedSlides(projector)).toEqual([10, 11, 12, 13, 14])
+  await expect.poll(() => loggedSlides(projector)).toEqual([10, 11, 12, 13, 14])
 })
 
 it('an audit finds nothing serious in the bar, the panel, the overlay and the rehearsals', async () => {

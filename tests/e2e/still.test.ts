@@ -42,7 +42,7 @@ it('the presenter’s preview shows the next click without advancing the slide',
     await expectedDigest(firstSlide.scenario as string, 0),
     await expectedDigest(firstSlide.scenario as string, 1),
   ]
-  await expect.poll(visibleDigests, { timeout: 15_000 }).toEqual(expected)
+  await expect.poll(visibleDigests).toEqual(expected)
   await context.close()
   expect(browserErrors).toEqual([])
 })

@@ -6,9 +6,7 @@ import { readDeck } from '../../scripts/build/deck.ts'
 import { runningOrder, type OutlineSlide } from '../../scripts/editorial/running-order.ts'
 import { serveDist } from '../../scripts/build/server.ts'
 import { FIXTURE_DECK, FIXTURE_DIST } from '../support/project.ts'
-
-/** How long anything on a slide may take to appear. Some slides first run thousands of simulations. */
-export const TIMEOUT_MS = 45_000
+import { TIMEOUT_MS } from '../support/deadline.ts'
 
 export interface Deck {
   /** Address of the deck, ending with `/`. */
@@ -77,6 +75,7 @@ export async function openContext(
     permissions: ['screen-wake-lock'],
     ...options,
   })
+  context.setDefaultTimeout(TIMEOUT_MS)
   // Intercepting requests would disable the cache, so only listen. The browser cannot resolve other hosts anyway.
   context.on('request', request => {
     if (/^(?:https?|file):/.test(request.url()) && !request.url().startsWith(url))
@@ -132,11 +131,9 @@ export function isShown([wantedNo, wantedClick, content = '.slidev-layout']: rea
 }
 
 export async function waitForSlide(page: Page, no: number, click: number, content?: string): Promise<void> {
-  await page
-    .waitForFunction(isShown, [no, click, content] as const, { timeout: TIMEOUT_MS })
-    .catch((cause: unknown) => {
-      throw new Error(`Slide ${no} did not render at click ${click}; the window is at ${page.url()}`, { cause })
-    })
+  await page.waitForFunction(isShown, [no, click, content] as const).catch((cause: unknown) => {
+    throw new Error(`Slide ${no} did not render at click ${click}; the window is at ${page.url()}`, { cause })
+  })
   await page.evaluate(async () => {
     await document.fonts.ready
     await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))
@@ -169,14 +166,10 @@ export function waitForFrames(page: Page, count: number): Promise<void> {
 }
 
 export async function allDigests(page: Page, count: number): Promise<string[]> {
-  const digests = await page.waitForFunction(
-    expectedCount => {
-      const all = [...document.querySelectorAll<HTMLElement>('.run')].map(run => run.dataset.digest)
-      return all.length === expectedCount && all.every(Boolean) && all
-    },
-    count,
-    { timeout: 2 * TIMEOUT_MS },
-  )
+  const digests = await page.waitForFunction(expectedCount => {
+    const all = [...document.querySelectorAll<HTMLElement>('.run')].map(run => run.dataset.digest)
+    return all.length === expectedCount && all.every(Boolean) && all
+  }, count)
   return (await digests.jsonValue()) as string[]
 }
 

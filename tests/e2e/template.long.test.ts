@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { TIMEOUT_MS } from '../support/deadline.ts'
 import { renderDocument } from '../../scripts/build/export/documents.ts'
 import { textsOf } from '../../scripts/build/export/print.ts'
 import { CHOICES_YAML } from '../support/choices.ts'
@@ -75,7 +76,7 @@ beforeAll(async () => {
   writeFileSync(join(root, 'docs/orateurs/questions-prevues.md'), ANSWERS)
   await buildProject(root, ['--base', '/talk/'])
   deck = await startDeck(join(root, 'dist'), '/talk/', root)
-}, 300_000)
+})
 
 afterAll(async () => {
   await deck?.close()
@@ -84,6 +85,7 @@ afterAll(async () => {
 
 async function open(path: string) {
   const page = await deck.browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' })
+  page.setDefaultTimeout(TIMEOUT_MS)
   onTestFinished(() => page.close())
   await page.goto(deck.url + path)
   return page
@@ -121,7 +123,7 @@ it('draws no cluster on another cover', async () => {
 it('prints one page per click', async () => {
   const texts = await textsOf(await renderDocument(join(root, 'dist'), root, 'pdf', undefined))
   expect(texts.filter(text => text.includes('Fin'))).toHaveLength(BULLET_COUNT + 1)
-}, 180_000)
+})
 
 it.each([
   ['presenter/1', true],

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-chromium'
 import type { App } from 'vue'
 import { SLIDE_CONTENT_SELECTOR } from '../../core/paper/slide-content.ts'
 import type { OutlineSlide } from '../../scripts/editorial/running-order.ts'
-import { disablePreloading, TIMEOUT_MS, waitForSlide, type Deck } from './support.ts'
+import { disablePreloading, waitForSlide, type Deck } from './support.ts'
 
 interface Nav {
   readonly slides: readonly { meta: object }[]
@@ -47,7 +47,7 @@ export async function walkSlides(
   const faults: string[] = []
   const windows = presenter ? [presenter, page] : [page]
   await Promise.all([openAtFirstSlide(deck, page), presenter && openAtFirstSlide(deck, presenter, '/presenter/1')])
-  await presenter?.locator(PAGES['presenter/1']).waitFor({ timeout: TIMEOUT_MS })
+  await presenter?.locator(PAGES['presenter/1']).waitFor()
   for (const slide of deck.slides) {
     for (let click = 0, isLastClick = false; !isLastClick; click++) {
       const found = await findFaults(page, browserErrors, async () => {
@@ -86,7 +86,7 @@ export async function visitPages(deck: Deck, visitedPaths: string[] = []): Promi
     const page = await context.newPage()
     const found = await findFaults(page, browserErrors, async () => {
       await page.goto(deck.url + path)
-      await page.locator(selector).first().waitFor({ timeout: TIMEOUT_MS })
+      await page.locator(selector).first().waitFor()
       return []
     })
     // A page of the summary that overflows is a matter of layout, but it stops the export.

@@ -38,7 +38,7 @@ afterEach(async () => {
 async function expectClick(page: Page, click: number): Promise<void> {
   await waitForSlide(page, leaderLostSlide.no, click)
   const expected = await expectedDigest(leaderLostSlide.scenario as string, click)
-  await expect.poll(() => displayedDigest(page, leaderLostSlide.no), { timeout: 20_000 }).toBe(expected)
+  await expect.poll(() => displayedDigest(page, leaderLostSlide.no)).toBe(expected)
 }
 
 async function expectBothAt(click: number): Promise<void> {

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { withoutPrivateNotes } from '../../core/notes/private-cues.ts'
 import { PUBLISHED_PDFS } from '../../core/site-pages.ts'
 import { linksOf, pageTexts } from '../e2e/pdf.ts'
-import { startDeck, TIMEOUT_MS, waitForSlide, type Deck } from '../e2e/support.ts'
+import { startDeck, waitForSlide, type Deck } from '../e2e/support.ts'
 import { visitPages } from '../e2e/walk.ts'
 import { DIST } from '../../scripts/build/build.ts'
 import { readDeck, ROOT } from '../../scripts/build/deck.ts'
@@ -79,7 +79,7 @@ it('opens a run from a link printed in the slides', async () => {
   const { context, browserErrors } = await deck.open()
   const page = await context.newPage()
   await page.goto(`${deck.url}labo#${link!.slice(labUrl.length)}`)
-  await page.locator('svg.scene text').first().waitFor({ timeout: TIMEOUT_MS })
+  await page.locator('svg.scene text').first().waitFor()
   expect(await page.locator('.notice, [role="alert"]').allInnerTexts()).toEqual([])
   await context.close()
   expect(browserErrors).toEqual([])

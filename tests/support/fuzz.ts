@@ -32,21 +32,17 @@ export function describeFuzzCases<S extends { readonly description: unknown }>({
     sampledSeeds.slice(batch * BATCH_SIZE, (batch + 1) * BATCH_SIZE),
   )
   describe(`${sampledSeeds.length} fuzz cases of ${seconds} virtual seconds, followed by recovery`, () => {
-    it.each(batches.map(batch => [batch[0], batch] as const))(
-      'violate no invariant (seeds from %i)',
-      (_, batch) => {
-        const violations: string[] = []
-        for (const seed of batch) {
-          const failure = fuzz(seed, generate(seed), createCheckedRunner(world))
-          if (failure)
-            violations.push(
-              `${failure.at} µs: ${failure.property}: ${failure.sentence} Again: ${replayCommand(world.id, seed, seconds)}`,
-            )
-        }
-        expect(violations).toEqual([])
-      },
-      60_000,
-    )
+    it.each(batches.map(batch => [batch[0], batch] as const))('violate no invariant (seeds from %i)', (_, batch) => {
+      const violations: string[] = []
+      for (const seed of batch) {
+        const failure = fuzz(seed, generate(seed), createCheckedRunner(world))
+        if (failure)
+          violations.push(
+            `${failure.at} µs: ${failure.property}: ${failure.sentence} Again: ${replayCommand(world.id, seed, seconds)}`,
+          )
+      }
+      expect(violations).toEqual([])
+    })
 
     it('are reproducible, differ between seeds and have valid descriptions', () => {
       const cases = Array.from({ length: BATCH_SIZE }, (_, i) => generate(i + 1))

@@ -14,6 +14,7 @@ import { readLink } from './links.ts'
 import { WORLDS } from '../../components/player/worlds.ts'
 import { BENCH_FRAGMENT } from '../../components/lab/fragment.ts'
 import LabPage from '../../components/lab/LabPage.vue'
+import { waitFor } from './wait-for.ts'
 
 export const etcd = await loadWorld('etcd')
 const worlds = Object.fromEntries(
@@ -95,7 +96,7 @@ export async function settle(): Promise<void> {
   // The part of the lab that has just loaded loads its own world and renderer.
   await flushPromises()
   await vi.dynamicImportSettled()
-  await vi.waitFor(() => expect(page.find('.recording').exists()).toBe(false), { timeout: 30_000, interval: 5 })
+  await waitFor(() => expect(page.find('.recording').exists()).toBe(false), { interval: 5 })
   await flushPromises()
 }
 

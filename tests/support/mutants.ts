@@ -41,24 +41,20 @@ export function describeMutants(
       vi.resetModules()
     })
 
-    it.each(mutants)(
-      '$rule: $caughtBy, with seed $seed',
-      async ({ module, replace, caughtBy, seed }) => {
-        vi.resetModules()
-        mock(module, async original => {
-          const actual = await original<object>()
-          return { ...actual, ...replace(actual) }
-        })
-        // Check only the expected invariant: another might fail first and hide it.
-        const failure = await play(seed, caughtBy)
-        expect(failure).toMatchObject({ property: caughtBy })
-        expect(failure?.sentence.length).toBeGreaterThan(10)
-      },
-      60_000,
-    )
+    it.each(mutants)('$rule: $caughtBy, with seed $seed', async ({ module, replace, caughtBy, seed }) => {
+      vi.resetModules()
+      mock(module, async original => {
+        const actual = await original<object>()
+        return { ...actual, ...replace(actual) }
+      })
+      // Check only the expected invariant: another might fail first and hide it.
+      const failure = await play(seed, caughtBy)
+      expect(failure).toMatchObject({ property: caughtBy })
+      expect(failure?.sentence.length).toBeGreaterThan(10)
+    })
 
     it('but reports nothing for the same seeds on the original code', async () => {
       for (const seed of new Set(mutants.map(s => s.seed))) expect(await play(seed), `seed ${seed}`).toBeNull()
-    }, 60_000)
+    })
   })
 }

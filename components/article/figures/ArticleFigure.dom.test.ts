@@ -15,6 +15,7 @@ import { runOf } from '../../player/playback/runs.ts'
 import { loadRenderer } from '../../player/worlds.ts'
 import ArticleFold from '../ArticleFold.vue'
 import ArticleFigure from './ArticleFigure.vue'
+import { waitFor } from '../../../tests/support/wait-for.ts'
 import './InlineRun.vue'
 
 // It draws a slide with Slidev's own components.
@@ -158,7 +159,7 @@ describe('a run', () => {
     await Promise.all([loadWorld(world), loadRenderer(world)])
     const figure = mountFigure({ click: 1, captionHtml: 'La fin.', start }, { runs: 'single' })
     await scrollTo(distance)
-    await vi.waitFor(() => figure.get('svg.scene'))
+    await waitFor(() => figure.get('svg.scene'))
     return figure
   }
 

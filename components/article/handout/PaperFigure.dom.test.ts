@@ -1,8 +1,9 @@
 import { mount } from '@vue/test-utils'
-import { expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { frameWith, sectionWith } from '../../../tests/support/deck-reading.ts'
 import { slides } from '../../../tests/support/slidev-client.ts'
 import PaperFigure from './PaperFigure.vue'
+import { waitFor } from '../../../tests/support/wait-for.ts'
 
 async function printRun(scenario: string, clicks: number[]) {
   slides.value = [{ no: 1, meta: { slide: { frontmatter: { scenario } } } }]
@@ -10,7 +11,7 @@ async function printRun(scenario: string, clicks: number[]) {
   const figure = mount(PaperFigure, {
     props: { frame: frameWith({ panels }), section: sectionWith({ runs: 'single' }), isFirst: true },
   })
-  await vi.waitFor(() => expect(figure.findAll('.drawn, [role="alert"]')).toHaveLength(clicks.length), 30_000)
+  await waitFor(() => expect(figure.findAll('.drawn, [role="alert"]')).toHaveLength(clicks.length))
   return figure
 }
 

@@ -6,6 +6,7 @@ import { mockMediaQueries } from '../../../tests/support/media-queries.ts'
 import { mockScrolling } from '../../../tests/support/scrolling.ts'
 import { loadRenderer } from '../../player/worlds.ts'
 import RemediesFigure from './RemediesFigure.vue'
+import { waitFor } from '../../../tests/support/wait-for.ts'
 import './RemediesScene.vue'
 
 let scrollTo: ReturnType<typeof mockScrolling>
@@ -29,7 +30,7 @@ async function settle(): Promise<void> {
 async function mountInView(): Promise<void> {
   figure = mount(RemediesFigure)
   await scrollTo('in-view')
-  await vi.waitFor(() => settle().then(() => figure.get('svg.scene')), { timeout: 30_000 })
+  await waitFor(() => settle().then(() => figure.get('svg.scene')))
   await settle()
 }
 

@@ -48,8 +48,6 @@ import {
 import { architectureFiles, architectures } from '../../../tests/support/scenarios.ts'
 import { loadRenderer } from '../../player/worlds.ts'
 
-const CURE_TIMEOUT_MS = 300_000
-
 const { assumed } = architectures
 const all = allArchitectures()
 const { pick } = createRandomChoices(1, 'lab')
@@ -139,5 +137,4 @@ it.each(cured.map(architecture => [nameOf(architecture), architecture] as const)
       }
     }
   },
-  CURE_TIMEOUT_MS,
 )

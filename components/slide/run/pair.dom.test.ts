@@ -1,6 +1,6 @@
 /** Tests the slide that shows two runs side by side. Each click leads to the next cue. */
 import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it } from 'vitest'
 import { sampleForSuite } from '../../../tests/support/amount.ts'
 import { scenarios } from '../../../tests/support/scenarios.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
@@ -10,6 +10,7 @@ import { clicks, isPrintMode, resetSlide } from '../../../tests/support/slidev-c
 import { loadRenderer, WORLDS } from '../../player/worlds.ts'
 import PairRun from './PairRun.vue'
 import PairScene from '../../player/pair/PairScene.vue'
+import { waitFor } from '../../../tests/support/wait-for.ts'
 
 /**
  * The same incident with a quorum (left) and without (right). Click 1 cuts the link between A (m1, m2) and B (m3). At
@@ -66,7 +67,7 @@ it('applies a user action to both runs and hides the scenario’s captions', asy
   await mountPair({ still: false })
   await run.get('.link').trigger('click')
   await run.get('[role="menuitem"]').trigger('click')
-  await vi.waitFor(() => expect(run.findAll('.link.cut')).toHaveLength(2))
+  await waitFor(() => expect(run.findAll('.link.cut')).toHaveLength(2))
   for (const story of pairedScenarios) expect(run.get('.run-caption').text()).not.toContain(cuesOf(story)[0])
 })
 

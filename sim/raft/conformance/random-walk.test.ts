@@ -285,24 +285,20 @@ class RandomWalk {
 }
 
 describe('on a random walk', () => {
-  it.each([false, true])(
-    'groups stay safe and recover afterwards (pre-vote %s)',
-    preVote => {
-      // 40 of the seeds 1 to 200, or all of them in `npm run test:long`.
-      const seeds = seedsForSuite(40, 200)
-      let confChangeCount = 0
-      let snapshotRestoreCount = 0
-      for (const seed of seeds) {
-        const walk = new RandomWalk(seed * 7_919, preVote)
-        for (let i = 0; i < 3_000; i++) walk.takeRandomStep()
-        confChangeCount += walk.confChangeCount
-        snapshotRestoreCount += walk.snapshotRestoreCount
-        expect(walk.recover(), `seed ${seed}: the group commits again once the faults stop`).toBe(true)
-      }
-      // Checks that the walks exercised configuration changes and snapshots.
-      expect(confChangeCount).toBeGreaterThan(15 * seeds.length)
-      expect(snapshotRestoreCount).toBeGreaterThan(2.5 * seeds.length)
-    },
-    60_000,
-  )
+  it.each([false, true])('groups stay safe and recover afterwards (pre-vote %s)', preVote => {
+    // 40 of the seeds 1 to 200, or all of them in `npm run test:long`.
+    const seeds = seedsForSuite(40, 200)
+    let confChangeCount = 0
+    let snapshotRestoreCount = 0
+    for (const seed of seeds) {
+      const walk = new RandomWalk(seed * 7_919, preVote)
+      for (let i = 0; i < 3_000; i++) walk.takeRandomStep()
+      confChangeCount += walk.confChangeCount
+      snapshotRestoreCount += walk.snapshotRestoreCount
+      expect(walk.recover(), `seed ${seed}: the group commits again once the faults stop`).toBe(true)
+    }
+    // Checks that the walks exercised configuration changes and snapshots.
+    expect(confChangeCount).toBeGreaterThan(15 * seeds.length)
+    expect(snapshotRestoreCount).toBeGreaterThan(2.5 * seeds.length)
+  })
 })

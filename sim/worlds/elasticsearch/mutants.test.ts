@@ -122,26 +122,22 @@ afterEach(() => {
   vi.resetModules()
 })
 
-it.each(mutants)(
-  '$caughtBy catches the mutant in which $bug',
-  async ({ module, overrides, caughtBy }) => {
-    vi.resetModules()
-    vi.doMock(module, async original => ({ ...(await original<object>()), ...overrides }))
-    const { fuzz } = await import('./fuzz.ts')
-    const { createCheckedRunner } = await import('../../commands/fuzz.ts')
-    const { elasticsearch } = await import('./verification.ts')
-    const worldWithOneInvariant = {
-      ...elasticsearch,
-      invariants: elasticsearch.invariants.filter(({ id }) => id === caughtBy),
-    }
-    for (let seed = 1; seed <= 300; seed++) {
-      const failure = fuzz(seed, generateFuzzCase(seed, 60_000_000), createCheckedRunner(worldWithOneInvariant))
-      if (failure?.property === caughtBy) return expect(failure.sentence.length).toBeGreaterThan(10)
-    }
-    expect.fail(`none of 300 fuzz cases violates ${caughtBy}`)
-  },
-  30_000,
-)
+it.each(mutants)('$caughtBy catches the mutant in which $bug', async ({ module, overrides, caughtBy }) => {
+  vi.resetModules()
+  vi.doMock(module, async original => ({ ...(await original<object>()), ...overrides }))
+  const { fuzz } = await import('./fuzz.ts')
+  const { createCheckedRunner } = await import('../../commands/fuzz.ts')
+  const { elasticsearch } = await import('./verification.ts')
+  const worldWithOneInvariant = {
+    ...elasticsearch,
+    invariants: elasticsearch.invariants.filter(({ id }) => id === caughtBy),
+  }
+  for (let seed = 1; seed <= 300; seed++) {
+    const failure = fuzz(seed, generateFuzzCase(seed, 60_000_000), createCheckedRunner(worldWithOneInvariant))
+    if (failure?.property === caughtBy) return expect(failure.sentence.length).toBeGreaterThan(10)
+  }
+  expect.fail(`none of 300 fuzz cases violates ${caughtBy}`)
+})
 
 it('every invariant and the liveness check catch at least one mutant', async () => {
   const { invariants } = await import('./invariants.ts')

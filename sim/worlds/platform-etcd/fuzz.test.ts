@@ -48,5 +48,5 @@ describe('properties that state snapshots share instead of copying', () => {
         `seed ${seed}`,
       ).toBeNull()
     }
-  }, 60_000)
+  })
 })

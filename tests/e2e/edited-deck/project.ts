@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Browser } from 'playwright-chromium'
 import { parseDocument } from 'yaml'
+import { TIMEOUT_MS } from '../../support/deadline.ts'
 import { copyProject } from '../../support/project.ts'
 
 /** The tests recognise each image by its width. */
@@ -72,6 +73,7 @@ export async function createEditedProject(root: string, browser: Browser): Promi
   write('global-bottom.vue', '<template><img src="/badge.png" alt="" class="absolute top-0 right-0"></template>')
 
   const page = await browser.newPage()
+  page.setDefaultTimeout(TIMEOUT_MS)
   for (const image of Object.values(IMAGES))
     write(image.path, Buffer.from(await page.evaluate(drawImage, image), 'base64'))
   await page.close()

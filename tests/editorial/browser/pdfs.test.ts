@@ -20,7 +20,7 @@ const cache: RenderCache = {}
 beforeAll(async () => {
   deck = await startDeck(DIST, '/', ROOT)
   handout = await renderDocument(DIST, ROOT, 'handout', undefined, cache)
-}, 600_000)
+})
 afterAll(() => deck?.close())
 
 it('the handout is legible, with good page breaks and true page numbers', async () => {

@@ -81,7 +81,7 @@ describe('persist, then send', () => {
     }
     expect(votes).toBeGreaterThan(100)
     expect(acks).toBeGreaterThan(1_000)
-  }, 60_000)
+  })
 
   it('a follower responds only after its sync', () => {
     const engine = stableCluster()

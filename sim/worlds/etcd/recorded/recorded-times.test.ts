@@ -137,7 +137,7 @@ describe('a follower is isolated for 10 s, and comes back', () => {
     expectDocumented('isolated-follower-pre-vote', gaps)
     // The recorded gaps are OS scheduling noise: writes were as slow during the isolation (8 to 10 ms).
     expect(Math.max(...gaps)).toBeLessThanOrEqual(Math.max(...recordedTimes['isolated-follower-pre-vote'].ms))
-  }, 30_000)
+  })
 
   it('isolated-follower: without pre-vote the leader is deposed, eight to ten terms later', () => {
     const runs = mapSeeds(200, seed => isolateFollower(seed, false))
@@ -150,7 +150,7 @@ describe('a follower is isolated for 10 s, and comes back', () => {
     expect(quantile(terms, 0.01)).toBeLessThanOrEqual(8)
     expect(quantile(terms, 0.99)).toBeGreaterThanOrEqual(10)
     expect(quantile(terms, 0.5)).toBe(9)
-  }, 30_000)
+  })
 })
 
 describe('the leadership is handed over', () => {
@@ -264,7 +264,7 @@ describe('a lagging follower restarts', () => {
       'catch-up-log',
       runs.map(result => result.ms),
     )
-  }, 30_000)
+  })
 
   it('catch-up-snapshot: 12,000 entries, by a snapshot', () => {
     const runs = mapSeeds(8, seed => catchUp(seed, 12_000))
@@ -273,5 +273,5 @@ describe('a lagging follower restarts', () => {
       'catch-up-snapshot',
       runs.map(result => result.ms),
     )
-  }, 30_000)
+  })
 })

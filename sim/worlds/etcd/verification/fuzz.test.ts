@@ -24,16 +24,12 @@ const SEEDS = seedsForSuite(40, 3_000)
 
 describe(`${SEEDS.length} fuzz cases of 60 virtual seconds`, () => {
   // Split into parts so that the test runner shows progress.
-  it.each([0, 1, 2, 3, 4, 5])(
-    'violate no property and recover (part %i of 0 to 5)',
-    part => {
-      const results = SEEDS.filter((_, i) => i % 6 === part).map(runSeed)
-      expect(results.flatMap(({ finding }) => finding ?? [])).toEqual([])
-      // An undecided history check must not count as a pass.
-      expect(results.filter(({ undecided }) => undecided)).toEqual([])
-    },
-    300_000,
-  )
+  it.each([0, 1, 2, 3, 4, 5])('violate no property and recover (part %i of 0 to 5)', part => {
+    const results = SEEDS.filter((_, i) => i % 6 === part).map(runSeed)
+    expect(results.flatMap(({ finding }) => finding ?? [])).toEqual([])
+    // An undecided history check must not count as a pass.
+    expect(results.filter(({ undecided }) => undecided)).toEqual([])
+  })
 
   it.each(REGRESSION_SEEDS)('regression seed %i passes', seed => {
     expect(runRegressionSeed(seed).finding).toBeNull()
@@ -47,13 +43,9 @@ it.each([
   [13603, 'the member with the longest log uses an old configuration and needs the vote of a removed member'],
   [32466, 'a leader is removed while it is paused, and believes it still leads'],
   [46896, 'the same, among other settings'],
-])(
-  'seed %i passes: %s',
-  seed => {
-    expect(runRegressionSeed(seed).finding).toBeNull()
-  },
-  60_000,
-)
+])('seed %i passes: %s', seed => {
+  expect(runRegressionSeed(seed).finding).toBeNull()
+})
 
 describe('the fuzz case generator', () => {
   const cases = Array.from({ length: 300 }, (_, i) => fuzzCaseOf(i + 1, 60))
@@ -151,7 +143,7 @@ describe('the fuzz case generator', () => {
     expect(totals.joined).toBeGreaterThan(5)
     expect(totals.removed).toBeGreaterThan(5)
     expect(totals.compacted).toBeGreaterThan(15)
-  }, 60_000)
+  })
 })
 
 it('reports an engine assertion as a finding instead of throwing', () => {

@@ -310,5 +310,5 @@ describe('differences between stores', () => {
     let violation: string | null = null
     while (violation === null && memberOf(engine, 'm2').applied < 600) violation = writeOne()
     expect(violation).toMatch(/^m\d and m\d have both applied entry 512, and their stores differ$/)
-  }, 20_000)
+  })
 })

@@ -230,7 +230,7 @@ describe.each([{ disasters: false }, { disasters: true }])(
       expect(total(run => run.snapshots)).toBeGreaterThan(2 * runCount)
       expect(total(run => run.lineages)).toBeGreaterThanOrEqual(disasters ? 3 * runCount : runCount)
       expect(total(run => run.lineages - run.outsideModel)).toBeGreaterThan(runCount / 2)
-    }, 120_000)
+    })
   },
 )
 
@@ -240,11 +240,7 @@ describe.each([{ disasters: false }, { disasters: true }])(
  */
 const REGRESSION_SEEDS = [392, 420, 587, 702, 708, 723, 829, 846, '392 as 3.6.0', '462 as 3.6.0'] as const
 
-it.each(REGRESSION_SEEDS)(
-  'regression seed %s passes with disasters',
-  seedAndVersion => {
-    const [seed, version] = String(seedAndVersion).split(' as ')
-    expect(runSeed(Number(seed), true, version).violations).toEqual([])
-  },
-  20_000,
-)
+it.each(REGRESSION_SEEDS)('regression seed %s passes with disasters', seedAndVersion => {
+  const [seed, version] = String(seedAndVersion).split(' as ')
+  expect(runSeed(Number(seed), true, version).violations).toEqual([])
+})

@@ -84,13 +84,13 @@ describe('the invariants', () => {
     expect(runs.filter(run => successCount(run) > 0).length).toBeGreaterThan(seeds.length * 0.9)
     expect(total(successCount)).toBeGreaterThan(30 * seeds.length)
     expect(total(highestTerm)).toBeGreaterThan(3 * seeds.length)
-  }, 120_000)
+  })
 
   it('hold when every voter restarts right after voting', () => {
     const runs = Array.from({ length: 100 }, (_, i) => runRestartingVoters(etcd, i + 1))
     expect(runs.flatMap(run => run.violations)).toEqual([])
     expect(runs.reduce((sum, run) => sum + run.restarts, 0)).toBeGreaterThan(400)
-  }, 60_000)
+  })
 
   it('keep every acknowledged write in the committed log', () => {
     for (let seed = 1; seed <= 40; seed++) {
@@ -104,7 +104,7 @@ describe('the invariants', () => {
         }
       }
     }
-  }, 60_000)
+  })
 })
 
 /** Types of the modules that mutants replace. */
@@ -310,7 +310,6 @@ describe('an invariant', () => {
       expect(reported.map(v => v.invariant)).toEqual([invariant])
       expect(reported[0].sentence.length).toBeGreaterThan(10)
     },
-    60_000,
   )
 
   it('log-matching detects an unchanged entry whose predecessor changed', () => {

@@ -55,7 +55,6 @@ describe('fuzzing detects that', () => {
       expect(finding).toMatchObject({ seed, property: caughtBy })
       expect(finding?.sentence.length).toBeGreaterThan(10)
     },
-    20_000,
   )
 
   it('the same seeds pass without the mutants', async () => {
@@ -63,7 +62,7 @@ describe('fuzzing detects that', () => {
     const { fuzz, fuzzCaseOf } = await import('./fuzz.ts')
     for (const seed of new Set(mutants.filter(mutant => !mutant.needsElectionCase).map(mutant => mutant.seed)))
       expect(fuzz(seed, fuzzCaseOf(seed, 60), createCheckedRunner).finding).toBeNull()
-  }, 60_000)
+  })
 })
 
 it('every checker has a mutant', async () => {
@@ -95,7 +94,7 @@ describe('election fuzz cases', () => {
     // 6 seeds in `npm test`, 24 in `npm run test:long`.
     for (const seed of seedsForSuite(6, 24))
       expect(fuzz(seed, generateElectionCase(seed), createCheckedRunner).finding).toBeNull()
-  }, 120_000)
+  })
 
   it('are deterministic and contain many crashes', () => {
     expect(generateElectionCase(7)).toEqual(generateElectionCase(7))
