@@ -47,10 +47,9 @@ export async function loadCatalogue({
 export function cataloguePaths({ root = PROJECT_ROOT, only }: { root?: string; only?: string }): string[] {
   const folder = join(root, 'scenarios')
   return scenarioFiles(folder).filter(path => {
+    if (only !== undefined && idOf(path) !== only.normalize()) return false
     const [subfolder, ...rest] = relative(folder, path).split(sep)
-    return (
-      rest.length > 0 && !OTHER_FOLDERS.includes(subfolder) && (only === undefined || idOf(path) === only.normalize())
-    )
+    return rest.length > 0 && !OTHER_FOLDERS.includes(subfolder)
   })
 }
 

@@ -50,6 +50,8 @@ export async function withRenderer(deck: SourceDeck, base: string, use: (render:
       compileScenarios(),
       compileDrawings(),
       formerPictureImports(),
+      // An empty source map stops Vite from computing one for each module, which is slow.
+      { name: 'deck:without-source-maps', enforce: 'post', transform: code => ({ code, map: { mappings: '' } }) },
     ],
   })
   try {
