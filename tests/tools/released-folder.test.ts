@@ -2,7 +2,7 @@
  * A speaker's folder of a past release still gives the same scenarios and texts. That of d61fc179 uses `extends`,
  * `expect`, `::texte::` and the `$name` durations of `durees.yaml`; 5e33a1bd adds choices, `needs` and `[si]`;
  * aaf31d1a adds YAML drawings, and 4cbeeb9c `[si solo]` and `database.extends`.
- * `released.test.ts` runs `outline` on it.
+ * `released-commands.test.ts` runs `outline` on it.
  */
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
