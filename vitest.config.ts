@@ -13,10 +13,14 @@ import { compileDrawings } from './scripts/build/drawings/plugin.ts'
 import { TEST_TIMEOUT_MS, TIMEOUT_MS } from './tests/support/deadline.ts'
 import { frozenScenarios } from './tests/support/frozen-scenarios-plugin.ts'
 import { withoutSlidev } from './tests/support/slidev-alias.ts'
+import { filesForSuite } from './tests/tools/slow-tests.ts'
 
-const IS_LONG = process.env.DECK_TESTS === 'long'
+const SUITE = process.env.DECK_TESTS
+const IS_LONG = SUITE === 'long'
 
 const LONG = IS_LONG ? [] : ['**/*.long.test.ts']
+
+const PUBLISHED = 'tests/editorial/published.test.ts'
 
 const SHARED = {
   environment: 'node',
@@ -39,6 +43,9 @@ const NATIVE_SIMULATOR = {
     },
   },
 }
+
+/** Where nothing is mocked or frozen, Node loads the catalogue and the build's modules too, and only once. */
+const NATIVE_BUILD = { server: { deps: { external: [/\/(?:sim|scripts|core)\/(?!.*test).*\.ts$/] } } }
 
 /** These slow tests of the checkers replace modules of the simulator, so Vitest must load it. Long suite only. */
 const MUTANTS = [
@@ -94,11 +101,13 @@ export default defineConfig({
           ...SHARED,
           ...NATIVE_SIMULATOR,
           name: 'unit',
-          include: [
-            '{sim,scripts,core,composables,components,setup}/**/*.test.ts',
-            'tests/{bench,compare,explore,support,tools}/**/*.test.ts',
-          ],
-          exclude: ['**/*.dom.test.ts', ...MUTANTS, ...LONG, '**/node_modules/**'],
+          ...filesForSuite(SUITE, {
+            include: [
+              '{sim,scripts,core,composables,components,setup}/**/*.test.ts',
+              'tests/{bench,compare,explore,support,tools}/**/*.test.ts',
+            ],
+            exclude: ['**/*.dom.test.ts', ...MUTANTS, ...LONG, '**/node_modules/**'],
+          }),
         },
       },
       {
@@ -117,22 +126,34 @@ export default defineConfig({
           name: 'dom',
           environment: 'happy-dom',
           setupFiles: ['tests/support/dom-setup.ts'],
-          include: ['{composables,components,layouts,setup,tests/support}/**/*.dom.test.ts'],
+          ...filesForSuite(SUITE, {
+            include: ['{composables,components,layouts,setup,tests/support}/**/*.dom.test.ts'],
+          }),
         },
       },
       {
         plugins: [frozenScenarios()],
-        test: { ...BROWSER_TESTS, name: 'e2e', include: ['tests/e2e/**/*.test.ts'], exclude: LONG },
+        test: {
+          ...BROWSER_TESTS,
+          name: 'e2e',
+          ...filesForSuite(SUITE, { include: ['tests/e2e/**/*.test.ts'], exclude: LONG }),
+        },
       },
-      { test: { ...BROWSER_TESTS, name: 'talk', include: ['tests/editorial/talk.test.ts'] } },
-      { test: { ...BROWSER_TESTS, name: 'published', include: ['tests/editorial/published.test.ts'] } },
+      {
+        test: {
+          ...BROWSER_TESTS,
+          ...NATIVE_BUILD,
+          name: 'talk',
+          ...filesForSuite(SUITE, { include: ['tests/editorial/*.test.ts'], exclude: [PUBLISHED, ...LONG] }),
+        },
+      },
+      { test: { ...BROWSER_TESTS, name: 'published', include: [PUBLISHED] } },
       {
         plugins: [vue()],
         resolve: withoutSlidev,
         test: {
           ...SHARED,
-          // Nothing is mocked here, so Node loads the catalogue and the build's modules too, and only once.
-          server: { deps: { external: [/\/(?:sim|scripts|core)\/(?!.*test).*\.ts$/] } },
+          ...NATIVE_BUILD,
           name: 'editorial',
           sequence: { groupOrder: 2 },
           include: ['tests/editorial/*/*.test.ts'],

@@ -59,7 +59,7 @@ it.each(sampleForSuite(Object.keys(inNode), 12))(
         recordTo(run, end)
         expect(runHash(run)).toBe(inNode[name].traceHash)
       }),
-      // Two runs in `npm test`, more in the long suite.
+      // Two runs in CI, more in the long suite.
       { numRuns: countForSuite(2, name === 'bad-network' ? 5 : 20), seed: 20_261_120 },
     )
   },

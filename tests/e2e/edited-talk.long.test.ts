@@ -1,5 +1,5 @@
 /**
- * What `npm test` makes of a talk that its speakers have edited: the released one, with a long value in every field
+ * What CI makes of a talk that its speakers have edited: the released one, with a long value in every field
  * of `themeConfig`, bullet notes, ordinary edits that must pass and broken slides that must be named.
  */
 import { appendFileSync, copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

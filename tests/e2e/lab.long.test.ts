@@ -1,5 +1,5 @@
 /**
- * Tests the lab: its layout, the links to it from slides, and its sharing features. `npm test` uses only a phone's
+ * Tests the lab: its layout, the links to it from slides, and its sharing features. CI uses only a phone's
  * screen; the long suite adds a desktop's.
  */
 import { readFile } from 'node:fs/promises'

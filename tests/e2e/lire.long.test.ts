@@ -306,7 +306,7 @@ it('on a phone, renders only the slides near the viewport, and stops animating i
   expect(browserErrors).toEqual([])
 })
 
-// `npm test` uses the first screen size, and the long suite all three.
+// CI uses the first screen size, and the long suite all three.
 describe.each(
   [
     [360, 740],

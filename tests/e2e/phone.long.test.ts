@@ -221,7 +221,7 @@ function findIllegibleTexts([minFontPx, minShrunkPx]: readonly [number, number])
   ]
 }
 
-/** `npm test` checks the last caption of these; the long suite checks every caption of every scenario. */
+/** CI checks the last caption of these; the long suite checks every caption of every scenario. */
 const CROWDED_SCENARIOS = ['site-loss', 'two-two-one', 'kafka-three-sites', 'es-tiebreaker', 'two-clusters']
 
 it.each(

@@ -117,7 +117,7 @@ export async function checkSlides(
     problems.push(...clickProblems.map(each => `${label}: ${each}`))
   }
   const presenter = withPresenter ? await context.newPage() : undefined
-  const faults = await walkSlides(deck, page, browserErrors, inspect, presenter)
+  const faults = await walkSlides(deck, page, browserErrors, inspect, { presenter })
   await context.close()
   return { faults: [...faults, ...wrongFrames], problems: [...new Set(problems)], count }
 }

@@ -29,12 +29,18 @@ const PAGES = {
 export const describeSlide = ({ address, no }: OutlineSlide, click: number) =>
   `/${address} (slide ${no}, click ${click})`
 
+interface WalkOptions {
+  /** A window of the same context, which then gets the keys and must stay with the other. */
+  presenter?: Page
+  /** Leaves each slide as soon as it has opened. */
+  skipsClicks?: boolean
+}
+
 /**
  * Presses PageDown through the whole deck, and calls `inspect` on each click that works. Slidev counts the clicks, so
  * a slide need not declare them.
  *
  * @param browserErrors those that the page's context records
- * @param presenter a window of the same context, which then gets the keys and must stay with `page`
  * @returns the faults, each naming its slide
  */
 export async function walkSlides(
@@ -42,7 +48,7 @@ export async function walkSlides(
   page: Page,
   browserErrors: string[],
   inspect: (slide: OutlineSlide, click: number, isLastClick: boolean) => Promise<void>,
-  presenter?: Page,
+  { presenter, skipsClicks = false }: WalkOptions = {},
 ): Promise<string[]> {
   const faults: string[] = []
   const windows = presenter ? [presenter, page] : [page]
@@ -55,7 +61,7 @@ export async function walkSlides(
         return page.locator(`#slideshow .slidev-page-${slide.no}`).evaluate(findEmptyScenes, slide.scenario !== null)
       })
       if (found.length === 0) {
-        isLastClick = click >= (await page.evaluate(() => slidevNav.clicksTotal))
+        isLastClick = skipsClicks || click >= (await page.evaluate(() => slidevNav.clicksTotal))
         await inspect(slide, click, isLastClick)
       }
       found.push(...browserErrors.splice(0))
@@ -65,7 +71,7 @@ export async function walkSlides(
       // The other clicks of a broken slide would repeat its faults.
       if (found.length > 0) isLastClick = true
       if (presenter && isLastClick && !slide.appendix && deck.slides[slide.no]?.appendix) await resetTimer(presenter)
-      await windows[0].keyboard.press(found.length > 0 ? 'ArrowDown' : 'PageDown')
+      await windows[0].keyboard.press(skipsClicks || found.length > 0 ? 'ArrowDown' : 'PageDown')
     }
   }
   return faults

@@ -1,4 +1,4 @@
-/** The Vitest reporter with which `npm test` prints failed editorial checks as warnings, without stack traces. */
+/** The Vitest reporter of `npm run test:warnings`. It prints failed checks as warnings, without stack traces. */
 import type { Reporter, TestModule } from 'vitest/node'
 
 export default class WarningReporter implements Reporter {

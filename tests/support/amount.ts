@@ -1,11 +1,11 @@
-/** Sizes of expensive tests: `npm test` runs an even sample of the cases, and `npm run test:long` runs them all. */
+/** Sizes of expensive tests: CI runs an even sample of the cases, and `npm run test:long` runs them all. */
 import process from 'node:process'
 
 export const isLongSuite = (): boolean => process.env.DECK_TESTS === 'long'
 
 export const countForSuite = (quickCount: number, longCount: number): number => (isLongSuite() ? longCount : quickCount)
 
-/** `quickCount` evenly spaced items in `npm test`, the whole list in `npm run test:long`. */
+/** `quickCount` evenly spaced items in CI, the whole list in `npm run test:long`. */
 export function sampleForSuite<T>(list: readonly T[], quickCount: number): readonly T[] {
   if (isLongSuite() || quickCount >= list.length) return list
   return Array.from({ length: quickCount }, (_, i) => list[Math.floor(((i + 0.5) * list.length) / quickCount)])

@@ -10,7 +10,7 @@ import { seedsForSuite } from './amount.ts'
 
 interface FuzzSuite<S> {
   readonly world: WorldWithInvariants
-  /** Number of seeds in `npm run test:long`. `npm test` runs a tenth of them. */
+  /** Number of seeds in `npm run test:long`. CI runs a tenth of them. */
   readonly seeds: number
   /** Duration of each case in virtual seconds, for the replay command. */
   readonly seconds: number

@@ -1,5 +1,6 @@
 /**
- * `npm test`: lints, type-checks, builds the fixture deck and the talk, and tests both.
+ * `npm test`: the quick tests, and a short visit of the built talk. `--rest` runs lint, types and the slow tests
+ * instead; with `--reuse-talk`, they open the talk that `npm test` has just built.
  * Editorial checks of the talk only warn, so that speakers can edit it freely; with `--long` they must pass.
  */
 import { spawn } from 'node:child_process'
@@ -24,37 +25,45 @@ const script = (name: string): Command => ({ name, line: `npm run ${name}` })
 
 const [lint, typecheck, buildTalk, buildFixture] = ['lint', 'typecheck', 'build:talk', 'build:fixture'].map(script)
 
-/**
- * Each Vitest worker loads and optimizes the simulator again, so a project shares the cores with other steps instead
- * of taking them all. The longest step starts first, beside a build that fills the compile cache. The browser tests
- * come late, since a busy machine adds to their work, and the warnings use the time that they spend waiting.
- */
-const SHORT_SUITE: Command[] = [
-  { name: 'unit tests', line: 'vitest run --configLoader=native --project unit --maxWorkers=50%' },
-  buildTalk,
+const vitest = (name: string, options: string): Command => ({
+  name,
+  line: `vitest run --configLoader=native ${options}`,
+})
+
+// Each Vitest worker loads and optimizes the simulator again, so a project shares the cores with other steps instead
+// of taking them all.
+const unitTests = vitest('unit tests', '--project unit --maxWorkers=50%')
+const componentTests = vitest('component tests', '--project dom --maxWorkers=50%')
+const browserTests = vitest('browser tests', '--project e2e --project talk')
+
+/** The longest step starts first, beside a build that fills the compile cache. */
+const QUICK_SUITE: Command[] = [unitTests, buildTalk, componentTests, { ...browserTests, needs: [buildTalk] }]
+
+/** Browsers come late, since a busy machine adds to their work. The warnings use the time that they spend waiting. */
+const restSuite = (builds: Command[]): Command[] => [
+  unitTests,
   lint,
   typecheck,
-  buildFixture,
-  { name: 'component tests', line: 'vitest run --configLoader=native --project dom --maxWorkers=50%' },
-  {
-    name: 'browser tests',
-    line: 'vitest run --configLoader=native --project e2e --project talk',
-    needs: [buildTalk, buildFixture],
-  },
+  ...builds,
+  componentTests,
+  { ...browserTests, needs: builds },
   { name: 'editorial warnings', line: 'npm run --silent test:warnings -- --maxWorkers=50%', isAdvisory: true },
 ]
 
 const LONG_PREPARATION = [typecheck, buildTalk, buildFixture, lint]
 const LONG_TESTS = ['test:built', 'test:editorial', 'explore'].map(name => ({ ...script(name), runsAlone: true }))
 
-const { values } = parseArgs({ options: { long: { type: 'boolean', default: false } } })
+const { values } = parseArgs({
+  options: { 'long': { type: 'boolean' }, 'rest': { type: 'boolean' }, 'reuse-talk': { type: 'boolean' } },
+})
+const steps = values.rest ? restSuite(values['reuse-talk'] ? [buildFixture] : [buildTalk, buildFixture]) : QUICK_SUITE
 const env = {
   ...process.env,
   // The tests start Node about a hundred times. The cache saves each from stripping types and compiling again.
   NODE_COMPILE_CACHE: fileURLToPath(new URL('../../node_modules/.cache/compiled', import.meta.url)),
   // The compilers and the simulator allocate many short-lived objects. More room for them means fewer collections.
   NODE_OPTIONS: `--max-semi-space-size=128 ${process.env.NODE_OPTIONS ?? ''}`,
-  ...(values.long && { DECK_TESTS: 'long' }),
+  DECK_TESTS: values.long ? 'long' : values.rest ? 'rest' : 'quick',
 }
 let warnings = ''
 let passedTestCount = 0
@@ -85,7 +94,7 @@ const failed = values.long
       ...(await runSteps(LONG_PREPARATION, runCommand, { concurrency, stopsAtFailure: false })),
       ...(await runSteps(LONG_TESTS, runCommand, { concurrency: 1, stopsAtFailure: false })),
     ]
-  : await runSteps(SHORT_SUITE, runCommand, { concurrency, stopsAtFailure: true })
+  : await runSteps(steps, runCommand, { concurrency, stopsAtFailure: true })
 for (const { line } of failed) console.error(`“${line}” failed.`)
 if (failed.length > 0) process.exitCode = 1
 else process.stdout.write(warnings)

@@ -1,7 +1,7 @@
 /**
  * `npm run check:etcd [-- NAME…] [--record]` plays the sessions (lists of etcdctl commands and faults) of `recorded/`
  * on a real etcd and on the simulator, and prints the first difference. `--record` saves the real output, which
- * `npm test` replays without needing etcd. `--drawn 1..200` plays random sessions with these seeds instead.
+ * CI replays without needing etcd. `--drawn 1..200` plays random sessions with these seeds instead.
  *
  * `--summary` is the same as `check:kubernetes -- --summary`.
  *

@@ -33,7 +33,7 @@ const all = sessionsOf(recordings)
 
 it.each([
   ...all.filter(isAlwaysReplayed),
-  // Nine of the other recordings in `npm test`, all of them in the long suite.
+  // Nine of the other recordings in CI, all of them in the long suite.
   ...sampleForSuite(
     all.filter(recording => !isAlwaysReplayed(recording)),
     9,

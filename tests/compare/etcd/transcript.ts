@@ -1,6 +1,6 @@
 /**
  * A console session as text: the initial cluster, then each command and its output. The same
- * file is the script that `npm run check:etcd` plays and the data that `npm test` compares with:
+ * file is the script that `npm run check:etcd` plays and the data that the tests compare with:
  *
  *     # A full database takes writes again once it is defragmented.
  *     # etcd 3.4.23; members 3, machines 5, quota 65536

@@ -22,7 +22,7 @@ const USAGE = `usage: npm run check:kafka -- [NAME…] [options]
   --slides     the Kafka scenarios that the slides show, as they show them
   --runs N     play each case at least N times (default 1)
   --summary    run the Kafka blocks of docs/fiche.md instead
-  --record     save what Kafka did, for npm test
+  --record     save what Kafka did, for the tests
   --recorded   compare with the saved runs (default: all); needs no Java
   --jobs N     clusters running at once (default 4)
 Exit code: 0 if Kafka matches or only varies, 1 if it differs or cannot be run, 2 if inconclusive.`

@@ -1,7 +1,7 @@
 /**
  * `npm run check:opensearch [-- --record]` plays the allocation cases on a real OpenSearch 3 cluster (a fork of
  * Elasticsearch) and on the simulator, and prints the differences. `--record` rewrites `recording.json`, which
- * `npm test` compares with the simulator. `--summary` checks the blocks of the article instead.
+ * CI compares with the simulator. `--summary` checks the blocks of the article instead.
  *
  * The binary is `OPENSEARCH_BIN`, or `opensearch` on the PATH. OpenSearch does not run as root.
  */

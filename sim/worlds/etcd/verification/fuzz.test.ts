@@ -19,7 +19,7 @@ const runRegressionSeed = (seed: number) => fuzz(seed, withoutMessageFaults(fuzz
  */
 const REGRESSION_SEEDS = [52303, 45771, 76540]
 
-// 40 seeds in `npm test`, 3,000 in `npm run test:long`.
+// 40 seeds in CI, 3,000 in `npm run test:long`.
 const SEEDS = seedsForSuite(40, 3_000)
 
 describe(`${SEEDS.length} fuzz cases of 60 virtual seconds`, () => {

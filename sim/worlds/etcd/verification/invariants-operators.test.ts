@@ -219,7 +219,7 @@ describe.each([{ disasters: false }, { disasters: true }])(
   'a minute of random operator actions (disasters: $disasters)',
   ({ disasters }) => {
     it('no invariant fails in any log history (lineage) for which Raft’s assumptions still hold', () => {
-      // 20 seeds in `npm test`, 100 in `npm run test:long`.
+      // 20 seeds in CI, 100 in `npm run test:long`.
       const runs = seedsForSuite(20, 100).map(seed => runSeed(seed, disasters))
       const runCount = runs.length
       expect(runs.flatMap(run => run.violations)).toEqual([])

@@ -66,7 +66,7 @@ function runRestartingVoters(world: EtcdWorld, seed: number, invariants = world.
 }
 
 describe('the invariants', () => {
-  // 80 seeds in `npm test`, 1,000 in `npm run test:long`.
+  // 80 seeds in CI, 1,000 in `npm run test:long`.
   const seeds = seedsForSuite(80, 1_000)
 
   it(`hold after every event of ${seeds.length} runs with random faults, on three and five members`, () => {

@@ -17,7 +17,7 @@ const findMutation = (seed: number, world: World<never, never, never, unknown> =
 
 describe('state that keyframes share', () => {
   it('is never mutated during fuzz cases', () => {
-    // 4 seeds in `npm test`, 12 in `npm run test:long`.
+    // 4 seeds in CI, 12 in `npm run test:long`.
     for (const seed of seedsForSuite(4, 12)) expect(findMutation(seed), `seed ${seed}`).toBeNull()
   })
 

@@ -91,7 +91,7 @@ describe('election fuzz cases', () => {
   it('pass without mutants', async () => {
     const { createCheckedRunner } = await import('../../../commands/fuzz.ts')
     const { fuzz } = await import('./fuzz.ts')
-    // 6 seeds in `npm test`, 24 in `npm run test:long`.
+    // 6 seeds in CI, 24 in `npm run test:long`.
     for (const seed of seedsForSuite(6, 24))
       expect(fuzz(seed, generateElectionCase(seed), createCheckedRunner).finding).toBeNull()
   })
