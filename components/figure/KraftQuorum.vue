@@ -11,7 +11,8 @@ import KitTerminal from '../scene/kit/KitTerminal.vue'
 import KitText from '../scene/kit/KitText.vue'
 import KitLabelledIcon from '../scene/kit/KitLabelledIcon.vue'
 import KitVoter from '../scene/kit/KitVoter.vue'
-import { centreOf, sceneLayout } from '../scene/kit/layout.ts'
+import { centreOf, sceneLayout, splitLeft } from '../scene/kit/layout.ts'
+import { MAP_RADIUS, mapLayout } from '../scene/map/layout.ts'
 import type { TerminalLine } from '../../core/drawing/terminal-line.ts'
 import { captionAt } from './captions.ts'
 import { KRAFT_CAPTIONS, KRAFT_LABELS } from '../../core/drawing/kraft-quorum.ts'
@@ -22,22 +23,18 @@ defineProps<{ alt: string }>()
 const VOTER_SITES = ['A', 'A', 'B']
 const LOST_SITE = 'A'
 const LINKS = [{ from: 'A', to: 'B', cut: false }]
+const CAPTION_HEIGHT = 56
+const MAP = mapLayout(['A', 'B'])
+const [command, tally] = splitLeft(MAP.footer, MAP.sites.B.x)
 
 /** `brokers` is relative to a site's corner. `highlights` frame the voters alone, then voters and brokers. */
 const LANDSCAPE = {
-  layout: sceneLayout(['A', 'B']),
-  viewBox: '0 -56 1168 556',
-  voters: [
-    { x: 176, y: 146 },
-    { x: 376, y: 146 },
-    { x: 892, y: 146 },
-  ],
-  brokers: { y: 290, label: { x: 244, y: -4, width: 270, anchor: 'start' } },
-  highlights: [
-    { x: 28, y: 82, width: 1112, height: 130 },
-    { x: 28, y: 82, width: 1112, height: 264 },
-  ],
-  caption: { y: -34, size: 34, width: 1168 },
+  layout: { ...MAP, command, result: { ...tally, x: tally.x + 12, width: tally.width - 12 } },
+  viewBox: `0 ${-CAPTION_HEIGHT} ${MAP.width} ${MAP.height + CAPTION_HEIGHT}`,
+  voters: [150, 280, 953].map(x => ({ x, y: MAP.rows.voters })),
+  brokers: { xs: [170, 260], y: MAP.rows.pods - 10, label: { x: 215, y: 62, width: 360 } },
+  highlights: [114, 332].map(height => ({ x: 28, y: 92, width: 1112, height })),
+  caption: { y: -34, size: 34, width: MAP.width },
 } as const
 const PORTRAIT = {
   layout: sceneLayout(['A', 'B'], { portrait: true, heightOf: () => 160, footer: 104 }),
@@ -47,7 +44,7 @@ const PORTRAIT = {
     { x: 504, y: 154 },
     { x: 444, y: 426 },
   ],
-  brokers: { y: 140, label: { x: 160, y: 52, width: 270 } },
+  brokers: { xs: [110, 190], y: 140, label: { x: 160, y: 52, width: 270 } },
   highlights: [
     { x: 316, y: 80, width: 256, height: 438 },
     { x: 12, y: 80, width: 576, height: 438 },
@@ -82,19 +79,26 @@ const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, .
         v-for="{ id, x, y } in voters.filter(voter => voter.site === site)"
         :key="id"
         :name="`${step === 0 ? 'z' : 'k'}${id}`"
-        v-bind="{ x, y, lost: isLost(site) }"
+        v-bind="{ x, y, r: MAP_RADIUS, lost: isLost(site) }"
         :tone="step === 0 ? 'vote' : 'ink'"
       />
       <g :transform="`translate(${layout.sites[site].x} ${layout.sites[site].y + geometry.brokers.y})`">
-        <KitLabelledIcon v-for="x in [110, 190]" :key="x" icon="hard-drives" :x="x" :size="60" :lost="isLost(site)" />
-        <KitCrown v-if="site === LOST_SITE && !isLost(site)" :x="110" :y="-28" :size="40" />
+        <KitLabelledIcon
+          v-for="x in geometry.brokers.xs"
+          :key="x"
+          icon="hard-drives"
+          :x="x"
+          :size="60"
+          :lost="isLost(site)"
+        />
+        <KitCrown v-if="site === LOST_SITE && !isLost(site)" :x="geometry.brokers.xs[0]" :y="-28" :size="40" />
         <KitText v-bind="{ ...geometry.brokers.label, ...brokersLabel(site) }" />
       </g>
     </KitSiteMap>
     <KitHighlight v-if="step < 2" :box="geometry.highlights[step]" :label="KRAFT_LABELS[mode]" tone="ink" />
-    <KitTerminal :box="layout.command" :lines="settings" />
+    <KitTerminal v-if="step < 2" :box="layout.command" :lines="settings" />
     <KitTally
-      v-bind="centreOf(layout.result)"
+      v-bind="{ x: layout.result.x, y: centreOf(layout.result).y, inline: true }"
       :votes="voters.filter(voter => !isLost(voter.site)).length"
       :total="voters.length"
       :width="layout.result.width"
