@@ -342,9 +342,9 @@ it('the Kafka challenge loses the confirmed orders that it said were on A alone,
     }
     return page.get('.stage-scene .outcome').text().match(/\d+/g)!.map(Number)
   }
-  const [confirmed, onlyOnA] = await play('Saturer', 'Attendre')
+  const [onlyOnA, confirmed] = await play('Saturer', 'Attendre')
   expect(onlyOnA).toBeLessThan(confirmed)
-  const [, lost] = await play('Perdre le site A', 'Attendre', 'Attendre', 'Attendre', 'Forcer', 'Avancer')
+  const [lost] = await play('Perdre le site A', 'Attendre', 'Attendre', 'Attendre', 'Forcer', 'Avancer')
   expect(lost).toBe(onlyOnA)
   expect(page.find('.lost-record').exists()).toBe(true)
 })

@@ -1,6 +1,7 @@
 /** What the Kafka, Elasticsearch and fleet drawings must show between their cues. */
 import { describe, expect, it } from 'vitest'
 import type { Scenario } from '../../sim/run/scenario.ts'
+import type { ElasticView } from '../../sim/ui/elasticsearch.ts'
 import type { FleetView } from '../../sim/ui/fleet.ts'
 import type { KafkaView } from '../../sim/ui/kafka.ts'
 import { frozenStart } from '../../tests/support/explore/frozen.ts'
@@ -59,6 +60,17 @@ describe('Kafka', () => {
 it('draws only a voter’s join to an Elasticsearch candidate as a vote', async () => {
   expect(votersIn(await framesOf('es-tiebreaker', 1)).size).toBe(0)
   expect(votersIn(await framesOf('es-tiebreaker', 2)).size).toBe(1)
+})
+
+it('shows an Elasticsearch candidate’s random wait, then the master’s order before the copy is primary', async () => {
+  const election = await framesOf('es-tiebreaker', 2)
+  expect(election.some(({ root }) => byClass(root, 'draw').length === 1)).toBe(true)
+  const orders = (await framesOf<ElasticView>('es-tiebreaker', 3)).flatMap(({ root, view }) =>
+    byClass(root, 'message')
+      .filter(({ attributes }) => attributes['data-from'] === 'es-b' && attributes['data-to'] === 'b1')
+      .map(() => view.nodes.find(({ name }) => name === 'b1')!.copies[0].prirep),
+  )
+  expect(new Set(orders)).toEqual(new Set(['r']))
 })
 
 it('never shows a promoted cluster’s customers relapsing on the timeout of an earlier write', async () => {

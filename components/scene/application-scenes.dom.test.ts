@@ -66,17 +66,22 @@ describe('Elasticsearch', () => {
   it('loses both copies and the quorum with A when nothing is configured', async () => {
     const scene = (await sceneMountersOf('es-no-tiebreaker'))[1]()
     expect(scene.findAll('.site.off .copy')).toHaveLength(2)
-    expect(scene.get('.outcome').text()).toContain('quorum perdu')
+    expect(scene.text()).toContain('quorum perdu')
     expect(scene.text()).not.toContain('awareness')
   })
 
   it('shows each setting when it takes effect', async () => {
     // Cue 0: two zones. Cue 1: a voting-only node joins. Cue 3: zone A is lost and a copy stays unassigned.
     const cues = await sceneMountersOf('es-tiebreaker')
-    const settingsAt = (cue: number) => cues[cue]().get('.terminal').text()
+    const settingsAt = (cue: number, detail = false) =>
+      cues[cue]({ detail })
+        .findAll('.terminal, .setting')
+        .map(each => each.text())
+        .join()
     expect(settingsAt(0)).toContain('attributes: zone')
     expect(settingsAt(1)).toContain('voting_only')
-    expect(settingsAt(3)).toContain('force.zone.values: A,B')
+    expect(settingsAt(3)).toBe('')
+    expect(settingsAt(3, true)).toContain('force.zone.values: A,B')
   })
 
   it('shows a split vote, then a master', async () => {

@@ -134,7 +134,7 @@ it.each<[id: string, cue: number, tone: string, facts: Fact[]]>([
 it('warns when the writes that Kafka accepts are on one site only', () => {
   expect(verdictAt('kafka-min-three', 3)).toEqual({
     tone: 'bad',
-    text: expect.stringMatching(/^On écrit.* que sur B\b/),
+    text: expect.stringMatching(/^On écrit.* sur B seul/),
   })
 })
 

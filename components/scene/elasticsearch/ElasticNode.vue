@@ -9,15 +9,17 @@ import KitText from '../kit/KitText.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import KitTimer from '../kit/KitTimer.vue'
 import KitVoter from '../kit/KitVoter.vue'
-import { COPY_ROW_HEIGHT, type NodePlacement } from './layout.ts'
+import { MAP_RADIUS } from '../map/layout.ts'
+import { COPY_ROW_HEIGHT, type NodePlacement } from './node-layout.ts'
 import { copyText, describeNode, modeLabel, voterLabel } from './labels.ts'
 
-const { node, committedTerm, showsVotes, singleShard, detail } = defineProps<{
+const { node, place, timer, committedTerm, showsVotes, isOnlyVoter, singleShard, detail } = defineProps<{
   node: NodeView
   place: NodePlacement
   /** A vote in a later term belongs to an election in progress. */
   committedTerm: number
   showsVotes: boolean
+  isOnlyVoter: boolean
   /** The cluster has one shard, so its copies can be labelled « primaire » and « copie » without a number. */
   singleShard: boolean
   detail: boolean
@@ -31,9 +33,14 @@ const isDown = computed(() => node.status === 'down')
 const isVoting = computed(() => node.mode === 'candidate' && node.votedFor !== '' && node.term > committedTerm)
 const label = computed(() => {
   if (!node.eligible) return node.name
-  if (isDown.value) return node.unborn ? 'à venir' : 'arrêté'
-  if (!showsVotes) return ''
+  if (node.unborn) return 'à venir'
+  const isUnderCrown = node.mode === 'master' && place.label.y < place.centre.y - MAP_RADIUS && !place.label.anchor
+  if (isUnderCrown) return ''
+  if (isDown.value) return isOnlyVoter ? 'seul votant' : 'arrêté'
+  if (!showsVotes) return node.mode === 'master' ? 'master' : ''
   if (isVoting.value) return node.votedFor === node.name ? 'vote pour soi' : `pour ${node.votedFor}`
+  if (timer !== undefined && !detail) return 'candidat'
+  if (node.mode === 'master' && !detail) return isOnlyVoter ? 'seul votant' : 'master'
   return node.votingOnly && node.voter ? 'témoin' : voterLabel(node)
 })
 
@@ -47,23 +54,23 @@ function copyLabel(copy: CopyView): string {
   <g aria-hidden="true">
     <KitVoter
       v-if="node.eligible"
-      v-bind="{ ...place.centre, name: node.name, r: place.radius, highlight }"
+      v-bind="{ ...place.centre, name: node.name, r: MAP_RADIUS, highlight }"
       :lost="isDown && !node.unborn"
       :leader="node.mode === 'master'"
       :learner="!node.voter && (showsVotes || isDown)"
       :tone="node.mode === 'candidate' && !isDown ? 'vote' : 'ink'"
     >
-      <KitTimer v-if="timer !== undefined && !highlight" :r="place.radius + 9" :remaining="timer" />
+      <KitTimer v-if="timer !== undefined && !highlight" :r="MAP_RADIUS + 9" :remaining="timer" />
     </KitVoter>
     <KitLabelledIcon
       v-else
       icon="hard-drives"
-      v-bind="{ ...place.centre, size: place.radius * 1.6, lost: isDown, highlight }"
+      v-bind="{ ...place.centre, size: MAP_RADIUS * 1.6, lost: isDown, highlight }"
     />
     <KitIcon
       v-if="node.status === 'paused'"
       name="pause"
-      v-bind="{ x: place.centre.x + place.radius, y: place.centre.y - place.radius, size: 32 }"
+      v-bind="{ x: place.centre.x + MAP_RADIUS, y: place.centre.y - MAP_RADIUS, size: 32 }"
       tone="warning"
     />
     <KitText :text="label" v-bind="place.label" :tone="isVoting && node.eligible ? 'vote' : 'ink'" />
@@ -80,9 +87,9 @@ function copyLabel(copy: CopyView): string {
       :key="`${copy.index} ${copy.shard}`"
       class="copy"
       :text="copyLabel(copy)"
-      :x="place.copiesX"
-      :y="place.label.y + (i + 1) * COPY_ROW_HEIGHT + (detail ? 20 : 0)"
-      :width="Math.min(place.label.width, place.box.width - 6)"
+      :x="place.copies.x"
+      :y="place.copies.y + (i + 1) * COPY_ROW_HEIGHT + (detail ? 20 : 0)"
+      :width="place.copies.width - 6"
       :size="detail ? 20 : 24"
       :tone="copy.prirep === 'p' ? 'good' : 'ink'"
       :hollow="copy.state === 'INITIALIZING'"

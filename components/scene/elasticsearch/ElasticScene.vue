@@ -3,24 +3,21 @@
 import { computed } from 'vue'
 import type { ElasticView } from '../../../sim/ui/elasticsearch.ts'
 import { matchesMessageMode } from '../message-filter.ts'
-import KitOutcome from '../kit/KitOutcome.vue'
 import KitSiteMap from '../kit/KitSiteMap.vue'
-import KitTally from '../kit/KitTally.vue'
-import KitTerminal from '../kit/KitTerminal.vue'
 import type { SceneProps } from '../kit/props.ts'
-import { centreOf } from '../kit/layout.ts'
 import SceneTraffic from '../lanes/SceneTraffic.vue'
 import SiteLane from '../lanes/SiteLane.vue'
 import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
 import { stableComputed, stableItems } from '../stable.ts'
-import ElasticClient from './ElasticClient.vue'
+import ElasticFooter from './ElasticFooter.vue'
 import ElasticNode from './ElasticNode.vue'
-import { isTiebreakerJoining, settingLines, statusLines, tallyOf } from './footer.ts'
+import { isTiebreakerJoining } from './footer.ts'
 import { elasticLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
+import { shardCountOf } from './node-layout.ts'
 import { siteHeading } from './labels.ts'
-import { flightsOf, flowsOf, timerOf, waitedFor } from './traffic.ts'
+import { drawOf, flightsOf, flowsOf, waitedFor } from './traffic.ts'
 
 const {
   view,
@@ -34,23 +31,23 @@ const {
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
 const layout = stableComputed(() => elasticLayout(view, portrait, detail, narrow))
-const sites = stableComputed(() => view.sites.map(name => siteHeading(view, name)))
-const links = stableItems(() => view.links)
+/** On a slide, a site keeps its place empty until one of its nodes has run. */
+const isToCome = (site: string) => !detail && view.nodes.every(node => node.site !== site || node.unborn)
+const isLinkToCome = ({ from, to }: ElasticView['links'][number]) => isToCome(from) || isToCome(to)
+const showsZones = computed(() => detail || !showsVotes.value)
+const sites = stableComputed(() =>
+  view.sites.map(name => ({ ...siteHeading(view, name, showsZones.value), class: { 'pointer-only': isToCome(name) } })),
+)
+const links = stableItems(() => view.links.filter(link => !isLinkToCome(link)))
+const linksToCome = stableItems(() => view.links.filter(isLinkToCome))
 const nodes = stableItems(() => view.nodes)
-const clients = stableItems(() => view.clients)
 const committedTerm = computed(() => view.cluster?.term ?? 0)
-const settings = stableComputed(() => settingLines(view))
 /** A cue about `copies` leaves the votes for later. */
 const showsVotes = computed(() => detail || !focus?.includes('copies'))
 /** Who votes is about to change, so the nodes do not say it yet. */
 const awaitsTiebreaker = computed(() => !focus && !detail && isTiebreakerJoining(view))
-const status = stableComputed(() =>
-  statusLines(view, detail).slice(showsVotes.value && !awaitsTiebreaker.value ? 0 : 1),
-)
-const isBlocked = computed(() => view.masters.every(({ health }) => health === 'red'))
-const tally = computed(() => tallyOf(view))
 const lostSites = computed(() => sites.value.filter(({ lost }) => lost).map(({ name }) => name))
-const drawing = computed(() => ({ view, layout: layout.value, links: links.value, lostSites: lostSites.value, detail }))
+const drawing = computed(() => ({ view, layout: layout.value, links: view.links, lostSites: lostSites.value, detail }))
 const flights = computed(() =>
   flightsOf(
     drawing.value,
@@ -66,9 +63,12 @@ const open = createMenuOpener<Target>(emit, layout)
 
 <template>
   <SceneSvg :layout="layout" :portrait="portrait" label="Le cluster, ses sites et ses clients">
+    <g class="pointer-only"
+      ><KitSiteMap v-bind="{ layout, interactive }" :sites="[]" :links="linksToCome" @open="open"
+    /></g>
     <KitSiteMap v-slot="{ site }" v-bind="{ layout, sites, links, focus, interactive, detail }" @open="open">
       <SiteLane
-        :lane="layout.lanes[site]"
+        v-bind="{ layout, site }"
         :machines="nodesIn(site).map(({ name }) => layout.nodes[name].centre)"
         :lost="lostSites.includes(site)"
         :waited="waitedFor(drawing, site, at)"
@@ -76,25 +76,16 @@ const open = createMenuOpener<Target>(emit, layout)
       <ElasticNode
         v-for="node in nodesIn(site)"
         :key="node.name"
-        v-bind="{ node, committedTerm, interactive, detail, singleShard: layout.singleShard }"
+        v-bind="{ node, committedTerm, interactive, detail, singleShard: shardCountOf(view) === 1 }"
         :place="layout.nodes[node.name]"
         :shows-votes="showsVotes && !awaitsTiebreaker"
-        :timer="timerOf(view, node, at)"
+        :timer="drawOf(view, node, at)?.remaining"
+        :is-only-voter="node.voter && view.cluster?.voters.length === 1 && view.minimumMasterNodes === 0"
         :highlight="focus?.includes(node.name)"
         @open="open({ kind: 'node', name: node.name }, layout.nodes[node.name].centre)"
       />
     </KitSiteMap>
-    <KitTally v-if="tally" v-bind="{ ...tally, ...centreOf(layout.command) }" :width="layout.command.width" />
-    <KitTerminal v-else :box="layout.command" :lines="settings" />
-    <KitOutcome :box="layout.status" :lines="status" />
-    <ElasticClient
-      v-for="(client, i) in clients"
-      :key="client.name"
-      v-bind="{ client, interactive, detail, isBlocked }"
-      :box="layout.clients[i]"
-      :named="clients.length > 1"
-      @open="open({ kind: 'client', name: client.name }, centreOf(layout.clients[i]))"
-    />
+    <ElasticFooter v-bind="{ view, at, layout, focus, showsVotes, interactive, detail }" @open="open" />
     <SceneTraffic v-bind="{ flows, flights }" />
   </SceneSvg>
 </template>

@@ -3,49 +3,100 @@
  * cluster's status.
  */
 import { plural } from '../../../sim/ui/numbers.ts'
-import { ELECTION_TIMING, type CopyView, type ElasticView, type NodeView } from '../../../sim/ui/elasticsearch.ts'
+import {
+  ELECTION_TIMING,
+  type ClientView,
+  type CopyView,
+  type ElasticView,
+  type NodeView,
+} from '../../../sim/ui/elasticsearch.ts'
 import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
 import type { OutcomeLine } from '../kit/text.ts'
 import { areLinked, isCut } from '../topology/labels.ts'
-import { HEALTH_LABELS } from './labels.ts'
+import { HEALTH_LABELS, OUTCOME_LABELS, requestText } from './labels.ts'
 
-const AWARENESS_SETTING = 'cluster.routing.allocation.awareness:'
 const HEALTH_TONES = { green: 'good', yellow: 'warning', red: 'bad' } as const
 
-/** Shows only the setting that best explains the current state. The first case that applies wins. */
-export function settingLines(view: ElasticView): TerminalLine[] {
-  const { indices, awareness, forcedZones, minimumMasterNodes, cluster, nodes } = view
+const FACES = {
+  idle: { name: 'user', tone: 'ink' },
+  ok: { name: 'smiley', tone: 'good' },
+  waiting: { name: 'smiley-meh', tone: 'warning' },
+  unknown: { name: 'smiley-sad', tone: 'bad' },
+  failed: { name: 'smiley-sad', tone: 'bad' },
+} as const
+
+export type ClientStatus = ReturnType<typeof clientStatusOf>
+
+export const settingLines = (view: ElasticView, detail: boolean): TerminalLine[] =>
+  settingsOf(view, detail).map(text => ({ text }))
+
+/** Only the settings that explain the current state, if any. The first case that applies wins. */
+function settingsOf(view: ElasticView, detail: boolean): string[] {
+  const { indices, awareness, forcedZones, minimumMasterNodes, cluster, nodes, links } = view
   // 0 means unset, as it always is since version 7.
-  if (minimumMasterNodes > 0)
-    return [{ kind: 'changed', text: `discovery.zen.minimum_master_nodes: ${minimumMasterNodes}` }]
+  if (minimumMasterNodes > 0) return [`discovery.zen.minimum_master_nodes: ${minimumMasterNodes}`]
   if (indices.length === 0)
     return [
-      { text: '# par défaut, à laisser tels quels' },
-      { text: `cluster.election.initial_timeout: ${ELECTION_TIMING.initial / 1_000}ms` },
-      { text: `cluster.election.back_off_time: ${ELECTION_TIMING.backOff / 1_000}ms` },
+      `cluster.election.initial_timeout: ${ELECTION_TIMING.initial / 1_000}ms`,
+      `cluster.election.back_off_time: ${ELECTION_TIMING.backOff / 1_000}ms`,
     ]
-  if (awareness && forcedZones.length > 0 && cluster?.health === 'yellow')
-    return [
-      { text: '# pas de nouvelle copie dans la même zone' },
-      { text: AWARENESS_SETTING },
-      { kind: 'changed', text: `  force.zone.values: ${forcedZones.join(',')}` },
-    ]
+  if (detail && awareness && forcedZones.length > 0 && cluster?.health === 'yellow')
+    return [`…awareness.force.zone.values: ${forcedZones.join(',')}`]
+  if (links.some(isCut) || nodes.some(node => node.status !== 'up' && !node.unborn)) return []
   const tiebreaker = nodes.find(node => node.votingOnly && node.status === 'up')
   if (tiebreaker && forcedZones.length > 0)
-    return [
-      { text: `# le témoin, sur ${tiebreaker.site} : jamais élu` },
-      { kind: 'changed', text: `node.roles: [${tiebreaker.data ? 'data, ' : ''}master, voting_only]` },
-    ]
-  if (awareness)
-    return [
-      { text: '# elasticsearch.yml' },
-      { kind: 'changed', text: AWARENESS_SETTING },
-      { kind: 'changed', text: '  attributes: zone' },
-    ]
-  return [
-    { text: `PUT ${indices[0].name}/_settings` },
-    { kind: 'changed', text: `{"number_of_replicas":${indices[0].replicas}}` },
-  ]
+    return [`node.roles: [${tiebreaker.data ? 'data, ' : ''}master, voting_only]`]
+  if (nodes.some(({ stoppedAt }) => stoppedAt >= 0)) return []
+  return [`number_of_replicas: ${indices[0].replicas}`, ...(awareness ? ['…awareness.attributes: zone'] : [])]
+}
+
+/** For a node in focus whose primary replaces that of a stopped node. Otherwise empty. */
+export function promotionText({ nodes }: ElasticView, focus: readonly string[] | null): string {
+  const primariesOf = ({ copies }: NodeView) =>
+    copies.flatMap(({ prirep, index, shard }) => (prirep === 'p' ? `${index} ${shard}` : []))
+  const lost = nodes.filter(({ status }) => status === 'down').flatMap(primariesOf)
+  const promoted = nodes.find(
+    node => focus?.includes(node.name) && node.status === 'up' && primariesOf(node).some(shard => lost.includes(shard)),
+  )
+  return promoted ? `le master a promu la copie de ${promoted.name}` : ''
+}
+
+/** The outcome of a client's latest request, or of the last three if `detail`. */
+export function clientStatusOf(
+  { masters, clients }: ElasticView,
+  { name, site, requests }: ClientView,
+  detail: boolean,
+) {
+  const last = requests.at(-1)
+  const isNamed = detail || clients.length > 1
+  if (!last) return { name, site, isIdle: true, face: FACES.idle, text: isNamed ? name : 'client' }
+  const isOutdated = last.kind === 'index' && last.outcome === 'ok' && masters.every(({ health }) => health === 'red')
+  const summary = isOutdated
+    ? 'écrit avant la panne'
+    : `${last.kind === 'index' ? 'écriture' : 'lecture'} ${OUTCOME_LABELS[last.outcome].word}`
+  const answer = detail ? requests.slice(-3).map(requestText).join(' ') : summary
+  return {
+    name,
+    site,
+    isIdle: false,
+    face: FACES[isOutdated ? 'idle' : last.outcome],
+    text: isNamed ? `${name}\u00A0: ${answer}` : answer,
+  }
+}
+
+/** The props of `MapResult`: what happens to writes, or to `client`'s request, above the cluster's health. */
+export function mapResultOf(view: ElasticView, client?: ClientStatus) {
+  const health = healthLines(view).at(0)
+  const [state = '', reason] = health?.text.split(/\s:\s/) ?? []
+  const below = { detail: reason ?? state, detailTone: health?.tone }
+  if (client && !client.isIdle) return { headline: client.text, tone: client.face.tone, ...below }
+  const { masters, cluster } = view
+  const isPrimaryLost = masters.some(({ shards }) =>
+    shards.some(copy => copy.prirep === 'p' && isUnreachable(view, shards, copy)),
+  )
+  if (cluster?.shards.length && (masters.length === 0 || isPrimaryLost))
+    return { headline: 'écritures bloquées', tone: 'bad' as const, ...below }
+  return { ...below, headline: state, tone: health?.tone, detail: reason }
 }
 
 /**
@@ -81,32 +132,27 @@ export function isTiebreakerJoining({ masters, nodes, links }: ElasticView): boo
 
 export function statusLines(view: ElasticView, detail: boolean): OutcomeLine[] {
   const fontSize = view.clients.length > 0 ? 30 : 40
-  return [masterLine(view, detail), ...healthOrElectionLines(view)].map(line => ({ ...line, size: fontSize }))
+  return [masterLine(view, detail), ...healthLines(view)].map(line => ({ ...line, size: fontSize }))
 }
 
 function masterLine(view: ElasticView, detail: boolean): OutcomeLine {
   const { masters, cluster, nodes } = view
-  if (masters.length > 1) return { text: `${masters.length} masters`, tone: 'bad' }
   // A newly elected master is not in `masters` until it has committed a state.
-  const master = masters[0]?.master ?? nodes.find(node => node.mode === 'master')?.name
+  const crowned = nodes.filter(node => node.mode === 'master')
+  if (crowned.length > 1) return { text: `${crowned.length} masters`, tone: 'bad' }
+  const master = crowned.at(0)?.name
   if (!master || !cluster) return { text: 'pas de master', tone: 'bad' }
   const { voters, term } = masters[0] ?? cluster
   const votes = `${countReachableVoters(view, voters, master)} voix sur ${voters.length}`
   return { text: `${master} master${detail ? `, mandat ${term}` : ''} : ${votes}`, tone: 'good' }
 }
 
-/** Index health if there is a master, otherwise the state of the election. */
-function healthOrElectionLines(view: ElasticView): OutcomeLine[] {
-  const { masters, cluster, nodes } = view
+/** Index health if there is a master, otherwise whether the quorum is lost. */
+function healthLines(view: ElasticView): OutcomeLine[] {
+  const { masters, cluster } = view
   if (!cluster) return []
-  if (masters.length === 0) {
-    if (countReachableVoters(view, cluster.voters) < cluster.quorum) return [{ text: 'quorum perdu', tone: 'bad' }]
-    const isVoting = view.messages.some(({ type }) => type === 'StartJoin' || type === 'Join')
-    if (isVoting || nodes.some(node => node.mode === 'master')) return []
-    // The upper bound of the random delay before a node's next election attempt, µs; 0 if none is scheduled.
-    const electionWindow = Math.max(0, ...nodes.filter(node => !node.votingOnly).map(node => node.electionWindow))
-    return electionWindow > 0 ? [{ text: `prochain tirage : 0 à ${electionWindow / 1_000} ms` }] : []
-  }
+  if (masters.length === 0)
+    return countReachableVoters(view, cluster.voters) < cluster.quorum ? [{ text: 'quorum perdu', tone: 'bad' }] : []
   const [{ health, shards }] = masters
   // Health stays green until the master notices the failure.
   const unreachable = shards.filter(copy => isUnreachable(view, shards, copy))

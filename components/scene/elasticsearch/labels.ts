@@ -29,10 +29,10 @@ export function voterLabel(node: NodeView): string {
 }
 
 /** What a site's heading shows: its failure, or its awareness attribute. A site whose nodes never ran is not lost. */
-export function siteHeading({ nodes, awareness }: ElasticView, name: string) {
+export function siteHeading({ nodes, awareness }: ElasticView, name: string, showsZone = false) {
   const members = nodes.filter(node => node.site === name)
   const lost = members.some(node => !node.unborn) && members.every(node => node.status === 'down')
-  const hasAttribute = !lost && awareness && members.some(node => node.data)
+  const hasAttribute = showsZone && !lost && awareness && members.some(node => node.data)
   return { name, lost, status: hasAttribute ? `node.attr.zone: ${name}` : undefined }
 }
 

@@ -1,94 +1,99 @@
-/** Places Elasticsearch's master-eligible nodes above their site's lane, the others below, and the footer. */
-import type { ElasticView, NodeView } from '../../../sim/ui/elasticsearch.ts'
-import { centreOf, grid, sceneLayout, type Box, type Point } from '../kit/layout.ts'
-import { LANE_HEIGHT, withLanes } from '../lanes/layout.ts'
+/** Places Elasticsearch's master-eligible nodes above their site's lane and the others below, on the map or a phone. */
+import type { ElasticView } from '../../../sim/ui/elasticsearch.ts'
+import { boxAround, centreOf, grid, sceneLayout, splitLeft, splitTop, type Box } from '../kit/layout.ts'
+import { LANE_HEIGHT, withLanes, type LaneLayout } from '../lanes/layout.ts'
+import { isLeftSite, withoutCorridor } from '../lanes/map-routes.ts'
+import { MAP_ROOM, mapLayout } from '../map/layout.ts'
+import { nodePlacer, placeLoneVoter, VOTER_Y, type NodePlacement } from './node-layout.ts'
 
-export type ElasticLayout = ReturnType<typeof elasticLayout>
-
-export interface NodePlacement {
-  readonly box: Box
-  readonly centre: Point
-  readonly radius: number
-  /** The node's label. Its shard copies follow below. */
-  readonly label: Point & { readonly width: number; readonly anchor?: 'start' }
-  readonly copiesX: number
+export interface ElasticLayout extends LaneLayout {
+  readonly nodes: Readonly<Record<string, NodePlacement>>
+  /** `command` and, on the map, `status`. */
+  readonly strip: Box
+  readonly status: Box
+  readonly clients: readonly Box[]
+  /** Otherwise, the only client is between the sites. */
+  readonly hasClientRows: boolean
 }
 
-export const COPY_ROW_HEIGHT = 44
 const CLIENT_ROW_HEIGHT = 46
-const RADIUS = 42
-const LABEL_HEIGHT = 34
-const DETAIL_HEIGHT = 24
-/** A voter needs room for its crown and its timer. */
-const SHAPE_HEIGHTS = { voter: 144, server: 78 }
-const MIN_WIDTH_WITH_LABEL_BESIDE = 240
 
-export function elasticLayout(view: ElasticView, portrait: boolean, detail: boolean, narrow = false) {
-  const votersIn = (site: string) => view.nodes.filter(node => node.site === site && node.eligible)
-  const serversIn = (site: string) => view.nodes.filter(node => node.site === site && !node.eligible)
-  const hasData = (site: string) => serversIn(site).length > 0
-  const minWidth = view.nodes.some(node => node.name.length > 8) ? 300 : 130
-  const shardCount = view.indices.reduce((sum, index) => sum + index.shards, 0)
-  const textHeightOf = ({ data }: NodeView) =>
-    LABEL_HEIGHT + (detail ? DETAIL_HEIGHT : 0) + (data ? shardCount * COPY_ROW_HEIGHT : 0)
-  const clientsHeight = CLIENT_ROW_HEIGHT * view.clients.length
-  const options = {
-    portrait,
-    narrow,
-    gap: 80,
-    shareOf: (site: string) => (view.sites.length === 2 || hasData(site) ? 1 : 0.8),
-    footer: Math.max(120, 64 + clientsHeight),
-  }
+const votersIn = ({ nodes }: ElasticView, site: string) => nodes.filter(node => node.site === site && node.eligible)
+const serversIn = ({ nodes }: ElasticView, site: string) => nodes.filter(node => node.site === site && !node.eligible)
+
+export const elasticLayout = (view: ElasticView, portrait: boolean, detail: boolean, narrow = false): ElasticLayout =>
+  portrait || narrow ? placeOnPhone(view, detail, portrait, narrow) : placeOnMap(view, detail)
+
+function placeOnMap(view: ElasticView, detail: boolean): ElasticLayout {
+  const { heightOf, place, minWidth } = nodePlacer(view, detail)
+  const [sides, middles] = [view.sites.slice(0, 2), view.sites.slice(2)]
+  const upstairsIn = (site: string) => [
+    ...votersIn(view, site),
+    ...(middles.includes(site) ? serversIn(view, site) : []),
+  ]
+  const hasLoneVoter = (site: string) =>
+    !detail && middles.includes(site) && upstairsIn(site).every((node, i) => i === 0 && node.eligible && !node.data)
+  const hasClientRows = detail || view.clients.length > 1
+  const clientsHeight = hasClientRows ? CLIENT_ROW_HEIGHT * Math.ceil(view.clients.length / 2) : 0
 
   // The heights depend on how many nodes fit in a row, so the widths come first.
-  const { lanes } = withLanes(sceneLayout(view.sites, options), { portrait, hasData, heightAbove: () => 0 })
-  function measure(members: readonly NodeView[]) {
-    if (members.length === 0) return { columns: 1, height: 0 }
-    const { width } = lanes[members[0].site].above
-    const columns = Math.max(1, Math.min(members.length, Math.floor(width / minWidth)))
-    const [shape, text] = [shapeHeightOf(members[0]), Math.max(...members.map(textHeightOf))]
-    const rowHeight = width / columns >= MIN_WIDTH_WITH_LABEL_BESIDE ? Math.max(shape, text) : shape + text
-    return { columns, height: Math.ceil(members.length / columns) * rowHeight }
-  }
-  const heightAbove = (site: string) =>
-    Math.max(...(portrait ? [site] : view.sites).map(each => measure(votersIn(each)).height))
-  const heightOf = (site: string) => heightAbove(site) + LANE_HEIGHT + measure(serversIn(site)).height
-  const scene = withLanes(sceneLayout(view.sites, { ...options, heightOf }), { portrait, hasData, heightAbove })
+  const middleWidth = minWidth * Math.min(2, Math.max(0, ...middles.map(site => upstairsIn(site).length)))
+  const flat = mapLayout(view.sites, { middleWidth })
+  const top = flat.rows.voters - VOTER_Y
+  const upperHeightOf = (site: string) =>
+    hasLoneVoter(site) ? 0 : heightOf(upstairsIn(site), withoutCorridor(flat, site))
+  const map = mapLayout(view.sites, {
+    middleWidth,
+    upperHeight: Math.max(...view.sites.map(upperHeightOf)) - 2,
+    lowerHeight: Math.max(...sides.map(site => heightOf(serversIn(view, site), flat.lanes[site].below))),
+    stripHeight: MAP_ROOM.stripHeight + clientsHeight,
+  })
 
-  const nodes: Record<string, NodePlacement> = {}
-  function place(members: readonly NodeView[], area: Box): void {
-    const { columns, height } = measure(members)
-    grid({ ...area, height }, members.length, columns).forEach((box, i) => {
-      nodes[members[i].name] = placeNode(box, members[i], textHeightOf(members[i]))
-    })
+  const upstairs = view.sites.flatMap(site => {
+    const floor = { ...withoutCorridor(map, site), y: top }
+    return hasLoneVoter(site)
+      ? upstairsIn(site).map(({ name }) => [name, placeLoneVoter(floor)] as const)
+      : place(upstairsIn(site), floor, isLeftSite(map, site))
+  })
+  const downstairs = sides.flatMap(site => {
+    const [servers, { below }] = [serversIn(view, site), map.lanes[site]]
+    // A single server stands under a single voter.
+    const floor = servers.length === 1 ? withoutCorridor(map, site) : below
+    return place(servers, { ...floor, y: below.y + below.height - heightOf(servers, floor) }, isLeftSite(map, site))
+  })
+  const [strip, clientArea] = splitTop(map.footer, MAP_ROOM.stripHeight)
+  const [command, status] = splitLeft(strip, map.middle.x + map.middle.width)
+  const face = boxAround({ x: centreOf(map.result).x, y: map.rows.requests }, 2 * LANE_HEIGHT, LANE_HEIGHT)
+  return {
+    ...map,
+    nodes: Object.fromEntries([...upstairs, ...downstairs]),
+    command: { ...command, width: command.width - 16 },
+    strip,
+    status,
+    clients: hasClientRows ? grid(clientArea, view.clients.length, 2) : [face],
+    hasClientRows,
   }
-  for (const site of view.sites) {
-    place(votersIn(site), scene.lanes[site].above)
-    place(serversIn(site), scene.lanes[site].below)
-  }
-  const status = { ...scene.result, height: scene.result.height - clientsHeight }
-  const clients = grid({ ...status, y: status.y + status.height, height: clientsHeight }, view.clients.length, 1)
-  return { ...scene, nodes, status, clients, singleShard: shardCount === 1 }
 }
 
-const shapeHeightOf = ({ eligible }: NodeView) => (eligible ? SHAPE_HEIGHTS.voter : SHAPE_HEIGHTS.server)
+function placeOnPhone(view: ElasticView, detail: boolean, portrait: boolean, narrow: boolean): ElasticLayout {
+  const placer = nodePlacer(view, detail)
+  const hasData = (site: string) => serversIn(view, site).length > 0
+  const clientsHeight = CLIENT_ROW_HEIGHT * view.clients.length
+  const shareOf = (site: string) => (view.sites.length === 2 || hasData(site) ? 1 : 0.8)
+  const options = { portrait, narrow, shareOf, footer: Math.max(120, 64 + clientsHeight) }
 
-function placeNode(box: Box, node: NodeView, textHeight: number): NodePlacement {
-  const y = box.y + (node.eligible ? 90 : 40)
-  const { x } = centreOf(box)
-  if (box.width < MIN_WIDTH_WITH_LABEL_BESIDE) {
-    const label = { x, y: box.y + shapeHeightOf(node) + LABEL_HEIGHT / 2, width: box.width + 8 }
-    return { box, centre: { x, y }, radius: RADIUS, label, copiesX: x }
-  }
-  const shapeWidth = 2 * RADIUS + 12
-  const width = Math.min(box.width - shapeWidth + 8, node.name.length > 8 ? 260 : 180)
-  const left = x - (shapeWidth + width) / 2
-  const labelY = Math.min(y, box.y + box.height - textHeight + LABEL_HEIGHT / 2 + 4)
-  return {
-    box,
-    centre: { x: left + RADIUS, y },
-    radius: RADIUS,
-    label: { x: left + shapeWidth + 6, y: labelY, width: width - 6, anchor: 'start' },
-    copiesX: left + shapeWidth + 58,
-  }
+  const { lanes } = withLanes(sceneLayout(view.sites, options), { portrait, hasData, heightAbove: () => 0 })
+  const heightAbove = (site: string) =>
+    Math.max(...(portrait ? [site] : view.sites).map(each => placer.heightOf(votersIn(view, each), lanes[each].above)))
+  const heightOf = (site: string) =>
+    heightAbove(site) + LANE_HEIGHT + placer.heightOf(serversIn(view, site), lanes[site].below)
+  const scene = withLanes(sceneLayout(view.sites, { ...options, heightOf }), { portrait, hasData, heightAbove })
+
+  const nodes = view.sites.flatMap(site => [
+    ...placer.place(votersIn(view, site), scene.lanes[site].above),
+    ...placer.place(serversIn(view, site), scene.lanes[site].below),
+  ])
+  const [status, clientArea] = splitTop(scene.result, scene.result.height - clientsHeight)
+  const clients = grid(clientArea, view.clients.length, 1)
+  return { ...scene, nodes: Object.fromEntries(nodes), strip: scene.command, status, clients, hasClientRows: true }
 }

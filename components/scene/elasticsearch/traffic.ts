@@ -1,17 +1,13 @@
 /** What moves in the Elasticsearch drawing: votes, documents, and the checks between master-eligible nodes. */
-import type { ElasticView, MessageView, NodeView } from '../../../sim/ui/elasticsearch.ts'
+import { ELECTION_TIMING, type ElasticView, type MessageView, type NodeView } from '../../../sim/ui/elasticsearch.ts'
 import { SECOND } from '../../../sim/ui/numbers.ts'
 import { transitPoint } from '../kit/transit.ts'
-import { entryOf, isBlocked, routeBetween, type Endpoint, type Network } from '../lanes/routes.ts'
+import { isBlocked } from '../lanes/routes.ts'
 import { VOTE_REQUEST, type Flight, type MessageLook, type SteadyFlow } from '../lanes/traffic.ts'
 import { describeMessage, messageText, messageTone } from './labels.ts'
-import type { ElasticLayout } from './layout.ts'
+import { HALF_WIDTHS, nodeOf, routeOf, type ElasticDrawing } from './routes.ts'
 
-export interface ElasticDrawing extends Network {
-  readonly layout: ElasticLayout
-  readonly view: ElasticView
-  readonly detail: boolean
-}
+export type Draw = NonNullable<ReturnType<typeof drawOf>>
 
 const CHECK_PERIOD_MS = 1_600
 const UNANSWERED_CALL: MessageLook = { text: '?', tone: 'vote', hollow: true }
@@ -29,16 +25,18 @@ export function flightsOf(drawing: ElasticDrawing, messages: readonly MessageVie
     const { from, to } = message
     const look = lookOf(drawing, message)
     const { status = 'up' } = nodeOf(drawing, from) ?? {}
-    return look && status === 'up' ? { from, to, look, ...transitPoint(routeOf(drawing, from, to), message, at) } : []
+    return look && status === 'up'
+      ? { from, to, look, ...transitPoint(routeOf(drawing, from, to, HALF_WIDTHS.text), message, at) }
+      : []
   })
 }
 
 /** A master checks the nodes of its cluster. The others call the master, or the voters, that they cannot reach. */
 export function flowsOf(drawing: ElasticDrawing): SteadyFlow[] {
-  const { nodes, cluster, links } = drawing.view
+  const { nodes, cluster, masters, links } = drawing.view
   const eligible = nodes.filter(node => node.eligible && !node.unborn)
   const running = eligible.filter(({ status }) => status === 'up')
-  const flowOf = (from: NodeView, to: NodeView, look: SteadyFlow['look'], lingerMs = 0): SteadyFlow => ({
+  const flowOf = (from: NodeView, to: NodeView, look: SteadyFlow['look'], lingerMs = 250): SteadyFlow => ({
     from: from.name,
     to: to.name,
     look,
@@ -46,8 +44,10 @@ export function flowsOf(drawing: ElasticDrawing): SteadyFlow[] {
   })
   return running.flatMap(node => {
     if (node.mode === 'master') {
+      // A deposed master knows nothing of the newest state.
+      const known = masters.find(({ master }) => master === node.name) ?? cluster
       const members = nodes.filter(
-        other => other !== node && other.status !== 'down' && cluster?.nodes.includes(other.name),
+        other => other !== node && other.status !== 'down' && known?.nodes.includes(other.name),
       )
       const peers = members.filter(other => other.eligible)
       return (peers.length > 0 ? peers : members).map(other => flowOf(node, other, 'heartbeat'))
@@ -68,13 +68,26 @@ export function waitedFor({ view, lostSites }: ElasticDrawing, site: string, at:
   return Math.floor(Math.max(0, ...awaited.map(({ stoppedAt }) => at - stoppedAt)) / SECOND) * SECOND
 }
 
-/** The share of a candidate's random wait that is left. Its next wait is not drawn while an attempt is under way. */
-export function timerOf({ messages, nodes }: ElasticView, { name, votingOnly, electionTimer }: NodeView, at: number) {
+/** A candidate's random wait, and its range. Its next wait is not drawn while an attempt is under way. */
+export function drawOf(
+  { messages, nodes, cluster }: ElasticView,
+  { name, votingOnly, electionTimer, electionWindow }: NodeView,
+  at: number,
+) {
   if (!electionTimer || votingOnly || nodes.some(({ mode }) => mode === 'master')) return undefined
+  // With a single voter, no vote can be split.
+  if (cluster?.voters.length === 1) return undefined
   const isAttempting = messages.some(
     message => messageTone(message) === 'vote' && (message.from === name || message.to === name),
   )
-  return isAttempting ? undefined : (electionTimer.endsAt - at) / (electionTimer.endsAt - electionTimer.startedAt)
+  if (isAttempting) return undefined
+  const { startedAt, endsAt } = electionTimer
+  // After the first attempt, a fixed wait comes before the random one.
+  const min = electionWindow > ELECTION_TIMING.initial ? ELECTION_TIMING.duration : 0
+  const [minMs, maxMs, waitMs, elapsedMs] = [min, min + electionWindow, endsAt - startedAt, at - startedAt].map(
+    micros => micros / 1_000,
+  )
+  return { name, minMs, maxMs, waitMs, elapsedMs, remaining: 1 - elapsedMs / waitMs }
 }
 
 function lookOf(drawing: ElasticDrawing, message: MessageView): Flight['look'] | undefined {
@@ -82,6 +95,7 @@ function lookOf(drawing: ElasticDrawing, message: MessageView): Flight['look'] |
   if (message.type === 'StartJoin' && to?.voter) return VOTE_REQUEST
   // Every node joins a master, but only a voter's join to a candidate is a vote.
   if (message.type === 'Join' && from?.voter && to?.mode === 'candidate') return 'vote'
+  if (message.promotes) return { text: from?.site === to?.site ? 'deviens primaire' : 'promu', tone: 'vote' }
   if (!drawing.detail) return SLIDE_LOOKS[message.type]
   const text = message.type === 'Join' ? 'rejoint' : messageText(message)
   return {
@@ -90,16 +104,4 @@ function lookOf(drawing: ElasticDrawing, message: MessageView): Flight['look'] |
     hollow: message.doomed || message.refused,
     label: describeMessage(message),
   }
-}
-
-const nodeOf = ({ view }: ElasticDrawing, name: string) => view.nodes.find(node => node.name === name)
-
-const routeOf = (drawing: ElasticDrawing, from: string, to: string) =>
-  routeBetween(drawing, endpointOf(drawing, from), endpointOf(drawing, to))
-
-function endpointOf(drawing: ElasticDrawing, name: string): Endpoint {
-  const { layout, view } = drawing
-  const node = nodeOf(drawing, name)
-  if (node) return { ...entryOf(layout, node.site), x: layout.nodes[name].centre.x }
-  return entryOf(layout, view.clients.find(client => client.name === name)!.site)
 }

@@ -10,30 +10,45 @@ import KitCrown from '../kit/KitCrown.vue'
 import KitText from '../kit/KitText.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import type { Box } from '../kit/layout.ts'
+import { measureText } from '../kit/text.ts'
 import KafkaLog from './KafkaLog.vue'
-import { placeLogs } from './layout.ts'
+import { placeLogs, type BrokerLook } from './machine-layout.ts'
 import type { RecordColumn } from './records.ts'
 import { describeBroker, isDown, lagText, ISR_STATUS_LABELS, brokerStateText } from './labels.ts'
 
-const { broker, box, columns, isCompact, hasLogLabels, detail } = defineProps<{
+const { broker, box, columns, look, detail } = defineProps<{
   broker: BrokerView
   box: Box
   /** The records to draw, by partition. A record has the same column in every replica. */
   columns: Readonly<Record<string, readonly RecordColumn[]>>
-  /** Logs go under the name instead of beside it. */
-  isCompact: boolean
-  /** Each log has a line of text under it. */
-  hasLogLabels: boolean
+  look: BrokerLook
+  /** The numbers of the records to highlight. */
+  exposed: readonly number[]
   /** Adds offsets, record numbers and the broker's state. */
   detail: boolean
   highlight?: boolean
 }>()
 defineEmits<{ open: [] }>()
 
+const ICON_X = 34
+const NAME_X = 62
+const CROWN_WIDTH = 48
+
 const state = computed(() => brokerStateText(broker))
 const isBrokerDown = computed(() => isDown(broker))
-const logs = computed(() => placeLogs(box, broker.replicas.length, { isCompact, hasLogLabels }))
+const logs = computed(() => placeLogs(box, look))
 const headingY = computed(() => logs.value.headingY)
+const stateY = computed(() => ({ row: headingY.value + 38, stacked: 14, upstairs: box.height - 24 })[look.brokerStyle])
+const nameWidth = computed(() => box.width - NAME_X - CROWN_WIDTH)
+/** Upstairs, the roof leaves no room above the icon. */
+const crown = computed(() =>
+  look.brokerStyle === 'upstairs'
+    ? {
+        x: NAME_X + Math.min(nameWidth.value, measureText(broker.name, 26)) + CROWN_WIDTH / 2 + 4,
+        y: headingY.value + 12,
+      }
+    : { x: ICON_X, y: headingY.value - 19 },
+)
 
 function labelOf(replica: ReplicaView): string {
   const hasSeveralPartitions = Object.keys(columns).length > 1
@@ -50,13 +65,13 @@ function labelOf(replica: ReplicaView): string {
   <g :transform="`translate(${box.x} ${box.y})`" aria-hidden="true">
     <KitLabelledIcon
       :icon="broker.status === 'paused' ? 'pause' : 'hard-drives'"
-      v-bind="{ x: 42, y: headingY, size: 46, lost: isBrokerDown, highlight: highlight && state !== 'leader' }"
+      v-bind="{ x: ICON_X, y: headingY, size: 42, lost: isBrokerDown, highlight: highlight && state !== 'leader' }"
     />
-    <KitCrown v-if="state === 'leader'" :x="42" :y="headingY - 21" :size="highlight ? 42 : 34" />
-    <KitText :text="broker.name" :x="76" :y="logs.nameY" :width="box.width - 96" anchor="start" />
+    <KitCrown v-if="state === 'leader'" v-bind="crown" :size="highlight ? 42 : 34" />
+    <KitText :text="broker.name" :x="NAME_X" :y="headingY" :size="26" :width="nameWidth" anchor="start" />
     <KitText
       v-if="detail && state && state !== 'leader'"
-      v-bind="{ text: state, x: 42, y: headingY + (isCompact ? -36 : 38), size: 20 }"
+      v-bind="{ text: state, x: 42, y: stateY, size: 20 }"
       tone="bad"
     />
     <g
@@ -64,11 +79,15 @@ function labelOf(replica: ReplicaView): string {
       :key="replica.partition"
       :transform="`translate(${logs.x} ${logs.y + i * logs.step})`"
     >
-      <KafkaLog v-bind="{ replica, isBrokerDown, detail }" :columns="columns[replica.partition]" :width="logs.width" />
+      <KafkaLog
+        v-bind="{ replica, isBrokerDown, detail, exposed, lines: logs.lines }"
+        :columns="columns[replica.partition]"
+        :width="logs.width"
+      />
       <KitText
-        v-if="hasLogLabels"
+        v-if="look.hasLogLabels"
         :text="labelOf(replica)"
-        v-bind="{ y: 38, size: detail ? 20 : 24, width: logs.width + 22 }"
+        v-bind="{ y: 50, lines: 2, size: detail ? 20 : 24, width: logs.width + 2 }"
         :tone="replica.standing === 'isr' ? 'ink' : 'bad'"
         anchor="start"
         regular

@@ -1,46 +1,45 @@
 <script setup lang="ts">
-/** Frames the in-sync replicas (ISR). A dead broker stays in the ISR until its session expires. */
+/** Outlines the in-sync replicas (ISR). A dead broker stays in the ISR until its session expires. */
 import { computed } from 'vue'
-import type { KafkaView } from '../../../sim/ui/kafka.ts'
-import KitHighlight from '../kit/KitHighlight.vue'
-import { centreOf, type Box } from '../kit/layout.ts'
+import { fillOf } from '../../../core/drawing/tones.ts'
+import type { BrokerView, KafkaView } from '../../../sim/ui/kafka.ts'
+import { plural } from '../../../sim/ui/numbers.ts'
+import KitChip from '../kit/KitChip.vue'
+import { stableComputed } from '../stable.ts'
+import { isrFrames } from './isr-frames.ts'
 import { isDown } from './labels.ts'
-import { isrFrames, type KafkaLayout } from './layout.ts'
+import type { KafkaLayout } from './layout.ts'
+import { outlineOf } from './outline.ts'
 
 const { cluster, layout, portrait } = defineProps<{ cluster: KafkaView; layout: KafkaLayout; portrait: boolean }>()
 
 const MIN_WIDTH_FOR_FULL_LABEL = 290
 
-const frames = computed(() =>
-  isrFrames(cluster, layout, portrait).map((box, _, all) => {
-    const brokers = cluster.brokers.filter(({ name }) => contains(box, layout.boxes[name]))
-    // With brokers on a third site, a link passes between the sites, so the label stays under one broker.
-    const hasThreeSites = new Set(cluster.brokers.map(({ site }) => site)).size > 2
-    const room = hasThreeSites ? layout.boxes[brokers.at(-1)!.name] : box
-    return {
-      // A little lower than the brokers, so that the label hides no record.
-      box: { ...box, height: box.height + 6 },
-      label: labelOf(brokers.filter(isDown).length, all.length > 1, room.width),
-      tone: brokers.every(isDown) ? ('bad' as const) : ('good' as const),
-      labelX: centreOf(room).x,
-    }
-  }),
+const frames = stableComputed(() =>
+  isrFrames(cluster, layout, portrait).map(({ brokers, parts, label }, _, all) => ({
+    parts,
+    label: { ...label, text: labelOf(brokers, all.length > 1, label.width < MIN_WIDTH_FOR_FULL_LABEL) },
+    tone: brokers.every(isDown) ? ('bad' as const) : ('good' as const),
+  })),
 )
-
-function contains({ x, y, width, height }: Box, broker: Box): boolean {
-  const centre = centreOf(broker)
-  return centre.x > x && centre.x < x + width && centre.y > y && centre.y < y + height
-}
+const paths = computed(() => frames.value.map(({ parts }) => outlineOf(parts)))
 
 /** A frame that holds only a part of the ISR gives no total. */
-function labelOf(downCount: number, isPartial: boolean, width: number): string {
-  const [{ isr, replicas }] = cluster.partitions
-  if (downCount === 0) return isPartial ? 'dans l’ISR' : `ISR\u00A0: ${isr.length} sur ${replicas}`
-  if (width < MIN_WIDTH_FOR_FULL_LABEL) return `${downCount} en panne`
-  return isPartial ? 'dans l’ISR, en panne' : `ISR\u00A0: ${isr.length}, dont ${downCount} en panne`
+function labelOf(brokers: readonly BrokerView[], isPartial: boolean, isShort: boolean): string {
+  const downCount = brokers.filter(isDown).length
+  if (downCount > 0 && isShort) return `${downCount} en panne`
+  if (isPartial) return downCount > 0 ? 'dans l’ISR, en panne' : 'à jour (ISR)'
+  if (downCount > 0) return `ISR\u00A0: ${brokers.length}, dont ${downCount} en panne`
+  // A late replica also stays in it for a while.
+  const lateCount = brokers.filter(({ replicas }) => replicas.some(({ lag }) => lag > 0)).length
+  if (lateCount > 0 && !isShort) return `ISR\u00A0: ${brokers.length}, dont ${lateCount} en retard`
+  return `ISR\u00A0: ${plural(brokers.length, 'copie', 'copies')}${isShort ? '' : ' à jour'}`
 }
 </script>
 
 <template>
-  <KitHighlight v-for="(frame, i) in frames" :key="i" v-bind="frame" />
+  <g v-for="({ label, tone }, i) in frames" :key="i" class="highlight" pointer-events="none">
+    <path :d="paths[i]" fill="none" :stroke="fillOf(tone)" stroke-width="5" />
+    <KitChip v-bind="label" :tone="tone" round />
+  </g>
 </template>

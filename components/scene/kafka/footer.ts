@@ -1,10 +1,12 @@
 /** Builds the texts under the Kafka drawing: the current topic settings, and each producer's results. */
 import { plural } from '../../../sim/ui/numbers.ts'
-import type { ClientView, KafkaView, PartitionView } from '../../../sim/ui/kafka.ts'
+import type { ClientView, ControllerView, KafkaView, PartitionView } from '../../../sim/ui/kafka.ts'
 import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
 import type { OutcomeLine } from '../kit/text.ts'
 import { areLinked } from '../topology/labels.ts'
 import { recordColumns } from './records.ts'
+
+const MAX_FACES = 8
 
 export function settingLines({ partitions, clients }: KafkaView): TerminalLine[] {
   // With several partitions, show the status of each instead.
@@ -13,25 +15,70 @@ export function settingLines({ partitions, clients }: KafkaView): TerminalLine[]
       text: `${p.name}\u00A0: ${leaderText(p)}, ISR ${p.isr.length}/${p.replicas}, min ${p.minInsync}`,
       kind: p.led && p.isr.length >= p.minInsync ? 'output' : 'error',
     }))
-  const [{ minInsync, isMinInsyncChanged, forced }] = partitions
+  const [{ minInsync, isMinInsyncChanged, forced, led }] = partitions
   const minimum = `min.insync.replicas=${minInsync}`
+  const producers = clients.filter(client => client.kind === 'producer')
+  const refusal = producers.map(producer => currentRefusal(partitions, producer)).find(Boolean)
+  if (refusal && led) return [{ text: minimum }, { kind: 'error', text: refusal.error }]
   // An operator has forced an unclean election.
   if (forced)
     return [
-      { text: minimum },
       { kind: 'command', text: 'kafka-leader-election.sh … \\' },
       { kind: 'changed', text: '    --election-type unclean' },
     ]
-  const producers = clients.filter(client => client.kind === 'producer')
+  // Without a leader, no setting applies.
+  if (!led) return []
+  if (isMinInsyncChanged)
+    return [
+      { kind: 'command', text: 'kafka-configs.sh --alter … \\' },
+      { kind: 'changed', text: `    --add-config ${minimum}` },
+    ]
   const producerSettings = new Set(producers.flatMap(p => [`acks=${p.acks}`, ...(p.canRetry ? [] : ['retries=0'])]))
-  const refusal = producers.map(producer => currentRefusal(partitions, producer)).find(Boolean)
-  return [
-    isMinInsyncChanged
-      ? { kind: 'command', text: 'kafka-configs.sh --alter … \\' }
-      : { text: [...producerSettings].join('  ') },
-    { kind: 'changed', text: isMinInsyncChanged ? `    --add-config ${minimum}` : minimum },
-    ...(refusal ? [{ kind: 'error', text: refusal.error } as const] : []),
-  ]
+  return [[...producerSettings].join('  '), minimum].filter(Boolean).map(text => ({ text }))
+}
+
+/** What the ISR of the only partition means for writes. Undefined if there is nothing to remark. */
+export function replicationVerdict({ partitions, brokers }: KafkaView) {
+  if (partitions.length !== 1) return undefined
+  const [{ led, isr, minInsync, onLeaderSiteOnly, forced }] = partitions
+  if (!led) return { text: 'plus de leader', tone: 'bad' } as const
+  if (isr.length < minInsync) return { text: `il faut ${minInsync} copies`, tone: 'bad' } as const
+  const late = brokers.find(({ name, replicas }) => isr.includes(name) && replicas.some(({ lag }) => lag > 0))
+  if (late) return { text: 'on attend l’ISR', tone: 'warning' } as const
+  if (onLeaderSiteOnly === 0 || forced) return undefined
+  return { text: plural(minInsync, 'copie suffit', 'copies suffisent'), tone: 'good' } as const
+}
+
+/** What a group of controllers does, if the active one is among them. */
+export function activityOf(
+  { quorums, partitions }: KafkaView,
+  group: readonly ControllerView[],
+): OutcomeLine | undefined {
+  const quorum = quorums.find(({ cluster }) => group.some(each => each.cluster === cluster && each.status === 'up'))
+  if (quorum && quorum.up < quorum.needed) return { text: 'sans quorum', tone: 'bad' }
+  if (partitions.length !== 1 || !group.some(({ name }) => name === quorum?.active)) return undefined
+  const [{ leader, epoch, isr, replicas }] = partitions
+  if (leader === '') return { text: 'personne à élire', tone: 'bad' }
+  if (epoch > 0) return { text: `leader élu\u00A0: ${leader}`, tone: 'vote' }
+  if (isr.length < replicas) return undefined
+  return { text: `${group.length > 1 ? 'élisent' : 'élit'} le leader`, tone: 'quiet' }
+}
+
+/** A producer's `outcomeLines` as props of `MapResult`, with a face per record. Undefined if they need three lines. */
+export function mapResultOf([total, worst, third]: readonly OutcomeLine[], { counts }: ClientView) {
+  if (third && worst.tone !== 'good') return undefined
+  const kept = counts.acknowledged + counts.copied + counts['out-of-reach']
+  const count = kept + counts.waiting + counts.lost + (worst.tone === 'bad' ? counts.refused + counts.unknown : 0)
+  const loss = counts.lost > 0 && {
+    headline: plural(counts.lost, 'perdue', 'perdues'),
+    detail: `sur ${plural(kept + counts.lost, 'confirmée', 'confirmées')}`,
+  }
+  const faces = count > 0 && {
+    count: Math.min(count, MAX_FACES),
+    served: kept / count,
+    waiting: counts.waiting / count,
+  }
+  return { headline: worst.text.split(',')[0], detail: total.text, tone: worst.tone, ...loss, ...faces }
 }
 
 /** The tally of the best-placed controller, while its cluster has no active one. */
@@ -118,7 +165,7 @@ function singleSiteRecordsText({ partitions, brokers }: KafkaView): string {
   const [{ leader: leaderName, onLeaderSiteOnly: count }] = partitions
   const leader = brokers.find(({ name }) => name === leaderName)
   if (!leader || partitions.length > 1) return ''
-  return count > 0 ? `${plural(count, 'n’est', 'ne sont')} que sur ${leader.site}` : ''
+  return count > 0 ? `${count} sur ${leader.site} seul` : ''
 }
 
 function leaderText({ leader, led }: PartitionView): string {

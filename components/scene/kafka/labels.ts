@@ -97,14 +97,14 @@ export function clientHistory(client: ClientView): string {
 
 export const isDown = ({ status }: BrokerView | ControllerView) => status === 'down' || status === 'destroyed'
 
-export function siteHeading({ brokers, controllers, links }: KafkaView, name: string) {
+export function siteHeading({ brokers, controllers, links }: KafkaView, name: string, showsRack = false) {
   const machines = [...brokers, ...controllers].filter(machine => machine.site === name)
   const destroyed = machines.every(({ status }) => status === 'destroyed')
   if (machines.every(isDown)) return { name, lost: true, destroyed, status: destroyed ? 'détruit' : 'éteint' }
   // The clients' own site is not drawn, nor are its links.
   if (!areLinked(links, name, 'Clients')) return { name, lost: false, status: 'coupé des clients' }
   const [rack, ...otherRacks] = new Set(brokers.filter(b => b.site === name).map(b => b.rack))
-  return { name, lost: false, status: rack && otherRacks.length === 0 ? `broker.rack=${rack}` : '' }
+  return { name, lost: false, status: showsRack && rack && otherRacks.length === 0 ? `broker.rack=${rack}` : '' }
 }
 
 const MESSAGE_KIND_LABELS = {

@@ -1,38 +1,53 @@
-/**
- * Computes positions in the Kafka drawing. A site's controllers go above its lane and its brokers below. A site
- * without brokers is narrow. The detailed view adds one row per client.
- */
+/** Computes positions in the Kafka drawing, on the map or on a phone. The detailed view adds one row per client. */
 import type { KafkaView } from '../../../sim/ui/kafka.ts'
 import { grid, inset, sceneLayout, type Box } from '../kit/layout.ts'
-import { LANE_HEIGHT, withLanes } from '../lanes/layout.ts'
+import { LANE_HEIGHT, withLanes, type LaneLayout } from '../lanes/layout.ts'
+import { brokerHeight, CONTROLLER_SIZE, type BrokerLook, type BrokerStyle } from './machine-layout.ts'
+import { placeOnMap } from './map-layout.ts'
 
-/** Heights of a broker's heading when it is above its logs, of one log, and of a log's label. */
-export const BROKER_HEIGHTS = { heading: 70, log: 50, label: 28 }
-const CONTROLLER_SIZE = 52
+export interface KafkaLayout extends LaneLayout, BrokerLook {
+  readonly siteNames: readonly string[]
+  /** Of each machine and client. */
+  readonly boxes: Readonly<Record<string, Box>>
+  readonly clientRows: readonly Box[]
+  /** The rest is only on the map. */
+  readonly captions?: Readonly<Record<string, Box>>
+  readonly verdict?: Box
+  readonly hasControllersInStrip?: boolean
+}
+
 const CROWN_HEIGHT = 22
-/** Beside each log, for the messages on their way to it. */
-const LOG_MARGIN = 46
-const MIN_WIDTH_WITH_NAME_BESIDE_LOG = 330
-const MAX_RECORD_WIDTH = 50
 const CONTROLLER_SITE_SHARE = 0.34
 const CLIENT_ROW_HEIGHT = 40
 const ISR_LABEL_HEIGHT = 14
 
-export type KafkaLayout = ReturnType<typeof kafkaLayout>
+export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean, narrow = false): KafkaLayout {
+  const siteNames = view.sites.filter(site => [...view.brokers, ...view.controllers].some(each => each.site === site))
+  const hasLogLabels = detail || view.partitions.length > 1
+  const scene =
+    portrait || narrow
+      ? placeOnPhone(view, siteNames, { portrait, narrow, detail, hasLogLabels })
+      : placeOnMap(view, siteNames, hasLogLabels)
+  const rowCount = detail ? view.clients.length : 0
+  const clientArea = { x: 0, y: scene.height, width: scene.width, height: rowCount * CLIENT_ROW_HEIGHT }
+  const clientRows = grid(clientArea, rowCount, 1)
+  clientRows.forEach((box, i) => (scene.boxes[view.clients[i].name] = box))
+  const producers = view.clients.filter(client => client.kind === 'producer')
+  grid(scene.producers, producers.length, 1).forEach((box, i) => (scene.boxes[producers[i].name] = box))
+  return { ...scene, height: scene.height + clientArea.height, siteNames, clientRows, hasLogLabels }
+}
 
-export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean, narrow = false) {
+/** A site's controllers go above its lane and its brokers below. A site without brokers is narrow. */
+function placeOnPhone(
+  view: KafkaView,
+  siteNames: readonly string[],
+  { portrait, narrow, detail, hasLogLabels }: Record<'portrait' | 'narrow' | 'detail' | 'hasLogLabels', boolean>,
+) {
   const brokersIn = (site: string) => view.brokers.filter(broker => broker.site === site)
   const controllersIn = (site: string) => view.controllers.filter(controller => controller.site === site)
-  const siteNames = view.sites.filter(site => brokersIn(site).length + controllersIn(site).length > 0)
-  const machines = [...view.brokers, ...view.controllers]
   const dataSites = siteNames.filter(site => brokersIn(site).length > 0)
-  const isCompact =
-    narrow || (detail && siteNames.length > 2) || machines.some(m => m.name.length > 2 || m.site.length > 2)
-  const hasLogLabels = detail || view.partitions.length > 1
-  const maxLogsPerBroker = Math.max(1, ...view.brokers.map(broker => broker.replicas.length))
-  const rowHeight =
-    maxLogsPerBroker * (BROKER_HEIGHTS.log + (hasLogLabels ? BROKER_HEIGHTS.label : 0)) +
-    (isCompact ? BROKER_HEIGHTS.heading + (hasLogLabels ? 34 : 24) : hasLogLabels ? 54 : 30)
+  const brokerStyle: BrokerStyle = narrow || view.brokers.some(({ name }) => name.length > 2) ? 'stacked' : 'row'
+  const rowHeight = brokerHeight(view, { brokerStyle, hasLogLabels }) + (brokerStyle === 'row' ? 20 : 0)
   const controllerColumns = (site: string) => (portrait || dataSites.includes(site) ? controllersIn(site).length : 1)
   const controllerRows = Math.max(
     1,
@@ -63,75 +78,5 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean,
       boxes[controllers[i].name] = { ...cell, y: cell.y + cell.height - CONTROLLER_SIZE - 2, height: CONTROLLER_SIZE }
     })
   }
-  const clientArea = {
-    x: 0,
-    y: scene.height,
-    width: scene.width,
-    height: detail ? view.clients.length * CLIENT_ROW_HEIGHT : 0,
-  }
-  const clientRows = detail ? grid(clientArea, view.clients.length, 1) : []
-  clientRows.forEach((box, i) => (boxes[view.clients[i].name] = box))
-  grid(scene.result, producers.length, 1).forEach((box, i) => (boxes[producers[i].name] = box))
-  return {
-    ...scene,
-    height: scene.height + clientArea.height,
-    siteNames,
-    boxes,
-    clientRows,
-    isCompact,
-    hasLogLabels,
-  }
+  return { ...scene, producers: scene.result, boxes, brokerStyle }
 }
-
-export const controllerCentre = ({ x, y }: Box) => ({ x: x + CONTROLLER_SIZE / 2, y: y + CONTROLLER_SIZE / 2 })
-export const recordWidth = (logWidth: number, columnCount: number) => Math.min(MAX_RECORD_WIDTH, logWidth / columnCount)
-
-/** Relative to a broker's box: the heights of its icon and name, its first log, and the step to the next. */
-export function placeLogs(
-  box: Box,
-  count: number,
-  { isCompact, hasLogLabels }: Pick<KafkaLayout, 'isCompact' | 'hasLogLabels'>,
-) {
-  const headingY = isCompact ? 50 : box.height / 2 + 8
-  const step = BROKER_HEIGHTS.log + (hasLogLabels ? BROKER_HEIGHTS.label : 0)
-  const top = isCompact ? BROKER_HEIGHTS.heading + (hasLogLabels ? 12 : 2) : (box.height - step * count) / 2
-  const isNameRaised = !isCompact && box.width < MIN_WIDTH_WITH_NAME_BESIDE_LOG
-  const x = isCompact ? 12 : isNameRaised ? 72 : 120
-  return {
-    headingY,
-    nameY: isNameRaised ? top - 4 : headingY,
-    isUnderName: isCompact || isNameRaised,
-    x,
-    y: top + BROKER_HEIGHTS.log / 2 + (isNameRaised ? 10 : 2),
-    step,
-    width: box.width - x - LOG_MARGIN,
-  }
-}
-
-/** Frames around the in-sync brokers: one for all if it encloses no other machine, else one per site or per broker. */
-export function isrFrames(
-  { brokers, controllers, partitions }: KafkaView,
-  { boxes }: KafkaLayout,
-  portrait: boolean,
-): Box[] {
-  if (partitions.length !== 1) return []
-  const inSync = brokers.filter(({ name }) => partitions[0].isr.includes(name))
-  const others = [...brokers.filter(broker => !inSync.includes(broker)), ...controllers].map(({ name }) =>
-    inset(boxes[name], 1),
-  )
-  if (inSync.length === 0) return []
-  const bySite = [...new Set(inSync.map(b => b.site))].map(site => inSync.filter(b => b.site === site))
-  const grouped = (portrait ? [bySite] : [[inSync], bySite])
-    .map(groups => groups.map(group => enclose(group.map(({ name }) => boxes[name]))))
-    .find(frames => frames.every(frame => !others.some(other => overlaps(frame, other))))
-  return grouped ?? inSync.map(({ name }) => boxes[name])
-}
-
-function enclose(boxes: readonly Box[]): Box {
-  const [x, y] = [Math.min(...boxes.map(box => box.x)), Math.min(...boxes.map(box => box.y))]
-  const width = Math.max(...boxes.map(box => box.x + box.width)) - x
-  return { x, y, width, height: Math.max(...boxes.map(box => box.y + box.height)) - y }
-}
-
-const overlaps = (a: Box, b: Box) =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height

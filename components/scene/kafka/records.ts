@@ -35,3 +35,13 @@ export function recordColumns({ partitions, brokers, clients }: KafkaView): Reco
   }
   return Object.fromEntries(partitions.map(partition => [partition.name, columnsOf(partition)]))
 }
+
+/** The confirmed records that only the leader's site holds, although brokers run elsewhere. */
+export function exposedRecords({ partitions, brokers }: KafkaView): number[] {
+  const leader = brokers.find(({ name, status }) => name === partitions[0].leader && status === 'up')
+  const remote = brokers.filter(({ site }) => site !== leader?.site)
+  const count = partitions.length === 1 ? partitions[0].onLeaderSiteOnly : 0
+  if (!leader || count === 0 || remote.every(({ status }) => status !== 'up')) return []
+  const committed = leader.replicas.flatMap(({ cells }) => cells).filter(cell => cell.committed)
+  return committed.slice(-count).map(({ number }) => number)
+}

@@ -64,7 +64,8 @@ export const SHARD_EVENTS = defineEvents<Names>()({
   'shard-promoted': {
     fields: [...NODE_FIELD, ...SHARD_FIELDS, ['on', 'node']],
     group: 'shards',
-    screenTime: 400,
+    // The time that the master's order takes within a site.
+    screenTime: { virtualDuration: 300, playbackMs: 2_500, isEssential: true },
     importance: 2,
     narrate: event => `${nameOfShard(event)} : la réplique de ${event.on} devient primaire.`,
   },

@@ -104,6 +104,8 @@ export interface MessageView {
   readonly arrivesAt: Micros
   /** The message is expected to be lost: its link was cut, or its recipient is down. */
   readonly doomed: boolean
+  /** It publishes a state in which one of its recipient's replicas becomes primary. */
+  readonly promotes?: true
 }
 
 export interface RequestView {
@@ -300,10 +302,19 @@ function messageViews(state: ElasticState, kernel: Kernel): MessageView[] {
       sentAt,
       arrivesAt: at,
       doomed: isLostInTransit(state.network, from, to, sentAt) || (to < state.nodes.length && !isUp(kernel, to)),
+      ...(type === Msg.Publish && promotesReplica(body.state, state.nodes[to]) && { promotes: true as const }),
     })
   }
   return views
 }
+
+const promotesReplica = (published: ClusterState | null, { copies }: NodeState) =>
+  copies.some(
+    ({ isOpen, isPrimary, shardKey, allocationId }) =>
+      isOpen &&
+      !isPrimary &&
+      shardByKey(published, shardKey)?.copies.some(copy => copy.isPrimary && copy.allocationId === allocationId),
+  )
 
 function requestView(state: ElasticState, request: Request): RequestView {
   return {

@@ -60,7 +60,7 @@ const statusAgrees: ElasticProperty = now => {
   const crownCount = picture!.scene.querySelectorAll('.crown').length
   if (new Set(masters.map(match => match?.[1])).size > 1 || crownCount !== (masters[0] ? 1 : 0))
     return `${banner} above “${status}” and ${crownCount} crowns, described as “${lead}”`
-  if (/Personne/.test(banner) && textsOf(picture!, '.client').includes('écriture confirmée'))
+  if (/Personne/.test(banner) && textsOf(picture!, '.client, .outcome text').includes('écriture confirmée'))
     return `${banner} above a happy client`
   const colour = /index (vert|jaune|rouge)/.exec(status)?.[1]
   if (colour && !lead.includes(colour)) return `“${status}” is described as “${lead}”`

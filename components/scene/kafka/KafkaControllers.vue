@@ -1,0 +1,73 @@
+<script setup lang="ts">
+/**
+ * Draws a group of KRaft controllers, and what they do. The active one gets a crown only in the detailed view, so that
+ * on slides a crown always means a partition leader.
+ */
+import { computed } from 'vue'
+import type { ControllerView } from '../../../sim/ui/kafka.ts'
+import KitButton from '../kit/KitButton.vue'
+import KitIcon from '../kit/KitIcon.vue'
+import KitText from '../kit/KitText.vue'
+import KitVoter from '../kit/KitVoter.vue'
+import type { OutcomeLine } from '../kit/text.ts'
+import { describeController, isDown } from './labels.ts'
+import type { KafkaLayout } from './layout.ts'
+import { controllerCentre } from './machine-layout.ts'
+
+const { layout, site } = defineProps<{
+  controllers: readonly ControllerView[]
+  /** '' for the map's strip. */
+  site: string
+  activity?: OutcomeLine
+  layout: KafkaLayout
+  detail: boolean
+  interactive: boolean
+  focus: readonly string[] | null
+  /** It has just been elected. */
+  winner?: string
+}>()
+defineEmits<{ open: [name: string] }>()
+
+const MIN_WIDTH_WITH_LABEL = 190
+
+const caption = computed(() => {
+  const box = layout.captions?.[site]
+  return box && ({ x: box.x, y: box.y, width: box.width, size: 26, anchor: 'start' } as const)
+})
+const fits = (name: string) => name.length <= 2
+</script>
+
+<template>
+  <KitButton
+    v-for="({ name, role, status }, i) in controllers"
+    :key="name"
+    class="controller"
+    v-bind="{ box: layout.boxes[name], label: describeController(controllers[i]), interactive }"
+    @open="$emit('open', name)"
+  >
+    <KitVoter
+      :name="fits(name) ? name : ''"
+      v-bind="{ ...controllerCentre(layout.boxes[name]), r: 24, highlight: focus?.includes(name) || winner === name }"
+      :lost="isDown(controllers[i])"
+      :leader="detail && status === 'up' && (role === 'active' || winner === name)"
+      :tone="role === 'candidate' ? 'vote' : 'ink'"
+    >
+      <KitIcon v-if="status === 'paused'" name="pause" :x="-24" :y="-24" :size="22" />
+      {{ ' ' }}
+      <KitText
+        v-if="layout.boxes[name].width > MIN_WIDTH_WITH_LABEL || !fits(name)"
+        :text="fits(name) ? 'contrôleur' : name"
+        v-bind="{ x: 36, size: 24, width: layout.boxes[name].width - 66 }"
+        anchor="start"
+      />
+    </KitVoter>
+  </KitButton>
+  <template v-if="caption">
+    <KitText
+      v-bind="caption"
+      :text="controllers.length > 1 ? 'contrôleurs' : 'contrôleur'"
+      :y="caption.y - (activity ? 15 : 0)"
+    />
+    <KitText v-if="activity" v-bind="{ ...caption, ...activity }" :y="caption.y + 15" />
+  </template>
+</template>

@@ -1,0 +1,126 @@
+/** The way of each Kafka message, between logs, controllers and clients. */
+import type { BrokerView, KafkaView } from '../../../sim/ui/kafka.ts'
+import { centreOf, type Point } from '../kit/layout.ts'
+import {
+  endBeside,
+  isMiddleSite,
+  routeFromCustomers,
+  routeOnMap,
+  withoutCorridor,
+  type MapEndpoint,
+} from '../lanes/map-routes.ts'
+import {
+  entryOf,
+  isBlocked,
+  linkBetween,
+  routeBetween,
+  routeToObstacle,
+  shorten,
+  type Network,
+} from '../lanes/routes.ts'
+import { isMap, MAP_ROOM, type MapLayout } from '../map/layout.ts'
+import { isSaturated } from '../topology/labels.ts'
+import type { KafkaLayout } from './layout.ts'
+import { controllerCentre, placeLogs, recordWidth } from './machine-layout.ts'
+import type { RecordColumn } from './records.ts'
+
+export interface KafkaDrawing extends Network {
+  readonly layout: KafkaLayout
+  readonly cluster: KafkaView
+  readonly columns: Readonly<Record<string, readonly RecordColumn[]>>
+  readonly detail: boolean
+}
+
+/** Half the width of a vote, the widest message. */
+const CLEARANCE = 58
+const PARCEL_RADIUS = 22
+
+export const machineOf = ({ cluster }: KafkaDrawing, name: string) =>
+  [...cluster.brokers, ...cluster.controllers].find(machine => machine.name === name)
+
+export function holdsBack({ links }: KafkaDrawing, from: string, to: string): boolean {
+  const link = linkBetween(links, from, to)
+  return link !== undefined && (isSaturated(link) || isBlocked(links, from, to))
+}
+
+/** A record stays on its sender's side of a saturated link until it has arrived. */
+export function routeOf(drawing: KafkaDrawing, from: string, to: string, record?: number): Point[] {
+  const { layout } = drawing
+  const [start, end] = [endpointOf(drawing, from, to, record), endpointOf(drawing, to, from, record)]
+  const [fromSite, toSite] = [siteOf(drawing, from), siteOf(drawing, to)]
+  if (!isMap(layout) || (fromSite in layout.lanes && toSite in layout.lanes))
+    return join(drawing, start, end, !!record && holdsBack(drawing, start.site, end.site))
+  if (fromSite in layout.lanes) return routeFromCustomers(layout, start).toReversed()
+  const route = routeFromCustomers(layout, end)
+  if (isBlocked(drawing.links, fromSite, toSite))
+    return shorten([{ ...route[0], x: layout.width / 2 }, route[0]], PARCEL_RADIUS)
+  return drawing.lostSites.includes(toSite) ? route.slice(0, 2) : route
+}
+
+/** From one site to another, without entering a log. It ends at the sign of a saturated or cut link. */
+export function replicationRoute(drawing: KafkaDrawing, leader: BrokerView, follower: BrokerView): Point[] {
+  const endOf = ({ name, site }: BrokerView, peer: BrokerView) => {
+    const { left, right, y } = drawing.layout.lanes[site]
+    return drawing.layout.brokerStyle === 'upstairs'
+      ? endpointOf(drawing, name, peer.name)
+      : { site, x: (left + right) / 2, y }
+  }
+  return join(drawing, endOf(leader, follower), endOf(follower, leader), holdsBack(drawing, leader.site, follower.site))
+}
+
+/** Where the clients that run on a site are. */
+export function clientPlace(layout: KafkaLayout, site: string): MapEndpoint {
+  if (!isMap(layout)) return entryOf(layout, site)
+  return layout.brokerStyle === 'upstairs'
+    ? upstairsEnd(layout, site, site, layout.rows.pods)
+    : { ...entryOf(layout, site), y: layout.rows.requests }
+}
+
+function join(drawing: KafkaDrawing, start: MapEndpoint, end: MapEndpoint, isHeldBack: boolean): Point[] {
+  const { layout } = drawing
+  if (isMap(layout)) return routeOnMap({ ...drawing, layout }, start, end, isHeldBack)
+  return isHeldBack ? routeToObstacle(layout, start, end.site) : routeBetween(drawing, start, end)
+}
+
+const siteOf = (drawing: KafkaDrawing, name: string) =>
+  (machineOf(drawing, name) ?? drawing.cluster.clients.find(client => client.name === name)!).site
+
+/** A client outside the sites comes straight into the site of its peer. */
+function endpointOf(drawing: KafkaDrawing, name: string, peer: string, record?: number): MapEndpoint {
+  const { layout, lostSites } = drawing
+  const machine = machineOf(drawing, name)
+  const [site, peerSite = site] = [name, peer].map(each => siteOf(drawing, each)).filter(each => each in layout.lanes)
+  const isBroker = machine && 'replicas' in machine
+  if (isMap(layout)) {
+    if (machine && layout.brokerStyle === 'upstairs' && !layout.hasControllersInStrip)
+      return upstairsEnd(layout, site, peerSite, centreOf(layout.boxes[name]).y)
+    const facesLink = isBroker ? layout.brokerStyle === 'upstairs' : machine && isMiddleSite(layout, peerSite)
+    if (facesLink || isMiddleSite(layout, site)) return upstairsEnd(layout, site, peerSite, layout.rows.voters)
+  }
+  if (!machine) return clientPlace(layout, site)
+  const entry = entryOf(layout, site)
+  if (!isBroker) return { ...entry, x: controllerCentre(layout.boxes[name]).x }
+  if (!lostSites.includes(site)) return logEndpoint(drawing, machine, record)
+  // Short of the clock, in the middle of the lane.
+  const { left, right } = layout.lanes[site]
+  return { ...entry, x: entry.x + 0.4 * ((left + right) / 2 - entry.x) }
+}
+
+/** Beside a site's upper floor. A narrow middle site has no text next to its walls, so messages go into it. */
+function upstairsEnd(layout: MapLayout, site: string, peerSite: string, y: number): MapEndpoint {
+  const floor = withoutCorridor(layout, site)
+  const distance = floor.width / 2 + (floor.width > MAP_ROOM.middleWidth ? CLEARANCE : 11)
+  return endBeside(layout, { site, x: centreOf(floor).x, y }, peerSite, distance)
+}
+
+/** The place of a record in a broker's log, or the next free one. Beside the log if a label is in the way. */
+function logEndpoint({ layout, columns }: KafkaDrawing, { name, site }: BrokerView, record?: number): MapEndpoint {
+  const box = layout.boxes[name]
+  const log = placeLogs(box, layout)
+  const [x, y] = [box.x + log.x, box.y + log.y]
+  if (layout.brokerStyle !== 'row' || layout.hasLogLabels) return { site, x: x + log.width + PARCEL_RADIUS, y }
+  const [records] = Object.values(columns)
+  const index = records.findIndex(({ number }) => number === record)
+  const width = recordWidth(log.width, records.length)
+  return { site, x: x + (index < 0 ? records.length * width + PARCEL_RADIUS : (index + 0.5) * width), y }
+}
