@@ -1,7 +1,9 @@
-# With two master-eligible nodes, only one votes. A voting-only tiebreaker in a third zone makes three voters. When A
-# fails, B's node is elected with two votes, and forced awareness leaves A's copy unassigned.
+# With two master-eligible nodes, only one votes, and the cluster stops with it. A voting-only tiebreaker in a third zone
+# makes three voters. When A fails, B's node is elected with two votes, and promotes B's copy.
 title: "Elasticsearch : deux zones et une troisième voix"
 extends: ../commun/elasticsearch-deux-zones.yaml
+# The primary is on a1, and es-a is elected again when it restarts.
+seed: 128
 
 description:
   # Two nodes per site. B needs a second one, or there would be nowhere to rebuild the copy anyway.
@@ -20,36 +22,56 @@ story:
   - event: shard-started
     where: { primary: 0 }
     plus: 300ms
-    cue: "L’allocation awareness range la copie en face de son primaire."
+    cue: "Deux zones : la copie de l’index est en face de son primaire."
     focus: [a1, b1, copies]
 
-  # At once, or the picture would show for an instant a count of votes that is about to change.
+  # Only the voter stops: restarting a1 too would move the primary to B.
   - plus: 1µs
+    act: { type: crash, node: es-a }
+  - plus: 5s
+    afterClick: 2s
+    cue: "Seul es-a votait. Sans lui, personne ne peut élire de master."
+    focus: [es-b]
+    expect: { masters.length: 0 }
+
+  - plus: 1µs
+    act: { type: start, node: es-a }
+  - event: mode-changed
+    where: { to: leader }
+    plus: 1.5s
+    afterClick: 3.2s
     act: { type: start, node: es-c }
   - event: config-changed
     where: { voters: 3 }
     plus: 500ms
-    afterClick: 100ms
-    cue: "Un témoin arrive dans une troisième zone : trois voix, une par zone."
+    afterClick: 3.3s
+    cue: "Il revient. Avec un témoin sur C, il y a trois voix, une par zone."
     focus: [es-c]
+    expect: { cluster.master: es-a, cluster.health: green }
 
   - plus: 300ms
     act: { type: lose-site, site: A }
+  - event: election-scheduled
+    where: { node: es-b }
+    plus: 1µs
+    afterClick: 3s
+    cue: "A tombe. Avant de se présenter, es-b tire un délai au hasard."
+
   - event: mode-changed
     where: { node: es-b, to: leader }
     plus: 20ms
-    afterClick: 10s
-    cue: "A tombe. Avec la voix du témoin, es-b est élu : deux sur trois."
+    afterClick: 4.5s
+    cue: "Avec la voix du témoin, es-b est élu : deux sur trois."
     focus: [es-b]
 
   - event: shard-promoted
     plus: 2s
-    afterClick: 2.5s
+    afterClick: 3.5s
     act: { type: index, client: cB }
   - event: request-ended
     plus: 1ms
-    afterClick: 4.5s
-    cue: "La copie devient primaire : on écrit de nouveau, sur B seul."
+    afterClick: 5s
+    cue: "Le master promeut la copie : on écrit de nouveau, sur B seul."
     focus: [b1]
 
 choices:

@@ -19,7 +19,6 @@ story:
     where: { broker: b4 }
     plus: 500ms
     cue: "Le lien sature, l’ISR tombe à deux : rien n’est confirmé sans B."
-    focus: [A–B]
 
   # Before b3 can rejoin the ISR, so that the election starts from the state shown at the previous click.
   - plus: 1ms

@@ -27,7 +27,6 @@ story:
     where: { error: NOT_ENOUGH_REPLICAS }
     plus: 1ms
     cue: "Sans le lien, aucun des deux sites n’a trois copies."
-    focus: [A–B]
     expect: { partitions.commandes.isr.length: 2, clients.boutique.counts.acknowledged: 2 }
 
   - plus: 500ms

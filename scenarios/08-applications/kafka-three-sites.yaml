@@ -19,7 +19,7 @@ story:
   - event: ended
     nth: 2
     plus: 500ms
-    cue: "Par site, un contrôleur et une copie : chaque OK vaut deux sites."
+    cue: "Une copie par site : toute commande confirmée en a au moins deux."
 
   - plus: 1s
     act: { type: burn-site, site: A }

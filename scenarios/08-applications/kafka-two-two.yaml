@@ -23,7 +23,6 @@ story:
     plus: 1ms
     afterClick: 8s
     cue: "Le lien sature : les commandes attendent B, qui finit hors de l’ISR."
-    focus: [A–B]
 
   - event: ended
     where: { outcome: acknowledged }
@@ -31,7 +30,6 @@ story:
     plus: 500ms
     afterClick: 5s
     cue: "Deux copies suffisent. Elles sont dans la même salle."
-    focus: [A–B]
 
   - plus: 1s
     act: { type: burn-site, site: A }
