@@ -40,8 +40,9 @@ export function settingLines({ partitions, clients }: KafkaView): TerminalLine[]
 /** What the ISR of the only partition means for writes. Undefined if there is nothing to remark. */
 export function replicationVerdict({ partitions, brokers }: KafkaView) {
   if (partitions.length !== 1) return undefined
-  const [{ led, isr, minInsync, onLeaderSiteOnly, forced }] = partitions
-  if (!led) return { text: 'plus de leader', tone: 'bad' } as const
+  const [{ leader, led, isr, minInsync, onLeaderSiteOnly, forced }] = partitions
+  const isTakingOver = brokers.some(({ name, status }) => name === leader && status === 'up')
+  if (!led) return isTakingOver ? undefined : ({ text: 'plus de leader', tone: 'bad' } as const)
   if (isr.length < minInsync) return { text: `il faut ${minInsync} copies`, tone: 'bad' } as const
   const late = brokers.find(({ name, replicas }) => isr.includes(name) && replicas.some(({ lag }) => lag > 0))
   if (late) return { text: 'on attend l’ISR', tone: 'warning' } as const
