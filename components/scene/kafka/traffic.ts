@@ -143,7 +143,7 @@ function remoteReplicationsOf(drawing: KafkaDrawing) {
   return [...new Map(remote.map(each => [`${each.leader.name} ${each.follower.site}`, each])).values()]
 }
 
-/** Each running follower of each running leader. A deposed leader may still believe that it leads, in an older epoch. */
+/** Each running follower of each running leader. A deposed leader may still lead, in an older epoch. */
 function replicationsOf(drawing: KafkaDrawing) {
   const replicas = drawing.cluster.brokers
     .filter(({ status }) => status === 'up')
