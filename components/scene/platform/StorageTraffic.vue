@@ -13,7 +13,7 @@ import { storageSidesOf } from './storage-sides.ts'
 const { view, layout } = defineProps<{ view: PlatformView; layout: SceneLayout }>()
 
 const WRITE_TIMING = { periodMs: 1_400, speed: 200 }
-const CALL_TIMING = { periodMs: 1_800, speed: 220, lingerMs: 900 }
+const CALL_TIMING = { periodMs: 2_200, speed: 220, lingerMs: 900 }
 /** From the centre of the cut's cross, or from the wall of a side that does not answer. */
 const CUT_CLEARANCE = 44
 const DISK_CLEARANCE = 72

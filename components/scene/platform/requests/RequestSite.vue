@@ -70,7 +70,7 @@ const rolePlace = computed(() => ({
 <template>
   <KitSite
     v-bind="{ index, interactive, box, status, name: site.name, lost: site.lost }"
-    :title="index === 2 && (!isMap(layout) || site.lost) ? site.name : undefined"
+    :title="index === 2 && !isMap(layout) ? site.name : undefined"
     :highlight="focus.includes(site.name)"
     @open="emit('open', { kind: 'site', name: site.name }, splitTop(box, 80)[0])"
   >

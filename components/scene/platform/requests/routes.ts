@@ -64,7 +64,7 @@ export function writeRoute(
     const turnOf = (site: string) => ({ x: places[site].turnX, y: places[site].service.y - WRITE_LANE_OFFSET })
     const turnsToThird = start.x === places[from].turnX ? [] : [from]
     const turns = involvesThirdSite(view, from, to) ? turnsToThird : [from, to]
-    return trim([start, ...(from === to ? [] : turns.map(turnOf)), end], radius, radius)
+    return trim([start, ...(from === to ? [] : turns.map(turnOf)), end], radius, radius + CLEARANCE)
   }
   const endGap = involvesThirdSite(view, to) ? Math.min(radius, places[to].rowWidth / 2) : HIGHLIGHT_CLEARANCE
   const through = (...corners: Point[]) => trim([start, ...corners, end], 1.5 * radius, endGap)
