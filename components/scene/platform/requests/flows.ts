@@ -123,11 +123,13 @@ export function writeFlowsOf(view: PlatformView, layout: RequestLayout): WriteFl
 
 /**
  * A synchronous write waits for any one replica. With none in reach, the copy is seen to fail, and so is that of an
- * asynchronous primary that is cut off, until its replica is promoted.
+ * asynchronous primary that is cut off, until the operator steps in.
  */
 function copySiteOf(view: PlatformView, primarySite: string): string | undefined {
   const { isSynchronous, primaries = [] } = view.managedDatabase ?? {}
-  const matters = isSynchronous || (isCutOff(view, primarySite) && !promotionOf(view)?.isDone)
+  const promotion = promotionOf(view)
+  if (promotion && promotion.site !== primarySite) return undefined
+  const matters = isSynchronous || (isCutOff(view, primarySite) && !promotion)
   if (!matters || !podsOn(view, primarySite, view.database).some(({ name }) => primaries.includes(name)))
     return undefined
   const others = view.sites
