@@ -1,6 +1,6 @@
 # A strict spread constraint counts every labelled zone, even one where no pod can run, such as a lost site. B holds the
 # minority of control planes, so the scheduler keeps running.
-title: "Deux zones : la répartition stricte bloque les remplaçants"
+title: 'Deux zones : la répartition stricte bloque les remplaçants'
 extends: ../commun/hotes-deux-sites.yaml
 world: platform-etcd
 seed: 2
@@ -22,19 +22,19 @@ description:
 
 story:
   - plus: 24s
-    cue: "Chez vous, c’est à vous de poser les labels : un site, une zone."
+    cue: 'Chez vous, c’est à vous de poser les labels : un site, une zone.'
     focus: [labels]
 
   - plus: 1s
-    cue: "La contrainte : au plus un pod d’écart entre les zones."
-    focus: [maxSkew, boutique]
+    cue: 'La contrainte : au plus un pod d’écart entre les zones.'
+    focus: [maxSkew]
 
   # Just after the Lease renewals at 30 s, so that detection takes the whole grace period.
   - plus: 5.05s
     act: { type: lose-site, site: B }
   - event: overloaded
     plus: 2s
-    cue: "B s’éteint. Le quorum tient, mais les deux pods de A sont débordés."
+    cue: 'B s’éteint. Le quorum tient, mais les deux pods de A sont débordés.'
     afterClick: 7s
     focus: [clients]
 
@@ -42,9 +42,9 @@ story:
     where: { why: spread }
     nth: 2
     plus: 2s
-    cue: "La zone morte compte pour 0 pod : les remplaçants restent Pending."
+    cue: 'La zone morte compte pour 0 pod : les remplaçants restent Pending.'
     afterClick: 3s
-    focus: [kubectl, pending]
+    focus: [maxSkew, pending]
     expect: { workloads.boutique.alive: 2 }
 
   - plus: 1s
@@ -52,24 +52,24 @@ story:
   - event: service-changed
     where: { failed: 0, degraded: 0 }
     plus: 2s
-    cue: "La zone morte ne compte plus : les remplaçants démarrent sur A."
+    cue: 'La zone morte ne compte plus : les remplaçants démarrent sur A.'
     afterClick: 7.5s
     focus: [nodeTaintsPolicy]
     expect: { workloads.boutique.alive: 4 }
 
 choices:
   - name: eteindre-b
-    label: "Éteindre B"
+    label: 'Éteindre B'
     story:
       - plus: 5.05s
         act: { type: lose-site, site: B }
       - plus: 8min
-        cue: "Huit minutes après, les remplaçants sont toujours Pending."
+        cue: 'Huit minutes après, les remplaçants sont toujours Pending.'
         focus: [pending]
         expect: { workloads.boutique.alive: 2 }
 
   - name: rallumer-b
-    label: "Puis le rallumer"
+    label: 'Puis le rallumer'
     story:
       - plus: 5.05s
         act: { type: lose-site, site: B }
@@ -78,18 +78,18 @@ choices:
       - event: service-changed
         where: { failed: 0, degraded: 0 }
         plus: 2s
-        cue: "Les remplaçants ne démarrent qu’au retour de B."
+        cue: 'Les remplaçants ne démarrent qu’au retour de B.'
         focus: [clients]
         expect: { workloads.boutique.alive: 4 }
 
   - name: honor
-    label: "Ajouter la ligne"
+    label: 'Ajouter la ligne'
     story:
       - plus: 5.05s
         act: { type: enable-setting, setting: nodeTaintsPolicy }
       - plus: 1s
         act: { type: lose-site, site: B }
       - plus: 8min
-        cue: "Huit minutes après, les quatre pods tournent sur A."
+        cue: 'Huit minutes après, les quatre pods tournent sur A.'
         focus: [clients]
         expect: { workloads.boutique.alive: 4 }

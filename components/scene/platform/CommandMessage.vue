@@ -1,60 +1,82 @@
 <script setup lang="ts">
-/** The latest kubectl command, from the terminal to a control plane. It waits there, and turns red if it fails. */
+/** A command goes from the terminal to a control plane, and waits there while the leader gathers a majority. */
 import { computed } from 'vue'
-import { COMMAND_ANIMATION, type PlatformView } from '../../../sim/ui/platform.ts'
-import KitIcon from '../kit/KitIcon.vue'
+import type { PlatformView } from '../../../sim/ui/platform.ts'
+import { inkOf } from '../../../core/drawing/tones.ts'
 import KitMessage from '../kit/KitMessage.vue'
-import { CANVAS, pointAlong } from '../kit/layout.ts'
-import { areLinked } from './contents.ts'
-import { vmBox, type PlatformLayout } from './layout.ts'
-import { voterShapeOf } from './shapes.ts'
+import KitText from '../kit/KitText.vue'
+import { centreOf, pathThrough, pointAlong } from '../kit/layout.ts'
+import { ADMINISTRATOR } from '../kit/message-ends.ts'
+import { isMap } from '../map/layout.ts'
+import type { Command } from './command.ts'
+import { apiStatusOf } from './labels.ts'
+import { siteLayoutOf, vmBox, type PlatformLayout } from './layout.ts'
+import { routeBetweenMembers } from './votes.ts'
 
-const { view, at, layout } = defineProps<{ view: PlatformView; at: number; layout: PlatformLayout }>()
+const { view, layout, command } = defineProps<{ view: PlatformView; layout: PlatformLayout; command: Command }>()
 
-const request = computed(() => {
-  const requests = view.clients.flatMap(client => client.requests.map(each => ({ ...each, site: client.site })))
-  const latest = requests.sort((a, b) => a.id - b.id).at(-1)
-  return latest?.outcome === 'waiting' || (latest?.outcome === 'failed' && !view.controlPlane.answers) ? latest : null
+const TONES = { waiting: 'vote', failed: 'bad', ok: 'good' } as const
+const WALL_CLEARANCE = 36
+/** Of each half of the exchange. For the rest, the message stays at its receiver. */
+const TRAVEL_SHARE = 0.75
+
+const voterBox = computed(() => vmBox(layout, command.receiver.name, command.receiver.site)!)
+/** Up along the outer wall, then under the control planes. */
+const route = computed(() => {
+  const { x } = centreOf(isMap(layout) ? voterBox.value : layout.sites[command.receiver.site])
+  const y = isMap(layout) ? layout.rows.messages - 8 : voterBox.value.y + voterBox.value.height + 34
+  const wallX = layout.sites[command.receiver.site].x > 0 ? layout.width - WALL_CLEARANCE : WALL_CLEARANCE
+  return [
+    { x: wallX, y: layout.footer.y - WALL_CLEARANCE },
+    { x: wallX, y },
+    { x, y },
+  ]
 })
-
-const message = computed(() => {
-  if (!request.value) return null
-  const { site, sentAt, label, outcome } = request.value
-  const controlPlanes = view.vms.filter(vm => vm.role === 'control-plane')
-  const reached = controlPlanes.filter(vm => vm.status === 'running' && areLinked(view, site, vm.site))
-  const receiver = reached.find(vm => vm.site === site) ?? reached.at(0) ?? controlPlanes.at(0)
-  if (!receiver) return null
-  // It goes up beside the receiver's site, where nothing else is drawn.
-  const walls = layout.sites[receiver.site]
-  const x = walls.x > 0 ? walls.x - 16 : walls.width + 16
-  const { y } = voterShapeOf(vmBox(layout, receiver.name, receiver.site)!, view.store !== null)
-  const progress = (at - sentAt) / COMMAND_ANIMATION.virtualDuration
-  return {
-    point: pointAlong(
-      [
-        { x, y: layout.footer.y - 28 },
-        { x, y },
-      ],
-      progress,
-    ),
-    // A narrow canvas leaves less room between its sites.
-    scale: layout.width < CANVAS.width ? 1 : 1.3,
-    version: /:(v\d+)$/.exec(label)?.[1],
-    hasArrived: progress >= 1,
-    hasFailed: outcome === 'failed',
-  }
+const track = computed(() => {
+  const start = { ...route.value[0], y: layout.footer.y }
+  return `${pathThrough([start, ...route.value])}V${voterBox.value.y + voterBox.value.height - 4}`
+})
+const exchange = computed(() => {
+  const { followers, commitProgress, version } = command
+  const isAnswer = commitProgress > 0.5
+  const share = (2 * commitProgress - Number(isAnswer)) / TRAVEL_SHARE
+  return (commitProgress > 0 ? followers : []).map(follower => {
+    const [from, to] = isAnswer ? [follower, view.store!.leader] : [view.store!.leader, follower]
+    const look = isAnswer ? ({ text: 'reçu', tone: 'good' } as const) : ({ text: version, tone: 'vote' } as const)
+    return {
+      point: pointAlong(routeBetweenMembers(view, layout, from, to, !isAnswer), share),
+      props: { from, to, ...look, decisive: true },
+    }
+  })
+})
+const messages = computed(() => {
+  const { receiver, text, outcome, progress } = command
+  const props = { from: ADMINISTRATOR, to: receiver.name, text, tone: TONES[outcome], icon: 'user-gear' as const }
+  return [...(layout.isStacked ? [] : [{ point: pointAlong(route.value, progress), props }]), ...exchange.value]
+})
+/** Why the command waits, since the terminal has taken the place of the API's status in the strip. */
+const status = computed(() => {
+  const { note, hasOperatorOnTop } = siteLayoutOf(layout, command.receiver.site)
+  if (!isMap(layout) || !note || hasOperatorOnTop || layout.grouping === 'node' || !view.service) return null
+  if (command.outcome !== 'waiting' || view.controlPlane.answers) return null
+  const { text, tone } = apiStatusOf(view)
+  return { text, tone, ...centreOf(note), width: note.width }
 })
 </script>
 
 <template>
-  <g
-    v-if="message"
-    class="command-message"
-    :transform="`translate(${message.point.x} ${message.point.y}) scale(${message.scale})`"
-    pointer-events="none"
-  >
-    <KitMessage :text="message.version" icon="user-gear" :tone="message.hasFailed ? 'bad' : 'vote'" decisive />
-    <KitIcon v-if="message.hasFailed" name="x-circle" :x="-6" :y="54" :size="48" tone="bad" />
-    <KitIcon v-else-if="message.hasArrived" name="hourglass-medium" :x="-6" :y="54" :size="44" tone="warning" />
+  <g class="command-message" pointer-events="none">
+    <path
+      v-if="isMap(layout)"
+      :d="track"
+      fill="none"
+      :stroke="inkOf(TONES[command.outcome])"
+      stroke-width="4"
+      stroke-linejoin="round"
+    />
+    <KitText v-if="status" v-bind="status" :size="36" :lines="2" />
+    <g v-for="({ point, props }, i) in messages" :key="i" :transform="`translate(${point.x} ${point.y}) scale(1.2)`">
+      <KitMessage v-bind="props" :r="20" />
+    </g>
   </g>
 </template>

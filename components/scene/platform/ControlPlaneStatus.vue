@@ -6,8 +6,8 @@ import KitClock from '../kit/KitClock.vue'
 import KitTally from '../kit/KitTally.vue'
 import { centreOf, splitLeft, type Box } from '../kit/layout.ts'
 import ApiStatus from './ApiStatus.vue'
-import { hasSpreadControlPlanes, podGroupingOf } from './contents.ts'
-import { awaitedVotesOf, gatheredVotesOf } from './votes.ts'
+import { podGroupingOf } from './contents.ts'
+import { tallyOf } from './votes.ts'
 
 const { view, box } = defineProps<{
   view: PlatformView
@@ -20,30 +20,21 @@ const TALLY_SHARE = 0.42
 const TALLY_HEIGHT = 92
 const MAX_TALLY_SCALE = 1.3
 
-/** A split etcd has no single count. */
-const votes = computed(() => {
-  if (!hasSpreadControlPlanes(view) || view.store?.isSplit) return null
+const tally = computed(() => {
   // A scene that compares applications needs the votes only to explain an API that is down.
   if (podGroupingOf(view) === 'workload' && view.service && view.controlPlane.answers) return null
-  return gatheredVotesOf(view)
+  return tallyOf(view)
 })
 // Without customers, the API's status is the scene's result and the count has this box to itself.
-const boxes = computed(() => splitLeft(box, votes.value === null ? 0 : box.width * (view.service ? TALLY_SHARE : 1)))
+const boxes = computed(() => splitLeft(box, tally.value === null ? 0 : box.width * (view.service ? TALLY_SHARE : 1)))
 const scale = computed(() => (view.service ? 1 : Math.min(MAX_TALLY_SCALE, box.height / TALLY_HEIGHT)))
 const centre = computed(() => centreOf(boxes.value[0]))
 </script>
 
 <template>
-  <g v-if="votes !== null" :transform="`translate(${centre.x} ${centre.y}) scale(${scale})`">
-    <KitTally
-      :votes="votes"
-      :total="view.controlPlane.members"
-      :needed="view.controlPlane.quorum"
-      :awaited="awaitedVotesOf(view)"
-      :subject="view.stretchedStorage ? 'etcd' : undefined"
-      :width="boxes[0].width / scale - 12"
-    />
+  <g v-if="tally" :transform="`translate(${centre.x} ${centre.y}) scale(${scale})`">
+    <KitTally v-bind="tally" :width="boxes[0].width / scale - 12" />
   </g>
-  <ApiStatus v-if="view.service" :view="view" :box="boxes[1]" :detail="false" :hides-durations="!!wait" />
+  <ApiStatus v-if="view.service" :view="view" :box="boxes[1]" :hides-durations="!!wait" />
   <KitClock v-if="view.service && wait" :x="boxes[1].x + 86" :y="box.y + box.height - 16" :elapsed="wait" />
 </template>

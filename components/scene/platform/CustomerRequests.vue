@@ -16,7 +16,7 @@ const isFailing = ({ outcome }: CustomerFlow) => outcome === 'failed' || outcome
     <path
       v-for="(each, i) in [...flows.filter(isFailing), ...flows.filter(flow => !isFailing(flow))]"
       :key="i"
-      :d="pathThrough(each.flow.route)"
+      :d="pathThrough(each.track)"
       fill="none"
       :stroke="inkOf(isFailing(each) ? 'bad' : 'good')"
       stroke-width="4"
@@ -26,6 +26,8 @@ const isFailing = ({ outcome }: CustomerFlow) => outcome === 'failed' || outcome
       v-for="each in flows"
       :key="each.key"
       :flow="each.flow"
+      :from="each.from"
+      :to="each.to"
       :failing="isFailing(each)"
       :late="each.outcome === 'late'"
     />

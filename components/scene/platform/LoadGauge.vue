@@ -28,7 +28,7 @@ const bar = computed(() => ({
 </script>
 
 <template>
-  <g class="load">
+  <g class="load" data-group="load">
     <KitText
       :text="text"
       :x="box.x + 4"
@@ -41,6 +41,18 @@ const bar = computed(() => ({
     <rect v-if="highlight" v-bind="bar" fill="none" stroke="var(--gold)" stroke-width="18" />
     <rect v-bind="bar" fill="var(--surface)" stroke="var(--ink)" stroke-width="3" />
     <rect v-bind="bar" :width="bar.width * Math.min(1, percent / 100)" :fill="fillOf(tone)" />
-    <path :d="`M${centreOf(bar).x} ${bar.y - 6}v50`" stroke="var(--ink)" stroke-width="3" />
+    <path
+      v-if="box.height > 2 * bar.height"
+      :d="`M${centreOf(bar).x} ${bar.y - 6}v50`"
+      stroke="var(--ink)"
+      stroke-width="3"
+    />
+    <KitText
+      v-if="box.height > 2 * bar.height"
+      :text="'seuil\u00A0: 50\u00A0%'"
+      :x="centreOf(bar).x"
+      :y="bar.y + 64"
+      :size="24"
+    />
   </g>
 </template>

@@ -2,10 +2,10 @@
 /** Draws what the machines of the platform scene send each other: database calls and copies of VM disks. */
 import { computed } from 'vue'
 import { TRANSFER_ANIMATION, type PlatformView } from '../../../sim/ui/platform.ts'
-import { linkName } from '../../../core/drawing/link-name.ts'
 import { centreOf, pointAlong, type Box } from '../kit/layout.ts'
-import { areLinked, drawnPrimaryOf } from './contents.ts'
-import { podBox, vmBox, type PlatformLayout } from './layout.ts'
+import { drawnPrimaryOf, serviceCallOf } from './contents.ts'
+import { podBox, type PlatformLayout } from './layout.ts'
+import { linkBetween } from './links.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitMessage from '../kit/KitMessage.vue'
@@ -40,9 +40,6 @@ const databaseCall = computed(() => {
   const caller =
     callers.find(({ isLocal }) => !isLocal) ?? callers.find(({ box }) => isClearBetween(box, target)) ?? callers.at(-1)
   if (!caller) return null
-  const isCut = !areLinked(view, caller.site, primarySite)
-  const isDead = !view.pods.some(pod => pod.name === primary.value && pod.alive)
-  const note = isDead ? ', qui est mort' : isCut ? ', qui est injoignable' : ''
   const [from, to] = [centreOf(caller.box), centreOf(target)]
   const margin = 56 * Math.sign(to.x - from.x)
   // Within a site, the arrow passes over the row of pods unless an empty cell leaves it a straight path.
@@ -62,7 +59,7 @@ const databaseCall = computed(() => {
   // A short arrow has its label under it, so that its head shows.
   const middle = pointAlong(points, 0.5)
   const labelPoint = caller.isLocal && isStraight ? { ...middle, y: middle.y + 34 } : middle
-  return { points, labelPoint, dead: isDead || isCut, note }
+  return { points, labelPoint, ...serviceCallOf(view, caller.site, primarySite) }
 })
 
 const copiesInTransit = computed(() =>
@@ -71,11 +68,11 @@ const copiesInTransit = computed(() =>
       if (item.kind !== 'copies') return []
       const vm = view.vms.find(({ name }) => name === item.vm)!
       const { takenAt } = vm.copies.find(({ kind }) => kind === item.copy)!
-      const [from, link] = [vmBox(layout, vm.name, vm.site), layout.links[linkName({ from: vm.site, to: site })]]
+      const link = linkBetween(layout, vm.site, site)
       const progress = (at - takenAt) / TRANSFER_ANIMATION.virtualDuration
       // A copy taken at time 0 existed before the run, so it does not travel.
-      if (!from || !link || takenAt === 0 || progress >= 1) return []
-      return [pointAlong([centreOf(from), ...link.points, centreOf(item.box)], progress)]
+      if (vm.status !== 'running' || !link || takenAt === 0 || progress >= 1) return []
+      return [{ from: vm.name, to: site, ...pointAlong(link.points, progress) }]
     }),
   ),
 )
@@ -83,22 +80,20 @@ const copiesInTransit = computed(() =>
 
 <template>
   <g pointer-events="none">
-    <g
-      v-if="databaseCall"
-      class="service"
-      :class="{ dead: databaseCall.dead }"
-      role="img"
-      :aria-label="`Service : vise ${primary}${databaseCall.note}`"
-    >
-      <KitArrow :points="databaseCall.points" :tone="databaseCall.dead ? 'bad' : 'ink'" :dashed="databaseCall.dead" />
+    <g v-if="databaseCall" v-bind="databaseCall.attributes">
+      <KitArrow
+        :points="databaseCall.points"
+        :tone="databaseCall.isBroken ? 'bad' : 'ink'"
+        :dashed="databaseCall.isBroken"
+      />
       <KitChip
         text="Service"
         :size="24"
         v-bind="databaseCall.labelPoint"
-        :tone="databaseCall.dead ? 'bad' : 'ink'"
+        :tone="databaseCall.isBroken ? 'bad' : 'ink'"
         round
       />
     </g>
-    <KitMessage v-for="(point, i) in copiesInTransit" :key="i" class="disk-copy" v-bind="point" icon="hard-drive" />
+    <KitMessage v-for="(copy, i) in copiesInTransit" :key="i" class="disk-copy" v-bind="copy" icon="hard-drive" />
   </g>
 </template>

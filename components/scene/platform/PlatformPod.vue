@@ -7,7 +7,6 @@ import type { Tone } from '../../../core/drawing/tones.ts'
 import type { Target } from './menu-items.ts'
 import type { PodAppearance } from './pod-appearance.ts'
 import type { PodDisplayState } from './pod-display.ts'
-import RestartLoop from './RestartLoop.vue'
 import { fitsCaption, podShapeOf } from './shapes.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
@@ -16,13 +15,15 @@ import KitPod from '../kit/KitPod.vue'
 import KitText from '../kit/KitText.vue'
 import { useIsOnPaper } from '../kit/paper.ts'
 
-const { pod, textMode, showsStaleStatus } = defineProps<{
+const { pod, textMode, showsStaleStatus, inwards } = defineProps<{
   pod: PodAppearance
   textMode: 'none' | 'caption' | 'status'
   highlight: boolean
   overloaded?: boolean
   /** There is room beside the pod to say that the API still reports it as Running. */
   showsStaleStatus?: boolean
+  /** On the map, the direction of the middle column. That status is on the other side. */
+  inwards?: number
   interactive: boolean
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
@@ -38,11 +39,11 @@ const shape = computed(() =>
 )
 /** Beside the pod, or in place of its caption in a tall box, which a narrow site has. */
 const staleStatus = computed(() => {
-  if (!showsStaleStatus || !pod.isStale || !hasCaption.value) return null
+  if (!showsStaleStatus || !pod.isStale || !(hasCaption.value || inwards)) return null
   const { x, y, r } = shape.value
   return pod.box.height > 1.5 * pod.box.width
     ? { x, y: y - r - 44, labelY: y - r - 90, hidesCaption: true }
-    : { x: x + 146, y, labelY: y - r - 22, hidesCaption: false }
+    : { x: x + (inwards ? -166 * inwards : 146), y, labelY: y - r - 22, hidesCaption: false }
 })
 // Two small lines could not be read on paper.
 const isOnPaper = useIsOnPaper()
@@ -67,7 +68,6 @@ const isLost = computed(() => pod.displayState === 'dead' || pod.displayState ==
       :lost="isLost"
       :highlight="highlight"
     />
-    <RestartLoop v-if="pod.isRestarting" v-bind="shape" />
     <KitText
       v-if="hasCaption && !staleStatus?.hidesCaption"
       :text="pod.caption"

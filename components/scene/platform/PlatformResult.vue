@@ -1,11 +1,8 @@
 <script setup lang="ts">
-/**
- * Shows the Kubernetes cluster's health as users see it: happy or sad faces for the customers or for each application,
- * or the API server's status and downtime when no customer traffic (`view.service`) is simulated.
- */
+/** The cluster's health as users see it: happy or sad faces for the customers, or for each application. */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
-import { boxAround, centreOf, grid, inset, type Box } from '../kit/layout.ts'
+import { boxAround, centreOf, grid, type Box } from '../kit/layout.ts'
 import { podGroupingOf } from './contents.ts'
 import { iconOf } from './pod-appearance.ts'
 import { customersText, faceCountOf, storeLossText } from './labels.ts'
@@ -14,17 +11,15 @@ import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitText from '../kit/KitText.vue'
 import KitFaces from '../kit/KitFaces.vue'
-import KitHighlight from '../kit/KitHighlight.vue'
 import KitIcon from '../kit/KitIcon.vue'
-import ApiStatus from './ApiStatus.vue'
+import type { MapLayout } from '../map/layout.ts'
+import MapResult from '../map/MapResult.vue'
 
-const { view, box, awaitsRequests } = defineProps<{
+const { view, box, map, highlight, awaitsRequests } = defineProps<{
   view: PlatformView
   box: Box
   highlight: boolean
-  /** Keeps the API's downtime displayed once the failure is fully repaired. */
-  detail: boolean
-  hidesDurations?: boolean
+  map?: MapLayout
   /** Playback is pausing on a change of the traffic, which the requests show before the faces do. */
   awaitsRequests?: boolean
   interactive: boolean
@@ -38,14 +33,21 @@ const traffic = useShownTraffic(
 const area = computed(() => boxAround(centreOf(box), Math.min(440, box.width), box.height))
 /** In per cent, if the traffic last changed because more customers came. It needs room beside the faces. */
 const growth = computed(() => {
-  if (!view.service || box.width - area.value.width < 300) return 0
+  const hasRoom = map ? view.sites.length < 3 && view.pods.every(pod => pod.node) : box.width - area.value.width >= 300
+  if (!view.service || !hasRoom) return 0
   const { served, degraded, failed } = view.service.previous
   return Math.round(100 * (view.service.rate / (served + degraded + failed || view.service.rate) - 1))
 })
+const growthPoint = computed(() =>
+  map ? centreOf(map.middle) : { ...centreOf(box), x: area.value.x + area.value.width + 76 },
+)
 const applications = computed(() => {
   if (podGroupingOf(view) !== 'workload') return []
-  const cells = grid(area.value, view.workloads.length)
-  return view.workloads.map(({ name, alive: runningPodCount }, i) => {
+  const cells = grid(area.value, view.workloads.length, map && 1)
+  // On the map, the customers' workload is last, on the lane of their requests.
+  const rankOf = (name: string) => Number(map !== undefined && name === view.service?.workload)
+  const workloads = view.workloads.toSorted((a, b) => rankOf(a.name) - rankOf(b.name))
+  return workloads.map(({ name, alive: runningPodCount }, i) => {
     const isPartlyFailing = name === view.service?.name && traffic.value.failed > 0
     const [face, tone] =
       runningPodCount === 0
@@ -68,13 +70,23 @@ const customersLine = computed(() => lossLine.value || customersText(view.servic
 const shownLine = computed(() =>
   customersText(traffic.value) === customersText(view.service!) ? customersLine.value : ' ',
 )
+const faces = computed(() => {
+  const { served, degraded, rate } = traffic.value
+  return { served: served / rate, waiting: degraded / rate, count: faceCountOf(traffic.value) }
+})
+/** The sentence breaks before what happens to the customers. */
+const mapLines = computed(() => {
+  const [headline, detail] = shownLine.value.split(/ (?=sans |servi|attendent|perdu)/)
+  const { failed, degraded } = traffic.value
+  const tone = failed > 0 || lossLine.value ? 'bad' : degraded > 0 ? 'warning' : 'good'
+  return { headline, detail, tone: highlight || lossLine.value ? tone : undefined } as const
+})
 const applicationsLabel = computed(() =>
   applications.value.map(({ name, isServing }) => `${name} : ${isServing ? 'répond' : 'sans réponse'}`).join(', '),
 )
 </script>
 
 <template>
-  <KitHighlight v-if="highlight" :box="inset(area, -10, 0)" />
   <KitButton
     v-if="view.service"
     class="users"
@@ -83,22 +95,26 @@ const applicationsLabel = computed(() =>
     :interactive="interactive"
     @open="emit('open', view.service.name)"
   >
-    <g v-for="{ name, face, icon, tone, x, y } in applications" :key="name">
-      <KitIcon :name="face" :x="x" :y="y - box.height * 0.2" :size="box.height * 0.58" :tone="tone" />
-      <KitIcon :name="icon" :x="x" :y="y + box.height * 0.3" :size="box.height * 0.4" />
+    <g v-for="{ name, face, icon, tone, x, y } in applications" :key="name" :transform="`translate(${x} ${y})`">
+      <template v-if="map">
+        <KitIcon :name="face" :x="-84" :size="Math.min(50, box.height / applications.length)" :tone="tone" />
+        <KitText :text="name" :x="-50" :width="box.width / 2 + 40" anchor="start" />
+      </template>
+      <template v-else>
+        <KitIcon :name="face" :y="-box.height * 0.2" :size="box.height * 0.58" :tone="tone" />
+        <KitIcon :name="icon" :y="box.height * 0.3" :size="box.height * 0.4" />
+      </template>
     </g>
+    <MapResult v-if="map && applications.length === 0" v-bind="{ ...faces, ...mapLines }" :layout="map" />
     <KitFaces
-      v-if="applications.length === 0"
+      v-else-if="applications.length === 0"
       :box="area"
-      :served="traffic.served / traffic.rate"
-      :waiting="traffic.degraded / traffic.rate"
-      :count="faceCountOf(traffic)"
+      v-bind="faces"
       :text="shownLine"
       :tone="lossLine ? 'bad' : undefined"
     />
   </KitButton>
-  <ApiStatus v-else-if="view.controlPlane.members > 0" v-bind="{ view, detail, hidesDurations }" :box="area" />
-  <g v-if="growth > 0" :transform="`translate(${area.x + area.width + 76} ${centreOf(area).y})`">
+  <g v-if="growth > 0" :transform="`translate(${growthPoint.x} ${growthPoint.y})`">
     <KitChip :text="`+${growth}\u00A0%`" :y="-18" :size="32" tone="gold" round />
     <KitText text="de charge" :y="34" />
   </g>

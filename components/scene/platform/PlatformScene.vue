@@ -8,12 +8,16 @@ import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { linkName } from '../../../core/drawing/link-name.ts'
 import { centreOf, type Box, type LinkPlace } from '../kit/layout.ts'
 import type { SceneProps } from '../kit/props.ts'
+import { isMap } from '../map/layout.ts'
 import { createMenuOpener } from '../pressable.ts'
 import { stableComputed, stableFields, stableItems } from '../stable.ts'
 import { hasSpreadControlPlanes } from './contents.ts'
 import { drawingOf } from './drawing.ts'
 import { customerFlowsOf } from './customer-flows.ts'
-import { layoutOf } from './layout.ts'
+import { layoutOf } from './choose-layout.ts'
+import { commandOf } from './command.ts'
+import { stripLines, terminalLines } from './terminal.ts'
+import { routeBetweenMembers } from './votes.ts'
 import type { Target } from './menu-items.ts'
 import KitLink from '../kit/KitLink.vue'
 import CommandMessage from './CommandMessage.vue'
@@ -24,7 +28,7 @@ import PlatformFlows from './PlatformFlows.vue'
 import PlatformFooter from './PlatformFooter.vue'
 import PlatformSite from './PlatformSite.vue'
 import PlatformVms from './PlatformVms.vue'
-import RefusedPlacement from './RefusedPlacement.vue'
+import LaneArrows from './map/LaneArrows.vue'
 import RequestScene from './requests/RequestScene.vue'
 import StorageScene from './StorageScene.vue'
 import { withoutStaleRoutes } from './returning-site.ts'
@@ -41,18 +45,38 @@ const areRequestsMoving = useAreRequestsMoving()
 const drawnView = computed(() => (areRequestsMoving.value && !focus ? withoutStaleRoutes(view, at) : view))
 // The `stable*` helpers are computed values that change only when their content does, which avoids rerendering.
 const stableView = stableFields(() => drawnView.value)
-/** An upright phone has no room for pod names and statistics; the side panels give the same information. */
-const isDetailed = computed(() => detail && !portrait)
+/** A phone has no room for pod names and statistics; the side panels give the same information. */
+const isDetailed = computed(() => detail && !portrait && !narrow)
 const layout = stableComputed(() => layoutOf(stableView, portrait, isDetailed.value, narrow))
+const map = computed(() => (isMap(layout.value) ? layout.value : undefined))
 const links = stableItems(() => stableView.links)
 const highlightedNames = computed(() => focus ?? [])
 const showsRole = computed(() => detail || hasSpreadControlPlanes(stableView))
 const customerFlows = stableItems(() => customerFlowsOf(stableView, layout.value))
+const terminal = stableComputed(() =>
+  map.value && !detail
+    ? stripLines(stableView, at, highlightedNames.value)
+    : terminalLines(stableView, at, highlightedNames.value, isDetailed.value),
+)
+/** Nodes leave no free way from the terminal to a control plane. */
+const command = computed(() =>
+  terminal.value.at(0)?.kind === 'command' && layout.value.grouping !== 'node' ? commandOf(stableView, at) : null,
+)
+const isLaneBusy = computed(() => {
+  const { store, service } = stableView
+  const votes = showsRole.value ? (store?.voteMessages ?? []) : []
+  const routes = [
+    ...votes.map(({ from, to }) => routeBetweenMembers(stableView, layout.value, from, to)),
+    ...customerFlows.value.map(({ flow }) => flow.route),
+  ]
+  const hasHeartbeats = !service && Boolean(store?.leader)
+  return hasHeartbeats || command.value !== null || routes.flat().some(({ y }) => y === map.value?.rows.messages)
+})
 const witnessVote = computed(() =>
   witnessMessageOf(stableView, at, (from, to) => witnessRouteOf(layout.value, from, to)),
 )
 
-/** The customers' route runs just above the footer, through a label that would be there. */
+/** On a phone, the customers' route runs just above the footer, through a label that would be there. */
 function placeOf(name: string): LinkPlace {
   const { label, ...place } = layout.value.links[name]
   return view.service && label && label.y > layout.value.footer.y - 36 ? place : layout.value.links[name]
@@ -91,12 +115,16 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
     <PlatformSite
       v-for="(site, index) in stableView.sites"
       :key="site.name"
-      v-bind="{ view: stableView, at, layout, index, interactive }"
+      v-bind="{ view: stableView, at, layout, index, showsRole, interactive }"
       :focus="highlightedNames"
       :detail="isDetailed"
       @open="openMenu"
     />
-    <PlatformFlows v-bind="{ view: stableView, at, layout }" :shows-arrows="!portrait && layout.grouping === 'site'" />
+    <PlatformFlows
+      v-bind="{ view: stableView, at, layout }"
+      :shows-arrows="!map && !portrait && layout.grouping === 'site'"
+    />
+    <LaneArrows v-if="map" :view="stableView" :layout="map" :is-lane-busy="isLaneBusy" />
     <PlatformVms
       v-bind="{ view: stableView, at, layout, showsRole, interactive }"
       :focus="highlightedNames"
@@ -105,16 +133,14 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
     />
     <PlatformFooter
       v-bind="{ view: stableView, at, layout, interactive }"
+      :lines="terminal"
       :is-playing="!focus"
       :focus="highlightedNames"
       :detail="isDetailed"
       @open="openMenu"
     />
     <CustomerRequests :flows="customerFlows" />
-    <template v-if="!portrait">
-      <RefusedPlacement v-if="layout.grouping === 'node'" :view="stableView" :layout="layout" />
-      <CommandMessage v-bind="{ view: stableView, at, layout }" />
-    </template>
+    <CommandMessage v-if="command" v-bind="{ view: stableView, layout, command }" />
     <MemberMessages v-if="view.store && showsRole" v-bind="{ view: stableView, at, layout }" />
     <VoteMessage v-if="witnessVote" v-bind="witnessVote" />
   </SceneSvg>

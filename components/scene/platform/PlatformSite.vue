@@ -7,13 +7,17 @@
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { splitTop, type Box } from '../kit/layout.ts'
+import { isMap } from '../map/layout.ts'
 import { stableItems } from '../stable.ts'
 import { drawnAddressesOf, isOverloaded, outageOf, soleSpreadConstraintOf } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
+import { inwardsOf } from './map/routes.ts'
+import SiteCaptions from './map/SiteCaptions.vue'
 import type { Target } from './menu-items.ts'
 import { podAppearanceOf } from './pod-appearance.ts'
-import { describeNode, nodeStatusText, outageText, WIDE_ROOF } from './labels.ts'
+import { describeNode, nodeStatusText, outageText, timeOfDayText, WIDE_ROOF } from './labels.ts'
 import { voterShapeOf } from './shapes.ts'
+import { spreadCountOf } from './spread.ts'
 import { hasClockOnRoof } from './wait.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitSite from '../kit/KitSite.vue'
@@ -37,6 +41,7 @@ const { view, at, layout, index, focus, detail } = defineProps<{
   focus: readonly string[]
   /** Adds the names and statuses that a slide has no room for. */
   detail: boolean
+  showsRole: boolean
   interactive: boolean
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
@@ -45,6 +50,8 @@ const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 const MIN_WIDTH_FOR_DETAILS = 130
 
 const site = computed(() => view.sites[index])
+const map = computed(() => (isMap(layout) ? layout : undefined))
+const inwards = computed(() => map.value && inwardsOf(map.value, site.value.name))
 const siteLayout = computed(() => layout.siteLayouts[index])
 /** The site's traffic. It is `collapsed` when its queue exceeds the users' timeout, so that requests fail. */
 const load = computed(() => view.service?.loads.find(each => each.site === site.value.name))
@@ -54,12 +61,14 @@ const pods = stableItems(() =>
   siteLayout.value.pods.map(({ name, box }) => {
     const pod = podNamed(name)
     const appearance = podAppearanceOf(view, pod, box, detail)
-    const isLeftOutOfSpread = layout.grouping === 'node' && pod.status === 'Terminating'
+    const isLeftOutOfSpread = !map.value && layout.grouping === 'node' && pod.status === 'Terminating'
     return {
       ...appearance,
-      box: isLeftOutOfSpread && !detail ? { ...box, height: box.height - 10 } : box,
+      box: isLeftOutOfSpread ? { ...box, height: box.height - 10 } : box,
       caption: isLeftOutOfSpread ? pod.status : appearance.caption,
-      hasCaption: (isLeftOutOfSpread && box.width >= MIN_WIDTH_FOR_DETAILS) || layout.grouping === 'site',
+      hasCaption:
+        (isLeftOutOfSpread && box.width >= MIN_WIDTH_FOR_DETAILS) || (!map.value && layout.grouping === 'site'),
+      workload: pod.workload,
       highlight: focus.includes(name) || focus.includes(pod.workload),
     }
   }),
@@ -113,23 +122,20 @@ const status = computed(() => {
   if (!hasClockOnRoof(view)) return undefined
   // In a scene about topology spread, say whether the scheduler still counts the lost zone. It does, unless
   // nodeTaintsPolicy is Honor.
-  if (
-    lost &&
-    soleSpreadConstraintOf(view) &&
-    siteLayout.value.pods.some(pod => podNamed(pod.name).status === 'Terminating')
-  )
+  const hasCount = soleSpreadConstraintOf(view) && !inwards.value
+  if (lost && hasCount && siteLayout.value.pods.some(pod => podNamed(pod.name).status === 'Terminating'))
     return box.value.width < WIDE_ROOF ? spreadCount.value : `éteint · ${spreadCount.value}`
   const outage = outageOf(view, name, at)
   // A clock already shows how much time has passed.
   if (lost) return outage === null || view.startsAt !== null ? 'éteint' : outageText(outage, box.value.width)
   if (!soleSpreadConstraintOf(view)) return load.value?.collapsed ? 'en surcharge' : ''
+  if (!hasCount || spreadCountOf(view, name) === null) return ''
   // The pods are overloaded, not the site, which has room for more.
   const activePods = siteLayout.value.pods.filter(pod => podNamed(pod.name).status !== 'Terminating')
   return load.value?.collapsed && activePods.every(pod => isOverloaded(view, pod.name))
     ? `${podCount.value} ${podCount.value.endsWith('s') ? 'saturés' : 'saturé'}`
     : podCount.value
 })
-const minutesAfterMidnight = computed(() => Math.floor(((view.startsAt ?? 0) + at) / 60_000_000))
 const box = computed(() => layout.sites[site.value.name])
 /** Replaces the default title with the bare name when a narrow site also has a status to show. */
 const title = computed(() =>
@@ -146,7 +152,7 @@ const title = computed(() =>
     @open="emit('open', { kind: 'site', name: site.name }, splitTop(box, 80)[0])"
   >
     <g v-for="{ node, box: card, heading } in nodes" :key="node.name"
-      ><g aria-hidden="true">
+      ><g aria-hidden="true" data-group="nodes">
         <KitVm
           :box="card"
           :name="heading"
@@ -159,17 +165,19 @@ const title = computed(() =>
         :interactive="interactive"
         @open="emit('open', { kind: 'node', name: node.name }, card)"
     /></g>
-    <PlatformPod
-      v-for="pod in pods"
-      :key="pod.name"
-      :pod="pod"
-      :overloaded="isOverloaded(view, pod.name)"
-      :highlight="pod.highlight"
-      :text-mode="detail ? 'status' : pod.hasCaption ? 'caption' : 'none'"
-      :shows-stale-status="pods.length === 1 && view.workloads.length === 1 && focus.includes(pod.name)"
-      :interactive="interactive"
-      @open="(target, from) => emit('open', target, from)"
-    />
+    <g v-for="pod in pods" :key="pod.name" :data-group="pod.workload">
+      <PlatformPod
+        :pod="pod"
+        :overloaded="isOverloaded(view, pod.name)"
+        :highlight="pod.highlight"
+        :text-mode="detail ? 'status' : pod.hasCaption ? 'caption' : 'none'"
+        :shows-stale-status="
+          layout.grouping === 'site' && pods.length === 1 && view.workloads.length === 1 && focus.includes(pod.name)
+        "
+        :inwards="inwards"
+        :interactive="interactive"
+        @open="(target, from) => emit('open', target, from)"
+    /></g>
     <WorkloadRow
       v-for="row in siteLayout.workloads"
       :key="row.name"
@@ -192,14 +200,17 @@ const title = computed(() =>
       :addresses="drawnAddressesOf(view)"
       :site="site.name"
       :box="siteLayout.loadBalancer"
+      :inwards="inwards"
       :lost="site.lost"
       :highlight="focus.includes('load-balancer')"
     />
     <LoadGauge v-if="siteLayout.load && load" :load="load" :box="siteLayout.load" :highlight="focus.includes('load')" />
     <KitVoter v-for="voter in stoppedControlPlanes" :key="voter.name" v-bind="voter" lost aria-hidden="true" />
+    <SiteCaptions v-if="map" v-bind="{ view, showsRole }" :layout="map" :site="site.name" />
     <SiteNote
-      v-if="siteLayout.note"
-      v-bind="{ view, minutesAfterMidnight, layout, detail }"
+      v-else-if="siteLayout.note"
+      v-bind="{ view, layout }"
+      :time-of-day="timeOfDayText(view, at)"
       :site="site.name"
       :box="siteLayout.note"
     />

@@ -12,7 +12,6 @@ import { COPY_LABELS, oldAdjectiveFor, stretchedCopyText } from './labels.ts'
 import { witnessAnswerOf } from './storage-sides.ts'
 import { isWitnessVoteAwaited } from './witness-vote.ts'
 import KitButton from '../kit/KitButton.vue'
-import KitChip from '../kit/KitChip.vue'
 import KitText from '../kit/KitText.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 
@@ -31,11 +30,18 @@ const emit = defineEmits<{ open: [vm: string] }>()
 const ownerVm = computed(() => (storage.kind === 'copies' ? storage.vm : ''))
 const isVoteAwaited = computed(() => isWitnessVoteAwaited(view, at))
 const warning = computed(() =>
-  storage.kind === 'disks' && !lost && !isVoteAwaited.value ? stretchedCopyText(view, site) : '',
+  storage.kind === 'disks' && !lost ? (isVoteAwaited.value ? 'en pause' : stretchedCopyText(view, site)) : '',
 )
+const vote = computed(() => {
+  const answer =
+    storage.kind === 'witness' && view.stretchedStorage && !isVoteAwaited.value ? witnessAnswerOf(view) : null
+  return answer && !answer.isRefusal ? `vote pour ${answer.site}` : ''
+})
 const lines = computed(() => {
   if (storage.kind !== 'copies')
-    return storage.kind === 'witness' ? ['témoin du', 'stockage'] : ['disques', warning.value].filter(Boolean)
+    return (storage.kind === 'witness' ? ['témoin du', 'stockage', vote.value] : ['disques', warning.value]).filter(
+      Boolean,
+    )
   const vm = view.vms.find(({ name }) => name === storage.vm)!
   const { kind, takenAt } = vm.copies.find(copy => copy.kind === storage.copy)!
   if (site === vm.site && kind !== 'snapshot') return [COPY_LABELS[kind], '']
@@ -45,30 +51,21 @@ const lines = computed(() => {
   if (takenAt === 0 && vm.role === 'app' && vm.lostAt < 0) return [COPY_LABELS[kind], '']
   return [COPY_LABELS[kind], storage.box.width < 220 ? age : `${oldAdjectiveFor(kind)} de ${age}`]
 })
-const vote = computed(() => {
-  const answer =
-    storage.kind === 'witness' && view.stretchedStorage && !isVoteAwaited.value ? witnessAnswerOf(view) : null
-  return answer && !answer.isRefusal ? `vote pour ${answer.site}` : ''
-})
 const icon = computed(() => {
   const { x, y } = centreOf(storage.box)
   const textHeight = lines.value.length * 26
   return {
     x,
-    y: y - textHeight / 2,
-    size: Math.max(16, Math.min(104, storage.box.width * 0.6, (storage.box.height - textHeight) * 0.7)),
+    y: y - textHeight / 2 - (vote.value ? 4 : 0),
+    size: Math.max(44, Math.min(104, storage.box.width * 0.6, (storage.box.height - textHeight) * 0.7)),
   }
-})
-/** Under the label, or beside it in a site that is wider than high. */
-const votePoint = computed(() => {
-  const { y, width, height } = storage.box
-  return width > 1.5 * height ? { x: icon.value.x + 160, y: y + height / 2 } : { x: icon.value.x, y: y + height + 12 }
 })
 </script>
 
 <template>
   <KitButton
     class="storage"
+    :data-group="storage.kind"
     :box="storage.box"
     :label="[...lines, ownerVm].filter(Boolean).join(' ')"
     :interactive="interactive && ownerVm !== ''"
@@ -76,18 +73,18 @@ const votePoint = computed(() => {
   >
     <KitLabelledIcon
       :icon="storage.kind === 'witness' ? 'scales' : 'hard-drive'"
-      :tone="warning || (isVoteAwaited && storage.kind === 'disks') ? 'warning' : undefined"
+      :tone="warning ? 'warning' : undefined"
       v-bind="{ ...icon, lost, highlight }"
     />
     <template v-for="(line, i) in lines" :key="i"
       ><KitText
         :text="line"
         :x="icon.x"
-        :y="icon.y + icon.size * 0.55 + 24 + i * 27"
+        :y="icon.y + icon.size * 0.55 + (storage.kind === 'witness' && !highlight ? 14 : 24) + i * 26"
+        :tone="line === vote ? 'vote' : undefined"
         :size="24"
         :width="storage.box.width + (storage.kind === 'witness' ? 24 : 0)"
       />{{ ' ' }}</template
     >
   </KitButton>
-  <KitChip v-if="vote" v-bind="{ text: vote, ...votePoint, size: 28 }" tone="gold" round />
 </template>

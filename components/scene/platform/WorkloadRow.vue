@@ -12,6 +12,7 @@ import { centreOf, inset, splitLeft, type Box } from '../kit/layout.ts'
 import type { OutcomeLine } from '../kit/text.ts'
 import { isSiteLost } from './contents.ts'
 import { podDisplayOf } from './pod-display.ts'
+import { traitOf } from './workload-fates.ts'
 
 const { view, name, site, box, hasPods } = defineProps<{
   view: PlatformView
@@ -25,12 +26,6 @@ const VOLUME_WIDTH = 42
 const MIN_WIDTH_WITH_VOLUME = 224
 
 const workload = computed(() => view.workloads.find(each => each.name === name)!)
-const trait = computed(() => {
-  const { kind, pinned, volume } = workload.value
-  if (kind === 'statefulset') return 'StatefulSet'
-  if (pinned) return 'nœud imposé'
-  return volume === 'shared' ? 'volume partagé' : ''
-})
 const waitText = computed(() => {
   if (workload.value.alive > 0 || isSiteLost(view, site)) return ''
   const newestPod = view.pods.findLast(pod => pod.workload === name && pod.node !== '')
@@ -49,7 +44,7 @@ const lines = computed((): OutcomeLine[] => {
   if (!hasPods) return isReplicated.value ? [{ text: 'volume répliqué', size: 26, regular: true }] : []
   const secondLine = waitText.value
     ? ({ text: waitText.value, tone: 'bad' } as const)
-    : { text: trait.value, regular: true }
+    : { text: traitOf(workload.value), regular: true }
   return [{ text: name, size: 28 }, ...(secondLine.text ? [{ ...secondLine, size: 24 }] : [])]
 })
 const hasVolume = computed(

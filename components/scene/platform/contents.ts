@@ -99,3 +99,18 @@ export function largestGroupOf(view: PlatformView): number {
 }
 
 export const hasReachableMajority = (view: PlatformView) => largestGroupOf(view) >= view.controlPlane.quorum
+
+export const hasLoadGauge = ({ vms }: PlatformView) => vms.filter(vm => vm.role === 'app').length > 1
+
+/** Whether the Service's arrow from one site to the primary's leads anywhere, and how it is described. */
+export function serviceCallOf(view: PlatformView, from: string, to: string) {
+  const primary = drawnPrimaryOf(view)
+  const isDead = !view.pods.some(pod => pod.name === primary && pod.alive)
+  const isBroken = isDead || !areLinked(view, from, to)
+  const label = `Service : vise ${primary}${isDead ? ', qui est mort' : isBroken ? ', qui est injoignable' : ''}`
+  return { isBroken, attributes: { 'class': { service: true, dead: isBroken }, 'role': 'img', 'aria-label': label } }
+}
+
+/** A control plane that is starting on another site, from its own stretched disk. */
+export const isRestartedByHypervisor = ({ role, disk, status, site, initialSite }: VmView) =>
+  role === 'control-plane' && disk === 'stretched' && status === 'booting' && site !== initialSite

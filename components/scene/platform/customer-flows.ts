@@ -2,15 +2,21 @@
 import type { PlatformView, ServiceRouteView } from '../../../sim/ui/platform.ts'
 import type { Flow } from '../kit/flow.ts'
 import { centreOf, lengthOf, type Box, type Point } from '../kit/layout.ts'
+import { CUSTOMERS, type MessageEnds } from '../kit/message-ends.ts'
+import { shorten } from '../lanes/routes.ts'
+import { isMap } from '../map/layout.ts'
 import { areLinked, isSiteLost, soleSpreadConstraintOf } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import { linkBetween } from './links.ts'
+import { customerRouteOnMap, type CustomerTrip } from './map/routes.ts'
 import { podShapeOf } from './shapes.ts'
 
-export interface CustomerFlow {
+export interface CustomerFlow extends MessageEnds {
   /** It outlives a change of outcome or of rate, so that the requests on their way go on. */
   readonly key: string
   readonly flow: Flow
+  /** The drawn line, which may go on from where the requests stop to their pod. */
+  readonly track: readonly Point[]
   readonly outcome: ServiceRouteView['outcome']
 }
 
@@ -19,30 +25,22 @@ const REQUESTS_PER_CUSTOMER = 200
 const INTERVAL_MS = { min: 220, max: 1_100 }
 /** From its centre. Any nearer, a face would hide a small pod. */
 const MIN_DISTANCE_TO_POD = 38
+/** On the map, a request stops this far from its pod's foot, so that it stays in its lane. */
+const FACE_CLEARANCE = 32
 /** Canvas units per second. */
 const MAX_SPEED = 240
 const MIN_TRIP_SECONDS = 0.7
 const MAX_LINGER_MS = 1_100
 
 /** Between the sites and the footer. */
-export const laneYOf = ({ footer }: PlatformLayout) => footer.y - 10
-
-export const customerFlowsOf = (view: PlatformView, layout: PlatformLayout) =>
-  flowsAlong(
-    view.service?.routes ?? [],
-    route => pointsOf(view, layout, route),
-    route => (view.entryPoint ? route.entry : destinationOf(view, route).site),
-  )
+const laneYOf = ({ footer }: PlatformLayout) => footer.y - 10
 
 /** Routes that are drawn alike become one flow. The flows take turns, at a pace that follows their rates. */
-export function flowsAlong(
-  routes: readonly ServiceRouteView[],
-  place: (route: ServiceRouteView) => Point[],
-  firstSiteOf = (route: ServiceRouteView) => route.entry,
-): CustomerFlow[] {
+export function customerFlowsOf(view: PlatformView, layout: PlatformLayout): CustomerFlow[] {
+  const routes = view.service?.routes ?? []
   const merged = new Map<string, ServiceRouteView & { points: Point[] }>()
   for (const route of routes.filter(({ rate }) => rate > 0)) {
-    const points = place(route)
+    const points = isMap(layout) ? customerRouteOnMap(layout, tripOf(view, route)) : pointsOnPhone(view, layout, route)
     const id = JSON.stringify([points, route.outcome])
     merged.set(id, { ...route, points, rate: route.rate + (merged.get(id)?.rate ?? 0) })
   }
@@ -51,34 +49,40 @@ export function flowsAlong(
     INTERVAL_MS.max,
     Math.max(INTERVAL_MS.min, Math.round((1_000 * REQUESTS_PER_CUSTOMER) / totalRate)),
   )
-  const sites = [...merged.values()].map(firstSiteOf)
-  return [...merged.values()].map(({ points, rate, outcome }, i) => {
+  const sites = [...merged.values()].map(route => (view.entryPoint ? route.entry : tripOf(view, route).site))
+  return [...merged.values()].map((route, i) => {
+    const { points, rate, outcome } = route
+    const { entry, name, isCut } = tripOf(view, route)
     const key = `${sites[i]} ${sites.slice(0, i).filter(site => site === sites[i]).length}`
     const periodMs = Math.round((intervalMs * totalRate) / rate)
     // A short route would be crossed between two glances.
     const speed = Math.min(MAX_SPEED, Math.max(1, lengthOf(points)) / MIN_TRIP_SECONDS)
     const flow = {
       speed,
-      route: points,
+      route: isMap(layout) ? shorten(points, FACE_CLEARANCE) : points,
       periodMs,
       offsetMs: i * intervalMs,
       lingerMs: Math.min(MAX_LINGER_MS, periodMs),
     }
-    return { key, flow, outcome }
+    return { key, flow, track: points, outcome, from: isCut ? entry : CUSTOMERS, to: name || entry }
   })
 }
 
-function destinationOf(view: PlatformView, { entry, target }: ServiceRouteView) {
+function tripOf(view: PlatformView, { entry, target }: ServiceRouteView): CustomerTrip {
   // With no VM left to serve them, customers still ask for the first.
   const name = target || (view.entryPoint ? '' : view.service!.endpoints.at(0)?.name)
   const node = view.pods.find(pod => pod.name === name)?.node ?? name
-  return { name, site: view.vms.find(vm => vm.name === node)?.site ?? entry }
+  const site = view.vms.find(vm => vm.name === node)?.site ?? entry
+  return {
+    entry,
+    name,
+    site,
+    isCut: !isSiteLost(view, site) && !isSiteLost(view, entry) && !areLinked(view, entry, site),
+  }
 }
 
-function pointsOf(view: PlatformView, layout: PlatformLayout, route: ServiceRouteView): Point[] {
-  const { entry, target } = route
-  const { name, site } = destinationOf(view, route)
-  const isCut = !isSiteLost(view, site) && !areLinked(view, entry, site)
+function pointsOnPhone(view: PlatformView, layout: PlatformLayout, route: ServiceRouteView): Point[] {
+  const { entry, name, site, isCut } = tripOf(view, route)
   const link = linkBetween(layout, entry, site)
   const end = arrivalAt(layout, site, name)
   if (layout.isStacked && isCut)
@@ -95,7 +99,7 @@ function pointsOf(view: PlatformView, layout: PlatformLayout, route: ServiceRout
 
   const entrance = { x: centreOf(loadBalancer).x, y: centreOf(loadBalancer).y + 48 }
   const toEntrance = fromFacesTo(view, layout, entrance)
-  if (!target) return toEntrance
+  if (!route.target) return toEntrance
   if (beforeCut) return [...toEntrance, beforeCut]
   const y = link?.middle.y ?? entrance.y
   return [...toEntrance, ...(link?.points ?? []), { x: end.x, y }, end]
@@ -105,8 +109,7 @@ function pointsOf(view: PlatformView, layout: PlatformLayout, route: ServiceRout
 function arrivalAt(layout: PlatformLayout, site: string, name?: string): Point {
   const { pods, vms } = layout.siteLayouts.find(each => each.site === site)!
   const [pod, vm] = [pods, vms].map(items => items.find(item => item.name === name)?.box)
-  // In the detailed view, a pod is a line of text in its node.
-  if (pod && !layout.isDetailed && isClearBelow(layout, site, pod)) {
+  if (pod && isClearBelow(layout, site, pod)) {
     const { x, y, r } = podShapeOf(pod, layout.grouping === 'site' ? 'above' : 'none')
     return { x, y: y + Math.max(r, MIN_DISTANCE_TO_POD) }
   }
@@ -132,7 +135,7 @@ function departureOf(view: PlatformView, { result, grouping }: PlatformLayout): 
   const { x } = centreOf(result)
   const facesWidth = Math.min(440, result.width)
   // Pending pods are above the faces, so the requests pass beside them.
-  if (soleSpreadConstraintOf(view)) return { x: x + (facesWidth / 2 + 18) * (result.x > 0 ? -1 : 1), y: result.y + 126 }
+  if (soleSpreadConstraintOf(view)) return { x: x + (facesWidth / 2 + 18), y: result.y + 126 }
   // Each workload has a face of its own.
   const index = grouping === 'workload' ? view.workloads.findIndex(({ name }) => name === view.service!.workload) : -1
   return { x: index < 0 ? x : x + facesWidth * ((index + 0.5) / view.workloads.length - 0.5), y: result.y + 4 }

@@ -2,7 +2,7 @@
  * French labels and screen reader descriptions for the platform scene. The platform is the simulated Kubernetes cluster
  * with its VMs and hypervisors.
  */
-import { elapsedText } from '../../../sim/ui/numbers.ts'
+import { elapsedText, MINUTE } from '../../../sim/ui/numbers.ts'
 import {
   databaseLossOf,
   type AddressKind,
@@ -14,7 +14,7 @@ import {
   type ServiceView,
   type VmView,
 } from '../../../sim/ui/platform.ts'
-import { hasReachableMajority } from './contents.ts'
+import { drawnAddressesOf, hasReachableMajority } from './contents.ts'
 import { drawingOf } from './drawing.ts'
 
 /** Formats a fraction ("68,7 %"), rounded down so that any failure shows as less than 100 %. */
@@ -201,3 +201,19 @@ export const WIDE_ROOF = 400
 /** Follows a lost site's name. */
 export const outageText = (outage: number, roofWidth: number) =>
   roofWidth < WIDE_ROOF ? elapsedText(outage) : `éteint (${elapsedText(outage)})`
+
+/** Empty unless the scenario sets a time of day. */
+export function timeOfDayText({ startsAt }: PlatformView, at: number): string {
+  if (startsAt === null) return ''
+  const minutes = Math.floor((startsAt + at) / MINUTE)
+  return `${Math.floor(minutes / 60) % 24}\u00A0h\u00A0${String(minutes % 60).padStart(2, '0')}`
+}
+
+/** The two lines of the detailed view. */
+export function statisticsTextsOf(view: PlatformView, otherFacts: readonly string[]): string[] {
+  const pending = view.pods.filter(pod => pod.node === '' && pod.why !== 'none').slice(0, 2)
+  const reasons = pending.map(pod => `${pod.name} Pending (${pendingReasonText(pod)})`)
+  const addresses = drawnAddressesOf(view).map(({ kind }) => addressText(view.entryPoint!, kind))
+  const facts = [apiText(view), ...reasons, ...otherFacts, ...addresses]
+  return [facts.filter(Boolean).join(' · '), view.service ? trafficText(view.service) : '']
+}

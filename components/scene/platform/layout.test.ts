@@ -1,12 +1,14 @@
 /** Tests the positions of VMs, nodes and pods in the drawing of the simulated Kubernetes cluster. */
 import { expect, it } from 'vitest'
 import { scenarios } from '../../../tests/support/scenarios.ts'
+import { startRun, threeSites } from '../../../tests/support/sim/platform/helpers.ts'
 import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { CANVAS, inset, type Box } from '../kit/layout.ts'
 import { drawingOf } from './drawing.ts'
-import { layoutOf, podBox, vmBox, type PlatformLayout } from './layout.ts'
+import { layoutOf } from './choose-layout.ts'
+import { podBox, vmBox, type PlatformLayout } from './layout.ts'
 
 const doOverlap = (a: Box, b: Box) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
@@ -41,3 +43,21 @@ it.each(scenarios.filter(({ world, id }) => world.startsWith('platform') && !id.
     }
   },
 )
+
+it.each([false, true])('makes room for five voters on a site, long names and workers on C (detail: %s)', detail => {
+  const workloads = [
+    { name: 'boutique-en-ligne-eu', kind: 'deployment', replicas: 6, on: ['n1', 'n2', 'n3', 'n1', 'n2', 'n3'] },
+  ] as const
+  const cluster = threeSites(1, 1, { workloads })
+  const hostOn = (site: string) => cluster.hosts.find(host => host.site === site)!.name
+  const voters = [1, 2, 3, 4].map(i => ({
+    name: `control-plane-paris${i}`,
+    host: hostOn('A'),
+    role: 'control-plane' as const,
+  }))
+  const view = startRun({
+    ...cluster,
+    vms: [...cluster.vms, ...voters, { name: 'n3', host: hostOn('C'), role: 'node' }],
+  }).view()
+  expectSeparateBoxes(view, layoutOf(view, false, detail))
+})

@@ -10,7 +10,7 @@ import { byClass, parseShapes } from '../../../tests/support/motion/shapes.ts'
 import { frozenScenario, scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import { FLOW_CLOCK } from '../kit/flow-clock.ts'
 import { customerFlowsOf } from './customer-flows.ts'
-import { layoutOf } from './layout.ts'
+import { layoutOf } from './choose-layout.ts'
 import PlatformScene from './PlatformScene.vue'
 import { gatheredVotesOf } from './votes.ts'
 

@@ -44,7 +44,7 @@ export function podDisplayOf(view: PodContext, pod: PodView): PodDisplay {
     return display('blocked', 'primaire aussi')
   // A kubelet that cannot reach the API keeps its pods running, even those that the API has evicted.
   if (pod.alive && view.nodes.some(node => node.name === pod.node && !node.ready))
-    return display('isolated', pod.status === 'Terminating' ? pod.status : 'coupé')
+    return display('isolated', pod.status === 'Terminating' ? pod.status : 'sans API')
   if (pod.alive && pod.status !== 'Terminating') {
     if (pod.release > 1) return display('released', `v${pod.release}`)
     // Pod 0 of the database starts as its primary.

@@ -7,6 +7,7 @@ import type {
   TopologySpreadConstraint,
 } from '../../../sim/ui/platform.ts'
 import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
+import { latestRequestOf } from './command.ts'
 import { hasSpreadControlPlanes, podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
 
 interface Row {
@@ -24,6 +25,7 @@ const HEADINGS: Readonly<Record<string, readonly [name: string, status: string]>
   pods: ['NAME', 'READY   STATUS'],
   events: ['REASON', 'OBJECT'],
 }
+export const SPREAD_HEADING = 'topologySpreadConstraints:'
 const ELLIPSIS: TerminalLine = { text: '…' }
 
 const command = (text: string): TerminalLine => ({ kind: 'command', text })
@@ -41,7 +43,7 @@ export function terminalLines(
   if (focus.includes('labels')) return labelLines(view)
   if (focus.includes('controlPlaneEndpoint') && view.entryPoint) return endpointLines(view.entryPoint)
   if (focus.includes('targetRef') && view.primary) return primaryLines(view.primary)
-  const request = view.clients.flatMap(client => client.requests).sort((a, b) => b.id - a.id)[0]
+  const request = latestRequestOf(view)
   const spread = soleSpreadConstraintOf(view)
   const outOfServiceNodes = view.nodes.filter(node => node.outOfService).map(node => node.name)
   if (request) {
@@ -59,6 +61,31 @@ export function terminalLines(
   const isBeforeEvictions = podGroupingOf(view) === 'workload' && view.pods.every(pod => pod.status === 'Running')
   const resource = view.workloads.length === 0 || isBeforeEvictions ? 'nodes' : 'pods'
   return [command(`kubectl get ${resource}`), ...listingLines(view, resource)]
+}
+
+/** The same in the two wide lines of the map's strip. */
+export function stripLines(view: PlatformView, at: number, focus: readonly string[]): TerminalLine[] {
+  const lines = terminalLines(view, at, focus)
+  if (lines.at(0)?.text === SPREAD_HEADING) return spokenSpreadLines(view, focus)
+  if (lines.length <= 2) return lines
+  const [first, second, ...rest] = lines
+  // Of a listing, the row that went wrong matters more than the headings.
+  if (!first.text.endsWith('\\')) return [first, rest.find(({ kind }) => kind === 'error') ?? rest[0]]
+  // kubectl's short name leaves room for the clock.
+  return [command(first.text.slice(0, -1).replace('deployment/', 'deploy/') + second.text.trimStart()), rest[0]]
+}
+
+/** The field that is in focus or decides. Empty between a failure and the evictions, when none plays a part. */
+function spokenSpreadLines(view: PlatformView, focus: readonly string[]): TerminalLine[] {
+  const spread = soleSpreadConstraintOf(view)!
+  const keys = Object.keys(spread)
+  const focused = keys.find(key => focus.includes(key))
+  const isScheduling = view.pods.some(pod => pod.status !== 'Running')
+  const isHealthy = view.vms.every(vm => vm.status === 'running') && !view.links.some(link => link.cut)
+  if (!focused && !(view.controlPlane.answers && (isScheduling || isHealthy))) return []
+  const strictKey = spread.nodeTaintsPolicy === 'Honor' ? 'nodeTaintsPolicy' : 'maxSkew'
+  const key = focused ?? (spread.whenUnsatisfiable === 'DoNotSchedule' ? strictKey : 'whenUnsatisfiable')
+  return [{ text: SPREAD_HEADING }, fieldLines(spread, focus)[keys.indexOf(key)]]
 }
 
 /** A long command continues on a second line, with its last argument. */
@@ -91,16 +118,20 @@ const primaryLines = (pod: string): TerminalLine[] => [
   { kind: 'changed', text: `targetRef: {kind: Pod, name: ${pod}}` },
 ]
 
-/** A slide has room for four fields. Of a longer constraint, it shows the first and the last. */
-function spreadLines(spread: TopologySpreadConstraint, focus: readonly string[], detail: boolean): TerminalLine[] {
+function fieldLines(spread: TopologySpreadConstraint, focus: readonly string[]): TerminalLine[] {
   // The line that changes the outcome stands out while that outcome plays.
   const isStressed = (key: string) => focus.includes(key) || key === 'nodeTaintsPolicy'
-  const fields = Object.entries(spread).map(([key, value], i): TerminalLine => {
+  return Object.entries(spread).map(([key, value], i): TerminalLine => {
     const flowYaml = JSON.stringify(value).replaceAll('"', '').replace(/[:,]/g, '$& ')
     return { text: `${i === 0 ? '-' : ' '} ${key}: ${flowYaml}`, kind: isStressed(key) ? 'changed' : 'output' }
   })
+}
+
+/** A phone has room for four fields. Of a longer constraint, it shows the first and the last. */
+function spreadLines(spread: TopologySpreadConstraint, focus: readonly string[], detail: boolean): TerminalLine[] {
+  const fields = fieldLines(spread, focus)
   const fits = fields.length <= MAX_SPREAD_LINES + Number(detail)
-  return [{ text: 'topologySpreadConstraints:' }, ...(fits ? fields : [fields[0], { text: '  # …' }, fields.at(-1)!])]
+  return [{ text: SPREAD_HEADING }, ...(fits ? fields : [fields[0], { text: '  # …' }, fields.at(-1)!])]
 }
 
 /** Kubernetes reads only the taint's key and effect, so its usual value is left out to fit one line. */

@@ -1,6 +1,7 @@
 /** Where a VM is drawn: a migration crosses to the other site, whereas a restart grows out of that site's own disk. */
 import { TRANSFER_ANIMATION, type VmView } from '../../../sim/ui/platform.ts'
 import { boxAround, centreOf, pointAlong, type Box, type Point } from '../kit/layout.ts'
+import { isMap } from '../map/layout.ts'
 import { vmBox, type PlatformLayout } from './layout.ts'
 import { isBypass, linkBetween } from './links.ts'
 
@@ -21,7 +22,7 @@ export function vmPlaceOf(vm: VmView, layout: PlatformLayout, at: number): VmPla
   if (vm.movedAt === undefined) return { box }
   const detour = isBypass(layout, vm.initialSite, vm.site) ? linkBetween(layout, vm.initialSite, vm.site)!.points : []
   const centre = pointAlong([centreOf(home), ...detour, centreOf(box)], progressSince(vm.movedAt))
-  return { box: boxAround(centre, box.width, box.height) }
+  return { box: { ...box, ...boxAround(centre, box.width, box.height) } }
 }
 
 /** From above the witness, along the link, down to the site's disks. */
@@ -35,6 +36,10 @@ export function witnessRouteOf(layout: PlatformLayout, witness: string, site: st
   })
   const link = linkBetween(layout, witness, site)
   if (!link || layout.isStacked) return [start, ...(link?.points ?? []), end]
+  if (isMap(layout)) {
+    const y = layout.rows.messages
+    return [link.middle, { x: link.middle.x, y }, { x: end.x, y }]
+  }
   // It comes down near the wall, clear of the site's own control plane.
   const x = (link.points[1].x + 2 * end.x) / 3
   return [

@@ -2,9 +2,12 @@
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import type { Flow } from '../kit/flow.ts'
 import type { Point } from '../kit/layout.ts'
-import { hasReachableMajority, largestGroupOf, reachableVoters } from './contents.ts'
+import { shorten } from '../lanes/routes.ts'
+import { isMap } from '../map/layout.ts'
+import { hasReachableMajority, hasSpreadControlPlanes, largestGroupOf, reachableVoters } from './contents.ts'
 import { vmBox, type PlatformLayout } from './layout.ts'
 import { isBypass, linkBetween } from './links.ts'
+import { memberRouteOnMap } from './map/routes.ts'
 import { voterShapeOf } from './shapes.ts'
 
 interface MemberFlow {
@@ -19,7 +22,9 @@ const CLEARANCE = 27
 const [ABOVE, BELOW] = [-1, 1]
 /** A route between sites starts with the member, a corner, and the near end of the link. */
 const POINTS_UP_TO_LINK = 3
-const HEARTBEAT_PERIOD_MS = 1_600
+/** From the cross of a cut link to the centre of a call. */
+const CUT_CLEARANCE = 76
+const HEARTBEAT_TIMING = { periodMs: 1_600, lingerMs: 200 }
 const CALL_TIMING = { periodMs: 3_000, lingerMs: 900 }
 
 const siteOf = ({ vms }: PlatformView, member: string) => vms.find(({ name }) => name === member)!.site
@@ -36,8 +41,28 @@ export function gatheredVotesOf(view: PlatformView): number {
 /** Those of the members who reach each other, and have yet to vote. */
 export const awaitedVotesOf = (view: PlatformView) => largestGroupOf(view) - gatheredVotesOf(view)
 
-/** Along the drawn link, and clear of the other members. */
-export function routeBetweenMembers(view: PlatformView, layout: PlatformLayout, from: string, to: string): Point[] {
+/** The props of `KitTally`. Null where votes are not drawn, and for a split etcd, which has no single count. */
+export function tallyOf(view: PlatformView) {
+  if (!hasSpreadControlPlanes(view) || view.store?.isSplit) return null
+  const { members: total, quorum: needed } = view.controlPlane
+  return {
+    votes: gatheredVotesOf(view),
+    awaited: awaitedVotesOf(view),
+    total,
+    needed,
+    subject: view.stretchedStorage && 'etcd',
+  }
+}
+
+/** Along the drawn link, and clear of the other members. A small message, such as a heart, comes nearer. */
+export function routeBetweenMembers(
+  view: PlatformView,
+  layout: PlatformLayout,
+  from: string,
+  to: string,
+  isSmall = false,
+): Point[] {
+  if (isMap(layout)) return memberRouteOnMap(view, layout, from, to, isSmall)
   const [fromSite, toSite] = [siteOf(view, from), siteOf(view, to)]
   const beside = (name: string, side: number) => {
     const { x, y, r } = voterShapeOf(vmBox(layout, name, siteOf(view, name))!)
@@ -50,7 +75,7 @@ export function routeBetweenMembers(view: PlatformView, layout: PlatformLayout, 
     return throughColumns(beside(from, side), link.points, beside(to, -side))
   }
   const passesThirdSite = isBypass(layout, fromSite, toSite)
-  if (passesThirdSite && (layout.isDetailed || view.nodes.length > 0)) {
+  if (passesThirdSite && view.nodes.length > 0) {
     // The way down is taken, so the message uses the gaps between the sites.
     const gaps = link.points.map(({ x, y }) => ({ x: x + Math.sign(link.middle.x - x) * CLEARANCE, y }))
     return throughColumns(beside(from, ABOVE), gaps, beside(to, ABOVE))
@@ -82,7 +107,7 @@ export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): Membe
         kind: 'heartbeat',
         from,
         to,
-        flow: { route: routeBetweenMembers(view, layout, from, to), periodMs: HEARTBEAT_PERIOD_MS },
+        flow: { route: routeBetweenMembers(view, layout, from, to, true), ...HEARTBEAT_TIMING },
       }))
   }
   // One call to each other site is enough to show that nobody answers.
@@ -97,7 +122,10 @@ export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): Membe
     )
     // A call stops short of a member that is starting, which has a label above it.
     const isStarting = view.vms.some(vm => vm.site === farSite && vm.status === 'booting')
-    const route = isCut || isStarting ? whole.slice(0, POINTS_UP_TO_LINK) : whole
+    const toLink = isMap(layout)
+      ? shorten(whole.slice(0, whole.indexOf(linkBetween(layout, site, farSite)!.middle) + 1), CUT_CLEARANCE)
+      : whole.slice(0, POINTS_UP_TO_LINK)
+    const route = isCut || isStarting ? toLink : whole
     return { kind: 'call', from, to, flow: { route, ...CALL_TIMING } }
   })
 }

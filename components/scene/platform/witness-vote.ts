@@ -8,7 +8,9 @@ const REQUEST_SHARE = 0.4
 
 /** From 0, until the request leaves, to 1, once the answer has arrived or if none is awaited. */
 function progressOf(view: PlatformView, at: number): number {
-  if (!view.stretchedStorage || witnessAnswerOf(view)?.isRefusal !== false) return 1
+  if (!view.stretchedStorage) return 1
+  const answer = witnessAnswerOf(view)
+  if (!answer || answer.isRefusal) return 1
   const { staleSince } = view.stretchedStorage
   return staleSince < 0 ? 0 : Math.min(1, (at - staleSince) / WITNESS_VOTE_ANIMATION.virtualDuration)
 }

@@ -9,12 +9,13 @@ import type { Kernel, Landmark, Refusal, World } from '../../kernel/world.ts'
 import { Code as EtcdCode } from '../etcd/events/index.ts'
 import { etcd } from '../etcd/world.ts'
 import type { PlatformAction } from '../platform/actions.ts'
+import { COMMIT_ANIMATION } from '../platform/constants.ts'
 import type { PlatformDescription } from '../platform/description.ts'
 import { BootSource } from '../platform/enums.ts'
 import { Code, EVENTS } from '../platform/events/index.ts'
 import { modelLimitsWith, narrateMemberRecovery } from '../platform/french.ts'
 import { controlPlanes, siteOf } from '../platform/reachability.ts'
-import type { PlatformState } from '../platform/state.ts'
+import { RequestOutcome, type PlatformState } from '../platform/state.ts'
 import type { PlatformView } from '../platform/view.ts'
 import { platform } from '../platform/world.ts'
 import { electionSlowMotionOf, electionViewOf } from './election.ts'
@@ -66,6 +67,8 @@ export const platformEtcd: World<PlatformDescription, PlatformEtcdState, Platfor
   handle,
   view: viewOf,
   slowMotionOf(code, fields) {
+    if (code === Code.RequestEnded && readFields(EVENTS['request-ended'], fields).outcome === RequestOutcome.Ok)
+      return { ...platform.slowMotionOf(code, fields)!, leadIn: COMMIT_ANIMATION, isEssential: true }
     if (isPlatformEvent(code)) return platform.slowMotionOf(code, fields)
     const etcdCode = etcdCodeOf(code)
     return etcdCode === EtcdCode.Panicked ? etcd.slowMotionOf(etcdCode, fields) : electionSlowMotionOf(etcdCode, fields)

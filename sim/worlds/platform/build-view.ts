@@ -1,4 +1,5 @@
 /** Converts the state of the simulated VMs and Kubernetes cluster into display data, documented in `view.ts`. */
+import { SECOND } from '../../kernel/time.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { lostWrites } from './database.ts'
 import { STUCK_REASON_NAMES } from './enums.ts'
@@ -12,8 +13,9 @@ import {
   type Pod,
 } from './kubernetes/api-objects.ts'
 import { diagnoseApi, ERROR_SUMMARIES } from './kubernetes/kubectl-errors.ts'
-import { REGION_LABEL, ZONE_LABEL } from './kubernetes/node-spec.ts'
+import { REGION_LABEL, UNREACHABLE_NO_EXECUTE, ZONE_LABEL } from './kubernetes/node-spec.ts'
 import { podTemplateOf } from './kubernetes/pod-template.ts'
+import { toleratedSeconds } from './kubernetes/selectors.ts'
 import {
   activeControllerManager,
   areLinked,
@@ -81,6 +83,7 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
       kind: workload.kind,
       replicas: state.objects.replicas[i],
       pinned: workload.pinned ?? '',
+      evictionDelay: evictionDelayOf(state, i),
       volume: workload.volume ?? 'none',
       alive: aliveCounts[i],
       topologySpreadConstraints: podTemplateOf(workload).topologySpreadConstraints,
@@ -110,6 +113,7 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
       answers,
       downtime: apiDowntime(state, kernel),
       ...disruptionView(state, kernel),
+      gracePeriod: state.settings.nodeMonitorGracePeriod,
       holder: activeControllerVm?.name ?? '',
       error: answers
         ? ''
@@ -162,6 +166,11 @@ function apiDowntime({ apiUp, apiLostAt, apiRestoredAt, vms }: PlatformState, ke
   if (apiLostAt < 0) return 0
   if (!apiUp) return floorToSecond(kernel.now - apiLostAt)
   return vms.some(vm => vm.lostAt > apiRestoredAt) ? 0 : apiRestoredAt - apiLostAt
+}
+
+function evictionDelayOf({ podSpecs }: PlatformState, workload: number) {
+  const seconds = toleratedSeconds([UNREACHABLE_NO_EXECUTE], podSpecs[workload].tolerations)
+  return seconds === Infinity ? null : seconds * SECOND
 }
 
 function disruptionView({ disruption }: PlatformState, { now }: Kernel) {

@@ -210,6 +210,8 @@ interface WorkloadView {
   readonly alive: number
   /** The only node that can run its pods; empty if none. */
   readonly pinned: string
+  /** How long its pods stay on an unreachable node, µs; null if they are never evicted. */
+  readonly evictionDelay: Micros | null
   readonly volume: NonNullable<WorkloadDescription['volume']>
   readonly topologySpreadConstraints: readonly TopologySpreadConstraint[]
 }
@@ -322,6 +324,8 @@ export interface PlatformView {
      */
     readonly disruption: Micros
     readonly isDisrupted: boolean
+    /** How long a node may be silent before it is NotReady, µs. */
+    readonly gracePeriod: Micros
     /** The start of kubectl's error message; empty while the API is up. */ readonly error: string
   }
   /** Absent unless a VM's disk is on it. */

@@ -1,6 +1,7 @@
 /** kubectl commands. One that the API cannot serve waits, and still succeeds if the API returns before its timeout. */
 import { NOBODY } from '../../../kernel/queue.ts'
 import { recordEvent, type Kernel } from '../../../kernel/world.ts'
+import { RESPONSE_DELAY_MICROS } from '../constants.ts'
 import { recordApiWrite } from '../disk-copies.ts'
 import { Code } from '../events/index.ts'
 import { apiEntrySite, canReachApiEndpoint, controlPlanes } from '../reachability.ts'
@@ -9,8 +10,6 @@ import { diagnoseApi, errorText, FAILURE_DELAYS, LOST_WRITE_DELAY, LOST_WRITE_ER
 import { answersFrom, CONNECT_TIMEOUT, leadsToMajority, nextBackend } from './load-balancer.ts'
 import { enqueueAll } from './work-queue.ts'
 import { ScheduledKind, schedule } from '../scheduled.ts'
-
-const RESPONSE_DELAY_MICROS = 50_000
 
 export function sendRequest(state: PlatformState, kernel: Kernel, client: number, command: KubectlCommand): void {
   const id = state.requests.length

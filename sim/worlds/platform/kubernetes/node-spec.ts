@@ -11,7 +11,7 @@ export const REGION_LABEL = 'topology.kubernetes.io/region'
 const CONTROL_PLANE_ROLE = 'node-role.kubernetes.io/control-plane'
 
 export const UNREACHABLE_TAINT: Taint = { key: 'node.kubernetes.io/unreachable', effect: 'NoSchedule' }
-const UNREACHABLE_NO_EXECUTE: Taint = { ...UNREACHABLE_TAINT, effect: 'NoExecute' }
+export const UNREACHABLE_NO_EXECUTE: Taint = { ...UNREACHABLE_TAINT, effect: 'NoExecute' }
 export const UNSCHEDULABLE_TAINT: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
 export const OUT_OF_SERVICE_TAINT: Taint = {
   key: 'node.kubernetes.io/out-of-service',

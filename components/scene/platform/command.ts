@@ -1,0 +1,47 @@
+/** The latest kubectl command: the control plane that has it, and the other members whose answers it needs. */
+import { COMMAND_ANIMATION, COMMIT_ANIMATION, type PlatformView } from '../../../sim/ui/platform.ts'
+import { listText } from '../topology/labels.ts'
+import { areLinked, hasSpreadControlPlanes, reachableVoters } from './contents.ts'
+
+export const latestRequestOf = ({ clients }: PlatformView) =>
+  clients
+    .flatMap(({ site, requests }) => requests.map(request => ({ ...request, site })))
+    .sort((a, b) => a.id - b.id)
+    .at(-1)
+
+/** Null unless the command waits, or its reply still agrees with the API's state. */
+export function commandOf(view: PlatformView, at: number) {
+  const request = latestRequestOf(view)
+  if (!request) return null
+  const { site, sentAt, label, outcome } = request
+  if (outcome !== 'waiting' && (outcome === 'ok') !== view.controlPlane.answers) return null
+  const controlPlanes = view.vms.filter(vm => vm.role === 'control-plane')
+  const reached = controlPlanes.filter(vm => vm.status === 'running' && areLinked(view, site, vm.site))
+  const receiver = reached.find(vm => vm.site === site) ?? reached.at(0) ?? controlPlanes.at(0)
+  if (!receiver) return null
+  const version = /:(v\d+)$/.exec(label)?.[1]
+  const progress = Math.min(1, (at - sentAt) / COMMAND_ANIMATION.virtualDuration)
+  const commitProgress = Math.min(
+    1,
+    (at - sentAt - COMMAND_ANIMATION.virtualDuration) / COMMIT_ANIMATION.virtualDuration,
+  )
+  const followers = outcome === 'waiting' && commitProgress < 1 && reached.length > 0 ? neededFollowersOf(view) : []
+  const waitText = followers.length > 0 ? `attend ${listText(followers)}` : 'en attente'
+  const state = { waiting: waitText, failed: 'en échec', ok: 'acceptée' }[outcome]
+  const text = progress < 1 ? version : `${version ?? 'commande'} ${state}`
+  return { receiver, outcome, version, text, progress, commitProgress, followers }
+}
+
+export type Command = NonNullable<ReturnType<typeof commandOf>>
+
+/** Those that make a majority with the leader, nearest first. */
+function neededFollowersOf(view: PlatformView): string[] {
+  const { answers, isDisrupted, quorum } = view.controlPlane
+  const leader = view.vms.find(vm => vm.name === view.store?.leader)
+  if (!leader || !answers || isDisrupted || !hasSpreadControlPlanes(view)) return []
+  return reachableVoters(view, leader.site)
+    .filter(vm => vm !== leader)
+    .sort((a, b) => Number(b.site === leader.site) - Number(a.site === leader.site))
+    .slice(0, quorum - 1)
+    .map(vm => vm.name)
+}

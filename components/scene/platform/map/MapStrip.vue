@@ -1,0 +1,136 @@
+<script setup lang="ts">
+/**
+ * The strip under the sites. After the time of day, it has one of: a command or a setting, what becomes of each
+ * workload, the votes and the API's status, or the recovery's timeline. `detail` has room for a terminal and the votes.
+ */
+import { computed } from 'vue'
+import type { PlatformView } from '../../../../sim/ui/platform.ts'
+import type { TerminalLine } from '../../../../core/drawing/terminal-line.ts'
+import KitButton from '../../kit/KitButton.vue'
+import KitClock from '../../kit/KitClock.vue'
+import KitOutcome from '../../kit/KitOutcome.vue'
+import KitTally from '../../kit/KitTally.vue'
+import KitTerminal from '../../kit/KitTerminal.vue'
+import KitText from '../../kit/KitText.vue'
+import { centreOf, grid, inset, splitLeft, splitTop, type Box } from '../../kit/layout.ts'
+import { measureText } from '../../kit/text.ts'
+import MapVerdict from '../../map/MapVerdict.vue'
+import { stableComputed } from '../../stable.ts'
+import { apiOutageTextsOf } from '../api-outage.ts'
+import { apiStatusOf, apiText, statisticsTextsOf } from '../labels.ts'
+import type { Target } from '../menu-items.ts'
+import { spreadEffectLinesOf } from '../spread.ts'
+import { SPREAD_HEADING } from '../terminal.ts'
+import { tallyOf } from '../votes.ts'
+import { fateLinesOf } from '../workload-fates.ts'
+import type { PlatformMap } from './layout.ts'
+
+const { view, layout, lines, timeOfDay, hidesDurations, detail } = defineProps<{
+  view: PlatformView
+  layout: PlatformMap
+  lines: readonly TerminalLine[]
+  timeOfDay: string
+  /** The wait that playback is skipping, µs. */
+  wait: number
+  hidesDurations: boolean
+  detail: boolean
+  interactive: boolean
+}>()
+const emit = defineEmits<{ open: [target: Target, box: Box] }>()
+
+const CLOCK_WIDTH = 272
+const STATISTICS_HEIGHT = 60
+const TALLY_WIDTH = 490
+const GAP = 28
+
+const isManifest = computed(() => !detail && lines.at(0)?.text === SPREAD_HEADING)
+const boxes = stableComputed(() => {
+  const { footer, middle } = layout
+  const [row, statistics] = splitTop(footer, footer.height - (detail ? STATISTICS_HEIGHT : 0))
+  const [left, underB] = splitLeft(row, middle.x + middle.width)
+  const rest = splitLeft(row, timeOfDay ? CLOCK_WIDTH : 0)[1]
+  const manifestWidth = Math.max(0, ...lines.map(({ text }) => measureText(text, 26, true))) + 2 * GAP
+  const [manifest, effect] = splitLeft(rest, manifestWidth)
+  const [tally, verdict] = detail
+    ? grid(inset(underB, 12, 0), 2, 1)
+    : [{ ...rest, width: Math.min(TALLY_WIDTH, underB.x - rest.x) }, underB]
+  const terminal = detail ? left : isManifest.value ? manifest : rest
+  return {
+    statistics,
+    terminal,
+    tally,
+    verdict,
+    effect: inset(effect, GAP, 0),
+    outage: splitLeft(rest, tally.width)[1],
+  }
+})
+const middleY = computed(() => centreOf(layout.footer).y)
+const fates = stableComputed(() => {
+  if (layout.grouping !== 'workload' || !view.controlPlane.answers || view.nodes.every(node => node.ready)) return []
+  const others = view.workloads.filter(({ name }) => name !== view.service?.workload)
+  return grid(boxes.value.terminal, others.length, others.length, GAP).map((box, i) => ({
+    box,
+    lines: fateLinesOf(view, others[i]),
+  }))
+})
+const effectLines = stableComputed(() =>
+  isManifest.value ? spreadEffectLinesOf(view).map(line => ({ ...line, size: 32 })) : [],
+)
+const tally = computed(() => tallyOf(view))
+const status = stableComputed(() => apiStatusOf(view))
+const outageTexts = stableComputed(() => (hidesDurations ? [] : apiOutageTextsOf(view, detail)))
+const statistics = stableComputed(() => (detail ? statisticsTextsOf(view, [timeOfDay, ...outageTexts.value]) : []))
+</script>
+
+<template>
+  <KitText
+    v-if="timeOfDay && !detail && view.controlPlane.members > 0"
+    class="clock"
+    :text="timeOfDay"
+    :y="middleY"
+    :size="68"
+    anchor="start"
+  />
+  <template v-if="view.controlPlane.members > 0">
+    <!-- The button has the same facts in its label. -->
+    <g v-if="detail || lines.length + fates.length === 0" class="control-plane-status" aria-hidden="true">
+      <KitTally
+        v-if="tally"
+        v-bind="tally"
+        :x="boxes.tally.x"
+        :y="centreOf(boxes.tally).y"
+        :width="boxes.tally.width"
+        inline
+      />
+      <MapVerdict v-if="view.service" :box="boxes.verdict" :text="status.text" :tone="status.tone" />
+      <KitClock v-if="wait && view.service" :x="boxes.outage.x + GAP" :y="middleY" :elapsed="wait" />
+      <KitOutcome
+        v-else-if="!detail && !(timeOfDay && view.service)"
+        :box="boxes.outage"
+        :lines="outageTexts.map(text => ({ text, size: 28 }))"
+      />
+    </g>
+    <KitOutcome v-for="(fate, i) in lines.length === 0 ? fates : []" :key="i" v-bind="fate" />
+    <KitOutcome v-if="isManifest" class="spread-effect" :box="boxes.effect" :lines="effectLines" />
+    <KitButton
+      class="kubectl"
+      :box="boxes.terminal"
+      :label="[...lines.map(line => line.text), apiText(view)].join(', ')"
+      :interactive="interactive && view.clients.length > 0"
+      @open="emit('open', { kind: 'client', name: view.clients[0].name }, boxes.terminal)"
+    >
+      <KitTerminal v-if="lines.length > 0" :box="boxes.terminal" :lines="lines" />
+    </KitButton>
+  </template>
+  <slot v-else :box="{ ...boxes.terminal, x: 0, width: layout.width }" />
+  <KitText
+    v-for="(text, i) in statistics"
+    :key="i"
+    :text="text"
+    :y="boxes.statistics.y + 22 + i * 26"
+    :size="20"
+    :width="layout.width"
+    anchor="start"
+    regular
+  />
+</template>
