@@ -111,17 +111,19 @@ export function adoptEpoch(
   epoch: number,
   primarySite: number,
 ): void {
+  const keptSeq = lastCommonSeq(state.epochOrigins, node, { epoch, seq: node.seq })
   if (node.role === 'primary' && epoch > node.epoch) {
     recordEvent(kernel, Code.Demoted, node.site, node.staleWriteCount)
     state.metrics.lostWrites += node.staleWriteCount
     node.role = 'copy'
+    node.discardedWriteCount = node.seq - keptSeq
     node.staleWriteCount = 0
     node.isSuspended = false
     node.replicasToDrop = []
     state.pendingWrites = state.pendingWrites.filter(p => p.site !== node.site)
   }
   if (epoch > node.epoch) node.votedFor = -1
-  node.seq = lastCommonSeq(state.epochOrigins, node, { epoch, seq: node.seq })
+  node.seq = keptSeq
   node.epoch = epoch
   node.primarySite = primarySite
   node.waitingSince = -1

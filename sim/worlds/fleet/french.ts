@@ -70,6 +70,6 @@ export const explainRefusal = createExplainer({
 
 export const modelLimits =
   'Simulé : des clusters qui votent, un méta-cluster, des utilisateurs, une base, ses copies et leur bascule. RPO, RTO et requêtes sont lus sur la simulation ; les cadences sont celles d’un exemple. ' +
-  'Laissé de côté : l’intérieur des clusters, le DNS, le rejeu du journal de la base, le temps de décider. ' +
+  'Laissé de côté : l’intérieur des clusters, les caches du DNS, le rejeu du journal de la base, la reconstruction d’un ancien primaire, le temps de décider. ' +
   'Dans les vrais produits, un opérateur peut arrêter un primaire coupé de tout, la machine éteinte par l’autre redémarre seule, et de deux primaires c’est parfois le dernier à avoir écrit qui l’emporte. ' +
   'Rien n’y empêche de restaurer un quorum à côté de membres en marche.'

@@ -68,6 +68,8 @@ export interface DatabaseNode {
   isSuspended: boolean
   /** Writes acknowledged after a newer primary was promoted. */
   staleWriteCount: number
+  /** Writes that the node discarded when it last stepped down as primary, or null if it never has. */
+  discardedWriteCount: number | null
   /** Time at which the node began a failover or began waiting for its peers, or -1. */
   waitingSince: Micros
   fenceAttempts: number

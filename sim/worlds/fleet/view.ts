@@ -3,7 +3,7 @@ import type { Micros } from '../../kernel/time.ts'
 import { isCut, settingsOf } from '../../kernel/network.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import type { Failover } from './description.ts'
-import { mayServe } from './epochs.ts'
+import { lastCommonSeq, mayServe } from './epochs.ts'
 import { canWriteFrom } from './requests.ts'
 import {
   runsDatabase,
@@ -42,6 +42,10 @@ export interface DatabaseNodeView {
   readonly seq: number
   /** Number of acknowledged writes that the node lacks. */
   readonly behind: number
+  /** Number of writes that no other node has. */
+  readonly uncopied: number
+  /** Number of writes that it discarded when it last stepped down as primary. Null if it never has. */
+  readonly discarded: number | null
   /** The node considers itself primary but rejects writes. */
   readonly silent: boolean
   /** The replica has lost contact with its primary. */
@@ -69,6 +73,8 @@ export interface ClusterView {
 export interface UsersView {
   readonly name: string
   readonly to: string
+  /** The site that a health check sends them to while it answers. Null if only a person moves them. */
+  readonly preferred: string | null
   readonly sent: number
   readonly served: number
   readonly failed: number
@@ -109,6 +115,8 @@ export interface FleetView {
   readonly data: {
     readonly mode: 'async' | 'sync'
     readonly failover: Failover
+    /** The failure detection timeout, µs. */
+    readonly silence: Micros
     /** Sites that accept writes. More than one means split brain. */
     readonly primaries: readonly string[]
     /** Number of acknowledged writes. */
@@ -167,6 +175,7 @@ export function view(state: FleetState, kernel: Kernel): FleetView {
     users: userGroups.map((u, i) => ({
       name: u.name,
       to: sites[u.targetSite].name,
+      preferred: u.entrySites.length > 0 ? sites[u.entrySites[0]].name : null,
       sent: u.sentCount,
       served: u.servedCount,
       failed: u.failedCount,
@@ -187,6 +196,7 @@ export function view(state: FleetState, kernel: Kernel): FleetView {
     data: {
       mode: description.data.mode,
       failover: description.data.failover,
+      silence: description.data.silence,
       primaries: activePrimaries(state).map(node => sites[node.site].name),
       acked: writeAckTimes.length,
       lostWrites: metrics.lostWrites + stoppedNodes.reduce((sum, node) => sum + node.staleWriteCount, 0),
@@ -204,11 +214,14 @@ function databaseNodeView(state: FleetState, kernel: Kernel, site: number): Data
   const silence = kernel.now - lastContactAt[state.nodes.findIndex(other => other.site === primarySite)]
   const isStillHearing = state.messagesInFlight.some(({ from, to }) => from === primarySite && to === site)
   const isCutOff = !isStillHearing && role === 'copy' && state.sites[site].isUp && !canReach(state, site, primarySite)
+  const sharedSeqs = state.nodes.map(other => (other === node ? 0 : lastCommonSeq(state.epochOrigins, node, other)))
   return {
     role,
     epoch,
     seq,
     behind: role === 'arbiter' ? 0 : Math.max(0, state.writeAckTimes.length - seq),
+    uncopied: seq - Math.max(...sharedSeqs),
+    discarded: node.discardedWriteCount,
     silent: isSuspended || (role === 'primary' && !mayServe(state, kernel, node)),
     doubts: role === 'copy' && waitingSince >= 0,
     timeoutLeft: isCutOff ? Math.max(0, 1 - silence / state.description.data.silence) : null,

@@ -102,6 +102,7 @@ function build(description: FleetDescription, kernel: Kernel): FleetState {
     isLastInSync: false,
     isSuspended: false,
     staleWriteCount: 0,
+    discardedWriteCount: null,
     waitingSince: -1,
     fenceAttempts: 0,
   }))
