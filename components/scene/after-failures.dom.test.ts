@@ -75,7 +75,7 @@ it.each([
   // The witness has run, although it never learnt of a term.
   ['es-tiebreaker', 0, 'lose-site A, 1, restore-site C, 1, lose-site C, 1', /Site C.{0,3}éteint/],
   // Including those that n1 confirmed after n2 had replaced it.
-  ['edge-probe', 0, 'cut n1 n2, 8, lose-site n1, 3', /22 écritures confirmées perdues.*22 écritures/],
+  ['edge-probe', 0, 'cut n1 n2, 8, lose-site n1, 3', /22 achats perdus.*22 écritures/],
 ])('%s, cue %i, %s: shows or describes %s', async (id, cue, steps, text) => {
   const { scene, description } = await (await play(id, cue, steps)).draw()
   const labels = [...scene.querySelectorAll('.site-name')].map(site => site.getAttribute('aria-label'))

@@ -78,5 +78,7 @@ it('never shows a promoted cluster’s customers relapsing on the timeout of an 
   const isFailing = frames.map(({ view }) => view.users[1].downSince >= 0)
   expect(isFailing.lastIndexOf(true) + 1).toBe(isFailing.indexOf(false))
   for (const { root, view } of frames)
-    expect(textOf(byClass(root, 'faces')[1]).includes('lecture')).toBe(view.data.primaries.length === 0)
+    expect(byClass(root, 'users')[1].attributes['aria-label'].includes('lecture')).toBe(
+      view.data.primaries.length === 0,
+    )
 })

@@ -23,6 +23,7 @@ const PLATFORM_PARTS = [
 const SCENE_PARTS: Readonly<Record<string, readonly string[]>> = {
   'platform': PLATFORM_PARTS,
   'platform-etcd': PLATFORM_PARTS,
+  'fleet': ['copies', 'dns'],
   'etcd': ['broken-disk'],
   'elasticsearch': ['copies'],
 }

@@ -49,6 +49,7 @@ const BY_WORLD: Partial<Record<string, Entry[]>> = {
   'fleet': [
     [icon('database'), 'Une copie de la base'],
     [icon('crown', 'crown'), 'Le primaire'],
+    [icon('package'), 'Un achat'],
     [icon('smiley', 'good'), 'Des clients servis'],
   ],
 }

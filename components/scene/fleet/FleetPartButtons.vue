@@ -6,7 +6,8 @@ import KitButton from '../kit/KitButton.vue'
 import { boxAround, centreOf, type Box, type Point } from '../kit/layout.ts'
 import type { FleetTarget } from './menu-items.ts'
 import type { Running } from './running.ts'
-import { placeVoters, type SitePlaces } from './site-layout.ts'
+import type { SitePlaces } from './places.ts'
+import { placeVoters } from './site-layout.ts'
 
 const { site, places, running } = defineProps<{ site: SiteView; places: SitePlaces; running: Running }>()
 defineEmits<{ open: [target: FleetTarget, at: Point] }>()

@@ -2,10 +2,8 @@
 /** Draws a fleet: several Kubernetes clusters with a management hub, or edge machines with an arbiter. */
 import { computed } from 'vue'
 import type { FleetView } from '../../../sim/ui/fleet.ts'
-import { SECOND } from '../../../sim/ui/numbers.ts'
+import { MINUTE, SECOND } from '../../../sim/ui/numbers.ts'
 import { matchesMessageMode } from '../message-filter.ts'
-import KitArrow from '../kit/KitArrow.vue'
-import KitClock from '../kit/KitClock.vue'
 import KitSiteMap from '../kit/KitSiteMap.vue'
 import KitText from '../kit/KitText.vue'
 import { centreOf } from '../kit/layout.ts'
@@ -14,14 +12,22 @@ import SceneTraffic from '../lanes/SceneTraffic.vue'
 import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
 import { stableComputed, stableFields, stableItems } from '../stable.ts'
+import FleetDecider from './FleetDecider.vue'
+import FleetHub from './FleetHub.vue'
+import FleetNote from './FleetNote.vue'
 import FleetPartButtons from './FleetPartButtons.vue'
+import FleetPurchases from './FleetPurchases.vue'
+import FleetResult from './FleetResult.vue'
 import FleetSite from './FleetSite.vue'
-import FleetTools from './FleetTools.vue'
 import FleetUsers from './FleetUsers.vue'
-import { fleetLayout } from './layout.ts'
+import { wideLayout } from './layout.ts'
 import type { FleetTarget } from './menu-items.ts'
-import { lossText, siteHeading, stoppedSuccessor } from './labels.ts'
-import { flightsOf, flowsOf, routeOfUsers } from './traffic.ts'
+import { linkCaptionOf, siteHeading } from './labels.ts'
+import { noteOf } from './note.ts'
+import { phoneLayout } from './phone-layout.ts'
+import { isOnlyHub } from './places.ts'
+import { purchasesOn } from './purchases.ts'
+import { flightsOf, flowsOf } from './traffic.ts'
 import { runningOn } from './running.ts'
 import { useStopsOnTouch } from '../stops-on-touch.ts'
 
@@ -36,31 +42,37 @@ const {
 } = defineProps<SceneProps & { view: FleetView }>()
 const emit = defineEmits<{ open: [target: FleetTarget, x: number, y: number] }>()
 
-const MIN_SHOWN_WAIT = 10 * SECOND
-
 const stopsOnTouch = useStopsOnTouch()
 // The `stable*` helpers are computed values that change only when their content does, which avoids rerendering.
 const fleet = stableFields(() => view)
-const layout = stableComputed(() => fleetLayout(fleet, portrait, detail, narrow))
-const sites = stableItems(() => fleet.sites)
+const layout = stableComputed(() =>
+  portrait || narrow ? phoneLayout(fleet, !narrow, detail) : wideLayout(fleet, detail),
+)
+const sites = stableItems(() => fleet.sites.filter(site => !isOnlyHub(site)))
+const hubs = stableItems(() => fleet.sites.filter(isOnlyHub))
 const headings = stableComputed(() => sites.value.map(siteHeading))
-const running = stableItems(() => fleet.sites.map(({ name }) => runningOn(fleet, name)))
+const running = stableItems(() => sites.value.map(({ name }) => runningOn(fleet, name)))
+const purchases = stableItems(() => sites.value.map(site => purchasesOn(fleet, site, isFocused('copies'))))
 const clusters = stableItems(() => fleet.clusters)
-const links = stableItems(() => fleet.links)
-const routes = stableComputed(() => fleet.users.map(users => routeOfUsers(layout.value, users)))
+const links = stableItems(() =>
+  fleet.links.filter(({ from, to }) => !hubs.value.some(({ name }) => name === from || name === to)),
+)
+const linkCaption = stableComputed(() => linkCaptionOf(fleet))
 const flows = stableComputed(() => flowsOf(fleet, layout.value))
 const flights = computed(() => {
   const shown = view.messages.filter(message => matchesMessageMode(messages, { ...message, type: message.parcel }))
   return flightsOf(fleet, layout.value, shown, at)
 })
-/** For how long the database has been waiting for someone to promote a replica, µs; 0 if it is not. */
+/** For how long the database has been waiting for someone to promote a replica, µs; 0 for the first minute. */
 const waited = computed(() => {
   const { failover, primaries, lostAt } = fleet.data
-  // The architecture lab has its own clock.
-  const isWaiting = !stopsOnTouch && failover === 'person' && primaries.length === 0 && lostAt >= 0
+  const isWaiting = failover === 'person' && primaries.length === 0 && lostAt >= 0 && at - lostAt >= MINUTE
   return isWaiting ? Math.floor((at - lostAt) / SECOND) * SECOND : 0
 })
+const acting = stableComputed(() => ({ note: noteOf(fleet, waited.value > 0) }))
+const note = computed(() => acting.value.note)
 
+const isFocused = (name: string) => focus?.includes(name) ?? false
 const open = createMenuOpener<FleetTarget>(emit, layout)
 </script>
 
@@ -74,13 +86,25 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
       @open="open"
     >
       <FleetSite
-        v-bind="{ focus, detail, failover: fleet.data.failover, mode: fleet.data.mode }"
+        v-bind="{ focus, detail }"
         :site="sites[index]"
         :cluster="clusters.find(cluster => cluster.sites.includes(site))"
-        :box="layout.sites[site]"
         :places="layout.places[site]"
         :running="running[index]"
         :is-read-only="fleet.users.some(({ to, canWrite }) => to === site && !canWrite)"
+        :has-person="
+          !layout.decider &&
+          note?.cause === 'person' &&
+          note.promoted === site &&
+          !(layout.places[site].shelf && purchases[index].count)
+        "
+        :has-timer="fleet.data.failover !== 'person' && !(layout.decider && note?.cause === 'script')"
+      />
+      <FleetPurchases
+        v-if="layout.places[site].shelf && purchases[index].count > 0"
+        :purchases="purchases[index]"
+        :shelf="layout.places[site].shelf!"
+        :highlight="isFocused('copies')"
       />
       <FleetPartButtons
         v-if="stopsOnTouch && sites[index].cluster"
@@ -90,20 +114,42 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
         @open="open"
       />
     </KitSiteMap>
-    <FleetTools v-if="layout.hasTools" :view="fleet" :layout="layout" :detail="detail" />
-    <KitArrow v-for="(points, i) in routes" :key="i" :points="points" tone="quiet" />
+    <FleetHub
+      v-for="site in hubs"
+      :key="site.name"
+      v-bind="{ site, layout, focus, interactive, detail }"
+      :view="fleet"
+      @open="open"
+    />
+    <template v-if="layout.linkCaption">
+      <KitText
+        v-for="(line, i) in linkCaption"
+        :key="i"
+        v-bind="{ ...layout.linkCaption, ...line }"
+        :y="layout.linkCaption.y - 32 * (linkCaption.length - 1 - i)"
+      />
+    </template>
+    <FleetDecider
+      v-if="layout.decider && (note?.cause === 'person' || note?.cause === 'script')"
+      v-bind="{ layout, note, view: fleet }"
+      :highlight="isFocused(`${note.promoted}/person`)"
+    />
+    <!-- The architecture lab has its own clock. -->
+    <FleetResult
+      :view="fleet"
+      :layout="layout"
+      :waited="stopsOnTouch ? 0 : waited"
+      :highlights-dns="isFocused('dns')"
+    />
     <FleetUsers
-      v-for="users in fleet.users"
+      v-for="(users, index) in fleet.users"
       :key="users.name"
-      v-bind="{ users, at, portrait, detail }"
+      v-bind="{ users, index, at, layout, detail }"
       :interactive="interactive && !stopsOnTouch"
       :site-up="runningOn(fleet, users.to).answersUsers"
-      :box="layout.users[users.name]"
-      :writes-at-risk="fleet.data.primaries.length > 1 || stoppedSuccessor(fleet) !== undefined"
       @open="open({ kind: 'users', name: users.name }, centreOf(layout.users[users.name]))"
     />
-    <KitText v-if="lossText(fleet)" class="loss" :text="lossText(fleet)" v-bind="layout.loss" tone="bad" />
-    <KitClock v-else-if="waited >= MIN_SHOWN_WAIT" :x="layout.loss.x - 90" :y="layout.loss.y" :elapsed="waited" />
+    <FleetNote v-if="note" v-bind="{ note, layout, clusters }" />
     <SceneTraffic v-bind="{ flows, flights }" />
   </SceneSvg>
 </template>

@@ -5,30 +5,44 @@ import type { UsersView } from '../../../sim/ui/fleet.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitFaces from '../kit/KitFaces.vue'
 import KitText from '../kit/KitText.vue'
-import type { Box } from '../kit/layout.ts'
+import { centreOf } from '../kit/layout.ts'
+import { isMap } from '../map/layout.ts'
 import { usersText } from './labels.ts'
+import { USERS_LINE_HEIGHT } from './layout.ts'
+import type { FleetLayout } from './places.ts'
 
-const { users, at, siteUp, writesAtRisk, portrait } = defineProps<{
+const { users, at, siteUp, layout, index, detail } = defineProps<{
   users: UsersView
   siteUp: boolean
-  /** The writes acknowledged now may be lost, because the database has another primary. */
-  writesAtRisk: boolean
   at: number
-  box: Box
-  /** There is no room for an arrow to the site, so the text names it. */
-  portrait: boolean
+  layout: FleetLayout
+  index: number
   detail: boolean
   interactive: boolean
 }>()
 defineEmits<{ open: [] }>()
 
+const FACE_WIDTH = 50
+
+const box = computed(() => layout.users[users.name])
 const summary = computed(() => usersText(users, at).join(' '))
 const faces = computed(() => {
-  const name = portrait ? `${users.name} → ${users.to}` : users.name
+  // Stacked sites leave no room for a wire to the site, so the text names it.
+  const name = layout.portrait ? `${users.name} → ${users.to}` : users.name
   if (!siteUp) return { served: 0, tone: 'bad', text: `${users.name} : sans réponse` } as const
-  if (users.canWrite && writesAtRisk) return { served: 0, waiting: 1, tone: 'ink', text: name } as const
   if (users.canWrite) return { served: 1, tone: 'good', text: name } as const
   return { served: 0, waiting: 1, tone: 'warning', text: `${users.name} : lecture seule` } as const
+})
+const under = computed(() => ({
+  x: centreOf(box.value).x,
+  y: box.value.y + box.value.height + 15,
+  width: box.value.width,
+}))
+const totals = computed(() => {
+  const { usersList, width } = layout
+  if (!usersList) return detail ? { ...under.value, text: summary.value, size: 20 } : undefined
+  const text = `${users.name} → ${users.to}${detail ? ` : ${summary.value}` : ''}`
+  return { x: usersList.x, y: usersList.y + index * USERS_LINE_HEIGHT, width, text, size: 24 }
 })
 </script>
 
@@ -39,12 +53,9 @@ const faces = computed(() => {
     :label="`${faces.text} ${summary}, vers ${users.to}`"
     @open="$emit('open')"
   >
-    <KitFaces :box="box" :count="3" v-bind="faces" />
-    <KitText
-      v-if="detail"
-      :text="summary"
-      v-bind="{ x: box.x + box.width / 2, y: box.y + box.height + 16, size: 20, width: box.width }"
-      regular
-    />
+    <KitFaces v-if="isMap(layout)" v-bind="faces" :box="box" :count="Math.floor(box.width / FACE_WIDTH)" text="" />
+    <KitFaces v-else v-bind="faces" :box="box" :count="3" />
+    <KitText v-if="layout.namesFaces" :text="users.name" v-bind="under" :size="24" />
   </KitButton>
+  <KitText v-if="totals" v-bind="totals" regular />
 </template>

@@ -1,4 +1,5 @@
 /** French labels and screen reader descriptions for the fleet scene. */
+import type { Tone } from '../../../core/drawing/tones.ts'
 import { plural, spanText } from '../../../sim/ui/numbers.ts'
 import type {
   ClusterView,
@@ -11,6 +12,8 @@ import type {
 import type { SceneText } from '../renderer.ts'
 import { describeLinkWithEnds } from '../topology/labels.ts'
 import { isBlocked } from '../lanes/routes.ts'
+import { rebuildNote } from './note.ts'
+import { hasCentralHub } from './places.ts'
 import { runningOn } from './running.ts'
 
 function clusterText({ up, cluster, decides }: SiteView, { restored }: ClusterView): string {
@@ -33,16 +36,33 @@ export function databaseRoleText({ role, silent }: DatabaseNodeView, up: boolean
   return role === 'arbiter' ? '3ᵉ voix' : 'réplica'
 }
 
-export function apiStatusOf({ up, decides }: SiteView, { restored }: ClusterView) {
-  if (!decides) return { text: up ? 'quorum perdu' : 'API arrêtée', tone: 'bad', icon: 'x-circle' } as const
-  return { text: restored ? 'API restaurée' : 'L’API répond', tone: 'good', icon: 'check-circle' } as const
+export function apiStatusOf({ decides }: SiteView, { restored }: ClusterView) {
+  if (!decides) return { text: 'quorum perdu', tone: 'bad' } as const
+  return { text: restored ? 'API restaurée' : 'L’API répond', tone: 'good' } as const
 }
 
-/** What a site's roof shows. A site that hosts only the hub goes dark when the hub stops. */
-export function siteHeading({ name, up, hub, cluster, holder }: SiteView) {
-  if (!cluster && !holder) return { name, title: name, lost: !up || hub?.up === false }
+/** The first policy has no number, which could be taken for the application's version. */
+export const policyText = (version: number) => (version > 1 ? `réglages v${version}` : 'réglages')
+
+/** What a site's roof shows. */
+export function siteHeading({ name, up, hub, cluster }: SiteView) {
   const title = cluster === name ? `Cluster ${name}` : cluster ? `Site ${name}, cluster ${cluster}` : name
   return { name, title, lost: !up, status: hub && up ? `hub ${hub.up ? `v${hub.policy}` : 'arrêté'}` : undefined }
+}
+
+/** The lines above the link between the first two sites. */
+export function linkCaptionOf(view: FleetView): { text: string; size: number; tone?: Tone }[] {
+  const { sites, links, data } = view
+  if (links.at(0)?.cut) return [{ text: 'lien coupé', size: 26, tone: 'bad' }]
+  const isCopying =
+    data.primaries.length === 1 &&
+    sites.slice(0, 2).every(({ name, holder }) => holder && runningOn(view, name).database)
+  if (hasCentralHub(sites)) {
+    const name = { text: 'Submariner', size: 32, tone: 'vote' } as const
+    const isOnlyTool = !view.clusters.some(cluster => cluster.registered)
+    return isOnlyTool ? [name, { text: 'relie les réseaux', size: 26 }] : [name]
+  }
+  return isCopying ? [{ text: `copie ${data.mode === 'async' ? 'asynchrone' : 'synchrone'}`, size: 26 }] : []
 }
 
 /** The stopped site that has replaced the only running primary, which does not know it. */
@@ -99,7 +119,7 @@ function messageText(message: FlightView, { links, sites }: FleetView): string {
 
 export function describeScene(view: FleetView): SceneText {
   const { sites, clusters, users, links, messages, data } = view
-  const loss = lossText(view)
+  const loss = [lossText(view), rebuildNote(view)?.text].filter(Boolean).join('. ')
   const labelledMessages = messages.filter(m => messageKindLabel(m) !== '')
   return {
     lead: `Bascule décidée par : ${failoverText(view)}. ${data.primaries.length > 1 ? `Deux primaires : ${data.primaries.join(' et ')}.` : data.primaries.length === 0 ? 'Aucun primaire.' : `Primaire : ${data.primaries[0]}.`}${loss && ` ${loss}.`}`,

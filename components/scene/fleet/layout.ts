@@ -1,85 +1,104 @@
-/** Computes positions in the fleet (multi-cluster) scene: sites, links and users. */
-import type { FleetView } from '../../../sim/ui/fleet.ts'
+/** Places a fleet on the map: its sites and what they run, its hub, its customers and its note. */
 import { linkName } from '../../../core/drawing/link-name.ts'
-import { centreOf, ROOF_OVERHANG, grid, sceneLayout, straightLink, type SceneLayout } from '../kit/layout.ts'
-import { databaseYOf, placeSite } from './site-layout.ts'
+import type { FleetView, SiteView } from '../../../sim/ui/fleet.ts'
+import { boxAround, centreOf, grid, interiorOf, type Box } from '../kit/layout.ts'
+import { MAP_RADIUS, MAP_ROOM, mapLayout, type MapLayout } from '../map/layout.ts'
+import { hasCentralHub, isOnlyHub, NOTE_HEIGHT, placeHub, type FleetLayout, type SitePlaces } from './places.ts'
+import { placeSite } from './site-layout.ts'
 
-export type FleetLayout = ReturnType<typeof fleetLayout>
+export const USERS_LINE_HEIGHT = 32
 
-const HUB_HEIGHT = 168
-const HUB_LINK_Y = 98
-const USERS_HEIGHT = 108
-const LOSS_HEIGHT = 48
+const TOP_ROW_Y = 102
+const ROW_HEIGHT = 56
+const MAX_VOTERS_BESIDE_API = 3
+const MAX_NAME_LENGTH_UNDER_FACES = 12
+const MIDDLE_CLUSTER_ROOM = { middleWidth: 230, upperHeight: 300 }
+const HUB_SIZE = { width: 204, height: 142 }
+/** From the outer edge of a site's interior. */
+const COLUMNS = { person: 40, voters: 92, shelf: 120, app: 170, status: 292, database: 316 }
 
-export function fleetLayout({ sites, users }: FleetView, portrait: boolean, detail: boolean, narrow = false) {
-  const names = sites.map(site => site.name)
-  const hubOnlySite = sites.find(site => site.hub && !site.cluster && !site.holder)?.name
-  // Whether to draw the multi-cluster tools (`FleetTools.vue`), which need a hub between two clusters.
-  const hasTools =
-    !portrait && sites.length === 3 && names[2] === hubOnlySite && sites.slice(0, 2).every(s => s.cluster)
-  const base = sceneLayout(names, {
-    portrait,
-    narrow,
-    commandWidth: 0,
-    // The narrow canvas cannot grow for the text about lost writes.
-    ...(narrow && { footer: 120 + LOSS_HEIGHT }),
-    gap: sites.length > 3 ? 48 : 100,
-    shareOf: site => (sites.length === 3 && site === names[2] ? 0.8 : 1),
-    heightOf: site => (site === hubOnlySite ? 64 : sites[names.indexOf(site)].cluster ? 270 : 236),
-  })
-  const scene = !portrait && (hasTools || sites.length === 2) ? alignLinks(base, names, narrow) : withLowerLabels(base)
-  const hasHub = sites.some(site => site.hub)
-  const places = sites.map((site, i) =>
-    placeSite(site, scene.sites[site.name], { isOnRight: !portrait && i === 1, hasHub, portrait }),
+export function wideLayout({ sites, users }: FleetView, detail: boolean): FleetLayout {
+  const ordered = [...sites.filter(site => !isOnlyHub(site)), ...sites.filter(isOnlyHub)]
+  const [sides, others] = [ordered.slice(0, 2), ordered.slice(2)]
+  const namesFaces = users.length === 2 && users.every(({ name }) => name.length <= MAX_NAME_LENGTH_UNDER_FACES)
+  const listsUsers = detail || (users.length > 1 && !namesFaces)
+  const needsSecondRow =
+    detail ||
+    sides.some(({ cluster, voters }) => voters > MAX_VOTERS_BESIDE_API || (cluster && others.some(site => site.holder)))
+  const map = mapLayout(
+    ordered.map(site => site.name),
+    {
+      upperHeight: MAP_ROOM.upperHeight + (needsSecondRow ? ROW_HEIGHT : 0),
+      stripHeight: MAP_ROOM.stripHeight + (listsUsers ? (users.length + 0.5) * USERS_LINE_HEIGHT : 0),
+      ...(others.some(site => site.cluster) && MIDDLE_CLUSTER_ROOM),
+    },
   )
-  const usersBottom = scene.height - (narrow ? LOSS_HEIGHT : 0)
-  const usersRow = { ...scene.footer, y: usersBottom - USERS_HEIGHT, height: USERS_HEIGHT }
-  const bottom = usersBottom + (detail ? 32 : 0)
-  // `loss` is the text about lost writes. It goes between two user groups if possible, otherwise below them.
-  const isLossBetweenUsers = !portrait && !narrow && users.length === 2
-  // Users of the only cluster stay under it, so that their requests seem to cross no link.
-  const clusterSites = sites.filter(site => site.cluster)
-  const home = !portrait && clusterSites.length === 1 ? scene.sites[clusterSites[0].name] : undefined
-  const userBoxes = home
-    ? grid({ ...usersRow, x: home.x, width: home.width }, users.length)
-    : grid(usersRow, users.length, users.length, isLossBetweenUsers ? 476 : 12)
+  const { x } = centreOf(map.middle)
+  const hasHub = sites.some(site => site.hub)
+  const place = (site: SiteView) => (sides.includes(site) ? placeSide : placeMiddle)(site, map, hasHub)
+  const faces = grid(boxAround({ x, y: map.rows.requests }, map.result.width - 8, 52), users.length)
+  const note = { ...map.footer, y: map.footer.y + MAP_ROOM.stripHeight - NOTE_HEIGHT, height: NOTE_HEIGHT }
+  const layout: FleetLayout = {
+    ...map,
+    portrait: false,
+    places: Object.fromEntries(sites.map(site => [site.name, place(site)])),
+    users: Object.fromEntries(users.map(({ name }, i) => [name, faces[i]])),
+    namesFaces,
+    usersList: listsUsers ? { x, y: note.y + NOTE_HEIGHT + USERS_LINE_HEIGHT } : undefined,
+    loss: { x, y: map.result.y + 74, width: map.result.width, size: 30 },
+    note,
+  }
+  const linkCaption = { x, y: map.rows.messages - 38, width: map.middle.width }
+  if (hasCentralHub(sites)) {
+    const hub = boxAround({ x, y: HUB_SIZE.height / 2 }, HUB_SIZE.width, HUB_SIZE.height)
+    return { ...placeHub(layout, sites, hub, TOP_ROW_Y), linkCaption }
+  }
+  if (sites.length !== 2 || sites.some(isOnlyHub)) return layout
+  const decider = sites.every(site => site.cluster) ? { x, y: 108 } : undefined
+  if (detail) return { ...layout, decider }
+  // The caption takes the place of the link's latency.
+  const link = linkName({ from: sites[0].name, to: sites[1].name })
+  return { ...layout, decider, linkCaption, links: { ...map.links, [link]: { ...map.links[link], label: undefined } } }
+}
+
+/** The database is at the end of the link, with the purchases that it alone holds behind it. B mirrors A. */
+function placeSide(site: SiteView, { sites, rows }: MapLayout, hasHub: boolean): SitePlaces {
+  const interior = interiorOf(sites[site.name])
+  const xAt = (distance: number) => interior.x + (sites[site.name].x > 0 ? interior.width - distance : distance)
+  const cell = (column: number, y: number, width: number): Box => boxAround({ x: xAt(column), y }, width, ROW_HEIGHT)
+  const database = { x: xAt(COLUMNS.database), y: rows.messages, size: site.cluster ? 2 * MAP_RADIUS : 110 }
+  const data = {
+    database,
+    databaseLabel: { x: database.x, y: database.y - database.size - 4, width: 160, size: 28, lines: 2 },
+    person: { x: xAt(COLUMNS.person), y: rows.messages - 12, size: 56, label: 'vous' },
+    shelf: hasHub ? undefined : { x: xAt(COLUMNS.shelf), y: rows.messages - 50, width: 240, parcelsY: rows.messages },
+  }
+  if (!site.cluster) return { ...data, front: database }
+  const front = { x: xAt(COLUMNS.app), y: rows.pods, size: 2 * MAP_RADIUS }
+  const status = cell(COLUMNS.status, TOP_ROW_Y, 196)
   return {
-    ...scene,
-    hasTools,
-    portrait,
-    places: Object.fromEntries(names.map((name, i) => [name, places[i]])),
-    height: bottom + (isLossBetweenUsers ? 0 : LOSS_HEIGHT),
-    users: Object.fromEntries(users.map(({ name }, i) => [name, userBoxes[i]])),
-    loss: isLossBetweenUsers
-      ? { ...centreOf(usersRow), ...(home && { x: scene.width - centreOf(home).x }), width: 430, size: 38, lines: 2 }
-      : { x: scene.width / 2, y: bottom + 26, width: scene.width, size: 32 },
+    ...data,
+    front,
+    version: hasHub ? undefined : { x: xAt(COLUMNS.voters), y: front.y },
+    controlPlane: {
+      voters:
+        site.voters > MAX_VOTERS_BESIDE_API
+          ? cell(COLUMNS.app, TOP_ROW_Y + ROW_HEIGHT, 2 * COLUMNS.app)
+          : cell(COLUMNS.voters, TOP_ROW_Y, 2 * COLUMNS.voters),
+      api: hasHub ? cell(COLUMNS.voters + 6, rows.messages - 80, status.width) : status,
+      policy: hasHub ? status : undefined,
+    },
   }
 }
 
-/** Makes room for the messages on a link that passes under a site. */
-function withLowerLabels(scene: SceneLayout): SceneLayout {
-  const links = { ...scene.links }
-  for (const [name, link] of Object.entries(links))
-    if (link.label?.anchor === 'start') links[name] = { ...link, label: { ...link.label, y: link.middle.y + 32 } }
-  return { ...scene, links }
-}
-
-/** The link between two clusters joins their databases, and those of a hub reach their control planes. */
-function alignLinks(scene: SceneLayout, [left, right, hub]: readonly string[], narrow: boolean): SceneLayout {
-  const links = { ...scene.links }
-  const connect = (from: string, to: string, y: number) => {
-    const [a, b] = [scene.sites[from], scene.sites[to]]
-    const ends = [
-      { x: a.x + a.width - ROOF_OVERHANG, y },
-      { x: b.x + ROOF_OVERHANG, y },
-    ]
-    const unlabelled = narrow && { label: undefined }
-    links[linkName({ from, to })] = { ...straightLink(ends[0], ends[1]), ...unlabelled }
-    links[linkName({ from: to, to: from })] = { ...straightLink(ends[1], ends[0]), ...unlabelled }
+function placeMiddle(site: SiteView, { sites, rows }: MapLayout, hasHub: boolean): SitePlaces {
+  const box = sites[site.name]
+  if (site.cluster) return placeSite(site, box, { isOnRight: false, hasHub, portrait: false })
+  const database = { x: centreOf(box).x, y: rows.voters + 14, size: 64 }
+  return {
+    database,
+    front: database,
+    databaseLabel: { x: database.x, y: 90, width: interiorOf(box).width, size: 28, lines: 2 },
+    person: { x: box.x + 32, y: database.y, size: 40 },
   }
-  connect(left, right, databaseYOf(scene.sites[left]))
-  if (hub === undefined) return { ...scene, links }
-  connect(left, hub, HUB_LINK_Y)
-  connect(hub, right, HUB_LINK_Y)
-  return { ...scene, links, sites: { ...scene.sites, [hub]: { ...scene.sites[hub], height: HUB_HEIGHT } } }
 }

@@ -1,37 +1,14 @@
 /**
- * Places what runs on one site of a fleet. A cluster has its control plane on top. Below are the application, on the
- * outer side, and the database, which faces the other site.
+ * Places what runs on a site of a phone's layout, or of the map's middle column. A cluster has its control plane on
+ * top. Below are the application, on the outer side, and the database, which faces the other site.
  */
 import type { SiteView } from '../../../sim/ui/fleet.ts'
-import { centreOf, interiorOf, splitLeft, type Box, type Point } from '../kit/layout.ts'
-
-interface Sized extends Point {
-  readonly size: number
-}
-
-export interface SitePlaces {
-  readonly database: Sized
-  readonly databaseLabel: Point & { readonly width: number; readonly size: number; readonly lines: number }
-  /** Whoever promoted the database. */
-  readonly person: Sized & { readonly label?: string }
-  /** Where customers go: the application, or the database of a site without a cluster. */
-  readonly front: Sized
-  readonly controlPlane?: ControlPlanePlaces
-}
-
-export interface ControlPlanePlaces {
-  readonly voters: Box
-  readonly api: Box
-  /** Absent without a hub. */
-  readonly policy?: Box
-}
+import { centreOf, interiorOf, splitLeft, type Box } from '../kit/layout.ts'
+import type { ControlPlanePlaces, SitePlaces } from './places.ts'
 
 const MIN_WIDE_WIDTH = 470
 const MIN_TALL_HEIGHT = 400
 const MIN_LARGE_WIDTH = 310
-
-export const databaseYOf = (site: Box) =>
-  site.y + site.height - (interiorOf(site).height >= MIN_TALL_HEIGHT ? 170 : 108)
 
 export function placeSite(
   site: SiteView,
@@ -40,7 +17,7 @@ export function placeSite(
 ): SitePlaces {
   const interior = interiorOf(box)
   const { width, height } = interior
-  const y = databaseYOf(box)
+  const y = box.y + box.height - (height >= MIN_TALL_HEIGHT ? 124 : 108)
   const fromOuterWall = (distance: number) => interior.x + (options.isOnRight ? width - distance : distance)
   if (!site.cluster) {
     const database = { x: centreOf(box).x, y, size: 96 }
@@ -53,9 +30,12 @@ export function placeSite(
   const database = { x: fromOuterWall(width - labelWidth / 2 + 6), y, size: isLarge ? 84 : 62 }
   const front = { x: fromOuterWall(isWide ? 153 : isLarge ? 48 : 40), y, size: isLarge ? 92 : 68 }
   const smallPerson = { x: (front.x + database.x) / 2, y: y - 30, size: 44 }
-  const tallPerson = { x: centreOf(box).x, y: y - 150, size: 80, label: 'vous' }
+  const tallPerson = { x: centreOf(box).x, y: y - 160, size: 72, label: 'vous' }
+  const tallShelf = { x: centreOf(box).x, y: y - 170, width, parcelsY: y - 120 }
+  const wideShelf = { x: centreOf(box).x, y: y + 74, width: 180, size: 24 }
   return {
     database,
+    shelf: options.hasHub || !isLarge ? undefined : isTall ? tallShelf : wideShelf,
     databaseLabel: { x: database.x, y: y + (isLarge ? 74 : 62), width: labelWidth, size: 24, lines: 2 },
     front,
     person: isWide

@@ -5,21 +5,25 @@ import { centreOf, lengthOf, type Point } from '../kit/layout.ts'
 import { transitPoint } from '../kit/transit.ts'
 import { isBlocked, shorten, stopAtObstacle } from '../lanes/routes.ts'
 import { VOTE_REQUEST, type Flight, type SteadyFlow } from '../lanes/traffic.ts'
+import { customerRoute, isMap, type MapLayout } from '../map/layout.ts'
 import { messageKindLabel } from './labels.ts'
-import type { FleetLayout } from './layout.ts'
+import type { FleetLayout, SitePlaces } from './places.ts'
 import { runningOn } from './running.ts'
 
 /** One request in this many is drawn. */
 const REQUESTS_PER_SHAPE = 7
-const MIN_REQUEST_PERIOD_MS = 700
-const MIN_REQUEST_SPEED = 140
+const MIN_REQUEST_PERIOD_MS = 1_100
+const MIN_REQUEST_SPEED = 110
 const MAX_TRIP_SECONDS = 2.2
-const COPY_PERIOD_MS = 1_800
+const COPY_PERIOD_MS = 2_400
 /** Between a shape and the centre of a message that has reached it. */
-const CLEARANCE = 22
+const CLEARANCE = 32
+/** The start of the customers' wire, which the DNS's label covers. */
+export const DNS_LENGTH = 112
 
 export const flowsOf = (view: FleetView, layout: FleetLayout): SteadyFlow[] => [
   ...view.users.flatMap((users, i) => requestFlows(view, layout, users, i / view.users.length)),
+  ...purchaseFlows(view, layout),
   ...copyFlows(view, layout),
 ]
 
@@ -28,8 +32,14 @@ export function flightsOf(view: FleetView, layout: FleetLayout, messages: readon
     const { from, to } = message
     const look = lookOf(view, message)
     if (!look || from === to || !siteOf(view, from).up) return []
+    const way = routeBetweenSites(view, layout, from, to)
+    // A cluster's first policy goes on to its place, which is still empty.
+    const place = layout.places[to].controlPlane?.policy
+    const isFirstPolicy = message.parcel === 'orders' && view.clusters.some(c => c.sites.includes(to) && c.policy === 0)
+    if (place && isFirstPolicy && centreOf(place).y === way[0].y && !isBlocked(view.links, from, to))
+      way.push(centreOf(place))
     // Clear of what stands just behind the walls.
-    const route = shorten(shorten(routeBetweenSites(view, layout, from, to).toReversed(), 10).toReversed(), 10)
+    const route = shorten(skip(way, 10), 10)
     return { from, to, look, ...transitPoint(route, message, at) }
   })
 }
@@ -38,31 +48,58 @@ export function flightsOf(view: FleetView, layout: FleetLayout, messages: readon
 export function routeOfUsers(layout: FleetLayout, { name, to }: UsersView): Point[] {
   const [site, { front }] = [layout.sites[to], layout.places[to]]
   const end = { x: front.x, y: front.y + front.size / 2 + CLEARANCE }
+  if (isMap(layout)) return routeOnMap(layout, end)
   if (layout.portrait) return [{ x: CLEARANCE, y: end.y }, end]
   const y = site.y + site.height + 18
   return [{ x: centreOf(layout.users[name]).x, y }, { x: end.x, y }, end]
 }
 
+/** The way to a site above the customers goes round their result. */
+function routeOnMap(layout: MapLayout, end: Point): Point[] {
+  const { result, rows } = layout
+  if (Math.abs(end.x - centreOf(result).x) > result.width / 2 + CLEARANCE) return customerRoute(layout, end)
+  const corner = { x: result.x - CLEARANCE, y: rows.messages + 20 }
+  return [...customerRoute(layout, corner), { x: end.x, y: corner.y }, end]
+}
+
+/** Only such an application has room around it for the DNS and for its purchases. */
+const isAppDownstairs = (layout: FleetLayout, site: string) =>
+  isMap(layout) && layout.places[site].front.y === layout.rows.pods
+
+export const passesDns = (view: FleetView, layout: FleetLayout, { to }: UsersView) =>
+  isAppDownstairs(layout, to) && view.users.some(users => users.to === to && users.preferred !== null)
+
+export function routeToDatabase({ front, database }: SitePlaces): Point[] {
+  return shorten(skip([front, { x: database.x, y: front.y }, database], front.size * 0.58), database.size * 0.64)
+}
+
 /** Reads and writes take turns. `phase`, from 0 to 1, keeps two groups apart. */
 function requestFlows(view: FleetView, layout: FleetLayout, users: UsersView, phase: number): SteadyFlow[] {
-  const route = routeOfUsers(layout, users)
-  const gapMs = Math.max(MIN_REQUEST_PERIOD_MS, (REQUESTS_PER_SHAPE * users.interval) / 1_000)
+  const wire = routeOfUsers(layout, users)
+  const route = passesDns(view, layout, users) ? skip(wire, DNS_LENGTH) : wire
+  const groupsOnWire = view.users.filter(({ to }) => to === users.to).length
+  const gapMs = Math.max(groupsOnWire * MIN_REQUEST_PERIOD_MS, (REQUESTS_PER_SHAPE * users.interval) / 1_000)
   const speed = Math.max(MIN_REQUEST_SPEED, lengthOf(route) / MAX_TRIP_SECONDS)
-  const { cluster, holder } = siteOf(view, users.to)
-  const { app, answersUsers } = runningOn(view, users.to)
-  const { front, database } = layout.places[users.to]
-  // A write goes on to the database that takes or refuses it. One that is forwarded to another site is not followed.
-  const reachesDatabase = app && cluster && holder && (holder.role === 'primary' || !users.canWrite)
-  const writeRoute = reachesDatabase ? shorten([...route, front, database], database.size / 2 + CLEARANCE) : route
-  return [
-    { route, isServed: answersUsers },
-    { route: writeRoute, isServed: users.canWrite },
-  ].map((request, turn) => ({
+  return [runningOn(view, users.to).answersUsers, users.canWrite].map((isServed, turn) => ({
     from: users.name,
     to: users.to,
-    look: request.isServed ? 'served' : 'failing',
-    flow: { route: request.route, speed, periodMs: 2 * gapMs, offsetMs: (turn + phase) * gapMs, lingerMs: gapMs / 2 },
+    look: isServed ? 'served' : 'failing',
+    flow: { route, speed, periodMs: 2 * gapMs, offsetMs: (turn + phase) * gapMs, lingerMs: gapMs / 3 },
   }))
+}
+
+/** From an application to the database that takes or refuses them. Those forwarded to another site are not drawn. */
+function purchaseFlows(view: FleetView, layout: FleetLayout): SteadyFlow[] {
+  return view.sites.flatMap(({ name, holder }): SteadyFlow[] => {
+    const [users, places] = [view.users.find(({ to }) => to === name), layout.places[name]]
+    if (!users || !holder || !isAppDownstairs(layout, name) || !runningOn(view, name).answersUsers) return []
+    if (users.canWrite && holder.role !== 'primary') return []
+    const route = shorten(skip(routeToDatabase(places), 16), 16)
+    const flow = { route, periodMs: COPY_PERIOD_MS, speed: 80, lingerMs: users.canWrite ? 0 : 600 }
+    return [
+      { from: name, to: name, flow, look: { icon: 'package', hollow: true, tone: users.canWrite ? 'ink' : 'bad' } },
+    ]
+  })
 }
 
 /** A primary sends its writes to the replicas, and only heartbeats to an arbiter. */
@@ -72,7 +109,7 @@ function copyFlows(view: FleetView, layout: FleetLayout): SteadyFlow[] {
     .filter(({ holder }) => holder!.role === 'primary' && !holder!.silent)
     .flatMap(({ name: from }) =>
       holders
-        .filter(({ name }) => name !== from)
+        .filter(({ holder }) => holder!.role !== 'primary')
         .map(({ name: to, holder }): SteadyFlow => {
           const isCut = isBlocked(view.links, from, to)
           const flow = {
@@ -121,5 +158,7 @@ function routeBetweenSites(view: FleetView, layout: FleetLayout, from: string, t
   if (isBlocked(view.links, from, to)) return stopAtObstacle(start, link)
   return [...start, ...link.points, ...besideDatabase(to, link.points.at(-1)!)]
 }
+
+const skip = (route: readonly Point[], distance: number) => shorten(route.toReversed(), distance).toReversed()
 
 const siteOf = ({ sites }: FleetView, name: string) => sites.find(site => site.name === name)!

@@ -1,0 +1,90 @@
+<script setup lang="ts">
+/**
+ * A hub that has a site to itself, and its links. It has no roof, which would make it look like a third site with a
+ * vote. An arrow goes to each cluster that gets its policy.
+ */
+import { computed } from 'vue'
+import { linkName } from '../../../core/drawing/link-name.ts'
+import type { FleetView, SiteView } from '../../../sim/ui/fleet.ts'
+import KitArrow from '../kit/KitArrow.vue'
+import KitButton from '../kit/KitButton.vue'
+import KitLink from '../kit/KitLink.vue'
+import KitText from '../kit/KitText.vue'
+import { centreOf, ROOF_TOP, splitTop, type Point } from '../kit/layout.ts'
+import { isBlocked } from '../lanes/routes.ts'
+import { stableComputed } from '../stable.ts'
+import { policyText } from './labels.ts'
+import type { FleetTarget } from './menu-items.ts'
+import type { FleetLayout } from './places.ts'
+
+const { view, site, layout, focus } = defineProps<{
+  view: FleetView
+  site: SiteView
+  layout: FleetLayout
+  focus: readonly string[] | null
+  interactive: boolean
+  detail: boolean
+}>()
+defineEmits<{ open: [target: FleetTarget, at: Point] }>()
+
+const hub = computed(() => site.hub!)
+const box = computed(() => splitTop(layout.sites[site.name], ROOF_TOP)[1])
+const links = computed(() => view.links.filter(({ from, to }) => from === site.name || to === site.name))
+const pulls = stableComputed(() =>
+  view.sites
+    .filter(({ name, decides }) => hub.value.up && decides && !isBlocked(view.links, site.name, name))
+    .filter(({ cluster }) => view.clusters.some(({ name, registered }) => name === cluster && registered))
+    .map(({ name }) => layout.links[linkName({ from: site.name, to: name })].points),
+)
+/** A slide leaves the hub out until it has a part in the story. */
+const isUnused = computed(() => {
+  const isIntact = hub.value.up && !links.value.some(link => link.cut)
+  const manages = hub.value.policy > 0 || view.clusters.some(cluster => cluster.registered)
+  return isIntact && !manages && !focus?.includes(site.name)
+})
+const lines = computed(() => {
+  const { up, policy } = hub.value
+  return ['ACM, Anthos', 'méta-cluster', !up ? 'éteint' : policy > 0 ? policyText(policy) : site.name]
+})
+</script>
+
+<template>
+  <g :class="{ 'pointer-only': isUnused }">
+    <KitLink
+      v-for="link in links"
+      :key="linkName(link)"
+      v-bind="{ link, interactive, detail, place: layout.links[linkName(link)] }"
+      :highlight="focus?.includes(linkName(link))"
+      machines
+      @open="$emit('open', { kind: 'link', from: link.from, to: link.to }, layout.links[linkName(link)].middle)"
+    />
+    <g pointer-events="none"
+      ><KitArrow v-for="(points, i) in pulls" :key="i" class="pull" :points="points" tone="vote"
+    /></g>
+    <g class="site" :class="{ 'off on-dark': !hub.up }" :data-name="site.name">
+      <rect
+        v-bind="box"
+        rx="32"
+        :fill="hub.up ? 'var(--surface)' : 'var(--lost)'"
+        :stroke="hub.up ? 'var(--vote)' : 'var(--lost-edge)'"
+        stroke-width="4"
+        :stroke-dasharray="hub.up ? undefined : '10 8'"
+      />
+      <rect v-if="focus?.includes(site.name)" v-bind="box" rx="32" fill="none" stroke="var(--gold)" stroke-width="10" />
+      <KitButton
+        class="site-name"
+        v-bind="{ box, interactive }"
+        :label="hub.up ? site.name : `${site.name} : éteint`"
+        @open="$emit('open', { kind: 'site', name: site.name }, centreOf(box))"
+      >
+        <KitText
+          v-for="(text, i) in lines"
+          :key="i"
+          v-bind="{ text, x: centreOf(box).x, y: centreOf(box).y + (i - 1) * 35, width: box.width - 16 }"
+          :size="i === 0 ? 28 : 26"
+          :tone="hub.up && i === 0 ? 'vote' : 'ink'"
+        />
+      </KitButton>
+    </g>
+  </g>
+</template>

@@ -1,0 +1,66 @@
+/** Who sends to whom in the fleet's drawing, and what it gives as the cause, after failures made by hand. */
+import { describe, expect, it } from 'vitest'
+import type { Scenario } from '../../../sim/run/scenario.ts'
+import type { FleetAction, FleetDescription } from '../../../sim/ui/fleet.ts'
+import { frozenStart } from '../../../tests/support/explore/frozen.ts'
+import { exchangesIn, filmAfter } from '../../../tests/support/motion/messages.ts'
+import { findMotionFaults } from '../../../tests/support/motion/rules.ts'
+import { byClass, parseShapes, textsIn } from '../../../tests/support/motion/shapes.ts'
+
+const { scenario: frozen } = await frozenStart('two-clusters-site-lost', 0)
+const description = frozen.description as FleetDescription
+const scenarioWith = (changes: Partial<FleetDescription>): Scenario => ({
+  ...frozen,
+  description: { ...description, ...changes },
+  story: frozen.story.slice(0, 1),
+})
+const enteringByA = scenarioWith({ users: [{ name: 'clients', to: 'A', fallback: 'B', every: 100_000, writes: 2 }] })
+
+const CUT: FleetAction = { type: 'cut', from: 'A', to: 'B' }
+const LOSE_A: FleetAction = { type: 'lose-site', site: 'A' }
+const RESTORE_A: FleetAction = { type: 'restore-site', site: 'A' }
+const PROMOTE_B: FleetAction = { type: 'promote', site: 'B' }
+
+const causeIn = (markup: string) => byClass(parseShapes(markup), 'setting').at(0)?.attributes['data-cause']
+const numbersIn = (markup: string, kind: string) =>
+  byClass(parseShapes(markup), kind).map(shape => parseInt(textsIn(shape)[0].text))
+
+describe('two clusters', () => {
+  // A site sends to itself the purchases that go from its application to its database.
+  it.each([
+    ['a cut', [CUT], ['A → A', 'A → B, stopped', 'clients → A'], undefined],
+    ['the loss of A', [LOSE_A], ['B → B', 'clients → B'], 'dns'],
+    ['a promotion', [LOSE_A, PROMOTE_B], ['B → B', 'clients → B'], 'person'],
+    ['the return of A as primary', [LOSE_A, RESTORE_A], ['A → A', 'A → B', 'clients → A'], undefined],
+    ['the return of a replaced A', [LOSE_A, PROMOTE_B, RESTORE_A], ['B → A', 'B → B', 'clients → B'], 'rebuild'],
+  ])('after %s', async (_, actions, exchanges, cause) => {
+    const frames = await filmAfter(enteringByA, { actions, seconds: 15 })
+    expect(exchangesIn(frames)).toEqual(exchanges)
+    expect(causeIn(frames[0].markup)).toBe(cause)
+    expect(findMotionFaults(frames)).toEqual([])
+  })
+
+  it.each(['narrow', 'portrait'])('say that A was rebuilt in the %s layout too', async layout => {
+    const failure = { actions: [LOSE_A, PROMOTE_B, RESTORE_A], seconds: 5 }
+    expect(causeIn((await filmAfter(enteringByA, failure, { [layout]: true }))[0].markup)).toBe('rebuild')
+  })
+
+  it('leave on A as many purchases as the result counts as lost', async () => {
+    const [{ markup }] = await filmAfter(enteringByA, { actions: [CUT, LOSE_A, PROMOTE_B], seconds: 5 })
+    expect(numbersIn(markup, 'loss')[0]).toBeGreaterThan(0)
+    expect(numbersIn(markup, 'purchases')).toEqual(numbersIn(markup, 'loss'))
+  })
+})
+
+it.each([2, 4, 6])('draws %i sites with five voters and long names without collision', async count => {
+  const names = Array.from({ length: count }, (_, i) => `datacenter-paris-${i}`)
+  const scenario = scenarioWith({
+    sites: names.map(name => ({ name })),
+    clusters: names.map(name => ({ name, parts: [{ site: name, voters: 5, capacity: 20 }] })),
+    users: names.map((to, i) => ({ name: `clients du secteur ${i}`, to, every: 200_000, writes: 2 })),
+    data: { ...description.data, primary: names[0], copies: names.slice(1) },
+  })
+  const frames = await filmAfter(scenario, { actions: [], seconds: 1 })
+  expect(findMotionFaults(frames)).toEqual([])
+  expect(byClass(parseShapes(frames[0].markup), 'voter')).toHaveLength(5 * count)
+})

@@ -1,0 +1,74 @@
+/** Who or what is acting on a fleet, in one sentence under the drawing. */
+import type { FleetView } from '../../../sim/ui/fleet.ts'
+import { spanText } from '../../../sim/ui/numbers.ts'
+import { hasCentralHub } from './places.ts'
+import { runningOn } from './running.ts'
+
+export interface Note {
+  readonly cause: keyof typeof CAUSE_ICONS
+  readonly text: string
+  /** The site whose database the person or the script has promoted. */
+  readonly promoted?: string
+}
+
+export const CAUSE_ICONS = {
+  person: 'user-gear',
+  script: 'gear',
+  rebuild: 'user-gear',
+  dns: 'globe',
+  deployment: 'git-branch',
+} as const
+
+export const noteOf = (view: FleetView, isLongWait: boolean): Note | undefined =>
+  rebuildNote(view) ?? failoverNote(view, isLongWait) ?? dnsNote(view) ?? deploymentNote(view)
+
+/** The model turns a replaced primary into a replica by itself. Between two clusters, that is a person's work. */
+export function rebuildNote(view: FleetView): Note | undefined {
+  const { sites, clusters, data } = view
+  const rebuilt = runningReplicas(view).find(({ holder }) => holder!.discarded !== null)
+  if (!rebuilt || clusters.length === 0 || data.primaries.length !== 1) return undefined
+  const primary = sites.find(site => site.name === data.primaries[0])!
+  if (primary.cluster === rebuilt.cluster || rebuilt.holder!.timeoutLeft !== null) return undefined
+  return {
+    cause: 'rebuild',
+    text: `Quelqu’un a dû reconstruire la base de ${rebuilt.name}, à partir de ${primary.name}`,
+  }
+}
+
+function failoverNote(view: FleetView, isLongWait: boolean): Note | undefined {
+  const { sites, clusters, data } = view
+  // `epoch` counts primaries, so the first one was never promoted.
+  const lastEpoch = Math.max(2, ...sites.map(site => site.holder?.epoch ?? 0))
+  const promoted = sites.find(({ name, holder }) => data.primaries.includes(name) && holder!.epoch === lastEpoch)?.name
+  if (data.failover === 'probe') {
+    const effect = clusters.length > 0 ? 'un script promeut le réplica' : 'le réplica se promeut'
+    return { cause: 'script', promoted, text: `Si le primaire se tait ${spanText(data.silence)}, ${effect}` }
+  }
+  if (data.failover !== 'person') return undefined
+  const stopped = sites.find(({ name, holder }) => holder?.role === 'primary' && !runningOn(view, name).database)
+  if (promoted) {
+    const outage = stopped && data.rto >= 0 ? `, après ${spanText(data.rto)} sans vendre` : ''
+    return { cause: 'person', promoted, text: `Vous avez promu ${promoted}${outage}` }
+  }
+  const [replica] = runningReplicas(view)
+  if (!stopped || !replica || data.primaries.length > 0) return undefined
+  if (hasCentralHub(sites))
+    return { cause: 'person', text: `Aucun de ces outils ne promeut ${replica.name} : c’est à vous` }
+  const text = `À vous : empêcher ${stopped.name} de repartir, puis promouvoir ${replica.name}`
+  return isLongWait ? { cause: 'person', text } : undefined
+}
+
+function dnsNote(view: FleetView): Note | undefined {
+  const moved = view.users.find(({ to, preferred }) => preferred !== null && preferred !== to)
+  if (!moved || runningOn(view, moved.preferred!).answersUsers) return undefined
+  return { cause: 'dns', text: `${moved.preferred} ne répond plus : le DNS envoie les clients sur ${moved.to}` }
+}
+
+function deploymentNote({ sites, clusters }: FleetView): Note | undefined {
+  const revision = Math.max(0, ...clusters.map(cluster => cluster.revision))
+  if (revision === 0 || !hasCentralHub(sites)) return undefined
+  return { cause: 'deployment', text: `Spinnaker déploie la v${revision + 1}` }
+}
+
+const runningReplicas = (view: FleetView) =>
+  view.sites.filter(({ name, holder }) => holder?.role === 'copy' && runningOn(view, name).database)

@@ -1,0 +1,55 @@
+/** Places a fleet on a phone: its sites stacked (`portrait`) or side by side, above its users and its note. */
+import type { FleetView } from '../../../sim/ui/fleet.ts'
+import { centreOf, grid, sceneLayout } from '../kit/layout.ts'
+import { hasCentralHub, isOnlyHub, NOTE_HEIGHT, placeHub, withLinkAt, type FleetLayout } from './places.ts'
+import { placeSite } from './site-layout.ts'
+
+const HUB_HEIGHT = 154
+const HUB_LINK_Y = 98
+const USERS_HEIGHT = 108
+const LOSS_HEIGHT = 48
+
+export function phoneLayout({ sites, users }: FleetView, portrait: boolean, detail: boolean): FleetLayout {
+  const names = sites.map(site => site.name)
+  // The narrow canvas cannot grow for the texts under the users.
+  const reservedHeight = portrait ? 0 : LOSS_HEIGHT + NOTE_HEIGHT
+  const heights = sites.map(site => (isOnlyHub(site) ? 64 : site.cluster ? 270 : 236))
+  const scene = sceneLayout(names, {
+    portrait,
+    narrow: !portrait,
+    commandWidth: 0,
+    ...(!portrait && { footer: 120 + reservedHeight }),
+    shareOf: site => (sites.length === 3 && site === names[2] ? 0.8 : 1),
+    heightOf: site => heights[names.indexOf(site)],
+  })
+  const hasHub = sites.some(site => site.hub)
+  const places = sites.map((site, i) =>
+    placeSite(site, scene.sites[site.name], { isOnRight: !portrait && i === 1, hasHub, portrait }),
+  )
+  const usersBottom = scene.height - reservedHeight
+  const bottom = usersBottom + (detail ? 32 : 0)
+  // Users of the only cluster stay under it, so that their requests seem to cross no link.
+  const clusterSites = sites.filter(site => site.cluster)
+  const column = !portrait && clusterSites.length === 1 ? scene.sites[clusterSites[0].name] : scene.footer
+  const userBoxes = grid(
+    { ...column, y: usersBottom - USERS_HEIGHT, height: USERS_HEIGHT },
+    users.length,
+    users.length,
+    12,
+  )
+  const layout: FleetLayout = {
+    ...scene,
+    portrait,
+    places: Object.fromEntries(names.map((name, i) => [name, places[i]])),
+    height: bottom + LOSS_HEIGHT + NOTE_HEIGHT,
+    users: Object.fromEntries(users.map(({ name }, i) => [name, userBoxes[i]])),
+    loss: { x: scene.width / 2, y: bottom + 22, width: scene.width, size: 32 },
+    note: { ...scene.footer, y: bottom + LOSS_HEIGHT, height: NOTE_HEIGHT },
+  }
+  if (portrait || (sites.length !== 2 && !hasCentralHub(sites))) return layout
+  const { y } = places[0].database
+  const joined = withLinkAt(layout, names[0], names[1], y)
+  if (sites.length === 2) return joined
+  const hub = { ...scene.sites[names[2]], height: HUB_HEIGHT }
+  return { ...placeHub(joined, sites, hub, HUB_LINK_Y), linkCaption: { ...centreOf(hub), y: y - 40, width: hub.width } }
+}
