@@ -16,7 +16,7 @@ export const FEATURED: readonly string[] = [
   'edge-probe',
 ]
 
-/** Older versions of the `shop-*` scenarios. The gallery leaves them out, but their links still open. */
+/** Older versions of the talk's scenarios. The gallery leaves them out, but their links still open. */
 export const SUPERSEDED: readonly string[] = [
   'write-path',
   'replication',
@@ -34,4 +34,6 @@ export const SUPERSEDED: readonly string[] = [
   'split-brain-no-quorum',
   'vm-snapshot',
   'recovery',
+  'two-clusters-site-lost',
+  'two-clusters-hub',
 ]

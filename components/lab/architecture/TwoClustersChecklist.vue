@@ -12,7 +12,7 @@ import { hrefOf } from '../../../composables/place.ts'
     <li>Une bascule écrite&nbsp;: vérifier que A est arrêté pour de bon, puis promouvoir le réplica.</li>
   </ol>
   <p>Répétez cette bascule, et reportez vos temps dans «&nbsp;Mes durées&nbsp;».</p>
-  <a :href="hrefOf('/lire#deux-clusters')">Lire «&nbsp;Un cluster par site&nbsp;»</a>
+  <a :href="hrefOf('/lire#deux-clusters')">Lire «&nbsp;Deux clusters&nbsp;»</a>
 </template>
 
 <style scoped>

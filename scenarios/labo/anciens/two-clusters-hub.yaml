@@ -1,6 +1,8 @@
 # A hub administers one cluster per site. Losing it does not affect users.
+#
+# The lab lists `two-clusters-tools` instead. This file is kept for its id and its links.
 title: "Un méta-cluster : le hub tombe"
-extends: ../labo/fleet/two-clusters.yaml
+extends: ../fleet/two-clusters.yaml
 
 description:
   hub: { manages: [A, B] }

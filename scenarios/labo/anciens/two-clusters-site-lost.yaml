@@ -1,6 +1,8 @@
 # One cluster per site. B’s API survives the loss of A, but a person must promote the database’s replica.
+#
+# The lab lists `two-clusters-failover` instead. This file is kept for its id and its links.
 title: "Un cluster par site : A tombe"
-extends: ../labo/fleet/two-clusters.yaml
+extends: ../fleet/two-clusters.yaml
 
 description:
   sites: { Hub: null }
