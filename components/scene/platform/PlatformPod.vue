@@ -42,8 +42,14 @@ const staleStatus = computed(() => {
   if (!showsStaleStatus || !pod.isStale || !(hasCaption.value || inwards)) return null
   const { x, y, r } = shape.value
   return pod.box.height > 1.5 * pod.box.width
-    ? { x, y: y - r - 44, labelY: y - r - 90, hidesCaption: true }
-    : { x: x + (inwards ? -166 * inwards : 146), y, labelY: y - r - 22, hidesCaption: false }
+    ? { x, y: y - r - 44, labelY: y - r - 90, hidesCaption: true, width: Infinity }
+    : {
+        x: x + (inwards ? -166 * inwards : 128),
+        y,
+        labelY: y - r - 22,
+        hidesCaption: false,
+        width: inwards ? Infinity : 140,
+      }
 })
 // Two small lines could not be read on paper.
 const isOnPaper = useIsOnPaper()
@@ -90,7 +96,14 @@ const isLost = computed(() => pod.displayState === 'dead' || pod.displayState ==
     />
   </KitButton>
   <g v-if="staleStatus" aria-hidden="true">
-    <KitChip text="Running" :x="staleStatus.x" :y="staleStatus.y" :size="32" mono />
-    <KitText text="dernier état lu" :x="staleStatus.x" :y="staleStatus.labelY" :size="24" regular />
+    <KitChip text="Running" :x="staleStatus.x" :y="staleStatus.y" :size="32" :width="staleStatus.width" mono />
+    <KitText
+      text="dernier état lu"
+      :x="staleStatus.x"
+      :y="staleStatus.labelY"
+      :size="24"
+      :width="staleStatus.width"
+      regular
+    />
   </g>
 </template>

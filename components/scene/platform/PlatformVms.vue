@@ -5,7 +5,7 @@ import KitArrow from '../kit/KitArrow.vue'
 import { lengthOf, pointAlong, type Box } from '../kit/layout.ts'
 import { isMap } from '../map/layout.ts'
 import { stableItems } from '../stable.ts'
-import { isOverloaded, isRestartedByHypervisor } from './contents.ts'
+import { isOverloaded, isRestartNamed } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import PlatformVm from './PlatformVm.vue'
@@ -37,7 +37,7 @@ const placedVms = stableItems(() =>
           vm,
           member,
           box: place.box,
-          isBootNamed: isMap(layout) && isRestartedByHypervisor(vm),
+          isBootNamed: isMap(layout) && isRestartNamed(view, vm),
           overloaded: isOverloaded(view, vm.name),
         },
         transform: transformOf(place),

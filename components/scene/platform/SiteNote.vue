@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * On a phone, one note beside a site's control planes. `noteKind` picks the first that applies: a zone without workers, the
- * database operator's call, the only control plane's status, the votes that the site gathers, or the time of day.
+ * On a phone, one note beside a site's control planes. `noteKind` picks the first that applies: a zone without workers,
+ * the database operator's call, the only control plane, the votes that the site gathers, or the time of day.
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'

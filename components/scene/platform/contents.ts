@@ -111,6 +111,10 @@ export function serviceCallOf(view: PlatformView, from: string, to: string) {
   return { isBroken, attributes: { 'class': { service: true, dead: isBroken }, 'role': 'img', 'aria-label': label } }
 }
 
-/** A control plane that is starting on another site, from its own stretched disk. */
-export const isRestartedByHypervisor = ({ role, disk, status, site, initialSite }: VmView) =>
-  role === 'control-plane' && disk === 'stretched' && status === 'booting' && site !== initialSite
+/** The map names who restarts a control plane from its stretched disk, unless a crown is in the label's place. */
+export const isRestartNamed = ({ vms, store }: PlatformView, { role, disk, status, site, initialSite }: VmView) =>
+  role === 'control-plane' &&
+  disk === 'stretched' &&
+  status === 'booting' &&
+  site !== initialSite &&
+  !vms.some(vm => vm.site === site && vm.name === store?.leader)

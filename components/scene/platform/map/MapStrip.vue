@@ -67,7 +67,9 @@ const boxes = stableComputed(() => {
 const middleY = computed(() => centreOf(layout.footer).y)
 const fates = stableComputed(() => {
   if (layout.grouping !== 'workload' || !view.controlPlane.answers || view.nodes.every(node => node.ready)) return []
-  const others = view.workloads.filter(({ name }) => name !== view.service?.workload)
+  const others = view.workloads.filter(
+    ({ name }) => name !== view.service?.workload && view.pods.some(pod => pod.workload === name && !pod.alive),
+  )
   return grid(boxes.value.terminal, others.length, others.length, GAP).map((box, i) => ({
     box,
     lines: fateLinesOf(view, others[i]),

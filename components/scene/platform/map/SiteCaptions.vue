@@ -8,7 +8,7 @@ import KitIcon from '../../kit/KitIcon.vue'
 import KitText from '../../kit/KitText.vue'
 import { centreOf } from '../../kit/layout.ts'
 import { stableItems } from '../../stable.ts'
-import { isRestartedByHypervisor, isSiteLost, soleSpreadConstraintOf } from '../contents.ts'
+import { isRestartNamed, isSiteLost, soleSpreadConstraintOf } from '../contents.ts'
 import { siteLayoutOf } from '../layout.ts'
 import { isOperatorCalling } from '../operator-call.ts'
 import OperatorCall from '../OperatorCall.vue'
@@ -76,7 +76,7 @@ const podCount = computed(() => {
       round
     />
     <KitChip
-      v-if="view.vms.some(vm => vm.site === site && isRestartedByHypervisor(vm))"
+      v-if="view.vms.some(vm => vm.site === site && isRestartNamed(view, vm))"
       text="vSphere HA relance les VM"
       :x="centreOf(layout.sites[site]).x"
       :y="layout.lanes[site].above.y + 10"

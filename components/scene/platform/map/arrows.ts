@@ -2,6 +2,7 @@
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import type { Tone } from '../../../../core/drawing/tones.ts'
 import { centreOf, type Box, type Point } from '../../kit/layout.ts'
+import { isBlocked } from '../../lanes/routes.ts'
 import { areLinked, drawnPrimaryOf, isSiteLost, serviceCallOf } from '../contents.ts'
 import { podBox, siteLayoutOf } from '../layout.ts'
 import { awaitedPodOf, evictionWaitText } from '../workload-fates.ts'
@@ -24,12 +25,19 @@ function alongLane(map: PlatformMap, text: string, x: number, to: Point, y = yOf
   return { label: { text, x, y }, arrows: [[{ x, y }, bend, to]] }
 }
 
-/** On the A–B link, with its label in the middle unless the cross of a cut is there. */
+/** On the A–B link, with its label in the middle. It stops at a cut. */
 function overLink(view: PlatformView, map: PlatformMap, text: string, x: number, to: Point) {
   const { label, arrows } = alongLane(map, text, x, to, map.rows.messages)
   const middleX = centreOf(map.middle).x
   const isCrossing = (x - middleX) * (to.x - middleX) < 0
-  if (!isCrossing || view.links.some(link => link.cut)) return alongLane(map, text, x, to)
+  if (!isCrossing) return alongLane(map, text, x, to)
+  if (isBlocked(view.links, view.sites[0].name, view.sites[1].name)) {
+    const start = { x, y: label.y }
+    return {
+      label: { ...label, y: yOf(map) },
+      arrows: [[start, { ...start, x: middleX + 36 * Math.sign(x - middleX) }]],
+    }
+  }
   return { label: { ...label, x: middleX }, arrows: [[{ x, y: label.y + 12 }, ...arrows[0]]] }
 }
 

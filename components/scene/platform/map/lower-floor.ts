@@ -20,6 +20,7 @@ interface Column {
 }
 
 const WIDTHS = { loadBalancer: 180, storage: 130, vm: 200, pod: 100, node: 195, detailedNode: 390 }
+const MIN_WIDTH_WITH_PODS = 320
 const MIN_POD_WIDTH = 44
 /** A crowded row shrinks to this share of its width before the map grows. */
 const MIN_SCALE = 0.7
@@ -46,8 +47,9 @@ export function lowerWidthOf(floor: Floor): number {
   const machinesWidth = widthOf(machineColumnsOf(floor))
   if (grouping === 'node' && length > 0)
     return Math.max(MIN_SCALE * machinesWidth, detail ? WIDTHS.detailedNode : Math.min(2, length) * WIDTHS.node)
-  const podsWidth = Math.sign(length) * Math.min(MAX_POD_COLUMNS, view.workloads.length) * WIDTHS.pod
-  return (side === 'middle' ? 1 : MIN_SCALE) * (machinesWidth + podsWidth)
+  if (length === 0) return (side === 'middle' ? 1 : MIN_SCALE) * machinesWidth
+  const podsWidth = Math.min(MAX_POD_COLUMNS, view.workloads.length) * WIDTHS.pod
+  return Math.max(MIN_WIDTH_WITH_PODS, MIN_SCALE * (machinesWidth + podsWidth))
 }
 
 export function lowerHeightOf(floor: Floor): number {

@@ -12,6 +12,8 @@ const BESIDE_VOTER = { wide: MAP_RADIUS + 58, small: MAP_RADIUS + 36 }
 /** From the inner edge of a load balancer's box to the centre of its icon. */
 const LOAD_BALANCER_INSET = 44
 const CUSTOMER_CLEARANCE = 20
+/** From the middle site's floor to the foot of its pods. */
+const MIDDLE_FOOT_HEIGHT = 44
 
 /** The direction of the middle column along x; 0 for a site that is in it. */
 export const inwardsOf = ({ sites, width }: PlatformMap, site: string) =>
@@ -63,11 +65,6 @@ export function customerRouteOnMap(map: PlatformMap, { entry, name = '', site, i
   const x = box ? centreOf(box).x : (entranceX ?? passageXOf(map, site) - CUSTOMER_CLEARANCE * inwardsOf(map, site))
   const link = linkBetween(map, entry, site)
   const footY = map.lanes[site].below.y + map.lanes[site].below.height - (map.grouping === 'node' ? 2 : 8)
-  const toMiddleSite = (endX: number) => [
-    ...customerRoute(map, { x: map.result.x - CUSTOMER_CLEARANCE, y: messages }),
-    { x: endX, y: messages },
-    { x: endX, y: map.middle.height },
-  ]
   const toLane = customerRoute(map, {
     x: (map.grouping !== 'node' && entranceX) || passageXOf(map, entry),
     y: messages,
@@ -75,13 +72,19 @@ export function customerRouteOnMap(map: PlatformMap, { entry, name = '', site, i
   if (link && isCut) {
     if (link.middle.y === messages) return stopAtObstacle(toLane, link)
     return inwardsOf(map, entry) === 0
-      ? toMiddleSite(link.middle.x)
+      ? routeUpMiddle(map, { x: link.middle.x, y: map.middle.height })
       : [...toLane, { ...link.middle, y: messages }, { ...link.middle, y: map.middle.height }]
   }
-  if (inwardsOf(map, site) === 0) return toMiddleSite(x)
+  if (inwardsOf(map, site) === 0) return routeUpMiddle(map, { x, y: map.middle.height - MIDDLE_FOOT_HEIGHT })
   if (!loadBalancer || link?.middle.y !== messages) return customerRoute(map, { x, y: footY })
   const descent = [messages, requests].map(y => ({ x: passageXOf(map, site), y }))
   return [...toLane, ...descent, { x, y: requests }, { x, y: footY }]
+}
+
+/** Between the result and the nearer wall, so as to pass neither through a site nor over the cross of a cut link. */
+function routeUpMiddle({ width, result, rows }: PlatformMap, end: Point): Point[] {
+  const x = width / 2 + (end.x > width / 2 ? 1 : -1) * (result.width / 2 + 6)
+  return [{ x, y: rows.requests }, { x, y: rows.messages }, { ...end, y: rows.messages }, end]
 }
 
 /** Where a request passes between the two lanes: along the wall that faces the middle column. */
