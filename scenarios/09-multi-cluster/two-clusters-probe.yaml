@@ -21,13 +21,13 @@ story:
     expect: { sites.A.decides: true, sites.B.decides: true, sites.B.holder.role: copy }
 
   - event: two-primaries
-    plus: 10s
-    cue: "Le script promeut B : deux primaires vendent le même stock."
+    plus: 9min 28s
+    afterClick: 8s
+    cue: "Le script promeut B : deux primaires vendent, pendant dix minutes."
     focus: [A/database, B/database]
     expect: { data.primaries.length: 2, users.clients A.canWrite: true, users.clients B.canWrite: true }
 
-  - plus: 9min 18s
-    afterClick: 3.5s
+  - plus: 100ms
     act: { type: heal, from: A, to: B }
   - event: demoted
     plus: 2s
