@@ -31,7 +31,7 @@ describe.each(sampleForSuite(scenarios, 12))('$id', scenario => {
     renderer = await loadRenderer(scenario.world)
     playStory(run)
     markupAtCues = await Promise.all(run.cues.map(({ at }) => draw(at)))
-  }, 60_000)
+  })
 
   it('keeps the canvas and the sites in place between clicks', () => {
     const places = markupAtCues.map(markup =>

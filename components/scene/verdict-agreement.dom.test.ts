@@ -47,7 +47,7 @@ async function disagreementsOf(scenario: Scenario, secondsAfterFault: readonly n
   return found
 }
 
-it.each(Object.keys(WORLDS))('%s: the banner agrees with the scene', { timeout: 300_000 }, async world => {
+it.each(Object.keys(WORLDS))('%s: the banner agrees with the scene', async world => {
   const all = [
     customClusterScenario(DEFAULT_CUSTOM_CLUSTER, 1),
     ...challenges.map(({ scenario }) => scenario),

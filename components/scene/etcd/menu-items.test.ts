@@ -78,20 +78,16 @@ describe('the world accepts every menu action', () => {
       scenarios.map(s => s.id),
       15,
     ),
-  )(
-    'at any moment of %s',
-    id => {
-      const { run } = openScenario(id)
-      const end = playStory(run)
-      const refused = new Set<string>()
-      // Steps by 4 s in `npm test`, and by 100 ms in `npm run test:long`.
-      for (let at = 0; at <= end; at += countForSuite(4_000_000, 100_000)) {
-        for (const item of refusedItems(run, at)) refused.add(item)
-      }
-      expect([...refused]).toEqual([])
-    },
-    60_000,
-  )
+  )('at any moment of %s', id => {
+    const { run } = openScenario(id)
+    const end = playStory(run)
+    const refused = new Set<string>()
+    // Steps by 4 s, or by 100 ms in the long suite.
+    for (let at = 0; at <= end; at += countForSuite(4_000_000, 100_000)) {
+      for (const item of refusedItems(run, at)) refused.add(item)
+    }
+    expect([...refused]).toEqual([])
+  })
 
   it.each([
     ['a member is stopped', [{ type: 'crash', member: 'm1' }]],
