@@ -33,9 +33,10 @@ const { $frontmatter } = useSlideContext()
   margin-top: auto;
 }
 
-/* A picture that is alone under the title also takes the spacing around it. */
+/* A picture that is alone under the title takes all the room, which puts its caption where a scene's is. */
 .default > :deep(h1 + .picture:last-child) {
-  margin-block: -15px -43px;
+  flex: auto;
+  margin-block: -20px -43px;
 }
 
 .default.draft > :deep(h1) {

@@ -51,4 +51,7 @@ watchEffect(async () => {
   width: 100%;
   min-height: 0;
 }
+.picture > .picture-drawing {
+  flex: auto;
+}
 </style>
