@@ -1,16 +1,26 @@
 alt: "Trois control planes. Chacun héberge un API server et un membre d’etcd, qui garde toute la boutique : une clé par objet, pour son déploiement, ses pods et son Service, avec l’objet pour valeur. Au clic, les rôles : m1 est leader et envoie les écritures, dans l’ordre, à m2 et m3, les followers."
 caption: Une clé par objet ; chaque membre etcd les garde toutes.
 things:
+  clé: { kind: text, font: 30, at: [33, 3], phone: { label: "" } }
+  valeur: { kind: text, font: 30, at: [84, 3], phone: { label: "" } }
   cles:
     kind: terminal
-    at: [50, 19]
-    size: [1168, 176]
-    phone: { at: [50, 0], size: [600, 290] }
+    at: [0, 25]
+    size: [780, 156]
+    phone: { at: [50, 9], size: [600, 128] }
     lines:
-      - { text: "# clé                                         valeur" }
-      - { text: "/registry/deployments/default/boutique        { replicas: 3, … }" }
-      - { text: "/registry/pods/default/boutique-7d4b9-x2k8p   { nodeName: n2, … }" }
-      - { text: "/registry/services/specs/default/boutique     { port: 443, … }" }
+      - { text: /registry/deployments/default/boutique }
+      - { text: /registry/pods/default/boutique-7d4b9-x2k8p }
+      - { text: /registry/services/specs/default/boutique }
+  valeurs:
+    kind: terminal
+    at: [100, 25]
+    size: [372, 156]
+    phone: { at: [100, 28], size: [372, 128] }
+    lines:
+      - { text: "{ replicas: 3, … }" }
+      - { text: "{ nodeName: n2, … }" }
+      - { text: "{ port: 443, … }" }
 
   control-planes: { kind: frame, at: [50, 74.5], size: [1168, 222], phone: { at: [50, 69], size: [600, 456] } }
 
