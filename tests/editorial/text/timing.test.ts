@@ -18,9 +18,13 @@ const REQUESTED = `
   contexte disponible actif-passif actif-actif cluster-etire mono-control-plane trois-hyperviseurs trois-zero
   faites-vos-jeux majorite etcd battements snapshot-vm membres reparer-ou-effacer leader-perdu non-commise
   deux-un-refuse election-sans-fin split-brain reprise survivant bascule-vm trois-zones topologie kraft kafka
-  elasticsearch on-etire ouverture
+  elasticsearch deux-clusters on-etire ouverture
 `.match(/\S+/g)!
-const isRequested = ({ alias }: { alias: string }) => REQUESTED.includes(alias)
+/** They complete a point that another slide makes. */
+const SEQUELS = ['snapshot-etcd', 'kafka-trois-sites', 'meta-cluster']
+const isRequested = ({ alias }: { alias: string }) => [...REQUESTED, ...SEQUELS].includes(alias)
+/** One slide for each topic: availability, mono-CP, multi-CP, etcd, failures, recovery, Kafka and multi-cluster. */
+const TOPICS = 'cluster-etire trois-hyperviseurs trois-zero etcd deux-un-refuse reprise kraft deux-clusters'.split(' ')
 
 it('has a valid outline', () => {
   failOnProblems(problems.map(formatProblem), 'Adjust these slides; “npm run outline” shows the timing of each.')
@@ -44,14 +48,18 @@ it('fits every slot from 20 minutes to its full length', () => {
   failOnProblems(misfits, 'Change the “cut:” of the slides that go around these lengths.')
 })
 
-it('makes every point of the speakers’ outline in 35 minutes or more', () => {
+it.each([
+  ['each of the eight topics', 20, TOPICS],
+  ['every point of the speakers’ outline', 35, REQUESTED],
+  ['their sequels', 38, SEQUELS],
+])('keeps %s in %i minutes or more', (_, shortest, aliases) => {
   const missing: string[] = []
-  for (let minutes = 35; minutes <= 51; minutes++) {
+  for (let minutes = shortest; minutes <= 51; minutes++) {
     const cutSlides = slidesCutFrom(plan, minutes)
     const shown = plan.filter(slide => slide.seconds > 0 && !cutSlides.includes(slide)).map(({ alias }) => alias)
-    missing.push(...REQUESTED.filter(alias => !shown.includes(alias)).map(alias => `--cut ${minutes}: ${alias}`))
+    missing.push(...aliases.filter(alias => !shown.includes(alias)).map(alias => `--cut ${minutes}: ${alias}`))
   }
-  failOnProblems(missing, 'Give these slides a “cut:” under 35, or shorten the others.')
+  failOnProblems(missing, `Give these slides a “cut:” under ${shortest}, or shorten the others.`)
 })
 
 it('drops none of the speakers’ outline on stage while added slides can save the time', () => {
