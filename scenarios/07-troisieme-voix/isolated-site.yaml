@@ -1,6 +1,6 @@
 # A is cut off from B and C, but not from its customers, twice: without the last two settings of public/reglages, then
 # with them. They are made on a healthy cluster, since no API reaches an isolated site.
-title: 'Trois zones : A isolé, sans réglages puis avec'
+title: 'Trois zones : A coupé de tout, sans réglages puis avec'
 extends: cut-link-cured.yaml
 
 description:

@@ -41,7 +41,7 @@ const pods = stableItems(() => drawnPodsOf(view, layout, parts, site.value.name)
 const status = computed(() => {
   if (outage > 0 && index < 2 && isMap(layout)) return outageText(outage, box.value.width)
   const isIsolated = view.sites.length > 2 && !view.sites.some(({ lost }) => lost) && isCutOff(view, site.value.name)
-  return isIsolated ? 'isolé' : undefined
+  return isIsolated ? 'coupé de tout' : undefined
 })
 const ready = computed(() => {
   const { x } = places.value.pod
