@@ -19,9 +19,11 @@ const timeoutLeft = computed(() =>
 )
 const name = computed(() => {
   if (note.cause === 'person') return 'vous'
-  if (timeoutLeft.value === undefined) return 'script'
+  const host = view.sites.find(site => site.holder?.role === 'copy')?.name ?? note.promoted
+  const script = host ? `script de ${host}` : 'script'
+  if (timeoutLeft.value === undefined) return script
   const seconds = Math.floor(((1 - timeoutLeft.value) * view.data.silence) / SECOND)
-  return seconds > 0 ? `${spanText(seconds * SECOND)} de silence` : 'script'
+  return seconds > 0 ? `${spanText(seconds * SECOND)} de silence` : script
 })
 const promotion = computed(() => {
   if (!note.promoted) return undefined

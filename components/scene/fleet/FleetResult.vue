@@ -29,7 +29,7 @@ const result = stableComputed(() => {
   const failing = users.filter(group => !group.canWrite)
   if (failing.length === 0) return { headline: users.length > 0 ? 'on vend' : '', tone: 'good' } as const
   const reason = failing.some(({ to }) => runningOn(view, to).answersUsers) ? 'lecture seule' : 'sans réponse'
-  if (failing.length === users.length) return { headline: 'aucun achat', tone: 'bad', detail: reason } as const
+  if (failing.length === users.length) return { headline: 'vente arrêtée', tone: 'bad', detail: reason } as const
   return { headline: 'on vend en partie', detail: `${failing[0].to} : ${reason}`, detailTone: 'warning' } as const
 })
 const loss = computed(() => {

@@ -4,6 +4,7 @@ import { computed } from 'vue'
 import type { FleetView } from '../../../sim/ui/fleet.ts'
 import { MINUTE, SECOND } from '../../../sim/ui/numbers.ts'
 import { matchesMessageMode } from '../message-filter.ts'
+import KitArrow from '../kit/KitArrow.vue'
 import KitSiteMap from '../kit/KitSiteMap.vue'
 import KitText from '../kit/KitText.vue'
 import { centreOf } from '../kit/layout.ts'
@@ -27,7 +28,7 @@ import { noteOf } from './note.ts'
 import { phoneLayout } from './phone-layout.ts'
 import { isOnlyHub } from './places.ts'
 import { purchasesOn } from './purchases.ts'
-import { flightsOf, flowsOf } from './traffic.ts'
+import { flightsOf, flowsOf, forwardingRouteOf } from './traffic.ts'
 import { runningOn } from './running.ts'
 import { useStopsOnTouch } from '../stops-on-touch.ts'
 
@@ -53,6 +54,7 @@ const hubs = stableItems(() => fleet.sites.filter(isOnlyHub))
 const headings = stableComputed(() => sites.value.map(siteHeading))
 const running = stableItems(() => sites.value.map(({ name }) => runningOn(fleet, name)))
 const purchases = stableItems(() => sites.value.map(site => purchasesOn(fleet, site, isFocused('copies'))))
+const forwarding = stableComputed(() => sites.value.map(({ name }) => forwardingRouteOf(fleet, layout.value, name)))
 const clusters = stableItems(() => fleet.clusters)
 const links = stableItems(() =>
   fleet.links.filter(({ from, to }) => !hubs.value.some(({ name }) => name === from || name === to)),
@@ -92,6 +94,7 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
         :places="layout.places[site]"
         :running="running[index]"
         :is-read-only="fleet.users.some(({ to, canWrite }) => to === site && !canWrite)"
+        :writes-elsewhere="forwarding[index] !== undefined"
         :has-person="
           !layout.decider &&
           note?.cause === 'person' &&
@@ -114,6 +117,9 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
         @open="open"
       />
     </KitSiteMap>
+    <template v-for="(points, i) in forwarding" :key="i"
+      ><KitArrow v-if="points?.length" class="forwarding" :points="points" tone="quiet" pointer-events="none"
+    /></template>
     <FleetHub
       v-for="site in hubs"
       :key="site.name"

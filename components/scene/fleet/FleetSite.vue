@@ -24,6 +24,7 @@ const { site, places, running, detail } = defineProps<{
   running: Running
   /** Its customers cannot write. */
   isReadOnly: boolean
+  writesElsewhere: boolean
   hasPerson: boolean
   hasTimer: boolean
   focus: readonly string[] | null
@@ -65,7 +66,7 @@ const labelY = computed(() => {
       v-bind="places.version ?? { x: places.front.x, y: places.front.y - places.front.size / 2 - 26 }"
     />
     <KitArrow
-      v-if="site.holder && running.app"
+      v-if="site.holder && running.app && !writesElsewhere"
       :points="routeToDatabase(places)"
       :tone="isReadOnly ? 'warning' : 'quiet'"
       :dashed="isReadOnly"

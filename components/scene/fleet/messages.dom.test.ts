@@ -45,6 +45,15 @@ describe('two clusters', () => {
     expect(causeIn((await filmAfter(enteringByA, failure, { [layout]: true }))[0].markup)).toBe('rebuild')
   })
 
+  it.each([
+    [[], 1],
+    [[CUT], 0],
+  ])('lead B’s purchases to the primary while it takes them: after %o', async (actions, count) => {
+    const enteringByB = scenarioWith({ users: [{ name: 'clients', to: 'B', every: 100_000, writes: 2 }] })
+    const [{ markup }] = await filmAfter(enteringByB, { actions, seconds: 5 })
+    expect(byClass(parseShapes(markup), 'forwarding')).toHaveLength(count)
+  })
+
   it('leave on A as many purchases as the result counts as lost', async () => {
     const [{ markup }] = await filmAfter(enteringByA, { actions: [CUT, LOSE_A, PROMOTE_B], seconds: 5 })
     expect(numbersIn(markup, 'loss')[0]).toBeGreaterThan(0)

@@ -73,6 +73,28 @@ export function routeToDatabase({ front, database }: SitePlaces): Point[] {
   return shorten(skip([front, { x: database.x, y: front.y }, database], front.size * 0.58), database.size * 0.64)
 }
 
+/**
+ * The arrow from an application to a primary on another site, under the link. Empty where there is no room for it, and
+ * undefined if the application uses its own site's database.
+ */
+export function forwardingRouteOf({ users, data }: FleetView, layout: FleetLayout, site: string): Point[] | undefined {
+  const [primary] = data.primaries
+  const sells = users.some(({ to, canWrite }) => to === site && canWrite)
+  if (!sells || !primary || data.primaries.includes(site)) return undefined
+  if (![site, primary].every(each => isAppDownstairs(layout, each))) return []
+  const [{ front }, { database }] = [layout.places[site], layout.places[primary]]
+  const direction = Math.sign(database.x - front.x)
+  const { x, width } = layout.result
+  const wallX = (direction > 0 ? x : x + width) - direction * CLEARANCE
+  const y = database.y + CLEARANCE
+  return [
+    { x: front.x + direction * front.size * 0.58, y: front.y },
+    { x: wallX, y: front.y },
+    { x: wallX, y },
+    { x: database.x - direction * database.size * 0.64, y },
+  ]
+}
+
 /** Reads and writes take turns. `phase`, from 0 to 1, keeps two groups apart. */
 function requestFlows(view: FleetView, layout: FleetLayout, users: UsersView, phase: number): SteadyFlow[] {
   const wire = routeOfUsers(layout, users)
