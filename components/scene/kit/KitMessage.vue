@@ -16,9 +16,9 @@ const {
 } = defineProps<{
   x?: number
   y?: number
-  /** Its sender and its receiver, by their names in the view: machines, pods or sites. */
-  from?: string
-  to?: string
+  /** See `message-ends.ts`. */
+  from: string
+  to: string
   /** The radius of a disc. */
   r?: number
   /** The outcome depends on this pill, so it has a gold rim. */

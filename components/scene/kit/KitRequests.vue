@@ -6,7 +6,7 @@ import KitFlow from './KitFlow.vue'
 import KitIcon from './KitIcon.vue'
 import KitMessage from './KitMessage.vue'
 
-const { flow } = defineProps<{ flow: Flow; from?: string; to?: string; failing?: boolean; late?: boolean }>()
+const { flow } = defineProps<{ flow: Flow; from: string; to: string; failing?: boolean; late?: boolean }>()
 
 const RADIUS = 17
 const lingeringFlow = computed(() => ({ lingerMs: Math.min(600, 0.7 * flow.periodMs), ...flow }))

@@ -53,7 +53,8 @@ const baseline = (row: number) =>
 const style = computed(() => ({
   fontSize: `${drawnSize.value}px`,
   fontWeight: regular ? (mono ? 600 : 400) : 700,
-  fontFamily: mono ? 'var(--font-code)' : undefined,
+  // Hinting rounds each character's width on Linux, which would push a long command out of its box.
+  ...(mono && { fontFamily: 'var(--font-code)', textRendering: 'geometricPrecision' as const }),
 }))
 </script>
 

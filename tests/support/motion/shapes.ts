@@ -77,7 +77,18 @@ export function findAll(root: Shape, matches: (shape: Shape) => boolean, found: 
   return found
 }
 
-export const byClass = (root: Shape, name: string) => findAll(root, shape => hasClass(shape, name))
+/** The rules search each picture many times, and few of its shapes have a class. */
+const classedShapes = new WeakMap<Shape, Shape[]>()
+
+export function byClass(root: Shape, name: string): Shape[] {
+  if (!classedShapes.has(root))
+    classedShapes.set(
+      root,
+      findAll(root, ({ classes }) => classes.length > 0),
+    )
+  return classedShapes.get(root)!.filter(shape => hasClass(shape, name))
+}
+
 export const textsIn = (root: Shape) => findAll(root, ({ tag, text }) => text !== '' && tag !== 'title')
 
 /** Of its rectangles, circles, pods, icons and texts. */
