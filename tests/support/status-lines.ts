@@ -26,7 +26,10 @@ const CLAIMS: [claim: RegExp, isContradicted: (picture: Picture, subject: string
   [/tout (?:va bien|est servi|répond)|» répond(?! à tous)/i, hasFace('bad')],
   [/» ne répond plus|^Personne n’écrit/, hasFace('good')],
   [/» ne répond qu’à/, picture => picture.scene.querySelector('.faces') !== null && !hasFace('bad')(picture)],
-  [/l’API (?:répond|aussi)|^Tout va bien/i, shows(/API (?:arrêtée|injoignable|hésite|: (?:muette|aucun|load))/)],
+  [
+    /l’API (?:répond|aussi)|^Tout va bien/i,
+    shows(/API (?:arrêtée|injoignable|(?:est )?en attente|: (?:muette|aucun|load))/),
+  ],
   [/l’API ne répond pas|personne ne décide/i, shows(/API (?:: )?répond/)],
   [/^(\S+) est (?:leader|master)/, (picture, name) => !/leader|master/.test(labelOf(picture, name))],
 ]

@@ -22,6 +22,8 @@ const isFailing = ({ outcome }: CustomerFlow) => outcome === 'failed' || outcome
       stroke-width="4"
       stroke-linejoin="round"
     />
+    <!-- What the tracks pass behind. -->
+    <slot />
     <KitRequests
       v-for="each in flows"
       :key="each.key"

@@ -8,15 +8,11 @@ import KitText from '../kit/KitText.vue'
 
 const { load, box } = defineProps<{ load: ServiceView['loads'][number]; box: Box; highlight: boolean }>()
 
-const MIN_WIDTH_WITH_WORDS = 340
+const MIN_HEIGHT_WITH_WORDS = 80
 
 const percent = computed(() => Math.round((100 * load.inflow) / load.capacity))
 const tone = computed(() => (percent.value > 100 || load.collapsed ? 'bad' : 'good'))
-const text = computed(() => {
-  const share = `${percent.value}\u00A0%`
-  if (box.width < MIN_WIDTH_WITH_WORDS) return share
-  return percent.value > 100 ? `${share}\u00A0: débordé` : `charge ${share}`
-})
+const hasWords = computed(() => box.height >= MIN_HEIGHT_WITH_WORDS)
 const labelWidth = computed(() => box.width * 0.56)
 const bar = computed(() => ({
   x: box.x + labelWidth.value,
@@ -30,10 +26,10 @@ const bar = computed(() => ({
 <template>
   <g class="load" data-group="load">
     <KitText
-      :text="text"
+      :text="`${percent}\u00A0%`"
       :x="box.x + 4"
-      :y="bar.y + 19"
-      :size="36"
+      :y="bar.y + 18"
+      :size="hasWords ? 68 : 48"
       :width="labelWidth - 20"
       anchor="start"
       :tone="tone"
@@ -41,18 +37,16 @@ const bar = computed(() => ({
     <rect v-if="highlight" v-bind="bar" fill="none" stroke="var(--gold)" stroke-width="18" />
     <rect v-bind="bar" fill="var(--surface)" stroke="var(--ink)" stroke-width="3" />
     <rect v-bind="bar" :width="bar.width * Math.min(1, percent / 100)" :fill="fillOf(tone)" />
-    <path
-      v-if="box.height > 2 * bar.height"
-      :d="`M${centreOf(bar).x} ${bar.y - 6}v50`"
-      stroke="var(--ink)"
-      stroke-width="3"
-    />
-    <KitText
-      v-if="box.height > 2 * bar.height"
-      :text="'seuil\u00A0: 50\u00A0%'"
-      :x="centreOf(bar).x"
-      :y="bar.y + 64"
-      :size="24"
-    />
+    <template v-if="hasWords">
+      <KitText
+        :text="percent > 100 ? 'débordé' : 'de charge'"
+        :x="box.x + 4"
+        :y="bar.y + 68"
+        anchor="start"
+        :tone="tone"
+      />
+      <path :d="`M${centreOf(bar).x} ${bar.y - 6}v50`" stroke="var(--ink)" stroke-width="3" />
+      <KitText :text="'seuil\u00A0: 50\u00A0%'" :x="centreOf(bar).x" :y="bar.y + 68" :size="24" />
+    </template>
   </g>
 </template>

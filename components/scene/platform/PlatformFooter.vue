@@ -18,7 +18,6 @@ import KitClock from '../kit/KitClock.vue'
 import KitTerminal from '../kit/KitTerminal.vue'
 import ControlPlaneStatus from './ControlPlaneStatus.vue'
 import ApiStatus from './ApiStatus.vue'
-import MapApiStatus from './map/MapApiStatus.vue'
 import MapStrip from './map/MapStrip.vue'
 import PendingPods from './PendingPods.vue'
 import PlatformResult from './PlatformResult.vue'
@@ -109,8 +108,5 @@ const open = (target: Target, box: Box) => emit('open', target, box)
     :awaits-requests="isPlaying && isTrafficChanging"
     @open="name => open({ kind: 'service', name }, boxes.result)"
   />
-  <template v-else-if="view.controlPlane.members > 0">
-    <MapApiStatus v-if="map" :view="view" :layout="map" />
-    <ApiStatus v-else v-bind="{ view, hidesDurations }" :box="boxes.result" />
-  </template>
+  <ApiStatus v-else-if="!map && view.controlPlane.members > 0" v-bind="{ view, hidesDurations }" :box="boxes.result" />
 </template>

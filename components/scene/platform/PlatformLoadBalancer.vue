@@ -53,7 +53,15 @@ const icon = computed(() => {
 </script>
 
 <template>
-  <g class="load-balancer" data-group="load-balancer">
+  <g class="load-balancer" :class="{ 'on-dark': lost }" data-group="load-balancer">
+    <rect
+      v-if="inwards !== undefined && !lost"
+      v-bind="boxAround(icon, 72, 72)"
+      rx="12"
+      fill="var(--surface)"
+      stroke="var(--ink)"
+      stroke-width="3"
+    />
     <KitLabelledIcon icon="arrows-split" v-bind="{ ...icon, lost }" :highlight="highlight && !isLabelGold" />
     <rect v-if="isLabelGold" v-bind="boxAround(label, label.width, 60)" rx="10" fill="var(--gold)" />
     <KitText

@@ -6,12 +6,12 @@
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { linkName } from '../../../core/drawing/link-name.ts'
-import { centreOf, type Box, type LinkPlace } from '../kit/layout.ts'
+import { centreOf, type Box } from '../kit/layout.ts'
 import type { SceneProps } from '../kit/props.ts'
 import { isMap } from '../map/layout.ts'
 import { createMenuOpener } from '../pressable.ts'
 import { stableComputed, stableFields, stableItems } from '../stable.ts'
-import { hasSpreadControlPlanes } from './contents.ts'
+import { drawnAddressesOf, hasSpreadControlPlanes, isSiteLost } from './contents.ts'
 import { drawingOf } from './drawing.ts'
 import { customerFlowsOf } from './customer-flows.ts'
 import { layoutOf } from './choose-layout.ts'
@@ -26,9 +26,11 @@ import EntryPointScene from './EntryPointScene.vue'
 import MemberMessages from './MemberMessages.vue'
 import PlatformFlows from './PlatformFlows.vue'
 import PlatformFooter from './PlatformFooter.vue'
+import PlatformLoadBalancer from './PlatformLoadBalancer.vue'
 import PlatformSite from './PlatformSite.vue'
 import PlatformVms from './PlatformVms.vue'
 import LaneArrows from './map/LaneArrows.vue'
+import { inwardsOf } from './map/routes.ts'
 import RequestScene from './requests/RequestScene.vue'
 import StorageScene from './StorageScene.vue'
 import { withoutStaleRoutes } from './returning-site.ts'
@@ -50,6 +52,7 @@ const isDetailed = computed(() => detail && !portrait && !narrow)
 const layout = stableComputed(() => layoutOf(stableView, portrait, isDetailed.value, narrow))
 const map = computed(() => (isMap(layout.value) ? layout.value : undefined))
 const links = stableItems(() => stableView.links)
+const addresses = stableComputed(() => drawnAddressesOf(stableView))
 const highlightedNames = computed(() => focus ?? [])
 const showsRole = computed(() => detail || hasSpreadControlPlanes(stableView))
 const customerFlows = stableItems(() => customerFlowsOf(stableView, layout.value))
@@ -76,12 +79,6 @@ const witnessVote = computed(() =>
   witnessMessageOf(stableView, at, (from, to) => witnessRouteOf(layout.value, from, to)),
 )
 
-/** On a phone, the customers' route runs just above the footer, through a label that would be there. */
-function placeOf(name: string): LinkPlace {
-  const { label, ...place } = layout.value.links[name]
-  return view.service && label && label.y > layout.value.footer.y - 36 ? place : layout.value.links[name]
-}
-
 const openMenuAt = createMenuOpener<Target>(emit, layout)
 const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
 </script>
@@ -107,7 +104,7 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
       v-for="link in links"
       :key="linkName(link)"
       :link="link"
-      :place="placeOf(linkName(link))"
+      :place="layout.links[linkName(link)]"
       :interactive="interactive"
       :highlight="highlightedNames.includes(linkName(link))"
       @open="openMenu({ kind: 'link', from: link.from, to: link.to }, layout.links[linkName(link)].hit)"
@@ -124,13 +121,13 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
       v-bind="{ view: stableView, at, layout }"
       :shows-arrows="!map && !portrait && layout.grouping === 'site'"
     />
-    <LaneArrows v-if="map" :view="stableView" :layout="map" :is-lane-busy="isLaneBusy" />
     <PlatformVms
       v-bind="{ view: stableView, at, layout, showsRole, interactive }"
       :focus="highlightedNames"
       :detail="isDetailed"
       @open="openMenu"
     />
+    <LaneArrows v-if="map" :view="stableView" :layout="map" :is-lane-busy="isLaneBusy" />
     <PlatformFooter
       v-bind="{ view: stableView, at, layout, interactive }"
       :lines="terminal"
@@ -139,7 +136,15 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
       :detail="isDetailed"
       @open="openMenu"
     />
-    <CustomerRequests :flows="customerFlows" />
+    <CustomerRequests :flows="customerFlows">
+      <PlatformLoadBalancer
+        v-for="{ site, loadBalancer } in layout.siteLayouts.filter(each => each.loadBalancer)"
+        :key="site"
+        v-bind="{ site, box: loadBalancer!, addresses, lost: isSiteLost(stableView, site) }"
+        :inwards="map && inwardsOf(map, site)"
+        :highlight="highlightedNames.includes('load-balancer')"
+      />
+    </CustomerRequests>
     <CommandMessage v-if="command" v-bind="{ view: stableView, layout, command }" />
     <MemberMessages v-if="view.store && showsRole" v-bind="{ view: stableView, at, layout }" />
     <VoteMessage v-if="witnessVote" v-bind="witnessVote" />

@@ -2,14 +2,15 @@
 /**
  * Draws one site of the Kubernetes cluster with its nodes, pods, storage and load, highlighting those named in `focus`.
  * The parent draws the VMs, which may move between sites. Besides names, `focus` may hold 'labels' for all nodes,
- * 'load' for the gauge, 'load-balancer', or a kind of storage.
+ * 'load' for the gauge, or a kind of storage.
  */
 import { computed } from 'vue'
+import { plural } from '../../../sim/ui/numbers.ts'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
-import { splitTop, type Box } from '../kit/layout.ts'
+import { centreOf, inset, splitTop, type Box } from '../kit/layout.ts'
 import { isMap } from '../map/layout.ts'
 import { stableItems } from '../stable.ts'
-import { drawnAddressesOf, isOverloaded, outageOf, soleSpreadConstraintOf } from './contents.ts'
+import { isOverloaded, isRestartingVms, outageOf, soleSpreadConstraintOf } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import { inwardsOf } from './map/routes.ts'
 import SiteCaptions from './map/SiteCaptions.vue'
@@ -20,11 +21,12 @@ import { voterShapeOf } from './shapes.ts'
 import { spreadCountOf } from './spread.ts'
 import { hasClockOnRoof } from './wait.ts'
 import KitButton from '../kit/KitButton.vue'
+import KitHighlight from '../kit/KitHighlight.vue'
 import KitSite from '../kit/KitSite.vue'
+import KitText from '../kit/KitText.vue'
 import KitVm from '../kit/KitVm.vue'
 import KitVoter from '../kit/KitVoter.vue'
 import LoadGauge from './LoadGauge.vue'
-import PlatformLoadBalancer from './PlatformLoadBalancer.vue'
 import PlatformPod from './PlatformPod.vue'
 import PlatformStorage from './PlatformStorage.vue'
 import SiteNote from './SiteNote.vue'
@@ -106,11 +108,7 @@ const stoppedControlPlanes = computed(() =>
       : []
   }),
 )
-/** Pod count for the site's title. Like the scheduler's topology spread, it leaves out terminating pods. */
-const podCount = computed(() => {
-  const count = siteLayout.value.pods.filter(({ name }) => podNamed(name).status !== 'Terminating').length
-  return `${count} pod${count > 1 ? 's' : ''}`
-})
+const podCount = computed(() => plural(spreadCountOf(view, site.value.name) ?? 0, 'pod', 'pods'))
 const spreadCount = computed(() =>
   soleSpreadConstraintOf(view)?.nodeTaintsPolicy === 'Honor' ? 'ne compte plus' : `compte pour ${podCount.value}`,
 )
@@ -119,6 +117,7 @@ const status = computed(() => {
   const { name, lost } = site.value
   // A recovery from a copy is for a site that will not come back.
   if (lost && view.vms.some(vm => vm.role === 'app' && vm.copies.length > 0)) return 'perdu'
+  if (!map.value && isRestartingVms(view, name)) return 'vSphere HA'
   if (!hasClockOnRoof(view)) return undefined
   // In a scene about topology spread, say whether the scheduler still counts the lost zone. It does, unless
   // nodeTaintsPolicy is Honor.
@@ -136,10 +135,20 @@ const status = computed(() => {
     ? `${podCount.value} ${podCount.value.endsWith('s') ? 'saturés' : 'saturé'}`
     : podCount.value
 })
+/** A site in focus that could run pods and has none: their place is highlighted, rather than its roof. */
+const emptyFloor = computed(() => {
+  const { name, lost } = site.value
+  const { pods, storage, loadBalancer } = siteLayout.value
+  if (!inwards.value || lost || !focus.includes(name) || layout.grouping !== 'site' || loadBalancer) return null
+  const isEmpty = pods.length + storage.length === 0 && view.pods.length > 0 && view.nodes.some(n => n.site === name)
+  return isEmpty ? inset(map.value!.lanes[name].below, 24, 0) : null
+})
 const box = computed(() => layout.sites[site.value.name])
 /** Replaces the default title with the bare name when a narrow site also has a status to show. */
 const title = computed(() =>
-  status.value && box.value.width < (site.value.lost ? WIDE_ROOF : 240) ? site.value.name : undefined,
+  status.value && box.value.width < (site.value.lost || view.stretchedStorage ? WIDE_ROOF : 240)
+    ? site.value.name
+    : undefined,
 )
 </script>
 
@@ -148,16 +157,17 @@ const title = computed(() =>
     :name="site.name"
     v-bind="{ index, box, title, status, interactive }"
     :lost="site.lost"
-    :highlight="focus.includes(site.name)"
+    :highlight="focus.includes(site.name) && !emptyFloor"
     @open="emit('open', { kind: 'site', name: site.name }, splitTop(box, 80)[0])"
   >
     <g v-for="{ node, box: card, heading } in nodes" :key="node.name"
       ><g aria-hidden="true" data-group="nodes">
-        <KitVm
-          :box="card"
-          :name="heading"
-          :lost="!node.running"
-          :highlight="focus.includes(node.name) || focus.includes('labels')" /></g
+        <KitVm :box="card" :name="heading" :lost="!node.running" :highlight="focus.includes(node.name)" />
+        <path
+          v-if="focus.includes('labels')"
+          :d="`M${card.x + 50} ${card.y + 40}h${card.width - 58}`"
+          stroke="var(--gold)"
+          stroke-width="7" /></g
       ><KitButton
         class="node"
         :box="card"
@@ -195,15 +205,10 @@ const title = computed(() =>
       :highlight="!site.lost && focus.includes(storage.kind)"
       @open="name => emit('open', { kind: 'vm', name }, storage.box)"
     />
-    <PlatformLoadBalancer
-      v-if="view.entryPoint && siteLayout.loadBalancer"
-      :addresses="drawnAddressesOf(view)"
-      :site="site.name"
-      :box="siteLayout.loadBalancer"
-      :inwards="inwards"
-      :lost="site.lost"
-      :highlight="focus.includes('load-balancer')"
-    />
+    <template v-if="emptyFloor">
+      <KitHighlight :box="emptyFloor" />
+      <KitText text="aucun pod" v-bind="centreOf(emptyFloor)" :size="48" />
+    </template>
     <LoadGauge v-if="siteLayout.load && load" :load="load" :box="siteLayout.load" :highlight="focus.includes('load')" />
     <KitVoter v-for="voter in stoppedControlPlanes" :key="voter.name" v-bind="voter" lost aria-hidden="true" />
     <SiteCaptions v-if="map" v-bind="{ view, showsRole }" :layout="map" :site="site.name" />

@@ -12,6 +12,7 @@ import { COPY_LABELS, oldAdjectiveFor, stretchedCopyText } from './labels.ts'
 import { witnessAnswerOf } from './storage-sides.ts'
 import { isWitnessVoteAwaited } from './witness-vote.ts'
 import KitButton from '../kit/KitButton.vue'
+import KitChip from '../kit/KitChip.vue'
 import KitText from '../kit/KitText.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 
@@ -38,10 +39,8 @@ const vote = computed(() => {
   return answer && !answer.isRefusal ? `vote pour ${answer.site}` : ''
 })
 const lines = computed(() => {
-  if (storage.kind !== 'copies')
-    return (storage.kind === 'witness' ? ['témoin du', 'stockage', vote.value] : ['disques', warning.value]).filter(
-      Boolean,
-    )
+  if (storage.kind === 'witness') return vote.value ? ['témoin'] : ['témoin du', 'stockage']
+  if (storage.kind !== 'copies') return [warning.value || 'disques']
   const vm = view.vms.find(({ name }) => name === storage.vm)!
   const { kind, takenAt } = vm.copies.find(copy => copy.kind === storage.copy)!
   if (site === vm.site && kind !== 'snapshot') return [COPY_LABELS[kind], '']
@@ -53,12 +52,9 @@ const lines = computed(() => {
 })
 const icon = computed(() => {
   const { x, y } = centreOf(storage.box)
-  const textHeight = lines.value.length * 26
-  return {
-    x,
-    y: y - textHeight / 2 - (vote.value ? 4 : 0),
-    size: Math.max(44, Math.min(104, storage.box.width * 0.6, (storage.box.height - textHeight) * 0.7)),
-  }
+  const textHeight = storage.kind === 'disks' ? 26 : 52
+  const height = (storage.box.height - textHeight) * (storage.kind === 'witness' ? 1.12 : 0.7)
+  return { x, y: y - textHeight / 2, size: Math.max(44, Math.min(104, storage.box.width * 0.6, height)) }
 })
 </script>
 
@@ -67,7 +63,7 @@ const icon = computed(() => {
     class="storage"
     :data-group="storage.kind"
     :box="storage.box"
-    :label="[...lines, ownerVm].filter(Boolean).join(' ')"
+    :label="[...lines, vote, warning && '(disques)', ownerVm].filter(Boolean).join(' ')"
     :interactive="interactive && ownerVm !== ''"
     @open="emit('open', ownerVm)"
   >
@@ -80,11 +76,19 @@ const icon = computed(() => {
       ><KitText
         :text="line"
         :x="icon.x"
-        :y="icon.y + icon.size * 0.55 + (storage.kind === 'witness' && !highlight ? 14 : 24) + i * 26"
-        :tone="line === vote ? 'vote' : undefined"
+        :y="icon.y + icon.size * 0.55 + (storage.kind === 'witness' && !highlight ? 8 : 24) + i * 26"
         :size="24"
         :width="storage.box.width + (storage.kind === 'witness' ? 24 : 0)"
       />{{ ' ' }}</template
     >
+    <KitChip
+      v-if="vote"
+      :text="vote"
+      :x="icon.x"
+      :y="icon.y + icon.size * 0.55 + (highlight ? 60 : 46)"
+      :size="24"
+      tone="vote"
+      round
+    />
   </KitButton>
 </template>

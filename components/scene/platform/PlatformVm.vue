@@ -23,8 +23,6 @@ const { vm, box, member, overloaded, detail } = defineProps<{
   member?: MemberView
   /** False draws no role, for a scene in which nobody has spoken of a leader yet. */
   showsRole: boolean
-  /** Its site already says that it is starting. */
-  isBootNamed?: boolean
   overloaded?: boolean
   highlight: boolean
   detail: boolean
@@ -71,14 +69,14 @@ const tone = computed(() => (isLost.value ? 'lost' : isBooting.value ? 'warning'
       :tone="warning ? 'warning' : showsRole && member?.role === 'candidate' ? 'vote' : 'ink'"
     >
       <KitIcon
-        v-if="isBooting && !isBootNamed && box.width < MIN_WIDTH_FOR_CHIP"
+        v-if="isBooting && box.width < MIN_WIDTH_FOR_CHIP"
         name="hourglass-medium"
         :y="member ? -circle.r - 22 : circle.r + 22"
         :size="40"
         tone="warning"
       />
       <KitChip
-        v-else-if="warning && !isBootNamed"
+        v-else-if="warning"
         :text="warning"
         :y="member ? -circle.r - 14 : circle.r + 6"
         :size="24"

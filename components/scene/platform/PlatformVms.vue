@@ -3,9 +3,8 @@
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import { lengthOf, pointAlong, type Box } from '../kit/layout.ts'
-import { isMap } from '../map/layout.ts'
 import { stableItems } from '../stable.ts'
-import { isOverloaded, isRestartNamed } from './contents.ts'
+import { isOverloaded } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import PlatformVm from './PlatformVm.vue'
@@ -33,13 +32,7 @@ const placedVms = stableItems(() =>
       const place = vmPlaceOf(vm, layout, at)
       const member = view.store?.members.find(({ name }) => name === vm.name)
       return {
-        shape: {
-          vm,
-          member,
-          box: place.box,
-          isBootNamed: isMap(layout) && isRestartNamed(view, vm),
-          overloaded: isOverloaded(view, vm.name),
-        },
+        shape: { vm, member, box: place.box, overloaded: isOverloaded(view, vm.name) },
         transform: transformOf(place),
         arrow: vm.role === 'control-plane' && !layout.isStacked ? arrowOf(place) : undefined,
       }

@@ -14,7 +14,7 @@ export function lastLostControlPlanesOf({ vms }: PlatformView) {
 /** @param detail keeps the figures once the failure is fully repaired */
 export function apiOutageTextsOf(view: PlatformView, detail = false): string[] {
   const { answers, downtime, disruption, isDisrupted, up, members } = view.controlPlane
-  const longStop = downtime >= ELECTION_LIMIT_MICROS ? [`arrêt : ${elapsedText(downtime)}`] : []
+  const longStop = downtime >= ELECTION_LIMIT_MICROS ? [`arrêt\u00A0: ${elapsedText(downtime)}`] : []
   // Beside the customers' faces, which tell the rest, only a long stop is worth a figure.
   if (view.service) return answers ? longStop : []
   if (!answers) return downtime === 0 ? [] : [`sans API depuis ${elapsedText(downtime)}`]

@@ -25,10 +25,14 @@ export function commandOf(view: PlatformView, at: number) {
     1,
     (at - sentAt - COMMAND_ANIMATION.virtualDuration) / COMMIT_ANIMATION.virtualDuration,
   )
-  const followers = outcome === 'waiting' && commitProgress < 1 && reached.length > 0 ? neededFollowersOf(view) : []
+  // Who answered can be told from the view only until a machine or a link changes.
+  const isUnchanged = [...view.vms.map(vm => vm.since), ...view.links.map(link => link.cutAt ?? 0)].every(
+    t => t <= sentAt,
+  )
+  const hasExchange = outcome === 'ok' ? isUnchanged : outcome === 'waiting' && commitProgress < 1
+  const followers = hasExchange && reached.length > 0 ? neededFollowersOf(view) : []
   const waitText = followers.length > 0 ? `attend ${listText(followers)}` : 'en attente'
-  const state = { waiting: waitText, failed: 'en échec', ok: 'acceptée' }[outcome]
-  const text = progress < 1 ? version : `${version ?? 'commande'} ${state}`
+  const text = progress < 1 ? version : { waiting: waitText, failed: 'échec', ok: 'acceptée' }[outcome]
   return { receiver, outcome, version, text, progress, commitProgress, followers }
 }
 

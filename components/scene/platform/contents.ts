@@ -102,19 +102,6 @@ export const hasReachableMajority = (view: PlatformView) => largestGroupOf(view)
 
 export const hasLoadGauge = ({ vms }: PlatformView) => vms.filter(vm => vm.role === 'app').length > 1
 
-/** Whether the Service's arrow from one site to the primary's leads anywhere, and how it is described. */
-export function serviceCallOf(view: PlatformView, from: string, to: string) {
-  const primary = drawnPrimaryOf(view)
-  const isDead = !view.pods.some(pod => pod.name === primary && pod.alive)
-  const isBroken = isDead || !areLinked(view, from, to)
-  const label = `Service : vise ${primary}${isDead ? ', qui est mort' : isBroken ? ', qui est injoignable' : ''}`
-  return { isBroken, attributes: { 'class': { service: true, dead: isBroken }, 'role': 'img', 'aria-label': label } }
-}
-
-/** The map names who restarts a control plane from its stretched disk, unless a crown is in the label's place. */
-export const isRestartNamed = ({ vms, store }: PlatformView, { role, disk, status, site, initialSite }: VmView) =>
-  role === 'control-plane' &&
-  disk === 'stretched' &&
-  status === 'booting' &&
-  site !== initialSite &&
-  !vms.some(vm => vm.site === site && vm.name === store?.leader)
+/** Whether the hypervisor is starting another site's VMs here, from their stretched disks. */
+export const isRestartingVms = ({ vms }: PlatformView, site: string) =>
+  vms.some(vm => vm.site === site && vm.initialSite !== site && vm.disk === 'stretched' && vm.status === 'booting')

@@ -84,7 +84,7 @@ export function apiStatusOf(view: PlatformView) {
   if (view.entryPoint?.isDown) return { text: 'API injoignable', tone: 'bad', icon: 'x-circle' } as const
   // With a majority, the API is only waiting for an election.
   return hasReachableMajority(view)
-    ? ({ text: 'L’API hésite', tone: 'warning', icon: 'hourglass-medium' } as const)
+    ? ({ text: 'API en attente', tone: 'warning', icon: 'hourglass-medium' } as const)
     : ({ text: 'API arrêtée', tone: 'bad', icon: 'x-circle' } as const)
 }
 

@@ -18,8 +18,6 @@ export interface SiteLayout {
   /** On a phone, the label at the end of each workload's row, or the whole row if the site has none of its pods. */
   readonly workloads: NamedBox[]
   readonly storage: (StorageItem & { readonly box: Box })[]
-  /** Above the pods, when the control planes are in a row. */
-  topRow?: Box
   /** The database's operator ends the top row, after the note. */
   hasOperatorOnTop?: boolean
   note?: Box

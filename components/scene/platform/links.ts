@@ -13,7 +13,7 @@ export function isBypass({ sites }: SceneLayout, from: string, to: string): bool
 export const linkBetween = ({ links }: SceneLayout, from: string, to: string): LinkPlace | undefined =>
   links[linkName({ from, to })]
 
-/** Moves the links between neighbouring sites to a height, with their labels below. */
+/** Moves the links between neighbouring sites to a height. They have no room for a label. */
 export function withLinksAt(layout: SceneLayout, y: number): SceneLayout {
   const links = { ...layout.links }
   for (const from in layout.sites) {
@@ -21,7 +21,7 @@ export function withLinksAt(layout: SceneLayout, y: number): SceneLayout {
       const link = linkBetween(layout, from, to)
       if (!link || isBypass(layout, from, to)) continue
       const [start, end] = link.points.map(({ x }) => ({ x, y }))
-      links[linkName({ from, to })] = { ...straightLink(start, end), label: link.label && { ...link.label, y: y + 42 } }
+      links[linkName({ from, to })] = { ...straightLink(start, end), label: undefined }
     }
   }
   return { ...layout, links }

@@ -38,7 +38,7 @@ it('sends heartbeats only to the members that the leader reaches', async () => {
 it.each([
   [0.022, ['administrator → cp2', 'cp2 → cp3']],
   [0.045, ['administrator → cp2', 'cp3 → cp2']],
-  [0.06, ['administrator → cp2']],
+  [0.06, ['administrator → cp2', 'cp3 → cp2']],
 ])('gets the third site’s answer before a command succeeds (%f s)', async (seconds, expected) => {
   const exchanges = await exchangesAfter('third-zone-raft', { cue: 1, actions: [DEPLOY], seconds })
   expect(exchanges.filter(exchange => !exchange.startsWith('customers'))).toEqual(expected)

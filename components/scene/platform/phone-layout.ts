@@ -24,7 +24,6 @@ interface LayoutContext {
   readonly view: PlatformView
   readonly grouping: PodGrouping
   readonly portrait: boolean
-  readonly narrow: boolean
 }
 
 const CONTROL_PLANE_SIZE = { width: 124, height: 150, narrowWidth: 92 }
@@ -33,8 +32,6 @@ const NOTE_HEIGHT = 96
 /** The least that holds a legible time of day. */
 const CLOCK_WIDTH = 110
 const OPERATOR_WIDTH = 120
-/** The least that holds a pod and its caption. */
-const POD_WIDTH = 104
 /** The least that holds a load balancer's label. */
 const LOAD_BALANCER_WIDTH = 164
 const LOAD_HEIGHT = 64
@@ -48,7 +45,7 @@ const BARE_POD_WIDTH = 56
 
 export function phoneLayoutOf(view: PlatformView, portrait: boolean, narrow: boolean): PlatformLayout {
   const grouping = podGroupingOf(view)
-  const context = { view, grouping, portrait, narrow }
+  const context = { view, grouping, portrait }
   const contents = new Map(view.sites.map(({ name }) => [name, siteContentsOf(view, name)]))
   const hasTerminalOrTimeline = view.vms.some(vm => vm.role === 'control-plane' || vm.copies.length > 0)
   const scene = sceneLayout([...contents.keys()], {
@@ -110,7 +107,7 @@ function placeSite(site: string, contents: SiteContents, interior: Box, context:
   const isGrouped = grouping !== 'site' && nodes.length > 0
   // A narrow site is tall enough to give its storage a row above the pods.
   const hasStorageRow =
-    context.narrow &&
+    !context.portrait &&
     !isGrouped &&
     nodes.length > 0 &&
     contents.storage.length > 0 &&
@@ -126,20 +123,10 @@ function placeSite(site: string, contents: SiteContents, interior: Box, context:
   const callerRank = (pod: PodView) => Number(![view.database, view.operator].includes(pod.workload))
   const unplacedPods = contents.pods.filter(pod => !siteLayout.pods.some(({ name }) => name === pod.name))
   const ungroupedPods = isGrouped ? [] : unplacedPods.toSorted((a, b) => callerRank(b) - callerRank(a))
-  const itemCount = storage.length + appVms.length + ungroupedPods.length + Number(hasLoadBalancer)
-  // Where there is room, an empty cell after the callers holds their arrow to a database on the same site.
-  const callerCount = ungroupedPods.filter(callerRank).length
-  const hasDatabase = ungroupedPods.some(pod => pod.workload === view.database)
-  const hasArrowCell =
-    siteLayout.topRow !== undefined &&
-    callerCount > 0 &&
-    hasDatabase &&
-    remainingBox.width >= (itemCount + 1) * POD_WIDTH
-  const count = itemCount + Number(hasArrowCell)
+  const count = storage.length + appVms.length + ungroupedPods.length + Number(hasLoadBalancer)
   const [row, groupsBox] = splitTop(remainingBox, isGrouped ? Math.sign(count) * ROW_HEIGHT : remainingBox.height)
   const arrange = storage.length + appVms.length === 0 ? rowOfPods : packCells
-  let cells = arrange(row, count, itemCount > ungroupedPods.length ? 256 : 150)
-  if (hasArrowCell) cells.splice(storage.length + appVms.length + callerCount, 1)
+  let cells = arrange(row, count, count > ungroupedPods.length ? 256 : 150)
   if (hasLoadBalancer) siteLayout.loadBalancer = cells.pop()
   // In a crowded row, the load balancer keeps its size and the others share what is left.
   if (siteLayout.loadBalancer && siteLayout.loadBalancer.width < LOAD_BALANCER_WIDTH && count > 1) {
@@ -162,7 +149,7 @@ function placeControlPlanes(
   interior: Box,
   context: LayoutContext,
 ): Box {
-  const { view, grouping, portrait, narrow } = context
+  const { view, grouping, portrait } = context
   const { controlPlanes, nodes, storage, appVms } = contents
   const placeIn = (box: Box) =>
     siteLayout.vms.push(...toNamedBoxes(controlPlanes, packCells(box, controlPlanes.length, 160)))
@@ -180,7 +167,6 @@ function placeControlPlanes(
 
   // Otherwise they take the top row. Without workers or application VMs, the note goes below, beside the storage.
   const [topRow, remainingBox] = splitTop(interior, CONTROL_PLANE_SIZE.height)
-  siteLayout.topRow = topRow
   // A database's operator goes beside the control planes that it calls.
   const operators = grouping === 'site' ? contents.pods.filter(pod => pod.workload === view.operator) : []
   const operatorsWidth = operators.length * OPERATOR_WIDTH
@@ -198,7 +184,7 @@ function placeControlPlanes(
     const [left, note] = splitLeft(remainingBox, storage.length * CONTROL_PLANE_SIZE.width)
     siteLayout.note = note
     placeIn(
-      storage.length > 0 || (narrow && view.controlPlane.members > view.sites.length)
+      storage.length > 0 || view.controlPlane.members > view.sites.length
         ? top
         : { ...top, height: Math.max(top.height, interior.height - NOTE_HEIGHT) },
     )
@@ -208,13 +194,13 @@ function placeControlPlanes(
   }
   // Failing that, the note shares the top row if there is room.
   const spareWidth = top.width - controlPlanes.length * CONTROL_PLANE_SIZE.width
-  const hasNarrowClock = narrow && view.startsAt !== null && siteLayout.site === view.sites[1]?.name
+  const hasNarrowClock = view.startsAt !== null && siteLayout.site === view.sites[1]?.name
   const noteWidth = hasNarrowClock ? CLOCK_WIDTH : NOTE_WIDTH
   const [left, note] = splitLeft(top, controlPlanes.length === 0 ? 0 : top.width - Math.max(spareWidth - 16, noteWidth))
   if (spareWidth >= noteWidth) siteLayout.note = note
   placeIn(siteLayout.note ? left : top)
   // A narrow site is tall enough to give the operator's call a row of its own.
-  if (context.narrow && siteLayout.hasOperatorOnTop && !siteLayout.note) {
+  if (siteLayout.hasOperatorOnTop && !siteLayout.note) {
     const [callRow, podsBox] = splitTop(remainingBox, CONTROL_PLANE_SIZE.height)
     // The Service's arrow passes under it.
     siteLayout.note = { ...callRow, height: NOTE_HEIGHT + 12 }

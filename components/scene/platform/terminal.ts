@@ -25,7 +25,7 @@ const HEADINGS: Readonly<Record<string, readonly [name: string, status: string]>
   pods: ['NAME', 'READY   STATUS'],
   events: ['REASON', 'OBJECT'],
 }
-export const SPREAD_HEADING = 'topologySpreadConstraints:'
+const SPREAD_HEADING = 'topologySpreadConstraints:'
 const ELLIPSIS: TerminalLine = { text: '…' }
 
 const command = (text: string): TerminalLine => ({ kind: 'command', text })
@@ -85,7 +85,8 @@ function spokenSpreadLines(view: PlatformView, focus: readonly string[]): Termin
   if (!focused && !(view.controlPlane.answers && (isScheduling || isHealthy))) return []
   const strictKey = spread.nodeTaintsPolicy === 'Honor' ? 'nodeTaintsPolicy' : 'maxSkew'
   const key = focused ?? (spread.whenUnsatisfiable === 'DoNotSchedule' ? strictKey : 'whenUnsatisfiable')
-  return [{ text: SPREAD_HEADING }, fieldLines(spread, focus)[keys.indexOf(key)]]
+  const fields = fieldLines(spread, focus)
+  return [key === keys[0] ? { text: SPREAD_HEADING } : fields[0], fields[keys.indexOf(key)]]
 }
 
 /** A long command continues on a second line, with its last argument. */

@@ -44,7 +44,7 @@ function describeHealth(view: PlatformView): Verdict {
   // A scenario with VMs but no Kubernetes has no API to lose.
   const isApiAvailable = memberCount === 0 || controlPlane.answers
   // With a majority running, an election restores the API. Otherwise someone must restart a member.
-  const apiText = apiStatusOf(view).tone === 'warning' ? 'l’API hésite' : 'l’API ne répond pas'
+  const apiText = apiStatusOf(view).tone === 'warning' ? 'l’API est en attente' : 'l’API ne répond pas'
   const apiOutageText = runningCount < quorum ? 'personne ne décide' : apiText
   const detail =
     !isApiAvailable && runningCount < quorum

@@ -23,7 +23,7 @@ const SHOP_CAUSES: Cause[] = [
 ]
 const LOSS_CAUSES: Cause[] = ['writesLost', 'lagLost', 'lagLostEarlier', 'repairLosesLag']
 
-const API_WORDS = { up: /API répond/, slow: /API perturbée/, down: /API (arrêtée|injoignable|hésite)/ }
+const API_WORDS = { up: /API répond/, slow: /API perturbée/, down: /API (arrêtée|injoignable|(est )?en attente)/ }
 const CUSTOMER_WORDS = { all: /tous les clients|attendent/, some: /sans réponse/, none: /aucun client/ }
 
 const broken = (rules: Record<string, boolean>) => Object.keys(rules).filter(rule => !rules[rule])

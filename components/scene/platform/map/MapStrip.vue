@@ -17,13 +17,14 @@ import { measureText } from '../../kit/text.ts'
 import MapVerdict from '../../map/MapVerdict.vue'
 import { stableComputed } from '../../stable.ts'
 import { apiOutageTextsOf } from '../api-outage.ts'
-import { apiStatusOf, apiText, statisticsTextsOf } from '../labels.ts'
+import { reachableVoters } from '../contents.ts'
+import { apiStatusOf, apiText, statisticsTextsOf, storeLossText } from '../labels.ts'
 import type { Target } from '../menu-items.ts'
 import { spreadEffectLinesOf } from '../spread.ts'
-import { SPREAD_HEADING } from '../terminal.ts'
 import { tallyOf } from '../votes.ts'
 import { fateLinesOf } from '../workload-fates.ts'
-import type { PlatformMap } from './layout.ts'
+import { hasOnlyVoters, type PlatformMap } from './layout.ts'
+import MapApiStatus from './MapApiStatus.vue'
 
 const { view, layout, lines, timeOfDay, hidesDurations, detail } = defineProps<{
   view: PlatformView
@@ -43,7 +44,15 @@ const STATISTICS_HEIGHT = 60
 const TALLY_WIDTH = 490
 const GAP = 28
 
-const isManifest = computed(() => !detail && lines.at(0)?.text === SPREAD_HEADING)
+const isManifest = computed(() => !detail && lines.some(({ text }) => text.startsWith('- ')))
+const hasLargeTally = computed(() => !detail && hasOnlyVoters(view) && lines.length === 0 && !storeLossText(view))
+/** The API's status is under B, unless B has no control plane or is cut off from those that answer. */
+const isApiOnA = computed(() => {
+  const { name = '', lost } = view.sites.at(1) ?? {}
+  if (timeOfDay || !view.service) return false
+  if (!view.vms.some(vm => vm.role === 'control-plane' && vm.site === name)) return true
+  return !lost && view.controlPlane.answers && reachableVoters(view, name).length < view.controlPlane.quorum
+})
 const boxes = stableComputed(() => {
   const { footer, middle } = layout
   const [row, statistics] = splitTop(footer, footer.height - (detail ? STATISTICS_HEIGHT : 0))
@@ -51,24 +60,20 @@ const boxes = stableComputed(() => {
   const rest = splitLeft(row, timeOfDay ? CLOCK_WIDTH : 0)[1]
   const manifestWidth = Math.max(0, ...lines.map(({ text }) => measureText(text, 26, true))) + 2 * GAP
   const [manifest, effect] = splitLeft(rest, manifestWidth)
-  const [tally, verdict] = detail
-    ? grid(inset(underB, 12, 0), 2, 1)
-    : [{ ...rest, width: Math.min(TALLY_WIDTH, underB.x - rest.x) }, underB]
   const terminal = detail ? left : isManifest.value ? manifest : rest
-  return {
-    statistics,
-    terminal,
-    tally,
-    verdict,
-    effect: inset(effect, GAP, 0),
-    outage: splitLeft(rest, tally.width)[1],
-  }
+  const common = { statistics, terminal, effect: inset(effect, GAP, 0) }
+  const [first, others] = splitLeft(rest, Math.min(TALLY_WIDTH, underB.x - rest.x))
+  const [tally, verdict] = detail ? grid(inset(underB, 12, 0), 2, 1) : [first, underB]
+  const afterVerdict = { tally: { ...first, x: middle.x - 2 * GAP }, outage: splitLeft(underB, 5 * GAP)[1] }
+  if (!detail && isApiOnA.value) return { ...common, verdict: first, ...afterVerdict }
+  return { ...common, tally, verdict, outage: hasLargeTally.value ? { ...rest, width: underB.x - rest.x } : others }
 })
 const middleY = computed(() => centreOf(layout.footer).y)
 const fates = stableComputed(() => {
   if (layout.grouping !== 'workload' || !view.controlPlane.answers || view.nodes.every(node => node.ready)) return []
   const others = view.workloads.filter(
-    ({ name }) => name !== view.service?.workload && view.pods.some(pod => pod.workload === name && !pod.alive),
+    ({ name }) =>
+      name !== view.service?.workload && view.pods.some(pod => pod.workload === name && pod.status === 'Terminating'),
   )
   return grid(boxes.value.terminal, others.length, others.length, GAP).map((box, i) => ({
     box,
@@ -94,17 +99,18 @@ const statistics = stableComputed(() => (detail ? statisticsTextsOf(view, [timeO
     anchor="start"
   />
   <template v-if="view.controlPlane.members > 0">
+    <MapApiStatus v-if="!view.service" v-bind="{ view, layout }" :shows-tally="hasLargeTally" />
     <!-- The button has the same facts in its label. -->
     <g v-if="detail || lines.length + fates.length === 0" class="control-plane-status" aria-hidden="true">
       <KitTally
-        v-if="tally"
+        v-if="tally && !hasLargeTally"
         v-bind="tally"
         :x="boxes.tally.x"
         :y="centreOf(boxes.tally).y"
         :width="boxes.tally.width"
         inline
       />
-      <MapVerdict v-if="view.service" :box="boxes.verdict" :text="status.text" :tone="status.tone" />
+      <MapVerdict v-if="view.service || hasLargeTally" :box="boxes.verdict" :text="status.text" :tone="status.tone" />
       <KitClock v-if="wait && view.service" :x="boxes.outage.x + GAP" :y="middleY" :elapsed="wait" />
       <KitOutcome
         v-else-if="!detail && !(timeOfDay && view.service)"

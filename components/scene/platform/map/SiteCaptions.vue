@@ -8,11 +8,11 @@ import KitIcon from '../../kit/KitIcon.vue'
 import KitText from '../../kit/KitText.vue'
 import { centreOf } from '../../kit/layout.ts'
 import { stableItems } from '../../stable.ts'
-import { isRestartNamed, isSiteLost, soleSpreadConstraintOf } from '../contents.ts'
+import { isSiteLost, soleSpreadConstraintOf } from '../contents.ts'
 import { siteLayoutOf } from '../layout.ts'
 import { isOperatorCalling } from '../operator-call.ts'
 import OperatorCall from '../OperatorCall.vue'
-import { refusalOf, spreadCountOf } from '../spread.ts'
+import { spreadCountOf } from '../spread.ts'
 import { awaitedPodOf, evictionWaitText } from '../workload-fates.ts'
 import { CAPTION_SIZE, captionsOf, MAX_CAPTIONS_IN_ROW, podsOf } from './captions.ts'
 import type { PlatformMap } from './layout.ts'
@@ -45,11 +45,7 @@ const stoppedColumns = stableItems(() =>
     }),
 )
 /** Between two sites, nothing is in the way of a call to the other one's API. */
-const callBox = computed(() => {
-  const extra = view.sites.length === 2 && siteLayout.value.vms.length === 0 ? layout.middle.width : 0
-  const box = note.value!
-  return { ...box, x: box.x - (inwardsOf(layout, site) < 0 ? extra : 0), width: box.width + extra }
-})
+const reach = computed(() => (view.sites.length === 2 && siteLayout.value.vms.length === 0 ? layout.middle.width : 0))
 const podCount = computed(() => {
   // Votes for the third site pass where it is written.
   if (!soleSpreadConstraintOf(view) || (view.sites.length > 2 && view.store?.voteMessages.length)) return null
@@ -57,9 +53,8 @@ const podCount = computed(() => {
   if (count === null) return { text: 'ignorée', remark: 'par la contrainte' }
   const text = plural(count, 'pod', 'pods')
   if (isSiteLost(view, site)) return { text, remark: count === 0 ? 'la zone compte encore' : 'à l’arrêt' }
-  // Beside a refusal, an overload would pass for its cause.
   const isOverloaded = view.service?.loads.some(load => load.site === site && load.collapsed)
-  return { text, remark: isOverloaded && !refusalOf(view) ? 'trop de clients' : '', tone: 'bad' as const }
+  return { text, remark: isOverloaded ? `débordé${count > 1 ? 's' : ''}` : '', tone: 'bad' as const }
 })
 </script>
 
@@ -75,15 +70,6 @@ const podCount = computed(() => {
       hollow
       round
     />
-    <KitChip
-      v-if="view.vms.some(vm => vm.site === site && isRestartNamed(view, vm))"
-      text="vSphere HA relance les VM"
-      :x="centreOf(layout.sites[site]).x"
-      :y="layout.lanes[site].above.y + 10"
-      :size="24"
-      tone="gold"
-      round
-    />
     <template v-for="{ x, text, isEmpty } in stoppedColumns" :key="x">
       <KitIcon v-if="isEmpty" name="hourglass-medium" :x="x" :y="layout.rows.pods" :size="56" tone="bad" />
       <KitChip v-if="text" v-bind="{ x, text }" :y="layout.rows.requests" :size="24" tone="warning" hollow round />
@@ -94,8 +80,8 @@ const podCount = computed(() => {
     </g>
     <OperatorCall
       v-else-if="note && isOperatorCalling(view, siteLayout)"
-      v-bind="{ view, site }"
-      :box="callBox"
+      v-bind="{ view, site, reach }"
+      :box="note"
       :is-mirrored="inwardsOf(layout, site) > 0"
     />
   </g>

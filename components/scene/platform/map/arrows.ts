@@ -3,8 +3,10 @@ import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import type { Tone } from '../../../../core/drawing/tones.ts'
 import { centreOf, type Box, type Point } from '../../kit/layout.ts'
 import { isBlocked } from '../../lanes/routes.ts'
-import { areLinked, drawnPrimaryOf, isSiteLost, serviceCallOf } from '../contents.ts'
+import { areLinked, isRestartingVms, isSiteLost } from '../contents.ts'
 import { podBox, siteLayoutOf } from '../layout.ts'
+import { linkBetween } from '../links.ts'
+import { serviceCallOf } from '../service-call.ts'
 import { awaitedPodOf, evictionWaitText } from '../workload-fates.ts'
 import type { PlatformMap } from './layout.ts'
 import { inwardsOf, loadBalancerIconOf } from './routes.ts'
@@ -17,6 +19,9 @@ interface NamedArrows {
 }
 type Source = (view: PlatformView, map: PlatformMap) => NamedArrows | undefined
 
+/** From a pod's centre to the end of an arrow. */
+const POD_CLEARANCE = 50
+
 /** Clear of the pods' captions. */
 const yOf = ({ rows }: PlatformMap) => rows.messages - 16
 
@@ -25,20 +30,14 @@ function alongLane(map: PlatformMap, text: string, x: number, to: Point, y = yOf
   return { label: { text, x, y }, arrows: [[{ x, y }, bend, to]] }
 }
 
-/** On the A–B link, with its label in the middle. It stops at a cut. */
-function overLink(view: PlatformView, map: PlatformMap, text: string, x: number, to: Point) {
-  const { label, arrows } = alongLane(map, text, x, to, map.rows.messages)
-  const middleX = centreOf(map.middle).x
-  const isCrossing = (x - middleX) * (to.x - middleX) < 0
-  if (!isCrossing) return alongLane(map, text, x, to)
-  if (isBlocked(view.links, view.sites[0].name, view.sites[1].name)) {
-    const start = { x, y: label.y }
-    return {
-      label: { ...label, y: yOf(map) },
-      arrows: [[start, { ...start, x: middleX + 36 * Math.sign(x - middleX) }]],
-    }
-  }
-  return { label: { ...label, x: middleX }, arrows: [[{ x, y: label.y + 12 }, ...arrows[0]]] }
+/** Between A and B, it is drawn up to the link and on from it, since a red line on a link means a cut. */
+function throughLink(view: PlatformView, map: PlatformMap, text: string, x: number, to: Point) {
+  const { label, arrows } = alongLane(map, text, x, to)
+  const [from, far] = (x < to.x ? [0, 1] : [1, 0]).map(i => view.sites.at(i)?.name ?? '')
+  const [entry, exit] = linkBetween(map, from, far)?.points ?? []
+  if (!entry || [entry, exit].some(end => (x - end.x) * (to.x - end.x) > 0)) return { label, arrows }
+  const onward = isBlocked(view.links, from, far) ? [] : alongLane(map, text, exit.x, to, exit.y).arrows
+  return { label: { ...label, y: entry.y - 6 }, arrows: [[{ x, y: entry.y }, entry], ...onward] }
 }
 
 const topOf = (box: Box, clearance = 0): Point => ({ x: centreOf(box).x, y: box.y - clearance })
@@ -48,17 +47,31 @@ const runningSidesOf = (view: PlatformView, map: PlatformMap) =>
   map.siteLayouts.slice(0, 2).filter(({ site }) => !isSiteLost(view, site))
 
 const databaseCall: Source = (view, map) => {
-  const primary = drawnPrimaryOf(view)
-  const [target, targetSite] = [podBox(map, primary), siteOfPod(map, primary)]
-  const callers = runningSidesOf(view, map).flatMap(({ site, columns }) =>
-    columns.filter(({ name }) => name === view.service?.workload).map(({ box }) => ({ site, x: centreOf(box).x })),
+  const call = serviceCallOf(view, map)
+  if (!call) return undefined
+  const { from: caller, to, isBroken, attributes } = call
+  const look = { tone: isBroken ? 'bad' : 'ink', attributes } as const
+  const step = POD_CLEARANCE * Math.sign(to.x - caller.x)
+  const [start, end] = [caller.x + 0.8 * step, to.x - step]
+  const corner = { x: end, y: to.y - 30 }
+  if (!isFloorClear(map, start, end) || isBlocked(view.links, caller.site, to.site))
+    return { ...throughLink(view, map, 'Service', caller.x, corner), ...look }
+  const y = map.rows.messages + 34
+  if (caller.site === to.site) {
+    const arrow = [start, end].map(x => ({ x, y: to.y }))
+    return { label: { text: 'Service', x: (start + end) / 2, y: y - 4 }, arrows: [arrow], ...look }
+  }
+  const { label, arrows } = alongLane(map, 'Service', end - 2.5 * step, corner, y)
+  return { label, arrows: [[{ x: start, y: to.y - 22 }, { x: start + step, y }, ...arrows[0]]], ...look }
+}
+
+/** Whether an arrow has room downstairs between two values of x. */
+function isFloorClear({ siteLayouts, grouping }: PlatformMap, start: number, end: number): boolean {
+  const boxes = siteLayouts.flatMap(({ columns, storage, loadBalancer }) =>
+    [...columns, ...storage].map(({ box }) => box).concat(loadBalancer ?? []),
   )
-  const caller = callers.find(({ site }) => site !== targetSite) ?? callers.at(0)
-  if (!target || !caller) return undefined
-  const { isBroken, attributes } = serviceCallOf(view, caller.site, targetSite!)
-  const { x, y } = centreOf(target)
-  const corner = { x: x + 44 * Math.sign(caller.x - x), y: y - 38 }
-  return { ...overLink(view, map, 'Service', caller.x, corner), tone: isBroken ? 'bad' : 'ink', attributes }
+  const isBetween = (box: Box) => (centreOf(box).x - start) * (centreOf(box).x - end) < 0
+  return grouping === 'site' && Math.abs(end - start) > POD_CLEARANCE / 2 && !boxes.some(isBetween)
 }
 
 const promotion: Source = (view, map) => {
@@ -78,7 +91,7 @@ const lostEntryPoint: Source = (view, map) => {
   if (!lost?.loadBalancer || !caller) return undefined
   const { x, y } = loadBalancerIconOf(lost.loadBalancer, inwardsOf(map, lost.site))
   const callerX = centreOf(map.sites[caller.site]).x
-  return { ...alongLane(map, 'kubectl et kubelets', callerX, { x, y: y - 56 }), tone: 'bad' }
+  return { ...throughLink(view, map, 'kubectl et kubelets', callerX, { x, y: y - 56 }), tone: 'bad' }
 }
 
 const mirroring: Source = (view, map) => {
@@ -91,6 +104,14 @@ const mirroring: Source = (view, map) => {
   return { label: there.label, arrows: [...there.arrows, ...back.arrows], tone: 'ink' }
 }
 
+/** It only names the arrows that the VMs draw from their disks. */
+const restart: Source = (view, map) => {
+  const site = runningSidesOf(view, map).find(({ site }) => isRestartingVms(view, site))?.site
+  if (!site) return undefined
+  const x = centreOf(map.sites[site]).x + 70 * inwardsOf(map, site)
+  return { label: { text: 'vSphere HA relance', x, y: map.rows.messages }, tone: 'gold', arrows: [] }
+}
+
 /** A StatefulSet replaces a pod only once it is known to have stopped. */
 const awaitedPod: Source = (view, map) => {
   if (map.grouping !== 'workload' || view.sites.some(({ name }) => evictionWaitText(view, name))) return undefined
@@ -99,11 +120,11 @@ const awaitedPod: Source = (view, map) => {
   const column = caller?.columns.find(({ name }) => name === pod!.workload)
   if (!column) return undefined
   const x = centreOf(column.box).x + 44 * inwardsOf(map, caller!.site)
-  return { ...alongLane(map, 'vraiment mort\u202F?', x, topOf(podBox(map, pod!.name)!, 34)), tone: 'bad' }
+  return { ...throughLink(view, map, 'vraiment mort\u202F?', x, topOf(podBox(map, pod!.name)!, 34)), tone: 'bad' }
 }
 
 /** The lane has room for one story, so the first that applies is drawn. */
 export function arrowsOf(view: PlatformView, map: PlatformMap): NamedArrows[] {
-  const stories = [[lostEntryPoint], [awaitedPod], [databaseCall, promotion], [mirroring]]
+  const stories = [[restart], [lostEntryPoint], [awaitedPod], [databaseCall, promotion], [mirroring]]
   return stories.map(story => story.flatMap(source => source(view, map) ?? [])).find(({ length }) => length) ?? []
 }

@@ -35,8 +35,7 @@ export const podsOf = (view: PlatformView, map: PlatformMap, site: string, workl
   view.pods.filter(pod => pod.workload === workload && siteLayoutOf(map, site).pods.some(p => p.name === pod.name))
 
 function votersTextOf(view: PlatformView, site: string, showsRole: boolean): Pick<Caption, 'text' | 'tone'> {
-  const all = view.vms.filter(vm => vm.role === 'control-plane')
-  const own = all.filter(vm => vm.site === site)
+  const own = view.vms.filter(vm => vm.role === 'control-plane' && vm.site === site)
   const members = view.store?.members.filter(({ name }) => own.some(vm => vm.name === name)) ?? []
   // A crown or a warning is drawn in the caption's place.
   const isTaken =
@@ -49,10 +48,7 @@ function votersTextOf(view: PlatformView, site: string, showsRole: boolean): Pic
     const isCutOff = isMinority && view.links.some(link => link.cut)
     return { text: isCutOff ? `${reached.length} voix ici` : '', tone: 'bad' }
   }
-  const awaited = all.filter(vm => !reached.includes(vm)).map(vm => vm.name)
-  const missingCount = view.controlPlane.quorum - reached.length
-  const missingText = missingCount === 1 ? awaited.join(' ou ') : `${missingCount} control planes`
-  if (isMinority) return { text: `attend ${missingText}`, tone: 'bad' }
+  if (isMinority) return { text: own.length > 1 ? 'bien vivants' : 'bien vivant', tone: 'good' }
   return { text: own.length > 1 ? 'control planes' : 'control plane' }
 }
 
@@ -82,8 +78,7 @@ function workloadCaptionsOf(view: PlatformView, map: PlatformMap, site: string, 
   const texts = pods.map(pod => {
     const { displayState, caption } = appearanceOf(pod)
     if (displayState === 'released') return `${name} ${caption}`
-    if (displayState !== 'isolated') return map.grouping === 'workload' ? name : caption
-    if (!isAlone) return map.grouping === 'workload' ? name : caption
+    if (displayState !== 'isolated' || !isAlone) return map.grouping === 'workload' ? name : caption
     return pod.status === 'Terminating' ? 'évincé, mais tourne encore' : `${name}, sans API`
   })
   const isExpected = view.workloads.some(workload => workload.name === name && workload.alive === 0)

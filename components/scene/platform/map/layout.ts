@@ -2,7 +2,14 @@
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { boxAround, centreOf, grid, splitTop, type Box } from '../../kit/layout.ts'
 import { MAP_RADIUS, MAP_ROOM, mapLayout, type MapLayout } from '../../map/layout.ts'
-import { hasLoadGauge, podGroupingOf, siteContentsOf, soleSpreadConstraintOf, type SiteContents } from '../contents.ts'
+import {
+  hasLoadGauge,
+  hasSpreadControlPlanes,
+  podGroupingOf,
+  siteContentsOf,
+  soleSpreadConstraintOf,
+  type SiteContents,
+} from '../contents.ts'
 import { emptySiteLayout, toNamedBoxes, type PlatformLayout, type SiteLayout } from '../layout.ts'
 import { lowerHeightOf, lowerWidthOf, placeLowerFloor, sliceOf, type Floor } from './lower-floor.ts'
 
@@ -40,8 +47,18 @@ export function platformMapOf(view: PlatformView, detail: boolean): PlatformMap 
     stripHeight: detail ? DETAILED_STRIP_HEIGHT[soleSpreadConstraintOf(view) ? 'withManifest' : 'plain'] : 0,
   })
   const siteLayouts = names.map((site, i) => placeSite(site, floors[i], map))
-  return { ...map, grouping, isStacked: false, siteLayouts }
+  const sites = { ...map.sites }
+  if (!detail && hasOnlyVoters(view))
+    for (const site of names.slice(0, 2)) sites[site] = { ...sites[site], height: map.lanes[site].below.y + 14 }
+  return { ...map, sites, grouping, isStacked: false, siteLayouts }
 }
+
+/** The sites then have no lower floor, and the count of votes takes its room. */
+export const hasOnlyVoters = (view: PlatformView) =>
+  hasSpreadControlPlanes(view) &&
+  !view.entryPoint &&
+  !view.stretchedStorage &&
+  view.vms.every(vm => vm.role === 'control-plane' && vm.copies.length === 0)
 
 const hasPodCount = ({ view, side }: Floor) => side !== 'middle' && soleSpreadConstraintOf(view) !== undefined
 const hasGauge = ({ view, contents, detail }: Floor) => contents.appVms.length > 0 && (detail || hasLoadGauge(view))

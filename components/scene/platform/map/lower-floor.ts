@@ -70,7 +70,9 @@ export function placeLowerFloor(siteLayout: SiteLayout, floor: Floor, area: Box)
   const scale = Math.min(1, room / widthOf(columns))
   const spare = room - scale * widthOf(columns)
   const padding = Math.min(MAX_COLUMN_PADDING, spare / columns.length)
-  let start = (spare - padding * columns.length) / (isCentred ? 2 : 6)
+  // A database on its own leaves room for the Service's arrow.
+  const isDatabaseAlone = columns.length === 1 && contents.pods.some(pod => pod.workload === view.database)
+  let start = (spare - padding * columns.length) / (isCentred ? 2 : isDatabaseAlone ? 1 : 6)
   for (const { width, place } of columns) {
     place(siteLayout, sliceOf(row, side, start, scale * width + padding))
     start += scale * width + padding
@@ -113,7 +115,10 @@ function placePods(siteLayout: SiteLayout, pods: readonly PodView[], box: Box): 
   const area = splitTop(box, CAPTION_HEIGHT)[1]
   const row = boxAround(centreOf(area), Math.min(area.width, 1.1 * pods.length * WIDTHS.pod), area.height)
   const cells = row.width < pods.length * MIN_POD_WIDTH ? packCells(row, pods.length) : grid(row, pods.length)
-  const slots = cells.map(cell => ({ ...cell, r: Math.min(MAP_RADIUS, cell.width / 2, cell.height / 2) }))
+  const slots = cells.map(cell => ({
+    ...cell,
+    r: Math.min(MAP_RADIUS, 0.36 * box.width, cell.width / 2, cell.height / 2),
+  }))
   siteLayout.pods.push(...toNamedBoxes(pods, slots))
 }
 
