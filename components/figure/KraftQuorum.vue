@@ -3,6 +3,7 @@
 import { computed } from 'vue'
 import { usePortrait } from '../../composables/replay-state.ts'
 import { useSlideContext } from '../../composables/slidev.ts'
+import KitChip from '../scene/kit/KitChip.vue'
 import KitCrown from '../scene/kit/KitCrown.vue'
 import KitHighlight from '../scene/kit/KitHighlight.vue'
 import KitSiteMap from '../scene/kit/KitSiteMap.vue'
@@ -11,7 +12,7 @@ import KitTerminal from '../scene/kit/KitTerminal.vue'
 import KitText from '../scene/kit/KitText.vue'
 import KitLabelledIcon from '../scene/kit/KitLabelledIcon.vue'
 import KitVoter from '../scene/kit/KitVoter.vue'
-import { centreOf, sceneLayout, splitLeft } from '../scene/kit/layout.ts'
+import { centreOf, sceneLayout } from '../scene/kit/layout.ts'
 import { MAP_RADIUS, mapLayout } from '../scene/map/layout.ts'
 import type { TerminalLine } from '../../core/drawing/terminal-line.ts'
 import { captionAt } from './captions.ts'
@@ -25,40 +26,40 @@ const LOST_SITE = 'A'
 const LINKS = [{ from: 'A', to: 'B', cut: false }]
 const CAPTION_HEIGHT = 56
 const MAP = mapLayout(['A', 'B'])
-const [command, tally] = splitLeft(MAP.footer, MAP.sites.B.x)
+const TITLE = { x: MAP.width / 2, y: MAP.rows.voters, size: 32, width: 400 }
 
 /** `brokers` is relative to a site's corner. `highlights` frame the voters alone, then voters and brokers. */
 const LANDSCAPE = {
-  layout: { ...MAP, command, result: { ...tally, x: tally.x + 12, width: tally.width - 12 } },
+  layout: MAP,
   viewBox: `0 ${-CAPTION_HEIGHT} ${MAP.width} ${MAP.height + CAPTION_HEIGHT}`,
-  voters: [150, 280, 953].map(x => ({ x, y: MAP.rows.voters })),
-  brokers: { xs: [170, 260], y: MAP.rows.pods - 10, label: { x: 215, y: 62, width: 360 } },
-  highlights: [114, 332].map(height => ({ x: 28, y: 92, width: 1112, height })),
+  voters: [135, 295, 953].map(x => ({ x, y: MAP.rows.voters, r: 57 })),
+  brokers: { xs: [165, 265], size: 76, y: MAP.rows.pods - 16, label: { x: 215, y: 68, width: 360 } },
+  highlights: [144, 348].map(height => ({ x: 28, y: 78, width: 1112, height })),
+  tally: { scale: 1.45, rise: 24 },
   caption: { y: -34, size: 34, width: MAP.width },
 } as const
 const PORTRAIT = {
   layout: sceneLayout(['A', 'B'], { portrait: true, heightOf: () => 160, footer: 104 }),
   viewBox: '0 -76 600 844',
   voters: [
-    { x: 384, y: 154 },
-    { x: 504, y: 154 },
-    { x: 444, y: 426 },
+    { x: 384, y: 154, r: MAP_RADIUS },
+    { x: 504, y: 154, r: MAP_RADIUS },
+    { x: 444, y: 426, r: MAP_RADIUS },
   ],
-  brokers: { xs: [110, 190], y: 140, label: { x: 160, y: 52, width: 270 } },
+  brokers: { xs: [110, 190], size: 60, y: 140, label: { x: 160, y: 52, width: 270 } },
   highlights: [
     { x: 316, y: 80, width: 256, height: 438 },
     { x: 12, y: 80, width: 576, height: 438 },
   ],
+  tally: { scale: 1, rise: 0 },
   caption: { y: -42, size: 28, width: 600, lines: 2 },
 } as const
 
 const { $clicks, $frontmatter } = useSlideContext()
 const step = computed(() => Math.min($clicks.value, KRAFT_CAPTIONS.length - 1))
 const mode = computed(() => (step.value === 0 ? 'zookeeper' : 'kraft'))
-const settings = computed((): TerminalLine[] => [
-  { text: KRAFT_LABELS[`${mode.value}Comment`] },
-  { text: KRAFT_LABELS[`${mode.value}Setting`], kind: 'changed' },
-])
+const comment = computed(() => KRAFT_LABELS[`${mode.value}Comment`])
+const setting = computed((): TerminalLine => ({ text: KRAFT_LABELS[`${mode.value}Setting`], kind: 'changed' }))
 const isLost = (site: string) => step.value === 2 && site === LOST_SITE
 /** The partition's leader is on the site that is lost, and its copy on the other. */
 function brokersLabel(site: string) {
@@ -76,10 +77,10 @@ const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, .
   <svg class="kraft-quorum" :viewBox="geometry.viewBox" role="img" :aria-label="alt">
     <KitSiteMap v-slot="{ site }" :layout="layout" :sites="sites" :links="LINKS" :interactive="false">
       <KitVoter
-        v-for="{ id, x, y } in voters.filter(voter => voter.site === site)"
+        v-for="{ id, x, y, r } in voters.filter(voter => voter.site === site)"
         :key="id"
         :name="`${step === 0 ? 'z' : 'k'}${id}`"
-        v-bind="{ x, y, r: MAP_RADIUS, lost: isLost(site) }"
+        v-bind="{ x, y, r, lost: isLost(site) }"
         :tone="step === 0 ? 'vote' : 'ink'"
       />
       <g :transform="`translate(${layout.sites[site].x} ${layout.sites[site].y + geometry.brokers.y})`">
@@ -88,21 +89,35 @@ const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, .
           :key="x"
           icon="hard-drives"
           :x="x"
-          :size="60"
+          :size="geometry.brokers.size"
           :lost="isLost(site)"
         />
-        <KitCrown v-if="site === LOST_SITE && !isLost(site)" :x="geometry.brokers.xs[0]" :y="-28" :size="40" />
+        <KitCrown
+          v-if="site === LOST_SITE && !isLost(site)"
+          :x="geometry.brokers.xs[0]"
+          :y="2 - geometry.brokers.size / 2"
+          :size="40"
+        />
         <KitText v-bind="{ ...geometry.brokers.label, ...brokersLabel(site) }" />
       </g>
     </KitSiteMap>
-    <KitHighlight v-if="step < 2" :box="geometry.highlights[step]" :label="KRAFT_LABELS[mode]" tone="ink" />
-    <KitTerminal v-if="step < 2" :box="layout.command" :lines="settings" />
-    <KitTally
-      v-bind="{ x: layout.result.x, y: centreOf(layout.result).y, inline: true }"
-      :votes="voters.filter(voter => !isLost(voter.site)).length"
-      :total="voters.length"
-      :width="layout.result.width"
-    />
+    <template v-if="step < 2">
+      <KitHighlight :box="geometry.highlights[step]" :label="isPortrait ? KRAFT_LABELS[mode] : undefined" tone="ink" />
+      <KitChip v-if="!isPortrait" v-bind="TITLE" :text="KRAFT_LABELS[mode]" tone="ink" round />
+      <KitTerminal :box="layout.command" :lines="isPortrait ? [{ text: comment }, setting] : [setting]" />
+      <KitText
+        v-if="!isPortrait"
+        v-bind="{ text: comment, x: MAP.width - 24, y: centreOf(MAP.command).y, anchor: 'end', regular: true }"
+      />
+    </template>
+    <g :transform="`translate(${centreOf(layout.result).x} ${centreOf(layout.result).y - geometry.tally.rise})`">
+      <KitTally
+        :transform="`scale(${geometry.tally.scale})`"
+        :votes="voters.filter(voter => !isLost(voter.site)).length"
+        :total="voters.length"
+        :width="layout.result.width / geometry.tally.scale"
+      />
+    </g>
     <KitText
       class="caption"
       :text="captionAt($clicks, KRAFT_CAPTIONS, $frontmatter)"
