@@ -68,7 +68,7 @@ const open = createMenuOpener<Target>(emit, layout)
     /></g>
     <KitSiteMap v-slot="{ site }" v-bind="{ layout, sites, links, focus, interactive, detail }" @open="open">
       <SiteLane
-        v-bind="{ layout, site }"
+        v-bind="{ layout, site, joinsMiddle: links.length > 1 }"
         :machines="nodesIn(site).map(({ name }) => layout.nodes[name].centre)"
         :lost="lostSites.includes(site)"
         :waited="waitedFor(drawing, site, at)"
@@ -85,7 +85,7 @@ const open = createMenuOpener<Target>(emit, layout)
         @open="open({ kind: 'node', name: node.name }, layout.nodes[node.name].centre)"
       />
     </KitSiteMap>
-    <ElasticFooter v-bind="{ view, at, layout, focus, showsVotes, interactive, detail }" @open="open" />
+    <ElasticFooter v-bind="{ view, at, layout, showsVotes, interactive, detail }" @open="open" />
     <SceneTraffic v-bind="{ flows, flights }" />
   </SceneSvg>
 </template>

@@ -50,17 +50,6 @@ function settingsOf(view: ElasticView, detail: boolean): string[] {
   return [`number_of_replicas: ${indices[0].replicas}`, ...(awareness ? ['…awareness.attributes: zone'] : [])]
 }
 
-/** For a node in focus whose primary replaces that of a stopped node. Otherwise empty. */
-export function promotionText({ nodes }: ElasticView, focus: readonly string[] | null): string {
-  const primariesOf = ({ copies }: NodeView) =>
-    copies.flatMap(({ prirep, index, shard }) => (prirep === 'p' ? `${index} ${shard}` : []))
-  const lost = nodes.filter(({ status }) => status === 'down').flatMap(primariesOf)
-  const promoted = nodes.find(
-    node => focus?.includes(node.name) && node.status === 'up' && primariesOf(node).some(shard => lost.includes(shard)),
-  )
-  return promoted ? `le master a promu la copie de ${promoted.name}` : ''
-}
-
 /** The outcome of a client's latest request, or of the last three if `detail`. */
 export function clientStatusOf(
   { masters, clients }: ElasticView,

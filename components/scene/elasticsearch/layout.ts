@@ -3,6 +3,7 @@ import type { ElasticView } from '../../../sim/ui/elasticsearch.ts'
 import { boxAround, centreOf, grid, sceneLayout, splitLeft, splitTop, type Box } from '../kit/layout.ts'
 import { LANE_HEIGHT, withLanes, type LaneLayout } from '../lanes/layout.ts'
 import { isLeftSite, withoutCorridor } from '../lanes/map-routes.ts'
+import { peerLayout } from '../lanes/peer-layout.ts'
 import { MAP_ROOM, mapLayout } from '../map/layout.ts'
 import { nodePlacer, placeLoneVoter, VOTER_Y, type NodePlacement } from './node-layout.ts'
 
@@ -11,18 +12,50 @@ export interface ElasticLayout extends LaneLayout {
   /** `command` and, on the map, `status`. */
   readonly strip: Box
   readonly status: Box
+  /** By node, if each has its own place for its draw. */
+  readonly draws?: Readonly<Record<string, Box>>
   readonly clients: readonly Box[]
   /** Otherwise, the only client is between the sites. */
   readonly hasClientRows: boolean
 }
 
 const CLIENT_ROW_HEIGHT = 46
+const LABEL_ROOM = 20
 
 const votersIn = ({ nodes }: ElasticView, site: string) => nodes.filter(node => node.site === site && node.eligible)
 const serversIn = ({ nodes }: ElasticView, site: string) => nodes.filter(node => node.site === site && !node.eligible)
 
 export const elasticLayout = (view: ElasticView, portrait: boolean, detail: boolean, narrow = false): ElasticLayout =>
-  portrait || narrow ? placeOnPhone(view, detail, portrait, narrow) : placeOnMap(view, detail)
+  portrait || narrow
+    ? placeOnPhone(view, detail, portrait, narrow)
+    : !detail && isOnlyElection(view)
+      ? placeCandidates(view)
+      : placeOnMap(view, detail)
+
+const isOnlyElection = (view: ElasticView) =>
+  view.sites.length === 3 &&
+  view.clients.length === 0 &&
+  view.nodes.every(({ eligible, data }) => eligible && !data) &&
+  view.sites.every(site => votersIn(view, site).length === 1)
+
+/** Three equal candidates, each above its draw. */
+function placeCandidates(view: ElasticView): ElasticLayout {
+  const layout = peerLayout(view.sites, {}, LABEL_ROOM)
+  const { above, below } = layout.lanes[view.sites[2]]
+  const moveTo = (site: string, box: Box) => ({ ...box, x: centreOf(layout.sites[site]).x - box.width / 2 })
+  const { place } = nodePlacer(view, false)
+  return {
+    ...layout,
+    nodes: Object.fromEntries(
+      view.nodes.flatMap(node => place([node], moveTo(node.site, { ...above, y: above.y - 16 }))),
+    ),
+    draws: Object.fromEntries(view.nodes.map(({ name, site }) => [name, moveTo(site, below)])),
+    strip: layout.footer,
+    status: layout.result,
+    clients: [],
+    hasClientRows: false,
+  }
+}
 
 function placeOnMap(view: ElasticView, detail: boolean): ElasticLayout {
   const { heightOf, place, minWidth } = nodePlacer(view, detail)

@@ -7,10 +7,8 @@ import { VOTE_REQUEST, type Flight, type MessageLook, type SteadyFlow } from '..
 import { describeMessage, messageText, messageTone } from './labels.ts'
 import { HALF_WIDTHS, nodeOf, routeOf, type ElasticDrawing } from './routes.ts'
 
-export type Draw = NonNullable<ReturnType<typeof drawOf>>
-
 const CHECK_PERIOD_MS = 1_600
-const UNANSWERED_CALL: MessageLook = { text: '?', tone: 'vote', hollow: true }
+const UNANSWERED_CALL: MessageLook = { text: 'allô\u202F?', tone: 'vote', hollow: true }
 /** The other messages are only in the detailed view. */
 const SLIDE_LOOKS: Readonly<Record<string, MessageLook>> = {
   Request: { icon: 'user', hollow: true },
@@ -40,7 +38,12 @@ export function flowsOf(drawing: ElasticDrawing): SteadyFlow[] {
     from: from.name,
     to: to.name,
     look,
-    flow: { route: routeOf(drawing, from.name, to.name), periodMs: CHECK_PERIOD_MS, speed: 300, lingerMs },
+    flow: {
+      route: routeOf(drawing, from.name, to.name, HALF_WIDTHS[look === 'heartbeat' ? 'icon' : 'text']),
+      periodMs: CHECK_PERIOD_MS,
+      speed: 300,
+      lingerMs,
+    },
   })
   return running.flatMap(node => {
     if (node.mode === 'master') {
@@ -63,8 +66,12 @@ export function flowsOf(drawing: ElasticDrawing): SteadyFlow[] {
 
 /** For how long the cluster has been counting on a lost site, in whole seconds as µs; 0 if it is not. */
 export function waitedFor({ view, lostSites }: ElasticDrawing, site: string, at: number): number {
-  if (!lostSites.includes(site)) return 0
-  const awaited = view.nodes.filter(node => node.site === site && view.cluster?.nodes.includes(node.name))
+  if (!lostSites.includes(site) || view.nodes.some(({ electionTimer }) => electionTimer)) return 0
+  // An election ends the wait.
+  const term = Math.max(...view.nodes.map(node => node.term))
+  const awaited = view.nodes.filter(
+    node => node.site === site && node.term === term && view.cluster?.nodes.includes(node.name),
+  )
   return Math.floor(Math.max(0, ...awaited.map(({ stoppedAt }) => at - stoppedAt)) / SECOND) * SECOND
 }
 

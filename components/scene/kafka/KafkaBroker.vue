@@ -38,11 +38,11 @@ const state = computed(() => brokerStateText(broker))
 const isBrokerDown = computed(() => isDown(broker))
 const logs = computed(() => placeLogs(box, look))
 const headingY = computed(() => logs.value.headingY)
-const stateY = computed(() => ({ row: headingY.value + 38, stacked: 14, upstairs: box.height - 24 })[look.brokerStyle])
+const stateY = computed(() => (look.brokerStyle === 'row' ? headingY.value + 38 : 14))
 const nameWidth = computed(() => box.width - NAME_X - CROWN_WIDTH)
-/** Upstairs, the roof leaves no room above the icon. */
+/** A compact broker has no room above the icon. */
 const crown = computed(() =>
-  look.brokerStyle === 'upstairs'
+  look.brokerStyle === 'compact'
     ? {
         x: NAME_X + Math.min(nameWidth.value, measureText(broker.name, 26)) + CROWN_WIDTH / 2 + 4,
         y: headingY.value + 12,
@@ -80,7 +80,7 @@ function labelOf(replica: ReplicaView): string {
       :transform="`translate(${logs.x} ${logs.y + i * logs.step})`"
     >
       <KafkaLog
-        v-bind="{ replica, isBrokerDown, detail, exposed, lines: logs.lines }"
+        v-bind="{ replica, isBrokerDown, detail, exposed }"
         :columns="columns[replica.partition]"
         :width="logs.width"
       />

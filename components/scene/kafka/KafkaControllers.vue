@@ -16,7 +16,6 @@ import { controllerCentre } from './machine-layout.ts'
 
 const { layout, site } = defineProps<{
   controllers: readonly ControllerView[]
-  /** '' for the map's strip. */
   site: string
   activity?: OutcomeLine
   layout: KafkaLayout
@@ -47,7 +46,11 @@ const fits = (name: string) => name.length <= 2
   >
     <KitVoter
       :name="fits(name) ? name : ''"
-      v-bind="{ ...controllerCentre(layout.boxes[name]), r: 24, highlight: focus?.includes(name) || winner === name }"
+      v-bind="{
+        ...controllerCentre(layout.boxes[name]),
+        r: layout.boxes[name].height / 2 - 2,
+        highlight: focus?.includes(name) || winner === name,
+      }"
       :lost="isDown(controllers[i])"
       :leader="detail && status === 'up' && (role === 'active' || winner === name)"
       :tone="role === 'candidate' ? 'vote' : 'ink'"
@@ -57,7 +60,7 @@ const fits = (name: string) => name.length <= 2
       <KitText
         v-if="layout.boxes[name].width > MIN_WIDTH_WITH_LABEL || !fits(name)"
         :text="fits(name) ? 'contrôleur' : name"
-        v-bind="{ x: 36, size: 24, width: layout.boxes[name].width - 66 }"
+        v-bind="{ x: 40, size: 24, width: layout.boxes[name].width - 74 }"
         anchor="start"
       />
     </KitVoter>

@@ -2,17 +2,18 @@
 /** Draws what decides the fate of Kafka's records (settings, a command or an election), and the producers' results. */
 import type { KafkaView } from '../../../sim/ui/kafka.ts'
 import KitButton from '../kit/KitButton.vue'
+import KitFaces from '../kit/KitFaces.vue'
 import KitOutcome from '../kit/KitOutcome.vue'
-import KitSetting from '../kit/KitSetting.vue'
 import KitTally from '../kit/KitTally.vue'
 import KitTerminal from '../kit/KitTerminal.vue'
 import KitText from '../kit/KitText.vue'
-import { centreOf, grid, splitLeft, type Point } from '../kit/layout.ts'
+import { boxAround, centreOf, grid, type Point } from '../kit/layout.ts'
 import { isMap } from '../map/layout.ts'
 import MapResult from '../map/MapResult.vue'
 import MapVerdict from '../map/MapVerdict.vue'
 import { stableComputed, stableItems } from '../stable.ts'
 import { electionOf, mapResultOf, outcomeLines, replicationVerdict, settingLines } from './footer.ts'
+import { isIsrOnSeveralSites } from './isr-frames.ts'
 import { clientHistory, describeClient, partitionText } from './labels.ts'
 import type { KafkaLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
@@ -20,14 +21,17 @@ import type { Target } from './menu-items.ts'
 const { cluster, layout } = defineProps<{ cluster: KafkaView; layout: KafkaLayout; interactive: boolean }>()
 defineEmits<{ open: [target: Target, at: Point] }>()
 
-const ACKS_PLATE = { width: 236, maxCharacters: 8 }
+const MAX_ONE_LINE_CHARACTERS = 36
 
 const strip = stableComputed(() => {
   const lines = settingLines(cluster)
-  const [acks, minimum] = splitLeft(layout.command, ACKS_PLATE.width)
-  const hasPlates = isMap(layout) && lines[0]?.text.length <= ACKS_PLATE.maxCharacters
-  const plates = hasPlates ? [{ ...acks, width: acks.width - 12 }, minimum] : []
-  return { lines, plates, tally: electionOf(cluster)?.tally, verdict: replicationVerdict(cluster) }
+  const text = lines.map(line => line.text).join('   ')
+  const isOneLine = layout.captions && lines.length === 2 && text.length <= MAX_ONE_LINE_CHARACTERS
+  return {
+    lines: isOneLine ? [{ text }] : lines,
+    tally: electionOf(cluster)?.tally,
+    verdict: replicationVerdict(cluster),
+  }
 })
 const partitionBoxes = stableComputed(() => grid(layout.command, cluster.partitions.length, 1))
 const producers = stableItems(() =>
@@ -36,7 +40,18 @@ const producers = stableItems(() =>
     .map((client, _, all) => {
       const lines = outcomeLines(cluster, client)
       const result = all.length === 1 ? mapResultOf(lines, client) : undefined
-      return { name: client.name, label: describeClient(client), box: layout.boxes[client.name], lines, result }
+      // The result goes to the strip while the ISR's outline crosses its place.
+      const isBetweenSites = !!result && isMap(layout) && !isIsrOnSeveralSites(cluster)
+      const box = isBetweenSites ? layout.result : layout.boxes[client.name]
+      const maxSize = box.height / lines.length
+      return {
+        name: client.name,
+        label: describeClient(client),
+        box,
+        isBetweenSites,
+        lines: lines.map(line => ({ ...line, size: Math.min(line.size ?? maxSize, maxSize) })),
+        result,
+      }
     }),
 )
 </script>
@@ -49,14 +64,16 @@ const producers = stableItems(() =>
     :width="layout.command.width"
     inline
   />
-  <template v-else-if="strip.plates.length > 0">
-    <KitSetting v-for="(box, i) in strip.plates" :key="i" :box="box" :text="strip.lines[i].text" mono />
-  </template>
-  <KitTerminal v-else-if="strip.lines.length > 0" :box="layout.command" :lines="strip.lines" />
+  <KitTerminal
+    v-else-if="strip.lines.length > 0"
+    :box="layout.command"
+    :lines="strip.lines"
+    :max-size="strip.lines.length === 1 ? 32 : 26"
+  />
   <MapVerdict
-    v-if="strip.verdict && (layout.verdict || (strip.lines.length === 0 && !strip.tally))"
+    v-if="strip.verdict && (producers[0]?.isBetweenSites || (strip.lines.length === 0 && !strip.tally))"
     v-bind="strip.verdict"
-    :box="layout.verdict ?? layout.command"
+    :box="producers[0]?.isBetweenSites ? layout.producers : layout.command"
   />
   <KitButton
     v-for="(box, i) in partitionBoxes"
@@ -66,9 +83,20 @@ const producers = stableItems(() =>
     :label="partitionText(cluster.partitions[i])"
     @open="$emit('open', { kind: 'partition', name: cluster.partitions[i].name }, centreOf(box))"
   />
-  <template v-for="{ name, label, box, lines, result } in producers" :key="name">
-    <MapResult v-if="result && isMap(layout)" v-bind="result" :layout="layout" />
+  <template v-for="{ name, label, box, lines, result, isBetweenSites } in producers" :key="name">
+    <MapResult v-if="result && isMap(layout) && isBetweenSites" v-bind="result" :layout="layout" />
     <KitOutcome v-else v-bind="{ box, lines }" />
+    <KitFaces
+      v-if="result?.count && isMap(layout) && !isBetweenSites"
+      v-bind="{ count: result.count, served: result.served ?? 0, waiting: result.waiting }"
+      :box="
+        boxAround(
+          { x: layout.width / 2, y: layout.rows.requests },
+          Math.min(layout.result.width, 52 * result.count),
+          36,
+        )
+      "
+    />
     <KitButton
       class="client"
       v-bind="{ box, label, interactive }"

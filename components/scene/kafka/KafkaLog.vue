@@ -12,27 +12,21 @@ import { inkOf } from '../../../core/drawing/tones.ts'
 import { recordWidth } from './machine-layout.ts'
 import type { RecordColumn } from './records.ts'
 
-const { replica, columns, width, lines, exposed, isBrokerDown, detail } = defineProps<{
+const { replica, columns, width, exposed, isBrokerDown, detail } = defineProps<{
   replica: ReplicaView
   /** The partition's latest records, across all replicas. */
   columns: readonly RecordColumn[]
   width: number
-  lines: number
   /** The numbers of the records to highlight. */
   exposed: readonly number[]
   isBrokerDown: boolean
   detail: boolean
 }>()
 
-const perLine = computed(() => Math.max(3, Math.ceil(columns.length / lines)))
-const columnWidth = computed(() => recordWidth(width, perLine.value))
-function placeOf(i: number): string {
-  const line = Math.floor(i / perLine.value) - (lines - 1) / 3
-  return `translate(${((i % perLine.value) + 0.5) * columnWidth.value} ${0.92 * line * columnWidth.value})`
-}
+const columnWidth = computed(() => recordWidth(width, columns.length))
 /** The detailed view shrinks the icon to leave room for the record's number. */
 const shape = computed(() =>
-  detail ? { y: -10, size: Math.min(34, columnWidth.value) } : { y: 0, size: columnWidth.value },
+  detail ? { y: -10, size: Math.min(34, columnWidth.value) } : { y: 0, size: Math.min(54, 1.14 * columnWidth.value) },
 )
 const hasRecord = ({ number }: RecordColumn) => replica.cells.some(cell => cell.number === number)
 const isExposed = (column: RecordColumn) => exposed.includes(column.number) && hasRecord(column)
@@ -42,7 +36,7 @@ const toneOf = ({ isLost, isCommitted }: RecordColumn) =>
 
 <template>
   <g class="replica" :class="replica.standing">
-    <g v-for="(column, i) in columns" :key="column.number" :transform="placeOf(i)">
+    <g v-for="(column, i) in columns" :key="column.number" :transform="`translate(${(i + 0.5) * columnWidth})`">
       <rect
         v-if="isExposed(column)"
         v-bind="boxAround({ x: 0, y: 0 }, columnWidth + 1, columnWidth + 6)"

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** The pod of the producers that run on a site. It is named where the lower floor has room for that. */
+/** The pod of the producers that run on a site. It is named where the upper floor has room for that. */
 import { computed } from 'vue'
 import KitPod from '../kit/KitPod.vue'
 import KitText from '../kit/KitText.vue'
-import { isLeftSite, isMiddleSite, withoutCorridor } from '../lanes/map-routes.ts'
-import { isMap, MAP_RADIUS } from '../map/layout.ts'
+import { isMiddleSite } from '../lanes/map-routes.ts'
+import { isMap } from '../map/layout.ts'
 import type { KafkaLayout } from './layout.ts'
 import { clientPlace } from './routes.ts'
 
@@ -12,26 +12,15 @@ import { clientPlace } from './routes.ts'
 const { layout, site } = defineProps<{ layout: KafkaLayout; site: string; lost: boolean; awaited?: string }>()
 
 const place = computed(() => clientPlace(layout, site))
-const label = computed(() => {
-  if (!isMap(layout) || layout.brokerStyle !== 'upstairs') return undefined
-  const floor = withoutCorridor(layout, site)
-  const side = isLeftSite(layout, site)
-    ? ({ x: floor.x + floor.width, anchor: 'end' } as const)
-    : ({ x: floor.x, anchor: 'start' } as const)
-  return { ...side, y: place.value.y + MAP_RADIUS, width: floor.width }
-})
 </script>
 
 <template>
-  <g v-if="!isMap(layout) || !isMiddleSite(layout, site)">
-    <KitPod :x="place.x" :y="label?.y ?? place.y" :r="label ? MAP_RADIUS : 24" :lost="lost" />
-    <KitText v-if="label" v-bind="label" text="producteur" />
-    <KitText
-      v-if="label && awaited"
-      v-bind="label"
-      :text="`attend encore ${awaited}`"
-      :y="label.y + 32"
-      tone="warning"
-    />
-  </g>
+  <KitPod v-if="!isMap(layout) || !isMiddleSite(layout, site)" :x="place.x" :y="place.y" :r="24" :lost="lost" />
+  <KitText
+    v-if="layout.brokerStyle === 'compact'"
+    :text="awaited ? `le producteur attend ${awaited}` : 'producteur'"
+    v-bind="{ x: place.x, y: place.y - 44, size: 26, width: layout.lanes[site].above.width }"
+    :anchor="site === layout.siteNames[0] ? 'start' : 'end'"
+    :tone="awaited ? 'warning' : 'ink'"
+  />
 </template>

@@ -73,8 +73,8 @@ const flights = computed(() => (focus && !detail ? [] : flightsOf(drawing.value,
 const flows = stableComputed(() => flowsOf(drawing.value))
 const winner = computed(() => electionOf(cluster.value)?.winner)
 const controllerGroups = stableItems(() =>
-  (layout.value.hasControllersInStrip ? [''] : layout.value.siteNames).map(site => {
-    const controllers = cluster.value.controllers.filter(controller => site === '' || controller.site === site)
+  layout.value.siteNames.map(site => {
+    const controllers = cluster.value.controllers.filter(controller => controller.site === site)
     return { site, controllers, activity: activityOf(cluster.value, controllers) }
   }),
 )
@@ -91,8 +91,8 @@ const openMachine = (name: string) => open({ kind: 'machine', name }, centreOf(l
   <SceneSvg :layout="layout" :portrait="portrait" label="Les brokers Kafka, leurs sites et leurs clients">
     <KitSiteMap v-slot="{ site, index }" v-bind="{ layout, sites, links, focus, interactive, detail }" @open="open">
       <SiteLane
-        v-bind="{ layout, site, lowered: layout.brokerStyle === 'upstairs' }"
-        :machines="controllerCentres[index]"
+        v-bind="{ layout, site }"
+        :machines="layout.captions ? [] : controllerCentres[index]"
         :lost="lostSites.includes(site)"
         :waited="waitedFor(drawing, site, at)"
       />
@@ -102,7 +102,6 @@ const openMachine = (name: string) => open({ kind: 'machine', name }, centreOf(l
         :awaited="awaitedDeadBroker(cluster, producerIn(site)!)?.name"
       />
       <KafkaControllers
-        v-if="!layout.hasControllersInStrip"
         v-bind="{ ...controllerGroups[index], layout, focus, winner, interactive, detail }"
         @open="openMachine"
       />
@@ -116,11 +115,6 @@ const openMachine = (name: string) => open({ kind: 'machine', name }, centreOf(l
       />
     </KitSiteMap>
     <KafkaIsr v-bind="{ cluster, layout, portrait }" />
-    <KafkaControllers
-      v-if="layout.hasControllersInStrip"
-      v-bind="{ ...controllerGroups[0], layout, focus, winner, interactive, detail }"
-      @open="openMachine"
-    />
     <KafkaFooter v-bind="{ cluster, layout, interactive }" @open="open" />
     <SceneTraffic
       :flows="flights.length > 0 ? [] : flows"

@@ -44,10 +44,8 @@ export function replicationVerdict({ partitions, brokers }: KafkaView) {
   const isTakingOver = brokers.some(({ name, status }) => name === leader && status === 'up')
   if (!led) return isTakingOver ? undefined : ({ text: 'plus de leader', tone: 'bad' } as const)
   if (isr.length < minInsync) return { text: `il faut ${minInsync} copies`, tone: 'bad' } as const
-  const late = brokers.find(({ name, replicas }) => isr.includes(name) && replicas.some(({ lag }) => lag > 0))
-  if (late) return { text: 'on attend l’ISR', tone: 'warning' } as const
   if (onLeaderSiteOnly === 0 || forced) return undefined
-  return { text: plural(minInsync, 'copie suffit', 'copies suffisent'), tone: 'good' } as const
+  return { text: `${plural(isr.length, 'copie', 'copies')}, un seul site`, tone: 'bad' } as const
 }
 
 /** What a group of controllers does, if the active one is among them. */
@@ -58,11 +56,9 @@ export function activityOf(
   const quorum = quorums.find(({ cluster }) => group.some(each => each.cluster === cluster && each.status === 'up'))
   if (quorum && quorum.up < quorum.needed) return { text: 'sans quorum', tone: 'bad' }
   if (partitions.length !== 1 || !group.some(({ name }) => name === quorum?.active)) return undefined
-  const [{ leader, epoch, isr, replicas }] = partitions
+  const [{ leader, epoch }] = partitions
   if (leader === '') return { text: 'personne à élire', tone: 'bad' }
-  if (epoch > 0) return { text: `leader élu\u00A0: ${leader}`, tone: 'vote' }
-  if (isr.length < replicas) return undefined
-  return { text: `${group.length > 1 ? 'élisent' : 'élit'} le leader`, tone: 'quiet' }
+  return epoch > 0 ? { text: `leader\u00A0: ${leader}`, tone: 'vote' } : undefined
 }
 
 /** A producer's `outcomeLines` as props of `MapResult`, with a face per record. Undefined if they need three lines. */

@@ -1,25 +1,23 @@
-/** Places the outline of the in-sync replicas (ISR): one on the map, and as few rectangles as possible on a phone. */
+/** Places the outline of the in-sync replicas (ISR), as few rectangles as possible. */
 import type { BrokerView, KafkaView } from '../../../sim/ui/kafka.ts'
 import { centreOf, inset, type Box, type Point } from '../kit/layout.ts'
-import { isLeftSite, isMiddleSite } from '../lanes/map-routes.ts'
-import { isMap, type MapLayout } from '../map/layout.ts'
-import { isCut, isSaturated, isSlowed } from '../topology/labels.ts'
-import { isDown } from './labels.ts'
+import { LANE_HEIGHT } from '../lanes/layout.ts'
+import { isMap } from '../map/layout.ts'
 import type { KafkaLayout } from './layout.ts'
 
 interface IsrFrame {
   readonly brokers: readonly BrokerView[]
-  /** The outline goes round them all. */
-  readonly parts: readonly Box[]
-  readonly label: Point & { readonly width: number }
+  readonly box: Box
+  /** On the map, only the first frame has one, which is about the whole ISR. */
+  readonly label?: Point & { readonly width: number; readonly size?: number }
 }
 
-/** The part that joins the sites holds the A–B link and its messages. */
-const BRIDGE_HEIGHT = 56
-/** Of the part that passes beside a broker that is out of sync. */
-const PASSAGE_WIDTH = 12
-const LABEL_WIDTH = 300
+const LABEL_WIDTH = 296
 const LABEL_RISE = 16
+
+export const isIsrOnSeveralSites = ({ brokers, partitions }: KafkaView) =>
+  partitions.length === 1 &&
+  new Set(brokers.filter(({ name }) => partitions[0].isr.includes(name)).map(({ site }) => site)).size > 1
 
 export function isrFrames(view: KafkaView, layout: KafkaLayout, portrait: boolean): IsrFrame[] {
   const { brokers, controllers, partitions } = view
@@ -29,51 +27,32 @@ export function isrFrames(view: KafkaView, layout: KafkaLayout, portrait: boolea
   const boxOf = (group: readonly BrokerView[]) => enclose(group.map(({ name }) => layout.boxes[name]))
   const isClear = (group: readonly BrokerView[]) =>
     !others.some(({ name }) => overlaps(boxOf(group), inset(layout.boxes[name], 1)))
-  if (isMap(layout)) {
-    const isLinkLabelled =
-      layout.hasLogLabels || view.links.some(link => isCut(link) || isSaturated(link) || isSlowed(link))
-    const isMiddleFree = layout.siteNames.length < 3 && !isLinkLabelled
-    const isRectangle = layout.brokerStyle === 'upstairs' && isClear(inSync)
-    const parts = isRectangle ? [boxOf(inSync)] : joinedParts(layout, inSync, brokers)
-    return [{ brokers: inSync, parts, label: placeLabel(layout, inSync, enclose(parts), isMiddleFree) }]
-  }
   const bySite = [...new Set(inSync.map(b => b.site))].map(site => inSync.filter(b => b.site === site))
   const groups = (portrait ? [bySite] : [[inSync], bySite]).find(each => each.every(isClear)) ?? inSync.map(b => [b])
-  return groups.map(group => {
+  return groups.map((group, i) => {
+    if (isMap(layout)) {
+      const box = inset(boxOf(group), -4, -9)
+      if (i > 0) return { brokers: group, box }
+      if (isIsrOnSeveralSites(view))
+        return {
+          brokers: inSync,
+          box,
+          label: { x: layout.width / 2, y: centreOf(box).y, width: LABEL_WIDTH, size: 38 },
+        }
+      // On one site, the label goes above the message lane, and the frame reaches it if no other broker is between.
+      const y = layout.rows.messages - LANE_HEIGHT / 2 - 4
+      const label = { x: centreOf(box).x, y: y - LABEL_RISE, width: LABEL_WIDTH }
+      const isFirst = group[0] === brokers.find(({ site }) => site === group[0].site)
+      return { brokers: inSync, box: isFirst ? enclose([box, { ...box, y }]) : box, label }
+    }
     // A little taller than the brokers, so that it clears the crown and its label hides no record.
-    const box = inset(boxOf(group), 0, layout.brokerStyle === 'row' ? -10 : -4)
+    const box = inset(boxOf(group), -2, { row: -10, stacked: -4, compact: 0 }[layout.brokerStyle])
     // With brokers on a third site, a link passes between the sites, so the label stays under one broker.
-    const room = new Set(brokers.map(({ site }) => site)).size > 2 ? boxOf(group.slice(-1)) : box
-    return { brokers: group, parts: [box], label: { x: centreOf(room).x, y: box.y + box.height, width: room.width } }
+    const broker = group.findLast(({ site }) => layout.siteNames.indexOf(site) < 2) ?? group[0]
+    const room = new Set(brokers.map(({ site }) => site)).size > 2 ? boxOf([broker]) : box
+    const label = { x: centreOf(room).x, y: box.y + box.height + (layout.captions ? 10 : 0), width: room.width }
+    return { brokers: group, box, label }
   })
-}
-
-/** A bridge along the message lane, each broker, and a passage from one to the other. */
-function joinedParts(layout: KafkaLayout & MapLayout, inSync: readonly BrokerView[], all: readonly BrokerView[]) {
-  const row = { y: layout.rows.messages - BRIDGE_HEIGHT / 2, height: BRIDGE_HEIGHT }
-  const parts = inSync.flatMap(broker => {
-    const box = layout.boxes[broker.name]
-    const x = isLeftSite(layout, broker.site) ? box.x + box.width : box.x - PASSAGE_WIDTH
-    const passage = { ...box, x, width: PASSAGE_WIDTH }
-    const isLowest = layout.brokerStyle !== 'upstairs' && broker === all.findLast(({ site }) => site === broker.site)
-    const requestLane = { ...box, y: layout.rows.requests, height: BRIDGE_HEIGHT / 2 - 4 }
-    return [enclose([box, passage, isLowest ? requestLane : box]), enclose([passage, { ...passage, ...row }])]
-  })
-  return [...parts, { ...enclose(parts), ...row }]
-}
-
-/** Between two sites if that place is empty, otherwise at a running broker of A or B. */
-function placeLabel(
-  layout: KafkaLayout & MapLayout,
-  inSync: readonly BrokerView[],
-  bounds: Box,
-  isMiddleFree: boolean,
-): IsrFrame['label'] {
-  const onSides = inSync.filter(({ site }) => !isMiddleSite(layout, site))
-  const { name } = onSides.findLast(broker => !isDown(broker)) ?? onSides.at(0) ?? inSync[0]
-  const { x } = centreOf(isMiddleFree ? bounds : layout.boxes[name])
-  const y = layout.brokerStyle === 'upstairs' ? bounds.y + bounds.height : bounds.y - LABEL_RISE
-  return { x, y, width: LABEL_WIDTH }
 }
 
 function enclose(boxes: readonly Box[]): Box {

@@ -10,10 +10,9 @@ export interface KafkaLayout extends LaneLayout, BrokerLook {
   /** Of each machine and client. */
   readonly boxes: Readonly<Record<string, Box>>
   readonly clientRows: readonly Box[]
-  /** The rest is only on the map. */
+  readonly producers: Box
+  /** The text beside each site's controllers. A phone has none. */
   readonly captions?: Readonly<Record<string, Box>>
-  readonly verdict?: Box
-  readonly hasControllersInStrip?: boolean
 }
 
 const CROWN_HEIGHT = 22

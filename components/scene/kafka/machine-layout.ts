@@ -3,7 +3,7 @@ import type { KafkaView } from '../../../sim/ui/kafka.ts'
 import type { Box } from '../kit/layout.ts'
 
 /** A broker's logs are beside its name in a `row`, and otherwise under it. */
-export type BrokerStyle = 'row' | 'stacked' | 'upstairs'
+export type BrokerStyle = 'row' | 'stacked' | 'compact'
 
 export interface BrokerLook {
   readonly brokerStyle: BrokerStyle
@@ -15,15 +15,13 @@ export const CONTROLLER_SIZE = 52
 const LOG_HEIGHT = 50
 /** Two lines. */
 const LABEL_HEIGHT = 52
-const MAX_RECORD_WIDTH = 50
+const MAX_RECORD_WIDTH = 52
 /** The room around the logs. On their right, it is for the messages on their way to them. */
 const MARGINS = {
-  row: { left: 100, right: 40, top: 11, bottom: 0 },
+  row: { left: 100, right: 40, top: 17, bottom: -6 },
   stacked: { left: 12, right: 46, top: 74, bottom: 20 },
-  upstairs: { left: 12, right: 12, top: 60, bottom: 32 },
+  compact: { left: 6, right: 4, top: 54, bottom: 18 },
 }
-/** Upstairs, a narrower log takes two lines. */
-const MIN_ONE_LINE_WIDTH = 200
 
 const logStep = ({ hasLogLabels }: BrokerLook) => LOG_HEIGHT + (hasLogLabels ? LABEL_HEIGHT : 0)
 
@@ -34,20 +32,13 @@ export function brokerHeight({ brokers }: KafkaView, look: BrokerLook): number {
 }
 
 export const recordWidth = (logWidth: number, columnCount: number) => Math.min(MAX_RECORD_WIDTH, logWidth / columnCount)
-export const controllerCentre = ({ x, y }: Box) => ({ x: x + CONTROLLER_SIZE / 2, y: y + CONTROLLER_SIZE / 2 })
+export const controllerCentre = ({ x, y, height }: Box) => ({ x: x + height / 2, y: y + height / 2 })
 
 /** Relative to a broker's box: the height of its icon and name, its first log, and the step to the next. */
 export function placeLogs(box: Box, look: BrokerLook) {
   const { left, right, top } = MARGINS[look.brokerStyle]
   const y = top + LOG_HEIGHT / 2 + (look.hasLogLabels ? 8 : 0)
-  const width = box.width - left - right
-  const lines = look.brokerStyle === 'upstairs' && width < MIN_ONE_LINE_WIDTH ? 2 : 1
-  return {
-    headingY: { row: y, stacked: 50, upstairs: 28 }[look.brokerStyle],
-    x: left,
-    y,
-    step: logStep(look),
-    width,
-    lines,
-  }
+  // Messages go straight into a plain row, which can therefore use their margin.
+  const width = box.width - left - (look.brokerStyle === 'row' && !look.hasLogLabels ? 4 : right)
+  return { headingY: { row: y, stacked: 50, compact: 30 }[look.brokerStyle], x: left, y, step: logStep(look), width }
 }

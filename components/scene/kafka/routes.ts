@@ -59,21 +59,16 @@ export function routeOf(drawing: KafkaDrawing, from: string, to: string, record?
 
 /** From one site to another, without entering a log. It ends at the sign of a saturated or cut link. */
 export function replicationRoute(drawing: KafkaDrawing, leader: BrokerView, follower: BrokerView): Point[] {
-  const endOf = ({ name, site }: BrokerView, peer: BrokerView) => {
+  const [start, end] = [leader, follower].map(({ site }) => {
     const { left, right, y } = drawing.layout.lanes[site]
-    return drawing.layout.brokerStyle === 'upstairs'
-      ? endpointOf(drawing, name, peer.name)
-      : { site, x: (left + right) / 2, y }
-  }
-  return join(drawing, endOf(leader, follower), endOf(follower, leader), holdsBack(drawing, leader.site, follower.site))
+    return { site, x: (left + right) / 2, y }
+  })
+  return join(drawing, start, end, holdsBack(drawing, leader.site, follower.site))
 }
 
 /** Where the clients that run on a site are. */
 export function clientPlace(layout: KafkaLayout, site: string): MapEndpoint {
-  if (!isMap(layout)) return entryOf(layout, site)
-  return layout.brokerStyle === 'upstairs'
-    ? upstairsEnd(layout, site, site, layout.rows.pods)
-    : { ...entryOf(layout, site), y: layout.rows.requests }
+  return { ...entryOf(layout, site), ...(isMap(layout) && { y: layout.rows.requests }) }
 }
 
 function join(drawing: KafkaDrawing, start: MapEndpoint, end: MapEndpoint, isHeldBack: boolean): Point[] {
@@ -91,26 +86,19 @@ function endpointOf(drawing: KafkaDrawing, name: string, peer: string, record?: 
   const machine = machineOf(drawing, name)
   const [site, peerSite = site] = [name, peer].map(each => siteOf(drawing, each)).filter(each => each in layout.lanes)
   const isBroker = machine && 'replicas' in machine
-  if (isMap(layout)) {
-    if (machine && layout.brokerStyle === 'upstairs' && !layout.hasControllersInStrip)
-      return upstairsEnd(layout, site, peerSite, centreOf(layout.boxes[name]).y)
-    const facesLink = isBroker ? layout.brokerStyle === 'upstairs' : machine && isMiddleSite(layout, peerSite)
-    if (facesLink || isMiddleSite(layout, site)) return upstairsEnd(layout, site, peerSite, layout.rows.voters)
-  }
+  if (isMap(layout) && (isMiddleSite(layout, site) || (machine && !isBroker && isMiddleSite(layout, peerSite))))
+    return upstairsEnd(layout, site, peerSite)
   if (!machine) return clientPlace(layout, site)
   const entry = entryOf(layout, site)
   if (!isBroker) return { ...entry, x: controllerCentre(layout.boxes[name]).x }
-  if (!lostSites.includes(site)) return logEndpoint(drawing, machine, record)
-  // Short of the clock, in the middle of the lane.
-  const { left, right } = layout.lanes[site]
-  return { ...entry, x: entry.x + 0.4 * ((left + right) / 2 - entry.x) }
+  return lostSites.includes(site) ? entry : logEndpoint(drawing, machine, record)
 }
 
 /** Beside a site's upper floor. A narrow middle site has no text next to its walls, so messages go into it. */
-function upstairsEnd(layout: MapLayout, site: string, peerSite: string, y: number): MapEndpoint {
+function upstairsEnd(layout: MapLayout, site: string, peerSite: string): MapEndpoint {
   const floor = withoutCorridor(layout, site)
   const distance = floor.width / 2 + (floor.width > MAP_ROOM.middleWidth ? CLEARANCE : 11)
-  return endBeside(layout, { site, x: centreOf(floor).x, y }, peerSite, distance)
+  return endBeside(layout, { site, x: centreOf(floor).x, y: layout.rows.voters }, peerSite, distance)
 }
 
 /** The place of a record in a broker's log, or the next free one. Beside the log if a label is in the way. */
@@ -118,9 +106,14 @@ function logEndpoint({ layout, columns }: KafkaDrawing, { name, site }: BrokerVi
   const box = layout.boxes[name]
   const log = placeLogs(box, layout)
   const [x, y] = [box.x + log.x, box.y + log.y]
+  if (layout.brokerStyle === 'compact') return { site, x: x + log.width - PARCEL_RADIUS, y: box.y + log.headingY }
   if (layout.brokerStyle !== 'row' || layout.hasLogLabels) return { site, x: x + log.width + PARCEL_RADIUS, y }
   const [records] = Object.values(columns)
   const index = records.findIndex(({ number }) => number === record)
   const width = recordWidth(log.width, records.length)
-  return { site, x: x + (index < 0 ? records.length * width + PARCEL_RADIUS : (index + 0.5) * width), y }
+  return {
+    site,
+    x: x + (index < 0 ? Math.min(log.width, records.length * width + PARCEL_RADIUS) : (index + 0.5) * width),
+    y,
+  }
 }

@@ -34,7 +34,7 @@ export function flightsOf(drawing: KafkaDrawing, { messages, voteMessages }: Kaf
     .filter(message => !isQueued(drawing, message))
     .map(message => ({ ...message, look: LOOKS[message.kind], record: Number(message.label) }))
   const votes = voteMessages
-    .filter(({ to }) => isUp(to) && !drawing.layout.hasControllersInStrip)
+    .filter(({ to }) => isUp(to))
     .map(message => ({
       ...message,
       look: message.kind === 'vote' ? ('vote' as const) : VOTE_REQUEST,

@@ -1,49 +1,50 @@
 <script setup lang="ts">
-/**
- * A site's lane. It says for how long the others have been waiting for the site. Otherwise, on a phone, it has a wire
- * with a branch towards each machine.
- */
+/** A site's lane: for how long the others have been waiting for the site, or else the wires that messages follow. */
 import { computed } from 'vue'
 import { spanText } from '../../../sim/ui/numbers.ts'
-import KitClock from '../kit/KitClock.vue'
 import KitText from '../kit/KitText.vue'
 import type { Point } from '../kit/layout.ts'
-import { isMap } from '../map/layout.ts'
+import { isMap, MAP_RADIUS } from '../map/layout.ts'
 import { LANE_HEIGHT, type LaneLayout } from './layout.ts'
 import { isMiddleSite } from './map-routes.ts'
 
-const {
-  layout,
-  site,
-  machines = [],
-  lowered,
-} = defineProps<{
+const { layout, site, machines, joinsMiddle } = defineProps<{
   layout: LaneLayout
   site: string
-  machines?: readonly Point[]
+  machines: readonly Point[]
   lost: boolean
   /** For how long the others have been waiting, µs; 0 if they are not. */
   waited: number
-  /** Puts that time under the lane. */
-  lowered?: boolean
+  /** On the map, a middle site is drawn. */
+  joinsMiddle?: boolean
 }>()
 
 const lane = computed(() => layout.lanes[site])
-const centre = computed(() => ({
-  x: (lane.value.left + lane.value.right) / 2,
-  y: lane.value.y + (lowered ? 1.5 * LANE_HEIGHT : 0),
-}))
 const wire = computed(() => {
-  const { left, right, y } = lane.value
-  const branches = machines.map(machine => `M${machine.x} ${y}v${(Math.sign(machine.y - y) * LANE_HEIGHT) / 2}`)
-  return `M${left} ${y}H${right}${branches.join('')}`
+  const { left, right, entryX, y } = lane.value
+  const branches = machines.map(machine => {
+    const gap = Math.abs(machine.y - y) - MAP_RADIUS
+    const length = isMap(layout) && gap <= 1.5 * LANE_HEIGHT ? gap : LANE_HEIGHT / 2
+    return `M${entryX} ${y}H${machine.x}v${Math.sign(machine.y - y) * length}`
+  })
+  if (!isMap(layout)) {
+    const drop = lane.value.bypass ? `M${lane.value.bypass.x} ${y}V${lane.value.bypass.y}` : ''
+    return `M${left} ${y}H${right}${branches.join('')}${drop}`
+  }
+  const voters = machines.filter(machine => machine.y < y)
+  const toMiddle = joinsMiddle && voters.length === 1 ? `M${entryX} ${voters[0].y}H${voters[0].x}` : ''
+  return branches.join('') + toMiddle
 })
 </script>
 
 <template>
-  <template v-if="waited > 0 && !(isMap(layout) && isMiddleSite(layout, site))">
-    <KitClock v-if="lost" :x="centre.x - 70" :y="centre.y" :elapsed="waited" />
-    <KitText v-else v-bind="centre" :text="`${spanText(waited)} de retard`" :width="lane.above.width" tone="bad" />
+  <template v-if="!isMap(layout) || !isMiddleSite(layout, site)">
+    <KitText
+      v-if="waited > 0"
+      v-bind="{ x: (lane.left + lane.right) / 2, y: lane.y, size: 26, width: lane.above.width - 24, lines: 2 }"
+      :text="lost ? `muet depuis ${spanText(waited)}` : `${spanText(waited)} de retard`"
+      :tone="lost ? 'ink' : 'bad'"
+    />
+    <path v-else-if="!lost" :d="wire" fill="none" stroke="var(--link)" stroke-width="3" />
   </template>
-  <path v-else-if="!lost && !isMap(layout)" :d="wire" fill="none" stroke="var(--link)" stroke-width="3" />
 </template>

@@ -3,7 +3,15 @@
  * the voters above it and the data below. The links join the lanes, so that a message hides nothing on its way.
  */
 import { linkName } from '../../../core/drawing/link-name.ts'
-import { interiorOf, ROOF_OVERHANG, straightLink, type Box, type LinkPlace, type SceneLayout } from '../kit/layout.ts'
+import {
+  interiorOf,
+  ROOF_OVERHANG,
+  straightLink,
+  type Box,
+  type LinkPlace,
+  type Point,
+  type SceneLayout,
+} from '../kit/layout.ts'
 
 export interface Lane {
   readonly y: number
@@ -11,6 +19,8 @@ export interface Lane {
   readonly right: number
   /** Where clients come in: the end that faces no other site. */
   readonly entryX: number
+  /** The end of a link that leaves below the lane. */
+  readonly bypass?: Point
   /** The room for the site's machines. */
   readonly above: Box
   readonly below: Box
