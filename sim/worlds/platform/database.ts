@@ -77,6 +77,14 @@ export const replicasOf = (state: PlatformState, database: ManagedDatabase, prim
     ({ site, container }) => !isPrimary(database, container) && primaryFrom(state, site) === primary,
   )
 
+/** Whether the first instance is the primary, and every other one follows it. */
+export const isBackToStart = (state: PlatformState, database: ManagedDatabase) =>
+  runningPrimaries(state, database).some(
+    ({ container }) =>
+      container.ordinal === 0 &&
+      replicasOf(state, database, container).length === state.objects.replicas[database.workload] - 1,
+  )
+
 /** @param requests in units of 10⁻⁹ */
 export function confirmWrites(database: ManagedDatabase, ordinal: number, requests: number): void {
   instanceOf(database, ordinal).writtenRequests += requests

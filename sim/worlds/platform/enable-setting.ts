@@ -4,7 +4,7 @@
  */
 import { refuse } from '../../kernel/refusals.ts'
 import type { Kernel, Refusal } from '../../kernel/world.ts'
-import { lostWrites } from './database.ts'
+import { isBackToStart, lostWrites } from './database.ts'
 import type { PlatformDescription } from './description.ts'
 import { recordApiWrite } from './disk-copies.ts'
 import { isBound } from './kubernetes/api-objects.ts'
@@ -24,7 +24,8 @@ export function enableSetting(state: PlatformState, kernel: Kernel, setting: Set
   if (current[setting]) return refuse('setting-enabled', setting)
   const change = changeFor(state.description, setting)
   if (change === null) return refuse('setting-not-applicable', setting)
-  if (setting === 'synchronous') state.database!.lostBeforeSynchronous = lostWrites(state)
+  if (setting === 'synchronous' && isBackToStart(state, state.database!))
+    state.database!.lostBeforeSynchronous = lostWrites(state)
   // Snapshots share the description, so it is replaced rather than edited.
   state.description = { ...state.description, ...change }
   state.needsRefresh = true

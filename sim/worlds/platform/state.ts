@@ -242,7 +242,7 @@ export interface ManagedDatabase {
   /** The pod that the operator has chosen as the next primary, and when it may take over. */
   promotion: { readonly pod: number; readonly at: Micros } | null
   promotionCount: number
-  /** The requests that were already lost when the database was made synchronous, in units of 10⁻⁹. */
+  /** The requests that were already lost when a repaired database was made synchronous, in units of 10⁻⁹. */
   lostBeforeSynchronous: number
 }
 

@@ -281,7 +281,7 @@ export interface ManagedDatabaseView {
   readonly successor: string
   /** The requests that `lastPrimary` holds and no replica does. */
   readonly uncopied: number
-  /** Of the service's `lost` requests, those from before `enable-setting` made the database synchronous. */
+  /** Of the service's `lost` requests, those from before `enable-setting` made a repaired database synchronous. */
   readonly lostBeforeSynchronous: number
 }
 
