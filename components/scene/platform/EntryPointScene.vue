@@ -14,7 +14,7 @@ import KitOutcome from '../kit/KitOutcome.vue'
 import KitRequests from '../kit/KitRequests.vue'
 import KitSiteMap from '../kit/KitSiteMap.vue'
 import KitText from '../kit/KitText.vue'
-import { centreOf, pathThrough, type Box } from '../kit/layout.ts'
+import { centreOf, interiorOf, pathThrough, type Box } from '../kit/layout.ts'
 import { CUSTOMERS } from '../kit/message-ends.ts'
 import type { SceneProps } from '../kit/props.ts'
 import { createMenuOpener } from '../pressable.ts'
@@ -26,6 +26,7 @@ import { addressText, outageText } from './labels.ts'
 import type { Target } from './menu-items.ts'
 import { periodOf } from './requests/flows.ts'
 import RequestFaces from './requests/RequestFaces.vue'
+import SiteVotes from './requests/SiteVotes.vue'
 
 const props = defineProps<SceneProps & { view: PlatformView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
@@ -34,8 +35,8 @@ const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 const USERS = { api: 'kubectl', service: 'clients' } as const
 const CUSTOMER_INTERVAL_MS = 1_100
 const CUSTOMER_SPEED = 160
-/** On the map, from an address up to the line that says what it depends on. */
-const CONDITION_RISE = 100
+/** On the map, the line that says what each address depends on. */
+const CONDITION_Y = { api: 104, service: 146 }
 
 const view = stableFields(() => props.view)
 const layout = stableComputed(() =>
@@ -61,7 +62,7 @@ const addresses = stableComputed(() =>
       const tone = isSiteLost(view, site) ? 'bad' : 'good'
       const chip = { ...places[name], text: kind.toUpperCase(), size: Math.max(24, 40 * places.scale), tone } as const
       const isCached = kind === 'dns' && (tone === 'bad' || !holders.includes(site))
-      const condition = addressText(view.entryPoint!, kind).replace(/^\w+\s:\s/, isCached ? 'en cache, ' : '')
+      const condition = addressText(view.entryPoint!, kind).replace('DNS', isCached ? 'DNS en cache' : 'DNS')
       const hasCondition = !layout.value.titles && places.scale === 1
       return { name, site, chip, condition: hasCondition && condition, arrow: name === 'api' ? places.apiRoute : [] }
     })
@@ -104,17 +105,15 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
         />
         <template v-for="{ name, chip, condition } in addresses.filter(each => each.site === site)" :key="name">
           <KitChip v-bind="chip" :highlight="focus.includes(USERS[name])" :data-group="name" round />
-          <KitText
-            v-if="condition"
-            :text="condition"
-            :x="chip.x"
-            :y="chip.y - CONDITION_RISE"
-            :size="26"
-            :width="136"
-            :lines="3"
-          />
+          <KitText v-if="condition" :text="condition" :x="layout.places[site].loadBalancer.x" :y="CONDITION_Y[name]" />
         </template>
       </g>
+      <SiteVotes
+        v-else-if="!layout.titles"
+        v-bind="{ view, focus, interactive, box: interiorOf(layout.sites[site]) }"
+        :site="view.sites.find(({ name }) => name === site)!"
+        @open="openMenu"
+      />
     </KitSiteMap>
     <template v-for="{ name, site, arrow, chip } in addresses" :key="name + site">
       <KitArrow v-if="arrow.length > 0" :points="arrow" :tone="chip.tone" />

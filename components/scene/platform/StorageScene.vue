@@ -11,7 +11,6 @@ import KitText from '../kit/KitText.vue'
 import { centreOf, interiorOf, sceneLayout, type Point } from '../kit/layout.ts'
 import type { SceneProps } from '../kit/props.ts'
 import { isMap, mapLayout } from '../map/layout.ts'
-import MapResult from '../map/MapResult.vue'
 import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
 import { stableComputed } from '../stable.ts'
@@ -126,7 +125,13 @@ function voteRoute(from: string, to: string, margin = 0): Point[] {
       />
     </g>
     <g v-if="voteArrow.length > 0" pointer-events="none"><KitArrow :points="voteArrow" tone="vote" /></g>
-    <MapResult v-if="isMap(layout)" v-bind="{ ...result, layout }" />
+    <KitText
+      v-if="isMap(layout)"
+      class="outcome room-for-choices"
+      v-bind="{ ...result, ...centreOf(layout.footer) }"
+      :size="44"
+      :width="layout.width"
+    />
     <StorageTraffic v-bind="{ view, layout }" />
     <VoteMessage v-if="vote" v-bind="vote" />
   </SceneSvg>

@@ -36,6 +36,8 @@ const flows = stableComputed(() =>
     if (!to || !(isAlone || isWriting)) return []
     const { points } = linkBetween(layout, from, to)!
     const isCut = view.links.some(link => link.cut && [from, to].every(end => end === link.from || end === link.to))
+    // Across a cut, only a side that cannot write is still waiting for an answer.
+    if (isCut && state === 'writes') return []
     const [start, end] = [leadOf(from, points[0]), leadOf(to, points.at(-1)!)]
     const stop = pointAlong(points, Math.max(0.1, (isCut ? 0.5 : 1) - CUT_CLEARANCE / lengthOf(points)))
     const route = isAlone ? [...start, points[0], stop] : [...start, ...points, ...end]

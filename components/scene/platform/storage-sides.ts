@@ -47,10 +47,9 @@ export function storageResultOf(
   answer: WitnessAnswer | null,
 ) {
   const writers = sides.filter(({ state }) => state === 'writes').map(({ name }) => name)
-  if (writers.length > 1) return { headline: 'chaque écriture', detail: `sur ${writers.join(' et sur ')}` }
-  const detail = answer ? `le témoin ${answerText(answer)}` : ''
-  if (writers.length === 1)
-    return { headline: `${writers[0]} écrit seul`, detail, highlight: answer !== null, tone: 'good' } as const
-  if (sides.some(({ state }) => state === 'paused')) return { headline: '', detail }
-  return { headline: 'tout s’arrête', detail, tone: 'bad' } as const
+  if (writers.length > 1) return { text: `Chaque écriture va sur ${writers.join(' et sur ')}`, tone: 'ink' } as const
+  const cause = answer && `Le témoin ${answerText(answer)}`
+  if (writers.length === 1) return { text: `${cause ? `${cause}, qui` : writers[0]} écrit seul`, tone: 'good' } as const
+  if (sides.some(({ state }) => state === 'paused')) return { text: cause ?? '', tone: 'vote' } as const
+  return { text: `${cause ?? 'Pas de majorité'}\u00A0: tout s’arrête`, tone: 'bad' } as const
 }
