@@ -33,7 +33,11 @@ story:
     plus: 1s
     act: { type: start-part, part: pod, name: base-1 }
   - act: { type: kubectl, client: ops, verb: scale, workload: base, replicas: 3 }
-  - plus: 1min
+  # The controllers' Lease returns to A too, as in the comparison. Their failover is part of the outage.
+  - act: { type: stop-part, part: vm, name: cp3 }
+  - plus: 30s
+    act: { type: start-part, part: vm, name: cp3 }
+  - plus: 150s
     afterClick: 100ms
     act: { type: enable-setting, setting: synchronous }
   - plus: 1s
@@ -54,14 +58,14 @@ story:
 
   - event: service-changed
     where: { failed: 0 }
-    plus: 1s
+    plus: 3s
     afterClick: 5s
     cue: 'B reprend en moins de deux minutes, et aucun achat n’est perdu.'
     focus: [rpo]
     expect:
       primary: base-1
       entryPoint.paths.0.entry: B
-      service.longest: 1.3min
+      service.longest: 1.6min
       # They are equal, so the second failure has lost nothing.
       service.lost: 501
       managedDatabase.lostBeforeSynchronous: 501

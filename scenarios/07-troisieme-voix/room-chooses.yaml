@@ -21,7 +21,6 @@ story:
   - plus: 5min 57s
     afterClick: 4s
     cue: 'Les workers restent Ready : A envoie toujours des requêtes vers B.'
-    focus: [n3]
     expect:
       controlPlane.answers: true
       controlPlane.downtime: 0

@@ -26,10 +26,10 @@ const arrow = computed(() => [0.24, 0.6].map(share => pointAlong([place.value, d
 <template>
   <g class="promotion" pointer-events="none">
     <template v-if="isMap(layout)">
-      <KitPod v-bind="place" :r="RADIUS" icon="gear" tone="vote" />
-      <KitArrow :points="arrow" tone="vote" />
-      <KitText :text="text" :x="place.x" :y="place.y + 2 * RADIUS + 2" :size="26" :width="150" :lines="2" tone="vote" />
+      <KitPod v-bind="place" :r="RADIUS" icon="gear" tone="good" />
+      <KitArrow :points="arrow" tone="good" />
+      <KitText :text="text" :x="place.x" :y="place.y + 2 * RADIUS + 2" :size="26" :width="150" :lines="2" tone="good" />
     </template>
-    <KitText v-else v-bind="UPRIGHT.note" :text="text" :size="20" :width="130" :lines="2" tone="vote" />
+    <KitText v-else v-bind="UPRIGHT.note" :text="text" :size="20" :width="130" :lines="2" tone="good" />
   </g>
 </template>

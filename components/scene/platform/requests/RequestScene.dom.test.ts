@@ -27,7 +27,7 @@ function viewsAfter(description: PlatformDescription, faults: PlatformAction[], 
 
 const draw = (view: PlatformView, props: Partial<SceneProps> = {}) =>
   mount(PlatformScene, { props: { view, at: 0, interactive: true, ...props } })
-const wideLayoutOf = (view: PlatformView) => requestLayoutOf(view, false, false)
+const wideLayoutOf = (view: PlatformView) => requestLayoutOf(view, false, lastingPartsOf(view))
 const lastingPartsOf = (view: PlatformView) => partsOf(view, [], false, true)
 const requestsOf = (view: PlatformView, layout = wideLayoutOf(view)) =>
   requestFlowsOf(view, layout, lastingPartsOf(view))
@@ -83,7 +83,7 @@ describe('with the link between A and B cut', () => {
     expect(failing).toMatchObject([{ from: 'A', to: 'B' }])
     expect(failing[0].flow.route.at(-1)!.x).toBeLessThan(layout.links['A–B'].middle.x)
     const scene = draw(view, { at: 365_000_000, focus: ['kubectl'] })
-    expect(scene.findAll('.report .message').map(report => report.attributes('data-from'))).toEqual(['B'])
+    expect(scene.findAll('.report .message').map(report => report.attributes('data-from'))).toEqual(['A', 'B'])
     expect(
       scene
         .findAll('.terminal')
@@ -142,14 +142,34 @@ it('counts the purchases that only A has, and shows the operator before its prom
   expect(count / promoting.service!.served).toBeCloseTo(seconds[views.indexOf(promoting)], -1)
 })
 
-it('leaves out the purchases that were lost before the database was made synchronous', () => {
-  const run = startRun(shop())
-  for (const to of ['B', 'C']) run.at(5, cut('A', to))
-  for (const to of ['B', 'C']) run.at(150, { type: 'heal', from: 'A', to })
-  run.at(299)
-  expect(draw(run.view()).get('.users').text()).toMatch(/\d/)
-  run.at(300, { type: 'enable-setting', setting: 'synchronous' })
-  expect(draw(run.view()).get('.users').text()).not.toMatch(/\d/)
+describe('a database that is made synchronous after losing purchases', () => {
+  function runWithLosses() {
+    const description = shop({ hasSettings: true })
+    const run = startRun({ ...description, database: { ...description.database!, synchronous: false } })
+    for (const to of ['B', 'C']) run.at(5, cut('A', to))
+    return run
+  }
+  const enable = { type: 'enable-setting', setting: 'synchronous' } as const
+  const shownCountOf = (view: PlatformView) => Number(draw(view).get('.users').text().replaceAll(/\D/g, ''))
+
+  it.each([20, 150, 500])('keeps their count if A is still cut off, at %i s', seconds => {
+    const run = runWithLosses()
+    run.at(seconds, enable)
+    run.at(700)
+    const { lost, failed } = run.view().service!
+    expect([lost > 0, failed, shownCountOf(run.view())]).toEqual([true, 0, lost])
+  })
+
+  it.each([true, false])('starts a new count only if the primary is back on A: %s', isBack => {
+    const run = runWithLosses()
+    for (const to of ['B', 'C']) run.at(150, { type: 'heal', from: 'A', to })
+    if (isBack) {
+      run.at(500, { type: 'stop-part', part: 'pod', name: 'db-1' })
+      run.at(600, { type: 'start-part', part: 'pod', name: 'db-1' })
+    }
+    run.at(700, enable)
+    expect(shownCountOf(run.view()) === 0).toBe(isBack)
+  })
 })
 
 it('draws the control planes and opens their menu', async () => {
@@ -192,7 +212,7 @@ it.each([{}, { entries: ['B'] }, { hasSettings: true }, { hasSettings: true, ent
   'fails as many requests as the traffic does, on routes inside the canvas: %j',
   options => {
     for (const view of FAILURES.flatMap(faults => viewsAfter(shop(options), faults, 1, 10, 45, 100, 420))) {
-      for (const layout of [requestLayoutOf(view, false, false), requestLayoutOf(view, true, true)]) {
+      for (const layout of [wideLayoutOf(view), requestLayoutOf(view, true, partsOf(view, [], true, false))]) {
         const requests = requestsOf(view, layout)
         const rateOf = (flows: typeof requests) => flows.reduce((sum, { flow }) => sum + 1 / flow.periodMs, 0)
         const failedShare =
@@ -208,6 +228,7 @@ it.each([{}, { entries: ['B'] }, { hasSettings: true }, { hasSettings: true, ent
 
 it('is short enough upright for a phone to show a title, a caption and two rows of choices with it', () => {
   // At 390 × 664, those leave 332 px, and the smallest text must keep 12 px.
-  const { height, textSize } = requestLayoutOf(viewsAfter(shop(), [], 0)[0], true, false)
+  const [view] = viewsAfter(shop(), [], 0)
+  const { height, textSize } = requestLayoutOf(view, true, lastingPartsOf(view))
   expect((height * 12) / textSize).toBeLessThanOrEqual(332)
 })

@@ -15,7 +15,7 @@ import type { Target } from '../menu-items.ts'
 import { skippedWaitOf } from '../wait.ts'
 import { requestLayoutOf } from './layout.ts'
 import OperatorPromotion from './OperatorPromotion.vue'
-import { partsOf, promotionOf } from './parts.ts'
+import { hasTakenOver, partsOf, promotionOf } from './parts.ts'
 import RequestFaces from './RequestFaces.vue'
 import RequestSite from './RequestSite.vue'
 import RequestStatus from './RequestStatus.vue'
@@ -29,7 +29,6 @@ const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
 const stopsOnTouch = useStopsOnTouch()
 const view = stableFields(() => props.view)
-const layout = stableComputed(() => requestLayoutOf(view, props.portrait || props.narrow, props.showsControlPlane))
 const focus = stableComputed(() => props.focus ?? [])
 /** Where architectures are compared, the page has its own clock. */
 const wait = computed(() => (props.showsControlPlane ? 0 : skippedWaitOf(view, props.at)))
@@ -39,6 +38,7 @@ const outages = stableComputed(() =>
   ),
 )
 const parts = stableComputed(() => partsOf(view, focus.value, props.showsControlPlane, wait.value > 0))
+const layout = stableComputed(() => requestLayoutOf(view, props.portrait || props.narrow, parts.value))
 const promotion = computed(() => promotionOf(view))
 const shared = computed(() => ({ view, layout: layout.value, parts: parts.value }))
 
@@ -70,7 +70,7 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
       :highlight="focus.includes('load-balancer')"
       @open="openMenu"
     />
-    <OperatorPromotion v-if="promotion" v-bind="{ ...promotion, layout }" />
+    <OperatorPromotion v-if="promotion && !hasTakenOver(view, promotion.site)" v-bind="{ ...promotion, layout }" />
     <TravellingVotes v-if="parts.comparison" v-bind="{ view, at, layout }" />
     <RequestStatus v-bind="{ ...shared, focus, wait }" />
     <RequestFaces

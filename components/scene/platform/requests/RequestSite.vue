@@ -2,12 +2,13 @@
 /** Draws one site with its voters, and what a request meets there: the service's pod and the database. */
 import { computed } from 'vue'
 import { isStopped, type PlatformView } from '../../../../sim/ui/platform.ts'
+import { fillOf } from '../../../../core/drawing/tones.ts'
 import KitButton from '../../kit/KitButton.vue'
 import KitChip from '../../kit/KitChip.vue'
 import KitPod from '../../kit/KitPod.vue'
 import KitSite from '../../kit/KitSite.vue'
 import KitText from '../../kit/KitText.vue'
-import { centreOf, interiorOf, splitTop, type Box } from '../../kit/layout.ts'
+import { boxAround, centreOf, interiorOf, splitTop, type Box } from '../../kit/layout.ts'
 import { isMap } from '../../map/layout.ts'
 import { stableItems } from '../../stable.ts'
 import { areLinked } from '../contents.ts'
@@ -18,7 +19,7 @@ import { controlPlanesOn, isCutOff, runsApi, type Parts } from './parts.ts'
 import { drawnPodsOf } from './pods.ts'
 import SiteVotes from './SiteVotes.vue'
 
-const { view, layout, index, parts, outage } = defineProps<{
+const { view, layout, index, parts, focus, outage } = defineProps<{
   view: PlatformView
   layout: RequestLayout
   /** Position of the site in `view.sites`. */
@@ -31,8 +32,8 @@ const { view, layout, index, parts, outage } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
-/** « worker Ready » is wider than its pod, which is next to the outer wall. */
-const READY_SHIFT = 36
+/** Around its name and its pod. */
+const WORKER = { width: 148, height: 244, rise: 16 }
 
 const site = computed(() => view.sites[index])
 const box = computed(() => layout.sites[site.value.name])
@@ -40,18 +41,26 @@ const places = computed(() => layout.places[site.value.name])
 const pods = stableItems(() => drawnPodsOf(view, layout, parts, site.value.name))
 const status = computed(() => {
   if (outage > 0 && index < 2 && isMap(layout)) return outageText(outage, box.value.width)
-  const isIsolated = view.sites.length > 2 && !view.sites.some(({ lost }) => lost) && isCutOff(view, site.value.name)
+  const isIsolated =
+    index < 2 &&
+    isMap(layout) &&
+    view.sites.length > 2 &&
+    !view.sites.some(({ lost }) => lost) &&
+    isCutOff(view, site.value.name)
   return isIsolated ? 'coupé de tout' : undefined
 })
-const ready = computed(() => {
-  const { x } = places.value.pod
-  return isMap(layout) ? { text: 'worker Ready', x: x + (index === 0 ? 1 : -1) * READY_SHIFT } : { text: 'Ready', x }
+const worker = computed(() => {
+  if (layout.subject !== 'workers' || index > 1 || pods.value.length === 0) return null
+  const { x, y } = places.value.pod
+  const stroke = fillOf(focus.includes(pods.value[0].pod.node) ? 'gold' : 'good')
+  return { ...boxAround({ x, y: y - WORKER.rise }, WORKER.width, WORKER.height), stroke }
 })
 
 /** What a third site without pods is for. With A and B apart, its two links would pass for a way round. */
 const role = computed(() => {
   const { name, lost, witness } = site.value
   if (index < 2 || lost || pods.value.length > 0 || (!witness && controlPlanesOn(view, name).length === 0)) return ''
+  if (layout.subject !== 'voters') return ''
   if (parts.readySites.length > 0) return 'API'
   const votes = runsApi(view, name) || (witness && !isStopped(view, 'witness', name))
   if (!votes) return 'ne vote plus'
@@ -74,7 +83,13 @@ const rolePlace = computed(() => ({
     :highlight="focus.includes(site.name)"
     @open="emit('open', { kind: 'site', name: site.name }, splitTop(box, 80)[0])"
   >
+    <g v-if="worker" pointer-events="none">
+      <rect v-bind="worker" rx="16" fill="var(--surface)" stroke-width="4" />
+      <KitText v-bind="places.database" text="worker" :size="32" />
+    </g>
     <SiteVotes
+      v-if="layout.subject === 'voters' || (index === 2 && pods.length === 0)"
+      :as-api="layout.subject !== 'voters'"
       v-bind="{ view, site, focus, interactive, box: places.votes }"
       @open="(target, cell) => emit('open', target, cell)"
     />
@@ -92,8 +107,8 @@ const rolePlace = computed(() => ({
         />
       </KitButton>
       <KitChip
-        v-if="label && parts.readySites.includes(site.name)"
-        v-bind="{ ...ready, y: label.y, size: layout.textSize }"
+        v-if="label && !worker && parts.readySites.includes(site.name)"
+        v-bind="{ text: 'Ready', x: label.x, y: label.y, size: layout.textSize }"
         :tone="focus.includes(pod.node) ? 'gold' : 'good'"
         :hollow="!focus.includes(pod.node)"
         round

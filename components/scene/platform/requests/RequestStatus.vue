@@ -20,7 +20,7 @@ import { UPRIGHT, type RequestLayout } from './layout.ts'
 import type { Parts } from './parts.ts'
 import RequestSettings from './RequestSettings.vue'
 
-const { view, layout, parts } = defineProps<{
+const { view, layout, parts, wait } = defineProps<{
   view: PlatformView
   layout: RequestLayout
   parts: Parts
@@ -33,6 +33,7 @@ const CLOCK_WIDTH = 220
 /** Of a phone's line that also tells a loss. */
 const API_SHARE = 0.38
 
+const showsClock = computed(() => wait > 0 && (parts.database || view.service!.failed > 0))
 const showsQuorum = computed(() => parts.comparison || view.controlPlane.up < view.controlPlane.members)
 /** Where architectures are compared, the picture has the words of their measured outcomes. */
 const api = computed(() => {
@@ -48,7 +49,7 @@ const boxes = computed(() => {
     return { verdict, loss: rest, settings: footer }
   }
   const { x, width } = layout.middle
-  const settings = splitLeft(footer, CLOCK_WIDTH)[1]
+  const settings = parts.database || showsClock.value ? splitLeft(footer, CLOCK_WIDTH)[1] : footer
   return { verdict: splitLeft(footer, x + width)[1], loss: { ...footer, x, width }, settings }
 })
 const clock = computed(() => (isMap(layout) ? { x: 0, y: centreOf(layout.footer).y } : UPRIGHT.clock))
@@ -97,7 +98,7 @@ const terminals = computed(() =>
       />
     </g>
     <template v-else>
-      <KitClock v-if="wait" v-bind="clock" :elapsed="wait" />
+      <KitClock v-if="showsClock" v-bind="clock" :elapsed="wait" />
       <RequestSettings :settings="parts.settings" :focus="focus" :box="boxes.settings" />
     </template>
   </g>

@@ -23,13 +23,14 @@ const places = computed(() => layout.places[site])
 const size = computed(() => layout.textSize)
 const name = computed(() => entryPoint.service.kind.toUpperCase())
 const holds = computed(() => holdsAddress(entryPoint, site))
-const failsCheck = computed(() => parts.checks && !lost && entryPoint.service.failingChecks.includes(site))
+const isChecked = computed(() => parts.checkedSites.includes(site) && !lost)
+const failsCheck = computed(() => isChecked.value && entryPoint.service.failingChecks.includes(site))
 const checkTone = computed(() => (failsCheck.value ? 'bad' : 'good'))
 /** Why no customer comes here. It takes the room of the Service. */
 const note = computed(() => {
   if (lost || parts.comparison || !isMap(layout)) return ''
-  if (holds.value) return entryPoint.service.sites.includes(site) ? '' : 'sans client'
-  return failsCheck.value ? 'lâchée' : 'en secours'
+  if (holds.value) return entryPoint.service.sites.includes(site) ? '' : 'en double'
+  return failsCheck.value ? (site === entryPoint.sites[0] ? 'lâchée' : 'refusée') : 'en secours'
 })
 const checkArrow = computed(() => {
   const { check, pod } = places.value
@@ -53,7 +54,7 @@ const checkArrow = computed(() => {
       v-bind="{ size, text: note, x: places.address.x, y: places.address.y - 1.7 * size }"
       :tone="failsCheck && !holds ? 'bad' : 'quiet'"
     />
-    <g v-if="parts.checks && !lost" class="check">
+    <g v-if="isChecked" class="check">
       <KitArrow v-if="isMap(layout)" :points="checkArrow" :tone="checkTone" />
       <g :transform="`translate(${places.check.x} ${places.check.y})`">
         <KitIcon

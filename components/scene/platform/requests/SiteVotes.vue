@@ -19,6 +19,8 @@ const { view, site, box } = defineProps<{
   box: Box
   focus: readonly string[]
   interactive: boolean
+  /** Names the control planes after what they serve. */
+  asApi?: boolean
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
@@ -63,7 +65,7 @@ const shownNameOf = (name: string) =>
     @open="emit('open', { kind: 'vm', name: vm.name }, cells[i])"
   >
     <KitVoter
-      :name="shownNameOf(vm.name)"
+      :name="asApi && cells.length === 1 ? 'API' : shownNameOf(vm.name)"
       v-bind="centreOf(cells[i])"
       :r="radius"
       :tone="vm.status === 'booting' ? 'warning' : 'ink'"

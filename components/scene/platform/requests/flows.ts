@@ -88,7 +88,7 @@ function destinationsOf(view: PlatformView, routes: readonly ServiceRouteView[])
   })
 }
 
-/** From each pod that gets requests to its primary, and from there to a replica if the copy matters. */
+/** From each pod that gets requests to its primary, and from there to the replicas if the copy matters. */
 export function writeFlowsOf(view: PlatformView, layout: RequestLayout): WriteFlow[] {
   const flows = new Map<string, WriteFlow>()
   function add(sender: 'pod' | 'database', from: string, to: string, outcome: WriteFlow['outcome']): void {
@@ -98,8 +98,8 @@ export function writeFlowsOf(view: PlatformView, layout: RequestLayout): WriteFl
       route,
       periodMs: WRITE_PERIOD_MS,
       offsetMs: sender === 'pod' ? 0 : WRITE_PERIOD_MS / 2,
-      speed: (SPEED * layout.width) / (from === to ? 2 : 1),
-      lingerMs: WRITE_PERIOD_MS / (outcome === 'failed' ? 2 : 6),
+      speed: SPEED * layout.width * (from === to ? 0.5 : 1.5),
+      lingerMs: outcome === 'failed' ? WRITE_PERIOD_MS / 2 : 0,
     }
     if (route.length > 0) flows.set(key, { key, from, to, outcome, flow })
   }
@@ -115,27 +115,26 @@ export function writeFlowsOf(view: PlatformView, layout: RequestLayout): WriteFl
     const outcome = failsAt ? 'failed' : site === primarySite ? 'kept' : 'lost'
     // Successful writes from the other site would meet the requests head-on, on their lane.
     if (podSite === site || failsAt || !paths.some(path => path.podSite === site)) add('pod', podSite, site, outcome)
-    const copySite = areLinked(view, podSite, site) && copySiteOf(view, site)
-    if (copySite) add('database', site, copySite, areLinked(view, site, copySite) ? outcome : 'failed')
+    const copySites = areLinked(view, podSite, site) ? copySitesOf(view, site) : []
+    for (const to of copySites) add('database', site, to, areLinked(view, site, to) ? outcome : 'failed')
   }
   return [...flows.values()]
 }
 
 /**
- * A synchronous write waits for any one replica. With none in reach, the copy is seen to fail, and so is that of an
+ * A synchronous write goes to every replica in reach. With none, the copy is seen to fail, and so is that of an
  * asynchronous primary that is cut off, until the operator steps in.
  */
-function copySiteOf(view: PlatformView, primarySite: string): string | undefined {
+function copySitesOf(view: PlatformView, primarySite: string): string[] {
   const { isSynchronous, primaries = [] } = view.managedDatabase ?? {}
   const promotion = promotionOf(view)
-  if (promotion && promotion.site !== primarySite) return undefined
+  if (promotion && promotion.site !== primarySite) return []
   const matters = isSynchronous || (isCutOff(view, primarySite) && !promotion)
-  if (!matters || !podsOn(view, primarySite, view.database).some(({ name }) => primaries.includes(name)))
-    return undefined
+  if (!matters || !podsOn(view, primarySite, view.database).some(({ name }) => primaries.includes(name))) return []
   const others = view.sites
     .map(({ name }) => name)
     .filter(site => site !== primarySite && podsOn(view, site, view.database).length > 0)
   const isInReach = (site: string) =>
     areLinked(view, primarySite, site) && podsOn(view, site, view.database).some(({ alive }) => alive)
-  return others.find(isInReach) ?? others.at(0)
+  return others.some(isInReach) ? others.filter(isInReach) : others.slice(0, 1)
 }

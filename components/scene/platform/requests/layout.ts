@@ -12,7 +12,7 @@ import {
   type SceneLayout,
 } from '../../kit/layout.ts'
 import { MAP_RADIUS, MAP_ROOM, mapLayout } from '../../map/layout.ts'
-import { podsOn } from './parts.ts'
+import { podsOn, workloadsOf, type Parts, type Subject } from './parts.ts'
 
 export interface SitePlaces {
   /** For the control planes and the stretched storage. */
@@ -30,6 +30,8 @@ export interface SitePlaces {
 }
 
 export interface RequestLayout extends SceneLayout {
+  /** A phone always has room for its voters. */
+  readonly subject: Subject
   readonly radius: number
   readonly textSize: number
   /** Where architectures are compared, each site's load balancer is drawn in the place of its Service. */
@@ -39,6 +41,8 @@ export interface RequestLayout extends SceneLayout {
 
 /** From the outer edge of A or B. The pod's column is also the voters'. */
 const MAP_COLUMNS = { pod: 84, check: 168, database: 214, service: 292, turn: 376 }
+/** The database, or the worker's name, is then straight above the pod. */
+const COLUMNS_WITHOUT_VOTERS = { pod: 124, check: 204, database: 124, service: 316, turn: 376 }
 /** Where a site has several voters, they take two rows of these cells, which clear the database's label. */
 const VOTER_CELL = 64
 const TWO_ROWS_Y = 162
@@ -62,10 +66,11 @@ export const UPRIGHT = {
   footer: { x: 0, y: 510, width: PORTRAIT_WIDTH, height: 40 },
 }
 
-export const requestLayoutOf = (view: PlatformView, isUpright: boolean, showsLoadBalancers: boolean): RequestLayout =>
-  isUpright ? uprightLayout(view, showsLoadBalancers) : wideLayout(view, showsLoadBalancers)
+export const requestLayoutOf = (view: PlatformView, isUpright: boolean, parts: Parts): RequestLayout =>
+  isUpright ? uprightLayout(view, parts.comparison) : wideLayout(view, parts)
 
-function wideLayout(view: PlatformView, showsLoadBalancers: boolean): RequestLayout {
+function wideLayout(view: PlatformView, parts: Parts): RequestLayout {
+  const { subject, comparison } = parts
   const names = view.sites.map(({ name }) => name)
   const [onA, onB = 0, onThird = 0] = names.map(site => mostVotersOn(view, site))
   const widthOf = (voters: number) => VOTER_CELL * Math.max(2, Math.ceil(voters / 2))
@@ -75,18 +80,20 @@ function wideLayout(view: PlatformView, showsLoadBalancers: boolean): RequestLay
     middleWidth: onThird > 1 ? (onThird + 1) * VOTER_CELL : 0,
   })
   const { rows } = map
+  const columns = subject === 'voters' ? MAP_COLUMNS : COLUMNS_WITHOUT_VOTERS
+  const podY = subject === 'workers' ? rows.messages : rows.pods
   const hasLargeVoters = Math.max(onA, onB) === 1
 
   function sidePlaces(index: number): SitePlaces {
     const mirrored = (x: number) => (index === 0 ? x : map.width - x)
-    const at = (column: keyof typeof MAP_COLUMNS, y: number) => ({ x: mirrored(MAP_COLUMNS[column] + extraWidth), y })
+    const at = (column: keyof typeof MAP_COLUMNS, y: number) => ({ x: mirrored(columns[column] + extraWidth), y })
     const hasTwoRows = [onA, onB][index] > 2
     const votesY = hasTwoRows ? TWO_ROWS_Y : rows.voters
     const votesCentre = { x: mirrored(MAP_COLUMNS.pod + extraWidth / 2), y: votesY }
     return {
       votes: boxAround(votesCentre, widthOf(0) + extraWidth, (hasTwoRows || hasLargeVoters ? 2 : 1) * VOTER_CELL),
-      service: at('service', rows.pods),
-      pod: at('pod', rows.pods),
+      service: at('service', podY),
+      pod: at('pod', podY),
       database: at('database', rows.voters),
       address: at('service', rows.requests),
       check: at('check', rows.requests),
@@ -99,8 +106,9 @@ function wideLayout(view: PlatformView, showsLoadBalancers: boolean): RequestLay
   function thirdPlaces(site: string): SitePlaces {
     const { left, right } = map.lanes[site]
     const floor = boxAround({ x: map.width / 2, y: rows.voters }, right - left - 4, 2.2 * MAP_RADIUS)
-    const hasPods = [view.database, view.service!.workload].some(workload => podsOn(view, site, workload).length > 0)
-    const [votes, rest] = splitLeft(floor, hasPods ? (floor.width * onThird) / (onThird + 1) : floor.width)
+    const hasPods = workloadsOf(view, parts).some(workload => podsOn(view, site, workload).length > 0)
+    const voterShare = subject === 'voters' ? onThird / (onThird + 1) : 0
+    const [votes, rest] = splitLeft(floor, floor.width * (hasPods ? voterShare : 1))
     const pod = { x: rest.x + rest.width / 2, y: rows.voters }
     return { votes, pod, database: pod, service: pod, address: pod, check: pod, rowWidth: rest.width, turnX: left }
   }
@@ -109,9 +117,10 @@ function wideLayout(view: PlatformView, showsLoadBalancers: boolean): RequestLay
     ...map,
     // A cross says enough, and a label would touch the third site's contents.
     links: Object.fromEntries(Object.entries(map.links).map(([name, link]) => [name, { ...link, label: undefined }])),
+    subject,
     radius: MAP_RADIUS,
     textSize: 26,
-    serviceSize: { width: 124, height: showsLoadBalancers ? 68 : 48 },
+    serviceSize: { width: 124, height: comparison ? 68 : 48 },
     places: Object.fromEntries(names.map((site, i) => [site, i < 2 ? sidePlaces(i) : thirdPlaces(site)])),
   }
 }
@@ -159,6 +168,7 @@ function uprightLayout({ sites }: PlatformView, showsLoadBalancers: boolean): Re
   return {
     width,
     height: footer.y + footer.height,
+    subject: 'voters',
     radius: 32,
     textSize: 20,
     serviceSize: { width: 96, height: showsLoadBalancers ? 52 : 36 },

@@ -20,7 +20,7 @@ async function play(description: PlatformDescription, actions: PlatformAction[],
 describe('requests', () => {
   it.each<Case>([
     ['nothing', [], 1, ['A → A', 'A → B', 'customers → A']],
-    ['a cut', [cut('A', 'B')], 60, ['A → A', 'A → B, stopped', 'B → C', 'customers → A']],
+    ['a cut', [cut('A', 'B')], 60, ['A → A', 'A → B, stopped', 'A → C', 'B → C', 'customers → A']],
     ['the loss of B', [lose('B')], 5, ['A → A', 'A → B, stopped', 'customers → A']],
     ['the loss of A', [lose('A')], 150, ['B → B', 'customers → B']],
   ])('after %s', async (_, actions, seconds, exchanges) => {
@@ -29,6 +29,7 @@ describe('requests', () => {
 
   it.each<Case>([
     ['a cut', [cut('A', 'B')], 60, ['A → A', 'A → C', 'customers → A']],
+    ['nothing', [], 1, ['A → A', 'A → B', 'A → C', 'customers → A']],
     ['A is isolated', ISOLATE_A, 10, ['A → A', 'A → B, stopped', 'customers → A']],
     ['B has taken over', ISOLATE_A, 150, ['B → B', 'B → C', 'customers → B']],
   ])('with the settings, after %s', async (_, actions, seconds, exchanges) => {
@@ -73,7 +74,8 @@ describe('storage', () => {
 
   it.each<Case>([
     ['the loss of the witness', [lose('C')], 10, ['A → B']],
-    ['a cut', [cut('A', 'B')], 10, ['A → B, stopped', 'B → A, stopped']],
+    ['a cut that the witness settles', [cut('A', 'B')], 10, ['B → A, stopped']],
+    ['a cut without the witness', [lose('C'), cut('A', 'B')], 10, ['A → B, stopped', 'B → A, stopped']],
     ['the loss of A', [lose('A')], 10, ['B → A, stopped']],
   ])('after %s', async (_, actions, seconds, exchanges) => {
     expect(await play(stretched, actions, seconds)).toEqual({ exchanges, faults: [] })

@@ -1,4 +1,4 @@
-/** Decides what is drawn besides the voters, the Service and its pods. */
+/** Decides what is drawn besides the Service and its pods. */
 import { SECOND } from '../../../../sim/ui/numbers.ts'
 import type { EntryPointView, PlatformView, PodView } from '../../../../sim/ui/platform.ts'
 import { areLinked, drawnPrimaryOf } from '../contents.ts'
@@ -6,20 +6,24 @@ import { areLinked, drawnPrimaryOf } from '../contents.ts'
 /** The scenario's fields, which a cue can put in `focus`. */
 export type Setting = 'trafficDistribution' | 'synchronous' | 'releaseVip'
 
+/** What the map's upper floor is for. */
+export type Subject = 'voters' | 'workers' | 'database'
+
 export interface Parts {
+  readonly subject: Subject
   /** What architectures are compared on: the load balancers, every pod, the votes and the API's status. */
   readonly comparison: boolean
   readonly database: boolean
   /** The customers' VIP or DNS name. */
   readonly address: boolean
-  /** The health checks on which a VIP depends. */
-  readonly checks: boolean
-  /** The sites whose worker is shown to be Ready, although requests fail. */
+  /** The sites that show the health check on which their VIP depends. */
+  readonly checkedSites: readonly string[]
+  /** The sites whose worker is shown to be Ready, although A and B are apart. */
   readonly readySites: readonly string[]
   readonly settings: readonly Setting[]
 }
 
-/** A kubelet's default. A failure that lasts longer is one that the workers have reported Ready through. */
+/** A kubelet's default. */
 const LEASE_RENEWAL_PERIOD = 10 * SECOND
 
 /** Everything, until the link between A and B has been the only failure for a while: then only what that involves. */
@@ -28,12 +32,17 @@ export function partsOf(view: PlatformView, focus: readonly string[], comparison
   const isReduced = !comparison && hasLasted && isOnlyMainLinkCut(view)
   const database = view.database !== '' && (!isReduced || involvesDatabase(view, focus))
   const address = sites.length > 1 && (!isReduced || involvesAddress(view, focus))
+  // Once requests stay in their zone, what is left to go wrong is the database.
+  const isAboutDatabase =
+    !comparison && view.service!.prefersSameZone && !view.vms.some(({ name }) => focus.includes(name))
+  const subject = isReduced && !database && !address ? 'workers' : isAboutDatabase ? 'database' : 'voters'
   return {
+    subject,
     comparison,
     database,
     address,
-    checks: address && releasesVip,
-    readySites: isReduced && !database && !address ? readySitesOf(view) : [],
+    checkedSites: address && releasesVip ? sites.filter(site => !hasTakenOver(view, site)) : [],
+    readySites: subject === 'workers' ? readySitesOf(view) : [],
     settings: settingsOf(view, focus),
   }
 }
@@ -49,6 +58,10 @@ export function promotionOf(view: PlatformView): { readonly site: string; readon
   return site && site === operatorSite && site !== third && !areLinked(view, a, b) ? { site, isDone: !successor } : null
 }
 
+/** Whether the site serves every customer from its promoted replica. */
+export const hasTakenOver = (view: PlatformView, site: string) =>
+  promotionOf(view)?.site === site && view.entryPoint!.paths.every(path => path.databaseSite === site && !path.failsAt)
+
 export const holdsAddress = ({ service: { kind, holders, sites } }: EntryPointView, site: string) =>
   (kind === 'vip' ? holders : sites).includes(site)
 
@@ -58,6 +71,11 @@ export const primarySiteOf = (view: PlatformView) => siteOfPod(view, podNamed(vi
 
 export const siteOfPod = ({ nodes }: PlatformView, pod?: Pick<PodView, 'node'>) =>
   nodes.find(({ name }) => name === pod?.node)?.site
+
+export const workloadsOf = (view: PlatformView, parts: Parts) => [
+  view.service!.workload,
+  ...(parts.database ? [view.database] : []),
+]
 
 export const podsOn = (view: PlatformView, site: string, workload: string) =>
   view.pods.filter(pod => pod.workload === workload && siteOfPod(view, pod) === site)
@@ -105,10 +123,9 @@ function settingsOf(view: PlatformView, focus: readonly string[]): Setting[] {
   return (['synchronous', 'releaseVip'] as const).filter(setting => isOn[setting])
 }
 
-/** Empty unless requests have been dying on the cut for a while, which the workers' status explains. */
 function readySitesOf(view: PlatformView): string[] {
   const [a, b, third] = view.sites.map(({ name }) => name)
-  if (!runsApi(view, third) || view.service!.failingFor < LEASE_RENEWAL_PERIOD) return []
+  if (!runsApi(view, third)) return []
   const reports = (pod: PodView) =>
     view.nodes.some(
       node => node.name === pod.node && node.running && node.ready && node.silent < 2 * LEASE_RENEWAL_PERIOD,

@@ -5,16 +5,15 @@ import { isMap } from '../../map/layout.ts'
 import { drawnPrimaryOf } from '../contents.ts'
 import { podAppearanceOf } from '../pod-appearance.ts'
 import type { RequestLayout } from './layout.ts'
-import { isCutOff, podsOn, siteOfPod, type Parts } from './parts.ts'
+import { isCutOff, podsOn, promotionOf, siteOfPod, workloadsOf, type Parts } from './parts.ts'
 
-/** From the edge of a pod to the middle of the label above it. */
+/** From the edge of a pod to the middle of the label. */
 const LABEL_GAP = 24
 
 export function drawnPodsOf(view: PlatformView, layout: RequestLayout, parts: Parts, site: string) {
   const places = layout.places[site]
   const isThird = site === view.sites[2]?.name
-  const workloads = [view.service!.workload, ...(parts.database ? [view.database] : [])]
-  const shown = workloads.flatMap(workload => representativesOf(view, site, workload, parts))
+  const shown = workloadsOf(view, parts).flatMap(workload => representativesOf(view, site, workload, parts))
   return shown.map(pod => {
     const isDatabase = pod.workload === view.database
     const { x, y } = isDatabase ? places.database : places.pod
@@ -23,7 +22,8 @@ export function drawnPodsOf(view: PlatformView, layout: RequestLayout, parts: Pa
     const size = Math.min(2 * layout.radius, places.rowWidth / row.length)
     const box = boxAround({ x: x + (row.indexOf(pod) - (row.length - 1) / 2) * size, y }, size)
     const isBelow = isMap(layout) && !isDatabase && !isThird
-    const isLabelled = pod === (row.find(each => isPrimary(view, each)) ?? row.at(-1)) && !(isBelow && parts.checks)
+    const isLabelled =
+      pod === (row.find(each => isPrimary(view, each)) ?? row.at(-1)) && !(isBelow && parts.checkedSites.includes(site))
     const { label: description, displayState, icon } = podAppearanceOf(view, pod, box, false)
     const isOverloaded = !isDatabase && view.service!.loads.some(load => load.site === site && load.collapsed)
     // A pod that still serves its customers is green, whatever the API thinks of it.
@@ -45,7 +45,7 @@ export function drawnPodsOf(view: PlatformView, layout: RequestLayout, parts: Pa
         tone: isFailing || isReplaced(view, pod) ? ('bad' as const) : ('ink' as const),
         // An upright site is too narrow for the label to follow the primary: it would touch the shop's.
         x: isDatabase && isMap(layout) ? centreOf(box).x : x,
-        y: isBelow ? places.address.y : y - layout.radius - LABEL_GAP,
+        y: y + (isBelow ? 1 : -1) * (layout.radius + LABEL_GAP),
         width: layout.radius * (isMap(layout) && isDatabase ? 6 : 3.4),
       },
     } as const
@@ -74,7 +74,8 @@ function representativesOf(view: PlatformView, site: string, workload: string, p
 function roleOf(view: PlatformView, pod: PodView, hasRoom: boolean): string {
   if (confirmsNothing(view, pod)) return hasRoom ? 'ne confirme rien' : 'bloqué'
   if (isPrimary(view, pod) && !hasRoom) return 'primaire'
-  if (isPrimary(view, pod)) return isReplaced(view, pod) ? 'ancien primaire' : 'base primaire'
+  if (isReplaced(view, pod)) return 'ancien primaire'
+  if (isPrimary(view, pod)) return promotionOf(view)?.isDone ? 'primaire promu' : 'base primaire'
   if (isStopped(view, 'pod', pod.name) || pod.isRestarting) return hasRoom ? 'base arrêtée' : 'base'
   return pod.alive || pod.ready === '0/1' ? 'réplica' : 'base'
 }

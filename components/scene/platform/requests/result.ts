@@ -31,9 +31,9 @@ export function purchasesResultOf(view: PlatformView): Result | null {
   const site = primarySiteOf(view)
   if (uncopied > 0 && site && isCutOff(view, site) && !isClosed && !promotionOf(view)?.isDone)
     return { headline: purchasesText(uncopied), detail: `sur ${site} seulement`, tone: 'warning' }
-  if (isSynchronous && service.served === service.rate && promotionOf(view)?.isDone)
-    return { headline: 'aucun achat perdu', detail: customersText(service), isClause: true, tone: 'good' }
-  return null
+  if (!isSynchronous || service.served < service.rate || !promotionOf(view)?.isDone) return null
+  const detail = service.lost > 0 ? 'cette fois' : customersText(service)
+  return { headline: 'aucun achat perdu', detail, isClause: true, tone: 'good' }
 }
 
 const agreed = (count: number, words: string) => (count > 1 ? `${words}s` : words)

@@ -1,4 +1,4 @@
-/** The lines that requests, writes and reports follow. They keep clear of labels, and end at a cut. */
+/** The lines that requests and writes follow. They keep clear of labels, and end at a cut. */
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { linkName } from '../../../../core/drawing/link-name.ts'
 import { pointAlong, type Point } from '../../kit/layout.ts'
@@ -41,7 +41,7 @@ export function podRoute(view: PlatformView, layout: RequestLayout, entry: strin
     const corner = { x: involvesThirdSite(view, site) ? turnX : places[site].turnX, y: service.y }
     return trim([service, corner, pod], sideGap, radius)
   }
-  if (entry === site) return trim([service, pod], sideGap, radius + CLEARANCE)
+  if (entry === site || pod.y === layout.rows.messages) return trim([service, pod], sideGap, radius + CLEARANCE)
   const corners = involvesThirdSite(view, site)
     ? [{ ...service, y: pod.y }, ...aroundVoters(layout, entry, site)]
     : onMessageLane(layout, service, pod)
@@ -59,15 +59,16 @@ export function writeRoute(
   const { places, radius } = layout
   const [start, end] = [places[from][sender], places[to].database]
   // The third site has one place for its pod and its database.
-  if (start.x === end.x) return []
+  if (start.x === end.x && start.y === end.y) return []
   if (!isMap(layout)) {
     const turnOf = (site: string) => ({ x: places[site].turnX, y: places[site].service.y - WRITE_LANE_OFFSET })
     const turnsToThird = start.x === places[from].turnX ? [] : [from]
     const turns = involvesThirdSite(view, from, to) ? turnsToThird : [from, to]
     return trim([start, ...(from === to ? [] : turns.map(turnOf)), end], radius, radius + CLEARANCE)
   }
-  const endGap = involvesThirdSite(view, to) ? Math.min(radius, places[to].rowWidth / 2) : HIGHLIGHT_CLEARANCE
-  const through = (...corners: Point[]) => trim([start, ...corners, end], 1.5 * radius, endGap)
+  const endGap = involvesThirdSite(view, to) ? radius + CLEARANCE : HIGHLIGHT_CLEARANCE
+  const through = (...corners: Point[]) =>
+    trim([start, ...corners, end], (start.x === end.x ? 1 : 1.5) * radius, endGap)
   const [near, far] = [from, to].map(site => ({ x: places[site].turnX, y: layout.rows.voters }))
   if (involvesThirdSite(view, from)) return through(...aroundVoters(layout, to, from).toReversed())
   if (involvesThirdSite(view, to))
@@ -79,27 +80,14 @@ export function writeRoute(
   return from === to ? through() : through(...onMessageLane(layout, start, end))
 }
 
-/** From a site's worker to the third site's API. */
-export function reportRoute(layout: RequestLayout, from: string, to: string): Point[] {
-  const { pod, service } = layout.places[from]
-  const api = { x: layout.width / 2, y: layout.places[to].pod.y }
-  const corners = isMap(layout) ? [service, { ...service, y: api.y }] : []
-  return trim([pod, ...corners, api], layout.radius + CLEARANCE, layout.radius + 1.5 * CLEARANCE)
-}
-
 const onMessageLane = ({ rows }: MapLayout, ...points: Point[]) => points.map(({ x }) => ({ x, y: rows.messages }))
 
 /** The third site's voters stand between A and its pods, so A's messages pass under them. */
 function aroundVoters(layout: RequestLayout, side: string, third: string): Point[] {
   const { pod, turnX } = layout.places[third]
-  const [x, y] = [turnX - CLEARANCE, layout.sites[third].height]
-  return directionOf(layout, side, third) < 0
-    ? []
-    : [
-        { ...pod, x },
-        { x, y },
-        { ...pod, y },
-      ]
+  if (layout.subject !== 'voters' || directionOf(layout, side, third) < 0) return []
+  const corner = { x: turnX - CLEARANCE, y: layout.sites[third].height }
+  return [{ ...pod, x: corner.x }, corner, { ...pod, y: corner.y }]
 }
 
 const cutBetween = ({ links }: PlatformView, from: string, to: string) =>
@@ -110,7 +98,7 @@ export function routesBeyondCut(view: PlatformView, layout: RequestLayout, from:
   const link = cutBetween(view, from, to)
   if (!link || involvesThirdSite(view, to)) return []
   const farEnd = layout.links[linkName({ from, to })].points.at(-1)!
-  return [[farEnd, ...podRoute(view, layout, from, to).slice(-2)]]
+  return [[farEnd, ...podRoute(view, layout, from, to).slice(1).slice(-2)]]
 }
 
 /** The part of a route that comes before the cross of a cut link, or the wall of a lost site. */

@@ -19,6 +19,7 @@ export function voterCellsOf(view: PlatformView, site: string, room: Box): Box[]
   const count = controlPlanesOn(view, site).length + storage.filter(Boolean).length
   const sizeOn = (rows: number) => Math.min(MAX_CELL_SIZE, room.width / Math.ceil(count / rows), room.height / rows)
   const rows = sizeOn(2) > sizeOn(1) ? 2 : 1
+  if (count === 0) return []
   const columns = Math.ceil(count / rows)
   return grid(boxAround(centreOf(room), columns * sizeOn(rows), rows * sizeOn(rows)), count, columns)
 }
