@@ -6,6 +6,7 @@ import KitChip from '../../kit/KitChip.vue'
 import KitFlow from '../../kit/KitFlow.vue'
 import KitMessage from '../../kit/KitMessage.vue'
 import KitRequests from '../../kit/KitRequests.vue'
+import KitText from '../../kit/KitText.vue'
 import { lengthOf, pathThrough } from '../../kit/layout.ts'
 import { CUSTOMERS } from '../../kit/message-ends.ts'
 import { isMap } from '../../map/layout.ts'
@@ -19,8 +20,6 @@ import { routesBeyondCut } from './routes.ts'
 const { view, layout, parts } = defineProps<{ view: PlatformView; layout: RequestLayout; parts: Parts }>()
 
 const REPORT_PERIOD_MS = 2_400
-/** Half the width of a report, in radii of a pod: a word on the map, an icon on a phone. */
-const REPORT_REACH = { map: 1, phone: 0.5 }
 
 const requests = stableComputed(() => requestFlowsOf(view, layout, parts))
 const writes = stableComputed(() => (parts.database ? writeFlowsOf(view, layout) : []))
@@ -50,14 +49,9 @@ const reports = stableComputed(() =>
     const to = view.sites[2].name
     const [worker, api, y] = [layout.places[from].pod.x, layout.width / 2, layout.places[to].pod.y]
     const step = Math.sign(api - worker) * layout.radius
-    const lineOf = (gap: number) => [worker + (1.8 + gap) * step, api - (1.05 + gap) * step].map(x => ({ x, y }))
-    const route = lineOf(REPORT_REACH[isMap(layout) ? 'map' : 'phone'])
-    return {
-      from,
-      to,
-      arrow: lineOf(0),
-      flow: { route, periodMs: REPORT_PERIOD_MS, speed: (1_000 * lengthOf(route)) / REPORT_PERIOD_MS },
-    }
+    const route = [worker + 1.8 * step, api - 1.25 * step].map(x => ({ x, y }))
+    const flow = { route, periodMs: REPORT_PERIOD_MS, speed: (1_000 * lengthOf(route)) / REPORT_PERIOD_MS }
+    return { from, to, flow, label: { x: layout.places[from].service.x, y: y - 1.2 * layout.radius } }
   }),
 )
 </script>
@@ -80,10 +74,11 @@ const reports = stableComputed(() =>
         />
       </KitFlow>
     </g>
-    <g v-for="{ from, to, arrow, flow } in reports" :key="from" class="report">
-      <KitArrow :points="arrow" tone="good" />
+    <g v-for="{ from, to, label, flow } in reports" :key="from" class="report">
+      <KitArrow :points="flow.route" tone="good" />
+      <KitText v-if="isMap(layout)" v-bind="label" text="Ready" :size="40" tone="good" />
       <KitFlow :flow="flow">
-        <KitMessage v-bind="{ from, to }" :text="isMap(layout) ? 'Ready' : ''" icon="heart" :r="16" tone="good" />
+        <KitMessage v-bind="{ from, to }" icon="heart" :r="layout.radius / 2" tone="good" />
       </KitFlow>
     </g>
     <KitRequests
