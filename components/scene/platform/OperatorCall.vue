@@ -53,7 +53,12 @@ const flow = computed(() => ({
 
 <template>
   <g class="operator-call">
-    <KitText :text="isAnswered ? 'réponse' : 'Allô, l’API ?'" v-bind="label" :y="centre.y - 34" :size="38" />
+    <KitText
+      :text="isAnswered ? 'réponse' : 'Allô, l’API ?'"
+      v-bind="label"
+      :y="centre.y - 34"
+      :size="isAnswered ? 28 : 38"
+    />
     <KitArrow :points="points" :dashed="view.operatorBlocked" :tone="tone" />
     <KitText v-if="tone === 'bad'" text="sans réponse" v-bind="label" :y="centre.y + 46" :size="32" tone="bad" />
     <KitFlow :key="String(isAnswered)" v-slot="{ hasArrived }" :flow="flow">

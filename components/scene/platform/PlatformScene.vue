@@ -35,7 +35,7 @@ import RequestScene from './requests/RequestScene.vue'
 import StorageScene from './StorageScene.vue'
 import { withoutStaleRoutes } from './returning-site.ts'
 import { useAreRequestsMoving } from './useAreRequestsMoving.ts'
-import { witnessRouteOf } from './vm-motion.ts'
+import { vmPlaceOf, witnessRouteOf } from './vm-motion.ts'
 import VoteMessage from './VoteMessage.vue'
 import { witnessMessageOf } from './witness-vote.ts'
 import SceneSvg from '../SceneSvg.vue'
@@ -64,6 +64,9 @@ const terminal = stableComputed(() =>
 /** Nodes leave no free way from the terminal to a control plane. */
 const command = computed(() =>
   terminal.value.at(0)?.kind === 'command' && layout.value.grouping !== 'node' ? commandOf(stableView, at) : null,
+)
+const isVmGrowing = computed(() =>
+  stableView.vms.some(vm => vm.role === 'control-plane' && (vmPlaceOf(vm, layout.value, at).growth?.scale ?? 1) < 1),
 )
 const isLaneBusy = computed(() => {
   const { store, service } = stableView
@@ -127,7 +130,7 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
       :detail="isDetailed"
       @open="openMenu"
     />
-    <LaneArrows v-if="map" :view="stableView" :layout="map" :is-lane-busy="isLaneBusy" />
+    <LaneArrows v-if="map" :view="stableView" :layout="map" :is-lane-busy="isLaneBusy || isVmGrowing" />
     <PlatformFooter
       v-bind="{ view: stableView, at, layout, interactive }"
       :lines="terminal"
