@@ -57,7 +57,8 @@ const slideExtensions = (filepath: string, isSolo: boolean): SlidevPreparserExte
           // Minutes during which the audience watches and nobody speaks.
           Number(frontmatter.watch ?? 0),
           Number(frontmatter.minutes ?? 0),
-        )
+          // Every page downloads these numbers.
+        ).map(seconds => Math.round(100 * seconds) / 100)
       return Promise.resolve(note && escapePlaceholders(process.env.DECK_PUBLIC ? withoutPrivateNotes(note) : note))
     },
   },

@@ -2,7 +2,7 @@
 /** Searchable gallery of the talk's scenarios: a dozen are shown, and a search finds the others. */
 import { computed, ref } from 'vue'
 import { plural } from '../../sim/ui/numbers.ts'
-import { catalogue } from '../player/playback/runs.ts'
+import { catalogue } from '../player/playback/scenario-lookup.ts'
 import { captionsOf } from '../player/playback/story.ts'
 import type { Scenario } from '../../sim/ui/run.ts'
 import { normalizeForSearch, searchTermsOf } from '../../core/article/normalize.ts'

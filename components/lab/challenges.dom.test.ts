@@ -1,7 +1,7 @@
 /** Tests how the lab page recognizes that a simulation is one of its puzzles (challenges). */
 import { expect, it } from 'vitest'
 import { openLink } from '../../sim/formats/share.ts'
-import { findScenario } from '../player/playback/runs.ts'
+import { findScenario } from '../player/playback/scenario-lookup.ts'
 import { fragmentOfRun } from '../share/sharing.ts'
 import { challengeOf, challenges, withPlacement } from './challenges.ts'
 

@@ -11,7 +11,8 @@ import {
   type SharedRun,
 } from '../../sim/ui/formats.ts'
 import { recordInSlices } from '../player/playback/recording.ts'
-import { catalogue, loadWorldOf, runOf } from '../player/playback/runs.ts'
+import { loadWorldOf, runOf } from '../player/playback/runs.ts'
+import { catalogue } from '../player/playback/scenario-lookup.ts'
 
 export type TraceImport =
   /** `notice` is a sentence to show, or null. */

@@ -3,7 +3,7 @@
 import { computed, reactive, ref, toRef, watch } from 'vue'
 import { whenever } from '@vueuse/core'
 import type { FrameBlock } from 'virtual:deck-reading'
-import { scenarioOf } from '../../player/playback/runs.ts'
+import { scenarioOf } from '../../player/playback/scenario-lookup.ts'
 import { positionOf } from '../reading.ts'
 import { useScrolling } from '../viewport.ts'
 import { statusLineOf } from './status-line.ts'

@@ -2,7 +2,7 @@
 /** The scene of a slide's run at one click, or at the outcome of one of its choices. */
 import { shallowRef } from 'vue'
 import { cueFramesOf, type CueFrame } from '../../player/playback/cueFrames.ts'
-import { scenarioOf } from '../../player/playback/runs.ts'
+import { scenarioOf } from '../../player/playback/scenario-lookup.ts'
 import { provideFrontmatter, useNav } from '../../../composables/slidev.ts'
 import { useRenderer } from '../../player/worlds.ts'
 import RunScene from '../../player/RunScene.vue'

@@ -5,7 +5,7 @@
 import { playStory, type Run } from '../../../sim/ui/run.ts'
 import { eventsOf } from '../../../sim/ui/formats.ts'
 import { prepareRun } from '../../player/playback/recording.ts'
-import { scenarioOf } from '../../player/playback/runs.ts'
+import { scenarioOf } from '../../player/playback/scenario-lookup.ts'
 
 /** From worst to best: disk on A only, replicated periodically, written synchronously to both sites. */
 export const SCENARIO_IDS = ['mono-cp-local', 'mono-cp-replicated', 'mono-cp-stretched'] as const

@@ -2,7 +2,8 @@
 import { computed, shallowRef, type ComputedRef } from 'vue'
 import type { Micros } from '../../../sim/ui/numbers.ts'
 import { cueInstant, cuesOf, frameAt, type Frame, type Scenario } from '../../../sim/ui/run.ts'
-import { loadWorldOf, runOf, scenarioOf } from '../playback/runs.ts'
+import { loadWorldOf, runOf } from '../playback/runs.ts'
+import { scenarioOf } from '../playback/scenario-lookup.ts'
 import type { PlaybackController } from '../playback/usePlaybackController.ts'
 import type { Action } from '../../scene/renderer.ts'
 

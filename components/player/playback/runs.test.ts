@@ -5,6 +5,7 @@ import type { TimedAction } from '../../../sim/run/run.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { stating } from '../../../tests/support/stating.ts'
 import type * as Runs from './runs.ts'
+import { scenarioOf } from './scenario-lookup.ts'
 
 const etcdScenarios = scenariosOfWorld('etcd')
 
@@ -24,19 +25,19 @@ beforeEach(async () => {
 
 describe('scenario lookup', () => {
   it.each(scenarios.map(s => s.id))('finds %s', id => {
-    expect(runs.scenarioOf(id)).toMatchObject({ id })
+    expect(scenarioOf(id)).toMatchObject({ id })
   })
 
   it.each(['leader-perdu', 'ELECTION', '', 7, null])('reports %j as unknown', id => {
-    expect(runs.scenarioOf(id)).toEqual(stating(`« ${id} »`, 'inconnu', '…'))
+    expect(scenarioOf(id)).toEqual(stating(`« ${id} »`, 'inconnu', '…'))
   })
 
   it('suggests the nearest id', () => {
-    expect(runs.scenarioOf('replicaton')).toContain('replication')
+    expect(scenarioOf('replicaton')).toContain('replication')
   })
 
   it('points to the frontmatter when the id is missing', () => {
-    expect(runs.scenarioOf(undefined)).toEqual(stating('<Run />', 'scenario:', 'en-tête'))
+    expect(scenarioOf(undefined)).toEqual(stating('<Run />', 'scenario:', 'en-tête'))
   })
 
   it('needs a click for each cue after the first', () => {

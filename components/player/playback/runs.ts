@@ -1,43 +1,22 @@
 /**
- * Looks up simulation scripts (scenarios) and keeps a small per-window LRU cache of their executions (runs). A slide,
- * its preview and the overview share one run when they show the same scenario and log of user actions.
+ * Keeps a small per-window LRU cache of runs. A slide, its preview and the overview share one run when they show
+ * the same scenario and log of user actions.
  */
-import { scenarios } from '../../../sim/ui/catalogue.ts'
 import type { SharedRun } from '../../../sim/ui/formats.ts'
 import {
   cuesOf,
   forkRun,
   loadWorld,
   openRun,
-  suggestFewNames,
   type AnyWorld,
   type Run,
   type Scenario,
   type TimedAction,
 } from '../../../sim/ui/run.ts'
-import { slideScenarios } from './slide-scenarios.ts'
-
-/** Scenarios listed in the gallery of the lab. */
-export const catalogue: readonly Scenario[] = scenarios
 
 const MAX_CACHED_RUNS = 12
 const runs = new Map<string, Run>()
 const worlds = new Map<string, AnyWorld>()
-
-/** Looks in the slides and in the catalogue. A link to captions edited since (`id~hash`) gets the original ones. */
-export function findScenario(id: string): Scenario | undefined {
-  const all = [...slideScenarios(), ...scenarios]
-  return all.find(scenario => scenario.id === id) ?? all.find(scenario => scenario.id === id.split('~')[0])
-}
-
-/** Returns the scenario with this id, or an error message that suggests another. */
-export function scenarioOf(id: unknown): Scenario | string {
-  const found = findScenario(String(id))
-  if (found) return found
-  if (id === undefined) return 'Cette diapositive place <Run /> sans « scenario: » dans son en-tête.'
-  const knownIds = scenarios.map(scenario => scenario.id)
-  return `Le scénario « ${String(id)} » est inconnu${suggestFewNames(String(id), knownIds)}.`
-}
 
 /** A scenario as written, before any user action. Cue 0 at time 0 stands for the first cue, whenever that occurs. */
 export function startOf(scenario: Scenario): SharedRun {

@@ -4,7 +4,8 @@
  */
 import { encodeLink } from '../../../sim/ui/formats.ts'
 import { cueInstant, cuesOf, frameAt, outcomeCueOf, withChoice } from '../../../sim/ui/run.ts'
-import { loadWorldOf, runOf, scenarioOf, startOf } from './runs.ts'
+import { loadWorldOf, runOf, startOf } from './runs.ts'
+import { scenarioOf } from './scenario-lookup.ts'
 
 /**
  * Returns the link fragment of a scenario at a cue and its time (µs), or null for an unknown scenario. The defaults

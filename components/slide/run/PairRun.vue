@@ -4,7 +4,7 @@
  * They reach each cue together, and an action applies to both.
  */
 import { computed, h } from 'vue'
-import { findScenario } from '../../player/playback/runs.ts'
+import { findScenario } from '../../player/playback/scenario-lookup.ts'
 import { useSecondRun } from '../../player/pair/useSecondRun.ts'
 import { useRun } from '../../player/playback/useRun.ts'
 import { isPortrait } from '../../../composables/replay-state.ts'
