@@ -4,17 +4,11 @@
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
+import { parseJson } from '../formats/json-file.ts'
 import { validateFileSize } from '../formats/json.ts'
 import { toScenario, YAML_FILE } from '../formats/scenario-file.ts'
 import { toStored } from '../formats/stored-scenario.ts'
-import {
-  decodeText,
-  formatPosition,
-  parseJson,
-  type FileError,
-  type ParsedData,
-  type Path,
-} from '../formats/text-file.ts'
+import { decodeText, formatPosition, type FileError, type ParsedData, type Path } from '../formats/text-file.ts'
 import { parseYaml } from '../formats/yaml-file.ts'
 import { normalize } from '../kernel/normalize.ts'
 import { firstValidationErrorWithPath } from '../kernel/schema.ts'

@@ -15,7 +15,7 @@ import { baseScenarioSchema, type Scenario, type Step } from '../run/scenario.ts
 import { loadWorld, worldNames } from '../run/worlds.ts'
 import { normalizeAction, normalizeWaits } from './normalize-story.ts'
 import { SETTING_NAMES } from './setting-names.ts'
-import { parseJson, fieldError, type FileError, type ParsedData, type Path } from './text-file.ts'
+import { fieldError, type FileError, type ParsedData, type Path } from './text-file.ts'
 import { fromStored, type StoredScenario } from './stored-scenario.ts'
 
 export const SCENARIO_FILE = /\.(?:json[c5]?|ya?ml)$/i
@@ -41,7 +41,9 @@ interface Issue {
 }
 
 export async function readScenario(text: string, options: ReadOptions = {}): Promise<ReadScenario> {
-  const parse = YAML_FILE.test(options.fileName ?? '') ? (await import('./yaml-file.ts')).parseYaml : parseJson
+  const parse = YAML_FILE.test(options.fileName ?? '')
+    ? (await import('./yaml-file.ts')).parseYaml
+    : (await import('./json-file.ts')).parseJson
   const parsed = parse(text)
   return parsed.ok ? toScenario(parsed, options) : parsed
 }

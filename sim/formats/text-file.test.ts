@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { stating } from '../../tests/support/stating.ts'
-import { formatPosition, parseJson, decodeText } from './text-file.ts'
+import { parseJson } from './json-file.ts'
+import { formatPosition, decodeText } from './text-file.ts'
 
 const valueOrError = (text: string) => {
   const parsed = parseJson(text)

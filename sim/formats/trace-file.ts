@@ -22,7 +22,7 @@ import { validateStoredScenario } from '../run/scenario.ts'
 import { adaptToEngine, resolveScenario, type ResolvedScenario, type ScenarioLookup } from './share.ts'
 import { revisionOf } from './revisions.ts'
 import { loadWorld } from '../run/worlds.ts'
-import { parseJson } from './text-file.ts'
+import { parseJson } from './json-file.ts'
 import { fromStored, toStored, type StoredScenario } from './stored-scenario.ts'
 
 export const TRACE_FORMAT = 'deux-sites-trois-voix/trace/2'
