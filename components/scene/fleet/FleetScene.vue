@@ -118,7 +118,7 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
       />
     </KitSiteMap>
     <template v-for="(points, i) in forwarding" :key="i"
-      ><KitArrow v-if="points?.length" class="forwarding" :points="points" tone="quiet" pointer-events="none"
+      ><KitArrow v-if="points?.length" class="forwarding" :points="points" tone="quiet" style="pointer-events: none"
     /></template>
     <FleetHub
       v-for="site in hubs"
