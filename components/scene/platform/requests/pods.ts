@@ -25,9 +25,10 @@ export function drawnPodsOf(view: PlatformView, layout: RequestLayout, parts: Pa
     const isLabelled =
       pod === (row.find(each => isPrimary(view, each)) ?? row.at(-1)) && !(isBelow && parts.checkedSites.includes(site))
     const { label: description, displayState, icon } = podAppearanceOf(view, pod, box, false)
-    const isOverloaded = !isDatabase && view.service!.loads.some(load => load.site === site && load.collapsed)
+    const failsCheck = parts.checkedSites.includes(site) && view.entryPoint!.service.failingChecks.includes(site)
+    const isOverloaded = view.service!.loads.some(load => load.site === site && load.collapsed)
     // A pod that still serves its customers is green, whatever the API thinks of it.
-    const isFailing = isOverloaded || pod.isRestarting || confirmsNothing(view, pod)
+    const isFailing = pod.isRestarting || (isDatabase ? confirmsNothing(view, pod) : isOverloaded || failsCheck)
     return {
       pod,
       box,
