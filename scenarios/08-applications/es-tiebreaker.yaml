@@ -45,7 +45,7 @@ story:
     where: { voters: 3 }
     plus: 500ms
     afterClick: 3.3s
-    cue: "Il revient. Avec un témoin sur C, il y a trois voix, une par zone."
+    cue: "Il revient. Avec un témoin sur C, il y a trois voix, une par site."
     focus: [es-c]
     expect: { cluster.master: es-a, cluster.health: green }
 

@@ -58,7 +58,7 @@ function copyLabel(copy: CopyView): string {
       :lost="isDown && !node.unborn"
       :leader="node.mode === 'master'"
       :learner="!node.voter && (showsVotes || isDown)"
-      :tone="node.mode === 'candidate' && !isDown ? 'vote' : 'ink'"
+      :tone="node.mode === 'candidate' && !isDown && !node.votingOnly ? 'vote' : 'ink'"
     >
       <KitTimer v-if="timer !== undefined && !highlight" :r="MAP_RADIUS + 9" :remaining="timer" />
     </KitVoter>

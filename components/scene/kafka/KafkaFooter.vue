@@ -2,17 +2,17 @@
 /** Draws what decides the fate of Kafka's records (settings, a command or an election), and the producers' results. */
 import type { KafkaView } from '../../../sim/ui/kafka.ts'
 import KitButton from '../kit/KitButton.vue'
-import KitFaces from '../kit/KitFaces.vue'
+import KitIcon from '../kit/KitIcon.vue'
 import KitOutcome from '../kit/KitOutcome.vue'
 import KitTally from '../kit/KitTally.vue'
 import KitTerminal from '../kit/KitTerminal.vue'
 import KitText from '../kit/KitText.vue'
-import { boxAround, centreOf, grid, type Point } from '../kit/layout.ts'
+import { centreOf, grid, type Point } from '../kit/layout.ts'
 import { isMap } from '../map/layout.ts'
 import MapResult from '../map/MapResult.vue'
 import MapVerdict from '../map/MapVerdict.vue'
 import { stableComputed, stableItems } from '../stable.ts'
-import { electionOf, mapResultOf, outcomeLines, replicationVerdict, settingLines } from './footer.ts'
+import { electionOf, facesOf, mapResultOf, outcomeLines, replicationVerdict, settingLines } from './footer.ts'
 import { isIsrOnSeveralSites } from './isr-frames.ts'
 import { clientHistory, describeClient, partitionText } from './labels.ts'
 import type { KafkaLayout } from './layout.ts'
@@ -22,6 +22,7 @@ const { cluster, layout } = defineProps<{ cluster: KafkaView; layout: KafkaLayou
 defineEmits<{ open: [target: Target, at: Point] }>()
 
 const MAX_ONE_LINE_CHARACTERS = 36
+const FACE_SIZE = 52
 
 const strip = stableComputed(() => {
   const lines = settingLines(cluster)
@@ -54,6 +55,12 @@ const producers = stableItems(() =>
       }
     }),
 )
+const faces = stableComputed(() => {
+  if (!isMap(layout) || producers.value.length !== 1) return []
+  const row = facesOf(cluster.clients.find(({ kind }) => kind === 'producer')!)
+  const [size, y] = [Math.min(FACE_SIZE, layout.result.width / row.length), layout.rows.requests]
+  return row.map((face, i) => ({ ...face, size, y, x: layout.width / 2 + (i - (row.length - 1) / 2) * size }))
+})
 </script>
 
 <template>
@@ -86,23 +93,13 @@ const producers = stableItems(() =>
   <template v-for="{ name, label, box, lines, result, isBetweenSites } in producers" :key="name">
     <MapResult v-if="result && isMap(layout) && isBetweenSites" v-bind="result" :layout="layout" />
     <KitOutcome v-else v-bind="{ box, lines }" />
-    <KitFaces
-      v-if="result?.count && isMap(layout) && !isBetweenSites"
-      v-bind="{ count: result.count, served: result.served ?? 0, waiting: result.waiting }"
-      :box="
-        boxAround(
-          { x: layout.width / 2, y: layout.rows.requests },
-          Math.min(layout.result.width, 52 * result.count),
-          36,
-        )
-      "
-    />
     <KitButton
       class="client"
       v-bind="{ box, label, interactive }"
       @open="$emit('open', { kind: 'client', name }, centreOf(box))"
     />
   </template>
+  <g class="faces"><KitIcon v-for="(face, i) in faces" :key="i" v-bind="face" /></g>
   <KitText
     v-for="(row, i) in layout.clientRows"
     :key="i"

@@ -42,6 +42,7 @@ export function replicationVerdict({ partitions, brokers }: KafkaView) {
   if (partitions.length !== 1) return undefined
   const [{ leader, led, isr, minInsync, onLeaderSiteOnly, forced }] = partitions
   const isTakingOver = brokers.some(({ name, status }) => name === leader && status === 'up')
+  if (isr.length === 0) return { text: 'ISR vide, pas de leader', tone: 'bad' } as const
   if (!led) return isTakingOver ? undefined : ({ text: 'plus de leader', tone: 'bad' } as const)
   if (isr.length < minInsync) return { text: `il faut ${minInsync} copies`, tone: 'bad' } as const
   if (onLeaderSiteOnly === 0 || forced) return undefined
@@ -61,22 +62,27 @@ export function activityOf(
   return epoch > 0 ? { text: `leader\u00A0: ${leader}`, tone: 'vote' } : undefined
 }
 
-/** A producer's `outcomeLines` as props of `MapResult`, with a face per record. Undefined if they need three lines. */
+/** A producer's `outcomeLines` as props of `MapResult`. Undefined if they need three lines. */
 export function mapResultOf([total, worst, third]: readonly OutcomeLine[], { counts }: ClientView) {
   if (third && worst.tone !== 'good') return undefined
   const kept = counts.acknowledged + counts.copied + counts['out-of-reach']
-  const count = kept + counts.waiting + counts.lost + (worst.tone === 'bad' ? counts.refused + counts.unknown : 0)
   const loss = counts.lost > 0 && {
     headline: plural(counts.lost, 'perdue', 'perdues'),
     detail: `sur ${plural(kept + counts.lost, 'confirmée', 'confirmées')}`,
   }
-  const faces = count > 0 && {
-    count: Math.min(count, MAX_FACES),
-    served: kept / count,
-    waiting: counts.waiting / count,
-  }
-  return { headline: worst.text.split(',')[0], detail: total.text, tone: worst.tone, ...loss, ...faces }
+  return { headline: worst.text.split(',')[0], detail: total.text, tone: worst.tone, ...loss }
 }
+
+/** One per recent record, in the order of the logs. A loss is counted among the answered records only. */
+export const facesOf = ({ sent, counts }: ClientView) =>
+  sent
+    .filter(({ fate }) => fate !== 'waiting' || counts.lost === 0)
+    .slice(-MAX_FACES)
+    .map(({ fate }) => {
+      if (fate === 'waiting') return { name: 'smiley-meh', tone: 'warning' } as const
+      if (['lost', 'refused', 'unknown'].includes(fate)) return { name: 'smiley-sad', tone: 'bad' } as const
+      return { name: 'smiley', tone: 'good' } as const
+    })
 
 /** The tally of the best-placed controller, while its cluster has no active one. */
 export function electionOf({ controllers, quorums }: KafkaView) {

@@ -19,6 +19,8 @@ const { layout, site, machines, joinsMiddle } = defineProps<{
   joinsMiddle?: boolean
 }>()
 
+const MIN_SENTENCE_WIDTH = 260
+
 const lane = computed(() => layout.lanes[site])
 const wire = computed(() => {
   const { left, right, entryX, y } = lane.value
@@ -41,8 +43,12 @@ const wire = computed(() => {
   <template v-if="!isMap(layout) || !isMiddleSite(layout, site)">
     <KitText
       v-if="waited > 0"
-      v-bind="{ x: (lane.left + lane.right) / 2, y: lane.y, size: 26, width: lane.above.width - 24, lines: 2 }"
-      :text="lost ? `muet depuis ${spanText(waited)}` : `${spanText(waited)} de retard`"
+      v-bind="{ x: (lane.left + lane.right) / 2, y: lane.y, size: 26, width: lane.above.width }"
+      :text="
+        lost
+          ? `muet${lane.above.width < MIN_SENTENCE_WIDTH ? '' : ' depuis'} ${spanText(waited)}`
+          : `${spanText(waited)} de retard`
+      "
       :tone="lost ? 'ink' : 'bad'"
     />
     <path v-else-if="!lost" :d="wire" fill="none" stroke="var(--link)" stroke-width="3" />
