@@ -87,6 +87,16 @@ const applicationsLabel = computed(() =>
 </script>
 
 <template>
+  <g v-for="{ name, face, icon, tone, x, y } in applications" :key="name" :transform="`translate(${x} ${y})`">
+    <template v-if="map">
+      <KitIcon :name="face" :x="-84" :size="Math.min(50, box.height / applications.length)" :tone="tone" />
+      <KitText :text="name" :x="-50" :width="box.width / 2 + 40" anchor="start" />
+    </template>
+    <template v-else>
+      <KitIcon :name="face" :y="-box.height * 0.2" :size="box.height * 0.58" :tone="tone" />
+      <KitIcon :name="icon" :y="box.height * 0.3" :size="box.height * 0.4" />
+    </template>
+  </g>
   <KitButton
     v-if="view.service"
     class="users"
@@ -95,16 +105,6 @@ const applicationsLabel = computed(() =>
     :interactive="interactive"
     @open="emit('open', view.service.name)"
   >
-    <g v-for="{ name, face, icon, tone, x, y } in applications" :key="name" :transform="`translate(${x} ${y})`">
-      <template v-if="map">
-        <KitIcon :name="face" :x="-84" :size="Math.min(50, box.height / applications.length)" :tone="tone" />
-        <KitText :text="name" :x="-50" :width="box.width / 2 + 40" anchor="start" />
-      </template>
-      <template v-else>
-        <KitIcon :name="face" :y="-box.height * 0.2" :size="box.height * 0.58" :tone="tone" />
-        <KitIcon :name="icon" :y="box.height * 0.3" :size="box.height * 0.4" />
-      </template>
-    </g>
     <MapResult v-if="map && applications.length === 0" v-bind="{ ...faces, ...mapLines }" :layout="map" />
     <KitFaces
       v-else-if="applications.length === 0"

@@ -94,8 +94,8 @@ const statistics = stableComputed(() => (detail ? statisticsTextsOf(view, [timeO
     v-if="timeOfDay && !detail && view.controlPlane.members > 0"
     class="clock"
     :text="timeOfDay"
-    :y="middleY"
-    :size="68"
+    :y="middleY - 5"
+    :size="66"
     anchor="start"
   />
   <template v-if="view.controlPlane.members > 0">
