@@ -149,7 +149,8 @@ describe('three zones', () => {
 
   it('puts each address on the load balancer that its clients use', () => {
     const scene = drawWithout('A', threeSites(1, 1, { ...shop, entryPoint: { sites: ['A', 'B'], service: 'dns' } }))
-    expect(scene.findAll('.load-balancer').map(each => each.text().match(/VIP|DNS/g))).toEqual([['DNS'], ['VIP']])
+    const badges = scene.findAll('.load-balancer').map(each => each.findAll('[data-group]'))
+    expect(badges.map(own => own.flatMap(badge => badge.text().match(/VIP|DNS/g) ?? []))).toEqual([['DNS'], ['VIP']])
   })
 
   it('counts the votes of running sites only', () => {
