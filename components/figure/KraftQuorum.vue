@@ -110,9 +110,10 @@ const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, .
         v-bind="{ text: comment, x: MAP.width - 24, y: centreOf(MAP.command).y, anchor: 'end', regular: true }"
       />
     </template>
-    <g :transform="`translate(${centreOf(layout.result).x} ${centreOf(layout.result).y - geometry.tally.rise})`">
+    <g
+      :transform="`translate(${centreOf(layout.result).x} ${centreOf(layout.result).y - geometry.tally.rise}) scale(${geometry.tally.scale})`"
+    >
       <KitTally
-        :transform="`scale(${geometry.tally.scale})`"
         :votes="voters.filter(voter => !isLost(voter.site)).length"
         :total="voters.length"
         :width="layout.result.width / geometry.tally.scale"

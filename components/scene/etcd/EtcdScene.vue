@@ -76,7 +76,7 @@ const backupValue = computed(() => formatKeyValue(view.backup?.store.at(-1)?.joi
 /** From the backup to each restored member, until it holds something newer. */
 const restores = stableItems(() =>
   view.members
-    .filter(({ diskChange }) => view.backup && diskChange?.kind === 'restored')
+    .filter(({ diskChange }) => BACKUP in layout.value.clients && diskChange?.kind === 'restored')
     .filter(({ log, voters = [] }) => voters.length <= 1 && !log.some(({ write }) => write))
     .map(({ name }) => tripOf(view, layout.value, { from: BACKUP, to: name }, { width: 0, height: 0 })!.trail),
 )
@@ -175,7 +175,7 @@ function siteStatusOf(site: string, index: number): string | undefined {
       @open="openMenu({ kind: 'client', name: client.name }, layout.clients[client.name])"
     />
     <BackupFile
-      v-if="view.backup"
+      v-if="view.backup && BACKUP in layout.clients"
       :place="layout.clients[BACKUP]"
       :value="backupValue"
       :lost="lostSites.includes(view.backup.site)"

@@ -110,7 +110,9 @@ export function layoutOf(placement: Placement, format: Format = 'slide', isOnPap
   const slideShape = placement.clients.length === 0 ? LARGE_SHAPE : hasOnlyKubectl ? TALL_SHAPE : FULL_SHAPE
   const usualShape = hasLogs ? LOG_SHAPE : format === 'slide' || narrow ? slideShape : SHAPES[format]
   const membersIn = (site: string) => placement.members.filter(m => m.site === site)
-  const backups = placement.backup ? [{ name: BACKUP, ...placement.backup }] : []
+  // On a phone, a backup beside two clients would make all three too small to read.
+  const isCrowded = (narrow || portrait) && placement.clients.filter(c => c.site === placement.backup?.site).length > 1
+  const backups = placement.backup && !isCrowded ? [{ name: BACKUP, ...placement.backup }] : []
   const clientsIn = (site: string) => [...backups, ...placement.clients].filter(c => c.site === site)
   const mostClients = Math.max(...placement.sites.map(site => clientsIn(site).length))
   const clientsHeight = hasClientsBelow ? Math.min(mostClients, narrow ? 2 : 1) * CLIENT_ROW.height : 0
@@ -146,7 +148,7 @@ export function layoutOf(placement: Placement, format: Format = 'slide', isOnPap
         : splitLeft(interior, interior.width - clientsWidth)
     // The third site is lower than the others, and scaling a full shape down would make its labels too small.
     const smallerShape = usualShape === TALL_SHAPE ? FULL_SHAPE : usualShape === FULL_SHAPE ? COMPACT_SHAPE : usualShape
-    const shape = memberArea.height < 0.9 * usualShape.height ? smallerShape : usualShape
+    const shape = memberArea.height < (format === 'slide' ? 1 : 0.9) * usualShape.height ? smallerShape : usualShape
     for (const { name, cell, scale } of packInGrid(membersIn(site), memberArea, {
       ...shape,
       width: narrow ? NARROW_MEMBER_MIN_WIDTH : MEMBER_MIN_WIDTH,

@@ -35,7 +35,7 @@ const promotion = computed(() => {
 <template>
   <KitArrow v-if="promotion" :points="promotion" />
   <g :class="{ operator: note.cause === 'person' }" :transform="`translate(${layout.decider!.x} ${layout.decider!.y})`">
-    <KitText :text="name" :y="-RADIUS - 34" :size="note.cause === 'person' ? 44 : 34" :width="300" />
+    <KitText :text="name" :y="-RADIUS - 34" :size="note.cause === 'person' ? 38 : 34" :width="300" />
     <circle v-if="highlight" :r="RADIUS + 14" fill="var(--gold)" />
     <circle :r="RADIUS" fill="var(--surface)" stroke="var(--ink)" stroke-width="5" />
     <KitTimer v-if="timeoutLeft !== undefined" :r="RADIUS" :remaining="timeoutLeft" />

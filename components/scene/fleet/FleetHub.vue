@@ -76,7 +76,9 @@ const lines = computed(() => {
         v-bind="{ box, interactive }"
         :label="hub.up ? site.name : `${site.name} : éteint`"
         @open="$emit('open', { kind: 'site', name: site.name }, centreOf(box))"
-      >
+      />
+      <!-- Outside the button, whose name must start with its visible text. -->
+      <g pointer-events="none">
         <KitText
           v-for="(text, i) in lines"
           :key="i"
@@ -84,7 +86,7 @@ const lines = computed(() => {
           :size="i === 0 ? 28 : 26"
           :tone="hub.up && i === 0 ? 'vote' : 'ink'"
         />
-      </KitButton>
+      </g>
     </g>
   </g>
 </template>

@@ -5,11 +5,11 @@ import type { Tone } from '../../../core/drawing/tones.ts'
 import KitIcon from '../kit/KitIcon.vue'
 import KitMessage from '../kit/KitMessage.vue'
 
-defineProps<{ icon: IconName; tone?: Tone; from?: string; to?: string; y?: number }>()
+defineProps<{ icon: IconName; tone?: Tone; from: string; to: string }>()
 </script>
 
 <template>
-  <KitMessage v-bind="{ from, to, y }">
+  <KitMessage v-bind="{ from, to }">
     <circle r="20" fill="var(--surface)" />
     <KitIcon :name="icon" :size="46" :tone="tone" />
   </KitMessage>
