@@ -3,6 +3,7 @@
 import { fillOf } from '../../../core/drawing/tones.ts'
 import type { BrokerView, KafkaView } from '../../../sim/ui/kafka.ts'
 import KitChip from '../kit/KitChip.vue'
+import { isMap } from '../map/layout.ts'
 import { stableComputed } from '../stable.ts'
 import { isrFrames } from './isr-frames.ts'
 import { isDown } from './labels.ts'
@@ -26,7 +27,8 @@ function labelOf(brokers: readonly BrokerView[]): string {
   if (brokers.length < isr.length) return 'à jour (ISR)'
   // A late replica also stays in it for a while.
   const lateCount = brokers.filter(broker => broker.replicas.some(({ lag }) => lag > 0)).length
-  return `ISR\u00A0: ${lateCount > 0 ? `${lateCount} en retard` : `${isr.length} sur ${replicas}`}`
+  if (lateCount > 0) return `ISR\u00A0: ${lateCount} en retard`
+  return `ISR\u00A0: ${isr.length} ${isMap(layout) ? 'à jour ' : ''}sur ${replicas}`
 }
 </script>
 

@@ -10,7 +10,7 @@ const ICONS = { good: 'check-circle', warning: 'hourglass-medium', vote: 'hourgl
 </script>
 
 <template>
-  <g class="verdict">
+  <g class="map-verdict">
     <KitIcon :name="ICONS[tone]" :x="box.x + 32" :y="centreOf(box).y" :size="54" :tone="tone" />
     <KitText
       v-bind="{ text, tone }"

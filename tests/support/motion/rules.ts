@@ -45,7 +45,7 @@ const crownHasVisibleMajority: Rule = ({ root, view }, earlier) => {
 }
 
 const verdictDoesNotFlicker: Rule = (picture, earlier) =>
-  ['consequence', 'outcome', 'faces', 'tally', 'verdict'].flatMap(part => {
+  ['consequence', 'outcome', 'faces', 'tally', 'map-verdict'].flatMap(part => {
     const recent = earlier.filter(({ click, ms }) => click === picture.click && picture.ms - ms <= MIN_VERDICT_MS)
     if (recent.length < 2) return []
     const [now, before] = [picture, recent.at(-1)!].map(each => verdictOf(each, part))
