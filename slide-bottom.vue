@@ -8,7 +8,7 @@
 import { computed } from 'vue'
 import SlideBackground from './components/slide/SlideBackground.vue'
 import { chapterLabel, chapterOf } from './core/chapters.ts'
-import { textWidth } from './core/drawing/text-width.ts'
+import { needsHeader } from './core/theme/header.ts'
 import { themeList } from './composables/theme-config.ts'
 import { useNav, useSlideContext } from './composables/slidev.ts'
 
@@ -21,18 +21,7 @@ const chapter = computed(() =>
     ? undefined
     : chapterOf(slides.value, $page.value),
 )
-
-/** What the chapter and the source can share, px. */
-const FOOTER_WIDTH = 840
-/**
- * The chapter is on the source's line, and the title at the very top. A header above the title takes the chapter where
- * that could cause a collision: with logos, a template, a draft badge or a long source.
- */
-const hasHeader = computed(() => {
-  const footer = `${chapter.value ? chapterLabel(chapter.value) : ''} Source : ${$frontmatter.source ?? ''}`
-  const hasExtras = themeList('logos').length > 0 || $frontmatter.background || $frontmatter.draft
-  return hasExtras || textWidth(footer, 16) > FOOTER_WIDTH
-})
+const hasHeader = computed(() => needsHeader($frontmatter, chapter.value, themeList('logos')))
 </script>
 
 <template>

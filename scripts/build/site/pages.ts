@@ -3,6 +3,8 @@ import type { Section } from 'virtual:deck-reading'
 import { unescapeHtml } from '../../../core/article/markup.ts'
 import { pageTitle, SITE_PAGES, type SitePage } from '../../../core/site-pages.ts'
 import { escapeHtml } from '../../../core/html.ts'
+import { assignChapters } from '../../../core/chapters.ts'
+import { needsHeader } from '../../../core/theme/header.ts'
 import { ROOT, type SourceDeck } from '../deck.ts'
 import { readingOf } from '../reading/plugin.ts'
 import { plainText } from '../reading/slide-html.ts'
@@ -31,15 +33,19 @@ export async function sitePages({ slides, headmatter }: SourceDeck): Promise<Pag
   const { article } = await readingOf(ROOT)
   const deckTitle = String(headmatter.title ?? '')
   const sections = article.chapters.flatMap(chapter => chapter.sections).sort((a, b) => a.no - b.no)
+  const chapters = assignChapters(slides)
+  const logos = (headmatter.themeConfig as { logos?: unknown } | undefined)?.logos
   const slidePages = sections.map((section): Omit<Page, 'path'> => {
-    const { layout, question } = slides[section.no - 1].frontmatter
+    const { frontmatter } = slides[section.no - 1]
+    const { layout, question } = frontmatter
+    const hasHeader = needsHeader(frontmatter, chapters[section.no - 1], logos)
     const blocks = section.no === 1 && article.shortAnswer.length > 0 ? article.shortAnswer : section.blocks
     const heading = question ? plainText(String(question)) : section.title
     return {
       title: section.title === deckTitle ? deckTitle : `${section.title} · ${deckTitle}`,
       description: describe(blocks) || article.description,
       body: async render =>
-        slidePlaceholder(heading, String(layout ?? 'default')) +
+        slidePlaceholder(heading, String(layout ?? 'default'), hasHeader) +
         `<noscript>${await render('/components/site/SlideText.vue', { section: { ...section, blocks } })}</noscript>`,
     }
   })
@@ -83,6 +89,6 @@ function describe(blocks: Section['blocks']): string {
 }
 
 /** The title, where the slide will show it. `components/site/prerendered.ts` removes it. */
-export function slidePlaceholder(title: string, layout: string): string {
-  return `<div class="slide-placeholder" data-layout="${escapeHtml(layout)}"><h1>${escapeHtml(title)}</h1></div>`
+export function slidePlaceholder(title: string, layout: string, hasHeader = false): string {
+  return `<div class="slide-placeholder${hasHeader ? ' with-header' : ''}" data-layout="${escapeHtml(layout)}"><h1>${escapeHtml(title)}</h1></div>`
 }
