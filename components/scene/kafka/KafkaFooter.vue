@@ -40,7 +40,7 @@ const producers = stableItems(() =>
     .filter(client => client.kind === 'producer')
     .map((client, _, all) => {
       const lines = outcomeLines(cluster, client)
-      const result = all.length === 1 ? mapResultOf(lines, client) : undefined
+      const result = all.length === 1 ? mapResultOf(cluster, lines, client) : undefined
       // The result goes to the strip while the ISR's outline crosses its place.
       const isBetweenSites = !!result && isMap(layout) && !isIsrOnSeveralSites(cluster)
       const box = isBetweenSites ? layout.result : layout.boxes[client.name]

@@ -40,13 +40,11 @@ export function settingLines({ partitions, clients }: KafkaView): TerminalLine[]
 /** What the ISR of the only partition means for writes. Undefined if there is nothing to remark. */
 export function replicationVerdict({ partitions, brokers }: KafkaView) {
   if (partitions.length !== 1) return undefined
-  const [{ leader, led, isr, minInsync, onLeaderSiteOnly, forced }] = partitions
+  const [{ leader, led, isr, minInsync }] = partitions
   const isTakingOver = brokers.some(({ name, status }) => name === leader && status === 'up')
   if (isr.length === 0) return { text: 'ISR vide, pas de leader', tone: 'bad' } as const
   if (!led) return isTakingOver ? undefined : ({ text: 'plus de leader', tone: 'bad' } as const)
-  if (isr.length < minInsync) return { text: `il faut ${minInsync} copies`, tone: 'bad' } as const
-  if (onLeaderSiteOnly === 0 || forced) return undefined
-  return { text: `${plural(isr.length, 'copie', 'copies')}, un seul site`, tone: 'bad' } as const
+  return isr.length < minInsync ? ({ text: `il faut ${minInsync} copies`, tone: 'bad' } as const) : undefined
 }
 
 /** What a group of controllers does, if the active one is among them. */
@@ -63,8 +61,13 @@ export function activityOf(
 }
 
 /** A producer's `outcomeLines` as props of `MapResult`. Undefined if they need three lines. */
-export function mapResultOf([total, worst, third]: readonly OutcomeLine[], { counts }: ClientView) {
+export function mapResultOf(view: KafkaView, [total, worst, third]: readonly OutcomeLine[], { counts }: ClientView) {
   if (third && worst.tone !== 'good') return undefined
+  if (worst.text === singleSiteRecordsText(view)) {
+    const [noun, count] = [recordNounOf(view), view.partitions[0].onLeaderSiteOnly]
+    const detail = worst.text.replace(String(count), count > 1 ? 'confirmées' : 'confirmée')
+    return { headline: plural(count, noun, `${noun}s`), detail, tone: worst.tone }
+  }
   const kept = counts.acknowledged + counts.copied + counts['out-of-reach']
   const loss = counts.lost > 0 && {
     headline: plural(counts.lost, 'perdue', 'perdues'),
@@ -101,7 +104,7 @@ export function outcomeLines(view: KafkaView, client: ClientView): OutcomeLine[]
   // Every record that was once acknowledged, even if it is now only on a mirror, leaderless or lost.
   const confirmedCount = counts.acknowledged + counts.copied + counts['out-of-reach'] + counts.lost
   const isOnlyProducer = view.clients.filter(({ kind }) => kind === 'producer').length === 1
-  const noun = view.partitions[0].topic === 'commandes' ? 'commande' : 'écriture'
+  const noun = recordNounOf(view)
   const total = isOnlyProducer
     ? plural(confirmedCount, `${noun} confirmée`, `${noun}s confirmées`)
     : `${client.name} : ${plural(confirmedCount, 'confirmée', 'confirmées')}`
@@ -143,6 +146,8 @@ function worstOutcome(view: KafkaView, client: ClientView): OutcomeLine {
   if (singleSiteText) return { text: singleSiteText, tone: 'bad' }
   return waiting > 0 ? { text: `${waiting} en attente`, tone: 'warning' } : { text: '0 perdue', tone: 'good' }
 }
+
+const recordNounOf = ({ partitions }: KafkaView) => (partitions[0].topic === 'commandes' ? 'commande' : 'écriture')
 
 const isCutFromLeader = ({ partitions, brokers, links }: KafkaView, { site }: ClientView) =>
   partitions.every(({ leader }) => !areLinked(links, site, brokers.find(({ name }) => name === leader)?.site ?? site))

@@ -3,6 +3,7 @@
  * are those that add no record: the followers' fetches, the controllers' heartbeats, and the orders that fail.
  */
 import type { BrokerView, ClientView, KafkaView, MessageView } from '../../../sim/ui/kafka.ts'
+import { tripMsOf } from '../kit/flow.ts'
 import { SECOND } from '../../../sim/ui/numbers.ts'
 import { transitPoint } from '../kit/transit.ts'
 import { shorten } from '../lanes/routes.ts'
@@ -124,6 +125,8 @@ function failingOrderFlows(drawing: KafkaDrawing): SteadyFlow[] {
     const to = silent?.name ?? refusing?.leader
     if (!to || drawing.lostSites.includes(client.site)) return []
     const flow = { route: routeOf(drawing, client.name, to), periodMs: 0.75 * PERIOD_MS, lingerMs: 1_200 }
+    // No more are on their way than the result counts as waiting.
+    flow.periodMs = Math.max(flow.periodMs, (tripMsOf(flow) + flow.lingerMs) / Math.min(2, client.counts.waiting || 1))
     // With a new leader, they are only late.
     const isWaiting = silent && partitions.every(({ led }) => led)
     return [
