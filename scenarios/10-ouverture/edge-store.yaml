@@ -19,7 +19,6 @@ story:
     act: { type: cut, from: Magasin, to: Siège }
   - plus: 3s
     cue: "Le lien est coupé : le quorum est sur place, et les caisses vendent."
-    focus: [Magasin–Siège]
 
 choices:
   - { name: couper, label: "Couper le lien", default: true }

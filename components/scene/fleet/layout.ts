@@ -13,6 +13,8 @@ const ROW_HEIGHT = 56
 const MAX_VOTERS_BESIDE_API = 3
 const MAX_NAME_LENGTH_UNDER_FACES = 12
 const MIDDLE_CLUSTER_ROOM = { middleWidth: 230, upperHeight: 300 }
+/** On either side of the first site's application. */
+const ON_SITE_FACES = { xs: [66, 364], width: 104 }
 const HUB_SIZE = { width: 204, height: 142 }
 /** From the outer edge of a site's interior. */
 const COLUMNS = { person: 40, voters: 92, shelf: 120, app: 170, status: 292, database: 316 }
@@ -36,7 +38,14 @@ export function wideLayout({ sites, users }: FleetView, detail: boolean): FleetL
   const { x } = centreOf(map.middle)
   const hasHub = sites.some(site => site.hub)
   const place = (site: SiteView) => (sides.includes(site) ? placeSide : placeMiddle)(site, map, hasHub)
-  const faces = grid(boxAround({ x, y: map.rows.requests }, map.result.width - 8, 52), users.length)
+  // The users of the only cluster are on its site, like the tills of a store.
+  const areUsersOnSite =
+    namesFaces &&
+    ordered.every((site, i) => Boolean(site.cluster) === (i === 0)) &&
+    users.every(({ to }) => to === ordered[0].name)
+  const faces = areUsersOnSite
+    ? ON_SITE_FACES.xs.map(faceX => boxAround({ x: faceX, y: map.rows.requests }, ON_SITE_FACES.width, 52))
+    : grid(boxAround({ x, y: map.rows.requests }, map.result.width - 8, 52), users.length)
   const note = { ...map.footer, y: map.footer.y + MAP_ROOM.stripHeight - NOTE_HEIGHT, height: NOTE_HEIGHT }
   const layout: FleetLayout = {
     ...map,

@@ -1,7 +1,7 @@
 /** What moves in the fleet drawing: customers' requests, the database's copies, and the messages that decide. */
 import { linkName } from '../../../core/drawing/link-name.ts'
 import type { FleetView, FlightView, UsersView } from '../../../sim/ui/fleet.ts'
-import { centreOf, lengthOf, type Point } from '../kit/layout.ts'
+import { centreOf, lengthOf, type Box, type Point } from '../kit/layout.ts'
 import { transitPoint } from '../kit/transit.ts'
 import { isBlocked, shorten, stopAtObstacle } from '../lanes/routes.ts'
 import { VOTE_REQUEST, type Flight, type SteadyFlow } from '../lanes/traffic.ts'
@@ -48,15 +48,16 @@ export function flightsOf(view: FleetView, layout: FleetLayout, messages: readon
 export function routeOfUsers(layout: FleetLayout, { name, to }: UsersView): Point[] {
   const [site, { front }] = [layout.sites[to], layout.places[to]]
   const end = { x: front.x, y: front.y + front.size / 2 + CLEARANCE }
-  if (isMap(layout)) return routeOnMap(layout, end)
+  if (isMap(layout)) return routeOnMap(layout, layout.users[name], end)
   if (layout.portrait) return [{ x: CLEARANCE, y: end.y }, end]
   const y = site.y + site.height + 18
   return [{ x: centreOf(layout.users[name]).x, y }, { x: end.x, y }, end]
 }
 
 /** The way to a site above the customers goes round their result. */
-function routeOnMap(layout: MapLayout, end: Point): Point[] {
+function routeOnMap(layout: MapLayout, faces: Box, end: Point): Point[] {
   const { result, rows } = layout
+  if (faces.x < result.x) return customerRoute({ ...layout, result: faces }, end)
   if (Math.abs(end.x - centreOf(result).x) > result.width / 2 + CLEARANCE) return customerRoute(layout, end)
   const corner = { x: result.x - CLEARANCE, y: rows.messages + 20 }
   return [...customerRoute(layout, corner), { x: end.x, y: corner.y }, end]
