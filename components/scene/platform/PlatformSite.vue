@@ -202,6 +202,7 @@ const title = computed(() =>
       v-bind="{ view, at, storage, interactive }"
       :site="site.name"
       :lost="site.lost"
+      :hides-vote="map !== undefined && view.sites.some(({ name }) => isRestartingVms(view, name))"
       :highlight="!site.lost && focus.includes(storage.kind)"
       @open="name => emit('open', { kind: 'vm', name }, storage.box)"
     />

@@ -16,7 +16,7 @@ import KitChip from '../kit/KitChip.vue'
 import KitText from '../kit/KitText.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 
-const { view, at, storage, site, lost, highlight } = defineProps<{
+const { view, at, storage, site, lost, highlight, hidesVote } = defineProps<{
   view: PlatformView
   /** Simulated time, µs. */
   at: number
@@ -24,6 +24,8 @@ const { view, at, storage, site, lost, highlight } = defineProps<{
   storage: StorageItem & { box: Box }
   lost: boolean
   highlight: boolean
+  /** The map draws the witness's vote as an arrow instead. */
+  hidesVote: boolean
   interactive: boolean
 }>()
 const emit = defineEmits<{ open: [vm: string] }>()
@@ -36,7 +38,7 @@ const warning = computed(() =>
 const vote = computed(() => {
   const answer =
     storage.kind === 'witness' && view.stretchedStorage && !isVoteAwaited.value ? witnessAnswerOf(view) : null
-  return answer && !answer.isRefusal ? `vote pour ${answer.site}` : ''
+  return answer && !answer.isRefusal && !hidesVote ? `vote pour ${answer.site}` : ''
 })
 const lines = computed(() => {
   if (storage.kind === 'witness') return vote.value ? ['témoin'] : ['témoin du', 'stockage']

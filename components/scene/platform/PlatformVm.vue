@@ -24,6 +24,8 @@ const { vm, box, member, overloaded, detail } = defineProps<{
   /** False draws no role, for a scene in which nobody has spoken of a leader yet. */
   showsRole: boolean
   overloaded?: boolean
+  /** One label above the site's VMs already says that they are starting. */
+  hasSharedLabel?: boolean
   highlight: boolean
   detail: boolean
   interactive: boolean
@@ -68,8 +70,12 @@ const tone = computed(() => (isLost.value ? 'lost' : isBooting.value ? 'warning'
       :leader="showsRole && member?.role === 'leader'"
       :tone="warning ? 'warning' : showsRole && member?.role === 'candidate' ? 'vote' : 'ink'"
     >
+      <g v-if="isBooting && hasSharedLabel" :transform="`translate(${0.9 * circle.r} ${0.7 * circle.r})`">
+        <circle r="21" fill="var(--warning-fill)" />
+        <KitIcon name="hourglass-medium" :size="28" tone="white" />
+      </g>
       <KitIcon
-        v-if="isBooting && box.width < MIN_WIDTH_FOR_CHIP"
+        v-else-if="isBooting && box.width < MIN_WIDTH_FOR_CHIP"
         name="hourglass-medium"
         :y="member ? -circle.r - 22 : circle.r + 22"
         :size="40"

@@ -3,8 +3,9 @@
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import { lengthOf, pointAlong, type Box } from '../kit/layout.ts'
+import { isMap } from '../map/layout.ts'
 import { stableItems } from '../stable.ts'
-import { isOverloaded } from './contents.ts'
+import { isOverloaded, isRestartingVms } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import PlatformVm from './PlatformVm.vue'
@@ -32,7 +33,13 @@ const placedVms = stableItems(() =>
       const place = vmPlaceOf(vm, layout, at)
       const member = view.store?.members.find(({ name }) => name === vm.name)
       return {
-        shape: { vm, member, box: place.box, overloaded: isOverloaded(view, vm.name) },
+        shape: {
+          vm,
+          member,
+          box: place.box,
+          overloaded: isOverloaded(view, vm.name),
+          hasSharedLabel: isMap(layout) && isRestartingVms(view, vm.site),
+        },
         transform: transformOf(place),
         arrow: vm.role === 'control-plane' && !layout.isStacked ? arrowOf(place) : undefined,
       }

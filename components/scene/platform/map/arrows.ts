@@ -7,6 +7,7 @@ import { areLinked, isRestartingVms, isSiteLost } from '../contents.ts'
 import { podBox, siteLayoutOf } from '../layout.ts'
 import { linkBetween } from '../links.ts'
 import { serviceCallOf } from '../service-call.ts'
+import { witnessAnswerOf } from '../storage-sides.ts'
 import { awaitedPodOf, evictionWaitText } from '../workload-fates.ts'
 import type { PlatformMap } from './layout.ts'
 import { inwardsOf, loadBalancerIconOf } from './routes.ts'
@@ -104,12 +105,25 @@ const mirroring: Source = (view, map) => {
   return { label: there.label, arrows: [...there.arrows, ...back.arrows], tone: 'ink' }
 }
 
-/** It only names the arrows that the VMs draw from their disks. */
+/** The witness's vote goes to the disks that may go on. */
+const witnessVote: Source = (view, map) => {
+  const answer = view.stretchedStorage && witnessAnswerOf(view)
+  const disks = answer && siteLayoutOf(map, answer.site).storage.find(({ kind }) => kind === 'disks')?.box
+  if (!answer || !disks || answer.isRefusal || !isRestartingVms(view, answer.site)) return undefined
+  const to = { x: centreOf(disks).x + 36 * inwardsOf(map, answer.site), y: disks.y + 16 }
+  return { ...alongLane(map, `vote pour ${answer.site}`, centreOf(map.middle).x, to, map.rows.messages), tone: 'vote' }
+}
+
+/** Above the VMs, which draw their own arrows from the disks. */
 const restart: Source = (view, map) => {
   const site = runningSidesOf(view, map).find(({ site }) => isRestartingVms(view, site))?.site
   if (!site) return undefined
-  const x = centreOf(map.sites[site]).x + 70 * inwardsOf(map, site)
-  return { label: { text: 'vSphere HA relance', x, y: map.rows.messages }, tone: 'gold', arrows: [] }
+  const leader = view.store?.members.find(({ role }) => role === 'leader')
+  const isTopTaken =
+    siteLayoutOf(map, site).hasOperatorOnTop || view.vms.some(vm => vm.name === leader?.name && vm.site === site)
+  const x = centreOf(map.sites[site]).x + (isTopTaken ? 0 : 48 * inwardsOf(map, site))
+  const label = { text: 'vSphere HA les relance', x, y: isTopTaken ? map.rows.messages : map.lanes[site].above.y + 10 }
+  return { label, tone: 'gold', arrows: [] }
 }
 
 /** A StatefulSet replaces a pod only once it is known to have stopped. */
@@ -125,6 +139,6 @@ const awaitedPod: Source = (view, map) => {
 
 /** The lane has room for one story, so the first that applies is drawn. */
 export function arrowsOf(view: PlatformView, map: PlatformMap): NamedArrows[] {
-  const stories = [[restart], [lostEntryPoint], [awaitedPod], [databaseCall, promotion], [mirroring]]
+  const stories = [[witnessVote, restart], [lostEntryPoint], [awaitedPod], [databaseCall, promotion], [mirroring]]
   return stories.map(story => story.flatMap(source => source(view, map) ?? [])).find(({ length }) => length) ?? []
 }
