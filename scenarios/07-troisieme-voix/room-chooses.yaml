@@ -12,13 +12,13 @@ story:
 
   - plus: 5s
     act: { type: cut, from: A, to: B }
-  - plus: 3s
-    afterClick: 2s
+  - plus: 8s
+    afterClick: 3s
     cue: 'Rien n’est éteint, et un client sur deux n’a pas de réponse.'
     expect: { entryPoint.paths.1.share: 0.5, entryPoint.paths.1.failsAt: pod }
 
   # Longer than Kubernetes takes to evict the pods of a lost node.
-  - plus: 5min 57s
+  - plus: 5min 52s
     afterClick: 4s
     cue: 'Les workers restent Ready : A envoie toujours des requêtes vers B.'
     expect:
