@@ -55,13 +55,14 @@ const headings = stableComputed(() => sites.value.map(siteHeading))
 const running = stableItems(() => sites.value.map(({ name }) => runningOn(fleet, name)))
 const purchases = stableItems(() => sites.value.map(site => purchasesOn(fleet, site, isFocused('copies'))))
 const forwarding = stableComputed(() => sites.value.map(({ name }) => forwardingRouteOf(fleet, layout.value, name)))
+const readOnlySites = stableComputed(() => fleet.users.filter(({ canWrite }) => !canWrite).map(({ to }) => to))
 const clusters = stableItems(() => fleet.clusters)
 const links = stableItems(() =>
   fleet.links.filter(({ from, to }) => !hubs.value.some(({ name }) => name === from || name === to)),
 )
 const linkCaption = stableComputed(() => linkCaptionOf(fleet))
 const flows = stableComputed(() => flowsOf(fleet, layout.value))
-const flights = computed(() => {
+const flights = stableComputed(() => {
   const shown = view.messages.filter(message => matchesMessageMode(messages, { ...message, type: message.parcel }))
   return flightsOf(fleet, layout.value, shown, at)
 })
@@ -93,7 +94,7 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
         :cluster="clusters.find(cluster => cluster.sites.includes(site))"
         :places="layout.places[site]"
         :running="running[index]"
-        :is-read-only="fleet.users.some(({ to, canWrite }) => to === site && !canWrite)"
+        :is-read-only="readOnlySites.includes(site)"
         :writes-elsewhere="forwarding[index] !== undefined"
         :has-person="
           !layout.decider &&

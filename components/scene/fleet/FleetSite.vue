@@ -34,6 +34,7 @@ const { site, places, running, detail } = defineProps<{
 
 // A `silent` instance considers itself primary but rejects writes.
 const isActivePrimary = computed(() => running.database && site.holder?.role === 'primary' && !site.holder.silent)
+const databaseRoute = computed(() => routeToDatabase(places))
 /** A label above the database comes closer when there is no crown between them. */
 const labelY = computed(() => {
   const {
@@ -67,7 +68,7 @@ const labelY = computed(() => {
     />
     <KitArrow
       v-if="site.holder && running.app && !writesElsewhere"
-      :points="routeToDatabase(places)"
+      :points="databaseRoute"
       :tone="isReadOnly ? 'warning' : 'quiet'"
       :dashed="isReadOnly"
     />

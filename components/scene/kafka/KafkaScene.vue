@@ -70,7 +70,9 @@ const drawing = computed(() => ({
 }))
 // At a cue, a message would hang over the records that the caption is about.
 const flights = computed(() => (focus && !detail ? [] : flightsOf(drawing.value, view, at)))
-const flows = stableComputed(() => flowsOf(drawing.value))
+const hasFlights = computed(() => flights.value.length > 0)
+const flows = stableComputed(() => (hasFlights.value ? [] : flowsOf(drawing.value)))
+const waits = stableComputed(() => layout.value.siteNames.map(site => waitedFor(drawing.value, site, at)))
 const winner = computed(() => electionOf(cluster.value)?.winner)
 const controllerGroups = stableItems(() =>
   layout.value.siteNames.map(site => {
@@ -94,7 +96,7 @@ const openMachine = (name: string) => open({ kind: 'machine', name }, centreOf(l
         v-bind="{ layout, site }"
         :machines="layout.captions ? [] : controllerCentres[index]"
         :lost="lostSites.includes(site)"
-        :waited="waitedFor(drawing, site, at)"
+        :waited="waits[index]"
       />
       <KafkaProducer
         v-if="producerIn(site)"
@@ -116,9 +118,6 @@ const openMachine = (name: string) => open({ kind: 'machine', name }, centreOf(l
     </KitSiteMap>
     <KafkaIsr v-bind="{ cluster, layout, portrait }" />
     <KafkaFooter v-bind="{ cluster, layout, interactive }" @open="open" />
-    <SceneTraffic
-      :flows="flights.length > 0 ? [] : flows"
-      :flights="[...queuedCopiesOf(drawing, view, at), ...flights]"
-    />
+    <SceneTraffic :flows="flows" :flights="[...queuedCopiesOf(drawing, view, at), ...flights]" />
   </SceneSvg>
 </template>

@@ -24,7 +24,11 @@ watch(
   messages,
   current => {
     unwatched.transforms = current.map(({ x, y }) => `translate(${x.toFixed(1)} ${y.toFixed(1)})`)
-    unwatched.transforms.forEach((transform, i) => root.value?.children[i]?.setAttribute('transform', transform))
+    unwatched.transforms.forEach((transform, i) => {
+      const element = root.value?.children[i]
+      // Setting the same value would still restyle a message that has arrived.
+      if (element?.getAttribute('transform') !== transform) element?.setAttribute('transform', transform)
+    })
   },
   { immediate: true },
 )
