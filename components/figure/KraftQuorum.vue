@@ -40,7 +40,7 @@ const LANDSCAPE = {
 } as const
 const PORTRAIT = {
   layout: sceneLayout(['A', 'B'], { portrait: true, heightOf: () => 160, footer: 104 }),
-  viewBox: '0 -76 600 844',
+  viewBox: '0 -76 600 856',
   voters: [
     { x: 384, y: 154, r: MAP_RADIUS },
     { x: 504, y: 154, r: MAP_RADIUS },

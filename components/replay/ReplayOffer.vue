@@ -31,14 +31,20 @@ const coverHasChoices = themeText('speakers') === ''
 :root:not(.pointer-active) .replay-offer:not(:focus-within) {
   display: none;
 }
+/* Low enough to stay above the slide's title. */
 button {
-  min-height: 44px;
+  min-height: 28px;
   padding: 0 16px;
   border-radius: 0 0 10px 10px;
   background: var(--ink);
   color: var(--surface);
   font: 600 17px var(--font-text);
   white-space: nowrap;
+}
+@media (--touch) {
+  button {
+    min-height: 44px;
+  }
 }
 button:hover,
 button:focus-visible {
