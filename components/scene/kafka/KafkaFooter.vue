@@ -22,6 +22,8 @@ const { cluster, layout } = defineProps<{ cluster: KafkaView; layout: KafkaLayou
 defineEmits<{ open: [target: Target, at: Point] }>()
 
 const MAX_ONE_LINE_CHARACTERS = 36
+/** Keeps the last line of the strip inside the canvas. */
+const DESCENDER_ROOM = 8
 const FACE_SIZE = 52
 
 const strip = stableComputed(() => {
@@ -92,7 +94,7 @@ const faces = stableComputed(() => {
   />
   <template v-for="{ name, label, box, lines, result, isBetweenSites } in producers" :key="name">
     <MapResult v-if="result && isMap(layout) && isBetweenSites" v-bind="result" :layout="layout" />
-    <KitOutcome v-else v-bind="{ box, lines }" />
+    <KitOutcome v-else :box="{ ...box, height: box.height - DESCENDER_ROOM }" :lines="lines" />
     <KitButton
       class="client"
       v-bind="{ box, label, interactive }"

@@ -52,10 +52,10 @@ describe('<KafkaScene>', () => {
 
   it('shows the ISR shrinking to A, the records that B lacks, then their loss', () => {
     const [healthy, , onlyOnA, destroyed, forced] = cueViewsByScenario.get('kafka-two-two')!.map(view => draw(view))
-    expect(healthy.get('.highlight').text()).toContain('4 sur 4')
-    expect(onlyOnA.get('.highlight').text()).toContain('2 sur 4')
+    expect(healthy.get('.highlight').text()).toMatch(/4\D+4/)
+    expect(onlyOnA.get('.highlight').text()).toMatch(/2\D+4/)
     expect(onlyOnA.findAll('.replica').map(log => log.findAll('.missing-record').length)).toEqual([0, 0, 3, 3])
-    expect(onlyOnA.get('.outcome text').text()).toEqual(stating(3, 'A', 'seul'))
+    expect(onlyOnA.get('.outcome').text()).toEqual(stating(3, 'A', 'seul'))
     expect(destroyed.get('.replica').findAll('.lost-record')).toHaveLength(3)
     expect(destroyed.getComponent(KitSite).getComponent(KitIcon).props('name')).toBe('fire')
     expect(destroyed.find('.crown').exists()).toBe(false)
@@ -66,7 +66,7 @@ describe('<KafkaScene>', () => {
   it('shows refusals and no loss under the same failure with a minimum of 3', () => {
     for (const view of cueViewsByScenario.get('kafka-min-three-saturated')!.slice(1)) {
       const scene = draw(view)
-      expect(scene.get('.highlight').text()).toContain('2 sur 4')
+      expect(scene.get('.highlight').text()).toMatch(/2\D+4/)
       expect(scene.get('.terminal').text()).toContain('NOT_ENOUGH_REPLICAS')
       expect(scene.find('.lost-record').exists()).toBe(false)
     }

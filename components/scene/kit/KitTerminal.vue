@@ -39,7 +39,10 @@ const minSize = useIsOnPaper() ? MIN_PAPER_SIZE : 0
 const size = computed(() => {
   const lineHeight = Math.floor((box.height - 10) / shown.value.length)
   const roomySize = sizeToFit(Math.min(maxSize, Math.floor(lineHeight * 0.7)))
-  return Math.max(roomySize, shown.value.length < 4 ? 26 : Math.min(lineHeight, Math.max(minSize, sizeToFit(25))))
+  return Math.max(
+    roomySize,
+    Math.min(Math.max(minSize, lineHeight), shown.value.length < 4 ? 26 : Math.max(minSize, sizeToFit(25))),
+  )
 })
 const rows = computed(() =>
   stackLines(

@@ -5,6 +5,7 @@
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
+import { useReword } from '../../../composables/wording/useReword.ts'
 import { linkName } from '../../../core/drawing/link-name.ts'
 import { centreOf, type Box } from '../kit/layout.ts'
 import type { SceneProps } from '../kit/props.ts'
@@ -56,9 +57,10 @@ const addresses = stableComputed(() => drawnAddressesOf(stableView))
 const highlightedNames = computed(() => focus ?? [])
 const showsRole = computed(() => detail || hasSpreadControlPlanes(stableView))
 const customerFlows = stableItems(() => customerFlowsOf(stableView, layout.value))
+const reword = useReword()
 const terminal = stableComputed(() =>
   map.value && !detail
-    ? stripLines(stableView, at, highlightedNames.value)
+    ? stripLines(stableView, at, highlightedNames.value, reword)
     : terminalLines(stableView, at, highlightedNames.value, isDetailed.value),
 )
 /** Nodes leave no free way from the terminal to a control plane. */

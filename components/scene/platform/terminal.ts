@@ -63,8 +63,16 @@ export function terminalLines(
   return [command(`kubectl get ${resource}`), ...listingLines(view, resource)]
 }
 
-/** The same in the two wide lines of the map's strip. */
-export function stripLines(view: PlatformView, at: number, focus: readonly string[]): TerminalLine[] {
+/** A longer line would be too small to read beside the clock. */
+const MAX_STRIP_COLUMNS = 64
+
+/** The same in the two wide lines of the map's strip. A command that `reword` makes too long keeps its own lines. */
+export function stripLines(
+  view: PlatformView,
+  at: number,
+  focus: readonly string[],
+  reword: (text: string) => string,
+): TerminalLine[] {
   const lines = terminalLines(view, at, focus)
   if (lines.at(0)?.text === SPREAD_HEADING) return spokenSpreadLines(view, focus)
   if (lines.length <= 2) return lines
@@ -72,7 +80,9 @@ export function stripLines(view: PlatformView, at: number, focus: readonly strin
   // Of a listing, the row that went wrong matters more than the headings.
   if (!first.text.endsWith('\\')) return [first, rest.find(({ kind }) => kind === 'error') ?? rest[0]]
   // kubectl's short name leaves room for the clock.
-  return [command(first.text.slice(0, -1).replace('deployment/', 'deploy/') + second.text.trimStart()), rest[0]]
+  const joined = first.text.slice(0, -1).replace('deployment/', 'deploy/') + second.text.trimStart()
+  const isTooLong = reword(joined).length > Math.max(MAX_STRIP_COLUMNS, joined.length)
+  return isTooLong ? [first, { text: second.text }, rest[0]] : [command(joined), rest[0]]
 }
 
 /** The field that is in focus or decides. Empty between a failure and the evictions, when none plays a part. */

@@ -15,6 +15,13 @@ const groups = stableItems(() => arrowsOf(view, layout))
 <template>
   <g v-for="{ label, tone, arrows, attributes } in groups" :key="label.text" v-bind="attributes" pointer-events="none">
     <KitArrow v-for="(points, i) in arrows" :key="i" v-bind="{ points, tone }" :dashed="tone === 'bad'" />
-    <KitChip v-if="!isLaneBusy" v-bind="label" :size="24" :tone="tone" :hollow="tone !== 'gold'" round />
+    <KitChip
+      v-if="!isLaneBusy || label.y < layout.rows.voters"
+      v-bind="label"
+      :size="24"
+      :tone="tone"
+      :hollow="tone !== 'gold'"
+      round
+    />
   </g>
 </template>

@@ -111,7 +111,7 @@ const witnessVote: Source = (view, map) => {
   const disks = answer && siteLayoutOf(map, answer.site).storage.find(({ kind }) => kind === 'disks')?.box
   if (!answer || !disks || answer.isRefusal || !isRestartingVms(view, answer.site)) return undefined
   const to = { x: centreOf(disks).x + 36 * inwardsOf(map, answer.site), y: disks.y + 16 }
-  return { ...alongLane(map, `vote pour ${answer.site}`, centreOf(map.middle).x, to, map.rows.messages), tone: 'vote' }
+  return { ...alongLane(map, `vote pour ${answer.site}`, centreOf(map.middle).x, to), tone: 'vote' }
 }
 
 /** Above the VMs, which draw their own arrows from the disks. */

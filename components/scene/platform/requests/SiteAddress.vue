@@ -25,12 +25,17 @@ const name = computed(() => entryPoint.service.kind.toUpperCase())
 const holds = computed(() => holdsAddress(entryPoint, site))
 const isChecked = computed(() => parts.checkedSites.includes(site) && !lost)
 const failsCheck = computed(() => isChecked.value && entryPoint.service.failingChecks.includes(site))
+/** A check must fail several times in a row. Until the holder gives up, the other site stays on standby. */
+const givesUp = computed(() => {
+  const { holders, failingChecks } = entryPoint.service
+  return failsCheck.value && (site === entryPoint.sites[0] || !holders.some(holder => failingChecks.includes(holder)))
+})
 const checkTone = computed(() => (failsCheck.value ? 'bad' : 'good'))
 /** Why no customer comes here. It takes the room of the Service. */
 const note = computed(() => {
   if (lost || parts.comparison || !isMap(layout)) return ''
   if (holds.value) return entryPoint.service.sites.includes(site) ? '' : 'en double'
-  return failsCheck.value ? (site === entryPoint.sites[0] ? 'lâchée' : 'refusée') : 'en secours'
+  return givesUp.value ? (site === entryPoint.sites[0] ? 'lâchée' : 'refusée') : 'en secours'
 })
 const checkArrow = computed(() => {
   const { check, pod } = places.value
@@ -44,7 +49,7 @@ const checkArrow = computed(() => {
     <KitChip
       v-if="holds || failsCheck || note"
       v-bind="{ ...places.address, size, lost, text: name }"
-      :tone="holds ? 'good' : failsCheck ? 'bad' : 'quiet'"
+      :tone="holds ? 'good' : givesUp ? 'bad' : 'quiet'"
       :hollow="!holds"
       :highlight="highlight && holds"
       round
@@ -52,7 +57,7 @@ const checkArrow = computed(() => {
     <KitText
       v-if="note"
       v-bind="{ size, text: note, x: places.address.x, y: places.address.y - 1.7 * size }"
-      :tone="failsCheck && !holds ? 'bad' : 'quiet'"
+      :tone="givesUp && !holds ? 'bad' : 'quiet'"
     />
     <g v-if="isChecked" class="check">
       <KitArrow v-if="isMap(layout)" :points="checkArrow" :tone="checkTone" />

@@ -60,7 +60,7 @@ const shownNameOf = (name: string) =>
     :key="vm.name"
     class="vm"
     :box="cells[i]"
-    :label="describeVm(vm)"
+    :label="(asApi && cells.length === 1 ? 'API, ' : '') + describeVm(vm)"
     :interactive="interactive"
     @open="emit('open', { kind: 'vm', name: vm.name }, cells[i])"
   >
