@@ -32,6 +32,7 @@ export function findOverflowingSlides(slides: Element[]): boolean[] {
 
   return slides.map(slide => {
     const page = slide.querySelector('.slidev-page') ?? slide
-    return [...page.children].some(child => overflows(child, [page]))
+    // A template covers the margins too, which are outside the page.
+    return [...page.children].some(child => !child.matches('.frame-background') && overflows(child, [page]))
   })
 }
