@@ -7,7 +7,7 @@ import { centreOf, type Box } from '../kit/layout.ts'
 
 const { box } = defineProps<{ box: Box; draw: Record<'minMs' | 'maxMs' | 'waitMs', number>; title: string }>()
 
-const size = computed(() => Math.min(box.height / 2, box.width / 4.4))
+const size = computed(() => Math.min(box.height / 2.3, box.width / 4.4))
 const small = computed(() => ({ size: Math.max(24, 0.45 * size.value), width: box.width }))
 </script>
 
