@@ -95,33 +95,37 @@ useEventListener('keydown', event => {
 
 <!-- Not scoped: these rules depend on the scene. One that lends its strip, and has its slide to itself, keeps its size. -->
 <style>
-.player:has(.room-for-choices):not(:has(.stage-strip, .stage-side)):has(~ .voting) .room-for-choices {
-  visibility: hidden;
+/* stylelint-disable plugin/no-unsupported-browser-features -- without :has(), the choices keep their row above the scene */
+@supports selector(:has(*)) {
+  .player:has(.room-for-choices):not(:has(.stage-strip, .stage-side)):has(~ .voting) .room-for-choices {
+    visibility: hidden;
+  }
+  .player:has(.room-for-choices):not(:has(.stage-strip, .stage-side)) ~ .slide-choices {
+    position: absolute;
+    z-index: 2;
+    inset: auto 0 0;
+    display: grid;
+    grid-template: var(--strip-height) / 100%;
+    --choice-row-gap: 4px;
+    --choice-height: 32px;
+  }
+  .player:has(.room-for-choices):not(:has(.stage-strip, .stage-side)) ~ .slide-choices.voting {
+    font-size: var(--strip-font);
+  }
+  /* Once a choice plays, the strip is the scene's again. The buttons go over the source, during pointer activity only. */
+  .player:has(.room-for-choices):not(:has(.stage-strip, .stage-side)) ~ .slide-choices:not(.voting) {
+    inset: 100% 0 auto;
+    grid-template-rows: 34px;
+    background: var(--paper);
+    font-size: calc(0.75 * var(--strip-font));
+    --choice-wrap: nowrap;
+  }
+  :root:not(.pointer-active)
+    .player:has(.room-for-choices):not(:has(.stage-strip, .stage-side))
+    ~ .slide-choices:not(.voting, :focus-within) {
+    opacity: 0;
+    pointer-events: none;
+  }
 }
-.player:has(.room-for-choices):not(:has(.stage-strip, .stage-side)) ~ .slide-choices {
-  position: absolute;
-  z-index: 2;
-  inset: auto 0 0;
-  display: grid;
-  grid-template: var(--strip-height) / 100%;
-  --choice-row-gap: 4px;
-  --choice-height: 32px;
-}
-.player:has(.room-for-choices):not(:has(.stage-strip, .stage-side)) ~ .slide-choices.voting {
-  font-size: var(--strip-font);
-}
-/* Once a choice plays, the strip is the scene's again. The buttons go over the source, during pointer activity only. */
-.player:has(.room-for-choices):not(:has(.stage-strip, .stage-side)) ~ .slide-choices:not(.voting) {
-  inset: 100% 0 auto;
-  grid-template-rows: 34px;
-  background: var(--paper);
-  font-size: calc(0.75 * var(--strip-font));
-  --choice-wrap: nowrap;
-}
-:root:not(.pointer-active)
-  .player:has(.room-for-choices):not(:has(.stage-strip, .stage-side))
-  ~ .slide-choices:not(.voting, :focus-within) {
-  opacity: 0;
-  pointer-events: none;
-}
+/* stylelint-enable plugin/no-unsupported-browser-features */
 </style>

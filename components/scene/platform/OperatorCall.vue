@@ -62,8 +62,8 @@ const flow = computed(() => ({
     <KitArrow :points="points" :dashed="view.operatorBlocked" :tone="tone" />
     <KitText v-if="tone === 'bad'" text="sans réponse" v-bind="label" :y="centre.y + 46" :size="32" tone="bad" />
     <KitFlow :key="String(isAnswered)" v-slot="{ hasArrived }" :flow="flow">
-      <IconMessage v-if="isAnswered" :from="server" :to="site" icon="check-circle" tone="good" />
-      <IconMessage v-else :from="site" :to="server" icon="question" :tone="hasArrived ? tone : 'ink'" />
+      <IconMessage v-if="isAnswered" :from="server ?? site" :to="site" icon="check-circle" tone="good" />
+      <IconMessage v-else :from="site" :to="server ?? site" icon="question" :tone="hasArrived ? tone : 'ink'" />
     </KitFlow>
   </g>
 </template>
