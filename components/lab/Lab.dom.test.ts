@@ -340,7 +340,7 @@ it('the Kafka challenge loses the confirmed orders that it said were on A alone,
         .trigger('click')
       await settle()
     }
-    return page.get('.stage-scene .outcome').text().match(/\d+/g)!.map(Number)
+    return page.findAll('.stage-scene .outcome').flatMap(outcome => outcome.text().match(/\d+/g)!.map(Number))
   }
   const [onlyOnA, confirmed] = await play('Saturer', 'Attendre')
   expect(onlyOnA).toBeLessThan(confirmed)

@@ -12,7 +12,15 @@ import { isMap } from '../map/layout.ts'
 import MapResult from '../map/MapResult.vue'
 import MapVerdict from '../map/MapVerdict.vue'
 import { stableComputed, stableItems } from '../stable.ts'
-import { electionOf, facesOf, mapResultOf, outcomeLines, replicationVerdict, settingLines } from './footer.ts'
+import {
+  electionOf,
+  facesOf,
+  mapResultOf,
+  outcomeLines,
+  replicationVerdict,
+  settingLines,
+  countsOneSite,
+} from './footer.ts'
 import { isIsrOnSeveralSites } from './isr-frames.ts'
 import { clientHistory, describeClient, partitionText } from './labels.ts'
 import type { KafkaLayout } from './layout.ts'
@@ -54,6 +62,8 @@ const producers = stableItems(() =>
         isBetweenSites,
         lines: lines.map(line => ({ ...line, size: Math.min(line.size ?? maxSize, maxSize) })),
         result,
+        // A result that counts only the records of one site leaves their total to the strip.
+        total: isBetweenSites && countsOneSite(cluster, lines[1]) ? lines[0].text : '',
       }
     }),
 )
@@ -92,9 +102,10 @@ const faces = stableComputed(() => {
     :label="partitionText(cluster.partitions[i])"
     @open="$emit('open', { kind: 'partition', name: cluster.partitions[i].name }, centreOf(box))"
   />
-  <template v-for="{ name, label, box, lines, result, isBetweenSites } in producers" :key="name">
+  <template v-for="{ name, label, box, lines, result, total, isBetweenSites } in producers" :key="name">
     <MapResult v-if="result && isMap(layout) && isBetweenSites" v-bind="result" :layout="layout" />
     <KitOutcome v-else :box="{ ...box, height: box.height - DESCENDER_ROOM }" :lines="lines" />
+    <KitOutcome v-if="total" :box="layout.producers" :lines="[{ text: `sur ${total}`, size: 28, tone: 'quiet' }]" />
     <KitButton
       class="client"
       v-bind="{ box, label, interactive }"

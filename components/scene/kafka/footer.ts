@@ -60,10 +60,14 @@ export function activityOf(
   return epoch > 0 ? { text: `leader\u00A0: ${leader}`, tone: 'vote' } : undefined
 }
 
+/** Whether the map's result is about the records of one site. Their total then needs the verdict's place. */
+export const countsOneSite = (view: KafkaView, worst: OutcomeLine) =>
+  worst.text === singleSiteRecordsText(view) && !replicationVerdict(view)
+
 /** A producer's `outcomeLines` as props of `MapResult`. Undefined if they need three lines. */
 export function mapResultOf(view: KafkaView, [total, worst, third]: readonly OutcomeLine[], { counts }: ClientView) {
   if (third && worst.tone !== 'good') return undefined
-  if (worst.text === singleSiteRecordsText(view)) {
+  if (countsOneSite(view, worst)) {
     const [noun, count] = [recordNounOf(view), view.partitions[0].onLeaderSiteOnly]
     const detail = worst.text.replace(String(count), count > 1 ? 'confirmées' : 'confirmée')
     return { headline: plural(count, noun, `${noun}s`), detail, tone: worst.tone }
