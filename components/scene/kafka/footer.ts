@@ -69,7 +69,7 @@ export function mapResultOf(view: KafkaView, [total, worst, third]: readonly Out
   if (third && worst.tone !== 'good') return undefined
   if (countsOneSite(view, worst)) {
     const [noun, count] = [recordNounOf(view), view.partitions[0].onLeaderSiteOnly]
-    const detail = worst.text.replace(String(count), count > 1 ? 'confirmées' : 'confirmée')
+    const detail = worst.text.replace(`${count} `, '')
     return { headline: plural(count, noun, `${noun}s`), detail, tone: worst.tone }
   }
   const kept = counts.acknowledged + counts.copied + counts['out-of-reach']
