@@ -4,6 +4,7 @@ import { remainingFrom, resolveAnchor } from './reading.ts'
 
 it.each([
   ['diapositive-salles', 'diapositive-sites'],
+  ['salles', 'diapositive-sites'],
   ['diapositive-inconnue', 'diapositive-inconnue'],
   ['terme-quorum', 'terme-quorum'],
   ['terme-disparu', 'glossaire'],

@@ -1,6 +1,7 @@
 /** Anchors and reading time of the talk's article version (`/lire`). */
 import reading, { type Section } from 'virtual:deck-reading'
 import { aliasOfReleasedSlide } from '../../core/released-slides.ts'
+import { OTHER_ANCHOR } from '../../core/article/markup.ts'
 import { mainSectionsOf, readingMinutesOf, wordCountOf } from '../../core/article/reading-time.ts'
 
 export const { article, glossary: terms } = reading
@@ -19,7 +20,8 @@ export const anchorOf = ({ aliases }: Section): string => `diapositive-${aliases
 export function resolveAnchor(anchor: string): string {
   // The term has been removed from the glossary.
   if (anchor.startsWith('terme-') && !terms.some(({ id }) => id === anchor)) return 'glossaire'
-  const name = /^diapositive-(.+)$/.exec(anchor)?.[1] ?? ''
+  if (OTHER_ANCHOR.test(anchor)) return anchor
+  const name = anchor.replace(/^diapositive-/, '')
   const section = sections.find(({ aliases }) => aliases.includes(aliasOfReleasedSlide(Number(name)) ?? name))
   return section ? anchorOf(section) : anchor
 }

@@ -110,3 +110,6 @@ export function linkTerms(html: string, { pattern, ids }: TermFinder, linkedIds:
 function escapeRegExp(text: string): string {
   return text.replaceAll(/[.*+?^${}()|[\]\\/]/g, '\\$&')
 }
+
+/** The anchors of the reading page that are not slides. */
+export const OTHER_ANCHOR = /^(?:fiche|glossaire|reponse|notes-et-sources|(?:chapitre|source|fiche)-\d+|terme-.*)$/

@@ -1,6 +1,7 @@
 /** The links to slides that speakers write in the text, the summary and the glossary. */
 import type { GlossaryGroup, SummaryPage } from 'virtual:deck-reading'
 import { aliasesOf } from '../../../core/aliases.ts'
+import { OTHER_ANCHOR } from '../../../core/article/markup.ts'
 import type { SourceSlide } from '../deck.ts'
 
 /** URL segments used by the deck's other pages and files. */
@@ -23,8 +24,6 @@ export const RESERVED_ALIASES = [
   'repetition',
 ]
 
-/** The anchors of the reading page that are not slides. */
-const OTHER_ANCHOR = /^(?:fiche|glossaire|reponse|notes-et-sources|(?:chapitre|source|fiche)-\d+|terme-.*)$/
 const READING_ANCHOR = /^(?:\/lire)?#(?:diapositive-)?(.+)$/
 const SLIDE_PATH = /^\/?([^/.:?#]+)\/?(?:\?.*)?$/
 
