@@ -3,7 +3,16 @@
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useClipboard } from '@vueuse/core'
 import { labUrlOf } from '../../../composables/place.ts'
-import { actionsOf, COMPARED, outcomeIn, type Architecture, type ComparedKey } from '../../../sim/ui/architecture.ts'
+import { slides } from '../../../composables/slidev.ts'
+import { findSlide } from '../../../core/aliases.ts'
+import {
+  actionsOf,
+  COMPARED,
+  hasThirdSite,
+  outcomeIn,
+  type Architecture,
+  type ComparedKey,
+} from '../../../sim/ui/architecture.ts'
 import { ARCHITECTURES } from '../../figure/chart/architecture-rows.ts'
 import FlowsOption from '../../player/FlowsOption.vue'
 import { useRenderer } from '../../player/worlds.ts'
@@ -17,6 +26,7 @@ import { usePlayedTrial } from './usePlayedTrial.ts'
 import { useTouch } from './useTouch.ts'
 
 const SettingsFiles = defineAsyncComponent(() => import('./SettingsFiles.vue'))
+const TwoSitePlan = defineAsyncComponent(() => import('./TwoSitePlan.vue'))
 
 const { openedFragment, visit } = defineProps<{
   openedFragment: string
@@ -60,7 +70,13 @@ const renderer = useRenderer(
   () => (playing.error.value = 'Le dessin n’a pas pu être chargé.'),
 )
 const startingPoints = ARCHITECTURES.map(({ id, name }) => ({ name, settings: COMPARED[id as ComparedKey] }))
-const showsFiles = ref(false)
+const openDialog = ref<'files' | 'plan' | null>(null)
+/** The slides of the plan that concern this architecture. A speaker may have removed them. */
+const planAliases = computed(() => {
+  if (hasThirdSite(architecture.value)) return []
+  const aliases = architecture.value.clusters === 2 ? ['vers-deux-clusters'] : ['deja-etire', 'vers-deux-clusters']
+  return aliases.filter(alias => findSlide(slides.value, alias))
+})
 watch(opened, () => (showsFiles.value = false))
 const url = computed(() => labUrlOf(fragment.value))
 // The Clipboard API is missing on a deck served over plain HTTP.
@@ -112,11 +128,17 @@ const shapeOf = ({ clusters, controlPlanes, witness }: Architecture) => [cluster
         <button type="button" class="primary" aria-live="polite" @click="copy(url)">
           {{ copied && copiedUrl === url ? 'Lien copié' : 'Copier le lien' }}
         </button>
-        <button type="button" @click="showsFiles = true">Voir les réglages</button>
+        <button v-if="architecture.clusters === 1" type="button" @click="openDialog = 'files'">
+          Voir les réglages
+        </button>
+        <button v-if="planAliases.length > 0" type="button" @click="openDialog = 'plan'">
+          Que faire lundi&#x202F;?
+        </button>
       </div>
       <FlowsOption />
     </div>
-    <SettingsFiles v-if="showsFiles" :architecture="architecture" @close="showsFiles = false" />
+    <SettingsFiles v-if="openDialog === 'files'" :architecture="architecture" @close="openDialog = null" />
+    <TwoSitePlan v-if="openDialog === 'plan'" :aliases="planAliases" @close="openDialog = null" />
   </main>
 </template>
 

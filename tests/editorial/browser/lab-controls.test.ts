@@ -90,4 +90,21 @@ describe.each(SCREENS)('on %s', (_, screen) => {
       await page.mouse.click(2, 2)
       await page.getByRole('dialog').waitFor({ state: 'detached' })
     }))
+
+  it('shows the article’s plan to a visitor with two sites, and follows its link to the recovery guide', () =>
+    visit('labo', async page => {
+      const plan = page.getByRole('button', { name: 'Que faire lundi' })
+      const parts = page.getByRole('dialog').getByRole('heading', { level: 3 })
+      await button(page, 'Trois zones').click()
+      await plan.waitFor({ state: 'detached' })
+      await button(page, 'Deux clusters').click()
+      await plan.click()
+      await expect.poll(() => parts.count()).toBe(1)
+      await button(page, 'Fermer').click()
+      await button(page, '2/1').click()
+      await plan.click()
+      await expect.poll(() => parts.count()).toBe(2)
+      await page.getByRole('dialog').locator('a[href$="#fiche-3"]').click()
+      await page.locator('#fiche-3').waitFor()
+    }))
 })
