@@ -10,7 +10,13 @@
 # Les workers et les volumes sont sur le stockage étiré : c’est lui qui garde chaque écriture
 # sur les deux sites, et qui arrête le site coupé de tout. Les règles de placement des VM
 # sont des « should », et le site préféré du stockage est celui qui a deux voix.
-# Ce fichier ne met en place aucune sauvegarde.
+#
+# Limites :
+# - Le témoin doit être dans un troisième lieu. S’il est sur A ou sur B, perdre ce site arrête tout.
+# - Ce fichier ne met en place aucune sauvegarde.
+# - Le plugin de sauvegarde Barman Cloud s’installe en un seul exemplaire. D’après son code,
+#   l’opérateur ne promeut aucun réplica tant qu’un plugin de la base est injoignable.
+#   Avant de le doubler, lisez les limites de base-trois-zones.yaml.
 
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
@@ -39,7 +45,7 @@ spec:
       # Sans plafond, le primaire garde tout son WAL pour un réplica absent : au moins 4,5 Gio
       # par jour, puisque /sante écrit. Son disque serait plein en moins de cinq jours.
       # Limite : gardez cette place libre. Passé le plafond, soit deux jours au mieux,
-      # le réplica est à recréer.
+      # le réplica est à recréer, même s’il paraît Ready.
       max_slot_wal_keep_size: 10GB
   affinity:
     topologyKey: topology.kubernetes.io/zone

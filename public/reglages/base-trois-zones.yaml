@@ -1,10 +1,13 @@
 # La base sur trois zones, pour CloudNativePG 1.30 : une instance et un volume par zone.
+# Sans troisième site, n’en gardez que la commande qui double l’opérateur.
 #
-# Il faut : l’opérateur, un worker et un stockage dans chaque zone, et le DNS de boutique.yaml.
+# Il faut : l’opérateur, ainsi qu’un worker et un stockage dans chaque zone.
+# Ensuite : boutique.yaml, qui règle aussi le DNS dont la base a besoin.
 # À adapter : la classe de stockage, la taille et le nom c1.
 # Essayé : la copie synchrone et un plafond de WAL sur PostgreSQL 15, les commandes sur
 #   Kubernetes 1.34.3, et les coupures avec des scripts à la place de l’opérateur et de sa sonde.
-# Seulement lu : le code et la documentation de CloudNativePG 1.30.0, qui n’a pas tourné.
+# Seulement lu : le code et la documentation de CloudNativePG 1.30.0, qui n’a pas tourné,
+#   et ce qui concerne son plugin de sauvegarde.
 #
 # C ne porte plus seulement une voix : il lui faut un worker, un disque, et toutes vos données.
 # Réservez ce worker à la base. Sans son label, il pourrait recevoir les trois instances.
@@ -31,6 +34,12 @@
 # - Sans aucun réplica, les écritures attendent ; s’il en manque un, la bascule aussi.
 # - Le primaire peut basculer sur C.
 # - Ce fichier ne met en place aucune sauvegarde.
+# - Le plugin de sauvegarde Barman Cloud s’installe lui aussi en un seul exemplaire. D’après son
+#   code, l’opérateur ne promeut aucun réplica tant qu’un plugin de la base est injoignable :
+#   si ce pod tombe avec le primaire, la bascule attend de nouveau six minutes, ou plus.
+#   Un second pod, sur l’autre site, peut prendre le relais. Mais il reste NotReady jusque-là,
+#   ce qui peut faire échouer une mise à jour par Helm. Voyez si votre version corrige ce défaut
+#   (plugin-barman-cloud, ticket 620), et refaites l’essai du site éteint avec le plugin.
 
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
@@ -49,7 +58,7 @@ spec:
       # Sans plafond, le primaire garde tout son WAL pour un réplica absent : au moins 4,5 Gio
       # par jour, puisque /sante écrit. Son disque serait plein en moins de cinq jours.
       # Limite : gardez cette place libre. Passé le plafond, soit deux jours au mieux,
-      # le réplica est à recréer.
+      # le réplica est à recréer, même s’il paraît Ready.
       max_slot_wal_keep_size: 10GB
   # Le primaire s’arrête quand il ne joint plus ni l’API ni l’un de ses réplicas. Or il garde sa
   # connexion à un seul API server, qu’un lien coupé peut rendre muet pendant près de deux minutes.

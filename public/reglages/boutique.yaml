@@ -1,7 +1,9 @@
 # La boutique : des pods sur A et sur B, et chaque requête servie dans la zone où elle entre.
-# Pour les deux architectures étirées.
+# Pour tout cluster étiré, avec ou sans troisième site (C). Nos essais en avaient un.
 #
-# Il faut : le label topology.kubernetes.io/zone sur chaque nœud, et les deux commandes ci-dessous.
+# Il faut : le label topology.kubernetes.io/zone sur chaque nœud, un taint sur tous ceux de C
+#   s’il y en a (les commandes de base-trois-zones.yaml), puis les deux commandes ci-dessous.
+#   Dans l’ordre inverse, CoreDNS peut se placer sur C, et le taint ne l’en déloge pas.
 # À adapter : l’image et les ports.
 # Essayé : ce fichier et ses commandes, lien coupé, avec Kubernetes 1.34.3, son kube-proxy
 #   et CoreDNS 1.8.4. Des scripts tenaient lieu de kubelets : preStop n’a donc pas été exécuté.
@@ -25,6 +27,7 @@
 #               labelSelector: { matchLabels: { k8s-app: kube-dns } }
 #               matchLabelKeys: [pod-template-hash]'
 #
+# Vérifiez leur place avec « kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide ».
 # Refaites ces deux commandes après chaque « kubeadm upgrade », qui réinstalle CoreDNS.
 
 apiVersion: v1
@@ -63,7 +66,7 @@ spec:
     metadata:
       labels: { app: boutique }
     spec:
-      # Honor écarte du calcul une zone perdue, ainsi que C, dont les nœuds ont un taint.
+      # Honor écarte du calcul une zone perdue, et C s’il existe, car ses nœuds ont un taint.
       # Limite : après la réparation, aucun pod ne revient seul dans la zone vidée. Rééquilibrez
       # avec « kubectl rollout restart deployment boutique », puis vérifiez leur répartition.
       # Faites de même pour CoreDNS et pour l’opérateur de la base. Autre choix : sans Honor, et avec

@@ -32,8 +32,22 @@ export interface Settings {
 const read = (name: string) => readFileSync(new URL(`../../../public/reglages/${name}`, import.meta.url), 'utf8')
 
 /** A header sets its commands off with three spaces, and their next lines with more. */
-const commandsOf = (name: string) =>
-  (read(name).match(/^# {3}kubectl .*(?:\r?\n# {4}.*)*/gm) ?? []).join('\n').replaceAll(/^# {3}/gm, '')
+const commandsOf = (text: string) =>
+  (text.match(/^# {3}kubectl .*(?:\r?\n# {4}.*)*/gm) ?? []).join('\n').replaceAll(/^# {3}/gm, '')
+
+const prerequisitesOf = (text: string) => /^# Il faut\s:.*(?:\r?\n# {3}.*)*/m.exec(text)?.[0] ?? ''
+
+/**
+ * The commands in the order that a reader follows: a file comes after the one that it names under « Il faut ».
+ *
+ * @throws Error if the headers give no order, or contradict each other
+ */
+export function orderedCommands(readFile = read): string {
+  const names = ['base-trois-zones.yaml', 'boutique.yaml']
+  const orders = [names, names.toReversed()].filter(([first, next]) => prerequisitesOf(readFile(next)).includes(first))
+  if (orders.length !== 1) throw new Error(`Exactly one of ${names.join(' and ')} must require the other.`)
+  return orders[0].map(name => commandsOf(readFile(name))).join('\n')
+}
 
 /** @throws Error if the file no longer has the setting, since the variant would then test nothing */
 function replace(text: string, pattern: RegExp, replacement = ''): string {
@@ -47,7 +61,7 @@ export function settingsOf(variant: Variant): Settings {
     keepalived: read('keepalived.conf'),
     shop: read('boutique.yaml'),
     database: (parse(read('base-trois-zones.yaml')) as { spec: DatabaseSpec }).spec,
-    commands: ['base-trois-zones.yaml', 'boutique.yaml'].map(commandsOf).join('\n'),
+    commands: orderedCommands(),
   }
   if (variant === 'files') return files
   if (variant === 'default-probe') return { ...files, database: { ...files.database, livenessProbeTimeout: undefined } }
