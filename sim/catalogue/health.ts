@@ -74,6 +74,9 @@ export function lastingOutageOf(view: View): LastingOutage | undefined {
   const { lastPrimary, primaries, isSynchronous, promotionCount } = managedDatabase
   const primaryNode = nodes.find(node => pods.some(pod => pod.name === lastPrimary && pod.node === node.name))
   const primary = primaries.includes(lastPrimary) ? 'running' : primaryNode?.running ? 'exited' : 'off'
+  // When the storage has stopped every instance, they restart together, and the primary keeps its role.
+  const hasRunningInstance = pods.some(({ workload, alive }) => workload === view.database && alive)
+  const mayBeReplaced = primary === 'exited' || (primary === 'off' && hasRunningInstance)
   return {
     ...healthOf(view).phase,
     reachableVotes: reachableVotesOf(view),
@@ -84,7 +87,7 @@ export function lastingOutageOf(view: View): LastingOutage | undefined {
     failingPaths: entryPoint.paths.filter(path => path.failsAt !== ''),
     primarySite: primaryNode?.site ?? '',
     primary,
-    isRepairRisky: primary === 'exited' && !isSynchronous && promotionCount === 0,
+    isRepairRisky: mayBeReplaced && !isSynchronous && promotionCount === 0,
   }
 }
 

@@ -121,9 +121,11 @@ function measureStory(world: AnyWorld, scenario: Scenario): Outcome {
     healthOf(frameAt<View>(run, loss.at + second * SECOND).view),
   )
   const outage = lastingOutageOf(frameAt<View>(run, repairs[0].at - SECOND).view)
+  const outcome = outcomeOf(samples)
   return {
-    ...outcomeOf(samples),
-    ...(outage && { outage }),
+    ...outcome,
+    // A loss that the story's repair has caused is no longer a risk.
+    ...(outage && { outage: { ...outage, isRepairRisky: outage.isRepairRisky && outcome.databaseLoss === 'none' } }),
     losesLag: repairs.some(({ action }) => action.type === 'force-new-cluster'),
     manual: true,
   }

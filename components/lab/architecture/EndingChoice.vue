@@ -8,7 +8,7 @@ const { architecture, outcome } = defineProps<{ architecture: Architecture; outc
 const ending = defineModel<Ending>({ required: true })
 
 const LABELS = {
-  router: 'A et B annoncent la VIP. Par hasard, le routeur suit',
+  router: 'Tant que la VIP est des deux côtés, le routeur suit par hasard',
   operator: 'Par hasard, l’opérateur de la base est actif sur',
 }
 

@@ -4,6 +4,7 @@ import { failureTitle, outcomeLines, sideEffectText } from '../../../components/
 import { gatheredVotesOf } from '../../../components/scene/platform/votes.ts'
 import type { Cause } from '../../../sim/architecture/cause.ts'
 import type { Cure } from '../../../sim/architecture/cure.ts'
+import { databaseLossOf } from '../../../sim/catalogue/health.ts'
 import { FAULT_TIME, type Failure, type Outcome } from '../../../sim/catalogue/outcomes.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { textsOf, type Picture } from './picture.ts'
@@ -67,7 +68,7 @@ export function checkVotes({ outage }: Outcome, causes: readonly Cause[], view: 
 }
 
 export const checkRepair = (outcome: Outcome, repaired: PlatformView): string[] =>
-  broken({ 'the card warns of what the repair loses': repaired.service!.lost === 0 || /achats/.test(cardOf(outcome)) })
+  broken({ 'the card warns of what the repair loses': databaseLossOf(repaired) === 'none' || /achats/.test(cardOf(outcome)) })
 
 /** @param before undefined if the cure adds this failure's card */
 export function checkSideEffect(cure: Cure, failure: Failure, before: Outcome | undefined, after: Outcome): string[] {
