@@ -1,6 +1,6 @@
 # Aucune diapositive ne montre ce dessin aujourd’hui : « reprise » montre reprise.mmd.
-alt: "Si le site A peut revenir, on attend, et rien n’est perdu. Au premier clic, il ne reviendra pas : on l’éteint pour de bon. Au deuxième, il reste un survivant, m3 : on repart de lui, et seul son retard est perdu. Au troisième, il n’en reste aucun : on restaure la sauvegarde sur une machine neuve, m4, et tout ce qui l’a suivie est perdu. Au dernier, dans les deux cas, on rajoute les autres membres."
-caption: Si A peut revenir à temps, le quorum revient avec lui, sans perte.
+alt: "Si le site A peut revenir, on attend, et etcd ne perd rien. Au premier clic, il ne reviendra pas : on l’éteint pour de bon. Au deuxième, il reste un survivant, m3 : on repart de lui, et seul son retard est perdu. Au troisième, il n’en reste aucun : on restaure la sauvegarde sur une machine neuve, m4, et tout ce qui l’a suivie est perdu. Au dernier, dans les deux cas, on rajoute les autres membres."
+caption: Si A revient à temps, le quorum aussi, et etcd ne perd rien.
 things:
   A: { state: lost, size: [530, 290], phone: { size: [258, 410] } }
   B: { size: [530, 290], phone: { size: [258, 410] } }

@@ -19,7 +19,7 @@ story:
 
   - event: api-restored
     plus: 5s
-    cue: "$vmStart plus tard, l’API répond, sans rien perdre. Une VM qui bascule seule : trois sites."
+    cue: "$vmStart plus tard, l’API répond, etcd est intact. Une VM qui bascule seule : trois sites."
 
   - event: endpoints-changed
     plus: 1s
