@@ -52,6 +52,24 @@ const siteOf = (name: string) => name.charAt(0).toUpperCase()
 const MINUTE_MICROS = 60_000_000
 
 describe('a new index', () => {
+  it('is yellow while its primaries start, and red only if no node can take them', () => {
+    const healthsOf = (engine: ElasticEngine) => eventsOf(engine, 'health-changed').map(e => e.to)
+    const healths = healthsOf(startDataNodes(1, 1, { shards: 3 }))
+    expect(healths).not.toContain('red')
+    expect(healths.slice(-2)).toEqual(['yellow', 'green'])
+
+    const nodes = [{ name: 'm', site: 'A', roles: ['master'] }, { name: 'd', site: 'A', roles: ['data'] }] as const
+    const engine = startCluster(nodesOnSites(3, { nodes, indices: [{ name: 'logs' }], clients: [] }))
+    applyAction(engine, { type: 'crash', node: 'd' })
+    runFor(engine, 20)
+    expect(healthsOf(engine).at(-1)).toBe('red')
+  })
+
+  it.each([[[]], [['A', 'B']]])('does not blame the forced zones %j for zones of unequal size', forcedZones => {
+    const engine = startDataNodes(3, 1, { replicas: 3 }, { awareness: true, forcedZones })
+    expect(new Set(eventsOf(engine, 'shard-kept-unassigned').map(e => e.why))).toEqual(new Set(['awareness']))
+  })
+
   it('has a primary and a replica by default, on two nodes', () => {
     const holders = nodesHoldingShard(startDataNodes(2, 0))
     expect(holders.toSorted()).toEqual(['a1', 'a2'])

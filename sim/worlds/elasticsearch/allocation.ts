@@ -34,12 +34,22 @@ const UNASSIGNED = { node: NO_NODE, status: CopyStatus.Unassigned, allocationId:
 /** At least the number of `UnassignedReason`s, so that each (shard, reason) pair has its own key. */
 const LOG_KEYS_PER_SHARD = 8
 
-/** Green if all copies are active, yellow if all primaries are, otherwise red. */
+/** Green if all copies are active, yellow if all primaries are active or being created, otherwise red. */
 export function healthOf({ shards }: ClusterState): number {
   return shards.reduce((worst, s) => Math.max(worst, healthOfShard(s)), Health.Green as number)
 }
 
-export function healthOfShard({ copies }: Shard): number {
+/** The health that events record. */
+export const loggedHealthOf = (state: ElasticState, cluster: ClusterState): number =>
+  state.logsFormerEvents && cluster.shards.some(isBeingCreated) ? Health.Red : healthOf(cluster)
+
+/** As in ClusterShardHealth.getInactivePrimaryHealth, this excludes a new primary that no node can take. */
+const isBeingCreated = ({ copies, inSyncIds }: Shard) =>
+  inSyncIds.length === 0 && copies.some(c => c.isPrimary && c.status === CopyStatus.Initializing)
+
+export function healthOfShard(shard: Shard): number {
+  const { copies } = shard
+  if (isBeingCreated(shard)) return Health.Yellow
   if (!copies.some(c => c.isPrimary && c.status === CopyStatus.Started)) return Health.Red
   return copies.every(c => c.status === CopyStatus.Started || isRelocationTarget(c)) ? Health.Green : Health.Yellow
 }
@@ -294,13 +304,16 @@ function chooseReplicaNode(
     return leaveUnassigned(kernel, leader, shard, UnassignedReason.Delayed, copy.delayedUntil - kernel.now)
   const node = lightestNode(state, cluster, shard, candidates)
   if (node !== undefined) return { node, allocationId: 0 }
-  const hasNodeWithoutCopy = dataNodes.some(n => !shard.copies.some(c => c.node === n))
-  return leaveUnassigned(
-    kernel,
-    leader,
-    shard,
-    hasNodeWithoutCopy && state.settings.awareness ? UnassignedReason.ForcedAwareness : UnassignedReason.NoNode,
-  )
+  return leaveUnassigned(kernel, leader, shard, reasonForNoCandidate(state, cluster, shard))
+}
+
+/** A setting is the reason only if a node would take the copy without it. */
+function reasonForNoCandidate(state: ElasticState, cluster: ClusterState, shard: Shard): number {
+  const fitsWith = (change: Partial<ElasticState['settings']>) =>
+    candidateNodesFor({ ...state, settings: { ...state.settings, ...change } }, cluster, shard).length > 0
+  if (!fitsWith({ awareness: false })) return UnassignedReason.NoNode
+  const isForced = state.logsFormerEvents || fitsWith({ forcedZones: [] })
+  return isForced ? UnassignedReason.ForcedAwareness : UnassignedReason.Awareness
 }
 
 /** Logs once why a copy stays unassigned, and schedules a reroute for the end of its delay. */

@@ -52,7 +52,7 @@ export const ModeReason = {
 export const LeaveReason = { Disconnected: 0, ChecksFailed: 1, Lagging: 2 } as const
 export const LossReason = { LinkCut: 0, Random: 1, NodeDown: 2 } as const
 export const StopReason = { Killed: 0, SiteLost: 1 } as const
-export const UnassignedReason = { Delayed: 0, ForcedAwareness: 1, NoNode: 2, NoInSyncCopy: 3 } as const
+export const UnassignedReason = { Delayed: 0, ForcedAwareness: 1, NoNode: 2, NoInSyncCopy: 3, Awareness: 4 } as const
 export const RelocationReason = { Awareness: 0, Balance: 1 } as const
 export const EndReason = {
   None: 0,
@@ -91,7 +91,7 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
   ],
   left: ['disconnected', 'followers check retry count exceeded', 'lagging'],
   health: ['green', 'yellow', 'red'],
-  kept: ['delayed', 'forced-awareness', 'no-node', 'no-in-sync-copy'],
+  kept: ['delayed', 'forced-awareness', 'no-node', 'no-in-sync-copy', 'awareness'],
   relocation: ['awareness', 'balance'],
   outcome: ['waiting', 'ok', 'failed', 'unknown'],
   ended: [

@@ -60,6 +60,7 @@ export const UNASSIGNED_REASONS: Readonly<Record<number, string>> = {
   [UnassignedReason.ForcedAwareness]: 'la forced awareness garde sa place à l’autre zone',
   [UnassignedReason.NoNode]: 'aucun nœud ne peut la prendre',
   [UnassignedReason.NoInSyncCopy]: 'aucun nœud présent n’a de copie à jour',
+  [UnassignedReason.Awareness]: 'les nœuds libres sont dans une zone qui a déjà sa part des copies',
 }
 
 export const RELOCATION_REASONS: Readonly<Record<number, string>> = {
