@@ -20,7 +20,7 @@ const offeredChoices = ({ frontmatter, scenarios }: SourceSlide) =>
 function findOfferMistakes(slide: SourceSlide): string[] {
   const { frontmatter, scenarios } = slide
   if (!frontmatter.choices || !scenarios?.scenario) return []
-  if (frontmatter.choices !== true) return ['« choices » vaut true ici : les choix s’écrivent dans le scénario']
+  if (frontmatter.choices !== true) return ['« choices » doit valoir true ici : les choix s’écrivent dans le scénario']
   if (frontmatter.still || frontmatter.beside) return ['« choices » est sans effet avec « still » ou « beside »']
   const choices = offeredChoices(slide)
   const clickerChoice = choices.find(choice => choice.default)

@@ -256,7 +256,7 @@ function checkTypes(frontmatter: Record<string, unknown>, report: Report): void 
   for (const key of BOOLEAN_KEYS) {
     const value = frontmatter[key]
     if (value !== undefined && typeof value !== 'boolean')
-      report(`« ${key} » vaut true ou false, pas ${JSON.stringify(value)}`, key)
+      report(`« ${key} » doit valoir true ou false, pas ${JSON.stringify(value)}`, key)
   }
 }
 
@@ -298,7 +298,7 @@ function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, 
   const lastClick = numberOrZero(clicks)
   const isCue = (cue: unknown) => Number.isInteger(cue) && Number(cue) >= 0 && Number(cue) <= lastClick
   if (handoutCues !== undefined && !(Array.isArray(handoutCues) && handoutCues.every(isCue)))
-    report(`« handoutCues » est une liste de clics, de 0 à ${lastClick}`, 'handoutCues')
+    report(`« handoutCues » doit être une liste de clics, de 0 à ${lastClick}`, 'handoutCues')
   for (const key of ['keyClick', 'handoutClick'])
     if (numberOrZero(slide.frontmatter[key]) > lastClick)
       report(`« ${key} » (${String(slide.frontmatter[key])}) dépasse « clicks » (${lastClick})`, key)

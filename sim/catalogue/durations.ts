@@ -9,7 +9,7 @@ import { DEFAULT_BOOT_DURATION, type PlatformDescription } from '../worlds/platf
 import { isFields } from './merge.ts'
 
 // A number without a unit would be microseconds.
-const TOO_SHORT = 'est une durée d’au moins une seconde, comme « 90s » ou « 5min »'
+const TOO_SHORT = 'doit être une durée d’au moins une seconde, comme « 90s » ou « 5min »'
 const duration = dayMicros(SECOND, TOO_SHORT)
 
 export const durationsSchema = v.pipe(

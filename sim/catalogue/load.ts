@@ -123,7 +123,7 @@ function readWithBases(path: string, descendants: readonly string[] = []): DataF
   if (descendants.length > 0) delete value.id
   if (reference === undefined) return [{ ...file, value }]
   const fail = (cause: string) => errorAt(file, ['extends'], `« extends » ${cause}`)
-  if (typeof reference !== 'string') return fail('est le chemin d’un fichier, comme « ../commun/boutique.yaml »')
+  if (typeof reference !== 'string') return fail('doit être le chemin d’un fichier, comme « ../commun/boutique.yaml »')
   const basePath = resolve(dirname(path), reference.replaceAll('\\', '/'))
   if (!existsSync(basePath)) return fail(`cite un fichier introuvable depuis ce dossier : ${reference}`)
   if ([...descendants, path].includes(basePath)) return fail(`tourne en rond : ${reference} ramène à ce fichier`)

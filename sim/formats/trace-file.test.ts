@@ -159,7 +159,7 @@ describe('an invalid trace file', () => {
     [JSON.stringify({ ...valid, at: 1.5 }), 'l’instant'],
     [JSON.stringify({ ...valid, at: 1e12 }), 'l’instant'],
     [JSON.stringify({ ...valid, cue: 99 }), 'pas de repère 99'],
-    [JSON.stringify({ ...valid, log: 'crash' }), '« log » est une liste d’actions'],
+    [JSON.stringify({ ...valid, log: 'crash' }), '« log » doit être une liste d’actions'],
     [JSON.stringify({ ...valid, log: [{ at: 0, id: 'a', action: { type: 'explode' } }] }), 'l’action 1 du journal'],
     [JSON.stringify({ ...valid, log: Array.from({ length: 2_001 }, () => 0) }), 'compte plus de 2000 actions'],
     [JSON.stringify({ ...valid, settings: { electionTicks: 'many' } }), 'electionTicks'],

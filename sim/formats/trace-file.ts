@@ -185,15 +185,15 @@ export function verifyTrace(
 const traceSchema = fields({
   format: text(ID_LIMIT),
   engine: integer(0, 1_000_000),
-  scenario: v.union([text(ID_LIMIT), v.looseObject({}, 'est un objet')], 'est un scénario, ou le nom d’un scénario'),
+  scenario: v.union([text(ID_LIMIT), v.looseObject({}, 'doit être un objet')], 'doit être un scénario, ou le nom d’un scénario'),
   seed: integer(0, 0xffff_ffff),
   settings: settingsOverridesSchema,
   // Actions and instants are validated later, once the world is loaded.
   log: logListOf(v.unknown()),
-  at: v.number('est un nombre entier de µs'),
+  at: v.number('doit être un nombre entier de µs'),
   cue: v.exactOptional(integer(0, 1_000)),
-  anchor: v.exactOptional(fields({ cue: integer(0, 1_000), at: v.number('est un nombre entier de µs') })),
-  told: v.exactOptional(v.looseObject({}, 'est un scénario')),
+  anchor: v.exactOptional(fields({ cue: integer(0, 1_000), at: v.number('doit être un nombre entier de µs') })),
+  told: v.exactOptional(v.looseObject({}, 'doit être un scénario')),
   hash: text(ID_LIMIT),
 })
 

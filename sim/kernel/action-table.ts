@@ -51,7 +51,7 @@ export const defineActions =
 type AnyTable<State> = Readonly<Record<string, ActionDefinition<State, ActionFields, never>>>
 
 const MAX_TYPE_LENGTH = 80
-const TYPE_SCHEMA = v.looseObject({ type: text(MAX_TYPE_LENGTH) }, 'est un objet')
+const TYPE_SCHEMA = v.looseObject({ type: text(MAX_TYPE_LENGTH) }, 'doit être un objet')
 
 const WORDS_BY_KIND: Partial<Record<ActionKind, readonly string[]>> = { fault: FAILURE, repair: REPAIR }
 

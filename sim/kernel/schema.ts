@@ -10,7 +10,7 @@ export const DEPTH_LIMIT = 16
 export const VALUE_LIMIT = 100_000
 const PATH_LIMIT = 80
 
-/** The first error ("« story.2.plus » est un nombre entier de µs"), or null. `rootName` labels a top-level error. */
+/** The first error ("« sites.0 » doit être un objet"), or null. `rootName` labels a top-level error. */
 export function firstIssue(schema: v.GenericSchema, candidate: unknown, rootName: string): string | null {
   return firstValidationErrorWithPath(schema, candidate, rootName)?.message ?? null
 }
@@ -106,9 +106,9 @@ export function integer(
   max: number,
   { unit = '', below: minMessage = '', above: maxMessage = '' }: ErrorWording = {},
 ) {
-  const typeMessage = `est un nombre entier${unit === '' ? '' : ` de ${unit}`}`
+  const typeMessage = `doit être un nombre entier${unit === '' ? '' : ` de ${unit}`}`
   const defaultMinMessage =
-    min === 0 ? 'ne peut pas être négatif' : min === 1 ? 'doit être positif' : `est d’au moins ${min}`
+    min === 0 ? 'ne peut pas être négatif' : min === 1 ? 'doit être positif' : `doit être d’au moins ${min}`
   return v.pipe(
     v.number(typeMessage),
     v.integer(typeMessage),
@@ -145,17 +145,17 @@ function duration(min: number, max: number, minMessage: string, maxMessage: stri
   return Object.assign(v.pipe(schema, v.metadata({ $comment: 'µs' })), { isDuration: true })
 }
 
-export const optionalBoolean = v.optional(v.boolean('est vrai ou faux'))
+export const optionalBoolean = v.optional(v.boolean('doit être vrai ou faux'))
 
 export function fraction() {
-  return v.pipe(v.number('est un nombre'), v.minValue(0, 'va de 0 à 1'), v.maxValue(1, 'va de 0 à 1'))
+  return v.pipe(v.number('doit être un nombre'), v.minValue(0, 'doit aller de 0 à 1'), v.maxValue(1, 'doit aller de 0 à 1'))
 }
 
 export function list<F extends v.GenericSchema>(
   item: F,
   min: number,
   max: number,
-  { typeMessage = 'est une liste', below: minMessage = 'est vide', above: maxMessage = '' }: ErrorWording = {},
+  { typeMessage = 'doit être une liste', below: minMessage = 'est vide', above: maxMessage = '' }: ErrorWording = {},
 ) {
   return v.pipe(
     v.array(item, typeMessage),
@@ -166,13 +166,13 @@ export function list<F extends v.GenericSchema>(
 
 /** An object with only these fields. If all of them are optional, wrap it in `rejectArrays`. */
 export function fields<E extends v.ObjectEntries>(entries: E) {
-  return v.strictObject(entries, 'est un objet')
+  return v.strictObject(entries, 'doit être un objet')
 }
 
 /** Rejects arrays, which valibot would accept as an object with no required field. */
 export function rejectArrays<F extends v.GenericSchema<object>>(schema: F) {
   return v.pipe(
-    v.custom<v.InferInput<F> & object>(value => !Array.isArray(value), 'est un objet'),
+    v.custom<v.InferInput<F> & object>(value => !Array.isArray(value), 'doit être un objet'),
     schema,
   )
 }

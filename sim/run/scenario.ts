@@ -100,9 +100,9 @@ const eventFilterSchema = v.pipe(
     fieldName,
     v.union(
       [text(CONDITION_VALUE_LIMIT), v.pipe(v.number(), v.finite('n’est pas un nombre fini'))],
-      'est un texte ou un nombre',
+      'doit être un texte ou un nombre',
     ),
-    'est un objet',
+    'doit être un objet',
   ),
   v.maxEntries(CONDITION_LIMIT, `compte plus de ${CONDITION_LIMIT} conditions`),
 )
@@ -116,10 +116,10 @@ const betSchema = fields({
 })
 const statedResultsSchema = v.record(
   text(CONDITION_VALUE_LIMIT),
-  v.union([text(CONDITION_VALUE_LIMIT), v.number(), v.boolean()], 'est un texte, un nombre ou une durée'),
-  'est un objet',
+  v.union([text(CONDITION_VALUE_LIMIT), v.number(), v.boolean()], 'doit être un texte, un nombre ou une durée'),
+  'doit être un objet',
 )
-export const actionSchema = v.looseObject({ type: text(ID_LIMIT) }, 'est une action, nommée par son « type »')
+export const actionSchema = v.looseObject({ type: text(ID_LIMIT) }, 'doit être une action, nommée par son « type »')
 
 const stepSchema = (delayField: 'delay' | 'plus') =>
   v.pipe(
@@ -128,7 +128,7 @@ const stepSchema = (delayField: 'delay' | 'plus') =>
       where: v.optional(rejectArrays(eventFilterSchema)),
       nth: v.optional(integer(1, 1_000_000, { below: 'compte à partir de 1' })),
       ...({ [delayField]: v.optional(dayMicros()) } as object),
-      afterClick: v.optional(micros(100_000, 'dure au moins 100 ms : écrivez son unité, comme « 4s »')),
+      afterClick: v.optional(micros(100_000, 'doit durer au moins 100 ms : écrivez son unité, comme « 4s »')),
       // Code tells steps apart with `'cue' in step`, so an explicit undefined is invalid.
       cue: v.exactOptional(text(CAPTION_LIMIT)),
       focus: v.optional(list(text(ID_LIMIT), 1, CONDITION_LIMIT)),
@@ -138,7 +138,7 @@ const stepSchema = (delayField: 'delay' | 'plus') =>
     }),
     v.check(
       step => (step.cue === undefined) !== (step.act === undefined),
-      'est soit un repère (« cue »), soit une action (« act »)',
+      'doit être soit un repère (« cue »), soit une action (« act »)',
     ),
     v.check(
       step => step.event !== undefined || (step.where === undefined && step.nth === undefined),
@@ -157,7 +157,7 @@ const stepSchema = (delayField: 'delay' | 'plus') =>
 const storySchema = (delayField: 'delay' | 'plus') =>
   v.pipe(
     list(stepSchema(delayField), 0, STEP_LIMIT, {
-      typeMessage: 'est une liste d’étapes',
+      typeMessage: 'doit être une liste d’étapes',
       above: `compte plus de ${STEP_LIMIT} étapes`,
     }),
     v.check(story => story.some(step => step.cue !== undefined), 'n’a aucun repère (« cue »)'),
@@ -178,15 +178,15 @@ const choiceSchema = (delayField: 'delay' | 'plus') =>
       label: text(LABEL_LIMIT),
       from: v.optional(integer(0, STEP_LIMIT)),
       story: v.optional(storySchema(delayField)),
-      default: v.optional(v.boolean('vaut true ou false')),
+      default: v.optional(v.boolean('doit valoir true ou false')),
     }),
     v.check(
       choice => (choice.story === undefined) === (choice.default === true),
-      'a soit ses étapes (« story »), soit « default: true » pour jouer la suite du scénario',
+      'doit avoir soit ses étapes (« story »), soit « default: true » pour jouer la suite du scénario',
     ),
     v.check(
       ({ story = [] }) => story.slice(0, -1).every(step => step.cue === undefined),
-      'n’a qu’un repère (« cue »), sa dernière étape',
+      'ne doit avoir qu’un repère (« cue »), sa dernière étape',
     ),
     v.metadata({ anyOf: [{ required: ['story'] }, { required: ['default'] }] }),
   )

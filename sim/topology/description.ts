@@ -16,7 +16,7 @@ export const NAME_LIMIT = 20
 export const nameSchema = text(NAME_LIMIT)
 
 export const linkFields = {
-  between: v.strictTuple([nameSchema, nameSchema], 'est une paire de sites'),
+  between: v.strictTuple([nameSchema, nameSchema], 'doit être une paire de sites'),
   latency: micros(),
   jitter: v.optional(micros()),
 }

@@ -16,14 +16,14 @@ const TONES = ['ink', 'quiet', 'good', 'warning', 'bad', 'vote', 'a', 'b', 'c'] 
 const optional = <Schema extends v.GenericSchema>(schema: Schema, description: string) =>
   v.optional(v.pipe(schema, v.description(description)))
 const oneOf = <const Options extends readonly string[]>(options: Options) =>
-  v.picklist(options, `est l’un de : ${options.join(', ')}`)
+  v.picklist(options, `doit être l’un de : ${options.join(', ')}`)
 const pair = <Schema extends v.GenericSchema>(item: Schema, example: string) =>
   v.strictTuple([item, item], `s’écrit avec deux nombres, comme ${example}`)
 
 const words = v.string('doit être un texte ; s’il contient « : », il s’écrit entre guillemets droits')
-const flag = v.boolean('est true ou false')
+const flag = v.boolean('doit être true ou false')
 const pixels = integer(0, 1200, { unit: 'pixels' })
-const PERCENT = 'est un pourcentage, de 0 à 100'
+const PERCENT = 'doit être un pourcentage, de 0 à 100'
 const percent = v.pipe(v.number(PERCENT), v.minValue(0, PERCENT), v.maxValue(100, PERCENT))
 const count = v.optional(integer(0, 7))
 const tone = optional(oneOf(TONES), 'La couleur. a, b et c sont celles des sites.')

@@ -31,7 +31,7 @@ const requestFields = { client: nameSchema, member: v.optional(nameSchema) }
 const messageSelectorFields = {
   from: nameSchema,
   to: v.optional(nameSchema),
-  message: v.optional(v.picklist(MESSAGES, 'est le type d’un message')),
+  message: v.optional(v.picklist(MESSAGES, 'doit être le type d’un message')),
   nth: v.optional(integer(1, 1_000)),
 }
 
@@ -75,7 +75,7 @@ const etcdActions = defineActions<EtcdState>()({
   'start': {
     fields: {
       member: nameSchema,
-      state: v.optional(v.picklist(['new', 'existing'], 'est « new » ou « existing »')),
+      state: v.optional(v.picklist(['new', 'existing'], 'doit être « new » ou « existing »')),
       forceNewCluster: optionalBoolean,
       initialCluster: v.optional(list(text(TEXT_LIMIT), 1, LIMITS.members)),
     },

@@ -22,7 +22,7 @@ import { controlPlaneNames, PARTS, type Part } from './parts.ts'
 
 const name = text(LIMITS.name)
 // A control plane's name adds two characters to its site's.
-const partFields = { part: v.picklist(PARTS, `est l’un de : ${PARTS.join(', ')}`), name: text(LIMITS.name + 2) }
+const partFields = { part: v.picklist(PARTS, `doit être l’un de : ${PARTS.join(', ')}`), name: text(LIMITS.name + 2) }
 
 const ACTIONS = defineActions<FleetState>()({
   'lose-site': { ...LOSE_SITE, fields: { site: name }, apply: changeSite },

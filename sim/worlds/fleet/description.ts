@@ -27,7 +27,7 @@ const name = text(LIMITS.name)
 export const descriptionSchema = fields({
   sites: list(fields({ name }), 1, LIMITS.sites),
   links: list(
-    fields({ between: v.tuple([name, name], 'nomme deux sites'), latency: micros(), jitter: v.optional(micros()) }),
+    fields({ between: v.tuple([name, name], 'doit nommer deux sites'), latency: micros(), jitter: v.optional(micros()) }),
     0,
     LIMITS.sites * LIMITS.sites,
   ),
@@ -60,9 +60,9 @@ export const descriptionSchema = fields({
     primary: name,
     copies: list(name, 0, LIMITS.sites),
     /** `sync` acknowledges a write once the replicas have it. `async` replicates every `every` µs. */
-    mode: v.picklist(['async', 'sync'], 'est « async » ou « sync »'),
+    mode: v.picklist(['async', 'sync'], 'doit être « async » ou « sync »'),
     every: v.optional(micros(MIN_PERIOD)),
-    failover: v.picklist(FAILOVERS, `est l’un de : ${FAILOVERS.join(', ')}`),
+    failover: v.picklist(FAILOVERS, `doit être l’un de : ${FAILOVERS.join(', ')}`),
     /** Failure detection timeout. */
     silence: micros(5 * MIN_PERIOD),
     /** Site of the arbiter, which votes but holds no data. */

@@ -141,7 +141,7 @@ export const descriptionSchema = fields({
     fields({
       ...clientFields,
       /** 0: no response. 1: the leader has the message. all: every in-sync replica has it. */
-      acks: v.optional(v.picklist([0, 1, 'all'], 'est 0, 1 ou « all »')),
+      acks: v.optional(v.picklist([0, 1, 'all'], 'doit être 0, 1 ou « all »')),
       /** Interval between messages, µs. If omitted, messages are only sent by the `produce` action. */
       every: v.optional(micros(100_000, 'est plus court qu’un dixième de seconde')),
       /** Time of the first message, µs. */

@@ -131,7 +131,7 @@ export const descriptionSchema = fields({
     nodeMonitorPeriod: period,
     nodeMonitorGracePeriod: period,
     nodeEvictionRate: v.optional(
-      v.pipe(v.number('est un nombre'), v.minValue(0.001, 'est d’au moins 0,001'), v.maxValue(1_000, 'dépasse 1 000')),
+      v.pipe(v.number('doit être un nombre'), v.minValue(0.001, 'doit être d’au moins 0,001'), v.maxValue(1_000, 'dépasse 1 000')),
     ),
     nodeLeaseRenewInterval: period,
     defaultUnreachableTolerationSeconds: v.optional(integer(0, 86_400, { unit: 'secondes' })),
@@ -201,7 +201,7 @@ function validateReferences({
   for (const [path, items, reference, expected] of checks)
     if (!exists(items, reference)) return `« ${path} » ne nomme pas ${expected}, mais « ${reference} »`
   if (service && (service.workload === undefined) === (service.vms === undefined))
-    return '« service » est servi par une charge ou par des machines'
+    return '« service » doit être servi soit par une charge, soit par des machines'
   if (service?.workload !== undefined && service.capacity === undefined) return '« service.capacity » manque'
   if (service?.trafficDistribution !== undefined && service.workload === undefined)
     return '« service.trafficDistribution » demande « service.workload »'

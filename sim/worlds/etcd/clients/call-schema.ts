@@ -19,7 +19,7 @@ const key = text(REQUEST_LIMITS.key)
 const value = text(REQUEST_LIMITS.value, 0)
 const lease = v.optional(nonNegativeInteger)
 /** End of a key range. As in etcd, a single zero byte means every key from `key` onwards. */
-const end = v.union([v.literal('\0'), key], 'est la fin d’un intervalle de clés')
+const end = v.union([v.literal('\0'), key], 'doit être la fin d’un intervalle de clés')
 const rangeFields = { key, end: v.optional(end) }
 
 const putRequest = fields({ kind: v.literal('put'), key, value, lease, prevKv: optionalBoolean })
@@ -34,17 +34,17 @@ const deleteRequest = fields({ kind: v.literal('delete'), ...rangeFields, prevKv
 const operation = v.variant(
   'kind',
   [putRequest, rangeRequest, deleteRequest],
-  'est une opération « put », « range » ou « delete »',
+  'doit être une opération « put », « range » ou « delete »',
 )
 const operations = list(operation, 0, REQUEST_LIMITS.operations)
 const condition = fields({
   key,
   target: v.picklist(
     ['version', 'create', 'mod', 'lease', 'value'],
-    'est « version », « create », « mod », « lease » ou « value »',
+    'doit être « version », « create », « mod », « lease » ou « value »',
   ),
-  result: v.picklist(['=', '!=', '<', '>'], 'est =, !=, < ou >'),
-  operand: v.union([value, nonNegativeInteger], 'est un texte ou un nombre entier'),
+  result: v.picklist(['=', '!=', '<', '>'], 'doit être =, !=, < ou >'),
+  operand: v.union([value, nonNegativeInteger], 'doit être un texte ou un nombre entier'),
 })
 
 const withoutFields = <Kind extends string>(kind: Kind) => fields({ kind: v.literal(kind) })
@@ -92,5 +92,5 @@ export const callSchema = v.variant(
       ['status', 'health', 'hash', 'alarm-list', 'alarm-disarm', 'snapshot-save', 'defrag', 'lease-list'] as const
     ).map(withoutFields),
   ],
-  'est une demande connue',
+  'doit être une demande connue',
 )

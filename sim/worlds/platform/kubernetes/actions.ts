@@ -26,13 +26,13 @@ const kubectl = <Verb extends string, Entries extends v.ObjectEntries>(verb: Ver
 const kubectlSchema = v.variant(
   'verb',
   [
-    kubectl('get', { resource: v.optional(v.picklist(RESOURCES, 'est « pods », « nodes » ou « events »')) }),
+    kubectl('get', { resource: v.optional(v.picklist(RESOURCES, 'doit être « pods », « nodes » ou « events »')) }),
     // Creates a ConfigMap: one write, with no read before it.
     kubectl('create', {}),
     kubectl('deploy', { workload: name }),
     kubectl('scale', { workload: name, replicas: integer(0, LIMITS.replicas) }),
   ],
-  'est « get », « create », « deploy » ou « scale »',
+  'doit être « get », « create », « deploy » ou « scale »',
 )
 
 export const kubernetesActions = defineActions<PlatformState>()({

@@ -8,7 +8,7 @@ const MAX_INT32 = 2_147_483_647
 
 export function oneOf<const T extends readonly [string, ...string[]]>(values: T) {
   const quoted = values.map(value => `« ${value} »`)
-  return v.picklist(values, `est ${quoted.slice(0, -1).join(', ')} ou ${quoted.at(-1)}`)
+  return v.picklist(values, `doit être ${quoted.slice(0, -1).join(', ')} ou ${quoted.at(-1)}`)
 }
 
 const optionalList = <S extends v.GenericSchema>(item: S) => v.optional(list(item, 0, MAX_ITEMS))
@@ -17,12 +17,12 @@ const optionalList = <S extends v.GenericSchema>(item: S) => v.optional(list(ite
 const labelKeySchema = text(317)
 const labelValueSchema = text(63, 0)
 const namespace = text(63)
-const labels = v.optional(rejectArrays(v.record(labelKeySchema, labelValueSchema, 'est un objet')))
+const labels = v.optional(rejectArrays(v.record(labelKeySchema, labelValueSchema, 'doit être un objet')))
 const quantity = v.optional(
   v.pipe(
     v.string('doit être un texte'),
     v.maxLength(30, 'dépasse 30 caractères'),
-    v.regex(QUANTITY_PATTERN, 'est une quantité Kubernetes, comme « 500m » ou « 16Gi »'),
+    v.regex(QUANTITY_PATTERN, 'doit être une quantité Kubernetes, comme « 500m » ou « 16Gi »'),
   ),
 )
 const effect = oneOf(['NoSchedule', 'PreferNoSchedule', 'NoExecute'])
@@ -87,7 +87,7 @@ export const podEntries = {
       minDomains: v.optional(integer(1, MAX_INT32)),
       nodeAffinityPolicy: policy,
       nodeTaintsPolicy: policy,
-      matchLabelKeys: optionalList(v.picklist(['pod-template-hash'], 'est « pod-template-hash »')),
+      matchLabelKeys: optionalList(v.picklist(['pod-template-hash'], 'doit être « pod-template-hash »')),
     }),
   ),
 }
