@@ -105,3 +105,23 @@ it('accepts the times that it returns, even when ms × 1000 is inexact', async (
   expect(run.frameAt(ms).cue).toBe(0)
   expect(run.act(ms, { type: 'crash', member: 'm1' }).report(ms).events.at(-1)).toMatchObject({ ms, event: 'stopped' })
 })
+
+it('validates a scenario without an id or a story, as it opens one', async () => {
+  const { world, description } = (await openRun('election')).scenario
+  expect(await rejectScenario({ world, description })).toBeNull()
+  for (const invalid of [{}, [], { world }, { world, description, id: 3 }, { world, description, story: null }])
+    expect(await rejectScenario(invalid)).not.toBeNull()
+})
+
+it.each([
+  ['kafka', { topics: [{ 'name': 't', 'min.insync.replicas': 2 }] }, /minInsyncReplicas/],
+  ['kafka', { settings: { 'replica.lag.time.max.ms': 30_000 } }, /replicaLagTimeMax.*µs/],
+  ['elasticsearch', { indices: [{ name: 'i', number_of_replicas: 1 }] }, /\sreplicas/],
+  ['etcd', { settings: { 'pre-vote': false } }, /preVote/],
+  ['etcd', { sites: ['A'] }, /sites\.0.*doit être/],
+])('says what to write in %s instead of %j', async (world, change, message) => {
+  const { description } = scenarios.find(each => each.world === world)!
+  const scenario = { world, description: { ...(description as object), ...change } }
+  expect(await rejectScenario(scenario)).toMatch(message)
+  await expect(openRun(scenario)).rejects.toMatchObject({ code: 'invalid-scenario', message: expect.stringMatching(message) })
+})

@@ -21,6 +21,7 @@ import {
 import { validateStoredScenario } from './run/scenario.ts'
 import { scenarioSchema as buildScenarioSchema } from './commands/json-schema.ts'
 import { toWorldId } from './run/worlds.ts'
+import { spellingHint } from './formats/setting-names.ts'
 import { fromStored, toStored } from './formats/stored-scenario.ts'
 import { suggestFewNames } from './kernel/nearest-name.ts'
 import type { Micros, Millis } from './kernel/time.ts'
@@ -100,10 +101,10 @@ export interface Run<WorldView = unknown, WorldAction extends Action = Action> {
   readonly scenario: Scenario
   /** The story's cues, up to the first action added with `act`. */
   cues(): readonly Cue[]
-  /** The end time: the last story step or action, plus the scenario's `tail`. */
+  /** The end time: the last story step or action, plus the scenario's `tail`, one second by default. */
   end(): Millis
   frameAt<View = WorldView>(ms: Millis): Frame<View>
-  /** @param until where to stop; the run's end when left out */
+  /** @param until where to stop; by default `end()`, which may come before the effects of the last action */
   report(until?: Millis): Report
   /**
    * Returns a new run with this action added. Story steps and actions later than `ms` are dropped.
@@ -158,18 +159,21 @@ export async function openRun<WorldView = unknown, WorldAction extends Action = 
   if (issue) throw new SimError('invalid-scenario', `${issue}.`)
   const seeded = { ...fromStored(resolved), seed: options.seed ?? resolved.seed }
   const world = await loadWorldWithInvariants(withErrorCode('unknown-world', Error, () => toWorldId(resolved.world)))
+  const hint = spellingHint(world, seeded.description)
+  const spellingIssue = hint && validateForWorld(world, seeded)
+  if (spellingIssue) throw new SimError('invalid-scenario', `${spellingIssue}${hint}.`)
   return toPublicRun(withErrorCode('invalid-scenario', Error, () => openInternalRun(world, seeded)))
 }
 
-/** Validates a whole scenario, story included. Resolves to a French error message, or null if it is valid. */
+/** Validates a scenario as `openRun` does. Resolves to a French error message, or null if it is valid. */
 export async function rejectScenario(candidate: unknown): Promise<string | null> {
-  const issue = validateStoredScenario(candidate)
+  const scenario = withDefaults(candidate as ScenarioInput)
+  const issue = validateStoredScenario(scenario)
   if (issue) return issue
   try {
-    return validateForWorld(
-      await loadWorldWithInvariants((candidate as Scenario).world),
-      fromStored(candidate as Scenario),
-    )
+    const world = await loadWorldWithInvariants(scenario.world)
+    const worldIssue = validateForWorld(world, fromStored(scenario))
+    return worldIssue && worldIssue + spellingHint(world, scenario.description)
   } catch (error) {
     return (error as Error).message
   }

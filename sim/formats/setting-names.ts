@@ -2,7 +2,8 @@
  * The names that each product gives to the settings that a scenario has as fields, by world. A name that ends in `.ms`
  * or `.seconds` gives its unit to a bare number.
  */
-import type { Aliases } from '../kernel/normalize.ts'
+import { normalize, type Aliases, type Finding } from '../kernel/normalize.ts'
+import type { AnyWorld } from '../kernel/world.ts'
 
 const KUBERNETES: Aliases = { 'pod-max-in-unschedulable-pods-duration': 'pendingPodRetryDelay' }
 
@@ -39,4 +40,15 @@ export const SETTING_NAMES: Readonly<Record<string, Aliases | undefined>> = {
     'cluster.routing.allocation.awareness.force.zone.values': 'forcedZones',
     'discovery.zen.minimum_master_nodes': 'minimumMasterNodes',
   },
+}
+
+/** For a program that spells a field as only files may: the end of an error, with the right name. Otherwise empty. */
+export function spellingHint({ id, schemas }: AnyWorld, description: unknown): string {
+  const findings: Finding[] = []
+  if (schemas) normalize(schemas.description, description, { aliases: SETTING_NAMES[id] ?? {}, findings })
+  const renamed = findings.find(finding => finding.kind === 'renamed-field')
+  if (!renamed) return ''
+  const written = String(renamed.path.at(-1))
+  const unit = /(?:ms|seconds)$/i.test(written) ? ', en µs' : ''
+  return ` ; ici, « ${written} » s’écrit « ${renamed.name} »${unit}`
 }

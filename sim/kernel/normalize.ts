@@ -26,9 +26,10 @@ interface SchemaNode {
 
 export type Aliases = Readonly<Record<string, string>>
 
-/** What normalizing cannot settle. `path` has the names as they were written. */
+/** What normalizing has renamed, or cannot settle. `path` has the names as they were written. */
 export type Finding = { readonly path: readonly (string | number)[] } & (
   | { readonly kind: 'unknown-field'; readonly names: readonly string[] }
+  | { readonly kind: 'renamed-field'; readonly name: string }
   | { readonly kind: 'bare-duration'; readonly value: number }
 )
 
@@ -100,6 +101,7 @@ function normalizeFields({ type, entries = {} }: SchemaNode, value: object, cont
     if (matched !== inputName && Object.hasOwn(value, matched)) return [inputName, fieldValue]
     const alias = matchName(inputName, aliases)
     const name = aliases.includes(alias) ? context.aliases[alias] : matched
+    if (name !== inputName) context.findings.push({ kind: 'renamed-field', path: fieldContext.path, name })
     if (Object.hasOwn(entries, name)) return [name, normalizeValue(entries[name], fieldValue, fieldContext)]
     if (type === 'strict_object') context.findings.push({ kind: 'unknown-field', path: fieldContext.path, names })
     return [inputName, fieldValue]
