@@ -16,6 +16,7 @@ import { loadCatalogue } from './catalogue/files.ts'
 import { loadScenarioFile } from './catalogue/load.ts'
 import { kolmogorovSmirnov, quantile } from './check/statistics.ts'
 import { readCommands, runConsoleLine } from './commands/console.ts'
+import { findWrongResults } from './commands/expect.ts'
 import type { FuzzFinding, RunnableFuzzCase } from './kernel/fuzz.ts'
 import { isWorldId, worldNames } from './run/worlds.ts'
 import type { EtcdState } from './worlds/etcd/state.ts'
@@ -94,6 +95,9 @@ async function runScenario(args: string[]): Promise<void> {
   const until = parseInteger('--until', values.until, 3_600_000)
   const end = until === undefined ? playStory(simulation) : until * 1_000
   recordTo(simulation, end)
+  // Results are stated for the scenario's own seed.
+  if (seed === scenario.seed)
+    for (const message of await findWrongResults(scenario)) warn(`attention : ${positionals[0]}, ${message}.`)
   const { events, summary } = createRunReport(simulation, end)
   for (const event of events()) printJson(event)
   printJson(summary)

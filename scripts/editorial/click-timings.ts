@@ -9,7 +9,7 @@ import { fittedTempoBetween } from '../../sim/run/fitted-tempo.ts'
 import { playbackLengthMs } from '../../sim/run/tempo.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
-import { runOf } from './played-run.ts'
+import { runOf } from '../../sim/run/played-run.ts'
 
 /** One click, in seconds: `said` is its notes plus its share of the slide's `watch:` time, `shown` its animation. */
 export interface ClickTiming {

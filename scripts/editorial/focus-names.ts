@@ -9,7 +9,7 @@ import { StoppedRun } from '../../sim/run/run.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 import { scenarioPathOf } from '../build/scenarios/resolve.ts'
-import { runOf, viewAtClick } from './played-run.ts'
+import { runOf, viewAtClick } from '../../sim/run/played-run.ts'
 
 const PLATFORM_PARTS = [
   ...['clients', 'kubectl', 'pending', 'load', 'load-balancer', 'copies', 'disks', 'witness', 'rpo', 'rto'],

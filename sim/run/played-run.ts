@@ -1,7 +1,7 @@
 /** Shares a scenario's run between the checks, since playing it is most of their time. */
-import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
-import type { Scenario } from '../../sim/run/scenario.ts'
-import { loadWorld } from '../../sim/run/worlds.ts'
+import { cueInstant, frameAt, openRun } from './run.ts'
+import type { Scenario } from './scenario.ts'
+import { loadWorld } from './worlds.ts'
 
 type Run = ReturnType<typeof openRun>
 
