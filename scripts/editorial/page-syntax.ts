@@ -6,6 +6,7 @@ import type { SourceSlideInfo } from '@slidev/types'
 import { FENCED_CODE, INLINE_CODE } from '../../core/markdown-code.ts'
 import { parseNote } from '../../core/notes/parse.ts'
 import { isFields } from '../../sim/catalogue/merge.ts'
+import { withPlainSpaces } from '../../sim/formats/yaml-spaces.ts'
 import type { Problem } from '../build/deck.ts'
 import { SLIDE_KEYS } from '../build/frontmatter-keys.ts'
 import { sourceOfSlide, type AllSlides } from './all-slides.ts'
@@ -86,7 +87,8 @@ function checkFile(file: string, root: string): Problem[] {
 }
 
 /** Each cause comes before those that it could be mistaken for. */
-function findingsOf({ raw, content, frontmatter, frontmatterRaw = '', frontmatterStyle }: SourceSlideInfo): Finding[] {
+function findingsOf(slide: SourceSlideInfo): Finding[] {
+  const { raw, content, frontmatter, frontmatterRaw = '', frontmatterStyle, frontmatterDoc } = slide
   const contentStart = raw.indexOf(content, raw.indexOf(frontmatterRaw) + frontmatterRaw.length)
   const inContent = (offset = -1) => (offset < 0 ? -1 : contentStart + offset)
   const text = blankOut(content, VERBATIM)
@@ -97,7 +99,10 @@ function findingsOf({ raw, content, frontmatter, frontmatterRaw = '', frontmatte
       /^(?:<!--|::texte::)/m.test(frontmatterRaw) ||
       (content === '' && /^# /m.test(frontmatterRaw) && !frontmatter.src))
   const unclosedComment = '« <!-- » n’est pas refermé, et masque la suite : terminez les notes par « --> »'
+  const isUnreadable = !isFields(frontmatter) || Boolean(frontmatterDoc?.errors.length)
+  const startsAsHeader = /^(?:\s*#.*\r?\n)*\s*[a-z]\w*\s*:/.test(frontmatterRaw)
   return [
+    ...(isUnreadable && startsAsHeader ? [{ ...findNoBreakSpace(slide), fatal: true }] : []),
     {
       offset: swallowsText ? 0 : -1,
       message:
@@ -145,7 +150,18 @@ function findingsOf({ raw, content, frontmatter, frontmatterRaw = '', frontmatte
       message:
         'ce texte suit un bloc « src », et ne s’affiche pas : écrivez avant lui une ligne ---, puis une ligne vide',
     },
+    findNoBreakSpace(slide),
   ]
+}
+
+/** Slidev parses the headers itself, so these spaces can only be reported. */
+function findNoBreakSpace({ raw, frontmatterRaw = '' }: SourceSlideInfo): Finding {
+  const corrected = withPlainSpaces(frontmatterRaw)
+  const index = frontmatterRaw.split('').findIndex((character, i) => character !== corrected[i])
+  return {
+    offset: index < 0 ? -1 : raw.indexOf(frontmatterRaw) + index,
+    message: 'cette ligne de l’en-tête a une espace insécable hors d’un texte : remplacez-la par une espace ordinaire',
+  }
 }
 
 /** Where the notes end too early, or end without a start. An arrow within a line of the slide is only text. */

@@ -2,6 +2,7 @@
 import { isMap, isNode, isSeq, parseDocument, visit, type Document, type ErrorCode } from 'yaml'
 import { joinDecimalCommas } from './decimal-commas.ts'
 import { positionAt, syntaxError, type ParsedFile, type Path } from './text-file.ts'
+import { withPlainSpaces } from './yaml-spaces.ts'
 
 /** In characters. Enough for a scenario with the maximum number of steps. */
 const MAX_LENGTH = 300_000
@@ -24,8 +25,7 @@ export const causeOfYamlError = (code: ErrorCode) => CAUSES[code] ?? QUOTES_OR_I
 
 export function parseYaml(source: string): ParsedFile {
   if (source.length > MAX_LENGTH) return { ok: false, error: `il dépasse ${MAX_LENGTH} caractères` }
-  // Text pasted from a web page is often indented with no-break spaces.
-  const text = source.replace(/\r\n?/g, '\n').replace(/^[ \u00a0]+/gm, indent => ' '.repeat(indent.length))
+  const text = withPlainSpaces(source.replace(/\r\n?/g, '\n'))
 
   try {
     const document = parseDocument(text, { merge: true, prettyErrors: false, logLevel: 'error' })

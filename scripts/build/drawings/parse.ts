@@ -20,8 +20,7 @@ type ParsedDrawing = { drawing: WrittenDrawing; lineOf: (path: Path) => number }
 const MAX_THINGS = 80
 
 export function parseDrawing(source: string): ParsedDrawing {
-  // After a colon, YAML needs an ordinary space, which text pasted from a web page may lack.
-  const parsed = parseYaml(source.normalize().replace(/:[\u00A0\u202F]/g, ': '))
+  const parsed = parseYaml(source.normalize())
   if (!parsed.ok) return { line: parsed.line ?? 1, message: parsed.cause ?? parsed.error }
   const lineOf = (path: Path) => parsed.locate(path).line
   const findings: Finding[] = []

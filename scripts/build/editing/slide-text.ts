@@ -3,6 +3,7 @@ import { parseSync } from '@slidev/parser'
 import type { SlidePatch, SourceSlideInfo } from '@slidev/types'
 import { parseDocument } from 'yaml'
 import { causeOfYamlError } from '../../../sim/formats/yaml-file.ts'
+import { withPlainSpaces } from '../../../sim/formats/yaml-spaces.ts'
 import { setYamlKeys } from './yaml-keys.ts'
 
 /** An edit that must not be saved. The speaker reads the message. */
@@ -66,7 +67,7 @@ const normalize = (text: string) => text.replaceAll('\r\n', '\n').trim()
 
 function patchedYaml(slide: SourceSlideInfo, { frontmatterRaw, frontmatter }: SlidePatch): string {
   const current = normalize(slide.frontmatterRaw ?? '')
-  const typed = frontmatterRaw === undefined ? current : normalize(frontmatterRaw)
+  const typed = frontmatterRaw === undefined ? current : withPlainSpaces(normalize(frontmatterRaw))
   if (typed === current && !frontmatter) return current
   const document = parseDocument(typed)
   const [error] = document.errors
