@@ -123,5 +123,8 @@ it.each([
   const { description } = scenarios.find(each => each.world === world)!
   const scenario = { world, description: { ...(description as object), ...change } }
   expect(await rejectScenario(scenario)).toMatch(message)
-  await expect(openRun(scenario)).rejects.toMatchObject({ code: 'invalid-scenario', message: expect.stringMatching(message) })
+  await expect(openRun(scenario)).rejects.toMatchObject({
+    code: 'invalid-scenario',
+    message: expect.stringMatching(message),
+  })
 })

@@ -164,7 +164,10 @@ function checkTheme({ themeConfig, fonts }: Record<string, unknown>, warn: Warn)
   checkKeys(themeConfig, THEME_KEYS)
   for (const [key, value] of Object.entries(themeConfig))
     if (typeof value === 'string' && value !== withoutMarkup(value))
-      warn(['themeConfig', key], `« ${key} » doit être un texte simple, sans lien ni balise ; la vidéo va sous « videoUrl »`)
+      warn(
+        ['themeConfig', key],
+        `« ${key} » doit être un texte simple, sans lien ni balise ; la vidéo va sous « videoUrl »`,
+      )
   checkApplication(themeConfig.application, warn)
   checkKeys(themeConfig.sites, ['A', 'B', 'C'], 'sites')
   checkKeys(themeConfig.colors, COLOUR_KEYS, 'colors')

@@ -112,4 +112,3 @@ function toFlowYaml(value: unknown): string {
   const entries = Object.entries(value).map(([key, child]) => `${toFlowYaml(key)}: ${toFlowYaml(child)}`)
   return `{ ${entries.join(', ')} }`
 }
-

@@ -185,7 +185,10 @@ export function verifyTrace(
 const traceSchema = fields({
   format: text(ID_LIMIT),
   engine: integer(0, 1_000_000),
-  scenario: v.union([text(ID_LIMIT), v.looseObject({}, 'doit être un objet')], 'doit être un scénario, ou le nom d’un scénario'),
+  scenario: v.union(
+    [text(ID_LIMIT), v.looseObject({}, 'doit être un objet')],
+    'doit être un scénario, ou le nom d’un scénario',
+  ),
   seed: integer(0, 0xffff_ffff),
   settings: settingsOverridesSchema,
   // Actions and instants are validated later, once the world is loaded.

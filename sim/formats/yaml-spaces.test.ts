@@ -17,7 +17,7 @@ describe.each(['\u00A0', '\u202F'])('the no-break space %#', space => {
     'a:\n  - Alice~:~SRE\n  - le site~:~A\nb: [note~:~oui]\nc:\n  Note~:~oui',
     '{"a":"b,~c:~d",_"e":_1}',
   ])('is read in %j', yaml => {
-    const value: unknown = parse(yaml.replaceAll('_', ' ').replaceAll('~', space))
+    const value: unknown = parse(yaml.replaceAll('_', ' ').replaceAll('~', space), { merge: true })
     expect(parseYaml(yaml.replaceAll(/[_~]/g, space))).toEqual(expect.objectContaining({ value }))
   })
 

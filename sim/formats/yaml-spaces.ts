@@ -18,6 +18,7 @@ export function withPlainSpaces(yaml: string): string {
   const openBrackets: string[] = []
   /** Of the last key or dash outside brackets. */
   let parentColumn = 0
+  let lineStart = 0
   let followsKey = false
 
   function peek(pattern: RegExp): string {
@@ -37,7 +38,7 @@ export function withPlainSpaces(yaml: string): string {
     return followsKey
   }
   function copyBlockPart(): void {
-    const column = result.length - yaml.lastIndexOf('\n', result.length) - 1
+    const column = result.length - lineStart
     const isText = followsKey || (column > parentColumn && peek(SENTENCE))
     if (!isText && (copy(/-(?!\S)/y) || copyKey(BLOCK_KEY))) parentColumn = column
     else if (!copy(QUOTED, reindent)) copy(new RegExp(`.+(?:\\s*\n[^\\S\n]{${parentColumn + 1}}.*)*`, 'y'), reindent)
@@ -50,7 +51,11 @@ export function withPlainSpaces(yaml: string): string {
   }
 
   while (result.length < yaml.length) {
-    if (copy(/\s*/y, toSpaces).includes('\n') && openBrackets.length === 0) followsKey = false
+    if (copy(/\s*\n/y, toSpaces) && openBrackets.length === 0) {
+      lineStart = result.length
+      followsKey = false
+    }
+    copy(/\s*/y, toSpaces)
     if (copy(ANNOTATION)) continue
     if (peek(/[[{]/y)) {
       openBrackets.push(copy(/./y))

@@ -148,7 +148,11 @@ function duration(min: number, max: number, minMessage: string, maxMessage: stri
 export const optionalBoolean = v.optional(v.boolean('doit être vrai ou faux'))
 
 export function fraction() {
-  return v.pipe(v.number('doit être un nombre'), v.minValue(0, 'doit aller de 0 à 1'), v.maxValue(1, 'doit aller de 0 à 1'))
+  return v.pipe(
+    v.number('doit être un nombre'),
+    v.minValue(0, 'doit aller de 0 à 1'),
+    v.maxValue(1, 'doit aller de 0 à 1'),
+  )
 }
 
 export function list<F extends v.GenericSchema>(

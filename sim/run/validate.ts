@@ -11,7 +11,10 @@ import { validateScenario, actionSchema, type Scenario } from './scenario.ts'
 
 const timeSchema = runTime()
 export const logListOf = (entry: GenericSchema) =>
-  list(entry, 0, LOG_LIMIT, { typeMessage: 'doit être une liste d’actions', above: `compte plus de ${LOG_LIMIT} actions` })
+  list(entry, 0, LOG_LIMIT, {
+    typeMessage: 'doit être une liste d’actions',
+    above: `compte plus de ${LOG_LIMIT} actions`,
+  })
 
 const logSchema = fields({ log: logListOf(fields({ at: timeSchema, id: text(ID_LIMIT), action: actionSchema })) })
 

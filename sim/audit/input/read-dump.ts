@@ -82,7 +82,10 @@ export function collectObjects(values: Iterable<unknown>): Dump {
 
 /** Empties lines instead of deleting them, so that errors give the right line numbers. */
 function removeNoise(source: string): string {
-  const text = source.replaceAll('\uFEFF', '').replaceAll(/\r\n?/g, '\n').replaceAll(/[\u00A0\u202F]/g, ' ')
+  const text = source
+    .replaceAll('\uFEFF', '')
+    .replaceAll(/\r\n?/g, '\n')
+    .replaceAll(/[\u00A0\u202F]/g, ' ')
   const withoutLogs = text.includes('==== START')
     ? text.replace(LOGS_PATTERN, logs => logs.replace(/[^\n]+/g, ''))
     : text

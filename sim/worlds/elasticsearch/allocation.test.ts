@@ -58,9 +58,11 @@ describe('a new index', () => {
     expect(healths).not.toContain('red')
     expect(healths.slice(-2)).toEqual(['yellow', 'green'])
 
-    const nodes = [{ name: 'm', site: 'A', roles: ['master'] }, { name: 'd', site: 'A', roles: ['data'] }] as const
+    const nodes = [
+      { name: 'm', site: 'A', roles: ['master'] },
+      { name: 'd', site: 'A', roles: ['data'], startAt: null },
+    ] as const
     const engine = startCluster(nodesOnSites(3, { nodes, indices: [{ name: 'logs' }], clients: [] }))
-    applyAction(engine, { type: 'crash', node: 'd' })
     runFor(engine, 20)
     expect(healthsOf(engine).at(-1)).toBe('red')
   })

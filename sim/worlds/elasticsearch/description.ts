@@ -59,7 +59,11 @@ export const descriptionSchema = fields({
       /** Start time, µs. Defaults to 0. With null, the node only starts through an action. */
       startAt: v.optional(v.nullable(micros())),
       /** `node.roles`. A voting-only node is master-eligible, too. */
-      roles: list(v.picklist(['master', 'voting_only', 'data'], 'doit être « master », « voting_only » ou « data »'), 1, 3),
+      roles: list(
+        v.picklist(['master', 'voting_only', 'data'], 'doit être « master », « voting_only » ou « data »'),
+        1,
+        3,
+      ),
     }),
     1,
     LIMITS.nodes,

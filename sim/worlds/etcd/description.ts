@@ -78,7 +78,9 @@ const settingsSchema = fields({
   /** --heartbeat-interval, µs: one tick. */
   heartbeatInterval: v.optional(micros(1)),
   /** --election-timeout in ticks. */
-  electionTicks: v.optional(integer(5, 500, { below: 'doit être d’au moins 5 battements', above: 'dépasse 500 battements' })),
+  electionTicks: v.optional(
+    integer(5, 500, { below: 'doit être d’au moins 5 battements', above: 'dépasse 500 battements' }),
+  ),
   /** --pre-vote; the version's default when left out. */
   preVote: optionalBoolean,
   /** Duration of a WAL sync and its uniform jitter, µs. */

@@ -27,7 +27,11 @@ const name = text(LIMITS.name)
 export const descriptionSchema = fields({
   sites: list(fields({ name }), 1, LIMITS.sites),
   links: list(
-    fields({ between: v.tuple([name, name], 'doit nommer deux sites'), latency: micros(), jitter: v.optional(micros()) }),
+    fields({
+      between: v.tuple([name, name], 'doit nommer deux sites'),
+      latency: micros(),
+      jitter: v.optional(micros()),
+    }),
     0,
     LIMITS.sites * LIMITS.sites,
   ),

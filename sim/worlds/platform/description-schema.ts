@@ -131,7 +131,11 @@ export const descriptionSchema = fields({
     nodeMonitorPeriod: period,
     nodeMonitorGracePeriod: period,
     nodeEvictionRate: v.optional(
-      v.pipe(v.number('doit être un nombre'), v.minValue(0.001, 'doit être d’au moins 0,001'), v.maxValue(1_000, 'dépasse 1 000')),
+      v.pipe(
+        v.number('doit être un nombre'),
+        v.minValue(0.001, 'doit être d’au moins 0,001'),
+        v.maxValue(1_000, 'dépasse 1 000'),
+      ),
     ),
     nodeLeaseRenewInterval: period,
     defaultUnreachableTolerationSeconds: v.optional(integer(0, 86_400, { unit: 'secondes' })),

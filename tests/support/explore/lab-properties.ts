@@ -68,7 +68,9 @@ export function checkVotes({ outage }: Outcome, causes: readonly Cause[], view: 
 }
 
 export const checkRepair = (outcome: Outcome, repaired: PlatformView): string[] =>
-  broken({ 'the card warns of what the repair loses': databaseLossOf(repaired) === 'none' || /achats/.test(cardOf(outcome)) })
+  broken({
+    'the card warns of what the repair loses': databaseLossOf(repaired) === 'none' || /achats/.test(cardOf(outcome)),
+  })
 
 /** @param before undefined if the cure adds this failure's card */
 export function checkSideEffect(cure: Cure, failure: Failure, before: Outcome | undefined, after: Outcome): string[] {
