@@ -96,7 +96,7 @@ function childrenOf(value: object): Map<string, unknown> {
 /** One unit of a duration's last digit, µs: a second for "2min 18s", and a tenth of one for "1.4s". */
 function precisionOf(duration: string): number {
   const [, decimals = '', unit] = /(?:[.,](\d+))?\s*(\p{L}+)\s*$/u.exec(duration)!
-  return parseDuration(`1${unit}`)! / 10 ** decimals.length
+  return parseDuration(`1${unit}`)! / Number(`1e${decimals.length}`)
 }
 
 /** In a form that can be stated again. */
