@@ -39,7 +39,7 @@ const COMMAND_PREFIX = IS_CHECKOUT ? 'npm run --silent sim --' : 'npx deux-sites
 
 const AUDIT_USAGE = `${COMMAND_PREFIX} audit <files, folder or -> [--json] [--site-label LABEL] [--site SITE=NODE,NODE]
            [--etcd stacked|managed|SITE,SITE] [--load-balancer redundant|SITE] [--failover none|control-plane|all]
-           [--storage-survives] [--storage-class CLASS=redundant|SITE]
+           [--witness elsewhere|SITE] [--storage-survives] [--storage-class CLASS=redundant|SITE]
            [--namespace NAME] [--acknowledge NAMESPACE/NAME[@SITE][=OUTCOME]]`
 
 const AUDIT_HELP = [
@@ -171,6 +171,7 @@ async function audit(args: string[]): Promise<void> {
         'etcd': { type: 'string' },
         'load-balancer': { type: 'string' },
         'failover': { type: 'string' },
+        'witness': { type: 'string' },
         'storage-survives': { type: 'boolean' },
         'storage-class': { type: 'string', multiple: true },
         'namespace': { type: 'string', short: 'n', multiple: true },

@@ -13,7 +13,7 @@ const clusterName = defineModel<string>('clusterName', { required: true })
 const fixes = computed(() => listFixes(report))
 /** The animation can move the control plane, so the button is offered when a site takes its quorum or its servers. */
 const zoneWithoutApi = computed(() =>
-  report.zones.find(({ controlPlane }) => ['quorum', 'api'].includes(controlPlane.cause)),
+  report.zones.find(({ controlPlane }) => report.zones.length > 1 && ['quorum', 'api'].includes(controlPlane.cause)),
 )
 const print = () => window.print()
 
@@ -27,7 +27,7 @@ const download = () =>
       <div>
         <h3>À faire d’abord</h3>
         <ol>
-          <li v-for="fix in fixes" :key="fix.title">
+          <li v-for="fix in fixes" :key="fix.remedy">
             <AuditRemedy :cause="fix" />
             <small>{{ fix.names }}</small>
           </li>

@@ -18,7 +18,7 @@ const emit = defineEmits<{ close: [] }>()
 const STEP_MS = 1_800
 const FIX_LABELS: Record<Fix, string> = {
   'third-zone': 'Control plane sur trois zones',
-  'failover': 'Bascule des VM du control plane',
+  'failover': 'Bascule des VM du control plane, témoin sur un troisième site',
   'honor': 'nodeTaintsPolicy: Honor',
 }
 

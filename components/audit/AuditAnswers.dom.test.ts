@@ -42,3 +42,13 @@ it('places only the nodes whose name matches', async () => {
   await form.get('form').trigger('submit')
   expect(Object.entries(answers().sites!).filter(([, site]) => site)).toEqual([[name, 'Lyon']])
 })
+
+it('asks for the witness once VMs restart, and forgets a site that no longer exists', async () => {
+  const { form, field, answers } = mountQuestions()
+  await field('Quelles VM').setValue('all')
+  expect(answers().witness).toBeUndefined()
+  await field('témoin').setValue('A')
+  expect(answers().witness).toBe('A')
+  await form.setProps({ sites: ['B', 'Lyon'] })
+  expect(answers().witness).toBeUndefined()
+})

@@ -3,7 +3,7 @@
 import { computed, ref, watch } from 'vue'
 import { labelOf, listSiteLabels, type Answers, type Setup } from '../../sim/ui/audit.ts'
 
-const { setup } = defineProps<{ setup: Setup; sites: readonly string[]; storageClasses: readonly string[] }>()
+const { setup, sites } = defineProps<{ setup: Setup; sites: readonly string[]; storageClasses: readonly string[] }>()
 const emit = defineEmits<{ answer: [changes: Answers] }>()
 
 const given = setup.answers
@@ -15,6 +15,7 @@ const etcdSites = ref(typeof given.etcd === 'object' ? given.etcd.join(', ') : '
 const siteLabel = ref(given.siteLabel ?? '')
 const loadBalancer = ref(given.loadBalancer ?? '')
 const failover = ref<Answers['failover']>(given.failover ?? 'none')
+const witness = ref(given.witness ?? '')
 /** By storage class. A class that has no answer is absent or empty. */
 const storageSites = ref<Record<string, string>>({ ...given.storageClasses })
 const nameFilter = ref('')
@@ -36,6 +37,7 @@ function submit(): void {
     siteLabel: siteLabel.value || undefined,
     loadBalancer: loadBalancer.value || undefined,
     failover: failover.value,
+    witness: witness.value || undefined,
     storageClasses: Object.fromEntries(Object.entries(storageSites.value).filter(([, site]) => site)),
     sites: Object.fromEntries(nodeSites.value.map(({ name, site }) => [name, site])),
   })
@@ -49,7 +51,14 @@ watch(siteLabel, () => {
   loadBalancer.value = ''
   storageSites.value = {}
 })
-watch([siteLabel, etcdLocation, loadBalancer, failover, storageSites], submit)
+watch([siteLabel, etcdLocation, loadBalancer, failover, witness, storageSites], submit)
+// A witness on a site that has been renamed would pass for one on a third site.
+watch(
+  () => sites,
+  () => {
+    if (!['elsewhere', ...sites].includes(witness.value)) witness.value = ''
+  },
+)
 
 function assignListedNodes(): void {
   for (const node of listedNodes.value) node.site = siteToAssign.value
@@ -93,6 +102,14 @@ function assignListedNodes(): void {
         <option value="none">Aucune</option>
         <option value="control-plane">Les control planes</option>
         <option value="all">Toutes</option>
+      </select>
+    </label>
+    <label v-if="failover !== 'none'" class="audit-field">
+      Où est le témoin du stockage étiré ?
+      <select v-model="witness">
+        <option value="">Je ne sais pas</option>
+        <option value="elsewhere">Sur un site à part</option>
+        <option v-for="site in sites" :key="site" :value="site">À {{ site }}</option>
       </select>
     </label>
     <label v-for="name in storageClasses" :key="name" class="audit-field">

@@ -9,6 +9,7 @@ import {
   isolationText,
   listHeadlines,
   qualifiedName,
+  sitesLike,
   type Report,
 } from '../../sim/ui/audit.ts'
 import AuditRemedy from './AuditRemedy.vue'
@@ -32,7 +33,7 @@ useEventListener(['beforeprint', 'afterprint'], ({ type }) => (isPrinting.value 
       <p>
         <strong>{{ apiLabel(zone) }}.</strong> {{ zone.apiReason }}
       </p>
-      <template v-for="group in groupByCause(zone.applications)" :key="group.cause">
+      <template v-for="group in groupByCause(zone.applications, sitesLike(zone, report).length)" :key="group.cause">
         <h3>{{ group.title }}</h3>
         <AuditRemedy :cause="group" />
         <ul>

@@ -85,7 +85,7 @@ async function loadDroppedFiles(event: DragEvent): Promise<void> {
     <AuditDump :load="loadDump" />
     <AuditProgress v-if="!selection" :worker="worker" :class="{ floating: isOutdated && report }" />
     <div v-if="setup && shownReport" ref="result" :inert="isOutdated">
-      <AuditSummary :report="shownReport" :cluster="setup.cluster" :source-kind="sourceKind" @show="panel.open">
+      <AuditSummary :report="shownReport" :setup="setup" :source-kind="sourceKind" @show="panel.open">
         <label v-if="namespaces.length > 1" class="audit-row screen-only">
           Namespace
           <select v-model="namespace">

@@ -8,11 +8,14 @@ import {
   OUTCOME_LABELS,
   OUTCOMES,
   overallVerdict,
+  rankedSiteNames,
   scopeText,
   tableOf,
   unseenText,
-  type Cluster,
+  withSiteLabel,
   type Report,
+  type Setup,
+  type ZoneReport,
 } from '../../sim/ui/audit.ts'
 import type { ReportSelection, ClusterSource } from './tasks.ts'
 import { plural } from '../../sim/ui/numbers.ts'
@@ -20,14 +23,19 @@ import AuditFold from './AuditFold.vue'
 import AuditTable from './AuditTable.vue'
 import AuditVerdict from './AuditVerdict.vue'
 
-const { report } = defineProps<{ report: Report; cluster: Cluster; sourceKind: ClusterSource['kind'] }>()
+const { report, setup } = defineProps<{ report: Report; setup: Setup; sourceKind: ClusterSource['kind'] }>()
 const emit = defineEmits<{ show: [selection: ReportSelection] }>()
 
 const SOURCE_LABELS = { example: 'Exemple fictif', dump: 'Votre export' }
 /** What fits on one printed page, with the fixes and the assumptions. */
 const MAX_ROWS = 12
 
-const table = computed(() => tableOf(report))
+/** A site has the same position, and so the same colour, as in the scenes and the lab. */
+const rankOf = ({ zone, siteLabel }: ZoneReport) => rankedSiteNames(withSiteLabel(setup, siteLabel)).indexOf(zone)
+const table = computed(() => {
+  const zones = report.zones.toSorted((a, b) => a.siteLabel.localeCompare(b.siteLabel) || rankOf(a) - rankOf(b))
+  return tableOf({ ...report, zones })
+})
 const folds = computed(() => {
   const { atRisk, interrupted, holding, platform } = table.value
   const otherRows = atRisk.slice(MAX_ROWS)
@@ -51,8 +59,8 @@ const today = new Date().toLocaleDateString('fr-FR', { dateStyle: 'long' })
   <section class="audit-stack" aria-label="Synthèse">
     <p class="scope">
       <mark>{{ clusterTitle(report) ?? SOURCE_LABELS[sourceKind] }}</mark>
-      {{ plural(cluster.nodes.length, 'nœud', 'nœuds') }},
-      {{ cluster.hasPods ? scopeText(report) : 'control plane seul' }} <span class="date">· {{ today }}</span>
+      {{ plural(setup.cluster.nodes.length, 'nœud', 'nœuds') }},
+      {{ setup.cluster.hasPods ? scopeText(report) : 'control plane seul' }} <span class="date">· {{ today }}</span>
     </p>
     <h2 class="verdict"><AuditVerdict :line="overallVerdict(report)" /></h2>
     <AuditTable
@@ -71,7 +79,7 @@ const today = new Date().toLocaleDateString('fr-FR', { dateStyle: 'long' })
       <small v-if="report.zones.length > 0" class="screen-only">Cliquez sur un verdict pour voir la panne.</small>
       <slot />
     </div>
-    <ul v-if="cluster.hasPods" class="audit-row legend" aria-label="Légende">
+    <ul v-if="setup.cluster.hasPods" class="audit-row legend" aria-label="Légende">
       <li v-for="outcome in shownOutcomes" :key="outcome">
         <AuditVerdict :line="{ outcome, summary: OUTCOME_LABELS[outcome] }" />
       </li>

@@ -2,7 +2,7 @@
 /** Applications against the sites that may be lost. Each verdict opens its animation. */
 import { computed } from 'vue'
 import { useMediaQuery } from '@vueuse/core'
-import { qualifiedName, type Cell, type Row, type ZoneReport } from '../../sim/ui/audit.ts'
+import { qualifiedName, sitesLike, type Cell, type Row, type ZoneReport } from '../../sim/ui/audit.ts'
 import { BREAKPOINTS } from '../../core/breakpoints.ts'
 import type { ReportSelection } from './tasks.ts'
 import AuditVerdict from './AuditVerdict.vue'
@@ -15,8 +15,8 @@ const MAX_COLUMNS = { phone: 2, other: 5 }
 const isPhone = useMediaQuery(`screen and ${BREAKPOINTS['phone-width']}`)
 /** Without a header, each verdict has the name of its site. */
 const hasHeader = computed(() => zones.length <= MAX_COLUMNS[isPhone.value ? 'phone' : 'other'])
-/** As in the scenes, colours follow the alphabetical order of the sites. */
-const colourOf = (site: string) => `var(--site-${'ab'[zones.filter(({ zone }) => zone < site).length] ?? 'c'})`
+/** As in the scenes, colours follow the order of the sites of each label. */
+const colourOf = (i: number) => `var(--site-${'ab'[sitesLike(zones[i], { zones }).indexOf(zones[i])] ?? 'c'})`
 
 function show(line: Cell, { zone, siteLabel }: ZoneReport): void {
   emit('show', { site: zone, siteLabel, application: line.kind === 'API' ? undefined : line.subject })
@@ -29,7 +29,7 @@ function show(line: Cell, { zone, siteLabel }: ZoneReport): void {
       <tr>
         <td />
         <th v-for="({ zone }, i) in zones" :key="i" scope="col">
-          <span class="site" :style="{ background: colourOf(zone) }">{{ zone }} tombe</span>
+          <span class="site" :style="{ background: colourOf(i) }">{{ zone }} tombe</span>
         </th>
       </tr>
     </thead>
@@ -39,9 +39,7 @@ function show(line: Cell, { zone, siteLabel }: ZoneReport): void {
           {{ qualifiedName(row[0]) }}<small>{{ row[0].description }}</small>
         </th>
         <td v-for="(line, i) in row" :key="i" :class="{ named: !hasHeader }">
-          <small v-if="!hasHeader" class="site" :style="{ background: colourOf(zones[i].zone) }"
-            >{{ zones[i].zone }} tombe</small
-          >
+          <small v-if="!hasHeader" class="site" :style="{ background: colourOf(i) }">{{ zones[i].zone }} tombe</small>
           <span v-if="line.outcome === 'unknown'" :title="line.reason"><AuditVerdict :line="line" /></span>
           <button
             v-else

@@ -1,10 +1,11 @@
 /** The advice of the first page: what to change or to check, starting with the worst finding. */
-import { CAUSES, type Cause, type CauseText } from './causes.ts'
+import { causeTextOf, QUORUM_CAUSES, type Cause, type CauseText } from './causes.ts'
 import { CAVEATS } from './caveats.ts'
 import { groupBy } from './group-by.ts'
 import { isProminent } from './table.ts'
 import type { ApplicationReport, Report, ZoneReport } from './types.ts'
-import { isStopped, OUTCOMES, qualifiedName, shortListText } from './wording.ts'
+import { needsWitness } from './witness.ts'
+import { isStopped, OUTCOMES, qualifiedName, shortListText, sitesLike } from './wording.ts'
 
 interface Finding {
   readonly text: CauseText
@@ -18,20 +19,43 @@ interface Finding {
 /** Up to `usual` pieces of advice, or more if each is about an application that stops. */
 const MAX_FIXES = { usual: 3, stops: 6 }
 const MAX_NAMES_PER_FIX = 6
-const QUORUM_CAUSES: readonly Cause[] = ['quorum', 'kafka-quorum', 'elastic-quorum']
 const RANKS = { down: 0, manual: 1, doubt: 2, other: 3, platform: OUTCOMES.length + 3 }
 /** The API, the DNS or the storage take many applications with them. */
 const SHARED_WEIGHT = 3
 
 const DRILL = 'En préproduction, arrêtez les nœuds d’un site et regardez si ces applications répondent encore.'
 
-function checkOf({ caveats }: ApplicationReport): CauseText {
+function checkOf({ caveats }: Pick<ApplicationReport, 'caveats'>): CauseText {
   const remedy = caveats.map(caveat => CAVEATS[caveat].check).find(Boolean) ?? DRILL
   return { title: remedy, remedy }
 }
 
-export function listFixes({ zones }: Report) {
-  const fixes = [...groupBy(zones.flatMap(listFindings), finding => finding.text.title).values()].map(findings => ({
+export function listFixes(report: Report): (CauseText & { readonly names: string })[] {
+  const precautions = listPrecautions(report).map(step => ({ ...step, title: step.remedy, names: '' }))
+  const remedies = report.zones.length === 1 ? [{ ...causeTextOf('single-site', 1), names: '' }] : listRemedies(report)
+  // A plan is linked once, from its first step.
+  return [...precautions, ...remedies].map((fix, i, all) =>
+    all.findIndex(({ plan }) => plan === fix.plan) < i ? { ...fix, plan: undefined } : fix,
+  )
+}
+
+/** What a cluster on one or two sites can do at once, without another site. */
+function listPrecautions(report: Report): { remedy: string; plan?: string }[] {
+  const sites = report.zones.filter(zone => sitesLike(zone, report).length <= 2)
+  if (report.zones.length === 1)
+    return [{ remedy: `Sauvegardez le cluster et ses données hors du site ${sites[0].zone}, et répétez leur restauration.` }]
+  const vital = sites.filter(({ controlPlane }) => ['quorum', 'witness'].includes(controlPlane.cause))
+  if (vital.length === 0 && !sites.some(zone => zone.api === 'unknown' || needsWitness(zone))) return []
+  const site = vital.length === 1 && vital[0].controlPlane.cause === 'quorum' ? vital[0].zone : undefined
+  const backup = `Sauvegardez etcd ${site ? `hors du site ${site}` : 'sur les deux sites'}, et répétez la reprise.`
+  const primary = `Gardez le primaire de chaque base avec la majorité d’etcd${site ? `, à ${site}` : ''}.`
+  // If both sites are vital, neither has the majority.
+  return [{ remedy: backup, plan: 'deja-etire' }, ...(vital.length < 2 ? [{ remedy: primary }] : [])]
+}
+
+function listRemedies(report: Report) {
+  const all = report.zones.flatMap(zone => listFindings(zone, sitesLike(zone, report).length))
+  const fixes = [...groupBy(all, finding => finding.text.remedy).values()].map(findings => ({
     findings: findings.toSorted((a, b) => a.rank - b.rank),
     rank: Math.min(...new Set(findings.map(({ rank }) => rank))),
     weight: findings.reduce((total, { weight }) => total + weight, 0),
@@ -50,17 +74,21 @@ export function listFixes({ zones }: Report) {
     })
 }
 
-function listFindings({ controlPlane, applications }: ZoneReport): Finding[] {
-  const textOf = (cause: Cause) => CAUSES[QUORUM_CAUSES.includes(cause) ? 'quorum' : cause]
+function listFindings({ controlPlane, applications }: ZoneReport, siteCount: number): Finding[] {
+  const textOf = (cause: Cause) => causeTextOf(QUORUM_CAUSES.includes(cause) ? 'quorum' : cause, siteCount)
   const apiFinding = {
-    text: textOf(controlPlane.cause),
+    text: controlPlane.caveats.includes('witness') ? checkOf({ caveats: ['witness'] }) : textOf(controlPlane.cause),
     rank: RANKS.down,
     weight: SHARED_WEIGHT,
     name: controlPlane.cause === 'quorum' ? 'etcd' : undefined,
   }
   function toFinding(line: ApplicationReport): Finding | never[] {
     // What waits for the API counts for the remedy of the API, and what stops with another for the remedy of that one.
-    if (line.cause === 'api' || line.cause === 'controllers')
+    if (
+      line.cause === 'api' ||
+      line.cause === 'controllers' ||
+      (line.cause === 'storage-down' && controlPlane.cause === 'witness')
+    )
       return { ...apiFinding, name: undefined, weight: Number(isProminent(line)) }
     if (line.outcome === 'serving' || line.cause === 'dependency') return []
     if (!isProminent(line) && !isStopped(line)) return []

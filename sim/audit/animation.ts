@@ -10,6 +10,7 @@ import { auditSite } from './audit.ts'
 import type { Cause } from './causes.ts'
 import { CAVEATS } from './caveats.ts'
 import { findBlockedWorkloads } from './dependencies.ts'
+import { rankedSiteNames } from './infrastructure.ts'
 import { drawMembers } from './members.ts'
 import { animateProduct, type Layout } from './product-simulations.ts'
 import { searchOrders } from './search.ts'
@@ -122,12 +123,15 @@ function findLayout(setup: Setup, members: readonly Workload[], lostSite: string
   )
   const fits = (group: typeof voters, limit: number) =>
     group.length > 0 && group.every(({ site }) => group.filter(machine => machine.site === site).length <= limit)
+  const used = new Set([lostSite, ...machines.flat().map(({ site }) => site)])
+  // A site's position gives its colour, so an empty one is drawn too if there is room.
+  const sites = rankedSiteNames(setup).filter((site, _, all) => all.length <= MAX_DRAWN.sites || used.has(site))
   const isDrawable =
     members.every(({ pods, desired, name }) => pods.length === desired && !name.endsWith('-zookeeper')) &&
-    new Set([lostSite, ...machines.flat().map(({ site }) => site)]).size <= MAX_DRAWN.sites &&
+    used.size <= MAX_DRAWN.sites &&
     fits(voters, MAX_DRAWN.votersPerSite) &&
     fits(copies, MAX_DRAWN.copiesPerSite)
-  return isDrawable ? { voters, copies } : undefined
+  return isDrawable ? { sites, voters, copies } : undefined
 }
 
 function findWorstOrder(setup: Setup, loss: Loss, workload: number): Order {

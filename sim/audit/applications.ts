@@ -2,29 +2,24 @@
  * Judges applications. A known product is judged on the votes, the copies and the primary that outlive the site, and a
  * split set on all its pods. Their workloads take that verdict. Any other workload is an application by itself.
  */
-import { spanTextOfSeconds } from '../kernel/durations.ts'
 import { plural } from '../kernel/plural.ts'
 import { majorityOf } from '../worlds/platform/rules.ts'
 import { CAVEATS, caveatsWhere, type Caveat } from './caveats.ts'
 import { groupBy } from './group-by.ts'
+import { checkPrimary, checkSettings, mayLosePrimary } from './primary.ts'
 import { LONGHORN_DRIVER, type Product } from './products.ts'
-import { failoverDelayOf, findSettingDoubt } from './setting-doubts.ts'
 import { weighSetting } from './tolerance.ts'
-import { applicationIdOf, isEssential, matches, productOf } from './traits.ts'
-import type { ApplicationReport, ReadyPod, Verdict, Workload, WorkloadReport } from './types.ts'
+import { applicationIdOf, isEssential, productOf } from './traits.ts'
+import type { ApplicationReport, Finding, ReadyPod, Verdict, WorkloadReport } from './types.ts'
 import { countBySiteText, doubtText, isSafe, isSameWorkload, isStopped, keyOf, lossText, summaryOf } from './wording.ts'
-import { appendCaveats, copiesOf, operatorsOf, sum, votersOf, type AssessedWorkload } from './workload-report.ts'
-
-export interface ApplicationContext {
-  readonly siteOfPod: (pod: ReadyPod) => string
-  readonly site: string
-  /** Why nothing can act through the API, if that is so. */
-  readonly controlPlaneObstacle?: 'api' | 'controllers'
-  /** Whether the user said that the storage system of this member survives. */
-  readonly isVouchedFor: (member: Workload) => boolean
-  /** Every workload of the cluster, among which operators are looked for. */
-  readonly all: Members
-}
+import {
+  appendCaveats,
+  copiesOf,
+  sum,
+  votersOf,
+  type ApplicationContext,
+  type AssessedWorkload,
+} from './workload-report.ts'
 
 export interface AssessedApplication {
   readonly members: Members
@@ -33,15 +28,6 @@ export interface AssessedApplication {
   readonly workloads: readonly WorkloadReport[]
   /** The Service that selects its leader is left without a pod, and nothing can change that. */
   readonly isLeaderServiceEmpty?: boolean
-}
-
-interface Finding extends Omit<Verdict, 'caveats'> {
-  readonly summary: string
-  readonly caveats?: readonly Caveat[]
-  readonly assumption?: string
-  readonly dependsOn?: ApplicationReport['dependsOn']
-  /** An outage that its own pods do not show. */
-  readonly outageSeconds?: number
 }
 
 type Members = readonly AssessedWorkload[]
@@ -307,80 +293,6 @@ const mayLoseAllReplicas = ({ workload, report }: AssessedWorkload) =>
 
 const UNPLACED_REPLICAS_TEXT =
   'Une intervention ne ramène les membres perdus que si Longhorn a une copie de leurs volumes ailleurs : l’export ne le montre pas.'
-
-/** If no label shows the primary, it may be any copy. */
-function mayLosePrimary(members: Members, { site, siteOfPod }: ApplicationContext): boolean {
-  const pods = podsOf(copiesOf(members))
-  const primaries = pods.filter(pod => pod.isPrimary)
-  return (primaries.length > 0 ? primaries : pods).some(pod => siteOfPod(pod) === site)
-}
-
-const checkSettings = (product: Product, members: Members, context: ApplicationContext) =>
-  findSettingDoubt(product, members, {
-    losesPrimary: mayLosePrimary(members, context),
-    keepsOperator: !context.controlPlaneObstacle && sum(operatorsOf(product, context.all), 'afterLoss') > 0,
-  })
-
-function checkPrimary(product: Product, members: Members, context: ApplicationContext): Finding | undefined {
-  const { promotedBy } = product
-  const obstacle = promotedBy === 'operator' ? context.controlPlaneObstacle : undefined
-  if (promotedBy === 'api' && context.controlPlaneObstacle === 'api') {
-    const reason = 'Sans API, Patroni rétrograde son primaire, sauf avec failsafe_mode si tous ses membres répondent.'
-    return { outcome: 'manual', cause: 'api', summary: 'lecture seule sans API', reason }
-  }
-  if (promotedBy === undefined) return undefined
-  const operators = operatorsOf(product, context.all)
-  if (!mayLosePrimary(members, context)) return checkIsolation(product, members, operators, context)
-  const noFailover = {
-    outcome: 'manual',
-    reason: 'Le primaire est perdu, et rien ne promeut un réplica : plus d’écritures.',
-  } as const
-  if (obstacle)
-    return {
-      ...noFailover,
-      cause: obstacle,
-      summary: obstacle === 'api' ? 'pas de bascule sans API' : 'pas de bascule',
-    }
-  const returning = operators.filter(({ counts }) => counts.atEnd > 0)
-  if (promotedBy === 'operator' && operators.length > 0 && returning.length === 0)
-    return { ...noFailover, cause: 'primary', summary: 'pas de bascule sans opérateur' }
-  const awaited = sum(operators, 'afterLoss') === 0 ? returning.at(0)?.report : undefined
-  const outageSeconds = (awaited?.outageSeconds ?? 0) + failoverDelayOf(members)
-  const awaitedText = awaited ? ', au retour de l’opérateur' : ''
-  const delay = outageSeconds > 0 ? ` après environ ${spanTextOfSeconds(outageSeconds)}${awaitedText}` : ''
-  return {
-    outcome: 'recovers',
-    cause: 'election',
-    outageSeconds,
-    summary: outageSeconds > 0 ? `bascule après ${spanTextOfSeconds(outageSeconds)}` : 'bascule du primaire',
-    reason: `Un réplica prend le relais${delay}. Si la réplication est asynchrone, les dernières écritures sont perdues.`,
-    caveats: [
-      ...caveatsWhere({
-        'owner': promotedBy === 'operator' && operators.length === 0,
-        'primary-service': promotedBy === 'voters' && product.operator !== undefined && returning.length === 0,
-      }),
-      ...(awaited?.caveats ?? []),
-    ],
-  }
-}
-
-function checkIsolation(
-  { stopsIsolatedPrimary }: Product,
-  members: Members,
-  operators: Members,
-  { controlPlaneObstacle }: ApplicationContext,
-): Finding | undefined {
-  const isIsolated = controlPlaneObstacle === 'api' && sum(members, 'afterLoss') < sum(members, 'before')
-  if (!isIsolated || !stopsIsolatedPrimary) return undefined
-  if (operators.some(({ workload }) => matches(stopsIsolatedPrimary.exceptWith, workload.traits))) return undefined
-  return {
-    outcome: 'manual',
-    cause: 'api',
-    summary: 'le primaire s’arrête de lui-même',
-    reason:
-      'Le primaire ne joint plus ni l’API ni certaines instances : il s’arrête de lui-même, sauf si isolationCheck est désactivé ou si l’opérateur est antérieur à la version 1.27.',
-  }
-}
 
 function describe(product: Product, members: Members, { siteOfPod }: ApplicationContext): string {
   const { voterNouns = ['voix', 'voix'], copyNouns } = product

@@ -264,7 +264,7 @@ it.each([
   ['elasticsearch', 'elastic-quorum'],
 ] as const)('simulates %s in 2/1, which only survives the loss of the smaller site', (world, cause) => {
   const machines = (prefix: string, sites: string) => [...sites].map((site, i) => ({ name: `${prefix}${i}`, site }))
-  const layout = { voters: machines('v', 'AAB'), copies: machines('c', 'AAB') }
+  const layout = { sites: ['A', 'B'], voters: machines('v', 'AAB'), copies: machines('c', 'AAB') }
   expect(animateProduct(world, layout, 'A').report.cause).toBe(cause)
   expect(animateProduct(world, layout, 'B').report.outcome).not.toBe('down')
 })

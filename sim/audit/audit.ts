@@ -4,15 +4,11 @@
  * is not modelled and could change a result. The report's fields call a site a `zone`.
  */
 import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
-import {
-  assessApplication,
-  groupApplications,
-  type ApplicationContext,
-  type AssessedApplication,
-} from './applications.ts'
+import { assessApplication, groupApplications, type AssessedApplication } from './applications.ts'
 import { assessControlPlane, auditIsolation } from './control-plane.ts'
 import { findBlockedWorkloads, findInterrupted, findInterruptedWebhooks } from './dependencies.ts'
 import { groupBy } from './group-by.ts'
+import { isWitnessAssumed } from './infrastructure.ts'
 import { checkCount, LIMITS } from './input/limits.ts'
 import { checkLeaderService } from './leader-service.ts'
 import { listNotes, listUnseen } from './notes.ts'
@@ -23,8 +19,9 @@ import { listFindings, sortZones } from './summary.ts'
 import type { Report, Setup, ZoneReport } from './types.ts'
 import { findStorageOutages, isSystemVouchedFor } from './volumes.ts'
 import { explainWait, listStartLinks, settleWaits, type Waits } from './waits.ts'
+import { markWitnessDoubts } from './witness.ts'
 import { isStopped, keyOf, sortWorstFirst } from './wording.ts'
-import type { AssessedWorkload } from './workload-report.ts'
+import type { ApplicationContext, AssessedWorkload } from './workload-report.ts'
 import { createWorkloadAssessor } from './workloads.ts'
 
 /** @param onProgress receives the share of the simulations done so far */
@@ -62,6 +59,12 @@ export function auditCluster(setup: Setup, onProgress?: (share: number) => void)
 }
 
 export function auditSite(setup: Setup, site: string, onProgress?: (share: number) => void): ZoneReport {
+  const report = assessLoss(setup, site, onProgress)
+  if (!isWitnessAssumed(setup)) return report
+  return markWitnessDoubts(report, assessLoss({ ...setup, answers: { ...setup.answers, witness: site } }, site))
+}
+
+function assessLoss(setup: Setup, site: string, onProgress?: (share: number) => void): ZoneReport {
   const { workloads } = setup.cluster
   const { siteLabel = ZONE_LABEL } = setup.answers
   const blocked = findBlockedWorkloads(setup, site)

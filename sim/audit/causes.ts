@@ -6,12 +6,14 @@ export interface CauseText {
   /** The remedy as the first page words it, if `remedy` names a setting or a command. */
   readonly advice?: string
   readonly slide?: string
+  /** The alias of the slide whose section of the article has the whole plan. */
+  readonly plan?: string
 }
 
 const CAUSE_TEXTS = {
   'api': {
     title: 'Sans API, rien n’est remplacé',
-    remedy: 'Répartissez etcd et les control planes sur trois zones, ou faites basculer leurs VM.',
+    remedy: 'Répartissez etcd et les control planes sur trois zones.',
     slide: 'trois-zones',
   },
   'load-balancer': {
@@ -27,8 +29,13 @@ const CAUSE_TEXTS = {
   },
   'single-site': {
     title: 'Tous les nœuds sont sur ce site',
-    remedy: 'Ajoutez des nœuds sur un autre site, ou préparez-y un second cluster.',
-    slide: 'comparaison',
+    remedy: 'Préparez un second cluster sur un autre site, avec une copie des données.',
+    plan: 'vers-deux-clusters',
+  },
+  'witness': {
+    title: 'Le témoin du stockage tombe avec le site',
+    remedy: 'Déplacez le témoin du stockage dans un troisième lieu. Sinon, passez à un cluster par site.',
+    plan: 'deja-etire',
   },
   'quorum': {
     title: 'La majorité des voix disparaît avec le site',
@@ -123,6 +130,10 @@ const CAUSE_TEXTS = {
     remedy: 'Confiez la bascule à un opérateur, et assurez-lui une API.',
     slide: 'trois-zero',
   },
+  'plugin': {
+    title: 'La bascule de la base attend un plugin de son opérateur',
+    remedy: 'Faites tourner les plugins de la base hors du site de son primaire.',
+  },
   'kafka-quorum': {
     title: 'Les contrôleurs Kafka perdent leur majorité',
     remedy: 'Répartissez les contrôleurs sur trois sites.',
@@ -156,3 +167,19 @@ const CAUSE_TEXTS = {
 
 export type Cause = keyof typeof CAUSE_TEXTS
 export const CAUSES: Readonly<Record<Cause, CauseText>> = CAUSE_TEXTS
+
+export const QUORUM_CAUSES: readonly Cause[] = ['quorum', 'kafka-quorum', 'elastic-quorum']
+const THIRD_PLACE = {
+  remedy:
+    'Cherchez un troisième lieu pour une voix, peut-être une VM dans le cloud. Sinon, passez à un cluster par site.',
+  plan: 'deja-etire',
+}
+
+/** A remedy never takes for granted a site that the cluster lacks. */
+export function causeTextOf(cause: Cause, siteCount: number): CauseText {
+  const { title, remedy } = CAUSES[cause]
+  if (siteCount === 1 && remedy) return { ...CAUSES['single-site'], title }
+  return siteCount === 2 && (cause === 'api' || QUORUM_CAUSES.includes(cause))
+    ? { title, ...THIRD_PLACE }
+    : CAUSES[cause]
+}

@@ -214,6 +214,25 @@ const RULES = {
     assumption: 'son load balancer survit à la perte de ce site',
     text: 'L’export ne montre pas son load balancer.',
   },
+  'witness': {
+    check: 'Demandez à l’équipe du stockage où tourne son témoin, puis donnez la réponse à l’audit.',
+    short: 'selon le témoin du stockage',
+    text: 'Si le témoin du stockage tombe avec ce site, aucune VM ne redémarre, et le stockage étiré peut s’arrêter partout.',
+  },
+  'proxy': {
+    check: 'Cherchez vers quoi pointe ce proxy, et sur quels sites tourne sa cible.',
+    short: 'selon ce qui est derrière ce proxy',
+    text: 'L’export ne montre pas ce qui est derrière ce proxy.',
+  },
+  'plugin': {
+    check: 'Exportez aussi clusters.postgresql.cnpg.io, et vérifiez que chaque plugin de la base répond sans ce site.',
+    short: 'si ses plugins répondent',
+    text: 'L’opérateur ne promeut aucun réplica tant qu’un plugin de la base est injoignable, et l’export ne permet pas de l’exclure.',
+  },
+  'plugin-standby': {
+    short: 'selon le pod de secours de son plugin',
+    text: 'Un pod de son plugin n’est pas prêt : s’il attend seulement le Lease sur un autre site, il prend le relais.',
+  },
   'api-unknown': { short: 'si l’API survit', text: 'Le calcul suppose que l’API survit.' },
   'api-down': { short: 'si elle se passe de l’API', text: 'Ses pods doivent pouvoir se passer de l’API.' },
   'search': {

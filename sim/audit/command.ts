@@ -1,6 +1,6 @@
 /** `sim audit`: reads a kubectl dump and returns a report on the loss of each site. `sim/cli.ts` does the I/O. */
 import { auditCluster } from './audit.ts'
-import { isEtcdAssumed, isLoadBalancerAssumed } from './infrastructure.ts'
+import { isEtcdAssumed, isLoadBalancerAssumed, isWitnessAssumed } from './infrastructure.ts'
 import { InputError, OPTIONAL_KINDS } from './input/limits.ts'
 import { toPlainText } from './input/objects.ts'
 import { readCluster, type DumpFile } from './input/read-files.ts'
@@ -17,6 +17,7 @@ interface Flags {
   readonly 'etcd'?: string
   readonly 'load-balancer'?: string
   readonly 'failover'?: string
+  readonly 'witness'?: string
   readonly 'storage-survives'?: boolean
   readonly 'storage-class'?: readonly string[]
   readonly 'namespace'?: readonly string[]
@@ -55,6 +56,7 @@ function listHints(setup: Setup, { zones, storageClasses }: Report): string[] {
     (isEtcdAssumed(setup) || zones.some(({ api }) => api === 'unknown')) &&
       'etcd : --etcd stacked, --etcd managed, ou le site de chaque membre s’il est externe',
     isLoadBalancerAssumed(setup) && 'Le load balancer de l’API : --load-balancer redundant|SITE',
+    isWitnessAssumed(setup) && 'Le témoin du stockage : --witness elsewhere|SITE',
     cluster.workloads.some(each => each.lacksConfigMaps) &&
       'Les adresses écrites dans des ConfigMaps : exportez aussi configmaps',
     ...openClasses.map(name => `Le stockage ${name} : --storage-class CLASSE=redundant|SITE`),
@@ -97,7 +99,7 @@ function listUnacknowledged({ zones }: Report, known: readonly ReturnType<typeof
     .map(({ name, site, outcome }) => `${name}@${site}=${outcome}`)
 }
 
-function toAnswers(cluster: Cluster, { site = [], etcd, failover = 'none', ...flags }: Flags): Answers {
+function toAnswers(cluster: Cluster, { site = [], etcd, failover = 'none', witness, ...flags }: Flags): Answers {
   if (failover !== 'none' && failover !== 'control-plane' && failover !== 'all')
     throw new InputError('--failover attend none, control-plane ou all.')
   const nodeSites = site.map(toPlainText).flatMap(value => {
@@ -129,8 +131,13 @@ function toAnswers(cluster: Cluster, { site = [], etcd, failover = 'none', ...fl
   const etcdSites = isKeyword ? [] : splitList([etcd])
   if (loadBalancer !== undefined && !['redundant', ...knownSites, ...etcdSites].includes(loadBalancer))
     throw new InputError('--load-balancer attend redundant, ou le nom d’un site du cluster.')
+  if (
+    witness !== undefined &&
+    (failover === 'none' || !witness || !['elsewhere', ...knownSites, ...etcdSites].includes(witness))
+  )
+    throw new InputError('--witness va avec --failover, et attend elsewhere ou le nom d’un site du cluster.')
   const storageClasses = parseStorageClasses(cluster, splitList(flags['storage-class']), knownSites)
-  return { ...answers, etcd: isKeyword ? etcd : etcdSites, loadBalancer, storageClasses }
+  return { ...answers, etcd: isKeyword ? etcd : etcdSites, loadBalancer, witness, storageClasses }
 }
 
 function parseStorageClasses({ workloads }: Cluster, values: readonly string[], sites: readonly string[]) {

@@ -17,6 +17,7 @@ import {
   isEtcdAssumed,
   isLoadBalancerAssumed,
   loadBalancerSite,
+  stopsStorage,
 } from './infrastructure.ts'
 import { siteOfNode } from './sites.ts'
 import type { ApplicationReport, CutReport, Outcome, Setup, ZoneReport } from './types.ts'
@@ -25,12 +26,15 @@ import { appendCaveats } from './workload-report.ts'
 
 const UNKNOWN_ETCD_TEXT =
   'L’export ne dit pas où tourne etcd : sur les control planes hors d’un pod (Kubespray, Talos), sur d’autres machines, ou chez un fournisseur.'
+const LOST_WITNESS_TEXT =
+  'Sans ce site ni son témoin, le stockage étiré s’arrête : aucune VM ne redémarre, et celles de l’autre site perdent leur disque.'
 
 /** Whether the dump shows controller managers or schedulers, and none that is Ready outlives the site. */
 export function losesControllers(setup: Setup, site: string): boolean {
   const { nodes } = setup.cluster
   if (setup.fixes?.includes('third-zone')) return false
-  const survivors = nodes.filter(node => failoverOf(setup) !== 'none' || siteOfNode(setup, node) !== site)
+  const restarts = failoverOf(setup, site) !== 'none' && !stopsStorage(setup, site)
+  const survivors = nodes.filter(node => restarts || siteOfNode(setup, node) !== site)
   return (['kube-controller-manager', 'kube-scheduler'] as const).some(
     component =>
       nodes.some(node => component in node.components) && !survivors.some(node => node.components[component]),
@@ -80,6 +84,7 @@ export function assessControlPlane(
   const voteCount = members.filter(member => member.isUp && member.site !== site).length
   const votesText = `Il reste ${voteCount} voix sur ${members.length}, il en faut ${majorityOf(members.length)}.`
   if (!state.apiUp) {
+    if (stopsStorage(setup, site)) return verdict('down', 'witness', 'témoin du stockage perdu', LOST_WITNESS_TEXT)
     if (members.length > 0 && voteCount < majorityOf(members.length))
       return verdict('down', 'quorum', `quorum perdu : ${voteCount} sur ${members.length}`, votesText)
     return loadBalancerSite(setup) === site

@@ -78,9 +78,47 @@ export function hasThreeZones(setup: Setup): boolean {
   return setup.answers.etcd === 'managed' || (members.length > 0 && isSpread && hasServersApart)
 }
 
-export function failoverOf({ answers: { failover = 'none' }, fixes }: Setup) {
-  return failover === 'none' && fixes?.includes('failover') ? 'control-plane' : failover
+/** The VMs that the hypervisor tries to restart. Those of a site that only arbitrates have no stretched disk. */
+export function failoverOf(setup: Setup, lostSite?: string) {
+  const { failover = 'none' } = setup.answers
+  if (lostSite !== undefined && lostSite === witnessSite(setup) && !stopsStorage(setup, lostSite)) return 'none'
+  return failover === 'none' && setup.fixes?.includes('failover') ? 'control-plane' : failover
 }
+
+/** Undefined if the witness is on no site of the cluster, as the failover fix assumes too. */
+export function witnessSite(setup: Setup): string | undefined {
+  const { failover = 'none', witness = 'elsewhere' } = setup.answers
+  if (failover === 'none' || witness === 'elsewhere' || setup.fixes?.includes('failover')) return undefined
+  return resolveSite(setup, witness)
+}
+
+export const isWitnessAssumed = ({ answers: { failover = 'none', witness }, fixes }: Setup) =>
+  failover !== 'none' && !witness && !fixes?.includes('failover')
+
+/** Whether the site has the witness and one of the storage's two copies, as it must unless two other sites can. */
+export function stopsStorage(setup: Setup, site: string): boolean {
+  if (site !== witnessSite(setup)) return false
+  const others = rankSites(setup).filter(({ name }) => name !== site)
+  const hasWorkers = rankSites(setup).some(({ name, workers }) => name === site && workers > 0)
+  return others.length > 0 && others.filter(({ workers }) => workers > 0 || !hasWorkers).length < 2
+}
+
+/** A, B, C… in the table, the scenes and the lab, whatever the fixes: most votes first, then most workers. */
+export function rankSites({ cluster, answers }: Setup) {
+  const setup = { cluster, answers }
+  const members = etcdMembers(setup)
+  const workers = cluster.nodes.filter(node => !node.runsApiServer && !node.runsEtcd)
+  const hasBalancer = (name: string) => Number(name === loadBalancerSite(setup))
+  return listSites(setup)
+    .map(name => ({
+      name,
+      votes: members.filter(member => member.site === name).length,
+      workers: workers.filter(node => siteOfNode(setup, node) === name).length,
+    }))
+    .sort((a, b) => b.votes - a.votes || b.workers - a.workers || hasBalancer(b.name) - hasBalancer(a.name))
+}
+
+export const rankedSiteNames = (setup: Setup) => rankSites(setup).map(({ name }) => name)
 
 /** Returns the description, and the actions that bring it to the state of the dump. */
 export function describeInfrastructure(
@@ -88,7 +126,8 @@ export function describeInfrastructure(
   lostSite?: string,
 ): { description: PlatformDescription; initialActions: PlatformAction[] } {
   const { nodes, minorVersion } = setup.cluster
-  const failover = failoverOf(setup)
+  const failover = failoverOf(setup, lostSite)
+  const witness = listSites(setup).find(site => stopsStorage(setup, site)) ?? WITNESS_SITE
   const voters = chooseVoters(setup, lostSite)
   const extraVoters = voters.filter(voter => !nodes.some(node => node.name === voter.name))
   const hosts = new Map<string, string>()
@@ -99,7 +138,8 @@ export function describeInfrastructure(
     const host = `${ready ? 'up' : 'down'}/${site}`
     hosts.set(host, site)
     // The hypervisor can restart a VM on another site only if its disk is `stretched`.
-    return { name, host, role: isVoter ? 'control-plane' : 'node', disk: ready && failsOver ? 'stretched' : 'local' }
+    const disk = ready && failsOver && site !== PROVIDER_SITE ? 'stretched' : 'local'
+    return { name, host, role: isVoter ? 'control-plane' : 'node', disk }
   }
   const vms = [
     ...nodes.map(node => ({ ...toVm(node.name, siteOfNode(setup, node), node.ready), ...node.nodeFields })),
@@ -109,7 +149,7 @@ export function describeInfrastructure(
       allocatable: { pods: '0' },
     })),
   ]
-  const sites = new Set([...listSites(setup), ...hosts.values(), ...(failover === 'none' ? [] : [WITNESS_SITE])])
+  const sites = new Set([...rankedSiteNames(setup), ...hosts.values(), ...(failover === 'none' ? [] : [witness])])
   // Every voter of the model is a Node. Those that are not in reality must not count as topology domains.
   const votersWithoutNode = setup.fixes?.includes('third-zone') && setup.answers.etcd !== 'managed' ? [] : extraVoters
   return {
@@ -117,7 +157,7 @@ export function describeInfrastructure(
       sites: [...sites].map(name => ({ name })),
       hosts: [...hosts].map(([name, site]) => ({ name, site })),
       vms,
-      storage: failover === 'none' ? undefined : { witness: WITNESS_SITE },
+      storage: failover === 'none' ? undefined : { witness },
       settings: { zones: false, ha: failover !== 'none', leaseSpread: 0, ...(minorVersion && { minor: minorVersion }) },
     },
     initialActions: [

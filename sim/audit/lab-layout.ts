@@ -1,7 +1,14 @@
 /** The architecture of the lab that is closest to an audited cluster, and how the two differ. */
 import { COMPARED, isSensible, SITE_NAMES, withSettings, type Architecture } from '../architecture/settings.ts'
-import { etcdMembers, failoverOf, loadBalancerSite } from './infrastructure.ts'
-import { countUnplacedNodes, listSites, listSiteSetups, siteOfNode } from './sites.ts'
+import {
+  etcdMembers,
+  failoverOf,
+  isWitnessAssumed,
+  loadBalancerSite,
+  rankSites,
+  witnessSite,
+} from './infrastructure.ts'
+import { countUnplacedNodes, listSiteSetups } from './sites.ts'
 import type { Setup } from './types.ts'
 import { listText } from './wording.ts'
 
@@ -13,12 +20,7 @@ export interface LabLayout {
   readonly differences: readonly string[]
 }
 
-interface Site {
-  readonly name: string
-  readonly votes: number
-  readonly workers: number
-}
-
+type Site = ReturnType<typeof rankSites>[number]
 type Votes = readonly number[]
 
 const COUNTS = [0, 1, 2, 3]
@@ -34,11 +36,12 @@ export function findLabLayout(audited: Setup): LabLayout | null {
   const votes = setup.answers.etcd === 'managed' ? MANAGED_VOTES : sites.map(site => site.votes)
   if (sites.length < 2 || totalOf(votes) === 0 || countUnplacedNodes(setup) > 0) return null
   const [balancerSite, failover] = [loadBalancerSite(setup), failoverOf(setup)]
+  const witness = SITE_NAMES[sites.findIndex(({ name }) => name === witnessSite(setup))] ?? 'C'
   const architecture = withSettings(COMPARED.twoOne, {
     controlPlanes: closestLayout(votes),
     entryPoint: balancerSite === undefined ? 'vip' : 'single',
     entrySite: balancerSite === sites[1].name ? 'B' : 'A',
-    witness: failover === 'none' ? null : 'C',
+    witness: failover === 'none' ? null : witness,
     remedies: failover === 'all' ? ['stretchedWorkers'] : [],
   })
   const drawn = sites.slice(0, architecture.controlPlanes[2] > 0 ? 3 : 2)
@@ -50,23 +53,10 @@ export function findLabLayout(audited: Setup): LabLayout | null {
     ...listSiteDifferences(drawn),
     sites.slice(2).some(site => site.name === balancerSite) && 'le load balancer y est sur A',
     ...listEtcdDifferences(setup),
-    failover !== 'none' && 'le témoin du stockage y est sur C',
+    (isWitnessAssumed(setup) || (witness !== 'C' && architecture.witness === 'C')) &&
+      'le témoin du stockage y est sur C',
   ]
   return { architecture, sites: drawn.map(site => site.name), differences: differences.filter(text => text !== false) }
-}
-
-/** Most votes first. The lab's site C only votes, so the one with the fewest workers comes last. */
-function rankSites(setup: Setup): Site[] {
-  const members = etcdMembers(setup)
-  const workers = setup.cluster.nodes.filter(node => !node.runsApiServer && !node.runsEtcd)
-  const hasBalancer = ({ name }: Site) => Number(name === loadBalancerSite(setup))
-  return listSites(setup)
-    .map(name => ({
-      name,
-      votes: members.filter(member => member.site === name).length,
-      workers: workers.filter(node => siteOfNode(setup, node) === name).length,
-    }))
-    .sort((a, b) => b.votes - a.votes || b.workers - a.workers || hasBalancer(b) - hasBalancer(a))
 }
 
 const totalOf = (votes: Votes) => votes.reduce((total, count) => total + count, 0)

@@ -3,12 +3,12 @@
  * the Service has no endpoint until something labels another pod, which takes the API and a live operator.
  */
 import { spanTextOfSeconds } from '../kernel/durations.ts'
-import type { ApplicationContext, AssessedApplication } from './applications.ts'
+import type { AssessedApplication } from './applications.ts'
 import { CAVEATS } from './caveats.ts'
 import { productOf } from './traits.ts'
 import type { Verdict } from './types.ts'
 import { isStopped, lossText, OUTCOMES } from './wording.ts'
-import { sum } from './workload-report.ts'
+import { sum, type ApplicationContext } from './workload-report.ts'
 
 interface Finding extends Verdict {
   readonly summary: string

@@ -1,7 +1,7 @@
 /** Shows a verdict whose cause no simulator models: where the votes, the copies and the pods are, site by site. */
 import { majorityOf } from '../worlds/platform/rules.ts'
-import { etcdMembers } from './infrastructure.ts'
-import { indexSites, listSites } from './sites.ts'
+import { etcdMembers, rankedSiteNames } from './infrastructure.ts'
+import { indexSites } from './sites.ts'
 import { applicationIdOf, productOf } from './traits.ts'
 import type {
   ApplicationReport,
@@ -64,7 +64,7 @@ export function drawMembers(setup: Setup, zone: ZoneReport, application: Applica
   }
   const needsApi = voters.length > 0 && isStopped(zone.controlPlane) && lines.some(line => line.cause === 'api')
   const before: MembersView = {
-    sites: listSites(setup),
+    sites: rankedSiteNames(setup),
     groups: [...lines.flatMap(groupsOf), ...(needsApi ? [etcd] : [])],
   }
   return {

@@ -3,7 +3,7 @@ import { plural } from '../kernel/plural.ts'
 import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
 import { CAVEATS, type Caveat } from './caveats.ts'
 import { groupBy } from './group-by.ts'
-import { failoverOf, isEtcdAssumed, isLoadBalancerAssumed } from './infrastructure.ts'
+import { failoverOf, isEtcdAssumed, isLoadBalancerAssumed, witnessSite } from './infrastructure.ts'
 import { LONGHORN_DRIVER } from './products.ts'
 import { countUnplacedNodes, listSites, nodeNamesOn } from './sites.ts'
 import { productOf } from './traits.ts'
@@ -61,6 +61,7 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
     .sort((a, b) => Number(b.role === 'application') - Number(a.role === 'application'))
   const unreadyNodeCount = cluster.nodes.filter(node => !node.ready).length
   const emptySites = listSites(setup).filter(site => nodeNamesOn(setup, site).size === 0)
+  const witness = witnessSite(setup)
   const notes: [applies: unknown, text: string][] = [
     [
       unplacedNodeCount,
@@ -104,7 +105,7 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
     [answers.storageSurvives, 'Selon votre réponse, le stockage partagé survit à la perte de chaque site.'],
     [
       failoverOf(setup) !== 'none',
-      'La bascule des VM suppose un stockage étiré, un témoin ailleurs, assez de place et un démarrage en 2 min.',
+      `La bascule des VM suppose un stockage étiré, son témoin ${witness ? `à ${witness}` : 'sur un troisième site'}, assez de place et un démarrage en 2 min.`,
     ],
     [
       listSites(setup).length > 1,

@@ -29,6 +29,7 @@ interface Machine {
 
 /** A machine that votes and holds data is in both lists. */
 export interface Layout {
+  readonly sites: readonly string[]
   readonly voters: readonly Machine[]
   readonly copies: readonly Machine[]
 }
@@ -60,9 +61,7 @@ export function animateProduct(world: 'kafka' | 'elasticsearch', layout: Layout,
     replicationFactor,
     minInsyncReplicas: Math.min(2, replicationFactor),
   }
-  const sites = [...new Set([site, ...[...layout.voters, ...layout.copies].map(machine => machine.site)])]
-    .sort()
-    .map(name => ({ name }))
+  const sites = layout.sites.map(name => ({ name }))
   const [application, assumption] =
     world === 'kafka'
       ? [

@@ -46,8 +46,9 @@ it('puts the applications first, and sets aside node helpers and what is already
     ),
   ).toEqual([])
   expect(report.alreadyBroken).toMatchObject([{ name: 'maquette', ready: 0 }])
-  expect(listFixes(report).slice(0, 2)).toMatchObject([
-    { names: expect.stringMatching(/^etcd.*kafka/) },
-    { names: 'paie/paie-db' },
-  ])
+  expect(
+    listFixes(report)
+      .filter(fix => fix.names)
+      .slice(0, 2),
+  ).toMatchObject([{ names: expect.stringMatching(/^etcd.*kafka/) }, { names: 'paie/paie-db' }])
 })

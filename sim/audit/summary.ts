@@ -3,21 +3,24 @@ import { plural } from '../kernel/plural.ts'
 import { groupBy } from './group-by.ts'
 import { isProminent, listCells, type Cell } from './table.ts'
 import type { ApplicationReport, Outcome, Report, WorkloadId, ZoneReport } from './types.ts'
+import { needsWitness, onlyAwaitsWitness } from './witness.ts'
 import { isDoubtful, isSafe, isStopped, keyOf, listText, OUTCOME_LABELS, OUTCOMES, shortListText } from './wording.ts'
 
 const MAX_CAUSES_NAMED = 3
 const MAX_SITES_NAMED = 3
+const WITNESS_CONDITION = 'si le témoin du stockage est sur un troisième site'
 
 type ShortVerdict = Pick<ApplicationReport, 'outcome' | 'summary'>
 
 /**
  * What decides `survives` and the exit code. A conditional API only awaits the user's answers on its load balancer and
  * etcd: counting it would fail the check of clusters in which nothing was found, and that released versions passed.
+ * The same goes for an application that only awaits the answer on the witness.
  */
 export const listFindings = (zones: readonly ZoneReport[]) =>
   zones.flatMap(({ zone, controlPlane, applications }) =>
     [...(controlPlane.outcome === 'conditional' ? [] : [controlPlane]), ...applications]
-      .filter(line => !isSafe(line))
+      .filter(line => !isSafe(line) && !onlyAwaitsWitness(line))
       .map(line => ({ zone, line })),
   )
 
@@ -88,13 +91,21 @@ export function overallVerdict(report: Report): ShortVerdict {
     return { outcome: 'unknown', summary: 'Aucun site n’est connu : indiquez celui de chaque nœud.' }
   const fatal = zones.filter(zone => zone.api === 'down' || zone.applications.some(isStopped))
   if (zones.length === 1 && isComplete) return { outcome: 'down', summary: listHeadlines(report)[0] }
-  if (fatal.length > 0) return { outcome: 'down', summary: fatalSitesText(fatal) }
+  const proviso = zones.some(needsWitness) ? ` Le reste ne tient que ${WITNESS_CONDITION}.` : ''
+  if (fatal.length > 0) return { outcome: 'down', summary: fatalSitesText(fatal) + proviso }
   if (zones.some(zone => zone.api === 'unknown'))
-    return { outcome: 'unknown', summary: 'L’API n’est pas évaluée : indiquez où tourne le control plane.' }
+    return { outcome: 'unknown', summary: `L’API n’est pas évaluée : indiquez où tourne le control plane.${proviso}` }
   const cells = zones.flatMap(zone => [zone.controlPlane, ...listCells(zone)])
   const hasApplications = zones.some(zone => zone.applications.length > 0)
   const hasOutages = cells.some(cell => cell.outcome === 'recovers' || cell.outageSeconds !== undefined)
-  const noStop = `Aucun arrêt ${hasOutages ? 'durable ' : ''}trouvé${hasApplications ? '' : ' pour l’API'}`
+  const noStop = `Aucun arrêt ${hasOutages || proviso ? 'durable ' : ''}trouvé${hasApplications ? '' : ' pour l’API'}`
+  if (proviso) {
+    const hasOtherDoubts = cells.some(cell => !isSafe(cell) && !onlyAwaitsWitness(cell))
+    return {
+      outcome: 'conditional',
+      summary: `${noStop}, ${WITNESS_CONDITION}${hasOtherDoubts ? ', entre autres conditions' : ''}.`,
+    }
+  }
   if (cells.some(isDoubtful)) return { outcome: 'conditional', summary: `${noStop}, sous condition.` }
   if (cells.some(cell => cell.outcome === 'degraded'))
     return { outcome: 'degraded', summary: `${noStop}, mais un service réduit.` }
@@ -145,7 +156,7 @@ function findingsText(zone: ZoneReport): string {
   const countOf = (outcome: Outcome) => countCells(cells, outcome)
   const doubtCount = countOf('conditional')
   const hasApiOutage = zone.controlPlane.outageSeconds !== undefined
-  const hasOutages = countOf('recovers') > 0 || hasApiOutage
+  const hasOutages = countOf('recovers') > 0 || hasApiOutage || needsWitness(zone)
   const parts = [
     stoppedText(zone, cells.filter(isStopped)) ?? (hasOutages ? 'aucun arrêt durable trouvé' : 'aucun arrêt trouvé'),
     zone.api === 'unknown' && 'API non évaluée',
@@ -156,7 +167,7 @@ function findingsText(zone: ZoneReport): string {
     countOf('degraded') > 0 && `${countOf('degraded')} en service réduit`,
     countOf('recovers') > 0 && plural(countOf('recovers'), 'coupure passagère', 'coupures passagères'),
   ]
-  return parts.filter(Boolean).join(', ')
+  return parts.filter(Boolean).join(', ') + (needsWitness(zone) ? `. Cela ne vaut que ${WITNESS_CONDITION}` : '')
 }
 
 function stoppedText({ api, applications }: ZoneReport, stopped: readonly Cell[]): string | undefined {

@@ -23,7 +23,7 @@ const PRODUCT_KINDS = new Set(PRODUCTS.filter(({ voters, copies }) => voters ?? 
 
 export const isProminent = (line: ApplicationReport) => !line.isPlatform || line.dependency !== undefined
 
-/** `atRisk` comes worst first, after the API. The other groups are folded. Sites are in the order of the headlines. */
+/** `atRisk` comes worst first, after the API. The other groups are folded. Sites are in the order of the report. */
 export function tableOf({ zones: columns }: Report) {
   const rows = groupBy(columns.flatMap(listCells), keyOf)
   const rankOf = (row: Row) => Math.min(...row.map(line => OUTCOMES.indexOf(line.outcome)))

@@ -14,6 +14,7 @@ import {
   listText,
   OUTCOME_LABELS,
   qualifiedName,
+  sitesLike,
 } from './wording.ts'
 
 /** @param hints the options that would answer the report's open questions */
@@ -36,7 +37,10 @@ export function formatReport(report: Report, hints: readonly string[]): string {
     )
     return texts.length > 0 ? `  ${texts.join(' ; ')}` : ''
   }
-  const fixes = listFixes(report).map(({ remedy, names }, i) => `  ${i + 1}. ${remedy}${names && ` (${names})`}`)
+  const fixes = listFixes(report).flatMap(({ remedy, names, plan }, i) => [
+    `  ${i + 1}. ${remedy}${names && ` (${names})`}`,
+    ...(plan ? [`     Le plan complet, sur le site de la présentation : /lire#${plan}`] : []),
+  ])
   const titled = (title: string, lines: readonly string[]) => (lines.length > 0 ? [title, ...lines] : [])
   const formatShortRow = (row: Row) => `  ${qualifiedName(row[0])}${remarksOf(row)}`
   const sections = [
@@ -60,7 +64,7 @@ export function formatReport(report: Report, hints: readonly string[]): string {
       'Déjà en panne',
       report.alreadyBroken.map(workload => `  ${brokenText(workload)}`),
     ),
-    ...report.zones.map(formatZone),
+    ...report.zones.map(zone => formatZone(zone, sitesLike(zone, report).length)),
     report.cuts.map(isolationText),
     report.notes,
     titled(
@@ -75,17 +79,16 @@ export function formatReport(report: Report, hints: readonly string[]): string {
 }
 
 /** Platform components that are safe are left out. */
-function formatZone(report: ZoneReport): string[] {
+function formatZone(report: ZoneReport, siteCount: number): string[] {
   const { zone, apiReason, applications } = report
   return [
     `Perte du site ${zone}. ${apiLabel(report)}. ${apiReason}`,
-    ...groupByCause(applications.filter(line => !line.isPlatform || line.dependency || !isSafe(line))).flatMap(
-      ({ title, remedy, lines }) => [
-        `  ${[`${title}.`, remedy].filter(Boolean).join(' ')}`,
-        ...lines.map(
-          line => `    [${OUTCOME_LABELS[line.outcome]}] ${line.kind} ${qualifiedName(line)}. ${line.reason}`,
-        ),
-      ],
-    ),
+    ...groupByCause(
+      applications.filter(line => !line.isPlatform || line.dependency || !isSafe(line)),
+      siteCount,
+    ).flatMap(({ title, remedy, lines }) => [
+      `  ${[`${title}.`, remedy].filter(Boolean).join(' ')}`,
+      ...lines.map(line => `    [${OUTCOME_LABELS[line.outcome]}] ${line.kind} ${qualifiedName(line)}. ${line.reason}`),
+    ]),
   ]
 }

@@ -19,6 +19,17 @@ export const QUORUM_PROGRAMS: Matcher = [
 /** Programs that others keep their data in. This only says who may call whom: it gives them no verdict of their own. */
 const DATA_STORES: Matcher = ['$image', NAME].map(key => ({ [key]: names.DATA_STORE }))
 
+const DATABASE_PROXIES: Matcher = [
+  ...['$image', '$container', '$name', NAME, COMPONENT, 'component'].map(key => ({ [key]: names.DATABASE_PROXY })),
+  { 'cnpg.io/poolerName': /./ },
+  { [NAME]: /percona|postgres|mysql|mariadb|mongo|redis|valkey/, [COMPONENT]: /proxy$|router$/ },
+  {
+    '$image': /proxy$|^(?:envoy|nginx|socat)$/,
+    '$port': /^(?:[56]432|3306|6379|27017)$/m,
+    'gateway.envoyproxy.io/owning-gateway-name': /^$/,
+  },
+]
+
 export const PROXIES_WITH_OWN_ROUTES: Matcher = [
   ...['$name', NAME].map(key => ({ [key]: names.PROXY_WITH_OWN_ROUTES })),
   { istio: /./ },
@@ -115,7 +126,19 @@ export function productOf({ membership }: Workload): Product | undefined {
 export const applicationIdOf = ({ application, namespace, kind, name }: Workload): WorkloadId =>
   application ?? { namespace, kind, name }
 
+/** Only the first container counts, since a database or an application may have a pooler as a sidecar. */
+export function isDatabaseProxy({ membership, kind, traits }: Workload): boolean {
+  const [$image, $container] = [traits.$image, traits.$container].map(lines => lines.split('\n')[0])
+  return !membership && kind !== 'Job' && matches(DATABASE_PROXIES, { ...traits, $image, $container })
+}
+
+/** An unknown program with volumes may be the database of its own release. */
+export const isOwnStore = ({ kind, membership, role, pods }: Workload) =>
+  kind === 'StatefulSet' && !membership && role === 'application' && pods.some(pod => pod.volumes.length > 0)
+
+/** To its clients, the proxy of a database is one too. */
 export function isDataStore(workload: Workload): boolean {
+  if (isDatabaseProxy(workload)) return true
   const product = productOf(workload)
   return product ? product.csiDriver === undefined : workload.kind !== 'Job' && matches(DATA_STORES, workload.traits)
 }

@@ -129,6 +129,8 @@ export interface Workload extends WorkloadId {
   readonly replicationSettings?: readonly (readonly ReplicationSetting[])[]
   /** The controllers that may move the label of its leader, by position. */
   readonly operators?: readonly number[]
+  /** What its operator must reach before it promotes a replica. One that the dump lacks has no backend. */
+  readonly plugins?: readonly Link[]
   /** What its settings suggest, if it is no known product. `fixed-primary`: its first pod is the others' source. */
   readonly replication?: Replication
   /** The dump has Services, and none that a route could use leads to it. */
@@ -182,6 +184,8 @@ export interface Answers {
   readonly etcd?: 'stacked' | 'managed' | readonly string[]
   /** The VMs that the hypervisor restarts on another site. */
   readonly failover?: 'none' | 'control-plane' | 'all'
+  /** The site of the stretched storage's witness, or `elsewhere`. Without an answer, what needs it is conditional. */
+  readonly witness?: string
   /** Whether volumes that are tied to no site survive the loss of any site. */
   readonly storageSurvives?: boolean
   /** By storage class: the only site that has its data, or `redundant`. It takes precedence over `storageSurvives`. */
@@ -206,6 +210,16 @@ export interface Verdict {
   readonly caveats: readonly Caveat[]
   /** French sentences. */
   readonly reason: string
+}
+
+/** What one rule finds about a known product. */
+export interface Finding extends Omit<Verdict, 'caveats'> {
+  readonly summary: string
+  readonly caveats?: readonly Caveat[]
+  readonly assumption?: string
+  readonly dependsOn?: ApplicationReport['dependsOn']
+  /** An outage that its own pods do not show. */
+  readonly outageSeconds?: number
 }
 
 export interface WorkloadReport extends WorkloadId, Verdict {

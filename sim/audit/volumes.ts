@@ -1,12 +1,12 @@
 /** What the loss of a site does to volumes: where their data is, and whether what serves them stops. */
 import { matchesNodeSelector, toLabelMap } from '../worlds/platform/kubernetes/selectors.ts'
-import { assessApplication, groupApplications, type ApplicationContext } from './applications.ts'
+import { assessApplication, groupApplications } from './applications.ts'
 import { groupBy } from './group-by.ts'
 import { indexSites, resolveSite } from './sites.ts'
 import { applicationIdOf } from './traits.ts'
 import type { Setup, Volume, VolumeFate, Workload, WorkloadId, WorkloadReport } from './types.ts'
 import { isSameWorkload, isStopped, keyOf, sortWorstFirst } from './wording.ts'
-import { sum, type AssessedWorkload } from './workload-report.ts'
+import { sum, type ApplicationContext, type AssessedWorkload } from './workload-report.ts'
 
 export interface StorageOutage extends WorkloadReport {
   readonly provider: WorkloadId

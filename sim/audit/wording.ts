@@ -1,7 +1,7 @@
 /** Sorts, groups and words (in French) the cluster audit's report, for both the web page and the command line. */
 import { spanTextOfSeconds } from '../kernel/durations.ts'
 import { plural } from '../kernel/plural.ts'
-import { CAUSES } from './causes.ts'
+import { causeTextOf } from './causes.ts'
 import { CAVEATS, type Caveat } from './caveats.ts'
 import { groupBy } from './group-by.ts'
 import type {
@@ -40,7 +40,16 @@ export const isDoubtful = ({ outcome, caveats }: Verdict) =>
   outcome === 'conditional' ||
   (outcome === 'degraded' && caveats.some(caveat => DOUBTS_ON_SURVIVORS.includes(caveat)))
 
-const DOUBTS_ON_SURVIVORS: readonly Caveat[] = ['storage', 'dns', 'ingress', 'dependency', 'relabel', 'leader-service']
+const DOUBTS_ON_SURVIVORS: readonly Caveat[] = [
+  'storage',
+  'dns',
+  'ingress',
+  'dependency',
+  'relabel',
+  'leader-service',
+  'witness',
+  'proxy',
+]
 
 export const doubtText = (caveat: Caveat, storageClasses: readonly string[] = []) =>
   caveat === 'storage' && storageClasses.length > 0
@@ -112,10 +121,14 @@ export function isolationText({ zone, apiZones }: CutReport): string {
 export const sortWorstFirst = <T extends Pick<Verdict, 'outcome'>>(lines: readonly T[]) =>
   lines.toSorted((a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome))
 
+/** The sites of the same label as this one, since a report may have both regions and zones. */
+export const sitesLike = ({ siteLabel }: ZoneReport, { zones }: Pick<Report, 'zones'>) =>
+  zones.filter(zone => zone.siteLabel === siteLabel)
+
 /** Groups are in the order of their worst outcome. A doubt is never filed with what holds. */
-export function groupByCause(applications: readonly ApplicationReport[]) {
+export function groupByCause(applications: readonly ApplicationReport[], siteCount: number) {
   const groups = groupBy(sortWorstFirst(applications), line =>
     line.cause === 'none' && !isSafe(line) ? 'not-modelled' : line.cause,
   )
-  return [...groups].map(([cause, lines]) => ({ cause, ...CAUSES[cause], lines }))
+  return [...groups].map(([cause, lines]) => ({ cause, ...causeTextOf(cause, siteCount), lines }))
 }

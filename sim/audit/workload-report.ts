@@ -10,7 +10,7 @@ import type { Product } from './products.ts'
 import { compareWorstFirst } from './site-loss.ts'
 import { weighMajority } from './tolerance.ts'
 import { matches } from './traits.ts'
-import type { Outcome, Volume, VolumeFate, Workload, WorkloadReport } from './types.ts'
+import type { Outcome, ReadyPod, Volume, VolumeFate, Workload, WorkloadReport } from './types.ts'
 import { isStopped, lossText, sortWorstFirst } from './wording.ts'
 
 type StorageOutage = Pick<WorkloadReport, 'outcome' | 'caveats' | 'outageSeconds'>
@@ -31,6 +31,8 @@ const SPREAD_CAUSES: readonly Cause[] = [
 export interface LossContext {
   readonly caveats: readonly Caveat[]
   readonly lostNodes: ReadonlySet<string>
+  /** Every node is a VM on a stretched storage that stops. */
+  readonly losesNodeDisks: boolean
   readonly assessVolume: (volume: Volume) => VolumeFate
   /** Its pods, or the cluster's workers, are on three sites or more. */
   readonly isOnThreeSites: boolean
@@ -50,6 +52,17 @@ export interface AssessedWorkload {
   readonly counts: PodCounts
   /** For a member of a split set that is no known product: the report of the whole set. */
   readonly setReport?: WorkloadReport
+}
+
+export interface ApplicationContext {
+  readonly siteOfPod: (pod: ReadyPod) => string
+  readonly site: string
+  /** Why nothing can act through the API, if that is so. */
+  readonly controlPlaneObstacle?: 'api' | 'controllers'
+  /** Whether the user said that the storage system of this member survives. */
+  readonly isVouchedFor: (member: Workload) => boolean
+  /** Every workload of the cluster, among which operators are looked for. */
+  readonly all: readonly AssessedWorkload[]
 }
 
 export const votersOf = (members: readonly AssessedWorkload[]) =>
@@ -186,7 +199,7 @@ export function mergeMembers(members: readonly Workload[], results: readonly (re
 function discountStalledPods({ pods }: Workload, results: readonly SimulationResult[], context: LossContext) {
   const outagesOf = (volume: Volume) =>
     context.assessVolume(volume) === 'lost' ? [ALL_REPLICAS_LOST] : (context.storageOutages.get(volume) ?? [])
-  const outagesByPod = pods.map(pod => pod.volumes.flatMap(outagesOf))
+  const outagesByPod = pods.map(pod => (context.losesNodeDisks ? [ALL_REPLICAS_LOST] : pod.volumes.flatMap(outagesOf)))
   const survivorCount = pods.filter((pod, i) => outagesByPod[i].length === 0 && !context.lostNodes.has(pod.node)).length
   const outage = sortWorstFirst(outagesByPod.flat()).at(0)
   if (outage === undefined) return { results, survivorCount }

@@ -3,7 +3,7 @@ import { caveatsWhere } from './caveats.ts'
 import { hasUnseenRoutes, mayBePublished } from './dependencies.ts'
 import type { SimulationResult } from './diagnosis.ts'
 import { groupBy } from './group-by.ts'
-import { failoverOf } from './infrastructure.ts'
+import { failoverOf, stopsStorage } from './infrastructure.ts'
 import type { Loss } from './site-loss.ts'
 import { countUnplacedNodes, indexSites, nodeNamesOn } from './sites.ts'
 import { needsApi, productOf } from './traits.ts'
@@ -27,6 +27,8 @@ export function createWorkloadAssessor(setup: Setup, simulated: SimulatedLoss) {
   const { nodes, workloads, gap } = setup.cluster
   const { site, api, blocked, results, lostDns, lostIngresses, webhooks } = simulated
   const lostNodes = nodeNamesOn(setup, site)
+  const failover = failoverOf(setup, site)
+  const losesNodeDisks = failover === 'all' && stopsStorage(setup, site)
   const assessVolume = createVolumeAssessor(setup, site)
   const losesUnroutedIngress = lostIngresses.some(ingress => hasUnseenRoutes(setup.cluster, ingress))
   const webhookTargets = new Set(webhooks.flatMap(webhook => webhook.possibleTargets))
@@ -38,7 +40,7 @@ export function createWorkloadAssessor(setup: Setup, simulated: SimulatedLoss) {
   function caveatsOf(workload: Workload, i: number) {
     const { caveats, pods, role, kind, links = [] } = workload
     const placementCaveats = caveatsWhere({
-      'moved-volume': failoverOf(setup) !== 'none' && pods.some(pod => pod.volumes.some(volume => volume.affinity)),
+      'moved-volume': failover !== 'none' && pods.some(pod => pod.volumes.some(volume => volume.affinity)),
       // Where the dump shows that a workload needs the DNS or an ingress, `followLinks` gives a firm verdict instead.
       'dns': lostDns.length > 0 && role !== 'dns' && !links.some(link => link.isCertain),
       'ingress': losesUnroutedIngress && mayBePublished(workload),
@@ -63,6 +65,7 @@ export function createWorkloadAssessor(setup: Setup, simulated: SimulatedLoss) {
     const lossOf = (workload: Workload, i: number): LossContext => ({
       caveats: caveatsOf(workload, i),
       lostNodes,
+      losesNodeDisks,
       assessVolume,
       storageOutages,
       blockedBy: blocked.get(i),

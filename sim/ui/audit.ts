@@ -4,7 +4,7 @@ export { animateLoss } from '../audit/animation.ts'
 export { auditCluster, auditSite } from '../audit/audit.ts'
 export type { CauseText } from '../audit/causes.ts'
 export { createExample } from '../audit/example.ts'
-export { hasThreeZones } from '../audit/infrastructure.ts'
+export { hasThreeZones, rankedSiteNames } from '../audit/infrastructure.ts'
 export { importCluster } from '../audit/input/import-cluster.ts'
 export {
   DUMP_COMMAND,
@@ -53,4 +53,5 @@ export {
   OUTCOME_LABELS,
   OUTCOMES,
   qualifiedName,
+  sitesLike,
 } from '../audit/wording.ts'

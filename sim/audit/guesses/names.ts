@@ -10,6 +10,15 @@ export const DATA_STORE = guess(
   },
 )
 
+/** A pooler or a proxy that is made for a database, or named after one. */
+export const DATABASE_PROXY = guess(
+  /(?:^|-)(?:pg-?bouncer|pgpool2?|pgcat|pgdog|odyssey|pooler|proxysql|maxscale|mongos|twemproxy|nutcracker|predixy|(?:db|database|pg|postgres(?:ql)?|mysql|mariadb|redis|valkey|sentinel)(?:-ha|-cluster)?-?(?:haproxy|proxy|router))(?:-(?:r[wo]?|repl))?$/m,
+  {
+    matches: ['crunchy-pgbouncer', 'orders-pooler-ro', 'mysqlrouter', 'argocd-redis-ha-haproxy'],
+    spares: ['pgbouncer-exporter', 'oauth2-proxy', 'cloud-sql-proxy'],
+  },
+)
+
 /** What the name of a database adds to that of its application. */
 export const STORE_SUFFIX = guess(/-(?:db|database|pg|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis)$/, {
   matches: ['wiki-db', 'shop-postgresql'],

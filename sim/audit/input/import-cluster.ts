@@ -13,6 +13,7 @@ import { findOperators, findSelections } from './leaders.ts'
 import { checkCount, LIMITS } from './limits.ts'
 import { findLinks, shareToleratedLosses } from './links.ts'
 import { hasReadyCondition, type Dump, type ObjectOf, type Pod } from './objects.ts'
+import { findPlugins } from './plugins.ts'
 import { findPlacementCaveats, toPodFields } from './pod-fields.ts'
 import { gatherProductSettings } from './product-settings.ts'
 import { findEntries, findGates, ROUTE_KINDS } from './routes.ts'
@@ -104,7 +105,7 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
     ),
   )
   const [entries, gates] = [findEntries(dump, grouped, backends), findGates(dump, backends)]
-  const { links, startLinks } = findLinks(grouped, backends, selections, entries)
+  const { links, startLinks, hasUnseenTarget } = findLinks(grouped, backends, selections, entries)
   const driverLinks = findDriverLinks(dump, grouped)
   const exposed = new Set([...backends.values()].flat())
   const called = new Set(links.flat().flatMap(link => (link.isCertain ? link.backends : [])))
@@ -121,6 +122,8 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
     const workload: Workload = {
       ...each.workload,
       pods: pods.map(pod => (leaders.has(`${namespace}/${pod.name}`) ? { ...pod, isLeader: true } : pod)),
+      caveats: [...each.workload.caveats, ...caveatsWhere({ proxy: hasUnseenTarget[i] })],
+      plugins: findPlugins(dump, each, backends),
       links: links[i],
       startLinks: [...startLinks[i], ...driverLinks[i]],
       entries: entries.get(i),

@@ -2,11 +2,12 @@
 import { groupBy } from '../group-by.ts'
 import { STORE_SUFFIX } from '../guesses/names.ts'
 import { INSTANCE } from '../products.ts'
-import { applicationIdOf, isDataStore, productOf } from '../traits.ts'
+import { applicationIdOf, isDataStore, isOwnStore, productOf } from '../traits.ts'
 import type { Link, Workload } from '../types.ts'
 import { keyOf } from '../wording.ts'
 import type { Selection } from './leaders.ts'
 import type { NamedService, ServiceAddress } from './objects.ts'
+import { findProxyLinks, isProxy } from './proxies.ts'
 import type { Backends, ImportedWorkload } from './services.ts'
 
 /** What each workload needs to serve and to start, by position. The workloads must already have their `application`. */
@@ -71,7 +72,13 @@ export function findLinks(
     )
     return [...linksTo(awaited, keys[i]), ...linksTo(registries), ...proxies]
   })
-  const namedKeys = new Set(namedLinks.flat().flatMap(link => link.backends.map(i => keys[i])))
+  // A store that only a proxy names still has clients to find.
+  const namedKeys = new Set(
+    namedLinks
+      .filter((_, i) => !isProxy(workloads[i]))
+      .flat()
+      .flatMap(link => link.backends.map(i => keys[i])),
+  )
   const stores = groupBy(
     [...membersByKey.values()].filter(([first]) => isDataStore(workloads[first]) || isOwnStore(workloads[first])),
     ([first]) => workloads[first].namespace,
@@ -101,7 +108,9 @@ export function findLinks(
       .map(members => ({ backends: members, isCertain: false }))
   }
   const releasesWithClients = new Set(
-    workloads.filter(each => each.release && !isDataStore(each)).map(each => `${each.namespace}/${each.release}`),
+    workloads
+      .filter(each => each.release && !isDataStore(each) && !isProxy(each))
+      .map(each => `${each.namespace}/${each.release}`),
   )
   const isClaimed = ({ namespace, release }: Workload) => releasesWithClients.has(`${namespace}/${release}`)
 
@@ -123,8 +132,17 @@ export function findLinks(
       .map(key => ({ backends: membersByKey.get(key)!, isCertain: false }))
   }
 
-  const links = imported.map((each, i) => [...namedLinks[i], ...probableLinksOf(each, i), ...unreadLinksOf(each, i)])
-  return { links, startLinks }
+  const allStores = [...stores.values()].flat()
+  const proxyLinks = workloads.map((each, i) =>
+    isProxy(each) ? findProxyLinks(each, namedLinks[i], allStores, workloads) : [],
+  )
+  const links = imported.map((each, i) => [
+    ...namedLinks[i],
+    ...(proxyLinks[i] ?? []),
+    ...probableLinksOf(each, i),
+    ...unreadLinksOf(each, i),
+  ])
+  return { links, startLinks, hasUnseenTarget: proxyLinks.map(each => each === null) }
 }
 
 /** By position. Some stores are replicated by their clients, so the figure is in the settings of those. */
@@ -142,10 +160,6 @@ export function shareToleratedLosses(imported: readonly ImportedWorkload[], link
   }
   return figures
 }
-
-/** An unknown program with volumes may be the database of its own release. */
-const isOwnStore = ({ kind, membership, role, pods }: Workload) =>
-  kind === 'StatefulSet' && !membership && role === 'application' && pods.some(pod => pod.volumes.length > 0)
 
 /** They have the same release, or the label with which an operator marks a database and its proxies. */
 function isInstalledWith({ release, traits }: Workload, store: Workload): boolean {

@@ -382,6 +382,8 @@ export type Dump = { readonly [K in Kind]: Map<string, ObjectOf<K>> } & {
   readonly settings: Map<string, PodSettings>
   /** Those of each resource of an operator, by `namespace/name` of installation. */
   readonly resourceSettings: Map<string, ReplicationSetting[][]>
+  /** The enabled plugins of each CloudNativePG Cluster, by `namespace/name`. */
+  readonly plugins: Map<string, readonly string[]>
   /** The Services that the annotations of an Ingress name, by `namespace/name` of Ingress. */
   readonly gates: Map<string, readonly Omit<NamedService, 'setting'>[]>
 }

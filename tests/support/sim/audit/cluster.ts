@@ -73,3 +73,14 @@ export function statefulSet(name: string, nodes: string, image: string, labels =
     ...[...nodes].flatMap((node, i) => createVolume(`${name}-${i}`, [node.toUpperCase()])),
   ]
 }
+
+/** The instances of the CloudNativePG Cluster `db`, the first of which is the primary, and an operator on `b`. */
+export function cloudNativePg(nodes: string, spec = {}): object[] {
+  const specOf = (i: number) => ({ ...mountClaim(`db-${i}`), ...spec })
+  const [, ...pods] = createWorkload('Cluster', 'db', [...nodes], specOf, { labels: { 'cnpg.io/cluster': 'db' } })
+  return [
+    ...pods.map((pod, i) => withLabels(pod, { 'cnpg.io/instanceRole': i === 0 ? 'primary' : 'replica' })),
+    ...[...nodes].flatMap((node, i) => createVolume(`db-${i}`, [node.toUpperCase()])),
+    ...createWorkload('Deployment', 'cnpg-controller-manager', ['b'], {}, { namespace: 'cnpg-system' }),
+  ]
+}

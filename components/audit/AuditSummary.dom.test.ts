@@ -1,0 +1,18 @@
+import { mount } from '@vue/test-utils'
+import { expect, it } from 'vitest'
+import { animateLoss, auditCluster, findLabLayout } from '../../sim/ui/audit.ts'
+import type { PlatformView } from '../../sim/ui/platform.ts'
+import { controlPlanes, setupOf } from '../../tests/support/sim/audit/cluster.ts'
+import AuditSummary from './AuditSummary.vue'
+
+it('gives a site the same side and colour in the table, the scene and the lab', () => {
+  // Y is the worst site to lose and the first in the alphabet, but Z has the most votes.
+  const setup = setupOf(controlPlanes('YZZ'), { failover: 'all', witness: 'Y' })
+  const headers = mount(AuditSummary, { props: { setup, report: auditCluster(setup), sourceKind: 'dump' } }).findAll(
+    'thead .site',
+  )
+  const { sites } = animateLoss(setup, 'Y').steps[0].view as PlatformView
+  const orders = [headers.map(each => each.text()[0]), sites.map(({ name }) => name), findLabLayout(setup)!.sites]
+  expect(orders.map(order => order.join(''))).toEqual(['ZY', 'ZY', 'ZY'])
+  expect(headers[0].attributes('style')).toContain('--site-a')
+})

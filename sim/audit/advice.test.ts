@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest'
+import { controlPlanes, setupOf, statefulSet, WORKERS } from '../../tests/support/sim/audit/cluster.ts'
+import { listFixes } from './advice.ts'
+import { auditCluster } from './audit.ts'
+import { formatReport } from './text-report.ts'
+import type { Answers } from './types.ts'
+
+it.each<[string, Answers, string[]]>([
+  ['AAA', {}, ['vers-deux-clusters']],
+  ['AAB', {}, ['deja-etire']],
+  ['AABB', {}, ['deja-etire']],
+  ['AAB', { failover: 'all' }, ['deja-etire']],
+  ['AAB', { failover: 'all', witness: 'A' }, ['deja-etire']],
+  ['AAB', { failover: 'all', witness: 'elsewhere' }, []],
+  ['AAABC', {}, []],
+])('sends control planes on %s with %j to the plans %j, in the command too', (zones, answers, plans) => {
+  const report = auditCluster(setupOf(controlPlanes(zones), answers))
+  expect(listFixes(report).flatMap(fix => fix.plan ?? [])).toEqual(plans)
+  expect(formatReport(report, []).match(/(?<=\/lire#).*/g) ?? []).toEqual(plans)
+})
+
+it('names the site of the majority for the backup and for the primary', () => {
+  const fixes = listFixes(auditCluster(setupOf(controlPlanes('YZZ'))))
+  expect(fixes.flatMap(fix => fix.remedy!.match(/\b[YZ]\b/g) ?? [])).toEqual(['Z', 'Z'])
+})
+
+it.each(['AAA', 'AAB'])('never tells a cluster on %s to use three sites', zones => {
+  const report = auditCluster(setupOf([...controlPlanes(zones), WORKERS[0], ...statefulSet('zk', 'aaa', 'zookeeper')]))
+  expect(formatReport(report, [])).not.toMatch(/Répartissez.*trois/)
+})

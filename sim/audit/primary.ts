@@ -1,0 +1,113 @@
+/** Judges the primary of a known product: whether it is lost, and whether what promotes a replica is still there. */
+import { spanTextOfSeconds } from '../kernel/durations.ts'
+import { caveatsWhere, type Caveat } from './caveats.ts'
+import type { Product } from './products.ts'
+import { failoverDelayOf, findSettingDoubt } from './setting-doubts.ts'
+import { applicationIdOf, matches } from './traits.ts'
+import type { Finding } from './types.ts'
+import { qualifiedName } from './wording.ts'
+import { copiesOf, operatorsOf, sum, type ApplicationContext, type AssessedWorkload } from './workload-report.ts'
+
+type Members = readonly AssessedWorkload[]
+
+/** If no label shows the primary, it may be any copy. */
+export function mayLosePrimary(members: Members, { site, siteOfPod }: ApplicationContext): boolean {
+  const pods = copiesOf(members).flatMap(({ workload }) => workload.pods)
+  const primaries = pods.filter(pod => pod.isPrimary)
+  return (primaries.length > 0 ? primaries : pods).some(pod => siteOfPod(pod) === site)
+}
+
+export const checkSettings = (product: Product, members: Members, context: ApplicationContext) =>
+  findSettingDoubt(product, members, {
+    losesPrimary: mayLosePrimary(members, context),
+    keepsOperator: !context.controlPlaneObstacle && sum(operatorsOf(product, context.all), 'afterLoss') > 0,
+  })
+
+export function checkPrimary(product: Product, members: Members, context: ApplicationContext): Finding | undefined {
+  const { promotedBy } = product
+  const obstacle = promotedBy === 'operator' ? context.controlPlaneObstacle : undefined
+  if (promotedBy === 'api' && context.controlPlaneObstacle === 'api') {
+    const reason = 'Sans API, Patroni rétrograde son primaire, sauf avec failsafe_mode si tous ses membres répondent.'
+    return { outcome: 'manual', cause: 'api', summary: 'lecture seule sans API', reason }
+  }
+  if (promotedBy === undefined) return undefined
+  const operators = operatorsOf(product, context.all)
+  if (!mayLosePrimary(members, context)) return checkIsolation(product, members, operators, context)
+  const noFailover = {
+    outcome: 'manual',
+    reason: 'Le primaire est perdu, et rien ne promeut un réplica : plus d’écritures.',
+  } as const
+  if (obstacle)
+    return {
+      ...noFailover,
+      cause: obstacle,
+      summary: obstacle === 'api' ? 'pas de bascule sans API' : 'pas de bascule',
+    }
+  const returning = operators.filter(({ counts }) => counts.atEnd > 0)
+  if (promotedBy === 'operator' && operators.length > 0 && returning.length === 0)
+    return { ...noFailover, cause: 'primary', summary: 'pas de bascule sans opérateur' }
+  const awaited = sum(operators, 'afterLoss') === 0 ? returning.at(0)?.report : undefined
+  const plugins = listLostPlugins(members, context.all)
+  const plugin = plugins.awaited.sort((a, b) => b.seconds - a.seconds).at(0)
+  const blame = plugin && ({ cause: 'plugin', dependsOn: [plugin.id] } as const)
+  if (plugin?.seconds === Infinity)
+    return { ...noFailover, ...blame!, summary: `pas de bascule sans le plugin ${plugin.id.name}` }
+  const outageSeconds = Math.max(awaited?.outageSeconds ?? 0, plugin?.seconds ?? 0) + failoverDelayOf(members)
+  const absent = [awaited && 'de l’opérateur', plugin && `du plugin ${qualifiedName(plugin.id)}`].filter(Boolean)
+  const awaitedText = absent.length > 0 ? `, au retour ${absent.join(' et ')}` : ''
+  const delay = outageSeconds > 0 ? ` après environ ${spanTextOfSeconds(outageSeconds)}${awaitedText}` : ''
+  return {
+    outcome: 'recovers',
+    cause: 'election',
+    ...blame,
+    outageSeconds,
+    summary: outageSeconds > 0 ? `bascule après ${spanTextOfSeconds(outageSeconds)}` : 'bascule du primaire',
+    reason: `Un réplica prend le relais${delay}. Si la réplication est asynchrone, les dernières écritures sont perdues.`,
+    caveats: [
+      ...caveatsWhere({
+        'owner': promotedBy === 'operator' && operators.length === 0,
+        'primary-service': promotedBy === 'voters' && product.operator !== undefined && returning.length === 0,
+      }),
+      ...plugins.caveats,
+      ...(awaited?.caveats ?? []),
+    ],
+  }
+}
+
+/** The plugins that are left without a pod, with the time until each returns, and the doubts on them. */
+function listLostPlugins(members: Members, all: Members) {
+  const awaited = []
+  const caveats: Caveat[] = []
+  for (const { backends, isCertain } of members.flatMap(({ workload }) => workload.plugins ?? [])) {
+    const servers = backends.map(i => all[i])
+    if (sum(servers, 'afterLoss') > 0) continue
+    if (!isCertain || servers.every(({ report }) => report.outcome === 'unknown')) caveats.push('plugin')
+    // Barman's second pod is not Ready until it gets the Lease, so it cannot be told from a broken one.
+    else if (servers.some(({ counts }) => counts.before > 0 && counts.before < counts.desired))
+      caveats.push('plugin-standby')
+    else {
+      const { workload, report } = servers.find(({ counts }) => counts.atEnd > 0) ?? servers[0]
+      awaited.push({ id: applicationIdOf(workload), seconds: report.outageSeconds ?? Infinity })
+      caveats.push(...report.caveats)
+    }
+  }
+  return { awaited, caveats }
+}
+
+function checkIsolation(
+  { stopsIsolatedPrimary }: Product,
+  members: Members,
+  operators: Members,
+  { controlPlaneObstacle }: ApplicationContext,
+): Finding | undefined {
+  const isIsolated = controlPlaneObstacle === 'api' && sum(members, 'afterLoss') < sum(members, 'before')
+  if (!isIsolated || !stopsIsolatedPrimary) return undefined
+  if (operators.some(({ workload }) => matches(stopsIsolatedPrimary.exceptWith, workload.traits))) return undefined
+  return {
+    outcome: 'manual',
+    cause: 'api',
+    summary: 'le primaire s’arrête de lui-même',
+    reason:
+      'Le primaire ne joint plus ni l’API ni certaines instances : il s’arrête de lui-même, sauf si isolationCheck est désactivé ou si l’opérateur est antérieur à la version 1.27.',
+  }
+}
