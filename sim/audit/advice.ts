@@ -43,7 +43,9 @@ export function listFixes(report: Report): (CauseText & { readonly names: string
 function listPrecautions(report: Report): { remedy: string; plan?: string }[] {
   const sites = report.zones.filter(zone => sitesLike(zone, report).length <= 2)
   if (report.zones.length === 1)
-    return [{ remedy: `Sauvegardez le cluster et ses données hors du site ${sites[0].zone}, et répétez leur restauration.` }]
+    return [
+      { remedy: `Sauvegardez le cluster et ses données hors du site ${sites[0].zone}, et répétez leur restauration.` },
+    ]
   const vital = sites.filter(({ controlPlane }) => ['quorum', 'witness'].includes(controlPlane.cause))
   if (vital.length === 0 && !sites.some(zone => zone.api === 'unknown' || needsWitness(zone))) return []
   const site = vital.length === 1 && vital[0].controlPlane.cause === 'quorum' ? vital[0].zone : undefined

@@ -68,8 +68,8 @@ function animateInOwnScene(setup: Setup, site: string, members: readonly Workloa
   const world = members[0].membership?.product.world
   const layout = world && findLayout(setup, members, site)
   if (!layout || line.caveats.includes('replication-setting')) return undefined
-  const { animation, report } = animateProduct(world, layout, site)
-  const agrees = isStopped(report) ? !isSafe(line) : !isStopped(line)
+  const { animation, obstacle } = animateProduct(world, layout, site)
+  const agrees = obstacle ? !isSafe(line) : !isStopped(line)
   return agrees ? animation : undefined
 }
 

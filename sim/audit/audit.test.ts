@@ -265,6 +265,6 @@ it.each([
 ] as const)('simulates %s in 2/1, which only survives the loss of the smaller site', (world, cause) => {
   const machines = (prefix: string, sites: string) => [...sites].map((site, i) => ({ name: `${prefix}${i}`, site }))
   const layout = { sites: ['A', 'B'], voters: machines('v', 'AAB'), copies: machines('c', 'AAB') }
-  expect(animateProduct(world, layout, 'A').report.cause).toBe(cause)
-  expect(animateProduct(world, layout, 'B').report.outcome).not.toBe('down')
+  expect(animateProduct(world, layout, 'A').obstacle).toBe(cause)
+  expect(animateProduct(world, layout, 'B').obstacle).toBeUndefined()
 })

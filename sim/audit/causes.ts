@@ -139,21 +139,13 @@ const CAUSE_TEXTS = {
     remedy: 'Répartissez les contrôleurs sur trois sites.',
     slide: 'kafka-trois-sites',
   },
-  'kafka-replicas': {
-    title: 'Il reste trop peu de copies Kafka pour écrire',
-    remedy: 'Gardez hors de chaque site au moins autant de copies que le minimum exigé.',
-    slide: 'kafka-minimum',
-  },
+  'kafka-replicas': { title: 'Il reste trop peu de copies Kafka pour écrire' },
   'elastic-quorum': {
     title: 'Elasticsearch ne peut plus élire de master',
     remedy: 'Répartissez les nœuds éligibles sur trois sites.',
     slide: 'elasticsearch',
   },
-  'elastic-shards': {
-    title: 'Des shards perdent toutes leurs copies',
-    remedy: 'Gardez au moins un réplica, et répartissez les copies par zone.',
-    slide: 'elasticsearch-deux-zones',
-  },
+  'elastic-shards': { title: 'Des shards perdent toutes leurs copies' },
   'one-site': {
     title: 'Tous les pods sont sur le même site',
     remedy: 'Répartissez au moins deux pods entre les sites.',

@@ -290,7 +290,6 @@ const RULES = {
     short: 'si sa réplication est asynchrone',
     text: 'Si les écritures attendent un réplica synchrone ou la majorité des copies, elles se bloquent.',
   },
-  'acks': { short: 'selon les copies acquittées', text: 'Un message acquitté peut n’exister que sur le site perdu.' },
   'awareness': {
     check: 'Vérifiez que chaque index a un réplica, et que les copies sont réparties par site.',
     short: 'si ses copies sont réparties par site',

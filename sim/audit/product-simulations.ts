@@ -1,6 +1,6 @@
 /**
  * Simulates the loss of a site for a Kafka or Elasticsearch cluster of a dump. Each runs in its own
- * simulator (`world`), and yields a report and the snapshots that animate it.
+ * simulator (`world`), and yields the snapshots that animate it.
  */
 import { spanTextOfSeconds } from '../kernel/durations.ts'
 import { plural } from '../kernel/plural.ts'
@@ -13,9 +13,7 @@ import type { KafkaDescription } from '../worlds/kafka/description.ts'
 import type { KafkaView } from '../worlds/kafka/view.ts'
 import { kafka } from '../worlds/kafka/world.ts'
 import { CAUSES, type Cause } from './causes.ts'
-import { caveatsWhere, type Caveat } from './caveats.ts'
-import type { LossAnimation, AnimationStep, WorkloadReport } from './types.ts'
-import { appendCaveats, outcomeOfSurvivor } from './workload-report.ts'
+import type { LossAnimation, AnimationStep } from './types.ts'
 
 const LOSS_AT = 30 * SECOND
 const DURATION_SECONDS = 120
@@ -40,17 +38,16 @@ interface Settings {
 }
 
 interface Application {
-  readonly name: string
   readonly world: AnyWorld
   readonly description: KafkaDescription | ElasticDescription
-  readonly machines: readonly Machine[]
-  readonly caveats: readonly Caveat[]
   /** Why writes cannot be relied on, if they cannot. */
   findWriteObstacle(view: unknown): Cause | undefined
 }
 
 interface ApplicationResult {
-  readonly report: WorkloadReport
+  /** Why writes have not resumed by the end, if they have not. */
+  readonly obstacle?: Cause
+  readonly outageSeconds: number
   readonly animation: LossAnimation
 }
 
@@ -65,45 +62,35 @@ export function animateProduct(world: 'kafka' | 'elasticsearch', layout: Layout,
   const [application, assumption] =
     world === 'kafka'
       ? [
-          describeKafka(layout, settings, sites, site),
+          describeKafka(layout, settings, sites),
           `un topic à ${plural(replicationFactor, 'copie', 'copies')}, un rack par site et min.insync.replicas=${settings.minInsyncReplicas}`,
         ]
       : [describeElasticsearch(layout, sites), 'un index à un réplica, réparti par zone']
-  const { animation, report } = simulateWorstSeed(application, site)
+  const { animation, ...result } = simulateWorstSeed(application, site)
   return {
-    report,
+    ...result,
     animation: { ...animation, assumption: `L’export ne montre pas vos réglages : la scène suppose ${assumption}.` },
   }
 }
 
 function simulateWorstSeed(application: Application, site: string): ApplicationResult {
-  const outageSecondsOf = ({ report }: ApplicationResult) => report.outageSeconds ?? DURATION_SECONDS + 1
-  return SEEDS.map(seed => simulateApplication(application, site, seed)).sort(
-    (a, b) => outageSecondsOf(b) - outageSecondsOf(a),
-  )[0]
+  const results = SEEDS.map(seed => simulateApplication(application, site, seed))
+  return results.sort((a, b) => b.outageSeconds - a.outageSeconds)[0]
 }
 
 function describeKafka(
   { voters, copies: brokers }: Layout,
   { replicationFactor, minInsyncReplicas }: Settings,
   sites: KafkaDescription['sites'],
-  lostSite: string,
 ): Application {
   // The model's controllers and brokers are separate processes, with distinct names.
   const controllers = voters.map(voter => (brokers.includes(voter) ? { ...voter, name: `${voter.name}′` } : voter))
   // One partition per broker covers every placement, unless each broker has a replica anyway.
   const partitions = replicationFactor === brokers.length ? 1 : brokers.length
   const topics = [{ name: 'commandes', partitions, replicationFactor, minInsyncReplicas }]
-  const lostBrokerCount = brokers.filter(broker => broker.site === lostSite).length
-  const otherRackCount = new Set(brokers.map(broker => broker.site).filter(site => site !== lostSite)).size
   return {
-    name: 'Kafka',
     world: kafka,
     description: { sites, links: [], controllers, brokers, topics, producers: [], consumers: [] },
-    machines: [...controllers, ...brokers],
-    caveats: caveatsWhere({
-      acks: Math.min(lostBrokerCount, Math.max(1, replicationFactor - otherRackCount)) >= minInsyncReplicas,
-    }),
     findWriteObstacle(view: KafkaView) {
       if (view.quorums.some(quorum => quorum.active === '' || quorum.up < quorum.needed)) return 'kafka-quorum'
       // With acks=all, a write waits for a lost broker until it leaves the ISR. `led`: the leader is running.
@@ -123,11 +110,8 @@ function describeElasticsearch({ voters, copies }: Layout, sites: ElasticDescrip
   }))
   const indices = [{ name: 'produits', shards: copies.length, replicas: 1 }]
   return {
-    name: 'Elasticsearch',
     world: elasticsearch,
     description: { sites, links: [], nodes, indices, clients: [], settings: { awareness: true } },
-    machines: nodes,
-    caveats: [],
     findWriteObstacle({ masters }: ElasticView) {
       if (masters.length !== 1) return 'elastic-quorum'
       return masters[0].health === 'red' ? 'elastic-shards' : undefined
@@ -136,7 +120,7 @@ function describeElasticsearch({ voters, copies }: Layout, sites: ElasticDescrip
 }
 
 function simulateApplication(application: Application, site: string, seed: number): ApplicationResult {
-  const { name, world, description, machines, caveats } = application
+  const { world, description } = application
   const engine = createEngine(world, description, { seed })
   const { state, kernel } = engine
   const capture = (secondsSinceLoss: number, caption: string): AnimationStep => ({
@@ -161,22 +145,5 @@ function simulateApplication(application: Application, site: string, seed: numbe
       ? `Les écritures reprennent après environ ${spanTextOfSeconds(outageSeconds)}.`
       : 'Les écritures restent possibles.'
   steps.push(capture(DURATION_SECONDS, obstacle ? `${CAUSES[obstacle].title}.` : recoveryText))
-  const survivorCount = machines.filter(machine => machine.site !== site).length
-  const report: WorkloadReport = {
-    namespace: '',
-    kind: name,
-    name,
-    desired: machines.length,
-    lostPods: machines.length - survivorCount,
-    lostVolumes: 0,
-    readyAfterLoss: survivorCount,
-    readyAtEnd: survivorCount,
-    readyAtBest: survivorCount,
-    outcome: obstacle ? 'down' : outcomeOfSurvivor(outageSeconds, caveats),
-    outageSeconds: obstacle ? null : outageSeconds,
-    cause: obstacle ?? (outageSeconds > 0 ? 'election' : 'none'),
-    caveats,
-    reason: appendCaveats(obstacle ? 'Les écritures ne sont plus assurées.' : recoveryText, caveats),
-  }
-  return { report, animation: { world: world.id, steps } }
+  return { obstacle, outageSeconds, animation: { world: world.id, steps } }
 }

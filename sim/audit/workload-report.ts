@@ -268,7 +268,7 @@ function judge(
   return { outcome: outcomeOfSurvivor(outageSeconds, caveats), cause, text: describeResult(result, cause, true) }
 }
 
-export function outcomeOfSurvivor(outageSeconds: number, caveats: readonly Caveat[]): Outcome {
+function outcomeOfSurvivor(outageSeconds: number, caveats: readonly Caveat[]): Outcome {
   if (caveats.length > 0) return 'conditional'
   return outageSeconds > 0 ? 'recovers' : 'serving'
 }
