@@ -231,7 +231,7 @@ const RULES = {
   },
   'plugin-standby': {
     short: 'selon le pod de secours de son plugin',
-    text: 'Un pod de son plugin n’est pas prêt : s’il attend seulement le Lease sur un autre site, il prend le relais.',
+    text: 'Un pod de son plugin n’est pas prêt : s’il est seulement en attente sur un autre site, il prend le relais.',
   },
   'api-unknown': { short: 'si l’API survit', text: 'Le calcul suppose que l’API survit.' },
   'api-down': { short: 'si elle se passe de l’API', text: 'Ses pods doivent pouvoir se passer de l’API.' },

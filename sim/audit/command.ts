@@ -135,7 +135,7 @@ function toAnswers(cluster: Cluster, { site = [], etcd, failover = 'none', witne
     witness !== undefined &&
     (failover === 'none' || !witness || !['elsewhere', ...knownSites, ...etcdSites].includes(witness))
   )
-    throw new InputError('--witness va avec --failover, et attend elsewhere ou le nom d’un site du cluster.')
+    throw new InputError('--witness attend elsewhere ou un site du cluster, et ne sert que si des VM basculent.')
   const storageClasses = parseStorageClasses(cluster, splitList(flags['storage-class']), knownSites)
   return { ...answers, etcd: isKeyword ? etcd : etcdSites, loadBalancer, witness, storageClasses }
 }
