@@ -35,6 +35,11 @@ const CORRECTED: Readonly<Record<string, readonly (readonly [released: string, c
   // Lost writes are described, and a cluster without a master has no health.
   '1/edge-probe': [['Aucun primaire.', 'Aucun primaire. 2 écritures confirmées perdues.']],
   '2/es-tiebreaker': [['· ● vert', '']],
+  // An index that is being created is yellow.
+  '1/es-tiebreaker': [['■ rouge', '▲ jaune']],
+  '1/es-two-one': [['■ rouge', '▲ jaune']],
+  '1/es-two-two-a': [['■ rouge', '▲ jaune']],
+  '1/es-one-by-one': [['■ rouge', '▲ jaune']],
   // A message to a lost site is said not to arrive.
   '2/edge-probe': [['n2 : copie.', 'n2 : copie, n’arrivera pas.']],
   // The last replica keeps writing without its arbiter (DRBD 9).

@@ -57,7 +57,7 @@ export async function checkCues(scenario: Scenario, overrides: Readonly<Record<s
           const caption = mismatch?.actual === undefined ? undefined : cuesOf(scenario)[click]
           return mismatch ? [{ click, path, caption, ...mismatch }] : []
         })
-      : [{ click, path: '', message: 'un résultat s’écrit avec son nom, comme { partitions.commandes.lost: 3 }' }],
+      : [{ click, path: '', message: 'un résultat s’écrit avec son nom, comme `{ partitions.commandes.lost: 3 }`' }],
   )
 }
 
