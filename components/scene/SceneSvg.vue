@@ -58,8 +58,14 @@ function forwardNearMiss({ target, currentTarget, clientX, clientY }: MouseEvent
 :root:not(.pointer-active) .slidev-page svg.scene:not(:focus-within) .pointer-only {
   opacity: 0;
 }
-/* Transparent text would still be in the PDF. */
-html.print .pointer-only {
+/* Transparent text would still be in the PDF. Without motion, only a flow's words and hearts can be understood. */
+html.print .pointer-only,
+:is(html.print, .exported-image) .flow .wordless:not(.heartbeat) {
   display: none;
+}
+@media print {
+  .flow .wordless:not(.heartbeat) {
+    display: none;
+  }
 }
 </style>

@@ -34,7 +34,7 @@ onMounted(() => {
 </script>
 
 <template>
-  <svg ref="root" :viewBox="`0 0 ${width} ${sceneTop + sceneHeight}`">
+  <svg ref="root" class="exported-image" :viewBox="`0 0 ${width} ${sceneTop + sceneHeight}`">
     <KitText :text="title" :y="28" :size="44" :width="width" anchor="start" />
     <KitText v-if="content.summary" :text="content.summary" :y="88" :size="40" anchor="start" regular />
     <g

@@ -1,6 +1,7 @@
 /** The page's date is set by hand, so that both windows can be read at the same instant. */
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { CUSTOMERS } from '../../components/scene/kit/message-ends.ts'
 import { openPair, slideOf, type Pair } from './pair.ts'
 import { displayedDigest, startDeck, waitForFrames, type Deck } from './support.ts'
 
@@ -67,4 +68,16 @@ it('keeps the heartbeats in view, but still, with reduced motion', async () => {
   expect(before).toHaveLength(2)
   expect(await positionsIn(pair.projector)).toEqual(before)
   expect(pair.browserErrors).toEqual([])
+})
+
+it('prints the heartbeats, but no customer on its way', async () => {
+  const page = pair.projector
+  await page.emulateMedia({ media: 'print', reducedMotion: 'reduce' })
+  expect(await slideOf(page, no).locator('.flow .message:visible').count()).toBe(2)
+  await page.goto(`${deck.url}labo`)
+  const customer = page.locator(`.flow [data-from="${CUSTOMERS}"]`).first()
+  await customer.waitFor({ state: 'attached' })
+  expect(await customer.isVisible()).toBe(false)
+  await page.emulateMedia({ media: 'screen' })
+  await customer.waitFor()
 })

@@ -34,6 +34,7 @@ const {
 <template>
   <g
     class="message"
+    :class="{ wordless: !text }"
     :transform="`translate(${x} ${y})`"
     :data-from="from"
     :data-to="to"

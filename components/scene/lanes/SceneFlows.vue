@@ -18,7 +18,7 @@ defineProps<{ flows: readonly SteadyFlow[] }>()
       :failing="look === 'failing'"
     />
     <KitFlow v-else :flow="flow">
-      <KitMessage v-if="look === 'heartbeat'" v-bind="{ from, to }">
+      <KitMessage v-if="look === 'heartbeat'" class="heartbeat" v-bind="{ from, to }">
         <KitIcon name="heart" :size="40" tone="vote" />
       </KitMessage>
       <KitMessage v-else v-bind="{ from, to, ...look }" :r="18" />

@@ -13,7 +13,7 @@ import type { Render } from './renderer.ts'
 const TEXT_FONT =
   '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2'
 const STYLE = `:root { font-family: labels, sans-serif; color: var(--ink); --font-code: monospace }
-:root > svg:not(:target), .pointer-only { display: none }
+:root > svg:not(:target), .pointer-only, .flow .wordless:not(.heartbeat) { display: none }
 text { white-space: pre }`
 /** They only serve scripts, scoped styles and screen readers. An attribute without a value is not even XML. */
 const UNUSED_ATTRIBUTES =

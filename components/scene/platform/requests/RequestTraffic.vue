@@ -78,7 +78,7 @@ const reports = stableComputed(() =>
       <KitArrow :points="flow.route" tone="good" />
       <KitText v-if="isMap(layout)" v-bind="label" text="Ready" :size="40" tone="good" />
       <KitFlow :flow="flow">
-        <KitMessage v-bind="{ from, to }" icon="heart" :r="layout.radius / 2" tone="good" />
+        <KitMessage class="heartbeat" v-bind="{ from, to }" icon="heart" :r="layout.radius / 2" tone="good" />
       </KitFlow>
     </g>
     <KitRequests
