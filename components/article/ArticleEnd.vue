@@ -6,7 +6,7 @@ import { printedAfterStory } from './contents.ts'
 
 <template>
   <p v-if="printedAfterStory.length > 0" class="story-end print-only">
-    <b>Le récit s’arrête ici.</b> La suite reprend le reste de la conférence, à lire selon vos besoins.
+    <b>Le récit s’arrête ici.</b> La suite reprend d’autres sujets de la conférence, à lire selon vos besoins.
   </p>
   <section id="fin" class="lire-end screen-only" aria-label="Fin du texte" tabindex="-1">
     <strong><a :href="hrefOfLab()">Testez votre architecture au labo</a></strong>

@@ -40,7 +40,7 @@ export const printedAfterStory = article.chapters.filter(({ isAppendix, isScreen
 export const paperContents: ContentsEntry[] = [
   ...asGroup('La fiche', entriesOfSheets(openingSheets)),
   ...asGroup('Le récit', story.map(entryOfChapter)),
-  ...asGroup('Le reste de la conférence', printedAfterStory.map(entryOfChapter)),
+  ...asGroup('Pour approfondir', printedAfterStory.map(entryOfChapter)),
   ...asGroup('À consulter', [
     ...entriesOfSheets(closingSheets),
     ...(article.printedSourceCount > 0 ? [SOURCES] : []),

@@ -28,7 +28,7 @@ export const SLIDE_KEYS = [
     'handoutCues',
   ],
   ...['chapter', 'chapterTitle', 'picture', 'labels', 'captions', 'scenario', 'expect', 'keyClick'],
-  ...['reserve', 'aliases', 'margins'],
+  ...['reserve', 'aliases', 'margins', 'handout'],
   // Slidev's.
   ...['layout', 'class', 'style', 'clicks', 'clicksStart', 'clickAnimation', 'routeAlias', 'src', 'title', 'level'],
   ...['hide', 'disabled', 'hideInToc', 'preload', 'transition', 'zoom', 'dragPos', 'lang', 'background'],

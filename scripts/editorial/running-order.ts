@@ -86,7 +86,7 @@ const ADVICE = { advisory: true }
 
 const MINUTE_KEYS = ['minutes', 'watch']
 const INTEGER_KEYS = ['reserve', 'clicks', 'keyClick', 'handoutClick']
-const BOOLEAN_KEYS = ['optional', 'draft', 'still', 'appendix']
+const BOOLEAN_KEYS = ['optional', 'draft', 'still', 'appendix', 'handout']
 
 /** An alias is one URL segment that is easy to type on any keyboard. */
 const ALIAS_PATTERN = /^[a-z][a-z0-9]*(?:-[a-z0-9]+)*$/

@@ -100,6 +100,17 @@ it('prints two clicks of a figure that is still on screen', () => {
   expect(frame).toMatchObject({ click: 1, start: 'still', panels: [{ click: 0 }, { click: 1 }] })
 })
 
+it.each([
+  ['[image]', 2, [2, 4]],
+  [undefined, 2, [2, 4]],
+  ['[image]', 4, [4]],
+  ['[image 2]', 2, [2]],
+  ['[image fixe]', 2, [2]],
+])('prints %s, with its key frame at click %i of 4, at clicks %j', (written, keyClick, printed) => {
+  const [frame] = articleWith([{ written, frontmatter: { clicks: 4, keyClick } }]).chapters[0].sections[0].blocks
+  expect(frame).toMatchObject({ click: keyClick, panels: printed.map(click => ({ click })) })
+})
+
 it('does not label the cases of a drawing as a sequence', () => {
   const slide = { written: '[image 0 1]', frontmatter: { handoutCues: [0, 1] } }
   expect(articleWith([slide]).chapters[0].sections[0].blocks).toMatchObject([
@@ -160,6 +171,14 @@ describe('with a main path', () => {
       const leftOut = chapters.filter(({ isScreenOnly }) => isScreenOnly)
       expect(leftOut.map(({ sections }) => sections.map(({ aliases }) => aliases[0]))).toEqual([['d', 'f'], ['e']])
       expect(sources.slice(0, printedSourceCount)).toEqual(['Alpha.', 'Note g.', 'Gamma.'])
+    })
+
+    it('keeps a slide with “handout: false” and its note on screen only', () => {
+      const deck = SLIDES.toSpliced(3, 0, slide('h', 'Un', 'Texte.\n\nSources : Note h.', { handout: false }))
+      const { chapters, sources, printedSourceCount } = articleWith(deck, true, { article: { Début: ['a'] } })
+      const leftOut = chapters.filter(({ isScreenOnly }) => isScreenOnly)
+      expect(leftOut.map(({ sections }) => sections.map(({ aliases }) => aliases[0]))).toEqual([['h'], ['d']])
+      expect(sources.slice(printedSourceCount)).toEqual(['Note h.'])
     })
 
     it('prints everything once the path is removed', () => {

@@ -191,11 +191,11 @@ function frameOf(
   }
 }
 
-/** @param shown the frame that the screen shows */
+/** @param shown the frame that the screen shows. On paper, a key frame that is not the ending is followed by it */
 function panelsOf(
-  { scenarios, frontmatter: { handoutCues } }: SourceSlide,
+  { scenarios, frontmatter: { handoutCues, clicks } }: SourceSlide,
   { captions, choices }: Pick<SlideText, 'captions' | 'choices'>,
-  { before, showsChoices }: FrameLine,
+  { click, before, showsChoices, isStill }: FrameLine,
   shown: Panel,
 ): Panel[] {
   if (showsChoices && choices.length > 0 && !scenarios?.beside)
@@ -205,6 +205,12 @@ function panelsOf(
       label,
       captionHtml: escapeHtml(caption),
     }))
+  const lastClick = captions.length > 0 ? captions.length - 1 : Number(clicks)
+  if (click === undefined && !isStill && shown.click < lastClick)
+    return [
+      { ...shown, label: 'D’abord' },
+      { click: lastClick, label: 'Ensuite', captionHtml: escapeHtml(captions[lastClick] ?? '') },
+    ]
   if (before === undefined) return [shown]
   // The cases of a drawing are alternatives, not a before and an after.
   const isCase = !scenarios?.scenario && Array.isArray(handoutCues) && handoutCues.includes(before)

@@ -38,13 +38,16 @@ export function writtenChaptersOf(
   if (main.length === 0) return spoken
 
   if (slides[0].frontmatter.layout === 'cover' && take(0)) main[0].slideIndexes.unshift(0)
-  const others = spoken.flatMap((chapter): WrittenChapter[] => {
-    if (chapter.isAppendix) return appendicesOf(slides, chapter.slideIndexes)
+  const unprinted = spoken.flatMap(({ isAppendix, slideIndexes }) =>
+    slideIndexes.filter(index => isAppendix || slides[index].frontmatter.handout === false),
+  )
+  const printed = spoken.map((chapter): WrittenChapter => {
+    const slideIndexes = chapter.slideIndexes.filter(index => !unprinted.includes(index))
     const name = chapter.title || chapter.label
     const isStarted = main.some(({ title }) => title === name)
-    return [{ ...chapter, label: isStarted ? `${name} (suite)` : name, isAppendix: true }]
+    return { ...chapter, slideIndexes, label: isStarted ? `${name} (suite)` : name, isAppendix: true }
   })
-  const folded = others.flatMap(chapter => {
+  const folded = [...printed, ...appendicesOf(slides, unprinted)].flatMap(chapter => {
     const rest = chapter.slideIndexes.filter(take)
     if (rest.some(index => slides[index].written !== '')) return [{ ...chapter, slideIndexes: rest }]
     // These slides have only an anchor, which would make an empty chapter.
@@ -54,7 +57,7 @@ export function writtenChaptersOf(
   return [...main, ...folded]
 }
 
-/** One for each value of `chapter:` among the slides of the appendix. */
+/** One for each value of `chapter:` among the slides that the handout leaves out. */
 function appendicesOf(slides: readonly SourceSlide[], indexes: readonly number[]): WrittenChapter[] {
   const titleOf = (index: number) => {
     const { chapter } = slides[index].frontmatter
