@@ -51,6 +51,11 @@ const OverflowWarning =
   text-align: center;
 }
 
+/* Set when the PDF of the slides gives this one several pages. */
+.slide-number::after {
+  content: var(--page-of-slide, none);
+}
+
 .frame-logos {
   position: absolute;
   top: 10px;

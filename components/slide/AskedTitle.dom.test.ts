@@ -1,7 +1,7 @@
 /** Tests the slide title that first asks a question, then gives the answer. */
 import { mount } from '@vue/test-utils'
 import { nextTick } from 'vue'
-import { beforeEach, expect, it } from 'vitest'
+import { beforeEach, expect, it, onTestFinished } from 'vitest'
 import { clicks, frontmatter, isPrintMode, isPrintWithClicks, resetSlide } from '../../tests/support/slidev-client.ts'
 import AskedTitle from './AskedTitle.vue'
 
@@ -21,6 +21,15 @@ it('shows the question until the last click, then the title', async () => {
 
 it('shows the title on a page that stands for the whole slide', () => {
   isPrintMode.value = true
+  expect(mountTitle().text()).toBe('B tient.')
+})
+
+it('keeps the title for the ending, in the PDF of the slides', () => {
+  history.replaceState(null, '', '?print=cases')
+  onTestFinished(() => history.replaceState(null, '', '?'))
+  isPrintMode.value = true
+  expect(mountTitle().text()).toBe(frontmatter.question)
+  clicks.value = 2
   expect(mountTitle().text()).toBe('B tient.')
 })
 

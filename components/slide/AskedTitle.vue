@@ -11,8 +11,9 @@ const { $clicks, $clicksContext, $frontmatter } = useSlideContext()
 const { isPrintMode, isPrintWithClicks } = useNav()
 const isLive = useLive()
 const isPlaying = computed(() => isLive.value && currentRun.value?.isOnWayTo(currentRun.value.step.value))
+const printsEnding = () => isPrintWithClicks.value || new URLSearchParams(location.search).get('print') === 'cases'
 const showsQuestion = computed(
-  () => (!isPrintMode.value || isPrintWithClicks.value) && ($clicks.value < $clicksContext.total || isPlaying.value),
+  () => (!isPrintMode.value || printsEnding()) && ($clicks.value < $clicksContext.total || isPlaying.value),
 )
 </script>
 

@@ -16,10 +16,6 @@ export function keyClickOf({ keyClick, handoutClick, handoutCues, clicks }: Reco
   return Number(keyClick ?? handoutClick ?? lastListed ?? clicks ?? LAST_CLICK)
 }
 
-/** The key frame and the cases that the slide compares, in order. Each has a page in the PDF of the slides. */
-export function printedClicksOf(frontmatter: Record<string, unknown>): number[] {
-  const cases = Array.isArray(frontmatter.handoutCues) ? frontmatter.handoutCues.filter(Number.isInteger) : []
-  const lastClick = Number(frontmatter.clicks ?? LAST_CLICK)
-  const clicks = [...cases, keyClickOf(frontmatter)].map(click => Math.min(click, lastClick))
-  return [...new Set(clicks)].sort((a, b) => a - b)
-}
+/** The clicks that a slide prints before its last one, in order. Only Slidev can count them, once it is mounted. */
+export const pagesBeforeEnding = (earlierClicks: number[] | null, firstClick: number, lastClick: number): number[] =>
+  [...Array.from({ length: lastClick }).keys()].slice(firstClick).filter(i => earlierClicks?.includes(i) ?? true)

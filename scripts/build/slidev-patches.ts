@@ -44,20 +44,22 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       'CLICKS_MAX)',
       'route.meta.slide.frontmatter.keyClick ?? CLICKS_MAX)',
     ),
-    // So does a slide that is printed without its clicks. With `?print=cases`, each case that it compares has a page.
+    // So does a slide that is printed on one page. `?print=cases` prints its ending, after the clicks that lead to it.
     ...replaceEach('key-frame-print', /@slidev\/client\/internals\/PrintSlide\.vue$/, [
-      [/(?=import PrintSlideClick)/, `import { keyClickOf, printedClicksOf } from '/core/paper/slide-content.ts';`],
       [
         /(?=const clicks0)/,
-        `const { frontmatter } = route.meta.slide
+        `import earlierClicks from 'virtual:deck-earlier-clicks'
+        import { keyClickOf, pagesBeforeEnding } from '/core/paper/slide-content.ts'
         const hasCases = new URLSearchParams(location.search).get('print') === 'cases'
-        const [firstClick, ...otherClicks] = hasCases ? printedClicksOf(frontmatter) : [keyClickOf(frontmatter)];`,
+        const earlier = () => pagesBeforeEnding(hasCases ? earlierClicks[route.no - 1] : [], clicks0.clicksStart, clicks0.total)
+        const numbered = i => earlier().length > 0 ? { '--page-of-slide': \`" · \${i + 1}/\${earlier().length + 1}"\` } : {};`,
       ],
-      ['CLICKS_MAX)', 'firstClick)'],
+      ['CLICKS_MAX)', 'hasCases ? CLICKS_MAX : keyClickOf(route.meta.slide.frontmatter))'],
       [
-        /(?=<template v-if="isPrintWithClicks">)/,
-        `<PrintSlideClick v-for="click in otherClicks" v-show="!hidden" :key="click"
-          :nav="useFixedNav(route, createFixedClicks(route, click))" />`,
+        '<PrintSlideClick',
+        `<PrintSlideClick v-for="(click, i) in earlier()" v-show="!hidden" :key="click" :style="numbered(i)"
+          :nav="useFixedNav(route, createFixedClicks(route, click))" />
+        <PrintSlideClick :style="numbered(earlier().length)"`,
       ],
     ]),
     // Slidev always moves to the adjacent slide. The deck passes over those that are skipped.

@@ -141,7 +141,8 @@ describe('the export', () => {
 
   it.each([
     ['.pdf', FIRST_PAGES],
-    ['-diapositives.pdf', [...TITLES.keys()]],
+    // Only the scenario has several pages.
+    ['-diapositives.pdf', [0, 1, 2, 3, 4, 5, 6, 7, 10, 11, 12]],
   ])('bookmarks the first page of each slide in %s', async (suffix, pages) => {
     const pdf = await getDocumentProxy(new Uint8Array(readFileSync(exportedFile(suffix))))
     const bookmarks = await pdf.getOutline()

@@ -1,6 +1,6 @@
 /**
  * Generates `virtual:deck-reading`: the talk as an article, the slides' own text, the summary and the glossary. The
- * cover must not download all that, so `virtual:deck-durations` is a module of its own.
+ * cover and the print page must not download all that, so each has a small module of its own.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,6 +9,7 @@ import type { Reading, Section } from 'virtual:deck-reading'
 import type { Plugin } from 'vite'
 import { renameInMarkup } from '../application.ts'
 import { readDeck, ROOT } from '../deck.ts'
+import { earlierClicksOf } from '../export/earlier-clicks.ts'
 import { loadDiagram } from '../drawings/diagrams.ts'
 import { picturesOf } from '../figures.ts'
 import { GUIDE_FILE, guideSource, RECOVERY_SCRIPT } from '../recovery-guide.ts'
@@ -21,6 +22,7 @@ import { componentAlts, plainTitle, slideHtml } from './slide-html.ts'
 
 const MODULES: Readonly<Record<string, () => Promise<unknown>>> = {
   '\0virtual:deck-reading': () => readingOf(ROOT),
+  '\0virtual:deck-earlier-clicks': async () => (await readDeck(ROOT)).slides.map(earlierClicksOf),
   '\0virtual:deck-durations': async () =>
     durationsOf((await readDeck()).slides, (await readingOf(ROOT)).article, hasNotes()),
 }

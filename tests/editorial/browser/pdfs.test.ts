@@ -3,14 +3,16 @@ import { afterAll, beforeAll, it } from 'vitest'
 import { findHandoutProblems } from '../../e2e/handout-checks.ts'
 import { normalizeSpaces } from '../../e2e/pdf.ts'
 import { startDeck, type Deck } from '../../e2e/support.ts'
+import { renamerOf } from '../../../scripts/build/application.ts'
 import { DIST } from '../../../scripts/build/build.ts'
 import { readDeck, ROOT } from '../../../scripts/build/deck.ts'
 import { renderDocument, type RenderCache } from '../../../scripts/build/export/documents.ts'
 import { textsOf } from '../../../scripts/build/export/print.ts'
-import { printedClicksOf } from '../../../core/paper/slide-content.ts'
+import { cuesOf } from '../../../sim/run/scenario.ts'
 import { failOnProblems } from '../report.ts'
 
 const MAX_HANDOUT_PAGES = 30
+const PAGE_OF_SLIDE = /·\s*\d+\/\d+/g
 /** The web site, as opposed to « sur le site A » or « sur le site préféré ». */
 const WEB_SITE = /.{0,40}sur le site(?:[,.]| et | web)/g
 
@@ -43,12 +45,18 @@ it('the handout, its sheets and the guide do not rely on a web site', async () =
   )
 })
 
-it('the PDF of the slides has a different page for each case', async () => {
-  const pages = await textsOf(await renderDocument(DIST, ROOT, 'pdf-per-slide', undefined))
-  const caseCount = (await readDeck(ROOT)).slides.flatMap(({ frontmatter }) => printedClicksOf(frontmatter)).length
+it('the PDF of the slides ends each story, and repeats no page', async () => {
+  const comparable = (text: string) => text.replaceAll(PAGE_OF_SLIDE, '').replaceAll(/\s/g, '')
+  const pages = (await textsOf(await renderDocument(DIST, ROOT, 'pdf-per-slide', undefined))).map(comparable)
+  const { slides, headmatter } = await readDeck(ROOT)
+  const rename = renamerOf(headmatter.themeConfig)
+  // Two runs seen from one member have no caption, and `labels` rewords it.
+  const endings = slides.flatMap(({ scenarios, frontmatter: { seenFrom, labels } }) =>
+    scenarios?.scenario && !seenFrom && !labels ? rename(cuesOf(scenarios.scenario).at(-1)!) : [],
+  )
   failOnProblems(
     [
-      ...(pages.length === caseCount ? [] : [`${pages.length} pages for ${caseCount} cases`]),
+      ...endings.flatMap(ending => (pages.join().includes(comparable(ending)) ? [] : `no page says “${ending}”`)),
       ...pages.flatMap((page, i) => (page === pages[i - 1] ? `page ${i + 1} repeats the previous one` : [])),
     ],
     'List in “handoutCues” only the clicks that show different cases.',
