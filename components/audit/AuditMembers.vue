@@ -2,6 +2,7 @@
 /** The votes, copies or pods of an application and of what it depends on, by site, with what is left of each. */
 import type { MemberGroup, MembersView } from '../../sim/ui/audit.ts'
 import { ICON_GRID, iconPath } from '../scene/kit/icons.ts'
+import { leftToRight, siteColour } from './site-order.ts'
 import AuditVerdict from './AuditVerdict.vue'
 
 const { view } = defineProps<{ view: MembersView }>()
@@ -35,11 +36,11 @@ function countText({ members, kind, total, needed }: MemberGroup): string {
       </p>
       <div class="sites">
         <div
-          v-for="(site, position) in view.sites"
+          v-for="(site, position) in leftToRight(view.sites)"
           :key="site"
           class="site"
           :class="{ lost: site === view.lostSite }"
-          :style="{ '--colour': `var(--site-${'ab'[position] ?? 'c'})` }"
+          :style="{ '--colour': siteColour(position, view.sites.length) }"
         >
           <strong>{{ site }}{{ site === view.lostSite ? ', perdu' : '' }}</strong>
           <div>

@@ -16,3 +16,12 @@ it('gives a site the same side and colour in the table, the scene and the lab', 
   expect(orders.map(order => order.join(''))).toEqual(['ZY', 'ZY', 'ZY'])
   expect(headers[0].attributes('style')).toContain('--site-a')
 })
+
+it('puts the third site between the two others, as the scenes do', () => {
+  const setup = setupOf(controlPlanes('XYYZZ'))
+  const summary = mount(AuditSummary, { props: { setup, report: auditCluster(setup), sourceKind: 'dump' } })
+  const headers = summary
+    .findAll('thead .site')
+    .map(each => each.text()[0] + /site-(.)/.exec(each.attributes('style')!)![1])
+  expect(headers).toEqual(['Ya', 'Xc', 'Zb'])
+})

@@ -19,6 +19,7 @@ import {
 } from '../../sim/ui/audit.ts'
 import type { ReportSelection, ClusterSource } from './tasks.ts'
 import { plural } from '../../sim/ui/numbers.ts'
+import { leftToRight } from './site-order.ts'
 import AuditFold from './AuditFold.vue'
 import AuditTable from './AuditTable.vue'
 import AuditVerdict from './AuditVerdict.vue'
@@ -31,7 +32,8 @@ const SOURCE_LABELS = { example: 'Exemple fictif', dump: 'Votre export' }
 const MAX_ROWS = 12
 
 /** A site has the same position, and so the same colour, as in the scenes and the lab. */
-const rankOf = ({ zone, siteLabel }: ZoneReport) => rankedSiteNames(withSiteLabel(setup, siteLabel)).indexOf(zone)
+const rankOf = ({ zone, siteLabel }: ZoneReport) =>
+  leftToRight(rankedSiteNames(withSiteLabel(setup, siteLabel))).indexOf(zone)
 const table = computed(() => {
   const zones = report.zones.toSorted((a, b) => a.siteLabel.localeCompare(b.siteLabel) || rankOf(a) - rankOf(b))
   return tableOf({ ...report, zones })

@@ -5,6 +5,7 @@ import { useMediaQuery } from '@vueuse/core'
 import { qualifiedName, sitesLike, type Cell, type Row, type ZoneReport } from '../../sim/ui/audit.ts'
 import { BREAKPOINTS } from '../../core/breakpoints.ts'
 import type { ReportSelection } from './tasks.ts'
+import { siteColour } from './site-order.ts'
 import AuditVerdict from './AuditVerdict.vue'
 
 const { zones } = defineProps<{ zones: readonly ZoneReport[]; rows: readonly Row[] }>()
@@ -15,8 +16,11 @@ const MAX_COLUMNS = { phone: 2, other: 5 }
 const isPhone = useMediaQuery(`screen and ${BREAKPOINTS['phone-width']}`)
 /** Without a header, each verdict has the name of its site. */
 const hasHeader = computed(() => zones.length <= MAX_COLUMNS[isPhone.value ? 'phone' : 'other'])
-/** As in the scenes, colours follow the order of the sites of each label. */
-const colourOf = (i: number) => `var(--site-${'ab'[sitesLike(zones[i], { zones }).indexOf(zones[i])] ?? 'c'})`
+
+function colourOf(column: number): string {
+  const sites = sitesLike(zones[column], { zones })
+  return siteColour(sites.indexOf(zones[column]), sites.length)
+}
 
 function show(line: Cell, { zone, siteLabel }: ZoneReport): void {
   emit('show', { site: zone, siteLabel, application: line.kind === 'API' ? undefined : line.subject })

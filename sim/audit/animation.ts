@@ -10,7 +10,7 @@ import { auditSite } from './audit.ts'
 import type { Cause } from './causes.ts'
 import { CAVEATS } from './caveats.ts'
 import { findBlockedWorkloads } from './dependencies.ts'
-import { rankedSiteNames } from './infrastructure.ts'
+import { isWitnessAssumed, rankedSiteNames } from './infrastructure.ts'
 import { drawMembers } from './members.ts'
 import { animateProduct, type Layout } from './product-simulations.ts'
 import { searchOrders } from './search.ts'
@@ -103,6 +103,7 @@ function animatePods(setup: Setup, site: string, target?: Workload): LossAnimati
   const usedNodes = new Set(steps.flatMap(step => step.view.pods.map(pod => pod.node)))
   return {
     world: platform.id,
+    assumption: isWitnessAssumed(setup) ? 'La scène suppose le témoin du stockage sur un troisième site.' : undefined,
     steps: steps.map(step => ({ ...step, view: keepNodes(step.view, usedNodes) })),
   }
 }
