@@ -142,7 +142,7 @@ async function main(): Promise<void> {
   const documents = formats.filter(format => format !== 'html')
   if (documents.length > 0) await withProgress('Documents', () => exportDocuments(documents))
   const privateFiles = formats.filter(format => format === 'html' || format === 'script').map(exportPath)
-  if (privateFiles.length === 0) return
+  if (privateFiles.length === 0 && !process.env.DECK_PUBLIC) return
   const warning = await privateCueWarning(privateFiles.join(' et '), 'npm run export -- --public')
   if (warning) console.log(warning)
 }

@@ -1,6 +1,5 @@
 /** Checks a slide that offers its scenario's choices (`choices: true`), and the passages of its notes for them. */
 import { choicePassagesOf } from '../../core/notes/choices.ts'
-import { parseNote } from '../../core/notes/parse.ts'
 import { suggestName } from '../../sim/kernel/nearest-name.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 
@@ -33,19 +32,13 @@ function findOfferMistakes(slide: SourceSlide): string[] {
 function findPassageMistakes(slide: SourceSlide): string[] {
   const { note = '' } = slide
   const names = offeredChoices(slide).map(({ name }) => name)
-  const unpairedMarks = parseNote(note).flatMap(({ mark }) =>
-    mark?.kind === 'unpaired' && mark.keyword === 'choix' ? mark.source : [],
-  )
-  return [
-    ...unpairedMarks.map(mark => `${mark} est seul : un passage s’écrit [choix nom] … [/choix]`),
-    ...choicePassagesOf(note).flatMap(({ name, text, clickMarks }) => {
-      if (!names.includes(name))
-        return `les notes citent le choix « ${name} », que la diapositive ne propose pas${suggestName(name, names)}`
-      return /\n\s*\n/.test(text) || clickMarks !== ''
-        ? `le passage [choix ${name}] tient en un paragraphe, sans [click]`
-        : []
-    }),
-  ]
+  return choicePassagesOf(note).flatMap(({ name, text, clickMarks }) => {
+    if (!names.includes(name))
+      return `les notes citent le choix « ${name} », que la diapositive ne propose pas${suggestName(name, names)}`
+    return /\n\s*\n/.test(text) || clickMarks !== ''
+      ? `le passage [choix ${name}] tient en un paragraphe, sans [click]`
+      : []
+  })
 }
 
 function findSilentChoices(slide: SourceSlide): string[] {

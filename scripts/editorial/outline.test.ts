@@ -207,3 +207,9 @@ it.each([
   const root = createDeck({ 'slides.md': slide('un', note, `themeConfig: { speakers: ${speakers} }`) })
   expect((await deckOutline(root)).rows).toMatchObject([{ noteWords }])
 })
+
+it('fails on a misspelt click and on the click that it loses, without stopping a build', async () => {
+  const root = createDeck({ 'slides.md': slide('un', '<p v-click />\n\n<!--\nUn.\n[clic] Deux.\n-->', 'clicks: 1') })
+  const problems = (await deckOutline(root)).problems.filter(({ message }) => message.includes('[click]'))
+  expect(problems.filter(({ fatal, advisory }) => !fatal && !advisory).map(({ line }) => line)).toEqual([12, 11])
+})

@@ -31,6 +31,8 @@ import { checkFont } from './font.ts'
 import { checkDiagrams, checkIcons } from './icons.ts'
 import { checkArticlePlan, checkLinks } from './links.ts'
 import { checkDeadClicks, checkWrittenMarkup } from './leftovers.ts'
+import { checkNoteClicks } from './note-clicks.ts'
+import { checkNoteMarks } from './note-marks.ts'
 import { checkPageSyntax } from './page-syntax.ts'
 import { listProblems, summarizeProblems } from './report.ts'
 import { checkSlideMarkup } from './slide-markup.ts'
@@ -65,6 +67,8 @@ async function outlineOf(deck: SourceDeck, root: string, cut: number | undefined
     ...problems,
     ...checkImages(slides, root),
     ...keyProblems,
+    ...checkNoteMarks(allSlides, root),
+    ...checkNoteClicks(slides),
     ...checkTransitions(deck),
     ...checkChoices(deck.slides),
     ...(await checkFocusNames(slides, root)),

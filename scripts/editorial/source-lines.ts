@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { FENCED_CODE, INLINE_CODE } from '../../core/markdown-code.ts'
+import { parseNote, sourceOf, type Passage } from '../../core/notes/parse.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 
 /** A slide, or a whole file. */
@@ -25,6 +26,16 @@ export function readSource(root: string, file: string): Source {
 export function placeOf({ file, line, raw }: Source, offset: number): Pick<Problem, 'file' | 'line'> {
   return { file, line: line + raw.slice(0, Math.max(0, offset)).split('\n').length - 1 }
 }
+
+/** The notes of a slide that has some, as they are written: Slidev takes its last comment. */
+export function noteOf(slide: Source): Source {
+  const comment = [...slide.raw.matchAll(/<!--([^]*?)-->/g)].at(-1)
+  return { ...placeOf(slide, comment?.index ?? 0), raw: comment?.[1] ?? '' }
+}
+
+/** Each passage of a note, with the offset of its mark. */
+export const placedPassages = ({ raw }: Source): (Passage & { offset: number })[] =>
+  parseNote(raw).map((passage, i, all) => ({ ...passage, offset: sourceOf(all.slice(0, i)).length }))
 
 /** Replaces the matches of a global pattern with spaces, so that offsets and lines do not change. */
 export const blankOut = (text: string, pattern: RegExp): string =>

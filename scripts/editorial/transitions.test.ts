@@ -22,20 +22,12 @@ it.each([
   ['shown-slide', 'seen'],
   ['cut-slide', 'missed'],
   ['hidden', 'missed'],
-  ['shown', 'missed'],
-])('after the slide « %s », says “%s” without a warning', async (alias, said) => {
-  expect(await read(`[si ${alias}]seen[/si][sans ${alias}]missed[/sans]`)).toEqual({ said, problems: [] })
+  ['deleted', 'missed'],
+])('after the slide « %s », says “%s”', async (alias, said) => {
+  expect(await read(`[si ${alias}]seen[/si][sans ${alias}]missed[/sans]`)).toMatchObject({ said })
 })
 
-it.each([
-  ['[max 20] words', '', '[max 20]', false],
-  ['[si hidden] words', '', '[si hidden]', true],
-  ['[si hidden]a [click] b[/si]', '', '[click]', false],
-  ['[si shown-slid]a[/si]', '', 'shown-slide', true],
-  ['words', 'needs: hidden', 'hidden', true],
-])('reports the notes « %s » with « %s »', async (note, frontmatter, named, isAdvisory) => {
-  const { problems } = await read(note, frontmatter)
-  expect(problems.map(({ message, advisory = false }) => [message, advisory])).toEqual([
-    [expect.stringContaining(named), isAdvisory],
-  ])
+it('advises about a slide that needs a hidden one', async () => {
+  const { problems } = await read('words', 'needs: hidden')
+  expect(problems).toMatchObject([{ message: expect.stringContaining('hidden') as string, advisory: true }])
 })

@@ -50,14 +50,16 @@ it.each([
   await expect(buildDeck(files)).rejects.toThrow(place)
 })
 
-it('builds ordinary prose, links, code and correct cues', async () => {
+it('builds ordinary prose, links, code and correct cues, and only warns of other brackets', async () => {
   const prose = [
     'Un cloud privé : le nôtre (privé), public/privé. Privé de ses pairs, il attend.',
     '[rire] [prise de parole] [privilèges] [un cloud privé](https://a.example) [/labo](/labo) ![réseau privé](a.png)',
     '`networks: [private]`, /etc/ssl/private',
   ].join('\n')
   const note = `${prose} [si cloud-prive]${CUE}[/si] [PRIVE] Respirer. [/Privé] [privé] sans fin`
-  expect(await buildDeck(slide(note, prose), 'Respirer.')).toBe('')
+  const [, ...warnings] = (await buildDeck(slide(note, prose), 'Respirer.')).split('\n')
+  const quoted = warnings.map(line => /\[.*?\]/.exec(line)?.[0])
+  expect(quoted).toEqual(['[rire]', '[prise de parole]', '[privilèges]', '[si cloud-prive]'])
 })
 
 it('stops when the text of a cue is in the output all the same', async () => {

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { createDeck } from '../../../tests/support/deck-files.ts'
 import { privateCueWarning } from './warning.ts'
 
 afterEach(() => vi.unstubAllEnvs())
@@ -22,4 +23,13 @@ it.each([
   vi.stubEnv('DECK_PUBLIC', isPublic)
   const warning = await privateCueWarning('dist/', 'the remedy', args, root)
   expect(warning).toMatch(warns ? /dist\/.*the remedy$/ : /^$/)
+})
+
+it('ends a public build with the unknown marks of the notes that it holds', async () => {
+  const root = createDeck({ 'slides.md': '# A\n\n<!--\n[confidentiel] Un.\n[si seul]Deux.[/si]\n-->\n' })
+  vi.stubEnv('DECK_PUBLIC', '1')
+  expect(await privateCueWarning('dist/', '', [], root)).toMatch(
+    /slides.md:4: .*confidentiel.*\nslides.md:5: .*seul.*$/,
+  )
+  expect(await privateCueWarning('dist/', '', ['--without-notes'], root)).toBe('')
 })

@@ -273,7 +273,7 @@ describe('the choices of a scenario', () => {
 it.each([
   ['[choix stop-m1] Un. [/choix]\n\n[choix stop-m2] Deux. [/choix]', []],
   ['[choix stop-m1] Un. [/choix]', ['ne disent rien du choix']],
-  ['[choix stop-m1] Un. [/choix] [choix stop-m2] Deux.', ['est seul', 'ne disent rien du choix']],
+  ['[choix stop-m1] Un. [/choix] [choix stop-m2] Deux.', ['ne disent rien du choix']],
   ['[choix stop-m1] Un.\n\nEncore. [/choix] [choix stop-m2] Deux. [/choix]', ['un paragraphe']],
   ['[choix stop-m1] Un. [/choix] [choix stop-n2] Deux. [/choix]', ['ne propose pas', 'ne disent rien du choix']],
 ])('checks the notes of a slide with choices: %j', async (note, causes) => {

@@ -1,0 +1,68 @@
+/** Finds the brackets of the notes that do not do what their author meant: they lose words, or publish them. */
+import { SOLO } from '../../core/notes/conditions.ts'
+import { NOTE_CODE } from '../../core/notes/markdown.ts'
+import type { Passage } from '../../core/notes/parse.ts'
+import { suggestFewNames } from '../../sim/kernel/nearest-name.ts'
+import type { Problem } from '../build/deck.ts'
+import { doubtfulMarksInNote } from '../build/privacy/doubtful-marks.ts'
+import { sourceOfSlide, type AllSlides } from './all-slides.ts'
+import { blankOut, noteOf, placedPassages, placeOf, type Source } from './source-lines.ts'
+
+const CODE = new RegExp(String.raw`${NOTE_CODE}|<(?<tag>code|pre)>[^]*?</\k<tag>>`, 'gm')
+const TAG_OR_ESCAPE = /<[a-z][^<>\n]*>|\\[[\]]/g
+const LINK = /\[(?:[^[\]]|\[[^[\]]*\])*\]\(\s*(?:<.*?>|[^\s)]*)(?:\s+["'].*?["'])?\s*\)/g
+const LINK_DEFINITION = /^ *\[([^[\]]+)\]: *\S*[/#]\S*(?: +["'(].*)? *$/gm
+const TASK_BOX = /^\s*(?:[-*+]|\d+[.)]) +\[[ x]\]/gim
+/** With the label that follows, as in `[text][label]`. A bracket that is left open takes one word. */
+const BRACKETED = /\[([^[\]]*)\](?=\[([^[\]]+)\]|)|\[[^\s[]+/g
+
+export function checkNoteMarks({ shown, hidden, imports }: AllSlides, root: string): Problem[] {
+  const aliases = [...shown, ...hidden, ...imports].flatMap(({ frontmatter }) => frontmatter.routeAlias ?? [])
+  const names = [SOLO, ...aliases.map(String)]
+  return shown.flatMap(slide => {
+    if (!slide.note) return []
+    const note = noteOf(sourceOfSlide(slide, root))
+    const prose = blankOut(note.raw, CODE)
+    const misusedMarks = placedPassages(note)
+      .filter(({ mark, offset }) => mark?.kind !== 'unpaired' || prose[offset] === '[')
+      .flatMap(passage => mistakesOf(passage, names).map(message => ({ ...placeOf(note, passage.offset), message })))
+    return [...misusedMarks, ...findUnknownMarks(note, prose)].sort((a, b) => a.line - b.line)
+  })
+}
+
+/** @param names what a condition can name */
+function mistakesOf({ mark, conditions }: Passage, names: string[]): string[] {
+  if (mark?.kind === 'unpaired')
+    return [`${mark.source} est seul : un passage s’écrit [${mark.keyword} …] … [/${mark.keyword}]`]
+  if (mark?.kind === 'click' && conditions.some(condition => 'aliases' in condition))
+    return ['sortez [click] du passage [si] ou [sans]']
+  if (mark?.kind !== 'open' || !('aliases' in mark.scope)) return []
+  return mark.scope.aliases
+    .filter(alias => !names.includes(alias))
+    .map(
+      alias =>
+        `dans ${mark.source}, « ${alias} » n’est ni une diapositive ni « ${SOLO} »${suggestFewNames(alias, names)}`,
+    )
+}
+
+/** @param prose the note with its code blanked out */
+function findUnknownMarks(note: Source, prose: string): Problem[] {
+  const publicText = placedPassages(note).map(({ mark, text, offset, isPrivate }) => {
+    const start = offset + (mark?.source.length ?? 0)
+    const end = start + text.length
+    return (isPrivate ? '' : prose.slice(start, end)).padStart(end - offset)
+  })
+  const text = [TAG_OR_ESCAPE, LINK, TASK_BOX].reduce(blankOut, publicText.join(''))
+  const labels = [...prose.matchAll(LINK_DEFINITION)].map(([, label]) => label.toLowerCase())
+  const isReference = ([, words, label = words]: (string | undefined)[]) => labels.includes(label?.toLowerCase() ?? '')
+  // `checkPrivateMarks` reports these.
+  const doubtfulOffsets = doubtfulMarksInNote(note.raw).map(({ offset }) => offset)
+  return [...text.matchAll(BRACKETED)]
+    .filter(match => match[0] !== '[]' && !isReference(match) && !doubtfulOffsets.includes(match.index))
+    .map(({ 0: found, index }) => ({
+      ...placeOf(note, index),
+      message:
+        `« ${found.replaceAll(/\s+/g, ' ')} » n’est pas une marque : ce passage est affiché et publié tel quel. ` +
+        'Écrivez [click], [privé] … [/privé], ou des parenthèses',
+    }))
+}
