@@ -5,6 +5,7 @@ import { clearFigureOverrides } from '../player/playback/overrides.ts'
 import { useSession } from '../windows/session.ts'
 import { useDrawings } from '../../composables/slidev.ts'
 import { useBlackScreen } from '../windows/key-actions.ts'
+import { clearJumps } from './useJump.ts'
 
 const emit = defineEmits<{ begin: [] }>()
 
@@ -27,6 +28,7 @@ function clearAll(): void {
   session.value?.reset()
   useBlackScreen().set(false)
   clearFigureOverrides()
+  clearJumps()
   for (const no of Object.keys(drawingState)) drawingState[Number(no)] = ''
   emit('begin')
 }

@@ -1,55 +1,94 @@
 /**
- * Jumps to a slide (G) and back to the talk (Backspace). The origin is shared, so either window can undo the other's
- * jump. It is never in the appendix, so any number of questions lead back to the same place.
+ * Jumps to a slide (G) and back through the jumps (Backspace). They are shared, so either window can undo the other's,
+ * and stored, so they survive a reload. No origin is in the appendix: one press leaves it after any number of questions.
  */
 import { computed, watch, type ComputedRef } from 'vue'
-import { deckId, useNav, type SlideRoute } from '../../composables/slidev.ts'
+import { parseStored, safeStorage } from '../../composables/persisted.ts'
+import { slideAlias } from '../../composables/place.ts'
+import { deckId, slides, useNav } from '../../composables/slidev.ts'
+import { MAX_STORED_AGE_MS, useSession, type Position } from '../windows/session.ts'
 import { shareValue, type SharedValue } from '../windows/shared-value.ts'
 
-type Place = { readonly no: number; readonly clicks: number }
-/** Null until the first jump. */
-type Origin = Place | null
+interface Jumps {
+  /** Oldest first. */
+  readonly origins: readonly Position[]
+  /** The slide to which the latest jump or return led. */
+  readonly arrivalNo: number
+}
 
-let sharedOrigin: SharedValue<Origin> | undefined
-const useOrigin = () => (sharedOrigin ??= shareValue<Origin>(`${deckId} · jump origin`, null))
+const KEY = `${deckId} · jumps`
+const NO_JUMPS: Jumps = { origins: [], arrivalNo: 0 }
+/** Further than this from where a jump led, the speaker is going on with the talk rather than answering a question. */
+const MAX_ANSWER_SLIDES = 3
 
-const isAppendix = (route: SlideRoute | undefined) => route?.meta.slide.frontmatter.appendix === true
+let sharedJumps: SharedValue<Jumps> | undefined
+const useJumps = () => (sharedJumps ??= shareValue(KEY, storedJumps()))
+
+const isAppendix = (no: number) => slides.value[no - 1]?.meta.slide.frontmatter.appendix === true
+const hasMovedOn = (no: number) =>
+  !isAppendix(no) && Math.abs(no - useJumps().value.value.arrivalNo) > MAX_ANSWER_SLIDES
 
 export function useJump() {
   const nav = useNav()
-  const origin = useOrigin()
+  const jumps = useJumps().value
   const placeInTalk = usePlaceInTalk()
 
   function jumpTo(no: number, clicks = 0): void {
     if (no === nav.currentSlideNo.value && clicks === nav.clicks.value) return
-    if (!isAppendix(nav.currentSlideRoute.value)) origin.set({ no: nav.currentSlideNo.value, clicks: nav.clicks.value })
+    addJump({ no: nav.currentSlideNo.value, clicks: nav.clicks.value }, no)
     void nav.go(no, clicks)
   }
 
-  /** Within the talk, going back is a jump too, so a second press undoes an accidental one. */
   function jumpBack(): void {
-    const { no, clicks } = origin.value.value ?? placeInTalk.value
-    jumpTo(no, clicks)
+    const { origins } = jumps.value
+    // This late, the press may be an accident. It counts as a jump, so that a second press undoes it.
+    if (origins.length > 0 && hasMovedOn(nav.currentSlideNo.value)) return jumpTo(origins[0].no, origins[0].clicks)
+    const { no, clicks } = origins.at(-1) ?? placeInTalk.value
+    setJumps({ origins: origins.slice(0, -1), arrivalNo: no })
+    void nav.go(no, clicks)
   }
 
   return { jumpTo, jumpBack }
 }
 
 /** The current click or, from the appendix, the one at which the talk resumes. */
-export function usePlaceInTalk(): ComputedRef<Place> {
-  const { slides, currentSlideRoute, currentSlideNo, clicks } = useNav()
-  const origin = useOrigin()
+export function usePlaceInTalk(): ComputedRef<Position> {
+  const { currentSlideNo, clicks } = useNav()
+  const jumps = useJumps().value
   return computed(() => {
-    if (!isAppendix(currentSlideRoute.value)) return { no: currentSlideNo.value, clicks: clicks.value }
-    return origin.value.value ?? { no: slides.value.findLast(route => !isAppendix(route))?.no ?? 1, clicks: 0 }
+    if (!isAppendix(currentSlideNo.value)) return { no: currentSlideNo.value, clicks: clicks.value }
+    return jumps.value.origins.at(-1) ?? { no: slides.value.findLast(({ no }) => !isAppendix(no))?.no ?? 1, clicks: 0 }
   })
 }
 
-/** Also sets the origin when the appendix is entered without G: by the overview, a link or the clicker. */
+/** Entering the appendix without G is a jump too: by the overview, a link or the clicker. */
 export function rememberPlaceInTalk(): void {
-  const { currentSlideRoute, clicks } = useNav()
-  const origin = useOrigin()
-  watch([currentSlideRoute, clicks], ([route], [previousRoute, previousClicks]) => {
-    if (isAppendix(route) && !isAppendix(previousRoute)) origin.set({ no: previousRoute.no, clicks: previousClicks })
+  const nav = useNav()
+  const jumps = useJumps().value
+  watch([nav.currentSlideNo, nav.clicks], ([arrivalNo], [no, clicks]) => {
+    if (!isAppendix(arrivalNo) || isAppendix(no) || useSession().value?.isFollowing()) return
+    const latest = jumps.value.origins.at(-1)
+    if (latest?.no !== no || latest.clicks !== clicks) addJump({ no, clicks }, arrivalNo)
   })
+}
+
+export const clearJumps = (): void => setJumps(NO_JUMPS)
+
+function addJump(origin: Position, arrivalNo: number): void {
+  const earlier = hasMovedOn(origin.no) ? [] : useJumps().value.value.origins
+  setJumps({ origins: isAppendix(origin.no) ? earlier : [...earlier, origin], arrivalNo })
+}
+
+/** Stored with the jumps, whose slide numbers mean nothing in another version of the talk. */
+const slideOrder = () => slides.value.map(slideAlias).join()
+
+function setJumps(jumps: Jumps): void {
+  useJumps().set(jumps)
+  safeStorage.setItem(KEY, JSON.stringify({ ...jumps, order: slideOrder(), savedAt: Date.now() }))
+}
+
+function storedJumps(): Jumps {
+  const shape = { origins: [{ no: 0, clicks: 0 }], arrivalNo: 0, order: '', savedAt: 0 }
+  const stored = parseStored(shape, safeStorage.getItem(KEY))
+  return stored?.order === slideOrder() && Math.abs(Date.now() - stored.savedAt) < MAX_STORED_AGE_MS ? stored : NO_JUMPS
 }

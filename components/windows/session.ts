@@ -95,8 +95,8 @@ export interface Session {
 
 /** Applies to `hello` and to each request. */
 export const REPLY_TIMEOUT_MS = 500
-/** Stored playbacks older than this belong to a previous talk. */
-const MAX_STORED_AGE_MS = 3 * 3_600_000
+/** What was stored longer ago than this belongs to a previous talk. */
+export const MAX_STORED_AGE_MS = 3 * 3_600_000
 
 const channelNameOf = (deck: string) => `${deck} · séance`
 

@@ -95,6 +95,10 @@ export function useNav(): SlidevNav {
     isPlaying: computed(() => !isPresenter.value),
     slides: computed(() => slides.value),
     currentSlideRoute: computed(() => slides.value[currentSlideNo.value - 1]),
+    go(no: number, click = 0) {
+      currentSlideNo.value = no
+      clicks.value = click
+    },
   } as unknown as SlidevNav
 }
 
