@@ -75,6 +75,11 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       [/^/, `import { finishClickInPlayer } from '/components/player/playback/current-run.ts';`],
       [/(?<=async function next\(\) \{)/, 'if (finishClickInPlayer()) return;'],
     ]),
+    // Slidev would turn the presenter's window into the audience's.
+    ...replaceEach('audience-window', /@slidev\/client\/composables\/useNav\.ts$/, [
+      [/^/, `import { openAudienceWindow } from '/components/windows/audience-window.ts';`],
+      [/(?<=function exitPresenter\(\) \{\s*)router\?\.push(\([^]*?\}\))/, 'openAudienceWindow(router.resolve$1.href)'],
+    ]),
     // Slidev has no margins. `v-drag` must know that they shrink the slide.
     ...replaceEach('margins', /@slidev\/client\/internals\/SlideWrapper\.vue$/, [
       [/(?=import \{ getSlideClass)/, `import { fitOf, marginVariables } from '/core/theme/margins.ts';`],

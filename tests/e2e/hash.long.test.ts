@@ -1,5 +1,6 @@
 /** A build with hash routing, a base path and a public URL, and without notes. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { checkAudienceButton } from './pair.ts'
 import { BASE, buildPublicDeck, openDeepLinks, removeBuilds, withBuildPage } from './public-builds.ts'
 import { waitForSlide, startDeck } from './support.ts'
 import type { OutlineSlide } from '../../scripts/editorial/running-order.ts'
@@ -66,4 +67,10 @@ it('printed links of a hash-routed build open in both router modes', async () =>
     await context.close()
     await deck.close()
   }
+})
+
+it('opens the audience window under the base path', async () => {
+  await withBuildPage(buildFolder, async (page, { url, slides }) => {
+    expect((await checkAudienceButton(page, slides, `${url}#/`)).url()).toContain(`${url}#/`)
+  })
 })

@@ -64,3 +64,22 @@ export async function delayMessages(page: Page, delayMs: number): Promise<void> 
     }
   }, delayMs)
 }
+
+/** Presses « Fenêtre du public » on the first slide that has a click, and drives the talk from both windows. */
+export async function checkAudienceButton(presenter: Page, slides: Deck['slides'], url: string): Promise<Page> {
+  const { no } = slides.find(({ clicks }) => clicks > 0)!
+  await presenter.goto(`${url}presenter/${no}?clicks=1`)
+  await waitForSlide(presenter, no, 1)
+  const [audience] = await Promise.all([presenter.waitForEvent('popup'), audienceButton(presenter).click()])
+  const bothAt = (click: number) => Promise.all([presenter, audience].map(page => waitForSlide(page, no, click)))
+  await bothAt(1)
+  await presenter.keyboard.press('PageUp')
+  await bothAt(0)
+  await audience.keyboard.press('PageDown')
+  await bothAt(1)
+  await presenter.locator('.slidev-presenter').waitFor()
+  await audience.locator('.slidev-presenter').waitFor({ state: 'detached' })
+  return audience
+}
+
+export const audienceButton = (presenter: Page) => presenter.getByRole('button', { name: 'Fenêtre du public' })

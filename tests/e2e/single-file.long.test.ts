@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { withoutRegionMarks } from '../../core/region-marks.ts'
 import { ROOT } from '../../scripts/build/deck.ts'
 import { buildProject, FIXTURE_PROJECT } from '../support/project.ts'
-import { openPair, slideOf } from './pair.ts'
+import { checkAudienceButton, openPair, slideOf } from './pair.ts'
 import { openFile, waitForSlide, displayedDigest, startDeck, type Deck } from './support.ts'
 
 let folder: string
@@ -137,6 +137,13 @@ it('runs its workers from the page’s own script', async () => {
   await page.goto(`${deck.url}chez-vous`)
   await page.getByText('Exemple fictif').first().waitFor()
   expect(page.workers()).toHaveLength(1)
+  await context.close()
+  expect(browserErrors).toEqual([])
+})
+
+it('opens the audience window from the same file', async () => {
+  const { context, browserErrors } = await deck.open()
+  await checkAudienceButton(await context.newPage(), deck.slides, deck.url)
   await context.close()
   expect(browserErrors).toEqual([])
 })

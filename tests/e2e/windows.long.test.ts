@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { Page } from 'playwright-chromium'
 import { expectedDigest } from './frames.ts'
-import { delayMessages, jumpTo, openPair, slideOf, type Pair } from './pair.ts'
+import { audienceButton, checkAudienceButton, delayMessages, jumpTo, openPair, slideOf, type Pair } from './pair.ts'
 import { waitForSlide, displayedDigest, startDeck, type Deck } from './support.ts'
 import { REPLY_TIMEOUT_MS } from '../../components/windows/session.ts'
 import type { OutlineSlide } from '../../scripts/editorial/running-order.ts'
@@ -177,4 +177,46 @@ it('the presenter’s timer survives a reload', async () => {
   await presenter.reload()
   // The timer counts down: ten minutes into the fixture deck's 26:33.
   await expect.poll(() => presenter.locator('body').innerText()).toMatch(/1[56]\s*:\s*\d\d/)
+})
+
+it('opens one audience window from the toolbar, and another only once it is closed', async () => {
+  await projector.close()
+  const audience = await checkAudienceButton(presenter, deck.slides, deck.url)
+  const loadedAt = await audience.evaluate(() => performance.timeOrigin)
+  await audienceButton(presenter).click()
+  await presenter.keyboard.press('PageUp')
+  await audience.waitForURL(url => !url.searchParams.has('clicks') || url.searchParams.get('clicks') === '0')
+  expect(await audience.evaluate(() => performance.timeOrigin)).toBe(loadedAt)
+  expect(presenter.context().pages()).toHaveLength(2)
+  await audience.close()
+  await Promise.all([presenter.waitForEvent('popup'), audienceButton(presenter).click()])
+})
+
+it('says each time that the audience window was blocked, and goes on', async () => {
+  await presenter.evaluate(() => void (window.open = () => null))
+  for (const click of [1, 2]) {
+    await audienceButton(presenter).click()
+    await presenter.locator('.notice', { hasText: 'pop-up' }).getByRole('button').click()
+    await presenter.keyboard.press('PageDown')
+    await expectBothAt(click)
+  }
+})
+
+it('walks back through the jumps of both windows with Backspace, after both are reloaded', async () => {
+  const bothOn = (no: number) => Promise.all(pair.both.map(page => waitForSlide(page, no, 0)))
+  await presenter.keyboard.press('PageDown')
+  await expectBothAt(1)
+  for (const [i, page] of pair.both.entries()) {
+    await jumpTo(page, i + 1)
+    await bothOn(i + 1)
+  }
+  await Promise.all(pair.both.map(page => page.reload()))
+  await bothOn(2)
+  await projector.keyboard.press('Backspace')
+  await bothOn(1)
+  await presenter.keyboard.press('Backspace')
+  await expectBothAt(1)
+  await projector.keyboard.press('Backspace')
+  await projector.keyboard.press('PageDown')
+  await expectBothAt(2)
 })
