@@ -9,7 +9,7 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-/** Loads the only window. Each step is a jump (`G12`), Backspace (`<`), or another move to a slide and click (`12.1`). */
+/** Loads the only window. Each step is a jump (`G12`), Backspace (`<`), or a move to a slide and click (`12.1`). */
 async function openAt(no: number, slideCount = 40) {
   vi.resetModules()
   const { slides, currentSlideNo, clicks, useNav } = await import('../../tests/support/slidev-client.ts')

@@ -1,6 +1,6 @@
 /**
  * Jumps to a slide (G) and back through the jumps (Backspace). They are shared, so either window can undo the other's,
- * and stored, so they survive a reload. No origin is in the appendix: one press leaves it after any number of questions.
+ * and stored, so they survive a reload. No origin is in the appendix: one press leaves it after several questions.
  */
 import { computed, watch, type ComputedRef } from 'vue'
 import { parseStored, safeStorage } from '../../composables/persisted.ts'
