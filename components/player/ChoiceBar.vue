@@ -28,7 +28,6 @@ const emit = defineEmits<{ choose: [name: string] }>()
       <span v-if="numbered" class="number" aria-hidden="true">{{ index + 1 }}</span>
       {{ label }}
     </button>
-    <slot />
   </div>
 </template>
 

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** Form for exporting part of a run as a video. */
 import { computed, onUnmounted, ref, useId, useTemplateRef } from 'vue'
-import { MAX_VIDEO_MS, type Clip } from './clip.ts'
+import { SPEEDS } from '../player/playback/playback.ts'
+import { MAX_VIDEO_MS } from './clip.ts'
 import { spanTextOfMs, tickText } from '../../sim/ui/numbers.ts'
 import type { VideoSource } from './downloads.ts'
 import { hasVideoEncoder, exportVideo, estimateBytes } from './video.ts'
@@ -10,13 +11,6 @@ import { parseTime } from './typed-time.ts'
 
 const props = defineProps<{ source: VideoSource }>()
 
-/** The same speeds as the playback controls. */
-const SPEEDS: readonly (readonly [Clip['speed'], string])[] = [
-  ['tempo', 'Automatique'],
-  [1, '1×'],
-  [0.1, '1/10×'],
-  [0.01, '1/100×'],
-]
 const BOUND_LABELS = { from: 'De', to: 'à' }
 const GIF_FALLBACK_NOTICE = window.isSecureContext
   ? 'Ce navigateur n’encode pas de vidéo (Chrome et Edge 94, Safari 16.4 et Firefox 130 le font) : ce sera un GIF, moins fin.'

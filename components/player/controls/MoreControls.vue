@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Popup of secondary controls: speed, panel, message filter, command list, sharing and the model's limits. */
 import { onBeforeUnmount, ref, useTemplateRef } from 'vue'
-import type { Speed } from '../playback/playback.ts'
+import { SPEEDS, type Speed } from '../playback/playback.ts'
 import type { MenuItem, ViewOptions } from '../../scene/renderer.ts'
 import OutlinedButton from '../../scene/panels/OutlinedButton.vue'
 
@@ -36,12 +36,6 @@ onBeforeUnmount(() => {
   if (opener instanceof HTMLElement && dialog.value?.contains(document.activeElement)) opener.focus()
 })
 
-const SPEEDS: readonly (readonly [Speed, string])[] = [
-  ['tempo', 'Automatique'],
-  [1, '1×'],
-  [0.1, '1/10×'],
-  [0.01, '1/100×'],
-]
 const MESSAGES = [
   ['all', 'Tous'],
   ['protocol', 'Protocole'],

@@ -9,6 +9,12 @@ import type { ViewOptions } from '../../scene/renderer.ts'
 
 /** Simulated time per unit of real time: a fixed ratio, or 'tempo' to slow down around important events. */
 export type Speed = 'tempo' | 1 | 0.1 | 0.01
+export const SPEEDS: readonly (readonly [speed: Speed, label: string])[] = [
+  ['tempo', 'Automatique'],
+  [1, '1×'],
+  [0.1, '1/10×'],
+  [0.01, '1/100×'],
+]
 
 export const DEFAULT_VIEW_OPTIONS: ViewOptions = { panel: '', subject: null, messages: 'all', bet: -1 }
 

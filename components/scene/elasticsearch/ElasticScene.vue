@@ -24,9 +24,9 @@ const {
   at,
   focus = null,
   messages = 'all',
-  portrait = false,
+  portrait,
   narrow,
-  detail = false,
+  detail,
 } = defineProps<SceneProps & { view: ElasticView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
@@ -63,9 +63,7 @@ const open = createMenuOpener<Target>(emit, layout)
 
 <template>
   <SceneSvg :layout="layout" :portrait="portrait" label="Le cluster, ses sites et ses clients">
-    <g class="pointer-only"
-      ><KitSiteMap v-bind="{ layout, interactive }" :sites="[]" :links="linksToCome" @open="open"
-    /></g>
+    <g class="pointer-only"><KitSiteMap v-bind="{ layout, interactive }" :links="linksToCome" @open="open" /></g>
     <KitSiteMap v-slot="{ site }" v-bind="{ layout, sites, links, focus, interactive, detail }" @open="open">
       <SiteLane
         v-bind="{ layout, site, joinsMiddle: links.length > 1 }"

@@ -2,8 +2,8 @@
 import { ELECTION_TIMING, type ElasticView, type MessageView, type NodeView } from '../../../sim/ui/elasticsearch.ts'
 import { SECOND } from '../../../sim/ui/numbers.ts'
 import { transitPoint } from '../kit/transit.ts'
-import { isBlocked } from '../lanes/routes.ts'
 import { VOTE_REQUEST, type Flight, type MessageLook, type SteadyFlow } from '../lanes/traffic.ts'
+import { isBlocked } from '../topology/labels.ts'
 import { describeMessage, messageText, messageTone } from './labels.ts'
 import { HALF_WIDTHS, nodeOf, routeOf, type ElasticDrawing } from './routes.ts'
 

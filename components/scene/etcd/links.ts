@@ -1,25 +1,21 @@
 /** Looks up the links of the etcd scene. */
 import type { EtcdView, LinkView } from '../../../sim/ui/etcd.ts'
-import { linkBetween } from '../topology/menu-items.ts'
+import { isBlocked, linkBetween } from '../topology/labels.ts'
 
-export function isSiteTrafficBlocked(view: EtcdView, from?: string, to?: string): boolean {
-  return view.links.some(
-    l =>
-      l.kind === 'site' &&
-      ((l.from === from && l.to === to && (l.cut === 'both' || l.cut === 'forward')) ||
-        (l.from === to && l.to === from && (l.cut === 'both' || l.cut === 'backward'))),
-  )
-}
+export const linksOfKind = ({ links }: Pick<EtcdView, 'links'>, kind: LinkView['kind']) =>
+  links.filter(link => link.kind === kind)
+
+export const isSiteTrafficBlocked = (view: EtcdView, from?: string, to?: string) =>
+  isBlocked(linksOfKind(view, 'site'), from, to)
 
 /** Finds a site or member link. Undefined for members whose sites are partitioned, as its own state is unknown. */
 export function linkOf(view: EtcdView, from: string, to: string): LinkView | undefined {
-  const link = linkBetween(view.links, { from, to })
+  const link = linkBetween(view.links, from, to)
   return link?.kind === 'member' && crossesPartition(view, link) ? undefined : link
 }
 
-/** In whichever direction the view lists it. */
-export const memberLinkOf = ({ links }: EtcdView, a: string, b: string) =>
-  links.find(({ kind, from, to }) => kind === 'member' && ((from === a && to === b) || (from === b && to === a)))
+export const memberLinkOf = (view: Pick<EtcdView, 'links'>, a: string, b: string) =>
+  linkBetween(linksOfKind(view, 'member'), a, b)
 
 /** Whether the sites of two members are cut off from each other, in either direction. */
 export function crossesPartition(view: EtcdView, { from, to }: LinkView): boolean {

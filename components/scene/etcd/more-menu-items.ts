@@ -72,11 +72,9 @@ function membershipItems(
 
 function memberLinkItems(view: EtcdView, { name }: MemberView): readonly ActionItem<EtcdAction>[] {
   return view.members.flatMap(other => {
-    const [from, to] = view.links.some(l => l.from === name && l.to === other.name)
-      ? [name, other.name]
-      : [other.name, name]
-    const link = other.name === name ? undefined : linkOf(view, from, to)
+    const link = linkOf(view, name, other.name)
     if (link === undefined) return []
+    const { from, to } = link
     return [
       link.cut === 'none'
         ? moreItem(`Couper ${name} de ${other.name}`, { type: 'cut', from, to })

@@ -3,8 +3,8 @@ import type { LinkEnds } from '../../../core/drawing/link-name.ts'
 import type { EtcdView, MemberView } from '../../../sim/ui/etcd.ts'
 import { phaseMsOf, type Flow } from '../kit/flow.ts'
 import { lengthOf, type Point } from '../kit/layout.ts'
-import { blockedDirection, isCut } from '../topology/labels.ts'
-import { memberLinkOf } from './links.ts'
+import { isBlocked } from '../topology/labels.ts'
+import { linksOfKind } from './links.ts'
 import { isCandidate, isLeader } from './roles.ts'
 import { hasQuorum, votersOf } from './tally.ts'
 
@@ -31,7 +31,8 @@ export function steadyMessagesOf(view: EtcdView): SteadyMessage[] {
     view.members.flatMap((receiver): SteadyMessage[] => {
       if (receiver === sender) return []
       const ends = { from: sender.name, to: receiver.name }
-      const fate = isBlocked(view, ends) ? 'blocked' : receiver.status === 'up' ? 'delivered' : 'unanswered'
+      const isCut = isBlocked(linksOfKind(view, 'member'), ends.from, ends.to)
+      const fate = isCut ? 'blocked' : receiver.status === 'up' ? 'delivered' : 'unanswered'
       const isVoter = votersOf(view, sender).includes(receiver.name)
       if (isLeader(sender) && receiver.status === 'up' && (isVoter || view.learners.includes(receiver.name)))
         return fate === 'blocked' || receiver.leader === sender.name ? [{ ...ends, type: 'MsgHeartbeat', fate }] : []
@@ -70,9 +71,4 @@ export function steadyTimerAt(type: SteadyMessage['type'], nowMs: number | null)
 export function timerAt({ elapsed, timeout, tick }: MemberView, at: number): number {
   const sinceTick = tick ? Math.max(0, ((at - tick.phase) % tick.period) / tick.period) : 0
   return Math.max(0, 1 - (elapsed + sinceTick) / timeout)
-}
-
-function isBlocked(view: EtcdView, ends: LinkEnds): boolean {
-  const link = memberLinkOf(view, ends.from, ends.to)
-  return link !== undefined && isCut(link) && blockedDirection(link)?.[0] !== ends.to
 }

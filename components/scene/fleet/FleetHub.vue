@@ -8,11 +8,11 @@ import { linkName } from '../../../core/drawing/link-name.ts'
 import type { FleetView, SiteView } from '../../../sim/ui/fleet.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitButton from '../kit/KitButton.vue'
-import KitLink from '../kit/KitLink.vue'
+import KitSiteMap from '../kit/KitSiteMap.vue'
 import KitText from '../kit/KitText.vue'
 import { centreOf, ROOF_TOP, splitTop, type Point } from '../kit/layout.ts'
-import { isBlocked } from '../lanes/routes.ts'
 import { stableComputed } from '../stable.ts'
+import { isBlocked } from '../topology/labels.ts'
 import { policyText } from './labels.ts'
 import type { FleetTarget } from './menu-items.ts'
 import type { FleetLayout } from './places.ts'
@@ -50,13 +50,10 @@ const lines = computed(() => {
 
 <template>
   <g :class="{ 'pointer-only': isUnused }">
-    <KitLink
-      v-for="link in links"
-      :key="linkName(link)"
-      v-bind="{ link, interactive, detail, place: layout.links[linkName(link)] }"
-      :highlight="focus?.includes(linkName(link))"
+    <KitSiteMap
+      v-bind="{ layout, links, focus, interactive, detail }"
       machines
-      @open="$emit('open', { kind: 'link', from: link.from, to: link.to }, layout.links[linkName(link)].middle)"
+      @open="(target, at) => $emit('open', target, at)"
     />
     <g pointer-events="none"
       ><KitArrow v-for="(points, i) in pulls" :key="i" class="pull" :points="points" tone="vote"

@@ -37,9 +37,9 @@ const {
   at,
   focus = null,
   messages = 'all',
-  portrait = false,
+  portrait,
   narrow,
-  detail = false,
+  detail,
 } = defineProps<SceneProps & { view: FleetView }>()
 const emit = defineEmits<{ open: [target: FleetTarget, x: number, y: number] }>()
 

@@ -10,8 +10,7 @@ import type {
   UsersView,
 } from '../../../sim/ui/fleet.ts'
 import type { SceneText } from '../renderer.ts'
-import { describeLinkWithEnds } from '../topology/labels.ts'
-import { isBlocked } from '../lanes/routes.ts'
+import { describeLinkWithEnds, isBlocked } from '../topology/labels.ts'
 import { rebuildNote } from './note.ts'
 import { hasCentralHub } from './places.ts'
 import { runningOn } from './running.ts'

@@ -1,7 +1,6 @@
 /** Places a fleet on the map: its sites and what they run, its hub, its customers and its note. */
-import { linkName } from '../../../core/drawing/link-name.ts'
 import type { FleetView, SiteView } from '../../../sim/ui/fleet.ts'
-import { boxAround, centreOf, grid, interiorOf, type Box } from '../kit/layout.ts'
+import { boxAround, centreOf, grid, interiorOf, withoutLabels, type Box } from '../kit/layout.ts'
 import { MAP_RADIUS, MAP_ROOM, mapLayout, type MapLayout } from '../map/layout.ts'
 import { hasCentralHub, isOnlyHub, NOTE_HEIGHT, placeHub, type FleetLayout, type SitePlaces } from './places.ts'
 import { placeSite } from './site-layout.ts'
@@ -66,8 +65,7 @@ export function wideLayout({ sites, users }: FleetView, detail: boolean): FleetL
   const decider = sites.every(site => site.cluster) ? { x, y: 108 } : undefined
   if (detail) return { ...layout, decider }
   // The caption takes the place of the link's latency.
-  const link = linkName({ from: sites[0].name, to: sites[1].name })
-  return { ...layout, decider, linkCaption, links: { ...map.links, [link]: { ...map.links[link], label: undefined } } }
+  return { ...layout, decider, linkCaption, links: withoutLabels(map.links) }
 }
 
 /** The database is at the end of the link, with the purchases that it alone holds behind it. B mirrors A. */

@@ -1,8 +1,8 @@
 /** Context menu items of the fleet scene. */
 import type { FleetAction, FleetPart, FleetView } from '../../../sim/ui/fleet.ts'
 import { inspectItem, type MenuItem, type ActionItem } from '../renderer.ts'
+import { linkBetween } from '../topology/labels.ts'
 import {
-  linkBetween,
   linkTargets,
   linkItems,
   buildMenu,
@@ -35,7 +35,7 @@ export function menuItemsFor(view: FleetView, target: FleetTarget): readonly Men
         }))
         .concat(inspectItem(target.name))
     case 'link':
-      return linkItems(linkBetween(view.links, target))
+      return linkItems(linkBetween(view.links, target.from, target.to))
     // Only the architecture lab, which has no menus, makes buttons of these.
     case 'control-plane':
     case 'app':

@@ -1,7 +1,6 @@
 /** What the fleet's wide and phone layouts have in common. */
-import { linkName } from '../../../core/drawing/link-name.ts'
 import type { SiteView } from '../../../sim/ui/fleet.ts'
-import { ROOF_OVERHANG, straightLink, type Box, type Point, type SceneLayout } from '../kit/layout.ts'
+import { bothWays, ROOF_OVERHANG, straightLink, type Box, type Point, type SceneLayout } from '../kit/layout.ts'
 
 interface Sized extends Point {
   readonly size: number
@@ -67,10 +66,5 @@ export function placeHub(layout: FleetLayout, [left, right, hub]: readonly SiteV
 export function withLinkAt(layout: FleetLayout, from: string, to: string, y: number): FleetLayout {
   const [a, b] = [layout.sites[from], layout.sites[to]]
   const { points, middle, hit } = straightLink({ x: a.x + a.width - ROOF_OVERHANG, y }, { x: b.x + ROOF_OVERHANG, y })
-  const links = {
-    ...layout.links,
-    [linkName({ from, to })]: { points, middle, hit },
-    [linkName({ from: to, to: from })]: { points: points.toReversed(), middle, hit },
-  }
-  return { ...layout, links }
+  return { ...layout, links: { ...layout.links, ...bothWays(from, to, { points, middle, hit }) } }
 }

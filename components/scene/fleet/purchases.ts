@@ -1,7 +1,7 @@
 /** The confirmed purchases on which a site's database differs from the others. */
 import type { FleetView, SiteView } from '../../../sim/ui/fleet.ts'
 import { plural } from '../../../sim/ui/numbers.ts'
-import { isBlocked } from '../lanes/routes.ts'
+import { isBlocked } from '../topology/labels.ts'
 import { runningOn } from './running.ts'
 
 export interface Purchases {

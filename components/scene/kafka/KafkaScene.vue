@@ -27,14 +27,7 @@ import type { Target } from './menu-items.ts'
 import { exposedRecords, recordColumns } from './records.ts'
 import { awaitedDeadBroker, flightsOf, flowsOf, queuedCopiesOf, waitedFor } from './traffic.ts'
 
-const {
-  view,
-  at,
-  focus = null,
-  portrait = false,
-  narrow,
-  detail = false,
-} = defineProps<SceneProps & { view: KafkaView }>()
+const { view, at, focus = null, portrait, narrow, detail } = defineProps<SceneProps & { view: KafkaView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
 /** The view without what changes on every frame: messages, and the fraction of a second that lag labels omit. */

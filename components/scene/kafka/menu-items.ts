@@ -1,9 +1,9 @@
 /** Context menu items of the Kafka drawing. */
 import type { KafkaAction, KafkaView, LinkView } from '../../../sim/ui/kafka.ts'
 import type { MenuItem, ActionItem } from '../renderer.ts'
+import { linkBetween } from '../topology/labels.ts'
 import {
   delayItems,
-  linkBetween,
   linkTargets,
   linkItems,
   machineItems,
@@ -63,7 +63,7 @@ export function menuItemsFor(view: KafkaView, target: Target): readonly MenuItem
           ]
         : []
     case 'link': {
-      const link = linkBetween(view.links, target)
+      const link = linkBetween(view.links, target.from, target.to)
       return link ? [...linkItems(link), bandwidthItem(link), ...delayItems(link, SLOW_LATENCY)] : []
     }
     case 'partition':

@@ -9,17 +9,9 @@ import {
   withoutCorridor,
   type MapEndpoint,
 } from '../lanes/map-routes.ts'
-import {
-  entryOf,
-  isBlocked,
-  linkBetween,
-  routeBetween,
-  routeToObstacle,
-  shorten,
-  type Network,
-} from '../lanes/routes.ts'
+import { entryOf, routeBetween, routeToObstacle, shorten, type Network } from '../lanes/routes.ts'
 import { isMap, MAP_ROOM, type MapLayout } from '../map/layout.ts'
-import { isSaturated } from '../topology/labels.ts'
+import { isBlocked, isSaturated, linkBetween } from '../topology/labels.ts'
 import type { KafkaLayout } from './layout.ts'
 import { controllerCentre, placeLogs, recordWidth } from './machine-layout.ts'
 import type { RecordColumn } from './records.ts'

@@ -11,7 +11,8 @@ import { ROOF_HEIGHT, type Point, type SceneLayout } from './layout.ts'
 
 const { layout } = defineProps<{
   layout: SceneLayout
-  sites: readonly { name: string; lost: boolean; destroyed?: boolean; title?: string; status?: string }[]
+  /** Absent where the scene draws its own sites. */
+  sites?: readonly { name: string; lost: boolean; destroyed?: boolean; title?: string; status?: string }[]
   links: readonly AnyLink[]
   focus?: readonly string[] | null
   interactive: boolean

@@ -131,6 +131,23 @@ export function straightLink(from: Point, to: Point): LinkPlace {
   return { points: [from, to], middle, label, hit: boxAround(middle, 64, 48) }
 }
 
+/** A link's entries in `SceneLayout.links`. */
+export const bothWays = (from: string, to: string, link: LinkPlace): SceneLayout['links'] => ({
+  [linkName({ from, to })]: link,
+  [linkName({ from: to, to: from })]: { ...link, points: link.points.toReversed() },
+})
+
+/** Joins each site to every later one. `place` gets their positions in `order`. */
+export function linkAll(order: readonly string[], place: (from: number, to: number) => LinkPlace) {
+  const links: SceneLayout['links'] = {}
+  for (let i = 0; i < order.length; i++)
+    for (let j = i + 1; j < order.length; j++) Object.assign(links, bothWays(order[i], order[j], place(i, j)))
+  return links
+}
+
+export const withoutLabels = (links: SceneLayout['links']): SceneLayout['links'] =>
+  Object.fromEntries(Object.entries(links).map(([name, link]) => [name, { ...link, label: undefined }]))
+
 /** Places up to three sites: the first left (or on top), the second right (or below), the third between them. */
 export function sceneLayout(names: readonly string[], options: LayoutOptions = {}): SceneLayout {
   const order = names.length === 3 ? [names[0], names[2], names[1]] : names
@@ -198,7 +215,7 @@ function narrowLayout(order: readonly string[], options: LayoutOptions): SceneLa
   })
   return {
     ...scene,
-    links: Object.fromEntries(Object.entries(scene.links).map(([name, link]) => [name, { ...link, label: undefined }])),
+    links: withoutLabels(scene.links),
     command: { ...scene.footer, y: scene.footer.y + belowResult, height: belowResult && footer },
     result: { ...scene.footer, height: footer },
   }
@@ -243,13 +260,6 @@ function nameSitesAndLinks(
   boxes: readonly Box[],
   connect: (a: Box, b: Box, areAdjacent: boolean) => LinkPlace,
 ): Pick<SceneLayout, 'sites' | 'links'> {
-  const links: Record<string, LinkPlace> = {}
-  for (const [i, from] of order.entries()) {
-    for (let j = i + 1; j < order.length; j++) {
-      const link = connect(boxes[i], boxes[j], j === i + 1)
-      links[linkName({ from, to: order[j] })] = link
-      links[linkName({ from: order[j], to: from })] = { ...link, points: link.points.toReversed() }
-    }
-  }
+  const links = linkAll(order, (i, j) => connect(boxes[i], boxes[j], j === i + 1))
   return { sites: Object.fromEntries(order.map((site, i) => [site, boxes[i]])), links }
 }

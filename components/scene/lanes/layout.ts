@@ -5,6 +5,7 @@
 import { linkName } from '../../../core/drawing/link-name.ts'
 import {
   interiorOf,
+  linkAll,
   ROOF_OVERHANG,
   straightLink,
   type Box,
@@ -73,21 +74,13 @@ export function withLanes(scene: SceneLayout, { portrait, heightAbove, hasData }
     }
     const start = { x: a.right, y: a.y }
     const end = { x: b.left, y: b.y }
-    if (between.length === 0) return { ...straightLink(start, end), ...(!original.label && { label: undefined }) }
+    if (between.length === 0) return { ...straightLink(start, end), label: undefined }
     const [first, last] = [sites[between[0]], sites[between.at(-1)!]]
     const y = first.height + BYPASS_CLEARANCE
     const under = straightLink({ x: first.x - 12, y }, { x: last.x + last.width + 12, y })
-    const label = original.label && { ...original.label, y: y + 32 }
-    return { ...under, points: [start, ...under.points, end], label }
+    return { ...under, points: [start, ...under.points, end], label: undefined }
   }
 
-  const links: Record<string, LinkPlace> = {}
-  for (const [i, from] of order.entries()) {
-    for (let j = i + 1; j < order.length; j++) {
-      const link = placeLink(from, order[j], order.slice(i + 1, j))
-      links[linkName({ from, to: order[j] })] = link
-      links[linkName({ from: order[j], to: from })] = { ...link, points: link.points.toReversed() }
-    }
-  }
+  const links = linkAll(order, (i, j) => placeLink(order[i], order[j], order.slice(i + 1, j)))
   return { ...scene, sites, links, lanes }
 }

@@ -2,8 +2,7 @@
  * The map for middle sites that do the same work as A and B. They get two floors and a lane, so the A–B link passes
  * under them and the result goes to the strip. A and B keep their places.
  */
-import { linkName } from '../../../core/drawing/link-name.ts'
-import { inset, splitLeft, straightLink } from '../kit/layout.ts'
+import { bothWays, inset, splitLeft, straightLink, withoutLabels } from '../kit/layout.ts'
 import { mapLayout, type MapRoom } from '../map/layout.ts'
 import { withLanes, type LaneLayout } from './layout.ts'
 
@@ -26,11 +25,6 @@ export function peerLayout(names: readonly string[], needed: Partial<MapRoom>, l
   )
   const y = ground - LINK_RISE
   const link = straightLink({ x: lanes[left].right, y }, { x: lanes[right].left, y })
-  const places = Object.entries({
-    ...layout.links,
-    [linkName({ from: left, to: right })]: link,
-    [linkName({ from: right, to: left })]: { ...link, points: link.points.toReversed() },
-  })
   return {
     ...layout,
     lanes: {
@@ -38,6 +32,6 @@ export function peerLayout(names: readonly string[], needed: Partial<MapRoom>, l
       [left]: { ...layout.lanes[left], bypass: link.points[0] },
       [right]: { ...layout.lanes[right], bypass: link.points[1] },
     },
-    links: Object.fromEntries(places.map(([name, place]) => [name, { ...place, label: undefined }])),
+    links: withoutLabels({ ...layout.links, ...bothWays(left, right, link) }),
   }
 }

@@ -1,7 +1,7 @@
 /** The way of a message: along its site's lane, over the drawn link, and along the other site's lane. */
 import { linkName } from '../../../core/drawing/link-name.ts'
 import { lengthOf, pointAlong, type LinkPlace, type Point } from '../kit/layout.ts'
-import { blockedDirection, isCut, type AnyLink } from '../topology/labels.ts'
+import { isBlocked, type AnyLink } from '../topology/labels.ts'
 import type { LaneLayout } from './layout.ts'
 
 /** Where a message starts or ends: on its site's lane, or straight above or below it. */
@@ -17,14 +17,6 @@ export interface Network {
 
 /** From the middle of a link to a message that touches its cross or its hourglass. */
 const OBSTACLE_DISTANCE = 46
-
-export const linkBetween = (links: readonly AnyLink[], a: string, b: string) =>
-  links.find(({ from, to }) => (from === a && to === b) || (from === b && to === a))
-
-export function isBlocked(links: readonly AnyLink[], from: string, to: string): boolean {
-  const link = linkBetween(links, from, to)
-  return link !== undefined && isCut(link) && blockedDirection(link)?.[0] !== to
-}
 
 export const entryOf = ({ lanes }: LaneLayout, site: string): Endpoint => ({
   site,

@@ -3,8 +3,8 @@
  * above a message lane, and its pods or copies between that lane and a request lane. The middle column has the third
  * site, the A–B link and the customers. A strip runs below. A cluster that needs more room gets a larger canvas.
  */
-import { linkName } from '../../../core/drawing/link-name.ts'
 import {
+  bothWays,
   CANVAS,
   interiorOf,
   ROOF_OVERHANG,
@@ -105,11 +105,7 @@ export function mapLayout([left, right, ...others]: readonly string[], needed: P
   }
 
   const links: Record<string, LinkPlace> = {}
-  for (const pair of pairs) {
-    const link = placeLink(pair)
-    links[linkName(pair)] = link
-    links[linkName({ from: pair.to, to: pair.from })] = { ...link, points: link.points.toReversed() }
-  }
+  for (const pair of pairs) Object.assign(links, bothWays(pair.from, pair.to, placeLink(pair)))
 
   const strip = { x: 0, y: ground + 20, width, height: roomOf('stripHeight') }
   const resultTop = lowerBottom - MAP_ROOM.lowerHeight + 16

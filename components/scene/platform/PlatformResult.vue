@@ -5,7 +5,7 @@ import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { boxAround, centreOf, grid, type Box } from '../kit/layout.ts'
 import { podGroupingOf } from './contents.ts'
 import { iconOf } from './pod-appearance.ts'
-import { customersText, faceCountOf, storeLossText } from './labels.ts'
+import { customersText, storeLossText } from './labels.ts'
 import { useShownTraffic } from './useShownTraffic.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
@@ -26,7 +26,7 @@ const { view, box, map, highlight, awaitsRequests } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [service: string] }>()
 
-const traffic = useShownTraffic(
+const { traffic, faces, isBehind } = useShownTraffic(
   () => view.service!,
   () => awaitsRequests,
 )
@@ -66,14 +66,7 @@ const lossLine = computed(() => {
   return storeLossText(view)
 })
 const customersLine = computed(() => lossLine.value || customersText(view.service!))
-/** Blank while the faces are behind the requests: the old sentence is false, and the new one would come too soon. */
-const shownLine = computed(() =>
-  customersText(traffic.value) === customersText(view.service!) ? customersLine.value : ' ',
-)
-const faces = computed(() => {
-  const { served, degraded, rate } = traffic.value
-  return { served: served / rate, waiting: degraded / rate, count: faceCountOf(traffic.value) }
-})
+const shownLine = computed(() => (isBehind.value ? ' ' : customersLine.value))
 /** The sentence breaks before what happens to the customers. */
 const mapLines = computed(() => {
   const [headline, detail] = shownLine.value.split(/ (?=sans |servi|attendent|perdu)/)

@@ -6,7 +6,6 @@
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { useReword } from '../../../composables/wording/useReword.ts'
-import { linkName } from '../../../core/drawing/link-name.ts'
 import { centreOf, type Box } from '../kit/layout.ts'
 import type { SceneProps } from '../kit/props.ts'
 import { isMap } from '../map/layout.ts'
@@ -20,7 +19,7 @@ import { commandOf } from './command.ts'
 import { stripLines, terminalLines } from './terminal.ts'
 import { routeBetweenMembers } from './votes.ts'
 import type { Target } from './menu-items.ts'
-import KitLink from '../kit/KitLink.vue'
+import KitSiteMap from '../kit/KitSiteMap.vue'
 import CommandMessage from './CommandMessage.vue'
 import CustomerRequests from './CustomerRequests.vue'
 import EntryPointScene from './EntryPointScene.vue'
@@ -105,15 +104,7 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
     @open="(...args) => emit('open', ...args)"
   />
   <SceneSvg v-else :layout="layout" :portrait="portrait" label="La plateforme, ses sites et ses clients">
-    <KitLink
-      v-for="link in links"
-      :key="linkName(link)"
-      :link="link"
-      :place="layout.links[linkName(link)]"
-      :interactive="interactive"
-      :highlight="highlightedNames.includes(linkName(link))"
-      @open="openMenu({ kind: 'link', from: link.from, to: link.to }, layout.links[linkName(link)].hit)"
-    />
+    <KitSiteMap v-bind="{ layout, links, focus, interactive }" @open="openMenuAt" />
     <PlatformSite
       v-for="(site, index) in stableView.sites"
       :key="site.name"

@@ -6,6 +6,7 @@ import KitMessage from '../kit/KitMessage.vue'
 import { centreOf, lengthOf, pathThrough, pointAlong, type Point, type SceneLayout } from '../kit/layout.ts'
 import { isMap } from '../map/layout.ts'
 import { stableComputed } from '../stable.ts'
+import { isBlocked } from '../topology/labels.ts'
 import IconMessage from './IconMessage.vue'
 import { linkBetween } from './links.ts'
 import { storageSidesOf } from './storage-sides.ts'
@@ -35,7 +36,7 @@ const flows = stableComputed(() =>
     const isWriting = state === 'writes' && view.vms.some(vm => vm.site === from && vm.status === 'running')
     if (!to || !(isAlone || isWriting)) return []
     const { points } = linkBetween(layout, from, to)!
-    const isCut = view.links.some(link => link.cut && [from, to].every(end => end === link.from || end === link.to))
+    const isCut = isBlocked(view.links, from, to)
     // Across a cut, only a side that cannot write is still waiting for an answer.
     if (isCut && state === 'writes') return []
     const [start, end] = [leadOf(from, points[0]), leadOf(to, points.at(-1)!)]

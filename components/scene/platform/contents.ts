@@ -1,5 +1,6 @@
 /** Decides what the platform scene draws on each site. */
 import type { PlatformView, VmView } from '../../../sim/ui/platform.ts'
+import { isBlocked } from '../topology/labels.ts'
 
 /** Pods are drawn directly on their site, in one row per workload, or inside their nodes. */
 export type PodGrouping = 'site' | 'workload' | 'node'
@@ -68,9 +69,7 @@ export function outageOf(view: PlatformView, site: string, at: number): number |
 export const isSiteLost = ({ sites }: PlatformView, site: string) => sites.some(s => s.name === site && s.lost)
 
 export const areLinked = (view: PlatformView, a: string, b: string) =>
-  !isSiteLost(view, a) &&
-  !isSiteLost(view, b) &&
-  !view.links.some(({ from, to, cut }) => cut && ((from === a && to === b) || (from === b && to === a)))
+  !isSiteLost(view, a) && !isSiteLost(view, b) && !isBlocked(view.links, a, b)
 
 export function reachableVoters(view: PlatformView, site: string): VmView[] {
   const hasNoVote = (name: string) =>

@@ -1,6 +1,6 @@
 /** The drawn links between sites, as messages use them. */
 import { linkName } from '../../../core/drawing/link-name.ts'
-import { straightLink, type LinkPlace, type SceneLayout } from '../kit/layout.ts'
+import { linkAll, straightLink, type LinkPlace, type SceneLayout } from '../kit/layout.ts'
 
 /** Whether the link passes the third site, which is drawn between its two ends. */
 export function isBypass({ sites }: SceneLayout, from: string, to: string): boolean {
@@ -15,14 +15,11 @@ export const linkBetween = ({ links }: SceneLayout, from: string, to: string): L
 
 /** Moves the links between neighbouring sites to a height. They have no room for a label. */
 export function withLinksAt(layout: SceneLayout, y: number): SceneLayout {
-  const links = { ...layout.links }
-  for (const from in layout.sites) {
-    for (const to in layout.sites) {
-      const link = linkBetween(layout, from, to)
-      if (!link || isBypass(layout, from, to)) continue
-      const [start, end] = link.points.map(({ x }) => ({ x, y }))
-      links[linkName({ from, to })] = { ...straightLink(start, end), label: undefined }
-    }
-  }
+  const names = Object.keys(layout.sites)
+  const links = linkAll(names, (i, j) => {
+    const link = linkBetween(layout, names[i], names[j])!
+    const [start, end] = link.points.map(({ x }) => ({ x, y }))
+    return isBypass(layout, names[i], names[j]) ? link : { ...straightLink(start, end), label: undefined }
+  })
   return { ...layout, links }
 }

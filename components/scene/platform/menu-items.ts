@@ -1,7 +1,8 @@
 /** Context menu items of the platform scene. */
 import type { NodeView, PlatformAction, PlatformView, VmView } from '../../../sim/ui/platform.ts'
 import { inspectItem, type MenuItem, type ActionItem } from '../renderer.ts'
-import { linkBetween, linkTargets, linkItems, namedTargets, siteItem, type TargetOf } from '../topology/menu-items.ts'
+import { linkBetween } from '../topology/labels.ts'
+import { linkTargets, linkItems, namedTargets, siteItem, type TargetOf } from '../topology/menu-items.ts'
 
 export type Target = TargetOf<
   'vm' | 'node' | 'pod' | 'client' | 'host' | 'service' | 'load-balancer' | 'witness' | 'disks'
@@ -36,7 +37,7 @@ export function menuItemsFor(view: PlatformView, target: Target): readonly MenuI
         ),
       ]
     case 'link':
-      return linkItems(linkBetween(view.links, target))
+      return linkItems(linkBetween(view.links, target.from, target.to))
     case 'host':
       return hostItems(view, target.name)
     case 'vm':

@@ -52,7 +52,7 @@ export function phoneLayoutOf(view: PlatformView, portrait: boolean, narrow: boo
     portrait,
     narrow,
     footer: soleSpreadConstraintOf(view) ? (portrait ? 190 : 214) : 120,
-    commandWidth: hasTerminalOrTimeline ? 764 : 0,
+    commandWidth: hasTerminalOrTimeline ? undefined : 0,
     heightOf: site => heightOf(contents.get(site)!, context),
     // Relative width of a site. A third site with no workload and at most one control plane is narrower.
     shareOf(site) {

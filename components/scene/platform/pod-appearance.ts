@@ -21,7 +21,6 @@ export interface PodAppearance {
   readonly label: string
   /** The pod is dead but the API still reports it as Running. */
   readonly isStale: boolean
-  readonly isRestarting: boolean
   readonly isNodeLost: boolean
 }
 
@@ -64,7 +63,6 @@ export function podAppearanceOf(view: PlatformView, pod: PodView, box: Box, deta
     status,
     label: describePod(pod, needsCaption ? [caption, pod.name, status] : [pod.name, status]),
     isStale: isStaleRunning(pod),
-    isRestarting: pod.isRestarting,
     isNodeLost: view.nodes.some(node => node.name === pod.node && !node.running),
   }
 }

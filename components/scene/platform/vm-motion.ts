@@ -2,7 +2,7 @@
 import { TRANSFER_ANIMATION, type VmView } from '../../../sim/ui/platform.ts'
 import { boxAround, centreOf, pointAlong, type Box, type Point } from '../kit/layout.ts'
 import { isMap } from '../map/layout.ts'
-import { vmBox, type PlatformLayout } from './layout.ts'
+import { siteLayoutOf, vmBox, type PlatformLayout } from './layout.ts'
 import { isBypass, linkBetween } from './links.ts'
 
 export interface VmPlace {
@@ -15,7 +15,7 @@ export function vmPlaceOf(vm: VmView, layout: PlatformLayout, at: number): VmPla
   const progressSince = (start: number) => Math.max(0, Math.min(1, (at - start) / TRANSFER_ANIMATION.virtualDuration))
   const [home, box] = [vm.initialSite, vm.site].map(site => vmBox(layout, vm.name, site)!)
   if (vm.site === vm.initialSite) return { box }
-  const { storage } = layout.siteLayouts.find(({ site }) => site === vm.site)!
+  const { storage } = siteLayoutOf(layout, vm.site)
   const disk = storage.find(item => (item.kind === 'copies' ? item.vm === vm.name : item.kind === 'disks'))
   if (vm.status === 'booting' && disk)
     return { box, growth: { disk: iconOf(disk.box), scale: progressSince(vm.since) } }
@@ -27,13 +27,9 @@ export function vmPlaceOf(vm: VmView, layout: PlatformLayout, at: number): VmPla
 
 /** From above the witness, along the link, down to the site's disks. */
 export function witnessRouteOf(layout: PlatformLayout, witness: string, site: string): Point[] {
-  const [start, end] = [
-    [witness, 'witness'],
-    [site, 'disks'],
-  ].map(([name, kind]) => {
-    const { storage } = layout.siteLayouts.find(each => each.site === name)!
-    return iconOf(storage.find(item => item.kind === kind)?.box ?? layout.sites[name])
-  })
+  const placeOf = (name: string, kind: string) =>
+    iconOf(siteLayoutOf(layout, name).storage.find(item => item.kind === kind)?.box ?? layout.sites[name])
+  const [start, end] = [placeOf(witness, 'witness'), placeOf(site, 'disks')]
   const link = linkBetween(layout, witness, site)
   if (!link || layout.isStacked) return [start, ...(link?.points ?? []), end]
   if (isMap(layout)) {

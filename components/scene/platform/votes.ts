@@ -4,6 +4,7 @@ import type { Flow } from '../kit/flow.ts'
 import type { Point } from '../kit/layout.ts'
 import { shorten } from '../lanes/routes.ts'
 import { isMap } from '../map/layout.ts'
+import { isBlocked } from '../topology/labels.ts'
 import { hasReachableMajority, hasSpreadControlPlanes, largestGroupOf, reachableVoters } from './contents.ts'
 import { vmBox, type PlatformLayout } from './layout.ts'
 import { isBypass, linkBetween } from './links.ts'
@@ -117,15 +118,12 @@ export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): Membe
   silentBySite.delete(site)
   return [...silentBySite].map(([farSite, to]) => {
     const whole = routeBetweenMembers(view, layout, from, to)
-    const isCut = view.links.some(
-      each => each.cut && [site, farSite].every(end => end === each.from || end === each.to),
-    )
     // A call stops short of a member that is starting, which has a label above it.
     const isStarting = view.vms.some(vm => vm.site === farSite && vm.status === 'booting')
     const toLink = isMap(layout)
       ? shorten(whole.slice(0, whole.indexOf(linkBetween(layout, site, farSite)!.middle) + 1), CUT_CLEARANCE)
       : whole.slice(0, POINTS_UP_TO_LINK)
-    const route = isCut || isStarting ? toLink : whole
+    const route = isBlocked(view.links, site, farSite) || isStarting ? toLink : whole
     return { kind: 'call', from, to, flow: { route, ...CALL_TIMING } }
   })
 }

@@ -1,4 +1,4 @@
-/** French labels for network links, shared by all simulations. Latency is always displayed as a round trip. */
+/** The state of network links and its French labels, for all simulations. Latency is displayed as a round trip. */
 import { latencyText } from '../../../sim/ui/numbers.ts'
 import type { LinkView } from '../../../sim/ui/topology.ts'
 
@@ -14,14 +14,21 @@ export interface AnyLink
 }
 
 export const isCut = ({ cut }: AnyLink) => cut !== 'none' && cut !== false
-export const areLinked = (links: readonly AnyLink[], a: string, b: string) =>
-  !links.some(link => isCut(link) && ((link.from === a && link.to === b) || (link.from === b && link.to === a)))
+/** In whichever direction the view lists it. */
+export const linkBetween = <L extends AnyLink>(links: readonly L[], a?: string, b?: string) =>
+  links.find(({ from, to }) => (from === a && to === b) || (from === b && to === a))
+export const areLinked = (links: readonly AnyLink[], a: string, b: string) => !linkBetween(links.filter(isCut), a, b)
 export const isSaturated = ({ bandwidth = 0, normalBandwidth = 0 }: AnyLink) => bandwidth < normalBandwidth
 export const isSlowed = ({ roundTrip, normal }: AnyLink) => normal !== undefined && roundTrip !== 2 * normal
 
 /** Returns the blocked direction of a one-way cut as [from, to], otherwise null. */
 export const blockedDirection = ({ cut, from, to }: AnyLink) =>
   cut === 'forward' ? [from, to] : cut === 'backward' ? [to, from] : null
+
+export function isBlocked(links: readonly AnyLink[], from?: string, to?: string): boolean {
+  const link = linkBetween(links, from, to)
+  return link !== undefined && isCut(link) && blockedDirection(link)?.[0] !== to
+}
 
 /** Returns the link's visible label, which may be empty. */
 export function linkLabel(link: AnyLink): string {

@@ -20,8 +20,6 @@ export const namedTargets = <K extends string>(kind: K, elements: readonly (stri
   elements.map(element => ({ kind, name: typeof element === 'string' ? element : element.name }))
 export const linkTargets = (links: readonly LinkEnds[]) =>
   links.map(({ from, to }) => ({ kind: 'link' as const, from, to }))
-export const linkBetween = <L extends LinkEnds>(links: readonly L[], { from, to }: LinkEnds) =>
-  links.find(l => l.from === from && l.to === to)
 
 type SharedItem<Type> = ActionItem<Extract<TopologyAction<string>, { type: Type }>>
 type SiteItem = SharedItem<'lose-site' | 'restore-site'>

@@ -3,6 +3,7 @@
  * That member is the leader if it reaches a majority, otherwise the best-connected voter.
  */
 import type { EtcdView, MemberView } from '../../../../sim/ui/etcd.ts'
+import { memberLinkOf } from '../links.ts'
 
 /** 'centre' is the member that votes are counted from. The others are 'present' if it reaches them. */
 type Presence = 'centre' | 'present' | 'unreached' | 'paused' | 'down'
@@ -35,11 +36,7 @@ export function quorumOf(
   const membersNamed = (names: readonly string[]) =>
     names.flatMap(name => view.members.find(m => m.name === name) ?? [])
   const voters = membersNamed(view.voters)
-  const areConnected = (a: string, b: string) =>
-    a === b ||
-    view.links.some(
-      l => l.kind === 'member' && l.cut === 'none' && ((l.from === a && l.to === b) || (l.from === b && l.to === a)),
-    )
+  const areConnected = (a: string, b: string) => a === b || memberLinkOf(view, a, b)?.cut === 'none'
   const runningVoters = voters.filter(m => m.status === 'up')
   const reachableCounts = new Map(
     runningVoters.map(m => [m.name, runningVoters.filter(o => areConnected(m.name, o.name)).length]),

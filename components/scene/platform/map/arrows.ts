@@ -2,7 +2,7 @@
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import type { Tone } from '../../../../core/drawing/tones.ts'
 import { centreOf, type Box, type Point } from '../../kit/layout.ts'
-import { isBlocked } from '../../lanes/routes.ts'
+import { isBlocked } from '../../topology/labels.ts'
 import { areLinked, isRestartingVms, isSiteLost } from '../contents.ts'
 import { podBox, siteLayoutOf } from '../layout.ts'
 import { linkBetween } from '../links.ts'

@@ -8,7 +8,7 @@ import KitText from '../../kit/KitText.vue'
 import { boxAround, centreOf, splitTop, type Box, type SceneLayout } from '../../kit/layout.ts'
 import { isMap } from '../../map/layout.ts'
 import MapResult from '../../map/MapResult.vue'
-import { customersText, faceCountOf } from '../labels.ts'
+import { customersText } from '../labels.ts'
 import type { Target } from '../menu-items.ts'
 import { useShownTraffic } from '../useShownTraffic.ts'
 import { customersResultOf, purchasesResultOf, type Result } from './result.ts'
@@ -26,17 +26,12 @@ const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
 const TEXT_HEIGHT = 42
 
-const traffic = useShownTraffic(
+const { traffic, faces, isBehind } = useShownTraffic(
   () => view.service!,
   () => awaitsRequests,
 )
-const faces = computed(() => {
-  const { served, degraded, rate } = traffic.value
-  return { served: served / rate, waiting: degraded / rate, count: faceCountOf(traffic.value) }
-})
 const result = computed((): Result => {
-  // While the faces are behind the requests, their sentence would be false.
-  if (customersText(traffic.value) !== customersText(view.service!)) return { headline: '', detail: '' }
+  if (isBehind.value) return { headline: '', detail: '' }
   return (countsPurchases && purchasesResultOf(view)) || customersResultOf(view.service!)
 })
 const sentence = computed(() =>

@@ -3,8 +3,7 @@
 import { computed } from 'vue'
 import { SECOND } from '../../../../sim/ui/numbers.ts'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
-import { linkName } from '../../../../core/drawing/link-name.ts'
-import KitLink from '../../kit/KitLink.vue'
+import KitSiteMap from '../../kit/KitSiteMap.vue'
 import { centreOf, type Box } from '../../kit/layout.ts'
 import type { SceneProps } from '../../kit/props.ts'
 import { createMenuOpener } from '../../pressable.ts'
@@ -54,14 +53,7 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
       v-bind="{ ...shared, focus, index, interactive, outage: outages[index] }"
       @open="openMenu"
     />
-    <KitLink
-      v-for="link in view.links"
-      :key="linkName(link)"
-      v-bind="{ link, interactive }"
-      :place="layout.links[linkName(link)]"
-      :highlight="focus.includes(linkName(link))"
-      @open="openMenu({ kind: 'link', from: link.from, to: link.to }, layout.links[linkName(link)].hit)"
-    />
+    <KitSiteMap v-bind="{ layout, focus, interactive }" :links="view.links" @open="openMenuAt" />
     <RequestTraffic v-bind="shared" />
     <SiteLoadBalancer
       v-for="site in view.entryPoint!.sites"

@@ -13,9 +13,8 @@ import KitText from '../../kit/KitText.vue'
 import { centreOf, grid, splitLeft } from '../../kit/layout.ts'
 import { isMap } from '../../map/layout.ts'
 import MapVerdict from '../../map/MapVerdict.vue'
-import { hasSpreadControlPlanes } from '../contents.ts'
 import { apiStatusOf, everyLossText, nodeStatusText } from '../labels.ts'
-import { awaitedVotesOf, gatheredVotesOf } from '../votes.ts'
+import { tallyOf } from '../votes.ts'
 import { UPRIGHT, type RequestLayout } from './layout.ts'
 import type { Parts } from './parts.ts'
 import RequestSettings from './RequestSettings.vue'
@@ -41,6 +40,7 @@ const api = computed(() => {
   const { text, tone } = apiStatusOf(view)
   return { text, tone }
 })
+const tally = computed(() => tallyOf(view))
 const loss = computed(() => (parts.comparison || view.store?.isSplit ? everyLossText(view) : ''))
 const boxes = computed(() => {
   const { footer } = layout
@@ -76,13 +76,10 @@ const terminals = computed(() =>
     <g v-else-if="showsQuorum || loss" class="control-plane-status">
       <template v-if="isMap(layout)">
         <KitTally
-          v-if="hasSpreadControlPlanes(view) && !view.store?.isSplit"
+          v-if="tally"
+          v-bind="{ ...tally, subject: undefined }"
           :y="centreOf(layout.footer).y"
           :width="layout.middle.x"
-          :votes="gatheredVotesOf(view)"
-          :awaited="awaitedVotesOf(view)"
-          :total="view.controlPlane.members"
-          :needed="view.controlPlane.quorum"
           inline
         />
         <MapVerdict v-bind="api" :box="boxes.verdict" />

@@ -1,18 +1,16 @@
 /** Turns the simulated traffic into steady flows: customers to the Service, then to a pod, then their writes. */
 import type { PlatformView, ServiceRouteView } from '../../../../sim/ui/platform.ts'
 import { tripMsOf, type Flow } from '../../kit/flow.ts'
-import { CUSTOMERS } from '../../kit/message-ends.ts'
+import { CUSTOMERS, type MessageEnds } from '../../kit/message-ends.ts'
 import { areLinked } from '../contents.ts'
 import type { RequestLayout } from './layout.ts'
 import { isCutOff, podsOn, primarySiteOf, promotionOf, siteOfPod, type Parts } from './parts.ts'
 import { entryRoute, podRoute, untilBlocked, writeRoute } from './routes.ts'
 
-interface SiteFlow {
+/** Its ends are sites, or `CUSTOMERS`. */
+interface SiteFlow extends MessageEnds {
   /** A failure does not change it, so the messages that are on their way meet that failure. */
   readonly key: string
-  /** Sites, or `CUSTOMERS`. */
-  readonly from: string
-  readonly to: string
   readonly flow: Flow
 }
 

@@ -1,17 +1,19 @@
 /** Fixed places for the voters, the Service, the pod and the database of each site: on the map, or on a phone. */
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
-import { linkName } from '../../../../core/drawing/link-name.ts'
 import {
   boxAround,
+  linkAll,
   PORTRAIT_WIDTH,
   ROOF_OVERHANG,
   splitLeft,
+  withoutLabels,
   type Box,
   type LinkPlace,
   type Point,
   type SceneLayout,
 } from '../../kit/layout.ts'
 import { MAP_RADIUS, MAP_ROOM, mapLayout } from '../../map/layout.ts'
+import { siteContentsOf } from '../contents.ts'
 import { podsOn, workloadsOf, type Parts, type Subject } from './parts.ts'
 
 export interface SitePlaces {
@@ -116,7 +118,7 @@ function wideLayout(view: PlatformView, parts: Parts): RequestLayout {
   return {
     ...map,
     // A cross says enough, and a label would touch the third site's contents.
-    links: Object.fromEntries(Object.entries(map.links).map(([name, link]) => [name, { ...link, label: undefined }])),
+    links: withoutLabels(map.links),
     subject,
     radius: MAP_RADIUS,
     textSize: 26,
@@ -126,14 +128,10 @@ function wideLayout(view: PlatformView, parts: Parts): RequestLayout {
 }
 
 /** With those that the hypervisor may restart there, so that the map keeps its size. */
-function mostVotersOn({ vms, sites, stretchedStorage }: PlatformView, site: string): number {
-  const hasDisks = stretchedStorage?.sites.includes(site) ?? false
-  const controlPlanes = vms.filter(
-    vm =>
-      vm.role === 'control-plane' &&
-      ([vm.site, vm.initialSite].includes(site) || (hasDisks && vm.disk === 'stretched')),
-  )
-  return controlPlanes.length + Number(hasDisks) + Number(sites.some(({ name, witness }) => name === site && witness))
+function mostVotersOn(view: PlatformView, site: string): number {
+  const { controlPlanes, storage } = siteContentsOf(view, site)
+  const hasDisks = view.stretchedStorage?.sites.includes(site) ?? false
+  return controlPlanes.length + Number(hasDisks) + Number(storage.some(({ kind }) => kind === 'witness'))
 }
 
 function uprightLayout({ sites }: PlatformView, showsLoadBalancers: boolean): RequestLayout {
@@ -159,12 +157,8 @@ function uprightLayout({ sites }: PlatformView, showsLoadBalancers: boolean): Re
     }
   }
 
-  const links: Record<string, LinkPlace> = {}
-  for (const [a, from] of sites.entries())
-    for (const [b, to] of sites.entries()) {
-      const y = a < 2 && b < 2 ? UPRIGHT.service.y : votes.y
-      if (a !== b) links[linkName({ from: from.name, to: to.name })] = linkBetween(boxes[a], boxes[b], y)
-    }
+  const names = sites.map(({ name }) => name)
+  const links = linkAll(names, (a, b) => linkBetween(boxes[a], boxes[b], b < 2 ? UPRIGHT.service.y : votes.y))
   return {
     width,
     height: footer.y + footer.height,
@@ -172,8 +166,8 @@ function uprightLayout({ sites }: PlatformView, showsLoadBalancers: boolean): Re
     radius: 32,
     textSize: 20,
     serviceSize: { width: 96, height: showsLoadBalancers ? 52 : 36 },
-    sites: Object.fromEntries(sites.map(({ name }, index) => [name, boxes[index]])),
-    places: Object.fromEntries(sites.map(({ name }, index) => [name, placesOf(index)])),
+    sites: Object.fromEntries(names.map((name, index) => [name, boxes[index]])),
+    places: Object.fromEntries(names.map((name, index) => [name, placesOf(index)])),
     links,
     result,
     footer,

@@ -3,6 +3,7 @@ import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { linkName } from '../../../../core/drawing/link-name.ts'
 import { pointAlong, type Point } from '../../kit/layout.ts'
 import { customerRoute, isMap, type MapLayout } from '../../map/layout.ts'
+import { isBlocked } from '../../topology/labels.ts'
 import { isSiteLost } from '../contents.ts'
 import { UPRIGHT, type RequestLayout } from './layout.ts'
 import type { Parts } from './parts.ts'
@@ -90,13 +91,9 @@ function aroundVoters(layout: RequestLayout, side: string, third: string): Point
   return [{ ...pod, x: corner.x }, corner, { ...pod, y: corner.y }]
 }
 
-const cutBetween = ({ links }: PlatformView, from: string, to: string) =>
-  links.find(link => link.cut && [link.from, link.to].every(end => end === from || end === to))
-
 /** The rest of the way to the pod that a Service still aims at. None unless the link between A and B is cut. */
 export function routesBeyondCut(view: PlatformView, layout: RequestLayout, from: string, to: string): Point[][] {
-  const link = cutBetween(view, from, to)
-  if (!link || involvesThirdSite(view, to)) return []
+  if (!isBlocked(view.links, from, to) || involvesThirdSite(view, to)) return []
   const farEnd = layout.links[linkName({ from, to })].points.at(-1)!
   return [[farEnd, ...podRoute(view, layout, from, to).slice(1).slice(-2)]]
 }
@@ -109,12 +106,12 @@ export function untilBlocked(
   from: string,
   to: string,
 ): Point[] {
-  const link = cutBetween(view, from, to)
-  if (!link && !isSiteLost(view, to)) return route
+  const isCut = isBlocked(view.links, from, to)
+  if (!isCut && !isSiteLost(view, to)) return route
   const direction = directionOf(layout, from, to)
   const box = layout.sites[to]
   const wallX = direction > 0 ? box.x : box.x + box.width
-  const x = link ? layout.links[linkName(link)].middle.x - direction * CROSS_CLEARANCE : wallX
+  const x = isCut ? layout.links[linkName({ from, to })].middle.x - direction * CROSS_CLEARANCE : wallX
   const i = route.findIndex(point => direction * (point.x - x) >= 0)
   if (i < 0) return route
   if (i === 0)
