@@ -1,12 +1,9 @@
-import { expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import type { Picture, Shape, Step } from '../../../core/drawing/picture.ts'
 import { pagesBeforeEnding } from '../../../core/paper/slide-content.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import type { SourceSlide } from '../deck.ts'
-import { picturesOf } from '../figures.ts'
-import { earlierClicksOf } from './earlier-clicks.ts'
-
-vi.mock('../figures.ts', () => ({ picturesOf: vi.fn(() => []) }))
+import { clicksBeforeChanges, earlierClicksOf } from './earlier-clicks.ts'
 
 const LAST_CLICK = 4
 
@@ -46,8 +43,7 @@ it('prints a drawing before a click changes or clears it, and not before one add
     { clears: true, addThings: [box('c')] },
   ]
   const picture: Picture = { alt: '', size: [9, 9], zones: [], things: [box('a')], arrows: [], steps }
-  vi.mocked(picturesOf).mockReturnValueOnce([{ picture, hasAlt: false }])
-  expect(pagesOf({ content: '<Picture name="a" />', frontmatter: { clicks: LAST_CLICK } })).toEqual([1, 3])
+  expect(clicksBeforeChanges(picture)).toEqual([1, 3])
 })
 
 it.each(['<v-clicks>\n\n- hide\n\n</v-clicks>', '<p v-click="2"><InlineIcon /></p>', '<Schema name="a" />'])(

@@ -30,7 +30,7 @@ const cuesBeforeActions = ({ story }: Scenario): number[] =>
   story.flatMap((step, i) => ('act' in step ? cuesOf({ story: story.slice(0, i) }).length - 1 : []))
 
 /** Those that show something which the next click removes or changes. A highlight is not a change. */
-function clicksBeforeChanges(picture: Picture): number[] {
+export function clicksBeforeChanges(picture: Picture): number[] {
   const partsAt = (click: number) => {
     const { zones, things, arrows } = frameAt(picture, click)
     const links = arrows.map(({ from, to, label, tone }) => ({ from, to, label, tone }))
