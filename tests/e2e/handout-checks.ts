@@ -62,13 +62,13 @@ function findWrongNumbers({ contents, references }: Outline, pages: Page[]): str
           i > 0 && i !== contentsIndex && digits.startsWith(String(i + 1)) && text.includes(comparable(target)),
       ),
     )
-  /** A reference to its own page has no number. */
+  /** A reference to its own page has no number. Its label may also come before a word that starts with “p”. */
   const isBesideTarget = (label: string, target: string) =>
     pages.some(
       ({ text }) =>
         text.includes(comparable(target)) &&
         text.includes(comparable(label)) &&
-        numbersAfter(text, `${label} p.`).length === 0,
+        numbersAfter(text, `${label} p.`).every(digits => digits === ''),
     )
   const wholeText = pages.map(({ text }) => text).join('')
   return [
