@@ -18,6 +18,8 @@ const originalMethods = [window, document].map((target: EventTarget) => {
   return [target, addEventListener] as const
 })
 
+// The `afterAll` below does not run if a filter skips every test of a file.
+disableAutoUnmount()
 // A failure to unmount must not reach the next file.
 enableAutoUnmount(unmountAll =>
   afterAll(() => {
