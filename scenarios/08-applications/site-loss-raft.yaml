@@ -64,7 +64,7 @@ story:
   - event: pod-ready
     where: { workload: commandes }
     plus: 500ms
-    cue: "Le nœud de A est bien éteint : ce taint libère les commandes."
+    cue: "Le nœud n1, sur A, est bien éteint : ce taint libère les commandes."
     afterClick: 8s
     focus: [commandes, kubectl]
 

@@ -42,7 +42,7 @@ story:
     where: { why: spread }
     nth: 2
     plus: 2s
-    cue: 'La zone morte compte pour 0 pod : les remplaçants restent Pending.'
+    cue: 'Ses pods évincés, B compte pour 0 : les remplaçants restent Pending.'
     afterClick: 3s
     focus: [maxSkew, pending]
     expect: { workloads.boutique.alive: 2 }
