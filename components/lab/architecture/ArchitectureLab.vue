@@ -77,7 +77,7 @@ const planAliases = computed(() => {
   const aliases = architecture.value.clusters === 2 ? ['vers-deux-clusters'] : ['deja-etire', 'vers-deux-clusters']
   return aliases.filter(alias => findSlide(slides.value, alias))
 })
-watch(opened, () => (showsFiles.value = false))
+watch(opened, () => (openDialog.value = null))
 const url = computed(() => labUrlOf(fragment.value))
 // The Clipboard API is missing on a deck served over plain HTTP.
 const { copy, copied, text: copiedUrl } = useClipboard({ legacy: true, copiedDuring: 4_000 })

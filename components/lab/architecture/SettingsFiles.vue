@@ -8,6 +8,7 @@ import { adaptationsOf, remediesIn } from './settings-files.ts'
 import { REMEDY_LABELS } from './wording.ts'
 
 const { architecture } = defineProps<{ architecture: Architecture }>()
+defineEmits<{ close: [] }>()
 
 // Bundled rather than fetched, so that the single HTML file has them too.
 const TEXTS = import.meta.glob<string>('../../../public/reglages/*', { query: '?raw', import: 'default', eager: true })
@@ -22,7 +23,7 @@ const citedFiles = allFiles.filter(file => !files.includes(file) && files.some((
 </script>
 
 <template>
-  <LabDialog title="Vos réglages">
+  <LabDialog title="Vos réglages" @close="$emit('close')">
     <p v-if="files.length === 0">Aucun réglage n’est coché. Cochez-en un pour voir ses fichiers.</p>
     <p v-else>L’en-tête de chaque fichier dit ce qui a été essayé, et ce qu’il faut adapter.</p>
     <details v-for="{ name, text, labels, href } in files" :key="name" class="lab-fold" :open="files.length === 1">

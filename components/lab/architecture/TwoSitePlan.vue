@@ -6,6 +6,7 @@ import { withDeckLinks } from '../../article/deck-links.ts'
 import LabDialog from './LabDialog.vue'
 
 const { aliases } = defineProps<{ aliases: readonly string[] }>()
+defineEmits<{ close: [] }>()
 
 const sections = reading.article.chapters
   .flatMap(chapter => chapter.sections)
@@ -18,7 +19,7 @@ const sections = reading.article.chapters
 
 <!-- eslint-disable vue/no-v-html -- the project's own Markdown, rendered when the deck is built -->
 <template>
-  <LabDialog title="Que faire lundi&#x202F;?">
+  <LabDialog title="Que faire lundi&#x202F;?" @close="$emit('close')">
     <section v-for="{ title, html } in sections" :key="title">
       <h3>{{ title }}</h3>
       <div v-html="html" />
