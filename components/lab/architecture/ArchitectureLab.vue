@@ -188,7 +188,7 @@ const shapeOf = ({ clusters, controlPlanes, witness }: Architecture) => [cluster
   grid-area: side;
 }
 .architecture-lab .share > button {
-  flex: 1;
+  flex: 1 0 40%;
   padding-inline: 6px;
   white-space: nowrap;
 }
