@@ -45,6 +45,6 @@ story:
   - event: applied
     where: { member: m4 }
     plus: 50ms
-    cue: "m4 entre comme learner : il copie le journal, sans voter."
+    cue: "m4 entre comme learner : il copie le journal, et votera une fois promu."
     focus: [m4]
     expect: { members.m4.standing: learner, voters.length: 2 }

@@ -18,7 +18,7 @@ description:
 
 story:
   - plus: 3s
-    cue: "Trois nœuds éligibles. Sans master, chacun tire un délai au hasard."
+    cue: "Trois nœuds éligibles. Si le master tombe, chacun tire un délai au hasard."
 
   - plus: 300ms
     act: { type: crash, node: es-a }

@@ -17,7 +17,7 @@ description:
 
 story:
   - plus: 25s
-    cue: "Deux pods, un par site. On coupe le lien, et personne ne s’éteint."
+    cue: "Deux pods, un par site. On va couper le lien, sans rien éteindre."
     focus: [A–B]
 
   - plus: 5.05s
