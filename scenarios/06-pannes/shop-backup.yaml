@@ -48,6 +48,6 @@ story:
     where: { to: leader }
     plus: 20ms
     afterClick: 5.5s
-    cue: "m4 repart seul, en v1. Tout ce qui a suivi la sauvegarde est perdu."
+    cue: "On restaure la sauvegarde sur m4 : tout ce qui l’a suivie est perdu."
     focus: [m4]
     expect: { members.m4.role: leader, missingWrites: 1 }
