@@ -17,7 +17,7 @@ import {
   VIP_ADDRESS,
   type StaticEntryPoint,
 } from './entry-point.ts'
-import { findGuestFolder, joinSlowly, SLOW_MACHINE_FLAGS, writePatches } from './guests.ts'
+import { findGuestFolder, joinSlowly, saveGuestLogs, SLOW_MACHINE_FLAGS, writePatches } from './guests.ts'
 import { ADMIN_CONF, MANIFESTS, startKubelet } from './kubelet.ts'
 import { SCRIPTS } from './scripts.ts'
 
@@ -124,6 +124,9 @@ export class Cluster {
     try {
       await cluster.create(options)
       return await task(cluster)
+    } catch (error) {
+      for (const name of options.guests ?? []) await saveGuestLogs(cluster.hosts[name])
+      throw error
     } finally {
       cluster.close()
     }

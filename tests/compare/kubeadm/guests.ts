@@ -1,5 +1,6 @@
 /** What a cluster needs when some of its control planes are the QEMU guests that `build-guest.sh` makes. */
-import { existsSync } from 'node:fs'
+import { existsSync, mkdtempSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { userPath } from '../command.ts'
@@ -66,4 +67,20 @@ export async function readGuestVersions(guest: Host): Promise<Record<string, str
   for (const program of ['kubelet', 'containerd', 'crictl'])
     versions[program] = /\d+\.\d+\.\d+/.exec(await guest.run(`${program} --version`))![0]
   return versions
+}
+
+const LOG_COMMANDS = [
+  'uptime; head -n 1 /proc/stat; free -m; ps -eo etime,time,comm --sort -time | head',
+  'journalctl --no-pager --unit kubelet --lines 1000 | cut -c 1-400',
+  'tail -v -n 40 /var/log/pods/*/*/*.log | cut -c 1-400',
+]
+
+/** A guest's disk is deleted with its cluster. A log that cannot be read must not hide the first failure. */
+export async function saveGuestLogs(guest: Host): Promise<void> {
+  if (!guest.isOn) return
+  const logs: string[] = []
+  for (const command of LOG_COMMANDS) logs.push(await guest.run(command).catch(String))
+  const file = join(mkdtempSync(join(tmpdir(), 'guest-')), `${guest.name}.log`)
+  writeFileSync(file, logs.join('\n\n'))
+  console.error(`The logs of ${guest.name} are in ${file}.`)
 }
