@@ -75,7 +75,7 @@ const line = computed(() => zoneReport.applications.find(each => isSameWorkload(
 }
 /* These scenes grow with the number of machines, and would be too small to read in half a screen. */
 .landscape.tall :deep(.scene) {
-  max-height: 680px;
+  max-height: max(480px, 65vh);
 }
 h4 {
   padding-top: 8px;

@@ -32,16 +32,14 @@ export interface Layout {
   readonly copies: readonly Machine[]
 }
 
-interface Settings {
-  readonly replicationFactor: number
-  readonly minInsyncReplicas: number
-}
-
 interface Application {
   readonly world: AnyWorld
+  readonly assumed: string
   readonly description: KafkaDescription | ElasticDescription
   /** Why writes cannot be relied on, if they cannot. */
   findWriteObstacle(view: unknown): Cause | undefined
+  /** Keeps the partition or shard most exposed to the loss of `site`: all of them would be too small to read. */
+  keepMostExposed(view: unknown, beforeLoss: unknown, site: string): unknown
 }
 
 interface ApplicationResult {
@@ -53,36 +51,15 @@ interface ApplicationResult {
 
 /** A dump shows no topic and no index, so the animation uses common settings, which it states. */
 export function animateProduct(world: 'kafka' | 'elasticsearch', layout: Layout, site: string): ApplicationResult {
-  const replicationFactor = Math.min(3, layout.copies.length)
-  const settings = {
-    replicationFactor,
-    minInsyncReplicas: Math.min(2, replicationFactor),
-  }
   const sites = layout.sites.map(name => ({ name }))
-  const [application, assumption] =
-    world === 'kafka'
-      ? [
-          describeKafka(layout, settings, sites),
-          `un topic à ${plural(replicationFactor, 'copie', 'copies')}, un rack par site et min.insync.replicas=${settings.minInsyncReplicas}`,
-        ]
-      : [describeElasticsearch(layout, sites), 'un index à un réplica, réparti par zone']
-  const { animation, ...result } = simulateWorstSeed(application, site)
-  return {
-    ...result,
-    animation: { ...animation, assumption: `L’export ne montre pas vos réglages : la scène suppose ${assumption}.` },
-  }
-}
-
-function simulateWorstSeed(application: Application, site: string): ApplicationResult {
+  const application = (world === 'kafka' ? describeKafka : describeElasticsearch)(layout, sites)
   const results = SEEDS.map(seed => simulateApplication(application, site, seed))
   return results.sort((a, b) => b.outageSeconds - a.outageSeconds)[0]
 }
 
-function describeKafka(
-  { voters, copies: brokers }: Layout,
-  { replicationFactor, minInsyncReplicas }: Settings,
-  sites: KafkaDescription['sites'],
-): Application {
+function describeKafka({ voters, copies: brokers }: Layout, sites: KafkaDescription['sites']): Application {
+  const replicationFactor = Math.min(3, brokers.length)
+  const minInsyncReplicas = Math.min(2, replicationFactor)
   // The model's controllers and brokers are separate processes, with distinct names.
   const controllers = voters.map(voter => (brokers.includes(voter) ? { ...voter, name: `${voter.name}′` } : voter))
   // One partition per broker covers every placement, unless each broker has a replica anyway.
@@ -90,6 +67,7 @@ function describeKafka(
   const topics = [{ name: 'commandes', partitions, replicationFactor, minInsyncReplicas }]
   return {
     world: kafka,
+    assumed: `un topic à ${plural(replicationFactor, 'copie', 'copies')}, un rack par site et min.insync.replicas=${minInsyncReplicas}. Elle montre la partition la plus touchée`,
     description: { sites, links: [], controllers, brokers, topics, producers: [], consumers: [] },
     findWriteObstacle(view: KafkaView) {
       if (view.quorums.some(quorum => quorum.active === '' || quorum.up < quorum.needed)) return 'kafka-quorum'
@@ -99,6 +77,12 @@ function describeKafka(
         ({ led, isr, minInsync }) => led && isr.length >= minInsync && isr.every(isUp),
       )
       return isWritable ? undefined : 'kafka-replicas'
+    },
+    keepMostExposed(view: KafkaView, beforeLoss: KafkaView, site) {
+      const lost = beforeLoss.brokers.flatMap(broker => (broker.site === site ? broker.replicas : []))
+      const kept = mostExposed(lost.map(each => [each.partition, each.role === 'leader'])) ?? view.partitions[0].name
+      const brokers = view.brokers.map(each => ({ ...each, replicas: each.replicas.filter(r => r.partition === kept) }))
+      return { ...view, brokers, partitions: view.partitions.filter(({ name }) => name === kept) }
     },
   }
 }
@@ -111,25 +95,39 @@ function describeElasticsearch({ voters, copies }: Layout, sites: ElasticDescrip
   const indices = [{ name: 'produits', shards: copies.length, replicas: 1 }]
   return {
     world: elasticsearch,
+    assumed: 'un index à un réplica, réparti par zone. Elle montre le shard le plus touché',
     description: { sites, links: [], nodes, indices, clients: [], settings: { awareness: true } },
     findWriteObstacle({ masters }: ElasticView) {
       if (masters.length !== 1) return 'elastic-quorum'
       return masters[0].health === 'red' ? 'elastic-shards' : undefined
     },
+    keepMostExposed(view: ElasticView, beforeLoss: ElasticView, site) {
+      const lost = beforeLoss.nodes.flatMap(node => (node.site === site ? node.copies : []))
+      const kept = mostExposed(lost.map(copy => [copy.shard, copy.prirep === 'p'])) ?? 0
+      const nodes = view.nodes.map(node => ({ ...node, copies: node.copies.filter(({ shard }) => shard === kept) }))
+      return { ...view, nodes, indices: [{ ...view.indices[0], shards: 1 }] }
+    },
   }
+}
+
+/** The one that loses the most copies and, among equals, its leader. */
+function mostExposed<Id>(lostCopies: [id: Id, isLeader: boolean][]): Id | undefined {
+  const countOf = (id: Id) => lostCopies.filter(([other]) => other === id).length
+  return lostCopies.toSorted((a, b) => countOf(b[0]) - countOf(a[0]) || Number(b[1]) - Number(a[1])).at(0)?.[0]
 }
 
 function simulateApplication(application: Application, site: string, seed: number): ApplicationResult {
   const { world, description } = application
   const engine = createEngine(world, description, { seed })
   const { state, kernel } = engine
+  runUntil(engine, LOSS_AT)
+  const beforeLoss = world.view(state, kernel)
   const capture = (secondsSinceLoss: number, caption: string): AnimationStep => ({
     secondsSinceLoss,
     at: kernel.now,
     caption,
-    view: world.view(state, kernel),
+    view: application.keepMostExposed(world.view(state, kernel), beforeLoss, site),
   })
-  runUntil(engine, LOSS_AT)
   const steps = [capture(-1, 'Tous les sites sont en service.')]
   world.act(state, kernel, { type: 'lose-site', site })
   steps.push(capture(0, `Le site ${site} tombe.`))
@@ -145,5 +143,6 @@ function simulateApplication(application: Application, site: string, seed: numbe
       ? `Les écritures reprennent après environ ${spanTextOfSeconds(outageSeconds)}.`
       : 'Les écritures restent possibles.'
   steps.push(capture(DURATION_SECONDS, obstacle ? `${CAUSES[obstacle].title}.` : recoveryText))
-  return { obstacle, outageSeconds, animation: { world: world.id, steps } }
+  const assumption = `L’export ne montre pas vos réglages : la scène suppose ${application.assumed}.`
+  return { obstacle, outageSeconds, animation: { world: world.id, assumption, steps } }
 }

@@ -67,6 +67,7 @@ const producers = stableItems(() =>
       }
     }),
 )
+const isProducersBoxFree = stableComputed(() => producers.value.every(({ isBetweenSites }) => isBetweenSites))
 const faces = stableComputed(() => {
   if (!isMap(layout) || producers.value.length !== 1) return []
   const row = facesOf(cluster.clients.find(({ kind }) => kind === 'producer')!)
@@ -90,9 +91,9 @@ const faces = stableComputed(() => {
     :max-size="strip.lines.length === 1 ? 32 : 26"
   />
   <MapVerdict
-    v-if="strip.verdict && (producers[0]?.isBetweenSites || (strip.lines.length === 0 && !strip.tally))"
+    v-if="strip.verdict && (isProducersBoxFree || (strip.lines.length === 0 && !strip.tally))"
     v-bind="strip.verdict"
-    :box="producers[0]?.isBetweenSites ? layout.producers : layout.command"
+    :box="isProducersBoxFree ? layout.producers : layout.command"
   />
   <KitButton
     v-for="(box, i) in partitionBoxes"

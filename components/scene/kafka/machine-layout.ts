@@ -25,8 +25,10 @@ const MARGINS = {
 
 const logStep = ({ hasLogLabels }: BrokerLook) => LOG_HEIGHT + (hasLogLabels ? LABEL_HEIGHT : 0)
 
-export function brokerHeight({ brokers }: KafkaView, look: BrokerLook): number {
+export function brokerHeight({ brokers, clients }: KafkaView, look: BrokerLook): number {
   const { top, bottom } = MARGINS[look.brokerStyle]
+  // Without a client, the logs stay empty.
+  if (clients.length === 0 && look.brokerStyle === 'stacked' && !look.hasLogLabels) return top + bottom
   const logCount = Math.max(1, ...brokers.map(({ replicas }) => replicas.length))
   return top + logCount * logStep(look) + bottom + (look.hasLogLabels ? 12 : 0)
 }

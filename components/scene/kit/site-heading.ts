@@ -1,6 +1,6 @@
 /** Chooses the text on a site's roof, for the room it has. */
 import { siteLabel, siteName } from '../../../composables/site-names.ts'
-import { fitText, measureText } from './text.ts'
+import { fitsUncut, fitText, measureText } from './text.ts'
 
 /** A heading is shortened rather than drawn smaller than this. A name given by the speakers may be a little smaller. */
 const MIN_SIZE = 24
@@ -32,6 +32,8 @@ export function fitHeading(
   const { site, title = site, status } = heading
   const name = [...siteName(site)]
   const parts = headingParts(heading)
+  const onTwoLines = { size: MIN_NAMED_SIZE, lines: 2 }
+  if (name.length === 0 && !fitsUncut(parts[0], width)) return { text: title, ...onTwoLines }
   if (name.length === 0)
     return { text: measureText(joinParts(...parts), MIN_SIZE) <= width ? joinParts(...parts) : parts[0] }
   if (isOnPaper) {
@@ -48,7 +50,6 @@ export function fitHeading(
         .replace(/[\s-]+$/, '')}…`,
     )
   const candidates = [status, undefined].flatMap(end => [...names, ''].map(each => joinParts(title, each, end)))
-  const onTwoLines = { size: MIN_NAMED_SIZE, lines: 2 }
   const text = candidates.find(each => fitText(each, { ...onTwoLines, width }).size === MIN_NAMED_SIZE) ?? title
   return measureText(text, MIN_NAMED_SIZE) <= width ? { text } : { text, ...onTwoLines }
 }

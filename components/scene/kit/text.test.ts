@@ -6,7 +6,7 @@ it('tries wrapping first, then a smaller font, then truncation', () => {
   const text = 'control-plane-paris1'
   expect(fitText(text, { size: 24, width: 200, lines: 2 })).toEqual({ size: 24, lines: ['control-plane-', 'paris1'] })
   expect(fitText(text, { size: 24, width: 200 }).lines).toEqual([text])
-  expect(fitText(text, { size: 24, width: 80 }).lines[0]).toMatch(/^control.*…$/)
+  expect(fitText(text, { size: 24, width: 80 }).lines[0]).toMatch(/^con.*….*is1$/)
 })
 
 it('never exceeds the width or the number of lines', () => {

@@ -28,6 +28,8 @@ const MONO_ADVANCE_EM = 0.632
 export const measureText = (text: string, size: number, mono = false): number =>
   mono ? [...text].length * size * MONO_ADVANCE_EM : textWidth(text, size)
 
+export const fitsUncut = (text: string, width: number) => measureText(text, MIN_SIZE) <= width
+
 export function fitText(text: string, { size, width, lines = 1, mono }: FitOptions): { size: number; lines: string[] } {
   const fitsAt = (candidateSize: number) => (line: string) => measureText(line, candidateSize, mono) <= width
   if (width === Infinity || fitsAt(size)(text)) return { size, lines: [text] }
@@ -39,7 +41,13 @@ export function fitText(text: string, { size, width, lines = 1, mono }: FitOptio
   }
   const fits = fitsAt(smallest)
   const rows = wrap([...text], fits)
-  if (rows.length > lines) rows[lines - 1] = `${wrap([...rows[lines - 1]], line => fits(`${line}…`))[0]}…`
+  if (rows.length > lines) {
+    // The end is kept, since it tells `worker-01` from `worker-02`.
+    const [reversed] = wrap([...text].reverse(), part => fits(lines > 1 ? `…${part}` : `${part}…${part}`))
+    const end = [...reversed].reverse().join('')
+    const [start] = wrap([...rows[lines - 1]], part => fits(`${part}…${end}`))
+    rows[lines - 1] = fits(`${start}…${end}`) ? `${start}…${end}` : `…${end}`
+  }
   return { size: smallest, lines: rows.slice(0, lines) }
 }
 

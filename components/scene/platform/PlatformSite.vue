@@ -8,6 +8,7 @@ import { computed } from 'vue'
 import { plural } from '../../../sim/ui/numbers.ts'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { centreOf, inset, splitTop, type Box } from '../kit/layout.ts'
+import { fitsUncut } from '../kit/text.ts'
 import { isMap } from '../map/layout.ts'
 import { stableItems } from '../stable.ts'
 import { isOverloaded, isRestartingVms, outageOf, soleSpreadConstraintOf } from './contents.ts'
@@ -78,15 +79,10 @@ const pods = stableItems(() =>
 const nodes = computed(() =>
   siteLayout.value.nodes.map(({ name, box }) => {
     const node = view.nodes.find(each => each.name === name)!
-    const headingParts = [
-      name,
-      ...(detail ? [node.tainted && 'taint', nodeStatusText(node)] : [node.zone && `zone=${node.zone}`]),
-    ]
-    return {
-      node,
-      box,
-      heading: box.width < MIN_WIDTH_FOR_DETAILS ? node.name : headingParts.filter(Boolean).join(' · '),
-    }
+    const details = detail ? [node.tainted && 'taint', nodeStatusText(node)] : [node.zone && `zone=${node.zone}`]
+    const heading = [name, ...details].filter(Boolean).join(' · ')
+    const hasRoom = box.width >= MIN_WIDTH_FOR_DETAILS && (detail || fitsUncut(heading, box.width - 58))
+    return { node, box, heading: hasRoom ? heading : name }
   }),
 )
 const hasPodOf = (workload: string) => siteLayout.value.pods.some(({ name }) => podNamed(name).workload === workload)

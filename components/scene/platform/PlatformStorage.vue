@@ -38,9 +38,14 @@ const warning = computed(() =>
 const vote = computed(() => {
   const answer =
     storage.kind === 'witness' && view.stretchedStorage && !isVoteAwaited.value ? witnessAnswerOf(view) : null
-  return answer && !answer.isRefusal && !hidesVote ? `vote pour ${answer.site}` : ''
+  return answer && !answer.isRefusal && !hidesVote ? `pour ${answer.site}` : ''
 })
+/** Beside disks or pods, a witness must keep to its box. */
+const isDataSite = computed(() => view.stretchedStorage?.sites.includes(site) || view.nodes.some(n => n.site === site))
+const isLargeWitness = computed(() => storage.kind === 'witness' && !isDataSite.value)
+const chip = computed(() => (isLargeWitness.value && vote.value ? `vote ${vote.value}` : ''))
 const lines = computed(() => {
+  if (storage.kind === 'witness' && !isLargeWitness.value) return ['témoin', vote.value]
   if (storage.kind === 'witness') return vote.value ? ['témoin'] : ['témoin du', 'stockage']
   if (storage.kind !== 'copies') return [warning.value || 'disques']
   const vm = view.vms.find(({ name }) => name === storage.vm)!
@@ -55,7 +60,7 @@ const lines = computed(() => {
 const icon = computed(() => {
   const { x, y } = centreOf(storage.box)
   const textHeight = storage.kind === 'disks' ? 26 : 52
-  const height = (storage.box.height - textHeight) * (storage.kind === 'witness' ? 1.12 : 0.7)
+  const height = (storage.box.height - textHeight) * (isLargeWitness.value ? 1.12 : 0.7)
   return { x, y: y - textHeight / 2, size: Math.max(44, Math.min(104, storage.box.width * 0.6, height)) }
 })
 </script>
@@ -65,7 +70,7 @@ const icon = computed(() => {
     class="storage"
     :data-group="storage.kind"
     :box="storage.box"
-    :label="[...lines, vote, warning && '(disques)', ownerVm].filter(Boolean).join(' ')"
+    :label="[...lines, chip, warning && '(disques)', ownerVm].filter(Boolean).join(' ')"
     :interactive="interactive && ownerVm !== ''"
     @open="emit('open', ownerVm)"
   >
@@ -78,14 +83,15 @@ const icon = computed(() => {
       ><KitText
         :text="line"
         :x="icon.x"
-        :y="icon.y + icon.size * 0.55 + (storage.kind === 'witness' && !highlight ? 8 : 24) + i * 26"
+        :y="icon.y + icon.size * 0.55 + (isLargeWitness && !highlight ? 8 : 24) + i * 26"
         :size="24"
-        :width="storage.box.width + (storage.kind === 'witness' ? 24 : 0)"
+        :width="storage.box.width + (isLargeWitness ? 24 : vote ? -10 : 0)"
+        :tone="vote && i > 0 ? 'vote' : 'ink'"
       />{{ ' ' }}</template
     >
     <KitChip
-      v-if="vote"
-      :text="vote"
+      v-if="chip"
+      :text="chip"
       :x="icon.x"
       :y="icon.y + icon.size * 0.55 + (highlight ? 60 : 46)"
       :size="24"
