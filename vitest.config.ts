@@ -157,7 +157,8 @@ export default defineConfig({
           name: 'editorial',
           sequence: { groupOrder: 2 },
           include: ['tests/editorial/*/*.test.ts'],
-          exclude: LONG,
+          // Filming the whole talk takes minutes, and could only warn in CI.
+          exclude: SUITE === 'rest' ? [...LONG, 'tests/editorial/text/motion.test.ts'] : LONG,
         },
       },
     ],
