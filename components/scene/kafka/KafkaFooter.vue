@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** Draws what decides the fate of Kafka's records (settings, a command or an election), and the producers' results. */
+import { computed } from 'vue'
 import type { KafkaView } from '../../../sim/ui/kafka.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitIcon from '../kit/KitIcon.vue'
@@ -67,7 +68,7 @@ const producers = stableItems(() =>
       }
     }),
 )
-const isProducersBoxFree = stableComputed(() => producers.value.every(({ isBetweenSites }) => isBetweenSites))
+const isProducersBoxFree = computed(() => producers.value.every(({ isBetweenSites }) => isBetweenSites))
 const faces = stableComputed(() => {
   if (!isMap(layout) || producers.value.length !== 1) return []
   const row = facesOf(cluster.clients.find(({ kind }) => kind === 'producer')!)
