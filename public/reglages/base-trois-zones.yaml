@@ -1,5 +1,7 @@
 # La base sur trois zones, pour CloudNativePG 1.30 : une instance et un volume par zone.
-# Sans troisième site, n’en gardez que la commande qui double l’opérateur.
+# Sur deux sites, ne l’appliquez pas. Reprenez-en seulement la commande qui double l’opérateur,
+# max_slot_wal_keep_size, livenessProbeTimeout et smartShutdownTimeout. La copie reste asynchrone,
+# sinon la base attendrait le site absent. Un primaire coupé de la majorité perd donc des achats.
 #
 # Il faut : l’opérateur, ainsi qu’un worker et un stockage dans chaque zone.
 # Ensuite : boutique.yaml, qui règle aussi le DNS dont la base a besoin.

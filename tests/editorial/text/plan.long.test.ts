@@ -1,11 +1,12 @@
 /** What the slide `deja-etire` advises, played in the lab on every failure. Where chance decides, the worst counts. */
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { composeFile } from '../../../sim/architecture/compose.ts'
 import { failuresOf } from '../../../sim/architecture/failures.ts'
 import { worstOf } from '../../../sim/architecture/harm.ts'
 import { COMPARED, withSettings, type Architecture } from '../../../sim/architecture/settings.ts'
 import { architectureFiles } from '../../../sim/catalogue/architecture-files.ts'
 import { architectures } from '../../../sim/catalogue/architectures.ts'
+import { merge } from '../../../sim/catalogue/merge.ts'
 import { architectureWith, measureFailure } from '../../../sim/catalogue/outcomes.ts'
 
 const MINUTE = 60_000_000
@@ -43,14 +44,20 @@ const CASES: [string, Partial<Architecture>, Record<string, unknown>][] = [
   ],
 ]
 
-it.each(CASES)('plays %s', async (_, change, expected) => {
-  const architecture = withSettings(COMPARED.twoOne, change)
-  const scenario = await architectureWith(composeFile(architecture, architectureFiles), architectures.assumed)
-  const results: Record<string, string> = {}
-  for (const failure of failuresOf(architecture)) {
-    const worst = worstOf(await measureFailure(scenario, failure, architectures.assumed.vmStart))
-    const duration = Math.max(worst.api!, worst.shop!) < MINUTE ? 'short' : 'minutes'
-    results[failure] = `${worst.manual ? 'person' : duration} ${worst.databaseLoss}`
-  }
-  expect(results).toEqual(expected)
+/** What the header of base-trois-zones.yaml says to keep on two sites. */
+const ADVISED_DELAYS = { livenessProbeTimeout: '150s', smartShutdownTimeout: '0s' }
+
+describe.each([{}, ADVISED_DELAYS])('with the database delays %j', database => {
+  it.each(CASES)('plays %s', async (_, change, expected) => {
+    const architecture = withSettings(COMPARED.twoOne, change)
+    const file = merge(composeFile(architecture, architectureFiles), { description: { database } })
+    const scenario = await architectureWith(file, architectures.assumed)
+    const results: Record<string, string> = {}
+    for (const failure of failuresOf(architecture)) {
+      const worst = worstOf(await measureFailure(scenario, failure, architectures.assumed.vmStart))
+      const duration = Math.max(worst.api!, worst.shop!) < MINUTE ? 'short' : 'minutes'
+      results[failure] = `${worst.manual ? 'person' : duration} ${worst.databaseLoss}`
+    }
+    expect(results).toEqual(expected)
+  })
 })
