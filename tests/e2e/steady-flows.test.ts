@@ -74,7 +74,7 @@ it('prints the heartbeats, but no customer on its way', async () => {
   const page = pair.projector
   await page.emulateMedia({ media: 'print', reducedMotion: 'reduce' })
   expect(await slideOf(page, no).locator('.flow .message:visible').count()).toBe(2)
-  await page.goto(`${deck.url}labo`)
+  await pair.open(deck.slides.find(({ scenario }) => scenario === 'mono-cp-lost')!.no)
   const customer = page.locator(`.flow [data-from="${CUSTOMERS}"]`).first()
   await customer.waitFor({ state: 'attached' })
   expect(await customer.isVisible()).toBe(false)
