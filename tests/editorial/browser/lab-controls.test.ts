@@ -101,7 +101,7 @@ describe.each(SCREENS)('on %s', (_, screen) => {
       await plan.click()
       await expect.poll(() => parts.count()).toBe(1)
       await button(page, 'Fermer').click()
-      await button(page, '2/1').click()
+      await button(page, /^2\/1$/).click()
       await plan.click()
       await expect.poll(() => parts.count()).toBe(2)
       await page.getByRole('dialog').locator('a[href$="#fiche-3"]').click()
