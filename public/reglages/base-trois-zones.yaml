@@ -1,7 +1,8 @@
 # La base sur trois zones, pour CloudNativePG 1.30 : une instance et un volume par zone.
 # Sur deux sites, ne l’appliquez pas. Reprenez-en seulement la commande qui double l’opérateur,
 # max_slot_wal_keep_size, livenessProbeTimeout et smartShutdownTimeout. La copie reste asynchrone,
-# sinon la base attendrait le site absent. Un primaire coupé de la majorité perd donc des achats.
+# sinon la base attendrait le site absent. Coupé de la majorité, un primaire perd alors tout ce
+# qu’il confirme pendant ces deux délais : gardez-le sur le site majoritaire.
 #
 # Il faut : l’opérateur, ainsi qu’un worker et un stockage dans chaque zone.
 # Ensuite : boutique.yaml, qui règle aussi le DNS dont la base a besoin.
