@@ -42,6 +42,7 @@ const PLACES: [RegExp, string, Paste][] = [
   [/^title:/, 'scenarios/mon-kafka.yaml', append],
   [/^(?:caption|steps):/, 'drawings/chez-nous.yaml', append],
   [/^steps:/, PAGE, text => text.replace('routeAlias: notre-production\n', '$&clicks: 1\n')],
+  [/^steps:/, PAGE, text => text.replace(/routeAlias: notre-production\n[^]*?<!--[^.]*\./, '$& [click]')],
   [/^flowchart/, 'drawings/bascule.mmd', append],
   [/^<Schema/, PAGE, (text, example) => append(text, `---\nclicks: 1\n---\n\n# Bascule\n\n${example}`)],
 ]
