@@ -66,7 +66,7 @@ spec:
   # Le primaire s’arrête quand il ne joint plus ni l’API ni l’un de ses réplicas. Or il garde sa
   # connexion à un seul API server, qu’un lien coupé peut rendre muet pendant près de deux minutes.
   # Avec les 30 s par défaut, un primaire sain redémarrerait. Attendre ne perd aucun achat :
-  # sans réplica, il ne confirme rien.
+  # sans réplica, un primaire synchrone ne confirme rien.
   # Limite : coupé de tout, il répond encore aux lectures pendant ce délai.
   livenessProbeTimeout: 150
   # Ensuite, un primaire 1.30 garde encore ses sessions ouvertes pendant 180 s. C’est un défaut
