@@ -27,7 +27,7 @@
 #               labelSelector: { matchLabels: { k8s-app: kube-dns } }
 #               matchLabelKeys: [pod-template-hash]'
 #
-# Vérifiez leur place avec « kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide ».
+# Vérifiez ensuite que CoreDNS a bien un pod sur chacun de ces deux sites.
 # Refaites ces deux commandes après chaque « kubeadm upgrade », qui réinstalle CoreDNS.
 
 apiVersion: v1
