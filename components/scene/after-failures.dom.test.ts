@@ -59,6 +59,8 @@ it.each([
   ['es-no-tiebreaker', 0, 'cut A B, 90', ['…', 'cB', 'ne peut pas écrire', 'coupé', 'rétablissez', 'A–B']],
   ['edge-probe', 1, 'restore-site n1, 0.05', ['caisse 1', 'n’écrit plus', '…', 'n2', 'est primaire', 'attendez', '…']],
   ['edge-probe', 0, 'cut n1 n2, 8, lose-site n2, 3', ['…', 'périmée', 'perdu', 'n2', '…']],
+  // No write has failed yet.
+  ['edge-probe', 0, 'lose-site n1, 0.001', ['personne', 'n’écrit', '…']],
   ['edge-store', 0, 'lose-site Magasin, lose-site Siège, 3', ['…', 'rétablissez', 'Magasin', 'Siège']],
 ])('%s, cue %i, %s: %j', async (id, cue, steps, facts) => {
   expect((await play(id, cue, steps)).banner).toEqual(stating(...facts))

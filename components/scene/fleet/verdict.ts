@@ -29,10 +29,11 @@ export function verdictOf(view: FleetView, at: number): Verdict {
       detail: `ce qu’il confirme sera perdu au retour de ${successor.name}`,
       ...repairRemedy([successor.name], view.links),
     }
-  const failingGroups = users.filter(u => u.downSince >= 0 && !u.canWrite)
+  const failingGroups = users.filter(u => !u.canWrite)
   if (failingGroups.length > 0) {
-    const sinceText = `depuis ${briefText(Math.max(0, at - Math.min(...failingGroups.map(u => u.downSince))))}`
-    // Just after the primary is lost, the other site's users have yet to notice.
+    // An outage is timed from its first failed write, which may be yet to come.
+    const starts = failingGroups.map(u => u.downSince).filter(start => start >= 0)
+    const sinceText = starts.length > 0 ? ` depuis ${briefText(Math.max(0, at - Math.min(...starts)))}` : ''
     const areSomeServed = failingGroups.length < users.length
     const isPartial = areSomeServed && primary !== undefined
     const who = areSomeServed ? `« ${failingGroups.map(u => u.name).join(', ')} » n’écrit plus` : 'Personne n’écrit'
@@ -40,7 +41,7 @@ export function verdictOf(view: FleetView, at: number): Verdict {
     const isStuck = failover === 'person' || (failover === 'operator' && clusters.some(c => !c.decides))
     return {
       tone: isStuck ? 'bad' : 'waiting',
-      headline: `${who} ${sinceText}${isPartial ? ` ; ${primary} est primaire` : ''}`,
+      headline: `${who}${sinceText}${isPartial ? ` ; ${primary} est primaire` : ''}`,
       spoken: `${who}.`,
       ...(isPartial ? { isPartialOutage: true } : {}),
       ...repairRemedy(
