@@ -27,6 +27,8 @@ export async function openPair(deck: Deck, options?: BrowserContextOptions): Pro
     browserErrors,
     settle: settleBoth,
     async open(no, click = 0) {
+      // A presenter's window that opens beside a projector goes to the projector's slide.
+      await projector.goto('about:blank')
       await presenter.goto(`${deck.url}presenter/${no}?clicks=${click}`)
       await projector.goto(`${deck.url}${no}?clicks=${click}`)
       await settleBoth(no, click)
