@@ -43,7 +43,7 @@ beforeAll(async () => {
   deck = await startDeck()
   standalone = await openEntry(deck.browser, fileURLToPath(new URL('pages/share.ts', import.meta.url)))
   await standalone.page.evaluate(() => document.fonts.ready)
-  blankPage = await deck.browser.newPage({ viewport: { width: 800, height: 600 } })
+  blankPage = await deck.browser.newPage({ viewport: { width: 1280, height: 720 } })
   blankPage.setDefaultTimeout(TIMEOUT_MS)
 })
 afterAll(() => deck?.close())
@@ -109,10 +109,10 @@ it('exports a self-contained SVG with a text alternative, which looks like the s
 
   const sceneScreenshot = await standalone.page.locator('#app').screenshot()
   await blankPage.setContent(
-    `<body style="margin:0;background:#fbfaf7"><img style="display:block;width:644px;height:400px;object-fit:contain" src="data:image/svg+xml;base64,${Buffer.from(svg).toString('base64')}">`,
+    `<body style="margin:0;background:#fbfaf7"><img style="display:block" src="data:image/svg+xml;base64,${Buffer.from(svg).toString('base64')}">`,
   )
   const exportScreenshot = await blankPage.locator('img').screenshot()
-  const blank = await blankPage.screenshot({ clip: { x: 0, y: 420, width: 600, height: 100 } })
+  const blank = await blankPage.screenshot({ clip: { x: 0, y: 620, width: 600, height: 100 } })
   expect(await pixelDifference(sceneScreenshot, exportScreenshot)).toBeLessThan(0.025)
   // Control: a blank image must differ much more.
   expect(await pixelDifference(sceneScreenshot, blank)).toBeGreaterThan(0.1)

@@ -20,10 +20,9 @@ const run = openRun(etcd, scenario)
 // The cluster's state at the scenario's third caption.
 const { view, at } = frameAt<EtcdView>(run, cueInstant(run, 2))
 const host = document.querySelector<HTMLElement>('#app')!
-host.style.cssText =
-  'box-sizing:border-box;width:644px;height:400px;background:#fbfaf7;font-family:"Atkinson Hyperlegible Next Variable",sans-serif'
-// The same margin as the exported image, so that the two can be compared.
-host.style.padding = `${(600 * MARGIN) / (CANVAS.width + 2 * MARGIN)}px`
+host.style.cssText = 'background:#fbfaf7;font-family:"Atkinson Hyperlegible Next Variable",sans-serif'
+// The size and margin of the exported image. Scaling would shift the two by a fraction of a pixel.
+Object.assign(host.style, { width: `${CANVAS.width}px`, height: `${CANVAS.height}px`, padding: `${MARGIN}px` })
 const app = createApp(renderer.scene, { view, at, interactive: true })
 app.mount(host)
 
