@@ -14,7 +14,7 @@ import { isWitnessAssumed, rankedSiteNames } from './infrastructure.ts'
 import { drawMembers } from './members.ts'
 import { animateProduct, type Layout } from './product-simulations.ts'
 import { searchOrders } from './search.ts'
-import { shortenNames } from './short-names.ts'
+import { withShortNames } from './short-names.ts'
 import { compareWorstFirst, LOSS_AT, simulateLoss, startSimulation, type Loss, type Order } from './site-loss.ts'
 import { indexSites } from './sites.ts'
 import { applicationIdOf, productOf } from './traits.ts'
@@ -103,13 +103,10 @@ function animatePods(setup: Setup, site: string, target?: Workload): LossAnimati
   captureStep(true)
   const usedNodes = new Set(steps.flatMap(step => step.view.pods.map(pod => pod.node)))
   const drawn = steps.map(step => ({ ...step, view: keepNodes(step.view, usedNodes) }))
-  const { sites, vms } = drawn[0].view
-  const voters = vms.filter(vm => vm.role === 'control-plane')
-  const names = new Map([...shortenNames(sites), ...shortenNames(vms), ...shortenNames(voters, 'cp ')])
   return {
     world: platform.id,
     assumption: isWitnessAssumed(setup) ? 'La scène suppose le témoin du stockage sur un troisième site.' : undefined,
-    steps: JSON.parse(JSON.stringify(drawn).replace(/[\w.-]+/g, word => names.get(word) ?? word)) as typeof drawn,
+    steps: withShortNames(drawn, drawn[0].view),
   }
 }
 
