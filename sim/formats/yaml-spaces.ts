@@ -1,4 +1,8 @@
-/** YAML takes a no-break space for a letter. French keyboards and web pages put them where it needs a space. */
+/**
+ * YAML takes a no-break space for a letter. French keyboards and web pages put them where it needs a space, but
+ * captions need theirs. To tell the two apart, the file is copied token by token before it is parsed.
+ * As in YAML's specification, “flow” means inside brackets, and “block” outside.
+ */
 
 const NO_BREAK_SPACES = /[\u00A0\u202F]/g
 const QUOTED = /"(?:[^"\\]|\\[^])*"|'(?:[^']|'')*'/y
@@ -14,6 +18,7 @@ const SENTENCE = /(?:\p{Lu}\p{Ll}|[\p{L}’]+ \p{L})[^:\n]*\s:[\u00A0\u202F][^\s
 /** Replaces the no-break spaces between keys, values and punctuation. Texts and positions do not change. */
 export function withPlainSpaces(yaml: string): string {
   if (yaml.search(NO_BREAK_SPACES) < 0) return yaml
+  /** Its length is also the reading position in `yaml`. */
   let result = ''
   const openBrackets: string[] = []
   /** Of the last key or dash outside brackets. */
@@ -25,6 +30,7 @@ export function withPlainSpaces(yaml: string): string {
     pattern.lastIndex = result.length
     return pattern.exec(yaml)?.[0] ?? ''
   }
+  /** Returns the token that was copied, or '' if the pattern does not match here. */
   function copy(pattern: RegExp, convert = (text: string) => text): string {
     const text = peek(pattern)
     result += convert(text)
@@ -41,7 +47,7 @@ export function withPlainSpaces(yaml: string): string {
     const column = result.length - lineStart
     const isText = followsKey || (column > parentColumn && peek(SENTENCE))
     if (!isText && (copy(/-(?!\S)/y) || copyKey(BLOCK_KEY))) parentColumn = column
-    else if (!copy(QUOTED, reindent)) copy(new RegExp(`.+(?:\\s*\n[^\\S\n]{${parentColumn + 1}}.*)*`, 'y'), reindent)
+    else if (!copy(QUOTED, reindent)) copy(blockTextPattern(parentColumn + 1), reindent)
   }
   function copyFlowPart(): void {
     if (copy(/[\]}]/y)) openBrackets.pop()
@@ -65,5 +71,8 @@ export function withPlainSpaces(yaml: string): string {
   }
   return result
 }
+
+/** The rest of the line, and the following lines that have at least this indentation. */
+const blockTextPattern = (indentation: number) => new RegExp(String.raw`.+(?:\s*\n[^\S\n]{${indentation}}.*)*`, 'y')
 
 const toSpaces = (text: string) => text.replace(NO_BREAK_SPACES, ' ')
