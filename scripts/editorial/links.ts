@@ -6,7 +6,7 @@ import { mapMarkdownImages } from '../build/images/references.ts'
 import { linkedAlias } from '../build/reading/links.ts'
 import { planOf } from '../build/reading/order.ts'
 import type { AllSlides } from './all-slides.ts'
-import { placeOf, PUBLISHED_DOCUMENTS, readSource, withoutCode } from './source-lines.ts'
+import { placeOf, PUBLISHED_DOCUMENTS, readSource, SUMMARY_FILE, withoutCode } from './source-lines.ts'
 
 /** The target of `[words](target)`, `[label]: target`, `<a href="target">` or `<Link to="target">`. */
 const LINK = new RegExp(
@@ -19,6 +19,9 @@ const LINK = new RegExp(
   'gm',
 )
 
+/** The sheet that we ship links to these slides. It must also suit a deck written for 1.0, which may not have them. */
+const OPTIONAL_IN_SUMMARY = ['deja-etire', 'vers-deux-clusters', 'kafka-trois-sites']
+
 export function checkLinks(slides: readonly SourceSlide[], { shown, hidden }: AllSlides, root: string): Problem[] {
   const [known, hiddenAliases] = [shown, hidden].map(list => list.flatMap(({ frontmatter }) => aliasesOf(frontmatter)))
   const sources = [...slides, ...PUBLISHED_DOCUMENTS.map(file => readSource(root, file))]
@@ -26,11 +29,13 @@ export function checkLinks(slides: readonly SourceSlide[], { shown, hidden }: Al
     [...withoutImages(withoutCode(source.raw)).matchAll(LINK)].flatMap(({ 0: target, index }) => {
       const alias = linkedAlias(target)
       if (alias === undefined || known.includes(alias)) return []
+      const place = placeOf(source, index)
       const advisory = hiddenAliases.includes(alias)
+      if (!advisory && place.file === SUMMARY_FILE && OPTIONAL_IN_SUMMARY.includes(alias)) return []
       const cause = advisory
         ? 'mène à une diapositive masquée : il n’en reste que les mots, relisez sa phrase'
         : `ne mène à aucune diapositive : ${adviceFor(alias, known)}`
-      return { ...placeOf(source, index), message: `le lien « ${target} » ${cause}`, advisory }
+      return { ...place, message: `le lien « ${target} » ${cause}`, advisory }
     }),
   )
 }

@@ -50,6 +50,11 @@ describe('links', () => {
     )
   })
 
+  it('of the shipped sheet do not fail a deck that lacks their slides', async () => {
+    const link = '[a](#deja-etire)'
+    expect(await problemsAbout(/lien/, deckWith(link, { 'docs/fiche.md': link }))).toEqual(matching(/^slides.md:8: /))
+  })
+
   it('to a hidden slide or chapter say so', async () => {
     expect(await problemsAbout(/lien/, deckWith('[a](#cachee)\n[b](#lointaine)'))).toEqual(
       matching(/:8: .*masquée/, /:9: .*masquée/),
