@@ -78,7 +78,7 @@ const open = createMenuOpener<Target>(emit, layout)
         :place="layout.nodes[node.name]"
         :shows-votes="showsVotes && !awaitsTiebreaker"
         :timer="drawOf(view, node, at)?.remaining"
-        :is-only-voter="node.voter && view.cluster?.voters.length === 1 && view.minimumMasterNodes === 0"
+        :is-only-voter="node.voter && view.cluster?.voters.length === 1"
         :highlight="focus?.includes(node.name)"
         @open="open({ kind: 'node', name: node.name }, layout.nodes[node.name].centre)"
       />

@@ -142,6 +142,9 @@ function healthLines(view: ElasticView): OutcomeLine[] {
   if (!cluster) return []
   if (masters.length === 0)
     return countReachableVoters(view, cluster.voters) < cluster.quorum ? [{ text: 'quorum perdu', tone: 'bad' }] : []
+  // Before version 7, each master may keep a cluster of its own, so neither health describes the index.
+  if (masters.length > 1 && view.minimumMasterNodes > 0)
+    return [{ text: `${masters.length} clusters\u00A0: un par master`, tone: 'bad' }]
   const [{ health, shards }] = masters
   // Health stays green until the master notices the failure.
   const unreachable = shards.filter(copy => isUnreachable(view, shards, copy))

@@ -225,7 +225,7 @@ function nodeView(state: ElasticState, kernel: Kernel, node: NodeState, newest: 
     accepted: node.acceptedState.version,
     applied: node.appliedState?.version ?? 0,
     master: isRunning ? nameOf(state, node.leader) : '',
-    voter: (newest ?? node.acceptedState).votingConfig.includes(node.index),
+    voter: votersOf(state, newest ?? node.acceptedState).includes(node.index),
     blocked: isWriteBlocked(node),
     votes: isRunning && mode === Mode.Candidate ? node.joins.length : 0,
     votedFor: isRunning && node.lastJoin?.term === term ? nameOf(state, node.lastJoin.to) : '',
@@ -248,6 +248,12 @@ function nodeView(state: ElasticState, kernel: Kernel, node: NodeState, newest: 
   }
 }
 
+/** Before version 7 there is no voting configuration: every master-eligible node votes. */
+function votersOf({ settings, nodes }: ElasticState, cluster: ClusterState): readonly number[] {
+  if (settings.minimumMasterNodes === null) return cluster.votingConfig
+  return nodes.filter(node => node.isMasterEligible).map(node => node.index)
+}
+
 function clusterView(state: ElasticState, { now }: Kernel, cluster: ClusterState): ClusterView {
   const { minimumMasterNodes } = state.settings
   return {
@@ -256,7 +262,7 @@ function clusterView(state: ElasticState, { now }: Kernel, cluster: ClusterState
     version: cluster.version,
     health: HEALTHS[healthOf(cluster)],
     nodes: cluster.nodes.map(n => nameOf(state, n)),
-    voters: cluster.votingConfig.map(n => nameOf(state, n)),
+    voters: votersOf(state, cluster).map(n => nameOf(state, n)),
     quorum: minimumMasterNodes ?? Math.floor(cluster.votingConfig.length / 2) + 1,
     shards: cluster.shards.flatMap(({ indexId, shardId, copies }) =>
       copies
