@@ -50,6 +50,7 @@ it.each([
   ],
   ['kafka-two-two', 0, 'lose-site B, 20', ['…', 'b1', 'attend', 'b3', 'écarter', 'rétablissez', 'B']],
   ['kafka-two-two', 0, 'cut A Clients, 5', ['…', 'b1', 'injoignable', 'rétablissez', 'A–Clients']],
+  ['kafka-two-two', 0, 'cut B Clients, 5', ['on écrit', '…', 'malgré', 'coupé']],
   ['kafka-three-sites', 0, 'cut B C, lose-site A, 20', ['…', 1, 3, 2, 'rétablissez', 'A', 'B–C', '…']],
   // Only B has the current copies.
   ['kafka-third-controller', 0, 'lose-site A, 60, lose-site B, 20', ['…', 'rétablissez', 'A', 'B', 'sinon', '…']],
@@ -74,6 +75,8 @@ it.each([
   ['es-tiebreaker', 1, 'cut A B, 0.1', '1 copie injoignable'],
   ['es-tiebreaker', 2, '0', '1 primaire injoignable'],
   ['es-tiebreaker', 3, 'lose-site B, 1', /écrit avant la panne.*pas de master, il faut 2 voix sur 3,/],
+  ['es-minimum-master-nodes', 0, '0', 'es-a1 master : 2 voix sur 2'],
+  ['es-minimum-master-nodes', 0, 'cut A B, 90', /2 masters.*2 clusters/],
   // The witness has run, although it never learnt of a term.
   ['es-tiebreaker', 0, 'lose-site A, 1, restore-site C, 1, lose-site C, 1', /Site C.{0,3}éteint/],
   // Including those that n1 confirmed after n2 had replaced it.
@@ -82,6 +85,16 @@ it.each([
   const { scene, description } = await (await play(id, cue, steps)).draw()
   const labels = [...scene.querySelectorAll('.site-name')].map(site => site.getAttribute('aria-label'))
   expect(`${labels} ${scene.textContent} ${description.lead}`.replace(/\s+/g, ' ')).toMatch(text)
+})
+
+it.each([
+  ['success once the leader is lost', 'lose-site A, 1', 'good'],
+  ['failure once writes are back', 'cut B Clients, 180, lose-site A, 180, restore-site A, 180', 'bad'],
+])('greys the face of a past Kafka %s', async (_, steps, formerTone) => {
+  const { scene } = await (await play('kafka-third-controller', 0, steps)).draw()
+  const faces = scene.querySelector('.faces')!.innerHTML
+  expect(faces).toContain('var(--ink-quiet)')
+  expect(faces).not.toContain(`var(--${formerTone})`)
 })
 
 it('does not call forgotten the writes that came after a member’s panic', async () => {

@@ -35,7 +35,7 @@ const BY_WORLD: Partial<Record<string, Entry[]>> = {
   'platform': PLATFORM,
   'platform-etcd': PLATFORM,
   'kafka': [
-    [icon('hard-drives'), 'Un broker ; l’ISR est dans le cadre doré'],
+    [icon('hard-drives'), 'Un broker ; ceux de l’ISR sont encadrés'],
     [voter(), 'Un contrôleur : une voix'],
     [icon('crown', 'crown'), 'Le leader, ou le contrôleur actif'],
     [icon('package', 'good'), 'Un message confirmé'],

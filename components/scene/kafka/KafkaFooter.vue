@@ -71,7 +71,10 @@ const producers = stableItems(() =>
 const isProducersBoxFree = computed(() => producers.value.every(({ isBetweenSites }) => isBetweenSites))
 const faces = stableComputed(() => {
   if (!isMap(layout) || producers.value.length !== 1) return []
-  const row = facesOf(cluster.clients.find(({ kind }) => kind === 'producer')!)
+  const row = facesOf(
+    cluster,
+    cluster.clients.find(({ kind }) => kind === 'producer')!,
+  )
   const [size, y] = [Math.min(FACE_SIZE, layout.result.width / row.length), layout.rows.requests]
   return row.map((face, i) => ({ ...face, size, y, x: layout.width / 2 + (i - (row.length - 1) / 2) * size }))
 })

@@ -80,16 +80,23 @@ export function mapResultOf(view: KafkaView, [total, worst, third]: readonly Out
   return { headline: worst.text.split(',')[0], detail: total.text, tone: worst.tone, ...loss }
 }
 
-/** One per recent record, in the order of the logs. A loss is counted among the answered records only. */
-export const facesOf = ({ sent, counts }: ClientView) =>
-  sent
-    .filter(({ fate }) => fate !== 'waiting' || counts.lost === 0)
+/**
+ * One per recent record, in the order of the logs. A loss is counted among the answered records only. An answer is grey
+ * once it would mislead: a success from before the outage, or a failure from before the recovery.
+ */
+export function facesOf({ partitions }: KafkaView, client: ClientView) {
+  const hasRecovered = lastAnswer(client)?.fate === 'acknowledged'
+  return client.sent
+    .filter(({ fate }) => fate !== 'waiting' || client.counts.lost === 0)
     .slice(-MAX_FACES)
-    .map(({ fate }) => {
+    .map(({ fate, partition }) => {
       if (fate === 'waiting') return { name: 'smiley-meh', tone: 'warning' } as const
-      if (['lost', 'refused', 'unknown'].includes(fate)) return { name: 'smiley-sad', tone: 'bad' } as const
-      return { name: 'smiley', tone: 'good' } as const
+      if (['lost', 'refused', 'unknown'].includes(fate))
+        return { name: 'smiley-sad', tone: hasRecovered && fate !== 'lost' ? 'quiet' : 'bad' } as const
+      const hasLeader = partitions.some(({ name, led }) => name === partition && led)
+      return { name: 'smiley', tone: hasLeader ? 'good' : 'quiet' } as const
     })
+}
 
 /** The tally of the best-placed controller, while its cluster has no active one. */
 export function electionOf({ controllers, quorums }: KafkaView) {

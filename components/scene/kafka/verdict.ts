@@ -77,7 +77,9 @@ function describeHealth(view: KafkaView, at: number): Verdict {
       ? `${copiesText(underReplicated.isr.length)} à jour sur ${underReplicated.replicas}, c’est assez`
       : [...view.brokers, ...view.controllers].some(({ status }) => status !== 'up') && DESPITE_FAILURE,
     // The scene does not show the state of a link to a lost site.
-    links: view.links.filter(({ from, to }) => ![from, to].some(site => siteHeading(view, site).lost)),
+    links: view.links.filter(
+      ({ from, to }) => ![from, to].some(site => site !== 'Clients' && siteHeading(view, site).lost),
+    ),
     healthyDetail: 'toutes les copies sont à jour',
   })
   if (verdict.tone === 'good') return verdict
