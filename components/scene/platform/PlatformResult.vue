@@ -42,7 +42,8 @@ const growthPoint = computed(() =>
   map ? centreOf(map.middle) : { ...centreOf(box), x: area.value.x + area.value.width + 76 },
 )
 const applications = computed(() => {
-  if (podGroupingOf(view) !== 'workload') return []
+  const isLossTheOnlyFault = lossLine.value && view.workloads.every(({ alive }) => alive > 0)
+  if (podGroupingOf(view) !== 'workload' || isLossTheOnlyFault) return []
   const cells = grid(area.value, view.workloads.length, map && 1)
   // On the map, the customers' workload is last, on the lane of their requests.
   const rankOf = (name: string) => Number(map !== undefined && name === view.service?.workload)
@@ -67,9 +68,9 @@ const lossLine = computed(() => {
 })
 const customersLine = computed(() => lossLine.value || customersText(view.service!))
 const shownLine = computed(() => (isBehind.value ? ' ' : customersLine.value))
-/** The sentence breaks before what happens to the customers. */
+/** The sentence breaks before what happens to the customers, or before what etcd has lost. */
 const mapLines = computed(() => {
-  const [headline, detail] = shownLine.value.split(/ (?=sans |servi|attendent|perdu)/)
+  const [headline, detail] = shownLine.value.split(/ (?=sans |servi|attendent|perdue?s?$)|(?<=a perdu) /)
   const { failed, degraded } = traffic.value
   const tone = failed > 0 || lossLine.value ? 'bad' : degraded > 0 ? 'warning' : 'good'
   return { headline, detail, tone: highlight || lossLine.value ? tone : undefined } as const

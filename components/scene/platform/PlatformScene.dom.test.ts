@@ -44,6 +44,16 @@ describe('the scene', () => {
     expect(scene.get('.users').text()).toMatch(/1\D+3/)
   })
 
+  it('tells a loss in place of the applications, once they all run', () => {
+    const view = viewAt(playScenario('site-loss'), 0)
+    expect(draw(view).get('.users').text()).toBe('')
+    expect(
+      draw({ ...view, service: { ...view.service!, lost: 12 } })
+        .get('.users')
+        .text(),
+    ).toMatch(/12\D+perdu/)
+  })
+
   it('keeps the clock on a narrow canvas where every site has a control plane', () => {
     const { view } = startRun(threeSites(1, 1, { settings: { startsAt: 11 * HOUR } }))
     const scene = mount(PlatformScene, { props: { view: view(), at: 0, interactive: false, narrow: true } })

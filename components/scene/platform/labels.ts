@@ -154,10 +154,14 @@ export const lostRequestsOf = ({ service, managedDatabase }: PlatformView) =>
 
 /** What was confirmed and is gone for good; empty if nothing is. */
 export function lossText(view: PlatformView): string {
-  const [lostRequests, rollback] = [lostRequestsOf(view), etcdRollbackOf(view)]
+  const lostRequests = lostRequestsOf(view)
   const [one, several] =
     drawingOf(view) === 'requests' ? ['achat perdu', 'achats perdus'] : ['requête perdue', 'requêtes perdues']
-  if (lostRequests > 0) return `${countText(lostRequests)} ${lostRequests > 1 ? several : one}`
+  return lostRequests > 0 ? `${countText(lostRequests)} ${lostRequests > 1 ? several : one}` : etcdLossText(view)
+}
+
+export function etcdLossText(view: PlatformView): string {
+  const rollback = etcdRollbackOf(view)
   if (rollback > 0) return `etcd a perdu ${elapsedText(rollback)}`
   return view.store?.lostWrites ? 'etcd a perdu des écritures' : ''
 }

@@ -2,6 +2,7 @@
 import { mount } from '@vue/test-utils'
 import { shallowRef } from 'vue'
 import { describe, expect, it } from 'vitest'
+import { MINUTE } from '../../../../sim/kernel/time.ts'
 import type { PlatformAction } from '../../../../sim/worlds/platform/actions.ts'
 import type { PlatformDescription } from '../../../../sim/worlds/platform/description.ts'
 import type { PlatformView } from '../../../../sim/worlds/platform/view.ts'
@@ -140,6 +141,14 @@ it('counts the purchases that only A has, and shows the operator before its prom
   expect(promoting.service!.lost).toBe(0)
   const count = Number(draw(promoting).get('.users').text().replaceAll(/\D/g, ''))
   expect(count / promoting.service!.served).toBeCloseTo(seconds[views.indexOf(promoting)], -1)
+})
+
+it('tells how far back a restored etcd has gone', () => {
+  const [view] = viewsAfter(shop(), [], 0)
+  const recoveries = [{ ...view.recoveries[0], rpo: 43 * MINUTE }]
+  const restored = { ...view, recoveries, controlPlane: { ...view.controlPlane, members: 1, up: 1, quorum: 1 } }
+  expect(draw(view).find('.loss').exists()).toBe(false)
+  expect(draw(restored).get('.loss').text()).toMatch(/etcd\D+43/)
 })
 
 describe('a database that is made synchronous after losing purchases', () => {

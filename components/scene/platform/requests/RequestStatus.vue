@@ -13,7 +13,7 @@ import KitText from '../../kit/KitText.vue'
 import { centreOf, grid, splitLeft } from '../../kit/layout.ts'
 import { isMap } from '../../map/layout.ts'
 import MapVerdict from '../../map/MapVerdict.vue'
-import { apiStatusOf, everyLossText, nodeStatusText } from '../labels.ts'
+import { apiStatusOf, etcdLossText, everyLossText, nodeStatusText } from '../labels.ts'
 import { tallyOf } from '../votes.ts'
 import { UPRIGHT, type RequestLayout } from './layout.ts'
 import type { Parts } from './parts.ts'
@@ -41,7 +41,8 @@ const api = computed(() => {
   return { text, tone }
 })
 const tally = computed(() => tallyOf(view))
-const loss = computed(() => (parts.comparison || view.store?.isSplit ? everyLossText(view) : ''))
+/** Outside a comparison, lost purchases are counted above the faces. */
+const loss = computed(() => (parts.comparison || view.store?.isSplit ? everyLossText(view) : etcdLossText(view)))
 const boxes = computed(() => {
   const { footer } = layout
   if (!isMap(layout)) {
