@@ -11,6 +11,7 @@ import { ADMINISTRATOR } from '../kit/message-ends.ts'
 import { shorten } from '../lanes/routes.ts'
 import { isMap } from '../map/layout.ts'
 import type { Command } from './command.ts'
+import { isSiteLost } from './contents.ts'
 import { apiStatusOf } from './labels.ts'
 import { siteLayoutOf, vmBox, type PlatformLayout } from './layout.ts'
 import { routeBetweenMembers } from './votes.ts'
@@ -67,7 +68,8 @@ const status = computed(() => {
   if (!isMap(layout) || !note || hasOperatorOnTop || layout.grouping === 'node' || !view.service) return null
   if (view.controlPlane.answers) return null
   const { text, tone } = apiStatusOf(view)
-  return { text, tone, ...centreOf(note), width: note.width }
+  const colours = { 'on-dark': isSiteLost(view, command.receiver.site) }
+  return { text, tone, ...centreOf(note), width: note.width, class: colours }
 })
 </script>
 

@@ -46,7 +46,7 @@ const isLargeWitness = computed(() => storage.kind === 'witness' && !isDataSite.
 const chip = computed(() => (isLargeWitness.value && vote.value ? `vote ${vote.value}` : ''))
 const lines = computed(() => {
   if (storage.kind === 'witness' && !isLargeWitness.value) return ['témoin', vote.value]
-  if (storage.kind === 'witness') return vote.value ? ['témoin'] : ['témoin du', 'stockage']
+  if (storage.kind === 'witness') return vote.value || lost ? ['témoin'] : ['témoin du', 'stockage']
   if (storage.kind !== 'copies') return [warning.value || 'disques']
   const vm = view.vms.find(({ name }) => name === storage.vm)!
   const { kind, takenAt } = vm.copies.find(copy => copy.kind === storage.copy)!
@@ -83,7 +83,7 @@ const icon = computed(() => {
       ><KitText
         :text="line"
         :x="icon.x"
-        :y="icon.y + icon.size * 0.55 + (isLargeWitness && !highlight ? 8 : 24) + i * 26"
+        :y="icon.y + icon.size * 0.55 + (isLargeWitness && !highlight && !lost ? 8 : 24) + i * 26"
         :size="24"
         :width="storage.box.width + (isLargeWitness ? 24 : vote ? -10 : 0)"
         :tone="vote && i > 0 ? 'vote' : 'ink'"

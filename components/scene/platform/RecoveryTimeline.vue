@@ -42,14 +42,14 @@ const spans = computed(() => {
     const sideX = side * (halfWidth.value + SIDE_WIDTH / 2)
     return {
       textPlace: isWide.value
-        ? { x: sideX, y: 6, width: SIDE_WIDTH - 16 }
+        ? { x: sideX, y: 0, width: SIDE_WIDTH - 16 }
         : ({
             x: side * 20,
             y: 40,
             width: halfWidth.value - ACRONYM_WIDTH - 28,
             anchor: side < 0 ? 'end' : 'start',
           } as const),
-      acronymPlace: isWide.value ? { x: sideX, y: -40 } : { x: side * (halfWidth.value - ACRONYM_WIDTH / 2), y: 42 },
+      acronymPlace: isWide.value ? { x: sideX, y: -44 } : { x: side * (halfWidth.value - ACRONYM_WIDTH / 2), y: 42 },
       bar: { x: Math.min(0, side * width), y: -14, width, height: 28 },
       markX: side * Math.max(MIN_LABEL_DISTANCE, Math.min(width, halfWidth.value - MIN_LABEL_DISTANCE / 2)),
     }

@@ -114,10 +114,10 @@ const witnessVote: Source = (view, map) => {
   return { ...alongLane(map, `vote pour ${answer.site}`, centreOf(map.middle).x, to), tone: 'vote' }
 }
 
-/** Above the VMs, which draw their own arrows from the disks. */
+/** Above the VMs, which draw their own arrows from the disks. A load gauge leaves it no room. */
 const restart: Source = (view, map) => {
   const site = runningSidesOf(view, map).find(({ site }) => isRestartingVms(view, site))?.site
-  if (!site) return undefined
+  if (!site || siteLayoutOf(map, site).load) return undefined
   const leader = view.store?.members.find(({ role }) => role === 'leader')
   const isTopTaken =
     siteLayoutOf(map, site).hasOperatorOnTop || view.vms.some(vm => vm.name === leader?.name && vm.site === site)
