@@ -74,7 +74,9 @@ const lossIsReported: PlatformProperty = (now, past) => {
   const missingAtCue = (past[0] ?? now).evidence.missingRequests
   if (missingRequests > missingAtCue && managedDatabase?.isSynchronous) return 'a synchronous database has lost writes'
   const hasEtcdGoneBack = now.stage !== 'changing' && controlPlane.answers && revision < highestRevision
-  return (missingRequests > 0 || hasEtcdGoneBack) && now.verdict.tone === 'good' && `${bannerOf(now)} after a loss`
+  // Such a story has told that loss, and plays the failure again with a new count.
+  const hasLostRequests = missingRequests > (managedDatabase?.isSynchronous ? missingAtCue : 0)
+  return (hasLostRequests || hasEtcdGoneBack) && now.verdict.tone === 'good' && `${bannerOf(now)} after a loss`
 }
 
 const onePrimaryRemains: PlatformProperty = ({ view, stage }) =>
