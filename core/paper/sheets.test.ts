@@ -42,6 +42,13 @@ it('leaves the last sheet short rather than another one too blank', () => {
   expect(firstsOf(33)).toEqual([0, 2])
 })
 
+it('breaks at a last resort to avoid a blank, but not to save a sheet', () => {
+  const firstsOf = (heights: number[], maxBlank?: number) =>
+    paginate(heights, 100, { maxBlank, lastResorts: [false, false, true] }).map(({ from }) => from)
+  expect(firstsOf([10, 80, 10, 60, 90], 33)).toEqual([0, 2, 4])
+  expect(firstsOf([50, 50, 10, 90])).toEqual([0, 1, 3])
+})
+
 it('avoids a costly break, unless that takes another sheet', () => {
   const firstsOf = (heights: number[]) => paginate(heights, 100, { breakCosts: [0, 50, 0] }).map(({ from }) => from)
   expect(firstsOf([50, 10, 45])).toEqual([0, 2])

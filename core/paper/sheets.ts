@@ -13,6 +13,8 @@ interface Options {
   readonly maxBlank?: number
   /** By item: starting a sheet with it is as bad as leaving this much height unused. */
   readonly breakCosts?: readonly number[]
+  /** By item: true if it may start a sheet only to avoid more than `maxBlank`. */
+  readonly lastResorts?: readonly boolean[]
 }
 
 /**
@@ -22,11 +24,11 @@ interface Options {
 export function paginate(
   heights: readonly number[],
   pageHeight: number,
-  { gaps = [], maxBlank = Infinity, breakCosts = [] }: Options = {},
+  { gaps = [], maxBlank = Infinity, breakCosts = [], lastResorts = [] }: Options = {},
 ): SheetRange[] {
   // Dynamic programming: `best[n]` is the best layout of the first n items, whose last sheet starts at `from`.
   // `unevenness` is the sum of the squares of each sheet's unused height and break cost.
-  const best = [{ tooBlankCount: 0, sheetCount: 0, unevenness: 0, from: 0 }]
+  const best = [{ tooBlankCount: 0, lastResortCount: 0, sheetCount: 0, unevenness: 0, from: 0 }]
   for (let to = 1; to <= heights.length; to++) {
     const layouts = []
     let blank = pageHeight + (gaps[to - 1] ?? 0)
@@ -35,13 +37,18 @@ export function paginate(
       if (blank < 0 && from < to - 1) break
       layouts.push({
         tooBlankCount: best[from].tooBlankCount + Number(blank > maxBlank && to < heights.length),
+        lastResortCount: best[from].lastResortCount + (lastResorts[from] ? 1 : 0),
         sheetCount: best[from].sheetCount + 1,
         unevenness: best[from].unevenness + blank ** 2 + (breakCosts[from] ?? 0) ** 2,
         from,
       })
     }
     best[to] = layouts.sort(
-      (a, b) => a.tooBlankCount - b.tooBlankCount || a.sheetCount - b.sheetCount || a.unevenness - b.unevenness,
+      (a, b) =>
+        a.tooBlankCount - b.tooBlankCount ||
+        a.lastResortCount - b.lastResortCount ||
+        a.sheetCount - b.sheetCount ||
+        a.unevenness - b.unevenness,
     )[0]
   }
   const ranges: SheetRange[] = []

@@ -12,6 +12,7 @@ interface Block {
   height: number
   gap: number
   hasHeading: boolean
+  isShortEnd: boolean
 }
 
 export function readContents(): ContentsEntry[] {
@@ -71,17 +72,17 @@ export function measureBlocks(): Block[] {
   ].filter(part => (part.matches('.anchor') ? part.checkVisibility() : part.offsetHeight > 0))
   for (const { style } of parts) style.breakBefore = style.marginTop = ''
 
-  // A section's last three lines would look stranded atop a page, so they stay with what comes before.
-  const isShortEnd = (part: HTMLElement) =>
+  // A section's last three lines would look stranded atop a page. They go there as a last resort, and one line never.
+  const isShortEnd = (part: HTMLElement, maxLines: number) =>
     part.matches('.summary-text') &&
     !parts[parts.indexOf(part) + 1]?.matches('.passage *') &&
-    part.offsetHeight < 3.5 * parseFloat(getComputedStyle(part).lineHeight)
+    part.offsetHeight < (maxLines + 0.5) * parseFloat(getComputedStyle(part).lineHeight)
   const isIntroducedList = (part: HTMLElement) => part.matches('.summary-text + .summary-text:has(> :is(ol, ul))')
   // The comparison has no caption but the sentence before it. The key and the end mark refer to what precedes them.
   const staysWithPrevious = (part: HTMLElement, i: number) =>
     getComputedStyle(parts[i - 1]).breakAfter === 'avoid' ||
     parts[i - 1].querySelector(':scope > h4') !== null ||
-    isShortEnd(part) ||
+    isShortEnd(part, 1) ||
     isIntroducedList(part) ||
     part.matches('.comparison-figure, .paper-key, .story-end')
   const firsts = parts.filter((part, i) => i === 0 || !staysWithPrevious(part, i))
@@ -90,7 +91,7 @@ export function measureBlocks(): Block[] {
     const { top } = first.getBoundingClientRect()
     const { bottom } = parts.at(next ? parts.indexOf(next) - 1 : -1)!.getBoundingClientRect()
     const gap = next ? next.getBoundingClientRect().top - bottom : 0
-    return { first, height: bottom - top, gap, hasHeading: first.matches('h2, h3') }
+    return { first, height: bottom - top, gap, hasHeading: first.matches('h2, h3'), isShortEnd: isShortEnd(first, 3) }
   })
 }
 

@@ -42,7 +42,9 @@ export async function printBooklet(page: Page, print: () => Promise<Uint8Array>)
   for (let pass = 0; pass < MAX_PASSES; pass++) {
     await page.evaluate(writePageNumbers, { pages, heads })
     const blocks = await page.evaluateHandle(measureBlocks)
-    const sizes = await blocks.evaluate(all => all.map(({ height, gap, hasHeading }) => ({ height, gap, hasHeading })))
+    const sizes = await blocks.evaluate(all =>
+      all.map(({ height, gap, hasHeading, isShortEnd }) => ({ height, gap, hasHeading, isShortEnd })),
+    )
     const firstBlocks = paginate(
       sizes.map(({ height }) => height),
       TEXT_HEIGHT_PX,
@@ -50,6 +52,7 @@ export async function printBooklet(page: Page, print: () => Promise<Uint8Array>)
         gaps: sizes.map(({ gap }) => gap),
         maxBlank: TEXT_HEIGHT_PX / 3,
         breakCosts: sizes.map(({ hasHeading }) => (hasHeading ? 0 : SPLIT_SECTION_COST_PX)),
+        lastResorts: sizes.map(({ isShortEnd }) => isShortEnd),
       },
     ).map(({ from }) => from)
     await blocks.evaluate(breakBefore, firstBlocks.slice(1))
