@@ -59,16 +59,20 @@ story:
 
   # etcd refuses membership changes until its members have been connected for 5 s.
   - plus: 5.6s
+    afterClick: 500ms
     act: { type: etcdctl, client: ops, line: "etcdctl --endpoints=m3:2379 member add m5 --learner --peer-urls=http://m5:2380" }
   - event: command-ended
     plus: 50ms
+    afterClick: 3s
     act: { type: etcdctl, client: ops, line: "etcd --name m5 --initial-cluster-state existing" }
   - plus: 500ms
+    afterClick: 4.5s
     act: { type: ask, client: ops, call: { kind: member-promote, name: m5 } }
   - event: request-ended
     where: { outcome: ok }
     plus: 50ms
     act: { type: etcdctl, client: ops, line: "# $ kubeadm join --control-plane …" }
   - plus: 20ms
+    afterClick: 7s
     cue: "De même pour m5 : trois membres, tous sur B pour l’instant."
     focus: [m5]
