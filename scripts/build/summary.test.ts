@@ -1,6 +1,6 @@
 /** Tests the parser of the talk's printable summary sheet, `docs/fiche.md`. */
 import { expect, it } from 'vitest'
-import { parseSummary, readSnippets } from './summary.ts'
+import { parseSummary } from './summary.ts'
 
 const CODE = '# comment\n---\necho "<a>" &'
 const SOURCE = `# One\n\n<Architectures />\n\n### Half\n\n\`\`\`sh etcd-join\n${CODE}\n\`\`\`\n\n---\n\n*Two*\n`
@@ -25,11 +25,4 @@ it('places the decision rule where its tag is', () => {
 it('draws only a mermaid or parcours block as a diagram', () => {
   const kindOf = (info: string) => parseSummary(`\`\`\`${info}\na\n- b >\nc\n\`\`\``)[0][0].blocks[0].kind
   expect(['mermaid', 'parcours', 'sh parcours', ''].map(kindOf)).toEqual(['diagram', 'diagram', 'code', 'code'])
-})
-
-it('returns named snippets, and rejects a missing or unchecked one', () => {
-  const pages = parseSummary(SOURCE)
-  expect(readSnippets('etcd', ['join'], pages)).toEqual({ join: CODE })
-  expect(() => readSnippets('etcd', ['join', 'verify'], pages)).toThrow('verify')
-  expect(() => readSnippets('etcd', [], pages)).toThrow('they have join')
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { kolmogorovSmirnov, quantile, wilsonInterval } from './statistics.ts'
+import { kolmogorovSmirnov, quantile } from './statistics.ts'
 
 describe('a quantile', () => {
   it('interpolates between the two nearest samples', () => {
@@ -42,19 +42,5 @@ describe('the Kolmogorov–Smirnov test', () => {
     }
     expect(pValueAt(1.358)).toBeCloseTo(0.05, 3)
     expect(pValueAt(1.628)).toBeCloseTo(0.01, 3)
-  })
-})
-
-describe('Wilson’s interval', () => {
-  it('matches published values', () => {
-    // Newcombe, 1998, table I, method 3: 81 of 263 and 0 of 20.
-    expect(wilsonInterval(81, 263).low).toBeCloseTo(0.2553, 4)
-    expect(wilsonInterval(81, 263).high).toBeCloseTo(0.3662, 4)
-    expect(wilsonInterval(0, 20).low).toBe(0)
-    expect(wilsonInterval(0, 20).high).toBeCloseTo(0.1611, 4)
-  })
-
-  it('throws when there are no trials', () => {
-    expect(() => wilsonInterval(0, 0)).toThrow('at least one case')
   })
 })

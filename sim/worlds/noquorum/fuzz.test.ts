@@ -7,7 +7,7 @@ import { describeFuzzCases } from '../../../tests/support/fuzz.ts'
 import { createCheckedRunner } from '../../commands/fuzz.ts'
 import { fuzz, generateFuzzCase } from './fuzz.ts'
 import type * as member from './member.ts'
-import { noLostWrites, onePrimary } from './invariants.ts'
+import { noLostWrites, onePrimary } from '../../../tests/support/sim/noquorum/etcd-guarantees.ts'
 import type { LogEntry } from './state.ts'
 import { noquorum } from './verification.ts'
 

@@ -5,7 +5,7 @@
  */
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { readSnippets } from '../../../scripts/build/summary.ts'
+import { readSnippets } from '../summary/snippets.ts'
 import { shellQuote } from '../hosts/namespaces.ts'
 import type { SummaryRun } from '../summary/record.ts'
 import { Cluster } from './cluster.ts'

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { readSnippets } from '../../../scripts/build/summary.ts'
+import { readSnippets } from '../summary/snippets.ts'
 import type { SummaryRun } from '../summary/record.ts'
 import { waitFor } from '../wait.ts'
 import { DATA_NODES, groupByShard, zoneOf } from './cases.ts'

@@ -15,7 +15,7 @@ import { programPath, readVersions, Sandbox } from '../kubernetes/real/sandbox.t
 import { ZONE_LABEL } from '../kubernetes/real/storage.ts'
 import { waitFor } from '../wait.ts'
 import type { SummaryRun } from './record.ts'
-import { readSnippets } from '../../../scripts/build/summary.ts'
+import { readSnippets } from './snippets.ts'
 
 const NAMES = ['labels', 'spread', 'out-of-service', 'back-in-service'] as const
 const RUN_LIMIT_MS = 120_000

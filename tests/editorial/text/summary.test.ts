@@ -1,6 +1,6 @@
 /** The summary sheet and the recovery guide print only commands that have run on real programs. */
 import { it } from 'vitest'
-import { readCheckedPages } from '../../../scripts/build/summary.ts'
+import { readCheckedPages } from '../../compare/summary/snippets.ts'
 import { FAILURES } from '../../compare/recovery/failures.ts'
 import { findUndrilled, readRecoveryRecord } from '../../compare/recovery/record.ts'
 import { readGuide, readScript } from '../../compare/recovery/sources.ts'

@@ -20,7 +20,6 @@ export interface FuzzCase extends FuzzCaseOf<EtcdDescription, EtcdAction> {
 }
 
 interface FuzzCaseOptions {
-  readonly clusterSizes?: readonly number[]
   /** Duration, µs. */
   readonly duration?: number
 }
@@ -28,14 +27,11 @@ interface FuzzCaseOptions {
 const CLUSTER_SIZES = [1, 2, 3, 4, 5, 6, 7]
 const SITES = ['A', 'B', 'C']
 
-export function generateFuzzCase(
-  seed: number,
-  { clusterSizes = CLUSTER_SIZES, duration = 60_000_000 }: FuzzCaseOptions = {},
-): FuzzCase {
+export function generateFuzzCase(seed: number, { duration = 60_000_000 }: FuzzCaseOptions = {}): FuzzCase {
   // Stream names are part of the seed: renaming them would invalidate the regression and mutant seeds.
   const random = createRandomChoices(seed, 'storm')
   const sites = SITES.slice(0, random.between(1, SITES.length))
-  const initialMembers = Array.from({ length: random.pick(clusterSizes) }, (_, i) => `m${i + 1}`)
+  const initialMembers = Array.from({ length: random.pick(CLUSTER_SIZES) }, (_, i) => `m${i + 1}`)
   const spares = random.chance(0.4)
     ? Array.from({ length: random.between(1, 3) }, (_, i) => `m${initialMembers.length + i + 1}`)
     : []

@@ -1,6 +1,6 @@
 /** Generates a random platform from a seed, with a schedule of failures, repairs and administrator actions. */
 import type { PlatformAction } from '../actions.ts'
-import type { AddressKind, Disk, PlatformDescription, VmDescription, WorkloadDescription } from '../description.ts'
+import type { Disk, PlatformDescription, VmDescription, WorkloadDescription } from '../description.ts'
 import type { FuzzCaseOf } from '../../../kernel/fuzz.ts'
 import { addSchedulingConstraints } from './fuzz-constraints.ts'
 import { createRandomChoices, type RandomChoices } from '../../../kernel/random-choices.ts'
@@ -22,15 +22,6 @@ export function generateFuzzCase(seed: number, duration = 1_200 * SECOND): FuzzC
     ...generateDisasterRecovery(createRandomChoices(seed, 'recovery'), description, duration),
   ]
   return { description, actions: actions.sort((a, b) => a.at - b.at), until: duration }
-}
-
-/** A generated case with load balancers and VM placement rules. They come on top, so that each seed keeps its case. */
-export function generateEntryPointCase(seed: number, kind: AddressKind): FuzzCase {
-  const { description, ...rest } = generateFuzzCase(seed, 600 * SECOND)
-  const sites = seed % 3 === 0 ? ['A'] : ['B', 'A']
-  const entryPoint = { sites, api: kind, service: kind, ttl: 60 * SECOND, releaseVip: seed % 2 === 0 }
-  const vms = description.vms.map((vm, i) => ({ ...vm, placement: (['should', 'must', undefined] as const)[i % 3] }))
-  return { ...rest, description: { ...description, vms, entryPoint } }
 }
 
 /** @param isLarge more than 50 unlabelled nodes, to reach the secondary eviction rate */

@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { describeFuzzCases } from '../../../../tests/support/fuzz.ts'
 import { createCheckedRunner } from '../../../commands/fuzz.ts'
 import { fuzz } from './fuzz.ts'
-import { generateEntryPointCase, generateFuzzCase } from './fuzz-case.ts'
+import { generateEntryPointCase } from '../../../../tests/support/sim/platform/entry-point-case.ts'
+import { generateFuzzCase } from './fuzz-case.ts'
 import { platform } from './verification.ts'
 
 describeFuzzCases({ world: platform, seeds: 500, seconds: 1_200, generate: generateFuzzCase, fuzz })

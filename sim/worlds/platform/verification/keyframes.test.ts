@@ -7,7 +7,8 @@ import { describe, expect, it } from 'vitest'
 import { findSharedMutation } from '../../../../tests/support/sim/check/keyframes.ts'
 import { SECOND } from '../../../kernel/time.ts'
 import { createEngine, type World } from '../../../kernel/world.ts'
-import { generateEntryPointCase, generateFuzzCase } from './fuzz-case.ts'
+import { generateEntryPointCase } from '../../../../tests/support/sim/platform/entry-point-case.ts'
+import { generateFuzzCase } from './fuzz-case.ts'
 import { platform } from '../world.ts'
 
 /** Runs the seed's random faults. Returns the path of a shared property that was mutated, or null. */

@@ -1,6 +1,6 @@
 /** Checks simulated etcd clusters against the quorum formulas. A layout is the number of members on each site. */
 import { describe, expect, it } from 'vitest'
-import { wilsonInterval } from '../../../../sim/check/statistics.ts'
+import { wilsonInterval } from '../check/wilson-interval.ts'
 import { sampleAvailability, acceptsWritesWithout } from './availability.ts'
 import { availabilityOf, LAYOUTS, sitesInMask, nameOf, votesWithout } from '../../../../sim/study/layout.ts'
 
