@@ -287,7 +287,7 @@ describe('a volume', () => {
 })
 
 describe('the first page', () => {
-  it('finds nothing on a healthy cluster, and does not say that it survives', () => {
+  it('advises only a backup on a healthy cluster, and does not say that it survives', () => {
     const report = auditCluster(
       setupWith([
         app('web', 'abc', { ...spreadOverZones('web'), ...withVariables({ HOST: 'mq' }) }),
@@ -297,7 +297,7 @@ describe('the first page', () => {
     expect([report.survives, listHeadlines(report), listFixes(report)]).toEqual([
       true,
       ['Sans A, B ou C\u00a0: aucun arrêt trouvé, API sous condition.'],
-      [],
+      [{ names: '', title: expect.any(String), remedy: expect.stringContaining('etcd') }],
     ])
   })
 

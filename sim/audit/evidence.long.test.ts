@@ -221,7 +221,8 @@ describe('an unknown StatefulSet', () => {
 
   it('gets other advice than another kind of doubt', () => {
     const report = auditCluster(setupWith([running('abc', ''), statefulSet('mq', 'abbcc', 'rabbitmq')]))
-    expect(listFixes(report).map(fix => fix.names)).toEqual(['production/db', 'production/mq'])
+    // The last step, a backup, is about no application.
+    expect(listFixes(report).map(fix => fix.names)).toEqual(['production/db', 'production/mq', ''])
   })
 })
 
