@@ -6,7 +6,9 @@ import { cuesOf } from '../../../sim/run/scenario.ts'
 import type { ElasticView } from '../../../sim/ui/elasticsearch.ts'
 import { elasticsearch } from '../../../sim/worlds/elasticsearch/world.ts'
 import { frozenScenario } from '../../../tests/support/scenarios.ts'
+import { DESPITE_FAILURE } from '../serving-verdict.ts'
 import ElasticScene from './ElasticScene.vue'
+import { verdictOf } from './verdict.ts'
 
 const run = openRun(elasticsearch, frozenScenario('es-tiebreaker'))
 const at = cueInstant(run, 0)
@@ -30,4 +32,11 @@ it('names one primary after the copy of a lost site has been replaced', () => {
   const primaries = promoted.nodes.filter(({ copies }) => copies.some(({ prirep }) => prirep === 'p'))
   expect(primaries.map(({ status }) => status).sort()).toEqual(['down', 'up'])
   expect(textOf(promoted).match(/primaire/g)).toHaveLength(1)
+})
+
+it('takes a stopped node for a failure only if it has run before', () => {
+  expect(view.nodes.filter(({ unborn }) => unborn)).toHaveLength(1)
+  expect(verdictOf(view).detail).not.toBe(DESPITE_FAILURE)
+  const nodes = view.nodes.map(node => ({ ...node, unborn: undefined }))
+  expect(verdictOf({ ...view, nodes }).detail).toBe(DESPITE_FAILURE)
 })

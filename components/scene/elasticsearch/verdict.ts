@@ -70,7 +70,7 @@ function describeHealth(view: ElasticView): Verdict {
     headline: `${master} est master`,
     outcomes: [...statusLines(view, false), ...failedRequests],
     areOutcomesFinal: true,
-    failure: view.nodes.some(({ status }) => status !== 'up') && DESPITE_FAILURE,
+    failure: view.nodes.some(({ status, unborn }) => status !== 'up' && !unborn) && DESPITE_FAILURE,
     links: view.links,
   })
 }
