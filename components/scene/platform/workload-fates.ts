@@ -45,7 +45,7 @@ export function fateLinesOf(view: PlatformView, workload: Workload): OutcomeLine
   const heading = { text: [workload.name, traitOf(workload)].filter(Boolean).join('\u00A0: '), size: 30 }
   const pods = view.pods.filter(pod => pod.workload === workload.name && pod.node !== '')
   const fate = (text: string, tone: OutcomeLine['tone']) => [heading, { text, tone, size: 28 }]
-  if (awaitedPodOf(view, workload.name)) return fate('attend la preuve que l’ancien pod est mort', 'warning')
+  if (awaitedPodOf(view, workload.name)) return fate('attend la preuve que le pod est mort', 'warning')
   if (pods.some(pod => podDisplayOf(view, pod).displayState === 'replaced'))
     return fate('pod recréé sans intervention', 'good')
   const evicted = pods.find(pod => pod.status === 'Terminating' && !pod.alive)
