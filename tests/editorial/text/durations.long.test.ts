@@ -29,6 +29,8 @@ const DURATIONS = {
 const REPAIRS = ['fail-over', 'restore-backup', 'promote', 'restore-quorum']
 /** Its failover repairs nothing: the API never stops, and the caption quotes the replica's age. */
 const WITHOUT_OUTAGE = ['replica-among-members']
+/** Its only VM start is skipped on screen, and has its own `boot` so that the second failure always plays alike. */
+const WITH_FIXED_START = ['isolated-site']
 
 async function loadWith(changes: Partial<typeof DURATIONS>) {
   const root = mkdtempSync(join(tmpdir(), 'deck-durations-'))
@@ -91,7 +93,7 @@ it('a slower decision delays every manual repair, and a slower start every VM’
     const decisionDelay = old.wait === undefined ? 0 : 3
     for (const [figure, delay] of [
       ['wait', decisionDelay],
-      ['outage', decisionDelay + 4],
+      ['outage', decisionDelay + (WITH_FIXED_START.includes(scenario.id) ? 0 : 4)],
     ] as const) {
       if (old[figure] === undefined) continue
       delays[`${scenario.id} ${figure}`] = Math.round(slower[figure]! - old[figure])
