@@ -25,6 +25,7 @@ export const SLOW_TESTS = [
   'components/player/playback/playhead.test.ts',
   'components/scene/{after-failures,application-scenes,exploration,exploration-faults,verdict-agreement}.dom.test.ts',
   'components/scene/etcd/{labels,menu-items}.test.ts',
+  'components/scene/{fleet,platform/requests}/messages.dom.test.ts',
   'sim/{architecture,audit}/**/*.test.ts',
   'sim/catalogue/{challenges,revisions}.test.ts',
   'sim/run/{bad-input,rows,run,tempo}.test.ts',
