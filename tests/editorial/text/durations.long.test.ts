@@ -29,7 +29,7 @@ const DURATIONS = {
 const REPAIRS = ['fail-over', 'restore-backup', 'promote', 'restore-quorum']
 /** Its failover repairs nothing: the API never stops, and the caption quotes the replica's age. */
 const WITHOUT_OUTAGE = ['replica-among-members']
-/** Its only VM start is skipped on screen, and has its own `boot` so that the second failure always plays alike. */
+/** This scenario restarts a VM off screen and sets its `boot`, so `vmStart` has no effect. */
 const WITH_FIXED_START = ['isolated-site']
 
 async function loadWith(changes: Partial<typeof DURATIONS>) {
