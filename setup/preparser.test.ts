@@ -44,3 +44,12 @@ it.each([
 ])('gives the presenter and the player the speech of %j', async (speakers, speech) => {
   expect(await noteOf('<!-- [si solo]Je[/si][sans solo]Nous[/sans] -->', { themeConfig: { speakers } })).toBe(speech)
 })
+
+it.each([
+  ['<!--\n# Ancien\n-->\n## Titre <!-- à revoir -->\nTexte', { title: 'Titre', level: 2, content: '## Titre\nTexte' }],
+  ['<!--\n# Ancien\n-->\nTexte', { title: '', content: 'Texte' }],
+])('takes no title from a comment, and leaves the author’s text to the editors: %j', async (raw, expected) => {
+  const filepath = join(FIXTURE_DECK, 'slides.md')
+  const { slides } = await parse(raw, filepath, await setUpPreparser({ filepath, headmatter: {}, mode: 'dev' }))
+  expect(slides).toMatchObject([{ ...expected, raw }])
+})

@@ -1,7 +1,7 @@
 /**
- * Transforms slides as Slidev parses them: loads simulation scenario files, shortens the talk to `--cut` minutes, and
- * shows `question:` as the title until the last click. It stores each click's speaking time in `clickDurations`
- * (seconds), because a build may drop the notes. With `DECK_PUBLIC` set, it removes the notes' private passages.
+ * Transforms slides as Slidev parses them: removes comments, loads simulation scenario files, shortens the talk to
+ * `--cut` minutes, and shows `question:` as the title until the last click. It stores each click's speaking time in
+ * `clickDurations` (seconds), because a build may drop the notes. With `DECK_PUBLIC` set, it removes the private cues.
  */
 import { createRequire } from 'node:module'
 import process from 'node:process'
@@ -14,6 +14,7 @@ import { keyClickOf } from '../core/paper/slide-content.ts'
 import { clickDurationsOf } from '../core/notes/click-durations.ts'
 import { noteForCut, noteForSlides, noteForSpeakers } from '../core/notes/conditions.ts'
 import { isSoloTalk } from '../core/speaker-names.ts'
+import { removeHeaderComments, withoutComments } from '../scripts/build/comments.ts'
 import { cutPreparser } from '../scripts/build/cut-preparser.ts'
 import { selectedCut } from '../scripts/build/cut.ts'
 import { splitWritten } from '../scripts/build/reading/written.ts'
@@ -36,7 +37,11 @@ const coverExtension = (headmatter: object): SlidevPreparserExtension => ({
 const slideExtensions = (filepath: string, isSolo: boolean): SlidevPreparserExtension[] => [
   {
     name: 'deck:written',
-    transformSlide: content => Promise.resolve(splitWritten(content).shown),
+    transformSlide(content, frontmatter) {
+      removeHeaderComments(frontmatter, content)
+      return Promise.resolve(splitWritten(content).shown)
+    },
+    transformNote: note => Promise.resolve(note && withoutComments(note)),
   },
   scenarioPreparser(filepath),
   {

@@ -2,12 +2,14 @@
 import { join, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { load } from '@slidev/parser/fs'
+import type { SlideInfo } from '@slidev/types'
 import { setCoverLayout } from '../../core/cover.ts'
 import { noteForCut, noteForSlides, noteForSpeakers } from '../../core/notes/conditions.ts'
 import { isSoloTalk } from '../../core/speaker-names.ts'
 import { SCENARIO_FILE } from '../../sim/formats/scenario-file.ts'
 import { causeOfYamlError } from '../../sim/formats/yaml-file.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
+import { removeHeaderComments, withoutComments } from './comments.ts'
 import { findCutSlides, selectedCut } from './cut.ts'
 import { splitWritten } from './reading/written.ts'
 import { resolveScenarios, type SlideScenarios } from './scenarios/resolve.ts'
@@ -86,6 +88,10 @@ export async function readDeck(root: string = ROOT, cut = selectedCut()): Promis
       })
     }
   }
+  for (const slide of deck.slides) removeComments(slide)
+  // Without `title:`, the deck has that of its first slide.
+  if (deck.headmatter.title) deck.headmatter.title = deck.entry.slides[0].frontmatter.title ?? deck.slides[0].title
+  removeHeaderComments(deck.headmatter, '')
   const isSolo = isSoloTalk(deck.headmatter)
   const fill = (markdown?: string) => markdown && fillMarkdown(markdown, root)
   const slides = visible.map(({ frontmatter, content, note, title, source }): SourceSlide => ({
@@ -107,6 +113,15 @@ export async function readDeck(root: string = ROOT, cut = selectedCut()): Promis
     problems.push(...(await attachScenarios(slide, root)))
   }
   return { slides, cutSlides, headmatter: deck.headmatter, problems }
+}
+
+/** Outside Slidev, no preparser has done it. `splitWritten` cleans the content. */
+function removeComments(slide: SlideInfo): void {
+  const header = slide.source.frontmatter
+  removeHeaderComments(header, slide.content)
+  removeHeaderComments(slide.frontmatter, '')
+  if (typeof header.title === 'string') slide.title = header.title
+  slide.note &&= withoutComments(slide.note)
 }
 
 /** `pages/05-etcd-et-raft.md:42: il manque « minutes »` */

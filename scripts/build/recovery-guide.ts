@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { readDocument } from '../editorial/source-lines.ts'
 import { ROOT } from './deck.ts'
 
 export const GUIDE_FILE = 'docs/reprise.md'
@@ -20,7 +21,7 @@ export const hasGuide = (root = ROOT): boolean => existsSync(join(root, GUIDE_FI
  */
 export function guideSource(root = ROOT): string {
   if (!hasGuide(root)) return ''
-  return readFileSync(join(root, GUIDE_FILE), 'utf8').replace(SCRIPT_TAG, () => describeScript(root))
+  return readDocument(root, GUIDE_FILE).replace(SCRIPT_TAG, () => describeScript(root))
 }
 
 function describeScript(root: string): string {

@@ -1,12 +1,12 @@
 /** Generates `virtual:deck-search`: what the G key searches besides the slides' titles and notes. */
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import type { PreparedAnswer, SearchData } from 'virtual:deck-search'
 import type { Plugin } from 'vite'
 import { choiceTextsOf } from '../../sim/run/choices.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
-import { ANSWERS_FILE } from '../editorial/source-lines.ts'
+import { ANSWERS_FILE, readDocument } from '../editorial/source-lines.ts'
 import { renameInMarkup } from './application.ts'
 import { readDeck, ROOT, type SourceSlide } from './deck.ts'
 import { figureLabelsOf } from './figures.ts'
@@ -21,7 +21,7 @@ export async function searchDataOf(root: string): Promise<SearchData> {
   const hasAnswers = existsSync(path) && !process.env.DECK_PUBLIC && !process.argv.includes('--without-notes')
   return {
     shownWords: slides.map(slide => renameInMarkup(shownWordsOf(slide), root)),
-    answers: hasAnswers ? parseAnswers(renameInMarkup(readFileSync(path, 'utf8'), root)) : [],
+    answers: hasAnswers ? parseAnswers(renameInMarkup(readDocument(root, ANSWERS_FILE), root)) : [],
   }
 }
 

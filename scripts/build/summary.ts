@@ -1,8 +1,7 @@
 /** Parses the talk's printable summary sheet. */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { createMarkdownExit } from 'markdown-exit'
 import type { SummaryBlock, SummaryPage } from 'virtual:deck-reading'
+import { readDocument } from '../editorial/source-lines.ts'
 import { ROOT } from './deck.ts'
 import { flowToMermaid } from './flow.ts'
 import { withSnippets } from './snippets.ts'
@@ -11,7 +10,7 @@ export const SUMMARY_FILE = 'docs/fiche.md'
 const markdown = createMarkdownExit({ html: true })
 type Tokens = ReturnType<typeof markdown.parse>
 
-export const summarySource = (): string => readFileSync(join(ROOT, SUMMARY_FILE), 'utf8')
+export const summarySource = (): string => readDocument(ROOT, SUMMARY_FILE)
 
 /** `---` starts a page and a heading starts a section. */
 export function parseSummary(source: string): SummaryPage[] {

@@ -5,6 +5,7 @@ import { LOGO_NAMES } from '../../core/drawing/logo-names.ts'
 import { pictureOf } from '../../core/drawing/chapter-pictures.ts'
 import { ICON_NAMES } from '../../core/drawing/icon-names.ts'
 import { suggestName } from '../../sim/kernel/nearest-name.ts'
+import { blankComments } from '../build/comments.ts'
 import { ROOT, type Problem, type SourceSlide } from '../build/deck.ts'
 import { diagramFileOf, loadDiagram } from '../build/drawings/diagrams.ts'
 import { DRAWING_FILE, readDrawing } from '../build/drawings/files.ts'
@@ -54,7 +55,7 @@ export function checkPicture(picture: unknown, source: Source): Problem[] {
 
 function namedTags({ raw }: Source, tag: string): { name: string; offset: number }[] {
   const pattern = new RegExp(String.raw`<${tag}\b(?:[^>"]|"[^"]*")*?\sname=(["'])(.*?)\1`, 'g')
-  return [...withoutCode(raw).matchAll(pattern)].map(({ 2: name, index }) => ({ name, offset: index }))
+  return [...withoutCode(blankComments(raw)).matchAll(pattern)].map(({ 2: name, index }) => ({ name, offset: index }))
 }
 
 function checkName(subject: string, name: string, known: readonly string[], source: Source, offset: number): Problem[] {

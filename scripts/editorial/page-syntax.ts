@@ -94,6 +94,10 @@ function checkFile(file: string, root: string): Problem[] {
       fatal: true,
     },
     {
+      offset: file.startsWith('docs/') ? blankOut(raw, VERBATIM).indexOf('<!--') : -1,
+      message: '« <!-- » n’est pas refermé : terminez ce commentaire par « --> »',
+    },
+    {
       offset: withoutCode(raw).search(GARBLED_ACCENT),
       message:
         'les accents sont abîmés, car ce texte a été ouvert dans un autre codage : reprenez sa version précédente',

@@ -1,5 +1,6 @@
 /** Finds the tags and the `{{ }}` on which Vue, which compiles each slide, would stop the build. */
 import { parse } from 'vue/compiler-sfc'
+import { blankComments } from '../build/comments.ts'
 import type { Problem } from '../build/deck.ts'
 import { splitWritten } from '../build/reading/written.ts'
 import { sourceOfSlide, type AllSlides } from './all-slides.ts'
@@ -12,7 +13,7 @@ const OPENING = '<template>'
 
 export function checkSlideMarkup({ shown }: AllSlides, root: string): Problem[] {
   return shown.flatMap(slide => {
-    const template = blankOut(withoutCode(splitWritten(slide.content).shown), NOT_TEMPLATE)
+    const template = blankOut(withoutCode(splitWritten(blankComments(slide.content)).shown), NOT_TEMPLATE)
     if (!/<|\{\{/.test(template)) return []
     const [error] = parse(`${OPENING}${template}</template>`, { sourceMap: false }).errors
     if (!error || !('loc' in error)) return []

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { FENCED_CODE, INLINE_CODE } from '../../core/markdown-code.ts'
 import { parseNote, sourceOf, type Passage } from '../../core/notes/parse.ts'
+import { withoutComments } from '../build/comments.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 
 /** A slide, or a whole file. */
@@ -21,6 +22,10 @@ export function readSource(root: string, file: string): Source {
   const path = join(root, file)
   return { file, line: 1, raw: existsSync(path) ? readFileSync(path, 'utf8') : '' }
 }
+
+/** What a build takes from a Markdown file other than the slides. */
+export const readDocument = (root: string, file: string): string =>
+  withoutComments(readFileSync(join(root, file), 'utf8').replace(/^\uFEFF/, ''))
 
 /** @param offset in `raw`; a failed search (-1) gives the first line */
 export function placeOf({ file, line, raw }: Source, offset: number): Pick<Problem, 'file' | 'line'> {

@@ -1,4 +1,5 @@
 /** Slidev records a drag in the text that it shows. This carries the new positions over to the author's text. */
+import { blankComments } from '../comments.ts'
 import { RefusedEdit } from './slide-text.ts'
 
 /** A `<v-drag>` or `<v-drag-arrow>` tag, or the `v-drag` directive, as Slidev's client finds them. */
@@ -6,15 +7,17 @@ const DRAGGABLE = /<v-?drag.*?>|(?<![</\w])v-drag(?:=".*?")?/gi
 const POSITION = /pos=".*?"/
 
 /**
- * @param shown the slide's content after the preparser, which keeps the draggable elements and their order
+ * @param shown the slide's content after the preparser, which keeps the order of the draggable elements
  * @param dragged the same, with the new positions
  */
 export function withDraggedPositions(written: string, shown: string, dragged: string): string {
   const [before, after] = [shown, dragged].map(text => text.match(DRAGGABLE) ?? [])
   if (shown.trim().replace(DRAGGABLE, '') !== dragged.trim().replace(DRAGGABLE, ''))
     throw new RefusedEdit('elle a changé pendant le déplacement. Rechargez la page.')
+  const uncommented = blankComments(written)
   let i = -1
-  return written.replace(DRAGGABLE, element => {
+  return written.replace(DRAGGABLE, (element, offset: number) => {
+    if (uncommented[offset] === ' ') return element
     i++
     if (before[i] === after[i]) return element
     if (!element.startsWith('<')) return after[i]

@@ -113,6 +113,12 @@ describe('a drag', () => {
     expect(withDraggedPositions(written, shown, shown.replace(from, to))).toBe(written.replace(from, to))
   })
 
+  it('leaves alone an element that is commented out', () => {
+    const comment = '<!-- <v-drag pos="0,0,0,0">ancien</v-drag> -->\n'
+    const [before, after] = ['1,2,3,4', '9,2,3,4'].map(position => `<v-drag pos="${position}">a</v-drag>`)
+    expect(withDraggedPositions(comment + before, before, after)).toBe(comment + after)
+  })
+
   it('is refused on a slide that has changed', () => {
     expect(() => withDraggedPositions(written, `Ajout\n${shown}`, shown)).toThrow(RefusedEdit)
   })

@@ -2,11 +2,10 @@
  * Generates `virtual:deck-reading`: the talk as an article, the slides' own text, the summary and the glossary. The
  * cover and the print page must not download all that, so each has a small module of its own.
  */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import process from 'node:process'
 import type { Reading, Section } from 'virtual:deck-reading'
 import type { Plugin } from 'vite'
+import { GLOSSARY_FILE, readDocument } from '../../editorial/source-lines.ts'
 import { renameInMarkup } from '../application.ts'
 import { readDeck, ROOT } from '../deck.ts'
 import { earlierClicksOf } from '../export/earlier-clicks.ts'
@@ -34,7 +33,7 @@ export async function readingOf(root: string): Promise<Reading> {
   const deck = await readDeck(root)
   const aliases = aliasesBySlide(deck.slides)
   const rename = (markup: string) => renameInMarkup(markup, root)
-  const glossary = linkGlossary(glossaryOf(rename(readFileSync(join(ROOT, 'docs/glossaire.md'), 'utf8'))), aliases)
+  const glossary = linkGlossary(glossaryOf(rename(readDocument(ROOT, GLOSSARY_FILE))), aliases)
   const [summary, guide] = [summarySource(), guideSource()].map(source =>
     linkSummary(parseSummary(rename(source)), aliases),
   )

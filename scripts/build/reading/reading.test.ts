@@ -21,7 +21,7 @@ it.each([
   ['```text {1|2}\n[A] <b>\n```', '<pre><code class="language-text">[A] &lt;b&gt;\n</code></pre>'],
   ['![La salle](./ma photo.jpg) <img src="/a.png" alt="Le logo">', '<p>La salle Le logo</p>'],
   ['Texte\n\n```mermaid\ngraph LR\n```\n\n<style>\np { color: red }\n</style>', '<p>Texte</p>'],
-  ['Dit.\n\n<!--\n[privé] chut [/privé]\n-->', '<p>Dit.</p>'],
+  ['`<!-- a -->`', '<p><code>&lt;!-- a --&gt;</code></p>'],
 ])('renders the text of %j', (content, html) => {
   expect(slideHtml(content)).toBe(html)
 })

@@ -24,7 +24,6 @@ export function slideHtml(content: string): string {
   // A path with spaces would not parse as an image.
   const prose = mapMarkdownImages(content, () => 'image')
     .replaceAll(/^```mermaid[\s\S]*?^```/gm, '')
-    .replaceAll(/<!--[\s\S]*?-->/g, '')
     .replace(/^# .*$/m, '')
     // A separator keeps lists in adjacent slots from merging.
     .replaceAll(/^::\w+::$/gm, SLOT_SEPARATOR)

@@ -1,5 +1,6 @@
 /** The written version of a slide: the Markdown between a `::texte::` line and the notes. */
 import { FENCED_CODE } from '../../../core/markdown-code.ts'
+import { withoutComments } from '../comments.ts'
 
 const MARKER = /^::[ \t]*texte[ \t]*::[ \t]*$/gim
 
@@ -25,8 +26,9 @@ export interface FrameLine {
 /** `[suite alias]` as the first line: the text goes on under the heading of that slide, or of the previous one. */
 export const CONTINUATION_LINE = /^\[suite(?:[ \t]+([^\]\s]+))?\][ \t]*(?=\r?\n|$)/i
 
-/** Separates what the projector shows from the written version, which is undefined if the slide has none. */
-export function splitWritten(content: string): { shown: string; written?: string } {
+/** What the projector shows, and the written version if the slide has one. Neither has the author's comments. */
+export function splitWritten(source: string): { shown: string; written?: string } {
+  const content = withoutComments(source)
   const [marker] = matchOutsideCode(content, MARKER)
   if (!marker) return { shown: content }
   return {

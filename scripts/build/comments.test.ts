@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest'
+import { createDeck } from '../../tests/support/deck-files.ts'
+import { blankComments, withoutComments } from './comments.ts'
+import { readDeck } from './deck.ts'
+
+it.each([
+  ['a <!-- secret --> b', 'a b'],
+  ['a <!-- secret --> <!-- secret -->\nb', 'a\nb'],
+  ['<!-- secret --> <!-- secret -->\n# a', '# a'],
+  ['a <!-- un\n\n    secret\n\n--> b', 'a b'],
+  ['| a |\n|---|\n<!--\n| secret |\n-->\n| b <!-- | secret --> |', '| a |\n|---|\n| b |'],
+  ['- a\n\n    <!-- secret -->\n- b', '- a\n\n- b'],
+  ['a\n<!-- secret -->\n---', 'a\n\n---'],
+  ['<div>\n    <!-- secret -->\n</div>', '<div>\n</div>'],
+  ['`<!--` a <!-- secret --> `-->`', '`<!--` a `-->`'],
+  ['a <!-- ` --> b <!-- secret --> `c`', 'a b `c`'],
+  ['a <!--\n```\n--> b <!-- secret -->', 'a b'],
+  ['![a <!-- secret -->](b.png)', '![a ](b.png)'],
+  ['a\n\n<!-- jamais fermé\n\nsecret', 'a\n\n'],
+  ['a\n[//]: # (un (vrai)\nsecret)\nb', 'a\nb'],
+  ['[note]: <> "secret"\n[//]: # secret\na', 'a'],
+  ['```mermaid\n  %% "secret"\na --> b %% secret\n```', '```mermaid\na --> b\n```'],
+])('removes the comments of %j, with either line ending', (markdown, expected) => {
+  expect(withoutComments(markdown)).toBe(expected)
+  expect(withoutComments(markdown.replaceAll('\n', '\r\n'))).toBe(expected.replaceAll('\n', '\r\n'))
+  expect(blankComments(markdown)).toHaveLength(markdown.length)
+  expect(blankComments(markdown)).not.toContain('secret')
+})
+
+it.each([
+  '`<!-- a -->` et ``b ` <!-- c\n-->``',
+  '```html\n<!-- a -->\n[//]: # (b)\n%% c\n```',
+  '> ~~~\n> <!-- a -->\n> ~~~',
+  '````md\n```mermaid\n%% a\n```\n````',
+  'a\n\n    <!-- b -->',
+  '\\<!-- a --> et <!-- seul',
+  '<script setup>\nconst a = "<!-- b -->"\n</script>',
+  '[lien]: #quorum "a"\n\n%% b',
+  '```mermaid\n%%{init: {} }%%\na["50 %% b"]\n```',
+])('keeps %j', markdown => {
+  expect(withoutComments(markdown)).toBe(markdown)
+})
+
+it('reads a slide as if its comments were not there', async () => {
+  const header = '---\ninfo: Résumé <!-- x -->\n---\n'
+  const body = '<!--\n# Ancien\n::texte::\n-->\n# Titre <!-- x -->\n::texte::\nTexte <!-- x --> lu.\n'
+  const root = createDeck({ 'slides.md': `${header}${body}<!--\n[//]: # (x)\nNotes.\n-->` })
+  expect(await readDeck(root)).toMatchObject({
+    headmatter: { title: 'Titre', info: 'Résumé' },
+    slides: [{ title: 'Titre', content: '# Titre', written: 'Texte lu.', note: 'Notes.' }],
+  })
+})
