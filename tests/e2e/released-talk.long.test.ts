@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { renderDocument } from '../../scripts/build/export/documents.ts'
 import { textsOf } from '../../scripts/build/export/print.ts'
 import { buildProject, copyProject, releasedTalk } from '../support/project.ts'
+import { releasesSince } from '../support/released/releases.ts'
 import { findHandoutProblems } from './handout-checks.ts'
 import { unusedLabels } from './slide-checks.ts'
 import { findOverflows, startDeck, type Deck } from './support.ts'
@@ -33,9 +34,7 @@ const PICTURE_EDITS: Record<string, (root: string) => void> = {
     editFile(join(root, 'core/drawing/pictures/01-contexte.ts'), code =>
       code.replace("'VM 1'", "'Zdessin'").replace("alt: '", '$&Zdescription. '),
     ),
-  'aaf31d1a': editYamlDrawing,
-  '4cbeeb9c': editYamlDrawing,
-  '2347854c': editYamlDrawing,
+  ...Object.fromEntries(releasesSince('aaf31d1a').map(release => [release, editYamlDrawing])),
 }
 
 function editYamlDrawing(root: string): void {

@@ -3,12 +3,12 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { decodeArchitectureLink, type SharedArchitecture } from '../../sim/architecture/link.ts'
 import { fromStored } from '../../sim/formats/stored-scenario.ts'
-import { createEngine } from '../../sim/kernel/world.ts'
 import { validateForWorld } from '../../sim/run/validate.ts'
 import { openRun, playStory } from '../../sim/run/run.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { sampleForSuite } from '../support/amount.ts'
+import { eventFieldsOf } from '../support/released/event-fields.ts'
 import { releasesSince } from '../support/released/releases.ts'
 import { readScenario } from '../../sim/formats/scenario-file.ts'
 import { loadRevisions, revisionOf } from '../../sim/formats/revisions.ts'
@@ -25,17 +25,7 @@ describe.each(readFixture<Scenario[]>('36fe56c/scenarios').map(fromStored))('a s
   })
 
   it('keeps the names and fields of its events', async () => {
-    const world = await loadWorld(scenario.world)
-    const { state } = createEngine(world, scenario.description, { seed: scenario.seed })
-    // `eventTypes` lists the kinds of event. A field is printed as a string if `valueLabels` has labels for its values.
-    const current = Object.fromEntries(
-      world.eventTypes.map(({ name, fields }) => [
-        name,
-        Object.fromEntries(
-          fields.map(([field, fieldType]) => [field, world.valueLabels(state, fieldType) ? 'string' : 'number']),
-        ),
-      ]),
-    )
+    const current = await eventFieldsOf(scenario)
     for (const events of readFromEachRelease<Record<string, object>>('events'))
       expect(current).toMatchObject(events[scenario.world])
   })
