@@ -18,12 +18,23 @@ import { removeHeaderComments, withoutComments } from '../scripts/build/comments
 import { cutPreparser } from '../scripts/build/cut-preparser.ts'
 import { selectedCut } from '../scripts/build/cut.ts'
 import { splitWritten } from '../scripts/build/reading/written.ts'
+import { exitWithNpm } from '../scripts/exit-with-npm.ts'
 import type * as Scenarios from '../scripts/build/scenarios/preparser.ts'
 
+const requireWithNode = createRequire(import.meta.url)
+
+// `npx slidev` may run under a Node that reads no TypeScript, and this is the first of our files that it loads.
+if (!process.features.typescript) {
+  process.env.SLIDEV_RESTARTED = '1'
+  requireWithNode('../scripts/new-enough.cjs')
+} else if (process.env.SLIDEV_RESTARTED) {
+  // Only once, although this file is evaluated at every edit.
+  delete process.env.SLIDEV_RESTARTED
+  exitWithNpm()
+}
+
 // Slidev transpiles and evaluates this file's imports at every edit. Node's own loader reads the simulator only once.
-const { scenarioPreparser } = createRequire(import.meta.url)(
-  '../scripts/build/scenarios/preparser.ts',
-) as typeof Scenarios
+const { scenarioPreparser } = requireWithNode('../scripts/build/scenarios/preparser.ts') as typeof Scenarios
 
 /** Recognizes the first slide by its frontmatter, in which `--cut` has replaced the duration. */
 const coverExtension = (headmatter: object): SlidevPreparserExtension => ({
