@@ -22,6 +22,7 @@ import { prerenderedSite } from './scripts/build/site/plugin.ts'
 import { VUE_OPTIONS } from './scripts/build/site/renderer.ts'
 import { singleFileBuild } from './scripts/build/single-file.ts'
 import { privateCueGuard } from './scripts/build/privacy/plugin.ts'
+import { usedFilesOnly } from './scripts/build/privacy/used-files.ts'
 import { pureSimulator } from './scripts/build/pure-simulator.ts'
 import { compileScenarios } from './scripts/build/scenarios/compile.ts'
 import { watchScenarioFiles } from './scripts/build/scenarios/watch.ts'
@@ -32,6 +33,7 @@ export default defineConfig(({ command }) => ({
     readingPage(),
     searchData(),
     slideImages(),
+    usedFilesOnly(),
     compileDrawings(),
     formerPictureImports(),
     windowRelay(),

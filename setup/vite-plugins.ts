@@ -2,6 +2,7 @@
 import process from 'node:process'
 import { defineVitePluginsSetup, type SlidevConfig } from '@slidev/types'
 import { sourceEditing } from '../scripts/build/editing/plugin.ts'
+import { trimSlideData } from '../scripts/build/privacy/slide-data.ts'
 import { slidevPatches } from '../scripts/build/slidev-patches.ts'
 
 /** Slidev allows 30 seconds, in which its development server cannot always load every simulation. */
@@ -20,6 +21,7 @@ async function chooseExportBrowser(config: SlidevConfig): Promise<void> {
 }
 
 export default defineVitePluginsSetup(async ({ data, mode }) => {
+  if (mode !== 'dev') trimSlideData(data)
   if (mode === 'export' || (mode === 'build' && data.config.download)) await chooseExportBrowser(data.config)
   if (mode === 'export')
     console.warn('Cet export peut échouer ou laisser des pages blanches. Préférez `npm run export`, qui les vérifie.')

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { mentionedAliases, noteForSlides, noteForSpeakers } from './conditions.ts'
+import { mentionedAliases, noteForSlides, noteForSpeakers, noteWithoutAbsentSlides } from './conditions.ts'
 
 const said = (note: string, ...shown: string[]) => noteForSlides(note, new Set(shown))
 
@@ -35,4 +35,12 @@ it.each([
 
 it('finds the slides that are mentioned aloud', () => {
   expect(mentionedAliases('[si a]soon[/si][sans b]no[/sans][si c][privé]hush[/privé][/si]')).toEqual(['a'])
+})
+
+it.each([
+  ['a [si absente]b [click] c[/si] d', 'a [click] d'],
+  ['[sans absente]a [si kraft]b[/si][/sans]', 'a [si kraft]b[/si]'],
+  ['[si absente, kraft]a[/si][sans kraft]b[/sans]', '[si kraft]a[/si][sans kraft]b[/sans]'],
+])('keeps no word about an absent slide in %j', (note, expected) => {
+  expect(noteWithoutAbsentSlides(note, new Set(['kraft']))).toBe(expected)
 })

@@ -42,15 +42,34 @@ export function noteForCut(note: string, talkMinutes = Infinity): string {
 
 /** The notes as one speaker, or a pair, says them. A condition that still depends on a slide keeps its marks. */
 export function noteForSpeakers(note: string, isSolo: boolean): string {
-  const isDecided = (condition: Condition) =>
-    'aliases' in condition && condition.aliases.includes(SOLO) && (isSolo || condition.aliases.length === 1)
+  return resolveConditions(note, aliases => aliases.includes(SOLO) && (isSolo || aliases.length === 1), isSolo)
+}
+
+/** The notes of a build that has only these slides. The marks that remain name no other. */
+export function noteWithoutAbsentSlides(note: string, builtAliases: ReadonlySet<string>): string {
+  const isBuilt = (alias: string) => builtAliases.has(alias)
+  return parseNote(resolveConditions(note, aliases => !aliases.some(isBuilt), false))
+    .map(({ mark, text }) =>
+      mark?.kind === 'open' && 'aliases' in mark.scope
+        ? `[${mark.keyword} ${mark.scope.aliases.filter(isBuilt).join(', ')}]${text}`
+        : (mark?.source ?? '') + text,
+    )
+    .join('')
+}
+
+/** @param isPresent whether the decided conditions say their `[si]` passages, rather than their `[sans]` ones */
+function resolveConditions(
+  note: string,
+  isDecided: (aliases: readonly string[]) => boolean,
+  isPresent: boolean,
+): string {
   let previousCount = 0
   return parseNote(note)
     .map(passage => {
-      const decided = passage.conditions.filter(isDecided)
+      const decided = passage.conditions.filter(condition => 'aliases' in condition && isDecided(condition.aliases))
       const startsWithDecidedMark = decided.length !== previousCount
       previousCount = decided.length
-      if (decided.some(({ keyword }) => (keyword === 'si') !== isSolo)) return clickMarkOf(passage)
+      if (decided.some(({ keyword }) => (keyword === 'si') !== isPresent)) return clickMarkOf(passage)
       return startsWithDecidedMark ? passage.text : sourceOf([passage])
     })
     .join('')

@@ -4,15 +4,19 @@
  * `--single-file`, `--with-pdfs` and the options of `options.ts` are handled here. Others, such as `--base /talk/`, go
  * to `slidev build`.
  */
-import { copyFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { exitWithNpm } from '../exit-with-npm.ts'
-import { ROOT } from './deck.ts'
+import { ROOT, type Problem } from './deck.ts'
 import { runMain } from '../main.ts'
 import { checkDeck } from '../editorial/outline.ts'
+import { listProblems } from '../editorial/report.ts'
 import { applyDeckOptions, takeOption } from './options.ts'
-import { privateCueWarning } from './privacy/warning.ts'
+import { recordBuild, replaceBuild } from './out-folder.ts'
+import { listFiles } from './privacy/files.ts'
+import { checkLeftovers } from './privacy/output.ts'
+import { closingLines } from './privacy/warning.ts'
 import { withProgress } from './progress.ts'
 import { inlineDeck, SINGLE_FILE_OPTIONS, SINGLE_FILE_ENV } from './single-file.ts'
 import { PDFS_ENV } from './site/constants.ts'
@@ -39,7 +43,7 @@ async function buildTo(folder: string, args: string[]): Promise<void> {
     const slidevArgs = args.filter(arg => arg !== PDFS_FLAG)
     await runSlidev(['build', ...slidevArgs, '--out', folder], args.includes(PDFS_FLAG) ? { [PDFS_ENV]: '1' } : {})
     // Without it, GitHub Pages leaves out of a branch the files whose names start with “_”, as some scripts' do.
-    return writeFileSync(resolve(ROOT, folder, '.nojekyll'), '')
+    return writeFileSync(join(folder, '.nojekyll'), '')
   }
   const rest = args.filter(arg => arg !== SINGLE_FILE_FLAG)
   const conflictingOption = rest.find(arg => /^--(?:base|router-mode|with-pdfs)(?:=|$)/.test(arg))
@@ -85,24 +89,41 @@ export async function writeSingleFile(destination: string, args: string[] = []):
 }
 
 /**
- * Builds the deck into `--out` or `dist/`. A failed or interrupted build leaves `dist/` unchanged.
+ * Builds the deck into `--out` or `dist/`, which a failed or interrupted build leaves unchanged.
  *
  * @param args options for `slidev build`, or `--single-file`
+ * @returns in a public build, the other files of `--out`
+ * @throws Error if one of those holds a private cue
  */
-export async function buildDeck(args: string[]): Promise<void> {
+export async function buildDeck(args: string[]): Promise<Problem[]> {
   const { value: out, rest } = takeOption(args, '--out', '-o')
-  if (out !== undefined) {
-    if (args.includes(SINGLE_FILE_FLAG)) return writeSingleFile(resolve(out), rest)
-    await buildTo(out, rest)
-    return addRenderedFiles(resolve(ROOT, out), args)
+  const destination = resolve(ROOT, out ?? DIST)
+  const isSingleFile = args.includes(SINGLE_FILE_FLAG)
+  let otherFiles: string[] = []
+  if (out !== undefined && isSingleFile) {
+    await writeSingleFile(destination, rest)
+    // The folder may be anyone's desktop, so only the place of an earlier site's scripts is searched.
+    otherFiles = listFiles(join(destination, 'assets')).map(file => `assets/${file}`)
+  } else {
+    if ([resolve(ROOT), join(ROOT, 'public')].includes(destination))
+      throw new Error('--out désigne vos sources : choisissez un dossier à part, comme exports/site.')
+    await withBuiltDeck(rest, async folder => {
+      await addRenderedFiles(folder, args)
+      if (!isSingleFile) recordBuild(folder)
+      if (destination === DIST) emptyDist()
+      otherFiles = replaceBuild(folder, destination)
+    })
   }
-  await withBuiltDeck(args, async folder => {
-    await addRenderedFiles(folder, args)
-    // Keep `.git`, as Vite does: `dist/` may be a checkout of a publishing branch.
-    const oldEntries = existsSync(DIST) ? readdirSync(DIST).filter(name => name !== '.git') : []
-    for (const name of oldEntries) rmSync(join(DIST, name), { recursive: true, force: true })
-    cpSync(folder, DIST, { recursive: true })
-  })
+  const leftovers = await checkLeftovers(out ?? DIST, otherFiles, ROOT)
+  const errors = leftovers.filter(({ fatal }) => fatal)
+  if (errors.length > 0) throw new Error(listProblems(errors).join('\n'))
+  return leftovers
+}
+
+/** Keeps `.git`, as Vite does: `dist/` may be a checkout of a publishing branch. */
+function emptyDist(): void {
+  const oldEntries = existsSync(DIST) ? readdirSync(DIST).filter(name => name !== '.git') : []
+  for (const name of oldEntries) rmSync(join(DIST, name), { recursive: true, force: true })
 }
 
 /** Adds what a browser draws from the built site. */
@@ -115,10 +136,10 @@ async function main(): Promise<void> {
   exitWithNpm()
   const args = applyDeckOptions()
   await withProgress('Vérification des diapositives', checkDeck)
-  await withProgress('Construction', () => buildDeck(args))
+  const leftovers = await withProgress('Construction', () => buildDeck(args))
   console.log('La présentation est construite.')
   const output = takeOption(args, '--out', '-o').value ?? 'dist/'
-  const warning = await privateCueWarning(output, 'npm run build -- --public', args)
+  const warning = await closingLines(output, 'npm run build -- --public', { args, leftovers })
   if (warning) console.log(warning)
 }
 

@@ -12,6 +12,7 @@ it.each([
   ['- a\n\n    <!-- secret -->\n- b', '- a\n\n- b'],
   ['a\n<!-- secret -->\n---', 'a\n\n---'],
   ['<div>\n    <!-- secret -->\n</div>', '<div>\n</div>'],
+  ['<Script />\n\n`<!-- a -->` <!-- secret -->', '<Script />\n\n`<!-- a -->`'],
   ['`<!--` a <!-- secret --> `-->`', '`<!--` a `-->`'],
   ['a <!-- ` --> b <!-- secret --> `c`', 'a b `c`'],
   ['a <!--\n```\n--> b <!-- secret -->', 'a b'],

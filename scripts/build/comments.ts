@@ -61,10 +61,11 @@ function findComments(markdown: string): Comment[] {
 }
 
 function isComment({ groups = {} }: RegExpExecArray, probed: string): boolean {
-  const tokens = parser.parse(probed, {}).flatMap(token => token.children ?? token)
+  // The parser would take the guide's `<Script />` for a script that never ends.
+  const tokens = parser.parse(probed.replaceAll('<Script', '<Component'), {}).flatMap(token => token.children ?? token)
   const { type = '', info = '', content = '' } = tokens.find(token => token.content.includes(PROBE)) ?? {}
   if (groups.mermaid) return type === 'fence' && /^\s*mermaid\b/.test(info)
-  if (type === 'html_block') return !/^\s*<script\b/i.test(content)
+  if (type === 'html_block') return !/^\s*<script\b/.test(content)
   // Within a sentence, a `<!--` that nothing closes is text.
   return groups.unclosed === undefined && !['fence', 'code_block', 'code_inline'].includes(type)
 }

@@ -2,7 +2,7 @@
 import { join, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { load } from '@slidev/parser/fs'
-import type { SlideInfo } from '@slidev/types'
+import type { SlideInfo, SourceSlideInfo } from '@slidev/types'
 import { setCoverLayout } from '../../core/cover.ts'
 import { noteForCut, noteForSlides, noteForSpeakers } from '../../core/notes/conditions.ts'
 import { isSoloTalk } from '../../core/speaker-names.ts'
@@ -26,6 +26,8 @@ export interface SourceSlide {
   /** The slide's first line, from 1. */
   line: number
   raw: string
+  /** The `src:` blocks that lead to it, whose keys it inherits. */
+  importedBy?: Pick<SourceSlide, 'file' | 'line' | 'raw'>[]
   /** What the projector shows. */
   content: string
   /** The Markdown after `::texte::`, for readers. */
@@ -94,10 +96,10 @@ export async function readDeck(root: string = ROOT, cut = selectedCut()): Promis
   removeHeaderComments(deck.headmatter, '')
   const isSolo = isSoloTalk(deck.headmatter)
   const fill = (markdown?: string) => markdown && fillMarkdown(markdown, root)
-  const slides = visible.map(({ frontmatter, content, note, title, source }): SourceSlide => ({
-    file: fromRoot(source.filepath),
-    line: source.start + 1,
-    raw: source.raw,
+  const locate = ({ filepath, start, raw }: SourceSlideInfo) => ({ file: fromRoot(filepath), line: start + 1, raw })
+  const slides = visible.map(({ frontmatter, content, note, title, source, importChain }): SourceSlide => ({
+    ...locate(source),
+    importedBy: importChain?.map(locate),
     content: fillMarkdown(splitWritten(content).shown, root),
     // Inside Slidev, the preparser has already removed it from `content`.
     written: fill(splitWritten(source.contentRaw).written),

@@ -2,7 +2,7 @@
  * `npm run export`: writes the deck to `exports/` in the formats of `--format`. Each format succeeds or fails on its
  * own. The deck is built in a temporary folder, because `dist/` may be about to be published.
  */
-import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
@@ -17,7 +17,8 @@ import { renderDocument, verifySingleFile, type DocumentFormat, type RenderCache
 import { runMain } from '../main.ts'
 import { checkDeck } from '../editorial/outline.ts'
 import { applyDeckOptions } from './options.ts'
-import { privateCueWarning } from './privacy/warning.ts'
+import { checkLeftovers } from './privacy/output.ts'
+import { closingLines } from './privacy/warning.ts'
 import { showCount, withProgress } from './progress.ts'
 
 type Format = DocumentFormat | 'html'
@@ -165,7 +166,11 @@ async function main(): Promise<void> {
   for (const line of describeUses(written)) console.log(line)
   const privateFiles = formats.filter(format => format === 'html' || format === 'script').map(exportPath)
   if (privateFiles.length === 0 && !process.env.DECK_PUBLIC) return
-  const warning = await privateCueWarning(privateFiles.join(' et '), 'npm run export -- --public')
+  // The script, and the exports of other cuts. A subfolder, such as the site's, has its own build.
+  const exported = globSync('*.{html,pdf}', { cwd: join(ROOT, 'exports') })
+  const earlier = exported.filter(file => !written.map(exportPath).includes(`exports/${file}`))
+  const leftovers = (await checkLeftovers('exports', earlier, ROOT)).filter(({ fatal }) => fatal)
+  const warning = await closingLines(privateFiles.join(' et '), 'npm run export -- --public', { leftovers })
   if (warning) console.log(warning)
 }
 

@@ -71,7 +71,7 @@ export function checkFrontmatterKeys(slides: readonly SourceSlide[], root: strin
   for (const slide of slides) {
     const warn: Warn = (path, message) => {
       // A key may come from `src:` or `defaults:` in slides.md. One that is in neither file was added by the preparser.
-      const source = [slide, entry].find(({ raw }) => offsetOf(raw, path.slice(0, 1)) >= 0)
+      const source = [slide, ...(slide.importedBy ?? []), entry].find(({ raw }) => offsetOf(raw, path.slice(0, 1)) >= 0)
       if (!source) return
       const [file, line] = [source.file, source.line + offsetOf(source.raw, path)]
       problems.set(`${file}:${line}:${message}`, { file, line, message, advisory: true })
@@ -86,7 +86,7 @@ export function checkFrontmatterKeys(slides: readonly SourceSlide[], root: strin
 
 function checkKnownKeys(slide: SourceSlide, isHeadmatter: boolean, root: string, warn: Warn): void {
   const { frontmatter, content, scenarios } = slide
-  const layoutKeys = keysOfLayout(String(frontmatter.layout ?? 'default'), root)
+  const layoutKeys = keysOfLayout(layoutSource(slide, root))
   const known = [...SLIDE_KEYS, ...Object.keys(REQUIRED_KEY), ...layoutKeys, ...(isHeadmatter ? HEADMATTER_KEYS : [])]
   const scenarioKeys = Object.keys(scenarios?.scenario?.description ?? {})
   for (const key of Object.keys(frontmatter)) {
@@ -101,11 +101,15 @@ function checkKnownKeys(slide: SourceSlide, isHeadmatter: boolean, root: string,
   }
 }
 
-/** The props that a layout declares, and the frontmatter that it reads. */
-function keysOfLayout(layout: string, root: string): string[] {
+/** Empty if neither the project nor Slidev has the slide's layout. */
+export function layoutSource({ frontmatter: { layout } }: SourceSlide, root: string): string {
   const folders = [join(root, 'layouts'), join(ROOT, 'layouts'), join(ROOT, 'node_modules/@slidev/client/layouts')]
-  const path = folders.map(folder => join(folder, `${layout}.vue`)).find(existsSync)
-  const source = path ? readFileSync(path, 'utf8') : ''
+  const path = folders.map(folder => join(folder, `${String(layout ?? 'default')}.vue`)).find(existsSync)
+  return path ? readFileSync(path, 'utf8') : ''
+}
+
+/** The props that a layout declares, and the frontmatter that it reads. */
+function keysOfLayout(source: string): string[] {
   const props = /defineProps[<(][\s\S]*?(?:>\(\)|[\]}]\))/.exec(source)?.[0] ?? ''
   return [...props.matchAll(/(\w+)(?:\??:|')/g), ...source.matchAll(/frontmatter\.(\w+)/g)].map(([, key]) => key)
 }

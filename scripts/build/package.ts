@@ -11,7 +11,7 @@ import { ROOT } from './deck.ts'
 import { declarationsOf } from './declarations.ts'
 import { exitWithNpm } from '../exit-with-npm.ts'
 import { bundledLicences } from './licences.ts'
-import { privateCueWarning } from './privacy/warning.ts'
+import { closingLines } from './privacy/warning.ts'
 import { compileScenarios } from './scenarios/compile.ts'
 import { checkDeck } from '../editorial/outline.ts'
 
@@ -54,7 +54,7 @@ if (import.meta.main) {
   }).then(
     async () => {
       console.log('The package is built.')
-      const warning = await privateCueWarning('le paquet', 'définissez la variable DECK_PUBLIC.')
+      const warning = await closingLines('le paquet', 'définissez la variable DECK_PUBLIC.')
       if (warning) console.log(warning)
     },
     (error: Error) => {

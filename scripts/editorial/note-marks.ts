@@ -3,6 +3,7 @@ import { SOLO } from '../../core/notes/conditions.ts'
 import { NOTE_CODE } from '../../core/notes/markdown.ts'
 import type { Passage } from '../../core/notes/parse.ts'
 import { nearestName } from '../../sim/kernel/nearest-name.ts'
+import { blankComments } from '../build/comments.ts'
 import type { Problem } from '../build/deck.ts'
 import { doubtfulMarksInNote } from '../build/privacy/doubtful-marks.ts'
 import { findPersonalLabels } from '../build/privacy/personal-labels.ts'
@@ -23,7 +24,7 @@ export function checkNoteMarks({ shown, hidden, imports }: AllSlides, root: stri
   return shown.flatMap(slide => {
     if (!slide.note) return []
     const note = noteOf(sourceOfSlide(slide, root))
-    const prose = blankOut(note.raw, CODE)
+    const prose = blankOut(blankComments(note.raw), CODE)
     const misusedMarks = placedPassages(note)
       .filter(({ mark, offset }) => mark?.kind !== 'unpaired' || prose[offset] === '[')
       .flatMap(passage => mistakesOf(passage, names).map(message => ({ ...placeOf(note, passage.offset), message })))

@@ -14,7 +14,8 @@ import { commandArguments } from '../build/options.ts'
 import { formatProblem, readDeck, ROOT, type Problem, type SourceDeck } from '../build/deck.ts'
 import { checkFrontmatterKeys } from '../build/frontmatter-keys.ts'
 import { checkImages } from '../build/images/files.ts'
-import { checkPrivateMarks, checkUnshownFiles } from '../build/privacy/sources.ts'
+import { checkPrivateMarks } from '../build/privacy/sources.ts'
+import { checkHiddenSlideFiles } from '../build/privacy/unshown.ts'
 import { runMain } from '../main.ts'
 import {
   roundedTimerText,
@@ -26,6 +27,7 @@ import {
   type RunningOrder,
 } from './running-order.ts'
 import { readAllSlides } from './all-slides.ts'
+import { checkDisplacedNotes } from './displaced-notes.ts'
 import { checkFocusNames } from './focus-names.ts'
 import { checkFont } from './font.ts'
 import { checkDiagrams, checkIcons } from './icons.ts'
@@ -61,12 +63,13 @@ async function outlineOf(deck: SourceDeck, root: string, cut: number | undefined
     ...syntaxProblems,
     ...checkSlideMarkup(allSlides, root),
     ...checkPrivateMarks(allSlides, root),
-    ...checkUnshownFiles(slides, allSlides, root),
+    ...checkHiddenSlideFiles(slides, allSlides, root),
     ...errors.map(error => ({ ...error, fatal: true })),
     ...(await checkStatedResults(slides, root)),
     ...problems,
     ...checkImages(slides, root),
     ...keyProblems,
+    ...checkDisplacedNotes(allSlides, root),
     ...checkNoteMarks(allSlides, root),
     ...checkNoteClicks(slides),
     ...checkTransitions(deck),

@@ -1,39 +1,85 @@
-/** The last check of a public build: searches its files for the text of each cue that was removed. */
+/** The last check of a public build: searches the files to upload for private cues. */
+import { readFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import process from 'node:process'
+import { lookup } from 'mrmime'
 import { isNoteTag } from '../../../core/notes/markdown.ts'
 import { groupPassages, parseNote } from '../../../core/notes/parse.ts'
 import { withoutPrivateNotes } from '../../../core/notes/private-cues.ts'
-import { sourceOfSlide, type AllSlides } from '../../editorial/all-slides.ts'
+import { readAllSlides, sourceOfSlide, type AllSlides } from '../../editorial/all-slides.ts'
 import { placeOf } from '../../editorial/source-lines.ts'
 import type { Problem } from '../deck.ts'
+import { textsOf } from '../export/print.ts'
 import { fillMarkdown } from '../scenarios/slide-durations.ts'
+import { isHostFile } from './files.ts'
 
 /** Anything shorter, such as « Respirer », could be in the site by chance. */
 const MIN_LETTERS = { cue: 16, line: 40 }
 
-/** @param files the text of each file, by its name */
-export function findPublishedCues({ shown }: AllSlides, files: ReadonlyMap<string, string>, root: string): Problem[] {
-  const outputs = [...files].map(([name, text]) => ({ name, letters: lettersOf(text) }))
+const CUE_MARK = /\[\/?priv(?:é|e\u0301?)\]/i
+
+interface PrivateFile {
+  file: string
+  /** Where the first cue that it holds is written. Undefined if it only has the marks of some other cue. */
+  cue?: Pick<Problem, 'file' | 'line'>
+}
+
+/** @param files relative to `folder` */
+export async function findPrivateFiles(folder: string, files: readonly string[], root: string): Promise<PrivateFile[]> {
+  const cues = soughtCues(await readAllSlides(root), root)
+  const found: PrivateFile[] = []
+  for (const file of files) {
+    const text = await readText(join(folder, file))
+    const letters = lettersOf(text)
+    const cue = cues.find(({ sought }) => sought.some(each => letters.includes(each)))?.place
+    if (cue || CUE_MARK.test(text)) found.push({ file, cue })
+  }
+  return found
+}
+
+/**
+ * Describes the files that a public command has left beside its own. One that holds a cue is fatal.
+ *
+ * @param folder as the user wrote it, relative to `root`
+ */
+export async function checkLeftovers(folder: string, files: readonly string[], root: string): Promise<Problem[]> {
+  if (!process.env.DECK_PUBLIC) return []
+  const privateFiles = await findPrivateFiles(resolve(root, folder), files, root)
+  return files.flatMap(file => {
+    const fatal = privateFiles.some(each => each.file === file)
+    const message = fatal
+      ? 'ce fichier, qui était déjà là, contient des notes privées : sortez-le du dossier avant de publier'
+      : 'ce fichier était déjà là : sortez-le du dossier s’il est confidentiel'
+    return fatal || !isHostFile(file) ? { file: join(folder, file), line: 1, message, fatal } : []
+  })
+}
+
+function soughtCues({ shown }: AllSlides, root: string) {
   const publicLetters = lettersOf(shown.map(({ raw }) => withoutPrivateNotes(raw)).join(''))
+  // One line of a longer cue may quote the talk.
+  const isOwnLine = (line: string) =>
+    lettersOf(line).length >= MIN_LETTERS.line && !publicLetters.includes(lettersOf(line))
   return shown.flatMap(slide =>
-    cuesOf(slide.note ?? '').flatMap(cue => {
-      // One line of a longer cue may quote the talk.
-      const isOwnLine = (line: string) =>
-        lettersOf(line).length >= MIN_LETTERS.line && !publicLetters.includes(lettersOf(line))
+    cuesOf(slide.note ?? '').map(cue => {
       const texts = [cue, ...cue.split('\n').filter(isOwnLine)].flatMap(text => [text, fillMarkdown(text, root)])
-      const sought = [...new Set(texts.map(lettersOf))].filter(({ length }) => length >= MIN_LETTERS.cue)
-      const output = outputs.find(({ letters }) => sought.some(each => letters.includes(each)))
-      if (!output) return []
       return {
-        ...placeOf(sourceOfSlide(slide, root), slide.raw.lastIndexOf(cue.split('\n')[0])),
-        message: `le texte de cette note privée serait publié dans ${output.name} : supprimez sa copie ou, s’il n’a rien de privé, reformulez la note`,
-        fatal: true,
+        place: placeOf(sourceOfSlide(slide, root), slide.raw.lastIndexOf(cue.split('\n')[0])),
+        sought: [...new Set(texts.map(lettersOf))].filter(({ length }) => length >= MIN_LETTERS.cue),
       }
     }),
   )
 }
 
+/** Empty for pixels, sound and fonts, and for a PDF that is damaged or encrypted. */
+async function readText(path: string): Promise<string> {
+  const type = lookup(path) ?? ''
+  if (/^(?:image\/(?!svg)|video|audio|font)/.test(type)) return ''
+  if (type !== 'application/pdf') return readFileSync(path, 'utf8')
+  return (await textsOf(readFileSync(path)).catch(() => [])).join(' ')
+}
+
 /** A mark inside a cue starts a new line. */
-function cuesOf(note: string): string[] {
+export function cuesOf(note: string): string[] {
   return groupPassages(parseNote(note), (a, b) => a.isPrivate === b.isPrivate)
     .filter(([{ isPrivate }]) => isPrivate)
     .map(passages =>

@@ -57,7 +57,7 @@ it('builds ordinary prose, links, code and correct cues, and only warns of other
     '`networks: [private]`, /etc/ssl/private',
   ].join('\n')
   const note = `${prose} [si cloud-prive]${CUE}[/si] [PRIVE] Respirer. [/Privé] [privé] sans fin`
-  const [, ...warnings] = (await buildDeck(slide(note, prose), 'Respirer.')).split('\n')
+  const [, , ...warnings] = (await buildDeck(slide(note, prose), 'Respirer.')).split('\n')
   const quoted = warnings.map(line => /\[.*?\]/.exec(line)?.[0])
   expect(quoted).toEqual(['[rire]', '[prise de parole]', '[privilèges]', '[si cloud-prive]'])
 })
@@ -75,7 +75,9 @@ it('reports the files that only a hidden slide or chapter names', async () => {
     'a.md': '[devis](/mon%20devis.pdf)',
     ...Object.fromEntries(['plan.png', 'le-plan.png', 'mon devis.pdf'].map(name => [`public/${name}`, ''])),
   })
-  expect(warnings.match(/public\/[\w -]+\.\w+/g)?.sort()).toEqual(['public/mon devis.pdf', 'public/plan.png'])
+  const files = ['public/mon devis.pdf', 'public/plan.png']
+  // At the slide, then in the closing list.
+  expect(warnings.match(/public\/[\w -]+\.\w+/g)).toEqual([...files, ...files])
 })
 
 it('only warns in a build that is not public', async () => {

@@ -1,19 +1,19 @@
 /** Guards every build from inside Slidev, so that no command can publish a private cue by skipping our checks. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { existsSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import process from 'node:process'
-import { lookup } from 'mrmime'
 import type { Plugin, ResolvedConfig } from 'vite'
 import { readAllSlides } from '../../editorial/all-slides.ts'
 import { checkPageSyntax } from '../../editorial/page-syntax.ts'
 import { listProblems } from '../../editorial/report.ts'
 import { readDeck, ROOT, type Problem } from '../deck.ts'
 import { OWN_COMMAND_ENV } from '../slidev.ts'
-import { findPublishedCues } from './output.ts'
-import { checkPrivateMarks, checkUnshownFiles } from './sources.ts'
-import { privateCueWarning } from './warning.ts'
+import { listFiles } from './files.ts'
+import { findPrivateFiles } from './output.ts'
+import { checkPrivateMarks } from './sources.ts'
+import { checkHiddenSlideFiles } from './unshown.ts'
+import { closingLines } from './warning.ts'
 
-/** Must be the last plugin, so that it sees the prerendered pages. */
 export function privateCueGuard(root = ROOT): Plugin {
   let config: ResolvedConfig
   const isOwnCommand = Boolean(process.env[OWN_COMMAND_ENV])
@@ -29,40 +29,31 @@ export function privateCueGuard(root = ROOT): Plugin {
       const problems = [...checkPageSyntax(all, root), ...checkPrivateMarks(all, root)]
       stopOn(problems.filter(({ fatal }) => fatal))
       if (isOwnCommand) return
-      const unshownFiles = checkUnshownFiles((await readDeck(root)).slides, all, root)
-      for (const line of listProblems([...problems, ...unshownFiles])) console.warn(line)
-    },
-    generateBundle: {
-      order: 'post',
-      async handler(_, bundle) {
-        if (!process.env.DECK_PUBLIC) return
-        const files = new Map(readPublicTexts(root))
-        for (const [name, file] of Object.entries(bundle))
-          if (mayHoldText(name))
-            files.set(name, file.type === 'chunk' ? file.code : Buffer.from(file.source).toString())
-        stopOn(findPublishedCues(await readAllSlides(root), files, root))
-      },
+      const hiddenSlideFiles = checkHiddenSlideFiles((await readDeck(root)).slides, all, root)
+      for (const line of listProblems([...problems, ...hiddenSlideFiles])) console.warn(line)
     },
     async writeBundle() {
+      const { outDir } = config.build
+      if (process.env.DECK_PUBLIC) stopOn(await checkFolder(resolve(root, outDir), root))
       if (isOwnCommand) return
-      const warning = await privateCueWarning(config.build.outDir, 'npm run build -- --public', process.argv, root)
-      if (warning) console.warn(warning)
+      const lines = await closingLines(outDir, 'npm run build -- --public', { args: process.argv, root })
+      if (lines) console.warn(lines)
     },
   }
+}
+
+async function checkFolder(folder: string, root: string): Promise<Problem[]> {
+  return (await findPrivateFiles(folder, listFiles(folder), root)).map(({ file, cue }) => {
+    const name = existsSync(join(root, 'public', file)) ? `public/${file}` : file
+    const message = cue
+      ? `le texte de cette note privée serait publié dans ${name} : supprimez sa copie ou, s’il n’a rien de privé, reformulez la note`
+      : 'ce fichier serait publié avec un passage [privé] : retirez le passage, ou le fichier'
+    return { file: name, line: 1, ...cue, message, fatal: true }
+  })
 }
 
 function stopOn(problems: readonly Problem[]): void {
   const message = listProblems(problems).join('\n')
   // Slidev prints the stack, which would bury the file and the line.
   if (message) throw Object.assign(new Error(message), { stack: message })
-}
-
-const mayHoldText = (name: string): boolean => !/^(?:image\/(?!svg)|video|audio|font)/.test(lookup(name) ?? '')
-
-function readPublicTexts(root: string): [string, string][] {
-  const folder = join(root, 'public')
-  return (existsSync(folder) ? readdirSync(folder, { recursive: true, withFileTypes: true }) : [])
-    .filter(entry => entry.isFile() && mayHoldText(entry.name))
-    .map(({ parentPath, name }) => join(parentPath, name))
-    .map(path => [relative(root, path), readFileSync(path, 'utf8')])
 }

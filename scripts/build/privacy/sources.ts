@@ -1,12 +1,11 @@
 /** Checks, before a build, what `--public` would publish against the speakers' intention. */
-import { existsSync, globSync, readdirSync } from 'node:fs'
-import { join, relative, sep } from 'node:path'
+import { globSync } from 'node:fs'
+import { sep } from 'node:path'
 import process from 'node:process'
-import { unescape as decodePercent } from 'node:querystring'
 import type { SourceSlideInfo } from '@slidev/types'
 import { sourceOfSlide, type AllSlides } from '../../editorial/all-slides.ts'
 import { placeOf, PUBLISHED_DOCUMENTS, readSource, type Source } from '../../editorial/source-lines.ts'
-import type { Problem, SourceSlide } from '../deck.ts'
+import type { Problem } from '../deck.ts'
 import { doubtfulMarksInCode, doubtfulMarksInNote, doubtfulMarksInText, type DoubtfulMark } from './doubtful-marks.ts'
 
 const IN_NOTES = 'n’ouvre ou ne ferme aucune note privée, et son texte serait publié : écrivez [privé] … [/privé]'
@@ -47,34 +46,4 @@ function problemsIn(source: Source, find: (text: string) => DoubtfulMark[], caus
       fatal: Boolean(process.env.DECK_PUBLIC),
     }))
     .filter(({ line }, i, all) => line !== all[i - 1]?.line)
-}
-
-/**
- * A build copies all of `public/`, including what only a hidden or cut slide names.
- *
- * @param slides those of the version that is built
- */
-export function checkUnshownFiles(slides: readonly SourceSlide[], all: AllSlides, root: string): Problem[] {
-  if (!existsSync(join(root, 'public'))) return []
-  const comparable = (text: string) => decodePercent(text).normalize().toLowerCase()
-  const textOf = ({ raw }: Pick<Source, 'raw'>) => comparable(raw)
-  const published = [...slides, ...all.imports, ...PUBLISHED_DOCUMENTS.map(file => readSource(root, file))].map(textOf)
-  const others = [...all.hidden, ...(process.env.DECK_PUBLIC ? all.shown : [])]
-  const otherTexts = others.map(textOf)
-  const files = readdirSync(join(root, 'public'), { recursive: true, withFileTypes: true }).filter(entry =>
-    entry.isFile(),
-  )
-  return files.flatMap(({ parentPath, name }) => {
-    const path = relative(join(root, 'public'), join(parentPath, name)).replaceAll(sep, '/')
-    // `plan.png` is not named by `/ancien-plan.png`.
-    const isNamedIn = (text: string) =>
-      text
-        .split(comparable(path))
-        .slice(0, -1)
-        .some(before => !/[\p{L}\d_-]$/u.test(before))
-    const slide = others[otherTexts.findIndex(isNamedIn)]
-    if (!slide || published.some(isNamedIn)) return []
-    const message = `public/${path} sera publié, bien que sa diapositive soit masquée ou retirée : sortez-le de public/ s’il est confidentiel`
-    return { ...placeOf(sourceOfSlide(slide, root), slide.raw.indexOf(name)), message, advisory: true }
-  })
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { createDeck } from '../../../tests/support/deck-files.ts'
-import { privateCueWarning } from './warning.ts'
+import { closingLines } from './warning.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 
@@ -21,8 +21,8 @@ it.each([
   onTestFinished(() => rmSync(root, { recursive: true }))
   writeFileSync(join(root, 'slides.md'), `# A\n\n---\n\n# B\n\n<!--\n${note}\n-->\n`)
   vi.stubEnv('DECK_PUBLIC', isPublic)
-  const warning = await privateCueWarning('dist/', 'the remedy', args, root)
-  expect(warning).toMatch(warns ? /dist\/.*the remedy$/ : /^$/)
+  const warning = await closingLines('dist/', 'the remedy', { args, root })
+  expect(warning).toMatch(warns ? /dist\/.*the remedy$/ : isPublic ? /^.* 1\.$/ : /^$/)
 })
 
 it('ends a public build with the unknown marks and the personal labels of the notes that it holds', async () => {
@@ -30,8 +30,8 @@ it('ends a public build with the unknown marks and the personal labels of the no
     'slides.md': '# A\n\n<!--\n[confidentiel] Un.\n[si seul]Deux.[/si]\nNB perso : trois.\n-->\n',
   })
   vi.stubEnv('DECK_PUBLIC', '1')
-  expect(await privateCueWarning('dist/', '', [], root)).toMatch(
+  expect(await closingLines('dist/', '', { root })).toMatch(
     /slides.md:4: .*confidentiel.*\nslides.md:5: .*seul.*\nslides.md:6: .*NB perso.*$/,
   )
-  expect(await privateCueWarning('dist/', '', ['--without-notes'], root)).toBe('')
+  expect(await closingLines('dist/', '', { args: ['--without-notes'], root })).not.toContain('slides.md')
 })

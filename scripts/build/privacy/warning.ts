@@ -1,30 +1,47 @@
-/** Warns that what a command has just built holds the speakers' private cues, or text that was meant as one. */
+/** The last lines of a build: that it holds the private cues or, if it is public, what it holds besides the talk. */
 import process from 'node:process'
-import { withoutPrivateNotes } from '../../../core/notes/private-cues.ts'
 import { readAllSlides } from '../../editorial/all-slides.ts'
+import { checkDisplacedNotes } from '../../editorial/displaced-notes.ts'
 import { checkNoteMarks } from '../../editorial/note-marks.ts'
-import { formatProblem, readDeck, ROOT } from '../deck.ts'
+import { formatProblem, readDeck, ROOT, type Problem } from '../deck.ts'
+import { cuesOf } from './output.ts'
+import { findUnshown } from './unshown.ts'
+
+interface Build {
+  /** Its options. */
+  args?: string[]
+  /** About the files that it has left beside its own. */
+  leftovers?: Problem[]
+  root?: string
+}
 
 /**
- * The last lines of a build, if any. A public build has no private cue, but publishes what follows a mistyped mark.
+ * Empty if there is nothing to say.
  *
  * @param output what was written, such as `dist/`
- * @param remedy the command that builds it without them
- * @param args options of the build
+ * @param remedy the command that builds it without private cues
  */
-export async function privateCueWarning(
+export async function closingLines(
   output: string,
   remedy: string,
-  args: string[] = [],
-  root = ROOT,
+  { args = [], leftovers = [], root = ROOT }: Build = {},
 ): Promise<string> {
-  if (args.some(arg => /^--without-notes(?:=true)?$/.test(arg))) return ''
-  if (process.env.DECK_PUBLIC) {
-    const lines = checkNoteMarks(await readAllSlides(root), root).map(formatProblem)
-    return lines.length > 0 ? ['Avant de publier, corrigez ces notes :', ...lines].join('\n') : ''
-  }
+  const hasNotes = !args.some(arg => /^--without-notes(?:=true)?$/.test(arg))
   const { slides } = await readDeck(root)
   // A build keeps the passages of both sides of a condition, since slides can be skipped on stage.
-  const hasCues = slides.some(({ uncutNote = '' }) => withoutPrivateNotes(uncutNote) !== uncutNote.trimEnd())
-  return hasCues ? `Vos notes privées sont dans ${output}. Pour publier sans elles : ${remedy}` : ''
+  const hasCues = hasNotes && slides.some(({ uncutNote = '' }) => cuesOf(uncutNote).length > 0)
+  if (!process.env.DECK_PUBLIC)
+    return hasCues ? `Vos notes privées sont dans ${output}. Pour publier sans elles : ${remedy}` : ''
+
+  const all = await readAllSlides(root)
+  const shown = all.shown.filter(slide => slides.some(({ raw }) => raw === slide.raw))
+  const cutSlides = all.shown.filter(slide => !shown.includes(slide))
+  const built = { ...all, shown, hidden: [...all.hidden, ...cutSlides] }
+  const inNotes = hasNotes ? [...checkDisplacedNotes(built, root), ...checkNoteMarks(built, root)] : []
+  const problems = [...inNotes, ...(await findUnshown(slides, root)), ...leftovers]
+  return [
+    `Passages privés retirés : ${shown.flatMap(({ note = '' }) => cuesOf(note)).length}.`,
+    ...(problems.length > 0 ? ['Ceci serait publié aussi. Vérifiez-le avant d’envoyer :'] : []),
+    ...new Set(problems.map(formatProblem)),
+  ].join('\n')
 }

@@ -5,7 +5,7 @@ import process from 'node:process'
 import { checkDeck } from '../../editorial/outline.ts'
 import { buildDeck, DIST } from '../build.ts'
 import { ROOT } from '../deck.ts'
-import { privateCueWarning } from '../privacy/warning.ts'
+import { closingLines } from '../privacy/warning.ts'
 import { withProgress } from '../progress.ts'
 import { buildIfChanged } from './last-build.ts'
 
@@ -27,7 +27,7 @@ async function checkAndBuild(args: string[]): Promise<string[]> {
     report(error.message),
   )
   await withProgress('Construction', () => buildDeck(args))
-  return [await privateCueWarning('dist/', 'npm run build -- --public'), ...messages]
+  return [await closingLines('dist/', 'npm run build -- --public'), ...messages]
 }
 
 /**

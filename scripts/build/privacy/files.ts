@@ -1,0 +1,30 @@
+/** Lists a folder's files, and recognizes those that are not content. Paths are relative, with forward slashes. */
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+
+const HOST_FILES = [
+  /(?:^|\/)\.(?:htaccess|htpasswd|user\.ini)$/,
+  /^\.(?:well-known|github)(?:\/[^./][^/]*)+$/,
+  /^\.(?:nojekyll|domains|ovhconfig|assetsignore|gitlab-ci\.yml|gitattributes|gitignore)$/,
+  /^(?:CNAME|_headers|_redirects|robots\.txt|sitemap\.xml|favicon\.ico)$/,
+  /^(?:web\.config|netlify\.toml|vercel\.json|staticwebapp\.config\.json)$/,
+]
+const BACKUP = /(?:~|#|\.(?:bak|bkp|backup|old|orig|rej|save|tmp|sw[m-p]|kate-swp|crswap)[\d._-]*)(?:\/|$)/i
+const HIDDEN = /(?:^|\/)(?:\.|~\$|__MACOSX\/|Thumbs\.db$|desktop\.ini$)|\.env$/i
+
+/** A host or a crawler reads it, although no page names it. */
+export const isHostFile = (path: string): boolean => HOST_FILES.some(pattern => pattern.test(path))
+
+/** An editor's backup, a file of the system, or an environment file. */
+export const isStrayFile = (path: string): boolean => BACKUP.test(path) || (HIDDEN.test(path) && !isHostFile(path))
+
+/** Without Git's own files and broken links. A link to a folder is entered only with `followLinks`. */
+export function listFiles(folder: string, { followLinks = false } = {}): string[] {
+  return (existsSync(folder) ? readdirSync(folder, { withFileTypes: true }) : []).flatMap(entry => {
+    const path = join(folder, entry.name)
+    if (entry.name === '.git' || !existsSync(path)) return []
+    if (statSync(path).isFile()) return entry.name
+    const isEntered = followLinks ? statSync(path).isDirectory() : entry.isDirectory()
+    return isEntered ? listFiles(path, { followLinks }).map(file => `${entry.name}/${file}`) : []
+  })
+}

@@ -1,0 +1,110 @@
+/** Finds which drawings, and which files of `public/`, a version of the talk uses. */
+import { globSync } from 'node:fs'
+import { join, parse } from 'node:path'
+import { unescape as decodePercent } from 'node:querystring'
+import { DIAGRAM_FOLDERS, FORMER_FOLDER, TYPESCRIPT_FOLDER } from '../../../core/drawing/picture-names.ts'
+import { withoutPrivateNotes } from '../../../core/notes/private-cues.ts'
+import { PUBLISHED_DOCUMENTS, readSource, withoutCode } from '../../editorial/source-lines.ts'
+import { withoutComments } from '../comments.ts'
+import type { SourceSlide } from '../deck.ts'
+import { diagramFileOf } from '../drawings/diagrams.ts'
+import { findImage } from '../images/files.ts'
+import { listImages } from '../images/references.ts'
+import { pictureFileOf } from '../picture-files.ts'
+import { listFiles } from './files.ts'
+
+export interface UnnamedDrawing {
+  file: string
+  /** A tag computes its `name`, which could be this one. */
+  mayBeShown: boolean
+}
+
+/** The site's own pages offer these, whatever the slides. */
+const SITE_FILES = [
+  ...['favicon.svg', 'apercu.png', 'reprise.sh', 'reglages/boutique.yaml', 'reglages/haproxy.cfg'],
+  ...['reglages/keepalived.conf', 'reglages/base-trois-zones.yaml', 'reglages/base-bascule-vm.yaml'],
+]
+
+const FIGURES = [
+  { tag: 'Picture', fileOf: (name: string, root: string) => pictureFileOf(root, name), extension: /\.(?:ts|ya?ml)$/ },
+  { tag: '[Ss]chema', fileOf: diagramFileOf, extension: /\.mmd$/ },
+]
+/** `'a'`, or `$clicks ? 'a' : 'b'`. */
+const CHOICE_OF_STRINGS = /^(?:[^?]+\?\s*'[^']*'\s*:)*\s*'[^']*'\s*$/
+/** In a tag, an import or a header. */
+const COMPONENT_NAME = /(?<=<|\B:|\bis="'?|"layout":")[\w-]+|(?<=\/)[\w-]+(?=\.vue)/g
+const CODE_COMMENT = /<!--[^]*?-->|(?<=^|\s)(?:\/\*[^]*?\*\/|\/\/.*)/g
+/** What precedes a path in a link, an attribute, a `url()` or a string, rather than in a sentence. */
+const PATH_START = /(?:[("'`<=]|\]:\s)\s*\.?\/$|\}$/
+
+export function findUnnamedDrawings(slides: readonly SourceSlide[], root: string): UnnamedDrawing[] {
+  const hasDecision = /<Decision\b/.test(proseOf(slides, root))
+  const markup = markupOf(slides, root) + (hasDecision ? '<Picture name="on-etire" />' : '')
+  const folders = [...DIAGRAM_FOLDERS, FORMER_FOLDER, TYPESCRIPT_FOLDER]
+  const files = folders.flatMap(folder => listFiles(join(root, folder)).map(file => `${folder}/${file}`))
+  return FIGURES.flatMap(({ tag, fileOf, extension }) => {
+    // A tag, then the other ways to mount a component: Comark's `::Name{}`, `<component is>` and `h()`.
+    const uses = String.raw`<${tag}\s+[\w:@](?:[^>"]|"[^"]*")*>|(?:\B:|\bis="'?|\bh\()${tag}\b.*`
+    const names = (markup.match(new RegExp(uses, 'g')) ?? []).map(namesOf)
+    const named = names.flatMap(each => each ?? []).map(name => fileOf(name, root).normalize())
+    return files
+      .filter(file => extension.test(file) && !named.includes(file.normalize()))
+      .map(file => ({ file, mayBeShown: names.includes(null) }))
+  })
+}
+
+/** Relative to `public/`. */
+export function findUnnamedFiles(slides: readonly SourceSlide[], root: string): string[] {
+  const folder = join(root, 'public')
+  const files = listFiles(folder, { followLinks: true }).filter(file => !SITE_FILES.includes(file))
+  if (files.length === 0) return []
+  const comparable = (text: string) => decodePercent(text).normalize().toLowerCase()
+  const text = comparable(markupOf(slides, root) + proseOf(slides, root))
+  const images = slides.flatMap(({ file, content, frontmatter }) =>
+    listImages(content, frontmatter).map(path => findImage(path, join(root, file), root)),
+  )
+  const isLinked = (file: string) =>
+    text
+      .split(comparable(file))
+      .some((after, i, parts) => i > 0 && PATH_START.test(parts[i - 1].slice(-10)) && /^[\s"'`)>?#]/.test(after))
+  return files.filter(file => !images.includes(join(folder, file)) && !isLinked(file))
+}
+
+/** Null if the name is only known in the browser. */
+function namesOf(tag: string): string[] | null {
+  const [, prefix, , quoted, bare] = /([\s{:])name\s*=\s*(?:(["'])(.*?)\2|([^\s/>}]+))/s.exec(tag) ?? []
+  if (prefix === undefined) return null
+  const value = quoted ?? bare
+  if (prefix !== ':') return [value]
+  return CHOICE_OF_STRINGS.test(value) ? [...value.matchAll(/'([^']*)'/g)].map(([, name]) => name) : null
+}
+
+/** The written versions, the public notes and the documents. They can link to a file, but mount no figure. */
+function proseOf(slides: readonly SourceSlide[], root: string): string {
+  return [
+    ...slides.flatMap(({ written = '', note = '' }) => [written, withoutPrivateNotes(note)]),
+    ...PUBLISHED_DOCUMENTS.map(file => withoutComments(readSource(root, file).raw)),
+  ]
+    .map(text => `${withoutCode(text)}\n`)
+    .join('')
+}
+
+/** The slides, the global layers and styles, then every layout and component that one of those names. */
+function markupOf(slides: readonly SourceSlide[], root: string): string {
+  const find = (...patterns: string[]) => globSync(patterns, { cwd: root })
+  const read = (file: string) => readSource(root, file).raw.replaceAll(CODE_COMMENT, '')
+  // `<ChezNous>` is also written `<chez-nous>`.
+  const keyOf = (name: string) => name.replaceAll('-', '').toLowerCase()
+  const nameOf = (file: string) => parse(file.replace(/[\\/]index\.vue$/, '')).name
+  const unread = new Map(find('{components,layouts}/**/*.{vue,md}').map(file => [file, keyOf(nameOf(file))]))
+  const texts = [
+    ...slides.map(({ content, frontmatter }) => withoutCode(content) + JSON.stringify(frontmatter)),
+    ...find('*.{vue,css,html}', 'styles/**/*.css', 'layouts/default.vue', 'setup/{main,routes}.ts').map(read),
+  ]
+  // The loop also visits the texts that it appends.
+  for (const text of texts) {
+    const named = new Set(text.match(COMPONENT_NAME)?.map(keyOf))
+    for (const [file, key] of unread) if (named.has(key) && unread.delete(file)) texts.push(read(file))
+  }
+  return texts.join('\n')
+}
