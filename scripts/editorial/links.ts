@@ -8,13 +8,20 @@ import { planOf } from '../build/reading/order.ts'
 import type { AllSlides } from './all-slides.ts'
 import { placeOf, PUBLISHED_DOCUMENTS, readSource, SUMMARY_FILE, withoutCode } from './source-lines.ts'
 
-/** The target of `[words](target)`, `[label]: target`, `<a href="target">` or `<Link to="target">`. */
+/** What precedes the target in `[words](target)` and `[label]: target`. */
+const MARKDOWN_LINK_START = String.raw`(?:\]\(\s*|^\[[^\]\n]+\]:[ \t]*)`
+
+/** The target of a Markdown link, `<a href="target">` or `<Link to="target">`. */
 const LINK = new RegExp(
   [
-    // A target in angle brackets or in quotes may hold spaces.
-    String.raw`(?<=\]\(\s*<|<a\b[^>]*\shref=["'])[#/][^\n>"']+`,
-    String.raw`(?<=\]\(\s*|^\[[^\]\n]+\]:[ \t]*)[#/][^\s)>"']+`,
-    String.raw`(?<=<Link\b[^>]*\sto=["'])[^"']+`,
+    // A bare target ends at a space, or at a parenthesis that it did not open.
+    String.raw`(?<=${MARKDOWN_LINK_START})[#/](?:[^\s()]|\([^\s()]*\))+`,
+    // The others end at their own closing delimiter.
+    String.raw`(?<=${MARKDOWN_LINK_START}<)[#/][^\n>]+`,
+    ...['"', "'"].flatMap(quote => [
+      String.raw`(?<=<a\b[^>]*\shref=${quote})[#/][^\n${quote}]+`,
+      String.raw`(?<=<Link\b[^>]*\sto=${quote})[^${quote}]+`,
+    ]),
   ].join('|'),
   'gm',
 )
