@@ -1,17 +1,21 @@
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, ReadStream, rmSync, writeFileSync } from 'node:fs'
 import { get as httpGet, type IncomingMessage } from 'node:http'
-import { Server } from 'node:net'
-import { tmpdir } from 'node:os'
+import { Server, type AddressInfo } from 'node:net'
+import { networkInterfaces, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { afterAll, afterEach, describe, expect, it, vi } from 'vitest'
+import { afterAll, afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { serveDist, type ServedDeck, type ServeOptions } from './server.ts'
 
 const dir = mkdtempSync(join(tmpdir(), 'dist-'))
 mkdirSync(join(dir, 'assets'))
 writeFileSync(join(dir, 'index.html'), 'the page')
 writeFileSync(join(dir, 'assets', 'a.js'), 'the script')
+
+const loopbackAddresses = Object.values(networkInterfaces())
+  .flatMap((addresses = []) => addresses.map(({ address }) => address))
+  .filter(address => address === '127.0.0.1' || address === '::1')
 
 const served: ServedDeck[] = []
 
@@ -81,6 +85,26 @@ describe('serveDist', () => {
     const second = await serve({ port: first.port })
     expect(second.port).toBeGreaterThan(first.port)
     expect(await get(second.url)).toEqual([200, 'the page'])
+  })
+
+  it.each(loopbackAddresses)('avoids a port that another server uses only on %s', async address => {
+    const other = new Server()
+    onTestFinished(() => void other.close())
+    await once(other.listen(0, address), 'listening')
+    const { port } = other.address() as AddressInfo
+    expect((await serve({ port })).port).not.toBe(port)
+  })
+
+  it('keeps the requested port on a machine without IPv6', async () => {
+    const { port, close } = await serve({ port: 0 })
+    await close()
+    const { listen } = Server.prototype
+    vi.spyOn(Server.prototype, 'listen').mockImplementation(function (this: Server, ...args) {
+      if (!args.includes('::1')) return listen.apply(this, args)
+      queueMicrotask(() => this.emit('error', Object.assign(new Error('no such address'), { code: 'EADDRNOTAVAIL' })))
+      return this
+    })
+    expect((await serve({ port })).port).toBe(port)
   })
 
   it('lets the system choose when a whole range of ports is reserved, as on Windows', async () => {

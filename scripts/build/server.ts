@@ -144,6 +144,7 @@ const UNAVAILABLE_PORT = ['EADDRINUSE', 'EACCES']
 /** Tries `firstPort` and the next ones, then lets the system choose. */
 async function listen(server: Server, firstPort: number, attemptsLeft = MAX_PORT_ATTEMPTS): Promise<number> {
   const port = attemptsLeft > 0 && firstPort <= MAX_PORT ? firstPort : 0
+  if (port !== 0 && (await isUsedOnLoopback(port))) return listen(server, port + 1, attemptsLeft - 1)
   try {
     await once(server.listen(port, 'localhost'), 'listening')
     return (server.address() as AddressInfo).port
@@ -151,6 +152,21 @@ async function listen(server: Server, firstPort: number, attemptsLeft = MAX_PORT
     if (port === 0 || !UNAVAILABLE_PORT.includes((error as NodeJS.ErrnoException).code ?? '')) throw error
     return listen(server, port + 1, attemptsLeft - 1)
   }
+}
+
+/** Node listens on one address of `localhost`, and a browser may reach another server on the other. */
+async function isUsedOnLoopback(port: number): Promise<boolean> {
+  for (const address of ['127.0.0.1', '::1']) {
+    const probe = createServer()
+    try {
+      await once(probe.listen(port, address), 'listening')
+      await once(probe.close(), 'close')
+    } catch (error) {
+      // A machine without IPv6 gives another error.
+      if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return true
+    }
+  }
+  return false
 }
 
 export function parsePort(text: string): number {
