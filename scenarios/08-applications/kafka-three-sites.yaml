@@ -19,7 +19,7 @@ story:
   - event: ended
     nth: 2
     plus: 500ms
-    cue: "Une copie par site : toute commande confirmée en a au moins deux."
+    cue: "Un contrôleur et une copie par site. Il faut deux copies pour confirmer."
 
   - plus: 1s
     act: { type: burn-site, site: A }

@@ -39,12 +39,12 @@ const isBrokerDown = computed(() => isDown(broker))
 const logs = computed(() => placeLogs(box, look))
 const headingY = computed(() => logs.value.headingY)
 const stateY = computed(() => (look.brokerStyle === 'row' ? headingY.value + 38 : 14))
-const nameWidth = computed(() => box.width - NAME_X - CROWN_WIDTH)
+const nameWidth = computed(() => box.width - NAME_X - (look.brokerStyle === 'grid' ? 0 : CROWN_WIDTH))
 /** A broker with a grid has no room above its icon. */
 const crown = computed(() =>
   look.brokerStyle === 'grid'
     ? {
-        x: NAME_X + Math.min(nameWidth.value, measureText(broker.name, 26)) + CROWN_WIDTH / 2 + 4,
+        x: NAME_X + measureText(broker.name, 26) + CROWN_WIDTH / 2 + 4,
         y: headingY.value + 12,
       }
     : { x: ICON_X, y: headingY.value - 19 },

@@ -6,7 +6,6 @@
 import { computed } from 'vue'
 import KitPod from '../kit/KitPod.vue'
 import KitText from '../kit/KitText.vue'
-import { LANE_HEIGHT } from '../lanes/layout.ts'
 import { isMiddleSite } from '../lanes/map-routes.ts'
 import { isMap, MAP_RADIUS } from '../map/layout.ts'
 import type { KafkaLayout } from './layout.ts'
@@ -28,12 +27,6 @@ const label = computed(() => {
   <KitPod
     v-if="!isMap(layout) || !isMiddleSite(layout, site)"
     v-bind="{ x: place.x, y: place.y, r: layout.producerPod ? MAP_RADIUS : 24 }"
-  />
-  <path
-    v-if="layout.producerPod"
-    :d="`M${place.x} ${place.y - MAP_RADIUS}V${layout.lanes[site].y + LANE_HEIGHT / 2}`"
-    stroke="var(--link)"
-    stroke-width="3"
   />
   <KitText v-if="layout.producerPod" :text="isSiteLost ? 'épargné' : 'producteur'" v-bind="label" :size="26" />
 </template>

@@ -15,6 +15,10 @@ import { titleOf } from '../topology/menu-items.ts'
 import { stating } from '../../../tests/support/stating.ts'
 import { menuItemsFor, targetsOf } from './menu-items.ts'
 import { describeScene } from './describe.ts'
+import KitArrow from '../kit/KitArrow.vue'
+import KitTally from '../kit/KitTally.vue'
+import KitVoter from '../kit/KitVoter.vue'
+import { ROOF_HEIGHT, ROOF_TOP, type Point } from '../kit/layout.ts'
 import KitIcon from '../kit/KitIcon.vue'
 import KitSite from '../kit/KitSite.vue'
 import KitPod from '../kit/KitPod.vue'
@@ -78,13 +82,14 @@ describe('<KafkaScene>', () => {
   })
 
   it.each([{}, { narrow: true }])(
-    'with a broker per site, keeps the A–B link and the producer off the ISR: %j',
+    'with a broker per site, keeps the roofs, the A–B link and the producer off the ISR: %j',
     props => {
       for (const view of cueViewsByScenario.get('kafka-three-sites')!) {
         const scene = draw(view, props)
         const root = parseShapes(scene.html())
         const isr = boundsOf(byClass(root, 'highlight')[0].children[0])
         const { layout } = scene.getComponent(KitSiteMap).props()
+        expect(isr.top).toBeGreaterThanOrEqual(ROOF_TOP + ROOF_HEIGHT + 8)
         for (const { y } of layout.links[linkName({ from: 'A', to: 'B' })].points) expect(y).toBeGreaterThan(isr.bottom)
 
         const { x = 0, y = 0, r = 0 } = scene.getComponent(KitPod).props()
@@ -97,6 +102,31 @@ describe('<KafkaScene>', () => {
       }
     },
   )
+
+  describe.each([{}, { narrow: true }])('with a broker per site: %j', props => {
+    function drawThreeSites() {
+      const views = cueViewsByScenario.get('kafka-three-sites')!
+      const [healthy, withoutA] = [views[0], views.at(-1)!]
+      const allCut = { ...healthy, links: healthy.links.map(link => ({ ...link, cut: [true, true] as const })) }
+      return [healthy, withoutA, allCut].map(view => draw(view, props))
+    }
+
+    it('counts the controllers that can vote together, and draws none under another site', () => {
+      const scenes = drawThreeSites()
+      expect(scenes.map(scene => scene.getComponent(KitTally).props('votes'))).toEqual([3, 2, 1])
+      expect(scenes.flatMap(scene => scene.findAllComponents(KitVoter))).toEqual([])
+    })
+
+    it('has arrows from the producer to the leader, and from the leader to the copies that it reaches', () => {
+      const arrows = drawThreeSites().map(scene => {
+        const sites = Object.entries(scene.getComponent(KitSiteMap).props('layout').sites)
+        const siteAt = ({ x }: Point) => sites.find(([, box]) => x >= box.x && x <= box.x + box.width)![0]
+        const routes = scene.findAllComponents(KitArrow).map(arrow => arrow.props('points'))
+        return routes.map(points => `${siteAt(points[0])} → ${siteAt(points.at(-1)!)}`)
+      })
+      expect(arrows).toEqual([['B → A', 'A → B', 'A → C'], ['B → B', 'B → C'], []])
+    })
+  })
 
   it('shows refusals and no loss under the same failure with a minimum of 3', () => {
     for (const view of cueViewsByScenario.get('kafka-min-three-saturated')!.slice(1)) {

@@ -5,19 +5,21 @@
  */
 import { computed } from 'vue'
 import { SECOND } from '../../../sim/ui/numbers.ts'
-import type { ControllerView, KafkaView } from '../../../sim/ui/kafka.ts'
+import type { KafkaView } from '../../../sim/ui/kafka.ts'
+import KitArrow from '../kit/KitArrow.vue'
 import KitSiteMap from '../kit/KitSiteMap.vue'
-import { centreOf, type Box } from '../kit/layout.ts'
+import { centreOf } from '../kit/layout.ts'
 import { layoutModeOf, type SceneProps } from '../kit/props.ts'
 import SceneTraffic from '../lanes/SceneTraffic.vue'
 import SiteLane from '../lanes/SiteLane.vue'
-import { MAP_RADIUS } from '../map/layout.ts'
 import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
 import { stableComputed, stableItems } from '../stable.ts'
+import { arrowsOf } from './arrows.ts'
 import { activityOf, electionOf } from './footer.ts'
 import KafkaBroker from './KafkaBroker.vue'
 import KafkaControllers from './KafkaControllers.vue'
+import KafkaControllerTally from './KafkaControllerTally.vue'
 import KafkaFooter from './KafkaFooter.vue'
 import KafkaIsr from './KafkaIsr.vue'
 import KafkaProducer from './KafkaProducer.vue'
@@ -71,33 +73,19 @@ const hasFlights = computed(() => flights.value.length > 0)
 const flows = stableComputed(() => (hasFlights.value ? [] : flowsOf(drawing.value)))
 const waits = stableComputed(() => layout.value.siteNames.map(site => waitedFor(drawing.value, site, at)))
 const winner = computed(() => electionOf(cluster.value)?.winner)
-const groupOf = (controllers: readonly ControllerView[], captionBox?: Box) => ({
-  controllers,
-  captionBox,
-  activity: activityOf(cluster.value, controllers),
-})
-const stripGroup = stableComputed(() => {
-  const { controllersCaption } = layout.value
-  return controllersCaption && groupOf(cluster.value.controllers, controllersCaption)
-})
+const arrows = stableComputed(() => arrowsOf(drawing.value))
 const siteGroups = stableItems(() =>
-  layout.value.siteNames.map(site =>
-    groupOf(
-      cluster.value.controllers.filter(each => each.site === site && !stripGroup.value),
-      layout.value.captions?.[site],
-    ),
-  ),
+  layout.value.siteNames.map(site => {
+    const { captions, controllersCaption } = layout.value
+    const controllers = cluster.value.controllers.filter(each => each.site === site && !controllersCaption)
+    return { controllers, captionBox: captions?.[site], activity: activityOf(cluster.value, controllers) }
+  }),
 )
 /** By site, what its lane has a wire to. */
 const wiredMachines = stableComputed(() =>
-  layout.value.siteNames.map((site, i) => {
-    const { boxes, captions, producerPod } = layout.value
-    if (!producerPod)
-      return captions ? [] : siteGroups.value[i].controllers.map(({ name }) => controllerCentre(boxes[name]))
-    const box = boxes[brokers.value.find(broker => broker.site === site)!.name]
-    const broker = { x: centreOf(box).x, y: box.y + box.height - MAP_RADIUS + 6 }
-    return producerPod.site === site ? [broker, producerPod] : [broker]
-  }),
+  siteGroups.value.map(({ controllers }) =>
+    layout.value.captions ? [] : controllers.map(({ name }) => controllerCentre(layout.value.boxes[name])),
+  ),
 )
 const producerIn = (site: string) => cluster.value.clients.find(each => each.kind === 'producer' && each.site === site)
 
@@ -128,11 +116,12 @@ const openMachine = (name: string) => open({ kind: 'machine', name }, centreOf(l
         @open="openMachine(broker.name)"
       />
     </KitSiteMap>
-    <KafkaControllers
-      v-if="stripGroup"
-      v-bind="{ ...stripGroup, layout, focus, winner, interactive, detail }"
+    <KafkaControllerTally
+      v-if="layout.controllersCaption"
+      v-bind="{ cluster, focus, interactive, boxes: layout.boxes, captionBox: layout.controllersCaption }"
       @open="openMachine"
     />
+    <KitArrow v-for="(arrow, i) in arrows" :key="i" v-bind="arrow" pointer-events="none" />
     <KafkaIsr v-bind="{ cluster, layout }" />
     <KafkaFooter v-bind="{ cluster, layout, interactive }" :can-highlight="!focus?.length" @open="open" />
     <SceneTraffic

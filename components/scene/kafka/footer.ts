@@ -82,7 +82,17 @@ export function activityOf(
   if (partitions.length !== 1 || !group.some(({ name }) => name === quorum?.active)) return undefined
   const [{ leader, epoch }] = partitions
   if (leader === '') return { text: 'personne à élire', tone: 'bad' }
-  return epoch > 0 ? { text: `${group.length > 1 ? 'ont' : 'a'} nommé ${leader}`, tone: 'vote' } : undefined
+  return epoch > 0 ? { text: `leader\u00A0: ${leader}`, tone: 'vote' } : undefined
+}
+
+/** The running controllers that the active one reaches, itself included. Without one, those that any reaches at best. */
+export function votingControllers({ controllers, quorums, links }: KafkaView): ControllerView[] {
+  const running = controllers.filter(({ status }) => status === 'up')
+  const active = running.filter(({ name }) => quorums.some(quorum => quorum.active === name))
+  const groups = (active.length > 0 ? active : running).map(({ site }) =>
+    running.filter(other => areLinked(links, site, other.site)),
+  )
+  return groups.sort((a, b) => b.length - a.length)[0] ?? []
 }
 
 /** A producer's `outcomeLines` as one sentence, in the props of `MapResult`. Undefined if they need three lines. */

@@ -55,14 +55,17 @@ export function isrFrames(view: KafkaView, layout: KafkaLayout): IsrFrame[] {
 /** With one broker per site, a frame holds the whole upper floor of its sites. */
 function upstairsFrames(layout: KafkaLayout & MapLayout, groups: readonly Group[]): IsrFrame[] {
   const brokers = groups.flat()
+  // The frame stays inside the walls of A and B, and goes round the narrow middle site.
+  const floorOf = (site: string) => inset(layout.sites[site], isMiddleSite(layout, site) ? -2 : 18)
   const frames = groups.map(group => {
-    const { x, width } = inset(enclose(group.map(({ site }) => layout.sites[site])), 3)
-    const { y, height } = inset(boxOf(layout, group), layout.mode === 'narrow' ? -22 : -5)
-    return { brokers, box: { x, y, width, height } }
+    const { x, width } = enclose(group.map(({ site }) => floorOf(site)))
+    const { y, height } = inset(boxOf(layout, group), -7)
+    const labelRoom = layout.mode === 'narrow' ? LABEL_RISE : 0
+    return { brokers, box: { x, y: y - labelRoom, width, height: height + labelRoom } }
   })
   if (layout.mode === 'narrow') {
     const [{ box }, ...others] = frames
-    return [{ brokers, box, label: { x: centreOf(box).x, y: box.y, width: box.width + 20 } }, ...others]
+    return [{ brokers, box, label: { x: centreOf(box).x, y: box.y, width: box.width + 50 } }, ...others]
   }
   // The lane under a late or stopped broker has its own text.
   const host = brokers.findLast(
@@ -71,7 +74,7 @@ function upstairsFrames(layout: KafkaLayout & MapLayout, groups: readonly Group[
   return frames.map(({ box }, i) => {
     if (!host || !groups[i].includes(host)) return { brokers, box }
     const width = 216
-    const x = isLeftSite(layout, host.site) ? 12 + width / 2 : layout.width - 12 - width / 2
+    const x = isLeftSite(layout, host.site) ? 20 + width / 2 : layout.width - 20 - width / 2
     return { brokers, box, label: { x, y: box.y + box.height, width } }
   })
 }

@@ -12,7 +12,7 @@ export interface BrokerLook {
 }
 
 export const CONTROLLER_SIZE = 52
-export const GRID_BROKER = { width: 150, height: 138, columns: 3, rows: 2 }
+export const GRID_BROKER = { width: 138, height: 128, columns: 3, rows: 2 }
 const LOG_HEIGHT = 50
 /** Two lines. */
 const LABEL_HEIGHT = 52
@@ -21,7 +21,7 @@ const MAX_RECORD_WIDTH = 52
 const MARGINS = {
   row: { left: 100, right: 40, top: 17, bottom: -6 },
   stacked: { left: 12, right: 46, top: 74, bottom: 20 },
-  grid: { left: 6, right: 6, top: 43, bottom: 0 },
+  grid: { left: 6, right: 6, top: 39, bottom: 0 },
 }
 
 export const hasLongName = ({ name }: { name: string }) => name.length > 2
@@ -50,5 +50,5 @@ export function placeLogs(box: Box, look: BrokerLook) {
   const y = top + LOG_HEIGHT / 2 + (look.hasLogLabels ? 8 : 0)
   // Messages go straight into a plain row, which can therefore use their margin.
   const width = box.width - left - (look.brokerStyle === 'row' && !look.hasLogLabels ? 4 : right)
-  return { headingY: { row: y, stacked: 50, grid: 23 }[look.brokerStyle], x: left, y, step: logStep(look), width }
+  return { headingY: { row: y, stacked: 50, grid: 21 }[look.brokerStyle], x: left, y, step: logStep(look), width }
 }

@@ -1,6 +1,6 @@
 /**
  * Places a cluster that has one broker on each of three sites. The brokers are upstairs, so that one outline holds the
- * ISR and the A–B link passes under it. The producer is downstairs, and the controllers are in the strip.
+ * ISR and the A–B link passes under it. The producer is downstairs, and the strip has a tally of the controllers.
  */
 import type { KafkaView } from '../../../sim/ui/kafka.ts'
 import {
@@ -20,9 +20,9 @@ import { mapLayout, type MapLayout } from '../map/layout.ts'
 import { GRID_BROKER, hasLongName } from './machine-layout.ts'
 
 const MAX_CONTROLLERS = 3
-const CONTROLLER = { size: 60, step: 72 }
+const CONTROLLER = { size: 50, step: 52 }
 /** Moves the brokers of A and B towards the middle, to leave the outer end of the ISR's outline to its label. */
-const BROKER_SHIFT = 68
+const BROKER_SHIFT = 84
 
 export function hasOneBrokerPerSite({ brokers, controllers, clients }: KafkaView, siteNames: readonly string[]) {
   const producers = clients.filter(({ kind }) => kind === 'producer')
@@ -44,7 +44,7 @@ export function placeOnThreeSites(view: KafkaView, siteNames: readonly string[],
   }
   const boxes: Record<string, Box> = {}
   for (const { name, site } of view.brokers)
-    boxes[name] = boxAround({ x: columnOf(site), y: map.rows.voters - 12 }, GRID_BROKER.width, GRID_BROKER.height)
+    boxes[name] = boxAround({ x: columnOf(site), y: map.rows.voters - 7 }, GRID_BROKER.width, GRID_BROKER.height)
 
   const { y } = centreOf(controllerRow)
   view.controllers
@@ -77,7 +77,7 @@ function narrowMap([left, right, middle]: readonly string[]): MapLayout & { cont
   const rows = { voters: 212, messages: 320, pods: 480, requests: 480 }
   const sites = {
     [left]: { x: 0, y: 0, width: 226, height: 574 },
-    [middle]: { x: 290, y: 0, width: 180, height: 284 },
+    [middle]: { x: 290, y: 0, width: 180, height: 270 },
     [right]: { x: 534, y: 0, width: 226, height: 574 },
   }
   const order = [left, middle, right]

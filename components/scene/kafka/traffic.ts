@@ -106,11 +106,18 @@ function fetchFlows(drawing: KafkaDrawing): SteadyFlow[] {
     .filter(({ queued }) => queued.length === 0)
     .map(({ leader, follower, isHeldBack }) => {
       const route = shorten(replicationRoute(drawing, leader, follower), isHeldBack ? QUEUE_SPACING / 2 : 0)
+      // A copy that stayed at the end of an arrow would hide its head.
+      const isOnArrow = !isHeldBack && drawing.layout.brokerStyle === 'grid'
       return {
         from: leader.name,
         to: follower.name,
-        look: isHeldBack ? { ...FETCH, tone: 'bad' } : drawing.layout.brokerStyle === 'grid' ? SHORT_FETCH : FETCH,
-        flow: { route, periodMs: PERIOD_MS, speed: lengthOf(route) / FETCH_TRIP_SECONDS, lingerMs: 300 },
+        look: isHeldBack ? { ...FETCH, tone: 'bad' } : isOnArrow ? SHORT_FETCH : FETCH,
+        flow: {
+          route,
+          periodMs: PERIOD_MS,
+          speed: lengthOf(route) / FETCH_TRIP_SECONDS,
+          lingerMs: isOnArrow ? 0 : 300,
+        },
       }
     })
 }
@@ -146,7 +153,7 @@ function failingOrderFlows(drawing: KafkaDrawing): SteadyFlow[] {
 }
 
 /** One follower stands for those of its site. */
-function remoteReplicationsOf(drawing: KafkaDrawing) {
+export function remoteReplicationsOf(drawing: KafkaDrawing) {
   const remote = replicationsOf(drawing).filter(({ leader, follower }) => leader.site !== follower.site)
   return [...new Map(remote.map(each => [`${each.leader.name} ${each.follower.site}`, each])).values()]
 }
