@@ -43,12 +43,13 @@ story:
 
   - plus: 8s
     act: { type: elect-unclean, topic: commandes }
-  # The producer finds the new leader once its request to b1 has timed out.
-  - event: ended
-    plus: 500ms
-    afterClick: 7s
-    cue: "On force l’élection sur B : Kafka repart, sans ces commandes."
+  # Before the producer finds the new leader, because its next orders would look like the lost ones.
+  - event: leads
+    plus: 2s
+    afterClick: 3s
+    cue: "On force l’élection sur B : ces trois commandes sont perdues."
     focus: [b3]
+    expect: { partitions.commandes.leader: b3, partitions.commandes.lost: 3, clients.boutique.counts.acknowledged: 2 }
 
 choices:
   - name: bruler-a
