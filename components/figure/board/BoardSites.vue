@@ -1,18 +1,20 @@
 <script setup lang="ts">
 /** The drawing of a quorum board. If `live`, a control plane can be pressed to fail it, or dragged to another site. */
 import { computed, useTemplateRef } from 'vue'
+import { useElementSize } from '@vueuse/core'
 import { isLost, votesOf, type Board, type Move, type Site } from './board.ts'
 import KitSite from '../../scene/kit/KitSite.vue'
 import { pathThrough, type Point } from '../../scene/kit/layout.ts'
 import BoardMember from './BoardMember.vue'
 import BoardVotes from './BoardVotes.vue'
-import { boardLayout, VOTES_TOP } from './layout.ts'
+import { boardLayout } from './layout.ts'
 
 const { board, portrait } = defineProps<{ board: Board; live: boolean; portrait: boolean; hidesQuorum: boolean }>()
 const emit = defineEmits<{ move: [move: Move] }>()
 
-const layout = computed(() => boardLayout(board, portrait))
 const svg = useTemplateRef('svg')
+const { width, height } = useElementSize(svg)
+const layout = computed(() => boardLayout(board, portrait, width.value > 0 ? height.value / width.value : 0))
 
 function siteAt({ x, y }: Point): Site | undefined {
   return board.sites.find(site => {
@@ -56,7 +58,7 @@ function drop(member: string, where: Point): void {
       @toggle="emit('move', { type: 'toggle', name: c.name })"
       @drop="where => drop(c.name, where)"
     />
-    <g v-if="board.sites.length === 1 && !hidesQuorum" :transform="`translate(0 ${VOTES_TOP})`">
+    <g v-if="board.sites.length === 1 && !hidesQuorum" :transform="`translate(0 ${layout.votesTop})`">
       <BoardVotes :votes="votesOf(board)" :width="layout.width" />
     </g>
   </svg>
