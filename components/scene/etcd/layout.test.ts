@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import type { EtcdDescription } from '../../../sim/worlds/etcd/description.ts'
-import { CANVAS, inset, type Box } from '../kit/layout.ts'
+import { CANVAS, inset, ROOF_HEIGHT, ROOF_TOP, type Box } from '../kit/layout.ts'
 import { arbitraryPlacement } from '../../../tests/support/etcd-placement.ts'
 import { layoutOf, type Format, type Placement } from './layout.ts'
 
@@ -38,6 +38,12 @@ describe.each(['slide', 'detail', 'portrait'] as const)('the %s layout', format 
     for (const placement of catalogue) expectSeparateCells(placement, format)
     fc.assert(fc.property(arbitraryPlacement, placement => expectSeparateCells(placement, format)))
   })
+})
+
+it('labels every link under the roofs', () => {
+  for (const placement of catalogue)
+    for (const { label } of Object.values(layoutOf(placement).links))
+      expect(label!.y, placement.id).toBeGreaterThan(ROOF_TOP + ROOF_HEIGHT + 24)
 })
 
 it('draws the talk’s clusters at full size on a slide', () => {

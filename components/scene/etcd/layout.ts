@@ -174,13 +174,13 @@ export const laneOf = (row: Box) => row.y + 14
 function linksOnLane({ sites, links }: SceneLayout): SceneLayout['links'] {
   const boxes = Object.values(sites)
   const y = laneOf(interiorOf(boxes[0]))
-  // Beside a third site, messages go down the walls to the link that passes under it.
-  const labelY = boxes.length > 2 ? y - 44 : y + 46
   const raised = (link: LinkPlace): LinkPlace => {
     const passesUnderSite = boxes.some(({ x, width }) => link.middle.x > x && link.middle.x < x + width)
     if (passesUnderSite) return { ...link, label: link.label && { ...link.label, y: link.middle.y + 34 } }
     const [from, to] = link.points
-    return { ...straightLink({ ...from, y }, { ...to, y }), label: link.label && { ...link.label, y: labelY } }
+    // The label leans towards a third site, because messages go down the opposite wall to pass under it.
+    const x = link.middle.x + (boxes.length > 2 ? 6 * Math.sign(centreOf(boxes[1]).x - link.middle.x) : 0)
+    return { ...straightLink({ ...from, y }, { ...to, y }), label: link.label && { ...link.label, x, y: y + 46 } }
   }
   return Object.fromEntries(Object.entries(links).map(([name, link]) => [name, raised(link)]))
 }

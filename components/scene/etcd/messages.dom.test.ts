@@ -3,7 +3,7 @@ import type { Scenario } from '../../../sim/run/scenario.ts'
 import { frozenStart } from '../../../tests/support/explore/frozen.ts'
 import { exchangesIn, filmAfter } from '../../../tests/support/motion/messages.ts'
 import { findMotionFaults } from '../../../tests/support/motion/rules.ts'
-import { byClass, parseShapes, textsIn } from '../../../tests/support/motion/shapes.ts'
+import { boundsOf, byClass, parseShapes, textsIn } from '../../../tests/support/motion/shapes.ts'
 
 const CUT = { type: 'cut', from: 'A', to: 'B' }
 const scenarioOf = async (id: string): Promise<Scenario> => (await frozenStart(id, 0)).scenario
@@ -24,6 +24,14 @@ it.each([
     )
     expect(findMotionFaults(onPhone), layout).toEqual([])
   }
+})
+
+it('draws the calls that one cut stops in one place', async () => {
+  const frames = await filmAfter(await scenarioOf('shop-write'), { actions: [CUT], seconds: 10 }, { focus: [] })
+  const placeCounts = frames.map(
+    ({ markup }) => new Set(byClass(parseShapes(markup), 'call').map(call => boundsOf(call).left)).size,
+  )
+  expect(Math.max(...placeCounts)).toBe(1)
 })
 
 it('draws a backup with the value that it saved, not the latest one', async () => {

@@ -7,6 +7,7 @@ import { matchesMessageMode } from '../message-filter.ts'
 import { stableComputed } from '../stable.ts'
 import { pillSizeOf, placeMessages } from './flights.ts'
 import type { Layout } from './layout.ts'
+import { isSiteTrafficBlocked } from './links.ts'
 import {
   CALL_TEXT,
   flowOf,
@@ -70,12 +71,19 @@ export function useTraffic(
       const size = message.type === 'MsgVote' ? pillSizeOf(CALL_TEXT) : { width: HEART_SIZE, height: HEART_SIZE }
       const clearance = [message.from, message.to].some(end => highlighted.value.includes(end)) ? HALO_WIDTH : 0
       const room = { ...size, height: size.height + 2 * clearance }
-      const { travelled, trail } = tripOf(routedView.value.view, layout.value, message, room)!
+      const { travelled, trail } = tripOf(routedView.value.view, layout.value, firstToSameCut(message), room)!
       const highestEnd = Math.min(layout.value.members[message.from].y, layout.value.members[message.to].y)
       const leavesLane = travelled.some(({ y }) => y > highestEnd)
       return { message, trail, flow: flowOf(message, travelled), small: leavesLane }
     }),
   )
+
+  /** The messages that one cut between sites stops share a route, so that none shows from under another. */
+  function firstToSameCut(message: SteadyMessage): SteadyMessage {
+    const siteOf = (name: string) => layout.value.members[name].site
+    if (!isSiteTrafficBlocked(routedView.value.view, siteOf(message.from), siteOf(message.to))) return message
+    return flowingMessages.value.find(({ from, to }) => from === message.from && siteOf(to) === siteOf(message.to))!
+  }
 
   function timerOf(member: MemberView): Timer | undefined {
     const { view, at, focus } = props()
