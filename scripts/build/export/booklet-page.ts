@@ -28,6 +28,32 @@ export function readContents(): ContentsEntry[] {
   return entriesOf(document.querySelector('.paper-contents > ol'))
 }
 
+/** Lets an address break after a slash only, which CSS cannot ask for. Its text stays exact, to be copied. */
+export function breakAddressesAtSlashes(): void {
+  /** A longer part might not fit on a line. */
+  const MAX_UNBROKEN_LENGTH = 60
+  const spanOf = (properties: Partial<HTMLElement>) => Object.assign(document.createElement('span'), properties)
+  for (const link of document.querySelectorAll<HTMLElement>('.lire a[data-address]')) {
+    const address = spanOf({ className: 'printed-address' })
+    for (const [i, part] of `(${link.dataset.address})`.split(/(?<=\/)/).entries()) {
+      address.append(i === 0 ? ' ' : document.createElement('wbr'))
+      address.append(part.length > MAX_UNBROKEN_LENGTH ? part : spanOf({ textContent: part }))
+    }
+    link.append(address)
+    delete link.dataset.address
+  }
+}
+
+/** The glossary also serves the appendix, which is not printed. Other words have too many forms to be looked for. */
+export function removeUnusedAcronyms(): void {
+  const parts = [...document.querySelectorAll<HTMLElement>('.lire > header, .chapter, .sheet, .lire-sources')]
+  const words = new Set(parts.flatMap(part => (part.checkVisibility() ? part.innerText.split(/\W+/) : [])))
+  for (const term of document.querySelectorAll('.lire-glossary dt')) {
+    const forms = term.firstChild!.textContent!.trim().split(', ')
+    if (forms.every(form => /^[A-Z]+$/.test(form) && !words.has(form))) term.parentElement!.remove()
+  }
+}
+
 /** @param heads the running head of each page */
 export function writePageNumbers({ pages, heads }: { pages: Record<string, number>; heads: string[] }): void {
   // Before the first pass, a number of the usual width holds the place. Afterwards, a link to nothing has no number.

@@ -9,7 +9,15 @@ import type { Page } from 'playwright-chromium'
 import { paginate } from '../../../core/paper/sheets.ts'
 import { PAGE_MARGINS_MM } from '../../../core/site-pages.ts'
 import { setBookmarks, type Bookmark } from './bookmarks.ts'
-import { breakBefore, measureBlocks, readContents, writePageNumbers, type ContentsEntry } from './booklet-page.ts'
+import {
+  breakAddressesAtSlashes,
+  breakBefore,
+  measureBlocks,
+  readContents,
+  removeUnusedAcronyms,
+  writePageNumbers,
+  type ContentsEntry,
+} from './booklet-page.ts'
 
 /** Page numbers, from 1, by anchor. */
 type PageByAnchor = Record<string, number>
@@ -34,6 +42,8 @@ const MAX_PASSES = 4
  * @throws Error if the page numbers keep changing
  */
 export async function printBooklet(page: Page, print: () => Promise<Uint8Array>): Promise<Uint8Array> {
+  await page.evaluate(removeUnusedAcronyms)
+  await page.evaluate(breakAddressesAtSlashes)
   const contents = await page.evaluate(readContents)
   // A sheet has no running head, and must not give its title to the contents that follow it.
   const chapters = contents.filter(({ id }) => !id.startsWith('fiche-'))

@@ -14,6 +14,9 @@ import { cuesOf } from '../../../sim/run/scenario.ts'
 import { failOnProblems } from '../report.ts'
 
 const MAX_HANDOUT_PAGES = 34
+const MIN_PAGE_CHARACTERS = 700
+/** The end of a line is read as a space. */
+const BROKEN_ADDRESS = /\([a-z][\w-]+\.[^\s)]*[^\s)/]\s/g
 const PAGE_OF_SLIDE = /·\s*\d+\/\d+/g
 /** The web site, as opposed to « sur le site A » or « sur le site préféré ». */
 const WEB_SITE = /.{0,40}sur le site(?:[,.]| et | web)/g
@@ -37,6 +40,14 @@ it('the handout is legible, with good page breaks and true page numbers', async 
 it(`the handout has at most ${MAX_HANDOUT_PAGES} pages`, async () => {
   const { length } = await textsOf(handout)
   failOnProblems(length > MAX_HANDOUT_PAGES ? [`it has ${length}`] : [], 'Move slides to the appendix.')
+})
+
+it('the handout has no nearly empty page, and breaks an address only after a slash', async () => {
+  const problems = (await textsOf(handout)).flatMap((page, i) => [
+    ...(page.length < MIN_PAGE_CHARACTERS ? [`page ${i + 1} is nearly empty`] : []),
+    ...(page.match(BROKEN_ADDRESS) ?? []),
+  ])
+  failOnProblems(problems, 'Shorten the sources or the glossary, so that they take two pages.')
 })
 
 it('the handout, its sheets and the guide do not rely on a web site', async () => {
