@@ -1,4 +1,4 @@
-alt: "Quatre vérifications. Le lien : moins de 5 ms d’aller-retour entre A et B. Sur deux sites : le site préféré du stockage est celui qui a deux voix, et les règles de placement disent « should », car avec « must » les VM ne repartent pas sur B. Sur trois zones : un volume reste dans sa zone, donc la base se réplique elle-même, et il faut une seconde route entre A et B. Enfin, le registre d’images, l’annuaire et le DNS ne vivent parfois que sur A : éteignez A pour de vrai."
+alt: "Quatre vérifications. Le lien : moins de 5 ms d’aller-retour entre A et B. Sur deux sites : le site préféré du stockage est celui qui a deux voix, et les règles de placement disent « should », car avec « must » les VM ne repartent pas sur B. Sur trois zones : un volume reste dans sa zone, donc la base se réplique elle-même, et il faut une seconde route entre A et B, aussi rapide. Enfin, le registre d’images, l’annuaire et le DNS ne vivent parfois que sur A : éteignez A pour de vrai."
 caption: "Le lien : chaque écriture attend l’autre site."
 things:
   A: { size: [330, 460], phone: { size: [170, 720] } }
@@ -46,7 +46,7 @@ steps:
       volume-c: { kind: icon, icon: hard-drive, label: volume, highlight: true, site: C, at: [50, 75.3], size: 64 }
       volume-b: { kind: icon, icon: hard-drive, label: volume, highlight: true, site: B, at: [50, 50.4], size: 64 }
 
-      une seconde route entre A et B: { kind: text, at: [50, 80], font: 40, phone: { font: 30, width: 268 } }
+      une seconde route aussi rapide: { kind: text, at: [50, 80], font: 40, phone: { font: 30, width: 268 } }
       route-1: { kind: link, at: [50, 88], size: [684, 8], phone: { size: [296, 8] } }
       route-2: { kind: link, at: [50, 93], size: [684, 8], phone: { size: [296, 8] } }
     # La base de A alimente B sans passer par C, pour que la réplication survive à la perte de C.

@@ -36,6 +36,8 @@ spec:
   # à un seul API server, et met 45 s à en changer si celui-ci disparaît avec le réplica.
   # Avec les 30 s par défaut, un primaire sain redémarrerait.
   # Limite : un primaire coupé du réseau, mais pas de son stockage, écrit seul pendant ce délai.
+  # En 1.31 (notes de la rc1), ce délai dépend de primaryLease, et non plus de cette sonde :
+  # refaites l’essai du lien coupé avant de mettre à jour.
   livenessProbeTimeout: 150
   # Ensuite, un primaire 1.30 garde encore ses sessions ouvertes pendant 180 s.
   # La correction est annoncée pour la 1.31 ; d’ici là, 0 les ferme dès son arrêt.

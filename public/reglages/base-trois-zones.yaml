@@ -71,6 +71,8 @@ spec:
   # Avec les 30 s par défaut, un primaire sain redémarrerait. Attendre ne perd aucun achat :
   # sans réplica, un primaire synchrone ne confirme rien.
   # Limite : coupé de tout, il répond encore aux lectures pendant ce délai.
+  # En 1.31 (notes de la rc1), ce délai dépend de primaryLease, et non plus de cette sonde :
+  # refaites l’essai du lien coupé avant de mettre à jour.
   livenessProbeTimeout: 150
   # Ensuite, un primaire 1.30 garde encore ses sessions ouvertes pendant 180 s. C’est un défaut
   # connu, dont la correction est annoncée pour la 1.31 ; d’ici là, 0 les ferme dès son arrêt.

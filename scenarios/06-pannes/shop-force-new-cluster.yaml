@@ -31,7 +31,7 @@ story:
   - plus: 50ms
     act: { type: etcdctl, client: ops, line: "# site A : éteint, hors du load balancer" }
   - plus: 20ms
-    cue: "On éteint A pour de bon, et on le retire du load balancer."
+    cue: "etcd déconseille de forcer la reprise. D’abord, on éteint A pour de bon."
     focus: [m1, m2]
 
   - plus: 50ms
@@ -61,7 +61,7 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: "On le relance sans l’option : kubectl répond, avec un seul membre."
+    cue: "Sans l’option, kubectl répond. Reste à avancer les révisions : reprise.sh."
     focus: [kubectl]
 
 choices:

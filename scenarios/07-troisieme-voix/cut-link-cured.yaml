@@ -23,6 +23,6 @@ story:
     act: { type: enable-setting, setting: trafficDistribution }
   - plus: 1s
     afterClick: 2s
-    cue: 'Le Service préfère les pods de sa zone : A sert seul tous ses clients.'
+    cue: 'Les requêtes restent sur A, qui porte aussi le primaire de la base.'
     focus: [trafficDistribution]
-    expect: { service.failed: 0, entryPoint.paths.length: 1, entryPoint.paths.0.podSite: A }
+    expect: { primary: base-0, service.failed: 0, entryPoint.paths.length: 1, entryPoint.paths.0.podSite: A }

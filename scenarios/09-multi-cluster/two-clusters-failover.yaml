@@ -13,7 +13,7 @@ story:
     act: { type: lose-site, site: A }
   - plus: 3s
     afterClick: 2s
-    cue: "A s’éteint avec quatre achats pas copiés. L’API de B répond toujours."
+    cue: "A s’éteint avec quatre achats non copiés. L’API de B répond toujours."
     focus: [copies]
     expect: { sites.B.decides: true, sites.B.holder.behind: 4, users.clients.to: A }
 

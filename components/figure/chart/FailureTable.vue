@@ -14,7 +14,7 @@ const { step = 1 } = defineProps<{
 }>()
 
 const ASPECTS = [
-  { id: 'api', title: 'L’API' },
+  { id: 'api', title: 'API et contrôleurs' },
   { id: 'shop', title: 'La boutique' },
   { id: 'data', title: 'Données perdues' },
 ] as const
@@ -41,7 +41,12 @@ const rows = computed(() =>
 </script>
 
 <template>
-  <OutcomeTable class="failures" :class="{ small: isPortrait }" :headings="Object.values(FAILURE_TITLES)" :rows="rows">
+  <OutcomeTable
+    class="failures"
+    :class="{ small: isPortrait, losses: aspect.id === 'data' }"
+    :headings="Object.values(FAILURE_TITLES)"
+    :rows="rows"
+  >
     <mark>{{ aspect.title }}</mark>
   </OutcomeTable>
 </template>
@@ -55,6 +60,13 @@ const rows = computed(() =>
 .failures :deep([role='columnheader']:last-child) {
   white-space: normal;
   text-wrap: balance;
+}
+/* The loss of A has the longest texts. */
+.losses {
+  --cell-widths: minmax(0, 1.7fr) repeat(4, minmax(0, 1fr));
+}
+.failures.losses :deep(:is([role='columnheader'], [role='cell'])) {
+  white-space: normal;
 }
 .small {
   font-size: 12px;

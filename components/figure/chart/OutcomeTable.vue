@@ -53,7 +53,7 @@ const isPortrait = usePortrait()
 [role='row'] {
   display: grid;
   flex: 1 1 0;
-  grid-template-columns: var(--name-width) repeat(var(--columns), minmax(0, 1fr));
+  grid-template-columns: var(--name-width) var(--cell-widths, repeat(var(--columns), minmax(0, 1fr)));
   align-items: center;
   padding-inline: 0.3em 0;
 }
@@ -89,7 +89,7 @@ small {
 }
 .upright [role='row'] {
   flex: none;
-  grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
+  grid-template-columns: var(--cell-widths, repeat(var(--columns), minmax(0, 1fr)));
   gap: var(--row-padding, 3px) 0;
   padding-block: var(--row-padding, 4px);
 }

@@ -91,7 +91,7 @@ function endingCell(outcome: Outcome, aspect: Aspect): Cell {
 
 const DATABASE_LOSSES: Readonly<Record<Outcome['databaseLoss'], Cell>> = {
   none: { ...GOOD, text: 'rien' },
-  lag: { icon: 'warning', tone: 'warning', text: 'le retard' },
+  lag: { icon: 'warning', tone: 'warning', text: 'derniers achats' },
   writes: { icon: 'x-circle', tone: 'bad', text: 'achats' },
 }
 

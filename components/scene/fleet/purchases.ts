@@ -23,7 +23,7 @@ export function purchasesOn(view: FleetView, { name, holder }: SiteView, showsLa
   if (holder.role === 'copy') {
     // While a primary runs, its own pile says the same.
     const isDrawn = isRunning && (showsLag || view.data.primaries.length === 0)
-    return isDrawn ? counted('missing', holder.behind, 'pas copié', 'pas copiés') : NONE
+    return isDrawn ? counted('missing', holder.behind, 'non copié', 'non copiés') : NONE
   }
   return !isRunning && peers.some(peer => peer.holder!.epoch > holder.epoch)
     ? counted('lost', holder.uncopied, 'jamais copié', 'jamais copiés')

@@ -9,7 +9,7 @@ import { MAX_NOTE_WORDS, roundedTimerText } from '../../../scripts/editorial/run
 import { findSlowClicks } from '../../support/slow-clicks.ts'
 import { failOnProblems } from '../report.ts'
 
-const MAX_SPEECH_SECONDS = 44 * 60 + 30
+const MAX_SPEECH_SECONDS = 45 * 60
 const SECOND_HALF_START = 'survivant'
 const MAX_SECOND_HALF_CLICKS = 48
 

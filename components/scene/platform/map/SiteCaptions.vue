@@ -47,7 +47,7 @@ const podCount = computed(() => {
   // Votes for the third site pass where it is written.
   if (!soleSpreadConstraintOf(view) || (view.sites.length > 2 && view.store?.voteMessages.length)) return null
   const count = spreadCountOf(view, site)
-  if (count === null) return { text: 'ignorée', remark: 'par la contrainte' }
+  if (count === null) return { text: 'ignoré', remark: 'par la contrainte' }
   const text = plural(count, 'pod', 'pods')
   if (isSiteLost(view, site)) return { text, remark: count === 0 ? 'la zone compte encore' : 'à l’arrêt' }
   // A new pod is counted before the Service sends it any customer.
