@@ -44,10 +44,10 @@ describe('keeps translating', () => {
     document
       .querySelector('.main')!
       .insertAdjacentHTML('beforeend', '<div id="clicks" title="Clicks in this slide: 5"></div>')
-    document.querySelector('nav')!.insertAdjacentHTML('beforeend', '<div><b id="mode">Sync Mode</b></div>')
+    document.querySelector('nav')!.insertAdjacentHTML('beforeend', '<div><b id="mode">Contrast</b></div>')
     await flushObservers()
     expect(document.getElementById('clicks')?.title).toBe('Clics de cette diapositive : 5')
-    expect(text('mode')).toBe('Sens')
+    expect(text('mode')).toBe('Contraste')
   })
 
   it('until its scope ends', async () => {

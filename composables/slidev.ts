@@ -9,7 +9,6 @@ export {
   addSyncMethod,
   configs,
   disableBuiltinSync,
-  onSharedUpdate,
   pathPrefix,
   resolveAssetUrl,
   sharedState,

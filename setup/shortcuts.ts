@@ -7,7 +7,8 @@ import { computed, ref, type Ref } from 'vue'
 import { defineShortcutsSetup, type ShortcutOptions } from '@slidev/types'
 import { useEventListener } from '@vueuse/core'
 import { hasModifier } from '../composables/focus.ts'
-import { useSession, type RelativeMove } from '../components/windows/session.ts'
+import type { RelativeMove } from '../components/windows/requests.ts'
+import { useSession } from '../components/windows/session.ts'
 import { plainKey, useDrawings } from '../composables/slidev.ts'
 import {
   emitSimulationShortcut,

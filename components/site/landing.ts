@@ -5,7 +5,7 @@ import { findSlide } from '../../core/aliases.ts'
 import { BREAKPOINTS } from '../../core/breakpoints.ts'
 import { hrefOf, isPublished } from '../../composables/place.ts'
 import { deckId, slides } from '../../composables/slidev.ts'
-import { watchForPresenter } from '../windows/session.ts'
+import { watchForPresenter } from '../windows/messages.ts'
 
 const FRONT_DOOR = '/lire'
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Pacing, time tracking and screen reader announcements. Grouped here to be loaded after the first slide. */
 import { defineAsyncComponent } from 'vue'
+import { shareSkippedSlides } from './shared-skips.ts'
 import { skipSlides } from './slide-order.ts'
 import { sharedState, useNav } from '../../composables/slidev.ts'
 import { isPacingVisible } from '../windows/key-actions.ts'
@@ -20,6 +21,8 @@ const plan = usePlan()
 const visitLog = useVisitLog()
 trackVisits()
 rememberPlaceInTalk()
+// Only the development server links several devices.
+if (import.meta.hot) shareSkippedSlides()
 
 skipSlides(no => visitLog.value.skipped?.includes(plan.value[no - 1].alias) ?? false)
 // On stage, one click too many must not replace the last slide. G opens the appendix.

@@ -12,7 +12,8 @@ export function startTimerAfterCover(): void {
   watch(useNav().currentSlideNo, (no, previousNo) => {
     if (previousNo !== 1 || sharedState.timer.status !== 'stopped') return
     // A window that has just opened on the cover moves to where the other one is.
-    if (session.value?.isFollowing() || plan.value[no - 1].chapter.appendix) return
+    const isDriving = session.value?.isLeading.value && session.value.hasSeenMove()
+    if (!isDriving || plan.value[no - 1].chapter.appendix) return
     // The cover's words have been said by now.
     setTimer({ status: 'running', startedAt: Date.now() - 1000 * plan.value[0].seconds, pausedAt: 0 })
   })

@@ -1,9 +1,10 @@
-/** Persists the talk's timer, which Slidev holds only in memory, and corrects it when the system clock goes back. */
-import { watch } from 'vue'
+/** Shares the talk's timer between windows, persists it, and corrects it when the system clock goes back. */
+import { onScopeDispose, watch } from 'vue'
 import type { Millis } from '../../sim/ui/numbers.ts'
 import { parseStored, safeStorage } from '../../composables/persisted.ts'
 import { STOPPED_TIMER, type Timer } from '../../core/speaker/pacing.ts'
 import { sharedState } from '../../composables/slidev.ts'
+import { shareValue } from '../windows/shared-value.ts'
 
 /** An older stored timer is assumed to belong to another talk. */
 export const MAX_TIMER_AGE_MS = 3 * 3_600_000
@@ -26,14 +27,21 @@ export function setTimer({ status, startedAt, pausedAt }: Timer): void {
   sharedState.timer = { status, startedAt, pausedAt, slides: {} }
 }
 
-/** Restores the stored timer, then saves every change until the current scope is disposed. */
+/** Restores the stored timer, then shares and saves every change until the current scope is disposed. */
 export function persistTimer(deckId: string): void {
   const key = `${deckId} · chronomètre`
-  const stored = restoreTimer(safeStorage.getItem(key), Date.now())
-  if (stored) setTimer(stored)
+  const shared = shareValue(key, STOPPED_TIMER)
+  onScopeDispose(shared.close)
+  watch(shared.value, setTimer, { flush: 'sync' })
+  const text = safeStorage.getItem(key)
+  const stored = restoreTimer(text, Date.now())
+  if (stored) shared.restore(stored, parseStored(NEVER_SAVED, text)!.savedAt)
   watch(
-    () => ({ ...sharedState.timer }),
+    () => ({ ...sharedState.timer, slides: {} }),
     timer => {
+      const { status, startedAt, pausedAt } = shared.value.value
+      const isShared = timer.status === status && timer.startedAt === startedAt && timer.pausedAt === pausedAt
+      if (!isShared) shared.set(timer)
       safeStorage.setItem(key, JSON.stringify({ timer, savedAt: Date.now() } satisfies StoredTimer))
     },
   )

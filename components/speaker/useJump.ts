@@ -6,7 +6,9 @@ import { computed, watch, type ComputedRef } from 'vue'
 import { parseStored, safeStorage } from '../../composables/persisted.ts'
 import { slideAlias } from '../../composables/place.ts'
 import { deckId, slides, useNav } from '../../composables/slidev.ts'
-import { MAX_STORED_AGE_MS, useSession, type Position } from '../windows/session.ts'
+import { MAX_STORED_AGE_MS } from '../windows/saved-playbacks.ts'
+import { useSession } from '../windows/session.ts'
+import type { Position } from '../windows/talk-state.ts'
 import { shareValue, type SharedValue } from '../windows/shared-value.ts'
 
 interface Jumps {

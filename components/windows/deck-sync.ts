@@ -1,16 +1,48 @@
 /**
- * Restricts Slidev's shared state (position, timer, cursor, drawings) to this deck's windows. Slidev names its channels
- * after the title only, so two copies on one origin would control each other. The dev server serves a single deck and
- * needs no change.
+ * Replaces Slidev's own sync, in which any window overwrites the whole shared state of every deck that has the same
+ * title. The session carries the position, and `timer.ts` the timer. This module carries the rest: the pen's strokes,
+ * the leader's cursor, and the click that Slidev's `/notes` shows.
  */
+import { watch } from 'vue'
 import { openChannel } from './channel.ts'
-import { addSyncMethod, disableBuiltinSync } from '../../composables/slidev.ts'
+import { useSession } from './session.ts'
+import { addSyncMethod, disableBuiltinSync, sharedState, useNav } from '../../composables/slidev.ts'
 
 /** Call from the root setup, just before Slidev opens its channels. */
-export function restrictSyncToDeck(deckId: string): void {
-  if (import.meta.hot) return
+export function replaceSlidevSync(deckId: string): void {
+  shareLeaderView(deckId)
+  // The development server serves a single deck, and keeps the strokes itself.
+  if (import.meta.hot) Object.assign(sharedState, { $syncUp: false })
+  else shareDrawings(deckId)
+}
+
+function shareLeaderView(deckId: string): void {
+  const { currentSlideNo, clicks, clicksTotal } = useNav()
+  const session = useSession()
+  const channel = openChannel(`${deckId} · leader's view`)
+  const isLeading = () => session.value?.isLeading.value === true
+  const view = () => ({
+    page: currentSlideNo.value,
+    clicks: clicks.value,
+    clicksTotal: clicksTotal.value,
+    // Slidev hides the cursor with undefined, which JSON drops.
+    cursor: sharedState.cursor ? { ...sharedState.cursor } : null,
+  })
+  function publish(): void {
+    if (isLeading()) channel.postMessage({ kind: 'view', view: view() })
+  }
+  watch([isLeading, view], publish)
+  channel.addEventListener('message', ({ data }) => {
+    if (data.kind === 'hello') publish()
+    else if (!isLeading()) Object.assign(sharedState, data.view)
+  })
+  channel.postMessage({ kind: 'hello' })
+}
+
+function shareDrawings(deckId: string): void {
   addSyncMethod({
-    init(name, onUpdate) {
+    init(name, onUpdate, syncedState) {
+      if (Object.is(syncedState, sharedState)) return
       const channel = openChannel(`${deckId} · ${name}`)
       channel.addEventListener('message', ({ data }) => onUpdate(data))
       return (state, updating) => {

@@ -24,7 +24,7 @@ it('removes the legacy origin-wide setting only once', () => {
   expect(startDeck(LEGACY, true)).toBe(LEGACY)
   expect(syncDirections.value).toMatchObject({
     viewerSend: false,
-    viewerReceive: true,
+    viewerReceive: false,
     presenterSend: false,
     presenterReceive: false,
   })

@@ -1,6 +1,6 @@
 /**
- * Makes Slidev's sync one-way, from presenter to viewers. Slidev stores this setting once per origin, so the build
- * gives this deck its own storage key (`vite.config.ts`).
+ * Stops Slidev from moving other windows, which the session does. Slidev stores this setting once per origin, so the
+ * build gives this deck its own storage key (`scripts/build/slidev-patches.ts`).
  */
 import { safeStorage } from '../../composables/persisted.ts'
 import { syncDirections } from '../../composables/slidev.ts'
@@ -19,7 +19,11 @@ export function setSyncDirections(hasRunBefore: boolean): void {
   // Removing the key restores Slidev's defaults.
   if (!directions.isOwn && hasRunBefore && LEGACY_VALUE.test(safeStorage.getItem(ORIGIN_WIDE_KEY) ?? ''))
     safeStorage.removeItem(ORIGIN_WIDE_KEY)
-  // A viewer never publishes, since its reload would move the presenter. A presenter publishes only once it knows the
-  // current position.
-  Object.assign(directions, { isOwn: true, viewerSend: false, presenterReceive: false, presenterSend: false })
+  Object.assign(directions, {
+    isOwn: true,
+    viewerSend: false,
+    viewerReceive: false,
+    presenterSend: false,
+    presenterReceive: false,
+  })
 }

@@ -21,19 +21,13 @@ afterEach(() => {
   fullscreen.isFullscreen.value = false
 })
 
-it('sets the shared cursor to null when it is hidden or the presenter leaves', async () => {
-  sharedState.cursor = { x: 1, y: 2, style: 'cursor' }
-  sharedState.cursor = undefined
-  expect(JSON.parse(JSON.stringify(sharedState))).toHaveProperty('cursor', null)
+it('hides the presenter’s cursor when the presenter leaves', async () => {
   hasPresenter.value = true
   await nextTick()
-  Object.assign(sharedState, {
-    cursor: { x: 1, y: 2, style: 'cursor' },
-    lastUpdate: { id: 'p', type: 'presenter', time: 1 },
-  })
+  sharedState.cursor = { x: 1, y: 2, style: 'cursor' }
   hasPresenter.value = false
   await nextTick()
-  expect(sharedState).toMatchObject({ cursor: null, lastUpdate: { type: 'viewer' } })
+  expect(sharedState.cursor).toBeNull()
 })
 
 it('closes the context menu on a key press or on navigation', async () => {

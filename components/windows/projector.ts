@@ -6,7 +6,7 @@ import { watch, watchEffect } from 'vue'
 import { useEventListener } from '@vueuse/core'
 import { useIsPresenting } from './useIsPresenting.ts'
 import type { Session } from './session.ts'
-import { closeContextMenu, onSharedUpdate, sharedState } from '../../composables/slidev.ts'
+import { closeContextMenu, sharedState } from '../../composables/slidev.ts'
 
 /** `MouseEvent.button` 3 is back, and 4 is forward. */
 const FIRST_HISTORY_BUTTON = 3
@@ -17,19 +17,8 @@ const FIRST_HISTORY_BUTTON = 3
  * @param positionKey changes with the slide or click
  */
 export function guardProjectorWindow(session: Session, positionKey: () => string): void {
-  // Slidev hides the cursor by setting it to undefined, which JSON drops. Null does reach other windows.
-  watch(
-    () => sharedState.cursor,
-    cursor => {
-      if (cursor === undefined) sharedState.cursor = null
-    },
-    { flush: 'sync' },
-  )
-  // When the presenter disappears, clear its cursor and its last update. Otherwise any change to the shared state would
-  // move the deck back to the presenter's last position. An assignment would send this window's whole state, and its
-  // outdated timer would replace that of a presenter that is only slow.
   watch(session.hasPresenter, isPresent => {
-    if (!isPresent) onSharedUpdate({ cursor: undefined, lastUpdate: { id: session.id, type: 'viewer', time: 0 } })
+    if (!isPresent) sharedState.cursor = null
   })
 
   useEventListener(window, 'keydown', closeContextMenu, { capture: true })

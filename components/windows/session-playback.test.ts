@@ -5,7 +5,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createBroadcastBus, type BroadcastBus } from '../../tests/support/fake-broadcast.ts'
 import { DEFAULT_VIEW_OPTIONS, type Playback } from '../player/playback/playback.ts'
-import { REPLY_TIMEOUT_MS, openSession, type Session } from './session.ts'
+import { REPLY_TIMEOUT_MS } from './requests.ts'
+import { openSession, type Session } from './session.ts'
 import type { Change } from '../player/playback/change.ts'
 import { toStoredPlayback } from '../player/playback/stored-playback.ts'
 
@@ -90,14 +91,14 @@ describe('a change', () => {
     expect([first.appliedChanges, second.appliedChanges]).toEqual([[], []])
   })
 
-  it('is applied locally if the presenter does not display the run', () => {
+  it('is applied locally, at once, if the presenter does not display the run', () => {
     const presenter = openWindow('presenter')
     const viewer = openWindow('viewer')
     bus.deliver()
     viewer.onChangeRequest('9/other', change => void viewer.appliedChanges.push(change))
     viewer.requestChange('9/other', pause(3))
     bus.deliver()
-    expect(viewer.appliedChanges).toEqual([])
+    expect(viewer.appliedChanges).toEqual([pause(3)])
     vi.advanceTimersByTime(REPLY_TIMEOUT_MS)
     expect([presenter.appliedChanges, viewer.appliedChanges]).toEqual([[], [pause(3)]])
   })
@@ -197,39 +198,40 @@ describe('stored playback state', () => {
 })
 
 describe('entering a slide', () => {
+  function openPresenter(storage = createFakeStorage()) {
+    let no = 1
+    function enter(slideNo: number): void {
+      no = slideNo
+      session.reportPosition(String(no))
+    }
+    const session = openSession({
+      deck: 'deck',
+      storage,
+      isPresenter: () => true,
+      position: () => ({ no, clicks: 0 }),
+      navigate: to => enter((to as { no: number }).no),
+      channel: bus.channel,
+    })
+    return { ...session, enter }
+  }
+
   it('discards its playback in every window and in storage, and keeps those of other slides', () => {
     const storage = createFakeStorage()
-    const [presenter, viewer] = [openWindow('presenter', storage), openWindow('viewer', storage)]
-    bus.deliver()
+    const [presenter, viewer] = [openPresenter(storage), openWindow('viewer', storage)]
     for (const key of [KEY, '40/election']) presenter.publishPlayback(key, playbackAt(3))
     bus.deliver()
-    viewer.enterSlide('4')
-    bus.deliver()
-    expect(presenter.playbacks, 'a window that follows discards nothing').toHaveProperty([KEY])
-    presenter.enterSlide('4')
+    presenter.enter(4)
     bus.deliver()
     for (const { playbacks } of [presenter, viewer, openWindow('viewer', storage)])
       expect(Object.keys(playbacks)).toEqual(['40/election'])
   })
 
   it('keeps the playback when a new presenter window joins the audience’s slide', () => {
-    const viewer = openWindow('viewer')
-    viewer.publishPlayback(KEY, playbackAt(3))
-    let position = { no: 1, clicks: 0 }
-    const presenter = openSession({
-      deck: 'deck',
-      isPresenter: () => true,
-      position: () => position,
-      navigate: to => void (position = to as typeof position),
-      channel: bus.channel,
-    })
+    openWindow('viewer').publishPlayback(KEY, playbackAt(3))
+    const presenter = openPresenter()
     bus.deliver()
-    presenter.enterSlide('4')
-    expect(presenter.playbacks).toHaveProperty([KEY])
-    for (const no of [5, 4]) {
-      position = { no, clicks: 0 }
-      presenter.enterSlide(String(no))
-    }
+    expect([presenter.isFollowing(), Object.keys(presenter.playbacks)]).toEqual([true, [KEY]])
+    for (const no of [5, 4]) presenter.enter(no)
     expect(presenter.playbacks).toEqual({})
   })
 })

@@ -4,7 +4,8 @@
  */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createBroadcastBus, type BroadcastBus } from '../../tests/support/fake-broadcast.ts'
-import { REPLY_TIMEOUT_MS, openSession, type NavigationIntent } from './session.ts'
+import { REPLY_TIMEOUT_MS } from './requests.ts'
+import { openSession, type NavigationIntent } from './session.ts'
 import { DEFAULT_VIEW_OPTIONS, type Playback } from '../player/playback/playback.ts'
 
 let bus: BroadcastBus
@@ -19,7 +20,7 @@ afterEach(() => {
  * `role` is 'presenter', 'viewer' or 'device' (an audience member's phone). `moves` records where the window was told
  * to go. `requestNavigation` returns whether the intent was forwarded. Messages wait until `bus.deliver()`.
  */
-function openWindow(role: string) {
+function openWindow(role: string, position = { no: 1, clicks: 0 }) {
   const moves: NavigationIntent[] = []
   return {
     moves,
@@ -27,7 +28,7 @@ function openWindow(role: string) {
       deck: 'deck',
       isPresenter: () => role === 'presenter',
       isAudienceDevice: () => role === 'device',
-      position: () => ({ no: 1, clicks: 0 }),
+      position: () => ({ ...position }),
       navigate: to => void moves.push(to),
       channel: bus.channel,
     }),
@@ -66,7 +67,8 @@ it('forwards intents again after a late acknowledgement', () => {
 })
 it('a slow presenter catches up with the viewer’s position', () => {
   const presenter = openWindow('presenter')
-  const viewer = openWindow('viewer')
+  const position = { no: 1, clicks: 0 }
+  const viewer = openWindow('viewer', position)
   bus.deliver()
   viewer.moves.length = 0
   viewer.requestNavigation('prevSlide')
@@ -76,7 +78,10 @@ it('a slow presenter catches up with the viewer’s position', () => {
     { no: 34, clicks: 0 },
     { no: 35, clicks: 0 },
   ]
-  expect(positions.map(viewer.requestNavigation), 'the viewer navigates locally').toEqual([false, false])
+  for (const { no } of positions) {
+    position.no = no
+    viewer.reportPosition(String(no))
+  }
   bus.deliver()
   expect(presenter.moves).toEqual(['prevSlide', ...positions])
   expect(viewer.requestNavigation('next'), 'the viewer forwards intents again').toBe(true)
@@ -100,7 +105,7 @@ const playbackAt = (version: number): Playback => ({
 it('an audience device receives all state, even when joining late, and publishes none', () => {
   const presenter = openWindow('presenter')
   presenter.publishPlayback('4/election', playbackAt(3))
-  const device = openWindow('device')
+  const device = openWindow('device', { no: 2, clicks: 0 })
   bus.deliver()
   expect([device.moves, device.playbacks]).toEqual([[{ no: 1, clicks: 0 }], { '4/election': playbackAt(3) }])
   device.publishPlayback('4/election', playbackAt(99))

@@ -7,7 +7,9 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { isReactive, reactive } from 'vue'
 import { createBroadcastBus, type BroadcastBus } from '../../tests/support/fake-broadcast.ts'
 import { DEFAULT_VIEW_OPTIONS, isNewer, type Playback } from '../player/playback/playback.ts'
-import { REPLY_TIMEOUT_MS, openSession, type NavigationIntent, type Position, type Session } from './session.ts'
+import { REPLY_TIMEOUT_MS } from './requests.ts'
+import { openSession, type NavigationIntent, type Session } from './session.ts'
+import type { Position } from './talk-state.ts'
 
 interface FakeWindow extends Session {
   role: 'presenter' | 'viewer'
@@ -48,6 +50,13 @@ function openWindow(
 
 const positionAt = (no: number, clicks = 0): Position => ({ no, clicks })
 
+function jump(window: FakeWindow, position: Position): void {
+  window.touch()
+  window.position = position
+  window.reportPosition(String(position.no))
+  bus.deliver()
+}
+
 function playbackAt(version: number, author: string): Playback {
   return {
     cue: 1,
@@ -71,7 +80,7 @@ describe('a new window', () => {
   it('sends hello without its position', () => {
     for (const role of ['viewer', 'presenter'] as const) openWindow(role, positionAt(7, 3))
     expect(bus.posted).toHaveLength(2)
-    expect(bus.posted.map(m => Object.keys(m as object).sort())).toEqual(Array(2).fill(['from', 'isPresenter', 'kind']))
+    expect(bus.posted.map(m => Object.keys(m as object).sort())).toEqual(Array(2).fill(['claim', 'from', 'kind']))
   })
 
   it.each(['viewer', 'presenter'] as const)('as a %s moves no other window', role => {
@@ -88,8 +97,8 @@ describe('a new window', () => {
     const viewer = openWindow('viewer', positionAt(2))
     const presenter = openWindow('presenter', positionAt(2))
     bus.deliver()
-    viewer.position = positionAt(3)
-    presenter.position = positionAt(5, 2)
+    jump(viewer, positionAt(3))
+    jump(presenter, positionAt(5, 2))
     const late = openWindow('viewer', positionAt(1))
     bus.deliver()
     expect(late.moves).toEqual([positionAt(5, 2)])
@@ -103,26 +112,18 @@ describe('a new window', () => {
     const after = openWindow('presenter', positionAt(1))
     bus.deliver()
     expect(after.moves).toEqual([positionAt(5, 2)])
-    expect(viewer.moves, 'the viewer stays').toEqual([positionAt(5, 2)])
+    expect(viewer.moves, 'the viewer stays').toEqual([])
   })
 
-  it('as a presenter takes one position only when two viewers differ', () => {
-    openWindow('viewer', positionAt(4))
-    openWindow('viewer', positionAt(9))
-    const presenter = openWindow('presenter', positionAt(1))
-    bus.deliver()
-    expect(presenter.moves).toEqual([positionAt(4)])
-  })
-
-  it('as a second presenter takes the first one’s position, not the viewer’s', () => {
+  it('as a second presenter takes the position to which the first one has moved', () => {
     const viewer = openWindow('viewer', positionAt(4))
     const first = openWindow('presenter', positionAt(1))
     bus.deliver()
-    first.position = positionAt(6, 1)
+    jump(first, positionAt(6, 1))
     const second = openWindow('presenter', positionAt(1))
     bus.deliver()
     expect(second.position).toEqual(positionAt(6, 1))
-    expect(viewer.position).toEqual(positionAt(4))
+    expect(viewer.position).toEqual(positionAt(6, 1))
   })
 
   it('as a viewer among viewers keeps its own position', () => {
@@ -131,6 +132,16 @@ describe('a new window', () => {
     bus.deliver()
     expect(late.moves).toEqual([])
   })
+})
+
+it('a follower whose slide has fewer clicks does not move the others', () => {
+  const [presenter, viewer] = [openWindow('presenter'), openWindow('viewer')]
+  bus.deliver()
+  jump(presenter, positionAt(5, 3))
+  viewer.position = positionAt(5, 1)
+  viewer.reportPosition('5')
+  bus.deliver()
+  expect(presenter.position).toEqual(positionAt(5, 3))
 })
 
 describe('session.firstContact', () => {
@@ -192,7 +203,7 @@ describe('session.handshake', () => {
 })
 
 describe('a navigation intent', () => {
-  it.each(['next', 'prev', positionAt(4, 1)] as const)('of a viewer (%j) reaches the presenter only', intent => {
+  it.each(['next', 'prev'] as const)('of a viewer (%j) reaches the presenter only', intent => {
     const presenter = openWindow('presenter')
     const [requester, other] = [openWindow('viewer'), openWindow('viewer')]
     bus.deliver()
@@ -256,11 +267,11 @@ describe('the acknowledgement timeout', () => {
     bus.deliver()
     viewer.moves.length = 0
     viewer.requestNavigation('next')
-    viewer.requestNavigation(positionAt(4, 1))
+    viewer.requestNavigation('nextSlide')
     vi.advanceTimersByTime(REPLY_TIMEOUT_MS - 1)
     expect(viewer.moves).toEqual([])
     vi.advanceTimersByTime(1)
-    expect(viewer.moves).toEqual(['next', positionAt(4, 1)])
+    expect(viewer.moves).toEqual(['next', 'nextSlide'])
     expect(viewer.requestNavigation('next'), 'later intents are not forwarded').toBe(false)
     vi.advanceTimersByTime(10 * REPLY_TIMEOUT_MS)
     expect(viewer.moves).toHaveLength(2)
@@ -346,7 +357,7 @@ describe('a window that changes its role', () => {
     expect(other.requestNavigation('next')).toBe(true)
     bus.deliver()
     expect(promoted.moves).toEqual(['next'])
-    expect(other.moves).toEqual([])
+    expect(other.moves).toEqual([positionAt(5, 2)])
   })
 
   it('to viewer stops receiving intents', () => {
@@ -450,11 +461,10 @@ describe('decks', () => {
 })
 
 describe('a closed window', () => {
-  it('sends bye and stops receiving messages', () => {
+  it('stops receiving messages', () => {
     const [closing, staying] = [openWindow('viewer'), openWindow('presenter')]
     bus.deliver()
     closing.close()
-    expect(bus.posted.at(-1)).toEqual({ from: closing.id, kind: 'bye', isPresenter: false })
     staying.publishPlayback('4/election', playbackAt(1, 'a'))
     bus.deliver()
     expect(toPlain(closing.playbacks)).toEqual({})

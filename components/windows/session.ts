@@ -1,323 +1,275 @@
 /**
- * Keeps the browser windows of one talk in sync: the current slide, and each simulation's playback (its player state).
+ * Keeps the browser windows of one talk on the same slide, click and simulated state.
  *
- * The presenter's window is authoritative. A new window sends `hello` and adopts the `state` replies. Viewers send
- * navigation and playback changes to the presenter as requests, and it answers each with `ack`. If there is no
- * presenter or it times out, a viewer applies them itself.
+ * A window that opens sends `hello`, and adopts the latest state among the replies. One presenter's window leads
+ * (`leadership.ts`): a viewer sends it the clicker's presses and its changes to a simulation (`requests.ts`). The
+ * window that moves the talk sends the new state (`replica.ts`), and the others follow. Without a presenter's window
+ * they only record it, so that a visitor's tabs stay independent.
  */
-import { reactive, ref, shallowRef, type Ref } from 'vue'
+import { shallowRef, type Ref } from 'vue'
+import type { Change } from '../player/playback/change.ts'
+import type { Playback } from '../player/playback/playback.ts'
 import { openChannel, type Channel } from './channel.ts'
 import { newId } from './ids.ts'
-import { parseStored } from '../../composables/persisted.ts'
-import { mergePlaybacks, type Playback } from '../player/playback/playback.ts'
-import type { Change } from '../player/playback/change.ts'
-import { fromStoredPlayback, toStoredPlayback } from '../player/playback/stored-playback.ts'
+import { startJoining } from './joining.ts'
+import { trackLeadership } from './leadership.ts'
+import { channelNameOf, type Message, type Received } from './messages.ts'
+import { createReplica } from './replica.ts'
+import { REPLY_TIMEOUT_MS, trackRequests, type Command, type RelativeMove, type Request } from './requests.ts'
+import type { StorageOptions } from './saved-playbacks.ts'
+import { createClock, type Stamp } from './stamps.ts'
+import { isSamePosition, playbacksOnEntering, supersedes, type Playbacks, type Position } from './talk-state.ts'
 
-export interface Position {
-  /** Slide number, from 1. */
-  readonly no: number
-  /** Animation steps played within the slide. */
-  readonly clicks: number
-}
-
-/** A move relative to the presenter's position, so that rapid presses all count. */
-export type RelativeMove = 'next' | 'prev' | 'nextSlide' | 'prevSlide'
 export type NavigationIntent = RelativeMove | Position
 
-type Message =
-  | { readonly kind: 'hello'; readonly isPresenter: boolean }
-  | {
-      readonly kind: 'state'
-      readonly to: string
-      readonly isPresenter: boolean
-      readonly position: Position
-      readonly playbacks: Record<string, Playback>
-    }
-  | { readonly kind: 'bye'; readonly isPresenter: boolean }
-  | { readonly kind: 'navigation-request'; readonly intent: NavigationIntent }
-  // Sent by a viewer after the presenter timed out.
-  | { readonly kind: 'navigated-locally'; readonly position: Position }
-  | { readonly kind: 'change-request'; readonly key: string; readonly change: Change }
-  // Without a slide's alias, applies to all slides.
-  | { readonly kind: 'reset'; readonly slide?: string }
-  | { readonly kind: 'ack'; readonly to: string }
-  | { readonly kind: 'playback'; readonly key: string; readonly playback: Playback }
-
-/** `from` is the id of the sending window. */
-type Received = Message & { readonly from: string }
-
-interface SessionOptions {
-  /** Unique to the deck on its origin. */
-  readonly deck: string
+interface SessionOptions extends StorageOptions {
   /** The role can change without a reload. */
   readonly isPresenter: () => boolean
   readonly position: () => Position
   readonly navigate: (to: NavigationIntent) => void
+  readonly isVisible?: () => boolean
   /** An audience device, such as a phone, receives updates but never sends its own. */
   readonly isAudienceDevice?: () => boolean
   readonly channel?: (name: string) => Channel
-  /** Persists playbacks across a reload of all windows. */
-  readonly storage?: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
-  readonly migrateKey?: (key: string) => string
 }
 
 export interface Session {
   readonly id: string
   /** Whether a presenter's window is open, this one included. */
-  readonly hasPresenter: Ref<boolean>
+  readonly hasPresenter: Readonly<Ref<boolean>>
+  readonly isLeading: Readonly<Ref<boolean>>
   /** On an audience device, remote state always overrides local changes. */
   readonly isAudienceDevice: () => boolean
   /** Whether another window led this one to its position. If so, that window's playback is the one to show. */
   readonly isFollowing: () => boolean
-  /** Latest playback of each simulation, keyed by slide and scenario. */
-  readonly playbacks: Record<string, Playback>
+  /** Whether the talk has been moved since this window opened. */
+  readonly hasSeenMove: () => boolean
+  readonly playbacks: Playbacks
   /** Resolves on the first reply to `hello`, or on timeout. */
   readonly handshake: Promise<void>
-  /** Resolves on the first reply to `hello`, however late, or on the `hello` of another window. */
+  /** Resolves on the first message from another window, however late. */
   readonly firstContact: Promise<void>
-  /** Asks the presenter to navigate. Returns false if the caller should navigate locally instead. */
-  readonly requestNavigation: (intent: NavigationIntent) => boolean
+  /** Call on each key press or tap, before it takes effect. */
+  readonly touch: () => void
+  /** Call on each change of position, with the slide's alias, before the slide reacts. */
+  readonly reportPosition: (slide: string) => void
   readonly announceRole: () => void
-  readonly publishPlayback: (key: string, playback: Playback) => void
-  /** Asks the presenter to apply a playback change. Returns false if the caller should apply it instead. */
+  /** Asks the leader to move. Returns false if the caller should move instead. */
+  readonly requestNavigation: (move: RelativeMove) => boolean
+  /** Asks the leader to apply a playback change. Returns false if the caller should apply it instead. */
   readonly requestChange: (key: string, change: Change) => boolean
   /** Registers a simulation's handler for remote changes and timed-out local ones. Returns an unregister function. */
   readonly onChangeRequest: (key: string, applyChange: (change: Change) => void) => () => void
-  /**
-   * Call on each change of slide, with its alias: discards what an earlier visit did to its simulations, unless it
-   * comes back to the click at which the room's choice was left.
-   */
-  readonly enterSlide: (slide: string, click?: number) => void
+  readonly publishPlayback: (key: string, playback: Playback) => void
   /** Clears all playbacks in every window and in storage (« Nouvelle séance »). */
   readonly reset: () => void
   readonly close: () => void
 }
 
-/** Applies to `hello` and to each request. */
-export const REPLY_TIMEOUT_MS = 500
-/** What was stored longer ago than this belongs to a previous talk. */
-export const MAX_STORED_AGE_MS = 3 * 3_600_000
-
-const channelNameOf = (deck: string) => `${deck} · séance`
-
-/** For a window without slides: calls back if a presenter's window is open, or opens. Returns a function to stop. */
-export function watchForPresenter(deck: string, onPresenter: () => void): () => void {
-  const channel = openChannel(channelNameOf(deck))
-  channel.addEventListener('message', ({ data: message }: MessageEvent<Received>) => {
-    if ((message.kind === 'hello' || message.kind === 'state') && message.isPresenter) onPresenter()
-  })
-  channel.postMessage({ from: newId(), kind: 'hello', isPresenter: false } satisfies Received)
-  return () => channel.close()
-}
-
 export function openSession(options: SessionOptions): Session {
+  const { isPresenter, position, isVisible = () => true, isAudienceDevice = () => false } = options
   const id = newId()
   const channel = (options.channel ?? openChannel)(channelNameOf(options.deck))
-  // Excludes this window.
-  const presenterIds = new Set<string>()
-  const hasPresenter = ref(options.isPresenter())
-  const playbacks = reactive<Record<string, Playback>>({})
-  let endHandshake = () => {}
-  let hasInitialPosition = false
-  /** The slide to which the reply to `hello` moved this window, until it is left. */
-  let adoptedSlideNo: number | null = null
-  let isClosed = false
-  const handshake = new Promise<void>(resolve => {
-    endHandshake = resolve
+  const clock = createClock()
+  const joining = startJoining()
+  const leadership = trackLeadership(id)
+  const replica = createReplica(options, state => {
+    clock.observe(state.stamp)
+    post({ kind: 'update', state })
   })
-  const handshakeTimer = setTimeout(endHandshake, REPLY_TIMEOUT_MS)
-  let reportContact = () => {}
-  const firstContact = new Promise<void>(resolve => {
-    reportContact = resolve
+  const requests = trackRequests(request => {
+    leadership.suspect(request.to)
+    applyOwnRequest(request)
   })
-  // Local fallbacks for the requests not yet acknowledged, oldest first.
-  let pendingFallbacks: (() => void)[] = []
-  // A presenter that timed out may just be slow, and come back.
-  let presenterTimedOut = false
   const changeHandlers = new Map<string, (change: Change) => void>()
-  const { storage, isAudienceDevice = () => false, migrateKey = key => key } = options
-  const storageKey = `${options.deck} · séance`
-  restorePlaybacks()
-  let ackTimer: ReturnType<typeof setTimeout> | undefined
+  const [handshake, firstContact] = [createSignal(), createSignal()]
+  const handshakeTimer = setTimeout(handshake.resolve, REPLY_TIMEOUT_MS)
+  /** Of the last key, tap or request that this window handled. */
+  let inputStamp: Stamp = 0
+  let lastPosition = position()
+  /** Where another window has sent this one; null once it has moved by itself. */
+  let followedPosition: Position | null = null
+  let hasSeenMove = false
+  let isClosed = false
 
   // Reactive proxies do not survive a structured clone: messages are plain copies.
   function post(message: Message): void {
-    if (!isClosed && (!isAudienceDevice() || message.kind === 'hello'))
-      channel.postMessage(JSON.parse(JSON.stringify({ from: id, ...message })))
-  }
-
-  function mergeAndSave(key: string, playback: Playback): void {
-    playbacks[key] = playbacks[key] ? mergePlaybacks(playbacks[key], playback) : playback
-    savePlaybacks()
-  }
-
-  function savePlaybacks(): void {
-    const runs = Object.entries(playbacks).map(([key, playback]) => [key, toStoredPlayback(playback)])
-    if (runs.length === 0) storage?.removeItem(storageKey)
-    else storage?.setItem(storageKey, JSON.stringify({ savedAt: Date.now(), runs: Object.fromEntries(runs) }))
-  }
-
-  /** Validates what it reads: another version or page may have written it, or the clock may have been set back. */
-  function restorePlaybacks(): void {
-    const stored = parseStored({ savedAt: 0, runs: {} }, storage?.getItem(storageKey))
-    if (!stored || Math.abs(Date.now() - stored.savedAt) >= MAX_STORED_AGE_MS) return
-    for (const [key, run] of Object.entries(stored.runs)) {
-      const playback = fromStoredPlayback(run)
-      if (playback) playbacks[migrateKey(key)] = playback
-    }
-  }
-
-  function clearPlaybacks(slide?: string): void {
-    for (const key of Object.keys(playbacks)) if (!slide || key.startsWith(`${slide}/`)) delete playbacks[key]
-    savePlaybacks()
-  }
-
-  function clearInAllWindows(slide?: string): void {
-    clearPlaybacks(slide)
-    post({ kind: 'reset', slide })
-  }
-
-  const isFollowing = () =>
-    isAudienceDevice() || (hasPresenter.value && !options.isPresenter()) || adoptedSlideNo === options.position().no
-
-  function adoptPosition(position: Position): void {
-    const { no, clicks } = options.position()
-    if (position.no !== no || position.clicks !== clicks) adoptedSlideNo = position.no
-    options.navigate(position)
-  }
-
-  function addPresenter(windowId: string): void {
-    presenterIds.add(windowId)
-    hasPresenter.value = true
-    presenterTimedOut = false
-  }
-
-  /** Applies pending requests locally when the presenter is frozen or closed without sending `bye`. */
-  function fallBackToLocal(): void {
-    presenterIds.clear()
-    presenterTimedOut = true
-    hasPresenter.value = options.isPresenter()
-    const fallbacks = pendingFallbacks
-    pendingFallbacks = []
-    for (const fallback of fallbacks) fallback()
+    if (isClosed || (isAudienceDevice() && message.kind !== 'hello')) return
+    channel.postMessage(JSON.parse(JSON.stringify({ from: id, claim: leadership.ownClaim(), ...message })))
   }
 
   function receive(message: Received): void {
-    if (message.from === id) return
+    const [before, hadPresenter] = [replica.state(), leadership.hasPresenter.value]
+    leadership.record(message.from, message.claim)
+    clock.observe(message.claim ?? 0)
+    handle(message)
+    clock.observe(replica.state().stamp)
+    if (leadership.hasPresenter.value && (!hadPresenter || supersedes(replica.state(), before))) follow()
+    firstContact.resolve()
+  }
+
+  function handle(message: Received): void {
     switch (message.kind) {
       case 'hello':
-        if (message.isPresenter) addPresenter(message.from)
-        post({
-          kind: 'state',
-          to: message.from,
-          isPresenter: options.isPresenter(),
-          position: options.position(),
-          playbacks,
-        })
-        reportContact()
-        break
-      case 'state':
-        if (message.to !== id) return
-        if (message.isPresenter) addPresenter(message.from)
-        for (const [key, playback] of Object.entries(message.playbacks)) mergeAndSave(key, playback)
-        // Always adopt a presenter's position. A new presenter also adopts the first viewer's.
-        if (message.isPresenter || (!hasInitialPosition && options.isPresenter())) adoptPosition(message.position)
-        hasInitialPosition = true
-        endHandshake()
-        reportContact()
-        break
-      case 'bye':
-        presenterIds.delete(message.from)
-        hasPresenter.value = options.isPresenter() || presenterIds.size > 0
-        break
-      case 'navigation-request':
-        if (!options.isPresenter()) return
-        post({ kind: 'ack', to: message.from })
-        options.navigate(message.intent)
-        break
-      case 'navigated-locally':
-        if (options.isPresenter()) options.navigate(message.position)
-        break
-      case 'change-request': {
-        const applyChange = options.isPresenter() ? changeHandlers.get(message.key) : undefined
-        // No acknowledgement if this simulation is not displayed here: the sender times out and applies the change.
-        if (!applyChange) return
-        post({ kind: 'ack', to: message.from })
-        applyChange(message.change)
-        break
+        if (leadership.hasPresenter.value) replica.offer(position(), { isShown: isVisible() && handshake.isResolved() })
+        return post({ kind: 'reply', to: message.from, state: replica.state() })
+      case 'reply':
+        return receiveReply(message)
+      case 'update':
+        if (message.state.stamp > replica.state().stamp) hasSeenMove = true
+        return replica.merge(message.state)
+      case 'request':
+        clock.observe(message.stamp)
+        return message.to === id ? serve(message.from, message) : undefined
+      case 'ack': {
+        const request = message.to === id ? requests.acknowledge(message.stamp) : undefined
+        if (request && !message.isApplied) applyOwnRequest(request)
       }
-      case 'reset':
-        clearPlaybacks(message.slide)
-        break
-      case 'ack':
-        if (message.to !== id) return
-        addPresenter(message.from)
-        clearTimeout(ackTimer)
-        pendingFallbacks.shift()
-        if (pendingFallbacks.length > 0) ackTimer = setTimeout(fallBackToLocal, REPLY_TIMEOUT_MS)
-        break
-      case 'playback':
-        mergeAndSave(message.key, message.playback)
     }
   }
-  channel.addEventListener('message', event => receive(event.data as Received))
-  post({ kind: 'hello', isPresenter: options.isPresenter() })
 
-  function askPresenter(message: Message, fallback: () => void): boolean {
-    if (options.isPresenter() || isAudienceDevice() || !hasPresenter.value) return false
-    pendingFallbacks.push(fallback)
-    if (pendingFallbacks.length === 1) ackTimer = setTimeout(fallBackToLocal, REPLY_TIMEOUT_MS)
-    post(message)
+  function receiveReply({ to, claim, state }: Extract<Received, { kind: 'reply' }>): void {
+    const own = replica.state()
+    // Such a reply dates from before this window opened. If the talk has gone on since, it stays where it is.
+    const wouldMove = to === id ? supersedes(state, own) : state.stamp > own.stamp
+    if (wouldMove && hasJoined()) replica.move(state.stamp + 1, own.position ?? position())
+    else replica.merge(state)
+    if (to !== id) return
+    handshake.resolve()
+    // This window was opened after the one that replies, whatever their clocks say.
+    const ownClaim = leadership.ownClaim()
+    if (ownClaim && claim && claim >= ownClaim) claimLead(claim + 1)
+  }
+
+  /** The room does not see a presenter's window, which can therefore wait for a slow projector until the first move. */
+  const hasJoined = () => !isAudienceDevice() && (hasSeenMove || (!isPresenter() && joining.isOver()))
+
+  function follow(): void {
+    const target = replica.state().position
+    if (!target || isSamePosition(position(), target)) return
+    followedPosition = target
+    options.navigate(target)
+  }
+
+  function claimLead(stamp: Stamp): void {
+    leadership.raiseClaim(stamp)
+    clock.observe(stamp)
+    post({ kind: 'claim' })
+  }
+
+  function sayHello(): void {
+    // A tab that the browser restores in the background leads only if no other can.
+    const claim = isVisible() ? clock.stampInput() : 0
+    leadership.record(id, isPresenter() ? claim : null)
+    post({ kind: 'hello' })
+  }
+
+  function touch(): void {
+    inputStamp = clock.stampInput()
+    const talkPosition = replica.state().position
+    if (isPresenter()) claimLead(inputStamp)
+    // Among independent tabs, the talk is in the one that is being used.
+    else if (!leadership.hasPresenter.value && talkPosition && !isSamePosition(position(), talkPosition)) moveTalkHere()
+  }
+
+  function moveTalkHere(playbacks?: Playbacks): void {
+    if (isAudienceDevice()) return
+    followedPosition = null
+    hasSeenMove = true
+    replica.move(inputStamp, position(), playbacks)
+  }
+
+  function reportPosition(slide: string): void {
+    const [from, to] = [lastPosition, position()]
+    const { stamp, playbacks } = replica.state()
+    lastPosition = to
+    // Slidev lowers a click that its slide does not have, in each window and without any input.
+    const isClamped = to.no === followedPosition?.no && to.clicks < followedPosition.clicks && inputStamp <= stamp
+    if (isClamped) followedPosition = to
+    if (isSamePosition(to, followedPosition)) return
+    moveTalkHere(to.no === from.no ? playbacks : playbacksOnEntering(slide, to.clicks, playbacks))
+  }
+
+  function askLeader(command: Command): boolean {
+    const to = leadership.leaderId.value
+    if (isPresenter() || isAudienceDevice() || to === undefined) return false
+    const request = { to, command, stamp: clock.stampInput() }
+    requests.add(request)
+    post({ kind: 'request', ...request })
     return true
   }
 
+  function serve(viewerId: string, { stamp, command }: Request): void {
+    // The viewer may have passed over a frozen leader to reach this window.
+    leadership.raiseClaim(stamp)
+    // Sent first, so that a viewer never applies a request to a state that already includes it.
+    post({ kind: 'ack', to: viewerId, stamp, isApplied: 'move' in command || changeHandlers.has(command.key) })
+    apply(command, stamp)
+  }
+
+  /** A leader that wakes applies the request too. The viewer's result has the greater stamp, so it is the one kept. */
+  const applyOwnRequest = ({ command, stamp }: Request) => apply(command, stamp + 1)
+
+  function apply(command: Command, stamp: Stamp): void {
+    inputStamp = stamp
+    if ('move' in command) options.navigate(command.move)
+    else changeHandlers.get(command.key)?.(command.change)
+  }
+
+  channel.addEventListener('message', event => receive(event.data as Received))
+  sayHello()
+
   return {
     id,
-    hasPresenter,
-    playbacks,
-    handshake,
-    firstContact,
+    hasPresenter: leadership.hasPresenter,
+    isLeading: leadership.isLeading,
+    playbacks: replica.playbacks,
+    handshake: handshake.promise,
+    firstContact: firstContact.promise,
     isAudienceDevice,
-    isFollowing,
-    requestNavigation(intent) {
-      // A slow presenter will still process its queued intents, so also send it the final position.
-      if (presenterTimedOut && typeof intent === 'object') post({ kind: 'navigated-locally', position: intent })
-      return askPresenter({ kind: 'navigation-request', intent }, () => options.navigate(intent))
+    isFollowing: () => isAudienceDevice() || followedPosition !== null,
+    hasSeenMove: () => hasSeenMove,
+    touch,
+    reportPosition,
+    announceRole() {
+      // A viewer that becomes a presenter keeps its position.
+      if (isPresenter()) moveTalkHere()
+      sayHello()
     },
-    requestChange: (key, change) =>
-      askPresenter({ kind: 'change-request', key, change }, () => changeHandlers.get(key)?.(change)),
+    requestNavigation: move => askLeader({ move }),
+    requestChange: (key, change) => askLeader({ key, change }),
     onChangeRequest(key, applyChange) {
       changeHandlers.set(key, applyChange)
       return () => {
         if (changeHandlers.get(key) === applyChange) changeHandlers.delete(key)
       }
     },
-    enterSlide(slide, click) {
-      if (adoptedSlideNo !== options.position().no) adoptedSlideNo = null
-      const resumesChoice = Object.entries(playbacks).some(
-        ([key, { choice, cue }]) => key.startsWith(`${slide}/`) && choice && cue === click,
-      )
-      if (!isFollowing() && !resumesChoice) clearInAllWindows(slide)
-    },
-    reset: () => clearInAllWindows(),
-    announceRole() {
-      const isPresenter = options.isPresenter()
-      hasPresenter.value = isPresenter || presenterIds.size > 0
-      // A viewer promoted to presenter keeps its position instead of adopting another viewer's.
-      hasInitialPosition = true
-      post(isPresenter ? { kind: 'hello', isPresenter } : { kind: 'bye', isPresenter: true })
-    },
     publishPlayback(key, playback) {
-      if (isAudienceDevice()) return
-      mergeAndSave(key, playback)
-      post({ kind: 'playback', key, playback })
+      if (!isAudienceDevice()) replica.setPlayback(key, playback)
     },
+    reset: () => moveTalkHere({}),
     close() {
       clearTimeout(handshakeTimer)
-      clearTimeout(ackTimer)
-      post({ kind: 'bye', isPresenter: options.isPresenter() })
+      requests.cancel()
+      joining.end()
+      leadership.record(id, null)
+      post({ kind: 'claim' })
       isClosed = true
       channel.close()
+    },
+  }
+}
+
+/** `Promise.withResolvers` is missing from the oldest supported browsers. */
+function createSignal() {
+  let isResolved = false
+  let resolvePromise = () => {}
+  return {
+    promise: new Promise<void>(resolve => (resolvePromise = resolve)),
+    isResolved: () => isResolved,
+    resolve(): void {
+      isResolved = true
+      resolvePromise()
     },
   }
 }

@@ -1,7 +1,8 @@
 /** Tests the last-writer-wins value shared between browser windows. */
 import fc from 'fast-check'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { createBroadcastBus } from '../../tests/support/fake-broadcast.ts'
+import { JOIN_TIMEOUT_MS } from './joining.ts'
 import { shareValue } from './shared-value.ts'
 
 it('propagates a write to all windows', () => {
@@ -33,7 +34,7 @@ it('requests the value on load instead of publishing the initial one', () => {
   const before = posted.length
   shareValue('x', 0, channel)
   deliver()
-  expect(posted.slice(before)).toMatchObject([{ kind: 'request' }, { kind: 'write', value: 7 }])
+  expect(posted.slice(before)).toMatchObject([{ kind: 'hello' }, { kind: 'reply', value: 7 }])
   expect(first.value.value).toBe(7)
 })
 
@@ -53,4 +54,26 @@ it('converges for any order of writes and deliveries', () => {
       expect(new Set([...windows, late].map(w => w.value.value)).size).toBe(1)
     }),
   )
+})
+
+it('keeps the value of the windows in use when a frozen tab replies late', () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const { channel, deliver } = createBroadcastBus()
+  const frozen = shareValue('black screen', false, channel)
+  frozen.set(true)
+  const room = shareValue('black screen', false, channel)
+  vi.advanceTimersByTime(JOIN_TIMEOUT_MS)
+  deliver()
+  expect([room.value.value, frozen.value.value]).toEqual([false, false])
+})
+
+it('prefers a value that was set to a stored one, even from a device whose clock is ahead', () => {
+  const { channel, deliver } = createBroadcastBus()
+  const laptop = shareValue('timer', 'stopped', channel)
+  laptop.set('talk')
+  const phone = shareValue('timer', 'stopped', channel)
+  phone.restore('rehearsal', Date.now() + 3_600_000)
+  deliver()
+  expect([laptop.value.value, phone.value.value]).toEqual(['talk', 'talk'])
 })

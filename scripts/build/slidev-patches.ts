@@ -23,6 +23,8 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       'slidev-sync-directions',
       'deux-sites-trois-voix-sync-directions',
     ),
+    // Its menu would turn Slidev's sync back on, beside the session.
+    replaceCode('no-sync-menu', /@slidev\/client\/internals\/NavControls\.vue$/, /<SyncControls .*\/>/, ''),
     // Slidev mounts every slide after three seconds. Load their code then, for offline use, but mount only nearby ones.
     replaceCode(
       'mount-near-slides',

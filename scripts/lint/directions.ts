@@ -49,7 +49,7 @@ const FEATURES = [
 const EXCEPTIONS = [
   // The session merges and stores playbacks, which are plain data. It has no other use that would justify a generic.
   {
-    from: /^components\/windows\/session\.ts$/,
+    from: /^components\/windows\/(?:session|replica|requests|talk-state|saved-playbacks)\.ts$/,
     to: /^components\/player\/playback\/(?:playback|change|stored-playback)\.ts$/,
   },
   // This figure is the lab with three checkboxes, and must use its words and its runs.

@@ -91,9 +91,6 @@ declare module '@slidev/client' {
 
   export const sharedState: SharedState
 
-  /** Changes `sharedState` as if another window had, so the change is not sent to the others. */
-  export function onSharedUpdate(patch: Pick<SharedState, 'lastUpdate'> & { cursor?: undefined }): void
-
   export type SyncWrite<State extends object> = (state: State, updating?: boolean) => void
 
   export interface Sync {

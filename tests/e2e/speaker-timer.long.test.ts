@@ -3,7 +3,7 @@
  * in seconds.
  */
 import { expect, it } from 'vitest'
-import { REPLY_TIMEOUT_MS } from '../../components/windows/session.ts'
+import { REPLY_TIMEOUT_MS } from '../../components/windows/requests.ts'
 import {
   presenterBar,
   blankScreen,

@@ -145,12 +145,6 @@ it('translates Slidev’s controls into French in both windows', async () => {
     await page.getByRole('button', { name: 'Vue d’ensemble' }).waitFor({ state: 'attached' })
     await page.locator('nav').getByRole('button', { name: 'Réglages', exact: true }).last().dispatchEvent('click')
     await page.getByText('Écran allumé').waitFor({ state: 'attached' })
-    await page
-      .locator('nav')
-      .getByRole('button', { name: 'Synchronisation', exact: true })
-      .last()
-      .dispatchEvent('click')
-    await page.getByText('Suivre seulement').waitFor({ state: 'attached' })
     const texts = await controlTexts(page)
     expect(texts.length).toBeGreaterThan(20)
     expect(texts.filter(text => english.test(text))).toEqual([])

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-chromium'
 import { expectedDigest } from './frames.ts'
 import { audienceButton, checkAudienceButton, delayMessages, jumpTo, openPair, slideOf, type Pair } from './pair.ts'
 import { waitForSlide, displayedDigest, startDeck, type Deck } from './support.ts'
-import { REPLY_TIMEOUT_MS } from '../../components/windows/session.ts'
+import { REPLY_TIMEOUT_MS } from '../../components/windows/requests.ts'
 import type { OutlineSlide } from '../../scripts/editorial/running-order.ts'
 
 let deck: Deck

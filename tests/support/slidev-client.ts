@@ -123,8 +123,6 @@ export const sharedState = reactive<SharedState>({
   timer: { status: 'stopped', slides: {}, startedAt: 0, pausedAt: 0 },
 })
 
-export const onSharedUpdate = (patch: Partial<SharedState>): void => void Object.assign(sharedState, patch)
-
 export const addSyncMethod = (): void => {}
 export const disableBuiltinSync = (): void => {}
 

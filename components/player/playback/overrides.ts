@@ -8,27 +8,29 @@ import { shareValue, type SharedValue } from '../../windows/shared-value.ts'
 import { deckId, useLive, useSlideContext } from '../../../composables/slidev.ts'
 
 /** A user's value, and the slide and click at which it was set. */
-type Override = { readonly slideNo: number; readonly click: number; readonly value: unknown } | null
+type Override = { readonly slideNo: number; readonly click: number; readonly value: unknown }
+/** By the figure's name. */
+type Overrides = Readonly<Record<string, Override | null>>
 
-const overridesByName = new Map<string, SharedValue<Override>>()
+let sharedOverrides: SharedValue<Overrides> | undefined
 
-function overrideOf(name: string): SharedValue<Override> {
-  const override = overridesByName.get(name) ?? shareValue<Override>(`${deckId} · placement · ${name}`, null)
-  overridesByName.set(name, override)
-  return override
-}
+/** A window calls this when it opens, so that it can clear an override whose figure it has not shown. */
+export const shareOverrides = () => (sharedOverrides ??= shareValue<Overrides>(`${deckId} · placements`, {}))
+
+const overrides = () => shareOverrides().value.value
+const setOverride = (name: string, override: Override | null) =>
+  shareOverrides().set({ ...overrides(), [name]: override })
 
 /** Clears, in all windows, the overrides set on this slide or later. A slide may use those of an earlier one. */
 export function clearFigureOverrides(fromSlideNo = 1): void {
-  for (const shared of overridesByName.values())
-    if (shared.value.value && shared.value.value.slideNo >= fromSlideNo) shared.set(null)
+  for (const [name, override] of Object.entries(overrides()))
+    if (override && override.slideNo >= fromSlideNo) setOverride(name, null)
 }
 
 /** Returns the named figure's override, whatever its click. Null if there is none or the slide is not live. */
 export function useOverride<T>(name: string): ComputedRef<T | null> {
   const live = useLive()
-  // The three `value`s are the shared value's ref, the override in that ref, and the user's value in that override.
-  return computed(() => (live.value ? ((overrideOf(name).value.value?.value ?? null) as T | null) : null))
+  return computed(() => (live.value ? ((overrides()[name]?.value ?? null) as T | null) : null))
 }
 
 export interface Overridable<T> {
@@ -45,13 +47,13 @@ export interface Overridable<T> {
 export function useOverridable<T>(name: string, click: ComputedRef<number>, scripted: ComputedRef<T>): Overridable<T> {
   const { $page } = useSlideContext()
   const live = useLive()
-  const override = computed(() => (live.value ? overrideOf(name).value.value : null))
+  const override = computed(() => (live.value ? overrides()[name] : null))
   const isOverridden = computed(() => override.value?.click === click.value)
   return {
     isOverridden,
     live,
     value: computed(() => (isOverridden.value ? (override.value!.value as T) : scripted.value)),
-    set: value => overrideOf(name).set({ slideNo: $page.value, click: click.value, value }),
-    reset: () => overrideOf(name).set(null),
+    set: value => setOverride(name, { slideNo: $page.value, click: click.value, value }),
+    reset: () => setOverride(name, null),
   }
 }

@@ -134,9 +134,11 @@ export function useRun<V = unknown>(): SlideRun<V> {
     const animates = live.value && cue === previousCue + 1 && !reducedMotion.value
     // A choice lasts as long as its click. It is published again, in case another window has played the default.
     const choice = [playback.value, live.value ? remote : undefined].find(each => each?.cue === cue)?.choice
+    // A follower's author sorts first, so that the playback of the window that moved wins at an equal version.
+    const author = session.value?.isFollowing() ? ` ${windowId()}` : windowId()
     const scripted = animates
-      ? playingToCue(scriptedRun(choice), cue, Date.now(), version, windowId())
-      : pausedAtCue(scriptedRun(choice), cue, version, windowId())
+      ? playingToCue(scriptedRun(choice), cue, Date.now(), version, author)
+      : pausedAtCue(scriptedRun(choice), cue, version, author)
     // Keep the open panel. Keep the poll answer (`bet`, -1 for none) only for the next cue, which reveals the result.
     const viewOptions = playback.value?.viewOptions ?? DEFAULT_VIEW_OPTIONS
     const next = {
@@ -161,18 +163,14 @@ export function useRun<V = unknown>(): SlideRun<V> {
     })
   }
 
-  /** Shows the session's playback unless the local one supersedes it. */
+  /** Shows the session's playback if it is for this click. */
   function adopt(remote: Playback): void {
     if (!live.value || remote.cue !== step.value || remote === playback.value) return
-    // Even an older playback is adopted if it contains a concurrent action that this window lacks, unless a click or a
-    // reset has since started a new `epoch`. An audience device, such as a phone, always adopts.
-    if (
-      playback.value &&
-      !session.value?.isAudienceDevice() &&
-      isNewer(playback.value, remote) &&
-      (playback.value.epoch !== remote.epoch || includesActionsOf(playback.value, remote))
-    )
-      return
+    // The session has merged what this window published, so only a playback that brings nothing new is skipped. An
+    // audience device publishes nothing, and always adopts.
+    const local = playback.value
+    const isUpToDate = local?.epoch === remote.epoch && isNewer(local, remote) && includesActionsOf(local, remote)
+    if (isUpToDate && !session.value?.isAudienceDevice()) return
     setPlayback(remote)
   }
 

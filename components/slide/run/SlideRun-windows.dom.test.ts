@@ -7,7 +7,8 @@
  */
 import { flushPromises } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { REPLY_TIMEOUT_MS, openSession, setSession, type Session } from '../../windows/session.ts'
+import { REPLY_TIMEOUT_MS } from '../../windows/requests.ts'
+import { openSession, setSession, type Session } from '../../windows/session.ts'
 import { playheadAt } from '../../player/playback/playhead.ts'
 import { DEFAULT_VIEW_OPTIONS, actionLogOf, type Playback } from '../../player/playback/playback.ts'
 import { LOG_LIMIT } from '../../../sim/run/limits.ts'
@@ -227,6 +228,7 @@ describe('with another window', () => {
     await mountLoadedRun()
     // Same order as when a window catches up with another: playbacks first, then the position.
     await receive(branchedPlayback({ cue: 2 }))
+    vi.spyOn(localSession, 'isFollowing').mockReturnValue(true)
     await goToClick(2, 0)
     expect(displayedDigest()).toBe(digestAt(1_600_000, [crash]))
   })
