@@ -25,6 +25,7 @@ const TRANSLATIONS: Readonly<Record<string, string>> = {
   'Toggle Presenter Layout': 'Changer la disposition',
   'More Options': 'Réglages',
   // Navigation bar menus.
+  'Rendered': 'Aperçu',
   'Invert': 'Inverser',
   'Brightness': 'Luminosité',
   'Contrast': 'Contraste',

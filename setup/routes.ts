@@ -18,5 +18,8 @@ export default defineRoutesSetup(routes => [
   { name: 'repetition', path: '/repetition', component: () => import('../components/speaker/Rehearsals.vue') },
   { name: 'lire', path: '/lire', component: loadReadingPage },
   // Slidev's routes go last because they end with a catch-all.
-  ...routes.map(route => (route.path === '' && route.redirect ? { ...route, redirect: landingRoute } : route)),
+  ...routes
+    // This remote control moves the slides without the session. The presenter view does its job on a phone.
+    .filter(route => route.name !== 'clicker')
+    .map(route => (route.path === '' && route.redirect ? { ...route, redirect: landingRoute } : route)),
 ])

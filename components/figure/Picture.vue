@@ -33,8 +33,8 @@ watchEffect(async () => {
 </script>
 
 <template>
-  <!-- `data-waitfor` makes the export wait for the drawing. -->
-  <div class="picture" data-waitfor="svg, [role=alert]">
+  <!-- `data-waitfor` makes the export wait for the drawing or its error. Slidev needs a single match. -->
+  <div class="picture" data-waitfor=":scope > :first-child">
     <PictureDrawing
       v-if="loaded.default"
       :picture="{ ...loaded.default, alt: alt ?? loaded.default.alt }"

@@ -2,7 +2,8 @@ import { globSync, readFileSync } from 'node:fs'
 import { compileScript, parse } from 'vue/compiler-sfc'
 import { build, type Plugin, type Rolldown } from 'vite'
 import { expect, it } from 'vitest'
-import { editorPatches, redirectImport, replaceCode } from './slidev-patches.ts'
+import manifest from '../../package.json' with { type: 'json' }
+import { PATCHED_SLIDEV, editorPatches, redirectImport, replaceCode } from './slidev-patches.ts'
 
 async function bundle(patch: Plugin): Promise<string> {
   const entry: Plugin = { name: 'entry', resolveId: id => id, load: id => (id === 'entry' ? 'alert("before")' : null) }
@@ -24,7 +25,11 @@ it.each([
   ['the file moved', replaceCode('example', /other/, 'before', 'after')],
   ['the import is gone', redirectImport('example', /other/, id => id)],
 ])('fails the build and names the patch when %s', async (_, patch) => {
-  await expect(bundle(patch)).rejects.toThrow('“example”')
+  await expect(bundle(patch)).rejects.toThrow(new RegExp(`“example”.*${PATCHED_SLIDEV}`))
+})
+
+it('names the installed version of Slidev as the one to return to', () => {
+  expect(PATCHED_SLIDEV).toBe(manifest.devDependencies['@slidev/cli'])
 })
 
 // No build applies these, since they are for the development server.

@@ -1,10 +1,13 @@
 /**
  * Vite plugins that change Slidev's client code. Each fails the build when the code that it targets has changed or
- * moved, so that an upgrade cannot silently drop one. `docs/dependencies.md` gives the reasons.
+ * moved, so that an upgrade cannot silently drop one.
  */
 import type { SlidevConfig } from '@slidev/types'
 import type { Plugin } from 'vite'
 import { PRERENDERED_PAGE_ID } from '../../core/site-pages.ts'
+
+/** The version that the patches were written for. */
+export const PATCHED_SLIDEV = '53.3.0'
 
 const EMPTY_PLUGIN = '\0deck:empty-vue-plugin'
 
@@ -46,21 +49,24 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       'CLICKS_MAX)',
       'route.meta.slide.frontmatter.keyClick ?? CLICKS_MAX)',
     ),
-    // So does a slide that is printed on one page. `?print=cases` chooses its own pages.
-    ...replaceEach('key-frame-print', /@slidev\/client\/internals\/PrintSlide\.vue$/, [
+    // So does a slide that is printed on one page.
+    ...replaceEach('key-frame-print', /@slidev\/client\/composables\/usePrintClicks\.ts$/, [
+      [/^/, `import { keyClickOf } from '/core/paper/slide-content.ts';`],
+      [/(?<=steps === false\)\s+return )CLICKS_MAX/, 'keyClickOf(route.meta.slide.frontmatter)'],
+    ]),
+    // `?print=cases` chooses its own pages.
+    ...replaceEach('printed-cases', /@slidev\/client\/internals\/PrintSlide\.vue$/, [
       [
-        /(?=const clicks0)/,
+        /(?=const \{ clicks0)/,
         `import PrintedSlide from '/components/slide/print/PrintedSlide.vue'
-        import { keyClickOf } from '/core/paper/slide-content.ts'
         const hasCases = new URLSearchParams(location.search).get('print') === 'cases';`,
       ],
-      ['CLICKS_MAX)', 'keyClickOf(route.meta.slide.frontmatter))'],
       [
-        '<PrintSlideClick',
+        '<template v-if=',
         `<PrintedSlide v-if="hasCases" v-slot="{ clicks, style }" :route="route">
           <PrintSlideClick :style="style" :nav="useFixedNav(route, clicks)" />
         </PrintedSlide>
-        <PrintSlideClick v-else`,
+        <template v-else-if=`,
       ],
     ]),
     // Slidev always moves to the adjacent slide. The deck passes over those that are skipped.
@@ -92,7 +98,7 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       [/^/, `import { isDarkForReader } from '/components/site/reader-scheme.ts';`],
       [/(?<=return )(?=configs\.colorSchema === ['"]dark['"])/, 'isDarkForReader.value || '],
     ]),
-    ...(isOn(presenter) ? spokenNotes() : []),
+    ...(isOn(presenter) ? [...spokenNotes(), ...unusedPresenterFeatures()] : []),
     // Slidev's F, for full screen, also answers Ctrl+F.
     replaceCode(
       'plain-f',
@@ -137,6 +143,28 @@ function spokenNotes(): Plugin[] {
   ])
 }
 
+function unusedPresenterFeatures(): Plugin[] {
+  return [
+    // `setup/routes.ts` removes that page.
+    replaceCode(
+      'no-clicker',
+      /@slidev\/client\/pages\/entry\.vue$/,
+      /<RouterLink to="\/clicker"[^]*?<\/RouterLink>/,
+      '',
+    ),
+    // Only the development server shows the notes' source. A build would ship a syntax highlighter for it.
+    {
+      ...replaceCode(
+        'no-note-source',
+        /@slidev\/client\/internals\/NoteDisplay\.vue$/,
+        /await import\(.*shiki'\)/,
+        '{}',
+      ),
+      apply: 'build',
+    },
+  ]
+}
+
 /** Slidev bundles Twoslash's pop-ups even when the feature is off. */
 function noTwoslash(): Plugin {
   return {
@@ -156,8 +184,8 @@ export function editorPatches(): Plugin[] {
       importModels,
       [/const note = ref\(''\)[^]*?(?=const inputEl)/, `const note = useDraft(() => props.no, 'note');`],
       ['update({ note: note.value }, props.no)', ''],
-      // Shown when nothing is left of the note in this version of the talk.
-      [':note="note || placeholder"', ':note="placeholder"'],
+      // Slidev would show the source when nothing is left of the note in this version of the talk.
+      [':note="note"', `:note="mode === 'source' ? note : ''"`],
     ]),
     ...replaceEach('side-editor', /@slidev\/client\/internals\/SideEditor\.vue$/, [
       importModels,
@@ -227,4 +255,5 @@ function requiredPatch(name: string, hooks: (markApplied: () => void) => Partial
 }
 
 const mismatch = (name: string) =>
-  `The patch “${name}” no longer matches Slidev's code: update scripts/build/slidev-patches.ts.`
+  `The patch “${name}” no longer matches Slidev's code: update scripts/build/slidev-patches.ts, ` +
+  `or return to Slidev ${PATCHED_SLIDEV}.`

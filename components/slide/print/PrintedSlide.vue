@@ -34,7 +34,9 @@ const pages = computed(() => {
 
 <template>
   <PrintedContents v-if="route.no === appendix[0]?.no" id="annexes" title="Annexes" :entries="appendix" />
+  <!-- The contents link to the first anchor, and Slidev's `<Link>` to the second. -->
   <div :id="String(route.no)" />
+  <div :id="`slide-${route.no}`" />
   <PrintedChoice v-for="{ key, click, choice, style } in pages" :key="key" :name="choice">
     <slot :clicks="key === 'ending' ? ending : createFixedClicks(route, click)" :style="style" />
   </PrintedChoice>
