@@ -6,7 +6,7 @@
 import { computed, ref, type Ref } from 'vue'
 import { defineShortcutsSetup, type ShortcutOptions } from '@slidev/types'
 import { useEventListener } from '@vueuse/core'
-import { hasModifier } from '../composables/focus.ts'
+import { hasModifier, isField } from '../composables/focus.ts'
 import type { RelativeMove } from '../components/windows/requests.ts'
 import { useSession } from '../components/windows/session.ts'
 import { plainKey, useDrawings } from '../composables/slidev.ts'
@@ -31,6 +31,9 @@ const MOVE_BY_SHORTCUT: Readonly<Record<string, RelativeMove>> = {
   prev_shift: 'prevSlide',
 }
 
+/** Firefox's Quick Find would take the clicker's keys. On AZERTY, the apostrophe is the key of choice 4. */
+const QUICK_FIND_KEYS = ['/', "'"]
+
 const session = useSession()
 
 function toggleBlackScreen(): void {
@@ -53,25 +56,43 @@ function usePeriodKey(): Ref<boolean> {
 }
 
 /**
- * Leaves a key that is pressed with Ctrl, Cmd or Alt to the browser, even if the modifier is released first. Slidev
- * would also open its overview on Ctrl+O, and change slide on Ctrl+PageDown.
+ * Gives each key press one effect: either a shortcut's or the browser's.
+ *
+ * A key pressed with Ctrl, Cmd or Alt is the browser's: Slidev would also open its overview on Ctrl+O. Releasing a key
+ * does nothing: Slidev would take Shift+Space for Space if Shift came up first.
  */
-function exceptBrowserShortcuts(shortcuts: ShortcutOptions[]): ShortcutOptions[] {
-  let isBrowserShortcut = false
+function withOneEffectPerPress(shortcuts: ShortcutOptions[]): ShortcutOptions[] {
+  let isPlainPress = true
+  /** Stays true while the key repeats, so that a held G is not typed in the field that it opens. */
+  let isHandled = false
   useEventListener(
-    'keydown',
+    ['keydown', 'keyup'],
     event => {
-      isBrowserShortcut = hasModifier(event)
+      if (event.repeat) return
+      isPlainPress = event.type === 'keydown' && !hasModifier(event)
+      isHandled = false
     },
     { capture: true },
   )
-  return shortcuts.map(({ fn, ...shortcut }) => ({ ...shortcut, fn: () => isBrowserShortcut || fn?.() }))
+  // Slidev runs the shortcuts in an earlier listener, which is passive.
+  useEventListener('keydown', event => {
+    const opensQuickFind = QUICK_FIND_KEYS.includes(event.key) && isPlainPress && !isField(event.target)
+    // Escape must still close a dialog.
+    if (opensQuickFind || (isHandled && event.key !== 'Escape')) event.preventDefault()
+  })
+  return shortcuts.map(({ fn, ...shortcut }) => ({
+    ...shortcut,
+    fn() {
+      isHandled = isPlainPress
+      if (isPlainPress) fn?.()
+    },
+  }))
 }
 
 export default defineShortcutsSetup((_nav, base) => {
   const { drawingEnabled } = useDrawings()
   const [periodCharacter, periodKey] = [plainKey('.'), usePeriodKey()]
-  return exceptBrowserShortcuts([
+  return withOneEffectPerPress([
     ...base.map(shortcut => {
       const { name = '', fn } = shortcut
       if (name === 'goto') return { ...shortcut, key: plainKey('g') }

@@ -45,6 +45,7 @@ useEventListener('keydown', event => {
   // There, digits type text, find a slide or pick the pen's colour.
   if (isField(event.target) || document.querySelector('dialog:modal') || showOverview.value || drawingEnabled.value)
     return
+  event.preventDefault()
   if (!endBlackScreen()) run.choose(choice.name)
 })
 </script>

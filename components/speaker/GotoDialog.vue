@@ -1,6 +1,6 @@
 <script setup lang="ts">
-/** The dialog of the G key. It replaces Slidev's (see `vite.config.ts`), whose fuzzy search reads titles only. */
-import { computed, defineAsyncComponent, ref, shallowRef, useTemplateRef, watch } from 'vue'
+/** The dialog of the G key. It replaces Slidev's (see `slidev-patches.ts`), whose fuzzy search reads titles only. */
+import { computed, defineAsyncComponent, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { showGotoDialog, useNav, type SlideRoute } from '../../composables/slidev.ts'
 import { searchSlides } from './slide-search.ts'
 import { plainTitle } from '../../composables/place.ts'
@@ -22,8 +22,7 @@ const answers = computed(() => (isPresenter.value ? (found.value?.answers ?? [])
 
 watch(showGotoDialog, isOpen => {
   query.value = ''
-  // Focusing at once would type the G that opened the dialog.
-  if (isOpen) setTimeout(() => input.value?.focus())
+  if (isOpen) void nextTick(() => input.value?.focus())
   if (isOpen) loadTalkSearch().catch(console.warn)
 })
 watch(query, () => (selectedIndex.value = 0))

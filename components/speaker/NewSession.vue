@@ -10,7 +10,7 @@ import { clearJumps } from './useJump.ts'
 const emit = defineEmits<{ begin: [] }>()
 
 const session = useSession()
-const { drawingState } = useDrawings()
+const { drawingEnabled, drawingState } = useDrawings()
 const isConfirming = ref(false)
 const isCleared = ref(false)
 const row = useTemplateRef('row')
@@ -30,6 +30,7 @@ function clearAll(): void {
   clearFigureOverrides()
   clearJumps()
   for (const no of Object.keys(drawingState)) drawingState[Number(no)] = ''
+  drawingEnabled.value = false
   emit('begin')
 }
 </script>

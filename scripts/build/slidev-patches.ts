@@ -99,13 +99,17 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       [/(?<=return )(?=configs\.colorSchema === ['"]dark['"])/, 'isDarkForReader.value || '],
     ]),
     ...(isOn(presenter) ? [...spokenNotes(), ...unusedPresenterFeatures()] : []),
-    // Slidev's F, for full screen, also answers Ctrl+F.
-    replaceCode(
-      'plain-f',
-      /@slidev\/client\/logic\/shortcuts\.ts$/,
-      'if (!ev.repeat)',
-      'if (!ev.repeat && !ev.ctrlKey && !ev.metaKey && !ev.altKey)',
-    ),
+    // Slidev's F, for full screen, also answers Ctrl+F, ignores Caps Lock, and leaves the key to the browser too.
+    ...replaceEach('plain-f', /@slidev\/client\/logic\/shortcuts\.ts$/, [
+      ['if (!ev.repeat)', 'if (!ev.repeat && !ev.ctrlKey && !ev.metaKey && !ev.altKey)'],
+      [`'f', () => fullscreen.toggle()`, `['f', 'F'], ev => { ev.preventDefault(); fullscreen.toggle() }`],
+    ]),
+    // Slidev takes a pinch, or a drag across a zoomed slide, for a swipe.
+    ...replaceEach('pinch', /@slidev\/client\/composables\/useSwipeControls\.ts$/, [
+      [/^/, `import { usePinch } from '/components/replay/usePinch.ts';`],
+      [/(?=const swipeBegin)/, 'const isPinching = usePinch();'],
+      ['onSwipeEnd() {', '$& if (isPinching()) return;'],
+    ]),
     ...editorPatches().map((patch): Plugin => ({ ...patch, apply: 'serve' })),
     // Only the development server's editor reads the frontmatter's source text.
     {
