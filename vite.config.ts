@@ -26,6 +26,7 @@ import { usedFilesOnly } from './scripts/build/privacy/used-files.ts'
 import { pureSimulator } from './scripts/build/pure-simulator.ts'
 import { compileScenarios } from './scripts/build/scenarios/compile.ts'
 import { watchScenarioFiles } from './scripts/build/scenarios/watch.ts'
+import { talkLoading } from './scripts/build/talk-files.ts'
 import { bundledWorkers } from './scripts/build/workers.ts'
 
 export default defineConfig(({ command }) => ({
@@ -44,6 +45,7 @@ export default defineConfig(({ command }) => ({
     bundledLicences(),
     unmarkedSettings(),
     prerenderedSite(),
+    talkLoading(),
     bundledWorkers(),
     singleFileBuild(),
     privateCueGuard(),

@@ -1,4 +1,5 @@
 /** How a page calls a Web Worker. The worker serves named tasks, and the page runs one at a time. */
+import { isLoadFailure } from './load-recovery.ts'
 
 /** Takes one input, and may report progress before it returns. All three must survive `postMessage`. */
 type Task = (input: never, onProgress: (progress: unknown) => void) => unknown
@@ -40,6 +41,7 @@ export function createWorkerClient<T extends Tasks>(
 ): WorkerClient<T> {
   let worker: Worker | undefined
   let pendingCall: ((reply: Reply) => void) | undefined
+  let pendingRequest: Request
 
   function stop(reply: Reply = { result: null }): void {
     worker?.terminate()
@@ -51,14 +53,21 @@ export function createWorkerClient<T extends Tasks>(
     const started = startWorker()
     // A terminated worker's last events may still arrive.
     started.addEventListener('message', ({ data }: MessageEvent<Reply>) => {
-      if (worker === started) pendingCall?.(data)
+      if ('error' in data && isLoadFailure(data.error)) void recover(started)
+      else if (worker === started) pendingCall?.(data)
     })
-    started.addEventListener('error', () => {
-      // Vite reports the other scripts that fail to load, but not a worker's. A redeploy may have removed it.
-      globalThis.dispatchEvent?.(new Event('vite:preloadError'))
-      if (worker === started) stop({ error: crashMessage })
-    })
+    started.addEventListener('error', () => void recover(started))
     return started
+  }
+
+  /** If the network was the cause, the call starts again in a new worker. */
+  async function recover(failed: Worker): Promise<void> {
+    const hadOutage = await globalThis.loadRecovery?.waitForSite()
+    if (worker !== failed) return
+    if (!hadOutage || !pendingCall) return stop({ error: crashMessage })
+    failed.terminate()
+    worker = start()
+    worker.postMessage(pendingRequest)
   }
 
   function call(task: string, input: unknown, onProgress?: (progress: never) => void): Promise<never> {
@@ -66,7 +75,8 @@ export function createWorkerClient<T extends Tasks>(
     if (pendingCall) stop()
     return new Promise((resolve, reject) => {
       worker ??= start()
-      worker.postMessage({ task, input } satisfies Request)
+      pendingRequest = { task, input }
+      worker.postMessage(pendingRequest)
       pendingCall = reply => {
         if ('progress' in reply) return onProgress?.(reply.progress as never)
         pendingCall = undefined

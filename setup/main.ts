@@ -12,19 +12,19 @@ import { redirectMistyped } from '../components/site/landing.ts'
 import { followReaderScheme, isRead } from '../components/site/reader-scheme.ts'
 import { findPrerenderedPage, removePrerenderedPage } from '../components/site/prerendered-page.ts'
 import { setRouter } from '../composables/router.ts'
-import { reloadAfterRedeploy } from '../composables/redeploy.ts'
+import { showLoadProblems } from '../components/loading/messages.ts'
+import { installLoadRecovery } from '../components/loading/recovery.ts'
+import { reloadWhenHarmless } from '../components/loading/reload.ts'
 import { siteNames } from '../composables/site-names.ts'
 import { configs, slides } from '../composables/slidev.ts'
 import { themeList, themeMap } from '../composables/theme-config.ts'
 import { handleWakeLockRefusal } from '../composables/wake-lock.ts'
-import { useIsPresenting } from '../components/windows/useIsPresenting.ts'
 
 export default defineAppSetup(async ({ router }) => {
   handleWakeLockRefusal()
-  let failedUrl: string | undefined
-  router.onError((_, to) => void (failedUrl = router.resolve(to).href))
-  router.afterEach(() => void (failedUrl = undefined))
-  reloadAfterRedeploy(useIsPresenting(), () => failedUrl)
+  installLoadRecovery()
+  showLoadProblems(router)
+  reloadWhenHarmless(router)
   setRouter(router)
   router.beforeEach(({ name, params, path, query, hash }) => {
     // Builds with hash routing, such as the single file, also link to the published deck as “#/path”.

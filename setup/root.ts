@@ -5,6 +5,7 @@
 import { watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { defineRootSetup } from '@slidev/types'
+import { preloadWhenPresenting } from '../components/loading/preload.ts'
 import { connectSession } from '../components/windows/connect.ts'
 import { replaceSlidevSync } from '../components/windows/deck-sync.ts'
 import { setSyncDirections } from '../components/windows/directions.ts'
@@ -52,6 +53,7 @@ export default defineRootSetup(() => {
     trackPointerActivity()
     const session = connectSession(router)
     setSession(session)
+    if (!nav.isEmbedded.value) void preloadWhenPresenting(router.currentRoute.value.query.replay)
     shareOverrides()
     // A figure starts as scripted, whatever was done to it during a question or a rehearsal.
     watch(nav.currentSlideNo, no => {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A dismissible banner that lists the features this browser lacks. The presenter's slide shrinks to make room. */
+/** A dismissible banner that lists the warnings for the speakers. The presenter's slide shrinks to make room. */
 import { notices } from '../../composables/notices.ts'
 </script>
 

@@ -1,5 +1,5 @@
 /** « Fenêtre du public », in the presenter's toolbar and context menu. Slidev calls this through a patch. */
-import { notices } from '../../composables/notices.ts'
+import { setNotice } from '../../composables/notices.ts'
 import { WINDOWS_DO_NOT_FOLLOW } from './channel.ts'
 import { useSession } from './session.ts'
 
@@ -27,8 +27,4 @@ async function warnUntilContact(): Promise<void> {
   await useSession().value?.firstContact
   clearTimeout(timer)
   setNotice(WINDOWS_DO_NOT_FOLLOW, { isShown: false })
-}
-
-function setNotice(message: string, { isShown }: { isShown: boolean }): void {
-  notices.value = notices.value.filter(notice => notice !== message).concat(isShown ? message : [])
 }

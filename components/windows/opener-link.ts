@@ -2,7 +2,7 @@
  * Links the presenter's window to the one that it opens, with `postMessage`. WebKit gives each window of a file its own
  * origin, which a broadcast does not leave. Storage events would not do: they stop after a reload.
  */
-import { notices, notify } from '../../composables/notices.ts'
+import { notify, setNotice } from '../../composables/notices.ts'
 
 const USE_THE_BUTTON = 'Dans ce navigateur, seule la fenêtre ouverte par le bouton « Fenêtre du public » suit celle-ci.'
 
@@ -31,7 +31,7 @@ export function linkWindows() {
     if (source === peer || (source as Window | null)?.opener !== window) return
     peer = source as Window
     waiting?.splice(0).forEach(send)
-    notices.value = notices.value.filter(notice => notice !== USE_THE_BUTTON)
+    setNotice(USE_THE_BUTTON, { isShown: false })
   })
 
   return (name: string) => {

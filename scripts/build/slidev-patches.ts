@@ -42,6 +42,8 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       /(?=const app = createApp)/,
       `if (document.getElementById('${PRERENDERED_PAGE_ID}')) await new Promise(resolve => setTimeout(resolve));`,
     ),
+    // It stays on screen for as long as the network is down.
+    replaceCode('french-loading', /@slidev\/client\/internals\/SlideLoading\.vue$/, 'Loading slide...', 'Chargement…'),
     // The overview shows a slide's key frame.
     replaceCode(
       'key-frame-overview',

@@ -32,6 +32,7 @@ const ANY = /^/
 const FEATURES = [
   'scene',
   'windows',
+  'loading',
   'player',
   'site',
   'share',

@@ -5,6 +5,7 @@
 import { computed, ref, shallowRef, type ComputedRef, type Ref, type ShallowRef } from 'vue'
 import { createWorkerClient } from '../../../core/worker-calls.ts'
 import { resultCount, type Task, type TaskKind, type TaskResult } from '../../../sim/ui/study.ts'
+import { isTalkLoaded } from '../../loading/preload.ts'
 import type { StudyTasks } from './study-worker.ts'
 
 export interface Study<K extends TaskKind> {
@@ -33,9 +34,11 @@ function openStudy(task: Task): Study<TaskKind> {
   const worker = createWorkerClient<StudyTasks>(
     () => new Worker(new URL('./study-worker.ts', import.meta.url), { type: 'module' }),
   )
+  let inPage: AbortController | undefined
 
   function finish(finalState: 'stopped' | 'done' | 'failed'): void {
     worker.stop()
+    inPage?.abort()
     state.value = finalState
   }
 
@@ -48,7 +51,15 @@ function openStudy(task: Task): Study<TaskKind> {
     if (state.value === 'running' || state.value === 'done') return
     results.value = []
     state.value = 'running'
-    worker.call('study', task, addResults).catch(() => finish('failed'))
+    // Starting a worker needs the server, which a speaker's window may have lost.
+    const running = isTalkLoaded.value ? runInPage() : worker.call('study', task, addResults)
+    running.catch(() => finish('failed'))
+  }
+
+  async function runInPage(): Promise<void> {
+    const { signal } = (inPage = new AbortController())
+    const { studyInPage } = await import('./study-in-page.ts')
+    await studyInPage(task, addResults, signal)
   }
 
   return {
