@@ -1,4 +1,4 @@
-/** Tests that the period key, which clickers send, toggles the black screen once on both QWERTY and AZERTY. */
+/** Tests the shortcuts with key events. Clickers send the period key, on both QWERTY and AZERTY. */
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { effectScope, watch, type EffectScope, type Ref } from 'vue'
 import type { NavOperations, ShortcutOptions } from '@slidev/types'
@@ -45,4 +45,27 @@ it.each([
   expect(toggleCount).toBe(expectedCount)
   press(key, init)
   expect(toggleCount).toBe(2 * expectedCount)
+})
+
+/** Sends a key event during which Slidev runs a shortcut or not. Returns whether the browser also gets the key. */
+function reachesBrowser(init: KeyboardEventInit, shortcut?: () => void, type = 'keydown'): boolean {
+  if (shortcut) document.body.addEventListener(type, shortcut, { once: true })
+  return document.body.dispatchEvent(new KeyboardEvent(type, { bubbles: true, cancelable: true, ...init }))
+}
+
+const wrapped = (fn = () => {}) => scope.run(() => setup({} as NavOperations, [{ key: 'x', fn }]))![0].fn
+
+it('keeps from the browser a key that runs a shortcut, even held, and the keys of Quick Find', () => {
+  expect(reachesBrowser({ key: 'g' }, wrapped())).toBe(false)
+  expect(reachesBrowser({ key: 'g', repeat: true })).toBe(false)
+  expect(['/', "'", 'z'].map(key => reachesBrowser({ key }))).toEqual([false, false, true])
+  expect(reachesBrowser({ key: 'g', ctrlKey: true }, wrapped())).toBe(true)
+})
+
+it('runs no shortcut when Shift is released before Space', () => {
+  let runCount = 0
+  const shortcut = wrapped(() => void runCount++)
+  reachesBrowser({ key: ' ', shiftKey: true }, shortcut)
+  reachesBrowser({ key: 'Shift' }, shortcut, 'keyup')
+  expect(runCount).toBe(1)
 })

@@ -5,7 +5,7 @@ import { DEFAULT_VIEW_OPTIONS } from '../player/playback/playback.ts'
 import { openSession, setSession, type Session } from '../windows/session.ts'
 import { useBlackScreen } from '../windows/key-actions.ts'
 import { createBroadcastBus } from '../../tests/support/fake-broadcast.ts'
-import { drawingState } from '../../tests/support/slidev-client.ts'
+import { drawingEnabled, drawingState } from '../../tests/support/slidev-client.ts'
 import NewSession from './NewSession.vue'
 
 const KEY = '4/election'
@@ -65,7 +65,9 @@ it('asks for confirmation and clears nothing when cancelled', async () => {
 it('clears runs, drawings and the black screen, requests a timer reset and confirms', async () => {
   const { panel, press } = mountButton()
   await press('Nouvelle séance…')
+  drawingEnabled.value = true
   await press('Effacer')
+  expect(drawingEnabled.value).toBe(false)
   expect(remainingState()).toEqual([[], false])
   expect(Object.values(drawingState)).toEqual(['', ''])
   expect(panel.emitted('begin')).toHaveLength(1)
