@@ -3,6 +3,7 @@ import process from 'node:process'
 import { defineVitePluginsSetup, type SlidevConfig } from '@slidev/types'
 import { sourceEditing } from '../scripts/build/editing/plugin.ts'
 import { trimSlideData } from '../scripts/build/privacy/slide-data.ts'
+import { remoteAccess } from '../scripts/build/remote-access.ts'
 import { slidevPatches } from '../scripts/build/slidev-patches.ts'
 
 /** Slidev allows 30 seconds, in which its development server cannot always load every simulation. */
@@ -20,10 +21,13 @@ async function chooseExportBrowser(config: SlidevConfig): Promise<void> {
   config.export = { executablePath: browser?.executablePath, timeout: EXPORT_TIMEOUT_MS, ...config.export }
 }
 
-export default defineVitePluginsSetup(async ({ data, mode }) => {
+export default defineVitePluginsSetup(async options => {
+  const { data, mode, remote: password } = options
+  // Slidev would send it to every device.
+  options.remote = undefined
   if (mode !== 'dev') trimSlideData(data)
   if (mode === 'export' || (mode === 'build' && data.config.download)) await chooseExportBrowser(data.config)
   if (mode === 'export')
     console.warn('Cet export peut échouer ou laisser des pages blanches. Préférez `npm run export`, qui les vérifie.')
-  return [...slidevPatches(data.config, mode), sourceEditing(data)]
+  return [...slidevPatches(data.config, mode), remoteAccess(password), sourceEditing(data)]
 })

@@ -34,7 +34,7 @@ it('names the installed version of Slidev as the one to return to', () => {
 
 // No build applies these, since they are for the development server.
 it('applies every editor patch to the installed Slidev, whose components still compile', () => {
-  const paths = globSync('node_modules/@slidev/client/{composables,internals,pages}/*').map(path =>
+  const paths = globSync('node_modules/@slidev/client/{composables,internals,pages,setup}/*').map(path =>
     path.replaceAll('\\', '/'),
   )
   const patched = new Map<string, string>()
@@ -45,10 +45,10 @@ it('applies every editor patch to the installed Slidev, whose components still c
     patched.set(path, handler.call(server, patched.get(path) ?? readFileSync(path, 'utf8')).code)
   }
   const components = [...patched].filter(([path]) => path.endsWith('.vue'))
-  expect(components).toHaveLength(3)
+  expect(components).toHaveLength(4)
   for (const [id, code] of components) {
     const { content } = compileScript(parse(code).descriptor, { id, inlineTemplate: true })
-    expect(content.match(/_ctx\.\w+/g), `names that the template of ${id} no longer finds`).toBeNull()
+    expect(content.match(/_ctx\.(?!__)\w+/g), `names that the template of ${id} no longer finds`).toBeNull()
     expect(content, 'Slidev’s own saving').not.toMatch(/\bupdate\(/)
   }
 })
