@@ -1,4 +1,4 @@
-/** A page stays open while the site is published again, which replaces every script. */
+/** A page stays open while the site is published again, which replaces every script, or while the network drops. */
 import { cpSync, globSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -120,11 +120,38 @@ it('nothing reloads while presenting; the projector does once the presenter has 
   await waitForSlide(projector, laterSlide, 0, 'svg.scene')
 })
 
-it('nothing reloads without a network', async () => {
+it('without a network, the page says so and waits, then shows the slide', async () => {
   const { context, pages, reloads } = await open('2')
   await context.setOffline(true)
   await failToLoad(pages[0])
+  await pages[0].locator('.load-status').waitFor()
   expect(reloads).toEqual([0])
+  await context.setOffline(false)
+  await pages[0].locator(`.slidev-page-${laterSlide} svg.scene`).first().waitFor()
+  await pages[0].locator('.load-status').waitFor({ state: 'detached' })
+  // Some browsers remember a failed import.
+  expect(reloads[0]).toBeLessThanOrEqual(1)
+})
+
+it('the presenter is told for as long as the projector cannot load its slide', async () => {
+  const [presenter, projector] = (await open('presenter/2', '2')).pages
+  await projector.route('**/*', route => route.abort())
+  await goToLaterSlide(presenter)
+  await presenter.locator('.notice', { hasText: 'npm start' }).waitFor()
+  await projector.unrouteAll()
+  await projector.locator(`.slidev-page-${laterSlide} svg.scene`).first().waitFor()
+  await presenter.locator('.notice').waitFor({ state: 'detached' })
+})
+
+it('nothing reloads over what a visitor has typed', async () => {
+  const { pages, reloads } = await open('2')
+  await pages[0].keyboard.press('g')
+  await pages[0].keyboard.type('quorum')
+  redeploy()
+  await goToLaterSlide(pages[0])
+  await pages[0].locator('.load-status', { hasText: 'rechargez' }).waitFor()
+  await waitForFrames(pages[0], 30)
+  expect([reloads, await pages[0].locator('input:focus').inputValue()]).toEqual([[0], 'quorum'])
 })
 
 it('nothing reloads when a script is missing from an unchanged site', async () => {

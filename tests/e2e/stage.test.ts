@@ -1,0 +1,45 @@
+/** What can go wrong on the day: a forgotten tab, a lost server, Caps Lock, and a visitor's two fingers. */
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { jumpTo, openPair } from './pair.ts'
+import { startDeck, waitForSlide, type Deck } from './support.ts'
+
+let deck: Deck
+beforeAll(async () => void (deck = await startDeck()))
+afterAll(() => deck?.close())
+
+it('the talk goes on without the server or a cache, beside a forgotten presenter', async () => {
+  const pair = await openPair(deck)
+  onTestFinished(pair.close)
+  const context = pair.presenter.context()
+  const forgotten = await context.newPage()
+  await forgotten.goto(`${deck.url}presenter/2`)
+  await pair.open(2)
+  for (const page of context.pages()) await page.locator('html[data-talk-loaded]').waitFor()
+  await (await context.newCDPSession(forgotten)).send('Network.clearBrowserCache')
+  await context.setOffline(true)
+  const { no } = deck.slides.findLast(({ scenario, clicks }) => scenario && clicks > 1)!
+  await jumpTo(pair.presenter, no)
+  await pair.settle(no, 0)
+  await pair.projector.keyboard.press('PageDown')
+  for (const page of context.pages()) await waitForSlide(page, no, 1, 'svg.scene')
+  await pair.projector.keyboard.press('F')
+  await pair.projector.waitForFunction(() => document.fullscreenElement)
+  expect(pair.browserErrors).toEqual([])
+})
+
+it('a pinch zooms the player, and does not advance', async () => {
+  const { context } = await deck.open({ viewport: { width: 390, height: 750 }, isMobile: true, hasTouch: true })
+  onTestFinished(() => context.close())
+  const page = await context.newPage()
+  await page.goto(`${deck.url}2?replay=1`)
+  await page.locator('.replay-bar').waitFor()
+  const address = page.url()
+  const input = await context.newCDPSession(page)
+  for (let step = 0; step <= 10; step++) {
+    const touchPoints = [-1, 1].map((side, id) => ({ id, x: 190 + side * (30 + 10 * step), y: 200 }))
+    await input.send('Input.dispatchTouchEvent', { type: step === 0 ? 'touchStart' : 'touchMove', touchPoints })
+  }
+  await input.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+  await page.locator('html[data-zoomed]').waitFor()
+  expect(page.url()).toBe(address)
+})
