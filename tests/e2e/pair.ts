@@ -1,6 +1,6 @@
 /** The presenter and projector windows, in one browser context. */
-import type { BrowserContextOptions, Page } from 'playwright-chromium'
-import { waitForSlide, type Deck } from './support.ts'
+import type { Page } from 'playwright-chromium'
+import { waitForSlide, type Deck, type OpenOptions } from './support.ts'
 
 export interface Pair {
   readonly presenter: Page
@@ -14,7 +14,7 @@ export interface Pair {
   readonly close: () => Promise<void>
 }
 
-export async function openPair(deck: Deck, options?: BrowserContextOptions): Promise<Pair> {
+export async function openPair(deck: Deck, options?: OpenOptions): Promise<Pair> {
   const { context, browserErrors } = await deck.open(options)
   const [presenter, projector] = [await context.newPage(), await context.newPage()]
   const both = [presenter, projector] as const

@@ -8,7 +8,7 @@ beforeAll(async () => void (deck = await startDeck()))
 afterAll(() => deck?.close())
 
 it('the talk goes on without the server or a cache, beside a forgotten presenter', async () => {
-  const pair = await openPair(deck)
+  const pair = await openPair(deck, { preloadsTalk: true })
   onTestFinished(pair.close)
   const context = pair.presenter.context()
   const forgotten = await context.newPage()
@@ -20,6 +20,7 @@ it('the talk goes on without the server or a cache, beside a forgotten presenter
   const { no } = deck.slides.findLast(({ scenario, clicks }) => scenario && clicks > 1)!
   await jumpTo(pair.presenter, no)
   await pair.settle(no, 0)
+  await pair.projector.bringToFront()
   await pair.projector.keyboard.press('PageDown')
   for (const page of context.pages()) await waitForSlide(page, no, 1, 'svg.scene')
   await pair.projector.keyboard.press('F')

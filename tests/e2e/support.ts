@@ -8,12 +8,20 @@ import { serveDist } from '../../scripts/build/server.ts'
 import { FIXTURE_DECK, FIXTURE_DIST } from '../support/project.ts'
 import { TIMEOUT_MS } from '../support/deadline.ts'
 
+export interface OpenOptions extends BrowserContextOptions {
+  /**
+   * Lets a speaker's window load the whole talk, which takes seconds. Otherwise it loads on demand, as a visitor's
+   * does.
+   */
+  preloadsTalk?: boolean
+}
+
 export interface Deck {
   /** Address of the deck, ending with `/`. */
   url: string
   browser: Browser
   slides: OutlineSlide[]
-  open: (options?: BrowserContextOptions) => Promise<{ context: BrowserContext; browserErrors: string[] }>
+  open: (options?: OpenOptions) => Promise<{ context: BrowserContext; browserErrors: string[] }>
   close: () => Promise<void>
 }
 
@@ -64,7 +72,7 @@ export async function openFile(file: string): Promise<Deck> {
 export async function openContext(
   browser: Browser,
   url: string,
-  options: BrowserContextOptions = {},
+  { preloadsTalk = false, ...options }: OpenOptions = {},
 ): Promise<{ context: BrowserContext; browserErrors: string[] }> {
   const browserErrors: string[] = []
   const context = await browser.newContext({
@@ -76,6 +84,7 @@ export async function openContext(
     ...options,
   })
   context.setDefaultTimeout(TIMEOUT_MS)
+  if (!preloadsTalk) await context.addInitScript(withholdTalkFileList)
   // Intercepting requests would disable the cache, so only listen. The browser cannot resolve other hosts anyway.
   context.on('request', request => {
     if (/^(?:https?|file):/.test(request.url()) && !request.url().startsWith(url))
@@ -95,6 +104,13 @@ export async function openContext(
     if (response.status() >= 400) browserErrors.push(`request failed: ${response.url()} (${response.status()})`)
   })
   return { context, browserErrors }
+}
+
+/** Runs in the browser. */
+function withholdTalkFileList(): void {
+  const originalFetch = window.fetch
+  window.fetch = (url, init) =>
+    /assets\/index-.*\.json$/.test(String(url)) ? new Promise(() => {}) : originalFetch(url, init)
 }
 
 /** Disables the preloading that Slidev starts after three seconds, which would skew sizes. Runs in the browser. */
