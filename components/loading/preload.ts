@@ -45,7 +45,15 @@ async function loadTalk(): Promise<boolean> {
   if (!(await forEachUrl(urls, async url => (await download(url)) !== null))) return false
   if (!(await forEachUrl(urls, keepInPage))) return false
   await Promise.allSettled([...document.fonts].map(font => font.load()))
+  await keepIcon()
   return true
+}
+
+/** Chromium asks for the tab's icon again at each slide. */
+async function keepIcon(): Promise<void> {
+  const link = document.querySelector<HTMLLinkElement>('link[rel="icon"]')
+  const icon = link?.href.startsWith(location.origin) && (await download(link.href))
+  if (link && icon) link.href = URL.createObjectURL(icon)
 }
 
 /** Stops at the first failure. */
