@@ -13,6 +13,7 @@ it.each([
   ['a\n<!-- secret -->\n---', 'a\n\n---'],
   ['<div>\n    <!-- secret -->\n</div>', '<div>\n</div>'],
   ['<Script />\n\n`<!-- a -->` <!-- secret -->', '<Script />\n\n`<!-- a -->`'],
+  ['````md magic-move\n<!-- secret -->\n```\n<!-- a -->\n```\n````', '````md magic-move\n```\n<!-- a -->\n```\n````'],
   ['`<!--` a <!-- secret --> `-->`', '`<!--` a `-->`'],
   ['a <!-- ` --> b <!-- secret --> `c`', 'a b `c`'],
   ['a <!--\n```\n--> b <!-- secret -->', 'a b'],

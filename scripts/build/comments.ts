@@ -60,10 +60,13 @@ function findComments(markdown: string): Comment[] {
   return comments
 }
 
-function isComment({ groups = {} }: RegExpExecArray, probed: string): boolean {
+function isComment(match: RegExpExecArray, probed: string): boolean {
+  const { groups = {} } = match
   // The parser would take the guide's `<Script />` for a script that never ends.
   const tokens = parser.parse(probed.replaceAll('<Script', '<Component'), {}).flatMap(token => token.children ?? token)
   const { type = '', info = '', content = '' } = tokens.find(token => token.content.includes(PROBE)) ?? {}
+  // Slidev shows only the blocks of code that such a block holds.
+  if (type === 'fence' && info.includes('magic-move')) return isComment(match, content)
   if (groups.mermaid) return type === 'fence' && /^\s*mermaid\b/.test(info)
   if (type === 'html_block') return !/^\s*<script\b/.test(content)
   // Within a sentence, a `<!--` that nothing closes is text.

@@ -2,19 +2,21 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { REGION_MARK } from '../../core/region-marks.ts'
+import { withoutComments } from './comments.ts'
 import { ROOT } from './deck.ts'
 
 /** The first alternative skips fenced code. */
 const IMPORT_LINE = /^(`{3,}|~{3,})[\s\S]*?^\1|^<<<[ \t]*@\/([^\s#]+)(?:#([\w-]+))?(?:[ \t]+([^{\r\n]*))?.*$/gm
 
 /**
- * Replaces each import by a code block. The words after the path become those of the fence.
+ * Replaces each import by a code block. The words after the path become those of the fence. A diagram loses its
+ * comments.
  *
  * @throws Error if a file or a region does not exist
  */
 export function withSnippets(markdown: string, root = ROOT): string {
   return markdown.replaceAll(IMPORT_LINE, (line, fence?: string, path = '', region?: string, info = '') =>
-    fence ? line : `~~~~${info.trim()}\n${readSnippet(root, path, region)}\n~~~~`,
+    fence ? line : withoutComments(`~~~~${info.trim()}\n${readSnippet(root, path, region)}\n~~~~`),
   )
 }
 

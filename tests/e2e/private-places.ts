@@ -77,6 +77,7 @@ export const ABSENT: Record<string, Place> = {
 export const LISTED: Record<string, Place> = {
   'a comment after the notes': { afterNotes: '<!-- SECRET -->' },
   'a commented slide': { afterNotes: '<!--\n---\n\n# SECRET\n-->' },
+  'a comment that is indented like code': { written: 'Avant.\n\n    <!-- SECRET -->\n\nAprès.' },
   'an unknown mark': { note: '[confidentiel] SECRET' },
   'an unknown key': { header: 'todo: SECRET' },
   'a draft': { header: 'draft: true', body: 'SECRET' },

@@ -25,6 +25,7 @@ export async function findUnshown(slides: readonly SourceSlide[], root: string):
     ...slides.flatMap(checkDraft),
     ...slides.flatMap(slide => checkSlots(slide, root)),
     ...[...slides, ...documents].flatMap(checkHiddenElements),
+    ...[...slides, ...documents].flatMap(checkCommentsReadAsText),
     ...drawings.map(({ file }) => ({
       file,
       line: 1,
@@ -65,6 +66,13 @@ function checkSlots(slide: SourceSlide, root: string): Problem[] {
       ...placeOf(slide, slide.raw.indexOf(line.trim())),
       message: `cette mise en page n’affiche pas ce qui suit ::${name}:: : effacez-le, ou mettez-le en commentaire`,
     }))
+}
+
+function checkCommentsReadAsText(source: Source): Problem[] {
+  return [...withoutCode(blankComments(source.raw)).matchAll(/(?<![\\"'])<!(?:--|[–—])/g)].map(({ index }) => ({
+    ...placeOf(source, index),
+    message: 'ce commentaire est lu comme du texte : écrivez <!-- … -->, sans retrait en début de ligne',
+  }))
 }
 
 function checkHiddenElements(source: Source): Problem[] {

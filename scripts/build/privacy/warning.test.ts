@@ -35,3 +35,20 @@ it('ends a public build with the unknown marks and the personal labels of the no
   )
   expect(await closingLines('dist/', '', { args: ['--without-notes'], root })).not.toContain('slides.md')
 })
+
+it('lists a file that only the notes link to when the build has no notes', async () => {
+  const root = createDeck({ 'slides.md': '# A\n\n<!-- <a href="/devis.txt">Le devis</a> -->', 'public/devis.txt': '' })
+  vi.stubEnv('DECK_PUBLIC', '1')
+  expect(await closingLines('', '', { root })).not.toContain('devis')
+  expect(await closingLines('', '', { root, args: ['--without-notes'] })).toContain('public/devis.txt')
+})
+
+it('lists the drawings that a computed name keeps, and nothing of a slide that is cut', async () => {
+  const root = createDeck({
+    'slides.md': '<Picture :name="any" />\n\n---\ncut: 20\ntodo: x\n---\n\n# B\n\n<!-- [confidentiel] [privé] x -->',
+    'drawings/a.yaml': '',
+  })
+  vi.stubEnv('DECK_PUBLIC', '1')
+  vi.stubEnv('DECK_CUT', '20')
+  expect(await closingLines('', '', { root })).toMatch(/^.* 0\.\n.*\ndrawings\/a.yaml:1: .*$/)
+})

@@ -38,7 +38,8 @@ export async function closingLines(
   const cutSlides = all.shown.filter(slide => !shown.includes(slide))
   const built = { ...all, shown, hidden: [...all.hidden, ...cutSlides] }
   const inNotes = hasNotes ? [...checkDisplacedNotes(built, root), ...checkNoteMarks(built, root)] : []
-  const problems = [...inNotes, ...(await findUnshown(slides, root)), ...leftovers]
+  const published = hasNotes ? slides : slides.map(slide => ({ ...slide, note: undefined }))
+  const problems = [...inNotes, ...(await findUnshown(published, root)), ...leftovers]
   return [
     `Passages privés retirés : ${shown.flatMap(({ note = '' }) => cuesOf(note)).length}.`,
     ...(problems.length > 0 ? ['Ceci serait publié aussi. Vérifiez-le avant d’envoyer :'] : []),
