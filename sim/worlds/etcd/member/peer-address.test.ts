@@ -73,3 +73,33 @@ it.each([
 ])('refuses to restore %s', (list, url, message) => {
   expect(afterLoss()(restore('m2', list, url)).err.join()).toContain(message)
 })
+
+describe('with https peer URLs, which were not tried on etcd', () => {
+  const listAt = (port: number) => `m2=https://m2:${port},m3=https://m3:${port}`
+
+  it.each([
+    [2380, 0],
+    [2381, 1],
+  ])('after a restore on port %i, a write exits with %i', (port, exit) => {
+    const run = afterLoss()
+    for (const name of ['m2', 'm3']) run(restore(name, listAt(port), `https://${name}:${port}`))
+    for (const name of ['m2', 'm3']) run(`etcd --name ${name}`)
+    expect(run(PUT).exit).toBe(exit)
+  })
+
+  it('creates a cluster', () => {
+    const run = afterLoss()
+    for (const name of ['m2', 'm3']) run(`etcd --name ${name} --initial-cluster ${listAt(2380)}`)
+    expect(run(PUT).out).toEqual(['OK'])
+  })
+
+  it('updates a member, and adds another', () => {
+    const run = afterLoss()
+    run(restore('m2', 'm2=https://localhost:2380', 'https://localhost:2380'))
+    run('etcd --name m2')
+    run('etcdctl --endpoints=m2 member update m2 --peer-urls=https://m2:2380')
+    expect(run(ADD.replace('http', 'https')).out.join()).toContain('m3=https://m3:2380')
+    run(`${JOIN} --initial-cluster ${listAt(2380)}`)
+    expect(run(PUT).out).toEqual(['OK'])
+  })
+})

@@ -70,7 +70,7 @@ export function parseSnapshotRestore(parsed: ParsedFlags, tool: Tool): RestoreOp
   const allUrls = [...urlsByName.values()].flat()
   if (new Set(allUrls).size < allUrls.length) return usageError(duplicateUrlMessage(urlsByName), ExitCode.Error)
   const addresses = [...urlsByName]
-    .filter(([member, urls]) => !urls.includes(peerUrl(member)))
+    .filter(([member, urls]) => !urls.map(toAddress).includes(member))
     .map(([member, [url]]) => [member, toAddress(url)] as const)
   const token = parsed.values.get('initial-cluster-token')
   return {
@@ -87,8 +87,8 @@ export function parseSnapshotRestore(parsed: ParsedFlags, tool: Tool): RestoreOp
   }
 }
 
-/** A machine's default peer URL is shortened to its name. */
-const toAddress = (url: string) => (url === peerUrl(hostOf(url)) ? hostOf(url) : url)
+/** A machine's default peer URL is shortened to its name. TLS is not simulated, so `https` leads there too. */
+const toAddress = (url: string) => (url.replace(/^https:/, 'http:') === peerUrl(hostOf(url)) ? hostOf(url) : url)
 
 function duplicateUrlMessage(urlsByName: ReadonlyMap<string, readonly string[]>): string {
   const members = [...urlsByName].flatMap(([name, urls]) => urls.map(url => `${name}=${url}`))
@@ -140,5 +140,5 @@ export function parsePeerUrls(peerUrls: string): { readonly host: string; readon
     if (match[3] !== undefined) return usageError(`URL must not contain a path: ${url}`, ExitCode.Error)
   }
   const host = hostOf(peerUrls)
-  return peerUrls.split(',').includes(peerUrl(host)) ? { host } : { host, address: peerUrls }
+  return peerUrls.split(',').map(toAddress).includes(host) ? { host } : { host, address: peerUrls }
 }

@@ -167,8 +167,10 @@ const memberChangeLine = (result: Result, header: Header, change: string) =>
 
 function memberAddLines({ addedMember }: OutputOptions, result: Result, header: Header, verb: string): string[] {
   const { members = [], targetRaftId } = result
-  const initialCluster = sortMembersById(members, header.clusterKey).map(
-    m => `${m.id === targetRaftId ? addedMember?.name : m.started || m.named ? m.name : ''}=${peerUrlOf(m)}`,
+  const initialCluster = sortMembersById(members, header.clusterKey).flatMap(m =>
+    m.id === targetRaftId && addedMember
+      ? addedMember.peerUrls.split(',').map(url => `${addedMember.name}=${url}`)
+      : `${m.started || m.named ? m.name : ''}=${peerUrlOf(m)}`,
   )
   return [
     memberChangeLine(result, header, `${verb} to`),
