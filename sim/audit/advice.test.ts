@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { controlPlanes, setupOf, statefulSet, WORKERS } from '../../tests/support/sim/audit/cluster.ts'
+import { controlPlanes, setupOf, statefulSet, webDeployment, WORKERS } from '../../tests/support/sim/audit/cluster.ts'
 import { listFixes } from './advice.ts'
 import { auditCluster } from './audit.ts'
 import { formatReport } from './text-report.ts'
@@ -32,4 +32,11 @@ it('names the site of the majority for the backup and for the primary', () => {
 it.each(['AAA', 'AAB'])('never tells a cluster on %s to use three sites', zones => {
   const report = auditCluster(setupOf([...controlPlanes(zones), WORKERS[0], ...statefulSet('zk', 'aaa', 'zookeeper')]))
   expect(formatReport(report, [])).not.toMatch(/Répartissez.*trois/)
+})
+
+it('names the setting to change, and links to no slide that ignores it', () => {
+  const web = webDeployment({ tolerations: [{ operator: 'Exists' }] }, ['a'])
+  const [{ remedy, slide }] = listFixes(auditCluster(setupOf([...controlPlanes('ABC'), ...WORKERS, ...web])))
+  expect(remedy).toContain('tolerationSeconds')
+  expect(slide).toBeUndefined()
 })

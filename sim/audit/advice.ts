@@ -5,7 +5,7 @@ import { groupBy } from './group-by.ts'
 import { isProminent } from './table.ts'
 import type { ApplicationReport, Report, ZoneReport } from './types.ts'
 import { needsWitness } from './witness.ts'
-import { isStopped, OUTCOMES, qualifiedName, shortListText, sitesLike } from './wording.ts'
+import { isReducedAtWorst, isStopped, OUTCOMES, qualifiedName, shortListText, sitesLike } from './wording.ts'
 
 interface Finding {
   readonly text: CauseText
@@ -76,11 +76,7 @@ function listRemedies(report: Report) {
     .map(({ findings }) => {
       const { text } = findings[0]
       const names = [...new Set(findings.flatMap(({ name }) => name ?? []))]
-      return {
-        ...text,
-        remedy: text.advice ?? text.remedy,
-        names: shortListText(names, MAX_NAMES_PER_FIX),
-      }
+      return { ...text, names: shortListText(names, MAX_NAMES_PER_FIX) }
     })
 }
 
@@ -112,7 +108,7 @@ function listFindings({ controlPlane, applications }: ZoneReport, siteCount: num
   function rankOf(line: ApplicationReport, isDoubt: boolean): number {
     if (!isProminent(line) && !needed.has(qualifiedName(line))) return RANKS.platform
     if (line.outcome === 'down' || line.outcome === 'manual') return RANKS[line.outcome]
-    return isDoubt ? RANKS.doubt : RANKS.other + OUTCOMES.indexOf(line.outcome)
+    return isDoubt && !isReducedAtWorst(line) ? RANKS.doubt : RANKS.other + OUTCOMES.indexOf(line.outcome)
   }
   return [apiFinding, ...applications.flatMap(toFinding)].filter(({ text }) => text.remedy)
 }

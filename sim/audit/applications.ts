@@ -11,7 +11,17 @@ import { LONGHORN_DRIVER, type Product } from './products.ts'
 import { weighSetting } from './tolerance.ts'
 import { applicationIdOf, isEssential, productOf } from './traits.ts'
 import type { ApplicationReport, Finding, ReadyPod, Verdict, WorkloadReport } from './types.ts'
-import { countBySiteText, doubtText, isSafe, isSameWorkload, isStopped, keyOf, lossText, summaryOf } from './wording.ts'
+import {
+  countBySiteText,
+  doubtText,
+  isReducedAtWorst,
+  isSafe,
+  isSameWorkload,
+  isStopped,
+  keyOf,
+  lossText,
+  summaryOf,
+} from './wording.ts'
 import {
   appendCaveats,
   copiesOf,
@@ -39,21 +49,20 @@ export const groupApplications = (workloads: Members) => [
   ...groupBy(workloads, ({ workload }) => keyOf(applicationIdOf(workload))).values(),
 ]
 
-function toApplication(report: WorkloadReport, isPlatform: boolean, description: string): ApplicationReport {
-  const { namespace, kind, name, outcome, cause, caveats, reason, assumption } = report
-  return {
-    namespace,
-    kind,
-    name,
-    isPlatform,
-    description,
-    outcome,
-    cause,
-    caveats,
-    reason,
-    assumption,
-    summary: summaryOf(report),
+function toApplication(report: WorkloadReport, members: Members, description: string): ApplicationReport {
+  const { namespace, kind, name, outcome, cause, caveats, reason, assumption, desired } = report
+  const isPlatform = members[0].workload.role !== 'application'
+  const summary = summaryOf(report)
+  const line = { namespace, kind, name, isPlatform, description, outcome, cause, caveats, reason, assumption, summary }
+  const [left, atEnd] = [sum(members, 'afterLoss'), sum(members, 'atEnd')]
+  // Pods that have a leader may be useless without it.
+  if (left === 0 || atEnd <= left || podsOf(members).some(pod => pod.isLeader)) return line
+  const serving = {
+    ...line,
+    servesWhileReplaced: true as const,
+    summary: `${left} à ${atEnd} pods sur ${desired}, ${summary}`,
   }
+  return isReducedAtWorst(serving) ? serving : line
 }
 
 export function assessApplication(members: Members, context: ApplicationContext): AssessedApplication {
@@ -66,7 +75,7 @@ export function assessApplication(members: Members, context: ApplicationContext)
     const { outcome, cause, caveats, reason, outageSeconds } = whole
     return {
       members,
-      application: toApplication(whole, workload.role !== 'application', description),
+      application: toApplication(whole, members, description),
       workloads: members.map(member => ({ ...member.report, outcome, cause, caveats, reason, outageSeconds })),
     }
   }
@@ -111,6 +120,10 @@ function judge(product: Product, members: Members, context: ApplicationContext):
     product.copyNouns && 2 * copiesLeft < copyCount
       ? `${plural(copiesLeft, ...product.copyNouns)} sur ${copyCount}`
       : countText
+  // Its voters may run elsewhere, as with Kafka and a separate ZooKeeper, or be members whose roles are not shown.
+  const hasUnseenVoters =
+    product.voters !== undefined && voters.length === 0 && findNamedVoters(product, members, context.all).length === 0
+  const survivalText = hasUnseenVoters ? 'Des pods restent en marche.' : 'Reste en service.'
   const findings = [
     checkCopies(product, copies, context),
     checkQuorum(product, members, context),
@@ -128,7 +141,8 @@ function judge(product: Product, members: Members, context: ApplicationContext):
       summary: hasLosses
         ? `${summaryCount}${product.promotedBy && voters.length === 0 ? ', primaire intact' : ''}`
         : 'pas touchée',
-      reason: voters.length > 0 && hasLosses ? `Garde la majorité de ses voix : ${countText}.` : 'Reste en service.',
+      reason: voters.length > 0 && hasLosses ? `Garde la majorité de ses voix : ${countText}.` : survivalText,
+      caveats: caveatsWhere({ quorum: hasUnseenVoters && copiesLeft < majorityOf(copyCount) }),
     }
   // If no member is known to hold the data, any may.
   const losesCopies = copies.length > 0 ? copiesLeft < sum(copies, 'before') : hasLosses
@@ -141,13 +155,7 @@ function judge(product: Product, members: Members, context: ApplicationContext):
       ...(finding.caveats ?? []),
       ...(isSettled ? [] : [setting]),
       ...(losesCopies && sum(copies, 'atEnd') < majorityOf(sum(counted, 'desired')) ? [product.ifMostCopiesLost] : []),
-      // Its voters run elsewhere, as with Kafka and a separate ZooKeeper.
-      ...caveatsWhere({
-        quorum:
-          product.voters !== undefined &&
-          voters.length === 0 &&
-          findNamedVoters(product, members, context.all).length === 0,
-      }),
+      ...caveatsWhere({ quorum: hasUnseenVoters }),
       ...caveatsWhere({ 'replication-setting': settingDoubt !== undefined }),
       ...memberCaveats.filter(caveat => !CAVEATS[caveat].onlyIfPodsLost && !REPLACEMENT_CAVEATS.includes(caveat)),
     ]),

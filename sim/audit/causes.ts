@@ -3,8 +3,6 @@
 export interface CauseText {
   readonly title: string
   readonly remedy?: string
-  /** The remedy as the first page words it, if `remedy` names a setting or a command. */
-  readonly advice?: string
   readonly slide?: string
   /** The alias of the slide whose section of the article has the whole plan. */
   readonly plan?: string
@@ -23,7 +21,6 @@ const CAUSE_TEXTS = {
   },
   'controllers': {
     title: 'Il ne reste aucun controller-manager ou aucun scheduler prêt',
-    advice: 'Gardez un control plane complet sur chaque site qui en a un.',
     remedy: 'Gardez un kube-controller-manager et un kube-scheduler prêts sur chaque site du control plane.',
     slide: 'multi-control-plane',
   },
@@ -54,14 +51,12 @@ const CAUSE_TEXTS = {
   },
   'webhook': {
     title: 'Un webhook d’admission en panne refuse les nouveaux pods',
-    advice: 'Répartissez entre les sites le service qui autorise les nouveaux pods.',
     remedy: 'Répartissez les pods du webhook entre les sites, et excluez son namespace de ses règles.',
     slide: 'topologie',
   },
   'start': { title: 'Ses nouveaux pods attendent un service arrêté' },
   'cannot-create': {
     title: 'Son contrôleur ne parvient déjà pas à créer de pods',
-    advice: 'Cherchez ce qui refuse déjà ses nouveaux pods, par exemple un quota.',
     remedy:
       'Cherchez ce qui refuse ses pods (quota, admission…) avec kubectl get events -A --field-selector reason=FailedCreate',
   },
@@ -76,7 +71,6 @@ const CAUSE_TEXTS = {
   },
   'fencing': {
     title: 'Kubernetes attend la preuve que l’ancien pod est arrêté',
-    advice: 'Prévoyez qui, le jour venu, confirme à Kubernetes que les machines perdues sont éteintes.',
     remedy: 'Prévoyez qui, le jour venu, vérifie que les nœuds sont éteints et leur pose le taint out-of-service.',
     slide: 'trois-classes',
   },
@@ -87,7 +81,6 @@ const CAUSE_TEXTS = {
   },
   'spread': {
     title: 'La contrainte de répartition bloque les remplaçants',
-    advice: 'Assouplissez la règle de répartition, qui empêche de remplacer les pods perdus.',
     remedy: 'Assouplissez la répartition : nodeTaintsPolicy à Honor, sans minDomains, ou ScheduleAnyway.',
     slide: 'topologie-remede',
   },
@@ -103,7 +96,6 @@ const CAUSE_TEXTS = {
   },
   'no-node': {
     title: 'Aucun nœud restant ne convient',
-    advice: 'Prévoyez sur un autre site des machines qui acceptent ces pods.',
     remedy: 'Prévoyez sur chaque site des nœuds dont les labels et les taints conviennent.',
     slide: 'trois-classes',
   },
@@ -114,15 +106,11 @@ const CAUSE_TEXTS = {
   },
   'toleration': {
     title: 'Les pods tolèrent un nœud injoignable',
-    advice: 'Limitez le temps que ces pods passent sur une machine injoignable.',
     remedy: 'Limitez la tolérance aux nœuds injoignables avec tolerationSeconds.',
-    slide: 'trois-classes',
   },
   'bare-pod': {
     title: 'Aucun contrôleur ne recrée ce pod',
-    advice: 'Faites recréer ces pods automatiquement.',
     remedy: 'Confiez les pods sans contrôleur à un Deployment ou à un StatefulSet.',
-    slide: 'trois-classes',
   },
   'unready': { title: 'Des pods manquent déjà avant la panne' },
   'primary': {

@@ -26,7 +26,7 @@ export function etcdMembers(setup: Setup): Voter[] {
     typeof etcd === 'object'
       ? etcd.map((site, i) => ({ name: `etcd ${i + 1}`, site: resolveSite(setup, site), isUp: true }))
       : setup.cluster.nodes
-          .filter(node => (etcd === 'stacked' ? node.runsApiServer : node.runsEtcd))
+          .filter(node => (etcd === 'stacked' ? node.runsApiServer || node.isArbiter : node.runsEtcd))
           .map(node => toVoter(setup, node, 'etcd'))
   if (setup.fixes?.includes('third-zone')) {
     // One member on each of three sites: an existing one if the site has any, otherwise a new control plane.

@@ -93,7 +93,7 @@ function listSiteDifferences(drawn: readonly Site[]): string[] {
 function listEtcdDifferences(setup: Setup) {
   const { cluster, answers } = setup
   const isApart = answers.etcd
-    ? answers.etcd !== 'stacked'
+    ? answers.etcd !== 'stacked' || cluster.nodes.some(node => node.isArbiter)
     : cluster.nodes.some(node => node.runsEtcd !== node.runsApiServer)
   return [
     isApart && 'etcd y tourne sur les control planes',

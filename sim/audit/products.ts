@@ -174,9 +174,13 @@ export const PRODUCTS: readonly Product[] = [
     source: 'bitnami/charts, bitnami/kafka/templates',
     members: [{ ...STATEFUL, [NAME]: /^kafka$/ }],
     groupBy: [INSTANCE],
-    voters: [{ [COMPONENT]: /^controller-eligible$/ }],
+    voters: [
+      { [COMPONENT]: /^controller-eligible$/ },
+      { $KAFKA_CFG_PROCESS_ROLES: /controller/ },
+      { $KAFKA_PROCESS_ROLES: /controller/ },
+    ],
     // Older versions of the chart do not show whether their controllers are brokers too, which is the default.
-    copies: [{ $KAFKA_CFG_PROCESS_ROLES: /broker|^$/ }],
+    copies: [{ $KAFKA_CFG_PROCESS_ROLES: /broker|^$/, $KAFKA_PROCESS_ROLES: /broker|^$|\$/ }],
   },
   {
     name: 'ZooKeeper',

@@ -193,10 +193,12 @@ const withoutController = (model: WorkloadDescription): WorkloadDescription => (
 
 /** Applies the `nodeTaintsPolicy: Honor` fix. */
 function adaptWorkload(setup: Setup, model: WorkloadDescription): WorkloadDescription {
-  if (!setup.fixes?.includes('honor')) return model
   const constraints = model.topologySpreadConstraints ?? []
+  if (!setup.fixes?.includes('honor') || constraints.length === 0) return model
   return {
     ...model,
+    // The fix could start Pending pods before the loss, which is compared from the state of the dump.
+    replicas: model.on?.length,
     topologySpreadConstraints: constraints.map(constraint => ({ ...constraint, nodeTaintsPolicy: 'Honor' })),
   }
 }

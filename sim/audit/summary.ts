@@ -4,7 +4,17 @@ import { groupBy } from './group-by.ts'
 import { isProminent, listCells, type Cell } from './table.ts'
 import type { ApplicationReport, Outcome, Report, WorkloadId, ZoneReport } from './types.ts'
 import { isWitnessShared, needsWitness, onlyAwaitsWitness } from './witness.ts'
-import { isDoubtful, isSafe, isStopped, keyOf, listText, OUTCOME_LABELS, OUTCOMES, shortListText } from './wording.ts'
+import {
+  isDoubtful,
+  isReducedAtWorst,
+  isSafe,
+  isStopped,
+  keyOf,
+  listText,
+  OUTCOME_LABELS,
+  OUTCOMES,
+  shortListText,
+} from './wording.ts'
 
 const MAX_CAUSES_NAMED = 3
 const MAX_SITES_NAMED = 3
@@ -111,8 +121,7 @@ export function overallVerdict(report: Report): ShortVerdict {
     }
   }
   if (cells.some(isDoubtful)) return { outcome: 'conditional', summary: `${noStop}, sous condition.` }
-  if (cells.some(cell => cell.outcome === 'degraded'))
-    return { outcome: 'degraded', summary: `${noStop}, mais un service réduit.` }
+  if (countCells(cells, 'degraded') > 0) return { outcome: 'degraded', summary: `${noStop}, mais un service réduit.` }
   if (hasApplications && !isComplete)
     return { outcome: 'conditional', summary: `${noStop}, mais l’export est incomplet.` }
   return { outcome: hasOutages ? 'recovers' : 'serving', summary: `${noStop}, quel que soit le site perdu.` }
@@ -135,9 +144,14 @@ export function tallyOutcomes(zone: ZoneReport): ShortVerdict[] {
   }))
 }
 
-/** Every doubt counts as `conditional`. */
-const countCells = (cells: readonly Cell[], outcome: Outcome) =>
-  cells.filter(cell => (isDoubtful(cell) ? 'conditional' : cell.outcome) === outcome).length
+const countCells = (cells: readonly ApplicationReport[], outcome: Outcome) =>
+  cells.filter(cell => countedOutcomeOf(cell) === outcome).length
+
+/** Every doubt counts as `conditional`, unless it cannot stop the application. */
+function countedOutcomeOf(line: ApplicationReport): Outcome {
+  if (isDoubtful(line)) return 'conditional'
+  return isReducedAtWorst(line) ? 'degraded' : line.outcome
+}
 
 export const clusterTitle = ({ clusterName }: Report) =>
   clusterName && (/^cluster/i.test(clusterName) ? clusterName : `Cluster ${clusterName}`)

@@ -44,9 +44,11 @@ function losesOneCopyOfThree(members: readonly Workload[], { site, siteOfPod }: 
 
 /** For an unknown program that keeps a majority of its pods, which proves nothing if each has its share of the data. */
 export function weighMajority({ replication, toleratedLosses, pods }: Workload, lost: readonly ReadyPod[]): Weight {
-  const hasLeader = pods.some(pod => pod.isLeader)
-  if (replication === 'fixed-primary') return { isSettled: hasLeader || !lost.includes(pods[0]) }
-  if (toleratedLosses !== undefined) return { isSettled: lost.length <= toleratedLosses }
+  const hasLeader = pods.some(pod => pod.isNamedPrimary)
+  if (lost.length > (toleratedLosses ?? Infinity)) return { isSettled: false }
+  if (replication === 'fixed-primary')
+    return { isSettled: hasLeader || (pods[0].name.endsWith('-0') && !lost.includes(pods[0])) }
+  if (toleratedLosses !== undefined) return { isSettled: true }
   if (replication === 'shards') return { isSettled: false }
   if (hasLeader || replication === 'consensus') return { isSettled: true }
   const isUsual = replication === 'peers' && lost.length === 1

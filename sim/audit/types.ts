@@ -13,8 +13,10 @@ export interface ClusterNode {
   readonly zone: string
   readonly ready: boolean
   readonly runsApiServer: boolean
+  /** OpenShift's member of etcd that has no API server. */
+  readonly isArbiter: boolean
   readonly runsEtcd: boolean
-  /** `runsEtcd` comes from the control-plane role alone. */
+  /** `runsEtcd` comes from the node's role alone. */
   readonly isEtcdAssumed: boolean
   /** Whether each of its control-plane pods is known to be Ready. A component that runs outside a pod is absent. */
   readonly components: Readonly<Partial<Record<ControlPlaneComponent, boolean>>>
@@ -64,6 +66,8 @@ export interface ReadyPod {
   readonly isPrimary: boolean
   /** A Service selects it, and not the other members, by a label such as `role=master`. */
   readonly isLeader?: boolean
+  /** It is the only leader, and its label says that it is a primary. */
+  readonly isNamedPrimary?: boolean
   readonly volumes: readonly Volume[]
 }
 
@@ -256,6 +260,8 @@ export interface ApplicationReport extends WorkloadId, Verdict {
   readonly assumption?: string
   /** Set on the API if it returns after an outage, which a `conditional` outcome would hide. */
   readonly outageSeconds?: number
+  /** Set if the pods that are left serve, and others may join them, which a `conditional` outcome would hide. */
+  readonly servesWhileReplaced?: true
   /** The applications that made its verdict worse. */
   readonly dependsOn?: readonly WorkloadId[]
   /** Set when applications suffer from its loss: what it is to them, such as « le DNS ». */

@@ -34,11 +34,20 @@ export const apiLabel = ({ api, controlPlane }: ZoneReport) =>
 
 export const isSafe = ({ outcome }: Pick<Verdict, 'outcome'>) => outcome === 'serving' || outcome === 'recovers'
 export const isStopped = ({ outcome }: Pick<Verdict, 'outcome'>) => outcome === 'down' || outcome === 'manual'
+
+type Judged = Verdict & Pick<ApplicationReport, 'servesWhileReplaced'>
+
 /** It may stop: a reduced service counts too if what is left rests on something that is not known. */
-export const isDoubtful = ({ outcome, caveats }: Verdict) =>
-  outcome === 'unknown' ||
-  outcome === 'conditional' ||
-  (outcome === 'degraded' && caveats.some(caveat => DOUBTS_ON_SURVIVORS.includes(caveat)))
+export const isDoubtful = (line: Judged) =>
+  line.outcome === 'unknown' ||
+  (line.outcome === 'conditional' && !isReducedAtWorst(line)) ||
+  (line.outcome === 'degraded' && line.caveats.some(caveat => DOUBTS_ON_SURVIVORS.includes(caveat)))
+
+/** Only the return of its lost pods is in doubt, so it is no worse off than if they could not return. */
+export const isReducedAtWorst = ({ outcome, caveats, servesWhileReplaced }: Judged) =>
+  outcome === 'conditional' &&
+  servesWhileReplaced === true &&
+  caveats.every(caveat => CAVEATS[caveat].isAboutNewPods || caveat === 'api-unknown' || caveat === 'no-controller')
 
 const DOUBTS_ON_SURVIVORS: readonly Caveat[] = [
   'storage',
@@ -49,6 +58,7 @@ const DOUBTS_ON_SURVIVORS: readonly Caveat[] = [
   'leader-service',
   'witness',
   'proxy',
+  'preemption',
 ]
 
 export const doubtText = (caveat: Caveat, storageClasses: readonly string[] = []) =>

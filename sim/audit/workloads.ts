@@ -44,7 +44,8 @@ export function createWorkloadAssessor(setup: Setup, simulated: SimulatedLoss) {
       // Where the dump shows that a workload needs the DNS or an ingress, `followLinks` gives a firm verdict instead.
       'dns': lostDns.length > 0 && role !== 'dns' && !links.some(link => link.isCertain),
       'ingress': losesUnroutedIngress && mayBePublished(workload),
-      'webhook': webhookTargets.has(i) && !blocked.has(i),
+      // The lost pods of a DaemonSet are not replaced, so a webhook has nothing to refuse.
+      'webhook': webhookTargets.has(i) && !blocked.has(i) && kind !== 'DaemonSet',
       'api-down': api === 'down' && needsApi(workload),
       'partial': gap !== undefined && kind !== 'Job' && pods.every(pod => lostNodes.has(pod.node)),
     })

@@ -77,9 +77,9 @@ export const PROXY_WITH_OWN_ROUTES = guess(/traefik|istio|envoy|contour|kong/, {
 })
 
 /** A class that a cloud's load balancer serves, or the network plugin of each node. */
-export const MANAGED_CLASS = guess(/^(?:alb|gce|gke-|azure-a|amazon-|cilium$)/, {
+export const MANAGED_CLASS = guess(/^(?:alb\b|gce\b|gke-|azure-a|amazon-|cilium$)/, {
   matches: ['alb', 'gce-internal', 'cilium'],
-  spares: ['nginx'],
+  spares: ['nginx', 'albi'],
 })
 
 /** A controller, whatever else the dump shows. */
@@ -167,4 +167,10 @@ export const FIXED_LABEL = guess(
 export const FOLLOWER_VALUE = guess(/replica|slave|standby|secondary|follower|passive|^read|^ro$|^false$/i, {
   matches: ['replica', 'standby', 'false'],
   spares: ['master', 'true'],
+})
+
+/** A label, as `key=value`, that marks the member that the others copy. */
+export const PRIMARY_LABEL = guess(/master|primary|leader|active|write|=rw$/i, {
+  matches: ['role=master', 'vault-active=true'],
+  spares: ['track=canary'],
 })

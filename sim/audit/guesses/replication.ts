@@ -8,14 +8,14 @@ export const DRIVE_RANGE = guess(/:\/\/[\w.-]{0,80}\{\d{1,4}\.{3}\d{1,4}\}\S{0,2
 })
 
 /** How many drives of a stripe may be lost. */
-export const PARITY = guess(/STORAGE_CLASS_STANDARD\W{1,4}EC:(\d+)/, {
+export const PARITY = guess(/STORAGE_CLASS_STANDARD\W{1,40}EC:(\d+)/, {
   matches: ['MINIO_STORAGE_CLASS_STANDARD=EC:6'],
   spares: ['MINIO_STORAGE_CLASS_RRS=EC:1'],
 })
 
 /** The number of copies. That of an internal topic says nothing of the other topics, unless it is 1. */
 export const COPY_COUNT = guess(
-  /(?:(?<!(?:topic|log|storage).)replication.?factor|replication.?factor(?=\W{1,4}1\b)|pool.default.size)\W{1,4}(\d)\b/i,
+  /(?:(?<!(?:topic|log|storage|max|maximum).)replication.?factor|replication.?factor(?=\W{1,40}1\b)|pool.default.size)\W{1,40}(\d)\b/i,
   {
     matches: ['default.replication.factor=3', '--replicationFactor=2', 'offsets.topic.replication.factor=1'],
     spares: ['offsets.topic.replication.factor=3'],
@@ -23,19 +23,19 @@ export const COPY_COUNT = guess(
 )
 
 /** The number of copies beside the first. */
-export const REPLICA_COUNT = guess(/number.of.replicas\W{1,4}(\d)\b/i, {
+export const REPLICA_COUNT = guess(/number.of.replicas\W{1,40}(\d)\b/i, {
   matches: ['index.number_of_replicas: 0'],
   spares: ['replicas: 3'],
 })
 
 /** The number of copies that a write needs. */
-export const MINIMUM_COPIES = guess(/min.insync.replicas\W{1,4}(\d)\b/i, {
+export const MINIMUM_COPIES = guess(/min.insync.replicas\W{1,40}(\d)\b/i, {
   matches: ['min.insync.replicas=2', 'KAFKA_CFG_MIN_INSYNC_REPLICAS=3'],
   spares: ['transaction.state.log.min.isr=2'],
 })
 
 /** Only a classic queue has a single copy. */
-export const QUEUE_TYPE = guess(/default_queue_type\W{1,4}(classic|quorum|stream)/, {
+export const QUEUE_TYPE = guess(/default_queue_type\W{1,40}(classic|quorum|stream)/, {
   matches: ['default_queue_type = quorum'],
   spares: ['queue_leader_locator = balanced'],
 })
@@ -46,27 +46,58 @@ export const SHARDING = guess(/shard|slots|hash.?ring|cluster-enabled\W+yes|(?:r
   spares: ['cluster-enabled no'],
 })
 
-/** A list of several masters, which names no fixed one. */
-export const SEVERAL_MASTERS = guess(/master.{0,80}-0\b[^\s,]{0,120},[^\s,]{0,80}-1\b/i, {
-  matches: ['--masters=db-0.db:7100,db-1.db:7100'],
-  spares: ['--master=db-0.db'],
+/** A store whose clients choose how many copies it keeps of their data. */
+export const REPLICATED_STORE = guess(/kafka|bootstrap.?servers|elasticsearch|opensearch|cassandra|rabbitmq/i, {
+  matches: ['KAFKA_BROKERS=bus', 'bootstrap.servers=bus:9092'],
+  spares: ['-bootstrap-expect=3'],
 })
 
-/** The others copy the first pod. */
-export const FIXED_PRIMARY = guess(/(?:master|primary|replicaof|slaveof).{0,80}-0\b/i, {
-  matches: ['--primary=db-0.db', 'replicaof db-0.db 6379'],
+/** Some first pod has a leading role. It may be one of several masters, or belong to another program. */
+export const LEADING_POD = guess(/(?:master|primary|replicaof|slaveof).{0,80}-0\b/i, {
+  matches: ['--masters=db-0.db:7100, db-1.db:7100', 'CACHE=redis-master-0'],
   spares: ['--primary=db'],
 })
 
-/** The members agree on one log, for which a majority is enough. */
-export const CONSENSUS = guess(/(?<![a-z])(?:raft|paxos)(?![a-z])/i, {
-  matches: ['raft', '--raft-addr=:4002'],
-  spares: ['draft'],
+const PRIMARY_KEY = `${anyOf('master', 'primary', 'replicaof', 'slaveof')}(?:.?${anyOf('host', 'hostname', 'addr', 'address', 'url')})?`
+const BEFORE_HOST = `[=: "']{1,40}(?:[a-z]{1,20}://)?`
+
+/** A setting whose only value is the first pod of a set, which is captured. */
+export const FIXED_PRIMARY = guess(
+  new RegExp(`${PRIMARY_KEY}${BEFORE_HOST}([a-z0-9-]{1,63})-0(?![\\w-]|.*\\1-[1-9])`, 'i'),
+  {
+    matches: ['--primary=db-0.db', 'replicaof db-0.db 6379', 'MASTER_HOST=db-0'],
+    spares: ['--primary=db', '--master=db-0, db-1', 'initial_master_nodes: db-0', 'SEED=db-master-0'],
+  },
+)
+
+/** Without such a word, a master may only coordinate members that each have their own data. */
+export const COPYING_WORD = guess(/primary|replica|slave|standby/i, {
+  matches: ['REPLICATION_MODE=slave'],
+  spares: ['--master=db-0'],
 })
+
+const PROTOCOL = '(?<![a-z])(?:raft|paxos)(?![a-z])'
+const START_OF_KEY = `(?:^[ \\t"[<]{0,40}|[ =]-)[\\w.-]{0,80}`
+const MODE_KEY = `${anyOf('storage', 'store', 'backend', 'mode', 'type', 'protocol', 'consensus')}[=: "']{1,40}`
+
+/** The members agree on one log, for which a majority is enough. The word proves nothing in a host or a path. */
+export const CONSENSUS = guess(new RegExp(`${anyOf(START_OF_KEY, MODE_KEY)}${PROTOCOL}`, 'im'), {
+  matches: ['raft', '--raft-addr=:4002', 'storage "raft" {'],
+  spares: ['draft', 'VAULT_ADDR=http://vault-raft:8200', '--dir=/data/raft'],
+})
+
+/** A setting turns the consensus off. */
+export const NO_CONSENSUS = guess(
+  /(?:raft|paxos)(?:[\W_]{1,40}enabled?)?[=: "']{1,40}(?:false|no|off|disabled|0)(?![\w.])|(?:no|disable).(?:raft|paxos)|(?:raft|paxos).disable/i,
+  {
+    matches: ['RAFT_ENABLED=false', 'raft:\n  enabled: false', '--no-raft'],
+    spares: ['--raft=0.0.0.0:4002', '--raft-non-voter=false'],
+  },
+)
 
 /** A way to find the other members. */
 export const PEER_DISCOVERY = guess(
-  /(?<![a-z])(?:join|peers?|seeds?|gossip|serf|p2p|quorum|memberlist|replication(?:factor)?)(?![a-z])/i,
+  /(?<![a-z])(?:join|peers?|seeds?|gossip|serf|p2p|quorum|memberlist|raft|paxos|replication(?:factor)?)(?![a-z])/i,
   {
     matches: ['--join=db', 'SEEDS=db'],
     spares: ['--joint'],

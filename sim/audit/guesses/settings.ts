@@ -2,7 +2,7 @@
 import { anyOf, guess, nameThat } from './guess.ts'
 
 const TELEMETRY = anyOf(
-  'otel',
+  '(?<![a-z])otel',
   'otlp',
   'jaeger',
   'zipkin',
@@ -10,22 +10,24 @@ const TELEMETRY = anyOf(
   'telemetry',
   'statsd',
   'sentry',
-  'fluent',
+  '(?<![a-z])fluent',
   'syslog',
 )
-const HOST_FILTER = anyOf('no_proxy', 'cors', 'allowed', 'trusted')
+/** Sentry or Jaeger need their own database, as in `SENTRY_POSTGRES_HOST`. */
+const NO_STORE_AFTER = `(?!.*[_.-]${anyOf('db', 'database', 'postgres(?:ql)?', 'mysql', 'redis', 'storage')}[_.-])`
+const HOST_FILTER = anyOf('no_proxy', '(?<![a-z])cors(?![ei])', 'allowed', 'trusted')
 /** nginx's `proxy_pass` is an address. */
-const CREDENTIAL = anyOf('(?<!proxy.)pass(?:word|wd)?', 'secret', 'token')
+const CREDENTIAL = anyOf('(?<!proxy.|cgi.|wsgi.|grpc.|com)pass(?:word|wd)?', 'secret', 'token')
 
 /** Its hosts are not needed in order to serve: telemetry, allowed callers, images, passwords. */
 export const IGNORED_SETTING = guess(
   nameThat({
-    contains: [TELEMETRY, HOST_FILTER, 'advertis', 'related_image'],
+    contains: [anyOf(TELEMETRY, HOST_FILTER) + NO_STORE_AFTER, 'advertise(?!r|ment)', 'related_image'],
     endsWith: [CREDENTIAL, 'origins?', 'image'],
   }),
   {
     matches: ['OTEL_EXPORTER_OTLP_ENDPOINT', 'NO_PROXY', 'ALLOWED_HOSTS', 'DB_PASSWORD'],
-    spares: ['TOKEN_URL', 'PROXY_PASS'],
+    spares: ['TOKEN_URL', 'PROXY_PASS', 'FASTCGI_PASS', 'HOTEL_URL', 'CONFLUENT_BROKERS', 'SENTRY_DB_HOST'],
   },
 )
 
@@ -91,10 +93,10 @@ export const HIDDEN_ADDRESS_VARIABLE = guess(
 
 /** In a file, what a monitoring system watches, which is not what it needs. */
 export const WATCHED_SECTION = guess(
-  nameThat({ contains: ['scrape'], endsWith: ['probes?'], equals: ['static_configs', 'monitors'] }),
+  nameThat({ contains: ['scrape(?!r)'], endsWith: ['probes?'], equals: ['static_configs', 'monitors'] }),
   {
     matches: ['scrape_configs', 'monitors'],
-    spares: ['storage'],
+    spares: ['storage', 'scraper'],
   },
 )
 

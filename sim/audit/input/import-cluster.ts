@@ -102,9 +102,13 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
     return { ...each, workload: { ...each.workload, application, membership, votesFor, lacksConfigMaps, caveats } }
   })
   const selections = findSelections(dump, grouped, backends)
-  const leaders = new Set(
-    [...selections].flatMap(([service, { pods, followsLeader }]) =>
-      followsLeader ? pods.map(pod => `${service.split('/')[0]}/${pod}`) : [],
+  const leaderFields = new Map(
+    [...selections].flatMap(([service, { pods, followsLeader, namesPrimary }]) =>
+      followsLeader
+        ? pods.map(
+            pod => [`${service.split('/')[0]}/${pod}`, { isLeader: true, isNamedPrimary: namesPrimary }] as const,
+          )
+        : [],
     ),
   )
   const [entries, gates] = [findEntries(dump, grouped, backends), findGates(dump, backends)]
@@ -124,7 +128,7 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
     const { namespace, pods } = each.workload
     const workload: Workload = {
       ...each.workload,
-      pods: pods.map(pod => (leaders.has(`${namespace}/${pod.name}`) ? { ...pod, isLeader: true } : pod)),
+      pods: pods.map(pod => ({ ...pod, ...leaderFields.get(`${namespace}/${pod.name}`) })),
       caveats: [...each.workload.caveats, ...caveatsWhere({ proxy: hasUnseenTarget[i] })],
       plugins: findPlugins(dump, each, backends),
       links: links[i],

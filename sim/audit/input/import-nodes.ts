@@ -31,13 +31,14 @@ export function importNodes(dump: Dump): ClusterNode[] {
   // API server pods with no etcd pod beside them mean that etcd runs somewhere the dump does not show.
   const assumesStackedEtcd =
     !isShown('etcd') && !isShown('kube-apiserver') && !nodes.some(node => hasRole(node, 'etcd'))
+  // OpenShift has arbiters only beside two control planes. Elsewhere, the role may be that of a storage's arbiter.
+  const mayHaveArbiters = nodes.filter(hasControlPlaneRole).length === 2
   return nodes.map(node => {
     const { name, labels } = node.metadata
     const { cpu, memory, pods, ...scalars } = node.status.allocatable
     const components = componentsByNode.get(name) ?? {}
-    const runsApiServer = isShown('kube-apiserver')
-      ? 'kube-apiserver' in components
-      : ['control-plane', 'controlplane', 'master'].some(role => hasRole(node, role))
+    const runsApiServer = isShown('kube-apiserver') ? 'kube-apiserver' in components : hasControlPlaneRole(node)
+    const isArbiter = hasRole(node, 'arbiter') && (isShown('etcd') ? 'etcd' in components : mayHaveArbiters)
     const scalarResources = {
       'ephemeral-storage': Infinity,
       ...Object.fromEntries(Object.entries(scalars).map(([resource, quantity]) => [resource, parseQuantity(quantity)])),
@@ -47,7 +48,8 @@ export function importNodes(dump: Dump): ClusterNode[] {
       zone: ZONE_LABELS.map(key => labels[key]).find(Boolean) ?? '',
       ready: hasReadyCondition(node),
       runsApiServer,
-      runsEtcd: assumesStackedEtcd ? runsApiServer : hasRole(node, 'etcd') || 'etcd' in components,
+      isArbiter,
+      runsEtcd: assumesStackedEtcd ? runsApiServer || isArbiter : hasRole(node, 'etcd') || 'etcd' in components,
       isEtcdAssumed: assumesStackedEtcd,
       components,
       nodeFields: {
@@ -67,3 +69,6 @@ const isReporting = (node?: ObjectOf<'Node'>) =>
 
 const hasRole = ({ metadata: { labels } }: ObjectOf<'Node'>, role: string) =>
   `node-role.kubernetes.io/${role}` in labels || labels['kubernetes.io/role'] === role
+
+const hasControlPlaneRole = (node: ObjectOf<'Node'>) =>
+  ['control-plane', 'controlplane', 'master'].some(role => hasRole(node, role))

@@ -1,6 +1,6 @@
 /** Finds the Services that select only some members of an application, and the operator that may move their label. */
 import { groupBy } from '../group-by.ts'
-import { FIXED_LABEL, FOLLOWER_VALUE } from '../guesses/names.ts'
+import { FIXED_LABEL, FOLLOWER_VALUE, PRIMARY_LABEL } from '../guesses/names.ts'
 import { NAME } from '../products.ts'
 import { applicationIdOf } from '../traits.ts'
 import { keyOf } from '../wording.ts'
@@ -11,6 +11,7 @@ export interface Selection {
   readonly pods: readonly string[]
   /** It selects by a label such as `role=master`, which something sets on running pods. */
   readonly followsLeader: boolean
+  readonly namesPrimary?: boolean
   /** It selects by a label such as `role=replica`, which a member loses when it is promoted. */
   readonly followsReplicas?: boolean
 }
@@ -44,6 +45,7 @@ export function findSelections(dump: Dump, imported: readonly ImportedWorkload[]
     if (distinctive.length === 0) continue
     selections.set(service, {
       pods: selected.map(({ name }) => name),
+      namesPrimary: selected.length === 1 && distinctive.some(label => PRIMARY_LABEL.test(label.join('='))),
       followsLeader: distinctive.every(([key, value]) => !FIXED_LABEL.test(key) && !selected[0].name.endsWith(value)),
     })
   }

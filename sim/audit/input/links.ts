@@ -1,6 +1,7 @@
 /** Finds what each workload calls: the Services that its settings name, and the data stores that it probably uses. */
 import { groupBy } from '../group-by.ts'
 import { READ_ONLY_POOLER, STORE_SUFFIX } from '../guesses/names.ts'
+import { REPLICATED_STORE } from '../guesses/replication.ts'
 import { INSTANCE } from '../products.ts'
 import { applicationIdOf, isDataStore, isOwnStore, productOf } from '../traits.ts'
 import type { Link, Workload } from '../types.ts'
@@ -178,7 +179,11 @@ export function shareToleratedLosses(imported: readonly ImportedWorkload[], link
       .filter(
         i => imported[i].workload.namespace === workload.namespace && isInstalledWith(workload, imported[i].workload),
       )
-    for (const i of [position, ...stores]) figures.set(i, Math.min(figure, figures.get(i) ?? figure))
+    // The copies that a client asks of Kafka are not copies of its own volumes.
+    const isClient =
+      settings[0].namesReplicatedStore && !productOf(workload) && !REPLICATED_STORE.test(workload.traits.$image)
+    for (const i of isClient && figure > 0 ? stores : [position, ...stores])
+      figures.set(i, Math.min(figure, figures.get(i) ?? figure))
   }
   return figures
 }

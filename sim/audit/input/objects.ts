@@ -9,7 +9,7 @@ export const toPlainText = (text: string) => text.replace(/[\p{Cc}\p{Cf}]/gu, '\
 
 /** The only variables that are kept: the charts of Elasticsearch, OpenSearch, Kafka and repmgr put roles in them. */
 const KEPT_VARIABLES =
-  /^(?:cluster\.name|node\.(?:roles|master|data\w*|voting_only)|KAFKA_CFG_PROCESS_ROLES|REPMGR_NODE_TYPE)$/
+  /^(?:cluster\.name|node\.(?:roles|master|data\w*|voting_only)|KAFKA_(?:CFG_)?PROCESS_ROLES|REPMGR_NODE_TYPE)$/
 /** Host paths that hold sockets, devices, logs or settings, which every node has, and not an application's data. */
 const SYSTEM_PATH_PATTERN = /^\/(?:$|(?:dev|etc|lib|proc|run|sys|var\/(?:log|run))(?:\/|$)|.*\/kubelet(?:\/|$))/
 
@@ -369,6 +369,7 @@ export interface PodSettings {
   /** It has a ServiceAccount of its own, and does not turn down the token. */
   readonly hasOwnToken: boolean
   readonly toleratedLosses?: number
+  readonly namesReplicatedStore: boolean
   readonly replication?: Replication
   readonly replicationSettings: readonly ReplicationSetting[]
   /** The length of its list of voters, or 0. */

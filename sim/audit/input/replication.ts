@@ -1,32 +1,35 @@
 /** Reads in a pod's settings how its program copies its data, and how many members it can therefore lose. */
+import { PART_WORD } from '../guesses/names.ts'
 import * as signs from '../guesses/replication.ts'
 import type { Replication } from '../types.ts'
 
-/** The first that matches wins. */
-const REPLICATION_SIGNS: readonly (readonly [Replication, RegExp])[] = [
-  ['drives', signs.DRIVE_RANGE],
-  ['shards', signs.SHARDING],
-  ['peers', signs.SEVERAL_MASTERS],
-  ['fixed-primary', signs.FIXED_PRIMARY],
-  ['consensus', signs.CONSENSUS],
-  ['peers', signs.PEER_DISCOVERY],
-  ['peers', signs.CLUSTER_SETTING],
-]
 /** As in minio/minio: docs/distributed/DESIGN.md, and `DefaultParityBlocks` in internal/config/storageclass. */
 const STRIPE = { maxDrives: 16, maxDefaultParity: 4 }
 /** What a minimum of copies is compared with when no setting gives their number. */
 const USUAL_COPIES = 3
 
 /** A name may reveal shards, but `cluster` in a name does not show that the pods copy each other. */
-export function findReplication(name: string, settings: string): Replication | undefined {
-  const [found] =
-    REPLICATION_SIGNS.find(([kind, sign]) => sign.test(settings) || (kind === 'shards' && sign.test(name))) ?? []
-  return found === 'drives' && !signs.PARITY.test(settings) ? 'default-drives' : found
+export function findReplication(podName: string, settings: string): Replication | undefined {
+  if (signs.DRIVE_RANGE.test(settings)) return signs.PARITY.test(settings) ? 'drives' : 'default-drives'
+  if (signs.SHARDING.test(settings) || signs.SHARDING.test(podName)) return 'shards'
+  if (signs.LEADING_POD.test(settings)) return copiesOwnPrimary(podName, settings) ? 'fixed-primary' : 'peers'
+  if (signs.CONSENSUS.test(settings) && !signs.NO_CONSENSUS.test(settings)) return 'consensus'
+  return signs.PEER_DISCOVERY.test(settings) || signs.CLUSTER_SETTING.test(settings) ? 'peers' : undefined
+}
+
+/** `db-1` may copy `db-0`, and `db-replicas-1` may copy `db-master-0`. Any other pod is only a client of those. */
+function copiesOwnPrimary(podName: string, settings: string): boolean {
+  const primarySet = signs.FIXED_PRIMARY.exec(settings)?.[1]
+  const ownSet = podName.replace(/-\d+$/, '')
+  return primarySet?.replace(PART_WORD, '') === ownSet.replace(PART_WORD, '') && signs.COPYING_WORD.test(settings)
 }
 
 /** The lowest figure that any of the settings gives. Undefined if none gives any. */
 export function findToleratedLosses(settings: readonly string[]): number | undefined {
-  const valuesOf = (sign: RegExp) => settings.flatMap(line => sign.exec(line)?.[1] ?? [])
+  const valuesOf = (sign: RegExp) =>
+    settings
+      .filter(line => sign.test(line))
+      .flatMap(line => Array.from(line.matchAll(new RegExp(sign, `${sign.flags}g`)), ([, value]) => value))
   const copies = [...valuesOf(signs.COPY_COUNT), ...valuesOf(signs.REPLICA_COUNT).map(count => Number(count) + 1)].map(
     Number,
   )

@@ -4,7 +4,7 @@
  * dump, flags and counts.
  */
 import * as v from 'valibot'
-import { VOTER_LIST_VARIABLE } from '../guesses/replication.ts'
+import { REPLICATED_STORE, VOTER_LIST_VARIABLE } from '../guesses/replication.ts'
 import { API_OPTION, AUTHENTICATION_ANNOTATION, LEADER_ELECTION, PASSIVE_ANNOTATION } from '../guesses/settings.ts'
 import { createResolver, findAddresses, indexPublicHosts, isDispensable, type Address } from './addresses.ts'
 import { decodeFile, findHostsInFile, withoutComments } from './files.ts'
@@ -67,7 +67,7 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
     const lines = values.map(({ name, value }) => `${name}=${value}`)
     const mayHoldData = !STATELESS_OWNERS.includes(ownerReferences.at(0)?.kind ?? '')
     const portNames = listOf(spec.containers).flatMap(({ ports }) => listOf(ports).map(port => String(port?.name)))
-    const dataLines = mayHoldData ? [...lines, ...portNames, ...files.flatMap(withoutComments)] : lines
+    const dataLines = mayHoldData ? [...lines, ...portNames, ...files].flatMap(withoutComments) : lines
     const voterLists = values.filter(({ name }) => VOTER_LIST_VARIABLE.test(name))
     const { serviceAccountName, automountServiceAccountToken } = spec
     dump.settings.set(key, {
@@ -82,6 +82,7 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
       hasOwnToken:
         Boolean(serviceAccountName) && serviceAccountName !== 'default' && automountServiceAccountToken !== false,
       toleratedLosses: findToleratedLosses(dataLines),
+      namesReplicatedStore: mayHoldData && dataLines.some(line => REPLICATED_STORE.test(line)),
       replication: mayHoldData ? findReplication(podName, dataLines.join('\n')) : undefined,
       replicationSettings: [...lines, ...hiddenLines, ...files].flatMap(replicationSettingsIn),
       listedVoterCount: Math.max(0, ...voterLists.map(({ value }) => countVoters(value))),
