@@ -6,6 +6,7 @@ import { cycles } from './scripts/lint/cycles.ts'
 import { directions } from './scripts/lint/directions.ts'
 import { determinism } from './scripts/lint/determinism.ts'
 import { unsupportedProperties } from './scripts/lint/browser-support.ts'
+import { untranslatableText } from './scripts/lint/translated-text.ts'
 
 export default tseslint.config(
   {
@@ -44,6 +45,14 @@ export default tseslint.config(
       // An optional prop is undefined, which its type already says.
       'vue/require-default-prop': 'off',
     },
+  },
+  {
+    // Where a visitor reads results that change.
+    files: [
+      'components/{audit,lab,article/comparison,player/panels}/**/*.vue',
+      '**/{FigureButton,ReplayBar,VerdictLine}.vue',
+    ],
+    rules: { 'vue/no-restricted-syntax': ['error', untranslatableText] },
   },
   {
     linterOptions: { reportUnusedDisableDirectives: 'error' },

@@ -82,7 +82,7 @@ onBeforeUnmount(() => dialog.value?.close())
       <div v-if="offersFixes" class="audit-row" role="group" aria-label="Remèdes">
         <strong>Essayer un remède :</strong>
         <label v-for="[fix, label] in offeredFixes" :key="fix"
-          ><input v-model="fixes" type="checkbox" :value="fix" />{{ label }}</label
+          ><input v-model="fixes" type="checkbox" :value="fix" /><span>{{ label }}</span></label
         >
       </div>
       <div v-if="withoutFixes" class="audit-row controls">

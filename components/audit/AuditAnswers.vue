@@ -113,7 +113,7 @@ function assignListedNodes(): void {
       </select>
     </label>
     <label v-for="name in storageClasses" :key="name" class="audit-field">
-      Où sont les données du stockage {{ name }} ?
+      <span>Où sont les données du stockage {{ name }} ?</span>
       <select :value="storageSites[name] ?? ''" @change="answerStorage(name, $event)">
         <option value="">Je ne sais pas</option>
         <option value="redundant">Elles survivent à chaque site</option>
@@ -129,7 +129,7 @@ function assignListedNodes(): void {
       </form>
       <div class="audit-stack nodes">
         <label v-for="node in listedNodes" :key="node.name" class="audit-field">
-          {{ node.name }}
+          <span>{{ node.name }}</span>
           <input
             v-model.trim="node.site"
             :placeholder="labelOf(node.node, siteLabel || undefined) || 'à préciser'"

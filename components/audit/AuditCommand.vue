@@ -9,7 +9,9 @@ const { copy, copied } = useClipboard({ legacy: true })
 <template>
   <div class="command">
     <code
-      ><template v-for="part in command.split(/(?<=,)/)" :key="part">{{ part }}<wbr /></template
+      ><template v-for="part in command.split(/(?<=,)/)" :key="part"
+        ><span>{{ part }}</span
+        ><wbr /></template
     ></code>
     <button type="button" aria-live="polite" @click="copy(command)">{{ copied ? 'Copié' : 'Copier' }}</button>
   </div>

@@ -5,6 +5,7 @@ import { encodeArchitectureLink, SITE_NAMES } from '../../sim/ui/architecture.ts
 import { findLabLayout, isolationText, type Report, type Setup } from '../../sim/ui/audit.ts'
 import { architectures } from '../../sim/ui/catalogue.ts'
 import { hrefOfLab } from '../../composables/place.ts'
+import { listText } from '../scene/topology/labels.ts'
 
 const { setup, report } = defineProps<{ setup: Setup; report: Report }>()
 
@@ -12,9 +13,12 @@ const lab = computed(() => {
   const layout = findLabLayout(setup)
   if (layout === null) return null
   const { architecture, sites, differences } = layout
+  const renamings = sites.flatMap((site, i) =>
+    site === SITE_NAMES[i] ? [] : `votre site ${site} s’appelle ${SITE_NAMES[i]}`,
+  )
   return {
     href: hrefOfLab(encodeArchitectureLink({ architecture, failure: 'linkCut', durations: architectures.assumed })),
-    names: sites.map((site, i) => `${SITE_NAMES[i]}\u00A0=\u00A0${site}`).join(', '),
+    names: renamings.length > 0 ? `Dans le labo, ${listText(renamings)}.` : '',
     entry: architecture.entryPoint === 'vip' ? 'une VIP' : 'un seul load balancer',
     differences: differences.join('\u00A0; '),
   }
@@ -34,10 +38,10 @@ const onlyCut = computed(() => (report.cuts.length === 1 && report.cuts[0].apiZo
     <template v-if="lab">
       <a class="audit-primary" :href="lab.href" target="_blank">Couper le lien dans le labo</a>
       <p v-if="lab.differences" role="note">
-        <strong>Le labo ne peut qu’approcher votre cluster&nbsp;:</strong> {{ lab.differences }}.
+        <strong>Le labo ne peut qu’approcher votre cluster&nbsp;:</strong> <span>{{ lab.differences }}.</span>
       </p>
       <small
-        >{{ lab.names }}. Le labo s’ouvre dans un autre onglet. Il joue l’application de la présentation derrière
+        >{{ lab.names }} Le labo s’ouvre dans un autre onglet. Il joue l’application de la présentation derrière
         {{ lab.entry }}, et non les vôtres.</small
       >
     </template>

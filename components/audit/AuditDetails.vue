@@ -36,7 +36,7 @@ useEventListener(['beforeprint', 'afterprint'], ({ type }) => (isPrinting.value 
     >
       <h2 class="audit-headline">Perte du site {{ zone.zone }}</h2>
       <p>
-        <strong>{{ apiLabel(zone) }}.</strong> {{ zone.apiReason }}
+        <strong>{{ apiLabel(zone) }}.</strong> <span>{{ zone.apiReason }}</span>
       </p>
       <template v-for="group in groupByCause(zone.applications, sitesLike(zone, report).length)" :key="group.cause">
         <h3>{{ group.title }}</h3>
@@ -44,9 +44,11 @@ useEventListener(['beforeprint', 'afterprint'], ({ type }) => (isPrinting.value 
         <ul>
           <li v-for="line in group.lines" :key="line.kind + qualifiedName(line)">
             <p>
-              {{ qualifiedName(line) }}<br /><small>{{ line.description }}</small>
+              <span>{{ qualifiedName(line) }}</span><br /><small>{{ line.description }}</small>
             </p>
-            <p><AuditVerdict :line="line" /><br />{{ line.reason }}</p>
+            <p>
+              <AuditVerdict :line="line" /><br /><span>{{ line.reason }}</span>
+            </p>
           </li>
         </ul>
       </template>

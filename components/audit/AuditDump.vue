@@ -75,7 +75,7 @@ function openFiles(): void {
         <small>
           Ajoutez <code>configmaps</code> à la liste pour que leurs adresses et leurs réglages soient lus, et&nbsp;:
           <span v-for="(kinds, product) in OPTIONAL_KINDS" :key="product" class="kinds"
-            >avec {{ product }}, <code>{{ kinds }}</code></span
+            ><span>avec {{ product }},</span> <code>{{ kinds }}</code></span
           >
         </small>
       </div>

@@ -30,7 +30,7 @@ function countText({ members, kind, total, needed }: MemberGroup): string {
       <p class="audit-row">
         <span
           ><strong>{{ group.application }}</strong
-          > : {{ countText(group) }}</span
+          ><span> : {{ countText(group) }}</span></span
         >
         <AuditVerdict v-if="view.lostSite && group.verdict" :line="group.verdict" />
       </p>

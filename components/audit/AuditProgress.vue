@@ -10,7 +10,7 @@ const TASK_LABELS = { read: 'Lecture…', audit: 'Simulation…', animation: 'Si
 <template>
   <div v-if="worker.progress.value" class="audit-row">
     <label class="audit-row">
-      {{ TASK_LABELS[worker.progress.value.task] }}
+      <span>{{ TASK_LABELS[worker.progress.value.task] }}</span>
       <progress max="100" :value="worker.progress.value.percent" />
     </label>
     <button type="button" @click="worker.cancel">Annuler</button>

@@ -17,7 +17,7 @@ const hasPlan = computed(() => findSlide(slides.value, cause.plan ?? '') !== und
 
 <template>
   <p v-if="cause.remedy">
-    {{ cause.remedy }}
+    <span>{{ `${cause.remedy} ` }}</span>
     <a v-if="slide" class="screen-only" :href="hrefOf(`/${cause.slide}`)" target="_blank">Diapositive {{ slide.no }}</a>
     <a v-if="hasPlan" class="screen-only" :href="hrefOf(`/lire#${cause.plan}`)" target="_blank">Lire le plan</a>
   </p>

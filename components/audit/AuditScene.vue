@@ -57,10 +57,12 @@ const line = computed(() => zoneReport.applications.find(each => isSameWorkload(
     <p aria-live="polite">
       <strong>{{ step.caption }}</strong>
     </p>
-    <p v-if="line"><AuditVerdict :line="line" /><br />{{ line.reason }}</p>
+    <p v-if="line">
+      <AuditVerdict :line="line" /><br /><span>{{ line.reason }}</span>
+    </p>
     <h4>Bilan pour tout le cluster</h4>
     <p>
-      <strong>{{ apiLabel(zoneReport) }}.</strong> {{ zoneReport.apiReason }}
+      <strong>{{ apiLabel(zoneReport) }}.</strong> <span>{{ zoneReport.apiReason }}</span>
     </p>
     <p class="audit-row">
       <AuditVerdict v-for="tally in tallyOutcomes(zoneReport)" :key="tally.outcome" :line="tally" />

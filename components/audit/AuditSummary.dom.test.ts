@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { animateLoss, auditCluster, createExample, findLabLayout } from '../../sim/ui/audit.ts'
 import type { PlatformView } from '../../sim/ui/platform.ts'
 import { controlPlanes, setupOf } from '../../tests/support/sim/audit/cluster.ts'
+import AuditCutLink from './AuditCutLink.vue'
 import AuditSummary from './AuditSummary.vue'
 
 it('gives a site the same side and colour in the table, the scene and the lab', () => {
@@ -35,4 +36,18 @@ it('puts the third site between the two others, as the scenes do', () => {
     .findAll('thead .site')
     .map(each => each.text()[0] + /site-(.)/.exec(each.attributes('style')!)![1])
   expect(headers).toEqual(['Ya', 'Xc', 'Zb'])
+})
+
+it.each([
+  ['ABB', ['B', 'A', 'A', 'B']],
+  ['AAB', null],
+])('with votes on %s, names only the sites that the lab renames', (zones, names) => {
+  const setup = setupOf(controlPlanes(zones))
+  const card = mount(AuditCutLink, { props: { setup, report: auditCluster(setup) } })
+  expect(
+    card
+      .get('small')
+      .text()
+      .match(/\b[AB]\b/g),
+  ).toEqual(names)
 })

@@ -62,8 +62,12 @@ const today = new Date().toLocaleDateString('fr-FR', { dateStyle: 'long' })
   <section class="audit-stack" aria-label="Synthèse">
     <p class="scope">
       <mark>{{ clusterTitle(report) ?? SOURCE_LABELS[sourceKind] }}</mark>
-      {{ plural(setup.cluster.nodes.length, 'nœud', 'nœuds') }},
-      {{ setup.cluster.hasPods ? scopeText(report) : 'control plane seul' }} <span class="date">· {{ today }}</span>
+      {{ ' ' }}
+      <span
+        >{{ plural(setup.cluster.nodes.length, 'nœud', 'nœuds') }},
+        {{ setup.cluster.hasPods ? scopeText(report) : 'control plane seul' }}</span
+      >
+      <span class="date"> · {{ today }}</span>
     </p>
     <h2 class="verdict"><AuditVerdict :line="overallVerdict(report)" /></h2>
     <AuditTable

@@ -40,7 +40,7 @@ function show(line: Cell, { zone, siteLabel }: ZoneReport): void {
     <tbody>
       <tr v-for="row in rows" :key="row[0].kind + qualifiedName(row[0])">
         <th scope="row">
-          {{ qualifiedName(row[0]) }}<small>{{ row[0].description }}</small>
+          <span>{{ qualifiedName(row[0]) }}</span><small>{{ row[0].description }}</small>
         </th>
         <td v-for="(line, i) in row" :key="i" :class="{ named: !hasHeader }">
           <small v-if="!hasHeader" class="site" :style="{ background: colourOf(i) }">{{ zones[i].zone }} tombe</small>

@@ -22,7 +22,7 @@ const STYLES: Record<Outcome, { icon: IconName; colour: string }> = {
     <svg :viewBox="`0 0 ${ICON_GRID} ${ICON_GRID}`" aria-hidden="true">
       <path :d="iconPath(STYLES[line.outcome].icon)" />
     </svg>
-    {{ line.summary.replace(/ sur (?=\d)/, '\u00a0sur\u00a0') }}
+    <span>{{ line.summary.replace(/ sur (?=\d)/, '\u00a0sur\u00a0') }}</span>
   </strong>
 </template>
 

@@ -16,8 +16,8 @@ const wonIds = useWonChallenges()
       :key="scenario.id"
       :href="hrefOfLab(scenario.id)"
       :aria-current="scenario.id === current"
-      >{{ i + 1 }}. {{ scenario.title
-      }}<span v-if="wonIds.includes(scenario.id)" role="img" aria-label="gagné">&nbsp;✓</span></a
+      ><span>{{ i + 1 }}. {{ scenario.title }}</span
+      ><span v-if="wonIds.includes(scenario.id)" role="img" aria-label="gagné">&nbsp;✓</span></a
     >
   </nav>
 </template>

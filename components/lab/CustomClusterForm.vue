@@ -53,7 +53,7 @@ const NUMBER_FIELDS = [
           :checked="draft.membersPerSite.length === n"
           @change="draft.membersPerSite = withSiteCount(draft.membersPerSite, n)"
         />
-        {{ n }}</label
+        <span>{{ n }}</span></label
       >
     </fieldset>
     <fieldset>
@@ -84,7 +84,8 @@ const NUMBER_FIELDS = [
       <fieldset>
         <legend>Écritures par seconde et par client</legend>
         <label v-for="rate in WRITE_RATES" :key="rate"
-          ><input v-model="draft.writesPerSecond" type="radio" name="writes" :value="rate" /> {{ rate }}</label
+          ><input v-model="draft.writesPerSecond" type="radio" name="writes" :value="rate" />
+          <span>{{ rate }}</span></label
         >
       </fieldset>
       <fieldset class="numbers">
@@ -94,7 +95,7 @@ const NUMBER_FIELDS = [
           <input v-model.number="roundTrip" type="number" min="0" max="1000" step="any" required
         /></label>
         <label v-for="f in NUMBER_FIELDS" :key="f.key"
-          >{{ f.label }}
+          ><span>{{ f.label }}</span>
           <input v-model.number="draft[f.key]" type="number" :min="f.min" :max="f.max" step="any" required
         /></label>
         <label><input v-model="draft.preVote" type="checkbox" /> Pré-vote</label>

@@ -143,8 +143,7 @@ function toggleComparison(): void {
       Simulation en cours… <RecordingProgress :progress="progress" @cancel="lab.cancel" />
     </p>
     <p v-if="notice" class="notice" role="status">
-      {{ notice
-      }}<button v-if="isMobile" type="button" aria-label="Fermer" @click="notice = ''">
+      <span>{{ notice }}</span><button v-if="isMobile" type="button" aria-label="Fermer" @click="notice = ''">
         <svg viewBox="0 0 20 20" aria-hidden="true"><path d="M4 4l12 12M16 4 4 16" /></svg>
       </button>
     </p>

@@ -71,13 +71,15 @@ const restart = () => lab.open(startOf(challenge.scenario))
     <div ref="card" class="challenge-card">
       <p role="status">
         <template v-if="result.status === 'won'"
-          ><strong>Gagné en {{ moves }} !</strong> {{ challenge.explanation }}</template
+          ><strong>Gagné en {{ moves }} !</strong> <span>{{ challenge.explanation }}</span></template
         >
-        <template v-else-if="result.status === 'lost'"><strong>Perdu.</strong> {{ result.reason }}</template>
+        <template v-else-if="result.status === 'lost'"
+          ><strong>Perdu.</strong> <span>{{ result.reason }}</span></template
+        >
         <strong v-else-if="isWinning">{{ challenge.progressText ?? 'C’est le bon coup.' }}</strong>
         <template v-else
-          ><strong>Défi {{ index + 1 }}/{{ challenges.length }}.</strong> {{ challenge.goal }}
-          <em>{{ result.reason }}</em></template
+          ><strong>Défi {{ index + 1 }}/{{ challenges.length }}.</strong> <span>{{ challenge.goal }}</span> {{ ' '
+          }}<em>{{ result.reason }}</em></template
         >
       </p>
       <div class="lab-buttons">

@@ -95,7 +95,7 @@ defineExpose({ sides, summary })
     </div>
     <details v-if="difference" class="lab-fold">
       <summary>Premier écart entre les deux journaux, à {{ clockText(difference.at) }}</summary>
-      Origine : {{ difference.left ?? 'rien.' }} Variante : {{ difference.right ?? 'rien.' }}
+      <span>Origine : {{ difference.left ?? 'rien.' }} Variante : {{ difference.right ?? 'rien.' }}</span>
     </details>
   </section>
 </template>

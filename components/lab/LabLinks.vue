@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Links between the parts of the lab. */
+/** Links between the parts of the lab. The site's menu leads to its first screen. */
 import { CHALLENGES_FRAGMENT, hrefOfLab } from '../../composables/place.ts'
 import { BENCH_FRAGMENT, STORIES_FRAGMENT } from './fragment.ts'
 
@@ -7,8 +7,7 @@ import { BENCH_FRAGMENT, STORIES_FRAGMENT } from './fragment.ts'
 const { current } = defineProps<{ current?: string }>()
 
 const PARTS = [
-  { fragment: '', label: 'Tester mon architecture' },
-  { fragment: BENCH_FRAGMENT, label: 'etcd de près' },
+  { fragment: BENCH_FRAGMENT, label: 'Banc libre' },
   { fragment: CHALLENGES_FRAGMENT, label: 'Défis' },
   { fragment: STORIES_FRAGMENT, label: 'Histoires' },
 ]

@@ -83,14 +83,16 @@ const guideline = computed(() => {
     <StudyResults :result :durations />
     <p>
       <template v-if="initial.rtt !== null">
-        Règle d’etcd pour cet aller-retour : battement de {{ guideline.minHeartbeat }} à {{ guideline.maxHeartbeat }},
-        délai d’élection d’au moins {{ guideline.minElection }}.
+        <span
+          >Règle d’etcd pour cet aller-retour : battement de {{ guideline.minHeartbeat }} à
+          {{ guideline.maxHeartbeat }}, délai d’élection d’au moins {{ guideline.minElection }}.
+        </span>
         <strong v-if="!guideline.isElectionLongEnough">Le délai d’élection est trop court.</strong>
         <template v-else-if="guideline.isHeartbeatShort"
           >Le battement est court : des messages de trop, rien de plus.</template
         >
       </template>
-      Ce cluster : {{ placementText(cluster) }} ; médianes de simulations.
+      <span> Ce cluster : {{ placementText(cluster) }} ; médianes de simulations.</span>
     </p>
   </section>
 </template>

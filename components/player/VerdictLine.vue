@@ -27,7 +27,8 @@ const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
     <span class="sign" aria-hidden="true">{{ TONE_SYMBOLS[verdict.tone] }}</span>
     <span
       ><strong
-        >{{ parts.headline }}<span v-if="parts.detail" class="rest">{{ ` ${parts.detail}` }}</span></strong
+        ><span>{{ parts.headline }}</span
+        ><span v-if="parts.detail" class="rest">{{ ` ${parts.detail}` }}</span></strong
       ><span class="outlook">{{ next && ` ${next}` }}</span></span
     >
   </p>

@@ -62,7 +62,7 @@ function cycleSpeed(): void {
         :style="{ '--done': `${autoplay.isPlaying ? 100 * autoplay.progress : 0}%` }"
         @click="autoplay.toggle"
       >
-        <ReplayIcon :name="autoplay.isPlaying ? 'pause' : 'play'" />{{ playLabel }}
+        <ReplayIcon :name="autoplay.isPlaying ? 'pause' : 'play'" /><span>{{ playLabel }}</span>
       </button>
       <button type="button" class="replay-button" aria-label="Rejouer cette étape" @click="autoplay.repeatStep">
         <ReplayIcon name="repeat" /><span class="wide-only">Rejouer</span>
@@ -77,7 +77,7 @@ function cycleSpeed(): void {
         :aria-disabled="!hasNext && !pages.hasMore && !isClickUnfinished"
         @click="pages.hasMore && !isClickUnfinished ? pages.turn() : next()"
       >
-        {{ skipsBet ? 'Sans parier' : 'Suivant' }}<ReplayIcon name="next" />
+        <span>{{ skipsBet ? 'Sans parier' : 'Suivant' }}</span><ReplayIcon name="next" />
       </button>
     </div>
   </div>

@@ -26,6 +26,7 @@ it('explains a damaged link, lets a visitor break a site by hand, and keeps the 
   await press(page, 'Un control plane de plus sur C')
   await page.getByRole('link', { name: 'Histoires' }).click()
   await page.locator('.gallery').waitFor()
+  expect(await page.getByRole('link', { name: 'Tester mon architecture' }).count()).toBe(1)
   await page.goBack()
   await page.getByRole('button', { name: 'Trois zones', pressed: true }).waitFor()
   await context.close()

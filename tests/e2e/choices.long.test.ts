@@ -200,6 +200,18 @@ describe('the article’s comparison', () => {
     expect((await pages[1].locator('.comparison-figure').boundingBox())!.height).toBeLessThan(664)
   })
 
+  it('keeps its bars, legend, sites and chosen button in forced colours', async () => {
+    const page = await openComparison({ reducedMotion: 'reduce', forcedColors: 'active' })
+    const colourOf = (selector: string) =>
+      page
+        .locator(`.comparison-figure ${selector}`)
+        .first()
+        .evaluate(part => getComputedStyle(part).backgroundColor)
+    const plain = await colourOf('[aria-pressed=false]')
+    for (const selector of ['.track .bad', '.legend .bad', '.sites span', '[aria-pressed=true]'])
+      expect(await colourOf(selector), selector).not.toBe(plain)
+  })
+
   it('plays the chosen failure from its start', async () => {
     const page = await openComparison({ reducedMotion: 'no-preference' })
     await page.getByRole('button', { name: 'Lien coupé' }).click()

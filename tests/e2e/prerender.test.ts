@@ -115,3 +115,12 @@ it('shows every column of the comparison on a laptop', async () => {
   await context.close()
   expect(hiddenPx).toBe(0)
 })
+
+it('disables the buttons of the figures until the scripts of /lire run', async () => {
+  const { context } = await deck.open({ javaScriptEnabled: false })
+  const page = await context.newPage()
+  await page.goto(`${deck.url}lire/`)
+  expect(await page.locator('figure .buttons > button:disabled').count()).toBeGreaterThan(0)
+  expect(await page.locator('figure .buttons > button:enabled').count()).toBe(0)
+  await context.close()
+})

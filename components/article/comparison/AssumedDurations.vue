@@ -36,7 +36,7 @@ function apply({ names, steps, index }: (typeof sliders)[number]): void {
   <div class="durations" role="group" aria-label="Durées supposées">
     <label v-for="each in shownSliders" :key="each.label">
       <span
-        >{{ each.label }} <b>{{ durationText(each.steps[each.index]) }}</b></span
+        ><span>{{ each.label }}</span> <b>{{ durationText(each.steps[each.index]) }}</b></span
       >
       <input
         v-model.number="each.index"

@@ -53,7 +53,7 @@ const bars = computed(() =>
         {{ isOpen ? '✕' : '›' }}
       </button>
       <span v-if="status" class="status" :style="{ color: inkOf(status.tone) }">
-        <InlineIcon :name="status.icon" :tone="status.tone" /> {{ status.text }}
+        <InlineIcon :name="status.icon" :tone="status.tone" /> <span>{{ status.text }}</span>
       </span>
       <span v-else class="status">calcul…</span>
     </span>
@@ -160,6 +160,12 @@ button::after {
   }
   .track {
     height: 12px;
+  }
+}
+@media (forced-colors: active) {
+  .sites,
+  .track {
+    forced-color-adjust: none;
   }
 }
 @media screen and (--large) {

@@ -17,6 +17,9 @@ const { pressed = undefined } = defineProps<{
   disabled?: boolean
 }>()
 defineEmits<{ click: [] }>()
+
+/** A click would be lost until the scripts replace the page. */
+const isPrerendered = import.meta.env.SSR
 </script>
 
 <template>
@@ -25,11 +28,11 @@ defineEmits<{ click: [] }>()
     :aria-label="icon && label"
     :title="icon && label"
     :aria-pressed="pressed"
-    :disabled="disabled"
+    :disabled="disabled || isPrerendered"
     @click="$emit('click')"
   >
     <svg v-if="icon" viewBox="0 0 20 20" aria-hidden="true"><path :d="ICONS[icon]" /></svg>
-    <template v-else>{{ label }}</template>
+    <span v-else>{{ label }}</span>
   </button>
 </template>
 
@@ -55,6 +58,9 @@ button:disabled {
   border-color: var(--off);
   color: var(--ink-quiet);
 }
+button[aria-pressed='true']:disabled {
+  background: var(--off-fill);
+}
 svg {
   width: 16px;
   height: 16px;
@@ -65,6 +71,13 @@ svg {
   button {
     padding: 0 0.5em;
     font-size: 0.875rem;
+  }
+}
+@media (forced-colors: active) {
+  button[aria-pressed='true'] {
+    background: Highlight;
+    color: HighlightText;
+    forced-color-adjust: none;
   }
 }
 </style>

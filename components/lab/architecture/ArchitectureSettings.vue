@@ -84,7 +84,7 @@ const remedies = computed(() =>
             @change="architecture = withRemedy(architecture, remedy, !isOn)"
           />
           <span>
-            {{ REMEDY_LABELS[remedy] }} <small v-if="missing">{{ missing }}</small>
+            <span>{{ REMEDY_LABELS[remedy] }}</span> <small v-if="missing">{{ missing }}</small>
           </span>
         </label>
       </fieldset>

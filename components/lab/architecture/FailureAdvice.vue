@@ -38,13 +38,14 @@ function applyCure({ currentTarget }: Event): void {
     <EndingChoice v-if="outcome" v-model="ending" v-bind="{ architecture, outcome }" />
     <p v-if="played">
       <b v-if="question && !played.manual && played.databaseLoss === 'none'">Coup de chance.</b>
-      {{ played.manual ? '' : recoveryText(played, architecture) }}
+      <span v-if="!played.manual">{{ ` ${recoveryText(played, architecture)} ` }}</span>
       <template v-if="cause"
-        ><b>{{ played.manual ? 'Pourquoi\u202F?' : 'Pourquoi cette perte\u202F?' }}</b> {{ cause }}</template
+        ><b>{{ played.manual ? 'Pourquoi\u202F?' : 'Pourquoi cette perte\u202F?' }}</b>
+        <span>{{ ` ${cause}` }}</span></template
       >
     </p>
     <p v-if="!question">
-      <b>{{ summaryText(outcomes) || 'Calcul…' }}</b>
+      <b>{{ summaryText(outcomes) }}</b>
     </p>
     <template v-else>
       <template v-if="advice.cure">
@@ -93,7 +94,7 @@ button:hover,
 button:focus-visible {
   outline: 3px solid var(--accent);
 }
-span,
+.cure + span,
 .pending {
   color: var(--ink-soft);
 }

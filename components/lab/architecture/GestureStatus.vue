@@ -34,9 +34,9 @@ function promote(replica: DrawnPart): void {
 <template>
   <div ref="root" class="gesture-status lab-buttons" role="status" tabindex="-1" :aria-busy="isPlaying">
     <p v-if="status">
-      <b>{{ status.verdict }}</b> {{ status.consequence }}
-      <template v-if="status.stopped">À l’arrêt, jusqu’à un autre appui&nbsp;: {{ status.stopped }}.</template>
-      <template v-if="frame?.refusal"> Un geste est resté sans effet. {{ frame.refusal }}</template>
+      <b>{{ status.verdict }}</b> <span>{{ status.consequence }}</span>
+      <span v-if="status.stopped"> À l’arrêt, jusqu’à un autre appui&nbsp;: {{ status.stopped }}.</span>
+      <span v-if="frame?.refusal"> Un geste est resté sans effet. {{ frame.refusal }}</span>
     </p>
     <button v-if="status?.replica" type="button" @click="promote(status.replica)">
       Promouvoir {{ partText(status.replica) }}

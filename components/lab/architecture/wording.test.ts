@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { COMPARED } from '../../../sim/ui/architecture.ts'
 import type { Failure, Outcome } from '../../../sim/ui/catalogue.ts'
 import { MINUTE, SECOND } from '../../../sim/ui/numbers.ts'
-import { failureTitle, outcomeLines, sideEffectText, summaryText, thirdSiteText } from './wording.ts'
+import { outcomeLines, sideEffectText, summaryText, thirdSiteText } from './wording.ts'
 
 const UNHARMED: Outcome = { api: 0, shop: 0, lost: 0, losesLag: false, databaseLoss: 'none', manual: false, phases: [] }
 const STUCK = { ...UNHARMED, shop: null, manual: true }
@@ -38,7 +38,7 @@ it('gives a longer outage beside the former one, and the cost that no card shows
   expect(sideEffectText({ ...cure, worsened: [], changes: ['failoverDelay'] })).toMatch(/bascule/)
 })
 
-it('names the failures that wake somebody, once all are measured', () => {
+it('says that nobody is woken only once every failure shows it, and repeats no card', () => {
   const summaryWith = (linkCut: Outcome | undefined) =>
     summaryText(
       new Map<Failure, Outcome | undefined>([
@@ -46,9 +46,9 @@ it('names the failures that wake somebody, once all are measured', () => {
         ['linkCut', linkCut],
       ]),
     ).replaceAll(/\s/g, ' ')
-  const summary = summaryWith({ ...UNHARMED, shop: null, manual: true })
-  expect(summary).toContain(failureTitle('linkCut'))
-  expect(summary).not.toContain(failureTitle('lostA'))
-  expect(summaryWith({ ...UNHARMED, otherEndings: { router: STUCK } })).toContain(failureTitle('linkCut'))
-  expect(summaryWith(undefined)).toBe('')
+  expect(summaryWith(UNHARMED)).toMatch(/^Aucune(?!.*achats)/)
+  expect(summaryWith({ ...UNHARMED, databaseLoss: 'lag' })).toMatch(/^Aucune.*achats/)
+  expect(summaryWith(STUCK)).toBe('')
+  expect(summaryWith({ ...UNHARMED, otherEndings: { router: STUCK } })).toBe('')
+  expect(summaryWith(undefined)).not.toContain('Aucune')
 })

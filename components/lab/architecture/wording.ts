@@ -1,6 +1,5 @@
 /** The French of « Tester mon architecture »: its settings, outcomes and cures. */
 import {
-  alwaysNeedsPerson,
   hasThirdSite,
   worstOf,
   type Architecture,
@@ -96,20 +95,11 @@ export function thirdSiteText(cure: Cure, architecture: Architecture): string {
     : 'Sur deux sites, au moins une panne vous réveille\u00A0: il faut un troisième site. À défaut, voyez «\u00A0Deux clusters\u00A0».'
 }
 
-/** Empty until every failure is measured. */
+/** Empty if a failure may wake somebody, which its card already says. */
 export function summaryText(outcomes: ReadonlyMap<Failure, Outcome | undefined>): string {
-  if ([...outcomes.values()].includes(undefined)) return ''
-  function sentence(applies: (outcome: Outcome) => boolean, one: string, several: string): string {
-    const failures = [...outcomes.keys()].filter(failure => applies(outcomes.get(failure)!))
-    return failures.length === 0
-      ? ''
-      : `${listText(failures.map(quotedTitle))} ${failures.length > 1 ? several : one}. `
-  }
-  const mayNeedPerson = (outcome: Outcome) => worstOf(outcome).manual && !alwaysNeedsPerson(outcome)
-  const waking =
-    sentence(alwaysNeedsPerson, 'vous réveille', 'vous réveillent') +
-    sentence(mayNeedPerson, 'peut vous réveiller', 'peuvent vous réveiller')
-  const mayLose = (outcome: Outcome) => worstOf(outcome).databaseLoss !== 'none' || worstOf(outcome).isRepairRisky
-  const losing = sentence(mayLose, 'peut coûter des achats', 'peuvent coûter des achats')
-  return `${waking || 'Aucune de ces pannes ne vous réveille. '}${losing}`.trim()
+  const all = [...outcomes.values()]
+  if (!all.every(outcome => outcome !== undefined)) return 'Calcul…'
+  if (all.some(outcome => worstOf(outcome).manual)) return ''
+  const mayLose = all.map(worstOf).some(({ databaseLoss, isRepairRisky }) => databaseLoss !== 'none' || isRepairRisky)
+  return `Aucune de ces pannes ne vous réveille${mayLose ? ', mais vous pouvez perdre des achats' : ''}.`
 }

@@ -53,7 +53,7 @@ function choose(id: string): void {
       <ol>
         <!-- Newest first in the DOM but last on screen, so the oldest entries overflow. -->
         <li v-for="s in entries" :key="s.rowIndex">
-          <time>{{ clockText(s.at) }}</time> {{ s.text }}
+          <time>{{ clockText(s.at) }}</time> <span>{{ s.text }}</span>
         </li>
       </ol>
     </div>

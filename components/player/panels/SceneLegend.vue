@@ -64,7 +64,7 @@ const entries = computed((): Entry[] => [
   <Panel title="Légende">
     <ul tabindex="0">
       <li v-for="[shape, meaning] in entries" :key="meaning">
-        <svg viewBox="-32 -32 64 64" aria-hidden="true"><component :is="shape" /></svg>{{ meaning }}
+        <svg viewBox="-32 -32 64 64" aria-hidden="true"><component :is="shape" /></svg><span>{{ meaning }}</span>
       </li>
     </ul>
   </Panel>
