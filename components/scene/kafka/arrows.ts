@@ -1,4 +1,4 @@
-/** With one broker per site, arrows show where records can go now: from the producer to the leader, then to each copy. */
+/** With one broker per site, arrows show where records go: from the producer to the leader, then to each copy. */
 import type { Tone } from '../../../core/drawing/tones.ts'
 import type { Point } from '../kit/layout.ts'
 import { shorten } from '../lanes/routes.ts'

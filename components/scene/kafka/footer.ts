@@ -85,7 +85,7 @@ export function activityOf(
   return epoch > 0 ? { text: `leader\u00A0: ${leader}`, tone: 'vote' } : undefined
 }
 
-/** The running controllers that the active one reaches, itself included. Without one, those that any reaches at best. */
+/** The running controllers that the active one reaches, itself included. Without one, the largest such group. */
 export function votingControllers({ controllers, quorums, links }: KafkaView): ControllerView[] {
   const running = controllers.filter(({ status }) => status === 'up')
   const active = running.filter(({ name }) => quorums.some(quorum => quorum.active === name))
