@@ -63,8 +63,9 @@ const rows = computed(() =>
 }
 /* The loss of A has the longest texts. */
 .losses {
-  --cell-widths: minmax(0, 1.7fr) repeat(4, minmax(0, 1fr));
+  --cell-widths: minmax(0, 1.7fr) repeat(2, minmax(0, 1fr)) minmax(0, 1.15fr) minmax(0, 0.9fr);
 }
+.small :deep(small),
 .failures.losses :deep(:is([role='columnheader'], [role='cell'])) {
   white-space: normal;
 }

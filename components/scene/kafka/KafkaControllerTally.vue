@@ -43,14 +43,9 @@ const caption = computed(() => ({ x: captionBox.x, width: captionBox.width, size
   >
     <rect v-if="focus?.includes(controller.name)" v-bind="boxes[controller.name]" rx="25" fill="var(--gold)" />
   </KitButton>
-  <KitTally
-    v-bind="tally"
-    :y="captionBox.y"
-    :width="captionBox.x + captionBox.width"
-    text=""
-    inline
-    pointer-events="none"
-  />
+  <g pointer-events="none">
+    <KitTally v-bind="tally" :y="captionBox.y" :width="captionBox.x + captionBox.width" text="" inline />
+  </g>
   <KitText
     v-bind="caption"
     :text="`${plural(tally.votes, 'contrôleur', 'contrôleurs')} sur ${tally.total}`"

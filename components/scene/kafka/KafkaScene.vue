@@ -121,7 +121,7 @@ const openMachine = (name: string) => open({ kind: 'machine', name }, centreOf(l
       v-bind="{ cluster, focus, interactive, boxes: layout.boxes, captionBox: layout.controllersCaption }"
       @open="openMachine"
     />
-    <KitArrow v-for="(arrow, i) in arrows" :key="i" v-bind="arrow" pointer-events="none" />
+    <g pointer-events="none"><KitArrow v-for="(arrow, i) in arrows" :key="i" v-bind="arrow" /></g>
     <KafkaIsr v-bind="{ cluster, layout }" />
     <KafkaFooter v-bind="{ cluster, layout, interactive }" :can-highlight="!focus?.length" @open="open" />
     <SceneTraffic

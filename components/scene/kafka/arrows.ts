@@ -10,7 +10,7 @@ import { remoteReplicationsOf } from './traffic.ts'
 /** Between the producer's arrow and that of the copies, which share the A–B link in opposite directions. */
 const PARALLEL_GAP = { x: 36, y: 22 }
 /** Keeps an arrow's head off the ISR's outline. */
-const HEAD_GAP = 10
+const HEAD_GAP = 7
 
 export function arrowsOf(drawing: KafkaDrawing): { points: Point[]; tone: Tone }[] {
   if (drawing.layout.brokerStyle !== 'grid') return []

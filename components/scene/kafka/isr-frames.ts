@@ -56,7 +56,7 @@ export function isrFrames(view: KafkaView, layout: KafkaLayout): IsrFrame[] {
 function upstairsFrames(layout: KafkaLayout & MapLayout, groups: readonly Group[]): IsrFrame[] {
   const brokers = groups.flat()
   // The frame stays inside the walls of A and B, and goes round the narrow middle site.
-  const floorOf = (site: string) => inset(layout.sites[site], isMiddleSite(layout, site) ? -2 : 18)
+  const floorOf = (site: string) => inset(layout.sites[site], isMiddleSite(layout, site) ? 4 : 18)
   const frames = groups.map(group => {
     const { x, width } = enclose(group.map(({ site }) => floorOf(site)))
     const { y, height } = inset(boxOf(layout, group), -7)
