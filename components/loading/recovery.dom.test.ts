@@ -29,6 +29,17 @@ it.each([
   expect([await result, loadProblem.value]).toEqual(['module', null])
 })
 
+it('an image is asked for again when the site answers', async () => {
+  answer = () => Promise.reject(new TypeError('offline'))
+  const image = document.body.appendChild(Object.assign(new Image(), { src: '/logo.png' }))
+  const setSource = vi.spyOn(image, 'setAttribute')
+  image.dispatchEvent(new Event('error'))
+  image.remove()
+  answer = online
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect(setSource).toHaveBeenCalledWith('src', image.src)
+})
+
 it('the error of a script that throws is passed on', async () => {
   await expect(loadRecovery!.retry(() => Promise.reject(new TypeError('x is undefined')))).rejects.toThrow('undefined')
 })

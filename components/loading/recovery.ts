@@ -25,7 +25,14 @@ export const hadOutage = ref(false)
 let pendingProbe: Promise<boolean> | undefined
 
 export function installLoadRecovery(): void {
-  if (entryScript()) globalThis.loadRecovery = { retry, waitForSite }
+  if (!entryScript()) return
+  globalThis.loadRecovery = { retry, waitForSite }
+  document.addEventListener('error', event => void retryImage(event.target), { capture: true })
+}
+
+async function retryImage(image: EventTarget | null): Promise<void> {
+  if (!(image instanceof HTMLImageElement) || !image.src.startsWith(location.origin)) return
+  if (await waitForSite()) image.setAttribute('src', image.src)
 }
 
 async function retry<T>(load: () => Promise<T>, files: readonly string[] = []): Promise<T> {
