@@ -135,7 +135,6 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
     },
     // The client needs one small function from a module that also imports a YAML parser.
     redirectImport('no-yaml-parser', /^@slidev\/parser\/core$/, () => '@slidev/parser/utils'),
-    plainChunks(),
     ...(isOn(twoslash) ? [] : [noTwoslash()]),
   ]
 }
@@ -148,18 +147,6 @@ function spokenNotes(): Plugin[] {
     ['[props.noteHtml,', '[spokenHtml.value,'],
     ['v-html="noteHtml"', 'v-html="spokenHtml"'],
   ])
-}
-
-/**
- * Slidev wraps every module in a function, so that its own groups of modules run in order. That adds bytes and a
- * request before the first slide, in a file named after the project's folder. The deck needs only one group.
- */
-function plainChunks(): Plugin {
-  const groups = [{ name: 'modules/vue', test: /[\\/]node_modules[\\/]@?vue[\\/]|^~icons\// }]
-  return {
-    name: 'deck:plain-chunks',
-    outputOptions: options => ({ ...options, strictExecutionOrder: false, codeSplitting: { groups } }),
-  }
 }
 
 function unusedPresenterFeatures(): Plugin[] {
