@@ -1,5 +1,5 @@
 /** Says that a load has failed: on the page itself, and to the presenter if it is the projector's. */
-import { createApp, watch } from 'vue'
+import { watch } from 'vue'
 import type { Router } from 'vue-router'
 import { whenever } from '@vueuse/core'
 import { setNotice } from '../../composables/notices.ts'
@@ -7,13 +7,22 @@ import { isPublished } from '../../composables/place.ts'
 import { deckId } from '../../composables/slidev.ts'
 import { openChannel } from '../windows/channel.ts'
 import { useSession } from '../windows/session.ts'
-import LoadStatus from './LoadStatus.vue'
 import { loadProblem, type LoadProblem } from './recovery.ts'
+import './banner.css'
 
-/** The banner is an application of its own, because the script that has failed may be the page's. */
+const MESSAGES = {
+  waiting: 'Chargement interrompu : il reprendra tout seul au retour de la connexion.',
+  stuck: 'Chargement interrompu : rechargez la page pour voir ce qui manque.',
+  replaced: 'Le site a été mis à jour : rechargez la page pour voir ce qui manque.',
+}
+
 export function showLoadProblems(router: Router): void {
-  whenever(loadProblem, () => createApp(LoadStatus).mount(document.body.appendChild(document.createElement('div'))), {
-    once: true,
+  // Outside the application, which may be waiting for the script that has failed.
+  const banner = Object.assign(document.createElement('p'), { className: 'load-status' })
+  banner.setAttribute('role', 'alert')
+  watch(loadProblem, problem => {
+    if (problem) document.body.appendChild(banner).textContent = MESSAGES[problem]
+    else banner.remove()
   })
   whenever(useSession(), () => tellPresenter(() => router.currentRoute.value.name === 'play'), { once: true })
 }

@@ -1,7 +1,7 @@
 /** What can go wrong on the day: a forgotten tab, a lost server, Caps Lock, and a visitor's two fingers. */
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { jumpTo, openPair } from './pair.ts'
-import { startDeck, waitForSlide, type Deck } from './support.ts'
+import { disablePreloading, startDeck, waitForSlide, type Deck } from './support.ts'
 
 let deck: Deck
 beforeAll(async () => void (deck = await startDeck()))
@@ -26,6 +26,21 @@ it('the talk goes on without the server or a cache, beside a forgotten presenter
   await pair.projector.keyboard.press('F')
   await pair.projector.waitForFunction(() => document.fullscreenElement)
   expect(pair.browserErrors).toEqual([])
+})
+
+it('a visitor is told of a network drop, and gets the slide when it ends', async () => {
+  const { context } = await deck.open()
+  onTestFinished(() => context.close())
+  await context.addInitScript(disablePreloading)
+  const page = await context.newPage()
+  await page.goto(`${deck.url}2`)
+  await waitForSlide(page, 2, 0)
+  await context.setOffline(true)
+  const { no } = deck.slides.findLast(({ scenario }) => scenario)!
+  await jumpTo(page, no)
+  await page.locator('.load-status').waitFor()
+  await context.setOffline(false)
+  await page.locator(`.slidev-page-${no} svg.scene`).first().waitFor()
 })
 
 it('a pinch zooms the player, and does not advance', async () => {
