@@ -133,8 +133,9 @@ it('without a network, the page says so and waits, then shows the slide', async 
   expect(reloads[0]).toBeLessThanOrEqual(1)
 })
 
-it('the presenter is told for as long as the projector cannot load its slide', async () => {
+it('the presenter is told, on a phone too, for as long as the projector cannot load its slide', async () => {
   const [presenter, projector] = (await open('presenter/2', '2')).pages
+  await presenter.setViewportSize({ width: 390, height: 750 })
   await projector.route('**/*', route => route.abort())
   await goToLaterSlide(presenter)
   await presenter.locator('.notice', { hasText: 'npm start' }).waitFor()
