@@ -6,12 +6,13 @@ import { readFileSync } from 'node:fs'
 import { brotliDecompressSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { listFixes } from './advice.ts'
-import { auditCluster } from './audit.ts'
+import { auditCluster, auditSite } from './audit.ts'
 import { setupOf } from '../../tests/support/sim/audit/cluster.ts'
 import { tableOf } from './table.ts'
 
 const archive = readFileSync(new URL('realistic-cluster.json.br', import.meta.url))
-const report = auditCluster(setupOf([JSON.parse(brotliDecompressSync(archive).toString())]))
+const setup = setupOf([JSON.parse(brotliDecompressSync(archive).toString())])
+const report = auditCluster(setup)
 
 it.each([
   ['paie-db', 'down copies', 'serving none'],
@@ -51,4 +52,12 @@ it('puts the applications first, and sets aside node helpers and what is already
       .filter(fix => fix.names)
       .slice(0, 2),
   ).toMatchObject([{ names: expect.stringMatching(/^etcd.*kafka/) }, { names: 'paie/paie-db' }])
+})
+
+it.each(['failover', 'third-zone'] as const)('what keeps serving without a fix still does with %s', fix => {
+  const [zone] = report.zones
+  const [before, after] = [zone, auditSite({ ...setup, fixes: [fix] }, zone.zone)].map(({ applications }) =>
+    applications.filter(line => line.outcome === 'serving').map(line => line.name),
+  )
+  expect(before.filter(name => !after.includes(name))).toEqual([])
 })

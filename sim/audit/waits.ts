@@ -20,7 +20,9 @@ export function listStartLinks({ workloads, webhooks }: Cluster, positions: read
   const links = new Map(positions.map(i => [i, [...(workloads[i].startLinks ?? [])]]))
   for (const { backends, areBackendsKnown, targets, possibleTargets } of webhooks) {
     const certain = new Set(targets)
-    for (const i of areBackendsKnown ? possibleTargets : []) links.get(i)?.push({ backends, isCertain: certain.has(i) })
+    // A DaemonSet's pod only restarts with its VM, which needs no admission.
+    const recreated = possibleTargets.filter(i => workloads[i].kind !== 'DaemonSet')
+    for (const i of areBackendsKnown ? recreated : []) links.get(i)?.push({ backends, isCertain: certain.has(i) })
   }
   return new Map([...links].filter(([, { length }]) => length > 0))
 }
