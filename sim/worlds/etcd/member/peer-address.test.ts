@@ -87,6 +87,19 @@ describe('with https peer URLs, which were not tried on etcd', () => {
     expect(run(PUT).exit).toBe(exit)
   })
 
+  it.each([
+    ['https://10.0.0.N:2380', 0],
+    ['https://mN.example.com:2380', 0],
+    ['https://localhost:238N', 1],
+  ])('after a restore of every member at %s, a write exits with %i', (pattern, exit) => {
+    const run = afterLoss()
+    const urlOf = (name: string) => pattern.replace('N', name[1])
+    const list = `m2=${urlOf('m2')},m3=${urlOf('m3')}`
+    for (const name of ['m2', 'm3']) run(restore(name, list, urlOf(name)))
+    for (const name of ['m2', 'm3']) run(`etcd --name ${name} --initial-cluster ${list}`)
+    expect(run(PUT).exit).toBe(exit)
+  })
+
   it('creates a cluster', () => {
     const run = afterLoss()
     for (const name of ['m2', 'm3']) run(`etcd --name ${name} --initial-cluster ${listAt(2380)}`)

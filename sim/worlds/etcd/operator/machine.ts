@@ -69,7 +69,7 @@ export function parseSnapshotRestore(parsed: ParsedFlags, tool: Tool): RestoreOp
   }
   const allUrls = [...urlsByName.values()].flat()
   if (new Set(allUrls).size < allUrls.length) return usageError(duplicateUrlMessage(urlsByName), ExitCode.Error)
-  const addresses = [...urlsByName]
+  const addresses = (namesRealHosts(urlsByName) ? [] : [...urlsByName])
     .filter(([member, urls]) => !urls.map(toAddress).includes(member))
     .map(([member, [url]]) => [member, toAddress(url)] as const)
   const token = parsed.values.get('initial-cluster-token')
@@ -85,6 +85,15 @@ export function parseSnapshotRestore(parsed: ParsedFlags, tool: Tool): RestoreOp
       ...(markCompacted && { bumpRevision, markCompacted }),
     },
   }
+}
+
+/**
+ * A runbook lists its members by IP address or domain name. Nothing here can show those wrong, so they count as right.
+ */
+function namesRealHosts(urlsByName: ReadonlyMap<string, readonly string[]>): boolean {
+  const isElsewhere = (url: string) =>
+    !urlsByName.has(hostOf(url)) && !/\/\/(?:localhost:|127\.|0\.0\.0\.0|\[::1?\])/.test(url)
+  return urlsByName.size > 1 && [...urlsByName.values()].flat().every(isElsewhere)
 }
 
 /** A machine's default peer URL is shortened to its name. TLS is not simulated, so `https` leads there too. */
