@@ -49,8 +49,8 @@ export default tseslint.config(
   {
     // Where a visitor reads results that change.
     files: [
-      'components/{audit,lab,article/comparison,player/panels}/**/*.vue',
-      '**/{FigureButton,ReplayBar,VerdictLine}.vue',
+      'components/{audit,lab,article/comparison,player/panels,scene/*/panels}/**/*.vue',
+      '**/{BetResult,FigureButton,ReplayBar,Rounds,VerdictLine}.vue',
     ],
     rules: { 'vue/no-restricted-syntax': ['error', untranslatableText] },
   },

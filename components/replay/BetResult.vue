@@ -12,10 +12,10 @@ defineProps<{
   <p>
     <span class="asked">«&nbsp;{{ question }}&nbsp;»</span>
     <template v-if="answer">
-      {{ `Vous avez répondu «\u00A0${answer}\u00A0»\u00A0:` }}
+      <span>{{ `Vous avez répondu «\u00A0${answer}\u00A0»\u00A0: ` }}</span>
       <b>{{ answer === rightAnswer ? 'pari gagné' : 'pari perdu' }}.</b>
     </template>
-    {{ answer === rightAnswer ? '' : `La réponse est «\u00A0${rightAnswer}\u00A0».` }} <slot />
+    <span>{{ answer === rightAnswer ? '' : ` La réponse est «\u00A0${rightAnswer}\u00A0».` }}</span>{{ ' ' }}<slot />
   </p>
 </template>
 

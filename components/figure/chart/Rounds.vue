@@ -58,7 +58,9 @@ const rows = computed(() =>
       <tbody v-for="{ delayMs, sources } in rows" :key="delayMs">
         <tr v-for="({ key, name, shares }, i) in sources" :key="key" :class="key">
           <th v-if="i === 0" :rowspan="sources.length" scope="rowgroup">{{ measureTextOfMs(delayMs) }}</th>
-          <th scope="row"><span class="key" aria-hidden="true" />{{ name }}</th>
+          <th scope="row">
+            <span class="key" aria-hidden="true" /><span>{{ name }}</span>
+          </th>
           <td v-for="(n, a) in ATTEMPTS" :key="n">
             <span class="bar" aria-hidden="true"><span v-if="shares" :style="{ width: `${shares[a] * 100}%` }" /></span>
             <b>{{ shares ? shareText(shares[a]) : '…' }}</b>

@@ -49,7 +49,7 @@ const hasRequests = computed(() => lanes.value.some(lane => lane.bars.length > 0
                 <span :class="{ 'visually-hidden': bar.request.outcome === 'ok' }"
                   >{{ OUTCOMES[bar.request.outcome].word }},</span
                 >
-                {{ bar.elapsedText }}</span
+                {{ ' ' }}<span>{{ bar.elapsedText }}</span></span
               >
               <span v-if="bar.request.error" class="error" lang="en">{{ bar.request.error }}</span>
             </li>
@@ -151,7 +151,7 @@ li {
 .earlier {
   border-left-style: dotted !important;
 }
-.response-text > span {
+.response-text > span:not(:last-child) {
   margin-right: 4px;
 }
 .response-text {

@@ -11,7 +11,7 @@ const error = computed(() => lastError(consoles))
 
 <template>
   <p v-if="lines.length > 0" class="console-strip" lang="en">
-    <b aria-hidden="true">$</b> {{ lines.join('\u00A0; ') }}<b v-if="error"> → {{ error }}</b>
+    <b aria-hidden="true">$</b> <span>{{ lines.join('\u00A0; ') }}</span><b v-if="error"> → {{ error }}</b>
   </p>
 </template>
 

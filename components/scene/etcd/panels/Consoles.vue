@@ -25,7 +25,7 @@ const selected = computed(() => (interactive ? client.value : view.consoles[0]?.
         :aria-checked="c.name === selected"
         @click="client = c.name"
       >
-        {{ c.name }}
+        <span>{{ c.name }}</span>
       </OutlinedButton>
     </div>
     <Console

@@ -41,8 +41,8 @@ const hueOfCell = (cell: EntryState) => (typeof cell === 'string' ? undefined : 
           <tr>
             <th scope="col"><abbr title="numéro de l’entrée">n°</abbr></th>
             <th v-for="m in table.columns" :key="m.name" scope="col" :class="{ down: m.isDown }">
-              {{ m.name
-              }}<template v-if="m.name === table.leaderName"> ♛<span class="visually-hidden">, leader</span></template
+              <span>{{ m.name }}</span><template v-if="m.name === table.leaderName">
+                ♛<span class="visually-hidden">, leader</span></template
               ><span v-if="m.isDown" class="visually-hidden">, arrêté</span>
             </th>
           </tr>
@@ -59,8 +59,8 @@ const hueOfCell = (cell: EntryState) => (typeof cell === 'string' ? undefined : 
               >
                 <span v-if="typeof cell !== 'string'" aria-hidden="true"
                   ><b>{{ cell.term }}</b
-                  >{{ abbreviateEntry(cell.label)
-                  }}<span v-if="row.index <= table.columns[i].applied" class="applied">✓</span></span
+                  ><span>{{ abbreviateEntry(cell.label) }}</span
+                  ><span v-if="row.index <= table.columns[i].applied" class="applied">✓</span></span
                 >
                 <span v-else-if="cell === 'snapshot'" aria-hidden="true">▤</span>
                 <span class="visually-hidden">{{ describeCell(cell, table.columns[i].applied) }}</span>
@@ -80,7 +80,7 @@ const hueOfCell = (cell: EntryState) => (typeof cell === 'string' ? undefined : 
           <template v-if="table.leaderName">
             <tr v-for="field in PROGRESS_FIELDS" :key="field" class="seen">
               <th scope="row">
-                <span class="visually-hidden">Vu par {{ table.leaderName }} : </span>{{ field }}
+                <span class="visually-hidden">Vu par {{ table.leaderName }} : </span><span>{{ field }}</span>
               </th>
               <td v-for="m in table.columns" :key="m.name">{{ m.progress ? m.progress[field] : '–' }}</td>
             </tr>

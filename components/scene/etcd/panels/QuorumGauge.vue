@@ -30,8 +30,8 @@ const text = computed(() => quorumText(quorum.value))
       <li v-for="s in quorum.sites.filter(site => site.voters.length)" :key="s.name">
         <b>{{ siteLabel(s.name) }}</b>
         <span v-for="v in s.voters" :key="v.name" class="who" :class="v.presence">
-          <span aria-hidden="true">{{ PRESENCES[v.presence].mark }}</span> {{ v.name
-          }}<small v-if="v.presence === 'centre' && quorum.hasWorkingLeader"> leader</small
+          <span aria-hidden="true">{{ PRESENCES[v.presence].mark }}</span>{{ ' ' }}<span>{{ v.name }}</span
+          ><small v-if="v.presence === 'centre' && quorum.hasWorkingLeader"> leader</small
           ><small v-else-if="v.presence !== 'present' && v.presence !== 'centre'">
             {{ PRESENCES[v.presence].word }}</small
           >
@@ -40,8 +40,8 @@ const text = computed(() => quorumText(quorum.value))
       <li v-if="quorum.learners.length">
         <b>Sans voix (learner)</b>
         <span v-for="l in quorum.learners" :key="l.name" class="who" :class="l.presence"
-          ><span aria-hidden="true">○</span> {{ l.name
-          }}<small v-if="l.presence !== 'present'"> {{ PRESENCES[l.presence].word }}</small></span
+          ><span aria-hidden="true">○</span>{{ ' ' }}<span>{{ l.name }}</span
+          ><small v-if="l.presence !== 'present'"> {{ PRESENCES[l.presence].word }}</small></span
         >
       </li>
       <li v-if="quorum.staleLeaders.length" class="stale">

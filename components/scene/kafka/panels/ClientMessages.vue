@@ -10,10 +10,10 @@ const MAX_MESSAGES = 12
 <template>
   <section>
     <h4>
-      {{ client.name }}<span v-if="client.kind !== 'consumer'">, acks={{ client.acks }}</span>
+      <span>{{ client.name }}</span><span v-if="client.kind !== 'consumer'">, acks={{ client.acks }}</span>
     </h4>
     <p v-if="client.kind === 'consumer'">
-      {{ readText(client) }}<span v-if="client.error" class="bad" lang="en"> {{ client.error }}</span>
+      <span>{{ readText(client) }}</span><span v-if="client.error" class="bad" lang="en"> {{ client.error }}</span>
     </p>
     <template v-else>
       <p>{{ countsText(client, Infinity) || 'rien envoyé' }}</p>

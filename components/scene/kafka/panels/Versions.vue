@@ -17,7 +17,8 @@ const sources = [...new Set(versions.map(v => v.source))].join(', ')
           <b>{{ v.version }}</b>
           <i class="kraft" :class="v.kraft" aria-hidden="true" />
           <span
-            >{{ v.title }}<template v-if="v.date">, {{ v.date }}</template
+            ><span>{{ v.title }}</span
+            ><span v-if="v.date">, {{ v.date }}</span
             ><span v-if="v.restriction" class="gone"> : {{ v.restriction }}</span
             ><span v-if="v.detail" class="detail">{{ v.detail }}</span></span
           >
