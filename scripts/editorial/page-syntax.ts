@@ -120,7 +120,7 @@ function findingsOf(slide: SourceSlideInfo): Finding[] {
   const text = blankOut(content, VERBATIM)
   const comments = [...withoutCode(content).matchAll(COMMENT)]
   const unclosedComment = '« <!-- » n’est pas refermé, et masque la suite : terminez les notes par « --> »'
-  const isUnreadable = !isFields(frontmatter) || Boolean(frontmatterDoc?.errors.length)
+  const isUnreadable = !hasKeysOnly(slide) || Boolean(frontmatterDoc?.errors.length)
   return [
     // `minutes : 2`, whose space is a no-break one, and which would otherwise be taken for text.
     ...(isUnreadable && STARTS_AS_HEADER.test(frontmatterRaw) ? [{ ...findNoBreakSpace(slide), fatal: true }] : []),
@@ -177,12 +177,16 @@ function findingsOf(slide: SourceSlideInfo): Finding[] {
   ]
 }
 
+/** Reads the YAML itself: Slidev empties a `frontmatter` that is a text or a list. */
+const hasKeysOnly = ({ frontmatterDoc }: SourceSlideInfo): boolean => isFields(frontmatterDoc?.toJSON() || {})
+
 /** `# Titre` right under a `---`, without an empty line: Slidev reads the whole slide as a header. */
-function hasTextInHeader({ content, frontmatter, frontmatterRaw = '', frontmatterStyle }: SourceSlideInfo): boolean {
+function hasTextInHeader(slide: SourceSlideInfo): boolean {
+  const { content, frontmatter, frontmatterRaw = '', frontmatterStyle } = slide
   if (frontmatterStyle !== 'frontmatter') return false
   // To YAML, a title is a comment, so the header may be valid and leave the slide empty.
   const hasLostTitle = content === '' && /^# /m.test(frontmatterRaw) && !frontmatter.src
-  return !isFields(frontmatter) || NOTES_OR_WRITTEN_TEXT.test(frontmatterRaw) || hasLostTitle
+  return !hasKeysOnly(slide) || NOTES_OR_WRITTEN_TEXT.test(frontmatterRaw) || hasLostTitle
 }
 
 /** Slidev parses the headers itself, so these spaces can only be reported. */
