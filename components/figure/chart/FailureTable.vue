@@ -65,7 +65,6 @@ const rows = computed(() =>
 .losses {
   --cell-widths: minmax(0, 1.7fr) repeat(2, minmax(0, 1fr)) minmax(0, 1.15fr) minmax(0, 0.9fr);
 }
-.small :deep(small),
 .failures.losses :deep(:is([role='columnheader'], [role='cell'])) {
   white-space: normal;
 }

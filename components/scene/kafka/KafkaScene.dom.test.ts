@@ -107,7 +107,7 @@ describe('<KafkaScene>', () => {
     function drawThreeSites() {
       const views = cueViewsByScenario.get('kafka-three-sites')!
       const [healthy, withoutA] = [views[0], views.at(-1)!]
-      const allCut = { ...healthy, links: healthy.links.map(link => ({ ...link, cut: true })) }
+      const allCut = { ...healthy, links: healthy.links.map(link => ({ ...link, cut: 'both' as const })) }
       return [healthy, withoutA, allCut].map(view => draw(view, props))
     }
 
