@@ -10,6 +10,8 @@ import { useSession } from '../windows/session.ts'
 import { loadProblem, type LoadProblem } from './recovery.ts'
 import './banner.css'
 
+const RESTART_COMMAND = 'npm start -- --no-build'
+
 const MESSAGES = {
   waiting: 'Chargement interrompu : il reprendra tout seul au retour de la connexion.',
   stuck: 'Chargement interrompu : rechargez la page pour voir ce qui manque.',
@@ -29,7 +31,7 @@ export function showLoadProblems(router: Router): void {
 
 function tellPresenter(isProjector: () => boolean): void {
   const remedies: Record<LoadProblem, string> = {
-    waiting: `${isPublished(location) ? 'rétablissez le réseau' : 'relancez « npm start -- --no-build »'}, sans recharger la page. Sinon, passez au PDF.`,
+    waiting: `${isPublished(location) ? 'rétablissez le réseau' : `relancez « ${RESTART_COMMAND} »`}, sans recharger la page. Sinon, passez au PDF.`,
     stuck: 'cliquez dedans, rechargez-la, puis tapez F.',
     replaced: 'le site a changé. Rechargez les deux fenêtres, puis tapez F.',
   }
