@@ -41,7 +41,9 @@ const bars = computed(() =>
 <template>
   <div class="lane">
     <span class="heading">
-      <ArchitectureSites :voters="voters" :failure="outcome && failure" />
+      <ArchitectureSites class="screen-only" :voters="voters" :failure="outcome && failure" />
+      <!-- On paper, the icon names the architecture, and does not follow its repair. -->
+      <ArchitectureSites class="print-only" :voters="architecture.voters" />
       <span class="name">{{ architecture.name }}</span>
       <button
         type="button"
