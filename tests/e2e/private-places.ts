@@ -31,12 +31,14 @@ const SCENARIO = {
 }
 const PICTURE: Place = { body: '<Picture name="SECRET" />', file: ['drawings/SECRET.yaml', DRAWING] }
 const HIDDEN = 'hide: true'
+/** The timing table has the titles of these slides only. */
+const OPTIONAL = 'optional: true'
 
 export const CUE = 'Ne pas citer le nom du client'
 
 /** These prove that the search finds what is there. */
 export const SHOWN: Record<string, Place> = {
-  'a title': { title: '# SECRET' },
+  'a title': { header: OPTIONAL, title: '# SECRET' },
   'a written version': { written: 'SECRET' },
   'the notes': { note: 'SECRET' },
   'a drawing': PICTURE,
@@ -51,8 +53,8 @@ export const ABSENT: Record<string, Place> = {
   'a private cue': { note: `[privé] ${CUE} [/privé] Bonjour. [privé] SECRET` },
   'a comment in a slide': { body: 'Avant <!-- SECRET --> après.' },
   'a comment in a written version': { written: 'Avant.\n\n<!-- SECRET -->\n\nAprès.' },
-  'a comment on a title': { title: '# Titre <!-- SECRET -->' },
-  'a commented title': { title: '<!--\n# SECRET\n-->\n\n# Titre' },
+  'a comment on a title': { header: OPTIONAL, title: '# Titre <!-- SECRET -->' },
+  'a commented title': { header: OPTIONAL, title: '<!--\n# SECRET\n-->\n\n# Titre' },
   'a comment in a header': { header: '# SECRET\nsource: Un rapport <!-- SECRET -->' },
   'a comment in the notes': { note: 'Bonjour.\n\n[//]: # (SECRET)' },
   'a comment in a diagram': { body: `\`\`\`mermaid\n${DIAGRAM}\`\`\`` },
