@@ -1,10 +1,11 @@
 /** Reloads a page that cannot load its scripts otherwise, unless somebody would lose something by it. */
 import { watch } from 'vue'
 import type { Router } from 'vue-router'
+import { promiseTimeout } from '@vueuse/core'
 import { fullscreen } from '../../composables/slidev.ts'
 import { useIsPresenting } from '../windows/useIsPresenting.ts'
 import { hadOutage, loadProblem } from './recovery.ts'
-import { entryScript, probeSite } from './site.ts'
+import { RETRY_DELAY_MS, entryScript, probeSite } from './site.ts'
 
 /** Holds the script from which this tab last reloaded. A cache that serves the old page again must not cause a loop. */
 const RELOADED_FROM = 'deck-reloaded-from'
@@ -16,6 +17,10 @@ export function reloadWhenHarmless(router: Router): void {
   let pendingUrl: string | undefined
   router.beforeEach((to, from) => void (pendingUrl = from.name ? router.resolve(to).href : undefined))
   router.afterEach(() => void (pendingUrl = undefined))
+  // A reload would cancel the link that is being followed.
+  let isLeaving = false
+  window.addEventListener('beforeunload', () => (isLeaving = true))
+  window.addEventListener('pageshow', () => (isLeaving = false))
 
   // A script cannot return to full screen, and a new version may have other slides.
   const canReload = () =>
@@ -24,8 +29,10 @@ export function reloadWhenHarmless(router: Router): void {
       : loadProblem.value === 'replaced' && !isPresenting.value
 
   watch(canReload, async isAllowed => {
+    if (!isAllowed) return
     // Without a network, a reload would replace the page with an error.
-    if (!isAllowed || hasEntries() || (await probeSite()) === 'unreachable' || !claimReload()) return
+    while ((await probeSite()) === 'unreachable') await promiseTimeout(RETRY_DELAY_MS)
+    if (!canReload() || isLeaving || hasEntries() || !claimReload()) return
     if (pendingUrl) history.pushState(null, '', pendingUrl)
     location.reload()
   })

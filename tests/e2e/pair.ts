@@ -60,7 +60,11 @@ export const slideOf = (page: Page, no: number) => page.locator(`#slideshow .sli
 /** Delays all that this window sends to the others, as a busy machine would. */
 export async function delayMessages(page: Page, delayMs: number): Promise<void> {
   await page.evaluate(ms => {
-    const { postMessage } = BroadcastChannel.prototype
+    const { postMessage, close } = BroadcastChannel.prototype
+    // A closed channel would throw on the messages that are still delayed.
+    BroadcastChannel.prototype.close = function () {
+      setTimeout(() => close.call(this), ms)
+    }
     BroadcastChannel.prototype.postMessage = function (message) {
       setTimeout(() => postMessage.call(this, message), ms)
     }
