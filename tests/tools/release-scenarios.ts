@@ -1,6 +1,6 @@
 /**
  * Records the project's scenarios and their archived revisions as public, so that a public build does not list them.
- * For maintainers, after rewording a scenario: `node tests/tools/release-scenarios.ts`.
+ * For maintainers, after rewording a scenario: `npm run release:scenarios`.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

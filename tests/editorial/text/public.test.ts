@@ -7,6 +7,6 @@ it.each([undefined, 20])('a public build holds nothing that the talk does not sh
   const problems = await findUnshown((await readDeck(ROOT, cut)).slides, ROOT)
   failOnProblems(
     problems.map(formatProblem),
-    'A public build lists these. For scenarios that the project itself ships, run node tests/tools/release-scenarios.ts.',
+    'A public build lists these. For scenarios that the project itself ships, run npm run release:scenarios.',
   )
 })
