@@ -37,6 +37,8 @@ function tellPresenter(isProjector: () => boolean): void {
   }
   const channel = openChannel(`${deckId} · projector's loading`)
   function publish(problem: LoadProblem | null): void {
+    // A forgotten tab is not what the room sees.
+    if (problem && document.hidden) return
     if (isProjector()) channel.postMessage({ kind: 'status', problem })
   }
   watch(loadProblem, publish)
