@@ -33,6 +33,7 @@ it('recognizes a build without a record by what its entry script leads to', () =
     'client/apercu.jpg': '',
     'assets/index-AAAAAAAA.js': 'slidev /labo "assets/slidev/notes-a_b-cdef.js"',
     'assets/slidev/notes-a_b-cdef.js': '`../chez nous-12345678.js` "/assets/images/0123456789abcdef.png"',
+    'assets/index-AAAAAAAA.json': '["assets/chez nous-12345678.js"]',
     'assets/chez nous-12345678.js': '',
     'assets/images/0123456789abcdef.png': '',
   })

@@ -60,7 +60,9 @@ function findUnrecordedFiles(folder: string, files: readonly string[]): string[]
   const pages = files
     .filter(file => basename(file) === 'index.html' && !otherSites.some(site => file.startsWith(site)))
     .filter(file => entries.some(entry => read(file).includes(entry)))
-  const found = new Set([...entries, ...pages])
+  // No script names the list of `talk-files.ts`, which has the name of every drawing.
+  const fileLists = files.filter(file => entries.some(entry => file === entry.replace(/\.js$/, '.json')))
+  const found = new Set([...entries, ...fileLists, ...pages])
   // The loop also visits the files that it adds.
   for (const file of found)
     for (const name of read(file).match(HASHED_NAME) ?? []) if (assets.has(name)) found.add(assets.get(name)!)
