@@ -41,6 +41,9 @@ dd {
   margin: 2px 0 0;
 }
 @media print {
+  .unused {
+    display: none;
+  }
   dl {
     columns: 2;
     column-gap: 6mm;

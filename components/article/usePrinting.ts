@@ -3,7 +3,8 @@
  * before it prints, so `print` draws them all and waits for them.
  */
 import { nextTick, onMounted, ref } from 'vue'
-import { promiseTimeout, useEventListener } from '@vueuse/core'
+import { promiseTimeout, useEventListener, useMediaQuery, whenever } from '@vueuse/core'
+import { markUnusedAcronyms } from '../../core/paper/glossary.ts'
 
 const POLL_INTERVAL_MS = 100
 /** After this, the page is printed without the figures that are still missing. */
@@ -20,6 +21,7 @@ const isDrawing = (): boolean =>
 /** @param showEverything undoes what hides or highlights a part of the text */
 export function usePrinting(drawsAllFrames: boolean, showEverything: () => void) {
   onMounted(() => (hasPaperFigures.value = drawsAllFrames))
+  whenever(useMediaQuery('print'), markUnusedAcronyms, { flush: 'sync' })
 
   const isPreparing = ref(false)
   async function print(): Promise<void> {

@@ -44,16 +44,6 @@ export function breakAddressesAtSlashes(): void {
   }
 }
 
-/** The glossary also serves the appendix, which is not printed. Other words have too many forms to be looked for. */
-export function removeUnusedAcronyms(): void {
-  const parts = [...document.querySelectorAll<HTMLElement>('.lire > header, .chapter, .sheet, .lire-sources')]
-  const words = new Set(parts.flatMap(part => (part.checkVisibility() ? part.innerText.split(/\W+/) : [])))
-  for (const term of document.querySelectorAll('.lire-glossary dt')) {
-    const forms = term.firstChild!.textContent!.trim().split(', ')
-    if (forms.every(form => /^[A-Z]+$/.test(form) && !words.has(form))) term.parentElement!.remove()
-  }
-}
-
 /** @param heads the running head of each page */
 export function writePageNumbers({ pages, heads }: { pages: Record<string, number>; heads: string[] }): void {
   // Before the first pass, a number of the usual width holds the place. Afterwards, a link to nothing has no number.

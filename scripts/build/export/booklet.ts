@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { PDFDocument } from 'pdf-lib'
 import { getDocumentProxy } from 'unpdf'
 import type { Page } from 'playwright-chromium'
+import { markUnusedAcronyms } from '../../../core/paper/glossary.ts'
 import { paginate } from '../../../core/paper/sheets.ts'
 import { PAGE_MARGINS_MM } from '../../../core/site-pages.ts'
 import { setBookmarks, type Bookmark } from './bookmarks.ts'
@@ -14,7 +15,6 @@ import {
   breakBefore,
   measureBlocks,
   readContents,
-  removeUnusedAcronyms,
   writePageNumbers,
   type ContentsEntry,
 } from './booklet-page.ts'
@@ -42,7 +42,7 @@ const MAX_PASSES = 4
  * @throws Error if the page numbers keep changing
  */
 export async function printBooklet(page: Page, print: () => Promise<Uint8Array>): Promise<Uint8Array> {
-  await page.evaluate(removeUnusedAcronyms)
+  await page.evaluate(markUnusedAcronyms)
   await page.evaluate(breakAddressesAtSlashes)
   const contents = await page.evaluate(readContents)
   // A sheet has no running head, and must not give its title to the contents that follow it.
