@@ -37,8 +37,8 @@ watchEffect(async () => {
 </script>
 
 <template>
-  <!-- `data-waitfor` makes the export wait for the drawing. -->
-  <div class="picture schema" :class="{ upright: isPortrait }" data-waitfor="svg, [role=alert]">
+  <!-- `data-waitfor` makes the export wait for the drawing or its error. Slidev needs a single match. -->
+  <div class="picture schema" :class="{ upright: isPortrait }" data-waitfor=":scope > :last-child:not(.caption)">
     <div v-if="caption" class="caption">{{ caption }}</div>
     <DiagramSvg
       v-if="loaded.default"

@@ -3,10 +3,13 @@
 import type { Frame } from '../../sim/ui/run.ts'
 
 defineProps<{ error: string; frame?: Frame<unknown> | null; digest?: string }>()
+
+/** Slidev's export needs a single match, so it waits only for the second of two scenes side by side. */
+const LOADED_SELECTOR = '.scene:not(.sides > :first-child *), .run-error'
 </script>
 
 <template>
-  <div class="run" data-waitfor=".scene, .run-error" :data-digest="digest" :data-at="frame?.at" :data-cue="frame?.cue">
+  <div class="run" :data-waitfor="LOADED_SELECTOR" :data-digest="digest" :data-at="frame?.at" :data-cue="frame?.cue">
     <p v-if="error" class="run-error" role="alert">{{ error }}</p>
     <slot v-else><p class="run-loading" role="status">Chargement de la simulation…</p></slot>
     <slot name="overlay" />

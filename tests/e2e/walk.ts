@@ -58,7 +58,11 @@ export async function walkSlides(
     for (let click = 0, isLastClick = false; !isLastClick; click++) {
       const found = await findFaults(page, browserErrors, async () => {
         await Promise.all(windows.map(each => waitForSlide(each, slide.no, click, SLIDE_CONTENT_SELECTOR)))
-        return page.locator(`#slideshow .slidev-page-${slide.no}`).evaluate(findEmptyScenes, slide.scenario !== null)
+        const shown = page.locator(`#slideshow .slidev-page-${slide.no}`)
+        return [
+          ...(await shown.evaluate(findEmptyScenes, slide.scenario !== null)),
+          ...(await shown.evaluate(findAmbiguousWaits)),
+        ]
       })
       if (found.length === 0) {
         isLastClick = skipsClicks || click >= (await page.evaluate(() => slidevNav.clicksTotal))
@@ -138,4 +142,11 @@ function findEmptyScenes(slide: Element, hasScenario: boolean): string[] {
   const scenes = [...slide.querySelectorAll('svg.scene')]
   const isEmpty = scenes.length === 0 ? hasScenario : scenes.some(scene => !scene.querySelector('text'))
   return isEmpty && alerts.length === 0 ? ['has an empty scene'] : alerts
+}
+
+/** `slidev export` fails on a `data-waitfor` that matches several elements. Runs in the browser. */
+function findAmbiguousWaits(slide: Element): string[] {
+  return [...slide.querySelectorAll<HTMLElement>('[data-waitfor]')]
+    .filter(part => part.dataset.waitfor && part.querySelectorAll(part.dataset.waitfor).length > 1)
+    .map(part => `has several matches for data-waitfor="${part.dataset.waitfor}"`)
 }
