@@ -29,6 +29,8 @@ function findFaults(figure: Element, { minTextPx, menuHeightPx }: Record<string,
     if (px > 0 && px < minTextPx) return [`${text} in ${px.toFixed(1)} px, at least ${minTextPx}`]
     return left < -1 || right > innerWidth + 1 ? [`${text} leaves the screen`] : []
   })
+  for (const cell of figure.querySelectorAll('[role="cell"]'))
+    if (cell.scrollWidth > cell.clientWidth + 1) faults.push(`“${cell.textContent.trim()}” leaves its column`)
   const result = figure.querySelector('.result')
   if (result && result.scrollHeight > result.clientHeight + 1) faults.push('its result does not fit its line')
   if (result && figure.clientHeight > innerHeight - menuHeightPx) faults.push('it does not fit the screen')

@@ -71,6 +71,14 @@ const rows = computed(() =>
 .small {
   font-size: 12px;
 }
+/* A second duration only fits its column if it starts under the icon. */
+.small:not(.losses) :deep([role='cell'] small) {
+  margin-left: -15px;
+}
+.small:not(.losses) :deep([role='cell'] .inline-icon) {
+  align-self: start;
+  translate: 0 -1px;
+}
 mark {
   /* The application's name may be long. */
   overflow: hidden;
