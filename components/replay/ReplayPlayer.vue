@@ -62,10 +62,6 @@ onKeyStroke(event => {
   if (shortcut) event.preventDefault()
   shortcut?.()
 })
-// These keys change the step. They would also move a screen reader's cursor, which then reads where it lands.
-onKeyStroke(['PageDown', 'PageUp'], event => {
-  if (!hasModifier(event) && !document.querySelector('dialog[open]')) event.preventDefault()
-})
 </script>
 
 <template>

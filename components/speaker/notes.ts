@@ -3,15 +3,11 @@
  * which has none, nor after a resize. Also highlights private reminders so that nobody reads them aloud.
  */
 import { nextTick, watch } from 'vue'
-import { useEventListener, useMutationObserver, useResizeObserver } from '@vueuse/core'
-import { hasModifier, isField } from '../../composables/focus.ts'
+import { useMutationObserver, useResizeObserver } from '@vueuse/core'
 import { currentRun } from '../player/playback/current-run.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { parseNote } from '../../core/notes/parse.ts'
 import { useVisitLog } from './visits.ts'
-
-/** Navigation keys that would also scroll the notes after a click on them. */
-const SCROLL_KEYS = new Set(['PageDown', 'PageUp', ' '])
 
 /** Its title, because what is scrolled to is centred on the first line, and a whole passage would lose its top. */
 const PLAYED_CHOICE = '.choice-passage[aria-current="true"] .choice-title'
@@ -66,10 +62,4 @@ export function keepNotesInView(): void {
         if (note) scrollToCurrentClick(note)
       }),
   )
-  useEventListener(window, 'keydown', event => {
-    // While the notes are edited, they are a text field.
-    if (hasModifier(event) || isField(event.target)) return
-    const isOutsideControls = event.target === document.body || event.target === findNotes()
-    if (isOutsideControls && SCROLL_KEYS.has(event.key)) event.preventDefault()
-  })
 }

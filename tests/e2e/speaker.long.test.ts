@@ -112,6 +112,22 @@ it.each(['presenter/24', '24'])('F5, Shift+F5 and Escape do not reload or leave 
   )
 })
 
+it.each([
+  ['presenter/24', '.slidev-note'],
+  ['24?replay', '.spoken'],
+])('the keys that change the step of %s do not also scroll its text', async (path, text) => {
+  const page = await openWindow(path)
+  await page.locator(text).first().click()
+  const prevented = await page.evaluateHandle(() => {
+    const keys: string[] = []
+    window.addEventListener('keydown', event => event.defaultPrevented && keys.push(event.code))
+    return keys
+  })
+  const keys = ['PageDown', 'PageUp', 'Space']
+  for (const key of keys) await page.keyboard.press(key)
+  expect(await prevented.jsonValue()).toEqual(keys)
+})
+
 it('Escape closes the overview and leaves the presenter where it is', async () => {
   const page = await openWindow('presenter/3')
   await page.keyboard.press('o')
