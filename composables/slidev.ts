@@ -29,6 +29,9 @@ export { fullscreen, showEditor, showGotoDialog, showOverview, syncDirections } 
 /** Identifies the deck within its origin. Prefixes channel names and storage keys. */
 export const deckId = `${slidesTitle} ${import.meta.env.BASE_URL}`
 
+/** Slidev preloads the other slides this long after the page has loaded. */
+export const PRELOAD_DELAY_MS = 3000
+
 export function plainKey(key: string, applies = () => true): ComputedRef<boolean> {
   return computed(
     () => magicKeys[key].value && !magicKeys.ctrl.value && !magicKeys.meta.value && !magicKeys.alt.value && applies(),

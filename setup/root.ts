@@ -14,13 +14,10 @@ import { trackPointerActivity } from '../components/windows/pointer-activity.ts'
 import { safeStorage } from '../composables/persisted.ts'
 import { maintainLandmarks } from '../composables/landmarks.ts'
 import { setSession } from '../components/windows/session.ts'
-import { deckId, useNav, whenRouted } from '../composables/slidev.ts'
+import { deckId, PRELOAD_DELAY_MS, useNav, whenRouted } from '../composables/slidev.ts'
 import { persistTimer } from '../components/speaker/timer.ts'
 import { clearFigureOverrides, shareOverrides } from '../components/player/playback/overrides.ts'
 import { registerSlideScenarios } from '../components/player/playback/slide-scenarios.ts'
-
-/** Matches the delay after which Slidev preloads the other slides. */
-const TRANSLATION_DELAY_MS = 3000
 
 export default defineRootSetup(() => {
   const nav = useNav()
@@ -41,7 +38,7 @@ export default defineRootSetup(() => {
     isTranslationStarted = true
     void import('../composables/french-controls.ts').then(controls => controls.translateControls())
   }
-  setTimeout(startTranslation, TRANSLATION_DELAY_MS)
+  setTimeout(startTranslation, PRELOAD_DELAY_MS)
   whenRouted(() => {
     if (nav.isPresenter.value) startTranslation()
   })

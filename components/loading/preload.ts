@@ -6,11 +6,10 @@
 import { ref } from 'vue'
 import { promiseTimeout, until } from '@vueuse/core'
 import { isPublished } from '../../composables/place.ts'
+import { PRELOAD_DELAY_MS } from '../../composables/slidev.ts'
 import { useIsPresenting } from '../windows/useIsPresenting.ts'
 import { RETRY_DELAY_MS, download, entryScript, probeSite, urlOf } from './site.ts'
 
-/** Matches the delay after which Slidev preloads the other slides. */
-const START_DELAY_MS = 3000
 /** Leaves some of the browser's six connections to the slide being shown. */
 const PARALLEL_LOADS = 4
 
@@ -24,7 +23,7 @@ export async function preloadWhenPresenting(replay: unknown): Promise<void> {
   if (!entryScript()) return
   const isPresenting = useIsPresenting()
   const opensAsProjector = replay === undefined ? !isPublished(location) : replay === '0'
-  await promiseTimeout(START_DELAY_MS)
+  await promiseTimeout(PRELOAD_DELAY_MS)
   await until(() => opensAsProjector || isPresenting.value).toBe(true)
   for (let delayMs = RETRY_DELAY_MS; !(await loadTalk()); delayMs *= 1.2) {
     await promiseTimeout(delayMs)

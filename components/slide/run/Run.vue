@@ -5,11 +5,8 @@
  * first slide's download.
  */
 import { computed, onUnmounted, shallowRef, watch, type Component } from 'vue'
-import { useSlideContext, useIsDisplayed } from '../../../composables/slidev.ts'
+import { PRELOAD_DELAY_MS, useSlideContext, useIsDisplayed } from '../../../composables/slidev.ts'
 import RunBox from '../../player/RunBox.vue'
-
-/** When Slidev preloads all slides, counted from page load. */
-const PRELOAD_AT_MS = 3_000
 
 const isDisplayed = useIsDisplayed()
 const { $frontmatter } = useSlideContext()
@@ -43,7 +40,7 @@ watch(
   },
   { immediate: true },
 )
-const preloadTimer = setTimeout(load, Math.max(0, PRELOAD_AT_MS - performance.now()))
+const preloadTimer = setTimeout(load, Math.max(0, PRELOAD_DELAY_MS - performance.now()))
 onUnmounted(() => clearTimeout(preloadTimer))
 </script>
 
