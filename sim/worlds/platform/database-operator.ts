@@ -41,6 +41,7 @@ export function runOperatorRound(state: PlatformState, kernel: Kernel, database:
   schedule(kernel, RETRY_PERIOD, ScheduledKind.OperatorRound, NOBODY, null)
   const leader = renewOrAcquireLease(state, kernel, database)
   if (leader !== null && database.promotion === null) chooseSuccessor(state, kernel, database, leader.site)
+  if (isStoppingWithLease(state, database)) return
   if (database.promotion !== null) continuePromotion(state, kernel, database, database.promotion)
   for (const { vm, site, container } of runningPrimaries(state, database))
     if (isReplaced(state, database, container) && canReachApi(state, site)) {
@@ -50,6 +51,13 @@ export function runOperatorRound(state: PlatformState, kernel: Kernel, database:
       if (database.promotion !== null) database.promotion = { ...database.promotion, at: kernel.now }
     }
 }
+
+/** A failover cannot hurry a primary that is already shutting down. It keeps its Lease while it reaches the API. */
+const isStoppingWithLease = (state: PlatformState, database: ManagedDatabase) =>
+  runningPrimaries(state, database).some(
+    ({ site, container }) =>
+      container.stoppingSince >= 0 && isCurrentPrimary(state, database, container) && canReachApi(state, site),
+  )
 
 /** The operator's running pod that holds its Lease. After a restart, that pod's new process is not the holder. */
 export const leaseHolderOf = (state: PlatformState, { operatorWorkload, operatorLease }: ManagedDatabase) =>

@@ -240,6 +240,19 @@ describe('a primary that is connected to the API server of B', () => {
     expect(run.events('primary-isolated')).toHaveLength(stops)
   })
 
+  it('is replaced only once it has stopped, and confirms writes until then', () => {
+    const run = play(CUT, { database: { apiServer } })
+    expect(run.timeOf('primary-stopped') - run.timeOf('primary-isolated')).toBe(180)
+    expect(run.timeOf('primary-changed')).toBeGreaterThanOrEqual(run.timeOf('primary-stopped'))
+    const early = play(CUT, { database: { apiServer, smartShutdownTimeout: 60 * SECOND } })
+    expect(run.view().service!.lost).toBeGreaterThan(2 * early.view().service!.lost)
+  })
+
+  it('serves its open sessions while it stops, although it has left its Service', () => {
+    const run = play([{ type: 'lose-site', site: 'B' }], { database: { apiServer } }, 180)
+    expect(run.view()).toMatchObject({ managedDatabase: { stopping: ['db-0'] }, service: { failed: 0 } })
+  })
+
   it('restarts without a loss when B is lost', () => {
     const run = play([{ type: 'lose-site', site: 'B' }], { database: { apiServer } })
     expect(run.events('primary-stopped')).toHaveLength(1)
