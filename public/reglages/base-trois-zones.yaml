@@ -35,6 +35,11 @@
 #               labelSelector: { matchLabels: { app.kubernetes.io/name: cloudnative-pg } }
 #               matchLabelKeys: [pod-template-hash]'
 #
+# Après une bascule, le primaire ne revient pas seul. Pour le ramener de C, installez le plugin cnpg
+# de kubectl. Repérez l’instance de A, ici base-1, et attendez qu’elle soit « streaming » :
+#   kubectl cnpg status base
+#   kubectl cnpg promote base base-1
+#
 # Limites :
 # - Chaque écriture attend un autre site. Lien A–B coupé, c’est C : mesurez sa latence.
 # - Sans aucun réplica, les écritures attendent ; s’il en manque un, la bascule aussi.

@@ -1,4 +1,5 @@
 /** HAProxy and keepalived on lb-a and lb-b. */
+import { mkdirSync } from 'node:fs'
 import type { Host, Service } from '../hosts/host.ts'
 import { BALANCERS } from './layout.ts'
 import { addUsers } from './programs.ts'
@@ -11,18 +12,22 @@ export class Balancers {
   private hosts: Host[] = []
   private readonly running = new Map<string, { config: string; service: Service }>()
 
-  async powerOn(hosts: Readonly<Record<string, Host>>): Promise<void> {
+  install(hosts: Readonly<Record<string, Host>>): void {
     this.hosts = Object.values(BALANCERS).map(name => hosts[name])
     for (const host of this.hosts) {
       addUsers(host)
-      await host.powerOn()
-      await host.run('mkdir -p /var/lib/haproxy')
+      mkdirSync(host.path('/var/lib/haproxy'), { recursive: true })
     }
   }
 
-  /** Restarts only the programs whose file changes. */
+  /** Powers the hosts on if needed, and restarts only the programs whose file changes. */
   async use({ haproxy, keepalived }: Settings): Promise<void> {
     for (const host of this.hosts) {
+      if (!host.isOn) {
+        await host.powerOn()
+        // After a power cut, keepalived would take its old PID file for a running copy of itself.
+        await host.run('rm -rf /run/*')
+      }
       await this.run(host, ['haproxy'], '/etc/haproxy/haproxy.cfg', haproxy)
       const command = ['keepalived', '--vrrp', '--dont-fork', '--log-console']
       await this.run(host, command, '/etc/keepalived/keepalived.conf', keepalived + USUAL_PRIORITY)
@@ -37,5 +42,6 @@ export class Balancers {
     host.write(file, config)
     const service = host.start([...command, '-f', file], `/var/log/${command[0]}.log`)
     this.running.set(host.path(file), { config, service })
+    void service.ended.then(() => this.running.delete(host.path(file)))
   }
 }

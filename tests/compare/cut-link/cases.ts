@@ -1,65 +1,63 @@
-/** The failures that the check plays. */
+/** The failures that the check plays. The primary always starts on A. */
 import type { Site } from './layout.ts'
 import type { Variant } from './settings.ts'
 
 export interface Case {
   readonly name: string
-  readonly failure: 'link' | 'a-cut-off' | 'database'
+  readonly failure: 'link' | 'a-cut-off' | 'a-off' | 'a-restarts' | 'b-off' | 'database-down'
   readonly variant: Variant
-  readonly etcdLeader: Site
-  /** The API server to which the primary's liveness probe is connected before a cut. Absent when nothing is cut. */
-  readonly probedApi?: Site
+  /** The site of etcd's leader, and of the active controller-manager. */
+  readonly leader: Site
+  /** The site of the operator's leader. */
+  readonly operator: Site
+  /** The API server to which the primary is connected before the failure. */
+  readonly primaryApi: Site
+  /** The same, for the operator and the replicas. */
+  readonly otherApi: Site
   readonly seconds: number
 }
 
-/** Nodes go NotReady within 90 s. No case is long enough for a pod to be evicted. */
-const USUAL_SECONDS = 120
-/** Longer than the files' `livenessProbeTimeout`. */
-const PROBE_SECONDS = 180
-/** A primary that is cut off writes for 210 s by default. */
-const CUT_OFF_SECONDS = 240
+type Start = Pick<Case, 'leader' | 'operator' | 'primaryApi' | 'otherApi'>
 
-/** The server that fails the longest: A's if it loses etcd's leader, otherwise the one across the cut. */
-const worstApi = (etcdLeader: Site): Site => (etcdLeader === 'B' ? 'A' : 'B')
+/** In `a-restarts`, A has power again after the time that the talk allows a VM to start. */
+export const RESTART_SECONDS = 120
+/** Nodes go NotReady within 90 s. */
+const NODE_SECONDS = 100
+/** Longer than a failover, and than the files' `livenessProbeTimeout`. */
+const FAILOVER_SECONDS = 180
+/** By default, a primary that fails its probe takes 210 s to stop. */
+const SHUTDOWN_SECONDS = 280
+/** Pods are evicted 300 s after their Node goes NotReady, and a failover may follow. */
+const EVICTION_SECONDS = 480
 
-/** Without any setting, the probe gets the server that never fails, so that the case measures the traffic alone. */
-const cutLink = (etcdLeader: Site, variant: Variant, seconds: number): Case => ({
-  name: `link-leader-${etcdLeader.toLowerCase()}-${variant}`,
-  failure: 'link',
-  variant,
-  etcdLeader,
-  probedApi: variant === 'defaults' ? 'C' : worstApi(etcdLeader),
-  seconds,
-})
+/** Losing A then takes the longest to repair. */
+const ALL_ON_A: Start = { leader: 'A', operator: 'A', primaryApi: 'A', otherApi: 'A' }
+/** The operator then notices the loss of A as early as it can. */
+const ALL_ON_B: Start = { leader: 'B', operator: 'B', primaryApi: 'B', otherApi: 'B' }
+/** Losing B then takes the primary's API server and a replica at once. */
+const CONNECTED_TO_B: Start = { ...ALL_ON_A, primaryApi: 'B' }
+/** The operator keeps the API and loses sight of the primary, so it replaces one that is no longer Ready. */
+const acrossLink = (leader: Site, primaryApi: Site): Start => ({ leader, operator: 'B', primaryApi, otherApi: 'C' })
 
-const cutOffA = (variant: Variant): Case => ({
-  name: `a-cut-off-${variant}`,
-  failure: 'a-cut-off',
-  variant,
-  etcdLeader: 'A',
-  probedApi: 'A',
-  seconds: CUT_OFF_SECONDS,
-})
-
-const stopDatabase = (variant: Variant): Case => ({
-  name: `database-down-${variant}`,
-  failure: 'database',
-  variant,
-  etcdLeader: 'A',
-  seconds: USUAL_SECONDS,
-})
+function createCase(failure: Case['failure'], variant: Variant, start: Start, seconds: number): Case {
+  const subject = failure === 'link' ? `link-leader-${start.leader.toLowerCase()}` : failure
+  return { name: `${subject}-${variant}`, failure, variant, ...start, seconds }
+}
 
 export const CASES: readonly Case[] = [
-  cutLink('B', 'files', PROBE_SECONDS),
-  cutLink('A', 'files', PROBE_SECONDS),
-  cutOffA('files'),
-  cutLink('A', 'default-probe', USUAL_SECONDS / 2),
-  cutLink('C', 'files', PROBE_SECONDS),
-  cutLink('C', 'defaults', USUAL_SECONDS),
-  cutOffA('defaults'),
-  cutLink('A', 'defaults', USUAL_SECONDS),
-  cutLink('B', 'defaults', USUAL_SECONDS),
-  stopDatabase('files'),
-  stopDatabase('defaults'),
-  stopDatabase('one-vip'),
+  createCase('a-off', 'files', ALL_ON_A, FAILOVER_SECONDS),
+  createCase('a-cut-off', 'files', ALL_ON_A, FAILOVER_SECONDS),
+  // A's API server loses etcd's leader, which silences it for longer than a cut does.
+  createCase('link', 'files', acrossLink('B', 'A'), FAILOVER_SECONDS),
+  createCase('a-restarts', 'vm', ALL_ON_B, RESTART_SECONDS + NODE_SECONDS),
+  createCase('a-restarts', 'defaults', ALL_ON_B, RESTART_SECONDS + NODE_SECONDS),
+  createCase('link', 'defaults', acrossLink('C', 'B'), SHUTDOWN_SECONDS),
+  createCase('b-off', 'defaults', CONNECTED_TO_B, SHUTDOWN_SECONDS),
+  createCase('b-off', 'files', CONNECTED_TO_B, NODE_SECONDS),
+  createCase('link', 'files', acrossLink('A', 'B'), FAILOVER_SECONDS),
+  createCase('link', 'defaults', acrossLink('A', 'C'), FAILOVER_SECONDS),
+  createCase('database-down', 'files', ALL_ON_A, NODE_SECONDS),
+  createCase('database-down', 'one-vip', ALL_ON_A, NODE_SECONDS),
+  createCase('a-cut-off', 'defaults', ALL_ON_A, SHUTDOWN_SECONDS),
+  createCase('a-off', 'one-operator', ALL_ON_A, EVICTION_SECONDS),
 ]

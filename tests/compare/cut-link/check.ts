@@ -1,5 +1,4 @@
 /** `npm run check:kubernetes -- --cut-link`: plays each case on one kubeadm cluster over three zones. See README.md. */
-import { availableParallelism, loadavg } from 'node:os'
 import process from 'node:process'
 import { requireCase } from '../command.ts'
 import { Cluster } from '../kubeadm/cluster.ts'
@@ -28,7 +27,7 @@ export async function checkCutLink(names: string[], options: { record?: boolean;
       if (options.record) writeRecording(recording)
       report(recording)
     })
-  // The simulator runs last, because it would block the scripts that stand for the kubelets and the operator.
+  // The simulator runs last, because it would block the scripts that stand for the kubelets.
   for (const recording of recordings) if (isSimulated(recording.plan)) printComparison(recording)
 }
 
@@ -49,23 +48,22 @@ function printComparison(recording: Recording): void {
 }
 
 async function playAll(plans: readonly Case[], onRecording: (recording: Recording) => void): Promise<void> {
-  const { postgresFolder, versions, ...extras } = findExtras()
+  const { postgresFolder, manifest, versions, ...extras } = findExtras()
   const balancers = new Balancers()
   const start = async (hosts: Cluster['hosts']) => {
-    await balancers.powerOn(hosts)
+    balancers.install(hosts)
     await balancers.use(settingsOf('files'))
   }
   const ownEntryPoint = { endpoint: API_ENDPOINT, start }
   console.log('Creating the cluster, which takes about three minutes.')
   await Cluster.use({ initHost: CONTROL_PLANES.A, addresses: ADDRESSES, ownEntryPoint, extras }, async cluster => {
     await addNodes(cluster, postgresFolder)
-    await checkPlacement(cluster)
+    await checkPlacement(cluster, manifest)
     for (const plan of plans) {
       console.log(`${plan.name}: running, with a failure of ${plan.seconds} s.`)
       const settingsHash = hashOf(plan.variant)
-      const outcome = await playCase({ cluster, balancers, postgresFolder }, plan)
-      const machine = { load: Math.round(loadavg()[0]), cores: availableParallelism() }
-      onRecording({ plan, versions: { ...cluster.versions, ...versions }, settingsHash, machine, ...outcome })
+      const outcome = await playCase({ cluster, balancers }, plan)
+      onRecording({ plan, versions: { ...cluster.versions, ...versions }, settingsHash, ...outcome })
     }
   })
 }

@@ -2,13 +2,15 @@
 import { platformEtcd } from '../../../sim/worlds/platform-etcd/world.ts'
 import type { PlatformDescription } from '../../../sim/worlds/platform/description.ts'
 import { SECOND, startWorld } from '../../support/sim/platform/helpers.ts'
-import type { Case } from './cases.ts'
+import { RESTART_SECONDS, type Case } from './cases.ts'
 import { CONTROL_PLANES, siteOf, WORKERS } from './layout.ts'
 import type { Recording } from './outcome.ts'
-import { settingsOf } from './settings.ts'
+import { databaseSpecOf, settingsOf } from './settings.ts'
 import { holdersAtEnd, lastsToEnd } from './verdict.ts'
 
 const FAILURE_SECOND = 30
+/** The check's hosts have no operating system to start. */
+const BOOT_SECONDS = 5
 const MAX_SEEDS = 50
 /** A kubelet's period of 10 s, the node monitor's 5 s, and 5 s for the check's own polling on a busy machine. */
 const MARGIN_SECONDS = 20
@@ -31,9 +33,8 @@ export interface Figures {
   readonly lastFailureAt: number | null
 }
 
-/** The simulator has no shared VIP and no DNS, and its probe keeps no connection. */
-export const isSimulated = ({ failure, variant }: Case) =>
-  failure !== 'database' && (variant === 'files' || variant === 'defaults')
+/** The simulator cannot stop the database alone. */
+export const isSimulated = ({ failure }: Case) => failure !== 'database-down'
 
 const sitesText = (sites: readonly string[]) => [...new Set(sites)].sort().join('')
 const earliest = (times: readonly number[]) => (times.length > 0 ? Math.round(Math.min(...times)) : null)
@@ -48,24 +49,31 @@ function notReadyFigures(nodes: readonly string[]) {
 
 export function realFigures({ notReady, vips, requests, promotion, lost }: Recording): Figures {
   const { sent, failed, finalShare, lastFailure } = requests.buyFirstHolder
+  // Losing power, or handing the VIP back to A, does not count as a release.
+  const releases = [...vips.shop.A, ...vips.shop.B].flatMap(([, to]) => to ?? [])
   return {
     ...notReadyFigures(Object.keys(notReady).filter(node => lastsToEnd(notReady[node]))),
     apiVip: holdersAtEnd(vips.api),
     shopVip: holdersAtEnd(vips.shop),
     customersStillFail: finalShare > 0,
     failedPercent: Math.round((100 * failed) / sent),
-    losesPurchases: lost!.count > 0,
+    losesPurchases: (lost?.buy.count ?? 0) > 0,
     firstNotReadyAt: earliest(Object.values(notReady).map(([[from]]) => from)),
-    shopVipReleasedAt: earliest([...vips.shop.A, ...vips.shop.B].flatMap(([, to]) => to ?? [])),
+    shopVipReleasedAt: earliest(releases.filter(at => at > 0 && at < RESTART_SECONDS)),
     promotedAt: promotion?.at ?? null,
     lastFailureAt: finalShare === 0 ? lastFailure : null,
   }
 }
 
-/** The check's cluster. The first control plane runs the controllers. */
-function descriptionOf({ plan, leadersBefore, versions }: Recording): PlatformDescription {
-  const { instances, postgresql, livenessProbeTimeout, smartShutdownTimeout } = settingsOf(plan.variant).database
-  const hasSettings = plan.variant === 'files'
+/** The check's cluster. The first control plane runs the controllers, and the operator's first pod leads. */
+function descriptionOf({ plan, leadersBefore, instances, versions }: Recording): PlatformDescription {
+  const spec = databaseSpecOf(settingsOf(plan.variant))
+  const delays = (['failoverDelay', 'livenessProbeTimeout', 'smartShutdownTimeout'] as const).flatMap(name =>
+    spec[name] === undefined ? [] : [[name, spec[name] * SECOND]],
+  )
+  const hasSettings = plan.variant !== 'defaults'
+  const standbySites = plan.variant === 'one-operator' ? [] : (['A', 'B'] as const)
+  const operators = [...new Set([plan.operator, ...standbySites])].map(site => WORKERS[site][0])
   const controlPlanes = new Set([CONTROL_PLANES[leadersBefore.controllers], ...Object.values(CONTROL_PLANES)])
   const taint = { key: 'postgres', effect: 'NoSchedule' } as const
   const tolerations = [{ key: taint.key, operator: 'Exists' } as const]
@@ -78,18 +86,18 @@ function descriptionOf({ plan, leadersBefore, versions }: Recording): PlatformDe
       ...Object.values(WORKERS)
         .flat()
         .map(name => ({ name, role: 'node' as const, taints: name === 'c1' ? [taint] : [] })),
-    ].map(vm => ({ ...vm, host: `host-${siteOf(vm.name)}` })),
+    ].map(vm => ({ ...vm, boot: BOOT_SECONDS * SECOND, host: `host-${siteOf(vm.name)}` })),
     workloads: [
       {
         name: 'base',
         kind: 'statefulset',
-        replicas: instances,
-        on: ['a1', 'b1', 'c1'].slice(0, instances),
+        replicas: spec.instances,
+        on: Object.values(instances).map(site => WORKERS[site][0]),
         volume: 'zone',
         tolerations,
       },
       { name: 'shop', kind: 'deployment', replicas: 4, on: [...WORKERS.A, ...WORKERS.B] },
-      { name: 'operator', kind: 'deployment', replicas: 1, on: ['c1'], tolerations },
+      { name: 'operator', kind: 'deployment', replicas: operators.length, on: operators },
     ],
     service: {
       name: 'shop',
@@ -101,9 +109,9 @@ function descriptionOf({ plan, leadersBefore, versions }: Recording): PlatformDe
     database: {
       workload: 'base',
       operator: { workload: 'operator' },
-      synchronous: postgresql !== undefined,
-      ...(livenessProbeTimeout !== undefined && { livenessProbeTimeout: livenessProbeTimeout * SECOND }),
-      ...(smartShutdownTimeout !== undefined && { smartShutdownTimeout: smartShutdownTimeout * SECOND }),
+      apiServer: CONTROL_PLANES[plan.primaryApi],
+      synchronous: spec.postgresql?.synchronous !== undefined,
+      ...Object.fromEntries(delays),
     },
     entryPoint: { sites: ['A', 'B'], releaseVip: hasSettings },
     settings: { minor: Number(versions.kubernetes.split('.')[1]) },
@@ -112,7 +120,7 @@ function descriptionOf({ plan, leadersBefore, versions }: Recording): PlatformDe
 
 /** Takes the first seed that puts etcd's leader where the case has it. */
 function startWithLeader(recording: Recording) {
-  const leader = CONTROL_PLANES[recording.plan.etcdLeader]
+  const leader = CONTROL_PLANES[recording.plan.leader]
   for (let seed = 1; seed <= MAX_SEEDS; seed++) {
     const run = startWorld(platformEtcd, descriptionOf(recording), seed)
     run.at(FAILURE_SECOND)
@@ -121,10 +129,17 @@ function startWithLeader(recording: Recording) {
   throw new Error(`No seed elects ${leader}.`)
 }
 
+function causeFailure(run: ReturnType<typeof startWithLeader>, { failure }: Case): void {
+  if (failure === 'link' || failure === 'a-cut-off') run.at(FAILURE_SECOND, { type: 'cut', from: 'A', to: 'B' })
+  else run.at(FAILURE_SECOND, { type: 'lose-site', site: failure === 'b-off' ? 'B' : 'A' })
+  if (failure === 'a-cut-off') run.at(FAILURE_SECOND, { type: 'cut', from: 'A', to: 'C' })
+  if (failure === 'a-restarts') run.at(FAILURE_SECOND + RESTART_SECONDS, { type: 'restore-site', site: 'A' })
+}
+
 export function simulatedFigures(recording: Recording): Figures {
   const { plan } = recording
   const run = startWithLeader(recording)
-  for (const to of plan.failure === 'link' ? ['B'] : ['B', 'C']) run.at(FAILURE_SECOND, { type: 'cut', from: 'A', to })
+  causeFailure(run, plan)
   run.at(FAILURE_SECOND + plan.seconds)
   const { entryPoint, service } = run.view()
   const count = (event: string, name: string) => run.events(event).filter(({ node }) => node === name).length

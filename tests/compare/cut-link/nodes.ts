@@ -1,16 +1,26 @@
 /** Adds workers to a kubeadm cluster, and what its scripted kubelets lack for a cut link. */
+import { mkdirSync, readdirSync, symlinkSync } from 'node:fs'
+import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Host } from '../hosts/host.ts'
 import type { Cluster } from '../kubeadm/cluster.ts'
 import { ADMIN_CONF, MANIFESTS } from '../kubeadm/kubelet.ts'
 import { startDns } from './dns.ts'
-import { API_ENDPOINT, CONTROL_PLANES, DATABASE_SERVICE, OBSERVER, siteOf, WORKERS } from './layout.ts'
+import {
+  addressOf,
+  ALL_WORKERS,
+  API_ENDPOINT,
+  CONTROL_PLANES,
+  DATABASE_SERVICE,
+  OBSERVER,
+  podSubnetOf,
+  siteOf,
+} from './layout.ts'
 import { addUsers, scriptCommand } from './programs.ts'
 
 const ZONE = 'topology.kubernetes.io/zone'
 /** Which kubelets stay on a failing API server is a matter of chance, so A and B also have Nodes without a host. */
 const PODLESS_NODES: Record<string, string[]> = { a2: ['a3', 'a4', 'a5', 'a6'], b2: ['b3', 'b4', 'b5', 'b6'] }
-const [FIRST_POD_BYTE, POD_BYTES_PER_WORKER] = [130, 20]
 /** The probes of kubeadm's manifest for the API server. */
 const [PROBE_PERIOD_MS, LIVENESS_FAILURES, STARTUP_FAILURES] = [10_000, 8, 24]
 
@@ -35,33 +45,59 @@ export async function addNodes(cluster: Cluster, postgresFolder: string): Promis
     await cluster.kubectl(`label node ${name} ${ZONE}=${site}`, OBSERVER)
     // Since kubeadm 1.33, a control plane's kubelet uses the local API server.
     host.write(ADMIN_CONF, host.read(ADMIN_CONF).replace(API_ENDPOINT, `${host.address}:6443`))
-    void probeApiServer(host)
+    const status = { addresses: [{ type: 'InternalIP', address: host.address }] }
+    await cluster.kubectl(`patch node ${name} --subresource status -p '${JSON.stringify({ status })}'`, OBSERVER)
+    await startServices(cluster, host)
   }
-  for (const [i, name] of Object.values(WORKERS).flat().entries())
-    await addWorker(cluster, name, FIRST_POD_BYTE + i * POD_BYTES_PER_WORKER, postgresFolder)
+  for (const name of ALL_WORKERS) await addWorker(cluster, name, postgresFolder)
+  await powerOnNodes(cluster)
 }
 
-async function addWorker(cluster: Cluster, name: string, firstPodByte: number, postgresFolder: string): Promise<void> {
-  const host = cluster.hosts[name]
-  const nodes = [name, ...(PODLESS_NODES[name] ?? [])]
-  const items = nodes.flatMap(node => nodeObjects(node, host))
-  await cluster.kubectl('create -f -', { ...OBSERVER, input: { apiVersion: 'v1', kind: 'List', items } })
+/** Starts the control planes and the workers that are off. */
+export async function powerOnNodes(cluster: Cluster): Promise<void> {
+  for (const name of [...cluster.members, ...ALL_WORKERS]) {
+    const host = cluster.hosts[name]
+    if (host.isOn) continue
+    await (cluster.members.includes(name) ? cluster.powerOn(name) : host.powerOn())
+    await startServices(cluster, host)
+  }
+}
 
-  const kubeconfig = cluster.hosts.lb.read('/root/.kube/config')
-  host.write('/root/.kube/config', kubeconfig)
-  for (const [file, field] of Object.entries({ ca: 'authority', cert: 'client-certificate', key: 'client-key' }))
-    host.write(`/etc/kubelet/${file}.pem`, atob(new RegExp(`${field}-data: (\\S+)`).exec(kubeconfig)![1]))
+/** A control plane needs the pods' routes and kube-proxy too, since its API server calls the operator's webhooks. */
+async function startServices(cluster: Cluster, host: Host): Promise<void> {
+  const routes = ALL_WORKERS.filter(name => name !== host.name).map(
+    name => `ip route add ${podSubnetOf(name)}.0/24 via ${addressOf(name)}`,
+  )
+  // This setting belongs to the host's network namespace.
+  await host.run(`echo 1 > /proc/sys/net/ipv4/ip_forward; ${routes.join('; ')}`)
+  host.write('/root/.kube/config', cluster.hosts.lb.read('/root/.kube/config'))
   host.write('/etc/kube-proxy.yaml', PROXY_CONFIG)
   // Otherwise nft lists protocols by number, and kube-proxy deletes its own rules when its Node gets a zone.
   host.write('/etc/protocols', 'tcp 6\nudp 17\n')
-  addUsers(host)
-  await host.powerOn()
-  // This setting belongs to the host's network namespace.
-  await host.run('echo 1 > /proc/sys/net/ipv4/ip_forward')
-  host.start(scriptCommand('kubelet', `https://${API_ENDPOINT}`, `${firstPodByte}`, ...nodes), '/var/log/kubelet.log')
   host.start(['kube-proxy', '--config', '/etc/kube-proxy.yaml'], '/var/log/kube-proxy.log')
+  if (cluster.members.includes(host.name)) return void probeApiServer(host)
   startDns(host)
-  host.start(scriptCommand('shop', `${postgresFolder}/psql`, DATABASE_SERVICE), '/var/log/shop.log')
+  host.start(scriptCommand('kubelet', ...nodesOf(host.name)), '/var/log/kubelet.log')
+  host.start(scriptCommand('shop', DATABASE_SERVICE), '/var/log/shop.log')
+}
+
+const nodesOf = (worker: string) => [worker, ...(PODLESS_NODES[worker] ?? [])]
+
+async function addWorker(cluster: Cluster, name: string, postgresFolder: string): Promise<void> {
+  const host = cluster.hosts[name]
+  const items = nodesOf(name).flatMap(node => nodeObjects(node, host))
+  await cluster.kubectl('create -f -', { ...OBSERVER, input: { apiVersion: 'v1', kind: 'List', items } })
+
+  const kubeconfig = cluster.hosts.lb.read('/root/.kube/config')
+  for (const [file, field] of Object.entries({ ca: 'authority', cert: 'client-certificate', key: 'client-key' }))
+    host.write(`/etc/kubelet/${file}.pem`, atob(new RegExp(`${field}-data: (\\S+)`).exec(kubeconfig)![1]))
+  addUsers(host)
+  // What the pods would find in the images of PostgreSQL and of the operator.
+  for (const program of readdirSync(postgresFolder).filter(file => /^(?:pg_|postgres|psql|initdb)/.test(file)))
+    symlinkSync(`${postgresFolder}/${program}`, host.path(`/opt/bin/${program}`))
+  mkdirSync(host.path('/operator'))
+  const architecture = process.arch === 'x64' ? 'amd64' : process.arch
+  for (const path of ['/manager', `/operator/manager_${architecture}`]) symlinkSync('/opt/bin/manager', host.path(path))
 }
 
 function nodeObjects(name: string, host: Host): object[] {
@@ -90,13 +126,14 @@ function nodeObjects(name: string, host: Host): object[] {
 async function probeApiServer(host: Host): Promise<void> {
   const manifest = `${MANIFESTS}/kube-apiserver.yaml`
   let failuresLeft = LIVENESS_FAILURES
-  while (host.isOn) {
+  const { powerSignal } = host
+  while (!powerSignal.aborted) {
     const period = sleep(PROBE_PERIOD_MS, null, { ref: false })
     failuresLeft = await host.run(`curl -fsk -m 15 https://${host.address}:6443/livez`).then(
       () => LIVENESS_FAILURES,
       () => failuresLeft - 1,
     )
-    if (failuresLeft === 0 && host.isOn) {
+    if (failuresLeft === 0 && !powerSignal.aborted) {
       host.write(manifest, `${host.read(manifest)}# restarted\n`)
       failuresLeft = STARTUP_FAILURES
     }

@@ -1,8 +1,10 @@
-/** Follows the Nodes, the VIPs and the customers' requests during a case. */
+/** Follows the Nodes, the VIPs, the primary and the customers' requests during a case. */
 import type { Cluster } from '../kubeadm/cluster.ts'
-import { BALANCERS, OBSERVER, VIPS } from './layout.ts'
+import type { Case } from './cases.ts'
+import { BALANCERS, FIRST_PRIMARY, livenessLogOf, OBSERVER, VIPS } from './layout.ts'
+import type { LivenessResult } from './on-hosts/container.ts'
 import type { Request } from './on-hosts/customers.ts'
-import type { Outcome, Span, Tally, Target } from './outcome.ts'
+import type { Loss, Outcome, Span, Tally, Target } from './outcome.ts'
 import { follow, scriptCommand } from './programs.ts'
 
 const FINAL_MS = 30_000
@@ -10,12 +12,12 @@ const NODE_PORT = 30080
 const READY_COLUMNS = 'custom-columns=:metadata.name,:status.conditions[?(@.type=="Ready")].status'
 
 /** In milliseconds since 1970. */
-export interface Period {
+interface Period {
   readonly start: number
   readonly end: number
 }
 
-export const secondsInto = ({ start }: Period, at: number) => Math.max(0, Math.round((at - start) / 1_000))
+const secondsInto = ({ start }: Period, at: number) => Math.max(0, Math.round((at - start) / 1_000))
 
 /** When each of several things was true. */
 class History {
@@ -40,30 +42,55 @@ class History {
 }
 
 export class Observer {
-  readonly requests: Request[] = []
+  private readonly requests: Request[] = []
   private readonly notReady = new History()
   private readonly vips = new History()
+  private readonly followedBalancers = new Set<string>()
+  private readonly hosts: Cluster['hosts']
+  private readonly signal: AbortSignal
+  private promotion: { at: number; pod: string } | null = null
 
-  constructor({ hosts }: Cluster, signal: AbortSignal) {
+  constructor({ hosts }: Cluster, plan: Case, signal: AbortSignal) {
+    this.hosts = hosts
+    this.signal = signal
     const server = `https://${hosts[OBSERVER.server].address}:6443`
-    const watchNodes = ['kubectl', '--server', server, 'get', 'nodes', '--watch', '--no-headers', '-o', READY_COLUMNS]
-    follow(hosts.lb, watchNodes, signal, line => {
+    const watch = ['kubectl', '--server', server, 'get', '--watch', '--no-headers', '-o']
+    follow(hosts.lb, [...watch, READY_COLUMNS, 'nodes'], signal, line => {
       const [node, status] = line.trim().split(/\s+/)
       if (status) this.notReady.set(node, status !== 'True')
     })
-    for (const [site, name] of Object.entries(BALANCERS))
-      follow(hosts[name], ['bash', '-c', 'ip -o monitor address & ip -o address; wait'], signal, line => {
-        for (const [vip, address] of Object.entries(VIPS))
-          if (line.includes(`inet ${address}/`)) this.vips.set(`${vip} ${site}`, !line.startsWith('Deleted'))
-      })
+    follow(hosts.lb, [...watch, 'custom-columns=:status.currentPrimary', 'cluster', 'base'], signal, line => {
+      const pod = line.trim()
+      if (pod && pod !== FIRST_PRIMARY) this.promotion ??= { at: Date.now(), pod }
+    })
+    this.followVips()
     const targets = Object.entries(BALANCERS).flatMap(([site, name]) => [
       `page${site}=http://${hosts[name].address}/`,
       `buy${site}=http://${hosts[name].address}/achat/ID`,
     ])
     targets.push(`buyVip=http://${VIPS.shop}/achat/ID`, `service=http://${hosts.a1.address}:${NODE_PORT}/`)
     targets.push(`lookup=http://${hosts.a1.address}:8080/nom`)
+    if (plan.failure === 'a-cut-off' && plan.variant === 'files')
+      targets.push(...['cancel', 'readWarning'].map(name => `${name}=http://${hosts.a1.address}:8080/${name}/ID`))
     const customers = scriptCommand('customers', ...targets)
     follow(hosts.lb, customers, signal, line => this.requests.push(JSON.parse(line) as Request))
+  }
+
+  /** To be called again when a load balancer has been powered on. */
+  followVips(): void {
+    for (const [site, name] of Object.entries(BALANCERS)) {
+      if (this.followedBalancers.has(name)) continue
+      this.followedBalancers.add(name)
+      follow(this.hosts[name], ['bash', '-c', 'ip -o monitor address & ip -o address; wait'], this.signal, line => {
+        for (const [vip, address] of Object.entries(VIPS))
+          if (line.includes(`inet ${address}/`)) this.vips.set(`${vip} ${site}`, !line.startsWith('Deleted'))
+      })
+      const forget = () => {
+        this.followedBalancers.delete(name)
+        for (const vip of Object.keys(VIPS)) this.vips.set(`${vip} ${site}`, false)
+      }
+      this.hosts[name].powerSignal.addEventListener('abort', forget, { signal: this.signal })
+    }
   }
 
   /** Whether, for this long, every request was served, every Node was Ready, and A alone held the VIPs. */
@@ -100,6 +127,30 @@ export class Observer {
     }
   }
 
+  summarizePrimary(period: Period): Pick<Outcome, 'liveness' | 'promotion'> {
+    const lines = this.hosts.a1.read(livenessLogOf(FIRST_PRIMARY)).trim().split('\n')
+    const probes = lines.map(line => JSON.parse(line) as LivenessResult).filter(({ at }) => at >= period.start)
+    const stop = probes.find(({ stops }) => stops)
+    return {
+      liveness: {
+        mostFailuresInARow: Math.max(0, ...probes.map(({ failuresInARow }) => failuresInARow)),
+        stoppedAt: stop ? secondsInto(period, stop.at) : null,
+      },
+      promotion: this.promotion && { ...this.promotion, at: secondsInto(period, this.promotion.at) },
+    }
+  }
+
+  /** @param kept the identifiers that the primary holds, read once the period's requests have ended */
+  countLost(kept: ReadonlySet<string>, period: Period): NonNullable<Outcome['lost']> {
+    const confirmed = this.requests.filter(({ at, isServed }) => isServed && at < period.end)
+    const lossOf = (client: string): Loss => {
+      const writes = confirmed.filter(({ target }) => target.startsWith(client))
+      const lostAt = writes.filter(({ id }) => !kept.has(id)).map(({ at }) => secondsInto(period, at))
+      return { count: lostAt.length, of: writes.length, last: lostAt.length > 0 ? Math.max(...lostAt) : null }
+    }
+    return { buy: lossOf('buy'), cancel: lossOf('cancel'), readWarning: lossOf('readWarning') }
+  }
+
   private byFirstHolder(requests: readonly Request[]): Request[] {
     return requests.flatMap(request => {
       const holder = ['A', 'B'].find(site => this.vips.wasTrue(`shop ${site}`, request.at))
@@ -115,6 +166,7 @@ function tally(requests: readonly Request[], period: Period): Tally {
   return {
     sent: requests.length,
     failed: failures.length,
+    firstFailure: failures.length > 0 ? secondsInto(period, Math.min(...failures.map(({ at }) => at))) : null,
     lastFailure: failures.length > 0 ? secondsInto(period, Math.max(...failures.map(({ at }) => at))) : null,
     finalShare: Math.round((100 * countFinal(failures)) / countFinal(requests)) / 100,
   }

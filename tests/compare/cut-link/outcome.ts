@@ -17,6 +17,7 @@ export type Target = 'service' | 'lookup' | 'pageA' | 'pageB' | 'buyA' | 'buyB' 
 export interface Tally {
   readonly sent: number
   readonly failed: number
+  readonly firstFailure: number | null
   readonly lastFailure: number | null
   /** The share that failed in the last 30 s, from 0 to 1. */
   readonly finalShare: number
@@ -25,9 +26,22 @@ export interface Tally {
 export interface Leaders {
   readonly etcd: Site
   readonly controllers: Site
+  /** Null between two leaders. */
+  readonly operator: Site | null
+}
+
+/** Of the writes that were confirmed, those that the last primary lacks, and when the last of them was sent. */
+export interface Loss {
+  readonly count: number
+  readonly of: number
+  readonly last: number | null
 }
 
 export interface Outcome {
+  /** The share of the cores' time that was left during the failure. Near 0, the times are too long. */
+  readonly machine: { readonly cores: number; readonly idlePercent: number }
+  /** By pod. */
+  readonly instances: Readonly<Record<string, Site>>
   readonly leadersBefore: Leaders
   readonly leadersAfter: Leaders
   /** By Node, for those that were ever not Ready. */
@@ -37,17 +51,20 @@ export interface Outcome {
   readonly requests: Readonly<Record<Target, Tally>>
   /** The first primary's liveness probe, which runs every 10 s. A null time means that it let the primary run. */
   readonly liveness: { readonly mostFailuresInARow: number; readonly stoppedAt: number | null }
-  readonly promotion: { readonly at: number; readonly site: Site } | null
-  /** The confirmed purchases that the last primary lacks. Null when the database is down. */
-  readonly lost: { readonly count: number; readonly of: number; readonly last: number | null } | null
+  readonly promotion: { readonly at: number; readonly pod: string } | null
+  /**
+   * Null when the database is down. The shop's purchases, `buy`, close a connection whose COMMIT waits. The two other
+   * clients cancel that COMMIT: `cancel` believes the answer, and `readWarning` takes a warning for a failure.
+   */
+  readonly lost: Readonly<Record<'buy' | 'cancel' | 'readWarning', Loss>> | null
+  /** The primary's return to A after the repair, timed from the command. Null in the cases that do not try it. */
+  readonly switchover: { readonly lastFailure: number | null; readonly lost: number } | null
 }
 
 export interface Recording extends Outcome {
   readonly plan: Case
   readonly versions: Readonly<Record<string, string>>
   readonly settingsHash: string
-  /** The load average at the end, and the number of cores, show how busy the machine was. */
-  readonly machine: { readonly load: number; readonly cores: number }
 }
 
 export function formatRecording(recording: Recording): string {

@@ -4,18 +4,6 @@ import { waitFor } from '../wait.ts'
 import { OBSERVER, siteOf, WORKERS } from './layout.ts'
 import { settingsOf, type Settings } from './settings.ts'
 
-const OPERATOR_LABELS = { 'app.kubernetes.io/name': 'cloudnative-pg' }
-/** The names, labels and single replica of CloudNativePG's own manifest. */
-const OPERATOR = {
-  apiVersion: 'apps/v1',
-  kind: 'Deployment',
-  metadata: { name: 'cnpg-controller-manager', namespace: 'cnpg-system' },
-  spec: {
-    selector: { matchLabels: OPERATOR_LABELS },
-    template: { metadata: { labels: OPERATOR_LABELS }, spec: { containers: [{ name: 'manager', image: 'manager' }] } },
-  },
-}
-
 const waitForSites = (cluster: Cluster, label: string, expected: string) =>
   waitFor(`the pods of ${label} to be on ${expected}`, async () => {
     const nodes = await cluster.kubectl(`get pods -A -l ${label} -o jsonpath={..spec.nodeName}`, OBSERVER)
@@ -34,8 +22,19 @@ export async function applySettings(cluster: Cluster, { commands, shop }: Settin
   await waitFor('the shop', () => cluster.kubectl('rollout status deployment boutique --timeout 20s', OBSERVER))
 }
 
-export async function checkPlacement(cluster: Cluster): Promise<void> {
-  const kubectl = (args: string, input?: object) => cluster.kubectl(args, { ...OBSERVER, input })
+/** Spreads the pods that an earlier case may have moved, and makes the operator open new connections. */
+export async function replacePods(cluster: Cluster): Promise<void> {
+  await waitFor('every Node to be Ready', async () => {
+    const taints = await cluster.kubectl('get nodes -o jsonpath={..spec.taints[*].key}', OBSERVER)
+    return !/unreachable|not-ready/.test(taints)
+  })
+  await cluster.kubectl('delete pods -A -l pod-template-hash', OBSERVER)
+  await waitForSites(cluster, 'k8s-app=kube-dns', 'AB')
+  await waitForSites(cluster, 'app=boutique', 'AABB')
+}
+
+export async function checkPlacement(cluster: Cluster, operatorManifest: string): Promise<void> {
+  const kubectl = (args: string) => cluster.kubectl(args, OBSERVER)
   const setCordonOfB = async (verb: 'cordon' | 'uncordon') => {
     await kubectl(`${verb} ${WORKERS.B.join(' ')}`)
     await waitFor('the taints of B', async () => {
@@ -45,8 +44,8 @@ export async function checkPlacement(cluster: Cluster): Promise<void> {
   }
   await waitFor('the Nodes', () => kubectl('wait nodes --all --for condition=Ready'))
   await setCordonOfB('uncordon')
-  await kubectl('create namespace cnpg-system')
-  await kubectl('create -f -', OPERATOR)
+  cluster.hosts.lb.write('/root/operator.yaml', operatorManifest)
+  await kubectl('apply --server-side -f operator.yaml')
   await applySettings(cluster, settingsOf('files'))
   await waitForSites(cluster, 'k8s-app=kube-dns', 'AB')
   await waitForSites(cluster, 'app.kubernetes.io/name=cloudnative-pg', 'AB')

@@ -5,35 +5,38 @@ import { parse } from 'yaml'
 
 /**
  * `one-vip` is the mistake that keepalived.conf warns of: the API's address follows the database's probe.
- * `default-probe` lacks `livenessProbeTimeout`, to show that the other settings are not enough.
+ * `one-operator` does not double the operator. `vm` takes its database from base-bascule-vm.yaml.
  */
-export type Variant = 'files' | 'defaults' | 'one-vip' | 'default-probe'
+export type Variant = 'files' | 'defaults' | 'one-vip' | 'one-operator' | 'vm'
 
-export interface DatabaseSpec {
+/** Delays are in seconds. */
+interface DatabaseSpec {
   readonly instances: number
-  readonly postgresql?: {
-    readonly synchronous: { method: string; number: number; failoverQuorum: boolean }
-    readonly parameters: Readonly<Record<string, string>>
-  }
+  readonly postgresql?: { readonly synchronous?: object }
+  readonly failoverDelay?: number
   readonly livenessProbeTimeout?: number
   readonly smartShutdownTimeout?: number
-  readonly affinity: { readonly topologyKey: string; readonly tolerations?: readonly object[] }
+  readonly storage: { readonly storageClass: string; readonly size: string }
 }
 
 export interface Settings {
   readonly haproxy: string
   readonly keepalived: string
   readonly shop: string
-  readonly database: DatabaseSpec
-  /** The kubectl commands of the files' headers, as a shell script. */
+  readonly database: string
+  /** The set-up commands of the files' headers, as a shell script. */
   readonly commands: string
+  /** The commands that bring the primary back, one per line. */
+  readonly switchover: string
 }
+
+export const databaseSpecOf = ({ database }: Settings) => (parse(database) as { spec: DatabaseSpec }).spec
 
 const read = (name: string) => readFileSync(new URL(`../../../public/reglages/${name}`, import.meta.url), 'utf8')
 
 /** A header sets its commands off with three spaces, and their next lines with more. */
 const commandsOf = (text: string) =>
-  (text.match(/^# {3}kubectl .*(?:\r?\n# {4}.*)*/gm) ?? []).join('\n').replaceAll(/^# {3}/gm, '')
+  (text.match(/^# {3}kubectl (?!cnpg).*(?:\r?\n# {4}.*)*/gm) ?? []).join('\n').replaceAll(/^# {3}/gm, '')
 
 const prerequisitesOf = (text: string) => /^# Il faut\s:.*(?:\r?\n# {3}.*)*/m.exec(text)?.[0] ?? ''
 
@@ -60,29 +63,36 @@ export function settingsOf(variant: Variant): Settings {
     haproxy: read('haproxy.cfg'),
     keepalived: read('keepalived.conf'),
     shop: read('boutique.yaml'),
-    database: (parse(read('base-trois-zones.yaml')) as { spec: DatabaseSpec }).spec,
+    database: read('base-trois-zones.yaml'),
     commands: orderedCommands(),
+    switchover: (read('base-trois-zones.yaml').match(/(?<=^# {3})kubectl cnpg .*/gm) ?? []).join('\n'),
   }
   if (variant === 'files') return files
-  if (variant === 'default-probe') return { ...files, database: { ...files.database, livenessProbeTimeout: undefined } }
+  if (variant === 'vm') return { ...files, database: read('base-bascule-vm.yaml') }
+  if (variant === 'one-operator') return { ...files, commands: replace(files.commands, /replicas: 2/, 'replicas: 1') }
   if (variant === 'one-vip')
     return { ...files, keepalived: replace(files.keepalived, /^ +sonde_api$/m, 'sonde_boutique') }
   return {
+    ...files,
     haproxy: replace(files.haproxy, /on-marked-down shutdown-sessions$/m),
     keepalived: replace(replace(files.keepalived, /^ +garp_master_refresh.*/gm), /^ +fall \d+$/gm, '$&\nweight -2'),
     shop: replace(files.shop, /^ +trafficDistribution:.*/m),
-    database: { instances: 2, affinity: { topologyKey: files.database.affinity.topologyKey } },
+    database: withDefaults(files.database),
     // Null removes the field that an earlier case has set.
     commands: replace(files.commands, /PreferSameZone/, 'null'),
   }
 }
 
+/** One asynchronous replica, on B. */
+function withDefaults(database: string): string {
+  const { spec, ...rest } = parse(database) as { spec: DatabaseSpec }
+  const affinity = { topologyKey: 'topology.kubernetes.io/zone' }
+  return JSON.stringify({ ...rest, spec: { instances: 2, affinity, storage: spec.storage } })
+}
+
 /** Comments and blank lines do not count. */
 export function hashOf(variant: Variant): string {
-  const { database, ...texts } = settingsOf(variant)
-  const lines = Object.values(texts).flatMap(text => text.split(/\r?\n/).filter(line => !/^\s*(?:#|$)/.test(line)))
-  return createHash('sha256')
-    .update(JSON.stringify([lines, database]))
-    .digest('hex')
-    .slice(0, 12)
+  const texts: string[] = Object.values(settingsOf(variant))
+  const lines = texts.flatMap(text => text.split(/\r?\n/).filter(line => !/^\s*(?:#|$)/.test(line)))
+  return createHash('sha256').update(JSON.stringify(lines)).digest('hex').slice(0, 12)
 }

@@ -1,126 +1,137 @@
 /** Plays one case on a running cluster, and repairs it. */
+import { cpus } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Cluster } from '../kubeadm/cluster.ts'
 import { waitFor } from '../wait.ts'
 import type { Balancers } from './balancers.ts'
-import type { Case } from './cases.ts'
-import { Database } from './database.ts'
-import { CONTROL_PLANES, hostsOf, OBSERVER, siteOf, WORKERS, type Site } from './layout.ts'
-import { LivenessProbe } from './liveness.ts'
-import { Observer, secondsInto, type Period } from './observer.ts'
-import { failOver } from './operator.ts'
-import type { Leaders, Outcome } from './outcome.ts'
-import { applySettings } from './placement.ts'
+import { RESTART_SECONDS, type Case } from './cases.ts'
+import { createDatabase, queryPrimary, readInstances, removeDatabase, stopDatabase, waitForStatus } from './database.ts'
+import { ALL_WORKERS, FIRST_PRIMARY, hostsOf, OBSERVER, WORKERS, type Site } from './layout.ts'
+import { chooseApiServer, moveControllers, moveEtcdLeader, moveOperator, readLeaders } from './leaders.ts'
+import { powerOnNodes } from './nodes.ts'
+import { Observer } from './observer.ts'
+import type { Outcome } from './outcome.ts'
+import { applySettings, replacePods } from './placement.ts'
 import { settingsOf } from './settings.ts'
 
 const HEALTHY_MS = 10_000
+/** The operator keeps a connection to an instance for 20 s. If a failure cuts one, it waits 30 s for an answer. */
+const QUIET_MS = 30_000
 /** The last requests need this long to fail. */
 const LAST_REQUESTS_MS = 3_000
 
 export interface Bench {
   readonly cluster: Cluster
   readonly balancers: Balancers
-  readonly postgresFolder: string
 }
 
-export async function playCase({ cluster, balancers, postgresFolder }: Bench, plan: Case): Promise<Outcome> {
+interface Trial extends Bench {
+  readonly plan: Case
+  readonly observer: Observer
+}
+
+export async function playCase(bench: Bench, plan: Case): Promise<Outcome> {
+  await prepare(bench, plan)
+  const watching = new AbortController()
+  try {
+    const trial = { ...bench, plan, observer: new Observer(bench.cluster, plan, watching.signal) }
+    await Promise.all([sleep(QUIET_MS), waitForShop(trial)])
+    const outcome = await observeFailure(trial)
+    await repair(trial)
+    const switchover = plan.variant === 'files' && outcome.promotion ? await bringPrimaryBack(trial) : null
+    await removeDatabase(bench.cluster)
+    return { ...outcome, switchover }
+  } finally {
+    watching.abort()
+  }
+}
+
+async function prepare({ cluster, balancers }: Bench, plan: Case): Promise<void> {
   const settings = settingsOf(plan.variant)
   // With one VIP, the kubelets could not start the database's pods.
   await balancers.use(plan.variant === 'one-vip' ? settingsOf('files') : settings)
   for (const name of cluster.members) await cluster.waitForApi(name)
-  await waitFor('the Nodes', () => cluster.kubectl('wait nodes --all --for condition=Ready', OBSERVER))
+  await moveControllers(cluster, plan.leader)
+  // A restart clears the connections and the retry delays that the previous case has left.
+  for (const name of ALL_WORKERS) cluster.hosts[name].powerOff()
+  await cluster.kubectl('-n cnpg-system delete pods,leases --all --force', OBSERVER)
+  await powerOnNodes(cluster)
+  await chooseApiServer(cluster, ALL_WORKERS, plan.otherApi)
   await applySettings(cluster, settings)
-  const database = new Database(cluster, postgresFolder, settings.database)
-  await database.create()
+  await replacePods(cluster)
+  await moveOperator(cluster, plan.operator)
+  await chooseApiServer(cluster, WORKERS.A, plan.primaryApi)
+  await createDatabase(cluster, settings)
   await balancers.use(settings)
-  await waitForProxies(cluster, database)
-  await moveEtcdLeader(cluster, CONTROL_PLANES[plan.etcdLeader])
-
-  const watching = new AbortController()
-  try {
-    const observer = new Observer(cluster, watching.signal)
-    const probe = new LivenessProbe(database)
-    await probe.connect(cluster.hosts[CONTROL_PLANES[plan.probedApi ?? 'A']], watching.signal)
-    await waitFor('a healthy shop', () => observer.hasBeenHealthy(HEALTHY_MS))
-    return await observeFailure({ cluster, database, observer, probe }, plan)
-  } finally {
-    watching.abort()
-    cluster.network.repair()
-    await database.remove()
-  }
+  await moveEtcdLeader(cluster, plan.leader)
 }
 
-/** A kube-proxy can lag after the previous case. Once it routes to the new primary, it has the earlier changes too. */
-async function waitForProxies(cluster: Cluster, { primary }: Database): Promise<void> {
-  const address = await cluster.kubectl(`get pod ${primary.pod} -o jsonpath={.status.podIP}`, OBSERVER)
-  for (const name of Object.values(WORKERS).flat())
-    await waitFor(`kube-proxy on ${name}`, async () =>
-      (await cluster.hosts[name].run('nft list table ip kube-proxy')).includes(`dnat to ${address}:5432`),
-    )
-}
-
-interface Trial {
-  readonly cluster: Cluster
-  readonly database: Database
-  readonly observer: Observer
-  readonly probe: LivenessProbe
-}
-
-async function observeFailure({ cluster, database, observer, probe }: Trial, plan: Case): Promise<Outcome> {
+async function observeFailure(trial: Trial): Promise<Omit<Outcome, 'switchover'>> {
+  const { cluster, observer, plan } = trial
   const leadersBefore = await readLeaders(cluster)
-  const hostsAt = (...sites: Site[]) => sites.flatMap(hostsOf).map(name => cluster.hosts[name])
-  if (plan.failure === 'database') await Promise.all(database.instances.map(each => database.stop(each, 'immediate')))
-  else cluster.network.cut(hostsAt('A'), plan.failure === 'link' ? hostsAt('B') : hostsAt('B', 'C'))
+  const instances = await readInstances(cluster)
+  await chooseApiServer(cluster, ALL_WORKERS, null)
+  const idleBefore = idleMs()
   const period = { start: Date.now(), end: Date.now() + 1_000 * plan.seconds }
-
-  const signal = AbortSignal.timeout(period.end - period.start)
-  const untilEnd = <T>(task: Promise<T>) => task.catch(error => (signal.aborted ? null : Promise.reject(error)))
-  const promote = async () => {
-    const { host } = await failOver(cluster, database, signal)
-    return { at: secondsInto(period, Date.now()), site: siteOf(host.name) }
-  }
-  const [promotion] = await Promise.all([
-    untilEnd(promote()),
-    untilEnd(probe.run(signal)),
-    sleep(period.end - period.start + LAST_REQUESTS_MS),
-  ])
-  const { mostFailuresInARow, stoppedAt } = probe
-  const isDatabaseDown = plan.failure === 'database' || (stoppedAt !== null && promotion === null)
+  await Promise.all([causeFailure(trial), sleep(period.end - period.start + LAST_REQUESTS_MS)])
+  const idleShare = (idleMs() - idleBefore) / (Date.now() - period.start)
   return {
+    machine: { cores: cpus().length, idlePercent: Math.round(100 * idleShare) },
+    instances,
     leadersBefore,
     leadersAfter: await readLeaders(cluster),
     ...observer.summarize(period),
-    liveness: { mostFailuresInARow, stoppedAt: stoppedAt === null ? null : secondsInto(period, stoppedAt) },
-    promotion,
-    lost: isDatabaseDown ? null : await countLost(database, observer, period),
+    ...observer.summarizePrimary(period),
+    // A primary that does not answer is a result too.
+    lost: await readPurchases(cluster).then(
+      kept => observer.countLost(kept, period),
+      () => null,
+    ),
   }
 }
 
-async function countLost(database: Database, observer: Observer, period: Period): Promise<Outcome['lost']> {
-  const confirmed = observer.requests.filter(({ target, isServed }) => isServed && target.startsWith('buy'))
-  const kept = new Set((await database.query(database.primary, 'SELECT id FROM purchases')).split('\n'))
-  const lostAt = confirmed.filter(({ id }) => !kept.has(id)).map(({ at }) => secondsInto(period, at))
-  return { count: lostAt.length, of: confirmed.length, last: lostAt.length > 0 ? Math.max(...lostAt) : null }
+async function causeFailure(trial: Trial): Promise<unknown> {
+  const { cluster, plan } = trial
+  const hostsAt = (...sites: Site[]) => sites.flatMap(hostsOf).map(name => cluster.hosts[name])
+  if (plan.failure === 'database-down') return stopDatabase(cluster)
+  if (plan.failure === 'link') return cluster.network.cut(hostsAt('A'), hostsAt('B'))
+  if (plan.failure === 'a-cut-off') return cluster.network.cut(hostsAt('A'), hostsAt('B', 'C'))
+  for (const host of hostsAt(plan.failure === 'b-off' ? 'B' : 'A')) host.powerOff()
+  if (plan.failure === 'a-restarts') return sleep(1_000 * RESTART_SECONDS).then(() => repair(trial))
 }
 
-async function readMembers(cluster: Cluster) {
-  const rows = (await cluster.etcdctl(OBSERVER.server, 'member list')).split('\n').map(row => row.split(', '))
-  return rows.map(([id, , name, , clientUrl]) => ({ id, name, clientUrl }))
+async function repair({ cluster, balancers, observer, plan }: Trial): Promise<void> {
+  cluster.network.repair()
+  await balancers.use(settingsOf(plan.variant === 'one-vip' ? 'files' : plan.variant))
+  observer.followVips()
+  await powerOnNodes(cluster)
 }
 
-async function moveEtcdLeader(cluster: Cluster, name: string): Promise<void> {
-  const members = await readMembers(cluster)
-  const endpoints = members.map(({ clientUrl }) => clientUrl).join()
-  const { id } = members.find(member => member.name === name)!
-  await waitFor(`${name} to lead etcd`, () => cluster.etcdctl(name, `--endpoints ${endpoints} move-leader ${id}`))
+/** Follows the header of base-trois-zones.yaml: reads the status until A's instance has caught up, then promotes it. */
+async function bringPrimaryBack(trial: Trial): Promise<Outcome['switchover']> {
+  const { cluster, observer } = trial
+  const [statusCommand, promoteCommand] = settingsOf('files').switchover.split('\n')
+  await waitForStatus(cluster, 'cluster base', 'readyInstances', 3)
+  await waitForShop(trial)
+  // The status also asks a kubelet for the size of the volume, which a scripted one cannot give.
+  const readStatus = () => cluster.hosts.lb.run(`${statusCommand} || true`)
+  const hasCaughtUp = new RegExp(`^${FIRST_PRIMARY} .* streaming `, 'm')
+  await waitFor('the old primary to catch up', async () => hasCaughtUp.test(await readStatus()))
+  const start = Date.now()
+  await cluster.hosts.lb.run(promoteCommand)
+  await waitForStatus(cluster, 'cluster base', 'currentPrimary', FIRST_PRIMARY)
+  await waitForShop(trial)
+  const period = { start, end: Date.now() - LAST_REQUESTS_MS }
+  return {
+    lastFailure: observer.summarize(period).requests.buyVip.lastFailure,
+    lost: observer.countLost(await readPurchases(cluster), period).buy.count,
+  }
 }
 
-async function readLeaders(cluster: Cluster): Promise<Leaders> {
-  const status = await cluster.etcdctl(OBSERVER.server, 'endpoint status -w json')
-  // Identifiers are too large for JSON.parse.
-  const leaderId = BigInt(/"leader":(\d+)/.exec(status)![1])
-  const leader = (await readMembers(cluster)).find(({ id }) => BigInt(`0x${id}`) === leaderId)!
-  const lease = '-n kube-system get lease kube-controller-manager -o jsonpath={.spec.holderIdentity}'
-  const [holder] = (await cluster.kubectl(lease, OBSERVER)).split('_')
-  return { etcd: siteOf(leader.name), controllers: siteOf(holder) }
-}
+/** Since the machine started, on average over its cores. */
+const idleMs = () => cpus().reduce((sum, { times }) => sum + times.idle, 0) / cpus().length
+
+const waitForShop = ({ observer }: Trial) => waitFor('a healthy shop', () => observer.hasBeenHealthy(HEALTHY_MS))
+
+const readPurchases = async (cluster: Cluster) =>
+  new Set((await queryPrimary(cluster, 'SELECT id FROM purchases')).split('\n'))

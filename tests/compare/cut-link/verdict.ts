@@ -1,4 +1,5 @@
 /** What the talk and the files of `public/reglages` claim about each case. */
+import { RESTART_SECONDS } from './cases.ts'
 import { CONTROL_PLANES } from './layout.ts'
 import type { Recording, Span, Tally } from './outcome.ts'
 
@@ -16,12 +17,39 @@ const isAboutHalf = (share: number) => share >= 0.3 && share <= 0.7
 
 const isNearlyAllServed = ({ failed, sent }: Tally) => failed <= sent / 100
 
+const losesNothing = ({ lost }: Recording) => lost?.buy.count === 0
+const losesPurchases = ({ lost }: Recording) => (lost?.buy.count ?? 0) > 0
+
+/** Whether purchases through the VIP fail, then succeed for good from some time between these two. */
+function resumesBetween({ requests: { buyVip } }: Recording, earliest: number, latest: number): boolean {
+  const { lastFailure, finalShare } = buyVip
+  return finalShare === 0 && lastFailure !== null && earliest <= lastFailure && lastFailure <= latest
+}
+
+const keptPrimaryClaims = (recording: Recording): Claims => ({
+  '99 % of the purchases that enter by A succeed': isNearlyAllServed(recording.requests.buyA),
+  'no replica is promoted': recording.promotion === null,
+  'only the side of the primary keeps the shop’s VIP': holdersAtEnd(recording.vips.shop) === 'A',
+  'purchases through the VIP succeed in the end': recording.requests.buyVip.finalShare === 0,
+  'no confirmed purchase is lost': losesNothing(recording),
+})
+
+function failoverClaims(recording: Recording): Claims {
+  const { promotion, vips, switchover } = recording
+  return {
+    'a replica is promoted': promotion !== null,
+    'only B holds the VIPs': holdersAtEnd(vips.api) === 'B' && holdersAtEnd(vips.shop) === 'B',
+    'purchases resume after about two minutes': resumesBetween(recording, 60, 150),
+    'no confirmed purchase is lost': losesNothing(recording),
+    'the printed command brings the primary back, and loses nothing': switchover?.lost === 0,
+  }
+}
+
 function linkClaims(recording: Recording): Claims {
-  const { plan, leadersAfter, notReady, vips, requests, liveness, lost } = recording
-  if (plan.variant === 'default-probe') return { 'the probe stops a healthy primary': liveness.stoppedAt !== null }
-  const leaderless = { A: 'm2', B: 'm1', C: undefined }[plan.etcdLeader]
+  const { plan, leadersAfter, notReady, vips, requests, liveness, promotion } = recording
+  const leaderless = { A: 'm2', B: 'm1', C: undefined }[plan.leader]
   const common = {
-    'etcd keeps its leader': leadersAfter.etcd === plan.etcdLeader,
+    'etcd keeps its leader': leadersAfter.etcd === plan.leader,
     'only the control plane that lost the leader is NotReady': Object.values(CONTROL_PLANES).every(
       node => lastsToEnd(notReady[node]) === (node === leaderless),
     ),
@@ -33,11 +61,7 @@ function linkClaims(recording: Recording): Claims {
       'every worker stays Ready': workersNotReady(recording).length === 0,
       '99 % of pages are served on each side': [requests.pageA, requests.pageB].every(isNearlyAllServed),
       '99 % of names are resolved': isNearlyAllServed(requests.lookup),
-      'the probe fails for a while, and lets the primary run':
-        liveness.mostFailuresInARow > 0 && liveness.stoppedAt === null,
-      'only the side of the primary keeps the shop’s VIP': holdersAtEnd(vips.shop) === 'A',
-      'purchases through the VIP succeed in the end': requests.buyVip.finalShare === 0,
-      'no confirmed purchase is lost': lost?.count === 0,
+      ...keptPrimaryClaims(recording),
     }
   // A worker that stays on the leaderless API server takes its pods out of the Service, which changes the shares.
   const arePodsReady = !workersNotReady(recording).some(node => /^[ab][12]$/.test(node))
@@ -48,26 +72,57 @@ function linkClaims(recording: Recording): Claims {
     'over a fifth of the lookups fail': requests.lookup.failed > requests.lookup.sent / 5,
     'pages still fail in the end': requests.pageA.finalShare + requests.pageB.finalShare > 0,
     'half of the Service’s connections fail': !arePodsReady || isAboutHalf(requests.service.finalShare),
+    ...(plan.primaryApi === 'B' && {
+      'a healthy primary stops, and is replaced': liveness.stoppedAt !== null && promotion !== null,
+      'confirmed purchases are lost': losesPurchases(recording),
+    }),
   }
 }
 
-function cutOffClaims({ plan, leadersAfter, vips, requests, liveness, promotion, lost }: Recording): Claims {
+function cutOffClaims(recording: Recording): Claims {
+  const { plan, leadersAfter, vips, liveness, promotion, lost } = recording
   const common = {
     'etcd elects another leader': leadersAfter.etcd !== 'A',
     'a replica is promoted': promotion !== null,
-    'the probe stops the old primary': liveness.stoppedAt !== null,
   }
   if (plan.variant === 'files')
     return {
       ...common,
-      'only B holds the VIPs': holdersAtEnd(vips.api) === 'B' && holdersAtEnd(vips.shop) === 'B',
-      'purchases through the VIP succeed in the end': requests.buyVip.finalShare === 0,
-      'no confirmed purchase is lost': lost?.count === 0,
+      ...failoverClaims(recording),
+      'a client that cancels its COMMIT loses writes': (lost?.cancel.count ?? 0) > 0,
+      'it loses none if it reads the warning': lost !== null && lost.readWarning.of > 0 && lost.readWarning.count === 0,
     }
   return {
     ...common,
+    'the probe stops the old primary': liveness.stoppedAt !== null,
     'A keeps the shop’s VIP': holdersAtEnd(vips.shop) === 'AB',
-    'confirmed purchases are lost': (lost?.count ?? 0) > 0,
+    'confirmed purchases are lost': losesPurchases(recording),
+    'open sessions write for three more minutes': (lost?.buy.last ?? 0) > (liveness.stoppedAt ?? 0) + 170,
+  }
+}
+
+function primaryOffClaims(recording: Recording): Claims {
+  if (recording.plan.variant === 'files') return failoverClaims(recording)
+  return { 'purchases resume after about seven minutes': resumesBetween(recording, 360, 450) }
+}
+
+function restartClaims(recording: Recording): Claims {
+  const { plan, promotion } = recording
+  if (plan.variant === 'defaults')
+    return { 'the replica is promoted before A is back': promotion !== null && promotion.at < RESTART_SECONDS }
+  return {
+    'no replica is promoted': promotion === null,
+    'purchases resume within a minute of A’s return': resumesBetween(recording, RESTART_SECONDS, RESTART_SECONDS + 60),
+    'no confirmed purchase is lost': losesNothing(recording),
+  }
+}
+
+function replicaOffClaims(recording: Recording): Claims {
+  if (recording.plan.variant === 'files') return keptPrimaryClaims(recording)
+  return {
+    'a healthy primary stops': recording.liveness.stoppedAt !== null,
+    'the last purchases fail when it restarts': resumesBetween(recording, 200, 250),
+    'no confirmed purchase is lost': losesNothing(recording),
   }
 }
 
@@ -81,11 +136,18 @@ function databaseClaims(recording: Recording): Claims {
   return {
     'A keeps the API’s VIP': holdersAtEnd(vips.api) === 'A',
     'every worker stays Ready': workersNotReady(recording).length === 0,
-    'the shop’s VIP is released only without weight': holdersAtEnd(vips.shop) === (plan.variant === 'files' ? '' : 'A'),
+    'nobody holds the shop’s VIP': holdersAtEnd(vips.shop) === '',
   }
 }
 
 export function brokenClaims(recording: Recording): string[] {
-  const claimsOf = { 'link': linkClaims, 'a-cut-off': cutOffClaims, 'database': databaseClaims }[recording.plan.failure]
+  const claimsOf = {
+    'link': linkClaims,
+    'a-cut-off': cutOffClaims,
+    'a-off': primaryOffClaims,
+    'a-restarts': restartClaims,
+    'b-off': replicaOffClaims,
+    'database-down': databaseClaims,
+  }[recording.plan.failure]
   return Object.entries(claimsOf(recording)).flatMap(([claim, holds]) => (holds ? [] : [claim]))
 }
