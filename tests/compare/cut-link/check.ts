@@ -5,6 +5,7 @@ import { Cluster } from '../kubeadm/cluster.ts'
 import { Balancers } from './balancers.ts'
 import { CASES, type Case } from './cases.ts'
 import { differingFigures, isSimulated, realFigures, simulatedFigures, type Figures } from './compare.ts'
+import { installOperator } from './database.ts'
 import { ADDRESSES, API_ENDPOINT, CONTROL_PLANES } from './layout.ts'
 import { addNodes } from './nodes.ts'
 import { formatRecording, readRecording, writeRecording, type Recording } from './outcome.ts'
@@ -55,10 +56,11 @@ async function playAll(plans: readonly Case[], onRecording: (recording: Recordin
     await balancers.use(settingsOf('files'))
   }
   const ownEntryPoint = { endpoint: API_ENDPOINT, start }
-  console.log('Creating the cluster, which takes about three minutes.')
+  console.log('Creating the cluster, which takes about two minutes.')
   await Cluster.use({ initHost: CONTROL_PLANES.A, addresses: ADDRESSES, ownEntryPoint, extras }, async cluster => {
     await addNodes(cluster, postgresFolder)
-    await checkPlacement(cluster, manifest)
+    await installOperator(cluster, manifest, versions.postgresql)
+    await checkPlacement(cluster)
     for (const plan of plans) {
       console.log(`${plan.name}: running, with a failure of ${plan.seconds} s.`)
       const settingsHash = hashOf(plan.variant)

@@ -6,6 +6,14 @@ import { databaseSpecOf, type Settings } from './settings.ts'
 
 const OWNED = '-l cnpg.io/cluster=base'
 
+/** The operator reads PostgreSQL's version from the name of an image, and its default may not be the one that runs. */
+export async function installOperator(cluster: Cluster, manifest: string, postgresVersion: string): Promise<void> {
+  cluster.hosts.lb.write('/root/operator.yaml', manifest)
+  await cluster.kubectl('apply --server-side -f operator.yaml', OBSERVER)
+  const image = `--from-literal POSTGRES_IMAGE_NAME=registre.example/cloudnative-pg/postgresql:${postgresVersion}`
+  await cluster.kubectl(`-n cnpg-system create configmap cnpg-controller-manager-config ${image}`, OBSERVER)
+}
+
 export async function createDatabase(cluster: Cluster, settings: Settings): Promise<void> {
   const { instances, storage } = databaseSpecOf(settings)
   const apply = (input: object) => cluster.kubectl('apply -f -', { ...OBSERVER, input })

@@ -33,7 +33,7 @@ export async function replacePods(cluster: Cluster): Promise<void> {
   await waitForSites(cluster, 'app=boutique', 'AABB')
 }
 
-export async function checkPlacement(cluster: Cluster, operatorManifest: string): Promise<void> {
+export async function checkPlacement(cluster: Cluster): Promise<void> {
   const kubectl = (args: string) => cluster.kubectl(args, OBSERVER)
   const setCordonOfB = async (verb: 'cordon' | 'uncordon') => {
     await kubectl(`${verb} ${WORKERS.B.join(' ')}`)
@@ -44,8 +44,6 @@ export async function checkPlacement(cluster: Cluster, operatorManifest: string)
   }
   await waitFor('the Nodes', () => kubectl('wait nodes --all --for condition=Ready'))
   await setCordonOfB('uncordon')
-  cluster.hosts.lb.write('/root/operator.yaml', operatorManifest)
-  await kubectl('apply --server-side -f operator.yaml')
   await applySettings(cluster, settingsOf('files'))
   await waitForSites(cluster, 'k8s-app=kube-dns', 'AB')
   await waitForSites(cluster, 'app.kubernetes.io/name=cloudnative-pg', 'AB')

@@ -32,7 +32,13 @@ export interface Volume {
 }
 
 export interface PodObject {
-  readonly metadata: { name: string; namespace: string; uid: string; deletionGracePeriodSeconds?: number }
+  readonly metadata: {
+    name: string
+    namespace: string
+    uid: string
+    annotations?: Record<string, string>
+    deletionGracePeriodSeconds?: number
+  }
   readonly spec: {
     nodeName: string
     serviceAccountName: string

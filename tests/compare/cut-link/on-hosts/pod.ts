@@ -21,6 +21,7 @@ export class Pod {
   private readonly stopping = new AbortController()
   /** The latest run, of an init container or of the main one. */
   private container: Container | null = null
+  private readonly finishedInitContainers: object[] = []
   private phase: string
   private restartCount = 0
   private reportedStatus = ''
@@ -73,6 +74,7 @@ export class Pod {
       phase,
       podIP: address,
       podIPs: [{ ip: address }, { $patch: 'replace' }],
+      initContainerStatuses: [...this.finishedInitContainers],
       containerStatuses: [{ name, image, ready, started, restartCount, state }],
     }
   }
@@ -89,7 +91,12 @@ export class Pod {
     const start = (spec: ContainerSpec) => (this.container = new Container(sandbox.spawn(spec), this.address))
     await this.repeatUntil(() => sandbox.prepare(this.address).then(() => true))
     for (const spec of initContainers)
-      await this.repeatUntil(() => start(spec).ended.then(() => this.container!.exitCode === 0))
+      await this.repeatUntil(async () => {
+        await start(spec).ended
+        const { exitCode } = this.container!
+        if (exitCode === 0) this.finishedInitContainers.push({ name: spec.name, state: { terminated: { exitCode } } })
+        return exitCode === 0
+      })
     await this.repeatUntil(async attempt => {
       const container = start(containers[0])
       this.phase = 'Running'

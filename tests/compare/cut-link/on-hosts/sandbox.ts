@@ -7,15 +7,18 @@ import { addressOf, API_SERVICE_ADDRESS, VOLUMES_FOLDER } from '../layout.ts'
 import { send } from './api.ts'
 import type { ContainerSpec, PodObject, Variable, Volume } from './objects.ts'
 
+const ENVIRONMENT = {
+  PATH: process.env.PATH!,
+  KUBERNETES_SERVICE_HOST: API_SERVICE_ADDRESS,
+  KUBERNETES_SERVICE_PORT: '443',
+}
+
 export class Sandbox {
   private readonly pod: PodObject
   private readonly folder: string
   private readonly userId: number
-  private readonly environment: Record<string, string> = {
-    PATH: process.env.PATH!,
-    KUBERNETES_SERVICE_HOST: API_SERVICE_ADDRESS,
-    KUBERNETES_SERVICE_PORT: '443',
-  }
+  /** By container. */
+  private readonly environments: Record<string, Record<string, string>> = {}
   private network: Namespaces | null = null
 
   constructor(pod: PodObject) {
@@ -26,14 +29,17 @@ export class Sandbox {
 
   /** Needs the API. After a failure, it can be called again. */
   async prepare(address: string): Promise<void> {
-    const { volumes, containers, nodeName } = this.pod.spec
+    const { volumes, initContainers = [], containers, nodeName } = this.pod.spec
     for (const volume of volumes) {
       mkdirSync(this.folderOf(volume), { recursive: true })
       chownSync(this.folderOf(volume), this.userId, this.userId)
       if (volume.name.startsWith('kube-api-access')) await this.writeCredentials(this.folderOf(volume))
     }
     await this.writeSecrets()
-    for (const variable of containers[0].env ?? []) this.environment[variable.name] = await this.readValue(variable)
+    for (const { name, env = [] } of [...initContainers, ...containers]) {
+      this.environments[name] = { ...ENVIRONMENT }
+      for (const variable of env) this.environments[name][variable.name] = await this.readValue(variable)
+    }
     this.network = await Namespaces.create(['--net'], 'ip link set lo up')
     const { pid } = this.network
     const script = `ip link add pod${pid} up type veth peer name eth0 netns ${pid}
@@ -54,7 +60,8 @@ export class Sandbox {
   }
 
   /** The container's command is the only child of the returned process, and has PID 1 in its own namespace. */
-  spawn({ command, args = [], volumeMounts }: ContainerSpec): ChildProcess {
+  spawn(container: ContainerSpec): ChildProcess {
+    const { command, args = [], volumeMounts } = container
     const { metadata, spec } = this.pod
     const mounts = volumeMounts
       .toSorted((a, b) => a.mountPath.length - b.mountPath.length)
@@ -67,7 +74,8 @@ export class Sandbox {
     // The worker's mounts are already private, and unshare cannot change them in a chroot.
     const flags = ['--uts', '--ipc', '--pid', '--fork', '--mount-proc', '--propagation=unchanged']
     const line = [`--target=${this.network!.pid}`, '--net', 'unshare', ...flags, 'sh', '-ec', script, 'sh']
-    return spawn('nsenter', [...line, ...command, ...args], { cwd: '/', env: this.environment, stdio: 'inherit' })
+    const env = this.environments[container.name]
+    return spawn('nsenter', [...line, ...command, ...args], { cwd: '/', env, stdio: 'inherit' })
   }
 
   remove(): void {
@@ -95,6 +103,8 @@ export class Sandbox {
     const { fieldRef, secretKeyRef } = valueFrom
     if (secretKeyRef) return atob((await this.readSecret(secretKeyRef.name))[secretKeyRef.key])
     if (fieldRef?.fieldPath === 'metadata.namespace') return this.pod.metadata.namespace
+    const annotation = /^metadata\.annotations\['(.*)'\]$/.exec(fieldRef?.fieldPath ?? '')?.[1]
+    if (annotation) return this.pod.metadata.annotations?.[annotation] ?? ''
     throw new Error(`The scripted kubelet cannot set ${name} from ${JSON.stringify(valueFrom)}.`)
   }
 
