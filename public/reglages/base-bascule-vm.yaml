@@ -3,8 +3,9 @@
 # Il faut : un stockage étiré avec son témoin, et un exemplaire de l’opérateur par site
 #   (la commande est dans base-trois-zones.yaml).
 # À adapter : la classe de stockage, la taille et failoverDelay.
-# Essayé : ce fichier sur CloudNativePG 1.30.0, avec des scripts à la place des kubelets. Le nœud
-#   du primaire revenait après 120 s : aucune perte en trois essais, et de 134 à 205 s d’arrêt.
+# Essayé : ce fichier, avec boutique.yaml, haproxy.cfg et keepalived.conf, sur CloudNativePG 1.30.0.
+#   Le site du primaire était éteint, puis rallumé sur place après 120 s : ni bascule ni perte,
+#   et 169 s d’arrêt. Le cluster avait trois zones, et des scripts à la place des kubelets.
 #   Le plafond de WAL n’a été atteint que sur PostgreSQL 15, sans l’opérateur.
 # Seulement lu : la documentation de VMware. Ni l’hyperviseur ni le plugin de sauvegarde n’ont tourné.
 #
@@ -37,11 +38,11 @@ spec:
   # à un seul API server, et met 45 s à en changer si celui-ci disparaît avec le réplica.
   # Avec les 30 s par défaut, un primaire sain redémarrerait.
   # Limite : un primaire coupé du réseau, mais pas de son stockage, écrit seul pendant ce délai.
-  # En 1.31 (notes de la rc1), ce délai dépend de primaryLease, et non plus de cette sonde :
-  # refaites l’essai du lien coupé avant de mettre à jour.
+  # En 1.31, ce réglage ne protège plus le primaire : avant de mettre à jour, lisez
+  # l’avertissement de base-trois-zones.yaml.
   livenessProbeTimeout: 150
   # Ensuite, un primaire 1.30 garde encore ses sessions ouvertes pendant 180 s.
-  # La correction est annoncée pour la 1.31 ; d’ici là, 0 les ferme dès son arrêt.
+  # Avec 0, il les ferme dès son arrêt. C’est la valeur par défaut à partir de la 1.31.
   smartShutdownTimeout: 0
   postgresql:
     parameters:

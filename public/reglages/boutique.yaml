@@ -5,8 +5,9 @@
 #   s’il y en a (les commandes de base-trois-zones.yaml), puis les deux commandes ci-dessous.
 #   Dans l’ordre inverse, CoreDNS peut se placer sur C, et le taint ne l’en déloge pas.
 # À adapter : l’image et les ports.
-# Essayé : ce fichier et ses commandes, lien coupé, avec Kubernetes 1.34.3, son kube-proxy
-#   et CoreDNS 1.8.4. Des scripts tenaient lieu de kubelets : preStop n’a donc pas été exécuté.
+# Essayé : ce fichier et ses commandes, avec Kubernetes 1.34.3, son kube-proxy, CoreDNS 1.8.4
+#   et CloudNativePG 1.30.0 : site éteint, lien coupé, A coupé de tout. Des scripts tenaient lieu
+#   de boutique et de kubelets : ni readinessProbe ni preStop n’ont donc été exécutés.
 # Seulement lu : ce qui concerne les ingress et « kubeadm upgrade ».
 #
 # La boutique trouve sa base par son nom : le DNS du cluster doit donc lui aussi rester dans la zone.

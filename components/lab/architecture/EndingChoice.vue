@@ -51,7 +51,7 @@ const doesPrimaryStop = computed(
   </div>
   <p v-if="doesPrimaryStop">
     Privé à la fois de cet API server et de son réplica, le primaire se croit coupé de tout, et s’arrête. Le réglage
-    <code>livenessProbeTimeout</code> de nos fichiers l’évite, sur deux sites aussi.
+    <code>livenessProbeTimeout</code> de nos fichiers l’évite en CloudNativePG 1.30, sur deux sites aussi.
   </p>
 </template>
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { COMPARED } from '../../../sim/ui/architecture.ts'
 import type { Failure, Outcome } from '../../../sim/ui/catalogue.ts'
 import { MINUTE, SECOND } from '../../../sim/ui/numbers.ts'
-import { outcomeLines, sideEffectText, summaryText, thirdSiteText } from './wording.ts'
+import { outcomeLines, realTrialText, sideEffectText, summaryText, thirdSiteText } from './wording.ts'
 
 const UNHARMED: Outcome = { api: 0, shop: 0, lost: 0, losesLag: false, databaseLoss: 'none', manual: false, phases: [] }
 const STUCK = { ...UNHARMED, shop: null, manual: true }
@@ -55,4 +55,13 @@ it('says that nobody is woken only once every failure shows it, and repeats no c
   expect(summaryWith(STUCK)).toBe('')
   expect(summaryWith({ ...UNHARMED, otherEndings: { router: STUCK } })).toBe('')
   expect(summaryWith(undefined)).not.toContain('Aucune')
+})
+
+it('warns of CloudNativePG 1.31 for the failures in which it stopped a synchronous primary', () => {
+  const architecture = { ...Object.values(COMPARED)[0], remedies: ['sameZone', 'synchronous', 'releaseVip'] as const }
+  const failures: Failure[] = ['lostA', 'lostB', 'lostC', 'linkCut']
+  expect(failures.filter(failure => realTrialText(architecture, failure).includes('1.31'))).toEqual([
+    'lostB',
+    'linkCut',
+  ])
 })
