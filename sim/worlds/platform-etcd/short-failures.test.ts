@@ -99,9 +99,13 @@ describe('an old primary that returns', () => {
     return run
   }
 
-  it('is replaced at once if it has begun to shut down', () => {
+  // The real one took its Lease again when it found an API server during its shutdown.
+  it('finishes a shutdown that has begun, and is replaced only then', () => {
     const run = isolateAUntil(70)
     expect(run.events('failover-started')[0].at).toBeLessThan(80)
+    expect(run.view().managedDatabase).toMatchObject({ primaries: ['db-0'], stopping: ['db-0'] })
+    run.at(300)
+    expect(run.events('primary-changed')[0].at).toBeGreaterThanOrEqual(run.events('primary-isolated')[0].at + 180)
     expect(run.view()).toMatchObject({ primary: 'db-1', service: { failed: 0 } })
   })
 
