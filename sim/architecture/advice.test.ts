@@ -86,9 +86,12 @@ describe('the causes', () => {
   })
 })
 
-it('finds that the loss depends on which pod of the operator leads', async () => {
+it('finds that the loss depends on which pod of the operator leads, and on the primary’s connection', async () => {
   const outcome = await measure({ ...thirdZone, entryPoint: 'dns', entrySite: 'B', remedies: ['sameZone'] }, 'linkCut')
-  expect(decidingChancesOf(outcome)).toEqual(['operator'])
+  expect(decidingChancesOf(outcome)).toEqual(['operator', 'connection'])
+  // A primary that has begun to shut down delays its successor, and sells meanwhile.
+  const endings: Ending[] = ['usual', 'operator', 'operatorAndConnection']
+  expect(endings.map(ending => outcomeIn(outcome, ending).databaseLoss)).toEqual(['writes', 'lag', 'writes'])
 })
 
 describe('a cure', () => {
