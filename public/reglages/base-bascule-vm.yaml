@@ -5,7 +5,8 @@
 # À adapter : la classe de stockage, la taille et failoverDelay.
 # Essayé : ce fichier, avec boutique.yaml, haproxy.cfg et keepalived.conf, sur CloudNativePG 1.30.0.
 #   Le site du primaire était éteint, puis rallumé sur place après 120 s : ni bascule ni perte,
-#   et 169 s d’arrêt. Le cluster avait trois zones, et des scripts à la place des kubelets.
+#   avec 147 et 169 s d’arrêt en deux essais. Le cluster avait trois zones, et des scripts
+#   à la place des kubelets.
 #   Le plafond de WAL n’a été atteint que sur PostgreSQL 15, sans l’opérateur.
 # Seulement lu : la documentation de VMware. Ni l’hyperviseur ni le plugin de sauvegarde n’ont tourné.
 #
