@@ -14,9 +14,10 @@
 #   CloudNativePG 1.30.0, PostgreSQL 18.6 et Kubernetes 1.34.3 : A éteint, B éteint, lien coupé,
 #   A coupé de tout, COMMIT annulé, retour du primaire. Des scripts tenaient lieu de kubelets.
 #   Le plafond de WAL n’a été atteint que sur PostgreSQL 15, sans l’opérateur.
-# Attention : en 1.31, livenessProbeTimeout ne protège plus le primaire. Dans deux essais de la
-#   1.31.0, lien coupé puis B éteint, il s’est arrêté : près d’une minute sans vente, mais aucune
-#   perte. Lien coupé, C l’a remplacé. En copie asynchrone, une telle bascule perdrait des achats.
+# Attention : en 1.31, livenessProbeTimeout ne protège plus le primaire. Nous avons fait deux
+#   essais de la 1.31.0, l’un en coupant le lien, l’autre en éteignant B. Chaque fois, le primaire
+#   s’est arrêté : près d’une minute sans vente, mais aucune perte. Lien coupé, C l’a remplacé.
+#   En copie asynchrone, une telle bascule perdrait des achats.
 # Seulement lu : ce qui concerne le plugin de sauvegarde.
 #
 # C ne porte plus seulement une voix : il lui faut un worker, un disque, et toutes vos données.
