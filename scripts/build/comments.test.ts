@@ -58,6 +58,7 @@ const ROW = '| c |'
 const BLOCKS = [
   ...[...LISTS, TABLE, 'Texte', 'Lancez `a | b`', '# Titre', 'Titre\n===', '---', '> a', '![a](b.png)', '<b>a</b> b'],
   ...['```xml\n<!-- a -->\n```', '<div>\na\n</div>', '<Picture />', '<v-clicks>\n\n- a\n\n</v-clicks>', '[a]: /b'],
+  '    code',
 ]
 const slidevParser = createMarkdownExit({ html: true }).use(markdown => componentPlugin(markdown as never))
 const structureOf = (markdown: string) => slidevParser.render(markdown).replaceAll(/<!--[^]*?-->|\s/g, '')
@@ -67,7 +68,8 @@ it.each(['\n<!-- x -->\n', '\n<!--\n- x\n-->\n<!-- x -->\n', '\n\n<!-- x -->\n',
   gap => {
     for (const first of BLOCKS)
       for (const second of [...BLOCKS, ROW]) {
-        const goesOn = (LISTS.includes(first) && LISTS.includes(second)) || (first === TABLE && second === ROW)
+        const belongsInList = LISTS.includes(second) || second.startsWith(' ')
+        const goesOn = (LISTS.includes(first) && belongsInList) || (first === TABLE && second === ROW)
         const expected = first + (goesOn ? gap.replaceAll(/<!--[^]*?-->\n/g, '') : gap) + second
         const cleaned = withoutComments(first + gap + second)
         expect(cleaned).not.toContain(' x')

@@ -102,7 +102,10 @@ function joinAround(before: string, after: string, { isHtml }: { isHtml: boolean
   const html = render(before + PROBE_COMMENT + after)
   // In a Magic Move block, the parser sees the comment as code.
   if (!html.includes(PROBE_COMMENT) || continuesListOrTable(html, above, below)) return joined
-  return [html.replace(PROBE_COMMENT, ''), render(separated)].includes(render(joined)) ? joined : separated
+  const expected = html.replace(PROBE_COMMENT, '')
+  // An empty line does not end a block of indented code.
+  if (html.includes(`</pre>${PROBE_COMMENT}<pre>`) && render(separated) !== expected) return `${before}<!---->${after}`
+  return [expected, render(separated)].includes(render(joined)) ? joined : separated
 }
 
 /** Without white space, for comparing structures. */
