@@ -3,7 +3,7 @@
 import InlineIcon from '../InlineIcon.vue'
 import { inkOf } from '../../../core/drawing/tones.ts'
 import { MANUAL } from './failure-cells.ts'
-import type { SheetRow } from './sheet-rows.ts'
+import { SHEET_FAILURES, type SheetRow } from './sheet-rows.ts'
 
 const { rows } = defineProps<{
   rows: readonly SheetRow[]
@@ -13,25 +13,19 @@ const { rows } = defineProps<{
 
 const CLAUSES = { lostA: 'si A s’éteint', linkCut: 'si le lien est coupé', isolatedA: 'si A est coupé de tout' }
 
-/** Architectures with the same cases share a line. */
-const namesByCases = new Map<string, string[]>()
-for (const { name, needsSettings } of rows.filter(row => row.needsSettings.length > 0)) {
-  const cases = needsSettings
-    .map(({ failure, losesData }) => CLAUSES[failure] + (losesData ? ' (écritures perdues)' : ''))
-    .join(', ou ')
-  namesByCases.set(cases, [...(namesByCases.get(cases) ?? []), name])
-}
+// All the architectures share one line: a second one would make a speaker's full sheet overflow.
+const cases = rows.flatMap(row => row.needsSettings)
+const clauses = SHEET_FAILURES.filter(each => cases.some(({ failure }) => failure === each)).map(each => CLAUSES[each])
+const loss = cases.some(({ losesData }) => losesData) ? 'Vous risquez aussi de perdre des écritures.' : ''
 </script>
 
 <template>
-  <div v-if="namesByCases.size > 0" class="without-settings">
+  <div v-if="cases.length > 0" class="without-settings">
     <b :style="{ color: inkOf(MANUAL.tone) }">
       <InlineIcon :name="MANUAL.icon" :tone="MANUAL.tone" /> Lignes encadrées&nbsp;: sans réglages, une coupure peut
       vous réveiller.
     </b>
-    <div v-for="[cases, names] in brief ? [] : namesByCases" :key="cases">
-      {{ namesByCases.size > 1 ? `${names.join(', ')}\u00A0: ${cases}` : `C’est le cas ${cases}` }}.
-    </div>
+    <div v-if="!brief">C’est le cas {{ clauses.join(', ou ') }}. {{ loss }}</div>
   </div>
 </template>
 
