@@ -53,7 +53,7 @@ export function runOperatorRound(state: PlatformState, kernel: Kernel, database:
 }
 
 /** A failover cannot hurry a primary that is already shutting down. It keeps its Lease while it reaches the API. */
-const isStoppingWithLease = (state: PlatformState, database: ManagedDatabase) =>
+export const isStoppingWithLease = (state: PlatformState, database: ManagedDatabase) =>
   runningPrimaries(state, database).some(
     ({ site, container }) =>
       container.stoppingSince >= 0 && isCurrentPrimary(state, database, container) && canReachApi(state, site),

@@ -14,6 +14,8 @@ interface Evidence {
   readonly writes: readonly (Write & { readonly text: string })[]
   /** By member: every write in its store's history. */
   readonly stores: Readonly<Record<string, readonly string[]>>
+  /** By member: the confirmed writes that its store has replaced, then removed from its history. */
+  readonly compacted: Readonly<Record<string, readonly string[]>>
   /** By member: the writes in the log on its disk, applied or not. */
   readonly logs: Readonly<Record<string, readonly string[]>>
 }
@@ -21,10 +23,12 @@ type EtcdMoment = Moment<EtcdView, Evidence>
 type EtcdProperty = Property<EtcdView, Evidence>
 
 function evidenceOf({ requests, members }: EtcdState): Evidence {
+  const writes = requests.flatMap(({ call, sentAt, outcome }) =>
+    call.kind === 'put' ? { text: `${call.key}=${call.value}`, sentAt, isConfirmed: outcome === Outcome.Ok } : [],
+  )
   return {
-    writes: requests.flatMap(({ call, sentAt, outcome }) =>
-      call.kind === 'put' ? { text: `${call.key}=${call.value}`, sentAt, isConfirmed: outcome === Outcome.Ok } : [],
-    ),
+    writes,
+    compacted: Object.fromEntries(members.map(member => [member.name, compactedWrites(member, confirmed(writes))])),
     stores: Object.fromEntries(members.map(member => [member.name, historyOf(member)])),
     logs: Object.fromEntries(members.map(({ name, wal }) => [name, wal.entries.flatMap(writeOf)])),
   }
@@ -39,6 +43,14 @@ function historyOf({ store }: Member): string[] {
   const chain = (record: KeyRecord | null): string[] =>
     record ? [`${record.key}=${record.value}`, ...chain(record.previous)] : []
   return [...store.newest.values()].flatMap(chain)
+}
+
+/** The version of a key's oldest record counts the writes that came before it. */
+function compactedWrites({ store }: Member, writes: readonly string[]): string[] {
+  const oldest = (record: KeyRecord): KeyRecord => (record.previous ? oldest(record.previous) : record)
+  return [...store.newest.values()]
+    .map(oldest)
+    .flatMap(({ key, version }) => writes.filter(text => text.startsWith(`${key}=`)).slice(0, Math.max(0, version - 1)))
 }
 
 const confirmed = (writes: Evidence['writes']) => writes.filter(write => write.isConfirmed).map(({ text }) => text)
@@ -66,7 +78,8 @@ const twoWritersAreReported: EtcdProperty = (now, past) => {
 const lossIsReported: EtcdProperty = now => {
   if (now.stage === 'changing' || now.verdict.tone !== 'good') return null
   const [leader] = crownedMembersOf(now)
-  const lost = leader && confirmed(now.evidence.writes).find(text => !now.evidence.stores[leader].includes(text))
+  const { writes, stores, compacted } = now.evidence
+  const lost = leader && confirmed(writes).find(text => ![...stores[leader], ...compacted[leader]].includes(text))
   return lost && `${leader} leads without the confirmed ${lost}, under ${bannerOf(now)}`
 }
 

@@ -1,6 +1,7 @@
 /** What the platform's short failures are judged by: what clients get, what runs, and who holds each address. */
 import { SECOND, type Micros } from '../../../../sim/kernel/time.ts'
 import type { PlatformEtcdState } from '../../../../sim/worlds/platform-etcd/sync.ts'
+import { isStoppingWithLease } from '../../../../sim/worlds/platform/database-operator.ts'
 import { VmPhase, type Address, type PlatformState } from '../../../../sim/worlds/platform/state.ts'
 import type { ShortFailures } from '../types.ts'
 
@@ -8,10 +9,18 @@ type State = PlatformState | PlatformEtcdState
 
 const platformOf = (state: State) => ('platform' in state ? state.platform : state)
 
+/**
+ * A primary that finds the API again during its shutdown keeps its Lease, and delays the failover that a longer cut
+ * would allow. The real one did so in the recording `link-leader-c-defaults`. Only those seconds are counted apart.
+ */
+const BEHIND_STOPPING_PRIMARY = 'the service, while its primary shuts down'
+
 function outagesOf(state: State): string[] {
-  const { traffic, apiUp, controlPlanes, vms } = platformOf(state)
+  const platform = platformOf(state)
+  const { traffic, apiUp, controlPlanes, vms, database } = platform
+  const service = database && isStoppingWithLease(platform, database) ? BEHIND_STOPPING_PRIMARY : 'the service'
   return [
-    ...(traffic.flow.failed > 0 ? ['the service'] : []),
+    ...(traffic.flow.failed > 0 ? [service] : []),
     ...(!apiUp && controlPlanes.length > 0 ? ['the API'] : []),
     ...(vms.some(vm => vm.phase !== VmPhase.Running) ? ['a VM'] : []),
   ]
@@ -63,4 +72,5 @@ export const shortFailures: ShortFailures<State> = {
   outagesOf,
   beliefsOutside,
   unheldAddressInUse,
+  explainsLongerOutage: (_shorter, _longer, part) => part === BEHIND_STOPPING_PRIMARY,
 }
