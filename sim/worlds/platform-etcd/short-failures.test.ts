@@ -99,6 +99,20 @@ describe('an old primary that returns', () => {
     return run
   }
 
+  // As in the recording `a-cut-off-100s-defaults`.
+  it('loses the writes of its open sessions until its shutdown ends, although it has been replaced', () => {
+    const run = isolateAUntil(130)
+    expect(run.events('primary-changed')[0].at).toBeLessThan(130)
+    const [early, late, final, later] = [200, 230, 250, 400].map(at => {
+      run.at(at)
+      return run.view().service!.lost
+    })
+    // Half of the 60 requests a second go to A's pod.
+    expect(late - early).toBe(30 * 30)
+    expect(later).toBe(final)
+    expect(run.view()).toMatchObject({ managedDatabase: { primaries: ['db-1'] }, service: { failed: 0 } })
+  })
+
   // The real one took its Lease again when it found an API server during its shutdown.
   it('finishes a shutdown that has begun, and is replaced only then', () => {
     const run = isolateAUntil(70)

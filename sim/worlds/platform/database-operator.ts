@@ -44,7 +44,7 @@ export function runOperatorRound(state: PlatformState, kernel: Kernel, database:
   if (isStoppingWithLease(state, database)) return
   if (database.promotion !== null) continuePromotion(state, kernel, database, database.promotion)
   for (const { vm, site, container } of runningPrimaries(state, database))
-    if (isReplaced(state, database, container) && canReachApi(state, site)) {
+    if (container.stoppingSince < 0 && isReplaced(state, database, container) && canReachApi(state, site)) {
       recordEvent(kernel, Code.PrimaryStopped, container.pod, container.workload)
       exitContainer(state, kernel, vm, container)
       // It releases its Lease, so its successor need not wait any longer.

@@ -63,19 +63,26 @@ function primaryFrom(state: PlatformState, site: number): Container | null {
   return state.database === null || isPrimary(state.database, target.container) ? target.container : null
 }
 
-/** A primary that is shutting down has left its Service, but the sessions that its own site had opened go on. */
-export function stoppingPrimaryOn(state: PlatformState, site: number): Container | null {
-  if (state.database === null || state.routes[site].databasePod >= 0) return null
+/**
+ * A primary that is shutting down has left its Service, but the sessions that its own site had opened go on, even once
+ * it has a successor. A synchronous one confirms nothing by then, so its clients reconnect.
+ */
+export function stoppingPrimaryFor(state: PlatformState, site: number, client?: Container): Container | null {
+  if (state.database === null || client === undefined) return null
+  if (state.description.database!.synchronous && state.routes[site].databasePod >= 0) return null
   const primaries = runningPrimaries(state, state.database)
-  return primaries.find(each => each.site === site && each.container.stoppingSince >= 0)?.container ?? null
+  return primaries.find(each => each.site === site && hasOpenSession(client, each.container))?.container ?? null
 }
+
+const hasOpenSession = (client: Container, { stoppingSince }: Container) =>
+  stoppingSince >= 0 && client.readyAt < stoppingSince
 
 /** The primary that confirms the writes of a pod on this site, or null if they fail. */
 export function writablePrimaryFor(state: PlatformState, site: number, client: Container): Container | null {
-  const primary = primaryFrom(state, site) ?? stoppingPrimaryOn(state, site)
+  const primary = stoppingPrimaryFor(state, site, client) ?? primaryFrom(state, site)
   if (primary === null || state.database === null) return primary
   // During a smart shutdown, only the sessions that were already open go on.
-  if (primary.stoppingSince >= 0 && client.readyAt >= primary.stoppingSince) return null
+  if (primary.stoppingSince >= 0 && !hasOpenSession(client, primary)) return null
   const isSynchronous = state.description.database!.synchronous
   return !isSynchronous || replicasOf(state, state.database, primary).length > 0 ? primary : null
 }

@@ -1,5 +1,5 @@
 /** Display data of what fails over between sites: the stretched storage, the entry point and the database. */
-import { runningPrimaries, stoppingPrimaryOn, uncopiedWrites, type RunningContainer } from './database.ts'
+import { runningPrimaries, stoppingPrimaryFor, uncopiedWrites, type RunningContainer } from './database.ts'
 import { leaseHolderOf } from './database-operator.ts'
 import { DEFAULT_DNS_TTL } from './description.ts'
 import { holdersOf } from './entry-point.ts'
@@ -59,7 +59,7 @@ function requestPaths(state: PlatformState, address: Address): RequestPathView[]
     if (pods.length === 0) return [{ entry, podSite: '', databaseSite: '', share, failsAt: 'entry' }]
     return pods.map(pod => {
       const podSite = siteOfPod(state, pod)
-      const databaseSite = podSite < 0 ? -1 : siteOfPod(state, databasePodFor(state, podSite))
+      const databaseSite = podSite < 0 ? -1 : siteOfPod(state, databasePodFor(state, podSite, pod))
       const outcome = followRequest(state, site, pod)
       return {
         entry,
@@ -72,8 +72,8 @@ function requestPaths(state: PlatformState, address: Address): RequestPathView[]
   })
 }
 
-const databasePodFor = (state: PlatformState, site: number) =>
-  stoppingPrimaryOn(state, site)?.pod ?? state.routes[site].databasePod
+const databasePodFor = (state: PlatformState, site: number, client: number) =>
+  stoppingPrimaryFor(state, site, findReadyContainer(state, client)?.container)?.pod ?? state.routes[site].databasePod
 
 /** Where a pod runs, or else where the API has it; -1 if it is gone. */
 function siteOfPod(state: PlatformState, id: number): number {

@@ -15,6 +15,8 @@ export interface Case {
   /** The same, for the operator and the replicas. */
   readonly otherApi: Site
   readonly seconds: number
+  /** Seconds after which A’s links come back. By default, a cut lasts for the whole case. */
+  readonly repairedAfter?: number
 }
 
 type Start = Pick<Case, 'leader' | 'operator' | 'primaryApi' | 'otherApi'>
@@ -44,6 +46,12 @@ function createCase(failure: Case['failure'], variant: Variant, start: Start, se
   return { name: `${subject}-${variant}`, failure, variant, ...start, seconds }
 }
 
+const repairedCut = (repairedAfter: number): Case => ({
+  ...createCase('a-cut-off', 'defaults', ALL_ON_B, SHUTDOWN_SECONDS),
+  name: `a-cut-off-${repairedAfter}s-defaults`,
+  repairedAfter,
+})
+
 export const CASES: readonly Case[] = [
   createCase('a-off', 'files', ALL_ON_A, FAILOVER_SECONDS),
   createCase('a-cut-off', 'files', ALL_ON_A, FAILOVER_SECONDS),
@@ -59,5 +67,8 @@ export const CASES: readonly Case[] = [
   createCase('database-down', 'files', ALL_ON_A, NODE_SECONDS),
   createCase('database-down', 'one-vip', ALL_ON_A, NODE_SECONDS),
   createCase('a-cut-off', 'defaults', ALL_ON_A, SHUTDOWN_SECONDS),
+  // The links return while the primary shuts down: before its failover, then after it.
+  repairedCut(36),
+  repairedCut(100),
   createCase('a-off', 'one-operator', ALL_ON_A, EVICTION_SECONDS),
 ]

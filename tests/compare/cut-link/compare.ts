@@ -129,10 +129,12 @@ function startWithLeader(recording: Recording) {
   throw new Error(`No seed elects ${leader}.`)
 }
 
-function causeFailure(run: ReturnType<typeof startWithLeader>, { failure }: Case): void {
+function causeFailure(run: ReturnType<typeof startWithLeader>, { failure, repairedAfter }: Case): void {
   if (failure === 'link' || failure === 'a-cut-off') run.at(FAILURE_SECOND, { type: 'cut', from: 'A', to: 'B' })
   else run.at(FAILURE_SECOND, { type: 'lose-site', site: failure === 'b-off' ? 'B' : 'A' })
   if (failure === 'a-cut-off') run.at(FAILURE_SECOND, { type: 'cut', from: 'A', to: 'C' })
+  if (repairedAfter)
+    for (const to of ['B', 'C']) run.at(FAILURE_SECOND + repairedAfter, { type: 'heal', from: 'A', to })
   if (failure === 'a-restarts') run.at(FAILURE_SECOND + RESTART_SECONDS, { type: 'restore-site', site: 'A' })
 }
 

@@ -41,6 +41,7 @@ const KNOWN_DIFFERENCES: Record<string, string[]> = {
   'a-restarts-vm': ['failedPercent', 'lastFailureAt'],
   'a-restarts-defaults': ['lastFailureAt'],
   'link-leader-c-defaults': ['promotedAt'],
+  'a-cut-off-36s-defaults': ['firstNotReadyAt'],
 }
 
 it.each(CASES.filter(isSimulated))('the simulator gives the real figures of $name', ({ name }) => {

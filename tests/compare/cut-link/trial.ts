@@ -95,7 +95,10 @@ async function causeFailure(trial: Trial): Promise<unknown> {
   const hostsAt = (...sites: Site[]) => sites.flatMap(hostsOf).map(name => cluster.hosts[name])
   if (plan.failure === 'database-down') return stopDatabase(cluster)
   if (plan.failure === 'link') return cluster.network.cut(hostsAt('A'), hostsAt('B'))
-  if (plan.failure === 'a-cut-off') return cluster.network.cut(hostsAt('A'), hostsAt('B', 'C'))
+  if (plan.failure === 'a-cut-off') {
+    cluster.network.cut(hostsAt('A'), hostsAt('B', 'C'))
+    return plan.repairedAfter && sleep(1_000 * plan.repairedAfter).then(() => cluster.network.repair())
+  }
   for (const host of hostsAt(plan.failure === 'b-off' ? 'B' : 'A')) host.powerOff()
   if (plan.failure === 'a-restarts') return sleep(1_000 * RESTART_SECONDS).then(() => repair(trial))
 }

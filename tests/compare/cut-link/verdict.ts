@@ -95,7 +95,7 @@ function cutOffClaims(recording: Recording): Claims {
   return {
     ...common,
     'the probe stops the old primary': liveness.stoppedAt !== null,
-    'A keeps the shop’s VIP': holdersAtEnd(vips.shop) === 'AB',
+    'A keeps the shop’s VIP': holdersAtEnd(vips.shop) === (plan.repairedAfter ? 'A' : 'AB'),
     'confirmed purchases are lost': losesPurchases(recording),
     'open sessions write for three more minutes': (lost?.buy.last ?? 0) > (liveness.stoppedAt ?? 0) + 170,
   }
