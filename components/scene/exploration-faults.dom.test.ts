@@ -10,6 +10,7 @@ import type { EtcdView } from '../../sim/worlds/etcd/view/view.ts'
 import type { FleetView } from '../../sim/worlds/fleet/view.ts'
 import type { KafkaState } from '../../sim/worlds/kafka/state.ts'
 import type { KafkaView } from '../../sim/worlds/kafka/view.ts'
+import type { PlatformEtcdState } from '../../sim/worlds/platform-etcd/sync.ts'
 import { VmPhase, type PlatformState } from '../../sim/worlds/platform/state.ts'
 import type { PlatformView } from '../../sim/worlds/platform/view.ts'
 import { isLongSuite, sampleForSuite } from '../../tests/support/amount.ts'
@@ -262,6 +263,20 @@ it.each(sampleForSuite(SHORT_FAULTS, 0))('%s fails on a fault in a short failure
 if (isLongSuite())
   it('finds nothing without a fault in a short failure', async () => {
     expect(await violationsOfShortFailures(() => ({}))).toBe('')
+  })
+
+if (isLongSuite())
+  it.each([
+    [0, false],
+    [30, true],
+  ])('a primary that stops %i s after its timeout is reported: %s', async (seconds, isReported) => {
+    const [start, report] = [await frozenStart('operator-promotes', 0), createReport()]
+    const fault = afterAction<PlatformEtcdState>('heal', ({ platform }) => {
+      for (const container of platform.vms.flatMap(vm => vm.containers))
+        if (container.stoppingSince >= 0) container.stoppingSince += seconds * SECOND
+    })
+    await exploreShortFailures({ ...start, ...fault(start) }, report)
+    expect([...report.violations.keys()].join().includes('shorter-is-no-worse')).toBe(isReported)
   })
 
 it('plays every sequence, and prints the shortest one that reproduces a violation', async () => {

@@ -133,7 +133,7 @@ function compareOutages(shorter: Trial, longer: Trial, longerDuration: Micros): 
   for (const [part, downtime] of shorter.downtimes) {
     const longerDowntime = longer.downtimes.get(part) ?? 0
     if (downtime <= longerDowntime + rules.period) continue
-    if (rules.explainsLongerOutage?.(sequence.engine.state, longer.sequence.engine.state, part)) continue
+    if (rules.explainsLongerOutage?.(sequence.engine.state, part, downtime)) continue
     addViolation(
       sequence,
       `shorter-is-no-worse: ${part} down for ${downtime / SECOND} s, ` +

@@ -68,8 +68,8 @@ export interface ShortFailures<State> {
   /** What each component of the other sites has concluded or done. */
   beliefsOutside(state: State, site: string, now: Micros): Readonly<Record<string, string>>
   unheldAddressInUse?(state: State): string | undefined
-  /** Whether a real mechanism makes this part's outage longer after the shorter failure. The states are final. */
-  explainsLongerOutage?(shorter: State, longer: State, part: string): boolean
+  /** Whether a real mechanism makes this part's outage longer after the shorter failure. The state is final. */
+  explainsLongerOutage?(shorter: State, part: string, downtime: Micros): boolean
 }
 
 // Erases the world's types, like `AnyWorld`.

@@ -28,7 +28,7 @@ function evidenceOf({ requests, members }: EtcdState): Evidence {
   )
   return {
     writes,
-    compacted: Object.fromEntries(members.map(member => [member.name, compactedWrites(member, confirmed(writes))])),
+    compacted: Object.fromEntries(members.map(member => [member.name, compactedWrites(member, writes)])),
     stores: Object.fromEntries(members.map(member => [member.name, historyOf(member)])),
     logs: Object.fromEntries(members.map(({ name, wal }) => [name, wal.entries.flatMap(writeOf)])),
   }
@@ -45,12 +45,15 @@ function historyOf({ store }: Member): string[] {
   return [...store.newest.values()].flatMap(chain)
 }
 
-/** The version of a key's oldest record counts the writes that came before it. */
-function compactedWrites({ store }: Member, writes: readonly string[]): string[] {
+/** Only a write sent before a key's oldest record can have been compacted, and that record's version counts them. */
+function compactedWrites({ store }: Member, writes: Evidence['writes']): string[] {
+  if (store.compacted <= 0) return []
   const oldest = (record: KeyRecord): KeyRecord => (record.previous ? oldest(record.previous) : record)
-  return [...store.newest.values()]
-    .map(oldest)
-    .flatMap(({ key, version }) => writes.filter(text => text.startsWith(`${key}=`)).slice(0, Math.max(0, version - 1)))
+  return [...store.newest.values()].map(oldest).flatMap(({ key, value, version }) => {
+    const ofKey = writes.filter(({ text }) => text.startsWith(`${key}=`))
+    const position = ofKey.findIndex(({ text }) => text === `${key}=${value}`)
+    return position < 0 ? [] : confirmed(ofKey.slice(0, position)).slice(0, version - 1)
+  })
 }
 
 const confirmed = (writes: Evidence['writes']) => writes.filter(write => write.isConfirmed).map(({ text }) => text)

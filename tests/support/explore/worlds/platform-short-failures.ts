@@ -2,6 +2,7 @@
 import { SECOND, type Micros } from '../../../../sim/kernel/time.ts'
 import type { PlatformEtcdState } from '../../../../sim/worlds/platform-etcd/sync.ts'
 import { isStoppingWithLease } from '../../../../sim/worlds/platform/database-operator.ts'
+import { DEFAULT_SMART_SHUTDOWN_TIMEOUT } from '../../../../sim/worlds/platform/description.ts'
 import { VmPhase, type Address, type PlatformState } from '../../../../sim/worlds/platform/state.ts'
 import type { ShortFailures } from '../types.ts'
 
@@ -11,9 +12,14 @@ const platformOf = (state: State) => ('platform' in state ? state.platform : sta
 
 /**
  * A primary that finds the API again during its shutdown keeps its Lease, and delays the failover that a longer cut
- * would allow. The real one did so in the recording `link-leader-c-defaults`. Only those seconds are counted apart.
+ * would allow. The real one did so in the recording `a-cut-off-36s-defaults`. Only those seconds are counted apart.
  */
 const BEHIND_STOPPING_PRIMARY = 'the service, while its primary shuts down'
+
+function explainsLongerOutage(shorter: State, part: string, downtime: Micros): boolean {
+  const timeout = platformOf(shorter).description.database?.smartShutdownTimeout ?? DEFAULT_SMART_SHUTDOWN_TIMEOUT
+  return part === BEHIND_STOPPING_PRIMARY && downtime <= timeout
+}
 
 function outagesOf(state: State): string[] {
   const platform = platformOf(state)
@@ -72,5 +78,5 @@ export const shortFailures: ShortFailures<State> = {
   outagesOf,
   beliefsOutside,
   unheldAddressInUse,
-  explainsLongerOutage: (_shorter, _longer, part) => part === BEHIND_STOPPING_PRIMARY,
+  explainsLongerOutage,
 }
