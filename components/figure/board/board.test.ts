@@ -26,6 +26,8 @@ describe('parseBoard', () => {
     ['4 −3 −4', 4, 2, 3],
     ['1/1/1 −C', 3, 2, 2],
     ['3/0 −A −1', 3, 0, 2],
+    ['2/1 -A', 3, 1, 2],
+    ['5 -4 –5', 5, 3, 3],
   ])('%s: %i declared, %i left, %i needed', (placement, declared, present, needed) => {
     expect(votesOf(parseBoard(placement))).toEqual({
       configured: declared,

@@ -30,7 +30,7 @@ export type Move =
 
 /**
  * Parses a placement as written in slides: control planes per site ("2/1"), then lost sites or control plane numbers
- * ("2/1 −A", "5 −4 −5").
+ * ("2/1 −A", "5 −4 −5"). A hyphen or a dash can stand for the minus sign, which keyboards lack.
  *
  * @throws Error if the placement is invalid
  */
@@ -53,7 +53,7 @@ export function parseBoard(placement: string): Board {
   const lostNames = lostTokens.map(l => l.slice(1))
   const areLossesValid = lostNames.every(
     (name, i) =>
-      lostTokens[i].startsWith('−') &&
+      /^[−–-]/.test(lostTokens[i]) &&
       ((sites as readonly string[]).includes(name) || siteByIndex[Number(name) - 1] !== undefined),
   )
   if (!areLossesValid) throw new Error(`« ${placement} » perd quelque chose qui n’y est pas.`)
