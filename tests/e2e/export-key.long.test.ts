@@ -1,5 +1,5 @@
 /** Exports a small deck that uses Slidev's `export` key, and reads the documents back. */
-import { mkdtempSync, realpathSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import JSZip from 'jszip'
@@ -11,7 +11,7 @@ import { buildProject, copyProject } from '../support/project.ts'
 
 /** At click 1, slide `a` shows “step-a1”. */
 const slide = (name: string, header: string) =>
-  `---\nclicks: 2\n${header}\n---\n\n# Titre\n\n<Step name="${name}" />\n\n<!--\nsaid-${name}0 [click] said-${name}1 [click] said-${name}2\n-->\n`
+  `---\nrouteAlias: slide-${name}\nclicks: 2\n${header}\n---\n\n# Titre\n\n<Step name="${name}" />\n\n<!--\nsaid-${name}0 [click] said-${name}1 [click] said-${name}2\n-->\n`
 
 const SLIDES = [
   '---\ntitle: Essai\ntheme: none\nmonaco: false\ntwoslash: false\nchapter: Début\nfonts: { provider: none }\n---\n\n# Essai\n',
@@ -31,7 +31,7 @@ const render = (format: DocumentFormat) => renderDocument(join(root, 'dist'), ro
 
 beforeAll(async () => {
   copyProject(root, write(join(folder, 'deck'), { 'slides.md': SLIDES.join('\n'), 'components/Step.vue': STEP }))
-  await buildProject(root)
+  await buildProject(root, ['--url', 'example.org'])
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
@@ -58,6 +58,11 @@ it('the PPTX has the whole notes of the exported slides', async () => {
   const files = (await JSZip.loadAsync(await render('pptx'))).file(/notesSlide\d+\.xml$/)
   const notes = (await Promise.all(files.map(file => file.async('text')))).join()
   expect(notes.match(/(?<=said-)\w\d/g)?.join(' ')).toBe('b0 b1 b2 c0 c1 c2 d0 d1 d2')
+})
+
+it('the site has a link preview of each slide, exported or not', () => {
+  const previews = [...'abcde'].map(name => readFileSync(join(root, 'dist', `slide-${name}`, 'apercu.jpg'), 'base64'))
+  expect(new Set(previews).size).toBe(5)
 })
 
 it('says why a deck that exports no slide has no PDF', async () => {
