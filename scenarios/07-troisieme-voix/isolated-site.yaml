@@ -28,6 +28,10 @@ story:
     afterClick: 100ms
     act: { type: heal, from: A, to: B }
   - act: { type: heal, from: A, to: C }
+  # Left alone, the old primary would go on losing purchases until its shutdown ends.
+  - act: { type: stop-part, part: pod, name: base-0 }
+  - plus: 12s
+    act: { type: start-part, part: pod, name: base-0 }
   - event: primary-demoted
     plus: 15s
     act: { type: stop-part, part: pod, name: base-1 }
@@ -71,5 +75,5 @@ story:
       entryPoint.paths.0.entry: B
       service.longest: 1.6min
       # They are equal, so the second failure has lost nothing.
-      service.lost: 501
-      managedDatabase.lostBeforeSynchronous: 501
+      service.lost: 500
+      managedDatabase.lostBeforeSynchronous: 500
