@@ -10,6 +10,7 @@ export const RELEASES = [
   '2347854c',
   '7e8145e3',
   'a27f841c',
+  '877e3025',
 ]
 
 export const releasesSince = (first: string) => RELEASES.slice(RELEASES.indexOf(first))
