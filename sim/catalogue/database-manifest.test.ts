@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { readMergedFile } from './load.ts'
 
-function readWith(manifest: string | null) {
+function readWith(manifest: string | null, own = 'failoverDelay: 1min') {
   const folder = mkdtempSync(join(tmpdir(), 'manifest-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   if (manifest !== null) writeFileSync(join(folder, 'base.yaml'), manifest)
-  writeFileSync(join(folder, 'a.yaml'), 'description:\n  database: { extends: base.yaml, failoverDelay: 1min }')
+  writeFileSync(join(folder, 'a.yaml'), `description:\n  database: { extends: base.yaml, ${own} }`)
   return readMergedFile(join(folder, 'a.yaml'))
 }
 
@@ -17,6 +17,18 @@ it('takes the delays that the scenario does not set, even those of zero', () => 
     ok: true,
     value: { description: { database: { failoverDelay: '1min', smartShutdownTimeout: '0s' } } },
   })
+})
+
+const LEASE = 'primaryLease: { renewDeadlineSeconds: 60, leaseDurationSeconds: 65 }'
+
+it.each([
+  [LEASE, '', { primaryLease: { renewDeadline: '60s', leaseDuration: '65s' } }],
+  [LEASE, 'primaryLease: { renewDeadline: 20s }', { primaryLease: { renewDeadline: '20s', leaseDuration: '65s' } }],
+  [LEASE, 'livenessProbeTimeout: 40s', { livenessProbeTimeout: '40s' }],
+  ['livenessProbeTimeout: 150', '', { livenessProbeTimeout: '150s' }],
+  ['instances: 3', 'primaryLease: {}', { primaryLease: {} }],
+])('reads when the primary stops from “%s” and the scenario’s “%s”', (spec, own, database) => {
+  expect(readWith(`kind: Cluster\nspec: { ${spec} }`, own)).toEqual({ ok: true, value: { description: { database } } })
 })
 
 it.each([null, 'kind: Service'])('names the line that cites the unusable manifest %s', manifest => {

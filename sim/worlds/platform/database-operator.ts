@@ -24,10 +24,10 @@ import { areLinked, canReachApi } from './reachability.ts'
 import type { ManagedDatabase, PlatformState } from './state.ts'
 import { ScheduledKind, schedule } from './scheduled.ts'
 
-/** The defaults of the operator's Lease. The primary's own Lease, new in 1.30, has the same duration. */
+/** The defaults of the operator's Lease. The primary's own Lease, new in 1.30, has the same ones. */
 const LEASE_DURATION: Micros = 15_000_000
-const RENEW_DEADLINE: Micros = 10_000_000
-const RETRY_PERIOD: Micros = 2_000_000
+export const RENEW_DEADLINE: Micros = 10_000_000
+export const RETRY_PERIOD: Micros = 2_000_000
 /** The operator's grace period of 10 s, then the 60 s for which the API still accepts the token of a deleted pod. */
 const TOKEN_LIFE_AFTER_DELETION: Micros = 70_000_000
 
@@ -117,8 +117,9 @@ function chooseSuccessor(state: PlatformState, kernel: Kernel, database: Managed
     .filter(instance => instance !== primary)
     .sort((a, b) => writesOf(b) - writesOf(a) || a.container.ordinal - b.container.ordinal)
   if (candidate === undefined || !findPod(objects, candidate.container.pod)?.ready) return
+  const { leaseDuration = LEASE_DURATION } = state.description.database!.primaryLease ?? {}
   // A primary that is told to stop releases its Lease. Otherwise its successor waits for it to expire.
-  database.promotion = { pod: candidate.container.pod, at: kernel.now + (canBeStopped ? 0 : LEASE_DURATION) }
+  database.promotion = { pod: candidate.container.pod, at: kernel.now + (canBeStopped ? 0 : leaseDuration) }
   objects.isFailingOver = true
   recordEvent(kernel, Code.FailoverStarted, candidate.container.pod, database.workload)
   enqueueAll(state, kernel)

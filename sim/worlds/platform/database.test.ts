@@ -272,3 +272,49 @@ describe('a primary that is connected to the API server of B', () => {
     )
   })
 })
+
+describe('a primary whose API server is cut off twice', () => {
+  it('waits for its connection again, if the first cut was too short to close it', () => {
+    const run = play(CUT, { database: { apiServer: 'cpB' } }, FAULT_AT + 19)
+    run.at(FAULT_AT + 20, { type: 'heal', from: 'A', to: 'B' })
+    run.at(FAULT_AT + 120, CUT[0])
+    run.at(FAULT_AT + 180)
+    expect(run.timeOf('primary-isolated') - FAULT_AT).toBeCloseTo(150, 0)
+  })
+})
+
+describe('a primary that follows its Lease, as in CloudNativePG 1.31', () => {
+  const LOSE_B: PlatformAction[] = [{ type: 'lose-site', site: 'B' }]
+  const LONG_LEASE = { renewDeadline: 60 * SECOND, leaseDuration: 65 * SECOND }
+
+  it.each([
+    [{}, 10, 16],
+    [LONG_LEASE, 60, 66],
+  ])('with %j, stops %i s after it is cut off, and its successor waits %i s', (primaryLease, stop, wait) => {
+    const run = play(ISOLATE_A, { database: { primaryLease, livenessProbeTimeout: 150 * SECOND } })
+    expect(run.timeOf('primary-stopped') - FAULT_AT).toBeCloseTo(stop, 0)
+    expect(run.timeOf('primary-changed') - run.timeOf('failover-started')).toBe(wait)
+  })
+
+  it('serves nobody until its silent connection has timed out, then restarts', () => {
+    const run = play(LOSE_B, { database: { primaryLease: {}, apiServer: 'cpB' } }, FAULT_AT + 12)
+    expect(run.view().service!.served).toBe(0)
+    run.at(FAULT_AT + 44)
+    expect(run.view().service!.served).toBe(0)
+    run.at(FAULT_AT + 90)
+    expect(run.view()).toMatchObject({ primary: 'db-0', service: { failed: 0, lost: 0 } })
+  })
+
+  it('runs on if its deadline is longer than that timeout', () => {
+    expect(
+      play(LOSE_B, { database: { primaryLease: LONG_LEASE, apiServer: 'cpB' } }).events('primary-isolated'),
+    ).toEqual([])
+  })
+
+  it('runs on with a stale Lease while its replica answers, and stops as soon as it does not', () => {
+    const run = play(CUT, { instances: ['n1', 'n3'], database: { primaryLease: {}, apiServer: 'cpB' } }, FAULT_AT + 19)
+    run.at(FAULT_AT + 20, { type: 'lose-site', site: 'C' })
+    run.at(FAULT_AT + 40)
+    expect(run.timeOf('primary-isolated') - FAULT_AT).toBeCloseTo(22, 0)
+  })
+})

@@ -71,18 +71,19 @@ export function stoppingPrimaryFor(state: PlatformState, site: number, client?: 
   if (state.database === null || client === undefined) return null
   if (state.description.database!.synchronous && state.routes[site].databasePod >= 0) return null
   const primaries = runningPrimaries(state, state.database)
-  return primaries.find(each => each.site === site && hasOpenSession(client, each.container))?.container ?? null
+  return primaries.find(each => each.site === site && hasOpenSession(state, client, each.container))?.container ?? null
 }
 
-const hasOpenSession = (client: Container, { stoppingSince }: Container) =>
-  stoppingSince >= 0 && client.readyAt < stoppingSince
+/** From 1.31 on, a primary closes its sessions as soon as it starts to stop. */
+const hasOpenSession = ({ description }: PlatformState, client: Container, { stoppingSince }: Container) =>
+  !description.database!.primaryLease && stoppingSince >= 0 && client.readyAt < stoppingSince
 
 /** The primary that confirms the writes of a pod on this site, or null if they fail. */
 export function writablePrimaryFor(state: PlatformState, site: number, client: Container): Container | null {
   const primary = stoppingPrimaryFor(state, site, client) ?? primaryFrom(state, site)
   if (primary === null || state.database === null) return primary
   // During a smart shutdown, only the sessions that were already open go on.
-  if (primary.stoppingSince >= 0 && !hasOpenSession(client, primary)) return null
+  if (primary.stoppingSince >= 0 && !hasOpenSession(state, client, primary)) return null
   const isSynchronous = state.description.database!.synchronous
   return !isSynchronous || replicasOf(state, state.database, primary).length > 0 ? primary : null
 }

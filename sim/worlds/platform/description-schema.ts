@@ -32,6 +32,7 @@ const OPERATOR_SETTINGS = [
   'isolationCheck',
   'livenessProbeTimeout',
   'smartShutdownTimeout',
+  'primaryLease',
   'apiServer',
 ] as const
 
@@ -105,6 +106,7 @@ export const descriptionSchema = fields({
       isolationCheck: optionalBoolean,
       livenessProbeTimeout: v.optional(micros()),
       smartShutdownTimeout: v.optional(micros()),
+      primaryLease: v.optional(fields({ renewDeadline: v.optional(micros(1)), leaseDuration: v.optional(micros(1)) })),
       apiServer: v.optional(name),
     }),
   ),

@@ -1,12 +1,13 @@
 /**
- * The liveness probe with which an isolated primary stops itself (CloudNativePG 1.27 and later, probes/liveness.go and
- * pinger.go).
+ * The check with which an isolated primary stops itself. From CloudNativePG 1.27 to 1.30, it is the liveness probe
+ * (probes/liveness.go and pinger.go). In 1.31, it runs at each renewal of the primary's Lease (lease/stepdown.go).
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import type { Micros } from '../../kernel/time.ts'
 import { recordEvent, type Kernel } from '../../kernel/world.ts'
+import { RENEW_DEADLINE, RETRY_PERIOD } from './database-operator.ts'
 import { runningContainers, runningPrimaries, type RunningContainer } from './database.ts'
-import { DEFAULT_PROBE_PERIOD, DEFAULT_SMART_SHUTDOWN_TIMEOUT } from './description.ts'
+import { DEFAULT_PROBE_PERIOD, DEFAULT_SMART_SHUTDOWN_TIMEOUT, type DatabaseDescription } from './description.ts'
 import { Code } from './events/index.ts'
 import { isBound, isTerminating } from './kubernetes/api-objects.ts'
 import { exitContainer } from './kubernetes/kubelet.ts'
@@ -22,7 +23,7 @@ const CONNECTION_TIMEOUT: Micros = 45_000_000
 
 export function scheduleIsolationCheck({ description: { database } }: PlatformState, kernel: Kernel): void {
   if (database?.operator !== undefined && database.isolationCheck !== false)
-    schedule(kernel, database.operator.every ?? DEFAULT_PROBE_PERIOD, ScheduledKind.ProbePrimaries, NOBODY, null)
+    schedule(kernel, periodOf(database), ScheduledKind.ProbePrimaries, NOBODY, null)
 }
 
 export function probePrimaries(state: PlatformState, kernel: Kernel, database: ManagedDatabase): void {
@@ -30,28 +31,46 @@ export function probePrimaries(state: PlatformState, kernel: Kernel, database: M
   for (const primary of runningPrimaries(state, database)) probePrimary(state, kernel, database, primary)
 }
 
-/** The kubelet's signal starts a smart shutdown, in which open sessions can still commit (CloudNativePG 11280). */
 function probePrimary(state: PlatformState, kernel: Kernel, database: ManagedDatabase, primary: RunningContainer) {
   const { vm, site, container } = primary
   if (container.stoppingSince < 0) {
-    const isIsolated = !tryToReadApi(state, kernel, database, site) && isInstanceMissing(state, database, site)
-    container.failedProbes = isIsolated ? container.failedProbes + 1 : 0
-    if (container.failedProbes < failureThresholdOf(state)) return
+    const settings = state.description.database!
+    const lacksApi = !tryToReadApi(state, kernel, database, site)
+    const isIsolated = lacksApi && isInstanceMissing(state, database, site)
+    // The Lease gets older even while every instance answers.
+    const hasFailed = settings.primaryLease ? lacksApi : isIsolated
+    container.failedProbes = hasFailed ? container.failedProbes + 1 : 0
+    if (!isIsolated || container.failedProbes < failureThresholdOf(settings)) return
     container.stoppingSince = kernel.now
     state.needsRefresh = true
     recordEvent(kernel, Code.PrimaryIsolated, container.pod, container.workload)
     enqueuePod(state, kernel, { workload: container.workload, node: vm.node })
   }
-  const { smartShutdownTimeout = DEFAULT_SMART_SHUTDOWN_TIMEOUT } = state.description.database!
-  if (kernel.now < container.stoppingSince + smartShutdownTimeout) return
+  if (!hasFinishedStopping(state, kernel, database, primary)) return
   recordEvent(kernel, Code.PrimaryStopped, container.pod, container.workload)
   exitContainer(state, kernel, vm, container)
 }
 
-function failureThresholdOf({ description }: PlatformState): number {
-  const { livenessProbeTimeout, operator } = description.database!
-  if (livenessProbeTimeout === undefined) return FAILURE_THRESHOLD
-  return Math.max(1, Math.ceil(livenessProbeTimeout / (operator!.every ?? DEFAULT_PROBE_PERIOD)))
+function hasFinishedStopping(
+  state: PlatformState,
+  kernel: Kernel,
+  database: ManagedDatabase,
+  { site, container }: RunningContainer,
+): boolean {
+  const { primaryLease, smartShutdownTimeout = DEFAULT_SMART_SHUTDOWN_TIMEOUT } = state.description.database!
+  // The kubelet's signal starts a smart shutdown, in which open sessions can still commit (CloudNativePG 11280).
+  if (!primaryLease) return kernel.now >= container.stoppingSince + smartShutdownTimeout
+  // PostgreSQL has stopped, but its manager waits on the silent connection to release the Lease (run/cmd.go).
+  return tryToReadApi(state, kernel, database, site) || database.apiConnection === null
+}
+
+const periodOf = ({ primaryLease, operator }: DatabaseDescription) =>
+  primaryLease ? RETRY_PERIOD : (operator!.every ?? DEFAULT_PROBE_PERIOD)
+
+function failureThresholdOf(settings: DatabaseDescription): number {
+  const { primaryLease, livenessProbeTimeout } = settings
+  const timeout = primaryLease ? (primaryLease.renewDeadline ?? RENEW_DEADLINE) : livenessProbeTimeout
+  return timeout === undefined ? FAILURE_THRESHOLD : Math.max(1, Math.ceil(timeout / periodOf(settings)))
 }
 
 /** The probe stays on its API server until the connection times out, even if the others answer. */
