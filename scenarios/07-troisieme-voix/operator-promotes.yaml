@@ -28,10 +28,10 @@ story:
 
   - event: service-restored
     plus: 1s
-    cue: 'Elle répond. Une fois la panne constatée, l’opérateur promeut le réplica.'
+    cue: 'L’opérateur promeut le réplica : on vend, sans les derniers achats.'
     afterClick: 6s
     focus: [base-1]
-    expect: { primary: base-1, service.failed: 0 }
+    expect: { primary: base-1, service.failed: 0, managedDatabase.isSynchronous: false }
 
 choices:
   - name: eteindre-a
