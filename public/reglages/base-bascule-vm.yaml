@@ -1,59 +1,71 @@
-# La base en 2/1 avec bascule des VM, pour CloudNativePG 1.30.
+# PostgreSQL sur deux sites, avec bascule des VM : le primaire redémarre en face, avec son disque.
+# Sans stockage étiré, prenez base-deux-sites.yaml.
 #
-# Il faut : un stockage étiré avec son témoin, et un exemplaire de l’opérateur par site
-#   (la commande est dans base-trois-zones.yaml).
-# À adapter : la classe de stockage, la taille et failoverDelay.
-# Essayé : ce fichier, avec boutique.yaml, haproxy.cfg et keepalived.conf, sur CloudNativePG 1.30.0.
-#   Le site du primaire était éteint, puis rallumé sur place après 120 s : ni bascule ni perte,
-#   avec 147 et 169 s d’arrêt en deux essais. Le cluster avait trois zones, et des scripts
-#   à la place des kubelets.
-#   Le plafond de WAL n’a été atteint que sur PostgreSQL 15, sans l’opérateur.
-# Seulement lu : la documentation de VMware. Ni l’hyperviseur ni le plugin de sauvegarde n’ont tourné.
+# Il faut : CloudNativePG 1.31, le label topology.kubernetes.io/zone sur chaque nœud, et un
+#   stockage étiré dont le témoin est dans un troisième lieu. Sinon, perdre son site arrête tout.
+# À adapter : failoverDelay, storageClass et size. Suivez les étapes 1 à 3, puis passez à boutique.yaml.
 #
-# Les workers et les volumes sont sur le stockage étiré : c’est lui qui garde chaque écriture
-# sur les deux sites, et qui arrête le site coupé de tout. Les règles de placement des VM
-# sont des « should », et le site préféré du stockage est celui qui a deux voix.
-#
-# Limites :
-# - Le témoin doit être dans un troisième lieu. S’il est sur A ou sur B, perdre ce site arrête tout.
-# - Ce fichier ne met en place aucune sauvegarde.
-# - Le plugin de sauvegarde Barman Cloud s’installe en un seul exemplaire. D’après son code,
-#   l’opérateur ne promeut aucun réplica tant qu’un plugin de la base est injoignable.
-#   Avant de le doubler, lisez les limites de base-trois-zones.yaml.
+# Deux risques :
+# - Perdre le site du primaire arrête les ventes trois minutes environ, sans perte. Mais si sa VM
+#   tarde plus que failoverDelay, le réplica, asynchrone, est promu sans les derniers achats.
+# - Coupé du réseau, mais pas de son stockage, le primaire écrit seul pendant une minute.
+#   Une bascule perd ces achats.
 
+# 1. Mettez les control planes, les workers et les volumes sur le stockage étiré : il garde chaque
+# écriture sur les deux sites, et arrête un site coupé de tout. Son site préféré est A, celui qui a
+# la majorité d’etcd. Les règles de placement des VM disent « should », jamais « must ».
+# Une VM relancée en face doit y garder son adresse.
+
+# 2. Mettez un opérateur sur A et un sur B, sinon la bascule peut attendre sept minutes.
+# Avec Helm, il s’appelle cnpg-cloudnative-pg.
+#   kubectl -n cnpg-system patch deployment cnpg-controller-manager -p '
+#     spec:
+#       replicas: 2
+#       template:
+#         spec:
+#           topologySpreadConstraints:
+#             - maxSkew: 1
+#               topologyKey: topology.kubernetes.io/zone
+#               whenUnsatisfiable: DoNotSchedule
+#               nodeTaintsPolicy: Honor
+#               labelSelector: { matchLabels: { app.kubernetes.io/name: cloudnative-pg } }
+#               matchLabelKeys: [pod-template-hash]'
+
+# 3. Appliquez ce fichier. « kubectl get pods -o wide » doit montrer une instance par site.
+# Si votre base existe déjà, reportez plutôt ces champs dans son Cluster, sauf storage.
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata:
   name: base
 spec:
   instances: 2
-  # Laisse à la VM du primaire le temps de redémarrer en face. Sinon, l’opérateur promeut
-  # le réplica asynchrone, et perd son retard. Comptez tout le redémarrage : si le primaire est
-  # sur B, l’API survit, et l’opérateur voit la panne sans attendre. 180 s suffisent dans nos
-  # simulations, où une VM démarre en deux minutes : chronométrez les vôtres.
-  # Limite : toute autre bascule attend aussi ce délai.
+  # Laisse au primaire tout le temps de redémarrer, pour une VM qui met 2 min : chronométrez la vôtre.
   # region delai
   failoverDelay: 180
   # endregion delai
-  # Le primaire s’arrête quand il ne joint plus ni l’API ni son réplica. Or il garde sa connexion
-  # à un seul API server, et met 45 s à en changer si celui-ci disparaît avec le réplica.
-  # Avec les 30 s par défaut, un primaire sain redémarrerait.
-  # Limite : un primaire coupé du réseau, mais pas de son stockage, écrit seul pendant ce délai.
-  # En 1.31, ce réglage ne protège plus le primaire : avant de mettre à jour, lisez
-  # l’avertissement de base-trois-zones.yaml.
-  livenessProbeTimeout: 150
-  # Ensuite, un primaire 1.30 garde encore ses sessions ouvertes pendant 180 s.
-  # Avec 0, il les ferme dès son arrêt. C’est la valeur par défaut à partir de la 1.31.
-  smartShutdownTimeout: 0
+  # Perdre l’autre site peut priver d’API un primaire sain pendant 45 s. À 10 s, il s’arrêterait.
+  primaryLease: { renewDeadlineSeconds: 60, leaseDurationSeconds: 65 }
   postgresql:
     parameters:
-      # Sans plafond, le primaire garde tout son WAL pour un réplica absent : au moins 4,5 Gio
-      # par jour, puisque /sante écrit. Son disque serait plein en moins de cinq jours.
-      # Limite : gardez cette place libre. Passé le plafond, soit deux jours au mieux,
-      # le réplica est à recréer, même s’il paraît Ready.
+      # Sinon, le WAL gardé pour un réplica absent remplit le disque : 4,5 Gio par jour au moins.
       max_slot_wal_keep_size: 10GB
+  # Un primaire qui s’arrête ferme aussitôt ses sessions, même si la base date d’avant la 1.31.
+  smartShutdownTimeout: 0
+  # Une simple préférence : une instance peut repartir en face, puisque son volume est étiré.
   affinity:
     topologyKey: topology.kubernetes.io/zone
   storage:
     storageClass: etiree
     size: 20Gi
+
+# Limites :
+# - Toute bascule attend failoverDelay, puis 65 s si le primaire a disparu sans rendre sa Lease.
+# - Gardez 10 Gio libres pour le WAL. Passé ce plafond (deux jours au mieux), recréez le réplica,
+#   même s’il paraît Ready.
+# - Un arrêt prévu n’attend pas la fin des sessions.
+# - Aucune sauvegarde ici. Le plugin Barman Cloud n’a qu’un pod : s’il tombe avec le primaire,
+#   la bascule attend sept minutes ou plus. Un second pod prend le relais, mais reste NotReady
+#   jusque-là, et peut faire échouer Helm (plugin-barman-cloud, ticket 620).
+#
+# Essayé sur trois zones, sans hyperviseur, vrais kubelets ni plugin de sauvegarde.
+# Résultats et versions : tests/compare/cut-link/README.md, dans les sources de la conférence.

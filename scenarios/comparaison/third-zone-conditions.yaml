@@ -26,5 +26,6 @@ description:
           labelSelector: { matchLabels: { app: operateur } }
           matchLabelKeys: [pod-template-hash]
   service: { trafficDistribution: PreferSameZone }
-  database: { extends: ../../public/reglages/base-trois-zones.yaml, synchronous: true }
+  # The file is for CloudNativePG 1.31, and keeps the default delays of the primary's Lease.
+  database: { extends: ../../public/reglages/base-trois-zones.yaml, synchronous: true, primaryLease: {} }
   entryPoint: { releaseVip: true }

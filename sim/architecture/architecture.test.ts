@@ -46,6 +46,12 @@ it('prefers the site with most votes for the storage, and leaves out a delay tha
   expect(file).not.toHaveProperty('description.database.failoverDelay')
 })
 
+it('keeps selling in 2/1 when B is lost, whatever the chance, with the file for two sites', async () => {
+  const outcome = await measure(withRemedy(twoOne, 'sameZone'), 'lostB')
+  expect(outcome.shop).toBe(0)
+  expect(outcome.otherEndings).toBeUndefined()
+})
+
 it.each([twoOne, COMPARED.twoClusters])('offers each failure of two sites once', architecture => {
   expect(failuresOf(architecture)).toEqual(['lostA', 'lostB', 'linkCut'])
 })

@@ -4,7 +4,14 @@
  */
 import { merge } from '../catalogue/merge.ts'
 import type { PlatformDescription, VmDescription } from '../worlds/platform/description.ts'
-import { hasThirdSite, preferredSiteOf, type Architecture, type ComparedKey, type Remedy } from './settings.ts'
+import {
+  hasThirdSite,
+  hasTwoSiteDatabase,
+  preferredSiteOf,
+  type Architecture,
+  type ComparedKey,
+  type Remedy,
+} from './settings.ts'
 
 /** By key in the comparison. Their durations are still texts, such as `$decision`. */
 export type ComparisonFiles = Readonly<Record<string, unknown>>
@@ -21,6 +28,8 @@ type FileOf = (key: ComparedKey) => File
 const isWorker = ({ role }: VmDescription) => role === 'node'
 const byName = <T extends { readonly name: string }>(items: readonly T[]) =>
   Object.fromEntries(items.map(item => [item.name, item]))
+const withoutFailoverDelay = (database: object = {}) =>
+  Object.fromEntries(Object.entries(database).filter(([name]) => name !== 'failoverDelay'))
 
 /** The file that shows each remedy, and the part of its description that is the remedy. */
 const REMEDY_PARTS: Record<Remedy, [ComparedKey, (source: PlatformDescription, target: File) => object]> = {
@@ -43,7 +52,7 @@ const REMEDY_PARTS: Record<Remedy, [ComparedKey, (source: PlatformDescription, t
   stretchedWorkers: [
     'vmFailoverConditions',
     ({ database, workloads = [], vms }, target) => ({
-      database: Object.fromEntries(Object.entries(database ?? {}).filter(([name]) => name !== 'failoverDelay')),
+      database: withoutFailoverDelay(database),
       workloads: byName(workloads.filter(({ name }) => name === database?.workload)),
       vms: byName([
         ...vms.filter(isWorker),
@@ -69,7 +78,10 @@ export function composeFile(architecture: Architecture, files: ComparisonFiles):
     const [key, partOf] = REMEDY_PARTS[remedy]
     file = merge(file, { description: partOf(fileOf(key).description, file) }) as File
   }
-  return file
+  if (!hasTwoSiteDatabase(architecture) || !files.vmFailoverConditions) return file
+  // base-deux-sites.yaml has no row in the comparison. It has the other delays of base-bascule-vm.yaml.
+  const database = withoutFailoverDelay(fileOf('vmFailoverConditions').description.database)
+  return merge(file, { description: { database } })
 }
 
 function withoutRemedies(architecture: Architecture, fileOf: FileOf): File {

@@ -62,6 +62,10 @@ export const comparedKeyOf = (architecture: Architecture) =>
 export const hasVoteOnC = ({ controlPlanes }: Architecture) => controlPlanes[2] > 0
 export const hasThirdSite = (architecture: Architecture) => hasVoteOnC(architecture) || architecture.witness === 'C'
 
+/** Two sites without VM failover have no remedy for the database alone: its file comes with the first remedy. */
+export const hasTwoSiteDatabase = (architecture: Architecture) =>
+  !hasVoteOnC(architecture) && architecture.witness === null && architecture.remedies.includes('sameZone')
+
 /** The site that keeps the stretched storage when the link is cut: the witness's, or else the one with most votes. */
 export function preferredSiteOf({ controlPlanes: [a, b], witness }: Architecture): 'A' | 'B' {
   if (witness === 'A' || witness === 'B') return witness

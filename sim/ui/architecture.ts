@@ -15,6 +15,7 @@ export {
   comparedKeyOf,
   ENTRY_POINTS,
   hasThirdSite,
+  hasTwoSiteDatabase,
   hasVoteOnC,
   missingFor,
   preferredSiteOf,

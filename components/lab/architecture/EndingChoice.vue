@@ -3,6 +3,8 @@
 import { computed } from 'vue'
 import { chancesThat, isReversed, reverse, type Architecture, type Ending } from '../../../sim/ui/architecture.ts'
 import type { Outcome } from '../../../sim/ui/catalogue.ts'
+import { databaseFileOf, hrefOfFile } from './settings-files.ts'
+import { REMEDY_LABELS } from './wording.ts'
 
 const { architecture, outcome } = defineProps<{ architecture: Architecture; outcome: Outcome }>()
 const ending = defineModel<Ending>({ required: true })
@@ -28,6 +30,7 @@ const choices = computed(() =>
 const doesPrimaryStop = computed(
   () => isReversed('connection', ending.value) && choices.value.some(({ chance }) => chance === 'connection'),
 )
+const file = computed(() => databaseFileOf(architecture))
 </script>
 
 <template>
@@ -50,8 +53,11 @@ const doesPrimaryStop = computed(
     </button>
   </div>
   <p v-if="doesPrimaryStop">
-    Privé à la fois de cet API server et de son réplica, le primaire se croit coupé de tout, et s’arrête. Le réglage
-    <code>livenessProbeTimeout</code> de nos fichiers l’évite en CloudNativePG 1.30, sur deux sites aussi.
+    Privé à la fois de cet API server et de son réplica, le primaire se croit coupé de tout, et s’arrête.
+    <template v-if="!architecture.remedies.includes(file.remedy)">
+      Avec <a :href="hrefOfFile(file.name)" download>{{ file.name }}</a>, les ventes reprennent plus tôt. Cochez
+      «&nbsp;{{ REMEDY_LABELS[file.remedy] }}&nbsp;»&nbsp;: le labo applique alors aussi ce fichier.
+    </template>
   </p>
 </template>
 

@@ -4,8 +4,7 @@ import { withoutRegionMarks } from '../../../core/region-marks.ts'
 import type { Architecture } from '../../../sim/ui/architecture.ts'
 import SummaryCode from '../../article/summary/SummaryCode.vue'
 import LabDialog from './LabDialog.vue'
-import { adaptationsOf, remediesIn } from './settings-files.ts'
-import { REMEDY_LABELS } from './wording.ts'
+import { adaptationsOf, hrefOfFile, purposesOf } from './settings-files.ts'
 
 const { architecture } = defineProps<{ architecture: Architecture }>()
 defineEmits<{ close: [] }>()
@@ -15,8 +14,7 @@ const TEXTS = import.meta.glob<string>('../../../public/reglages/*', { query: '?
 
 const allFiles = Object.entries(TEXTS).map(([path, text]) => {
   const name = path.split('/').at(-1)!
-  const labels = remediesIn(name, architecture).map(each => REMEDY_LABELS[each])
-  return { name, text, labels, href: `${import.meta.env.BASE_URL}reglages/${name}` }
+  return { name, text, labels: purposesOf(name, architecture), href: hrefOfFile(name) }
 })
 const files = allFiles.filter(({ labels }) => labels.length > 0)
 const citedFiles = allFiles.filter(file => !files.includes(file) && files.some(({ text }) => text.includes(file.name)))
@@ -25,7 +23,7 @@ const citedFiles = allFiles.filter(file => !files.includes(file) && files.some((
 <template>
   <LabDialog title="Vos réglages" @close="$emit('close')">
     <p v-if="files.length === 0">Aucun réglage n’est coché. Cochez-en un pour voir ses fichiers.</p>
-    <p v-else>L’en-tête de chaque fichier dit ce qui a été essayé, et ce qu’il faut adapter.</p>
+    <p v-else>Chaque fichier dit ce qu’il faut adapter, et ce qui a été essayé.</p>
     <details v-for="{ name, text, labels, href } in files" :key="name" class="lab-fold" :open="files.length === 1">
       <summary>
         <code>{{ name }}</code> <span>{{ labels.join(' · ') }}</span>

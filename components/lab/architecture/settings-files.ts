@@ -1,5 +1,12 @@
 /** Which files of `public/reglages` an architecture needs, and where it differs from the one they were written for. */
-import { preferredSiteOf, type Architecture, type Remedy } from '../../../sim/ui/architecture.ts'
+import {
+  hasTwoSiteDatabase,
+  hasVoteOnC,
+  preferredSiteOf,
+  type Architecture,
+  type Remedy,
+} from '../../../sim/ui/architecture.ts'
+import { REMEDY_LABELS } from './wording.ts'
 
 const REMEDIES_BY_FILE: Record<string, readonly Remedy[]> = {
   'boutique.yaml': ['sameZone'],
@@ -9,8 +16,23 @@ const REMEDIES_BY_FILE: Record<string, readonly Remedy[]> = {
   'base-bascule-vm.yaml': ['stretchedWorkers', 'failoverDelay'],
 }
 
-export const remediesIn = (file: string, { remedies }: Architecture): Remedy[] =>
-  remedies.filter(remedy => REMEDIES_BY_FILE[file]?.includes(remedy))
+/** What a file does for this architecture. Empty if the ticked remedies do not need it. */
+export function purposesOf(file: string, architecture: Architecture): string[] {
+  if (file === 'base-deux-sites.yaml') return hasTwoSiteDatabase(architecture) ? ['La base, sur deux sites'] : []
+  return architecture.remedies
+    .filter(remedy => REMEDIES_BY_FILE[file]?.includes(remedy))
+    .map(each => REMEDY_LABELS[each])
+}
+
+/** The database's file for these sites and this storage, and the remedy that applies it. */
+export function databaseFileOf(architecture: Architecture): { name: string; remedy: Remedy } {
+  if (hasVoteOnC(architecture) && !architecture.remedies.includes('stretchedWorkers'))
+    return { name: 'base-trois-zones.yaml', remedy: 'synchronous' }
+  if (architecture.witness !== null) return { name: 'base-bascule-vm.yaml', remedy: 'stretchedWorkers' }
+  return { name: 'base-deux-sites.yaml', remedy: 'sameZone' }
+}
+
+export const hrefOfFile = (name: string) => `${import.meta.env.BASE_URL}reglages/${name}`
 
 /** What to change in a file, or around it, to get what the lab simulates. */
 export function adaptationsOf(file: string, architecture: Architecture): string[] {
@@ -26,6 +48,11 @@ export function adaptationsOf(file: string, architecture: Architecture): string[
     ],
     'haproxy.cfg': [
       count !== 3 && `Pour l’API, il faut une ligne «\u00A0server\u00A0» par control plane, soit ${count}.`,
+    ],
+    'base-deux-sites.yaml': [
+      controlPlanes[0] === controlPlanes[1] &&
+        'Aucun de vos sites n’a la majorité d’etcd\u00A0: donnez-la d’abord à A.',
+      controlPlanes[0] < controlPlanes[1] && 'Votre majorité est sur B\u00A0: c’est là qu’il faut garder le primaire.',
     ],
     'base-bascule-vm.yaml': [
       !remedies.includes('failoverDelay') && 'Retirez failoverDelay\u00A0: vous n’avez pas coché ce délai.',

@@ -56,12 +56,3 @@ it('says that nobody is woken only once every failure shows it, and repeats no c
   expect(summaryWith({ ...UNHARMED, otherEndings: { router: STUCK } })).toBe('')
   expect(summaryWith(undefined)).not.toContain('Aucune')
 })
-
-it('warns of CloudNativePG 1.31 for the failures in which it stopped a synchronous primary', () => {
-  const architecture = { ...Object.values(COMPARED)[0], remedies: ['sameZone', 'synchronous', 'releaseVip'] as const }
-  const failures: Failure[] = ['lostA', 'lostB', 'lostC', 'linkCut']
-  expect(failures.filter(failure => realTrialText(architecture, failure).includes('1.31'))).toEqual([
-    'lostB',
-    'linkCut',
-  ])
-})

@@ -100,11 +100,9 @@ export function thirdSiteText(cure: Cure, architecture: Architecture): string {
 export function realTrialText(architecture: Architecture, failure: Failure | null): string {
   const { remedies } = architecture
   if (failure === 'isolatedA' && remedies.includes('synchronous'))
-    return 'Avec le vrai opérateur, la reprise a pris jusqu’à 2\u00A0min\u00A017\u00A0s. Et un achat se perd si l’application annule sa validation en attente, puis la croit réussie.'
+    return 'Avec le vrai opérateur, comptez environ deux minutes. Et un achat se perd si l’application annule sa validation en attente, puis la croit réussie.'
   if (failure === 'linkCut' && hasVoteOnC(architecture) && !remedies.includes('releaseVip'))
     return 'Sur un vrai cluster, sans notre réglage de HAProxy, des workers sont aussi passés NotReady pendant une minute.'
-  if ((failure === 'linkCut' || failure === 'lostB') && remedies.includes('synchronous'))
-    return 'La simulation suit CloudNativePG 1.30. Avec la 1.31, un essai a arrêté les ventes près d’une minute, sans perdre d’achat.'
   return ''
 }
 

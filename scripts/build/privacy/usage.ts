@@ -23,6 +23,7 @@ export interface UnnamedDrawing {
 const SITE_FILES = [
   ...['favicon.svg', 'apercu.png', 'reprise.sh', 'reglages/boutique.yaml', 'reglages/haproxy.cfg'],
   ...['reglages/keepalived.conf', 'reglages/base-trois-zones.yaml', 'reglages/base-bascule-vm.yaml'],
+  'reglages/base-deux-sites.yaml',
 ]
 
 const FIGURES = [

@@ -160,6 +160,8 @@ function continuePromotion(
   if (replica === undefined || !canReachApi(state, replica.site)) return
   instanceOf(database, replica.container.ordinal).isPrimary = true
   database.promotionCount++
+  // The successor has just written the Lease, so its own connection works.
+  if (state.description.database!.primaryLease) database.apiConnection = null
   database.primaryFailingSince = -1
   state.objects.primaryOrdinal = replica.container.ordinal
   state.objects.isFailingOver = false

@@ -305,6 +305,11 @@ describe('a primary that follows its Lease, as in CloudNativePG 1.31', () => {
     expect(run.view()).toMatchObject({ primary: 'db-0', service: { failed: 0, lost: 0 } })
   })
 
+  it('does not hand its silent connection to its successor', () => {
+    const run = play(LOSE_A, { database: { primaryLease: {}, apiServer: 'cpA' } })
+    expect([run.view().primary, run.events('primary-isolated')]).toEqual(['db-1', []])
+  })
+
   it('runs on if its deadline is longer than that timeout', () => {
     expect(
       play(LOSE_B, { database: { primaryLease: LONG_LEASE, apiServer: 'cpB' } }).events('primary-isolated'),

@@ -4,7 +4,7 @@ import type { Variant } from './settings.ts'
 
 export interface Case {
   readonly name: string
-  readonly failure: 'link' | 'a-cut-off' | 'a-off' | 'a-restarts' | 'b-off' | 'database-down'
+  readonly failure: 'link' | 'a-cut-off' | 'a-off' | 'a-restarts' | 'b-off' | 'b-cut-off' | 'database-down'
   readonly variant: Variant
   /** The site of etcd's leader, and of the active controller-manager. */
   readonly leader: Site
@@ -17,6 +17,8 @@ export interface Case {
   readonly seconds: number
   /** Seconds after which A’s links come back. By default, a cut lasts for the whole case. */
   readonly repairedAfter?: number
+  /** CloudNativePG's minor version, where it is not the usual one for the variant. */
+  readonly version?: string
 }
 
 type Start = Pick<Case, 'leader' | 'operator' | 'primaryApi' | 'otherApi'>
@@ -25,9 +27,11 @@ type Start = Pick<Case, 'leader' | 'operator' | 'primaryApi' | 'otherApi'>
 export const RESTART_SECONDS = 120
 /** Nodes go NotReady within 90 s. */
 const NODE_SECONDS = 100
-/** Longer than a failover, and than the files' `livenessProbeTimeout`. */
+/** A primary that steps down is back, or replaced, within 100 s. The last 30 s give the final state. */
+const STEP_DOWN_SECONDS = 130
+/** Longer than a failover. */
 const FAILOVER_SECONDS = 180
-/** By default, a primary that fails its probe takes 210 s to stop. */
+/** With the defaults of 1.30, a primary that fails its probe takes 210 s to stop. */
 const SHUTDOWN_SECONDS = 280
 /** Pods are evicted 300 s after their Node goes NotReady, and a failover may follow. */
 const EVICTION_SECONDS = 480
@@ -52,6 +56,11 @@ const repairedCut = (repairedAfter: number): Case => ({
   repairedAfter,
 })
 
+const onVersion = (version: string, plan: Case): Case => ({ ...plan, name: `${plan.name}-${version}`, version })
+
+/** Our files are for 1.31. The talk tells what happens without them on 1.30. */
+export const operatorVersionOf = ({ version, variant }: Case) => version ?? (variant === 'defaults' ? '1.30' : '1.31')
+
 export const CASES: readonly Case[] = [
   createCase('a-off', 'files', ALL_ON_A, FAILOVER_SECONDS),
   createCase('a-cut-off', 'files', ALL_ON_A, FAILOVER_SECONDS),
@@ -61,7 +70,12 @@ export const CASES: readonly Case[] = [
   createCase('a-restarts', 'defaults', ALL_ON_B, RESTART_SECONDS + NODE_SECONDS),
   createCase('link', 'defaults', acrossLink('C', 'B'), SHUTDOWN_SECONDS),
   createCase('b-off', 'defaults', CONNECTED_TO_B, SHUTDOWN_SECONDS),
-  createCase('b-off', 'files', CONNECTED_TO_B, NODE_SECONDS),
+  createCase('b-off', 'files', CONNECTED_TO_B, STEP_DOWN_SECONDS),
+  createCase('b-off', 'vm', CONNECTED_TO_B, NODE_SECONDS),
+  // A keeps two votes and B one, as when the link of a 2/1 is cut.
+  createCase('b-cut-off', 'two-sites', ALL_ON_B, STEP_DOWN_SECONDS),
+  // The mistake that the file warns of: the primary is on the side that has one vote.
+  createCase('a-cut-off', 'two-sites', ALL_ON_B, FAILOVER_SECONDS),
   createCase('link', 'files', acrossLink('A', 'B'), FAILOVER_SECONDS),
   createCase('link', 'defaults', acrossLink('A', 'C'), FAILOVER_SECONDS),
   createCase('database-down', 'files', ALL_ON_A, NODE_SECONDS),
@@ -71,4 +85,6 @@ export const CASES: readonly Case[] = [
   repairedCut(36),
   repairedCut(100),
   createCase('a-off', 'one-operator', ALL_ON_A, EVICTION_SECONDS),
+  onVersion('1.31', createCase('a-cut-off', 'defaults', ALL_ON_A, FAILOVER_SECONDS)),
+  onVersion('1.30', createCase('link', 'files', acrossLink('A', 'B'), FAILOVER_SECONDS)),
 ]

@@ -1,25 +1,38 @@
 /** `npm run check:kubernetes -- --cut-link`: plays each case on one kubeadm cluster over three zones. See README.md. */
+import { cpSync, existsSync, mkdtempSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import process from 'node:process'
 import { requireCase } from '../command.ts'
 import { Cluster } from '../kubeadm/cluster.ts'
 import { Balancers } from './balancers.ts'
-import { CASES, type Case } from './cases.ts'
+import { CASES, operatorVersionOf, type Case } from './cases.ts'
 import { differingFigures, isSimulated, realFigures, simulatedFigures, type Figures } from './compare.ts'
 import { installOperator } from './database.ts'
 import { ADDRESSES, API_ENDPOINT, CONTROL_PLANES } from './layout.ts'
 import { addNodes } from './nodes.ts'
 import { formatRecording, readRecording, writeRecording, type Recording } from './outcome.ts'
 import { checkPlacement } from './placement.ts'
-import { findExtras } from './programs.ts'
+import { findExtras, findOperator } from './programs.ts'
 import { hashOf, settingsOf } from './settings.ts'
 import { playCase } from './trial.ts'
 import { brokenClaims } from './verdict.ts'
+
+/** Below this, the programs wait for the processor, and their timeouts no longer come from the failure. */
+const MIN_IDLE_PERCENT = 10
 
 export async function checkCutLink(names: string[], options: { record?: boolean; recorded?: boolean }): Promise<void> {
   if (options.record && options.recorded) throw new Error('--record needs a real run: remove --recorded.')
   const known = CASES.map(({ name }) => name)
   for (const name of names) requireCase(name, known)
-  const plans = names.length > 0 ? names.map(name => CASES[known.indexOf(name)]) : CASES
+  const isForInstalledOperator = (plan: Case) => findOperator().version.startsWith(`${operatorVersionOf(plan)}.`)
+  const plans =
+    names.length > 0
+      ? names.map(name => CASES[known.indexOf(name)])
+      : CASES.filter(plan => options.recorded || isForInstalledOperator(plan))
+  if (plans.length === 0) throw new Error('No case is meant for this version of CloudNativePG. Name those to try.')
+  const mismatch = options.record && plans.find(plan => !isForInstalledOperator(plan))
+  if (mismatch) throw new Error(`Recording ${mismatch.name} needs CloudNativePG ${operatorVersionOf(mismatch)}.`)
   const recordings = options.recorded ? plans.map(({ name }) => readRecording(name)) : []
   if (options.recorded) recordings.forEach(report)
   else
@@ -56,7 +69,8 @@ async function playAll(plans: readonly Case[], onRecording: (recording: Recordin
     await balancers.use(settingsOf('files'))
   }
   const ownEntryPoint = { endpoint: API_ENDPOINT, start }
-  console.log('Creating the cluster, which takes about two minutes.')
+  const logFolder = mkdtempSync(join(tmpdir(), 'cut-link-logs-'))
+  console.log(`Creating the cluster, which takes about two minutes. Each case copies the logs to ${logFolder}.`)
   await Cluster.use({ initHost: CONTROL_PLANES.A, addresses: ADDRESSES, ownEntryPoint, extras }, async cluster => {
     await addNodes(cluster, postgresFolder)
     await installOperator(cluster, manifest, versions.postgresql)
@@ -64,8 +78,17 @@ async function playAll(plans: readonly Case[], onRecording: (recording: Recordin
     for (const plan of plans) {
       console.log(`${plan.name}: running, with a failure of ${plan.seconds} s.`)
       const settingsHash = hashOf(plan.variant)
-      const outcome = await playCase({ cluster, balancers }, plan)
+      const outcome = await playCase({ cluster, balancers }, plan).finally(() => saveLogs(cluster, logFolder))
+      const { idlePercent } = outcome.machine
+      if (idlePercent < MIN_IDLE_PERCENT)
+        throw new Error(`${plan.name} has no verdict: the machine was only ${idlePercent} % idle. Run it alone.`)
       onRecording({ plan, versions: { ...cluster.versions, ...versions }, settingsHash, ...outcome })
     }
   })
+}
+
+/** The hosts' disks are removed when the check ends. */
+function saveLogs({ hosts }: Cluster, folder: string): void {
+  for (const host of Object.values(hosts))
+    if (existsSync(host.path('/var/log'))) cpSync(host.path('/var/log'), join(folder, host.name), { recursive: true })
 }

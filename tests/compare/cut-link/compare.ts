@@ -6,7 +6,7 @@ import { RESTART_SECONDS, type Case } from './cases.ts'
 import { CONTROL_PLANES, siteOf, WORKERS } from './layout.ts'
 import type { Recording } from './outcome.ts'
 import { databaseSpecOf, settingsOf } from './settings.ts'
-import { holdersAtEnd, lastsToEnd } from './verdict.ts'
+import { followsLease, holdersAtEnd, lastsToEnd } from './verdict.ts'
 
 const FAILURE_SECOND = 30
 /** The check's hosts have no operating system to start. */
@@ -66,11 +66,16 @@ export function realFigures({ notReady, vips, requests, promotion, lost }: Recor
 }
 
 /** The check's cluster. The first control plane runs the controllers, and the operator's first pod leads. */
-function descriptionOf({ plan, leadersBefore, instances, versions }: Recording): PlatformDescription {
+function descriptionOf(recording: Recording): PlatformDescription {
+  const { plan, leadersBefore, instances, versions } = recording
   const spec = databaseSpecOf(settingsOf(plan.variant))
-  const delays = (['failoverDelay', 'livenessProbeTimeout', 'smartShutdownTimeout'] as const).flatMap(name =>
+  const delays = (['failoverDelay', 'smartShutdownTimeout'] as const).flatMap(name =>
     spec[name] === undefined ? [] : [[name, spec[name] * SECOND]],
   )
+  const lease = spec.primaryLease && {
+    renewDeadline: spec.primaryLease.renewDeadlineSeconds * SECOND,
+    leaseDuration: spec.primaryLease.leaseDurationSeconds * SECOND,
+  }
   const hasSettings = plan.variant !== 'defaults'
   const standbySites = plan.variant === 'one-operator' ? [] : (['A', 'B'] as const)
   const operators = [...new Set([plan.operator, ...standbySites])].map(site => WORKERS[site][0])
@@ -112,6 +117,7 @@ function descriptionOf({ plan, leadersBefore, instances, versions }: Recording):
       apiServer: CONTROL_PLANES[plan.primaryApi],
       synchronous: spec.postgresql?.synchronous !== undefined,
       ...Object.fromEntries(delays),
+      ...(followsLease(recording) && { primaryLease: lease ?? {} }),
     },
     entryPoint: { sites: ['A', 'B'], releaseVip: hasSettings },
     settings: { minor: Number(versions.kubernetes.split('.')[1]) },
@@ -130,9 +136,10 @@ function startWithLeader(recording: Recording) {
 }
 
 function causeFailure(run: ReturnType<typeof startWithLeader>, { failure, repairedAfter }: Case): void {
-  if (failure === 'link' || failure === 'a-cut-off') run.at(FAILURE_SECOND, { type: 'cut', from: 'A', to: 'B' })
+  if (failure === 'link' || failure.endsWith('cut-off')) run.at(FAILURE_SECOND, { type: 'cut', from: 'A', to: 'B' })
   else run.at(FAILURE_SECOND, { type: 'lose-site', site: failure === 'b-off' ? 'B' : 'A' })
   if (failure === 'a-cut-off') run.at(FAILURE_SECOND, { type: 'cut', from: 'A', to: 'C' })
+  if (failure === 'b-cut-off') run.at(FAILURE_SECOND, { type: 'cut', from: 'B', to: 'C' })
   if (repairedAfter)
     for (const to of ['B', 'C']) run.at(FAILURE_SECOND + repairedAfter, { type: 'heal', from: 'A', to })
   if (failure === 'a-restarts') run.at(FAILURE_SECOND + RESTART_SECONDS, { type: 'restore-site', site: 'A' })

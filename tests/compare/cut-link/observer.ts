@@ -9,6 +9,7 @@ import { follow, scriptCommand } from './programs.ts'
 
 const FINAL_MS = 30_000
 const NODE_PORT = 30080
+const STEP_DOWN = /"ts":"([^"]+)".*Primary should step down/g
 const READY_COLUMNS = 'custom-columns=:metadata.name,:status.conditions[?(@.type=="Ready")].status'
 
 /** In milliseconds since 1970. */
@@ -127,15 +128,18 @@ export class Observer {
     }
   }
 
-  summarizePrimary(period: Period): Pick<Outcome, 'liveness' | 'promotion'> {
+  summarizePrimary(period: Period): Pick<Outcome, 'liveness' | 'steppedDownAt' | 'promotion'> {
     const lines = this.hosts.a1.read(livenessLogOf(FIRST_PRIMARY)).trim().split('\n')
     const probes = lines.map(line => JSON.parse(line) as LivenessResult).filter(({ at }) => at >= period.start)
     const stop = probes.find(({ stops }) => stops)
+    const log = this.hosts.a1.read(`/var/log/${FIRST_PRIMARY}.log`)
+    const stepDown = [...log.matchAll(STEP_DOWN)].map(([, time]) => Date.parse(time)).find(at => at >= period.start)
     return {
       liveness: {
         mostFailuresInARow: Math.max(0, ...probes.map(({ failuresInARow }) => failuresInARow)),
         stoppedAt: stop ? secondsInto(period, stop.at) : null,
       },
+      ...(stepDown !== undefined && { steppedDownAt: secondsInto(period, stepDown) }),
       promotion: this.promotion && { ...this.promotion, at: secondsInto(period, this.promotion.at) },
     }
   }

@@ -51,13 +51,18 @@ export interface Outcome {
   readonly requests: Readonly<Record<Target, Tally>>
   /** The first primary's liveness probe, which runs every 10 s. A null time means that it let the primary run. */
   readonly liveness: { readonly mostFailuresInARow: number; readonly stoppedAt: number | null }
+  /** When the first primary stopped because its Lease was stale. Absent if it did not, as always before 1.31. */
+  readonly steppedDownAt?: number
   readonly promotion: { readonly at: number; readonly pod: string } | null
   /**
    * Null when the database is down. The shop's purchases, `buy`, close a connection whose COMMIT waits. The two other
    * clients cancel that COMMIT: `cancel` believes the answer, and `readWarning` takes a warning for a failure.
    */
   readonly lost: Readonly<Record<'buy' | 'cancel' | 'readWarning', Loss>> | null
-  /** The primary's return to A after the repair, timed from the command. Null in the cases that do not try it. */
+  /**
+   * The primary's return to A after the repair, timed from the command. `lost` includes what the failure lost. Null in
+   * the cases that do not try it.
+   */
   readonly switchover: { readonly lastFailure: number | null; readonly lost: number } | null
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { orderedCommands, settingsOf } from './settings.ts'
+import { commandsOf, databaseSpecOf, orderedCommands, settingsOf } from './settings.ts'
 
 it('labels and taints C before any pod is placed, since a later taint moves nothing', () => {
   const [beforePlacement] = settingsOf('files').commands.split('patch deployment')
@@ -17,4 +17,19 @@ it('follows the prerequisites that the headers give', () => {
   expect(commandsIf('boutique.yaml', '')).toBe('kubectl patch\nkubectl taint')
   expect(() => commandsIf('', '')).toThrow()
   expect(() => commandsIf('boutique.yaml', 'base-trois-zones.yaml')).toThrow()
+})
+
+it.each(['vm', 'two-sites'] as const)('prints in the %s file the command that the check runs', variant => {
+  const { database, commands } = settingsOf(variant)
+  expect(commandsOf(database)).toContain('patch deployment')
+  expect(commands).toContain(commandsOf(database))
+})
+
+it('prints for two sites the switchover that the check runs', () => {
+  const { database, switchover } = settingsOf('two-sites')
+  for (const command of switchover.split('\n')) expect(database).toContain(command)
+})
+
+it('gives two sites the Lease of the VM file, from which the lab takes it', () => {
+  expect(databaseSpecOf(settingsOf('two-sites')).primaryLease).toEqual(databaseSpecOf(settingsOf('vm')).primaryLease)
 })

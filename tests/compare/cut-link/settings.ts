@@ -5,16 +5,17 @@ import { parse } from 'yaml'
 
 /**
  * `one-vip` is the mistake that keepalived.conf warns of: the API's address follows the database's probe.
- * `one-operator` does not double the operator. `vm` takes its database from base-bascule-vm.yaml.
+ * `one-operator` does not double the operator. `vm` and `two-sites` take their database from base-bascule-vm.yaml and
+ * base-deux-sites.yaml.
  */
-export type Variant = 'files' | 'defaults' | 'one-vip' | 'one-operator' | 'vm'
+export type Variant = 'files' | 'defaults' | 'one-vip' | 'one-operator' | 'vm' | 'two-sites'
 
 /** Delays are in seconds. */
 interface DatabaseSpec {
   readonly instances: number
   readonly postgresql?: { readonly synchronous?: object }
   readonly failoverDelay?: number
-  readonly livenessProbeTimeout?: number
+  readonly primaryLease?: { readonly renewDeadlineSeconds: number; readonly leaseDurationSeconds: number }
   readonly smartShutdownTimeout?: number
   readonly storage: { readonly storageClass: string; readonly size: string }
 }
@@ -35,7 +36,7 @@ export const databaseSpecOf = ({ database }: Settings) => (parse(database) as { 
 const read = (name: string) => readFileSync(new URL(`../../../public/reglages/${name}`, import.meta.url), 'utf8')
 
 /** A header sets its commands off with three spaces, and their next lines with more. */
-const commandsOf = (text: string) =>
+export const commandsOf = (text: string) =>
   (text.match(/^# {3}kubectl (?!cnpg).*(?:\r?\n# {4}.*)*/gm) ?? []).join('\n').replaceAll(/^# {3}/gm, '')
 
 const prerequisitesOf = (text: string) => /^# Il faut\s:.*(?:\r?\n# {3}.*)*/m.exec(text)?.[0] ?? ''
@@ -69,6 +70,7 @@ export function settingsOf(variant: Variant): Settings {
   }
   if (variant === 'files') return files
   if (variant === 'vm') return { ...files, database: read('base-bascule-vm.yaml') }
+  if (variant === 'two-sites') return { ...files, database: read('base-deux-sites.yaml') }
   if (variant === 'one-operator') return { ...files, commands: replace(files.commands, /replicas: 2/, 'replicas: 1') }
   if (variant === 'one-vip')
     return { ...files, keepalived: replace(files.keepalived, /^ +sonde_api$/m, 'sonde_boutique') }

@@ -6,13 +6,14 @@ import { waitFor } from '../wait.ts'
 import type { Balancers } from './balancers.ts'
 import { RESTART_SECONDS, type Case } from './cases.ts'
 import { createDatabase, queryPrimary, readInstances, removeDatabase, stopDatabase, waitForStatus } from './database.ts'
+import { requireSameZoneRules } from './kube-proxy.ts'
 import { ALL_WORKERS, FIRST_PRIMARY, hostsOf, OBSERVER, WORKERS, type Site } from './layout.ts'
 import { chooseApiServer, moveControllers, moveEtcdLeader, moveOperator, readLeaders } from './leaders.ts'
 import { powerOnNodes } from './nodes.ts'
 import { Observer } from './observer.ts'
 import type { Outcome } from './outcome.ts'
 import { applySettings, replacePods } from './placement.ts'
-import { settingsOf } from './settings.ts'
+import { databaseSpecOf, settingsOf } from './settings.ts'
 
 const HEALTHY_MS = 10_000
 /** The operator keeps a connection to an instance for 20 s. If a failure cuts one, it waits 30 s for an answer. */
@@ -38,7 +39,8 @@ export async function playCase(bench: Bench, plan: Case): Promise<Outcome> {
     await Promise.all([sleep(QUIET_MS), waitForShop(trial)])
     const outcome = await observeFailure(trial)
     await repair(trial)
-    const switchover = plan.variant === 'files' && outcome.promotion ? await bringPrimaryBack(trial) : null
+    const printsSwitchover = plan.variant === 'files' || plan.variant === 'two-sites'
+    const switchover = printsSwitchover && outcome.promotion ? await bringPrimaryBack(trial) : null
     await removeDatabase(bench.cluster)
     return { ...outcome, switchover }
   } finally {
@@ -64,6 +66,7 @@ async function prepare({ cluster, balancers }: Bench, plan: Case): Promise<void>
   await createDatabase(cluster, settings)
   await balancers.use(settings)
   await moveEtcdLeader(cluster, plan.leader)
+  if (plan.variant !== 'defaults') await requireSameZoneRules(cluster)
 }
 
 async function observeFailure(trial: Trial): Promise<Omit<Outcome, 'switchover'>> {
@@ -95,6 +98,7 @@ async function causeFailure(trial: Trial): Promise<unknown> {
   const hostsAt = (...sites: Site[]) => sites.flatMap(hostsOf).map(name => cluster.hosts[name])
   if (plan.failure === 'database-down') return stopDatabase(cluster)
   if (plan.failure === 'link') return cluster.network.cut(hostsAt('A'), hostsAt('B'))
+  if (plan.failure === 'b-cut-off') return cluster.network.cut(hostsAt('B'), hostsAt('A', 'C'))
   if (plan.failure === 'a-cut-off') {
     cluster.network.cut(hostsAt('A'), hostsAt('B', 'C'))
     return plan.repairedAfter && sleep(1_000 * plan.repairedAfter).then(() => cluster.network.repair())
@@ -110,11 +114,12 @@ async function repair({ cluster, balancers, observer, plan }: Trial): Promise<vo
   await powerOnNodes(cluster)
 }
 
-/** Follows the header of base-trois-zones.yaml: reads the status until A's instance has caught up, then promotes it. */
+/** Follows the database's file: reads the status until A's instance has caught up, then promotes it. */
 async function bringPrimaryBack(trial: Trial): Promise<Outcome['switchover']> {
-  const { cluster, observer } = trial
-  const [statusCommand, promoteCommand] = settingsOf('files').switchover.split('\n')
-  await waitForStatus(cluster, 'cluster base', 'readyInstances', 3)
+  const { cluster, observer, plan } = trial
+  const settings = settingsOf(plan.variant)
+  const [statusCommand, promoteCommand] = settings.switchover.split('\n')
+  await waitForStatus(cluster, 'cluster base', 'readyInstances', databaseSpecOf(settings).instances)
   await waitForShop(trial)
   // The status also asks a kubelet for the size of the volume, which a scripted one cannot give.
   const readStatus = () => cluster.hosts.lb.run(`${statusCommand} || true`)

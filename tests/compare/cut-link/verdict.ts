@@ -9,6 +9,9 @@ export const lastsToEnd = (spans: readonly Span[] = []) => spans.at(-1)?.[1] ===
 export const holdersAtEnd = ({ A, B }: Record<'A' | 'B', Span[]>) =>
   (lastsToEnd(A) ? 'A' : '') + (lastsToEnd(B) ? 'B' : '')
 
+/** From 1.31 on, a stale Lease stops the primary, instead of its liveness probe. */
+export const followsLease = ({ versions }: Recording) => Number(versions.cloudnativepg.split('.')[1]) >= 31
+
 const workersNotReady = ({ notReady }: Recording) =>
   Object.keys(notReady).filter(node => !Object.values(CONTROL_PLANES).includes(node))
 
@@ -32,6 +35,18 @@ const keptPrimaryClaims = (recording: Recording): Claims => ({
   'only the side of the primary keeps the shop’s VIP': holdersAtEnd(recording.vips.shop) === 'A',
   'purchases through the VIP succeed in the end': recording.requests.buyVip.finalShare === 0,
   'no confirmed purchase is lost': losesNothing(recording),
+})
+
+/** A primary that loses its API server and a replica stops, then restarts or is replaced. */
+const stoppedPrimaryClaims = (recording: Recording): Claims => ({
+  'purchases resume after about a minute': resumesBetween(recording, 30, 90),
+  'no confirmed purchase is lost': losesNothing(recording),
+})
+
+/** @param deadline the Lease's `renewDeadlineSeconds`. The last renewal and the next check are each within 3 s. */
+const stepDownClaims = ({ steppedDownAt = Infinity, lost }: Recording, deadline: number): Claims => ({
+  [`the old primary stops after about ${deadline} s`]: Math.abs(steppedDownAt - deadline) <= 5,
+  'it confirms nothing afterwards': (lost?.buy.last ?? 0) <= steppedDownAt + 2,
 })
 
 function failoverClaims(recording: Recording): Claims {
@@ -61,7 +76,7 @@ function linkClaims(recording: Recording): Claims {
       'every worker stays Ready': workersNotReady(recording).length === 0,
       '99 % of pages are served on each side': [requests.pageA, requests.pageB].every(isNearlyAllServed),
       '99 % of names are resolved': isNearlyAllServed(requests.lookup),
-      ...keptPrimaryClaims(recording),
+      ...stoppedPrimaryClaims(recording),
     }
   // A worker that stays on the leaderless API server takes its pods out of the Service, which changes the shares.
   const arePodsReady = !workersNotReady(recording).some(node => /^[ab][12]$/.test(node))
@@ -89,15 +104,27 @@ function cutOffClaims(recording: Recording): Claims {
     return {
       ...common,
       ...failoverClaims(recording),
+      ...stepDownClaims(recording, 10),
       'a client that cancels its COMMIT loses writes': (lost?.cancel.count ?? 0) > 0,
       'it loses none if it reads the warning': lost !== null && lost.readWarning.of > 0 && lost.readWarning.count === 0,
     }
+  if (plan.variant === 'two-sites')
+    return {
+      ...common,
+      ...stepDownClaims(recording, 60),
+      'confirmed purchases are lost': losesPurchases(recording),
+      'only B holds the shop’s VIP': holdersAtEnd(vips.shop) === 'B',
+      'the printed command brings the primary back, and loses no more': recording.switchover?.lost === lost?.buy.count,
+    }
+  const probeClaims = {
+    'the probe stops the old primary': liveness.stoppedAt !== null,
+    'open sessions write for three more minutes': (lost?.buy.last ?? 0) > (liveness.stoppedAt ?? 0) + 170,
+  }
   return {
     ...common,
-    'the probe stops the old primary': liveness.stoppedAt !== null,
+    ...(followsLease(recording) ? stepDownClaims(recording, 10) : probeClaims),
     'A keeps the shop’s VIP': holdersAtEnd(vips.shop) === (plan.repairedAfter ? 'A' : 'AB'),
     'confirmed purchases are lost': losesPurchases(recording),
-    'open sessions write for three more minutes': (lost?.buy.last ?? 0) > (liveness.stoppedAt ?? 0) + 170,
   }
 }
 
@@ -118,7 +145,8 @@ function restartClaims(recording: Recording): Claims {
 }
 
 function replicaOffClaims(recording: Recording): Claims {
-  if (recording.plan.variant === 'files') return keptPrimaryClaims(recording)
+  if (recording.plan.variant === 'files') return stoppedPrimaryClaims(recording)
+  if (recording.plan.variant !== 'defaults') return keptPrimaryClaims(recording)
   return {
     'a healthy primary stops': recording.liveness.stoppedAt !== null,
     'the last purchases fail when it restarts': resumesBetween(recording, 200, 250),
@@ -147,6 +175,7 @@ export function brokenClaims(recording: Recording): string[] {
     'a-off': primaryOffClaims,
     'a-restarts': restartClaims,
     'b-off': replicaOffClaims,
+    'b-cut-off': replicaOffClaims,
     'database-down': databaseClaims,
   }[recording.plan.failure]
   return Object.entries(claimsOf(recording)).flatMap(([claim, holds]) => (holds ? [] : [claim]))

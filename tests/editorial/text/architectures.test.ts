@@ -107,6 +107,15 @@ it('may lose purchases to a cut link on three zones, as the real operator did, u
   expect(mayLose).toEqual(['thirdZone'])
 })
 
+it.each(['lostB', 'linkCut'] as const)(
+  'may stop sales for about a minute on three zones with its settings, in %s',
+  failure => {
+    const worst = worstOf(architectures.results.thirdZoneConditions[failure]!)
+    expect(worst).toMatchObject({ manual: false, databaseLoss: 'none' })
+    expect(worst.shop! / MINUTE).toBeCloseTo(1, 0)
+  },
+)
+
 const REPAIRS = { 'lose-site': 'restore-site', 'cut': 'heal' } as const
 const cut = (from: string, to: string) => ({ type: 'cut', from, to }) as const
 const FAILURES = [

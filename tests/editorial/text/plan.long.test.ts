@@ -1,12 +1,11 @@
 /** What the slide `deja-etire` advises, played in the lab on every failure. Where chance decides, the worst counts. */
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { composeFile } from '../../../sim/architecture/compose.ts'
 import { failuresOf } from '../../../sim/architecture/failures.ts'
 import { worstOf } from '../../../sim/architecture/harm.ts'
 import { COMPARED, withSettings, type Architecture } from '../../../sim/architecture/settings.ts'
 import { architectureFiles } from '../../../sim/catalogue/architecture-files.ts'
 import { architectures } from '../../../sim/catalogue/architectures.ts'
-import { merge } from '../../../sim/catalogue/merge.ts'
 import { architectureWith, measureFailure } from '../../../sim/catalogue/outcomes.ts'
 
 const MINUTE = 60_000_000
@@ -15,7 +14,7 @@ const remedies = ['sameZone', 'releaseVip'] as const
 /** For each failure: whether it needs a person or else how long it lasts, then what the database loses. */
 const CASES: [string, Partial<Architecture>, Record<string, unknown>][] = [
   ['2/1 with both settings', { remedies }, { lostA: 'person lag', lostB: 'short none', linkCut: 'short none' }],
-  ['2/1 without them', {}, { lostA: 'person lag', lostB: 'short none', linkCut: 'person none' }],
+  ['2/1 without them', {}, { lostA: 'person lag', lostB: 'minutes none', linkCut: 'person none' }],
   [
     '3/0 with both settings',
     { remedies, controlPlanes: [3, 0, 0] },
@@ -36,35 +35,23 @@ const CASES: [string, Partial<Architecture>, Record<string, unknown>][] = [
     { remedies, controlPlanes: [1, 1, 1] },
     {
       lostA: 'minutes lag',
-      lostB: 'short none',
+      lostB: 'minutes none',
       lostC: 'short none',
-      linkCut: 'short none',
+      linkCut: 'minutes writes',
       isolatedA: 'minutes writes',
     },
   ],
 ]
 
-/** What the header of base-trois-zones.yaml says to keep on two sites. */
-const ADVISED_DELAYS = { livenessProbeTimeout: '150s', smartShutdownTimeout: '0s' }
-
-/** Without them, a primary that was connected to the API server of B stops when it loses B. */
-const WITHOUT_DELAYS: Record<string, Record<string, string>> = {
-  '2/1 with both settings': { lostB: 'minutes none', linkCut: 'minutes none' },
-  '2/1 without them': { lostB: 'minutes none' },
-  'a third vote without a copy of the database': { lostB: 'minutes none', linkCut: 'minutes writes' },
-}
-
-describe.each([{}, ADVISED_DELAYS])('with the database delays %j', database => {
-  it.each(CASES)('plays %s', async (name, change, expected) => {
-    const architecture = withSettings(COMPARED.twoOne, change)
-    const file = merge(composeFile(architecture, architectureFiles), { description: { database } })
-    const scenario = await architectureWith(file, architectures.assumed)
-    const results: Record<string, string> = {}
-    for (const failure of failuresOf(architecture)) {
-      const worst = worstOf(await measureFailure(scenario, failure, architectures.assumed.vmStart))
-      const duration = Math.max(worst.api!, worst.shop!) < MINUTE ? 'short' : 'minutes'
-      results[failure] = `${worst.manual ? 'person' : duration} ${worst.databaseLoss}`
-    }
-    expect(results).toEqual({ ...expected, ...(database !== ADVISED_DELAYS && WITHOUT_DELAYS[name]) })
-  })
+it.each(CASES)('plays %s', async (_, change, expected) => {
+  const architecture = withSettings(COMPARED.twoOne, change)
+  const file = composeFile(architecture, architectureFiles)
+  const scenario = await architectureWith(file, architectures.assumed)
+  const results: Record<string, string> = {}
+  for (const failure of failuresOf(architecture)) {
+    const worst = worstOf(await measureFailure(scenario, failure, architectures.assumed.vmStart))
+    const duration = Math.max(worst.api!, worst.shop!) < MINUTE ? 'short' : 'minutes'
+    results[failure] = `${worst.manual ? 'person' : duration} ${worst.databaseLoss}`
+  }
+  expect(results).toEqual(expected)
 })
