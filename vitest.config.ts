@@ -104,7 +104,7 @@ export default defineConfig({
           ...filesForSuite(SUITE, {
             include: [
               '{sim,scripts,core,composables,components,setup}/**/*.test.ts',
-              'tests/{bench,compare,explore,support,tools}/**/*.test.ts',
+              'tests/{bench,compare,explore,release,support,tools}/**/*.test.ts',
             ],
             exclude: ['**/*.dom.test.ts', ...MUTANTS, ...LONG, '**/node_modules/**'],
           }),

@@ -29,7 +29,7 @@ export const SLOW_TESTS = [
   'sim/{architecture,audit}/**/*.test.ts',
   'sim/catalogue/{challenges,revisions}.test.ts',
   'sim/run/{bad-input,rows,run,tempo}.test.ts',
-  'tests/tools/released-api.test.ts',
+  'tests/release/released-api.test.ts',
   // Whole pages, slides and charts
   'components/{article,audit,figure/chart,lab,slide/run}/**/*.dom.test.ts',
   // Commands and build tools
@@ -39,7 +39,7 @@ export const SLOW_TESTS = [
   'scripts/new-enough.test.ts',
   'sim/commands/json-schema.test.ts',
   'tests/support/text/*.test.ts',
-  'tests/tools/released-commands.test.ts',
+  'tests/release/released-commands.test.ts',
 ]
 
 interface TestFiles {
