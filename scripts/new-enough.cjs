@@ -24,13 +24,21 @@ function install() {
   process.on('SIGINT', ignore)
   // Windows starts npm only through a shell. The standard input and output are the script's, and may carry JSON.
   const options = { cwd: path.dirname(MODULES), shell: true, stdio: ['ignore', process.stderr, process.stderr] }
-  if (childProcess.spawnSync('npm ci', options).status !== 0) {
-    // The next command would take a partial folder for a finished installation.
+  // Without a level, it would inherit the silence of `npm run --silent`.
+  if (childProcess.spawnSync('npm ci --loglevel=error', options).status !== 0) {
+    // Without the folder, the next command installs again.
     fs.rmSync(MODULES, { recursive: true, force: true })
     console.error('“npm ci” did not finish. Check its message and the network, then run this command again.')
     process.exit(1)
   }
   process.removeListener('SIGINT', ignore)
+}
+
+/** npm writes these two once every package is unpacked. Other package managers write only `.bin`. */
+function requireFinishedInstallation() {
+  if (['.package-lock.json', '.bin'].some(name => fs.existsSync(path.join(MODULES, name)))) return
+  console.error('The last installation did not finish: node_modules is incomplete. Run “npm ci”, with a network.')
+  process.exit(1)
 }
 
 /** npm installs only the package of this platform, among those that `scripts/node/` lists. */
@@ -62,6 +70,7 @@ function restart() {
 
 // Never over an existing folder: `npm ci` deletes it first, and the speaker may be offline.
 if (!fs.existsSync(MODULES)) install()
+requireFinishedInstallation()
 
 const found = process.versions.node.split('.').map(Number)
 if (found[0] < OLDEST[0] || (found[0] === OLDEST[0] && found[1] < OLDEST[1])) restart()
