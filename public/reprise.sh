@@ -5,7 +5,9 @@
 # kubeadm, avec un membre d’etcd sur chaque control plane (etcd empilé), en IPv4, et
 # refuse le reste.
 #
-# Essayé avec Kubernetes 1.34.3, etcd 3.6.5 et HAProxy 2.6.12, une fois par cas :
+# La version 1.2.1 ne fait que reconnaître un message des etcd récents. Ses commandes
+# d’etcd ont tourné sur etcd 3.7.5, sans Kubernetes.
+# La 1.2.0 a été essayée avec Kubernetes 1.34.3, etcd 3.6.5 et HAProxy 2.6.12, une fois par cas :
 # - trois cas où un ou deux control planes, émulés, ont un vrai kubelet, systemd,
 #   containerd 1.7.24 et crictl 1.34.0 ou ctr : un survivant redémarré, la sauvegarde,
 #   et deux survivants avec un StatefulSet ;
@@ -25,7 +27,7 @@ fi
 set -o errexit -o errtrace -o nounset -o pipefail
 shopt -s inherit_errexit nullglob
 
-VERSION=1.2.0
+VERSION=1.2.1
 
 readonly KUBERNETES=/etc/kubernetes
 readonly MANIFESTS=$KUBERNETES/manifests
@@ -967,7 +969,11 @@ replay_log() {
   fi
   stop_temporary_etcd
   # La seule erreur connue : le journal est plus court que la base, qui a donc tout.
+  # Selon sa version, etcd le dit par une panique ou par une erreur.
   failure=$(matches '^panic: \w+ \Kstate.commit \d+ is out of range .*' "$log")
+  if [[ -z $failure ]]; then
+    failure=$(matches '"fatal".*\Kadjusted commit index \d+ exceeds the last WAL entry index \d+' "$log")
+  fi
   if [[ -z $failure ]]; then
     stop "etcd n’a pas relu le journal, pour une raison inconnue. Les données de $my_name sont intactes." \
       "Dernière ligne de $log : $(last_message "$log")" \

@@ -50,14 +50,15 @@ export type Versions = Readonly<Record<'kubernetes' | 'etcd' | 'haproxy', string
 const findClusterPrograms = <Name extends string>(names: readonly Name[]) =>
   findPrograms(names, process.env.KUBE_BIN, ADVICE)
 
-/** @throws Error unless the etcd that was found is the one that this kubeadm installs */
+/** @throws Error if the etcd that was found is older than the one that this kubeadm installs */
 export function requireKubeadmEtcd(): void {
   const { kubeadm, etcd } = findClusterPrograms(['kubeadm', 'etcd'])
   // Without a version, kubeadm would look the latest one up online.
   const args = ['config', 'images', 'list', '--kubernetes-version', versionOf(kubeadm, 'version', '-o', 'short')]
   const [, wanted] = /etcd:v?(\d+\.\d+\.\d+)/.exec(execFileSync(kubeadm, args, { encoding: 'utf8' }))!
   const found = versionOf(etcd, '--version')
-  if (found !== wanted) throw new Error(`This kubeadm installs etcd ${wanted}, but ${etcd} is ${found}. ${ADVICE}`)
+  const isOlder = found.localeCompare(wanted, 'en', { numeric: true }) < 0
+  if (isOlder) throw new Error(`This kubeadm installs etcd ${wanted}, but ${etcd} is ${found}. ${ADVICE}`)
 }
 
 export interface ClusterOptions {
