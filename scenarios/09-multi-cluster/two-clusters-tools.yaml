@@ -3,8 +3,8 @@ title: "Deux clusters et leurs outils : aucun ne bascule"
 extends: ../comparaison/two-clusters.yaml
 
 description:
-  sites: [{ name: A }, { name: B }, { name: Hub }]
-  hub: { site: Hub, manages: [] }
+  # Without a third site, the hub runs on one of the two.
+  hub: { site: A, manages: [] }
 
 story:
   - plus: 3s
@@ -20,7 +20,7 @@ story:
     nth: 2
     plus: 1ms
     cue: "ACM ou Anthos : un réglage écrit une fois, appliqué partout."
-    focus: [Hub, A/policy, B/policy]
+    focus: [A/hub, A/policy, B/policy]
     expect: { clusters.A.policy: 1, clusters.B.policy: 1 }
 
   - plus: 100ms
@@ -35,13 +35,11 @@ story:
 
   - plus: 100ms
     act: { type: lose-site, site: A }
-  # Without a third site, the hub runs on one of the two.
-  - act: { type: stop-hub }
   - event: entry-moved
     plus: 2s
     cue: "A s’éteint, avec le méta-cluster qu’il porte. La base de B vous attend."
     focus: [B/database]
-    expect: { sites.Hub.hub.up: false, sites.B.holder.role: copy, users.clients.canWrite: false }
+    expect: { sites.A.hub.up: false, sites.B.holder.role: copy, users.clients.canWrite: false }
 
 choices:
   - name: arreter-le-hub

@@ -10,7 +10,7 @@ import { apiStatusOf, policyText } from './labels.ts'
 import type { ControlPlanePlaces } from './places.ts'
 import { placeVoters } from './site-layout.ts'
 
-const { site, cluster, places } = defineProps<{
+const { site, cluster, places, showsApi } = defineProps<{
   site: SiteView
   cluster: ClusterView
   places: ControlPlanePlaces
@@ -23,6 +23,7 @@ const { site, cluster, places } = defineProps<{
 
 const MIN_NAMED_RADIUS = 22
 
+const hasApiStatus = computed(() => site.up && (showsApi || !site.decides))
 const voters = computed(() => placeVoters(places, site.voters))
 </script>
 
@@ -36,12 +37,12 @@ const voters = computed(() => placeVoters(places, site.voters))
     :tone="site.decides ? 'ink' : 'bad'"
   />
   <KitText
-    v-if="site.up && (showsApi || !site.decides)"
+    v-if="hasApiStatus"
     class="api-status"
     v-bind="{ ...apiStatusOf(site, cluster), ...centreOf(places.api), width: places.api.width }"
   />
   <KitChip
-    v-if="places.policy && cluster.policy > 0"
+    v-if="places.policy && cluster.policy > 0 && !(hasApiStatus && places.policy.y === places.api.y)"
     :text="policyText(cluster.policy)"
     v-bind="{ ...centreOf(places.policy), width: places.policy.width, lost: !site.up, highlight: highlightsPolicy }"
     tone="vote"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A hub that has a site to itself, and its links. It has no roof, which would make it look like a third site with a
- * vote. An arrow goes to each cluster that gets its policy.
+ * A hub inside a cluster's site, focused as `SITE/hub`, or on its own site with its links. It has no roof, which would
+ * make it look like a third site with a vote. An arrow goes to each other site that gets its policy.
  */
 import { computed } from 'vue'
 import { linkName } from '../../../core/drawing/link-name.ts'
@@ -28,22 +28,26 @@ const { view, site, layout, focus, detail } = defineProps<{
 defineEmits<{ open: [target: FleetTarget, at: Point] }>()
 
 const hub = computed(() => site.hub!)
-const box = computed(() => splitTop(layout.sites[site.name], ROOF_TOP)[1])
-const links = computed(() => view.links.filter(({ from, to }) => from === site.name || to === site.name))
+const isFocused = computed(() => focus?.includes(layout.hostedHub ? `${site.name}/hub` : site.name))
+const title = computed(() => (layout.hostedHub ? 'méta-cluster' : site.name))
+const box = computed(() => layout.hostedHub?.box ?? splitTop(layout.sites[site.name], ROOF_TOP)[1])
+const links = computed(() => view.links.filter(({ from, to }) => !layout.hostedHub && [from, to].includes(site.name)))
 const pulls = stableComputed(() =>
   view.sites
     .filter(({ name, decides }) => hub.value.up && decides && !isBlocked(view.links, site.name, name))
+    .filter(({ name }) => name !== site.name)
     .filter(({ cluster }) => view.clusters.some(({ name, registered }) => name === cluster && registered))
-    .map(({ name }) => layout.links[linkName({ from: site.name, to: name })].points),
+    .map(({ name }) => layout.hostedHub?.arrow ?? layout.links[linkName({ from: site.name, to: name })].points),
 )
 /** A slide leaves the hub out until it has a part in the story. */
 const isUnused = computed(() => {
   const isIntact = hub.value.up && !links.value.some(link => link.cut)
   const manages = hub.value.policy > 0 || view.clusters.some(cluster => cluster.registered)
-  return isIntact && !manages && !focus?.includes(site.name)
+  return isIntact && !manages && !isFocused.value
 })
 const lines = computed(() => {
   const { up, policy } = hub.value
+  if (layout.hostedHub) return ['méta-cluster', up ? 'ACM, Anthos' : 'éteint']
   return ['ACM, Anthos', 'méta-cluster', !up ? 'éteint' : policy > 0 ? policyText(policy) : detail ? site.name : '']
 })
 </script>
@@ -58,20 +62,20 @@ const lines = computed(() => {
     <g pointer-events="none"
       ><KitArrow v-for="(points, i) in pulls" :key="i" class="pull" :points="points" tone="vote"
     /></g>
-    <g class="site" :class="{ 'off on-dark': !hub.up }" :data-name="site.name">
+    <g :class="[layout.hostedHub ? 'hub' : 'site', { 'off on-dark': !hub.up }]" :data-name="title">
       <rect
         v-bind="box"
-        rx="32"
+        rx="16"
         :fill="hub.up ? 'var(--surface)' : 'var(--lost)'"
         :stroke="hub.up ? 'var(--vote)' : 'var(--lost-edge)'"
         stroke-width="4"
         :stroke-dasharray="hub.up ? undefined : '10 8'"
       />
-      <rect v-if="focus?.includes(site.name)" v-bind="box" rx="32" fill="none" stroke="var(--gold)" stroke-width="10" />
+      <rect v-if="isFocused" v-bind="box" rx="16" fill="none" stroke="var(--gold)" stroke-width="10" />
       <KitButton
         class="site-name"
         v-bind="{ box, interactive }"
-        :label="hub.up ? site.name : `${site.name} : éteint`"
+        :label="hub.up ? title : `${title} : éteint`"
         @open="$emit('open', { kind: 'site', name: site.name }, centreOf(box))"
       />
       <!-- Outside the button, whose name must start with its visible text. -->
@@ -79,8 +83,8 @@ const lines = computed(() => {
         <KitText
           v-for="(text, i) in lines"
           :key="i"
-          v-bind="{ text, x: centreOf(box).x, y: centreOf(box).y + (i - 1) * 35, width: box.width - 16 }"
-          :size="i === 0 ? 28 : 26"
+          v-bind="{ text, x: centreOf(box).x, size: 26, width: box.width - 16 }"
+          :y="centreOf(box).y + (i - (lines.length - 1) / 2) * (layout.hostedHub ? 28 : 35)"
           :tone="hub.up && i === 0 ? 'vote' : 'ink'"
         />
       </g>

@@ -52,7 +52,7 @@ const layout = stableComputed(() => {
 })
 const sites = stableItems(() => fleet.sites.filter(site => !isOnlyHub(site)))
 const hubs = stableItems(() => fleet.sites.filter(isOnlyHub))
-const headings = stableComputed(() => sites.value.map(siteHeading))
+const headings = stableComputed(() => sites.value.map(site => siteHeading(site, layout.value)))
 const running = stableItems(() => sites.value.map(({ name }) => runningOn(fleet, name)))
 const purchases = stableItems(() => sites.value.map(site => purchasesOn(fleet, site, isFocused('copies'))))
 const forwarding = stableComputed(() => sites.value.map(({ name }) => forwardingRouteOf(fleet, layout.value, name)))
@@ -131,7 +131,7 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
       ><KitArrow v-if="points?.length" class="forwarding" :points="points" tone="quiet" style="pointer-events: none"
     /></template>
     <FleetHub
-      v-for="site in hubs"
+      v-for="site in layout.hostedHub ? [sites[0]] : hubs"
       :key="site.name"
       v-bind="{ site, layout, focus, interactive, detail }"
       :view="fleet"

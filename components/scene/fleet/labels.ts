@@ -12,7 +12,7 @@ import type {
 import type { SceneText } from '../renderer.ts'
 import { describeLinkWithEnds, isBlocked } from '../topology/labels.ts'
 import { rebuildNote } from './note.ts'
-import { hasCentralHub } from './places.ts'
+import { hasTools, type FleetLayout } from './places.ts'
 import { runningOn } from './running.ts'
 
 function clusterText({ up, cluster, decides }: SiteView, { restored }: ClusterView): string {
@@ -44,9 +44,10 @@ export function apiStatusOf({ decides }: SiteView, { restored }: ClusterView) {
 export const policyText = (version: number) => (version > 1 ? `réglages v${version}` : 'réglages')
 
 /** What a site's roof shows. */
-export function siteHeading({ name, up, hub, cluster }: SiteView) {
+export function siteHeading({ name, up, hub, cluster }: SiteView, { hostedHub }: FleetLayout) {
   const title = cluster === name ? `Cluster ${name}` : cluster ? `Site ${name}, cluster ${cluster}` : name
-  return { name, title, lost: !up, status: hub && up ? `hub ${hub.up ? `v${hub.policy}` : 'arrêté'}` : undefined }
+  const status = hub && up && !hostedHub ? `hub ${hub.up ? `v${hub.policy}` : 'arrêté'}` : undefined
+  return { name, title, lost: !up, status }
 }
 
 /** The lines above the link between the first two sites. */
@@ -58,7 +59,7 @@ export function linkCaptionOf(view: FleetView): { text: string; size: number; to
   const isCopying =
     data.primaries.length === 1 &&
     sites.slice(0, 2).every(({ name, holder }) => holder && runningOn(view, name).database)
-  if (hasCentralHub(sites)) {
+  if (hasTools(sites)) {
     const name = { text: 'Submariner', size: 32, tone: 'vote' } as const
     const isOnlyTool = !view.clusters.some(cluster => cluster.registered)
     return isOnlyTool ? [name, { text: 'relie les réseaux', size: 26 }] : [name]

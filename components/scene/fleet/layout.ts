@@ -3,7 +3,7 @@ import type { FleetView, SiteView } from '../../../sim/ui/fleet.ts'
 import { boxAround, centreOf, grid, interiorOf, withoutLabels, type Box } from '../kit/layout.ts'
 import type { SceneProps } from '../kit/props.ts'
 import { MAP_RADIUS, MAP_ROOM, mapLayout, type MapLayout } from '../map/layout.ts'
-import { hasCentralHub, isOnlyHub, NOTE_HEIGHT, placeHub, type FleetLayout, type SitePlaces } from './places.ts'
+import { hasTools, isOnlyHub, NOTE_HEIGHT, placeHub, type FleetLayout, type SitePlaces } from './places.ts'
 import { placeSite } from './site-layout.ts'
 
 export const USERS_LINE_HEIGHT = 32
@@ -58,7 +58,7 @@ export function wideLayout({ sites, users }: FleetView, { detail }: Pick<ScenePr
     note,
   }
   const linkCaption = { x, y: map.rows.messages - 38, width: map.middle.width }
-  if (hasCentralHub(sites)) {
+  if (hasTools(sites)) {
     const hub = boxAround({ x, y: HUB_SIZE.height / 2 }, HUB_SIZE.width, HUB_SIZE.height)
     return { ...placeHub(layout, sites, hub, TOP_ROW_Y), linkCaption }
   }

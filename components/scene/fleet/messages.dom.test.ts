@@ -6,7 +6,7 @@ import { frozenStart } from '../../../tests/support/explore/frozen.ts'
 import { isInSiteOf } from '../../../tests/support/motion/message-rules.ts'
 import { exchangesIn, filmAfter } from '../../../tests/support/motion/messages.ts'
 import { findMotionFaults } from '../../../tests/support/motion/rules.ts'
-import { byClass, findAll, parseShapes, textsIn, type Shape } from '../../../tests/support/motion/shapes.ts'
+import { boundsOf, byClass, findAll, parseShapes, textsIn, type Shape } from '../../../tests/support/motion/shapes.ts'
 
 const { scenario: frozen } = await frozenStart('two-clusters-site-lost', 0)
 const description = frozen.description as FleetDescription
@@ -86,6 +86,26 @@ describe('two clusters', () => {
     const [{ markup }] = await filmAfter(enteringByA, { actions: [CUT, LOSE_A, PROMOTE_B], seconds: 5 })
     expect(numbersIn(markup, 'loss')[0]).toBeGreaterThan(0)
     expect(numbersIn(markup, 'purchases')).toEqual(numbersIn(markup, 'loss'))
+  })
+})
+
+describe.each([{}, { narrow: true }])('a hub that runs on A: %j', props => {
+  const hosted = scenarioWith({ sites: [{ name: 'A' }, { name: 'B' }], hub: { site: 'A', manages: ['A', 'B'] } })
+
+  it.each([
+    ['a new policy', [], 1],
+    ['a cut', [CUT], 0],
+    ['its stop', [{ type: 'stop-hub' }], 0],
+    ['the loss of A', [LOSE_A], 0],
+    ['the return of A', [LOSE_A, RESTORE_A], 1],
+  ])('is inside A, with an arrow only while it reaches B: after %s', async (_, actions, arrowCount) => {
+    const frames = await filmAfter(hosted, { actions: [{ type: 'set-policy' }, ...actions], seconds: 15 }, props)
+    const [root, { view }] = [parseShapes(frames[0].markup), frames[0]]
+    const [hub] = byClass(root, 'hub')
+    const { right, bottom } = boundsOf(hub)
+    expect(isInSiteOf({ root, view }, 'A', { ...hub, x: right, y: bottom })).toBe(true)
+    expect(byClass(root, 'pull')).toHaveLength(arrowCount)
+    expect(findMotionFaults(frames)).toEqual([])
   })
 })
 

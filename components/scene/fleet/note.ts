@@ -1,7 +1,7 @@
 /** Who or what is acting on a fleet, in one sentence under the drawing. */
 import type { FleetView } from '../../../sim/ui/fleet.ts'
 import { spanText } from '../../../sim/ui/numbers.ts'
-import { hasCentralHub } from './places.ts'
+import { hasTools } from './places.ts'
 import { runningOn } from './running.ts'
 
 export interface Note {
@@ -55,8 +55,7 @@ function failoverNote(view: FleetView, isLongWait: boolean): Note | undefined {
   }
   const [replica] = runningReplicas(view)
   if (!stopped || !replica || data.primaries.length > 0) return undefined
-  if (hasCentralHub(sites))
-    return { cause: 'person', text: `Aucun de ces outils ne promeut ${replica.name} : c’est à vous` }
+  if (hasTools(sites)) return { cause: 'person', text: `Aucun de ces outils ne promeut ${replica.name} : c’est à vous` }
   const text = `À vous : empêcher ${stopped.name} de repartir, puis promouvoir ${replica.name}`
   return isLongWait ? { cause: 'person', text } : undefined
 }
@@ -74,7 +73,7 @@ const aboutDns = (text: string): Note => ({ cause: 'dns', text })
 
 function deploymentNote({ sites, clusters }: FleetView): Note | undefined {
   const revision = Math.max(0, ...clusters.map(cluster => cluster.revision))
-  if (revision === 0 || !hasCentralHub(sites)) return undefined
+  if (revision === 0 || !hasTools(sites)) return undefined
   return { cause: 'deployment', text: `Spinnaker déploie la v${revision + 1}` }
 }
 

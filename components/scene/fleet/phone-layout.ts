@@ -2,11 +2,12 @@
 import type { FleetView } from '../../../sim/ui/fleet.ts'
 import { centreOf, grid, sceneLayout } from '../kit/layout.ts'
 import type { LayoutMode, SceneProps } from '../kit/props.ts'
-import { hasCentralHub, isOnlyHub, NOTE_HEIGHT, placeHub, withLinkAt, type FleetLayout } from './places.ts'
+import { hasTools, isOnlyHub, NOTE_HEIGHT, placeHub, withLinkAt, type FleetLayout } from './places.ts'
 import { placeSite } from './site-layout.ts'
 
 const HUB_HEIGHT = 154
 const HUB_LINK_Y = 98
+const TOOLS_GAP = 200
 const USERS_HEIGHT = 108
 const LOSS_HEIGHT = 48
 
@@ -24,6 +25,7 @@ export function phoneLayout(
     portrait,
     narrow: !portrait,
     commandWidth: 0,
+    narrowGap: sites.length === 2 && hasTools(sites) ? TOOLS_GAP : undefined,
     ...(!portrait && { footer: 120 + reservedHeight }),
     shareOf: site => (sites.length === 3 && site === names[2] ? 0.8 : 1),
     heightOf: site => heights[names.indexOf(site)],
@@ -52,10 +54,11 @@ export function phoneLayout(
     loss: { x: scene.width / 2, y: bottom + 22, width: scene.width, size: 32 },
     note: { ...scene.footer, y: bottom + LOSS_HEIGHT, height: NOTE_HEIGHT },
   }
-  if (portrait || (sites.length !== 2 && !hasCentralHub(sites))) return layout
+  if (portrait || (sites.length !== 2 && !hasTools(sites))) return layout
   const { y } = places[0].database
   const joined = withLinkAt(layout, names[0], names[1], y)
-  if (sites.length === 2) return joined
-  const hub = { ...scene.sites[names[2]], height: HUB_HEIGHT }
+  if (!hasTools(sites)) return joined
+  const middle = scene.sites[names[2]] ?? { x: (scene.width - TOOLS_GAP) / 2, y: 0, width: TOOLS_GAP }
+  const hub = { ...middle, height: HUB_HEIGHT }
   return { ...placeHub(joined, sites, hub, HUB_LINK_Y), linkCaption: { ...centreOf(hub), y: y - 40, width: hub.width } }
 }

@@ -31,7 +31,8 @@ export function flightsOf(view: FleetView, layout: FleetLayout, messages: readon
     const { from, to } = message
     const look = lookOf(view, message)
     if (!look || from === to || !siteOf(view, from).up) return []
-    const way = routeBetweenSites(view, layout, from, to)
+    const arrow = message.parcel === 'orders' && !isBlocked(view.links, from, to) && layout.hostedHub?.arrow
+    const way = arrow ? [...arrow] : routeBetweenSites(view, layout, from, to)
     // A cluster's first policy goes on to its place, which is still empty.
     const place = layout.places[to].controlPlane?.policy
     const isFirstPolicy = message.parcel === 'orders' && view.clusters.some(c => c.sites.includes(to) && c.policy === 0)

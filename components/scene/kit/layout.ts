@@ -34,6 +34,7 @@ interface LayoutOptions {
   /** Width of the footer's left part in landscape; 0 gives the result the whole footer. */
   readonly commandWidth?: number
   readonly gap?: number
+  readonly narrowGap?: number
   /** Size in landscape, for a scene that shares its slide. */
   readonly canvas?: Pick<Box, 'width' | 'height'>
 }
@@ -198,11 +199,11 @@ function landscapeLayout(order: readonly string[], options: LayoutOptions): Scen
   }
 }
 
-/** Like a slide, but taller, with the command under the result. The gaps between sites have no room for a label. */
+/** Like a slide, but taller, with the command under the result. The usual gaps have no room for a label. */
 function narrowLayout(order: readonly string[], options: LayoutOptions): SceneLayout {
   const { footer = 120, commandWidth } = options
   const belowResult = commandWidth === 0 || footer === 0 ? 0 : footer + PADDING
-  const gap = order.length > 2 ? 20 : 44
+  const gap = options.narrowGap ?? (order.length > 2 ? 20 : 44)
   const { shareOf: askedShareOf = defaultShareOf(order) } = options
   const totalShare = order.reduce((sum, site) => sum + askedShareOf(site), 0)
   const shareOf = (site: string) => Math.max(askedShareOf(site), MIN_NARROW_SHARE * totalShare)
