@@ -26,7 +26,7 @@ story:
   - event: ended
     plus: 500ms
     afterClick: 11s
-    cue: "A brûle. Après 30 s au moins, tout passe : rien n’est perdu."
+    cue: "A brûle. Au moins 30 s d’attente, puis tout passe : rien n’est perdu."
     expect: { partitions.commandes.lost: 0, clients.producteur.counts.acknowledged: 6 }
 
 choices:

@@ -14,15 +14,7 @@ import { isMap } from '../map/layout.ts'
 import MapResult from '../map/MapResult.vue'
 import MapVerdict from '../map/MapVerdict.vue'
 import { stableComputed, stableItems } from '../stable.ts'
-import {
-  electionOf,
-  facesOf,
-  mapResultOf,
-  outcomeLines,
-  replicationVerdict,
-  settingLines,
-  tradeOffText,
-} from './footer.ts'
+import { electionOf, facesOf, mapResultOf, outcomeLines, replicationVerdict, settingLines } from './footer.ts'
 import { clientHistory, describeClient, partitionText } from './labels.ts'
 import type { KafkaLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
@@ -47,7 +39,6 @@ const strip = stableComputed(() => ({
   terminals: terminalsOf(settingLines(cluster, { canHighlight })),
   tally: electionOf(cluster)?.tally,
   verdict: replicationVerdict(cluster),
-  tradeOff: tradeOffText(cluster),
 }))
 
 /** On a wide strip, two short settings go side by side. */
@@ -112,10 +103,6 @@ const faces = stableComputed(() => {
     v-if="strip.verdict && (isProducersBoxFree || (strip.terminals.length === 0 && !strip.tally))"
     v-bind="strip.verdict"
     :box="isProducersBoxFree ? layout.producers : layout.command"
-  />
-  <KitText
-    v-else-if="strip.tradeOff && isProducersBoxFree"
-    v-bind="{ ...centreOf(layout.producers), text: strip.tradeOff, width: layout.producers.width - 80, lines: 2 }"
   />
   <KitButton
     v-for="(box, i) in partitionBoxes"

@@ -19,6 +19,8 @@ import KitVoter from '../kit/KitVoter.vue'
 import KitIcon from '../kit/KitIcon.vue'
 import KitSite from '../kit/KitSite.vue'
 import KitSiteMap from '../kit/KitSiteMap.vue'
+import SiteLane from '../lanes/SiteLane.vue'
+import KafkaLog from './KafkaLog.vue'
 import KafkaScene from './KafkaScene.vue'
 
 const scenarios = scenariosOfWorld('kafka')
@@ -66,7 +68,29 @@ describe('<KafkaScene>', () => {
     // The new leader never had the lost records, and lacks nothing.
     expect(forced.findAll('.replica').map(log => log.findAll('.lost-record').length)).toEqual([3, 3, 0, 0])
     expect(forced.findAll('.replica')[2].find('.missing-record').exists()).toBe(false)
-    expect([destroyed, forced].map(scene => /Exiger 3/.test(scene.text()))).toEqual([false, true])
+  })
+
+  it('draws the wait for a dead broker only while its client has lost nothing', () => {
+    const forced = viewOf('kafka-two-two', 4)
+    const waits = [0, 3].map(lost => {
+      const clients = forced.clients.map(client => ({
+        ...client,
+        counts: { ...client.counts, lost },
+        sent: client.sent.map(record => ({ ...record, fate: 'waiting' as const, sentTo: 'b1' })),
+      }))
+      const scene = draw({ ...forced, clients, messages: [] }, { at: forced.brokers[0].stoppedAt + 20_000_000 })
+      return [scene.find('.message[data-to=b1]').exists(), scene.getComponent(SiteLane).props('waited')]
+    })
+    expect(waits).toEqual([
+      [true, 20_000_000],
+      [false, 0],
+    ])
+  })
+
+  it.each([{}, { narrow: true }])('draws the records of a third site as large as the others: %j', props => {
+    const logs = draw(viewOf('kafka-three-sites', 0), props).findAllComponents(KafkaLog)
+    const [a, ...others] = logs.map(log => Math.round(log.props('width')))
+    expect(others).toEqual([a, a])
   })
 
   it('counts the records in one place, between the sites', () => {

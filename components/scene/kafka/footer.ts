@@ -61,17 +61,6 @@ export function replicationVerdict({ partitions, brokers }: KafkaView) {
   return isr.length < minInsync ? ({ text: `il faut ${minInsync} copies`, tone: 'bad' } as const) : undefined
 }
 
-/** After a forced election has lost records: the minimum that would have kept them, if it has a cost. */
-export function tradeOffText({ partitions: [partition, ...others], brokers }: KafkaView): string {
-  const { forced, lost, minInsync, replicas } = partition
-  const sites = brokers.filter(broker => broker.replicas.length > 0).map(({ site }) => site)
-  const safeMinimum = 1 + Math.max(...sites.map(site => sites.filter(other => other === site).length))
-  const isEvenSplit = new Set(sites).size === 2 && replicas === 2 * (safeMinimum - 1)
-  return others.length === 0 && forced && lost > 0 && isEvenSplit && minInsync < safeMinimum
-    ? `Exiger ${safeMinimum} copies\u202F? Refus dès qu’un site manque`
-    : ''
-}
-
 /** What a group of controllers does, if the active one is among them. */
 export function activityOf(
   { quorums, partitions }: KafkaView,

@@ -9,6 +9,8 @@ export interface BrokerLook {
   readonly brokerStyle: BrokerStyle
   /** Each log has a line of text under it. */
   readonly hasLogLabels: boolean
+  /** Of every log, where one site is narrower: its records must not look smaller. */
+  readonly logWidth?: number
 }
 
 export const CONTROLLER_SIZE = 52
@@ -43,6 +45,6 @@ export function placeLogs(box: Box, look: BrokerLook) {
   const { left, right, top } = MARGINS[look.brokerStyle]
   const y = top + LOG_HEIGHT / 2 + (look.hasLogLabels ? 8 : 0)
   // Messages go straight into a plain row, which can therefore use their margin.
-  const width = box.width - left - (look.brokerStyle === 'row' && !look.hasLogLabels ? 4 : right)
+  const width = look.logWidth ?? box.width - left - (look.brokerStyle === 'row' && !look.hasLogLabels ? 4 : right)
   return { headingY: { row: y, stacked: 50 }[look.brokerStyle], x: left, y, step: logStep(look), width }
 }

@@ -69,5 +69,6 @@ export function placeOnMap(view: KafkaView, siteNames: readonly string[], { hasL
     boxes,
     captions,
     brokerStyle,
+    logWidth: arePeers && !needsWideMiddle ? inset(map.lanes[middleSites[0]].below, 6).width : undefined,
   }
 }

@@ -98,12 +98,13 @@ function upstairsEnd(layout: MapLayout, site: string, peerSite: string): MapEndp
   return endBeside(layout, { site, x: centreOf(floor).x, y: layout.rows.voters }, peerSite, distance)
 }
 
-/** The place of a record in a broker's log, or the next free one. Beside the log if a label is in the way. */
+/** The place of a record in a broker's log, or the next free one. Beside or above the log if a label is in the way. */
 function logEndpoint({ layout, columns }: KafkaDrawing, broker: BrokerView, record?: number): MapEndpoint {
   const { name, site, replicas } = broker
   const box = layout.boxes[name]
   const log = placeLogs(box, layout)
   const [x, y] = [box.x + log.x, box.y + log.y]
+  if (layout.logWidth) return { site, x: x + log.width - PARCEL_RADIUS, y: box.y + log.headingY }
   if (layout.brokerStyle !== 'row' || layout.hasLogLabels) return { site, x: x + log.width + PARCEL_RADIUS, y }
   const records = replicas.flatMap(replica => columnsOfLog(columns[replica.partition], broker, replica))
   const index = records.findIndex(({ number }) => number === record)

@@ -69,13 +69,16 @@ export function queuedCopiesOf(drawing: KafkaDrawing, { messages }: KafkaView, a
 /** An order that was sent to a dead broker waits at its site's wall, even once another broker leads. */
 export function unansweredOrdersOf(drawing: KafkaDrawing, { messages }: KafkaView): Flight[] {
   const { cluster, lostSites } = drawing
-  return cluster.clients.flatMap(client => {
+  return clientsWithoutLoss(cluster).flatMap(client => {
     const to = awaitedDeadBroker(cluster, client)?.name
     if (!to || lostSites.includes(client.site) || messages.some(({ from }) => from === client.name)) return []
     const { x, y } = routeOf(drawing, client.name, to).at(-1)!
     return { from: client.name, to, x, y, look: LOOKS.produce }
   })
 }
+
+/** Once a client has lost records, its result no longer counts those that wait, so they are not drawn. */
+const clientsWithoutLoss = ({ clients }: KafkaView) => clients.filter(({ counts }) => counts.lost === 0)
 
 export const flowsOf = (drawing: KafkaDrawing): SteadyFlow[] => [
   ...fetchFlows(drawing),
@@ -88,7 +91,7 @@ export function waitedFor(drawing: KafkaDrawing, site: string, at: number): numb
   const brokers = drawing.cluster.brokers.filter(broker => broker.site === site)
   const isAwaited = ({ name, replicas }: BrokerView) =>
     replicas.some(({ standing }) => standing === 'isr') ||
-    drawing.cluster.clients.some(({ sent }) => sent.some(({ fate, sentTo }) => fate === 'waiting' && sentTo === name))
+    clientsWithoutLoss(drawing.cluster).some(({ sent }) => sent.some(m => m.fate === 'waiting' && m.sentTo === name))
   const waits = drawing.lostSites.includes(site)
     ? brokers.filter(isAwaited).map(({ stoppedAt }) => at - stoppedAt)
     : replicationsOf(drawing).flatMap(({ follower, queued, lag }) =>
