@@ -25,7 +25,7 @@ story:
   - event: role-changed
     where: { to: leader }
     plus: 3s
-    cue: "m3 oublie les autres. Déconseillé par etcd : suivez le guide de reprise."
+    cue: "A ne reviendra pas : m3 peut oublier les autres, et repartir seul."
     focus: [m3]
     expect: { voters.length: 1, served.can: true }
 

@@ -69,5 +69,5 @@ story:
   - event: role-changed
     where: { to: leader }
     plus: 20ms
-    cue: "m5 repart seul : les données sont sauves, mais il a fallu un humain."
+    cue: "m5 repart seul : on perd peu, mais il a fallu un humain."
     focus: [m5]

@@ -159,7 +159,7 @@ describe('the terminal', () => {
   it.each([
     ['shop-force-new-cluster', 2, '--force-new-cluster'],
     ['shop-force-new-cluster', 3, '--force-new-cluster'],
-    ['shop-restore', 5, 'snapshot restore'],
+    ['shop-restore', 5, 'snapshot restore --bump-revision'],
     ['shop-bootstrap', 2, 'etcd --name m1 … etcd --name m2 … etcd --name m3 …'],
     ['shop-vm-snapshot', 5, 'member add m3'],
     ['shop-restore', 2, 'kube-apiserver'],

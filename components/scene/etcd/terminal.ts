@@ -117,7 +117,9 @@ function recoveryCommand({ members, learners, consoles }: EtcdView): TerminalLin
   const command = consoles.flatMap(({ commands }) => commands).find(({ at }) => at === change?.at)
   if (!command) return []
   const [first] = wrap(abridge(command.line), 'command')
-  return [{ ...first, text: first.text.replace(CONTINUATION, ' …') }]
+  // One row has room for one flag, and Kubernetes depends on this one.
+  const bumped = /^(\S+ snapshot restore) .*(--bump-revision)/.exec(command.line)
+  return [{ ...first, text: bumped ? `${bumped[1]} ${bumped[2]} …` : first.text.replace(CONTINUATION, ' …') }]
 }
 
 function commandFor({ call, label }: RequestView): string {
