@@ -19,15 +19,16 @@ things:
 steps:
   - clear: true
     things:
-      question-1: { kind: group, label: "", at: [20.7, 18], size: [476, 170], phone: { at: [22.5, 13.8], size: [262, 216] } }
+      question-1: { kind: group, label: "", at: [20.7, 19.5], size: [476, 186], phone: { at: [22.5, 13.8], size: [262, 216] } }
       proche: { kind: text, label: "Un 3ᵉ site à moins de 10 ms,", in: question-1, at: [50, 22], font: 32, phone: { at: [50, 21], font: 26, width: 236 } }
       troisieme-site: { kind: text, label: pour un control plane, in: question-1, at: [50, 50], font: 32, phone: { font: 26, width: 236 } }
       copie: { kind: text, label: "et une copie de la base ?", in: question-1, at: [50, 78], font: 32, phone: { at: [50, 79], font: 26, width: 236 } }
 
-      question-2: { kind: group, label: "", at: [73.7, 18], size: [606, 170], phone: { at: [50, 47], size: [592, 170] } }
-      lien-court: { kind: text, label: "A et B à moins de 5 ms ?", in: question-2, at: [50, 22], font: 32, phone: { font: 28 } }
-      vm-seules: { kind: text, label: "Les VM repartent seules ?", in: question-2, at: [50, 50], font: 32, phone: { font: 28 } }
-      stockage: { kind: text, label: "Stockage synchrone, témoin ailleurs ?", in: question-2, at: [50, 78], font: 32, phone: { font: 28 } }
+      question-2: { kind: group, label: "", at: [73.7, 19.5], size: [606, 186], phone: { at: [50, 47], size: [592, 170] } }
+      lien-court: { kind: text, label: "A et B à moins de 5 ms ?", in: question-2, at: [50, 16], font: 32, phone: { font: 28 } }
+      vm-seules: { kind: text, label: "Les VM repartent seules ?", in: question-2, at: [50, 40], font: 32, phone: { font: 28 } }
+      stockage: { kind: text, label: "Stockage synchrone,", in: question-2, at: [50, 64], font: 32, phone: { font: 28 } }
+      temoin: { kind: text, label: "avec son témoin, même loin ?", in: question-2, at: [50, 83], font: 32, phone: { font: 28 } }
 
       trois-zones: { kind: group, label: "", tone: good, at: [15.3, 75.5], size: [350, 240], phone: { at: [77.2, 13.8], size: [266, 216] } }
       voix-trois-zones: { kind: votes, votes: { A: 1, C: 1, B: 1 }, in: trois-zones, at: [50, 21] }
@@ -39,7 +40,7 @@ steps:
       voix-deux-sites: { kind: votes, votes: { A: 2, C: 0, B: 1 }, in: deux-sites, at: [50, 21] }
       verdict-deux-sites: { kind: text, label: Étirez, tone: good, font: 48, in: deux-sites, at: [50, 51], phone: { at: [50, 53], font: 38 } }
       sur deux sites: { kind: text, tone: good, font: 32, in: deux-sites, at: [50, 71] }
-      plus le témoin: { kind: text, tone: good, font: 32, regular: true, in: deux-sites, at: [50, 87], phone: { font: 26 } }
+      avec un témoin: { kind: text, tone: good, font: 32, regular: true, in: deux-sites, at: [50, 87], phone: { font: 26 } }
 
       un-par-site: { kind: group, label: "", at: [84.7, 75.5], size: [350, 240], phone: { at: [76, 85], size: [280, 216] } }
       voix-un-par-site: { kind: votes, votes: { A: 3, B: 3 }, in: un-par-site, at: [50, 21] }
