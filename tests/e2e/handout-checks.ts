@@ -35,9 +35,16 @@ export async function findHandoutProblems(deck: Deck, pdf: Uint8Array): Promise<
     undefined,
   )
   const [smallTexts, outline] = [await page.evaluate(findSmallTexts), await page.evaluate(readOutline)]
+  const cropped = await page.evaluate(findCroppedVoters)
   await context.close()
   const pages = await linesOf(pdf)
-  return [...smallTexts, ...findWrongNumbers(outline, pages), ...findBadBreaks(outline, pages), ...browserErrors]
+  return [
+    ...smallTexts,
+    ...cropped,
+    ...findWrongNumbers(outline, pages),
+    ...findBadBreaks(outline, pages),
+    ...browserErrors,
+  ]
 }
 
 type Outline = ReturnType<typeof readOutline>
@@ -195,6 +202,15 @@ function readOutline() {
       }
     }),
   }
+}
+
+/** Runs in the browser. */
+function findCroppedVoters(): string[] {
+  return [...document.querySelectorAll('.paper-still .voter')].flatMap(voter => {
+    const [box, frame] = [voter, voter.closest('.paper-still')!].map(each => each.getBoundingClientRect())
+    const isCropped = box.height > 0 && (box.top < frame.top || box.bottom > frame.bottom)
+    return isCropped ? `${voter.closest('article')?.querySelector('.anchor')?.id}: ${voter.textContent} is cropped` : []
+  })
 }
 
 /** Runs in the browser. */

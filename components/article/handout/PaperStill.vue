@@ -36,8 +36,9 @@ function measure(): void {
 const isPainted = (part: Element): boolean =>
   part.childElementCount === 0 || [...part.childNodes].some(node => node instanceof Text && node.data.trim() !== '')
 
-// A chart is drawn as its computation advances.
-useMutationObserver(still, measure, { childList: true, subtree: true, characterData: true })
+// A chart is drawn as its computation advances, and a board is laid out again once it knows its size.
+const CHANGES = { childList: true, subtree: true, characterData: true, attributeFilter: ['viewBox'] }
+useMutationObserver(still, measure, CHANGES)
 onMounted(() => document.fonts.ready.then(measure))
 </script>
 
