@@ -50,6 +50,12 @@ it('the handout has no nearly empty page, and breaks an address only after a sla
   failOnProblems(problems, 'Shorten the sources or the glossary, so that they take two pages.')
 })
 
+it('the handout’s sources and glossary share two pages', async () => {
+  const pages = await textsOf(handout)
+  const count = pages.length - pages.findLastIndex(page => /Sources\s+1\./.test(page))
+  failOnProblems(count > 2 ? [`they take ${count}`] : [], 'Shorten the sources or the glossary.')
+})
+
 it('the handout, its sheets and the guide do not rely on a web site', async () => {
   const pages = [...(await textsOf(handout)), ...(cache.guide ? await textsOf(cache.guide) : [])]
   failOnProblems(
