@@ -20,7 +20,7 @@ story:
     nth: 2
     plus: 1ms
     cue: "ACM ou Anthos : un réglage écrit une fois, appliqué partout."
-    focus: [A/hub, A/policy, B/policy]
+    focus: [A/policy, B/policy]
     expect: { clusters.A.policy: 1, clusters.B.policy: 1 }
 
   - plus: 100ms

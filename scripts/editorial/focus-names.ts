@@ -95,7 +95,7 @@ function focusNamesOf(world: string, view: unknown): string[] {
   const siteNames = sites.map(site => (typeof site === 'string' ? site : site.name))
   const fleetParts =
     world === 'fleet'
-      ? siteNames.flatMap(site => ['hub', 'policy', 'app', 'database', 'person'].map(part => `${site}/${part}`))
+      ? siteNames.flatMap(site => ['policy', 'app', 'database', 'person'].map(part => `${site}/${part}`))
       : []
   // Links come first, so that « A–B » rather than « A » is proposed for « A-B ».
   return [

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * A hub inside a cluster's site, focused as `SITE/hub`, or on its own site with its links. It has no roof, which would
+ * A hub inside a cluster's site, or on its own site with its links. It has no roof, which would
  * make it look like a third site with a vote. An arrow goes to each other site that gets its policy.
  */
 import { computed } from 'vue'
@@ -28,7 +28,6 @@ const { view, site, layout, focus, detail } = defineProps<{
 defineEmits<{ open: [target: FleetTarget, at: Point] }>()
 
 const hub = computed(() => site.hub!)
-const isFocused = computed(() => focus?.includes(layout.hostedHub ? `${site.name}/hub` : site.name))
 const title = computed(() => (layout.hostedHub ? 'méta-cluster' : site.name))
 const box = computed(() => layout.hostedHub?.box ?? splitTop(layout.sites[site.name], ROOF_TOP)[1])
 const links = computed(() => view.links.filter(({ from, to }) => !layout.hostedHub && [from, to].includes(site.name)))
@@ -43,7 +42,7 @@ const pulls = stableComputed(() =>
 const isUnused = computed(() => {
   const isIntact = hub.value.up && !links.value.some(link => link.cut)
   const manages = hub.value.policy > 0 || view.clusters.some(cluster => cluster.registered)
-  return isIntact && !manages && !isFocused.value
+  return isIntact && !manages && !focus?.includes(title.value)
 })
 const lines = computed(() => {
   const { up, policy } = hub.value
@@ -67,11 +66,11 @@ const lines = computed(() => {
         v-bind="box"
         rx="16"
         :fill="hub.up ? 'var(--surface)' : 'var(--lost)'"
-        :stroke="hub.up ? 'var(--vote)' : 'var(--lost-edge)'"
+        :stroke="hub.up ? 'var(--vote)' : 'var(--lost-ink)'"
         stroke-width="4"
         :stroke-dasharray="hub.up ? undefined : '10 8'"
       />
-      <rect v-if="isFocused" v-bind="box" rx="16" fill="none" stroke="var(--gold)" stroke-width="10" />
+      <rect v-if="focus?.includes(title)" v-bind="box" rx="16" fill="none" stroke="var(--gold)" stroke-width="10" />
       <KitButton
         class="site-name"
         v-bind="{ box, interactive }"
