@@ -47,7 +47,7 @@ export interface Alarm {
   readonly active: boolean
 }
 
-export interface ChangeContext extends Pick<MemberEntry, 'address' | 'movedAt'> {
+export interface ChangeContext extends Pick<MemberEntry, 'address' | 'movedAt' | 'peerUrls'> {
   readonly request: number
   /** Machine id. */
   readonly member: number
@@ -112,6 +112,8 @@ export interface Member {
   data: DataDir | null
   /** Set while a paused peer holds up its first start. */
   pendingJoin: PendingJoin | null
+  /** The last --listen-peer-urls that it was given. */
+  listenUrls?: string
   /** Null while the process is down. */
   node: RaftNode | null
   /** Ticks fall at `tickPhase` plus a multiple of the heartbeat interval, µs. */

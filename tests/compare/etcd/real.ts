@@ -17,14 +17,15 @@ const COMMAND_TIMEOUT_SECONDS = 60
 
 /** A name, an IPv4 or an IPv6 address, and a port. */
 const ADDRESS = /(?<![\w.-])(?:[a-z][\w.-]*|\d+(?:\.\d+){3}|\[[\da-f:]+\]):\d{2,5}\b/g
+const ADVERTISED_URLS = /--initial-advertise-peer-urls[= ](\S+)/
 
 interface Machine {
   readonly name: string
   /** Default start flags, as in a systemd unit; the command line can override them. */
   initialCluster: string
   initialState: 'new' | 'existing'
-  /** What it advertised in its last restore, and then listens on. */
-  restoredUrls?: string
+  /** What it advertised in its last restore or start, and then listens on. */
+  advertisedUrls?: string
   process: ChildProcess | null
   stoppedOnPurpose: boolean
 }
@@ -117,7 +118,7 @@ export class RealCluster implements ClusterDriver {
 
   private rememberRestore(line: string): void {
     const machine = this.machines.find(({ name }) => name === /--name[= ](\w+)/.exec(line)?.[1])
-    if (machine) machine.restoredUrls = /--initial-advertise-peer-urls[= ](\S+)/.exec(line)?.[1]
+    if (machine) machine.advertisedUrls = ADVERTISED_URLS.exec(line)?.[1]
   }
 
   private machineNamed(name: string): Machine {
@@ -157,7 +158,8 @@ export class RealCluster implements ClusterDriver {
     const { name, initialCluster, initialState } = machine
     const { quota } = this.setup
     const [client, defaultPeer] = [2379, 2380].map(port => `http://${this.loopbackOf(`${name}:${port}`)}`)
-    const peer = machine.restoredUrls ?? defaultPeer
+    machine.advertisedUrls = ADVERTISED_URLS.exec(extraArgs.join(' '))?.[1] ?? machine.advertisedUrls
+    const peer = machine.advertisedUrls ?? defaultPeer
     const defaults: Readonly<Record<string, string>> = {
       'name': name,
       'data-dir': this.dataDir(machine),

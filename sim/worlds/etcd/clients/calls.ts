@@ -14,16 +14,14 @@ export interface WatchCall extends KeyRange {
 
 export type OperatorCall =
   | { readonly kind: 'member-list'; readonly serializable?: boolean }
-  /** `address`: the peer URL, when it is not the one that the machine listens on, e.g. "http://m4:2381". */
-  | { readonly kind: 'member-add'; readonly name: string; readonly learner?: boolean; readonly address?: string }
-  /** `to`: host name of the new peer URL; `address` as above. */
-  | {
+  | ({ readonly kind: 'member-add'; readonly name: string; readonly learner?: boolean } & PeerUrls)
+  /** `to`: host name of the new peer URL. */
+  | ({
       readonly kind: 'member-update'
       readonly name: string
       readonly raftId?: number
       readonly to: string
-      readonly address?: string
-    }
+    } & PeerUrls)
   /** `raftId` picks the member when several were added for the same machine. */
   | { readonly kind: 'member-promote'; readonly name: string; readonly raftId?: number }
   | { readonly kind: 'member-remove'; readonly name: string; readonly raftId?: number }
@@ -162,3 +160,6 @@ export function labelOf(call: Call): string {
       return call.kind
   }
 }
+
+/** `peerUrls` are as typed at a console. `address` is set if the host listens elsewhere, e.g. "http://m4:2381". */
+type PeerUrls = Readonly<Partial<Record<'address' | 'peerUrls', string>>>

@@ -24,6 +24,7 @@ import {
   type Request,
 } from '../state.ts'
 import { memberListOf } from '../member/membership.ts'
+import { hasRealHost } from '../member/peer-urls.ts'
 import { MAX_OUTPUT_LINES } from './running-commands.ts'
 import { clusterKeyOf } from '../member/answer.ts'
 import type { Responder } from '../clients/messages.ts'
@@ -38,18 +39,18 @@ export function resolveTarget(
   operation: ClusterOperation,
 ): { readonly operation: ClusterOperation; readonly targetRaftId?: number } | UsageMessage {
   const { call } = operation
-  if (
-    call.kind !== 'member-remove' &&
-    call.kind !== 'member-update' &&
-    call.kind !== 'member-promote' &&
-    call.kind !== 'move-leader'
-  )
-    return { operation }
+  if (!('name' in call)) return { operation }
   // Resolve the id against the target cluster's current members, so that a former member's id is not found.
   // Prefer a running member.
   const contactedMember = endpointsOf(client, operation)
     .flatMap(({ member }) => state.members.filter(m => m.name === member))
     .sort((a, b) => Number(b.node !== null) - Number(a.node !== null))[0]
+  if (call.kind === 'member-add') {
+    // A real host names no machine, so the member's name does.
+    const { name } = operation.outputOptions.addedMember!
+    const isNamed = machineIdOf(state, name) > 0 && hasRealHost(state, call, contactedMember?.membership.members)
+    return { operation: isNamed ? { ...operation, call: { ...call, name } } : operation }
+  }
   const members = contactedMember ? memberListOf(state, contactedMember) : []
   const resolvedMember = resolveMember(
     call.name,

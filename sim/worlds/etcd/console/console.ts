@@ -9,6 +9,7 @@ import { recordEvent, type Kernel, type Refusal } from '../../../kernel/world.ts
 import { linesOf, type InputLine } from './console-line.ts'
 import { parseShellLine, withEnvironmentFlags, type Environment } from './console-shell.ts'
 import { restore, startProcess, withDefaultFlags } from '../member/datadir.ts'
+import { resolveHosts } from '../member/peer-urls.ts'
 import { Code } from '../events/index.ts'
 import { ENUM_NAMES } from '../events/enums.ts'
 import { explainRefusal } from '../french.ts'
@@ -165,7 +166,7 @@ function validateMachines(state: EtcdState, kernel: Kernel, operation: ToolOpera
 /** The hosts of a cluster that this command would create. Any other start accepts an address that leads nowhere. */
 function foundersOf(state: EtcdState, { member, flags }: StartOperation): string[] {
   const hasData = state.members.some(m => m.name === member && m.data !== null)
-  return hasData || flags.state === 'existing' ? [] : (flags.initialCluster ?? []).map(hostOf)
+  return hasData || flags.state === 'existing' ? [] : (resolveHosts(state, flags) ?? []).map(hostOf)
 }
 
 const machineOf = (state: EtcdState, name: string) => state.members.find(m => m.name === name) as Member

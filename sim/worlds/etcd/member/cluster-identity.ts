@@ -4,7 +4,6 @@
  * so members restored from different backups with the same token and addresses accept each other as one cluster.
  */
 import type { ConfState, Snapshot } from '../../../raft/index.ts'
-import { hostOf } from '../operator/operation.ts'
 import type { EtcdState, Membership, SnapshotData } from '../state.ts'
 import { databaseSizeOf } from '../store/size.ts'
 import { snapshotOf } from '../store/snapshot.ts'
@@ -49,17 +48,6 @@ export function defaultClusterOf({ clusters, tokens }: EtcdState, machineId: num
 
 export function isSameCluster({ clusters }: EtcdState, a: DataDir, b: DataDir): boolean {
   return a.cluster === b.cluster || clusters[a.cluster].key === clusters[b.cluster].key
-}
-
-/** The name of the machine that a restore has placed at this URL or host, or else the address unchanged. */
-export function resolveAddress({ clusters, members }: EtcdState, address: string): string {
-  if (members.some(m => m.name === address)) return address
-  const placed = clusters
-    .flatMap(initialMembersOf)
-    .findLast(
-      m => m.address === undefined && m.peerUrls?.split(',').some(url => url === address || hostOf(url) === address),
-    )
-  return placed ? members[placed.machineId - 1].name : address
 }
 
 /** Undefined for a machine's default URL. */

@@ -13,7 +13,6 @@ import {
   initialDataDir,
   emptySnapshotData,
   isSameCluster,
-  resolveAddress,
 } from './cluster-identity.ts'
 import { Code } from '../events/index.ts'
 import { DataDirChange, StartFailure } from '../events/enums.ts'
@@ -21,6 +20,7 @@ import { beginJoin, peerStatus } from './join.ts'
 import { recover, recordStartFailure, startFromDisk } from './lifecycle.ts'
 import { hostOf, type RestoreFlags, type StartFlags } from '../operator/operation.ts'
 import { updateMembership, validateChange } from './membership.ts'
+import { hasRealHost, resolveHosts } from './peer-urls.ts'
 import { applyRestoreOptions } from '../store/snapshot.ts'
 import { createStore } from '../store/store.ts'
 import {
@@ -52,18 +52,18 @@ export function startProcess(
   state: EtcdState,
   kernel: Kernel,
   member: Member,
-  { state: clusterState, forceNewCluster, initialCluster: listed, peerUrls }: StartFlags,
+  flags: StartFlags,
 ): Refusal | number | null {
   if (!isDown(kernel, member)) return refuse('already-up', member.name)
   member.pendingJoin = null
+  if (flags.listenUrls) member.listenUrls = flags.listenUrls
   // etcd ignores the flag when there is no WAL (bootstrap.go, haveWAL).
-  const isForced = forceNewCluster && member.data !== null
+  const isForced = flags.forceNewCluster && member.data !== null
   if (member.data === null) {
-    const initialCluster = listed?.map(address => resolveAddress(state, address))
     const isNew =
-      clusterState !== 'existing' && (initialCluster !== undefined || defaultClusterOf(state, member.id) >= 0)
-    if (!isNew) return beginJoin(state, kernel, member, initialCluster)
-    const error = bootstrap(state, kernel, member, { initialCluster, peerUrls })
+      flags.state !== 'existing' && (flags.initialCluster !== undefined || defaultClusterOf(state, member.id) >= 0)
+    if (!isNew) return beginJoin(state, kernel, member, flags)
+    const error = bootstrap(state, kernel, member, flags)
     if (error !== null) return recordStartFailure(kernel, member, error)
   }
   const failure = isForced ? forceNewClusterOnDisk(state, kernel, member) : null
@@ -90,12 +90,9 @@ export function withDefaultFlags(state: EtcdState, member: Member, flags: StartF
  * --initial-cluster-state new on an empty directory: creates the listed cluster. Fails if a peer knows that a member
  * with the same id has already run (isMemberBootstrapped).
  */
-function bootstrap(
-  state: EtcdState,
-  kernel: Kernel,
-  member: Member,
-  { initialCluster, peerUrls }: StartFlags,
-): number | null {
+function bootstrap(state: EtcdState, kernel: Kernel, member: Member, flags: StartFlags): number | null {
+  const { peerUrls } = flags
+  const initialCluster = resolveHosts(state, flags)
   const token = state.tokens[member.id]
   // The list must contain the member's advertised address (VerifyBootstrap).
   if (initialCluster !== undefined && !initialCluster.includes(member.name)) return StartFailure.NotAdvertised
@@ -201,13 +198,14 @@ export function restore(state: EtcdState, kernel: Kernel, member: Member, flags:
   const unknownName = initialCluster.find(name => !state.members.some(m => m.name === name))
   if (unknownName !== undefined) return refuse('unknown-member', unknownName)
   if (!initialCluster.includes(member.name)) return refuse('not-in-initial-cluster', member.name)
+  const typed = initialCluster.map(name => typedUrlsAt(name, flags.peerUrls))
   const cluster = findOrCreateCluster(
     state,
     token,
-    initialCluster.map(name => ({
+    initialCluster.map((name, i) => ({
       machineId: machineIdOf(state, name),
-      ...(Object.hasOwn(addresses, name) && { address: addresses[name] }),
-      ...typedUrlsAt(name, flags.peerUrls),
+      ...(Object.hasOwn(addresses, name) && !hasRealHost(state, typed[i], typed) && { address: addresses[name] }),
+      ...typed[i],
     })),
     JSON.stringify([backup, bumpRevision]),
     () => ({

@@ -15,6 +15,7 @@ import { handleLeaseCall } from './leases.ts'
 import { proposeChange } from './membership.ts'
 import { removePending, addPending } from './pending-requests.ts'
 import { Outcome, type EtcdState, type Member } from '../state.ts'
+import { hasWrongUrl } from './peer-urls.ts'
 import { nodeOf } from './raft-node.ts'
 import { sendAnswer, sendReply } from './answer.ts'
 import type { Forwarded } from '../clients/messages.ts'
@@ -51,7 +52,7 @@ function forwardToLeader(state: EtcdState, kernel: Kernel, member: Member, reque
   const leaderMachineId = state.machineIds[node.lead]
   // The leader is down, or its registered peer URL is wrong.
   if (
-    member.membership.members.some(m => m.raftId === node.lead && m.address !== undefined) ||
+    member.membership.members.some(m => m.raftId === node.lead && hasWrongUrl(state, m)) ||
     kernel.processes[leaderMachineId - 1].status === ProcessStatus.Down
   )
     return retryAfter(RETRY_DELAY)

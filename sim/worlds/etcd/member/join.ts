@@ -13,9 +13,11 @@ import { recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { serverTimeout } from '../description.ts'
 import { Code } from '../events/index.ts'
 import { DataDirChange, StartFailure } from '../events/enums.ts'
+import type { StartFlags } from '../operator/operation.ts'
 import type { EtcdState, Member } from '../state.ts'
 import { recordStartFailure, startFromDisk } from './lifecycle.ts'
 import { addressOf } from './membership.ts'
+import { hasWrongUrl } from './peer-urls.ts'
 import type { PendingJoin, DataDir } from './types.ts'
 import { ScheduledKind, schedule } from '../scheduled.ts'
 
@@ -25,28 +27,25 @@ const MEMBER_LIST_TIMEOUT = 10_000_000
 const POLL_INTERVAL = 100_000
 
 /** Returns a `StartFailure` code if the process exits immediately, and null if it has started or is waiting. */
-export function beginJoin(
-  state: EtcdState,
-  kernel: Kernel,
-  member: Member,
-  initialCluster?: readonly string[],
-): number | null {
+export function beginJoin(state: EtcdState, kernel: Kernel, member: Member, flags: StartFlags): number | null {
+  const { initialCluster, peerUrls = {} } = flags
+  function isReached({ name, membership, data }: Member): boolean {
+    if (initialCluster?.includes(name)) return true
+    const entry = membership.members.find(m => m.raftId === data?.raftId)
+    if (entry && hasWrongUrl(state, entry)) return false
+    return !initialCluster || Object.values(peerUrls).includes(entry?.peerUrls ?? '')
+  }
   return continueJoin(state, kernel, member, {
     initialCluster: initialCluster ? [...initialCluster] : null,
+    peerUrls: { ...peerUrls },
     // etcd asks in the order of the URLs (getRemotePeerURLs).
-    peersLeft: state.members
-      .filter(peer => initialCluster?.includes(peer.name) ?? !hasWrongAddress(peer))
-      .map(peer => peer.id),
+    peersLeft: state.members.filter(isReached).map(peer => peer.id),
     askedAt: kernel.now,
     nextPollAt: -1,
     data: null,
     failure: StartFailure.NoPeerReachable,
   })
 }
-
-/** The list that `member add` prints does not lead to such a peer. */
-const hasWrongAddress = ({ membership, data }: Member) =>
-  membership.members.some(m => m.raftId === data?.raftId && m.address !== undefined)
 
 export function handleJoinPoll(state: EtcdState, kernel: Kernel, member: Member): void {
   const { pendingJoin } = member
@@ -100,19 +99,22 @@ function timeoutOf({ rules, settings }: EtcdState, { data, failure }: PendingJoi
  */
 function readMemberList(state: EtcdState, member: Member, peer: Member, join: PendingJoin): void {
   const { members } = peer.membership
-  const { initialCluster } = join
+  const { initialCluster, peerUrls } = join
   join.failure = StartFailure.NotInCluster
+  const listed = [...(initialCluster ?? []), ...Object.values(peerUrls)]
   if (
     initialCluster &&
-    (members.length !== initialCluster.length || members.some(m => !initialCluster.includes(addressOf(state, m))))
+    (members.length !== initialCluster.length || members.some(m => !listed.includes(addressOf(state, m))))
   ) {
     if (members.length === initialCluster.length) join.failure = StartFailure.MemberListMismatch
     join.peersLeft = []
     return
   }
-  const ownEntry = members.find(
-    m => addressOf(state, m) === member.name && (initialCluster !== null || m.machineId === member.id),
-  )
+  const ownEntry = members.find(m => {
+    const isOnMachine = m.machineId === member.id && m.address === undefined
+    if (initialCluster === null) return isOnMachine
+    return addressOf(state, m) === member.name || (isOnMachine && m.peerUrls === peerUrls[member.name])
+  })
   if (!ownEntry) return
   const { cluster, lineage } = peer.data as DataDir
   join.data = { raftId: ownEntry.raftId, cluster, lineage }

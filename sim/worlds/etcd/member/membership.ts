@@ -22,6 +22,7 @@ import { isSameCluster, initialMembersOf } from './cluster-identity.ts'
 import { EndReason } from '../end-reasons.ts'
 import { hostOf } from '../operator/operation.ts'
 import { machineIdOf, type ChangeContext, type EtcdState, type Member, type Membership } from '../state.ts'
+import { hasRealHost, hasWrongUrl } from './peer-urls.ts'
 import { connectedSince } from './transport.ts'
 import type { MemberEntry, MemberLocation } from './types.ts'
 
@@ -36,8 +37,8 @@ type MembershipEvent =
   | { readonly kind: 'change'; readonly change: ConfChange; readonly context: ChangeContext }
 
 /** A member's registered address: its machine's name, unless it has a non-default one. */
-export function addressOf({ members }: EtcdState, { machineId, address }: MemberLocation): string {
-  return address ?? members[machineId - 1].name
+export function addressOf(state: EtcdState, member: MemberLocation): string {
+  return member.address ?? (hasRealHost(state, member) ? member.peerUrls! : state.members[member.machineId - 1].name)
 }
 
 /** The machine's name, or the host of the address when no such machine exists. */
@@ -90,8 +91,8 @@ export function updateMembership(before: Membership, event: MembershipEvent): Me
   }
 }
 
-const locationOf = ({ member: machineId, address, movedAt }: ChangeContext) =>
-  address === undefined ? { machineId } : { machineId, address, movedAt }
+const locationOf = ({ member: machineId, address, peerUrls, movedAt }: ChangeContext) =>
+  (address ?? peerUrls) === undefined ? { machineId } : { machineId, address, peerUrls, movedAt }
 
 /** Validates a change when it is applied: it may have become invalid since it was proposed. */
 export function validateChange(
@@ -101,8 +102,7 @@ export function validateChange(
   context: ChangeContext,
 ): EndReason {
   const { members, removed } = membership
-  const hasSameAddress = (m: MemberEntry) =>
-    addressOf(state, m) === addressOf(state, { machineId: context.member, address: context.address })
+  const hasSameAddress = (m: MemberEntry) => addressOf(state, m) === addressOf(state, locationOf(context))
   if (removed.includes(change.nodeId)) return EndReason.MemberNotFound
   const target = members.find(m => m.raftId === change.nodeId)
   if (change.type === ConfChangeType.RemoveNode) {
@@ -151,12 +151,12 @@ export function proposeChange(
   const target = call.kind === 'member-add' ? undefined : findTarget(state, member, call)
   const error = checkProposal(state, kernel, member, node, call, target)
   if (error !== EndReason.None) return error
-  const { machineId, address } = targetLocation(state, call, target)
+  const { machineId, address, peerUrls } = targetLocation(state, member, call, target)
   const context: ChangeContext = {
     request,
     member: machineId,
     promote: call.kind === 'member-promote',
-    ...(address !== undefined && { address, movedAt: kernel.now }),
+    ...((address ?? peerUrls) !== undefined && { address, peerUrls, movedAt: kernel.now }),
     ...(call.kind === 'member-update' && state.rules.updateForgetsLearner && { forgetsLearner: true }),
   }
   const type =
@@ -172,11 +172,14 @@ export function proposeChange(
   return EndReason.None
 }
 
-function targetLocation(state: EtcdState, call: MembershipCall, target: MemberEntry | undefined): MemberLocation {
+function targetLocation(state: EtcdState, member: Member, call: MembershipCall, target?: MemberEntry): MemberLocation {
   if (call.kind !== 'member-add' && call.kind !== 'member-update')
     return { machineId: target?.machineId ?? 0, address: target?.machineId === 0 ? target.address : undefined }
   const host = call.kind === 'member-add' ? call.name : call.to
   const hostId = machineIdOf(state, host)
+  const ownerId = target?.machineId ?? hostId
+  if (ownerId > 0 && hasRealHost(state, call, member.membership.members))
+    return { machineId: ownerId, peerUrls: call.peerUrls }
   const machineId = target?.started ? target.machineId : hostId
   return { machineId, address: call.address ?? (machineId === hostId && machineId > 0 ? undefined : host) }
 }
@@ -259,13 +262,8 @@ function checkPromotion(member: Member, raftId: number): EndReason {
 }
 
 /** Whether `member` has been connected to this peer without interruption since the time `since` (µs). */
-function isConnected(
-  state: EtcdState,
-  kernel: Kernel,
-  member: Member,
-  { raftId, machineId, address, movedAt = 0 }: MemberEntry,
-  since: number,
-): boolean {
+function isConnected(state: EtcdState, kernel: Kernel, member: Member, entry: MemberEntry, since: number): boolean {
+  const { raftId, machineId, movedAt = 0 } = entry
   if (machineId === member.id) return true
   if (machineId === 0) return false
   const peer = state.members[machineId - 1]
@@ -277,8 +275,8 @@ function isConnected(
   )
     return false
   const connectedAt = connectedSince(state, kernel, member, peer)
-  // -1: no connection. With a wrong peer URL (`address`), only a connection opened before that change counts.
-  return connectedAt >= 0 && connectedAt <= (address === undefined ? since : Math.min(since, movedAt))
+  // -1: no connection. With a wrong peer URL, only a connection opened before that change counts.
+  return connectedAt >= 0 && connectedAt <= (hasWrongUrl(state, entry) ? Math.min(since, movedAt) : since)
 }
 
 /** Only the leader tracks a learner's progress (isLearnerReady). */

@@ -19,7 +19,7 @@ const JOIN = 'etcd --name m3 --initial-cluster-state existing'
 const joinThrough = (url: string) => `${JOIN} --initial-cluster m2=${url},m3=http://m3:2380`
 const PUT = 'etcdctl --endpoints=m2 put a 1'
 
-describe.each(['http://localhost:2380', 'http://m1:2380', 'http://10.0.0.9:2380', 'http://m2:2379'])('at %s', url => {
+describe.each(['http://localhost:2380', 'http://m1:2380', 'http://10.0.0.9:2379', 'http://m2:2379'])('at %s', url => {
   function restored() {
     const run = afterLoss()
     run(restore('m2', `m2=${url}`, url))
@@ -91,6 +91,9 @@ describe('with https peer URLs', () => {
     ['https://10.0.0.N:2380', 0],
     ['https://mN.example.com:2380', 0],
     ['https://localhost:238N', 1],
+    ['https://10.0.0.N:12380', 0],
+    ['https://10.0.0.N:2379', 1],
+    ['https://etcd-N:2379', 1],
   ])('after a restore of every member at %s, a write exits with %i', (pattern, exit) => {
     const run = afterLoss()
     const urlOf = (name: string) => pattern.replace('N', name[1])
@@ -134,4 +137,37 @@ describe('with https peer URLs', () => {
     run(`${JOIN} --initial-cluster ${listAt(2380)}`)
     expect(run(PUT).out).toEqual(['OK'])
   })
+})
+
+describe.each(['http://10.0.0.N:2380', 'https://mN.example.com:2380', 'https://[fd00::N]:2380', 'http://etcd-N:7001'])(
+  'with real hosts such as %s',
+  pattern => {
+    const urlOf = (name: string) => pattern.replace('N', name[1])
+
+    it('grows from one restored member to three, through learners', () => {
+      const run = afterLoss()
+      run(restore('m2', `m2=${urlOf('m2')}`, urlOf('m2')))
+      run('etcd --name m2')
+      for (const name of ['m3', 'm4']) {
+        const { out } = run(`etcdctl --endpoints=m2 member add ${name} --learner --peer-urls=${urlOf(name)}`)
+        run(`${JOIN.replace('m3', name)} --initial-cluster ${/CLUSTER="(.*)"/.exec(out.join('\n'))![1]}`)
+        expect(run(`etcdctl --endpoints=m2 member promote ${name}`).exit).toBe(0)
+      }
+      expect(run(PUT.replace('m2', 'm4')).out).toEqual(['OK'])
+    })
+
+    it('creates a cluster', () => {
+      const run = afterLoss()
+      for (const name of ['m2', 'm3']) run(`etcd --name ${name} --initial-cluster m2=${urlOf('m2')},m3=${urlOf('m3')}`)
+      expect(run(PUT).out).toEqual(['OK'])
+    })
+  },
+)
+
+it('mends a restore on the client port by member update', () => {
+  const run = afterLoss()
+  run(restore('m2', 'm2=http://10.0.0.2:2379', 'http://10.0.0.2:2379'))
+  const update = 'etcdctl --endpoints=m2 member update m2 --peer-urls=http://10.0.0.2:2380'
+  for (const line of ['etcd --name m2', update, ADD, joinThrough('http://10.0.0.2:2380')]) run(line)
+  expect(run(PUT).out).toEqual(['OK'])
 })

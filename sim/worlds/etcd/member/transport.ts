@@ -24,6 +24,7 @@ import { Code } from '../events/index.ts'
 import { Loss, lossReasonOf } from '../events/enums.ts'
 import { snapshotData } from './snapshots.ts'
 import type { EtcdState, Member, SnapshotData } from '../state.ts'
+import { hasWrongUrl } from './peer-urls.ts'
 import { ScheduledKind, enqueue, schedule, type SnapshotDelivery } from '../scheduled.ts'
 
 /** Snapshot throughput, bytes per µs (100 MB/s). */
@@ -49,8 +50,8 @@ export function sendRaftMessages(state: EtcdState, kernel: Kernel, member: Membe
  */
 function canEitherDial(state: EtcdState, kernel: Kernel, member: Member, { from, to }: Message): boolean {
   const { members } = member.membership
-  if (members.every(m => m.address === undefined)) return true
-  const misplaced = members.filter(m => m.address !== undefined && (m.raftId === from || m.raftId === to))
+  if (!members.some(m => hasWrongUrl(state, m))) return true
+  const misplaced = members.filter(m => hasWrongUrl(state, m) && (m.raftId === from || m.raftId === to))
   if (misplaced.length < 2) return true
   const connectedAt = connectedSince(state, kernel, member, state.members[state.machineIds[to] - 1])
   return misplaced.some(({ movedAt = -1 }) => connectedAt >= 0 && connectedAt <= movedAt)

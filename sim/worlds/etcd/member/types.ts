@@ -30,7 +30,7 @@ export interface MemberEntry {
   readonly machineId: number
   /** Set when the peer URL is not where the machine listens: "http://m4:2381", or another machine's name. */
   readonly address?: string
-  /** An initial member's URLs as typed, sorted and joined by commas, unless they are its default. They give its id. */
+  /** Its URLs as typed, sorted and joined by commas, unless they are its default. They give an initial member's id. */
   readonly peerUrls?: string
   /** When `address` was set, µs. Connections opened earlier stay open. */
   readonly movedAt?: number
@@ -51,6 +51,7 @@ export interface Backend {
 export interface PendingJoin {
   /** --initial-cluster, if it was given. */
   readonly initialCluster: readonly string[] | null
+  readonly peerUrls: Readonly<Record<string, string>>
   /** Machine ids of the peers left to ask: for the member list while `data` is null, then for their version. */
   peersLeft: number[]
   /** When the first of `peersLeft` was asked, µs. */

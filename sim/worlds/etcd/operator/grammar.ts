@@ -170,7 +170,7 @@ function offlineCommands(version: string, tool: Tool): CommandSpec[] {
   ]
 }
 
-/** The server command. Listen addresses are accepted, but always derived from --name. */
+/** The server command. Of its listen addresses, only the peers' port counts, in `hasWrongUrl`. */
 const serverCommand: CommandSpec = {
   path: [],
   synopsis: '[flags]',

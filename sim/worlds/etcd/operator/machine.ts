@@ -7,6 +7,7 @@ import {
   usageError,
   hostOf,
   peerUrl,
+  toAddress,
   type BackupStatusOperation,
   type OutputOptions,
   type RestoreOperation,
@@ -64,7 +65,7 @@ export function parseSnapshotRestore(parsed: ParsedFlags, tool: Tool): RestoreOp
   if (mismatch) return usageError(mismatch, ExitCode.Error)
   const allUrls = [...urlsByName.values()].flat()
   if (new Set(allUrls).size < allUrls.length) return usageError(duplicateUrlMessage(urlsByName), ExitCode.Error)
-  const addresses = (namesRealHosts(urlsByName) ? [] : [...urlsByName])
+  const addresses = [...urlsByName]
     .filter(([member, urls]) => !urls.map(toAddress).includes(member))
     .map(([member, [url]]) => [member, toAddress(url)] as const)
   const token = parsed.values.get('initial-cluster-token')
@@ -107,16 +108,6 @@ function typedUrlsOf(urlsByName: ReadonlyMap<string, readonly string[]>): TypedU
   return entries.length > 0 ? { peerUrls: Object.fromEntries(entries) } : {}
 }
 
-/** A runbook lists its members by IP address or domain name. Each is taken to lead to its member's machine. */
-function namesRealHosts(urlsByName: ReadonlyMap<string, readonly string[]>): boolean {
-  const isElsewhere = (url: string) =>
-    !urlsByName.has(hostOf(url)) && !/\/\/(?:localhost:|127\.|0\.0\.0\.0|\[::1?\])/.test(url)
-  return urlsByName.size > 1 && [...urlsByName.values()].flat().every(isElsewhere)
-}
-
-/** A machine's default peer URL is shortened to its name. TLS is not simulated, so `https` leads there too. */
-const toAddress = (url: string) => (url.replace(/^https:/, 'http:') === peerUrl(hostOf(url)) ? hostOf(url) : url)
-
 function duplicateUrlMessage(urlsByName: ReadonlyMap<string, readonly string[]>): string {
   const members = [...urlsByName].flatMap(([name, urls]) => urls.map(url => `${name}=${url}`))
   return `initial cluster ${members.sort().join()} has duplicate url`
@@ -147,16 +138,14 @@ export function parseServerStart(parsed: ParsedFlags): StartOperation | UsageMes
       ...(initialClusterFlag !== undefined && { initialCluster }),
       ...typedUrlsOf(urlsByName),
       ...(state !== undefined && { state }),
+      ...(parsed.values.has('listen-peer-urls') && { listenUrls: stringFlag(parsed, 'listen-peer-urls') }),
       ...(booleanFlag(parsed, 'force-new-cluster') && { forceNewCluster: true }),
     },
   }
 }
 
-/**
- * Validates --peer-urls like the client (pkg/types NewURLs). Returns the host, plus the URLs if they are not that
- * host's default.
- */
-export function parsePeerUrls(peerUrls: string): { readonly host: string; readonly address?: string } | UsageMessage {
+/** Validates --peer-urls like the client (pkg/types NewURLs). `address` is set unless they are the host's default. */
+export function parsePeerUrls(peerUrls: string): { host: string; address?: string; peerUrls?: string } | UsageMessage {
   for (const url of peerUrls.split(',')) {
     if (/^[a-z][\w-]*:\d/i.test(url))
       return usageError(`parse ${quote(url)}: first path segment in URL cannot contain colon`, ExitCode.Error)
@@ -168,5 +157,6 @@ export function parsePeerUrls(peerUrls: string): { readonly host: string; readon
     if (match[3] !== undefined) return usageError(`URL must not contain a path: ${url}`, ExitCode.Error)
   }
   const host = hostOf(peerUrls)
-  return peerUrls.split(',').map(toAddress).includes(host) ? { host } : { host, address: peerUrls }
+  const peer = { host, peerUrls: peerUrls.split(',').sort().join() }
+  return peerUrls.split(',').map(toAddress).includes(host) ? peer : { ...peer, address: peerUrls }
 }

@@ -121,6 +121,9 @@ export function hostOf(address: string): string {
   return /^(?:[a-z]+:\/\/)?([^:/]*)/.exec(address)?.[1] ?? ''
 }
 
+/** A machine's default peer URL is shortened to its name. TLS is not simulated, so `https` leads there too. */
+export const toAddress = (url: string) => (url.replace(/^https:/, 'http:') === peerUrl(hostOf(url)) ? hostOf(url) : url)
+
 export interface TypedUrls {
   /** By name, the URLs of --initial-cluster that are not the machine's default, as in `MemberLocation`. */
   readonly peerUrls?: Readonly<Record<string, string>>
@@ -129,6 +132,8 @@ export interface TypedUrls {
 export interface StartFlags extends TypedUrls {
   /** --initial-cluster-state: `existing` joins a cluster that has added it. */
   readonly state?: 'new' | 'existing'
+  /** --listen-peer-urls. */
+  readonly listenUrls?: string
   /** --force-new-cluster. */
   readonly forceNewCluster?: boolean
   /**
