@@ -1,6 +1,6 @@
 import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
-import { animateLoss, auditCluster, createExample, findLabLayout } from '../../sim/ui/audit.ts'
+import { animateLoss, auditCluster, createExample, DUMP_REMINDER, findLabLayout } from '../../sim/ui/audit.ts'
 import type { PlatformView } from '../../sim/ui/platform.ts'
 import { controlPlanes, setupOf } from '../../tests/support/sim/audit/cluster.ts'
 import AuditCutLink from './AuditCutLink.vue'
@@ -50,4 +50,13 @@ it.each([
       .text()
       .match(/\b[AB]\b/g),
   ).toEqual(names)
+})
+
+it.each([
+  ['ABC', true],
+  ['AAB', false],
+])('with votes on %s, recalls that it only read a dump: %s', (zones, isRecalled) => {
+  const setup = setupOf(controlPlanes(zones))
+  const summary = mount(AuditSummary, { props: { setup, report: auditCluster(setup), sourceKind: 'dump' } })
+  expect(summary.text().includes(DUMP_REMINDER)).toBe(isRecalled)
 })

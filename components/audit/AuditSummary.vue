@@ -4,6 +4,7 @@ import { computed } from 'vue'
 import {
   brokenText,
   clusterTitle,
+  DUMP_REMINDER,
   isStopped,
   OUTCOME_LABELS,
   OUTCOMES,
@@ -70,6 +71,7 @@ const today = new Date().toLocaleDateString('fr-FR', { dateStyle: 'long' })
       <span class="date"> · {{ today }}</span>
     </p>
     <h2 class="verdict"><AuditVerdict :line="overallVerdict(report)" /></h2>
+    <p v-if="!['down', 'unknown'].includes(overallVerdict(report).outcome)">{{ DUMP_REMINDER }}</p>
     <AuditTable
       v-if="table.atRisk.length > 0"
       :zones="table.columns"

@@ -26,12 +26,16 @@ const searchEngine = (name: string) => (setting: string) =>
 const minio = (setting: string) =>
   statefulSet('db', 'abcabc', 'x', {}, { args: [`${setting} http://db-{0...5}.db/data`] })
 
-it.each([
-  ['Elasticsearch', searchEngine('elasticsearch'), 'number_of_replicas=1', 'number_of_replicas=0'],
-  ['OpenSearch', searchEngine('opensearch'), 'number_of_replicas=1', 'number_of_replicas=0'],
-  ['MinIO', minio, 'MINIO_STORAGE_CLASS_STANDARD=EC:2', 'MINIO_STORAGE_CLASS_STANDARD=EC:1'],
-])('%s is safe only if the dump shows enough copies', (_, create, enough, tooFew) => {
-  const [unseen, ...seen] = ['', enough, tooFew].map(setting => withoutA(create(setting)).applications[0])
+it.each(['elasticsearch', 'opensearch'])('%s is assumed to have replicas, unless a setting denies it', name => {
+  const settings = ['', 'number_of_replicas=1', 'number_of_replicas=0']
+  const lines = settings.map(setting => withoutA(searchEngine(name)(setting)).applications[0])
+  expect(lines.filter(isSafe)).toEqual([])
+  expect(lines.map(line => line.summary.includes(`si ${line.assumption}`))).toEqual([true, true, false])
+})
+
+it('MinIO is safe only if the dump shows enough parity', () => {
+  const settings = ['', 'MINIO_STORAGE_CLASS_STANDARD=EC:2', 'MINIO_STORAGE_CLASS_STANDARD=EC:1']
+  const [unseen, ...seen] = settings.map(setting => withoutA(minio(setting)).applications[0])
   expect(seen.map(isSafe)).toEqual([true, false])
   expect(seen.map(line => line.assumption)).toEqual([undefined, undefined])
   expect(unseen.outcome).toBe('conditional')

@@ -107,6 +107,11 @@ const RULES = {
     short: 'selon ses autres membres',
     text: 'D’autres pods du même programme tombent, et aucun label ne dit s’ils sont du même cluster.',
   },
+  'primaries': {
+    check: 'Vérifiez que chaque primaire a un réplica sur un autre site.',
+    short: 'si chaque primaire a un réplica ailleurs',
+    text: 'Plusieurs de ses pods se disent primaires : chacun peut n’avoir qu’une part des données.',
+  },
   'parity': {
     short: 'arrêt sauf si sa parité a été relevée',
     text: 'Il perd plus de disques que n’en couvre sa parité, déclarée ou par défaut.',

@@ -1,9 +1,11 @@
-/** Tests the options of `sim audit` and the files that it reads, without starting a process. */
+/** Tests the options of `sim audit` and the files that it reads, without starting it as a process. */
+import { execSync } from 'node:child_process'
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { NODES, webDeployment } from '../../tests/support/sim/audit/cluster.ts'
+import { NODES, statefulSet, webDeployment } from '../../tests/support/sim/audit/cluster.ts'
 import { runAudit } from './command.ts'
 import { createWorkload } from './example.ts'
+import { DUMP_REMINDER } from './summary.ts'
 
 const fileOf = (content: BlobPart, name = 'dump') => ({ name, content: new Blob([content]) })
 const WORKLOADS = [...webDeployment(), ...createWorkload('StatefulSet', 'db', ['a'], {}, { namespace: 'data' })]
@@ -61,3 +63,31 @@ it('advises logging in when kubectl was not authenticated', () =>
   expect(runAudit([fileOf('error: You must be logged in to the server (Unauthorized)')], {})).rejects.toThrow(
     'Reconnectez',
   ))
+
+const reportOn = (objects: object[], flags = {}) => runAudit([fileOf(JSON.stringify([...NODES, ...objects]))], flags)
+
+it.each(['db', `l'été "$HOME" *`, 'a,b@c=d'])(
+  'ends with an option that acknowledges %s through a shell',
+  async name => {
+    const objects = [...statefulSet(name, 'ab', 'x'), ...statefulSet('other', 'ab', 'y')]
+    const site = ['Lyon, salle 1=a,cp0']
+    const { output, passes } = await reportOn(objects, { site })
+    const echoed = execSync(`echo ${output.trim().split('\n').at(-1)}`, { encoding: 'utf8' })
+    const [option, ...acknowledge] = echoed.trim().split(' ')
+    expect([passes, option]).toEqual([false, '--acknowledge'])
+    expect(await reportOn(objects, { site, acknowledge })).toEqual({
+      passes: true,
+      output: expect.not.stringContaining('--acknowledge'),
+    })
+  },
+)
+
+it('does not offer to acknowledge a stop', async () => {
+  expect((await reportOn(WORKLOADS)).output).not.toContain('--acknowledge')
+})
+
+it('recalls that it only read a dump, unless every site stops something', async () => {
+  expect((await reportOn(webDeployment())).output).toContain(DUMP_REMINDER)
+  const stores = [...statefulSet('one', 'a', 'x'), ...statefulSet('two', 'b', 'y')]
+  expect((await reportOn(stores, { 'load-balancer': 'C' })).output).not.toContain(DUMP_REMINDER)
+})

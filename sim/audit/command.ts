@@ -36,13 +36,25 @@ export async function runAudit(files: readonly DumpFile[], flags: Flags) {
   const acknowledgements = splitList(flags.acknowledge).map(parseAcknowledgement)
   const setup = { cluster, answers: toAnswers(cluster, flags) }
   const report = keepNamespaces(auditCluster(setup), namespaces)
-  const unacknowledged = listUnacknowledged(report, acknowledgements)
+  const findings = listUnacknowledged(report, acknowledgements)
+  const unacknowledged = findings.map(({ name, site, outcome }) => `${name}@${site}=${outcome}`)
   const passes = report.isComplete && unacknowledged.length === 0
   if (flags.json) return { passes, output: `${JSON.stringify({ ...report, unacknowledged })}\n` }
   const remainder =
     acknowledgements.length > 0 ? `\nConstats non acquittés : ${unacknowledged.join(', ') || 'aucun'}.\n` : ''
-  return { passes, output: formatReport(report, listHints(setup, report)) + remainder }
+  return { passes, output: formatReport(report, listHints(setup, report)) + remainder + suggestOption(findings) }
 }
+
+function suggestOption(findings: ReturnType<typeof listUnacknowledged>): string {
+  const names = findings.filter(({ outcome }) => outcome === 'conditional').map(({ name }) => escapeName(name))
+  const value = [...new Set(names)].map(name => `${name}=conditional`).join()
+  return (
+    value && `\nUne fois les conditions vérifiées, ajoutez cette option à la commande :\n  --acknowledge ${value}\n`
+  )
+}
+
+/** Leaves no character that a shell or `--acknowledge` would interpret. */
+const escapeName = (name: string) => name.replace(/^\W|[^\w./-]/g, sign => `%${sign.charCodeAt(0).toString(16)}`)
 
 /** The report names no option, because the page shows it too. */
 function listHints(setup: Setup, { zones, storageClasses }: Report): string[] {
@@ -79,8 +91,7 @@ function parseAcknowledgement(text: string) {
   return { name: match[1], site: match.at(2), outcome: match.at(3) }
 }
 
-/** Each finding is written as `--acknowledge` takes it. */
-function listUnacknowledged({ zones }: Report, known: readonly ReturnType<typeof parseAcknowledgement>[]): string[] {
+function listUnacknowledged({ zones }: Report, known: readonly ReturnType<typeof parseAcknowledgement>[]) {
   return listFindings(zones)
     .map(({ zone, line }) => ({
       name: line.namespace ? qualifiedName(line) : 'api',
@@ -93,10 +104,11 @@ function listUnacknowledged({ zones }: Report, known: readonly ReturnType<typeof
       finding =>
         !known.some(
           ({ name, site = finding.site, outcome = finding.outcome }) =>
-            [finding.name, ...finding.aliases].includes(name) && site === finding.site && outcome === finding.outcome,
+            [finding.name, escapeName(finding.name), ...finding.aliases].includes(name) &&
+            site === finding.site &&
+            outcome === finding.outcome,
         ),
     )
-    .map(({ name, site, outcome }) => `${name}@${site}=${outcome}`)
 }
 
 function toAnswers(cluster: Cluster, { site = [], etcd, failover = 'none', witness, ...flags }: Flags): Answers {

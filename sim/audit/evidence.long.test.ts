@@ -231,10 +231,10 @@ describe('an unknown StatefulSet', () => {
 
 it.each([
   ['rabbitmq', {}, 'conditional'],
-  ['rabbitmq', { ARGS: 'default_queue_type = quorum' }, 'serving'],
+  ['rabbitmq', { ARGS: 'default_queue_type = quorum' }, 'conditional'],
   ['rabbitmq', { ARGS: 'default_queue_type = classic' }, 'conditional'],
   ['kafka', { OFFSETS_TOPIC_REPLICATION_FACTOR: '3' }, 'conditional'],
-  ['kafka', { DEFAULT_REPLICATION_FACTOR: '3', MIN_INSYNC_REPLICAS: '2' }, 'serving'],
+  ['kafka', { DEFAULT_REPLICATION_FACTOR: '3', MIN_INSYNC_REPLICAS: '2' }, 'conditional'],
   ['kafka', { DEFAULT_REPLICATION_FACTOR: '3', MIN_INSYNC_REPLICAS: '3' }, 'conditional'],
   ['kafka', { DEFAULT_REPLICATION_FACTOR: '1' }, 'conditional'],
 ])('%s on three sites with %j is %s, and so is its caller', (name, variables, bus) => {

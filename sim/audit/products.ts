@@ -4,11 +4,12 @@
  */
 import type { Cause } from './causes.ts'
 import type { Caveat } from './caveats.ts'
+import { SECRET_STORE } from './guesses/names.ts'
 
 /**
  * A pod's labels, and under keys that no label can have: its workload's `$namespace`, `$kind`, `$name` and `$owner`
  * kind; the first image's `$tag`; each `$image`, `$container`, `$port` and `$volume` type, one per line; the
- * variables of `KEPT_VARIABLES`; its main container's image, `$program`; its `$replication`; and `$replicaSet`.
+ * variables of `KEPT_VARIABLES`; its main container's image, `$program`; its `$replication`; `$replicaSet`; `$storage`.
  */
 export type Traits = Readonly<Record<string, string>>
 
@@ -333,12 +334,9 @@ export const PRODUCTS: readonly Product[] = [
   {
     name: 'Vault',
     source: 'hashicorp/vault-helm, templates/server-statefulset.yaml',
-    // Without a volume, Vault keeps its data in another system and has no quorum of its own.
-    members: [
-      { ...STATEFUL, [NAME]: /^(?:vault|openbao)$/, $volume: /persistentVolumeClaim/ },
-      { ...STATEFUL, $program: /^(?:vault(?:-enterprise)?|openbao)$/, $volume: /persistentVolumeClaim/ },
-    ],
-    images: running(/^vault(?:-enterprise)?$/m, { $container: /^vault$/m, $volume: /persistentVolumeClaim/ }),
+    // Without a volume for it, Vault keeps its data in another system and has no quorum of its own.
+    members: [NAME, '$program'].map(key => ({ ...STATEFUL, [key]: SECRET_STORE, $storage: /./ })),
+    images: running(SECRET_STORE, { $container: /^vault$/m, $storage: /./ }),
     voters: ALL,
   },
   {

@@ -1,6 +1,8 @@
 /** A store on three sites is safe on a fact about its own data, and on nothing else. Verdicts are model-labelled. */
+import { readFileSync } from 'node:fs'
+import { brotliDecompressSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { NODES, service, setupOf } from '../../tests/support/sim/audit/cluster.ts'
+import { NODES, replaceInJson, service, setupOf, withLabels } from '../../tests/support/sim/audit/cluster.ts'
 import { auditSite } from './audit.ts'
 import { createNode, createVolume, createWorkload } from './example.ts'
 
@@ -41,9 +43,6 @@ const lineOf = (objects: object[], name = 'db') =>
   )!
 
 describe.each([
-  [`apache/kafka:4.1.0 ${ROLES}`, COPIES],
-  ['elasticsearch node.roles=master,data', 'index.number_of_replicas=1'],
-  ['rabbitmq', '-rabbit default_queue_type quorum'],
   ['semitechnologies/weaviate RAFT_JOIN=db-0,db-1,db-2', 'REPLICATION_MINIMUM_FACTOR=3'],
   ['minio http://db-{0...2}.db/data{0...1}', 'MINIO_STORAGE_CLASS_STANDARD=EC:2'],
   ['mongo', '--replSet rs0'],
@@ -82,7 +81,13 @@ it.each([
   ['acme METADATA_REPLICATION_FACTOR=3', 'conditional'],
   ['acme NUMBER_OF_REPLICAS=3', 'conditional'],
   ['acme REPLICATION_FACTOR=3 WRITE_QUORUM=3', 'conditional'],
-  ['acme DEFAULT_REPLICATION_FACTOR=3 MIN_INSYNC_REPLICAS=3', 'conditional'],
+  ['acme REPLICATION_FACTOR=3 MIN_INSYNC_REPLICAS=3', 'conditional'],
+  [`apache/kafka:4.1.0 ${ROLES} ${COPIES}`, 'conditional'],
+  ['elasticsearch node.roles=master,data index.number_of_replicas=1', 'conditional'],
+  ['rabbitmq -rabbit default_queue_type quorum', 'conditional'],
+  ['acme DEFAULT_REPLICATION_FACTOR=3', 'conditional'],
+  ['qdrant QDRANT__STORAGE__COLLECTION__REPLICATION_FACTOR=3', 'conditional'],
+  ['acme REPLICATION_FACTOR=3 LOG_REPLICATION_FACTOR=auto', 'conditional'],
   ['loki -common.replication-factor=2', 'conditional'],
   ['cassandra allocate_tokens_for_local_replication_factor=3', 'conditional'],
   ['redis --replicaof db-0.db 6379 --min-replicas-to-write 2', 'conditional'],
@@ -100,10 +105,10 @@ it.each([
   expect(lineOf(store([running('acme')], { file })).outcome).toBe(outcome)
 })
 
-it('reads the file that an init container prepares, but not the topic that it creates', () => {
-  const initContainers = [running('kafka --create --replication-factor 3', 'file')]
-  const outcomeWith = (file: string) => lineOf(store([running(`kafka ${ROLES}`)], { initContainers, file })).outcome
-  expect(['default.replication.factor=3', ''].map(outcomeWith)).toEqual(['serving', 'conditional'])
+it('reads the file that an init container prepares, but not its arguments', () => {
+  const initContainers = [running('tool --create --replication-factor 3', 'file')]
+  const outcomeWith = (file: string) => lineOf(store([running('acme')], { initContainers, file })).outcome
+  expect(['replication.factor=3', ''].map(outcomeWith)).toEqual(['serving', 'conditional'])
 })
 
 it.each(['consul', 'etcd', 'zookeeper', 'redis-sentinel'])('%s as a sidecar proves nothing', sidecar => {
@@ -154,4 +159,98 @@ it('follows a fixed primary in another StatefulSet', () => {
   const outcomeWith = (nodes: string) =>
     lineOf([...replicas, ...store([running('redis')], { name: 'db-master', nodes })], 'db-replicas').outcome
   expect(['a', 'b'].map(outcomeWith)).toEqual(['conditional', 'serving'])
+})
+
+it.each([
+  ['postgres-groups-merged', 'b', 'ventes', 'conditional'],
+  ['vault-sealed-but-ready', 'b', 'coffre', 'down'],
+  ['controller-shares-by-ordinal', 'a', 'livraison-controller', 'degraded'],
+  ['daemonset-holds-data', 'a', 'photos', 'conditional'],
+  ['kafka-default-is-not-a-topic', 'a', 'journal', 'conditional'],
+  ['vault-audit-volume-is-no-quorum', 'a', 'coffre', 'conditional'],
+  ['shell-function-taken-for-setting', 'a', 'sessions', 'recovers'],
+  ['parity-without-scheme', 'a', 'seaux', 'serving'],
+])('the reported dump %s, without %s, leaves %s %s', (dump, site, name, outcome) => {
+  const archive = readFileSync(new URL('reported-cases.json.br', import.meta.url))
+  const dumps = JSON.parse(brotliDecompressSync(archive).toString()) as Record<string, object>
+  const { applications } = auditSite(setupOf([dumps[dump]], { etcd: 'managed' }), site)
+  expect(applications.find(line => line.name === name)?.outcome).toBe(outcome)
+})
+
+it.each([
+  [[3, 3], 'db', 'serving'],
+  [[3, 1], 'db', 'conditional'],
+  [[3, undefined], 'db', 'conditional'],
+  [[3], 'other', 'conditional'],
+])('with topics of %j copies in the cluster %s, Kafka is %s', (counts, cluster, outcome) => {
+  const topics = counts.map(replicas => ({
+    apiVersion: 'kafka.strimzi.io/v1beta2',
+    kind: 'KafkaTopic',
+    metadata: { namespace: 'production', labels: { 'strimzi.io/cluster': cluster } },
+    spec: replicas && { replicas },
+  }))
+  expect(lineOf([...store([running(`kafka ${ROLES} ${COPIES}`)]), ...topics]).outcome).toBe(outcome)
+})
+
+it.each([
+  ['spilo', { 'spilo-role': 'master' }, 1, 'serving'],
+  ['spilo', { 'spilo-role': 'master' }, 2, 'conditional'],
+  ['spilo', { 'spilo-role': 'master' }, 3, 'conditional'],
+  ['redis --replicaof db-0.db 6379', { role: 'master' }, 2, 'conditional'],
+  ['mongo --replSet rs0', { role: 'primary' }, 2, 'conditional'],
+  ['mariadb-galera', { role: 'primary' }, 3, 'serving'],
+  ['vault', { 'vault-active': 'true' }, 2, 'conditional'],
+  ['vault', { 'vault-sealed': 'false' }, 3, 'serving'],
+  ['openbao', { 'openbao-sealed': 'true' }, 1, 'down'],
+])('%s with %j on %i pods is %s', (line, labels, count, outcome) => {
+  const [controller, ...rest] = store([running(line)])
+  const labelled = rest.map((each, i) => (i < count ? withLabels(each, labels) : each))
+  expect(lineOf([controller, ...labelled]).outcome).toBe(outcome)
+})
+
+it.each([
+  ['data', '', 'ab', 'down'],
+  ['audit', '', 'ab', 'conditional'],
+  ['audit', 'storage "raft" {', 'ab', 'down'],
+  ['data', '{"storage": {"consul": {}}}', 'ab', 'conditional'],
+  ['data', 'storage "s3" {}\nha_storage "raft" {}', 'ab', 'down'],
+  ['data', 'storage "file" {', 'abc', 'conditional'],
+])('Vault with the claim %s and the file %j, on %s, is %s', (claim, file, nodes, outcome) => {
+  const objects = replaceInJson(store([running('vault')], { nodes, file }), 'claimName":"', `claimName":"${claim}-`)
+  const volumes = [...nodes].flatMap((node, i) => createVolume(`${claim}-db-${i}`, [node.toUpperCase()]))
+  expect(lineOf([...objects, ...volumes]).outcome).toBe(outcome)
+})
+
+describe('with folders of the nodes', () => {
+  function workload(kind: string, paths: string[], containers: object[] = [running('acme', ...paths)]) {
+    const volumes = paths.map(path => ({ name: path, hostPath: { path } }))
+    return [service('db', { app: 'db' }), ...createWorkload(kind, 'db', [...'abc'], { containers, volumes })]
+  }
+
+  it.each(['DaemonSet', 'Deployment'])('a %s needs a proof if it writes there, behind a Service', kind => {
+    const needingProof = [
+      workload(kind, ['/srv/db']),
+      workload(kind, ['/var/lib/db', '/etc/localtime', '/dev', '/var/log/db']),
+      workload(kind, ['/srv/db', '/var/log'], [running('acme', '/srv/db'), running('fluent-bit', '/var/log')]),
+    ]
+    const safe = [
+      workload(kind, ['/srv/db']).slice(1),
+      workload(kind, ['/srv/db'], [running('acme REPLICATION_FACTOR=3', '/srv/db')]),
+      workload(kind, ['/srv/db'], [{ volumeMounts: [{ name: '/srv/db', readOnly: true }] }]),
+      workload(kind, ['/usr/share/zoneinfo', '/var/lib/rook/ceph/log', '/var/lib/rook/ceph/crash']),
+    ]
+    expect(needingProof.map(each => lineOf(each).outcome)).toEqual(needingProof.map(() => 'conditional'))
+    expect(safe.map(each => lineOf(each).outcome)).toEqual(safe.map(() => 'serving'))
+  })
+
+  it.each([
+    '/var/lib/calico /var/run/calico',
+    '/opt/cni/bin',
+    '/var/lib/vector /var/log/',
+    '/var/lib/docker/containers',
+    '/var/lib/agent /proc',
+    '/mnt/volumes /var/lib/kubelet/plugins',
+  ])('the node agent that mounts %s stays safe behind a Service', paths => {
+    expect(lineOf(workload('DaemonSet', paths.split(' '))).outcome).toBe('serving')
+  })
 })

@@ -7,7 +7,7 @@ import type { Matcher } from './products.ts'
 import type { Proof } from './types.ts'
 
 interface ProofRule extends Pick<Proof, 'needs'> {
-  /** Over a workload's traits, and the name of its `$product`. The first row that matches is the only one tried. */
+  /** Over a workload's traits, its `$product` and `$showsTopics`. The first row that matches is the only one tried. */
   readonly of: Matcher
   /** How many members it can lose, by the settings of its own program. Without it, each member has all the data. */
   readonly losses?: (settings: string, program: string) => number | undefined
@@ -25,7 +25,7 @@ export const PROOFS: readonly ProofRule[] = [
   { of: product(/^etcd$/), source: 'etcd-io/website, content/en/docs/v3.5/op-guide/failures.md' },
   { of: product(/^ZooKeeper$/), source: 'apache/zookeeper, zookeeper-docs/…/zookeeperOver.md' },
   { of: product(/^ClickHouse Keeper$/), source: 'ClickHouse/ClickHouse, docs/en/operations/clickhouse-keeper.md' },
-  { of: product(/^Vault$/), source: 'hashicorp/vault, website/content/docs/configuration/storage/raft.mdx' },
+  { of: [{ $product: /^Vault$/, $storage: /raft/ }], source: 'hashicorp/vault, website/…/storage/raft.mdx' },
   { of: product(/^Galera$/), source: 'percona/pxc-docs, docs/intro.md' },
   { of: product(/^MongoDB$/), source: 'mongodb/docs, source/replication.txt' },
   { of: product(/^PostgreSQL$/), source: 'cloudnative-pg/cloudnative-pg, docs/src/replication.md' },
@@ -51,20 +51,10 @@ export const PROOFS: readonly ProofRule[] = [
     source: 'cloudnative-pg/cloudnative-pg, docs/src/replication.md',
   },
   { of: program(/^(?:mysql|mariadb)$/), needs: 'primary', source: 'dev.mysql.com/doc/refman/8.0/en/replication.html' },
+  // `setting-rules.ts` weighs each topic. A default for new topics says nothing of those that exist.
   {
-    of: product(/^Kafka$/),
-    losses: settings => allButOne(countOf('(?:kafka_(?:cfg_)?)?default.replication.factor', settings)),
-    source: 'apache/kafka, server/…/config/ReplicationConfigs.java',
-  },
-  {
-    of: product(/^(?:Elasticsearch|OpenSearch)$/),
-    losses: settings => countOf('(?:index.)?number_of_replicas', settings),
-    source: 'elastic/elasticsearch, docs/reference/index-modules.asciidoc',
-  },
-  {
-    of: product(/^RabbitMQ$/),
-    losses: settings => (/default_queue_type\W{1,40}(?:quorum|stream)/.test(settings) ? 1 : undefined),
-    source: 'rabbitmq/rabbitmq-website, quorum-queues/index.md; rabbitmq/rabbitmq-server, rabbit.schema',
+    of: [{ $product: /^Kafka$/, $showsTopics: /true/ }],
+    source: 'strimzi/strimzi-kafka-operator, KafkaTopicSpec.java',
   },
   {
     of: program(/(?:^|-)vmstorage$/),

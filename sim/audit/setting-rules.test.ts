@@ -51,7 +51,10 @@ const chart =
       { 'app.kubernetes.io/name': name, 'app.kubernetes.io/component': component },
       { ...container, args: [usual, setting] },
     )
-const kafka = chart('kafka', 'controller-eligible', 'default.replication.factor=3 min.insync.replicas=2')
+const kafka = (setting: string) => [
+  ...chart('kafka', 'controller-eligible', 'min.insync.replicas=2')(setting),
+  topicResource({ replicas: 3 }),
+]
 const topicResource = (spec: object) =>
   resource('KafkaTopic', spec, { name: 'orders', labels: { 'strimzi.io/cluster': 'db' } })
 /** The minimum of the first topic applies to no other. */
@@ -61,7 +64,10 @@ const topic = (replicas: string) => [
   topicResource({ replicas }),
   resource('Kafka', { kafka: { config: { 'min.insync.replicas': 2 } } }),
 ]
-const topicMinimum = (minimum: string) => [...kafka(''), topicResource({ config: { 'min.insync.replicas': minimum } })]
+const topicMinimum = (minimum: string) => [
+  ...kafka(''),
+  topicResource({ config: { 'min.insync.replicas': minimum }, replicas: 3 }),
+]
 const patroni = (setting: string) => statefulSet('db', 'abc', 'spilo', { application: 'spilo' }, { args: [setting] })
 const patroniAnnotation = (config: string) => [
   ...patroni(''),
@@ -124,25 +130,26 @@ it.each<[string, (setting: string) => object[], string, string]>([
   ['synchronous_standby_names', patroni, "synchronous_standby_names = ''", "synchronous_standby_names = 'db_1'"],
   ['min-replicas-to-write', redis, '--min-replicas-to-write 1', '--min-replicas-to-write 2'],
   ['sentinel monitor', redis, 'sentinel monitor main db 6379 2', 'sentinel monitor main db 6379 3'],
-  ['wait_for_active_shards', search, 'wait_for_active_shards: 1', 'wait_for_active_shards: all'],
   ['writeConcern', mongoClient, 'w=majority', 'w=3'],
   ['writeConcern', mongoClient, 'w=2', 'w=eachSite'],
   ['priority', chart('mongodb', 'mongodb'), 'priority: 0.5', 'priority: 0'],
-  ['total_shards_per_node', search, 'total_shards_per_node: -1', 'total_shards_per_node: 2'],
   ['non_voter', chart('vault', ''), 'min_quorum = 3', 'retry_join_as_non_voter = true'],
   ['votants', zooKeeper, 'abc', 'abcde'],
   ['pc.weight', chart('mariadb-galera', ''), 'options="pc.weight=1"', 'options="gcache.size=1G;pc.weight=3"'],
-  [
-    'initial_cluster_size',
-    chart('rabbitmq', '', 'default_queue_type = quorum'),
-    '',
-    'quorum_queue.initial_cluster_size = 2',
-  ],
   ['observer', chart('zookeeper', 'zookeeper'), 'quorumListenOnAllIPs=true', 'server.3=db-2:2888:3888:observer'],
   ['votants', etcd, 'a,b,c', 'a,b,c,d,e'],
   ['quorum', chart('vault', ''), 'new_quorum_timeout = 3', 'new_write_quorum = 3'],
 ])('weighs %s', (name, create, satisfied, unsatisfied) => {
   expectDoubtOnSecond(create(satisfied), create(unsatisfied), name)
+})
+
+it.each([
+  ['wait_for_active_shards', search, '1', 'all'],
+  ['total_shards_per_node', search, '-1', '2'],
+  ['initial_cluster_size', chart('rabbitmq', ''), '3', '2'],
+])('names %s in a verdict that is conditional anyway', (name, create, satisfied, unsatisfied) => {
+  expect(verdictOf(create(`${name}: ${satisfied}`)).caveats).not.toContain('replication-setting')
+  expect(verdictOf(create(`${name}: ${unsatisfied}`)).summary).toContain(name)
 })
 
 it.each([

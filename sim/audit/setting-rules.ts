@@ -101,7 +101,7 @@ const PATRONI: SettingRule[] = [
 
 /** The default of internal topics. Other topics have one copy by default, which the `min-isr` caveat covers. */
 const USUAL_COPIES = 3
-const TOPIC_COPIES = 'KafkaTopic.spec.replicas'
+export const TOPIC_COPIES = 'KafkaTopic.spec.replicas'
 const TOPIC_MINIMUM = 'KafkaTopic.spec.config.min.insync.replicas'
 
 /** An internal topic that has its own number of copies, and its own minimum. */

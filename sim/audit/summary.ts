@@ -20,6 +20,8 @@ const MAX_CAUSES_NAMED = 3
 const MAX_SITES_NAMED = 3
 const WITNESS_CONDITION = 'si le témoin du stockage est sur un troisième site'
 const SHARED_CONDITION = `Tout ce qui suit ne vaut que ${WITNESS_CONDITION}. S’il tombe avec un site, aucune VM ne redémarre.`
+export const DUMP_REMINDER =
+  'L’audit n’a lu qu’un export : pour prouver que rien ne s’arrête, il faut éteindre un site.'
 
 type ShortVerdict = Pick<ApplicationReport, 'outcome' | 'summary'>
 
@@ -97,12 +99,14 @@ export function listHeadlines(report: Report): string[] {
   return isShared ? [SHARED_CONDITION, ...headlines] : headlines
 }
 
+export const hasStop = (zone: ZoneReport) => zone.api === 'down' || zone.applications.some(isStopped)
+
 /** The worst finding of the whole report, in one short sentence. */
 export function overallVerdict(report: Report): ShortVerdict {
   const { zones, isComplete } = report
   if (zones.length === 0)
     return { outcome: 'unknown', summary: 'Aucun site n’est connu : indiquez celui de chaque nœud.' }
-  const fatal = zones.filter(zone => zone.api === 'down' || zone.applications.some(isStopped))
+  const fatal = zones.filter(hasStop)
   if (zones.length === 1 && isComplete) return { outcome: 'down', summary: listHeadlines(report)[0] }
   const proviso = zones.some(needsWitness) ? ` Le reste ne tient que ${WITNESS_CONDITION}.` : ''
   if (fatal.length > 0) return { outcome: 'down', summary: fatalSitesText(fatal) + proviso }

@@ -2,7 +2,7 @@
 import { plural } from '../kernel/plural.ts'
 import { listFixes } from './advice.ts'
 import { groupBy } from './group-by.ts'
-import { clusterTitle, listHeadlines, scopeText, unseenText } from './summary.ts'
+import { clusterTitle, DUMP_REMINDER, hasStop, listHeadlines, scopeText, unseenText } from './summary.ts'
 import { tableOf, type Row } from './table.ts'
 import type { Report, ZoneReport } from './types.ts'
 import { withoutSharedCondition } from './witness.ts'
@@ -49,6 +49,7 @@ export function formatReport(fullReport: Report, hints: readonly string[]): stri
     [
       `${[clusterTitle(report), scopeText(report)].filter(Boolean).join(' : ')}.`,
       ...listHeadlines(report),
+      ...(report.zones.every(hasStop) ? [] : [DUMP_REMINDER]),
       unseenText(report),
     ],
     atRisk.flatMap(formatRow),

@@ -7,6 +7,8 @@ import { applicationIdOf, matches, QUORUM_PROGRAMS } from './traits.ts'
 import type { ReadyPod, Workload } from './types.ts'
 import { isSameWorkload } from './wording.ts'
 
+const LEADING_ROLE = /role=(?:master|primary|leader)$|(?:master|primary|leader|-active)=true$/i
+
 interface Weight {
   readonly isSettled: boolean
   /** Set if one member is lost and the dump says nothing either way. */
@@ -61,6 +63,16 @@ export function losesPrimary(workload: Workload, lostNodes: ReadonlySet<string>)
   const { proof } = workload
   const electsLeader = proof?.losses === Infinity && !proof.needs
   return !electsLeader && lostNodes.has(primaryNodeOf(workload) ?? '')
+}
+
+/** Several primaries contradict a row by which each member has all the data. */
+export function hasSeveralPrimaries(workload: Workload, all: readonly Workload[]): boolean {
+  if (workload.proof?.losses !== Infinity) return false
+  const members = all.filter(other => isSameWorkload(applicationIdOf(other), applicationIdOf(workload)))
+  const pods = members.flatMap(member => member.pods)
+  const leaders = pods.filter(({ labels }) => Object.entries(labels).some(label => LEADING_ROLE.test(label.join('='))))
+  // A role that every member has may come from their template.
+  return leaders.length > 1 && (leaders.length < pods.length || pods[0].isPrimary)
 }
 
 /** Without a product's labels, a neighbour that runs the same program may hold its votes or its other copies. */

@@ -72,6 +72,7 @@ export interface ReadyPod {
   readonly isLeader?: boolean
   /** It is the only leader, and its label says that it is a primary. */
   readonly isNamedPrimary?: boolean
+  readonly labels: Labels
   readonly volumes: readonly Volume[]
 }
 

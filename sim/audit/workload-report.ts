@@ -106,13 +106,10 @@ export function assessWorkload(
   const losesOnlyItsShare = context.isOnThreeSites && survivorCount > 0 && 2 * survivorCount >= pods.length
   const keepsMajority = 2 * survivorCount > desired
   // The replicas of a known product without votes, such as Prometheus, need no majority.
-  if (workload.membership && workload.proof) candidateCaveats.delete('quorum')
+  const isProvedProduct = Boolean(workload.membership && workload.proof)
+  if (isProvedProduct) candidateCaveats.delete('quorum')
   const mayHold =
-    candidateCaveats.has('quorum') &&
-    lostPods > 0 &&
-    keepsMajority &&
-    (context.isOnThreeSites || lostPods === 1) &&
-    !workload.hasIndependentPods
+    candidateCaveats.has('quorum') && lostPods > 0 && keepsMajority && (context.isOnThreeSites || lostPods === 1)
   const { isSettled: holds, assumption } = mayHold ? weighMajority(workload, context.lostNodes) : { isSettled: false }
   const assumesParity = workload.traits.$replication === 'default-drives'
   if (mayHold && !holds && (assumesParity || workload.traits.$replication === 'drives')) candidateCaveats.add('parity')
@@ -122,6 +119,7 @@ export function assessWorkload(
     if (onlyIfPodsLost && lostPods === 0) return false
     if (caveat === 'longhorn-policy') return worst.servingAtEnd === 0 && worst.servingAfterFencing > 0
     if (caveat === 'quorum' && workload.hasIndependentPods) return false
+    if (caveat === 'local-disk' && candidateCaveats.has('quorum') && !holds) return true
     // A majority is enough for members that have no data to lose.
     if (caveat === 'quorum') return !holds && !(losesOnlyItsShare && keepsMajority && !mayHoldData(workload))
     return !(losesOnlyItsShare && isAboutNewPods && !makesOutcomeUnknown && caveat !== 'order')
@@ -147,7 +145,9 @@ export function assessWorkload(
     const noCounts = { readyAfterLoss: null, readyAtEnd: null, readyAtBest: null, outageSeconds: null }
     return { workload, counts, report: { ...facts, ...noCounts, outcome: 'unknown', cause: 'not-modelled', reason } }
   }
-  const { outcome, cause, text } = judge(workload, { ...worst, caveats }, context, lostPods, losesOnlyItsShare || holds)
+  // Each pod of a StatefulSet may have its own share of the work, which no other takes over.
+  const sparesLostPods = holds || (losesOnlyItsShare && (isProvedProduct || workload.model.kind !== 'statefulset'))
+  const { outcome, cause, text } = judge(workload, { ...worst, caveats }, context, lostPods, sparesLostPods)
   const isShort = outcome === 'degraded' || isStopped({ outcome })
   return {
     workload,
@@ -245,7 +245,7 @@ function judge(
   result: SimulationResult,
   context: LossContext,
   lostPods: number,
-  losesOnlyItsShare: boolean,
+  sparesLostPods: boolean,
 ) {
   const { servingBefore, servingAtEnd, outageSeconds, caveats } = result
   if (workload.isController && caveats.includes('api-down') && servingAtEnd > 0)
@@ -258,7 +258,7 @@ function judge(
     // The remaining pods of an unknown stateful application may have lost their quorum or their primary.
     if (servingAtEnd > 0 && caveats.includes('quorum'))
       return { outcome: 'conditional', cause: cause === 'volume-zone' ? 'not-modelled' : cause, text } as const
-    if (losesOnlyItsShare && SPREAD_CAUSES.includes(cause))
+    if (sparesLostPods && SPREAD_CAUSES.includes(cause))
       return { outcome: outcomeOfSurvivor(0, caveats), cause: cause === 'spread' ? cause : 'none', text } as const
     const isNeedlessWait = cause === 'fencing' && workload.hasIndependentPods && servingAtEnd > 0
     return {

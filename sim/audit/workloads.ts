@@ -6,7 +6,7 @@ import { groupBy } from './group-by.ts'
 import { failoverOf, stopsStorage } from './infrastructure.ts'
 import type { Loss } from './site-loss.ts'
 import { countUnplacedNodes, indexSites, nodeNamesOn } from './sites.ts'
-import { mayLoseOtherMembers } from './tolerance.ts'
+import { hasSeveralPrimaries, mayLoseOtherMembers } from './tolerance.ts'
 import { needsApi, productOf } from './traits.ts'
 import type { Setup, Webhook, Workload, ZoneReport } from './types.ts'
 import { createVolumeAssessor } from './volumes.ts'
@@ -48,6 +48,7 @@ export function createWorkloadAssessor(setup: Setup, simulated: SimulatedLoss) {
       // The lost pods of a DaemonSet are not replaced, so a webhook has nothing to refuse.
       'webhook': webhookTargets.has(i) && !blocked.has(i) && kind !== 'DaemonSet',
       'members': mayLoseOtherMembers(workload, workloads, lostNodes),
+      'primaries': pods.some(pod => lostNodes.has(pod.node)) && hasSeveralPrimaries(workload, workloads),
       'api-down': api === 'down' && needsApi(workload),
       'partial': gap !== undefined && kind !== 'Job' && pods.every(pod => lostNodes.has(pod.node)),
     })

@@ -21,6 +21,7 @@ export { labelOf, listSiteLabels, listSites, withSiteLabel } from '../audit/site
 export { stepAt } from '../audit/steps.ts'
 export {
   clusterTitle,
+  DUMP_REMINDER,
   keepNamespaces,
   listHeadlines,
   overallVerdict,

@@ -1,4 +1,4 @@
-/** Removing a product's label, adding a word or adding a client never makes a verdict safe. */
+/** Removing a product's label, adding a word or adding a client never makes a verdict safe: only a proof does. */
 import { readFileSync } from 'node:fs'
 import { brotliDecompressSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
@@ -23,7 +23,7 @@ import { isSafe, keyOf } from '../wording.ts'
 interface Item {
   kind: string
   metadata: { namespace?: string; name: string; labels: Record<string, string> }
-  spec: { containers: { env?: object[] }[]; selector?: object }
+  spec: { containers: { env?: object[] }[]; selector?: object; volumes?: { hostPath?: { path: string } }[] }
 }
 type List = { items: object[] }
 type Draw = <T>(choices: readonly T[]) => T
@@ -56,6 +56,14 @@ const DUMPS: (readonly [string, object[]])[] = [
     'OpenSearch',
     spread('opensearch', { 'node.roles': 'master,data', 'number_of_replicas': '1', 'wait_for_active_shards': '2' }),
   ],
+  ...['StatefulSet', 'StatefulSet.apps.kruise.io/v1', 'DaemonSet', 'Deployment'].map(kind => {
+    const spec = {
+      containers: [{ image: 'acme' }],
+      volumes: [kind.startsWith('Stateful') ? { secret: {} } : { hostPath: { path: '/srv/db' } }],
+    }
+    const objects = [...createWorkload(kind, 'db', [...'abc'], spec), service('db', { app: 'db' })]
+    return [`a ${kind} without a claim`, [...NODES, createNode('c', 'C'), ...objects]] as [string, object[]]
+  }),
   ...['rabbitmq', 'weaviate', 'redis', 'acme'].map(image => [image, spread(image, {})] as const),
 ]
 
@@ -115,6 +123,21 @@ function withStableServices(objects: object[], stores: readonly Workload[]): Ite
 }
 
 describe.each(DUMPS)('%s', (name, objects) => {
+  it('needs a proof to do without a pod of a StatefulSet, or without the files that a node serves', () => {
+    const setup = setupOf(objects, { storageSurvives: true, etcd: 'managed' })
+    // The dumps keep applications' files under /srv, and node agents' files elsewhere.
+    const hasFiles = ({ spec }: Item) => spec.volumes?.some(volume => volume.hostPath?.path.startsWith('/srv/'))
+    const reports = sampleForSuite(listSites(setup), 1).flatMap(site => auditSite(setup, site).workloads)
+    const unproved = reports.filter(isSafe).filter(report => {
+      const workload = setup.cluster.workloads.find(each => keyOf(each) === keyOf(report))!
+      const lacksPod = report.kind.startsWith('StatefulSet') && report.readyAtEnd! < workload.pods.length
+      const lacksFiles = report.lostPods > 0 && podsOf(objects as Item[], workload).some(hasFiles)
+      const onlyVotes = workload.membership?.isVoter && !workload.membership.holdsData
+      return (lacksPod || lacksFiles) && !workload.proof && !onlyVotes
+    })
+    expect(unproved.map(keyOf)).toEqual([])
+  })
+
   it.each(seedsForSuite(2, 12))('gains no safe verdict, with seed %i', seed => {
     const stream = streamOf(createRandom(seed), name)
     const draw: Draw = choices => choices[randomInt(stream, choices.length)]

@@ -69,13 +69,18 @@ const TIMING = anyOf('timeout', 'ms', 'seconds', 'interval', 'period', 'lag', 'w
 const CONNECTION = anyOf('port', 'listen', 'ssl', 'tls', 'sasl', 'auth', 'servers', 'threads')
 const SIZING = anyOf('limit', 'bytes', 'autoscaling', 'hpa')
 /** The audit counts these voters from the pods. */
-const COUNTED = anyOf('quorum.voters', 'voting.only', 'non.voting')
+const COUNTED = anyOf(
+  'quorum.voters',
+  'voting.only',
+  'non.voting',
+  '(?<!non.|min.|minimum.)voters?.(?:count|replicas?)',
+)
 const NO_MEMBER_NEEDED = anyOf('synchronous.commit', 'quorum.reads', 'quorum.queue', 'auto.join')
 
 /** Such a key all the same, but it does not change how many members must be left. */
 export const TUNING_KEY = guess(new RegExp(`\\b${anyOf(TIMING, CONNECTION, SIZING, COUNTED, NO_MEMBER_NEEDED)}\\b`), {
   matches: ['failover.timeout', 'quorum.listen.on.all.ips', 'controller.quorum.voters', 'synchronous.commit'],
-  spares: ['write.quorum'],
+  spares: ['write.quorum', 'non.voter.count', 'min.voter.count'],
 })
 
 /** The name of a rule of `setting-rules.ts` with which writes wait for other members. */

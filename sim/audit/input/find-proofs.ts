@@ -1,6 +1,7 @@
 /** Looks up each workload in `proofs.ts`. Only a row gives a proof: all the rest can only lower or withdraw it. */
 import { DEMAND_SETTING } from '../guesses/replication.ts'
 import { PROOFS } from '../proofs.ts'
+import { TOPIC_COPIES } from '../setting-rules.ts'
 import { matches, membershipOf } from '../traits.ts'
 import type { Proof, ReplicationSetting } from '../types.ts'
 import type { ImportedWorkload } from './services.ts'
@@ -10,7 +11,8 @@ export function findProof(position: number, all: readonly ImportedWorkload[]): P
   const { traits, membership, replicationSettings = [] } = all[position].workload
   // A product that runs as a sidecar does not copy the data of the program beside it.
   if (membership && !membershipOf({ ...traits, $image: traits.$program })) return undefined
-  const subject = { ...traits, $product: membership?.product.name ?? '' }
+  const $showsTopics = String(replicationSettings.flat().some(({ name }) => name === TOPIC_COPIES))
+  const subject = { ...traits, $product: membership?.product.name ?? '', $showsTopics }
   const row = PROOFS.findIndex(({ of }) => matches(of, subject))
   if (row < 0) return undefined
   const { writer, needs } = PROOFS[row]
@@ -32,5 +34,8 @@ export function findProof(position: number, all: readonly ImportedWorkload[]): P
 /** The most members that a workload can lose with this setting, be it a sidecar's or a client's. */
 function limitOf({ name, value, isUnknown }: ReplicationSetting): number {
   if (isUnknown || (value !== 0 && DEMAND_SETTING.test(name))) return 0
-  return name.endsWith('replication.factor') && value !== 0 ? value - 1 || 0 : Infinity
+  const limitsCopies = name.endsWith('replication.factor') && value !== 0
+  if (!limitsCopies) return Infinity
+  // An unreadable factor proves nothing.
+  return Number.isNaN(value) ? 0 : value - 1
 }

@@ -137,10 +137,11 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
   const productSettings = gatherProductSettings(dump, grouped, links)
   const related = grouped.map((each, i) => {
     const { namespace, pods } = each.workload
+    const storeCaveats = exposed.has(i) && sharesDataAmongNodes(each) ? (['local-disk', 'quorum'] as const) : []
     const workload: Workload = {
       ...each.workload,
       pods: pods.map(pod => ({ ...pod, ...leaderFields.get(`${namespace}/${pod.name}`) })),
-      caveats: [...each.workload.caveats, ...caveatsWhere({ proxy: hasUnseenTarget[i] })],
+      caveats: [...each.workload.caveats, ...storeCaveats, ...caveatsWhere({ proxy: hasUnseenTarget[i] })],
       plugins: findPlugins(dump, each, backends),
       links: links[i],
       startLinks: [...startLinks[i], ...driverLinks[i]],
@@ -168,6 +169,13 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
     proof: findProof(i, related),
     operators: each.workload.pods.some(pod => pod.isLeader) ? findOperators(each, related) : undefined,
   }))
+}
+
+function sharesDataAmongNodes({ workload, settings }: ImportedWorkload): boolean {
+  const { membership, role, desired, application, caveats, traits } = workload
+  if (membership || role === 'ingress' || role === 'dns' || (desired === 1 && !application)) return false
+  const claimsHostPath = caveats.includes('local-disk') && !traits.$volume.includes('hostPath')
+  return claimsHostPath || settings.some(each => each.keepsFilesOnNode)
 }
 
 /** Settings that the dump does not show, in a Secret or a missing ConfigMap, could still describe a quorum. */
@@ -204,7 +212,9 @@ function isOnReadyNode(dump: Dump, pod: Pod): boolean {
   return node !== undefined && hasReadyCondition(node)
 }
 
-const isServing = (dump: Dump, pod: Pod) => hasReadyCondition(pod) && isOnReadyNode(dump, pod)
+/** A sealed Vault neither votes nor serves, even if its probe keeps it Ready. */
+const isSealed = ({ metadata: { labels } }: Pod) => (labels['vault-sealed'] ?? labels['openbao-sealed']) === 'true'
+const isServing = (dump: Dump, pod: Pod) => hasReadyCondition(pod) && !isSealed(pod) && isOnReadyNode(dump, pod)
 
 function groupByOwner(dump: Dump, pods: readonly Pod[]): PodGroup[] {
   const groups = new Map<string, PodGroup>()
@@ -336,6 +346,7 @@ function toWorkload(
       name: metadata.name,
       node: spec.nodeName,
       isPrimary: matches(membership?.product.primary, metadata.labels),
+      labels: metadata.labels,
       volumes: storage.volumesByPod[i],
     })),
     model: {
@@ -379,5 +390,5 @@ function toWorkload(
  */
 function modelKindOf(kind: string, isStateful: boolean): WorkloadDescription['kind'] {
   if (kind === 'Pod' || kind === 'Node' || kind === 'DaemonSet') return 'pod'
-  return kind === 'StatefulSet' || isStateful ? 'statefulset' : 'deployment'
+  return kind.startsWith('StatefulSet') || isStateful ? 'statefulset' : 'deployment'
 }

@@ -11,7 +11,8 @@ export const toPlainText = (text: string) => text.replace(/[\p{Cc}\p{Cf}]/gu, '\
 const KEPT_VARIABLES =
   /^(?:cluster\.name|node\.(?:roles|master|data\w*|voting_only)|KAFKA_(?:CFG_)?PROCESS_ROLES|REPMGR_NODE_TYPE)$/
 /** Host paths that hold sockets, devices, logs or settings, which every node has, and not an application's data. */
-const SYSTEM_PATH_PATTERN = /^\/(?:$|(?:dev|etc|lib|proc|run|sys|var\/(?:log|run))(?:\/|$)|.*\/kubelet(?:\/|$))/
+const SYSTEM_PATH_PATTERN =
+  /^\/(?:$|(?:dev|etc|lib|proc|run|sys|usr\/share|var\/(?:log|run)|.*\/kubelet)(?:\/|$)|.*\/(?:log|crash)$)/
 
 const list = <S extends v.GenericSchema>(item: S) => v.nullish(v.array(item), [])
 const text = v.pipe(
@@ -368,7 +369,8 @@ export interface PodSettings {
   readonly readsApi: boolean
   /** It has a ServiceAccount of its own, and does not turn down the token. */
   readonly hasOwnToken: boolean
-  readonly traits: Readonly<Record<'$program' | '$replication' | '$replicaSet', string>>
+  readonly traits: Readonly<Record<'$program' | '$replication' | '$replicaSet' | '$storage', string>>
+  readonly keepsFilesOnNode: boolean
   /** What each row of `PROOFS` reads in the settings of its main container. */
   readonly lossesByProof: readonly (number | undefined)[]
   readonly primaryNode?: string

@@ -18,6 +18,7 @@ interface Reference {
   readonly secretName?: unknown
   readonly key?: unknown
   readonly optional?: unknown
+  readonly readOnly?: unknown
   readonly items?: readonly ({ readonly key?: unknown } | null)[]
 }
 
@@ -57,6 +58,7 @@ interface Container {
 interface FileSource {
   readonly name?: unknown
   readonly persistentVolumeClaim?: unknown
+  readonly hostPath?: { readonly path?: string }
   readonly configMap?: Reference
   readonly secret?: Reference
   readonly projected?: { readonly sources?: readonly (FileSource | null)[] }
@@ -73,6 +75,9 @@ export interface RawSpec {
 export const TEXT_RECORD = v.record(v.string(), v.string())
 /** `$(NAME)` as Kubernetes expands it, or `${NAME}` and `$NAME` as a shell does. */
 const REFERENCE_PATTERN = /\$(?:\(([\w.-]+)\)|\{(\w+)\}|(\w+))/g
+/** What a node agent works on: the node's logs, processes, sockets, containers or network. */
+const AGENT_PATH =
+  /^\/(?:var\/)?(?:(?:log\/?)?$|(?:proc|sys|run)\b|(?:lib|log|opt|etc)\/(?:kubelet|cni|docker|container|pods|journal|modules))/
 /** Variables that repeat each other could otherwise grow exponentially. */
 const MAX_EXPANDED_CHARACTERS = 2_000
 
@@ -106,6 +111,18 @@ export function withoutSidecarVolumes(spec: RawSpec, main: number): RawSpec {
   const isKept = (volume: FileSource | null) =>
     own.some(each => mounts(each, volume)) || !all.some(each => mounts(each, volume))
   return { volumes: listOf(spec.volumes).filter(isKept) }
+}
+
+/** One of its containers writes in a folder of the node, and is no node agent, whose files matter only on that node. */
+export function keepsFilesOnNode({ metadata, spec: { volumes } }: Pod, spec: RawSpec): boolean {
+  const isPerNode = metadata.ownerReferences.some(({ kind }) => kind === 'DaemonSet' || kind === 'Node')
+  const folders = listOf(spec.volumes).filter((_, i) => volumes[i]?.holdsNodeData)
+  return listOf(spec.containers).some(container => {
+    const own = listOf(spec.volumes).filter(volume => !container.volumeMounts || mounts(container, volume))
+    if (isPerNode && own.some(volume => AGENT_PATH.test(volume?.hostPath?.path ?? ''))) return false
+    const readOnly = listOf(container.volumeMounts).flatMap(mount => (mount?.readOnly ? mount.name : []))
+    return folders.some(folder => own.includes(folder) && !readOnly.includes(folder?.name))
+  })
 }
 
 /** The files of the ConfigMaps that a pod mounts. */

@@ -13,7 +13,7 @@ interface Resource {
     readonly labels?: Record<string, string | undefined>
     readonly annotations?: Record<string, unknown>
   }
-  readonly spec?: { readonly rabbitmqClusterReference?: { readonly name?: string } }
+  readonly spec?: { readonly replicas?: unknown; readonly rabbitmqClusterReference?: { readonly name?: string } }
 }
 
 const KEY = String.raw`(?<![\w./$-])([\w./-]{1,200})`
@@ -23,6 +23,8 @@ const SEPARATOR = String.raw`[\\"']{0,2}(?:[ \t]{0,40}([=:>])|[ \t])[ \t\\"'[]{0
 const VALUE = String.raw`(\d{1,9}\.\d{1,9}|[\w*-]{1,40})`
 /** The value is not consumed, since it may be the next key: `FLAGS=--key value`. */
 const ENTRY = new RegExp(`${KEY}${SEPARATOR}(?=${VALUE})`, 'g')
+/** A script, or a command line, which is a variable without a name. */
+const SCRIPT = /^(?:\n?#!|=)/
 const OFF_WORDS = ['false', 'off', 'no', 'disabled']
 const ON_WORDS = ['true', 'on', 'yes', 'enabled']
 /** Unlike that of a custom resource, its group has no dot. */
@@ -41,9 +43,12 @@ const RULES_BY_KEY = new Map(RULES.filter(rule => !rule.pattern).map(rule => [wo
 export function findReplicationSettings(source: string): ReplicationSetting[] {
   const text = withoutComments(source).join('\n')
   return [
-    ...[...text.matchAll(ENTRY)].flatMap(
-      ([, key, sign, value]) => readEntry(key, value, Boolean(sign) || key.startsWith('--')) ?? [],
-    ),
+    ...[...text.matchAll(ENTRY)].flatMap(entry => {
+      const [, key, sign, value] = entry
+      // A line that starts with `key 3` is a setting in a file such as redis.conf, and a call in a script.
+      const isDirective = !SCRIPT.test(source) && (entry.index === 0 || text[entry.index - 1] === '\n')
+      return readEntry(key, value, Boolean(sign) || key.startsWith('--'), isDirective || key.startsWith('-')) ?? []
+    }),
     ...RULES.flatMap(({ name, pattern, offWords }) =>
       pattern ? [...text.matchAll(pattern)].map(([, value]) => ({ name, value: toNumber(value, offWords) })) : [],
     ),
@@ -60,9 +65,11 @@ export function readResource(kind: string, { apiVersion = '', metadata, spec }: 
   }
   const parent = labels?.['strimzi.io/cluster'] ?? spec?.rabbitmqClusterReference?.name
   const current = { ...annotations, 'kubectl.kubernetes.io/last-applied-configuration': undefined }
+  // A topic that gives no number of copies has the default of the day when it was created.
+  const fullSpec = kind === 'KafkaTopic' ? { ...spec, replicas: spec?.replicas ?? 'unknown' } : spec
   return {
     installation: `${namespace}/${parent ?? name}`,
-    settings: flatten(kind, { spec, annotations: current }).flatMap(findReplicationSettings),
+    settings: flatten(kind, { spec: fullSpec, annotations: current }).flatMap(findReplicationSettings),
   }
 }
 
@@ -75,14 +82,14 @@ function flatten(path: string, value: unknown, depth = 0): string[] {
   )
 }
 
-function readEntry(key: string, text: string, isAssignment: boolean): ReplicationSetting | undefined {
+function readEntry(key: string, text: string, isAssignment: boolean, isDirective: boolean) {
   const words = wordsOf(key)
   // The longest name wins.
   const rule = words.map((_, i) => RULES_BY_KEY.get(words.slice(i).join('.'))).find(Boolean)
   const value = toNumber(text, rule?.offWords)
   // Without a number or a switch after it, the key may be a word in a script's message.
   if (rule && (isAssignment || !Number.isNaN(value))) return { name: rule.name, value }
-  if (Number.isNaN(value) || TUNING_KEY.test(words.join('.'))) return undefined
+  if (!(isAssignment || isDirective) || Number.isNaN(value) || TUNING_KEY.test(words.join('.'))) return undefined
   const subject = REPLICATION_KEY.exec(words.join('.'))?.[0]
   // A requirement does no harm when it is off, unlike a failover.
   const isActive = subject === 'failover' ? value !== 1 : value > 0

@@ -3,16 +3,17 @@ import { PART_WORD } from '../guesses/names.ts'
 import * as signs from '../guesses/replication.ts'
 import type { Replication } from '../types.ts'
 import { readLines } from './files.ts'
+import type { Pod } from './objects.ts'
 
 /** As in minio/minio: docs/distributed/DESIGN.md, and `DefaultParityBlocks` in internal/config/storageclass. */
 const STRIPE = { maxDrives: 16, maxDefaultParity: 4 }
-/** The drives of a range of pods, as in `http://store-{0...7}.store/export-{0...1}`. */
-const DRIVE_RANGE = /:\/\/[\w.-]{0,80}\{\d{1,4}\.{3}\d{1,4}\}\S{0,200}/
+/** The drives of a range of pods, as in `store-{0...7}.store/export-{0...1}`, but not of one: `/export-{0...3}`. */
+const DRIVE_RANGE = /(?<=:\/\/|[\s=,"'])[\w.-]{0,80}\{\d{1,4}\.{3}\d{1,4}\}[^\s,"']{1,200}/
 const PARITY = /STORAGE_CLASS_STANDARD\W{1,40}EC:(\d+)/
 /** Captures what qualifies the key, and the number. */
 const REPLICATION_FACTOR = /(?:^|[ ="']-)([\w.-]{0,200})replication.?factor\W{1,40}(\d)\b/gi
-/** With any other word in its key, a factor may cover only a part of the data, or those of another program. */
-const WHOLE_DATA_WORD = /^(?:|default|common|data|storage|collection|ingester|lifecycler|ring|distributor|receive)$/
+/** With any other word in its key, a factor may be a default, or cover other data or only a part of them. */
+const WHOLE_DATA_WORD = /^(?:|common|data|storage|ingester|lifecycler|ring|distributor|receive)$/
 
 /** A name may reveal shards, but `cluster` in a name does not show that the pods copy each other. */
 export function findReplication(podName: string, settings: string, ownSettings: string): Replication | '' {
@@ -26,6 +27,14 @@ export function findFixedPrimary(podName: string, settings: string): string | un
   const primarySet = signs.FIXED_PRIMARY.exec(settings)?.[1]
   const ownSet = podName.replace(/-\d+$/, '')
   return primarySet?.replace(PART_WORD, '') === ownSet.replace(PART_WORD, '') ? `${primarySet}-0` : undefined
+}
+
+/** What a Vault keeps in its claims, if anything. Unless its settings tell, any claim but the audit log's is Raft's. */
+export function findVaultStorage({ metadata, spec }: Pod, settings: string): string {
+  const claims = spec.volumes.flatMap(({ claim }) => claim?.replace(metadata.name, '') ?? [])
+  const storages = Array.from(settings.matchAll(/\b(?:ha_)?storage\W{1,40}([a-z\d]+)[": ]{1,4}\{/g), ([, name]) => name)
+  if (claims.length > 0 && storages.length > 0) return ['raft', 'file'].find(name => storages.includes(name)) ?? ''
+  return claims.some(claim => !/audit|log/.test(claim)) ? 'raft' : ''
 }
 
 /** The lowest number given to a key, which is the source of a regular expression and must match whole. */

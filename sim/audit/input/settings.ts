@@ -15,6 +15,7 @@ import {
   containersOf,
   findAbsentObjects,
   findMainContainer,
+  keepsFilesOnNode,
   listOf,
   readEnvironment,
   readFiles,
@@ -23,7 +24,7 @@ import {
   type RawObjects,
   type RawSpec,
 } from './pod-spec.ts'
-import { findFixedPrimary, findReplication } from './replication.ts'
+import { findFixedPrimary, findReplication, findVaultStorage } from './replication.ts'
 import { findReplicationSettings } from './replication-settings.ts'
 import { createStartCallFinder } from './start-calls.ts'
 import { createRegistryFinder } from './start-links.ts'
@@ -70,7 +71,7 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
     })
     const hiddenLines = environments.flatMap(each => each.hiddenNames.map(name => `${name}=*`))
     const lines = values.map(({ name, value }) => `${name}=${value}`)
-    const mayHoldData = !STATELESS_OWNERS.includes(ownerReferences.at(0)?.kind ?? '')
+    const mayHoldData = !STATELESS_OWNERS.includes(ownerReferences.at(0)?.kind ?? '') || keepsFilesOnNode(pod, spec)
     const portNames = listOf(spec.containers).flatMap(({ ports }) => listOf(ports).map(port => String(port?.name)))
     const main = findMainContainer(pod, spec)
     const program = pod.spec.containers[main]?.image.split(':')[0] ?? ''
@@ -101,7 +102,9 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
         $program: program,
         $replication: mayHoldData ? findReplication(podName, toText([...lines, ...portNames, ...files]), ownText) : '',
         $replicaSet: String(REPLICA_SET.test(ownText)),
+        $storage: findVaultStorage(pod, ownText),
       },
+      keepsFilesOnNode: keepsFilesOnNode(pod, spec),
       lossesByProof: PROOFS.map(({ losses }) => (losses ? losses(ownText, program) : Infinity)),
       primaryNode: primaryPod && hasReadyCondition(primaryPod) ? primaryPod.spec.nodeName : undefined,
       // A rule that looks up another setting takes the first.
