@@ -12,7 +12,10 @@ import { findUnnamedDrawings, findUnnamedFiles } from './usage.ts'
 
 const HIDING_ATTRIBUTE =
   /v-(?:if|else-if|show)=["']?\s*(?:false|0|null)\b|display:\s*none|visibility:\s*hidden|(?<=\s|class=")(?:hidden|invisible)(?=[\s=>"])/
-const HIDDEN_ELEMENT = new RegExp(String.raw`<[a-z][^<>]*?(${HIDING_ATTRIBUTE.source})`, 'gi')
+/** What only some windows show is in the scripts of all. */
+const WINDOW_CONDITION = /(?<=<)render-?when\b|\bisPresenter\b|\$renderContext\b/
+const HIDING = `${HIDING_ATTRIBUTE.source}|${WINDOW_CONDITION.source}`
+const HIDDEN_ELEMENT = new RegExp(String.raw`<(?=[a-z])(?:[^<>]|(?<=="[^"]*)[<>])*?(${HIDING})`, 'gi')
 const SLOT_LINE = /^::\s*(?!texte\b|default\b)([\w.-]+)\s*::\s*$/gim
 const DRAFT_LINE = /^\s*draft\s*:/m
 

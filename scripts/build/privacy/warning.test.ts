@@ -84,3 +84,14 @@ it.each([
   const named = (await closingLines('', '', { root })).match(/(?<=slides.md:)\d+(?=.*hide: true)/g) ?? []
   expect(named.map(Number)).toEqual(lines)
 })
+
+it.each([
+  ['<RenderWhen context="presenter">Un.</RenderWhen>', true],
+  ['<p v-if="$clicks > 0 && $nav.isPresenter">Un.</p>', true],
+  [`<p v-show="$renderContext === 'presenter'">Un.</p>`, true],
+  ['`$nav.isPresenter`', false],
+])('lists what only some windows show: %s', async (body, isListed) => {
+  vi.stubEnv('DECK_PUBLIC', '1')
+  const lines = await closingLines('', '', { root: createDeck({ 'slides.md': `# A\n\n${body}\n` }) })
+  expect(lines.includes('slides.md:3:')).toBe(isListed)
+})
