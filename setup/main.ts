@@ -2,6 +2,7 @@
  * Applies `themeConfig` and the reader's dark mode, and sets router hooks. They follow former aliases, catch mistyped
  * addresses and drop a `clicks` that is no number.
  */
+// @snapshot: the build runs this file. Remove this line if you add code of your own.
 import { defineAppSetup } from '@slidev/types'
 import { promiseTimeout } from '@vueuse/core'
 import { findSlide } from '../core/aliases.ts'
@@ -44,6 +45,8 @@ export default defineAppSetup(async ({ router }) => {
   router.afterEach(() => {
     const page = String(router.currentRoute.value.name)
     if (page !== document.documentElement.dataset.page) removePrerenderedPage()
+    // Unlike a slide or the lab, the audit is drawn as soon as its route has loaded.
+    if (page === 'chez-vous') document.getElementById('prerendered')?.remove()
     document.documentElement.dataset.page = page
     // For a slide, it depends on whether the player is shown.
     if (page !== 'play') isRead.value = page in SITE_PAGES

@@ -27,9 +27,10 @@ const title = computed(() => {
 const isMedium = useMediaQuery(BREAKPOINTS.medium)
 const heading = useTemplateRef('heading')
 
-removePlaceholderWhen(
-  () => !title.value || showsStories.value || document.querySelector('#app .drawing > :not([role=status])') !== null,
-)
+removePlaceholderWhen(() => {
+  const content = title.value && !showsStories.value ? '.drawing > :not([role=status])' : 'main'
+  return document.querySelector(`#app ${content}`) !== null
+})
 watchEffect(() => {
   if (title.value) document.title = `${title.value} · Labo · ${slidesTitle}`
 })

@@ -19,7 +19,7 @@ const needsSlides = (query: object) =>
   import.meta.env.DEV ||
   ['print', 'embedded'].some(key => key in query || new URLSearchParams(location.search).has(key))
 
-/** Where the root leads. `scripts/build/site/html.ts` does the same without waiting for the scripts. */
+/** Where the root leads. `scripts/build/site/head-script.ts` does the same without waiting for the scripts. */
 export function landingRoute({ query }: { query: object }): { path: string } {
   const isVisitor = isPublished(location) || matchMedia(BREAKPOINTS.phone).matches
   isRedirected = isVisitor && !needsSlides(query) && !('replay' in query)
@@ -46,7 +46,7 @@ export function useProjectorHandover(): void {
   let stop: (() => void) | undefined
   onMounted(() => {
     const comesFromRoot = document.referrer.split('?')[0] === location.origin + import.meta.env.BASE_URL
-    if (isRedirected || comesFromRoot) stop = watchForPresenter(deckId, () => location.replace(hrefOf('/1')))
+    if (isRedirected || comesFromRoot) stop = watchForPresenter(deckId, () => location.replace(hrefOf('/1?replay=0')))
   })
   onScopeDispose(() => stop?.())
 }

@@ -13,6 +13,8 @@ type Graph = Pick<Rolldown.PluginContext, 'getModuleIds' | 'getModuleInfo'>
 const SIMULATOR_ENTRY = /\/sim\/ui\/[\w-]+\.ts$/
 /** Captures the names and the file of an import or a re-export. */
 const NAMED_IMPORT = /(?:im|ex)port\s*\{([^}]*)\}\s*from\s*["'](.+?)["']/g
+const SCRIPT_BEFORE_ANOTHER =
+  /<script type="module" crossorigin [^>]*><\/script>\s*(?=<script type="module" crossorigin )/g
 
 export function groupedChunks(): Plugin {
   let chunkNames = new Map<string, string>()
@@ -22,6 +24,8 @@ export function groupedChunks(): Plugin {
     buildEnd() {
       chunkNames = assignChunks(this)
     },
+    // After a top-level `await`, Vite also gives a tag to each script that the entry imports. The deck expects one.
+    transformIndexHtml: html => html.replaceAll(SCRIPT_BEFORE_ANOTHER, ''),
     outputOptions: options => ({
       ...options,
       strictExecutionOrder: false,
@@ -34,7 +38,7 @@ export function groupedChunks(): Plugin {
  * A module goes to the first group that holds it. A group holds all that its modules import, so a chunk imports only
  * earlier ones, and there is no cycle. The bundler places the rest, such as each slide, panel and dialog.
  */
-function assignChunks(graph: Graph): Map<string, string> {
+export function assignChunks(graph: Graph): Map<string, string> {
   const imports = new Map([...graph.getModuleIds()].map(id => [id, importsOf(id, graph)]))
   function usedBy(...fileEndings: string[]): Modules {
     const reached = new Set([...imports.keys()].filter(id => fileEndings.some(ending => id.endsWith(ending))))

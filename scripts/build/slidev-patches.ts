@@ -44,6 +44,8 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
     ),
     // It stays on screen for as long as the network is down.
     replaceCode('french-loading', /@slidev\/client\/internals\/SlideLoading\.vue$/, 'Loading slide...', 'Chargement…'),
+    // That component delays its own text, and on a phone it holds the slide's place.
+    replaceCode('loading-at-once', /\/@slidev\/slides$/, 'delay: 300', 'delay: 0'),
     // The overview shows a slide's key frame.
     replaceCode(
       'key-frame-overview',
@@ -87,9 +89,11 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       [/^/, `import { finishClickInPlayer } from '/components/player/playback/current-run.ts';`],
       [/(?<=async function next\(\) \{)/, 'if (finishClickInPlayer()) return;'],
     ]),
-    // Slidev would turn the presenter's window into the audience's.
+    // Slidev would turn the presenter's window into the audience's. Without `replay=0`, a published page would show the
+    // room its speech while it loads.
     ...replaceEach('audience-window', /@slidev\/client\/composables\/useNav\.ts$/, [
       [/^/, `import { openAudienceWindow } from '/components/windows/audience-window.ts';`],
+      [/(?<=function exitPresenter\(\) \{[^}]*\.query)/, `, replay: '0'`],
       [/(?<=function exitPresenter\(\) \{\s*)router\?\.push(\([^]*?\}\))/, 'openAudienceWindow(router.resolve$1.href)'],
     ]),
     // Slidev has no margins. `v-drag` must know that they shrink the slide.

@@ -7,8 +7,8 @@ import { replaceCode } from './slidev-patches.ts'
 
 const ROUTE_TABLE = /\/setup\/routes\.ts$|\/composables\/slidev\.ts$/
 const TALK_PAGE = /\/pages\/(?:play|presenter)\.vue$/
-/** What a library loads on demand, such as each kind of Mermaid diagram, is not used by the built deck. */
-const LIBRARY = /\/node_modules\/(?!.*\bslidev\b)/
+/** With a top-level `await` in any module, no chunk stands for `index.html`. */
+export const ENTRY_MODULE = '/@slidev/client/main.ts'
 
 export function talkLoading(): Plugin[] {
   if (process.env[SINGLE_FILE_ENV]) return []
@@ -34,9 +34,8 @@ function talkFileList(): Plugin {
       order: 'post',
       handler(_, bundle) {
         const chunks = Object.values(bundle).filter(file => file.type === 'chunk')
-        const entry = chunks.find(({ facadeModuleId }) => facadeModuleId?.endsWith('index.html'))
-        if (!entry) this.error('The build has no script for index.html.')
-        const targets = importedOnDemand(this, entry.facadeModuleId!)
+        const [entry] = chunksWith([ENTRY_MODULE], bundle)
+        const targets = importedOnDemand(this, entry.moduleIds)
         const isTarget = ({ facadeModuleId, moduleIds }: Rolldown.OutputChunk) =>
           [facadeModuleId, ...moduleIds].some(id => targets.has(id!))
         const scripts = withDependencies([entry, ...chunks.filter(isTarget)], bundle)
@@ -56,6 +55,14 @@ function talkFileList(): Plugin {
   }
 }
 
+/** The chunks of some modules, given by the ends of their file names. */
+export function chunksWith(fileEndings: readonly string[], bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] {
+  const chunks = Object.values(bundle).filter(file => file.type === 'chunk')
+  return fileEndings.flatMap(ending =>
+    chunks.filter(chunk => [chunk.facadeModuleId, ...chunk.moduleIds].some(id => id?.endsWith(ending))),
+  )
+}
+
 /** Each chunk follows those that it imports, so that its styles override theirs. */
 export function withDependencies(roots: Rolldown.OutputChunk[], bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] {
   const seen = new Set<string>()
@@ -71,14 +78,12 @@ export function withDependencies(roots: Rolldown.OutputChunk[], bundle: Rolldown
 /**
  * The modules that the slides and the presenter view can `import()`. The article, the lab and other pages are left out.
  */
-function importedOnDemand(context: Rolldown.PluginContext, entryId: string): Set<string> {
-  const reached = new Set([entryId])
+function importedOnDemand(context: Rolldown.PluginContext, entryIds: string[]): Set<string> {
+  const reached = new Set(entryIds)
   const targets = new Set<string>()
   for (const id of reached) {
     const { importedIds = [], dynamicallyImportedIds = [] } = context.getModuleInfo(id) ?? {}
-    const needed = dynamicallyImportedIds.filter(target =>
-      ROUTE_TABLE.test(id) ? TALK_PAGE.test(target) : !LIBRARY.test(id),
-    )
+    const needed = dynamicallyImportedIds.filter(target => !ROUTE_TABLE.test(id) || TALK_PAGE.test(target))
     for (const target of needed) targets.add(target)
     for (const imported of [...importedIds, ...needed]) reached.add(imported)
   }

@@ -2,8 +2,10 @@
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { scenarios } from '../support/scenarios.ts'
 import { PHONE } from './first-tap.ts'
+import { audienceButton } from './pair.ts'
+import { newPublishedPage, PUBLISHED_URL } from './replay-support.ts'
 import { findJumps, openWithout } from './snapshot-checks.ts'
-import { startDeck, waitForSlide, type Deck, type OpenOptions } from './support.ts'
+import { startDeck, waitForFrames, waitForSlide, type Deck, type OpenOptions } from './support.ts'
 
 let deck: Deck
 /** A slide with a run, followed by one of another world. */
@@ -90,4 +92,45 @@ it('the front door’s cluster answers before the article’s code arrives, then
   const after = (await cover.locator('svg').first().boundingBox())!
   for (const side of ['x', 'y', 'width'] as const) expect(after[side]).toBeCloseTo(before[side], 0)
   expect(await page.locator('.front-door a[href="/chez-vous"]').count()).toBe(1)
+})
+
+it.each(['a slide', 'the lab'])('%s raises an alert when its first script is lost', async name => {
+  const { context } = await deck.open(PHONE)
+  onTestFinished(() => context.close())
+  const page = await context.newPage()
+  await page.route('**/assets/helpers-*.js', route => route.abort())
+  await page.goto(urlOf(name))
+  await page.getByRole('alert').waitFor()
+})
+
+it.each([
+  ['labo/#defis', '**/Lab-*.js'],
+  ['chez-vous/', '**/AuditPage-*.js'],
+])('/%s has a heading until its own script arrives', async (path, script) => {
+  const page = await newPage({})
+  const [sendScripts] = await Promise.all([openWithout(page, deck.url + path, script), page.waitForRequest(script)])
+  await waitForFrames(page, 5)
+  expect(await page.locator('h1:visible').count()).toBe(1)
+  sendScripts()
+  await page.locator('body:not(:has(#prerendered)) #app main').waitFor()
+})
+
+it('a reloaded projector shows no speech while its scripts load', async () => {
+  const presenter = await newPublishedPage(deck)
+  await presenter.goto(`${PUBLISHED_URL}presenter/${slide.address}`)
+  const [projector] = await Promise.all([presenter.waitForEvent('popup'), audienceButton(presenter).click()])
+  await waitForSlide(projector, slide.no, 0)
+  await openWithout(projector, projector.url())
+  expect(await projector.locator('.replay-speech').count()).toBe(0)
+})
+
+it('a slide that is still loading keeps the top half of a phone', async () => {
+  const page = await newPage()
+  const html = await (await fetch(urlOf('a slide'))).text()
+  await page.route('**/md-*.js', route => html.includes(new URL(route.request().url()).pathname) && route.continue())
+  await page.goto(urlOf('a slide'))
+  await waitForSlide(page, slide.no, 0)
+  await page.keyboard.press('ArrowDown')
+  await page.locator('.slidev-page-active .slidev-slide-loading').waitFor()
+  expect((await page.locator('.replay-speech').boundingBox())!.y).toBeGreaterThan(300)
 })

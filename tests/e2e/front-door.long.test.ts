@@ -73,7 +73,7 @@ it.each(['before', 'after'])('projects from the root, opened %s the presenter’
   await presenter.goto(`${PUBLISHED_URL}presenter/1`)
   await waitForSlide(presenter, 1, 0)
   if (order === 'after') await projector.goto(PUBLISHED_URL, { waitUntil: 'commit' })
-  await projector.waitForURL(`${PUBLISHED_URL}1`)
+  await projector.waitForURL(`${PUBLISHED_URL}1?replay=0`)
   await waitForSlide(projector, 1, 0)
   await projector.keyboard.press('PageDown')
   for (const page of [projector, presenter]) {

@@ -22,6 +22,12 @@ it('writes each page and slide with its own title, its text and the links to the
   }
 })
 
+it('takes a snapshot of every slide', () => {
+  const hasSnapshot = (path: string) =>
+    readFileSync(join(FIXTURE_DIST, path, 'index.html'), 'utf8').includes('<template data-media')
+  expect(deck.slides.map(({ address }) => address).filter(path => !hasSnapshot(path))).toEqual([])
+})
+
 it.each([
   ['lire/', 390, 'main > section:nth-child(2)', '.interactive'],
   ['lire/', 1280, '.start-choices', '.interactive'],

@@ -35,6 +35,7 @@ export const SLOW_TESTS = [
   // Commands and build tools
   'scripts/build/{drawings,editing,scenarios}/*.test.ts',
   'scripts/build/progress.test.ts',
+  'scripts/build/site/snapshots.test.ts',
   'scripts/lint/*.test.ts',
   'scripts/new-enough.test.ts',
   'sim/commands/json-schema.test.ts',

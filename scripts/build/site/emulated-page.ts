@@ -1,22 +1,31 @@
 /** Makes the current thread look like a browser's page to the built scripts. It has no layout and no network. */
 import { registerHooks } from 'node:module'
+import { Socket } from 'node:net'
 import { setImmediate } from 'node:timers/promises'
 import { Window } from 'happy-dom'
 
 /** Node has its own, which would not work with the emulated DOM. */
 const REPLACED_GLOBALS = /^(?:\w*Event|EventTarget|navigator|\w+Storage)$/
 
-/** @param scripts the code of each script, by its path from `siteUrl` */
-export function emulatePage(siteUrl: string, scripts: Record<string, string>) {
+/**
+ * @param scripts the code of each script that may run, by its path from `siteUrl`
+ * @param fail ends the thread, since the page could catch an exception and show it
+ */
+export function emulatePage(siteUrl: string, scripts: Record<string, string>, fail: (cause: unknown) => never) {
+  const refuseNetwork = () => fail('connexion au réseau')
+  // Every client of Node and of happy-dom connects through it, except for a synchronous request.
+  Socket.prototype.connect = refuseNetwork
   const page = new Window({
     url: siteUrl,
     settings: {
       disableCSSFileLoading: true,
       disableJavaScriptFileLoading: true,
       navigation: { disableChildFrameNavigation: true },
-      fetch: { interceptor: { beforeAsyncRequest: () => new Promise(() => {}) } },
+      fetch: { interceptor: { beforeAsyncRequest: () => new Promise(() => {}), beforeSyncRequest: refuseNetwork } },
     },
   })
+  // Vue and happy-dom catch errors, and report them there.
+  page.console.error = (...parts: unknown[]) => fail(parts.join(' '))
   // Vite adds a link to each style sheet, then waits for it.
   const { head } = page.document
   const appendToHead = head.appendChild.bind(head)
@@ -71,6 +80,7 @@ export function emulatePage(siteUrl: string, scripts: Record<string, string>) {
     if (!(name in globalThis) || name in overrides || REPLACED_GLOBALS.test(name))
       Object.defineProperty(globalThis, name, { get: () => Reflect.get(page, name), configurable: true })
 
+  const sourceOf = (file: string) => scripts[file] ?? fail(`code inconnu dans ${file}`)
   registerHooks({
     resolve: (specifier, context, next) =>
       [specifier, context.parentURL].some(url => url?.startsWith(siteUrl))
@@ -78,7 +88,7 @@ export function emulatePage(siteUrl: string, scripts: Record<string, string>) {
         : next(specifier, context),
     load: (url, context, next) =>
       url.startsWith(siteUrl)
-        ? { format: 'module', source: scripts[url.slice(siteUrl.length)], shortCircuit: true }
+        ? { format: 'module', source: sourceOf(decodeURI(url.slice(siteUrl.length))), shortCircuit: true }
         : next(url, context),
   })
 

@@ -11,13 +11,10 @@ const EARLY_FILES = 3
 
 const { dataset } = document.documentElement
 const isLab = dataset.page === 'labo'
-/** A route, or another screen of the lab. */
-const opensOtherPage =
-  location.hash.startsWith('#/') ||
-  (isLab && location.hash !== '' && !location.hash.startsWith(`#${ARCHITECTURE_LINK_PREFIX}`))
+const opensOtherScreen = isLab && location.hash !== '' && !location.hash.startsWith(`#${ARCHITECTURE_LINK_PREFIX}`)
 
 function showSnapshot(box: HTMLElement, templates: HTMLTemplateElement[]): void {
-  // A later click, or the visitor's own architecture, has another picture.
+  // A later click, the visitor's own architecture or another screen of the lab has another picture.
   const isOtherPicture = isLab ? location.hash !== '' : Number(new URLSearchParams(location.search).get('clicks')) > 0
   box.classList.toggle('title-only', isOtherPicture)
   dataset.snapshot = ''
@@ -63,10 +60,10 @@ async function preload({ start, picture = [], worker = [] }: Needs): Promise<voi
 
 /** Each list starts with its largest files. */
 const scripts = JSON.parse(document.currentScript!.dataset.scripts!) as Needs
-// A speaker's window has already removed it.
+// `head-script.ts` sets this attribute. Such a fragment is another page's route.
+if ('withoutPlaceholder' in dataset || location.hash.startsWith('#/')) document.getElementById('prerendered')?.remove()
 const box = document.getElementById('prerendered')
 const templates = [...(box?.querySelectorAll('template') ?? [])]
-const hasSnapshot = box && templates.length > 0 && !opensOtherPage
-void preload(hasSnapshot ? scripts : { start: scripts.start })
+const hasSnapshot = box && templates.length > 0
+void preload(hasSnapshot && !opensOtherScreen ? scripts : { start: scripts.start })
 if (hasSnapshot) showSnapshot(box, templates)
-else box?.remove()

@@ -2,7 +2,7 @@
 import type { Rolldown } from 'vite'
 import type { SitePage } from '../../../core/site-pages.ts'
 import type { SourceSlide } from '../deck.ts'
-import { withDependencies } from '../talk-files.ts'
+import { chunksWith, ENTRY_MODULE, withDependencies } from '../talk-files.ts'
 
 /** A page's modules, by the ends of their file names. Its HTML gets the addresses of their scripts in the same form. */
 export interface Needs {
@@ -39,21 +39,19 @@ export function needsOfSlide({ frontmatter, scenarios }: SourceSlide, no: number
 
 export function createFileFinder(bundle: Rolldown.OutputBundle, base: string) {
   const chunks = Object.values(bundle).filter(file => file.type === 'chunk')
-  const modules = chunks.flatMap(chunk => [chunk.facadeModuleId, ...chunk.moduleIds].map(id => ({ id, chunk })))
   const chunkByScope = new Map(chunks.flatMap(chunk => (chunk.code.match(SCOPE_ID) ?? []).map(id => [id, chunk])))
 
   /** Each chunk follows those that it imports. */
   function chunksOf(fileEndings: readonly string[] = [], html = ''): Rolldown.OutputChunk[] {
-    const named = fileEndings.flatMap(ending => modules.filter(({ id }) => id?.endsWith(ending)))
     const drawn = [...new Set(html.match(SCOPE_ID))].flatMap(id => chunkByScope.get(id) ?? [])
-    return withDependencies([...named.map(({ chunk }) => chunk), ...drawn], bundle)
+    return withDependencies([...chunksWith(fileEndings, bundle), ...drawn], bundle)
   }
   const urlsOf = (files: Rolldown.OutputChunk[]) =>
     files.toSorted((a, b) => b.code.length - a.code.length).map(({ fileName }) => base + fileName)
 
   /** @param snapshotHtml its scoped styles name the components that drew it, such as a panel loaded on demand */
   return function filesOf({ needs, module }: { needs?: Needs; module?: string }, snapshotHtml = '') {
-    const start = chunksOf(['index.html', ...(needs?.start ?? [])])
+    const start = chunksOf([ENTRY_MODULE, ...(needs?.start ?? [])])
     const picture = chunksOf(needs?.picture, snapshotHtml).filter(chunk => !start.includes(chunk))
     const styled = [...start, ...picture, ...chunksOf(module ? [module] : [])]
     return {

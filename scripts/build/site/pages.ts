@@ -20,6 +20,8 @@ export interface Page {
   module?: string
   /** Its key among the snapshots. */
   snapshot?: string
+  /** The HTML shown until the scripts arrive, if there is no snapshot. */
+  placeholder?: string
   needs?: Needs
   body?: (render: Render) => Promise<string>
 }
@@ -28,6 +30,9 @@ const MODULES: Partial<Record<SitePage, string>> = {
   lire: '/components/article/ArticlePage.vue',
   fiche: '/components/article/summary/SummaryDocument.vue',
 }
+
+const NEEDS_SCRIPTS = `<noscript><style>#prerendered { --loading: none }</style>
+<main>Cette page a besoin de JavaScript.</main></noscript>`
 
 /** What search engines and messaging apps show at most. */
 const MAX_DESCRIPTION_LENGTH = 200
@@ -40,13 +45,15 @@ export async function sitePages({ slides, headmatter }: SourceDeck): Promise<Pag
   const chapters = assignChapters(slides)
   const logos = (headmatter.themeConfig as { logos?: unknown } | undefined)?.logos
   const slidePages = sections.map(section => {
-    const { question } = slides[section.no - 1].frontmatter
+    const { frontmatter } = slides[section.no - 1]
+    const { layout, question } = frontmatter
+    const hasHeader = needsHeader(frontmatter, chapters[section.no - 1], logos)
     const blocks = section.no === 1 && article.shortAnswer.length > 0 ? article.shortAnswer : section.blocks
     const heading = question ? plainText(String(question)) : section.title
     return {
       title: section.title === deckTitle ? deckTitle : `${section.title} · ${deckTitle}`,
       description: describe(blocks) || article.description,
-      heading,
+      placeholder: slidePlaceholder(heading, String(layout ?? 'default'), hasHeader),
       snapshot: String(section.no),
       needs: needsOfSlide(slides[section.no - 1], section.no),
       body: async (render: Render) =>
@@ -54,16 +61,13 @@ export async function sitePages({ slides, headmatter }: SourceDeck): Promise<Pag
     }
   })
   const [first] = slidePages
-  const { frontmatter } = slides[0]
-  const hasHeader = needsHeader(frontmatter, chapters[0], logos)
   const pages = [
     {
       path: '',
       title: deckTitle,
       description: describe(article.shortAnswer) || article.description,
-      body: async (render: Render) =>
-        slidePlaceholder(first.heading, String(frontmatter.layout ?? 'default'), hasHeader) +
-        (await first.body(render)),
+      placeholder: first.placeholder,
+      body: first.body,
     },
     ...(Object.keys(SITE_PAGES) as SitePage[])
       .filter(name => name !== 'talk')
@@ -76,8 +80,9 @@ export async function sitePages({ slides, headmatter }: SourceDeck): Promise<Pag
           description,
           module,
           snapshot: name === 'labo' ? name : undefined,
+          placeholder: `<header class="page-placeholder"><h1>${SITE_PAGES[name].label}</h1></header>`,
           needs: PAGE_NEEDS[name],
-          body: module ? (render: Render) => render(module) : undefined,
+          body: (render: Render) => (module ? render(module) : Promise.resolve(NEEDS_SCRIPTS)),
         }
       }),
     // The root redirects to this number, which the address bar then shows.
@@ -97,7 +102,7 @@ function describe(blocks: Section['blocks']): string {
   return text.length <= MAX_DESCRIPTION_LENGTH ? text : text.slice(0, MAX_DESCRIPTION_LENGTH).replace(/ [^ ]*$/, '…')
 }
 
-/** The first slide's title, where a speaker's window will show it. `components/site/prerendered.ts` removes it. */
+/** The title, where the slide will show it. `components/site/prerendered.ts` removes it. */
 export function slidePlaceholder(title: string, layout: string, hasHeader = false): string {
   return `<div class="slide-placeholder${hasHeader ? ' with-header' : ''}" data-layout="${escapeHtml(layout)}"><h1>${escapeHtml(title)}</h1></div>`
 }

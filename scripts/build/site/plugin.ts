@@ -7,26 +7,30 @@ import { build, type Plugin, type ResolvedConfig, type Rolldown } from 'vite'
 import { KEY_FRAMES_FILE } from '../../../core/article/key-frames.ts'
 import { escapeHtml } from '../../../core/html.ts'
 import { canFollowReader } from '../../../core/theme/reader-scheme.ts'
-import { readDeck } from '../deck.ts'
+import { readDeck, ROOT } from '../deck.ts'
 import { pureSimulator } from '../pure-simulator.ts'
 import { HASH_ROUTER_TAG } from '../server.ts'
 import { siteUrl } from './address.ts'
 import { pageHtml } from './html.ts'
 import { keyFramesSvg } from './key-frames.ts'
+import { isKnownCode, SLIDE_MODULE } from './known-code.ts'
 import { createFileFinder } from './page-files.ts'
 import { sitePages, type Page } from './pages.ts'
 import { withRenderer } from './renderer.ts'
-import { takeSnapshots } from './snapshots.ts'
+import { requestFor, takeSnapshots } from './snapshots.ts'
 
 /** The file that nearly all text uses. Fetched early, it arrives before the text is drawn in another font. */
 const TEXT_FONT = /next-latin-wght-normal.*\.woff2$/
 
 export function prerenderedSite(): Plugin {
   let config: ResolvedConfig
+  const slideSources = new Map<string, string>()
   return {
     name: 'deck:site',
     apply: 'build',
     configResolved: resolved => void (config = resolved),
+    // This runs after Slidev's Markdown plugin, and before Vue's.
+    transform: { filter: { id: SLIDE_MODULE }, handler: (source, id) => void slideSources.set(id, source) },
     generateBundle: {
       order: 'post',
       async handler(_, bundle) {
@@ -43,7 +47,14 @@ export function prerenderedSite(): Plugin {
         }
         const font = Object.keys(bundle).find(name => TEXT_FONT.test(name))
         const fontTag = `<link rel="preload" as="font" crossorigin href="${site.base}${font}">`
-        const pendingSnapshots = takeSnapshots(bundle, site.base, deck.slides.length)
+        // The bundler's own runtime has no such record.
+        const isKnown = (id: string) =>
+          id.startsWith('\0') || isKnownCode(this.getModuleInfo(id)!, ROOT, slideSources.get(id))
+        const request = { base: site.base, ...requestFor(others, bundle, isKnown) }
+        const pendingSnapshots = takeSnapshots(request, (key, cause) => {
+          const { path } = others.find(({ snapshot }) => snapshot === key)!
+          console.warn(`attention : /${path} attendra ses scripts pour s’afficher (${cause}).`)
+        })
         const bodies = new Map<Page, string>()
         await withRenderer(deck, site.base, async render => {
           for (const page of [home, ...others]) bodies.set(page, (await page.body?.(render)) ?? '')
@@ -51,21 +62,22 @@ export function prerenderedSite(): Plugin {
           if (site.url)
             this.emitFile({ type: 'asset', fileName: KEY_FRAMES_FILE, source: await keyFramesSvg(deck, render) })
         })
-        const [firstCode, allSnapshots] = await Promise.all([bundleFirstScript(config), pendingSnapshots])
+        const headCode = await bundleScript('head-script.ts', config)
+        const firstCode = await bundleScript('first-script.ts', config)
+        const allSnapshots = await pendingSnapshots
         const filesOf = createFileFinder(bundle, site.base)
         for (const [page, body] of bodies) {
           const snapshots = page.snapshot ? allSnapshots[page.snapshot] : []
-          if (!snapshots) console.warn(`attention : /${page.path} n’affichera rien avant l’arrivée de ses scripts.`)
           const files = filesOf(page, snapshots?.map(({ html }) => html).join(''))
           const urls = JSON.stringify(files.scripts)
           const styles = files.styles.filter(name => !site.shell.includes(name))
-          const source = pageHtml(site, page, {
+          const source = pageHtml({ ...site, headCode }, page, {
             head:
               (font ? fontTag : '') +
               (page.module ? inlineStyles(styles, site.base, bundle) : linkStyles(styles, site.base)),
             body,
             snapshots,
-            firstScript: page.needs && `<script data-scripts="${escapeHtml(urls)}">${firstCode}</script>`,
+            firstScript: `<script data-scripts="${escapeHtml(urls)}">${firstCode}</script>`,
           })
           // Every static host serves a folder's index; only some add “.html” to a path.
           if (page === home) index.source = source
@@ -79,8 +91,8 @@ export function prerenderedSite(): Plugin {
 const markRouter = ({ define }: ResolvedConfig): string =>
   String(define?.__SLIDEV_HASH_ROUTE__) === 'true' ? HASH_ROUTER_TAG : ''
 
-async function bundleFirstScript({ build: { target } }: ResolvedConfig): Promise<string> {
-  const input = join(import.meta.dirname, 'first-script.ts')
+async function bundleScript(file: string, { build: { target } }: ResolvedConfig): Promise<string> {
+  const input = join(import.meta.dirname, file)
   const { output } = (await build({
     configFile: false,
     publicDir: false,

@@ -1,4 +1,4 @@
-/** The thread of `snapshots.ts`. It opens each slide in the player, then the lab, and copies what they show. */
+/** The thread of `snapshots.ts`. It opens slides in the player, or the lab, and posts a copy of each in turn. */
 import process from 'node:process'
 import { setTimeout } from 'node:timers/promises'
 import { parentPort, workerData } from 'node:worker_threads'
@@ -6,7 +6,7 @@ import type { App } from 'vue'
 import { BREAKPOINTS } from '../../../core/breakpoints.ts'
 import { isSlideDrawn } from '../../../core/paper/slide-content.ts'
 import { emulatePage } from './emulated-page.ts'
-import type { Snapshot, SnapshotRequest, Snapshots } from './snapshots.ts'
+import type { Snapshot, SnapshotRequest } from './snapshots.ts'
 import { stillHtml } from './still-html.ts'
 
 const PHONE = { media: BREAKPOINTS.portrait, width: 390, height: 664 }
@@ -15,14 +15,19 @@ const LAPTOP = { media: 'all', width: 1366, height: 768 }
 /** Waits are counted in steps, so that a busy machine gives up no sooner. */
 const [STEP_MS, MAX_STEPS] = [5, 1000]
 
-const { base, entry, scripts, slideCount } = workerData as SnapshotRequest
+const { base, entry, scripts, pages } = workerData as SnapshotRequest
 const siteUrl = new URL(base, 'https://site.invalid').href
-const page = emulatePage(siteUrl, scripts)
+const page = emulatePage(siteUrl, scripts, fail)
 const find = (selector: string) => document.querySelector(selector)
+
+function fail(cause: unknown): never {
+  parentPort!.postMessage(String(cause))
+  process.exit()
+}
 
 async function waitUntil(isReady: () => unknown): Promise<void> {
   for (let step = 0; (await page.isLoading()) || !isReady(); step++) {
-    if (step === MAX_STEPS) throw new Error('The page is still loading.')
+    if (step === MAX_STEPS) fail('rien ne s’affiche')
     await setTimeout(STEP_MS)
   }
 }
@@ -61,6 +66,7 @@ async function visit(path: string, screens: (typeof LAPTOP)[], isReady: () => un
     writeFieldStates()
     // `setup/theme.ts` puts the deck's colours there.
     const html = copyOf('body > style') + copy()
+    if (html.includes(location.host)) fail('la page affiche sa propre adresse')
     taken[screens.indexOf(screen)] = {
       media: screen.media,
       html,
@@ -70,22 +76,22 @@ async function visit(path: string, screens: (typeof LAPTOP)[], isReady: () => un
   return taken
 }
 
-// An author's component may need what only a browser has. That must not stop the build.
-process.on('uncaughtException', () => {})
-const snapshots: Snapshots = {}
-try {
-  history.replaceState(null, '', `${siteUrl}1`)
-  document.body.innerHTML = '<div id="app"></div>'
-  // Slidev then mounts no slide but the current one.
-  document.documentElement.dataset.snapshot = ''
-  await import(siteUrl + entry)
-  await waitUntil(() => find('.replay-player'))
-  for (let no = 1; no <= slideCount; no++) {
-    const isReady = () => isSlideDrawn(find(`#slideshow > .slidev-page-${no}`))
-    snapshots[no] = await visit(`/${no}`, [PHONE, LAPTOP], isReady, () => slideHtml(no)).catch(() => undefined)
-  }
-  const hasPicture = () => find('.lab svg.scene')
-  snapshots.labo = await visit('/labo', [PHONE, TABLET, LAPTOP], hasPicture, () => copyOf('.lab'))
-} finally {
-  parentPort!.postMessage(snapshots)
+function visitSlide(no: number) {
+  const isReady = () => isSlideDrawn(find(`#slideshow > .slidev-page-${no}`))
+  return visit(`/${no}`, [PHONE, LAPTOP], isReady, () => slideHtml(no))
 }
+
+function visitLab() {
+  const hasPicture = () => find('.lab svg.scene')
+  return visit('/labo', [PHONE, TABLET, LAPTOP], hasPicture, () => copyOf('.lab'))
+}
+
+history.replaceState(null, '', siteUrl + pages[0])
+document.body.innerHTML = '<div id="app"></div>'
+// Slidev then mounts no slide but the current one.
+document.documentElement.dataset.snapshot = ''
+await import(siteUrl + entry)
+await waitUntil(() => find('.replay-player, .lab'))
+for (const name of pages) parentPort!.postMessage(await (name === 'labo' ? visitLab() : visitSlide(Number(name))))
+// The page's timers would keep the thread alive.
+process.exit()

@@ -7,7 +7,7 @@ const ATTRIBUTE = / ([^\s=]+)="([^"]*)"/g
 const CONTROLS = ['button', 'input', 'select', 'textarea']
 /** They would start something, or tell a screen reader or a test that the copy runs. */
 const LIVE_ATTRIBUTE =
-  /^(?:tabindex|autoplay|aria-(?:live|haspopup)|data-(?:waitfor|digest|at|cue|reworded|slidev-.*))$/
+  /^(?:on\w+|tabindex|autoplay|aria-(?:live|haspopup)|data-(?:waitfor|digest|at|cue|reworded|slidev-.*))$/
 /** Only tests read these names, and `themeConfig.application` does not change them. */
 const MODEL_NAME_ATTRIBUTE = /^data-(?:group|from|to)$/
 /** A slide's number, and the start of a transition. */
