@@ -132,6 +132,8 @@ it('a speaker’s window shows those slides once the server has stopped', async 
     await waitForSlide(page, index + 2, 0)
     await page.locator('.slidev-page-active').getByText('Bonjour').first().waitFor()
   }
+  const output = page.locator('.slidev-runner-output').getByText('Bonjour')
+  expect(await output.evaluate(element => getComputedStyle(element).color)).toBe('rgb(255, 255, 255)')
   expect(await page.locator('.load-status').count()).toBe(0)
   await page.keyboard.press('ArrowDown')
   const sizeOf = (code: string) =>
