@@ -3,7 +3,6 @@
  * Slidev's top layer, once per window: the black screen and the lazily loaded speaker tools and replay player.
  * Disabled in print and in embedded decks.
  */
-// @snapshot: the build runs this file. Remove this line if you add code of your own.
 import { defineAsyncComponent, onMounted, shallowRef } from 'vue'
 import { useEventListener } from '@vueuse/core'
 import { isSlideDrawn } from './core/paper/slide-content.ts'

@@ -5,7 +5,6 @@
  * Slidev renders this file before the slide and `slide-top.vue` after it, so screen readers read the chapter, the
  * slide, then its source.
  */
-// @snapshot: the build runs this file. Remove this line if you add code of your own.
 import { computed } from 'vue'
 import SlideBackground from './components/slide/SlideBackground.vue'
 import { chapterLabel, chapterOf } from './core/chapters.ts'

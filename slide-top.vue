@@ -1,6 +1,5 @@
 <script setup lang="ts">
 /** The source, slide number and logos, on every slide except the cover. */
-// @snapshot: the build runs this file. Remove this line if you add code of your own.
 import { defineAsyncComponent } from 'vue'
 import Logos from './components/slide/Logos.vue'
 import { useNav, useSlideContext } from './composables/slidev.ts'

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 /** A chapter slide: number, title, question and a drawing of the two sites. */
-// @snapshot: the build runs this file. Remove this line if you add code of your own.
 import { computed } from 'vue'
 import { chapterOf, chaptersOf } from '../core/chapters.ts'
 import { pictureOf } from '../core/drawing/chapter-pictures.ts'

@@ -3,7 +3,6 @@
  * The talk's cover; `core/cover.ts` gives any other one a plain layout. A visitor browsing alone gets an interactive
  * cluster and the site's three choices; an audience does not.
  */
-// @snapshot: the build runs this file. Remove this line if you add code of your own.
 import { computed, defineAsyncComponent, ref, useTemplateRef } from 'vue'
 import CoverPicture from '../components/slide/cover/CoverPicture.vue'
 import CoverVerdict from '../components/slide/cover/CoverVerdict.vue'

@@ -3,7 +3,6 @@
  * A title, with the content centred in the remaining height. On a `draft:` slide, a lone paragraph is shown as a dotted
  * placeholder.
  */
-// @snapshot: the build runs this file. Remove this line if you add code of your own.
 import { useSlideContext } from '../composables/slidev.ts'
 
 defineOptions({ inheritAttrs: false })

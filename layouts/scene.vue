@@ -1,6 +1,5 @@
 <script setup lang="ts">
 /** Slide layout: a one-line title, an optional line of text, and a simulation that fills the remaining height. */
-// @snapshot: the build runs this file. Remove this line if you add code of your own.
 defineOptions({ inheritAttrs: false })
 </script>
 

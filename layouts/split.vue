@@ -1,6 +1,5 @@
 <script setup lang="ts">
 /** A title above two columns, `::left::` and `::right::`. */
-// @snapshot: the build runs this file. Remove this line if you add code of your own.
 defineOptions({ inheritAttrs: false })
 </script>
 

@@ -2,7 +2,6 @@
  * Applies `themeConfig` and the reader's dark mode, and sets router hooks. They follow former aliases, catch mistyped
  * addresses and drop a `clicks` that is no number.
  */
-// @snapshot: the build runs this file. Remove this line if you add code of your own.
 import { defineAppSetup } from '@slidev/types'
 import { promiseTimeout } from '@vueuse/core'
 import { findSlide } from '../core/aliases.ts'

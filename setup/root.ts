@@ -2,7 +2,6 @@
  * Runs once per browser window, before any slide. Restores the talk's timer and opens the session: the channel that
  * keeps the presenter's and the audience's windows on the same slide and click.
  */
-// @snapshot: the build runs this file. Remove this line if you add code of your own.
 import { watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { defineRootSetup } from '@slidev/types'

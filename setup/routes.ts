@@ -1,5 +1,4 @@
 /** Routes other than slides: print, handout, summary, timing table, lab, audit, rehearsals and the reading page. */
-// @snapshot: the build runs this file. Remove this line if you add code of your own.
 import { defineRoutesSetup } from '@slidev/types'
 import { landingRoute } from '../components/site/landing.ts'
 import { findPrerenderedPage } from '../components/site/prerendered-page.ts'

@@ -3,7 +3,6 @@
  * and it moves both windows. On a black screen they only bring the slide back. G also works in drawing mode, which
  * Slidev persists across reloads.
  */
-// @snapshot: the build runs this file. Remove this line if you add code of your own.
 import { computed, ref, type Ref } from 'vue'
 import { defineShortcutsSetup, type ShortcutOptions } from '@slidev/types'
 import { useEventListener } from '@vueuse/core'

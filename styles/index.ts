@@ -1,5 +1,4 @@
 /** Global styles, in cascade order. Slidev's base layout styles are imported here because the deck has no theme. */
-// @snapshot: the build runs this file. Remove this line if you add code of your own.
 import '@slidev/client/styles/layouts-base.css'
 import './fonts.css'
 import './colours.css'

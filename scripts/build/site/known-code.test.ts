@@ -1,9 +1,10 @@
-import { globSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { normalizePath } from 'vite'
 import { expect, it } from 'vitest'
 import { createDeck, type Files } from '../../../tests/support/deck-files.ts'
 import { ROOT } from '../deck.ts'
 import { COMPONENTS, isKnownCode } from './known-code.ts'
+import { checksumOf, STOCK_CHECKSUMS } from './stock-files.ts'
 
 const SLIDE = 'pages/a.md__slidev_2.md'
 const SLIDEV_SEARCH = 'node_modules/.slidev/virtual/import-glob.1.ts'
@@ -45,11 +46,10 @@ it.each([
 })
 
 it.each([
-  ['slide-top.vue', '// @snapshot\r\n', true],
   ['style.css', '', true],
   ['slide-top.vue', '<template>Mine</template>', false],
   ['setup/main.ts', '', false],
-  ['global-bottom.vue', '// @snapshot', false],
+  ['global-bottom.vue', '', false],
   ['setup/context-menu.ts', '', false],
   ['addon/setup/main.ts', '', false],
   ['node_modules/any-addon/global-top.vue', '', false],
@@ -64,6 +64,21 @@ it.each([
   ['snippets/a.ts', false],
   ['index.html?html-proxy&index=0.js', false],
 ])('%s, which the deck imports, is known: %s', (file, expected) => expect(isKnown(file)).toBe(expected))
+
+const readStock = (name: string) => readFileSync(globSync(`${name}.{vue,ts}`)[0], 'utf8')
+
+it.each(Object.entries(STOCK_CHECKSUMS))('has the current checksum of %s', (name, checksum) => {
+  expect(checksumOf(readStock(name))).toBe(checksum)
+})
+
+it('knows the deck’s layer once it is reformatted or restyled, but not once it has more code', () => {
+  const stock = readStock('global-top')
+  const isKnownAs = (text: string) =>
+    isKnown('global-top.vue', { importer: SLIDEV_SEARCH, files: { 'global-top.vue': text } })
+  expect(isKnownAs(stock.replaceAll("'", '"').replaceAll('\n', '\r\n'))).toBe(true)
+  expect(isKnownAs(`${stock}<style>p { color: red }</style>`)).toBe(true)
+  expect(isKnownAs(stock.replace('</template>', '{{ Date.now() }}</template>'))).toBe(false)
+})
 
 it('lists only components that exist', () => {
   const exists = (name: string) => globSync(`{.,node_modules}/${name}.{vue,ts}`, { cwd: ROOT }).length > 0

@@ -7,6 +7,7 @@ import { posix } from 'node:path'
 import { normalizePath, type Rolldown } from 'vite'
 import { isPictureFile, pictureFileOf } from '../picture-files.ts'
 import { isPlainSlide } from './plain-slide.ts'
+import { checksumOf, STOCK_CHECKSUMS } from './stock-files.ts'
 
 const filesIn = (folder: string, names: string) => names.split(' ').map(name => `${folder}/${name}`)
 
@@ -17,16 +18,9 @@ export const COMPONENTS = [
   ...filesIn('components/figure/chart', 'Architectures EightNames Failovers FailureTable Hypervisors Survival'),
   ...filesIn('@slidev/client/builtin', 'CodeBlockWrapper KaTexBlockWrapper Transform VAfter VClick VClicks'),
 ]
-/** Slidev imposes these names, so an author's file may have taken the place of ours, which has `MARK`. */
-const MARKED_FILES = [
-  ...['global-top', 'slide-bottom', 'slide-top', 'styles/index'],
-  ...filesIn('setup', 'main root routes shortcuts'),
-  ...filesIn('layouts', 'chapter cover default scene split'),
-]
-const MARK = '@snapshot'
 const SLIDE_IMPORTS = [
   ...COMPONENTS,
-  ...MARKED_FILES,
+  ...Object.keys(STOCK_CHECKSUMS),
   ...filesIn('@slidev/client/layouts', 'center fact image image-left image-right intro quote section two-cols'),
   ...['@slidev/client/context', 'vue/dist/vue.runtime.esm-bundler'],
 ]
@@ -58,6 +52,6 @@ export function isKnownCode({ id, code, importers, importedIds }: Module, root: 
   const isFoundByName = importers.some(importer => importer.includes('/.slidev/virtual/import-glob'))
   if (id.includes('/node_modules/')) return !isFoundByName
   if (![...(code ?? '').matchAll(AUTOMATIC_IMPORT)].every(([, file]) => isListed(file))) return false
-  if (MARKED_FILES.includes(name)) return readFileSync(id.split('?')[0], 'utf8').includes(MARK)
+  if (name in STOCK_CHECKSUMS) return checksumOf(readFileSync(id.split('?')[0], 'utf8')) === STOCK_CHECKSUMS[name]
   return DECK_FOLDER.test(name) && !isFoundByName && !isPictureFile(name)
 }
