@@ -59,6 +59,8 @@ spec:
     size: 20Gi
 
 # Limites :
+# - Préférez un primaire sur A : sur B, un simple lien coupé le fait redémarrer. Pour le ramener,
+#   suivez l’étape 3 de base-deux-sites.yaml.
 # - Toute bascule attend failoverDelay, puis 65 s si le primaire a disparu sans rendre sa Lease.
 # - Gardez 10 Gio libres pour le WAL. Passé ce plafond (deux jours au mieux), recréez le réplica,
 #   même s’il paraît Ready.

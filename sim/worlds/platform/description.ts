@@ -110,7 +110,7 @@ export interface DatabaseDescription {
   readonly smartShutdownTimeout?: number
   /**
    * Makes that check follow CloudNativePG 1.31, which ignores the two previous delays. The primary closes its sessions
-   * once it has not renewed its Lease for `renewDeadline`. If it does not release it, a successor waits `leaseDuration`.
+   * once it has not renewed its Lease for `renewDeadline`. Unless it releases it, a successor waits `leaseDuration`.
    */
   readonly primaryLease?: { readonly renewDeadline?: number; readonly leaseDuration?: number }
   /** The control plane to which that check is first connected. By default, it always finds one that answers. */
