@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { COMPARED } from '../../../sim/ui/architecture.ts'
 import type { Failure, Outcome } from '../../../sim/ui/catalogue.ts'
 import { MINUTE, SECOND } from '../../../sim/ui/numbers.ts'
-import { outcomeLines, realTrialText, sideEffectText, summaryText, thirdSiteText } from './wording.ts'
+import { outcomeLines, sideEffectText, summaryText, thirdSiteText } from './wording.ts'
 
 const UNHARMED: Outcome = { api: 0, shop: 0, lost: 0, losesLag: false, databaseLoss: 'none', manual: false, phases: [] }
 const STUCK = { ...UNHARMED, shop: null, manual: true }
