@@ -13,7 +13,8 @@ const filesIn = (folder: string, names: string) => names.split(' ').map(name => 
 
 /** Without their extension. `tests/e2e/author-slides.long.test.ts` compares Slidev's with what a browser draws. */
 export const COMPONENTS = [
-  ...filesIn('components', 'share/Invitation slide/AskedTitle slide/Link slide/Speakers slide/Toc slide/run/Run'),
+  ...filesIn('components/share', 'Invitation StoryLink'),
+  ...filesIn('components/slide', 'AskedTitle Link Speakers Toc run/Run'),
   ...filesIn('components/figure', 'DecisionTree FailStop InlineIcon KraftQuorum Picture Schema board/Board'),
   ...filesIn('components/figure/chart', 'Architectures EightNames Failovers FailureTable Hypervisors Survival'),
   ...filesIn('@slidev/client/builtin', 'CodeBlockWrapper KaTexBlockWrapper Transform VAfter VClick VClicks'),

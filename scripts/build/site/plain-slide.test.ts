@@ -11,7 +11,7 @@ it.each([
   `<Board bet alt="a = [b]" :placings="['2/1', '3 (−3)']" :step="$clicks + 1" />`,
   '<board v-bind="{ lines: true, at: 2 }" />',
   '<v-click at="4"><p v-click.hide="[1, 2]">a</p></v-click>',
-  '<template v-slot:right><p v-if="$clicks >= 1">a</p><p v-else>b</p></template>',
+  '<template v-slot:right="slotProps"><p v-if="$clicks >= 1">a</p><p v-else>b</p></template>',
 ])('accepts %s', body => expect(isPlain(body)).toBe(true))
 
 it.each([

@@ -35,6 +35,8 @@ export function isPlainSlide(source: string, components: readonly string[]): boo
 function isPlainAttribute(attribute: Attribute): boolean {
   if (ACTIVE_ATTRIBUTE.test(attribute.loc.source.split('=')[0].trim())) return false
   if ('value' in attribute) return true
+  // Slidev writes this for `::right::`. It only declares a name.
+  if (attribute.name === 'slot' && attribute.exp?.loc.source === 'slotProps') return true
   // `:name` alone stands for `:name="name"`.
   return DIRECTIVES.includes(attribute.name) && (attribute.exp ? isData(attribute.exp.loc) : attribute.name !== 'bind')
 }
