@@ -51,7 +51,7 @@ dd {
     line-height: 1.17;
   }
   dl div {
-    padding: 0 0 0.2em;
+    padding: 0 0 0.3em;
     border: 0;
   }
   dt,

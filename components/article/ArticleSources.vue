@@ -48,10 +48,10 @@ li:focus {
   ol {
     padding-left: 7mm;
     font-size: 10pt;
-    line-height: 1.17;
+    line-height: 1.2;
   }
   li {
-    margin-bottom: 0.1em;
+    margin-bottom: 0.2em;
     break-inside: avoid;
   }
 }

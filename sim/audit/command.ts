@@ -48,9 +48,7 @@ export async function runAudit(files: readonly DumpFile[], flags: Flags) {
 function suggestOption(findings: ReturnType<typeof listUnacknowledged>): string {
   const names = findings.filter(({ outcome }) => outcome === 'conditional').map(({ name }) => escapeName(name))
   const value = [...new Set(names)].map(name => `${name}=conditional`).join()
-  return (
-    value && `\nUne fois les conditions vérifiées, ajoutez cette option à la commande :\n  --acknowledge ${value}\n`
-  )
+  return value && `\nUne fois les conditions vérifiées, ajoutez cette option à la commande :\n--acknowledge ${value}\n`
 }
 
 /** Leaves no character that a shell or `--acknowledge` would interpret. */
