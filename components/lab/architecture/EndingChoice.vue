@@ -56,8 +56,7 @@ const file = computed(() => databaseFileOf(architecture))
     Privé à la fois de cet API server et de son réplica, le primaire se croit coupé de tout, et s’arrête.
     <template v-if="!architecture.remedies.includes(file.remedy)">
       Avec <a :href="hrefOfFile(file.name)" download>{{ file.name }}</a>, les ventes reprennent plus tôt. Cochez
-      «&nbsp;<span>{{ REMEDY_LABELS[file.remedy] }}</span
-      >&nbsp;»&nbsp;: le labo applique alors aussi ce fichier.
+      <span>«&nbsp;{{ REMEDY_LABELS[file.remedy] }}&nbsp;»</span>&nbsp;: le labo applique alors aussi ce fichier.
     </template>
   </p>
 </template>
