@@ -35,3 +35,18 @@ it('marks the cells that chance changes, and only those', () => {
   expect(cellOf(lucky, 'api')).toEqual(cellOf(brief, 'api'))
   expect(sheetCell(lucky)).toMatchObject({ tone: 'warning', note: expect.stringContaining('routeur') })
 })
+
+it('gives the longest of two brief outages that chance may bring', () => {
+  const lasting = (seconds: number) =>
+    ({
+      api: 0,
+      shop: seconds * 1e6,
+      lost: 0,
+      losesLag: false,
+      databaseLoss: 'none',
+      manual: false,
+      phases: [],
+    }) as const
+  const outcome = { ...lasting(0), otherEndings: { router: lasting(34), connection: lasting(58) } }
+  expect(cellOf(outcome, 'shop').note).toContain('58')
+})

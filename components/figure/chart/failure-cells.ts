@@ -72,7 +72,12 @@ export function severityOf(outcome: Pick<Outcome, 'api' | 'shop' | 'manual'>): T
 
 /** The usual ending, and under it the worst of the others if chance changes the cell. */
 export function cellOf(outcome: Outcome, aspect: Aspect): Cell {
-  const [usual, ...others] = everyEndingOf(outcome).map(ending => endingCell(ending, aspect))
+  const usual = endingCell(outcome, aspect)
+  // Among endings of the same severity, the longest must come first.
+  const downtimeOf = (ending: Outcome) => (aspect === 'data' ? 0 : (ending[aspect] ?? 0))
+  const others = everyEndingOf(outcome)
+    .sort((a, b) => downtimeOf(b) - downtimeOf(a))
+    .map(ending => endingCell(ending, aspect))
   const severity = ({ tone }: Cell) => ['good', 'warning', 'bad'].indexOf(tone)
   const [other] = others.filter(({ text }) => text !== usual.text).sort((a, b) => severity(b) - severity(a))
   if (!other) return usual
