@@ -62,6 +62,10 @@ const file = computed(() => databaseFileOf(architecture))
 </template>
 
 <style scoped>
+a {
+  color: var(--accent-text);
+  text-decoration: underline;
+}
 .ending.lab-buttons {
   flex-wrap: nowrap;
   align-items: center;
