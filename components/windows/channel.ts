@@ -6,18 +6,13 @@
 import type { ViteHotContext } from 'vite/types/hot.js'
 import { RELAY_EVENT } from '../../core/relay-event.ts'
 import { notify } from '../../composables/notices.ts'
-import { linkWindows } from './opener-link.ts'
+import { linkWindows, type RelayedMessage } from './opener-link.ts'
 
 export interface Channel {
   /** `data` must survive a structured clone. */
   readonly postMessage: (data: unknown) => void
   readonly addEventListener: (type: 'message', listener: (event: MessageEvent) => void) => void
   readonly close: () => void
-}
-
-interface RelayedMessage {
-  readonly name: string
-  readonly data: unknown
 }
 
 export const WINDOWS_DO_NOT_FOLLOW =

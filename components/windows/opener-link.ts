@@ -11,7 +11,7 @@ const SIGNAL_MS = 250
 /** How long the first messages wait for that signal. */
 const WAIT_MS = 5000
 
-interface Envelope {
+export interface RelayedMessage {
   readonly name: string
   readonly data: unknown
 }
@@ -20,9 +20,9 @@ interface Envelope {
 export function linkWindows() {
   const opener = window.opener as Window | null
   let peer = opener
-  let waiting: Envelope[] | null = []
+  let waiting: RelayedMessage[] | null = []
   // The origin of a file cannot be named.
-  const send = (envelope: Envelope | null) => peer?.postMessage(envelope, '*')
+  const send = (envelope: RelayedMessage | null) => peer?.postMessage(envelope, '*')
 
   if (opener) setInterval(send, SIGNAL_MS, null)
   else notify(USE_THE_BUTTON)
@@ -39,7 +39,7 @@ export function linkWindows() {
     return {
       postMessage: (data: unknown) => (peer ? send({ name, data }) : void waiting?.push({ name, data })),
       addEventListener(_type: 'message', listener: (event: MessageEvent) => void) {
-        const receive = ({ source, data: envelope }: MessageEvent<Envelope | null>) => {
+        const receive = ({ source, data: envelope }: MessageEvent<RelayedMessage | null>) => {
           if (source === peer && envelope?.name === name) listener({ data: envelope.data } as MessageEvent)
         }
         window.addEventListener('message', receive, { signal: listening.signal })

@@ -9,7 +9,7 @@ import { MAX_MARGIN_PERCENT, parseMargins } from '../../core/theme/margins.ts'
 import { nearestName, suggestName } from '../../sim/kernel/nearest-name.ts'
 import { ROOT, type Problem, type SourceSlide } from './deck.ts'
 import { figureLabelsOf } from './figures.ts'
-import { checkApplication, checkLabels } from './wording-checks.ts'
+import { checkApplication, checkLabels, type Warn } from './wording-checks.ts'
 
 export const SLIDE_KEYS = [
   // This deck's, described in docs/slides.md.
@@ -62,9 +62,6 @@ const THEME_KEYS = [
   'videoUrl',
   'facts',
 ]
-
-/** `path` leads to the key, from the top of the frontmatter. */
-type Warn = (path: readonly string[], message: string) => void
 
 export function checkFrontmatterKeys(slides: readonly SourceSlide[], root: string): Problem[] {
   const problems = new Map<string, Problem>()

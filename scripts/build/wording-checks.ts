@@ -8,7 +8,7 @@ import { readThemeConfig, renamerOf } from './application.ts'
 import type { SourceSlide } from './deck.ts'
 
 /** `path` leads to the key, from the top of the frontmatter. */
-type Warn = (path: readonly string[], message: string) => void
+export type Warn = (path: readonly string[], message: string) => void
 
 /** An expression, or a component other than those whose texts the build knows. */
 const COMPUTED_TEXT =

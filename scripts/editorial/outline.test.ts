@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { createDeck, write, type Files } from '../../tests/support/deck-files.ts'
 import { formatProblem } from '../build/deck.ts'
 import { checkPicture } from './icons.ts'
-import { deckOutline } from './outline.ts'
+import { deckOutline } from '../../tests/support/deck-outline.ts'
 
 /** An etcd scenario with members m1 to m3. Its second caption is on line 10. */
 const SCENARIO = readFileSync('tests/e2e/fixtures/authoring/pages/cas.yaml', 'utf8')

@@ -43,11 +43,7 @@ import { checkStatedResults } from './stated-results.ts'
 import { checkTransitions } from './transitions.ts'
 
 /** Lists the slides with their timings, and all problems found. `cut` selects a shortened talk, by its minutes. */
-export async function deckOutline(root: string = ROOT, cut = selectedCut()): Promise<RunningOrder> {
-  return outlineOf(await readDeck(root, cut), root, cut)
-}
-
-async function outlineOf(deck: SourceDeck, root: string, cut: number | undefined): Promise<RunningOrder> {
+export async function outlineOf(deck: SourceDeck, root: string, cut: number | undefined): Promise<RunningOrder> {
   const { slides, headmatter, problems } = deck
   const { scenarios, errors } = await loadCatalogue()
   const order = runningOrder(

@@ -1,7 +1,7 @@
 import { format, getFileInfo, resolveConfig } from 'prettier'
 import { expect, it } from 'vitest'
 import { createDeck } from '../../tests/support/deck-files.ts'
-import { deckOutline } from './outline.ts'
+import { deckOutline } from '../../tests/support/deck-outline.ts'
 import { listProblems } from './report.ts'
 
 const ENTRY = '---\nduration: 2min\n---\n\n# Début\n\n---\nsrc: ./pages/a.md\nchapter: Un\n---\n'

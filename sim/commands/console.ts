@@ -9,17 +9,12 @@ import { validateAction } from '../worlds/etcd/actions.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { runUntil, type Engine } from '../kernel/world.ts'
 import { validateJsonLimits } from '../formats/json.ts'
+import type { CommandOutput } from '../worlds/etcd/operator/result.ts'
 
 /** A command that does not end (watch, lease keep-alive) is interrupted after this long, µs. */
 export const COMMAND_TIMEOUT = 60_000_000
 /** Polling interval while a command runs, µs. */
 const POLL_INTERVAL = 1_000
-
-export interface CommandResult {
-  readonly out: readonly string[]
-  readonly err: readonly string[]
-  readonly exit: number
-}
 
 export async function* readCommands(lines: AsyncIterable<string>): AsyncIterable<string> {
   let pending = ''
@@ -41,7 +36,7 @@ export function runConsoleLine(
   client: string,
   input: string,
   timeout = COMMAND_TIMEOUT,
-): CommandResult {
+): CommandOutput {
   const line = input.trim()
   const sleepMicros = sleepOf(line)
   if (sleepMicros !== null) {
@@ -51,7 +46,7 @@ export function runConsoleLine(
   return line.startsWith('{') ? runJsonAction(engine, line) : runCommand(engine, client, line, timeout)
 }
 
-function runJsonAction(engine: Engine<EtcdState>, line: string): CommandResult {
+function runJsonAction(engine: Engine<EtcdState>, line: string): CommandOutput {
   const limitError = validateJsonLimits(line)
   if (limitError) return errorResult(`${limitError}.`)
   let action: unknown
@@ -63,16 +58,16 @@ function runJsonAction(engine: Engine<EtcdState>, line: string): CommandResult {
   return applyAction(engine, action)
 }
 
-const errorResult = (text: string): CommandResult => ({ out: [], err: [text], exit: 1 })
+const errorResult = (text: string): CommandOutput => ({ out: [], err: [text], exit: 1 })
 
-function applyAction(engine: Engine<EtcdState>, action: unknown): CommandResult {
+function applyAction(engine: Engine<EtcdState>, action: unknown): CommandOutput {
   const issue = validateAction(action)
   if (issue !== null) return errorResult(`${issue}.`)
   const refusal = etcd.act(engine.state, engine.kernel, action as never)
   return refusal ? errorResult(etcd.explainRefusal(refusal)) : { out: [], err: [], exit: 0 }
 }
 
-function runCommand(engine: Engine<EtcdState>, client: string, line: string, timeout: number): CommandResult {
+function runCommand(engine: Engine<EtcdState>, client: string, line: string, timeout: number): CommandOutput {
   const { state, kernel } = engine
 
   const firstCommandIndex = state.commands.length

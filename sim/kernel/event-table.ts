@@ -134,6 +134,11 @@ export const linkLabel = (a: string, b: string) => (a < b ? `${a}–${b}` : `${b
 
 type LinkFields = readonly [readonly ['from', string], readonly ['to', string]]
 
+export const NODE_PAIR_FIELDS = [
+  ['from', 'node'],
+  ['to', 'node'],
+] as const
+
 export const SITE_PAIR_FIELDS = [
   ['from', 'site'],
   ['to', 'site'],

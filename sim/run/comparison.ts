@@ -6,17 +6,13 @@
 import type { Micros } from '../kernel/time.ts'
 import { rowOf, sentenceOf } from './rows.ts'
 import { recordTo, type Run } from './run.ts'
+import type { NarratedEvent } from './narration.ts'
 
 export interface Difference {
   readonly at: Micros
   /** Each run's sentence at that instant; null if it has none. */
   readonly left: string | null
   readonly right: string | null
-}
-
-interface NarratedEvent {
-  readonly at: Micros
-  readonly text: string
 }
 
 interface EventCursor {
@@ -54,7 +50,7 @@ function scanForDifference(cursors: readonly EventCursor[], until: Micros): Diff
   }
 }
 
-function nextNarrated(cursor: EventCursor, until: Micros): NarratedEvent | null {
+function nextNarrated(cursor: EventCursor, until: Micros): Pick<NarratedEvent, 'at' | 'text'> | null {
   const { run } = cursor
   while (cursor.row < run.recorder.kernel.trace.count) {
     const row = rowOf(run, cursor.row)

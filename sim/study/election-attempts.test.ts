@@ -1,6 +1,7 @@
 /** Tests the probability that Elasticsearch elects a master within 1, 2 or 3 attempts, by one-way network delay. */
 import { describe, expect, it } from 'vitest'
-import { winProbabilityByFormula, simulateWinRates } from './election-attempts.ts'
+import { winProbabilityByFormula } from './election-attempts.ts'
+import { simulateWinRates } from '../../tests/support/sim/study/win-rates.ts'
 
 describe('number of election attempts', () => {
   it.each([

@@ -55,10 +55,3 @@ export function simulateAttemptCount(delayMs: Millis, seed: number): number {
 /** Fraction of elections won within 1, 2, … `attempts` attempts. `attemptCounts` has one item per election. */
 export const cumulativeWinRates = (attemptCounts: readonly number[], attempts: number): readonly number[] =>
   Array.from({ length: attempts }, (_, i) => attemptCounts.filter(n => n <= i + 1).length / attemptCounts.length)
-
-export function simulateWinRates(delayMs: Millis, runs: number, attempts: number): readonly number[] {
-  return cumulativeWinRates(
-    Array.from({ length: runs }, (_, i) => simulateAttemptCount(delayMs, i + 1)),
-    attempts,
-  )
-}

@@ -4,10 +4,10 @@
  */
 import { quantile } from '../check/statistics.ts'
 import type { Millis } from '../kernel/time.ts'
-import { withoutPreVote, withPreVote, type RecordedFailover } from '../worlds/etcd/recorded/recorded-failovers.ts'
+import { withoutPreVote, withPreVote, type FailoverSample } from '../worlds/etcd/recorded/recorded-failovers.ts'
 
 /** Time from the leader's crash to the next election, ms, and the number of campaigns needed. */
-export type Failover = Pick<RecordedFailover, 'electedMs' | 'campaigns'>
+export type Failover = Pick<FailoverSample, 'electedMs' | 'campaigns'>
 
 export interface FailoverSummary {
   readonly runs: number

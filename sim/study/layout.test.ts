@@ -1,15 +1,7 @@
 /** Tests the quorum formulas. A layout is the number of members per site: 2/1 has two on A and one on B. */
 import { describe, expect, it } from 'vitest'
-import {
-  availabilityOf,
-  countVotes,
-  LAYOUTS,
-  nameOf,
-  faultToleranceOf,
-  votesWithout,
-  MINUTES_PER_YEAR,
-  type Layout,
-} from './layout.ts'
+import { availabilityOf, countVotes, nameOf, votesWithout, MINUTES_PER_YEAR, type Layout } from './layout.ts'
+import { LAYOUTS, faultToleranceOf } from '../../tests/support/sim/study/layouts.ts'
 
 /** Whether each layout survives the loss of A, B and C, as stated in the talk. */
 const SURVIVES: Record<string, readonly boolean[]> = {

@@ -9,16 +9,6 @@ import { majorityOf } from '../raft/quorum.ts'
 /** Number of members on sites A, B, C… */
 export type Layout = readonly number[]
 
-export const LAYOUTS: readonly Layout[] = [
-  [3, 0],
-  [2, 1],
-  [2, 2],
-  [3, 2],
-  [4, 1],
-  [1, 1, 1],
-  [2, 2, 1],
-]
-
 export const MINUTES_PER_YEAR = 365 * 24 * 60
 
 /** Such as "2/2/1". */
@@ -38,8 +28,6 @@ export function countVotes(configured: number, present: number): VoteCount {
   const needed = configured === 0 ? 0 : majorityOf(configured)
   return { present, needed, configured, hasQuorum: configured > 0 && present >= needed }
 }
-
-export const faultToleranceOf = (memberCount: number): number => memberCount - majorityOf(memberCount)
 
 export function votesWithout(layout: Layout, lost: readonly number[]): VoteCount {
   return countVotes(memberCountOf(layout), memberCountOf(layout.filter((_, site) => !lost.includes(site))))

@@ -6,7 +6,8 @@ import { Outcome } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { createEngine, runUntil } from '../kernel/world.ts'
 import { acceptsWritesWithout } from '../../tests/support/sim/study/availability.ts'
-import { LAYOUTS, type Layout } from './layout.ts'
+import { type Layout } from './layout.ts'
+import { LAYOUTS } from '../../tests/support/sim/study/layouts.ts'
 
 const threeZonesLost = frozenScenario('three-zones')
 const twoTwoOne = frozenScenario('two-two-one')

@@ -6,7 +6,7 @@ import { createServer, type AddressInfo } from 'node:net'
 import { expect } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
 import { launchBrowser } from '../../scripts/build/browser.ts'
-import { deckOutline } from '../../scripts/editorial/outline.ts'
+import { deckOutline } from '../support/deck-outline.ts'
 import { FIXTURE_DECK, FIXTURE_PROJECT } from '../support/project.ts'
 import { openContext, type Deck } from './support.ts'
 import { waitFor } from '../support/wait-for.ts'

@@ -1,10 +1,11 @@
 /** Tests the table of how many attempts an Elasticsearch election takes, which a Web Worker computes. */
 import { mount } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { winProbabilityByFormula, simulateWinRates } from '../../../sim/study/election-attempts.ts'
+import { winProbabilityByFormula } from '../../../sim/study/election-attempts.ts'
 import { FakeWorker, stubWorker } from '../../../tests/support/fake-worker.ts'
 import Rounds from './Rounds.vue'
 import { shareText } from './number-formats.ts'
+import { simulateWinRates } from '../../../tests/support/sim/study/win-rates.ts'
 
 beforeEach(() => stubWorker(() => import('../study/study-worker.ts')))
 afterEach(() => vi.unstubAllGlobals())

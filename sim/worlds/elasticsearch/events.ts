@@ -13,6 +13,7 @@ import {
   createEventMethods,
   SITE_PAIR_FIELDS,
   type NamedFields,
+  NODE_PAIR_FIELDS,
 } from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
 import type { EventGroup, Landmark } from '../../kernel/world.ts'
@@ -28,11 +29,6 @@ export const EVENT_GROUPS: readonly EventGroup[] = [
   { id: 'clients', title: 'Clients' },
   { id: 'failures', title: 'Pannes' },
 ]
-
-const NODE_PAIR_FIELDS = [
-  ['from', 'node'],
-  ['to', 'node'],
-] as const
 
 /** How long each message that a slide draws stays on screen. */
 const FLIGHT_MS: Readonly<Record<number, number>> = {

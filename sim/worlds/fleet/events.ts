@@ -23,6 +23,19 @@ const MAJOR_EVENT = { screenTime: { virtualDuration: 10_000, playbackMs: 700 }, 
 /** Message kinds (`parcel`) shown in slow motion: replication, fencing, vote request, vote and policy update. */
 const ANIMATED_MESSAGES = ['fence', 'ballot', 'voice'].map(kind => enumCode('parcel', kind))
 
+const SITE_BY_SITE_FIELDS = [
+  ['site', 'site'],
+  ['by', 'site'],
+] as const
+const USERS_ON_SITE_FIELDS = [
+  ['users', 'users'],
+  ['site', 'site'],
+] as const
+const PART_ON_SITE_FIELDS = [
+  ['part', 'part'],
+  ['site', 'site'],
+] as const
+
 /** The timeline shows one leadership period per primary epoch, and only write requests. */
 export const EVENTS = defineEvents<Names>()({
   'site-lost': {
@@ -239,20 +252,14 @@ export const EVENTS = defineEvents<Names>()({
     landmark: event => ({ kind: 'leadership-ended', owner: event.ids.site }),
   },
   'fenced': {
-    fields: [
-      ['site', 'site'],
-      ['by', 'site'],
-    ],
+    fields: SITE_BY_SITE_FIELDS,
     group: 'data',
     ...MAJOR_EVENT,
     narrate: event => `${event.by} fait éteindre ${event.site} par sa carte de gestion : il ne peut plus rien écrire.`,
     landmark: event => ({ kind: 'fault', text: `${event.site} éteint`, owner: event.ids.site }),
   },
   'fence-failed': {
-    fields: [
-      ['site', 'site'],
-      ['by', 'site'],
-    ],
+    fields: SITE_BY_SITE_FIELDS,
     group: 'data',
     ...MAJOR_EVENT,
     narrate: event =>
@@ -273,10 +280,7 @@ export const EVENTS = defineEvents<Names>()({
     narrate: event => `La copie de ${event.site} est à jour : le primaire l’attend de nouveau.`,
   },
   'routed': {
-    fields: [
-      ['users', 'users'],
-      ['site', 'site'],
-    ],
+    fields: USERS_ON_SITE_FIELDS,
     group: 'users',
     ...MAJOR_EVENT,
     narrate: event => `Quelqu’un envoie ${event.users} vers ${event.site}.`,
@@ -288,28 +292,19 @@ export const EVENTS = defineEvents<Names>()({
     narrate: event => `Une écriture est de nouveau confirmée, ${spanText(event.rto)} après la panne du primaire.`,
   },
   'part-stopped': {
-    fields: [
-      ['part', 'part'],
-      ['site', 'site'],
-    ],
+    fields: PART_ON_SITE_FIELDS,
     group: 'faults',
     ...MAJOR_EVENT,
     narrate: event => `Quelqu’un arrête ${PART_TEXTS[event.part]} de ${event.site}.`,
   },
   'part-started': {
-    fields: [
-      ['part', 'part'],
-      ['site', 'site'],
-    ],
+    fields: PART_ON_SITE_FIELDS,
     group: 'faults',
     ...MAJOR_EVENT,
     narrate: event => `Quelqu’un relance ${PART_TEXTS[event.part]} de ${event.site}.`,
   },
   'entry-moved': {
-    fields: [
-      ['users', 'users'],
-      ['site', 'site'],
-    ],
+    fields: USERS_ON_SITE_FIELDS,
     group: 'users',
     ...MAJOR_EVENT,
     narrate: event => `Le point d’entrée envoie ${event.users} vers ${event.site}.`,

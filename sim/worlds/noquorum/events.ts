@@ -1,6 +1,14 @@
 /** The events of the simulated store without quorum, which demonstrates split brain. */
 import { createExplainer } from '../../kernel/refusals.ts'
-import { codesOf, fault, repair, defineEvents, createEventMethods, SITE_PAIR_FIELDS } from '../../kernel/event-table.ts'
+import {
+  codesOf,
+  fault,
+  repair,
+  defineEvents,
+  createEventMethods,
+  SITE_PAIR_FIELDS,
+  NODE_PAIR_FIELDS,
+} from '../../kernel/event-table.ts'
 import type { EventGroup } from '../../kernel/world.ts'
 import type { State } from './state.ts'
 
@@ -44,10 +52,6 @@ const namesOf = (state: State): Names => ({
 })
 
 const memberField = ['member', 'node'] as const
-const memberPairFields = [
-  ['from', 'node'],
-  ['to', 'node'],
-] as const
 
 const EVENTS = defineEvents<Names>()({
   'began': {
@@ -99,7 +103,7 @@ const EVENTS = defineEvents<Names>()({
     landmark: event => (event.ids.from < event.ids.to ? repair(`${event.from}–${event.to} rétabli`) : null),
   },
   'message-sent': {
-    fields: [...memberPairFields, ['message', 'message'], ['epoch', 'int'], ['delay', 'int']],
+    fields: [...NODE_PAIR_FIELDS, ['message', 'message'], ['epoch', 'int'], ['delay', 'int']],
     group: 'primaries',
     // Heartbeats do not slow playback.
     screenTime: event =>

@@ -4,9 +4,10 @@ import { parseBoard } from '../../../components/figure/board/board.ts'
 import { SHOWN_LAYOUTS, yearlyDowntimeMinutes } from '../../../components/figure/study/survival.ts'
 import { downtimeTextOfMinutes, secondsTextOfMs } from '../../../sim/kernel/durations.ts'
 import { recordedFailovers, summaryOf } from '../../../sim/study/failovers.ts'
-import { countVotes, nameOf, faultToleranceOf } from '../../../sim/study/layout.ts'
+import { countVotes, nameOf } from '../../../sim/study/layout.ts'
 import { readDeck, type SourceSlide } from '../../../scripts/build/deck.ts'
 import { failOnProblems } from '../report.ts'
+import { faultToleranceOf } from '../../support/sim/study/layouts.ts'
 
 const { slides } = await readDeck()
 const slidesWith = (markup: string) => slides.filter(({ raw }) => raw.includes(markup))

@@ -4,7 +4,7 @@ import { slidesCutFrom, slidesToDrop, timingOf } from '../../../core/speaker/cut
 import { secondsOf } from '../../../core/speaker/pacing.ts'
 import { measureClickTimings } from '../../../scripts/editorial/click-timings.ts'
 import { formatProblem, readDeck } from '../../../scripts/build/deck.ts'
-import { deckOutline } from '../../../scripts/editorial/outline.ts'
+import { deckOutline } from '../../support/deck-outline.ts'
 import { MAX_NOTE_WORDS, roundedTimerText } from '../../../scripts/editorial/running-order.ts'
 import { findSlowClicks } from '../../support/slow-clicks.ts'
 import { failOnProblems } from '../report.ts'

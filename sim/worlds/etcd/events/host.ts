@@ -11,6 +11,7 @@ import {
   defineEvents,
   type EventFields,
   type NamedFields,
+  NODE_PAIR_FIELDS,
 } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
 import type { Landmark, SlowMotion } from '../../../kernel/world.ts'
@@ -18,7 +19,7 @@ import { MsgType } from '../../../raft/index.ts'
 import { END_REASONS } from '../end-reasons.ts'
 import { FATAL_MESSAGES } from '../errors.ts'
 import { Outcome } from '../state.ts'
-import { clientField, memberField, fromToFields, type Names } from './phrases.ts'
+import { clientField, memberField, type Names } from './phrases.ts'
 import { Loss } from './enums.ts'
 import {
   isHeartbeat,
@@ -129,10 +130,10 @@ export const hostEvents = defineEvents<Names>()({
     narrate: event => `${event.member} reprend et trouve ce qui l’attendait.`,
     landmark: event => repair(`${event.member} repris`),
   },
-  ...linkEvents(fromToFields, 400),
+  ...linkEvents(NODE_PAIR_FIELDS, 400),
   'message-sent': {
     fields: [
-      ...fromToFields,
+      ...NODE_PAIR_FIELDS,
       ['message', 'message'],
       ['term', 'int'],
       ['logTerm', 'int'],
@@ -150,7 +151,7 @@ export const hostEvents = defineEvents<Names>()({
     narrate: (event, names) => messageNarrators[event.message]?.(event, names) ?? null,
   },
   'message-lost': {
-    fields: [...fromToFields, ['message', 'message'], ['term', 'int'], ['why', 'loss']],
+    fields: [...NODE_PAIR_FIELDS, ['message', 'message'], ['term', 'int'], ['why', 'loss']],
     group: 'failures',
     screenTime: pauseIfInjected,
     importance: event => (event.why === Loss.Injected ? 2 : isHeartbeat(event.message) ? 0 : 1),
@@ -325,7 +326,7 @@ export const hostEvents = defineEvents<Names>()({
     narrate: event => `Le disque de ${event.member} met désormais ${millisText(event.fsync)} à écrire.`,
   },
   'link-set': {
-    fields: [...fromToFields, ['latency', 'int'], ['jitter', 'int']],
+    fields: [...NODE_PAIR_FIELDS, ['latency', 'int'], ['jitter', 'int']],
     group: 'failures',
     importance: 2,
     narrate: event => `De ${event.from} à ${event.to}, un message met désormais ${millisText(event.latency)}.`,

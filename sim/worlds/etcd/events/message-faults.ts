@@ -1,12 +1,12 @@
 /** Events of a single etcd message that the user duplicates or delays. */
 import { delayText } from '../../../kernel/durations.ts'
-import { defineEvents, fault } from '../../../kernel/event-table.ts'
-import { clientField, fromToFields, type Names } from './phrases.ts'
+import { defineEvents, fault, NODE_PAIR_FIELDS } from '../../../kernel/event-table.ts'
+import { clientField, type Names } from './phrases.ts'
 
 /** Events numbered after Raft's. Add new events at the end, so that existing codes do not change. */
 export const messageFaultEvents = defineEvents<Names>()({
   'message-doubled': {
-    fields: [...fromToFields, ['message', 'message'], ['term', 'int']],
+    fields: [...NODE_PAIR_FIELDS, ['message', 'message'], ['term', 'int']],
     group: 'failures',
     screenTime: 400,
     importance: 2,
@@ -14,7 +14,7 @@ export const messageFaultEvents = defineEvents<Names>()({
     landmark: event => fault(`message ${event.from}–${event.to} doublé`),
   },
   'message-delayed': {
-    fields: [...fromToFields, ['message', 'message'], ['term', 'int'], ['by', 'int']],
+    fields: [...NODE_PAIR_FIELDS, ['message', 'message'], ['term', 'int'], ['by', 'int']],
     group: 'failures',
     screenTime: 400,
     importance: 2,

@@ -9,10 +9,6 @@ export type Narrator<Named extends string, Numeric extends string> = (
 ) => string | null
 
 export const memberField = [['member', 'node']] as const
-export const fromToFields = [
-  ['from', 'node'],
-  ['to', 'node'],
-] as const
 export const clientField = [['client', 'client']] as const
 
 export interface Names {

@@ -11,13 +11,7 @@ import type { EtcdDescription } from '../description.ts'
 import { Code, EVENTS } from '../events/index.ts'
 import type { EtcdState, Member } from '../state.ts'
 import { etcd } from '../world.ts'
-
-interface FailoverSample {
-  readonly firstCampaignMs: number
-  readonly electedMs: number
-  /** Campaigns (pre-votes where they come first) until a leader was elected. */
-  readonly campaigns: number
-}
+import type { FailoverSample } from './recorded-failovers.ts'
 
 /** Approximates the recording machine: links of 0.3–0.5 ms, syncs of 1–2 ms. */
 function describeCluster(preVote: boolean): EtcdDescription {

@@ -10,14 +10,11 @@ import {
   recordedTimes,
   type RecordedBehaviour,
 } from '../../../../tests/support/sim/etcd/recorded-behaviours.ts'
-import { withoutPreVote, withPreVote, type RecordedFailover } from './recorded-failovers.ts'
+import { withoutPreVote, withPreVote, type FailoverSample } from './recorded-failovers.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 
-const timesOf = (
-  recorded: readonly RecordedFailover[],
-  metric: 'firstCampaignMs' | 'electedMs',
-): RecordedBehaviour => ({
+const timesOf = (recorded: readonly FailoverSample[], metric: 'firstCampaignMs' | 'electedMs'): RecordedBehaviour => ({
   experiment: 'exp1',
   trials: recorded.length,
   ms: recorded.map(r => r[metric]),

@@ -4,13 +4,14 @@
  * `kill -9`; thirty with --pre-vote=false (3.4's default), thirty with --pre-vote=true (3.5's and
  * later). Times in ms after the kill, taken from the survivors' logs.
  */
-export interface RecordedFailover {
+export interface FailoverSample {
   readonly firstCampaignMs: number
   readonly electedMs: number
+  /** Campaigns (pre-votes where they come first) until a leader was elected. */
   readonly campaigns: number
 }
 
-export const withoutPreVote: readonly RecordedFailover[] = [
+export const withoutPreVote: readonly FailoverSample[] = [
   { firstCampaignMs: 1342, electedMs: 1343, campaigns: 1 },
   { firstCampaignMs: 902, electedMs: 903, campaigns: 1 },
   { firstCampaignMs: 852, electedMs: 2560, campaigns: 3 },
@@ -43,7 +44,7 @@ export const withoutPreVote: readonly RecordedFailover[] = [
   { firstCampaignMs: 1351, electedMs: 1352, campaigns: 1 },
 ]
 
-export const withPreVote: readonly RecordedFailover[] = [
+export const withPreVote: readonly FailoverSample[] = [
   { firstCampaignMs: 958, electedMs: 960, campaigns: 1 },
   { firstCampaignMs: 1482, electedMs: 1483, campaigns: 1 },
   { firstCampaignMs: 1094, electedMs: 1095, campaigns: 1 },

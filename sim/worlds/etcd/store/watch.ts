@@ -6,7 +6,7 @@ import type { KeyRange, WatchEvent } from '../clients/request.ts'
 import { byRevision, keyValueOf, newestRecordsIn, type KeyRecord } from './records.ts'
 import type { Store } from './store.ts'
 
-interface RevisionEvents {
+export interface RevisionEvents {
   readonly revision: number
   readonly events: readonly WatchEvent[]
 }

@@ -75,11 +75,6 @@ export function generateFuzzCase(seed: number, { duration = 60_000_000 }: FuzzCa
   }
 }
 
-export const withoutMessageFaults = (fuzzCase: FuzzCase): FuzzCase => ({
-  ...fuzzCase,
-  actions: fuzzCase.actions.filter(({ action }) => !action.type.endsWith('-message')),
-})
-
 function randomLinks(random: RandomChoices, sites: readonly string[]): readonly LinkDescription[] {
   const loss = random.pick([0, 0, 1, 5, 10, 20, 30]) / 100
   const duplicates = random.pick([0, 0, 0.05, 0.2])

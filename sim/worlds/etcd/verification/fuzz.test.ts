@@ -5,7 +5,7 @@ import { createCheckedRunner } from '../../../commands/fuzz.ts'
 import type { Call } from '../clients/calls.ts'
 import { fuzz, fuzzCaseOf } from './fuzz.ts'
 import { Outcome, type EtcdState } from '../state.ts'
-import { withoutMessageFaults } from './fuzz-case.ts'
+import { withoutMessageFaults } from '../../../../tests/support/sim/etcd/without-message-faults.ts'
 
 /** Runs the random cluster, faults and load of a seed for 60 virtual seconds. */
 const runSeed = (seed: number) => fuzz(seed, fuzzCaseOf(seed, 60), createCheckedRunner)

@@ -6,9 +6,9 @@
 import type { Kernel } from '../../../kernel/world.ts'
 import type { AnyRequest } from './history-model.ts'
 import type { RevisionSample } from './history-revisions.ts'
-import type { RecordedWatch, WatchedBatch } from './history-watches.ts'
+import type { RecordedWatch } from './history-watches.ts'
 import type { WatchEvent } from '../clients/request.ts'
-import { eventsSince } from '../store/watch.ts'
+import { eventsSince, type RevisionEvents } from '../store/watch.ts'
 import type { Store } from '../store/store.ts'
 import { Outcome, type EtcdState, type Membership, type Request, type WatchBatch } from '../state.ts'
 import type { RecordedRequest } from './history-evidence.ts'
@@ -25,7 +25,7 @@ export interface Recorder {
   /**
    * The events of each revision, from the first member to apply it. A new segment starts where compaction left a gap.
    */
-  readonly segments: { readonly startRevision: number; lastRevision: number; readonly batches: WatchedBatch[] }[]
+  readonly segments: { readonly startRevision: number; lastRevision: number; readonly batches: RevisionEvents[] }[]
   /** By member, as last seen: its revision, how many times it has started, and whether it was running. */
   readonly memberStates: { revision: number; startCount: number; isRunning: boolean }[]
   /** The highest index applied by any member, and the membership at that index. */
@@ -173,7 +173,7 @@ function toRecordedRequest({
  */
 export function recordedWatches({ watches }: Recorder, { requests, watchers }: EtcdState): readonly RecordedWatch[] {
   const prevKv = !requests.some(r => r.call.kind === 'compact')
-  const batchOf = ({ revision, events }: WatchBatch): WatchedBatch => ({
+  const batchOf = ({ revision, events }: WatchBatch): RevisionEvents => ({
     revision,
     events: prevKv ? events : withoutPrevKv(events),
   })

@@ -12,9 +12,10 @@ import {
   completeWatch,
 } from '../../../../tests/support/sim/etcd/history.ts'
 import type { AnyRequest } from './history-model.ts'
-import { checkHistoryAndWatches, checkWatch, type RecordedWatch, type WatchedBatch } from './history-watches.ts'
+import { checkHistoryAndWatches, checkWatch, type RecordedWatch } from './history-watches.ts'
 import type { WatchEvent } from '../clients/request.ts'
 import type { RecordedRequest } from './history-evidence.ts'
+import type { RevisionEvents } from '../store/watch.ts'
 
 const put = (key: string, value: string) => ({ kind: 'put', key, value }) as const
 
@@ -38,10 +39,10 @@ const requests = WRITES.map((request, i): RecordedRequest => ({
 /** The `i`th event of a revision of `WRITES`, with its previous value only if `prevKv` is set. */
 const event = (revision: number, i = 0, prevKv = false): WatchEvent =>
   prevKv ? store.events[revision][i] : { ...store.events[revision][i], prevKv: null }
-const batch = (...events: WatchEvent[]): WatchedBatch => ({ revision: 6, events })
+const batch = (...events: WatchEvent[]): RevisionEvents => ({ revision: 6, events })
 /** A progress notification: everything up to this revision has been delivered. */
-const progress = (revision: number): WatchedBatch => ({ revision, events: [] })
-const watch = (startRevision: number, ...batches: WatchedBatch[]): RecordedWatch => ({
+const progress = (revision: number): RevisionEvents => ({ revision, events: [] })
+const watch = (startRevision: number, ...batches: RevisionEvents[]): RecordedWatch => ({
   client: 5,
   range: ALL_KEYS,
   startRevision,

@@ -8,6 +8,7 @@ import { isInRange, isSameKeyValue } from './history-model.ts'
 import type { KeyRange, WatchEvent } from '../clients/request.ts'
 import type { RecordedRequest } from './history-evidence.ts'
 import { addToGroup } from '../lists.ts'
+import type { RevisionEvents } from '../store/watch.ts'
 
 export interface RecordedWatch {
   readonly client: number
@@ -15,13 +16,8 @@ export interface RecordedWatch {
   /** Start revision. If none was requested: the revision at creation plus one. */
   readonly startRevision: number
   readonly prevKv?: boolean
-  readonly batches: readonly WatchedBatch[]
-}
-
-export interface WatchedBatch {
-  /** The header's revision. A batch without events is a progress notification up to it. */
-  readonly revision: number
-  readonly events: readonly WatchEvent[]
+  /** Each has its header's revision. A batch without events is a progress notification up to it. */
+  readonly batches: readonly RevisionEvents[]
 }
 
 /** Checks one watch in isolation; returns the first violation, or null. */

@@ -6,7 +6,6 @@
 import { describe, expect, it } from 'vitest'
 import { lastIndex, Role } from '../../../raft/index.ts'
 import { observeNow } from './invariant-observer.ts'
-import { compareStores } from './invariants-store.ts'
 import type { Member } from '../state.ts'
 import {
   act,
@@ -22,6 +21,7 @@ import {
   type EtcdEngine,
 } from '../../../../tests/support/sim/etcd/helpers.ts'
 import { etcd } from './verification.ts'
+import { compareStores } from '../../../../tests/support/sim/etcd/compare-stores.ts'
 
 /** Starts one invariant. The returned function checks the current state and gives a violation message or null. */
 function startInvariant({ state, kernel }: EtcdEngine, id: string): () => string | null {

@@ -12,9 +12,9 @@ import type { EtcdAction } from '../actions.ts'
 import type { Call } from '../clients/calls.ts'
 import type { EtcdDescription } from '../description.ts'
 import { observeNow } from './invariant-observer.ts'
-import { compareStores } from './invariants-store.ts'
 import type { EtcdState, Member } from '../state.ts'
 import { etcd } from './verification.ts'
+import { compareStores } from '../../../../tests/support/sim/etcd/compare-stores.ts'
 
 const pick = <T>(random: Stream, list: readonly T[]): T => list[randomInt(random, list.length)]
 const between = (random: Stream, from: number, to: number) => from + randomInt(random, to - from + 1)

@@ -3,7 +3,6 @@
  * entries have equal stores (like etcd's HashKV check, corrupt.go). Members are compared within a lineage: the log
  * history that a bootstrap, restore or --force-new-cluster starts.
  */
-import type { Kernel } from '../../../kernel/world.ts'
 import {
   getAtLogIndex,
   setAtLogIndex,
@@ -12,11 +11,10 @@ import {
   type MemberCheck,
   type RuleState,
 } from './invariant-rules.ts'
-import { observeNow } from './invariant-observer.ts'
 import { ChangeKind, type Lineage } from './observer-state.ts'
 import { hashKV } from '../store/hash.ts'
 import { copyStore, type Store } from '../store/store.ts'
-import type { EtcdState, Member } from '../state.ts'
+import type { Member } from '../state.ts'
 
 /** Revisions never decrease. A restarted member is exempt until it has replayed its log to its previous index. */
 function revisionsNeverDecrease(): MemberCheck {
@@ -45,7 +43,7 @@ function revisionsNeverDecrease(): MemberCheck {
 type StoreSummary = ReturnType<typeof summaryOf>
 
 /** A summary of a store that takes constant time to compute. */
-function summaryOf({ name, store, membership }: Member) {
+export function summaryOf({ name, store, membership }: Member) {
   return {
     name,
     revision: store.revision,
@@ -57,7 +55,7 @@ function summaryOf({ name, store, membership }: Member) {
   }
 }
 
-function matchesSummary(
+export function matchesSummary(
   { store, membership }: Member,
   { revision, compacted, keys, bytes, leases, members }: StoreSummary,
 ): boolean {
@@ -113,26 +111,8 @@ function shareAllRecords({ newest }: Store, other: Store): boolean {
   return true
 }
 
-const mismatchMessage = (name: string, otherName: string, applied: number) =>
+export const mismatchMessage = (name: string, otherName: string, applied: number) =>
   `${name} and ${otherName} have both applied entry ${applied}, and their stores differ`
-
-/**
- * End-of-run check: compares the hashes of all members of a lineage that are at the same applied index. Returns a
- * violation message or null.
- */
-export function compareStores(state: EtcdState, kernel: Kernel): string | null {
-  const references = new Map<string, { member: Member; hash: number }>()
-  for (const { node, replica, member } of observeNow(state, kernel).observedMembers) {
-    if (node === null || replica === null || !replica.lineage.inFaultModel) continue
-    const key = `${replica.lineage.id}/${member.applied}`
-    const hash = hashKV(member.store)
-    const reference = references.get(key)
-    if (reference === undefined) references.set(key, { member, hash })
-    else if (reference.hash !== hash || !matchesSummary(member, summaryOf(reference.member)))
-      return mismatchMessage(member.name, reference.member.name, member.applied)
-  }
-  return null
-}
 
 export const storeInvariants = [
   defineRule('revisions-rise', [ChangeKind.Applied], revisionsNeverDecrease),

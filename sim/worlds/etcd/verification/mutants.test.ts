@@ -18,6 +18,7 @@ import { mutants } from '../../../../tests/support/sim/etcd/mutants.ts'
 import { generateElectionCase } from '../../../../tests/support/sim/etcd/fuzz-elections.ts'
 import { cluster } from '../../../../tests/support/sim/etcd/helpers.ts'
 import { etcd } from './verification.ts'
+import { withoutMessageFaults } from '../../../../tests/support/sim/etcd/without-message-faults.ts'
 
 afterEach(() => {
   for (const module of [...mutants.map(mutant => mutant.module), '../../../raft/vote.ts', '../../../raft/node.ts'])
@@ -41,7 +42,6 @@ describe('fuzzing detects that', () => {
       installMutant(module, replace)
       const { createCheckedRunner } = await import('../../../commands/fuzz.ts')
       const { fuzz, fuzzCaseOf } = await import('./fuzz.ts')
-      const { withoutMessageFaults } = await import('./fuzz-case.ts')
       // Keep only the expected invariant, so that no other fires first, and the recorder, which comes last.
       const { finding } = fuzz(
         seed,

@@ -17,3 +17,8 @@ export const RATES = [
   ['degraded', 'int'],
   ['failed', 'int'],
 ] as const
+export const ZONE_LOSS = [
+  ['zone', 'zone'],
+  ['lost', 'int'],
+  ['of', 'int'],
+] as const

@@ -7,7 +7,7 @@ import { fault, repair, defineEvents } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
 import { PENDING_REASON_TEXTS, type Names } from '../french.ts'
 import { RemovalCause } from '../enums.ts'
-import { NODE, POD, POD_ON_NODE } from './fields.ts'
+import { NODE, POD, POD_ON_NODE, ZONE_LOSS } from './fields.ts'
 
 export const WORKLOAD_EVENTS = defineEvents<Names>()({
   'node-not-ready': {
@@ -34,11 +34,7 @@ export const WORKLOAD_EVENTS = defineEvents<Names>()({
       `${event.node} reçoit le taint unreachable:NoExecute : par défaut, un pod le tolère ${names.defaultTolerationSeconds} s.`,
   },
   'evictions-stopped': {
-    fields: [
-      ['zone', 'zone'],
-      ['lost', 'int'],
-      ['of', 'int'],
-    ],
+    fields: ZONE_LOSS,
     group: 'pods',
     screenTime: 500,
     importance: 3,
@@ -159,11 +155,7 @@ export const WORKLOAD_EVENTS = defineEvents<Names>()({
     narrate: event => `Le kubelet de ${event.node} démarre ${event.pod}.`,
   },
   'evictions-slowed': {
-    fields: [
-      ['zone', 'zone'],
-      ['lost', 'int'],
-      ['of', 'int'],
-    ],
+    fields: ZONE_LOSS,
     group: 'pods',
     screenTime: 500,
     importance: 3,

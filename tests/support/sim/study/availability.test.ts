@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest'
 import { wilsonInterval } from '../check/wilson-interval.ts'
 import { sampleAvailability, acceptsWritesWithout } from './availability.ts'
-import { availabilityOf, LAYOUTS, sitesInMask, nameOf, votesWithout } from '../../../../sim/study/layout.ts'
+import { availabilityOf, sitesInMask, nameOf, votesWithout } from '../../../../sim/study/layout.ts'
+import { LAYOUTS } from './layouts.ts'
 
 const namedLayouts = LAYOUTS.map(layout => [nameOf(layout), layout] as const)
 
