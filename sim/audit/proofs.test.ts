@@ -178,6 +178,15 @@ it.each([
 })
 
 it.each([
+  ['acme', 'conditional'],
+  ['other', 'serving'],
+])('when a neighbour that runs %s is lost, the primary of the unknown program acme is %s', (program, outcome) => {
+  const [controller, first, ...rest] = store([running('acme')], { nodes: 'bb' })
+  const neighbour = replaceInJson(store([running(program)], { name: 'orders', nodes: 'aa' }), 'shop', 'sales')
+  expect(lineOf([controller, withLabels(first, { role: 'primary' }), ...rest, ...neighbour]).outcome).toBe(outcome)
+})
+
+it.each([
   [[3, 3], 'db', 'serving'],
   [[3, 1], 'db', 'conditional'],
   [[3, undefined], 'db', 'conditional'],

@@ -8,6 +8,7 @@ import type { ReadyPod, Workload } from './types.ts'
 import { isSameWorkload } from './wording.ts'
 
 const LEADING_ROLE = /role=(?:master|primary|leader)$|(?:master|primary|leader|-active)=true$/i
+const hasLeadingRole = (pod: ReadyPod) => Object.entries(pod.labels).some(label => LEADING_ROLE.test(label.join('=')))
 
 interface Weight {
   readonly isSettled: boolean
@@ -70,15 +71,15 @@ export function hasSeveralPrimaries(workload: Workload, all: readonly Workload[]
   if (workload.proof?.losses !== Infinity) return false
   const members = all.filter(other => isSameWorkload(applicationIdOf(other), applicationIdOf(workload)))
   const pods = members.flatMap(member => member.pods)
-  const leaders = pods.filter(({ labels }) => Object.entries(labels).some(label => LEADING_ROLE.test(label.join('='))))
+  const leaders = pods.filter(hasLeadingRole)
   // A role that every member has may come from their template.
   return leaders.length > 1 && (leaders.length < pods.length || pods[0].isPrimary)
 }
 
-/** Without a product's labels, a neighbour that runs the same program may hold its votes or its other copies. */
+/** Without a product's labels, a neighbour that runs the same program may hold its votes, copies or other shards. */
 export function mayLoseOtherMembers(workload: Workload, all: readonly Workload[], lostNodes: ReadonlySet<string>) {
   const { membership, namespace, traits } = workload
-  if (!membership && !matches(QUORUM_PROGRAMS, traits)) return false
+  if (!membership && !matches(QUORUM_PROGRAMS, traits) && !workload.pods.some(hasLeadingRole)) return false
   const isLabelled = membership?.isUnlabelled === false
   const countLeft = ({ pods }: Workload) => pods.filter(pod => !lostNodes.has(pod.node)).length
   const hasLosses = (each: Workload) => countLeft(each) < each.pods.length
