@@ -6,7 +6,7 @@
 # refuse le reste.
 #
 # La version 1.2.1 ne fait que reconnaître un message des etcd récents. Elle a repassé
-# un cas, celui du journal abîmé, avec etcd 3.7.5 et un kubelet simulé.
+# onze cas avec un kubelet simulé, dont celui du journal abîmé avec etcd 3.7.5.
 # La 1.2.0 a été essayée avec Kubernetes 1.34.3, etcd 3.6.5 et HAProxy 2.6.12, une fois par cas :
 # - trois cas où un ou deux control planes, émulés, ont un vrai kubelet, systemd,
 #   containerd 1.7.24 et crictl 1.34.0 ou ctr : un survivant redémarré, la sauvegarde,
