@@ -40,10 +40,8 @@ const isActivePrimary = computed(() => running.database && site.holder?.role ===
 const databaseRoute = computed(() => routeToDatabase(places))
 /** A label above the database comes closer when there is no crown between them. */
 const labelY = computed(() => {
-  const {
-    database,
-    databaseLabel: { y },
-  } = places
+  const { database } = places
+  const { y } = places.databaseLabel
   if (y > database.y) return y
   const secondLine = detail ? 12 : 0
   return isActivePrimary.value ? y - secondLine : y + database.size / 6 - secondLine / 2

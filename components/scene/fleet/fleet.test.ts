@@ -9,6 +9,7 @@ import { menuItemsFor, targetsOf, titleOf } from './menu-items.ts'
 import { variantsOf } from './comparison.ts'
 import { purchasesOn } from './purchases.ts'
 import { describeScene } from './labels.ts'
+import { wideLayout } from './layout.ts'
 
 const scenarios = scenariosOfWorld('fleet')
 
@@ -59,4 +60,14 @@ it('shows discarded purchases only on the site that stepped down last', () => {
   const { view } = frameAt<FleetView>(run, playStory(run))
   expect(view.sites.filter(({ holder }) => holder?.discarded)).toHaveLength(2)
   expect(view.sites.filter(site => purchasesOn(view, site, false).count > 0)).toMatchObject([{ name: 'n2' }])
+})
+
+it.each([false, true])('leaves a line between a hosted hub and the label of its database (detail: %s)', detail => {
+  const views = scenarios.map(scenario => frameAt<FleetView>(openRun(fleet, scenario), 0).view)
+  const view = views.find(({ sites }) => sites[0].cluster && sites[1].cluster)!
+  const sites = [{ ...view.sites[0], hub: { up: true, policy: 0 } }, view.sites[1]]
+  const { hostedHub, places } = wideLayout({ ...view, sites }, { detail })
+  const { box } = hostedHub!
+  const { y, size } = places[view.sites[0].name].databaseLabel
+  expect(y - size! / 2 - (box.y + box.height)).toBeGreaterThan(size!)
 })

@@ -75,9 +75,11 @@ function placeSide(site: SiteView, { sites, rows }: MapLayout, { hasHub }: { has
   const xAt = (distance: number) => interior.x + (sites[site.name].x > 0 ? interior.width - distance : distance)
   const cell = (column: number, y: number, width: number): Box => boxAround({ x: xAt(column), y }, width, ROW_HEIGHT)
   const database = { x: xAt(COLUMNS.database), y: rows.messages, size: site.cluster ? 2 * MAP_RADIUS : 110 }
+  const above = { x: database.x, y: database.y - database.size - 4, width: 160, size: 28, lines: 2 }
+  const wouldTouchHub = site.hub && site.cluster && above.y < TOP_ROW_Y + 1.5 * ROW_HEIGHT
   const data = {
     database,
-    databaseLabel: { x: database.x, y: database.y - database.size - 4, width: 160, size: 28, lines: 2 },
+    databaseLabel: wouldTouchHub ? { ...above, x: xAt(COLUMNS.database - 102), y: database.y - 24, width: 128 } : above,
     person: { x: xAt(COLUMNS.person), y: rows.messages - 12, size: 56, label: 'vous' },
     shelf: hasHub ? undefined : { x: xAt(COLUMNS.shelf), y: rows.messages - 50, width: 240, parcelsY: rows.messages },
   }
