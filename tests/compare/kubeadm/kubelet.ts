@@ -3,7 +3,7 @@
  * restarts it when it ends or its manifest changes, and publishes the Node and the mirror pods that kubeadm reads.
  */
 import { randomBytes } from 'node:crypto'
-import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parse } from 'yaml'
 import type { Host } from '../hosts/host.ts'
@@ -66,8 +66,12 @@ export function startKubelet(host: Host): void {
       void ended.then(() => running.delete(name))
     }
     // Stands for the TLS bootstrap, whose result `kubeadm join` waits for.
-    if (existsSync(host.path('/etc/kubernetes/bootstrap-kubelet.conf')))
-      copyFileSync(host.path(ADMIN_CONF), host.path(KUBELET_CONF))
+    if (existsSync(host.path('/etc/kubernetes/bootstrap-kubelet.conf'))) {
+      // A copy in place empties the file for a moment, and kubeadm fails if it reads it then.
+      const partial = host.path(`${KUBELET_CONF}.partial`)
+      copyFileSync(host.path(ADMIN_CONF), partial)
+      renameSync(partial, host.path(KUBELET_CONF))
+    }
   })
   void repeat(host, HEARTBEAT_MS, () => isStopped() || publish(host, published))
 }
