@@ -18,12 +18,26 @@ const CONSOLE = { outside: '198.51.100.1', inside: '198.51.100.2' }
 const SETUP_FILE = '/etc/guest-setup'
 const FAILURE_PAUSE_MS = 3_000
 const BOOT_LIMIT_MS = 600_000
+/** Garbage collection, signals and post-quantum key exchange are slow to emulate. */
+export const GO_SETTINGS = { GOGC: '400', GODEBUG: 'asyncpreemptoff=1,tlsmlkem=0' }
+const GO_ENVIRONMENT = Object.entries(GO_SETTINGS).map(([name, value]) => `${name}=${value}`)
+/** Run inside the guest, at each boot. */
+const SCHEDULER_SETUP = [
+  // By default, kubeadm and the kubelet take most of a busy processor from the pods that they wait for.
+  'systemctl set-property --runtime system.slice CPUWeight=25',
+  // Each change of process empties QEMU's caches.
+  'echo 12000000 > /sys/kernel/debug/sched/base_slice_ns',
+  'echo NO_WAKEUP_PREEMPTION > /sys/kernel/debug/sched/features',
+].join('\n')
 const KERNEL_OPTIONS = [
   'root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 no_timer_check',
   // QEMU then translates a program once, rather than at each start.
   'norandmaps',
   // Coarse timers divide by four the context switches, which are slow to emulate.
   'highres=off nohz=off',
+  // A second of the guest lasts this many cycles, so its programs get as much done in it on a slow machine.
+  'tsc_early_khz=4000000 tsc=reliable',
+  ...GO_ENVIRONMENT.map(setting => `systemd.setenv=${setting}`),
   'mitigations=off init_on_alloc=0 psi=0 modprobe.blacklist=drm,ata_piix,ata_generic,floppy',
 ].join(' ')
 
@@ -53,7 +67,8 @@ export class Guest extends Host {
   /** Pauses after a failure, because a check that polls four times a second would use up the guest's processor. */
   override async run(script: string, input?: string): Promise<string> {
     try {
-      return await super.run(script, input)
+      // The guest's date drifts, and it would refuse new certificates.
+      return await super.run(`date --set @${Date.now() / 1_000} > /dev/null\n${script}`, input)
     } catch (error) {
       await sleep(FAILURE_PAUSE_MS)
       throw error
@@ -73,7 +88,7 @@ export class Guest extends Host {
       `ControlPath=${this.path(this.port)}`,
     ]
     const ssh = ['ssh', '-F', 'none', '-i', this.builtFile('key'), ...options.map(option => `-o${option}`)]
-    const remote = ['env', '-i', ...ENVIRONMENT, ...command].map(shellQuote)
+    const remote = ['env', '-i', ...ENVIRONMENT, ...GO_ENVIRONMENT, ...command].map(shellQuote)
     return [...this.enterCommand(), ...ssh, `root@${CONSOLE.inside}`, ...remote]
   }
 
@@ -85,12 +100,15 @@ export class Guest extends Host {
     for (const write of this.pendingWrites.splice(0)) write()
     if (this.isSetUp) return
     const mount = `mount --mkdir -t 9p -o trans=virtio,cache=mmap shared ${this.network.options.sharedPath}`
-    this.write(SETUP_FILE, `${setup}\nmodprobe 9pnet_virtio; ${mount}\n`)
+    this.write(SETUP_FILE, `${setup}\nmodprobe 9pnet_virtio; ${mount}\n${SCHEDULER_SETUP}\n`)
     await this.run(`source ${SETUP_FILE}`)
     this.isSetUp = true
   }
 
-  /** One processor: with two, the kernel sometimes panics at boot under QEMU 7.2. */
+  /**
+   * One processor: with two, the kernel sometimes panics at boot under QEMU 7.2. `tb-size` and the huge pages are for
+   * QEMU's translated code, in which it spends much of its time searching.
+   */
   protected override namespaceScript(): string {
     const [kernel, initrd] = ['vmlinuz', 'initrd.img'].map(file => shellQuote(this.builtFile(file)))
     const card = (tap: string) =>
@@ -99,7 +117,8 @@ export class Guest extends Host {
       ip link add cable up type bridge
       ip tuntap add lan mode tap; ip link set lan up master cable
       ip tuntap add console mode tap; ip link set console up; ip address add ${CONSOLE.outside}/24 dev console
-      qemu-system-x86_64 -accel tcg -cpu Nehalem -smp 1 -m 2560 -nodefaults -display none -serial stdio \\
+      export GLIBC_TUNABLES=glibc.malloc.hugetlb=1
+      qemu-system-x86_64 -accel tcg,tb-size=2000 -cpu Nehalem -smp 1 -m 2560 -nodefaults -display none -serial stdio \\
         -kernel ${kernel} -initrd ${initrd} -append '${KERNEL_OPTIONS}' \\
         -drive file=disk.qcow2,if=virtio,cache=unsafe,file.locking=off -device virtio-rng-pci \\
         -virtfs local,path=${shellQuote(this.network.sharedFolder)},mount_tag=shared,security_model=none \\

@@ -146,8 +146,9 @@ export class Cluster {
   }
 
   etcdctl(name: string, args: string): Promise<string> {
+    const timeouts = this.hosts[name] instanceof Guest ? '--dial-timeout 30s --command-timeout 30s' : ''
     return this.hosts[name].run(
-      `cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert peer.crt --key peer.key ${args}`,
+      `cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert peer.crt --key peer.key ${timeouts} ${args}`,
     )
   }
 
@@ -230,7 +231,7 @@ function kubeadmConfig(
   apiFiles: Record<string, string>,
   isSlow: boolean,
 ) {
-  const { etcd, leases } = isSlow ? SLOW_MACHINE_FLAGS : { etcd: [], leases: [] }
+  const { etcd, api, leases } = isSlow ? SLOW_MACHINE_FLAGS : { etcd: [], api: [], leases: [] }
   const flags = Object.entries(apiFiles).map(([name, value]) => ({ name, value }))
   const volumes = flags.map(({ name, value }) => ({ name, hostPath: value, mountPath: value, pathType: 'File' }))
   return `apiVersion: kubeadm.k8s.io/v1beta4
@@ -242,7 +243,7 @@ encryptionAlgorithm: ${isSlow ? 'ECDSA-P256' : 'RSA-2048'}
 controllerManager: {extraArgs: ${JSON.stringify(leases)}}
 scheduler: {extraArgs: ${JSON.stringify(leases)}}
 apiServer:
-  extraArgs: ${JSON.stringify(flags)}
+  extraArgs: ${JSON.stringify([...flags, ...api])}
   extraVolumes: ${JSON.stringify(volumes)}
 ---
 apiVersion: kubelet.config.k8s.io/v1beta1

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { userPath } from '../command.ts'
+import { GO_SETTINGS } from '../hosts/guest.ts'
 import type { Host } from '../hosts/host.ts'
 import { findPrograms } from '../programs.ts'
 
@@ -12,6 +13,15 @@ export const SLOW_MACHINE_FLAGS = {
   etcd: [
     { name: 'heartbeat-interval', value: '500' },
     { name: 'election-timeout', value: '5000' },
+    // kubeadm's 5 s would wake each of the API server's connections, one per kind of object.
+    { name: 'watch-progress-notify-interval', value: '10m' },
+  ],
+  api: [
+    // These statistics read every kind of object from etcd, each minute.
+    { name: 'etcd-count-metric-poll-period', value: '0' },
+    { name: 'feature-gates', value: 'SizeBasedListCostEstimate=false' },
+    { name: 'etcd-healthcheck-timeout', value: '9s' },
+    { name: 'etcd-readycheck-timeout', value: '9s' },
   ],
   leases: [
     { name: 'leader-elect-lease-duration', value: '60s' },
@@ -26,8 +36,17 @@ export const GUEST_KUBEADM_OPTIONS = `--ignore-preflight-errors=NumCPU --patches
 
 /** A readiness probe per second, each with its TLS handshake, would use up the processor. Liveness probes are kept. */
 export function writePatches(host: Host): void {
-  for (const name of ['etcd', 'kube-apiserver', 'kube-scheduler']) {
-    const container = { name, readinessProbe: { periodSeconds: 30 }, env: [{ name: 'GOGC', value: '400' }] }
+  const env = Object.entries(GO_SETTINGS).map(([name, value]) => ({ name, value }))
+  const readinessProbe = { periodSeconds: 30 }
+  const changes = {
+    // With its default share of a busy processor, etcd times out while it joins.
+    'etcd': { readinessProbe, resources: { requests: { cpu: '400m' } } },
+    'kube-apiserver': { readinessProbe },
+    'kube-scheduler': { readinessProbe },
+    'kube-controller-manager': {},
+  }
+  for (const [name, change] of Object.entries(changes)) {
+    const container = { name, env, ...change }
     host.write(`${PATCHES}/${name}.json`, JSON.stringify({ spec: { containers: [container] } }))
   }
 }

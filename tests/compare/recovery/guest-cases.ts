@@ -11,7 +11,7 @@ import { expectNoStaticPod, STEPS, waitForStaticPods, type Detour } from './step
 
 const KUBEADM = `--cri-socket unix:///run/containerd/containerd.sock ${GUEST_KUBEADM_OPTIONS}`
 /** Longer than the controller-manager needs to take its lease (60 s), then delete the pods of a deleted Node (60 s). */
-const DUPLICATE_WATCH_MS = 150_000
+const DUPLICATE_WATCH_SECONDS = 150
 
 /** Each pod's process is recognised by how long it sleeps. It ignores SIGTERM. */
 const [ADDED_PROCESS, DATABASE_PROCESS] = ['sleep 1d', 'sleep 2d']
@@ -100,7 +100,8 @@ export const TWO_SURVIVORS: Detour = {
   },
   async join(drill) {
     const { operator, cluster } = drill
-    await watchDatabase(drill, sleep(DUPLICATE_WATCH_MS))
+    // On the controller-manager's clock, which may be slower than ours.
+    await watchDatabase(drill, cluster.hosts.m3.run(`sleep ${DUPLICATE_WATCH_SECONDS}`))
     assert.deepEqual(await findDatabaseHosts(drill), ['m4'], 'db-0 did not keep running on m4.')
     await watchDatabase(drill, runWithOptions(drill, 'rejoindre', 'm4'))
     await watchDatabase(drill, operator.run('rejoindre', 'm5'))
