@@ -5,9 +5,7 @@
 # kubeadm, avec un membre d’etcd sur chaque control plane (etcd empilé), en IPv4, et
 # refuse le reste.
 #
-# La version 1.2.1 ne fait que reconnaître un message des etcd récents. Elle a repassé
-# onze cas avec un kubelet simulé, dont celui du journal abîmé avec etcd 3.7.5.
-# La 1.2.0 a été essayée avec Kubernetes 1.34.3, etcd 3.6.5 et HAProxy 2.6.12, une fois par cas :
+# Essayé avec Kubernetes 1.34.3, etcd 3.6.5 (3.7.5 pour un cas) et HAProxy 2.6.12, une fois par cas :
 # - trois cas où un ou deux control planes, émulés, ont un vrai kubelet, systemd,
 #   containerd 1.7.24 et crictl 1.34.0 ou ctr : un survivant redémarré, la sauvegarde,
 #   et deux survivants avec un StatefulSet ;
@@ -159,7 +157,8 @@ step_look() {
   echo "À vérifier vous-même : kubeadm et le kubelet à la version du cluster,"
   echo "et un point d’entrée de l’API qui puisse servir sans A."
   echo "Faites confirmer que A est perdu : vu d’ici, un lien coupé donne le même résultat."
-  echo "Si A peut revenir à temps, attendez-le : vous ne perdrez rien."
+  echo "Si A peut revenir à temps, attendez-le : etcd ne perdra rien."
+  echo "Une base asynchrone, elle, peut perdre des écritures, même si vous attendez."
   local next="« reprise.sh copier » sur chaque survivant"
   if ((${#survivors[@]} == 0)); then
     next="« reprise.sh restaurer » sur $first_name"
