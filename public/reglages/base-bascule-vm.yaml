@@ -33,6 +33,7 @@
 
 # 3. Appliquez ce fichier. « kubectl get pods -o wide » doit montrer une instance par site.
 # Si votre base existe déjà, reportez plutôt ces champs dans son Cluster, sauf storage.
+# Le primaire redémarre alors : choisissez une heure creuse.
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata:

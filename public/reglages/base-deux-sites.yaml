@@ -28,6 +28,10 @@
 
 # 2. Appliquez ce fichier. « kubectl get pods -o wide » doit montrer une instance par site.
 # Si votre base existe déjà, reportez plutôt ces champs dans son Cluster, sauf storage.
+# Le primaire redémarre alors : choisissez une heure creuse.
+# Un réplica dont le volume est sur le site d’une autre instance reste Pending, et bloque la suite.
+# Avec le plugin cnpg, effacez ce réplica (ici base-2) et son volume, pour qu’il soit recréé ailleurs :
+# « kubectl cnpg destroy base base-2 ».
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata:
