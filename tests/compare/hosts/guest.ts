@@ -35,7 +35,7 @@ const KERNEL_OPTIONS = [
   'norandmaps',
   // Coarse timers divide by four the context switches, which are slow to emulate.
   'highres=off nohz=off',
-  // A second of the guest lasts this many cycles, so its programs get as much done in it on a slow machine.
+  // A second of the guest lasts four billion cycles, so a slower machine gives its programs more time.
   'tsc_early_khz=4000000 tsc=reliable',
   ...GO_ENVIRONMENT.map(setting => `systemd.setenv=${setting}`),
   'mitigations=off init_on_alloc=0 psi=0 modprobe.blacklist=drm,ata_piix,ata_generic,floppy',
