@@ -11,6 +11,7 @@ export const RELEASES = [
   '7e8145e3',
   'a27f841c',
   '877e3025',
+  '46c69eb8',
 ]
 
 export const releasesSince = (first: string) => RELEASES.slice(RELEASES.indexOf(first))
