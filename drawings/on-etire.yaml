@@ -1,5 +1,5 @@
 # La fiche à emporter et la diapositive `merci` reprennent le dernier clic.
-alt: Un cluster ne s’étire pas comme une VM ; à deux sites, il y en a un à ne pas perdre ; les applications ont le même problème. Au clic, la règle. Avec un control plane et une copie de la base dans un troisième site, à moins de 10 ms, étirez sur trois zones, base comprise. Sinon, si A et B sont à moins de 5 ms, si les VM repartent seules et si le stockage est synchrone, avec son témoin ailleurs, étirez sur deux sites. Sinon, faites deux clusters, un par site.
+alt: Un cluster ne s’étire pas comme une VM ; à deux sites, il y en a un à ne pas perdre ; les applications ont le même problème. Au clic, la règle. Avec un control plane et une copie de la base dans un troisième site, à moins de 10 ms, étirez sur trois zones, base comprise. Sinon, si A et B sont à moins de 5 ms, si les VM repartent seules et si le stockage est synchrone, avec son témoin sur un troisième site, même loin, étirez sur deux sites. Sinon, faites deux clusters, un par site.
 things:
   lecon-1: { kind: frame, size: [372, 400], phone: { size: [600, 240] } }
   vm: { kind: icon, icon: desktop-tower, in: lecon-1, at: [50, 31], size: 160, phone: { at: [22, 50], size: 130 } }
@@ -28,7 +28,7 @@ steps:
       lien-court: { kind: text, label: "A et B à moins de 5 ms ?", in: question-2, at: [50, 16], font: 32, phone: { font: 28 } }
       vm-seules: { kind: text, label: "Les VM repartent seules ?", in: question-2, at: [50, 40], font: 32, phone: { font: 28 } }
       stockage: { kind: text, label: "Stockage synchrone,", in: question-2, at: [50, 64], font: 32, phone: { font: 28 } }
-      temoin: { kind: text, label: "avec son témoin, même loin ?", in: question-2, at: [50, 83], font: 32, phone: { font: 28 } }
+      temoin: { kind: text, label: "témoin sur un 3ᵉ site, même loin ?", in: question-2, at: [50, 83], font: 32, phone: { font: 28 } }
 
       trois-zones: { kind: group, label: "", tone: good, at: [15.3, 75.5], size: [350, 240], phone: { at: [77.2, 13.8], size: [266, 216] } }
       voix-trois-zones: { kind: votes, votes: { A: 1, C: 1, B: 1 }, in: trois-zones, at: [50, 21] }

@@ -14,7 +14,7 @@ const picture = moduleOfPicture(
   }),
 )?.default
 const alt =
-  'Avec un control plane et une copie de la base dans un troisième site, à moins de 10\u00A0ms, étirez sur trois zones, base comprise. Sinon, si A et B sont à moins de 5\u00A0ms, si les VM repartent seules et si le stockage est synchrone, avec son témoin ailleurs, étirez sur deux sites. Sinon, faites deux clusters, un par site.'
+  'Avec un control plane et une copie de la base dans un troisième site, à moins de 10\u00A0ms, étirez sur trois zones, base comprise. Sinon, si A et B sont à moins de 5\u00A0ms, si les VM repartent seules et si le stockage est synchrone, avec son témoin sur un troisième site, même loin, étirez sur deux sites. Sinon, faites deux clusters, un par site.'
 </script>
 
 <template>

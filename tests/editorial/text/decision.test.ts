@@ -14,7 +14,7 @@ const CONDITIONS = {
   'A and B within 5 ms': /moins de (?:5\sms|cinq millisecondes)/,
   'VMs that restart by themselves': /VM repart\p{L}+ seules|relance (?:tout )?seul les VM/u,
   'a synchronous storage': /stockage (?:est )?synchrone/i,
-  'its witness': /témoin/,
+  'its witness on a third site': /témoin sur un (?:3ᵉ|troisième)\ssite|troisième lieu\. Il portera[^.]+témoin/,
 }
 
 const slides = await slideTexts()
