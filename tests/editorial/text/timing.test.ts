@@ -1,5 +1,6 @@
 /** Checks that the talk fits its planned duration, and that each animation fits the time needed to say its notes. */
 import { it } from 'vitest'
+import { noteForSlides } from '../../../core/notes/conditions.ts'
 import { slidesCutFrom, slidesToDrop, timingOf } from '../../../core/speaker/cut.ts'
 import { secondsOf } from '../../../core/speaker/pacing.ts'
 import { measureClickTimings } from '../../../scripts/editorial/click-timings.ts'
@@ -12,6 +13,7 @@ import { failOnProblems } from '../report.ts'
 const MAX_SPEECH_SECONDS = 45 * 60
 const SECOND_HALF_START = 'survivant'
 const MAX_SECOND_HALF_CLICKS = 48
+const PROMISE_TO_THE_ROOM = /vous (?:allez pouvoir|pourrez|(?:qui )?choisirez)/i
 
 const { slides } = await readDeck()
 const { rows, problems } = await deckOutline()
@@ -76,6 +78,15 @@ it('drops none of the speakers’ outline on stage while added slides can save t
     [...new Set(dropped)].map(({ alias }) => alias),
     'Remove their “optional:”, and give them a lower “cut:” than any added slide.',
   )
+})
+
+it('promises the room no vote once that slide is cut, even in a private cue', () => {
+  const shown = new Set(plan.map(({ alias }) => alias).filter(alias => alias !== 'a-vous'))
+  const promises = slides.flatMap(({ file, line, uncutNote = '' }) => {
+    const promise = PROMISE_TO_THE_ROOM.exec(noteForSlides(uncutNote, shown))
+    return promise ? `${file}:${line}: ${promise[0]}` : []
+  })
+  failOnProblems(promises, 'Put these passages in [si a-vous] … [/si].')
 })
 
 it('has no more notes than can be spoken', () => {
