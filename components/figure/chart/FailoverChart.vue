@@ -11,7 +11,7 @@ const { preVote, simulated } = defineProps<{ preVote: boolean; simulated: readon
 const recorded = computed(() => recordedFailovers(preVote))
 const drawing = computed(() => layOutHistogram(recorded.value, simulated))
 const rows = computed(() => [
-  { key: 'real', name: 'etcd réel', summary: summaryOf(recorded.value) },
+  { key: 'real', name: 'mesurés', summary: summaryOf(recorded.value) },
   ...(simulated.length > 0 ? [{ key: 'simulated', name: 'simulés', summary: summaryOf(simulated) }] : []),
 ])
 </script>

@@ -88,7 +88,7 @@ function tryToReadApi(state: PlatformState, kernel: Kernel, database: ManagedDat
   return canReachApi(state, site)
 }
 
-/** Without the API, a single instance that does not answer is enough. The documentation says that it takes all. */
+/** Without the API, a single instance that does not answer is enough. */
 function isInstanceMissing(state: PlatformState, database: ManagedDatabase, site: number): boolean {
   const answering = runningContainers(state, database.workload).filter(other => areLinked(state, site, other.site))
   return state.objects.pods.some(
