@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { architectures } from '../../../sim/catalogue/architectures.ts'
 import { MINUTE } from '../../../sim/kernel/time.ts'
-import { sheetCell, sheetRows } from './sheet-rows.ts'
+import { MINOR_NOTES, sheetCell, sheetRows } from './sheet-rows.ts'
 
 const harmless = {
   ...architectures.results.single.lostA!,
@@ -50,7 +50,8 @@ it('follows the results when a speaker’s scenarios change them', () => {
 
 it('rounds times to the minute, and promises none where a person must act', () => {
   const noteOf = (minutes: number) => sheetCell({ ...harmless, shop: minutes * MINUTE }).note!
-  expect([1.2, 2.4, 3.7].map(minutes => parseInt(noteOf(minutes)))).toEqual([1, 2, 4])
+  expect([0.5, 0.85, 1.2, 2.4, 3.7].map(minutes => parseInt(noteOf(minutes)))).toEqual([1, 1, 1, 2, 4])
+  expect(MINOR_NOTES).toContain(noteOf(0.4))
   expect(sheetCell({ ...manual, shop: 17 * MINUTE }).note).not.toMatch(/\d/)
 })
 

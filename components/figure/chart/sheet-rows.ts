@@ -49,10 +49,11 @@ export function sheetCell(outcome: Outcome): Cell {
   }
 }
 
+/** To the nearest minute, on the sheet and on the slide alike. */
 function outageText(outage: number): string {
   if (outage === 0) return NO_OUTAGE
-  if (outage < MINUTE) return BRIEF_OUTAGE
-  return `${durationText(Math.round(outage / MINUTE) * MINUTE)} d’arrêt`
+  const minutes = Math.round(outage / MINUTE)
+  return minutes === 0 ? BRIEF_OUTAGE : `${durationText(minutes * MINUTE)} d’arrêt`
 }
 
 const mayWake = (outcome: Outcome) => worstOf(outcome).manual
