@@ -46,7 +46,8 @@ const isUnused = computed(() => {
 })
 const lines = computed(() => {
   const { up, policy } = hub.value
-  if (layout.hostedHub) return ['méta-cluster', up ? 'ACM, Anthos' : 'éteint']
+  // Google hosts the hub of Anthos, so a hub inside a site names no product.
+  if (layout.hostedHub) return up ? ['méta-cluster'] : ['méta-cluster', 'éteint']
   return ['ACM, Anthos', 'méta-cluster', !up ? 'éteint' : policy > 0 ? policyText(policy) : detail ? site.name : '']
 })
 </script>

@@ -61,7 +61,7 @@ const clusters = stableItems(() => fleet.clusters)
 const links = stableItems(() =>
   fleet.links.filter(({ from, to }) => !hubs.value.some(({ name }) => name === from || name === to)),
 )
-const linkCaption = stableComputed(() => linkCaptionOf(fleet))
+const linkCaption = stableComputed(() => linkCaptionOf(fleet, focus))
 const flows = stableComputed(() => flowsOf(fleet, layout.value))
 const flights = stableComputed(() => {
   const shown = view.messages.filter(message => matchesMessageMode(messages, { ...message, type: message.parcel }))

@@ -1,4 +1,5 @@
 /** French labels and screen reader descriptions for the fleet scene. */
+import { linkName } from '../../../core/drawing/link-name.ts'
 import type { Tone } from '../../../core/drawing/tones.ts'
 import { plural, SECOND, spanText } from '../../../sim/ui/numbers.ts'
 import type {
@@ -12,7 +13,7 @@ import type {
 import type { SceneText } from '../renderer.ts'
 import { describeLinkWithEnds, isBlocked } from '../topology/labels.ts'
 import { rebuildNote } from './note.ts'
-import { hasTools, type FleetLayout } from './places.ts'
+import { hasTools, isOnlyHub, type FleetLayout } from './places.ts'
 import { runningOn } from './running.ts'
 
 function clusterText({ up, cluster, decides }: SiteView, { restored }: ClusterView): string {
@@ -51,7 +52,10 @@ export function siteHeading({ name, up, hub, cluster }: SiteView, { hostedHub }:
 }
 
 /** The lines above the link between the first two sites. */
-export function linkCaptionOf(view: FleetView): { text: string; size: number; tone?: Tone }[] {
+export function linkCaptionOf(
+  view: FleetView,
+  focus: readonly string[] | null,
+): { text: string; size: number; tone?: Tone }[] {
   const { sites, links, data } = view
   const silence = silenceLines(view)
   if (links.at(0)?.cut) return [...silence, { text: 'lien coupé', size: 26, tone: 'bad' }]
@@ -59,9 +63,11 @@ export function linkCaptionOf(view: FleetView): { text: string; size: number; to
   const isCopying =
     data.primaries.length === 1 &&
     sites.slice(0, 2).every(({ name, holder }) => holder && runningOn(view, name).database)
-  if (hasTools(sites)) {
+  const isOnlyTool = !view.clusters.some(cluster => cluster.registered)
+  // A hub on the first site says nothing about the network: only a cue that presents the link names its tool.
+  const presentsLink = isOnlyTool && links.some(link => focus?.includes(linkName(link)))
+  if (hasTools(sites) && (sites.some(isOnlyHub) || presentsLink)) {
     const name = { text: 'Submariner', size: 32, tone: 'vote' } as const
-    const isOnlyTool = !view.clusters.some(cluster => cluster.registered)
     return isOnlyTool ? [name, { text: 'relie les réseaux', size: 26 }] : [name]
   }
   return isCopying ? [{ text: `copie ${data.mode === 'async' ? 'asynchrone' : 'synchrone'}`, size: 26 }] : []

@@ -107,6 +107,20 @@ describe.each([{}, { narrow: true }])('a hub that runs on A: %j', props => {
     expect(byClass(root, 'pull')).toHaveLength(arrowCount)
     expect(findMotionFaults(frames)).toEqual([])
   })
+
+  it.each([
+    [['A', 'B'], null, 'asynchrone'],
+    [['A', 'B'], ['A–B'], 'asynchrone'],
+    [[], null, 'asynchrone'],
+    [[], ['A–B'], 'Submariner'],
+  ])(
+    'managing %j, with the focus on %j, has « %s » on the link, and names no other product',
+    async (manages, focus, label) => {
+      const scenario = scenarioWith({ sites: [{ name: 'A' }, { name: 'B' }], hub: { site: 'A', manages } })
+      const [{ markup }] = await filmAfter(scenario, { actions: [], seconds: 5 }, { ...props, focus })
+      expect(markup.match(/asynchrone|Submariner|Anthos/g)).toEqual([label])
+    },
+  )
 })
 
 it.each([2, 4, 6])('draws %i sites with five voters and long names without collision', async count => {
