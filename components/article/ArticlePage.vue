@@ -52,12 +52,17 @@ function goToAnchor(id: string, scrolls = true): void {
 }
 
 const termCard = useTemplateRef('termCard')
-// `headingId` is the last heading scrolled past. The callback runs on load when no reading position is saved.
-const { headingId, savePosition } = useReadingPosition(() => {
+// `headingId` is the last heading scrolled past.
+const { headingId, savePosition } = useReadingPosition(cause => void goToAddress(cause))
+
+async function goToAddress(cause: 'load' | 'navigation'): Promise<void> {
   const id = /#([\w-]+)$/.exec(location.href)?.[1]
-  // In a prerendered page the browser has already gone there, and the reader perhaps further.
-  if (id) goToAnchor(resolveAnchor(id), scrollY === 0)
-})
+  if (!id) return
+  renderAll()
+  await nextTick()
+  // On loading a prerendered page, the browser has already gone there, and the reader perhaps further.
+  goToAnchor(resolveAnchor(id), cause === 'navigation' || scrollY === 0)
+}
 
 /** Handles in-page links: a term or a source opens in place, and any other link scrolls to its target. */
 async function onClick(event: MouseEvent): Promise<void> {

@@ -38,8 +38,8 @@ export function addressOf(id: string): string {
   return location.href.replace(/#(?!\/).*$|(?<=#\/.*)#.*$/, '') + (id && `#${id}`)
 }
 
-/** @param scrollToAnchor called on load when no position is saved */
-export function useReadingPosition(scrollToAnchor: () => void): {
+/** @param scrollToAnchor called when no position is saved: on load, and when the reader enters another anchor */
+export function useReadingPosition(scrollToAnchor: (cause: 'load' | 'navigation') => void): {
   readonly headingId: Ref<string>
   readonly savePosition: () => void
 } {
@@ -87,7 +87,10 @@ export function useReadingPosition(scrollToAnchor: () => void): {
 
   function scrollToPosition(position: ReadingPosition | null): void {
     const heading = position && document.getElementById(position.id)
-    if (!heading) return void scrollTo({ top: 0, behavior: 'instant' })
+    if (!heading) {
+      scrollTo({ top: 0, behavior: 'instant' })
+      return
+    }
     const blocks = blocksOf(heading)
     if ((blocks[position.line] ?? heading).closest('.fold')) unfold(heading)
     // If that block is collapsed, use the next visible one.
@@ -104,15 +107,11 @@ export function useReadingPosition(scrollToAnchor: () => void): {
   const { isScrolling, sampledTop } = useScrolling()
   const saveSoon = useDebounceFn(savePosition, SAVE_DELAY_MS)
   watch(sampledTop, measurePosition)
-  watch(isScrolling, () => isScrolling.value || void saveSoon())
+  watch(isScrolling, () => {
+    if (!isScrolling.value) void saveSoon()
+  })
   useEventListener('resize', saveSoon, { passive: true })
   useEventListener('pagehide', savePosition)
-  useEventListener('popstate', async () => {
-    await nextTick()
-    const position = loadPosition()
-    // Chromium scrolls to the address's anchor after this event.
-    if (position !== undefined) requestAnimationFrame(() => scrollToPosition(position))
-  })
 
   /** The position restored on load, reapplied until the first input because late fonts and figures move the text. */
   let initialPosition: ReadingPosition | null | undefined
@@ -123,6 +122,15 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     },
     { passive: true },
   )
+
+  useEventListener('popstate', async () => {
+    initialPosition = undefined
+    await nextTick()
+    const position = loadPosition()
+    if (position === undefined) return scrollToAnchor('navigation')
+    // Chromium scrolls to the address's anchor after this event.
+    requestAnimationFrame(() => scrollToPosition(position))
+  })
 
   let restored = { y: 0, height: 0 }
   function restoreInitialPosition(): void {
@@ -158,7 +166,7 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     requestAnimationFrame(() => (lastWindowWidth = innerWidth))
     initialPosition = loadPosition()
     await nextTick()
-    if (initialPosition === undefined) return scrollToAnchor()
+    if (initialPosition === undefined) return scrollToAnchor('load')
     restoreInitialPosition()
   })
   return { headingId, savePosition }

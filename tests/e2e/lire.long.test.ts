@@ -214,6 +214,25 @@ it('restores the scroll position after a reload and on return from the lab or gl
   await context.close()
 })
 
+it('goes to an anchor that the reader enters in the open page, and returns on Back', async () => {
+  const { context, browserErrors } = await deck.open()
+  const page = await context.newPage()
+  await openReadingPage(page)
+  const slides = page.locator('.lire-slide')
+  const expectAtTop = (index: number) =>
+    expect.poll(() => slides.nth(index).evaluate(each => Math.abs(each.getBoundingClientRect().top))).toBeLessThan(160)
+  for (const index of [20, 5]) {
+    const anchor = await slides.nth(index).locator('> .anchor').getAttribute('id')
+    // A slide's alias is the id of no element, so the browser cannot go there by itself.
+    await waitForSavedPosition(page, () => page.goto(`${deck.url}lire#${anchor!.replace('diapositive-', '')}`))
+    await expectAtTop(index)
+  }
+  await page.goBack()
+  await expectAtTop(20)
+  await context.close()
+  expect(browserErrors).toEqual([])
+})
+
 it.each([
   ['further down', 3000],
   ['back to the top', -1_000_000],
