@@ -47,7 +47,9 @@ useEventListener(window, 'hashchange', async () => {
 <template>
   <div v-if="title" class="lab lab-page" lang="fr">
     <SiteLinks current="labo" />
-    <h1 ref="heading" tabindex="-1" :class="{ 'in-menu': !showsStories }">{{ title }}</h1>
+    <header :class="{ 'in-menu': !showsStories }">
+      <h1 ref="heading" tabindex="-1">{{ title }}</h1>
+    </header>
     <!-- On a phone the links come last, so that the picture and the outcomes fit on the first screen. -->
     <template v-for="part in isMedium ? ['content', 'links'] : ['links', 'content']" :key="part">
       <LabLinks v-if="part === 'links'" :current="showsStories ? STORIES_FRAGMENT : ''">
@@ -68,7 +70,6 @@ useEventListener(window, 'hashchange', async () => {
   padding-bottom: 8px;
 }
 .lab.lab-page h1 {
-  align-self: center;
   outline: none;
   font-size: 24px;
 }

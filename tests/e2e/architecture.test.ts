@@ -16,6 +16,7 @@ it('explains a damaged link, lets a visitor break a site by hand, and keeps the 
   const page = await context.newPage()
   await page.goto(`${deck.url}labo#archi=1&clusters=1&cp=1-1`)
   await page.getByRole('alert').getByText('abîmé').waitFor()
+  expect(await page.getByRole('banner').getByRole('heading', { level: 1 }).count()).toBe(1)
 
   const siteA = page.locator('svg.scene').getByRole('button', { name: /^Site A/ })
   await siteA.press('Enter')
