@@ -87,7 +87,8 @@ describe('the causes', () => {
 })
 
 it('finds that the loss depends on which pod of the operator leads, and on the primary’s connection', async () => {
-  const outcome = await measure({ ...thirdZone, entryPoint: 'dns', entrySite: 'B', remedies: ['sameZone'] }, 'linkCut')
+  const architecture = withSettings(thirdZone, { entryPoint: 'dns', entrySite: 'B', remedies: ['sameZone'] })
+  const outcome = await measure({ ...architecture, omitsTwoSiteDatabase: true }, 'linkCut')
   expect(decidingChancesOf(outcome)).toEqual(['operator', 'connection'])
   // A primary that has begun to shut down delays its successor, and sells meanwhile.
   const endings: Ending[] = ['usual', 'operator', 'operatorAndConnection']

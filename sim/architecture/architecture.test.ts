@@ -34,7 +34,7 @@ describe('settings', () => {
 
   it('drop the remedies that a change makes senseless', () => {
     expect(withControlPlane(thirdZoneConditions, 'C', -1)).toEqual({ ...twoOne, remedies: ['sameZone', 'releaseVip'] })
-    expect(withSettings(vmFailoverConditions, { witness: null, entryPoint: 'dns' }).remedies).toEqual([])
+    expect(withSettings(vmFailoverConditions, { witness: null, entryPoint: 'dns' }).remedies).toEqual(['sameZone'])
     expect(withRemedy(twoOne, 'synchronous')).toEqual(twoOne)
   })
 })

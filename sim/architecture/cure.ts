@@ -4,6 +4,7 @@ import { failuresOf } from './failures.ts'
 import { Harm, harmOf, worseningsOf, type Worsening } from './harm.ts'
 import {
   COMPARED,
+  hasTwoSiteDatabase,
   hasVoteOnC,
   isSameArchitecture,
   REMEDIES,
@@ -74,8 +75,14 @@ function candidatesFor(architecture: Architecture): Candidate[] {
     candidates.push(...latest)
     latest = latest.flatMap(withOneMoreChange)
   }
-  return candidates.sort((a, b) => effortOf(a) - effortOf(b))
+  return candidates
+    .filter(candidate => !addsWrongDatabase(architecture, candidate.architecture))
+    .sort((a, b) => effortOf(a) - effortOf(b))
 }
+
+/** Three zones have their own database file. A cure may keep the two-site one there, but does not bring it. */
+const addsWrongDatabase = (before: Architecture, after: Architecture) =>
+  hasTwoSiteDatabase(after) && !hasTwoSiteDatabase(before) && isSameArchitecture(withThreeZones(after), after)
 
 function withOneMoreChange({ changes, architecture }: Candidate): Candidate[] {
   const laterChanges = CHANGES.slice(CHANGES.findLastIndex(change => changes.includes(change)) + 1)

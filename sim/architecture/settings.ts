@@ -22,6 +22,8 @@ export interface Architecture {
   readonly entrySite: 'A' | 'B'
   /** In the order of `REMEDIES`. */
   readonly remedies: readonly Remedy[]
+  /** For the article, which shows what `sameZone` does alone. No control or link of the lab sets it. */
+  readonly omitsTwoSiteDatabase?: true
 }
 
 /** As many as 2/2/1 and 3/2 need. */
@@ -43,7 +45,11 @@ export const COMPARED = {
   threeZero: { ...TWO_ONE, controlPlanes: [3, 0, 0] },
   twoOne: TWO_ONE,
   vmFailover: { ...TWO_ONE, witness: 'C' },
-  vmFailoverConditions: { ...TWO_ONE, witness: 'C', remedies: ['releaseVip', 'stretchedWorkers', 'failoverDelay'] },
+  vmFailoverConditions: {
+    ...TWO_ONE,
+    witness: 'C',
+    remedies: ['sameZone', 'releaseVip', 'stretchedWorkers', 'failoverDelay'],
+  },
   thirdZone: { ...TWO_ONE, controlPlanes: [1, 1, 1] },
   thirdZoneConditions: { ...TWO_ONE, controlPlanes: [1, 1, 1], remedies: ['sameZone', 'synchronous', 'releaseVip'] },
   twoClusters: { ...TWO_ONE, clusters: 2 },
@@ -62,9 +68,15 @@ export const comparedKeyOf = (architecture: Architecture) =>
 export const hasVoteOnC = ({ controlPlanes }: Architecture) => controlPlanes[2] > 0
 export const hasThirdSite = (architecture: Architecture) => hasVoteOnC(architecture) || architecture.witness === 'C'
 
-/** Two sites without VM failover have no remedy for the database alone: its file comes with the first remedy. */
-export const hasTwoSiteDatabase = (architecture: Architecture) =>
-  !hasVoteOnC(architecture) && architecture.witness === null && architecture.remedies.includes('sameZone')
+/**
+ * The two-site database file has no remedy of its own, so it comes with `sameZone`. It stays whatever the layout, until
+ * another remedy brings another database file.
+ */
+export const hasTwoSiteDatabase = ({ remedies, omitsTwoSiteDatabase }: Architecture) =>
+  !omitsTwoSiteDatabase &&
+  remedies.includes('sameZone') &&
+  !remedies.includes('synchronous') &&
+  !remedies.includes('stretchedWorkers')
 
 /** The site that keeps the stretched storage when the link is cut: the witness's, or else the one with most votes. */
 export function preferredSiteOf({ controlPlanes: [a, b], witness }: Architecture): 'A' | 'B' {

@@ -1,13 +1,15 @@
 /** Cuts the link in the figure of the remedies, with the real simulation in a worker that the test drives. */
 import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { composeFile } from '../../../sim/architecture/compose.ts'
 import { FakeWorker, stubWorker } from '../../../tests/support/fake-worker.ts'
 import { mockMediaQueries } from '../../../tests/support/media-queries.ts'
+import { architectureFiles } from '../../../tests/support/scenarios.ts'
 import { mockScrolling } from '../../../tests/support/scrolling.ts'
 import { loadRenderer } from '../../player/worlds.ts'
 import RemediesFigure from './RemediesFigure.vue'
 import { waitFor } from '../../../tests/support/wait-for.ts'
-import './RemediesScene.vue'
+import RemediesScene from './RemediesScene.vue'
 
 let scrollTo: ReturnType<typeof mockScrolling>
 let prefersReducedMotion: boolean
@@ -71,4 +73,15 @@ it('fails on a cut link until requests stay in their zone, without motion if the
   await figure.get('input').setValue(true)
   await settle()
   expect([figure.find('.link.cut').exists(), isBad()]).toEqual([true, false])
+})
+
+it('leaves the database as it is when only the requests stay in their zone', async () => {
+  await mountInView()
+  const simulatedDatabase = () => {
+    const file = composeFile(figure.getComponent(RemediesScene).props('architecture'), architectureFiles)
+    return (file as { description: { database: object } }).description.database
+  }
+  const before = simulatedDatabase()
+  await figure.get('input').setValue(true)
+  expect(simulatedDatabase()).toEqual(before)
 })

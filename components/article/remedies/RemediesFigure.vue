@@ -16,8 +16,9 @@ const RemediesScene = defineAsyncComponent(() => import('./RemediesScene.vue'))
 
 const FAILURES = ['linkCut', 'isolatedA'] as const
 const { remedies: REMEDIES } = COMPARED.thirdZoneConditions
+const WITHOUT_REMEDIES: Architecture = { ...COMPARED.thirdZone, omitsTwoSiteDatabase: true }
 
-const architecture = shallowRef<Architecture>(COMPARED.thirdZone)
+const architecture = shallowRef(WITHOUT_REMEDIES)
 /** Null while nothing is broken. */
 const failure = ref<(typeof FAILURES)[number] | null>(null)
 
@@ -26,7 +27,7 @@ const scene = useTemplateRef<InstanceType<typeof RemediesSceneComponent>>('scene
 const status = computed(() => scene.value?.status)
 
 function reset(): void {
-  architecture.value = COMPARED.thirdZone
+  architecture.value = WITHOUT_REMEDIES
   failure.value = null
 }
 </script>

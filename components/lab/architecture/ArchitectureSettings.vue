@@ -15,6 +15,7 @@ import {
 import type { Durations } from '../../../sim/ui/catalogue.ts'
 import AssumedDurations from '../../article/comparison/AssumedDurations.vue'
 import ControlPlaneCounts from './ControlPlaneCounts.vue'
+import { simulatedText } from './settings-files.ts'
 import { ENTRY_LABELS, MISSING_LABELS, REMEDY_LABELS } from './wording.ts'
 
 const architecture = defineModel<Architecture>({ required: true })
@@ -87,6 +88,7 @@ const remedies = computed(() =>
             <span>{{ REMEDY_LABELS[remedy] }}</span> <small v-if="missing">{{ missing }}</small>
           </span>
         </label>
+        <small>{{ simulatedText(architecture) }}</small>
       </fieldset>
     </template>
     <details class="lab-fold" :open="architecture.clusters === 2">

@@ -35,9 +35,9 @@ const CASES: [string, Partial<Architecture>, Record<string, unknown>][] = [
     { remedies, controlPlanes: [1, 1, 1] },
     {
       lostA: 'minutes lag',
-      lostB: 'minutes none',
+      lostB: 'short none',
       lostC: 'short none',
-      linkCut: 'minutes writes',
+      linkCut: 'short none',
       isolatedA: 'minutes writes',
     },
   ],
