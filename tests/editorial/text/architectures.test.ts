@@ -56,9 +56,9 @@ const EXPECTED: Record<string, Partial<Record<Failure, string>>> = {
   },
   vmFailoverConditions: {
     lostA: 'minutes minutes none',
-    lostB: 'short short none',
+    lostB: 'short none none',
     lostC: 'none none none',
-    linkCut: 'short short none',
+    linkCut: 'short none none',
     isolatedA: 'minutes minutes none',
   },
   thirdZone: {
