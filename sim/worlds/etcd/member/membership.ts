@@ -20,9 +20,9 @@ import {
 import type { OperatorCall, ListedMember, Reply } from '../clients/calls.ts'
 import { isSameCluster, initialMembersOf } from './cluster-identity.ts'
 import { EndReason } from '../end-reasons.ts'
-import { hostOf } from '../operator/operation.ts'
+import { hostOf, peerUrl } from '../operator/operation.ts'
 import { machineIdOf, type ChangeContext, type EtcdState, type Member, type Membership } from '../state.ts'
-import { hasRealHost, hasWrongUrl } from './peer-urls.ts'
+import { hasRealHost, hasWrongUrl, sharesUrl } from './peer-urls.ts'
 import { connectedSince } from './transport.ts'
 import type { MemberEntry, MemberLocation } from './types.ts'
 
@@ -102,7 +102,7 @@ export function validateChange(
   context: ChangeContext,
 ): EndReason {
   const { members, removed } = membership
-  const hasSameAddress = (m: MemberEntry) => addressOf(state, m) === addressOf(state, locationOf(context))
+  const hasSameAddress = (m: MemberEntry) => sharesUrl(state, m, locationOf(context))
   if (removed.includes(change.nodeId)) return EndReason.MemberNotFound
   const target = members.find(m => m.raftId === change.nodeId)
   if (change.type === ConfChangeType.RemoveNode) {
@@ -181,7 +181,11 @@ function targetLocation(state: EtcdState, member: Member, call: MembershipCall, 
   if (ownerId > 0 && hasRealHost(state, call, member.membership.members))
     return { machineId: ownerId, peerUrls: call.peerUrls }
   const machineId = target?.started ? target.machineId : hostId
-  return { machineId, address: call.address ?? (machineId === hostId && machineId > 0 ? undefined : host) }
+  return {
+    machineId,
+    address: call.address ?? (machineId === hostId && machineId > 0 ? undefined : host),
+    peerUrls: call.peerUrls === peerUrl(host) ? undefined : call.peerUrls,
+  }
 }
 
 /** Raft ids are never reused. */

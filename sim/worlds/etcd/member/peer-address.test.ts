@@ -171,3 +171,40 @@ it('mends a restore on the client port by member update', () => {
   for (const line of ['etcd --name m2', update, ADD, joinThrough('http://10.0.0.2:2380')]) run(line)
   expect(run(PUT).out).toEqual(['OK'])
 })
+
+/** These follow etcd's source, which compares the text of each URL (ValidateConfigurationChange). */
+describe.each(['https://192.0.2.N:2380', 'http://192.0.2.N:2380', 'https://[fd00::N]:2380', 'http://etcd-N:7001'])(
+  'with members at %s',
+  pattern => {
+    const urlOf = (name: string) => pattern.replace('N', name[1])
+    const [taken, second, free] = ['m3', 'm7', 'm8'].map(urlOf)
+    const refusal = [expect.stringContaining('Peer URLs already exists')]
+
+    /** m3 has two URLs. */
+    function restored() {
+      const run = afterLoss()
+      const list = `m2=${urlOf('m2')},m3=${taken},m3=${second}`
+      run(restore('m2', list, urlOf('m2')))
+      run(restore('m3', list, `${taken},${second}`))
+      for (const name of ['m2', 'm3']) run(`etcd --name ${name}`)
+      return (command: string) => run(`etcdctl --endpoints=m2 member ${command}`)
+    }
+
+    it.each(['add m4', 'add m9', 'add m9 --learner', 'update m2'])('member %s refuses a URL of m3', command => {
+      const member = restored()
+      for (const urls of [taken, second, `${second},${taken}`, `${free},${taken}`, `http://m4:2380,${taken}`])
+        expect(member(`${command} --peer-urls=${urls}`).err.slice(-1), urls).toEqual(refusal)
+    })
+
+    it.each([
+      ['scheme', taken.replace(/^https?/, scheme => (scheme === 'http' ? 'https' : 'http'))],
+      ['port', taken.replace(/\d+$/, '2381')],
+      ['host', free],
+    ])('accepts another %s once, and lists it as typed', (_, url) => {
+      const member = restored()
+      expect(member(`add m9 --learner --peer-urls=${url}`).exit).toBe(0)
+      expect(member('list').out.join()).toContain(url)
+      expect(member(`add m4 --learner --peer-urls=${url}`).err.slice(-1)).toEqual(refusal)
+    })
+  },
+)

@@ -1,5 +1,5 @@
 /** A runbook gives real hosts. Each is taken to lead to its member's machine, but the port must be right. */
-import { hostOf, toAddress, type StartFlags } from '../operator/operation.ts'
+import { hostOf, peerUrl, toAddress, type StartFlags } from '../operator/operation.ts'
 import { machineIdOf, type EtcdState } from '../state.ts'
 import type { MemberLocation } from './types.ts'
 
@@ -28,6 +28,20 @@ export function hasWrongUrl({ members }: EtcdState, { machineId, address, peerUr
   if (address !== undefined || peerUrls === undefined) return address !== undefined
   const { listenUrls } = members[machineId - 1]
   return !portsOf(peerUrls).some(port => (listenUrls ? portsOf(listenUrls).includes(port) : port !== '2379'))
+}
+
+/** etcd compares the text of each URL (ValidateConfigurationChange), so one in common is enough. */
+export function sharesUrl(state: EtcdState, a: MemberLocation, b: MemberLocation): boolean {
+  const taken = urlsOf(state, a)
+  return urlsOf(state, b).some(url => taken.includes(url))
+}
+
+/** A machine's own URL is shortened to its name, since it is the same over http and https. */
+function urlsOf(state: EtcdState, { machineId, address, peerUrls }: MemberLocation): string[] {
+  return (peerUrls ?? address ?? state.members[machineId - 1].name)
+    .split(',')
+    .map(each => (each.includes('://') ? each : peerUrl(each)))
+    .map(url => (machineIdOf(state, toAddress(url)) > 0 ? toAddress(url) : url))
 }
 
 const portsOf = (urls: string) => urls.split(',').map(url => url.split(':').at(-1))
