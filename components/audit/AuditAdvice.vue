@@ -56,7 +56,7 @@ const download = () =>
       </label>
       <button type="button" @click="print">Imprimer</button>
       <button type="button" @click="download">Enregistrer en JSON</button>
-      <small>Le rapport contient les noms de vos sites, namespaces et applications.</small>
+      <small>Le rapport contient les noms de vos sites, namespaces, applications et dossiers.</small>
     </div>
   </section>
 </template>

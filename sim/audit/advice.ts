@@ -34,7 +34,9 @@ const backupOf = ({ zones }: Report) =>
     : `${BACKUP} Si un fournisseur le gère, sauvegardez les objets du cluster.`
 
 function checkOf({ caveats }: Pick<ApplicationReport, 'caveats'>): CauseText {
-  const remedy = caveats.map(caveat => CAVEATS[caveat].check).find(Boolean) ?? DRILL
+  // Where there is a sign of a quorum, the question is no longer whether a folder holds data.
+  const open = caveats.filter(caveat => caveat !== 'local-disk' || !caveats.includes('quorum'))
+  const remedy = open.map(caveat => CAVEATS[caveat].check).find(Boolean) ?? DRILL
   return { title: remedy, remedy }
 }
 

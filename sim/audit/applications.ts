@@ -25,6 +25,7 @@ import {
 import {
   appendCaveats,
   copiesOf,
+  nodeFoldersOf,
   sum,
   votersOf,
   type ApplicationContext,
@@ -146,6 +147,10 @@ function judge(product: Product, members: Members, context: ApplicationContext):
     }
   // If no member is known to hold the data, any may.
   const losesCopies = copies.length > 0 ? copiesLeft < sum(copies, 'before') : hasLosses
+  const losesMostCopies = losesCopies && sum(copies, 'atEnd') < majorityOf(sum(counted, 'desired'))
+  const isAsynchronous = members.every(({ workload }) => workload.isAsynchronous)
+  // A storage system keeps each of its members on one node.
+  const mayRestartElsewhere = finding.caveats?.includes('rejoin') && product.csiDriver === undefined
   const settingDoubt = hasLosses ? checkSettings(product, members, context) : undefined
   const { assumption: usualSetting, isSettled } = losesCopies
     ? weighProduct(product.ifAnyCopyLost, copies.length > 0 ? copies : members, context)
@@ -154,8 +159,9 @@ function judge(product: Product, members: Members, context: ApplicationContext):
   const caveats = [
     ...new Set([
       ...(finding.caveats ?? []),
+      ...caveatsWhere({ 'local-disk': mayRestartElsewhere && memberCaveats.includes('local-disk') }),
       ...(isSettled ? [] : [product.ifAnyCopyLost ?? ('quorum' as const)]),
-      ...(losesCopies && sum(copies, 'atEnd') < majorityOf(sum(counted, 'desired')) ? [product.ifMostCopiesLost] : []),
+      ...(losesMostCopies && !isAsynchronous ? [product.ifMostCopiesLost] : []),
       ...caveatsWhere({ quorum: hasUnseenVoters }),
       ...caveatsWhere({ 'replication-setting': settingDoubt !== undefined }),
       ...memberCaveats.filter(caveat => !CAVEATS[caveat].onlyIfPodsLost && !REPLACEMENT_CAVEATS.includes(caveat)),
@@ -181,7 +187,7 @@ function judge(product: Product, members: Members, context: ApplicationContext):
     }
   const storageClasses = [...new Set(members.flatMap(({ report }) => report.storageClasses ?? []))]
   const isOnlyAssumed = assumption && caveats.length === 1
-  const doubt = isOnlyAssumed ? `si ${assumption}` : caveats.length > 0 && doubtText(caveats[0], storageClasses)
+  const doubt = isOnlyAssumed ? `si ${assumption}` : caveats.length > 0 && doubtText(caveats[0], { storageClasses })
   const remark = settingDoubt ? `Mais ${settingDoubt}.` : assumption && `Hypothèse : ${assumption}.`
   return {
     ...finding,
@@ -189,7 +195,7 @@ function judge(product: Product, members: Members, context: ApplicationContext):
     ...(settingDoubt && isSafe(finding) && { summary: settingDoubt }),
     caveats,
     assumption,
-    reason: appendCaveats(remark ? `${reason} ${remark}` : reason, caveats),
+    reason: appendCaveats(remark ? `${reason} ${remark}` : reason, caveats, nodeFoldersOf(members)),
   }
 }
 

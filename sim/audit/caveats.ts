@@ -153,10 +153,17 @@ const RULES = {
     text: 'Ses pods réclament une ConfigMap ou un Secret qui manque parmi ceux de son namespace : sans cet objet, aucun ne démarre.',
   },
   'local-disk': {
+    check:
+      'Regardez si leur dossier sur le nœud contient des données. Si oui, vérifiez qu’elles ont une copie sur un autre site.',
     isAboutNewPods: true,
     short: 'si elle se passe du disque du nœud',
     onlyIfPodsLost: true,
     text: 'Ses pods utilisent un dossier du nœud, dont le contenu ne les suit pas.',
+  },
+  'node-data': {
+    short: 'si les pods restants ont les mêmes fichiers',
+    onlyIfPodsLost: true,
+    text: 'Les fichiers des pods perdus peuvent manquer à ceux qui restent.',
   },
   'capacity': {
     isAboutNewPods: true,

@@ -68,6 +68,8 @@ export interface Product {
   readonly ifMostCopiesLost?: Caveat
   /** The CSI drivers of the volumes that it serves. */
   readonly csiDriver?: RegExp
+  /** The workloads of its namespace that are no members, but do nothing without it. */
+  readonly daemons?: Matcher
   /** The simulator that can animate it. */
   readonly world?: 'kafka' | 'elasticsearch'
 }
@@ -364,6 +366,11 @@ export const PRODUCTS: readonly Product[] = [
     ifAnyCopyLost: 'storage',
     // Rook prefixes the driver with a namespace. Without a prefix, the Ceph cluster is outside Kubernetes.
     csiDriver: /\.(?:rbd|cephfs|nfs)\.csi\.ceph\.com$/,
+    // Each package of pkg/operator/ceph has its label in `AppName`.
+    daemons: [
+      { app: /^rook-ceph-(?:rgw|mds|nfs|nvmeof|mgr|rbd-mirror|fs-mirror)$/ },
+      { $image: /^ceph$/m, $container: /^(?:rgw|mds|nfs-ganesha|mgr)$/m },
+    ],
   },
   {
     name: 'Longhorn',

@@ -2,9 +2,11 @@
 import { readFileSync } from 'node:fs'
 import { brotliDecompressSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { NODES, replaceInJson, service, setupOf, withLabels } from '../../tests/support/sim/audit/cluster.ts'
+import { extend, NODES, replaceInJson, service, setupOf, withLabels } from '../../tests/support/sim/audit/cluster.ts'
+import { remedyOf } from './advice.ts'
 import { auditSite } from './audit.ts'
-import { createNode, createVolume, createWorkload } from './example.ts'
+import { CAVEATS } from './caveats.ts'
+import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
 
 const RELEASE = { 'app.kubernetes.io/instance': 'shop' }
 const ROLES = 'KAFKA_PROCESS_ROLES=broker,controller'
@@ -37,10 +39,9 @@ function store(containers: object[], { name = 'db', nodes = 'bac', file = '', in
 }
 const client = (line: string, i = 0) =>
   createWorkload('Deployment', `client${i}`, ['b'], { containers: [running(`${line} HOST=db`)] }, { labels: RELEASE })
+const zoneOf = (objects: object[]) => auditSite(setupOf([...NODES, createNode('c', 'C'), ...objects]), 'A')
 const lineOf = (objects: object[], name = 'db') =>
-  auditSite(setupOf([...NODES, createNode('c', 'C'), ...objects]), 'A').applications.find(line =>
-    line.workloads?.includes(name),
-  )!
+  zoneOf(objects).applications.find(line => line.workloads?.includes(name))!
 
 describe.each([
   ['semitechnologies/weaviate RAFT_JOIN=db-0,db-1,db-2', 'REPLICATION_MINIMUM_FACTOR=3'],
@@ -170,6 +171,11 @@ it.each([
   ['vault-audit-volume-is-no-quorum', 'a', 'coffre', 'conditional'],
   ['shell-function-taken-for-setting', 'a', 'sessions', 'recovers'],
   ['parity-without-scheme', 'a', 'seaux', 'serving'],
+  ['gateway-outlives-its-storage', 'a', 'photos', 'down'],
+  ['node-logs-taken-for-data', 'a', 'tarifs', 'conditional'],
+  ['scanner-stops-its-registry', 'a', 'depot-core', 'conditional'],
+  ['lone-primaries-taken-for-shards', 'a', 'paie-postgresql', 'serving'],
+  ['data-in-a-folder-named-log', 'a', 'tarifs', 'conditional'],
 ])('the reported dump %s, without %s, leaves %s %s', (dump, site, name, outcome) => {
   const archive = readFileSync(new URL('reported-cases.json.br', import.meta.url))
   const dumps = JSON.parse(brotliDecompressSync(archive).toString()) as Record<string, object>
@@ -184,6 +190,21 @@ it.each([
   const [controller, first, ...rest] = store([running('acme')], { nodes: 'bb' })
   const neighbour = replaceInJson(store([running(program)], { name: 'orders', nodes: 'aa' }), 'shop', 'sales')
   expect(lineOf([controller, withLabels(first, { role: 'primary' }), ...rest, ...neighbour]).outcome).toBe(outcome)
+})
+
+it.each([
+  ['shop', 'sales', 'postgres', 'serving'],
+  ['shop', 'sales', 'postgres REPLICATION_MODE=slave', 'serving'],
+  ['', '', 'postgres', 'serving'],
+  ['shop', 'shop', 'postgres', 'conditional'],
+  ['', '', 'postgres REPLICATION_MODE=slave', 'conditional'],
+  ['shop', 'sales', 'postgres --shard=1', 'conditional'],
+])('a lone primary of the release "%s", beside a lost one of "%s" that runs %s, is %s', (own, other, line, outcome) => {
+  function primary(name: string, node: string, release: string) {
+    const [controller, pod, ...rest] = store([running(line)], { name, nodes: node })
+    return [controller, withLabels(pod, { 'role': 'master', 'app.kubernetes.io/instance': release }), ...rest]
+  }
+  expect(lineOf([...primary('db', 'b', own), ...primary('orders', 'a', other)]).outcome).toBe(outcome)
 })
 
 it.each([
@@ -231,9 +252,9 @@ it.each([
 })
 
 describe('with folders of the nodes', () => {
-  function workload(kind: string, paths: string[], containers: object[] = [running('acme', ...paths)]) {
+  function workload(kind: string, paths: string[], containers: object[] = [running('acme', ...paths)], nodes = 'abc') {
     const volumes = paths.map(path => ({ name: path, hostPath: { path } }))
-    return [service('db', { app: 'db' }), ...createWorkload(kind, 'db', [...'abc'], { containers, volumes })]
+    return [service('db', { app: 'db' }), ...createWorkload(kind, 'db', [...nodes], { containers, volumes })]
   }
 
   it.each(['DaemonSet', 'Deployment'])('a %s needs a proof if it writes there, behind a Service', kind => {
@@ -250,6 +271,80 @@ describe('with folders of the nodes', () => {
     ]
     expect(needingProof.map(each => lineOf(each).outcome)).toEqual(needingProof.map(() => 'conditional'))
     expect(safe.map(each => lineOf(each).outcome)).toEqual(safe.map(() => 'serving'))
+  })
+
+  describe.each([
+    ['Deployment', 'abc'],
+    ['Deployment', 'ab'],
+    ['Deployment', 'a'],
+    ['StatefulSet', 'aab'],
+    ['DaemonSet', 'abc'],
+  ])('a %s on %s', (kind, nodes) => {
+    it.each([
+      '/data/logs',
+      '/data/kafka/log',
+      '/log',
+      '/srv/crash',
+      '/tmp',
+      '/usr/share/nginx/html',
+      '/data/kubelet',
+      '/var/lib/docker-registry',
+      '/var/lib/rook/mon-a/data',
+      '/srv/rook/exporter',
+      '/run-data',
+    ])('is asked about %s, and about no majority', path => {
+      const line = lineOf(workload(kind, [path], undefined, nodes))
+      expect(line).toMatchObject({
+        outcome: 'conditional',
+        summary: expect.stringContaining(path),
+        reason: expect.stringContaining(path),
+      })
+      expect(line.caveats).not.toContain('quorum')
+    })
+  })
+
+  it.each([
+    '/ /etc/localtime /var/log/db /dev/shm',
+    '/usr/share/zoneinfo/Europe/Paris /usr/share/ca-certificates',
+    '/var/lib/kubelet/pods /var/lib/k0s/kubelet',
+    '/var/lib/rook/exporter /var/lib/rook/rook-ceph/log /var/lib/rook/rook-ceph/crash',
+  ])('a lone pod that mounts %s returns by itself', paths => {
+    expect(lineOf(workload('Deployment', paths.split(' '), undefined, 'a')).outcome).toBe('recovers')
+  })
+
+  it.each(['acme --join=db', 'etcd', 'cassandra'])('%s is asked about its quorum first', line => {
+    const objects = workload('Deployment', ['/data/logs'], [running(line, '/data/logs')], 'ab')
+    expect(lineOf(objects)).toMatchObject({
+      caveats: expect.arrayContaining(['quorum']),
+      reason: expect.stringContaining('/data/logs'),
+    })
+    expect(remedyOf(zoneOf(objects), 3, lineOf(objects))?.remedy).toBe(CAVEATS.quorum.check)
+  })
+
+  it('names the folder of a known product that restarts on another node', () => {
+    const objects = workload('Deployment', ['/data/kafka/log'], [running(`kafka ${ROLES}`, '/data/kafka/log')], 'a')
+    expect(lineOf(objects)).toMatchObject({
+      kind: 'Kafka',
+      outcome: 'conditional',
+      reason: expect.stringContaining('/data/kafka/log'),
+    })
+  })
+
+  it('names the folder of a PersistentVolume', () => {
+    const [claim, volume] = createVolume('files')
+    const objects = [
+      ...createWorkload('Deployment', 'db', [...'abc'], mountClaim('files')),
+      service('db', { app: 'db' }),
+      claim,
+      extend(volume, 'spec', { accessModes: ['ReadWriteMany'], hostPath: { path: '/mnt/files' } }),
+    ]
+    expect(lineOf(objects).summary).toContain('/mnt/files')
+  })
+
+  it('passes the doubt on to the clients, and prints no control character of a path', () => {
+    const objects = [...workload('Deployment', ['/data/\u001B[2Jlogs']), ...client('web')]
+    expect(lineOf(objects, 'client0').outcome).toBe('conditional')
+    expect(lineOf(objects).summary).toContain('/data/\uFFFD[2Jlogs')
   })
 
   it.each([

@@ -5,10 +5,10 @@
 import { spanTextOfSeconds } from '../kernel/durations.ts'
 import type { AssessedApplication } from './applications.ts'
 import { CAVEATS, type Caveat } from './caveats.ts'
-import { productOf } from './traits.ts'
+import { needsDns, productOf } from './traits.ts'
 import type { Link, Outcome, Verdict, WorkloadId } from './types.ts'
 import { isSafe, isStopped, lossText, OUTCOMES, qualifiedName } from './wording.ts'
-import { appendCaveats, copiesOf, sum, type AssessedWorkload } from './workload-report.ts'
+import { appendCaveats, copiesOf, nodeFoldersOf, sum, type AssessedWorkload } from './workload-report.ts'
 
 /** What the callers of an application get. */
 interface Service {
@@ -82,7 +82,7 @@ export function followLinks(applications: readonly AssessedApplication[], contex
 
   const callers = applications.flatMap(application => {
     const links = application.members.flatMap(({ workload }) => workload.links ?? [])
-    const dnsLinks = links.some(link => link.isCertain) ? [{ backends: lostDns, isCertain: true }] : []
+    const dnsLinks = needsDns(links) ? [{ backends: lostDns, isCertain: true }] : []
     return links.length > 0 ? { application, links: [...links, ...dnsLinks] } : []
   })
   // A service only gets worse, so this ends, and a cycle of links never blames the first failure on its victims.
@@ -171,10 +171,10 @@ function applyEffect(assessed: AssessedApplication, effect: Effect): AssessedApp
 }
 
 /** What its own pods do is no longer the answer, and « Continue de servir » would contradict it. */
-function ownReasonOf({ application, workloads }: AssessedApplication, effect: Effect): string {
+function ownReasonOf({ application, members, workloads }: AssessedApplication, effect: Effect): string {
   if (isSafe(application) || (isStopped(effect) && !isStopped(application))) return ''
   return application.outcome === 'degraded' && effect.outcome === 'conditional'
-    ? appendCaveats(lossText(workloads), application.caveats)
+    ? appendCaveats(lossText(workloads), application.caveats, nodeFoldersOf(members))
     : application.reason
 }
 

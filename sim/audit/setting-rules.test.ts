@@ -1,6 +1,9 @@
 /** Site A is lost. Each row gives a setting that the survivors satisfy, then one that must leave a doubt. */
-import { expect, it } from 'vitest'
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { parse } from 'yaml'
 import {
+  cloudNativePg as instances,
   NODES,
   service,
   setupOf,
@@ -159,6 +162,46 @@ it.each([
   ['in a malformed resource', cloudNativePg('bac', [null, 7], { annotations: null, labels: 3 })],
 ])('ignores a setting %s', (_, objects) => {
   expect(verdictOf(objects).outcome).toBe('serving')
+})
+
+describe('a CloudNativePG database with one instance on each of two sites', () => {
+  const cluster = (spec: object, metadata = {}) => ({
+    ...resource('Cluster', spec, metadata),
+    apiVersion: 'postgresql.cnpg.io/v1',
+  })
+  const talkFile = parse(
+    readFileSync(new URL('../../public/reglages/base-deux-sites.yaml', import.meta.url), 'utf8'),
+  ) as { spec: object }
+  /** The API adds these to every Cluster. */
+  const DEFAULTS = {
+    minSyncReplicas: 0,
+    maxSyncReplicas: 0,
+    replicationSlots: { synchronizeReplicas: { enabled: true } },
+  }
+
+  it.each([
+    ['ba', 'serving'],
+    ['ab', 'recovers'],
+  ])('with the Cluster of the talk and its instances on %s, is %s', (nodes, outcome) => {
+    expect(verdictOf([...instances(nodes), cluster({ ...DEFAULTS, ...talkFile.spec })]).outcome).toBe(outcome)
+  })
+
+  it.each([
+    ['is not exported', []],
+    ['has another name', [cluster({}, { name: 'other' })]],
+    ['is in another namespace', [cluster({}, { namespace: 'other' })]],
+    ['is that of another project', [resource('Cluster', {})]],
+    ['has minSyncReplicas', [cluster({ minSyncReplicas: 1, maxSyncReplicas: 1 })]],
+    ['has only maxSyncReplicas', [cluster({ maxSyncReplicas: 1 })]],
+    ['requires a synchronous replica', [cluster(synchronous(1))]],
+    ['prefers a synchronous replica', [cluster(synchronous(1, { dataDurability: 'preferred' }))]],
+  ])('stays in doubt if its Cluster %s', (_, objects) => {
+    expect(verdictOf([...instances('ba'), ...objects]).caveats).toContain('synchronous')
+  })
+
+  it('does not speak for a Patroni of the same name', () => {
+    expect(verdictOf([...statefulSet('db', 'ba', 'spilo'), cluster({})]).caveats).toContain('synchronous')
+  })
 })
 
 it('adds failoverDelay to the outage', () => {

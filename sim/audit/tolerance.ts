@@ -79,16 +79,24 @@ export function hasSeveralPrimaries(workload: Workload, all: readonly Workload[]
 /** Without a product's labels, a neighbour that runs the same program may hold its votes, copies or other shards. */
 export function mayLoseOtherMembers(workload: Workload, all: readonly Workload[], lostNodes: ReadonlySet<string>) {
   const { membership, namespace, traits } = workload
-  if (!membership && !matches(QUORUM_PROGRAMS, traits) && !workload.pods.some(hasLeadingRole)) return false
+  const isKnownProgram = membership !== undefined || matches(QUORUM_PROGRAMS, traits)
+  if (!isKnownProgram && !workload.pods.some(hasLeadingRole)) return false
   const isLabelled = membership?.isUnlabelled === false
   const countLeft = ({ pods }: Workload) => pods.filter(pod => !lostNodes.has(pod.node)).length
   const hasLosses = (each: Workload) => countLeft(each) < each.pods.length
   return all
     .filter(other => !isLabelled || other.membership?.isUnlabelled)
     .filter(other => other.namespace === namespace && other.isStateful && other.traits.$program === traits.$program)
+    .filter(other => isKnownProgram || mayShareCluster(workload, other))
     .filter(other => hasLosses(other) && !isSameWorkload(applicationIdOf(other), applicationIdOf(workload)))
     .some(
       other =>
         hasLosses(workload) || 2 * countLeft(other) <= other.desired - (other.votesFor ? workload.pods.length : 0),
     )
+}
+
+/** Charts label a lone database as a primary too, so a single pod needs another tie with its neighbour. */
+function mayShareCluster({ desired, release, traits }: Workload, neighbour: Workload): boolean {
+  if (desired > 1 || traits.$replication === 'shards') return true
+  return release === neighbour.release && (release !== undefined || Boolean(neighbour.traits.$replication))
 }

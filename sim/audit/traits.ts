@@ -1,7 +1,7 @@
 /** Recognises a workload by its traits: which product it is a member of, and what it does for the others. */
 import * as names from './guesses/names.ts'
 import { COMPONENT, NAME, PRODUCTS, type Essential, type Matcher, type Product, type Traits } from './products.ts'
-import type { Membership, Role, Workload, WorkloadId } from './types.ts'
+import type { Link, Membership, Role, Workload, WorkloadId } from './types.ts'
 
 /** Helpers that an operator runs on each node without a DaemonSet. They take room, but have no verdict. */
 export const NODE_HELPERS: Matcher = [
@@ -126,6 +126,13 @@ export function productOf({ membership }: Pick<Workload, 'membership'>): Product
 export const applicationIdOf = ({ application, namespace, kind, name }: Workload): WorkloadId =>
   application ?? { namespace, kind, name }
 
+/** Whether a workload serves what the storage system of `member` holds, as Ceph's S3 gateway does. */
+export const isDaemonOf = ({ namespace, traits }: Workload, member: Workload) =>
+  namespace === member.namespace && matches(member.membership?.product.daemons, traits)
+
+/** Whether it calls something by name, for certain. */
+export const needsDns = (links: readonly Link[]) => links.some(link => link.isCertain && !link.isByIp)
+
 /** Only the first container counts, since a database or an application may have a pooler as a sidecar. */
 export function isDatabaseProxy({ membership, kind, traits }: Workload): boolean {
   const [$image, $container] = [traits.$image, traits.$container].map(lines => lines.split('\n')[0])
@@ -156,6 +163,12 @@ export const mayHoldData = ({ pods, traits, caveats }: Workload) =>
     ],
     traits,
   )
+
+/** Its program, its settings or a claim for each pod suggest that its pods vote or copy each other. */
+export const hasSignOfMajority = ({ kind, pods, traits, proof }: Workload) =>
+  proof !== undefined ||
+  (!['Deployment', 'DaemonSet'].includes(kind) && pods.some(pod => pod.volumes.length > 0)) ||
+  matches([...DATA_STORES, ...QUORUM_PROGRAMS, { $replication: /./ }], traits)
 
 interface ApiSigns {
   readonly electsLeaderInApi: boolean

@@ -93,6 +93,8 @@ export interface Link {
   readonly isCertain: boolean
   /** A file or a public host name leads to it: less than a variable, but more than a shared release. */
   readonly isMentioned?: boolean
+  /** It needs no DNS. */
+  readonly isByIp?: boolean
   /** Set if it leads to some pods only: those that it names, or that its Service selects for good. */
   readonly pods?: readonly string[]
   /** Its Service selects the leader by a label. */
@@ -156,6 +158,10 @@ export interface Workload extends WorkloadId {
   /** The dump has Services, and none that a route could use leads to it. */
   readonly isUnexposed?: boolean
   readonly isStateful?: boolean
+  /** The folders of the nodes that its pods use, other than the system's. */
+  readonly nodeFolders?: readonly string[]
+  /** Its operator's resource was read, and makes no write wait for a replica. */
+  readonly isAsynchronous?: boolean
   /** How many voters its own settings list, which may include machines outside the dump. */
   readonly listedVoterCount?: number
   readonly role: Role
@@ -257,6 +263,8 @@ export interface WorkloadReport extends WorkloadId, Verdict {
   readonly outageSeconds: number | null
   /** The storage classes that the `storage` caveat is about. */
   readonly storageClasses?: readonly string[]
+  /** The folders that the `local-disk` caveat is about. */
+  readonly nodeFolders?: readonly string[]
   /** As for an application. */
   readonly assumption?: string
 }

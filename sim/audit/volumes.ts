@@ -3,7 +3,7 @@ import { matchesNodeSelector, toLabelMap } from '../worlds/platform/kubernetes/s
 import { assessApplication, groupApplications } from './applications.ts'
 import { groupBy } from './group-by.ts'
 import { indexSites, resolveSite } from './sites.ts'
-import { applicationIdOf } from './traits.ts'
+import { applicationIdOf, isDaemonOf } from './traits.ts'
 import type { Setup, Volume, VolumeFate, Workload, WorkloadId, WorkloadReport } from './types.ts'
 import { isSameWorkload, isStopped, keyOf, sortWorstFirst } from './wording.ts'
 import { sum, type ApplicationContext, type AssessedWorkload } from './workload-report.ts'
@@ -87,13 +87,17 @@ export function findStorageOutages(context: ApplicationContext): Map<Volume, Sto
   })
   const outages = new Map<Volume, StorageOutage[]>()
   for (const volume of all.flatMap(({ workload }) => workload.pods.flatMap(pod => pod.volumes))) {
-    const system = findSystem(systems, volume)?.[0].application
+    const serverGroups = volume.servers.map(traits => {
+      const keys = Object.keys(traits)
+      return all.filter(({ workload }) => keys.every(key => workload.traits[key] === traits[key]))
+    })
+    // A plain NFS volume names no driver, but its server may be one of Ceph's.
+    const system =
+      findSystem(systems, volume) ??
+      systems.find(([member]) => serverGroups.flat().some(({ workload }) => isDaemonOf(workload, member)))
     const reports = [
-      ...stoppedSystems.filter(({ provider }) => isSameWorkload(provider, system)),
-      ...volume.servers.flatMap(traits => {
-        const keys = Object.keys(traits)
-        return outageOf(all.filter(({ workload }) => keys.every(key => workload.traits[key] === traits[key])))
-      }),
+      ...stoppedSystems.filter(({ provider }) => isSameWorkload(provider, system?.[0].application)),
+      ...serverGroups.flatMap(outageOf),
     ]
     if (reports.length > 0) outages.set(volume, reports)
   }

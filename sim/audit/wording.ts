@@ -61,10 +61,24 @@ const DOUBTS_ON_SURVIVORS: readonly Caveat[] = [
   'preemption',
 ]
 
-export const doubtText = (caveat: Caveat, storageClasses: readonly string[] = []) =>
-  caveat === 'storage' && storageClasses.length > 0
-    ? `${CAVEATS.storage.short} ${listText(storageClasses.map(name => `«\u00a0${name}\u00a0»`))}`
-    : CAVEATS[caveat].short
+const MAX_FOLDERS_NAMED = 3
+
+const quoted = (name: string) => `«\u00a0${name}\u00a0»`
+const foldersText = (folders: readonly string[]) => shortListText(folders.map(quoted), MAX_FOLDERS_NAMED)
+
+export const folderQuestion = (folders: readonly string[]) =>
+  `${foldersText(folders)} ${folders.length > 1 ? 'contiennent-ils' : 'contient-il'} des données\u00a0?`
+
+export function doubtText(
+  caveat: Caveat,
+  { storageClasses = [], nodeFolders = [] }: Pick<WorkloadReport, 'storageClasses' | 'nodeFolders'> = {},
+): string {
+  if (caveat === 'storage' && storageClasses.length > 0)
+    return `${CAVEATS.storage.short} ${listText(storageClasses.map(quoted))}`
+  if (caveat === 'local-disk' && nodeFolders.length > 0)
+    return `si ${foldersText(nodeFolders)} ne ${nodeFolders.length > 1 ? 'contiennent' : 'contient'} pas de données`
+  return CAVEATS[caveat].short
+}
 
 export const qualifiedName = ({ namespace, name }: WorkloadId) => (namespace ? `${namespace}/${name}` : name)
 
@@ -102,8 +116,7 @@ export function lossText(reports: readonly Pick<WorkloadReport, 'lostPods' | 'lo
 }
 
 export function summaryOf(report: WorkloadReport): string {
-  const { outcome, cause, caveats, lostPods, lostVolumes, readyAtEnd, desired, outageSeconds } = report
-  const { readyAfterLoss, storageClasses } = report
+  const { outcome, cause, caveats, lostPods, lostVolumes, readyAfterLoss, readyAtEnd, desired, outageSeconds } = report
   if (outcome === 'unknown')
     return `non évalué : ${doubtText(caveats.find(each => CAVEATS[each].makesOutcomeUnknown)!)}`
   if (outcome === 'conditional' && caveats.includes('quorum') && readyAfterLoss! > 0) {
@@ -112,14 +125,16 @@ export function summaryOf(report: WorkloadReport): string {
     const fact = 2 * readyAfterLoss! > desired ? 'si ses données sont répliquées' : 'arrêt s’il lui faut une majorité'
     return `${readyAfterLoss} sur ${desired}, ${fact}`
   }
-  if (outcome === 'conditional') return doubtText(caveats[0], storageClasses)
+  if (outcome === 'conditional' && caveats.includes('node-data') && !caveats.includes('failover'))
+    return doubtText('local-disk', report)
+  if (outcome === 'conditional') return doubtText(caveats[0], report)
   const doubt = caveats.find(caveat => DOUBTS_ON_SURVIVORS.includes(caveat))
   const podsText = `${plural(readyAtEnd!, 'pod', 'pods')} sur ${desired}`
   if (outcome === 'recovers') return `coupure de ${spanTextOfSeconds(outageSeconds!)}`
   if (outcome === 'serving' && lostPods === 0) return 'pas touchée'
   if (outcome === 'serving' && readyAtEnd! < desired && report.kind !== 'DaemonSet') return `continue, avec ${podsText}`
   if (outcome === 'manual' && readyAtEnd! > 0 && cause === 'api') return 'inactif sans API'
-  if (outcome === 'degraded') return doubt ? `${podsText}, ${doubtText(doubt, storageClasses)}` : podsText
+  if (outcome === 'degraded') return doubt ? `${podsText}, ${doubtText(doubt, report)}` : podsText
   if (outcome === 'manual' && cause === 'api') return 'pas de retour sans API'
   if (isStopped(report) && cause === 'storage-down') return 'stockage arrêté'
   if (outcome === 'down' && lostVolumes > 0) return plural(lostVolumes, 'volume perdu', 'volumes perdus')

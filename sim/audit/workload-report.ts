@@ -9,9 +9,9 @@ import type { SimulationResult } from './diagnosis.ts'
 import type { Product } from './products.ts'
 import { compareWorstFirst } from './site-loss.ts'
 import { losesPrimary, weighMajority } from './tolerance.ts'
-import { matches, mayHoldData } from './traits.ts'
+import { hasSignOfMajority, matches, mayHoldData } from './traits.ts'
 import type { Outcome, ReadyPod, Volume, VolumeFate, Workload, WorkloadReport } from './types.ts'
-import { isStopped, lossText, sortWorstFirst } from './wording.ts'
+import { folderQuestion, isStopped, lossText, sortWorstFirst } from './wording.ts'
 
 type StorageOutage = Pick<WorkloadReport, 'outcome' | 'caveats' | 'outageSeconds'>
 
@@ -72,6 +72,10 @@ export const copiesOf = (members: readonly AssessedWorkload[]) =>
 export const operatorsOf = ({ operator }: Product, all: readonly AssessedWorkload[]) =>
   all.filter(({ workload }) => matches(operator, workload.traits))
 
+export const nodeFoldersOf = (members: readonly AssessedWorkload[]) => [
+  ...new Set(members.flatMap(({ report }) => report.nodeFolders ?? [])),
+]
+
 export const sum = (members: readonly AssessedWorkload[], key: keyof PodCounts) =>
   members.reduce((total, { counts }) => total + counts[key], 0)
 
@@ -127,8 +131,12 @@ export function assessWorkload(
   const caveats = [...candidateCaveats].filter(applies)
   if (caveats.includes('quorum') && survivorCount > 0 && losesPrimary(workload, context.lostNodes))
     caveats.unshift('failover')
+  const nodeFolders = caveats.includes('local-disk') ? workload.nodeFolders : undefined
+  // A folder alone raises a doubt about the data, but none about a majority.
+  if (nodeFolders && caveats.includes('quorum') && !hasSignOfMajority(workload))
+    caveats[caveats.indexOf('quorum')] = 'node-data'
   const storageClasses = [...new Set(unplacedVolumes.map(volume => volume.storageClass))]
-  const facts = { namespace, kind, name, desired, lostPods, lostVolumes, caveats, storageClasses }
+  const facts = { namespace, kind, name, desired, lostPods, lostVolumes, caveats, storageClasses, nodeFolders }
   // What the model ignores about placement only adds constraints, so it cannot save pods that no node can take.
   const blockingCaveats = caveats.filter(
     caveat => CAVEATS[caveat].makesOutcomeUnknown && !(worst.placementObstacle && CAVEATS[caveat].onlyIfPodsLost),
@@ -168,6 +176,7 @@ export function assessWorkload(
       reason: appendCaveats(
         `${lossText([facts])} ${text}`.trim(),
         caveats.filter(caveat => !isShort || caveat !== 'api-down'),
+        nodeFolders,
       ),
     },
   }
@@ -180,6 +189,7 @@ export function mergeMembers(members: readonly Workload[], results: readonly (re
     ...members[0].application,
     desired: members.reduce((total, { desired }) => total + desired, 0),
     pods: members.flatMap(({ pods }) => pods),
+    nodeFolders: [...new Set(members.flatMap(({ nodeFolders = [] }) => nodeFolders))],
     proof: members.toSorted((a, b) => (a.proof?.losses ?? 0) - (b.proof?.losses ?? 0))[0].proof,
   }
   const merged = results.map((order): SimulationResult => {
@@ -255,8 +265,8 @@ function judge(
   if (servingAtEnd < Math.max(1, servingBefore - (isPerNode ? lostPods : 0))) {
     const cause = causeOfShortfall(workload, result, context)
     const text = describeResult(result, cause, false)
-    // The remaining pods of an unknown stateful application may have lost their quorum or their primary.
-    if (servingAtEnd > 0 && caveats.includes('quorum'))
+    // The remaining pods of an unknown stateful application may have lost their quorum, their primary or data.
+    if (servingAtEnd > 0 && (caveats.includes('quorum') || caveats.includes('node-data')))
       return { outcome: 'conditional', cause: cause === 'volume-zone' ? 'not-modelled' : cause, text } as const
     if (sparesLostPods && SPREAD_CAUSES.includes(cause))
       return { outcome: outcomeOfSurvivor(0, caveats), cause: cause === 'spread' ? cause : 'none', text } as const
@@ -277,8 +287,13 @@ function outcomeOfSurvivor(outageSeconds: number, caveats: readonly Caveat[]): O
   return outageSeconds > 0 ? 'recovers' : 'serving'
 }
 
-export const appendCaveats = (result: string, caveats: readonly Caveat[]) =>
-  [result, ...caveats.map(caveat => CAVEATS[caveat].text)].join(' ')
+export function appendCaveats(result: string, caveats: readonly Caveat[], nodeFolders: readonly string[] = []): string {
+  const sentencesOf = (caveat: Caveat) =>
+    caveat === 'local-disk' && nodeFolders.length > 0
+      ? [CAVEATS[caveat].text, folderQuestion(nodeFolders)]
+      : CAVEATS[caveat].text
+  return [result, ...caveats.flatMap(sentencesOf)].join(' ')
+}
 
 function outcomeOfShortfall({ servingAtEnd, servingAfterFencing }: SimulationResult, cause: Cause): Outcome {
   if (servingAtEnd > 0) return 'degraded'

@@ -7,7 +7,7 @@ import { failoverOf, stopsStorage } from './infrastructure.ts'
 import type { Loss } from './site-loss.ts'
 import { countUnplacedNodes, indexSites, nodeNamesOn } from './sites.ts'
 import { hasSeveralPrimaries, mayLoseOtherMembers } from './tolerance.ts'
-import { needsApi, productOf } from './traits.ts'
+import { needsApi, needsDns, productOf } from './traits.ts'
 import type { Setup, Webhook, Workload, ZoneReport } from './types.ts'
 import { createVolumeAssessor } from './volumes.ts'
 import { keyOf, sortWorstFirst } from './wording.ts'
@@ -43,7 +43,7 @@ export function createWorkloadAssessor(setup: Setup, simulated: SimulatedLoss) {
     const placementCaveats = caveatsWhere({
       'moved-volume': failover !== 'none' && pods.some(pod => pod.volumes.some(volume => volume.affinity)),
       // Where the dump shows that a workload needs the DNS or an ingress, `followLinks` gives a firm verdict instead.
-      'dns': lostDns.length > 0 && role !== 'dns' && !links.some(link => link.isCertain),
+      'dns': lostDns.length > 0 && role !== 'dns' && !needsDns(links),
       'ingress': losesUnroutedIngress && mayBePublished(workload),
       // The lost pods of a DaemonSet are not replaced, so a webhook has nothing to refuse.
       'webhook': webhookTargets.has(i) && !blocked.has(i) && kind !== 'DaemonSet',

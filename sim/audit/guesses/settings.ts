@@ -31,14 +31,17 @@ export const IGNORED_SETTING = guess(
   },
 )
 
+const MESSAGING = anyOf('smtp', 'mail', 'webhook', 'notif', 'alertmanager')
+const IMAGE_SCANNER = `(?<![a-z])${anyOf('trivy', 'clair', 'scanner')}(?![a-z])`
+
 /** A program may do without its host. */
 export const OPTIONAL_SETTING = guess(
   nameThat({
-    contains: ['smtp', 'mail', 'webhook', 'notif', 'backup', 'alertmanager', 'metric', 'trace', '^apm_', '_apm_'],
+    contains: [MESSAGING, IMAGE_SCANNER + NO_STORE_AFTER, 'backup', 'metric', 'trace', '^apm_', '_apm_'],
   }),
   {
-    matches: ['SMTP_HOST', 'BACKUP_URL', 'ELASTIC_APM_SERVER_URL'],
-    spares: ['DB_HOST'],
+    matches: ['SMTP_HOST', 'BACKUP_URL', 'ELASTIC_APM_SERVER_URL', 'TRIVY_ADAPTER_URL', 'CLAIR_URL', '--scanner-url'],
+    spares: ['DB_HOST', 'SCANNER_REDIS_URL', 'CLAIR_DB_HOST', 'ECLAIR_URL'],
   },
 )
 

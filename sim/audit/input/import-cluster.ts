@@ -26,7 +26,7 @@ import { findLinks } from './links.ts'
 import { hasReadyCondition, type Dump, type ObjectOf, type Pod } from './objects.ts'
 import { findPlugins } from './plugins.ts'
 import { findPlacementCaveats, toPodFields } from './pod-fields.ts'
-import { gatherProductSettings } from './product-settings.ts'
+import { gatherProductSettings, isAsynchronous } from './product-settings.ts'
 import { findEntries, findGates, ROUTE_KINDS } from './routes.ts'
 import { indexBackends, type ImportedWorkload } from './services.ts'
 import { settingsKeyOf } from './settings.ts'
@@ -151,6 +151,7 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
       listedVoterCount: Math.max(0, ...each.settings.map(({ listedVoterCount }) => listedVoterCount)),
       primaryNode: each.settings.at(0)?.primaryNode,
       replicationSettings: productSettings[i],
+      isAsynchronous: isAsynchronous(dump, each.workload, productSettings[i].flat()),
     }
     const apiUse = findApiUse(workload, {
       electsLeaderInApi: each.settings.some(settings => settings.electsLeaderInApi),
@@ -342,6 +343,7 @@ function toWorkload(
     ...identity,
     isStateful: kind === 'StatefulSet' || storage.volume !== undefined || isQuorumProgram,
     priority: pods[0].spec.priority,
+    nodeFolders: storage.nodeFolders,
     pods: servingPods.map(({ metadata, spec }, i) => ({
       name: metadata.name,
       node: spec.nodeName,

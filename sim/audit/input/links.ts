@@ -2,7 +2,7 @@
 import { groupBy } from '../group-by.ts'
 import { READ_ONLY_POOLER, STORE_SUFFIX } from '../guesses/names.ts'
 import { INSTANCE } from '../products.ts'
-import { applicationIdOf, isDataStore, isOwnStore, productOf } from '../traits.ts'
+import { applicationIdOf, isDaemonOf, isDataStore, isOwnStore, productOf } from '../traits.ts'
 import type { Link, Workload } from '../types.ts'
 import { keyOf } from '../wording.ts'
 import type { Selection } from './leaders.ts'
@@ -134,6 +134,13 @@ export function findLinks(
       .map(key => ({ backends: membersByKey.get(key)!, isCertain: false }))
   }
 
+  const storageSystems = [...membersByKey.values()].filter(([first]) => productOf(workloads[first])?.daemons)
+  /** Rook gives its daemons the IP addresses of the monitors, in a Secret. */
+  const storageLinksOf = ({ workload }: ImportedWorkload): Link[] =>
+    storageSystems
+      .filter(([first]) => isDaemonOf(workload, workloads[first]))
+      .map(members => ({ backends: members, isCertain: true, isByIp: true }))
+
   const allStores = [...stores.values()].flat()
   const proxyLinks = workloads.map((each, i) =>
     isProxy(each) ? findProxyLinks(each, namedLinks[i], allStores, workloads) : [],
@@ -143,6 +150,7 @@ export function findLinks(
     ...(proxyLinks[i] ?? []),
     ...probableLinksOf(each, i),
     ...unreadLinksOf(each, i),
+    ...storageLinksOf(each),
   ])
   return { links, startLinks, hasUnseenTarget: proxyLinks.map(each => each === null) }
 }

@@ -3,6 +3,7 @@ import * as v from 'valibot'
 import { object, optional } from 'valibot'
 import { QUANTITY_PATTERN } from '../../worlds/platform/kubernetes/quantity.ts'
 import type { ReplicationSetting } from '../types.ts'
+import { isSystemPath } from './host-paths.ts'
 
 /** Replaces control and bidirectional characters, which could rewrite a terminal's output. */
 export const toPlainText = (text: string) => text.replace(/[\p{Cc}\p{Cf}]/gu, '\uFFFD')
@@ -10,9 +11,6 @@ export const toPlainText = (text: string) => text.replace(/[\p{Cc}\p{Cf}]/gu, '\
 /** The only variables that are kept: the charts of Elasticsearch, OpenSearch, Kafka and repmgr put roles in them. */
 const KEPT_VARIABLES =
   /^(?:cluster\.name|node\.(?:roles|master|data\w*|voting_only)|KAFKA_(?:CFG_)?PROCESS_ROLES|REPMGR_NODE_TYPE)$/
-/** Host paths that hold sockets, devices, logs or settings, which every node has, and not an application's data. */
-const SYSTEM_PATH_PATTERN =
-  /^\/(?:$|(?:dev|etc|lib|proc|run|sys|usr\/share|var\/(?:log|run)|.*\/kubelet)(?:\/|$)|.*\/(?:log|crash)$)/
 
 const list = <S extends v.GenericSchema>(item: S) => v.nullish(v.array(item), [])
 const text = v.pipe(
@@ -84,19 +82,21 @@ const containers = list(
 )
 const containerStatuses = list(object({ name: optional(text, ''), allocatedResources: quantities, resources }))
 const nfs = optional(object({ server: optional(text) }))
+const hostPath = optional(object({ path: v.pipe(optional(v.string(), ''), v.transform(toPlainText)) }))
 const volume = v.pipe(
   v.looseObject({
     persistentVolumeClaim: optional(object({ claimName: text })),
     nfs,
     csi: optional(object({ driver: optional(text, '') })),
-    hostPath: optional(object({ path: optional(v.string(), '') })),
+    hostPath,
   }),
   v.transform(source => ({
     type: Object.keys(source).find(key => key !== 'name') ?? 'emptyDir',
     claim: source.persistentVolumeClaim?.claimName,
     nfsServer: source.nfs?.server,
     csiDriver: source.csi?.driver,
-    holdsNodeData: source.hostPath !== undefined && !SYSTEM_PATH_PATTERN.test(source.hostPath.path),
+    /** A folder of the node that may hold an application's data. */
+    nodeFolder: source.hostPath && !isSystemPath(source.hostPath.path) ? source.hostPath.path : undefined,
   })),
 )
 
@@ -253,7 +253,7 @@ export const SCHEMAS = {
       accessModes: list(text),
       nodeAffinity: optional(object({ required: nodeSelector })),
       storageClassName: optional(text),
-      hostPath: presenceOnly,
+      hostPath,
       cephfs: presenceOnly,
       glusterfs: presenceOnly,
       azureFile: presenceOnly,
@@ -387,7 +387,7 @@ export type Dump = { readonly [K in Kind]: Map<string, ObjectOf<K>> } & {
   readonly settings: Map<string, PodSettings>
   /** Those of each resource of an operator, by `namespace/name` of installation. */
   readonly resourceSettings: Map<string, ReplicationSetting[][]>
-  /** The enabled plugins of each CloudNativePG Cluster, by `namespace/name`. */
+  /** The enabled plugins of each CloudNativePG Cluster that was read, by `namespace/name`. */
   readonly plugins: Map<string, readonly string[]>
   /** The Services that the annotations of an Ingress name, by `namespace/name` of Ingress. */
   readonly gates: Map<string, readonly Omit<NamedService, 'setting'>[]>

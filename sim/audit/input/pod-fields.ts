@@ -73,7 +73,7 @@ export function findPlacementCaveats(
     'scheduler': Boolean(template?.nodeName) || specs.some(podSpec => podSpec.schedulerName !== 'default-scheduler'),
     'operator': specs.some(podSpec => podSpec.schedulingGates.length + podSpec.readinessGates.length > 0),
     'devices': specs.some(podSpec => podSpec.resourceClaims.length > 0),
-    'local-disk': spec.volumes.some(volume => volume.holdsNodeData),
+    'local-disk': spec.volumes.some(volume => volume.nodeFolder !== undefined),
     'local-image': specs
       .flatMap(each => [...each.containers, ...each.initContainers])
       .some(each => each.imagePullPolicy === 'Never'),

@@ -2,6 +2,7 @@
 import * as v from 'valibot'
 import { SIDECAR_NAME } from '../guesses/names.ts'
 import { CERTIFICATE_CONFIG_MAP, HIDDEN_ADDRESS_VARIABLE } from '../guesses/settings.ts'
+import { isAgentPath } from './host-paths.ts'
 import type { Pod } from './objects.ts'
 
 /** Objects as they were parsed: a pod of each owner by `settingsKeyOf`, and the others by `namespace/name`. */
@@ -75,9 +76,6 @@ export interface RawSpec {
 export const TEXT_RECORD = v.record(v.string(), v.string())
 /** `$(NAME)` as Kubernetes expands it, or `${NAME}` and `$NAME` as a shell does. */
 const REFERENCE_PATTERN = /\$(?:\(([\w.-]+)\)|\{(\w+)\}|(\w+))/g
-/** What a node agent works on: the node's logs, processes, sockets, containers or network. */
-const AGENT_PATH =
-  /^\/(?:var\/)?(?:(?:log\/?)?$|(?:proc|sys|run)\b|(?:lib|log|opt|etc)\/(?:kubelet|cni|docker|container|pods|journal|modules))/
 /** Variables that repeat each other could otherwise grow exponentially. */
 const MAX_EXPANDED_CHARACTERS = 2_000
 
@@ -116,10 +114,10 @@ export function withoutSidecarVolumes(spec: RawSpec, main: number): RawSpec {
 /** One of its containers writes in a folder of the node, and is no node agent, whose files matter only on that node. */
 export function keepsFilesOnNode({ metadata, spec: { volumes } }: Pod, spec: RawSpec): boolean {
   const isPerNode = metadata.ownerReferences.some(({ kind }) => kind === 'DaemonSet' || kind === 'Node')
-  const folders = listOf(spec.volumes).filter((_, i) => volumes[i]?.holdsNodeData)
+  const folders = listOf(spec.volumes).filter((_, i) => volumes[i]?.nodeFolder !== undefined)
   return listOf(spec.containers).some(container => {
     const own = listOf(spec.volumes).filter(volume => !container.volumeMounts || mounts(container, volume))
-    if (isPerNode && own.some(volume => AGENT_PATH.test(volume?.hostPath?.path ?? ''))) return false
+    if (isPerNode && own.some(volume => isAgentPath(volume?.hostPath?.path ?? ''))) return false
     const readOnly = listOf(container.volumeMounts).flatMap(mount => (mount?.readOnly ? mount.name : []))
     return folders.some(folder => own.includes(folder) && !readOnly.includes(folder?.name))
   })

@@ -1,7 +1,7 @@
 /** Gives a workload the replication settings of its pods, its operator's resources and its clients. */
 import { INSTANCE } from '../products.ts'
 import { SETTING_RULES } from '../setting-rules.ts'
-import type { Link, ReplicationSetting } from '../types.ts'
+import type { Link, ReplicationSetting, Workload } from '../types.ts'
 import type { Dump } from './objects.ts'
 import type { ImportedWorkload } from './services.ts'
 
@@ -25,6 +25,17 @@ export function gatherProductSettings(
     for (const server of named.flatMap(link => link.backends)) sources[server].push(demands)
   }
   return sources
+}
+
+/** Only the Cluster of CloudNativePG shows all that its writes wait for. Each such setting has `sync` in its name. */
+export function isAsynchronous(
+  dump: Dump,
+  { namespace, membership }: Workload,
+  settings: readonly ReplicationSetting[],
+): boolean {
+  const isClusterRead =
+    membership?.product.promotedBy === 'operator' && dump.plugins.has(`${namespace}/${membership.installation}`)
+  return isClusterRead && settings.every(({ name, value }) => value === 0 || !/sync/i.test(name))
 }
 
 function ownSettingsOf(

@@ -66,7 +66,10 @@ export function importStorage(dump: Dump, pods: readonly Pod[], replicas: Return
   const volumesByPod = pods.map(pod => volumesOf(dump, pod))
   const volumes = volumesByPod.flat().filter(volume => volume !== undefined)
   const exclusiveVolumes = volumes.filter(volume => isExclusive(dump, volume))
+  const claimedFolders = volumes.flatMap(({ spec }) => (spec.hostPath && !spec.nodeAffinity ? spec.hostPath.path : []))
+  const mountedFolders = pods.flatMap(({ spec }) => spec.volumes.flatMap(volume => volume.nodeFolder ?? []))
   return {
+    nodeFolders: [...new Set([...mountedFolders, ...claimedFolders])].filter(Boolean),
     hasClaims: volumesByPod.some(podVolumes => podVolumes.length > 0),
     volume: exclusiveVolumes.length > 0 ? ('single' as const) : undefined,
     isOnLonghorn:
@@ -78,7 +81,7 @@ export function importStorage(dump: Dump, pods: readonly Pod[], replicas: Return
     ]),
     caveats: caveatsWhere({
       'no-volume': volumesByPod.flat().includes(undefined),
-      'local-disk': volumes.some(({ spec }) => spec.hostPath && !spec.nodeAffinity),
+      'local-disk': claimedFolders.length > 0,
     }),
   }
 }
