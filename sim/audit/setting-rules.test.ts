@@ -166,7 +166,7 @@ it.each([
 
 describe('a CloudNativePG database with one instance on each of two sites', () => {
   const cluster = (spec: object, metadata = {}) => ({
-    ...resource('Cluster', spec, metadata),
+    ...resource('Cluster', { instances: 2, ...spec }, metadata),
     apiVersion: 'postgresql.cnpg.io/v1',
   })
   const talkFile = parse(
@@ -190,7 +190,8 @@ describe('a CloudNativePG database with one instance on each of two sites', () =
     ['is not exported', []],
     ['has another name', [cluster({}, { name: 'other' })]],
     ['is in another namespace', [cluster({}, { namespace: 'other' })]],
-    ['is that of another project', [resource('Cluster', {})]],
+    ['is that of another project', [resource('Cluster', { instances: 2 })]],
+    ['has an empty spec', [cluster({ instances: undefined })]],
     ['has minSyncReplicas', [cluster({ minSyncReplicas: 1, maxSyncReplicas: 1 })]],
     ['has only maxSyncReplicas', [cluster({ maxSyncReplicas: 1 })]],
     ['requires a synchronous replica', [cluster(synchronous(1))]],

@@ -45,6 +45,9 @@ const keepsMajorityOf = (size: number, left: Survivors) => size > 2 * left.lostC
 const keepsCopies = (copies: number, needed: number, left: Survivors) =>
   Math.min(copies - left.lostCopies, left.copies) >= needed
 
+/** Every Cluster of CloudNativePG has it, so it shows that its spec was exported. */
+export const CLUSTER_INSTANCES = 'Cluster.spec.instances'
+
 /** A demand that is lowered to the number of healthy replicas, which only the operator keeps up to date. */
 const isMetOrLowered = (count: number, left: Survivors) => left.keepsOperator || hasReplicas(count, left)
 
@@ -53,6 +56,7 @@ const isMetOrLowered = (count: number, left: Survivors) => left.keepsOperator ||
  * labels_annotations.md in docs/src.
  */
 const CLOUDNATIVE_PG: SettingRule[] = [
+  { name: CLUSTER_INSTANCES, holds: always },
   {
     name: 'synchronous.number',
     holds: (count, left) =>

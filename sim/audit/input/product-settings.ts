@@ -1,6 +1,6 @@
 /** Gives a workload the replication settings of its pods, its operator's resources and its clients. */
 import { INSTANCE } from '../products.ts'
-import { SETTING_RULES } from '../setting-rules.ts'
+import { CLUSTER_INSTANCES, SETTING_RULES } from '../setting-rules.ts'
 import type { Link, ReplicationSetting, Workload } from '../types.ts'
 import type { Dump } from './objects.ts'
 import type { ImportedWorkload } from './services.ts'
@@ -34,7 +34,9 @@ export function isAsynchronous(
   settings: readonly ReplicationSetting[],
 ): boolean {
   const isClusterRead =
-    membership?.product.promotedBy === 'operator' && dump.plugins.has(`${namespace}/${membership.installation}`)
+    membership?.product.promotedBy === 'operator' &&
+    dump.plugins.has(`${namespace}/${membership.installation}`) &&
+    settings.some(({ name }) => name === CLUSTER_INSTANCES)
   return isClusterRead && settings.every(({ name, value }) => value === 0 || !/sync/i.test(name))
 }
 
