@@ -96,6 +96,7 @@ table small {
   text-align: center;
 }
 table td button[type] {
+  max-width: 100%;
   min-height: 28px;
   padding: 0;
   border: 0;

@@ -15,6 +15,9 @@ const STYLES: Record<Outcome, { icon: IconName; colour: string }> = {
   recovers: { icon: 'clock', colour: 'var(--accent-text)' },
   serving: { icon: 'check-circle', colour: 'var(--good)' },
 }
+
+/** A count stays on one line, and a path may break before each of its slashes. */
+const partsOf = (summary: string) => summary.replace(/ sur (?=\d)/, '\u00a0sur\u00a0').split(/\b(?=\/)/)
 </script>
 
 <template>
@@ -22,7 +25,9 @@ const STYLES: Record<Outcome, { icon: IconName; colour: string }> = {
     <svg :viewBox="`0 0 ${ICON_GRID} ${ICON_GRID}`" aria-hidden="true">
       <path :d="iconPath(STYLES[line.outcome].icon)" />
     </svg>
-    <span>{{ line.summary.replace(/ sur (?=\d)/, '\u00a0sur\u00a0') }}</span>
+    <span
+      ><template v-for="(part, i) in partsOf(line.summary)" :key="i"><wbr v-if="i > 0" />{{ part }}</template></span
+    >
   </strong>
 </template>
 
@@ -31,9 +36,13 @@ strong {
   display: inline-flex;
   gap: 0.35em;
   align-items: baseline;
+  max-width: 100%;
   line-height: 1.25;
   text-align: left;
   overflow-wrap: break-word;
+}
+span {
+  min-width: 0;
 }
 svg {
   flex: none;
