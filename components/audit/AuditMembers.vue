@@ -71,6 +71,7 @@ function countText({ members, kind, total, needed }: MemberGroup): string {
 <style scoped>
 .members {
   display: grid;
+  grid-template-columns: minmax(0, 1fr);
   gap: 14px;
   max-width: 900px;
   font-size: 1.1em;

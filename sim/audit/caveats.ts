@@ -154,7 +154,7 @@ const RULES = {
   },
   'local-disk': {
     check:
-      'Regardez si leur dossier sur le nœud contient des données. Si oui, vérifiez qu’elles ont une copie sur un autre site.',
+      'Regardez si le dossier que nomme le verdict contient des données. Si oui, vérifiez qu’elles ont une copie sur un autre site.',
     isAboutNewPods: true,
     short: 'si elle se passe du disque du nœud',
     onlyIfPodsLost: true,

@@ -67,7 +67,7 @@ const quoted = (name: string) => `«\u00a0${name}\u00a0»`
 const foldersText = (folders: readonly string[]) => shortListText(folders.map(quoted), MAX_FOLDERS_NAMED)
 
 export const folderQuestion = (folders: readonly string[]) =>
-  `${foldersText(folders)} ${folders.length > 1 ? 'contiennent-ils' : 'contient-il'} des données\u00a0?`
+  `${foldersText(folders)} ${folders.length > 1 ? 'contiennent-ils' : 'contient-il'} des données\u202f?`
 
 export function doubtText(
   caveat: Caveat,
