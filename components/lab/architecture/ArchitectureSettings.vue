@@ -144,6 +144,9 @@ small {
   display: block;
   font-size: 14px;
 }
+fieldset > small {
+  margin-top: 6px;
+}
 :focus-visible {
   outline: 3px solid var(--accent);
   outline-offset: 1px;
