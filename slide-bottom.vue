@@ -10,18 +10,16 @@ import SlideBackground from './components/slide/SlideBackground.vue'
 import { chapterLabel, chapterOf } from './core/chapters.ts'
 import { needsHeader } from './core/theme/header.ts'
 import { themeList } from './composables/theme-config.ts'
-import { useNav, useSlideContext } from './composables/slidev.ts'
+import { useLayerContext, useNav } from './composables/slidev.ts'
 
-const { $frontmatter, $page } = useSlideContext()
+const { $frontmatter: frontmatter, $page: page } = useLayerContext()
 const { slides } = useNav()
 
 /** Cover and chapter slides have their own heading. */
 const chapter = computed(() =>
-  ['cover', 'intro', 'chapter'].includes(String($frontmatter.layout))
-    ? undefined
-    : chapterOf(slides.value, $page.value),
+  ['cover', 'intro', 'chapter'].includes(String(frontmatter.layout)) ? undefined : chapterOf(slides.value, page.value),
 )
-const hasHeader = computed(() => needsHeader($frontmatter, chapter.value, themeList('logos')))
+const hasHeader = computed(() => needsHeader(frontmatter, chapter.value, themeList('logos')))
 </script>
 
 <template>

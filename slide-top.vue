@@ -2,9 +2,8 @@
 /** The source, slide number and logos, on every slide except the cover. */
 import { defineAsyncComponent } from 'vue'
 import Logos from './components/slide/Logos.vue'
-import { useNav, useSlideContext } from './composables/slidev.ts'
+import { useNav } from './composables/slidev.ts'
 
-const { $frontmatter, $page } = useSlideContext()
 const OverflowWarning =
   import.meta.env.DEV && !useNav().isPrintMode.value
     ? defineAsyncComponent(() => import('./components/editing/OverflowWarning.vue'))

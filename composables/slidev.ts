@@ -17,6 +17,11 @@ export {
   useNav,
   useSlideContext,
 } from '@slidev/client'
+/**
+ * For a layer or a layout. Slidev gives `$page`, `$slidev` and the like to a template only if its file does not call
+ * this function by its own name, and the markup that a speaker adds may need them.
+ */
+export { useSlideContext as useLayerContext }
 export type { SharedState, SlideRoute } from '@slidev/client'
 export { createFixedClicks } from '@slidev/client/composables/useClicks.ts'
 export { useDrawings } from '@slidev/client/composables/useDrawings.ts'

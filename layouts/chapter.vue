@@ -5,17 +5,17 @@ import { chapterOf, chaptersOf } from '../core/chapters.ts'
 import { pictureOf } from '../core/drawing/chapter-pictures.ts'
 import Progress from '../components/slide/Progress.vue'
 import PictureDrawing from '../components/figure/PictureDrawing.vue'
-import { useNav, useSlideContext } from '../composables/slidev.ts'
+import { useLayerContext, useNav } from '../composables/slidev.ts'
 
 defineOptions({ inheritAttrs: false })
 
-const { $frontmatter, $page } = useSlideContext()
+const { $frontmatter: frontmatter, $page: page } = useLayerContext()
 const { slides } = useNav()
 
-const chapter = computed(() => chapterOf(slides.value, $page.value))
+const chapter = computed(() => chapterOf(slides.value, page.value))
 const no = computed(() => (chapter.value?.appendix ? undefined : chapter.value?.no))
 const chapters = computed(() => chaptersOf(slides.value))
-const picture = computed(() => pictureOf($frontmatter))
+const picture = computed(() => pictureOf(frontmatter))
 </script>
 
 <template>

@@ -3,11 +3,7 @@
  * A title, with the content centred in the remaining height. On a `draft:` slide, a lone paragraph is shown as a dotted
  * placeholder.
  */
-import { useSlideContext } from '../composables/slidev.ts'
-
 defineOptions({ inheritAttrs: false })
-
-const { $frontmatter } = useSlideContext()
 </script>
 
 <template>

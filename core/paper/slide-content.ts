@@ -1,11 +1,10 @@
 /** What the handout, the reading page and the export need to know to show a slide as a still picture. */
 
 /**
- * Matches once a slide has loaded, even with a layout such as `none` that has no `.slidev-layout`. The header, footer
- * and logos, each with a `frame-` class, are drawn before it.
+ * Matches once a slide has loaded, even with a layout such as `none` that has no `.slidev-layout`. Its layers are drawn
+ * sooner and may hold any markup, so a patch of Slidev marks where the slide starts.
  */
-export const SLIDE_CONTENT_SELECTOR =
-  '.slidev-layout, .slidev-page > :not([class^="frame-"], [class*=" frame-"], .slidev-slide-loading)'
+export const SLIDE_CONTENT_SELECTOR = '.slidev-layout, .slide-start + :not(.slidev-slide-loading)'
 
 /** Whether a slide has its content, and the runs and pictures that it loads. */
 export function isSlideDrawn(slide: Element | null): boolean {

@@ -102,6 +102,13 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       ['(injectionSlideZoom, zoom)', `(injectionSlideZoom, computed(() => zoom.value * fitOf(${MARGINS})))`],
       [/(?='user-select':)/, `...marginVariables(${MARGINS}),`],
     ]),
+    // For `SLIDE_CONTENT_SELECTOR`.
+    replaceCode(
+      'slide-start',
+      /@slidev\/client\/internals\/SlideWrapper\.vue$/,
+      '<SlideBottom />',
+      '$&<div class="slide-start" hidden />',
+    ),
     // Slidev has one colour scheme for every window. Readers get their own.
     ...replaceEach('reader-scheme', /@slidev\/client\/logic\/dark\.ts$/, [
       [/^/, `import { isDarkForReader } from '/components/site/reader-scheme.ts';`],

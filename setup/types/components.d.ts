@@ -1,8 +1,13 @@
-/** Built-in Slidev components that our templates use. Slidev registers them at build time. */
+/** The built-in components and values of Slidev that our templates use. Slidev adds them at build time. */
 import type { DefineComponent } from 'vue'
 
 declare module 'vue' {
   interface GlobalComponents {
     Link: DefineComponent<{ to: string | number }>
+  }
+
+  interface ComponentCustomProperties {
+    $frontmatter: Record<string, unknown>
+    $page: number
   }
 }

@@ -69,7 +69,7 @@ const hasSnapshot = (path: string) =>
   readFileSync(join(root, path, 'index.html'), 'utf8').includes('<template data-media')
 let deck: Deck
 
-async function build(out: string, headmatter: string, slides: Slides): Promise<void> {
+async function build(out: string, headmatter: string, slides: Slides): Promise<string> {
   const pages = Object.entries(slides).map(
     ([alias, { body, header = '' }]) => `---\nrouteAlias: ${alias}\n${header}\n---\n\n# Un essai\n\n${body}\n`,
   )
@@ -82,6 +82,7 @@ async function build(out: string, headmatter: string, slides: Slides): Promise<v
   expect(ok, output).toBe(true)
   expect(output).not.toMatch(/^attention.*: \/[\w-]+ /m)
   expect(contactCount).toBe(0)
+  return output
 }
 
 async function newPage(options: OpenOptions) {
@@ -144,8 +145,51 @@ it('a speaker’s window shows those slides once the server has stopped', async 
   expect(await sizeOf('.view-line')).toBe(await sizeOf('.slidev-code-wrapper .slidev-code'))
 })
 
-it('runs no slide under the layer of an addon', async () => {
+it('shows in a snapshot the markup of every layer and layout, where the scripts will draw it', async () => {
+  const mark = (name: string, top: number) =>
+    `<p class="mark" style="top: ${top}px"><img src="${name.includes('/') ? '..' : '.'}/logo.svg" alt=""> ${name} {{ $page }} {{ $slidev.configs.title }}</p>`
+  const stock = ['global-top', 'slide-top', 'slide-bottom', 'layouts/default']
+  const files = stock.map((name, i) => {
+    const source = readFileSync(join(root, `${name}.vue`), 'utf8')
+    return [`${name}.vue`, source.replace(/^<\/template>/m, end => mark(name, 200 + 40 * i) + end)]
+  })
+  write(root, {
+    ...Object.fromEntries(files),
+    'logo.svg': '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><circle r="9"/></svg>',
+    'global-bottom.vue': `<template>${mark('global-bottom', 100)}</template><style>.mark { position: absolute; display: flex }</style>`,
+    'custom-nav-controls.vue': '<template><a href="https://example.org">Nous</a></template>',
+    'layouts/own.vue': `<template><main><slot />${mark('layouts/own', 400)}</main></template>`,
+  })
+  const output = await build('with-marks', '', {
+    stock: { body: 'Un.' },
+    own: { body: 'Deux.', header: 'layout: own' },
+  })
+  expect(output).not.toContain('.vue')
+  const marked = await startDeck(join(root, 'with-marks'), '/', root)
+  onTestFinished(marked.close)
+  for (const [alias, no, layout] of [
+    ['stock', 2, 'default'],
+    ['own', 3, 'own'],
+  ]) {
+    const page = await (await marked.open()).context.newPage()
+    const marksIn = (container: string) =>
+      page
+        .locator(`${container} .mark:visible`)
+        .evaluateAll(marks => marks.map(each => [each.textContent.trim(), Math.round(each.getBoundingClientRect().y)]))
+    const sendScripts = await openWithout(page, `${marked.url}${alias}/?replay`)
+    await page.locator('#prerendered .mark').first().waitFor()
+    const before = await marksIn('#prerendered')
+    const names = ['global-bottom', 'slide-bottom', `layouts/${layout}`, 'slide-top', 'global-top']
+    expect(before.map(([text]) => text)).toEqual(names.map(name => `${name} ${no} Essai`))
+    sendScripts()
+    await page.locator('#prerendered').waitFor({ state: 'detached' })
+    expect(await marksIn('#app')).toEqual(before)
+  }
+})
+
+it('runs no slide under the layer of an addon, and names it', async () => {
   write(root, { 'addon/package.json': '{}', 'addon/global-bottom.vue': LIVE })
-  await build('with-addon', 'addons: ["@/addon"]', { plain: { body: 'Un texte.' } })
+  const output = await build('with-addon', 'addons: ["@/addon"]', { plain: { body: 'Un texte.' } })
   expect(hasSnapshot('with-addon/plain')).toBe(false)
+  expect(output.match(/\S+\.vue/g)).toEqual(['addon/global-bottom.vue'])
 })

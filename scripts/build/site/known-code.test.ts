@@ -1,10 +1,10 @@
-import { globSync, readFileSync } from 'node:fs'
+import { globSync } from 'node:fs'
 import { normalizePath } from 'vite'
 import { expect, it } from 'vitest'
 import { createDeck, type Files } from '../../../tests/support/deck-files.ts'
 import { ROOT } from '../deck.ts'
 import { COMPONENTS, isKnownCode } from './known-code.ts'
-import { checksumOf, STOCK_CHECKSUMS } from './stock-files.ts'
+import { checksumOf } from './stock-files.ts'
 
 const SLIDE = 'pages/a.md__slidev_2.md'
 const SLIDEV_SEARCH = 'node_modules/.slidev/virtual/import-glob.1.ts'
@@ -29,7 +29,8 @@ it.each([
   ['node_modules/@slidev/client/layouts/two-cols.vue', true],
   ['components/Picture.vue', false],
   ['components/slide/Picture.vue', false],
-  ['layouts/two-cols.vue', false],
+  ['layouts/two-cols.ts', false],
+  ['logo.svg', true],
   ['node_modules/slidev-theme-a/layouts/default.vue', false],
   ['node_modules/@slidev/client/layouts/iframe.vue', false],
 ])('a slide or one of the deck’s components that uses %s is known: %s', (uses, expected) => {
@@ -47,9 +48,9 @@ it.each([
 
 it.each([
   ['style.css', '', true],
-  ['slide-top.vue', '<template>Mine</template>', false],
+  ['global-top.vue', '<template>Without the player</template>', false],
   ['setup/main.ts', '', false],
-  ['global-bottom.vue', '', false],
+  ['global-bottom.ts', '', false],
   ['setup/context-menu.ts', '', false],
   ['addon/setup/main.ts', '', false],
   ['node_modules/any-addon/global-top.vue', '', false],
@@ -60,24 +61,58 @@ it.each([
 it.each([
   ['components/scene/kit/Renamed.vue', true],
   ['node_modules/uqr/index.js', true],
+  ['images/logo.png', true],
   ['components/Mine.vue', false],
   ['snippets/a.ts', false],
   ['index.html?html-proxy&index=0.js', false],
 ])('%s, which the deck imports, is known: %s', (file, expected) => expect(isKnown(file)).toBe(expected))
 
-const readStock = (name: string) => readFileSync(globSync(`${name}.{vue,ts}`)[0], 'utf8')
+const LAYERS = ['global-bottom.vue', 'slide-top.vue', 'slide-bottom.vue', 'custom-nav-controls.vue', 'layouts/mine.vue']
 
-it.each(Object.entries(STOCK_CHECKSUMS))('has the current checksum of %s', (name, checksum) => {
-  expect(checksumOf(readStock(name))).toBe(checksum)
+it.each([
+  ['<template><img src="/logo.svg" alt=""></template>', true],
+  ['<template>\r\n<header>{{ $page }}</header><slot /></template>\r\n<style scoped>header { top: 0 }</style>', true],
+  [`<script setup lang="ts">\nimport logo from "./logo.png";\n</script><template><img :src="logo" /></template>`, true],
+  ['<style>p { top: 0 }</style>', true],
+  ['<template>{{ new Date() }}</template>', false],
+  ['<template><Mine /></template>', false],
+  ['<template><Picture name="a" /></template>', false],
+  [`<script setup>import logo from './logo.js'</script><template><img :src="logo" /></template>`, false],
+])('a layer or a layout that holds %j is known: %s', (text, expected) => {
+  for (const file of LAYERS) {
+    const files = { [file]: text, 'core/drawing/pictures/a.ts': '' }
+    expect(isKnown(file, { importer: SLIDEV_SEARCH, files }), file).toBe(expected)
+    expect(isKnown(`${file}?vue&type=script&setup=true&lang.ts`, { importer: file, files }), file).toBe(expected)
+  }
 })
 
-it('knows the deck’s layer once it is reformatted or restyled, but not once it has more code', () => {
-  const stock = readStock('global-top')
-  const isKnownAs = (text: string) =>
-    isKnown('global-top.vue', { importer: SLIDEV_SEARCH, files: { 'global-top.vue': text } })
-  expect(isKnownAs(stock.replaceAll("'", '"').replaceAll('\n', '\r\n'))).toBe(true)
-  expect(isKnownAs(`${stock}<style>p { color: red }</style>`)).toBe(true)
-  expect(isKnownAs(stock.replace('</template>', '{{ Date.now() }}</template>'))).toBe(false)
+it('leaves a slide’s layout to answer for itself', () => {
+  expect(isKnown(SLIDE, { uses: 'layouts/mine.vue' })).toBe(true)
+  expect(isKnown('components/slide/Toc.vue', { uses: 'layouts/mine.vue' })).toBe(false)
+})
+
+it('does not know the controls of an addon', () => {
+  const id = '/deck/node_modules/any-addon/custom-nav-controls.vue'
+  expect(isKnownCode({ id, code: '', importers: ['/@slidev/custom-nav-controls'], importedIds: [] }, '/deck')).toBe(
+    false,
+  )
+})
+
+const STOCK = `<script setup>\nconst a = f('b')\n</script>\n<template><Own v-if="a" @click="g(a)" /></template>`
+
+it.each([
+  [`f('b')\n`, 'f(\r\n  "b",\r\n);\r\n', true],
+  ['<Own', '<img src="/a.svg" /><p v-if="$page > 1">{{ $page }}</p><Own class="a"', true],
+  ['</template>', '</template><style>p { top: 0 }</style>', true],
+  ['const', `import logo from './logo.svg'\nconst`, true],
+  ['const', 'h()\nconst', false],
+  ['<Own', '{{ a }}<Own', false],
+  ['<Own', '<Own /><Own', false],
+  ['g(a)', 'h(a)', false],
+  ['</template>', '</template><style>p { top: v-bind(h()) }</style>', false],
+])('replacing %j with %j keeps a component’s checksum: %s', (before, after, expected) => {
+  const [stock, changed] = [STOCK, STOCK.replace(before, () => after)].map(text => checksumOf('a.vue', text, []))
+  expect(changed === stock).toBe(expected)
 })
 
 it('lists only components that exist', () => {

@@ -45,6 +45,8 @@ it.each([
   ['<style>p { color: v-bind(Date()) }</style>', false],
   ['<script setup>a()</script>', false],
   ['<script src="./a.js"></script>', false],
+  ['<script setup>import a from "./a.png"; b()</script>', false],
+  ['<other lang="js">a()</other>', false],
 ])('with %s, answers %s', (blocks, expected) => expect(isPlain('a', blocks)).toBe(expected))
 
 it('refuses a source that it cannot read', () => expect(isPlainSlide('# Markdown', [])).toBe(false))

@@ -1,15 +1,18 @@
-/** Tells whether a slide, which Slidev has turned into a Vue component, holds no code of its own. */
+/** Finds the code in a Vue component: a layer, a layout, or a slide that Slidev has turned into one. */
 import { camelize, capitalize } from 'vue'
 import { parse, type SFCTemplateBlock } from 'vue/compiler-sfc'
+import { IMAGE_PATH } from '../images/references.ts'
 
 type Node = NonNullable<SFCTemplateBlock['ast']>['children'][number]
 type Attribute = Extract<Node, { tag: string }>['props'][number]
 
-/** Those of text, of simple drawings and of KaTeX. None plays, embeds or runs anything. */
+/** Those of text, of layouts, of simple drawings and of KaTeX. None plays, embeds or runs anything. */
 const ELEMENTS =
   `a abbr b blockquote br caption cite code dd del div dl dt em figcaption figure footer h1 h2 h3 h4 h5 h6
   hr i img input kbd label li mark ol p pre q s section small span strong sub sup table tbody td template th thead tr u ul
-  circle ellipse g line path polygon polyline rect svg text tspan annotation math semantics mfrac mi mn mo mover mroot
+  address article aside header main nav slot time
+  circle clipPath defs desc ellipse g line linearGradient mask path polygon polyline radialGradient rect stop svg text
+  title tspan annotation math semantics mfrac mi mn mo mover mroot
   mrow mspace msqrt mstyle msub msubsup msup mtable mtd mtext mtr munder munderover`.split(/\s+/)
 const DIRECTIVES = ['after', 'bind', 'click', 'else', 'else-if', 'if', 'show', 'slot']
 /** An event handler, markup, another component, or a computed name. */
@@ -21,24 +24,54 @@ const VALUE =
 /** Without parentheses, backticks or a lone `=`, an expression calls and assigns nothing. */
 const NUMBER_OR_OPERATOR = /[=!]==?|[<>]=?|[\d\s.,:?!&|+*[\]{}-]/g
 
+/** Captures the name and the file. */
+const DEFAULT_IMPORT = /^\s*import\s+(\w+)\s+from\s+['"]([^'"]+)['"];?/gm
+export const STYLE_IMPORT = /^\s*import ['"][^'"]+\.css['"];?/gm
+
 /** @param components the names of those that it may use */
 export function isPlainSlide(source: string, components: readonly string[]): boolean {
-  function isPlain(node: Node): boolean {
-    if (!('tag' in node)) return 'content' in node && (typeof node.content === 'string' || isData(node.content.loc))
-    const isKnownTag = ELEMENTS.includes(node.tag) || components.includes(capitalize(camelize(node.tag)))
-    return isKnownTag && node.props.every(isPlainAttribute) && node.children.every(isPlain)
-  }
-  const { template, script, scriptSetup, cssVars } = parse(source).descriptor
-  return !script && !scriptSetup && cssVars.length === 0 && template?.ast?.children.every(isPlain) === true
+  return parse(source).descriptor.template !== null && findCode(source, components).length === 0
 }
 
-function isPlainAttribute(attribute: Attribute): boolean {
+/** The scripts, tags, attributes and expressions that are more than markup and styles, in order. */
+export function findCode(source: string, components: readonly string[]): string[] {
+  const { template, script, scriptSetup, customBlocks, cssVars } = parse(source).descriptor
+  const imageImports = [...(scriptSetup?.content ?? '').matchAll(DEFAULT_IMPORT)].filter(([, , file]) =>
+    IMAGE_PATH.test(file),
+  )
+  const imageNames = imageImports.map(([, name]) => name)
+
+  function codeOf(node: Node): string[] {
+    if ('tag' in node) {
+      const isKnownTag = ELEMENTS.includes(node.tag) || components.includes(capitalize(camelize(node.tag)))
+      const attributes = node.props.filter(attribute => !isPlainAttribute(attribute, imageNames))
+      const own = [...(isKnownTag ? [] : [node.tag]), ...attributes.map(({ loc }) => loc.source)]
+      return [...own, ...node.children.flatMap(codeOf)]
+    }
+    const isPlain = 'content' in node && (typeof node.content === 'string' || isData(node.content.loc))
+    return isPlain ? [] : [node.loc.source]
+  }
+
+  const setup = imageImports.reduce((code, [line]) => code.replace(line, ''), scriptSetup?.content ?? '')
+  return [
+    setup.replaceAll(STYLE_IMPORT, '').trim(),
+    ...[script, ...customBlocks].map(block => block?.src ?? block?.content),
+    // Such a template is not the one that was parsed.
+    template?.src ?? template?.lang,
+    ...cssVars,
+    ...(template?.ast?.children ?? []).flatMap(codeOf),
+  ].filter((code): code is string => Boolean(code))
+}
+
+function isPlainAttribute(attribute: Attribute, imageNames: readonly string[]): boolean {
   if (ACTIVE_ATTRIBUTE.test(attribute.loc.source.split('=')[0].trim())) return false
   if ('value' in attribute) return true
-  // Slidev writes this for `::right::`. It only declares a name.
-  if (attribute.name === 'slot' && attribute.exp?.loc.source === 'slotProps') return true
+  if (!DIRECTIVES.includes(attribute.name)) return false
   // `:name` alone stands for `:name="name"`.
-  return DIRECTIVES.includes(attribute.name) && (attribute.exp ? isData(attribute.exp.loc) : attribute.name !== 'bind')
+  if (!attribute.exp) return attribute.name !== 'bind'
+  // Slidev writes this for `::right::`. It only declares a name.
+  if (attribute.name === 'slot' && attribute.exp.loc.source === 'slotProps') return true
+  return imageNames.includes(attribute.exp.loc.source) || isData(attribute.exp.loc)
 }
 
 /** Vue would decode an entity, which could then end a string. */

@@ -18,6 +18,7 @@ import { createFileFinder } from './page-files.ts'
 import { sitePages, type Page } from './pages.ts'
 import { withRenderer } from './renderer.ts'
 import { requestFor, takeSnapshots } from './snapshots.ts'
+import { describeUnknownFiles } from './unknown-files.ts'
 
 /** The file that nearly all text uses. Fetched early, it arrives before the text is drawn in another font. */
 const TEXT_FONT = /next-latin-wght-normal.*\.woff2$/
@@ -28,9 +29,16 @@ export function prerenderedSite(): Plugin {
   return {
     name: 'deck:site',
     apply: 'build',
-    configResolved: resolved => void (config = resolved),
+    configResolved(resolved) {
+      config = resolved
+    },
     // This runs after Slidev's Markdown plugin, and before Vue's.
-    transform: { filter: { id: SLIDE_MODULE }, handler: (source, id) => void slideSources.set(id, source) },
+    transform: {
+      filter: { id: SLIDE_MODULE },
+      handler(source, id) {
+        slideSources.set(id, source)
+      },
+    },
     generateBundle: {
       order: 'post',
       async handler(_, bundle) {
@@ -47,10 +55,9 @@ export function prerenderedSite(): Plugin {
         }
         const font = Object.keys(bundle).find(name => TEXT_FONT.test(name))
         const fontTag = `<link rel="preload" as="font" crossorigin href="${site.base}${font}">`
-        // The bundler's own runtime has no such record.
-        const isKnown = (id: string) =>
-          id.startsWith('\0') || isKnownCode(this.getModuleInfo(id)!, ROOT, slideSources.get(id))
-        const request = { base: site.base, ...requestFor(others, bundle, isKnown) }
+        const unknown = findUnknownModules(this, slideSources)
+        for (const line of describeUnknownFiles(others, bundle, unknown, ROOT)) console.warn(line)
+        const request = { base: site.base, ...requestFor(others, bundle, id => !unknown.has(id)) }
         const pendingSnapshots = takeSnapshots(request, (key, cause) => {
           const { path } = others.find(({ snapshot }) => snapshot === key)!
           console.warn(`attention : /${path} attendra ses scripts pour s’afficher (${cause}).`)
@@ -86,6 +93,14 @@ export function prerenderedSite(): Plugin {
       },
     },
   }
+}
+
+/** With their importers. */
+function findUnknownModules(context: Rolldown.PluginContext, slideSources: Map<string, string>): Map<string, string[]> {
+  // The bundler's own runtime has no record.
+  const modules = [...context.getModuleIds()].flatMap(id => context.getModuleInfo(id) ?? [])
+  const unknown = modules.filter(module => !isKnownCode(module, ROOT, slideSources.get(module.id)))
+  return new Map(unknown.map(({ id, importers }) => [id, importers]))
 }
 
 const markRouter = ({ define }: ResolvedConfig): string =>

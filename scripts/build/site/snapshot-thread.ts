@@ -38,8 +38,9 @@ const copyOf = (selector: string) => stillHtml(page.htmlOf(selector))
 function slideHtml(no: number): string {
   // Without frames, the previous slide's transition never ends.
   for (const other of document.querySelectorAll(`#slideshow > :not(.slidev-page-${no})`)) other.remove()
-  let slide = copyOf('#slideshow')
-  for (const id of ['slide-content', 'slide-container', 'page-root']) {
+  // The global layers are beside the slides.
+  let slide = copyOf('#slide-content')
+  for (const id of ['slide-container', 'page-root']) {
     const wrapper = document.getElementById(id)!.cloneNode() as Element
     slide = wrapper.outerHTML.replace('</div>', end => slide + end)
   }

@@ -37,14 +37,17 @@ export function requestFor(pages: Page[], bundle: Rolldown.OutputBundle, isKnown
   const chunks = Object.values(bundle).filter(file => file.type === 'chunk')
   const known = chunks.filter(({ moduleIds }) => moduleIds.every(isKnown))
   const scripts = Object.fromEntries(known.map(({ fileName, code }) => [fileName, code]))
-  function needsKnownCode({ needs }: Page): boolean {
-    const needed = chunksWith([ENTRY_MODULE, ...Object.values({ ...needs }).flat()], bundle)
-    return withDependencies(needed, bundle).every(({ fileName }) => fileName in scripts)
-  }
+  const needsKnownCode = (page: Page) => modulesOf(page, bundle).every(isKnown)
   const names = new Set(pages.filter(needsKnownCode).flatMap(({ snapshot }) => snapshot ?? []))
   // The lab comes last, since the thread waits for the player only when it starts.
   if (names.delete('labo')) names.add('labo')
   return { entry: chunksWith([ENTRY_MODULE], bundle)[0].fileName, scripts, pages: [...names] }
+}
+
+/** All those in the scripts that a page needs. */
+export function modulesOf({ needs }: Page, bundle: Rolldown.OutputBundle): string[] {
+  const needed = chunksWith([ENTRY_MODULE, ...Object.values({ ...needs }).flat()], bundle)
+  return withDependencies(needed, bundle).flatMap(({ moduleIds }) => moduleIds)
 }
 
 /** After a failure, a new thread goes on with the next page. */
@@ -57,11 +60,19 @@ export async function takeSnapshots(request: SnapshotRequest, onFailure: (page: 
     const thread = new Worker(new URL('./snapshot-thread.ts', import.meta.url), options)
     // Counted in ticks, so that the time during which a laptop sleeps is left out.
     let idleSeconds = 0
-    const timer = setInterval(() => ++idleSeconds === STALL_SECONDS && void thread.terminate(), 1000)
+    const timer = setInterval(() => {
+      idleSeconds++
+      if (idleSeconds === STALL_SECONDS) void thread.terminate()
+    }, 1000)
     let cause = 'la page ne répond plus'
-    thread.on('error', error => (cause = String(error)))
+    thread.on('error', error => {
+      cause = String(error)
+    })
     thread.on('message', (message: Snapshot[] | string) => {
-      if (typeof message === 'string') return void (cause = message)
+      if (typeof message === 'string') {
+        cause = message
+        return
+      }
       snapshots[pages.shift()!] = message
       idleSeconds = 0
     })

@@ -70,6 +70,8 @@ export async function createEditedProject(root: string, browser: Browser): Promi
   for (const name of ['first.md', 'second.md']) write(`pages/${name}`, readFileSync(new URL(name, import.meta.url)))
   write('public/démo.webm', readFileSync(new URL('demo.webm', import.meta.url)))
   write('public/illisible.mp4', 'not a video')
+  const slideBottom = readFileSync(join(root, 'slide-bottom.vue'), 'utf8')
+  write('slide-bottom.vue', slideBottom.replace('<template>', '$&<i class="absolute" />'))
   write('global-bottom.vue', '<template><img src="/badge.png" alt="" class="absolute top-0 right-0"></template>')
 
   const page = await browser.newPage()
