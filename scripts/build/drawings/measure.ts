@@ -55,7 +55,7 @@ const SIZES: Partial<Record<Kind, readonly [width: number, height: number]>> = {
   link: [124, 8],
 }
 const HEADINGS: Partial<Record<Kind, number>> = { site: ROOF_HEIGHT, zone: 52, group: 24, box: 32, vm: 32, node: 32 }
-/** These shrink when a container is too full. The others hold text, which must stay legible. */
+/** These shrink when a container is too full; a node keeps its label's width. The others hold text. */
 const SHRINKING: readonly Kind[] = ['node', 'member', 'pod', 'icon']
 
 export const childrenOf = (name: string | undefined, { things }: Frame): Thing[] =>
@@ -111,7 +111,8 @@ export function sizeOf(thing: Thing, maxWidth: number, scene: Scene, scale = 1):
   const written = typeof thing.size === 'number' ? [thing.size, thing.size] : thing.size
   const [width, height] = written ?? naturalSize(thing, maxWidth, scene)
   const factor = SHRINKING.includes(thing.kind) ? Math.min(scale, maxWidth / (width || 1)) : 1
-  return { width: Math.min(maxWidth, width * factor), height: height * factor }
+  const minWidth = thing.kind === 'node' ? Math.min(width, vmWidthFor(thing.label)) : 0
+  return { width: Math.min(maxWidth, Math.max(minWidth, width * factor)), height: height * factor }
 }
 
 /** The room for the label of a `box`, and for the detail under it. Its icon is on the left, or above on a phone. */
@@ -121,6 +122,8 @@ export function boxLabelOf({ icon, label, detail, font = BOX.font }: Thing, boxW
   return { width, font, lines: lineCount(label, font, width), detailLines, above: icon && isPortrait ? BOX.icon : 0 }
 }
 
+const vmWidthFor = (label: string) => textWidth(label, BOX.font) + 64
+
 function naturalSize(thing: Thing, maxWidth: number, scene: Scene): readonly number[] {
   const { kind, label, font = TEXT_FONT, lines = [] } = thing
   const children = childrenOf(thing.name, scene)
@@ -128,7 +131,7 @@ function naturalSize(thing: Thing, maxWidth: number, scene: Scene): readonly num
   if (kind === 'code') return [label.length * font * 0.64 + font, 2 * font]
   if (kind === 'terminal') return [maxWidth, 40 + 40 * lines.length * (scene.isPortrait ? 2 : 1)]
   if (kind === 'link' && scene.isPortrait) return [100, 8]
-  if (kind === 'vm') return [Math.max(SIZES.vm![0], textWidth(label, BOX.font) + 64), SIZES.vm![1]]
+  if (kind === 'vm' || kind === 'node') return [Math.max(SIZES[kind]![0], vmWidthFor(label)), SIZES[kind]![1]]
   if (kind === 'text') {
     const room = Math.min(maxWidth, thing.width ?? Infinity)
     return [Math.min(room, textWidth(label, font)), Math.min(2, lineCount(label, font, room)) * font * LINE_HEIGHT_EM]
