@@ -1,4 +1,4 @@
-# Publishes the deck once its tests pass, if Pages is enabled: Settings > Pages > Source > GitHub Actions.
+# Publishes the deck once `npm test` passes, if Pages is enabled: Settings > Pages > Source > GitHub Actions.
 # The site has no private cue, but a public repository shows them in its sources: see docs/orateurs/publier.md.
 name: Pages
 
@@ -18,6 +18,7 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
+  # Publishing does not wait for it: its browser tests expect the deck's own layers, layouts and styles.
   test:
     uses: ./.github/workflows/test.yml
 
@@ -53,6 +54,9 @@ jobs:
           node-version-file: .nvmrc
           cache: npm
       - run: npm ci
+      - run: npm test
+      # Every click of the talk that `npm test` has built.
+      - run: npm run test:built -- tests/editorial/talk.test.ts
       - uses: actions/configure-pages@v6
         id: pages
       - run: npm run build -- --with-pdfs --base "${BASE_PATH%/}/"
@@ -71,7 +75,7 @@ jobs:
           path: dist
 
   deploy:
-    needs: [test, build]
+    needs: build
     runs-on: ubuntu-latest
     permissions:
       pages: write

@@ -34,12 +34,15 @@ export const FIXTURE_DIST = join(FIXTURE_PROJECT, 'dist')
 /** Where `npm run build:talk` builds the real talk, since `dist/` may be about to be published. */
 export const TALK_DIST = join(ROOT, 'node_modules/.cache/talk')
 
-const NOT_COPIED = /^(?:\..*|node_modules|dist|exports|lib|tests|slides\.md|pages|scenarios|global-bottom\.vue)$/
+const NOT_COPIED = /^(?:\..*|node_modules|dist|exports|lib|tests|slides\.md|pages|scenarios)$/
+/** Slidev would apply these to the copy's slides. The project ships none. */
+const SPEAKER_FILES = ['global-bottom.vue', 'custom-nav-controls.vue', 'style.css']
 
 /** Copies the project without the talk into `root`, then adds `deck`, with the frozen scenarios if it has none. */
 export function copyProject(root: string, deck = FIXTURE_DECK): void {
   for (const name of readdirSync(ROOT))
-    if (!NOT_COPIED.test(name)) cpSync(join(ROOT, name), join(root, name), { recursive: true })
+    if (!NOT_COPIED.test(name) && !SPEAKER_FILES.includes(name))
+      cpSync(join(ROOT, name), join(root, name), { recursive: true })
   const scenarioFiles = existsSync(join(deck, 'scenarios')) ? {} : frozenFiles
   for (const [name, data] of Object.entries(scenarioFiles)) {
     mkdirSync(dirname(join(root, 'scenarios', name)), { recursive: true })
