@@ -149,7 +149,7 @@ export default defineConfig({
       },
       { test: { ...BROWSER_TESTS, name: 'published', include: [PUBLISHED] } },
       {
-        plugins: [vue()],
+        plugins: [vue(), compileDrawings()],
         resolve: withoutSlidev,
         test: {
           ...SHARED,

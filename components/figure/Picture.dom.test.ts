@@ -1,19 +1,25 @@
+import { readFileSync } from 'node:fs'
 import { flushPromises, mount } from '@vue/test-utils'
-import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { clicks, resetSlide } from '../../tests/support/slidev-client.ts'
+import { parseArchive } from '../../tests/support/text-archive.ts'
 import { siteNames } from '../../composables/site-names.ts'
-import type { Picture as Data } from '../../core/drawing/picture.ts'
 import { compileDrawing } from '../../scripts/build/drawings/compile.ts'
+import * as pictureModules from './picture-modules.ts'
 import Picture from './Picture.vue'
 import PictureDrawing from './PictureDrawing.vue'
 
-const pictures = import.meta.glob<Data>('/drawings/*.yaml', { import: 'default', eager: true })
-const all = Object.entries(pictures).map(([path, data]) => ({
-  name: path.slice(path.lastIndexOf('/') + 1, -'.yaml'.length),
-  data,
-}))
+/** A speaker may change or delete the talk's drawings. */
+const frozenFiles = parseArchive(readFileSync('tests/support/released/877e3025/deck.txtar', 'utf8'))
+const frozenPicture = (file: string) => compileDrawing(frozenFiles[file], file).picture!
+const frozenModules = Object.fromEntries(
+  Object.keys(frozenFiles).map(file => [`/${file}`, async () => ({ default: frozenPicture(file) })]),
+)
+const { moduleOfPicture } = pictureModules
+
 /** A picture with at least one step. */
-const { name, data } = all.find(each => (each.data.steps?.length ?? 0) > 0)!
+const name = 'cluster-etire'
+const data = frozenPicture(`drawings/${name}.yaml`)
 
 async function draw(named: string) {
   const picture = mount(Picture, { props: { name: named } })
@@ -22,7 +28,10 @@ async function draw(named: string) {
 }
 
 describe('<Picture>', () => {
-  beforeEach(() => resetSlide())
+  beforeEach(() => {
+    resetSlide()
+    vi.spyOn(pictureModules, 'moduleOfPicture').mockImplementation(named => moduleOfPicture(named, frozenModules))
+  })
 
   it('is one labelled image', async () => {
     const picture = await draw(name)

@@ -1,13 +1,6 @@
 import { expect, it } from 'vitest'
 import { describeUses, exportPath, parseFormats } from './export.ts'
 
-it('writes the recovery guide with the summary, which once held it, or alone', () => {
-  expect(parseFormats(['summary'])).toEqual(['summary', 'recovery'])
-  expect(parseFormats(['recovery'])).toEqual(['recovery'])
-  expect(parseFormats(['handout'])).toEqual(['handout'])
-  expect(parseFormats(undefined)).toContain('recovery')
-})
-
 it('writes by default the PDF for the conference, and names it before the other files', () => {
   const lines = describeUses(parseFormats(undefined))
   const filesOf = (line: string) => line.match(/exports\/\S+/g)

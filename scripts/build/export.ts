@@ -120,7 +120,7 @@ export function parseFormats(options: string[] | undefined): Format[] {
   if (names.includes('recovery') && !hasGuide())
     throw new Error(`There is no recovery guide: ${GUIDE_FILE} is missing.`)
   const isNamed = (format: Format) => names.includes(format) || names.includes('all')
-  // The guide used to be part of the summary.
+  // Scripts that ask for `summary` expect the recovery guide too.
   const chosen = formats.filter(format =>
     format === 'recovery' ? hasGuide() && (isNamed(format) || isNamed('summary')) : isNamed(format),
   )

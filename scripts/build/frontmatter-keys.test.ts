@@ -1,23 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import ts from 'typescript'
-import { afterAll, expect, it } from 'vitest'
-import { formatProblem, readDeck, ROOT } from './deck.ts'
-import { checkFrontmatterKeys, SLIDE_KEYS } from './frontmatter-keys.ts'
-
-const root = mkdtempSync(join(tmpdir(), 'deck-keys-'))
-afterAll(() => rmSync(root, { recursive: true }))
-
-/** The slide's frontmatter starts at line 2 of page.md, and the headmatter at line 2 of slides.md. */
-async function warnings({ head = 'title: Essai', imported = '', slide = 'minutes: 1', content = '' }) {
-  writeFileSync(join(root, 'slides.md'), `---\n${head}\n---\n\n# Titre\n\n---\nsrc: ./page.md\n${imported}\n---\n`)
-  writeFileSync(join(root, 'page.md'), `---\n${slide}\n---\n\n# Une\n\n${content}\n\n---\n\n# Autre\n`)
-  const problems = checkFrontmatterKeys((await readDeck(root)).slides, root)
-  return problems.map(problem => formatProblem(problem).replaceAll(/\s/g, ' '))
-}
-
-const PICTURE = '<Picture name="01-contexte" />'
+import { expect, it } from 'vitest'
+import { keyWarnings } from '../../tests/support/key-warnings.ts'
+import { ROOT } from './deck.ts'
+import { SLIDE_KEYS } from './frontmatter-keys.ts'
 
 it.each([
   [{ slide: 'minutes: 1\nminuts: 2' }, /^page.md:3: .*« minutes »/],
@@ -35,9 +22,6 @@ it.each([
   [{ head: 'themeConfig:\n  application: { name: la paie, icon: glob }' }, /globe/],
   [{ head: 'themeConfig:\n  application: l’intranet' }, /^slides.md:3: .*genre/],
   [{ head: 'themeConfig:\n  application: { name: la paie, icone: globe }' }, /« icon »/],
-  [{ slide: 'captions:\n  0: a\n  3: b', content: PICTURE }, /^page.md:4: .*de 0 à 0/],
-  [{ slide: 'labels:\n  réseau: fibre\n  hyperviser: ESXi', content: PICTURE }, /^page.md:4: .*« hyperviseurs »/],
-  [{ slide: 'labels: { Site A: Lyon }', content: PICTURE }, /themeConfig.sites/],
   [{ imported: 'chaptre: Un' }, /^slides.md:9: .*« chapter »/],
   [{ head: 'themeConfig:\n  font: Arial\n  colours: {}' }, /^slides.md:4: .*« colors »/],
   [{ head: 'themeConfig:\n  sites: { a: Lyon }' }, /« A »/],
@@ -45,7 +29,7 @@ it.each([
   [{ head: 'themeConfig:\n  colors:\n    A: #00796b' }, /^slides.md:4: .*guillemets/],
   [{ head: 'fonts: { sans: Verdana }' }, /themeConfig.font/],
 ])('warns once about %j', async (deck, message) => {
-  expect(await warnings(deck)).toEqual([expect.stringMatching(message)])
+  expect(await keyWarnings(deck)).toEqual([expect.stringMatching(message)])
 })
 
 it.each([
@@ -53,20 +37,14 @@ it.each([
   { slide: 'layout: two-cols\nlayoutClass: gap-4' },
   { slide: 'export: false\ncamera: { size: 100 }' },
   { slide: 'salle: B12', content: '{{ $frontmatter.salle }}' },
-  { slide: 'labels: { un seul cluster kubernetes: Notre cluster }\ncaptions: [Chez nous.]', content: PICTURE },
   { slide: `labels: { "il s'arrête": Arrêt }`, content: '<FailStop panic="tocommit(4) lastIndex(1)" alt="" />' },
   { slide: 'labels: { Architecture: Choix }', content: '<Architectures />' },
   { slide: 'labels: { Un titre: a, en gras: b }', content: '# Un titre\n\n- **en gras**' },
   { slide: 'labels: { Tout va bien: a }', content: `<DecisionTree :ends="['Tout va bien', 'b', 'c']" />` },
-  {
-    head: 'themeConfig: { application: le portail }',
-    slide: 'labels: { /registry/services/specs/default/portail: a, /registry/deployments/default/boutique: b }',
-    content: '<Picture name="05-etcd" />',
-  },
   { slide: 'labels: { brokers Kafka: brokers }', content: '<KraftQuorum alt="" />' },
   { head: 'themeConfig: { sites: [Lyon, Paris], colors: { A: teal, accent: "#123" }, font: Verdana }' },
 ])('accepts %j', async deck => {
-  expect(await warnings(deck)).toEqual([])
+  expect(await keyWarnings(deck)).toEqual([])
 })
 
 it('supports each slide key of Slidev’s types', () => {

@@ -94,7 +94,7 @@ describe('icons', () => {
     const content =
       '<InlineIcon name="ceph" /> <InlineIcon name="globe" />\n<InlineIcon tone="bad" name="glob" />\n<Picture name="etccd" />'
     expect(await problemsAbout(/inconnue/, createDeck({ 'slides.md': slide('un', content) }))).toEqual(
-      matching(/^slides.md:9: .*glob\s».*globe/, /^slides.md:10: .*etccd.*etcd/),
+      matching(/^slides.md:9: .*glob\s».*globe/, /^slides.md:10: .*etccd/),
     )
   })
 

@@ -1,5 +1,3 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { Ajv } from 'ajv'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
@@ -7,7 +5,6 @@ import { pictureFilesOf } from '../../../core/drawing/picture-names.ts'
 import { frameAt, type Bounds, type Picture } from '../../../core/drawing/picture.ts'
 import { textWidth } from '../../../core/drawing/text-width.ts'
 import { releasedTalk } from '../../../tests/support/project.ts'
-import { ROOT } from '../deck.ts'
 import { pictureFileOf } from '../picture-files.ts'
 import { compileDrawing } from './compile.ts'
 import { centreOf, crossing, grown, sharedArea, type Box } from './geometry.ts'
@@ -216,19 +213,28 @@ it.each([
   expect(compile(source).problems).toMatchObject([{ line, message: expect.stringContaining(word) }])
 })
 
-it('gives editors a schema that accepts the talk’s drawings and refuses an unknown field', () => {
+it('gives editors a schema that accepts a drawing and refuses an unknown field', () => {
   const isValid = new Ajv({ strict: false }).compile(drawingEditorSchema())
-  const files = readdirSync(join(ROOT, 'drawings')).filter(file => file.endsWith('.yaml'))
-  expect(files.filter(file => !isValid(parse(readFileSync(join(ROOT, 'drawings', file), 'utf8'))))).toEqual([])
   expect([SIX_BOXES, 'things: { a: { sit: A } }'].map(source => isValid(parse(source)))).toEqual([true, false])
 })
 
-it('finds a drawing for each released name, and prefers a speaker’s TypeScript under either name', () => {
+it.each(['12 workers', 'workers de production'])('leaves a node in a full site as much room for %j as a VM', label => {
+  const [asVm, asNode] = ['vm', 'node'].map(kind =>
+    bothOf(`things:
+  clients: { icon: user }
+  cp: { kind: vm, site: A }
+  workers: { kind: ${kind}, label: ${label}, site: A }
+  base: { site: A }
+  copie: { site: B }
+  témoin: { site: C }
+arrows: [{ from: base, to: copie }]`).map(picture => boxOf(picture, 'workers').width),
+  )
+  for (const [i, width] of asNode.entries())
+    expect(width).toBeGreaterThanOrEqual(Math.min(asVm[i], textWidth(label, 24) + 64) - 1)
+})
+
+it('prefers a speaker’s TypeScript picture under either name', () => {
   const released = releasedTalk('5e33a1bd')
-  for (const file of readdirSync(join(released, 'core/drawing/pictures'))) {
-    const name = file.replace('.ts', '')
-    expect(readFileSync(join(ROOT, pictureFileOf(ROOT, name)), 'utf8')).toContain('things')
-  }
   expect(pictureFileOf(released, 'mono-control-plane')).toBe('core/drawing/pictures/03-mono.ts')
   expect(pictureFilesOf('la-mienne')).toContain('core/drawing/pictures/la-mienne.ts')
 })

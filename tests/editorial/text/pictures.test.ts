@@ -1,10 +1,30 @@
 /** Validates every picture's data. */
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { Ajv } from 'ajv'
 import { describe, expect, it } from 'vitest'
-import { frameAt, type Picture } from '../../core/drawing/picture.ts'
-import { ROOT } from '../../scripts/build/deck.ts'
-import { loadPicture, pictureFileOf, pictureNames } from '../../scripts/build/picture-files.ts'
-import { fitText } from '../scene/kit/text.ts'
+import { parse } from 'yaml'
+import { frameAt, type Picture } from '../../../core/drawing/picture.ts'
+import { ROOT } from '../../../scripts/build/deck.ts'
+import { drawingEditorSchema } from '../../../scripts/build/drawings/schema.ts'
+import { loadPicture, pictureFileOf, pictureNames } from '../../../scripts/build/picture-files.ts'
+import { fitText } from '../../../components/scene/kit/text.ts'
+import { releasedTalk } from '../../support/project.ts'
+import { failOnProblems } from '../report.ts'
+
+it('editors accept every drawing', () => {
+  const isValid = new Ajv({ strict: false }).compile(drawingEditorSchema())
+  const files = readdirSync(join(ROOT, 'drawings')).filter(file => file.endsWith('.yaml'))
+  const refused = files.filter(file => !isValid(parse(readFileSync(join(ROOT, 'drawings', file), 'utf8'))))
+  failOnProblems(refused, 'An editor would underline a field of these drawings:')
+})
+
+it('has a drawing for each released name', () => {
+  for (const file of readdirSync(join(releasedTalk('5e33a1bd'), 'core/drawing/pictures'))) {
+    const name = file.replace('.ts', '')
+    expect(readFileSync(join(ROOT, pictureFileOf(ROOT, name)), 'utf8')).toContain('things')
+  }
+})
 
 describe.each(pictureNames(ROOT))('picture %s', name => {
   const load = () => loadPicture(join(ROOT, pictureFileOf(ROOT, name)))!
