@@ -18,7 +18,7 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
-  # Publishing does not wait for it: its browser tests expect the deck's own layers, layouts and styles.
+  # Publishing does not wait for it: its lint and browser tests expect the deck's own layers, layouts and styles.
   test:
     uses: ./.github/workflows/test.yml
 

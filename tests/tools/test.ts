@@ -11,7 +11,6 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { countPassedTests, stepLine } from './report.ts'
 import { runSteps, type Step } from './steps.ts'
-import restTypes from './tsconfig.rest.json' with { type: 'json' }
 
 interface Command extends Step {
   readonly name: string
@@ -25,14 +24,6 @@ interface Command extends Step {
 const script = (name: string): Command => ({ name, line: `npm run ${name}` })
 
 const [lint, typecheck, buildTalk, buildFixture] = ['lint', 'typecheck', 'build:talk', 'build:fixture'].map(script)
-
-/** Layers, layouts, styles and a speaker's own components need not follow our rules. `--long` checks them too. */
-const SPEAKER_FILES = restTypes.exclude.map(pattern => `--ignore-pattern "${pattern.replace('../../', '')}"`).join(' ')
-const lintSoftware: Command = {
-  name: 'lint',
-  line: `eslint . ${SPEAKER_FILES} && stylelint "components/*/**/*.{vue,css}"`,
-}
-const typecheckSoftware: Command = { name: 'typecheck', line: 'npm run typecheck -- -p tests/tools/tsconfig.rest.json' }
 
 const vitest = (name: string, options: string): Command => ({
   name,
@@ -51,8 +42,8 @@ const QUICK_SUITE: Command[] = [unitTests, buildTalk, componentTests, { ...brows
 /** Browsers come late, since a busy machine adds to their work. The warnings use the time that they spend waiting. */
 const restSuite = (builds: Command[]): Command[] => [
   unitTests,
-  lintSoftware,
-  typecheckSoftware,
+  lint,
+  typecheck,
   ...builds,
   componentTests,
   { ...browserTests, needs: builds },
