@@ -25,9 +25,12 @@ const partsOf = (summary: string) => summary.replace(/ sur (?=\d)/, '\u00a0sur\u
     <svg :viewBox="`0 0 ${ICON_GRID} ${ICON_GRID}`" aria-hidden="true">
       <path :d="iconPath(STYLES[line.outcome].icon)" />
     </svg>
-    <span
-      ><template v-for="(part, i) in partsOf(line.summary)" :key="i"><wbr v-if="i > 0" />{{ part }}</template></span
-    >
+    <span>
+      <template v-for="(part, i) in partsOf(line.summary)" :key="i">
+        <wbr v-if="i > 0" />
+        <span>{{ part }}</span>
+      </template>
+    </span>
   </strong>
 </template>
 
