@@ -5,14 +5,17 @@
 # kubeadm, avec un membre d’etcd sur chaque control plane (etcd empilé), en IPv4, et
 # refuse le reste.
 #
-# Essayé avec Kubernetes 1.34.3, etcd 3.6.5 (3.7.5 pour un cas) et HAProxy 2.6.12, une fois par cas :
+# Essayé avec Kubernetes 1.34.3, etcd 3.6.5 (3.7.5 pour un cas) et HAProxy 2.6.12, une fois par cas,
+# dans sa version 1.2.1, qui ne diffère que par deux messages :
 # - trois cas où un ou deux control planes, émulés, ont un vrai kubelet, systemd,
 #   containerd 1.7.24 et crictl 1.34.0 ou ctr : un survivant redémarré, la sauvegarde,
 #   et deux survivants avec un StatefulSet ;
 # - dix-huit cas avec un kubelet simulé, dont trois avec une VIP (keepalived 2.2.7).
 # Avec un vrai kubelet, « rejoindre » n’a tourné que sur un second survivant, et ni la VIP,
 # ni « relancer », « oublier », « ceder » ou --sans-journal n’ont été essayés.
-# Jamais essayés : workers, volumes persistants, CRI-O, kube-vip, NFS, images officielles.
+# Cette version a passé un autre cas, aux kubelets simulés, avec des workers et une base
+# sur des volumes locaux.
+# Jamais essayés : volumes CSI, CRI-O, kube-vip, NFS, images officielles.
 #
 # Plan : l’aide, les étapes dans l’ordre (step_…), les remèdes, puis ce qu’ils appellent.
 # Les fonctions require_… ne modifient rien : elles passent, ou arrêtent tout.
@@ -25,7 +28,7 @@ fi
 set -o errexit -o errtrace -o nounset -o pipefail
 shopt -s inherit_errexit nullglob
 
-VERSION=1.2.1
+VERSION=1.2.2
 
 readonly KUBERNETES=/etc/kubernetes
 readonly MANIFESTS=$KUBERNETES/manifests
@@ -301,7 +304,8 @@ step_reopen() {
     warn "les prochaines API ignoreront ces fichiers, absents de la ConfigMap kubeadm-config :" "$unknown_files" \
       "Déclarez-les (extraArgs et extraVolumes) avant l’étape 6."
   fi
-  echo "Si A a des workers, posez-y le taint node.kubernetes.io/out-of-service=nodeshutdown:NoExecute."
+  echo "Posez maintenant ce taint sur chaque worker de A, sinon vos bases peuvent attendre A :"
+  echo "kubectl taint node NOM node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
   succeed "« reprise.sh rejoindre » sur chaque autre machine, l’une après l’autre."
 }
 
@@ -406,7 +410,10 @@ step_neutralize() {
     "Retour en arrière : mv $PARKED_MANIFESTS/* $MANIFESTS/ && systemctl start kubelet"
   stop_control_plane
   require_no_vip
-  succeed "réinstallez cette machine. Rallumez les workers de A en dernier, puis retirez leur taint."
+  succeed "refaites l’étape 2 sur le load balancer de A, et rallumez ses workers en gardant leur taint." \
+    "Copiez le volume de l’ancien primaire de chaque base : ses dernières écritures ne sont peut-être que là." \
+    "Alors seulement, réinstallez cette machine et retirez le taint, ce qui les efface." \
+    "Laissez les primaires sur B, qui a maintenant la majorité d’etcd."
 }
 
 # ======================================================================================

@@ -1,18 +1,16 @@
-# PostgreSQL sur deux sites, sans bascule des VM : le primaire sur A, et un réplica sur B.
-# A est le site qui a la majorité d’etcd. Les ventes survivent à la perte de B et au lien coupé.
+# PostgreSQL sur deux sites, sans bascule des VM. Les ventes survivent à la perte de B ou du lien.
 #
 # Il faut : CloudNativePG 1.31, le label topology.kubernetes.io/zone sur chaque nœud,
 #   un worker et un stockage par site.
 # À adapter : storageClass et size. Suivez les étapes 1 à 3, puis passez à boutique.yaml.
 #
-# La copie est asynchrone, sinon la base attendrait le site absent. D’où deux risques :
-# - Une bascule perd les achats que le réplica n’a pas reçus. Si A est perdu, elle attend
-#   que vous ayez reconstruit etcd (reprise.sh).
-# - Si le primaire est sur B quand le lien tombe, il confirme des achats pendant une minute,
-#   puis A le remplace : ils sont perdus. Gardez-le donc sur A.
+# Une règle : le primaire vit du côté qui a la majorité d’etcd. C’est A, et B après reprise.sh.
+# De l’autre côté, un lien coupé lui fait perdre une minute d’achats confirmés.
+# Un risque : la copie est asynchrone, donc une bascule perd les achats pas encore copiés.
+# Si A est perdu, elle attend que vous ayez reconstruit etcd, avec reprise.sh.
 
 # 1. Mettez un opérateur sur A et un sur B, sinon la bascule peut attendre sept minutes.
-# Avec Helm, il s’appelle cnpg-cloudnative-pg.
+# Refaites-le après chaque mise à jour de l’opérateur. Avec Helm, il s’appelle cnpg-cloudnative-pg.
 #   kubectl -n cnpg-system patch deployment cnpg-controller-manager -p '
 #     spec:
 #       replicas: 2
@@ -26,12 +24,12 @@
 #               labelSelector: { matchLabels: { app.kubernetes.io/name: cloudnative-pg } }
 #               matchLabelKeys: [pod-template-hash]'
 
-# 2. Appliquez ce fichier. « kubectl get pods -o wide » doit montrer une instance par site.
-# Si votre base existe déjà, reportez plutôt ces champs dans son Cluster, sauf storage.
-# Le primaire redémarre alors : choisissez une heure creuse.
-# Un réplica dont le volume est sur le site d’une autre instance reste Pending, et bloque la suite.
-# Avec le plugin cnpg, effacez ce réplica (ici base-2) et son volume, pour qu’il soit recréé ailleurs :
-# « kubectl cnpg destroy base base-2 ».
+# 2. Si votre base est neuve, appliquez ce fichier. Sinon, surtout pas : réduire instances efface
+# un réplica. Sauvegardez-la et faites l’étape 3. Puis, à une heure creuse, car le primaire
+# redémarre, et dans l’ordre :
+# - passez en asynchrone : retirez synchronous, minSyncReplicas, maxSyncReplicas et primaryUpdateMethod,
+#   sinon la base attend le site perdu, ou son primaire change de site ;
+# - reportez seulement primaryLease, max_slot_wal_keep_size et smartShutdownTimeout.
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata:
@@ -42,9 +40,10 @@ spec:
   primaryLease: { renewDeadlineSeconds: 60, leaseDurationSeconds: 65 }
   postgresql:
     parameters:
-      # Sinon, le WAL gardé pour un réplica absent remplit le disque : 4,5 Gio par jour au moins.
+      # Plafonne le WAL gardé pour un réplica absent : laissez-lui cette place sur le disque.
+      # Au-delà (deux jours au mieux), ce réplica est à remplacer, même s’il paraît Ready.
       max_slot_wal_keep_size: 10GB
-  # Un primaire qui s’arrête ferme aussitôt ses sessions, même si la base date d’avant la 1.31.
+  # Un primaire qui s’arrête ferme aussitôt ses sessions, même pour un arrêt prévu.
   smartShutdownTimeout: 0
   # Sinon, les deux instances peuvent être sur le même site.
   affinity:
@@ -55,20 +54,20 @@ spec:
     storageClass: locale
     size: 20Gi
 
-# 3. Si le primaire est sur B, ramenez-le, maintenant et après chaque bascule. Avec le plugin cnpg
-# de kubectl, attendez que l’instance de A (ici base-1) soit « streaming », puis promouvez-la.
+# 3. Vérifiez la règle maintenant, puis après chaque bascule, drain, cordon ou reprise.
+# Le plugin cnpg de kubectl montre où sont les instances : il en faut sur les deux sites.
+# Si le primaire est du mauvais côté, promouvez une instance « streaming » de l’autre.
 # Les achats s’arrêtent une dizaine de secondes.
 #   kubectl cnpg status base
-#   kubectl cnpg promote base base-1
+#   kubectl cnpg promote base INSTANCE
+# Déplacer ou remplacer un réplica efface son volume. Suivez la procédure de l’opérateur :
+# https://cloudnative-pg.io/docs/1.31/storage/#re-creating-storage
 #
 # Limites :
-# - Si le primaire disparaît sans rendre sa Lease, son successeur attend 65 s.
-# - Gardez 10 Gio libres pour le WAL. Passé ce plafond (deux jours au mieux), recréez le réplica,
-#   même s’il paraît Ready.
-# - Un arrêt prévu n’attend pas la fin des sessions.
+# - Tant qu’un pod de la base est Pending, l’opérateur ne recrée pas celui du primaire.
+#   Supprimez alors le pod Pending, sans toucher à son volume.
 # - Aucune sauvegarde ici. Le plugin Barman Cloud n’a qu’un pod : s’il tombe avec le primaire,
-#   la bascule attend sept minutes ou plus. Un second pod prend le relais, mais reste NotReady
-#   jusque-là, et peut faire échouer Helm (plugin-barman-cloud, ticket 620).
+#   la bascule attend sept minutes ou plus.
 #
-# Essayé seulement sur trois zones, sans vrais kubelets ni plugin de sauvegarde.
+# Essayé sur deux sites, sans vrais kubelets ni plugin de sauvegarde.
 # Résultats et versions : tests/compare/cut-link/README.md, dans les sources de la conférence.

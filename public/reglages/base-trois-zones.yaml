@@ -1,5 +1,4 @@
 # PostgreSQL sur trois zones : une instance par zone, et chaque écriture sur deux sites.
-# Sur deux sites, prenez base-deux-sites.yaml, ou base-bascule-vm.yaml si vos VM basculent.
 #
 # Il faut : CloudNativePG 1.31, le label topology.kubernetes.io/zone sur chaque nœud,
 #   un worker et un stockage par zone. C porte toutes vos données, et parfois le primaire.
@@ -17,7 +16,7 @@
 #   kubectl taint node c1 postgres=:NoSchedule
 
 # 2. Mettez un opérateur sur A et un sur B, sinon la bascule peut attendre sept minutes.
-# Avec Helm, il s’appelle cnpg-cloudnative-pg.
+# Refaites-le après chaque mise à jour de l’opérateur. Avec Helm, il s’appelle cnpg-cloudnative-pg.
 #   kubectl -n cnpg-system patch deployment cnpg-controller-manager -p '
 #     spec:
 #       replicas: 2
@@ -31,12 +30,14 @@
 #               labelSelector: { matchLabels: { app.kubernetes.io/name: cloudnative-pg } }
 #               matchLabelKeys: [pod-template-hash]'
 
-# 3. Appliquez ce fichier. « kubectl get pods -o wide » doit montrer une instance par zone.
-# Si votre base existe déjà, reportez plutôt ces champs dans son Cluster, sauf storage.
-# Le primaire redémarre alors : choisissez une heure creuse.
-# Un réplica dont le volume est sur le site d’une autre instance reste Pending, et bloque la suite.
-# Avec le plugin cnpg, effacez ce réplica (ici base-2) et son volume, pour qu’il soit recréé ailleurs :
-# « kubectl cnpg destroy base base-2 ».
+# 3. Si votre base est neuve, appliquez ce fichier. Sinon, surtout pas : réduire instances efface
+# un réplica. Sauvegardez-la. Puis, à une heure creuse, car le primaire redémarre,
+# reportez seulement tolerations, max_slot_wal_keep_size et smartShutdownTimeout.
+# Quand « kubectl get pods -o wide » montre exactement une instance par zone
+# (au besoin, augmentez instances), retirez dataDurability, minSyncReplicas et maxSyncReplicas,
+# et reportez aussi synchronous, topologyKey et podAntiAffinityType.
+# Déplacer ou remplacer un réplica efface son volume. Suivez la procédure de l’opérateur :
+# https://cloudnative-pg.io/docs/1.31/storage/#re-creating-storage
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata:
@@ -52,9 +53,10 @@ spec:
       failoverQuorum: true
     # endregion synchrone
     parameters:
-      # Sinon, le WAL gardé pour un réplica absent remplit le disque : 4,5 Gio par jour au moins.
+      # Plafonne le WAL gardé pour un réplica absent : laissez-lui cette place sur le disque.
+      # Au-delà (deux jours au mieux), ce réplica est à remplacer, même s’il paraît Ready.
       max_slot_wal_keep_size: 10GB
-  # Un primaire qui s’arrête ferme aussitôt ses sessions, même si la base date d’avant la 1.31.
+  # Un primaire qui s’arrête ferme aussitôt ses sessions, même pour un arrêt prévu.
   smartShutdownTimeout: 0
   affinity:
     topologyKey: topology.kubernetes.io/zone
@@ -75,12 +77,9 @@ spec:
 # Limites :
 # - Chaque écriture attend un autre site. Lien A–B coupé, c’est C : mesurez sa latence.
 # - Sans réplica, les écritures attendent ; s’il en manque un, la bascule aussi.
-# - Gardez 10 Gio libres pour le WAL. Passé ce plafond (deux jours au mieux), recréez le réplica,
-#   même s’il paraît Ready.
-# - Un arrêt prévu n’attend pas la fin des sessions.
+# - Un pod Pending empêche de recréer celui du primaire. Supprimez ce pod Pending, pas son volume.
 # - Aucune sauvegarde ici. Le plugin Barman Cloud n’a qu’un pod : s’il tombe avec le primaire,
-#   la bascule attend sept minutes ou plus. Un second pod prend le relais, mais reste NotReady
-#   jusque-là, et peut faire échouer Helm (plugin-barman-cloud, ticket 620).
+#   la bascule attend sept minutes ou plus.
 #
 # Essayé sur trois zones, sans vrais kubelets ni plugin de sauvegarde.
 # Résultats et versions : tests/compare/cut-link/README.md, dans les sources de la conférence.

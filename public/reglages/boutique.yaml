@@ -1,5 +1,5 @@
 # La boutique : des pods sur A et sur B, et chaque requête servie dans la zone où elle entre.
-# Pour tout cluster étiré, avec ou sans troisième site (C). Nos essais en avaient un.
+# Pour tout cluster étiré, avec ou sans troisième site (C).
 #
 # Il faut : le label topology.kubernetes.io/zone sur chaque nœud, un taint sur tous ceux de C
 #   s’il y en a (les commandes de base-trois-zones.yaml), puis les deux commandes ci-dessous.

@@ -1,6 +1,7 @@
 /** HAProxy and keepalived on lb-a and lb-b. */
 import { mkdirSync } from 'node:fs'
 import type { Host, Service } from '../hosts/host.ts'
+import { BALANCER_FILE } from '../kubeadm/entry-point.ts'
 import { BALANCERS } from './layout.ts'
 import { addUsers } from './programs.ts'
 import type { Settings } from './settings.ts'
@@ -28,7 +29,8 @@ export class Balancers {
         // After a power cut, keepalived would take its old PID file for a running copy of itself.
         await host.run('rm -rf /run/*')
       }
-      await this.run(host, ['haproxy'], '/etc/haproxy/haproxy.cfg', haproxy)
+      // With a master process, as in Debian's service, `reprise.sh` can reload it.
+      await this.run(host, ['haproxy', '-W', '-p', '/run/haproxy.pid'], BALANCER_FILE, haproxy)
       const command = ['keepalived', '--vrrp', '--dont-fork', '--log-console']
       await this.run(host, command, '/etc/keepalived/keepalived.conf', keepalived + USUAL_PRIORITY)
     }

@@ -1,10 +1,10 @@
-/** The failures that the check plays. The primary always starts on A. */
-import type { Site } from './layout.ts'
+/** The failures that the check plays. */
+import { LAYOUTS, type Site } from './layout.ts'
 import type { Variant } from './settings.ts'
 
 export interface Case {
   readonly name: string
-  readonly failure: 'link' | 'a-cut-off' | 'a-off' | 'a-restarts' | 'b-off' | 'b-cut-off' | 'database-down'
+  readonly failure: 'link' | 'a-cut-off' | 'a-off' | 'a-restarts' | 'b-off' | 'database-down'
   readonly variant: Variant
   /** The site of etcd's leader, and of the active controller-manager. */
   readonly leader: Site
@@ -19,6 +19,15 @@ export interface Case {
   readonly repairedAfter?: number
   /** CloudNativePG's minor version, where it is not the usual one for the variant. */
   readonly version?: string
+  /** The votes of each site when the cluster is created. By default, each of three zones has one. */
+  readonly layout?: '2/1'
+  /** The site on which the primary is created, if not A. */
+  readonly primary?: 'B'
+  /**
+   * Steps that come before the failure. `conversion` is the file's steps for an existing database. `recovery` is the
+   * loss of A and the whole recovery guide, after which every vote is on B.
+   */
+  readonly before?: 'conversion' | 'recovery'
 }
 
 type Start = Pick<Case, 'leader' | 'operator' | 'primaryApi' | 'otherApi'>
@@ -56,10 +65,21 @@ const repairedCut = (repairedAfter: number): Case => ({
   repairedAfter,
 })
 
+/** Losing B or the link then takes every leader from A, and the primary's API server. */
+const onTwoSites = (subject: string, failure: Case['failure'], changes?: Partial<Case>): Case => ({
+  ...createCase(failure, 'two-sites', ALL_ON_B, STEP_DOWN_SECONDS),
+  name: `${subject}-two-sites`,
+  layout: '2/1',
+  ...changes,
+})
+
 const onVersion = (version: string, plan: Case): Case => ({ ...plan, name: `${plan.name}-${version}`, version })
 
 /** Our files are for 1.31. The talk tells what happens without them on 1.30. */
 export const operatorVersionOf = ({ version, variant }: Case) => version ?? (variant === 'defaults' ? '1.30' : '1.31')
+
+export const firstLayoutOf = ({ layout }: Case) => LAYOUTS[layout ?? '1/1/1']
+export const layoutAtFailureOf = (plan: Case) => (plan.before === 'recovery' ? LAYOUTS['0/3'] : firstLayoutOf(plan))
 
 export const CASES: readonly Case[] = [
   createCase('a-off', 'files', ALL_ON_A, FAILOVER_SECONDS),
@@ -72,10 +92,6 @@ export const CASES: readonly Case[] = [
   createCase('b-off', 'defaults', CONNECTED_TO_B, SHUTDOWN_SECONDS),
   createCase('b-off', 'files', CONNECTED_TO_B, STEP_DOWN_SECONDS),
   createCase('b-off', 'vm', CONNECTED_TO_B, NODE_SECONDS),
-  // A keeps two votes and B one, as when the link of a 2/1 is cut.
-  createCase('b-cut-off', 'two-sites', ALL_ON_B, STEP_DOWN_SECONDS),
-  // The mistake that the file warns of: the primary is on the side that has one vote.
-  createCase('a-cut-off', 'two-sites', ALL_ON_B, FAILOVER_SECONDS),
   createCase('link', 'files', acrossLink('A', 'B'), FAILOVER_SECONDS),
   createCase('link', 'defaults', acrossLink('A', 'C'), FAILOVER_SECONDS),
   createCase('database-down', 'files', ALL_ON_A, NODE_SECONDS),
@@ -87,4 +103,10 @@ export const CASES: readonly Case[] = [
   createCase('a-off', 'one-operator', ALL_ON_A, EVICTION_SECONDS),
   onVersion('1.31', createCase('a-cut-off', 'defaults', ALL_ON_A, FAILOVER_SECONDS)),
   onVersion('1.30', createCase('link', 'files', acrossLink('A', 'B'), FAILOVER_SECONDS)),
+  onTwoSites('link', 'link'),
+  onTwoSites('b-off', 'b-off'),
+  // The mistake that the file's rule prevents: the primary is on the side that has one vote.
+  onTwoSites('link-primary-on-b', 'link', { primary: 'B', seconds: FAILOVER_SECONDS }),
+  onTwoSites('b-off-existing', 'b-off', { before: 'conversion' }),
+  onTwoSites('link-after-recovery', 'link', { before: 'recovery' }),
 ]

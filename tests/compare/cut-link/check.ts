@@ -1,4 +1,4 @@
-/** `npm run check:kubernetes -- --cut-link`: plays each case on one kubeadm cluster over three zones. See README.md. */
+/** `npm run check:kubernetes -- --cut-link`: plays each case on a kubeadm cluster of its layout. See README.md. */
 import { cpSync, existsSync, mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -6,10 +6,11 @@ import process from 'node:process'
 import { requireCase } from '../command.ts'
 import { Cluster } from '../kubeadm/cluster.ts'
 import { Balancers } from './balancers.ts'
-import { CASES, operatorVersionOf, type Case } from './cases.ts'
+import { Bench } from './bench.ts'
+import { CASES, firstLayoutOf, layoutAtFailureOf, operatorVersionOf, type Case } from './cases.ts'
 import { differingFigures, isSimulated, realFigures, simulatedFigures, type Figures } from './compare.ts'
 import { installOperator } from './database.ts'
-import { ADDRESSES, API_ENDPOINT, CONTROL_PLANES } from './layout.ts'
+import { ADDRESSES, API_ENDPOINT } from './layout.ts'
 import { addNodes } from './nodes.ts'
 import { formatRecording, readRecording, writeRecording, type Recording } from './outcome.ts'
 import { checkPlacement } from './placement.ts'
@@ -36,11 +37,12 @@ export async function checkCutLink(names: string[], options: { record?: boolean;
   const recordings = options.recorded ? plans.map(({ name }) => readRecording(name)) : []
   if (options.recorded) recordings.forEach(report)
   else
-    await playAll(plans, recording => {
-      recordings.push(recording)
-      if (options.record) writeRecording(recording)
-      report(recording)
-    })
+    for (const group of groupByCluster(plans))
+      await playAll(group, recording => {
+        recordings.push(recording)
+        if (options.record) writeRecording(recording)
+        report(recording)
+      })
   // The simulator runs last, because it would block the scripts that stand for the kubelets.
   for (const recording of recordings) if (isSimulated(recording.plan)) printComparison(recording)
 }
@@ -61,6 +63,17 @@ function printComparison(recording: Recording): void {
   console.table(Object.fromEntries(names.map(name => [name, { real: real[name], simulator: simulated[name] }])))
 }
 
+/** Cases that follow each other share a cluster if they can. */
+function groupByCluster(plans: readonly Case[]): Case[][] {
+  const groups: Case[][] = []
+  for (const [index, plan] of plans.entries()) {
+    const previous = plans[index - 1]
+    if (previous && layoutAtFailureOf(previous) === firstLayoutOf(plan)) groups.at(-1)!.push(plan)
+    else groups.push([plan])
+  }
+  return groups
+}
+
 async function playAll(plans: readonly Case[], onRecording: (recording: Recording) => void): Promise<void> {
   const { postgresFolder, manifest, versions, ...extras } = findExtras()
   const balancers = new Balancers()
@@ -71,15 +84,16 @@ async function playAll(plans: readonly Case[], onRecording: (recording: Recordin
   const ownEntryPoint = { endpoint: API_ENDPOINT, start }
   const logFolder = mkdtempSync(join(tmpdir(), 'cut-link-logs-'))
   console.log(`Creating the cluster, which takes about two minutes. Each case copies the logs to ${logFolder}.`)
-  await Cluster.use({ initHost: CONTROL_PLANES.A, addresses: ADDRESSES, ownEntryPoint, extras }, async cluster => {
-    await addNodes(cluster, postgresFolder)
-    await installOperator(cluster, manifest, versions.postgresql)
-    await checkPlacement(cluster)
+  await Cluster.use({ initHost: 'm1', addresses: ADDRESSES, ownEntryPoint, extras }, async cluster => {
+    const bench = new Bench(cluster, balancers, firstLayoutOf(plans[0]))
+    await addNodes(bench, postgresFolder)
+    await installOperator(bench, manifest, versions.postgresql)
+    await checkPlacement(bench, settingsOf(plans[0].layout ? 'two-sites' : 'files'))
     for (const plan of plans) {
       console.log(`${plan.name}: running, with a failure of ${plan.seconds} s.`)
-      const settingsHash = hashOf(plan.variant)
-      const outcome = await playCase({ cluster, balancers }, plan).finally(() => saveLogs(cluster, logFolder))
-      const { idlePercent } = outcome.machine
+      const settingsHash = hashOf(plan)
+      const outcome = await playCase(bench, plan).finally(() => saveLogs(cluster, logFolder))
+      const idlePercent = Math.min(outcome.machine.idlePercent, outcome.recovery?.idlePercent ?? 100)
       if (idlePercent < MIN_IDLE_PERCENT)
         throw new Error(`${plan.name} has no verdict: the machine was only ${idlePercent} % idle. Run it alone.`)
       onRecording({ plan, versions: { ...cluster.versions, ...versions }, settingsHash, ...outcome })

@@ -2,8 +2,8 @@
 import { platformEtcd } from '../../../sim/worlds/platform-etcd/world.ts'
 import type { PlatformDescription } from '../../../sim/worlds/platform/description.ts'
 import { SECOND, startWorld } from '../../support/sim/platform/helpers.ts'
-import { RESTART_SECONDS, type Case } from './cases.ts'
-import { CONTROL_PLANES, siteOf, WORKERS } from './layout.ts'
+import { layoutAtFailureOf, RESTART_SECONDS, type Case } from './cases.ts'
+import { WORKERS } from './layout.ts'
 import type { Recording } from './outcome.ts'
 import { databaseSpecOf, settingsOf } from './settings.ts'
 import { followsLease, holdersAtEnd, lastsToEnd } from './verdict.ts'
@@ -39,20 +39,25 @@ export const isSimulated = ({ failure }: Case) => failure !== 'database-down'
 const sitesText = (sites: readonly string[]) => [...new Set(sites)].sort().join('')
 const earliest = (times: readonly number[]) => (times.length > 0 ? Math.round(Math.min(...times)) : null)
 
-function notReadyFigures(nodes: readonly string[]) {
-  const isControlPlane = (node: string) => Object.values(CONTROL_PLANES).includes(node)
+function notReadyFigures(plan: Case, nodes: readonly string[]) {
+  const layout = layoutAtFailureOf(plan)
+  const isControlPlane = (node: string) => layout.controlPlanes.includes(node)
+  const siteOf = (node: string) => layout.siteOf(node)
   return {
     controlPlanesNotReady: sitesText(nodes.filter(isControlPlane).map(siteOf)),
     sitesWithWorkersNotReady: sitesText(nodes.filter(node => !isControlPlane(node)).map(siteOf)),
   }
 }
 
-export function realFigures({ notReady, vips, requests, promotion, lost }: Recording): Figures {
+export function realFigures({ plan, notReady, vips, requests, promotion, lost }: Recording): Figures {
   const { sent, failed, finalShare, lastFailure } = requests.buyFirstHolder
   // Losing power, or handing the VIP back to A, does not count as a release.
   const releases = [...vips.shop.A, ...vips.shop.B].flatMap(([, to]) => to ?? [])
   return {
-    ...notReadyFigures(Object.keys(notReady).filter(node => lastsToEnd(notReady[node]))),
+    ...notReadyFigures(
+      plan,
+      Object.keys(notReady).filter(node => lastsToEnd(notReady[node])),
+    ),
     apiVip: holdersAtEnd(vips.api),
     shopVip: holdersAtEnd(vips.shop),
     customersStillFail: finalShare > 0,
@@ -68,6 +73,7 @@ export function realFigures({ notReady, vips, requests, promotion, lost }: Recor
 /** The check's cluster. The first control plane runs the controllers, and the operator's first pod leads. */
 function descriptionOf(recording: Recording): PlatformDescription {
   const { plan, leadersBefore, instances, versions } = recording
+  const layout = layoutAtFailureOf(plan)
   const spec = databaseSpecOf(settingsOf(plan.variant))
   const delays = (['failoverDelay', 'smartShutdownTimeout'] as const).flatMap(name =>
     spec[name] === undefined ? [] : [[name, spec[name] * SECOND]],
@@ -79,25 +85,25 @@ function descriptionOf(recording: Recording): PlatformDescription {
   const hasSettings = plan.variant !== 'defaults'
   const standbySites = plan.variant === 'one-operator' ? [] : (['A', 'B'] as const)
   const operators = [...new Set([plan.operator, ...standbySites])].map(site => WORKERS[site][0])
-  const controlPlanes = new Set([CONTROL_PLANES[leadersBefore.controllers], ...Object.values(CONTROL_PLANES)])
+  const controlPlanes = new Set([...layout.controlPlanesOf(leadersBefore.controllers), ...layout.controlPlanes])
   const taint = { key: 'postgres', effect: 'NoSchedule' } as const
   const tolerations = [{ key: taint.key, operator: 'Exists' } as const]
-  const sites = Object.keys(CONTROL_PLANES)
+  const { sites } = layout
+  const workersLeft = Object.fromEntries(sites.map(site => [site, [...WORKERS[site]]]))
+  const databaseWorkers = Object.values(instances).map(site => workersLeft[site].shift()!)
   return {
     sites: sites.map(name => ({ name })),
     hosts: sites.map(site => ({ name: `host-${site}`, site })),
     vms: [
       ...[...controlPlanes].map(name => ({ name, role: 'control-plane' as const })),
-      ...Object.values(WORKERS)
-        .flat()
-        .map(name => ({ name, role: 'node' as const, taints: name === 'c1' ? [taint] : [] })),
-    ].map(vm => ({ ...vm, boot: BOOT_SECONDS * SECOND, host: `host-${siteOf(vm.name)}` })),
+      ...layout.workers.map(name => ({ name, role: 'node' as const, taints: name === 'c1' ? [taint] : [] })),
+    ].map(vm => ({ ...vm, boot: BOOT_SECONDS * SECOND, host: `host-${layout.siteOf(vm.name)}` })),
     workloads: [
       {
         name: 'base',
         kind: 'statefulset',
-        replicas: spec.instances,
-        on: Object.values(instances).map(site => WORKERS[site][0]),
+        replicas: databaseWorkers.length,
+        on: databaseWorkers,
         volume: 'zone',
         tolerations,
       },
@@ -114,7 +120,7 @@ function descriptionOf(recording: Recording): PlatformDescription {
     database: {
       workload: 'base',
       operator: { workload: 'operator' },
-      apiServer: CONTROL_PLANES[plan.primaryApi],
+      apiServer: layout.controlPlanesOf(plan.primaryApi)[0],
       synchronous: spec.postgresql?.synchronous !== undefined,
       ...Object.fromEntries(delays),
       ...(followsLease(recording) && { primaryLease: lease ?? {} }),
@@ -126,7 +132,7 @@ function descriptionOf(recording: Recording): PlatformDescription {
 
 /** Takes the first seed that puts etcd's leader where the case has it. */
 function startWithLeader(recording: Recording) {
-  const leader = CONTROL_PLANES[recording.plan.leader]
+  const [leader] = layoutAtFailureOf(recording.plan).controlPlanesOf(recording.plan.leader)
   for (let seed = 1; seed <= MAX_SEEDS; seed++) {
     const run = startWorld(platformEtcd, descriptionOf(recording), seed)
     run.at(FAILURE_SECOND)
@@ -136,10 +142,9 @@ function startWithLeader(recording: Recording) {
 }
 
 function causeFailure(run: ReturnType<typeof startWithLeader>, { failure, repairedAfter }: Case): void {
-  if (failure === 'link' || failure.endsWith('cut-off')) run.at(FAILURE_SECOND, { type: 'cut', from: 'A', to: 'B' })
+  if (failure === 'link' || failure === 'a-cut-off') run.at(FAILURE_SECOND, { type: 'cut', from: 'A', to: 'B' })
   else run.at(FAILURE_SECOND, { type: 'lose-site', site: failure === 'b-off' ? 'B' : 'A' })
   if (failure === 'a-cut-off') run.at(FAILURE_SECOND, { type: 'cut', from: 'A', to: 'C' })
-  if (failure === 'b-cut-off') run.at(FAILURE_SECOND, { type: 'cut', from: 'B', to: 'C' })
   if (repairedAfter)
     for (const to of ['B', 'C']) run.at(FAILURE_SECOND + repairedAfter, { type: 'heal', from: 'A', to })
   if (failure === 'a-restarts') run.at(FAILURE_SECOND + RESTART_SECONDS, { type: 'restore-site', site: 'A' })
@@ -161,7 +166,7 @@ export function simulatedFigures(recording: Recording): Figures {
   const changes = run.events('service-changed')
   const recoveries = changes.filter(({ failed }, i) => failed === 0 && Number(changes[i - 1]?.failed) > 0)
   return {
-    ...notReadyFigures(notReady),
+    ...notReadyFigures(plan, notReady),
     apiVip: sitesText(entryPoint!.api.holders),
     shopVip: sitesText(entryPoint!.service.holders),
     customersStillFail: service!.failed > 0,

@@ -1,21 +1,12 @@
 /** Adds workers to a kubeadm cluster, and what its scripted kubelets lack for a cut link. */
-import { mkdirSync, readdirSync, symlinkSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs'
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Host } from '../hosts/host.ts'
-import type { Cluster } from '../kubeadm/cluster.ts'
-import { ADMIN_CONF, MANIFESTS } from '../kubeadm/kubelet.ts'
+import { LOCAL_API_MARK, MANIFESTS, STOPPED_MARK } from '../kubeadm/kubelet.ts'
+import type { Bench } from './bench.ts'
 import { startDns } from './dns.ts'
-import {
-  addressOf,
-  ALL_WORKERS,
-  API_ENDPOINT,
-  CONTROL_PLANES,
-  DATABASE_SERVICE,
-  OBSERVER,
-  podSubnetOf,
-  siteOf,
-} from './layout.ts'
+import { addressOf, DATABASE_SERVICE, podSubnetOf, siteOfWorker } from './layout.ts'
 import { addUsers, scriptCommand } from './programs.ts'
 
 const ZONE = 'topology.kubernetes.io/zone'
@@ -39,43 +30,46 @@ conntrack:
   udpStreamTimeout: 0s
 `
 
-export async function addNodes(cluster: Cluster, postgresFolder: string): Promise<void> {
-  for (const [site, name] of Object.entries(CONTROL_PLANES)) {
-    const host = cluster.hosts[name]
-    await cluster.kubectl(`label node ${name} ${ZONE}=${site}`, OBSERVER)
-    // Since kubeadm 1.33, a control plane's kubelet uses the local API server.
-    host.write(ADMIN_CONF, host.read(ADMIN_CONF).replace(API_ENDPOINT, `${host.address}:6443`))
-    const status = { addresses: [{ type: 'InternalIP', address: host.address }] }
-    await cluster.kubectl(`patch node ${name} --subresource status -p '${JSON.stringify({ status })}'`, OBSERVER)
-    await startServices(cluster, host)
-  }
-  for (const name of ALL_WORKERS) await addWorker(cluster, name, postgresFolder)
-  await powerOnNodes(cluster)
+export async function addNodes(bench: Bench, postgresFolder: string): Promise<void> {
+  for (const name of bench.layout.controlPlanes) await addControlPlane(bench, name)
+  for (const name of bench.layout.workers) await addWorker(bench, name, postgresFolder)
+  await powerOnNodes(bench)
+}
+
+/** To be called once kubeadm has joined it. */
+export async function addControlPlane(bench: Bench, name: string): Promise<void> {
+  const host = bench.hosts[name]
+  await bench.kubectl(`label node ${name} ${ZONE}=${bench.layout.siteOf(name)}`)
+  host.write(LOCAL_API_MARK, '')
+  const status = { addresses: [{ type: 'InternalIP', address: host.address }] }
+  await bench.kubectl(`patch node ${name} --subresource status -p '${JSON.stringify({ status })}'`)
+  await startServices(bench, host)
 }
 
 /** Starts the control planes and the workers that are off. */
-export async function powerOnNodes(cluster: Cluster): Promise<void> {
-  for (const name of [...cluster.members, ...ALL_WORKERS]) {
-    const host = cluster.hosts[name]
+export async function powerOnNodes(bench: Bench): Promise<void> {
+  const { controlPlanes, workers } = bench.layout
+  for (const name of [...controlPlanes, ...workers]) {
+    const host = bench.hosts[name]
     if (host.isOn) continue
-    await (cluster.members.includes(name) ? cluster.powerOn(name) : host.powerOn())
-    await startServices(cluster, host)
+    await (controlPlanes.includes(name) ? bench.cluster.powerOn(name) : host.powerOn())
+    await startServices(bench, host)
   }
 }
 
 /** A control plane needs the pods' routes and kube-proxy too, since its API server calls the operator's webhooks. */
-async function startServices(cluster: Cluster, host: Host): Promise<void> {
-  const routes = ALL_WORKERS.filter(name => name !== host.name).map(
-    name => `ip route add ${podSubnetOf(name)}.0/24 via ${addressOf(name)}`,
-  )
+async function startServices(bench: Bench, host: Host): Promise<void> {
+  const routes = bench.layout.workers
+    .filter(name => name !== host.name)
+    .map(name => `ip route add ${podSubnetOf(name)}.0/24 via ${addressOf(name)}`)
   // This setting belongs to the host's network namespace.
   await host.run(`echo 1 > /proc/sys/net/ipv4/ip_forward; ${routes.join('; ')}`)
-  host.write('/root/.kube/config', cluster.hosts.lb.read('/root/.kube/config'))
+  host.write('/root/.kube/config', bench.hosts.lb.read('/root/.kube/config'))
   host.write('/etc/kube-proxy.yaml', PROXY_CONFIG)
   // Otherwise nft lists protocols by number, and kube-proxy deletes its own rules when its Node gets a zone.
   host.write('/etc/protocols', 'tcp 6\nudp 17\n')
   host.start(['kube-proxy', '--config', '/etc/kube-proxy.yaml'], '/var/log/kube-proxy.log')
-  if (cluster.members.includes(host.name)) return void probeApiServer(host)
+  if (bench.layout.controlPlanes.includes(host.name)) return void probeApiServer(host)
   startDns(host)
   host.start(scriptCommand('kubelet', ...nodesOf(host.name)), '/var/log/kubelet.log')
   host.start(scriptCommand('shop', DATABASE_SERVICE), '/var/log/shop.log')
@@ -83,12 +77,12 @@ async function startServices(cluster: Cluster, host: Host): Promise<void> {
 
 const nodesOf = (worker: string) => [worker, ...(PODLESS_NODES[worker] ?? [])]
 
-async function addWorker(cluster: Cluster, name: string, postgresFolder: string): Promise<void> {
-  const host = cluster.hosts[name]
+async function addWorker(bench: Bench, name: string, postgresFolder: string): Promise<void> {
+  const host = bench.hosts[name]
   const items = nodesOf(name).flatMap(node => nodeObjects(node, host))
-  await cluster.kubectl('create -f -', { ...OBSERVER, input: { apiVersion: 'v1', kind: 'List', items } })
+  await bench.kubectl('create -f -', { apiVersion: 'v1', kind: 'List', items })
 
-  const kubeconfig = cluster.hosts.lb.read('/root/.kube/config')
+  const kubeconfig = bench.hosts.lb.read('/root/.kube/config')
   for (const [file, field] of Object.entries({ ca: 'authority', cert: 'client-certificate', key: 'client-key' }))
     host.write(`/etc/kubelet/${file}.pem`, atob(new RegExp(`${field}-data: (\\S+)`).exec(kubeconfig)![1]))
   addUsers(host)
@@ -102,7 +96,7 @@ async function addWorker(cluster: Cluster, name: string, postgresFolder: string)
 
 function nodeObjects(name: string, host: Host): object[] {
   // The commands of base-trois-zones.yaml must label C's worker.
-  const zone = siteOf(name) === 'C' ? {} : { [ZONE]: siteOf(name) }
+  const zone = siteOfWorker(name) === 'C' ? {} : { [ZONE]: siteOfWorker(name) }
   const node = {
     apiVersion: 'v1',
     kind: 'Node',
@@ -133,6 +127,8 @@ async function probeApiServer(host: Host): Promise<void> {
       () => LIVENESS_FAILURES,
       () => failuresLeft - 1,
     )
+    // A recovery stops the kubelet, and moves the manifests away.
+    if (existsSync(host.path(STOPPED_MARK)) || !existsSync(host.path(manifest))) failuresLeft = STARTUP_FAILURES
     if (failuresLeft === 0 && !powerSignal.aborted) {
       host.write(manifest, `${host.read(manifest)}# restarted\n`)
       failuresLeft = STARTUP_FAILURES

@@ -1,13 +1,19 @@
 /** Follows the Nodes, the VIPs, the primary and the customers' requests during a case. */
-import type { Cluster } from '../kubeadm/cluster.ts'
+import { waitFor } from '../wait.ts'
+import type { Bench } from './bench.ts'
 import type { Case } from './cases.ts'
-import { BALANCERS, FIRST_PRIMARY, livenessLogOf, OBSERVER, VIPS } from './layout.ts'
+import { readPrimary, type Instance } from './database.ts'
+import { BALANCERS, livenessLogOf, VIPS } from './layout.ts'
 import type { LivenessResult } from './on-hosts/container.ts'
 import type { Request } from './on-hosts/customers.ts'
 import type { Loss, Outcome, Span, Tally, Target } from './outcome.ts'
 import { follow, scriptCommand } from './programs.ts'
 
 const FINAL_MS = 30_000
+const HEALTHY_MS = 10_000
+/** The last requests need this long to fail. */
+export const LAST_REQUESTS_MS = 3_000
+const SALE_LIMIT_MS = 420_000
 const NODE_PORT = 30080
 const STEP_DOWN = /"ts":"([^"]+)".*Primary should step down/g
 const READY_COLUMNS = 'custom-columns=:metadata.name,:status.conditions[?(@.type=="Ready")].status'
@@ -17,6 +23,9 @@ interface Period {
   readonly start: number
   readonly end: number
 }
+
+/** Until the last request whose outcome is known. */
+export const since = (start: number): Period => ({ start, end: Date.now() - LAST_REQUESTS_MS })
 
 const secondsInto = ({ start }: Period, at: number) => Math.max(0, Math.round((at - start) / 1_000))
 
@@ -47,14 +56,17 @@ export class Observer {
   private readonly notReady = new History()
   private readonly vips = new History()
   private readonly followedBalancers = new Set<string>()
-  private readonly hosts: Cluster['hosts']
+  private readonly hosts: Bench['hosts']
+  /** The primary at the start. */
+  private readonly primary: Instance
   private readonly signal: AbortSignal
   private promotion: { at: number; pod: string } | null = null
 
-  constructor({ hosts }: Cluster, plan: Case, signal: AbortSignal) {
+  private constructor({ hosts, layout }: Bench, plan: Case, primary: Instance, signal: AbortSignal) {
     this.hosts = hosts
+    this.primary = primary
     this.signal = signal
-    const server = `https://${hosts[OBSERVER.server].address}:6443`
+    const server = `https://${hosts[layout.observed].address}:6443`
     const watch = ['kubectl', '--server', server, 'get', '--watch', '--no-headers', '-o']
     follow(hosts.lb, [...watch, READY_COLUMNS, 'nodes'], signal, line => {
       const [node, status] = line.trim().split(/\s+/)
@@ -62,7 +74,7 @@ export class Observer {
     })
     follow(hosts.lb, [...watch, 'custom-columns=:status.currentPrimary', 'cluster', 'base'], signal, line => {
       const pod = line.trim()
-      if (pod && pod !== FIRST_PRIMARY) this.promotion ??= { at: Date.now(), pod }
+      if (pod && pod !== primary.pod) this.promotion ??= { at: Date.now(), pod }
     })
     this.followVips()
     const targets = Object.entries(BALANCERS).flatMap(([site, name]) => [
@@ -75,6 +87,16 @@ export class Observer {
       targets.push(...['cancel', 'readWarning'].map(name => `${name}=http://${hosts.a1.address}:8080/${name}/ID`))
     const customers = scriptCommand('customers', ...targets)
     follow(hosts.lb, customers, signal, line => this.requests.push(JSON.parse(line) as Request))
+  }
+
+  /** Sends customers to the shop for as long as `task` runs. */
+  static async use<T>(bench: Bench, plan: Case, task: (observer: Observer) => Promise<T>): Promise<T> {
+    const watching = new AbortController()
+    try {
+      return await task(new Observer(bench, plan, await readPrimary(bench), watching.signal))
+    } finally {
+      watching.abort()
+    }
   }
 
   /** To be called again when a load balancer has been powered on. */
@@ -94,16 +116,26 @@ export class Observer {
     }
   }
 
-  /** Whether, for this long, every request was served, every Node was Ready, and A alone held the VIPs. */
-  hasBeenHealthy(durationMs: number): boolean {
-    const period = { start: Date.now() - durationMs, end: Date.now() }
-    const { notReady, vips, requests } = this.summarize(period)
-    return (
-      this.requests.some(({ at }) => at < period.start) &&
-      Object.keys(notReady).length === 0 &&
-      Object.values(vips).every(({ A, B }) => A.length > 0 && B.length === 0) &&
-      Object.values(requests).every(({ sent, failed }) => sent > 0 && failed === 0)
-    )
+  /** Waits until, for some time, every request was served, every Node was Ready, and A alone held the VIPs. */
+  waitForHealthyShop(): Promise<void> {
+    return waitFor('a healthy shop', () => {
+      const period = { start: Date.now() - HEALTHY_MS, end: Date.now() }
+      const { notReady, vips, requests } = this.summarize(period)
+      return (
+        this.requests.some(({ at }) => at < period.start) &&
+        Object.keys(notReady).length === 0 &&
+        Object.values(vips).every(({ A, B }) => A.length > 0 && B.length === 0) &&
+        Object.values(requests).every(({ sent, failed }) => sent > 0 && failed === 0)
+      )
+    })
+  }
+
+  /** Waits for a purchase through the VIP, and returns how many seconds after `start` it was sent. */
+  async waitForSale(start: number): Promise<number> {
+    const findSale = () =>
+      this.requests.find(({ target, at, isServed }) => target === 'buyVip' && isServed && at > start)
+    await waitFor('a sale', findSale, SALE_LIMIT_MS)
+    return secondsInto(since(start), findSale()!.at)
   }
 
   summarize(period: Period): Pick<Outcome, 'notReady' | 'vips' | 'requests'> {
@@ -129,10 +161,11 @@ export class Observer {
   }
 
   summarizePrimary(period: Period): Pick<Outcome, 'liveness' | 'steppedDownAt' | 'promotion'> {
-    const lines = this.hosts.a1.read(livenessLogOf(FIRST_PRIMARY)).trim().split('\n')
+    const { pod, worker } = this.primary
+    const lines = this.hosts[worker].read(livenessLogOf(pod)).trim().split('\n')
     const probes = lines.map(line => JSON.parse(line) as LivenessResult).filter(({ at }) => at >= period.start)
     const stop = probes.find(({ stops }) => stops)
-    const log = this.hosts.a1.read(`/var/log/${FIRST_PRIMARY}.log`)
+    const log = this.hosts[worker].read(`/var/log/${pod}.log`)
     const stepDown = [...log.matchAll(STEP_DOWN)].map(([, time]) => Date.parse(time)).find(at => at >= period.start)
     return {
       liveness: {

@@ -37,10 +37,53 @@ export interface Loss {
   readonly last: number | null
 }
 
+/** What a planned step cost the shop, timed from its command. `lost` includes what an earlier failure lost. */
+export interface Interruption {
+  readonly lastFailure: number | null
+  readonly lost: number
+}
+
+/** A file's steps for an existing database. */
+export interface Conversion {
+  /** By pod, before the steps. The primary comes first. */
+  readonly instances: Readonly<Record<string, Site>>
+  /** Null if the primary was already on the right site. */
+  readonly switchover: Interruption | null
+  /** The changes to the fields. The primary restarts last. */
+  readonly restart: Interruption & { readonly firstFailure: number | null }
+  /** Whether those changes left the primary where it was. */
+  readonly keepsPrimary: boolean
+  readonly deletedVolumes: readonly string[]
+}
+
+/** The loss of A, and the recovery guide. The counts are of confirmed purchases, and the times in seconds. */
+export interface Recovery {
+  /** See `hashScript`. */
+  readonly script: string
+  /** The guide's kubectl commands. */
+  readonly commands: readonly string[]
+  readonly sellsAfterTaint: number
+  /** Those that the new primary lacks. */
+  readonly lostWithA: number
+  /** Those that A confirmed, and that the copy of its volume lacks. */
+  readonly missingFromCopy: number
+  /** The new primary's pod is deleted while A is away. The remedy is to delete the Pending pod. */
+  readonly deletedPrimary: { readonly isRecreated: boolean; readonly sellsAfterRemedy: number }
+  /** Writes sent straight to the old primary, from its worker's start until it is a Ready replica. */
+  readonly oldPrimaryWrites: { readonly accepted: number; readonly refused: number }
+  /** Null if the file's rule left the primary where it was. */
+  readonly switchover: Interruption | null
+  /** Those that the primary lacks after the last step. */
+  readonly lostInAll: number
+}
+
 export interface Outcome {
+  /** What came before the failure, in the cases that have such steps. */
+  readonly conversion?: Conversion
+  readonly recovery?: Recovery & { readonly idlePercent: number }
   /** The share of the cores' time that was left during the failure. Near 0, the times are too long. */
   readonly machine: { readonly cores: number; readonly idlePercent: number }
-  /** By pod. */
+  /** By pod. The primary comes first. */
   readonly instances: Readonly<Record<string, Site>>
   readonly leadersBefore: Leaders
   readonly leadersAfter: Leaders
@@ -59,11 +102,8 @@ export interface Outcome {
    * clients cancel that COMMIT: `cancel` believes the answer, and `readWarning` takes a warning for a failure.
    */
   readonly lost: Readonly<Record<'buy' | 'cancel' | 'readWarning', Loss>> | null
-  /**
-   * The primary's return to A after the repair, timed from the command. `lost` includes what the failure lost. Null in
-   * the cases that do not try it.
-   */
-  readonly switchover: { readonly lastFailure: number | null; readonly lost: number } | null
+  /** The primary's return to A after the repair. Null in the cases that do not need it, or do not try it. */
+  readonly switchover: Interruption | null
 }
 
 export interface Recording extends Outcome {

@@ -12,7 +12,7 @@ import { findPrograms, versionOf } from '../programs.ts'
 const ADVICE = 'Install the programs listed in tests/compare/cut-link/README.md.'
 const PROJECT = fileURLToPath(new URL('../../..', import.meta.url))
 /** As in CloudNativePG's images. */
-const POSTGRES_UID = 26
+export const POSTGRES_UID = 26
 
 const OPERATOR_ADVICE = `This check needs CloudNativePG's programs "manager" and "kubectl-cnpg" in KUBE_BIN or on PATH, and the path of its manifest in CNPG_MANIFEST. See tests/compare/cut-link/README.md.`
 

@@ -12,12 +12,44 @@ describe.each(CASES)('$name', plan => {
     expect(recording.leadersBefore).toEqual({ etcd: plan.leader, controllers: plan.leader, operator: plan.operator })
     expect(brokenClaims(recording)).toEqual([])
   })
+})
 
-  it('would not pass for a run with the other settings', () => {
-    const other = CASES.find(({ failure, variant }) => failure === plan.failure && variant !== plan.variant)
-    const variant = other?.variant ?? 'defaults'
-    expect(brokenClaims({ ...readRecording(plan.name), plan: { ...plan, variant } })).not.toEqual([])
-  })
+it.each(CASES.filter(({ layout }) => !layout))('$name would not pass for a run with the other settings', plan => {
+  const other = CASES.find(
+    ({ failure, variant, layout }) => failure === plan.failure && variant !== plan.variant && !layout,
+  )
+  expect(brokenClaims({ ...readRecording(plan.name), plan: { ...plan, variant: other!.variant } })).not.toEqual([])
+})
+
+it.each(CASES.filter(({ layout }) => layout))('$name would not pass with the primary on the other side', plan => {
+  const other = readRecording(plan.primary ? 'link-two-sites' : 'link-primary-on-b-two-sites')
+  expect(brokenClaims({ ...readRecording(plan.name), ...other, plan })).not.toEqual([])
+})
+
+it('does not take the 30 s during which B holds the VIP for the outage of a stopped primary', () => {
+  const recording = readRecording('link-leader-b-files')
+  const { buyFirstHolder } = readRecording('link-two-sites').requests
+  const requests = { ...recording.requests, buyFirstHolder }
+  expect(brokenClaims({ ...recording, requests })).toHaveLength(1)
+  expect(brokenClaims({ ...recording, requests, steppedDownAt: undefined })).toHaveLength(2)
+})
+
+it.each([
+  { sellsAfterTaint: 300 },
+  { missingFromCopy: 1 },
+  { oldPrimaryWrites: { accepted: 1, refused: 1 } },
+  { oldPrimaryWrites: { accepted: 0, refused: 0 } },
+  { switchover: { lastFailure: 10, lost: 0 } },
+  { lostInAll: 1_000 },
+])('would not pass for a recovery with %j', change => {
+  const recording = readRecording('link-after-recovery-two-sites')
+  expect(brokenClaims({ ...recording, recovery: { ...recording.recovery!, ...change } })).toHaveLength(1)
+})
+
+it('would not pass if the steps for an existing database deleted a volume', () => {
+  const recording = readRecording('b-off-existing-two-sites')
+  const conversion = { ...recording.conversion!, deletedVolumes: ['base-3'] }
+  expect(brokenClaims({ ...recording, conversion })).toHaveLength(1)
 })
 
 it.each(['link-leader-a-files', 'link-leader-b-files', 'b-off-files'])(
@@ -33,6 +65,7 @@ it('has brought the primary back from C', () => {
 /** The README explains each one. */
 const KNOWN_DIFFERENCES: Record<string, string[]> = {
   'link-leader-a-files-1.30': ['failedPercent', 'lastFailureAt'],
+  'link-primary-on-b-two-sites': ['customersStillFail', 'lastFailureAt'],
   'a-restarts-defaults': ['lastFailureAt'],
   'link-leader-c-defaults': ['promotedAt'],
   'a-cut-off-36s-defaults': ['firstNotReadyAt'],

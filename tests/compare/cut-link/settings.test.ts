@@ -19,15 +19,19 @@ it('follows the prerequisites that the headers give', () => {
   expect(() => commandsIf('boutique.yaml', 'base-trois-zones.yaml')).toThrow()
 })
 
-it.each(['vm', 'two-sites'] as const)('prints in the %s file the command that the check runs', variant => {
-  const { database, commands } = settingsOf(variant)
+it('prints in the VM file the command that the check runs', () => {
+  const { database, commands } = settingsOf('vm')
   expect(commandsOf(database)).toContain('patch deployment')
   expect(commands).toContain(commandsOf(database))
 })
 
-it('prints for two sites the switchover that the check runs', () => {
-  const { database, switchover } = settingsOf('two-sites')
-  for (const command of switchover.split('\n')) expect(database).toContain(command)
+it('names no instance to promote on two sites, since the majority may be on either', () => {
+  expect(settingsOf('two-sites').switchover).not.toMatch(/base-\d/)
+})
+
+it.each(['files', 'vm', 'two-sites'] as const)('prints no command that deletes anything in %s', variant => {
+  const { database, shop } = settingsOf(variant)
+  expect(database + shop).not.toMatch(/kubectl .*\b(?:destroy|delete|scale)\b/)
 })
 
 it('gives two sites the Lease of the VM file, from which the lab takes it', () => {

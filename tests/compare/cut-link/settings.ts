@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
+import { patchesOf } from './existing.ts'
 
 /**
  * `one-vip` is the mistake that keepalived.conf warns of: the API's address follows the database's probe.
@@ -31,13 +32,16 @@ export interface Settings {
   readonly switchover: string
 }
 
-export const databaseSpecOf = ({ database }: Settings) => (parse(database) as { spec: DatabaseSpec }).spec
+export const databaseSpecOf = ({ database }: Pick<Settings, 'database'>) =>
+  (parse(database) as { spec: DatabaseSpec }).spec
 
 const read = (name: string) => readFileSync(new URL(`../../../public/reglages/${name}`, import.meta.url), 'utf8')
 
 /** A header sets its commands off with three spaces, and their next lines with more. */
 export const commandsOf = (text: string) =>
   (text.match(/^# {3}kubectl (?!cnpg).*(?:\r?\n# {4}.*)*/gm) ?? []).join('\n').replaceAll(/^# {3}/gm, '')
+
+const switchoverOf = (text: string) => (text.match(/(?<=^# {3})kubectl cnpg .*/gm) ?? []).join('\n')
 
 const prerequisitesOf = (text: string) => /^# Il faut\s:.*(?:\r?\n# {3}.*)*/m.exec(text)?.[0] ?? ''
 
@@ -66,11 +70,15 @@ export function settingsOf(variant: Variant): Settings {
     shop: read('boutique.yaml'),
     database: read('base-trois-zones.yaml'),
     commands: orderedCommands(),
-    switchover: (read('base-trois-zones.yaml').match(/(?<=^# {3})kubectl cnpg .*/gm) ?? []).join('\n'),
+    switchover: switchoverOf(read('base-trois-zones.yaml')),
   }
   if (variant === 'files') return files
   if (variant === 'vm') return { ...files, database: read('base-bascule-vm.yaml') }
-  if (variant === 'two-sites') return { ...files, database: read('base-deux-sites.yaml') }
+  if (variant === 'two-sites') {
+    const database = read('base-deux-sites.yaml')
+    const commands = [database, files.shop].map(commandsOf).join('\n')
+    return { ...files, database, commands, switchover: switchoverOf(database) }
+  }
   if (variant === 'one-operator') return { ...files, commands: replace(files.commands, /replicas: 2/, 'replicas: 1') }
   if (variant === 'one-vip')
     return { ...files, keepalived: replace(files.keepalived, /^ +sonde_api$/m, 'sonde_boutique') }
@@ -92,9 +100,11 @@ function withDefaults(database: string): string {
   return JSON.stringify({ ...rest, spec: { instances: 2, affinity, storage: spec.storage } })
 }
 
-/** Comments and blank lines do not count. */
-export function hashOf(variant: Variant): string {
-  const texts: string[] = Object.values(settingsOf(variant))
+/** Blank lines do not count, nor do comments, except for the commands and the fields that the case takes from them. */
+export function hashOf({ variant, before }: { variant: Variant; before?: string }): string {
+  const settings = settingsOf(variant)
+  const texts: string[] = Object.values(settings)
+  if (before === 'conversion') texts.push(JSON.stringify(patchesOf(settings.database)))
   const lines = texts.flatMap(text => text.split(/\r?\n/).filter(line => !/^\s*(?:#|$)/.test(line)))
   return createHash('sha256').update(JSON.stringify(lines)).digest('hex').slice(0, 12)
 }

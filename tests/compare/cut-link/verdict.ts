@@ -1,7 +1,6 @@
 /** What the talk and the files of `public/reglages` claim about each case. */
-import { RESTART_SECONDS } from './cases.ts'
-import { CONTROL_PLANES } from './layout.ts'
-import type { Recording, Span, Tally } from './outcome.ts'
+import { layoutAtFailureOf, RESTART_SECONDS } from './cases.ts'
+import type { Conversion, Recording, Recovery, Span, Tally } from './outcome.ts'
 
 type Claims = Record<string, boolean>
 
@@ -12,8 +11,8 @@ export const holdersAtEnd = ({ A, B }: Record<'A' | 'B', Span[]>) =>
 /** From 1.31 on, a stale Lease stops the primary, instead of its liveness probe. */
 export const followsLease = ({ versions }: Recording) => Number(versions.cloudnativepg.split('.')[1]) >= 31
 
-const workersNotReady = ({ notReady }: Recording) =>
-  Object.keys(notReady).filter(node => !Object.values(CONTROL_PLANES).includes(node))
+const workersNotReady = ({ plan, notReady }: Recording) =>
+  Object.keys(notReady).filter(node => !layoutAtFailureOf(plan).controlPlanes.includes(node))
 
 /** Of the 60 requests of the last 30 s, a fair coin fails between 18 and 42 in 999 runs out of 1,000. */
 const isAboutHalf = (share: number) => share >= 0.3 && share <= 0.7
@@ -23,10 +22,15 @@ const isNearlyAllServed = ({ failed, sent }: Tally) => failed <= sent / 100
 const losesNothing = ({ lost }: Recording) => lost?.buy.count === 0
 const losesPurchases = ({ lost }: Recording) => (lost?.buy.count ?? 0) > 0
 
-/** Whether purchases through the VIP fail, then succeed for good from some time between these two. */
-function resumesBetween({ requests: { buyVip } }: Recording, earliest: number, latest: number): boolean {
-  const { lastFailure, finalShare } = buyVip
-  return finalShare === 0 && lastFailure !== null && earliest <= lastFailure && lastFailure <= latest
+/**
+ * Whether purchases fail, then succeed for good from some time between these two. Those through the VIP cannot date an
+ * outage alone: after any cut, they fail for the 30 s during which both sides hold it.
+ */
+function resumesBetween({ requests }: Recording, earliest: number, latest: number): boolean {
+  return [requests.buyFirstHolder, requests.buyVip].every(
+    ({ lastFailure, finalShare }) =>
+      finalShare === 0 && lastFailure !== null && earliest <= lastFailure && lastFailure <= latest,
+  )
 }
 
 const keptPrimaryClaims = (recording: Recording): Claims => ({
@@ -39,6 +43,7 @@ const keptPrimaryClaims = (recording: Recording): Claims => ({
 
 /** A primary that loses its API server and a replica stops, then restarts or is replaced. */
 const stoppedPrimaryClaims = (recording: Recording): Claims => ({
+  'the primary stops': recording.steppedDownAt !== undefined || recording.liveness.stoppedAt !== null,
   'purchases resume after about a minute': resumesBetween(recording, 30, 90),
   'no confirmed purchase is lost': losesNothing(recording),
 })
@@ -65,7 +70,7 @@ function linkClaims(recording: Recording): Claims {
   const leaderless = { A: 'm2', B: 'm1', C: undefined }[plan.leader]
   const common = {
     'etcd keeps its leader': leadersAfter.etcd === plan.leader,
-    'only the control plane that lost the leader is NotReady': Object.values(CONTROL_PLANES).every(
+    'only the control plane that lost the leader is NotReady': layoutAtFailureOf(plan).controlPlanes.every(
       node => lastsToEnd(notReady[node]) === (node === leaderless),
     ),
     'both sides hold the API’s VIP': holdersAtEnd(vips.api) === 'AB',
@@ -108,14 +113,6 @@ function cutOffClaims(recording: Recording): Claims {
       'a client that cancels its COMMIT loses writes': (lost?.cancel.count ?? 0) > 0,
       'it loses none if it reads the warning': lost !== null && lost.readWarning.of > 0 && lost.readWarning.count === 0,
     }
-  if (plan.variant === 'two-sites')
-    return {
-      ...common,
-      ...stepDownClaims(recording, 60),
-      'confirmed purchases are lost': losesPurchases(recording),
-      'only B holds the shop’s VIP': holdersAtEnd(vips.shop) === 'B',
-      'the printed command brings the primary back, and loses no more': recording.switchover?.lost === lost?.buy.count,
-    }
   const probeClaims = {
     'the probe stops the old primary': liveness.stoppedAt !== null,
     'open sessions write for three more minutes': (lost?.buy.last ?? 0) > (liveness.stoppedAt ?? 0) + 170,
@@ -154,6 +151,44 @@ function replicaOffClaims(recording: Recording): Claims {
   }
 }
 
+function twoSiteClaims(recording: Recording): Claims {
+  const { plan, requests, promotion, vips, steppedDownAt } = recording
+  if (plan.primary === 'B')
+    return {
+      ...stepDownClaims(recording, 60),
+      'A promotes its replica': promotion !== null,
+      'confirmed purchases are lost': losesPurchases(recording),
+      'only A holds the shop’s VIP': holdersAtEnd(vips.shop) === 'A',
+    }
+  const site = layoutAtFailureOf(plan).primarySite
+  return {
+    'the primary is on the side of the majority': Object.values(recording.instances)[0] === site,
+    'it runs on': steppedDownAt === undefined && promotion === null,
+    'no purchase that enters by that side fails': requests[site === 'A' ? 'buyA' : 'buyB'].failed === 0,
+    'only that side keeps the VIPs': holdersAtEnd(vips.api) === site && holdersAtEnd(vips.shop) === site,
+    'purchases through the VIP succeed within a minute': (requests.buyVip.lastFailure ?? 0) < 60,
+    'no confirmed purchase is lost': losesNothing(recording),
+  }
+}
+
+const conversionClaims = ({ instances, deletedVolumes, keepsPrimary, switchover, restart }: Conversion): Claims => ({
+  'the existing primary is not base-1': Object.keys(instances)[0] !== 'base-1',
+  'the steps delete no volume': deletedVolumes.length === 0,
+  'the changed fields leave the primary where it is': keepsPrimary,
+  'the steps lose no purchase': restart.lost === 0 && (switchover?.lost ?? 0) === 0,
+})
+
+const recoveryClaims = (recovery: Recovery): Claims => ({
+  'the shop sells about two minutes after the taint': recovery.sellsAfterTaint >= 60 && recovery.sellsAfterTaint <= 150,
+  'the last purchases are lost with A': recovery.lostWithA > 0,
+  'the copy of the old primary’s volume holds them': recovery.missingFromCopy === 0,
+  'a Pending pod keeps the primary’s from being recreated': !recovery.deletedPrimary.isRecreated,
+  'the shop sells within a minute of its deletion': recovery.deletedPrimary.sellsAfterRemedy <= 60,
+  'the old primary accepts no write': recovery.oldPrimaryWrites.accepted === 0 && recovery.oldPrimaryWrites.refused > 0,
+  'the file’s rule leaves the primary on B': recovery.switchover === null,
+  'the guide’s steps lose nothing more': recovery.lostInAll === recovery.lostWithA,
+})
+
 function databaseClaims(recording: Recording): Claims {
   const { plan, vips } = recording
   if (plan.variant === 'one-vip')
@@ -175,8 +210,13 @@ export function brokenClaims(recording: Recording): string[] {
     'a-off': primaryOffClaims,
     'a-restarts': restartClaims,
     'b-off': replicaOffClaims,
-    'b-cut-off': replicaOffClaims,
     'database-down': databaseClaims,
   }[recording.plan.failure]
-  return Object.entries(claimsOf(recording)).flatMap(([claim, holds]) => (holds ? [] : [claim]))
+  const { plan, conversion, recovery } = recording
+  const claims = {
+    ...(plan.before === 'conversion' && conversionClaims(conversion!)),
+    ...(plan.before === 'recovery' && recoveryClaims(recovery!)),
+    ...(plan.layout === '2/1' ? twoSiteClaims(recording) : claimsOf(recording)),
+  }
+  return Object.entries(claims).flatMap(([claim, holds]) => (holds ? [] : [claim]))
 }

@@ -16,6 +16,8 @@ const KUBELET_CONF = '/etc/kubernetes/kubelet.conf'
 export const RESTART_REQUEST = '/run/restart-kubelet'
 /** `systemctl stop kubelet` creates this file. The pods go on. */
 export const STOPPED_MARK = '/run/kubelet-stopped'
+/** With this file, the kubelet uses its own host's API server, as kubeadm sets it to since 1.33. */
+export const LOCAL_API_MARK = '/etc/kubelet-uses-local-api'
 /** One file per running pod, named after its UID, with its PID. */
 export const CONTAINERS = '/run/containers'
 
@@ -112,8 +114,9 @@ function startPod(host: Host, { metadata, spec }: StaticPod) {
 async function publish(host: Host, published: Set<string>): Promise<void> {
   // `kubeadm join` writes admin.conf earlier, and refuses a Node that is already there.
   if (!existsSync(host.path(KUBELET_CONF))) return
+  const server = existsSync(host.path(LOCAL_API_MARK)) ? `--server https://${host.address}:6443` : ''
   const kubectl = (args: string, input: object) =>
-    host.run(`kubectl --kubeconfig ${ADMIN_CONF} --request-timeout 5s ${args}`, JSON.stringify(input))
+    host.run(`kubectl --kubeconfig ${ADMIN_CONF} ${server} --request-timeout 5s ${args}`, JSON.stringify(input))
   const status = { conditions: [readyCondition()] }
   const labels = { 'kubernetes.io/hostname': host.name }
   const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: host.name, labels }, status }

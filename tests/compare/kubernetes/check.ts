@@ -31,7 +31,7 @@ const USAGE = `usage: npm run check:kubernetes -- [SCENARIO…] [options]
   times the loss of one kubeadm control plane out of three, as root
 
        npm run check:kubernetes -- --cut-link [CASE…] [--record | --recorded]
-  cuts links between three zones, with and without the files of public/reglages, as root`
+  cuts links between two or three sites, with and without the files of public/reglages, as root`
 
 const OPTIONS = {
   'random': { type: 'string' },

@@ -14,3 +14,6 @@ export const readGuide = () => read('docs/reprise.md')
 export function commandsOf(guide: string): string[] {
   return [...new Set(guide.match(/(?<=^|`)reprise\.sh [^`\r\n]+/gm))]
 }
+
+/** The guide's commands that add the taint to A's workers, then remove it. */
+export const taintCommandsOf = (guide: string): string[] => guide.match(/^kubectl taint [^\r\n]+/gm) ?? []

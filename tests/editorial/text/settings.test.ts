@@ -7,6 +7,8 @@ import { summarySource } from '../../../scripts/build/summary.ts'
 import { CASES } from '../../compare/cut-link/cases.ts'
 import { readRecording } from '../../compare/cut-link/outcome.ts'
 import { hashOf } from '../../compare/cut-link/settings.ts'
+import { hashScript } from '../../compare/recovery/record.ts'
+import { readGuide, readScript, taintCommandsOf } from '../../compare/recovery/sources.ts'
 import { failOnProblems } from '../report.ts'
 
 const FOLDER = join(ROOT, 'public/reglages')
@@ -14,8 +16,17 @@ const { slides } = await readDeck(ROOT)
 
 it('offers the settings of the last real run', () => {
   failOnProblems(
-    CASES.filter(({ name, variant }) => readRecording(name).settingsHash !== hashOf(variant)).map(({ name }) => name),
+    CASES.filter(plan => readRecording(plan.name).settingsHash !== hashOf(plan)).map(({ name }) => name),
     'public/reglages has changed since these cases ran. Run “npm run check:kubernetes -- --cut-link --record”.',
+  )
+})
+
+it('ships the recovery script and the taints of the last real run on two sites', () => {
+  const { script, commands } = readRecording('link-after-recovery-two-sites').recovery!
+  const untried = taintCommandsOf(readGuide()).filter(command => !commands.includes(command))
+  failOnProblems(
+    script === hashScript(readScript()) ? untried : ['reprise.sh', ...untried],
+    'These have changed since they ran. Run “npm run check:kubernetes -- --cut-link --record link-after-recovery-two-sites”.',
   )
 })
 

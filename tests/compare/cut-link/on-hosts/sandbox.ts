@@ -89,7 +89,8 @@ export class Sandbox {
 
   private async writeCredentials(folder: string): Promise<void> {
     const { name, namespace, uid } = this.pod.metadata
-    const spec = { boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name, uid } }
+    // The API server extends a token of this length to a year, as it does for a real kubelet.
+    const spec = { expirationSeconds: 3607, boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name, uid } }
     const path = `/api/v1/namespaces/${namespace}/serviceaccounts/${this.pod.spec.serviceAccountName}/token`
     const { status } = await send<{ status: { token: string } }>(this.pod.spec.nodeName, 'POST', path, { spec })
     writeFileSync(`${folder}/token`, status.token)
