@@ -28,10 +28,13 @@ it.each(CASES.filter(({ layout }) => layout))('$name would not pass with the pri
 
 it('does not take the 30 s during which B holds the VIP for the outage of a stopped primary', () => {
   const recording = readRecording('link-leader-b-files')
-  const { buyFirstHolder } = readRecording('link-two-sites').requests
+  const keptPrimary = readRecording('link-two-sites')
+  const { buyFirstHolder } = keptPrimary.requests
   const requests = { ...recording.requests, buyFirstHolder }
   expect(brokenClaims({ ...recording, requests })).toHaveLength(1)
-  expect(brokenClaims({ ...recording, requests, steppedDownAt: undefined })).toHaveLength(2)
+  expect(
+    brokenClaims({ ...recording, requests, liveness: keptPrimary.liveness, steppedDownAt: undefined }),
+  ).toHaveLength(2)
 })
 
 it.each([
