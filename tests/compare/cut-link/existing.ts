@@ -13,8 +13,8 @@ const REMOVED_FIELDS = {
 const INSTRUCTION = /(reportez seulement|reportez aussi|retirez) ((?:\w+, )*\w+ et \w+)/g
 
 /**
- * Three instances, with the operator's default placement and delays. Writes wait for both replicas, which is how the one
- * on B gets them all, and an update moves the primary.
+ * Three instances, with the operator's default placement and delays. Writes wait for both replicas, which is how the
+ * one on B gets them all, and an update moves the primary.
  */
 export function existingDatabaseOf(database: string): string {
   const { spec, ...rest } = parse(database) as { spec: { storage: object } }
