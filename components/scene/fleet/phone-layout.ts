@@ -1,6 +1,6 @@
 /** Places a fleet on a phone: its sites stacked (`portrait`) or side by side, above its users and its note. */
 import type { FleetView } from '../../../sim/ui/fleet.ts'
-import { centreOf, grid, sceneLayout } from '../kit/layout.ts'
+import { centreOf, grid, ROOF_OVERHANG, sceneLayout } from '../kit/layout.ts'
 import type { LayoutMode, SceneProps } from '../kit/props.ts'
 import { hasTools, isOnlyHub, NOTE_HEIGHT, placeHub, withLinkAt, type FleetLayout } from './places.ts'
 import { placeSite } from './site-layout.ts'
@@ -60,5 +60,7 @@ export function phoneLayout(
   if (!hasTools(sites)) return joined
   const middle = scene.sites[names[2]] ?? { x: (scene.width - TOOLS_GAP) / 2, y: 0, width: TOOLS_GAP }
   const hub = { ...middle, height: HUB_HEIGHT }
-  return { ...placeHub(joined, sites, hub, HUB_LINK_Y), linkCaption: { ...centreOf(hub), y: y - 40, width: hub.width } }
+  // The walls are further apart than the roofs. The caption takes half of that room, and the rest is its margin.
+  const linkCaption = { ...centreOf(hub), y: y - 40, width: hub.width + ROOF_OVERHANG }
+  return { ...placeHub(joined, sites, hub, HUB_LINK_Y), linkCaption }
 }
