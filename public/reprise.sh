@@ -5,16 +5,14 @@
 # kubeadm, avec un membre d’etcd sur chaque control plane (etcd empilé), en IPv4, et
 # refuse le reste.
 #
-# Essayé avec Kubernetes 1.34.3, etcd 3.6.5 (3.7.5 pour un cas) et HAProxy 2.6.12, une fois par cas,
-# dans sa version 1.2.1, qui ne diffère que par deux messages :
+# Essayé avec Kubernetes 1.34.3, etcd 3.6.5 (3.7.5 pour un cas) et HAProxy 2.6.12, une fois par cas :
 # - trois cas où un ou deux control planes, émulés, ont un vrai kubelet, systemd,
 #   containerd 1.7.24 et crictl 1.34.0 ou ctr : un survivant redémarré, la sauvegarde,
 #   et deux survivants avec un StatefulSet ;
 # - dix-huit cas avec un kubelet simulé, dont trois avec une VIP (keepalived 2.2.7).
 # Avec un vrai kubelet, « rejoindre » n’a tourné que sur un second survivant, et ni la VIP,
 # ni « relancer », « oublier », « ceder » ou --sans-journal n’ont été essayés.
-# Cette version a passé un autre cas, aux kubelets simulés, avec des workers et une base
-# sur des volumes locaux.
+# Un autre cas, aux kubelets simulés, a des workers et une base sur des volumes locaux.
 # Jamais essayés : volumes CSI, CRI-O, kube-vip, NFS, images officielles.
 #
 # Plan : l’aide, les étapes dans l’ordre (step_…), les remèdes, puis ce qu’ils appellent.
@@ -304,7 +302,9 @@ step_reopen() {
     warn "les prochaines API ignoreront ces fichiers, absents de la ConfigMap kubeadm-config :" "$unknown_files" \
       "Déclarez-les (extraArgs et extraVolumes) avant l’étape 6."
   fi
-  echo "Posez maintenant ce taint sur chaque worker de A, sinon vos bases peuvent attendre A :"
+  echo "Si B peut monter le volume de l’ancien primaire d’une base, copiez-le d’abord."
+  echo "Avec le taint, ce primaire peut redémarrer en réplica, ce qui efface ses dernières écritures."
+  echo "Posez ensuite ce taint sur chaque worker de A, sinon vos bases peuvent attendre A :"
   echo "kubectl taint node NOM node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
   succeed "« reprise.sh rejoindre » sur chaque autre machine, l’une après l’autre."
 }
