@@ -6,6 +6,7 @@ import type { Host } from '../hosts/host.ts'
 import { LOCAL_API_MARK, MANIFESTS, STOPPED_MARK } from '../kubeadm/kubelet.ts'
 import type { Bench } from './bench.ts'
 import { startDns } from './dns.ts'
+import { PROXY_CONFIG_FILE, startProxy } from './kube-proxy.ts'
 import { addressOf, DATABASE_SERVICE, podSubnetOf, siteOfWorker } from './layout.ts'
 import { addUsers, scriptCommand } from './programs.ts'
 
@@ -65,10 +66,10 @@ async function startServices(bench: Bench, host: Host): Promise<void> {
   // This setting belongs to the host's network namespace.
   await host.run(`echo 1 > /proc/sys/net/ipv4/ip_forward; ${routes.join('; ')}`)
   host.write('/root/.kube/config', bench.hosts.lb.read('/root/.kube/config'))
-  host.write('/etc/kube-proxy.yaml', PROXY_CONFIG)
+  host.write(PROXY_CONFIG_FILE, PROXY_CONFIG)
   // Otherwise nft lists protocols by number, and kube-proxy deletes its own rules when its Node gets a zone.
   host.write('/etc/protocols', 'tcp 6\nudp 17\n')
-  host.start(['kube-proxy', '--config', '/etc/kube-proxy.yaml'], '/var/log/kube-proxy.log')
+  startProxy(host)
   if (bench.layout.controlPlanes.includes(host.name)) return void probeApiServer(host)
   startDns(host)
   host.start(scriptCommand('kubelet', ...nodesOf(host.name)), '/var/log/kubelet.log')
