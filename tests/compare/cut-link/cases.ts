@@ -73,6 +73,12 @@ const onTwoSites = (subject: string, failure: Case['failure'], changes?: Partial
   ...changes,
 })
 
+const onExistingDatabase = (plan: Case): Case => ({
+  ...plan,
+  name: `${plan.failure}-existing-${plan.variant}`,
+  before: 'conversion',
+})
+
 const onVersion = (version: string, plan: Case): Case => ({ ...plan, name: `${plan.name}-${version}`, version })
 
 /** Our files are for 1.31. The talk tells what happens without them on 1.30. */
@@ -103,10 +109,11 @@ export const CASES: readonly Case[] = [
   createCase('a-off', 'one-operator', ALL_ON_A, EVICTION_SECONDS),
   onVersion('1.31', createCase('a-cut-off', 'defaults', ALL_ON_A, FAILOVER_SECONDS)),
   onVersion('1.30', createCase('link', 'files', acrossLink('A', 'B'), FAILOVER_SECONDS)),
+  onExistingDatabase(createCase('a-off', 'files', ALL_ON_A, FAILOVER_SECONDS)),
   onTwoSites('link', 'link'),
   onTwoSites('b-off', 'b-off'),
   // The mistake that the file's rule prevents: the primary is on the side that has one vote.
   onTwoSites('link-primary-on-b', 'link', { primary: 'B', seconds: FAILOVER_SECONDS }),
-  onTwoSites('b-off-existing', 'b-off', { before: 'conversion' }),
+  onExistingDatabase(onTwoSites('b-off', 'b-off')),
   onTwoSites('link-after-recovery', 'link', { before: 'recovery' }),
 ]

@@ -1,36 +1,29 @@
 /** Follows a database file's steps for a database that already exists, while the shop sells. */
+import assert from 'node:assert/strict'
 import { waitFor } from '../wait.ts'
 import type { Bench } from './bench.ts'
-import { readInstances, readPrimary, readVolumes } from './database.ts'
+import { addVolumes, readInstances, readPrimary, readVolumes } from './database.ts'
 import { patchesOf } from './existing.ts'
 import { since, type Observer } from './observer.ts'
 import type { Conversion } from './outcome.ts'
-import type { Settings } from './settings.ts'
+import { databaseSpecOf, settingsOf, type Settings, type Variant } from './settings.ts'
 import { measureInterruption, placePrimary } from './switchover.ts'
 
 const HEALTHY = 'Cluster in healthy state'
 /** The operator may still report the previous spec as healthy, so it must do so for this long. */
 const SETTLED_MS = 15_000
 
-export async function convertDatabase(bench: Bench, observer: Observer, settings: Settings): Promise<Conversion> {
+type Steps = Pick<Conversion, 'keepsPrimary' | 'switchover' | 'restart'>
+
+export async function convertDatabase(bench: Bench, observer: Observer, variant: Variant): Promise<Conversion> {
   await observer.waitForHealthyShop()
   const instances = await readInstances(bench)
   const volumesBefore = await readVolumes(bench)
-  const switchover = await placePrimary(bench, observer, settings)
-  await waitUntilSettled(bench)
-
-  const primary = await readPrimary(bench)
-  const start = Date.now()
-  for (const spec of patchesOf(settings.database)) {
-    await bench.kubectl('patch cluster base --type merge -p "$(cat)"', { spec })
-    await waitUntilSettled(bench)
-  }
-  const restart = await measureInterruption(bench, observer, start)
-  const { firstFailure } = observer.summarize(since(start)).requests.buyVip
+  const followSteps = variant === 'files' ? followThreeZoneSteps : followTwoSiteSteps
+  const steps = await followSteps(bench, observer, settingsOf(variant))
   const volumesAfter = await readVolumes(bench)
   const deletedVolumes = Object.keys(volumesBefore).filter(name => volumesAfter[name] !== volumesBefore[name])
-  const keepsPrimary = (await readPrimary(bench)).pod === primary.pod
-  return { instances, keepsPrimary, switchover, restart: { firstFailure, ...restart }, deletedVolumes }
+  return { instances, ...steps, deletedVolumes }
 }
 
 /** Leaves the database as a failover would: its primary is its last instance. */
@@ -42,6 +35,45 @@ export async function promoteLastInstance(bench: Bench): Promise<void> {
   await bench.hosts.lb.run(`kubectl cnpg promote base ${last}`)
   await waitFor(`${last} to be the primary`, async () => (await readPrimary(bench)).pod === last)
   await waitUntilSettled(bench)
+}
+
+async function followTwoSiteSteps(bench: Bench, observer: Observer, settings: Settings): Promise<Steps> {
+  const switchover = await placePrimary(bench, observer, settings)
+  await waitUntilSettled(bench)
+  const changes = await measureChanges(bench, observer, () => applyPatches(bench, patchesOf(settings.database)))
+  return { switchover, ...changes }
+}
+
+async function followThreeZoneSteps(bench: Bench, observer: Observer, settings: Settings): Promise<Steps> {
+  const [firstPatch, ...laterPatches] = patchesOf(settings.database)
+  const { instances, storage } = databaseSpecOf(settings)
+  // Each site has a free volume, so that only the scheduler decides where the new instance goes.
+  await addVolumes(bench, ['a2', 'b2', 'c1'], storage)
+  const changes = await measureChanges(bench, observer, async () => {
+    await applyPatches(bench, [firstPatch, { instances }])
+    const sites = Object.values(await readInstances(bench)).sort()
+    assert.deepEqual(sites, bench.layout.sites, 'The next steps need exactly one instance per zone.')
+    await applyPatches(bench, laterPatches)
+  })
+  const switchover = await placePrimary(bench, observer, settings)
+  await waitUntilSettled(bench)
+  return { switchover, ...changes }
+}
+
+async function measureChanges(bench: Bench, observer: Observer, change: () => Promise<void>) {
+  const primary = await readPrimary(bench)
+  const start = Date.now()
+  await change()
+  const restart = await measureInterruption(bench, observer, start)
+  const { firstFailure } = observer.summarize(since(start)).requests.buyVip
+  return { keepsPrimary: (await readPrimary(bench)).pod === primary.pod, restart: { firstFailure, ...restart } }
+}
+
+async function applyPatches(bench: Bench, patches: readonly object[]): Promise<void> {
+  for (const spec of patches) {
+    await bench.kubectl('patch cluster base --type merge -p "$(cat)"', { spec })
+    await waitUntilSettled(bench)
+  }
 }
 
 function waitUntilSettled(bench: Bench): Promise<void> {

@@ -2,7 +2,7 @@
 import { waitFor } from '../wait.ts'
 import type { Bench } from './bench.ts'
 import { siteOfWorker, VOLUMES_FOLDER, type Site } from './layout.ts'
-import { databaseSpecOf } from './settings.ts'
+import { databaseSpecOf, type Storage } from './settings.ts'
 
 const OWNED = '-l cnpg.io/cluster=base'
 
@@ -20,8 +20,7 @@ export async function installOperator(bench: Bench, manifest: string, postgresVe
  */
 export async function createDatabase(bench: Bench, database: string, volumeGroups: readonly string[][]): Promise<void> {
   const { instances, storage } = databaseSpecOf({ database })
-  const apply = (input: object) => bench.kubectl('apply -f -', input)
-  await apply({
+  await bench.kubectl('apply -f -', {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'StorageClass',
     metadata: { name: storage.storageClass },
@@ -31,7 +30,7 @@ export async function createDatabase(bench: Bench, database: string, volumeGroup
   bench.hosts.lb.write('/root/base.yaml', database)
   await waitFor('the operator to accept the database', () => bench.kubectl('apply -f base.yaml'))
   for (const [index, workers] of volumeGroups.entries()) {
-    for (const worker of workers) await apply(localVolume(worker, storage))
+    await addVolumes(bench, workers, storage)
     await bench.waitForStatus(`pvc base-${index + 1}`, 'phase', 'Bound')
   }
   await bench.waitForStatus('cluster base', 'readyInstances', instances)
@@ -39,6 +38,10 @@ export async function createDatabase(bench: Bench, database: string, volumeGroup
   const password = atob(await bench.kubectl('get secret base-app -o jsonpath={.data.password}'))
   for (const name of bench.layout.workers) bench.hosts[name].write('/root/.pgpass', `*:*:*:app:${password}\n`)
   await queryPrimary(bench, 'CREATE TABLE purchases (id text)')
+}
+
+export async function addVolumes(bench: Bench, workers: readonly string[], storage: Storage): Promise<void> {
+  for (const worker of workers) await bench.kubectl('apply -f -', localVolume(worker, storage))
 }
 
 export async function removeDatabase(bench: Bench): Promise<void> {
@@ -89,7 +92,7 @@ export async function readVolumes(bench: Bench): Promise<Record<string, string>>
   return Object.fromEntries(table.split('\n').map(row => row.split(/\s+/)))
 }
 
-function localVolume(node: string, { storageClass, size }: { storageClass: string; size: string }) {
+function localVolume(node: string, { storageClass, size }: Storage) {
   const matchExpressions = [{ key: 'kubernetes.io/hostname', operator: 'In', values: [node] }]
   const spec = {
     storageClassName: storageClass,

@@ -12,17 +12,22 @@ const REMOVED_FIELDS = {
 }
 const INSTRUCTION = /(reportez seulement|reportez aussi|retirez) ((?:\w+, )*\w+ et \w+)/g
 
+/** Writes wait for both replicas, which is how the one on B gets them all. */
+const THREE_INSTANCES = { instances: 3, postgresql: { synchronous: { method: 'any', number: 2 } } }
+/** Writes go on without the replica, so that the loss of B does not stop them. */
+const TWO_INSTANCES = {
+  instances: 2,
+  postgresql: { synchronous: { method: 'any', number: 1, dataDurability: 'preferred' } },
+}
+
 /**
- * Three instances, with the operator's default placement and delays. Writes wait for both replicas, which is how the
- * one on B gets them all, and an update moves the primary.
+ * A database that has another number of instances than the file's, and the operator's default placement and delays.
+ * An update moves its primary.
  */
 export function existingDatabaseOf(database: string): string {
-  const { spec, ...rest } = parse(database) as { spec: { storage: object } }
-  const postgresql = { synchronous: { method: 'any', number: 2 } }
-  return JSON.stringify({
-    ...rest,
-    spec: { instances: 3, storage: spec.storage, primaryUpdateMethod: 'switchover', postgresql },
-  })
+  const { spec, ...rest } = parse(database) as { spec: { instances: number; storage: object } }
+  const replication = spec.instances === 2 ? THREE_INSTANCES : TWO_INSTANCES
+  return JSON.stringify({ ...rest, spec: { ...replication, storage: spec.storage, primaryUpdateMethod: 'switchover' } })
 }
 
 /**

@@ -49,9 +49,14 @@ it.each([
   expect(brokenClaims({ ...recording, recovery: { ...recording.recovery!, ...change } })).toHaveLength(1)
 })
 
-it('would not pass if the steps for an existing database deleted a volume', () => {
-  const recording = readRecording('b-off-existing-two-sites')
-  const conversion = { ...recording.conversion!, deletedVolumes: ['base-3'] }
+it.each([
+  ['b-off-existing-two-sites', { deletedVolumes: ['base-3'] }],
+  ['b-off-existing-two-sites', { keepsPrimary: false }],
+  ['a-off-existing-files', { deletedVolumes: ['base-2'] }],
+  ['a-off-existing-files', { restart: { firstFailure: 10, lastFailure: 20, lost: 1 } }],
+])('%s would not pass if the steps for an existing database gave %j', (name, change) => {
+  const recording = readRecording(name)
+  const conversion = { ...recording.conversion!, ...change }
   expect(brokenClaims({ ...recording, conversion })).toHaveLength(1)
 })
 

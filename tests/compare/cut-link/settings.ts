@@ -18,7 +18,12 @@ interface DatabaseSpec {
   readonly failoverDelay?: number
   readonly primaryLease?: { readonly renewDeadlineSeconds: number; readonly leaseDurationSeconds: number }
   readonly smartShutdownTimeout?: number
-  readonly storage: { readonly storageClass: string; readonly size: string }
+  readonly storage: Storage
+}
+
+export interface Storage {
+  readonly storageClass: string
+  readonly size: string
 }
 
 export interface Settings {

@@ -65,16 +65,16 @@ async function prepare(bench: Bench, plan: Case): Promise<void> {
   await balancers.use(settings)
 }
 
-function volumeGroupsOf({ layout }: Bench, { before, primary }: Case): string[][] {
+function volumeGroupsOf({ layout }: Bench, { before, primary, variant }: Case): string[][] {
+  if (before === 'conversion') return variant === 'files' ? [['a1'], ['b1']] : [['a1'], ['a2'], ['b1']]
   if (layout.sites.includes('C')) return [['a1'], ['b1', 'c1']]
-  if (before === 'conversion') return [['a1'], ['a2'], ['b1']]
   return primary === 'B' ? [['b1'], ['a1']] : [['a1'], ['b1']]
 }
 
 async function followEarlierSteps(bench: Bench, plan: Case): Promise<Pick<Outcome, 'conversion' | 'recovery'>> {
   const settings = settingsOf(plan.variant)
   if (plan.before === 'conversion')
-    return { conversion: await Observer.use(bench, plan, observer => convertDatabase(bench, observer, settings)) }
+    return { conversion: await Observer.use(bench, plan, observer => convertDatabase(bench, observer, plan.variant)) }
   if (plan.before !== 'recovery') return {}
   await chooseApiServer(bench, bench.layout.workers, null)
   const readIdlePercent = startIdleMeter()

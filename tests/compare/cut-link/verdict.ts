@@ -171,10 +171,9 @@ function twoSiteClaims(recording: Recording): Claims {
   }
 }
 
-const conversionClaims = ({ instances, deletedVolumes, keepsPrimary, switchover, restart }: Conversion): Claims => ({
+const conversionClaims = ({ instances, deletedVolumes, switchover, restart }: Conversion): Claims => ({
   'the existing primary is not base-1': Object.keys(instances)[0] !== 'base-1',
   'the steps delete no volume': deletedVolumes.length === 0,
-  'the changed fields leave the primary where it is': keepsPrimary,
   'the steps lose no purchase': restart.lost === 0 && (switchover?.lost ?? 0) === 0,
 })
 
@@ -213,8 +212,11 @@ export function brokenClaims(recording: Recording): string[] {
     'database-down': databaseClaims,
   }[recording.plan.failure]
   const { plan, conversion, recovery } = recording
+  // On three zones, any site may hold the primary.
+  const mustKeepPrimary = plan.before === 'conversion' && plan.variant !== 'files'
   const claims = {
     ...(plan.before === 'conversion' && conversionClaims(conversion!)),
+    ...(mustKeepPrimary && { 'the changed fields leave the primary where it is': conversion!.keepsPrimary }),
     ...(plan.before === 'recovery' && recoveryClaims(recovery!)),
     ...(plan.layout === '2/1' ? twoSiteClaims(recording) : claimsOf(recording)),
   }
