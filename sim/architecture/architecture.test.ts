@@ -69,6 +69,16 @@ it('plays both leaders of the operator when it acts before the controllers do', 
   })
 })
 
+it.each([
+  [[2, 1, 0], 'none'],
+  [[1, 2, 0], 'lag'],
+] as const)('counts failoverDelay only while the API answers: slow VMs in %j lose %s', async (controlPlanes, loss) => {
+  const vmStart = 600 * SECOND
+  const file = composeFile({ ...vmFailoverConditions, controlPlanes }, architectureFiles)
+  const scenario = await architectureWith(file, { ...assumed, vmStart })
+  expect(await measureFailure(scenario, 'lostA', vmStart)).toMatchObject({ databaseLoss: loss })
+})
+
 describe('a link', () => {
   const durations = { decision: 300 * SECOND, commands: 600 * SECOND, restore: 900 * SECOND, vmStart: 30 * SECOND }
   const link = (settings: string, failure: string) => `archi=1&${settings}&durees=300-600-900-30&panne=${failure}`
