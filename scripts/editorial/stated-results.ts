@@ -103,7 +103,7 @@ async function checkSlide({ file, frontmatter, scenarios }: SourceSlide, root: s
   if (corrected === stated) return messages
   const line = `expect: ${toFlowYaml(corrected)}`
   return [
-    `${messages.join(' ; ')}. Corrigez légendes, notes et texte à lire, puis écrivez dans l’en-tête cette seule ligne :\n${line}`,
+    `${messages.join(' ; ')}. Corrigez au besoin légendes, notes et texte à lire, puis remplacez tout le champ « expect » de l’en-tête par cette ligne :\n${line}`,
   ]
 }
 
