@@ -160,6 +160,13 @@ const RULES = {
     onlyIfPodsLost: true,
     text: 'Ses pods utilisent un dossier du nœud, dont le contenu ne les suit pas.',
   },
+  'ephemeral-data': {
+    check: 'Si ses données comptent, sauvegardez-les avant d’ajouter un volume : recréer son pod les efface.',
+    isAboutNewPods: true,
+    short: 'si elle peut repartir sans ses données',
+    onlyIfPodsLost: true,
+    text: 'Elle n’a aucun volume persistant : ce que son pod a écrit disparaît avec lui.',
+  },
   'node-data': {
     short: 'si les pods restants ont les mêmes fichiers',
     onlyIfPodsLost: true,

@@ -147,6 +147,21 @@ it.each(['weaviate', 'acme RAFT_JOIN=db', `kafka ${ROLES}`])('%s may hold data w
   expect(lineOf(createWorkload('StatefulSet', 'db', [...'abc'], spec)).outcome).toBe('conditional')
 })
 
+it.each([
+  ['postgres', [{ emptyDir: {} }], 'a', 'conditional'],
+  ['mariadb', [], 'a', 'conditional'],
+  ['mongo', [], 'a', 'conditional'],
+  ['minio', [{ emptyDir: {} }], 'a', 'conditional'],
+  ['postgres', [], 'b', 'serving'],
+  ['redis', [{ emptyDir: {} }], 'a', 'recovers'],
+  ['postgres-exporter', [], 'a', 'recovers'],
+])('a single %s with the volumes %j, on %s, is %s', (image, volumes, node, outcome) => {
+  const workload = createWorkload('Deployment', 'db', [node], { containers: [running(image)], volumes })
+  const line = lineOf([...workload, service('db', { app: 'db' })])
+  expect(line.outcome).toBe(outcome)
+  expect(line.summary.includes(CAVEATS['ephemeral-data'].short)).toBe(outcome === 'conditional')
+})
+
 it('says that the writes of a Redis stop with its fixed primary', () => {
   expect(lineOf(store([running('redis --replicaof db-0.db 6379')], { nodes: 'abc' }))).toMatchObject({
     outcome: 'conditional',

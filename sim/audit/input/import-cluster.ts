@@ -14,16 +14,18 @@ import {
   NODE_HELPERS,
   productOf,
   QUORUM_PROGRAMS,
+  restartsEmpty,
   roleOf,
 } from '../traits.ts'
-import type { Cluster, ClusterNode, Workload, WorkloadId } from '../types.ts'
+import type { Cluster, ClusterNode, Workload } from '../types.ts'
 import { findProof } from './find-proofs.ts'
-import { importNodes, isSystemStaticPod, staticPodName } from './import-nodes.ts'
+import { importNodes, isSystemStaticPod } from './import-nodes.ts'
 import { findApplications } from './installations.ts'
 import { findOperators, findSelections } from './leaders.ts'
 import { checkCount, LIMITS } from './limits.ts'
 import { findLinks } from './links.ts'
-import { hasReadyCondition, type Dump, type ObjectOf, type Pod } from './objects.ts'
+import { hasReadyCondition, type Dump, type Pod } from './objects.ts'
+import { CONTROLLER_KINDS, groupByOwner, PLAIN_OWNER_KINDS, type PodGroup } from './owners.ts'
 import { findPlugins } from './plugins.ts'
 import { findPlacementCaveats, toPodFields } from './pod-fields.ts'
 import { gatherProductSettings, isAsynchronous } from './product-settings.ts'
@@ -36,14 +38,6 @@ import { doesLonghornDeletePods, importStorage, indexReplicas } from './storage.
 import { findTiebreakers } from './tiebreakers.ts'
 import { hasInjectedContainers, importWebhooks } from './webhooks.ts'
 
-interface PodGroup extends WorkloadId {
-  readonly controller?: ObjectOf<'Deployment'>
-  readonly pods: Pod[]
-}
-
-/** The kinds whose objects are read, and those that replace pods like a Deployment but are known by their pods only. */
-const CONTROLLER_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet'] as const
-const PLAIN_OWNER_KINDS = ['ReplicaSet', 'ReplicationController', 'Job']
 const DATALESS_VOLUME = /^(?:configMap|projected|downwardAPI|emptyDir|)$/
 const CLUSTER_NAME_LABEL = /(?:^|\/)cluster(?:-?name)?$/
 
@@ -141,7 +135,14 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
     const workload: Workload = {
       ...each.workload,
       pods: pods.map(pod => ({ ...pod, ...leaderFields.get(`${namespace}/${pod.name}`) })),
-      caveats: [...each.workload.caveats, ...storeCaveats, ...caveatsWhere({ proxy: hasUnseenTarget[i] })],
+      caveats: [
+        ...each.workload.caveats,
+        ...storeCaveats,
+        ...caveatsWhere({
+          'proxy': hasUnseenTarget[i],
+          'ephemeral-data': exposed.has(i) && restartsEmpty(each.workload),
+        }),
+      ],
       plugins: findPlugins(dump, each, backends),
       links: links[i],
       startLinks: [...startLinks[i], ...driverLinks[i]],
@@ -216,37 +217,6 @@ function isOnReadyNode(dump: Dump, pod: Pod): boolean {
 /** A sealed Vault neither votes nor serves, even if its probe keeps it Ready. */
 const isSealed = ({ metadata: { labels } }: Pod) => (labels['vault-sealed'] ?? labels['openbao-sealed']) === 'true'
 const isServing = (dump: Dump, pod: Pod) => hasReadyCondition(pod) && !isSealed(pod) && isOnReadyNode(dump, pod)
-
-function groupByOwner(dump: Dump, pods: readonly Pod[]): PodGroup[] {
-  const groups = new Map<string, PodGroup>()
-  for (const kind of CONTROLLER_KINDS) {
-    for (const [key, controller] of dump[kind]) {
-      const { namespace, name } = controller.metadata
-      if (!controller.metadata.deletionTimestamp)
-        groups.set(`${kind}/${key}`, { namespace, kind, name, controller, pods: [] })
-    }
-  }
-  for (const pod of pods) {
-    const owner = ownerOf(pod)
-    const key = `${owner.kind}/${owner.namespace}/${owner.name}`
-    if (!groups.has(key)) groups.set(key, { ...owner, pods: [] })
-    groups.get(key)!.pods.push(pod)
-  }
-  return [...groups.values()]
-}
-
-/** ReplicaSets are not in the dump, but a Deployment names each one after itself and the template's hash. */
-function ownerOf(pod: Pod): WorkloadId {
-  const { namespace, name, labels, ownerReferences } = pod.metadata
-  const owner = ownerReferences.find(reference => reference.controller) ?? ownerReferences.at(0)
-  if (owner === undefined) return { namespace, kind: 'Pod', name }
-  if (owner.kind === 'Node') return { namespace, kind: 'Node', name: staticPodName(pod) }
-  const suffix = `-${labels['pod-template-hash']}`
-  if (owner.kind === 'ReplicaSet' && owner.name.endsWith(suffix))
-    return { namespace, kind: 'Deployment', name: owner.name.slice(0, -suffix.length) }
-  const shadowsBuiltInKind = CONTROLLER_KINDS.some(kind => kind === owner.kind) && !owner.apiVersion.startsWith('apps/')
-  return { namespace, kind: shadowsBuiltInKind ? `${owner.kind}.${owner.apiVersion}` : owner.kind, name: owner.name }
-}
 
 function findPerPodLabels({ namespace, pods }: PodGroup): string[] {
   return [...new Set(pods.flatMap(pod => Object.keys(pod.metadata.labels)))]
