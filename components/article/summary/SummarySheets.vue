@@ -102,6 +102,10 @@ onMounted(async () => {
 .summary-content :deep(.wide) {
   column-span: all;
 }
+/* Beside a speaker's font, whose baseline differs, inline code would make its line taller. */
+.summary-content :deep(.summary-text code) {
+  line-height: 1;
+}
 /* Fits 48 characters in a column. */
 .summary-content :deep(.snippet pre) {
   font-size: clamp(6.5pt, 7.8pt * 48 / var(--longest-line), 7.8pt);
