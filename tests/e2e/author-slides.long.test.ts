@@ -81,6 +81,7 @@ async function build(out: string, headmatter: string, slides: Slides): Promise<s
   const { ok, output } = await runScript(root, ['build', '--public', `--out=${out}`])
   expect(ok, output).toBe(true)
   expect(output).not.toMatch(/^attention.*: \/[\w-]+ /m)
+  expect(output).not.toContain('setup/mermaid')
   expect(contactCount).toBe(0)
   return output
 }

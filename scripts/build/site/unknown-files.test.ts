@@ -59,3 +59,7 @@ it('names a layout, and not a slide that holds its own code', () => {
   const lines = describe({ [LAYOUT]: [slide(2)], [slide(1)]: ['/@slidev/slides'] })
   expect(lines).toEqual([expect.stringContaining(' layouts/mine.vue')])
 })
+
+it('does not blame a file that only a slide with its own code loads', () => {
+  expect(describe({ [LAYOUT]: ['/@slidev/layouts'], [slide(2)]: ['/@slidev/slides'] })).toEqual([])
+})

@@ -12,12 +12,15 @@ export function describeUnknownFiles(
   root: string,
 ): string[] {
   // What only unknown code imports is a consequence.
-  const isCause = (id: string) => !SLIDE_MODULE.test(id) && unknown.get(id)?.some(importer => !unknown.has(importer))
+  const isCause = (id: string) => unknown.get(id)?.some(importer => !unknown.has(importer))
   // A slide has a page for each of its aliases.
   const bySnapshot = new Map(pages.filter(({ snapshot }) => snapshot).map(page => [page.snapshot, page]))
   const counts = new Map<string, number>()
   for (const page of bySnapshot.values()) {
-    const causes = modulesOf(page, bundle).filter(isCause)
+    const modules = modulesOf(page, bundle)
+    // Such a slide has no snapshot anyway, whatever else it loads: Mermaid's setup files, for instance.
+    if (modules.some(id => SLIDE_MODULE.test(id) && unknown.has(id))) continue
+    const causes = modules.filter(isCause)
     for (const file of new Set(causes.map(id => fileOf(id, root)))) counts.set(file, (counts.get(file) ?? 0) + 1)
   }
   return [...counts].map(([file, count]) => {
