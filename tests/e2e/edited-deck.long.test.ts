@@ -64,6 +64,10 @@ beforeAll(async () => {
 afterAll(() => rmSync(root, { recursive: true, force: true }))
 
 it('fails “npm run outline” on a link to a deleted slide, and only advises a missing duration', async () => {
+  const guideFile = join(root, 'docs/reprise.md')
+  const guide = readFileSync(guideFile)
+  onTestFinished(() => writeFileSync(guideFile, guide))
+  appendFileSync(guideFile, '\n[Le taint](#trois-classes)\n')
   expect(await runScript(root, ['outline'])).toEqual({
     ok: false,
     output: expect.stringMatching(/^docs.reprise.md.*lien[^]*^attention\s: pages.second.md:1: .*minutes/m),
