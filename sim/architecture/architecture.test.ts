@@ -72,7 +72,7 @@ it('plays both leaders of the operator when it acts before the controllers do', 
 it.each([
   [[2, 1, 0], 'none'],
   [[1, 2, 0], 'lag'],
-] as const)('counts failoverDelay only while the API answers: slow VMs in %j lose %s', async (controlPlanes, loss) => {
+] as const)('starts failoverDelay once the API answers: in %j, databaseLoss is %s', async (controlPlanes, loss) => {
   const vmStart = 600 * SECOND
   const file = composeFile({ ...vmFailoverConditions, controlPlanes }, architectureFiles)
   const scenario = await architectureWith(file, { ...assumed, vmStart })

@@ -18,7 +18,7 @@ export function describeUnknownFiles(
   const counts = new Map<string, number>()
   for (const page of bySnapshot.values()) {
     const modules = modulesOf(page, bundle)
-    // Such a slide has no snapshot anyway, whatever else it loads: Mermaid's setup files, for instance.
+    // A slide with its own code or a Mermaid diagram never has a snapshot, so the files that it loads are no cause.
     if (modules.some(id => SLIDE_MODULE.test(id) && unknown.has(id))) continue
     const causes = modules.filter(isCause)
     for (const file of new Set(causes.map(id => fileOf(id, root)))) counts.set(file, (counts.get(file) ?? 0) + 1)
