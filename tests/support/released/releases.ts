@@ -12,6 +12,7 @@ export const RELEASES = [
   'a27f841c',
   '877e3025',
   '46c69eb8',
+  'fc631f1a',
 ]
 
 export const releasesSince = (first: string) => RELEASES.slice(RELEASES.indexOf(first))
