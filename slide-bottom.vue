@@ -54,6 +54,11 @@ const hasHeader = computed(() => needsHeader(frontmatter, chapter.value, themeLi
   top: 12px;
 }
 
+/* The footer of Slidev's guide, in `global-bottom.vue`, puts its numbers in this corner. */
+footer.bottom-0 ~ * .frame-mark:not(.frame-header + *) {
+  left: 90px;
+}
+
 .draft {
   padding: 3px 9px 4px;
   border: 1px dashed var(--link);

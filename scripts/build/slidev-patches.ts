@@ -76,6 +76,11 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
         <template v-else-if=`,
       ],
     ]),
+    // In print, Slidev gives a global layer the `$nav` of each page, but the `$page` of the first.
+    ...replaceEach('printed-page', /@slidev\/client\/internals\/PrintSlideClick\.vue$/, [
+      [/(?<=import \{ )(?=injectionSlideElement)/, 'injectionCurrentPage, '],
+      [/(?=provideLocal\(injectionSlideElement)/, 'provideLocal(injectionCurrentPage, nav.currentSlideNo);'],
+    ]),
     // Slidev always moves to the adjacent slide. The deck passes over those that are skipped.
     ...replaceEach('skip-slides', /@slidev\/client\/composables\/useNav\.ts$/, [
       [/^/, `import { adjacentSlideNo } from '/components/speaker/slide-order.ts';`],
@@ -102,7 +107,7 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       ['(injectionSlideZoom, zoom)', `(injectionSlideZoom, computed(() => zoom.value * fitOf(${MARGINS})))`],
       [/(?='user-select':)/, `...marginVariables(${MARGINS}),`],
     ]),
-    // For `SLIDE_CONTENT_SELECTOR`.
+    // For `SLIDE_CONTENT_SELECTOR`. Without `loading-at-once`, it would match the footer while a slide loads.
     replaceCode(
       'slide-start',
       /@slidev\/client\/internals\/SlideWrapper\.vue$/,

@@ -188,6 +188,27 @@ it('shows in a snapshot the markup of every layer and layout, where the scripts 
   }
 })
 
+it('numbers the slides with Slidev’s footer in a snapshot, on screen and in print', async () => {
+  const numbers = '{{ $nav.currentPage }} / {{ $nav.total }} / {{ $page }}'
+  const footer = `<footer v-if="$nav.currentLayout !== 'cover'" class="numbers absolute bottom-0 p-2">${numbers}</footer>`
+  write(root, { 'global-bottom.vue': `<template>${footer}</template>` })
+  await build('with-footer', '', { second: { body: 'Un.', header: 'layout: chapter' }, third: { body: 'Deux.' } })
+  const numbered = await startDeck(join(root, 'with-footer'), '/', root)
+  onTestFinished(numbered.close)
+  const page = await (await numbered.open()).context.newPage()
+  const footersIn = (container: string) => page.locator(`${container} .numbers:visible`).allTextContents()
+  const sendScripts = await openWithout(page, `${numbered.url}third/?replay`)
+  await expect.poll(() => footersIn('#prerendered')).toEqual(['3 / 3 / 3'])
+  sendScripts()
+  await page.locator('#prerendered').waitFor({ state: 'detached' })
+  expect(await footersIn('#app')).toEqual(['3 / 3 / 3'])
+  const numbersBox = (await page.locator('#app .numbers').boundingBox())!
+  const labelBox = (await page.locator('.slidev-page-active .frame-mark').boundingBox())!
+  expect(labelBox.x).toBeGreaterThan(numbersBox.x + numbersBox.width)
+  await page.goto(`${numbered.url}print?print=true`)
+  await expect.poll(() => footersIn('.print-slide-container')).toEqual(['2 / 3 / 2', '3 / 3 / 3'])
+})
+
 it('runs no slide under the layer of an addon, and names it', async () => {
   write(root, { 'addon/package.json': '{}', 'addon/global-bottom.vue': LIVE })
   const output = await build('with-addon', 'addons: ["@/addon"]', { plain: { body: 'Un texte.' } })

@@ -1,10 +1,10 @@
 import { globSync } from 'node:fs'
 import { normalizePath } from 'vite'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { createDeck, type Files } from '../../../tests/support/deck-files.ts'
 import { ROOT } from '../deck.ts'
 import { COMPONENTS, isKnownCode } from './known-code.ts'
-import { checksumOf } from './stock-files.ts'
+import { checksumOf, STOCK_CHECKSUMS } from './stock-files.ts'
 
 const SLIDE = 'pages/a.md__slidev_2.md'
 const SLIDEV_SEARCH = 'node_modules/.slidev/virtual/import-glob.1.ts'
@@ -113,6 +113,25 @@ it.each([
 ])('replacing %j with %j keeps a component’s checksum: %s', (before, after, expected) => {
   const [stock, changed] = [STOCK, STOCK.replace(before, () => after)].map(text => checksumOf('a.vue', text, []))
   expect(changed === stock).toBe(expected)
+})
+
+// `STOCK` stands for the deck's file, which a speaker may have changed.
+it.each([
+  ['layouts/default', 'layouts/default.vue'],
+  ['layouts/default', 'layouts/copy.vue'],
+  ['slide-top', 'slide-top.vue'],
+  ['global-top', 'global-top.vue'],
+])('knows the code of the stock %s in %s by its recorded checksum', (name, file) => {
+  const isKnownWith = (source: string) => isKnown(file, { files: { [file]: source } })
+  expect(isKnownWith(STOCK)).toBe(false)
+  const recorded = STOCK_CHECKSUMS[name]
+  onTestFinished(() => {
+    STOCK_CHECKSUMS[name] = recorded
+  })
+  // Written out, since another way to compute it would outdate the whole table.
+  STOCK_CHECKSUMS[name] = '11cd9d470d38'
+  expect(isKnownWith(STOCK)).toBe(true)
+  expect(isKnownWith(STOCK.replace('g(a)', 'h(a)'))).toBe(false)
 })
 
 it('lists only components that exist', () => {

@@ -21,6 +21,8 @@ const ACTIVE_ATTRIBUTE = /^(?::|\.|v-bind:)?(?:on|is$|inner|outer)|\[/i
 /** Strings, an object's keys, and the values that are the same in every window. */
 const VALUE =
   /'[^'\\]*'|"[^"\\]*"|(?<=[{,]\s*)\w+(?=\s*:)|\b(?:true|false)\b|\$(?:clicks|page|frontmatter|slidev\.configs)(?:\.\w+)*/g
+/** What a footer reads of Slidev's navigation. The rest, such as `isPresenter`, depends on the window. */
+const SLIDE_POSITION = /\$(?:slidev\.)?nav\.(?:currentPage|currentSlideNo|currentLayout|total)\b/g
 /** Without parentheses, backticks or a lone `=`, an expression calls and assigns nothing. */
 const NUMBER_OR_OPERATOR = /[=!]==?|[<>]=?|[\d\s.,:?!&|+*[\]{}-]/g
 
@@ -76,4 +78,5 @@ function isPlainAttribute(attribute: Attribute, imageNames: readonly string[]): 
 
 /** Vue would decode an entity, which could then end a string. */
 const isData = ({ source }: { source: string }): boolean =>
-  !/&[#\w]+;/.test(source) && source.replaceAll(VALUE, ' ').replaceAll(NUMBER_OR_OPERATOR, '') === ''
+  !/&[#\w]+;/.test(source) &&
+  source.replaceAll(VALUE, ' ').replaceAll(SLIDE_POSITION, ' ').replaceAll(NUMBER_OR_OPERATOR, '') === ''
