@@ -8,6 +8,7 @@ import { isRunning, vmOfNode } from '../worlds/platform/reachability.ts'
 import type { PlatformState } from '../worlds/platform/state.ts'
 import { platform } from '../worlds/platform/world.ts'
 import type { Cause } from './causes.ts'
+import { isNodeHealthSettled, stopHeartbeats } from './heartbeats.ts'
 import { describeInfrastructure } from './infrastructure.ts'
 import { siteOfNode } from './sites.ts'
 import type { Setup } from './types.ts'
@@ -131,7 +132,10 @@ export function startSimulation(
   return { engine, site, workloadIndexes: cluster.workloads.map((_, i) => positions.get(models[i])!) }
 }
 
-/** Loses the site and runs, with no human action, until nothing more can change. */
+/**
+ * Loses the site and runs, with no human action, until nothing more can change.
+ * @param onSample may draw the age of each Lease, so the nodes then keep their heartbeats to the end
+ */
 export function simulateLoss(simulation: SiteLossSimulation, onSample?: () => void): ServingPodStats[] {
   const { state, kernel } = simulation.engine
   const servingBefore = countServing(simulation)
@@ -144,13 +148,19 @@ export function simulateLoss(simulation: SiteLossSimulation, onSample?: () => vo
     settledSeconds: 0,
   }))
   onSample?.()
+  let settledSamples = 0
   runUntilSettled(simulation, counts => {
     for (const [i, stats] of podStats.entries()) {
       if (stats.servingAtEnd === 0) stats.outageSeconds += SAMPLE_PERIOD / SECOND
       if (stats.servingAtEnd !== counts[i]) stats.settledSeconds = (kernel.now - LOSS_AT) / SECOND
       stats.servingAtEnd = counts[i]
     }
-    onSample?.()
+    if (onSample) return onSample()
+    // A VM that fails over has begun to start by the end of the quiet period.
+    const isSettled = kernel.now >= LOSS_AT + QUIET_PERIOD && isNodeHealthSettled(state)
+    settledSamples = isSettled ? settledSamples + 1 : 0
+    // Between two samples, the node monitor has reacted to the last change.
+    if (settledSamples === 2) stopHeartbeats(kernel)
   })
   return podStats
 }
@@ -174,6 +184,13 @@ export function simulateFencing(simulation: SiteLossSimulation): number[] {
   for (const vm of state.vms) if (!isRunning(vm)) platform.act(state, kernel, { type: 'out-of-service', node: vm.name })
   runUntilSettled(simulation)
   return countServing(simulation)
+}
+
+/** The time from the loss until these nodes all ran again; undefined unless the hypervisor has restarted them. */
+export function restartSecondsOf({ vms }: PlatformState, nodes: readonly string[]): number | undefined {
+  const restarted = vms.filter(vm => nodes.includes(vm.name) && isRunning(vm) && vm.phaseStartedAt > LOSS_AT)
+  if (restarted.length === 0 || restarted.length < new Set(nodes).size) return undefined
+  return Math.ceil((Math.max(...restarted.map(vm => vm.phaseStartedAt)) - LOSS_AT) / SECOND)
 }
 
 /** In the order of the cluster's workloads. */
