@@ -14,6 +14,7 @@ import { checkLeaderService } from './leader-service.ts'
 import { listNotes, listUnseen } from './notes.ts'
 import { followLinks } from './propagation.ts'
 import { searchOrders } from './search.ts'
+import { restartSecondsOf } from './site-loss.ts'
 import { countUnplacedNodes, indexSites, listSites, listSiteSetups, nodeNamesOn } from './sites.ts'
 import { listFindings, sortZones } from './summary.ts'
 import { checkTiebreakers } from './tiebreakers.ts'
@@ -84,6 +85,7 @@ function assessLoss(setup: Setup, site: string, onProgress?: (share: number) => 
   const contextOf = (all: readonly AssessedWorkload[]): ApplicationContext => ({
     all,
     site,
+    restartSecondsOf: nodes => restartSecondsOf(state, nodes),
     isVouchedFor: member => isSystemVouchedFor(setup, member),
     siteOfPod: pod => siteByNode.get(pod.node)!,
     controlPlaneObstacle: api === 'down' ? 'api' : controlPlane.cause === 'controllers' ? 'controllers' : undefined,

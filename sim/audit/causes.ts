@@ -143,9 +143,15 @@ const CAUSE_TEXTS = {
     remedy: 'Répartissez au moins deux pods entre les sites.',
     slide: 'topologie',
   },
+  'lone-database': {
+    title: 'Un seul pod porte les données',
+    remedy: 'Pour abréger la coupure, répliquez ces données sur un autre site, par l’application ou son opérateur.',
+    slide: 'trois-classes',
+  },
   'dependency': { title: 'Une application dont elle dépend est touchée' },
   'tiebreaker': { title: 'Des membres qui ne font que voter sont perdus' },
   'election': { title: 'Un autre membre prend le relais' },
+  'primary-restart': { title: 'Le primaire redémarre avec sa VM' },
   'not-modelled': { title: 'Le simulateur ne peut pas conclure' },
   'none': { title: 'Aucun arrêt trouvé' },
 } satisfies Record<string, CauseText>

@@ -29,6 +29,7 @@ export function listUnseen({ cluster }: Setup, openClasses: readonly string[]): 
     hasServices ? `les dépendances écrites dans ${hiddenSources}` : 'les dépendances entre applications',
     hasUnroutedIngress && 'ce que publie chaque ingress',
     workloads.some(productOf) && 'les réglages de réplication absents de l’export',
+    'les données d’un emptyDir (elles ne reviennent pas avec le pod)',
     'les services hors du cluster',
     'le réseau',
     'la charge',

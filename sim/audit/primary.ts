@@ -1,5 +1,7 @@
 /** Judges the primary of a known product: whether it is lost, and whether what promotes a replica is still there. */
 import { spanTextOfSeconds } from '../kernel/durations.ts'
+import { SECOND } from '../kernel/time.ts'
+import { DEFAULT_STARTUP_DURATION } from '../worlds/platform/description.ts'
 import { caveatsWhere, type Caveat } from './caveats.ts'
 import type { Product } from './products.ts'
 import { failoverDelayOf, findSettingDoubt } from './setting-doubts.ts'
@@ -10,11 +12,14 @@ import { copiesOf, operatorsOf, sum, type ApplicationContext, type AssessedWorkl
 
 type Members = readonly AssessedWorkload[]
 
+export const mayLosePrimary = (members: Members, context: ApplicationContext) =>
+  listLostPrimaries(members, context).length > 0
+
 /** If no label shows the primary, it may be any copy. */
-export function mayLosePrimary(members: Members, { site, siteOfPod }: ApplicationContext): boolean {
+function listLostPrimaries(members: Members, { site, siteOfPod }: ApplicationContext) {
   const pods = copiesOf(members).flatMap(({ workload }) => workload.pods)
   const primaries = pods.filter(pod => pod.isPrimary)
-  return (primaries.length > 0 ? primaries : pods).some(pod => siteOfPod(pod) === site)
+  return (primaries.length > 0 ? primaries : pods).filter(pod => siteOfPod(pod) === site)
 }
 
 export const checkSettings = (product: Product, members: Members, context: ApplicationContext) =>
@@ -63,6 +68,7 @@ export function checkPrimary(product: Product, members: Members, context: Applic
     outageSeconds,
     summary: outageSeconds > 0 ? `bascule après ${spanTextOfSeconds(outageSeconds)}` : 'bascule du primaire',
     reason: `Un réplica prend le relais${delay}. Si la réplication est asynchrone, les dernières écritures sont perdues.`,
+    ...describeRestart(members, context),
     caveats: [
       ...caveatsWhere({
         'owner': promotedBy === 'operator' && operators.length === 0,
@@ -72,6 +78,21 @@ export function checkPrimary(product: Product, members: Members, context: Applic
       ...(awaited?.caveats ?? []),
     ],
   }
+}
+
+/** What happens instead of a promotion if `failoverDelay` outlasts the restart of the primary's VM. */
+function describeRestart(members: Members, context: ApplicationContext) {
+  const vmSeconds = context.restartSecondsOf(listLostPrimaries(members, context).map(pod => pod.node))
+  if (vmSeconds === undefined || members.some(({ report }) => report.lostVolumes > 0)) return undefined
+  const outageSeconds = vmSeconds + DEFAULT_STARTUP_DURATION / SECOND
+  if (outageSeconds > failoverDelayOf(members)) return undefined
+  const outage = spanTextOfSeconds(outageSeconds)
+  return {
+    cause: 'primary-restart',
+    outageSeconds,
+    summary: `redémarre après ${outage}`,
+    reason: `Le primaire redémarre après environ ${outage}, sans perte, si sa VM revient avec son volume avant la fin de failoverDelay.`,
+  } as const
 }
 
 /** The plugins that are left without a pod, with the time until each returns, and the doubts on them. */

@@ -142,10 +142,13 @@ it.each([
   expect(lineOf([...store([running('vmstorage')]), ...clients.flatMap(client)]).outcome).toBe(outcome)
 })
 
-it.each(['weaviate', 'acme RAFT_JOIN=db', `kafka ${ROLES}`])('%s may hold data without a claim', line => {
-  const spec = { containers: [running(line)], volumes: [{ emptyDir: {} }] }
-  expect(lineOf(createWorkload('StatefulSet', 'db', [...'abc'], spec)).outcome).toBe('conditional')
-})
+it.each(['weaviate', 'postgresql-16', 'acme RAFT_JOIN=db', `kafka ${ROLES}`])(
+  '%s may hold data without a claim',
+  line => {
+    const spec = { containers: [running(line)], volumes: [{ emptyDir: {} }] }
+    expect(lineOf(createWorkload('StatefulSet', 'db', [...'abc'], spec)).outcome).toBe('conditional')
+  },
+)
 
 it.each([
   ['postgres', [{ emptyDir: {} }], 'a', 'conditional'],
@@ -360,6 +363,10 @@ describe('with folders of the nodes', () => {
     const objects = [...workload('Deployment', ['/data/\u001B[2Jlogs']), ...client('web')]
     expect(lineOf(objects, 'client0').outcome).toBe('conditional')
     expect(lineOf(objects).summary).toContain('/data/\uFFFD[2Jlogs')
+  })
+
+  it.each(['/opt/docker/app/data', '/opt/containers/db'])('does not take %s for the folder of a node agent', path => {
+    expect(lineOf(workload('DaemonSet', [path])).outcome).toBe('conditional')
   })
 
   it.each([

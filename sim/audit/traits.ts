@@ -157,20 +157,13 @@ export const mayHoldData = ({ pods, traits, caveats }: Workload) =>
   matches(
     [
       ...DATA_STORES,
+      { $image: names.VENDOR_DATABASE },
       ...QUORUM_PROGRAMS,
       { $replication: /shards|drives/ },
       { $replication: /peers/, $volume: /emptyDir/ },
     ],
     traits,
   )
-
-/** A store whose only pod writes to an `emptyDir` or to its container. A cache is expected to restart empty. */
-export function restartsEmpty({ desired, pods, traits, caveats }: Workload): boolean {
-  const [mainImage] = traits.$image.split('\n')
-  const isStore = names.DATA_STORE.test(mainImage) && !['redis', 'valkey'].includes(mainImage)
-  const hasDisk = pods.some(pod => pod.volumes.length > 0) || caveats.includes('local-disk')
-  return isStore && desired === 1 && !hasDisk && !caveats.includes('no-volume')
-}
 
 /** Its program, its settings or a claim for each pod suggest that its pods vote or copy each other. */
 export const hasSignOfMajority = ({ kind, pods, traits, proof }: Workload) =>

@@ -5,6 +5,7 @@
 import { spanTextOfSeconds } from '../kernel/durations.ts'
 import type { Cause } from './causes.ts'
 import { CAVEATS, caveatsWhere, type Caveat } from './caveats.ts'
+import { isLoneDatabase } from './databases.ts'
 import type { SimulationResult } from './diagnosis.ts'
 import type { Product } from './products.ts'
 import { compareWorstFirst } from './site-loss.ts'
@@ -59,6 +60,8 @@ export interface ApplicationContext {
   readonly site: string
   /** Why nothing can act through the API, if that is so. */
   readonly controlPlaneObstacle?: 'api' | 'controllers'
+  /** How long these lost nodes take to run again elsewhere. Undefined if they do not fail over. */
+  readonly restartSecondsOf: (nodes: readonly string[]) => number | undefined
   /** Whether the user said that the storage system of this member survives. */
   readonly isVouchedFor: (member: Workload) => boolean
   /** Every workload of the cluster, among which operators are looked for. */
@@ -277,7 +280,8 @@ function judge(
       text,
     }
   }
-  const outageCause = result.waitsForStorage ? 'storage-down' : 'one-site'
+  const placementCause = isLoneDatabase(workload) ? 'lone-database' : 'one-site'
+  const outageCause = result.waitsForStorage ? 'storage-down' : placementCause
   const cause: Cause = outageSeconds > 0 ? outageCause : 'none'
   return { outcome: outcomeOfSurvivor(outageSeconds, caveats), cause, text: describeResult(result, cause, true) }
 }

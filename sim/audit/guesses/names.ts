@@ -1,5 +1,5 @@
 /** What the name of a workload, an image, a label, a class or a driver suggests. */
-import { guess } from './guess.ts'
+import { anyOf, guess } from './guess.ts'
 
 /** A program that others keep their data in. */
 export const DATA_STORE = guess(
@@ -9,6 +9,43 @@ export const DATA_STORE = guess(
     spares: ['postgres-exporter'],
   },
 )
+
+const DATABASE_NAME = anyOf(
+  ...['postgres(?:ql)?', 'postgis', 'pgvector', 'pgvecto-rs', 'pgautoupgrade', 'paradedb', 'citus', 'spilo'],
+  ...['mysql', 'mariadb', 'percona', 'mssql', 'azure-sql-edge', 'oracle', 'db2', 'firebird'],
+  ...['cockroach(?:db)?', 'yugabyte', 'timescaledb', 'clickhouse', 'influxdb', 'questdb'],
+  ...['mongo(?:db)?', 'couchdb', 'couchbase', 'cassandra', 'scylla(?:db)?', 'rethinkdb', 'surrealdb'],
+  ...['neo4j', 'arangodb', 'elasticsearch', 'opensearch', 'solr', 'meilisearch', 'typesense', 'qdrant'],
+  ...['etcd', 'zookeeper', 'kafka', 'rabbitmq', 'minio', 'redis', 'valkey'],
+)
+const VENDOR = anyOf('bitnami', 'cp', 'crunchy', 'edb', 'supabase', 'vchord', 'percona(?:-server|-distribution)?')
+const EDITION = anyOf(
+  ...['server', 'community', 'enterprise', 'advanced', 'extended', 'free', 'xe', 'oss', 'atlas-local'],
+  ...['ha', 'galera', 'xtradb-cluster', 'gis', 'postgis', 'pgvector', 'stack', 'management', 'fips'],
+)
+const SYSTEM = anyOf('linux', 'alpine', 'fedora', '(?:rhel|centos|ubi|el)\\d*', 'c\\d+s')
+const VERSION = '[\\d.]+'
+
+/** The image of a database or of a message broker, with what vendors add to its name. Their tools add other words. */
+export const VENDOR_DATABASE = guess(
+  new RegExp(`^(?:${VENDOR}-)?${DATABASE_NAME}(?:${VERSION})?(?:[-_]${anyOf(VERSION, EDITION, SYSTEM)})*$`, 'm'),
+  {
+    matches: ['postgresql-16', 'mysql-80-c9s', 'percona-server-mongodb', 'mongodb-community-server', 'timescaledb-ha'],
+    spares: ['postgres-operator', 'postgrest', 'mysql-router', 'mssql-tools', 'mongo-express', 'kafka-ui'],
+  },
+)
+
+/** An image that is named after its edition: only the folder before it names the program. */
+export const GENERIC_IMAGE = guess(/^(?:server|free|express|enterprise)$/, {
+  matches: ['server', 'free'],
+  spares: ['metrics-server'],
+})
+
+/** A store that usually holds nothing that cannot be computed again. */
+export const CACHE_IMAGE = guess(/^(?!.*-db$).*(?:redis|valkey)/, {
+  matches: ['redis', 'redis-7', 'valkey'],
+  spares: ['postgres', 'redis-db'],
+})
 
 /** A container that only serves the one beside it. */
 export const SIDECAR_NAME = guess(/exporter|metrics|proxy|agent|sidecar|sentinel|backup|reload|fluent|busybox/, {

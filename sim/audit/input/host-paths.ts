@@ -26,7 +26,8 @@ const SYSTEM_FOLDER = within(
 
 const AGENT_FOLDER = within(
   ...RUNNING_SYSTEM,
-  '/(?:etc|opt|var/lib)/(?:kubelet|cni|docker|containerd|containers)',
+  '/(?:etc|var/lib)/(?:kubelet|cni|docker|containerd|containers)',
+  '/opt/cni',
   '/var/log/(?:pods|containers|journal)',
   '/lib/modules',
 )

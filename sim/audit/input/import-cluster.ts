@@ -4,6 +4,7 @@
  */
 import type { WorkloadDescription } from '../../worlds/platform/description.ts'
 import { caveatsWhere } from '../caveats.ts'
+import { restartsEmpty } from '../databases.ts'
 import { INSTANCE, type Traits } from '../products.ts'
 import {
   findApiUse,
@@ -14,7 +15,6 @@ import {
   NODE_HELPERS,
   productOf,
   QUORUM_PROGRAMS,
-  restartsEmpty,
   roleOf,
 } from '../traits.ts'
 import type { Cluster, ClusterNode, Workload } from '../types.ts'
@@ -139,8 +139,8 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
         ...each.workload.caveats,
         ...storeCaveats,
         ...caveatsWhere({
-          'proxy': hasUnseenTarget[i],
           'ephemeral-data': exposed.has(i) && restartsEmpty(each.workload),
+          'proxy': hasUnseenTarget[i],
         }),
       ],
       plugins: findPlugins(dump, each, backends),

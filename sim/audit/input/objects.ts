@@ -4,6 +4,7 @@ import { object, optional } from 'valibot'
 import { QUANTITY_PATTERN } from '../../worlds/platform/kubernetes/quantity.ts'
 import type { ReplicationSetting } from '../types.ts'
 import { isSystemPath } from './host-paths.ts'
+import { imageNameOf } from './image-name.ts'
 
 /** Replaces control and bidirectional characters, which could rewrite a terminal's output. */
 export const toPlainText = (text: string) => text.replace(/[\p{Cc}\p{Cf}]/gu, '\uFFFD')
@@ -64,11 +65,7 @@ const variables = v.pipe(
   ),
   v.array(object({ name: text, value: optional(text, '') })),
 )
-/** An image's last path segment, with its tag, but without its registry or digest. */
-const imageName = v.pipe(
-  v.string(),
-  v.transform(image => image.slice(image.lastIndexOf('/') + 1).split('@')[0]),
-)
+const imageName = v.pipe(v.string(), v.transform(imageNameOf))
 const containers = list(
   object({
     name: optional(text, ''),
