@@ -7,7 +7,7 @@ import { BY_CHANCE, outageOf, wakingChancesText, whoGetsUp, type Cell, type Outc
 
 export const SHEET_FAILURES = ['lostA', 'linkCut', 'isolatedA'] as const
 export const SHEET_HEADINGS = ['A s’éteint', 'Le lien A–B est\u00A0coupé', 'A tourne, coupé\u00A0de\u00A0tout']
-const NO_OUTAGE = 'sans arrêt'
+const NO_OUTAGE = 'aucun arrêt'
 const BRIEF_OUTAGE = 'arrêt bref'
 /** The slide leaves these out: a few seconds without the API may cost the customers nothing. */
 export const MINOR_NOTES = [NO_OUTAGE, BRIEF_OUTAGE]
@@ -50,7 +50,7 @@ export function sheetCell(outcome: Outcome): Cell {
 }
 
 /** To the nearest minute, on the sheet and on the slide alike. */
-function outageText(outage: number): string {
+export function outageText(outage: number): string {
   if (outage === 0) return NO_OUTAGE
   const minutes = Math.round(outage / MINUTE)
   return minutes === 0 ? BRIEF_OUTAGE : `${durationText(minutes * MINUTE)} d’arrêt`
