@@ -1,22 +1,53 @@
 # PostgreSQL sur deux sites, avec bascule des VM : le primaire redémarre en face, avec son disque.
+# Perdre son site arrête les ventes trois minutes environ, sans perte si sa VM revient à temps.
 #
-# Il faut : CloudNativePG 1.31, le label topology.kubernetes.io/zone sur chaque nœud, et un
-#   stockage étiré dont le témoin est dans un troisième lieu. Sinon, perdre son site arrête tout.
-# À adapter : failoverDelay, storageClass et size. Suivez les étapes 1 à 4, puis passez à boutique.yaml.
+# Il faut : CloudNativePG 1.31 et son plugin cnpg pour kubectl,
+#   le label topology.kubernetes.io/zone sur chaque nœud,
+#   un stockage étiré, avec son témoin dans un troisième lieu. Sinon, perdre le site du témoin
+#   arrête tout.
 #
-# Deux risques :
-# - Perdre le site du primaire arrête les ventes trois minutes environ, sans perte. Mais si sa VM
-#   tarde plus que failoverDelay, le réplica, asynchrone, est promu sans les derniers achats.
-# - Coupé du réseau, mais pas de son stockage, le primaire écrit seul pendant une minute.
-#   Promouvoir le réplica perd ces achats.
+# Une règle : le primaire vit du côté qui a la majorité d’etcd. Nous l’appelons A.
+#
+# Ce que vous risquez :
+# - La copie est asynchrone : promouvoir un réplica après une panne perd tout ce qu’il n’a pas reçu.
+#   S’il était arrêté, ce sont tous les achats confirmés depuis son arrêt, sans limite de durée.
+# - Si la VM du primaire tarde, l’opérateur promeut le réplica après failoverDelay, plus 65 s.
+#   Si l’API tombe avec A, ce délai ne commence qu’au retour de l’API.
+# - Coupé du réseau, mais pas de son stockage, le primaire écrit seul pendant au moins une minute.
+#   Promouvoir le réplica perd aussi ces achats.
+#
+# Limites :
+# - Tant qu’un pod de la base est Pending, l’opérateur ne recrée pas celui du primaire.
+#   Si ce dernier manque, supprimez le pod Pending, sans toucher à son volume.
+# - Ce fichier ne règle aucune sauvegarde. Le plugin de sauvegarde Barman Cloud n’a qu’un pod :
+#   s’il tombe avec le primaire, la bascule attend sept minutes ou plus.
+# - Un réplica qui a manqué plus de 10 Go de WAL est à remplacer, même s’il paraît Ready.
+#   Cela efface son volume. Appliquez cette procédure à ce réplica seul, jamais au primaire :
+#   https://cloudnative-pg.io/docs/1.31/storage/#re-creating-storage
+#
+# Essayé sans hyperviseur, stockage étiré, vrais kubelets, outil GitOps ni plugin de sauvegarde.
+# Résultats et versions : tests/compare/cut-link/README.md, dans les sources de la conférence.
+#
+# Suivez les étapes 1 à 6, puis passez à boutique.yaml. Dans les commandes sur la base, remplacez
+# « base » par le nom de votre objet Cluster, et ajoutez -n suivi de son namespace.
 
-# 1. Mettez les control planes, les workers et les volumes sur le stockage étiré : il garde chaque
-# écriture sur les deux sites, et arrête un site coupé de tout. Son site préféré est A, celui qui a
-# la majorité d’etcd. Les règles de placement des VM disent « should », jamais « must ».
-# Une VM relancée en face doit garder son adresse.
+# ÉTAPE 1. Préparer les VM et le stockage
+#
+# Le stockage étiré garde chaque écriture sur les deux sites, et arrête un site coupé de tout.
+# - Si votre base existe déjà, sauvegardez-la d’abord.
+# - Mettez sur ce stockage les control planes, les workers et les volumes.
+# - Faites de A son site préféré.
+# - Attachez les VM à leur site par des règles de placement « should », jamais « must ».
+# - Vérifiez qu’une VM relancée en face garde son adresse.
 
-# 2. Mettez un opérateur sur A et un sur B, sinon la bascule peut attendre sept minutes.
-# Refaites-le après chaque mise à jour de l’opérateur. Avec Helm, il s’appelle cnpg-cloudnative-pg.
+# ÉTAPE 2. Mettre un pod de l’opérateur sur A, et un sur B
+#
+# Avec un seul pod, la bascule peut attendre sept minutes.
+# - Si l’opérateur vient de Helm, mettez dans ses valeurs replicaCount: 2 et le bloc
+#   topologySpreadConstraints ci-dessous.
+# - S’il est géré par Argo CD ou Flux, faites le changement dans Git, sinon ils l’annulent.
+# - Sinon, lancez cette commande, et relancez-la après chaque mise à jour de l’opérateur.
+#
 #   kubectl -n cnpg-system patch deployment cnpg-controller-manager -p '
 #     spec:
 #       replicas: 2
@@ -29,13 +60,17 @@
 #               nodeTaintsPolicy: Honor
 #               labelSelector: { matchLabels: { app.kubernetes.io/name: cloudnative-pg } }
 #               matchLabelKeys: [pod-template-hash]'
+#
+# Vérifiez ensuite que chacun de ces deux sites a un pod de l’opérateur :
+#
+#   kubectl get pods -n cnpg-system -o wide
 
-# 3. Si votre base est neuve, appliquez ce fichier. Sinon, surtout pas : réduire instances efface
-# un réplica. Sauvegardez-la et faites l’étape 4. Puis, à une heure creuse, car le primaire
-# redémarre, et dans l’ordre :
-# - passez en asynchrone : retirez synchronous, minSyncReplicas, maxSyncReplicas et primaryUpdateMethod,
-#   sinon la base attend le site perdu, ou son primaire change de site ;
-# - reportez seulement failoverDelay, primaryLease, max_slot_wal_keep_size et smartShutdownTimeout.
+# ÉTAPE 3. Pour une base neuve seulement : la créer
+#
+# Si votre base existe déjà, N’APPLIQUEZ PAS ce fichier : passez à l’étape 4.
+# - Adaptez failoverDelay, storageClass et size.
+# - Appliquez ce fichier, avec kubectl apply -f.
+# - Passez à l’étape 5.
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata:
@@ -62,12 +97,117 @@ spec:
     storageClass: etiree
     size: 20Gi
 
-# 4. Le primaire vit du côté qui a la majorité d’etcd : suivez l’étape 3 de base-deux-sites.yaml.
+# ÉTAPE 4. Pour une base existante seulement : l’amener à l’état ci-dessous
 #
-# Limites :
-# - L’opérateur ne promeut le réplica qu’après failoverDelay, puis 65 s si le primaire a disparu.
-# - Aucune sauvegarde ici. Le plugin Barman Cloud n’a qu’un pod : s’il tombe avec le primaire,
-#   la bascule attend sept minutes ou plus.
+# - Sauvegardez d’abord la base.
+# - Choisissez une heure creuse : le primaire peut redémarrer plusieurs fois, ce qui arrête les ventes.
+# - Ne recopiez ni storage ni instances : réduire instances efface un réplica et son volume.
 #
-# Essayé sur trois zones, sans hyperviseur, vrais kubelets ni plugin de sauvegarde.
-# Résultats et versions : tests/compare/cut-link/README.md, dans les sources de la conférence.
+# Faites chaque changement là où la base est définie : manifeste, valeurs Helm ou Git.
+# Les champs sont sous « spec », ou sous « cluster » dans les valeurs du chart officiel.
+# Un point marque un niveau de YAML, et « (absent) » un champ à retirer.
+# Avec Helm, n’utilisez pas --reuse-values, qui garderait les champs retirés.
+#
+# Traitez les groupes dans l’ordre, chacun en une seule modification. Après chacun, attendez que
+# la commande de l’étape 6 montre ses valeurs, et « Cluster in healthy state ».
+#
+# a. Le primaire est du bon côté, celui de la majorité d’etcd, avant que la copie devienne asynchrone.
+#    Regardez sur quel nœud est chaque instance :
+#
+#   kubectl cnpg status base
+#
+#    Si le primaire est du bon côté, passez au groupe b.
+#    Faites de même si ce côté n’a aucune instance : le groupe e en ajoutera une.
+#    Sinon, promouvez un réplica « streaming » de ce côté, en remplaçant INSTANCE par son nom :
+#
+#   kubectl cnpg promote base INSTANCE
+#
+# b. La copie est asynchrone, et une mise à jour ne promeut pas un réplica. Sans cela, les écritures
+#    attendraient le site perdu, ou le primaire changerait de site.
+#    Prévoyez aussi 10 Go libres par volume, pour le WAL gardé quand un réplica est absent.
+#      postgresql.synchronous: (absent)
+#      minSyncReplicas: 0
+#      maxSyncReplicas: 0
+#      primaryUpdateMethod: restart
+#      postgresql.parameters.max_slot_wal_keep_size: 10GB
+#
+# c. Le primaire survit à la perte de l’autre site, et sa VM a le temps de redémarrer.
+#    Posez ces champs ensemble : avec primaryLease seul, son redémarrage peut durer 3 minutes.
+#    Ce failoverDelay convient à une VM qui démarre en 2 minutes : chronométrez la vôtre.
+#      smartShutdownTimeout: 0
+#      primaryLease.renewDeadlineSeconds: 60
+#      primaryLease.leaseDurationSeconds: 65
+#      failoverDelay: 180
+#
+#    Le chart officiel (cluster 0.8.1) ignore ces champs, sans le dire. Avec lui, posez-les par
+#    cette commande, que helm upgrade ne défait pas, ou par un patch Kustomize dans Git.
+#
+#   kubectl patch cluster.postgresql.cnpg.io base --type merge -p '
+#     spec:
+#       smartShutdownTimeout: 0
+#       primaryLease: { renewDeadlineSeconds: 60, leaseDurationSeconds: 65 }
+#       failoverDelay: 180'
+#
+# d. Les instances se répartissent entre les sites.
+#      affinity.topologyKey: topology.kubernetes.io/zone
+#      affinity.podAntiAffinityType: preferred
+#
+# e. Chaque site a au moins une instance. Cette commande donne le nœud de chacune :
+#
+#   kubectl cnpg status base
+#
+#    Si un site n’en a aucune, augmentez instances de 1, puis vérifiez que la nouvelle y est.
+#    Il lui faut, sur ce site, un worker qui l’accepte et de la place pour son volume.
+
+# ÉTAPE 5. Mettre le primaire du côté qui a la majorité d’etcd
+#
+# Faites-le maintenant, puis après chaque bascule, redémarrage, cordon, drain ou reprise.
+#
+# a. Si le lien entre A et B est coupé, réparez-le d’abord. Après un drain, PAS D’UNCORDON PENDANT
+#    LA COUPURE : le réplica arrêté serait promu, et vous perdriez tous les achats depuis le drain.
+# b. Après un cordon ou un drain, faites ensuite l’uncordon. Sinon, l’opérateur défait la promotion.
+# c. Regardez sur quel nœud est le primaire. S’il est du bon côté, passez à l’étape 6.
+#
+#   kubectl cnpg status base
+#
+# d. Attendez que cette commande dise « streaming » pour un réplica du bon côté.
+# e. Promouvez-le, en remplaçant INSTANCE par son nom. Les ventes s’arrêtent une dizaine de secondes.
+#
+#   kubectl cnpg promote base INSTANCE
+
+# ÉTAPE 6. Vérifier les réglages
+#
+# Cette commande ne modifie rien. Elle lit la base en service, et révèle donc un champ qu’un chart
+# ou un outil GitOps a ignoré. Relancez-la après chaque mise à jour.
+# Elle ne dit pas où est le primaire : c’est le rôle de l’étape 5.
+#
+#   kubectl get cluster.postgresql.cnpg.io base -o jsonpath='
+#     synchronous={.spec.postgresql.synchronous}
+#     minSyncReplicas={.spec.minSyncReplicas}
+#     maxSyncReplicas={.spec.maxSyncReplicas}
+#     primaryUpdateMethod={.spec.primaryUpdateMethod}
+#     max_slot_wal_keep_size={.spec.postgresql.parameters.max_slot_wal_keep_size}
+#     smartShutdownTimeout={.spec.smartShutdownTimeout}
+#     renewDeadlineSeconds={.spec.primaryLease.renewDeadlineSeconds}
+#     leaseDurationSeconds={.spec.primaryLease.leaseDurationSeconds}
+#     failoverDelay={.spec.failoverDelay}
+#     topologyKey={.spec.affinity.topologyKey}
+#     podAntiAffinityType={.spec.affinity.podAntiAffinityType}
+#     phase={.status.phase}{"\n"}'
+#
+# Si un champ diffère de ce qui suit, reprenez son groupe à l’étape 4.
+# Si vous avez adapté failoverDelay, c’est votre valeur qui compte.
+# Rien ne suit le signe = quand un champ est absent. Vous devez lire :
+#
+#     synchronous=
+#     minSyncReplicas=0
+#     maxSyncReplicas=0
+#     primaryUpdateMethod=restart
+#     max_slot_wal_keep_size=10GB
+#     smartShutdownTimeout=0
+#     renewDeadlineSeconds=60
+#     leaseDurationSeconds=65
+#     failoverDelay=180
+#     topologyKey=topology.kubernetes.io/zone
+#     podAntiAffinityType=preferred
+#     phase=Cluster in healthy state

@@ -4,8 +4,9 @@ import { waitFor } from '../wait.ts'
 import type { Bench } from './bench.ts'
 import { addVolumes, readInstances, readPrimary, readVolumes } from './database.ts'
 import { patchesOf } from './existing.ts'
-import { since, type Observer } from './observer.ts'
+import type { Observer } from './observer.ts'
 import type { Conversion } from './outcome.ts'
+import { findMissingLines, printedCheckOf } from './printed-check.ts'
 import { databaseSpecOf, settingsOf, type Settings, type Variant } from './settings.ts'
 import { measureInterruption, placePrimary } from './switchover.ts'
 
@@ -20,10 +21,13 @@ export async function convertDatabase(bench: Bench, observer: Observer, variant:
   const instances = await readInstances(bench)
   const volumesBefore = await readVolumes(bench)
   const followSteps = variant === 'files' ? followThreeZoneSteps : followTwoSiteSteps
-  const steps = await followSteps(bench, observer, settingsOf(variant))
+  const settings = settingsOf(variant)
+  const before = await runPrintedCheck(bench, settings)
+  const steps = await followSteps(bench, observer, settings)
+  const after = await runPrintedCheck(bench, settings)
   const volumesAfter = await readVolumes(bench)
   const deletedVolumes = Object.keys(volumesBefore).filter(name => volumesAfter[name] !== volumesBefore[name])
-  return { instances, ...steps, deletedVolumes }
+  return { instances, ...steps, deletedVolumes, missingLines: { before, after } }
 }
 
 /** Leaves the database as a failover would: its primary is its last instance. */
@@ -37,6 +41,11 @@ export async function promoteLastInstance(bench: Bench): Promise<void> {
   await waitUntilSettled(bench)
 }
 
+async function runPrintedCheck(bench: Bench, { database }: Settings): Promise<string[]> {
+  const check = printedCheckOf(database)
+  return findMissingLines(check, await bench.hosts.lb.run(check.command))
+}
+
 async function followTwoSiteSteps(bench: Bench, observer: Observer, settings: Settings): Promise<Steps> {
   const switchover = await placePrimary(bench, observer, settings)
   await waitUntilSettled(bench)
@@ -45,15 +54,15 @@ async function followTwoSiteSteps(bench: Bench, observer: Observer, settings: Se
 }
 
 async function followThreeZoneSteps(bench: Bench, observer: Observer, settings: Settings): Promise<Steps> {
-  const [firstPatch, ...laterPatches] = patchesOf(settings.database)
-  const { instances, storage } = databaseSpecOf(settings)
+  const patches = patchesOf(settings.database)
+  const { storage } = databaseSpecOf(settings)
   // Each site has a free volume, so that only the scheduler decides where the new instance goes.
   await addVolumes(bench, ['a2', 'b2', 'c1'], storage)
   const changes = await measureChanges(bench, observer, async () => {
-    await applyPatches(bench, [firstPatch, { instances }])
+    await applyPatches(bench, patches.slice(0, -1))
     const sites = Object.values(await readInstances(bench)).sort()
-    assert.deepEqual(sites, bench.layout.sites, 'The next steps need exactly one instance per zone.')
-    await applyPatches(bench, laterPatches)
+    assert.deepEqual(sites, bench.layout.sites, 'The last group needs exactly one instance per zone.')
+    await applyPatches(bench, patches.slice(-1))
   })
   const switchover = await placePrimary(bench, observer, settings)
   await waitUntilSettled(bench)
@@ -65,8 +74,8 @@ async function measureChanges(bench: Bench, observer: Observer, change: () => Pr
   const start = Date.now()
   await change()
   const restart = await measureInterruption(bench, observer, start)
-  const { firstFailure } = observer.summarize(since(start)).requests.buyVip
-  return { keepsPrimary: (await readPrimary(bench)).pod === primary.pod, restart: { firstFailure, ...restart } }
+  const outages = observer.listOutages(start)
+  return { keepsPrimary: (await readPrimary(bench)).pod === primary.pod, restart: { outages, ...restart } }
 }
 
 async function applyPatches(bench: Bench, patches: readonly object[]): Promise<void> {

@@ -1,36 +1,61 @@
-import { expect, it } from 'vitest'
-import { patchesOf } from './existing.ts'
+import { describe, expect, it } from 'vitest'
+import { parse } from 'yaml'
+import { fieldGroupsOf, patchesOf } from './existing.ts'
+import { printedCheckOf } from './printed-check.ts'
 import { settingsOf } from './settings.ts'
 
-const SPEC = 'spec: { a: 1, b: 2, postgresql: { c: { d: 3 }, e: 4 } }'
+const groupOf = (database: string, path: string) => fieldGroupsOf(database).findIndex(group => path in group)
 
-it('copies the named fields, wherever they are in the spec', () => {
-  expect(patchesOf(`# reportez seulement a et c.\n# reportez aussi b, d et e.\n${SPEC}`)).toEqual([
-    { a: 1, postgresql: { c: { d: 3 } } },
-    { b: 2, postgresql: { c: { d: 3 }, e: 4 } },
-  ])
+it.each(['\n', '\r\n'])('makes one patch of each group of fields, with the line ending %j', ending => {
+  const lines = ['# a. Un.', '#      a.b: 1', '#      a.c: (absent)', '# b. Deux.', '#      d: [{ e: f }]', '']
+  expect(patchesOf(lines.join(ending))).toEqual([{ a: { b: 1, c: null } }, { d: [{ e: 'f' }] }])
 })
 
-it('refuses a field that the file does not have', () => {
-  expect(() => patchesOf(`# reportez seulement a et z.\n${SPEC}`)).toThrow(/ z /)
-})
+describe.each(['files', 'vm', 'two-sites'] as const)('the steps for an existing %s database', variant => {
+  const { database } = settingsOf(variant)
+  const paths = fieldGroupsOf(database).flatMap(Object.keys)
 
-it.each(['files', 'vm', 'two-sites'] as const)(
-  'leaves the instances and volumes of an existing %s database',
-  variant => {
-    const fields = patchesOf(settingsOf(variant).database).flatMap(Object.keys)
-    expect(fields).toContain('smartShutdownTimeout')
-    expect(fields).not.toContain('instances')
-    expect(fields).not.toContain('storage')
-  },
-)
+  it('leave its storage alone', () => expect(patchesOf(database).flatMap(Object.keys)).not.toContain('storage'))
+
+  it('shorten the shutdown no later than the first change that restarts the primary', () => {
+    expect(paths).toContain('smartShutdownTimeout')
+    const restart = paths.findIndex(path => /^(?:primaryLease|affinity)/.test(path))
+    expect(paths.indexOf('smartShutdownTimeout')).toBeLessThan(restart)
+  })
+
+  it('end with a command that reads each of their fields', () => {
+    const read = printedCheckOf(database).command.match(/(?<=\{\.spec\.)[\w.]+/g)
+    expect(new Set(read)).toEqual(new Set(paths))
+  })
+
+  it('print a patch of the group that the Helm chart ignores', () => {
+    const [, patch] = /kubectl patch cluster.*'([^']+)'/.exec(database)!
+    const group = patchesOf(database)[groupOf(database, 'smartShutdownTimeout')]
+    expect(parse(patch.replaceAll(/^#/gm, ''))).toEqual({ spec: group })
+  })
+})
 
 it.each(['vm', 'two-sites'] as const)(
-  'makes an existing %s database asynchronous before any pod restarts, and moves none',
+  'makes an existing %s database asynchronous before any pod restarts, and keeps its primary and its instances',
   variant => {
-    const patches = patchesOf(settingsOf(variant).database)
-    const removed = { minSyncReplicas: null, maxSyncReplicas: null, primaryUpdateMethod: null }
-    expect(patches[0]).toEqual({ ...removed, postgresql: { synchronous: null } })
-    expect(patches.flatMap(Object.keys)).not.toContain('affinity')
+    const { database } = settingsOf(variant)
+    expect(patchesOf(database)[0]).toMatchObject({
+      minSyncReplicas: 0,
+      maxSyncReplicas: 0,
+      primaryUpdateMethod: 'restart',
+      postgresql: { synchronous: null },
+    })
+    expect(groupOf(database, 'primaryLease.renewDeadlineSeconds')).toBeGreaterThan(0)
+    expect(groupOf(database, 'instances')).toBe(-1)
+    expect(fieldGroupsOf(database).flatMap(Object.values)).not.toContain('required')
   },
 )
+
+it('on three zones, prefers other zones before it adds an instance, and requires them last', () => {
+  const { database } = settingsOf('files')
+  const beforeAdding = patchesOf(database).slice(0, groupOf(database, 'instances'))
+  expect(beforeAdding.at(-1)).toMatchObject({
+    affinity: { topologyKey: 'topology.kubernetes.io/zone', podAntiAffinityType: 'preferred' },
+  })
+  expect(patchesOf(database).at(-1)).toEqual({ affinity: { podAntiAffinityType: 'required' } })
+})

@@ -3,14 +3,8 @@ import { parse } from 'yaml'
 
 type Fields = Record<string, unknown>
 
-/** Where the fields are that a file says to remove, since it does not have them. */
-const REMOVED_FIELDS = {
-  minSyncReplicas: null,
-  maxSyncReplicas: null,
-  primaryUpdateMethod: null,
-  postgresql: { synchronous: { dataDurability: null } },
-}
-const INSTRUCTION = /(reportez seulement|reportez aussi|retirez) ((?:\w+, )*\w+ et \w+)/g
+/** A file sets the fields of a group off with six spaces, one `path: value` per line. */
+const FIELD_GROUP = /(?:^# {6}[\w.]+: .+\r?\n)+/gm
 
 /** Writes wait for both replicas, which is how the one on B gets them all. */
 const THREE_INSTANCES = { instances: 3, postgresql: { synchronous: { method: 'any', number: 2 } } }
@@ -21,40 +15,29 @@ const TWO_INSTANCES = {
 }
 
 /**
- * A database that has another number of instances than the file's, and the operator's default placement and delays.
- * An update moves its primary.
+ * A database that has another number of instances than the file's, and the default placement and delays of
+ * CloudNativePG 1.30. An update moves its primary, as with the official Helm chart.
  */
 export function existingDatabaseOf(database: string): string {
   const { spec, ...rest } = parse(database) as { spec: { instances: number; storage: object } }
   const replication = spec.instances === 2 ? THREE_INSTANCES : TWO_INSTANCES
-  return JSON.stringify({ ...rest, spec: { ...replication, storage: spec.storage, primaryUpdateMethod: 'switchover' } })
+  const updates = { primaryUpdateMethod: 'switchover', smartShutdownTimeout: 180 }
+  return JSON.stringify({ ...rest, spec: { ...replication, ...updates, storage: spec.storage } })
 }
 
-/**
- * One merge patch of the spec for each list of fields in the file's comments, in their order.
- *
- * @throws Error if a list names a field that cannot be found
- */
+/** Each group of the file's comments, in order, with its values by dotted path. Null stands for an absent field. */
+export const fieldGroupsOf = (database: string): Fields[] =>
+  (database.match(FIELD_GROUP) ?? []).map(group => parse(group.replaceAll(/^#/gm, '').replaceAll('(absent)', 'null')))
+
+/** One merge patch of the spec for each group. */
 export function patchesOf(database: string): Fields[] {
-  const { spec } = parse(database) as { spec: Fields }
-  return [...database.matchAll(INSTRUCTION)].map(([, verb, list]) => {
-    const isRemoval = verb === 'retirez'
+  return fieldGroupsOf(database).map(group => {
     const patch = {}
-    for (const name of list.split(/, | et /)) {
-      const found = findField(isRemoval ? REMOVED_FIELDS : spec, name)
-      if (!found) throw new Error(`The file says « ${verb} ${name} », but that field is unknown.`)
-      const parent = found.parents.reduce<Fields>((fields, key) => (fields[key] ??= {}) as Fields, patch)
-      parent[name] = isRemoval ? null : found.value
+    for (const [path, value] of Object.entries(group)) {
+      const keys = path.split('.')
+      const parent = keys.slice(0, -1).reduce<Fields>((fields, key) => (fields[key] ??= {}) as Fields, patch)
+      parent[keys.at(-1)!] = value
     }
     return patch
   })
-}
-
-function findField(fields: Fields, name: string): { parents: string[]; value: unknown } | null {
-  if (name in fields) return { parents: [], value: fields[name] }
-  for (const [key, child] of Object.entries(fields)) {
-    const found = typeof child === 'object' && child !== null && findField(child as Fields, name)
-    if (found) return { ...found, parents: [key, ...found.parents] }
-  }
-  return null
 }

@@ -138,6 +138,20 @@ export class Observer {
     return secondsInto(since(start), findSale()!.at)
   }
 
+  /** Each series of purchases through the VIP that failed in a row. */
+  listOutages(start: number): Span[] {
+    const purchases = this.requests.filter(({ target, at }) => target === 'buyVip' && at >= start)
+    const outages: Span[] = []
+    let wasServed = true
+    for (const { at, isServed } of purchases.sort((a, b) => a.at - b.at)) {
+      const second = secondsInto(since(start), at)
+      if (!isServed && wasServed) outages.push([second, null])
+      if (isServed && !wasServed) outages.at(-1)![1] = second
+      wasServed = isServed
+    }
+    return outages
+  }
+
   summarize(period: Period): Pick<Outcome, 'notReady' | 'vips' | 'requests'> {
     const nodes = [...this.notReady.periods.keys()]
       .sort()

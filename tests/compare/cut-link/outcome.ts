@@ -49,11 +49,13 @@ export interface Conversion {
   readonly instances: Readonly<Record<string, Site>>
   /** Null if the primary was already on the right site. */
   readonly switchover: Interruption | null
-  /** The changes to the fields. The primary restarts last. */
-  readonly restart: Interruption & { readonly firstFailure: number | null }
+  /** The changes to the fields, and each period during which purchases failed. */
+  readonly restart: Interruption & { readonly outages: readonly Span[] }
   /** Whether those changes left the primary where it was. */
   readonly keepsPrimary: boolean
   readonly deletedVolumes: readonly string[]
+  /** The lines that the file expects from its last command, and that the command did not print. */
+  readonly missingLines: Readonly<Record<'before' | 'after', readonly string[]>>
 }
 
 /** The loss of A, and the recovery guide. The counts are of confirmed purchases, and the times in seconds. */

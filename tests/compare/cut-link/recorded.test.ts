@@ -53,7 +53,9 @@ it.each([
   ['b-off-existing-two-sites', { deletedVolumes: ['base-3'] }],
   ['b-off-existing-two-sites', { keepsPrimary: false }],
   ['a-off-existing-files', { deletedVolumes: ['base-2'] }],
-  ['a-off-existing-files', { restart: { firstFailure: 10, lastFailure: 20, lost: 1 } }],
+  ['a-off-existing-files', { restart: { outages: [], lastFailure: 20, lost: 1 } }],
+  ['a-off-existing-files', { missingLines: { before: [], after: [] } }],
+  ['a-off-existing-files', { missingLines: { before: ['instances=3'], after: ['instances=3'] } }],
 ])('%s would not pass if the steps for an existing database gave %j', (name, change) => {
   const recording = readRecording(name)
   const conversion = { ...recording.conversion!, ...change }

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import { patchesOf } from './existing.ts'
+import { printedCheckOf } from './printed-check.ts'
 
 /**
  * `one-vip` is the mistake that keepalived.conf warns of: the API's address follows the database's probe.
@@ -42,11 +43,16 @@ export const databaseSpecOf = ({ database }: Pick<Settings, 'database'>) =>
 
 const read = (name: string) => readFileSync(new URL(`../../../public/reglages/${name}`, import.meta.url), 'utf8')
 
-/** A header sets its commands off with three spaces, and their next lines with more. */
+/**
+ * The set-up commands: not those that only read, or that need the database. A file sets its commands off with three
+ * spaces, and their next lines with more.
+ */
 export const commandsOf = (text: string) =>
-  (text.match(/^# {3}kubectl (?!cnpg).*(?:\r?\n# {4}.*)*/gm) ?? []).join('\n').replaceAll(/^# {3}/gm, '')
+  (text.match(/^# {3}kubectl (?!cnpg|get|patch cluster).*(?:\r?\n# {4}.*)*/gm) ?? [])
+    .join('\n')
+    .replaceAll(/^# {3}/gm, '')
 
-const switchoverOf = (text: string) => (text.match(/(?<=^# {3})kubectl cnpg .*/gm) ?? []).join('\n')
+const switchoverOf = (text: string) => [...new Set(text.match(/(?<=^# {3})kubectl cnpg .*/gm))].join('\n')
 
 const prerequisitesOf = (text: string) => /^# Il faut\s:.*(?:\r?\n# {3}.*)*/m.exec(text)?.[0] ?? ''
 
@@ -109,7 +115,8 @@ function withDefaults(database: string): string {
 export function hashOf({ variant, before }: { variant: Variant; before?: string }): string {
   const settings = settingsOf(variant)
   const texts: string[] = Object.values(settings)
-  if (before === 'conversion') texts.push(JSON.stringify(patchesOf(settings.database)))
+  if (before === 'conversion')
+    texts.push(JSON.stringify([patchesOf(settings.database), printedCheckOf(settings.database)]))
   const lines = texts.flatMap(text => text.split(/\r?\n/).filter(line => !/^\s*(?:#|$)/.test(line)))
   return createHash('sha256').update(JSON.stringify(lines)).digest('hex').slice(0, 12)
 }

@@ -1,4 +1,4 @@
-/** The last step of a database's file: read where the instances are, and promote one on the right site if need be. */
+/** A step of a database's file: read where the instances are, and promote one on the right site if need be. */
 import { waitFor } from '../wait.ts'
 import type { Bench } from './bench.ts'
 import { readInstances, readPurchases } from './database.ts'

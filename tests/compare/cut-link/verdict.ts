@@ -171,8 +171,10 @@ function twoSiteClaims(recording: Recording): Claims {
   }
 }
 
-const conversionClaims = ({ instances, deletedVolumes, switchover, restart }: Conversion): Claims => ({
+const conversionClaims = ({ instances, deletedVolumes, switchover, restart, missingLines }: Conversion): Claims => ({
   'the existing primary is not base-1': Object.keys(instances)[0] !== 'base-1',
+  'the printed check fails before the steps': missingLines.before.length > 0,
+  'it passes after them': missingLines.after.length === 0,
   'the steps delete no volume': deletedVolumes.length === 0,
   'the steps lose no purchase': restart.lost === 0 && (switchover?.lost ?? 0) === 0,
 })

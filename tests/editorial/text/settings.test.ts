@@ -1,12 +1,16 @@
 /** The files of `public/reglages` are the one source of the talk's settings, and have run on real programs. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { it } from 'vitest'
+import { parse } from 'yaml'
 import { readDeck, ROOT } from '../../../scripts/build/deck.ts'
 import { summarySource } from '../../../scripts/build/summary.ts'
 import { CASES } from '../../compare/cut-link/cases.ts'
+import { fieldGroupsOf } from '../../compare/cut-link/existing.ts'
 import { readRecording } from '../../compare/cut-link/outcome.ts'
-import { hashOf } from '../../compare/cut-link/settings.ts'
+import { printedCheckOf } from '../../compare/cut-link/printed-check.ts'
+import { databaseSpecOf, hashOf, settingsOf } from '../../compare/cut-link/settings.ts'
 import { hashScript } from '../../compare/recovery/record.ts'
 import { readGuide, readScript, taintCommandsOf } from '../../compare/recovery/sources.ts'
 import { failOnProblems } from '../report.ts'
@@ -18,6 +22,23 @@ it('offers the settings of the last real run', () => {
   failOnProblems(
     CASES.filter(plan => readRecording(plan.name).settingsHash !== hashOf(plan)).map(({ name }) => name),
     'public/reglages has changed since these cases ran. Run “npm run check:kubernetes -- --cut-link --record”.',
+  )
+})
+
+it.each(['files', 'vm', 'two-sites'] as const)('gives each field one value in the %s database’s file', variant => {
+  const { database } = settingsOf(variant)
+  const endState: object = Object.assign({}, ...fieldGroupsOf(database))
+  const expected = Object.fromEntries(printedCheckOf(database).expected.map(line => line.split('=')))
+  const differing = Object.entries(endState).filter(([path, value]) => {
+    const keys = path.split('.')
+    // The manifest leaves out the operator's defaults, and the check prints only our own toleration.
+    const inManifest = keys.reduce((fields, key) => Object(fields)[key], databaseSpecOf({ database })) ?? value
+    const inCheck = parse(expected[keys.at(-1)!])
+    return !isDeepStrictEqual(inManifest, value) || !isDeepStrictEqual([inCheck], [value].flat())
+  })
+  failOnProblems(
+    differing.map(([path]) => path),
+    'The manifest, the steps for an existing database and the expected output must agree on these fields.',
   )
 })
 
