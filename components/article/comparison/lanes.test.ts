@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { architectures } from '../../../sim/catalogue/architectures.ts'
-import { MINUTE } from '../../../sim/kernel/time.ts'
+import { MINUTE, SECOND } from '../../../sim/kernel/time.ts'
 import { horizonOf, spansOf, statusAt } from './lanes.ts'
 
 const { twoOne, thirdZone, twoClusters } = architectures.results
@@ -37,4 +37,13 @@ it('shows no green when another ending makes a brief outage long', () => {
     statusAt({ ...brief, otherEndings: { connection: { ...brief, shop } } }, 5 * MINUTE, 5 * MINUTE)
   expect(statusWith(MINUTE).tone).toBe('good')
   expect(statusWith(4 * MINUTE)).toMatchObject({ tone: 'warning', text: expect.stringMatching(/4\smin/) })
+})
+
+it.each([
+  ['alone stops the sales', 0, 20],
+  ['is the one that the sheet rounds to a minute', 10, 34],
+])('gives the worst ending when it %s', (_, usualSeconds, worstSeconds) => {
+  const usual = { ...thirdZone.lostA!, api: 17 * SECOND, shop: usualSeconds * SECOND }
+  const outcome = { ...usual, otherEndings: { router: { ...usual, shop: worstSeconds * SECOND } } }
+  expect(statusAt(outcome, 5 * MINUTE, 5 * MINUTE).text).toContain(String(worstSeconds))
 })

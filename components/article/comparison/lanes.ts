@@ -12,6 +12,7 @@ import {
   whoGetsUp,
   type Cell,
 } from '../../figure/chart/failure-cells.ts'
+import { outageText } from '../../figure/chart/sheet-rows.ts'
 
 /** Short outages share one scale, so that their bars compare. It is also how long an endless one is followed. */
 const MIN_HORIZON = 5 * MINUTE
@@ -49,9 +50,7 @@ export function statusAt(outcome: Outcome, time: number, awakeAt: number): Cell 
   if (chances && time >= (outcome.manual ? awakeAt : outage))
     return { ...(outcome.manual ? MANUAL : BY_CHANCE), text: `dépend ${chances}` }
   if (time >= outage) {
-    const worst = worstOf(outcome)
-    if (severityOf(worst) !== severityOf(outcome))
-      return { ...BY_CHANCE, text: `au pire, ${durationText(outageOf(worst))}` }
+    if (hasWorseEnding(outcome)) return { ...BY_CHANCE, text: `au pire, ${durationText(outageOf(worstOf(outcome)))}` }
     const who = whoGetsUp(outcome)
     const text = outage === 0 ? 'aucun arrêt' : `${durationText(outage)}, ${outcome.manual ? 'avec vous' : 'sans vous'}`
     // The bar shows only the customers, so it would not explain this duration.
@@ -63,4 +62,13 @@ export function statusAt(outcome: Outcome, time: number, awakeAt: number): Cell 
   if (served === 'none') return { icon: 'smiley-sad', tone: 'bad', text: 'aucun client servi' }
   if (served === 'some') return { icon: 'smiley-meh', tone: 'warning', text: 'des clients échouent' }
   return { icon: 'smiley', tone: 'good', text: api === 'up' ? 'clients servis' : 'API perturbée' }
+}
+
+/** Whether the ending that is drawn would understate the worst one, which the sheet gives. */
+function hasWorseEnding(outcome: Outcome): boolean {
+  const worst = worstOf(outcome)
+  if (severityOf(worst) !== severityOf(outcome)) return true
+  if (outcome.manual) return false
+  const onlyWorstStopsSales = outcome.shop === 0 && worst.shop !== 0
+  return onlyWorstStopsSales || outageText(outageOf(worst)) !== outageText(outageOf(outcome))
 }
