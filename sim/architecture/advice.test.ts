@@ -8,7 +8,7 @@ import { SECOND } from '../kernel/time.ts'
 import { causeOf, CAUSES, causesOf, needsEvents, type Cause } from './cause.ts'
 import { composeFile } from './compose.ts'
 import { findCure } from './cure.ts'
-import { decidingChancesOf, worseningsOf } from './harm.ts'
+import { decidingChancesOf, worseningsOf, worstOf } from './harm.ts'
 import { COMPARED, withSettings, type Architecture } from './settings.ts'
 
 const durations = { ...architectures.assumed, vmStart: 30 * SECOND }
@@ -110,12 +110,31 @@ describe('a cure', () => {
   const failingWhen =
     (fails: (architecture: Architecture, failure: Failure) => boolean) =>
     async (architecture: Architecture, failure: Failure) => (fails(architecture, failure) ? STUCK : UNHARMED)
+  const measureCutLink = async (architecture: Architecture, failure: Failure) =>
+    failure === 'linkCut' ? measure(architecture, failure) : UNHARMED
 
   it('for the cut link on three zones works whichever side the router follows, and whichever API server the primary uses', async () => {
-    const cure = await findCure(thirdZone, 'linkCut', async (tried, failure) =>
-      failure === 'linkCut' ? measure(tried, failure) : UNHARMED,
-    )
+    const cure = await findCure(thirdZone, 'linkCut', measureCutLink)
     expect(cure!.changes).toEqual(['sameZone', 'synchronous', 'releaseVip'])
+  })
+
+  it('for the cut link of a 2/1 brings the sales back within a minute, as the plan promises', async () => {
+    const cure = (await findCure(twoOne, 'linkCut', measureCutLink))!
+    expect(cure.changes).toEqual(['sameZone', 'releaseVip'])
+    expect(worstOf(cure.outcome).shop).toBeLessThan(60 * SECOND)
+  })
+
+  it.each([
+    ['shortens the outage', 30, 'none', ['sameZone', 'releaseVip']],
+    ['only moves a timer', 198, 'none', ['releaseVip']],
+    ['loses purchases in another failure', 30, 'lag', ['releaseVip']],
+  ] as const)('weighs a further setting that %s', async (_, seconds, databaseLoss, changes) => {
+    const cure = await findCure(twoOne, 'linkCut', async ({ remedies }, failure) => {
+      if (!remedies.includes('releaseVip')) return STUCK
+      if (!remedies.includes('sameZone')) return { ...UNHARMED, shop: 200 * SECOND }
+      return failure === 'linkCut' ? { ...UNHARMED, shop: seconds * SECOND } : { ...UNHARMED, databaseLoss }
+    })
+    expect(cure!.changes).toEqual(changes)
   })
 
   it('has the fewest changes that work, including those that a remedy needs', async () => {

@@ -1,7 +1,7 @@
 /** Looks for changes that improve the worst ending of a failure. Each candidate is simulated. */
 import type { Failure, Outcome } from '../catalogue/outcomes.ts'
 import { failuresOf } from './failures.ts'
-import { Harm, harmOf, worseningsOf, type Worsening } from './harm.ts'
+import { Harm, harmOf, worseningsOf, worstOf, type Worsening } from './harm.ts'
 import {
   COMPARED,
   hasTwoSiteDatabase,
@@ -28,6 +28,7 @@ export interface Cure {
 }
 
 type Candidate = Pick<Cure, 'changes' | 'architecture'>
+type Trial = Omit<Cure, 'worsened'>
 type Measure = (architecture: Architecture, failure: Failure) => Promise<Outcome>
 
 /** What a failure is compared with when it only exists with the third site that the cure adds. */
@@ -36,8 +37,9 @@ const UNHARMED: Outcome = { api: 0, shop: 0, lost: 0, losesLag: false, databaseL
 /** The best that settings can do, or else the smallest change of architecture that helps. Null if nothing does. */
 export async function findCure(architecture: Architecture, failure: Failure, measure: Measure): Promise<Cure | null> {
   let harm = harmOf(await measure(architecture, failure))
-  let best: Omit<Cure, 'worsened'> | null = null
-  for (const candidate of candidatesFor(architecture)) {
+  let best: Trial | null = null
+  const candidates = candidatesFor(architecture)
+  for (const candidate of candidates) {
     if (harm === Harm.None || (best && effortOf(candidate) > 0)) break
     const outcome = await measure(candidate.architecture, failure)
     if (harmOf(outcome) >= harm) continue
@@ -45,8 +47,32 @@ export async function findCure(architecture: Architecture, failure: Failure, mea
     best = { ...candidate, outcome }
   }
   if (!best) return null
+  // The lab offers no further cure once the harm is gone, so this one must not leave a needless outage.
+  if (harm === Harm.None) best = await shortenOutage(best, candidates, failure, measure)
   const worsened = await findWorsened(architecture, best.architecture, measure)
   return { ...best, worsened: worsened.filter(each => each.failure !== failure) }
+}
+
+/** Adds the settings that bring the sales back sooner, unless they cost a person or data in any failure. */
+async function shortenOutage(cure: Trial, candidates: readonly Candidate[], failure: Failure, measure: Measure) {
+  let best = cure
+  for (const candidate of candidates.filter(each => addsOnlySettings(cure, each))) {
+    if (worstOf(best.outcome).shop === 0) break
+    const outcome = await measure(candidate.architecture, failure)
+    const isShorter = worseningsOf(outcome, best.outcome).includes('shop')
+    if (!isShorter) continue
+    const worsened = await findWorsened(cure.architecture, candidate.architecture, measure)
+    const costsOnlyTime = worsened.flatMap(({ parts }) => parts).every(part => part === 'shop' || part === 'api')
+    if (costsOnlyTime) best = { ...candidate, outcome }
+  }
+  return best
+}
+
+const isSetting = (change: Change) => REMEDIES.some(remedy => remedy === change)
+
+function addsOnlySettings(cure: Candidate, { changes }: Candidate): boolean {
+  const added = changes.filter(change => !cure.changes.includes(change))
+  return added.length > 0 && added.every(isSetting) && cure.changes.every(change => changes.includes(change))
 }
 
 async function findWorsened(before: Architecture, after: Architecture, measure: Measure): Promise<Cure['worsened']> {
@@ -62,7 +88,7 @@ async function findWorsened(before: Architecture, after: Architecture, measure: 
 
 /** 0 for settings alone, 1 with other load balancers, 2 with other sites or storage. */
 function effortOf({ changes }: Candidate): number {
-  const others = changes.filter(change => !REMEDIES.some(remedy => remedy === change))
+  const others = changes.filter(change => !isSetting(change))
   return others.some(change => change !== 'vip') ? 2 : others.length
 }
 
