@@ -53,7 +53,7 @@ export async function findCure(architecture: Architecture, failure: Failure, mea
   return { ...best, worsened: worsened.filter(each => each.failure !== failure) }
 }
 
-/** Adds the settings that bring the sales back sooner, unless they cost a person or data in any failure. */
+/** Adds the settings that shorten the shop's outage. They may make another failure longer, but no worse otherwise. */
 async function shortenOutage(cure: Trial, candidates: readonly Candidate[], failure: Failure, measure: Measure) {
   let best = cure
   for (const candidate of candidates.filter(each => addsOnlySettings(cure, each))) {

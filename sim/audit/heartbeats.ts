@@ -8,7 +8,10 @@ import { activeControllerManager, isRunning, vmOfNode } from '../worlds/platform
 import { ScheduledKind } from '../worlds/platform/scheduled.ts'
 import { VmPhase, type PlatformState } from '../worlds/platform/state.ts'
 
-/** No machine is starting, and the API knows which ones run. A new controller manager would check every Lease again. */
+/**
+ * No machine is starting, and the API knows which ones run. A controller manager must already lead, since one that is
+ * elected later would find that every Lease has expired.
+ */
 export const isNodeHealthSettled = (state: PlatformState) =>
   activeControllerManager(state) !== null &&
   state.vms.every(vm => vm.phase !== VmPhase.Booting) &&

@@ -26,7 +26,10 @@ const EDITION = anyOf(
 const SYSTEM = anyOf('linux', 'alpine', 'fedora', '(?:rhel|centos|ubi|el)\\d*', 'c\\d+s')
 const VERSION = '[\\d.]+'
 
-/** The image of a database or of a message broker, with what vendors add to its name. Their tools add other words. */
+/**
+ * The image of a database or of a message broker, whose name may include a vendor, a version, an edition or a system.
+ * Unlike `DATA_STORE`, it is not used to guess which workloads call each other.
+ */
 export const VENDOR_DATABASE = guess(
   new RegExp(`^(?:${VENDOR}-)?${DATABASE_NAME}(?:${VERSION})?(?:[-_]${anyOf(VERSION, EDITION, SYSTEM)})*$`, 'm'),
   {
