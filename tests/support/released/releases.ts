@@ -13,6 +13,7 @@ export const RELEASES = [
   '877e3025',
   '46c69eb8',
   'fc631f1a',
+  '61556201',
 ]
 
 export const releasesSince = (first: string) => RELEASES.slice(RELEASES.indexOf(first))
