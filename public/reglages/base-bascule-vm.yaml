@@ -23,9 +23,10 @@
 #   s’il tombe avec le primaire, la bascule attend sept minutes ou plus.
 # - Un réplica qui a manqué plus de 10 Go de WAL est à remplacer, même s’il paraît Ready.
 #   Cela efface son volume. Appliquez cette procédure à ce réplica seul, jamais au primaire :
-#   https://cloudnative-pg.io/docs/1.31/storage/#re-creating-storage
+#   https://cloudnative-pg.io/docs/1.31/failure_modes/#rebuilding-a-diverged-replica
 #
-# Essayé sans hyperviseur, stockage étiré, vrais kubelets, outil GitOps ni plugin de sauvegarde.
+# Essayé sur trois zones, où etcd gardait son quorum, sans hyperviseur, stockage étiré,
+# vrais kubelets, outil GitOps ni plugin de sauvegarde.
 # Résultats et versions : tests/compare/cut-link/README.md, dans les sources de la conférence.
 #
 # Suivez les étapes 1 à 6, puis passez à boutique.yaml. Dans les commandes sur la base, remplacez
@@ -124,11 +125,13 @@ spec:
 #
 # b. La copie est asynchrone, et une mise à jour ne promeut pas un réplica. Sans cela, les écritures
 #    attendraient le site perdu, ou le primaire changerait de site.
+#    L’opérateur redémarre le primaire sans votre accord : en « supervised », la suite vous attendrait.
 #    Prévoyez aussi 10 Go libres par volume, pour le WAL gardé quand un réplica est absent.
 #      postgresql.synchronous: (absent)
-#      minSyncReplicas: 0
-#      maxSyncReplicas: 0
+#      minSyncReplicas: (absent)
+#      maxSyncReplicas: (absent)
 #      primaryUpdateMethod: restart
+#      primaryUpdateStrategy: unsupervised
 #      postgresql.parameters.max_slot_wal_keep_size: 10GB
 #
 # c. Le primaire survit à la perte de l’autre site, et sa VM a le temps de redémarrer.
@@ -141,6 +144,8 @@ spec:
 #
 #    Le chart officiel (cluster 0.8.1) ignore ces champs, sans le dire. Avec lui, posez-les par
 #    cette commande, que helm upgrade ne défait pas, ou par un patch Kustomize dans Git.
+#    D’après sa documentation, Argo CD (non essayé) passe par kubectl apply, qui ne la défait pas.
+#    Avec Replace=true, il passe par kubectl replace, qui la défait, tout comme --force-replace de Helm.
 #
 #   kubectl patch cluster.postgresql.cnpg.io base --type merge -p '
 #     spec:
@@ -163,15 +168,29 @@ spec:
 #
 # Faites-le maintenant, puis après chaque bascule, redémarrage, cordon, drain ou reprise.
 #
-# a. Si le lien entre A et B est coupé, réparez-le d’abord. Après un drain, PAS D’UNCORDON PENDANT
-#    LA COUPURE : le réplica arrêté serait promu, et vous perdriez tous les achats depuis le drain.
-# b. Après un cordon ou un drain, faites ensuite l’uncordon. Sinon, l’opérateur défait la promotion.
-# c. Regardez sur quel nœud est le primaire. S’il est du bon côté, passez à l’étape 6.
+# NE RELANCEZ UN RÉPLICA ARRÊTÉ (uncordon, nœud rallumé, taint retiré) QUE SI le lien fonctionne,
+# et que le primaire est Ready et pas Terminating, quoi qu’il lui soit arrivé. Sinon, ce réplica
+# peut être promu, et vous perdez tous les achats depuis son arrêt.
+#
+# a. Si le lien entre A et B est coupé, réparez-le d’abord : PAS D’UNCORDON PENDANT LA COUPURE.
+# b. Attendez que cette commande montre un pod « primary » avec Ready=True, et rien après Terminating=.
+#
+#   kubectl get pods -l cnpg.io/cluster=base,cnpg.io/podRole=instance -o jsonpath='{range .items[*]}
+#     {.metadata.name} {.status.phase} {.metadata.labels.cnpg\.io/instanceRole}
+#       Ready={.status.conditions[?(@.type=="Ready")].status}
+#       Terminating={.metadata.deletionTimestamp}{end}{"\n"}'
+#
+#    Après une longue coupure, le pod du primaire disparaît, ce qui arrête les ventes. S’il manque,
+#    supprimez le pod Pending du réplica, sans toucher à son volume, puis attendez de nouveau.
+#    Si le primaire ne peut plus jamais revenir, l’uncordon fait promouvoir le réplica :
+#    les ventes reprennent, mais tous les achats depuis l’arrêt de ce réplica sont perdus.
+# c. Après un cordon ou un drain, faites alors l’uncordon. Sinon, l’opérateur défait la promotion.
+# d. Regardez sur quel nœud est le primaire. S’il est du bon côté, passez à l’étape 6.
 #
 #   kubectl cnpg status base
 #
-# d. Attendez que cette commande dise « streaming » pour un réplica du bon côté.
-# e. Promouvez-le, en remplaçant INSTANCE par son nom. Les ventes s’arrêtent une dizaine de secondes.
+# e. Attendez que cette commande dise « streaming » pour un réplica du bon côté.
+# f. Promouvez-le, en remplaçant INSTANCE par son nom. Les ventes s’arrêtent une dizaine de secondes.
 #
 #   kubectl cnpg promote base INSTANCE
 
@@ -186,6 +205,7 @@ spec:
 #     minSyncReplicas={.spec.minSyncReplicas}
 #     maxSyncReplicas={.spec.maxSyncReplicas}
 #     primaryUpdateMethod={.spec.primaryUpdateMethod}
+#     primaryUpdateStrategy={.spec.primaryUpdateStrategy}
 #     max_slot_wal_keep_size={.spec.postgresql.parameters.max_slot_wal_keep_size}
 #     smartShutdownTimeout={.spec.smartShutdownTimeout}
 #     renewDeadlineSeconds={.spec.primaryLease.renewDeadlineSeconds}
@@ -197,12 +217,14 @@ spec:
 #
 # Si un champ diffère de ce qui suit, reprenez son groupe à l’étape 4.
 # Si vous avez adapté failoverDelay, c’est votre valeur qui compte.
-# Rien ne suit le signe = quand un champ est absent. Vous devez lire :
+# Rien ne suit le signe = quand un champ est absent, sauf minSyncReplicas et maxSyncReplicas,
+# qui valent alors 0. Vous devez lire :
 #
 #     synchronous=
 #     minSyncReplicas=0
 #     maxSyncReplicas=0
 #     primaryUpdateMethod=restart
+#     primaryUpdateStrategy=unsupervised
 #     max_slot_wal_keep_size=10GB
 #     smartShutdownTimeout=0
 #     renewDeadlineSeconds=60

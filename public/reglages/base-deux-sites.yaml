@@ -10,7 +10,8 @@
 # Ce que vous risquez :
 # - La copie est asynchrone : promouvoir un réplica après une panne perd tout ce qu’il n’a pas reçu.
 #   S’il était arrêté, ce sont tous les achats confirmés depuis son arrêt, sans limite de durée.
-# - Si le primaire est du mauvais côté, un lien coupé suffit à faire promouvoir le réplica.
+# - Si le primaire est du mauvais côté, un lien coupé suffit à faire promouvoir le réplica,
+#   et à perdre au moins une minute d’achats confirmés.
 # - Un drain sur A envoie le primaire sur B, et peut laisser son réplica arrêté. Si le lien est alors
 #   coupé, B continue de vendre, sans copie : lisez l’étape 4 avant tout uncordon.
 # - Si A est perdu, la base attend que vous ayez reconstruit etcd.
@@ -22,7 +23,7 @@
 #   s’il tombe avec le primaire, la bascule attend sept minutes ou plus.
 # - Un réplica qui a manqué plus de 10 Go de WAL est à remplacer, même s’il paraît Ready.
 #   Cela efface son volume. Appliquez cette procédure à ce réplica seul, jamais au primaire :
-#   https://cloudnative-pg.io/docs/1.31/storage/#re-creating-storage
+#   https://cloudnative-pg.io/docs/1.31/failure_modes/#rebuilding-a-diverged-replica
 #
 # Essayé sur deux sites, sans vrais kubelets, outil GitOps ni plugin de sauvegarde.
 # Résultats et versions : tests/compare/cut-link/README.md, dans les sources de la conférence.
@@ -112,11 +113,13 @@ spec:
 #
 # b. La copie est asynchrone, et une mise à jour ne promeut pas un réplica. Sans cela, les écritures
 #    attendraient le site perdu, ou le primaire changerait de site.
+#    L’opérateur redémarre le primaire sans votre accord : en « supervised », la suite vous attendrait.
 #    Prévoyez aussi 10 Go libres par volume, pour le WAL gardé quand un réplica est absent.
 #      postgresql.synchronous: (absent)
-#      minSyncReplicas: 0
-#      maxSyncReplicas: 0
+#      minSyncReplicas: (absent)
+#      maxSyncReplicas: (absent)
 #      primaryUpdateMethod: restart
+#      primaryUpdateStrategy: unsupervised
 #      postgresql.parameters.max_slot_wal_keep_size: 10GB
 #
 # c. Le primaire survit à la perte de l’autre site.
@@ -127,6 +130,8 @@ spec:
 #
 #    Le chart officiel (cluster 0.8.1) ignore ces champs, sans le dire. Avec lui, posez-les par
 #    cette commande, que helm upgrade ne défait pas, ou par un patch Kustomize dans Git.
+#    D’après sa documentation, Argo CD (non essayé) passe par kubectl apply, qui ne la défait pas.
+#    Avec Replace=true, il passe par kubectl replace, qui la défait, tout comme --force-replace de Helm.
 #
 #   kubectl patch cluster.postgresql.cnpg.io base --type merge -p '
 #     spec:
@@ -149,15 +154,29 @@ spec:
 #
 # Faites-le maintenant, puis après chaque bascule, redémarrage, cordon, drain ou reprise.
 #
-# a. Si le lien entre A et B est coupé, réparez-le d’abord. Après un drain, PAS D’UNCORDON PENDANT
-#    LA COUPURE : le réplica arrêté serait promu, et vous perdriez tous les achats depuis le drain.
-# b. Après un cordon ou un drain, faites ensuite l’uncordon. Sinon, l’opérateur défait la promotion.
-# c. Regardez sur quel nœud est le primaire. S’il est du bon côté, passez à l’étape 5.
+# NE RELANCEZ UN RÉPLICA ARRÊTÉ (uncordon, nœud rallumé, taint retiré) QUE SI le lien fonctionne,
+# et que le primaire est Ready et pas Terminating, quoi qu’il lui soit arrivé. Sinon, ce réplica
+# peut être promu, et vous perdez tous les achats depuis son arrêt.
+#
+# a. Si le lien entre A et B est coupé, réparez-le d’abord : PAS D’UNCORDON PENDANT LA COUPURE.
+# b. Attendez que cette commande montre un pod « primary » avec Ready=True, et rien après Terminating=.
+#
+#   kubectl get pods -l cnpg.io/cluster=base,cnpg.io/podRole=instance -o jsonpath='{range .items[*]}
+#     {.metadata.name} {.status.phase} {.metadata.labels.cnpg\.io/instanceRole}
+#       Ready={.status.conditions[?(@.type=="Ready")].status}
+#       Terminating={.metadata.deletionTimestamp}{end}{"\n"}'
+#
+#    Après une longue coupure, le pod du primaire disparaît, ce qui arrête les ventes. S’il manque,
+#    supprimez le pod Pending du réplica, sans toucher à son volume, puis attendez de nouveau.
+#    Si le primaire ne peut plus jamais revenir, l’uncordon fait promouvoir le réplica :
+#    les ventes reprennent, mais tous les achats depuis l’arrêt de ce réplica sont perdus.
+# c. Après un cordon ou un drain, faites alors l’uncordon. Sinon, l’opérateur défait la promotion.
+# d. Regardez sur quel nœud est le primaire. S’il est du bon côté, passez à l’étape 5.
 #
 #   kubectl cnpg status base
 #
-# d. Attendez que cette commande dise « streaming » pour un réplica du bon côté.
-# e. Promouvez-le, en remplaçant INSTANCE par son nom. Les ventes s’arrêtent une dizaine de secondes.
+# e. Attendez que cette commande dise « streaming » pour un réplica du bon côté.
+# f. Promouvez-le, en remplaçant INSTANCE par son nom. Les ventes s’arrêtent une dizaine de secondes.
 #
 #   kubectl cnpg promote base INSTANCE
 
@@ -172,6 +191,7 @@ spec:
 #     minSyncReplicas={.spec.minSyncReplicas}
 #     maxSyncReplicas={.spec.maxSyncReplicas}
 #     primaryUpdateMethod={.spec.primaryUpdateMethod}
+#     primaryUpdateStrategy={.spec.primaryUpdateStrategy}
 #     max_slot_wal_keep_size={.spec.postgresql.parameters.max_slot_wal_keep_size}
 #     smartShutdownTimeout={.spec.smartShutdownTimeout}
 #     renewDeadlineSeconds={.spec.primaryLease.renewDeadlineSeconds}
@@ -180,12 +200,14 @@ spec:
 #     phase={.status.phase}{"\n"}'
 #
 # Si un champ diffère de ce qui suit, reprenez son groupe à l’étape 3.
-# Rien ne suit le signe = quand un champ est absent. Vous devez lire :
+# Rien ne suit le signe = quand un champ est absent, sauf minSyncReplicas et maxSyncReplicas,
+# qui valent alors 0. Vous devez lire :
 #
 #     synchronous=
 #     minSyncReplicas=0
 #     maxSyncReplicas=0
 #     primaryUpdateMethod=restart
+#     primaryUpdateStrategy=unsupervised
 #     max_slot_wal_keep_size=10GB
 #     smartShutdownTimeout=0
 #     renewDeadlineSeconds=60

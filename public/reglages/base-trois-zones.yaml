@@ -20,7 +20,7 @@
 #   s’il tombe avec le primaire, la bascule attend sept minutes ou plus.
 # - Un réplica qui a manqué plus de 10 Go de WAL est à remplacer, même s’il paraît Ready.
 #   Cela efface son volume. Appliquez cette procédure à ce réplica seul, jamais au primaire :
-#   https://cloudnative-pg.io/docs/1.31/storage/#re-creating-storage
+#   https://cloudnative-pg.io/docs/1.31/failure_modes/#rebuilding-a-diverged-replica
 #
 # Essayé sur trois zones, sans vrais kubelets, outil GitOps ni plugin de sauvegarde.
 # Résultats et versions : tests/compare/cut-link/README.md, dans les sources de la conférence.
@@ -110,6 +110,10 @@ spec:
 # Traitez les groupes dans l’ordre, chacun en une seule modification. Après chacun, attendez que
 # la commande de l’étape 6 montre ses valeurs, et « Cluster in healthy state ».
 #
+# Avant le groupe a, laissez l’opérateur redémarrer le primaire sans votre accord :
+# en « supervised », la suite vous attendrait.
+#      primaryUpdateStrategy: unsupervised
+#
 # a. Le primaire s’arrête sans attendre ses sessions, et rien ne retarde une bascule.
 #      smartShutdownTimeout: 0
 #      failoverDelay: 0
@@ -117,6 +121,8 @@ spec:
 #
 #    Le chart officiel (cluster 0.8.1) ignore ces champs, sans le dire. Avec lui, posez-les par
 #    cette commande, que helm upgrade ne défait pas, ou par un patch Kustomize dans Git.
+#    D’après sa documentation, Argo CD (non essayé) passe par kubectl apply, qui ne la défait pas.
+#    Avec Replace=true, il passe par kubectl replace, qui la défait, tout comme --force-replace de Helm.
 #
 #   kubectl patch cluster.postgresql.cnpg.io base --type merge -p '
 #     spec:
@@ -132,12 +138,15 @@ spec:
 #      affinity.podAntiAffinityType: preferred
 #      postgresql.parameters.max_slot_wal_keep_size: 10GB
 #
-# c. La base a trois instances. Si vous en avez plus, ceci EFFACE des réplicas et leurs volumes.
+# c. La base a trois instances. Si vous en avez plus, ceci EFFACE des réplicas et leurs volumes :
+#    ceux qui ont les plus grands numéros, quel que soit leur site. S’il ne devait rester aucune copie
+#    hors du site du primaire, promouvez D’ABORD un réplica « streaming » d’un autre site, avec les
+#    commandes de l’étape 5, et attendez « Cluster in healthy state » : le primaire n’est jamais effacé.
 #      instances: 3
 #
 # d. Un réplica confirme chaque écriture.
-#      minSyncReplicas: 0
-#      maxSyncReplicas: 0
+#      minSyncReplicas: (absent)
+#      maxSyncReplicas: (absent)
 #      postgresql.synchronous.method: any
 #      postgresql.synchronous.number: 1
 #      postgresql.synchronous.dataDurability: required
@@ -147,9 +156,9 @@ spec:
 #
 #   kubectl cnpg status base
 #
-#    Si une zone en a plusieurs, recréez-y un réplica, ce qui EFFACE son volume.
+#    Si une zone en a plusieurs, détruisez un de ses réplicas, ce qui EFFACE son volume.
 #    Appliquez cette procédure à un seul réplica à la fois, jamais au primaire :
-#    https://cloudnative-pg.io/docs/1.31/storage/#re-creating-storage
+#    https://cloudnative-pg.io/docs/1.31/failure_modes/#rebuilding-a-diverged-replica
 #    Vérifiez qu’il revient dans une zone vide : il lui faut un worker qui l’accepte, et un volume.
 #
 # f. Alors seulement, cette répartition devient obligatoire. Plus tôt, un pod resterait Pending.
@@ -177,6 +186,7 @@ spec:
 # Elle ne dit pas où est le primaire : c’est le rôle de l’étape 5.
 #
 #   kubectl get cluster.postgresql.cnpg.io base -o jsonpath='
+#     primaryUpdateStrategy={.spec.primaryUpdateStrategy}
 #     smartShutdownTimeout={.spec.smartShutdownTimeout}
 #     failoverDelay={.spec.failoverDelay}
 #     primaryLease={.spec.primaryLease}
@@ -194,8 +204,10 @@ spec:
 #     phase={.status.phase}{"\n"}'
 #
 # Si un champ diffère de ce qui suit, reprenez son groupe à l’étape 4.
-# Rien ne suit le signe = quand un champ est absent. Vous devez lire :
+# Rien ne suit le signe = quand un champ est absent, sauf minSyncReplicas et maxSyncReplicas,
+# qui valent alors 0. Vous devez lire :
 #
+#     primaryUpdateStrategy=unsupervised
 #     smartShutdownTimeout=0
 #     failoverDelay=0
 #     primaryLease=

@@ -23,6 +23,14 @@ describe.each(['files', 'vm', 'two-sites'] as const)('the steps for an existing 
     expect(paths.indexOf('smartShutdownTimeout')).toBeLessThan(restart)
   })
 
+  it('let the operator restart the primary from the first change on', () => {
+    expect(patchesOf(database)[0]).toMatchObject({ primaryUpdateStrategy: 'unsupervised' })
+  })
+
+  it('remove the deprecated fields instead of setting them', () => {
+    expect(Object.assign({}, ...patchesOf(database))).toMatchObject({ minSyncReplicas: null, maxSyncReplicas: null })
+  })
+
   it('end with a command that reads each of their fields', () => {
     const read = printedCheckOf(database).command.match(/(?<=\{\.spec\.)[\w.]+/g)
     expect(new Set(read)).toEqual(new Set(paths))
@@ -40,8 +48,8 @@ it.each(['vm', 'two-sites'] as const)(
   variant => {
     const { database } = settingsOf(variant)
     expect(patchesOf(database)[0]).toMatchObject({
-      minSyncReplicas: 0,
-      maxSyncReplicas: 0,
+      minSyncReplicas: null,
+      maxSyncReplicas: null,
       primaryUpdateMethod: 'restart',
       postgresql: { synchronous: null },
     })

@@ -16,12 +16,12 @@ const TWO_INSTANCES = {
 
 /**
  * A database that has another number of instances than the file's, and the default placement and delays of
- * CloudNativePG 1.30. An update moves its primary, as with the official Helm chart.
+ * CloudNativePG 1.30. An update moves its primary, as with the official Helm chart, and waits for a person.
  */
 export function existingDatabaseOf(database: string): string {
   const { spec, ...rest } = parse(database) as { spec: { instances: number; storage: object } }
   const replication = spec.instances === 2 ? THREE_INSTANCES : TWO_INSTANCES
-  const updates = { primaryUpdateMethod: 'switchover', smartShutdownTimeout: 180 }
+  const updates = { primaryUpdateMethod: 'switchover', primaryUpdateStrategy: 'supervised', smartShutdownTimeout: 180 }
   return JSON.stringify({ ...rest, spec: { ...replication, ...updates, storage: spec.storage } })
 }
 

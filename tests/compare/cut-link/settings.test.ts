@@ -37,3 +37,10 @@ it.each(['files', 'vm', 'two-sites'] as const)('prints no command that deletes a
 it('gives two sites the Lease of the VM file, from which the lab takes it', () => {
   expect(databaseSpecOf(settingsOf('two-sites')).primaryLease).toEqual(databaseSpecOf(settingsOf('vm')).primaryLease)
 })
+
+// The READY column of `kubectl get pods` stays at 1/1 on a lost node.
+it.each(['vm', 'two-sites'] as const)('reads the Ready condition and the deletion of each instance in %s', variant => {
+  const [command] = /kubectl get pods -l cnpg.io\/cluster=base[^']+'[^']+'/.exec(settingsOf(variant).database)!
+  expect(command).toContain('.status.conditions[?(@.type=="Ready")].status')
+  expect(command).toContain('.metadata.deletionTimestamp')
+})

@@ -16,6 +16,8 @@ import { readGuide, readScript, taintCommandsOf } from '../../compare/recovery/s
 import { failOnProblems } from '../report.ts'
 
 const FOLDER = join(ROOT, 'public/reglages')
+/** What the API server gives these fields once they are removed. */
+const DEFAULTS: Record<string, number> = { minSyncReplicas: 0, maxSyncReplicas: 0 }
 const { slides } = await readDeck(ROOT)
 
 it('offers the settings of the last real run', () => {
@@ -34,7 +36,9 @@ it.each(['files', 'vm', 'two-sites'] as const)('gives each field one value in th
     // The manifest leaves out the operator's defaults, and the check prints only our own toleration.
     const inManifest = keys.reduce((fields, key) => Object(fields)[key], databaseSpecOf({ database })) ?? value
     const inCheck = parse(expected[keys.at(-1)!])
-    return !isDeepStrictEqual(inManifest, value) || !isDeepStrictEqual([inCheck], [value].flat())
+    return (
+      !isDeepStrictEqual(inManifest, value) || !isDeepStrictEqual([inCheck], [value ?? DEFAULTS[path] ?? null].flat())
+    )
   })
   failOnProblems(
     differing.map(([path]) => path),
