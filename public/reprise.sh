@@ -26,7 +26,7 @@ fi
 set -o errexit -o errtrace -o nounset -o pipefail
 shopt -s inherit_errexit nullglob
 
-VERSION=1.2.2
+VERSION=1.2.3
 
 readonly KUBERNETES=/etc/kubernetes
 readonly MANIFESTS=$KUBERNETES/manifests
@@ -47,6 +47,8 @@ readonly POD_UID=io.kubernetes.pod.uid
 readonly CONTROL_PLANE_ROLE=node-role.kubernetes.io/control-plane
 readonly AFTER_UNFINISHED_KUBEADM="À l’étape 4b : « reprise.sh ranger ». À l’étape 6 : « reprise.sh oublier NOM » \
 sur la première machine. Puis recommencez."
+readonly BEFORE_REOPEN="si B peut monter le volume de l’ancien primaire d’une base, copiez-le d’abord.
+L’étape 5 peut y effacer les écritures que B n’a pas reçues."
 # Le code de sortie, interne, d’un arrêt déjà expliqué.
 readonly EXPLAINED=99
 
@@ -248,7 +250,7 @@ step_restart_from_survivor() {
   restore_database "$database" --skip-hash-check
   run touch "$RECOVERED_MARK" "$restored_mark"
   start_control_plane
-  succeed "« reprise.sh rouvrir », ici."
+  succeed "$BEFORE_REOPEN" "Alors seulement, « reprise.sh rouvrir », ici."
 }
 
 # Étape 4b. Sans survivant, il ne reste que la sauvegarde. kubeadm recrée un control plane
@@ -273,7 +275,7 @@ step_restore_backup() {
   # CoreDNS et kube-proxy sont déjà dans la base.
   run_kubeadm "Il lui faut un point d’entrée qui mène ici : revoyez l’étape 2. Puis « reprise.sh ranger », et recommencez." \
     init --config "$work/init.yaml" --skip-phases addon --skip-token-print
-  succeed "ignorez les consignes de kubeadm, et lancez « reprise.sh rouvrir », ici."
+  succeed "$BEFORE_REOPEN" "Alors seulement, « reprise.sh rouvrir », ici. Ignorez les consignes de kubeadm."
 }
 
 # Étape 5. On prouve que les données sont là, on retire les Nodes des control planes
@@ -320,7 +322,8 @@ step_join() {
   fi
   require_depot
   if [[ ! -f $invitation/jeton.txt ]]; then
-    stop "$invitation est vide : lancez « reprise.sh rouvrir » sur $first_name."
+    stop "$invitation est vide." "Attention : $BEFORE_REOPEN" \
+      "Alors seulement, lancez « reprise.sh rouvrir » sur $first_name."
   fi
   # Seules ces deux valeurs sont tirées du fichier, et la commande est écrite ici.
   token=$(read_invitation_token)
@@ -410,10 +413,15 @@ step_neutralize() {
     "Retour en arrière : mv $PARKED_MANIFESTS/* $MANIFESTS/ && systemctl start kubelet"
   stop_control_plane
   require_no_vip
-  succeed "refaites l’étape 2 sur le load balancer de A, et rallumez ses workers en gardant leur taint." \
+  succeed "cette étape sur chaque control plane de A, réseau débranché, un seul allumé à la fois." \
+    "Puis, dans le load balancer de A, remplacez ces control planes par les machines neuves." \
+    "Avec HAProxy, lancez-y ensuite « reprise.sh aiguiller »." \
+    "Rallumez les workers de A, en gardant leur taint." \
     "Copiez le volume de l’ancien primaire de chaque base : ses dernières écritures ne sont peut-être que là." \
-    "Alors seulement, réinstallez cette machine et retirez le taint, ce qui les efface." \
-    "Laissez les primaires sur B, qui a maintenant la majorité d’etcd."
+    "Alors seulement, car la suite les efface, réinstallez cette machine, sans la rajouter au cluster." \
+    "Retirez le taint quand le lien fonctionne, et que les primaires de B sont Ready et pas Terminating." \
+    "Laissez les primaires sur B, qui a maintenant la majorité d’etcd." \
+    "Un réplica de A qui reste « Fenced » est à recréer, ce qui efface son volume : voyez l’étape 7 du guide."
 }
 
 # ======================================================================================

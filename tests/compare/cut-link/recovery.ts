@@ -51,11 +51,13 @@ export async function recoverFromLossOfA(bench: Bench, observer: Observer, setti
   const lossPeriod = since(lossStart)
   const countMissing = (kept: Set<string>) => observer.countLost(kept, lossPeriod).buy.count
   const lostWithA = countMissing(await readPurchases(bench))
+  await waitForPrimaryOnB(bench)
   const deletedPrimary = await deletePrimaryPod(drill, oldPrimary)
   await addControlPlanes(drill)
 
   await neutralizeSiteA(drill)
   const { result: volumeOfA, ...oldPrimaryWrites } = await bringBackWorkers(drill, oldPrimary, removeTaint)
+  await waitForPrimaryOnB(bench)
   const switchover = await placePrimary(bench, observer, settings)
   await rebalance(bench)
   // The purchases that the new primary confirmed are not on A's volume, so only earlier ones count.
@@ -105,6 +107,15 @@ async function redirectBalancer({ bench, operator }: Drill, balancer: Host): Pro
   for (const [index, name] of LOST.entries())
     balancer.write(BALANCER_FILE, balancer.read(BALANCER_FILE).replace(serverOf(name), serverOf(NEWCOMERS[index])))
   await operator.run('aiguiller', balancer.name)
+}
+
+/** The guide's check of the database, in steps 5 and 7. */
+function waitForPrimaryOnB({ hosts }: Bench): Promise<void> {
+  const [command] = /kubectl cnpg status [^`\r\n]+/.exec(readGuide())!
+  // The status also asks a kubelet for the size of the volume, which a scripted one cannot give.
+  return waitFor('a primary on B', async () =>
+    / Primary +OK .* b\d\s*$/m.test(await hosts.lb.run(`${command} || true`)),
+  )
 }
 
 /** A limit of base-deux-sites.yaml, and its remedy. A's instance is Pending while A is away. */

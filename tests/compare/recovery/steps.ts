@@ -48,7 +48,8 @@ export const STEPS = {
 
   /** Step 4. */
   async restore({ operator, failure }: Drill) {
-    await operator.run(failure.survivors.length > 0 ? 'repartir' : 'restaurer', failure.finalHosts[0])
+    const output = await operator.run(failure.survivors.length > 0 ? 'repartir' : 'restaurer', failure.finalHosts[0])
+    assert.match(output, /^Suite : .*volume[^]*rouvrir/m, 'Step 5 can erase a volume, so the warning must come first.')
   },
 
   /** Step 5. */
