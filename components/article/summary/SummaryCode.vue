@@ -14,7 +14,9 @@ const { copy, copied } = useClipboard({ legacy: true })
 
 <template>
   <div class="snippet" :style="copyable ? undefined : { '--longest-line': longestLine }">
-    <pre lang="en" :tabindex="copyable ? 0 : undefined">{{ code }}</pre>
+    <pre lang="en" :class="{ scrolls: copyable && code.includes('\n') }" :tabindex="copyable ? 0 : undefined">{{
+      code
+    }}</pre>
     <button v-if="copyable" type="button" aria-live="polite" @click="copy(code)">
       {{ copied ? 'Copié' : 'Copier' }}
     </button>
@@ -39,8 +41,8 @@ pre {
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }
-/* On a phone, wrapping would hide the indentation of YAML. */
-pre[tabindex] {
+/* On a phone, wrapping would hide the indentation of YAML. A single line wraps, so that its end shows. */
+pre.scrolls {
   overflow-x: auto;
   white-space: pre;
 }
@@ -54,7 +56,7 @@ button {
   background: var(--surface);
 }
 @media print {
-  pre[tabindex] {
+  pre.scrolls {
     white-space: pre-wrap;
   }
   button {
