@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 import { architectures } from '../../../sim/catalogue/architectures.ts'
+import { worstOf } from '../../../sim/architecture/harm.ts'
 import { MINUTE, SECOND } from '../../../sim/kernel/time.ts'
+import { SHEET_FAILURES, sheetCell } from '../../figure/chart/sheet-rows.ts'
 import { horizonOf, spansOf, statusAt } from './lanes.ts'
 
 const { twoOne, thirdZone, twoClusters } = architectures.results
@@ -46,4 +48,13 @@ it.each([
   const usual = { ...thirdZone.lostA!, api: 17 * SECOND, shop: usualSeconds * SECOND }
   const outcome = { ...usual, otherEndings: { router: { ...usual, shop: worstSeconds * SECOND } } }
   expect(statusAt(outcome, 5 * MINUTE, 5 * MINUTE).text).toContain(String(worstSeconds))
+})
+
+it('ends green exactly where the sheet does, and where no ending needs a person', () => {
+  for (const outcome of Object.values(architectures.results).flatMap(each =>
+    SHEET_FAILURES.map(failure => each[failure]!),
+  )) {
+    const isGreen = statusAt(outcome, 600 * MINUTE, 5 * MINUTE).tone === 'good'
+    expect([sheetCell(outcome).tone === 'good', !worstOf(outcome).manual]).toEqual([isGreen, isGreen])
+  }
 })

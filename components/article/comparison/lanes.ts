@@ -50,8 +50,12 @@ export function statusAt(outcome: Outcome, time: number, awakeAt: number): Cell 
   if (chances && time >= (outcome.manual ? awakeAt : outage))
     return { ...(outcome.manual ? MANUAL : BY_CHANCE), text: `dépend ${chances}` }
   if (time >= outage) {
-    if (hasWorseEnding(outcome)) return { ...BY_CHANCE, text: `au pire, ${durationText(outageOf(worstOf(outcome)))}` }
     const who = whoGetsUp(outcome)
+    if (hasWorseEnding(outcome)) {
+      const worst = worstOf(outcome)
+      const mayLastLong = severityOf(worst) !== severityOf(outcome)
+      return { ...(mayLastLong ? BY_CHANCE : who), text: `au pire ${durationText(outageOf(worst))}, sans vous` }
+    }
     const text = outage === 0 ? 'aucun arrêt' : `${durationText(outage)}, ${outcome.manual ? 'avec vous' : 'sans vous'}`
     // The bar shows only the customers, so it would not explain this duration.
     return { ...who, text: outage > 0 && outcome.shop === 0 ? `API\u00A0: ${text}` : text }
