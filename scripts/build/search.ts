@@ -43,7 +43,7 @@ function shownWordsOf(slide: SourceSlide): string {
   const { content, frontmatter, scenarios } = slide
   const runs = [scenarios?.scenario, scenarios?.beside].filter(run => run !== undefined)
   return [
-    slideHtml(content).replaceAll(/<[^>]+>/g, ' '),
+    slideHtml(content, { file: slide.file }).replaceAll(/<[^>]+>/g, ' '),
     ...componentAlts(content),
     ...(content.match(/(?<=^```mermaid)[\s\S]*?(?=^```)/gm) ?? []),
     ...(figureLabelsOf(slide) ?? []),

@@ -71,6 +71,10 @@ defineProps<{ block: SummaryBlock; online?: boolean }>()
   max-width: 100%;
   overflow-wrap: anywhere;
 }
+.summary-text :deep(pre) {
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
 .summary-text :deep(code) {
   font-family: var(--font-code);
   font-size: 0.88em;

@@ -10,7 +10,7 @@ import { applyLabels, parseLabels } from '../../../core/wording/labels.ts'
 import { findChoice, outcomeCueOf, outcomeOf } from '../../../sim/run/choices.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { renamerOf } from '../application.ts'
-import type { SourceDeck, SourceSlide } from '../deck.ts'
+import { ROOT, type SourceDeck, type SourceSlide } from '../deck.ts'
 import { listImages } from '../images/references.ts'
 import { withSnippets } from '../snippets.ts'
 import { blocksOf } from '../summary.ts'
@@ -108,7 +108,7 @@ const mapHtml = (blocks: readonly Block[], transform: (html: string) => string):
 function slideBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): Block[] {
   if (slide.written === undefined) return spokenBlocks(slide, text, hasNotes)
   return splitAtFrames(withoutUnshownMarkup(slide.written).replace(CONTINUATION_LINE, '')).flatMap(part =>
-    typeof part === 'string' ? markdownBlocks(part) : frameOf(slide, text, part),
+    typeof part === 'string' ? markdownBlocks(part, slide.file) : frameOf(slide, text, part),
   )
 }
 
@@ -125,18 +125,19 @@ function spokenBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): B
     ...(text.html && layout !== 'cover' ? [{ kind: 'text', html: text.html } as const] : []),
     ...clicks.flatMap(click => [
       ...(listed.includes(click) ? [frameOf(slide, text, { click })] : []),
-      ...markdownBlocks(speech[click] ?? ''),
+      ...markdownBlocks(speech[click] ?? '', slide.file),
     ]),
   ]
 }
 
-const markdownBlocks = (markdown: string): Block[] =>
+const markdownBlocks = (markdown: string, file: string): Block[] =>
   markdown
     .split(COMPARISON_MARK)
+    .map(part => withSnippets(part, ROOT, { file }))
     .flatMap((part, i): Block[] => (i === 0 ? textBlocks(part) : [{ kind: 'comparison-figure' }, ...textBlocks(part)]))
 
 const textBlocks = (markdown: string): Block[] =>
-  blocksOf(escapePlaceholders(withSnippets(markdown))).map(block =>
+  blocksOf(escapePlaceholders(markdown)).map(block =>
     block.kind === 'text' ? { ...block, html: asSectionText(block.html).replaceAll(TRY_PARAGRAPH, TRY_TAG) } : block,
   )
 

@@ -40,10 +40,10 @@ export async function readingOf(root: string): Promise<Reading> {
   const [summary, guide] = [summarySource(), guideSource()].map(source =>
     linkSummary(parseSummary(rename(source)), aliases),
   )
-  const slides = deck.slides.map(({ title, content }, index) => ({
+  const slides = deck.slides.map(({ title, content, file }, index) => ({
     // The cover shows the deck's own title.
     title: plainTitle(title?.includes('configs.title') ? String(deck.headmatter.title) : title, index + 1),
-    html: slideHtml(content),
+    html: slideHtml(content, { root, file }),
     alts: [...pictureAlts(content).map(rename), ...componentAlts(content)],
     uprightRatio: uprightRatioOf(content),
   }))

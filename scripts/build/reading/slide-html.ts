@@ -6,6 +6,7 @@ import { createMarkdownExit } from 'markdown-exit'
 import type { BoardBlock } from 'virtual:deck-reading'
 import { unescapeHtml } from '../../../core/article/markup.ts'
 import { mapMarkdownImages } from '../images/references.ts'
+import { withSnippets } from '../snippets.ts'
 
 const markdown = createMarkdownExit({ html: true })
 
@@ -28,10 +29,13 @@ const OTHER_IMAGE = new RegExp(
 
 const SLOT_SEPARATOR = '<!-- half -->'
 
-export function slideHtml(content: string): string {
+/** `file` is the slide's Markdown file, from the project's `root`. */
+export function slideHtml(content: string, { root, file }: { root?: string; file?: string } = {}): string {
   const prose = mapMarkdownImages(content, () => PLACEHOLDER)
     .replaceAll(OTHER_IMAGE, '')
     .replaceAll(/^```mermaid[\s\S]*?^```/gm, '')
+    // The steps of a Magic Move are listings, which may be imported.
+    .replaceAll(/^````(?:md|markdown) magic-move.*([\s\S]*?)^````/gm, '$1')
     .replace(/^# .*$/m, '')
     // A separator keeps lists in adjacent slots from merging.
     .replaceAll(/^::\w+::$/gm, SLOT_SEPARATOR)
@@ -39,7 +43,9 @@ export function slideHtml(content: string): string {
     .replaceAll(COMPONENT, '')
     // Drop line highlights such as `{1|2}`.
     .replaceAll(/^(```\w*)[ \t]*\{[^}\n]*\}.*$/gm, '$1')
-  return asSectionText(markdown.render(prose).replaceAll(EMBEDDED, '').replaceAll(`${SLOT_SEPARATOR}\n`, '').trim())
+  // Imports come last, so that no line of their code is taken for a title or a component.
+  const html = markdown.render(withSnippets(prose, root, { file, isSlide: true }))
+  return asSectionText(html.replaceAll(EMBEDDED, '').replaceAll(`${SLOT_SEPARATOR}\n`, '').trim())
 }
 
 export function componentAlts(content: string): string[] {
