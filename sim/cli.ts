@@ -29,6 +29,7 @@ import type { Engine } from './kernel/world.ts'
 import { loadWorldWithInvariants } from './commands/tooling.ts'
 import { createRunReport } from './commands/report.ts'
 import { openRun, playStory, recordTo, seek } from './run/run.ts'
+import { causeOfFileError } from './formats/file-error.ts'
 import { SCENARIO_FILE } from './formats/scenario-file.ts'
 import { cuesOf, type Scenario } from './run/scenario.ts'
 import { scenarioSchema } from './commands/json-schema.ts'
@@ -180,12 +181,17 @@ async function audit(args: string[]): Promise<void> {
     })
     if (positionals.length === 0) throw new UsageError(USAGE)
     const { runAudit } = await import('./audit/command.ts')
-    const { output, passes } = await runAudit(await readDumpFiles(positionals), values)
+    const { output, passes } = await runAudit(await readDumpFiles(positionals).catch(explainFileError), values)
     process.exitCode = passes ? 0 : 1
     process.stdout.write(output)
   } catch (error) {
     throw new UsageError((error as Error).message, { cause: error })
   }
+}
+
+function explainFileError(error: NodeJS.ErrnoException): never {
+  if (!error.syscall) throw error
+  throw new UsageError(`« ${error.path ?? '-'} » ne se lit pas : ${causeOfFileError(error)}.`)
 }
 
 async function readDumpFiles(paths: readonly string[]) {

@@ -47,3 +47,9 @@ it.each([
 ])('exits with %i for %j', (status, args, input) => {
   expect(audit(input, args).status).toBe(status)
 })
+
+it.each(['audit', 'run'])('names a file that %s cannot find, without Node’s English message', command => {
+  const { stderr } = spawnSync(process.execPath, ['sim/cli.ts', command, 'absent.json'], { encoding: 'utf8' })
+  expect(stderr).toContain('absent.json')
+  expect(stderr).not.toContain('ENOENT')
+})

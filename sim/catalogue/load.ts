@@ -4,6 +4,7 @@
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
+import { causeOfFileError } from '../formats/file-error.ts'
 import { parseJson } from '../formats/json-file.ts'
 import { validateFileSize } from '../formats/json.ts'
 import { toScenario, YAML_FILE } from '../formats/scenario-file.ts'
@@ -163,7 +164,7 @@ function readDataFile(path: string): DataFile | LoadError {
     parsedFiles.set(path, { text, file })
     return file
   } catch (error) {
-    return { ok: false, error: (error as Error).message, path }
+    return { ok: false, error: causeOfFileError(error as Error), path }
   }
 }
 
