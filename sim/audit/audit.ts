@@ -3,6 +3,7 @@
  * Each loss is run in several eviction and scheduling orders, and the worst is reported. A caveat flags something that
  * is not modelled and could change a result. The report's fields call a site a `zone`.
  */
+import { SECOND } from '../kernel/time.ts'
 import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
 import { assessApplication, groupApplications, type AssessedApplication } from './applications.ts'
 import { assessControlPlane, auditIsolation } from './control-plane.ts'
@@ -85,6 +86,7 @@ function assessLoss(setup: Setup, site: string, onProgress?: (share: number) => 
   const contextOf = (all: readonly AssessedWorkload[]): ApplicationContext => ({
     all,
     site,
+    detectionSeconds: (controlPlane.outageSeconds ?? 0) + state.settings.nodeMonitorGracePeriod / SECOND,
     restartSecondsOf: nodes => restartSecondsOf(state, nodes),
     isVouchedFor: member => isSystemVouchedFor(setup, member),
     siteOfPod: pod => siteByNode.get(pod.node)!,
@@ -108,9 +110,10 @@ function assessLoss(setup: Setup, site: string, onProgress?: (share: number) => 
       ),
     )
     const dnsPositions = lostDns.map(workload => workloads.indexOf(workload))
+    const hasStaleEndpoints = context.controlPlaneObstacle !== undefined
     return {
       storageOutages,
-      ...followLinks(checkTiebreakers(alone, context), { all, lostNodes, lostDns: dnsPositions }),
+      ...followLinks(checkTiebreakers(alone, context), { all, lostNodes, lostDns: dnsPositions, hasStaleEndpoints }),
     }
   }
   const restarting = [...workloads.keys()].filter(

@@ -69,6 +69,10 @@ function listHints(setup: Setup, { zones, storageClasses }: Report): string[] {
     isWitnessAssumed(setup) && 'Le témoin du stockage : --witness elsewhere|SITE',
     cluster.workloads.some(each => each.lacksConfigMaps) &&
       'Les adresses écrites dans des ConfigMaps : exportez aussi configmaps',
+    cluster.workloads.some(
+      ({ traits, links }) =>
+        traits['cnpg.io/poolerName'] && links?.some(link => link.followsReplicas && !link.isCertain),
+    ) && `Le type des poolers : exportez aussi ${OPTIONAL_KINDS.CloudNativePG}`,
     ...openClasses.map(name => `Le stockage ${name} : --storage-class CLASSE=redundant|SITE`),
     cluster.workloads.some(({ membership }) => membership?.product.name === 'Longhorn') &&
       `Longhorn : exportez aussi ${OPTIONAL_KINDS.Longhorn}`,

@@ -1,10 +1,10 @@
 /** A single pod on site A, behind a Service. Verdicts are model-labelled. */
 import { describe, expect, it } from 'vitest'
-import { auditWithoutSiteA, NODES, service, setupOf } from '../../tests/support/sim/audit/cluster.ts'
+import { auditWithoutSiteA, NODES, replaceInJson, service, setupOf } from '../../tests/support/sim/audit/cluster.ts'
 import { remedyOf } from './advice.ts'
 import { auditCluster } from './audit.ts'
 import { CAUSES } from './causes.ts'
-import { createVolume, createWorkload, mountClaim } from './example.ts'
+import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
 import { formatReport } from './text-report.ts'
 import type { Answers } from './types.ts'
 
@@ -50,6 +50,47 @@ it('does not take a backup sidecar for a database', () => {
   expect(lineOf(single([{ image: 'web' }, { name: 'backup', image: 'postgres' }])).outcome).toBe('recovers')
 })
 
+const shell = (script: string) => ['/bin/sh', '-ec', script]
+const WEB = { name: 'web', image: 'web' }
+const CRUISE_CONTROL = { image: 'strimzi/kafka', args: ['/opt/cruise-control/cruise_control_run.sh'] }
+
+it.each<[string, object[], string?]>([
+  ['Cruise Control', [{ ...CRUISE_CONTROL, ports: [{ containerPort: 9090 }] }]],
+  ['Kafka Exporter', [{ name: 'bus-kafka-exporter', image: 'strimzi/kafka' }]],
+  ['Kafka Connect', [{ image: 'kafka', command: ['bin/connect-distributed.sh', 'connect.properties'] }]],
+  ['Solr’s exporter', [{ image: 'solr', command: ['/opt/solr/bin/solr-exporter'] }]],
+  ['an idle client', [{ image: 'postgres', command: ['sleep', 'infinity'] }]],
+  ['a loop of queries', [{ image: 'mysql', command: shell('while true; do mysql -h mysql < a.sql 2>&1; done') }]],
+  ['a client of etcd', [{ image: 'etcd', command: shell('etcdctl defrag && sleep 1d') }]],
+  ['a client that waits for a signal', [{ image: 'kafka', command: shell('trap : TERM; sleep 9d & wait') }]],
+  ['a client with a script of its own', [{ name: 'kafka-client', image: 'kafka', command: ['/loop.sh'] }]],
+  ['a Job', [{ image: 'postgres' }], 'Job'],
+  ['a client sidecar', [WEB, { image: 'postgres', command: shell('while sleep 9; do pg_dump -U postgres; done') }]],
+  ['a sidecar with a script of its own', [WEB, { name: 'purge', image: 'postgres', command: ['/purge.sh'] }]],
+  ['a cache sidecar', [WEB, { image: 'redis', ports: [{ containerPort: 6379 }] }]],
+])('does not take %s for a database', (_, containers, kind) => {
+  expect(lineOf(single(containers, EMPTY_DIR, kind))).toMatchObject({ outcome: 'recovers', cause: 'one-site' })
+})
+
+it.each<[string, object[]]>([
+  ['a broker', [{ image: 'strimzi/kafka', args: ['/opt/kafka/kafka_run.sh'] }]],
+  ['options only', [WEB, { image: 'postgres', args: ['-c', 'archive_command=cp a b; pg_dump'] }]],
+  ['an unknown script', [{ image: 'postgres', command: shell('sleep 5; /opt/go.sh') }]],
+  ['a client before it', [{ image: 'postgres', command: shell('psql -h old; exec postgres') }]],
+  ['a client after it', [{ image: 'postgres', command: shell('/opt/go.sh & psql -f a.sql; wait') }]],
+  ['its usual port', [{ name: 'dump', image: 'postgres', ports: [{ containerPort: 5432 }] }]],
+  ['an application before it', [WEB, { name: 'store', image: 'postgres' }]],
+  ['a script, beside an application', [WEB, { name: 'db', image: 'postgres', command: ['/opt/go.sh'] }]],
+])('still sees a database with %s', (_, containers) => expect(lineOf(single(containers))).toMatchObject(RESTARTS_EMPTY))
+
+it('judges a set of tools as it does with any other image', () => {
+  const connect = (image: string) => {
+    const containers = [{ image, args: ['/opt/kafka/kafka_connect_run.sh'] }]
+    return lineOf([createNode('c', 'C'), ...createWorkload('StrimziPodSet', 'db', ['a', 'b', 'c'], { containers })])
+  }
+  expect(connect('strimzi/kafka')).toEqual(connect('acme'))
+})
+
 it('does not say that a database in a folder of the node has no disk', () => {
   const { caveats } = lineOf(single([{ image: 'postgres' }], { volumes: [{ hostPath: { path: '/srv/db' } }] }))
   expect(caveats).toContain('local-disk')
@@ -74,12 +115,28 @@ describe('the advice to add a pod', () => {
     expect(formatReport(reportOf(single([{ image: 'web' }])), [])).toContain(remedy)
   })
 
+  it.each<[string, object[]]>([
+    [
+      'several pods of a database',
+      createWorkload('Deployment', 'db', ['a', 'a'], { containers: [{ image: 'redis' }] }),
+    ],
+    ['a ReadWriteMany volume', replaceInJson(withVolume('gitea', 'Deployment'), 'ReadWriteOnce', 'ReadWriteMany')],
+  ])('is given for %s', (_, objects) => {
+    expect(auditWithoutSiteA(objects, FAILOVER).applications).toMatchObject([{ cause: 'one-site' }])
+  })
+
   it.each<[string, object[], Answers?]>([
     ['without a volume', single([{ image: 'postgres' }])],
     ['without a Service', single([{ image: 'postgres' }]).slice(0, -1)],
     ['that is a cache', single([{ image: 'redis' }])],
     ['whose VM restarts', withVolume('mysql-80', 'Deployment'), FAILOVER],
     ['that is an unknown StatefulSet', withVolume('acme', 'StatefulSet'), FAILOVER],
+    ['that is any program on a ReadWriteOnce volume', withVolume('gitea', 'Deployment'), FAILOVER],
+    [
+      'whose pods share a ReadWriteOnce volume',
+      [...createWorkload('Deployment', 'db', ['a', 'a'], mountClaim('data')), ...createVolume('data')],
+      FAILOVER,
+    ],
   ])('is never given for a database %s', (_, objects, answers) => {
     const report = reportOf(objects, answers)
     const zone = report.zones.find(each => each.zone === 'A')!

@@ -57,7 +57,8 @@ export function checkPrimary(product: Product, members: Members, context: Applic
   const blame = plugin && ({ cause: 'plugin', dependsOn: [plugin.id] } as const)
   if (plugin?.seconds === Infinity)
     return { ...noFailover, ...blame!, summary: `pas de bascule sans le plugin ${plugin.id.name}` }
-  const outageSeconds = Math.max(awaited?.outageSeconds ?? 0, plugin?.seconds ?? 0) + failoverDelayOf(members)
+  const waits = [awaited?.outageSeconds ?? 0, plugin?.seconds ?? 0, delayStartOf(members, context)]
+  const outageSeconds = Math.max(...waits) + failoverDelayOf(members)
   const absent = [awaited && 'de l’opérateur', plugin && `du plugin ${qualifiedName(plugin.id)}`].filter(Boolean)
   const awaitedText = absent.length > 0 ? `, au retour ${absent.join(' et ')}` : ''
   const delay = outageSeconds > 0 ? ` après environ ${spanTextOfSeconds(outageSeconds)}${awaitedText}` : ''
@@ -80,9 +81,16 @@ export function checkPrimary(product: Product, members: Members, context: Applic
   }
 }
 
+const vmSecondsOf = (members: Members, context: ApplicationContext) =>
+  context.restartSecondsOf(listLostPrimaries(members, context).map(pod => pod.node))
+
+/** `failoverDelay` starts once the primary is seen as not Ready: its node is seen as lost, or has restarted. */
+const delayStartOf = (members: Members, context: ApplicationContext) =>
+  failoverDelayOf(members) > 0 ? Math.min(context.detectionSeconds, vmSecondsOf(members, context) ?? Infinity) : 0
+
 /** What happens instead of a promotion if `failoverDelay` outlasts the restart of the primary's VM. */
 function describeRestart(members: Members, context: ApplicationContext) {
-  const vmSeconds = context.restartSecondsOf(listLostPrimaries(members, context).map(pod => pod.node))
+  const vmSeconds = vmSecondsOf(members, context)
   if (vmSeconds === undefined || members.some(({ report }) => report.lostVolumes > 0)) return undefined
   const outageSeconds = vmSeconds + DEFAULT_STARTUP_DURATION / SECOND
   if (outageSeconds > failoverDelayOf(members)) return undefined

@@ -10,6 +10,7 @@ import { SECRET_STORE } from './guesses/names.ts'
  * A pod's labels, and under keys that no label can have: its workload's `$namespace`, `$kind`, `$name` and `$owner`
  * kind; the first image's `$tag`; each `$image`, `$container`, `$port` and `$volume` type, one per line; the
  * variables of `KEPT_VARIABLES`; its main container's image, `$program`; its `$replication`; `$replicaSet`; `$storage`.
+ * `$server` is `$image` with an empty line for each container that runs a tool.
  */
 export type Traits = Readonly<Record<string, string>>
 

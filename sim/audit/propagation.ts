@@ -16,6 +16,8 @@ interface Service {
   readonly outageSeconds: number
   /** It is `conditional` only because the link is not certain: the provider does stop. */
   readonly isProviderStopped?: boolean
+  /** It is `conditional` only because a share of the calls goes to lost pods. */
+  readonly isStale?: boolean
 }
 
 /** What a link does to the application at its start. */
@@ -33,20 +35,25 @@ export interface LinkContext {
   readonly lostNodes: ReadonlySet<string>
   /** The DNS workloads that are left without a pod. Every call by name needs them. */
   readonly lostDns: readonly number[]
+  /** Nothing takes the lost pods out of their Services. */
+  readonly hasStaleEndpoints: boolean
 }
 
 const SERVING: Service = { outcome: 'serving', outageSeconds: 0 }
 /** These concern the caller by themselves, or not at all. */
 const PRIVATE_CAVEATS: readonly Caveat[] = ['ingress', 'dns', 'api-unknown', 'no-site', 'no-controller']
+const STALE_TEXT =
+  'Ces pods restent derrière leur Service : une part des appels échoue, sauf si trafficDistribution les garde sur leur site.'
 
 const compareWorstFirst = (a: Service, b: Service) =>
   OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) ||
   Number(b.isProviderStopped ?? false) - Number(a.isProviderStopped ?? false) ||
+  Number(a.isStale ?? false) - Number(b.isStale ?? false) ||
   b.outageSeconds - a.outageSeconds
 
 /** `worstEffectOf` tells how any other links fare, once every verdict has been passed on. */
 export function followLinks(applications: readonly AssessedApplication[], context: LinkContext) {
-  const { all, lostNodes, lostDns } = context
+  const { all, lostNodes, lostDns, hasStaleEndpoints } = context
   const applicationOf = new Map(applications.flatMap(each => each.members.map(member => [member, each] as const)))
   const inherited = new Map<AssessedApplication, Effect>()
   const serviceOf = (application: AssessedApplication) => inherited.get(application) ?? ownServiceOf(application)
@@ -59,7 +66,7 @@ export function followLinks(applications: readonly AssessedApplication[], contex
       .map((i): Effect => {
         const { workload, report, counts } = all[i]
         const provider = applicationOf.get(all[i])!
-        const { outcome, outageSeconds } = serviceOf(provider)
+        const { outcome, outageSeconds, isStale } = serviceOf(provider)
         if (followsLeader && provider.isLeaderServiceEmpty && !isStopped({ outcome }))
           return { provider, outcome: 'manual', outageSeconds: 0 }
         const shortage = followsReplicas && !isStopped({ outcome }) && findReplicaShortage(provider, pods!, lostNodes)
@@ -69,27 +76,51 @@ export function followLinks(applications: readonly AssessedApplication[], contex
           return { provider, outcome: report.outcome as 'down' | 'manual', outageSeconds: 0 }
         const namedPods = workload.pods.filter(pod => pods?.includes(pod.name))
         const losesNamedPods = namedPods.length > 0 && namedPods.every(pod => lostNodes.has(pod.node))
-        return losesNamedPods && !followsReplicas && isSafe({ outcome }) && counts.atEnd < counts.before
+        return losesNamedPods && !followsReplicas && (isStale || isSafe({ outcome })) && counts.atEnd < counts.before
           ? { provider, outcome: 'conditional', outageSeconds }
-          : { provider, outcome, outageSeconds }
+          : { provider, outcome, outageSeconds, isStale }
       })
     const best = effects.sort(compareWorstFirst).at(-1)
     if (best === undefined || isCertain) return best
     if (!isSafe(best)) return { ...best, outcome: 'conditional', isGuess: true, isProviderStopped: isStopped(best) }
     return isMentioned ? { ...best, isGuess: true } : { ...best, ...SERVING }
   }
-  const effectsOf = (links: readonly Link[]) => links.flatMap(link => effectOf(link) ?? []).sort(compareWorstFirst)
+
+  /** A Service that keeps some of its pods still sends a share of the calls to the others. */
+  function staleEffectsOf({ backends, isCertain, endpoints = [] }: Link): Effect[] {
+    if (!hasStaleEndpoints) return []
+    return endpoints.flatMap((pods): Effect[] => {
+      const lost = pods.filter(pod => lostNodes.has(pod.node))
+      if (lost.length === 0 || lost.length === pods.length) return []
+      const owner = backends.find(i => all[i].workload.pods.some(pod => pod.name === lost[0].name))!
+      const provider = applicationOf.get(all[owner])!
+      return [{ provider, outcome: 'conditional', outageSeconds: 0, isStale: true, isGuess: !isCertain }]
+    })
+  }
+  const effectsOf = (links: readonly Link[]) =>
+    links.flatMap(link => [effectOf(link) ?? [], staleEffectsOf(link)].flat()).sort(compareWorstFirst)
+
+  const dns = [...all.keys()].filter(i => all[i].workload.role === 'dns')
+  const staleLookups = staleEffectsOf({
+    backends: dns,
+    isCertain: true,
+    endpoints: [dns.flatMap(i => all[i].workload.pods)],
+  })
 
   const callers = applications.flatMap(application => {
     const links = application.members.flatMap(({ workload }) => workload.links ?? [])
     const dnsLinks = needsDns(links) ? [{ backends: lostDns, isCertain: true }] : []
-    return links.length > 0 ? { application, links: [...links, ...dnsLinks] } : []
+    const lookups = links.some(link => !link.isByIp) ? staleLookups.filter(each => each.provider !== application) : []
+    return links.length > 0 ? { application, links: [...links, ...dnsLinks], lookups } : []
   })
+  const staleEffects = new Map(
+    callers.map(({ application, links, lookups }) => [application, [...links.flatMap(staleEffectsOf), ...lookups]]),
+  )
   // A service only gets worse, so this ends, and a cycle of links never blames the first failure on its victims.
   for (let hasChanged = true; hasChanged;) {
     hasChanged = false
-    for (const { application, links } of callers) {
-      const worst = effectsOf(links).at(0)
+    for (const { application, links, lookups } of callers) {
+      const worst = [...effectsOf(links), ...lookups].sort(compareWorstFirst).at(0)
       if (worst === undefined || compareWorstFirst(worst, serviceOf(application)) >= 0) continue
       inherited.set(application, worst)
       hasChanged = true
@@ -107,7 +138,7 @@ export function followLinks(applications: readonly AssessedApplication[], contex
     const gates = effectsOf(application.members.flatMap(({ workload }) => workload.gates ?? []))
     const worst = [...(entry ? [entry] : []), ...gates].sort(compareWorstFirst).at(0)
     const effect = worst && compareWorstFirst(worst, serviceOf(application)) < 0 ? worst : inherited.get(application)
-    return effect ? applyEffect(application, effect) : application
+    return withProviders(effect ? applyEffect(application, effect) : application, staleEffects.get(application) ?? [])
   })
   return { applications: affected, worstEffectOf: (links: readonly Link[]) => effectsOf(links).at(0) }
 }
@@ -140,20 +171,36 @@ function findReplicaShortage(
   return sum(copies, 'afterFencing') > survivors.length ? 'manual' : 'down'
 }
 
+/** A verdict names only its worst cause, but a report on one namespace must keep these too. */
+function withProviders(assessed: AssessedApplication, effects: readonly Effect[]): AssessedApplication {
+  const { application } = assessed
+  if (effects.length === 0 || isStopped(application)) return assessed
+  const dependsOn = [...(application.dependsOn ?? []), ...effects.map(providerIdOf)]
+  return { ...assessed, application: { ...application, dependsOn } }
+}
+
+function providerIdOf({ provider }: Effect): WorkloadId {
+  const { namespace, kind, name } = provider.application
+  return { namespace, kind, name }
+}
+
 function applyEffect(assessed: AssessedApplication, effect: Effect): AssessedApplication {
   const { application, workloads } = assessed
-  const { namespace, kind, name } = effect.provider.application
-  const provider: WorkloadId = { namespace, kind, name }
+  const provider = providerIdOf(effect)
+  const { namespace, name } = provider
   const clause = describeEffect(effect, namespace === application.namespace ? name : qualifiedName(provider))
   const isDoubt = effect.outcome === 'conditional'
   const prevails = OUTCOMES.indexOf(effect.outcome) <= OUTCOMES.indexOf(application.outcome)
+  // A service that is already reduced is no closer to a stop.
+  if (effect.isStale && !prevails) return withProviders(assessed, [effect])
   const question = effect.isGuess && isDoubt ? ` ${CAVEATS.dependency.text}` : ''
+  const consequence = effect.isStale ? ` ${STALE_TEXT}` : ''
   const cause = effect.lacksReplicas && isStopped(effect) ? 'no-replica' : 'dependency'
   const verdict: Verdict = {
     outcome: prevails ? effect.outcome : application.outcome,
     cause: prevails && !isStopped(application) ? cause : application.cause,
     caveats: isStopped(effect) ? [] : [...(isDoubt ? (['dependency'] as const) : []), ...application.caveats],
-    reason: `${application.name} ${clause}.${question} ${ownReasonOf(assessed, effect)}`.trim(),
+    reason: `${application.name} ${clause}.${consequence}${question} ${ownReasonOf(assessed, effect)}`.trim(),
   }
   const summary = prevails ? clause : isDoubt ? `${application.summary}, ${clause}` : application.summary
   return {
@@ -182,6 +229,7 @@ function describeEffect(effect: Effect, provider: string): string {
   const { outcome, outageSeconds, isGuess, isProviderStopped } = effect
   const { assumption, caveats } = effect.provider.application
   const subject = `dépend ${isGuess ? 'peut-être ' : ''}${effect.lacksReplicas ? 'des réplicas ' : ''}de ${provider}`
+  if (effect.isStale) return `${subject}, et des appels vont aux pods perdus`
   if (effect.lacksReplicas)
     return `${subject}, ${outcome === 'conditional' && !isProviderStopped ? 'qui doivent redémarrer' : 'et il n’en reste aucun'}`
   const isOnlyAssumed = assumption && caveats.length === 1 && CAVEATS[caveats[0]].assumption === assumption

@@ -98,6 +98,34 @@ it.each([
   expect([outcome, reason.includes('réplicas')]).toEqual(['conditional', namesReplicas])
 })
 
+it.each([
+  ['reads', { type: 'ro' }, 'baa', 'down'],
+  ['reads', { type: 'ro' }, 'ab', 'down'],
+  ['pool-rw', { type: 'ro' }, 'baa', 'down'],
+  ['reads', { type: 'ro' }, 'bab', 'serving'],
+  ['reads', { type: 'r' }, 'baa', 'serving'],
+  ['pool', {}, 'baa', 'serving'],
+  ['pool', null, 'baa', 'conditional'],
+  ['pool', null, 'bab', 'serving'],
+  ['pool-rw', null, 'baa', 'serving'],
+])('a client of the Pooler %s, exported as %j, with instances on %s, is %s', (name, spec, nodes, outcome) => {
+  const resource = (kind: string, name: string, spec: object) => ({
+    apiVersion: 'postgresql.cnpg.io/v1',
+    kind,
+    metadata: { namespace: 'production', name },
+    spec,
+  })
+  const labels = { 'cnpg.io/cluster': 'db', 'cnpg.io/poolerName': name }
+  const objects = [
+    ...cnpg(nodes),
+    resource('Cluster', 'db', { instances: nodes.length }),
+    ...(spec ? [resource('Pooler', name, spec)] : []),
+    ...createWorkload('Deployment', name, ['b'], { containers: [{ image: 'pgbouncer' }] }, { labels }),
+    service(name, labels),
+  ]
+  expect(outcomeOf(objects, { DB_HOST: name })).toBe(outcome)
+})
+
 it('advises reading through another Service', () => {
   const report = auditCluster(setupOf([...NODES, ...cnpg('ab'), ...web({ DB_HOST: 'db-ro' })]))
   expect(listFixes(report)[0]).toMatchObject({ remedy: CAUSES['no-replica'].remedy, names: 'production/web' })

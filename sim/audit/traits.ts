@@ -12,7 +12,7 @@ export const NODE_HELPERS: Matcher = [
 
 /** Programs that usually have a quorum, however they were installed. */
 export const QUORUM_PROGRAMS: Matcher = [
-  { $image: /^(?:elasticsearch|opensearch|(?:cp-)?zookeeper|etcd|(?:redis|valkey)-sentinel|mariadb-galera)$/m },
+  { $server: /^(?:elasticsearch|opensearch|(?:cp-)?zookeeper|etcd|(?:redis|valkey)-sentinel|mariadb-galera)$/m },
   { $image: /^(?:redis|valkey)$/m, $container: /sentinel/ },
 ]
 
@@ -157,7 +157,7 @@ export const mayHoldData = ({ pods, traits, caveats }: Workload) =>
   matches(
     [
       ...DATA_STORES,
-      { $image: names.VENDOR_DATABASE },
+      { $server: names.VENDOR_DATABASE },
       ...QUORUM_PROGRAMS,
       { $replication: /shards|drives/ },
       { $replication: /peers/, $volume: /emptyDir/ },

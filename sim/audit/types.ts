@@ -47,6 +47,8 @@ export interface Volume {
   readonly name: string
   readonly storageClass: string
   readonly csiDriver: string
+  /** ReadWriteOnce or ReadWriteOncePod, whether or not its driver enforces it. */
+  readonly isForOneNode?: boolean
   /** Set if it names its Ceph cluster, which Rook names after its namespace. */
   readonly cephNamespace?: string
   readonly affinity?: NodeSelector
@@ -97,6 +99,8 @@ export interface Link {
   readonly isByIp?: boolean
   /** Set if it leads to some pods only: those that it names, or that its Service selects for good. */
   readonly pods?: readonly string[]
+  /** The pods behind each Service that it calls as a whole. */
+  readonly endpoints?: readonly (readonly ReadyPod[])[]
   /** Its Service selects the leader by a label. */
   readonly followsLeader?: boolean
   /** Its Service selects all members but the leader. `pods` are those of today. */

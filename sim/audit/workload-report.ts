@@ -60,6 +60,8 @@ export interface ApplicationContext {
   readonly site: string
   /** Why nothing can act through the API, if that is so. */
   readonly controlPlaneObstacle?: 'api' | 'controllers'
+  /** How long Kubernetes takes to see that a node is lost, once any outage of the API is added. */
+  readonly detectionSeconds: number
   /** How long these lost nodes take to run again elsewhere. Undefined if they do not fail over. */
   readonly restartSecondsOf: (nodes: readonly string[]) => number | undefined
   /** Whether the user said that the storage system of this member survives. */

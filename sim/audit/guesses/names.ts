@@ -182,10 +182,10 @@ export const ROLE_LABEL = guess(/(?:role|component|type)$/i, {
   spares: ['app.kubernetes.io/name'],
 })
 
-/** A pooler of the replicas. */
-export const READ_ONLY_POOLER = guess(/-(?:ro|read(?:-?only)?|replicas?)(?:-|$)/, {
-  matches: ['orders-pooler-ro', 'orders-ro-pooler'],
-  spares: ['orders-pooler-rw', 'orders-router'],
+/** A pooler of the primary. */
+export const PRIMARY_POOLER = guess(/^(?!.*\b(?:ro|read(?:-?only)?|replicas?)\b).*\b(?:rw|write[rs]?|primary)\b/, {
+  matches: ['orders-pooler-rw', 'orders-rw-pooler'],
+  spares: ['orders-pooler', 'primary-pooler-ro', 'reads'],
 })
 
 /** What a chart adds to the name of an installation for each role. */

@@ -28,6 +28,7 @@ import { hasReadyCondition, type Dump, type Pod } from './objects.ts'
 import { CONTROLLER_KINDS, groupByOwner, PLAIN_OWNER_KINDS, type PodGroup } from './owners.ts'
 import { findPlugins } from './plugins.ts'
 import { findPlacementCaveats, toPodFields } from './pod-fields.ts'
+import { findPooledReplicas } from './poolers.ts'
 import { gatherProductSettings, isAsynchronous } from './product-settings.ts'
 import { findEntries, findGates, ROUTE_KINDS } from './routes.ts'
 import { indexBackends, type ImportedWorkload } from './services.ts'
@@ -117,7 +118,7 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
         : [],
     ),
   )
-  const [entries, gates] = [findEntries(dump, grouped, backends), findGates(dump, backends)]
+  const [entries, gates] = [findEntries(dump, grouped, backends), findGates(dump, grouped, backends)]
   const { links, startLinks, hasUnseenTarget } = findLinks(grouped, backends, selections, entries)
   const driverLinks = findDriverLinks(dump, grouped)
   const exposed = new Set([...backends.values()].flat())
@@ -129,6 +130,7 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
     ),
   ])
   const productSettings = gatherProductSettings(dump, grouped, links)
+  const workloads = grouped.map(each => each.workload)
   const related = grouped.map((each, i) => {
     const { namespace, pods } = each.workload
     const storeCaveats = exposed.has(i) && sharesDataAmongNodes(each) ? (['local-disk', 'quorum'] as const) : []
@@ -144,7 +146,7 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
         }),
       ],
       plugins: findPlugins(dump, each, backends),
-      links: links[i],
+      links: [...findPooledReplicas(dump, each.workload, workloads), ...links[i]],
       startLinks: [...startLinks[i], ...driverLinks[i]],
       entries: entries.get(i),
       gates: gates.get(i),
@@ -228,16 +230,18 @@ function findPerPodLabels({ namespace, pods }: PodGroup): string[] {
 function traitsOf(dump: Dump, { namespace, kind, name, controller, pods }: PodGroup): Traits {
   const { metadata, spec } = pods.at(0) ?? controller?.spec.template ?? {}
   const containers = spec?.containers ?? []
+  const images = containers.map(container => container.image.split(':')[0]).join('\n')
   return {
     ...metadata?.labels,
     ...Object.fromEntries(containers.flatMap(({ env }) => env.map(variable => [`$${variable.name}`, variable.value]))),
     $program: '',
+    $server: images,
     ...(pods.length > 0 && dump.settings.get(settingsKeyOf(pods[0]))?.traits),
     $namespace: namespace,
     $kind: kind,
     $name: name,
     $owner: controller?.metadata.ownerReferences.at(0)?.kind ?? '',
-    $image: containers.map(container => container.image.split(':')[0]).join('\n'),
+    $image: images,
     $tag: containers.at(0)?.image.split(':')[1] ?? '',
     $container: containers.map(container => container.name).join('\n'),
     $port: containers.flatMap(({ ports }) => ports.map(port => port.containerPort)).join('\n'),

@@ -18,7 +18,7 @@ export const DUMP_COMMAND =
   'kubectl get nodes,ns,pods,svc,deploy,sts,ds,pv,pvc,csidrivers,ingresses,ingressclasses,validatingwebhookconfigurations,mutatingwebhookconfigurations -A -o json'
 /** kubectl refuses the whole command if one of its kinds is not installed, so these are suggested apart. */
 export const OPTIONAL_KINDS = {
-  'CloudNativePG': 'clusters.postgresql.cnpg.io',
+  'CloudNativePG': 'clusters.postgresql.cnpg.io,poolers.postgresql.cnpg.io',
   'Strimzi': 'kafkas,kafkatopics',
   'Gateway API': 'gateways,httproutes',
   'OpenShift': 'routes',

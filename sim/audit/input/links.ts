@@ -1,11 +1,12 @@
 /** Finds what each workload calls: the Services that its settings name, and the data stores that it probably uses. */
 import { groupBy } from '../group-by.ts'
-import { READ_ONLY_POOLER, STORE_SUFFIX } from '../guesses/names.ts'
+import { STORE_SUFFIX } from '../guesses/names.ts'
 import { INSTANCE } from '../products.ts'
 import { applicationIdOf, isDaemonOf, isDataStore, isOwnStore, productOf } from '../traits.ts'
 import type { Link, Workload } from '../types.ts'
 import { keyOf } from '../wording.ts'
 import type { Selection } from './leaders.ts'
+import { memoize } from './memoize.ts'
 import type { NamedService, ServiceAddress } from './objects.ts'
 import { findProxyLinks, isProxy } from './proxies.ts'
 import type { Backends, ImportedWorkload } from './services.ts'
@@ -23,6 +24,12 @@ export function findLinks(
 
   const targetsOf = ({ service, pod }: ServiceAddress) =>
     (backends.get(service) ?? []).filter(i => !pod || imported[i].pods.some(({ metadata }) => metadata.name === pod))
+
+  const endpointsOf = memoize(service =>
+    targetsOf({ service })
+      .flatMap(i => workloads[i].pods)
+      .filter(pod => selections.get(service)?.pods.includes(pod.name) ?? true),
+  )
 
   function linksTo(services: readonly NamedService[], except?: string): Link[] {
     const named = services
@@ -50,6 +57,7 @@ export function findLinks(
         backends: [...new Set(group.flatMap(({ targets }) => targets.flatMap(widen)))],
         isCertain: group[0].isCertain,
         isMentioned: group[0].isMentioned,
+        endpoints: group.filter(({ pod }) => !pod).map(({ service }) => endpointsOf(service)),
         followsLeader,
         followsReplicas: group.every(selectsReplicas),
         pods: !followsLeader && pods.every(names => names !== undefined) ? pods.flat() : undefined,
@@ -59,7 +67,7 @@ export function findLinks(
 
   const namedLinks = imported.map(({ workload, settings }, i) => {
     const { role, votesFor } = workload
-    const services = [...settings.flatMap(each => each.services), ...pooledReplicasOf(workload)]
+    const services = settings.flatMap(each => each.services)
     // The files of a shared proxy list what it publishes, and it outlives any of them.
     const links = linksTo(
       role === 'ingress' || role === 'dns' ? services.filter(each => !each.isMentioned) : services,
@@ -153,12 +161,6 @@ export function findLinks(
     ...storageLinksOf(each),
   ])
   return { links, startLinks, hasUnseenTarget: proxyLinks.map(each => each === null) }
-}
-
-/** The type of a CloudNativePG Pooler is not on its pods, so only its name suggests that it leads to the replicas. */
-function pooledReplicasOf({ namespace, traits }: Workload): NamedService[] {
-  if (!READ_ONLY_POOLER.test(traits['cnpg.io/poolerName'] ?? '')) return []
-  return [{ service: `${namespace}/${traits['cnpg.io/cluster']}-ro`, setting: -1, isCertain: false, isMentioned: true }]
 }
 
 /** They have the same release, or the label with which an operator marks a database and its proxies. */

@@ -366,7 +366,7 @@ export interface PodSettings {
   readonly readsApi: boolean
   /** It has a ServiceAccount of its own, and does not turn down the token. */
   readonly hasOwnToken: boolean
-  readonly traits: Readonly<Record<'$program' | '$replication' | '$replicaSet' | '$storage', string>>
+  readonly traits: Readonly<Record<'$program' | '$server' | '$replication' | '$replicaSet' | '$storage', string>>
   readonly keepsFilesOnNode: boolean
   /** What each row of `PROOFS` reads in the settings of its main container. */
   readonly lossesByProof: readonly (number | undefined)[]
@@ -386,6 +386,8 @@ export type Dump = { readonly [K in Kind]: Map<string, ObjectOf<K>> } & {
   readonly resourceSettings: Map<string, ReplicationSetting[][]>
   /** The enabled plugins of each CloudNativePG Cluster that was read, by `namespace/name`. */
   readonly plugins: Map<string, readonly string[]>
+  /** The type of each CloudNativePG Pooler that was read, by `namespace/name`. */
+  readonly poolerTypes: Map<string, string>
   /** The Services that the annotations of an Ingress name, by `namespace/name` of Ingress. */
   readonly gates: Map<string, readonly Omit<NamedService, 'setting'>[]>
 }

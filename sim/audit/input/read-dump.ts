@@ -6,6 +6,7 @@ import { NODE_TABLE_HEADER, readNodeTable } from './node-table.ts'
 import { SCHEMAS, toPlainText, type Dump, type Kind, type Pod } from './objects.ts'
 import { readPluginNames } from './plugins.ts'
 import type { RawObjects } from './pod-spec.ts'
+import { readPoolerType } from './poolers.ts'
 import { readResource } from './replication-settings.ts'
 import { readGates, readSettings, settingsKeyOf } from './settings.ts'
 
@@ -66,7 +67,10 @@ export const resemblesDump = (text: string) =>
 /** Takes objects and lists of objects. Of a Secret only the name is read, and of other kinds their replication. */
 export function collectObjects(values: Iterable<unknown>): Dump {
   const dump = Object.fromEntries(
-    [...Object.keys(SCHEMAS), 'settings', 'resourceSettings', 'plugins', 'gates'].map(kind => [kind, new Map()]),
+    [...Object.keys(SCHEMAS), 'settings', 'resourceSettings', 'plugins', 'poolerTypes', 'gates'].map(kind => [
+      kind,
+      new Map(),
+    ]),
   ) as Dump
   const raw: RawObjects = {
     pods: new Map(),
@@ -107,7 +111,12 @@ function collect(dump: Dump, raw: RawObjects, value: unknown, listedKind: string
   else addOtherObject(dump, raw, kind, value)
 }
 
-function addOtherObject({ resourceSettings, plugins }: Dump, raw: RawObjects, kind: string, value: object): void {
+function addOtherObject(
+  { resourceSettings, plugins, poolerTypes }: Dump,
+  raw: RawObjects,
+  kind: string,
+  value: object,
+): void {
   const { metadata, data } = value as { metadata?: { namespace?: string; name?: string }; data?: unknown }
   const { namespace = '', name = '' } = metadata ?? {}
   if (kind === 'Secret') {
@@ -118,6 +127,8 @@ function addOtherObject({ resourceSettings, plugins }: Dump, raw: RawObjects, ki
   const { installation, settings } = readResource(kind, value)
   const pluginNames = kind === 'Cluster' && readPluginNames(value)
   if (pluginNames) plugins.set(installation, pluginNames)
+  const poolerType = kind === 'Pooler' && readPoolerType(value)
+  if (poolerType) poolerTypes.set(installation, poolerType)
   if (settings.length === 0) return
   if (!resourceSettings.has(installation)) resourceSettings.set(installation, [])
   resourceSettings.get(installation)!.push(settings)

@@ -106,7 +106,7 @@ export function findEntries(
 }
 
 /** What the Ingresses of each workload call before they pass it a request, by position. */
-export function findGates(dump: Dump, backends: Backends): Map<number, Link[]> {
+export function findGates(dump: Dump, imported: readonly ImportedWorkload[], backends: Backends): Map<number, Link[]> {
   const routes = [...dump.Ingress].flatMap(([key, { metadata, services }]) =>
     [...new Set(services.flatMap(({ name }) => backends.get(`${metadata.namespace}/${name}`) ?? []))].map(position => ({
       position,
@@ -118,6 +118,7 @@ export function findGates(dump: Dump, backends: Backends): Map<number, Link[]> {
       .flatMap(({ gates }) => gates)
       .map(({ service, isCertain }) => ({
         backends: backends.get(service) ?? [],
+        endpoints: [(backends.get(service) ?? []).flatMap(i => imported[i].workload.pods)],
         // A route without that gate still leads to the workload.
         isCertain: isCertain && own.every(({ gates }) => gates.some(gate => gate.service === service)),
         isMentioned: true,

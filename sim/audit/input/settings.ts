@@ -28,6 +28,7 @@ import { findFixedPrimary, findReplication, findVaultStorage } from './replicati
 import { findReplicationSettings } from './replication-settings.ts'
 import { createStartCallFinder } from './start-calls.ts'
 import { createRegistryFinder } from './start-links.ts'
+import { runsTool } from './tools.ts'
 
 const STATELESS_OWNERS = ['ReplicaSet', 'DaemonSet', 'Job', 'Node']
 /** MongoDB's option, the key of its file, and the variable of Bitnami's image. */
@@ -75,6 +76,10 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
     const portNames = listOf(spec.containers).flatMap(({ ports }) => listOf(ports).map(port => String(port?.name)))
     const main = findMainContainer(pod, spec)
     const program = pod.spec.containers[main]?.image.split(':')[0] ?? ''
+    const servers = pod.spec.containers.map((container, i) => {
+      const isTool = runsTool(container, environments[i].values.get('')!, { isSidecar: i !== Math.max(main, 0) })
+      return isTool ? '' : container.image.split(':')[0]
+    })
     const ownLines = [
       ...Array.from(environments[main]?.values ?? [], ([name, value]) => `${name}=${value}`),
       ...(mayHoldData ? readFiles(withoutSidecarVolumes(spec, main), namespace, raw.configMaps) : []).map(
@@ -100,6 +105,7 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
         Boolean(serviceAccountName) && serviceAccountName !== 'default' && automountServiceAccountToken !== false,
       traits: {
         $program: program,
+        $server: servers.join('\n'),
         $replication: mayHoldData ? findReplication(podName, toText([...lines, ...portNames, ...files]), ownText) : '',
         $replicaSet: String(REPLICA_SET.test(ownText)),
         $storage: findVaultStorage(pod, ownText),

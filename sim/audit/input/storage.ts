@@ -44,6 +44,7 @@ export function importStorage(dump: Dump, pods: readonly Pod[], replicas: Return
       name: volume.metadata.name,
       storageClass: volume.spec.storageClassName || driver || (server ? 'NFS' : NO_CLASS),
       csiDriver: driver,
+      isForOneNode: isForOneNode(volume.spec.accessModes),
       cephNamespace,
       affinity: affinityOf(volume).at(0),
       replicaNodes: replicas.get(volumeHandle)?.map(({ spec }) => spec.nodeID),
@@ -92,11 +93,14 @@ export function doesLonghornDeletePods(dump: Dump, kind: string): boolean | unde
   return setting?.value.includes(kind.toLowerCase())
 }
 
+const isForOneNode = (accessModes: readonly string[]) =>
+  !accessModes.includes('ReadWriteMany') && accessModes.join() !== 'ReadOnlyMany'
+
 /** Whether a lost node keeps the volume from the others. ReadWriteOnce is enforced only when a volume is attached. */
 function isExclusive(dump: Dump, { spec }: ObjectOf<'PersistentVolume'>): boolean {
   const { accessModes, csi, nfs, cephfs, glusterfs, azureFile } = spec
   if (accessModes.includes('ReadWriteOncePod')) return true
-  if (accessModes.includes('ReadWriteMany') || accessModes.join() === 'ReadOnlyMany') return false
+  if (!isForOneNode(accessModes)) return false
   if (nfs ?? cephfs ?? glusterfs ?? azureFile) return false
   return dump.CSIDriver.get(csi.driver)?.spec.attachRequired ?? !UNATTACHED_DRIVER.test(csi.driver)
 }

@@ -1,0 +1,76 @@
+/** What the name, the ports and the programs of a container suggest, when its image is that of a database. */
+import { anyOf, guess, nameThat } from './guess.ts'
+
+/** A client, or a service that comes with a database and keeps no data. */
+export const TOOL_PROGRAM = guess(
+  nameThat({
+    endsWith: [
+      `${anyOf('cruise.?control', 'exporter', 'mirror.?maker.?2?', 'connect')}(?:_run)?`,
+      ...['dump(?:all)?', '-cli', 'pg_?bench', '-benchmark'],
+    ],
+    equals: [
+      ...[
+        'psql',
+        'pg_isready',
+        'pg_receivewal',
+        'vacuumdb',
+        'mysqladmin',
+        'mongosh',
+        'sqlcmd',
+        'cqlsh',
+        'cypher-shell',
+      ],
+      ...['clickhouse-client', 'etcdctl', 'zkcli', 'rabbitmq(?:ctl|admin)', 'mc'],
+      ...['connect-(?:distributed|standalone)', 'kafka-(?:console|consumer|producer|topics).*'],
+    ],
+  }),
+  {
+    matches: ['cruise_control_run', 'solr-exporter', 'kafka_mirror_maker_2_run', 'pg-dump', 'redis-cli'],
+    spares: ['exporter-db', 'kafka_run', 'mysql'],
+  },
+)
+
+/** The name of a container that may only run a client. */
+export const CLIENT_NAME = guess(/(?:^|-)(?:client|tools?|toolbox|backup|cron|migrat(?:e|ions?))$/, {
+  matches: ['kafka-client', 'backup'],
+  spares: ['backup-db'],
+})
+
+/** A client that has the name of its database. As the name of a container, it suggests the server. */
+export const NAMESAKE_CLIENT = guess(/^(?:mysql|mariadb|mongo)$/, { matches: ['mysql'], spares: ['mysqld'] })
+
+/** A server that is not named after its image, or what may start one. */
+export const SERVER_PROGRAM = guess(
+  nameThat({
+    contains: ['entrypoint', 'start', 'launch', 'server', 'sentinel', 'foreground', 'mysqld_safe', 'pg_ctl'],
+    endsWith: ['(?:^|-)(?:db|database|pg)'],
+    equals: [
+      ...[
+        'mysqld',
+        'mariadbd',
+        'mongod',
+        'arangod',
+        'yugabyted',
+        'run-(?:postgresql|mysqld|mongod|redis)',
+        'kafka_run',
+      ],
+      ...['run', 'postmaster', 'patroni', 'sqlservr', 'influxd', 'service', 'supervisord', 'su', 'gosu', 'su-exec'],
+    ],
+  }),
+  {
+    matches: ['mongod', 'docker-entrypoint', 'kafka-server-start', 'run-postgresql', 'orders-db'],
+    spares: ['pg_dump', 'mysqldump', 'vacuumdb', 'kafka_exporter_run'],
+  },
+)
+
+/** It only keeps a container alive, for those who open a shell in it. */
+export const IDLE_PROGRAM = guess(/^(?:sleep|tail|cat|true|:|echo|trap|wait|(?:ba)?sh)$/, {
+  matches: ['sleep', 'tail'],
+  spares: ['postgres'],
+})
+
+/** The usual port of a database or of a message broker. */
+export const SERVER_PORT = guess(
+  /^(?:1433|1521|2181|2379|3306|5432|5672|5984|2?6379|7687|8086|8123|8983|9000|9042|9092|9200|26257|27017)$/,
+  { matches: ['5432', '9092'], spares: ['9090', '8083'] },
+)
