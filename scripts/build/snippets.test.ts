@@ -49,3 +49,8 @@ it('prints only the region, and takes none of its lines for markup', () => {
 })
 
 it('leaves a line that names no file', () => expect(withSnippets('<<< retour', root)).toBe('<<< retour'))
+
+it('quotes all of a region that holds another', () => {
+  writeFileSync(join(root, 'c.cfg'), '# region all\n# region réseau\none\n# endregion\ntwo\n# endregion all')
+  expect(blocksOf(withSnippets('<<< @/c.cfg#all', root))).toMatchObject([{ code: 'one\ntwo' }])
+})

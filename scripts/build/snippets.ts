@@ -17,7 +17,7 @@ const IMPORT = String.raw`^(?<indent>[ \t]*)<<<[ \t]*(?<path>[^\s#{]+)(?:#(?<reg
 const IMPORT_LINE = new RegExp(`${FENCED_CODE}|${IMPORT}`, 'gm')
 /** In every kind of comment that Slidev reads. */
 const MARK =
-  /^\s*(?:(?:#pragma|#|\/\/|<!--)\s*#?|(?:[/(]\*|--|::|@?REM)\s*#)(?<end>[eE]nd ?)?[rR]egion\b\s*(?<name>[\w-]*?)\s*(?:$|-->|\*[/)])/
+  /^\s*(?:(?:#pragma|#|\/\/|<!--)\s*#?|(?:[/(]\*|--|::|@?REM)\s*#)(?<end>[eE]nd ?)?[rR]egion\b\s*(?<name>\S*?)\s*(?:$|-->|\*[/)])/
 
 /**
  * Replaces each import by a code block. The words after the path become those of the fence. A diagram loses its
@@ -52,7 +52,8 @@ const readLines = (path: string) =>
 function findRegion(lines: readonly string[], region: string): string[] | undefined {
   const marks = lines.map(line => MARK.exec(line)?.groups)
   const start = marks.findIndex(mark => mark?.name === region)
-  const end = marks.findIndex((mark, i) => i > start && (mark?.name === region || (mark?.end && !mark.name)))
+  const namedEnd = marks.findIndex((mark, i) => i > start && mark?.name === region)
+  const end = namedEnd >= 0 ? namedEnd : marks.findIndex((mark, i) => i > start && mark?.end && !mark.name)
   if (start < 0 || end < 0) return undefined
   const quoted = lines.slice(start + 1, end).filter(line => !MARK.test(line))
   const indent = Math.min(...quoted.filter(line => line.trim()).map(line => line.search(/\S/)))
