@@ -78,9 +78,13 @@ it.each<[string, object[]]>([
   ['an unknown script', [{ image: 'postgres', command: shell('sleep 5; /opt/go.sh') }]],
   ['a client before it', [{ image: 'postgres', command: shell('psql -h old; exec postgres') }]],
   ['a client after it', [{ image: 'postgres', command: shell('/opt/go.sh & psql -f a.sql; wait') }]],
-  ['its usual port', [{ name: 'dump', image: 'postgres', ports: [{ containerPort: 5432 }] }]],
+  ['a client, then an unknown script', [{ image: 'postgres', command: shell('pg_isready -h old; exec /opt/go.sh') }]],
+  ['an init script', [{ image: 'mysql', command: shell('/etc/init.d/mysql start && tail -f /dev/null') }]],
+  ['a piped script', [{ image: 'postgres', command: shell('cat /opt/go.sh | bash') }]],
+  ['only the name of a tool', [{ name: 'postgres-dump', image: 'postgres' }]],
+  ['its usual port', [{ image: 'postgres', command: ['sleep', '1d'], ports: [{ containerPort: 5432 }] }]],
   ['an application before it', [WEB, { name: 'store', image: 'postgres' }]],
-  ['a script, beside an application', [WEB, { name: 'db', image: 'postgres', command: ['/opt/go.sh'] }]],
+  ['a script, beside an application', [WEB, { name: 'store', image: 'postgres', command: ['/opt/go.sh'] }]],
 ])('still sees a database with %s', (_, containers) => expect(lineOf(single(containers))).toMatchObject(RESTARTS_EMPTY))
 
 it('judges a set of tools as it does with any other image', () => {

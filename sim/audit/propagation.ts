@@ -110,7 +110,9 @@ export function followLinks(applications: readonly AssessedApplication[], contex
   const callers = applications.flatMap(application => {
     const links = application.members.flatMap(({ workload }) => workload.links ?? [])
     const dnsLinks = needsDns(links) ? [{ backends: lostDns, isCertain: true }] : []
-    const lookups = links.some(link => !link.isByIp) ? staleLookups.filter(each => each.provider !== application) : []
+    const lookups = links.some(link => !link.isByIp)
+      ? staleLookups.filter(each => each.provider !== application).map(each => ({ ...each, isGuess: !needsDns(links) }))
+      : []
     return links.length > 0 ? { application, links: [...links, ...dnsLinks], lookups } : []
   })
   const staleEffects = new Map(

@@ -65,6 +65,11 @@ it('trusts a Service that selects only the surviving pod', () => {
   expect(webOf([controller, lost, selected, WEB]).outcome).toBe('serving')
 })
 
+it('trusts a Service that keeps each call on its node', () => {
+  const local = service('prices', { tier: 'prices' }, { internalTrafficPolicy: 'Local' }, 'back')
+  expect(webOf([prices('ab'), local, WEB]).outcome).toBe('serving')
+})
+
 it('still stops the caller of a Service that loses all its pods', () => {
   expect(webOf([dns('ab'), prices('aa'), WEB]).outcome).toBe('manual')
 })

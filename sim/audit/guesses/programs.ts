@@ -5,7 +5,7 @@ import { anyOf, guess, nameThat } from './guess.ts'
 export const TOOL_PROGRAM = guess(
   nameThat({
     endsWith: [
-      `${anyOf('cruise.?control', 'exporter', 'mirror.?maker.?2?', 'connect')}(?:_run)?`,
+      `${anyOf('cruise.?control', 'exporter', 'mirror.?maker.?2?', 'kafka.?connect')}(?:_run)?`,
       ...['dump(?:all)?', '-cli', 'pg_?bench', '-benchmark'],
     ],
     equals: [
@@ -20,24 +20,27 @@ export const TOOL_PROGRAM = guess(
         'cqlsh',
         'cypher-shell',
       ],
-      ...['clickhouse-client', 'etcdctl', 'zkcli', 'rabbitmq(?:ctl|admin)', 'mc'],
+      ...['mysql', 'mariadb', 'mongo', 'clickhouse-client', 'etcdctl', 'zkcli', 'rabbitmq(?:ctl|admin)', 'mc'],
       ...['connect-(?:distributed|standalone)', 'kafka-(?:console|consumer|producer|topics).*'],
     ],
   }),
   {
     matches: ['cruise_control_run', 'solr-exporter', 'kafka_mirror_maker_2_run', 'pg-dump', 'redis-cli'],
-    spares: ['exporter-db', 'kafka_run', 'mysql'],
+    spares: ['exporter-db', 'kafka_run', 'mysqld'],
   },
 )
 
 /** The name of a container that may only run a client. */
-export const CLIENT_NAME = guess(/(?:^|-)(?:client|tools?|toolbox|backup|cron|migrat(?:e|ions?))$/, {
+export const CLIENT_NAME = guess(/(?:^|-)(?:client|tools?|toolbox|backup|dump|purge|cleanup|cron|migrat(?:e|ions?))$/, {
   matches: ['kafka-client', 'backup'],
   spares: ['backup-db'],
 })
 
-/** A client that has the name of its database. As the name of a container, it suggests the server. */
-export const NAMESAKE_CLIENT = guess(/^(?:mysql|mariadb|mongo)$/, { matches: ['mysql'], spares: ['mysqld'] })
+/** An image, then the name of a container that runs one of its tools, whatever the command. */
+export const TOOL_CONTAINER = guess(/(?:kafka|solr)\S* .*(?:cruise-?control|exporter|mirror-?maker-?2?|connect)$/, {
+  matches: ['kafka:4 cruise-control', 'solr solr-prometheus-exporter'],
+  spares: ['postgres france-connect', 'kafka:4 kafka'],
+})
 
 /** A server that is not named after its image, or what may start one. */
 export const SERVER_PROGRAM = guess(
@@ -54,7 +57,8 @@ export const SERVER_PROGRAM = guess(
         'run-(?:postgresql|mysqld|mongod|redis)',
         'kafka_run',
       ],
-      ...['run', 'postmaster', 'patroni', 'sqlservr', 'influxd', 'service', 'supervisord', 'su', 'gosu', 'su-exec'],
+      ...['run', 'postmaster', 'patroni', 'sqlservr', 'influxd', 'service', 'supervisord'],
+      ...['su', 'sudo', 'gosu', 'su-exec', 'tini', 'dumb-init', 'numactl'],
     ],
   }),
   {
@@ -63,11 +67,11 @@ export const SERVER_PROGRAM = guess(
   },
 )
 
-/** It only keeps a container alive, for those who open a shell in it. */
-export const IDLE_PROGRAM = guess(/^(?:sleep|tail|cat|true|:|echo|trap|wait|(?:ba)?sh)$/, {
-  matches: ['sleep', 'tail'],
-  spares: ['postgres'],
-})
+/** It keeps a container alive, or helps a script, and starts no other program. */
+export const SHELL_UTILITY = guess(
+  /^(?:sleep|tail|cat|true|:|echo|trap|wait|set|export|exit|cd|date|mkdir|mv|rm|gzip)$/,
+  { matches: ['sleep', 'tail'], spares: ['postgres', 'bash'] },
+)
 
 /** The usual port of a database or of a message broker. */
 export const SERVER_PORT = guess(

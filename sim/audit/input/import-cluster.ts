@@ -119,7 +119,7 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
     ),
   )
   const [entries, gates] = [findEntries(dump, grouped, backends), findGates(dump, grouped, backends)]
-  const { links, startLinks, hasUnseenTarget } = findLinks(grouped, backends, selections, entries)
+  const { links, startLinks, hasUnseenTarget } = findLinks(dump, grouped, backends, selections, entries)
   const driverLinks = findDriverLinks(dump, grouped)
   const exposed = new Set([...backends.values()].flat())
   const called = new Set(links.flat().flatMap(link => (link.isCertain ? link.backends : [])))

@@ -7,12 +7,13 @@ import type { Link, Workload } from '../types.ts'
 import { keyOf } from '../wording.ts'
 import type { Selection } from './leaders.ts'
 import { memoize } from './memoize.ts'
-import type { NamedService, ServiceAddress } from './objects.ts'
+import type { Dump, NamedService, ServiceAddress } from './objects.ts'
 import { findProxyLinks, isProxy } from './proxies.ts'
 import type { Backends, ImportedWorkload } from './services.ts'
 
 /** What each workload needs to serve and to start, by position. The workloads must already have their `application`. */
 export function findLinks(
+  dump: Dump,
   imported: readonly ImportedWorkload[],
   backends: Backends,
   selections: ReadonlyMap<string, Selection>,
@@ -25,6 +26,8 @@ export function findLinks(
   const targetsOf = ({ service, pod }: ServiceAddress) =>
     (backends.get(service) ?? []).filter(i => !pod || imported[i].pods.some(({ metadata }) => metadata.name === pod))
 
+  const isBalanced = ({ service, pod }: ServiceAddress) =>
+    !pod && dump.Service.get(service)?.spec.internalTrafficPolicy !== 'Local'
   const endpointsOf = memoize(service =>
     targetsOf({ service })
       .flatMap(i => workloads[i].pods)
@@ -57,7 +60,7 @@ export function findLinks(
         backends: [...new Set(group.flatMap(({ targets }) => targets.flatMap(widen)))],
         isCertain: group[0].isCertain,
         isMentioned: group[0].isMentioned,
-        endpoints: group.filter(({ pod }) => !pod).map(({ service }) => endpointsOf(service)),
+        endpoints: group.filter(isBalanced).map(({ service }) => endpointsOf(service)),
         followsLeader,
         followsReplicas: group.every(selectsReplicas),
         pods: !followsLeader && pods.every(names => names !== undefined) ? pods.flat() : undefined,

@@ -283,6 +283,7 @@ export const SCHEMAS = {
       selector: labels,
       type: optional(text),
       clusterIP: optional(text),
+      internalTrafficPolicy: optional(text),
       externalName: optional(text),
       ports: list(object({ nodePort: optional(count) })),
     }),
