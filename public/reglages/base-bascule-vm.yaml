@@ -174,6 +174,7 @@ spec:
 #
 # a. Si le lien entre A et B est coupé, réparez-le d’abord : PAS D’UNCORDON PENDANT LA COUPURE.
 # b. Attendez que cette commande montre un pod « primary » avec Ready=True, et rien après Terminating=.
+#    Après une panne, laissez d’abord passer une minute : un nœud perdu paraît encore Ready.
 #
 #   kubectl get pods -l cnpg.io/cluster=base,cnpg.io/podRole=instance -o jsonpath='{range .items[*]}
 #     {.metadata.name} {.status.phase} {.metadata.labels.cnpg\.io/instanceRole}
