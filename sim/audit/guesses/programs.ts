@@ -21,7 +21,8 @@ export const TOOL_PROGRAM = guess(
         'cypher-shell',
       ],
       ...['mysql', 'mariadb', 'mongo', 'clickhouse-client', 'etcdctl', 'zkcli', 'rabbitmq(?:ctl|admin)', 'mc'],
-      ...['connect-(?:distributed|standalone)', 'kafka-(?:console|consumer|producer|topics).*'],
+      ...['pg_basebackup', 'pg_restore', 'mongo(?:export|import|restore)', 'nodetool'],
+      ...['connect-(?:distributed|standalone)', 'kafka-(?:console|consumer|producer|topics|verifiable).*'],
     ],
   }),
   {
@@ -58,7 +59,7 @@ export const SERVER_PROGRAM = guess(
         'kafka_run',
       ],
       ...['run', 'postmaster', 'patroni', 'sqlservr', 'influxd', 'service', 'supervisord'],
-      ...['su', 'sudo', 'gosu', 'su-exec', 'tini', 'dumb-init', 'numactl'],
+      ...['su', 'sudo', 'gosu', 'su-exec', 'runuser', 'setpriv', 'tini', 'dumb-init', 'numactl'],
     ],
   }),
   {
@@ -69,7 +70,7 @@ export const SERVER_PROGRAM = guess(
 
 /** It keeps a container alive, or helps a script, and starts no other program. */
 export const SHELL_UTILITY = guess(
-  /^(?:sleep|tail|cat|true|:|echo|trap|wait|set|export|exit|cd|date|mkdir|mv|rm|gzip)$/,
+  /^(?:sleep|tail|cat|true|:|echo|trap|wait|set|export|exit|cd|date|mkdir|mv|rm|gzip|for|find|curl)$/,
   { matches: ['sleep', 'tail'], spares: ['postgres', 'bash'] },
 )
 

@@ -14,8 +14,10 @@ type Container = Pod['spec']['containers'][number]
 
 /** A shell, when it is given a script. */
 const SHELL = /^(?:\S*\/)?(?:ba)?sh\s+(?=\S)/
-/** What may come before the program of a statement: a keyword, an option of the shell or a variable. */
-const PREFIX = /^(?:while|until|do|done|if|then|else|fi|exec|!|-.*|\w+=.*|)$/
+/** What may come before the program of a statement: a keyword, a wrapper, an option, a number or a variable. */
+const PREFIX = /^(?:while|until|do|done|if|then|else|fi|!|exec|env|nohup|setsid|nice|timeout|-.*|\d+[smhd]?|\w+=.*|)$/
+/** The `&` of a redirection, as in `2>&1`, ends no statement. */
+const SEPARATOR = /[;|\n]|(?<!>)&(?!>)/
 
 /** @param commandLine its command and its arguments */
 export function runsTool(
@@ -42,7 +44,7 @@ function programsOf(commandLine: string): string[] {
   return commandLine
     .replace(SHELL, '')
     .replaceAll(/(?:^|\s)#.*/g, '')
-    .split(/[;|\n]|&[&\s]/)
+    .split(SEPARATOR)
     .flatMap(statement => statement.split(/[\s"'()]+/).find(word => !PREFIX.test(word)) ?? [])
     .map(path => (path.includes('/init.d/') ? 'service' : path.slice(path.lastIndexOf('/') + 1)))
     .map(program => program.replace(/\.sh$/, ''))
