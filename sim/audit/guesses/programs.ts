@@ -6,7 +6,7 @@ export const TOOL_PROGRAM = guess(
   nameThat({
     endsWith: [
       `${anyOf('cruise.?control', 'exporter', 'mirror.?maker.?2?', 'kafka.?connect')}(?:_run)?`,
-      ...['dump(?:all)?', '-cli', 'pg_?bench', '-benchmark'],
+      ...['(?:^|pg|mysql|mongo|db)[_-]?dump(?:all)?', '-cli', 'pg_?bench', '-benchmark'],
     ],
     equals: [
       ...[
@@ -38,10 +38,13 @@ export const CLIENT_NAME = guess(/(?:^|-)(?:client|tools?|toolbox|backup|dump|pu
 })
 
 /** An image, then the name of a container that runs one of its tools, whatever the command. */
-export const TOOL_CONTAINER = guess(/(?:kafka|solr)\S* .*(?:cruise-?control|exporter|mirror-?maker-?2?|connect)$/, {
-  matches: ['kafka:4 cruise-control', 'solr solr-prometheus-exporter'],
-  spares: ['postgres france-connect', 'kafka:4 kafka'],
-})
+export const TOOL_CONTAINER = guess(
+  /(?:kafka\S* .*(?:cruise-?control|mirror-?maker-?2?|(?:\b|kafka)connect)|(?:kafka|solr)\S* .*exporter)$/,
+  {
+    matches: ['kafka:4 cruise-control', 'solr solr-prometheus-exporter'],
+    spares: ['postgres france-connect', 'kafka:4 kafka'],
+  },
+)
 
 /** A server that is not named after its image, or what may start one. */
 export const SERVER_PROGRAM = guess(

@@ -78,7 +78,8 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
     const program = pod.spec.containers[main]?.image.split(':')[0] ?? ''
     const servers = pod.spec.containers.map((container, i) => {
       const isTool = runsTool(container, environments[i].values.get('')!, { isSidecar: i !== Math.max(main, 0) })
-      return isTool ? '' : container.image.split(':')[0]
+      // A hook may start the server.
+      return isTool && !containersOf(spec)[i].lifecycle?.postStart ? '' : container.image.split(':')[0]
     })
     const ownLines = [
       ...Array.from(environments[main]?.values ?? [], ([name, value]) => `${name}=${value}`),
