@@ -144,7 +144,7 @@ const CAUSE_TEXTS = {
     slide: 'topologie',
   },
   'lone-database': {
-    title: 'Un seul pod porte les données',
+    title: 'Un seul nœud porte les données',
     remedy: 'Pour abréger la coupure, répliquez ces données sur un autre site, par l’application ou son opérateur.',
     slide: 'trois-classes',
   },
