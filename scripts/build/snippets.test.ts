@@ -54,3 +54,8 @@ it('quotes all of a region that holds another', () => {
   writeFileSync(join(root, 'c.cfg'), '# region all\n# region réseau\none\n# endregion\ntwo\n# endregion all')
   expect(blocksOf(withSnippets('<<< @/c.cfg#all', root))).toMatchObject([{ code: 'one\ntwo' }])
 })
+
+it('keeps a comment that only starts like a mark', () => {
+  writeFileSync(join(root, 'd.cfg'), '#Region all\n# Region Paris\none\n#End Region')
+  expect(withSnippets('<<< @/d.cfg#all', root)).toContain('\n# Region Paris\none\n~')
+})

@@ -15,9 +15,11 @@ interface Origin {
 const IMPORT = String.raw`^(?<indent>[ \t]*)<<<[ \t]*(?<path>[^\s#{]+)(?:#(?<region>[\w-]+))?(?<words>[^{\r\n]*).*$`
 /** The first alternative skips fenced code. */
 const IMPORT_LINE = new RegExp(`${FENCED_CODE}|${IMPORT}`, 'gm')
-/** In every kind of comment that Slidev reads. */
-const MARK =
-  /^\s*(?:(?:#pragma|#|\/\/|<!--)\s*#?|(?:[/(]\*|--|::|@?REM)\s*#)(?<end>[eE]nd ?)?[rR]egion\b\s*(?<name>\S*?)\s*(?:$|-->|\*[/)])/
+/** Every kind of comment in which Slidev reads a mark. */
+const COMMENT_START = String.raw`(?:#pragma|#|//|<!--)\s*#?|(?:[/(]\*|--|::|@?REM)\s*#`
+/** No capital after a space: `# Region Paris` is an ordinary comment. */
+const KEYWORD = String.raw`(?!(?<=\s)[A-Z])(?<end>[eE]nd ?)?[rR]egion\b`
+const MARK = new RegExp(String.raw`^\s*(?:${COMMENT_START})${KEYWORD}\s*(?<name>\S*?)\s*(?:$|-->|\*[/)])`)
 
 /**
  * Replaces each import by a code block. The words after the path become those of the fence. A diagram loses its
