@@ -126,6 +126,7 @@ spec:
 # b. La copie est asynchrone, et une mise à jour ne promeut pas un réplica. Sans cela, les écritures
 #    attendraient le site perdu, ou le primaire changerait de site.
 #    L’opérateur redémarre le primaire sans votre accord : en « supervised », la suite vous attendrait.
+#    Il le fera aussi aux prochaines mises à jour.
 #    Prévoyez aussi 10 Go libres par volume, pour le WAL gardé quand un réplica est absent.
 #      postgresql.synchronous: (absent)
 #      minSyncReplicas: (absent)

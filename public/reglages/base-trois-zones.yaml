@@ -111,7 +111,7 @@ spec:
 # la commande de l’étape 6 montre ses valeurs, et « Cluster in healthy state ».
 #
 # Avant le groupe a, laissez l’opérateur redémarrer le primaire sans votre accord :
-# en « supervised », la suite vous attendrait.
+# en « supervised », la suite vous attendrait. Il le fera aussi aux prochaines mises à jour.
 #      primaryUpdateStrategy: unsupervised
 #
 # a. Le primaire s’arrête sans attendre ses sessions, et rien ne retarde une bascule.
