@@ -37,14 +37,16 @@ export const CLIENT_NAME = guess(/(?:^|-)(?:client|tools?|toolbox|backup|dump|pu
   spares: ['backup-db'],
 })
 
+/** `connect` is a whole word or follows `kafka`, so that `franceconnect` is not taken for Kafka Connect. */
+const KAFKA_TOOL_NAME = anyOf('cruise-?control', 'mirror-?maker-?2?', String.raw`(?:\b|kafka)connect`)
+const KAFKA_TOOL = String.raw`kafka\S* .*${KAFKA_TOOL_NAME}`
+const EXPORTER = String.raw`${anyOf('kafka', 'solr')}\S* .*exporter`
+
 /** An image, then the name of a container that runs one of its tools, whatever the command. */
-export const TOOL_CONTAINER = guess(
-  /(?:kafka\S* .*(?:cruise-?control|mirror-?maker-?2?|(?:\b|kafka)connect)|(?:kafka|solr)\S* .*exporter)$/,
-  {
-    matches: ['kafka:4 cruise-control', 'solr solr-prometheus-exporter'],
-    spares: ['postgres france-connect', 'kafka:4 kafka'],
-  },
-)
+export const TOOL_CONTAINER = guess(new RegExp(`${anyOf(KAFKA_TOOL, EXPORTER)}$`), {
+  matches: ['kafka:4 cruise-control', 'solr solr-prometheus-exporter'],
+  spares: ['postgres france-connect', 'kafka:4 kafka'],
+})
 
 /** A server that is not named after its image, or what may start one. */
 export const SERVER_PROGRAM = guess(
