@@ -14,6 +14,7 @@ export const RELEASES = [
   '46c69eb8',
   'fc631f1a',
   '61556201',
+  'e633356f',
 ]
 
 export const releasesSince = (first: string) => RELEASES.slice(RELEASES.indexOf(first))
