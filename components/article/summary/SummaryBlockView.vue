@@ -71,7 +71,12 @@ defineProps<{ block: SummaryBlock; online?: boolean }>()
   max-width: 100%;
   overflow-wrap: anywhere;
 }
+/* The listings of a slide, in the same box as a snippet. */
 .summary-text :deep(pre) {
+  margin: 0.35em 0;
+  padding: 0.4em 0.6em;
+  border-radius: 0.4em;
+  background: var(--off-tint);
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }
