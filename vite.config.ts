@@ -6,6 +6,7 @@ import manifest from './package.json' with { type: 'json' }
 import { namedBreakpoints } from './scripts/build/breakpoints.ts'
 import { groupedChunks } from './scripts/build/chunks.ts'
 import { plainClassSelectors } from './scripts/build/class-selectors.ts'
+import { removeImportedComments } from './scripts/build/comments.ts'
 import { excludedComponents } from './scripts/build/component-search.ts'
 import { unmarkedSettings } from './scripts/build/downloads.ts'
 import { compileDrawings } from './scripts/build/drawings/plugin.ts'
@@ -54,7 +55,7 @@ export default defineConfig(({ command }) => ({
   ],
   css: { postcss: { plugins: [namedBreakpoints, exactFontRanges, plainClassSelectors] } },
   slidev: {
-    markdown: { markdownSetup: markImageParagraphs },
+    markdown: { markdownSetup: markdown => void markdown.use(markImageParagraphs).use(removeImportedComments) },
     components: { globsExclude: excludedComponents(import.meta.dirname) },
     vue: VUE_OPTIONS,
   },

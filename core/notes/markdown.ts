@@ -27,7 +27,9 @@ const NOTE_TAGS =
 export const NOTE_CODE = String.raw`${FENCED_CODE}|${INLINE_CODE}|\n\n(?:(?: {4}|\t).*\n?)+`
 /** An allowed tag, or a link such as `<https://etcd.io>` or `<nom@example.org>`. */
 const MARKUP = String.raw`<\/?(?:${NOTE_TAGS.replaceAll(' ', '|')})[\s/>]|<(?:https?:|mailto:|[\w.+-]+@)[^\s<>]+>`
-const ANGLE_BRACKET = new RegExp(String.raw`${NOTE_CODE}|${MARKUP}|\\?<`, 'gm')
+/** Starts an import of code, unless its last bracket opens a tag. */
+const IMPORT_MARK = String.raw`<<<(?![\w/!?].*>)`
+const ANGLE_BRACKET = new RegExp(String.raw`${NOTE_CODE}|${MARKUP}|${IMPORT_MARK}|\\?<`, 'gm')
 
 export const isNoteTag = (name: string): boolean => new RegExp(`^(?:${NOTE_TAGS.replaceAll(' ', '|')})$`).test(name)
 

@@ -1,7 +1,7 @@
 /** Removes the comments of the speakers' Markdown where it enters a build. What is written as code stays. */
 import { componentPlugin } from '@mdit-vue/plugin-component'
 import { parseSlide } from '@slidev/parser/core'
-import { createMarkdownExit } from 'markdown-exit'
+import { createMarkdownExit, type MarkdownExit } from 'markdown-exit'
 
 interface Comment {
   start: number
@@ -11,13 +11,15 @@ interface Comment {
 /** With Slidev's rule for components, whose plugin is typed for markdown-it. */
 const parser = createMarkdownExit({ html: true }).use(markdown => componentPlugin(markdown as never))
 
+/** On a line of its own, or after the labels of a statement. `%%{` opens a directive. */
+const DIAGRAM_COMMENT = String.raw`(?<=^[ \t>]*)%%(?!\{).*|(?<=[ \t;])%%(?!\{)[^"\]\r\n]*$`
+
 const POSSIBLE_COMMENT = [
   String.raw`(?<!\\)<!--[^]*?(?:-->|(?<unclosed>(?![^])))`,
   // `[//]: # (text)` or `[comment]: <> "text"`: the definition of a link that leads nowhere.
   String.raw`(?<=^[ \t>*-]*)\[[^\]\n]*\]:[ \t]*(?:#|<>)[ \t]*(?:\((?:[^()]|\([^()]*\))*\)|"[^"]*"|['"(]).*`,
   String.raw`(?<=^[ \t>*-]*)\[(?://|comment\w*)\]:[ \t]*(?:#|<>).*`,
-  // On a line of its own, or after the labels of a statement. `%%{` opens a directive.
-  String.raw`(?<mermaid>(?<=^[ \t>]*)%%(?!\{).*|(?<=[ \t;])%%(?!\{)[^"\]\r\n]*$)`,
+  `(?<mermaid>${DIAGRAM_COMMENT})`,
 ].join('|')
 
 /** The parser gives no offset within a line, so this private-use character marks the place that is asked about. */
@@ -31,6 +33,23 @@ const TEXT_KEYS = ['title', 'info', 'source', 'question']
 
 export function withoutComments(markdown: string): string {
   return splitComments(markdown).text
+}
+
+/** Whether a token of the Markdown parser is a Mermaid block. */
+export function isDiagram({ type, info }: { type: string; info: string }): boolean {
+  return type === 'fence' && /^\s*mermaid\b/.test(info)
+}
+
+/** @param source a Mermaid file, or a part of one */
+export function withoutDiagramComments(source: string): string {
+  return source.replace(/^\uFEFF/, '').replaceAll(new RegExp(DIAGRAM_COMMENT, 'gm'), '')
+}
+
+/** For Slidev's parser, which reads a diagram imported with `<<<` after the slide has lost its comments. */
+export function removeImportedComments(markdown: MarkdownExit): void {
+  markdown.core.ruler.push('diagram-comments', ({ tokens }) => {
+    for (const token of tokens.filter(isDiagram)) token.content = withoutDiagramComments(token.content)
+  })
 }
 
 /** Replaces them with spaces, so that offsets and lines do not change. */
@@ -78,7 +97,7 @@ function isComment(match: RegExpExecArray, probed: string): boolean {
   const { type = '', info = '', content = '' } = tokens.find(token => token.content.includes(PROBE)) ?? {}
   // Slidev shows only the blocks of code that such a block holds.
   if (type === 'fence' && info.includes('magic-move')) return isComment(match, content)
-  if (groups.mermaid) return type === 'fence' && /^\s*mermaid\b/.test(info)
+  if (groups.mermaid) return isDiagram({ type, info })
   if (type === 'html_block') return !/^\s*<script\b/.test(content)
   // Within a sentence, a `<!--` that nothing closes is text.
   return groups.unclosed === undefined && !['fence', 'code_block', 'code_inline'].includes(type)

@@ -10,7 +10,7 @@ import { ANSWERS_FILE, readDocument } from '../editorial/source-lines.ts'
 import { renameInMarkup } from './application.ts'
 import { readDeck, ROOT, type SourceSlide } from './deck.ts'
 import { figureLabelsOf } from './figures.ts'
-import { componentAlts, plainText, slideHtml } from './reading/slide-html.ts'
+import { componentAlts, diagramSourcesOf, plainText, slideHtml } from './reading/slide-html.ts'
 
 const MODULE_ID = 'virtual:deck-search'
 
@@ -20,7 +20,7 @@ export async function searchDataOf(root: string): Promise<SearchData> {
   // The answers are the speakers' own, like their private cues.
   const hasAnswers = existsSync(path) && !process.env.DECK_PUBLIC && !process.argv.includes('--without-notes')
   return {
-    shownWords: slides.map(slide => renameInMarkup(shownWordsOf(slide), root)),
+    shownWords: slides.map(slide => renameInMarkup(shownWordsOf(slide, root), root)),
     answers: hasAnswers ? parseAnswers(renameInMarkup(readDocument(root, ANSWERS_FILE), root)) : [],
   }
 }
@@ -39,13 +39,13 @@ export function searchData(): Plugin {
   }
 }
 
-function shownWordsOf(slide: SourceSlide): string {
-  const { content, frontmatter, scenarios } = slide
+function shownWordsOf(slide: SourceSlide, root: string): string {
+  const { content, file, frontmatter, scenarios } = slide
   const runs = [scenarios?.scenario, scenarios?.beside].filter(run => run !== undefined)
   return [
-    slideHtml(content, { file: slide.file }).replaceAll(/<[^>]+>/g, ' '),
+    slideHtml(content, { root, file }).replaceAll(/<[^>]+>/g, ' '),
     ...componentAlts(content),
-    ...(content.match(/(?<=^```mermaid)[\s\S]*?(?=^```)/gm) ?? []),
+    ...diagramSourcesOf(content, { root, file }),
     ...(figureLabelsOf(slide) ?? []),
     ...runs.flatMap(run => [...cuesOf(run), ...choiceTextsOf(run)]),
     ...[frontmatter.labels, frontmatter.captions].flatMap(texts => Object.values(texts ?? {}).map(String)),

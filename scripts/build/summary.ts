@@ -4,10 +4,10 @@ import type { SummaryBlock, SummaryPage } from 'virtual:deck-reading'
 import { readDocument } from '../editorial/source-lines.ts'
 import { ROOT } from './deck.ts'
 import { flowToMermaid } from './flow.ts'
-import { withSnippets } from './snippets.ts'
+import { snippetImports, type Origin } from './snippets.ts'
 
 export const SUMMARY_FILE = 'docs/fiche.md'
-const markdown = createMarkdownExit({ html: true })
+const markdown = createMarkdownExit({ html: true }).use(snippetImports)
 type Tokens = ReturnType<typeof markdown.parse>
 
 export const summarySource = (): string => readDocument(ROOT, SUMMARY_FILE)
@@ -15,7 +15,7 @@ export const summarySource = (): string => readDocument(ROOT, SUMMARY_FILE)
 /** `---` starts a page and a heading starts a section. */
 export function parseSummary(source: string): SummaryPage[] {
   const pages: SummaryPage[] = [[]]
-  for (const tokens of topLevelBlocks(withSnippets(source.replace(/^\uFEFF/, '')))) {
+  for (const tokens of topLevelBlocks(source.replace(/^\uFEFF/, ''), { root: ROOT })) {
     const [{ type, tag }] = tokens
     const page = pages.at(-1)!
     if (type === 'hr') pages.push([])
@@ -29,12 +29,12 @@ export function parseSummary(source: string): SummaryPage[] {
   return pages.filter(page => page.length > 0)
 }
 
-/** The paragraphs, lists, tables and listings of a Markdown text. */
-export const blocksOf = (source: string): SummaryBlock[] => topLevelBlocks(source).map(blockOf)
+/** The paragraphs, lists, tables and listings of a Markdown text. Without `origin`, it imports no file. */
+export const blocksOf = (source: string, origin?: Origin): SummaryBlock[] => topLevelBlocks(source, origin).map(blockOf)
 
-function topLevelBlocks(source: string): Tokens[] {
+function topLevelBlocks(source: string, origin?: Origin): Tokens[] {
   const blocks: Tokens[] = []
-  for (const token of markdown.parse(source, {})) {
+  for (const token of markdown.parse(source, { origin })) {
     if (token.level === 0 && token.nesting >= 0) blocks.push([])
     blocks.at(-1)!.push(token)
   }

@@ -58,6 +58,12 @@ export const ABSENT: Record<string, Place> = {
   'a comment in a header': { header: '# SECRET\nsource: Un rapport <!-- SECRET -->' },
   'a comment in the notes': { note: 'Bonjour.\n\n[//]: # (SECRET)' },
   'a comment in a diagram': { body: `\`\`\`mermaid\n${DIAGRAM}\`\`\`` },
+  'a comment in an imported diagram': { body: '<<< @/imported.mmd mermaid', file: ['imported.mmd', DIAGRAM] },
+  'the lines around an imported region': {
+    body: '<<< @/imported.ts#demo',
+    written: '<<< @/imported.ts#demo',
+    file: ['imported.ts', '// #region demo\nshown\n// #endregion\nSECRET\n// #region demo\n// #endregion\n'],
+  },
   'a comment in the sheet': { file: ['docs/fiche.md', '\n<!-- SECRET -->\n'] },
   'a comment in the recovery guide': { file: ['docs/reprise.md', '\n<!-- SECRET -->\n'] },
   'a commented row of the glossary': { file: ['docs/glossaire.md', '<!--\n| zut | — | SECRET |\n-->\n'] },

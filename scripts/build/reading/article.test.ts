@@ -297,3 +297,19 @@ describe('the export key', () => {
     expect(chapters[0].sections[0].blocks).toMatchObject([{ click: 3, panels: printed.map(click => ({ click })) }])
   })
 })
+
+describe('imported code', () => {
+  const IMPORT = '<<< @/components/figure/mermaid/regle-decision.mmd'
+
+  it('shows the slide of an imported diagram, as that of a written one', () => {
+    const frames = contentOf({ content: '```mermaid\nflowchart LR\n```' })
+    expect(frames).toHaveLength(1)
+    expect(contentOf({ content: `${IMPORT} mermaid` })).toEqual(frames)
+    expect(contentOf({ content: IMPORT })).toEqual([])
+  })
+
+  it('imports a file in a written version but, like Slidev, not in the notes', () => {
+    expect(contentOf({ content: '', written: IMPORT })).toMatchObject([{ kind: 'code' }])
+    expect(contentOf({ content: '', note: IMPORT })).toEqual([expect.stringContaining('regle-decision.mmd')])
+  })
+})

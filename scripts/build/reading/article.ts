@@ -10,14 +10,14 @@ import { applyLabels, parseLabels } from '../../../core/wording/labels.ts'
 import { findChoice, outcomeCueOf, outcomeOf } from '../../../sim/run/choices.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { renamerOf } from '../application.ts'
-import { ROOT, type SourceDeck, type SourceSlide } from '../deck.ts'
+import type { SourceDeck, SourceSlide } from '../deck.ts'
 import { listImages } from '../images/references.ts'
-import { withSnippets } from '../snippets.ts'
+import type { Origin } from '../snippets.ts'
 import { blocksOf } from '../summary.ts'
 import { createTermLinker } from './glossary.ts'
 import { aliasesBySlide, resolveSlideLinks, withPrintedAddresses, type Aliases } from './links.ts'
 import { planOf, writtenChaptersOf, type WrittenChapter } from './order.ts'
-import { asSectionText, boardOf, inlineHtml, plainText } from './slide-html.ts'
+import { asSectionText, boardOf, diagramSourcesOf, inlineHtml, plainText } from './slide-html.ts'
 import { withSourceCalls } from './sources.ts'
 import { withoutUnshownMarkup } from './unshown.ts'
 import { CONTINUATION_LINE, splitAtFrames, type FrameLine } from './written.ts'
@@ -108,7 +108,7 @@ const mapHtml = (blocks: readonly Block[], transform: (html: string) => string):
 function slideBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): Block[] {
   if (slide.written === undefined) return spokenBlocks(slide, text, hasNotes)
   return splitAtFrames(withoutUnshownMarkup(slide.written).replace(CONTINUATION_LINE, '')).flatMap(part =>
-    typeof part === 'string' ? markdownBlocks(part, slide.file) : frameOf(slide, text, part),
+    typeof part === 'string' ? markdownBlocks(part, { file: slide.file }) : frameOf(slide, text, part),
   )
 }
 
@@ -125,24 +125,27 @@ function spokenBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): B
     ...(text.html && layout !== 'cover' ? [{ kind: 'text', html: text.html } as const] : []),
     ...clicks.flatMap(click => [
       ...(listed.includes(click) ? [frameOf(slide, text, { click })] : []),
-      ...markdownBlocks(speech[click] ?? '', slide.file),
+      // Slidev imports no file in the notes.
+      ...markdownBlocks(speech[click] ?? ''),
     ]),
   ]
 }
 
-const markdownBlocks = (markdown: string, file: string): Block[] =>
+const markdownBlocks = (markdown: string, origin?: Origin): Block[] =>
   markdown
     .split(COMPARISON_MARK)
-    .map(part => withSnippets(part, ROOT, { file }))
-    .flatMap((part, i): Block[] => (i === 0 ? textBlocks(part) : [{ kind: 'comparison-figure' }, ...textBlocks(part)]))
+    .map(part => textBlocks(part, origin))
+    .flatMap((blocks, i): Block[] => (i === 0 ? blocks : [{ kind: 'comparison-figure' }, ...blocks]))
 
-const textBlocks = (markdown: string): Block[] =>
-  blocksOf(escapePlaceholders(markdown)).map(block =>
+const textBlocks = (markdown: string, origin?: Origin): Block[] =>
+  blocksOf(escapePlaceholders(markdown), origin).map(block =>
     block.kind === 'text' ? { ...block, html: asSectionText(block.html).replaceAll(TRY_PARAGRAPH, TRY_TAG) } : block,
   )
 
-const hasImage = ({ content, frontmatter: { image, backgroundImage } }: SourceSlide): boolean =>
-  listImages(content, { image, backgroundImage }).length > 0 || /<img\b|!\[|^```mermaid/m.test(content)
+const hasImage = ({ content, file, frontmatter: { image, backgroundImage } }: SourceSlide): boolean =>
+  listImages(content, { image, backgroundImage }).length > 0 ||
+  /<img\b|!\[/.test(content) ||
+  diagramSourcesOf(content, { file }).length > 0
 
 /** In the slide's own words. */
 function runTexts(

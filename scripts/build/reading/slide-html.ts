@@ -2,13 +2,19 @@
  * A slide's Markdown as the plain HTML that the reading page shows beside its picture: sentences,
  * lists, tables and listings, without the title, the notes, the clicks and the components.
  */
+import { componentPlugin } from '@mdit-vue/plugin-component'
 import { createMarkdownExit } from 'markdown-exit'
 import type { BoardBlock } from 'virtual:deck-reading'
 import { unescapeHtml } from '../../../core/article/markup.ts'
+import { isDiagram } from '../comments.ts'
 import { mapMarkdownImages } from '../images/references.ts'
-import { withSnippets } from '../snippets.ts'
+import { snippetImports, type Origin } from '../snippets.ts'
 
-const markdown = createMarkdownExit({ html: true })
+const markdown = createMarkdownExit({ html: true }).use(snippetImports)
+/** For a slide that still has its components. Slidev's rule for them is typed for markdown-it. */
+const slideParser = createMarkdownExit({ html: true })
+  .use(snippetImports)
+  .use(parser => componentPlugin(parser as never))
 
 /** A Vue component with its content. */
 const COMPONENT = /<([A-Z]\w*)\b(?:[^>"]|"[^"]*")*?(?:\/>|>[\s\S]*?<\/\1>)/g
@@ -29,11 +35,9 @@ const OTHER_IMAGE = new RegExp(
 
 const SLOT_SEPARATOR = '<!-- half -->'
 
-/** `file` is the slide's Markdown file, from the project's `root`. */
-export function slideHtml(content: string, { root, file }: { root?: string; file?: string } = {}): string {
-  const prose = mapMarkdownImages(content, () => PLACEHOLDER)
+export function slideHtml(content: string, origin: Origin = {}): string {
+  const prose = mapMarkdownImages(escapeImportsInHtml(content, origin), () => PLACEHOLDER)
     .replaceAll(OTHER_IMAGE, '')
-    .replaceAll(/^```mermaid[\s\S]*?^```/gm, '')
     // The steps of a Magic Move are listings, which may be imported.
     .replaceAll(/^````(?:md|markdown) magic-move.*([\s\S]*?)^````/gm, '$1')
     .replace(/^# .*$/m, '')
@@ -43,9 +47,29 @@ export function slideHtml(content: string, { root, file }: { root?: string; file
     .replaceAll(COMPONENT, '')
     // Drop line highlights such as `{1|2}`.
     .replaceAll(/^(```\w*)[ \t]*\{[^}\n]*\}.*$/gm, '$1')
-  // Imports come last, so that no line of their code is taken for a title or a component.
-  const html = markdown.render(withSnippets(prose, root, { file, isSlide: true }))
+  const tokens = markdown.parse(prose, environmentOf(origin)).filter(token => !isDiagram(token))
+  const html = markdown.renderer.render(tokens, markdown.options, {})
   return asSectionText(html.replaceAll(EMBEDDED, '').replaceAll(`${SLOT_SEPARATOR}\n`, '').trim())
+}
+
+/** The source of each Mermaid diagram that a slide holds or imports. */
+export function diagramSourcesOf(content: string, origin: Origin): string[] {
+  return slideParser
+    .parse(content, environmentOf(origin))
+    .filter(isDiagram)
+    .map(token => token.content)
+}
+
+const environmentOf = (origin: Origin) => ({ origin: { ...origin, isSlide: true } })
+
+/** Slidev imports nothing in a block of HTML, such as the lines right under `<v-click>`, whose tags the text loses. */
+function escapeImportsInHtml(content: string, origin: Origin): string {
+  const blocks = slideParser.parse(content, environmentOf(origin)).filter(({ type }) => type === 'html_block')
+  const isInHtml = (line: number) => blocks.some(({ map }) => map && map[0] <= line && line < map[1])
+  return content
+    .split('\n')
+    .map((text, line) => (isInHtml(line) ? text.replace('<<<', '&lt;&lt;&lt;') : text))
+    .join('\n')
 }
 
 export function componentAlts(content: string): string[] {
