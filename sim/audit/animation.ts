@@ -52,10 +52,7 @@ export function animateLoss(
   const members = workloads.filter(workload => isSameWorkload(applicationIdOf(workload), application))
   const zone = zoneReport ?? auditSite(setup, site)
   const line = zone.applications.find(each => isSameWorkload(each, application))!
-  // Without the API, a line also lists the Services that keep their lost pods, even if its verdict is its own.
-  const hasOwnVerdict = zone.api === 'down' && !isStopped(line) && !line.caveats.includes('dependency')
-  if (UNMODELLED_CAUSES.includes(line.cause) || (line.dependsOn?.length && !hasOwnVerdict))
-    return drawMembers(setup, zone, line)
+  if (UNMODELLED_CAUSES.includes(line.cause) || line.dependsOn?.length) return drawMembers(setup, zone, line)
   // Nor does a scene know that running pods may be useless without the API, or without a label.
   const { isController, pods } = members[0]
   if ((isController && zone.api === 'down') || (!productOf(members[0]) && pods.some(pod => pod.isLeader)))

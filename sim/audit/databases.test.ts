@@ -1,6 +1,13 @@
 /** A single pod on site A, behind a Service. Verdicts are model-labelled. */
 import { describe, expect, it } from 'vitest'
-import { auditWithoutSiteA, NODES, replaceInJson, service, setupOf } from '../../tests/support/sim/audit/cluster.ts'
+import {
+  auditWithoutSiteA,
+  NODES,
+  NOT_READY,
+  replaceInJson,
+  service,
+  setupOf,
+} from '../../tests/support/sim/audit/cluster.ts'
 import { remedyOf } from './advice.ts'
 import { auditCluster } from './audit.ts'
 import { CAUSES } from './causes.ts'
@@ -13,7 +20,8 @@ const single = (containers: object[], storage: object = EMPTY_DIR, kind = 'Deplo
   ...createWorkload(kind, 'db', ['a'], { ...storage, containers }),
   service('db', { app: 'db' }),
 ]
-const lineOf = (objects: object[]) => auditWithoutSiteA(objects).applications.find(({ name }) => name === 'db')!
+const lineOf = (objects: object[], answers?: Answers) =>
+  auditWithoutSiteA(objects, answers).applications.find(({ name }) => name === 'db')!
 const reportOf = (objects: object[], answers?: Answers) => auditCluster(setupOf([...NODES, ...objects], answers))
 const RESTARTS_EMPTY = { outcome: 'conditional', caveats: expect.arrayContaining(['ephemeral-data']) }
 
@@ -134,6 +142,10 @@ describe('the advice to add a pod', () => {
     ...createVolume('data'),
   ]
 
+  const SECOND_NODE = createNode('a2', 'A')
+  const onVolume = (name: string, nodes: string[]) => createWorkload('Deployment', name, nodes, mountClaim('data'))
+  const NFS_VOLUME = replaceInJson(createVolume('data'), '"accessModes"', '"nfs":{"server":"nas"},"accessModes"')
+
   it('is given for a stateless program', () => {
     expect(formatReport(reportOf(single([{ image: 'web' }])), [])).toContain(remedy)
   })
@@ -148,6 +160,15 @@ describe('the advice to add a pod', () => {
     expect(auditWithoutSiteA(objects, FAILOVER).applications).toMatchObject([{ cause: 'one-site' }])
   })
 
+  it.each([
+    ['its own pods', onVolume('db', ['a', 'a2'])],
+    ['its own pods, two of which share a node', onVolume('db', ['a', 'a', 'a2'])],
+    ['its pod and that of another program', [...onVolume('db', ['a']), ...onVolume('worker', ['a2'])]],
+  ])('is given if a ReadWriteOnce volume is already mounted on several nodes by %s', (_, objects) => {
+    const line = lineOf([SECOND_NODE, ...objects, ...NFS_VOLUME], { storageSurvives: true })
+    expect(line).toMatchObject({ outcome: 'recovers', cause: 'one-site' })
+  })
+
   it.each<[string, object[], Answers?]>([
     ['without a volume', single([{ image: 'postgres' }])],
     ['without a Service', single([{ image: 'postgres' }]).slice(0, -1)],
@@ -158,6 +179,11 @@ describe('the advice to add a pod', () => {
     [
       'whose pods share a ReadWriteOnce volume',
       [...createWorkload('Deployment', 'db', ['a', 'a'], mountClaim('data')), ...createVolume('data')],
+      FAILOVER,
+    ],
+    [
+      'whose volume a pod of another node still waits for',
+      [SECOND_NODE, ...withVolume('gitea', 'Deployment'), { ...onVolume('worker', ['a2'])[1], ...NOT_READY }],
       FAILOVER,
     ],
   ])('is never given for a database %s', (_, objects, answers) => {

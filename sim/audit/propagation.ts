@@ -5,7 +5,7 @@
 import { spanTextOfSeconds } from '../kernel/durations.ts'
 import type { AssessedApplication } from './applications.ts'
 import { CAVEATS, type Caveat } from './caveats.ts'
-import { needsDns, productOf } from './traits.ts'
+import { matches, needsDns, OPENSHIFT_DNS, productOf } from './traits.ts'
 import type { Link, Outcome, Verdict, WorkloadId } from './types.ts'
 import { isSafe, isStopped, lossText, OUTCOMES, qualifiedName } from './wording.ts'
 import { appendCaveats, copiesOf, nodeFoldersOf, sum, type AssessedWorkload } from './workload-report.ts'
@@ -100,12 +100,20 @@ export function followLinks(applications: readonly AssessedApplication[], contex
   const effectsOf = (links: readonly Link[]) =>
     links.flatMap(link => [effectOf(link) ?? [], staleEffectsOf(link)].flat()).sort(compareWorstFirst)
 
-  const dns = [...all.keys()].filter(i => all[i].workload.role === 'dns')
+  const dns = [...all.keys()].filter(i => all[i].workload.role === 'dns' && !all[i].workload.isNodeLocalDns)
+  const openShiftDns = dns.filter(i => matches(OPENSHIFT_DNS, all[i].workload.traits))
+  const podsOf = (positions: readonly number[]) => positions.flatMap(i => all[i].workload.pods)
   const staleLookups = staleEffectsOf({
     backends: dns,
     isCertain: true,
-    endpoints: [dns.flatMap(i => all[i].workload.pods)],
+    endpoints: [podsOf(openShiftDns), podsOf(dns.filter(i => !openShiftDns.includes(i)))],
   })
+  const nodesWithDns = new Set(podsOf(openShiftDns).map(pod => pod.node))
+  /** OpenShift's lost DNS pods get no lookup from a node that has its own, even if the caller names their Service. */
+  const staysOnNode = ({ members }: AssessedApplication, { provider, isStale }: Effect) =>
+    isStale &&
+    openShiftDns.some(i => provider.members.includes(all[i])) &&
+    members.every(({ workload }) => workload.pods.every(({ node }) => lostNodes.has(node) || nodesWithDns.has(node)))
 
   const callers = applications.flatMap(application => {
     const links = application.members.flatMap(({ workload }) => workload.links ?? [])
@@ -115,18 +123,36 @@ export function followLinks(applications: readonly AssessedApplication[], contex
       : []
     return links.length > 0 ? { application, links: [...links, ...dnsLinks], lookups } : []
   })
-  const staleEffects = new Map(
-    callers.map(({ application, links, lookups }) => [application, [...links.flatMap(staleEffectsOf), ...lookups]]),
+  const halfLostProviders = new Map(
+    callers.map(({ application, links, lookups }) => [
+      application,
+      [...links.flatMap(staleEffectsOf), ...lookups]
+        .filter(effect => !staysOnNode(application, effect))
+        .map(effect => effect.provider),
+    ]),
   )
   // A service only gets worse, so this ends, and a cycle of links never blames the first failure on its victims.
   for (let hasChanged = true; hasChanged;) {
     hasChanged = false
     for (const { application, links, lookups } of callers) {
-      const worst = [...effectsOf(links), ...lookups].sort(compareWorstFirst).at(0)
+      const effects = [...effectsOf(links), ...lookups].filter(effect => !staysOnNode(application, effect))
+      const worst = effects.sort(compareWorstFirst).at(0)
       if (worst === undefined || compareWorstFirst(worst, serviceOf(application)) >= 0) continue
       inherited.set(application, worst)
       hasChanged = true
     }
+  }
+
+  /** Each of these would be enough to put the caller in doubt, so a report on its namespace must keep them all. */
+  function staleCausesOf(caller: AssessedApplication, effect: Effect): AssessedApplication[] {
+    const direct = halfLostProviders.get(caller) ?? []
+    const chain = new Set([effect.provider])
+    // A reduced provider passes on a doubt that its own line does not name. The iterator visits what is added.
+    for (const provider of chain) {
+      const next = inherited.get(provider)
+      if (next?.isStale && !prevails(next, provider) && !direct.includes(provider)) chain.add(next.provider)
+    }
+    return [...chain, ...direct]
   }
 
   // Callers inside the cluster do not go through an application's proxies, so these effects travel no further.
@@ -140,7 +166,9 @@ export function followLinks(applications: readonly AssessedApplication[], contex
     const gates = effectsOf(application.members.flatMap(({ workload }) => workload.gates ?? []))
     const worst = [...(entry ? [entry] : []), ...gates].sort(compareWorstFirst).at(0)
     const effect = worst && compareWorstFirst(worst, serviceOf(application)) < 0 ? worst : inherited.get(application)
-    return withProviders(effect ? applyEffect(application, effect) : application, staleEffects.get(application) ?? [])
+    // Calls to lost pods bring a service that is already reduced no closer to a stop.
+    if (!effect || (effect.isStale && !prevails(effect, application))) return application
+    return applyEffect(application, effect, effect.isStale ? staleCausesOf(application, effect) : [effect.provider])
   })
   return { applications: affected, worstEffectOf: (links: readonly Link[]) => effectsOf(links).at(0) }
 }
@@ -173,41 +201,38 @@ function findReplicaShortage(
   return sum(copies, 'afterFencing') > survivors.length ? 'manual' : 'down'
 }
 
-/** A verdict names only its worst cause, but a report on one namespace must keep these too. */
-function withProviders(assessed: AssessedApplication, effects: readonly Effect[]): AssessedApplication {
-  const { application } = assessed
-  if (effects.length === 0 || isStopped(application)) return assessed
-  const dependsOn = [...(application.dependsOn ?? []), ...effects.map(providerIdOf)]
-  return { ...assessed, application: { ...application, dependsOn } }
-}
+const prevails = ({ outcome }: Effect, { application }: AssessedApplication) =>
+  OUTCOMES.indexOf(outcome) <= OUTCOMES.indexOf(application.outcome)
 
-function providerIdOf({ provider }: Effect): WorkloadId {
-  const { namespace, kind, name } = provider.application
+function idOf({ application: { namespace, kind, name } }: AssessedApplication): WorkloadId {
   return { namespace, kind, name }
 }
 
-function applyEffect(assessed: AssessedApplication, effect: Effect): AssessedApplication {
+function applyEffect(
+  assessed: AssessedApplication,
+  effect: Effect,
+  causes: readonly AssessedApplication[],
+): AssessedApplication {
   const { application, workloads } = assessed
-  const provider = providerIdOf(effect)
+  const provider = idOf(effect.provider)
   const { namespace, name } = provider
   const clause = describeEffect(effect, namespace === application.namespace ? name : qualifiedName(provider))
   const isDoubt = effect.outcome === 'conditional'
-  const prevails = OUTCOMES.indexOf(effect.outcome) <= OUTCOMES.indexOf(application.outcome)
-  // A service that is already reduced is no closer to a stop.
-  if (effect.isStale && !prevails) return withProviders(assessed, [effect])
+  const isWorst = prevails(effect, assessed)
   const question = effect.isGuess && isDoubt ? ` ${CAVEATS.dependency.text}` : ''
   const consequence = effect.isStale ? ` ${STALE_TEXT}` : ''
   const cause = effect.lacksReplicas && isStopped(effect) ? 'no-replica' : 'dependency'
   const verdict: Verdict = {
-    outcome: prevails ? effect.outcome : application.outcome,
-    cause: prevails && !isStopped(application) ? cause : application.cause,
+    outcome: isWorst ? effect.outcome : application.outcome,
+    cause: isWorst && !isStopped(application) ? cause : application.cause,
     caveats: isStopped(effect) ? [] : [...(isDoubt ? (['dependency'] as const) : []), ...application.caveats],
     reason: `${application.name} ${clause}.${consequence}${question} ${ownReasonOf(assessed, effect)}`.trim(),
   }
-  const summary = prevails ? clause : isDoubt ? `${application.summary}, ${clause}` : application.summary
+  const summary = isWorst ? clause : isDoubt ? `${application.summary}, ${clause}` : application.summary
+  const dependsOn = [...causes.map(idOf), ...(application.dependsOn ?? [])]
   return {
     ...assessed,
-    application: { ...application, ...verdict, summary, dependsOn: [provider, ...(application.dependsOn ?? [])] },
+    application: { ...application, ...verdict, summary, dependsOn },
     workloads: workloads.map(report => ({
       ...report,
       ...verdict,

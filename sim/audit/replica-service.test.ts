@@ -3,6 +3,7 @@ import {
   auditWebWithoutSiteA,
   cloudNativePg,
   NODES,
+  replaceInJson,
   service,
   setupOf,
   statefulSet,
@@ -30,6 +31,12 @@ const cnpg = (nodes: string) => [
   service('db-rw', { 'cnpg.io/cluster': 'db', 'cnpg.io/instanceRole': 'primary' }),
   service('db-ro', { 'cnpg.io/cluster': 'db', 'cnpg.io/instanceRole': 'replica' }),
 ]
+const resource = (kind: string, name: string, spec: object) => ({
+  apiVersion: 'postgresql.cnpg.io/v1',
+  kind,
+  metadata: { namespace: 'production', name },
+  spec,
+})
 const crunchyLabels = (role: string) => ({
   'postgres-operator.crunchydata.com/cluster': 'db',
   'postgres-operator.crunchydata.com/role': role,
@@ -109,12 +116,6 @@ it.each([
   ['pool', null, 'bab', 'serving'],
   ['pool-rw', null, 'baa', 'serving'],
 ])('a client of the Pooler %s, exported as %j, with instances on %s, is %s', (name, spec, nodes, outcome) => {
-  const resource = (kind: string, name: string, spec: object) => ({
-    apiVersion: 'postgresql.cnpg.io/v1',
-    kind,
-    metadata: { namespace: 'production', name },
-    spec,
-  })
   const labels = { 'cnpg.io/cluster': 'db', 'cnpg.io/poolerName': name }
   const objects = [
     ...cnpg(nodes),
@@ -124,6 +125,19 @@ it.each([
     service(name, labels),
   ]
   expect(outcomeOf(objects, { DB_HOST: name })).toBe(outcome)
+})
+
+it.each([
+  ['db', 'baa', 'bab', 'down'],
+  ['other', 'baa', 'bab', 'serving'],
+  ['db', 'bab', 'baa', 'serving'],
+  ['other', 'bab', 'baa', 'down'],
+])('a read-only Pooler of %s, with db on %s and other on %s, is %s', (cluster, dbNodes, otherNodes, outcome) => {
+  const other = replaceInJson(cloudNativePg(otherNodes), '"db', '"other')
+  const labels = { 'cnpg.io/cluster': cluster, 'cnpg.io/poolerName': 'pool' }
+  const pooler = createWorkload('Deployment', 'web', ['b'], { containers: [{ image: 'pgbouncer' }] }, { labels })
+  const objects = [...cloudNativePg(dbNodes), ...other, ...pooler, resource('Pooler', 'pool', { type: 'ro' })]
+  expect(auditWebWithoutSiteA(objects).outcome).toBe(outcome)
 })
 
 it('advises reading through another Service', () => {

@@ -1,5 +1,5 @@
 /** Site A is lost. Without the API, its pods stay behind their Services. Verdicts are model-labelled. */
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import {
   controlPlanes,
   service,
@@ -11,16 +11,17 @@ import {
 } from '../../tests/support/sim/audit/cluster.ts'
 import { animateLoss } from './animation.ts'
 import { auditCluster, auditSite } from './audit.ts'
-import { createWorkload } from './example.ts'
+import { createNode, createWorkload } from './example.ts'
 import { keepNamespaces } from './summary.ts'
+import { listCells } from './table.ts'
 
 const dns = (nodes: string) => createWorkload('Deployment', 'coredns', [...nodes], {}, { namespace: 'kube-system' })
 const prices = (nodes: string, name = 'prices') => [
   ...createWorkload('Deployment', name, [...nodes], {}, { namespace: 'back', labels: { tier: 'prices' } }),
   service('prices', { tier: 'prices' }, {}, 'back'),
 ]
-const caller = (name: string, host: string) => [
-  ...createWorkload('Deployment', name, ['b'], withVariables({ API_URL: `http://${host}` })),
+const caller = (name: string, host: string, nodes = 'b') => [
+  ...createWorkload('Deployment', name, [...nodes], withVariables({ API_URL: `http://${host}` })),
   service(name, { app: name }),
 ]
 const WEB = caller('web', 'prices.back.svc')
@@ -55,6 +56,12 @@ it.each([
   expect(webOf(objects, 'ABC').outcome).toBe('serving')
 })
 
+it('doubts a caller when the API answers, but no controller manager is left to update the Services', () => {
+  const objects = [prices('ab'), WEB, staticPod('kube-controller-manager', 'cp0')]
+  expect(auditSite(clusterOf(objects, 'ABC'), 'A')).toMatchObject({ api: 'up', controlPlane: { cause: 'controllers' } })
+  expect(webOf(objects, 'ABC')).toMatchObject({ outcome: 'conditional', dependsOn: [{ name: 'prices' }] })
+})
+
 it('trusts a Service that has no pod on the lost site', () => {
   expect(webOf([dns('b'), prices('bb'), WEB]).outcome).toBe('serving')
 })
@@ -74,15 +81,75 @@ it('still stops the caller of a Service that loses all its pods', () => {
   expect(webOf([dns('ab'), prices('aa'), WEB]).outcome).toBe('manual')
 })
 
-it('keeps both causes in the report of the caller’s namespace', () => {
-  const { zones } = keepNamespaces(auditCluster(clusterOf([dns('ab'), prices('ab'), WEB])), ['production'])
-  expect(zones[0].applications.map(({ name }) => name).sort()).toEqual(['coredns', 'prices', 'web'])
+const RELAY = [
+  ...createWorkload('Deployment', 'cart', ['a', 'b'], withVariables({ API_URL: 'http://prices.back.svc' })),
+  service('cart', { app: 'cart' }, { internalTrafficPolicy: 'Local' }),
+]
+
+it.each([
+  ['both causes of a doubt', [dns('ab'), WEB], ['coredns', 'prices', 'web']],
+  ['the cause of a doubt that a reduced provider passes on', [RELAY, caller('web', 'cart')], ['cart', 'prices', 'web']],
+  ['no Service that leaves the verdict as it is', [dns('ab'), caller('web', 'prices.back.svc', 'ab')], ['web']],
+])('keeps %s in the report of the caller’s namespace', (_, objects, names) => {
+  const { zones } = keepNamespaces(auditCluster(clusterOf([prices('ab'), ...objects])), ['production'])
+  expect(zones[0].applications.map(({ name }) => name).sort()).toEqual(names)
+})
+
+it('blames no other application along a chain whose members each lose a pod of their own', () => {
+  const chain = [dns('ab'), prices('ab'), caller('cart', 'prices.back.svc', 'ab'), caller('web', 'cart', 'ab')]
+  const cells = listCells(auditSite(clusterOf(chain), 'A'))
+  expect(cells).toHaveLength(4)
+  for (const cell of cells) expect(cell).toMatchObject({ outcome: 'degraded', dependsOn: [], origin: undefined })
+})
+
+it('names only the provider that stops, and not the DNS, for a caller that may depend on it', () => {
+  const web = createWorkload('Deployment', 'web', ['b'], withVariables({ API_URL: 'http://prices.back.svc' }))
+  const store = createWorkload('Deployment', 'web-db', ['a'], { containers: [{ image: 'postgres' }] })
+  expect(webOf([dns('ab'), prices('b'), web, store])).toMatchObject({
+    outcome: 'conditional',
+    dependsOn: [{ name: 'web-db' }],
+  })
 })
 
 it('keeps the verdict and the scene of a caller that is half lost itself', () => {
   const web = createWorkload('Deployment', 'web', ['a', 'b'], withVariables({ API_URL: 'http://prices.back.svc' }))
   const objects = [dns('ab'), prices('b'), web]
   const line = webOf(objects)
-  expect(line).toMatchObject({ outcome: 'degraded', cause: 'api', caveats: [], dependsOn: [{ name: 'coredns' }] })
+  expect(line).toMatchObject({ outcome: 'degraded', cause: 'api', caveats: [], dependsOn: [] })
   expect(animateLoss(clusterOf(objects), 'A', line).world).toBe('platform')
+})
+
+describe('a DNS with a pod on each node', () => {
+  const OPENSHIFT = { namespace: 'openshift-dns', labels: { 'dns.operator.openshift.io/daemonset-dns': 'default' } }
+  const openShiftDns = [
+    ...createWorkload('DaemonSet', 'dns-default', ['a', 'b'], {}, OPENSHIFT),
+    service('dns-default', OPENSHIFT.labels, {}, OPENSHIFT.namespace),
+  ]
+  const coreDns = createWorkload('DaemonSet', 'coredns', ['a', 'b'], {}, { namespace: 'kube-system' })
+  const exposed = (name: string, port: number, internalTrafficPolicy: string) =>
+    service(name, { app: 'coredns' }, { ports: [{ port }], internalTrafficPolicy }, 'kube-system')
+  const localDns = [...coreDns, exposed('kube-dns', 53, 'Local')]
+  const webOn = (nodes: string) => [createNode('c', 'B'), ...caller('web', 'prices.back.svc', nodes)]
+
+  it.each([
+    ['on OpenShift', [openShiftDns, WEB]],
+    ['on OpenShift, if the caller names its Service', [openShiftDns, caller('web', 'dns-default.openshift-dns.svc')]],
+    ['behind a Local Service', [localDns, WEB]],
+    ['behind a Local Service, and another for its metrics', [localDns, exposed('metrics', 9153, 'Cluster'), WEB]],
+  ])('gets no lookup on its lost pods %s', (_, objects) => {
+    expect(webOf([prices('b'), ...objects])).toMatchObject({ outcome: 'serving', dependsOn: [] })
+  })
+
+  it.each([
+    ['on OpenShift, from a node that has none', 'dns-default', [openShiftDns, webOn('c')]],
+    ['on OpenShift, if one pod of the caller is on such a node', 'dns-default', [openShiftDns, webOn('bc')]],
+    ['behind an ordinary Service', 'coredns', [coreDns, exposed('kube-dns', 53, 'Cluster'), WEB]],
+    ['if only one of its Services is Local', 'coredns', [localDns, exposed('upstream', 53, 'Cluster'), WEB]],
+  ])('gets lookups on its lost pods %s', (_, name, objects) => {
+    expect(webOf([prices('b'), ...objects])).toMatchObject({ outcome: 'conditional', dependsOn: [{ name }] })
+  })
+
+  it('is no cause of the doubt that another Service brings', () => {
+    expect(webOf([openShiftDns, prices('ab'), WEB]).dependsOn).toMatchObject([{ name: 'prices' }])
+  })
 })

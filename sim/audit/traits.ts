@@ -42,6 +42,9 @@ export const PROXIES_OF_OTHER_ROUTES: Matcher = [
   { 'ingresscontroller.operator.openshift.io/deployment-ingresscontroller': /./ },
 ]
 
+/** A lookup goes to the pod of its own node, or to any pod if that node has none (openshift/kubernetes, PR 574). */
+export const OPENSHIFT_DNS: Matcher = [{ 'dns.operator.openshift.io/daemonset-dns': /./ }]
+
 const API_CLIENTS: Matcher = [{ $name: names.API_CLIENT_NAME }]
 const CONTROLLER_NAMES: Matcher = ['$name', COMPONENT].map(key => ({ [key]: names.CONTROLLER_NAME }))
 /** A proxy keeps its last routes without the API, even if it is called a controller. */
@@ -62,7 +65,7 @@ const ROLES: readonly (readonly [Role, Matcher])[] = [
       { $image: /(?:^|-)coredns$/m },
       { $name: /^(?:coredns|kube-dns)$/ },
       // openshift/cluster-dns-operator
-      { 'dns.operator.openshift.io/daemonset-dns': /./ },
+      ...OPENSHIFT_DNS,
     ],
   ],
   [

@@ -47,7 +47,7 @@ export interface Volume {
   readonly name: string
   readonly storageClass: string
   readonly csiDriver: string
-  /** ReadWriteOnce or ReadWriteOncePod, whether or not its driver enforces it. */
+  /** ReadWriteOnce or ReadWriteOncePod, unless ready pods already mount it on several nodes. */
   readonly isForOneNode?: boolean
   /** Set if it names its Ceph cluster, which Rook names after its namespace. */
   readonly cephNamespace?: string
@@ -161,6 +161,8 @@ export interface Workload extends WorkloadId {
   readonly primaryNode?: string
   /** The dump has Services, and none that a route could use leads to it. */
   readonly isUnexposed?: boolean
+  /** A DNS whose Service has `internalTrafficPolicy: Local`. */
+  readonly isNodeLocalDns?: boolean
   readonly isStateful?: boolean
   /** The folders of the nodes that its pods use, other than the system's. */
   readonly nodeFolders?: readonly string[]

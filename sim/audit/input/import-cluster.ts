@@ -31,11 +31,11 @@ import { findPlacementCaveats, toPodFields } from './pod-fields.ts'
 import { findPooledReplicas } from './poolers.ts'
 import { gatherProductSettings, isAsynchronous } from './product-settings.ts'
 import { findEntries, findGates, ROUTE_KINDS } from './routes.ts'
-import { indexBackends, type ImportedWorkload } from './services.ts'
+import { indexBackends, isNodeLocalDns, type ImportedWorkload } from './services.ts'
 import { settingsKeyOf } from './settings.ts'
 import { hasUnplacedCall } from './start-calls.ts'
 import { findDriverLinks } from './start-links.ts'
-import { doesLonghornDeletePods, importStorage, indexReplicas } from './storage.ts'
+import { doesLonghornDeletePods, importStorage, indexVolumes, type VolumeIndex } from './storage.ts'
 import { findTiebreakers } from './tiebreakers.ts'
 import { hasInjectedContainers, importWebhooks } from './webhooks.ts'
 
@@ -56,12 +56,13 @@ export function importCluster(dump: Dump): Cluster {
       (group.kind !== 'Job' || group.pods.some(pod => isServing(dump, pod))),
   )
   const perPodLabels = new Set(groups.flatMap(findPerPodLabels))
-  const replicas = indexReplicas(dump)
+  const countedPods = new Set(groups.flatMap(group => group.pods.filter(pod => isServing(dump, pod))))
+  const volumeIndex = indexVolumes(dump, [...countedPods])
   const nodes = importNodes(dump)
   const imported = groups
     .map(group => ({
       ...group,
-      workload: toWorkload(dump, group, perPodLabels, replicas),
+      workload: toWorkload(dump, group, perPodLabels, volumeIndex),
       settings: [...new Set(group.pods.map(settingsKeyOf))].flatMap(key => dump.settings.get(key) ?? []),
     }))
     .filter(({ workload }) => workload.desired > 0)
@@ -71,7 +72,6 @@ export function importCluster(dump: Dump): Cluster {
     LIMITS.pods,
     'pods',
   )
-  const countedPods = new Set(groups.flatMap(group => group.pods.filter(pod => isServing(dump, pod))))
   const version = [...dump.Node.values()][0].status.nodeInfo?.kubeletVersion ?? ''
   return {
     name: Object.entries(nodes[0].nodeFields.labels ?? {}).find(([key]) => CLUSTER_NAME_LABEL.test(key))?.[1],
@@ -151,6 +151,7 @@ function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], node
       entries: entries.get(i),
       gates: gates.get(i),
       isUnexposed: backends.size > 0 && !exposed.has(i),
+      isNodeLocalDns: each.workload.role === 'dns' && isNodeLocalDns(dump, backends, i),
       listedVoterCount: Math.max(0, ...each.settings.map(({ listedVoterCount }) => listedVoterCount)),
       primaryNode: each.settings.at(0)?.primaryNode,
       replicationSettings: productSettings[i],
@@ -264,7 +265,7 @@ function toWorkload(
   dump: Dump,
   group: PodGroup,
   perPodLabels: ReadonlySet<string>,
-  replicas: ReturnType<typeof indexReplicas>,
+  volumeIndex: VolumeIndex,
 ): Workload {
   const { namespace, kind, name, controller } = group
   const declaredPodCount = kind === 'DaemonSet' ? controller?.status.desiredNumberScheduled : controller?.spec.replicas
@@ -300,7 +301,7 @@ function toWorkload(
   const servingPods = group.pods.filter(pod => isServing(dump, pod)).sort((a, b) => ordinalOf(a) - ordinalOf(b))
   const pendingPods = group.pods.filter(pod => !pod.spec.nodeName)
   const pods = [...new Set([...servingPods, ...pendingPods, ...group.pods])]
-  const storage = importStorage(dump, pods, replicas)
+  const storage = importStorage(dump, pods, volumeIndex)
   const isRead = CONTROLLER_KINDS.some(readKind => readKind === kind)
   const hasOperator = !isRead && ![...PLAIN_OWNER_KINDS, 'Pod', 'Node'].includes(kind)
   const isQuorumProgram = kind !== 'Job' && matches(QUORUM_PROGRAMS, traits)

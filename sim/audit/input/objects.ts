@@ -285,7 +285,7 @@ export const SCHEMAS = {
       clusterIP: optional(text),
       internalTrafficPolicy: optional(text),
       externalName: optional(text),
-      ports: list(object({ nodePort: optional(count) })),
+      ports: list(object({ port: optional(count), nodePort: optional(count) })),
     }),
     status: loadBalancerStatus,
   }),

@@ -14,6 +14,8 @@ export interface ImportedWorkload {
 /** Positions of workloads, by `namespace/name` of Service. */
 export type Backends = ReadonlyMap<string, readonly number[]>
 
+const DNS_PORT = 53
+
 export function indexBackends(dump: Dump, imported: readonly ImportedWorkload[]): Backends {
   if (dump.Service.size === 0) return new Map()
   const podsByLabel = new Map<string, { position: number; pod: Pod }[]>()
@@ -52,6 +54,14 @@ export function indexBackends(dump: Dump, imported: readonly ImportedWorkload[])
 export function primaryServiceOf({ Service: services }: Dump, key: string): ObjectOf<'Service'> | undefined {
   const isSecondary = key.endsWith('-secondary') && Object.keys(services.get(key)?.spec.selector ?? {}).length === 0
   return isSecondary ? services.get(key.replace(/secondary$/, 'primary')) : undefined
+}
+
+/** Whether each Service that takes lookups to a DNS keeps them on their node. Another may serve its metrics. */
+export function isNodeLocalDns(dump: Dump, backends: Backends, position: number): boolean {
+  const resolvers = [...dump.Service]
+    .filter(([key]) => backends.get(key)!.includes(position))
+    .filter(([, { spec }]) => spec.ports.length === 0 || spec.ports.some(({ port }) => port === DNS_PORT))
+  return resolvers.length > 0 && resolvers.every(([, { spec }]) => spec.internalTrafficPolicy === 'Local')
 }
 
 /** The workloads behind the Services that a workload's settings name. */

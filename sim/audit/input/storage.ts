@@ -17,14 +17,25 @@ const NODE_LOCAL_VOLUME_TYPES = ['emptyDir', 'configMap', 'secret', 'projected',
 /** It contains a space, so no storage class can equal it. */
 const NO_CLASS = 'sans classe'
 
-/** Longhorn's healthy replicas, by volume handle. */
-export const indexReplicas = (dump: Dump) =>
-  groupBy(
-    [...dump.Replica.values()].filter(({ spec }) => spec.healthyAt && !spec.failedAt),
-    ({ spec }) => spec.volumeName,
-  )
+export type VolumeIndex = ReturnType<typeof indexVolumes>
 
-export function importStorage(dump: Dump, pods: readonly Pod[], replicas: ReturnType<typeof indexReplicas>) {
+/** @param readyPods a pod that is not ready may still be waiting for its volume */
+export function indexVolumes(dump: Dump, readyPods: readonly Pod[]) {
+  const mounts = readyPods.flatMap(pod => volumesOf(dump, pod).map(volume => ({ volume, node: pod.spec.nodeName })))
+  const shared = [...groupBy(mounts, ({ volume }) => volume)].filter(([, all]) =>
+    all.some(({ node }) => node !== all[0].node),
+  )
+  return {
+    /** Longhorn's healthy replicas, by volume handle. */
+    replicas: groupBy(
+      [...dump.Replica.values()].filter(({ spec }) => spec.healthyAt && !spec.failedAt),
+      ({ spec }) => spec.volumeName,
+    ),
+    mountedOnSeveralNodes: new Set(shared.map(([volume]) => volume)),
+  }
+}
+
+export function importStorage(dump: Dump, pods: readonly Pod[], { replicas, mountedOnSeveralNodes }: VolumeIndex) {
   function toVolume(volume: ObjectOf<'PersistentVolume'>): Volume {
     const { driver, volumeHandle, volumeAttributes } = volume.spec.csi
     const { server = volume.spec.nfs?.server, fsName, clusterID, numberOfReplicas } = volumeAttributes
@@ -44,7 +55,7 @@ export function importStorage(dump: Dump, pods: readonly Pod[], replicas: Return
       name: volume.metadata.name,
       storageClass: volume.spec.storageClassName || driver || (server ? 'NFS' : NO_CLASS),
       csiDriver: driver,
-      isForOneNode: isForOneNode(volume.spec.accessModes),
+      isForOneNode: isForOneNode(volume.spec.accessModes) && !mountedOnSeveralNodes.has(volume),
       cephNamespace,
       affinity: affinityOf(volume).at(0),
       replicaNodes: replicas.get(volumeHandle)?.map(({ spec }) => spec.nodeID),
