@@ -9,6 +9,11 @@ const { twoOne, thirdZone, twoClusters } = architectures.results
 const iconsAt = (outcome: Parameters<typeof statusAt>[0], minutes: number[]) =>
   minutes.map(minute => statusAt(outcome, minute * MINUTE, 5 * MINUTE).icon)
 
+function withWorstEnding(usualSeconds: number, worstSeconds: number) {
+  const usual = { ...thirdZone.lostA!, api: 17 * SECOND, shop: usualSeconds * SECOND }
+  return { ...usual, otherEndings: { router: { ...usual, shop: worstSeconds * SECOND } } }
+}
+
 it('stops the clock after the last recovery, and gives short and endless outages one scale', () => {
   expect(horizonOf([thirdZone.lostA!, twoOne.lostA!])).toBeGreaterThan(twoOne.lostA!.shop!)
   expect(horizonOf([thirdZone.linkCut!])).toBe(5 * MINUTE)
@@ -45,15 +50,14 @@ it.each([
   ['alone stops the sales', 0, 20],
   ['is the one that the sheet rounds to a minute', 10, 34],
 ])('gives the worst ending when it %s', (_, usualSeconds, worstSeconds) => {
-  const usual = { ...thirdZone.lostA!, api: 17 * SECOND, shop: usualSeconds * SECOND }
-  const outcome = { ...usual, otherEndings: { router: { ...usual, shop: worstSeconds * SECOND } } }
+  const outcome = withWorstEnding(usualSeconds, worstSeconds)
   expect(statusAt(outcome, 5 * MINUTE, 5 * MINUTE).text).toContain(String(worstSeconds))
 })
 
 it('ends green exactly where the sheet does, and where no ending needs a person', () => {
-  for (const outcome of Object.values(architectures.results).flatMap(each =>
-    SHEET_FAILURES.map(failure => each[failure]!),
-  )) {
+  const results = Object.values(architectures.results).flatMap(each => SHEET_FAILURES.map(failure => each[failure]!))
+  // No frozen scenario has an ending that is worse than the usual one, yet still brief.
+  for (const outcome of [...results, withWorstEnding(0, 20), withWorstEnding(10, 34)]) {
     const isGreen = statusAt(outcome, 600 * MINUTE, 5 * MINUTE).tone === 'good'
     expect([sheetCell(outcome).tone === 'good', !worstOf(outcome).manual]).toEqual([isGreen, isGreen])
   }
