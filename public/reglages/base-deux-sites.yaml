@@ -18,7 +18,7 @@
 #
 # Limites :
 # - Tant qu’un pod de la base est Pending, l’opérateur ne recrée pas celui du primaire.
-#   Si ce dernier manque, supprimez le pod Pending, sans toucher à son volume.
+#   Si ce dernier manque, lisez l’étape 4b avant de supprimer un pod.
 # - Ce fichier ne règle aucune sauvegarde. Le plugin de sauvegarde Barman Cloud n’a qu’un pod :
 #   s’il tombe avec le primaire, la bascule attend sept minutes ou plus.
 # - Un réplica qui a manqué plus de 10 Go de WAL est à remplacer, même s’il paraît Ready.
@@ -161,17 +161,27 @@ spec:
 #
 # a. Si le lien entre A et B est coupé, réparez-le d’abord : PAS D’UNCORDON PENDANT LA COUPURE.
 # b. Attendez que cette commande montre un pod « primary » avec Ready=True, et rien après Terminating=.
-#    Après une panne, laissez d’abord passer une minute : un nœud perdu paraît encore Ready.
+#    Après une panne, un nœud perdu paraît encore Ready : laissez d’abord passer une minute,
+#    comptée depuis le début de la panne, et non depuis la réparation.
 #
 #   kubectl get pods -l cnpg.io/cluster=base,cnpg.io/podRole=instance -o jsonpath='{range .items[*]}
 #     {.metadata.name} {.status.phase} {.metadata.labels.cnpg\.io/instanceRole}
 #       Ready={.status.conditions[?(@.type=="Ready")].status}
 #       Terminating={.metadata.deletionTimestamp}{end}{"\n"}'
 #
+#    Un pod Pending n’affiche aucun rôle. La commande du point d nomme le primaire, à la ligne
+#    « Primary instance » : un pod qui porte un autre nom est celui d’un réplica.
+#
 #    Après une longue coupure, le pod du primaire disparaît, ce qui arrête les ventes. S’il manque,
-#    supprimez le pod Pending du réplica, sans toucher à son volume, puis attendez de nouveau.
-#    Si le primaire ne peut plus jamais revenir, l’uncordon fait promouvoir le réplica :
-#    les ventes reprennent, mais tous les achats depuis l’arrêt de ce réplica sont perdus.
+#    et SEULEMENT SI le nœud où il tournait est Ready, supprimez le pod Pending du réplica,
+#    sans toucher à son volume, puis attendez de nouveau. Si ce nœud n’est pas Ready,
+#    ne supprimez rien : le pod du réplica pourrait ne pas être recréé.
+#
+#    Si le primaire ne peut plus jamais revenir, la base peut rester sans primaire, même après
+#    l’uncordon. Et toute promotion perd les achats confirmés depuis l’arrêt du réplica.
+#    Ce fichier ne traite pas ce cas. Voyez la documentation de CloudNativePG :
+#    https://cloudnative-pg.io/docs/1.31/failure_modes/#manual-intervention
+#
 # c. Après un cordon ou un drain, faites alors l’uncordon. Sinon, l’opérateur défait la promotion.
 # d. Regardez sur quel nœud est le primaire. S’il est du bon côté, passez à l’étape 5.
 #

@@ -15,7 +15,9 @@
 # - Chaque écriture attend un autre site. Lien A–B coupé, c’est C : mesurez sa latence.
 # - Sans réplica, les écritures attendent. S’il en manque un, la bascule attend.
 # - Tant qu’un pod de la base est Pending, l’opérateur ne recrée pas celui du primaire.
-#   Si ce dernier manque, supprimez le pod Pending, sans toucher à son volume.
+#   Si ce dernier manque, et seulement si le nœud où il tournait est Ready, supprimez le pod Pending
+#   du réplica, sans toucher à son volume. Un pod Pending n’affiche aucun rôle : le primaire est celui
+#   que nomme la commande de l’étape 5c, à la ligne « Primary instance ».
 # - Ce fichier ne règle aucune sauvegarde. Le plugin de sauvegarde Barman Cloud n’a qu’un pod :
 #   s’il tombe avec le primaire, la bascule attend sept minutes ou plus.
 # - Un réplica qui a manqué plus de 10 Go de WAL est à remplacer, même s’il paraît Ready.

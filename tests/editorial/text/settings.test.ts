@@ -56,7 +56,7 @@ it('ships the recovery script and the taints of the last real run on two sites',
 })
 
 it('links only to files that exist', () => {
-  const text = [summarySource(), ...slides.map(({ written }) => written)].join('\n')
+  const text = [summarySource(), readGuide(), ...slides.map(({ written }) => written)].join('\n')
   const linked = [...text.matchAll(/\]\(\/reglages\/([^)]+)\)/g)].map(([, name]) => name)
   failOnProblems(
     linked.filter(name => !readdirSync(FOLDER).includes(name)),
