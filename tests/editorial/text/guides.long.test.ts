@@ -35,7 +35,6 @@ const PLACES: [RegExp, string, Paste][] = [
   [/^defaults:/, 'slides.md', after(/^(?=themeConfig:)/m)],
   [/^---/, PAGE, append],
   [/^labels:/, PAGE, after(/^routeAlias: contexte\n/m)],
-  [/^\[A\] \[si/, PAGE, after(/^<!--\n/m)],
   [/^ {2}- name:/, 'scenarios/07-troisieme-voix/room-chooses.yaml', append],
   [/^\[choix/, THIRD_VOTE, after(/[^]*\[\/choix\]\n\n/)],
   [/^scenario:/, THIRD_VOTE, replaceScenario],
