@@ -19,16 +19,20 @@ things:
 steps:
   - clear: true
     things:
-      question-1: { kind: group, label: "", at: [20.7, 19.5], size: [476, 186], phone: { at: [22.5, 13.8], size: [262, 216] } }
-      proche: { kind: text, label: "Un 3ᵉ site à moins de 10 ms,", in: question-1, at: [50, 22], font: 32, phone: { at: [50, 21], font: 26, width: 236 } }
+      question-1: { kind: group, label: "", at: [20.7, 21], size: [476, 204], phone: { at: [22.5, 13.8], size: [262, 216] } }
+      proche: { kind: text, label: "Un 3ᵉ site à moins de 10 ms,", in: question-1, at: [50, 30], font: 32, phone: { at: [50, 21], font: 26, width: 236 } }
       troisieme-site: { kind: text, label: pour un control plane, in: question-1, at: [50, 50], font: 32, phone: { font: 26, width: 236 } }
-      copie: { kind: text, label: "et une copie de la base ?", in: question-1, at: [50, 78], font: 32, phone: { at: [50, 79], font: 26, width: 236 } }
+      copie: { kind: text, label: "et une copie de la base ?", in: question-1, at: [50, 70], font: 32, phone: { at: [50, 79], font: 26, width: 236 } }
 
-      question-2: { kind: group, label: "", at: [73.7, 19.5], size: [606, 186], phone: { at: [50, 47], size: [592, 170] } }
-      lien-court: { kind: text, label: "A et B à moins de 5 ms ?", in: question-2, at: [50, 16], font: 32, phone: { font: 28 } }
-      vm-seules: { kind: text, label: "Les VM repartent seules ?", in: question-2, at: [50, 40], font: 32, phone: { font: 28 } }
-      stockage: { kind: text, label: "Stockage synchrone,", in: question-2, at: [50, 64], font: 32, phone: { font: 28 } }
-      temoin: { kind: text, label: "témoin sur un 3ᵉ site, même loin ?", in: question-2, at: [50, 83], font: 32, phone: { font: 28 } }
+      # Un texte est centré sur son `at` : si sa longueur change, déplacez-le pour garder l’alignement à gauche.
+      question-2: { kind: group, label: "", at: [73.7, 21], size: [606, 204], phone: { at: [50, 47], size: [592, 180] } }
+      numero-1: { kind: text, label: "1.", in: question-2, at: [6.3, 16], font: 32, phone: { at: [9.5, 16], font: 28 } }
+      lien-court: { kind: text, label: "A et B à moins de 5 ms ?", in: question-2, at: [41.3, 16], font: 32, phone: { at: [41.9, 16], font: 28 } }
+      numero-2: { kind: text, label: "2.", in: question-2, at: [5.9, 41], font: 32, phone: { at: [9.1, 41], font: 28 } }
+      vm-seules: { kind: text, label: "Les VM repartent seules ?", in: question-2, at: [42.3, 41], font: 32, phone: { at: [42.8, 41], font: 28 } }
+      numero-3: { kind: text, label: "3.", in: question-2, at: [5.9, 66], font: 32, phone: { at: [9.1, 66], font: 28 } }
+      stockage: { kind: text, label: "Stockage synchrone,", in: question-2, at: [35.8, 66], font: 32, phone: { at: [36.9, 66], font: 28 } }
+      temoin: { kind: text, label: "témoin sur un 3ᵉ site, même loin ?", in: question-2, at: [53, 84], font: 32, phone: { at: [52.4, 84], font: 28 } }
 
       trois-zones: { kind: group, label: "", tone: good, at: [15.3, 75.5], size: [350, 240], phone: { at: [77.2, 13.8], size: [266, 216] } }
       voix-trois-zones: { kind: votes, votes: { A: 1, C: 1, B: 1 }, in: trois-zones, at: [50, 21] }
