@@ -34,7 +34,7 @@ const rows = computed(() => [
           <td />
           <th scope="col">médiane</th>
           <th scope="col">max.</th>
-          <th scope="col">2<sup>e</sup> campagne</th>
+          <th scope="col">élection refaite</th>
         </tr>
       </thead>
       <tbody>
@@ -89,6 +89,7 @@ text {
   fill: var(--ink);
 }
 table {
+  margin-top: 16px;
   width: 100%;
   font-size: 18.5px;
   line-height: 1.25;

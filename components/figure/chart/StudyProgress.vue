@@ -37,7 +37,8 @@ const progress = computed(() => studies.reduce((sum, s) => sum + s.progress.valu
 <style scoped>
 .study {
   display: flex;
-  gap: 14px;
+  flex-wrap: wrap;
+  gap: 0 14px;
   align-items: center;
   min-height: 40px;
   font-size: 17px;
