@@ -64,7 +64,7 @@ export const ROOF_OVERHANG = 8
 const PADDING = 12
 const ROOF_AND_PADDING_HEIGHT = ROOF_TOP + ROOF_HEIGHT + 2 * PADDING
 /** Room for the link from A to B to pass the third zone. */
-const BYPASS_GAP = 56
+export const BYPASS_GAP = 56
 /** Of the narrow canvas: the least that holds a site's name and a control plane. */
 const MIN_NARROW_SHARE = 0.2
 
