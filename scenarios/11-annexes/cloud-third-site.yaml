@@ -30,7 +30,7 @@ story:
     act: { type: write, client: kubectl, key: image, value: v2 }
   - event: request-ended
     plus: 20ms
-    cue: "Si le VPN de B passe par A, il tombe avec A : B reste seul, sans quorum."
+    cue: "Si le VPN de B dépend de A, il tombe avec lui : B reste seul, sans quorum."
     focus: [B–cloud, kubectl]
     expect: { served.can: false }
 

@@ -7,6 +7,7 @@ import { computed } from 'vue'
 import type { EtcdView } from '../../../sim/ui/etcd.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitLink from '../kit/KitLink.vue'
+import KitText from '../kit/KitText.vue'
 import { linkName } from '../../../core/drawing/link-name.ts'
 import type { SceneProps } from '../kit/props.ts'
 import { createMenuOpener } from '../pressable.ts'
@@ -126,6 +127,13 @@ function siteStatusOf(site: string, index: number): string | undefined {
       :highlight="focus?.includes(linkName(link))"
       :interactive="interactive"
       @open="openMenu({ kind: 'link', from: link.from, to: link.to }, layout.links[linkName(link)].middle)"
+    />
+    <KitText
+      v-for="(place, i) in half ? [] : layout.vpnLabels"
+      :key="`vpn ${i}`"
+      text="VPN"
+      v-bind="place"
+      :size="24"
     />
     <SteadyFlows :flows="flows" />
     <KitArrow v-for="(trail, i) in trails" :key="i" v-bind="trail" style="stroke-width: 3; pointer-events: none" />

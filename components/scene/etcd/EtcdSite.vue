@@ -3,6 +3,7 @@
 import KitIcon from '../kit/KitIcon.vue'
 import KitSite from '../kit/KitSite.vue'
 import type { Box } from '../kit/layout.ts'
+import { isCloud } from './labels.ts'
 
 defineProps<{
   name: string
@@ -19,7 +20,7 @@ defineEmits<{ open: [] }>()
 <template>
   <KitSite v-bind="{ name, index, box, lost, status, highlight, interactive }" @open="$emit('open')">
     <KitIcon
-      v-if="name.toLowerCase() === 'cloud' && !lost"
+      v-if="isCloud(name) && !lost"
       name="cloud"
       :x="box.x + box.width - 34"
       :y="box.y + 38"

@@ -135,3 +135,5 @@ export function abbreviateEntry(label: string): string {
 
 /** Such a client stands for kubectl and the API server that it talks to. */
 export const isKubectl = ({ name }: { readonly name: string }) => name.startsWith('kubectl')
+
+export const isCloud = (site: string) => site.toLowerCase() === 'cloud'

@@ -1,11 +1,13 @@
 /** Tests the positions of members and clients in the etcd drawing. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { linkName } from '../../../core/drawing/link-name.ts'
 import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import type { EtcdDescription } from '../../../sim/worlds/etcd/description.ts'
-import { CANVAS, inset, ROOF_HEIGHT, ROOF_TOP, type Box } from '../kit/layout.ts'
+import { boxAround, CANVAS, inset, ROOF_HEIGHT, ROOF_TOP, type Box } from '../kit/layout.ts'
 import { arbitraryPlacement } from '../../../tests/support/etcd-placement.ts'
 import { layoutOf, type Format, type Placement } from './layout.ts'
+import { routeBetween } from './routes.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 
@@ -40,10 +42,16 @@ describe.each(['slide', 'detail', 'portrait'] as const)('the %s layout', format 
   })
 })
 
-it('labels every link under the roofs', () => {
-  for (const placement of catalogue)
-    for (const { label } of Object.values(layoutOf(placement).links))
-      expect(label!.y, placement.id).toBeGreaterThan(ROOF_TOP + ROOF_HEIGHT + 24)
+it('labels every link clear of the roofs', () => {
+  for (const placement of catalogue) {
+    const { links, sites } = layoutOf(placement)
+    const roofs = Object.values(sites).map(site => ({ ...site, y: site.y + ROOF_TOP, height: ROOF_HEIGHT }))
+    for (const { label } of Object.values(links))
+      expect(
+        roofs.filter(roof => overlap(roof, boxAround(label!, 100, 48))),
+        placement.id,
+      ).toEqual([])
+  }
 })
 
 it('draws the talk’s clusters at full size on a slide', () => {
@@ -51,5 +59,31 @@ it('draws the talk’s clusters at full size on a slide', () => {
     const { width, height, members, clients } = layoutOf(placement)
     expect({ width, height }).toEqual(CANVAS)
     for (const { scale } of Object.values({ ...members, ...clients })) expect(scale, placement.id).toBe(1)
+  }
+})
+
+const threeSites = (third: string): Placement => ({
+  sites: ['A', 'B', third],
+  members: ['A', 'B', third].map((site, i) => ({ name: `m${i + 1}`, site })),
+  clients: [{ name: 'kubectl', site: 'B' }],
+})
+
+it.each(['slide', 'detail', 'narrow'] as const)('routes A to B above the third site, in the %s layout', format => {
+  const layout = layoutOf(threeSites('C'), format)
+  const { x, y, width } = layout.sites.C
+  const passing = routeBetween(layout, 'm1', 'm2')!.filter(point => point.x > x && point.x < x + width)
+  expect(passing.length).toBeGreaterThan(0)
+  expect(Math.max(...passing.map(point => point.y))).toBeLessThan(y)
+  expect(layout.members.m3.scale).toBe(1)
+})
+
+it('names the two links to the cloud, between each link and its state', () => {
+  expect(layoutOf(threeSites('C')).vpnLabels).toEqual([])
+  const { links, vpnLabels } = layoutOf(threeSites('cloud'))
+  expect(vpnLabels).toHaveLength(2)
+  for (const [i, from] of ['A', 'B'].entries()) {
+    const { middle, label } = links[linkName({ from, to: 'cloud' })]
+    expect(vpnLabels[i].x).toBe(middle.x)
+    expect([middle.y < vpnLabels[i].y, vpnLabels[i].y + 24 <= label!.y]).toEqual([true, true])
   }
 })

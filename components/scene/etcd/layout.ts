@@ -1,20 +1,22 @@
 /** Places the members and clients of an etcd cluster in their sites. */
+import { linkName } from '../../../core/drawing/link-name.ts'
 import {
+  BYPASS_GAP,
   centreOf,
   grid,
   inset,
   interiorOf,
+  linkAll,
   NARROW_CANVAS,
   sceneLayout,
   splitLeft,
   splitTop,
   straightLink,
   type Box,
-  type LinkPlace,
   type Point,
   type SceneLayout,
 } from '../kit/layout.ts'
-import { isKubectl } from './labels.ts'
+import { isCloud, isKubectl } from './labels.ts'
 
 interface SiteOccupant {
   readonly name: string
@@ -69,6 +71,8 @@ export interface ClientPlace extends Point {
 export interface Layout extends SceneLayout {
   /** The logs take the room of each member's value. */
   readonly hasLogs: boolean
+  /** Where the links to a site named `cloud` are named, above their state. A phone has no room for it. */
+  readonly vpnLabels: readonly Point[]
   readonly members: Readonly<Record<string, MemberPlace>>
   readonly clients: Readonly<Record<string, ClientPlace>>
 }
@@ -83,6 +87,8 @@ const NARROW_MEMBER_MIN_WIDTH = 128
 export const LOW_FOOTER = 64
 /** Members are lowered by up to this much where there is room, which keeps the lane clear of them. */
 const MAX_LANE_CLEARANCE = 20
+/** Puts the roof of the third site under the lane of the two others. */
+const THIRD_SITE_DROP = 96
 const CLIENT_COLUMN = { width: 136, height: 134 }
 const CLIENT_ROW = { width: 160, height: 84 }
 const HALF_WIDTH_OPTIONS = { canvas: { width: 568, height: 452 }, gap: 36, footer: 56, commandWidth: 0 }
@@ -116,7 +122,7 @@ export function layoutOf(placement: Placement, format: Format = 'slide', { isOnP
   const clientsIn = (site: string) => [...backups, ...placement.clients].filter(c => c.site === site)
   const mostClients = Math.max(...placement.sites.map(site => clientsIn(site).length))
   const clientsHeight = hasClientsBelow ? Math.min(mostClients, narrow ? 2 : 1) * CLIENT_ROW.height : 0
-  const scene = sceneLayout(placement.sites, {
+  const plainScene = sceneLayout(placement.sites, {
     portrait,
     narrow,
     gap: 72,
@@ -125,7 +131,9 @@ export function layoutOf(placement: Placement, format: Format = 'slide', { isOnP
       0.15 + Math.max(1, membersIn(site).length + (!hasClientsBelow && clientsIn(site).length > 0 ? 0.7 : 0)),
     heightOf(site) {
       if (portrait) return usualShape.height * (membersIn(site).length > 4 ? 2 : 1)
-      return format === 'detail' || isLow ? usualShape.height + clientsHeight : 0
+      if (format !== 'detail' && !isLow && !(hasLogs && site === placement.sites[2])) return 0
+      // `sceneLayout` already adds room for a link beside the third site, but less than it is lowered by.
+      return usualShape.height + clientsHeight + (site === placement.sites[2] ? THIRD_SITE_DROP - BYPASS_GAP : 0)
     },
     ...((placement.clients.length === 0 || (hasOnlyKubectl && !hasLogs)) && { commandWidth: 0 }),
     ...((hasLogs || usualShape === TALL_SHAPE) && !narrow && { footer: LOW_FOOTER }),
@@ -133,6 +141,7 @@ export function layoutOf(placement: Placement, format: Format = 'slide', { isOnP
     ...(isLow && { canvas: { ...NARROW_CANVAS, height: 0 } }),
     ...(format === 'half' && HALF_WIDTH_OPTIONS),
   })
+  const scene = portrait ? { ...plainScene, vpnLabels: [] } : withLanes(plainScene)
   const members: [string, MemberPlace][] = []
   const clients: [string, ClientPlace][] = []
   for (const [index, site] of placement.sites.entries()) {
@@ -147,7 +156,7 @@ export function layoutOf(placement: Placement, format: Format = 'slide', { isOnP
         ? splitLeft(interior, clientsWidth).reverse()
         : splitLeft(interior, interior.width - clientsWidth)
     // The third site is lower than the others, and scaling a full shape down would make its labels too small.
-    const smallerShape = usualShape === TALL_SHAPE ? FULL_SHAPE : usualShape === FULL_SHAPE ? COMPACT_SHAPE : usualShape
+    const smallerShape = usualShape === TALL_SHAPE ? FULL_SHAPE : hasLogs ? usualShape : COMPACT_SHAPE
     const shape = memberArea.height < (format === 'slide' ? 1 : 0.9) * usualShape.height ? smallerShape : usualShape
     for (const { name, cell, scale } of packInGrid(membersIn(site), memberArea, {
       ...shape,
@@ -163,26 +172,30 @@ export function layoutOf(placement: Placement, format: Format = 'slide', { isOnP
       clients.push([name, { ...icon, cell, scale, site, inline: isRow }])
     }
   }
-  const links = portrait ? scene.links : linksOnLane(scene)
-  return { ...scene, links, hasLogs, members: Object.fromEntries(members), clients: Object.fromEntries(clients) }
+  return { ...scene, hasLogs, members: Object.fromEntries(members), clients: Object.fromEntries(clients) }
 }
 
 /** Messages travel along a lane above the members of a site, or of one of its rows. */
 export const laneOf = (row: Box) => row.y + 14
 
-/** Raises the links between neighbouring sites, so that the lane goes straight through them. */
-function linksOnLane({ sites, links }: SceneLayout): SceneLayout['links'] {
-  const boxes = Object.values(sites)
-  const y = laneOf(interiorOf(boxes[0]))
-  const raised = (link: LinkPlace): LinkPlace => {
-    const passesUnderSite = boxes.some(({ x, width }) => link.middle.x > x && link.middle.x < x + width)
-    if (passesUnderSite) return { ...link, label: link.label && { ...link.label, y: link.middle.y + 34 } }
-    const [from, to] = link.points
-    // The label leans towards a third site, because messages go down the opposite wall to pass under it.
-    const x = link.middle.x + (boxes.length > 2 ? 6 * Math.sign(centreOf(boxes[1]).x - link.middle.x) : 0)
-    return { ...straightLink({ ...from, y }, { ...to, y }), label: link.label && { ...link.label, x, y: y + 46 } }
-  }
-  return Object.fromEntries(Object.entries(links).map(([name, link]) => [name, raised(link)]))
+/** Lowers the third site, so that the lane goes straight from A to B above it, and puts each link on a lane. */
+function withLanes(scene: SceneLayout): SceneLayout & Pick<Layout, 'vpnLabels'> {
+  const order = Object.keys(scene.sites)
+  const boxes = Object.values(scene.sites).map((box, i, [first]) =>
+    order.length === 3 && i === 1 ? { ...box, y: THIRD_SITE_DROP, height: first.height - THIRD_SITE_DROP } : box,
+  )
+  const vpnLabels: Point[] = []
+  const links = linkAll(order, (i, j) => {
+    const { points, middle, label } = scene.links[linkName({ from: order[i], to: order[j] })]
+    const y = Math.max(laneOf(interiorOf(boxes[i])), laneOf(interiorOf(boxes[j])))
+    const link = straightLink({ ...points[0], y }, { ...points[1], y })
+    if (!label) return { ...link, label }
+    if (j > i + 1) return link
+    const isVpn = isCloud(order[i]) || isCloud(order[j])
+    if (isVpn) vpnLabels.push({ x: middle.x, y: y + 42 })
+    return { ...link, label: { ...link.label!, y: y + (isVpn ? 70 : 46) } }
+  })
+  return { ...scene, links, vpnLabels, sites: Object.fromEntries(order.map((site, i) => [site, boxes[i]])) }
 }
 
 function packInGrid(items: readonly SiteOccupant[], area: Box, size: Pick<Box, 'width' | 'height'>) {

@@ -14,6 +14,10 @@ const ROUNDING = 3
 const CLIENT_RADIUS = 28
 /** Horizontal distance per unit of height, on the way up to the lane. */
 const RAMP_SLANT = 0.6
+/** A wall is nearer than this to the cell beside it. */
+const WALL_GAP = 10
+/** A call for votes, and half of the cross that stops it. */
+const ROOM_BEFORE_CUT = 112
 
 const cache = new WeakMap<Layout, Map<string, Route>>()
 
@@ -42,12 +46,20 @@ function cornersBetween(layout: Layout, start: Place, end: Place): Point[] {
     const first = wayToLane(layout, start, wayToLane(layout, end, start).at(-1)!)
     return [...first, ...wayToLane(layout, end, first.at(-1)!).reverse()]
   }
-  const { points } = layout.links[linkName({ from: start.site, to: end.site })]
+  const { points, middle } = layout.links[linkName({ from: start.site, to: end.site })]
   const wayOut = (place: Place, linkEnd: Point) => {
+    if (facesLink(place, linkEnd, middle)) return [place]
     const toLink = laneToLink(layout.sites[place.site], linkEnd)
     return [...wayToLane(layout, place, toLink[0]), ...toLink]
   }
   return [...wayOut(start, points[0]), ...points, ...wayOut(end, points.at(-1)!).reverse()]
+}
+
+/** Whether a link ends level with a member's circle, with nothing between them but room for a message. */
+function facesLink(place: Place, linkEnd: Point, linkMiddle: Point): boolean {
+  const isLevel = 'shape' in place && Math.abs(linkEnd.y - place.y) < radiusOf(place)
+  const isBesideWall = Math.abs(linkEnd.x - place.x) < place.cell.width / 2 + WALL_GAP
+  return isLevel && isBesideWall && Math.abs(linkMiddle.x - place.x) - radiusOf(place) >= ROOM_BEFORE_CUT
 }
 
 function ramp(place: Place, towards: Point): Point[] {

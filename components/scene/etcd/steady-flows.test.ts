@@ -39,3 +39,10 @@ it('is in the middle of an exchange until a write is answered', () => {
   cluster.act({ type: 'write', client: 'c1' }, 0)
   expect(isMidExchange(cluster.view())).toBe(true)
 })
+
+it('has only the calls that a cut stops, when the others go to a lost site', () => {
+  const cluster = startCluster('ABC')
+  cluster.act({ type: 'lose-site', site: 'A' }, 0)
+  cluster.act({ type: 'cut', from: 'B', to: 'C' }, 10_000_000)
+  expect(flowsOf(cluster)).toEqual(['MsgVote m2>m3 blocked', 'MsgVote m3>m2 blocked'])
+})

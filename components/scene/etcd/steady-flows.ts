@@ -25,9 +25,12 @@ const MIN_LINGER_MS = 600
 /** The share of a ring that drains between two heartbeats. */
 const DRAIN_PER_HEARTBEAT = 0.2
 
-/** Heartbeats to a stopped member are left out: they would change nothing, and hide that it is gone. */
+/**
+ * Heartbeats to a stopped member are left out: they would change nothing, and hide that it is gone. So are the
+ * unanswered calls of a candidate that a cut also stops, so that the cut stands out.
+ */
 export function steadyMessagesOf(view: EtcdView): SteadyMessage[] {
-  return view.members.flatMap(sender =>
+  const messages = view.members.flatMap(sender =>
     view.members.flatMap((receiver): SteadyMessage[] => {
       if (receiver === sender) return []
       const ends = { from: sender.name, to: receiver.name }
@@ -40,6 +43,8 @@ export function steadyMessagesOf(view: EtcdView): SteadyMessage[] {
       return callsInVain ? [{ ...ends, type: 'MsgVote', fate }] : []
     }),
   )
+  const isStopped = (sender: string) => messages.some(({ from, fate }) => from === sender && fate === 'blocked')
+  return messages.filter(({ from, fate }) => fate !== 'unanswered' || !isStopped(from))
 }
 
 /** Milliseconds then take seconds on screen, so a heartbeat has no place there. */
