@@ -14,7 +14,7 @@ import { stableComputed } from '../stable.ts'
 import EtcdResult from './EtcdResult.vue'
 import { LOW_FOOTER, type Layout } from './layout.ts'
 import LostWrite from './LostWrite.vue'
-import { consistencyOf, focusedConsequenceOf, latestClientRequest } from './responses.ts'
+import { consistencyOf, focusedConsequenceOf, latestClientRequest, refusedTallyOf } from './responses.ts'
 import { talliesBySite, tallyOf } from './tally.ts'
 import TallyRow from './TallyRow.vue'
 import { needsTerminal, terminalLines } from './terminal.ts'
@@ -65,9 +65,16 @@ const siteTallies = stableComputed(() => {
     return { tally, x, y, width, size, tone: hasMajority ? ('good' as const) : ('bad' as const) }
   })
 })
-const tally = stableComputed(() => tallyOf(view, at, focus, clientRequest.value?.request))
+const tally = stableComputed(() => {
+  const request = clientRequest.value?.request
+  return refusedTallyOf(view, request) ?? tallyOf(view, at, focus, request)
+})
 /** Under the logs, a full tally would be read as a count of copies. */
 const shownTally = computed(() => (layout.hasLogs && tally.value.votes === tally.value.total ? undefined : tally.value))
+const isTallyOnRight = computed(() => {
+  const { sideOf } = tally.value
+  return sideOf !== undefined && !view.note && layout.members[sideOf].x > layout.width / 2
+})
 const consequence = stableComputed(() =>
   half ? consistencyOf(view) : focusedConsequenceOf(view, clientRequest.value?.request, focus),
 )
@@ -115,6 +122,7 @@ const lostWrite = computed(() => {
       v-else
       :box="isWide ? layout.footer : layout.result"
       :tally="shownTally"
+      :is-tally-on-right="isTallyOnRight"
       :consequence="consequence"
       :note="view.note"
     />

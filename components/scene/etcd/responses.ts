@@ -6,8 +6,8 @@ import { linkName } from '../../../core/drawing/link-name.ts'
 import type { Tone } from '../../../core/drawing/tones.ts'
 import { NORMAL_WAIT_MICROS } from '../serving-verdict.ts'
 import { isLeader } from './roles.ts'
-import { hasQuorum } from './tally.ts'
-import { lastActivityAt, formatKeyValue } from './labels.ts'
+import { hasQuorum, type Tally } from './tally.ts'
+import { isKubectl, lastActivityAt, formatKeyValue } from './labels.ts'
 import { logLinesOf } from './log-lines.ts'
 
 export interface ClientRequest {
@@ -23,6 +23,7 @@ export interface Consequence {
 }
 
 const COMMITTED = 'écriture commitée'
+const WRITABLE = 'on peut écrire'
 const REFUSED = 'demande refusée'
 const NO_ANSWER = 'sans réponse'
 
@@ -110,7 +111,7 @@ function consequenceOf(view: EtcdView, request?: RequestView): Consequence {
   const successfulKind = isCurrent && kind === 'ok' ? request.kind : undefined
   if (view.missingWrites && !successfulKind)
     return badConsequence(plural(view.missingWrites, 'écriture perdue', 'écritures perdues'))
-  const text = successfulKind === 'write' ? COMMITTED : successfulKind === 'read' ? 'lecture à jour' : 'on peut écrire'
+  const text = successfulKind === 'write' ? COMMITTED : successfulKind === 'read' ? 'lecture à jour' : WRITABLE
   return { text, tone: 'good', icon: 'smiley' }
 }
 
@@ -121,13 +122,13 @@ export function focusedConsequenceOf(
   focus?: readonly string[] | null,
 ): Consequence {
   const consequence = consequenceOf(view, request)
-  if (consequence.text === REFUSED && request?.call.kind === 'member-add' && !request.call.learner) {
-    const total = view.voters.length + 1
-    const running = view.members.filter(m => m.status === 'up' && view.voters.includes(m.name))
-    if (running.length < majorityOf(total))
-      return { ...consequence, text: `à ${total}, il en faudrait ${majorityOf(total)}` }
-  }
+  const refused = refusedTallyOf(view, request)
+  if (refused) return { ...consequence, text: `il en faudrait ${majorityOf(refused.total)}` }
   if (consequence.tone !== 'good') return consequence
+  // The API server must stay closed until the revisions have been bumped, so nothing invites kubectl to write.
+  const isJustForced = view.members.some(m => isLeader(m) && m.diskChange?.kind === 'forced' && m.voters?.length === 1)
+  if (consequence.text === WRITABLE && isJustForced && view.clients.some(isKubectl))
+    return { ...consequence, text: 'quorum retrouvé' }
   if (
     view.drawLogs &&
     logLinesOf(view)
@@ -145,6 +146,15 @@ export function focusedConsequenceOf(
   const isAboutLatency = view.links.some(link => link.cut === 'none' && focus?.includes(linkName(link)))
   if (!isAboutLatency || !request || consequence.text !== COMMITTED) return consequence
   return { ...consequence, text: `commitée en ${Math.ceil((request.answeredAt - request.sentAt) / 1_000)}\u00A0ms` }
+}
+
+/** The count that etcd has just refused to reach, if `request` adds a voter that would cost it the quorum. */
+export function refusedTallyOf(view: EtcdView, request?: RequestView): Tally | undefined {
+  if (request?.call.kind !== 'member-add' || request.call.learner) return undefined
+  const total = view.voters.length + 1
+  const votes = view.members.filter(m => m.status === 'up' && view.voters.includes(m.name)).length
+  if (votes >= majorityOf(total) || consequenceOf(view, request).text !== REFUSED) return undefined
+  return { votes, total, text: `avec ${request.call.name}\u00A0: ${votes} voix sur ${total}` }
 }
 
 /** The consequence of each client's latest request, leaving out those that have just been sent. */

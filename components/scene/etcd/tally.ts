@@ -7,6 +7,8 @@ export interface Tally {
   readonly votes: number
   readonly total: number
   readonly text: string
+  /** During a partition, the member whose side the text names. */
+  readonly sideOf?: string
 }
 
 /** Includes a candidate's own vote, which Raft counts only once it is on disk. */
@@ -44,10 +46,10 @@ export function tallyOf(view: EtcdView, at: number, focus?: readonly string[] | 
       m => m.name === contactedMember && m.status === 'up' && partitionSideName(view, m) && !hasQuorum(view, m),
     ) ??
     findLeaderOrFallback(view)
-  const side = member && partitionSideName(view, member)
+  const side = member && !areSidesEqual(view, member) && partitionSideName(view, member)
   const total = votersOf(view, member).length
   const tallyFor = (votes: number) => {
-    if (side) return { votes, total, text: `côté ${side} : ${votes} voix sur ${total}` }
+    if (side) return { votes, total, text: `côté ${side} : ${votes} voix sur ${total}`, sideOf: member.name }
     const needed = majorityOf(total)
     return { votes, total, text: `${votes} voix${votes < needed ? `, il en faut ${needed}` : ` sur ${total}`}` }
   }
@@ -87,6 +89,13 @@ export function talliesBySite(view: EtcdView): (Tally & { readonly site: string 
   })
   const isCut = view.links.some(link => link.kind === 'site' && link.cut === 'both')
   return isCut && view.sites.length === 2 && tallies.length === 2 ? tallies : []
+}
+
+/** Whether no side has a quorum and each counts as many votes, so that one count holds for all. */
+function areSidesEqual(view: EtcdView, member: MemberView): boolean {
+  if (view.served.can || hasQuorum(view, member)) return false
+  const votes = reachableVoters(view, member).length
+  return view.members.every(m => m.status !== 'up' || reachableVoters(view, m).length === votes)
 }
 
 /** Names a member's side of a partition by its site, or by the member if that is ambiguous. Empty without one. */

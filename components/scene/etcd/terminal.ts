@@ -17,6 +17,7 @@ const CONTINUATION = ' \\'
 const ADDRESS_FLAGS = / --(endpoints|peer-urls|initial-(cluster|cluster-token|advertise-peer-urls))[= ]\S+/g
 /** Shown for the server only, which starts on an empty folder without it. */
 const DATA_DIR_FLAG = / --data-dir[= ]\S+/
+const MEMBER_ID = /(member (?:remove|promote|update)) [0-9a-f]{8,}/
 
 /** Starts a console comment that stands for a shell command outside the simulator. */
 const SHELL_PREFIX = '# $ '
@@ -34,14 +35,14 @@ export function terminalLines(view: EtcdView, clientRequest?: ClientRequest): re
     ...(clientRequest && !isTyped ? [requestActivity(view, clientRequest)] : []),
     ...view.members.flatMap(member => memberActivities(view, member)),
     ...view.clients.flatMap(client => shutdownActivities(view, client)),
-    ...view.consoles.map(({ commands }) => consoleActivity(commands)),
+    ...view.consoles.map(({ commands }) => consoleActivity(view, commands)),
   ]
   return activities.reduce((latest, next) => (next.at >= latest.at ? next : latest)).lines.slice(0, MAX_ROWS)
 }
 
 /** Commands typed at the same instant are shown together. */
-function consoleActivity(commands: readonly ConsoleCommandView[]): Activity {
-  const batch = commands.filter(({ at }) => at === commands.at(-1)!.at).map(commandActivity)
+function consoleActivity(view: EtcdView, commands: readonly ConsoleCommandView[]): Activity {
+  const batch = commands.filter(({ at }) => at === commands.at(-1)!.at).map(command => commandActivity(view, command))
   const lines = batch.flatMap(activity => activity.lines)
   return lines.length <= MAX_ROWS ? { ...batch.at(-1)!, lines } : batch.at(-1)!
 }
@@ -54,22 +55,22 @@ function shutdownActivities({ members }: EtcdView, { name, site, stoppedAt }: Cl
   return [{ at: stoppedAt, lines: processes.flatMap(process => wrap(`# arrêt : ${process}`, 'output')) }]
 }
 
-function commandActivity({ at, endedAt, line, output, exit }: ConsoleCommandView): Activity {
+function commandActivity(view: EtcdView, { at, endedAt, line, output, exit }: ConsoleCommandView): Activity {
   if (line.startsWith(SHELL_PREFIX)) return { at, lines: wrap(line.slice(SHELL_PREFIX.length), 'command') }
   if (line.startsWith('#')) return { at, lines: wrap(line, 'output') }
   const firstOutputLine = output.at(0)?.text ?? ''
-  // A table is left to the console panel.
-  const result =
-    exit > 0
-      ? wrap(output.at(-1)?.text ?? '', 'error')
-      : wrap(
-          firstOutputLine.length <= MAX_COLUMNS || firstOutputLine.startsWith('Member ') ? firstOutputLine : '',
-          'output',
-        )
-  return {
-    at: Math.max(at, endedAt),
-    lines: [...wrap(abridge(line), 'command'), ...result],
-  }
+  // A table, or a confirmation made of hexadecimal ids, is left to the console panel.
+  const shortOutput = firstOutputLine.length <= MAX_COLUMNS ? firstOutputLine : ''
+  const result = exit > 0 ? wrap(output.at(-1)?.text ?? '', 'error') : wrap(shortOutput, 'output')
+  return { at: Math.max(at, endedAt), lines: [...wrap(abridge(withMemberName(view, line, at)), 'command'), ...result] }
+}
+
+/** Replaces a member's id, which the drawing does not show, by a placeholder with its name. */
+function withMemberName({ clients, members }: EtcdView, line: string, at: number): string {
+  if (!MEMBER_ID.test(line)) return line
+  const call = clients.flatMap(({ requests }) => requests).findLast(({ sentAt }) => sentAt === at)?.call
+  const member = members.find(({ name }) => call && 'name' in call && call.name === name)
+  return member ? line.replace(MEMBER_ID, `$1 <ID de ${member.name}>`) : line
 }
 
 /** The server's line always ends with an ellipsis, since a real one also needs its addresses and certificates. */

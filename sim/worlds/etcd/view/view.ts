@@ -153,7 +153,7 @@ export interface EtcdView {
   readonly served: { readonly can: boolean; readonly since: Micros; readonly could: Micros; readonly of: Micros }
   /** Acknowledged writes that the serving cluster lacks, after a restore; omitted if there is none. */
   readonly missingWrites?: number
-  /** The latest one, on the site of the client that saved it; omitted if there is none. */
+  /** The latest one, on the site of the client that saved it; omitted if there is none, or it is a survivor's. */
   readonly backup?: Pick<MemberView, 'site' | 'store'>
   readonly drawLogs?: true
 }
@@ -203,10 +203,12 @@ function latestBackup({ backups, requests, clients, network }: EtcdState): EtcdV
   if (backups.length === 0) return undefined
   const saved = requests.findLast(({ reply }) => reply?.kind === 'snapshot-save')
   if (saved?.reply?.kind !== 'snapshot-save') return undefined
-  const { newest } = backups[saved.reply.backup].data.store
+  const { store, membership } = backups[saved.reply.backup].data
+  // A survivor that has dropped the others is saved only to be restored at once. It would be taken for an old backup.
+  if (membership.members.length === 1 && membership.removed.length > 0) return undefined
   return {
     site: siteNameOf(network, clients[saved.client].endpoint),
-    store: newest.filter(r => !r.deleted).map(r => [r.key, r.value] as const),
+    store: store.newest.filter(r => !r.deleted).map(r => [r.key, r.value] as const),
   }
 }
 
