@@ -28,13 +28,18 @@ const CAPTION_HEIGHT = 56
 const MAP = mapLayout(['A', 'B'])
 const TITLE = { x: MAP.width / 2, y: MAP.rows.voters, size: 32, width: 400 }
 
-/** `brokers` is relative to a site's corner. `highlights` frame the voters alone, then voters and brokers. */
+/** `brokers` and `votersLabel` are relative to a site's corner. `highlights` frame the voters alone, then voters and brokers. */
 const LANDSCAPE = {
   layout: MAP,
   viewBox: `0 ${-CAPTION_HEIGHT} ${MAP.width} ${MAP.height + CAPTION_HEIGHT}`,
-  voters: [135, 295, 953].map(x => ({ x, y: MAP.rows.voters, r: 57 })),
-  brokers: { xs: [165, 265], size: 76, y: MAP.rows.pods - 16, label: { x: 215, y: 68, width: 360 } },
-  highlights: [144, 348].map(height => ({ x: 28, y: 78, width: 1112, height })),
+  voters: [92, 200, 938].map(x => ({ x, y: MAP.rows.voters, r: 48 })),
+  votersLabel: { x: 262, y: MAP.rows.voters, anchor: 'start' },
+  brokers: { xs: [220, 320], size: 76, y: MAP.rows.pods - 16, label: { x: 262, y: 68, width: 270 } },
+  leaderLabel: { x: 168, y: -8, width: 134, lines: 2, size: 26, anchor: 'end' },
+  highlights: {
+    zookeeper: { x: 22, y: 78, width: 1124, height: 144 },
+    kraft: { x: 22, y: 78, width: 1124, height: 348 },
+  },
   tally: { scale: 1.45, rise: 24 },
   caption: { y: -34, size: 34, width: MAP.width },
 } as const
@@ -42,15 +47,17 @@ const PORTRAIT = {
   layout: sceneLayout(['A', 'B'], { portrait: true, heightOf: () => 160, footer: 104 }),
   viewBox: '0 -76 600 856',
   voters: [
-    { x: 384, y: 154, r: MAP_RADIUS },
-    { x: 504, y: 154, r: MAP_RADIUS },
-    { x: 444, y: 426, r: MAP_RADIUS },
+    { x: 394, y: 140, r: MAP_RADIUS },
+    { x: 494, y: 140, r: MAP_RADIUS },
+    { x: 444, y: 412, r: MAP_RADIUS },
   ],
-  brokers: { xs: [110, 190], size: 60, y: 140, label: { x: 160, y: 52, width: 270 } },
-  highlights: [
-    { x: 316, y: 80, width: 256, height: 438 },
-    { x: 12, y: 80, width: 576, height: 438 },
-  ],
+  votersLabel: { x: 444, y: 200 },
+  brokers: { xs: [188, 262], size: 60, y: 150, label: { x: 185, y: 56, width: 250 } },
+  leaderLabel: { x: 148, y: -10, width: 126, lines: 2, size: 24, anchor: 'end' },
+  highlights: {
+    zookeeper: { x: 330, y: 80, width: 242, height: 438 },
+    kraft: { x: 12, y: 80, width: 576, height: 438 },
+  },
   tally: { scale: 1, rise: 0 },
   caption: { y: -42, size: 28, width: 600, lines: 2 },
 } as const
@@ -59,11 +66,10 @@ const { $clicks, $frontmatter } = useSlideContext()
 const step = computed(() => Math.min($clicks.value, KRAFT_CAPTIONS.length - 1))
 const mode = computed(() => (step.value === 0 ? 'zookeeper' : 'kraft'))
 const isLost = (site: string) => step.value === 2 && site === LOST_SITE
-/** The partition's leader is on the site that is lost, and its copy on the other. */
-function brokersLabel(site: string) {
-  if (site === LOST_SITE) return { text: KRAFT_LABELS[isLost(site) ? 'lostLeader' : 'leader'] }
-  return isLost(LOST_SITE) ? ({ text: KRAFT_LABELS.noLeader, tone: 'bad' } as const) : { text: KRAFT_LABELS.brokers }
-}
+const brokersLabel = (site: string) =>
+  isLost(LOST_SITE) && site !== LOST_SITE
+    ? ({ text: KRAFT_LABELS.noLeader, tone: 'bad' } as const)
+    : { text: KRAFT_LABELS.brokers }
 const sites = computed(() => ['A', 'B'].map(name => ({ name, lost: isLost(name) })))
 const isPortrait = usePortrait()
 const geometry = computed(() => (isPortrait.value ? PORTRAIT : LANDSCAPE))
@@ -81,6 +87,9 @@ const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, .
         v-bind="{ x, y, r, lost: isLost(site) }"
         :tone="step === 0 ? 'vote' : 'ink'"
       />
+      <g :transform="`translate(${layout.sites[site].x} ${layout.sites[site].y})`">
+        <KitText v-bind="geometry.votersLabel" :text="KRAFT_LABELS[site === LOST_SITE ? 'voters' : 'voter']" />
+      </g>
       <g :transform="`translate(${layout.sites[site].x} ${layout.sites[site].y + geometry.brokers.y})`">
         <KitLabelledIcon
           v-for="x in geometry.brokers.xs"
@@ -96,14 +105,18 @@ const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, .
           :y="2 - geometry.brokers.size / 2"
           :size="40"
         />
+        <KitText
+          v-if="site === LOST_SITE"
+          v-bind="geometry.leaderLabel"
+          :text="KRAFT_LABELS[isLost(site) ? 'lostLeader' : 'leader']"
+          :tone="isLost(site) ? 'ink' : 'vote'"
+        />
         <KitText v-bind="{ ...geometry.brokers.label, ...brokersLabel(site) }" />
       </g>
     </KitSiteMap>
-    <template v-if="step < 2">
-      <KitHighlight :box="geometry.highlights[step]" :label="isPortrait ? KRAFT_LABELS[mode] : undefined" tone="ink" />
-      <KitChip v-if="!isPortrait" v-bind="TITLE" :text="KRAFT_LABELS[mode]" tone="ink" round />
-      <KitText v-bind="centreOf(layout.command)" :text="KRAFT_LABELS[`${mode}Versions`]" :size="32" />
-    </template>
+    <KitHighlight :box="geometry.highlights[mode]" :label="isPortrait ? KRAFT_LABELS[mode] : undefined" tone="quiet" />
+    <KitChip v-if="!isPortrait" v-bind="TITLE" :text="KRAFT_LABELS[mode]" tone="quiet" round />
+    <KitText v-if="step < 2" v-bind="centreOf(layout.command)" :text="KRAFT_LABELS[`${mode}Versions`]" :size="32" />
     <g
       :transform="`translate(${centreOf(layout.result).x} ${centreOf(layout.result).y - geometry.tally.rise}) scale(${geometry.tally.scale})`"
     >

@@ -8,8 +8,10 @@ export const KRAFT_CAPTIONS = [
 ]
 
 export const KRAFT_LABELS = {
+  voter: 'votant',
+  voters: 'votants',
   brokers: 'brokers Kafka',
-  leader: 'brokers, et le leader',
+  leader: 'leader des copies',
   lostLeader: 'leader perdu',
   noLeader: 'brokers sans leader',
   zookeeper: 'ZooKeeper, à part',
