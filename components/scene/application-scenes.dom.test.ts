@@ -90,6 +90,22 @@ describe('Elasticsearch', () => {
     expect(scenes[1].text().match(/pour soi/g)).toHaveLength(2)
   })
 
+  it.each([{}, { narrow: true }])('shows the waits that led to each result of an election: %j', async props => {
+    const [before, split, elected] = (await sceneMountersOf('es-collision')).map(mountScene =>
+      mountScene(props)
+        .findAll('.draw')
+        .map(draw => Number(/(\d+)\sms/.exec(draw.text())![1])),
+    )
+    expect(before).toEqual([])
+    expect(split).toEqual([82, 81])
+    expect(elected).toEqual([546, 618])
+  })
+
+  it('keeps the master’s votes in one place', async () => {
+    const tallies = (await sceneMountersOf('es-tiebreaker')).map(mountScene => mountScene().get('.tally'))
+    expect(new Set(tallies.map(tally => tally.attributes('transform'))).size).toBe(1)
+  })
+
   it('names the destination of relocating copies', async () => {
     const scene = (await sceneMountersOf('es-crowded'))[3]()
     expect(scene.findAll('.copy').filter(copy => /→\sa\d/.test(copy.text()))).toHaveLength(2)

@@ -5,7 +5,7 @@ import KitIcon from '../kit/KitIcon.vue'
 import KitText from '../kit/KitText.vue'
 import { centreOf, type Box } from '../kit/layout.ts'
 
-const { box } = defineProps<{ box: Box; draw: Record<'minMs' | 'maxMs' | 'waitMs', number>; title: string }>()
+const { box } = defineProps<{ box: Box; name: string; minMs: number; maxMs: number; waitMs: number }>()
 
 const size = computed(() => Math.min(box.height / 2.3, box.width / 4.4))
 const small = computed(() => ({ size: Math.max(24, 0.45 * size.value), width: box.width }))
@@ -13,9 +13,9 @@ const small = computed(() => ({ size: Math.max(24, 0.45 * size.value), width: bo
 
 <template>
   <g class="draw" :transform="`translate(${centreOf(box).x} ${centreOf(box).y})`">
-    <KitText v-bind="small" :text="title" :y="-0.85 * size" />
+    <KitText v-bind="small" :text="`${name} ${minMs > 0 ? 'tire de nouveau' : 'tire au sort'}`" :y="-0.85 * size" />
     <KitIcon name="dice-five" :x="-1.65 * size" :size="1.15 * size" tone="vote" />
-    <KitText :text="`${draw.waitMs}\u00A0ms`" :x="0.6 * size" :size="size" :width="3.2 * size" tone="vote" />
-    <KitText v-bind="small" :text="`entre ${draw.minMs} et ${draw.maxMs}`" :y="0.85 * size" regular />
+    <KitText :text="`${waitMs}\u00A0ms`" :x="0.6 * size" :size="size" :width="3.2 * size" tone="vote" />
+    <KitText v-bind="small" :text="`entre ${minMs} et ${maxMs}`" :y="0.85 * size" regular />
   </g>
 </template>

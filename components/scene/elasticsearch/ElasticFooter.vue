@@ -10,12 +10,12 @@ import { isMap } from '../map/layout.ts'
 import MapResult from '../map/MapResult.vue'
 import MapVerdict from '../map/MapVerdict.vue'
 import { stableComputed, stableItems } from '../stable.ts'
+import { drawOf, drawsOfAttempt, SPLIT_VOTE_MS } from './draws.ts'
 import ElasticClient from './ElasticClient.vue'
 import ElasticDraw from './ElasticDraw.vue'
-import { clientStatusOf, mapResultOf, settingLines, statusLines, tallyOf } from './footer.ts'
+import { clientStatusOf, mapResultOf, mapTallyOf, settingLines, statusLines, tallyOf } from './footer.ts'
 import type { ElasticLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
-import { drawOf } from './traffic.ts'
 
 const { view, at, layout, isAboutCopies, detail } = defineProps<{
   view: ElasticView
@@ -27,45 +27,40 @@ const { view, at, layout, isAboutCopies, detail } = defineProps<{
 }>()
 defineEmits<{ open: [target: Target, at: Point] }>()
 
-/** On a phone, for this much simulated time, the tally of a split vote comes before the next draw. */
-const SPLIT_VOTE_MS = 120
-
 const settings = stableComputed(() => settingLines(view, detail))
 const status = stableComputed(() => statusLines(view, detail))
 const clients = stableItems(() => view.clients.map(client => clientStatusOf(view, client, detail)))
 const result = stableComputed(() => mapResultOf(view, detail, layout.hasClientRows ? undefined : clients.value[0]))
 const tally = computed(() => tallyOf(view))
-const isWide = computed(() => isMap(layout) || !!layout.draws)
-/** Without a place for each, only the one that ends first. */
-const draws = stableComputed(() =>
+const isWide = computed(() => isMap(layout))
+const draws = stableComputed(() => {
+  const boxes = layout.draws
+  if (!boxes) return firstDraw().map(draw => ({ ...draw, box: isWide.value ? layout.result : layout.command }))
+  return drawsOfAttempt(view, at).map(draw => ({ ...draw, box: boxes[draw.name] }))
+})
+/** Without a place for each, only the one that ends first is drawn. On a phone, it replaces the tally. */
+const firstDraw = () =>
   view.nodes
     .flatMap(node => drawOf(view, node, at) ?? [])
     .filter(({ elapsedMs }) => isWide.value || !tally.value || elapsedMs > SPLIT_VOTE_MS)
     .sort((a, b) => a.waitMs - a.elapsedMs - (b.waitMs - b.elapsedMs))
-    .slice(0, layout.draws ? undefined : 1)
-    .map(({ name, minMs, maxMs, waitMs }) => ({
-      draw: { minMs, maxMs, waitMs },
-      title: layout.draws && minMs > 0 ? 'nouveau tirage' : `${name} tire au sort`,
-      box: layout.draws?.[name] ?? (isMap(layout) ? layout.result : layout.command),
-    })),
-)
+    .slice(0, 1)
+    .map(({ name, minMs, maxMs, waitMs }) => ({ name, minMs, maxMs, waitMs }))
 /** On the map, settings take plates if each has at least half of the strip. */
 const plates = stableComputed(() => {
   if (!isMap(layout)) return []
   if (settings.value.length === 1) return [layout.command]
   return isAboutCopies ? grid(layout.strip, settings.value.length, settings.value.length, 12) : []
 })
-const hasWon = computed(() => isWide.value && status.value[0].tone === 'good')
+const mapTally = stableComputed(() => mapTallyOf(view, detail))
 </script>
 
 <template>
-  <ElasticDraw v-for="(draw, i) in draws" :key="i" v-bind="draw" />
-  <template v-if="isWide || draws.length === 0">
+  <ElasticDraw v-for="draw in draws" :key="draw.name" v-bind="draw" />
+  <template v-if="isWide || layout.draws || draws.length === 0">
     <KitTally
-      v-if="tally"
+      v-if="tally && !isWide"
       v-bind="{ ...tally, y: centreOf(layout.command).y, width: layout.command.width }"
-      :class="{ outcome: hasWon }"
-      :text="hasWon ? status[0].text : undefined"
       inline
     />
     <template v-else-if="plates.length > 0">
@@ -73,13 +68,16 @@ const hasWon = computed(() => isWide.value && status.value[0].tone === 'good')
     </template>
     <KitTerminal v-else-if="settings.length > 0" :box="layout.command" :lines="settings" />
   </template>
-  <template v-if="isWide">
-    <MapVerdict
-      v-if="!isAboutCopies && !(tally && hasWon)"
-      class="outcome"
-      v-bind="{ box: layout.status, text: status[0].text, tone: hasWon ? 'good' : 'bad' }"
-    />
-    <MapResult v-if="isMap(layout) && result.headline && draws.length === 0" v-bind="result" :layout="layout" />
+  <template v-if="isMap(layout)">
+    <g v-if="!isAboutCopies" class="outcome">
+      <KitTally
+        v-if="mapTally"
+        v-bind="{ ...mapTally, x: layout.status.x, y: centreOf(layout.status).y, width: layout.status.width }"
+        inline
+      />
+      <MapVerdict v-else :box="layout.status" :text="status[0].text" tone="bad" />
+    </g>
+    <MapResult v-if="result.headline && draws.length === 0" v-bind="result" :layout="layout" />
   </template>
   <KitOutcome v-else :box="layout.status" :lines="status" />
   <ElasticClient

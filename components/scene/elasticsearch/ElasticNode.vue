@@ -9,6 +9,7 @@ import KitText from '../kit/KitText.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import KitTimer from '../kit/KitTimer.vue'
 import KitVoter from '../kit/KitVoter.vue'
+import { measureText } from '../kit/text.ts'
 import { MAP_RADIUS } from '../map/layout.ts'
 import { COPY_ROW_HEIGHT, type NodePlacement } from './node-layout.ts'
 import { copyText, describeNode, modeLabel, voterLabel } from './labels.ts'
@@ -33,8 +34,12 @@ defineEmits<{ open: [] }>()
 
 const isDown = computed(() => node.status === 'down')
 const isVoting = computed(() => node.mode === 'candidate' && node.votedFor !== '' && node.term > committedTerm)
+/** The detailed view gives the role on a line of its own. */
+const hasRoomForRole = computed(
+  () => node.data && !detail && measureText(`${node.name} : données`, 24) <= place.label.width,
+)
 const label = computed(() => {
-  if (!node.eligible) return node.name
+  if (!node.eligible) return hasRoomForRole.value ? `${node.name}\u00A0: données` : node.name
   if (node.unborn) return 'à venir'
   const isUnderCrown = node.mode === 'master' && place.label.y < place.centre.y - MAP_RADIUS && !place.label.anchor
   if (isUnderCrown) return ''

@@ -6,10 +6,10 @@ import { matchesMessageMode } from '../message-filter.ts'
 import KitSiteMap from '../kit/KitSiteMap.vue'
 import { layoutModeOf, type SceneProps } from '../kit/props.ts'
 import SceneTraffic from '../lanes/SceneTraffic.vue'
-import SiteLane from '../lanes/SiteLane.vue'
 import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
 import { stableComputed, stableItems } from '../stable.ts'
+import { drawOf } from './draws.ts'
 import ElasticFooter from './ElasticFooter.vue'
 import ElasticNode from './ElasticNode.vue'
 import { isTiebreakerJoining } from './footer.ts'
@@ -17,7 +17,8 @@ import { elasticLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { shardCountOf } from './node-layout.ts'
 import { siteHeading } from './labels.ts'
-import { drawOf, flightsOf, flowsOf, waitedFor } from './traffic.ts'
+import SiteLane from './SiteLane.vue'
+import { flightsOf, flowsOf, waitedFor } from './traffic.ts'
 
 const {
   view,
@@ -69,7 +70,7 @@ const open = createMenuOpener<Target>(emit, layout)
     <g class="pointer-only"><KitSiteMap v-bind="{ layout, interactive }" :links="linksToCome" @open="open" /></g>
     <KitSiteMap v-slot="{ site }" v-bind="{ layout, sites, links, focus, interactive, detail }" @open="open">
       <SiteLane
-        v-bind="{ layout, site, joinsMiddle: links.length > 1 }"
+        v-bind="{ layout, site }"
         :machines="nodesIn(site).map(({ name }) => layout.nodes[name].centre)"
         :lost="lostSites.includes(site)"
         :waited="waitedFor(drawing, site, at)"

@@ -112,6 +112,21 @@ export function tallyOf({ nodes, cluster, minimumMasterNodes }: ElasticView) {
     : tallies.at(0)
 }
 
+/** The props of the map's tally: the votes of the master, or else of a candidate. Undefined if there is neither. */
+export function mapTallyOf(view: ElasticView, detail: boolean) {
+  const { masters, cluster, nodes } = view
+  const crowned = nodes.filter(({ mode }) => mode === 'master')
+  if (crowned.length === 1 && cluster) {
+    const { voters, term } = masters[0] ?? cluster
+    const [{ name }] = crowned
+    const subject = detail ? `${name}, mandat ${term}` : name
+    return { votes: countReachableVoters(view, voters, name), total: voters.length, subject }
+  }
+  const tally = crowned.length === 0 ? tallyOf(view) : undefined
+  const text = tally?.subject === 'chacun' ? `${tally.votes} voix chacun` : undefined
+  return tally && { votes: tally.votes, total: tally.total, text }
+}
+
 /** It runs and has no vote yet, and nothing keeps the master from giving it one. */
 export function isTiebreakerJoining({ masters, nodes, links }: ElasticView): boolean {
   const eligible = nodes.filter(node => node.eligible)

@@ -4,7 +4,6 @@ import { boxAround, centreOf, grid, sceneLayout, splitLeft, splitTop, type Box }
 import type { LayoutOptions } from '../kit/props.ts'
 import { LANE_HEIGHT, withLanes, type LaneLayout } from '../lanes/layout.ts'
 import { isLeftSite, withoutCorridor } from '../lanes/map-routes.ts'
-import { peerLayout } from '../lanes/peer-layout.ts'
 import { MAP_ROOM, mapLayout } from '../map/layout.ts'
 import { nodePlacer, placeLoneVoter, VOTER_Y, type NodePlacement } from './node-layout.ts'
 
@@ -13,7 +12,7 @@ export interface ElasticLayout extends LaneLayout {
   /** `command` and, on the map, `status`. */
   readonly strip: Box
   readonly status: Box
-  /** By node, if each has its own place for its draw. */
+  /** By node, if the sites hold nothing but three candidates: each then has its draw under it. */
   readonly draws?: Readonly<Record<string, Box>>
   readonly clients: readonly Box[]
   /** Otherwise, the only client is between the sites. */
@@ -21,14 +20,17 @@ export interface ElasticLayout extends LaneLayout {
 }
 
 const CLIENT_ROW_HEIGHT = 46
-const LABEL_ROOM = 20
+const DRAW = { width: 220, height: 130, margin: 26 }
 
 const votersIn = ({ nodes }: ElasticView, site: string) => nodes.filter(node => node.site === site && node.eligible)
 const serversIn = ({ nodes }: ElasticView, site: string) => nodes.filter(node => node.site === site && !node.eligible)
 
 export function elasticLayout(view: ElasticView, { mode, detail = false }: LayoutOptions): ElasticLayout {
-  if (mode !== 'wide') return placeOnPhone(view, { mode, detail })
-  return !detail && isOnlyElection(view) ? placeCandidates(view) : placeOnMap(view, { detail })
+  const layout = mode === 'wide' ? placeOnMap(view, { detail }) : placeOnPhone(view, { mode, detail })
+  if (detail || mode === 'portrait' || !isOnlyElection(view)) return layout
+  const y = layout.sites[view.sites[0]].height - DRAW.height / 2 - DRAW.margin
+  const drawBoxOf = (name: string) => boxAround({ x: layout.nodes[name].centre.x, y }, DRAW.width, DRAW.height)
+  return { ...layout, draws: Object.fromEntries(view.nodes.map(({ name }) => [name, drawBoxOf(name)])) }
 }
 
 const isOnlyElection = (view: ElasticView) =>
@@ -36,25 +38,6 @@ const isOnlyElection = (view: ElasticView) =>
   view.clients.length === 0 &&
   view.nodes.every(({ eligible, data }) => eligible && !data) &&
   view.sites.every(site => votersIn(view, site).length === 1)
-
-/** Three equal candidates, each above its draw. */
-function placeCandidates(view: ElasticView): ElasticLayout {
-  const layout = peerLayout(view.sites, {}, LABEL_ROOM)
-  const { above, below } = layout.lanes[view.sites[2]]
-  const moveTo = (site: string, box: Box) => ({ ...box, x: centreOf(layout.sites[site]).x - box.width / 2 })
-  const { place } = nodePlacer(view, { detail: false })
-  return {
-    ...layout,
-    nodes: Object.fromEntries(
-      view.nodes.flatMap(node => place([node], moveTo(node.site, { ...above, y: above.y - 16 }))),
-    ),
-    draws: Object.fromEntries(view.nodes.map(({ name, site }) => [name, moveTo(site, below)])),
-    strip: layout.footer,
-    status: layout.result,
-    clients: [],
-    hasClientRows: false,
-  }
-}
 
 function placeOnMap(view: ElasticView, { detail }: { detail: boolean }): ElasticLayout {
   const { heightOf, place, minWidth } = nodePlacer(view, { detail })

@@ -1,5 +1,5 @@
 /** What moves in the Elasticsearch drawing: votes, documents, and the checks between master-eligible nodes. */
-import { ELECTION_TIMING, type ElasticView, type MessageView, type NodeView } from '../../../sim/ui/elasticsearch.ts'
+import type { MessageView, NodeView } from '../../../sim/ui/elasticsearch.ts'
 import { SECOND } from '../../../sim/ui/numbers.ts'
 import { transitPoint } from '../kit/transit.ts'
 import { VOTE_REQUEST, type Flight, type MessageLook, type SteadyFlow } from '../lanes/traffic.ts'
@@ -73,28 +73,6 @@ export function waitedFor({ view, lostSites }: ElasticDrawing, site: string, at:
     node => node.site === site && node.term === term && view.cluster?.nodes.includes(node.name),
   )
   return Math.floor(Math.max(0, ...awaited.map(({ stoppedAt }) => at - stoppedAt)) / SECOND) * SECOND
-}
-
-/** A candidate's random wait, and its range. Its next wait is not drawn while an attempt is under way. */
-export function drawOf(
-  { messages, nodes, cluster }: ElasticView,
-  { name, votingOnly, electionTimer, electionWindow }: NodeView,
-  at: number,
-) {
-  if (!electionTimer || votingOnly || nodes.some(({ mode }) => mode === 'master')) return undefined
-  // With a single voter, no vote can be split.
-  if (cluster?.voters.length === 1) return undefined
-  const isAttempting = messages.some(
-    message => messageTone(message) === 'vote' && (message.from === name || message.to === name),
-  )
-  if (isAttempting) return undefined
-  const { startedAt, endsAt } = electionTimer
-  // After the first attempt, a fixed wait comes before the random one.
-  const min = electionWindow > ELECTION_TIMING.initial ? ELECTION_TIMING.duration : 0
-  const [minMs, maxMs, waitMs, elapsedMs] = [min, min + electionWindow, endsAt - startedAt, at - startedAt].map(
-    micros => micros / 1_000,
-  )
-  return { name, minMs, maxMs, waitMs, elapsedMs, remaining: 1 - elapsedMs / waitMs }
 }
 
 function lookOf(drawing: ElasticDrawing, message: MessageView): Flight['look'] | undefined {

@@ -10,6 +10,7 @@ import KitCrown from '../kit/KitCrown.vue'
 import KitText from '../kit/KitText.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import type { Box } from '../kit/layout.ts'
+import { measureText } from '../kit/text.ts'
 import KafkaLog from './KafkaLog.vue'
 import { placeLogs, type BrokerLook } from './machine-layout.ts'
 import type { RecordColumn } from './records.ts'
@@ -29,21 +30,34 @@ const { broker, box, columns, look, detail } = defineProps<{
 }>()
 defineEmits<{ open: [] }>()
 
-const ICON_X = 34
+const ICON_X = 33
 const NAME_X = 62
-const CROWN_WIDTH = 48
+const NAME_SIZE = 26
+const CROWN_WIDTH = 42
 
 const state = computed(() => brokerStateText(broker))
 const isBrokerDown = computed(() => isDown(broker))
 const logs = computed(() => placeLogs(box, look))
-const headingY = computed(() => logs.value.headingY)
-const stateY = computed(() => (look.brokerStyle === 'row' ? headingY.value + 38 : 14))
-const nameWidth = computed(() => box.width - NAME_X - CROWN_WIDTH)
+const isLeader = computed(() => state.value === 'leader')
+const role = computed(() => {
+  if (isLeader.value) return { text: state.value, tone: 'vote' } as const
+  return detail && state.value ? ({ text: state.value, tone: 'bad' } as const) : { text: 'broker', regular: true }
+})
+/** In a row, the crown is on the icon and the role under the name. Otherwise, both follow the name. */
+const heading = computed(() => {
+  const y = logs.value.headingY
+  if (look.brokerStyle === 'row')
+    return { name: { y: y - 14 }, crown: { x: ICON_X, y: y - 19 }, role: { x: NAME_X, y: y + 14 } }
+  const width = Math.min(measureText(broker.name, NAME_SIZE), box.width - NAME_X - CROWN_WIDTH)
+  const x = NAME_X + width + (isLeader.value ? CROWN_WIDTH : 10)
+  const hasRoom = box.width - x >= measureText(role.value.text, 24)
+  return { name: { y, width }, crown: { x: x - CROWN_WIDTH / 2, y: y + 11 }, role: hasRoom && { x, y } }
+})
 
 function labelOf(replica: ReplicaView): string {
   const hasSeveralPartitions = Object.keys(columns).length > 1
   const standing = replica.standing === 'isr' ? 'ISR' : ISR_STATUS_LABELS[replica.standing]
-  const offsets = `HW ${replica.highWatermark}, fin ${replica.end}`
+  const offsets = `HW\u00A0${replica.highWatermark},\u00A0fin\u00A0${replica.end}`
   const parts = hasSeveralPartitions
     ? [replica.partition, standing]
     : [replica.standing === 'elr' && 'ELR', `époque ${replica.epoch}`]
@@ -57,19 +71,15 @@ function labelOf(replica: ReplicaView): string {
       :icon="broker.status === 'paused' ? 'pause' : 'hard-drives'"
       v-bind="{
         x: ICON_X,
-        y: headingY,
+        y: logs.headingY,
         size: 42,
         lost: isBrokerDown,
-        highlight: highlight && state !== 'leader',
+        highlight: highlight && !isLeader,
       }"
     />
-    <KitCrown v-if="state === 'leader'" :x="ICON_X" :y="headingY - 19" :size="highlight ? 42 : 34" />
-    <KitText :text="broker.name" :x="NAME_X" :y="headingY" :size="26" :width="nameWidth" anchor="start" />
-    <KitText
-      v-if="detail && state && state !== 'leader'"
-      v-bind="{ text: state, x: 42, y: stateY, size: 20 }"
-      tone="bad"
-    />
+    <KitCrown v-if="isLeader" v-bind="heading.crown" :size="highlight ? 38 : 34" />
+    <KitText v-bind="heading.name" :text="broker.name" :x="NAME_X" :size="NAME_SIZE" anchor="start" />
+    <KitText v-if="heading.role" v-bind="{ ...heading.role, ...role }" :size="24" anchor="start" />
     <g
       v-for="(replica, i) in broker.replicas"
       :key="replica.partition"

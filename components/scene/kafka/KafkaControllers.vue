@@ -29,8 +29,6 @@ const { captionBox } = defineProps<{
 }>()
 defineEmits<{ open: [name: string] }>()
 
-const MIN_WIDTH_WITH_LABEL = 190
-
 const caption = computed(
   () =>
     captionBox && ({ x: captionBox.x, y: captionBox.y, width: captionBox.width, size: 26, anchor: 'start' } as const),
@@ -60,8 +58,8 @@ const fits = (name: string) => name.length <= 2
       <KitIcon v-if="status === 'paused'" name="pause" :x="-24" :y="-24" :size="22" />
       {{ ' ' }}
       <KitText
-        v-if="layout.boxes[name].width > MIN_WIDTH_WITH_LABEL || !fits(name)"
-        :text="fits(name) ? 'contrôleur' : name"
+        v-if="!fits(name)"
+        :text="name"
         v-bind="{ x: 40, size: 24, width: layout.boxes[name].width - 74 }"
         anchor="start"
       />

@@ -33,7 +33,9 @@ const MAX_ONE_LINE_CHARACTERS = 39
 const MARGIN_CHARACTERS = 3
 /** Keeps the last line of the strip inside the canvas. */
 const DESCENDER_ROOM = 8
-const FACE_SIZE = 52
+const FACE_SIZE = 44
+/** Leaves room beside the faces for an arrow to a lower broker. */
+const FACES_MARGIN = 28
 
 const strip = stableComputed(() => ({
   terminals: terminalsOf(settingLines(cluster, { canHighlight })),
@@ -78,7 +80,8 @@ const faces = stableComputed(() => {
     cluster,
     cluster.clients.find(({ kind }) => kind === 'producer')!,
   )
-  const [size, y] = [Math.min(FACE_SIZE, layout.result.width / row.length), layout.rows.requests]
+  const size = Math.min(FACE_SIZE, (layout.result.width - 2 * FACES_MARGIN) / row.length)
+  const y = layout.result.y - 15
   return row.map((face, i) => ({ ...face, size, y, x: layout.width / 2 + (i - (row.length - 1) / 2) * size }))
 })
 </script>

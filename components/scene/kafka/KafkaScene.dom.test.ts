@@ -19,7 +19,11 @@ import KitVoter from '../kit/KitVoter.vue'
 import KitIcon from '../kit/KitIcon.vue'
 import KitSite from '../kit/KitSite.vue'
 import KitSiteMap from '../kit/KitSiteMap.vue'
-import SiteLane from '../lanes/SiteLane.vue'
+import KitArrow from '../kit/KitArrow.vue'
+import type { Point } from '../kit/layout.ts'
+import type { KafkaLayout } from './layout.ts'
+import { SHOP_RADIUS } from './routes.ts'
+import KafkaCard from './KafkaCard.vue'
 import KafkaLog from './KafkaLog.vue'
 import KafkaScene from './KafkaScene.vue'
 
@@ -39,6 +43,10 @@ beforeAll(() => {
 const viewOf = (id: string, cue: number) => cueViewsByScenario.get(id)![cue]
 const draw = (view: KafkaView, extraProps = {}) =>
   mount(KafkaScene, { props: { view, at: 0, interactive: true, ...extraProps } })
+const layoutOf = (scene: ReturnType<typeof draw>) => scene.getComponent(KitSiteMap).props('layout') as KafkaLayout
+/** By site: the tone of its ISR frames, or '' without any. */
+const isrTonesOf = (scene: ReturnType<typeof draw>) =>
+  scene.findAllComponents(KafkaCard).map(card => (card.find('.isr').exists() ? card.props('tone') : ''))
 
 describe('<KafkaScene>', () => {
   it.each(scenarios.map(s => s.id))('%s: draws every machine, producer and partition in both orientations', id => {
@@ -56,8 +64,8 @@ describe('<KafkaScene>', () => {
 
   it('shows the ISR shrinking to A, the records that B lacks, then their loss', () => {
     const [healthy, , onlyOnA, destroyed, forced] = cueViewsByScenario.get('kafka-two-two')!.map(view => draw(view))
-    expect(healthy.get('.highlight').text()).toMatch(/4\D+4/)
-    expect(onlyOnA.get('.highlight').text()).toMatch(/2\D+4/)
+    expect(isrTonesOf(healthy)).toEqual(['good', 'good'])
+    expect(isrTonesOf(onlyOnA)).toEqual(['good', ''])
     expect(onlyOnA.findAll('.replica').map(log => log.findAll('.missing-record').length)).toEqual([0, 0, 3, 3])
     expect(onlyOnA.get('.outcome').text()).toEqual(stating(3, 'A', 'seul'))
     expect(destroyed.get('.replica').findAll('.lost-record')).toHaveLength(3)
@@ -79,11 +87,11 @@ describe('<KafkaScene>', () => {
         sent: client.sent.map(record => ({ ...record, fate: 'waiting' as const, sentTo: 'b1' })),
       }))
       const scene = draw({ ...forced, clients, messages: [] }, { at: forced.brokers[0].stoppedAt + 20_000_000 })
-      return [scene.find('.message[data-to=b1]').exists(), scene.getComponent(SiteLane).props('waited')]
+      return [scene.find('.message[data-to=b1]').exists(), /20\ss/.test(scene.get('.card').text())]
     })
     expect(waits).toEqual([
-      [true, 20_000_000],
-      [false, 0],
+      [true, true],
+      [false, false],
     ])
   })
 
@@ -111,37 +119,71 @@ describe('<KafkaScene>', () => {
     }
   })
 
-  it('keeps A, B and one outline of the ISR in place when a third site has a broker', () => {
-    const [without, withBroker] = ['kafka-two-two', 'kafka-three-sites'].map(id => {
-      const scene = draw(cueViewsByScenario.get(id)![0])
-      const { width, height, sites } = scene.getComponent(KitSiteMap).props('layout')
-      return [width, height, sites.A, sites.B, scene.findAll('.highlight').length]
+  it('keeps the size of a slide when a third site has a broker', () => {
+    const sizes = ['kafka-two-two', 'kafka-three-sites'].map(id => draw(viewOf(id, 0)).attributes('viewBox'))
+    expect(sizes).toEqual(['0 0 1168 540', '0 0 1168 540'])
+  })
+
+  describe.each([{}, { narrow: true }, { portrait: true }])('arrows: %j', props => {
+    /** Each as “from → to”, from the pod or the site's card that its ends touch. */
+    function arrowsIn(view: KafkaView) {
+      const scene = draw(view, props)
+      const { cards, shops } = layoutOf(scene)
+      const pod = Object.values(shops)[0]
+      const nameAt = ({ x, y }: Point) =>
+        Math.hypot(x - pod.x, y - pod.y) < SHOP_RADIUS + 10
+          ? 'pod'
+          : Object.keys(cards).find(site => {
+              const { x: left, y: top, width, height } = cards[site]
+              const distance = Math.max(left - x, x - left - width, top - y, y - top - height)
+              return distance > 0 && distance < 10
+            })
+      return scene
+        .findAllComponents(KitArrow)
+        .map(arrow => [0, -1].map(end => nameAt(arrow.props('points').at(end)!)).join(' → '))
+        .sort()
+    }
+
+    it.each([
+      ['kafka-two-two', ['A → B', 'pod → A']],
+      ['kafka-three-sites', ['A → B', 'A → C', 'pod → A']],
+    ])('go from the producer to the leader, and from the leader to each other site: %s', (id, arrows) => {
+      expect(arrowsIn(viewOf(id, 0))).toEqual(arrows)
     })
-    expect(withBroker).toEqual(without)
+
+    it('follow the new leader', () => {
+      expect(arrowsIn(cueViewsByScenario.get('kafka-three-sites')!.at(-1)!)).toEqual(['B → C', 'pod → B'])
+    })
+  })
+
+  it('says on the site that lags, and only there, that its replicas are late', () => {
+    const view = viewOf('kafka-two-two', 0)
+    const brokers = view.brokers.map(broker => ({
+      ...broker,
+      replicas: broker.replicas.map(replica => ({ ...replica, lag: broker.site === 'B' ? 12_000_000 : 0 })),
+    }))
+    const scene = draw({ ...view, brokers })
+    expect(isrTonesOf(scene)).toEqual(['good', 'warning'])
+    expect(scene.findAll('.card').map(card => /12\ss/.test(card.text()))).toEqual([false, true])
   })
 
   it('shows refusals and no loss under the same failure with a minimum of 3', () => {
     for (const view of cueViewsByScenario.get('kafka-min-three-saturated')!.slice(1)) {
       const scene = draw(view)
-      expect(scene.get('.highlight').text()).toMatch(/2\D+4/)
+      expect(isrTonesOf(scene).filter(Boolean)).toEqual(['bad'])
       expect(scene.get('.terminal').text()).toContain('NOT_ENOUGH_REPLICAS')
       expect(scene.find('.lost-record').exists()).toBe(false)
     }
   })
 
-  it('frames each site’s brokers apart when the sites are stacked', () => {
+  it('frames only the brokers that are in the ISR, and shows a dead one', () => {
     const view = viewOf('kafka-two-two', 0)
-    const controllers = [...view.controllers, { ...view.controllers[0], name: 'k9', site: 'C' }]
-    const withThirdSite = { ...view, sites: ['A', 'B', 'C'], controllers }
-    expect([false, true].map(portrait => draw(withThirdSite, { portrait }).findAll('.highlight').length)).toEqual([
-      1, 2,
-    ])
-    // Each frame holds two of the four replicas.
-    for (const frame of draw(withThirdSite, { portrait: true }).findAll('.highlight'))
-      expect(frame.text()).not.toContain('4')
-    const brokers = view.brokers.map(each => (each.site === 'A' ? { ...each, status: 'down' as const } : each))
-    const frames = draw({ ...withThirdSite, brokers }, { portrait: true }).findAll('.highlight')
-    expect(frames.map(frame => frame.text().includes('panne'))).toEqual([true, false])
+    const partitions = [{ ...view.partitions[0], isr: ['b1', 'b3', 'b4'] }]
+    const brokers = view.brokers.map(each => (each.site === 'B' ? { ...each, status: 'down' as const } : each))
+    const scene = draw({ ...view, partitions, brokers })
+    const { boxes, cards } = layoutOf(scene)
+    expect(scene.findAllComponents(KafkaCard).map(card => card.props('frames'))).toEqual([[boxes.b1], [cards.B]])
+    expect(isrTonesOf(scene)).toEqual(['good', 'bad'])
   })
 
   it('shows the minimum in force when it changes during the run', () => {

@@ -10,19 +10,20 @@ import KitSiteMap from '../kit/KitSiteMap.vue'
 import { centreOf } from '../kit/layout.ts'
 import { layoutModeOf, type SceneProps } from '../kit/props.ts'
 import SceneTraffic from '../lanes/SceneTraffic.vue'
-import SiteLane from '../lanes/SiteLane.vue'
 import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
 import { stableComputed, stableItems } from '../stable.ts'
+import { arrowsOf } from './arrows.ts'
 import { activityOf, electionOf } from './footer.ts'
+import KafkaArrows from './KafkaArrows.vue'
 import KafkaBroker from './KafkaBroker.vue'
+import KafkaCard from './KafkaCard.vue'
 import KafkaControllers from './KafkaControllers.vue'
 import KafkaFooter from './KafkaFooter.vue'
-import KafkaIsr from './KafkaIsr.vue'
 import KafkaProducer from './KafkaProducer.vue'
+import { isrStatusOf } from './isr.ts'
 import { siteHeading } from './labels.ts'
 import { kafkaLayout } from './layout.ts'
-import { controllerCentre } from './machine-layout.ts'
 import type { Target } from './menu-items.ts'
 import { exposedRecords, recordColumns } from './records.ts'
 import { flightsOf, flowsOf, queuedCopiesOf, unansweredOrdersOf, waitedFor } from './traffic.ts'
@@ -70,16 +71,13 @@ const winner = computed(() => electionOf(cluster.value)?.winner)
 const siteGroups = stableItems(() =>
   layout.value.siteNames.map(site => {
     const controllers = cluster.value.controllers.filter(each => each.site === site)
-    return { controllers, captionBox: layout.value.captions?.[site], activity: activityOf(cluster.value, controllers) }
+    return { controllers, captionBox: layout.value.captions[site], activity: activityOf(cluster.value, controllers) }
   }),
 )
-/** By site, what its lane has a wire to. */
-const wiredMachines = stableComputed(() =>
-  siteGroups.value.map(({ controllers }) =>
-    layout.value.captions ? [] : controllers.map(({ name }) => controllerCentre(layout.value.boxes[name])),
-  ),
+const cards = stableItems(() =>
+  layout.value.siteNames.map((site, i) => isrStatusOf(cluster.value, layout.value, site, waits.value[i])),
 )
-const producerIn = (site: string) => cluster.value.clients.find(each => each.kind === 'producer' && each.site === site)
+const arrows = stableComputed(() => arrowsOf(drawing.value))
 
 const open = createMenuOpener<Target>(emit, layout)
 const openMachine = (name: string) => open({ kind: 'machine', name }, centreOf(layout.value.boxes[name]))
@@ -88,13 +86,12 @@ const openMachine = (name: string) => open({ kind: 'machine', name }, centreOf(l
 <template>
   <SceneSvg :layout="layout" :portrait="portrait" label="Les brokers Kafka, leurs sites et leurs clients">
     <KitSiteMap v-slot="{ site, index }" v-bind="{ layout, sites, links, focus, interactive, detail }" @open="open">
-      <SiteLane
-        v-bind="{ layout, site }"
-        :machines="wiredMachines[index]"
+      <KafkaCard
+        v-if="layout.cards[site]"
+        v-bind="cards[index]"
+        :box="layout.cards[site]"
         :lost="lostSites.includes(site)"
-        :waited="waits[index]"
       />
-      <KafkaProducer v-if="producerIn(site)" v-bind="{ layout, site }" />
       <KafkaControllers
         v-bind="{ ...siteGroups[index], layout, focus, winner, interactive, detail }"
         @open="openMachine"
@@ -108,7 +105,13 @@ const openMachine = (name: string) => open({ kind: 'machine', name }, centreOf(l
         @open="openMachine(broker.name)"
       />
     </KitSiteMap>
-    <KafkaIsr v-bind="{ cluster, layout }" />
+    <KafkaArrows :arrows="arrows" />
+    <KafkaProducer
+      v-for="(_, site) in layout.shops"
+      :key="site"
+      v-bind="{ cluster, layout, site }"
+      :class="{ 'on-dark': layout.hasShopsOnSites && lostSites.includes(site) }"
+    />
     <KafkaFooter v-bind="{ cluster, layout, interactive }" :can-highlight="!focus?.length" @open="open" />
     <SceneTraffic
       :flows="flows"

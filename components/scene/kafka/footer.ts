@@ -51,27 +51,22 @@ export function settingLines(view: KafkaView, { canHighlight }: { canHighlight: 
   return lines.filter(({ text }) => text !== '')
 }
 
-/** What the ISR of the only partition means for writes. Undefined if there is nothing to remark. */
+/** Why the only partition has no leader. Undefined if it has one. */
 export function replicationVerdict({ partitions, brokers }: KafkaView) {
   if (partitions.length !== 1) return undefined
-  const [{ leader, led, isr, minInsync }] = partitions
+  const [{ leader, led, isr }] = partitions
   const isTakingOver = brokers.some(({ name, status }) => name === leader && status === 'up')
   if (isr.length === 0) return { text: 'ISR vide, pas de leader', tone: 'bad' } as const
-  if (!led) return isTakingOver ? undefined : ({ text: 'plus de leader', tone: 'bad' } as const)
-  return isr.length < minInsync ? ({ text: `il faut ${minInsync} copies`, tone: 'bad' } as const) : undefined
+  return led || isTakingOver ? undefined : ({ text: 'plus de leader', tone: 'bad' } as const)
 }
 
-/** What a group of controllers does, if the active one is among them. */
-export function activityOf(
-  { quorums, partitions }: KafkaView,
-  group: readonly ControllerView[],
-): OutcomeLine | undefined {
-  const quorum = quorums.find(({ cluster }) => group.some(each => each.cluster === cluster && each.status === 'up'))
-  if (quorum && quorum.up < quorum.needed) return { text: 'sans quorum', tone: 'bad' }
-  if (partitions.length !== 1 || !group.some(({ name }) => name === quorum?.active)) return undefined
-  const [{ leader, epoch }] = partitions
-  if (leader === '') return { text: 'personne à élire', tone: 'bad' }
-  return epoch > 0 ? { text: `leader\u00A0: ${leader}`, tone: 'vote' } : undefined
+/** The votes of a group of controllers, or that they lack a quorum. Undefined if none of them runs. */
+export function activityOf({ quorums }: KafkaView, group: readonly ControllerView[]): OutcomeLine | undefined {
+  const running = group.filter(({ status }) => status === 'up')
+  const quorum = quorums.find(({ cluster }) => running.some(each => each.cluster === cluster))
+  if (!quorum) return undefined
+  if (quorum.up < quorum.needed) return { text: 'sans quorum', tone: 'bad' }
+  return { text: `${running.length} voix`, tone: 'vote' }
 }
 
 /** A producer's `outcomeLines` as one sentence, in the props of `MapResult`. Undefined if they need three lines. */
@@ -168,6 +163,13 @@ function worstOutcome(view: KafkaView, client: ClientView): OutcomeLine {
   const singleSiteText = singleSiteRecordsText(view)
   if (singleSiteText) return { text: singleSiteText, tone: 'bad' }
   return waiting > 0 ? { text: `${waiting} en attente`, tone: 'warning' } : { text: '0 perdue', tone: 'good' }
+}
+
+/** What the pod of a site's producers is called. In the talk, the orders come from the shop. */
+export function producerLabel(view: KafkaView, producers: readonly ClientView[]): string {
+  if (producers.length > 1) return 'producteurs'
+  const [{ name }] = producers
+  return name === 'producteur' && recordNounOf(view) === 'commande' ? 'boutique' : name
 }
 
 const recordNounOf = ({ partitions }: KafkaView) => (partitions[0].topic === 'commandes' ? 'commande' : 'écriture')

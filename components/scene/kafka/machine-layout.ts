@@ -3,29 +3,37 @@ import type { KafkaView } from '../../../sim/ui/kafka.ts'
 import type { Box } from '../kit/layout.ts'
 
 /** A broker's logs are beside its name in a `row`, and otherwise under it. */
-export type BrokerStyle = 'row' | 'stacked'
+type BrokerStyle = 'row' | 'stacked'
 
 export interface BrokerLook {
   readonly brokerStyle: BrokerStyle
   /** Each log has a line of text under it. */
   readonly hasLogLabels: boolean
-  /** Of every log, where one site is narrower: its records must not look smaller. */
-  readonly logWidth?: number
+  /** Texts lie between the logs of a site, so its copies travel beside the logs. */
+  readonly hasCopyMargin: boolean
 }
 
-export const CONTROLLER_SIZE = 52
 const LOG_HEIGHT = 50
 /** Two lines. */
 const LABEL_HEIGHT = 52
 const MAX_RECORD_WIDTH = 52
-/** The room around the logs. On their right, it is for the messages on their way to them. */
+/** The room around the logs. On their right, it is for the copies that a broker of the same site sends. */
 const MARGINS = {
-  row: { left: 100, right: 40, top: 17, bottom: -6 },
-  stacked: { left: 12, right: 46, top: 74, bottom: 20 },
+  row: { left: 142, right: 40, top: 26, bottom: 8 },
+  stacked: { left: 10, right: 46, top: 48, bottom: 0 },
 }
 
 export const hasLongName = ({ name }: { name: string }) => name.length > 2
 const logStep = ({ hasLogLabels }: BrokerLook) => LOG_HEIGHT + (hasLogLabels ? LABEL_HEIGHT : 0)
+
+export function brokerLookOf(
+  { brokers }: KafkaView,
+  { isTight, hasLogLabels }: Record<'isTight' | 'hasLogLabels', boolean>,
+): BrokerLook {
+  const brokerStyle = isTight || brokers.some(hasLongName) ? 'stacked' : 'row'
+  const sharesSite = new Set(brokers.map(({ site }) => site)).size < brokers.length
+  return { brokerStyle, hasLogLabels, hasCopyMargin: sharesSite && (brokerStyle === 'stacked' || hasLogLabels) }
+}
 
 export function brokerHeight({ brokers, clients }: KafkaView, look: BrokerLook): number {
   const { top, bottom } = MARGINS[look.brokerStyle]
@@ -44,7 +52,6 @@ export const controllerCentre = ({ x, y, height }: Box) => ({ x: x + height / 2,
 export function placeLogs(box: Box, look: BrokerLook) {
   const { left, right, top } = MARGINS[look.brokerStyle]
   const y = top + LOG_HEIGHT / 2 + (look.hasLogLabels ? 8 : 0)
-  // Messages go straight into a plain row, which can therefore use their margin.
-  const width = look.logWidth ?? box.width - left - (look.brokerStyle === 'row' && !look.hasLogLabels ? 4 : right)
-  return { headingY: { row: y, stacked: 50 }[look.brokerStyle], x: left, y, step: logStep(look), width }
+  const width = box.width - left - (look.hasCopyMargin ? right : 8)
+  return { headingY: { row: y, stacked: 28 }[look.brokerStyle], x: left, y, step: logStep(look), width }
 }

@@ -1,74 +1,97 @@
-/** Places Kafka on the map: controllers upstairs and brokers downstairs. */
+/**
+ * Places Kafka on the map. If only A and B have brokers, the producers stand between them, above their customers.
+ * Otherwise the sites are of one size, and the producers stand on a row under the brokers.
+ */
 import type { KafkaView } from '../../../sim/ui/kafka.ts'
-import { boxAround, centreOf, grid, inset, splitLeft, type Box } from '../kit/layout.ts'
-import { CORRIDOR_WIDTH, isMiddleSite, withoutCorridor } from '../lanes/map-routes.ts'
-import { peerLayout } from '../lanes/peer-layout.ts'
-import { isMap, MAP_ROOM, mapLayout } from '../map/layout.ts'
-import { brokerHeight, hasLongName, type BrokerStyle } from './machine-layout.ts'
+import { centreOf, inset, splitLeft } from '../kit/layout.ts'
+import { LANE_HEIGHT } from '../lanes/layout.ts'
+import { CORRIDOR_WIDTH, withoutCorridor } from '../lanes/map-routes.ts'
+import { MAP_ROOM, mapLayout } from '../map/layout.ts'
+import { brokerLookOf, placeLogs } from './machine-layout.ts'
+import { producerSitesOf, sitePlacer } from './site-layout.ts'
 
-const FLOOR_WIDTH = MAP_ROOM.sideWidth - CORRIDOR_WIDTH
-const CONTROLLER = { size: 68, gap: 8, rowHeight: 96 }
-const MIN_CAPTION_WIDTH = 136
-const ISR_LABEL_HEIGHT = 44
-const PEER_LANE_RISE = 32
+type Placer = ReturnType<typeof sitePlacer>
+
+/** One row of controllers needs less than the map's voters, and the brokers take what it leaves. */
+const LOW_VOTERS = { upperHeight: 78, lowerHeight: 186 }
+/** Three sites of one size, whose machines are all above the A–B link. */
+const EQUAL_SITES = { sideWidth: 920 / 3, middleWidth: 920 / 3, upperHeight: 264, lowerHeight: 0 }
+const CONTROLLERS_Y = 70
+const CARD_GAP = 6
+/** From the cards to the request lane, for an arrow from a pod that stands on it. */
+const ORDER_ROW_GAP = 40
 const PRODUCER_HEIGHT = 60
-/** Takes the faces and their requests out of the ISR's outline. */
-const REQUEST_DROP = 18
+/** From the pod of the producers to the result, with the pod's name and the faces in between. */
+const RESULT_DROP = 104
 
-export function placeOnMap(view: KafkaView, siteNames: readonly string[], { hasLogLabels }: { hasLogLabels: boolean }) {
-  const brokersIn = (site: string) => view.brokers.filter(broker => broker.site === site)
-  const controllersIn = (site: string) => view.controllers.filter(controller => controller.site === site)
-  const most = (countOf: (site: string) => number) => Math.max(...siteNames.map(countOf))
-  const middleSites = siteNames.slice(2)
-  const arePeers = middleSites.some(site => brokersIn(site).length > 0)
-  const needsWideMiddle = arePeers && (hasLogLabels || middleSites.length > 1 || view.brokers.some(hasLongName))
-  const brokerStyle: BrokerStyle = arePeers || view.brokers.some(hasLongName) ? 'stacked' : 'row'
-  const rowHeight = brokerHeight(view, { brokerStyle, hasLogLabels })
-  const step = view.controllers.some(hasLongName) ? FLOOR_WIDTH : CONTROLLER.size + CONTROLLER.gap
-  const columns = Math.floor((middleSites.length > 0 ? FLOOR_WIDTH : MAP_ROOM.sideWidth) / step)
-  const rowWidthOf = (site: string) => step * Math.min(columns, controllersIn(site).length)
-  const producersHeight = PRODUCER_HEIGHT * view.clients.filter(({ kind }) => kind === 'producer').length
-  // Between peers, the ISR's label is under the brokers, so they take its room above the lane.
-  const laneRise = arePeers ? PEER_LANE_RISE : 0
-  const room = {
-    middleWidth: Math.max(needsWideMiddle ? FLOOR_WIDTH : 0, ...middleSites.map(rowWidthOf)),
-    upperHeight:
-      CONTROLLER.rowHeight * most(site => Math.ceil(controllersIn(site).length / columns)) + ISR_LABEL_HEIGHT,
-    lowerHeight: rowHeight * most(site => brokersIn(site).length) - laneRise,
-    stripHeight: Math.max(36 * view.partitions.length, producersHeight),
-  }
-  const map = arePeers ? peerLayout(siteNames, room, -laneRise) : mapLayout(siteNames, room)
+export function placeOnMap(
+  view: KafkaView,
+  siteNames: readonly string[],
+  { detail, hasLogLabels }: Record<'detail' | 'hasLogLabels', boolean>,
+) {
+  const areEqual = view.brokers.some(({ site }) => siteNames.indexOf(site) > 1)
+  const look = brokerLookOf(view, { isTight: areEqual, hasLogLabels })
+  const placer = sitePlacer(view, look, { detail })
+  const producerSites = producerSitesOf(view)
+  const hasShopsOnSites = producerSites.some(site => siteNames.includes(site))
+  const producerCount = view.clients.filter(({ kind }) => kind === 'producer').length
+  const stripHeight = Math.max(36 * view.partitions.length, PRODUCER_HEIGHT * producerCount)
+  const map = areEqual
+    ? placeEqualSites(placer, siteNames, stripHeight)
+    : placeTwoSides(placer, siteNames, { stripHeight, hasShopsOnSites })
 
-  const boxes: Record<string, Box> = {}
-  const captions: Record<string, Box> = {}
-  for (const site of siteNames) {
-    const [brokers, controllers, { above, below }] = [brokersIn(site), controllersIn(site), map.lanes[site]]
-    const floor = isMap(map) ? withoutCorridor(map, site) : above
-    const row =
-      isMap(map) && isMiddleSite(map, site)
-        ? { x: centreOf(floor).x - rowWidthOf(site) / 2, y: map.rows.voters, width: 0, height: 0 }
-        : { ...inset(floor, -6), y: floor.y + CONTROLLER.rowHeight / 2 + 10 }
-    for (const [i, { name }] of controllers.entries()) {
-      const centre = {
-        x: row.x + ((i % columns) + 0.5) * step,
-        y: row.y + Math.floor(i / columns) * CONTROLLER.rowHeight,
-      }
-      boxes[name] = boxAround(centre, step - CONTROLLER.gap, CONTROLLER.size)
-    }
-    const [, caption] = splitLeft(row, controllers.length * step + 2 * CONTROLLER.gap)
-    if (controllers.length > 0 && caption.width >= MIN_CAPTION_WIDTH) captions[site] = caption
-    const rows = grid({ ...inset(below, -2), y: below.y + 4, height: brokers.length * rowHeight }, brokers.length, 1)
-    brokers.forEach(({ name }, i) => (boxes[name] = rows[i]))
-  }
-  const [command, producers] = splitLeft(map.footer, map.width - map.sites[siteNames[0]].width)
+  const { width, footer, sites, result } = map
+  const firstBroker = map.boxes[view.brokers[0].name]
+  const outside = { x: width / 2, y: areEqual ? map.orderY : firstBroker.y + placeLogs(firstBroker, look).headingY }
+  const placeOf = (site: string) => (site in sites ? { x: centreOf(sites[site]).x, y: map.orderY } : outside)
+  const [command, producers] = splitLeft(footer, width - MAP_ROOM.sideWidth - 40)
   return {
     ...map,
-    ...(isMap(map) && { rows: { ...map.rows, requests: map.rows.requests + REQUEST_DROP } }),
+    ...look,
     command: { ...command, width: command.width - 24 },
+    result: { ...result, y: outside.y + RESULT_DROP, height: 90 },
     producers,
-    boxes,
-    captions,
-    brokerStyle,
-    logWidth: arePeers && !needsWideMiddle ? inset(map.lanes[middleSites[0]].below, 6).width : undefined,
+    outside,
+    shops: Object.fromEntries(producerSites.map(site => [site, placeOf(site)])),
+    hasShopsOnSites,
   }
+}
+
+function placeTwoSides(
+  placer: Placer,
+  siteNames: readonly string[],
+  { stripHeight, hasShopsOnSites }: { stripHeight: number; hasShopsOnSites: boolean },
+) {
+  const middleSites = siteNames.slice(2)
+  const rowWidth = MAP_ROOM.sideWidth - (middleSites.length > 0 ? CORRIDOR_WIDTH : 0)
+  const cardHeight = Math.max(...siteNames.map(placer.cardHeight))
+  const room = {
+    middleWidth: Math.max(0, ...middleSites.map(site => placer.rowWidthOf(site, rowWidth))),
+    upperHeight: Math.max(...siteNames.map(site => placer.controllersHeight(site, rowWidth))) + 12,
+    // Without a pod on it, the request lane is free for the cards.
+    lowerHeight: cardHeight + (hasShopsOnSites ? ORDER_ROW_GAP : CARD_GAP - LANE_HEIGHT),
+    stripHeight,
+  }
+  const map = mapLayout(siteNames, room, { ...LOW_VOTERS, voterY: CONTROLLERS_Y + placer.firstRowDrop })
+  const machines = placer.place(siteNames, site => ({
+    controllers: { ...withoutCorridor(map, site), y: CONTROLLERS_Y },
+    brokers: { ...map.lanes[site].below, y: map.lanes[site].below.y + CARD_GAP },
+  }))
+  return { ...map, ...machines, orderY: map.rows.requests - 4 }
+}
+
+/** Each site has a lane, level with the links to its neighbours, so the map's own rows do not apply. */
+function placeEqualSites(placer: Placer, siteNames: readonly string[], stripHeight: number) {
+  const controllersHeight = Math.max(...siteNames.map(site => placer.controllersHeight(site, EQUAL_SITES.sideWidth)))
+  const laneY = CONTROLLERS_Y + controllersHeight + LANE_HEIGHT / 2
+  const cardY = laneY + LANE_HEIGHT / 2 + 4
+  const upperHeight = cardY + Math.max(...siteNames.map(placer.cardHeight)) - CONTROLLERS_Y + 12
+  const map = mapLayout(siteNames, { upperHeight, stripHeight }, { ...EQUAL_SITES, voterY: laneY })
+  const { width, height, sites, links, footer, result, rows } = map
+  const lanes = Object.fromEntries(siteNames.map(site => [site, { ...map.lanes[site], y: laneY }]))
+  const machines = placer.place(siteNames, site => ({
+    controllers: { ...lanes[site].above, y: CONTROLLERS_Y },
+    brokers: { ...inset(lanes[site].above, -2), y: cardY },
+  }))
+  return { width, height, sites, links, lanes, footer, result, ...machines, orderY: rows.requests - 2 }
 }

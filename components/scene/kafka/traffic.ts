@@ -56,11 +56,10 @@ export function flightsOf(drawing: KafkaDrawing, { messages, voteMessages }: Kaf
 export function queuedCopiesOf(drawing: KafkaDrawing, { messages }: KafkaView, at: number): Flight[] {
   return remoteReplicationsOf(drawing).flatMap(({ leader, follower, queued }) =>
     queued.map((record, rank) => {
-      const place = shorten(replicationRoute(drawing, leader, follower), rank * QUEUE_SPACING).at(-1)!
+      const route = shorten(replicationRoute(drawing, leader.site, follower.site), rank * QUEUE_SPACING)
       // It joins the queue while the leader sends the same record to a nearer follower.
       const nearCopy = messages.find(m => m.kind === 'copy' && Number(m.label) === record && !isQueued(drawing, m))
-      const route = [...routeOf(drawing, leader.name, follower.name, record).slice(0, -2), place]
-      const { x, y } = nearCopy ? transitPoint(route, nearCopy, at) : place
+      const { x, y } = nearCopy ? transitPoint(route, nearCopy, at) : route.at(-1)!
       return { from: leader.name, to: follower.name, x, y, look: { ...LOOKS.copy, tone: 'bad' as const } }
     }),
   )
@@ -86,18 +85,14 @@ export const flowsOf = (drawing: KafkaDrawing): SteadyFlow[] => [
   ...failingOrderFlows(drawing),
 ]
 
-/** For how long Kafka has been waiting for a site's brokers, in whole seconds as µs; 0 if it is not. */
-export function waitedFor(drawing: KafkaDrawing, site: string, at: number): number {
-  const brokers = drawing.cluster.brokers.filter(broker => broker.site === site)
+/** For how long Kafka has been waiting for a lost site's brokers, in whole seconds as µs; 0 if it is not. */
+export function waitedFor({ cluster, lostSites }: KafkaDrawing, site: string, at: number): number {
+  if (!lostSites.includes(site)) return 0
   const isAwaited = ({ name, replicas }: BrokerView) =>
     replicas.some(({ standing }) => standing === 'isr') ||
-    clientsWithoutLoss(drawing.cluster).some(({ sent }) => sent.some(m => m.fate === 'waiting' && m.sentTo === name))
-  const waits = drawing.lostSites.includes(site)
-    ? brokers.filter(isAwaited).map(({ stoppedAt }) => at - stoppedAt)
-    : replicationsOf(drawing).flatMap(({ follower, queued, lag }) =>
-        follower.site === site && queued.length > 0 && !drawing.layout.hasLogLabels ? lag : [],
-      )
-  return Math.floor(Math.max(0, ...waits) / SECOND) * SECOND
+    clientsWithoutLoss(cluster).some(({ sent }) => sent.some(m => m.fate === 'waiting' && m.sentTo === name))
+  const awaited = cluster.brokers.filter(broker => broker.site === site && isAwaited(broker))
+  return Math.floor(Math.max(0, ...awaited.map(({ stoppedAt }) => at - stoppedAt)) / SECOND) * SECOND
 }
 
 /** One per leader and other site. None goes to a queue, where it would be counted as a record. */
@@ -105,12 +100,17 @@ function fetchFlows(drawing: KafkaDrawing): SteadyFlow[] {
   return remoteReplicationsOf(drawing)
     .filter(({ queued }) => queued.length === 0)
     .map(({ leader, follower, isHeldBack }) => {
-      const route = shorten(replicationRoute(drawing, leader, follower), isHeldBack ? QUEUE_SPACING / 2 : 0)
+      const route = shorten(replicationRoute(drawing, leader.site, follower.site), isHeldBack ? QUEUE_SPACING / 2 : 0)
       return {
         from: leader.name,
         to: follower.name,
         look: isHeldBack ? { ...FETCH, tone: 'bad' } : FETCH,
-        flow: { route, periodMs: PERIOD_MS, speed: lengthOf(route) / FETCH_TRIP_SECONDS, lingerMs: 300 },
+        flow: {
+          route,
+          periodMs: PERIOD_MS,
+          speed: lengthOf(route) / FETCH_TRIP_SECONDS,
+          lingerMs: isHeldBack ? 300 : 0,
+        },
       }
     })
 }
@@ -146,7 +146,7 @@ function failingOrderFlows(drawing: KafkaDrawing): SteadyFlow[] {
 }
 
 /** One follower stands for those of its site. */
-function remoteReplicationsOf(drawing: KafkaDrawing) {
+export function remoteReplicationsOf(drawing: KafkaDrawing) {
   const remote = replicationsOf(drawing).filter(({ leader, follower }) => leader.site !== follower.site)
   return [...new Map(remote.map(each => [`${each.leader.name} ${each.follower.site}`, each])).values()]
 }
@@ -156,7 +156,7 @@ function replicationsOf(drawing: KafkaDrawing) {
   const replicas = drawing.cluster.brokers
     .filter(({ status }) => status === 'up')
     .flatMap(broker => broker.replicas.map(replica => ({ ...replica, broker })))
-  return replicas.flatMap(({ role, partition, epoch, broker: follower, end, lag }) => {
+  return replicas.flatMap(({ role, partition, epoch, broker: follower, end }) => {
     const source = replicas.find(
       other => other.partition === partition && other.role === 'leader' && other.epoch === epoch,
     )
@@ -164,7 +164,7 @@ function replicationsOf(drawing: KafkaDrawing) {
     const isHeldBack = holdsBack(drawing, source.broker.site, follower.site)
     const missing = isHeldBack && end < source.end ? source.cells.slice(end - source.end) : []
     const queued = missing.slice(0, MAX_QUEUE_LENGTH).map(({ number }) => number)
-    return { leader: source.broker, follower, lag, isHeldBack, queued }
+    return { leader: source.broker, follower, isHeldBack, queued }
   })
 }
 

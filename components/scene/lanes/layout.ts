@@ -10,7 +10,6 @@ import {
   straightLink,
   type Box,
   type LinkPlace,
-  type Point,
   type SceneLayout,
 } from '../kit/layout.ts'
 
@@ -20,8 +19,6 @@ export interface Lane {
   readonly right: number
   /** Where clients come in: the end that faces no other site. */
   readonly entryX: number
-  /** The end of a link that leaves below the lane. */
-  readonly bypass?: Point
   /** The room for the site's machines. */
   readonly above: Box
   readonly below: Box
@@ -78,9 +75,9 @@ export function withLanes(scene: SceneLayout, { portrait, heightAbove, hasData }
     if (between.length === 0) return { ...straightLink(start, end), label: undefined }
     const y = sites[between[0]].height + BYPASS_CLEARANCE
     const link = straightLink({ ...start, y }, { ...end, y })
-    lanes[from] = { ...a, bypass: link.points[0] }
-    lanes[to] = { ...b, bypass: link.points[1] }
-    return { ...link, label: undefined }
+    // With more than three sites, the link passes under its ends too, and rises to them.
+    const [rise, fall] = [from, to].map((site, i) => ({ ...link.points[i], y: Math.min(y, sites[site].height) }))
+    return { ...link, points: [rise, ...link.points, fall], label: undefined }
   }
 
   const links = linkAll(order, (i, j) => placeLink(order[i], order[j], order.slice(i + 1, j)))

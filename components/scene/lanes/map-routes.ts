@@ -1,9 +1,9 @@
 /** Routes on the map, where a middle site has no lane: its messages start and end beside its machines. */
 import { linkName } from '../../../core/drawing/link-name.ts'
 import type { Box, Point } from '../kit/layout.ts'
-import { customerRoute, type MapLayout } from '../map/layout.ts'
+import type { MapLayout } from '../map/layout.ts'
 import { LANE_HEIGHT } from './layout.ts'
-import { routeBetween, routeToObstacle, type Endpoint, type Network } from './routes.ts'
+import { routeBetween, type Endpoint, type Network } from './routes.ts'
 
 export interface MapEndpoint extends Endpoint {
   /** It reaches its link straight up or down, without the site's lane. */
@@ -28,12 +28,10 @@ export function endBeside(layout: MapLayout, centre: Endpoint, peerSite: string,
   return { ...centre, x: centre.x + (peerX < centre.x ? -distance : distance), isBeside: true }
 }
 
-/** @param isHeldBack stops at the link's sign, even if it is not cut */
 export function routeOnMap(
   network: Network & { readonly layout: MapLayout },
   from: MapEndpoint,
   to: MapEndpoint,
-  isHeldBack = false,
 ): Point[] {
   if (from.site === to.site) return from.isBeside && to.isBeside ? [from, to] : routeBetween(network, from, to)
   const name = linkName({ from: from.site, to: to.site })
@@ -43,17 +41,8 @@ export function routeOnMap(
   const last = network.lostSites.includes(to.site) && !end.isUnder ? link.points.at(-1)! : end.linkEnd
   const points = [start.linkEnd, ...link.points.slice(1, -1), last]
   const layout = { ...network.layout, links: { [name]: { ...link, points } } }
-  const route = isHeldBack
-    ? routeToObstacle(layout, start.level, to.site)
-    : routeBetween({ ...network, layout }, start.level, end.level)
+  const route = routeBetween({ ...network, layout }, start.level, end.level)
   return [...(start.isUnder ? [] : [from]), ...route, ...(route.at(-1) === end.level && !end.isUnder ? [to] : [])]
-}
-
-/** The way to a middle site goes round the result. */
-export function routeFromCustomers(layout: MapLayout, to: Endpoint): Point[] {
-  if (!isMiddleSite(layout, to.site)) return customerRoute(layout, to)
-  const y = layout.rows.messages
-  return [...customerRoute(layout, { x: layout.result.x + layout.result.width + 20, y }), { x: to.x, y }, to]
 }
 
 /** Where an end is level with its link, and where the link then starts. Some links leave from under a middle site. */

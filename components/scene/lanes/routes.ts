@@ -16,7 +16,7 @@ export interface Network {
 }
 
 /** From the middle of a link to a message that touches its cross or its hourglass. */
-const OBSTACLE_DISTANCE = 46
+export const OBSTACLE_DISTANCE = 46
 
 export const entryOf = ({ lanes }: LaneLayout, site: string): Endpoint => ({
   site,
@@ -34,7 +34,7 @@ export function routeBetween({ layout, links, lostSites }: Network, from: Endpoi
   return lostSites.includes(to.site) ? toWall : [...toWall, ...departure(layout, to, points.at(-1)!).toReversed()]
 }
 
-export function routeToObstacle(layout: LaneLayout, from: Endpoint, toSite: string): Point[] {
+function routeToObstacle(layout: LaneLayout, from: Endpoint, toSite: string): Point[] {
   const link = layout.links[linkName({ from: from.site, to: toSite })]
   return stopAtObstacle(departure(layout, from, link.points[0]), link)
 }

@@ -41,9 +41,16 @@ const MAX_LINK_ROWS = 5
 
 export const isMap = (layout: SceneLayout): layout is MapLayout => 'middle' in layout
 
-/** The first site is left, the second right, and any others share the middle column. */
-export function mapLayout([left, right, ...others]: readonly string[], needed: Partial<MapRoom> = {}): MapLayout {
-  const roomOf = (part: keyof MapRoom) => Math.max(MAP_ROOM[part], needed[part] ?? 0)
+/**
+ * The first site is left, the second right, and any others share the middle column.
+ * @param proportions replace those of `MAP_ROOM`, and the y of the links between neighbouring sites
+ */
+export function mapLayout(
+  [left, right, ...others]: readonly string[],
+  needed: Partial<MapRoom> = {},
+  { voterY = VOTER_Y, ...proportions }: Partial<MapRoom & { voterY: number }> = {},
+): MapLayout {
+  const roomOf = (part: keyof MapRoom) => Math.max(proportions[part] ?? MAP_ROOM[part], needed[part] ?? 0)
   const sideWidth = roomOf('sideWidth') + 2 * EMPTY_INTERIOR.x
   const middleWidth = roomOf('middleWidth') + 2 * EMPTY_INTERIOR.x
   const columnX = (i: number) => sideWidth + SITE_GAP + i * (middleWidth + SITE_GAP)
@@ -60,7 +67,7 @@ export function mapLayout([left, right, ...others]: readonly string[], needed: P
   const messages = linkRowY(Math.min(MAX_LINK_ROWS, passingPairs.length))
   const lowerTop = messages + LANE_HEIGHT / 2
   const lowerBottom = lowerTop + roomOf('lowerHeight')
-  const rows = { voters: VOTER_Y, messages, pods: lowerBottom - 50, requests: lowerBottom + LANE_HEIGHT / 2 }
+  const rows = { voters: voterY, messages, pods: lowerBottom - 50, requests: lowerBottom + LANE_HEIGHT / 2 }
   const ground = lowerBottom + LANE_HEIGHT + 6
 
   const sites: Record<string, Box> = {}
@@ -75,7 +82,7 @@ export function mapLayout([left, right, ...others]: readonly string[], needed: P
     sites[site] = box
     lanes[site] = {
       ...walls,
-      y: isSide ? messages : VOTER_Y,
+      y: isSide ? messages : voterY,
       entryX: site === left ? walls.right : walls.left,
       above: isSide ? { ...interior, height: roomOf('upperHeight') } : interior,
       below: { ...interior, y: lowerTop, height: isSide ? roomOf('lowerHeight') : 0 },
@@ -89,7 +96,7 @@ export function mapLayout([left, right, ...others]: readonly string[], needed: P
       // A third site takes the label's place.
       return others.length > 0 ? { ...link, label: undefined } : link
     }
-    if (pair.skipped === 0) return straightLink({ x: fromX, y: VOTER_Y }, { x: toX, y: VOTER_Y })
+    if (pair.skipped === 0) return straightLink({ x: fromX, y: voterY }, { x: toX, y: voterY })
     const y = linkRowY(passingPairs.indexOf(pair) % MAX_LINK_ROWS)
     /** From a site to the link's row: down from the floor of a middle site, or straight from a wall. */
     const endOf = (site: string, wallX: number, inwards: number): Point[] => {

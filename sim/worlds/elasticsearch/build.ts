@@ -83,6 +83,7 @@ function createNode(
     discoveryGeneration: 0,
     electionAttemptCount: 0,
     electionTimer: { startedAt: 0, endsAt: 0 },
+    previousElectionTimer: { startedAt: 0, endsAt: 0 },
     schedulerGeneration: 0,
     preVote: { round: 0, joins: [], isFinished: true },
     nextReplicationId: 1,

@@ -63,6 +63,7 @@ export function scheduleElection(kernel: Kernel, node: NodeState, minDelay: numb
   // A whole number of milliseconds, from 1 to the window, converted to µs.
   const delay = minDelay + 1_000 * (1 + randomInt(node.electionRandom, window / 1_000))
   recordEvent(kernel, EventCode.ElectionScheduled, node.index + 1, node.electionAttemptCount, delay, window)
+  node.previousElectionTimer = node.electionTimer
   node.electionTimer = { startedAt: kernel.now, endsAt: kernel.now + delay }
   schedule(kernel, delay, ScheduledKind.Election, node.index, node.schedulerGeneration)
 }

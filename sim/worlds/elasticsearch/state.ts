@@ -174,6 +174,8 @@ export interface NodeState {
   electionAttemptCount: number
   /** The wait before its next attempt, µs. */
   electionTimer: { readonly startedAt: number; readonly endsAt: number }
+  /** The wait before its previous attempt. */
+  previousElectionTimer: NodeState['electionTimer']
   /** Incremented when the election scheduler stops, so that its earlier timers are ignored. */
   schedulerGeneration: number
   isSchedulingElections: boolean

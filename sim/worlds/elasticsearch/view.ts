@@ -42,6 +42,15 @@ export interface CopyView {
   readonly relocatingTo?: string
 }
 
+interface ElectionDrawView {
+  /** From 1. */
+  readonly attempt: number
+  readonly startedAt: Micros
+  readonly endsAt: Micros
+  /** Upper bound of its random part, µs. */
+  readonly window: Micros
+}
+
 export interface NodeView {
   readonly name: string
   readonly site: string
@@ -72,6 +81,8 @@ export interface NodeView {
   readonly electionWindow: Micros
   /** The wait before that attempt, µs. Null if none is scheduled. */
   readonly electionTimer: { readonly startedAt: Micros; readonly endsAt: Micros } | null
+  /** Its waits before its last two attempts, oldest first. They stay once the election is over. */
+  readonly electionDraws: readonly ElectionDrawView[]
   /** The nodes whose vote it has received in its current term. A master keeps them. */
   readonly votesFrom: readonly string[]
   /** When it last stopped, µs, or -1. */
@@ -231,6 +242,7 @@ function nodeView(state: ElasticState, kernel: Kernel, node: NodeState, newest: 
     votedFor: isRunning && node.lastJoin?.term === term ? nameOf(state, node.lastJoin.to) : '',
     electionWindow: isRunning && node.isSchedulingElections ? backoffWindow(node.electionAttemptCount - 1) : 0,
     electionTimer: isRunning && node.isSchedulingElections ? node.electionTimer : null,
+    electionDraws: isRunning ? electionDrawsOf(node) : [],
     votesFrom: isRunning ? node.joins.map(join => nameOf(state, join.from)) : [],
     stoppedAt: node.stoppedAt,
     copies: node.copies.map(c => ({
@@ -335,3 +347,9 @@ function requestView(state: ElasticState, request: Request): RequestView {
     docs: request.docCount,
   }
 }
+
+const electionDrawsOf = ({ previousElectionTimer, electionTimer, electionAttemptCount }: NodeState) =>
+  [previousElectionTimer, electionTimer]
+    .map((timer, i) => ({ ...timer, attempt: electionAttemptCount - 1 + i }))
+    .filter(({ attempt }) => attempt > 0)
+    .map(draw => ({ ...draw, window: backoffWindow(draw.attempt - 1) }))

@@ -56,7 +56,11 @@ const statusAgrees: ElasticProperty = now => {
     textsOf(picture!, '.outcome text').join(', '),
     picture!.description.lead!,
   ]
-  const masters = [/([\w-]+) est master/.exec(banner), /([\w-]+) master :/.exec(status), /^master ([\w-]+)/.exec(lead)]
+  const masters = [
+    /([\w-]+) est master/.exec(banner),
+    /([\w-]+)(?: master)? : \d+ voix sur/.exec(status),
+    /^master ([\w-]+)/.exec(lead),
+  ]
   const crownCount = picture!.scene.querySelectorAll('.crown').length
   if (new Set(masters.map(match => match?.[1])).size > 1 || crownCount !== (masters[0] ? 1 : 0))
     return `${banner} above “${status}” and ${crownCount} crowns, described as “${lead}”`
