@@ -10,6 +10,9 @@ import { SHOP_RADIUS } from './routes.ts'
 
 const { cluster, layout, site } = defineProps<{ cluster: KafkaView; layout: KafkaLayout; site: string }>()
 
+/** Puts the name under the records that leave to the right. */
+const ROUTE_CLEARANCE = 34
+
 const place = computed(() => layout.shops[site])
 const text = computed(() => {
   const isTogether = (other: string) => layout.shops[other].x === place.value.x
@@ -21,11 +24,14 @@ const text = computed(() => {
 const label = computed(() => {
   const { x, y } = place.value
   if (y !== layout.orderY) return { x, y: y + SHOP_RADIUS + 16, width: layout.result.width - 40 }
-  const left = x + SHOP_RADIUS + 4
+  const [left, right] = [x - SHOP_RADIUS - 4, x + SHOP_RADIUS + 4]
+  const sendsRight = layout.mode !== 'portrait' && Object.values(layout.cards).some(card => card.x > x)
+  if (sendsRight && layout.hasShopsOnSites && layout.sites[site]?.x === 0)
+    return { x: left, y, width: left - 12, anchor: 'end' } as const
   return {
-    x: left,
-    y: y + (layout.hasShopsOnSites ? 0 : 18),
-    width: layout.width - left - 12,
+    x: right,
+    y: y + (sendsRight ? ROUTE_CLEARANCE : 0),
+    width: layout.width - right - 12,
     anchor: 'start',
   } as const
 })

@@ -16,13 +16,7 @@ describe.each(Object.entries(LAYOUTS))('%s layout', (_, props) => {
     ['a cut leaves the copies to the third site', 'kafka-three-sites', CUT, 0.5, ['b1 → b2, stopped', 'b1 → b3']],
     ['a cut stops the copies to the third site', 'kafka-three-sites', CUT_A_C, 0.5, ['b1 → b2', 'b1 → b3, stopped']],
     ['a deposed leader is no longer copied', 'kafka-three-sites', CUT, 60, ['b2 → b3']],
-    [
-      'an order for a lost leader waits at its site’s wall',
-      'kafka-three-sites',
-      LOSE_A,
-      20,
-      ['b2 → b3', 'producteur → b1'],
-    ],
+    ['an order for a lost leader waits at its site', 'kafka-three-sites', LOSE_A, 20, ['b2 → b3', 'producteur → b1']],
   ])('%s', async (_, id, action, seconds, exchanges) => {
     const { scenario } = await frozenStart(id, 0)
     const frames = await filmAfter(scenario, { actions: [action], seconds }, props)

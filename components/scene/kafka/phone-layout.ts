@@ -1,6 +1,6 @@
 /** Places Kafka on a phone. The producers stand on a row under the brokers, and a site without brokers is narrow. */
 import type { KafkaView } from '../../../sim/ui/kafka.ts'
-import { centreOf, inset, interiorOf, sceneLayout, type Box } from '../kit/layout.ts'
+import { inset, interiorOf, sceneLayout, type Box } from '../kit/layout.ts'
 import type { LayoutMode } from '../kit/props.ts'
 import { LANE_HEIGHT, withLanes } from '../lanes/layout.ts'
 import { brokerLookOf } from './machine-layout.ts'
@@ -12,6 +12,7 @@ const ORDER_ROW_HEIGHT = 60
 const GUTTER_WIDTH = 52
 /** The controllers start in the site's padding. */
 const CONTROLLER_RISE = 6
+const POD_INSET = 76
 const CARD_GAP = 6
 
 export function placeOnPhone(
@@ -65,9 +66,9 @@ export function placeOnPhone(
 
   const orderY = Math.max(...Object.values(base.sites).map(({ y, height }) => y + height)) - ORDER_ROW_HEIGHT / 2
   const outside = { x: portrait ? GUTTER_WIDTH / 2 : scene.width / 2, y: orderY }
-  // The pod's name goes on its right.
-  const placeOf = (site: string) =>
-    hasShopsOnSites && site in sites ? { x: Math.min(centreOf(sites[site]).x, sites[site].x + 64), y: orderY } : outside
+  // A pod stands towards the middle, with its name on the outer side.
+  const xIn = (box: Box) => (box.x === 0 ? box.width - POD_INSET : box.x + POD_INSET)
+  const placeOf = (site: string) => (hasShopsOnSites && site in sites ? { x: xIn(sites[site]), y: orderY } : outside)
   const shops = Object.fromEntries(producerSites.map(site => [site, placeOf(site)]))
   return { ...scene, ...look, ...machines, producers: scene.result, orderY, outside, shops, hasShopsOnSites }
 }

@@ -65,7 +65,7 @@ export function queuedCopiesOf(drawing: KafkaDrawing, { messages }: KafkaView, a
   )
 }
 
-/** An order that was sent to a dead broker waits at its site's wall, even once another broker leads. */
+/** An order that was sent to a dead broker waits at its card, even once another broker leads. */
 export function unansweredOrdersOf(drawing: KafkaDrawing, { messages }: KafkaView): Flight[] {
   const { cluster, lostSites } = drawing
   return clientsWithoutLoss(cluster).flatMap(client => {
