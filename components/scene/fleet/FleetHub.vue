@@ -1,10 +1,9 @@
 <script setup lang="ts">
 /**
  * A hub inside a cluster's site, or on its own site with its links. It has no roof, which would
- * make it look like a third site with a vote. An arrow goes to each other site that gets its policy.
+ * make it look like a third site with a vote. An arrow goes to each cluster that gets its policy.
  */
 import { computed } from 'vue'
-import { linkName } from '../../../core/drawing/link-name.ts'
 import type { FleetView, SiteView } from '../../../sim/ui/fleet.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitButton from '../kit/KitButton.vue'
@@ -16,6 +15,7 @@ import { isBlocked } from '../topology/labels.ts'
 import { policyText } from './labels.ts'
 import type { FleetTarget } from './menu-items.ts'
 import type { FleetLayout } from './places.ts'
+import { policyRouteOf } from './traffic.ts'
 
 const { view, site, layout, focus, detail } = defineProps<{
   view: FleetView
@@ -29,14 +29,14 @@ defineEmits<{ open: [target: FleetTarget, at: Point] }>()
 
 const hub = computed(() => site.hub!)
 const title = computed(() => (layout.hostedHub ? 'méta-cluster' : site.name))
-const box = computed(() => layout.hostedHub?.box ?? splitTop(layout.sites[site.name], ROOF_TOP)[1])
+const box = computed(() => layout.hostedHub ?? splitTop(layout.sites[site.name], ROOF_TOP)[1])
 const links = computed(() => view.links.filter(({ from, to }) => !layout.hostedHub && [from, to].includes(site.name)))
 const pulls = stableComputed(() =>
   view.sites
     .filter(({ name, decides }) => hub.value.up && decides && !isBlocked(view.links, site.name, name))
-    .filter(({ name }) => name !== site.name)
     .filter(({ cluster }) => view.clusters.some(({ name, registered }) => name === cluster && registered))
-    .map(({ name }) => layout.hostedHub?.arrow ?? layout.links[linkName({ from: site.name, to: name })].points),
+    .map(({ name }) => policyRouteOf(layout, site, name))
+    .filter(points => points.length > 0),
 )
 /** A slide leaves the hub out until it has a part in the story. */
 const isUnused = computed(() => {

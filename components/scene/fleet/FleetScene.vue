@@ -28,7 +28,7 @@ import { noteOf } from './note.ts'
 import { phoneLayout } from './phone-layout.ts'
 import { isOnlyHub } from './places.ts'
 import { purchasesOn } from './purchases.ts'
-import { flightsOf, flowsOf, forwardingRouteOf } from './traffic.ts'
+import { copyPathOf, flightsOf, flowsOf, forwardingRouteOf } from './traffic.ts'
 import { runningOn } from './running.ts'
 import { useStopsOnTouch } from '../stops-on-touch.ts'
 
@@ -61,8 +61,9 @@ const clusters = stableItems(() => fleet.clusters)
 const links = stableItems(() =>
   fleet.links.filter(({ from, to }) => !hubs.value.some(({ name }) => name === from || name === to)),
 )
-const linkCaption = stableComputed(() => linkCaptionOf(fleet, focus))
+const linkCaption = stableComputed(() => linkCaptionOf(fleet, layout.value, focus))
 const flows = stableComputed(() => flowsOf(fleet, layout.value))
+const copyPath = computed(() => flows.value.map(flow => copyPathOf(layout.value, flow)).join(''))
 const flights = stableComputed(() => {
   const shown = view.messages.filter(message => matchesMessageMode(messages, { ...message, type: message.parcel }))
   return flightsOf(fleet, layout.value, shown, at)
@@ -79,7 +80,11 @@ const acting = stableComputed(() => ({
 const note = computed(() => acting.value.note)
 /** A replica's cluster runs one, which stays in view once it has promoted it. */
 const hasScript = ({ name, decides, holder }: SiteView) =>
-  decides && note.value?.cause === 'script' && (holder?.role === 'copy' || note.value.promoted === name)
+  decides &&
+  fleet.data.failover === 'probe' &&
+  (note.value?.cause === 'script'
+    ? holder?.role === 'copy' || note.value.promoted === name
+    : holder?.role === 'primary')
 /** A hub or a script is the subject instead of the clusters' API. */
 const showsApi = computed(() => detail || (fleet.data.failover !== 'probe' && !fleet.sites.some(site => site.hub)))
 
@@ -127,9 +132,13 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
         @open="open"
       />
     </KitSiteMap>
-    <template v-for="(points, i) in forwarding" :key="i"
-      ><KitArrow v-if="points?.length" class="forwarding" :points="points" tone="quiet" style="pointer-events: none"
-    /></template>
+    <g fill="none" pointer-events="none">
+      <path v-if="copyPath" class="copy" :d="copyPath" stroke="var(--link)" stroke-width="8" stroke-linejoin="round" />
+      <g v-for="(points, i) in forwarding.filter(route => route?.length)" :key="i" class="forwarding">
+        <KitArrow :points="points!" tone="quiet" />
+        <KitText text="achats" :x="(points![0].x + points![1].x) / 2" :y="points![0].y - 22" :size="26" />
+      </g>
+    </g>
     <FleetHub
       v-for="site in layout.hostedHub ? [sites[0]] : hubs"
       :key="site.name"
@@ -142,7 +151,7 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
         v-for="(line, i) in linkCaption"
         :key="i"
         v-bind="{ ...layout.linkCaption, ...line }"
-        :y="layout.linkCaption.y - 32 * (linkCaption.length - 1 - i)"
+        :y="line.y ?? layout.linkCaption.y - 32 * (linkCaption.length - 1 - i)"
       />
     </template>
     <FleetDecider

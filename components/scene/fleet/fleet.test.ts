@@ -67,7 +67,7 @@ it.each([false, true])('leaves a line between a hosted hub and the label of its 
   const view = views.find(({ sites }) => sites[0].cluster && sites[1].cluster)!
   const sites = [{ ...view.sites[0], hub: { up: true, policy: 0 } }, view.sites[1]]
   const { hostedHub, places } = wideLayout({ ...view, sites }, { detail })
-  const { box } = hostedHub!
+  const box = hostedHub!
   const { y, size } = places[view.sites[0].name].databaseLabel
   expect(y - size! / 2 - (box.y + box.height)).toBeGreaterThan(size!)
 })

@@ -51,13 +51,14 @@ export function siteHeading({ name, up, hub, cluster }: SiteView, { hostedHub }:
   return { name, title, lost: !up, status }
 }
 
-/** The lines above the link between the first two sites. */
+/** The lines about the link between the first two sites. */
 export function linkCaptionOf(
   view: FleetView,
+  { silenceY }: FleetLayout,
   focus: readonly string[] | null,
-): { text: string; size: number; tone?: Tone }[] {
+): { text: string; size: number; tone?: Tone; y?: number }[] {
   const { sites, links, data } = view
-  const silence = silenceLines(view)
+  const silence = silenceLines(view).map(line => ({ ...line, y: silenceY }))
   if (links.at(0)?.cut) return [...silence, { text: 'lien coupé', size: 26, tone: 'bad' }]
   if (silence.length > 0) return silence
   const isCopying =

@@ -16,8 +16,21 @@ const MIDDLE_CLUSTER_ROOM = { middleWidth: 230, upperHeight: 300 }
 /** On either side of the first site's application. */
 const ON_SITE_FACES = { xs: [66, 364], width: 104 }
 const HUB_SIZE = { width: 204, height: 142 }
+const HOSTED_HUB = boxAround({ x: 320, y: TOP_ROW_Y }, 184, 62)
+/** Leaves the middle of the pods' row to the purchases that go to the other site. */
+const RAISED_RESULT_Y = 20
 /** From the outer edge of a site's interior. */
-const COLUMNS = { person: 40, script: 46, voters: 92, version: 108, shelf: 120, app: 170, status: 292, database: 316 }
+const COLUMNS = {
+  person: 40,
+  script: 46,
+  policy: 82,
+  voters: 92,
+  version: 108,
+  shelf: 120,
+  app: 170,
+  status: 292,
+  database: 316,
+}
 
 export function wideLayout({ sites, users }: FleetView, { detail }: Pick<SceneProps, 'detail'>): FleetLayout {
   const ordered = [...sites.filter(site => !isOnlyHub(site)), ...sites.filter(isOnlyHub)]
@@ -58,15 +71,25 @@ export function wideLayout({ sites, users }: FleetView, { detail }: Pick<ScenePr
     note,
   }
   const linkCaption = { x, y: map.rows.messages - 38, width: map.middle.width }
+  if (hasTools(sites) && sites.length === 2)
+    return { ...layout, links: withoutLabels(map.links), hostedHub: HOSTED_HUB, linkCaption }
   if (hasTools(sites)) {
     const hub = boxAround({ x, y: HUB_SIZE.height / 2 }, HUB_SIZE.width, HUB_SIZE.height)
     return { ...placeHub(layout, sites, hub, TOP_ROW_Y), linkCaption }
   }
   if (sites.length !== 2 || sites.some(isOnlyHub)) return layout
-  const decider = sites.every(site => site.cluster) ? { x, y: 108 } : undefined
-  if (detail) return { ...layout, decider }
+  const hasTwoClusters = sites.every(site => site.cluster)
+  const hasTwoEntries = hasTwoClusters && new Set(users.map(({ to, preferred }) => preferred ?? to)).size > 1
+  const middle = hasTwoEntries
+    ? {
+        result: { ...map.result, y: RAISED_RESULT_Y },
+        loss: { ...layout.loss, y: RAISED_RESULT_Y + 74 },
+        silenceY: map.rows.messages + 52,
+      }
+    : { decider: hasTwoClusters ? { x, y: 108 } : undefined }
+  if (detail) return { ...layout, ...middle }
   // The caption takes the place of the link's latency.
-  return { ...layout, decider, linkCaption, links: withoutLabels(map.links) }
+  return { ...layout, ...middle, linkCaption, links: withoutLabels(map.links) }
 }
 
 /** The database is at the end of the link, with the purchases that it alone holds behind it. B mirrors A. */
@@ -79,26 +102,31 @@ function placeSide(site: SiteView, { sites, rows }: MapLayout, { hasHub }: { has
   const wouldTouchHub = site.hub && site.cluster && above.y < TOP_ROW_Y + 1.5 * ROW_HEIGHT
   const data = {
     database,
-    databaseLabel: wouldTouchHub ? { ...above, x: xAt(COLUMNS.database - 102), y: database.y - 24, width: 128 } : above,
-    person: { x: xAt(COLUMNS.person), y: rows.messages - 12, size: 56, label: 'vous' },
+    databaseLabel: wouldTouchHub ? { ...above, x: xAt(COLUMNS.database - 102), y: database.y, width: 128 } : above,
+    person: { x: xAt(COLUMNS.person), y: hasHub ? rows.pods : rows.messages - 12, size: 56, label: 'vous' },
     shelf: hasHub ? undefined : { x: xAt(COLUMNS.shelf), y: rows.messages - 50, width: 240, parcelsY: rows.messages },
   }
   if (!site.cluster) return { ...data, front: database }
   const front = { x: xAt(COLUMNS.app), y: rows.pods, size: 2 * MAP_RADIUS }
   const script = { x: xAt(COLUMNS.script), y: front.y }
-  const status = cell(COLUMNS.status, TOP_ROW_Y, 196)
+  const hasManyVoters = site.voters > MAX_VOTERS_BESIDE_API
+  const column = hasManyVoters ? COLUMNS.app : COLUMNS.voters
+  const votersAt = (y: number) => cell(column, y, 2 * column)
+  // The hub's policy takes the top row, in line with the hub.
+  if (hasHub) {
+    const votersY = TOP_ROW_Y + ROW_HEIGHT + (hasManyVoters ? 6 : 16)
+    const api = cell(COLUMNS.voters, votersY + 48, 2 * COLUMNS.voters)
+    const controlPlane = { voters: votersAt(votersY), api, policy: cell(COLUMNS.policy, TOP_ROW_Y, 2 * COLUMNS.policy) }
+    return { ...data, front, version: { x: xAt(COLUMNS.version - 10), y: front.y - 32 }, controlPlane }
+  }
   return {
     ...data,
     front,
-    version: hasHub ? undefined : { x: xAt(COLUMNS.version), y: front.y },
-    script: hasHub ? undefined : { ...script, label: { ...script, y: script.y + 58 } },
+    version: { x: xAt(COLUMNS.version), y: front.y },
+    script: { ...script, label: { ...script, y: script.y + 58 } },
     controlPlane: {
-      voters:
-        site.voters > MAX_VOTERS_BESIDE_API
-          ? cell(COLUMNS.app, TOP_ROW_Y + ROW_HEIGHT, 2 * COLUMNS.app)
-          : cell(COLUMNS.voters, TOP_ROW_Y, 2 * COLUMNS.voters),
-      api: hasHub ? cell(COLUMNS.voters + 6, rows.messages - 80, status.width) : status,
-      policy: hasHub ? status : undefined,
+      voters: votersAt(TOP_ROW_Y + (hasManyVoters ? ROW_HEIGHT : 0)),
+      api: cell(COLUMNS.status, TOP_ROW_Y, 196),
     },
   }
 }

@@ -82,6 +82,20 @@ describe('two clusters', () => {
     expect(byClass(parseShapes(markup), 'forwarding')).toHaveLength(count)
   })
 
+  it.each([
+    [[], ['B']],
+    [[CUT], []],
+    [[LOSE_A, PROMOTE_B, RESTORE_A], ['A']],
+  ])('point the copy at the replica that receives it: after %o', async (actions, receivers) => {
+    const [{ markup, view }] = await filmAfter(enteringByA, { actions, seconds: 15 })
+    const root = parseShapes(markup)
+    const receiverOf = (copy: Shape) => {
+      const [, x, y] = /L([\d.]+) ([\d.]+)/.exec(copy.attributes.d)!.map(Number)
+      return ['A', 'B'].filter(site => isInSiteOf({ root, view }, site, { ...copy, x, y }))
+    }
+    expect(byClass(root, 'copy').flatMap(receiverOf)).toEqual(receivers)
+  })
+
   it('leave on A as many purchases as the result counts as lost', async () => {
     const [{ markup }] = await filmAfter(enteringByA, { actions: [CUT, LOSE_A, PROMOTE_B], seconds: 5 })
     expect(numbersIn(markup, 'loss')[0]).toBeGreaterThan(0)
@@ -93,12 +107,12 @@ describe.each([{}, { narrow: true }])('a hub that runs on A: %j', props => {
   const hosted = scenarioWith({ sites: [{ name: 'A' }, { name: 'B' }], hub: { site: 'A', manages: ['A', 'B'] } })
 
   it.each([
-    ['a new policy', [], 1],
-    ['a cut', [CUT], 0],
+    ['a new policy', [], 2],
+    ['a cut', [CUT], 1],
     ['its stop', [{ type: 'stop-hub' }], 0],
     ['the loss of A', [LOSE_A], 0],
-    ['the return of A', [LOSE_A, RESTORE_A], 1],
-  ])('is inside A, with an arrow only while it reaches B: after %s', async (_, actions, arrowCount) => {
+    ['the return of A', [LOSE_A, RESTORE_A], 2],
+  ])('is inside A, with an arrow to each cluster that it reaches: after %s', async (_, actions, arrowCount) => {
     const frames = await filmAfter(hosted, { actions: [{ type: 'set-policy' }, ...actions], seconds: 15 }, props)
     const [root, { view }] = [parseShapes(frames[0].markup), frames[0]]
     const [hub] = byClass(root, 'hub')

@@ -21,10 +21,12 @@ export interface FleetLayout extends SceneLayout {
   readonly note: Box
   /** Above the link between the first two sites. */
   readonly linkCaption?: TextPlace
+  /** Of the caption's line about a silence, if there is room for it under the link. */
+  readonly silenceY?: number
   /** The person who promotes a replica, in the empty place of a third site. */
   readonly decider?: Point
-  /** A hub inside the first site, and its arrow to the second. */
-  readonly hostedHub?: { readonly box: Box; readonly arrow: readonly Point[] }
+  /** A hub inside the first site. */
+  readonly hostedHub?: Box
   /** On the map, groups of users are named under their faces, or in a list. */
   readonly namesFaces?: boolean
   readonly usersList?: Point
@@ -54,7 +56,6 @@ export interface ControlPlanePlaces {
 }
 
 export const NOTE_HEIGHT = 66
-const HOSTED_HUB_HEIGHT = 66
 
 export const isOnlyHub = ({ hub, cluster, holder }: SiteView) => hub !== null && !cluster && !holder
 
@@ -64,19 +65,8 @@ export const hasTools = (sites: readonly SiteView[]) =>
   (sites.length === 2 ? sites[0].hub !== null : sites.length === 3 && isOnlyHub(sites[2]))
 
 export function placeHub(layout: FleetLayout, [left, right, hub]: readonly SiteView[], box: Box, linkY: number) {
-  if (!hub) return placeHostedHub(layout, left.name, right.name)
   const placed = { ...layout, sites: { ...layout.sites, [hub.name]: box } }
   return withLinkAt(withLinkAt(placed, left.name, hub.name, linkY), hub.name, right.name, linkY)
-}
-
-/** The hub takes the place of its site's policy, which moves to that of the API's status. */
-function placeHostedHub(layout: FleetLayout, from: string, to: string): FleetLayout {
-  const { voters, api, policy } = layout.places[from].controlPlane!
-  const y = policy!.y + policy!.height / 2
-  const box = { ...policy!, y: y - HOSTED_HUB_HEIGHT / 2, height: HOSTED_HUB_HEIGHT }
-  const arrow = [box.x + box.width, layout.sites[to].x + ROOF_OVERHANG].map(x => ({ x, y }))
-  const places = { ...layout.places, [from]: { ...layout.places[from], controlPlane: { voters, api, policy: api } } }
-  return { ...withLinkAt(layout, from, to, places[from].database.y), places, hostedHub: { box, arrow } }
 }
 
 /** A level link without a label, from a site to one on its right. */

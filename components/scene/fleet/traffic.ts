@@ -1,7 +1,7 @@
 /** What moves in the fleet drawing: customers' requests, the database's copies, and the messages that decide. */
 import { linkName } from '../../../core/drawing/link-name.ts'
-import type { FleetView, FlightView, UsersView } from '../../../sim/ui/fleet.ts'
-import { centreOf, lengthOf, type Box, type Point } from '../kit/layout.ts'
+import type { FleetView, FlightView, SiteView, UsersView } from '../../../sim/ui/fleet.ts'
+import { centreOf, lengthOf, ROOF_OVERHANG, type Box, type Point } from '../kit/layout.ts'
 import { transitPoint } from '../kit/transit.ts'
 import { shorten, stopAtObstacle } from '../lanes/routes.ts'
 import { VOTE_REQUEST, type Flight, type SteadyFlow } from '../lanes/traffic.ts'
@@ -19,6 +19,8 @@ const MAX_TRIP_SECONDS = 2.2
 const COPY_PERIOD_MS = 2_400
 /** Between a shape and the centre of a message that has reached it. */
 const CLEARANCE = 32
+/** From the centre of a policy to the tip of its arrow. */
+const POLICY_CLEARANCE = 84
 
 export const flowsOf = (view: FleetView, layout: FleetLayout): SteadyFlow[] => [
   ...view.users.map((users, i) => requestFlow(view, layout, users, i / view.users.length)),
@@ -31,17 +33,39 @@ export function flightsOf(view: FleetView, layout: FleetLayout, messages: readon
     const { from, to } = message
     const look = lookOf(view, message)
     if (!look || from === to || !siteOf(view, from).up) return []
-    const arrow = message.parcel === 'orders' && !isBlocked(view.links, from, to) && layout.hostedHub?.arrow
-    const way = arrow ? [...arrow] : routeBetweenSites(view, layout, from, to)
-    // A cluster's first policy goes on to its place, which is still empty.
-    const place = layout.places[to].controlPlane?.policy
-    const isFirstPolicy = message.parcel === 'orders' && view.clusters.some(c => c.sites.includes(to) && c.policy === 0)
-    if (place && isFirstPolicy && centreOf(place).y === way[0].y && !isBlocked(view.links, from, to))
-      way.push(centreOf(place))
+    const isPolicy = message.parcel === 'orders' && !isBlocked(view.links, from, to)
+    const way = isPolicy ? policyRouteOf(layout, siteOf(view, from), to) : routeBetweenSites(view, layout, from, to)
     // Clear of what stands just behind the walls.
     const route = shorten(skip(way, 10), 10)
     return { from, to, look, ...transitPoint(route, message, at) }
   })
+}
+
+/** From a hub to a cluster's policy, or to its site until there is one. Empty if there is no such way. */
+export function policyRouteOf({ hostedHub, links, places, sites }: FleetLayout, hub: SiteView, to: string): Point[] {
+  const place = hub.hub!.policy > 0 ? places[to].controlPlane?.policy : undefined
+  const policy = place && centreOf(place)
+  const tipFrom = ({ x, y }: Point) => ({ x: policy!.x + Math.sign(x - policy!.x) * POLICY_CLEARANCE, y })
+  if (!hostedHub) {
+    const points = links[linkName({ from: hub.name, to })]?.points ?? []
+    return policy && policy.y === points.at(-1)?.y ? [...points, tipFrom(points[0])] : [...points]
+  }
+  const { x, y } = centreOf(hostedHub)
+  const start = { x: to === hub.name ? hostedHub.x : hostedHub.x + hostedHub.width, y }
+  if (!policy) return to === hub.name ? [] : [start, { x: sites[to].x + ROOF_OVERHANG, y }]
+  if (policy.y === y) return [start, tipFrom(start)]
+  return [y + hostedHub.height / 2, policy.y - CLEARANCE].map(y => ({ x, y }))
+}
+
+/** Lengthens a level link from one database to the other, with an arrowhead. Empty if nothing is copied along it. */
+export function copyPathOf({ links, places }: FleetLayout, { from, to, look }: SteadyFlow): string {
+  if (from === to || typeof look === 'string' || look.tone !== 'ink') return ''
+  const [{ points }, source, target] = [links[linkName({ from, to })], places[from].database, places[to].database]
+  if ([...points, target].some(({ y }) => y !== source.y)) return ''
+  const direction = Math.sign(target.x - source.x)
+  const [tailX, tipX] = [source.x + 0.6 * direction * source.size, target.x - 0.6 * direction * target.size]
+  const head = `m${-17 * direction} -15L${tipX} ${target.y}l${-17 * direction} 15`
+  return `M${tailX} ${source.y}H${points[0].x}M${points.at(-1)!.x} ${target.y}H${tipX}${head}`
 }
 
 /** From the users up to the application. Stacked sites are entered from the side, so as to cross no other. */
@@ -72,7 +96,7 @@ export function routeToDatabase({ front, database }: SitePlaces): Point[] {
 }
 
 /**
- * The arrow from an application to a primary on another site, under the link. Empty where there is no room for it, and
+ * The arrow from an application to a primary on another site, round the result. Empty where it has no room, and
  * undefined if the application uses its own site's database.
  */
 export function forwardingRouteOf({ users, data }: FleetView, layout: FleetLayout, site: string): Point[] | undefined {
@@ -82,6 +106,10 @@ export function forwardingRouteOf({ users, data }: FleetView, layout: FleetLayou
   if (![site, primary].every(each => isAppDownstairs(layout, each))) return []
   const [{ front }, { database }] = [layout.places[site], layout.places[primary]]
   const direction = Math.sign(database.x - front.x)
+  if (layout.result.y < database.y) {
+    const corner = { x: database.x - direction * (front.y - database.y), y: front.y }
+    return shorten(skip([front, corner, database], front.size * 0.58), database.size * 0.64)
+  }
   const { x, width } = layout.result
   const wallX = (direction > 0 ? x : x + width) - direction * CLEARANCE
   const y = database.y + CLEARANCE
