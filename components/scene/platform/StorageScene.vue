@@ -6,7 +6,6 @@ import KitArrow from '../kit/KitArrow.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import KitSiteMap from '../kit/KitSiteMap.vue'
-import KitTally from '../kit/KitTally.vue'
 import KitText from '../kit/KitText.vue'
 import { centreOf, interiorOf, sceneLayout, type Point } from '../kit/layout.ts'
 import type { SceneProps } from '../kit/props.ts'
@@ -16,7 +15,7 @@ import SceneSvg from '../SceneSvg.vue'
 import { stableComputed } from '../stable.ts'
 import { linkBetween, withLinksAt } from './links.ts'
 import type { Target } from './menu-items.ts'
-import { answerText, storageResultOf, storageSidesOf, witnessAnswerOf } from './storage-sides.ts'
+import { answerText, storageResultOf, storageSidesOf, votesLinesOf, witnessAnswerOf } from './storage-sides.ts'
 import StorageTraffic from './StorageTraffic.vue'
 import VoteMessage from './VoteMessage.vue'
 import { isWitnessVoteAwaited, witnessMessageOf } from './witness-vote.ts'
@@ -33,15 +32,15 @@ const APPEARANCES = {
 } as const
 
 /** From the centre of a site's interior. On the map, the disks are level with their link, under the votes. */
-const PHONE_ROWS = { question: -146, disk: -58, state: 22, tally: 122, witness: -42, name: 39, answer: 84 }
-const MAP_ROWS = { tally: -110, disk: -11, state: 74, question: 146, witness: -18, name: 48 }
+const PHONE_ROWS = { question: -146, disk: -58, state: 42, tally: 102, witness: -42, name: 39, answer: 84 }
+const MAP_ROWS = { tally: -142, disk: -11, state: 88, question: 150, witness: -18, name: 48 }
 
 const isVoteAwaited = computed(() => isWitnessVoteAwaited(view, at))
 /** In playback, the sides are seen to call each other in vain before they stop. */
 const isUndecided = computed(() => isVoteAwaited.value || (!focus && view.stretchedStorage!.isPaused))
 const sides = computed(() =>
   storageSidesOf(view).map(side =>
-    isUndecided.value && side.isAlone ? { ...side, votes: 1, state: 'paused' as const } : side,
+    isUndecided.value && side.isAlone ? { ...side, voters: [side.name], state: 'paused' as const } : side,
   ),
 )
 const witness = computed(() => view.sites.find(site => site.witness))
@@ -62,8 +61,7 @@ const result = stableComputed(() => storageResultOf(view, sides.value, answer.va
 /** The vote stays in view, along the link that it took. */
 const voteArrow = stableComputed(() => {
   if (!isMap(layout.value) || answer.value?.isRefusal !== false) return []
-  const y = layout.value.rows.voters
-  return voteRoute(witness.value!.name, answer.value.site, -36).map(({ x }) => ({ x, y }))
+  return voteRoute(witness.value!.name, answer.value.site, -36)
 })
 const vote = computed(() => witnessMessageOf(view, at, voteRoute))
 
@@ -73,8 +71,7 @@ function voteRoute(from: string, to: string, margin = 0): Point[] {
   if (portrait) return [...points]
   const [start, end] = [from, to].map(centreOfSite)
   const [startGap, endGap] = (narrow ? [40, 40] : [100, 144]).map(gap => (gap + margin) * Math.sign(end.x - start.x))
-  const y = narrow ? middle.y : start.y + MAP_ROWS.witness
-  return [start.x + startGap, end.x - endGap].map(x => ({ x, y }))
+  return [start.x + startGap, end.x - endGap].map(x => ({ x, y: middle.y }))
 }
 </script>
 
@@ -82,7 +79,7 @@ function voteRoute(from: string, to: string, margin = 0): Point[] {
   <SceneSvg :layout="layout" :portrait="portrait" label="Le stockage étiré et son témoin">
     <KitSiteMap v-bind="{ layout, focus, interactive }" :sites="view.sites" :links="view.links" @open="openMenu" />
     <g
-      v-for="{ name, peer, isAlone, votes, state } in sides"
+      v-for="{ name, peer, isAlone, voters, state } in sides"
       :key="name"
       :transform="`translate(${centreOfSite(name).x} ${centreOfSite(name).y})`"
       aria-hidden="true"
@@ -98,8 +95,17 @@ function voteRoute(from: string, to: string, margin = 0): Point[] {
         round
       />
       <KitLabelledIcon icon="hard-drive" :y="rows.disk" :size="110" :tone="APPEARANCES[state].tone" />
+      <KitText text="stockage" :y="rows.disk + 48" :size="26" />
       <KitText v-bind="APPEARANCES[state]" :y="rows.state" :size="44" :width="layout.sites[name].width - 32" />
-      <KitTally :votes="votes" :total="view.sites.length" :y="rows.tally" :width="300" />
+      <g class="tally">
+        <KitText
+          v-for="(line, i) in votesLinesOf(voters)"
+          :key="i"
+          v-bind="line"
+          :y="rows.tally + 38 * i"
+          :width="Math.min(280, layout.sites[name].width - 32)"
+        />
+      </g>
     </g>
     <g
       v-if="witness"

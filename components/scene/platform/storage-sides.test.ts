@@ -18,7 +18,9 @@ async function viewAfter(actions: readonly { type: string }[], delay: number) {
 }
 
 const sidesOf = (view: PlatformView) =>
-  storageSidesOf(view).map(({ name, votes, state, isAlone }) => `${name} ${votes} ${state}${isAlone ? ' alone' : ''}`)
+  storageSidesOf(view).map(
+    ({ name, voters, state, isAlone }) => `${name} ${voters.length} ${state}${isAlone ? ' alone' : ''}`,
+  )
 const votesFor = (site: string) => ({ site, isRefusal: false })
 
 it.each([
@@ -41,6 +43,14 @@ it.each([
 ])('gives the preferred site as the reason for a vote only if both sides ask: %j', async (action, isGiven) => {
   const view = await viewAfter([action], 10_000_000)
   expect(storageResultOf(view, storageSidesOf(view), witnessAnswerOf(view)).text.includes('avance')).toBe(isGiven)
+})
+
+it.each([
+  [[], ['A B témoin', 'A B témoin']],
+  [[lose('C')], ['A B', 'A B']],
+  [[cut('A', 'B')], ['A témoin', 'B']],
+])('names the voters behind each side after %j', async (actions, names) => {
+  expect(storageSidesOf(await viewAfter(actions, 10_000_000)).map(({ voters }) => voters.join(' '))).toEqual(names)
 })
 
 it('shows no write until the silent copy has timed out', async () => {

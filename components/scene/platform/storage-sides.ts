@@ -28,7 +28,8 @@ export function storageSidesOf(view: PlatformView) {
         if (name === staleSite) return hasQuorum ? 'resyncing' : 'stale'
         return !hasQuorum ? 'stopped' : isPaused ? 'paused' : 'writes'
       }
-      return { name, peer, isAlone, hasQuorum, votes: 1 + Number(!isAlone) + Number(hasWitnessVote), state: stateOf() }
+      const voters = [...(isAlone ? [name] : dataSites), ...(hasWitnessVote ? ['témoin'] : [])]
+      return { name, peer, isAlone, hasQuorum, voters, state: stateOf() }
     })
 }
 
@@ -42,6 +43,19 @@ export function witnessAnswerOf(view: PlatformView): WitnessAnswer | null {
 export function isStorageLinkInFocus(view: PlatformView, focus: readonly string[]): boolean {
   const [from, to] = view.stretchedStorage?.sites ?? []
   return focus.includes(linkName({ from, to })) && !isBlocked(view.links, from, to)
+}
+
+/** A side's votes, then whose they are. Marks inside each site would be taken for more voters. */
+export function votesLinesOf(voters: readonly string[]) {
+  const isAlone = voters.length === 1
+  return [
+    {
+      text: isAlone ? '1 voix, il en faut 2' : `${voters.length} voix sur 3`,
+      size: 32,
+      tone: isAlone ? 'bad' : 'good',
+    },
+    { text: isAlone ? `${voters[0]} seul` : voters.join(' + '), size: 26 },
+  ] as const
 }
 
 export const answerText = ({ site, isRefusal }: WitnessAnswer) => `${isRefusal ? 'refuse' : 'vote pour'} ${site}`
