@@ -37,7 +37,7 @@ const flows = stableComputed(() => (hasMemberFlows(view, layout) ? memberFlowsOf
     stroke-dasharray="1 9"
     pointer-events="none"
   >
-    <path v-for="({ flow }, i) in flows" :key="i" :d="pathThrough(flow.route)" />
+    <path v-for="({ track }, i) in flows" :key="i" :d="pathThrough(track)" />
   </g>
   <KitFlow
     v-for="{ kind, from, to, flow } in flows"

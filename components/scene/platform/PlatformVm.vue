@@ -70,7 +70,7 @@ const tone = computed(() => (isLost.value ? 'lost' : isBooting.value ? 'warning'
       :leader="showsRole && member?.role === 'leader'"
       :tone="warning ? 'warning' : showsRole && member?.role === 'candidate' ? 'vote' : 'ink'"
     >
-      <g v-if="isBooting && hasSharedLabel" :transform="`translate(${0.9 * circle.r} ${-0.7 * circle.r})`">
+      <g v-if="isBooting && hasSharedLabel" :transform="`translate(${-0.9 * circle.r} ${0.7 * circle.r})`">
         <circle r="21" fill="var(--warning-fill)" />
         <KitIcon name="hourglass-medium" :size="28" tone="white" />
       </g>

@@ -16,10 +16,14 @@ interface MemberFlow {
   readonly from: string
   readonly to: string
   readonly flow: Flow
+  /** The drawn line, which joins the route to the members at its ends. */
+  readonly track: readonly Point[]
 }
 
 /** From the edge of a member to the centre of its message. */
 const CLEARANCE = 27
+/** From the edge of a member to the end of a dotted line. */
+const TRACK_GAP = 6
 const [ABOVE, BELOW] = [-1, 1]
 /** A route between sites starts with the member, a corner, and the near end of the link. */
 const POINTS_UP_TO_LINK = 3
@@ -136,15 +140,18 @@ export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): Membe
   if (!from || (!leader && hasReachableMajority(view))) return []
   const site = siteOf(view, from)
   const reached = reachableVoters(view, site).map(({ name }) => name)
+  const edgeOf = (member: string, towards: Point) => {
+    const voter = voterShapeOf(vmBox(layout, member, siteOf(view, member))!)
+    return shorten([towards, voter], voter.r + TRACK_GAP).at(-1)!
+  }
   if (leader) {
     return reached
       .filter(to => to !== from)
-      .map(to => ({
-        kind: 'heartbeat',
-        from,
-        to,
-        flow: { route: routeBetweenMembers(view, layout, from, to, true), ...HEARTBEAT_TIMING },
-      }))
+      .map(to => {
+        const route = routeBetweenMembers(view, layout, from, to, true)
+        const track = [edgeOf(from, route[0]), ...route, edgeOf(to, route.at(-1)!)]
+        return { kind: 'heartbeat', from, to, track, flow: { route, ...HEARTBEAT_TIMING } }
+      })
   }
   // One call to each other site is enough to show that nobody answers.
   const silentBySite = new Map(
@@ -159,6 +166,6 @@ export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): Membe
       ? shorten(whole.slice(0, whole.indexOf(linkBetween(layout, site, farSite)!.middle) + 1), CUT_CLEARANCE)
       : whole.slice(0, POINTS_UP_TO_LINK)
     const route = isBlocked(view.links, site, farSite) || isStarting ? toLink : whole
-    return { kind: 'call', from, to, flow: { route, ...CALL_TIMING } }
+    return { kind: 'call', from, to, track: [edgeOf(from, route[0]), ...route], flow: { route, ...CALL_TIMING } }
   })
 }

@@ -119,18 +119,19 @@ const latencyLimit: Source = (view, map, focus) => {
   return { label: { text: 'moins de 5\u00A0ms', ...linkBetween(map, from, to)!.middle }, tone: 'ink', arrows: [] }
 }
 
-/** Under the disks, or above the VMs if pods take that room. A load gauge leaves it none. */
+/** Above the VMs, or under them if a crown or the operator takes that room. A load gauge leaves it none. */
 const restart: Source = (view, map) => {
   const site = runningSidesOf(view, map).find(({ site }) => isRestartingVms(view, site))?.site
   if (!site || siteLayoutOf(map, site).load) return undefined
-  const text = 'vSphere HA les relance'
-  if (view.pods.length === 0)
-    return { label: { text, x: centreOf(map.sites[site]).x, y: map.rows.requests + 2 }, tone: 'gold', arrows: [] }
   const leader = view.store?.members.find(({ role }) => role === 'leader')
   const isTopTaken =
     siteLayoutOf(map, site).hasOperatorOnTop || view.vms.some(vm => vm.name === leader?.name && vm.site === site)
-  const x = centreOf(map.sites[site]).x + (isTopTaken ? 0 : 48 * inwardsOf(map, site))
-  const label = { text, x, y: isTopTaken ? map.rows.messages : map.lanes[site].above.y + 10 }
+  const x = centreOf(map.sites[site]).x + (isTopTaken ? 0 : 30 * inwardsOf(map, site))
+  const label = {
+    text: 'vSphere HA relance les VM',
+    x,
+    y: isTopTaken ? map.rows.messages : map.lanes[site].above.y + 10,
+  }
   return { label, tone: 'gold', arrows: [] }
 }
 
