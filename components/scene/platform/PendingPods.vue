@@ -24,23 +24,35 @@ const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
 const MAX_DRAWN = 4
 const LINE_HEIGHT = 60
+const ARROW_ROOM = 96
 
 const isTall = computed(() => box.height > 3 * LINE_HEIGHT)
 const halves = computed(() => splitLeft(box, box.width * 0.48))
+const refusal = computed(() => refusalOf(view))
+/** Along x, towards the site that is refused; 0 if none is. */
+const direction = computed(() => (refusal.value ? (refusal.value.site === view.sites[0].name ? -1 : 1) : 0))
+/** Leaves room for the arrow. */
+const column = computed(() => ({
+  ...inset(box, ARROW_ROOM / 2, 0),
+  x: box.x + ((1 - direction.value) * ARROW_ROOM) / 2,
+}))
 const appearances = stableItems(() => {
-  const area = isTall.value ? inset(box, 16, LINE_HEIGHT) : halves.value[0]
-  const cells = packCells(area, Math.min(MAX_DRAWN, pods.length), 100)
+  const cells = packCells(
+    isTall.value ? inset(column.value, 0, LINE_HEIGHT) : halves.value[0],
+    Math.min(MAX_DRAWN, pods.length),
+    100,
+  )
   return cells.map((cell, i) => podAppearanceOf(view, pods[i], cell, true))
 })
-const refusal = computed(() => refusalOf(view))
 const lines = computed(() => {
   const count = { text: `${pods.length} Pending`, tone: 'warning', size: box.height > LINE_HEIGHT ? 34 : 26 } as const
   if (!refusal.value || box.height < LINE_HEIGHT) return [count]
   return [count, { text: `${refusal.value.count} contre ${refusal.value.least}\u00A0: refusé`, size: 26 }]
 })
+/** From the pods to the site's wall, above anything that it could seem to point at. */
 const arrow = computed(() => {
-  const direction = refusal.value?.site === view.sites[0].name ? -1 : 1
-  return [0.22, 0.48].map(share => ({ x: centreOf(box).x + direction * share * box.width, y: box.y + box.height - 22 }))
+  const { x, y } = centreOf(box)
+  return [ARROW_ROOM, 6].map(fromEdge => ({ x: x + direction.value * (box.width / 2 - fromEdge), y }))
 })
 </script>
 
@@ -56,11 +68,18 @@ const arrow = computed(() => {
       @open="(target, from) => emit('open', target, from)"
     />
     <KitOutcome v-if="!isTall" :box="inset(halves[1], 6, 0)" :lines="lines" />
-    <KitText v-else v-bind="lines[0]" :x="centreOf(box).x" :y="box.y + LINE_HEIGHT / 2" />
+    <KitText v-else v-bind="lines[0]" :x="centreOf(column).x" :y="box.y + LINE_HEIGHT / 2" />
     <template v-if="isTall && refusal">
       <KitArrow :points="arrow" tone="bad" />
       <path :d="`M${arrow[1].x} ${arrow[1].y - 26}v52`" stroke="var(--bad)" stroke-width="8" />
-      <KitText text="refusé" :x="centreOf(box).x" :y="arrow[0].y" :size="34" tone="bad" />
+      <KitText
+        :text="`refusés sur ${refusal.site}`"
+        :x="centreOf(column).x"
+        :y="box.y + box.height - 28"
+        :size="30"
+        :width="column.width"
+        tone="bad"
+      />
     </template>
   </g>
 </template>

@@ -4,6 +4,7 @@ import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { boxAround, centreOf, grid, type Box } from '../kit/layout.ts'
 import { podGroupingOf } from './contents.ts'
+import { workloadRowsOf } from './map/workload-rows.ts'
 import { iconOf } from './pod-appearance.ts'
 import { customersText, storeLossText } from './labels.ts'
 import { FACES_WIDTH } from './result-boxes.ts'
@@ -45,11 +46,10 @@ const growthPoint = computed(() =>
 const applications = computed(() => {
   const isLossTheOnlyFault = lossLine.value && view.workloads.every(({ alive }) => alive > 0)
   if (podGroupingOf(view) !== 'workload' || isLossTheOnlyFault) return []
-  const cells = grid(area.value, view.workloads.length, map && 1)
-  // The customers' workload is last, where their requests start.
-  const rankOf = (name: string) => Number(name === view.service?.workload)
-  const workloads = view.workloads.toSorted((a, b) => rankOf(a.name) - rankOf(b.name))
-  return workloads.map(({ name, alive: runningPodCount }, i) => {
+  const cells = grid(area.value, view.workloads.length)
+  return workloadRowsOf(view, map?.rows.requests ?? 0).map(({ workload, y, height }, i) => {
+    const { name, alive: runningPodCount } = workload
+    const place = map ? { x: centreOf(box).x, y } : centreOf(cells[i])
     const isPartlyFailing = name === view.service?.name && traffic.value.failed > 0
     const [face, tone] =
       runningPodCount === 0
@@ -57,7 +57,7 @@ const applications = computed(() => {
         : isPartlyFailing
           ? (['smiley-meh', 'warning'] as const)
           : (['smiley', 'good'] as const)
-    return { name, isServing: runningPodCount > 0, face, tone, icon: iconOf(view, name), ...centreOf(cells[i]) }
+    return { name, isServing: runningPodCount > 0, face, tone, icon: iconOf(view, name), height, ...place }
   })
 })
 /** An application VM's losses are on its timeline. Any other takes the place of the good news. */
@@ -82,10 +82,16 @@ const applicationsLabel = computed(() =>
 </script>
 
 <template>
-  <g v-for="{ name, face, icon, tone, x, y } in applications" :key="name" :transform="`translate(${x} ${y})`">
+  <g v-for="{ name, face, icon, tone, x, y, height } in applications" :key="name" :transform="`translate(${x} ${y})`">
     <template v-if="map">
-      <KitIcon :name="face" :x="-84" :size="Math.min(50, box.height / applications.length)" :tone="tone" />
-      <KitText :text="name" :x="-50" :width="box.width / 2 + 40" anchor="start" />
+      <KitIcon :name="face" :x="-84" :size="Math.min(54, height)" :tone="tone" />
+      <KitText :text="name" :x="-50" :size="32" :width="box.width / 2 + 46" anchor="start" />
+      <path
+        v-if="name !== applications[0].name"
+        :d="`M${-box.width / 2} ${-height / 2}h${box.width}`"
+        stroke="var(--link)"
+        stroke-width="1.5"
+      />
     </template>
     <template v-else>
       <KitIcon :name="face" :y="-box.height * 0.2" :size="box.height * 0.58" :tone="tone" />

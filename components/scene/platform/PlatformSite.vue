@@ -14,6 +14,7 @@ import { stableItems } from '../stable.ts'
 import { isOverloaded, isRestartingVms, outageOf, soleSpreadConstraintOf } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import { inwardsOf } from './map/routes.ts'
+import MapWorkloadRow from './map/MapWorkloadRow.vue'
 import SiteCaptions from './map/SiteCaptions.vue'
 import type { Target } from './menu-items.ts'
 import { podAppearanceOf } from './pod-appearance.ts'
@@ -169,6 +170,15 @@ const title = computed(() =>
         :interactive="interactive"
         @open="emit('open', { kind: 'node', name: node.name }, card)"
     /></g>
+    <template v-for="row in siteLayout.workloads" :key="row.name">
+      <MapWorkloadRow
+        v-if="map"
+        v-bind="{ ...row, view, layout: map }"
+        :site="site.name"
+        :has-pods="hasPodOf(row.name)"
+      />
+      <WorkloadRow v-else v-bind="{ ...row, view }" :site="site.name" :has-pods="hasPodOf(row.name)" />
+    </template>
     <g v-for="pod in pods" :key="pod.name" :data-group="pod.workload">
       <PlatformPod
         :pod="pod"
@@ -182,13 +192,6 @@ const title = computed(() =>
         :interactive="interactive"
         @open="(target, from) => emit('open', target, from)"
     /></g>
-    <WorkloadRow
-      v-for="row in siteLayout.workloads"
-      :key="row.name"
-      v-bind="{ ...row, view }"
-      :site="site.name"
-      :has-pods="hasPodOf(row.name)"
-    />
     <StandbyVm v-for="vm in standbyVms" :key="vm.name" v-bind="vm" :lost="site.lost" />
     <PlatformStorage
       v-for="(storage, i) in siteLayout.storage"

@@ -2,7 +2,7 @@
 /**
  * On a phone, a site gives each workload a row: its pods, then this label. The label has the workload's name and what
  * decides whether it can restart elsewhere. In a row without pods, it says what the workload waits for, or that its
- * volume is already here. On the map, `SiteCaptions` and `MapStrip` say this instead.
+ * volume is already here. On the map, `MapWorkloadRow` says this instead.
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/ui/platform.ts'

@@ -15,12 +15,14 @@ export interface SiteLayout {
   readonly pods: NamedBox[]
   /** On the map, the room of each workload's pods and caption. */
   readonly columns: NamedBox[]
-  /** On a phone, the label at the end of each workload's row, or the whole row if the site has none of its pods. */
+  /** The label at the end of each workload's row, or the whole row if the site has none of its pods. */
   readonly workloads: NamedBox[]
   readonly storage: (StorageItem & { readonly box: Box })[]
   /** The database's operator ends the top row, after the note. */
   hasOperatorOnTop?: boolean
   note?: Box
+  /** On the map, just above the nodes, where a spread constraint is the subject. */
+  podCount?: Box
   load?: Box
   loadBalancer?: Box
 }
@@ -32,6 +34,9 @@ export interface PlatformLayout extends SceneLayout {
   /** The sites are one above the other. */
   readonly isStacked: boolean
 }
+
+/** Where a site stands on the map. */
+export type Side = 'left' | 'right' | 'middle'
 
 export const NODE_HEADING_HEIGHT = 46
 
@@ -65,6 +70,13 @@ export function packCells(box: Box, count: number, maxWidth = Infinity): Box[] {
     bestColumnCount,
   )
 }
+
+/** @param start the distance from the wall that faces the middle column */
+export const sliceOf = (box: Box, side: Side, start: number, width: number): Box => ({
+  ...box,
+  x: side === 'left' ? box.x + box.width - start - width : box.x + start,
+  width,
+})
 
 export const toNamedBoxes = (items: readonly { name: string }[], boxes: readonly Box[]) =>
   items.map(({ name }, i) => ({ name, box: boxes[i] }))

@@ -12,9 +12,11 @@ export const FACES_WIDTH = 440
 const FACE_SPACING = 70
 const PENDING_HEIGHT = { plain: 34, withSpread: 84 }
 
-/** When pods are in rows by workload, a row already shows its waiting pod. */
-export const pendingPodsOf = (view: PlatformView, { grouping }: PlatformLayout) =>
-  grouping === 'workload' ? unscheduledPods(view) : view.pods.filter(pod => pod.node === '' && pod.why !== 'none')
+/** When pods are in rows by workload, a row already shows its waiting pod. Under a third site, only the rows fit. */
+export function pendingPodsOf(view: PlatformView, layout: PlatformLayout) {
+  if (layout.grouping !== 'workload') return view.pods.filter(pod => pod.node === '' && pod.why !== 'none')
+  return isMap(layout) && view.sites.length > 2 ? [] : unscheduledPods(view)
+}
 
 export function resultBoxesOf(view: PlatformView, layout: PlatformLayout) {
   const { result } = layout

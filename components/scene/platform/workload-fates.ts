@@ -2,8 +2,9 @@
 import { elapsedText } from '../../../sim/ui/numbers.ts'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import type { OutcomeLine } from '../kit/text.ts'
+import { isSiteLost } from './contents.ts'
 import { isStaleRunning } from './labels.ts'
-import { podDisplayOf } from './pod-display.ts'
+import { podDisplayOf, unscheduledPods } from './pod-display.ts'
 
 type Workload = PlatformView['workloads'][number]
 
@@ -41,13 +42,33 @@ export function evictionWaitText({ nodes, pods, workloads, controlPlane }: Platf
   return evictionDelay === null ? '' : `panne vue\u00A0: attend ${elapsedText(evictionDelay)}`
 }
 
-export function fateLinesOf(view: PlatformView, workload: Workload): OutcomeLine[] {
-  const heading = { text: [workload.name, traitOf(workload)].filter(Boolean).join('\u00A0: '), size: 30 }
-  const pods = view.pods.filter(pod => pod.workload === workload.name && pod.node !== '')
-  const fate = (text: string, tone: OutcomeLine['tone']) => [heading, { text, tone, size: 28 }]
-  if (awaitedPodOf(view, workload.name)) return fate('attend la preuve que le pod est mort', 'warning')
-  if (pods.some(pod => podDisplayOf(view, pod).displayState === 'replaced'))
-    return fate('pod recréé sans intervention', 'good')
+/** The site's node that has the only pod of a StatefulSet, or else the one that was declared out of service. */
+export function statefulNodeOf({ nodes, pods, workloads }: PlatformView, workload: string, site: string) {
+  if (!workloads.some(({ name, kind, replicas }) => name === workload && kind === 'statefulset' && replicas === 1))
+    return
+  const own = nodes.filter(node => node.site === site)
+  const host = own.find(({ name }) => pods.some(pod => pod.workload === workload && pod.node === name))
+  return host ?? own.find(({ outOfService }) => outOfService)
+}
+
+/** Beside a site's pods, their trait or how they came back. In their empty place, what they wait for. */
+export function rowTextOf(view: PlatformView, name: string, site: string): Pick<OutcomeLine, 'text' | 'tone'> {
+  const workload = view.workloads.find(each => each.name === name)!
+  const pods = view.pods.filter(pod => pod.workload === name && pod.node !== '')
+  const own = pods.filter(pod => view.nodes.some(node => node.name === pod.node && node.site === site))
+  // A node that is drawn says it by itself.
+  const taint = statefulNodeOf(view, name, site) ? '' : outOfServiceText(view, workload, site)
+  if (taint) return { text: taint, tone: 'warning' }
+  const pending = unscheduledPods(view).find(pod => pod.workload === name && pod.why !== 'none')
+  if (pending && !isSiteLost(view, site)) return { text: podDisplayOf(view, pending).note, tone: 'warning' }
+  if (own.length > 0) {
+    const wasReplaced = workload.replicas === 1 && pods.some(pod => podDisplayOf(view, pod).displayState === 'replaced')
+    return wasReplaced && own.some(pod => pod.alive)
+      ? { text: 'recréé tout seul', tone: 'good' }
+      : { text: traitOf(workload) }
+  }
   const evicted = pods.find(pod => pod.status === 'Terminating' && !pod.alive)
-  return fate(evicted ? podDisplayOf(view, evicted).note : '', 'warning')
+  if (!evicted || workload.alive > 0 || isSiteLost(view, site)) return { text: '' }
+  const text = awaitedPodOf(view, name) ? 'l’ancien pod est-il mort\u202F?' : podDisplayOf(view, evicted).note
+  return { text, tone: 'warning' }
 }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The strip under the sites. After the time of day, it has one of: a command or a setting, what becomes of each
- * workload, the votes and the API's status, or the recovery's timeline. `detail` has room for a terminal and the votes.
+ * The strip under the sites. After the time of day, it has one of: a command or a setting, the votes and the
+ * API's status, or the recovery's timeline. `detail` has room for a terminal and the votes.
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
@@ -22,7 +22,7 @@ import { apiText, statisticsTextsOf, storeLossText } from '../labels.ts'
 import type { Target } from '../menu-items.ts'
 import { spreadEffectLinesOf } from '../spread.ts'
 import { tallyOf } from '../votes.ts'
-import { fateLinesOf, traitOf } from '../workload-fates.ts'
+import { traitOf } from '../workload-fates.ts'
 import { hasOnlyVoters, type PlatformMap } from './layout.ts'
 import MapApiStatus from './MapApiStatus.vue'
 
@@ -70,18 +70,10 @@ const boxes = stableComputed(() => {
   return { ...common, tally, verdict, outage: view.service ? others : underB }
 })
 const middleY = computed(() => centreOf(layout.footer).y)
-const fates = stableComputed(() => {
-  if (layout.grouping !== 'workload' || !view.controlPlane.answers) return []
-  const isEvicted = (name: string) => view.pods.some(pod => pod.workload === name && pod.status === 'Terminating')
-  const hasSilentNode = view.nodes.some(node => !node.ready)
-  const others = view.workloads.filter(
-    each => each.name !== view.service?.workload && (traitOf(each) || (hasSilentNode && isEvicted(each.name))),
-  )
-  return grid(boxes.value.terminal, others.length, others.length, GAP).map((box, i) => ({
-    box,
-    lines: fateLinesOf(view, others[i]),
-  }))
-})
+/** The workloads' rows are then the subject, rather than an API that answers. */
+const comparesTraits = computed(
+  () => layout.grouping === 'workload' && view.controlPlane.answers && view.workloads.some(traitOf),
+)
 const effectLines = stableComputed(() =>
   isManifest.value ? spreadEffectLinesOf(view).map(line => ({ ...line, size: 32 })) : [],
 )
@@ -103,7 +95,7 @@ const statistics = stableComputed(() => (detail ? statisticsTextsOf(view, [timeO
   <template v-if="view.controlPlane.members > 0">
     <MapApiStatus v-if="!view.service" v-bind="{ view, layout }" :shows-tally="hasLargeTally" />
     <!-- The button has the same facts in its label. -->
-    <g v-if="detail || lines.length + fates.length === 0" class="control-plane-status" aria-hidden="true">
+    <g v-if="detail || (lines.length === 0 && !comparesTraits)" class="control-plane-status" aria-hidden="true">
       <KitTally
         v-if="tally && !hasLargeTally"
         v-bind="tally"
@@ -120,7 +112,6 @@ const statistics = stableComputed(() => (detail ? statisticsTextsOf(view, [timeO
         :lines="outageTexts.map(text => ({ text, size: hasLargeTally ? 36 : 28 }))"
       />
     </g>
-    <KitOutcome v-for="(fate, i) in lines.length === 0 ? fates : []" :key="i" v-bind="fate" />
     <KitOutcome v-if="isManifest" class="spread-effect" :box="boxes.effect" :lines="effectLines" />
     <KitButton
       class="kubectl"

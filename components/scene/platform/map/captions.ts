@@ -14,7 +14,7 @@ interface Caption extends Point {
   readonly tone?: Tone
 }
 
-export const MAX_CAPTIONS_IN_ROW = 3
+const MAX_CAPTIONS_IN_ROW = 3
 export const CAPTION_SIZE = 26
 /** From the centre of a voter or a pod, clear of its highlight. */
 const CAPTION_DISTANCE = 68
@@ -31,7 +31,7 @@ export function captionsOf(view: PlatformView, map: PlatformMap, site: string, s
   ].filter(({ text }) => text)
 }
 
-export const podsOf = (view: PlatformView, map: PlatformMap, site: string, workload: string) =>
+const podsOf = (view: PlatformView, map: PlatformMap, site: string, workload: string) =>
   view.pods.filter(pod => pod.workload === workload && siteLayoutOf(map, site).pods.some(p => p.name === pod.name))
 
 function votersTextOf(view: PlatformView, site: string, showsRole: boolean): Pick<Caption, 'text' | 'tone'> {
@@ -91,7 +91,7 @@ function workloadCaptionsOf(view: PlatformView, map: PlatformMap, site: string, 
 }
 
 /** As near to a point as the room allows. */
-export function within({ x: left, width }: Box, text: string, { x, y }: Point): Caption {
+function within({ x: left, width }: Box, text: string, { x, y }: Point): Caption {
   const half = Math.min(width, measureText(text, CAPTION_SIZE)) / 2
   return { text, width, y, x: Math.max(left + half, Math.min(left + width - half, x)) }
 }

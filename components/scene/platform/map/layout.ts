@@ -10,16 +10,17 @@ import {
   soleSpreadConstraintOf,
   type SiteContents,
 } from '../contents.ts'
-import { emptySiteLayout, toNamedBoxes, type PlatformLayout, type SiteLayout } from '../layout.ts'
-import { lowerHeightOf, lowerWidthOf, placeLowerFloor, sliceOf, type Floor } from './lower-floor.ts'
+import { emptySiteLayout, sliceOf, toNamedBoxes, type PlatformLayout, type SiteLayout } from '../layout.ts'
+import { hasPodCount, hasRows, lowerHeightOf, lowerWidthOf, placeLowerFloor, type Floor } from './lower-floor.ts'
 
 export type PlatformMap = PlatformLayout & MapLayout
 
-const VOTER_PITCH = { min: 90, max: 150, alone: 116, besideCount: 78 }
+const VOTER_PITCH = { min: 90, max: 150, alone: 116, aboveCount: 78 }
 const OPERATOR_WIDTH = 116
-const POD_COUNT_WIDTH = 230
 /** Between a wall and the voters, so that a vote from the third site is seen to travel. */
 const VOTE_ROOM = 44
+/** Under the last workload's row, which is on the request lane. */
+const ROWS_MARGIN = 12
 const GAUGE_HEIGHT = 96
 /** A middle site has no lanes, but the captions of its pods need this room. */
 const MIDDLE_MARGIN = 48
@@ -50,6 +51,8 @@ export function platformMapOf(view: PlatformView, { detail }: { detail: boolean 
   const sites = { ...map.sites }
   if (!detail && hasOnlyVoters(view))
     for (const site of names.slice(0, 2)) sites[site] = { ...sites[site], height: map.lanes[site].below.y + 14 }
+  for (const site of names.filter((_, i) => hasRows(floors[i])))
+    sites[site] = { ...sites[site], height: sites[site].height + ROWS_MARGIN }
   return { ...map, sites, grouping, isStacked: false, siteLayouts }
 }
 
@@ -60,14 +63,13 @@ export const hasOnlyVoters = (view: PlatformView) =>
   !view.stretchedStorage &&
   view.vms.every(vm => vm.role === 'control-plane' && vm.copies.length === 0)
 
-const hasPodCount = ({ view, side }: Floor) => side !== 'middle' && soleSpreadConstraintOf(view) !== undefined
 const hasGauge = ({ view, contents, detail }: Floor) => contents.appVms.length > 0 && (detail || hasLoadGauge(view))
 const votersHeightOf = ({ controlPlanes }: SiteContents) => (controlPlanes.length > 0 ? MAP_ROOM.upperHeight : 0)
 const upperHeightOf = (floor: Floor) => votersHeightOf(floor.contents) + (hasGauge(floor) ? GAUGE_HEIGHT : 0)
 
 function upperWidthOf(floor: Floor): number {
   const { length } = floor.contents.controlPlanes
-  if (hasPodCount(floor)) return length * VOTER_PITCH.besideCount + POD_COUNT_WIDTH
+  if (hasPodCount(floor)) return length * VOTER_PITCH.aboveCount
   return length * VOTER_PITCH.min + (floor.view.operator && floor.side !== 'middle' ? OPERATOR_WIDTH : 0)
 }
 
@@ -102,8 +104,8 @@ function placeUpperFloor(siteLayout: SiteLayout, floor: Floor, row: Box): void {
   const operators = contents.pods.filter(pod => pod.workload === view.operator)
   let votersBox = boxAround(centreOf(row), Math.min(row.width, length * VOTER_PITCH.max), row.height)
   if (hasPodCount(floor)) {
-    siteLayout.note = between(0, row.width - length * VOTER_PITCH.besideCount)
-    votersBox = between(siteLayout.note.width, row.width)
+    // Small and in the outer corner, so that the count is not taken for theirs.
+    votersBox = between(row.width - length * VOTER_PITCH.aboveCount, row.width)
   } else if (grouping === 'site' && side !== 'middle' && operators.length > 0) {
     const [start, end] = [length === 1 ? VOTE_ROOM : 0, row.width - OPERATOR_WIDTH]
     votersBox = between(start, start + length * VOTER_PITCH.min)

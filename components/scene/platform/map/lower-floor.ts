@@ -3,15 +3,25 @@ import type { PlatformView, PodView } from '../../../../sim/ui/platform.ts'
 import { boxAround, centreOf, grid, inset, splitTop, type Box } from '../../kit/layout.ts'
 import { measureText } from '../../kit/text.ts'
 import { MAP_RADIUS, MAP_ROOM } from '../../map/layout.ts'
-import type { PodGrouping, SiteContents } from '../contents.ts'
-import { NODE_HEADING_HEIGHT, packCells, placeNodeCards, podsOn, toNamedBoxes, type SiteLayout } from '../layout.ts'
+import { soleSpreadConstraintOf, type PodGrouping, type SiteContents } from '../contents.ts'
+import {
+  NODE_HEADING_HEIGHT,
+  packCells,
+  placeNodeCards,
+  podsOn,
+  sliceOf,
+  toNamedBoxes,
+  type Side,
+  type SiteLayout,
+} from '../layout.ts'
+import { placeWorkloadRows } from './workload-rows.ts'
 
 export interface Floor {
   readonly view: PlatformView
   readonly contents: SiteContents
   readonly grouping: PodGrouping
   readonly detail: boolean
-  readonly side: 'left' | 'right' | 'middle'
+  readonly side: Side
 }
 
 interface Column {
@@ -32,13 +42,12 @@ const COMMAND_ROOM = 44
 const CAPTION_HEIGHT = 22
 const DETAILED_NODE = { podRowHeight: 52, gap: 10 }
 const ROW_HEIGHT = MAP_ROOM.lowerHeight
+const POD_COUNT_HEIGHT = 64
 
-/** @param start the distance from the wall that faces the middle column */
-export const sliceOf = (box: Box, side: Floor['side'], start: number, width: number): Box => ({
-  ...box,
-  x: side === 'left' ? box.x + box.width - start - width : box.x + start,
-  width,
-})
+export const hasPodCount = ({ view, contents, side }: Floor) =>
+  side !== 'middle' && contents.nodes.length > 0 && soleSpreadConstraintOf(view) !== undefined
+export const hasRows = ({ grouping, contents, side }: Floor) =>
+  grouping === 'workload' && side !== 'middle' && contents.nodes.length > 0
 
 /** It does not depend on where the pods run, so that the sites keep their size. */
 export function lowerWidthOf(floor: Floor): number {
@@ -48,6 +57,7 @@ export function lowerWidthOf(floor: Floor): number {
   if (grouping === 'node' && length > 0)
     return Math.max(MIN_SCALE * machinesWidth, detail ? WIDTHS.detailedNode : Math.min(2, length) * WIDTHS.node)
   if (length === 0) return (side === 'middle' ? 1 : MIN_SCALE) * machinesWidth
+  if (hasRows(floor)) return machinesWidth + MAP_ROOM.sideWidth
   const podsWidth = Math.min(MAX_POD_COLUMNS, view.workloads.length) * WIDTHS.pod
   return Math.max(MIN_WIDTH_WITH_PODS, MIN_SCALE * (machinesWidth + podsWidth))
 }
@@ -55,7 +65,9 @@ export function lowerWidthOf(floor: Floor): number {
 export function lowerHeightOf(floor: Floor): number {
   const { nodes, pods } = floor.contents
   if (floor.grouping !== 'node' || nodes.length === 0) return ROW_HEIGHT
-  const machinesHeight = Math.sign(machineColumnsOf(floor).length) * ROW_HEIGHT
+  // Without machines above the nodes, the count is on the message lane.
+  const countHeight = hasPodCount(floor) ? POD_COUNT_HEIGHT : 0
+  const machinesHeight = Math.sign(machineColumnsOf(floor).length) * (ROW_HEIGHT + countHeight)
   if (!floor.detail) return machinesHeight + Math.ceil(nodes.length / 2) * ROW_HEIGHT
   return nodes.reduce((sum, { name }) => sum + detailedHeightOf(podsOn(pods, name)), machinesHeight)
 }
@@ -63,10 +75,11 @@ export function lowerHeightOf(floor: Floor): number {
 export function placeLowerFloor(siteLayout: SiteLayout, floor: Floor, area: Box): void {
   const { view, contents, grouping, detail, side } = floor
   const columns = [...machineColumnsOf(floor), ...(grouping === 'node' ? [] : podColumnsOf(siteLayout, floor))]
-  const [row, nodesArea] = splitTop(area, grouping === 'node' ? Math.sign(columns.length) * ROW_HEIGHT : area.height)
+  const [row, rest] = splitTop(area, grouping === 'node' ? Math.sign(columns.length) * ROW_HEIGHT : area.height)
+  const nodesArea = splitTop(rest, hasPodCount(floor) && columns.length > 0 ? POD_COUNT_HEIGHT : 0)[1]
   const isCentred = side === 'middle' || view.workloads.length === 0
   const hasCommand = view.clients.some(({ requests }) => requests.length > 0 || columns.length === 1)
-  const room = row.width - (!isCentred && hasCommand ? COMMAND_ROOM : 0)
+  const room = row.width - (!isCentred && hasCommand && !hasRows(floor) ? COMMAND_ROOM : 0)
   const scale = Math.min(1, room / widthOf(columns))
   const spare = room - scale * widthOf(columns)
   const padding = Math.min(MAX_COLUMN_PADDING, spare / columns.length)
@@ -80,6 +93,9 @@ export function placeLowerFloor(siteLayout: SiteLayout, floor: Floor, area: Box)
   if (grouping !== 'node') return
   if (detail) placeDetailedNodes(siteLayout, contents, nodesArea)
   else placeNodeCards(siteLayout, contents, inset(nodesArea, 3, -2), 8)
+  if (!hasPodCount(floor)) return
+  const top = siteLayout.nodes[0].box.y
+  siteLayout.podCount = { ...nodesArea, y: top - POD_COUNT_HEIGHT, height: POD_COUNT_HEIGHT }
 }
 
 const widthOf = (columns: readonly Column[]) => columns.reduce((sum, { width }) => sum + width, 0)
@@ -92,23 +108,23 @@ const machineColumnsOf = ({ contents: { hasLoadBalancer, storage, appVms } }: Fl
 ]
 
 /** The customers' workload comes first and the database last, so that no request passes under the database. */
-function podColumnsOf({ hasOperatorOnTop }: SiteLayout, { view, contents, grouping }: Floor): Column[] {
+function podColumnsOf({ hasOperatorOnTop }: SiteLayout, floor: Floor): Column[] {
+  const { view, contents } = floor
+  if (hasRows(floor)) return [column(MAP_ROOM.sideWidth, (site, box) => placeWorkloadRows(site, floor, box))]
   const rankOf = (name: string) => Number(name === view.database) - Number(name === view.service?.workload)
   const pods = contents.pods.filter(pod => !hasOperatorOnTop || pod.workload !== view.operator)
   const groups = view.workloads
     .map(workload => ({ ...workload, own: pods.filter(pod => pod.workload === workload.name) }))
-    // Where workloads are compared, each keeps its column, even an empty one.
-    .filter(({ own }) => own.length > 0 || (grouping === 'workload' && contents.nodes.length > 0))
+    .filter(({ own }) => own.length > 0)
     .sort((a, b) => rankOf(a.name) - rankOf(b.name))
   if (groups.length > MAX_POD_COLUMNS)
     return [column(pods.length * WIDTHS.pod, (site, box) => placePods(site, pods, box))]
-  return groups.map(({ name, own, replicas }) => {
-    const podsWidth = WIDTHS.pod * (grouping === 'workload' ? Math.sqrt(replicas) : own.length)
-    return column(Math.max(podsWidth, measureText(name, 26)), (site, box) => {
+  return groups.map(({ name, own }) =>
+    column(Math.max(WIDTHS.pod * own.length, measureText(name, 26)), (site, box) => {
       site.columns.push({ name, box })
       placePods(site, own, box)
-    })
-  })
+    }),
+  )
 }
 
 function placePods(siteLayout: SiteLayout, pods: readonly PodView[], box: Box): void {

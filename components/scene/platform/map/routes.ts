@@ -62,9 +62,15 @@ export function customerRouteOnMap(map: PlatformMap, { entry, name = '', site, i
   const { loadBalancer } = siteLayoutOf(map, entry)
   const entranceX = loadBalancer && loadBalancerIconOf(loadBalancer, inwardsOf(map, entry)).x
   const box = podBox(map, name) ?? vmBox(map, name, site)
-  const x = box ? centreOf(box).x : (entranceX ?? passageXOf(map, site) - CUSTOMER_CLEARANCE * inwardsOf(map, site))
+  // A workload's row is on the lane, so its requests stop before its first pod.
+  const rowStart = box && map.grouping === 'workload' && inwardsOf(map, site) ? rowStartOf(map, site, box) : undefined
+  const x = box
+    ? (rowStart ?? centreOf(box).x)
+    : (entranceX ?? passageXOf(map, site) - CUSTOMER_CLEARANCE * inwardsOf(map, site))
   const link = linkBetween(map, entry, site)
-  const footY = map.lanes[site].below.y + map.lanes[site].below.height - (map.grouping === 'node' ? 2 : 8)
+  const footY = rowStart
+    ? requests
+    : map.lanes[site].below.y + map.lanes[site].below.height - (map.grouping === 'node' ? 2 : 8)
   const toLane = customerRoute(map, {
     x: (map.grouping !== 'node' && entranceX) || passageXOf(map, entry),
     y: messages,
@@ -79,6 +85,12 @@ export function customerRouteOnMap(map: PlatformMap, { entry, name = '', site, i
   if (!loadBalancer || link?.middle.y !== messages) return customerRoute(map, { x, y: footY })
   const descent = [messages, requests].map(y => ({ x: passageXOf(map, site), y }))
   return [...toLane, ...descent, { x, y: requests }, { x, y: footY }]
+}
+
+function rowStartOf(map: PlatformMap, site: string, pod: Box): number {
+  const inwards = inwardsOf(map, site)
+  const row = siteLayoutOf(map, site).pods.filter(({ box }) => box.y === pod.y)
+  return centreOf(row[0].box).x + inwards * 0.4 * pod.width
 }
 
 /** Between the result and the nearer wall, so as to pass neither through a site nor over the cross of a cut link. */

@@ -1,0 +1,77 @@
+/** On the map, a label is nearer to its subject than to anything else, and a line joins what it is about. */
+import { describe, expect, it } from 'vitest'
+import { filmAfter } from '../../../tests/support/motion/messages.ts'
+import {
+  boundsOf,
+  byClass,
+  distanceTo,
+  findAll,
+  overlapOf,
+  parseShapes,
+  textsIn,
+  type Shape,
+} from '../../../tests/support/motion/shapes.ts'
+import { frozenScenario } from '../../../tests/support/scenarios.ts'
+
+async function pictureAt(id: string, cue: number) {
+  const [{ markup }] = await filmAfter(frozenScenario(id), { cue, actions: [], seconds: 0 })
+  return parseShapes(markup)
+}
+
+const gapBetween = (a: Shape, b: Shape) => -overlapOf(boundsOf(a), boundsOf(b))
+const gapToNearest = (label: Shape, shapes: Shape[]) => Math.min(...shapes.map(shape => gapBetween(label, shape)))
+const textLike = (root: Shape, pattern: RegExp) => textsIn(root).find(({ text }) => pattern.test(text))!
+const withAttribute = (root: Shape, name: string, value: string) =>
+  findAll(root, ({ attributes }) => attributes[name] === value)
+
+function middleYOf(shape: Shape): number {
+  const { top, bottom } = boundsOf(shape)
+  return (top + bottom) / 2
+}
+
+it.each([0, 2, 3])('counts a zone’s pods nearer to its nodes than to its control planes, at cue %i', async cue => {
+  const root = await pictureAt('topology-trap', cue)
+  const counts = byClass(root, 'pod-count')
+  expect(counts).toHaveLength(2)
+  for (const count of counts)
+    expect(gapToNearest(count, withAttribute(root, 'data-group', 'nodes'))).toBeLessThan(
+      gapToNearest(count, byClass(root, 'voter')),
+    )
+})
+
+describe('compared workloads', () => {
+  it.each([0, 1, 2, 3])('each have their pods level with their name, at cue %i', async cue => {
+    const root = await pictureAt('site-loss-raft', cue)
+    for (const name of ['vitrine', 'photos', 'commandes']) {
+      const labels = textsIn(root).filter(({ text }) => text === name)
+      const pods = withAttribute(root, 'data-group', name)
+      expect([labels.length, pods.length > 0]).toEqual([1, true])
+      for (const pod of pods) expect(Math.abs(middleYOf(pod) - middleYOf(labels[0]))).toBeLessThan(5)
+    }
+  })
+
+  it('draw the node of a StatefulSet around its pod, before a command names it', async () => {
+    const root = await pictureAt('site-loss-raft', 0)
+    const [pod] = withAttribute(root, 'data-group', 'commandes').map(boundsOf)
+    const card = boundsOf(textLike(root, /^n\d$/).parent!)
+    for (const x of [pod.left, pod.right]) expect(distanceTo(card, { x, y: (pod.top + pod.bottom) / 2 })).toBe(0)
+  })
+})
+
+describe('VMs that restart on the other site', () => {
+  it('are nearer to the label of their restart than the disks are', async () => {
+    const root = await pictureAt('two-one-failover', 2)
+    const label = textLike(root, /vSphere/)
+    expect(gapToNearest(label, byClass(root, 'booting'))).toBeLessThan(gapToNearest(label, byClass(root, 'storage')))
+  })
+
+  it('get their heartbeats on lines that start at the leader', async () => {
+    const root = await pictureAt('two-one-failover', 3)
+    const leader = byClass(byClass(root, 'leader')[0], 'voter')[0]
+    const starts = withAttribute(root, 'stroke-dasharray', '1 9')[0].children.map(({ attributes }) => {
+      const [x, y] = attributes.d.match(/[\d.]+/g)!.map(Number)
+      return { x, y }
+    })
+    expect(starts.map(start => distanceTo(boundsOf(leader), start) < 10)).toEqual([true, true])
+  })
+})
