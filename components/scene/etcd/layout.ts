@@ -28,7 +28,7 @@ export interface Placement {
   readonly sites: readonly string[]
   readonly members: readonly SiteOccupant[]
   readonly clients: readonly SiteOccupant[]
-  readonly backup?: Pick<SiteOccupant, 'site'>
+  readonly backup?: Pick<SiteOccupant, 'site'> & { readonly isFromSurvivor?: boolean }
   readonly drawLogs?: boolean
 }
 
@@ -99,7 +99,8 @@ export function placementOf({ sites, members, clients, backup, drawLogs }: Place
     sites,
     members: members.map(nameAndSite),
     clients: clients.map(nameAndSite),
-    backup: backup && { site: backup.site },
+    // A survivor is saved only to be restored at once. Its snapshot would be taken for an old backup.
+    backup: backup && !backup.isFromSurvivor ? { site: backup.site } : undefined,
     drawLogs,
   }
 }

@@ -153,8 +153,11 @@ export interface EtcdView {
   readonly served: { readonly can: boolean; readonly since: Micros; readonly could: Micros; readonly of: Micros }
   /** Acknowledged writes that the serving cluster lacks, after a restore; omitted if there is none. */
   readonly missingWrites?: number
-  /** The latest one, on the site of the client that saved it; omitted if there is none, or it is a survivor's. */
-  readonly backup?: Pick<MemberView, 'site' | 'store'>
+  /** The latest one, on the site of the client that saved it; omitted if there is none. */
+  readonly backup?: Pick<MemberView, 'site' | 'store'> & {
+    /** Taken from a member that had dropped all the others. */
+    readonly isFromSurvivor?: true
+  }
   readonly drawLogs?: true
 }
 
@@ -204,11 +207,11 @@ function latestBackup({ backups, requests, clients, network }: EtcdState): EtcdV
   const saved = requests.findLast(({ reply }) => reply?.kind === 'snapshot-save')
   if (saved?.reply?.kind !== 'snapshot-save') return undefined
   const { store, membership } = backups[saved.reply.backup].data
-  // A survivor that has dropped the others is saved only to be restored at once. It would be taken for an old backup.
-  if (membership.members.length === 1 && membership.removed.length > 0) return undefined
+  const isFromSurvivor = membership.members.length === 1 && membership.removed.length > 0
   return {
     site: siteNameOf(network, clients[saved.client].endpoint),
     store: store.newest.filter(r => !r.deleted).map(r => [r.key, r.value] as const),
+    ...(isFromSurvivor && { isFromSurvivor }),
   }
 }
 
