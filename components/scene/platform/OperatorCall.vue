@@ -30,11 +30,16 @@ const {
 }>()
 
 const CLEARANCE = { tail: 26, head: 54 }
+/** In a narrower box, the question would be wedged between the operator and the control plane. */
+const MIN_QUESTION_WIDTH = 200
+/** From the middle of its tail's tip. It clears both of them, and the pods' captions. */
+const BUBBLE = 'M0 0l14 16h76q10 0 10 10v26q0 10-10 10h-180q-10 0-10-10v-26q0-10 10-10h76z'
 
 const centre = computed(() => centreOf(box))
 const label = computed(() => ({ x: centre.value.x, width: box.width + (serverFoot ? -24 : 12) }))
 const isAnswered = computed(() => view.controlPlane.answers && !view.operatorBlocked)
 const tone = computed(() => (view.operatorBlocked ? 'bad' : isAnswered.value ? 'good' : 'ink'))
+const hasBubble = computed(() => tone.value === 'ink' && !serverFoot && box.width < MIN_QUESTION_WIDTH)
 const server = computed(() => {
   const reached = reachableVoters(view, site)
   return (reached.find(vm => vm.site === site) ?? reached.at(0) ?? view.vms.find(vm => vm.role === 'control-plane'))
@@ -57,7 +62,12 @@ const flow = computed(() => ({
 
 <template>
   <g class="operator-call">
+    <g v-if="hasBubble" :transform="`translate(${centre.x} ${centre.y + 34})`">
+      <path :d="BUBBLE" fill="var(--surface)" stroke="var(--ink)" stroke-width="3" stroke-linejoin="round" />
+      <KitText text="Allô, l’API ?" :y="39" :size="30" :width="184" />
+    </g>
     <KitText
+      v-else
       :text="isAnswered ? 'réponse' : 'Allô, l’API ?'"
       v-bind="label"
       :y="centre.y - 34"

@@ -8,7 +8,7 @@ import { isMap } from '../map/layout.ts'
 import { areLinked, isSiteLost, soleSpreadConstraintOf } from './contents.ts'
 import { siteLayoutOf, type PlatformLayout } from './layout.ts'
 import { linkBetween } from './links.ts'
-import { customerRouteOnMap, type CustomerTrip } from './map/routes.ts'
+import { customerRouteOnMap, joinedToFaces, type CustomerTrip } from './map/routes.ts'
 import { lastFaceOf } from './result-boxes.ts'
 import { podShapeOf } from './shapes.ts'
 
@@ -19,6 +19,10 @@ export interface CustomerFlow extends MessageEnds {
   /** The drawn line, which may go on from where the requests stop to their pod. */
   readonly track: readonly Point[]
   readonly outcome: ServiceRouteView['outcome']
+  /** On the map, it goes up to the message lane, where its direction is no longer obvious. */
+  readonly isForwarded: boolean
+  /** Says where requests that end at a cut were going. */
+  readonly label?: Point & { readonly text: string; readonly anchor: 'start' | 'end' }
 }
 
 /** One drawn customer stands for this many requests, within the limits of what one can follow. */
@@ -28,10 +32,12 @@ const INTERVAL_MS = { min: 220, max: 1_100 }
 const MIN_DISTANCE_TO_POD = 38
 /** On the map, a request stops this far from its pod's foot, so that it stays in its lane. */
 const FACE_CLEARANCE = 32
-/** Canvas units per second. */
-const MAX_SPEED = 240
+/** Canvas units per second. The way through a load balancer is longer. */
+const MAX_SPEED = { direct: 240, balanced: 320 }
 const MIN_TRIP_SECONDS = 0.7
 const MAX_LINGER_MS = 1_100
+/** From the message lane, clear of what travels on it. */
+const LABEL_RISE = 36
 
 /** Between the sites and the footer. */
 const laneYOf = ({ footer }: PlatformLayout) => footer.y - 10
@@ -53,11 +59,14 @@ export function customerFlowsOf(view: PlatformView, layout: PlatformLayout): Cus
   const sites = [...merged.values()].map(route => (view.entryPoint ? route.entry : tripOf(view, route).site))
   return [...merged.values()].map((route, i) => {
     const { points, rate, outcome } = route
-    const { entry, name, isCut } = tripOf(view, route)
+    const { entry, name, site, isCut } = tripOf(view, route)
     const key = `${sites[i]} ${sites.slice(0, i).filter(site => site === sites[i]).length}`
     const periodMs = Math.round((intervalMs * totalRate) / rate)
     // A short route would be crossed between two glances.
-    const speed = Math.min(MAX_SPEED, Math.max(1, lengthOf(points)) / MIN_TRIP_SECONDS)
+    const speed = Math.min(
+      MAX_SPEED[view.entryPoint ? 'balanced' : 'direct'],
+      Math.max(1, lengthOf(points)) / MIN_TRIP_SECONDS,
+    )
     const flow = {
       speed,
       route: isMap(layout) ? shorten(points, FACE_CLEARANCE) : points,
@@ -65,9 +74,17 @@ export function customerFlowsOf(view: PlatformView, layout: PlatformLayout): Cus
       offsetMs: i * intervalMs,
       lingerMs: Math.min(MAX_LINGER_MS, periodMs),
     }
-    return { key, flow, track: points, outcome, from: isCut ? entry : CUSTOMERS, to: name || entry }
+    const ends = { from: isCut ? entry : CUSTOMERS, to: name || entry }
+    const turn = isMap(layout) ? points.find(({ y }) => y === layout.rows.messages) : undefined
+    const isNamed = turn && isCut && !view.entryPoint && points.at(-1)!.y === turn.y
+    const label = isNamed ? labelAbove(turn, `vers ${site}`, layout) : undefined
+    const track = isMap(layout) && layout.grouping === 'site' ? joinedToFaces(layout, points) : points
+    return { key, flow, track, outcome, isForwarded: turn !== undefined, label, ...ends }
   })
 }
+
+const labelAbove = ({ x, y }: Point, text: string, { width }: PlatformLayout) =>
+  ({ text, x, y: y - LABEL_RISE, anchor: x < width / 2 ? 'end' : 'start' }) as const
 
 function tripOf(view: PlatformView, { entry, target }: ServiceRouteView): CustomerTrip {
   // With no VM left to serve them, customers still ask for the first.

@@ -5,6 +5,7 @@ import KitArrow from '../../kit/KitArrow.vue'
 import KitChip from '../../kit/KitChip.vue'
 import KitFlow from '../../kit/KitFlow.vue'
 import KitMessage from '../../kit/KitMessage.vue'
+import KitText from '../../kit/KitText.vue'
 import { LANE_HEIGHT } from '../../lanes/layout.ts'
 import { stableItems } from '../../stable.ts'
 import { arrowsOf } from './arrows.ts'
@@ -24,14 +25,15 @@ const groups = stableItems(() => arrowsOf(view, layout, focus))
 
 <template>
   <g
-    v-for="{ label, tone, arrows, attributes, writes } in groups"
+    v-for="{ label, isShort, tone, arrows, attributes, writes } in groups"
     :key="label?.text"
     v-bind="attributes"
     pointer-events="none"
   >
-    <KitArrow v-for="(points, i) in arrows" :key="i" v-bind="{ points, tone }" :dashed="tone === 'bad'" />
+    <KitArrow v-for="(points, i) in arrows" :key="i" v-bind="{ points, tone }" />
+    <KitText v-if="label && isShort" v-bind="label" :size="24" :tone="tone" />
     <KitChip
-      v-if="label && (!isLaneBusy || Math.abs(label.y - layout.rows.messages) > LANE_HEIGHT)"
+      v-else-if="label && (!isLaneBusy || Math.abs(label.y - layout.rows.messages) > LANE_HEIGHT)"
       v-bind="label"
       :size="24"
       :tone="tone"

@@ -3,6 +3,7 @@ import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import type { Tone } from '../../../../core/drawing/tones.ts'
 import { centreOf, type Box, type Point } from '../../kit/layout.ts'
 import type { MessageEnds } from '../../kit/message-ends.ts'
+import { stopAtObstacle } from '../../lanes/routes.ts'
 import { isBlocked } from '../../topology/labels.ts'
 import { areLinked, drawnPrimaryOf, isRestartingVms, isSiteLost } from '../contents.ts'
 import { podBox, siteLayoutOf } from '../layout.ts'
@@ -10,10 +11,12 @@ import { linkBetween } from '../links.ts'
 import { serviceCallOf } from '../service-call.ts'
 import { isStorageLinkInFocus } from '../storage-sides.ts'
 import type { PlatformMap } from './layout.ts'
-import { inwardsOf, loadBalancerIconOf } from './routes.ts'
+import { inwardsOf, passageThroughLoadBalancer } from './routes.ts'
 
 interface NamedArrows {
   readonly label?: Point & { readonly text: string }
+  /** The arrow is too short for a badge, so its label is plain text above it. */
+  readonly isShort?: boolean
   readonly tone: Tone
   readonly arrows: readonly (readonly Point[])[]
   readonly attributes?: object
@@ -24,6 +27,8 @@ type Source = (view: PlatformView, map: PlatformMap, focus: readonly string[]) =
 
 /** From a pod's centre to the end of an arrow. */
 const POD_CLEARANCE = 50
+/** The least length of an arrow that can carry the Service's badge. */
+const MIN_BADGE_ROOM = 160
 /** From the middle of the A–B link to a message that clears the link's label. */
 const LABEL_CLEARANCE = 150
 
@@ -35,14 +40,13 @@ function alongLane(map: PlatformMap, text: string, x: number, to: Point, y = yOf
   return { label: { text, x, y }, arrows: [[{ x, y }, bend, to]] }
 }
 
-/** Between A and B, it is drawn up to the link and on from it, since a red line on a link means a cut. */
-function throughLink(view: PlatformView, map: PlatformMap, text: string, x: number, to: Point) {
-  const { label, arrows } = alongLane(map, text, x, to)
-  const [from, far] = (x < to.x ? [0, 1] : [1, 0]).map(i => view.sites.at(i)?.name ?? '')
-  const [entry, exit] = linkBetween(map, from, far)?.points ?? []
-  if (!entry || [entry, exit].some(end => (x - end.x) * (to.x - end.x) > 0)) return { label, arrows }
-  const onward = isBlocked(view.links, from, far) ? [] : alongLane(map, text, exit.x, to, exit.y).arrows
-  return { label: { ...label, y: entry.y - 6 }, arrows: [[{ x, y: entry.y }, entry], ...onward] }
+/** One line from `start` to `end`, over the link between A and B if they are on either side of it, or to its cut. */
+function overLink(view: PlatformView, map: PlatformMap, start: Point[], end: Point[]): Point[] {
+  const [x, farX] = [start[0].x, end.at(-1)!.x]
+  const [from, far] = (x < farX ? [0, 1] : [1, 0]).map(i => view.sites.at(i)?.name ?? '')
+  const link = linkBetween(map, from, far)
+  if (!link || link.points.some(point => (x - point.x) * (farX - point.x) > 0)) return [...start, ...end]
+  return isBlocked(view.links, from, far) ? stopAtObstacle(start, link) : [...start, ...link.points, ...end]
 }
 
 const topOf = (box: Box, clearance = 0): Point => ({ x: centreOf(box).x, y: box.y - clearance })
@@ -58,16 +62,30 @@ const databaseCall: Source = (view, map) => {
   const look = { tone: isBroken ? 'bad' : 'ink', attributes } as const
   const step = POD_CLEARANCE * Math.sign(to.x - caller.x)
   const [start, end] = [caller.x + 0.8 * step, to.x - step]
-  const corner = { x: end, y: to.y - 30 }
-  if (!isFloorClear(map, start, end) || isBlocked(view.links, caller.site, to.site))
-    return { ...throughLink(view, map, 'Service', caller.x, corner), ...look }
-  const y = map.rows.messages + 34
+  const { messages } = map.rows
+  if (!isFloorClear(map, start, end) || isBlocked(view.links, caller.site, to.site)) {
+    const label = { text: 'Service', x: caller.x, y: messages - 6 }
+    const descent = [
+      { x: end - 1.3 * step, y: messages },
+      { x: end, y: to.y - 30 },
+    ]
+    return { label, arrows: [overLink(view, map, [{ x: caller.x, y: messages }], descent)], ...look }
+  }
   if (caller.site === to.site) {
     const arrow = [start, end].map(x => ({ x, y: to.y }))
-    return { label: { text: 'Service', x: (start + end) / 2, y: y - 4 }, arrows: [arrow], ...look }
+    return { label: { text: 'Service', x: (start + end) / 2, y: to.y - 28 }, isShort: true, arrows: [arrow], ...look }
   }
-  const { label, arrows } = alongLane(map, 'Service', end - 2.5 * step, corner, y)
-  return { label, arrows: [[{ x: start, y: to.y - 22 }, { x: start + step, y }, ...arrows[0]]], ...look }
+  const { entryX } = map.lanes[to.site]
+  const landing = [entryX + Math.sign(step) * Math.min(POD_CLEARANCE, Math.abs(end - entryX) / 2), end]
+  const arrow = overLink(
+    view,
+    map,
+    [{ x: caller.x + step / 2, y: to.y - 34 }],
+    landing.map(x => ({ x, y: to.y })),
+  )
+  const hasRoom = Math.abs(end - landing[0]) > MIN_BADGE_ROOM
+  const place = hasRoom ? { x: (landing[0] + end - step / 4) / 2, y: to.y } : { x: map.width / 2, y: messages }
+  return { label: { text: 'Service', ...place }, arrows: [arrow], ...look }
 }
 
 /** Whether an arrow has room downstairs between two values of x. */
@@ -93,10 +111,12 @@ const promotion: Source = (view, map) => {
 const lostEntryPoint: Source = (view, map) => {
   const lost = map.siteLayouts.find(({ site }) => view.entryPoint?.isDown && view.entryPoint.api.sites.includes(site))
   const caller = runningSidesOf(view, map).find(each => each !== lost)
-  if (!lost?.loadBalancer || !caller) return undefined
-  const { x, y } = loadBalancerIconOf(lost.loadBalancer, inwardsOf(map, lost.site))
-  const callerX = centreOf(map.sites[caller.site]).x
-  return { ...throughLink(view, map, 'kubectl et kubelets', callerX, { x, y: y - 56 }), tone: 'bad' }
+  const passage = lost && passageThroughLoadBalancer(map, lost.site)
+  if (!passage || !caller) return undefined
+  const label = { text: 'kubectl et kubelets', x: centreOf(map.sites[caller.site]).x, y: map.rows.messages }
+  const isBelowLane = passage.top > label.y
+  const end = [label.y, isBelowLane ? passage.top - 14 : passage.foot + 14].map(y => ({ x: passage.x, y }))
+  return { label, arrows: [overLink(view, map, [{ x: label.x, y: label.y }], end)], tone: 'bad' }
 }
 
 const mirroring: Source = (view, map) => {

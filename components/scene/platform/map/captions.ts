@@ -7,6 +7,7 @@ import { drawnPrimaryOf, hasSpreadControlPlanes, isSiteLost, reachableVoters } f
 import { podBox, siteLayoutOf } from '../layout.ts'
 import { podAppearanceOf } from '../pod-appearance.ts'
 import type { PlatformMap } from './layout.ts'
+import { areRequestsFromAbove } from './routes.ts'
 
 interface Caption extends Point {
   readonly text: string
@@ -86,7 +87,10 @@ function workloadCaptionsOf(view: PlatformView, map: PlatformMap, site: string, 
   const index = columns.findIndex(column => column.name === name)
   // Past the second column of a crowded row, captions alternate below and above, which leaves each more room.
   const isAlternating = columns.length > MAX_CAPTIONS_IN_ROW && index > 1 && view.database === ''
-  const point = { x: centreOf(box).x, y: isAlternating && index % 2 === 0 ? box.y + box.height + 18 : box.y + 7 }
+  const isBelow = isAlternating
+    ? index % 2 === 0
+    : name === view.service?.workload && areRequestsFromAbove(map) && map.lanes[site].below.height > 0
+  const point = { x: centreOf(box).x, y: isBelow ? box.y + box.height + 18 : box.y + 7 }
   return [within(isAlternating ? inset(box, -14) : room, text, point)]
 }
 

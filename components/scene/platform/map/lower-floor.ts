@@ -35,6 +35,8 @@ const MIN_POD_WIDTH = 44
 /** A crowded row shrinks to this share of its width before the map grows. */
 const MIN_SCALE = 0.7
 const MAX_COLUMN_PADDING = 80
+/** Beside other columns, just enough for the database's pod to have its full size. */
+const DATABASE_PADDING = 16
 /** Beyond this, the pods of all the workloads share one column. */
 const MAX_POD_COLUMNS = 6
 /** Along the outer wall, for a command on its way up from the terminal. */
@@ -82,11 +84,16 @@ export function placeLowerFloor(siteLayout: SiteLayout, floor: Floor, area: Box)
   const room = row.width - (!isCentred && hasCommand && !hasRows(floor) ? COMMAND_ROOM : 0)
   const scale = Math.min(1, room / widthOf(columns))
   const spare = room - scale * widthOf(columns)
-  const padding = Math.min(MAX_COLUMN_PADDING, spare / columns.length)
-  // A database on its own leaves room for the Service's arrow.
-  const isDatabaseAlone = columns.length === 1 && contents.pods.some(pod => pod.workload === view.database)
-  let start = (spare - padding * columns.length) / (isCentred ? 2 : isDatabaseAlone ? 1 : 6)
-  for (const { width, place } of columns) {
+  // The database goes to the far end, which leaves room for the Service's arrow.
+  const hasDatabase = !isCentred && grouping === 'site' && contents.pods.some(pod => pod.workload === view.database)
+  const padding = Math.min(
+    hasDatabase && columns.length > 1 ? DATABASE_PADDING : MAX_COLUMN_PADDING,
+    spare / columns.length,
+  )
+  const unused = spare - padding * columns.length
+  let start = hasDatabase ? (-padding / 2) * Math.sign(columns.length - 1) : unused / (isCentred ? 2 : 6)
+  for (const [i, { width, place }] of columns.entries()) {
+    if (hasDatabase && i === columns.length - 1) start = room - scale * width - padding
     place(siteLayout, sliceOf(row, side, start, scale * width + padding))
     start += scale * width + padding
   }

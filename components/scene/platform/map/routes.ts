@@ -1,17 +1,20 @@
 /** The ways of votes and of customers on the map. */
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
-import { centreOf, type Box, type Point } from '../../kit/layout.ts'
+import { boxAround, centreOf, type Box, type Point } from '../../kit/layout.ts'
 import { stopAtObstacle } from '../../lanes/routes.ts'
-import { customerRoute, MAP_RADIUS } from '../../map/layout.ts'
+import { customerRoute, MAP_RADIUS, type MapLayout } from '../../map/layout.ts'
 import { podBox, siteLayoutOf, vmBox } from '../layout.ts'
 import { linkBetween } from '../links.ts'
 import type { PlatformMap } from './layout.ts'
 
 /** From the centre of a voter to that of a message beside it. */
 const BESIDE_VOTER = { wide: MAP_RADIUS + 58, small: MAP_RADIUS + 36 }
-/** From the inner edge of a load balancer's box to the centre of its icon. */
-const LOAD_BALANCER_INSET = 44
+const LOAD_BALANCER = { width: 192, height: 76 }
 const CUSTOMER_CLEARANCE = 20
+/** From the edge of the result to that of its first face. */
+const FACE_INSET = 10
+/** Requests that a site sends on have a line of their own, which leaves the faces upwards. */
+const FORWARDED_RISE = 48
 /** From the middle site's floor to the foot of its pods. */
 const MIDDLE_FOOT_HEIGHT = 44
 
@@ -19,10 +22,31 @@ const MIDDLE_FOOT_HEIGHT = 44
 export const inwardsOf = ({ sites, width }: PlatformMap, site: string) =>
   Math.sign(Math.round(width / 2 - centreOf(sites[site]).x))
 
-export const loadBalancerIconOf = (box: Box, inwards: number): Point => ({
-  x: centreOf(box).x + (inwards || 1) * (box.width / 2 - LOAD_BALANCER_INSET),
-  y: centreOf(box).y + 11,
-})
+/** Level with the pods. `box` is the load balancer's room in the layout. */
+export const loadBalancerPlateOf = (box: Box): Box =>
+  boxAround(
+    { ...centreOf(box), y: centreOf(box).y + 11 },
+    Math.min(LOAD_BALANCER.width, box.width),
+    LOAD_BALANCER.height,
+  )
+
+/** At the plate's outer end, which leaves the customers' line room to show its direction. */
+export function loadBalancerIconOf(plate: Box, inwards: number): Point {
+  const { x, y } = centreOf(plate)
+  return { x: x - ((inwards || 1) * (plate.width - Math.min(plate.height, 0.33 * plate.width))) / 2, y }
+}
+
+/** Where requests cross the site's load balancer, and stop if it is off. Undefined if it has none. */
+export function passageThroughLoadBalancer(map: PlatformMap, site: string) {
+  const box = siteLayoutOf(map, site).loadBalancer
+  if (!box) return undefined
+  const plate = loadBalancerPlateOf(box)
+  return { x: loadBalancerIconOf(plate, inwardsOf(map, site)).x, top: plate.y, foot: plate.y + plate.height }
+}
+
+/** Behind a load balancer, requests come down from the message lane, so none can seem to go round it. */
+export const areRequestsFromAbove = ({ siteLayouts, grouping }: PlatformMap) =>
+  grouping === 'site' && siteLayouts.slice(0, 2).some(({ loadBalancer }) => loadBalancer)
 
 /** Straight along the third site's link if no other voter is in the way, and otherwise by the message lane. */
 export function memberRouteOnMap(
@@ -56,33 +80,38 @@ export interface CustomerTrip {
   readonly isCut: boolean
 }
 
-/** It ends at the foot of what is asked for, or at the cut. */
+/** It ends on what is asked for, or at the cut. */
 export function customerRouteOnMap(map: PlatformMap, { entry, name = '', site, isCut }: CustomerTrip): Point[] {
   const { requests, messages } = map.rows
-  const { loadBalancer } = siteLayoutOf(map, entry)
-  const entranceX = loadBalancer && loadBalancerIconOf(loadBalancer, inwardsOf(map, entry)).x
+  const entrance = passageThroughLoadBalancer(map, entry)
   const box = podBox(map, name) ?? vmBox(map, name, site)
   // A workload's row is on the lane, so its requests stop before its first pod.
   const rowStart = box && map.grouping === 'workload' && inwardsOf(map, site) ? rowStartOf(map, site, box) : undefined
   const x = box
     ? (rowStart ?? centreOf(box).x)
-    : (entranceX ?? passageXOf(map, site) - CUSTOMER_CLEARANCE * inwardsOf(map, site))
+    : (entrance?.x ?? passageXOf(map, site) - CUSTOMER_CLEARANCE * inwardsOf(map, site))
   const link = linkBetween(map, entry, site)
   const footY = rowStart
     ? requests
     : map.lanes[site].below.y + map.lanes[site].below.height - (map.grouping === 'node' ? 2 : 8)
-  const toLane = customerRoute(map, {
-    x: (map.grouping !== 'node' && entranceX) || passageXOf(map, entry),
-    y: messages,
-  })
+  const isFromAbove = entrance && areRequestsFromAbove(map) && inwardsOf(map, entry) !== 0
+  const toLane =
+    entrance && map.grouping !== 'node'
+      ? customerRoute(map, { x: entrance.x, y: messages })
+      : [requests - FORWARDED_RISE, messages].map(y => ({ x: passageXOf(map, entry), y }))
   if (link && isCut) {
     if (link.middle.y === messages) return stopAtObstacle(toLane, link)
     return inwardsOf(map, entry) === 0
       ? routeUpMiddle(map, { x: link.middle.x, y: map.middle.height })
       : [...toLane, { ...link.middle, y: messages }, { ...link.middle, y: map.middle.height }]
   }
-  if (inwardsOf(map, site) === 0) return routeUpMiddle(map, { x, y: map.middle.height - MIDDLE_FOOT_HEIGHT })
-  if (!loadBalancer || link?.middle.y !== messages) return customerRoute(map, { x, y: footY })
+  if (inwardsOf(map, site) === 0) {
+    const foot = { x, y: map.middle.height - MIDDLE_FOOT_HEIGHT }
+    return isFromAbove ? [...toLane, { x, y: messages }, foot] : routeUpMiddle(map, foot)
+  }
+  if (isFromAbove && !box) return customerRoute(map, { x, y: entrance.foot + 4 })
+  if (isFromAbove) return [...toLane, { x, y: messages }, { x, y: Math.max(box!.y, centreOf(box!).y - MAP_RADIUS) }]
+  if (!entrance || link?.middle.y !== messages) return customerRoute(map, { x, y: footY })
   const descent = [messages, requests].map(y => ({ x: passageXOf(map, site), y }))
   return [...toLane, ...descent, { x, y: requests }, { x, y: footY }]
 }
@@ -91,6 +120,12 @@ function rowStartOf(map: PlatformMap, site: string, pod: Box): number {
   const inwards = inwardsOf(map, site)
   const row = siteLayoutOf(map, site).pods.filter(({ box }) => box.y === pod.y)
   return centreOf(row[0].box).x + inwards * 0.4 * pod.width
+}
+
+/** Requests appear beside the faces, but their line starts on the nearest one. */
+export function joinedToFaces({ result, rows }: MapLayout, route: readonly Point[]): Point[] {
+  const x = Math.max(result.x + FACE_INSET, Math.min(result.x + result.width - FACE_INSET, route[0].x))
+  return [{ x, y: Math.max(route[0].y, rows.requests - FACE_INSET) }, ...route]
 }
 
 /** Between the result and the nearer wall, so as to pass neither through a site nor over the cross of a cut link. */

@@ -1,0 +1,55 @@
+<script setup lang="ts">
+/** A load balancer as one shape that holds its icon and its name. Requests come from below, and may cross the icon. */
+import { computed } from 'vue'
+import KitIcon from '../kit/KitIcon.vue'
+import KitText from '../kit/KitText.vue'
+import { boxAround, centreOf, type Box } from '../kit/layout.ts'
+import { loadBalancerIconOf } from './map/routes.ts'
+
+const {
+  box,
+  inwards = 1,
+  lost,
+  highlight,
+} = defineProps<{
+  box: Box
+  /** The side that has the name: 1 for the right, -1 for the left. */
+  inwards?: number
+  lost: boolean
+  highlight: boolean
+}>()
+
+const icon = computed(() => loadBalancerIconOf(box, inwards))
+const iconWidth = computed(() => box.width - 2 * Math.abs(icon.value.x - centreOf(box).x))
+const label = computed(() => {
+  const { x, y } = centreOf(box)
+  return { x: x + (inwards || 1) * (iconWidth.value / 2 - 4), y, width: box.width - iconWidth.value }
+})
+/** Requests would cover a gold frame as they cross it. */
+const isLabelGold = computed(() => highlight && !lost)
+</script>
+
+<template>
+  <g data-group="load-balancer">
+    <rect v-if="highlight && lost" v-bind="box" rx="14" fill="none" stroke="var(--gold)" stroke-width="18" />
+    <rect
+      v-bind="box"
+      rx="14"
+      :fill="lost ? 'var(--lost)' : 'var(--surface)'"
+      :stroke="lost ? 'var(--lost-ink)' : 'var(--ink)'"
+      :stroke-dasharray="lost ? '8 8' : undefined"
+      stroke-width="4"
+    />
+    <g :transform="`translate(${icon.x} ${icon.y}) rotate(180)`">
+      <KitIcon name="arrows-split" :size="0.8 * iconWidth" :tone="lost ? 'lost' : 'ink'" />
+    </g>
+    <rect v-if="isLabelGold" v-bind="boxAround(label, label.width - 8, box.height - 16)" rx="8" fill="var(--gold)" />
+    <KitText
+      v-bind="label"
+      text="load balancer"
+      :size="Math.max(24, box.width / 11)"
+      :lines="2"
+      :tone="lost ? 'lost' : isLabelGold ? 'black' : 'ink'"
+    />
+  </g>
+</template>

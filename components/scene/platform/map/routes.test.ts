@@ -1,0 +1,76 @@
+/** On the map, a line passes through what its traffic passes through. */
+import { describe, expect, it } from 'vitest'
+import type { PlatformAction } from '../../../../sim/worlds/platform/actions.ts'
+import type { PlatformDescription } from '../../../../sim/worlds/platform/description.ts'
+import { startRun, threeSites } from '../../../../tests/support/sim/platform/helpers.ts'
+import { cut, lose, shop } from '../../../../tests/support/sim/platform/shop.ts'
+import { centreOf, lengthOf, pointAlong, type Box, type Point } from '../../kit/layout.ts'
+import { customerFlowsOf } from '../customer-flows.ts'
+import { siteLayoutOf } from '../layout.ts'
+import { arrowsOf } from './arrows.ts'
+import { platformMapOf } from './layout.ts'
+
+const WEB = {
+  workloads: [{ name: 'web', kind: 'deployment', replicas: 2, on: ['n1', 'n2'] }],
+  service: { name: 'web', rate: 60, workload: 'web', capacity: 100 },
+} as const
+
+function mapAfter(description: PlatformDescription, ...faults: PlatformAction[]) {
+  const run = startRun(description)
+  for (const fault of faults) run.at(5, fault)
+  run.at(15)
+  const map = platformMapOf(run.view(), { detail: false })
+  return { map, flows: customerFlowsOf(run.view(), map), arrows: arrowsOf(run.view(), map, []) }
+}
+
+/** About one per unit of length. */
+const pointsOn = (line: readonly Point[]) =>
+  Array.from({ length: lengthOf(line) }, (_, i) => pointAlong(line, i / lengthOf(line)))
+const passesBy = (line: readonly Point[], { x, y }: Point) =>
+  pointsOn(line).some(point => Math.hypot(point.x - x, point.y - y) < 2)
+const isInside = ({ x, y }: Point, box: Box) =>
+  x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height
+
+describe.each([
+  ['A', 'B'],
+  ['B', 'A'],
+])('with one load balancer, on %s', (entry, other) => {
+  const cluster = threeSites(1, 1, { ...WEB, entryPoint: { sites: [entry] } })
+
+  it('takes every customer through it, and never back to the lane of the faces', () => {
+    const { map, flows } = mapAfter(cluster)
+    const box = siteLayoutOf(map, entry).loadBalancer!
+    expect(flows).toHaveLength(2)
+    for (const { track } of flows) {
+      const points = pointsOn(track)
+      const crossing = points.findIndex(point => isInside(point, box) && point.y < centreOf(box).y)
+      expect(crossing).toBeGreaterThan(0)
+      expect(points.slice(crossing).filter(({ y }) => y > map.rows.pods)).toEqual([])
+    }
+  })
+
+  it('draws one line from the other site’s kubelets, over the link, to the lost load balancer', () => {
+    const { map, arrows } = mapAfter(cluster, lose(entry))
+    const lines = arrows.flatMap(each => each.arrows)
+    expect(lines).toHaveLength(1)
+    expect(isInside(lines[0][0], map.sites[other])).toBe(true)
+    expect(passesBy(lines[0], map.links['A–B'].middle)).toBe(true)
+    expect(isInside(lines[0].at(-1)!, siteLayoutOf(map, entry).loadBalancer!)).toBe(true)
+  })
+})
+
+it('takes the Service’s arrow over the link to a primary on the other site', () => {
+  const { map, arrows } = mapAfter({ ...shop(), entryPoint: undefined })
+  expect(passesBy(arrows[0].arrows[0], map.links['A–B'].middle)).toBe(true)
+})
+
+it('gives the requests that end at a cut a line of their own, which names where they were going', () => {
+  const { flows } = mapAfter(threeSites(1, 1, WEB), cut('A', 'B'))
+  const [failed, served] = [true, false].map(fails => flows.filter(({ outcome }) => (outcome === 'failed') === fails))
+  expect(failed.map(({ from, label }) => [from, label?.text.at(-1)]).sort()).toEqual([
+    ['A', 'B'],
+    ['B', 'A'],
+  ])
+  const shared = failed.flatMap(({ track }) => track.filter(point => served.some(each => passesBy(each.track, point))))
+  expect(shared).toEqual([])
+})
