@@ -6,7 +6,7 @@ import { MINUTE } from '../../../../sim/kernel/time.ts'
 import type { PlatformAction } from '../../../../sim/worlds/platform/actions.ts'
 import type { PlatformDescription } from '../../../../sim/worlds/platform/description.ts'
 import type { PlatformView } from '../../../../sim/worlds/platform/view.ts'
-import { boundsOf, byClass, distanceTo, parseShapes } from '../../../../tests/support/motion/shapes.ts'
+import { boundsOf, byClass, distanceTo, nameOf, parseShapes } from '../../../../tests/support/motion/shapes.ts'
 import { startRun } from '../../../../tests/support/sim/platform/helpers.ts'
 import { cut, lose, shop } from '../../../../tests/support/sim/platform/shop.ts'
 import { FLOW_CLOCK } from '../../kit/flow-clock.ts'
@@ -15,7 +15,7 @@ import type { SceneProps } from '../../kit/props.ts'
 import PlatformScene from '../PlatformScene.vue'
 import { requestFlowsOf, writeFlowsOf } from './flows.ts'
 import { requestLayoutOf } from './layout.ts'
-import { partsOf, type Parts } from './parts.ts'
+import { partsOf } from './parts.ts'
 import RequestScene from './RequestScene.vue'
 
 function viewsAfter(description: PlatformDescription, faults: PlatformAction[], ...seconds: number[]): PlatformView[] {
@@ -48,20 +48,20 @@ it('sends the customers to each pod in turn, more often under load', () => {
   expect(requestsOf(busy)[0].flow.periodMs).toBeLessThan(inbound.periodMs)
 })
 
-it.each([
-  [[], true],
-  [[cut('A', 'B')], false],
-  [[lose('B')], true],
-  [[lose('C')], true],
-  [[lose('A')], true],
-  [[cut('A', 'B'), cut('A', 'C')], true],
-])('leaves out the database and the VIP only for a lasting cut that spares them: %j', (faults, isDrawn) => {
-  for (const view of viewsAfter(shop(), faults, 1, 70, 150)) {
-    const drawnIn = ({ database, addressSites }: Parts) => [database, addressSites.length > 0]
-    expect(drawnIn(lastingPartsOf(view))).toEqual([isDrawn, isDrawn])
-    expect(drawnIn(partsOf(view, { focus: [], comparison: false, hasFailureLasted: false }))).toEqual([true, true])
-  }
-})
+it.each([[[cut('A', 'B')]], [[lose('B')]], [[lose('C')]], [[cut('A', 'B'), cut('A', 'C')]]])(
+  'keeps the voters, the pods and the VIP in their places while a failure lasts: %j',
+  faults => {
+    const [before, after] = [0, 360].map(seconds => {
+      const [view] = viewsAfter(shop(), faults, seconds)
+      const root = parseShapes(draw(view, { at: (5 + seconds) * 1_000_000 }).html())
+      const voters = byClass(root, 'voter').map(voter => [nameOf(voter), voter.x, voter.y])
+      const onA = byClass(byClass(root, 'site')[0], 'pod').map(boundsOf)
+      return { voters, onA, vips: byClass(root, 'holder').map(boundsOf) }
+    })
+    expect(before.voters).toHaveLength(3)
+    expect(after).toEqual(before)
+  },
+)
 
 it('keeps a named drawing when a workload is added, and needs no database for it', () => {
   const extra = { name: 'photos', kind: 'deployment', replicas: 1, on: ['n1'] } as const
@@ -94,12 +94,19 @@ describe('with the link between A and B cut', () => {
         .join(),
     ).toMatch(/n1\s+Ready.*n2\s+Ready/)
     expect(scene.get('.users').text()).toMatch(/1\D+2/)
-    expect(draw(view, { at: 365_000_000 }).get('.wait-clock').text()).toMatch(/6\smin/)
+    expect(draw(view, { at: 365_000_000 }).get('.wait-clock').text()).toMatch(/coupé\D+6\smin/)
   })
 
   it('draws no report from a worker that has lost C too', () => {
     const [view] = viewsAfter(shop(), [cut('A', 'B'), cut('B', 'C')], 15)
     expect(lastingPartsOf(view).readySites).toEqual([])
+  })
+
+  it('draws no report from a side where one of the framed workers is off', () => {
+    const [view] = viewsAfter(shop(), [cut('A', 'B')], 60)
+    const pods = view.pods.map(pod => (pod.name === 'db-1' ? { ...pod, node: 'off' } : pod))
+    const nodes = [...view.nodes, { ...view.nodes.find(({ site }) => site === 'B')!, name: 'off', running: false }]
+    expect([view, { ...view, pods, nodes }].map(each => lastingPartsOf(each).readySites)).toEqual([['A', 'B'], ['A']])
   })
 
   it('changes the faces only after the pause in which a request fails', async () => {

@@ -2,13 +2,12 @@
 /** Draws one site with its voters, and what a request meets there: the service's pod and the database. */
 import { computed } from 'vue'
 import { isStopped, type PlatformView } from '../../../../sim/ui/platform.ts'
-import { fillOf } from '../../../../core/drawing/tones.ts'
 import KitButton from '../../kit/KitButton.vue'
 import KitChip from '../../kit/KitChip.vue'
 import KitPod from '../../kit/KitPod.vue'
 import KitSite from '../../kit/KitSite.vue'
 import KitText from '../../kit/KitText.vue'
-import { boxAround, centreOf, interiorOf, splitTop, type Box } from '../../kit/layout.ts'
+import { centreOf, interiorOf, splitTop, type Box } from '../../kit/layout.ts'
 import { isMap } from '../../map/layout.ts'
 import { stableItems } from '../../stable.ts'
 import { areLinked } from '../contents.ts'
@@ -18,6 +17,8 @@ import type { RequestLayout } from './layout.ts'
 import { controlPlanesOn, isCutOff, runsApi, type Parts } from './parts.ts'
 import { drawnPodsOf } from './pods.ts'
 import SiteVotes from './SiteVotes.vue'
+import SiteWorkers from './SiteWorkers.vue'
+import { workerFrameOf } from './workers.ts'
 
 const { view, layout, index, parts, focus, outage } = defineProps<{
   view: PlatformView
@@ -32,10 +33,7 @@ const { view, layout, index, parts, focus, outage } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
-/** Around its name and its pod. */
-const WORKER = { width: 148, height: 234, rise: 23 }
-/** From its top edge, which carries its zone's label. */
-const WORKER_NAME_Y = 54
+const ZONE_LABEL_WIDTH = 132
 
 const site = computed(() => view.sites[index])
 const box = computed(() => layout.sites[site.value.name])
@@ -53,25 +51,20 @@ const status = computed(() => {
   const others = view.sites.filter(each => each !== site.value).map(({ name }) => name)
   return isIsolated ? `coupé de ${others.join(' et ')}` : undefined
 })
-const worker = computed(() => {
-  if (layout.subject !== 'workers' || index > 1 || pods.value.length === 0) return null
-  const { x, y } = places.value.pod
-  const stroke = fillOf(focus.includes(pods.value[0].pod.node) ? 'gold' : 'good')
-  return { ...boxAround({ x, y: y - WORKER.rise }, WORKER.width, WORKER.height), stroke }
-})
+const hasWorkers = computed(() => layout.subject === 'workers' && index < 2 && pods.value.length > 0)
 const zoneLabel = computed(() => {
   const zone = parts.zoneLabels && index < 2 && view.nodes.find(({ name }) => name === pods.value[0]?.pod.node)?.zone
   if (!zone) return null
-  const place = worker.value ? { x: places.value.pod.x, y: worker.value.y } : places.value.check
-  return { ...place, text: `zone=${zone}`, size: layout.textSize, width: WORKER.width }
+  const place = hasWorkers.value ? workerFrameOf(layout, site.value.name).status : places.value.check
+  return { ...place, text: `zone=${zone}`, size: layout.textSize, width: ZONE_LABEL_WIDTH }
 })
 
 /** What a third site without pods is for. With A and B apart, its two links would pass for a way round. */
 const role = computed(() => {
   const { name, lost, witness } = site.value
   if (index < 2 || lost || pods.value.length > 0 || (!witness && controlPlanesOn(view, name).length === 0)) return ''
-  if (layout.subject !== 'voters') return ''
-  if (parts.readySites.length > 0) return 'API'
+  if (parts.readySites.length > 0) return isMap(layout) ? `API de ${name}` : 'API'
+  if (parts.zoneLabels || layout.subject !== 'voters') return ''
   const votes = runsApi(view, name) || (witness && !isStopped(view, 'witness', name))
   if (!votes) return 'ne vote plus'
   const [a, b] = view.sites.map(each => each.name)
@@ -93,13 +86,9 @@ const rolePlace = computed(() => ({
     :highlight="focus.includes(site.name)"
     @open="emit('open', { kind: 'site', name: site.name }, splitTop(box, 80)[0])"
   >
-    <g v-if="worker" pointer-events="none">
-      <rect v-bind="worker" rx="16" fill="var(--surface)" stroke-width="4" />
-      <KitText :x="places.pod.x" :y="worker.y + WORKER_NAME_Y" text="worker" :size="32" />
-    </g>
+    <SiteWorkers v-if="hasWorkers" v-bind="{ view, layout, parts, focus }" :site="site.name" />
     <SiteVotes
-      v-if="layout.subject === 'voters' || (layout.subject === 'workers' && index === 2 && pods.length === 0)"
-      :as-api="layout.subject !== 'voters'"
+      v-if="layout.subject !== 'database'"
       v-bind="{ view, site, focus, interactive, box: places.votes }"
       @open="(target, cell) => emit('open', target, cell)"
     />
@@ -117,7 +106,7 @@ const rolePlace = computed(() => ({
         />
       </KitButton>
       <KitChip
-        v-if="label && !worker && parts.readySites.includes(site.name)"
+        v-if="label && !hasWorkers && parts.readySites.includes(site.name)"
         v-bind="{ text: 'Ready', x: label.x, y: label.y, size: layout.textSize }"
         :tone="focus.includes(pod.node) ? 'gold' : 'good'"
         :hollow="!focus.includes(pod.node)"

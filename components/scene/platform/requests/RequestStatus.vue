@@ -28,12 +28,18 @@ const { view, layout, parts, wait } = defineProps<{
   wait: number
 }>()
 
-const CLOCK_WIDTH = 220
+const CLOCK_WIDTH = 440
 /** Of a phone's line that also tells a loss. */
 const API_SHARE = 0.38
 
 const followsDatabase = computed(() => parts.database && parts.subject !== 'workers')
-const showsClock = computed(() => wait > 0 && (followsDatabase.value || view.service!.failed > 0))
+const showsClock = computed(() => wait > 0 && !parts.zoneLabels && (followsDatabase.value || view.service!.failed > 0))
+/** The clock counts from the latest failure. */
+const clockLabel = computed(() => {
+  const cuts = view.links.flatMap(({ cutAt }) => cutAt ?? [])
+  if (view.vms.some(({ lostAt }) => lostAt > Math.max(-1, ...cuts))) return 'panne depuis'
+  return cuts.length > 1 ? 'coupé depuis' : 'lien coupé depuis'
+})
 const showsQuorum = computed(() => parts.comparison || view.controlPlane.up < view.controlPlane.members)
 /** Where architectures are compared, the picture has the words of their measured outcomes. */
 const api = computed(() => {
@@ -97,7 +103,7 @@ const terminals = computed(() =>
       />
     </g>
     <template v-else>
-      <KitClock v-if="showsClock" v-bind="clock" :elapsed="wait" />
+      <KitClock v-if="showsClock" v-bind="clock" :elapsed="wait" :label="clockLabel" />
       <RequestSettings :settings="parts.settings" :focus="focus" :box="boxes.settings" />
     </template>
   </g>

@@ -6,16 +6,18 @@ import KitChip from '../../kit/KitChip.vue'
 import KitFlow from '../../kit/KitFlow.vue'
 import KitMessage from '../../kit/KitMessage.vue'
 import KitRequests from '../../kit/KitRequests.vue'
-import KitText from '../../kit/KitText.vue'
 import { lengthOf, pathThrough } from '../../kit/layout.ts'
 import { CUSTOMERS } from '../../kit/message-ends.ts'
+import { shorten } from '../../lanes/routes.ts'
 import { isMap } from '../../map/layout.ts'
 import { stableComputed } from '../../stable.ts'
-import { isSiteLost } from '../contents.ts'
+import { areLinked, isSiteLost } from '../contents.ts'
+import { joinedToFaces } from '../map/routes.ts'
 import { requestFlowsOf, writeFlowsOf } from './flows.ts'
 import type { RequestLayout } from './layout.ts'
-import { holdsAddress, isCutOff, promotionOf, type Parts } from './parts.ts'
+import { controlPlanesOn, holdsAddress, isCutOff, promotionOf, type Parts } from './parts.ts'
 import { routesBeyondCut } from './routes.ts'
+import { workerFrameOf } from './workers.ts'
 
 const { view, layout, parts } = defineProps<{ view: PlatformView; layout: RequestLayout; parts: Parts }>()
 
@@ -27,13 +29,17 @@ const writes = stableComputed(() => (parts.database ? writeFlowsOf(view, layout)
 const serviceSites = stableComputed(() =>
   view.entryPoint!.service.sites.filter(site => !isSiteLost(view, site) && holdsAddress(view.entryPoint!, site)),
 )
-/** Requests stop short of a Service's name, but their track joins it. */
+/** Requests stop short of a Service's name and of a pod, but their track joins them. */
 const tracks = stableComputed(() =>
   requests.value.map(({ from, to, flow: { route } }) => {
-    if (from !== CUSTOMERS) return pathThrough([layout.places[from].service, ...route])
-    if (!serviceSites.value.includes(to)) return pathThrough(route)
+    if (from !== CUSTOMERS) {
+      const toPod = shorten([route.at(-1)!, layout.places[to].pod], layout.radius - 4)
+      return pathThrough([layout.places[from].service, ...route, ...(areLinked(view, from, to) ? toPod : [])])
+    }
+    const start = isMap(layout) ? joinedToFaces(layout, route) : route
+    if (!serviceSites.value.includes(to)) return pathThrough(start)
     const { service, address } = layout.places[to]
-    return pathThrough([...route, address, service])
+    return pathThrough([...start, address, service])
   }),
 )
 const unreachedTracks = stableComputed(() =>
@@ -47,11 +53,15 @@ const unreachedTracks = stableComputed(() =>
 const reports = stableComputed(() =>
   parts.readySites.map(from => {
     const to = view.sites[2].name
-    const [worker, api, y] = [layout.places[from].pod.x, layout.width / 2, layout.places[to].pod.y]
-    const step = Math.sign(api - worker) * layout.radius
-    const route = [worker + 1.8 * step, api - 1.25 * step].map(x => ({ x, y }))
+    const { pod } = layout.places[from]
+    const step = Math.sign(layout.width / 2 - pod.x) * layout.radius
+    const start = isMap(layout) ? workerFrameOf(layout, from).exit : { ...pod, x: pod.x + 1.3 * step }
+    const { x, width } = layout.places[to].votes
+    const reach = controlPlanesOn(view, to).length > 1 && isMap(layout) ? width / 2 : 1.25 * layout.radius
+    const end = { ...start, x: x + width / 2 - Math.sign(step) * reach }
+    const route = [start.x + step / 2, end.x - step / 2].map(x => ({ ...start, x }))
     const flow = { route, periodMs: REPORT_PERIOD_MS, speed: (1_000 * lengthOf(route)) / REPORT_PERIOD_MS }
-    return { from, to, flow, label: { x: layout.places[from].service.x, y: y - 1.2 * layout.radius } }
+    return { from, to, flow, arrow: [start, end] }
   }),
 )
 </script>
@@ -62,8 +72,8 @@ const reports = stableComputed(() =>
       <path v-for="(d, i) in tracks" :key="i" :d="d" />
       <path v-for="(d, i) in unreachedTracks" :key="i" :d="d" stroke-dasharray="7 9" />
     </g>
-    <g v-for="{ key, from, to, outcome, flow } in writes" :key="key" class="write">
-      <KitArrow :points="flow.route" :tone="outcome === 'kept' ? 'good' : 'bad'" :dashed="outcome === 'failed'" />
+    <g v-for="{ key, from, to, outcome, flow, arrow } in writes" :key="key" class="write">
+      <KitArrow :points="arrow" :tone="outcome === 'kept' ? 'good' : 'bad'" :dashed="outcome === 'failed'" />
       <KitFlow :flow="flow">
         <KitMessage
           v-bind="{ from, to }"
@@ -74,9 +84,8 @@ const reports = stableComputed(() =>
         />
       </KitFlow>
     </g>
-    <g v-for="{ from, to, label, flow } in reports" :key="from" class="report">
-      <KitArrow :points="flow.route" tone="good" />
-      <KitText v-if="isMap(layout)" v-bind="label" text="Ready" :size="40" tone="good" />
+    <g v-for="{ from, to, arrow, flow } in reports" :key="from" class="report">
+      <KitArrow :points="arrow" tone="good" />
       <KitFlow :flow="flow">
         <KitMessage class="heartbeat" v-bind="{ from, to }" icon="heart" :r="layout.radius / 2" tone="good" />
       </KitFlow>

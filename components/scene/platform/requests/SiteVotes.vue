@@ -19,8 +19,6 @@ const { view, site, box } = defineProps<{
   box: Box
   focus: readonly string[]
   interactive: boolean
-  /** Names the control planes after what they serve. */
-  asApi?: boolean
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
@@ -60,12 +58,12 @@ const shownNameOf = (name: string) =>
     :key="vm.name"
     class="vm"
     :box="cells[i]"
-    :label="(asApi && cells.length === 1 ? 'API, ' : '') + describeVm(vm)"
+    :label="describeVm(vm)"
     :interactive="interactive"
     @open="emit('open', { kind: 'vm', name: vm.name }, cells[i])"
   >
     <KitVoter
-      :name="asApi && cells.length === 1 ? 'API' : shownNameOf(vm.name)"
+      :name="shownNameOf(vm.name)"
       v-bind="centreOf(cells[i])"
       :r="radius"
       :tone="vm.status === 'booting' ? 'warning' : 'ink'"

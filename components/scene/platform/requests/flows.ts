@@ -2,6 +2,8 @@
 import type { PlatformView, ServiceRouteView } from '../../../../sim/ui/platform.ts'
 import { tripMsOf, type Flow } from '../../kit/flow.ts'
 import { CUSTOMERS, type MessageEnds } from '../../kit/message-ends.ts'
+import type { Point } from '../../kit/layout.ts'
+import { shorten } from '../../lanes/routes.ts'
 import { areLinked } from '../contents.ts'
 import type { RequestLayout } from './layout.ts'
 import { isCutOff, podsOn, primarySiteOf, promotionOf, siteOfPod, type Parts } from './parts.ts'
@@ -22,6 +24,8 @@ export interface RequestFlow extends SiteFlow {
 export interface WriteFlow extends SiteFlow {
   /** A `lost` write is confirmed by a primary that has been replaced. */
   readonly outcome: 'kept' | 'lost' | 'failed'
+  /** The drawn line. Within a site it goes on to the database, whose highlight the writes keep clear of. */
+  readonly arrow: readonly Point[]
 }
 
 /** One drawn customer stands for this many requests, within the limits of what one can follow. */
@@ -35,6 +39,8 @@ const FACE_SHARE = 0.7
 /** Divisible by every count up to six. */
 const PERIOD_STEPS = 60
 const WRITE_PERIOD_MS = 1_500
+/** From the edge of a database to the tip of an arrow. */
+const ARROW_CLEARANCE = 12
 
 export function requestFlowsOf(view: PlatformView, layout: RequestLayout, parts: Parts): RequestFlow[] {
   const { rate, routes } = view.service!
@@ -98,7 +104,10 @@ export function writeFlowsOf(view: PlatformView, layout: RequestLayout): WriteFl
       offsetMs: sender === 'pod' ? 0 : WRITE_PERIOD_MS / 2,
       speed: SPEED * layout.width * (from === to ? 0.5 : 1.5),
     }
-    if (route.length > 0) flows.set(key, { key, from, to, outcome, flow })
+    if (route.length === 0) return
+    const { database } = layout.places[to]
+    const arrow = from === to ? shorten([route[0], database], layout.radius + ARROW_CLEARANCE) : route
+    flows.set(key, { key, from, to, outcome, flow, arrow })
   }
 
   const primarySite = primarySiteOf(view)

@@ -42,17 +42,22 @@ export interface RequestLayout extends SceneLayout {
   readonly places: Readonly<Record<string, SitePlaces>>
 }
 
-/** From the outer edge of A or B. The pod's column is also the voters'. */
-const MAP_COLUMNS = { pod: 84, database: 214, service: 292, turn: 376 }
-/** The database, or the worker's name, is then straight above the pod. */
-const COLUMNS_WITHOUT_VOTERS = { pod: 124, database: 124, service: 316, turn: 376 }
+/**
+ * From the outer edge of A or B. The database is straight above the pod, so that one frame can hold both, except where
+ * architectures are compared: all their pods are then drawn, and need that room.
+ */
+const COLUMNS = {
+  withVoters: { votes: 60, pod: 180, database: 180, service: 334, turn: 376 },
+  withoutVoters: { votes: 58, pod: 124, database: 124, service: 316, turn: 376 },
+  comparison: { votes: 84, pod: 84, database: 214, service: 292, turn: 376 },
+}
+/** The cell of a site's only voter. */
+const LONE_VOTER_WIDTH = 2 * MAP_RADIUS + 8
 /** Where a site has several voters, they take two rows of these cells, which clear the database's label. */
 const VOTER_CELL = 64
 const TWO_ROWS_Y = 162
 /** The health check takes the place of its pod's label, a little above the customers' lane. */
 const CHECK_RISE = 10
-/** Keeps the database that is under a worker inside its site. */
-const DATABASE_RISE = 22
 
 /** Site A's places, which B mirrors. With two rows of choices, a phone of 390 × 664 has room for a height of 550. */
 export const UPRIGHT = {
@@ -69,7 +74,7 @@ export const UPRIGHT = {
   /** The end of the row of faces. */
   customers: { x: 150, y: 444 },
   note: { x: 300, y: 276 },
-  clock: { x: 206, y: 398 },
+  clock: { x: 116, y: 398 },
   result: { x: 0, y: 422, width: PORTRAIT_WIDTH, height: 86 },
   footer: { x: 0, y: 510, width: PORTRAIT_WIDTH, height: 40 },
 }
@@ -83,27 +88,27 @@ function wideLayout(view: PlatformView, parts: Parts): RequestLayout {
   const names = view.sites.map(({ name }) => name)
   const [onA, onB = 0, onThird = 0] = names.map(site => mostVotersOn(view, site))
   const widthOf = (voters: number) => VOTER_CELL * Math.max(2, Math.ceil(voters / 2))
-  const extraWidth = widthOf(Math.max(onA, onB)) - widthOf(0)
+  const hasLargeVoters = Math.max(onA, onB) === 1
+  const leastWidth = comparison ? widthOf(0) : LONE_VOTER_WIDTH
+  const extraWidth = Math.max(onA, onB) > 1 ? widthOf(Math.max(onA, onB)) - leastWidth : 0
   const map = mapLayout(names, {
     sideWidth: MAP_ROOM.sideWidth + extraWidth,
     middleWidth: onThird > 1 ? (onThird + 1) * VOTER_CELL : 0,
   })
   const { rows } = map
-  const columns = subject === 'voters' ? MAP_COLUMNS : COLUMNS_WITHOUT_VOTERS
-  const podY = subject === 'workers' ? rows.messages : rows.pods
-  const hasLargeVoters = Math.max(onA, onB) === 1
+  const columns = COLUMNS[comparison ? 'comparison' : subject === 'database' ? 'withoutVoters' : 'withVoters']
 
   function sidePlaces(index: number): SitePlaces {
     const mirrored = (x: number) => (index === 0 ? x : map.width - x)
-    const at = (column: keyof typeof MAP_COLUMNS, y: number) => ({ x: mirrored(columns[column] + extraWidth), y })
+    const at = (column: keyof typeof columns, y: number) => ({ x: mirrored(columns[column] + extraWidth), y })
     const hasTwoRows = [onA, onB][index] > 2
     const votesY = hasTwoRows ? TWO_ROWS_Y : rows.voters
-    const votesCentre = { x: mirrored(MAP_COLUMNS.pod + extraWidth / 2), y: votesY }
+    const votesCentre = { x: mirrored(columns.votes + extraWidth / 2), y: votesY }
     return {
-      votes: boxAround(votesCentre, widthOf(0) + extraWidth, (hasTwoRows || hasLargeVoters ? 2 : 1) * VOTER_CELL),
-      service: at('service', podY),
-      pod: at('pod', podY),
-      database: at('database', subject === 'workers' ? rows.requests - DATABASE_RISE : rows.voters),
+      votes: boxAround(votesCentre, leastWidth + extraWidth, (hasTwoRows || hasLargeVoters ? 2 : 1) * VOTER_CELL),
+      service: at('service', rows.pods),
+      pod: at('pod', rows.pods),
+      database: at('database', rows.voters),
       address: at('service', rows.requests),
       check: at('pod', rows.requests - CHECK_RISE),
       rowWidth: 3 * MAP_RADIUS,
@@ -116,7 +121,7 @@ function wideLayout(view: PlatformView, parts: Parts): RequestLayout {
     const { left, right } = map.lanes[site]
     const floor = boxAround({ x: map.width / 2, y: rows.voters }, right - left - 4, 2.2 * MAP_RADIUS)
     const hasPods = workloadsOf(view, parts).some(workload => podsOn(view, site, workload).length > 0)
-    const voterShare = subject === 'voters' ? onThird / (onThird + 1) : 0
+    const voterShare = subject === 'database' ? 0 : onThird / (onThird + 1)
     const [votes, rest] = splitLeft(floor, floor.width * (hasPods ? voterShare : 1))
     const pod = { x: rest.x + rest.width / 2, y: rows.voters }
     return { votes, pod, database: pod, service: pod, address: pod, check: pod, rowWidth: rest.width, turnX: left }

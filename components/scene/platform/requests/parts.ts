@@ -3,7 +3,7 @@
  * picture has no part that its failure does not involve.
  */
 import { SECOND } from '../../../../sim/ui/numbers.ts'
-import type { EntryPointView, PlatformView, PodView } from '../../../../sim/ui/platform.ts'
+import type { EntryPointView, NodeView, PlatformView, PodView } from '../../../../sim/ui/platform.ts'
 import { areLinked, drawnPrimaryOf } from '../contents.ts'
 
 /** The scenario's fields, which a cue can put in `focus`. */
@@ -12,9 +12,8 @@ export type Setting = 'trafficDistribution' | 'synchronous' | 'releaseVip'
 /**
  * What the map draws above the Service and its pods.
  *
- * - `workers`: their Ready reports to the third site's API. A and B have been apart for a while, and only the requests
- *   between them suffer, so the customers' address is left out. The database comes with the zones' labels, since
- *   keeping requests in their zone only helps on the primary's side.
+ * - `workers`: as `voters`, with a frame for each side's workers, and their Ready reports to the third site's API or
+ *   their zones' labels. A and B have been apart for a while, and only the requests between them suffer.
  * - `database`: the primary and its replicas. The Service keeps requests in their zone, so only copies cross a link.
  * - `voters`: the control planes, beside the database, in every other case.
  */
@@ -29,9 +28,9 @@ export interface Parts {
   readonly addressSites: readonly string[]
   /** Those of `addressSites` that show the health check on which their VIP depends. */
   readonly checkedSites: readonly string[]
-  /** The sites whose worker is shown to be Ready, although A and B are apart. */
+  /** The sites whose workers are shown to be Ready, although A and B are apart. */
   readonly readySites: readonly string[]
-  /** Whether these workers show their zone's label. */
+  /** Whether the workers show their zone's label, which takes the place of their reports and of the address. */
   readonly zoneLabels: boolean
   readonly settings: readonly Setting[]
 }
@@ -43,7 +42,7 @@ export interface PartsOptions {
   readonly comparison: boolean
   /** No part leaves at the start of a failure, or the failure would seem to have removed it. */
   readonly hasFailureLasted: boolean
-  /** On a phone, the database stands on the way of the workers' reports, and replaces them. */
+  /** On a phone, the database stands on the way of the workers' reports, so it gives way to them. */
   readonly isUpright?: boolean
 }
 
@@ -53,16 +52,16 @@ const LEASE_RENEWAL_PERIOD = 10 * SECOND
 export function partsOf(view: PlatformView, options: PartsOptions): Parts {
   const subject = subjectOf(view, options)
   const isAboutWorkers = subject === 'workers'
-  const addressSites = isAboutWorkers ? [] : addressSitesOf(view, options)
   const zoneLabels = isAboutWorkers && (view.service!.prefersSameZone || options.focus.includes('labels'))
-  const database = view.database !== '' && (!isAboutWorkers || zoneLabels)
+  const addressSites = zoneLabels ? [] : addressSitesOf(view, options)
+  const showsReports = isAboutWorkers && !zoneLabels
   return {
     subject,
     comparison: options.comparison,
-    database,
+    database: view.database !== '' && !(showsReports && options.isUpright),
     addressSites,
     checkedSites: view.entryPoint!.releasesVip ? addressSites : [],
-    readySites: isAboutWorkers && !(database && options.isUpright) ? readySitesOf(view) : [],
+    readySites: showsReports ? readySitesOf(view) : [],
     zoneLabels,
     settings: settingsOf(view, options.focus),
   }
@@ -122,6 +121,14 @@ export const workloadsOf = (view: PlatformView, parts: Parts) => [
 export const podsOn = (view: PlatformView, site: string, workload: string) =>
   view.pods.filter(pod => pod.workload === workload && siteOfPod(view, pod) === site)
 
+/** The site's nodes that have a pod of the service or of its database. */
+export const workersOn = ({ nodes, pods, service, database }: PlatformView, site: string) =>
+  nodes.filter(
+    node =>
+      node.site === site &&
+      pods.some(pod => pod.node === node.name && [service!.workload, database].includes(pod.workload)),
+  )
+
 export const controlPlanesOn = ({ vms }: PlatformView, site: string) =>
   vms.filter(vm => vm.role === 'control-plane' && vm.site === site)
 
@@ -166,9 +173,6 @@ function settingsOf(view: PlatformView, focus: readonly string[]): Setting[] {
 function readySitesOf(view: PlatformView): string[] {
   const [a, b, third] = view.sites.map(({ name }) => name)
   if (!runsApi(view, third)) return []
-  const reports = (pod: PodView) =>
-    view.nodes.some(
-      node => node.name === pod.node && node.running && node.ready && node.silent < 2 * LEASE_RENEWAL_PERIOD,
-    )
-  return [a, b].filter(site => podsOn(view, site, view.service!.workload).some(reports))
+  const reports = (node: NodeView) => node.running && node.ready && node.silent < 2 * LEASE_RENEWAL_PERIOD
+  return [a, b].filter(site => workersOn(view, site).length > 0 && workersOn(view, site).every(reports))
 }

@@ -1,6 +1,6 @@
 /** The pods that a site shows, with their places and labels. */
 import { isStopped, type PlatformView, type PodView } from '../../../../sim/ui/platform.ts'
-import { boxAround, centreOf, type Point } from '../../kit/layout.ts'
+import { boxAround, centreOf } from '../../kit/layout.ts'
 import { isMap } from '../../map/layout.ts'
 import { drawnPrimaryOf } from '../contents.ts'
 import { podAppearanceOf } from '../pod-appearance.ts'
@@ -9,8 +9,6 @@ import { isCutOff, podsOn, promotionOf, siteOfPod, workloadsOf, type Parts } fro
 
 /** From the edge of a pod to the middle of the label. */
 const LABEL_GAP = 24
-/** Between a database that is under its worker and the customers' way. */
-const SIDE_LABEL_WIDTH = 124
 
 export function drawnPodsOf(view: PlatformView, layout: RequestLayout, parts: Parts, site: string) {
   const places = layout.places[site]
@@ -50,15 +48,9 @@ export function drawnPodsOf(view: PlatformView, layout: RequestLayout, parts: Pa
         x: isDatabase && isMap(layout) ? centreOf(box).x : x,
         y: y + (isBelow ? 1 : -1) * (layout.radius + LABEL_GAP),
         width: layout.radius * (isMap(layout) && isDatabase ? 6 : 3.4),
-        ...(isDatabase && !isThird && layout.subject === 'workers' && sideLabelOf(layout, places.database)),
       },
     } as const
   })
-}
-
-function sideLabelOf({ width, radius }: RequestLayout, { x, y }: Point) {
-  const inwards = Math.sign(width / 2 - x)
-  return { x: x + inwards * (radius + SIDE_LABEL_WIDTH / 2), y: y - 14, width: SIDE_LABEL_WIDTH, lines: 2 }
 }
 
 const runsAsPrimary = (view: PlatformView, { name }: PodView) => view.managedDatabase?.primaries.includes(name) ?? false
@@ -83,8 +75,10 @@ function representativesOf(view: PlatformView, site: string, workload: string, p
 function roleOf(view: PlatformView, pod: PodView, hasRoom: boolean): string {
   if (confirmsNothing(view, pod)) return hasRoom ? 'ne confirme rien' : 'bloqué'
   if (isPrimary(view, pod) && !hasRoom) return 'primaire'
-  if (isReplaced(view, pod)) return 'ancien primaire'
-  if (isPrimary(view, pod)) return promotionOf(view)?.isDone ? 'primaire promu' : 'base primaire'
+  // Pod 0 starts as the primary.
+  const wasPrimary = hasRoom && !pod.alive && pod.name.endsWith('-0') && view.managedDatabase?.promotionCount
+  if (isReplaced(view, pod) || (wasPrimary && !isPrimary(view, pod))) return 'ancien primaire'
+  if (isPrimary(view, pod)) return promotionOf(view)?.isDone ? 'primaire promu' : 'primaire'
   if (isStopped(view, 'pod', pod.name) || pod.isRestarting) return hasRoom ? 'base arrêtée' : 'base'
   return pod.alive || pod.ready === '0/1' ? 'réplica' : 'base'
 }

@@ -12,8 +12,7 @@ import type { Parts } from './parts.ts'
 const CLEARANCE = 16
 /** From the centre of a pod, so as to clear its highlight too. */
 const HIGHLIGHT_CLEARANCE = 82
-const WORKER_CLEARANCE = 94
-const ADDRESS_CLEARANCE = 68
+const ADDRESS_CLEARANCE = 56
 const UPRIGHT_ADDRESS_CLEARANCE = 40
 const CROSS_CLEARANCE = 46
 /** On a phone, writes cross between A and B above the requests. */
@@ -48,10 +47,10 @@ export function podRoute(view: PlatformView, layout: RequestLayout, entry: strin
     const corner = { x: involvesThirdSite(view, site) ? turnX : places[site].turnX, y: service.y }
     return trim([service, corner, pod], sideGap, radius)
   }
-  if (entry === site || pod.y === layout.rows.messages) return trim([service, pod], sideGap, radius + CLEARANCE)
+  if (entry === site) return trim([service, pod], sideGap, radius + CLEARANCE)
   const corners = involvesThirdSite(view, site)
     ? [{ ...service, y: pod.y }, ...aroundVoters(layout, entry, site)]
-    : onMessageLane(layout, service, pod)
+    : onMessageLane(layout, service, places[site].service)
   return trim([service, ...corners, pod], topGap, radius + CLEARANCE)
 }
 
@@ -73,11 +72,6 @@ export function writeRoute(
     const turns = involvesThirdSite(view, from, to) ? turnsToThird : [from, to]
     return trim([start, ...(from === to ? [] : turns.map(turnOf)), end], radius, radius + CLEARANCE)
   }
-  if (layout.subject === 'workers' && from === to) {
-    // The pod's label is between them, so writes go round the outer side of the worker.
-    const x = start.x + Math.sign(start.x - layout.width / 2) * WORKER_CLEARANCE
-    return trim([start, { ...start, x }, { ...end, x }, end], radius, radius + CLEARANCE / 2)
-  }
   const endGap = involvesThirdSite(view, to) ? radius + CLEARANCE : HIGHLIGHT_CLEARANCE
   const through = (...corners: Point[]) =>
     trim([start, ...corners, end], (start.x === end.x ? 1 : 1.5) * radius, endGap)
@@ -97,7 +91,7 @@ const onMessageLane = ({ rows }: MapLayout, ...points: Point[]) => points.map(({
 /** The third site's voters stand between A and its pods, so A's messages pass under them. */
 function aroundVoters(layout: RequestLayout, side: string, third: string): Point[] {
   const { pod, turnX } = layout.places[third]
-  if (layout.subject !== 'voters' || directionOf(layout, side, third) < 0) return []
+  if (layout.subject === 'database' || directionOf(layout, side, third) < 0) return []
   const corner = { x: turnX - CLEARANCE, y: layout.sites[third].height }
   return [{ ...pod, x: corner.x }, corner, { ...pod, y: corner.y }]
 }
