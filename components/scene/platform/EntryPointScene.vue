@@ -9,7 +9,6 @@ import type { PlatformView } from '../../../sim/ui/platform.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
-import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import KitOutcome from '../kit/KitOutcome.vue'
 import KitRequests from '../kit/KitRequests.vue'
 import KitSiteMap from '../kit/KitSiteMap.vue'
@@ -17,16 +16,19 @@ import KitText from '../kit/KitText.vue'
 import { centreOf, interiorOf, pathThrough, type Box } from '../kit/layout.ts'
 import { CUSTOMERS } from '../kit/message-ends.ts'
 import { layoutModeOf, type SceneProps } from '../kit/props.ts'
+import { isMap } from '../map/layout.ts'
 import { createMenuOpener } from '../pressable.ts'
 import SceneSvg from '../SceneSvg.vue'
 import { stableComputed, stableFields } from '../stable.ts'
 import { isSiteLost, outageOf } from './contents.ts'
 import { entryPointMapOf, entryPointPhoneLayoutOf } from './entry-point-layout.ts'
 import { addressText, outageText } from './labels.ts'
+import LoadBalancerPlate from './LoadBalancerPlate.vue'
+import { joinedToFaces } from './map/routes.ts'
 import type { Target } from './menu-items.ts'
 import { periodOf } from './requests/flows.ts'
+import { runsApi } from './requests/parts.ts'
 import RequestFaces from './requests/RequestFaces.vue'
-import SiteVotes from './requests/SiteVotes.vue'
 
 const props = defineProps<SceneProps & { view: PlatformView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
@@ -35,8 +37,7 @@ const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 const USERS = { api: 'kubectl', service: 'clients' } as const
 const CUSTOMER_INTERVAL_MS = 1_100
 const CUSTOMER_SPEED = 160
-/** On the map, the line that says what each address depends on. */
-const CONDITION_Y = { api: 104, service: 146 }
+const ADDRESS_WIDTH = 148
 
 const view = stableFields(() => props.view)
 const layout = stableComputed(() => {
@@ -61,11 +62,14 @@ const addresses = stableComputed(() =>
     return (kind === 'vip' ? holders : used).map(site => {
       const places = layout.value.places[site]
       const tone = isSiteLost(view, site) ? 'bad' : 'good'
-      const chip = { ...places[name], text: kind.toUpperCase(), size: Math.max(24, 40 * places.scale), tone } as const
+      // The DNS is on no site: what a site has is the address that the DNS gives.
+      const text = kind === 'vip' ? 'VIP' : `IP de ${site}`
+      const size = Math.max(24, 32 * places.scale)
+      const chip = { ...places[name], text, size, width: ADDRESS_WIDTH * places.scale, tone } as const
       const isCached = kind === 'dns' && (tone === 'bad' || !holders.includes(site))
-      const condition = addressText(view.entryPoint!, kind).replace('DNS', isCached ? 'DNS en cache' : 'DNS')
-      const hasCondition = !layout.value.titles && places.scale === 1
-      return { name, site, chip, condition: hasCondition && condition, arrow: name === 'api' ? places.apiRoute : [] }
+      const words = addressText(view.entryPoint!, kind).replace('DNS', isCached ? 'cache DNS' : 'DNS')
+      const condition = places.conditions && { ...places.conditions[name], text: words }
+      return { name, site, chip, condition, arrow: name === 'api' ? places.apiRoute : [] }
     })
   }),
 )
@@ -95,29 +99,32 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
   <SceneSvg :layout="layout" :portrait="portrait" label="Les load balancers, et les adresses qui y mènent">
     <KitSiteMap v-slot="{ site }" v-bind="{ layout, sites, focus, interactive }" :links="view.links" @open="openMenuAt">
       <g v-if="view.entryPoint!.sites.includes(site)" class="load-balancer">
-        <KitLabelledIcon
-          icon="arrows-split"
-          label="load balancer"
-          data-group="load-balancer"
-          v-bind="layout.places[site].loadBalancer"
-          :size="92 * layout.places[site].scale"
+        <LoadBalancerPlate
+          :box="layout.places[site].loadBalancer"
           :lost="isSiteLost(view, site)"
           :highlight="focus.includes('load-balancer')"
         />
-        <template v-for="{ name, chip, condition } in addresses.filter(each => each.site === site)" :key="name">
-          <KitChip v-bind="chip" :highlight="focus.includes(USERS[name])" :data-group="name" round />
-          <KitText v-if="condition" :text="condition" :x="layout.places[site].loadBalancer.x" :y="CONDITION_Y[name]" />
-        </template>
+        <g
+          v-for="{ name, chip, condition } in addresses.filter(each => each.site === site)"
+          :key="name"
+          :data-group="name"
+        >
+          <KitChip v-bind="chip" :highlight="focus.includes(USERS[name])" round />
+          <KitText v-if="condition && name === 'service'" v-bind="condition" :size="26" />
+        </g>
       </g>
-      <SiteVotes
-        v-else-if="!layout.titles"
-        v-bind="{ view, focus, interactive, box: interiorOf(layout.sites[site]) }"
-        :site="view.sites.find(({ name }) => name === site)!"
-        @open="openMenu"
+      <KitText
+        v-else-if="!layout.titles && runsApi(view, site)"
+        v-bind="centreOf(interiorOf(layout.sites[site]))"
+        text="vote seulement"
+        :size="26"
+        :width="140"
+        :lines="2"
       />
     </KitSiteMap>
-    <template v-for="{ name, site, arrow, chip } in addresses" :key="name + site">
+    <template v-for="{ name, site, arrow, chip, condition } in addresses" :key="name + site">
       <KitArrow v-if="arrow.length > 0" :points="arrow" :tone="chip.tone" />
+      <KitText v-if="condition && name === 'api'" v-bind="condition" :size="24" />
     </template>
     <KitText
       v-for="(title, name) in layout.titles"
@@ -130,7 +137,7 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
       <path
         v-for="({ flow, failing }, i) in requests"
         :key="i"
-        :d="pathThrough(flow.route)"
+        :d="pathThrough(isMap(layout) ? joinedToFaces(layout, flow.route) : flow.route)"
         fill="none"
         :stroke="inkOf(failing ? 'bad' : 'good')"
         stroke-width="6"

@@ -163,8 +163,9 @@ describe('three zones', () => {
 
   it('puts each address on the load balancer that its clients use', () => {
     const scene = drawWithout('A', threeSites(1, 1, { ...shop, entryPoint: { sites: ['A', 'B'], service: 'dns' } }))
-    const badges = scene.findAll('.load-balancer').map(each => each.findAll('[data-group]'))
-    expect(badges.map(own => own.flatMap(badge => badge.text().match(/VIP|DNS/g) ?? []))).toEqual([['DNS'], ['VIP']])
+    const addresses = scene.findAll('.load-balancer').map(each => each.findAll('[data-group]').slice(1))
+    expect(addresses.map(own => own.map(address => address.attributes('data-group')))).toEqual([['service'], ['api']])
+    expect(addresses.map(([address]) => address.get('text').text())).toEqual(['IP de A', 'VIP'])
   })
 
   it('counts the votes of running sites only', () => {

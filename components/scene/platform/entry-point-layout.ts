@@ -1,4 +1,4 @@
-/** The places of the entry point's drawing: each site's load balancer between its two addresses, and their users. */
+/** The places of the entry point's drawing: each site's load balancer with its two addresses, and their users. */
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { boxAround, centreOf, interiorOf, sceneLayout, splitTop, type Point } from '../kit/layout.ts'
 import type { LayoutMode } from '../kit/props.ts'
@@ -7,8 +7,11 @@ import { customerRoute, mapLayout } from '../map/layout.ts'
 /** On a phone, above the result of each address. */
 const TITLE_HEIGHT = 44
 const RESULT_HEIGHT = 104
-/** From the load balancer to each address. */
-const SPACING = 130
+/** On a phone, from the load balancer to each address. */
+const SPACING = { narrow: 84, portrait: 176 }
+const PLATE = { wide: [360, 104], narrow: [210, 96], portrait: [184, 80], third: [156, 60] } as const
+/** On the map, the addresses hang under their load balancer: the API's outwards, and the customers' inwards. */
+const ADDRESS = { apiX: -134, serviceX: 14, y: 240 }
 /** From the centre of an address to the end of what points at it. */
 const CLEARANCE = 58
 const KUBECTL_WIDTH = 380
@@ -16,6 +19,7 @@ const KUBECTL_WIDTH = 380
 const THIRD_SITE_SCALE = 0.58
 
 const footOf = ({ x, y }: Point): Point => ({ x, y: y + CLEARANCE })
+const plateAt = (centre: Point, [width, height]: readonly number[]) => boxAround(centre, width, height)
 
 export function entryPointMapOf({ sites }: PlatformView) {
   const map = mapLayout(sites.map(({ name }) => name))
@@ -25,23 +29,28 @@ export function entryPointMapOf({ sites }: PlatformView) {
   function placesOf(site: string) {
     const { x } = centreOf(map.sites[site])
     const inwards = Math.sign(middleX - x)
-    const [api, loadBalancer, service] = [-1, 0, 1].map(side => ({
-      x: x + side * inwards * SPACING,
-      y: map.rows.messages,
-    }))
+    const [api, service] = [ADDRESS.apiX, ADDRESS.serviceX].map(dx => ({ x: x + inwards * dx, y: ADDRESS.y }))
+    const loadBalancer = plateAt({ x, y: map.rows.voters }, PLATE.wide)
     const start = { x: middleX - inwards * (KUBECTL_WIDTH / 2 + 8), y: stripY }
-    const apiRoute = [start, { ...start, x: api.x }, footOf(api)]
-    return { api, loadBalancer, service, apiRoute, serviceRoute: customerRoute(map, footOf(service)), scale: 1 }
+    const apiRoute = [start, { ...start, x: api.x }, { ...api, y: api.y + 40 }]
+    const serviceRoute = customerRoute(map, footOf(service))
+    // Each is in the corner of its users' line.
+    const conditions = {
+      api: { x: (api.x + start.x) / 2, y: stripY - 28, width: Math.abs(start.x - api.x) - 24 },
+      service: { x: service.x + inwards * 106, y: map.rows.requests - 58, width: 166, lines: 2 },
+    }
+    return { api, loadBalancer, service, apiRoute, serviceRoute, conditions, scale: 1 }
   }
 
   function thirdPlacesOf(site: string) {
     const { y, height } = interiorOf(map.sites[site])
-    const [api, service] = [-1, 1].map(side => ({ x: middleX + (side * SPACING) / 3, y: y + height }))
+    const [api, service] = [-1, 1].map(side => ({ x: middleX + side * 44, y: y + height }))
     const serviceRoute = [{ ...service, y: map.result.y - 8 }, footOf(service)]
     return {
       api,
       service,
-      loadBalancer: { x: middleX, y: y + 20 },
+      loadBalancer: plateAt({ x: middleX, y: y + 40 }, PLATE.third),
+      conditions: null,
       apiRoute: [],
       serviceRoute,
       scale: THIRD_SITE_SCALE,
@@ -70,12 +79,13 @@ export function entryPointPhoneLayoutOf({ sites, entryPoint }: PlatformView, mod
 
   function placesOf(site: string) {
     const { x, y } = centreOf(interiorOf(scene.sites[site]))
-    const [api, loadBalancer, service] = [-SPACING, 0, SPACING].map(offset =>
-      narrow ? { x, y: y + (offset || -20) } : { x: x + offset, y: y - 16 },
+    const [api, centre, service] = [-1, 0, 1].map(side =>
+      narrow ? { x, y: y + side * (SPACING.narrow + 6) } : { x: x - 20 + side * SPACING.portrait, y: y - 16 },
     )
+    const loadBalancer = plateAt(centre, PLATE[mode])
     const [start, foot] = [{ x: scene.width / 2, y: serviceTitle.y - 12 }, footOf(service)]
     const serviceRoute = narrow ? [start, { ...start, x }, foot] : [{ ...foot, x: scene.sites[site].width - 20 }, foot]
-    return { api, loadBalancer, service, apiRoute: [], serviceRoute, scale: 1 }
+    return { api, loadBalancer, service, apiRoute: [], serviceRoute, conditions: null, scale: 1 }
   }
 
   const places = Object.fromEntries(names.map(name => [name, placesOf(name)]))

@@ -176,7 +176,7 @@ export function everyLossText(view: PlatformView): string {
 
 /** A kind of address, and what it depends on. */
 export function addressText({ ttl, isOneSubnet }: EntryPointView, kind: AddressKind): string {
-  if (kind === 'dns') return `DNS : TTL de ${elapsedText(ttl)}`
+  if (kind === 'dns') return `DNS : TTL\u00A0de\u00A0${elapsedText(ttl)}`
   return isOneSubnet ? 'VIP : même sous-réseau' : 'VIP : hors sous-réseau'
 }
 
