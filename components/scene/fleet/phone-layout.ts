@@ -1,13 +1,14 @@
 /** Places a fleet on a phone: its sites stacked (`portrait`) or side by side, above its users and its note. */
 import type { FleetView } from '../../../sim/ui/fleet.ts'
-import { centreOf, grid, inset, ROOF_OVERHANG, sceneLayout } from '../kit/layout.ts'
+import { centreOf, grid, inset, ROOF_OVERHANG, sceneLayout, type Box } from '../kit/layout.ts'
 import type { LayoutMode, SceneProps } from '../kit/props.ts'
 import { hasTools, isOnlyHub, NOTE_HEIGHT, placeHub, withLinkAt, type FleetLayout } from './places.ts'
 import { placeSite } from './site-layout.ts'
 
 const HUB_HEIGHT = 154
 const HUB_LINK_Y = 98
-const HOSTED_HUB_DROP = 104
+/** From the row of the API's status. */
+const HOSTED_HUB_DROP = { hub: 18, policy: 118 }
 const TOOLS_GAP = 200
 const USERS_HEIGHT = 108
 const LOSS_HEIGHT = 48
@@ -64,12 +65,20 @@ export function phoneLayout(
   // The walls are further apart than the roofs. The caption takes half of that room, and the rest is its margin.
   const linkCaption = { ...centreOf(hub), y: y - 40, width: hub.width + ROOF_OVERHANG }
   if (sites.length > 2) return { ...placeHub(joined, sites, hub, HUB_LINK_Y), linkCaption }
-  // The hub and the other site's policy are in line, in the row of the API's status. Its own policy is under it.
+  // The hub and the other site's policy are in line. The hub's own policy is under it.
   const [own, other] = places.map(({ controlPlane }) => controlPlane!)
-  const under = { ...own.api, y: own.api.y + HOSTED_HUB_DROP }
+  const lowered = (box: Box, drop: number) => ({ ...box, y: box.y + drop })
+  const [hubRow, under] = [HOSTED_HUB_DROP.hub, HOSTED_HUB_DROP.policy].map(drop => lowered(own.api, drop))
   const hosted = {
     [names[0]]: { ...places[0], controlPlane: { ...own, api: under, policy: under } },
-    [names[1]]: { ...places[1], controlPlane: { ...other, api: other.policy!, policy: other.api } },
+    [names[1]]: {
+      ...places[1],
+      controlPlane: {
+        ...other,
+        api: lowered(other.api, HOSTED_HUB_DROP.policy),
+        policy: lowered(other.api, HOSTED_HUB_DROP.hub),
+      },
+    },
   }
-  return { ...joined, places: hosted, hostedHub: inset(own.api, 0, 3), linkCaption }
+  return { ...joined, places: hosted, hostedHub: inset(hubRow, 0, 3), linkCaption }
 }
