@@ -56,6 +56,13 @@ describe('compared workloads', () => {
     const card = boundsOf(textLike(root, /^n\d$/).parent!)
     for (const x of [pod.left, pod.right]) expect(distanceTo(card, { x, y: (pod.top + pod.bottom) / 2 })).toBe(0)
   })
+
+  it('wait for nobody once that node is out of service, even if its pod is still there', async () => {
+    const actions = [{ type: 'out-of-service', node: 'n2' }]
+    const [{ markup }] = await filmAfter(frozenScenario('site-loss-raft'), { cue: 3, actions, seconds: 0.01 })
+    const rows = withAttribute(parseShapes(markup), 'data-name', 'commandes')
+    expect(rows.map(row => textsIn(row).map(({ text }) => text))).toEqual([['n2', 'hors service'], []])
+  })
 })
 
 describe('VMs that restart on the other site', () => {

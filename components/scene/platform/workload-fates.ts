@@ -1,6 +1,6 @@
 /** Says what the pods of a lost node wait for, and why one workload comes back and another does not. */
 import { elapsedText } from '../../../sim/ui/numbers.ts'
-import type { PlatformView } from '../../../sim/ui/platform.ts'
+import type { PlatformView, PodView } from '../../../sim/ui/platform.ts'
 import type { OutcomeLine } from '../kit/text.ts'
 import { isSiteLost } from './contents.ts'
 import { isStaleRunning } from './labels.ts'
@@ -56,8 +56,9 @@ export function rowTextOf(view: PlatformView, name: string, site: string): Pick<
   const workload = view.workloads.find(each => each.name === name)!
   const pods = view.pods.filter(pod => pod.workload === name && pod.node !== '')
   const own = pods.filter(pod => view.nodes.some(node => node.name === pod.node && node.site === site))
-  // A node that is drawn says it by itself.
-  const taint = statefulNodeOf(view, name, site) ? '' : outOfServiceText(view, workload, site)
+  const node = statefulNodeOf(view, name, site)
+  // A node that is drawn has its name on its card, which says the rest too once its pod has gone.
+  const taint = node ? node.outOfService && own.length > 0 && 'hors service' : outOfServiceText(view, workload, site)
   if (taint) return { text: taint, tone: 'warning' }
   const pending = unscheduledPods(view).find(pod => pod.workload === name && pod.why !== 'none')
   if (pending && !isSiteLost(view, site)) return { text: podDisplayOf(view, pending).note, tone: 'warning' }
@@ -67,7 +68,8 @@ export function rowTextOf(view: PlatformView, name: string, site: string): Pick<
       ? { text: 'recréé tout seul', tone: 'good' }
       : { text: traitOf(workload) }
   }
-  const evicted = pods.find(pod => pod.status === 'Terminating' && !pod.alive)
+  const isReleased = (pod: PodView) => view.nodes.some(each => each.name === pod.node && each.outOfService)
+  const evicted = pods.find(pod => pod.status === 'Terminating' && !pod.alive && !isReleased(pod))
   if (!evicted || workload.alive > 0 || isSiteLost(view, site)) return { text: '' }
   const text = awaitedPodOf(view, name) ? 'l’ancien pod est-il mort\u202F?' : podDisplayOf(view, evicted).note
   return { text, tone: 'warning' }
