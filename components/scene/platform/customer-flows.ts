@@ -78,7 +78,7 @@ export function customerFlowsOf(view: PlatformView, layout: PlatformLayout): Cus
     const turn = isMap(layout) ? points.find(({ y }) => y === layout.rows.messages) : undefined
     const isNamed = turn && isCut && !view.entryPoint && points.at(-1)!.y === turn.y
     const label = isNamed ? labelAbove(turn, `vers ${site}`, layout) : undefined
-    const track = isMap(layout) && layout.grouping === 'site' ? joinedToFaces(layout, points) : points
+    const track = isMap(layout) && (turn || layout.grouping === 'site') ? joinedToFaces(layout, points) : points
     return { key, flow, track, outcome, isForwarded: turn !== undefined, label, ...ends }
   })
 }

@@ -74,3 +74,12 @@ it('gives the requests that end at a cut a line of their own, which names where 
   const shared = failed.flatMap(({ track }) => track.filter(point => served.some(each => passesBy(each.track, point))))
   expect(shared).toEqual([])
 })
+
+it.each([false, true])('starts the line to a cut between the sites, where the faces are (detail: %s)', detail => {
+  const run = startRun(threeSites(1, 1, WEB))
+  run.at(5, cut('A', 'B'))
+  run.at(15)
+  const map = platformMapOf(run.view(), { detail })
+  const failed = customerFlowsOf(run.view(), map).filter(({ outcome }) => outcome === 'failed')
+  expect(failed.map(({ track }) => isInside(track[0], map.result))).toEqual([true, true])
+})
