@@ -71,11 +71,11 @@ it.each([
   ['shop-member-replaced', 3, '0', 'il faut 2 voix sur 3.'],
   ['shop-restore', 3, '0', '1 écriture perdue'],
   ['kafka-two-two', 0, 'cut A Clients, 1', /coupé des clients.*leader injoignable/],
-  ['es-collision', 0, 'cut A B, 90', /es-a master : 2 voix sur 3.*il faut 2 voix sur 3/],
+  ['es-collision', 0, 'cut A B, 90', /es-a : 2 voix sur 3.*il faut 2 voix sur 3/],
   ['es-tiebreaker', 1, 'cut A B, 0.1', '1 copie injoignable'],
   ['es-tiebreaker', 2, '0', '1 primaire injoignable'],
   ['es-tiebreaker', 3, 'lose-site B, 1', /écrit avant la panne.*pas de master, il faut 2 voix sur 3,/],
-  ['es-minimum-master-nodes', 0, '0', 'es-a1 master : 2 voix sur 2'],
+  ['es-minimum-master-nodes', 0, '0', 'es-a1 : 2 voix sur 2'],
   ['es-minimum-master-nodes', 0, 'cut A B, 90', /2 masters.*2 clusters/],
   // The witness has run, although it never learnt of a term.
   ['es-tiebreaker', 0, 'lose-site A, 1, restore-site C, 1, lose-site C, 1', /Site C.{0,3}éteint/],
