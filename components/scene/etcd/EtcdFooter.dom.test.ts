@@ -69,6 +69,14 @@ it('shows a member’s name in place of its hexadecimal id', () => {
   expect(wordsOf(cluster)).not.toMatch(/[0-9a-f]{8}/)
 })
 
+it('shows a change of members without the tool that makes it', () => {
+  const cluster = startCluster()
+  for (const line of ['# $ kubeadm join', 'etcdctl member add m4 --learner --peer-urls=http://m4:2380'])
+    cluster.act({ type: 'etcdctl', client: 'c1', line }, 0)
+  expect(wordsOf(cluster)).toContain('member add')
+  expect(wordsOf(cluster)).not.toContain('kubeadm')
+})
+
 it('neither invites kubectl to write to a forced survivor, nor draws its snapshot as a backup', () => {
   const cluster = startCluster('AAB', { clients: [KUBECTL, { ...KUBECTL, name: 'ops' }] })
   const type = (line: string) => cluster.act({ type: 'etcdctl', client: 'ops', line }, 5 * SECOND)

@@ -17,6 +17,7 @@ const CONTINUATION = ' \\'
 const ADDRESS_FLAGS = / --(endpoints|peer-urls|initial-(cluster|cluster-token|advertise-peer-urls))[= ]\S+/g
 /** Shown for the server only, which starts on an empty folder without it. */
 const DATA_DIR_FLAG = / --data-dir[= ]\S+/
+const MEMBER_CHANGE = / member (add|remove|promote|update) /
 const MEMBER_ID = /(member (?:remove|promote|update)) [0-9a-f]{8,}/
 
 /** Starts a console comment that stands for a shell command outside the simulator. */
@@ -40,11 +41,16 @@ export function terminalLines(view: EtcdView, clientRequest?: ClientRequest): re
   return activities.reduce((latest, next) => (next.at >= latest.at ? next : latest)).lines.slice(0, MAX_ROWS)
 }
 
-/** Commands typed at the same instant are shown together. */
+/**
+ * Commands typed at the same instant are shown together. A change of members stands alone: the line before it is the
+ * tool that makes the change, and nobody must type both.
+ */
 function consoleActivity(view: EtcdView, commands: readonly ConsoleCommandView[]): Activity {
   const batch = commands.filter(({ at }) => at === commands.at(-1)!.at).map(command => commandActivity(view, command))
   const lines = batch.flatMap(activity => activity.lines)
-  return lines.length <= MAX_ROWS ? { ...batch.at(-1)!, lines } : batch.at(-1)!
+  return lines.length <= MAX_ROWS && !MEMBER_CHANGE.test(commands.at(-1)?.line ?? '')
+    ? { ...batch.at(-1)!, lines }
+    : batch.at(-1)!
 }
 
 /** For a stopped client, lists the processes stopped on its site: the client, then the members that have data. */
