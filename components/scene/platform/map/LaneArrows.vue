@@ -30,7 +30,7 @@ const groups = stableItems(() => arrowsOf(view, layout, focus))
     v-bind="attributes"
     pointer-events="none"
   >
-    <KitArrow v-for="(points, i) in arrows" :key="i" v-bind="{ points, tone }" />
+    <KitArrow v-for="(points, i) in arrows" :key="i" v-bind="{ points, tone }" :dashed="tone === 'bad'" />
     <KitText v-if="label && isShort" v-bind="label" :size="24" :tone="tone" />
     <KitChip
       v-else-if="label && (!isLaneBusy || Math.abs(label.y - layout.rows.messages) > LANE_HEIGHT)"
