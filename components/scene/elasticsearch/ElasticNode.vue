@@ -35,11 +35,12 @@ defineEmits<{ open: [] }>()
 const isDown = computed(() => node.status === 'down')
 const isVoting = computed(() => node.mode === 'candidate' && node.votedFor !== '' && node.term > committedTerm)
 /** The detailed view gives the role on a line of its own. */
-const hasRoomForRole = computed(
-  () => node.data && !detail && measureText(`${node.name} : données`, 24) <= place.label.width,
-)
+const serverLabel = computed(() => {
+  const withRole = `${node.name}\u00A0: données`
+  return node.data && !detail && measureText(withRole, 24) <= place.label.width ? withRole : node.name
+})
 const label = computed(() => {
-  if (!node.eligible) return hasRoomForRole.value ? `${node.name}\u00A0: données` : node.name
+  if (!node.eligible) return serverLabel.value
   if (node.unborn) return 'à venir'
   const isUnderCrown = node.mode === 'master' && place.label.y < place.centre.y - MAP_RADIUS && !place.label.anchor
   if (isUnderCrown) return ''

@@ -119,7 +119,8 @@ export function mapTallyOf(view: ElasticView, detail: boolean) {
   if (crowned.length === 1 && cluster) {
     const { voters, term } = masters[0] ?? cluster
     const [{ name }] = crowned
-    const subject = detail ? `${name}, mandat ${term}` : name
+    // A sole voter is not labelled as the master, and its single tick leaves room to say it here.
+    const subject = detail ? `${name}, mandat ${term}` : voters.length === 1 ? `${name} master` : name
     return { votes: countReachableVoters(view, voters, name), total: voters.length, subject }
   }
   const tally = crowned.length === 0 ? tallyOf(view) : undefined

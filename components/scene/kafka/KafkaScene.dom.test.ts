@@ -65,6 +65,8 @@ describe('<KafkaScene>', () => {
   it('shows the ISR shrinking to A, the records that B lacks, then their loss', () => {
     const [healthy, , onlyOnA, destroyed, forced] = cueViewsByScenario.get('kafka-two-two')!.map(view => draw(view))
     expect(isrTonesOf(healthy)).toEqual(['good', 'good'])
+    expect(healthy.get('.card').text()).toMatch(/4\D+4/)
+    expect(onlyOnA.get('.card').text()).toMatch(/2\D+4/)
     expect(isrTonesOf(onlyOnA)).toEqual(['good', ''])
     expect(onlyOnA.findAll('.replica').map(log => log.findAll('.missing-record').length)).toEqual([0, 0, 3, 3])
     expect(onlyOnA.get('.outcome').text()).toEqual(stating(3, 'A', 'seul'))

@@ -28,8 +28,8 @@ export function isrStatusOf(view: KafkaView, layout: KafkaLayout, site: string, 
   if (inSync.length === 0) return { frames: [], ...outOfSyncStatus(brokers, isRoomy), ...silence }
   const isWhole = inSync.length === brokers.length
   const frames = isWhole ? [card] : inSync.map(({ name }) => layout.boxes[name])
-  const count = isRoomy && inSync.length > 1 ? `${inSync.length} copies ` : ''
-  const healthy = isWhole ? `${count}à jour (ISR)` : `ISR\u00A0: ${inSync.map(({ name }) => name).join(', ')}`
+  const count = isRoomy ? `\u00A0: ${partition.isr.length} sur ${partition.replicas}` : ''
+  const healthy = isWhole ? `à jour (ISR${count})` : `ISR\u00A0: ${inSync.map(({ name }) => name).join(', ')}`
   return { frames, ...(faultOf(partition, inSync) ?? { text: healthy, tone: 'good' }), ...silence }
 }
 

@@ -61,7 +61,10 @@ export function placeOnPhone(
     const { above, below } = scene.lanes[site]
     // In portrait, the arrows of the copies turn on the right of the cards.
     const card = narrow ? inset(below, -CARD_GAP, 0) : { ...below, width: below.width - 2 * CARD_GAP }
-    return { controllers: { ...above, y: above.y - CONTROLLER_RISE }, brokers: { ...card, y: below.y + cardDrop } }
+    return {
+      controllers: { ...inset(above, -4, 0), y: above.y - CONTROLLER_RISE },
+      brokers: { ...card, y: below.y + cardDrop },
+    }
   })
 
   const orderY = Math.max(...Object.values(base.sites).map(({ y, height }) => y + height)) - ORDER_ROW_HEIGHT / 2
