@@ -23,7 +23,7 @@ description:
 
 story:
   - plus: 25s
-    cue: "Trois control planes, tous sur A, et un opérateur sur B."
+    cue: "Trois control planes sur A. Sur B, l’opérateur qui bascule la base."
     focus: [operateur]
     expect: { controlPlane.members: 3 }
 
@@ -41,7 +41,7 @@ story:
     afterClick: 100ms
   # Before the operator’s Lease expires, which is the next click.
   - plus: 500ms
-    cue: "Les trois tombent. Sans licence de bascule, rien ne repart sur B."
+    cue: "Les trois tombent. Sans licence de bascule des VM, rien ne repart sur B."
     afterClick: 2s
     focus: [clients]
 

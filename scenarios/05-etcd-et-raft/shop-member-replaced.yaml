@@ -25,7 +25,7 @@ story:
   - event: command-ended
     plus: 20ms
     afterClick: 2s
-    cue: "Ajouter m4 d’abord ? Refusé : à quatre, il faudrait trois voix."
+    cue: "Ajouter m4 d’abord ? Refusé : il compterait avant même de démarrer."
     focus: [ops]
 
   # The hexadecimal id is m3’s.

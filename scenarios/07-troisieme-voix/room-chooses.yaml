@@ -14,7 +14,7 @@ story:
     act: { type: cut, from: A, to: B }
   - plus: 8s
     afterClick: 3s
-    cue: 'Rien n’est éteint, et un client sur deux n’a pas de réponse.'
+    cue: 'Seul le lien A–B est coupé, et un client sur deux n’a pas de réponse.'
     expect: { entryPoint.paths.1.share: 0.5, entryPoint.paths.1.failsAt: pod }
 
   # Longer than Kubernetes takes to evict the pods of a lost node.

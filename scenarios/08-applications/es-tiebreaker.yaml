@@ -22,7 +22,7 @@ story:
   - event: shard-started
     where: { primary: 0 }
     plus: 300ms
-    cue: "En bas, le primaire et sa copie. En haut, un seul des deux nœuds vote."
+    cue: "En bas, le primaire et sa copie. En haut, un seul vote, pour rester impair."
     focus: [a1, b1, copies]
 
   # Only the voter stops: restarting a1 too would move the primary to B.

@@ -13,7 +13,7 @@ story:
   - event: ended
     nth: 2
     plus: 500ms
-    cue: "acks=all attend les copies à jour, l’ISR : ici, les quatre."
+    cue: "Ici, deux contrôleurs sur B. acks=all attend les copies à jour : l’ISR."
 
   # In bytes per second. A batch must take over 30 s, or a real producer just slows down and B stays in the ISR.
   - plus: 500ms
@@ -47,7 +47,7 @@ story:
   - event: leads
     plus: 2s
     afterClick: 3s
-    cue: "On force l’élection sur B : ces trois commandes sont perdues."
+    cue: "Forcer B perd trois commandes. Un minimum de 3 les aurait refusées."
     focus: [b3]
     expect: { partitions.commandes.leader: b3, partitions.commandes.lost: 3, clients.boutique.counts.acknowledged: 2 }
 
