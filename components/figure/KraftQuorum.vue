@@ -6,6 +6,7 @@ import { useSlideContext } from '../../composables/slidev.ts'
 import KitChip from '../scene/kit/KitChip.vue'
 import KitCrown from '../scene/kit/KitCrown.vue'
 import KitHighlight from '../scene/kit/KitHighlight.vue'
+import KitIcon from '../scene/kit/KitIcon.vue'
 import KitSiteMap from '../scene/kit/KitSiteMap.vue'
 import KitTally from '../scene/kit/KitTally.vue'
 import KitText from '../scene/kit/KitText.vue'
@@ -27,20 +28,24 @@ const MARK_XS = [56, 0, -56]
 const CAPTION_HEIGHT = 56
 const MAP = mapLayout(['A', 'B'])
 const TITLE = { x: MAP.width / 2, y: MAP.rows.voters, size: 32, width: 400 }
+const PURPOSE = { x: MAP.width / 2, y: 402, size: 26 }
 
-/** `brokers` and `votersLabel` are relative to a site's corner. `highlights` frame the voters alone, then voters and brokers. */
+/**
+ * `brokers` and `votersLabel` are relative to a site's corner. `highlights` frame the voters alone, then voters and
+ * brokers.
+ */
 const LANDSCAPE = {
   layout: MAP,
   viewBox: `0 ${-CAPTION_HEIGHT} ${MAP.width} ${MAP.height + CAPTION_HEIGHT}`,
   voters: [92, 200, 938].map(x => ({ x, y: MAP.rows.voters, r: 48 })),
   votersLabel: { x: 262, y: MAP.rows.voters, anchor: 'start' },
-  brokers: { xs: [220, 320], size: 76, y: MAP.rows.pods - 16, label: { x: 262, y: 68, width: 270 } },
-  leaderLabel: { x: 168, y: -8, width: 134, lines: 2, size: 26, anchor: 'end' },
+  brokers: { xs: [210, 330], size: 76, y: MAP.rows.pods - 16, label: { x: 262, y: 68, width: 270 } },
+  leaderLabel: { x: 160, y: -8, width: 130, lines: 2, size: 26, anchor: 'end' },
   highlights: {
     zookeeper: { x: 22, y: 78, width: 1124, height: 144 },
     kraft: { x: 22, y: 78, width: 1124, height: 348 },
   },
-  tally: { scale: 1.45, rise: 24 },
+  tally: { scale: 1.45, rise: 36 },
   caption: { y: -34, size: 34, width: MAP.width },
 } as const
 const PORTRAIT = {
@@ -52,8 +57,8 @@ const PORTRAIT = {
     { x: 444, y: 412, r: MAP_RADIUS },
   ],
   votersLabel: { x: 444, y: 200 },
-  brokers: { xs: [188, 262], size: 60, y: 150, label: { x: 185, y: 56, width: 250 } },
-  leaderLabel: { x: 148, y: -10, width: 126, lines: 2, size: 24, anchor: 'end' },
+  brokers: { xs: [180, 270], size: 60, y: 150, label: { x: 185, y: 56, width: 250 } },
+  leaderLabel: { x: 142, y: -10, width: 120, lines: 2, size: 24, anchor: 'end' },
   highlights: {
     zookeeper: { x: 330, y: 80, width: 242, height: 438 },
     kraft: { x: 12, y: 80, width: 576, height: 438 },
@@ -98,7 +103,15 @@ const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, .
           :x="x"
           :size="geometry.brokers.size"
           :lost="isLost(site)"
-        />
+        >
+          <KitIcon
+            v-if="!isLost(site)"
+            name="package"
+            :x="0.68 * geometry.brokers.size"
+            :size="geometry.brokers.size / 2"
+            tone="good"
+          />
+        </KitLabelledIcon>
         <KitCrown
           v-if="site === LOST_SITE && !isLost(site)"
           :x="geometry.brokers.xs[0]"
@@ -116,6 +129,7 @@ const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, .
     </KitSiteMap>
     <KitHighlight :box="geometry.highlights[mode]" :label="isPortrait ? KRAFT_LABELS[mode] : undefined" tone="quiet" />
     <KitChip v-if="!isPortrait" v-bind="TITLE" :text="KRAFT_LABELS[mode]" tone="quiet" round />
+    <KitText v-if="!isPortrait" v-bind="PURPOSE" :text="KRAFT_LABELS.purpose" regular />
     <KitText v-if="step < 2" v-bind="centreOf(layout.command)" :text="KRAFT_LABELS[`${mode}Versions`]" :size="32" />
     <g
       :transform="`translate(${centreOf(layout.result).x} ${centreOf(layout.result).y - geometry.tally.rise}) scale(${geometry.tally.scale})`"

@@ -10,6 +10,7 @@ export const KRAFT_CAPTIONS = [
 export const KRAFT_LABELS = {
   voter: 'votant',
   voters: 'votants',
+  purpose: 'pour nommer le leader',
   brokers: 'brokers Kafka',
   leader: 'leader des copies',
   lostLeader: 'leader perdu',

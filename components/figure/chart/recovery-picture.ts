@@ -107,7 +107,10 @@ function recoveryStep(choose: Choose, recovery: Recovery): Step {
       isAutomatic
         ? icon('steering-wheel', ...choose([1058, 178], [471, 310]), 96, { label: 'VM relancée', tone: 'good' })
         : icon('user-gear', ...choose([1058, 178], [471, 310]), 96, { label: 'un humain', tone: 'warning' }),
-      ...witness.map(() => text('témoin', ...choose([584, 120], [300, 528]), 180, { size: 40 })),
+      ...witness.flatMap(() => [
+        text('témoin', ...choose([584, 98], [200, 528]), 180, { size: 40 }),
+        text('arbitre A et B', ...choose([584, 142], [380, 532]), 180, { size: 26 }),
+      ]),
       text(storage.name, ...choose([584, 250], [300, 600]), 286, { size: 34 }),
       ...figure('données perdues', lossText(recovery), recovery.rpo === 0, choose([220, 440], [110, 220])),
       ...figure(
