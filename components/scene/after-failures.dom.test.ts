@@ -73,7 +73,7 @@ it.each([
   ['kafka-two-two', 0, 'cut A Clients, 1', /coupé des clients.*leader injoignable/],
   ['es-collision', 0, 'cut A B, 90', /es-a : 2 voix sur 3.*il faut 2 voix sur 3/],
   ['es-tiebreaker', 1, 'cut A B, 0.1', '1 copie injoignable'],
-  ['es-tiebreaker', 2, '0', '1 primaire injoignable'],
+  ['es-tiebreaker', 2, '0', '1 copie à promouvoir'],
   ['es-tiebreaker', 3, 'lose-site B, 1', /écrit avant la panne.*pas de master, il faut 2 voix sur 3,/],
   ['es-minimum-master-nodes', 0, '0', 'es-a1 : 2 voix sur 2'],
   ['es-minimum-master-nodes', 0, 'cut A B, 90', /2 masters.*2 clusters/],

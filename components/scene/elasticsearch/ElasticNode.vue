@@ -48,7 +48,8 @@ const label = computed(() => {
   if (!showsVotes) return node.mode === 'master' ? 'master' : ''
   if (isVoting.value) return node.votedFor === node.name ? 'vote pour soi' : `pour ${node.votedFor}`
   if (timer !== undefined && !detail) return 'candidat'
-  if (node.mode === 'master' && !detail) return isOnlyVoter ? 'seul votant' : 'master'
+  if (node.mode === 'master' && !detail)
+    return isOnlyVoter ? `${place.label.anchor ? 'master, ' : ''}seul\u00A0votant` : 'master'
   return node.votingOnly && node.voter ? 'témoin' : voterLabel(node)
 })
 
@@ -82,7 +83,12 @@ function copyLabel(copy: CopyView): string {
       v-bind="{ x: place.centre.x + MAP_RADIUS, y: place.centre.y - MAP_RADIUS, size: 32 }"
       tone="warning"
     />
-    <KitText :text="label" v-bind="place.label" :tone="isVoting && node.eligible ? 'vote' : 'ink'" />
+    <KitText
+      :text="label"
+      v-bind="place.label"
+      :lines="isOnlyVoter && node.mode === 'master' ? 2 : 1"
+      :tone="isVoting && node.eligible ? 'vote' : 'ink'"
+    />
     <KitText
       v-if="detail"
       :text="isDown ? voterLabel(node) : modeLabel(node)"

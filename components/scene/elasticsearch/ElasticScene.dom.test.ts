@@ -17,7 +17,7 @@ const textOf = (drawn: ElasticView, focus: string[] = []) =>
   mount(ElasticScene, { props: { view: drawn, at, focus, interactive: false } }).text()
 
 it('shows who votes on a cue about the copies', () => {
-  expect(textOf(view, ['copies'])).toMatch(/zone: A.*seul votant.*ne vote pas/s)
+  expect(textOf(view, ['copies'])).toMatch(/zone: A.*seul\svotant.*ne vote pas/s)
 })
 
 it('stops saying that writes are blocked as soon as a master is elected', () => {

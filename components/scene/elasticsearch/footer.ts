@@ -119,8 +119,7 @@ export function mapTallyOf(view: ElasticView, detail: boolean) {
   if (crowned.length === 1 && cluster) {
     const { voters, term } = masters[0] ?? cluster
     const [{ name }] = crowned
-    // A sole voter is not labelled as the master, and its single tick leaves room to say it here.
-    const subject = detail ? `${name}, mandat ${term}` : voters.length === 1 ? `${name} master` : name
+    const subject = detail ? `${name}, mandat ${term}` : name
     return { votes: countReachableVoters(view, voters, name), total: voters.length, subject }
   }
   const tally = crowned.length === 0 ? tallyOf(view) : undefined
@@ -166,7 +165,8 @@ function healthLines(view: ElasticView, detail: boolean): OutcomeLine[] {
   const [{ health, shards }] = masters
   // Health stays green until the master notices the failure.
   const unreachable = shards.filter(copy => isUnreachable(view, shards, copy))
-  if (health === 'green' && unreachable.length > 0) return [{ text: unreachableText(unreachable), tone: 'warning' }]
+  if (health === 'green' && unreachable.length > 0)
+    return [{ text: unreachableText(shards, unreachable), tone: 'warning' }]
   if (health === 'green' && !detail) return []
   const unassignedCount = shards.filter(copy => copy.state === 'UNASSIGNED').length
   const missing = plural(unassignedCount, 'copie manque', 'copies manquent')
@@ -175,8 +175,12 @@ function healthLines(view: ElasticView, detail: boolean): OutcomeLine[] {
   return shards.length > 0 ? [{ text: `index ${HEALTH_LABELS[health]}${reason}`, tone: HEALTH_TONES[health] }] : []
 }
 
-function unreachableText(copies: readonly CopyView[]): string {
+function unreachableText(shards: readonly CopyView[], copies: readonly CopyView[]): string {
   const primaryCount = copies.filter(copy => copy.prirep === 'p').length
+  const hasReplica = ({ index, shard }: CopyView) =>
+    shards.some(other => other.index === index && other.shard === shard && !copies.includes(other))
+  if (primaryCount > 0 && copies.every(hasReplica))
+    return plural(primaryCount, 'copie à promouvoir', 'copies à promouvoir')
   return primaryCount > 0
     ? plural(primaryCount, 'primaire injoignable', 'primaires injoignables')
     : plural(copies.length, 'copie injoignable', 'copies injoignables')

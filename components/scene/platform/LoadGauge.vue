@@ -6,7 +6,13 @@ import { centreOf, type Box } from '../kit/layout.ts'
 import { fillOf } from '../../../core/drawing/tones.ts'
 import KitText from '../kit/KitText.vue'
 
-const { load, box } = defineProps<{ load: ServiceView['loads'][number]; box: Box; highlight: boolean }>()
+const { load, box } = defineProps<{
+  load: ServiceView['loads'][number]
+  box: Box
+  /** The other site is already lost, so the mark no longer applies. */
+  isAlone: boolean
+  highlight: boolean
+}>()
 
 const MIN_HEIGHT_WITH_WORDS = 80
 
@@ -45,6 +51,8 @@ const bar = computed(() => ({
         anchor="start"
         :tone="tone"
       />
+    </template>
+    <template v-if="hasWords && !isAlone">
       <path :d="`M${centreOf(bar).x} ${bar.y - 6}v50`" stroke="var(--ink)" stroke-width="3" />
       <KitText :text="'seuil\u00A0: 50\u00A0%'" :x="centreOf(bar).x" :y="bar.y + 68" :size="24" />
     </template>

@@ -11,7 +11,7 @@ import { centreOf, inset, splitTop, type Box } from '../kit/layout.ts'
 import { fitsUncut } from '../kit/text.ts'
 import { isMap } from '../map/layout.ts'
 import { stableItems } from '../stable.ts'
-import { isOverloaded, isRestartingVms, outageOf, soleSpreadConstraintOf } from './contents.ts'
+import { isOverloaded, isRestartingVms, isSiteLost, outageOf, soleSpreadConstraintOf } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import { inwardsOf } from './map/routes.ts'
 import MapWorkloadRow from './map/MapWorkloadRow.vue'
@@ -207,7 +207,13 @@ const title = computed(() =>
       <KitHighlight :box="emptyFloor" />
       <KitText text="aucun pod" v-bind="centreOf(emptyFloor)" :size="48" />
     </template>
-    <LoadGauge v-if="siteLayout.load && load" :load="load" :box="siteLayout.load" :highlight="focus.includes('load')" />
+    <LoadGauge
+      v-if="siteLayout.load && load"
+      :load="load"
+      :is-alone="view.sites.some(({ name }) => isSiteLost(view, name))"
+      :box="siteLayout.load"
+      :highlight="focus.includes('load')"
+    />
     <KitVoter v-for="voter in stoppedControlPlanes" :key="voter.name" v-bind="voter" lost aria-hidden="true" />
     <SiteCaptions v-if="map" v-bind="{ view, showsRole }" :layout="map" :site="site.name" />
     <SiteNote

@@ -203,8 +203,12 @@ export function trafficText(service: ServiceView): string {
 export const WIDE_ROOF = 400
 
 /** Follows a lost site's name. */
-export const outageText = (outage: number, roofWidth: number) =>
-  roofWidth < WIDE_ROOF ? elapsedText(outage) : `éteint (${elapsedText(outage)})`
+export function outageText(outage: number, roofWidth: number): string {
+  const elapsed = elapsedText(outage)
+  if (roofWidth < WIDE_ROOF) return elapsed
+  // Minutes and seconds leave no room for the word.
+  return elapsed.includes('min') ? `éteint (${elapsed})` : `éteint depuis ${elapsed}`
+}
 
 /** Empty unless the scenario sets a time of day. */
 export function timeOfDayText({ startsAt }: PlatformView, at: number): string {

@@ -51,7 +51,10 @@ export function statefulNodeOf({ nodes, pods, workloads }: PlatformView, workloa
   return host ?? own.find(({ outOfService }) => outOfService)
 }
 
-/** Beside a site's pods, their trait or how they came back. In their empty place, what they wait for. */
+/**
+ * Beside a site's pods, their trait or how they came back. In their empty place, what they wait for. Their volume is
+ * named between the sites.
+ */
 export function rowTextOf(view: PlatformView, name: string, site: string): Pick<OutcomeLine, 'text' | 'tone'> {
   const workload = view.workloads.find(each => each.name === name)!
   const pods = view.pods.filter(pod => pod.workload === name && pod.node !== '')
@@ -66,7 +69,7 @@ export function rowTextOf(view: PlatformView, name: string, site: string): Pick<
     const wasReplaced = workload.replicas === 1 && pods.some(pod => podDisplayOf(view, pod).displayState === 'replaced')
     return wasReplaced && own.some(pod => pod.alive)
       ? { text: 'recréé tout seul', tone: 'good' }
-      : { text: traitOf(workload) }
+      : { text: traitOf({ ...workload, volume: 'none' }) }
   }
   const isReleased = (pod: PodView) => view.nodes.some(each => each.name === pod.node && each.outOfService)
   const evicted = pods.find(pod => pod.status === 'Terminating' && !pod.alive && !isReleased(pod))
