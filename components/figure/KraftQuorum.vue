@@ -28,7 +28,6 @@ const MARK_XS = [56, 0, -56]
 const CAPTION_HEIGHT = 56
 const MAP = mapLayout(['A', 'B'])
 const TITLE = { x: MAP.width / 2, y: MAP.rows.voters, size: 32, width: 400 }
-const PURPOSE = { x: MAP.width / 2, y: 402, size: 26 }
 
 /**
  * `brokers` and `votersLabel` are relative to a site's corner. `highlights` frame the voters alone, then voters and
@@ -45,7 +44,7 @@ const LANDSCAPE = {
     zookeeper: { x: 22, y: 78, width: 1124, height: 144 },
     kraft: { x: 22, y: 78, width: 1124, height: 348 },
   },
-  tally: { scale: 1.45, rise: 36 },
+  tally: { scale: 1.45, rise: 24 },
   caption: { y: -34, size: 34, width: MAP.width },
 } as const
 const PORTRAIT = {
@@ -129,7 +128,6 @@ const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, .
     </KitSiteMap>
     <KitHighlight :box="geometry.highlights[mode]" :label="isPortrait ? KRAFT_LABELS[mode] : undefined" tone="quiet" />
     <KitChip v-if="!isPortrait" v-bind="TITLE" :text="KRAFT_LABELS[mode]" tone="quiet" round />
-    <KitText v-if="!isPortrait" v-bind="PURPOSE" :text="KRAFT_LABELS.purpose" regular />
     <KitText v-if="step < 2" v-bind="centreOf(layout.command)" :text="KRAFT_LABELS[`${mode}Versions`]" :size="32" />
     <g
       :transform="`translate(${centreOf(layout.result).x} ${centreOf(layout.result).y - geometry.tally.rise}) scale(${geometry.tally.scale})`"

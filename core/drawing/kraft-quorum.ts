@@ -2,7 +2,7 @@
 
 /** By click. */
 export const KRAFT_CAPTIONS = [
-  'Avant : un second cluster, ZooKeeper, tient le quorum pour Kafka.',
+  'Les brokers gardent les commandes. Avant, ZooKeeper nommait leur leader.',
   'KRaft : Kafka a ses propres contrôleurs, qui votent avec Raft.',
   'Sans A, plus de quorum : personne ne peut nommer un autre leader.',
 ]
@@ -10,7 +10,6 @@ export const KRAFT_CAPTIONS = [
 export const KRAFT_LABELS = {
   voter: 'votant',
   voters: 'votants',
-  purpose: 'pour nommer le leader',
   brokers: 'brokers Kafka',
   leader: 'leader des copies',
   lostLeader: 'leader perdu',

@@ -16,11 +16,6 @@ const small = computed(() => ({ size: Math.max(24, 0.45 * size.value), width: bo
     <KitText v-bind="small" :text="`${name} ${minMs > 0 ? 'recommence' : 'tire au sort'}`" :y="-0.85 * size" />
     <KitIcon name="dice-five" :x="-1.65 * size" :size="1.15 * size" tone="vote" />
     <KitText :text="`${waitMs}\u00A0ms`" :x="0.6 * size" :size="size" :width="3.2 * size" tone="vote" />
-    <KitText
-      v-bind="small"
-      :text="minMs > 0 ? `${minMs}, plus 0 à ${maxMs - minMs}` : `entre 0 et ${maxMs}`"
-      :y="0.85 * size"
-      regular
-    />
+    <KitText v-bind="small" :text="`entre ${minMs} et ${maxMs}`" :y="0.85 * size" regular />
   </g>
 </template>

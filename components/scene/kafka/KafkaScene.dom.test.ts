@@ -65,8 +65,13 @@ describe('<KafkaScene>', () => {
   it('shows the ISR shrinking to A, the records that B lacks, then their loss', () => {
     const [healthy, , onlyOnA, destroyed, forced] = cueViewsByScenario.get('kafka-two-two')!.map(view => draw(view))
     expect(isrTonesOf(healthy)).toEqual(['good', 'good'])
-    expect(healthy.get('.card').text()).toMatch(/4\D+4/)
-    expect(onlyOnA.get('.card').text()).toMatch(/2\D+4/)
+    // The size of the ISR is given once, on the leader's card.
+    const countsOf = scene => scene.findAll('.card').map(card => /(\d) copie/.exec(card.text())?.[1])
+    expect([healthy, onlyOnA, forced].map(countsOf)).toEqual([
+      ['4', undefined],
+      ['2', undefined],
+      [undefined, '2'],
+    ])
     expect(isrTonesOf(onlyOnA)).toEqual(['good', ''])
     expect(onlyOnA.findAll('.replica').map(log => log.findAll('.missing-record').length)).toEqual([0, 0, 3, 3])
     expect(onlyOnA.get('.outcome').text()).toEqual(stating(3, 'A', 'seul'))

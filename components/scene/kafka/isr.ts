@@ -1,7 +1,7 @@
 /** What a site's card shows of the in-sync replicas (ISR). A dead broker stays in the ISR until its session expires. */
 import type { Tone } from '../../../core/drawing/tones.ts'
 import type { BrokerView, KafkaView, PartitionView } from '../../../sim/ui/kafka.ts'
-import { spanText } from '../../../sim/ui/numbers.ts'
+import { plural, spanText } from '../../../sim/ui/numbers.ts'
 import type { Box } from '../kit/layout.ts'
 import { isDown } from './labels.ts'
 import type { KafkaLayout } from './layout.ts'
@@ -28,16 +28,23 @@ export function isrStatusOf(view: KafkaView, layout: KafkaLayout, site: string, 
   if (inSync.length === 0) return { frames: [], ...outOfSyncStatus(brokers, isRoomy), ...silence }
   const isWhole = inSync.length === brokers.length
   const frames = isWhole ? [card] : inSync.map(({ name }) => layout.boxes[name])
-  const count = isRoomy ? `\u00A0: ${partition.isr.length} sur ${partition.replicas}` : ''
-  const healthy = isWhole ? `à jour (ISR${count})` : `ISR\u00A0: ${inSync.map(({ name }) => name).join(', ')}`
-  return { frames, ...(faultOf(partition, inSync) ?? { text: healthy, tone: 'good' }), ...silence }
+  const names = inSync.map(({ name }) => name)
+  // Only the leader waits for the ISR, so only its card gives the count.
+  const whole =
+    isRoomy && names.includes(partition.leader)
+      ? `ISR\u00A0: ${plural(partition.isr.length, 'copie attendue', 'copies attendues')}`
+      : 'à jour (ISR)'
+  const healthy = isWhole ? whole : `ISR\u00A0: ${names.join(', ')}`
+  return { frames, ...(faultOf(partition, inSync, isRoomy) ?? { text: healthy, tone: 'good' }), ...silence }
 }
 
-function faultOf({ isr, minInsync }: PartitionView, inSync: readonly BrokerView[]) {
+function faultOf({ isr, minInsync }: PartitionView, inSync: readonly BrokerView[], isRoomy: boolean) {
   const downCount = inSync.filter(isDown).length
   if (downCount > 0)
     return { text: `ISR\u00A0: ${downCount} en panne`, tone: downCount === inSync.length ? 'bad' : 'warning' } as const
-  if (lagOf(inSync) > 0) return { text: `ISR\u00A0: ${spanText(lagOf(inSync))} de retard`, tone: 'warning' } as const
+  const lag = lagOf(inSync)
+  if (lag > 0)
+    return { text: `${isRoomy ? 'dans l’ISR,' : 'ISR\u00A0:'} ${spanText(lag)} de retard`, tone: 'warning' } as const
   if (isr.length < minInsync) return { text: `ISR\u00A0: ${isr.length}, il en faut ${minInsync}`, tone: 'bad' } as const
   return undefined
 }
