@@ -18,7 +18,7 @@ import { controlPlanesOn, isCutOff, runsApi, type Parts } from './parts.ts'
 import { drawnPodsOf } from './pods.ts'
 import SiteVotes from './SiteVotes.vue'
 import SiteWorkers from './SiteWorkers.vue'
-import { workerFrameOf } from './workers.ts'
+import { workerCardOf } from './workers.ts'
 
 const { view, layout, index, parts, focus, outage } = defineProps<{
   view: PlatformView
@@ -55,7 +55,7 @@ const hasWorkers = computed(() => layout.subject === 'workers' && index < 2 && p
 const zoneLabel = computed(() => {
   const zone = parts.zoneLabels && index < 2 && view.nodes.find(({ name }) => name === pods.value[0]?.pod.node)?.zone
   if (!zone) return null
-  const place = hasWorkers.value ? workerFrameOf(layout, site.value.name).status : places.value.check
+  const place = hasWorkers.value ? workerCardOf(layout, site.value.name).status : places.value.check
   return { ...place, text: `zone=${zone}`, size: layout.textSize, width: ZONE_LABEL_WIDTH }
 })
 

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-/** The frame around a side's pods. Its tab names their workers, and says if they are Ready. */
+/** The card that counts a side's workers, and says if they are Ready. */
 import { computed } from 'vue'
+import { plural } from '../../../../sim/ui/numbers.ts'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import KitText from '../../kit/KitText.vue'
 import type { RequestLayout } from './layout.ts'
 import { workersOn, type Parts } from './parts.ts'
-import { workerFrameOf } from './workers.ts'
+import { workerCardOf } from './workers.ts'
 
 const { view, layout, site, focus } = defineProps<{
   view: PlatformView
@@ -16,20 +17,18 @@ const { view, layout, site, focus } = defineProps<{
 }>()
 
 const workers = computed(() => workersOn(view, site))
-const frame = computed(() => workerFrameOf(layout, site))
+const card = computed(() => workerCardOf(layout, site))
 const outline = computed(() =>
   workers.value.some(({ name }) => focus.includes(name))
-    ? { 'stroke': 'var(--gold)', 'stroke-width': 14 }
-    : { 'stroke': 'var(--link)', 'stroke-width': 3 },
+    ? { 'stroke': 'var(--gold)', 'stroke-width': 7 }
+    : { 'stroke': 'var(--link)', 'stroke-width': 2 },
 )
 </script>
 
 <template>
   <g class="workers" pointer-events="none">
-    <!-- Filling the boxes after their outlines leaves one outline around both. -->
-    <rect v-for="(box, i) in frame.boxes" :key="i" v-bind="{ ...box, ...outline }" rx="18" fill="none" />
-    <rect v-for="(box, i) in frame.boxes" :key="i" v-bind="box" rx="18" fill="var(--surface)" />
-    <KitText v-bind="frame.name" :text="workers.length > 1 ? 'workers' : 'worker'" />
-    <KitText v-if="parts.readySites.includes(site)" v-bind="frame.status" text="Ready" :size="40" tone="good" />
+    <rect v-bind="{ ...card.box, ...outline }" rx="18" fill="var(--surface)" />
+    <KitText v-bind="card.name" :text="plural(workers.length, 'worker', 'workers')" />
+    <KitText v-if="parts.readySites.includes(site)" v-bind="card.status" text="Ready" :size="40" tone="good" />
   </g>
 </template>

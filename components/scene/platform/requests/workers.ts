@@ -1,24 +1,19 @@
-/** On the map, the frame of a side's workers: a column around its pods, with a tab that faces the third site. */
+/** On the map, the card of a side's workers, between its database and the third site. */
 import { boxAround } from '../../kit/layout.ts'
 import type { RequestLayout } from './layout.ts'
 
-/** `above` is from the database, and `below` from the pod. */
-const COLUMN = { width: 128, above: 84, below: 92 }
-/** `offset` is from the middle of the column to that of the tab's text. */
-const TAB = { width: 148, height: 104, offset: 128 }
+/** `offset` is from the database to the middle of the card. */
+const CARD = { width: 156, height: 104, offset: 138 }
 
-export function workerFrameOf({ places, width }: RequestLayout, site: string) {
-  const { pod, database } = places[site]
-  const inwards = Math.sign(width / 2 - pod.x)
-  const onTab = (dx: number, dy = 0) => ({ x: pod.x + inwards * (TAB.offset + dx), y: database.y + dy })
-  const top = database.y - COLUMN.above
-  const column = { x: pod.x - COLUMN.width / 2, y: top, width: COLUMN.width, height: pod.y + COLUMN.below - top }
+export function workerCardOf({ places, width }: RequestLayout, site: string) {
+  const { database } = places[site]
+  const inwards = Math.sign(width / 2 - database.x)
+  const at = (dx: number, dy = 0) => ({ x: database.x + inwards * (CARD.offset + dx), y: database.y + dy })
   return {
-    // The tab reaches under the column, which hides its corners on that side.
-    boxes: [column, boxAround(onTab(-10), TAB.width + 20, TAB.height)],
-    name: onTab(0, -28),
-    status: onTab(0, 17),
+    box: boxAround(at(0), CARD.width, CARD.height),
+    name: at(0, -28),
+    status: at(0, 17),
     /** Where the reports leave. */
-    exit: onTab(TAB.width / 2),
+    exit: at(CARD.width / 2),
   }
 }
