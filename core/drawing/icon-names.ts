@@ -20,6 +20,7 @@ export const ICON_NAMES = [
   'hard-drives',
   'heart',
   'hourglass-medium',
+  'image',
   'lightning-slash',
   'lock',
   'magnifying-glass',

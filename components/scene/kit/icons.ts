@@ -19,6 +19,7 @@ import hardDrive from '@phosphor-icons/core/fill/hard-drive-fill.svg?raw'
 import hardDrives from '@phosphor-icons/core/fill/hard-drives-fill.svg?raw'
 import heart from '@phosphor-icons/core/fill/heart-fill.svg?raw'
 import hourglassMedium from '@phosphor-icons/core/fill/hourglass-medium-fill.svg?raw'
+import image from '@phosphor-icons/core/fill/image-fill.svg?raw'
 import lightningSlash from '@phosphor-icons/core/fill/lightning-slash-fill.svg?raw'
 import lock from '@phosphor-icons/core/fill/lock-fill.svg?raw'
 import magnifyingGlass from '@phosphor-icons/core/fill/magnifying-glass-fill.svg?raw'
@@ -60,6 +61,7 @@ const FILES: Record<IconName, string> = {
   'hard-drives': hardDrives,
   'heart': heart,
   'hourglass-medium': hourglassMedium,
+  'image': image,
   'lightning-slash': lightningSlash,
   'lock': lock,
   'magnifying-glass': magnifyingGlass,

@@ -9,6 +9,7 @@ import { iconOf } from './pod-appearance.ts'
 import { customersText, storeLossText } from './labels.ts'
 import { FACES_WIDTH } from './result-boxes.ts'
 import { useShownTraffic } from './useShownTraffic.ts'
+import { isTraitUnderName, traitOf } from './workload-fates.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitText from '../kit/KitText.vue'
@@ -27,8 +28,6 @@ const { view, box, map, highlight, awaitsRequests } = defineProps<{
   interactive: boolean
 }>()
 const emit = defineEmits<{ open: [service: string] }>()
-
-const TWO_LINES_HEIGHT = 60
 
 const { traffic, faces, isBehind } = useShownTraffic(
   () => view.service!,
@@ -51,8 +50,7 @@ const applications = computed(() => {
   const cells = grid(area.value, view.workloads.length)
   return workloadRowsOf(view, map?.rows.requests ?? 0).map(({ workload, y, height }, i) => {
     const { name, alive: runningPodCount } = workload
-    // The volume is on neither site, so it is named between them.
-    const isShared = workload.volume === 'shared' && height >= TWO_LINES_HEIGHT
+    const trait = isTraitUnderName(view) ? traitOf(workload) : ''
     const place = map ? { x: centreOf(box).x, y } : centreOf(cells[i])
     const isPartlyFailing = name === view.service?.name && traffic.value.failed > 0
     const [face, tone] =
@@ -61,7 +59,7 @@ const applications = computed(() => {
         : isPartlyFailing
           ? (['smiley-meh', 'warning'] as const)
           : (['smiley', 'good'] as const)
-    return { name, isServing: runningPodCount > 0, face, tone, icon: iconOf(view, name), isShared, height, ...place }
+    return { name, isServing: runningPodCount > 0, face, tone, icon: iconOf(view, name), trait, height, ...place }
   })
 })
 /** An application VM's losses are on its timeline. Any other takes the place of the good news. */
@@ -87,14 +85,14 @@ const applicationsLabel = computed(() =>
 
 <template>
   <g
-    v-for="{ name, face, icon, tone, x, y, height, isShared } in applications"
+    v-for="{ name, face, icon, tone, x, y, height, trait } in applications"
     :key="name"
     :transform="`translate(${x} ${y})`"
   >
     <template v-if="map">
       <KitIcon :name="face" :x="-84" :size="Math.min(54, height)" :tone="tone" />
-      <KitText :text="name" :x="-50" :y="isShared ? -14 : 0" :size="32" :width="box.width / 2 + 46" anchor="start" />
-      <KitText v-if="isShared" text="volume partagé" :x="-50" :y="16" :size="24" anchor="start" regular />
+      <KitText :text="name" :x="-50" :y="trait ? -14 : 0" :size="32" :width="box.width / 2 + 46" anchor="start" />
+      <KitText v-if="trait" :text="trait" :x="-50" :y="16" :size="24" anchor="start" regular />
       <path
         v-if="name !== applications[0].name"
         :d="`M${-box.width / 2} ${-height / 2}h${box.width}`"

@@ -44,6 +44,22 @@ describe('the scene', () => {
     expect(scene.get('.users').text()).toMatch(/1\D+3/)
   })
 
+  it('gives a workload’s trait once: under its name, or beside its pods when the rows are too low', () => {
+    const four = viewAt(playScenario('site-loss'), 0)
+    const three = {
+      ...four,
+      workloads: four.workloads.filter(({ name }) => name !== 'imprimante'),
+      pods: four.pods.filter(({ workload }) => workload !== 'imprimante'),
+    }
+    const placesOf = (view: PlatformView) =>
+      draw(view)
+        .findAll('text')
+        .filter(text => /StatefulSet|volume/.test(text.text()))
+        .map(({ element }) => (element.closest('.workload-row') ? 'pods' : 'name'))
+    expect(placesOf(three)).toEqual(['name', 'name'])
+    expect(placesOf(four)).toEqual(['pods', 'pods'])
+  })
+
   it('tells a loss in place of the applications, once they all run', () => {
     const view = viewAt(playScenario('site-loss'), 0)
     expect(draw(view).get('.users').text()).toBe('')

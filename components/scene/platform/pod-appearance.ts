@@ -26,7 +26,7 @@ export interface PodAppearance {
 
 /** For the applications of the talk's example shop. */
 const ICONS_BY_WORKLOAD = new Map<string, IconName>([
-  ['photos', 'camera'],
+  ['photos', 'image'],
   ['imprimante', 'printer'],
 ])
 

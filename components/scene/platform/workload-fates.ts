@@ -51,10 +51,10 @@ export function statefulNodeOf({ nodes, pods, workloads }: PlatformView, workloa
   return host ?? own.find(({ outOfService }) => outOfService)
 }
 
-/**
- * Beside a site's pods, their trait or how they came back. In their empty place, what they wait for. Their volume is
- * named between the sites.
- */
+/** With more workloads, a row has room for one line only, and the trait goes beside the pods. */
+export const isTraitUnderName = ({ workloads }: PlatformView) => workloads.length <= 3
+
+/** Beside a site's pods, how they came back or their trait. In their empty place, what they wait for. */
 export function rowTextOf(view: PlatformView, name: string, site: string): Pick<OutcomeLine, 'text' | 'tone'> {
   const workload = view.workloads.find(each => each.name === name)!
   const pods = view.pods.filter(pod => pod.workload === name && pod.node !== '')
@@ -69,7 +69,7 @@ export function rowTextOf(view: PlatformView, name: string, site: string): Pick<
     const wasReplaced = workload.replicas === 1 && pods.some(pod => podDisplayOf(view, pod).displayState === 'replaced')
     return wasReplaced && own.some(pod => pod.alive)
       ? { text: 'recréé tout seul', tone: 'good' }
-      : { text: traitOf({ ...workload, volume: 'none' }) }
+      : { text: isTraitUnderName(view) ? '' : traitOf(workload) }
   }
   const isReleased = (pod: PodView) => view.nodes.some(each => each.name === pod.node && each.outOfService)
   const evicted = pods.find(pod => pod.status === 'Terminating' && !pod.alive && !isReleased(pod))

@@ -38,7 +38,7 @@ const podCount = stableComputed(() => {
   const count = spreadCountOf(view, site)
   if (count === null) return { text: 'ne compte plus' }
   const text = plural(count, 'pod', 'pods')
-  if (isSiteLost(view, site)) return { text: count === 0 ? `compte encore\u00A0: ${text}` : `${text} à l’arrêt` }
+  if (isSiteLost(view, site)) return { text: count === 0 ? text : `${text} à l’arrêt` }
   // A new pod is counted before the Service sends it any customer.
   const isStarting = siteLayout.value.pods.some(pod => !view.service?.endpoints.some(({ name }) => name === pod.name))
   const load = view.service?.loads.find(each => each.site === site && each.inflow > each.capacity)
