@@ -12,6 +12,6 @@ things:
   Un control plane: { kind: text, label: Un control plane sur C, font: 44, in: zones, at: [50, 43], phone: { at: [50, 46], font: 40 } }
   api-zones: { kind: text, label: "API perturbée environ 20 s", font: 36, tone: good, in: zones, at: [50, 60], phone: { font: 32 } }
   lieu-zones: { kind: text, label: "Site C : à moins de 10 ms", font: 36, regular: true, in: zones, at: [50, 74], phone: { font: 32 } }
-  base: { kind: text, label: "Base : une copie par site", font: 36, regular: true, in: zones, at: [50, 88], phone: { font: 32 } }
+  base: { kind: text, label: "Base : sur A, B et C", font: 36, regular: true, in: zones, at: [50, 88], phone: { font: 32 } }
 
   conseil: { kind: text, label: "Dans les deux cas, testez le lien coupé.", font: 44, at: [50, 93], phone: { font: 36, width: 380 } }

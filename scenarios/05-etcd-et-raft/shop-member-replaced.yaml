@@ -25,7 +25,7 @@ story:
   - event: command-ended
     plus: 20ms
     afterClick: 2s
-    cue: "Ajouter m4 d’abord ? Refusé : il compterait avant même de démarrer."
+    cue: "Ajouter m4 ? Refusé : il compterait dans le quorum avant de démarrer."
     focus: [ops]
 
   # The hexadecimal id is m3’s.

@@ -32,7 +32,7 @@ story:
     where: { member: m1 }
     plus: 20µs
     afterClick: 4.5s
-    cue: "m2 l’a aussi : à deux sur trois, elle est commitée, sans attendre B."
+    cue: "m2 l’a aussi : commitée à deux sur trois, sans B. Le « OK » est en route."
     focus: [m2]
     expect: { members.m1.role: leader, quorum: 2 }
 

@@ -48,6 +48,6 @@ story:
     where: { to: leader }
     plus: 20ms
     afterClick: 5.5s
-    cue: "On restaure la sauvegarde sur m4 : tout ce qui l’a suivie est perdu."
+    cue: "Sur m4, la v2 est perdue. Les options obligent Kubernetes à tout relire."
     focus: [m4]
     expect: { members.m4.role: leader, missingWrites: 1 }

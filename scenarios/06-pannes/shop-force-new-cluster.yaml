@@ -77,7 +77,7 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: "On avance les révisions, on relance sans l’option, et kubectl répond."
+    cue: "On avance les révisions, on relance sans forcer, et kubectl répond."
     focus: [kubectl]
 
 choices:

@@ -22,7 +22,7 @@ story:
   - event: shard-started
     where: { primary: 0 }
     plus: 300ms
-    cue: "En bas, le primaire et sa copie. En haut, un seul vote, pour rester impair."
+    cue: "À deux, Elasticsearch n’en fait voter qu’un. La copie va dans l’autre zone."
     focus: [a1, b1, copies]
 
   # Only the voter stops: restarting a1 too would move the primary to B.
@@ -45,7 +45,7 @@ story:
     where: { voters: 3 }
     plus: 500ms
     afterClick: 3.3s
-    cue: "On le relance. Avec un témoin sur C, il y a trois votants."
+    cue: "On le relance, et on ajoute un témoin sur C : à trois, tous votent."
     focus: [es-c]
     expect: { cluster.master: es-a, cluster.health: green }
 

@@ -44,7 +44,7 @@ story:
   - event: pod-ready
     where: { workload: vitrine }
     plus: 1s
-    cue: "Les photos renaissent sur B. Les commandes attendent."
+    cue: "Les photos renaissent sur B. Les commandes attendent une preuve."
     afterClick: 3s
     focus: [photos-2]
     bet:

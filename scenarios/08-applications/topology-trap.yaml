@@ -34,7 +34,7 @@ story:
     act: { type: lose-site, site: B }
   - event: overloaded
     plus: 2s
-    cue: 'B s’éteint. Après 50 s, tout va aux deux pods de A, qui sont débordés.'
+    cue: 'B s’éteint. Bientôt, tout va aux deux pods de A, qui sont débordés.'
     afterClick: 7s
     focus: [clients]
     expect: { controlPlane.gracePeriod: 50s }
@@ -43,7 +43,7 @@ story:
     where: { why: spread }
     nth: 2
     plus: 2s
-    cue: 'Ses pods évincés, B compte pour 0 : les remplaçants restent Pending.'
+    cue: 'B est vide, mais sa zone compte encore : les remplaçants restent Pending.'
     afterClick: 3s
     focus: [maxSkew, pending]
     expect: { workloads.boutique.alive: 2 }
@@ -53,7 +53,7 @@ story:
   - event: service-changed
     where: { failed: 0, degraded: 0 }
     plus: 2s
-    cue: 'La zone morte ne compte plus : les remplaçants démarrent sur A.'
+    cue: 'Avec cette ligne, la zone morte ne compte plus : tout démarre sur A.'
     afterClick: 7.5s
     focus: [nodeTaintsPolicy]
     expect: { workloads.boutique.alive: 4 }
