@@ -66,7 +66,8 @@ describe('<KafkaScene>', () => {
     const [healthy, , onlyOnA, destroyed, forced] = cueViewsByScenario.get('kafka-two-two')!.map(view => draw(view))
     expect(isrTonesOf(healthy)).toEqual(['good', 'good'])
     // The size of the ISR is given once, on the leader's card.
-    const countsOf = scene => scene.findAll('.card').map(card => /(\d) copie/.exec(card.text())?.[1])
+    const countsOf = (scene: ReturnType<typeof draw>) =>
+      scene.findAll('.card').map(card => /(\d) copie/.exec(card.text())?.[1])
     expect([healthy, onlyOnA, forced].map(countsOf)).toEqual([
       ['4', undefined],
       ['2', undefined],
