@@ -59,10 +59,10 @@ const PORTRAIT = {
   brokers: { xs: [180, 270], size: 60, y: 150, label: { x: 185, y: 56, width: 250 } },
   leaderLabel: { x: 142, y: -10, width: 120, lines: 2, size: 24, anchor: 'end' },
   highlights: {
-    zookeeper: { x: 330, y: 80, width: 242, height: 438 },
-    kraft: { x: 12, y: 80, width: 576, height: 438 },
+    zookeeper: { x: 330, y: 80, width: 242, height: 462 },
+    kraft: { x: 12, y: 80, width: 576, height: 462 },
   },
-  tally: { scale: 1, rise: 0 },
+  tally: { scale: 1, rise: -26 },
   caption: { y: -42, size: 28, width: 600, lines: 2 },
 } as const
 

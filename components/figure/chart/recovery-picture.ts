@@ -91,7 +91,7 @@ function recoveryStep(choose: Choose, recovery: Recovery): Step {
   const storage = STORAGES[recovery.from]
   const isAutomatic = recovery.operatorActedAt === null
   const witness: Zone[] = recovery.witness
-    ? [{ id: recovery.witness, at: choose([484, 0, 200, 176], [200, 428, 200, 140]), tone: 'c' }]
+    ? [{ id: recovery.witness, at: choose([484, 0, 200, 176], [110, 428, 380, 140]), tone: 'c' }]
     : []
   const figure = (label: string, value: string, isGood: boolean, [x, width]: readonly number[]): Shape[] => [
     text(label, x, choose(356, 656), width, { size: choose(32, 26), regular: true }),
@@ -108,7 +108,7 @@ function recoveryStep(choose: Choose, recovery: Recovery): Step {
         ? icon('steering-wheel', ...choose([1058, 178], [471, 310]), 96, { label: 'VM relancée', tone: 'good' })
         : icon('user-gear', ...choose([1058, 178], [471, 310]), 96, { label: 'un humain', tone: 'warning' }),
       ...witness.flatMap(() => [
-        text('témoin', ...choose([584, 98], [200, 528]), 180, { size: 40 }),
+        text('témoin', ...choose([584, 98], [210, 528]), 180, { size: 40 }),
         text('arbitre A et B', ...choose([584, 142], [380, 532]), 180, { size: 26 }),
       ]),
       text(storage.name, ...choose([584, 250], [300, 600]), 286, { size: 34 }),

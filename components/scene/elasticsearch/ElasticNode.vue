@@ -32,12 +32,16 @@ const { node, place, timer, committedTerm, showsVotes, isOnlyVoter, singleShard,
 }>()
 defineEmits<{ open: [] }>()
 
+/** Between the labels of two servers that stand side by side. */
+const NEIGHBOUR_GAP = 24
+
 const isDown = computed(() => node.status === 'down')
 const isVoting = computed(() => node.mode === 'candidate' && node.votedFor !== '' && node.term > committedTerm)
 /** The detailed view gives the role on a line of its own. */
 const serverLabel = computed(() => {
   const withRole = `${node.name}\u00A0: données`
-  return node.data && !detail && measureText(withRole, 24) <= place.label.width ? withRole : node.name
+  const room = place.label.width - (place.label.anchor ? 0 : NEIGHBOUR_GAP)
+  return node.data && !detail && measureText(withRole, 24) <= room ? withRole : node.name
 })
 const label = computed(() => {
   if (!node.eligible) return serverLabel.value

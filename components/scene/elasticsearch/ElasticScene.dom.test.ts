@@ -1,6 +1,7 @@
 /** What a slide says of an Elasticsearch cluster whose only voter is es-a. */
 import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
+import { linkName } from '../../../core/drawing/link-name.ts'
 import { cueInstant, frameAt, openRun } from '../../../sim/run/run.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import type { ElasticView } from '../../../sim/ui/elasticsearch.ts'
@@ -8,6 +9,7 @@ import { elasticsearch } from '../../../sim/worlds/elasticsearch/world.ts'
 import { frozenScenario } from '../../../tests/support/scenarios.ts'
 import { DESPITE_FAILURE } from '../serving-verdict.ts'
 import ElasticScene from './ElasticScene.vue'
+import SiteLane from './SiteLane.vue'
 import { verdictOf } from './verdict.ts'
 
 const run = openRun(elasticsearch, frozenScenario('es-tiebreaker'))
@@ -18,6 +20,15 @@ const textOf = (drawn: ElasticView, focus: string[] = []) =>
 
 it('shows who votes on a cue about the copies', () => {
   expect(textOf(view, ['copies'])).toMatch(/zone: A.*seul\svotant.*ne vote pas/s)
+})
+
+it('joins A’s wire to its link on a phone, while the third site is still to come', () => {
+  const scene = mount(ElasticScene, { props: { view, at, narrow: true, interactive: false } })
+  const lane = scene.findAllComponents(SiteLane).find(each => each.props('site') === 'A')!
+  const { links, lanes } = lane.props('layout')
+  const [exit] = links[linkName({ from: 'A', to: 'B' })].points
+  expect(exit.y).toBeGreaterThan(lanes.A.y)
+  expect(lane.get('path').attributes('d')).toContain(`M${exit.x} ${lanes.A.y}V${exit.y}`)
 })
 
 it('stops saying that writes are blocked as soon as a master is elected', () => {

@@ -60,6 +60,10 @@ const flights = computed(() =>
   ),
 )
 const flows = stableComputed(() => (flights.value.length > 0 ? [] : flowsOf(drawing.value)))
+function onlyPeerOf(site: string) {
+  const peers = view.sites.filter(other => other !== site && !isToCome(other))
+  return peers.length === 1 && !isToCome(site) ? peers[0] : undefined
+}
 const nodesIn = (site: string) => nodes.value.filter(node => node.site === site)
 
 const open = createMenuOpener<Target>(emit, layout)
@@ -72,6 +76,7 @@ const open = createMenuOpener<Target>(emit, layout)
       <SiteLane
         v-bind="{ layout, site }"
         :machines="nodesIn(site).map(({ name }) => layout.nodes[name].centre)"
+        :only-peer="onlyPeerOf(site)"
         :lost="lostSites.includes(site)"
         :waited="waitedFor(drawing, site, at)"
       />

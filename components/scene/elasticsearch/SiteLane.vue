@@ -9,10 +9,12 @@ import { isMap, MAP_RADIUS } from '../map/layout.ts'
 import { LANE_HEIGHT, type LaneLayout } from '../lanes/layout.ts'
 import { isMiddleSite } from '../lanes/map-routes.ts'
 
-const { layout, site, machines } = defineProps<{
+const { layout, site, machines, onlyPeer } = defineProps<{
   layout: LaneLayout
   site: string
   machines: readonly Point[]
+  /** Set while two sites are drawn. Their link may leave below the lane, to pass a third site that is still to come. */
+  onlyPeer?: string
   lost: boolean
   /** For how long the others have been waiting, µs; 0 if they are not. */
   waited: number
@@ -33,7 +35,9 @@ const wire = computed(() => {
     return `M${machine.x} ${y}v${Math.sign(machine.y - y) * length}`
   })
   const xs = [...machines.map(({ x }) => x), ...linkXs.value]
-  return `M${Math.min(...xs)} ${y}H${Math.max(...xs)}${branches.join('')}`
+  const exit = onlyPeer && layout.links[linkName({ from: site, to: onlyPeer })].points[0]
+  const toLink = exit ? `M${exit.x} ${y}V${exit.y}` : ''
+  return `M${Math.min(...xs)} ${y}H${Math.max(...xs)}${branches.join('')}${toLink}`
 })
 </script>
 
