@@ -64,5 +64,7 @@ it.each(['A', 'B'])('shows a partition that refuses writes without %s, although 
   const { animation } = animateProduct('kafka', layout, site)
   const { partitions } = animation.steps.at(-1)!.view as KafkaView
   expect(partitions.map(({ isr }) => isr.length)).toEqual([1])
-  expect(byClass(await drawEnd(animation), 'map-verdict')).toHaveLength(1)
+  const statuses = byClass(await drawEnd(animation), 'card').flatMap(textsIn)
+  const refusals = statuses.filter(({ attributes }) => attributes.fill === 'var(--bad)')
+  expect(refusals.map(({ text }) => text.match(/\d/g))).toEqual([['1', String(partitions[0].minInsync)]])
 })
