@@ -73,7 +73,7 @@ const arrow = computed(() => {
       <KitArrow :points="arrow" tone="bad" />
       <path :d="`M${arrow[1].x} ${arrow[1].y - 26}v52`" stroke="var(--bad)" stroke-width="8" />
       <KitText
-        :text="`refusés sur ${refusal.site}`"
+        :text="`${pods.length > 1 ? 'refusés' : 'refusé'} sur ${refusal.site}`"
         :x="centreOf(column).x"
         :y="box.y + box.height - 28"
         :size="30"
