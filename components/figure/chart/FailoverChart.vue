@@ -89,7 +89,7 @@ text {
   fill: var(--ink);
 }
 table {
-  margin-top: 16px;
+  margin-top: 4px;
   width: 100%;
   font-size: 18.5px;
   line-height: 1.25;
