@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A load balancer as one shape that holds its icon and its name. Requests come from below, and may cross the icon. */
+/** A load balancer as one shape that holds its icon and its name. Requests may cross the icon. */
 import { computed } from 'vue'
 import KitIcon from '../kit/KitIcon.vue'
 import KitText from '../kit/KitText.vue'

@@ -11,13 +11,13 @@ const { addresses, site, box, inwards } = defineProps<{
   addresses: readonly EntryPointView['api'][]
   site: string
   box: Box
-  /** On the map, the direction of the middle column. Absent on a phone. */
+  /** The side that has the name: 1 for the right, -1 for the left. Absent where requests pass along the foot. */
   inwards?: number
   lost: boolean
   highlight: boolean
 }>()
 
-/** On a phone, requests pass along the plate's foot, so it is taller. */
+/** Where requests pass along the plate's foot, it is taller. */
 const PHONE_HEIGHT = 100
 /** The badge is above the name, clear of the requests that cross the icon. */
 const BADGE_OFFSET = { x: 34, y: 14 }

@@ -30,7 +30,8 @@ import PlatformLoadBalancer from './PlatformLoadBalancer.vue'
 import PlatformSite from './PlatformSite.vue'
 import PlatformVms from './PlatformVms.vue'
 import LaneArrows from './map/LaneArrows.vue'
-import { inwardsOf } from './map/routes.ts'
+import { nameSideOf } from './map/routes.ts'
+import { isEnteredFromRight } from './phone-routes.ts'
 import RequestScene from './requests/RequestScene.vue'
 import StorageScene from './StorageScene.vue'
 import { withoutStaleRoutes } from './returning-site.ts'
@@ -144,7 +145,7 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
         v-for="{ site, loadBalancer } in layout.siteLayouts.filter(each => each.loadBalancer)"
         :key="site"
         v-bind="{ site, box: loadBalancer!, addresses, lost: isSiteLost(stableView, site) }"
-        :inwards="map && inwardsOf(map, site)"
+        :inwards="map ? nameSideOf(map, site) : isEnteredFromRight(layout, site) ? -1 : undefined"
         :highlight="highlightedNames.includes('load-balancer')"
       />
     </CustomerRequests>

@@ -3,10 +3,13 @@ import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { boxAround, centreOf, interiorOf, sceneLayout, splitTop, type Point } from '../kit/layout.ts'
 import type { LayoutMode } from '../kit/props.ts'
 import { customerRoute, mapLayout } from '../map/layout.ts'
+import { faceCountOf } from './labels.ts'
 
 /** On a phone, above the result of each address. */
 const TITLE_HEIGHT = 44
 const RESULT_HEIGHT = 104
+/** As `RequestFaces` draws them in the result. */
+const FACE_SIZE = 62
 /** On a phone, from the load balancer to each address. */
 const SPACING = { narrow: 84, portrait: 176 }
 const PLATE = { wide: [360, 104], narrow: [210, 96], portrait: [184, 80], third: [156, 60] } as const
@@ -62,7 +65,8 @@ export function entryPointMapOf({ sites }: PlatformView) {
 }
 
 /** The two results are one above the other, with no arrow from kubectl. */
-export function entryPointPhoneLayoutOf({ sites, entryPoint }: PlatformView, mode: Exclude<LayoutMode, 'wide'>) {
+export function entryPointPhoneLayoutOf(view: PlatformView, mode: Exclude<LayoutMode, 'wide'>) {
+  const { sites, entryPoint } = view
   const narrow = mode === 'narrow'
   const names = sites.map(({ name }) => name)
   const hasLoadBalancer = (site: string) => entryPoint!.sites.includes(site)
@@ -76,6 +80,8 @@ export function entryPointPhoneLayoutOf({ sites, entryPoint }: PlatformView, mod
   const [apiTitle, outcome] = splitTop(scene.command, TITLE_HEIGHT)
   const command = boxAround(centreOf(outcome), KUBECTL_WIDTH, outcome.height)
   const [serviceTitle, result] = splitTop(scene.result, TITLE_HEIGHT)
+  const facesEnd = (scene.width + faceCountOf(view.service!) * FACE_SIZE) / 2
+  const besideFaces = [facesEnd, scene.width - 8].map(x => ({ x, y: result.y + FACE_SIZE / 2 }))
 
   function placesOf(site: string) {
     const { x, y } = centreOf(interiorOf(scene.sites[site]))
@@ -84,7 +90,9 @@ export function entryPointPhoneLayoutOf({ sites, entryPoint }: PlatformView, mod
     )
     const loadBalancer = plateAt(centre, PLATE[mode])
     const [start, foot] = [{ x: scene.width / 2, y: serviceTitle.y - 12 }, footOf(service)]
-    const serviceRoute = narrow ? [start, { ...start, x }, foot] : [{ ...foot, x: scene.sites[site].width - 20 }, foot]
+    const serviceRoute = narrow
+      ? [start, { ...start, x }, foot]
+      : [...besideFaces, { ...foot, x: scene.width - 8 }, foot]
     return { api, loadBalancer, service, apiRoute: [], serviceRoute, conditions: null, scale: 1 }
   }
 

@@ -57,7 +57,8 @@ const runningSidesOf = (view: PlatformView, map: PlatformMap) =>
 
 const databaseCall: Source = (view, map) => {
   const call = serviceCallOf(view, map)
-  if (!call) return undefined
+  // Inside its node, a pod has no clear way to it, and its status says that it is the Service's target.
+  if (!call || map.grouping === 'node') return undefined
   const { from: caller, to, isBroken, attributes } = call
   const look = { tone: isBroken ? 'bad' : 'ink', attributes } as const
   const step = POD_CLEARANCE * Math.sign(to.x - caller.x)

@@ -1,14 +1,16 @@
-/** On the map, a line passes through what its traffic passes through. */
+/** A line passes through what its traffic passes through. */
 import { describe, expect, it } from 'vitest'
 import type { PlatformAction } from '../../../../sim/worlds/platform/actions.ts'
 import type { PlatformDescription } from '../../../../sim/worlds/platform/description.ts'
 import { startRun, threeSites } from '../../../../tests/support/sim/platform/helpers.ts'
 import { cut, lose, shop } from '../../../../tests/support/sim/platform/shop.ts'
-import { centreOf, lengthOf, pointAlong, type Box, type Point } from '../../kit/layout.ts'
+import { centreOf, inset, lengthOf, pointAlong, type Box, type Point } from '../../kit/layout.ts'
+import { layoutOf } from '../choose-layout.ts'
 import { customerFlowsOf } from '../customer-flows.ts'
 import { siteLayoutOf } from '../layout.ts'
 import { arrowsOf } from './arrows.ts'
 import { platformMapOf } from './layout.ts'
+import { loadBalancerPlateOf } from './routes.ts'
 
 const WEB = {
   workloads: [{ name: 'web', kind: 'deployment', replicas: 2, on: ['n1', 'n2'] }],
@@ -56,6 +58,27 @@ describe.each([
     expect(isInside(lines[0][0], map.sites[other])).toBe(true)
     expect(passesBy(lines[0], map.links['A–B'].middle)).toBe(true)
     expect(isInside(lines[0].at(-1)!, siteLayoutOf(map, entry).loadBalancer!)).toBe(true)
+  })
+})
+
+describe.each([
+  ['pods', WEB.workloads],
+  ['rows of workloads', [...WEB.workloads, { ...WEB.workloads[0], name: 'photos' }]],
+])('with %s', (_, workloads) => {
+  const layouts = [{ mode: 'wide' }, { mode: 'wide', detail: true }, { mode: 'narrow' }, { mode: 'portrait' }] as const
+  const cases = layouts.flatMap(options => ['A', 'B', 'C'].map(entry => [options, entry] as const))
+
+  it.each(cases)('%j: every customer reaches the load balancer of %s, cut link or not', (options, entry) => {
+    const run = startRun(threeSites(1, 1, { ...WEB, workloads, entryPoint: { sites: [entry] } }))
+    for (const [seconds, fault] of [[5], [10, cut('A', 'B')], [20, lose(entry)]] as const) {
+      run.at(seconds, fault)
+      run.at(seconds + 2)
+      const layout = layoutOf(run.view(), options)
+      const plate = inset(loadBalancerPlateOf(siteLayoutOf(layout, entry).loadBalancer!), -8, -8)
+      const flows = customerFlowsOf(run.view(), layout)
+      expect(flows.length).toBeGreaterThan(0)
+      expect(flows.filter(({ track }) => !pointsOn(track).some(point => isInside(point, plate)))).toEqual([])
+    }
   })
 })
 

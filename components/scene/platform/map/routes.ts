@@ -11,6 +11,8 @@ import type { PlatformMap } from './layout.ts'
 const BESIDE_VOTER = { wide: MAP_RADIUS + 58, small: MAP_RADIUS + 36 }
 const LOAD_BALANCER = { width: 192, height: 76 }
 const CUSTOMER_CLEARANCE = 20
+/** Half the gap between the lines that enter and leave a load balancer by the same side. */
+export const TURN_RADIUS = 16
 /** From the edge of the result to that of its first face. */
 const FACE_INSET = 10
 /** Requests that a site sends on have a line of their own, which leaves the faces upwards. */
@@ -36,12 +38,15 @@ export function loadBalancerIconOf(plate: Box, inwards: number): Point {
   return { x: x - ((inwards || 1) * (plate.width - Math.min(plate.height, 0.33 * plate.width))) / 2, y }
 }
 
+/** The side of the plate that has its name. Requests that come from the side meet the icon first. */
+export const nameSideOf = (map: PlatformMap, site: string) => inwardsOf(map, site) * (map.grouping === 'site' ? 1 : -1)
+
 /** Where requests cross the site's load balancer, and stop if it is off. Undefined if it has none. */
 export function passageThroughLoadBalancer(map: PlatformMap, site: string) {
   const box = siteLayoutOf(map, site).loadBalancer
   if (!box) return undefined
   const plate = loadBalancerPlateOf(box)
-  return { x: loadBalancerIconOf(plate, inwardsOf(map, site)).x, top: plate.y, foot: plate.y + plate.height }
+  return { ...loadBalancerIconOf(plate, nameSideOf(map, site)), top: plate.y, foot: plate.y + plate.height }
 }
 
 /** Behind a load balancer, requests come down from the message lane, so none can seem to go round it. */
@@ -94,26 +99,46 @@ export function customerRouteOnMap(map: PlatformMap, { entry, name = '', site, i
   const footY = rowStart
     ? requests
     : map.lanes[site].below.y + map.lanes[site].below.height - (map.grouping === 'node' ? 2 : 8)
-  const isFromAbove = entrance && areRequestsFromAbove(map) && inwardsOf(map, entry) !== 0
-  const toLane =
-    entrance && map.grouping !== 'node'
-      ? customerRoute(map, { x: entrance.x, y: messages })
-      : [requests - FORWARDED_RISE, messages].map(y => ({ x: passageXOf(map, entry), y }))
+  const { toEntrance, toLane } = entryRoutesOf(map, entry)
   if (link && isCut) {
     if (link.middle.y === messages) return stopAtObstacle(toLane, link)
-    return inwardsOf(map, entry) === 0
+    return inwardsOf(map, entry) === 0 && !entrance
       ? routeUpMiddle(map, { x: link.middle.x, y: map.middle.height })
       : [...toLane, { ...link.middle, y: messages }, { ...link.middle, y: map.middle.height }]
   }
+  if (entrance && !box) return toEntrance
   if (inwardsOf(map, site) === 0) {
     const foot = { x, y: map.middle.height - MIDDLE_FOOT_HEIGHT }
-    return isFromAbove ? [...toLane, { x, y: messages }, foot] : routeUpMiddle(map, foot)
+    return entrance ? [...toLane, { x, y: messages }, foot] : routeUpMiddle(map, foot)
   }
-  if (isFromAbove && !box) return customerRoute(map, { x, y: entrance.foot + 4 })
-  if (isFromAbove) return [...toLane, { x, y: messages }, { x, y: Math.max(box!.y, centreOf(box!).y - MAP_RADIUS) }]
-  if (!entrance || link?.middle.y !== messages) return customerRoute(map, { x, y: footY })
-  const descent = [messages, requests].map(y => ({ x: passageXOf(map, site), y }))
-  return [...toLane, ...descent, { x, y: requests }, { x, y: footY }]
+  if (!entrance) return customerRoute(map, { x, y: footY })
+  if (areRequestsFromAbove(map))
+    return [...toLane, { x, y: messages }, { x, y: Math.max(box!.y, centreOf(box!).y - MAP_RADIUS) }]
+  const start = link ? toLane : [...toEntrance, { x: entrance.x, y: entrance.y + TURN_RADIUS }]
+  const descent = [start.at(-1)!.y, requests].map(y => ({ x: passageXOf(map, site), y }))
+  return [...start, ...descent, { x, y: requests }, { x, y: footY }]
+}
+
+/** From the faces to the site's load balancer, and through it to the message lane. Without one, along its wall. */
+function entryRoutesOf(map: PlatformMap, site: string): { toEntrance: Point[]; toLane: Point[] } {
+  const { requests, messages } = map.rows
+  const entrance = passageThroughLoadBalancer(map, site)
+  const inwards = inwardsOf(map, site)
+  if (!entrance) {
+    const toLane = [requests - FORWARDED_RISE, messages].map(y => ({ x: passageXOf(map, site), y }))
+    return { toEntrance: [], toLane }
+  }
+  const { x, y, foot } = entrance
+  if (inwards === 0) {
+    const toEntrance = routeUpMiddle(map, { x: x - TURN_RADIUS, y })
+    return { toEntrance, toLane: [...toEntrance, ...[y, messages].map(y => ({ x: x + TURN_RADIUS, y }))] }
+  }
+  if (map.grouping === 'site')
+    return { toEntrance: customerRoute(map, { x, y: foot + 4 }), toLane: customerRoute(map, { x, y: messages }) }
+  // Nodes or rows of pods leave no way from below.
+  const [start] = routeUpMiddle(map, entrance)
+  const toEntrance = [start, ...[start.x, x].map(x => ({ x, y: y - TURN_RADIUS }))]
+  return { toEntrance, toLane: [...toEntrance, { x, y: messages }] }
 }
 
 function rowStartOf(map: PlatformMap, site: string, pod: Box): number {
