@@ -2,7 +2,7 @@
 import { mount } from '@vue/test-utils'
 import { shallowRef } from 'vue'
 import { describe, expect, it } from 'vitest'
-import { MINUTE } from '../../../../sim/kernel/time.ts'
+import { MINUTE, SECOND } from '../../../../sim/kernel/time.ts'
 import type { PlatformAction } from '../../../../sim/worlds/platform/actions.ts'
 import type { PlatformDescription } from '../../../../sim/worlds/platform/description.ts'
 import type { PlatformView } from '../../../../sim/worlds/platform/view.ts'
@@ -279,6 +279,13 @@ it.each([[[]], [[lose('A')]]])('starts the customers’ line at their faces on a
   const [start] = requestsOf(view, layout)[0].flow.route
   const gaps = faces.map(face => distanceTo(boundsOf(face), start))
   expect(Math.min(...gaps)).toBeLessThan(layout.radius)
+})
+
+it('keeps the databases on a phone while the workers report to the API', () => {
+  const [view] = viewsAfter(shop(), [cut('A', 'B')], 360)
+  const scene = draw(view, { at: 365 * SECOND, portrait: true })
+  expect(scene.findAll('.report')).toHaveLength(2)
+  expect(scene.findAll(`.pod[data-group="${view.database}"]`).length).toBeGreaterThan(1)
 })
 
 it('is short enough upright for a phone to show a title, a caption and two rows of choices with it', () => {

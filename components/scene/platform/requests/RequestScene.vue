@@ -41,7 +41,6 @@ const parts = stableComputed(() =>
     focus: focus.value,
     comparison: props.showsControlPlane,
     hasFailureLasted: wait.value > 0,
-    isUpright: layoutModeOf(props) !== 'wide',
   }),
 )
 const layout = stableComputed(() => requestLayoutOf(view, layoutModeOf(props), parts.value))

@@ -13,7 +13,7 @@ import { stableItems } from '../../stable.ts'
 import { areLinked } from '../contents.ts'
 import { outageText } from '../labels.ts'
 import type { Target } from '../menu-items.ts'
-import type { RequestLayout } from './layout.ts'
+import { UPRIGHT, type RequestLayout } from './layout.ts'
 import { controlPlanesOn, isCutOff, runsApi, type Parts } from './parts.ts'
 import { drawnPodsOf } from './pods.ts'
 import SiteVotes from './SiteVotes.vue'
@@ -75,7 +75,9 @@ const role = computed(() => {
 const rolePlace = computed(() => ({
   x: centreOf(box.value).x,
   width: box.value.width - 16,
-  ...(isMap(layout) ? { y: interiorOf(box.value).y + 10 } : { y: places.value.pod.y, lines: 3 }),
+  ...(isMap(layout)
+    ? { y: interiorOf(box.value).y + 10 }
+    : { y: parts.readySites.length > 0 ? UPRIGHT.report.y : places.value.pod.y, lines: 3 }),
 }))
 </script>
 
@@ -106,8 +108,8 @@ const rolePlace = computed(() => ({
         />
       </KitButton>
       <KitChip
-        v-if="label && !hasWorkers && parts.readySites.includes(site.name)"
-        v-bind="{ text: 'Ready', x: label.x, y: label.y, size: layout.textSize }"
+        v-if="label && !hasWorkers && pod.workload !== view.database && parts.readySites.includes(site.name)"
+        v-bind="{ text: 'Ready', x: label.x, y: UPRIGHT.report.y, size: layout.textSize }"
         :tone="focus.includes(pod.node) ? 'gold' : 'good'"
         :hollow="!focus.includes(pod.node)"
         round

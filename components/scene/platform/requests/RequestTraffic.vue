@@ -14,7 +14,7 @@ import { stableComputed } from '../../stable.ts'
 import { areLinked, isSiteLost } from '../contents.ts'
 import { joinedToFaces } from '../map/routes.ts'
 import { requestFlowsOf, writeFlowsOf } from './flows.ts'
-import type { RequestLayout } from './layout.ts'
+import { UPRIGHT, type RequestLayout } from './layout.ts'
 import { controlPlanesOn, holdsAddress, isCutOff, promotionOf, type Parts } from './parts.ts'
 import { routesBeyondCut } from './routes.ts'
 import { workerCardOf } from './workers.ts'
@@ -55,7 +55,9 @@ const reports = stableComputed(() =>
     const to = view.sites[2].name
     const { pod } = layout.places[from]
     const step = Math.sign(layout.width / 2 - pod.x) * layout.radius
-    const start = isMap(layout) ? workerCardOf(layout, from).exit : { ...pod, x: pod.x + 1.3 * step }
+    const start = isMap(layout)
+      ? workerCardOf(layout, from).exit
+      : { x: pod.x + Math.sign(step) * UPRIGHT.report.offset, y: UPRIGHT.report.y }
     const { x, width } = layout.places[to].votes
     const reach = controlPlanesOn(view, to).length > 1 && isMap(layout) ? width / 2 : 1.25 * layout.radius
     const end = { ...start, x: x + width / 2 - Math.sign(step) * reach }

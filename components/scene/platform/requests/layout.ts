@@ -68,6 +68,8 @@ export const UPRIGHT = {
   voteLaneY: 74,
   pod: { x: 60, y: 214 },
   database: { x: 168, y: 214 },
+  /** From a pod's Ready badge, the workers' reports pass between the voters and the database. */
+  report: { offset: 46, y: 162 },
   service: { x: 60, y: 320 },
   address: { x: 60, y: 378 },
   check: { x: 160, y: 356 },

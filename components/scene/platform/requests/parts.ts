@@ -42,8 +42,6 @@ export interface PartsOptions {
   readonly comparison: boolean
   /** No part leaves at the start of a failure, or the failure would seem to have removed it. */
   readonly hasFailureLasted: boolean
-  /** On a phone, the database stands on the way of the workers' reports, so it gives way to them. */
-  readonly isUpright?: boolean
 }
 
 /** A kubelet's default. */
@@ -58,7 +56,7 @@ export function partsOf(view: PlatformView, options: PartsOptions): Parts {
   return {
     subject,
     comparison: options.comparison,
-    database: view.database !== '' && !(showsReports && options.isUpright),
+    database: view.database !== '',
     addressSites,
     checkedSites: view.entryPoint!.releasesVip ? addressSites : [],
     readySites: showsReports ? readySitesOf(view) : [],

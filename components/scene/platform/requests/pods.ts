@@ -21,9 +21,11 @@ export function drawnPodsOf(view: PlatformView, layout: RequestLayout, parts: Pa
     const row = shown.filter(other => isThird || other.workload === pod.workload)
     const size = Math.min(2 * layout.radius, places.rowWidth / row.length)
     const box = boxAround({ x: x + (row.indexOf(pod) - (row.length - 1) / 2) * size, y }, size)
-    const isBelow = isMap(layout) && !isDatabase && !isThird
+    // On a phone, the workers' reports pass above the database.
+    const isBelow = isMap(layout) ? !isDatabase && !isThird : isDatabase && parts.readySites.includes(site)
     const isLabelled =
-      pod === (row.find(each => isPrimary(view, each)) ?? row.at(-1)) && !(isBelow && parts.checkedSites.includes(site))
+      pod === (row.find(each => isPrimary(view, each)) ?? row.at(-1)) &&
+      !(isBelow && !isDatabase && parts.checkedSites.includes(site))
     const { label: description, displayState, icon } = podAppearanceOf(view, pod, box, false)
     const failsCheck = parts.checkedSites.includes(site) && view.entryPoint!.service.failingChecks.includes(site)
     const isOverloaded = view.service!.loads.some(load => load.site === site && load.collapsed)
