@@ -210,7 +210,7 @@ const title = computed(() =>
     <LoadGauge
       v-if="siteLayout.load && load"
       :load="load"
-      :is-alone="view.sites.some(({ name }) => isSiteLost(view, name))"
+      :is-alone="view.sites.slice(0, 2).some(({ name }) => isSiteLost(view, name))"
       :box="siteLayout.load"
       :highlight="focus.includes('load')"
     />

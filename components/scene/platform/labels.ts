@@ -205,9 +205,7 @@ export const WIDE_ROOF = 400
 /** Follows a lost site's name. */
 export function outageText(outage: number, roofWidth: number): string {
   const elapsed = elapsedText(outage)
-  if (roofWidth < WIDE_ROOF) return elapsed
-  // Minutes and seconds leave no room for the word.
-  return elapsed.includes('min') ? `éteint (${elapsed})` : `éteint depuis ${elapsed}`
+  return roofWidth < WIDE_ROOF ? elapsed : `éteint (${elapsed})`
 }
 
 /** Empty unless the scenario sets a time of day. */
