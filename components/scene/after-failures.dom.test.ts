@@ -79,6 +79,8 @@ it.each([
   ['es-minimum-master-nodes', 0, 'cut A B, 90', /2 masters.*2 clusters/],
   // The witness has run, although it never learnt of a term.
   ['es-tiebreaker', 0, 'lose-site A, 1, restore-site C, 1, lose-site C, 1', /Site C.{0,3}éteint/],
+  // The pile counts the last failure only.
+  ['edge-probe', 1, 'restore-site n1, 5, cut n1 n2, 8, heal n1 n2, 5', /(\d+) effacés.*\b(?!\1)\d+ perdus en tout/],
   // Including those that n1 confirmed after n2 had replaced it.
   ['edge-probe', 0, 'cut n1 n2, 8, lose-site n1, 3', /22 achats perdus.*22 écritures/],
 ])('%s, cue %i, %s: shows or describes %s', async (id, cue, steps, text) => {

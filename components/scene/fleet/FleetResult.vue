@@ -34,6 +34,9 @@ const loss = computed(() => {
   const { primaries, lostWrites } = view.data
   if (primaries.length > 1) return isMap(layout) ? 'Split brain' : lossText(view)
   if (stoppedSuccessor(view)) return lossText(view)
+  const lastDiscarded = view.sites.map(({ holder }) => (holder?.role === 'copy' && holder.discarded) || 0)
+  // A site's pile counts the last failure only, so a larger figure says that it is a total.
+  if (lastDiscarded.some(count => count > 0 && count < lostWrites)) return `${lostWrites} perdus en tout`
   return lostWrites > 0 ? plural(lostWrites, 'achat perdu', 'achats perdus') : ''
 })
 const wires = stableComputed(() =>
