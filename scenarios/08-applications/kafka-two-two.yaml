@@ -47,7 +47,7 @@ story:
   - event: leads
     plus: 2s
     afterClick: 3s
-    cue: "B repart de force. Exiger 3 copies ? Dès qu’un site manque, on refuse tout."
+    cue: "B repart sans ces trois commandes. L’autre choix était de les refuser."
     focus: [b3]
     expect: { partitions.commandes.leader: b3, partitions.commandes.lost: 3, clients.boutique.counts.acknowledged: 2 }
 
