@@ -57,6 +57,7 @@ it.each([
   // The election comes after more than a minute.
   ['es-tiebreaker', 1, 'lose-site A, 0.1', ['…', 'attendez', '…']],
   ['es-tiebreaker', 3, 'cut B C, 90', ['…', 1, 3, 2, 'rétablissez', 'A', 'B–C', '…']],
+  ['es-collision', 0, 'cut A B, cut A C, 0.5', ['…', 'es-a', 'sans majorité', '…']],
   ['es-no-tiebreaker', 0, 'cut A B, 90', ['…', 'cB', 'ne peut pas écrire', 'coupé', 'rétablissez', 'A–B']],
   ['edge-probe', 1, 'restore-site n1, 0.05', ['caisse 1', 'n’écrit plus', '…', 'n2', 'est primaire', 'attendez', '…']],
   ['edge-probe', 0, 'cut n1 n2, 8, lose-site n2, 3', ['…', 'périmée', 'perdu', 'n2', '…']],

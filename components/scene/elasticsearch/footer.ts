@@ -117,10 +117,10 @@ export function mapTallyOf(view: ElasticView, detail: boolean) {
   const { masters, cluster, nodes } = view
   const crowned = nodes.filter(({ mode }) => mode === 'master')
   if (crowned.length === 1 && cluster) {
-    const { voters, term } = masters[0] ?? cluster
+    const { voters, term, quorum } = masters[0] ?? cluster
     const [{ name }] = crowned
     const subject = detail ? `${name}, mandat ${term}` : name
-    return { votes: countReachableVoters(view, voters, name), total: voters.length, subject }
+    return { votes: countReachableVoters(view, voters, name), total: voters.length, needed: quorum, subject }
   }
   const tally = crowned.length === 0 ? tallyOf(view) : undefined
   const text = tally?.subject === 'chacun' ? `${tally.votes} voix chacun` : undefined
@@ -148,9 +148,13 @@ function masterLine(view: ElasticView, detail: boolean): OutcomeLine {
   if (crowned.length > 1) return { text: `${crowned.length} masters`, tone: 'bad' }
   const master = crowned.at(0)?.name
   if (!master || !cluster) return { text: 'pas de master', tone: 'bad' }
-  const { voters, term } = masters[0] ?? cluster
-  const votes = `${countReachableVoters(view, voters, master)} voix sur ${voters.length}`
-  return { text: `${master} master${detail ? `, mandat ${term}` : ''} : ${votes}`, tone: 'good' }
+  const { voters, term, quorum } = masters[0] ?? cluster
+  const count = countReachableVoters(view, voters, master)
+  const votes = `${count} voix sur ${voters.length}`
+  return {
+    text: `${master} master${detail ? `, mandat ${term}` : ''} : ${votes}`,
+    tone: count < quorum ? 'bad' : 'good',
+  }
 }
 
 /** Index health if there is a master, otherwise whether the quorum is lost. Only `detail` remarks on a green index. */

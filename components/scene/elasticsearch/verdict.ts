@@ -36,7 +36,10 @@ function describeHealth(view: ElasticView): Verdict {
       }
     return { tone: 'waiting', headline: 'Plus de master', detail: 'on vote' }
   }
-  const [{ master, health }] = masters
+  const [{ master, health, voters, quorum }] = masters
+  // It stays master until its checks of the others time out, and commits nothing meanwhile.
+  if (countReachableVoters(view, voters, master) < quorum)
+    return { tone: 'waiting', headline: `${master} est master, mais sans majorité`, detail: 'il va perdre ce rôle' }
   if (health === 'red')
     return {
       tone: 'bad',
