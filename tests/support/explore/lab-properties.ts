@@ -37,7 +37,7 @@ const cardOf = (outcome: Outcome) =>
 export function checkPicture(outcome: Outcome, played: Outcome, picture: Picture, at: number): string[] {
   const [card, drawn] = [cardOf(outcome), textsOf(picture, 'text').join(', ')]
   const { api, served } = phaseAt(played, at - FAULT_TIME)
-  const isLossDrawn = /achats? perdu/.test(drawn)
+  const isLossDrawn = /achats? perdu|perdus en tout/.test(drawn)
   return broken({
     'the API is drawn as measured': API_WORDS[api].test(drawn),
     'the customers are drawn as measured': CUSTOMER_WORDS[served].test(drawn),

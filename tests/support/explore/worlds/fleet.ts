@@ -60,7 +60,7 @@ const lossIsReported: FleetProperty = now => {
   if (/périmée/.test(textsOf(picture!, '.loss').join()))
     return !/périmée/.test(bannerOf(now)) && `${bannerOf(now)} above a stale base`
   const missing = evidence.confirmed - evidence.lengths[crownedSitesOf(now)[0]]
-  const drawn = numberBefore('achats?\\sperdu', textsOf(picture!, '.loss').join()) ?? 0
+  const drawn = numberBefore('(?:achats?\\s)?perdu', textsOf(picture!, '.loss').join()) ?? 0
   if (drawn < missing || (view.data.mode === 'async' && drawn > missing + view.users.length))
     return `the scene counts ${drawn} lost writes, and the primary lacks ${missing}`
   if (drawn === 0) return null
