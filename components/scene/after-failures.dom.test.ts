@@ -150,6 +150,9 @@ it.each([
   ['each-zone-lost', 'lose-site B, 20', 'L’API répond'],
   ['release-two-one', 'cut A B, 60', 'L’API répond'],
   ['release-third-site', 'lose-site B, 60', 'L’API répond'],
+  ['release-third-site', 'lose-site A, 60', 'voix'],
+  ['two-one-failover', 'lose-site A, 300', '3 voix sur 3'],
+  ['entry-point-lost', 'lose-site A, 60', '2 voix sur 3'],
   // B has the leader, but the load balancer is on A.
   ['entry-point-lost', 'cut A B, 60', 'L’API répond'],
   ['es-no-tiebreaker', 'cut A B, 9', '1 voix sur 1'],

@@ -15,6 +15,8 @@ const { view, layout, box, hidesDurations } = defineProps<{
   hidesDurations?: boolean
 }>()
 
+const MIN_WIDTH_WITH_ICON = 280
+
 /** What is left of the box once it has moved clear of A. */
 const place = computed(() => {
   const { width } = layout.sites[view.sites[0].name]
@@ -31,5 +33,5 @@ const lines = computed(() => {
 </script>
 
 <template>
-  <KitOutcome :box="place" :lines="lines" :icon="status.icon" />
+  <KitOutcome :box="place" :lines="lines" :icon="place.width >= MIN_WIDTH_WITH_ICON ? status.icon : undefined" />
 </template>

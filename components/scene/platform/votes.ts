@@ -41,7 +41,7 @@ const roleOf = ({ store }: PlatformView, vm: VmView) => store?.members.find(({ n
  * The voters that one member reaches, itself first: the leader or else a candidate, if it reaches a majority, and
  * otherwise the member that reaches the most. Those of its own site come next, since they answer it first.
  */
-function countedVotersOf(view: PlatformView): VmView[] {
+export function countedVotersOf(view: PlatformView): VmView[] {
   const groups = view.vms.flatMap(head => {
     const reached = reachableVoters(view, head.site)
     const nearnessOf = (vm: VmView) => Number(vm === head) + Number(vm.site === head.site)

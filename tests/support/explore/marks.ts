@@ -11,6 +11,7 @@ type Site = Geometry['sites'][number]
 /** Each returns what breaks its rule, and nothing for a picture without that kind of mark. */
 export const MARK_RULES = {
   'ticks-stand-under-their-voters': misplacedTicks,
+  'a-quorum-stands-under-sites-that-have-it': misplacedQuorum,
   'api-status-stands-under-served-sites': misplacedApiStatus,
   'votes-stand-under-their-master': misplacedMasterVotes,
 }
@@ -35,6 +36,21 @@ function misplacedTicks(geometry: Geometry): string[] {
     .map(reachedBy)
     .some(reached => ticked.every(voter => reached.includes(voter)) && (!hasQuorum || reached.length === ticked.length))
   return isRight || ticked.length === 0 ? [] : [`the ticks are under ${ticked.map(({ name }) => name).join(', ')}`]
+}
+
+function misplacedQuorum(geometry: Geometry): string[] {
+  const voters = controlPlanesOf(geometry)
+  const lacksQuorum = (site: Site) =>
+    site.isOff ||
+    (voters.length > 0 &&
+      !voters.some(({ site: home, isCrowned }) => isCrowned && areLinked(geometry, site, home)) &&
+      voters.filter(voter => areLinked(geometry, site, voter.site)).length <= voters.length / 2)
+  return geometry.shapes
+    .filter(shape => shape.kind === 'text' && shape.classes.includes('tally') && isGreen(shape))
+    .flatMap(count => {
+      const site = sideAbove(geometry, count)
+      return site && lacksQuorum(site) ? `“${count.text}” stands under ${site.name}` : []
+    })
 }
 
 function misplacedApiStatus(geometry: Geometry): string[] {

@@ -17,10 +17,11 @@ import { measureText } from '../../kit/text.ts'
 import MapVerdict from '../../map/MapVerdict.vue'
 import { stableComputed } from '../../stable.ts'
 import { apiOutageTextsOf, apiSideOf, shownApiStatusOf } from '../api-outage.ts'
+import { hasReachableMajority } from '../contents.ts'
 import { apiText, statisticsTextsOf, storeLossText } from '../labels.ts'
 import type { Target } from '../menu-items.ts'
 import { spreadEffectLinesOf } from '../spread.ts'
-import { tallyOf } from '../votes.ts'
+import { countedVotersOf, tallyOf } from '../votes.ts'
 import { hasOnlyVoters, type PlatformMap } from './layout.ts'
 import MapApiStatus from './MapApiStatus.vue'
 
@@ -39,7 +40,8 @@ const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
 const CLOCK_WIDTH = 272
 const STATISTICS_HEIGHT = 60
-const TALLY_WIDTH = 490
+/** « 1 voix, il en faut 2 » is too long to fit between the sites. */
+const LOST_QUORUM_OVERHANG = 150
 const GAP = 28
 
 const isManifest = computed(() => !detail && lines.some(({ text }) => text.startsWith('- ')))
@@ -51,6 +53,13 @@ const isApiOnA = computed(() => {
   const usual = hasControlPlaneOnB || timeOfDay || detail || !view.service ? 'right' : 'left'
   return showsStatus.value && (detail || view.service || hasLargeTally.value) && apiSideOf(view, usual) === 'left'
 })
+const hasNoVoteFromA = computed(() => countedVotersOf(view).every(({ site }) => site !== view.sites[0].name))
+/** The API's status takes the room under one site, and under the other the ticks would pass for its own votes. */
+const tallyBetweenSites = computed(() => {
+  const { footer, middle } = layout
+  const overhang = hasReachableMajority(view) || isApiOnA.value ? 0 : LOST_QUORUM_OVERHANG
+  return { ...footer, x: middle.x - overhang, width: middle.width + overhang - GAP / 2 }
+})
 const boxes = stableComputed(() => {
   const { footer, middle } = layout
   const [row, statistics] = splitTop(footer, footer.height - (detail ? STATISTICS_HEIGHT : 0))
@@ -60,14 +69,18 @@ const boxes = stableComputed(() => {
   const [manifest, effect] = splitLeft(rest, manifestWidth)
   const terminal = detail ? left : isManifest.value ? manifest : rest
   const common = { statistics, terminal, effect: inset(effect, GAP, 0), clockX: 0 }
-  const [first, others] = splitLeft(rest, Math.min(TALLY_WIDTH, underB.x - rest.x))
-  const [tally, verdict] = detail ? grid(inset(underB, 12, 0), 2, 1) : [first, underB]
-  const outage = hasLargeTally.value ? { ...rest, width: underB.x - rest.x } : view.service ? others : underB
-  if (!isApiOnA.value) return { ...common, tally, verdict, outage }
+  if (!detail && !view.service && !hasLargeTally.value) {
+    const [first, second] = splitLeft(rest, underB.x - 2 * GAP - rest.x)
+    const [tally, outage] = hasNoVoteFromA.value ? [second, first] : [first, underB]
+    return { ...common, tally, verdict: underB, outage }
+  }
+  const [tally, verdict] = detail ? grid(inset(underB, 12, 0), 2, 1) : [tallyBetweenSites.value, underB]
+  const underA = { ...rest, width: (hasLargeTally.value ? underB.x : middle.x) - rest.x }
+  if (!isApiOnA.value) return { ...common, tally, verdict, outage: underA }
   const onA = { ...common, verdict: { ...verdict, x: verdict.x - underB.x }, clockX: footer.width - CLOCK_WIDTH }
+  const outage = splitLeft(row, (hasLargeTally.value ? middle.x : underB.x) + GAP)[1]
   if (detail) return { ...onA, tally: { ...tally, x: onA.verdict.x }, terminal: { ...terminal, x: middle.x }, outage }
-  if (hasLargeTally.value) return { ...onA, tally, outage: splitLeft({ ...rest, x: 0 }, middle.x + GAP)[1] }
-  return { ...onA, tally: { ...first, x: middle.x - 2 * GAP }, outage: splitLeft(underB, 5 * GAP)[1] }
+  return { ...onA, tally, outage }
 })
 const middleY = computed(() => centreOf(layout.footer).y)
 /** The workloads' bands are then the subject, rather than an API that answers. */
@@ -104,7 +117,7 @@ const statistics = stableComputed(() => (detail ? statisticsTextsOf(view, [timeO
         inline
       />
       <MapVerdict v-if="view.service || hasLargeTally" :box="boxes.verdict" :text="status.text" :tone="status.tone" />
-      <KitClock v-if="wait && view.service" :x="boxes.outage.x + GAP" :y="middleY" :elapsed="wait" />
+      <KitClock v-if="wait && view.service" :x="boxes.outage.x" :y="middleY" :elapsed="wait" />
       <KitOutcome
         v-else-if="!detail && !(timeOfDay && view.service)"
         :box="boxes.outage"
