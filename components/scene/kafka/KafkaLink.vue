@@ -41,7 +41,12 @@ const below = computed(() => {
   if (lag > 0) return { text: `${spanText(lag)} de retard`, tone: isSaturated(link) ? 'bad' : 'warning' } as const
   return detail && !isSaturated(link) ? ({ text: linkLabel(link), tone: 'quiet' } as const) : undefined
 })
-const cutText = computed(() => (isInBand.value && isCut(link) && !blockedDirection(link) ? 'lien coupé' : undefined))
+const cutText = computed(() => {
+  if (!isCut(link) || blockedDirection(link)) return undefined
+  // Between two controllers, there is only room for the cross.
+  if (place.value.middle.y < layout.band.top) return ''
+  return isInBand.value ? 'lien coupé' : undefined
+})
 
 function textPlace(side: 1 | -1) {
   const isWide = layout.mode === 'wide'

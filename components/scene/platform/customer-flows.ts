@@ -35,6 +35,7 @@ const MIN_TRIP_SECONDS = 0.7
 const MAX_LINGER_MS = 1_100
 /** From the message lane, clear of what travels on it. */
 const LABEL_RISE = 36
+const LABEL_INSET = 16
 
 /** Routes that are drawn alike become one flow. The flows take turns, at a pace that follows their rates. */
 export function customerFlowsOf(view: PlatformView, layout: PlatformLayout): CustomerFlow[] {
@@ -79,8 +80,12 @@ export function customerFlowsOf(view: PlatformView, layout: PlatformLayout): Cus
   })
 }
 
-const labelAbove = ({ x, y }: Point, text: string, { width }: PlatformLayout) =>
-  ({ text, x, y: y - LABEL_RISE, anchor: x < width / 2 ? 'end' : 'start' }) as const
+/** Between A and B, away from their voters, unless a third site has that room. */
+function labelAbove({ x, y }: Point, text: string, { width, sites }: PlatformLayout): CustomerFlow['label'] {
+  const [inwards, outwards] = x < width / 2 ? (['start', 'end'] as const) : (['end', 'start'] as const)
+  if (Object.keys(sites).length > 2) return { text, x, y: y - LABEL_RISE, anchor: outwards }
+  return { text, x: x + Math.sign(width / 2 - x) * LABEL_INSET, y: y - LABEL_RISE, anchor: inwards }
+}
 
 function tripOf(view: PlatformView, { entry, target }: ServiceRouteView): CustomerTrip {
   // With no VM left to serve them, customers still ask for the first.
