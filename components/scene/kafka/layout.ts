@@ -27,11 +27,11 @@ export interface KafkaLayout extends SceneLayout, BrokerLook, Machines {
 /** `open` separates two lone sites, `wall` two equal ones, and `tight` a site from a `small` one without brokers. */
 const WIDE = { width: CANVAS.width, open: 308, wall: 64, tight: 38, small: 232, minSite: 300 }
 const PHONE = { open: 120, wall: 28, tight: 24, small: 150, minSite: 210 }
-/** In portrait, a text of 24 units is as large as one of 20 on the other scenes' canvas. */
+/** In portrait, a text of 24 units must be 12 px high on a screen of 360 px. */
 const PROPORTIONS = {
   wide: WIDE,
   narrow: { ...PHONE, width: NARROW_CANVAS.width },
-  portrait: { ...PHONE, width: 720 },
+  portrait: { ...PHONE, width: 668, minSite: 204 },
 }
 const SMALL_SITE_WITH_LONG_NAMES = 320
 /** From the band to the floor of a middle site: above the band, or under it and the ISR's count. */
@@ -72,10 +72,12 @@ function placeColumns(view: KafkaView, order: readonly string[], options: { mode
   const largeCount = options.areEqual ? order.length : 2
   const shared = width - gap * (largeCount - 1) - (hasSmallSite ? small + gap : 0)
   const smallWidth = options.mode === 'wide' && view.controllers.some(hasLongName) ? SMALL_SITE_WITH_LONG_NAMES : small
+  const hasLongNames = order.length === 2 && [...view.brokers, ...view.controllers].some(hasLongName)
+  const largeWidth = Math.max(hasLongNames ? WIDE.minSite : minSite, shared / largeCount)
   const columns: Record<string, Box> = {}
   let x = 0
   for (const [i, site] of order.entries()) {
-    const siteWidth = hasSmallSite && i === 1 ? smallWidth : Math.max(minSite, shared / largeCount)
+    const siteWidth = hasSmallSite && i === 1 ? smallWidth : largeWidth
     columns[site] = { x, y: 0, width: siteWidth, height: 0 }
     x += siteWidth + gap
   }
@@ -97,7 +99,7 @@ function placeFooter(
   if (mode !== 'wide')
     return {
       footer: { ...command, height: result.height + FOOTER.gap + command.height },
-      result: hasFaces ? result : { ...result, width },
+      result: { ...result, width: hasFaces ? Math.min(result.width, width - FACES.width) : width },
       command: { ...command, y: y + result.height + FOOTER.gap },
       faces: facesAt(width - FACES.width / 2),
     }
