@@ -28,6 +28,7 @@ defineProps<{ isr: Isr; lostSites: readonly string[] }>()
       :key="site"
       v-bind="note"
       :size="ISR_TEXT_SIZE"
+      :lines="2"
       :class="{ 'on-dark': lostSites.includes(site) }"
     />
   </g>

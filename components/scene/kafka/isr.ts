@@ -2,7 +2,7 @@
 import type { Tone } from '../../../core/drawing/tones.ts'
 import type { BrokerView } from '../../../sim/ui/kafka.ts'
 import { plural, spanText } from '../../../sim/ui/numbers.ts'
-import { centreOf, splitLeft, type Box, type Point } from '../kit/layout.ts'
+import { centreOf, inset, splitLeft, type Box, type Point } from '../kit/layout.ts'
 import { measureText } from '../kit/text.ts'
 import type { OrderArrow } from './arrows.ts'
 import { silentMembersOf } from './footer.ts'
@@ -46,7 +46,8 @@ export function isrOf(drawing: KafkaDrawing, arrows: readonly OrderArrow[], wait
       text,
       tone,
       y: layout.band.bottom,
-      ...placeText(text, layout.boxes[brokers[0].name], tips, layout.width),
+      // It is white on a lost site, and would vanish past its walls.
+      ...placeText(text, inset(layout.boxes[brokers[0].name], isOut ? 0 : OVERHANG, 0), tips, layout.width),
     }
   })
   if (frames.length === 0) return { frames, notes }
@@ -108,7 +109,7 @@ function runsOf({ boxes, band }: KafkaLayout, brokers: readonly BrokerView[], is
 function placeText(text: string, box: Box, tips: readonly Point[], canvasWidth: number) {
   const middle = centreOf(box).x
   let [left, right] = [Math.max(0, box.x - OVERHANG), Math.min(canvasWidth, box.x + box.width + OVERHANG)]
-  for (const { x } of tips.filter(tip => tip.x > box.x && tip.x < box.x + box.width)) {
+  for (const { x } of tips.filter(tip => tip.x > left && tip.x < right)) {
     if (x < middle) left = Math.max(left, x + ARROW_CLEARANCE)
     else right = Math.min(right, x - ARROW_CLEARANCE)
   }

@@ -24,8 +24,13 @@ const MAX_TALLY_SCALE = 1.3
 const box = computed(() => layout.command)
 const tally = computed(() => tallyOf(view))
 /** The count is in the middle, under neither site. Without customers, it has the whole box. */
-const columns = computed(() => grid(box.value, view.service && tally.value ? 3 : 1))
-const apiBox = computed(() => columns.value.at(apiSideOf(view, 'right') === 'left' ? 0 : -1)!)
+const columns = computed(() => grid(box.value, view.service ? (tally.value ? 3 : 2) : 1))
+/** The API's status, and across from it the clock, which would otherwise be read as the length of its outage. */
+const sides = computed(() => {
+  const [left, right] = [columns.value[0], columns.value.at(-1)!]
+  const isApiLeft = apiSideOf(view, tally.value ? 'right' : 'left') === 'left'
+  return isApiLeft ? { api: left, clock: right } : { api: right, clock: left }
+})
 const scale = computed(() => (view.service ? 1 : Math.min(MAX_TALLY_SCALE, box.value.height / TALLY_HEIGHT)))
 const centre = computed(() => centreOf(box.value))
 const markXs = stableComputed(() => (view.service ? [] : markXsOf(view, layout, scale.value)))
@@ -35,6 +40,6 @@ const markXs = stableComputed(() => (view.service ? [] : markXsOf(view, layout, 
   <g v-if="tally" :transform="`translate(${centre.x} ${centre.y}) scale(${scale})`">
     <KitTally v-bind="tally" :width="columns[0].width / scale - 24" :mark-xs="markXs" />
   </g>
-  <ApiStatus v-if="view.service" v-bind="{ view, layout }" :box="apiBox" :hides-durations="!!wait" />
-  <KitClock v-if="view.service && wait" :x="apiBox.x" :y="box.y + box.height - 16" :elapsed="wait" />
+  <ApiStatus v-if="view.service" v-bind="{ view, layout }" :box="sides.api" />
+  <KitClock v-if="view.service && wait" :x="sides.clock.x" :y="centre.y" :elapsed="wait" />
 </template>

@@ -174,6 +174,8 @@ export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): Membe
       : whole.slice(0, POINTS_UP_TO_LINK)
     const route = isBlocked(view.links, site, farSite) || isStarting ? toLink : whole
     const track = [edgeOf(view, layout, from, route[0]), ...route]
-    return { kind: 'call', from, to, track, flow: { route, ...CALL_TIMING } }
+    // On a phone, the cross is at the very end of the line, where a call would cover it.
+    const clearance = !isMap(layout) && isBlocked(view.links, site, farSite) ? CUT_CLEARANCE : 0
+    return { kind: 'call', from, to, track, flow: { route: shorten(route, clearance), ...CALL_TIMING } }
   })
 }
