@@ -8,7 +8,7 @@ export interface LogLine {
   readonly text: string
   /**
    * `conflicting`: another member has committed a different entry at its index, so it will be overwritten. `forgotten`:
-   * the others have committed it, and this member's disk was rolled back to before it. `off`: its site is off.
+   * the others have committed it, and this member's disk was rolled back to before it. `off`: it is stopped.
    */
   readonly state: 'committed' | 'uncommitted' | 'conflicting' | 'forgotten' | 'off'
   /** Members that hold it. */
@@ -43,8 +43,12 @@ export function logLinesOf({ members }: Pick<EtcdView, 'members'>): LogLine[][] 
         hasOldDisk && committed && index > member.lastIndex && index <= (member.panic?.commit ?? index),
     )
     if (isSiteLost(members, member.site)) return shownWritesOf(member).map(entry => lineOf(entry, 'off'))
+    // A log that tells what happened to its disk keeps its colours.
+    const isOff = member.status === 'down' && !member.diskChange && !hasOldDisk
     return [
-      ...shownWritesOf(member).map(entry => lineOf(entry, stateOf(entry))),
+      ...shownWritesOf(member).map(entry =>
+        lineOf(entry, isOff && isCommitted({ members }, entry) ? 'off' : stateOf(entry)),
+      ),
       ...forgotten.map(entry => lineOf(entry, 'forgotten')),
     ].slice(0, LOG_LINE_COUNT)
   })

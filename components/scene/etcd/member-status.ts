@@ -143,7 +143,9 @@ function latestValue(view: EtcdView, member: MemberView, leaderOrFallback?: Memb
     const { site } = view.members.find(m => m.log.findLast(e => e.write && e.committed)?.label === keyValue) ?? member
     return { text, state: 'diverged', tone: siteTone(view.sites.indexOf(site)) }
   }
-  const newestCommittedWrite = leaderOrFallback?.log.findLast(e => e.write && e.committed)
-  const isBehind = newestCommittedWrite && !isLeader(member) && newestCommittedWrite.index > member.lastIndex
+  // A value stays late once its cluster has lost its leader.
+  const peers = view.members.filter(m => m === leaderOrFallback || String(m.voters) === String(member.voters))
+  const isBehind =
+    !isLeader(member) && peers.some(({ log }) => log.some(e => e.write && e.committed && e.index > member.lastIndex))
   return { text, state: isBehind ? 'behind' : 'committed' }
 }
