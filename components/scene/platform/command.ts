@@ -1,5 +1,5 @@
 /** The latest kubectl command: the control plane that has it, and the other members whose answers it needs. */
-import { COMMAND_ANIMATION, COMMIT_ANIMATION, type PlatformView } from '../../../sim/ui/platform.ts'
+import { COMMAND_ANIMATION, COMMIT_ANIMATION, type PlatformView, type VmView } from '../../../sim/ui/platform.ts'
 import { listText } from '../topology/labels.ts'
 import { areLinked, hasSpreadControlPlanes, isSiteLost, reachableVoters } from './contents.ts'
 
@@ -15,9 +15,7 @@ export function commandOf(view: PlatformView, at: number) {
   if (!request || isSiteLost(view, request.site)) return null
   const { site, sentAt, label, outcome } = request
   if (outcome !== 'waiting' && (outcome === 'ok') !== view.controlPlane.answers) return null
-  const controlPlanes = view.vms.filter(vm => vm.role === 'control-plane')
-  const reached = controlPlanes.filter(vm => vm.status === 'running' && areLinked(view, site, vm.site))
-  const receiver = reached.find(vm => vm.site === site) ?? reached.at(0) ?? controlPlanes.at(0)
+  const receiver = receiverOf(view, site)
   if (!receiver) return null
   const version = /:(v\d+)$/.exec(label)?.[1]
   const progress = Math.min(1, (at - sentAt) / COMMAND_ANIMATION.virtualDuration)
@@ -30,13 +28,22 @@ export function commandOf(view: PlatformView, at: number) {
     t => t <= sentAt,
   )
   const hasExchange = outcome === 'ok' ? isUnchanged : outcome === 'waiting' && commitProgress < 1
-  const followers = hasExchange && reached.length > 0 ? neededFollowersOf(view) : []
+  const followers = hasExchange && isReached(view, site, receiver) ? neededFollowersOf(view) : []
   const waitText = followers.length > 0 ? `attend ${listText(followers)}` : 'en attente'
   const text = progress < 1 ? version : { waiting: waitText, failed: 'échec', ok: 'acceptée' }[outcome]
   return { receiver, outcome, version, text, progress, commitProgress, followers }
 }
 
 export type Command = NonNullable<ReturnType<typeof commandOf>>
+
+/** The nearest control plane that answers a client of this site, or else the nearest. */
+export function receiverOf(view: PlatformView, site: string): VmView | undefined {
+  const rankOf = (vm: VmView) => 2 * Number(isReached(view, site, vm)) + Number(vm.site === site)
+  return view.vms.filter(vm => vm.role === 'control-plane').sort((a, b) => rankOf(b) - rankOf(a))[0]
+}
+
+const isReached = (view: PlatformView, site: string, vm: VmView) =>
+  vm.status === 'running' && areLinked(view, site, vm.site)
 
 /** Those that make a majority with the leader, nearest first. */
 function neededFollowersOf(view: PlatformView): string[] {

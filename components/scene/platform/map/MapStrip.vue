@@ -17,6 +17,7 @@ import { measureText } from '../../kit/text.ts'
 import MapVerdict from '../../map/MapVerdict.vue'
 import { stableComputed } from '../../stable.ts'
 import { apiOutageTextsOf, apiSideOf, shownApiStatusOf } from '../api-outage.ts'
+import { latestRequestOf, receiverOf } from '../command.ts'
 import { hasReachableMajority } from '../contents.ts'
 import { apiText, statisticsTextsOf, storeLossText } from '../labels.ts'
 import type { Target } from '../menu-items.ts'
@@ -53,6 +54,11 @@ const isApiOnA = computed(() => {
   const usual = hasControlPlaneOnB || timeOfDay || detail || !view.service ? 'right' : 'left'
   return showsStatus.value && (detail || view.service || hasLargeTally.value) && apiSideOf(view, usual) === 'left'
 })
+/** A command's line rises from the terminal, which must then be under its receiver. */
+const isCommandToA = computed(() => {
+  const request = lines.at(0)?.kind === 'command' ? latestRequestOf(view) : undefined
+  return request && receiverOf(view, request.site)?.site === view.sites[0].name
+})
 const hasNoVoteFromA = computed(() => countedVotersOf(view).every(({ site }) => site !== view.sites[0].name))
 /** The API's status takes the room under one site, and under the other the ticks would pass for its own votes. */
 const tallyBetweenSites = computed(() => {
@@ -67,8 +73,9 @@ const boxes = stableComputed(() => {
   const rest = splitLeft(row, timeOfDay ? CLOCK_WIDTH : 0)[1]
   const manifestWidth = Math.max(0, ...lines.map(({ text }) => measureText(text, 26, true))) + 2 * GAP
   const [manifest, effect] = splitLeft(rest, manifestWidth)
-  const terminal = detail ? left : isManifest.value ? manifest : rest
-  const common = { statistics, terminal, effect: inset(effect, GAP, 0), clockX: 0 }
+  const terminal = detail ? left : isManifest.value ? manifest : { ...rest, x: isCommandToA.value ? 0 : rest.x }
+  const clockX = isApiOnA.value || isCommandToA.value ? footer.width - CLOCK_WIDTH : 0
+  const common = { statistics, terminal, effect: inset(effect, GAP, 0), clockX }
   if (!detail && !view.service && !hasLargeTally.value) {
     const [first, second] = splitLeft(rest, underB.x - 2 * GAP - rest.x)
     const [tally, outage] = hasNoVoteFromA.value ? [second, first] : [first, underB]
@@ -77,7 +84,7 @@ const boxes = stableComputed(() => {
   const [tally, verdict] = detail ? grid(inset(underB, 12, 0), 2, 1) : [tallyBetweenSites.value, underB]
   const underA = { ...rest, width: (hasLargeTally.value ? underB.x : middle.x) - rest.x }
   if (!isApiOnA.value) return { ...common, tally, verdict, outage: underA }
-  const onA = { ...common, verdict: { ...verdict, x: verdict.x - underB.x }, clockX: footer.width - CLOCK_WIDTH }
+  const onA = { ...common, verdict: { ...verdict, x: verdict.x - underB.x } }
   const outage = splitLeft(row, (hasLargeTally.value ? middle.x : underB.x) + GAP)[1]
   if (detail) return { ...onA, tally: { ...tally, x: onA.verdict.x }, terminal: { ...terminal, x: middle.x }, outage }
   return { ...onA, tally, outage }

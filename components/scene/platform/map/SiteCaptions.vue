@@ -7,7 +7,6 @@ import KitChip from '../../kit/KitChip.vue'
 import KitText from '../../kit/KitText.vue'
 import { centreOf, ROOF_OVERHANG } from '../../kit/layout.ts'
 import { stableComputed, stableItems } from '../../stable.ts'
-import { isSiteLost } from '../contents.ts'
 import { siteLayoutOf } from '../layout.ts'
 import { isOperatorCalling, promotionWaitText } from '../operator-call.ts'
 import OperatorCall from '../OperatorCall.vue'
@@ -39,7 +38,8 @@ const podCount = stableComputed(() => {
   const count = spreadCountOf(view, site)
   if (count === null) return { text: 'ne compte plus' }
   const text = plural(count, 'pod', 'pods')
-  if (isSiteLost(view, site)) return { text: count === 0 ? text : `${text} à l’arrêt` }
+  const areWorkersStopped = view.vms.every(vm => vm.site !== site || vm.role !== 'node' || vm.status !== 'running')
+  if (areWorkersStopped) return { text: count === 0 ? text : `${text} à l’arrêt` }
   // A new pod is counted before the Service sends it any customer.
   const isStarting = siteLayout.value.pods.some(pod => !view.service?.endpoints.some(({ name }) => name === pod.name))
   const load = view.service?.loads.find(each => each.site === site && each.inflow > each.capacity)

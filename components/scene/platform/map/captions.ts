@@ -72,9 +72,10 @@ function workloadCaptionsOf(view: PlatformView, map: PlatformMap, site: string, 
   // Arrows reach the database from above, and no customer passes under it.
   if (name === view.database)
     return pods.map(appearanceOf).map(pod => {
-      const wasPrimary = pod.caption === name && pod.name === `${name}-0` && drawnPrimaryOf(view) !== ''
+      const formerRole = pod.name === `${name}-0` ? 'ex-primaire' : 'réplica'
+      const role = pod.caption === name && drawnPrimaryOf(view) !== '' ? formerRole : pod.caption
       const point = { x: centreOf(pod.box).x, y: centreOf(pod.box).y + CAPTION_DISTANCE }
-      return within(pods.length > 1 ? pod.box : room, wasPrimary ? 'ex-primaire' : pod.caption, point)
+      return within(pods.length > 1 ? pod.box : room, role, point)
     })
   const texts = pods.map(pod => {
     const { displayState, caption } = appearanceOf(pod)
