@@ -5,24 +5,27 @@ import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
 import { frozenStart } from '../../tests/support/explore/frozen.ts'
 import { MARK_RULES } from '../../tests/support/explore/marks.ts'
 import { distanceToBox, PICTURE_RULES } from '../../tests/support/explore/picture-rules.ts'
-import { drawPicture } from '../../tests/support/explore/picture.ts'
+import { darkSitesOf, drawPicture, textsOf } from '../../tests/support/explore/picture.ts'
 import { stating } from '../../tests/support/stating.ts'
 import { forecastRecovery } from '../player/recovery-forecast.ts'
 import { verdictText } from '../player/verdict-text.ts'
+
+/** A step such as “crash node=es-a” names its fields. */
+function fieldsOf(step: string) {
+  const [type, first, second] = step.split(' ')
+  if (first.includes('=')) return Object.fromEntries([...step.matchAll(/(\w+)=(\S+)/g)].map(match => match.slice(1)))
+  if (['write', 'index'].includes(type)) return { client: step.slice(6) }
+  return second ? { from: first, to: second } : { site: first }
+}
 
 /** @param steps such as “lose-site A, 20, cut A B, 5”: a number is a wait, in seconds */
 async function play(id: string, cue: number, steps: string) {
   const { world, scenario, renderer } = await frozenStart(id, cue)
   let at = cueInstant(openRun(world, scenario), cue)
   const log = steps.split(', ').flatMap((step, i) => {
-    const [type, first, second] = step.split(' ')
+    const [type, first] = step.split(' ')
     if (first === undefined) at += Number(type) * SECOND
-    const fields = ['write', 'index'].includes(type)
-      ? { client: step.slice(6) }
-      : second
-        ? { from: first, to: second }
-        : { site: first }
-    return first === undefined ? [] : { at, id: String(i), action: { type, ...fields } }
+    return first === undefined ? [] : { at, id: String(i), action: { type, ...fieldsOf(step) } }
   })
   const run = openRun(world, scenario, log)
   const { view } = frameAt(run, at)
@@ -139,6 +142,42 @@ it.each([
     .replace(/\s+/g, ' ')
   expect(text).toMatch(shown)
   expect(text).not.toMatch(absent)
+})
+
+it.each([
+  ['es-collision', 'crash node=es-a, 5', []],
+  ['es-collision', 'lose-site A, 5', ['A']],
+  ['kafka-three-sites', 'crash machine=k3, crash machine=b3, 5', []],
+  ['kafka-three-sites', 'lose-site C, 5', ['C']],
+])('%s, %s: the sites that are drawn as off are %j', async (id, steps, sites) => {
+  expect(darkSitesOf(await (await play(id, 0, steps)).draw())).toEqual(sites)
+})
+
+it('keeps a late value late once its cluster has no leader', async () => {
+  const picture = await (await play('silence-link-cut', 1, 'cut m1 m2, 12')).draw({ narrow: true })
+  expect(textsOf(picture, '.member-node').filter(text => text.includes('en retard'))).toEqual([
+    expect.stringMatching(/^m3/),
+  ])
+})
+
+it('does not draw the log of a stopped member in green', async () => {
+  const { scene } = await (await play('shop-write', 0, 'crash member=m1, 12')).draw()
+  expect([...scene.querySelectorAll('.log')].map(log => log.innerHTML.includes('--good'))).toEqual([false, true, true])
+})
+
+it('says that the pods of a stopped host do not run', async () => {
+  const { scene } = await (await play('topology-trap', 0, 'lose-host host=esx-a, 12')).draw()
+  expect(scene.textContent).toMatch(/2\spods à l’arrêt/)
+})
+
+it.each([
+  ['lose-host host=esx-b, 12', 2],
+  ['restore-site A, 200, lose-host host=esx-b, 30, kubectl client=kubectl verb=deploy workload=boutique, 1', 1],
+])('starts a command’s line on the terminal, and not on the clock, after %s', async (steps, cue) => {
+  const { geometry } = await (await play('release-two-one', cue, steps)).draw()
+  const line = geometry.shapes.find(({ kind, classes }) => kind === 'line' && classes.includes('command-message'))!
+  const terminal = geometry.shapes.find(({ kind, classes }) => kind === 'area' && classes.includes('kubectl'))!
+  expect(distanceToBox(line.points[0], terminal.box)).toBeLessThan(4)
 })
 
 it.each([

@@ -28,10 +28,10 @@ export function voterLabel(node: NodeView): string {
   return node.voter ? 'vote' : 'ne vote pas'
 }
 
-/** What a site's heading shows: its failure, or its awareness attribute. A site whose nodes never ran is not lost. */
+/** What a site's heading shows: its failure, or its awareness attribute. Nodes that stop leave their site on. */
 export function siteHeading({ nodes, awareness }: ElasticView, name: string, showsZone = false) {
   const members = nodes.filter(node => node.site === name)
-  const lost = members.some(node => !node.unborn) && members.every(node => node.status === 'down')
+  const lost = members.some(node => node.isPoweredOff) && members.every(node => node.status === 'down')
   const hasAttribute = showsZone && !lost && awareness && members.some(node => node.data)
   return { name, lost, status: hasAttribute ? `node.attr.zone: ${name}` : undefined }
 }

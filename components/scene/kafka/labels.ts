@@ -118,10 +118,10 @@ export function siteOrderOf(view: KafkaView): string[] {
   return [left, ...middle, right].filter(site => site !== undefined)
 }
 
-export function siteHeading({ brokers, controllers, clients, links }: KafkaView, name: string, showsRack = false) {
+export function siteHeading({ brokers, controllers, links }: KafkaView, name: string, showsRack = false) {
   const machines = [...brokers, ...controllers].filter(machine => machine.site === name)
   const destroyed = machines.every(({ status }) => status === 'destroyed')
-  const isLost = machines.every(isDown) && clients.every(({ site, isStopped }) => site !== name || isStopped)
+  const isLost = machines.every(isDown) && machines.some(({ isPoweredOff }) => isPoweredOff)
   if (isLost) return { name, lost: true, destroyed, status: destroyed ? 'détruit' : 'éteint' }
   // The clients' own site is not drawn, nor are its links.
   if (!areLinked(links, name, 'Clients')) return { name, lost: false, status: 'coupé des clients' }

@@ -87,6 +87,8 @@ export interface NodeView {
   readonly votesFrom: readonly string[]
   /** When it last stopped, µs, or -1. */
   readonly stoppedAt: Micros
+  /** It stopped with its site. */
+  readonly isPoweredOff: boolean
   readonly copies: readonly CopyView[]
 }
 
@@ -251,6 +253,7 @@ function nodeView(state: ElasticState, kernel: Kernel, node: NodeState, newest: 
     electionDraws: isRunning ? electionDrawsOf(node) : [],
     votesFrom: isRunning ? node.joins.map(join => nameOf(state, join.from)) : [],
     stoppedAt: node.stoppedAt,
+    isPoweredOff: node.isPoweredOff,
     copies: node.copies.map(c => ({
       index: state.indices[fromShardKey(c.shardKey).indexId].name,
       shard: fromShardKey(c.shardKey).shardId,

@@ -30,11 +30,16 @@ import { countVotes, voteMessageViews, type VoteMessageView } from './vote-view.
 
 export type Status = 'up' | 'down' | 'paused' | 'destroyed'
 
-export interface ControllerView {
+interface MachineView {
   readonly name: string
   readonly site: string
   readonly cluster: string
   readonly status: Status
+  /** It stopped with its site, or was destroyed. */
+  readonly isPoweredOff: boolean
+}
+
+export interface ControllerView extends MachineView {
   readonly role: 'active' | 'candidate' | 'follower'
   readonly term: number
   /** The votes that it has received, from its candidacy until it is active. Otherwise 0. */
@@ -66,12 +71,8 @@ export interface ReplicaView {
   readonly destroyedRecords: readonly number[]
 }
 
-export interface BrokerView {
-  readonly name: string
-  readonly site: string
+export interface BrokerView extends MachineView {
   readonly rack: string
-  readonly cluster: string
-  readonly status: Status
   readonly fenced: boolean
   /** When it last stopped, µs. */
   readonly stoppedAt: Micros
@@ -209,12 +210,13 @@ export function view(state: KafkaState, kernel: Kernel): KafkaView {
   }
 }
 
-function machineView(state: KafkaState, kernel: Kernel, { index, name, cluster, isDestroyed }: Machine) {
+function machineView(state: KafkaState, kernel: Kernel, { index, name, cluster, isDestroyed, hasPower }: Machine) {
   return {
     name,
     site: siteNameOf(state.network, index),
     cluster: state.clusters[cluster].name,
     status: isDestroyed ? ('destroyed' as const) : statusOf(kernel, index),
+    isPoweredOff: !hasPower,
   }
 }
 

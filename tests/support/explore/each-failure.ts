@@ -2,7 +2,7 @@
 import { openRun, recordTo } from '../../../sim/run/run.ts'
 import { MARK_RULES } from './marks.ts'
 import { PICTURE_RULES } from './picture-rules.ts'
-import { drawPicture } from './picture.ts'
+import { darkSitesOf, drawPicture } from './picture.ts'
 import { act, addViolation, beginSequence, forkSequence, probe, wait, type Sequence } from './sequence.ts'
 import type { Action, Moment, Report, Start } from './types.ts'
 
@@ -17,6 +17,7 @@ export async function exploreEachFailure(start: Start, report: Report): Promise<
     report.sequences++
     await wait(sequence)
     await checkPictures(sequence, sequence.moments.slice(1))
+    checkSitesStayOn(sequence, action)
     await probe(forkSequence(sequence))
     // The story's steps do not depend on the action.
     if (i === 0) checkStoryIsDropped(sequence)
@@ -40,6 +41,14 @@ async function checkPictures(sequence: Sequence, moments: readonly Moment[]): Pr
           addViolation(sequence, `${name}: ${narrow ? 'on a phone, ' : ''}${problem}`, at)
     }
   }
+}
+
+/** Stopping the last machine of a site does not cut its power. */
+function checkSitesStayOn(sequence: Sequence, action: Action): void {
+  const pictures = sequence.moments.flatMap(({ picture }) => picture ?? [])
+  const [before, after] = [pictures[0], pictures.at(-1)!].map(darkSitesOf)
+  const site = after.find(name => !before.includes(name))
+  if (site && action.type !== 'lose-site') addViolation(sequence, `only-the-visitor-acts: site ${site} is off`)
 }
 
 function checkStoryIsDropped(sequence: Sequence): void {
