@@ -61,8 +61,12 @@ function misplacedApiStatus(geometry: Geometry): string[] {
   if (!site) return []
   const voters = controlPlanesOf(geometry)
   const reachedFrom = (from: Site) => voters.filter(voter => voter.isRunning && areLinked(geometry, from, voter.site))
+  // After a forced recovery, the cluster has fewer members than are drawn, and a former one may run beside it.
+  const counted = geometry.shapes.flatMap(({ text }) => /voix sur (\d+)/.exec(text)?.[1] ?? [])
+  const total = Number(counted.at(0) ?? voters.length)
+  const isSplit = geometry.shapes.some(({ text }) => text.includes('deux clusters etcd'))
   const isServing = ({ site }: (typeof voters)[number]) =>
-    reachedFrom(site).some(voter => voter.isCrowned) || reachedFrom(site).length > voters.length / 2
+    isSplit || reachedFrom(site).some(voter => voter.isCrowned) || reachedFrom(site).length > total / 2
   const loadBalancers = geometry.shapes.filter(({ text }) => /^load(?: balancer)?$/.test(text))
   const entries = loadBalancers.length > 0 ? loadBalancers.flatMap(shape => siteAround(geometry, shape) ?? []) : [site]
   const isServed = entries.some(
