@@ -5,7 +5,6 @@ import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
 import { countReachableVoters, statusLines } from './footer.ts'
 import { OUTCOME_LABELS, siteHeading } from './labels.ts'
 import { areLinked } from '../topology/labels.ts'
-import { isSiteLost } from '../topology/site-loss.ts'
 import { repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
 export function verdictOf(view: ElasticView): Verdict {
@@ -83,16 +82,17 @@ function obstacleOf(view: ElasticView, { site, contacts }: ClientView, master: s
   return contacts.every(name => nodeOf(name).status === 'down') ? 'aucun de ses nœuds ne répond' : ''
 }
 
+/** Empty if a voter has stopped on its own: restarting it is then part of the remedy. */
 function remedyForLostSites(
-  { nodes, links }: ElasticView,
+  view: ElasticView,
   { voters, quorum }: ClusterView,
   votes: number,
 ): Pick<Verdict, 'remedy'> {
-  const lostVoters = nodes
-    .filter(node => voters.includes(node.name) && isSiteLost(nodes, node.site))
-    .map(({ site }) => ({ site, hasData: true }))
+  const stopped = view.nodes.filter(({ name, status }) => voters.includes(name) && status === 'down')
+  if (stopped.some(({ site }) => !siteHeading(view, site).lost)) return {}
+  const lostVoters = stopped.map(({ site }) => ({ site, hasData: true }))
   return siteLossRemedy(
-    { lostVoters, voterCount: voters.length, needed: quorum, missing: quorum - votes, links },
+    { lostVoters, voterCount: voters.length, needed: quorum, missing: quorum - votes, links: view.links },
     'repartez d’une sauvegarde',
   )
 }

@@ -6,7 +6,7 @@ import type { Verdict } from '../renderer.ts'
 import type { OutcomeLine } from '../kit/text.ts'
 import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
 import { areLinked } from '../topology/labels.ts'
-import { isSiteLost } from '../topology/site-loss.ts'
+import { isSiteLost } from './labels.ts'
 import { etcdRecovery, repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 import { clientConsequences, isSplitBrain } from './responses.ts'
 
@@ -103,8 +103,7 @@ const voterLinks = (view: EtcdView) =>
   )
 
 /** A member that was already stopped when its site was lost keeps its own exit cause. */
-const isInLostSite = ({ members }: EtcdView, { site }: MemberView) =>
-  isSiteLost(members, site) && members.some(m => m.site === site && m.exit === 'site-lost')
+const isInLostSite = ({ members }: EtcdView, { site }: MemberView) => isSiteLost(members, site)
 
 /** Suggests how to regain quorum: restart members that have data, resume paused ones, restore the link or a site. */
 function remedyOf(view: EtcdView, quorum: Quorum): Pick<Verdict, 'remedy'> {

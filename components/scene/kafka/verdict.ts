@@ -11,7 +11,6 @@ import { lastAnswer } from './footer.ts'
 import { lagText, siteHeading } from './labels.ts'
 import { resultOf } from './result.ts'
 import { areLinked, isBlocked } from '../topology/labels.ts'
-import { isSiteLost } from '../topology/site-loss.ts'
 import { repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
 export function verdictOf(view: KafkaView, at: number): Verdict {
@@ -160,12 +159,13 @@ function remedyForLostSites(
   const { controllers, brokers } = view
   const lastResort = 'basculez sur un autre cluster'
   const lostVoters = controllers
-    .filter(controller => controller.cluster === cluster && isSiteLost([...controllers, ...brokers], controller.site))
+    .filter(controller => controller.cluster === cluster && siteHeading(view, controller.site).lost)
     .map(({ site, status }) => ({ site, hasData: status !== 'destroyed' }))
   // The site that brings the quorum back may only have stale copies.
   const hasCurrentCopy = brokers.some(({ name, status }) => status === 'up' && [...isr, ...elr].includes(name))
-  if (!hasCurrentCopy && new Set(lostVoters.filter(voter => voter.hasData).map(({ site }) => site)).size > 1)
-    return repairs(view, lastResort)
+  const hasSeveralSites = new Set(lostVoters.filter(voter => voter.hasData).map(({ site }) => site)).size > 1
+  const hasStoppedAlone = controllers.some(({ site, status }) => status === 'down' && !siteHeading(view, site).lost)
+  if ((!hasCurrentCopy && hasSeveralSites) || hasStoppedAlone) return repairs(view, lastResort)
   return siteLossRemedy(
     { lostVoters, voterCount: voters, needed, missing: needed - up, links: usefulLinks(view) },
     lastResort,
