@@ -18,13 +18,15 @@ const TRANSITION_MS = 5_000
 const shows = (pattern: RegExp) => (picture: Picture) => textsOf(picture, 'text').some(text => pattern.test(text))
 const hasFace = (tone: string) => (picture: Picture) =>
   [...picture.scene.querySelectorAll('.faces')].some(faces => faces.innerHTML.includes(`var(--${tone})`))
+/** Kafka's faces are then past orders: green for those that have survived, beside the lost ones. */
+const countsLostOrders = ({ scene }: Picture) => scene.querySelector('.lost-record') !== null
 const labelOf = ({ scene }: Picture, name: string) =>
   scene.querySelector(`[aria-label^="${name},"]`)?.getAttribute('aria-label') ?? ''
 
 /** What a line may claim, and what in a drawing contradicts it. */
 const CLAIMS: [claim: RegExp, isContradicted: (picture: Picture, subject: string) => boolean][] = [
   [/tout (?:va bien|est servi|répond)|» répond(?! à tous)/i, hasFace('bad')],
-  [/» ne répond plus|^Personne n’écrit/, hasFace('good')],
+  [/» ne répond plus|^Personne n’écrit/, picture => hasFace('good')(picture) && !countsLostOrders(picture)],
   [/» ne répond qu’à/, picture => picture.scene.querySelector('.faces') !== null && !hasFace('bad')(picture)],
   [
     /l’API (?:répond|aussi)|^Tout va bien/i,
