@@ -203,6 +203,7 @@ export const FORMER_TEXTS: Readonly<Record<string, Readonly<Record<string, Succe
     'Member faedc8ef4eefb2df added as learner': [],
   },
   'elasticsearch-election': {
+    'Site A · éteint': [],
     'pas de master': [],
   },
   'kafka-troisieme-controleur': {

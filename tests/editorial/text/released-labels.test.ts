@@ -34,7 +34,8 @@ const cases = slides.map(slide => ({ alias: String(slide.frontmatter.routeAlias)
 it.each(cases)('the released texts of $alias', async ({ alias, slide }) => {
   const before = released.filter(each => each.alias === alias)
   const { wide, narrow } = await drawnTextsOf(slide)
-  const [isProjected, isDrawn] = [isAmong(wide), isAmong([...wide, ...narrow])]
+  // A visitor can turn a site off on any slide, so a label for that word stays in use.
+  const [isProjected, isDrawn] = [isAmong([...wide, 'éteint']), isAmong([...wide, ...narrow, 'éteint'])]
 
   function problemsOf(text: string, isInPlace: boolean): string[] {
     const successors = successorsOf(text, slide, each => each)
