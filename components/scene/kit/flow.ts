@@ -12,6 +12,8 @@ export interface Flow {
   readonly speed?: number
   /** How long a message stays at the end of the route, to show what became of it. */
   readonly lingerMs?: number
+  /** Its arrow is enough in a still picture. */
+  readonly isHiddenWhenStill?: boolean
 }
 
 export interface FlowMessage extends Point {
@@ -30,6 +32,7 @@ export const phaseMsOf = ({ periodMs, offsetMs = 0 }: Pick<Flow, 'periodMs' | 'o
 
 /** Newest first. A still picture (`nowMs` is null) has a message at the end if they linger there, else halfway. */
 export function flowMessagesAt(flow: Flow, nowMs: number | null): FlowMessage[] {
+  if (nowMs === null && flow.isHiddenWhenStill) return []
   const { route, periodMs, offsetMs = 0, lingerMs = 0 } = flow
   const tripMs = tripMsOf(flow)
   const now = nowMs ?? offsetMs + (lingerMs > 0 ? tripMs + lingerMs / 2 : tripMs / 2)

@@ -1,6 +1,6 @@
 /** Tests the drawing of the customers' requests against what the simulated traffic counts. */
 import { mount } from '@vue/test-utils'
-import { shallowRef } from 'vue'
+import { nextTick, shallowRef } from 'vue'
 import { describe, expect, it } from 'vitest'
 import { MINUTE, SECOND } from '../../../../sim/kernel/time.ts'
 import type { PlatformAction } from '../../../../sim/worlds/platform/actions.ts'
@@ -339,17 +339,17 @@ describe.each(MODES)('%j', props => {
     ])
   })
 
-  it('draws the arrows alone in a still picture', () => {
+  it('draws the arrows alone in a still picture, and messages on their way as soon as it moves', async () => {
     const [view] = viewsAfter(shop({ hasSettings: true }), [], 0)
-    const [still, live] = [null, 0].map(now => {
-      const global = { provide: { [FLOW_CLOCK]: shallowRef(now) } }
-      const scene = mount(PlatformScene, { props: { view, at: 0, interactive: false, ...props }, global })
-      return ['.request, .write', '.flow'].map(selector => scene.findAll(selector).length)
-    })
-    expect([still, live]).toEqual([
-      [5, 0],
-      [5, 5],
-    ])
+    const clock = shallowRef<number | null>(null)
+    const global = { provide: { [FLOW_CLOCK]: clock } }
+    const scene = mount(PlatformScene, { props: { view, at: 0, interactive: false, ...props }, global })
+    const counts = () => ['.request, .write', '.flow > g'].map(selector => scene.findAll(selector).length)
+    expect(counts()).toEqual([5, 0])
+    clock.value = 100_001
+    await nextTick()
+    expect(counts()[0]).toBe(5)
+    expect(counts()[1]).toBeGreaterThan(1)
   })
 })
 

@@ -3,6 +3,7 @@
 import { computed } from 'vue'
 import { inkOf, type Tone } from '../../../../core/drawing/tones.ts'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
+import type { Flow } from '../../kit/flow.ts'
 import KitArrow from '../../kit/KitArrow.vue'
 import KitChip from '../../kit/KitChip.vue'
 import KitFlow from '../../kit/KitFlow.vue'
@@ -10,7 +11,6 @@ import KitMessage from '../../kit/KitMessage.vue'
 import KitRequests from '../../kit/KitRequests.vue'
 import { centreOf, lengthOf, pathThrough } from '../../kit/layout.ts'
 import { stableComputed } from '../../stable.ts'
-import { useAreRequestsMoving } from '../useAreRequestsMoving.ts'
 import { requestFlowsOf, writeFlowsOf, type RequestFlow, type WriteFlow } from './flows.ts'
 import type { RequestLayout } from './layout.ts'
 import { servesCustomers, type Parts } from './parts.ts'
@@ -20,7 +20,7 @@ const { view, layout, parts } = defineProps<{ view: PlatformView; layout: Reques
 
 const REPORT_PERIOD_MS = 2_400
 
-const isMoving = useAreRequestsMoving()
+const whileMoving = (flow: Flow): Flow => ({ ...flow, isHiddenWhenStill: true })
 const fails = ({ outcome }: RequestFlow) => outcome === 'failed' || outcome === 'overloaded'
 const toneOf = (outcome: WriteFlow['outcome'], ifKept: Tone) => (outcome === 'kept' ? ifKept : 'bad')
 const parcel = computed(() => ({ icon: 'package', r: 0.36 * layout.grid.podRadius }) as const)
@@ -45,13 +45,13 @@ const reports = stableComputed(() =>
   <g pointer-events="none">
     <g v-for="{ key, from, to, outcome, flow, line } in writes" :key="key" class="write">
       <KitArrow :points="line" :tone="toneOf(outcome, from === to ? 'ink' : 'good')" :dashed="outcome === 'failed'" />
-      <KitFlow v-if="isMoving" :flow="flow">
+      <KitFlow :flow="whileMoving(flow)">
         <KitMessage v-bind="{ from, to, ...parcel }" :tone="toneOf(outcome, 'good')" :hollow="outcome === 'failed'" />
       </KitFlow>
     </g>
     <g v-for="{ from, to, line, flow } in reports" :key="from" class="report">
       <KitArrow :points="line" tone="good" />
-      <KitFlow v-if="isMoving" :flow="flow">
+      <KitFlow :flow="whileMoving(flow)">
         <KitMessage class="heartbeat" v-bind="{ from, to }" icon="heart" :r="layout.grid.podRadius / 2" tone="good" />
       </KitFlow>
     </g>
@@ -67,9 +67,9 @@ const reports = stableComputed(() =>
       <KitArrow v-else :points="request.line" :tone="fails(request) ? 'bad' : 'ink'" />
     </g>
     <KitRequests
-      v-for="request in isMoving ? requests : []"
+      v-for="request in requests"
       :key="request.key"
-      v-bind="{ from: request.from, to: request.to, flow: request.flow }"
+      v-bind="{ from: request.from, to: request.to, flow: whileMoving(request.flow) }"
       :failing="fails(request)"
       :late="request.outcome === 'late'"
     />
