@@ -33,6 +33,8 @@ it('shows a phone the whole of each taint command, which is still selected as on
   const page = await context.newPage()
   await page.setViewportSize({ width: 360, height: 640 })
   await page.goto(`${deck.url}fiche`)
+  // The running page replaces the one that the build wrote, and its commands with it.
+  await page.locator('body:not(:has(#prerendered)) #app .sheet').first().waitFor({ state: 'attached' })
   const commands = page.locator('pre[tabindex]:visible', { hasText: 'kubectl taint' })
   await expect.poll(() => commands.count()).toBe(2)
   for (const command of await commands.all()) {
