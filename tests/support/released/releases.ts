@@ -16,6 +16,7 @@ export const RELEASES = [
   '61556201',
   'e633356f',
   '183d7032',
+  'ed4a3c79',
 ]
 
 export const releasesSince = (first: string) => RELEASES.slice(RELEASES.indexOf(first))
