@@ -13,7 +13,7 @@ import { configure, electUnclean } from './controller.ts'
 import { LIMITS } from './description.ts'
 import { Code } from './events.ts'
 import { cutPower, destroyAll, start, stop } from './lifecycle.ts'
-import { produce } from './producer.ts'
+import { produce, stopClientsOf } from './producer.ts'
 import type { KafkaState, Machine } from './state.ts'
 import { activeControllerOf } from './metadata.ts'
 
@@ -84,6 +84,7 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology {
     stop(i, siteLost) {
       machines[i].hasPower = !siteLost
       stop(state, kernel, machines[i])
+      if (siteLost) stopClientsOf(state, kernel, network.endpoints[i].site)
     },
     start(i) {
       if (machines[i].isDestroyed) return refuse('destroyed', machines[i].name)
@@ -107,6 +108,7 @@ function destroySite(state: KafkaState, kernel: Kernel, name: string): Refusal |
   const machines = machinesOf(state).filter(m => state.network.endpoints[m.index].site === site && !m.isDestroyed)
   if (machines.length === 0) return refuse('site-already-lost', name)
   destroyAll(state, kernel, machines)
+  stopClientsOf(state, kernel, site)
   return null
 }
 
@@ -142,7 +144,7 @@ function throttle(
 function produceNow(state: KafkaState, kernel: Kernel, name: string): Refusal | null {
   const client = state.clients.find(c => c.name === name)
   if (client?.kind !== 'producer') return refuse('unknown-producer', name)
-  if (isStopped(state, kernel, client)) return refuse('already-down', name)
+  if (isStopped(state, client)) return refuse('already-down', name)
   if (state.messages.length >= LIMITS.messages) return refuse('too-many-messages', name)
   produce(state, kernel, client)
   return null

@@ -91,6 +91,7 @@ export function build(description: KafkaDescription, kernel: Kernel): KafkaState
       ),
     })),
     clients: clientConfigs.map((c, index) => createClient(c, index, firstClientEndpoint + index, topics, partitions)),
+    isSiteLost: sites.map(() => false),
     messages: [],
     topics: topics.map(t => ({ name: t.name, cluster: clusterOf(t) })),
     partitions: partitions.map(p => ({ cluster: clusterOf(topics[p.topic]), topic: p.topic, name: partitionName(p) })),

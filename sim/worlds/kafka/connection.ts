@@ -25,15 +25,9 @@ export function disconnect(client: Client, partition: number): void {
   client.connections[partition] = null
 }
 
-/** A client runs for as long as its site has power. Machines that have only crashed leave it running. */
-export function isStopped(
-  { controllers, brokers, network: { endpoints } }: KafkaState,
-  kernel: Kernel,
-  client: Client,
-) {
-  const machines = [...controllers, ...brokers].filter(m => endpoints[m.index].site === endpoints[client.endpoint].site)
-  return machines.some(m => !m.hasPower) && machines.every(m => kernel.processes[m.index].status === ProcessStatus.Down)
-}
+/** A client runs until its site is lost, whatever happens to Kafka's machines there. */
+export const isStopped = ({ isSiteLost, network }: KafkaState, client: Client) =>
+  isSiteLost[network.endpoints[client.endpoint].site]
 
 /** A broker opens its listeners only once it is registered. */
 export function isAnswering(state: KafkaState, kernel: Kernel, client: Client, broker: number): boolean {

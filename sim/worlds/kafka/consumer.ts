@@ -35,7 +35,7 @@ export function handleConsumerRefetch(
 
 /** Fetches from the current offset. A new correlation id makes stale responses and retries recognizable. */
 function consume(state: KafkaState, kernel: Kernel, client: Client, position: ConsumerPosition): void {
-  if (isStopped(state, kernel, client)) return scheduleRefetch(kernel, client, position)
+  if (isStopped(state, client)) return scheduleRefetch(kernel, client, position)
   const { partition, offset, lastEpoch } = position
   const connection = connect(state, kernel, client, partition)
   position.correlationId++
@@ -85,7 +85,7 @@ export function handleConsumerFetched(
 ): void {
   const position = client.positions.find(p => p.partition === response.partition)
   if (position?.correlationId !== response.correlationId) return
-  if (isStopped(state, kernel, client)) return scheduleRefetch(kernel, client, position)
+  if (isStopped(state, client)) return scheduleRefetch(kernel, client, position)
   position.answeredAt = kernel.now
   if (response.divergence !== null) {
     seek(kernel, client, position, response.divergence.endOffset, response.divergence.epoch)

@@ -17,8 +17,12 @@ const PRODUCE = { type: 'produce', client: 'p' } as const
 const threeSites = { brokers: [1, 1, 1], topic: { minInsyncReplicas: 2 } }
 
 /** A number lets that much time pass. */
-function play(options: ClusterOptions, steps: readonly (number | KafkaAction)[], seed = 1) {
-  const engine = startCluster(describeCluster(options), seed)
+type Steps = readonly (number | KafkaAction)[]
+
+const play = (options: ClusterOptions, steps: Steps, seed = 1) =>
+  playOn(startCluster(describeCluster(options), seed), steps)
+
+function playOn(engine: KafkaEngine, steps: Steps) {
   for (const step of steps) {
     if (typeof step === 'number') runFor(engine, step)
     else applyAction(engine, step)
@@ -62,6 +66,51 @@ describe('clients on site C', () => {
     const engine = play(options, [10.5, { type: 'crash', machine: 'b3' }, { type: 'crash', machine: 'k3' }, 30])
     expect(viewOf(engine).clients[0].counts.acknowledged).toBe(8)
   })
+
+  const CRASH_K3 = { type: 'crash', machine: 'k3' } as const
+  it.each<[string, KafkaAction[]]>([
+    ['loses power', [CRASH_K3, { type: 'cut-power', machine: 'b3' }]],
+    ['crashes after the site’s return', [LOSE_C, { type: 'restart', machine: 'k3' }, CRASH_K3]],
+  ])('go on, and their site is not off, when its last machine %s', (_, faults) => {
+    const { clients, brokers, controllers } = viewOf(play(options, [10.5, ...faults, 30]))
+    expect(clients[0].counts.acknowledged).toBe(8)
+    expect([...brokers, ...controllers].filter(({ isPoweredOff }) => isPoweredOff)).toEqual([])
+  })
+})
+
+describe('a mirror keeps a message that waits for longer than delivery.timeout.ms', () => {
+  const LINK = { from: 'A', to: 'B' }
+  const LOSE_A = { type: 'lose-site', site: 'A' } as const
+  const RESTORE_A = { type: 'restore-site', site: 'A' } as const
+
+  it.each<[string, KafkaAction, KafkaAction[], KafkaAction[]]>([
+    ['its own site is off', { type: 'cut', ...LINK }, [LOSE_A, { type: 'heal', ...LINK }], [RESTORE_A]],
+    ['the link is cut', { type: 'cut', ...LINK }, [], [{ type: 'heal', ...LINK }]],
+    ['the target’s broker is stopped', { type: 'crash', machine: 'b2' }, [], [{ type: 'restart', machine: 'b2' }]],
+  ])('while %s', (_, fault, laterFaults, repairs) => {
+    const cluster = describeCluster({ brokers: [1, 1], producer: { site: 'A' } })
+    const engine = startCluster({
+      ...cluster,
+      controllers: cluster.controllers.map(machine => ({ ...machine, cluster: machine.site })),
+      brokers: cluster.brokers.map(machine => ({ ...machine, cluster: machine.site })),
+      topics: [
+        { name: 't', cluster: 'A', replicas: ['b1'] },
+        { name: 'copy', cluster: 'B', replicas: ['b2'] },
+      ],
+      consumers: [{ name: 'c', site: 'B', topic: 'copy' }],
+      mirrors: [{ name: 'm', site: 'A', topic: 't', into: 'copy' }],
+    })
+    playOn(engine, [5, PRODUCE, 5, fault, 1, PRODUCE, 5, ...laterFaults, 180, ...repairs, 60, PRODUCE, 60])
+    expect(viewOf(engine).clients.find(({ name }) => name === 'c')!.readCount).toBe(3)
+  })
+})
+
+it.each([1_000, 1_000_000])('a producer of %i bytes leaves a fenced leader that it still reaches, at 82 s', size => {
+  const producer = { site: 'C', every: 16 * SECOND, from: 2 * SECOND, size }
+  const options = { brokers: [2, 2], controllers: [1, 2, 0], topic: { minInsyncReplicas: 2 }, producer }
+  const engine = play(options, [19.5, { type: 'cut', from: 'A', to: 'B' }, 100])
+  expect(timesOf(engine, 'ended')).toEqual([2, 18, 82, 82, 82, 82, 98, 114])
+  expect(viewOf(engine).clients[0].counts.acknowledged).toBe(8)
 })
 
 describe('when the leader fails at 10.5 s', () => {

@@ -112,7 +112,7 @@ function findPartitionProblem(
   if (surviving.length < minIsrOf(image, partition)) return null
   const recent = state.messages.filter(m => m.partition === partitionIndex && m.sentAt > repairedAt)
   const { records, highWatermark } = leader.replica
-  const clients = state.clients.filter(client => !isStopped(state, kernel, client))
+  const clients = state.clients.filter(client => !isStopped(state, client))
   // A mirror produces nothing while its source topic is idle.
   const producers = clients.filter(c => c.kind === 'producer' && c.targetPartitions.includes(partitionIndex))
   // The only producer that waits for all replicas may have burnt with its site.

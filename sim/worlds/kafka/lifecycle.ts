@@ -6,7 +6,6 @@ import { Code } from './events.ts'
 import { stopFollowing } from './follower.ts'
 import { countLosses } from './losses.ts'
 import { isRegistered } from './metadata.ts'
-import { dropMessagesOfStoppedProducers } from './producer.ts'
 import { processReady, startNode } from './quorum.ts'
 import { ARRIVED, brokerOf, isController, type Envelope, type KafkaState, type Machine, type Replica } from './state.ts'
 import { receive, resetConnection } from './transport.ts'
@@ -21,6 +20,7 @@ export function start(state: KafkaState, kernel: Kernel, machine: Machine): void
   const process = kernel.processes[machine.index]
   process.status = ProcessStatus.Up
   machine.hasPower = true
+  state.isSiteLost[state.network.endpoints[machine.index].site] = false
   // `incarnation` numbers the starts of the process; timers set before this start no longer fire.
   process.incarnation++
   recordEvent(kernel, Code.Started, machine.index, process.incarnation)
@@ -88,7 +88,6 @@ function terminate(state: KafkaState, kernel: Kernel, machine: Machine): void {
   }
   for (const scheduled of bufferedEvents)
     if (scheduled.kind === ScheduledKind.Message) receive(state, kernel, scheduled.body)
-  dropMessagesOfStoppedProducers(state, kernel)
 }
 
 function breakConnections(state: KafkaState, kernel: Kernel, { index }: Machine, { leaderState }: Replica): void {

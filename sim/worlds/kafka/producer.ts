@@ -35,7 +35,7 @@ const MAX_BATCH_BYTES = 16_384
 export function handlePeriodicProduce(state: KafkaState, kernel: Kernel, client: Client): void {
   if (state.messages.length >= LIMITS.messages) return
   schedule(kernel, client.produceInterval, ScheduledKind.PeriodicProduce, NOBODY, client.index)
-  if (!isStopped(state, kernel, client)) produce(state, kernel, client)
+  if (!isStopped(state, client)) produce(state, kernel, client)
 }
 
 /** Creates and sends a message. For a mirror, `copyOf` is the id of the source message. */
@@ -59,6 +59,7 @@ export function produce(state: KafkaState, kernel: Kernel, client: Client, copyO
     maybeWritten: false,
     sentTo: -1,
     attemptedAt: -1,
+    isPipelined: false,
     isHeld: false,
     endedAt: -1,
     offset: -1,
@@ -67,7 +68,9 @@ export function produce(state: KafkaState, kernel: Kernel, client: Client, copyO
   client.producedCount++
   recordEvent(kernel, Code.Asked, client.endpoint, message.id, partition, copyOf)
   const expiresAt = state.messages[message.batch].sentAt + state.settings.deliveryTimeout
-  schedule(kernel, expiresAt - kernel.now, ScheduledKind.DeliveryTimeout, NOBODY, message.id)
+  // Kafka Connect, which runs MirrorMaker 2, sets no limit to delivery.timeout.ms.
+  if (client.kind !== 'mirror')
+    schedule(kernel, expiresAt - kernel.now, ScheduledKind.DeliveryTimeout, NOBODY, message.id)
   const isBehindAnother = client.queuedMessageIds.some(id => state.messages[id].partition === partition)
   if (isBehindAnother || !trySend(state, kernel, client, message)) enqueue(kernel, client, message)
 }
@@ -127,7 +130,7 @@ function sendQueued(state: KafkaState, kernel: Kernel, client: Client): void {
 function trySend(state: KafkaState, kernel: Kernel, client: Client, message: Message): boolean {
   const { id, partition } = message
   // A mirror keeps its messages, as if it read them again after its restart.
-  if (isStopped(state, kernel, client)) return false
+  if (isStopped(state, client)) return false
   const leader = connect(state, kernel, client, partition)?.leader
   if (leader === undefined || !isAnswering(state, kernel, client, leader)) {
     if (message.error !== ErrorCode.LeaderNotAvailable)
@@ -139,7 +142,8 @@ function trySend(state: KafkaState, kernel: Kernel, client: Client, message: Mes
   batchesAhead.delete(message.batch)
   if (batchesAhead.size >= MAX_IN_FLIGHT) return false
   const attempt: Attempt = { message: id, attempt: ++message.attempts }
-  message.isHeld = batchesAhead.size > 0 && message.acks === ACKS_ALL && message.sizeBytes <= MAX_BATCH_BYTES
+  message.isPipelined = batchesAhead.size > 0
+  message.isHeld = message.isPipelined && message.acks === ACKS_ALL && message.sizeBytes <= MAX_BATCH_BYTES
   if (!message.isHeld) send(state, kernel, client.endpoint, leader, { kind: 'produce', ...attempt })
   schedule(kernel, state.settings.requestTimeout, ScheduledKind.RequestTimeout, NOBODY, attempt)
   message.sentTo = leader
@@ -161,6 +165,8 @@ export function handleProduced(
 ): void {
   const message = state.messages[id]
   if (!isAwaited(message, attempt)) return
+  // A real broker reads a pipelined request late, so the producer times out first and looks up the leader again.
+  if (error === ErrorCode.RequestTimedOut && message.isPipelined) return
   const client = state.clients[message.client]
   const broker = message.sentTo
   if (error === ErrorCode.None) {
@@ -226,9 +232,10 @@ export function handleDeliveryTimeout(state: KafkaState, kernel: Kernel, id: num
   wake(state, kernel, client)
 }
 
-/** A producer that stops with its site forgets the messages that were waiting. */
-export function dropMessagesOfStoppedProducers(state: KafkaState, kernel: Kernel): void {
-  for (const client of state.clients.filter(each => each.kind === 'producer' && isStopped(state, kernel, each))) {
+/** Marks the site as lost. Its producers forget the messages that were waiting. */
+export function stopClientsOf(state: KafkaState, kernel: Kernel, site: number): void {
+  state.isSiteLost[site] = true
+  for (const client of state.clients.filter(each => each.kind === 'producer' && isStopped(state, each))) {
     client.connections.fill(null)
     for (const message of state.messages.filter(m => m.client === client.index && m.outcome === Outcome.Waiting))
       finishDelivery(state, kernel, message, outcomeOf(message), ErrorCode.NetworkException)

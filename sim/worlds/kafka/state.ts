@@ -229,6 +229,8 @@ export interface Message {
   /** The broker whose answer is awaited, or -1. */
   sentTo: number
   attemptedAt: number
+  /** The last attempt was sent behind a request that the broker had not answered. */
+  isPipelined: boolean
   /** In flight, behind a request that the broker has not answered. */
   isHeld: boolean
   endedAt: number
@@ -285,6 +287,8 @@ export interface Client {
 export interface KafkaState {
   readonly settings: KafkaSettings
   readonly network: Network
+  /** By site: true from `lose-site` or `burn-site` until one of its machines starts. */
+  readonly isSiteLost: boolean[]
   /** Current bytes per second, indexed by `from * sites.length + to`. */
   readonly bandwidth: number[]
   readonly initialBandwidth: readonly number[]

@@ -35,7 +35,7 @@ interface MachineView {
   readonly site: string
   readonly cluster: string
   readonly status: Status
-  /** It stopped with its site, or was destroyed. */
+  /** Its whole site is off or destroyed. */
   readonly isPoweredOff: boolean
 }
 
@@ -210,13 +210,13 @@ export function view(state: KafkaState, kernel: Kernel): KafkaView {
   }
 }
 
-function machineView(state: KafkaState, kernel: Kernel, { index, name, cluster, isDestroyed, hasPower }: Machine) {
+function machineView(state: KafkaState, kernel: Kernel, { index, name, cluster, isDestroyed }: Machine) {
   return {
     name,
     site: siteNameOf(state.network, index),
     cluster: state.clusters[cluster].name,
     status: isDestroyed ? ('destroyed' as const) : statusOf(kernel, index),
-    isPoweredOff: !hasPower,
+    isPoweredOff: state.isSiteLost[state.network.endpoints[index].site],
   }
 }
 
@@ -331,7 +331,7 @@ function clientView(state: KafkaState, kernel: Kernel, client: Client): ClientVi
     name: client.name,
     site: siteNameOf(state.network, client.endpoint),
     kind: client.kind,
-    isStopped: isStopped(state, kernel, client),
+    isStopped: isStopped(state, client),
     acks: client.acks === ACKS_ALL ? 'all' : client.acks === 1 ? '1' : '0',
     canRetry: client.canRetry,
     sent: produced.slice(-MAX_CLIENT_MESSAGES).map(m => sentMessageView(state, kernel, m)),
