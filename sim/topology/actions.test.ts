@@ -51,8 +51,8 @@ const STEPS: readonly (readonly [type: string, rest: object, refused: string | n
   ['isolate', { target: 'c' }, 'already-isolated'],
   ['rejoin', { target: 'c' }, null],
   ['rejoin', { target: 'c' }, 'not-isolated'],
-  ['cut', { from: 'A', to: 'B', oneWay: true }, null],
-  ['cut', { from: 'A', to: 'B', oneWay: true }, 'already-cut'],
+  ['cut', { from: 'A', to: 'B' }, null],
+  ['cut', { from: 'A', to: 'B' }, 'already-cut'],
   ['heal', { from: 'a', to: 'c' }, 'not-cut'],
   ['cut', { from: 'A', to: 'A' }, 'same-place'],
   ['cut', { from: 'A', to: 'c' }, 'unknown-link'],
@@ -86,6 +86,17 @@ it.each(WORLDS)('$id applies and refuses topology actions', (world, machineField
     readonly links: readonly LinkView[]
   }
   expect(view[viewKey].map(({ status }) => status)).toEqual(['down', 'paused', 'down'])
-  expect(view.links[0]).toMatchObject({ from: 'A', to: 'B', cut: 'forward', latency: 30_000 })
+  expect(view.links[0]).toMatchObject({ from: 'A', to: 'B', cut: 'both', latency: 30_000 })
   expect(view.links[0].normal).toBe(view.links[0].roundTrip - 30_000)
+})
+
+it.each(WORLDS)('$id plays a cut, then its repair, one direction at a time', (world, _field, _key, description) => {
+  const { state, kernel } = createEngine(world, description, { seed: 1 })
+  const cuts = ['cut', 'heal'].flatMap(type =>
+    ['AB', 'BA'].map(([from, to]) => {
+      expect(world.act(state, kernel, { type, from, to, oneWay: true })).toBeNull()
+      return (world.view(state, kernel) as { links: LinkView[] }).links[0].cut
+    }),
+  )
+  expect(cuts).toEqual(world === etcd ? ['forward', 'both', 'backward', 'none'] : ['both', 'both', 'none', 'none'])
 })

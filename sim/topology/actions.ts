@@ -56,6 +56,8 @@ export interface Topology {
   readonly recordDelay: (pairs: readonly DirectedPair[], latency: number, jitter: number) => void
   readonly delaysMachines?: true
   readonly cutsClients?: true
+  /** Whether `cut` and `heal` apply to both directions even with `oneWay`, because TCP needs both. */
+  readonly needsBothWays?: (ends: readonly string[]) => boolean
 }
 
 type DirectedPair = readonly [from: number, to: number]
@@ -219,10 +221,11 @@ function changeLink(topology: Topology, { from, to, oneWay }: Link, cut: boolean
         : findMachine(topology, name),
   )
   if (fromIndex < 0 || toIndex < 0) return refuse('unknown-link', `${from}–${to}`)
-  const pairs = oneWay ? [[fromIndex, toIndex] as const] : bothWays(fromIndex, toIndex)
-  return (areSites ? cutSites : cutEndpoints)(topology, pairs, cut)
-    ? null
-    : refuse(cut ? 'already-cut' : 'not-cut', `${from}–${to}`)
+  const isWidened = oneWay && topology.needsBothWays?.([from, to])
+  const pairs = oneWay && !isWidened ? [[fromIndex, toIndex] as const] : bothWays(fromIndex, toIndex)
+  const hasChanged = (areSites ? cutSites : cutEndpoints)(topology, pairs, cut)
+  // A story may name each direction in turn, and would stop if the second were refused.
+  return hasChanged || isWidened ? null : refuse(cut ? 'already-cut' : 'not-cut', `${from}–${to}`)
 }
 
 type SiteTopology = Pick<Topology, 'kernel' | 'network'> & {

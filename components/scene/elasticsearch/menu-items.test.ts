@@ -16,3 +16,15 @@ it('offers to reconnect a node only while it is isolated', () => {
   applyAction(engine, { type: 'rejoin', node: 'a' })
   expect(offered()).toEqual(['isolate'])
 })
+
+it('offers to cut a link in both directions only, then to repair it', () => {
+  const engine = startCluster(nodesOnSites(2))
+  const link = { from: 'A', to: 'B' }
+  const offered = () =>
+    menuItemsFor(elasticsearch.view(engine.state, engine.kernel), { kind: 'link', ...link }).flatMap(item =>
+      'action' in item && !item.more ? item.action : [],
+    )
+  expect(offered()).toEqual([{ type: 'cut', ...link }])
+  applyAction(engine, { type: 'cut', ...link, oneWay: true })
+  expect(offered()).toEqual([{ type: 'heal', ...link }])
+})

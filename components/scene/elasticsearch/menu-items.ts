@@ -1,7 +1,7 @@
 /** Context menus of the drawn Elasticsearch cluster. */
 import type { ElasticAction, ElasticView } from '../../../sim/ui/elasticsearch.ts'
 import type { MenuItem, ActionItem } from '../renderer.ts'
-import { linkBetween } from '../topology/labels.ts'
+import { areLinked } from '../topology/labels.ts'
 import {
   isolationItem,
   linkTargets,
@@ -42,7 +42,7 @@ export function menuItemsFor(view: ElasticView, target: Target): readonly MenuIt
       return siteItems(target.name, view.nodes)
     case 'link':
       return [
-        ...linkItems(linkBetween(view.links, target.from, target.to)),
+        ...linkItems({ ...target, cut: !areLinked(view.links, target.from, target.to) }),
         ...ROUND_TRIPS_MS.map(ms =>
           secondaryItem<ElasticAction>(`Latence de ${ms}\u00a0ms aller-retour`, {
             type: 'delay',

@@ -11,12 +11,6 @@ const LAYOUTS = { wide: {}, narrow: { narrow: true }, portrait: { portrait: true
 describe.each(Object.entries(LAYOUTS))('%s layout', (_, props) => {
   it.each([
     ['a cut stops the checks both ways', CUT, 2, ['es-a → es-b, stopped', 'es-a → tb', 'es-b → es-a, stopped']],
-    [
-      'no check passes a one-way cut',
-      { ...CUT, from: 'B', to: 'A', oneWay: true },
-      2,
-      ['es-a → tb', 'es-b → es-a, stopped'],
-    ],
     ['the others call a lost master, as far as its site’s wall', LOSE_A, 2, ['es-b → es-a', 'tb → es-a']],
     ['the new master checks the survivors', LOSE_A, 90, ['es-b → tb']],
   ])('%s', async (_, action, seconds, exchanges) => {

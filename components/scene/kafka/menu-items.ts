@@ -2,7 +2,7 @@
 import type { KafkaAction, KafkaView, LinkView } from '../../../sim/ui/kafka.ts'
 import type { MenuItem, ActionItem } from '../renderer.ts'
 import { copyNamesOf } from './labels.ts'
-import { isSaturated, linkBetween } from '../topology/labels.ts'
+import { isCut, isSaturated, linkBetween } from '../topology/labels.ts'
 import {
   delayItems,
   linkTargets,
@@ -82,7 +82,8 @@ export function menuItemsFor(view: KafkaView, target: Target): readonly MenuItem
 
 /** A link to a site that only has clients is not drawn, so it can only be repaired. */
 function linkItemsOf(view: KafkaView, link: LinkView): ActionItem<KafkaAction>[] {
-  const [cuts, bandwidth, delays] = [linkItems(link), bandwidthItem(link), delayItems(link, SLOW_LATENCY)]
+  const cuts = linkItems({ ...link, cut: isCut(link) })
+  const [bandwidth, delays] = [bandwidthItem(link), delayItems(link, SLOW_LATENCY)]
   if (hasMachines(view, link.from) && hasMachines(view, link.to)) return [...cuts, bandwidth, ...delays]
   const heal = cuts.filter(({ action }) => action.type === 'heal')
   return [...heal, ...(isSaturated(link) ? [bandwidth] : []), ...(link.latency > link.normal ? delays : [])]

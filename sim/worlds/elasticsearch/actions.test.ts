@@ -6,7 +6,7 @@ import { act, type ElasticAction } from './actions.ts'
 import { runFor, applyAction, nodesOnSites, startCluster } from '../../../tests/support/sim/elasticsearch/helpers.ts'
 import { elasticsearch } from './world.ts'
 
-/** Three nodes on three sites. b is down and c is paused. A → B is cut one way, a–c both ways. */
+/** Three nodes on three sites. b is down and c is paused. A–B and a–c are cut. */
 function startDegradedCluster() {
   const engine = startCluster(
     nodesOnSites(3, { indices: [{ name: 'logs' }], clients: [{ name: 'k', site: 'A', nodes: ['a', 'b', 'c'] }] }),
@@ -14,7 +14,7 @@ function startDegradedCluster() {
   runFor(engine, 5)
   applyAction(engine, { type: 'crash', node: 'b' })
   applyAction(engine, { type: 'pause', node: 'c' })
-  applyAction(engine, { type: 'cut', from: 'A', to: 'B', oneWay: true })
+  applyAction(engine, { type: 'cut', from: 'A', to: 'B' })
   applyAction(engine, { type: 'cut', from: 'a', to: 'c' })
   runFor(engine, 0.1)
   return engine
@@ -29,9 +29,9 @@ it.each<[string, unknown]>([
   ['not-paused', { type: 'resume', node: 'a' }],
   ['unknown-node', { type: 'crash', node: 'z' }],
   ['unknown-node', { type: 'isolate', node: 'A' }],
-  ['already-cut', { type: 'cut', from: 'A', to: 'B', oneWay: true }],
+  ['already-cut', { type: 'cut', from: 'A', to: 'B' }],
   ['already-cut', { type: 'cut', from: 'c', to: 'a' }],
-  ['not-cut', { type: 'heal', from: 'B', to: 'A', oneWay: true }],
+  ['not-cut', { type: 'heal', from: 'B', to: 'C' }],
   ['not-isolated', { type: 'rejoin', node: 'b' }],
   ['same-place', { type: 'cut', from: 'a', to: 'a' }],
   ['unknown-link', { type: 'cut', from: 'a', to: 'B' }],

@@ -47,6 +47,7 @@ function topologyOf(state: ElasticState, kernel: Kernel): Topology {
     network,
     codes: EventCode,
     firstId: 1,
+    needsBothWays: () => true,
     stop: (i, isPowerLoss) => stopNode(state, kernel, nodes[i], isPowerLoss),
     start(i) {
       startNode(state, kernel, nodes[i])

@@ -3,6 +3,7 @@ import * as v from 'valibot'
 import { topologyActions, type Topology } from '../../topology/actions.ts'
 import { nameSchema } from '../../topology/description.ts'
 import { createActionMethods, defineActions, type ActionOf } from '../../kernel/action-table.ts'
+import { siteNameOf } from '../../kernel/network.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import { refuse } from '../../kernel/refusals.ts'
 import { integer, optionalBoolean } from '../../kernel/schema.ts'
@@ -93,6 +94,8 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology {
     },
     isDestroyed: i => machines[i].isDestroyed,
     cutsClients: true,
+    // Clients already need both directions to connect, and an open connection can still carry a last request.
+    needsBothWays: ends => ends.every(end => machines.some(m => [m.name, siteNameOf(network, m.index)].includes(end))),
     // A `delay` action keeps the link's jitter and loss unless it sets them.
     delayDefaults: {},
     recordDelay(directions, latency) {

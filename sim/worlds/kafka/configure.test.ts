@@ -80,7 +80,7 @@ describe('changing min.insync.replicas', () => {
     runFor(engine, 5)
     applyAction(engine, { type: 'crash', machine: 'b2' })
     runFor(engine, 15)
-    for (const from of ['k1', 'k2', 'k3']) applyAction(engine, { type: 'cut', from, to: 'b1', oneWay: true })
+    for (const from of ['k1', 'k2', 'k3']) applyAction(engine, { type: 'cut', from, to: 'b1' })
     applyAction(engine, { type: 'configure', topic: 't', minInsyncReplicas: 2 })
     const changedAt = engine.kernel.now
     expect(runChecked(engine, changedAt + 4_000_000, createMonitor(kafka)).violations).toEqual([])
@@ -89,7 +89,7 @@ describe('changing min.insync.replicas', () => {
         .filter(e => e.at > changedAt)
         .map(e => e.outcome)
     expect(new Set(outcomesSinceChange())).toEqual(new Set(['acknowledged']))
-    for (const from of ['k1', 'k2', 'k3']) applyAction(engine, { type: 'heal', from, to: 'b1', oneWay: true })
+    for (const from of ['k1', 'k2', 'k3']) applyAction(engine, { type: 'heal', from, to: 'b1' })
     runFor(engine, 4)
     expect(outcomesSinceChange().at(-1)).toBe('refused')
   })

@@ -105,6 +105,13 @@ describe('a mirror keeps a message that waits for longer than delivery.timeout.m
   })
 })
 
+it('a leader that can send but not receive is replaced, since TCP needs both directions', () => {
+  const options = { ...threeSites, controllers: [0, 1], producer: { site: 'B', every: 12 * SECOND, from: 4 * SECOND } }
+  const { partitions, clients } = viewOf(play(options, [17.5, { type: 'cut', from: 'B', to: 'A', oneWay: true }, 100]))
+  expect(partitions[0].leader).toBe('b2')
+  expect(clients[0].counts.acknowledged).toBe(10)
+})
+
 it.each([1_000, 1_000_000])('a producer of %i bytes leaves a fenced leader that it still reaches, at 82 s', size => {
   const producer = { site: 'C', every: 16 * SECOND, from: 2 * SECOND, size }
   const options = { brokers: [2, 2], controllers: [1, 2, 0], topic: { minInsyncReplicas: 2 }, producer }

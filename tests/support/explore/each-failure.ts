@@ -24,7 +24,7 @@ export async function exploreEachFailure(start: Start, report: Report): Promise<
   }
 }
 
-/** Those of sites, links and machines, one-way cuts included. */
+/** Those of sites, links and machines, etcd's one-way cuts included. */
 function offeredFailures({ start: { renderer }, moments: [{ view }] }: Sequence): Action[] {
   return renderer
     .targetsOf(view)

@@ -42,7 +42,7 @@ export const forkSequence = (sequence: Sequence): Sequence => ({
   moments: [...sequence.moments],
 })
 
-/** The failures and repairs in the menus of sites and links, but for one-way cuts. */
+/** The failures and repairs in the menus of sites and links, but for etcd's one-way cuts. */
 export function offeredActions(sequence: Sequence): Action[] {
   const [{ targetsOf, menuItemsFor }, view] = [sequence.start.renderer, viewOf(sequence)]
   return targetsOf(view)
