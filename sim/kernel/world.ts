@@ -175,6 +175,8 @@ export interface World<Description, State, Action, View> {
   readonly messageSentEvent?: string
   readonly modelLimits: string
   explainRefusal(refusal: Refusal): string
+  /** A likely reason why the event that a scenario step waits for does not come. */
+  explainStall?(state: State): string | undefined
   /** How long a scenario step waits for its event, and a forecast for a recovery, µs. Default: `STEP_TIMEOUT`. */
   readonly stepTimeout?: Micros
   /**

@@ -48,7 +48,8 @@ export function advanceStory(run: Run): void {
     run.isStoryOver = true
   } else if (dueAt < 0) {
     const timeout = run.world.stepTimeout ?? STEP_TIMEOUT
-    if (kernel.now - run.stepWaitStart > timeout) failStep(run, describeTimeout(step, timeout))
+    if (kernel.now - run.stepWaitStart > timeout)
+      failStep(run, describeTimeout(step, timeout), run.world.explainStall?.(run.recorder.state))
     awaitEvent(run, step, Math.min(kernel.now + BATCH_TIME, firstUserActionAt))
   } else if (advanceRecorder(run, dueAt)) {
     executeStep(run, step, dueAt)
@@ -88,7 +89,7 @@ function executeStep(run: Run, step: Step, at: Micros): void {
   run.scannedRows = run.recorder.kernel.trace.count
   if ('act' in step) {
     const refusal = applyAction(run, step.act, at)
-    if (refusal) failStep(run, `action refusée (${refusal.refused}, ${refusal.subject})`)
+    if (refusal) failStep(run, `action refusée (${refusal.refused})`, run.world.explainRefusal(refusal))
   } else {
     run.cues.push({ at, caption: step.cue, focus: step.focus ?? [], rows: run.scannedRows })
     addKeyframe(run)
@@ -100,8 +101,8 @@ function executeStep(run: Run, step: Step, at: Micros): void {
   run.awaitedEventAt = -1
 }
 
-function failStep(run: Run, reason: string): never {
-  throw new StoppedRun(`Scénario « ${run.scenario.id} », étape ${run.stepIndex + 1} : ${reason}.`)
+function failStep(run: Run, reason: string, advice = ''): never {
+  throw new StoppedRun(`Scénario « ${run.scenario.id} », étape ${run.stepIndex + 1} : ${reason}. ${advice}`.trim())
 }
 
 /** Searches the new rows for the step's `nth` match. Returns its instant, or -1. */

@@ -147,7 +147,7 @@ function throttle(
 function produceNow(state: KafkaState, kernel: Kernel, name: string): Refusal | null {
   const client = state.clients.find(c => c.name === name)
   if (client?.kind !== 'producer') return refuse('unknown-producer', name)
-  if (isStopped(state, client)) return refuse('already-down', name)
+  if (isStopped(state, client)) return refuse('producer-stopped', name)
   if (state.messages.length >= LIMITS.messages) return refuse('too-many-messages', name)
   produce(state, kernel, client)
   return null

@@ -1,5 +1,6 @@
 /** What Kafka's clients and restarted brokers see of a failure. Times are in seconds. */
 import { describe, expect, it } from 'vitest'
+import { openRun, playStory } from '../../run/run.ts'
 import type { KafkaAction } from './actions.ts'
 import {
   applyAction,
@@ -75,6 +76,20 @@ describe('clients on site C', () => {
     const { clients, brokers, controllers } = viewOf(play(options, [10.5, ...faults, 30]))
     expect(clients[0].counts.acknowledged).toBe(8)
     expect([...brokers, ...controllers].filter(({ isPoweredOff }) => isPoweredOff)).toEqual([])
+  })
+
+  it.each([
+    ['waits for an answer', { event: 'ended', act: { type: 'crash', machine: 'b1' } }],
+    ['sends a message', { act: PRODUCE }],
+  ])('a story that %s after their loss is told to move the producer', (_, step) => {
+    const playWith = (description: object) => {
+      const story = [{ delay: 10.5 * SECOND, act: LOSE_C }, step, { cue: 'End' }]
+      playStory(openRun(kafka, { id: 'lost', title: 'Lost', world: 'kafka', seed: 1, description, story }))
+    }
+    const cluster = describeCluster(options)
+    expect(() => playWith(cluster)).toThrow(/étape 2.*«.p.».*site: Clients/)
+    const producers = [{ ...cluster.producers[0], site: 'Clients' }]
+    expect(() => playWith({ ...cluster, sites: [...cluster.sites, { name: 'Clients' }], producers })).not.toThrow()
   })
 })
 

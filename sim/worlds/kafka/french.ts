@@ -102,6 +102,8 @@ export const modelLimits =
 export const explainRefusal = createExplainer({
   'unknown-machine': s => `Il n’y a ni broker ni contrôleur « ${s} ».`,
   'unknown-producer': s => `Il n’y a pas de producteur « ${s} ».`,
+  'producer-stopped': s =>
+    `Le producteur « ${s} » s’est arrêté avec son site. Pour qu’il continue, ajoutez « Clients » à « sites » et donnez-lui « site: Clients ».`,
   'unknown-topic': s => `Il n’y a pas de topic « ${s} ».`,
   'destroyed': s => `${s} est détruit : il ne reviendra pas.`,
   'too-many-messages': s => `${s} a déjà trop écrit dans cette simulation.`,

@@ -5,6 +5,7 @@ import { act, actionSchemas, classifyAction, validateAction, type KafkaAction } 
 import { handleHeartbeatDue } from './broker.ts'
 import { handleAlterPartitionTimeout, handleIsrCheck } from './alter-partition.ts'
 import { build } from './build.ts'
+import { isStopped } from './connection.ts'
 import { handleConsumerConnectionError, handleConsumerRefetch, handleConsumerFetched } from './consumer.ts'
 import { checkSessions, handleAlterPartition, handleHeartbeat, runPeriodicElections } from './controller.ts'
 import { descriptionSchema, validateDescription, type KafkaDescription } from './description.ts'
@@ -59,6 +60,10 @@ export const kafka: World<KafkaDescription, KafkaState, KafkaAction, KafkaView> 
   inspect,
   modelLimits,
   explainRefusal,
+  explainStall(state) {
+    const producer = state.clients.find(client => client.kind === 'producer' && isStopped(state, client))
+    return producer && explainRefusal({ refused: 'producer-stopped', subject: producer.name })
+  },
   // The preferred leader takes over again at a check that comes every five minutes.
   stepTimeout: 360_000_000,
   immutableProperties: SHARED,
