@@ -5,7 +5,7 @@ import { transitPoint } from '../kit/transit.ts'
 import { isMiddleSite } from '../lanes/map-routes.ts'
 import { VOTE_REQUEST, type Flight, type MessageLook, type SteadyFlow } from '../lanes/traffic.ts'
 import { isMap } from '../map/layout.ts'
-import { areLinked, isBlocked } from '../topology/labels.ts'
+import { areLinked } from '../topology/labels.ts'
 import { describeMessage, messageText, messageTone } from './labels.ts'
 import { HALF_WIDTHS, nodeOf, routeOf, type ElasticDrawing } from './routes.ts'
 
@@ -37,12 +37,8 @@ export function flowsOf(drawing: ElasticDrawing): SteadyFlow[] {
   const { nodes, cluster, masters, links } = view
   const eligible = nodes.filter(node => node.eligible && !node.unborn)
   const running = eligible.filter(({ status }) => status === 'up')
-  /** A check needs its answer, so none is drawn passing a cut that only stops the way back. */
-  const isDrawn = (from: NodeView, to: NodeView) =>
-    areLinked(links, from.site, to.site) || isBlocked(links, from.site, to.site)
   /** On the map, a call from the middle site would start on the cross of the cut. */
-  const hasRoomToCall = (from: NodeView, to: NodeView) =>
-    isBlocked(links, from.site, to.site) && !(isMap(layout) && isMiddleSite(layout, from.site))
+  const hasRoomToCall = (from: NodeView) => !(isMap(layout) && isMiddleSite(layout, from.site))
   const flowOf = (from: NodeView, to: NodeView, look: SteadyFlow['look'], lingerMs = 250): SteadyFlow => ({
     from: from.name,
     to: to.name,
@@ -62,15 +58,13 @@ export function flowsOf(drawing: ElasticDrawing): SteadyFlow[] {
         other => other !== node && other.status !== 'down' && known?.nodes.includes(other.name),
       )
       const peers = members.filter(other => other.eligible)
-      return (peers.length > 0 ? peers : members)
-        .filter(other => isDrawn(node, other))
-        .map(other => flowOf(node, other, 'heartbeat'))
+      return (peers.length > 0 ? peers : members).map(other => flowOf(node, other, 'heartbeat'))
     }
     // The eye must be on the election, once there is one.
     if (node.electionTimer || node.term > (cluster?.term ?? 0)) return []
     return eligible
       .filter(other => (node.master ? other.name === node.master : other.voter))
-      .filter(other => (areLinked(links, node.site, other.site) ? other.status !== 'up' : hasRoomToCall(node, other)))
+      .filter(other => (areLinked(links, node.site, other.site) ? other.status !== 'up' : hasRoomToCall(node)))
       .map(other => flowOf(node, other, UNANSWERED_CALL, 500))
   })
 }

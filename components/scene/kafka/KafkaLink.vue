@@ -7,7 +7,7 @@ import { spanText } from '../../../sim/ui/numbers.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitLink from '../kit/KitLink.vue'
 import KitText from '../kit/KitText.vue'
-import { blockedDirection, isCut, isSaturated, isSlowed, linkLabel } from '../topology/labels.ts'
+import { isCut, isSaturated, isSlowed, linkLabel } from '../topology/labels.ts'
 import type { Replication } from './arrows.ts'
 import type { KafkaLayout } from './layout.ts'
 
@@ -42,7 +42,7 @@ const below = computed(() => {
   return detail && !isSaturated(link) ? ({ text: linkLabel(link), tone: 'quiet' } as const) : undefined
 })
 const cutText = computed(() => {
-  if (!isCut(link) || blockedDirection(link)) return undefined
+  if (!isCut(link)) return undefined
   // Between two controllers, there is only room for the cross.
   if (place.value.middle.y < layout.band.top) return ''
   return isInBand.value ? 'lien coupé' : undefined

@@ -31,7 +31,6 @@ export const machineOf = ({ cluster }: KafkaDrawing, name: string) =>
 export const siteOf = (drawing: KafkaDrawing, name: string) =>
   (machineOf(drawing, name) ?? drawing.cluster.clients.find(client => client.name === name)!).site
 
-/** Followers pull their copies, so a cut in either direction stops them. */
 export function holdsBack({ cluster: { links } }: KafkaDrawing, from: string, to: string): boolean {
   const link = linkBetween(links, from, to)
   return link !== undefined && (isSaturated(link) || !areLinked(links, from, to))

@@ -10,7 +10,7 @@ import { DESPITE_FAILURE, NORMAL_WAIT_MICROS, servingVerdict } from '../serving-
 import { lastAnswer } from './footer.ts'
 import { lagText, siteHeading } from './labels.ts'
 import { resultOf } from './result.ts'
-import { areLinked, isBlocked } from '../topology/labels.ts'
+import { areLinked } from '../topology/labels.ts'
 import { repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
 export function verdictOf(view: KafkaView, at: number): Verdict {
@@ -118,13 +118,7 @@ function obstacleOf(
   // Only the active controller can take a replica out of the ISR.
   const canShrink = controllers.some(each => each.cluster === cluster && each.role === 'active' && isReached(each))
   if (!silent || producers.some(({ acks }) => acks !== 'all')) return undefined
-  if (!canShrink) return `${leader} attend ${silent.name}, qu’aucun contrôleur ne peut écarter`
-  // Its fetches still arrive, and may bring it back into the ISR each time that it leaves.
-  return (
-    !isBlocked(links, silent.site, site) &&
-    silent.status === 'up' &&
-    `${leader} attend ${silent.name}, qui ne reçoit rien`
-  )
+  return canShrink ? undefined : `${leader} attend ${silent.name}, qu’aucun contrôleur ne peut écarter`
 }
 
 /** A broker that restarts without a quorum exits after a minute, so a site that is up may have stopped machines. */

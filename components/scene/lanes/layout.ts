@@ -80,7 +80,7 @@ export function withLanes(scene: SceneLayout, { portrait, heightAbove, hasData }
     const link = straightLink({ ...start, y }, { ...end, y })
     // With more than three sites, the link passes under its ends too, and rises to them.
     const [rise, fall] = [from, to].map((site, i) => ({ ...link.points[i], y: Math.min(y, sites[site].height) }))
-    return { ...link, points: [rise, ...link.points, fall], label: undefined, isLabelBelow: true }
+    return { ...link, points: [rise, ...link.points, fall], label: undefined }
   }
 
   const links = linkAll(order, (i, j) => placeLink(order[i], order[j], order.slice(i + 1, j)))

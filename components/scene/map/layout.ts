@@ -87,7 +87,7 @@ export function mapLayout([left, right, ...others]: readonly string[], needed: P
     if (isMainLink(pair)) {
       const link = straightLink({ x: fromX, y: messages }, { x: toX, y: messages })
       // A third site takes the label's place.
-      return others.length > 0 ? { ...link, label: undefined, isLabelBelow: true } : link
+      return others.length > 0 ? { ...link, label: undefined } : link
     }
     if (pair.skipped === 0) return straightLink({ x: fromX, y: VOTER_Y }, { x: toX, y: VOTER_Y })
     const y = linkRowY(passingPairs.indexOf(pair) % MAX_LINK_ROWS)
@@ -105,7 +105,6 @@ export function mapLayout([left, right, ...others]: readonly string[], needed: P
       ...straightLink(start[1], end[1]),
       points: [...start, ...end.toReversed()],
       label: undefined,
-      isLabelBelow: true,
     }
   }
 
