@@ -31,7 +31,8 @@ export function voterLabel(node: NodeView): string {
 /** What a site's heading shows: its failure, or its awareness attribute. Nodes that stop leave their site on. */
 export function siteHeading({ nodes, awareness }: ElasticView, name: string, showsZone = false) {
   const members = nodes.filter(node => node.site === name)
-  const lost = members.some(node => node.isPoweredOff) && members.every(node => node.status === 'down')
+  const lossTimes = members.filter(node => node.isPoweredOff).map(node => node.stoppedAt)
+  const lost = lossTimes.some(at => members.every(node => node.status === 'down' && node.stoppedAt <= at))
   const hasAttribute = showsZone && !lost && awareness && members.some(node => node.data)
   return { name, lost, status: hasAttribute ? `node.attr.zone: ${name}` : undefined }
 }
