@@ -181,6 +181,10 @@ export const FORMER_TEXTS: Readonly<Record<string, Readonly<Record<string, Succe
   },
   'coupe-de-tout': {
     '{n}': 'coupé depuis {n}',
+    'worker': [],
+    'cp1': [],
+    'cp2': [],
+    'cp3': [],
   },
   'troisieme-site-cloud': {
     'côté B : 1 voix sur 3': '1 voix, il en faut 2',

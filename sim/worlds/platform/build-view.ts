@@ -284,6 +284,7 @@ function serviceView(state: PlatformState, kernel: Kernel): ServiceView | null {
     longest: Math.max(traffic.longestOutage, currentOutage),
     failingFor: traffic.flow.failed > 0 ? floorToSecond(kernel.now - traffic.failingSince) : 0,
     prefersSameZone: service.trafficDistribution !== undefined,
+    prefersSameZoneFromStart: state.prefersSameZoneFromStart,
     workload: service.workload ?? '',
     lost: Math.round((traffic.lostRequests + lostWrites(state)) / 1e9),
     loads: loadViews(state),

@@ -76,6 +76,7 @@ function createState(description: PlatformDescription): PlatformState {
   return {
     description,
     settings,
+    prefersSameZoneFromStart: description.service?.trafficDistribution !== undefined,
     workloads,
     sites,
     isSiteLost: sites.map(() => false),

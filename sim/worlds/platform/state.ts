@@ -260,6 +260,7 @@ export interface Recovery {
 export interface PlatformState {
   description: PlatformDescription
   readonly settings: PlatformSettings
+  readonly prefersSameZoneFromStart: boolean
   workloads: readonly WorkloadDescription[]
   readonly sites: readonly string[]
   isSiteLost: boolean[]

@@ -193,6 +193,7 @@ export interface ServiceView extends RequestCounts {
   /** For how long some requests have been failing, µs, rounded down to the second; 0 while none does. */
   readonly failingFor: Micros
   readonly prefersSameZone: boolean
+  readonly prefersSameZoneFromStart: boolean
   /** Empty if the service runs on VMs. */
   readonly workload: string
   /** Requests that were served, then lost with a disk or in a failover of the database. */

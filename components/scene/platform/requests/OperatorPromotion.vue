@@ -18,7 +18,7 @@ const { layout, site, isDone, isEntryDrawn } = defineProps<{
 }>()
 
 const RADIUS = 26
-const TEXT_Y = 248
+const TEXT_Y = { aboveOperator: 248, belowOperator: 208 }
 
 const places = computed(() => layout.places[site])
 const pod = computed(() => places.value.writeLane[0])
@@ -27,7 +27,8 @@ const note = computed(() => {
   const { workers, inwards } = places.value
   const width = 150
   const x = centreOf(workers).x + (inwards * (workers.width + width)) / 2
-  return { x, y: isEntryDrawn ? layout.grid.rows.name : TEXT_Y, size: 25, width }
+  const y = layout.grid.hasMachines ? TEXT_Y.aboveOperator : TEXT_Y.belowOperator
+  return { x, y: isEntryDrawn ? layout.grid.rows.name : y, size: 25, width }
 })
 const arrow = computed(() => trim([pod.value, centreOf(places.value.databases)], RADIUS + 4, 2 * RADIUS))
 </script>

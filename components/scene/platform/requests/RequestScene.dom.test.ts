@@ -17,6 +17,7 @@ import {
 import { startRun } from '../../../../tests/support/sim/platform/helpers.ts'
 import { cut, lose, shop } from '../../../../tests/support/sim/platform/shop.ts'
 import { FLOW_CLOCK } from '../../kit/flow-clock.ts'
+import { centreOf } from '../../kit/layout.ts'
 import { CUSTOMERS } from '../../kit/message-ends.ts'
 import type { SceneProps } from '../../kit/props.ts'
 import PlatformScene from '../PlatformScene.vue'
@@ -71,6 +72,35 @@ it.each([[[cut('A', 'B')]], [[lose('B')]], [[lose('C')]], [[cut('A', 'B'), cut('
     expect(after).toEqual(before)
   },
 )
+
+describe('a Service that keeps requests in their zone from the start', () => {
+  const [view] = viewsAfter(shop({ hasSettings: true }), [], 0)
+  const machineCountOf = (view: PlatformView, props = {}) => draw(view, props).findAll('.vm, .workers').length
+
+  it('has its databases on the row of the links to C, and their copies above the requests', () => {
+    const layout = wideLayoutOf(view)
+    const databases = Object.values(layout.places).map(places => centreOf(places.databases).y)
+    expect(databases).toEqual(Array(3).fill(layout.links['A–C'].middle.y))
+    const copies = writeFlowsOf(view, layout).filter(({ from, to }) => from !== to)
+    const lowestPoints = copies.map(({ line }) => Math.max(...line.map(({ y }) => y)))
+    expect(lowestPoints).toEqual(['A–B', 'A–C'].map(link => layout.links[link].middle.y))
+    expect(centreOf(layout.places.A.service).y).toBe(layout.links['A–B'].middle.y)
+  })
+
+  it('leaves out the voters and the workers, even after a long cut', () => {
+    const [afterCut] = viewsAfter(shop({ hasSettings: true }), [cut('A', 'B')], 360)
+    expect([machineCountOf(view), machineCountOf(afterCut, { at: 365 * SECOND })]).toEqual([0, 0])
+  })
+
+  it.each([{ focus: ['cpA'] }, { focus: ['labels'] }, { showsControlPlane: true }])('draws them for %j', props => {
+    expect(machineCountOf(view, props)).toBe(5)
+  })
+
+  it('differs from one that is set during the run, which moves nothing', () => {
+    const [later] = viewsAfter(shop(), [{ type: 'enable-setting', setting: 'trafficDistribution' }], 1)
+    expect(machineCountOf(later)).toBe(5)
+  })
+})
 
 it('keeps a named drawing when a workload is added, and needs no database for it', () => {
   const extra = { name: 'photos', kind: 'deployment', replicas: 1, on: ['n1'] } as const

@@ -76,8 +76,11 @@ const rolePlace = computed(() => ({
     :highlight="focus.includes(site.name)"
     @open="emit('open', { kind: 'site', name: site.name }, splitTop(box, 80)[0])"
   >
-    <SiteWorkers v-if="index < 2" v-bind="{ view, layout, parts, focus }" :site="site.name" />
-    <SiteVotes v-bind="{ view, layout, site, focus, interactive }" @open="(...args) => emit('open', ...args)" />
+    <template v-if="layout.grid.hasMachines">
+      <SiteWorkers v-if="index < 2" v-bind="{ view, layout, parts, focus }" :site="site.name" />
+      <SiteVotes v-bind="{ view, layout, site, focus, interactive }" @open="(...args) => emit('open', ...args)" />
+      <KitText v-if="role" v-bind="rolePlace" :text="role" />
+    </template>
     <template v-for="{ pod, box: cell, description, displayState, shape, label } in pods" :key="pod.name">
       <KitButton
         class="pod"
@@ -93,6 +96,5 @@ const rolePlace = computed(() => ({
       </KitButton>
       <KitText v-if="label" v-bind="label" />
     </template>
-    <KitText v-if="role" v-bind="rolePlace" :text="role" />
   </KitSite>
 </template>

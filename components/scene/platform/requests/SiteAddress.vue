@@ -27,6 +27,7 @@ const failsCheck = computed(() => entryPoint.releasesVip && entryPoint.service.f
 const isReleased = computed(() => isChecked.value && failsCheck.value && !holds.value)
 const isStandby = computed(() => !holds.value && !lost && !failsCheck.value)
 const dashes = computed(() => (holds.value || isReleased.value ? undefined : '8 7'))
+const checkY = computed(() => layout.grid.rows[layout.grid.hasMachines ? 'status' : 'address'])
 const checkTone = computed(() => (failsCheck.value ? 'bad' : 'good'))
 </script>
 
@@ -58,11 +59,7 @@ const checkTone = computed(() => (failsCheck.value ? 'bad' : 'good'))
       :tone="isReleased ? 'bad' : 'ink'"
       :regular="isStandby"
     />
-    <g
-      v-if="isChecked"
-      class="check"
-      :transform="`translate(${centreOf(places.workers).x} ${layout.grid.rows.status})`"
-    >
+    <g v-if="isChecked" class="check" :transform="`translate(${centreOf(places.workers).x} ${checkY})`">
       <KitIcon
         :name="failsCheck ? 'x-circle' : 'check-circle'"
         :x="-1.55 * size"

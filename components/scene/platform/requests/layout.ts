@@ -1,6 +1,6 @@
 /**
  * Fixed places on each site, on the map or on a phone. The pods stand in their workers' frame, on the row of the A–B
- * link, so that a request goes straight. The database is under that frame, and the VIP under the Service.
+ * link, so that a request goes straight, and the database under it, except in `COPIES`. The VIP is under the Service.
  */
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import {
@@ -45,6 +45,8 @@ export interface RequestLayout extends SceneLayout {
 
 /** Site A's columns and rows, which B mirrors. `status` is also the row of the links to the third site. */
 const WIDE = {
+  /** The voters and the workers' frames. */
+  hasMachines: true,
   textSize: 26,
   noteSize: 24,
   podRadius: 40,
@@ -61,7 +63,19 @@ const WIDE = {
   third: { roleY: 87, votersY: 93, podRadius: 27, labelY: 192 },
 }
 
+/** The databases take the voters' row, so that their copies go straight to the links and cross no request. */
+const COPIES: typeof WIDE = {
+  ...WIDE,
+  hasMachines: false,
+  workers: { x: 14, y: 265, width: 220, height: 80 },
+  columns: { ...WIDE.columns, service: 316 },
+  rows: { ...WIDE.rows, databases: 150, pods: 305, label: 364 },
+  service: { ...WIDE.service, writesFrom: { x: 309, y: 150 } },
+  third: { ...WIDE.third, podRadius: 35, labelY: 87 },
+}
+
 const UPRIGHT: typeof WIDE = {
+  hasMachines: true,
   textSize: 20,
   noteSize: 20,
   podRadius: 28,
@@ -95,7 +109,7 @@ const MIN_LINK_HIT = 56
 
 /** A phone has one form for both of its modes. */
 export function requestLayoutOf(view: PlatformView, mode: LayoutMode, parts: Parts): RequestLayout {
-  const { scene, grid, votes, shift } = mode === 'wide' ? wideLayout(view) : uprightLayout(view)
+  const { scene, grid, votes, shift } = mode === 'wide' ? wideLayout(view, parts) : uprightLayout(view)
   const { columns, rows, third } = grid
 
   function sidePlaces(site: string, inwards: number): SitePlaces {
@@ -111,7 +125,7 @@ export function requestLayoutOf(view: PlatformView, mode: LayoutMode, parts: Par
       votes: placed(votes),
       workers: placed(grid.workers),
       pods: placed(rowAround({ x, y: rows.pods }, pods.length - databaseCount, grid.podRadius, grid.rowWidth)),
-      // The first stays under the pods, where the writes arrive.
+      // The first stays in line with the pods, where the writes arrive.
       databases: placed({ ...databases, x: x - databases.height / 2 }),
       service: boxAround(at(columns.service, y), width, height),
       address: at(columns.service, rows.address),
@@ -146,16 +160,17 @@ function rowAround(centre: Point, count: number, radius: number, maxWidth: numbe
 }
 
 /** `shift` is the room that more voters take, between the outer wall and the workers. */
-function wideLayout(view: PlatformView) {
+function wideLayout(view: PlatformView, { isAboutCopies }: Parts) {
   const names = view.sites.map(({ name }) => name)
-  const [onA, onB = 0, onThird = 0] = names.map(site => mostVotersOn(view, site))
+  const [onA, onB = 0, onThird = 0] = names.map(site => (isAboutCopies ? 0 : mostVotersOn(view, site)))
   const most = Math.max(onA, onB)
   const width = most > 1 ? VOTER_CELL * Math.ceil(most / 2) : LONE_VOTER.size
   const shift = Math.max(0, width - LONE_VOTER.size)
   const map = mapLayout(names, { sideWidth: MAP_ROOM.sideWidth + shift, middleWidth: onThird * VOTER_CELL })
   const centre = { x: LONE_VOTER.x + (LONE_VOTER.size - shift) / 2, y: WIDE.rows.status }
   const scene = { ...map, rows: { ...map.rows, requests: WIDE.rows.customers } }
-  return { scene, grid: WIDE, votes: boxAround(centre, LONE_VOTER.size + shift, 2 * VOTER_CELL), shift }
+  const votes = boxAround(centre, LONE_VOTER.size + shift, 2 * VOTER_CELL)
+  return { scene, grid: isAboutCopies ? COPIES : WIDE, votes, shift }
 }
 
 /** With those that the hypervisor may restart there, so that the map keeps its size. */

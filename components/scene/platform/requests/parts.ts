@@ -20,6 +20,8 @@ export interface Parts {
   readonly comparison: boolean
   /** A and B have been apart for a while, and only the requests between them suffer. */
   readonly isAboutWorkers: boolean
+  /** The Service has always kept requests in their zone, so what crosses the links is the database's copies. */
+  readonly isAboutCopies: boolean
   /** Keeping requests in their zone only works on the primary's side, so the zones' labels come with the primary. */
   readonly databases: 'none' | 'primary' | 'all'
   /** The sites whose VIP or DNS name plays a part. The others show theirs on standby. */
@@ -49,8 +51,10 @@ const LEASE_RENEWAL_PERIOD = 10 * SECOND
 
 export function partsOf(view: PlatformView, options: PartsOptions): Parts {
   const { focus, comparison, hasFailureLasted } = options
-  const { prefersSameZone } = view.service!
-  const isAboutDatabase = comparison || involvesDatabase(view, focus)
+  const { prefersSameZone, prefersSameZoneFromStart } = view.service!
+  const isMachineFocused = focus.includes('labels') || view.vms.some(({ name }) => focus.includes(name))
+  const isAboutCopies = prefersSameZoneFromStart && view.database !== '' && !comparison && !isMachineFocused
+  const isAboutDatabase = comparison || isAboutCopies || involvesDatabase(view, focus)
   const isAboutWorkers =
     hasFailureLasted && isOnlyMainLinkCut(view) && !isAboutDatabase && !involvesAddress(view, focus)
   const zoneLabels = isAboutWorkers && (prefersSameZone || focus.includes('labels'))
@@ -58,6 +62,7 @@ export function partsOf(view: PlatformView, options: PartsOptions): Parts {
   return {
     comparison,
     isAboutWorkers,
+    isAboutCopies,
     databases: zoneLabels && !options.hasUserActed ? 'primary' : isAboutDatabase || prefersSameZone ? 'all' : 'none',
     addressSites,
     checkedSites: view.entryPoint!.releasesVip ? addressSites : [],

@@ -48,7 +48,7 @@ export function drawnPodsOf(view: PlatformView, layout: RequestLayout, parts: Pa
   })
 }
 
-/** Under its row of pods. On the map, a side's database has its label towards the outer wall. */
+/** Under its row of pods. On the map, a side's database has its label above it, or towards the outer wall. */
 function labelPlaceOf(layout: RequestLayout, site: string, isDatabase: boolean) {
   const { inwards, workers, databases, votes } = layout.places[site]
   const { rows, third, textSize: size } = layout.grid
@@ -56,6 +56,7 @@ function labelPlaceOf(layout: RequestLayout, site: string, isDatabase: boolean) 
   if (inwards === 0) return { x, y: third.labelY, size, width: votes.width }
   const below = { x, y: rows.label, size, width: workers.width - 2 * LABEL_GAP }
   if (!isDatabase) return below
+  if (!layout.grid.hasMachines) return { ...below, y: third.labelY }
   if (!isMap(layout)) return { ...below, y: databases.y + databases.height + size / 2 + LABEL_GAP }
   const beside = { x: x - inwards * (databases.height / 2 + 1.5 * LABEL_GAP), y: rows.databases }
   return { ...beside, size, width: DATABASE_LABEL_WIDTH, lines: 2, anchor: inwards > 0 ? 'end' : 'start' } as const

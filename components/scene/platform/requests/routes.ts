@@ -26,29 +26,33 @@ export function entryRoutes({ places, grid }: RequestLayout, site: string, hasAd
 }
 
 /** From the Service of one site to a site's pods, whether or not their link is cut. */
-export function podRoute({ places }: RequestLayout, entry: string, site: string): Point[] {
+export function podRoute({ places, grid }: RequestLayout, entry: string, site: string): Point[] {
   const [{ service }, { pods }] = [places[entry], places[site]]
   const corner = { x: centreOf(service).x, y: centreOf(pods).y }
   const end = nearestIn(pods, corner)
+  if (!grid.hasMachines && places[site].inwards !== 0) {
+    const bend = nearestIn(places[site].service, { ...end, y: centreOf(service).y })
+    return entry === site ? [bend, end] : [nearestIn(service, bend), bend, end]
+  }
   return corner.y === centreOf(service).y ? [nearestIn(service, end), end] : [nearestIn(service, corner), corner, end]
 }
 
 /** From a site's pods or database to another database, whether or not their link is cut. Empty on the third site. */
 export function writeRoute(layout: RequestLayout, sender: 'pod' | 'database', from: string, to: string): Point[] {
   const { inwards, workers, databases } = layout.places[to]
-  const top = { x: centreOf(workers).x, y: databases.y }
-  if (from === to) return inwards === 0 ? [] : [nearestIn(workers, top), top]
+  const end = nearestIn(databases, centreOf(workers))
+  if (from === to) return inwards === 0 ? [] : [nearestIn(workers, end), end]
   const { middle } = layout.links[linkName({ from, to })]
   return [...wayToLink(layout, from, sender, middle), ...wayToLink(layout, to, 'database', middle).toReversed()]
 }
 
 function wayToLink({ places, grid }: RequestLayout, site: string, sender: 'pod' | 'database', link: Point): Point[] {
-  const { inwards, workers, databases, writeLane } = places[site]
+  const { inwards, workers, pods, databases, writeLane } = places[site]
   if (inwards === 0) return [nearestIn(databases, link)]
   const [bend, turn] = writeLane
   const exit = { ...turn, y: link.y }
   const underRequests = { ...turn, y: grid.rows.pods + 0.85 * grid.podRadius }
-  if (sender === 'pod') return [nearestIn(workers, underRequests), underRequests, exit]
+  if (sender === 'pod') return [nearestIn(grid.hasMachines ? workers : pods, underRequests), underRequests, exit]
   const database = { x: centreOf(workers).x, y: centreOf(databases).y }
   return [shorten([bend, database], 0.6 * databases.height)[1], bend, turn, exit]
 }
