@@ -20,6 +20,7 @@ import { FLOW_CLOCK } from '../../kit/flow-clock.ts'
 import { centreOf } from '../../kit/layout.ts'
 import { CUSTOMERS } from '../../kit/message-ends.ts'
 import type { SceneProps } from '../../kit/props.ts'
+import { HAS_USER_ACTED } from '../../user-acted.ts'
 import PlatformScene from '../PlatformScene.vue'
 import { requestFlowsOf, writeFlowsOf } from './flows.ts'
 import { requestLayoutOf } from './layout.ts'
@@ -100,6 +101,13 @@ describe('a Service that keeps requests in their zone from the start', () => {
     const [later] = viewsAfter(shop(), [{ type: 'enable-setting', setting: 'trafficDistribution' }], 1)
     expect(machineCountOf(later)).toBe(5)
   })
+})
+
+it.each([[lose('B')], [cut('B', 'C')]])('keeps the databases after a visitor’s failure: %j', fault => {
+  const [view] = viewsAfter(shop(), [cut('A', 'B'), fault], 60)
+  const global = { provide: { [HAS_USER_ACTED]: shallowRef(true) } }
+  const scene = mount(PlatformScene, { props: { view, at: 65 * SECOND, interactive: true }, global })
+  expect(scene.findAll('.pod[data-group=db]')).toHaveLength(2)
 })
 
 it('keeps a named drawing when a workload is added, and needs no database for it', () => {

@@ -42,7 +42,7 @@ export interface PartsOptions {
   readonly comparison: boolean
   /** No part leaves at the start of a failure, or the failure would seem to have removed it. */
   readonly hasFailureLasted: boolean
-  /** After a user's action, a replica that left would seem to be lost. */
+  /** After a user's action, a database that left would seem to be lost. */
   readonly hasUserActed?: boolean
 }
 
@@ -50,7 +50,7 @@ export interface PartsOptions {
 const LEASE_RENEWAL_PERIOD = 10 * SECOND
 
 export function partsOf(view: PlatformView, options: PartsOptions): Parts {
-  const { focus, comparison, hasFailureLasted } = options
+  const { focus, comparison, hasFailureLasted, hasUserActed } = options
   const { prefersSameZone, prefersSameZoneFromStart } = view.service!
   const isMachineFocused = focus.includes('labels') || view.vms.some(({ name }) => focus.includes(name))
   const isAboutCopies = prefersSameZoneFromStart && view.database !== '' && !comparison && !isMachineFocused
@@ -63,7 +63,7 @@ export function partsOf(view: PlatformView, options: PartsOptions): Parts {
     comparison,
     isAboutWorkers,
     isAboutCopies,
-    databases: zoneLabels && !options.hasUserActed ? 'primary' : isAboutDatabase || prefersSameZone ? 'all' : 'none',
+    databases: hasUserActed ? 'all' : zoneLabels ? 'primary' : isAboutDatabase || prefersSameZone ? 'all' : 'none',
     addressSites,
     checkedSites: view.entryPoint!.releasesVip ? addressSites : [],
     readySites: isAboutWorkers && !zoneLabels ? readySitesOf(view) : [],
