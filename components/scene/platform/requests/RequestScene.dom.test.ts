@@ -110,6 +110,12 @@ it.each([[lose('B')], [cut('B', 'C')]])('keeps the databases after a visitor’s
   expect(scene.findAll('.pod[data-group=db]')).toHaveLength(2)
 })
 
+it.each([[[lose('A')]], [[cut('A', 'B'), lose('A')]]])('draws no write under the requests to a lost A: %j', faults => {
+  const [view] = viewsAfter(shop(), faults, 20)
+  expect(requestsOf(view)).toContainEqual(expect.objectContaining({ from: 'B', to: 'A', outcome: 'failed' }))
+  expect(writesOf(view)).toEqual([])
+})
+
 it('keeps a named drawing when a workload is added, and needs no database for it', () => {
   const extra = { name: 'photos', kind: 'deployment', replicas: 1, on: ['n1'] } as const
   const larger = { ...shop(), workloads: [extra, ...shop().workloads!] }
@@ -174,7 +180,8 @@ describe('with the link between A and B cut', () => {
   })
 
   it('also fails the calls to the database when customers enter by B', () => {
-    const [view] = viewsAfter(shop({ entries: ['B', 'A'] }), [cut('A', 'B')], 20)
+    const stayInZone = { type: 'enable-setting', setting: 'trafficDistribution' } as const
+    const [view] = viewsAfter(shop({ entries: ['B', 'A'] }), [stayInZone, cut('A', 'B')], 20)
     expect(writesOf(view)).toEqual(['pod B A failed'])
   })
 

@@ -114,6 +114,8 @@ export function writeFlowsOf(view: PlatformView, layout: RequestLayout): WriteFl
     if (!site || !podSite || failsAt === 'pod') continue
     // The operator stands on their way, and says better why they fail.
     if (podSite !== site && podSite === promotionOf(view)?.site) continue
+    // Requests that stop on the same link would hide the end of the arrow.
+    if (!areLinked(view, podSite, site) && paths.some(path => path.entry === podSite && path.podSite === site)) continue
     const outcome = failsAt ? 'failed' : site === primarySite ? 'kept' : 'lost'
     // Successful writes from the other site would meet the requests head-on, on their lane.
     if (podSite === site || failsAt || !paths.some(path => path.podSite === site)) add('pod', podSite, site, outcome)
