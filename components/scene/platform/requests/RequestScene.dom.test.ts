@@ -116,6 +116,15 @@ it.each([[[lose('A')]], [[cut('A', 'B'), lose('A')]]])('draws no write under the
   expect(writesOf(view)).toEqual([])
 })
 
+it.each([[[]], [[cut('A', 'B')]]])('says that the third site’s restored control plane starts: %j', faults => {
+  const run = startRun(shop())
+  for (const fault of [...faults, lose('C')]) run.at(5, fault)
+  run.at(60, { type: 'restore-site', site: 'C' })
+  run.at(80)
+  const site = draw(run.view(), { at: 80 * SECOND }).get('.site[data-name=C]')
+  expect(site.findAll('text').map(each => each.text())).toEqual(['Site C', 'cpC', 'démarre'])
+})
+
 it('keeps a named drawing when a workload is added, and needs no database for it', () => {
   const extra = { name: 'photos', kind: 'deployment', replicas: 1, on: ['n1'] } as const
   const larger = { ...shop(), workloads: [extra, ...shop().workloads!] }

@@ -52,6 +52,7 @@ const role = computed(() => {
   const { name, lost, witness } = site.value
   if (index < 2 || lost || pods.value.length > 0 || (!witness && controlPlanesOn(view, name).length === 0)) return ''
   if (parts.readySites.length > 0) return 'API'
+  if (!runsApi(view, name) && controlPlanesOn(view, name).some(({ status }) => status === 'booting')) return 'démarre'
   if (parts.isAboutWorkers) return ''
   const votes = runsApi(view, name) || (witness && !isStopped(view, 'witness', name))
   if (!votes) return 'ne vote plus'
