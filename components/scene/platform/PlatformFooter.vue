@@ -39,7 +39,7 @@ const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
 const map = computed(() => (isMap(layout) ? layout : undefined))
 const hasCopies = computed(() => view.vms.some(vm => vm.copies.length > 0))
-const wait = computed(() => (isPlaying && !detail && !layout.isStacked ? skippedWaitOf(view, at) : 0))
+const wait = computed(() => (isPlaying && !detail && !layout.isStacked ? skippedWaitOf(view, at, 'latest') : 0))
 /** Where votes are drawn, the eye is on them, so the faces do not wait for the requests. */
 const isTrafficChanging = computed(() => {
   if (hasSpreadControlPlanes(view)) return false

@@ -125,6 +125,20 @@ it.each([[[]], [[cut('A', 'B')]]])('says that the third site’s restored contro
   expect(site.findAll('text').map(each => each.text())).toEqual(['Site C', 'cpC', 'démarre'])
 })
 
+it('counts from the first cut after a second one', () => {
+  const run = startRun(shop())
+  for (const to of ['B', 'C']) run.at(5, cut('A', to))
+  run.at(105, cut('B', 'C'))
+  const clocks = [106, 125].map(seconds => {
+    run.at(seconds)
+    return draw(run.view(), { at: seconds * SECOND }).get('.wait-clock')
+  })
+  expect(clocks.map(clock => clock.text().replaceAll(/\s/g, ' '))).toEqual([
+    'coupé depuis 1 min 41 s',
+    'coupé depuis 2 min',
+  ])
+})
+
 it('keeps a named drawing when a workload is added, and needs no database for it', () => {
   const extra = { name: 'photos', kind: 'deployment', replicas: 1, on: ['n1'] } as const
   const larger = { ...shop(), workloads: [extra, ...shop().workloads!] }

@@ -31,7 +31,7 @@ const stopsOnTouch = useStopsOnTouch()
 const view = stableFields(() => props.view)
 const focus = stableComputed(() => props.focus ?? [])
 /** Where architectures are compared, the page has its own clock. */
-const wait = computed(() => (props.showsControlPlane ? 0 : skippedWaitOf(view, props.at)))
+const wait = computed(() => (props.showsControlPlane ? 0 : skippedWaitOf(view, props.at, 'first')))
 const outages = stableComputed(() =>
   view.sites.map(({ name }) =>
     props.showsControlPlane ? 0 : Math.floor((outageOf(view, name, props.at) ?? 0) / SECOND) * SECOND,

@@ -37,10 +37,10 @@ const API_SHARE = 0.38
 
 const followsDatabase = computed(() => view.database !== '' && !parts.isAboutWorkers)
 const showsClock = computed(() => wait > 0 && !parts.zoneLabels && (followsDatabase.value || view.service!.failed > 0))
-/** The clock counts from the latest failure. */
+/** The clock counts from the first failure that still lasts. */
 const clockLabel = computed(() => {
   const cuts = view.links.flatMap(({ cutAt }) => cutAt ?? [])
-  if (view.vms.some(({ lostAt }) => lostAt > Math.max(-1, ...cuts))) return 'panne depuis'
+  if (view.vms.some(({ lostAt }) => lostAt >= 0 && lostAt < Math.min(...cuts))) return 'panne depuis'
   return cuts.length > 1 ? 'coupé depuis' : 'lien coupé depuis'
 })
 const showsQuorum = computed(() => parts.comparison || view.controlPlane.up < view.controlPlane.members)
