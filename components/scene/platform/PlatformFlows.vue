@@ -3,10 +3,11 @@
 import { computed } from 'vue'
 import { TRANSFER_ANIMATION, type PlatformView } from '../../../sim/ui/platform.ts'
 import { pointAlong, type Point } from '../kit/layout.ts'
+import { isBlocked } from '../topology/labels.ts'
 import { serviceCallOf } from './service-call.ts'
 import { podBox, siteLayoutOf, type PlatformLayout } from './layout.ts'
 import { isOperatorCalling } from './operator-call.ts'
-import { linkBetween } from './links.ts'
+import { isBypass, linkBetween } from './links.ts'
 import { fitsCaption } from './shapes.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitChip from '../kit/KitChip.vue'
@@ -33,17 +34,18 @@ const databaseCall = computed(() => {
   const above = ({ x }: Point, height: number) => ({ x, y: to.y - height })
   const hasCaption = fitsCaption(podBox(layout, from.name)!, view.service!.workload)
   const overPods = [above(from, hasCaption ? 64 : 26), above(from, 100), above(to, 100), above(to, 66)]
-  const points =
-    from.site === to.site
-      ? overPods
-      : [
-          { ...from, x: from.x + margin },
-          { ...to, x: to.x - margin },
-        ]
+  const look = { ...call, tone: isBroken ? 'bad' : 'ink' } as const
   // On so short an arrow, the label goes above it.
-  const middle = pointAlong(points, 0.5)
-  const label = from.site === to.site ? above(middle, 126) : middle
-  return { ...call, points, label, tone: isBroken ? 'bad' : 'ink' } as const
+  if (from.site === to.site) return { ...look, points: overPods, label: above(pointAlong(overPods, 0.5), 126) }
+  const start = { ...from, x: from.x + margin }
+  const end = { ...to, x: to.x - margin }
+  if (!isBypass(layout, from.site, to.site))
+    return { ...look, points: [start, end], label: pointAlong([start, end], 0.5) }
+  // The link goes round the third site. If it is cut, its own dots and cross stand for that part of the arrow.
+  const { points, middle } = linkBetween(layout, from.site, to.site)!
+  const foot = { x: from.x + 0.6 * margin, y: from.y + 30 }
+  const way = isBlocked(view.links, from.site, to.site) ? points.slice(-1) : [foot, ...points]
+  return { ...look, points: [...way, end], label: { ...middle, x: middle.x - 1.4 * margin } }
 })
 
 const copiesInTransit = computed(() =>

@@ -1,5 +1,6 @@
 /** On the map, a label is nearer to its subject than to anything else, and a line joins what it is about. */
 import { describe, expect, it } from 'vitest'
+import { frozenStart } from '../../../tests/support/explore/frozen.ts'
 import { filmAfter } from '../../../tests/support/motion/messages.ts'
 import {
   boundsOf,
@@ -12,6 +13,7 @@ import {
   type Shape,
 } from '../../../tests/support/motion/shapes.ts'
 import { frozenScenario } from '../../../tests/support/scenarios.ts'
+import { pointAlong } from '../kit/layout.ts'
 
 async function pictureAt(id: string, cue: number) {
   const [{ markup }] = await filmAfter(frozenScenario(id), { cue, actions: [], seconds: 0 })
@@ -37,6 +39,24 @@ it.each([0, 2, 3])('counts a zone’s pods nearer to its nodes than to its contr
     expect(gapToNearest(count, withAttribute(root, 'data-group', 'nodes'))).toBeLessThan(
       gapToNearest(count, byClass(root, 'voter')),
     )
+})
+
+it.each([
+  { type: 'lose-site', site: 'C' },
+  { type: 'cut', from: 'A', to: 'B' },
+])('passes the Service and its arrow under the third site on a phone, after %j', async action => {
+  const failure = { actions: [action], seconds: 5 }
+  const { scenario } = await frozenStart('operator-promotes', 0)
+  const [{ markup }] = await filmAfter(scenario, failure, { narrow: true })
+  const root = parseShapes(markup)
+  const walls = boundsOf(byClass(root, 'site')[2])
+  const [service] = byClass(root, 'service')
+  const [line] = findAll(service, ({ tag }) => tag === 'path')
+  const numbers = line.attributes.d.match(/[\d.]+/g)!.map(Number)
+  const corners = numbers.flatMap((x, i) => (i % 2 === 0 ? { x, y: numbers[i + 1] } : []))
+  const samples = Array.from({ length: 101 }, (_, i) => pointAlong(corners, i / 100))
+  expect(samples.filter(point => distanceTo(walls, point) === 0)).toEqual([])
+  expect(boundsOf(textLike(service, /Service/)).top).toBeGreaterThan(walls.bottom)
 })
 
 describe('compared workloads', () => {
