@@ -3,7 +3,7 @@
  * Draws the audited cluster `secondsSinceLoss` after a site loss, above the final outcome of one application and of the
  * cluster. `AuditAnimation.vue` shows two side by side, without and with fixes.
  */
-import { computed, provide, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useMediaQuery } from '@vueuse/core'
 import {
   apiLabel,
@@ -18,7 +18,6 @@ import {
 import { BREAKPOINTS } from '../../core/breakpoints.ts'
 import { useRenderer } from '../player/worlds.ts'
 import RunScene from '../player/RunScene.vue'
-import { KEEPS_NAMES } from '../scene/keeps-names.ts'
 import AuditMembers from './AuditMembers.vue'
 import AuditVerdict from './AuditVerdict.vue'
 
@@ -30,8 +29,6 @@ const { animation, zoneReport, secondsSinceLoss, application } = defineProps<{
   application: WorkloadId | undefined
   alive: boolean
 }>()
-
-provide(KEEPS_NAMES, true)
 
 const hasRendererFailed = ref(false)
 const renderer = useRenderer(

@@ -35,11 +35,12 @@ it.each([
   { 'primaire': 'old', 'Base primaire': 'new' },
 ])('prefers the entry for today’s text in %j', labels => expect(shown('base primaire', labels, PLATFORM)).toBe('new'))
 
-it.each([
-  ['kafka', ['ours', 'copie 3']],
-  ['kafka-trois-sites', ['copie 2', 'ours']],
-])('follows the successor that a text has on %s', (alias, texts) => {
-  expect(['copie 2', 'copie 3'].map(text => shown(text, { b2: 'ours' }, { alias, world: 'kafka' }))).toEqual(texts)
+it.each(['kafka', 'kafka-trois-sites', 'mon-kafka'])('applies an entry for a broker to its own copy on %s', alias => {
+  const place = { alias, world: 'kafka' }
+  const texts = ['copie 1', 'copie 2', 'copie 3', 'copie 12'].map(text =>
+    shown(text, { b2: 'Paris', b12: 'b12' }, place),
+  )
+  expect(texts).toEqual(['copie 1', 'Paris', 'copie 3', 'b12'])
 })
 
 it('applies an entry to each successor, on their slide only', () => {

@@ -11,8 +11,8 @@ import { ANY_SLIDE, FORMER_TEXTS } from './former-texts.ts'
 
 type Rename = (text: string) => string
 
-/** What `{n}` stands for in the table: a number, or a duration such as « 1 min 3 s ». */
-const NUMBER = /\b\d+(?:\smin\s\d+\ss\b|\s(?:min|s)\b)?/g
+/** What `{n}` stands for in the table: a number, a duration such as « 1 min 3 s », or the 2 of the broker b2. */
+const NUMBER = /(?<=\b|^b)\d+(?:\smin\s\d+\ss\b|\s(?:min|s)\b)?/g
 
 /** The texts that replaced `text` on this slide: none if it was removed, and undefined if it is no former text. */
 export function successorsOf(text: string, slide: SourceSlide, rename: Rename): string[] | undefined {

@@ -67,6 +67,7 @@ export const FORMER_TEXTS: Readonly<Record<string, Readonly<Record<string, Succe
     'pod recréé sans intervention': 'recréé tout seul',
   },
   'world kafka': {
+    'b{n}': 'copie {n}',
     'ISR : {n} à jour sur {n}': 'ISR : {n} copies',
     'ISR : {n} sur {n}': 'ISR : {n} copies',
     'ISR : {n} copies attendues': 'ISR : {n} copies',
@@ -160,18 +161,11 @@ export const FORMER_TEXTS: Readonly<Record<string, Readonly<Record<string, Succe
     'brokers, et le leader': 'leader des copies',
   },
   'kafka': {
-    'b1': 'copie 1',
-    'b2': 'copie 2',
-    'b3': 'copie 3',
-    'b4': 'copie 4',
     'copie': 'réplication',
     'leader : b3': [],
     'dont 3 perdues': 'perdues, sur 5 confirmées',
   },
   'kafka-trois-sites': {
-    'b1': 'copie 1',
-    'b2': 'copie 3',
-    'b3': 'copie 2',
     'copie': [],
     'leader : b2': [],
   },
@@ -211,10 +205,6 @@ export const FORMER_TEXTS: Readonly<Record<string, Readonly<Record<string, Succe
     'pas de master': [],
   },
   'kafka-troisieme-controleur': {
-    'b1': 'copie 1',
-    'b2': 'copie 2',
-    'b3': 'copie 3',
-    'b4': 'copie 4',
     'copie': 'réplication',
     'leader : b3': [],
     'il faut 3 copies': 'ISR : 2, il en faut 3',

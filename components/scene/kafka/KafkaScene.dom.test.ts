@@ -5,7 +5,7 @@
  */
 import { mount } from '@vue/test-utils'
 import { shallowRef } from 'vue'
-import { beforeAll, describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import { kafka } from '../../../sim/worlds/kafka/world.ts'
 import type { KafkaView } from '../../../sim/worlds/kafka/view.ts'
@@ -13,6 +13,7 @@ import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'
 import Messages from './panels/Messages.vue'
 import Partitions from './panels/Partitions.vue'
 import { titleOf } from '../topology/menu-items.ts'
+import { frontmatter } from '../../../tests/support/slidev-client.ts'
 import { stating } from '../../../tests/support/stating.ts'
 import { menuItemsFor, targetsOf } from './menu-items.ts'
 import { describeScene } from './describe.ts'
@@ -65,6 +66,9 @@ const withIsr = (view: KafkaView, isr: string[]) => ({
   ...view,
   partitions: [{ ...view.partitions[0], isr, awaitedIsr: isr }],
 })
+const namesIn = (scene: Scene) => scene.findAllComponents(KafkaBroker).map(broker => broker.get('text').text())
+const withOwnNames = (view: KafkaView) =>
+  JSON.parse(JSON.stringify(view).replaceAll(/"b(\d)"/g, '"kafka-prod-0$1"')) as KafkaView
 const LAYOUTS = [{}, { narrow: true }, { portrait: true }]
 
 describe('<KafkaScene>', () => {
@@ -139,12 +143,23 @@ describe('<KafkaScene>', () => {
     expect(Math.min(...others)).toBeGreaterThan(2)
   })
 
-  it('numbers the copies from left to right, and keeps the names under « Détails » or with several partitions', () => {
-    const namesIn = (scene: Scene) => scene.findAllComponents(KafkaBroker).map(broker => broker.get('text').text())
+  it('gives a copy the number of its broker, and keeps the names under « Détails » or with several partitions', () => {
     const view = viewOf('kafka-three-sites', 0)
-    expect(namesIn(draw(view))).toEqual([stating(1), stating(3), stating(2)])
+    expect(namesIn(draw(view))).toEqual([stating('copie', 1), stating('copie', 2), stating('copie', 3)])
     expect(namesIn(draw(view, { detail: true }))).toEqual(['b1', 'b2', 'b3'])
     expect(namesIn(draw(viewOf('kafka-defaults', 0)))).toEqual(['b1', 'b2'])
+  })
+
+  it('draws in full any other name that a broker has', () => {
+    const scene = draw(withOwnNames(viewOf('kafka-two-two', 0)))
+    expect(namesIn(scene)).toEqual(['kafka-prod-01', 'kafka-prod-02', 'kafka-prod-03', 'kafka-prod-04'])
+  })
+
+  it('applies a label to the broker that release 1.7.1 drew under that text', () => {
+    const view = withOwnNames(viewOf('kafka-three-sites', 0))
+    frontmatter.labels = { 'copie 2': 'Lille' }
+    onTestFinished(() => void delete frontmatter.labels)
+    expect(namesIn(draw(view))).toEqual(['kafka-prod-01', 'kafka-prod-02', 'Lille'])
   })
 
   it('draws the arrows alone in a still picture', () => {
@@ -276,6 +291,11 @@ describe('menu items', () => {
         }
       }
     }
+  })
+
+  it('give a broker no second name, which a slide’s labels could contradict', () => {
+    const [stop] = menuItemsFor(viewOf('kafka-three-sites', 0), { kind: 'machine', name: 'b2' })
+    expect(stop.label).toEqual(stating('b2'))
   })
 
   it('offer only to repair a link that is not drawn', () => {

@@ -3,12 +3,12 @@
  * Draws the simulated Kafka cluster at one instant: brokers with their logs, the in-sync replicas (ISR), the
  * controllers, the topic's settings and the producers' results.
  */
-import { computed, inject } from 'vue'
+import { computed } from 'vue'
+import { useReword } from '../../../composables/wording/useReword.ts'
 import { SECOND } from '../../../sim/ui/numbers.ts'
 import type { KafkaView, LinkView } from '../../../sim/ui/kafka.ts'
 import { linkName } from '../../../core/drawing/link-name.ts'
 import { useFlowClock } from '../kit/flow-clock.ts'
-import { KEEPS_NAMES } from '../keeps-names.ts'
 import KitSiteMap from '../kit/KitSiteMap.vue'
 import { centreOf } from '../kit/layout.ts'
 import { layoutModeOf, type SceneProps } from '../kit/props.ts'
@@ -81,8 +81,8 @@ const siteGroups = stableItems(() =>
     return { controllers, caption, lacksQuorum: lacksQuorum(cluster.value, controllers) }
   }),
 )
-const keepsNames = inject(KEEPS_NAMES, false)
-const copyNames = stableComputed(() => (keepsNames ? {} : copyNamesOf(cluster.value)))
+const reword = useReword()
+const copyNames = stableComputed(() => copyNamesOf(cluster.value, text => reword(text) !== text))
 const replications = stableComputed(() => replicationsOf(cluster.value))
 const isr = stableComputed(() => isrOf(drawing.value, arrows.value, waits.value))
 /** An order's arrow covers a healthy link that it takes, but not the sign of a slow or cut one. */

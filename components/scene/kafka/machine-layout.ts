@@ -1,6 +1,7 @@
 /** The size of a Kafka broker, and the places of its name and records. */
 import type { KafkaView } from '../../../sim/ui/kafka.ts'
 import type { Box } from '../kit/layout.ts'
+import { copyNamesOf } from './labels.ts'
 
 export interface BrokerLook {
   /** A broker's logs are beside its name in a `row`, and otherwise under it. */
@@ -28,12 +29,10 @@ const PLACES = {
 export const hasLongName = ({ name }: { name: string }) => name.length > 2
 const logStep = ({ hasLogLabels }: BrokerLook) => LOG_HEIGHT + (hasLogLabels ? LABEL_HEIGHT : 0)
 
-export function brokerLookOf(
-  { brokers, partitions, clients }: KafkaView,
-  { isTight, detail }: Record<'isTight' | 'detail', boolean>,
-): BrokerLook {
+export function brokerLookOf(view: KafkaView, { isTight, detail }: Record<'isTight' | 'detail', boolean>): BrokerLook {
+  const { brokers, partitions, clients } = view
   const hasLogLabels = detail || partitions.length > 1
-  const hasNames = hasLogLabels || brokers.some(({ replicas }) => replicas.length === 0)
+  const hasNames = hasLogLabels || Object.keys(copyNamesOf(view)).length < brokers.length
   const brokerStyle = isTight || (hasNames && brokers.some(hasLongName)) ? 'stacked' : 'row'
   const upper = brokers.filter(broker => brokers.find(({ site }) => site === broker.site) !== broker)
   const called = [...partitions.map(({ leader }) => leader), ...clients.flatMap(({ sent }) => sent.map(m => m.sentTo))]

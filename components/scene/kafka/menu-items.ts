@@ -1,7 +1,6 @@
 /** Context menu items of the Kafka drawing. */
 import type { KafkaAction, KafkaView, LinkView } from '../../../sim/ui/kafka.ts'
 import type { MenuItem, ActionItem } from '../renderer.ts'
-import { copyNamesOf } from './labels.ts'
 import { isCut, isSaturated, linkBetween } from '../topology/labels.ts'
 import {
   delayItems,
@@ -44,22 +43,18 @@ export function targetsOf(view: KafkaView): readonly Target[] {
 export function menuItemsFor(view: KafkaView, target: Target): readonly MenuItem<KafkaAction>[] {
   const remainingMachines = machinesOf(view).filter(m => m.status !== 'destroyed')
   switch (target.kind) {
-    case 'machine': {
-      // The drawing may only give the number of a broker's copy.
-      const copyName = copyNamesOf(view)[target.name]
-      const suffix = copyName ? ` (${copyName})` : ''
+    case 'machine':
       return buildMenu<KafkaAction>(
         target.name,
         remainingMachines
           .filter(m => m.name === target.name)
           .flatMap(({ name, status }) => [
-            ...machineItems('machine', name, status).map(item => ({ ...item, label: item.label + suffix })),
+            ...machineItems('machine', name, status),
             ...(status === 'down'
               ? []
               : [secondaryItem<KafkaAction>('Couper le courant', { type: 'cut-power', machine: name })]),
           ]),
       )
-    }
     case 'site':
       return remainingMachines.some(m => m.site === target.name)
         ? [
