@@ -1,4 +1,4 @@
-# Three replicas on three sites, min.insync.replicas=2: after losing any site, data is intact and writes continue.
+# Three replicas on three sites, min.insync.replicas=2: after losing any site, Kafka has its data and takes writes.
 title: Trois copies sur trois sites, minimum 2
 extends: ../commun/kafka-deux-sites.yaml
 
@@ -10,7 +10,7 @@ description:
     - { name: b2, site: B }
     - { name: b3, site: C }
   topics: { commandes: { replicas: [b1, b2, b3] } }
-  # Kafka's default producer.
+  # Kafka's default producer. It stops with B.
   producers: [{ name: producteur, site: B, topic: commandes, acks: all, every: 12s, from: 4s, size: 1000000 }]
   consumers: { lecteur: { site: B } }
 

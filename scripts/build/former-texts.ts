@@ -168,6 +168,7 @@ export const FORMER_TEXTS: Readonly<Record<string, Readonly<Record<string, Succe
   'kafka-trois-sites': {
     'copie': [],
     'leader : b2': [],
+    'le site B est perdu': 'La boutique était sur B',
   },
   'elasticsearch': {
     a1: 'a1 : données',

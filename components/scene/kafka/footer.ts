@@ -1,5 +1,5 @@
 /** What decides the fate of Kafka's records: the topic's settings, an election, or what a producer is waiting for. */
-import type { ClientView, ControllerView, KafkaView, PartitionView } from '../../../sim/ui/kafka.ts'
+import type { BrokerView, ClientView, ControllerView, KafkaView, PartitionView } from '../../../sim/ui/kafka.ts'
 import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
 import { areLinked } from '../topology/labels.ts'
 
@@ -39,8 +39,9 @@ export function settingLines(view: KafkaView, focus: readonly string[]): Termina
 /** An operator has forced an unclean election of the only partition's leader. */
 export const isForced = ({ partitions: [first, other] }: KafkaView) => !other && first.forced && first.led
 
-/** Whether some of these controllers run, but reach too few of their cluster. */
-export function lacksQuorum({ quorums, controllers, links }: KafkaView, group: readonly ControllerView[]): boolean {
+/** Whether some of these machines run, but reach too few of their cluster's controllers. */
+export function lacksQuorum(view: KafkaView, group: readonly (BrokerView | ControllerView)[]): boolean {
+  const { quorums, controllers, links } = view
   const own = group.find(({ status }) => status === 'up')
   if (!own) return false
   const reached = controllers.filter(
@@ -70,6 +71,13 @@ export function silentMembersOf({ brokers, links }: KafkaView, { awaitedIsr, lea
   const members = brokers.filter(({ name }) => awaitedIsr.includes(name))
   const leaderSite = members.find(({ name }) => name === leader)?.site
   return members.filter(({ status, site }) => status !== 'up' || !areLinked(links, site, leaderSite ?? site))
+}
+
+/** Its leader reaches enough replicas, and a quorum of controllers to remove the others from the ISR. */
+export function wouldConfirm(view: KafkaView, partition: PartitionView): boolean {
+  const leaders = view.brokers.filter(({ name }) => name === partition.leader)
+  const copyCount = partition.awaitedIsr.length - silentMembersOf(view, partition).length
+  return partition.led && copyCount >= partition.minInsync && !lacksQuorum(view, leaders)
 }
 
 export const isCutFromLeader = ({ partitions, brokers, links }: KafkaView, { site }: ClientView) =>

@@ -2,7 +2,7 @@
 import type { Tone } from '../../../core/drawing/tones.ts'
 import type { ClientView, KafkaView } from '../../../sim/ui/kafka.ts'
 import { plural } from '../../../sim/ui/numbers.ts'
-import { currentRefusal, isCutFromLeader, lastAnswer, partitionsOf, silentMembersOf } from './footer.ts'
+import { currentRefusal, isCutFromLeader, lastAnswer, partitionsOf, silentMembersOf, wouldConfirm } from './footer.ts'
 import { isDown } from './labels.ts'
 
 export interface Result {
@@ -37,7 +37,7 @@ export function resultOf(view: KafkaView, client: ClientView, { warnsOfLastSite 
   const noLoss = view.brokers.some(isDown) ? ', 0 perdue' : ''
   const partitions = partitionsOf(view, client)
   const isFenced = partitions.some(({ fencedLeader }) => fencedLeader)
-  if (client.isStopped && lost === 0) return outage('Plus rien ne part', `le site ${client.site} est perdu`)
+  if (client.isStopped && lost === 0) return stoppedResultOf(view, client)
   const [{ isr, leader, fencedLeader, onLeaderSiteOnly }, other] = view.partitions
   if (!other && isr.length === 0 && !leader && !fencedLeader) return outage('Kafka s’arrête', 'ISR vide, pas de leader')
   if (lost > 0)
@@ -54,10 +54,19 @@ export function resultOf(view: KafkaView, client: ClientView, { warnsOfLastSite 
   const isNews = warnsOfLastSite || view.brokers.some(broker => broker.site !== site && broker.status !== 'destroyed')
   const exposed = isNews && !other ? onLeaderSiteOnly : 0
   if (exposed > 0) return count(exposed, 'bad', `${agree(exposed, 'confirmée')} sur ${site} seul`)
-  if (waiting > 0) return count(waiting, 'warning', `en attente${noLoss}`)
+  // One record on its way must not hide that a fenced leader goes on confirming.
+  if (waiting > (isFenced ? 1 : 0)) return count(waiting, 'warning', `en attente${noLoss}`)
   if (isFenced) return count(confirmed, 'bad', `${agree(confirmed, 'confirmée')}, leader écarté`)
   if (isBlocked(view, client)) return count(confirmed, 'ink', `${agree(confirmed, 'confirmée')} avant la panne`)
   return count(confirmed, 'good', `${agree(confirmed, 'confirmée')}${noLoss}`)
+}
+
+/** A producer that is lost with its site says nothing of Kafka, which may be well. */
+export function stoppedResultOf(view: KafkaView, client: ClientView): Result {
+  const subject = producerLabel(view, client.site) === 'boutique' ? 'La boutique' : `«\u00A0${client.name}\u00A0»`
+  const isWritable = view.partitions.every(partition => wouldConfirm(view, partition))
+  const detail = isWritable ? `Kafka prendrait ses ${recordNounOf(view, client)}s` : 'plus rien ne part'
+  return outage(`${subject} était sur ${client.site}`, detail)
 }
 
 /**
@@ -95,5 +104,5 @@ const isBlocked = (view: KafkaView, client: ClientView) =>
     partitionsOf(view, client).some(p => p.isr.length < p.minInsync || silentMembersOf(view, p).length > 0))
 
 function outage(headline: string, detail: string): Result {
-  return { headline, detail, tone: 'bad', text: `${headline.toLowerCase()}, ${detail}` }
+  return { headline, detail, tone: 'bad', text: `${headline[0].toLowerCase()}${headline.slice(1)}, ${detail}` }
 }

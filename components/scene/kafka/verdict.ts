@@ -3,15 +3,17 @@
  * lost.
  */
 import { plural } from '../../../sim/ui/numbers.ts'
-import type { BrokerView, ControllerView, KafkaView, PartitionView } from '../../../sim/ui/kafka.ts'
+import type { BrokerView, ClientView, ControllerView, KafkaView, PartitionView } from '../../../sim/ui/kafka.ts'
 import type { Verdict } from '../renderer.ts'
 import type { OutcomeLine } from '../kit/text.ts'
 import { DESPITE_FAILURE, NORMAL_WAIT_MICROS, servingVerdict } from '../serving-verdict.ts'
 import { lastAnswer } from './footer.ts'
 import { lagText, siteHeading } from './labels.ts'
-import { resultOf } from './result.ts'
+import { resultOf, stoppedResultOf } from './result.ts'
 import { areLinked } from '../topology/labels.ts'
 import { repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
+
+const STALLED = 'Kafka ne confirme plus'
 
 export function verdictOf(view: KafkaView, at: number): Verdict {
   const verdict = describeHealth(view, at)
@@ -27,7 +29,9 @@ function describeHealth(view: KafkaView, at: number): Verdict {
     .map(q => ({ ...q, up: countReachableControllers(view, q.cluster) }))
     .find(q => q.active === '')
   const producers = clients.filter(({ kind }) => kind === 'producer')
-  if (leaderless?.fencedLeader && producers.some(client => lastAnswer(client)?.fate === 'out-of-reach'))
+  const running = producers.filter(({ isStopped }) => !isStopped)
+  const isStalled = running.length > 0 && running.every(client => isLeftWaiting(client, at))
+  if (leaderless?.fencedLeader && !isStalled && running.some(client => lastAnswer(client)?.fate === 'out-of-reach'))
     return { tone: 'bad', headline: `On écrit, mais sur ${leaderless.fencedLeader}, un leader écarté` }
   if (leaderless) {
     const outageText = `Personne n’écrit dans « ${leaderless.topic} »`
@@ -60,16 +64,17 @@ function describeHealth(view: KafkaView, at: number): Verdict {
       detail: `${copiesText(belowMinIsr.isr.length)} à jour, il en faut ${belowMinIsr.minInsync}`,
       ...repairs(view, inactiveQuorum ? '' : 'abaissez le minimum'),
     }
-  if (producers.length > 0 && producers.every(({ isStopped }) => isStopped)) {
-    const remedy = repairs(view, 'relancez le producteur sur un autre site')
-    return { tone: 'bad', headline: 'Personne n’écrit', detail: 'le producteur est perdu avec son site', ...remedy }
+  if (producers.length > 0 && running.length === 0) {
+    const { headline, detail } = stoppedResultOf(view, producers[0])
+    return { tone: 'bad', headline, detail, ...repairs(view, 'écrivez depuis un autre site') }
   }
   for (const partition of partitions) {
     const detail = obstacleOf(view, partition)
     if (detail) return { tone: 'bad', headline: `Personne n’écrit dans « ${partition.topic} »`, detail }
   }
-  if (lostCount > 0) return { tone: 'bad', headline: `On écrit, mais ${lossText}`, over: true }
-  if (inactiveQuorum)
+  if (lostCount > 0)
+    return { tone: 'bad', headline: `${isStalled ? `${STALLED}, et` : 'On écrit, mais'} ${lossText}`, over: true }
+  if (inactiveQuorum && !isStalled)
     return {
       tone: 'waiting',
       headline: 'On écrit, mais aucun contrôleur ne décide',
@@ -93,8 +98,17 @@ function describeHealth(view: KafkaView, at: number): Verdict {
   const remainingSites = new Set(view.brokers.filter(({ status }) => status !== 'destroyed').map(({ site }) => site))
   return {
     ...verdict,
+    ...(isStalled && { headline: STALLED, spoken: `${STALLED}.`, isPartialOutage: undefined }),
     ...(remainingSites.size > 1 ? repairs(view) : { remedy: 'Ajoutez des brokers sur un autre site.' }),
   }
+}
+
+/** A record is late, and none has been confirmed since it left. */
+function isLeftWaiting({ sent }: ClientView, at: number): boolean {
+  const confirmed = sent.filter(({ fate }) => !['waiting', 'refused', 'unknown'].includes(fate))
+  const confirmedAt = Math.max(...confirmed.map(({ endedAt }) => endedAt))
+  const sentSince = sent.filter(({ sentAt }) => sentAt > confirmedAt)
+  return sentSince.some(({ fate, sentAt }) => fate === 'waiting' && at - sentAt >= NORMAL_WAIT_MICROS)
 }
 
 /** From the running controller that reaches the most. */

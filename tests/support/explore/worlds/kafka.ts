@@ -14,6 +14,9 @@ import { SCENE_PROPERTIES } from './shared.ts'
 /** Counts of messages. */
 interface Evidence {
   readonly confirmed: number
+  readonly waiting: number
+  readonly refused: number
+  readonly unanswered: number
   /** Confirmed, and on no disk or missing from the log of the latest leader. */
   readonly lost: number
   /** When the last confirmation came, or -1. */
@@ -25,6 +28,7 @@ type KafkaProperty = Property<KafkaView, Evidence>
 const SILENCE = 40 * SECOND
 
 function evidenceOf({ messages, brokers }: KafkaState): Evidence {
+  const countOf = (outcome: Outcome) => messages.filter(message => message.outcome === outcome).length
   const confirmed = messages.filter(({ outcome }) => outcome === Outcome.Acknowledged)
   const logsOf = (partition: number) => {
     const replicas = brokers.flatMap(broker => broker.replicas).filter(replica => replica.partition === partition)
@@ -35,6 +39,9 @@ function evidenceOf({ messages, brokers }: KafkaState): Evidence {
   }
   return {
     confirmed: confirmed.length,
+    waiting: countOf(Outcome.Waiting),
+    refused: countOf(Outcome.Refused),
+    unanswered: countOf(Outcome.Unknown),
     lost: confirmed.filter(
       ({ id, partition }) => !logsOf(partition).some(({ records }) => records.some(record => record.messageId === id)),
     ).length,
@@ -65,6 +72,17 @@ const countersAgree: KafkaProperty = now => {
   const countsAll = textsOf(picture, '.outcome').every(text => text.includes('confirmée'))
   if ((countsAll && drawnCount !== expectedCount) || drawnCount > evidence.confirmed)
     return `“${outcome}” for ${evidence.confirmed} confirmed messages`
+  const otherCounts = {
+    'en attente': evidence.waiting,
+    'refusée': evidence.refused,
+    'sans réponse': evidence.unanswered,
+  }
+  for (const [fate, count] of Object.entries(otherCounts)) {
+    const drawn = sumOf(new RegExp(`(\\d+) (?:\\S+ )?${fate}`, 'g'))
+    // With several producers, one may show another fate.
+    const isExact = textsOf(picture, '.outcome').every(text => text.includes(fate))
+    if (isExact ? drawn !== count : drawn > count) return `“${outcome}” for ${count} messages “${fate}”`
+  }
   // While the ISR is empty, the sentence is about the outage, and the logs have the crosses.
   const isLossShown = outcome.includes('ISR vide')
     ? Boolean(picture.scene.querySelector('.lost-record')) === evidence.lost > 0
