@@ -71,7 +71,7 @@ it.each([
   ['es-tiebreaker', 1, 'lose-site A, 0.1', ['…', 'attendez', '…']],
   ['es-tiebreaker', 3, 'cut B C, 90', ['…', 1, 3, 2, 'rétablissez', 'A', 'B–C', '…']],
   ['es-collision', 0, 'cut A B, cut A C, 0.5', ['…', 'es-a', 'sans majorité', '…']],
-  ['es-no-tiebreaker', 0, 'cut A B, 90', ['…', 'cB', 'ne peut pas écrire', 'coupé', 'rétablissez', 'A–B']],
+  ['es-no-tiebreaker', 0, 'cut A B, 90', ['…', 'client', 'B', 'ne peut pas écrire', 'coupé', 'rétablissez', 'A–B']],
   ['edge-probe', 1, 'restore-site n1, 0.05', ['caisse 1', 'n’écrit plus', '…', 'n2', 'est primaire', 'attendez', '…']],
   ['edge-probe', 0, 'cut n1 n2, 8, lose-site n2, 3', ['…', 'périmée', 'perdu', 'n2', '…']],
   // No write has failed yet.
@@ -95,9 +95,9 @@ it.each([
   ['es-collision', 0, 'cut A B, 90', /es-a : 2 voix sur 3.*il faut 2 voix sur 3/],
   ['es-tiebreaker', 1, 'cut A B, 0.1', '1 copie injoignable'],
   ['es-tiebreaker', 2, '0', '1 copie à promouvoir'],
-  ['es-tiebreaker', 3, 'lose-site B, 1', /écrit avant la panne.*pas de master, il faut 2 voix sur 3,/],
+  ['es-tiebreaker', 3, 'lose-site B, 1', /écritures bloquées.*pas de master, il faut 2 voix sur 3,/],
   // The master has yet to notice that it has lost its majority.
-  ['es-tiebreaker', 3, 'cut B C, 1', 'écrit avant la panne'],
+  ['es-tiebreaker', 3, 'cut B C, 1', 'on peut écrire'],
   ['es-tiebreaker', 3, 'cut B C, 1, index cB, 1', 'écriture confirmée'],
   // a1 still runs, and has not learnt that B's copy was promoted.
   ['es-tiebreaker', 1, 'cut A B, cut A C, 180', /^(?!(?:.*primaire){2}).*périmée/],

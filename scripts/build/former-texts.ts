@@ -97,6 +97,8 @@ export const FORMER_TEXTS: Readonly<Record<string, Readonly<Record<string, Succe
     '{n} primaire injoignable': '{n} copie à promouvoir',
     'chacun : {n} voix, il en faut {n}': '{n} voix chacun',
     'nouveau tirage': ['es-b recommence', 'es-c recommence'],
+    'écrit avant la panne': [],
+    'lu avant la panne': [],
   },
   'actif-actif': {
     '+50 %': ['un projet de plus', 'un projet'],

@@ -13,7 +13,7 @@ import {
 import type { TerminalLine } from '../../../core/drawing/terminal-line.ts'
 import type { OutcomeLine } from '../kit/text.ts'
 import { areLinked, isCut } from '../topology/labels.ts'
-import { HEALTH_LABELS, OUTCOME_LABELS, requestText } from './labels.ts'
+import { HEALTH_LABELS, OUTCOME_LABELS, requestText, siteHeading } from './labels.ts'
 
 const HEALTH_TONES = { green: 'good', yellow: 'warning', red: 'bad' } as const
 
@@ -50,24 +50,38 @@ function settingsOf(view: ElasticView, detail: boolean): string[] {
   return [`number_of_replicas: ${indices[0].replicas}`, ...(awareness ? ['…awareness.attributes: zone'] : [])]
 }
 
-/** The outcome of a client's latest request, or of the last three if `detail`. */
-export function clientStatusOf(view: ElasticView, { name, site, requests }: ClientView, detail: boolean) {
+/** The outcome of a client's latest request, or of the last three if `detail`. A failure outdates a success. */
+export function clientStatusOf(view: ElasticView, client: ClientView, detail: boolean) {
+  const { name, site, requests } = client
   const last = requests.at(-1)
   const isNamed = detail || view.clients.length > 1
   if (!last) return { name, site, isIdle: true, face: FACES.idle, text: isNamed ? name : 'client' }
   const isBlocked = last.kind === 'index' && view.masters.every(({ health }) => health === 'red')
   const isOutdated = last.outcome === 'ok' && (isBlocked || last.answeredAt <= view.lastFailureAt)
-  const summary = isOutdated
-    ? `${last.kind === 'index' ? 'écrit' : 'lu'} avant la panne`
-    : `${last.kind === 'index' ? 'écriture' : 'lecture'} ${OUTCOME_LABELS[last.outcome].word}`
+  const outlook = isOutdated ? outlookOf(view, client) : undefined
+  const summary =
+    outlook?.text ?? `${last.kind === 'index' ? 'écriture' : 'lecture'} ${OUTCOME_LABELS[last.outcome].word}`
   const answer = detail ? requests.slice(-3).map(requestText).join(' ') : summary
-  return {
-    name,
-    site,
-    isIdle: false,
-    face: FACES[isOutdated ? 'idle' : last.outcome],
-    text: isNamed ? `${name}\u00A0: ${answer}` : answer,
-  }
+  const face = outlook?.face ?? FACES[last.outcome]
+  return { name, site, isIdle: false, face, text: isNamed ? `${name}\u00A0: ${answer}` : answer }
+}
+
+/** What a write would do now. It waits for a replica that its primary cannot reach, until the master drops it. */
+function outlookOf(view: ElasticView, client: ClientView) {
+  const state = view.masters.find(({ master, health }) => health !== 'red' && !obstacleOf(view, client, master))
+  const missing = state?.shards.filter(copy => isUnreachable(view, state.shards, copy))
+  if (!missing || missing.some(({ prirep }) => prirep === 'p'))
+    return { face: FACES.failed, text: 'écritures bloquées' }
+  if (missing.length > 0) return { face: FACES.waiting, text: 'écritures en attente' }
+  return { face: FACES.ok, text: 'on peut écrire' }
+}
+
+/** What keeps a client from writing, or an empty string. */
+export function obstacleOf(view: ElasticView, { site, contacts }: ClientView, master: string): string {
+  const nodeOf = (name: string) => view.nodes.find(node => node.name === name)!
+  if (siteHeading(view, site).lost) return 'son site est éteint'
+  if (!areLinked(view.links, site, nodeOf(master).site)) return 'son site est coupé du master'
+  return contacts.every(name => nodeOf(name).status === 'down') ? 'aucun de ses nœuds ne répond' : ''
 }
 
 /** The props of `MapResult`: what happens to writes, or to `client`'s request, above the cluster's health. */

@@ -1,10 +1,9 @@
 /** The verdict on an Elasticsearch cluster: a one-line French status with a colour, displayed above its drawing. */
-import type { ClientView, ClusterView, ElasticView } from '../../../sim/ui/elasticsearch.ts'
+import type { ClusterView, ElasticView } from '../../../sim/ui/elasticsearch.ts'
 import type { Verdict } from '../renderer.ts'
 import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
-import { countReachableVoters, statusLines } from './footer.ts'
+import { countReachableVoters, obstacleOf, statusLines } from './footer.ts'
 import { OUTCOME_LABELS, siteHeading } from './labels.ts'
-import { areLinked } from '../topology/labels.ts'
 import { repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
 export function verdictOf(view: ElasticView): Verdict {
@@ -49,7 +48,7 @@ function describeHealth(view: ElasticView): Verdict {
   if (cutOff)
     return {
       tone: 'bad',
-      headline: `${master} est master, mais le client ${cutOff.name} ne peut pas écrire`,
+      headline: `${master} est master, mais un client de ${cutOff.site} ne peut pas écrire`,
       detail: obstacleOf(view, cutOff, master),
       isPartialOutage: true,
     }
@@ -60,10 +59,10 @@ function describeHealth(view: ElasticView): Verdict {
       detail: 'on écrit, mais il manque une copie',
       isPartialOutage: true,
     }
-  const failedRequests = view.clients.flatMap(({ name, requests }) => {
+  const failedRequests = view.clients.flatMap(({ requests }) => {
     const outcome = requests.at(-1)?.outcome
     if (outcome !== 'failed' && outcome !== 'unknown') return []
-    return { text: `dernière demande de ${name} ${OUTCOME_LABELS[outcome].word}`, tone: 'bad' as const }
+    return { text: `dernière demande ${OUTCOME_LABELS[outcome].word}`, tone: 'bad' as const }
   })
   return servingVerdict({
     headline: `${master} est master`,
@@ -72,14 +71,6 @@ function describeHealth(view: ElasticView): Verdict {
     failure: view.nodes.some(({ status, unborn }) => status !== 'up' && !unborn) && DESPITE_FAILURE,
     links: view.links,
   })
-}
-
-/** What keeps a client from writing, or an empty string. */
-function obstacleOf(view: ElasticView, { site, contacts }: ClientView, master: string): string {
-  const nodeOf = (name: string) => view.nodes.find(node => node.name === name)!
-  if (siteHeading(view, site).lost) return 'son site est éteint'
-  if (!areLinked(view.links, site, nodeOf(master).site)) return 'son site est coupé du master'
-  return contacts.every(name => nodeOf(name).status === 'down') ? 'aucun de ses nœuds ne répond' : ''
 }
 
 /** Empty if a voter has stopped on its own: restarting it is then part of the remedy. */

@@ -45,6 +45,9 @@ const bannerAgreesWithClients: ElasticProperty = (now, past) => {
     /Personne|rouge|Plus de master|ne peut pas/.test(bannerOf(before))
   )
     return `a write is confirmed after ${bannerOf(before)}`
+  const outlook = /on peut écrire|écritures bloquées/.exec(before.picture?.scene.textContent ?? '')?.[0]
+  if (outlook && probes.length === 1 && probes[0].isConfirmed !== (outlook === 'on peut écrire'))
+    return `the next write contradicts “${outlook}”`
   const promise = [before, now].find(moment => moment.verdict.tone === 'good' || /on écrit/.test(bannerOf(moment)))
   return promise && probes.some(({ isConfirmed }) => !isConfirmed) && `a write fails under ${bannerOf(promise)}`
 }
