@@ -144,8 +144,9 @@ const CAUSE_TEXTS = {
     slide: 'topologie',
   },
   'lone-database': {
-    title: 'Un seul nœud porte les données',
-    remedy: 'Pour abréger la coupure, répliquez ces données sur un autre site, par l’application ou son opérateur.',
+    title: 'L’application garde des données, et ne tourne que sur un nœud',
+    remedy:
+      'Pour abréger la coupure, il faut une instance sur un autre site : avec sa propre copie des données, sauf si l’application sait partager un volume.',
     slide: 'trois-classes',
   },
   'dependency': { title: 'Une application dont elle dépend est touchée' },

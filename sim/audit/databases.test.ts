@@ -171,6 +171,13 @@ describe('the advice to add a pod', () => {
     expect(line).toMatchObject({ outcome: 'recovers', cause: 'one-site' })
   })
 
+  it('leaves room for a shared volume when another application mounts it on another site', () => {
+    const objects = [...onVolume('db', ['a']), ...onVolume('worker', ['b']), ...NFS_VOLUME]
+    const report = formatReport(reportOf(objects, { storageSurvives: true }), [])
+    expect(report).not.toMatch(/nœud porte les données|répliquez/i)
+    expect(report).toContain('partager un volume')
+  })
+
   it.each<[string, object[], Answers?]>([
     ['without a volume', single([{ image: 'postgres' }])],
     ['without a Service', single([{ image: 'postgres' }]).slice(0, -1)],
