@@ -16,6 +16,12 @@ it('names the site to restore, and recommends three sites only if a single one w
   expect(adviceWithout('AB')).toEqual(stating('rétablissez', 'A', 'ou', 'B', 'sinon', 'restaurez'))
 })
 
+it('does not promise that three sites would have survived when a voter of another site is missing too', () => {
+  const lostVoters = [...'AA'].map(site => ({ site, hasData: true }))
+  const { remedy } = siteLossRemedy({ lostVoters, voterCount: 3, needed: 2, missing: 2 }, 'restaurez')
+  expect(remedy).toBe('Rétablissez A, sinon restaurez.')
+})
+
 it('blames the lost site’s share of the votes in 2/1/1, which already has three sites', () => {
   const lostVoters = [...'AA'].map(site => ({ site, hasData: true }))
   const { remedy } = siteLossRemedy({ lostVoters, voterCount: 4, needed: 3, missing: 1 }, 'restaurez')

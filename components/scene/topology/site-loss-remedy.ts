@@ -30,7 +30,10 @@ export function siteLossRemedy(loss: SiteLoss, lastResort: string): Pick<Verdict
     sitesToRestore && links.some(isCut)
       ? repairRemedy(restorableSites, links, lastResort)
       : repairRemedy(sitesToRestore ? [sitesToRestore] : [], [], lastResort)
-  const wasOneSiteFatal = sites.length === 1 && voterCount - lostVoters.length < needed
+  const otherVoterCount = voterCount - lostVoters.length
+  // Three sites would not have survived a second failure either.
+  const hasOtherFailure = needed - missing < otherVoterCount
+  const wasOneSiteFatal = sites.length === 1 && otherVoterCount < needed && !hasOtherFailure
   // More than three voters may already be on three sites, as in 2/1/1.
   const lesson =
     voterCount > 3
