@@ -14,6 +14,9 @@ export function fileSizeOf({ backend, store }: Pick<Member, 'backend' | 'store'>
   return Math.max(backend.size, databaseSizeOf(store))
 }
 
+/** A power cut can lose Raft's commit index, but the entries in the file were committed. */
+export const highestCommit = ({ backend }: Member, raftCommit: number) => Math.max(raftCommit, backend.applied)
+
 /** Call before applying a compaction. Does nothing when the compaction is being replayed after a restart. */
 export function retainFileSize(member: Member, index: number): void {
   if (index > member.backend.applied) member.backend.size = fileSizeOf(member)

@@ -16,6 +16,7 @@ import {
 } from './cluster-identity.ts'
 import { Code } from '../events/index.ts'
 import { DataDirChange, StartFailure } from '../events/enums.ts'
+import { highestCommit } from './backend.ts'
 import { beginJoin, peerStatus } from './join.ts'
 import { recover, recordStartFailure, startFromDisk } from './lifecycle.ts'
 import { hostOf, type RestoreFlags, type StartFlags } from '../operator/operation.ts'
@@ -229,7 +230,7 @@ export function restore(state: EtcdState, kernel: Kernel, member: Member, flags:
 function forceNewClusterOnDisk(state: EtcdState, kernel: Kernel, member: Member): number | null {
   const data = member.data as DataDir
   const { hardState, snapshot, entries } = recover(state, member)
-  const committed = Math.max(hardState.commit, member.backend.applied)
+  const committed = highestCommit(member, hardState.commit)
   const retained: Entry[] = entries.filter(e => e.index <= committed)
   let { membership } = snapshot.data as SnapshotData
   // Tracked separately because the member list can lose the flag: see `VersionRules.updateForgetsLearner`.

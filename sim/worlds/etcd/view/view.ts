@@ -23,6 +23,7 @@ import {
 import { availableTime } from '../clients/availability.ts'
 import { labelOf } from '../clients/calls.ts'
 import { consoleViews, type ConsoleView } from '../console/console-view.ts'
+import { highestCommit } from '../member/backend.ts'
 import { recover } from '../member/lifecycle.ts'
 import { createLostWriteDetector } from '../clients/lost-writes.ts'
 import { countMissingWrites } from '../clients/missing-writes.ts'
@@ -275,7 +276,7 @@ function memberView(state: EtcdState, kernel: Kernel, member: Member): MemberVie
             state: PROGRESS_STATE_NAMES[p.flow],
           }))
         : [],
-    log: logCells(state, node.log.entries.slice(-MAX_LOG_CELLS), node.log.committed, durableIndex(member, node)),
+    log: logCells(state, node.log.entries, highestCommit(member, node.log.committed), durableIndex(member, node)),
     // A vote is 1 if granted, -1 if refused and 0 if unanswered.
     votes: { granted: node.votes.filter(v => v > 0).length, refused: node.votes.filter(v => v < 0).length, needed },
     elapsed: node.role === Role.Leader ? 0 : node.electionElapsed,
@@ -313,7 +314,7 @@ function stoppedMemberView(
     applied: Math.min(member.applied, commit),
     firstIndex: snapshot.index + 1,
     lastIndex: last,
-    log: logCells(state, entries.slice(-MAX_LOG_CELLS), commit, last),
+    log: logCells(state, entries, highestCommit(member, commit), last),
   }
 }
 
@@ -326,7 +327,7 @@ function durableIndex(member: Member, node: RaftNode): number {
 }
 
 function logCells(state: EtcdState, entries: readonly Entry[], committed: number, durable: number): LogCell[] {
-  return entries.map(e => ({
+  return entries.slice(-MAX_LOG_CELLS).map(e => ({
     index: e.index,
     term: e.term,
     label: entryLabel(state, e),
