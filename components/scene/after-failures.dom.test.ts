@@ -160,6 +160,25 @@ it('keeps a late value late once its cluster has no leader', async () => {
   ])
 })
 
+it('keeps a committed value committed once its only running member has lost power and restarted', async () => {
+  const picture = await (await play('shop-recovery', 0, 'lose-site B, 9, restore-site B, 9')).draw()
+  const survivor = textsOf(picture, '.member-node').find(text => text.startsWith('m3'))
+  expect(survivor).toContain('v2')
+  expect(survivor).not.toContain('non commitée')
+})
+
+it.each([
+  ['storage-witness', false],
+  ['entry-point-failover', false],
+  ['two-one-failover', true],
+])('offers to stop a host only if the picture has its machines (%s: %s)', async (id, isOffered) => {
+  const { world, scenario, renderer } = await frozenStart(id, 0)
+  const run = openRun(world, scenario)
+  const { view } = frameAt(run, cueInstant(run, 0))
+  const items = renderer.targetsOf(view).flatMap(target => renderer.menuItemsFor(view, target))
+  expect(items.some(item => 'action' in item && /^(?:lose|isolate)-host$/.test(item.action.type))).toBe(isOffered)
+})
+
 it('does not draw the log of a stopped member in green', async () => {
   const { scene } = await (await play('shop-write', 0, 'crash member=m1, 12')).draw()
   expect([...scene.querySelectorAll('.log')].map(log => log.innerHTML.includes('--good'))).toEqual([false, true, true])

@@ -20,10 +20,11 @@ export const isCutUnnoticed = ({ links, nodes, controlPlane, service }: Platform
   nodes.length > 0 &&
   nodes.every(node => node.ready && node.running)
 
-/** « Rétablissez… », with all that is broken; undefined if nothing is. */
-function restoreAll({ sites, links, hosts }: PlatformView): string | undefined {
+/** « Rétablissez… », with all that is broken but empty hosts, which no picture shows; undefined if nothing is. */
+function restoreAll({ sites, links, hosts, vms }: PlatformView): string | undefined {
   const lostSites = sites.filter(site => site.lost).map(site => site.name)
-  const stoppedHosts = hosts.filter(host => !lostSites.includes(host.site) && (!host.up || host.isolated))
+  const usedHosts = hosts.filter(host => vms.some(vm => vm.host === host.name))
+  const stoppedHosts = usedHosts.filter(host => !lostSites.includes(host.site) && (!host.up || host.isolated))
   return repairRemedy([...lostSites, ...stoppedHosts.map(host => host.name)], links).remedy
 }
 

@@ -63,3 +63,9 @@ export const describedCutLinksOf = ({ description }: Picture): string[] =>
 
 export const stoppedMachinesOf = (picture: Picture): string[] =>
   labelsOf(picture, '[aria-label*="arrêté"]').map(label => label.split(/[ ,]/)[0])
+
+/** A host has no shape of its own: it is seen through those of its VMs that are drawn, and do not run. */
+export const stoppedHostsOf = (picture: Picture): string[] =>
+  labelsOf(picture, '[aria-label*=", hôte "]:not([aria-label*=", tourne"])').map(
+    label => /, hôte ([^\s,]+)/.exec(label)![1],
+  )

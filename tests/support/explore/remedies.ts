@@ -1,6 +1,5 @@
 /** Properties of the advice under the banner. They read its French, as a visitor does. */
-import type { PlatformView } from '../../../sim/ui/platform.ts'
-import { darkSitesOf, describedCutLinksOf, stoppedMachinesOf } from './picture.ts'
+import { darkSitesOf, describedCutLinksOf, stoppedHostsOf, stoppedMachinesOf } from './picture.ts'
 import { bannerOf } from './properties.ts'
 import type { Moment, Property } from './types.ts'
 
@@ -29,11 +28,8 @@ export const remedyWorks: Property = (now, past) => {
 
 const isOutage = ({ verdict }: Moment) => verdict.tone !== 'good' && !verdict.over
 const kindOf = ({ verdict }: Moment) => verdict.headline.replace(/\sdepuis.*/, '')
-/** A host is not drawn: its VMs are, and their menus restart it. */
-const brokenPartsOf = ({ picture, view }: Moment) => [
-  ...[darkSitesOf, stoppedMachinesOf, describedCutLinksOf].flatMap(of => of(picture!)),
-  ...((view as Partial<PlatformView>).hosts ?? []).flatMap(({ name, up }) => (up ? [] : name)),
-]
+const brokenPartsOf = ({ picture }: Moment) =>
+  [darkSitesOf, stoppedMachinesOf, stoppedHostsOf, describedCutLinksOf].flatMap(of => of(picture!))
 
 /** The alternatives of « Rétablissez A ou B » and « Rétablissez A et le lien A–B », as lists of sites and links. */
 function repairsAdvisedBy(moment: Moment): string[][] {
