@@ -54,6 +54,20 @@ it('shows no workload as well while a cut keeps customers from its pod, and says
   expect(healths()).toEqual(['warning', 'warning', 'warning'])
 })
 
+it('shows a workload as degraded while a Service still sends requests to its pod on a lost site', () => {
+  const workloads = ['web', 'api'].map(name => ({ name, kind: 'deployment' as const, replicas: 2, on: ['n1', 'n2'] }))
+  const run = startRun(
+    threeSites(1, 1, { workloads, service: { name: 'web', rate: 60, workload: 'web', capacity: 100 } }),
+  )
+  function healthAt(seconds: number) {
+    run.at(seconds)
+    return healthOf(run.view(), run.view().workloads[1])
+  }
+  run.at(30, lose('B'))
+  // The node becomes NotReady between these two times, which withdraws its endpoint.
+  expect([35, 120].map(healthAt)).toEqual(['warning', 'good'])
+})
+
 it('promises no replacement while the API is down', () => {
   const { run, fatesAt } = startCluster()
   run.at(30, lose('A'))
