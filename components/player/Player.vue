@@ -80,7 +80,10 @@ const strip = computed(() =>
 const isInspecting = computed(() => viewOptions.value.subject !== null)
 const hasSidePanel = computed(() => (shownPanel.value !== 'none' && !strip.value) || (live && isInspecting.value))
 
-const shownCaption = computed(() => caption || (isScripted.value ? '' : 'À vous de jouer.'))
+const offScriptCaption = computed(() =>
+  replayLayout.value ? '«\u00A0Reprendre\u00A0» ramène à la conférence.' : 'À vous de jouer.',
+)
+const shownCaption = computed(() => caption || (isScripted.value ? '' : offScriptCaption.value))
 const isJournalInView = computed(() => shownPanel.value === JOURNAL.id && !isPhone.value)
 /** The lab has no speaker, so events fill in for a caption. After an action, a journal in view already lists them. */
 const showsLatestEvent = computed(() => isLab.value && !caption && (isScripted.value || !isJournalInView.value))
@@ -107,13 +110,7 @@ defineExpose({ openCommandList: interaction.openCommandList })
 
 <template>
   <div ref="root" class="player" :class="`in-${layout}`">
-    <VerdictLine
-      v-if="interaction.verdict"
-      class="player-verdict"
-      :verdict="interaction.verdict"
-      :next="interaction.outlook"
-      :mobile="isPhone"
-    />
+    <VerdictLine v-if="interaction.banner" class="player-verdict" v-bind="interaction.banner" :mobile="isPhone" />
     <div
       class="stage-row"
       :class="{ 'alone': !hasSidePanel, 'with-legend': shownPanel === LEGEND.id && !isInspecting }"

@@ -4,8 +4,7 @@ import { useEventListener, useTimeoutFn } from '@vueuse/core'
 import type { PlaybackController } from './playback/usePlaybackController.ts'
 import type { Frame } from '../../sim/ui/run.ts'
 import type { AnyRenderer, MenuItem, PlayerLayout, Action } from '../scene/renderer.ts'
-import { forecastRecovery } from './recovery-forecast.ts'
-import { hadNoIntervention } from './intervention.ts'
+import { bannerOf } from './recovery-forecast.ts'
 import { verdictText } from './verdict-text.ts'
 
 const REFUSAL_BASE_MS = 5_000
@@ -46,23 +45,16 @@ export function useInteraction(context: () => InteractionContext) {
     return { ...place, title: renderer.titleOf(target), items, keyboard, onChoose: choose, onClose: close }
   })
 
-  /** Only pages show a verdict. On a slide, the speaker gives it. */
-  const forecast = computed(() => {
+  /** Only pages show a verdict. On a slide, the speaker or the replay's card gives it. */
+  const banner = computed(() => {
     const { layout, renderer, controller, frame } = context()
-    return layout !== 'slide' && renderer.verdictOf
-      ? forecastRecovery(renderer.verdictOf, controller.run(), frame.view, frame.at)
-      : null
+    return layout === 'slide' ? null : bannerOf(renderer, controller.run(), frame)
   })
-  const verdict = computed(() => forecast.value?.verdict ?? null)
-  const recoveredWithoutIntervention = computed(
-    () => verdict.value?.tone === 'good' && hadNoIntervention(context().controller.run(), context().frame.at),
-  )
-  const outlook = computed(() =>
-    recoveredWithoutIntervention.value ? 'Personne n’a eu à intervenir.' : (forecast.value?.next ?? ''),
-  )
-  const spokenVerdict = computed(() =>
-    verdict.value ? `${verdict.value.spoken ?? verdictText(verdict.value)} ${outlook.value}`.trim() : undefined,
-  )
+  const spokenVerdict = computed(() => {
+    if (!banner.value) return undefined
+    const { verdict, next } = banner.value
+    return `${verdict.spoken ?? verdictText(verdict)} ${next}`.trim()
+  })
 
   /** Cleared after enough time to read it twice. */
   const refused = computed(() => (context().layout !== 'slide' ? context().controller.refusal.value : ''))
@@ -166,8 +158,7 @@ export function useInteraction(context: () => InteractionContext) {
     searchWordsOf,
     close,
     choose,
-    verdict,
-    outlook,
+    banner,
     spokenVerdict,
   }
 }

@@ -1,8 +1,9 @@
 <script setup lang="ts">
-/** Shown once a visitor has acted on a slide's simulation: what has just happened, and how to share it or go back. */
-import { defineAsyncComponent, shallowRef } from 'vue'
+/** Shown once a visitor has acted on a slide's simulation: the lab's banner, and how to share the run. */
+import { computed, defineAsyncComponent, shallowRef } from 'vue'
 import type { SlideRun } from '../player/playback/slide-run.ts'
-import { useLatestEvent } from '../player/useLatestEvent.ts'
+import { bannerOf } from '../player/recovery-forecast.ts'
+import VerdictLine from '../player/VerdictLine.vue'
 import { useRenderer } from '../player/worlds.ts'
 
 const LabLink = defineAsyncComponent(() => import('../share/LabLink.vue'))
@@ -10,16 +11,18 @@ const RunShare = defineAsyncComponent(() => import('../share/RunShare.vue'))
 
 const { controller } = defineProps<{ controller: SlideRun<unknown> }>()
 
-const latestEvent = useLatestEvent(controller, () => true)
 const renderer = useRenderer(() => controller.world, reportError)
+const banner = computed(() => {
+  const frame = controller.frame.value
+  return renderer.value && frame && bannerOf(renderer.value, controller.run(), frame)
+})
 const isSharing = shallowRef(false)
 </script>
 
 <template>
-  <div class="replay-card">
-    <p class="latest-event">{{ latestEvent }}</p>
+  <div class="replay-card outcome">
+    <VerdictLine v-if="banner" v-bind="banner" />
     <div class="actions">
-      <p role="status"><b>Reprendre</b> ramène à la conférence.</p>
       <button type="button" class="replay-button" @pointerdown.prevent @click="isSharing = true">Partager</button>
       <LabLink class="replay-button" :controller="controller">Labo</LabLink>
     </div>
@@ -28,23 +31,53 @@ const isSharing = shallowRef(false)
 </template>
 
 <style scoped>
-.latest-event {
-  min-height: 2.6em;
-  font-weight: 600;
-  line-height: 1.3;
+.replay-card.outcome {
+  gap: 4px;
+  margin: 0;
+  padding: 2px 4px;
+  border: 0;
+  background: var(--surface);
+}
+.outcome .verdict-line {
+  display: flow-root;
+  padding: 2px 6px;
+  font-size: inherit;
+  overflow-wrap: anywhere;
+}
+.outcome :deep(.sign) {
+  float: left;
+  width: 1.1em;
+  height: 1.1em;
+  margin-right: 4px;
+  font-size: inherit;
+  line-height: 1.1;
+}
+.outcome :deep(.rest) {
+  font-weight: 400;
 }
 .actions {
   display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 6px;
+  gap: 4px;
 }
-.actions > .replay-button {
+.outcome .actions > .replay-button {
   min-height: 44px;
+  padding: 0 4px;
+  font-size: inherit;
 }
-.actions > p {
-  flex: 1 1 140px;
-  font-size: 15px;
-  line-height: 1.2;
+@media (--phone-width) and (--short), (--phone-height) {
+  .outcome {
+    font-size: 14px;
+  }
+}
+/* Beside the banner, the buttons do not depend on its height, and leave it all the room under the picture. */
+@media (--upright) {
+  .outcome {
+    grid-template-columns: 1fr auto;
+    align-items: start;
+  }
+  .actions {
+    grid-column: 2;
+    flex-direction: column;
+  }
 }
 </style>

@@ -112,6 +112,12 @@ watchEffect(() => emit('box', box.value))
 .cards {
   flex: none;
 }
+/* The banner grows upwards, so that the buttons under it stay in place. */
+.off-script .cards {
+  position: sticky;
+  bottom: 0;
+  margin-top: auto;
+}
 .hint {
   color: var(--ink-quiet);
   font-size: 15px;
@@ -121,6 +127,9 @@ watchEffect(() => emit('box', box.value))
     inset: var(--replay-slide-height) 0 var(--replay-bar);
     border-top: 1px solid var(--rule);
     border-left: 0;
+  }
+  .off-script .cards {
+    margin-top: 0;
   }
 }
 @media (--upright), (--phone-height) {

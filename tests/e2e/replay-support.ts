@@ -109,7 +109,7 @@ export async function visitPlayer(deck: Deck, screen: keyof typeof SCREENS, inpu
   await press(page.getByRole('menuitem').first())
   const caption = () => run.locator('.slide-caption').innerText()
   await control(page, 'Reprendre').waitFor()
-  await expect.poll(() => page.locator('.latest-event').innerText()).not.toBe('')
+  await expect.poll(() => page.locator('.replay-card .verdict-line').innerText()).not.toBe('')
   const labHref = await page.locator('.replay-card').getByRole('link', { name: 'Labo' }).getAttribute('href')
   expect(readLink(labHref!.split('#')[1], findScenario)).toMatchObject({ run: { log: [{ action: { member: 'm1' } }] } })
   expect(await findUnreachableControls(page)).toEqual([])

@@ -1,0 +1,61 @@
+/** The banner that the replay shows after a visitor's failure, on the smallest phone. */
+import type { Page } from 'playwright-chromium'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { DIST } from '../../../scripts/build/build.ts'
+import { ROOT } from '../../../scripts/build/deck.ts'
+import { findUnreachableControls, speechOf } from '../../e2e/replay-support.ts'
+import { startDeck, type Deck } from '../../e2e/support.ts'
+
+let deck: Deck
+beforeAll(async () => {
+  deck = await startDeck(DIST, '/', ROOT)
+})
+afterAll(() => deck?.close())
+
+async function openReplay(alias: string): Promise<Page> {
+  const viewport = { width: 360, height: 640 }
+  const { context, browserErrors } = await deck.open({ viewport, hasTouch: true, isMobile: true })
+  onTestFinished(async () => {
+    await context.close()
+    expect(browserErrors).toEqual([])
+  })
+  const page = await context.newPage()
+  await page.goto(`${deck.url}${alias}?replay=1`)
+  await speechOf(page).waitFor()
+  return page
+}
+
+const sceneOf = (page: Page) => page.locator('#app .slidev-page-active svg.scene')
+const bannerOf = (page: Page) => page.locator('.verdict-line')
+
+async function cause(page: Page, target: RegExp): Promise<void> {
+  await sceneOf(page).getByRole('button', { name: target }).press('Enter')
+  await page.getByRole('menuitem').first().tap()
+}
+
+it('says what the lab says of the same run, which a visitor with reduced motion plays on', async () => {
+  const page = await openReplay('a-vous')
+  await cause(page, /^Site B/)
+  await page.getByRole('button', { name: 'Lire la suite' }).tap()
+  await page.locator('.verdict-line.good').waitFor()
+  const labHref = await page.locator('.replay-card').getByRole('link').getAttribute('href')
+  const sentence = await bannerOf(page).textContent()
+  await page.goto(new URL(labHref!, page.url()).href)
+  await expect.poll(() => page.locator('.player-verdict').textContent()).toBe(sentence)
+})
+
+it('fits the longest sentence under a title of two lines, and moves neither the picture nor the buttons', async () => {
+  const page = await openReplay('lien-coupe-pods')
+  const fixedParts = [sceneOf(page), ...['button', 'a'].map(tag => page.locator(`.replay-card ${tag}`))]
+  const places = () => Promise.all(fixedParts.map(part => part.boundingBox()))
+  await cause(page, /^Lien entre/)
+  await page.locator('.replay-card a').waitFor()
+  const placesBefore = await places()
+
+  await cause(page, /^Site A/)
+  await expect.poll(async () => (await bannerOf(page).innerText()).length).toBeGreaterThan(230)
+  const [banner, room] = [(await bannerOf(page).boundingBox())!, (await speechOf(page).boundingBox())!]
+  expect(banner.y + banner.height).toBeLessThanOrEqual(room.y + room.height)
+  expect(await places()).toEqual(placesBefore)
+  expect(await findUnreachableControls(page)).toEqual([])
+})
