@@ -15,7 +15,7 @@ const LONG_STARTS = [
   ['two-clusters-probe', 0],
   ['release-third-site', 0],
   ['kafka-two-two', 0],
-  ['storage-witness', 0],
+  ['storage-witness', 2],
 ] as const
 
 it.each([...QUICK_STARTS, ...(isLongSuite() ? LONG_STARTS : [])])(
