@@ -170,6 +170,8 @@ it('keeps a committed value committed once its only running member has lost powe
 it.each([
   ['storage-witness', false],
   ['entry-point-failover', false],
+  ['isolated-site', false],
+  ['room-chooses', true],
   ['two-one-failover', true],
 ])('offers to stop a host only if the picture has its machines (%s: %s)', async (id, isOffered) => {
   const { world, scenario, renderer } = await frozenStart(id, 0)

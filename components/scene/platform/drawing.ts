@@ -8,6 +8,13 @@ export function drawingOf(view: PlatformView): NonNullable<PlatformView['drawing
   return isAboutRequests(view) ? 'requests' : 'sites'
 }
 
+/** Whether the Service has always kept requests in their zone, so that only the database's copies cross the links. */
+export const onlyCopiesCross = ({ service, database }: PlatformView) =>
+  service?.prefersSameZoneFromStart === true && database !== ''
+
+export const drawsMachines = (view: PlatformView) =>
+  drawingOf(view) === 'sites' || (drawingOf(view) === 'requests' && !onlyCopiesCross(view))
+
 /** Whether the scenario has nothing to show but its stretched storage, with the witness on a site of its own. */
 const isAboutStorage = ({ vms, service, sites, stretchedStorage }: PlatformView) =>
   !service &&

@@ -3,7 +3,7 @@ import type { NodeView, PlatformAction, PlatformView, VmView } from '../../../si
 import { inspectItem, type MenuItem, type ActionItem } from '../renderer.ts'
 import { linkBetween } from '../topology/labels.ts'
 import { linkTargets, linkItems, namedTargets, siteItem, type TargetOf } from '../topology/menu-items.ts'
-import { drawingOf } from './drawing.ts'
+import { drawsMachines } from './drawing.ts'
 
 export type Target = TargetOf<
   'vm' | 'node' | 'pod' | 'client' | 'host' | 'service' | 'load-balancer' | 'witness' | 'disks'
@@ -63,8 +63,8 @@ function hostItems(view: PlatformView, host: string): readonly ActionItem<Platfo
   const hostView = view.hosts.find(h => h.name === host)
   if (view.sites.some(s => s.name === hostView?.site && s.lost)) return []
   if (!hostView?.up) return [{ label: `Redémarrer l’hôte ${host}`, action: { type: 'restore-host', host } }]
-  // These drawings have no machines, so nothing would be seen to stop.
-  if (['storage', 'entry-point'].includes(drawingOf(view))) return []
+  // Nothing would be seen to stop.
+  if (!drawsMachines(view)) return []
   const isolationItem: ActionItem<PlatformAction> = hostView.isolated
     ? { label: `Rendre le réseau à ${host}`, action: { type: 'rejoin-host', host } }
     : { label: `Déconnecter l’hôte ${host} du réseau`, action: { type: 'isolate-host', host }, more: true }

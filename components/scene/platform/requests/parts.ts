@@ -11,6 +11,7 @@ import {
   type PodView,
 } from '../../../../sim/ui/platform.ts'
 import { areLinked, drawnPrimaryOf, isSiteLost } from '../contents.ts'
+import { onlyCopiesCross } from '../drawing.ts'
 
 /** The scenario's fields, which a cue can put in `focus`. */
 export type Setting = 'trafficDistribution' | 'synchronous' | 'releaseVip'
@@ -20,7 +21,6 @@ export interface Parts {
   readonly comparison: boolean
   /** A and B have been apart for a while, and only the requests between them suffer. */
   readonly isAboutWorkers: boolean
-  /** The Service has always kept requests in their zone, so what crosses the links is the database's copies. */
   readonly isAboutCopies: boolean
   /** Keeping requests in their zone only works on the primary's side, so the zones' labels come with the primary. */
   readonly databases: 'none' | 'primary' | 'all'
@@ -51,9 +51,9 @@ const LEASE_RENEWAL_PERIOD = 10 * SECOND
 
 export function partsOf(view: PlatformView, options: PartsOptions): Parts {
   const { focus, comparison, hasFailureLasted, hasUserActed } = options
-  const { prefersSameZone, prefersSameZoneFromStart } = view.service!
+  const { prefersSameZone } = view.service!
   const isMachineFocused = focus.includes('labels') || view.vms.some(({ name }) => focus.includes(name))
-  const isAboutCopies = prefersSameZoneFromStart && view.database !== '' && !comparison && !isMachineFocused
+  const isAboutCopies = onlyCopiesCross(view) && !comparison && !isMachineFocused
   const isAboutDatabase = comparison || isAboutCopies || involvesDatabase(view, focus)
   const isAboutWorkers =
     hasFailureLasted && isOnlyMainLinkCut(view) && !isAboutDatabase && !involvesAddress(view, focus)
