@@ -2,22 +2,14 @@
  * Predicts whether an outage will end without intervention, by simulating ahead on a copy of the run. If so, the status
  * banner gets the tone 'waiting' and tells the user to wait. Otherwise it gets 'bad' and tells the user to intervene.
  */
-import { happensWithoutIntervention, type Frame, type Run } from '../../sim/ui/run.ts'
-import type { AnyRenderer, Verdict } from '../scene/renderer.ts'
+import { happensWithoutIntervention, type Run } from '../../sim/ui/run.ts'
+import type { Verdict } from '../scene/renderer.ts'
 import { hadNoIntervention } from './intervention.ts'
 
 interface RecoveryForecast {
   readonly verdict: Verdict
-  /** Advice for the user. Empty if there is nothing to do or wait for. */
+  /** What to do or wait for, or that nobody had to intervene. May be empty. */
   readonly next: string
-}
-
-/** The props of `VerdictLine`; null for a world that has no verdict. */
-export function bannerOf({ verdictOf }: AnyRenderer, run: Run, { view, at }: Frame<unknown>): RecoveryForecast | null {
-  if (!verdictOf) return null
-  const { verdict, next } = forecastRecovery(verdictOf, run, view, at)
-  const isUnaided = verdict.tone === 'good' && hadNoIntervention(run, at)
-  return { verdict, next: isUnaided ? 'Personne n’a eu à intervenir.' : next }
 }
 
 export function forecastRecovery(
@@ -27,7 +19,9 @@ export function forecastRecovery(
   at: number,
 ): RecoveryForecast {
   const verdict = verdictOf(view as never, at)
-  if (verdict.tone === 'good' || verdict.over) return { verdict, next: '' }
+  if (verdict.tone === 'good')
+    return { verdict, next: hadNoIntervention(run, at) ? 'Personne n’a eu à intervenir.' : '' }
+  if (verdict.over) return { verdict, next: '' }
   // A total outage also counts as recovered once it becomes partial.
   const hasRecovered = (laterView: unknown, laterAt: number) => {
     const { tone, over: isDataLost, isPartialOutage } = verdictOf(laterView as never, laterAt)

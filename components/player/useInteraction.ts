@@ -4,7 +4,7 @@ import { useEventListener, useTimeoutFn } from '@vueuse/core'
 import type { PlaybackController } from './playback/usePlaybackController.ts'
 import type { Frame } from '../../sim/ui/run.ts'
 import type { AnyRenderer, MenuItem, PlayerLayout, Action } from '../scene/renderer.ts'
-import { bannerOf } from './recovery-forecast.ts'
+import { forecastRecovery } from './recovery-forecast.ts'
 import { verdictText } from './verdict-text.ts'
 
 const REFUSAL_BASE_MS = 5_000
@@ -48,7 +48,9 @@ export function useInteraction(context: () => InteractionContext) {
   /** Only pages show a verdict. On a slide, the speaker or the replay's card gives it. */
   const banner = computed(() => {
     const { layout, renderer, controller, frame } = context()
-    return layout === 'slide' ? null : bannerOf(renderer, controller.run(), frame)
+    return layout !== 'slide' && renderer.verdictOf
+      ? forecastRecovery(renderer.verdictOf, controller.run(), frame.view, frame.at)
+      : null
   })
   const spokenVerdict = computed(() => {
     if (!banner.value) return undefined

@@ -2,7 +2,7 @@
 /** Shown once a visitor has acted on a slide's simulation: the lab's banner, and how to share the run. */
 import { computed, defineAsyncComponent, shallowRef } from 'vue'
 import type { SlideRun } from '../player/playback/slide-run.ts'
-import { bannerOf } from '../player/recovery-forecast.ts'
+import { forecastRecovery } from '../player/recovery-forecast.ts'
 import VerdictLine from '../player/VerdictLine.vue'
 import { useRenderer } from '../player/worlds.ts'
 
@@ -13,8 +13,8 @@ const { controller } = defineProps<{ controller: SlideRun<unknown> }>()
 
 const renderer = useRenderer(() => controller.world, reportError)
 const banner = computed(() => {
-  const frame = controller.frame.value
-  return renderer.value && frame && bannerOf(renderer.value, controller.run(), frame)
+  const [verdictOf, frame] = [renderer.value?.verdictOf, controller.frame.value]
+  return verdictOf && frame && forecastRecovery(verdictOf, controller.run(), frame.view, frame.at)
 })
 const isSharing = shallowRef(false)
 </script>

@@ -14,7 +14,6 @@ import { stating, type Fact } from '../../tests/support/stating.ts'
 import { customClusterScenario, DEFAULT_CUSTOM_CLUSTER } from '../lab/custom-cluster.ts'
 import { forecastRecovery } from '../player/recovery-forecast.ts'
 import type { Verdict } from './renderer.ts'
-import { hadNoIntervention } from '../player/intervention.ts'
 import { adviceOf } from './etcd/advice.ts'
 import { verdictOf as elasticVerdict } from './elasticsearch/verdict.ts'
 import { verdictOf as fleetVerdict } from './fleet/verdict.ts'
@@ -43,8 +42,8 @@ function verdictAt(id: string, cue: number) {
   const run = openRun(worlds[scenario.world], scenario)
   const at = cueInstant(run, cue)
   const { verdict, next } = forecastRecovery(VERDICTS[scenario.world], run, frameAt(run, at).view, at)
-  const isUnaided = verdict.tone === 'good' && hadNoIntervention(run, at)
-  return { tone: isUnaided ? 'good unaided' : verdict.tone, text: `${verdictText(verdict)} ${next}` }
+  if (verdict.tone === 'good' && next !== '') return { tone: 'good unaided', text: verdictText(verdict) }
+  return { tone: verdict.tone, text: `${verdictText(verdict)} ${next}` }
 }
 
 /** Advice that may name no site or machine, so `stating` would not notice it where it does not belong. */
