@@ -146,7 +146,7 @@ const CAUSE_TEXTS = {
   'lone-database': {
     title: 'L’application garde des données, et ne tourne que sur un nœud',
     remedy:
-      'Pour abréger la coupure, il faut une instance sur un autre site : avec sa propre copie des données, sauf si l’application sait partager un volume.',
+      'Pour abréger la coupure, il faut une instance sur un autre site : avec sa propre copie des données, sauf si l’application sait partager un volume.',
     slide: 'trois-classes',
   },
   'dependency': { title: 'Une application dont elle dépend est touchée' },
