@@ -78,8 +78,8 @@ describe('a Service that keeps requests in their zone from the start', () => {
   const [view] = viewsAfter(shop({ hasSettings: true }), [], 0)
   const machineCountOf = (view: PlatformView, props = {}) => draw(view, props).findAll('.vm, .workers').length
 
-  it('has its databases on the row of the links to C, and their copies above the requests', () => {
-    const layout = wideLayoutOf(view)
+  it.each(['wide', 'portrait'] as const)('has its databases and their copies above the requests: %s', mode => {
+    const layout = requestLayoutOf(view, mode, lastingPartsOf(view))
     const databases = Object.values(layout.places).map(places => centreOf(places.databases).y)
     expect(databases).toEqual(Array(3).fill(layout.links['A–C'].middle.y))
     const copies = writeFlowsOf(view, layout).filter(({ from, to }) => from !== to)

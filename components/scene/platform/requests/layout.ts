@@ -1,6 +1,7 @@
 /**
  * Fixed places on each site, on the map or on a phone. The pods stand in their workers' frame, on the row of the A–B
- * link, so that a request goes straight, and the database under it, except in `COPIES`. The VIP is under the Service.
+ * link, so that a request goes straight. The database is under that frame, and the VIP under the Service. The two
+ * grids for copies put the database above the pods instead.
  */
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import {
@@ -89,6 +90,15 @@ const UPRIGHT: typeof WIDE = {
   third: { roleY: 104, votersY: 92, podRadius: 24, labelY: 130 },
 }
 
+const UPRIGHT_COPIES: typeof WIDE = {
+  ...UPRIGHT,
+  hasMachines: false,
+  workers: { ...UPRIGHT.workers, y: 242, height: 56 },
+  columns: { customers: 164, service: 164, turn: 213 },
+  rows: { ...UPRIGHT.rows, databases: 166, pods: 270, label: 310 },
+  service: { ...UPRIGHT.service, writesFrom: { x: 150, y: 166 } },
+}
+
 /** With two rows of choices, a phone of 390 × 664 has room for a height of 553. */
 export const PHONE = {
   site: { width: 232, height: 386 },
@@ -109,7 +119,7 @@ const MIN_LINK_HIT = 56
 
 /** A phone has one form for both of its modes. */
 export function requestLayoutOf(view: PlatformView, mode: LayoutMode, parts: Parts): RequestLayout {
-  const { scene, grid, votes, shift } = mode === 'wide' ? wideLayout(view, parts) : uprightLayout(view)
+  const { scene, grid, votes, shift } = mode === 'wide' ? wideLayout(view, parts) : uprightLayout(view, parts)
   const { columns, rows, third } = grid
 
   function sidePlaces(site: string, inwards: number): SitePlaces {
@@ -180,7 +190,7 @@ function mostVotersOn(view: PlatformView, site: string): number {
   return controlPlanes.length + Number(hasDisks) + Number(storage.some(({ kind }) => kind === 'witness'))
 }
 
-function uprightLayout({ sites }: PlatformView) {
+function uprightLayout({ sites }: PlatformView, { isAboutCopies }: Parts) {
   const { site, thirdSite, votes, result, footer } = PHONE
   const width = PORTRAIT_WIDTH
   const boxes = [
@@ -198,7 +208,7 @@ function uprightLayout({ sites }: PlatformView) {
     footer,
     command: footer,
   }
-  return { scene, grid: UPRIGHT, votes, shift: 0 }
+  return { scene, grid: isAboutCopies ? UPRIGHT_COPIES : UPRIGHT, votes, shift: 0 }
 }
 
 function linkBetween(a: Box, b: Box, y: number): LinkPlace {

@@ -48,7 +48,7 @@ export function drawnPodsOf(view: PlatformView, layout: RequestLayout, parts: Pa
   })
 }
 
-/** Under its row of pods. On the map, a side's database has its label above it, or towards the outer wall. */
+/** Under its row of pods. A side's database may have its label above it, or towards the outer wall. */
 function labelPlaceOf(layout: RequestLayout, site: string, isDatabase: boolean) {
   const { inwards, workers, databases, votes } = layout.places[site]
   const { rows, third, textSize: size } = layout.grid
