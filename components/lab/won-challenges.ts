@@ -1,7 +1,11 @@
 /** The ids of the lab's challenges (puzzles) that this visitor has won, saved in the browser. */
 import { createSharedComposable } from '@vueuse/core'
-import { deckId } from '../../composables/slidev.ts'
+import { lastingKey } from '../../composables/lasting-key.ts'
 import { usePersisted } from '../../composables/persisted.ts'
 
-// `[]` is the initial value, and `['']` the shape that a stored value must have: an array of strings.
-export const useWonChallenges = createSharedComposable(() => usePersisted<string[]>(`${deckId} · challenges`, [], ['']))
+const STORED_SHAPE = ['']
+
+export const useWonChallenges = createSharedComposable(() => {
+  const key = lastingKey('challenges', STORED_SHAPE, lists => [...new Set(lists.flat())])
+  return usePersisted(key, [], STORED_SHAPE)
+})

@@ -1,12 +1,12 @@
 /** The position, settings and quiz answers of a visitor who replays the talk online, saved in the browser. */
 import { createSharedComposable } from '@vueuse/core'
-import { deckId } from '../../composables/slidev.ts'
+import { lastingKey } from '../../composables/lasting-key.ts'
 import { usePersisted } from '../../composables/persisted.ts'
 
 export const SPEEDS = [0.75, 1, 1.25, 1.5, 2]
 
-export const usePreferences = createSharedComposable(() =>
-  usePersisted(`${deckId} · replay`, {
+export const usePreferences = createSharedComposable(() => {
+  const initial = {
     position: { alias: '', click: 0 },
     speed: 1,
     /** Plays the 20-minute version. */
@@ -14,5 +14,7 @@ export const usePreferences = createSharedComposable(() =>
     readsAloud: false,
     /** Index of the answer chosen in the quorum quiz, by `layoutBetName`, such as "2/1". */
     bets: {} as Record<string, number>,
-  }),
-)
+  }
+  const key = lastingKey('replay', initial, values => values[values.length - 1])
+  return usePersisted(key, initial)
+})

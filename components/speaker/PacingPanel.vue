@@ -4,7 +4,7 @@ import { computed, onMounted, onUnmounted } from 'vue'
 import { useEventListener } from '@vueuse/core'
 import { secondsOf } from '../../core/speaker/pacing.ts'
 import { hrefOf } from '../../composables/place.ts'
-import { createRehearsal, useRehearsals, withRehearsal } from './rehearsal.ts'
+import { createRehearsal, useRehearsals } from './rehearsal.ts'
 import { isPacingVisible } from '../windows/key-actions.ts'
 import { startRehearsal } from './visits.ts'
 import { timerTextOfSeconds } from '../../sim/ui/numbers.ts'
@@ -34,7 +34,7 @@ const startRehearsalHere = () => startRehearsal(visitLog, plan.value[currentSlid
 function endRehearsal(): void {
   const { visits, rehearsal } = visitLog.value
   if (rehearsal === null) return
-  rehearsals.value = withRehearsal(rehearsals.value, createRehearsal(plan.value, visits, rehearsal, elapsed.value))
+  rehearsals.value = [...rehearsals.value, createRehearsal(plan.value, visits, rehearsal, elapsed.value)]
   visitLog.value = { ...visitLog.value, rehearsal: null }
   if (status.value === 'running') props.talk.toggle()
 }

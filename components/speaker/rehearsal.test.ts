@@ -3,14 +3,12 @@ import { describe, expect, it } from 'vitest'
 import type { PlannedSlide } from '../../core/speaker/pacing.ts'
 import {
   compareRehearsal,
-  MAX_REHEARSALS,
   createRehearsal,
   escapeFormula,
   formatTime,
   formatDifference,
   toCsv,
   toText,
-  withRehearsal,
 } from './rehearsal.ts'
 
 const slide = (no: number, title: string, seconds: number, chapter: number): PlannedSlide => ({
@@ -38,13 +36,6 @@ const latestRehearsal = createRehearsal(
 
 it('a rehearsal sums the visits of each slide shown', () => {
   expect(latestRehearsal).toEqual({ startedAt: 2, seconds: { un: 45, deux: 55 } })
-})
-
-it('drops the oldest rehearsals beyond the limit', () => {
-  const all = Array.from({ length: MAX_REHEARSALS }, (_, i) => ({ startedAt: i, seconds: {} }))
-  const remaining = withRehearsal(all, latestRehearsal)
-  expect(remaining).toHaveLength(MAX_REHEARSALS)
-  expect([remaining[0].startedAt, remaining.at(-1)]).toEqual([1, latestRehearsal])
 })
 
 describe('a comparison', () => {

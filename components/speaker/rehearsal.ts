@@ -6,6 +6,7 @@
  */
 import type { Ref } from 'vue'
 import { timerTextOfSeconds, type Seconds } from '../../sim/ui/numbers.ts'
+import { lastingKey } from '../../composables/lasting-key.ts'
 import { matchesShape, usePersisted } from '../../composables/persisted.ts'
 import { groupByChapter, secondsBySlide, type PlannedSlide, type Visit } from '../../core/speaker/pacing.ts'
 import { aliasOfReleasedTitle } from './released-titles.ts'
@@ -17,13 +18,7 @@ export interface Rehearsal {
   readonly seconds: Readonly<Record<string, number>>
 }
 
-const KEY_SUFFIX = ` ${import.meta.env.BASE_URL} · répétitions`
-/** Starts with the released title, not the current one, so that retitling the deck keeps its rehearsals. */
-const STORAGE_KEY = `Deux sites, trois voix${KEY_SUFFIX}`
-
 const STORED_SHAPE: Rehearsal[] = [{ startedAt: 0, seconds: {} }]
-
-export const MAX_REHEARSALS = 12
 
 /** Times in s; null where the slide was not shown. */
 export interface ComparedTimes {
@@ -51,23 +46,17 @@ export interface RehearsalComparison {
 }
 
 export function useRehearsals(): Ref<Rehearsal[]> {
-  mergeRetitledRehearsals()
-  return usePersisted(STORAGE_KEY, [], STORED_SHAPE, migrateTitlesToAliases)
+  return usePersisted(
+    lastingKey('répétitions', STORED_SHAPE, mergeRehearsals),
+    [],
+    STORED_SHAPE,
+    migrateTitlesToAliases,
+  )
 }
 
-/** Earlier releases put the deck's current title in the key. Moves what they saved under another title. */
-function mergeRetitledRehearsals(): void {
-  try {
-    for (const key of Object.keys(localStorage).filter(key => key !== STORAGE_KEY && key.endsWith(KEY_SUFFIX))) {
-      const saved = [STORAGE_KEY, key].flatMap((name): unknown => JSON.parse(localStorage.getItem(name) ?? '[]'))
-      if (!matchesShape<Rehearsal[]>(STORED_SHAPE, saved)) continue
-      const byStart = new Map((saved as Rehearsal[]).map(rehearsal => [rehearsal.startedAt, rehearsal]))
-      localStorage.setItem(STORAGE_KEY, JSON.stringify([...byStart.values()].sort((a, b) => a.startedAt - b.startedAt)))
-      localStorage.removeItem(key)
-    }
-  } catch {
-    // Storage is denied, full or corrupt: the old entry stays where it is.
-  }
+function mergeRehearsals(lists: Rehearsal[][]): Rehearsal[] {
+  const byStart = new Map(lists.flat().map(rehearsal => [rehearsal.startedAt, rehearsal]))
+  return [...byStart.values()].sort((a, b) => a.startedAt - b.startedAt)
 }
 
 /** The first release stored times by slide title. */
@@ -96,10 +85,6 @@ export function createRehearsal(
     startedAt,
     seconds: Object.fromEntries(presented.map(({ alias }) => [alias, seconds.get(alias) as number])),
   }
-}
-
-export function withRehearsal(all: readonly Rehearsal[], latest: Rehearsal): Rehearsal[] {
-  return [...all, latest].slice(-MAX_REHEARSALS)
 }
 
 export function compareRehearsal(
