@@ -42,6 +42,8 @@ import { checkChapterOrder, checkPublishedNotes, checkRemovedProducts, checkRewr
 import { checkStatedResults } from './stated-results.ts'
 import { checkTransitions } from './transitions.ts'
 
+const CUT_HEADING = 'Retirées de cette version :'
+
 /** Lists the slides with their timings, and all problems found. `cut` selects a shortened talk, by its minutes. */
 export async function outlineOf(deck: SourceDeck, root: string, cut: number | undefined): Promise<RunningOrder> {
   const { slides, headmatter, problems } = deck
@@ -97,7 +99,7 @@ export async function outlineOf(deck: SourceDeck, root: string, cut: number | un
 export async function checkDeck(warn: (line: string) => void = console.warn): Promise<void> {
   const deck = await readDeck()
   const { problems } = await outlineOf(deck, ROOT, selectedCut())
-  for (const line of listCutSlides(deck)) warn(line)
+  for (const line of listSlides(CUT_HEADING, deck.cutSlides)) warn(line)
   // Only `outline` fails on these, so here they are warnings too.
   for (const problem of problems) if (!problem.fatal && !problem.advisory) warn(`attention : ${formatProblem(problem)}`)
   for (const line of summarizeProblems(problems.filter(({ advisory }) => advisory))) warn(line)
@@ -150,13 +152,13 @@ function formatLength(order: RunningOrder): string {
   return `${rows.length} diapositives${drafts}${untimed} ; ${roundedTimerText(seconds)} sur ${roundedTimerText(targetSeconds)}, dont ${roundedTimerText(droppableSeconds)} qui peuvent sauter et ${roundedTimerText(reserveSeconds)} de réserve${margin}`
 }
 
-function listCutSlides({ cutSlides }: SourceDeck): string[] {
-  if (cutSlides.length === 0) return []
-  const lines = cutSlides.map(
-    ({ title, frontmatter }) =>
-      `  ${roundedTimerText(timingOf(frontmatter).seconds)}  ${title} (${String(frontmatter.routeAlias)})`,
-  )
-  return ['Retirées de cette version :', ...lines, '']
+function listSlides(heading: string, slides: SourceDeck['cutSlides']): string[] {
+  if (slides.length === 0) return []
+  const lines = slides.map(({ title = 'sans titre', frontmatter }) => {
+    const address = frontmatter.routeAlias ? ` (${frontmatter.routeAlias})` : ''
+    return `  ${roundedTimerText(timingOf(frontmatter).seconds)}  ${title}${address}`
+  })
+  return [heading, ...lines, '']
 }
 
 function formatVerdict(problems: readonly Problem[]): string {
@@ -197,7 +199,9 @@ async function main(): Promise<void> {
     console.log(JSON.stringify(rows, null, 2))
   } else {
     if (problems.length > 0) console.log()
-    for (const line of listCutSlides(deck)) console.log(line)
+    const kept = selectedCut() ? deck.slides.filter(({ frontmatter }) => !frontmatter.appendix) : []
+    for (const line of listSlides('Gardées dans cette version :', kept)) console.log(line)
+    for (const line of listSlides(CUT_HEADING, deck.cutSlides)) console.log(line)
     if (values.details) console.log(`${formatClickTimings(order.rows, clickTimings)}\n\n${formatTable(order)}`)
     else console.log(`${formatLength(order)}\nLe minutage de chacune : npm run outline -- --details`)
     console.log(formatVerdict(problems))
