@@ -30,6 +30,11 @@ it('drops a slide together with all that need it', () => {
   expect(aliasesOf(slidesCutFrom(talk, 9))).toBe('abc')
 })
 
+it('drops the slides that need a hidden one, and uses their time for the others', () => {
+  const talk = talkOf({ a: { cut: 1 }, b: { needs: 'hidden' }, c: { needs: 'b' }, d: {} })
+  expect(aliasesOf(slidesCutFrom(talk, 2))).toBe('bc')
+})
+
 it('keeps the answer to a slide that has begun', () => {
   const talk = talkOf({ a: { cut: 9, needs: 'b' }, b: { cut: 9, needs: 'a' }, c: { cut: 1 } })
   expect(aliasesOf(slidesToDrop(talk, 900, 0))).toBe('abc')

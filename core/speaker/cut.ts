@@ -3,7 +3,7 @@
  *
  * `cut: 30` in a slide's frontmatter drops it from versions of 30 minutes or less. It is also the speakers' order of
  * priority: when more must go, `optional` slides go first, then those with the highest `cut`. A slide with neither
- * stays, unless it `needs` one that goes. On stage, a slide that the speech has already promised goes last.
+ * stays, unless it `needs` one that goes or is hidden. On stage, a slide that the speech has already promised goes last.
  */
 import { secondsOf, type PlannedSlide } from './pacing.ts'
 
@@ -28,8 +28,9 @@ export function timingOf(frontmatter: Record<string, unknown>): Omit<TimedSlide,
 
 /** The slides that the version of `talkMinutes` leaves out, in the talk's order. What remains may still be too long. */
 export function slidesCutFrom<T extends TimedSlide>(slides: readonly T[], talkMinutes: number): T[] {
+  const isAbsent = (needed: string) => !slides.some(({ alias }) => alias === needed)
   const marked = withDependants(
-    slides.filter(({ cut = 0 }) => cut >= talkMinutes),
+    slides.filter(({ cut = 0, needs = [] }) => cut >= talkMinutes || needs.some(isAbsent)),
     slides,
   )
   const rest = slides.filter(slide => !marked.includes(slide))

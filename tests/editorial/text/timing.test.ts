@@ -29,9 +29,11 @@ const REQUESTED = `
 `.match(/\S+/g)!
 /** They complete a point that another slide makes. */
 const SEQUELS = ['snapshot-etcd', 'kafka-trois-sites', 'meta-cluster']
-const isRequested = ({ alias }: { alias: string }) => [...REQUESTED, ...SEQUELS].includes(alias)
+/** The cut link and its cure are what operators do not already know, so they outlast the speakers' own points. */
+const CUT_LINK = ['a-vous', 'conditions']
+const isRequested = ({ alias }: { alias: string }) => [...REQUESTED, ...SEQUELS, ...CUT_LINK].includes(alias)
 /** One slide for each topic: availability, mono-CP, multi-CP, etcd, failures, recovery, Kafka and multi-cluster. */
-const TOPICS = 'cluster-etire trois-hyperviseurs trois-zero etcd deux-un-refuse reprise kraft deux-clusters'.split(' ')
+const TOPICS = 'cluster-etire mono-control-plane majorite etcd deux-un-refuse reprise kafka deux-clusters'.split(' ')
 
 it('has a valid outline', () => {
   failOnProblems(problems.map(formatProblem), 'Adjust these slides; “npm run outline” shows the timing of each.')
@@ -57,8 +59,9 @@ it('fits every slot from 20 minutes to its full length', () => {
 
 it.each([
   ['each of the eight topics', 20, TOPICS],
-  ['every point of the speakers’ outline', 36, REQUESTED],
-  ['their sequels', 38, SEQUELS],
+  ['the cut link and its cure', 21, CUT_LINK],
+  ['every point of the speakers’ outline', 40, REQUESTED],
+  ['their sequels', 42, SEQUELS],
 ])('keeps %s in %i minutes or more', (_, shortest, aliases) => {
   const missing: string[] = []
   for (let minutes = shortest; minutes <= 51; minutes++) {

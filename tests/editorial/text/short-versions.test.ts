@@ -1,0 +1,95 @@
+/** Checks that each length of the talk still tells one story, whichever chapter a speaker has hidden. */
+import { expect, it } from 'vitest'
+import { noteForCut, noteForSlides, noteForSpeakers } from '../../../core/notes/conditions.ts'
+import { withoutPrivateNotes } from '../../../core/notes/private-cues.ts'
+import { slidesCutFrom, timingOf } from '../../../core/speaker/cut.ts'
+import { readDeck } from '../../../scripts/build/deck.ts'
+import { failOnProblems } from '../report.ts'
+
+/** Words of the speech that announce or recall another slide, and the slides of which one must then be shown. */
+const REFERENCES: [RegExp, ...string[]][] = [
+  [/on y revient à la fin/, 'onze-heures'],
+  [/(?:panne de|production de|comme à) onze heures/, 'site-eteint'],
+  [/il suffit de la redémarrer en face|j’achète la licence/, 'trois-hyperviseurs', 'trois-zero'],
+  [/notre snapshot de VM|Cette fois, sur le site B|l’hyperviseur relançait ma VM/, 'trois-hyperviseurs'],
+  [/mon 3\/0|de mon opérateur/, 'trois-zero'],
+  [/Gardez votre pari en tête/, 'trois-sites'],
+  [/notre pari|mon pari|Tu as gagné|Pari gagné|Je maintiens|c’est pareil/, 'faites-vos-jeux'],
+  [/si elle a vraiment la poisse/, 'leader-perdu'],
+  [/revoilà le split brain/, 'split-brain'],
+  [/Heureusement, ça se soigne/, 'a-vous'],
+  [/où sont les copies|Pour ne pas choisir|refuser, encore/, 'kafka'],
+]
+
+/** What the closing advice may name, and the slide that shows it. */
+const ADVISED: [RegExp, string][] = [
+  [/lien coupé/, 'a-vous'],
+  [/Kafka/, 'kafka'],
+  [/Elasticsearch/, 'elasticsearch'],
+  [/témoin/, 'bascule-vm'],
+  [/dix millisecondes/, 'trois-zones'],
+  [/un cluster par site/, 'deux-clusters'],
+]
+const CLOSING_SLIDES = ['on-etire', 'merci']
+/** The advice holds without these slides, so a speaker who hides them keeps it: the conclusion then explains it. */
+const SELF_EXPLANATORY = ['a-vous', 'bascule-vm', 'trois-zones', 'deux-clusters']
+
+const { slides } = await readDeck()
+const plan = slides.map(({ frontmatter, uncutNote = '' }) => ({
+  alias: String(frontmatter.routeAlias),
+  chapter: frontmatter.chapter,
+  note: withoutPrivateNotes(uncutNote),
+  ...timingOf(frontmatter),
+}))
+const chapters = new Set(plan.filter(({ seconds }) => seconds > 0).flatMap(({ chapter }) => chapter ?? []))
+
+function versionOf(minutes: number, hiddenChapter: unknown, isSolo: boolean) {
+  const written = plan.filter(({ chapter }) => chapter !== hiddenChapter)
+  const cutSlides = slidesCutFrom(written, minutes)
+  const shown = written.filter(slide => !cutSlides.includes(slide))
+  const aliases = new Set(shown.map(({ alias }) => alias))
+  const speeches = shown
+    .filter(({ seconds }) => seconds > 0)
+    .map(({ alias, note }) => {
+      const said = noteForSlides(noteForSpeakers(noteForCut(note, minutes), isSolo), aliases)
+      return { alias, said: said.replaceAll('**', '') }
+    })
+  const isHidden = (name: string) => !written.some(({ alias }) => alias === name)
+  return { name: `--cut ${minutes}, hiding ${hiddenChapter}`, aliases, speeches, isHidden }
+}
+
+const lengths = Array.from({ length: 32 }, (_, i) => 20 + i)
+const versions = ['nothing', ...chapters].flatMap(chapter =>
+  lengths.flatMap(minutes => [false, true].map(isSolo => versionOf(minutes, chapter, isSolo))),
+)
+
+it('looks for words that the full talk says', () => {
+  const speech = versionOf(51, 'nothing', false).speeches.map(({ said }) => said)
+  const unsaid = REFERENCES.filter(([words]) => !speech.some(said => words.test(said)))
+  failOnProblems(unsaid.map(String), 'Update REFERENCES after rewording these passages.')
+})
+
+it('never announces or recalls a slide that is not shown', () => {
+  const problems = versions.flatMap(({ name, aliases, speeches }) =>
+    REFERENCES.filter(([, ...needed]) => !needed.some(alias => aliases.has(alias))).flatMap(([words, ...needed]) =>
+      speeches.filter(({ said }) => words.test(said)).map(({ alias }) => `${name}: ${alias} without ${needed}`),
+    ),
+  )
+  failOnProblems([...new Set(problems)], 'Give the slide a “needs:”, or put the passage in [si …] … [/si].')
+})
+
+it('names nothing that was cut in its closing advice', () => {
+  const problems = versions.flatMap(({ name, aliases, speeches, isHidden }) => {
+    const advice = speeches.filter(({ alias }) => CLOSING_SLIDES.includes(alias))
+    return ADVISED.filter(([, alias]) => !aliases.has(alias) && !(isHidden(alias) && SELF_EXPLANATORY.includes(alias)))
+      .filter(([words]) => advice.some(({ said }) => words.test(said)))
+      .map(([, alias]) => `${name}: the advice names ${alias}`)
+  })
+  failOnProblems([...new Set(problems)], 'Keep that slide at this length, or put the passage in [si …] … [/si].')
+})
+
+it('gives the time of the ZooKeeper history and the hypervisor modes to the cut link at 25 minutes', () => {
+  const { aliases } = versionOf(25, 'nothing', false)
+  const shown = ['a-vous', 'conditions', 'kraft', 'trois-hyperviseurs'].filter(alias => aliases.has(alias))
+  expect(shown).toEqual(['a-vous', 'conditions'])
+})
