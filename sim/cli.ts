@@ -11,7 +11,8 @@ import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { createInterface } from 'node:readline'
 import manifest from '../package.json' with { type: 'json' }
-import { checkSize, DUMP_COMMAND, isDumpFileName } from './audit/input/limits.ts'
+import { DUMP_COMMANDS } from './audit/input/dump-command.ts'
+import { checkSize, isDumpFileName, REDO_ADVICE } from './audit/input/limits.ts'
 import { loadCatalogue } from './catalogue/files.ts'
 import { loadScenarioFile } from './catalogue/load.ts'
 import { kolmogorovSmirnov, quantile } from './check/statistics.ts'
@@ -46,8 +47,13 @@ const AUDIT_USAGE = `${COMMAND_PREFIX} audit <files, folder or -> [--json] [--si
 const AUDIT_HELP = [
   `usage: ${AUDIT_USAGE}`,
   '',
-  'Joue la perte de chaque site sur un export, sans contacter le cluster :',
-  `  ${DUMP_COMMAND} > cluster.json`,
+  'Joue la perte de chaque site sur un export. Comme il peut contenir des mots de passe, ne l’enregistrez pas.',
+  '',
+  'Avec bash ou zsh :',
+  `  ${DUMP_COMMANDS['bash, zsh']} | ${COMMAND_PREFIX} audit -`,
+  '',
+  'Avec PowerShell :',
+  `  ${DUMP_COMMANDS.PowerShell} | ${COMMAND_PREFIX.replace(' ', '.cmd ')} audit -`,
   '',
   'Code de sortie : 0 sans constat, 1 avec un constat ou un export incomplet, 2 en cas d’erreur.',
 ].join('\n')
@@ -202,8 +208,7 @@ async function readDumpFiles(paths: readonly string[]) {
     const names = isFolder
       ? (await readdir(path, { recursive: true })).filter(isDumpFileName).map(name => join(path, name))
       : [path]
-    if (names.length === 0)
-      throw new UsageError(`${path} ne contient aucun fichier JSON ou YAML. Exportez avec ${DUMP_COMMAND}`)
+    if (names.length === 0) throw new UsageError(`${path} ne contient aucun fichier JSON ou YAML. ${REDO_ADVICE}`)
     for (const name of names.sort()) {
       const chunks = []
       for await (const chunk of (name === '-' ? process.stdin : createReadStream(name)) as AsyncIterable<

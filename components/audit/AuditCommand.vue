@@ -9,7 +9,7 @@ const { copy, copied } = useClipboard({ legacy: true })
 <template>
   <div class="command">
     <code
-      ><template v-for="part in command.split(/(?<=,)/)" :key="part"
+      ><template v-for="part in command.split(/(?<=[,|])/)" :key="part"
         ><span>{{ part }}</span
         ><wbr /></template
     ></code>

@@ -2,7 +2,7 @@
 /** Takes kubectl's output, pasted or as files. The text is kept if it is unreadable, and erased once it is read. */
 import { ref, useTemplateRef } from 'vue'
 import { chosenFiles } from './dump-files.ts'
-import { DUMP_COMMAND, LIMITS, OPTIONAL_KINDS, TABLE_COMMAND, type DumpFile } from '../../sim/ui/audit.ts'
+import { DUMP_COMMANDS, LIMITS, TABLE_COMMAND, type DumpFile } from '../../sim/ui/audit.ts'
 import AuditCommand from './AuditCommand.vue'
 
 const { load } = defineProps<{ load: (files: readonly DumpFile[]) => Promise<boolean> }>()
@@ -11,6 +11,7 @@ const { load } = defineProps<{ load: (files: readonly DumpFile[]) => Promise<boo
 const MAX_DISPLAYED_CHARACTERS = 1_000_000
 
 const text = ref('')
+const dumpCommand = ref(DUMP_COMMANDS['bash, zsh'])
 const fileInput = useTemplateRef('fileInput')
 
 const loadText = (content: string) => load([{ name: '', content: new Blob([content]) }])
@@ -62,7 +63,17 @@ function openFiles(): void {
     <details>
       <summary>Avec vos applications&nbsp;: l’export complet</summary>
       <div class="audit-stack">
-        <AuditCommand :command="`${DUMP_COMMAND} > cluster.json`" />
+        <label class="audit-row">
+          Votre shell
+          <select v-model="dumpCommand">
+            <option v-for="(command, shell) in DUMP_COMMANDS" :key="shell" :value="command">{{ shell }}</option>
+          </select>
+        </label>
+        <AuditCommand :command="`${dumpCommand} > cluster.json`" />
+        <p>
+          <strong>Ce fichier peut contenir des mots de passe</strong>, écrits dans des variables ou des ConfigMaps. Ne
+          le partagez pas, et supprimez-le ensuite. Les Secrets ne sont pas exportés.
+        </p>
         <div class="audit-row">
           <button type="button" @click="choose(false)">Ouvrir des fichiers</button>
           <button type="button" @click="choose(true)">Ouvrir un dossier</button>
@@ -72,12 +83,6 @@ function openFiles(): void {
             plus.</small
           >
         </div>
-        <small>
-          Ajoutez <code>configmaps</code> à la liste pour que leurs adresses et leurs réglages soient lus, et&nbsp;:
-          <span v-for="(kinds, product) in OPTIONAL_KINDS" :key="product" class="kinds"
-            ><span>avec {{ product }},</span> <code>{{ kinds }}</code></span
-          >
-        </small>
       </div>
     </details>
   </form>
@@ -98,9 +103,5 @@ form .steps {
 }
 textarea {
   line-height: 1.2;
-}
-.kinds {
-  display: list-item;
-  margin-left: 1.4em;
 }
 </style>

@@ -1,7 +1,7 @@
 /** `sim audit`: reads a kubectl dump and returns a report on the loss of each site. `sim/cli.ts` does the I/O. */
 import { auditCluster } from './audit.ts'
 import { isEtcdAssumed, isLoadBalancerAssumed, isWitnessAssumed } from './infrastructure.ts'
-import { InputError, OPTIONAL_KINDS } from './input/limits.ts'
+import { InputError } from './input/limits.ts'
 import { toPlainText } from './input/objects.ts'
 import { readCluster, type DumpFile } from './input/read-files.ts'
 import { countUnplacedNodes, labelOf, listSiteLabels, listSites, listSiteSetups } from './sites.ts'
@@ -72,10 +72,10 @@ function listHints(setup: Setup, { zones, storageClasses }: Report): string[] {
     cluster.workloads.some(
       ({ traits, links }) =>
         traits['cnpg.io/poolerName'] && links?.some(link => link.followsReplicas && !link.isCertain),
-    ) && `Le type des poolers : exportez aussi ${OPTIONAL_KINDS.CloudNativePG}`,
+    ) && 'Le type des poolers : exportez aussi poolers.postgresql.cnpg.io',
     ...openClasses.map(name => `Le stockage ${name} : --storage-class CLASSE=redundant|SITE`),
     cluster.workloads.some(({ membership }) => membership?.product.name === 'Longhorn') &&
-      `Longhorn : exportez aussi ${OPTIONAL_KINDS.Longhorn}`,
+      'Longhorn : exportez aussi replicas.longhorn.io,settings.longhorn.io',
   ]
   return hints.filter(hint => typeof hint === 'string')
 }

@@ -5,15 +5,9 @@ export { auditCluster, auditSite } from '../audit/audit.ts'
 export type { CauseText } from '../audit/causes.ts'
 export { createExample } from '../audit/example.ts'
 export { rankedSiteNames } from '../audit/infrastructure.ts'
+export { DUMP_COMMANDS } from '../audit/input/dump-command.ts'
 export { importCluster } from '../audit/input/import-cluster.ts'
-export {
-  DUMP_COMMAND,
-  InputError,
-  isDumpFileName,
-  LIMITS,
-  OPTIONAL_KINDS,
-  TABLE_COMMAND,
-} from '../audit/input/limits.ts'
+export { InputError, isDumpFileName, LIMITS, TABLE_COMMAND } from '../audit/input/limits.ts'
 export { collectObjects } from '../audit/input/read-dump.ts'
 export { readCluster, type DumpFile } from '../audit/input/read-files.ts'
 export { findLabLayout } from '../audit/lab-layout.ts'

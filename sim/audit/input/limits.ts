@@ -14,24 +14,14 @@ export const LIMITS = {
 /** Unreadable input. The French message never quotes a value from the input, which may be a secret. */
 export class InputError extends Error {}
 
-export const DUMP_COMMAND =
-  'kubectl get nodes,ns,pods,svc,deploy,sts,ds,pv,pvc,csidrivers,ingresses,ingressclasses,validatingwebhookconfigurations,mutatingwebhookconfigurations -A -o json'
-/** kubectl refuses the whole command if one of its kinds is not installed, so these are suggested apart. */
-export const OPTIONAL_KINDS = {
-  'CloudNativePG': 'clusters.postgresql.cnpg.io,poolers.postgresql.cnpg.io',
-  'Strimzi': 'kafkas,kafkatopics',
-  'Gateway API': 'gateways,httproutes',
-  'OpenShift': 'routes',
-  'Longhorn': 'replicas.longhorn.io,settings.longhorn.io',
-} as const
 export const TABLE_COMMAND = 'kubectl get nodes -L topology.kubernetes.io/zone'
-
-const COMPACT_DUMP_COMMAND = `${DUMP_COMMAND} | jq -c .`
+/** The command itself is too long for an error message. */
+export const REDO_ADVICE = 'Refaites l’export avec la commande de la page /chez-vous, ou de audit --help.'
 
 export function checkSize(bytes: number): void {
   if (bytes > LIMITS.bytes)
     throw new InputError(
-      `L’export dépasse ${LIMITS.bytes / 1e6} Mo une fois décompressé. Refaites-le sans indentation : ${COMPACT_DUMP_COMMAND}`,
+      `L’export dépasse ${LIMITS.bytes / 1e6} Mo une fois décompressé. Refaites-le sans indentation, en ajoutant | jq -c . après -o json.`,
     )
 }
 

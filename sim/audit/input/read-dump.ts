@@ -1,7 +1,7 @@
 /** Reads kubectl's output as people save or paste it, and keeps only the scheduling fields. */
 import * as v from 'valibot'
 import { readJson, readYaml } from './documents.ts'
-import { checkCount, checkSize, DUMP_COMMAND, InputError, LIMITS } from './limits.ts'
+import { checkCount, checkSize, InputError, LIMITS, REDO_ADVICE } from './limits.ts'
 import { NODE_TABLE_HEADER, readNodeTable } from './node-table.ts'
 import { SCHEMAS, toPlainText, type Dump, type Kind, type Pod } from './objects.ts'
 import { readPluginNames } from './plugins.ts'
@@ -32,7 +32,6 @@ const KUBECTL_ADVICE: readonly (readonly [RegExp, string])[] = [
 ]
 /** A workload whose volume or Service is missing gets a caveat, and other projects reuse the names of these kinds. */
 const SKIPPABLE_KIND = /^(?:PersistentVolume|Service|Replica|Setting|Ingress|Gateway|CSIDriver|\w*Route)/
-const REDO_ADVICE = `Refaites l’export : ${DUMP_COMMAND}`
 
 export const readDump = (source: string) => collectObjects(readValues(source))
 

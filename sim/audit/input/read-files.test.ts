@@ -2,13 +2,13 @@
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createExample } from '../example.ts'
-import { DUMP_COMMAND, LIMITS } from './limits.ts'
+import { LIMITS } from './limits.ts'
 import { readCluster } from './read-files.ts'
 
 const LIMIT_BYTES = 1_000_000
 
-/** Only the error about size says how to export again. */
-const TOO_LARGE = DUMP_COMMAND
+/** Only the error about size says how to make a smaller dump. */
+const TOO_LARGE = 'jq -c'
 
 const dumpOf = (bytes: number) => {
   const dump = Buffer.alloc(bytes, ' ')

@@ -1,0 +1,43 @@
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { BUILT_IN_RESOURCES, DUMP_COMMANDS, OPTIONAL_RESOURCES } from './dump-command.ts'
+import { SCHEMAS } from './objects.ts'
+
+const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8')
+
+/** Runs the command on a kubectl that has these resources, and returns those that it is asked to get. */
+function listExported(installed: readonly string[]): string[] {
+  const kubectl = `kubectl() { if [ "$1" = get ]; then printf %s "$2"; else printf '%s\\n' ${installed.join(' ')}; fi; }`
+  return execFileSync('sh', ['-c', `${kubectl}\n${DUMP_COMMANDS['bash, zsh']}`], { encoding: 'utf8' }).split(',')
+}
+
+it('lists every kind that the audit reads, except Secret', () => {
+  const withoutSchema = ['read-dump.ts', 'replication-settings.ts'].flatMap(file =>
+    [...read(file).matchAll(/\bkind === '([A-Z]\w+)'/g)].map(([, kind]) => kind),
+  )
+  const listed = Object.keys({ ...BUILT_IN_RESOURCES, ...OPTIONAL_RESOURCES })
+  expect([...Object.keys(SCHEMAS), ...withoutSchema].filter(kind => !listed.includes(kind))).toEqual(['Secret'])
+})
+
+it('asks only for the built-in kinds on a cluster without operators', () => {
+  expect(listExported(['nodes', 'secrets'])).toEqual(Object.values(BUILT_IN_RESOURCES))
+})
+
+it('adds the kinds that are installed, but not those of other projects that have the same name', () => {
+  const wanted = ['clusters.postgresql.cnpg.io', 'tlsroutes.gateway.networking.k8s.io', 'routes.route.openshift.io']
+  const others = [
+    'clusters.cluster.x-k8s.io',
+    'gateways.networking.istio.io',
+    'nodes.longhorn.io',
+    'routes.serving.knative.dev',
+    'sealedsecrets.bitnami.com',
+  ]
+  expect(listExported([...others, ...wanted])).toEqual([...wanted, ...Object.values(BUILT_IN_RESOURCES)])
+})
+
+it('is in the guide, piped into the audit', () => {
+  expect(read('../../../docs/orateurs/chez-vous.md')).toContain(
+    `${DUMP_COMMANDS['bash, zsh']} | npm run --silent sim -- audit -\n`,
+  )
+})
