@@ -18,11 +18,10 @@ import {
   withAction,
   type Run as InternalRun,
 } from './run/run.ts'
-import { validateStoredScenario } from './run/scenario.ts'
+import { validateScenario, type Scenario as InternalScenario } from './run/scenario.ts'
 import { scenarioSchema as buildScenarioSchema } from './commands/json-schema.ts'
 import { toWorldId } from './run/worlds.ts'
 import { spellingHint } from './formats/setting-names.ts'
-import { fromStored, toStored } from './formats/stored-scenario.ts'
 import { suggestFewNames } from './kernel/nearest-name.ts'
 import type { Micros, Millis } from './kernel/time.ts'
 
@@ -134,7 +133,7 @@ export class SimError extends Error {
 }
 
 /** The talk's scenarios. */
-export const scenarios: readonly Scenario[] = catalogue.map(toStored)
+export const scenarios: readonly Scenario[] = catalogue
 
 /**
  * Opens a run at time 0. Name its world's types to have them checked: `openRun<EtcdView, EtcdAction>(…)`.
@@ -155,9 +154,9 @@ export async function openRun<WorldView = unknown, WorldAction extends Action = 
     )
     throw new SimError('unknown-scenario', `Le scénario « ${String(scenario)} » est inconnu${suggestion}.`)
   }
-  const issue = validateStoredScenario(resolved)
+  const issue = validateScenario(resolved)
   if (issue) throw new SimError('invalid-scenario', `${issue}.`)
-  const seeded = { ...fromStored(resolved), seed: options.seed ?? resolved.seed }
+  const seeded = { ...(resolved as InternalScenario), seed: options.seed ?? resolved.seed }
   const world = await loadWorldWithInvariants(withErrorCode('unknown-world', Error, () => toWorldId(resolved.world)))
   const hint = spellingHint(world, seeded.description)
   const spellingIssue = hint && validateForWorld(world, seeded)
@@ -168,11 +167,11 @@ export async function openRun<WorldView = unknown, WorldAction extends Action = 
 /** Validates a scenario as `openRun` does. Resolves to a French error message, or null if it is valid. */
 export async function rejectScenario(candidate: unknown): Promise<string | null> {
   const scenario = withDefaults(candidate as ScenarioInput)
-  const issue = validateStoredScenario(scenario)
+  const issue = validateScenario(scenario)
   if (issue) return issue
   try {
     const world = await loadWorldWithInvariants(scenario.world)
-    const worldIssue = validateForWorld(world, fromStored(scenario))
+    const worldIssue = validateForWorld(world, scenario)
     return worldIssue && worldIssue + spellingHint(world, scenario.description)
   } catch (error) {
     return (error as Error).message
@@ -193,7 +192,7 @@ function withDefaults(input: ScenarioInput): Scenario {
 
 function toPublicRun<WorldView>(run: InternalRun): Run<WorldView> {
   return {
-    scenario: toStored(run.scenario),
+    scenario: run.scenario,
     cues() {
       simulate(() => playStory(run))
       return run.cues.map(({ at, caption }) => ({ ms: at / 1_000, caption }))

@@ -333,7 +333,7 @@ const SHORT_FAULTS: readonly [property: string, fault: Fault][] = [
 
 async function violationsOfShortFailures(fault: Fault): Promise<string> {
   const [frozen, report] = [await frozenStart('storage-witness', 0), createReport()]
-  const story = [{ delay: 25 * SECOND, cue: 'Avant toute panne.' }]
+  const story = [{ plus: 25 * SECOND, cue: 'Avant toute panne.' }]
   const start = { ...frozen, scenario: { ...frozen.scenario, description: SHOP, story } }
   await exploreShortFailures({ ...start, ...fault(start) }, report)
   return [...report.violations.keys()].join('\n')

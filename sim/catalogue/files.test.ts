@@ -65,7 +65,7 @@ it('merges objects, replaces lists, and changes named items by name', async () =
 it('gives a default to a duration that an older file lacks', async () => {
   const delayWith = async (durations: string) => {
     const files = { 'durees.yaml': durations, '01/a.yaml': `${EXTENDS}story: [{ plus: $appFailover, cue: Fini. }]` }
-    return (await load(files)).scenarios[0].story[0].delay
+    return (await load(files)).scenarios[0].story[0].plus
   }
   expect([await delayWith(DURATIONS), await delayWith(`${DURATIONS}appFailover: 1s`)]).toEqual([480_000_000, 1_000_000])
 })
@@ -75,7 +75,7 @@ it('fills the assumed durations into waits, captions and VMs that have no start 
   expect((await load({ 'durees.yaml': durations, '01/a.yaml': EXTENDS })).scenarios).toMatchObject([
     {
       description: { vms: [{ boot: 300e6 }, { boot: 30e6 }] },
-      story: [{ delay: 59 * 60e6, cue: 'Une VM démarre en 5\u00A0min, pour 5 $US.' }],
+      story: [{ plus: 59 * 60e6, cue: 'Une VM démarre en 5\u00A0min, pour 5 $US.' }],
     },
   ])
 })
@@ -122,7 +122,7 @@ it('inherits choices with the story that they branch off, and changes them by na
   })
   expect(errors).toEqual([])
   expect(loaded.map(({ choices }) => choices)).toEqual([
-    [{ name: 'deux', label: '2\u00A0min', story: [{ delay: 120_000_000, cue: 'Fin.' }] }],
+    [{ name: 'deux', label: '2\u00A0min', story: [{ plus: 120_000_000, cue: 'Fin.' }] }],
     undefined,
   ])
 })

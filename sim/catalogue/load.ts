@@ -8,7 +8,6 @@ import { causeOfFileError } from '../formats/file-error.ts'
 import { parseJson } from '../formats/json-file.ts'
 import { validateFileSize } from '../formats/json.ts'
 import { toScenario, YAML_FILE } from '../formats/scenario-file.ts'
-import { toStored } from '../formats/stored-scenario.ts'
 import { decodeText, formatPosition, type FileError, type ParsedData, type Path } from '../formats/text-file.ts'
 import { parseYaml } from '../formats/yaml-file.ts'
 import { normalize } from '../kernel/normalize.ts'
@@ -66,7 +65,7 @@ export async function loadScenarioFile(path: string, { play = false } = {}): Pro
     ? { ok: true, scenario: durations ? withVmStart(read.scenario, durations) : read.scenario, warnings }
     : { ...read, path: faultyFile.path }
   if (result.ok && play) {
-    const played = await toScenario({ ok: true, value: toStored(result.scenario), locate }, { play })
+    const played = await toScenario({ ok: true, value: result.scenario, locate }, { play })
     // A duration without its unit often explains why a step fails.
     const hint = warnings[0] ? ` Voir aussi ${warnings[0].error}.` : ''
     if (!played.ok) result = { ...played, cause: `${played.cause}${hint}`, path: faultyFile.path }

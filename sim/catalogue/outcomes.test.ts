@@ -6,7 +6,6 @@ import { platformEtcd } from '../worlds/platform-etcd/world.ts'
 import type { PlatformView } from '../worlds/platform/view.ts'
 import type { Durations } from './durations.ts'
 import { architectureWith, measureFailure, measureFailures, withFailure } from './outcomes.ts'
-import { fromStored, toStored } from '../formats/stored-scenario.ts'
 
 /** Loses A at 30 s. Control plane cpC is on `thirdSite`, and the customers enter through `entrySites`. */
 function loseA(thirdSite: string, entrySites: string[], ...repairs: object[]): Scenario {
@@ -21,7 +20,7 @@ function loseA(thirdSite: string, entrySites: string[], ...repairs: object[]): S
     ...repairs.map(act => ({ plus: 60 * SECOND, act })),
     { plus: 90 * SECOND, cue: 'Fin.' },
   ]
-  return fromStored({ id: 'a', title: 'A', world: 'platform-etcd', seed: 2, description: { ...cluster, vms }, story })
+  return { id: 'a', title: 'A', world: 'platform-etcd', seed: 2, description: { ...cluster, vms }, story }
 }
 
 const measureAll = (scenario: Scenario) => measureFailures(scenario, 20 * SECOND)
@@ -65,7 +64,7 @@ it('plays the other failures with nobody acting, and says when a person would ha
 })
 
 it('delays a manual recovery by as much as the assumed decision', async () => {
-  const file = toStored(loseA('A', ['A', 'B'], { type: 'force-new-cluster', vm: 'cpB' }))
+  const file = loseA('A', ['A', 'B'], { type: 'force-new-cluster', vm: 'cpB' })
   const story = file.story.with(1, { ...file.story[1], plus: '$decision' })
   const [fast, slow] = await Promise.all(
     [60, 180].map(async seconds => {

@@ -94,7 +94,7 @@ export async function eventsAfter(scenario: Scenario, failure: Failure, vmStart:
 /** The scenario that `measureFailure` measures. Its first action is the failure. */
 export function withFailure(scenario: Scenario, failure: Failure): Scenario {
   if (hasRunbook(scenario, failure)) return scenario
-  const faults = faultsOf(scenario, failure).map((act, i) => ({ delay: i === 0 ? FAULT_TIME : 0, act }))
+  const faults = faultsOf(scenario, failure).map((act, i) => ({ plus: i === 0 ? FAULT_TIME : 0, act }))
   return { ...withoutChoices(scenario), story: [...faults, { cue: scenario.title }] }
 }
 

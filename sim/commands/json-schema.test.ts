@@ -1,6 +1,5 @@
 import { Ajv2020 } from 'ajv/dist/2020.js'
 import { describe, expect, it } from 'vitest'
-import { toStored } from '../formats/stored-scenario.ts'
 import { scenarios } from '../../tests/support/scenarios.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { validateForWorld } from '../run/validate.ts'
@@ -21,9 +20,6 @@ const isValid = new Ajv2020({ strict: false, strictNumbers: true, code: { optimi
 const INEXPRESSIBLE =
   /qui n’est pas un client|est donné deux fois$|sur un site inconnu|à un membre inconnu|mène à un site inconnu|un lien déjà décrit$|de plus de 50 s$/
 
-/** Like `toStored`, for data that may not be a scenario. */
-const asStored = (candidate: unknown) => JSON.parse(JSON.stringify(candidate ?? null).replaceAll('"delay":', '"plus":'))
-
 const actionsOf = (candidate: unknown) =>
   (candidate as Scenario).story.flatMap(step => ('act' in step ? [step.act] : []))
 
@@ -34,7 +30,7 @@ describe('the JSON Schema of a scenario', () => {
   })
 
   it.each(scenarios)('accepts $id', async scenario => {
-    expect(isValid(toStored(scenario)), JSON.stringify(isValid.errors)).toBe(true)
+    expect(isValid(scenario), JSON.stringify(isValid.errors)).toBe(true)
     expect(validateForWorld(await loadWorld(scenario.world), scenario)).toBeNull()
   })
 
@@ -49,7 +45,7 @@ describe('the JSON Schema of a scenario', () => {
     for (let i = 0; i < MUTATION_COUNT; i++) {
       const candidate = mutate(random, samples[i % samples.length], { json: true })
       const accepted = validateForWorld(world, candidate) === null
-      const valid = isValid(asStored(candidate))
+      const valid = isValid(candidate)
       if (accepted) expect(valid, `${JSON.stringify(candidate)} ${JSON.stringify(isValid.errors)}`).toBe(true)
       outcomeCounts[accepted ? 'accepted' : valid ? 'inexpressible' : 'refused']++
     }
@@ -87,7 +83,7 @@ describe('the JSON Schema of a scenario', () => {
       if (i % 20 === 0) sites.push(structuredClone(sites[0]))
       const candidate = mutate(random, sample, { json: true })
       const errorMessage = validateForWorld(etcd, candidate)
-      const valid = isValid(asStored(candidate))
+      const valid = isValid(candidate)
       const inexpressible = errorMessage !== null && INEXPRESSIBLE.test(errorMessage)
       // The validator stops at a description error, so check the actions separately.
       const expected = inexpressible

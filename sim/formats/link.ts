@@ -32,7 +32,7 @@ import { writeObject, writeValue, readValue } from './pack.ts'
 import { writeAction, writeInstant, type LogTables } from './pack-log.ts'
 import { withoutChoices } from '../run/choices.ts'
 import type { TimedAction } from '../run/run.ts'
-import { cuesOf, validateStoredScenario, type Scenario } from '../run/scenario.ts'
+import { cuesOf, validateScenario, type Scenario } from '../run/scenario.ts'
 import { revisionOf } from './revisions.ts'
 import {
   readRunFields,
@@ -42,7 +42,6 @@ import {
   type LinkPayload,
   type UnreadableLink,
 } from './link-payload.ts'
-import { toStored } from './stored-scenario.ts'
 
 export type { Anchor, LinkPayload, SharedRun, UnreadableLink } from './link-payload.ts'
 
@@ -82,7 +81,7 @@ export function encodeLink(run: SharedRun, { whole: inlineScenario = false, engi
   const tables = newTables()
   const bytes: number[] = []
   writeVarint(bytes, engine)
-  writeValue(bytes, inlineScenario ? toStored(withoutChoices(scenario)) : scenario.id, tables)
+  writeValue(bytes, inlineScenario ? withoutChoices(scenario) : scenario.id, tables)
   if (!inlineScenario) writeVarint(bytes, revisionOf(scenario))
   writeVarint(bytes, seed === scenario.seed ? 0 : seed + 1)
   writeObject(bytes, settings, tables)
@@ -146,7 +145,7 @@ function newTables(): LogTables {
 /** Validates a link's scenario id or inline scenario. Returns an error message, or null. */
 export function validateScenarioRef(scenarioSource: LinkPayload['story']): string | null {
   if ('whole' in scenarioSource) {
-    const error = validateStoredScenario(scenarioSource.whole)
+    const error = validateScenario(scenarioSource.whole)
     return error && `Le scénario de ce lien n’est pas valable : ${error}.`
   }
   const issue = firstIssue(text(ID_LIMIT), scenarioSource.id, 'le nom du scénario')

@@ -8,7 +8,6 @@
 import type { Micros } from '../kernel/time.ts'
 import { checksum } from './bytes.ts'
 import { withFixedDelay, type Scenario } from '../run/scenario.ts'
-import { fromStored, type StoredScenario } from './stored-scenario.ts'
 
 export interface Revision {
   readonly scenario: Scenario
@@ -16,16 +15,13 @@ export interface Revision {
   readonly at: readonly Micros[]
 }
 
-export type StoredRevision = Omit<Revision, 'scenario'> & { readonly scenario: StoredScenario }
-
 /** A 16-bit checksum of everything that can change a scenario's run. */
 export function revisionOf({ world, description, seed, story, tail }: Scenario): number {
-  const steps = story.map(({ event, where, nth, delay, ...step }) => ({
+  const steps = story.map(({ event, where, nth, plus, ...step }) => ({
     event,
     where,
     nth,
-    // Released links hold checksums of the stored name.
-    plus: delay,
+    plus,
     act: 'act' in step ? step.act : undefined,
   }))
   const bytes = new TextEncoder().encode(canonicalJson({ world, description, seed, steps, tail }))
@@ -54,11 +50,7 @@ let archive: readonly Revision[] = []
 /** Loads the archive on demand. Each scenario's revisions are listed oldest first. */
 export async function loadRevisions(): Promise<readonly Revision[]> {
   const { default: revisions } = await import('../catalogue/revisions.json', { with: { type: 'json' } })
-  if (archive.length === 0)
-    archive = (revisions as readonly StoredRevision[]).map(({ at, scenario }) => ({
-      at,
-      scenario: fromStored(scenario),
-    }))
+  archive = revisions as readonly Revision[]
   return archive
 }
 

@@ -5,7 +5,6 @@ import { readScenario } from './scenario-file.ts'
 import { openShared, readTrace, verifyTrace } from './trace-file.ts'
 import { loadWorld } from '../run/worlds.ts'
 import type { Scenario } from '../run/scenario.ts'
-import { fromStored, toStored } from './stored-scenario.ts'
 
 const findScenario = (id: string) => scenarios.find(s => s.id === id)
 const validScenario = {
@@ -36,9 +35,9 @@ const errorOf = async (file: string) => {
 
 describe('a scenario written by hand', () => {
   it('is returned unchanged when valid', async () => {
-    expect(await readScenario(validJson)).toEqual({ ok: true, scenario: fromStored(validScenario) })
+    expect(await readScenario(validJson)).toEqual({ ok: true, scenario: validScenario })
     for (const scenario of scenarios)
-      expect(await readScenario(JSON.stringify(toStored(scenario))), scenario.id).toHaveProperty(
+      expect(await readScenario(JSON.stringify(scenario)), scenario.id).toHaveProperty(
         'scenario',
         JSON.parse(JSON.stringify(scenario)),
       )
@@ -76,7 +75,7 @@ describe('a scenario written by hand', () => {
       expect(json).toContain(from)
       return json.replace(from, to)
     }, validJson)
-    expect(await readScenario(changed)).toEqual({ ok: true, scenario: fromStored(validScenario) })
+    expect(await readScenario(changed)).toEqual({ ok: true, scenario: validScenario })
   })
 
   it.each([
@@ -97,9 +96,7 @@ describe('a scenario written by hand', () => {
 
   it('ignores case in bet answers and enum values', async () => {
     const upperCased = (scenario: Scenario) =>
-      JSON.stringify(toStored(scenario)).replace(/"where":\{[^}]*\}|"(?:event|failover)":"[^"]*"/g, part =>
-        part.toUpperCase(),
-      )
+      JSON.stringify(scenario).replace(/"where":\{[^}]*\}|"(?:event|failover)":"[^"]*"/g, part => part.toUpperCase())
     for (const scenario of [scenarios.find(s => s.story.some(step => 'bet' in step)), findScenario('edge-probe')]) {
       expect(await readScenario(upperCased(scenario!))).toEqual({ ok: true, scenario })
     }
@@ -110,7 +107,7 @@ describe('a scenario written by hand', () => {
       validJson.replace('"2"', '"M1"').replace('"member": "m1"', '"member": "M-1"'),
       validJson.replace('"index": 1', '"index": 1, "Index": 2'),
     ]) {
-      expect(await readScenario(file)).toEqual({ ok: true, scenario: fromStored(JSON.parse(file)) })
+      expect(await readScenario(file)).toEqual({ ok: true, scenario: JSON.parse(file) })
     }
   })
 
@@ -118,7 +115,7 @@ describe('a scenario written by hand', () => {
     const result = await readTrace(`// mine\n${validJson}`, findScenario)
     if (!result.ok) throw new Error(result.error)
     expect(result).toMatchObject({
-      run: { scenario: fromStored(validScenario), seed: 4, log: [], at: 0 },
+      run: { scenario: validScenario, seed: 4, log: [], at: 0 },
       hash: null,
       notice: expect.any(String),
     })
@@ -180,7 +177,7 @@ story:
 
   it('keeps a bare delay in microseconds, with a warning', async () => {
     expect(await readScenario(YAML.replace('plus: 3s', 'plus: 3'), { fileName: 'a.yaml' })).toMatchObject({
-      scenario: { story: [{}, { delay: 3 }] },
+      scenario: { story: [{}, { plus: 3 }] },
       warnings: [{ line: 12, cause: expect.stringContaining('3s') }],
     })
   })

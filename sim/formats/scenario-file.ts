@@ -16,7 +16,6 @@ import { loadWorld, worldNames } from '../run/worlds.ts'
 import { normalizeAction, normalizeWaits } from './normalize-story.ts'
 import { SETTING_NAMES } from './setting-names.ts'
 import { fieldError, type FileError, type ParsedData, type Path } from './text-file.ts'
-import { fromStored, type StoredScenario } from './stored-scenario.ts'
 
 export const SCENARIO_FILE = /\.(?:json[c5]?|ya?ml)$/i
 export const YAML_FILE = /\.ya?ml$/i
@@ -57,7 +56,7 @@ export async function toScenario(
   const stored = withDefaults(normalize(baseScenarioSchema, value, { findings }), fileName)
   const baseIssue = findUnknownField(findings) ?? findSchemaIssue(baseScenarioSchema, stored, 'le scénario', [])
   if (baseIssue) return fail(baseIssue)
-  const candidate = fromStored(stored as StoredScenario)
+  const candidate = stored as Scenario
   const choiceIssue = findChoiceIssue(candidate)
   if (choiceIssue) return fail({ path: ['choices', choiceIssue.index], cause: choiceIssue.cause })
 
@@ -140,7 +139,7 @@ function findBareDurations(findings: readonly Finding[], fileName = ''): Issue[]
 function findActionsAtCue(scenario: Scenario, fileName = ''): Issue[] {
   const cause = 'sans délai, cette action se voit dès le clic précédent : ajoutez-lui « plus: 500ms »'
   return locatedSteps(scenario).flatMap(({ step, path, followsCue }) =>
-    YAML_FILE.test(fileName) && followsCue && 'act' in step && !step.event && !step.delay ? [{ path, cause }] : [],
+    YAML_FILE.test(fileName) && followsCue && 'act' in step && !step.event && !step.plus ? [{ path, cause }] : [],
   )
 }
 

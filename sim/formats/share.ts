@@ -20,7 +20,6 @@ import { cueInstant, openRun, playStory } from '../run/run.ts'
 import type { Scenario } from '../run/scenario.ts'
 import { withFixedTimes, loadRevisions, revisionOf, type Revision } from './revisions.ts'
 import { loadWorld } from '../run/worlds.ts'
-import { fromStored, type StoredScenario } from './stored-scenario.ts'
 
 export type ScenarioLookup = (id: string) => Scenario | undefined
 
@@ -65,7 +64,7 @@ export async function resolveScenario(
   isOtherEngine: boolean,
   embedded?: Scenario,
 ): Promise<ResolvedScenario | null> {
-  if ('whole' in source) return { scenario: fromStored(source.whole as StoredScenario), archived: null, notice: null }
+  if ('whole' in source) return { scenario: source.whole as Scenario, archived: null, notice: null }
   const current = findScenario(source.id)
   const isSameRevision = current !== undefined && revisionOf(current) === source.revision
   if (isSameRevision && !isOtherEngine) return { scenario: current, archived: null, notice: null }

@@ -4,7 +4,6 @@
  */
 import { describe, expect, it, vi } from 'vitest'
 import { stating } from '../../tests/support/stating.ts'
-import { toStored } from './stored-scenario.ts'
 import { scenarios } from '../../tests/support/scenarios.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { hashOf, checkpointOf } from '../kernel/trace.ts'
@@ -188,10 +187,7 @@ describe('an invalid trace file', () => {
   })
 
   it('is rejected for an unknown world', async () => {
-    const trace = await readTrace(
-      JSON.stringify({ ...valid, scenario: { ...toStored(election), world: 'mars' } }),
-      findScenario,
-    )
+    const trace = await readTrace(JSON.stringify({ ...valid, scenario: { ...election, world: 'mars' } }), findScenario)
     expect(trace).toMatchObject({ ok: false, error: expect.stringContaining('Monde inconnu : « mars »') as string })
   })
 

@@ -18,12 +18,11 @@ import { playedScenario, settingsOverridesSchema, validateSharedRun, type Shared
 import { rowOf } from '../run/rows.ts'
 import { openRun, seek, type Run } from '../run/run.ts'
 import { readScenario, toScenario, YAML_FILE, type ReadScenario } from './scenario-file.ts'
-import { validateStoredScenario } from '../run/scenario.ts'
+import { validateScenario } from '../run/scenario.ts'
 import { adaptToEngine, resolveScenario, type ResolvedScenario, type ScenarioLookup } from './share.ts'
 import { revisionOf } from './revisions.ts'
 import { loadWorld } from '../run/worlds.ts'
 import { parseJson } from './json-file.ts'
-import { fromStored, toStored, type StoredScenario } from './stored-scenario.ts'
 
 export const TRACE_FORMAT = 'deux-sites-trois-voix/trace/2'
 /** Format 1 refers to a catalogue scenario by id without embedding it. */
@@ -37,9 +36,9 @@ export interface TraceFile extends Omit<SharedRun, 'scenario'> {
   readonly format: typeof TRACE_FORMAT
   readonly engine: number
   /** The scenario's id. Format 1 also allows an inline scenario. */
-  readonly scenario: string | StoredScenario
+  readonly scenario: string | Scenario
   /** A copy of the whole scenario, as it was when the file was written. */
-  readonly told?: StoredScenario
+  readonly told?: Scenario
 
   /** Hash of all events up to `at`. */
   readonly hash: string
@@ -77,7 +76,7 @@ export function writeTrace(sharedRun: SharedRun, simulation: Run): string {
   }
   // One line for the scenario and one per event, so that the file is easy to search and diff.
   const lines = eventsOf(simulation, at).map(event => `    ${JSON.stringify(event)}`)
-  return `${JSON.stringify(header, null, 2).slice(0, -2)},\n  "told": ${JSON.stringify(toStored(scenario))},\n  "events": [${lines.length > 0 ? `\n${lines.join(',\n')}\n  ` : ''}]\n}\n`
+  return `${JSON.stringify(header, null, 2).slice(0, -2)},\n  "told": ${JSON.stringify(scenario)},\n  "events": [${lines.length > 0 ? `\n${lines.join(',\n')}\n  ` : ''}]\n}\n`
 }
 
 export function eventsOf(run: Run, at: Micros): Readonly<Record<string, unknown>>[] {
@@ -106,9 +105,9 @@ export async function readTrace(
   if (error) return unreadableTrace(error)
   const { format: _format, scenario: idOrScenario, told, engine, hash, ...rest } = header as unknown as TraceFile
   const embeddedScenario = typeof idOrScenario === 'string' ? told : idOrScenario
-  const issue = embeddedScenario === undefined ? null : validateStoredScenario(embeddedScenario)
+  const issue = embeddedScenario === undefined ? null : validateScenario(embeddedScenario)
   if (issue) return unreadableTrace(`son scénario : ${issue}`)
-  const savedScenario = typeof idOrScenario === 'string' && told ? fromStored(told) : undefined
+  const savedScenario = typeof idOrScenario === 'string' ? told : undefined
   const scenarioSource =
     typeof idOrScenario === 'string'
       ? { id: idOrScenario, revision: savedScenario ? revisionOf(savedScenario) : format1Revision(idOrScenario) }

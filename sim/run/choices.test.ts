@@ -4,7 +4,6 @@ import { encodeLink } from '../formats/link.ts'
 import { revisionOf } from '../formats/revisions.ts'
 import { readScenario } from '../formats/scenario-file.ts'
 import { openLink } from '../formats/share.ts'
-import { fromStored, toStored } from '../formats/stored-scenario.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import type { EtcdView } from '../worlds/etcd/view/view.ts'
 import { withChoice, withoutChoices } from './choices.ts'
@@ -39,11 +38,6 @@ describe('a choice', () => {
     const played = withChoice(scenario, 'stop-m2')
     const fragment = encodeLink({ scenario: played, seed: 1, settings: {}, log: [], at: 0 }, { whole: true })
     expect(await openLink(fragment, () => scenario)).toHaveProperty('run.scenario', played)
-  })
-
-  it('is stored with the released name of a delay', () => {
-    expect(toStored(scenario).choices![1].story![0]).toHaveProperty('plus', 1_000_000)
-    expect(fromStored(toStored(scenario))).toEqual(scenario)
   })
 })
 

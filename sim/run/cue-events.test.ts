@@ -12,10 +12,10 @@ import { openRun, playStory } from './run.ts'
 import type { Step } from './scenario.ts'
 import { keyMomentsOf } from './cue-events.ts'
 
-const stop: Step = { act: { type: 'crash', member: 'm2' }, delay: 100_000 }
-const restart: Step = { act: { type: 'restart', member: 'm2' }, delay: 300_000 }
-const write: Step = { act: { type: 'write', client: 'c1', key: 'x', value: '1' }, delay: 200_000 }
-const cut: Step = { act: { type: 'cut', from: 'A', to: 'B' }, delay: 700_000 }
+const stop: Step = { act: { type: 'crash', member: 'm2' }, plus: 100_000 }
+const restart: Step = { act: { type: 'restart', member: 'm2' }, plus: 300_000 }
+const write: Step = { act: { type: 'write', client: 'c1', key: 'x', value: '1' }, plus: 200_000 }
+const cut: Step = { act: { type: 'cut', from: 'A', to: 'B' }, plus: 700_000 }
 
 /** Time from the previous cue to the main event of these steps, µs. m2 is stopped beforehand. */
 function mainEventDelay(...steps: Step[]): number {
@@ -25,7 +25,7 @@ function mainEventDelay(...steps: Step[]): number {
     world: 'etcd',
     seed: 17,
     description: { ...twoSites(), clients: [{ name: 'c1', site: 'A', endpoints: ['m1'] }] },
-    story: [stop, { cue: 'Avant.', delay: 5_000_000 }, ...steps, { cue: 'Après.', delay: 500_000 }],
+    story: [stop, { cue: 'Avant.', plus: 5_000_000 }, ...steps, { cue: 'Après.', plus: 500_000 }],
   })
   playStory(run)
   const [from, to] = run.cues.map(({ at }) => at)

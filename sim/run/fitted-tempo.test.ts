@@ -7,10 +7,10 @@ import type { Step } from './scenario.ts'
 import { playbackLengthMs, playbackMsAt } from './tempo.ts'
 
 const members = ['m1', 'm2', 'm3'].map(name => ({ name, site: 'A' }))
-const crash: Step = { delay: 50_000, act: { type: 'crash', member: 'm1' } }
-const restart: Step = { delay: 50_000, act: { type: 'restart', member: 'm1' } }
-const elected: Step = { event: 'role-changed', where: { to: 'leader' }, delay: 20_000, cue: 'Élu.' }
-const end: Step = { delay: 50_000, cue: 'Fin.' }
+const crash: Step = { plus: 50_000, act: { type: 'crash', member: 'm1' } }
+const restart: Step = { plus: 50_000, act: { type: 'restart', member: 'm1' } }
+const elected: Step = { event: 'role-changed', where: { to: 'leader' }, plus: 20_000, cue: 'Élu.' }
+const end: Step = { plus: 50_000, cue: 'Fin.' }
 
 function click(steps: Step[], budgetMs: number) {
   const description = { sites: [{ name: 'A' }], links: [], members, clients: [], settings: { version: '3.4.23' } }

@@ -86,9 +86,9 @@ it('accepts a log with no common prefix', () => {
 
 it('drops a step that is due just after the instant of the first action', () => {
   const story = [
-    { cue: 'Avant la panne.', delay: 2_000_500 },
-    { act: { type: 'lose-site', site: 'A' }, delay: 1 },
-    { cue: 'Après la panne.', delay: 1_000 },
+    { cue: 'Avant la panne.', plus: 2_000_500 },
+    { act: { type: 'lose-site', site: 'A' }, plus: 1 },
+    { cue: 'Après la panne.', plus: 1_000 },
   ]
   const scripted = openRun(world, { ...scenarios.find(({ id }) => id === 'shop-two-one')!, story })
   const action = { type: 'lose-site', site: 'B' }

@@ -64,16 +64,16 @@ function describeTimeout({ event, where = {} }: Step, timeout: Micros): string {
   )
 }
 
-/** When the step is due: `delay` µs after its event, or else after the previous step. -1 until that event comes. */
+/** When the step is due: `plus` µs after its event, or else after the previous step. -1 until that event comes. */
 function stepDueTime(run: Run, step: Step): Micros {
-  if (step.event === undefined) return run.stepWaitStart + (step.delay ?? 0)
+  if (step.event === undefined) return run.stepWaitStart + (step.plus ?? 0)
   try {
     run.matcher ??= compileEventMatcher(run.world, run.recorder.state, step)
   } catch (error) {
     failStep(run, (error as Error).message)
   }
   if (run.awaitedEventAt < 0) run.awaitedEventAt = findAwaitedEvent(run, step.nth ?? 1)
-  return run.awaitedEventAt < 0 ? -1 : run.awaitedEventAt + (step.delay ?? 0)
+  return run.awaitedEventAt < 0 ? -1 : run.awaitedEventAt + (step.plus ?? 0)
 }
 
 /** Advances one event at a time, because the step may be due at the same instant as its event. */

@@ -20,8 +20,8 @@ import { loadWorld } from './worlds.ts'
 /** The scripted steps: a `cue` is a captioned instant and an `act` is an action. A run with user actions is a fork. */
 const story = [
   { cue: 'Début.' },
-  { act: { type: 'pause', member: 'm3' }, event: 'committed', delay: 2_000_000 },
-  { cue: 'Fin.', delay: 1_000 },
+  { act: { type: 'pause', member: 'm3' }, event: 'committed', plus: 2_000_000 },
+  { cue: 'Fin.', plus: 1_000 },
 ] as const
 const userActions: readonly TimedAction[] = [
   { at: 9_000_000, id: 'a', action: { type: 'crash', member: 'm1' } },

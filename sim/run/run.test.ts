@@ -64,29 +64,29 @@ function referenceHash(run: Run, until: number): string {
 
 /** A story that mixes event waits and delays in quick succession. */
 const eventfulScenario = scenarioWith(
-  { cue: 'Début.', delay: 10_000 },
+  { cue: 'Début.', plus: 10_000 },
   { act: crash('m3'), event: 'role-changed', where: { to: 'leader' } },
-  { act: { type: 'write', client: 'c1' }, event: 'committed', delay: 40 },
+  { act: { type: 'write', client: 'c1' }, event: 'committed', plus: 40 },
   { cue: 'Écrit.', event: 'request-ended' },
-  { act: { type: 'restart', member: 'm3' }, delay: 300 },
+  { act: { type: 'restart', member: 'm3' }, plus: 300 },
   {
     act: { type: 'isolate', member: 'm2' },
     event: 'message-sent',
     where: { message: 'MsgHeartbeat' },
     nth: 3,
-    delay: 1,
+    plus: 1,
   },
-  { cue: 'Coupé.', delay: 2_000_000 },
+  { cue: 'Coupé.', plus: 2_000_000 },
 )
 
 describe('a scenario’s steps', () => {
-  it('takes each step `delay` after its event, or after the previous step', () => {
+  it('takes each step `plus` µs after its event, or after the previous step', () => {
     const run = openEtcdRun(
       scenarioWith(
-        { cue: 'a', delay: 70_000 },
+        { cue: 'a', plus: 70_000 },
         { cue: 'b', event: 'role-changed', where: { to: 'leader' } },
-        { cue: 'c', event: 'committed', where: { member: 'm3' }, delay: 123 },
-        { cue: 'd', delay: 50_000 },
+        { cue: 'c', event: 'committed', where: { member: 'm3' }, plus: 123 },
+        { cue: 'd', plus: 50_000 },
       ),
     )
     playStory(run)
@@ -125,13 +125,13 @@ describe('a scenario’s steps', () => {
   })
 
   it('ends `tail` after its last step', () => {
-    const steps = [{ cue: 'a', delay: 300_000 }]
+    const steps = [{ cue: 'a', plus: 300_000 }]
     expect(playStory(openEtcdRun(scenarioWith(...steps)))).toBe(300_000 + DEFAULT_TAIL)
     expect(playStory(openEtcdRun({ ...scenarioWith(...steps), tail: 5_000 }))).toBe(305_000)
   })
 
   it('has no cue beyond its last', () => {
-    const run = openEtcdRun(scenarioWith({ cue: 'a', delay: 1000 }))
+    const run = openEtcdRun(scenarioWith({ cue: 'a', plus: 1000 }))
     expect(cueInstant(run, 0)).toBe(1000)
     for (const cue of [-1, 1]) expect(() => cueInstant(run, cue)).toThrow(errorStating('test', 'repère', cue))
   })
@@ -280,7 +280,7 @@ describe('the log of user actions', () => {
     const members = twoSites().members.map(m => ({ ...m, startAt }))
     // The story waits for the first of the three starts, and its step is due after the fork.
     const starting = {
-      ...scenarioWith({ cue: 'm1 démarre.', event: 'started', where: { member: 'm1' }, delay: 100 }),
+      ...scenarioWith({ cue: 'm1 démarre.', event: 'started', where: { member: 'm1' }, plus: 100 }),
       description: { ...twoSites(), members },
     }
     expect(dryRunAction(openEtcdRun(starting), startAt, crash('m3'))).toBeNull()

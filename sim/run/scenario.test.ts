@@ -1,5 +1,5 @@
 /**
- * Tests the errors for invalid scenarios. Each step of a `story` may wait for an `event` and for `delay` µs, then
+ * Tests the errors for invalid scenarios. Each step of a `story` may wait for an `event` and for `plus` µs, then
  * applies an action (`act`) or shows a cue.
  */
 import { describe, expect, it } from 'vitest'
@@ -29,7 +29,7 @@ describe('scenario validation', () => {
       validateScenario({
         ...validScenario,
         tail: 0,
-        story: [{ event: 'committed', where: { index: 1, member: 'm1' }, nth: 2, delay: 10, cue: 'x' }],
+        story: [{ event: 'committed', where: { index: 1, member: 'm1' }, nth: 2, plus: 10, cue: 'x' }],
       }),
     ).toBeNull()
   })
@@ -53,7 +53,7 @@ describe('scenario validation', () => {
     [['story', 'aucun repère', 'cue'], { ...validScenario, story: [] }],
     [['story', 'aucun repère', 'cue'], { ...validScenario, story: [{ act: { type: 'crash' } }] }],
     [['story', 'plus de', STEP_LIMIT], { ...validScenario, story: new Array(STEP_LIMIT + 1).fill(cue) }],
-    [['story.1', 'soit', 'repère', 'cue', 'soit', 'act'], { ...validScenario, story: [cue, { delay: 1 }] }],
+    [['story.1', 'soit', 'repère', 'cue', 'soit', 'act'], { ...validScenario, story: [cue, { plus: 1 }] }],
     [
       ['story.0', 'soit', 'repère', 'cue', 'soit', 'act'],
       { ...validScenario, story: [{ ...cue, act: { type: 'crash' } }] },
@@ -70,9 +70,9 @@ describe('scenario validation', () => {
     ],
     [['story.0.nth', 'nombre', 'entier'], { ...validScenario, story: [{ ...cue, event: 'started', nth: 1.5 }] }],
     [['story.0.nth', 'à partir', 1], { ...validScenario, story: [{ ...cue, event: 'started', nth: 0 }] }],
-    [['story.0.delay', 'nombre', 'entier', 'µs'], { ...validScenario, story: [{ ...cue, delay: 0.5 }] }],
-    [['story.0.delay', 'négatif'], { ...validScenario, story: [{ ...cue, delay: -1 }] }],
-    [['story.0.delay', 'dépasse', 'jour'], { ...validScenario, story: [{ ...cue, delay: 86_400_000_001 }] }],
+    [['story.0.plus', 'nombre', 'entier', 'µs'], { ...validScenario, story: [{ ...cue, plus: 0.5 }] }],
+    [['story.0.plus', 'négatif'], { ...validScenario, story: [{ ...cue, plus: -1 }] }],
+    [['story.0.plus', 'dépasse', 'jour'], { ...validScenario, story: [{ ...cue, plus: 86_400_000_001 }] }],
   ])('refuses: %j', (facts, candidate) => {
     expect(validateScenario(candidate)).toEqual(stating(...facts))
   })
@@ -131,7 +131,7 @@ describe('a step’s condition', () => {
   it('fails the run with the reason if its action is refused', () => {
     const run = openRun(etcd, {
       ...validScenario,
-      story: [{ cue: 'Début.' }, { act: { type: 'restart', member: 'm1' }, delay: 1000 }],
+      story: [{ cue: 'Début.' }, { act: { type: 'restart', member: 'm1' }, plus: 1000 }],
     })
     expect(() => playStory(run)).toThrow(errorStating('test', 2, 'refusée', 'already-up', 'm1'))
   })

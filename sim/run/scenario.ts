@@ -21,13 +21,13 @@ import {
 } from './limits.ts'
 
 export interface Wait {
-  /** Name of the event to wait for. Without it, the step only waits `delay`. */
+  /** Name of the event to wait for. Without it, the step only waits `plus`. */
   readonly event?: string
   readonly where?: Readonly<Record<string, string | number>>
   /** Which matching event to wait for, from 1. */
   readonly nth?: number
   /** Time after the event, or after the step before. */
-  readonly delay?: Micros
+  readonly plus?: Micros
   /** When the audience sees the step, in µs of real time after the click. It changes nothing in the run. */
   readonly afterClick?: Micros
 }
@@ -87,7 +87,7 @@ export function cuesOf(scenario: Pick<Scenario, 'story'>): readonly string[] {
 /** The step without its wait for an event, and so without its bet. */
 export function withFixedDelay(step: Step, delay: Micros): Step {
   const { event: _event, where: _where, nth: _nth, bet: _bet, ...rest } = step as Step & { bet?: Bet }
-  return { ...rest, delay } as Step
+  return { ...rest, plus: delay } as Step
 }
 
 const fieldName = v.pipe(
@@ -121,93 +121,81 @@ const statedResultsSchema = v.record(
 )
 export const actionSchema = v.looseObject({ type: text(ID_LIMIT) }, 'doit être une action, nommée par son « type »')
 
-const stepSchema = (delayField: 'delay' | 'plus') =>
-  v.pipe(
-    fields({
-      event: v.optional(text(ID_LIMIT)),
-      where: v.optional(rejectArrays(eventFilterSchema)),
-      nth: v.optional(integer(1, 1_000_000, { below: 'compte à partir de 1' })),
-      ...({ [delayField]: v.optional(dayMicros()) } as object),
-      afterClick: v.optional(micros(100_000, 'doit durer au moins 100 ms : écrivez son unité, comme « 4s »')),
-      // Code tells steps apart with `'cue' in step`, so an explicit undefined is invalid.
-      cue: v.exactOptional(text(CAPTION_LIMIT)),
-      focus: v.optional(list(text(ID_LIMIT), 1, CONDITION_LIMIT)),
-      bet: v.optional(betSchema),
-      expect: v.optional(rejectArrays(statedResultsSchema)),
-      act: v.exactOptional(actionSchema),
-    }),
-    v.check(
-      step => (step.cue === undefined) !== (step.act === undefined),
-      'doit être soit un repère (« cue »), soit une action (« act »)',
-    ),
-    v.check(
-      step => step.event !== undefined || (step.where === undefined && step.nth === undefined),
-      'a « where » ou « nth » sans « event »',
-    ),
-    v.check(
-      step => step.cue !== undefined || (step.focus ?? step.bet ?? step.expect) === undefined,
-      'a « focus », « bet » ou « expect » sans « cue »',
-    ),
-    v.metadata({
-      oneOf: [{ required: ['cue'] }, { required: ['act'] }],
-      dependentRequired: { where: ['event'], nth: ['event'], focus: ['cue'], bet: ['cue'], expect: ['cue'] },
-    }),
-  )
+const stepSchema = v.pipe(
+  fields({
+    event: v.optional(text(ID_LIMIT)),
+    where: v.optional(rejectArrays(eventFilterSchema)),
+    nth: v.optional(integer(1, 1_000_000, { below: 'compte à partir de 1' })),
+    plus: v.optional(dayMicros()),
+    afterClick: v.optional(micros(100_000, 'doit durer au moins 100 ms : écrivez son unité, comme « 4s »')),
+    // Code tells steps apart with `'cue' in step`, so an explicit undefined is invalid.
+    cue: v.exactOptional(text(CAPTION_LIMIT)),
+    focus: v.optional(list(text(ID_LIMIT), 1, CONDITION_LIMIT)),
+    bet: v.optional(betSchema),
+    expect: v.optional(rejectArrays(statedResultsSchema)),
+    act: v.exactOptional(actionSchema),
+  }),
+  v.check(
+    step => (step.cue === undefined) !== (step.act === undefined),
+    'doit être soit un repère (« cue »), soit une action (« act »)',
+  ),
+  v.check(
+    step => step.event !== undefined || (step.where === undefined && step.nth === undefined),
+    'a « where » ou « nth » sans « event »',
+  ),
+  v.check(
+    step => step.cue !== undefined || (step.focus ?? step.bet ?? step.expect) === undefined,
+    'a « focus », « bet » ou « expect » sans « cue »',
+  ),
+  v.metadata({
+    oneOf: [{ required: ['cue'] }, { required: ['act'] }],
+    dependentRequired: { where: ['event'], nth: ['event'], focus: ['cue'], bet: ['cue'], expect: ['cue'] },
+  }),
+)
 
-const storySchema = (delayField: 'delay' | 'plus') =>
-  v.pipe(
-    list(stepSchema(delayField), 0, STEP_LIMIT, {
-      typeMessage: 'doit être une liste d’étapes',
-      above: `compte plus de ${STEP_LIMIT} étapes`,
-    }),
-    v.check(story => story.some(step => step.cue !== undefined), 'n’a aucun repère (« cue »)'),
-    v.metadata({ contains: { required: ['cue'] } }),
-  )
+const storySchema = v.pipe(
+  list(stepSchema, 0, STEP_LIMIT, {
+    typeMessage: 'doit être une liste d’étapes',
+    above: `compte plus de ${STEP_LIMIT} étapes`,
+  }),
+  v.check(story => story.some(step => step.cue !== undefined), 'n’a aucun repère (« cue »)'),
+  v.metadata({ contains: { required: ['cue'] } }),
+)
 
-const choiceSchema = (delayField: 'delay' | 'plus') =>
-  v.pipe(
-    fields({
-      // A slide's `captions` and `expect` take a click's number or a choice's name, so a name starts with a letter.
-      name: v.pipe(
-        v.string('doit être un texte'),
-        v.regex(
-          /^[a-z][a-z0-9-]{0,39}$/,
-          's’écrit en minuscules sans accent, chiffres et tirets, comme « eteindre-a »',
-        ),
-      ),
-      label: text(LABEL_LIMIT),
-      from: v.optional(integer(0, STEP_LIMIT)),
-      story: v.optional(storySchema(delayField)),
-      default: v.optional(v.boolean('doit valoir true ou false')),
-    }),
-    v.check(
-      choice => (choice.story === undefined) === (choice.default === true),
-      'doit avoir soit ses étapes (« story »), soit « default: true » pour jouer la suite du scénario',
+const choiceSchema = v.pipe(
+  fields({
+    // A slide's `captions` and `expect` take a click's number or a choice's name, so a name starts with a letter.
+    name: v.pipe(
+      v.string('doit être un texte'),
+      v.regex(/^[a-z][a-z0-9-]{0,39}$/, 's’écrit en minuscules sans accent, chiffres et tirets, comme « eteindre-a »'),
     ),
-    v.check(
-      ({ story = [] }) => story.slice(0, -1).every(step => step.cue === undefined),
-      'ne doit avoir qu’un repère (« cue »), sa dernière étape',
-    ),
-    v.metadata({ anyOf: [{ required: ['story'] }, { required: ['default'] }] }),
-  )
+    label: text(LABEL_LIMIT),
+    from: v.optional(integer(0, STEP_LIMIT)),
+    story: v.optional(storySchema),
+    default: v.optional(v.boolean('doit valoir true ou false')),
+  }),
+  v.check(
+    choice => (choice.story === undefined) === (choice.default === true),
+    'doit avoir soit ses étapes (« story »), soit « default: true » pour jouer la suite du scénario',
+  ),
+  v.check(
+    ({ story = [] }) => story.slice(0, -1).every(step => step.cue === undefined),
+    'ne doit avoir qu’un repère (« cue »), sa dernière étape',
+  ),
+  v.metadata({ anyOf: [{ required: ['story'] }, { required: ['default'] }] }),
+)
 
 /** The world-independent schema. Each world validates its own description and actions. */
-const scenarioSchema = (delayField: 'delay' | 'plus') =>
-  fields({
-    id: text(ID_LIMIT),
-    title: text(TITLE_LIMIT),
-    world: text(ID_LIMIT),
-    seed: integer(0, 0xffff_ffff),
-    description: v.unknown(),
-    story: storySchema(delayField),
-    choices: v.optional(list(choiceSchema(delayField), 0, CHOICE_LIMIT)),
-    tail: v.optional(micros()),
-  })
-
-const memorySchema = scenarioSchema('delay')
-/** The schema of a scenario as it is stored (`../formats/stored-scenario.ts`). */
-export const baseScenarioSchema = scenarioSchema('plus')
+export const baseScenarioSchema = fields({
+  id: text(ID_LIMIT),
+  title: text(TITLE_LIMIT),
+  world: text(ID_LIMIT),
+  seed: integer(0, 0xffff_ffff),
+  description: v.unknown(),
+  story: storySchema,
+  choices: v.optional(list(choiceSchema, 0, CHOICE_LIMIT)),
+  tail: v.optional(micros()),
+})
 
 /** Returns an error message, or null. */
-export const validateScenario = (candidate: unknown) => firstIssue(memorySchema, candidate, 'le scénario')
-export const validateStoredScenario = (candidate: unknown) => firstIssue(baseScenarioSchema, candidate, 'le scénario')
+export const validateScenario = (candidate: unknown) => firstIssue(baseScenarioSchema, candidate, 'le scénario')

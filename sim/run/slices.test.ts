@@ -19,7 +19,7 @@ const busyScenario = {
   world: 'etcd',
   seed: 17,
   description,
-  story: [{ cue: 'Début.' }, { cue: 'Élu.', event: 'role-changed', where: { to: 'leader' }, delay: 300 }],
+  story: [{ cue: 'Début.' }, { cue: 'Élu.', event: 'role-changed', where: { to: 'leader' }, plus: 300 }],
 }
 const UNTIL = 20_000_000
 const eventCount = (run: Run) => handledCount(run.recorder.kernel.queue)

@@ -220,10 +220,10 @@ describe('the fitted tempo between two cues', () => {
       seed: 17,
       description: { ...twoSites(), clients: [] },
       story: [
-        { cue: 'Début.', delay: 5_000_000 },
-        { act: { type: 'crash', member: 'm2' }, delay: 100_000 },
-        { act: { type: 'restart', member: 'm2' }, delay: 600_000_000 },
-        { cue: 'm2 revient.', delay: 1 },
+        { cue: 'Début.', plus: 5_000_000 },
+        { act: { type: 'crash', member: 'm2' }, plus: 100_000 },
+        { act: { type: 'restart', member: 'm2' }, plus: 600_000_000 },
+        { cue: 'm2 revient.', plus: 1 },
       ],
     })
     playStory(run)

@@ -35,7 +35,7 @@ export const busyScenario: Scenario = {
   world: 'etcd',
   seed: 1,
   description: busyCluster,
-  story: [{ cue: 'Le trafic est établi.', delay: STEADY_STATE_AT }],
+  story: [{ cue: 'Le trafic est établi.', plus: STEADY_STATE_AT }],
 }
 
 export const sevenMemberScenario: Scenario = {

@@ -21,7 +21,7 @@ const createScenario = (world: string, description: unknown, story: readonly Ste
   description,
   story,
 })
-const steadyTrafficCue = (delayMicros: number): Step => ({ cue: 'Le trafic est établi.', delay: delayMicros })
+const steadyTrafficCue = (delayMicros: number): Step => ({ cue: 'Le trafic est établi.', plus: delayMicros })
 
 const sites = [{ name: 'A' }, { name: 'B' }]
 const oneTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
@@ -58,7 +58,7 @@ const elastic: ElasticDescription = {
 }
 const elasticRequests: readonly Step[] = oneTo(100).map(i => ({
   act: { type: i % 5 === 0 ? 'count' : 'index', client: i % 2 === 0 ? 'cA' : 'cB' },
-  delay: SECOND / 10,
+  plus: SECOND / 10,
 }))
 
 /** Three control planes, eight nodes, sixteen pods; A is lost. */
@@ -105,16 +105,16 @@ export const stages = {
   'stage-platform': {
     scenario: createScenario('platform', platform, [
       steadyTrafficCue(25 * SECOND),
-      { act: { type: 'lose-site', site: 'A' }, delay: SECOND / 100 },
+      { act: { type: 'lose-site', site: 'A' }, plus: SECOND / 100 },
     ]),
     panel: 'pods',
     minElementCounts: { '.scene .pod': 16, '.panel tbody tr': 16, '.journal li': 5, '.timeline .flag': 1 },
   },
   'stage-fleet': {
     scenario: createScenario('fleet', fleet, [
-      { act: { type: 'set-policy' }, delay: 2 * SECOND },
+      { act: { type: 'set-policy' }, plus: 2 * SECOND },
       steadyTrafficCue(SECOND),
-      { act: { type: 'lose-site', site: 'A' }, delay: SECOND / 2 },
+      { act: { type: 'lose-site', site: 'A' }, plus: SECOND / 2 },
     ]),
     panel: 'service',
     minElementCounts: { '.scene .site': 3, '.panel dt': 5, '.journal li': 2, '.timeline .bar': 20 },

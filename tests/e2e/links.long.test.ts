@@ -127,7 +127,7 @@ function markupRun(stream: Stream): SharedRun {
           ],
         },
       },
-      { cue: text(), delay: 4_000_000 },
+      { cue: text(), plus: 4_000_000 },
     ],
   }
   const write = (at: number, key: string, value: string) => ({

@@ -23,5 +23,5 @@ export async function talkScenarios(): Promise<Scenario[]> {
 const toExplorable = (architecture: Scenario): Scenario => ({
   ...architecture,
   id: `comparaison/${architecture.id}`,
-  story: [{ cue: 'Avant toute panne.', delay: 25 * SECOND }, ...architecture.story],
+  story: [{ cue: 'Avant toute panne.', plus: 25 * SECOND }, ...architecture.story],
 })

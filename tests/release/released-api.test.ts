@@ -1,6 +1,5 @@
 /** The package API keeps the field names and types, or `Shape`, that past releases gave its results and frames. */
 import { describe, expect, it } from 'vitest'
-import { fromStored, toStored } from '../../sim/formats/stored-scenario.ts'
 import * as api from '../../sim/index.ts'
 import { sampleForSuite } from '../support/amount.ts'
 import { readFixture } from '../support/released/fixtures.ts'
@@ -19,7 +18,7 @@ describe.each(apiReleases)('the package API of %s', release => {
       { ...api, run, cues: run.cues(), end: run.end(), report: run.report() },
       // The tests' catalogue is frozen, so the fields that scenarios gained later come from the release's files.
       {
-        scenarios: files.map(fromStored).map(toStored),
+        scenarios: files,
         run: await api.openRun(files.find(({ id }) => id === 'election')!),
       },
     ])

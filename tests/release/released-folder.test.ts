@@ -12,7 +12,6 @@ import type * as Files from '../../sim/catalogue/files.ts'
 import { loadScenarioFile } from '../../sim/catalogue/load.ts'
 import { revisionOf } from '../../sim/formats/revisions.ts'
 import { openLink } from '../../sim/formats/share.ts'
-import { toStored, type StoredScenario } from '../../sim/formats/stored-scenario.ts'
 import { withChoice } from '../../sim/run/choices.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { sampleForSuite } from '../support/amount.ts'
@@ -41,12 +40,12 @@ interface AdjustedSlide {
 describe.each(releasesSince('d61fc179'))('the scenarios of %s', release => {
   const root = releasedTalk(release)
 
-  it.each(sampleForSuite(readFixture<StoredScenario>(release, 'scenarios'), 4))(
+  it.each(sampleForSuite(readFixture<Scenario>(release, 'scenarios'), 4))(
     'loads $id from its YAML files as the release did',
     async released => {
       const { scenarios, ...problems } = await loadCatalogue({ root, only: released.id })
       expect(problems).toEqual({ errors: [], warnings: [] })
-      expect(scenarios.map(toStored)).toEqual([released])
+      expect(scenarios).toEqual([released])
     },
   )
 

@@ -2,7 +2,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { decodeArchitectureLink, type SharedArchitecture } from '../../sim/architecture/link.ts'
-import { fromStored } from '../../sim/formats/stored-scenario.ts'
 import { validateForWorld } from '../../sim/run/validate.ts'
 import { openRun, playStory } from '../../sim/run/run.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
@@ -15,7 +14,7 @@ import { loadRevisions, revisionOf } from '../../sim/formats/revisions.ts'
 import { openLink } from '../../sim/formats/share.ts'
 import { readFixture, readFromEachRelease } from '../support/released/fixtures.ts'
 
-describe.each(readFixture<Scenario[]>('36fe56c/scenarios').map(fromStored))('a scenario file of $world', scenario => {
+describe.each(readFixture<Scenario[]>('36fe56c/scenarios'))('a scenario file of $world', scenario => {
   it('is valid and plays through all its captioned steps', async () => {
     const world = await loadWorld(scenario.world)
     expect(validateForWorld(world, scenario)).toBeNull()

@@ -7,7 +7,6 @@ import { encodeArchitectureLink, type SharedArchitecture } from '../../sim/archi
 import { cataloguePaths, loadCatalogue, requireScenarios, scenarioFiles } from '../../sim/catalogue/files.ts'
 import { encodeLink, type SharedRun } from '../../sim/formats/link.ts'
 import { loadRevisions, revisionOf } from '../../sim/formats/revisions.ts'
-import { toStored } from '../../sim/formats/stored-scenario.ts'
 import * as api from '../../sim/index.ts'
 import { outcomeCueOf, withChoice } from '../../sim/run/choices.ts'
 import { cueInstant, openRun } from '../../sim/run/run.ts'
@@ -32,7 +31,7 @@ export async function recordSimulator(): Promise<Files> {
     ...readPreviousFiles('files'),
     'files/exemple.yaml': readFileSync('scenarios/exemple.yaml', 'utf8'),
     'stories.json': formatJson(scenarios.map(({ id }) => id)),
-    'scenarios.json': formatJson(scenarios.map(toStored)),
+    'scenarios.json': formatJson(scenarios),
     'other-revisions.json': formatJson(await revisionsOutsideCatalogue()),
     'links.json': formatJson(await Promise.all(scenarios.map(linkWithActions))),
     'choices.json': formatJson(await Promise.all(scenarios.flatMap(playChoices))),

@@ -70,9 +70,9 @@ export const evening: Scenario = {
   seed: 1,
   description: ['salon', 'cuisine'],
   story: [
-    { cue: 'Tout est éteint.', delay: 1_000 },
-    { act: { type: 'light', lamp: 'salon' }, delay: 1_000 },
-    { cue: 'Le salon est allumé.', event: 'lit', delay: 500_000 },
+    { cue: 'Tout est éteint.', plus: 1_000 },
+    { act: { type: 'light', lamp: 'salon' }, plus: 1_000 },
+    { cue: 'Le salon est allumé.', event: 'lit', plus: 500_000 },
   ],
 }
 

@@ -9,7 +9,6 @@ import {
 } from '../../sim/formats/link.ts'
 import type { AnyWorld } from '../../sim/kernel/world.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
-import { fromStored, type StoredScenario } from '../../sim/formats/stored-scenario.ts'
 
 /** Decodes a fragment against the current scenarios, without checking that the simulated system accepts it. */
 export function readLink(fragment: string, findScenario: (id: string) => Scenario | undefined): ReadLink {
@@ -20,7 +19,7 @@ export function readLink(fragment: string, findScenario: (id: string) => Scenari
     story === null || validateScenarioRef(story)
       ? undefined
       : 'whole' in story
-        ? fromStored(story.whole as StoredScenario)
+        ? (story.whole as Scenario)
         : findScenario(story.id)
   return resolvePayload(payload, scenario)
 }

@@ -98,7 +98,7 @@ export function sampleScenario(stream: Stream): Json {
       event: 'committed',
       where: { member: 'm1', index: 2 },
       nth: 1,
-      delay: 10,
+      plus: 10,
     })
   if (randomInt(stream, 2) === 0) base.tail = 500_000
   return base

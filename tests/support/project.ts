@@ -17,8 +17,8 @@ import { unpackArchive } from './text-archive.ts'
 export const releasedTalk = (release: string) =>
   unpackArchive(join(ROOT, 'tests/support/released', release, 'deck.txtar'))
 
-/** A subset of the slides of release 594a066. Never edit them: they also prove that released Markdown still works. */
-export const FIXTURE_DECK = releasedTalk('594a066')
+/** The slides that the browser tests open. */
+export const FIXTURE_DECK = unpackArchive(join(ROOT, 'tests/fixtures/deck.txtar'))
 
 /**
  * Where `npm run build:fixture` copies this checkout with the fixture deck.

@@ -1,19 +1,18 @@
 /**
- * The scenarios of release 53439ae0, so that no test of the software depends on `scenarios/`. This module also stands
+ * The scenarios of `tests/fixtures/`, so that no test of the software depends on `scenarios/`. This module also stands
  * in for those of `sim/catalogue` that read that folder (`frozen-scenarios-plugin.ts`).
  */
 import type { Comparison } from '../../sim/catalogue/comparison.ts'
 import type { Catalogue } from '../../sim/catalogue/files.ts'
-import { fromStored } from '../../sim/formats/stored-scenario.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
-import others from './other-scenarios.json' with { type: 'json' }
-import released from './released/53439ae0/scenarios.json' with { type: 'json' }
+import others from '../fixtures/other-scenarios.json' with { type: 'json' }
+import frozen from '../fixtures/scenarios.json' with { type: 'json' }
 
-export const scenarios = released.map(fromStored)
+export const scenarios = frozen as Scenario[]
 export const scenarioErrors = []
 export const unarchivedIds: string[] = []
-export const cover = fromStored(others.cover)
-export const challengeScenarios = others.challenges.map(fromStored)
+export const cover = others.cover as Scenario
+export const challengeScenarios = others.challenges as Scenario[]
 export const architectures = others.architectures as Comparison
 export const architectureFiles: Record<string, unknown> = others.architectureFiles
 
@@ -32,12 +31,12 @@ export const loadCatalogue = ({ only }: { only?: string } = {}): Promise<Catalog
     warnings: [],
   })
 
-/** The content of `scenarios/` in a copy of the project, by path. Numbered folders keep the released order. */
+/** The content of `scenarios/` in a copy of the project, by path. Numbered folders keep their order. */
 export const frozenFiles: Readonly<Record<string, unknown>> = Object.fromEntries([
   ['accueil.yaml', others.cover],
   ['exemple.yaml', others.example],
   ['durees.yaml', others.architectures.assumed],
-  ...released.map((scenario, i) => [`${1000 + i}/${scenario.id}.json`, scenario]),
+  ...scenarios.map((scenario, i) => [`${1000 + i}/${scenario.id}.json`, scenario]),
   ...others.challenges.map(scenario => [`defis/${scenario.id}.json`, scenario]),
   ...others.comparison.map(scenario => [`comparaison/${scenario.id}.json`, scenario]),
 ])

@@ -93,12 +93,12 @@ async function scenarioOf({ architecture, durations, ending }: PlayedTrial) {
 /** Without its actions. */
 async function openTrial(trial: PlayedTrial): Promise<OpenTrial> {
   const scenario = await scenarioOf(trial)
-  const healthy = { ...scenario, story: [{ delay: FAULT_TIME, cue: scenario.title }] }
+  const healthy = { ...scenario, story: [{ plus: FAULT_TIME, cue: scenario.title }] }
   const run = openRun(await loadWorld(scenario.world), trial.failure ? withFailure(scenario, trial.failure) : healthy)
   // The failure comes before the first cue.
   cueInstant(run, 0)
   // A first gesture comes a second later, so at the instant of a chosen failure, with the same lag of the replica.
-  const { delay = 0 } = scenario.story[0]
+  const { plus: delay = 0 } = scenario.story[0]
   const start = run.actions[0]?.at ?? FAULT_TIME - SECOND + (delay % SECOND)
   return { trial: { ...trial, actions: [] }, run, start, refusal: '' }
 }

@@ -49,7 +49,7 @@ it('does not recover automatically when the witness site is also lost', () => {
   const [entry, loss] = stretched.story
   const run = openRun(platform, {
     ...stretched,
-    story: [entry, { act: { type: 'lose-site', site: 'C' }, delay: 0 }, loss, { cue: 'Rien.', delay: 10 * MINUTE }],
+    story: [entry, { act: { type: 'lose-site', site: 'C' }, plus: 0 }, loss, { cue: 'Rien.', plus: 10 * MINUTE }],
   })
   expect(() => recoveryOf(run)).toThrow(/recovered/)
 })

@@ -71,7 +71,7 @@ async function measure(architecture: Architecture, failure: Failure): Promise<Ou
 }
 
 async function healthyStart(scenario: Scenario, { entryPoint }: Architecture) {
-  const start = await loadStart({ ...scenario, story: [{ delay: FAULT_TIME, cue: 'Départ.' }] }, 0, loadRenderer)
+  const start = await loadStart({ ...scenario, story: [{ plus: FAULT_TIME, cue: 'Départ.' }] }, 0, loadRenderer)
   if (entryPoint !== 'dns') return start
   // The kubelets, then the customers, each wait for their DNS cache.
   const { lookTimes } = start.exploration

@@ -284,10 +284,10 @@ describe('mergePlaybacks', () => {
 
 it('hurries a choice whose key events would keep the room waiting', () => {
   const crashes = Array.from({ length: 10 }, () => [
-    { delay: 4_000_000, act: { type: 'lose-site', site: 'A' } },
-    { delay: 4_000_000, act: { type: 'restore-site', site: 'A' } },
+    { plus: 4_000_000, act: { type: 'lose-site', site: 'A' } },
+    { plus: 4_000_000, act: { type: 'restore-site', site: 'A' } },
   ])
-  const story = [{ delay: 3_000_000, cue: 'Avant.' }, ...crashes.flat(), { delay: 4_000_000, cue: 'Après.' }]
+  const story = [{ plus: 3_000_000, cue: 'Avant.' }, ...crashes.flat(), { plus: 4_000_000, cue: 'Après.' }]
   const run = openRun(world, { ...openScenario('replication').scenario, story })
   const click = playingToCue(run, 1, NOON, 1, 'a')
   const hasArrived = (playback: Playback) => playheadAt(run, playback, NOON + MAX_CHOICE_MS + 1, 8_000).arrived

@@ -154,7 +154,7 @@ describe('the world accepts every menu action', () => {
       members: names.map(name => ({ name, site: 'A' })),
       clients: [{ name: 'c1', site: 'A', endpoints: names }],
     }
-    const run = openRun(world, { ...scenarios[0], description, story: [{ cue: 'Ils démarrent.', delay: 10_000 }] })
+    const run = openRun(world, { ...scenarios[0], description, story: [{ cue: 'Ils démarrent.', plus: 10_000 }] })
     expect(refusedItems(run, 10_000)).toEqual([])
     expect(refusedItems(run, 4_000_000)).toEqual([])
   })

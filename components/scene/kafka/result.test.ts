@@ -1,11 +1,11 @@
 /** What the picture's result and the banner say of the shop's orders after a visitor's failure. */
 import { describe, expect, it } from 'vitest'
-import { fromStored } from '../../../sim/formats/stored-scenario.ts'
 import { SECOND } from '../../../sim/kernel/time.ts'
 import { cueInstant, frameAt, openRun } from '../../../sim/run/run.ts'
+import type { Scenario } from '../../../sim/run/scenario.ts'
 import type { KafkaView } from '../../../sim/ui/kafka.ts'
 import { kafka } from '../../../sim/worlds/kafka/world.ts'
-import released from '../../../tests/support/released/ed4a3c79/scenarios.json' with { type: 'json' }
+import scenarios from '../../../tests/fixtures/kafka-scenarios.json' with { type: 'json' }
 import { stating } from '../../../tests/support/stating.ts'
 import { verdictText } from '../../player/verdict-text.ts'
 import { resultOf } from './result.ts'
@@ -17,7 +17,7 @@ const crash = (machine: string) => ({ type: 'crash', machine })
 
 /** Plays the actions at a cue, and returns a function that looks some seconds later. */
 function play(id: string, cue: number, ...actions: { type: string }[]) {
-  const scenario = fromStored(released.find(each => each.id === id)!)
+  const scenario = scenarios.find(each => each.id === id) as Scenario
   const start = cueInstant(openRun(kafka, scenario), cue)
   const log = actions.map((action, i) => ({ at: start, id: String(i), action }))
   const run = openRun(kafka, scenario, log)

@@ -12,7 +12,7 @@ const restore = (site: string) => ({ type: 'restore-site', site })
 
 /** Applies the actions `delay` µs apart, and looks as long after the last. */
 async function viewAfter(actions: readonly { type: string }[], delay: number) {
-  const story = [...actions.map(act => ({ act, delay })), { cue: 'Fin.', delay }]
+  const story = [...actions.map(act => ({ act, plus: delay })), { cue: 'Fin.', plus: delay }]
   const run = openRun(await loadWorld('platform'), { ...frozenScenario('mono-cp-stretched'), story })
   return frameAt<PlatformView>(run, cueInstant(run, 0)).view
 }

@@ -30,7 +30,7 @@ const mustRules = { ...stretched, vms: stretched.vms.map(vm => ({ ...vm, placeme
 /** The banner after the steps, which are actions or seconds to wait. */
 async function bannerAfter(description: PlatformDescription, steps: readonly ({ type: string } | number)[]) {
   const story = [5, ...steps].map(step =>
-    typeof step === 'number' ? { cue: 'Ensuite.', delay: step * SECOND } : { act: step },
+    typeof step === 'number' ? { cue: 'Ensuite.', plus: step * SECOND } : { act: step },
   )
   const run = openRun(await loadWorld('platform'), { ...frozenScenario('third-zone'), description, story })
   const at = cueInstant(run, steps.filter(step => typeof step === 'number').length)

@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto'
 import { join, parse } from 'node:path'
 import { loadScenarioFile } from '../../../sim/catalogue/load.ts'
-import type { StoredRevision } from '../../../sim/formats/revisions.ts'
+import type { Revision } from '../../../sim/formats/revisions.ts'
 import { SCENARIO_FILE } from '../../../sim/formats/scenario-file.ts'
 import { readSource } from '../../editorial/source-lines.ts'
 import type { Problem, SourceSlide } from '../deck.ts'
@@ -49,7 +49,7 @@ export async function readBundledScenarios(root: string): Promise<BundledScenari
     const id = parse(file).name.normalize()
     if (loaded.ok) scenarios.push({ file, line: 1, id, words: wordsOf({ ...loaded.scenario, id }) })
   }
-  const revisions = JSON.parse(readSource(root, ARCHIVE_FILE).raw || '[]') as StoredRevision[]
+  const revisions = JSON.parse(readSource(root, ARCHIVE_FILE).raw || '[]') as Revision[]
   // `npm run archive` writes one per line, after the opening bracket.
   for (const [i, { scenario }] of revisions.entries())
     scenarios.push({ file: ARCHIVE_FILE, line: i + 2, id: scenario.id, words: wordsOf(scenario) })

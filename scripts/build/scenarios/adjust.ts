@@ -3,7 +3,6 @@ import { fillData, withVmStart, type Durations } from '../../../sim/catalogue/du
 import { isFields, merge } from '../../../sim/catalogue/merge.ts'
 import { joinDecimalCommas } from '../../../sim/formats/decimal-commas.ts'
 import { toScenario } from '../../../sim/formats/scenario-file.ts'
-import { toStored } from '../../../sim/formats/stored-scenario.ts'
 import type { AnyWorld } from '../../../sim/kernel/world.ts'
 import { outcomeCueOf, stepsBefore, withChoice } from '../../../sim/run/choices.ts'
 import { openRun, playStory, stepTimesOf } from '../../../sim/run/run.ts'
@@ -39,8 +38,7 @@ async function adjust(original: Scenario, changes: unknown, durations: Durations
   if (!isFields(changes)) return 'on y écrit des champs de la description, comme { members: { m4: { site: B } } }'
   const { seed = original.seed, ...fields } = joinDecimalCommas(structuredClone(changes))
   const description = merge(original.description, durations ? fillData(fields, durations) : fields)
-  const stored = toStored(original)
-  const [before, read] = await Promise.all([readAsYaml(stored), readAsYaml({ ...stored, seed, description })])
+  const [before, read] = await Promise.all([readAsYaml(original), readAsYaml({ ...original, seed, description })])
   if (!read.ok) return (read.cause ?? read.error) + namedListHint(original, fields)
   const scenario = durations ? withVmStart(read.scenario, durations) : read.scenario
   const world = await loadWorld(scenario.world)

@@ -3,8 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { isDeepStrictEqual } from 'node:util'
 import { loadCatalogue } from '../../../sim/catalogue/files.ts'
-import { findRevision, type Revision, type StoredRevision } from '../../../sim/formats/revisions.ts'
-import { fromStored, toStored } from '../../../sim/formats/stored-scenario.ts'
+import { findRevision, type Revision } from '../../../sim/formats/revisions.ts'
 import { withoutChoices } from '../../../sim/run/choices.ts'
 import { openRun, playStory, stepTimesOf } from '../../../sim/run/run.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
@@ -12,8 +11,7 @@ import { loadWorld } from '../../../sim/run/worlds.ts'
 
 /** Never removes a revision. One that is still current gets its corrected title and captions. */
 export async function archiveRevisions(scenarios: readonly Scenario[], archivePath: string): Promise<void> {
-  const stored = JSON.parse(readFileSync(archivePath, 'utf8')) as StoredRevision[]
-  const revisions = stored.map(({ at, scenario }): Revision => ({ at, scenario: fromStored(scenario) }))
+  const revisions = JSON.parse(readFileSync(archivePath, 'utf8')) as Revision[]
   const before = structuredClone(revisions)
   for (const scenario of scenarios.map(withoutChoices)) {
     const archived = findRevision(revisions, scenario)
@@ -22,7 +20,7 @@ export async function archiveRevisions(scenarios: readonly Scenario[], archivePa
       revisions[revisions.indexOf(archived)] = { ...archived, scenario }
   }
   if (isDeepStrictEqual(revisions, before)) return
-  const lines = revisions.map(({ at, scenario }) => JSON.stringify({ at, scenario: toStored(scenario) }))
+  const lines = revisions.map(({ at, scenario }) => JSON.stringify({ at, scenario }))
   writeFileSync(archivePath, `[\n${lines.join(',\n')}\n]\n`)
 }
 

@@ -15,7 +15,6 @@ import { cuesOf } from '../../../sim/run/scenario.ts'
 import { checkChoices } from '../../editorial/choices.ts'
 import { deckOutline } from '../../../tests/support/deck-outline.ts'
 import { scenarioPreparser } from './preparser.ts'
-import { toStored } from '../../../sim/formats/stored-scenario.ts'
 import { stating } from '../../../tests/support/stating.ts'
 
 /**
@@ -39,7 +38,7 @@ const fatalProblems = async (root: string) => (await deckOutline(root)).problems
 
 it('reads every catalogue scenario back from YAML, with units on its durations', async () => {
   for (const scenario of scenarios) {
-    const text = stringify(toStored(scenario)).replace(/\b(plus|latency|every|deadline|fsync): (\d+)000$/gm, '$1: $2ms')
+    const text = stringify(scenario).replace(/\b(plus|latency|every|deadline|fsync): (\d+)000$/gm, '$1: $2ms')
     expect(await readScenario(text, { fileName: 'a.yml' })).toHaveProperty('scenario', scenario)
   }
 })

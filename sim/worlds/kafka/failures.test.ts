@@ -83,7 +83,7 @@ describe('clients on site C', () => {
     ['sends a message', { act: PRODUCE }],
   ])('a story that %s after their loss is told to move the producer', (_, step) => {
     const playWith = (description: object) => {
-      const story = [{ delay: 10.5 * SECOND, act: LOSE_C }, step, { cue: 'End' }]
+      const story = [{ plus: 10.5 * SECOND, act: LOSE_C }, step, { cue: 'End' }]
       playStory(openRun(kafka, { id: 'lost', title: 'Lost', world: 'kafka', seed: 1, description, story }))
     }
     const cluster = describeCluster(options)

@@ -3,9 +3,9 @@
  * test: the simulator decides when machines stop and start, and the real cluster follows. Times are seconds.
  */
 import { openRun, scenarios, type Event, type Scenario } from '../../../sim/index.ts'
-import { fromStored } from '../../../sim/formats/stored-scenario.ts'
 import { SECOND } from '../../../sim/kernel/time.ts'
 import { openRun as openInternalRun, playStory } from '../../../sim/run/run.ts'
+import type { Scenario as InternalScenario } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import type { PlatformAction } from '../../../sim/worlds/platform/actions.ts'
 import type { PlatformDescription } from '../../../sim/worlds/platform/description.ts'
@@ -48,7 +48,7 @@ export const kubernetesScenarios = scenarios.filter(
 
 /** Simulates a scenario to its end, to learn when each of its scripted actions happens. */
 export async function planScenario(scenario: Scenario): Promise<Plan> {
-  const run = openInternalRun(await loadWorld(scenario.world), fromStored(scenario))
+  const run = openInternalRun(await loadWorld(scenario.world), scenario as InternalScenario)
   playStory(run)
   const lastStepSeconds = Math.max(...[...run.actions, ...run.cues].map(({ at }) => at / SECOND))
   return {

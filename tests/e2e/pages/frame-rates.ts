@@ -136,7 +136,7 @@ function playCues(scenario: Scenario, rate: number, clock: Clock): PlayResult {
 
 /** Fallback when a cue is not reached: applies the scripted actions one second apart, and plays at two speeds. */
 function playWithoutCues(original: Scenario, rate: number, clock: Clock): PlayResult {
-  const scenario = { ...original, id: `${original.id}, without its story`, story: [{ cue: original.title, delay: 0 }] }
+  const scenario = { ...original, id: `${original.id}, without its story`, story: [{ cue: original.title, plus: 0 }] }
   const controller = createController(scenario)
   const actions = original.story.flatMap(step => ('act' in step ? [step.act] : []))
   const log = actions.map((action, i) => ({ at: FIRST_ACTION_MICROS + i * SECOND, id: `a${i}`, action }))

@@ -58,10 +58,10 @@ const badNetwork: Scenario = {
     clients: [{ name: 'c1', site: 'B', endpoints: memberNames, every: 50_000, from: 2_000_000 }],
   },
   story: [
-    { cue: 'Le trafic est établi.', delay: 3_000_000 },
-    { act: { type: 'lose-site', site: 'B' }, delay: 17_000_000 },
-    { act: { type: 'restart', member: 'm5' }, delay: 10_000_000 },
-    { cue: 'Une minute est passée.', delay: 30_000_000 },
+    { cue: 'Le trafic est établi.', plus: 3_000_000 },
+    { act: { type: 'lose-site', site: 'B' }, plus: 17_000_000 },
+    { act: { type: 'restart', member: 'm5' }, plus: 10_000_000 },
+    { cue: 'Une minute est passée.', plus: 30_000_000 },
   ],
 }
 

@@ -27,7 +27,7 @@ describe.each(scenarios)('$id', scenario => {
   it('never acts at the instant of a cue, which shows the state before the action', () => {
     const { story } = scenario
     expect(
-      story.filter((step, i) => 'act' in step && i > 0 && 'cue' in story[i - 1] && !step.event && !step.delay),
+      story.filter((step, i) => 'act' in step && i > 0 && 'cue' in story[i - 1] && !step.event && !step.plus),
     ).toEqual([])
   })
 })

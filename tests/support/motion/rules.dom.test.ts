@@ -5,7 +5,7 @@ import type { Scenario } from '../../../sim/run/scenario.ts'
 import { every, film, type FilmFrame } from './film.ts'
 import { findMotionFaults } from './rules.ts'
 
-const elected = { event: 'role-changed', where: { to: 'leader' }, delay: 50_000, cue: 'Élu.' }
+const elected = { event: 'role-changed', where: { to: 'leader' }, plus: 50_000, cue: 'Élu.' }
 const scenario: Scenario = {
   id: 'election',
   title: 'Élection',
@@ -18,7 +18,7 @@ const scenario: Scenario = {
     clients: [],
     settings: { version: '3.4.23' },
   },
-  story: [elected, { delay: 50_000, act: { type: 'crash', member: 'm1' } }, elected],
+  story: [elected, { plus: 50_000, act: { type: 'crash', member: 'm1' } }, elected],
 }
 const frames = await film({ name: '', scenario, seconds: [0, 12] }, every(250))
 

@@ -12,7 +12,7 @@ const ISOLATE_A = [cut('A', 'B'), cut('A', 'C')]
 const LAYOUTS = Object.entries({ wide: {}, narrow: { narrow: true }, portrait: { portrait: true } })
 
 async function play(description: PlatformDescription, actions: PlatformAction[], seconds: number, props: object) {
-  const story = [{ delay: 5_000_000, cue: 'start' }]
+  const story = [{ plus: 5_000_000, cue: 'start' }]
   const scenario = { id: 'test', title: 'test', world: 'platform', seed: 1, description, story }
   const frames = await filmAfter(scenario, { actions, seconds }, props)
   return { exchanges: exchangesIn(frames), faults: findMotionFaults(frames) }
