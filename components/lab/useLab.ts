@@ -13,11 +13,11 @@ import { largeClusterWarning } from './large-cluster.ts'
 import { actionLogOf } from '../player/playback/playback.ts'
 import { pausedAtCue, pausedAtStart, recordingTarget } from '../player/playback/playhead.ts'
 import { useRecorder, type RecordingOutcome } from './useRecorder.ts'
-import { loadWorldOf, runOf, startOf } from '../player/playback/runs.ts'
+import { failureOf, loadWorldOf, runOf, startOf } from '../player/playback/runs.ts'
 import { findScenario } from '../player/playback/scenario-lookup.ts'
 import { fragmentOfRun, toSharedRun, VARIANT_SEPARATOR, type RunSource } from '../share/sharing.ts'
 import { applyChange } from '../player/playback/change.ts'
-import { failureOf, usePlaybackController, type PlaybackController } from '../player/playback/usePlaybackController.ts'
+import { usePlaybackController, type PlaybackController } from '../player/playback/usePlaybackController.ts'
 
 export interface Lab<V> extends PlaybackController<V> {
   readonly source: ShallowRef<RunSource>

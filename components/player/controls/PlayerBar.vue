@@ -113,7 +113,7 @@ onClickOutside(
         :speed="controller.speed.value"
         :panel="panel"
         :messages="controller.playback.value?.viewOptions.messages ?? 'all'"
-        :model-limits="controller.modelLimits.value"
+        :model-limits="controller.run().world.modelLimits"
         :panels="[layout === 'slide' ? NO_PANEL : LEGEND, JOURNAL, ...renderer.panels]"
         :goal-items="renderer.goalItems ?? []"
         :filterable="renderer.hasProtocol ?? false"

@@ -5,6 +5,7 @@
  */
 import { computed, defineAsyncComponent, ref } from 'vue'
 import type { Frame, JournalEntry } from '../../../sim/ui/run.ts'
+import { inspectionAt, journalAt } from '../playback/queries.ts'
 import type { PlaybackController } from '../playback/usePlaybackController.ts'
 import Journal from './Journal.vue'
 import { LEGEND, type AnyRenderer } from '../../scene/renderer.ts'
@@ -25,11 +26,11 @@ const { renderer, controller, frame, panel, interactive } = defineProps<{
 const group = ref('')
 const subject = computed(() => controller.playback.value?.viewOptions.subject ?? null)
 /** Expensive and recomputed on every frame, so evaluated only while the inspector is open. */
-const inspection = computed(() => (subject.value ? controller.inspect(subject.value) : null))
+const inspection = computed(() => (subject.value ? inspectionAt(controller.run(), frame, subject.value) : null))
 const MAX_JOURNAL_ENTRIES = 9
 /** Reuses the previous array when the entries are equal, to avoid rerendering the journal. */
 const entries = computed<readonly JournalEntry[]>(previous => {
-  const current = controller.journalEntries(MAX_JOURNAL_ENTRIES, group.value)
+  const current = journalAt(controller.run(), frame, MAX_JOURNAL_ENTRIES, group.value)
   return previous?.length === current.length &&
     current.every((s, i) => s.rowIndex === previous[i].rowIndex && s.text === previous[i].text)
     ? previous

@@ -75,3 +75,13 @@ function forkOrOpenRun(
     .sort((a, b) => b.log.length - a.log.length)
   return prefixes.length > 0 ? forkRun(prefixes[0], log) : openRun(world, scenario, log)
 }
+
+/** Returns the message of the error that stops a run, or '' if it does not stop. */
+export function failureOf(simulate: () => void): string {
+  try {
+    simulate()
+    return ''
+  } catch (reason) {
+    return (reason as Error).message
+  }
+}

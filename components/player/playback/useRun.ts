@@ -17,7 +17,8 @@ import { scenarioOf } from './scenario-lookup.ts'
 import { useSession } from '../../windows/session.ts'
 import { useLive, useSlideContext } from '../../../composables/slidev.ts'
 import { onSimulationShortcut } from '../../windows/key-actions.ts'
-import { CHOICE_SECONDS, usePlaybackController } from './usePlaybackController.ts'
+import { usePlaybackController } from './usePlaybackController.ts'
+import { CHOICE_SECONDS } from './usePlayhead.ts'
 import type { SlideRun } from './slide-run.ts'
 
 /** Version of a local-only playback. Any playback from another window supersedes it. */

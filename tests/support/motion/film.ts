@@ -2,7 +2,7 @@
 import { createSSRApp, h, shallowRef, type Component } from 'vue'
 import { renderToString } from 'vue/server-renderer'
 import { MAX_CHOICE_MS } from '../../../components/player/playback/playhead.ts'
-import { CHOICE_SECONDS } from '../../../components/player/playback/usePlaybackController.ts'
+import { CHOICE_SECONDS } from '../../../components/player/playback/usePlayhead.ts'
 import { loadRenderer } from '../../../components/player/worlds.ts'
 import { FLOW_CLOCK } from '../../../components/scene/kit/flow-clock.ts'
 import { clickDurationsOf } from '../../../core/notes/click-durations.ts'
