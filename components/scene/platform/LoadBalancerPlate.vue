@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import KitIcon from '../kit/KitIcon.vue'
 import KitText from '../kit/KitText.vue'
 import { boxAround, centreOf, type Box } from '../kit/layout.ts'
-import { loadBalancerIconOf } from './map/routes.ts'
+import { loadBalancerIconOf } from './sites/map/routes.ts'
 
 const {
   box,
