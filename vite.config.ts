@@ -16,7 +16,6 @@ import { frontmatterErrors } from './scripts/build/frontmatter.ts'
 import { markImageParagraphs } from './scripts/build/images/paragraphs.ts'
 import { slideImages } from './scripts/build/images/plugin.ts'
 import { bundledLicences } from './scripts/build/licences.ts'
-import { formerPictureImports } from './scripts/build/picture-files.ts'
 import { readingPage } from './scripts/build/reading/plugin.ts'
 import { windowRelay } from './scripts/build/relay.ts'
 import { searchData } from './scripts/build/search.ts'
@@ -39,7 +38,6 @@ export default defineConfig(({ command }) => ({
     slideImages(),
     usedFilesOnly(),
     compileDrawings(),
-    formerPictureImports(),
     formerLabels(),
     windowRelay(),
     compileScenarios(),

@@ -18,7 +18,7 @@ it.each<[string, Frontmatter[], string[]]>([
   ['puts the cover in the first chapter', [{}, { chapter: 'A' }], ['1 · A', '1 · A']],
   [
     'numbers chapters by position',
-    [openingSlide('A', 6), openingSlide('B', 8), { chapter: 7, chapterTitle: 'C' }],
+    [openingSlide('A', 6), openingSlide('B', 8), openingSlide('C', 7)],
     ['1 · A', '2 · B', '3 · C'],
   ],
   [

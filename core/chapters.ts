@@ -2,8 +2,8 @@
  * Groups slides into chapters, numbered by their position in the deck.
  *
  * A chapter starts where the value of `chapter:` changes. `slides.md` sets it beside each `src:`, so Slidev copies it
- * to every imported slide and the chapter survives the removal of any of them. A `chapterTitle:`, or the title of a
- * slide with `layout: chapter`, names the chapter; further down, a different name starts a new one.
+ * to every imported slide and the chapter survives the removal of any of them. The title of a slide with
+ * `layout: chapter` names the chapter; further down, a different name starts a new one.
  */
 
 interface Slide {
@@ -62,6 +62,6 @@ export function chapterLabel({ no, title, appendix }: Chapter): string {
   return title === '' ? `Chapitre ${no}` : `${no} · ${title}`
 }
 
-function headingOf({ title, frontmatter: { chapterTitle, layout } }: Slide): string {
-  return String(chapterTitle ?? (layout === 'chapter' ? (title ?? '') : ''))
+function headingOf({ title, frontmatter: { layout } }: Slide): string {
+  return layout === 'chapter' ? (title ?? '') : ''
 }

@@ -21,12 +21,8 @@ defineOptions({ inheritAttrs: false })
   min-height: 0;
 }
 
-.scene > :deep(p),
-.scene > :deep(.tree) {
-  flex: none;
-}
-
 .scene > :deep(p) {
+  flex: none;
   max-width: none;
   margin: 0;
   font-size: 18px;

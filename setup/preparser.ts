@@ -58,7 +58,7 @@ const slideExtensions = (filepath: string, isSolo: boolean): SlidevPreparserExte
   {
     name: 'deck',
     transformSlide(content, frontmatter) {
-      if ('handoutClick' in frontmatter || 'handoutCues' in frontmatter) frontmatter.keyClick = keyClickOf(frontmatter)
+      if ('handoutCues' in frontmatter) frontmatter.keyClick = keyClickOf(frontmatter)
       return Promise.resolve(
         frontmatter.question ? content.replace(/^# (.+)$/m, '# <AskedTitle>$1</AskedTitle>') : undefined,
       )

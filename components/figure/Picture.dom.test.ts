@@ -74,7 +74,7 @@ describe('<Picture>', () => {
 
   it('takes labels from the slide, and keeps a caption until the next one', async () => {
     resetSlide({ labels: { 'BOUTIQUE': 'lyon-1', 'Kubernetes B': 'Secours' }, captions: { 0: 'Chez nous.' } })
-    const picture = await draw('02-cluster-etire')
+    const picture = await draw('cluster-etire')
     expect(picture.text()).toMatch(/^Chez nous\..*une seule API.*lyon-1/s)
     clicks.value = 1
     await flushPromises()
@@ -82,11 +82,10 @@ describe('<Picture>', () => {
   })
 
   it('keeps a caption out of the drawing that scales, and leaves that drawing its size', async () => {
-    const heightOf = async () =>
-      Number((await draw('04-openshift')).get('.shapes').attributes('viewBox')!.split(' ')[3])
+    const heightOf = async () => Number((await draw('openshift')).get('.shapes').attributes('viewBox')!.split(' ')[3])
     const before = await heightOf()
     resetSlide({ captions: ['Nos formes.'] })
-    const picture = await draw('04-openshift')
+    const picture = await draw('openshift')
     expect(picture.get('svg.caption').text()).toBe('Nos formes.')
     expect(picture.get('.shapes').text()).not.toContain('Nos formes.')
     expect(await heightOf()).toBeGreaterThanOrEqual(before)
@@ -103,9 +102,9 @@ describe('<Picture>', () => {
   })
 
   it('reports an unknown picture name', async () => {
-    const picture = mount(Picture, { props: { name: '04-inconnue' } })
+    const picture = mount(Picture, { props: { name: 'inconnue' } })
     await flushPromises()
-    expect(picture.get('[role="alert"]').text()).toBe('Illustration inconnue : « 04-inconnue ».')
+    expect(picture.get('[role="alert"]').text()).toBe('Illustration inconnue : « inconnue ».')
     expect(picture.find('[role="img"]').exists()).toBe(false)
   })
 })

@@ -15,11 +15,7 @@ const props = defineProps<{
 }>()
 
 const { $clicks } = useSlideContext()
-const modules = import.meta.glob<PictureModule>([
-  '/drawings/*.{yaml,yml}',
-  '/core/drawing/pictures/*.ts',
-  '/components/figure/pictures/*.ts',
-])
+const modules = import.meta.glob<PictureModule>('/drawings/*.{yaml,yml}')
 const loaded = shallowRef<PictureModule>({})
 
 watchEffect(async () => {

@@ -7,11 +7,11 @@ describe('<Schema>', () => {
   beforeEach(() => resetSlide())
 
   it('renders the named diagram as one labelled image', async () => {
-    const schema = mount(Schema, { props: { name: 'regle-decision', alt: 'La règle de décision' } })
+    const schema = mount(Schema, { props: { name: 'reparer-ou-effacer', alt: 'La règle de décision' } })
     await expect.poll(() => schema.find('svg').exists()).toBe(true)
     const image = schema.get('[role="img"]')
     expect(image.attributes('aria-label')).toBe('La règle de décision')
-    expect(image.html()).toContain('hyperconvergé')
+    expect(image.html()).toContain('effacer')
     expect(schema.find('[role="alert"]').exists()).toBe(false)
   })
 

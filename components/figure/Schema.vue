@@ -3,7 +3,6 @@
 import { computed, shallowRef, watchEffect } from 'vue'
 import { useSlideContext } from '../../composables/slidev.ts'
 import type { Diagram } from '../../core/drawing/diagram.ts'
-import { DIAGRAM_FOLDERS } from '../../core/drawing/picture-names.ts'
 import { usePortrait } from '../../composables/replay-state.ts'
 import { captionAt } from './captions.ts'
 import DiagramSvg from './DiagramSvg.vue'
@@ -21,14 +20,14 @@ const props = defineProps<{
 }>()
 
 const { $clicks, $frontmatter } = useSlideContext()
-const modules = import.meta.glob<DiagramModule>(['/drawings/*.mmd', '/components/figure/mermaid/*.mmd'])
+const modules = import.meta.glob<DiagramModule>('/drawings/*.mmd')
 const loaded = shallowRef<DiagramModule>({})
 const isPortrait = usePortrait()
 const caption = computed(() => captionAt($clicks.value, [], $frontmatter))
 
 watchEffect(async () => {
   const { name } = props
-  const load = DIAGRAM_FOLDERS.map(folder => modules[`/${folder}/${name}.mmd`]).find(Boolean)
+  const load = modules[`/drawings/${name}.mmd`] as (() => Promise<DiagramModule>) | undefined
   loaded.value = load ? {} : { problems: [`Schéma inconnu : « ${name} ».`] }
   const module = await load?.()
   // The prop may have changed while loading.

@@ -1,5 +1,4 @@
 /** Finds a picture among the modules of an `import.meta.glob`. */
-import { pictureFilesOf } from '../../core/drawing/picture-names.ts'
 import type { Picture } from '../../core/drawing/picture.ts'
 
 export interface PictureModule {
@@ -11,7 +10,5 @@ export interface PictureModule {
 
 /** @param modules by path from the project's folder */
 export function moduleOfPicture<Module>(name: string, modules: Record<string, Module>): Module | undefined {
-  return pictureFilesOf(name)
-    .map(file => modules[`/${file}`])
-    .find(Boolean)
+  return modules[`/drawings/${name}.yaml`] ?? modules[`/drawings/${name}.yml`]
 }

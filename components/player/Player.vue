@@ -198,14 +198,8 @@ defineExpose({ openCommandList: interaction.openCommandList })
       :still="!controller.playing.value"
     />
     <p v-if="live && layout === 'slide'" class="run-refusal" role="status">{{ controller.refusal.value }}</p>
-    <div v-if="strip || reservesStrip || $slots.strip" class="stage-strip">
-      <slot name="strip">
-        <component
-          :is="strip.component"
-          v-if="strip"
-          v-bind="strip.propsOf({ frame, controller, interactive: live })"
-        />
-      </slot>
+    <div v-if="strip || reservesStrip" class="stage-strip">
+      <component :is="strip.component" v-if="strip" v-bind="strip.propsOf({ frame, controller, interactive: live })" />
     </div>
     <PlayerBar
       v-if="isLab || (layout === 'slide' && live && !isLedByReplay)"

@@ -5,7 +5,7 @@ const slides = [
   { title: 'Deux pommes, trois poires', frontmatter: {} },
   { title: 'L’élection du **nœud** 4', frontmatter: { routeAlias: 'faites-vos-jeux' } },
   { title: 'Un verger', frontmatter: { question: 'Qui panique\u202f?', routeAlias: 'trois-pommes' } },
-  { frontmatter: { chapterTitle: 'Récolte' } },
+  { frontmatter: { question: 'Récolte' } },
 ].map((slide, index) => ({ no: index + 1, meta: { slide } }))
 
 it.each([

@@ -26,8 +26,8 @@ export function hasWords(text: string, query: string): boolean {
 
 /** 5: the query is a whole field. 4: a phrase of one field. 3: whole words. 2: prefixes. 1: in `text`. 0: no match. */
 function scoreSlide(slide: SlideInfo, terms: readonly string[], text: string): number {
-  const { question, routeAlias, chapterTitle } = slide.meta.slide.frontmatter
-  const fields = [plainTitle(slide), question, routeAlias, chapterTitle].map(field => splitWords(String(field ?? '')))
+  const { question, routeAlias } = slide.meta.slide.frontmatter
+  const fields = [plainTitle(slide), question, routeAlias].map(field => splitWords(String(field ?? '')))
   const words = fields.flat()
   const phrase = terms.join(' ')
   if (fields.some(field => field.join(' ') === phrase)) return 5

@@ -14,7 +14,7 @@ export const choosePortrait: Choose = <T>(_landscape: T, portrait: T) => portrai
 export const fullSlide = (choose: Choose): Picture['size'] => choose([1168, 530], [600, 810])
 
 /** By default, a picture fills the slide and has no zones or arrows. */
-export type Draft = Partial<Picture> & Pick<Picture, 'alt' | 'things'>
+type Draft = Partial<Picture> & Pick<Picture, 'alt' | 'things'>
 
 export function inBothOrientations(draw: (choose: Choose) => Draft): Picture {
   const drawWith = (choose: Choose) => ({ size: fullSlide(choose), zones: [], arrows: [], ...draw(choose) })

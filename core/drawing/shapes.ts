@@ -1,10 +1,10 @@
 /**
  * Shorthands for the data of a picture. A shape takes its centre (x, y), then its size or width. A box is
- * [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
+ * [left, top, width, height].
  */
 import type { IconName } from '../../core/drawing/icon-names.ts'
 import type { Choose } from './orientation.ts'
-import type { Arrow, Bounds, Shape, Zone } from './picture.ts'
+import type { Bounds, Shape, Zone } from './picture.ts'
 
 type Options = Partial<Shape>
 
@@ -35,15 +35,6 @@ export function text(label: string, x: number, y: number, width: number, options
 export function box(kind: Shape['kind'], label: string, at: Bounds, options?: Options): Shape {
   return { kind, label, at, ...options }
 }
-
-export const arrow = (...way: Arrow['way']): Arrow => ({ way })
-
-export function worker(label: string, x: number, y: number): Shape[] {
-  return [box('vm', label, around(x, y, 190, 164)), pod(x, y + 20)]
-}
-
-/** A labelled area that is not a site. */
-export const plainZone = (label: string, at: Bounds): Zone => ({ id: label, label, at, tone: 'plain' })
 
 /** Sites A and B side by side, centred on x = 265 and 903, or 129 and 471 in portrait. */
 export function twoSites(choose: Choose, height: number): Zone[] {

@@ -16,10 +16,10 @@ export function isSlideDrawn(slide: Element | null): boolean {
 /** Slidev clamps a click to the slide's last one. */
 export const LAST_CLICK = 999_999
 
-/** The click that shows what the slide's title says. `handoutClick` is an earlier way to name it. */
-export function keyClickOf({ keyClick, handoutClick, handoutCues, clicks }: Record<string, unknown>): number {
+/** The click that shows what the slide's title says. */
+export function keyClickOf({ keyClick, handoutCues, clicks }: Record<string, unknown>): number {
   const lastListed: unknown = Array.isArray(handoutCues) ? handoutCues.at(-1) : undefined
-  return Number(keyClick ?? handoutClick ?? lastListed ?? clicks ?? LAST_CLICK)
+  return Number(keyClick ?? lastListed ?? clicks ?? LAST_CLICK)
 }
 
 /** The clicks that a slide prints before its last one, in order. Only Slidev can count them, once it is mounted. */

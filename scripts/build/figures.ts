@@ -1,14 +1,13 @@
 /** Finds the static figures of a slide, with the texts that they show. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { failStopPicture } from '../../core/drawing/fail-stop.ts'
 import { KRAFT_TEXTS } from '../../core/drawing/kraft-quorum.ts'
 import type { Picture } from '../../core/drawing/picture.ts'
 import { pictureOf } from '../../core/drawing/chapter-pictures.ts'
 import { ROOT, type SourceSlide } from './deck.ts'
 import { diagramFileOf, readDiagramSource } from './drawings/diagrams.ts'
+import { pictureFileOf, readDrawing } from './drawings/files.ts'
 import { mermaidTexts } from './drawings/mermaid-text.ts'
-import { loadPicture, pictureFileOf } from './picture-files.ts'
 
 const TEXT_FIELDS = ['label', 'sub', 'text', 'caption']
 
@@ -16,7 +15,7 @@ const TEXT_FIELDS = ['label', 'sub', 'text', 'caption']
 export function picturesOf(content: string): { picture: Picture; hasAlt: boolean }[] {
   return [...content.matchAll(/<Picture\b(?:[^>"]|"[^"]*")*>/g)].flatMap(([tag]) => {
     const path = join(ROOT, pictureFileOf(ROOT, /\sname="([^"]+)"/.exec(tag)?.[1] ?? ''))
-    const picture = existsSync(path) ? loadPicture(path) : undefined
+    const picture = existsSync(path) ? readDrawing(path).picture : undefined
     return picture ? { picture, hasAlt: /\salt="/.test(tag) } : []
   })
 }
@@ -29,18 +28,14 @@ function diagramsOf(content: string): string[] {
 
 /** The texts that `labels:` can replace, or undefined if the slide has no static figure. */
 export function figureLabelsOf({ content, frontmatter }: SourceSlide): string[] | undefined {
-  const panic = /<FailStop\b[^>]*?\spanic="([^"]*)"/.exec(content)?.[1]
   const pictures = [
     ...picturesOf(content).map(({ picture }) => picture),
     frontmatter.layout === 'chapter' ? pictureOf(frontmatter) : undefined,
-    panic === undefined ? undefined : failStopPicture(panic, ''),
   ]
   const figures = [
     ...pictures.filter(picture => picture !== undefined).map(labelsOf),
     ...diagramsOf(content).map(file => mermaidTexts(readDiagramSource(file)).map(({ text }) => text)),
     ...(content.includes('<KraftQuorum') ? [KRAFT_TEXTS] : []),
-    // Its other texts are its attributes.
-    ...(content.includes('<DecisionTree') ? [['oui', 'non']] : []),
   ]
   return figures.length > 0 ? [...new Set(figures.flat())] : undefined
 }

@@ -37,10 +37,9 @@ it.each([
   { slide: 'layout: two-cols\nlayoutClass: gap-4' },
   { slide: 'export: false\ncamera: { size: 100 }' },
   { slide: 'salle: B12', content: '{{ $frontmatter.salle }}' },
-  { slide: `labels: { "il s'arrête": Arrêt }`, content: '<FailStop panic="tocommit(4) lastIndex(1)" alt="" />' },
+  { slide: `labels: { "il s'arrête": Arrêt }`, content: '# Il s’arrête' },
   { slide: 'labels: { Architecture: Choix }', content: '<Architectures />' },
   { slide: 'labels: { Un titre: a, en gras: b }', content: '# Un titre\n\n- **en gras**' },
-  { slide: 'labels: { Tout va bien: a }', content: `<DecisionTree :ends="['Tout va bien', 'b', 'c']" />` },
   { slide: 'labels: { brokers Kafka: brokers }', content: '<KraftQuorum alt="" />' },
   { head: 'themeConfig: { sites: [Lyon, Paris], colors: { A: teal, accent: "#123" }, font: Verdana }' },
 ])('accepts %j', async deck => {

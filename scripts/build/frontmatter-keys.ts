@@ -24,10 +24,9 @@ export const SLIDE_KEYS = [
     'optional',
     'draft',
     'portrait',
-    'handoutClick',
     'handoutCues',
   ],
-  ...['chapter', 'chapterTitle', 'picture', 'labels', 'captions', 'scenario', 'expect', 'keyClick'],
+  ...['chapter', 'picture', 'labels', 'captions', 'scenario', 'expect', 'keyClick'],
   ...['reserve', 'aliases', 'margins', 'handout'],
   // Slidev's.
   ...['layout', 'class', 'style', 'clicks', 'clicksStart', 'clickAnimation', 'routeAlias', 'src', 'title', 'level'],

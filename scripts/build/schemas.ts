@@ -4,10 +4,10 @@
  */
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { DIAGRAM_FOLDERS } from '../../core/drawing/picture-names.ts'
 import { runMain } from '../main.ts'
 import { formatProblem, ROOT } from './deck.ts'
 import { loadDiagram, readDiagramSource, RENDERED_FOLDER, renderingOf } from './drawings/diagrams.ts'
+import { DRAWINGS_FOLDER } from './drawings/files.ts'
 import { GUIDE_FILE, guideSource } from './recovery-guide.ts'
 import { parseSummary, SUMMARY_FILE, summarySource } from './summary.ts'
 
@@ -16,7 +16,7 @@ const filesOf = (folder: string) =>
 
 /** The `.mmd` files, and the blocks of the summary sheet and of the recovery guide. */
 export function diagramSources(): { file: string; source: string }[] {
-  const files = DIAGRAM_FOLDERS.flatMap(filesOf).filter(file => file.endsWith('.mmd'))
+  const files = filesOf(DRAWINGS_FOLDER).filter(file => file.endsWith('.mmd'))
   const blocks = Object.entries({ [SUMMARY_FILE]: summarySource(), [GUIDE_FILE]: guideSource() }).flatMap(
     ([file, text]) =>
       parseSummary(text)

@@ -6,7 +6,7 @@ import { searchDataOf } from './search.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'deck-search-'))
 mkdirSync(join(root, 'docs/orateurs'), { recursive: true })
-writeFileSync(join(root, 'slides.md'), '# Un\n\n- Velero\n\n<DecisionTree />\n\n<!--\n[privé] SECRET [/privé]\n-->\n')
+writeFileSync(join(root, 'slides.md'), '# Un\n\n- Velero\n\n<KraftQuorum />\n\n<!--\n[privé] SECRET [/privé]\n-->\n')
 writeFileSync(
   join(root, 'docs/orateurs/questions-prevues.md'),
   '# Questions\n\n| Question | Réponse | Diapositive |\r\n|---|---|---|\r\n| Et `etcd` | Oui \\| non | Un; Deux |\r\n',

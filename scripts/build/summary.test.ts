@@ -22,7 +22,7 @@ it('places the decision rule where its tag is', () => {
   expect(parseSummary('<Decision />')[0][0].blocks).toEqual([{ kind: 'decision' }])
 })
 
-it('draws only a mermaid or parcours block as a diagram', () => {
-  const kindOf = (info: string) => parseSummary(`\`\`\`${info}\na\n- b >\nc\n\`\`\``)[0][0].blocks[0].kind
-  expect(['mermaid', 'parcours', 'sh parcours', ''].map(kindOf)).toEqual(['diagram', 'diagram', 'code', 'code'])
+it('draws only a mermaid block as a diagram', () => {
+  const kindOf = (info: string) => parseSummary(`\`\`\`${info}\nflowchart LR\n\`\`\``)[0][0].blocks[0].kind
+  expect(['mermaid', 'sh mermaid', ''].map(kindOf)).toEqual(['diagram', 'code', 'code'])
 })

@@ -3,7 +3,6 @@ import { createMarkdownExit } from 'markdown-exit'
 import type { SummaryBlock, SummaryPage } from 'virtual:deck-reading'
 import { readDocument } from '../editorial/source-lines.ts'
 import { ROOT } from './deck.ts'
-import { flowToMermaid } from './flow.ts'
 import { snippetImports, type Origin } from './snippets.ts'
 
 export const SUMMARY_FILE = 'docs/fiche.md'
@@ -43,7 +42,6 @@ function topLevelBlocks(source: string, origin?: Origin): Tokens[] {
 
 function blockOf(tokens: Tokens): SummaryBlock {
   const [{ type, info, content }] = tokens
-  if (type === 'fence' && info.trim() === 'parcours') return { kind: 'diagram', source: flowToMermaid(content) }
   if (type === 'fence' && info.trim() === 'mermaid') return { kind: 'diagram', source: content }
   if (type === 'fence') return { kind: 'code', name: info.trim().split(/\s+/)[1] ?? '', code: content.trimEnd() }
   if (/^<Architectures\s*\/>$/.test(content.trim())) return { kind: 'comparison' }

@@ -12,8 +12,7 @@ import { successorsOf } from './former-labels.ts'
 export type Warn = (path: readonly string[], message: string) => void
 
 /** An expression, or a component other than those whose texts the build knows. */
-const COMPUTED_TEXT =
-  /\{\{|<(?!(?:Picture|FailStop|KraftQuorum|DecisionTree|InlineIcon|AskedTitle|VClicks?|VAfter)\b)[A-Z]/
+const COMPUTED_TEXT = /\{\{|<(?!(?:Picture|KraftQuorum|InlineIcon|AskedTitle|VClicks?|VAfter)\b)[A-Z]/
 const MARKUP = /^\s*(?:#+|-|\d+\.) |[\n*_`|<>"[\]]|(?<!\p{L})'|'(?!\p{L})/mu
 
 export function checkApplication(setting: unknown, warn: Warn): void {
@@ -61,14 +60,8 @@ export function checkLabels(slide: SourceSlide, figureTexts: readonly string[], 
 
 /** The texts between the marks of a slide's Markdown, its components' attributes, and those of its frontmatter. */
 function writtenTexts({ content, frontmatter }: SourceSlide): string[] {
-  const { question, chapter, chapterTitle, source, captions } = frontmatter
-  const values = [
-    question,
-    chapter,
-    chapterTitle,
-    source && `Source : ${String(source)}`,
-    ...Object.values(captions ?? {}),
-  ]
+  const { question, chapter, source, captions } = frontmatter
+  const values = [question, chapter, source && `Source : ${String(source)}`, ...Object.values(captions ?? {})]
   return [...content.split(MARKUP), ...values.map(value => String(value ?? ''))]
     .map(text => text.trim())
     .filter(Boolean)

@@ -8,8 +8,7 @@ import { suggestName } from '../../sim/kernel/nearest-name.ts'
 import { blankComments } from '../build/comments.ts'
 import { ROOT, type Problem, type SourceSlide } from '../build/deck.ts'
 import { diagramFileOf, loadDiagram } from '../build/drawings/diagrams.ts'
-import { DRAWING_FILE, readDrawing } from '../build/drawings/files.ts'
-import { loadPicture, pictureFileOf, pictureNames } from '../build/picture-files.ts'
+import { pictureFileOf, pictureNames, readDrawing } from '../build/drawings/files.ts'
 import { placeOf, readSource, withoutCode, type Source } from './source-lines.ts'
 
 const CHAPTER_PICTURES_FILE = 'core/drawing/chapter-pictures.ts'
@@ -21,11 +20,9 @@ export function checkIcons(slides: readonly SourceSlide[]): Problem[] {
     for (const { name, offset } of namedTags(slide, 'InlineIcon'))
       problems.push(...checkName('l’icône', name, [...ICON_NAMES, ...LOGO_NAMES], slide, offset))
     for (const { name, offset } of namedTags(slide, 'Picture')) {
-      const file = pictureFileOf(ROOT, name)
-      const path = join(ROOT, file)
+      const path = join(ROOT, pictureFileOf(ROOT, name))
       if (!existsSync(path)) problems.push(...checkName('la figure', name, knownPictures, slide, offset))
-      else if (DRAWING_FILE.test(file)) problems.push(...readDrawing(path).problems)
-      else problems.push(...checkPicture(loadPicture(path), readSource(ROOT, file)))
+      else problems.push(...readDrawing(path).problems)
     }
     if (slide.frontmatter.layout === 'chapter')
       problems.push(...checkPicture(pictureOf(slide.frontmatter), readSource(ROOT, CHAPTER_PICTURES_FILE)))

@@ -86,7 +86,7 @@ export interface RunningOrder {
 const ADVICE = { advisory: true }
 
 const MINUTE_KEYS = ['minutes', 'watch']
-const INTEGER_KEYS = ['reserve', 'clicks', 'keyClick', 'handoutClick']
+const INTEGER_KEYS = ['reserve', 'clicks', 'keyClick']
 const BOOLEAN_KEYS = ['optional', 'draft', 'still', 'appendix', 'handout']
 
 /** An alias is one URL segment that is easy to type on any keyboard. */
@@ -299,9 +299,8 @@ function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, 
   const isCue = (cue: unknown) => Number.isInteger(cue) && Number(cue) >= 0 && Number(cue) <= lastClick
   if (handoutCues !== undefined && !(Array.isArray(handoutCues) && handoutCues.every(isCue)))
     report(`« handoutCues » doit être une liste de clics, de 0 à ${lastClick}`, 'handoutCues')
-  for (const key of ['keyClick', 'handoutClick'])
-    if (numberOrZero(slide.frontmatter[key]) > lastClick)
-      report(`« ${key} » (${String(slide.frontmatter[key])}) dépasse « clicks » (${lastClick})`, key)
+  if (numberOrZero(slide.frontmatter.keyClick) > lastClick)
+    report(`« keyClick » (${String(slide.frontmatter.keyClick)}) dépasse « clicks » (${lastClick})`, 'keyClick')
   for (const part of splitAtFrames(slide.written ?? ''))
     if (typeof part !== 'string' && !isCue(Math.max(part.click ?? 0, part.before ?? 0)))
       report(`[image ${Math.max(part.click ?? 0, part.before ?? 0)}] dépasse « clicks » (${lastClick})`, 'clicks')

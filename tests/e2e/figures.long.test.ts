@@ -20,7 +20,7 @@ const SLIDES = [
   runSlide('lointain', `[image]\n\n${LONG_TEXT}`),
   runSlide('patient', `[essai] Essayez.\n\n[image 1]\n\n${LONG_TEXT}`),
   `---\nrouteAlias: pari\nclicks: 1\n---\n\n# Pari\n\n<Board name="pari" bet versus="2/1" :placings="['2/1', '2/2']" alt="Deux sites." />\n`,
-  '---\nrouteAlias: dessin\n---\n\n# Dessin\n\n<Picture name="01-contexte" />\n',
+  '---\nrouteAlias: dessin\n---\n\n# Dessin\n\n<Picture name="contexte" />\n',
   '---\nrouteAlias: annexe\nappendix: true\nclicks: 1\n---\n\n# Annexe\n\n<Architectures :step="$clicks" alt="Un tableau." />\n\n::texte::\n\n## Des figures en annexe\n\nUn détail.\n\n[image]\n',
 ].join('\n')
 const POLL = { interval: 100 }

@@ -43,7 +43,6 @@ const scale = computed(() => (upright && height.value > maxHeight ? maxHeight / 
 <style>
 /* `ArticleFigure.vue` sets the sizes. */
 .still .scaled {
-  --caption-room: 0px;
   --print-link-room: 0;
   --slidev-slide-container-scale: var(--scale);
 

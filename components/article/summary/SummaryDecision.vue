@@ -7,12 +7,8 @@ import { moduleOfPicture, type PictureModule } from '../../figure/picture-module
 const { upright } = defineProps<{ upright?: boolean }>()
 providePortrait(() => upright)
 
-const picture = moduleOfPicture(
-  'on-etire',
-  import.meta.glob<PictureModule>(['/drawings/on-etire.{yaml,yml}', '/core/drawing/pictures/09-on-etire.ts'], {
-    eager: true,
-  }),
-)?.default
+const modules = import.meta.glob<PictureModule>('/drawings/on-etire.{yaml,yml}', { eager: true })
+const picture = moduleOfPicture('on-etire', modules)?.default
 const alt =
   'Avec un control plane et une copie de la base dans un troisième site, à moins de 10\u00A0ms, étirez sur trois zones, base comprise. Sinon, si A et B sont à moins de 5\u00A0ms, si les VM repartent seules et si le stockage est synchrone, avec son témoin sur un troisième site, même loin, étirez sur deux sites. Sinon, faites deux clusters, un par site.'
 </script>

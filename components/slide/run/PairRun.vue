@@ -72,7 +72,6 @@ const renderer = computed(
             :cue="step"
             >Au labo : {{ titles[i] }}</StoryLink
           >
-          <slot />
         </template>
       </SlidePlayer>
     </template>

@@ -49,8 +49,6 @@ if (!replayLayout.value) {
 </script>
 
 <template>
-  <component :is="runComponent" v-if="runComponent && !error">
-    <template v-if="$slots.default" #default><slot /></template>
-  </component>
+  <component :is="runComponent" v-if="runComponent && !error" />
   <RunBox v-else :error="error" />
 </template>

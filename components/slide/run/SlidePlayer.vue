@@ -39,7 +39,6 @@ onSimulationShortcut('actions', () => player.value?.openCommandList())
     @share="isSharing = true"
   >
     <template v-if="$slots.caption" #caption><slot name="caption" /></template>
-    <template v-if="$slots.strip" #strip><slot name="strip" /></template>
     <template #more><slot name="more" /></template>
     <template #beside><RunPrintLink :scenario-id="frame.scenario" :click="step" /></template>
   </Player>

@@ -59,7 +59,6 @@ const isPhonePromptDismissed = ref(false)
         :panel="panel"
       />
       <SlidePlayer v-else v-bind="{ run, frame, renderer, panel, reservesStrip }" :narrow="live && isPortrait">
-        <template v-if="$slots.default" #strip><slot /></template>
         <template #more><LabLink :controller="run" /></template>
       </SlidePlayer>
       <SlideChoices v-if="offersChoices && !showsOutcomes && !printedChoice" :run="run" />

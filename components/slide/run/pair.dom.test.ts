@@ -29,7 +29,7 @@ afterEach(() => run.unmount())
 
 async function mountPair(frontmatter: Record<string, unknown> = {}): Promise<void> {
   resetSlide({ scenario: pairedScenarios[1].id, beside: pairedScenarios[0].id, still: true, ...frontmatter })
-  run = mount(PairRun, { slots: { default: '<a href="#plus">Plus</a>' } })
+  run = mount(PairRun)
   await flushPromises()
 }
 

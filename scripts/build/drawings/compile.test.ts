@@ -1,11 +1,8 @@
 import { Ajv } from 'ajv'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { pictureFilesOf } from '../../../core/drawing/picture-names.ts'
 import { frameAt, type Bounds, type Picture } from '../../../core/drawing/picture.ts'
 import { textWidth } from '../../../core/drawing/text-width.ts'
-import { releasedTalk } from '../../../tests/support/project.ts'
-import { pictureFileOf } from '../picture-files.ts'
 import { compileDrawing } from './compile.ts'
 import { centreOf, crossing, grown, sharedArea, type Box } from './geometry.ts'
 import { drawingEditorSchema } from './schema.ts'
@@ -231,10 +228,4 @@ arrows: [{ from: base, to: copie }]`).map(picture => boxOf(picture, 'workers').w
   )
   for (const [i, width] of asNode.entries())
     expect(width).toBeGreaterThanOrEqual(Math.min(asVm[i], textWidth(label, 24) + 64) - 1)
-})
-
-it('prefers a speaker’s TypeScript picture under either name', () => {
-  const released = releasedTalk('5e33a1bd')
-  expect(pictureFileOf(released, 'mono-control-plane')).toBe('core/drawing/pictures/03-mono.ts')
-  expect(pictureFilesOf('la-mienne')).toContain('core/drawing/pictures/la-mienne.ts')
 })

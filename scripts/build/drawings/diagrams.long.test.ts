@@ -1,8 +1,6 @@
 /** Renders diagrams in a real browser. */
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { rmSync } from 'node:fs'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { releasedTalk } from '../../../tests/support/project.ts'
 import { loadDiagram, renderingOf, storedDiagram } from './diagrams.ts'
 
 const FILE = 'drawings/essai-de-rendu.mmd'
@@ -39,18 +37,10 @@ it.each([
   expect(await loadDiagram(FILE, source)).toMatchObject({ problems: [{ file: FILE, line, fatal: true }] })
 })
 
-it('keeps the rendering that 1.1.0 stored when no browser can redo it', async () => {
-  const read = (path: string) => readFileSync(join(releasedTalk('2347854c'), 'drawings', path), 'utf8')
-  const [source, stored] = [read('reprise.mmd'), read('rendered/reprise.json')]
-  const { path } = renderingOf(source, FILE)
-  writeFileSync(path, stored)
+it('asks for a browser when a diagram has changed and none starts', async () => {
   vi.stubEnv('DECK_BROWSER', '/nonexistent/chrome')
-  onTestFinished(() => {
-    rmSync(path)
-    vi.unstubAllEnvs()
-  })
-  expect(await loadDiagram(FILE, source)).toMatchObject({
-    diagram: { wide: JSON.parse(stored).wide },
-    problems: [{ fatal: false }],
+  onTestFinished(() => void vi.unstubAllEnvs())
+  expect(await loadDiagram(FILE, 'flowchart LR\n  sans --> navigateur')).toEqual({
+    problems: [{ file: FILE, line: 1, message: expect.stringContaining('Chromium'), fatal: true }],
   })
 })

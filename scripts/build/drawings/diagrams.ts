@@ -5,9 +5,9 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, parse } from 'node:path'
 import type { Diagram } from '../../../core/drawing/diagram.ts'
-import { DIAGRAM_FOLDERS, DRAWINGS_FOLDER } from '../../../core/drawing/picture-names.ts'
 import { decodeText } from '../../../sim/formats/text-file.ts'
 import { ROOT, type Problem } from '../deck.ts'
+import { DRAWINGS_FOLDER } from './files.ts'
 import { diagramHash, renderMermaid } from './mermaid-render.ts'
 
 export const RENDERED_FOLDER = `${DRAWINGS_FOLDER}/rendered`
@@ -20,23 +20,20 @@ export interface LoadedDiagram {
 /** By rendering's path. The build asks for each diagram several times, and a failure must not be retried each time. */
 const loading = new Map<string, { source: string; loaded: Promise<LoadedDiagram> }>()
 
-/** The source of a `<Schema>`, relative to `root`. It may not exist. */
-export function diagramFileOf(name: string, root = ROOT): string {
-  const files = DIAGRAM_FOLDERS.map(folder => `${folder}/${name}.mmd`)
-  return files.find(file => existsSync(join(root, file))) ?? files[0]
-}
+/** The source of a `<Schema>`, relative to the project's folder. It may not exist. */
+export const diagramFileOf = (name: string): string => `${DRAWINGS_FOLDER}/${name}.mmd`
 
 export const readDiagramSource = (file: string): string => decodeText(readFileSync(join(ROOT, file)))
 
 /** @param file a `.mmd` file, or the Markdown that holds the source as a block */
-export function renderingOf(source: string, file: string, { isReleased = false } = {}): { path: string; hash: string } {
-  const hash = diagramHash(statementsOf(source).text, { isReleased })
+export function renderingOf(source: string, file: string): { path: string; hash: string } {
+  const hash = diagramHash(statementsOf(source).text)
   const name = file.endsWith('.mmd') ? parse(file).name : `block-${hash.slice(0, 8)}`
   return { path: join(ROOT, RENDERED_FOLDER, `${name}.json`), hash }
 }
 
-export function storedDiagram(source: string, file: string, { isReleased = false } = {}): Diagram | undefined {
-  const { path, hash } = renderingOf(source, file, { isReleased })
+export function storedDiagram(source: string, file: string): Diagram | undefined {
+  const { path, hash } = renderingOf(source, file)
   const text = existsSync(path) ? readFileSync(path, 'utf8') : ''
   // A file with the marks of a merge conflict is rendered again.
   if (!text.startsWith(`{"hash":"${hash}"`)) return
@@ -56,7 +53,10 @@ export function loadDiagram(file: string, source = readDiagramSource(file)): Pro
 async function render(source: string, file: string): Promise<LoadedDiagram> {
   const { text, lines } = statementsOf(source)
   const diagram = await renderMermaid(text).catch((error: Error) => error)
-  if (diagram instanceof Error) return withoutBrowser(source, file, diagram)
+  if (diagram instanceof Error) {
+    const message = `il faut Chrome, Chromium ou Edge pour dessiner ce schéma (${diagram.message.split('\n')[0]})`
+    return { problems: [{ file, line: 1, message, fatal: true }] }
+  }
   if ('refusal' in diagram) {
     const statement = Number(/on line (\d+)/.exec(diagram.refusal)?.[1] ?? 0)
     const message = statement
@@ -68,15 +68,6 @@ async function render(source: string, file: string): Promise<LoadedDiagram> {
   mkdirSync(dirname(path), { recursive: true })
   writeFileSync(path, `${JSON.stringify({ hash, ...diagram })}\n`)
   return { diagram, problems: [] }
-}
-
-/** A released deck built without a browser. It has an older rendering or, at 5e33a1bd, an SVG beside the source. */
-function withoutBrowser(source: string, file: string, { message: cause }: Error): LoadedDiagram {
-  const released = join(ROOT, file.replace(/\.\w+$/, '.svg'))
-  const svg = existsSync(released) ? readFileSync(released, 'utf8') : undefined
-  const message = `il faut Chrome, Chromium ou Edge pour dessiner ce schéma (${cause.split('\n')[0]})`
-  const diagram = storedDiagram(source, file, { isReleased: true }) ?? (svg ? { wide: svg, upright: svg } : undefined)
-  return { diagram, problems: [{ file, line: 1, message, fatal: !diagram }] }
 }
 
 /** Without blank lines and comments, which Mermaid leaves out when it numbers lines. `lines` has the file's numbers. */

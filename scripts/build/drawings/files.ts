@@ -1,14 +1,23 @@
 /** Reads the files of `drawings/`. */
-import { readFileSync } from 'node:fs'
-import { basename } from 'node:path'
-import { DRAWINGS_FOLDER } from '../../../core/drawing/picture-names.ts'
+import { existsSync, globSync, readFileSync } from 'node:fs'
+import { basename, join, parse } from 'node:path'
 import { decodeText } from '../../../sim/formats/text-file.ts'
 import { compileDrawing, type CompiledDrawing } from './compile.ts'
 
+export const DRAWINGS_FOLDER = 'drawings'
 export const DRAWING_FILE = /(?:^|[\\/])drawings[\\/][^\\/]+\.ya?ml$/
 
 /** By path. The checks, the article and the bundler each ask for every drawing. */
 const compiled = new Map<string, { source: string; drawing: CompiledDrawing }>()
+
+export const pictureNames = (root: string): string[] =>
+  globSync('*.{yaml,yml}', { cwd: join(root, DRAWINGS_FOLDER) }).map(file => parse(file).name)
+
+/** The source of a `<Picture>`, relative to `root`. It may not exist. */
+export function pictureFileOf(root: string, name: string): string {
+  const files = ['yaml', 'yml'].map(extension => `${DRAWINGS_FOLDER}/${name}.${extension}`)
+  return files.find(file => existsSync(join(root, file))) ?? files[0]
+}
 
 export function readDrawing(path: string): CompiledDrawing {
   const source = decodeText(readFileSync(path))

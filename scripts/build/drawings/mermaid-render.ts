@@ -46,17 +46,11 @@ const restoreSpaces = (svg: string) =>
 /** Raise it when `renderInPage` gives another result, so that stored renderings are made again. */
 const RETOUCH_VERSION = 1
 
-/**
- * Hashes everything that affects a rendering: the source, the configuration, Mermaid's version and ours.
- *
- * @param isReleased gives the hash that releases up to 1.1.0 stored, which had no version of ours
- */
-export function diagramHash(source: string, { isReleased = false } = {}): string {
+/** Hashes everything that affects a rendering: the source, the configuration, Mermaid's version and ours. */
+export function diagramHash(source: string): string {
   const { version } = JSON.parse(readFileSync(new URL('mermaid/package.json', MODULES), 'utf8')) as { version: string }
   return createHash('sha256')
-    .update(
-      JSON.stringify([hideSpaces(source), CONFIG, UPRIGHT_CONFIG, version, ...(isReleased ? [] : [RETOUCH_VERSION])]),
-    )
+    .update(JSON.stringify([hideSpaces(source), CONFIG, UPRIGHT_CONFIG, version, RETOUCH_VERSION]))
     .digest('hex')
 }
 

@@ -26,7 +26,6 @@ it.each([
   ['cue cue crash cue cue cue restart', {}, [0, 1]],
   ['cue crash cue cue cue cue', { choices: true }, [0, 1]],
   ['cue crash cue cue cue cue', { keyClick: 3 }, [0, 3]],
-  ['cue crash cue cue cue cue', { handoutClick: 2 }, [0, 2]],
   ['cue crash cue cue cue cue', { handoutCues: [3, 1, 9], keyClick: 2 }, [1, 2, 3]],
   ['cue crash cue cue cue cue', { handoutCues: [4] }, []],
   ['cue crash cue cue cue cue', { handoutCues: 'tous' }, [0]],

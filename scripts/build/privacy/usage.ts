@@ -2,15 +2,14 @@
 import { globSync } from 'node:fs'
 import { join, parse } from 'node:path'
 import { unescape as decodePercent } from 'node:querystring'
-import { DIAGRAM_FOLDERS, FORMER_FOLDER, TYPESCRIPT_FOLDER } from '../../../core/drawing/picture-names.ts'
 import { withoutPrivateNotes } from '../../../core/notes/private-cues.ts'
 import { PUBLISHED_DOCUMENTS, readSource, withoutCode } from '../../editorial/source-lines.ts'
 import { withoutComments } from '../comments.ts'
 import type { SourceSlide } from '../deck.ts'
 import { diagramFileOf } from '../drawings/diagrams.ts'
+import { DRAWINGS_FOLDER, pictureFileOf } from '../drawings/files.ts'
 import { findImage } from '../images/files.ts'
 import { listImages } from '../images/references.ts'
-import { pictureFileOf } from '../picture-files.ts'
 import { listFiles } from './files.ts'
 
 export interface UnnamedDrawing {
@@ -27,7 +26,7 @@ const SITE_FILES = [
 ]
 
 const FIGURES = [
-  { tag: 'Picture', fileOf: (name: string, root: string) => pictureFileOf(root, name), extension: /\.(?:ts|ya?ml)$/ },
+  { tag: 'Picture', fileOf: (name: string, root: string) => pictureFileOf(root, name), extension: /\.ya?ml$/ },
   { tag: '[Ss]chema', fileOf: diagramFileOf, extension: /\.mmd$/ },
 ]
 /** `'a'`, or `$clicks ? 'a' : 'b'`. */
@@ -41,8 +40,7 @@ const PATH_START = /(?:[("'`<=]|\]:\s)\s*\.?\/$|\}$/
 export function findUnnamedDrawings(slides: readonly SourceSlide[], root: string): UnnamedDrawing[] {
   const hasDecision = /<Decision\b/.test(proseOf(slides, root))
   const markup = markupOf(slides, root) + (hasDecision ? '<Picture name="on-etire" />' : '')
-  const folders = [...DIAGRAM_FOLDERS, FORMER_FOLDER, TYPESCRIPT_FOLDER]
-  const files = folders.flatMap(folder => listFiles(join(root, folder)).map(file => `${folder}/${file}`))
+  const files = listFiles(join(root, DRAWINGS_FOLDER)).map(file => `${DRAWINGS_FOLDER}/${file}`)
   return FIGURES.flatMap(({ tag, fileOf, extension }) => {
     // A tag, then the other ways to mount a component: Comark's `::Name{}`, `<component is>` and `h()`.
     const uses = String.raw`<${tag}\s+[\w:@](?:[^>"]|"[^"]*")*>|(?:\B:|\bis="'?|\bh\()${tag}\b.*`

@@ -35,7 +35,6 @@ const DRAWINGS = [...PICTURES, 'a.mmd']
 it.each([
   ['<Picture name="a" />', ['a.yaml']],
   ['<Schema\n  alt="a > b"\n  name=\'a\'\n/>', ['a.mmd']],
-  ['<Picture name="05-etcd" />', ['etcd.yaml']],
   [`<Picture :name="$clicks > 1 ? 'a' : 'etcd'" />`, ['a.yaml', 'etcd.yaml']],
   ['<Picture :name="names[$clicks]" />', PICTURES],
   ['<chez-nous />', ['a.yaml']],

@@ -299,7 +299,7 @@ describe('the export key', () => {
 })
 
 describe('imported code', () => {
-  const IMPORT = '<<< @/components/figure/mermaid/regle-decision.mmd'
+  const IMPORT = '<<< @/drawings/reprise.mmd'
 
   it('shows the slide of an imported diagram, as that of a written one', () => {
     const frames = contentOf({ content: '```mermaid\nflowchart LR\n```' })
@@ -310,6 +310,6 @@ describe('imported code', () => {
 
   it('imports a file in a written version but, like Slidev, not in the notes', () => {
     expect(contentOf({ content: '', written: IMPORT })).toMatchObject([{ kind: 'code' }])
-    expect(contentOf({ content: '', note: IMPORT })).toEqual([expect.stringContaining('regle-decision.mmd')])
+    expect(contentOf({ content: '', note: IMPORT })).toEqual([expect.stringContaining('reprise.mmd')])
   })
 })

@@ -38,12 +38,8 @@ it.each([
   expect(isKnown('components/slide/Toc.vue?vue&type=script&lang.ts', { uses })).toBe(expected)
 })
 
-it.each([
-  ['drawings/réseau.yaml', true],
-  ['core/drawing/pictures/réseau.ts', false],
-  ['components/figure/pictures/réseau.ts', false],
-])('the picture %s and its slide are known: %s', (file, expected) => {
-  expect([isKnown(file), isKnown(SLIDE, { files: { [file]: '' } })]).toEqual([expected, expected])
+it('knows a drawing and its slide', () => {
+  expect([isKnown('drawings/réseau.yaml'), isKnown(SLIDE)]).toEqual([true, true])
 })
 
 it.each([
@@ -76,11 +72,11 @@ it.each([
   ['<style>p { top: 0 }</style>', true],
   ['<template>{{ new Date() }}</template>', false],
   ['<template><Mine /></template>', false],
-  ['<template><Picture name="a" /></template>', false],
+  ['<template><Picture name="a" /></template>', true],
   [`<script setup>import logo from './logo.js'</script><template><img :src="logo" /></template>`, false],
 ])('a layer or a layout that holds %j is known: %s', (text, expected) => {
   for (const file of LAYERS) {
-    const files = { [file]: text, 'core/drawing/pictures/a.ts': '' }
+    const files = { [file]: text }
     expect(isKnown(file, { importer: SLIDEV_SEARCH, files }), file).toBe(expected)
     expect(isKnown(`${file}?vue&type=script&setup=true&lang.ts`, { importer: file, files }), file).toBe(expected)
   }

@@ -7,7 +7,6 @@ import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { normalizePath, type Rolldown } from 'vite'
 import { IMAGE_PATH } from '../images/references.ts'
-import { isPictureFile, pictureFileOf } from '../picture-files.ts'
 import { findCode, isPlainSlide } from './plain-slide.ts'
 import { checksumOf, STOCK_CHECKSUMS } from './stock-files.ts'
 
@@ -15,9 +14,9 @@ const filesIn = (folder: string, names: string) => names.split(' ').map(name => 
 
 /** Without their extension. `tests/e2e/author-slides.long.test.ts` compares Slidev's with what a browser draws. */
 export const COMPONENTS = [
-  ...filesIn('components/share', 'Invitation StoryLink'),
+  'components/share/Invitation',
   ...filesIn('components/slide', 'AskedTitle Link Speakers Toc run/Run'),
-  ...filesIn('components/figure', 'DecisionTree FailStop InlineIcon KraftQuorum Picture Schema board/Board'),
+  ...filesIn('components/figure', 'InlineIcon KraftQuorum Picture Schema board/Board'),
   ...filesIn('components/figure/chart', 'Architectures EightNames Failovers FailureTable Hypervisors Survival'),
   ...filesIn('@slidev/client/builtin', 'CodeBlockWrapper KaTexBlockWrapper Transform VAfter VClick VClicks'),
 ]
@@ -55,28 +54,22 @@ export function isKnownCode({ id, code, importers, importedIds }: Module, root: 
   if (SLIDE_MODULE.test(id)) {
     // Its layout is a module too, with its own answer.
     const hasKnownImports = importedIds.every(module => isListed(module) || isLayerOrLayout(module))
-    return isPlainSlide(slideSource, TAGS) && hasKnownImports && !hasTypeScriptPicture(slideSource, root)
+    return isPlainSlide(slideSource, TAGS) && hasKnownImports
   }
   const isFoundByName = importers.some(importer => SLIDEV_SEARCH.test(importer))
   if (id.includes('/node_modules/')) return !isFoundByName
   if (![...(code ?? '').matchAll(AUTOMATIC_IMPORT)].every(([, module]) => isListed(module))) return false
   const name = nameOf(id)
   if (isLayerOrLayout(id) || name in STOCK_CHECKSUMS) return holdsNoOwnCode(fileOf(id, root), root)
-  return DECK_FOLDER.test(name) && !isFoundByName && !isPictureFile(name)
+  return DECK_FOLDER.test(name) && !isFoundByName
 }
 
 function holdsNoOwnCode(file: string, root: string): boolean {
   const source = readFileSync(join(root, file), 'utf8')
   const checksum = checksumOf(file, source, TAGS)
   if (!file.endsWith('.vue')) return checksum === STOCK_CHECKSUMS[file.replace(/\.\w+$/, '')]
-  if (hasTypeScriptPicture(source, root)) return false
   // A snapshot needs the player, which this layer mounts.
   if (file === 'global-top.vue') return checksum === STOCK_CHECKSUMS['global-top']
   // A new layout may start as a copy of one of the deck's.
   return findCode(source, TAGS).length === 0 || Object.values(STOCK_CHECKSUMS).includes(checksum)
-}
-
-function hasTypeScriptPicture(source: string, root: string): boolean {
-  const names = source.match(/(?<=\sname=")[^"]+/g) ?? []
-  return names.some(name => isPictureFile(pictureFileOf(root, name)))
 }

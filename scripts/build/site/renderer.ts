@@ -5,7 +5,6 @@ import type { Component } from 'vue'
 import { renameInMarkup } from '../application.ts'
 import { ROOT, type SourceDeck } from '../deck.ts'
 import { compileDrawings } from '../drawings/plugin.ts'
-import { formerPictureImports } from '../picture-files.ts'
 import { readingPage } from '../reading/plugin.ts'
 import { compileScenarios } from '../scenarios/compile.ts'
 import { buildConstants } from './constants.ts'
@@ -49,7 +48,6 @@ export async function withRenderer(deck: SourceDeck, base: string, use: (render:
       readingPage(),
       compileScenarios(),
       compileDrawings(),
-      formerPictureImports(),
       // An empty source map stops Vite from computing one for each module, which is slow.
       { name: 'deck:without-source-maps', enforce: 'post', transform: code => ({ code, map: { mappings: '' } }) },
     ],

@@ -11,7 +11,7 @@ const MAX_MINUTES = 18
 const MAX_NUMBERS = 2
 /** No program can count ideas, but a longer paragraph rarely has only one. */
 const MAX_WORDS = 70
-const TABLE_OR_TREE = /<(?:Architectures|FailureTable|Survival|DecisionTree|Schema)\b|name="(?:09-)?on-etire"/
+const TABLE_OR_TREE = /<(?:Architectures|FailureTable|Survival|Schema)\b|name="on-etire"/
 
 const { slides } = await readDeck()
 const { article } = await readingOf(ROOT)

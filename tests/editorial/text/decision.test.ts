@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { it } from 'vitest'
 import { frameAt } from '../../../core/drawing/picture.ts'
 import { ROOT } from '../../../scripts/build/deck.ts'
-import { loadPicture } from '../../../scripts/build/picture-files.ts'
+import { readDrawing } from '../../../scripts/build/drawings/files.ts'
 import { stringsOf } from '../../support/text/code-text.ts'
 import { slideTexts, type TextKind } from '../../support/text/deck-text.ts'
 import { failOnProblems } from '../report.ts'
@@ -18,7 +18,7 @@ const CONDITIONS = {
 }
 
 const slides = await slideTexts()
-const picture = loadPicture(`${ROOT}/drawings/on-etire.yaml`)!
+const picture = readDrawing(`${ROOT}/drawings/on-etire.yaml`).picture!
 const decisions = [picture, picture.portrait!].map(version => frameAt(version, picture.steps!.length))
 
 const textOf = (alias: string, kind: TextKind) =>

@@ -35,5 +35,5 @@ describe.each(diagramSources())('the diagram of $file', ({ file, source }) => {
 })
 
 it('lists the Mermaid sources', () => {
-  expect(diagramSources().map(({ file }) => file)).toContain('components/figure/mermaid/regle-decision.mmd')
+  expect(diagramSources().map(({ file }) => file)).toContain('drawings/reprise.mmd')
 })

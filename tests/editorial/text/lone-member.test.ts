@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { readDeck, ROOT } from '../../../scripts/build/deck.ts'
-import { loadPicture } from '../../../scripts/build/picture-files.ts'
+import { readDrawing } from '../../../scripts/build/drawings/files.ts'
 import { failOnProblems } from '../report.ts'
 
 const RECORDING = 'tests/compare/etcd/lone-member/m3.jsonl'
@@ -17,7 +17,7 @@ const log = readFileSync(RECORDING, 'utf8')
 const [killed, restarted, written] = log.filter(({ logger }) => logger === 'record.sh')
 const whileAlone = log.slice(log.indexOf(killed) + 1, log.indexOf(restarted))
 const secondsBetween = (from: Entry, to: Entry) => (Date.parse(to.ts) - Date.parse(from.ts)) / 1000
-const picture = loadPicture(`${ROOT}/${DRAWING}`)!
+const picture = readDrawing(`${ROOT}/${DRAWING}`).picture!
 
 it('draws recorded lines, in their order', () => {
   const recorded = whileAlone.map(({ ts, msg }) => `${ts.slice(11, 19)} ${msg.replace(/^[0-9a-f]+ /, '')}`)

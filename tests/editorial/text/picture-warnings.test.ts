@@ -4,7 +4,7 @@ import { createDeck } from '../../support/deck-files.ts'
 import { deckOutline } from '../../support/deck-outline.ts'
 import { keyWarnings } from '../../support/key-warnings.ts'
 
-const PICTURE = '<Picture name="01-contexte" />'
+const PICTURE = '<Picture name="contexte" />'
 
 it.each([
   [{ slide: 'captions:\n  0: a\n  3: b', content: PICTURE }, /^page.md:4: .*de 0 à 0/],
@@ -19,7 +19,7 @@ it.each([
   {
     head: 'themeConfig: { application: le portail }',
     slide: 'labels: { /registry/services/specs/default/portail: a, /registry/deployments/default/boutique: b }',
-    content: '<Picture name="05-etcd" />',
+    content: '<Picture name="etcd" />',
   },
 ])('accepts %j', async deck => {
   expect(await keyWarnings(deck)).toEqual([])

@@ -7,9 +7,8 @@ import { parse } from 'yaml'
 import { frameAt, type Picture } from '../../../core/drawing/picture.ts'
 import { ROOT } from '../../../scripts/build/deck.ts'
 import { drawingEditorSchema } from '../../../scripts/build/drawings/schema.ts'
-import { loadPicture, pictureFileOf, pictureNames } from '../../../scripts/build/picture-files.ts'
+import { readDrawing, pictureFileOf, pictureNames } from '../../../scripts/build/drawings/files.ts'
 import { fitText } from '../../../components/scene/kit/text.ts'
-import { releasedTalk } from '../../support/project.ts'
 import { failOnProblems } from '../report.ts'
 
 it('editors accept every drawing', () => {
@@ -19,15 +18,8 @@ it('editors accept every drawing', () => {
   failOnProblems(refused, 'An editor would underline a field of these drawings:')
 })
 
-it('has a drawing for each released name', () => {
-  for (const file of readdirSync(join(releasedTalk('5e33a1bd'), 'core/drawing/pictures'))) {
-    const name = file.replace('.ts', '')
-    expect(readFileSync(join(ROOT, pictureFileOf(ROOT, name)), 'utf8')).toContain('things')
-  }
-})
-
 describe.each(pictureNames(ROOT))('picture %s', name => {
-  const load = () => loadPicture(join(ROOT, pictureFileOf(ROOT, name)))!
+  const load = () => readDrawing(join(ROOT, pictureFileOf(ROOT, name))).picture!
 
   it('has the same members, settings and commands in portrait, at every click', () => {
     const picture = load()

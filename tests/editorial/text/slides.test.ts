@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { it } from 'vitest'
 import { releasesSince } from '../../support/released/releases.ts'
-import { loadPicture } from '../../../scripts/build/picture-files.ts'
+import { readDrawing } from '../../../scripts/build/drawings/files.ts'
 import { linkTerms, createTermFinder } from '../../../core/article/markup.ts'
 import { aliasesOf } from '../../../core/aliases.ts'
 import { readDeck, ROOT } from '../../../scripts/build/deck.ts'
@@ -77,7 +77,7 @@ it('names existing pictures, with a click for each of their steps', () => {
     for (const path of figuresOf(content)) {
       if (!existsSync(path)) problems.push(`${file}:${line}: ${path} does not exist`)
       else if (!path.endsWith('.mmd') && followingClicks.includes(path)) {
-        const { steps = [] } = loadPicture(join(ROOT, path)) ?? {}
+        const { steps = [] } = readDrawing(join(ROOT, path)).picture ?? {}
         if (Number(frontmatter.clicks ?? 0) < steps.length)
           problems.push(`${file}:${line}: needs “clicks: ${steps.length}”`)
       }

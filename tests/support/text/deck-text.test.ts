@@ -129,16 +129,15 @@ describe('a deck on disk', () => {
   afterAll(() => rmSync(root, { recursive: true, force: true }))
 
   it('yields the text of its slides, pictures and diagrams, with file and line', async () => {
-    mkdirSync(join(root, 'core/drawing/pictures'), { recursive: true })
-    mkdirSync(join(root, 'components/figure/mermaid'), { recursive: true })
+    mkdirSync(join(root, 'drawings'))
     writeFileSync(
-      join(root, 'core/drawing/pictures/01-x.ts'),
-      "export default {\n  alt: 'Deux sites.',\n  zones: [{ id: 'A', label: 'Site A' }],\n  steps: [{ things: { m: { sub: 'figé' } } }],\n}\n",
+      join(root, 'drawings/x.yaml'),
+      'alt: Deux sites.\nthings:\n  m: { label: Le membre }\nsteps:\n  - things: { m: { sub: figé } }\n',
     )
-    writeFileSync(join(root, 'components/figure/mermaid/y.mmd'), 'flowchart TD\n  a[début]\n')
+    writeFileSync(join(root, 'drawings/y.mmd'), 'flowchart TD\n  a[début]\n')
     writeFileSync(
       join(root, 'slides.md'),
-      '---\ntitle: Essai\n---\n\n# {{ $slidev.configs.title }}\n\n---\nsource: "un livre"\n---\n\n# Deux\n\n<Picture name="01-x" />\n<Schema name="y" alt="Un début." />\n\n<!--\n[A] Bonjour.\n-->\n',
+      '---\ntitle: Essai\n---\n\n# {{ $slidev.configs.title }}\n\n---\nsource: "un livre"\n---\n\n# Deux\n\n<Picture name="x" />\n<Schema name="y" alt="Un début." />\n\n<!--\n[A] Bonjour.\n-->\n',
     )
     const [cover, slide] = await slideTexts(root)
     expect(cover.title).toBe('Essai')
@@ -146,10 +145,10 @@ describe('a deck on disk', () => {
       ['slides.md', 11, 'Deux', 'title', 'Deux'],
       ['slides.md', 14, 'Deux', 'alt', 'Un début.'],
       ['slides.md', 8, 'Deux', 'source', 'un livre'],
-      ['core/drawing/pictures/01-x.ts', 2, 'Deux', 'alt', 'Deux sites.'],
-      ['core/drawing/pictures/01-x.ts', 3, 'Deux', 'label', 'Site A'],
-      ['core/drawing/pictures/01-x.ts', 4, 'Deux', 'label', 'figé'],
-      ['components/figure/mermaid/y.mmd', 2, 'Deux', 'label', 'début'],
+      ['drawings/x.yaml', 1, 'Deux', 'alt', 'Deux sites.'],
+      ['drawings/x.yaml', 3, 'Deux', 'label', 'Le membre'],
+      ['drawings/x.yaml', 5, 'Deux', 'label', 'figé'],
+      ['drawings/y.mmd', 2, 'Deux', 'label', 'début'],
       ['slides.md', 17, 'Deux', 'note', 'Bonjour.'],
     ])
   })

@@ -7,7 +7,7 @@ import { choiceTextsOf } from '../../../sim/run/choices.ts'
 import { cuesOf, type Scenario } from '../../../sim/run/scenario.ts'
 import { readDeck, ROOT, type SourceSlide } from '../../../scripts/build/deck.ts'
 import { diagramFileOf } from '../../../scripts/build/drawings/diagrams.ts'
-import { isPictureFile, loadPicture, pictureFileOf } from '../../../scripts/build/picture-files.ts'
+import { readDrawing, pictureFileOf } from '../../../scripts/build/drawings/files.ts'
 import { CONTINUATION_LINE, FRAME_LINE } from '../../../scripts/build/reading/written.ts'
 import { lineOf } from '../../../scripts/editorial/running-order.ts'
 import { stringsOf, vueTexts, type CodeText } from './code-text.ts'
@@ -92,7 +92,7 @@ function slideText(slide: SourceSlide, root: string): SlideText {
     for (const caption of scenario ? textsOf(scenario) : [])
       if (!BUILT_IN_CAPTIONS.has(caption)) add('interface', keyLine('scenario'), caption)
   // These get the kind 'alt', which is checked but does not count as words on the slide.
-  for (const key of ['title', 'info', 'chapter', 'chapterTitle'].filter(key => typeof frontmatter[key] === 'string'))
+  for (const key of ['title', 'info', 'chapter'].filter(key => typeof frontmatter[key] === 'string'))
     add('alt', keyLine(key), inlineText(String(frontmatter[key]).trim()))
   // Printed on the handout's first page.
   const { facts } = (frontmatter.themeConfig ?? {}) as { facts?: unknown }
@@ -120,7 +120,7 @@ function slideText(slide: SourceSlide, root: string): SlideText {
 
 export function figuresOf(content: string, root = ROOT): string[] {
   return [...content.matchAll(/<(Picture|Schema)\b[^>]*?\sname="([^"]+)"/g)].map(([, component, name]) =>
-    component === 'Picture' ? pictureFileOf(root, name) : diagramFileOf(name, root),
+    component === 'Picture' ? pictureFileOf(root, name) : diagramFileOf(name),
   )
 }
 
@@ -153,9 +153,9 @@ export function plainTitle(title: string): string {
     .trim()
 }
 
-/** The alt text and labels of a picture module, found at any depth of its default export. Code listings are skipped. */
+/** The alt text and labels of a drawing, found at any depth. Code listings are skipped. */
 function pictureTexts(path: string): PictureText[] {
-  const picture = loadPicture(path)
+  const picture = readDrawing(path).picture
   const lines = readFileSync(path, 'utf8').split('\n')
   const found = new Map<string, PictureText>()
   const visit = (value: unknown): void => {
@@ -166,7 +166,7 @@ function pictureTexts(path: string): PictureText[] {
         ['alt', 'label', 'sub', 'caption'].includes(key) &&
         /[\p{L}\p{N}]/u.test(inner)
       ) {
-        const line = lines.findIndex(text => text.includes(path.endsWith('.ts') ? `'${inner}'` : inner))
+        const line = lines.findIndex(text => text.includes(inner))
         found.set(`${key}:${inner}`, {
           kind: key === 'alt' ? 'alt' : 'label',
           line: Math.max(0, line) + 1,
@@ -194,10 +194,7 @@ export function interfaceTexts(root: string = ROOT): DeckText[] {
     ...[...files, ...rootComponents]
       .filter(file => file.endsWith('.vue'))
       .flatMap(file => extract(file, vueTexts(read(file)))),
-    ...files
-      // Pictures are read with the slides that show them.
-      .filter(file => file.endsWith('.ts') && !isPictureFile(file))
-      .flatMap(file => extract(file, stringsOf(read(file)))),
+    ...files.filter(file => file.endsWith('.ts')).flatMap(file => extract(file, stringsOf(read(file)))),
     // A row is « | French | English | definition | ». Italics in the French term mark English.
     ...read('docs/glossaire.md')
       .split('\n')
