@@ -66,22 +66,18 @@ describe.each(RELEASES)('localStorage of %s', release => {
 
   it('keeps the actions applied to a run', async () => {
     const { openSession } = await import('../components/windows/session.ts')
-    const { migrateRunKey } = await import('../core/released-slides.ts')
     const { deckId } = await import('./slidev.ts')
     const { toStoredPlayback } = await import('../components/player/playback/stored-playback.ts')
     const session = openSession({
       deck: deckId,
       storage: localStorage,
-      migrateKey: migrateRunKey,
       isPresenter: () => true,
       position: () => ({ no: 1, clicks: 0 }),
       navigate: () => {},
     })
     const { runs } = stored('séance')
     const restored = Object.entries(session.playbacks).map(([key, playback]) => [key, toStoredPlayback(playback)])
-    expect(Object.fromEntries(restored)).toEqual(
-      needsMigration ? { 'leader-perdu/leader-lost': Object.values(runs)[0] } : runs,
-    )
+    expect(Object.fromEntries(restored)).toEqual(runs)
     session.close()
   })
 })
@@ -110,13 +106,3 @@ it.each(releasesSince('594a066'))(
     for (const key of keys) expect(toStoredPlayback(loadPlayback(key.slice(PREFIX.length))!)).toEqual(fixture[key])
   },
 )
-
-it('knows from the sync setting of d61fc179 that the origin-wide one belongs to another deck', async () => {
-  const { syncDirections } = await import('./slidev.ts')
-  const { ORIGIN_WIDE_KEY, setSyncDirections } = await import('../components/windows/directions.ts')
-  const { isOwn, ...directions } = readFixture('d61fc179/stored')['deux-sites-trois-voix-sync-directions']
-  fill(localStorage, { [ORIGIN_WIDE_KEY]: directions })
-  vi.spyOn(syncDirections, 'value', 'get').mockReturnValue({ ...directions, isOwn })
-  setSyncDirections(true)
-  expect(localStorage.getItem(ORIGIN_WIDE_KEY)).toBe(JSON.stringify(directions))
-})

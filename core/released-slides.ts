@@ -18,7 +18,3 @@ const ALIASES = `
 export function aliasOfReleasedSlide(no: number): string | undefined {
   return ALIASES[no - 1]
 }
-
-export function migrateRunKey(key: string): string {
-  return key.replace(/^\d+(?=\/)/, no => aliasOfReleasedSlide(Number(no)) ?? no)
-}

@@ -8,10 +8,8 @@ import { defineRootSetup } from '@slidev/types'
 import { preloadWhenPresenting } from '../components/loading/preload.ts'
 import { connectSession } from '../components/windows/connect.ts'
 import { replaceSlidevSync } from '../components/windows/deck-sync.ts'
-import { setSyncDirections } from '../components/windows/directions.ts'
 import { neutralizeClickerKeys, releaseFocusForShortcuts } from '../composables/focus.ts'
 import { trackPointerActivity } from '../components/windows/pointer-activity.ts'
-import { safeStorage } from '../composables/persisted.ts'
 import { maintainLandmarks } from '../composables/landmarks.ts'
 import { setSession } from '../components/windows/session.ts'
 import { deckId, PRELOAD_DELAY_MS, useNav, whenRouted } from '../composables/slidev.ts'
@@ -24,8 +22,6 @@ export default defineRootSetup(() => {
   const router = useRouter()
   registerSlideScenarios(nav.slides)
   replaceSlidevSync(deckId)
-  // A stored timer means that the deck has run in this browser.
-  setSyncDirections(safeStorage.getItem(`${deckId} · chronomètre`) !== null)
   persistTimer(deckId)
   releaseFocusForShortcuts(() => nav.isPlaying.value || nav.isPresenter.value)
   maintainLandmarks()

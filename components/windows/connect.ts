@@ -6,7 +6,6 @@ import { hasModifier } from '../../composables/focus.ts'
 import { safeStorage } from '../../composables/persisted.ts'
 import { slideAlias } from '../../composables/place.ts'
 import { deckId, sharedState, useNav } from '../../composables/slidev.ts'
-import { migrateRunKey } from '../../core/released-slides.ts'
 import { isAudienceDevice } from './device.ts'
 import { guardProjectorWindow } from './projector.ts'
 import { openSession, type NavigationIntent, type Session } from './session.ts'
@@ -30,7 +29,6 @@ export function connectSession(router: Router): Session {
   const session = openSession({
     deck: deckId,
     storage: safeStorage,
-    migrateKey: migrateRunKey,
     isPresenter: () => nav.isPresenter.value,
     isVisible: () => nav.hasPrimarySlide.value && document.visibilityState === 'visible',
     isAudienceDevice,

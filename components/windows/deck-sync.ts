@@ -7,10 +7,12 @@ import { watch } from 'vue'
 import { openChannel } from './channel.ts'
 import { startJoining } from './joining.ts'
 import { useSession } from './session.ts'
-import { addSyncMethod, disableBuiltinSync, sharedState, useNav } from '../../composables/slidev.ts'
+import { addSyncMethod, disableBuiltinSync, sharedState, syncDirections, useNav } from '../../composables/slidev.ts'
 
 /** Call from the root setup, just before Slidev opens its channels. */
 export function replaceSlidevSync(deckId: string): void {
+  // Stops Slidev from moving other windows.
+  syncDirections.value = { viewerSend: false, viewerReceive: false, presenterSend: false, presenterReceive: false }
   shareLeaderView(deckId)
   // The development server serves a single deck, and keeps the strokes itself.
   if (import.meta.hot) Object.assign(sharedState, { $syncUp: false })
@@ -44,7 +46,6 @@ function shareDrawings(deckId: string): void {
   addSyncMethod({
     init(name, onUpdate, syncedState) {
       if (Object.is(syncedState, sharedState)) return
-      // Releases up to 1.3.0 send other messages, under the name alone.
       const channel = openChannel(`${deckId} · ${name} · strokes`)
       const joining = startJoining()
       // Reactive proxies do not survive a structured clone.

@@ -19,7 +19,7 @@ export type Message =
 /** `from` is the id of the sending window. */
 export type Received = Message & { readonly from: string; readonly claim: Claim }
 
-/** Releases up to 1.2.0 send other messages, under another name, so a tab left from one of them is not heard. */
+/** Change it with the messages, so that a tab left open from another version is not heard. */
 export const channelNameOf = (deck: string) => `${deck} · session`
 
 /** For a window without slides: calls back if a presenter's window is open, or opens. Returns a function to stop. */

@@ -8,7 +8,6 @@ export interface StorageOptions {
   /** Unique to the deck on its origin. */
   readonly deck: string
   readonly storage?: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
-  readonly migrateKey?: (key: string) => string
 }
 
 /** What was stored longer ago than this belongs to a previous talk. */
@@ -23,13 +22,13 @@ export function savePlaybacks({ deck, storage }: StorageOptions, playbacks: Play
 }
 
 /** Validates what it reads: another version or page may have written it, or the clock may have been set back. */
-export function restorePlaybacks({ deck, storage, migrateKey = key => key }: StorageOptions): Playbacks {
+export function restorePlaybacks({ deck, storage }: StorageOptions): Playbacks {
   const stored = parseStored({ savedAt: 0, runs: {} }, storage?.getItem(storageKeyOf(deck)))
   if (!stored || Math.abs(Date.now() - stored.savedAt) >= MAX_STORED_AGE_MS) return {}
   const playbacks: Record<string, Playback> = {}
   for (const [key, run] of Object.entries(stored.runs)) {
     const playback = fromStoredPlayback(run)
-    if (playback) playbacks[migrateKey(key)] = playback
+    if (playback) playbacks[key] = playback
   }
   return playbacks
 }

@@ -19,7 +19,7 @@ const adjacentSlide = (direction: number) => `adjacentSlideNo(currentSlideNo.val
 export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: string): Plugin[] {
   const isOn = (setting: unknown) => setting === true || setting === mode
   return [
-    // Slidev shares this storage key between all decks of an origin: see components/windows/directions.ts.
+    // Slidev shares this storage key between all decks of an origin, and deck-sync.ts turns its sync off.
     replaceCode(
       'sync-directions',
       /@slidev\/client\/state\/storage\.ts$/,

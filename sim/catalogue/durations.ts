@@ -53,7 +53,7 @@ export function fillData(value: unknown, durations: Durations, field = ''): unkn
   return TEXT_FIELDS.includes(field) ? fillText(value, durations) : (sumOf(value, durations) ?? value)
 }
 
-/** Gives `vmStart` to each VM without `boot`. The simulator's default stays implicit, as in released revisions. */
+/** Gives `vmStart` to each VM without `boot`. The simulator's default stays implicit, so no revision changes. */
 export function withVmStart(scenario: Scenario, { vmStart }: Durations): Scenario {
   const description = scenario.description as Partial<PlatformDescription>
   if (!description.vms || vmStart === DEFAULT_BOOT_DURATION) return scenario

@@ -122,8 +122,9 @@ describe.each(CATALOGUES)('the catalogue %s', (variant, catalogue) => {
       if (!trace.ok) throw new Error(trace.error)
       const { world } = trace.run.scenario
       const warning = verifyTrace(trace, openShared(trace.run, await loadWorld(world)))
-      // Engine 7 corrected the Kubernetes model, so its released traces replay with different events.
-      if (world === 'platform' && files.includes(file)) expect(warning).toContain('autre version du simulateur')
+      // Engine 7 corrected the Kubernetes model, and engine 12 the events of Elasticsearch.
+      if (['platform', 'elasticsearch'].includes(world) && files.includes(file))
+        expect(warning).toContain('autre version du simulateur')
       else expect(warning).toBeNull()
     }
   })

@@ -169,9 +169,6 @@ export function verifyTrace(
   let replayedHash: string
   try {
     replayedHash = hashAt(simulation, run.at)
-    const { world } = simulation
-    if (hash !== null && replayedHash !== hash && world.buildWithFormerEvents)
-      replayedHash = hashAt(openShared(run, { ...world, build: world.buildWithFormerEvents }), run.at)
   } catch (error) {
     return (error as Error).message
   }

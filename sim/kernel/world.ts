@@ -132,8 +132,6 @@ export interface World<Description, State, Action, View> {
   /** The schemas behind the two validators, also used to normalize hand-written files. */
   readonly schemas?: { readonly description: GenericSchema; readonly actions: ActionSchemas }
   build(description: Description, kernel: Kernel): State
-  /** The same system, logging its events as before a correction, so that older trace files can be verified. */
-  buildWithFormerEvents?(description: Description, kernel: Kernel): State
   /** Applies an action now, or returns a refusal and changes nothing. */
   act(state: State, kernel: Kernel, action: Action): Refusal | null
   /** Classifies a valid action. The result is the same for the state of any instant of a run. */

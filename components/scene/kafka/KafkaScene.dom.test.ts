@@ -5,7 +5,7 @@
  */
 import { mount } from '@vue/test-utils'
 import { shallowRef } from 'vue'
-import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import { kafka } from '../../../sim/worlds/kafka/world.ts'
 import type { KafkaView } from '../../../sim/worlds/kafka/view.ts'
@@ -13,7 +13,6 @@ import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'
 import Messages from './panels/Messages.vue'
 import Partitions from './panels/Partitions.vue'
 import { titleOf } from '../topology/menu-items.ts'
-import { frontmatter } from '../../../tests/support/slidev-client.ts'
 import { stating } from '../../../tests/support/stating.ts'
 import { menuItemsFor, targetsOf } from './menu-items.ts'
 import { describeScene } from './describe.ts'
@@ -153,13 +152,6 @@ describe('<KafkaScene>', () => {
   it('draws in full any other name that a broker has', () => {
     const scene = draw(withOwnNames(viewOf('kafka-two-two', 0)))
     expect(namesIn(scene)).toEqual(['kafka-prod-01', 'kafka-prod-02', 'kafka-prod-03', 'kafka-prod-04'])
-  })
-
-  it('applies a label to the broker that release 1.7.1 drew under that text', () => {
-    const view = withOwnNames(viewOf('kafka-three-sites', 0))
-    frontmatter.labels = { 'copie 2': 'Lille' }
-    onTestFinished(() => void delete frontmatter.labels)
-    expect(namesIn(draw(view))).toEqual(['kafka-prod-01', 'kafka-prod-02', 'Lille'])
   })
 
   it('draws the arrows alone in a still picture', () => {

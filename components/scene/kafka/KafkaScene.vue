@@ -4,7 +4,6 @@
  * controllers, the topic's settings and the producers' results.
  */
 import { computed } from 'vue'
-import { useReword } from '../../../composables/wording/useReword.ts'
 import { SECOND } from '../../../sim/ui/numbers.ts'
 import type { KafkaView, LinkView } from '../../../sim/ui/kafka.ts'
 import { linkName } from '../../../core/drawing/link-name.ts'
@@ -81,8 +80,7 @@ const siteGroups = stableItems(() =>
     return { controllers, caption, lacksQuorum: lacksQuorum(cluster.value, controllers) }
   }),
 )
-const reword = useReword()
-const copyNames = stableComputed(() => copyNamesOf(cluster.value, text => reword(text) !== text))
+const copyNames = stableComputed(() => copyNamesOf(cluster.value))
 const replications = stableComputed(() => replicationsOf(cluster.value))
 const isr = stableComputed(() => isrOf(drawing.value, arrows.value, waits.value))
 /** An order's arrow covers a healthy link that it takes, but not the sign of a slow or cut one. */

@@ -68,14 +68,10 @@ export function partitionText({ name, leader, led, isr, replicas, minInsync }: P
 }
 
 /** By broker, « copie 2 » for one named b2. Empty unless there is one partition. */
-export function copyNamesOf(view: KafkaView, hasLabel?: (text: string) => boolean): Partial<Record<string, string>> {
+export function copyNamesOf(view: KafkaView): Partial<Record<string, string>> {
   if (view.partitions.length !== 1) return {}
-  const holders = siteOrderOf(view).flatMap(site => view.brokers.filter(b => b.site === site && b.replicas.length > 0))
-  const numbered = holders.filter(({ name }) => /^b\d+$/.test(name))
-  if (numbered.length > 0) return Object.fromEntries(numbered.map(({ name }) => [name, `copie ${name.slice(1)}`]))
-  // Release 1.7.1 numbered any broker from left to right, and a slide's `labels` may still name it that way.
-  const formerNames = holders.map(({ name }, i) => [name, `copie ${i + 1}`] as const)
-  return Object.fromEntries(formerNames.filter(([, text]) => hasLabel?.(text)))
+  const numbered = view.brokers.filter(({ name, replicas }) => replicas.length > 0 && /^b\d+$/.test(name))
+  return Object.fromEntries(numbered.map(({ name }) => [name, `copie ${name.slice(1)}`]))
 }
 
 export function describeBroker(broker: BrokerView, copyName?: string): string {

@@ -11,7 +11,7 @@ export const STOCK_CHECKSUMS: Record<string, string> = {
   'layouts/scene': '6ce9ada78213',
   'layouts/split': '0c62aaf69891',
   'setup/main': 'dca571a4ee7a',
-  'setup/root': '371c6697b6d4',
+  'setup/root': '5589dd48349d',
   'setup/routes': 'bfb2a909b632',
   'setup/shortcuts': 'c923c91ec694',
   'slide-bottom': 'a62b68903450',

@@ -39,10 +39,6 @@ export function healthOf({ shards }: ClusterState): number {
   return shards.reduce((worst, s) => Math.max(worst, healthOfShard(s)), Health.Green as number)
 }
 
-/** The health that events record. */
-export const loggedHealthOf = (state: ElasticState, cluster: ClusterState): number =>
-  state.logsFormerEvents && cluster.shards.some(isBeingCreated) ? Health.Red : healthOf(cluster)
-
 /** As in ClusterShardHealth.getInactivePrimaryHealth, this excludes a new primary that no node can take. */
 const isBeingCreated = ({ copies, inSyncIds }: Shard) =>
   inSyncIds.length === 0 && copies.some(c => c.isPrimary && c.status === CopyStatus.Initializing)
@@ -312,8 +308,7 @@ function reasonForNoCandidate(state: ElasticState, cluster: ClusterState, shard:
   const fitsWith = (change: Partial<ElasticState['settings']>) =>
     candidateNodesFor({ ...state, settings: { ...state.settings, ...change } }, cluster, shard).length > 0
   if (!fitsWith({ awareness: false })) return UnassignedReason.NoNode
-  const isForced = state.logsFormerEvents || fitsWith({ forcedZones: [] })
-  return isForced ? UnassignedReason.ForcedAwareness : UnassignedReason.Awareness
+  return fitsWith({ forcedZones: [] }) ? UnassignedReason.ForcedAwareness : UnassignedReason.Awareness
 }
 
 /** Logs once why a copy stays unassigned, and schedules a reroute for the end of its delay. */

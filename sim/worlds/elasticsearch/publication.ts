@@ -8,7 +8,7 @@
  * Sources: Elasticsearch reference, “Publishing the cluster state”; Java classes Publication and CoordinationState.
  */
 import { recordEvent, type Kernel } from '../../kernel/world.ts'
-import { loggedHealthOf, reroute, applyRoutingTasks } from './allocation.ts'
+import { healthOf, reroute, applyRoutingTasks } from './allocation.ts'
 import { EventCode } from './events.ts'
 import { canCommit, hasQuorum, isQuorum, reconfigure } from './quorum.ts'
 import { reconcileCopies } from './shards.ts'
@@ -222,7 +222,7 @@ function applyAcceptedState(state: ElasticState, kernel: Kernel, node: NodeState
     node.acceptedState = { ...node.acceptedState, committedConfig: node.acceptedState.votingConfig }
   node.appliedState = node.acceptedState
   const { term, version } = node.appliedState
-  recordEvent(kernel, EventCode.Applied, node.index + 1, term, version, loggedHealthOf(state, node.appliedState))
+  recordEvent(kernel, EventCode.Applied, node.index + 1, term, version, healthOf(node.appliedState))
   reconcileCopies(state, kernel, node)
   retryPendingRequests(state, kernel, node)
 }
@@ -270,9 +270,9 @@ function completePublication(
 ): void {
   leader.publication = null
   // -1 differs from every health, so a master that had applied no state always records one.
-  const previousHealth = leader.appliedState === null ? -1 : loggedHealthOf(state, leader.appliedState)
+  const previousHealth = leader.appliedState === null ? -1 : healthOf(leader.appliedState)
   applyAcceptedState(state, kernel, leader)
-  const health = loggedHealthOf(state, published)
+  const health = healthOf(published)
   if (previousHealth !== health)
     recordEvent(kernel, EventCode.HealthChanged, leader.index + 1, Math.max(0, previousHealth), health)
   leader.appliedVersionByNode[leader.index] = published.version

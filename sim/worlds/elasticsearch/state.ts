@@ -229,8 +229,6 @@ export interface ElasticState {
   readonly clients: Client[]
   readonly requests: Request[]
   deliveredMessageCount: number
-  /** Up to engine 11, events called a new index red, and any awareness forced. It changes no behaviour. */
-  readonly logsFormerEvents?: true
 }
 
 /** Immutable properties that snapshots of the simulation share instead of copying (see `World.immutableProperties`). */

@@ -81,7 +81,6 @@ export const elasticsearch: World<ElasticDescription, ElasticState, ElasticActio
   validateAction,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
-  buildWithFormerEvents: (description, kernel) => ({ ...build(description, kernel), logsFormerEvents: true }),
   act,
   classifyAction,
   handle,
