@@ -1,68 +1,62 @@
 <script setup lang="ts">
 /** Asks what kubectl cannot tell. */
-import { computed, ref, watch } from 'vue'
-import { labelOf, listSiteLabels, type Answers, type Setup } from '../../sim/ui/audit.ts'
+import { computed, ref } from 'vue'
+import {
+  labelOf,
+  LIMITS,
+  listSiteLabels,
+  listSites,
+  listSiteSetups,
+  type Answers,
+  type Setup,
+} from '../../sim/ui/audit.ts'
 
-const { setup, sites } = defineProps<{ setup: Setup; sites: readonly string[]; storageClasses: readonly string[] }>()
+const { setup } = defineProps<{ setup: Setup; storageClasses: readonly string[] }>()
 const emit = defineEmits<{ answer: [changes: Answers] }>()
 
-const given = setup.answers
+/** The value of a menu, in which '' is no answer. */
+const useAnswer = (question: 'siteLabel' | 'loadBalancer' | 'failover' | 'witness') =>
+  computed({
+    get: () => setup.answers[question] ?? '',
+    set: value => emit('answer', { [question]: value || undefined }),
+  })
+const siteLabel = useAnswer('siteLabel')
+const loadBalancer = useAnswer('loadBalancer')
+const failover = useAnswer('failover')
+const witness = useAnswer('witness')
 /** '' lets the audit infer it from the cluster. */
-const etcdLocation = ref<'' | 'stacked' | 'managed' | 'external'>(
-  typeof given.etcd === 'object' ? 'external' : (given.etcd ?? ''),
-)
-const etcdSites = ref(typeof given.etcd === 'object' ? given.etcd.join(', ') : '')
-const siteLabel = ref(given.siteLabel ?? '')
-const loadBalancer = ref(given.loadBalancer ?? '')
-const failover = ref<Answers['failover']>(given.failover ?? 'none')
-const witness = ref(given.witness ?? '')
-/** By storage class. A class that has no answer is absent or empty. */
-const storageSites = ref<Record<string, string>>({ ...given.storageClasses })
+const etcdLocation = computed({
+  get: () => (typeof setup.answers.etcd === 'object' ? 'external' : (setup.answers.etcd ?? '')),
+  set: value => emit('answer', { etcd: value === 'external' ? [] : value || undefined }),
+})
+const etcdSites = computed({
+  get: () => (typeof setup.answers.etcd === 'object' ? setup.answers.etcd.join(', ') : ''),
+  set: text => emit('answer', { etcd: text.split(',').flatMap(site => site.trim() || []) }),
+})
 const nameFilter = ref('')
 const siteToAssign = ref('')
 /** An empty site leaves it to the label. Edited locally, so that a render does not erase what is being typed. */
 const nodeSites = ref(
-  setup.cluster.nodes.map(node => ({ node, name: node.name, site: given.sites?.[node.name] ?? '' })),
+  setup.cluster.nodes.map(node => ({ node, name: node.name, site: setup.answers.sites?.[node.name] ?? '' })),
 )
 
+const sites = computed(() => [...new Set(listSiteSetups(setup).flatMap(listSites))].sort())
 const listedNodes = computed(() => nodeSites.value.filter(node => node.name.includes(nameFilter.value)))
-const hasUnlabelledNodes = setup.cluster.nodes.some(node => node.zone === '')
+const needsPlacing = setup.cluster.nodes.some(node => node.zone === '') || sites.value.length > LIMITS.sites
 const siteLabels = listSiteLabels(setup.cluster)
 const hasChoiceOfLabel = siteLabels.some(label => setup.cluster.nodes.some(node => labelOf(node, label) !== node.zone))
 
-function submit(): void {
-  const memberSites = etcdSites.value.split(',').map(site => site.trim())
-  emit('answer', {
-    etcd: etcdLocation.value === 'external' ? memberSites.filter(Boolean) : etcdLocation.value || undefined,
-    siteLabel: siteLabel.value || undefined,
-    loadBalancer: loadBalancer.value || undefined,
-    failover: failover.value,
-    witness: witness.value || undefined,
-    storageClasses: Object.fromEntries(Object.entries(storageSites.value).filter(([, site]) => site)),
-    sites: Object.fromEntries(nodeSites.value.map(({ name, site }) => [name, site])),
-  })
-}
-
 function answerStorage(name: string, { target }: Event): void {
-  storageSites.value = { ...storageSites.value, [name]: (target as HTMLSelectElement).value }
+  emit('answer', { storageClasses: { ...setup.answers.storageClasses, [name]: (target as HTMLSelectElement).value } })
 }
 
-watch(siteLabel, () => {
-  loadBalancer.value = ''
-  storageSites.value = {}
-})
-watch([siteLabel, etcdLocation, loadBalancer, failover, witness, storageSites], submit)
-// A witness on a site that has been renamed would pass for one on a third site.
-watch(
-  () => sites,
-  () => {
-    if (!['elsewhere', ...sites].includes(witness.value)) witness.value = ''
-  },
-)
+function answerNodeSites(): void {
+  emit('answer', { sites: Object.fromEntries(nodeSites.value.map(({ name, site }) => [name, site])) })
+}
 
 function assignListedNodes(): void {
   for (const node of listedNodes.value) node.site = siteToAssign.value
-  submit()
+  answerNodeSites()
 }
 </script>
 
@@ -86,7 +80,7 @@ function assignListedNodes(): void {
     </label>
     <label v-if="etcdLocation === 'external'" class="audit-field">
       Site de chaque membre
-      <input v-model="etcdSites" placeholder="A, A, B" @change="submit" />
+      <input v-model.lazy="etcdSites" placeholder="A, A, B" />
     </label>
     <label class="audit-field">
       Où est le load balancer de l’API ?
@@ -99,12 +93,12 @@ function assignListedNodes(): void {
     <label class="audit-field">
       Quelles VM redémarrent seules sur l’autre site ?
       <select v-model="failover">
-        <option value="none">Aucune</option>
+        <option value="">Aucune</option>
         <option value="control-plane">Les control planes</option>
         <option value="all">Toutes</option>
       </select>
     </label>
-    <label v-if="failover !== 'none'" class="audit-field">
+    <label v-if="failover" class="audit-field">
       Où est le témoin du stockage étiré ?
       <select v-model="witness">
         <option value="">Je ne sais pas</option>
@@ -114,13 +108,13 @@ function assignListedNodes(): void {
     </label>
     <label v-for="name in storageClasses" :key="name" class="audit-field">
       <span>Où sont les données du stockage {{ name }} ?</span>
-      <select :value="storageSites[name] ?? ''" @change="answerStorage(name, $event)">
+      <select :value="setup.answers.storageClasses?.[name] ?? ''" @change="answerStorage(name, $event)">
         <option value="">Je ne sais pas</option>
         <option value="redundant">Elles survivent à chaque site</option>
         <option v-for="site in sites" :key="site" :value="site">Seulement à {{ site }}</option>
       </select>
     </label>
-    <details :open="hasUnlabelledNodes">
+    <details :open="needsPlacing">
       <summary>Sur quel site est chaque nœud ?</summary>
       <form class="assign" @submit.prevent="assignListedNodes">
         <label>Nom contenant <input v-model.trim="nameFilter" /></label>
@@ -134,7 +128,7 @@ function assignListedNodes(): void {
             v-model.trim="node.site"
             :placeholder="labelOf(node.node, siteLabel || undefined) || 'à préciser'"
             maxlength="63"
-            @change="submit"
+            @change="answerNodeSites"
           />
         </label>
       </div>

@@ -24,8 +24,7 @@ const { worker, sourceKind, setup, report, load, updateAnswers } = useAudit()
 const { content: selection, ...panel } = usePanel<ReportSelection>()
 const result = useTemplateRef('result')
 const namespace = ref('')
-/** Kept from the last report, so that the questions do not lose their choices if a simulation fails. */
-const sites = ref<string[]>([])
+/** Kept from the last report, so that their questions stay if a simulation fails. */
 const storageClasses = ref<readonly string[]>([])
 /** It heads the printed page. A dump rarely has it, so it can be changed. */
 const clusterName = ref(setup.value?.cluster.name ?? '')
@@ -45,7 +44,6 @@ const shownReport = computed(
 watch(report, async (value, previous) => {
   panel.discard()
   if (value === null) return
-  sites.value = [...new Set(value.zones.map(({ zone }) => zone))].sort()
   storageClasses.value = value.storageClasses
   if (previous !== null || sourceKind.value === 'example') return
   await nextTick()
@@ -98,7 +96,7 @@ async function loadDroppedFiles(event: DragEvent): Promise<void> {
     <div v-if="setup" class="audit-columns screen-only">
       <section class="audit-card" aria-labelledby="audit-questions-title">
         <h2 id="audit-questions-title">Ce que kubectl ne dit pas</h2>
-        <AuditAnswers :setup="setup" :sites="sites" :storage-classes="storageClasses" @answer="updateAnswers" />
+        <AuditAnswers :setup="setup" :storage-classes="storageClasses" @answer="updateAnswers" />
         <!-- The table may be out of view. -->
         <p role="status"><AuditVerdict v-if="shownReport && hasAnswered" :line="overallVerdict(shownReport)" /></p>
       </section>

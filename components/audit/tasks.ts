@@ -7,10 +7,13 @@ import {
   animateLoss,
   auditCluster,
   auditSite,
+  checkCount,
   collectObjects,
   createExample,
   importCluster,
+  LIMITS,
   listSites,
+  listSiteSetups,
   listUsefulFixes,
   readCluster,
   remedyOf,
@@ -35,6 +38,9 @@ export interface ReportSelection {
 
 type OnProgress = (percent: number) => void
 
+/** Replaces the audit's own advice, which names an option of the command. */
+const GROUPING_ADVICE = 'Regroupez ses nœuds ci-dessous, dans « Ce que kubectl ne dit pas ».'
+
 /** Turns shares, from 0 to 1, into whole percents, so that a task sends about a hundred messages at most. */
 function inPercents(onProgress: OnProgress): (share: number) => void {
   let percent = 0
@@ -50,7 +56,10 @@ export const tasks = {
     if (source.kind === 'example') return importCluster(collectObjects(createExample()))
     return readCluster(source.files, inPercents(onProgress))
   },
-  audit: (setup: Setup, onProgress: OnProgress) => auditCluster(setup, inPercents(onProgress)),
+  audit(setup: Setup, onProgress: OnProgress) {
+    for (const each of listSiteSetups(setup)) checkCount(listSites(each).length, LIMITS.sites, 'sites', GROUPING_ADVICE)
+    return auditCluster(setup, inPercents(onProgress))
+  },
   animation({ setup, site, siteLabel, application }: ReportSelection & { setup: Setup }, onProgress: OnProgress) {
     const labelledSetup = withSiteLabel(setup, siteLabel)
     const zoneReport = auditSite(labelledSetup, site, inPercents(onProgress))

@@ -4,7 +4,8 @@
  */
 import { ref, shallowRef } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import type { Answers, Report, Setup } from '../../sim/ui/audit.ts'
+import { unifySiteNames, type Answers, type Report, type Setup } from '../../sim/ui/audit.ts'
+import { followSites } from './follow-sites.ts'
 import type { ClusterSource } from './tasks.ts'
 import { useAuditWorker } from './useAuditWorker.ts'
 
@@ -35,7 +36,9 @@ export function useAudit() {
 
   /** Audits again with the user's answers about what a dump cannot tell, such as where etcd runs. */
   function updateAnswers(changes: Answers): void {
-    if (setup.value) void runAudit({ ...setup.value, answers: { ...setup.value.answers, ...changes } })
+    if (!setup.value) return
+    const { cluster, answers } = setup.value
+    void runAudit({ cluster, answers: followSites(setup.value, unifySiteNames(cluster, { ...answers, ...changes })) })
   }
 
   // Leaving the document would lose the user's cluster, so the browser asks first.

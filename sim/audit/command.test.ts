@@ -91,3 +91,14 @@ it('recalls that it only read a dump, unless every site stops something', async 
   const stores = [...statefulSet('one', 'a', 'x'), ...statefulSet('two', 'b', 'y')]
   expect((await reportOn(stores, { 'load-balancer': 'C' })).output).not.toContain(DUMP_REMINDER)
 })
+
+it.each([
+  [{ etcd: 'a,a,b' }, { etcd: 'A,A,B' }],
+  [{ site: ['b=a'] }, { site: ['B=a'] }],
+  [
+    { 'etcd': 'A,Saint Étienne,saint-etienne', 'load-balancer': 'saint-etienne' },
+    { 'etcd': 'A,Saint Étienne,Saint Étienne', 'load-balancer': 'Saint Étienne' },
+  ],
+])('reads the sites of %j as those of %j', async (typed, exact) => {
+  expect(await runAudit(FILES, typed)).toEqual(await runAudit(FILES, exact))
+})

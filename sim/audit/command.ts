@@ -4,7 +4,7 @@ import { isEtcdAssumed, isLoadBalancerAssumed, isWitnessAssumed } from './infras
 import { InputError } from './input/limits.ts'
 import { toPlainText } from './input/objects.ts'
 import { readCluster, type DumpFile } from './input/read-files.ts'
-import { countUnplacedNodes, labelOf, listSiteLabels, listSites, listSiteSetups } from './sites.ts'
+import { countUnplacedNodes, labelOf, listSiteLabels, listSites, listSiteSetups, unifySiteNames } from './sites.ts'
 import { keepNamespaces, listFindings } from './summary.ts'
 import { formatReport } from './text-report.ts'
 import type { Answers, Cluster, Report, Setup } from './types.ts'
@@ -151,7 +151,13 @@ function toAnswers(cluster: Cluster, { site = [], etcd, failover = 'none', witne
   )
     throw new InputError('--witness attend elsewhere ou un site du cluster, et ne sert que si des VM basculent.')
   const storageClasses = parseStorageClasses(cluster, splitList(flags['storage-class']), knownSites)
-  return { ...answers, etcd: isKeyword ? etcd : etcdSites, loadBalancer, witness, storageClasses }
+  return unifySiteNames(cluster, {
+    ...answers,
+    etcd: isKeyword ? etcd : etcdSites,
+    loadBalancer,
+    witness,
+    storageClasses,
+  })
 }
 
 function parseStorageClasses({ workloads }: Cluster, values: readonly string[], sites: readonly string[]) {

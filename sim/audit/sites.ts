@@ -1,7 +1,7 @@
 /** Decides what a site is: the node label that names it, and the site of each node. */
 import { REGION_LABEL, ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
 import { LIMITS } from './input/limits.ts'
-import type { Cluster, ClusterNode, Setup } from './types.ts'
+import type { Answers, Cluster, ClusterNode, Setup } from './types.ts'
 
 export const ZONE_LABELS = [ZONE_LABEL, 'failure-domain.beta.kubernetes.io/zone']
 const REGION_LABELS = [REGION_LABEL, 'failure-domain.beta.kubernetes.io/region']
@@ -32,6 +32,37 @@ export function resolveSite(setup: Setup, name: string): string {
   if (nodeNamesOn(setup, name).size > 0) return name
   const node = setup.cluster.nodes.find(each => each.zone === name || labelOf(each, REGION_LABEL) === name)
   return node ? siteOfNode(setup, node) : name
+}
+
+/** Renames the site in each answer that places something other than a node. Undefined drops that answer. */
+export function mapAnsweredSites(answers: Answers, rename: (site: string) => string | undefined): Answers {
+  const { etcd, loadBalancer, witness, storageClasses = {} } = answers
+  const map = (answer?: string) =>
+    !answer || answer === 'redundant' || answer === 'elsewhere' ? answer : rename(answer)
+  const members = typeof etcd === 'object' ? etcd.map(rename) : undefined
+  const classes = Object.entries(storageClasses).map(([name, site]) => [name, map(site)] as const)
+  return {
+    ...answers,
+    // The other members alone would make another quorum.
+    etcd: members ? (members.every(site => site !== undefined) ? members : []) : etcd,
+    loadBalancer: map(loadBalancer),
+    witness: map(witness),
+    storageClasses: Object.fromEntries(classes.flatMap(([name, site]) => (site ? [[name, site]] : []))),
+  }
+}
+
+/** Names that differ only by case, accents or separators are one site, spelt as in its label or as first typed. */
+export function unifySiteNames(cluster: Cluster, answers: Answers): Answers {
+  const labels = answers.siteLabel ? [answers.siteLabel] : [ZONE_LABEL, REGION_LABEL]
+  const known = new Set(labels.flatMap(label => [...valuesOf(cluster, label)]))
+  const simplify = (name: string) => name.normalize('NFD').replace(/\p{M}/gu, '').replace(/[\s_]/g, '-').toLowerCase()
+  function unify(name: string): string {
+    const spelling = known.has(name) ? name : ([...known].find(each => simplify(each) === simplify(name)) ?? name)
+    known.add(spelling)
+    return spelling
+  }
+  const sites = Object.entries(answers.sites ?? {}).map(([node, site]) => [node, unify(site.trim())] as const)
+  return mapAnsweredSites({ ...answers, sites: Object.fromEntries(sites) }, unify)
 }
 
 export function listSites(setup: Setup): string[] {

@@ -7,11 +7,21 @@ export { createExample } from '../audit/example.ts'
 export { rankedSiteNames } from '../audit/infrastructure.ts'
 export { DUMP_COMMANDS } from '../audit/input/dump-command.ts'
 export { importCluster } from '../audit/input/import-cluster.ts'
-export { InputError, isDumpFileName, LIMITS, TABLE_COMMAND } from '../audit/input/limits.ts'
+export { checkCount, InputError, isDumpFileName, LIMITS, TABLE_COMMAND } from '../audit/input/limits.ts'
 export { collectObjects } from '../audit/input/read-dump.ts'
 export { readCluster, type DumpFile } from '../audit/input/read-files.ts'
 export { findLabLayout } from '../audit/lab-layout.ts'
-export { labelOf, listSiteLabels, listSites, withSiteLabel } from '../audit/sites.ts'
+export {
+  labelOf,
+  listSiteLabels,
+  listSites,
+  listSiteSetups,
+  mapAnsweredSites,
+  resolveSite,
+  siteOfNode,
+  unifySiteNames,
+  withSiteLabel,
+} from '../audit/sites.ts'
 export { stepAt } from '../audit/steps.ts'
 export {
   clusterTitle,
