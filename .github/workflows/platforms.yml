@@ -45,6 +45,6 @@ jobs:
         run: |
           npm start &
           curl --fail --silent --retry 120 --retry-delay 5 --retry-all-errors http://localhost:3030/presenter/1 > /dev/null
-      - run: npm run build -- --public --base=/talk/ --url=example.org/talk
+      - run: ${{ matrix.os == 'windows-latest' && 'npm.cmd' || 'npm' }} run build -- --base=/talk/ --url=example.org/talk
       # Uses the runner's own Chrome, as it would use a speaker's.
       - run: npm run export

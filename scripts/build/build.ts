@@ -12,7 +12,7 @@ import { ROOT, type Problem } from './deck.ts'
 import { runMain } from '../main.ts'
 import { checkDeck } from '../editorial/outline.ts'
 import { listProblems } from '../editorial/report.ts'
-import { applyDeckOptions, takeOption } from './options.ts'
+import { applyDeckOptions, splitOptions } from './options.ts'
 import { recordBuild, replaceBuild } from './out-folder.ts'
 import { listFiles } from './privacy/files.ts'
 import { checkLeftovers } from './privacy/output.ts'
@@ -29,8 +29,11 @@ export const DIST = join(ROOT, 'dist')
 /** Temporary builds stay inside the project, or Vite prints a warning. */
 const CACHE = join(ROOT, 'node_modules/.cache')
 
-const SINGLE_FILE_FLAG = '--single-file'
-const PDFS_FLAG = '--with-pdfs'
+const OPTIONS = {
+  'out': { type: 'string', short: 'o' },
+  'single-file': { type: 'boolean' },
+  'with-pdfs': { type: 'boolean' },
+} as const
 
 /**
  * Builds the deck into a folder.
@@ -39,18 +42,15 @@ const PDFS_FLAG = '--with-pdfs'
  * @throws Error naming a failed build, or options that exclude each other
  */
 async function buildTo(folder: string, args: string[]): Promise<void> {
-  if (!args.includes(SINGLE_FILE_FLAG)) {
-    const slidevArgs = args.filter(arg => arg !== PDFS_FLAG)
-    await runSlidev(['build', ...slidevArgs, '--out', folder], args.includes(PDFS_FLAG) ? { [PDFS_ENV]: '1' } : {})
+  const { values, rest } = splitOptions(args, OPTIONS)
+  if (!values['single-file']) {
+    await runSlidev(['build', ...rest, '--out', folder], values['with-pdfs'] ? { [PDFS_ENV]: '1' } : {})
     // Without it, GitHub Pages leaves out of a branch the files whose names start with “_”, as some scripts' do.
     return writeFileSync(join(folder, '.nojekyll'), '')
   }
-  const rest = args.filter(arg => arg !== SINGLE_FILE_FLAG)
-  const conflictingOption = rest.find(arg => /^--(?:base|router-mode|with-pdfs)(?:=|$)/.test(arg))
+  const conflictingOption = args.find(arg => /^--(?:base|router-mode|with-pdfs)(?:=|$)/.test(arg))
   if (conflictingOption)
-    throw new Error(
-      `${SINGLE_FILE_FLAG} goes without ${conflictingOption.split('=')[0]}: a file has no address of its own.`,
-    )
+    throw new Error(`--single-file goes without ${conflictingOption.split('=')[0]}: a file has no address of its own.`)
   await runSlidev(['build', ...rest, ...SINGLE_FILE_OPTIONS, '--out', folder], { [SINGLE_FILE_ENV]: '1' })
   await inlineDeck(folder)
 }
@@ -81,7 +81,7 @@ export async function withBuiltDeck(args: string[], use: (folder: string) => voi
  * @param args options for `slidev build`
  */
 export async function writeSingleFile(destination: string, args: string[] = []): Promise<void> {
-  await withBuiltDeck([...args, SINGLE_FILE_FLAG], folder => {
+  await withBuiltDeck([...args, '--single-file'], folder => {
     const file = /\.html?$/i.test(destination) ? destination : join(destination, 'index.html')
     mkdirSync(dirname(file), { recursive: true })
     copyFileSync(join(folder, 'index.html'), file)
@@ -96,19 +96,19 @@ export async function writeSingleFile(destination: string, args: string[] = []):
  * @throws Error if one of those holds a private cue
  */
 export async function buildDeck(args: string[]): Promise<Problem[]> {
-  const { value: out, rest } = takeOption(args, '--out', '-o')
+  const { out, 'single-file': isSingleFile, 'with-pdfs': hasPdfs } = splitOptions(args, OPTIONS).values
   const destination = resolve(ROOT, out ?? DIST)
-  const isSingleFile = args.includes(SINGLE_FILE_FLAG)
   let otherFiles: string[] = []
   if (out !== undefined && isSingleFile) {
-    await writeSingleFile(destination, rest)
+    await writeSingleFile(destination, args)
     // The folder may be anyone's desktop, so only the place of an earlier site's scripts is searched.
     otherFiles = listFiles(join(destination, 'assets')).map(file => `assets/${file}`)
   } else {
     if ([resolve(ROOT), join(ROOT, 'public')].includes(destination))
       throw new Error('--out désigne vos sources : choisissez un dossier à part, comme exports/site.')
-    await withBuiltDeck(rest, async folder => {
-      await addRenderedFiles(folder, args)
+    await withBuiltDeck(args, async folder => {
+      if (hasPdfs) await addPdfs(folder)
+      await addPreviews(folder)
       if (!isSingleFile) recordBuild(folder)
       if (destination === DIST) emptyDist()
       otherFiles = replaceBuild(folder, destination)
@@ -126,19 +126,13 @@ function emptyDist(): void {
   for (const name of oldEntries) rmSync(join(DIST, name), { recursive: true, force: true })
 }
 
-/** Adds what a browser draws from the built site. */
-async function addRenderedFiles(folder: string, args: string[]): Promise<void> {
-  if (args.includes(PDFS_FLAG)) await addPdfs(folder)
-  await addPreviews(folder)
-}
-
 async function main(): Promise<void> {
   exitWithNpm()
   const args = applyDeckOptions()
   await withProgress('Vérification des diapositives', checkDeck)
   const leftovers = await withProgress('Construction', () => buildDeck(args))
   console.log('La présentation est construite.')
-  const output = takeOption(args, '--out', '-o').value ?? 'dist/'
+  const output = splitOptions(args, OPTIONS).values.out ?? 'dist/'
   const warning = await closingLines(output, 'npm run build -- --public', { args, leftovers })
   if (warning) console.log(warning)
 }

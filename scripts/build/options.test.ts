@@ -25,24 +25,18 @@ describe('applyDeckOptions', () => {
   })
 })
 
-// The variables and arguments are those that npm 10.8.2 passes.
-describe('without the “--”, which PowerShell may drop', () => {
-  it.each([
-    ['--public', { npm_config_public: 'true' }, []],
-    ['--no-build', { npm_config_build: '' }, []],
-    ['--cut 30', { npm_config_cut: 'true' }, ['30']],
-    [
-      '--public --with-pdfs --cut 30',
-      { npm_config_public: 'true', npm_config_with_pdfs: 'true', npm_config_cut: 'true' },
-      ['30'],
-    ],
-    ['--url a.org/b --base /b/', { npm_config_url: 'a.org/b', npm_config_base: '/b/' }, []],
-  ])('recovers %s', (line, env, args) => {
-    expect(commandArguments(args, env)).toEqual(line.split(' '))
-  })
+// The variables are those that npm 10.8.2 sets for `--private`, `--no-build`, `--cut 30` and `--url=a.org/b`.
+it.each([
+  { npm_config_private: 'true' },
+  { npm_config_build: '' },
+  { npm_config_cut: 'true' },
+  { npm_config_url: 'a.org/b' },
+])('refuses an option that npm has kept, and names the remedies: %j', env => {
+  expect(() => commandArguments([], env)).toThrow(/-- --cut.*npm\.cmd/)
+})
 
-  it('does not guess which value belongs to which option', () => {
-    const env = { npm_config_cut: 'true', npm_config_port: 'true' }
-    expect(() => commandArguments(['8080', '30'], env)).toThrow(/-- --cut[^]*npm\.cmd/)
-  })
+it('accepts npm’s own settings', () => {
+  expect(commandArguments(['--cut=30'], { npm_config_cache: '/a', npm_config_build_from_source: '' })).toEqual([
+    '--cut=30',
+  ])
 })

@@ -3,35 +3,19 @@
  * that it does not know.
  */
 import process from 'node:process'
+import { parseArgs, type ParseArgsOptionsConfig } from 'node:util'
 import { selectCut } from './cut.ts'
 import { deckUrl } from './site/address.ts'
 
-const FLAGS = ['public', 'without-notes', 'single-file', 'with-pdfs', 'details', 'open']
-const OPTIONS_WITH_VALUE = ['cut', 'url', 'browser-path', 'base', 'port', 'out', 'router-mode', 'remote']
+/** The variable that npm sets for an option that it has taken for its own. `build` stands for `--no-build`. */
+const KEPT_BY_NPM =
+  /^npm_config_(?:base|browser_path|build|cut|details|open|out|port|private|public|remote|router_mode|single_file|url|with_pdfs|without_notes)$/
 
-/**
- * The command's arguments, with the options that npm kept for itself. It keeps them when the `--` is missing, and in
- * PowerShell the npm of Node 20 drops the `--`. An ignored `--public` would publish the private cues.
- *
- * @throws Error when the values can no longer be matched with their options
- */
+/** @throws Error when npm has kept an option: the `--` was missing, or the npm of Node 20 dropped it in PowerShell */
 export function commandArguments(args = process.argv.slice(2), env = process.env): string[] {
-  const kept = (name: string) => env[`npm_config_${name.replaceAll('-', '_')}`]
-  // Of `--cut 30`, npm keeps “cut: true” and passes “30”. Of `--cut=30`, it keeps both.
-  const separated = OPTIONS_WITH_VALUE.filter(name => kept(name) === 'true')
-  const joined = OPTIONS_WITH_VALUE.filter(name => kept(name) && kept(name) !== 'true')
-  if (separated.length > 1 || (separated.length === 1 && args.length > 1))
-    throw new Error(
-      `npm a gardé --${separated.join(' et --')} pour lui. Écrivez « -- » avant les options : npm start -- --cut 30\n` +
-        'Dans PowerShell, écrivez aussi « npm.cmd » à la place de « npm ».',
-    )
-  return [
-    ...FLAGS.filter(name => kept(name) === 'true').map(name => `--${name}`),
-    ...(kept('build') === '' ? ['--no-build'] : []),
-    ...joined.flatMap(name => [`--${name}`, kept(name)!]),
-    ...separated.map(name => `--${name}`),
-    ...args,
-  ]
+  if (Object.keys(env).some(name => KEPT_BY_NPM.test(name)))
+    throw new Error('Écrivez « -- » avant les options : npm start -- --cut 30. Dans PowerShell, tapez aussi npm.cmd.')
+  return args
 }
 
 /**
@@ -41,30 +25,29 @@ export function commandArguments(args = process.argv.slice(2), env = process.env
  * @throws Error for an invalid value
  */
 export function applyDeckOptions(args = commandArguments()): string[] {
-  let rest = args.filter(arg => arg !== '--public')
-  if (rest.length < args.length) process.env.DECK_PUBLIC = '1'
-  const take = (name: string): string | undefined => {
-    const option = takeOption(rest, name)
-    if (option.value === '' || option.value?.startsWith('--')) throw new Error(`${name} attend une valeur.`)
-    rest = option.rest
-    return option.value
-  }
-  selectCut(take('--cut'))
-  const url = take('--url')
-  if (url) process.env.DECK_URL = deckUrl({ DECK_URL: url }, '--url')
-  const browserPath = take('--browser-path')
-  if (browserPath) process.env.DECK_BROWSER = browserPath
+  const { values, rest } = splitOptions(args, {
+    'cut': { type: 'string' },
+    'public': { type: 'boolean' },
+    'url': { type: 'string' },
+    'browser-path': { type: 'string' },
+  })
+  selectCut(values.cut)
+  if (values.public) process.env.DECK_PUBLIC = '1'
+  if (values.url) process.env.DECK_URL = deckUrl({ DECK_URL: values.url }, '--url')
+  if (values['browser-path']) process.env.DECK_BROWSER = values['browser-path']
   return rest
 }
 
-/**
- * Extracts `--name value` or `--name=value`; if it is repeated, the last one counts. `parseArgs` cannot, as the other
- * options may be Slidev's.
- */
-export function takeOption(args: string[], ...names: string[]): { value?: string; rest: string[] } {
-  const index = args.findIndex(arg => names.includes(arg.split('=')[0]))
-  if (index < 0) return { rest: args }
-  const inline = /=(.*)/.exec(args[index])?.[1]
-  const later = takeOption(args.toSpliced(index, inline === undefined ? 2 : 1), ...names)
-  return { value: later.value ?? inline ?? args[index + 1] ?? '', rest: later.rest }
+/** Reads these options, and returns the other arguments, which may be Slidev's. */
+export function splitOptions<Options extends ParseArgsOptionsConfig>(args: string[], options: Options) {
+  const ownIndexes = parseArgs({ args, options, strict: false, tokens: true }).tokens.flatMap(token => {
+    if (token.kind !== 'option' || !Object.hasOwn(options, token.name)) return []
+    if (token.value === '') throw new Error(`${token.rawName} attend une valeur.`)
+    return token.inlineValue === false ? [token.index, token.index + 1] : token.index
+  })
+  const { values } = parseArgs({ args: ownIndexes.map(index => args[index]), options })
+  return { values, rest: args.filter((_, index) => !ownIndexes.includes(index)) }
 }
+
+/** Whether this process was given the option, for those that Slidev hands to no plugin, such as `without-notes`. */
+export const hasFlag = (name: string): boolean => [true, 'true'].includes(parseArgs({ strict: false }).values[name]!)

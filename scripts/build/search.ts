@@ -10,6 +10,7 @@ import { ANSWERS_FILE, readDocument } from '../editorial/source-lines.ts'
 import { renameInMarkup } from './application.ts'
 import { readDeck, ROOT, type SourceSlide } from './deck.ts'
 import { figureLabelsOf } from './figures.ts'
+import { hasFlag } from './options.ts'
 import { componentAlts, diagramSourcesOf, plainText, slideHtml } from './reading/slide-html.ts'
 
 const MODULE_ID = 'virtual:deck-search'
@@ -18,7 +19,7 @@ export async function searchDataOf(root: string): Promise<SearchData> {
   const { slides } = await readDeck(root)
   const path = join(root, ANSWERS_FILE)
   // The answers are the speakers' own, like their private cues.
-  const hasAnswers = existsSync(path) && !process.env.DECK_PUBLIC && !process.argv.includes('--without-notes')
+  const hasAnswers = existsSync(path) && !process.env.DECK_PUBLIC && !hasFlag('without-notes')
   return {
     shownWords: slides.map(slide => renameInMarkup(shownWordsOf(slide, root), root)),
     answers: hasAnswers ? parseAnswers(renameInMarkup(readDocument(root, ANSWERS_FILE), root)) : [],

@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import process from 'node:process'
 import { ROOT } from './deck.ts'
+import { hasFlag } from './options.ts'
 import { deckUrl } from './site/address.ts'
 
 export const SLIDEV_BIN = join(ROOT, 'node_modules/@slidev/cli/bin/slidev.mjs')
@@ -33,7 +34,7 @@ export async function runSlidev(args: string[], env: Record<string, string> = {}
     // A test runner's NODE_ENV would produce a development build.
     env: { ...process.env, NODE_ENV: undefined, [OWN_COMMAND_ENV]: '1', ...env },
     // A program that prints JSON cannot share its output with Slidev's banner.
-    stdio: ['ignore', process.argv.includes('--json') ? 'ignore' : 'inherit', 'inherit'],
+    stdio: ['ignore', hasFlag('json') ? 'ignore' : 'inherit', 'inherit'],
   })
   const stop = () => void child.kill()
   process.once('exit', stop)

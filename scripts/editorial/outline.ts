@@ -10,7 +10,7 @@ import { cuesOf } from '../../sim/run/scenario.ts'
 import { checkChoices } from './choices.ts'
 import { measureClickTimings, type ClickTiming } from './click-timings.ts'
 import { selectCut, selectedCut } from '../build/cut.ts'
-import { commandArguments } from '../build/options.ts'
+import { commandArguments, hasFlag } from '../build/options.ts'
 import { formatProblem, readDeck, ROOT, type Problem, type SourceDeck } from '../build/deck.ts'
 import { checkFrontmatterKeys } from '../build/frontmatter-keys.ts'
 import { checkImages } from '../build/images/files.ts'
@@ -85,7 +85,7 @@ export async function outlineOf(deck: SourceDeck, root: string, cut: number | un
     ...checkRemovedProducts(slides, allSlides, root),
     ...checkRewrittenSlides(allSlides, root),
     // This option of `slidev build` leaves the notes out of every page.
-    ...(process.argv.includes('--without-notes') ? [] : checkPublishedNotes(slides)),
+    ...(hasFlag('without-notes') ? [] : checkPublishedNotes(slides)),
   ]
   // A mistake in a shared file is found once for each scenario and each slide that uses it.
   return { ...order, problems: [...new Map(all.map(problem => [formatProblem(problem), problem])).values()] }

@@ -2,7 +2,6 @@
  * Generates `virtual:deck-reading`: the talk as an article, the slides' own text, the summary and the glossary. The
  * cover and the print page must not download all that, so each has a small module of its own.
  */
-import process from 'node:process'
 import type { Reading, Section } from 'virtual:deck-reading'
 import type { Plugin } from 'vite'
 import { GLOSSARY_FILE, readDocument } from '../../editorial/source-lines.ts'
@@ -10,6 +9,7 @@ import { renameInMarkup } from '../application.ts'
 import { readDeck, ROOT } from '../deck.ts'
 import { earlierClicksOf } from '../export/earlier-clicks.ts'
 import { exportedClicksOf } from '../export/export-key.ts'
+import { hasFlag } from '../options.ts'
 import { loadDiagram } from '../drawings/diagrams.ts'
 import { picturesOf } from '../figures.ts'
 import { GUIDE_FILE, guideSource, RECOVERY_SCRIPT } from '../recovery-guide.ts'
@@ -29,8 +29,7 @@ const MODULES: Readonly<Record<string, () => Promise<unknown>>> = {
     durationsOf((await readDeck()).slides, (await readingOf(ROOT)).article, hasNotes()),
 }
 
-/** This option of `slidev build` reaches no Vite plugin. */
-const hasNotes = () => !process.argv.includes('--without-notes')
+const hasNotes = () => !hasFlag('without-notes')
 
 export async function readingOf(root: string): Promise<Reading> {
   const deck = await readDeck(root)
