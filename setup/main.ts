@@ -19,7 +19,7 @@ import { siteNames } from '../composables/site-names.ts'
 import { configs, slides } from '../composables/slidev.ts'
 import { themeList, themeMap } from '../composables/theme-config.ts'
 import { handleWakeLockRefusal } from '../composables/wake-lock.ts'
-import { setUpRemoteDevice } from './remote.ts'
+import { warnWhileDisconnected } from './remote.ts'
 
 export default defineAppSetup(async ({ router }) => {
   handleWakeLockRefusal()
@@ -52,7 +52,7 @@ export default defineAppSetup(async ({ router }) => {
     // That page shows a visitor's own cluster, whose zone A is not the speakers'.
     siteNames.value = router.currentRoute.value.name === 'chez-vous' ? {} : sites
   })
-  if (import.meta.hot) await setUpRemoteDevice(router)
+  if (import.meta.hot) void warnWhileDisconnected()
   // Slidev throws on a key left without a value.
   for (const [key, value] of Object.entries(configs.themeConfig ?? {})) configs.themeConfig![key] = value ?? ''
   if (themeList('font').length > 0 || Object.values(themeMap('colors')).some(Boolean))

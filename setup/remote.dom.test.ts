@@ -1,15 +1,15 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { notices } from '../composables/notices.ts'
-import { setUpRemoteDevice } from './remote.ts'
+import { warnWhileDisconnected } from './remote.ts'
 
 it('a phone shows a warning for as long as the server does not answer', async () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   let isConnected = true
   vi.stubGlobal('location', { hostname: 'laptop.test' })
-  vi.stubGlobal('fetch', async () => (isConnected ? { json: async () => true } : Promise.reject(new TypeError())))
+  vi.stubGlobal('fetch', async () => (isConnected ? { ok: true } : Promise.reject(new TypeError())))
   notices.value = []
-  await setUpRemoteDevice({ beforeEach() {} } as never)
+  void warnWhileDisconnected()
   for (isConnected of [true, false, true]) {
     await vi.advanceTimersByTimeAsync(5000)
     expect(notices.value).toHaveLength(isConnected ? 0 : 1)

@@ -4,6 +4,7 @@ import { defineVitePluginsSetup, type SlidevConfig } from '@slidev/types'
 import { sourceEditing } from '../scripts/build/editing/plugin.ts'
 import { trimSlideData } from '../scripts/build/privacy/slide-data.ts'
 import { remoteAccess } from '../scripts/build/remote-access.ts'
+import { remoteAddress, remotePassword } from '../scripts/build/remote-address.ts'
 import { slidevPatches } from '../scripts/build/slidev-patches.ts'
 
 /** Slidev allows 30 seconds, in which its development server cannot always load every simulation. */
@@ -30,8 +31,9 @@ const orPlainText =
     )
 
 export default defineVitePluginsSetup(async options => {
-  const { data, mode, remote: password, utils } = options
-  // Slidev would send it to every device.
+  const { data, mode, utils } = options
+  const password = remotePassword(options.remote)
+  // Slidev would ask for it again on each of the speaker's pages.
   options.remote = undefined
   utils.shiki.codeToHtml = orPlainText(utils.shiki.codeToHtml)
   utils.shiki.codeToTokens = orPlainText(utils.shiki.codeToTokens)
@@ -39,5 +41,6 @@ export default defineVitePluginsSetup(async options => {
   if (mode === 'export' || (mode === 'build' && data.config.download)) await chooseExportBrowser(data.config)
   if (mode === 'export')
     console.warn('Cet export peut échouer ou laisser des pages blanches. Préférez `npm run export`, qui les vérifie.')
-  return [...slidevPatches(data.config, mode), remoteAccess(password), sourceEditing(data)]
+  const address = password ? [remoteAddress(password, { hasHashRouter: data.config.routerMode === 'hash' })] : []
+  return [...slidevPatches(data.config, mode), remoteAccess(password), ...address, sourceEditing(data)]
 })

@@ -3,58 +3,79 @@ import { once } from 'node:events'
 import { request, type IncomingMessage } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
-import { createServer, type Plugin, type ViteDevServer } from 'vite'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { ACCESS_PATH, RELAY_EVENT } from '../../core/relay-event.ts'
+import { createServer, type Plugin } from 'vite'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import setUpPlugins from '../../setup/vite-plugins.ts'
-import { windowRelay } from './relay.ts'
 
 const OTHER_DEVICE = { host: 'laptop.localhost' }
-const slidevOptions = { mode: 'dev', remote: 'a+b', data: { config: {} }, utils: { shiki: {} } }
-let server: ViteDevServer
-let address: string
+const PRIVATE_TEXT = 'a private note'
 
-beforeAll(async () => {
+/** @param remote the value of `--remote` */
+async function startServer(remote: string | undefined) {
+  const slidevOptions = { mode: 'dev', remote, data: { config: {} }, utils: { shiki: {} } }
   const plugins = (await setUpPlugins(slidevOptions as never)) as Plugin[]
-  server = await createServer({
+  const server = await createServer({
     configFile: false,
     logLevel: 'silent',
     optimizeDeps: { noDiscovery: true },
     server: { host: '127.0.0.1', port: 0, watch: null },
     plugins: [
       {
-        name: 'accept-all',
-        configureServer: ({ middlewares }) => void middlewares.use((_, response) => response.end()),
+        name: 'answer-all',
+        configureServer: ({ middlewares }) => void middlewares.use((_, response) => response.end(PRIVATE_TEXT)),
       },
-      windowRelay(),
       plugins.find(({ name }) => name === 'deck:remote-access'),
     ],
   })
   await server.listen()
-  address = `127.0.0.1:${(server.httpServer!.address() as AddressInfo).port}`
-})
-afterAll(() => server.close())
+  onTestFinished(() => server.close())
+  const address = `127.0.0.1:${(server.httpServer!.address() as AddressInfo).port}`
 
-async function send(method: string, path: string, headers = {}) {
-  const [response] = (await once(
-    request(`http://${address}${path}`, { method, headers, agent: false }).end(),
-    'response',
-  )) as [IncomingMessage]
   return {
-    status: response.statusCode,
-    cookie: response.headers['set-cookie']?.[0].split(';')[0] ?? '',
-    body: await text(response),
+    async send(path: string, headers = {}, method = 'GET') {
+      const sent = request(`http://${address}${path}`, { method, headers, agent: false }).end()
+      const [response] = (await once(sent, 'response')) as [IncomingMessage]
+      const cookie = response.headers['set-cookie']?.[0].split(';')[0] ?? ''
+      return { cookie, status: response.statusCode, isServed: (await text(response)) === PRIVATE_TEXT }
+    },
+    opensSocket: (protocol: string, headers = {}) =>
+      new Promise<boolean>(resolve => {
+        const socket = new WebSocket(`ws://${address}`, { protocols: [protocol], headers } as never)
+        socket.onopen = () => resolve(true)
+        socket.onerror = () => resolve(false)
+      }),
+    nextComesFrom: (value: string) =>
+      server.httpServer!.once('connection', socket => Object.defineProperty(socket, 'remoteAddress', { value })),
   }
 }
 
-it.each([
-  ['GET', '/12', 200],
-  ['POST', '/__slidev/slides/1.json', 403],
-  ['POST', '/@server-reactive/drawings', 403],
-  ['GET', '/__open-in-editor?file=slides.md', 403],
-])('answers %s %s from another device with %i, and accepts it from this machine', async (method, path, status) => {
-  expect((await send(method, path, OTHER_DEVICE)).status).toBe(status)
-  expect((await send(method, path)).status).toBe(200)
+describe.each([
+  ['a password', 'a+b'],
+  ['a bare --remote', ''],
+  ['no --remote', undefined],
+])('with %s', (_, remote) => {
+  it('serves this machine, and nothing to another device', async () => {
+    vi.stubEnv('DECK_REMOTE_PASSWORD', undefined)
+    const { send } = await startServer(remote)
+    for (const [method, path] of [
+      ['GET', '/'],
+      ['GET', '/presenter/1?password='],
+      ['GET', '/presenter/1?password=undefined'],
+      ['GET', '/pages/01-contexte.md'],
+      ['GET', '/__open-in-editor?file=slides.md'],
+      ['POST', '/__slidev/slides/1.json'],
+    ]) {
+      expect(await send(path, OTHER_DEVICE, method), path).toEqual({ status: 403, isServed: false, cookie: '' })
+      expect((await send(path, {}, method)).isServed, path).toBe(true)
+    }
+  })
+
+  it.each(['vite-hmr', 'vite-ping'])('opens a %s socket for this machine only', async protocol => {
+    vi.stubEnv('DECK_REMOTE_PASSWORD', undefined)
+    const { opensSocket } = await startServer(remote)
+    expect(await opensSocket(protocol)).toBe(true)
+    expect(await opensSocket(protocol, { forwarded: 'for=phone' })).toBe(false)
+  })
 })
 
 it.each([
@@ -62,42 +83,23 @@ it.each([
   ['a+b', true],
   ['a+b/', true],
   ['wrong', false],
-  ['', false],
 ])('after the password “%s”, lets the device in: %s', async (password, hasAccess) => {
-  const { cookie } = await send('GET', `/presenter/1?password=${password}`, OTHER_DEVICE)
-  const headers = { ...OTHER_DEVICE, cookie: `other=1; ${cookie}` }
-  expect((await send('GET', ACCESS_PATH, headers)).body).toBe(String(hasAccess))
-  expect((await send('POST', '/__slidev/slides/1.json', headers)).status).toBe(hasAccess ? 200 : 403)
+  const { send, opensSocket } = await startServer('a+b')
+  const { cookie, isServed } = await send(`/presenter/1?password=${password}`, OTHER_DEVICE)
+  const headers = { forwarded: 'for=phone', cookie: `other=1; ${cookie}` }
+  expect(isServed).toBe(hasAccess)
+  expect((await send('/__slidev/slides/1.json', headers, 'POST')).isServed).toBe(hasAccess)
+  expect(await opensSocket('vite-hmr', headers)).toBe(hasAccess)
 })
 
 it.each([
-  ['192.0.2.7', 403],
-  ['::ffff:192.0.2.127', 403],
-  ['2001:db8::1', 403],
-  ['::1', 200],
-  ['::ffff:127.0.0.1', 200],
-])('answers a change that names localhost, from the address %s, with %i', async (value, status) => {
-  server.httpServer!.once('connection', socket => Object.defineProperty(socket, 'remoteAddress', { value }))
-  expect((await send('POST', '/__slidev/slides/1.json', { host: 'localhost' })).status).toBe(status)
-})
-
-it('takes the password out of the options that Slidev sends to every device', () => {
-  expect(JSON.stringify(slidevOptions)).not.toContain('a+b')
-})
-
-it('relays nothing but a bare hello from a device without the password', async () => {
-  const [room, visitor] = [{}, { forwarded: 'for=phone' }].map(
-    headers => new WebSocket(`ws://${address}`, { protocols: ['vite-hmr'], headers } as never),
-  )
-  onTestFinished(() => [room, visitor].forEach(socket => socket.close()))
-  const heard: unknown[] = []
-  room.addEventListener('message', ({ data }) => data.includes(RELAY_EVENT) && heard.push(JSON.parse(data).data.data))
-  await Promise.all([once(room, 'open'), once(visitor, 'open')])
-  visitor.send('not JSON')
-  for (const data of [
-    { kind: 'write', value: true },
-    { kind: 'hello', claim: 9 },
-  ])
-    visitor.send(JSON.stringify({ type: 'custom', event: RELAY_EVENT, data: { name: 'any', data } }))
-  await expect.poll(() => heard).toMatchObject([{ kind: 'hello', claim: null }])
+  ['192.0.2.7', false],
+  ['::ffff:192.0.2.127', false],
+  ['2001:db8::1', false],
+  ['::1', true],
+  ['::ffff:127.0.0.1', true],
+])('serves a request that names localhost, from the address %s: %s', async (address, isServed) => {
+  const { send, nextComesFrom } = await startServer('a+b')
+  nextComesFrom(address)
+  expect((await send('/', { host: 'localhost' })).isServed).toBe(isServed)
 })

@@ -1,53 +1,56 @@
 /**
- * Enforces `--remote=PASSWORD` on the development server. Another device can read the deck and follow the talk, but
- * changes nothing until it has given the password. Slidev only compares it in the browser, to which it sends it.
+ * Closes the development server to every other device that has not given the password: it serves the whole project
+ * folder, private notes included. Slidev only compares the password in the browser, to which it sends it.
  */
 import { createHash } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
-import type { Plugin, ViteDevServer } from 'vite'
-import { ACCESS_PATH, RELAY_EVENT } from '../../core/relay-event.ts'
+import type { Plugin } from 'vite'
 import { SPEAKER_HOSTS } from '../../core/site-pages.ts'
 
 const LOOPBACK_ADDRESS = /^(?:::1$|(?:::ffff:)?127\.)/
-/** These act on the speaker's machine even for a GET. */
-const COMMAND_URL = /\/__(?:open-in-editor|mcp|inspect)/i
+
+const PASSWORD_FORM = `<!doctype html>
+<html lang="fr"><meta name="viewport" content="width=device-width"><title>Mot de passe</title>
+<link rel="icon" href="data:,">
+<p>Scannez le QR code de <code>npm run dev -- --remote</code>, ou tapez son mot de passe.</p>
+<form><label>Mot de passe <input name="password" type="password" autofocus></label> <button>Entrer</button></form>`
 
 /** The same after a restart, so that the phone needs no new sign-in. */
 const cookieOf = (password: string) => `deck-remote=${createHash('sha256').update(password).digest('hex')}`
 
-/** @param password undefined or empty to let every device in */
+/** @param password undefined to let no other device in */
 export function remoteAccess(password: string | undefined): Plugin {
-  const hasAccess = (request: IncomingMessage) =>
-    !password || isFromThisMachine(request) || (request.headers.cookie ?? '').split(/;\s*/).includes(cookieOf(password))
+  const hasCookie = ({ headers: { cookie = '' } }: IncomingMessage) =>
+    password !== undefined && cookie.split(/;\s*/).includes(cookieOf(password))
+  const hasAccess = (request: IncomingMessage) => isFromThisMachine(request) || hasCookie(request)
 
   return {
     name: 'deck:remote-access',
     apply: 'serve',
+    enforce: 'pre',
     configureServer: {
       order: 'pre',
-      handler({ middlewares, ws }) {
+      handler({ middlewares, httpServer }) {
         middlewares.use((request, response, next) => {
-          const { url = '', method = '' } = request
-          if (password && givesPassword(url, password))
+          if (password && givesPassword(request.url ?? '', password))
             response.setHeader('set-cookie', `${cookieOf(password)}; Path=/; HttpOnly; SameSite=Lax`)
-          if (url === ACCESS_PATH)
-            return void response.setHeader('cache-control', 'no-store').end(String(hasAccess(request)))
-          const isReading = ['GET', 'HEAD'].includes(method) && !COMMAND_URL.test(url)
-          if (isReading || hasAccess(request)) return next()
-          response.writeHead(403, { 'content-type': 'text/plain; charset=utf-8' })
-          response.end('cet appareil n’a pas donné le mot de passe.')
+          else if (!hasAccess(request))
+            return void response.writeHead(403, { 'content-type': 'text/html; charset=utf-8' }).end(PASSWORD_FORM)
+          next()
         })
-        ws.on('connection', (socket, request) => {
-          if (hasAccess(request)) return
-          // By then, Vite and every plugin have added their listeners. One of Slidev's writes files.
-          queueMicrotask(() => socket.removeAllListeners('message').on('message', text => relayHello(ws, String(text))))
+        // WebSockets pass through no middleware. This runs before Vite's listener, which would accept them.
+        httpServer?.prependListener('upgrade', (request, socket) => {
+          if (!hasAccess(request)) socket.destroy()
         })
       },
     },
   }
 }
 
-/** A tunnel or a proxy connects from this machine too, on behalf of another device. */
+/**
+ * Any device can send the name `localhost`, so the address counts too. A tunnel or a proxy connects from this machine,
+ * on behalf of another device.
+ */
 function isFromThisMachine({ socket, headers }: IncomingMessage): boolean {
   const isForwarded = 'x-forwarded-for' in headers || 'forwarded' in headers
   const host = (headers.host ?? '').replace(/:\d+$/, '')
@@ -59,18 +62,4 @@ function givesPassword(url: string, password: string): boolean {
   const query = url.slice(url.indexOf('?') + 1)
   const readings = [new URLSearchParams(query).get('password'), /^password=(.*)/.exec(query)?.[1]]
   return readings.some(given => given === password || given === `${password}/`)
-}
-
-/** A device may ask where the talk is. Its message is rebuilt, so that it can say nothing else. */
-function relayHello(ws: ViteDevServer['ws'], text: string): void {
-  try {
-    const { event, data: relayed } = JSON.parse(text) as {
-      event: string
-      data: { name: string; data: { kind: string } }
-    }
-    if (event === RELAY_EVENT && relayed.data.kind === 'hello')
-      ws.send(RELAY_EVENT, { name: relayed.name, data: { kind: 'hello', from: 'audience', claim: null } })
-  } catch {
-    // Not a message of the deck.
-  }
 }

@@ -45,7 +45,7 @@ it('applies every editor patch to the installed Slidev, whose components still c
     patched.set(path, handler.call(server, patched.get(path) ?? readFileSync(path, 'utf8')).code)
   }
   const components = [...patched].filter(([path]) => path.endsWith('.vue'))
-  expect(components).toHaveLength(4)
+  expect(components).toHaveLength(3)
   for (const [id, code] of components) {
     const { content } = compileScript(parse(code).descriptor, { id, inlineTemplate: true })
     expect(content.match(/_ctx\.(?!__)\w+/g), `names that the template of ${id} no longer finds`).toBeNull()

@@ -273,17 +273,6 @@ export function editorPatches(): Plugin[] {
       importModels,
       [/const note = ref\([^]*?(?=<\/script>)/, 'const note = useAllNotes(() => slides.value.length);'],
     ]),
-    // `setup/remote.ts` sets `remote` on a device that has not given the password.
-    replaceCode(
-      'no-editor-button',
-      /@slidev\/client\/internals\/NavControls\.vue$/,
-      /(?="\s+:title="showEditor)/,
-      ' && !configs.remote',
-    ),
-    ...replaceEach('no-editor-item', /@slidev\/client\/setup\/context-menu\.ts$/, [
-      [/^/, `import deckConfigs from '#slidev/configs';`],
-      [/(?<=!showEditor\.value\),\s+show: )/, '!deckConfigs.remote && '],
-    ]),
     // When a save ends, Slidev would forget the move made meanwhile, which is still waiting for its own save.
     replaceCode('last-drag', /@slidev\/client\/composables\/useDragElements\.ts$/, 'newPatch = null', ''),
   ]

@@ -10,7 +10,7 @@ export const STOCK_CHECKSUMS: Record<string, string> = {
   'layouts/default': 'e17948e52327',
   'layouts/scene': '6ce9ada78213',
   'layouts/split': '0c62aaf69891',
-  'setup/main': 'dca571a4ee7a',
+  'setup/main': '768940006ca8',
   'setup/root': '5589dd48349d',
   'setup/routes': 'bfb2a909b632',
   'setup/shortcuts': 'c923c91ec694',
