@@ -13,6 +13,7 @@
 # Avec un vrai kubelet, « rejoindre » n’a tourné que sur un second survivant, et ni la VIP,
 # ni « relancer », « oublier », « ceder » ou --sans-journal n’ont été essayés.
 # Un autre cas, aux kubelets simulés, a des workers et une base sur des volumes locaux.
+# La confirmation de « rouvrir », ajoutée depuis, n’a vu que des commandes simulées.
 # Jamais essayés : volumes CSI, CRI-O, kube-vip, NFS, images officielles.
 #
 # Plan : l’aide, les étapes dans l’ordre (step_…), les remèdes, puis ce qu’ils appellent.
@@ -26,7 +27,7 @@ fi
 set -o errexit -o errtrace -o nounset -o pipefail
 shopt -s inherit_errexit nullglob
 
-VERSION=1.2.3
+VERSION=1.2.4
 
 readonly KUBERNETES=/etc/kubernetes
 readonly MANIFESTS=$KUBERNETES/manifests
@@ -945,6 +946,9 @@ delete_lost_nodes() {
     fi
   done
   if ((${#lost[@]} > 0)); then
+    confirm "Attention : $BEFORE_REOPEN" "Ces Nodes vont être supprimés : ${lost[*]}. Ne confirmez qu’après cette copie."
+    # A a pu revenir pendant la confirmation.
+    require_site_a_off
     run local_kubectl delete node "${lost[@]}" --ignore-not-found
   fi
 }

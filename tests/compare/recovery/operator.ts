@@ -6,7 +6,7 @@ import { commandsOf, readGuide, readScript } from './sources.ts'
 
 export const SETTINGS_FILE = '/etc/reprise.conf'
 export const SCRIPT_FILE = '/opt/scripts/reprise.sh'
-const QUESTION = 'Pour confirmer'
+export const QUESTION = 'Pour confirmer'
 const SUCCESS = /(^|\n)Suite : [^]*\nOK$/
 
 /** Values of the settings file, by name. */

@@ -7,6 +7,7 @@ import { BALANCER_FILE, balancerConfig, VIP_ADDRESS } from '../kubeadm/entry-poi
 import { waitFor } from '../wait.ts'
 import type { Drill } from './drill.ts'
 import { lostHosts } from './failures.ts'
+import { QUESTION } from './operator.ts'
 
 /** Where the script leaves the survivors' copies, the keys and the join token. */
 export const EXCHANGE = `${SHARED_PATH}/reprise-en-cours`
@@ -55,7 +56,9 @@ export const STEPS = {
   /** Step 5. */
   async reopen({ operator, failure, cluster }: Drill) {
     const [host] = failure.finalHosts
-    await operator.run('rouvrir', host)
+    const output = await operator.run('rouvrir', host)
+    const [beforeQuestion] = output.split(QUESTION)
+    assert.doesNotMatch(beforeQuestion, /delete node/, 'Step 5 deleted a Node without asking.')
     const lostNodes = `get nodes --ignore-not-found ${lostHosts(failure).join(' ')}`
     assert.equal(await cluster.kubectl(lostNodes, { server: host }), '', 'Step 5 left the Node of a lost machine.')
     const readable = await cluster.hosts[host].run(`find ${SHARED_PATH}/*/ /var/log/reprise.log -type f -perm /077`)

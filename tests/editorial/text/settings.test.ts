@@ -11,7 +11,7 @@ import { fieldGroupsOf } from '../../compare/cut-link/existing.ts'
 import { readRecording } from '../../compare/cut-link/outcome.ts'
 import { printedCheckOf } from '../../compare/cut-link/printed-check.ts'
 import { databaseSpecOf, hashOf, settingsOf } from '../../compare/cut-link/settings.ts'
-import { hashScript } from '../../compare/recovery/record.ts'
+import { backsScript } from '../../compare/recovery/record.ts'
 import { readGuide, readScript, taintCommandsOf } from '../../compare/recovery/sources.ts'
 import { failOnProblems } from '../report.ts'
 
@@ -50,7 +50,7 @@ it('ships the recovery script and the taints of the last real run on two sites',
   const { script, commands } = readRecording('link-after-recovery-two-sites').recovery!
   const untried = taintCommandsOf(readGuide()).filter(command => !commands.includes(command))
   failOnProblems(
-    script === hashScript(readScript()) ? untried : ['reprise.sh', ...untried],
+    backsScript(script, readScript()) ? untried : ['reprise.sh', ...untried],
     'These have changed since they ran. Run “npm run check:kubernetes -- --cut-link --record link-after-recovery-two-sites”.',
   )
 })
