@@ -8,7 +8,6 @@ import type { Scenario } from '../run/scenario.ts'
 import { DEFAULT_BOOT_DURATION, type PlatformDescription } from '../worlds/platform/description.ts'
 import { isFields } from './merge.ts'
 
-// A number without a unit would be microseconds.
 const TOO_SHORT = 'doit être une durée d’au moins une seconde, comme « 90s » ou « 5min »'
 const duration = dayMicros(SECOND, TOO_SHORT)
 
@@ -44,13 +43,15 @@ export function fillText(text: string, durations: Durations): string {
   })
 }
 
-/** Replaces the references in a scenario's data: by words in its texts, and by microseconds elsewhere. */
+/** Replaces the references in a scenario's data: by words in its texts, and by a duration with its unit elsewhere. */
 export function fillData(value: unknown, durations: Durations, field = ''): unknown {
   if (Array.isArray(value)) return value.map(item => fillData(item, durations))
   if (isFields(value))
     return Object.fromEntries(Object.entries(value).map(([name, child]) => [name, fillData(child, durations, name)]))
   if (typeof value !== 'string' || !value.includes('$')) return value
-  return TEXT_FIELDS.includes(field) ? fillText(value, durations) : (sumOf(value, durations) ?? value)
+  if (TEXT_FIELDS.includes(field)) return fillText(value, durations)
+  const sum = sumOf(value, durations)
+  return sum === null ? value : `${sum}us`
 }
 
 /** Gives `vmStart` to each VM without `boot`. The simulator's default stays implicit, so no revision changes. */

@@ -89,7 +89,7 @@ it.each([
   ['01/a.yaml', 'title: A\nextends: base.yaml', 2, 'introuvable'],
   ['commun/base.yaml', 'extends: ../01/a.yaml', 1, 'tourne en rond'],
   ['02/a.yaml', EXTENDS, 1, 'déjà pris'],
-  ['durees.yaml', DURATIONS.replace('2min', '2'), 3, '5min'],
+  ['durees.yaml', DURATIONS.replace('2min', '2ms'), 3, '5min'],
   ['durees.yaml', DURATIONS.replace('43min', '8h'), 4, 'backupInterval'],
 ])('reports a mistake of %s at its line (%#)', async (file, text, line, cause) => {
   expect((await load({ '01/a.yaml': EXTENDS, [file]: text })).errors).toEqual([
@@ -125,4 +125,23 @@ it('inherits choices with the story that they branch off, and changes them by na
     [{ name: 'deux', label: '2\u00A0min', story: [{ plus: 120_000_000, cue: 'Fin.' }] }],
     undefined,
   ])
+})
+
+it.each([
+  ['commun/base.yaml', BASE.replace('30s', '30'), 7, '30s ou 30ms'],
+  ['01-un/a.yaml', `${EXTENDS}description:\n  settings: { lease-spread: 500 }\n`, 3, '500s ou 500ms'],
+  ['durees.yaml', DURATIONS.replace('10min', '600'), 2, '600s ou 600min'],
+])('refuses a duration without a unit in %s, at its line', async (file, text, line, spellings) => {
+  const { errors } = await load({ '01-un/a.yaml': EXTENDS, [file]: text })
+  expect(errors).toContainEqual({ file: `scenarios/${file}`, line, message: expect.stringContaining(spellings) })
+})
+
+it('reads microseconds in a JSON file that a YAML file extends', async () => {
+  const [saved] = (await load({ '01-un/a.yaml': EXTENDS })).scenarios
+  const { scenarios, errors } = await load({
+    'commun/saved.json': JSON.stringify(saved),
+    '01-un/a.yaml': 'extends: ../commun/saved.json\nseed: 2\n',
+  })
+  expect(errors).toEqual([])
+  expect(scenarios).toEqual([{ ...saved, seed: 2 }])
 })

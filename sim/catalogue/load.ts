@@ -7,15 +7,15 @@ import { dirname, join, relative, resolve, sep } from 'node:path'
 import { causeOfFileError } from '../formats/file-error.ts'
 import { parseJson } from '../formats/json-file.ts'
 import { validateFileSize } from '../formats/json.ts'
-import { toScenario, YAML_FILE } from '../formats/scenario-file.ts'
+import { bareDurationsOf, describeMissingUnit, toScenario, YAML_FILE } from '../formats/scenario-file.ts'
 import { decodeText, formatPosition, type FileError, type ParsedData, type Path } from '../formats/text-file.ts'
 import { parseYaml } from '../formats/yaml-file.ts'
-import { normalize } from '../kernel/normalize.ts'
+import { normalize, type Finding } from '../kernel/normalize.ts'
 import { firstValidationErrorWithPath } from '../kernel/schema.ts'
 import type { Scenario } from '../run/scenario.ts'
 import { MANIFEST_FIELD, manifestPathOf, withManifest } from './database-manifest.ts'
 import { DEFAULT_DURATIONS, durationsSchema, fillData, withVmStart, type Durations } from './durations.ts'
-import { isFields, merge } from './merge.ts'
+import { findInSource, isFields, merge } from './merge.ts'
 
 const DURATIONS_FILE = 'scenarios/durees.yaml'
 
@@ -56,7 +56,8 @@ export async function loadScenarioFile(path: string, { play = false } = {}): Pro
     faultyFile = source.file
     return source.file.locate(source.fieldPath)
   }
-  const read = await toScenario({ ok: true, value, locate }, { fileName: path })
+  const isFromYaml = (fieldPath: Path) => YAML_FILE.test(sourceOf(files, value, fieldPath).file.path)
+  const read = await toScenario({ ok: true, value, locate }, { fileName: path, isFromYaml })
   const warnings = ((read.ok && read.warnings) || []).map(({ path: fieldPath, cause }) => {
     const source = sourceOf(files, value, fieldPath)
     return errorAt(source.file, source.fieldPath, cause)
@@ -86,7 +87,10 @@ export function loadDurations(folder: string): Durations | LoadError | null {
   if (!existsSync(path)) return dirname(folder) === folder ? null : loadDurations(dirname(folder))
   const file = readDataFile(path)
   if (!file.ok) return file
-  const durations = normalize(durationsSchema, file.value)
+  const findings: Finding[] = []
+  const durations = normalize(durationsSchema, file.value, { findings })
+  const [bare] = bareDurationsOf(findings)
+  if (bare) return errorAt(file, bare.path, describeMissingUnit(bare, ['s', 'min']).cause)
   const issue = firstValidationErrorWithPath(durationsSchema, durations, 'le fichier des durées')
   return issue
     ? errorAt(file, [String(issue.path[0]?.key)], issue.message)
@@ -174,20 +178,6 @@ function errorAt({ path, locate }: DataFile, fieldPath: Path, cause: string): Lo
 
 /** The first file that writes a field of the merged data, and the field's path in it. By default, the first file. */
 function sourceOf(files: readonly DataFile[], merged: unknown, fieldPath: Path): { file: DataFile; fieldPath: Path } {
-  const childOf = (parent: unknown, key: Path[number]) => (parent as Record<string, unknown> | undefined)?.[key]
-  const sources = files.map(file => {
-    const ownPath: Path[number][] = []
-    let [own, result] = [file.value, merged]
-    for (const key of fieldPath) {
-      // A list hides those of the bases.
-      if (Array.isArray(own))
-        return { file, fieldPath: [...ownPath, ...fieldPath.slice(ownPath.length)], isWritten: true }
-      result = childOf(result, key)
-      const ownKey = typeof key === 'number' ? String(childOf(result, 'name')) : key
-      ownPath.push(ownKey)
-      own = childOf(own, ownKey)
-    }
-    return { file, fieldPath: ownPath, isWritten: own !== undefined }
-  })
+  const sources = files.map(file => ({ file, ...findInSource(file.value, merged, fieldPath) }))
   return sources.find(({ isWritten }) => isWritten) ?? sources[0]
 }

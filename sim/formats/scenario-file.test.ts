@@ -175,10 +175,16 @@ story:
     })
   })
 
-  it('keeps a bare delay in microseconds, with a warning', async () => {
-    expect(await readScenario(YAML.replace('plus: 3s', 'plus: 3'), { fileName: 'a.yaml' })).toMatchObject({
-      scenario: { story: [{}, { plus: 3 }] },
-      warnings: [{ line: 12, cause: expect.stringContaining('3s') }],
+  it.each([
+    ['3', '3s ou 3ms'],
+    ['0.5', '0.5s ou 0.5ms'],
+    ['"3"', '3s ou 3ms'],
+    ['30000', '30000ms ou 30000us'],
+    ['3000000', '3000000ms ou 3000000us'],
+  ])('refuses the duration %s, with its line and both likely spellings', async (duration, spellings) => {
+    expect(await read('plus: 3s', `plus: ${duration}`)).toMatchObject({
+      line: 12,
+      cause: expect.stringContaining(spellings),
     })
   })
 

@@ -6,7 +6,7 @@ import * as v from 'valibot'
 import { nearestName, suggestName } from '../kernel/nearest-name.ts'
 import { normalize, type Finding } from '../kernel/normalize.ts'
 import { firstValidationErrorWithPath, formatError } from '../kernel/schema.ts'
-import { MS, SECOND } from '../kernel/time.ts'
+import { MS } from '../kernel/time.ts'
 import { createEngine, type AnyWorld } from '../kernel/world.ts'
 import { findChoiceIssue, stepsBefore, withChoice } from '../run/choices.ts'
 import { ID_LIMIT } from '../run/limits.ts'
@@ -32,6 +32,8 @@ interface ReadOptions {
   readonly fileName?: string
   /** Also plays the scenario, to report a step whose event never comes or whose action is refused. */
   readonly play?: boolean
+  /** Whether a field was written in YAML, for data merged from several sources. By default, `fileName` decides. */
+  readonly isFromYaml?: (path: Path) => boolean
 }
 
 interface Issue {
@@ -49,12 +51,13 @@ export async function readScenario(text: string, options: ReadOptions = {}): Pro
 
 export async function toScenario(
   { value, locate }: ParsedData,
-  { fileName, play }: ReadOptions = {},
+  { fileName, play, isFromYaml = () => YAML_FILE.test(fileName ?? '') }: ReadOptions = {},
 ): Promise<ReadScenario> {
   const fail = ({ path, cause }: Issue) => fieldError(locate(path), cause)
   const findings: Finding[] = []
+  const findSpellingIssue = () => findUnknownField(findings) ?? findMissingUnit(findings, isFromYaml)
   const stored = withDefaults(normalize(baseScenarioSchema, value, { findings }), fileName)
-  const baseIssue = findUnknownField(findings) ?? findSchemaIssue(baseScenarioSchema, stored, 'le scénario', [])
+  const baseIssue = findSpellingIssue() ?? findSchemaIssue(baseScenarioSchema, stored, 'le scénario', [])
   if (baseIssue) return fail(baseIssue)
   const candidate = stored as Scenario
   const choiceIssue = findChoiceIssue(candidate)
@@ -74,7 +77,7 @@ export async function toScenario(
   const description = normalize(world.schemas?.description ?? v.unknown(), candidate.description, at('description'))
   const withActions = mapSteps(candidate, (step, path) => normalizeAction(world, step, at(...path, 'act')))
   const worldIssue =
-    findUnknownField(findings) ?? findDescriptionIssue(world, description) ?? findActionIssue(world, withActions)
+    findSpellingIssue() ?? findDescriptionIssue(world, description) ?? findActionIssue(world, withActions)
   if (worldIssue) return fail(worldIssue)
 
   const { state } = createEngine(world, description, { seed: candidate.seed, keepTrace: false })
@@ -85,7 +88,7 @@ export async function toScenario(
   }
   const playIssue = play && findPlayIssue(world, scenario)
   if (playIssue) return fail(playIssue)
-  const issues = [...findBareDurations(findings, fileName), ...findActionsAtCue(scenario, fileName)]
+  const issues = [...findTinyDelays(findings), ...findActionsAtCue(scenario, fileName)]
   const warnings = issues.map(issue => ({ ...issue, line: locate(issue.path).line }))
   return { ok: true, scenario, ...(warnings.length > 0 && { warnings }) }
 }
@@ -123,16 +126,26 @@ function findUnknownField(findings: readonly Finding[]): Issue | null {
   return { path, cause: formatError(path.join('.'), `n’est pas un champ connu${hint}`, '') }
 }
 
+/** People write YAML, and seldom mean microseconds. */
+function findMissingUnit(findings: readonly Finding[], isFromYaml: (path: Path) => boolean): Issue | null {
+  const duration = bareDurationsOf(findings).find(({ path }) => isFromYaml(path))
+  return duration ? describeMissingUnit(duration, duration.value < 10_000 ? ['s', 'ms'] : ['ms', 'us']) : null
+}
+
 /** Programs write JSON in microseconds, so there only a step's tiny delay is suspect. */
-function findBareDurations(findings: readonly Finding[], fileName = ''): Issue[] {
-  const limitOf = (name: unknown) => (YAML_FILE.test(fileName) ? SECOND : name === 'plus' ? MS : 0)
-  return findings
-    .filter(finding => finding.kind === 'bare-duration')
-    .filter(({ path, value }) => value > 0 && value < limitOf(path.at(-1)))
-    .map(({ path, value }) => ({
-      path,
-      cause: `« ${path.at(-1)} » vaut ${value} µs : ajoutez une unité, comme ${value}s, ${value}ms ou ${value}us`,
-    }))
+function findTinyDelays(findings: readonly Finding[]): Issue[] {
+  return bareDurationsOf(findings)
+    .filter(({ path, value }) => path.at(-1) === 'plus' && value < MS)
+    .map(duration => describeMissingUnit(duration, ['s', 'ms', 'us']))
+}
+
+/** Zero needs no unit. */
+export const bareDurationsOf = (findings: readonly Finding[]) =>
+  findings.filter(finding => finding.kind === 'bare-duration').filter(({ value }) => value > 0)
+
+export function describeMissingUnit({ path, value }: { path: Path; value: number }, likelyUnits: string[]): Issue {
+  const spellings = likelyUnits.map(unit => `${value}${unit}`).join(' ou ')
+  return { path, cause: `« ${path.at(-1)} » n’a pas d’unité : écrivez ${spellings}` }
 }
 
 /** A cue's frame includes what happens at the same instant. Programs, which write JSON, may intend that. */

@@ -1,6 +1,6 @@
 /** Applies a slide's `adjust:` to its scenario: changes to the description, and possibly another seed. */
 import { fillData, withVmStart, type Durations } from '../../../sim/catalogue/durations.ts'
-import { isFields, merge } from '../../../sim/catalogue/merge.ts'
+import { findInSource, isFields, merge } from '../../../sim/catalogue/merge.ts'
 import { joinDecimalCommas } from '../../../sim/formats/decimal-commas.ts'
 import { toScenario } from '../../../sim/formats/scenario-file.ts'
 import type { AnyWorld } from '../../../sim/kernel/world.ts'
@@ -15,7 +15,6 @@ export interface Adjusted {
   readonly changedClicks: ReadonlyMap<number, string>
   /** Why a choice no longer plays as written, by name. */
   readonly changedChoices: ReadonlyMap<string, string>
-  readonly warnings: readonly string[]
 }
 
 type Playable = Pick<Adjusted, 'scenario' | 'changedClicks'>
@@ -38,20 +37,18 @@ async function adjust(original: Scenario, changes: unknown, durations: Durations
   if (!isFields(changes)) return 'on y écrit des champs de la description, comme { members: { m4: { site: B } } }'
   const { seed = original.seed, ...fields } = joinDecimalCommas(structuredClone(changes))
   const description = merge(original.description, durations ? fillData(fields, durations) : fields)
-  const [before, read] = await Promise.all([readAsYaml(original), readAsYaml({ ...original, seed, description })])
+  const value = { ...original, seed, description }
+  const read = await toScenario(
+    { ok: true, value, locate: () => ({ line: 1, column: 1 }) },
+    { isFromYaml: path => findInSource({ description: fields }, value, path).isWritten },
+  )
   if (!read.ok) return (read.cause ?? read.error) + namedListHint(original, fields)
   const scenario = durations ? withVmStart(read.scenario, durations) : read.scenario
   const world = await loadWorld(scenario.world)
   const playable = keepPlayable(world, original, scenario)
   if (typeof playable === 'string') return playable
-  // The original's durations are already numbers, which would all be reported as lacking a unit.
-  const known = new Set(before.ok ? before.warnings?.map(({ cause }) => cause) : [])
-  const warnings = (read.warnings ?? []).map(({ cause }) => cause).filter(cause => !known.has(cause))
-  return { ...playable, ...keepChoicesPlayable(world, original, playable.scenario), warnings }
+  return { ...playable, ...keepChoicesPlayable(world, original, playable.scenario) }
 }
-
-const readAsYaml = (value: unknown) =>
-  toScenario({ ok: true, value, locate: () => ({ line: 1, column: 1 }) }, { fileName: 'adjust.yaml' })
 
 /** For `members: 5`, shows how the list is changed. */
 function namedListHint({ description }: Scenario, fields: Readonly<Record<string, unknown>>): string {

@@ -68,7 +68,6 @@ export async function resolveScenarios(
       resolved.errors.push({ key: adjustKey, message: `« ${adjustKey} » : ${adjusted}` })
     else if (adjusted) {
       scenario = { ...adjusted.scenario, id: variantId(original.id, changes) }
-      resolved.warnings.push(...adjusted.warnings.map(message => ({ key: adjustKey, message })))
       for (const [captionName, reason] of [...adjusted.changedClicks, ...adjusted.changedChoices])
         if (!(captions as Record<string, unknown>)[captionName])
           resolved.warnings.push({

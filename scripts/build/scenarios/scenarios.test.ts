@@ -37,21 +37,23 @@ function createDeck(frontmatter: string, yaml: string | Buffer = YAML): string {
 const fatalProblems = async (root: string) => (await deckOutline(root)).problems.filter(({ fatal }) => fatal)
 
 it('reads every catalogue scenario back from YAML, with units on its durations', async () => {
+  const duration =
+    /\b(?:plus|sample|starts?At|first|every|restore|deadline|fsync|jitter|latency|from|\w*[tT]imeout|silence): \d+$/gm
   for (const scenario of scenarios) {
-    const text = stringify(scenario).replace(/\b(plus|latency|every|deadline|fsync): (\d+)000$/gm, '$1: $2ms')
+    const text = stringify(scenario).replace(duration, '$&us')
     expect(await readScenario(text, { fileName: 'a.yml' })).toHaveProperty('scenario', scenario)
   }
 })
 
-it('warns about a duration without a unit, at its line, and still plays the file', async () => {
+it('refuses a duration without a unit, at its line', async () => {
   const text = `${YAML}  - { plus: 3, cue: Fin. }\n`
   const { problems } = await deckOutline(createDeck('scenario: ./cas.yaml', text))
   expect(problems.filter(({ file }) => file.endsWith('.yaml'))).toEqual([
     {
       file: 'pages/cas.yaml',
       line: text.split('\n').length - 1,
-      message: expect.stringContaining('3s'),
-      advisory: true,
+      message: expect.stringContaining('3s ou 3ms'),
+      fatal: true,
     },
   ])
 })
@@ -137,7 +139,7 @@ describe('adjust', () => {
     expect(problems[0].fatal).toBeUndefined()
   })
 
-  it('reads a decimal comma, and warns about a duration without a unit', async () => {
+  it('reads a decimal comma, and refuses a duration without a unit', async () => {
     const deckWith = (latency: string) =>
       createDeck(`scenario: shop-write\nadjust: { links: [{ between: [A, B], latency: ${latency} }] }`)
     expect((await readDeck(deckWith('3,6ms'))).slides[0].scenarios).toMatchObject({
@@ -145,7 +147,7 @@ describe('adjust', () => {
       warnings: [],
     })
     expect((await readDeck(deckWith('4'))).problems).toContainEqual(
-      expect.objectContaining({ line: 3, message: expect.stringContaining('4ms') }),
+      expect.objectContaining({ line: 3, message: expect.stringContaining('4s ou 4ms'), fatal: true }),
     )
   })
 
