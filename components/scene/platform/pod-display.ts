@@ -47,8 +47,7 @@ export function podDisplayOf(view: PodContext, pod: PodView): PodDisplay {
     return display('isolated', pod.status === 'Terminating' ? pod.status : 'sans API')
   if (pod.alive && pod.status !== 'Terminating') {
     if (pod.release > 1) return display('released', `v${pod.release}`)
-    // Pod 0 of the database starts as its primary.
-    if (pod.name === drawnPrimaryOf(view) && !pod.name.endsWith('-0')) return display('alive', 'promu')
+    if (pod.role === 'promoted') return display('alive', 'promu')
     return display('alive', isReplica(view, pod) ? 'réplica' : '')
   }
   if (pod.status === 'ContainerCreating' || isStarting(pod)) return display('starting', 'démarre')

@@ -246,9 +246,10 @@ function podView(state: PlatformState, pod: Pod, alive: boolean, isRestarting: b
         : 'Running'
   const name = state.podNames[pod.id]
   const isRecreated = state.workloads[pod.workload].kind === 'statefulset' && state.podNames.indexOf(name) < pod.id
+  const workload = state.workloads[pod.workload].name
   return {
     name,
-    workload: state.workloads[pod.workload].name,
+    workload,
     node: !isBound(pod) ? '' : vmOfNode(state, pod.node).name,
     status,
     ready: pod.containerStatus === ContainerStatus.Ready ? '1/1' : '0/1',
@@ -258,7 +259,14 @@ function podView(state: PlatformState, pod: Pod, alive: boolean, isRestarting: b
     message: pod.schedulingError,
     release: pod.generation,
     ...(isRecreated && { isRecreated }),
+    ...(workload === state.description.database?.workload && { role: databaseRoleOf(state, pod) }),
   }
+}
+
+function databaseRoleOf({ objects }: PlatformState, { ordinal }: Pod): PodView['role'] {
+  const isPrimary = ordinal === objects.primaryOrdinal
+  if (ordinal === 0) return isPrimary ? 'primary' : 'former-primary'
+  return isPrimary ? 'promoted' : 'replica'
 }
 
 function serviceView(state: PlatformState, kernel: Kernel): ServiceView | null {

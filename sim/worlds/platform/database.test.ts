@@ -323,3 +323,14 @@ describe('a primary that follows its Lease, as in CloudNativePG 1.31', () => {
     expect(run.timeOf('primary-isolated') - FAULT_AT).toBeCloseTo(22, 0)
   })
 })
+
+it('states the role of each database pod, before and after a promotion', () => {
+  const rolesAt = (until: number) =>
+    Object.fromEntries(
+      play(LOSE_A, { instances: ['n1', 'n2', 'n3'] }, until)
+        .view()
+        .pods.flatMap(({ name, role }) => (role ? [[name, role]] : [])),
+    )
+  expect(rolesAt(31)).toEqual({ 'db-0': 'primary', 'db-1': 'replica', 'db-2': 'replica' })
+  expect(rolesAt(200)).toEqual({ 'db-0': 'former-primary', 'db-1': 'promoted', 'db-2': 'replica' })
+})

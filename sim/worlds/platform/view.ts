@@ -134,6 +134,8 @@ export interface PodView {
   readonly release: number
   /** Its StatefulSet has created it again, under the same name. Absent otherwise. */
   readonly isRecreated?: true
+  /** Only in the database. Its first `primary` becomes the `former-primary` once a `replica` is `promoted`. */
+  readonly role?: 'primary' | 'former-primary' | 'replica' | 'promoted'
 }
 
 export interface NodeView {

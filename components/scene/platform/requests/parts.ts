@@ -88,10 +88,9 @@ function addressSitesOf({ entryPoint }: PlatformView, { focus, comparison }: Par
 /** The operator's promotion of a replica on its own site, while the other side is out of reach. Null if none. */
 export function promotionOf(view: PlatformView): { readonly site: string; readonly isDone: boolean } | null {
   if (!view.managedDatabase) return null
-  const { successor, lastPrimary, operatorLeader } = view.managedDatabase
-  // Pod 0 starts as the primary.
-  const promoted = successor || (lastPrimary.endsWith('-0') ? '' : lastPrimary)
-  const [site, operatorSite] = [promoted, operatorLeader].map(name => siteOfPod(view, podNamed(view, name)))
+  const { successor, operatorLeader } = view.managedDatabase
+  const promoted = successor ? podNamed(view, successor) : view.pods.find(({ role }) => role === 'promoted')
+  const [site, operatorSite] = [promoted, podNamed(view, operatorLeader)].map(pod => siteOfPod(view, pod))
   const [a, b, third] = view.sites.map(({ name }) => name)
   return site && site === operatorSite && site !== third && !areLinked(view, a, b) ? { site, isDone: !successor } : null
 }

@@ -72,8 +72,7 @@ const confirmsNothing = (view: PlatformView, pod: PodView) =>
 function roleOf(view: PlatformView, pod: PodView, hasRoom: boolean): string {
   if (confirmsNothing(view, pod)) return hasRoom ? 'ne confirme rien' : 'bloqué'
   if (isPrimary(view, pod) && !hasRoom) return 'primaire'
-  // Pod 0 starts as the primary.
-  const wasPrimary = hasRoom && !pod.alive && pod.name.endsWith('-0') && view.managedDatabase?.promotionCount
+  const wasPrimary = hasRoom && !pod.alive && pod.role === 'former-primary'
   if (isReplaced(view, pod) || (wasPrimary && !isPrimary(view, pod))) return 'ancien primaire'
   if (isPrimary(view, pod)) return promotionOf(view)?.isDone ? 'primaire promu' : 'base primaire'
   if (isStopped(view, 'pod', pod.name) || pod.isRestarting) return hasRoom ? 'base arrêtée' : 'base'

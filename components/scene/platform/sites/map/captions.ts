@@ -71,11 +71,12 @@ function workloadCaptionsOf(view: PlatformView, map: PlatformMap, site: string, 
   const appearanceOf = (pod: PodView) => podAppearanceOf(view, pod, podBox(map, pod.name)!, false)
   // Arrows reach the database from above, and no customer passes under it.
   if (name === view.database)
-    return pods.map(appearanceOf).map(pod => {
-      const formerRole = pod.name === `${name}-0` ? 'ex-primaire' : 'réplica'
-      const role = pod.caption === name && drawnPrimaryOf(view) !== '' ? formerRole : pod.caption
-      const point = { x: centreOf(pod.box).x, y: centreOf(pod.box).y + CAPTION_DISTANCE }
-      return within(pods.length > 1 ? pod.box : room, role, point)
+    return pods.map(pod => {
+      const { caption, box: slot } = appearanceOf(pod)
+      const formerRole = pod.role === 'former-primary' ? 'ex-primaire' : 'réplica'
+      const role = caption === name && drawnPrimaryOf(view) !== '' ? formerRole : caption
+      const point = { x: centreOf(slot).x, y: centreOf(slot).y + CAPTION_DISTANCE }
+      return within(pods.length > 1 ? slot : room, role, point)
     })
   const texts = pods.map(pod => {
     const { displayState, caption } = appearanceOf(pod)
