@@ -104,7 +104,7 @@ export default defineConfig({
           ...filesForSuite(SUITE, {
             include: [
               '{sim,scripts,core,composables,components,setup}/**/*.test.ts',
-              'tests/{bench,compare,explore,release,support,tools}/**/*.test.ts',
+              'tests/{bench,compare,explore,release,stored,support,tools}/**/*.test.ts',
             ],
             exclude: ['**/*.dom.test.ts', ...MUTANTS, ...LONG, '**/node_modules/**'],
           }),
@@ -127,7 +127,7 @@ export default defineConfig({
           environment: 'happy-dom',
           setupFiles: ['tests/support/dom-setup.ts'],
           ...filesForSuite(SUITE, {
-            include: ['{composables,components,layouts,setup,tests/support}/**/*.dom.test.ts'],
+            include: ['{composables,components,layouts,setup,tests/stored,tests/support}/**/*.dom.test.ts'],
           }),
         },
       },

@@ -10,7 +10,7 @@ import Picture from './Picture.vue'
 import PictureDrawing from './PictureDrawing.vue'
 
 /** A speaker may change or delete the talk's drawings. */
-const frozenFiles = parseArchive(readFileSync('tests/support/released/877e3025/deck.txtar', 'utf8'))
+const frozenFiles = parseArchive(readFileSync('tests/stored/drawings/aaf31d1a.txtar', 'utf8'))
 const frozenPicture = (file: string) => compileDrawing(frozenFiles[file], file).picture!
 const frozenModules = Object.fromEntries(
   Object.keys(frozenFiles).map(file => [`/${file}`, async () => ({ default: frozenPicture(file) })]),

@@ -20,7 +20,7 @@ function loseA(thirdSite: string, entrySites: string[], ...repairs: object[]): S
     ...repairs.map(act => ({ plus: 60 * SECOND, act })),
     { plus: 90 * SECOND, cue: 'Fin.' },
   ]
-  return { id: 'a', title: 'A', world: 'platform-etcd', seed: 2, description: { ...cluster, vms }, story }
+  return { id: 'a', title: 'A', world: 'platform-etcd', seed: 2, description: { ...cluster, vms }, story } as Scenario
 }
 
 const measureAll = (scenario: Scenario) => measureFailures(scenario, 20 * SECOND)
@@ -65,7 +65,7 @@ it('plays the other failures with nobody acting, and says when a person would ha
 
 it('delays a manual recovery by as much as the assumed decision', async () => {
   const file = loseA('A', ['A', 'B'], { type: 'force-new-cluster', vm: 'cpB' })
-  const story = file.story.with(1, { ...file.story[1], plus: '$decision' })
+  const story = file.story.map((step, i) => (i === 1 ? { ...step, plus: '$decision' } : step))
   const [fast, slow] = await Promise.all(
     [60, 180].map(async seconds => {
       const durations = { decision: seconds * SECOND, vmStart: 20 * SECOND } as Durations

@@ -18,7 +18,7 @@ import { playedScenario, settingsOverridesSchema, validateSharedRun, type Shared
 import { rowOf } from '../run/rows.ts'
 import { openRun, seek, type Run } from '../run/run.ts'
 import { readScenario, toScenario, YAML_FILE, type ReadScenario } from './scenario-file.ts'
-import { validateScenario } from '../run/scenario.ts'
+import { validateScenario, type Scenario } from '../run/scenario.ts'
 import { adaptToEngine, resolveScenario, type ResolvedScenario, type ScenarioLookup } from './share.ts'
 import { revisionOf } from './revisions.ts'
 import { loadWorld } from '../run/worlds.ts'

@@ -104,7 +104,7 @@ async function openPage(options?: BrowserContextOptions): Promise<Page> {
 const slideAt = (alias: string) => deck.slides.find(({ address }) => address === alias)!
 
 beforeAll(async () => {
-  copyProject(root, releasedTalk('53439ae0'))
+  copyProject(root, releasedTalk())
   fillTheme()
   edit('slides.md', 'n’est pas si simple\n', 'demande une troisième voix\n')
   edit('pages/06-pannes.md', 'routeAlias: leader-perdu', 'routeAlias: leader-perdu\nhide: true')

@@ -27,7 +27,7 @@ const readFiles = () =>
   Object.fromEntries(globSync(['slides.md', 'pages/*.md'], { cwd: root }).map(name => [name, read(join(root, name))]))
 
 beforeAll(async () => {
-  copyProject(root, releasedTalk('5e33a1bd'))
+  copyProject(root, releasedTalk())
   if (process.env.DECK_EDITED)
     for (const name of ['slides.md', 'pages', 'scenarios']) {
       rmSync(join(root, name), { recursive: true })

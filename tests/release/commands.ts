@@ -1,56 +1,50 @@
-/** Records what a release's commands and its recovery script print. */
-import { execFileSync, spawnSync } from 'node:child_process'
+/** The commands whose output the contract describes, and how to run them. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
-import { COMMANDS } from '../support/released/commands.ts'
-import { schemaNames, shapeOf } from '../support/shapes.ts'
-import { formatArchive, parseArchive } from '../support/text-archive.ts'
-import { formatJson, PREVIOUS_FOLDER, readPreviousCases, readPreviousFiles, type Files } from './files.ts'
+import process from 'node:process'
+import { text } from 'node:stream/consumers'
+import { shapeOf, type Shape } from '../support/shapes.ts'
 
-type Audit = { arguments: string }
+const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> }
 
-export function recordCommands(): Files {
-  const jsonCommands = COMMANDS.filter(({ input, exit }) => input === undefined && exit === undefined)
-  return {
-    ...readPreviousFiles('audit'),
-    'audits.json': formatJson(readPreviousCases<Audit>('audits').map(runAudit)),
-    'printed.json': formatJson({
-      ...Object.fromEntries(jsonCommands.map(({ line }) => [line, shapeOf(parseJsonLines(outputOf(line)))])),
-      'outline --json': shapeOf(JSON.parse(outputOf('outline --json'))),
-    }),
-    'schema-names.json': formatJson(schemaNames(JSON.parse(outputOf('sim schema')))),
-    'reprise.txtar': recordRecoveryScript(),
+const AUDITS = [
+  'three-zones.json --etcd managed --failover all --storage-survives --load-balancer redundant',
+  'pinned.json',
+  'example.json',
+  'example.json --failover all --storage-survives --witness Paris',
+  'example.json --site-label topology.kubernetes.io/zone --site Nantes=cp2 --etcd Paris,Lyon,Nantes --load-balancer Paris -n kube-system --acknowledge api@Paris',
+]
+
+/** By key of `printed.json`: commands that print JSON lines, each as an npm script's name and its arguments. */
+export const JSON_COMMANDS: Readonly<Record<string, readonly string[]>> = {
+  ...Object.fromEntries(
+    [
+      'sim list',
+      'sim run election --seed 4 --until 2000',
+      'sim failover --runs 2 --pre-vote false --json',
+      'sim fuzz --world fleet --seeds 1..2 --seconds 2 --json',
+    ].map(line => [line, [line]]),
+  ),
+  // Which fields a report has depends on its verdicts, so several reports make one shape.
+  'sim audit': AUDITS.map(audit => `sim audit tests/fixtures/audit/${audit} --json`),
+}
+
+/** Runs a script of package.json without npm, which is slow to start. Each script is `node` with arguments. */
+export async function runCommand([name, ...args]: readonly string[], { input = '', cwd = '.' } = {}) {
+  const child = spawn(process.execPath, [...scripts[name].split(' ').slice(1), ...args], { cwd })
+  child.stdin.end(input)
+  const [out, err] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')])
+  return { out, err, exit: child.exitCode }
+}
+
+/** @throws Error if a command prints nothing */
+export async function printedShapeOf(lines: readonly string[]): Promise<Shape> {
+  const records: unknown[] = []
+  for (const line of lines) {
+    const { out, err } = await runCommand(line.split(' '))
+    if (out === '') throw new Error(`“${line}” failed:\n${err}`)
+    for (const record of out.trim().split('\n')) records.push(JSON.parse(record))
   }
-}
-
-/** @param line the npm script's name, then its arguments */
-function runCommand(line: string) {
-  const [name, ...args] = line.split(' ')
-  return spawnSync('npm', ['run', '--silent', name, '--', ...args], { encoding: 'utf8', maxBuffer: Infinity })
-}
-
-function outputOf(line: string): string {
-  const { status, stdout, stderr } = runCommand(line)
-  if (status !== 0) throw new Error(`“${line}” failed:\n${stderr}`)
-  return stdout
-}
-
-const parseJsonLines = (text: string): unknown[] =>
-  text
-    .trim()
-    .split('\n')
-    .map(line => JSON.parse(line))
-
-function runAudit(audit: Audit) {
-  const { status, stdout } = runCommand(`sim audit ${PREVIOUS_FOLDER}/audit/${audit.arguments} --json`)
-  return { arguments: audit.arguments, exit: status, report: stdout === '' ? null : JSON.parse(stdout) }
-}
-
-function recordRecoveryScript(): string {
-  const print = (argument: string) => execFileSync('bash', ['public/reprise.sh', argument], { encoding: 'utf8' })
-  const previous = parseArchive(readFileSync(`${PREVIOUS_FOLDER}/reprise.txtar`, 'utf8'))
-  return [
-    'The help and example settings of reprise.sh.',
-    'The backup is that of the previous release, since making one needs a kubeadm cluster.',
-    formatArchive({ ...previous, 'help.txt': print('--help'), 'reprise.conf': print('modele') }),
-  ].join('\n')
+  return shapeOf(records)
 }

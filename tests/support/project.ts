@@ -9,13 +9,8 @@ import { ROOT } from '../../scripts/build/deck.ts'
 import { frozenFiles } from './scenarios.ts'
 import { unpackArchive } from './text-archive.ts'
 
-/**
- * A folder with a release's talk, and every frontmatter key and component that it used. Since d61fc179 it has its
- * `scenarios/`, since 5e33a1bd its pictures, since aaf31d1a its summary and recovery guide, and since 4cbeeb9c the
- * manifests that its scenarios extend. Never edit them.
- */
-export const releasedTalk = (release: string) =>
-  unpackArchive(join(ROOT, 'tests/support/released', release, 'deck.txtar'))
+/** A folder with the last release's talk: its slides, scenarios, drawings and documents. */
+export const releasedTalk = () => unpackArchive(join(ROOT, 'tests/release/contract/deck.txtar'))
 
 /** The slides that the browser tests open. */
 export const FIXTURE_DECK = unpackArchive(join(ROOT, 'tests/fixtures/deck.txtar'))

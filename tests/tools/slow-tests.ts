@@ -30,7 +30,7 @@ export const SLOW_TESTS = [
   'sim/audit/**/!(replication).test.ts',
   'sim/catalogue/{challenges,revisions}.test.ts',
   'sim/run/{bad-input,rows,run,tempo}.test.ts',
-  'tests/release/released-api.test.ts',
+  'tests/release/api.test.ts',
   // Whole pages, slides and charts
   'components/{article,audit,figure/chart,lab,slide/run}/**/*.dom.test.ts',
   // Commands and build tools
@@ -41,7 +41,8 @@ export const SLOW_TESTS = [
   'scripts/new-enough.test.ts',
   'sim/commands/json-schema.test.ts',
   'tests/support/text/*.test.ts',
-  'tests/release/released-commands.test.ts',
+  'tests/release/commands.test.ts',
+  'tests/stored/audit.test.ts',
 ]
 
 interface TestFiles {

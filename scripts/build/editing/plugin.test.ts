@@ -47,7 +47,7 @@ const slidevLoader: Plugin = {
 }
 
 beforeAll(async () => {
-  cpSync(releasedTalk('5e33a1bd'), root, { recursive: true })
+  cpSync(releasedTalk(), root, { recursive: true })
   for (const [path, text] of Object.entries(readFiles())) {
     const renamed = text
       .replace(/^themeConfig:\n/m, '$&  application: le portail\n')

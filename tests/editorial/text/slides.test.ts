@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { it } from 'vitest'
-import { releasesSince } from '../../support/released/releases.ts'
+import { readStoredJson } from '../../stored/read.ts'
 import { readDrawing } from '../../../scripts/build/drawings/files.ts'
 import { linkTerms, createTermFinder } from '../../../core/article/markup.ts'
 import { aliasesOf } from '../../../core/aliases.ts'
@@ -94,9 +94,7 @@ it('does not load KaTeX by accident', () => {
 })
 
 it('keeps every published slide alias', () => {
-  const released = releasesSince('594a066').flatMap(
-    release => JSON.parse(readFileSync(`tests/support/released/${release}/aliases.json`, 'utf8')) as string[],
-  )
+  const released = readStoredJson<string[]>('links/aliases.json')
   const missing = released.filter(alias => !slides.some(({ frontmatter }) => aliasesOf(frontmatter).includes(alias)))
   failOnProblems(
     missing.map(alias => `/${alias}`),
