@@ -10,7 +10,7 @@ import { untranslatableText } from './scripts/lint/translated-text.ts'
 
 export default tseslint.config(
   {
-    ignores: ['dist/', 'exports/', 'lib/', 'node_modules/', '.slidev/', 'coverage/'],
+    ignores: ['dist/', 'exports/', 'lib/', 'private/', 'node_modules/', '.slidev/', 'coverage/'],
   },
   ...tseslint.configs.recommended,
   { plugins: { vue: pluginVue } },

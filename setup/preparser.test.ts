@@ -1,29 +1,36 @@
 import { join } from 'node:path'
 import { parse } from '@slidev/parser'
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { OWN_COMMAND_ENV } from '../scripts/build/privacy/audience.ts'
 import { FIXTURE_DECK } from '../tests/support/project.ts'
 import setUpPreparser from './preparser.ts'
 
 const SLIDE = '# Titre\n\n<!--\n[A] Avant. [privé] SECRET [/privé] Après.\n\n[privé] UNCLOSED\n-->\n'
 
-async function noteOf(markdown: string, headmatter = {}) {
+async function noteOf(markdown: string, headmatter = {}, mode = 'dev') {
   const filepath = join(FIXTURE_DECK, 'slides.md')
-  const { slides } = await parse(markdown, filepath, await setUpPreparser({ filepath, headmatter, mode: 'build' }))
+  const { slides } = await parse(markdown, filepath, await setUpPreparser({ filepath, headmatter, mode }))
   return slides[0].note
 }
 
+beforeEach(() => void vi.stubEnv('DECK_PUBLIC', ''))
 afterEach(() => {
   vi.unstubAllEnvs()
 })
 
-it('removes private notes from a public build, and keeps the speech', async () => {
-  vi.stubEnv('DECK_PUBLIC', '1')
-  expect(await noteOf(SLIDE)).toMatch(/^\[A\] Avant\.\s+Après\.$/)
+it.each([
+  ['slidev build', 'build', {}],
+  ['slidev export', 'export', {}],
+  ['npm run dev -- --public', 'dev', { DECK_PUBLIC: '1' }],
+])('removes private notes from %s, and keeps the speech', async (_, mode, env) => {
+  for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value)
+  expect(await noteOf(SLIDE, {}, mode)).toMatch(/^\[A\] Avant\.\s+Après\.$/)
 })
 
-it.each([undefined, ''])('keeps private notes when DECK_PUBLIC is %j', async value => {
-  vi.stubEnv('DECK_PUBLIC', value)
+it('keeps private notes while editing, and in the build that a command makes for the speakers', async () => {
   expect(await noteOf(SLIDE)).toMatch(/SECRET[^]*UNCLOSED/)
+  vi.stubEnv(OWN_COMMAND_ENV, '1')
+  expect(await noteOf(SLIDE, {}, 'build')).toMatch(/SECRET[^]*UNCLOSED/)
 })
 
 it('keeps the cluster’s cover for the first slide and for `accueil`, and gives other covers a plain layout', async () => {

@@ -1,7 +1,7 @@
 /**
  * Transforms slides as Slidev parses them: removes comments, loads simulation scenario files, shortens the talk to
  * `--cut` minutes, and shows `question:` as the title until the last click. It stores each click's speaking time in
- * `clickDurations` (seconds), because a build may drop the notes. With `DECK_PUBLIC` set, it removes the private cues.
+ * `clickDurations` (seconds), because a build may drop the notes. In a public build, it removes the private cues.
  */
 import { createRequire } from 'node:module'
 import process from 'node:process'
@@ -17,6 +17,7 @@ import { isSoloTalk } from '../core/speaker-names.ts'
 import { removeHeaderComments, withoutComments } from '../scripts/build/comments.ts'
 import { cutPreparser } from '../scripts/build/cut-preparser.ts'
 import { selectedCut } from '../scripts/build/cut.ts'
+import { isPublic, OWN_COMMAND_ENV, selectAudience } from '../scripts/build/privacy/audience.ts'
 import { splitWritten } from '../scripts/build/reading/written.ts'
 import { exitWithNpm } from '../scripts/exit-with-npm.ts'
 import type * as Scenarios from '../scripts/build/scenarios/preparser.ts'
@@ -75,18 +76,18 @@ const slideExtensions = (filepath: string, isSolo: boolean): SlidevPreparserExte
           Number(frontmatter.minutes ?? 0),
           // Every page downloads these numbers.
         ).map(seconds => Math.round(100 * seconds) / 100)
-      return Promise.resolve(note && escapePlaceholders(process.env.DECK_PUBLIC ? withoutPrivateNotes(note) : note))
+      return Promise.resolve(note && escapePlaceholders(isPublic() ? withoutPrivateNotes(note) : note))
     },
   },
 ]
 
-// `slidev mcp` and `slidev theme eject` give no mode. They save what they have read, so they get the author's text.
-export default definePreparserSetup(async ({ filepath, headmatter, mode }) =>
-  mode === undefined
-    ? []
-    : [
-        ...(await cutPreparser(filepath)),
-        coverExtension(headmatter),
-        ...slideExtensions(filepath, isSoloTalk(headmatter)),
-      ],
-)
+export default definePreparserSetup(async ({ filepath, headmatter, mode }) => {
+  // `slidev mcp` and `slidev theme eject` give no mode. They save what they have read, so they get the author's text.
+  if (mode === undefined) return []
+  if (['build', 'export'].includes(mode) && !process.env[OWN_COMMAND_ENV]) selectAudience('public')
+  return [
+    ...(await cutPreparser(filepath)),
+    coverExtension(headmatter),
+    ...slideExtensions(filepath, isSoloTalk(headmatter)),
+  ]
+})

@@ -63,8 +63,6 @@ jobs:
         env:
           # Empty at the root of a domain, else a path such as /deck.
           BASE_PATH: ${{ steps.pages.outputs.base_path }}
-          # Leaves the private cues out of the published notes.
-          DECK_PUBLIC: "1"
           # Public URL: links and QR codes begin with it.
           DECK_URL: ${{ steps.pages.outputs.base_url }}
       - run: npm run test:published

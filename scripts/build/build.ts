@@ -1,21 +1,20 @@
 /**
- * `npm run build`: checks the slides, then builds the static deck into `dist/`.
- *
- * `--single-file`, `--with-pdfs` and the options of `options.ts` are handled here. Others, such as `--base /talk/`, go
- * to `slidev build`.
+ * `npm run build`: checks the slides, then builds the public site into `dist/`, or with `--private` the speakers' into
+ * `private/site/`. Options that are neither here nor in `options.ts`, such as `--base /talk/`, go to `slidev build`.
  */
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { join, relative, resolve, sep } from 'node:path'
 import process from 'node:process'
 import { exitWithNpm } from '../exit-with-npm.ts'
-import { ROOT, type Problem } from './deck.ts'
+import { ROOT } from './deck.ts'
 import { runMain } from '../main.ts'
 import { checkDeck } from '../editorial/outline.ts'
-import { listProblems } from '../editorial/report.ts'
-import { applyDeckOptions, splitOptions } from './options.ts'
-import { recordBuild, replaceBuild } from './out-folder.ts'
-import { listFiles } from './privacy/files.ts'
-import { checkLeftovers } from './privacy/output.ts'
+import { applyDeckOptions, commandArguments, splitOptions } from './options.ts'
+import { findRecorded, findSiteFiles, refuseOverwriting, replaceFiles } from './out-folder.ts'
+import { isPublic, selectAudience } from './privacy/audience.ts'
+import { movePrivateOutputs } from './privacy/earlier-outputs.ts'
+import { isHostFile, listFiles } from './privacy/files.ts'
+import { refusePrivateFiles } from './privacy/output.ts'
 import { closingLines } from './privacy/warning.ts'
 import { withProgress } from './progress.ts'
 import { inlineDeck, SINGLE_FILE_OPTIONS, SINGLE_FILE_ENV } from './single-file.ts'
@@ -25,12 +24,16 @@ import { addPreviews } from './site/previews.ts'
 import { runSlidev } from './slidev.ts'
 
 export const DIST = join(ROOT, 'dist')
+export const PRIVATE_SITE = join(ROOT, 'private/site')
+
+export const defaultFolder = (): string => (isPublic() ? DIST : PRIVATE_SITE)
 
 /** Temporary builds stay inside the project, or Vite prints a warning. */
 const CACHE = join(ROOT, 'node_modules/.cache')
 
 const OPTIONS = {
   'out': { type: 'string', short: 'o' },
+  'private': { type: 'boolean' },
   'single-file': { type: 'boolean' },
   'with-pdfs': { type: 'boolean' },
 } as const
@@ -75,66 +78,71 @@ export async function withBuiltDeck(args: string[], use: (folder: string) => voi
 }
 
 /**
- * Writes the deck as one HTML file.
- *
- * @param destination a file name, or a folder whose other files are left alone
- * @param args options for `slidev build`
- */
-export async function writeSingleFile(destination: string, args: string[] = []): Promise<void> {
-  await withBuiltDeck([...args, '--single-file'], folder => {
-    const file = /\.html?$/i.test(destination) ? destination : join(destination, 'index.html')
-    mkdirSync(dirname(file), { recursive: true })
-    copyFileSync(join(folder, 'index.html'), file)
-  })
-}
-
-/**
- * Builds the deck into `--out` or `dist/`, which a failed or interrupted build leaves unchanged.
+ * Builds the deck into `--out` or the default folder, which a failed or interrupted build leaves unchanged.
  *
  * @param args options for `slidev build`, or `--single-file`
- * @returns in a public build, the other files of `--out`
- * @throws Error if one of those holds a private cue
+ * @returns the lines to print last
  */
-export async function buildDeck(args: string[]): Promise<Problem[]> {
+export async function buildDeck(args: string[]): Promise<string[]> {
   const { out, 'single-file': isSingleFile, 'with-pdfs': hasPdfs } = splitOptions(args, OPTIONS).values
-  const destination = resolve(ROOT, out ?? DIST)
+  const destination = resolve(ROOT, out ?? defaultFolder())
+  checkDestination(destination)
   let otherFiles: string[] = []
-  if (out !== undefined && isSingleFile) {
-    await writeSingleFile(destination, args)
-    // The folder may be anyone's desktop, so only the place of an earlier site's scripts is searched.
-    otherFiles = listFiles(join(destination, 'assets')).map(file => `assets/${file}`)
-  } else {
-    if ([resolve(ROOT), join(ROOT, 'public')].includes(destination))
-      throw new Error('--out désigne vos sources : choisissez un dossier à part, comme exports/site.')
-    await withBuiltDeck(args, async folder => {
-      if (hasPdfs) await addPdfs(folder)
-      await addPreviews(folder)
-      if (!isSingleFile) recordBuild(folder)
-      if (destination === DIST) emptyDist()
-      otherFiles = replaceBuild(folder, destination)
-    })
-  }
-  const leftovers = await checkLeftovers(out ?? DIST, otherFiles, ROOT)
-  const errors = leftovers.filter(({ fatal }) => fatal)
-  if (errors.length > 0) throw new Error(listProblems(errors).join('\n'))
-  return leftovers
+  await withBuiltDeck(args, async built => {
+    if (isSingleFile && out !== undefined) return writeSingleFile(built, destination)
+    if (hasPdfs) await addPdfs(built)
+    await addPreviews(built)
+    otherFiles = await writeSite(built, destination)
+  })
+  const kept = otherFiles.length > 0 ? [`Vos fichiers restent dans le dossier : ${otherFiles.join(', ')}.`] : []
+  return [...(await closingLines()), ...kept]
 }
 
-/** Keeps `.git`, as Vite does: `dist/` may be a checkout of a publishing branch. */
-function emptyDist(): void {
-  const oldEntries = existsSync(DIST) ? readdirSync(DIST).filter(name => name !== '.git') : []
-  for (const name of oldEntries) rmSync(join(DIST, name), { recursive: true, force: true })
+function checkDestination(destination: string): void {
+  const [topFolder] = relative(ROOT, destination).split(sep)
+  if (['', 'public'].includes(topFolder))
+    throw new Error('--out désigne vos sources : choisissez un dossier à part, comme exports/site.')
+  if (!isPublic() && ['dist', 'exports', 'lib'].includes(topFolder))
+    throw new Error(`${topFolder}/ ne reçoit que des fichiers publics : retirez --private, ou changez --out.`)
+}
+
+/** @param destination a file name, or a folder whose other files are left alone */
+async function writeSingleFile(built: string, destination: string): Promise<void> {
+  const source = join(built, 'index.html')
+  const target = /\.html?$/i.test(destination) ? destination : join(destination, 'index.html')
+  // The folder may be anyone's desktop, so only the place of an earlier site's scripts is searched.
+  const assets = join(destination, 'assets')
+  if (isPublic()) await refusePrivateFiles(assets, listFiles(assets), ROOT)
+  if (findRecorded(destination, ['index.html']).length === 0) refuseOverwriting([[source, target]])
+  cpSync(source, target)
+}
+
+/** Returns the files that stay beside the site, apart from the host's. */
+async function writeSite(built: string, folder: string): Promise<string[]> {
+  if (folder === PRIVATE_SITE) rmSync(folder, { recursive: true, force: true })
+  const earlier = folder === DIST && existsSync(join(DIST, 'assets')) ? findSiteFiles(DIST) : findRecorded(folder)
+  const others = listFiles(folder).filter(file => !earlier.includes(file))
+  // Like Slidev, keep the host's own redirections.
+  const keepsRedirects = others.includes('_redirects') && !existsSync(join(ROOT, 'public/_redirects'))
+  const files = listFiles(built).filter(file => file !== '_redirects' || !keepsRedirects)
+  const kept = others.filter(file => !files.includes(file))
+  if (isPublic()) await refusePrivateFiles(folder, kept, ROOT)
+  replaceFiles(built, files, folder, earlier)
+  return kept.filter(file => !isHostFile(file))
 }
 
 async function main(): Promise<void> {
   exitWithNpm()
+  const { values } = splitOptions(commandArguments(), { ...OPTIONS, public: { type: 'boolean' } })
+  if (values.public && values.private) throw new Error('Choisissez entre --public et --private.')
   const args = applyDeckOptions()
+  selectAudience(values.private ? 'speakers' : 'public')
+  movePrivateOutputs()
   await withProgress('Vérification des diapositives', checkDeck)
-  const leftovers = await withProgress('Construction', () => buildDeck(args))
-  console.log('La présentation est construite.')
-  const output = splitOptions(args, OPTIONS).values.out ?? 'dist/'
-  const warning = await closingLines(output, 'npm run build -- --public', { args, leftovers })
-  if (warning) console.log(warning)
+  const lines = await withProgress('Construction', () => buildDeck(args))
+  const place = values.out ?? relative(ROOT, defaultFolder())
+  console.log(`La présentation est construite dans ${place}, ${isPublic() ? 'sans' : 'avec'} vos notes privées.`)
+  for (const line of lines) console.log(line)
 }
 
 if (import.meta.main) await runMain(main)

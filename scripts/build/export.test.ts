@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { describeUses, exportPath, parseFormats } from './export.ts'
 
 it('writes by default the PDF for the conference, and names it before the other files', () => {
@@ -15,4 +15,12 @@ it('writes by default the PDF for the conference, and names it before the other 
 it('advises only files that were written', () => {
   expect(describeUses(['timing'])).toEqual([])
   expect(describeUses(['summary']).join()).not.toContain(exportPath('handout'))
+})
+
+it('writes the speakers’ files to private/, unless every file is public', () => {
+  const privateFormats = () => parseFormats(['all']).filter(format => exportPath(format).startsWith('private/'))
+  expect(privateFormats()).toEqual(['html', 'timing', 'script'])
+  vi.stubEnv('DECK_PUBLIC', '1')
+  onTestFinished(() => void vi.unstubAllEnvs())
+  expect(privateFormats()).toEqual([])
 })

@@ -1,8 +1,8 @@
 /**
- * `npm run export`: writes the deck to `exports/` in the formats of `--format`. Each format succeeds or fails on its
- * own. The deck is built in a temporary folder, because `dist/` may be about to be published.
+ * `npm run export`: writes the deck in the formats of `--format`: what can be handed out to `exports/`, and the
+ * speakers' own files to `private/`. Each format succeeds or fails on its own.
  */
-import { copyFileSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
@@ -17,7 +17,10 @@ import { renderDocument, verifySingleFile, type DocumentFormat, type RenderCache
 import { runMain } from '../main.ts'
 import { checkDeck } from '../editorial/outline.ts'
 import { applyDeckOptions } from './options.ts'
-import { checkLeftovers } from './privacy/output.ts'
+import { findRecorded, replaceFiles } from './out-folder.ts'
+import { isPublic } from './privacy/audience.ts'
+import { movePrivateOutputs } from './privacy/earlier-outputs.ts'
+import { refuseUnpublishable } from './privacy/refusals.ts'
 import { closingLines } from './privacy/warning.ts'
 import { showCount, withProgress } from './progress.ts'
 
@@ -37,6 +40,11 @@ const SUFFIXES: Record<Format, string> = {
 
 const DEFAULT_FORMATS = 'html,pdf,pdf-per-slide,handout,summary,timing,script'
 
+/** They have the private cues, or the slides that are not handed out. The others never do, whatever the build. */
+const SPEAKER_FORMATS: Format[] = ['html', 'script', 'timing']
+
+const isPrivate = (format: Format) => !isPublic() && SPEAKER_FORMATS.includes(format)
+
 /** Who each file is for. The file with the plainest name is the speakers' backup, which is easily sent by mistake. */
 const USES: [string, Format[]][] = [
   ['À donner à la conférence', ['pdf-per-slide']],
@@ -47,7 +55,8 @@ const USES: [string, Format[]][] = [
 /** Relative to the project's folder. Each cut has its own names, so it does not overwrite the full talk. */
 export function exportPath(format: Format): string {
   const cut = selectedCut()
-  return `exports/deux-sites-trois-voix${cut === undefined ? '' : `-${cut}min`}${SUFFIXES[format]}`
+  const folder = isPrivate(format) ? 'private' : 'exports'
+  return `${folder}/deux-sites-trois-voix${cut === undefined ? '' : `-${cut}min`}${SUFFIXES[format]}`
 }
 
 /**
@@ -68,12 +77,10 @@ export async function exportDocument(
     showCount(`  ${exportPath(format)}: ${rendered} of ${total}`)
   }
   const bytes = await renderDocument(folder, root, format, onProgress, cache).finally(() => showCount(''))
+  const [scripts, exports] = [format === 'recovery' ? recoveryFiles(folder) : [], join(root, 'exports')]
+  if (scripts.length > 0) replaceFiles(folder, scripts, exports, findRecorded(exports, scripts))
   save(root, format, bytes, `${format === 'pptx' ? sheetCount : (await PDFDocument.load(bytes)).getPageCount()} pages`)
-  if (format !== 'recovery') return
-  for (const file of recoveryFiles(folder)) {
-    copyFileSync(join(folder, file), join(root, 'exports', file))
-    console.log(`  ✓ exports/${file}`)
-  }
+  for (const file of scripts) console.log(`  ✓ exports/${file}`)
 }
 
 function exportSingleFile(): Promise<void> {
@@ -124,12 +131,11 @@ export function parseFormats(options: string[] | undefined): Format[] {
   const chosen = formats.filter(format =>
     format === 'recovery' ? hasGuide() && (isNamed(format) || isNamed('summary')) : isNamed(format),
   )
-  if (!process.env.DECK_PUBLIC || !chosen.includes('script')) return chosen
+  if (!isPublic() || !chosen.includes('script')) return chosen
   if (options && names.includes('script'))
     throw new Error(
       'The script has the private cues and is never published: export it without --public or DECK_PUBLIC.',
     )
-  console.warn(`warning: with --public, ${exportPath('script')} is not written. Do not publish an earlier one.`)
   return chosen.filter(format => format !== 'script')
 }
 
@@ -157,21 +163,20 @@ async function main(): Promise<void> {
     allowPositionals: true,
   })
   const names = [...(values.format ?? []), ...positionals]
-  const formats = parseFormats(names.length > 0 ? names : undefined)
+  let formats = parseFormats(names.length > 0 ? names : undefined)
+  movePrivateOutputs()
   await withProgress('Vérification des diapositives', checkDeck)
+  const handedOut = formats.filter(format => !isPrivate(format))
+  if (handedOut.length > 0)
+    await refuseUnpublishable(ROOT).catch((error: Error) => {
+      reportFailure(handedOut, error)
+      formats = formats.filter(isPrivate)
+    })
   if (formats.includes('html'))
     await withProgress('Fichier HTML', exportSingleFile).catch((error: Error) => reportFailure(['html'], error))
   const documents = formats.filter(format => format !== 'html')
   const written = documents.length > 0 ? await withProgress('Documents', () => exportDocuments(documents)) : []
-  for (const line of describeUses(written)) console.log(line)
-  const privateFiles = formats.filter(format => format === 'html' || format === 'script').map(exportPath)
-  if (privateFiles.length === 0 && !process.env.DECK_PUBLIC) return
-  // The script, and the exports of other cuts. A subfolder, such as the site's, has its own build.
-  const exported = globSync('*.{html,pdf}', { cwd: join(ROOT, 'exports') })
-  const earlier = exported.filter(file => !written.map(exportPath).includes(`exports/${file}`))
-  const leftovers = (await checkLeftovers('exports', earlier, ROOT)).filter(({ fatal }) => fatal)
-  const warning = await closingLines(privateFiles.join(' et '), 'npm run export -- --public', { leftovers })
-  if (warning) console.log(warning)
+  for (const line of [...describeUses(written), ...(await closingLines())]) console.log(line)
 }
 
 if (import.meta.main) await runMain(main)

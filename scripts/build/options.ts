@@ -5,6 +5,7 @@
 import process from 'node:process'
 import { parseArgs, type ParseArgsOptionsConfig } from 'node:util'
 import { selectCut } from './cut.ts'
+import { selectAudience } from './privacy/audience.ts'
 import { deckUrl } from './site/address.ts'
 
 /** The variable that npm sets for an option that it has taken for its own. `build` stands for `--no-build`. */
@@ -32,7 +33,7 @@ export function applyDeckOptions(args = commandArguments()): string[] {
     'browser-path': { type: 'string' },
   })
   selectCut(values.cut)
-  if (values.public) process.env.DECK_PUBLIC = '1'
+  if (values.public) selectAudience('public')
   if (values.url) process.env.DECK_URL = deckUrl({ DECK_URL: values.url }, '--url')
   if (values['browser-path']) process.env.DECK_BROWSER = values['browser-path']
   return rest

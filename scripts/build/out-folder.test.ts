@@ -1,50 +1,58 @@
-import { existsSync, readFileSync, truncateSync } from 'node:fs'
+import { readFileSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { createDeck, write } from '../../tests/support/deck-files.ts'
-import { recordBuild, replaceBuild } from './out-folder.ts'
+import { createDeck, write, type Files } from '../../tests/support/deck-files.ts'
+import { findRecorded, findSiteFiles, replaceFiles } from './out-folder.ts'
+import { listFiles } from './privacy/files.ts'
 import { findPrivateFiles } from './privacy/output.ts'
 
-const replace = (folder: string) =>
-  replaceBuild(createDeck({ 'index.html': 'new', '_redirects': 'new' }), folder, createDeck({ 'public/.env': 'a' }))
+function build(folder: string, files: Files): string {
+  replaceFiles(createDeck(files), Object.keys(files), folder, findRecorded(folder))
+  return folder
+}
 
-it('removes what an earlier build recorded, unless somebody has edited it', () => {
-  const folder = createDeck({ 'index.html': '', 'client/a/index.html': '', 'plan.pdf': '', 'edited.txt': '' })
-  recordBuild(folder)
-  write(folder, { 'edited.txt': 'mine', 'copy.pdf': '', '_redirects': '/a /b', '.git/HEAD': '' })
-  expect(replace(folder).sort()).toEqual(['.build-checksums', '_redirects', 'copy.pdf', 'edited.txt'])
-  expect(['client', '.git/HEAD'].map(path => existsSync(join(folder, path)))).toEqual([false, true])
-  expect(readFileSync(join(folder, '_redirects'), 'utf8')).toBe('/a /b')
+const contentOf = (folder: string) =>
+  Object.fromEntries(
+    listFiles(folder)
+      .filter(file => file !== '.build-checksums')
+      .map(file => [file, readFileSync(join(folder, file), 'utf8')]),
+  )
+
+it('removes what an earlier build wrote, unless somebody has edited or copied it', () => {
+  const folder = build(createDeck({}), { 'index.html': 'a', 'client/a/index.html': '', 'a.pdf': '', 'a.txt': '' })
+  write(folder, { 'a.txt': 'mine', 'copy.pdf': '' })
+  expect(contentOf(build(folder, { 'index.html': 'b' }))).toEqual({
+    'a.txt': 'mine',
+    'copy.pdf': '',
+    'index.html': 'b',
+  })
 })
 
-it('recognizes a build without a record by what its entry script leads to', () => {
-  const page = '<script src="/assets/index-AAAAAAAA.js">'
-  const own = {
-    'assets/mon-tracking.js': '',
-    'assets/index-BBBBBBBB.js': 'another slidev deck',
-    'blog/index.html': '',
-    'copie/index.html': page,
-    'copie/assets/index-AAAAAAAA.js': 'slidev /labo',
-  }
-  const folder = createDeck({
-    ...own,
-    '.env': 'a',
-    '_redirects': '/*    /index.html   200\n',
-    'client/index.html': page,
-    'client/apercu.jpg': '',
-    'assets/index-AAAAAAAA.js': 'slidev /labo "assets/slidev/notes-a_b-cdef.js"',
-    'assets/slidev/notes-a_b-cdef.js': '`../chez nous-12345678.js` "/assets/images/0123456789abcdef.png"',
-    'assets/index-AAAAAAAA.json': '["assets/chez nous-12345678.js"]',
-    'assets/chez nous-12345678.js': '',
-    'assets/images/0123456789abcdef.png': '',
-  })
-  expect(replace(folder).sort()).toEqual(Object.keys(own).sort())
+it('names the files that it would overwrite, and changes nothing', () => {
+  const folder = build(createDeck({ 'merci/index.html': 'mine' }), { 'index.html': 'a', 'reprise.sh': 'a' })
+  const before = contentOf(write(folder, { 'reprise.sh': 'edited' }))
+  expect(() => build(folder, { 'index.html': 'b', 'merci/index.html': 'b', 'reprise.sh': 'b' })).toThrow(
+    /:\n.*merci.index.html\n.*reprise.sh$/,
+  )
+  expect(contentOf(folder)).toEqual(before)
+})
+
+it('replaces a checkout with Windows line endings, the CNAME that GitHub wrote, and a single-file build', () => {
+  const folder = build(createDeck({}), { 'a.js': 'a\nb\n' })
+  write(folder, { 'a.js': 'a\r\nb\r\n', 'CNAME': 'example.org', 'index.html': '<script id="deck-script">' })
+  const site = { 'CNAME': 'example.org\n', 'index.html': 'b' }
+  expect(contentOf(build(folder, site))).toEqual(site)
+})
+
+it('takes all but the host’s files for those of a site that has no record', () => {
+  const folder = createDeck({ 'index.html': '', 'assets/a.js': '', '_redirects': '', 'CNAME': '', '.git/HEAD': '' })
+  expect(findSiteFiles(folder).sort()).toEqual(['_redirects', 'assets/a.js', 'index.html'])
 })
 
 it('keeps a file that is too large to read, and does not search it for cues', async () => {
   const folder = createDeck({ 'captation.zip': '' })
   // Sparse, so it takes no room.
   truncateSync(join(folder, 'captation.zip'), 2 ** 31)
-  expect(replace(folder)).toEqual(['captation.zip'])
+  expect(listFiles(build(folder, { 'index.html': '' }))).toContain('captation.zip')
   expect(await findPrivateFiles(folder, ['captation.zip'], createDeck({ 'slides.md': '# A' }))).toEqual([])
 })

@@ -1,16 +1,18 @@
 /**
- * Builds `lib/` for the npm package: the built deck, the command, and the simulator (`sim/index.ts`) with its types.
+ * Builds `lib/` for the npm package: the public deck, the command, and the simulator (`sim/index.ts`) with its types.
  * Everything is bundled to JavaScript, so users need neither Slidev nor TypeScript.
  */
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import process from 'node:process'
 import { build } from 'vite'
 import { withBuiltDeck } from './build.ts'
 import { ROOT } from './deck.ts'
 import { declarationsOf } from './declarations.ts'
 import { exitWithNpm } from '../exit-with-npm.ts'
 import { bundledLicences } from './licences.ts'
+import { runMain } from '../main.ts'
+import { selectAudience } from './privacy/audience.ts'
+import { movePrivateOutputs } from './privacy/earlier-outputs.ts'
 import { closingLines } from './privacy/warning.ts'
 import { compileScenarios } from './scenarios/compile.ts'
 import { checkDeck } from '../editorial/outline.ts'
@@ -43,23 +45,18 @@ export async function bundleTo(folder: string): Promise<void> {
   writeFileSync(join(folder, 'sim.d.ts'), await declarationsOf(join(ROOT, ENTRIES.sim)))
 }
 
-if (import.meta.main) {
+async function main(): Promise<void> {
   exitWithNpm()
+  selectAudience('public')
+  movePrivateOutputs()
   await checkDeck()
   await withBuiltDeck([], async deck => {
     rmSync(LIB, { recursive: true, force: true })
     mkdirSync(LIB)
     await bundleTo(LIB)
     cpSync(deck, join(LIB, 'deck'), { recursive: true })
-  }).then(
-    async () => {
-      console.log('The package is built.')
-      const warning = await closingLines('le paquet', 'définissez la variable DECK_PUBLIC.')
-      if (warning) console.log(warning)
-    },
-    (error: Error) => {
-      console.error(error.message)
-      process.exitCode = 1
-    },
-  )
+  })
+  for (const line of ['The package is built.', ...(await closingLines())]) console.log(line)
 }
+
+if (import.meta.main) await runMain(main)

@@ -1,7 +1,6 @@
 /** Generates `virtual:deck-search`: what the G key searches besides the slides' titles and notes. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import process from 'node:process'
 import type { PreparedAnswer, SearchData } from 'virtual:deck-search'
 import type { Plugin } from 'vite'
 import { choiceTextsOf } from '../../sim/run/choices.ts'
@@ -11,6 +10,7 @@ import { renameInMarkup } from './application.ts'
 import { readDeck, ROOT, type SourceSlide } from './deck.ts'
 import { figureLabelsOf } from './figures.ts'
 import { hasFlag } from './options.ts'
+import { isPublic } from './privacy/audience.ts'
 import { componentAlts, diagramSourcesOf, plainText, slideHtml } from './reading/slide-html.ts'
 
 const MODULE_ID = 'virtual:deck-search'
@@ -19,7 +19,7 @@ export async function searchDataOf(root: string): Promise<SearchData> {
   const { slides } = await readDeck(root)
   const path = join(root, ANSWERS_FILE)
   // The answers are the speakers' own, like their private cues.
-  const hasAnswers = existsSync(path) && !process.env.DECK_PUBLIC && !hasFlag('without-notes')
+  const hasAnswers = existsSync(path) && !isPublic() && !hasFlag('without-notes')
   return {
     shownWords: slides.map(slide => renameInMarkup(shownWordsOf(slide, root), root)),
     answers: hasAnswers ? parseAnswers(renameInMarkup(readDocument(root, ANSWERS_FILE), root)) : [],

@@ -1,4 +1,4 @@
-/** `npm start`: builds the deck if it has changed, and serves it on this machine. */
+/** `npm start`: builds the speakers' deck if it has changed, and serves it on this machine. */
 import { parseArgs } from 'node:util'
 import { exitWithNpm } from '../exit-with-npm.ts'
 import { runMain } from '../main.ts'
@@ -21,14 +21,22 @@ async function main(): Promise<void> {
   if (buildOption && values['no-build']) throw new Error(`${buildOption} needs a new build: remove --no-build.`)
   const port = parsePort(values.port)
   // These load the simulator and the build tools, which is slow enough to need the progress lines.
-  const { DIST } = await import('./build.ts')
+  const { movePrivateOutputs } = await import('./privacy/earlier-outputs.ts')
   const { missingUrlWarning } = await import('./public-address.ts')
-  const { buildOrFallBack } = await import('./start/prepare.ts')
-  const { before, lastLine } = values['no-build']
-    ? { before: '', lastLine: '' }
+  const { buildOrFallBack, newerBuild } = await import('./start/prepare.ts')
+  try {
+    movePrivateOutputs()
+  } catch (error) {
+    // Windows cannot move an open PDF, which must not keep the talk from starting.
+    console.error((error as Error).message)
+  }
+  const { folder, notice } = values['no-build']
+    ? newerBuild()
     : await buildOrFallBack(values.base === undefined ? [] : ['--base', values.base])
-  console.log(before + startupMessage(await serveDist(DIST, { port })))
-  for (const warning of [missingUrlWarning(), lastLine]) if (warning) console.log(`  ${warning}`)
+  if (notice) console.log(`\n  ${notice}`)
+  console.log(startupMessage(await serveDist(folder, { port })))
+  const warning = missingUrlWarning()
+  if (warning) console.log(`  ${warning}`)
 }
 
 if (import.meta.main) await runMain(() => withProgress('Démarrage', main))

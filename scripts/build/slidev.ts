@@ -5,12 +5,10 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { ROOT } from './deck.ts'
 import { hasFlag } from './options.ts'
+import { OWN_COMMAND_ENV } from './privacy/audience.ts'
 import { deckUrl } from './site/address.ts'
 
 export const SLIDEV_BIN = join(ROOT, 'node_modules/@slidev/cli/bin/slidev.mjs')
-
-/** Set when one of our commands has started Slidev, and prints the warnings itself. */
-export const OWN_COMMAND_ENV = 'DECK_OWN_COMMAND'
 
 /** Slidev's search for components reads these characters of a path as a pattern, and silently finds none. */
 export function checkProjectFolder(folder = ROOT): void {

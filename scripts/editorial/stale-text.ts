@@ -1,11 +1,11 @@
 /** Advice about text that readers get and that the speakers may not have meant, or that an edit has left behind. */
 import { spawnSync } from 'node:child_process'
 import { basename } from 'node:path'
-import process from 'node:process'
 import { parseSync } from '@slidev/parser/core'
 import { countWords } from '../../core/notes/click-durations.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 import { speechByClick } from '../../core/notes/by-click.ts'
+import { isPublic } from '../build/privacy/audience.ts'
 import { splitWritten } from '../build/reading/written.ts'
 import { isOrdinary } from './running-order.ts'
 import type { AllSlides } from './all-slides.ts'
@@ -17,7 +17,7 @@ const PRODUCTS = ['Kafka', 'Elasticsearch']
 /** Without a written version, the reading page and the handout show a slide's notes. */
 export function checkPublishedNotes(slides: readonly SourceSlide[]): Problem[] {
   return slides
-    .filter(slide => Boolean(process.env.DECK_PUBLIC) || !isOrdinary(slide))
+    .filter(slide => isPublic() || !isOrdinary(slide))
     .filter(({ written, note = '' }) => written === undefined && countWords(speechByClick(note).join(' ')) > 0)
     .map(slide =>
       adviceAt(

@@ -55,7 +55,8 @@ const SLIDE_IMAGES = [
 ] as const
 
 const root = mkdtempSync(join(tmpdir(), 'deck-edited-'))
-const exportedFile = (suffix: string) => join(root, `exports/deux-sites-trois-voix-30min${suffix}`)
+const exportedFile = (suffix: string) =>
+  join(root, ['.html', '-script.pdf'].includes(suffix) ? 'private' : 'exports', `deux-sites-trois-voix-30min${suffix}`)
 
 beforeAll(async () => {
   const browser = await launchBrowser()
@@ -105,8 +106,8 @@ async function start(): Promise<string> {
   return output
 }
 
-it('starts with a build after one with other options, then without, and warns both times', async () => {
-  const builtAt = () => statSync(join(root, 'dist/index.html')).mtimeMs
+it('starts with a build, then without, and warns both times', async () => {
+  const builtAt = () => statSync(join(root, 'private/site/index.html')).mtimeMs
   const first = await start()
   expect(first).toMatch(/localhost:\d+\/presenter/)
   const firstBuiltAt = builtAt()

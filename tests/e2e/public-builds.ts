@@ -14,10 +14,7 @@ const buildFolders: string[] = []
 export async function buildPublicDeck(publicUrl: string, ...args: string[]): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'deck-base-'))
   buildFolders.push(folder)
-  await buildProject(FIXTURE_PROJECT, ['--base', BASE, '--out', folder, ...args], {
-    DECK_PUBLIC: '1',
-    DECK_URL: publicUrl,
-  })
+  await buildProject(FIXTURE_PROJECT, ['--public', '--base', BASE, '--out', folder, ...args], { DECK_URL: publicUrl })
   return folder
 }
 

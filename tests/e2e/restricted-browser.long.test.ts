@@ -84,6 +84,6 @@ it('explains what to do when index.html is opened as a file', async () => {
   const page = await context.newPage()
   await page.goto(pathToFileURL(`${FIXTURE_DIST}/index.html`).href)
   await page.getByRole('heading', { name: 'ne s’ouvre pas d’un double-clic' }).waitFor()
-  expect(await page.locator('main').textContent()).toContain('exports/deux-sites-trois-voix.html')
+  expect(await page.locator('main').textContent()).toContain('private/deux-sites-trois-voix.html')
   await context.close()
 })

@@ -1,6 +1,6 @@
 /**
  * The site in `dist/` is fit to publish. Pages runs this on the very files that it deploys, which it builds with
- * `DECK_PUBLIC`, `DECK_URL`, `--base` and `--with-pdfs`.
+ * `DECK_URL`, `--base` and `--with-pdfs`.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -9,7 +9,7 @@ async function buildFixture(): Promise<void> {
   rmSync(FIXTURE_PROJECT, { recursive: true, force: true })
   mkdirSync(FIXTURE_PROJECT, { mode: 0o700 })
   copyProject(FIXTURE_PROJECT)
-  await buildProject(FIXTURE_PROJECT)
+  await buildProject(FIXTURE_PROJECT, ['--out', FIXTURE_DIST])
   console.log(`The fixture deck is built in ${FIXTURE_DIST}.`)
 }
 

@@ -1,7 +1,17 @@
 /** Copies of the project with other slides, so that no test of the software depends on the talk. */
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { cpSync, existsSync, mkdirSync, readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
@@ -24,12 +34,12 @@ export const FIXTURE_PROJECT = join(
   `deck-fixture-${createHash('sha256').update(ROOT).digest('hex').slice(0, 12)}`,
 )
 
-export const FIXTURE_DIST = join(FIXTURE_PROJECT, 'dist')
+export const FIXTURE_DIST = join(FIXTURE_PROJECT, 'private/site')
 
-/** Where `npm run build:talk` builds the real talk, since `dist/` may be about to be published. */
+/** Where `npm run build:talk` builds the real talk, with its private cues. */
 export const TALK_DIST = join(ROOT, 'node_modules/.cache/talk')
 
-const NOT_COPIED = /^(?:\..*|node_modules|dist|exports|lib|tests|slides\.md|pages|scenarios)$/
+const NOT_COPIED = /^(?:\..*|node_modules|dist|exports|lib|private|tests|slides\.md|pages|scenarios)$/
 /** Slidev would apply these to the copy's slides. The project ships none. */
 const SPEAKER_FILES = ['global-bottom.vue', 'custom-nav-controls.vue', 'style.css']
 
@@ -67,8 +77,15 @@ export function runScript(
   })
 }
 
-/** Runs `npm run build` in a copy, and throws its output if it fails. */
+/**
+ * Runs `npm run build` in a copy, and throws its output if it fails. Unless `args` has `--public`, it is the speakers'
+ * build. Without `--out`, the result is then moved to `dist/`, so that tests find either build there.
+ */
 export async function buildProject(root: string, args: string[] = [], env?: Record<string, string>): Promise<void> {
-  const { ok, output } = await runScript(root, ['build', ...args], env)
+  const isPublic = args.includes('--public')
+  const { ok, output } = await runScript(root, ['build', ...args, ...(isPublic ? [] : ['--private'])], env)
   if (!ok) throw new Error(output)
+  if (isPublic || args.includes('--out')) return
+  rmSync(join(root, 'dist'), { recursive: true, force: true })
+  renameSync(join(root, 'private/site'), join(root, 'dist'))
 }

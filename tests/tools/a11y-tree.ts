@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { startDeck, waitForSlide, type Deck } from '../e2e/support.ts'
-import { DIST } from '../../scripts/build/build.ts'
+import { TALK_DIST } from '../support/project.ts'
 import { ROOT } from '../../scripts/build/deck.ts'
 import { runMain } from '../../scripts/main.ts'
 
@@ -89,7 +89,7 @@ async function main(): Promise<void> {
   const text = readFileSync(TREES_FILE, 'utf8')
   const targets = positionals.length > 0 ? positionals : [...text.matchAll(TREE_BLOCK)].map(([, , target]) => target)
   const trees = new Map<string, string>()
-  const deck = await startDeck(DIST, '/', ROOT)
+  const deck = await startDeck(TALK_DIST, '/', ROOT)
   try {
     for (const target of targets) trees.set(target, await treeOf(deck, target))
   } finally {

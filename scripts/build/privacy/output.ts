@@ -1,7 +1,6 @@
 /** The last check of a public build: searches the files to upload for private cues. */
 import { readFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
-import process from 'node:process'
+import { join, relative } from 'node:path'
 import { lookup } from 'mrmime'
 import { isNoteTag } from '../../../core/notes/markdown.ts'
 import { groupPassages, parseNote } from '../../../core/notes/parse.ts'
@@ -11,12 +10,12 @@ import { placeOf } from '../../editorial/source-lines.ts'
 import type { Problem } from '../deck.ts'
 import { textsOf } from '../export/print.ts'
 import { fillMarkdown } from '../scenarios/slide-durations.ts'
-import { isHostFile, isOversized } from './files.ts'
+import { isOversized } from './files.ts'
 
 /** Anything shorter, such as « Respirer », could be in the site by chance. */
 const MIN_LETTERS = { cue: 16, line: 40 }
 
-const CUE_MARK = /\[\/?priv(?:é|e\u0301?)\]/i
+export const CUE_MARK = /\[\/?priv(?:é|e\u0301?)\]/i
 
 interface PrivateFile {
   file: string
@@ -37,21 +36,12 @@ export async function findPrivateFiles(folder: string, files: readonly string[],
   return found
 }
 
-/**
- * Describes the files that a public command has left beside its own. One that holds a cue is fatal.
- *
- * @param folder as the user wrote it, relative to `root`
- */
-export async function checkLeftovers(folder: string, files: readonly string[], root: string): Promise<Problem[]> {
-  if (!process.env.DECK_PUBLIC) return []
-  const privateFiles = await findPrivateFiles(resolve(root, folder), files, root)
-  return files.flatMap(file => {
-    const fatal = privateFiles.some(each => each.file === file)
-    const message = fatal
-      ? 'ce fichier, qui était déjà là, contient des notes privées : sortez-le du dossier avant de publier'
-      : 'ce fichier était déjà là : sortez-le du dossier s’il est confidentiel'
-    return fatal || !isHostFile(file) ? { file: join(folder, file), line: 1, message, fatal } : []
-  })
+/** @throws Error naming those of these files, which would stay beside a public build, that hold a cue */
+export async function refusePrivateFiles(folder: string, files: readonly string[], root: string): Promise<void> {
+  const found = files.length > 0 ? await findPrivateFiles(folder, files, root) : []
+  const names = found.map(({ file }) => `\n  ${relative(root, join(folder, file))}`)
+  if (names.length > 0)
+    throw new Error(`Ces fichiers contiennent des notes privées. Sortez-les du dossier à publier :${names.join('')}`)
 }
 
 function soughtCues({ shown }: AllSlides, root: string) {

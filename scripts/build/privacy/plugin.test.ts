@@ -82,5 +82,5 @@ it('reports the files that only a hidden slide or chapter names', async () => {
 
 it('only warns in a build that is not public', async () => {
   vi.stubEnv('DECK_PUBLIC', '')
-  expect(await buildDeck(slide(`${CUE} [privée]`))).toMatch(/slides.md:6:[^]*dist.*--public$/)
+  expect(await buildDeck(slide(`${CUE} [privée]`))).toMatch(/^slides.md:6:/)
 })

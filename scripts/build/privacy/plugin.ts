@@ -7,7 +7,7 @@ import { readAllSlides } from '../../editorial/all-slides.ts'
 import { checkPageSyntax } from '../../editorial/page-syntax.ts'
 import { listProblems } from '../../editorial/report.ts'
 import { readDeck, ROOT, type Problem } from '../deck.ts'
-import { OWN_COMMAND_ENV } from '../slidev.ts'
+import { isPublic, OWN_COMMAND_ENV } from './audience.ts'
 import { listFiles } from './files.ts'
 import { findPrivateFiles } from './output.ts'
 import { checkPrivateMarks } from './sources.ts'
@@ -24,7 +24,7 @@ export function privateCueGuard(root = ROOT): Plugin {
     async configResolved(resolved) {
       config = resolved
       // Our commands have already reported these, and `npm start` goes on despite them.
-      if (isOwnCommand && !process.env.DECK_PUBLIC) return
+      if (isOwnCommand && !isPublic()) return
       const all = await readAllSlides(root)
       const problems = [...checkPageSyntax(all, root), ...checkPrivateMarks(all, root)]
       stopOn(problems.filter(({ fatal }) => fatal))
@@ -34,10 +34,9 @@ export function privateCueGuard(root = ROOT): Plugin {
     },
     async writeBundle() {
       const { outDir } = config.build
-      if (process.env.DECK_PUBLIC) stopOn(await checkFolder(resolve(root, outDir), root))
+      if (isPublic()) stopOn(await checkFolder(resolve(root, outDir), root))
       if (isOwnCommand) return
-      const lines = await closingLines(outDir, 'npm run build -- --public', { args: process.argv, root })
-      if (lines) console.warn(lines)
+      for (const line of await closingLines(root)) console.warn(line)
     },
   }
 }

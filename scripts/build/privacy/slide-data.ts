@@ -1,8 +1,8 @@
 /** Removes from the deck that Slidev has loaded what it would bundle although no page reads it. */
-import process from 'node:process'
 import { extractImagesUsage } from '@slidev/parser/core'
 import type { SlidevData } from '@slidev/types'
 import { noteWithoutAbsentSlides } from '../../../core/notes/conditions.ts'
+import { isPublic } from './audience.ts'
 
 /** The preparser cannot: it gets one slide at a time, and only its text and header. */
 export function trimSlideData({ slides, config }: Pick<SlidevData, 'slides' | 'config'>): void {
@@ -13,6 +13,6 @@ export function trimSlideData({ slides, config }: Pick<SlidevData, 'slides' | 'c
     delete slide.frontmatter.article
     // Slidev has listed the images of the comments too.
     slide.images = extractImagesUsage(slide.content, slide.frontmatter)
-    if (process.env.DECK_PUBLIC) slide.note &&= noteWithoutAbsentSlides(slide.note, aliases)
+    if (isPublic()) slide.note &&= noteWithoutAbsentSlides(slide.note, aliases)
   }
 }

@@ -1,9 +1,9 @@
 /** Leaves stray files out of every build, and out of a public one the drawings that it does not show. */
 import { cpSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import process from 'node:process'
 import type { Plugin } from 'vite'
 import { readDeck, ROOT } from '../deck.ts'
+import { isPublic } from './audience.ts'
 import { isStrayFile, listFiles } from './files.ts'
 import { findUnnamedDrawings, findUnnamedFiles } from './usage.ts'
 
@@ -21,7 +21,7 @@ export function usedFilesOnly(root = ROOT): Plugin {
     async buildStart() {
       const { slides } = await readDeck(root)
       const strays = findUnnamedFiles(slides, root).filter(isStrayFile)
-      const drawings = process.env.DECK_PUBLIC ? findUnnamedDrawings(slides, root) : []
+      const drawings = isPublic() ? findUnnamedDrawings(slides, root) : []
       leftOut = [
         ...strays.map(file => `public/${file}`),
         ...drawings.filter(({ mayBeShown }) => !mayBeShown).map(({ file }) => file),

@@ -1,46 +1,19 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
 import { createDeck } from '../../../tests/support/deck-files.ts'
 import { closingLines } from './warning.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 
-const CUE = 'Bonjour. [privé] Respirer. [/privé]'
-
-it.each([
-  { note: CUE, warns: true },
-  { note: 'Bonjour. [Privé] Respirer.', warns: true },
-  { note: `[si absente]${CUE}[/si]`, warns: true },
-  { note: 'Bonjour.\n', warns: false },
-  { note: CUE, isPublic: '1', warns: false },
-  { note: CUE, args: ['--without-notes'], warns: false },
-])('warns only of a build that holds a cue: %j', async ({ note, isPublic, args, warns }) => {
-  const root = mkdtempSync(join(tmpdir(), 'cues-'))
-  onTestFinished(() => rmSync(root, { recursive: true }))
-  writeFileSync(join(root, 'slides.md'), `# A\n\n---\n\n# B\n\n<!--\n${note}\n-->\n`)
-  vi.stubEnv('DECK_PUBLIC', isPublic)
-  const warning = await closingLines('dist/', 'the remedy', { args, root })
-  expect(warning).toMatch(warns ? /dist\/.*the remedy$/ : isPublic ? /^.* 1\.$/ : /^$/)
-})
+const linesOf = async (root: string) => (await closingLines(root)).join('\n')
 
 it('ends a public build with the unknown marks and the personal labels of the notes that it holds', async () => {
   const root = createDeck({
     'slides.md': '# A\n\n<!--\n[confidentiel] Un.\n[si seul]Deux.[/si]\nNB perso : trois.\n-->\n',
   })
   vi.stubEnv('DECK_PUBLIC', '1')
-  expect(await closingLines('dist/', '', { root })).toMatch(
+  expect(await linesOf(root)).toMatch(
     /slides.md:4: .*confidentiel.*\nslides.md:5: .*seul.*\nslides.md:6: .*NB perso.*$/,
   )
-  expect(await closingLines('dist/', '', { args: ['--without-notes'], root })).not.toContain('slides.md')
-})
-
-it('lists a file that only the notes link to when the build has no notes', async () => {
-  const root = createDeck({ 'slides.md': '# A\n\n<!-- <a href="/devis.txt">Le devis</a> -->', 'public/devis.txt': '' })
-  vi.stubEnv('DECK_PUBLIC', '1')
-  expect(await closingLines('', '', { root })).not.toContain('devis')
-  expect(await closingLines('', '', { root, args: ['--without-notes'] })).toContain('public/devis.txt')
 })
 
 it('lists the drawings that a computed name keeps, and nothing of a slide that is cut', async () => {
@@ -50,7 +23,7 @@ it('lists the drawings that a computed name keeps, and nothing of a slide that i
   })
   vi.stubEnv('DECK_PUBLIC', '1')
   vi.stubEnv('DECK_CUT', '20')
-  expect(await closingLines('', '', { root })).toMatch(/^.* 0\.\n.*\ndrawings\/a.yaml:1: .*$/)
+  expect(await linesOf(root)).toMatch(/^.* 0\.\n.*\ndrawings\/a.yaml:1: .*$/)
 })
 
 it.each(['/procédure.pdf', '/proc%C3%A9dure.pdf'])(
@@ -58,7 +31,7 @@ it.each(['/procédure.pdf', '/proc%C3%A9dure.pdf'])(
   async link => {
     const root = createDeck({ 'slides.md': `99 % [p](${link}) [q](/a%20b)`, 'public/procédure.pdf': '' })
     vi.stubEnv('DECK_PUBLIC', '1')
-    expect(await closingLines('', '', { root })).not.toContain('dure.pdf')
+    expect(await linesOf(root)).not.toContain('dure.pdf')
   },
 )
 
@@ -69,7 +42,7 @@ it.each(['', '1'])('names the files that it leaves out, system files apart, with
     ...Object.fromEntries(names.map(name => [`public/${name}`, ''])),
   })
   vi.stubEnv('DECK_PUBLIC', isPublic)
-  expect((await closingLines('', '', { root })).match(/(?<=public\/)\S*\w/g)).toEqual(['a.bak', 'etcd.env'])
+  expect((await linesOf(root)).match(/(?<=public\/)\S*\w/g)).toEqual(['a.bak', 'etcd.env'])
 })
 
 it.each([
@@ -81,7 +54,7 @@ it.each([
 ])('names the slides that the site has but no PDF, with %j then %j', async (head, own, lines) => {
   const root = createDeck({ 'slides.md': `---\n${head}\n---\n\n# A\n\n---\n${own}\n---\n\n# B` })
   vi.stubEnv('DECK_PUBLIC', '1')
-  const named = (await closingLines('', '', { root })).match(/(?<=slides.md:)\d+(?=.*hide: true)/g) ?? []
+  const named = (await linesOf(root)).match(/(?<=slides.md:)\d+(?=.*hide: true)/g) ?? []
   expect(named.map(Number)).toEqual(lines)
 })
 
@@ -92,6 +65,6 @@ it.each([
   ['`$nav.isPresenter`', false],
 ])('lists what only some windows show: %s', async (body, isListed) => {
   vi.stubEnv('DECK_PUBLIC', '1')
-  const lines = await closingLines('', '', { root: createDeck({ 'slides.md': `# A\n\n${body}\n` }) })
+  const lines = await linesOf(createDeck({ 'slides.md': `# A\n\n${body}\n` }))
   expect(lines.includes('slides.md:3:')).toBe(isListed)
 })

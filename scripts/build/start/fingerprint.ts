@@ -10,7 +10,7 @@ import { outsideFiles } from './outside-files.ts'
 
 /** What the project's commands, Git and the system write. Paths start at the project's folder. */
 const NOT_AN_INPUT =
-  /^\/(?:\.git|dist|exports\/deux-sites-trois-voix[^/]*|[^/]+\.log|node_modules\/\.(?:cache|slidev|vite|vite-temp))$|\/\.DS_Store$/
+  /^\/(?:\.git|dist|private\/site|(?:exports|private)\/deux-sites-trois-voix[^/]*|[^/]+\.log|node_modules\/\.(?:cache|slidev|vite|vite-temp))$|\/\.DS_Store$/
 
 /** `dist/` may be a checkout of a publishing branch. */
 const NOT_AN_OUTPUT = /^\/\.git$|\/\.DS_Store$/

@@ -19,7 +19,8 @@ function build(): Promise<string[]> {
   return Promise.resolve(['a warning'])
 }
 
-const isBuilt = async (args: string[] = []) => (await buildIfChanged(root, args, build)) === undefined
+const isBuilt = async (args: string[] = []) =>
+  (await buildIfChanged(root, join(root, 'dist'), args, build)) === undefined
 
 beforeEach(async () => {
   root = join(mkdtempSync(join(tmpdir(), 'start-')), 'talk')
@@ -43,7 +44,7 @@ beforeEach(async () => {
   symlinkSync(join(root, '../theme'), join(root, 'node_modules/slidev-theme-ours'), 'junction')
   symlinkSync(join(root, '../linked'), join(root, 'public/photos'), 'junction')
   symlinkSync(join(root, '../linked'), join(root, '../linked/loop'), 'junction')
-  await buildIfChanged(root, [], build)
+  await buildIfChanged(root, join(root, 'dist'), [], build)
 })
 afterEach(() => {
   vi.unstubAllEnvs()
@@ -52,7 +53,7 @@ afterEach(() => {
 
 it('skips the build of an unchanged deck, and returns its warnings', async () => {
   const spy = vi.fn(build)
-  expect(await buildIfChanged(root, [], spy)).toEqual(['a warning'])
+  expect(await buildIfChanged(root, join(root, 'dist'), [], spy)).toEqual(['a warning'])
   expect(spy).not.toHaveBeenCalled()
 })
 
@@ -61,6 +62,7 @@ it('ignores what does not feed the build', async () => {
     '.git/HEAD',
     'dist/.git/HEAD',
     'exports/deux-sites-trois-voix.pdf',
+    'private/site/index.html',
     'node_modules/.vite/a',
     '../shared/other.yaml',
   ])
@@ -134,13 +136,15 @@ it.each(['DECK_CUT', 'DECK_PUBLIC', 'DECK_URL', 'VITE_ANY'])('builds when %s cha
 
 it('does not remember a build that failed', async () => {
   write('slides.md')
-  await expect(buildIfChanged(root, [], () => Promise.reject(new Error('broken')))).rejects.toThrow('broken')
+  await expect(buildIfChanged(root, join(root, 'dist'), [], () => Promise.reject(new Error('broken')))).rejects.toThrow(
+    'broken',
+  )
   expect(await isBuilt()).toBe(true)
 })
 
 it('does not remember a build during which a file was saved', async () => {
   write('slides.md', 'two')
-  await buildIfChanged(root, [], () => build().finally(() => write('slides.md', 'three')))
+  await buildIfChanged(root, join(root, 'dist'), [], () => build().finally(() => write('slides.md', 'three')))
   write('slides.md', 'two')
   expect(await isBuilt()).toBe(true)
 })

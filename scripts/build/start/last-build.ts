@@ -12,27 +12,28 @@ interface LastBuild {
 }
 
 /**
- * Calls `build`, unless `dist/` is exactly what an earlier call built from the same files, options and environment.
+ * Calls `build`, unless `folder` is exactly what an earlier call built from the same files, options and environment.
  *
  * @param args options of the build
- * @param build writes `dist/`, and returns the messages to repeat when it is skipped
+ * @param build writes `folder`, and returns the messages to repeat when it is skipped
  * @returns those messages if the build was skipped
  */
 export async function buildIfChanged(
   root: string,
+  folder: string,
   args: string[],
   build: () => Promise<string[]>,
 ): Promise<string[] | undefined> {
-  // Outside `dist/`, which is published. Copies of the project may share `node_modules`.
-  const file = join(root, 'node_modules/.cache', `start-${createHash('sha256').update(root).digest('hex')}.json`)
+  // Outside `folder`, which may be published. Copies of the project may share `node_modules`.
+  const file = join(root, 'node_modules/.cache', `start-${createHash('sha256').update(folder).digest('hex')}.json`)
   const readInput = () => attempt(() => inputFingerprint(root, args))
-  const readOutput = () => attempt(() => outputFingerprint(join(root, 'dist')))
+  const readOutput = () => attempt(() => outputFingerprint(folder))
   const last = attempt(() => JSON.parse(readFileSync(file, 'utf8')) as LastBuild | null)
   const input = readInput()
   if (input && input === last?.input && last.output === readOutput()) return last.messages
   const messages = await build()
   const output = readOutput()
-  // If a file was saved during the build, `dist/` may have either version of it.
+  // If a file was saved during the build, `folder` may have either version of it.
   if (input && output && input === readInput())
     attempt(() => {
       mkdirSync(dirname(file), { recursive: true })

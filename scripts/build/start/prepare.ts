@@ -1,33 +1,17 @@
-/** What `npm start` does before it serves the deck. */
-import { existsSync, statSync } from 'node:fs'
-import { resolve } from 'node:path'
-import process from 'node:process'
+/** Chooses the build that `npm start` serves, and makes it if need be. */
+import { statSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { checkDeck } from '../../editorial/outline.ts'
-import { buildDeck, DIST } from '../build.ts'
+import { buildDeck, defaultFolder, DIST, PRIVATE_SITE } from '../build.ts'
 import { ROOT } from '../deck.ts'
-import { closingLines } from '../privacy/warning.ts'
+import { isPublic } from '../privacy/audience.ts'
 import { withProgress } from '../progress.ts'
 import { buildIfChanged } from './last-build.ts'
 
-/** What to print around the URLs. */
-interface Notices {
-  before: string
-  lastLine: string
-}
-
-/** Returns the warning about private cues, which may be empty, then what the check of the slides printed. */
-async function checkAndBuild(args: string[]): Promise<string[]> {
-  const messages: string[] = []
-  const report = (message: string): void => {
-    console.warn(message)
-    messages.push(message)
-  }
-  // One broken slide must not keep the speakers from presenting the others.
-  await withProgress('Vérification des diapositives', () => checkDeck(report)).catch((error: Error) =>
-    report(error.message),
-  )
-  await withProgress('Construction', () => buildDeck(args))
-  return [...(await closingLines('dist/', 'npm run build -- --public')).split('\n'), ...messages]
+interface Served {
+  folder: string
+  /** Printed above the URLs. */
+  notice?: string
 }
 
 /**
@@ -35,24 +19,51 @@ async function checkAndBuild(args: string[]): Promise<string[]> {
  *
  * @throws Error when there is no previous build
  */
-export async function buildOrFallBack(args: string[]): Promise<Notices> {
-  const indexFile = resolve(DIST, 'index.html')
+export async function buildOrFallBack(args: string[]): Promise<Served> {
+  const folder = defaultFolder()
   try {
-    let newMessages: string[] = []
-    const build = async () => (newMessages = await checkAndBuild(args))
-    const earlierMessages = await buildIfChanged(resolve(ROOT), args, build)
-    const [lastLine, ...messages] = earlierMessages ?? newMessages
-    if (!earlierMessages) return { before: '', lastLine }
-    for (const message of messages) console.warn(message)
-    return { before: '\n  Rien n’a changé depuis la dernière construction.\n', lastLine }
+    const earlierMessages = await buildIfChanged(resolve(ROOT), folder, args, () => checkAndBuild(args))
+    for (const message of earlierMessages ?? []) console.warn(message)
+    return { folder, notice: earlierMessages && 'Rien n’a changé depuis la dernière construction.' }
   } catch (error) {
-    if (!existsSync(indexFile)) throw error
+    // The speakers can present from a public build. Someone who previews that one must never get theirs.
+    const previous = [folder, DIST].find(builtAt)
+    if (!previous) throw error
     console.error((error as Error).message)
-    const buildDate = statSync(indexFile).mtime.toLocaleString('fr', { dateStyle: 'long', timeStyle: 'short' })
-    const before = `
-  La construction a échoué, pour la raison qui est écrite au-dessus.
-  Voici la présentation telle qu’elle a été construite le ${buildDate}.
-`
-    return { before, lastLine: process.env.DECK_PUBLIC ? 'Cette version peut contenir vos notes privées.' : '' }
+    const notice = `La construction a échoué, pour la raison qui est écrite au-dessus.\n  ${describe(previous)}`
+    return { folder: previous, notice }
   }
+}
+
+/** @throws Error when there is no build */
+export function newerBuild(): Served {
+  const folder = builtAt(DIST) > builtAt(PRIVATE_SITE) ? DIST : PRIVATE_SITE
+  if (!builtAt(folder)) throw new Error('La présentation n’est pas construite : lancez npm start sans --no-build.')
+  return { folder, notice: describe(folder) }
+}
+
+/** Returns what it has printed about the deck. */
+async function checkAndBuild(args: string[]): Promise<string[]> {
+  const messages: string[] = []
+  const report = (message: string): void => {
+    console.warn(message)
+    messages.push(message)
+  }
+  await withProgress('Vérification des diapositives', () => checkDeck(report)).catch((error: Error) => {
+    if (isPublic()) throw error
+    // One broken slide must not keep the speakers from presenting the others.
+    report(error.message)
+  })
+  for (const line of await withProgress('Construction', () => buildDeck(args))) report(line)
+  return messages
+}
+
+/** In ms since the epoch; 0 if the folder has no build. */
+const builtAt = (folder: string) => statSync(join(folder, 'index.html'), { throwIfNoEntry: false })?.mtimeMs ?? 0
+
+function describe(folder: string): string {
+  const date = new Date(builtAt(folder)).toLocaleString('fr', { dateStyle: 'long', timeStyle: 'short' })
+  return folder === DIST
+    ? `Voici la version publique (dist/), sans vos notes privées, construite le ${date}.`
+    : `Voici votre version (private/site/), avec vos notes privées, construite le ${date}.`
 }

@@ -1,7 +1,7 @@
 /** The history, links and controls of « Tester mon architecture », on the talk's own comparison. */
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { DIST } from '../../../scripts/build/build.ts'
+import { TALK_DIST } from '../../support/project.ts'
 import { ROOT } from '../../../scripts/build/deck.ts'
 import { startDeck, type Deck } from '../../e2e/support.ts'
 
@@ -14,7 +14,7 @@ const LOST_A =
 
 let deck: Deck
 beforeAll(async () => {
-  deck = await startDeck(DIST, '/', ROOT)
+  deck = await startDeck(TALK_DIST, '/', ROOT)
 })
 afterAll(() => deck?.close())
 

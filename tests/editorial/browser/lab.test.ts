@@ -1,7 +1,7 @@
 /** A visitor's whole way through « Tester mon architecture », on the talk's own comparison. */
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { DIST } from '../../../scripts/build/build.ts'
+import { TALK_DIST } from '../../support/project.ts'
 import { ROOT } from '../../../scripts/build/deck.ts'
 import { audit, AXE_SOURCE } from '../../e2e/audit.ts'
 import { startDeck, type Deck } from '../../e2e/support.ts'
@@ -13,7 +13,7 @@ const SCREENS = [
 
 let deck: Deck
 beforeAll(async () => {
-  deck = await startDeck(DIST, '/', ROOT)
+  deck = await startDeck(TALK_DIST, '/', ROOT)
 })
 afterAll(() => deck?.close())
 

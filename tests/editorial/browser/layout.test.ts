@@ -4,14 +4,14 @@ import { checkFigures, READER_SCREENS } from '../../e2e/figure-checks.ts'
 import { checkPortrait } from '../../e2e/portrait-checks.ts'
 import { checkSlides, SCREEN_SIZES } from '../../e2e/slide-checks.ts'
 import { startDeck, type Deck } from '../../e2e/support.ts'
-import { DIST } from '../../../scripts/build/build.ts'
+import { TALK_DIST } from '../../support/project.ts'
 import { ROOT } from '../../../scripts/build/deck.ts'
 import { countForSuite } from '../../support/amount.ts'
 import { failOnProblems } from '../report.ts'
 
 let deck: Deck
 beforeAll(async () => {
-  deck = await startDeck(DIST, '/', ROOT)
+  deck = await startDeck(TALK_DIST, '/', ROOT)
 })
 afterAll(() => deck?.close())
 

@@ -7,7 +7,7 @@ import type { Page } from 'playwright-chromium'
 import { startDeck, type Deck } from '../../e2e/support.ts'
 import { resetTimer } from '../../e2e/walk.ts'
 import { countForSuite } from '../../support/amount.ts'
-import { DIST } from '../../../scripts/build/build.ts'
+import { TALK_DIST } from '../../support/project.ts'
 import { ROOT } from '../../../scripts/build/deck.ts'
 import { failOnProblems } from '../report.ts'
 
@@ -20,7 +20,7 @@ const SIZES = [
 let deck: Deck
 
 beforeAll(async () => {
-  deck = await startDeck(DIST, '/', ROOT)
+  deck = await startDeck(TALK_DIST, '/', ROOT)
 })
 afterAll(() => deck?.close())
 

@@ -5,7 +5,7 @@ import { linkedPagesOf, normalizeSpaces } from '../../e2e/pdf.ts'
 import { startDeck, type Deck } from '../../e2e/support.ts'
 import { assignChapters } from '../../../core/chapters.ts'
 import { renamerOf } from '../../../scripts/build/application.ts'
-import { DIST } from '../../../scripts/build/build.ts'
+import { TALK_DIST } from '../../support/project.ts'
 import { readDeck, ROOT } from '../../../scripts/build/deck.ts'
 import { renderDocument, type RenderCache } from '../../../scripts/build/export/documents.ts'
 import { textsOf } from '../../../scripts/build/export/print.ts'
@@ -25,8 +25,8 @@ let deck: Deck
 let handout: Uint8Array
 const cache: RenderCache = {}
 beforeAll(async () => {
-  deck = await startDeck(DIST, '/', ROOT)
-  handout = await renderDocument(DIST, ROOT, 'handout', undefined, cache)
+  deck = await startDeck(TALK_DIST, '/', ROOT)
+  handout = await renderDocument(TALK_DIST, ROOT, 'handout', undefined, cache)
 })
 afterAll(() => deck?.close())
 
@@ -71,7 +71,7 @@ describe('the PDF of the slides', async () => {
   let pdf: Uint8Array
   let pages: string[]
   beforeAll(async () => {
-    pdf = await renderDocument(DIST, ROOT, 'pdf-per-slide', undefined)
+    pdf = await renderDocument(TALK_DIST, ROOT, 'pdf-per-slide', undefined)
     pages = (await textsOf(pdf)).map(comparable)
   })
 

@@ -1,14 +1,14 @@
 /** The banner that the replay shows after a visitor's failure, on the smallest phone. */
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { DIST } from '../../../scripts/build/build.ts'
+import { TALK_DIST } from '../../support/project.ts'
 import { ROOT } from '../../../scripts/build/deck.ts'
 import { findUnreachableControls, speechOf } from '../../e2e/replay-support.ts'
 import { startDeck, type Deck } from '../../e2e/support.ts'
 
 let deck: Deck
 beforeAll(async () => {
-  deck = await startDeck(DIST, '/', ROOT)
+  deck = await startDeck(TALK_DIST, '/', ROOT)
 })
 afterAll(() => deck?.close())
 

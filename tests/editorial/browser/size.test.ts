@@ -5,7 +5,7 @@ import type { Response } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { markFirstSigns, PHONE } from '../../e2e/first-tap.ts'
 import { startDeck, disablePreloading, type Deck } from '../../e2e/support.ts'
-import { DIST } from '../../../scripts/build/build.ts'
+import { TALK_DIST } from '../../support/project.ts'
 import { readDeck, ROOT } from '../../../scripts/build/deck.ts'
 
 const KB = 1000
@@ -14,7 +14,7 @@ const COMPRESSED = /\.(?:woff2|png|jpe?g|webp|avif)$/
 
 let deck: Deck
 beforeAll(async () => {
-  deck = await startDeck(DIST, '/', ROOT)
+  deck = await startDeck(TALK_DIST, '/', ROOT)
 })
 afterAll(() => deck?.close())
 

@@ -1,12 +1,12 @@
 /** The HTML of each slide of the talk shows it as the player will. */
 import { afterAll, expect, it } from 'vitest'
-import { DIST } from '../../../scripts/build/build.ts'
+import { TALK_DIST } from '../../support/project.ts'
 import { ROOT } from '../../../scripts/build/deck.ts'
 import { PHONE } from '../../e2e/first-tap.ts'
 import { findJumps } from '../../e2e/snapshot-checks.ts'
 import { startDeck } from '../../e2e/support.ts'
 
-const deck = await startDeck(DIST, '/', ROOT)
+const deck = await startDeck(TALK_DIST, '/', ROOT)
 afterAll(() => deck.close())
 
 // A slide without an alias has no page of its own.

@@ -1,0 +1,28 @@
+/** Keeps `dist/`, `exports/` and `lib/` fit to hand out: version 1 wrote the speakers' own files there too. */
+import { cpSync, globSync, readFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
+import { ROOT } from '../deck.ts'
+import { findSiteFiles, isSingleFile, removeFiles } from '../out-folder.ts'
+import { CUE_MARK } from './output.ts'
+
+/** Moves them to `private/`, and says so. A site's `.git`, and the files that no build wrote, stay. */
+export function movePrivateOutputs(root = ROOT): void {
+  const find = (pattern: string) => globSync(pattern, { cwd: root }).map(file => file.replaceAll('\\', '/'))
+  const hasCues = (file: string) => CUE_MARK.test(readFileSync(join(root, file), 'utf8'))
+  const move = (file: string) => {
+    const target = file.replace(/^dist\//, 'site/').replace(/^exports\/(?=[^/]+$)/, '')
+    cpSync(join(root, file), join(root, 'private', target), { preserveTimestamps: true })
+    removeFiles(root, [file])
+  }
+  // A site's entry script has the notes of all its slides.
+  const entries = find('{dist,exports,lib}/**/assets/index-*.js').filter(hasCues)
+  const sites = new Set(entries.map(entry => posix.join(entry, '../..')))
+  for (const site of sites) for (const file of findSiteFiles(join(root, site))) move(`${site}/${file}`)
+  const files = [
+    ...find('{dist,exports}/**/*.html').filter(file => hasCues(file) && isSingleFile(join(root, file))),
+    ...find('exports/deux-sites-trois-voix*-script.pdf'),
+  ]
+  files.forEach(move)
+  const moved = [...sites, ...files]
+  if (moved.length > 0) console.log(`Déplacé dans private/, à cause de vos notes privées : ${moved.join(', ')}.`)
+}
