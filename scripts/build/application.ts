@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseDocument } from 'yaml'
 import { createRenamer, parseApplication } from '../../core/wording/application.ts'
+import { oncePerBuild } from './once-per-build.ts'
 
 /** The targets of links and images, and the attributes that name something rather than describe it. */
 const REFERENCE = /(\]\([^)]*\)|\s(?:src|href|to|id|class|name|scenario|data-[\w-]+)="[^"]*")/
@@ -24,9 +25,9 @@ export function renameInMarkup(markup: string, root: string): string {
 }
 
 /** A preparser needs it before Slidev has parsed the deck. */
-export function readThemeConfig(root: string): unknown {
+export const readThemeConfig = oncePerBuild((root: string): unknown => {
   const path = join(root, 'slides.md')
   const headmatter = /^\uFEFF?---.*\r?\n([^]*?)^---/m.exec(existsSync(path) ? readFileSync(path, 'utf8') : '')?.[1]
   const document = parseDocument(headmatter ?? '')
   return document.errors.length > 0 ? undefined : (document.toJS() as { themeConfig?: unknown } | null)?.themeConfig
-}
+})

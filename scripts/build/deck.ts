@@ -12,6 +12,7 @@ import { causeOfYamlError } from '../../sim/formats/yaml-file.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { removeHeaderComments, withoutComments } from './comments.ts'
 import { findCutSlides, selectedCut } from './cut.ts'
+import { oncePerBuild } from './once-per-build.ts'
 import { splitWritten } from './reading/written.ts'
 import { resolveScenarios, type SlideScenarios } from './scenarios/resolve.ts'
 import { fillFrontmatter, fillMarkdown } from './scenarios/slide-durations.ts'
@@ -65,7 +66,11 @@ export interface SourceDeck {
 }
 
 /** @param cut length of the version to read, in minutes */
-export async function readDeck(root: string = ROOT, cut = selectedCut()): Promise<SourceDeck> {
+export const readDeck = (root: string = ROOT, cut = selectedCut()): Promise<SourceDeck> => parseDeckOnce(root, cut)
+
+const parseDeckOnce = oncePerBuild(parseDeck)
+
+async function parseDeck(root: string, cut: number | undefined): Promise<SourceDeck> {
   // Inside Slidev, the preparser runs only if it is given a mode.
   const deck = await load({ userRoot: root, roots: [root], allowedRoots: [root] }, join(root, 'slides.md'), {}, 'read')
   const fromRoot = (path: string) => relative(root, path).replaceAll(sep, '/')

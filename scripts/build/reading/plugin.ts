@@ -12,6 +12,7 @@ import { exportedClicksOf } from '../export/export-key.ts'
 import { hasFlag } from '../options.ts'
 import { loadDiagram } from '../drawings/diagrams.ts'
 import { picturesOf } from '../figures.ts'
+import { oncePerBuild } from '../once-per-build.ts'
 import { GUIDE_FILE, guideSource, RECOVERY_SCRIPT } from '../recovery-guide.ts'
 import { parseSummary, SUMMARY_FILE, summarySource } from '../summary.ts'
 import { articleOf } from './article.ts'
@@ -31,7 +32,9 @@ const MODULES: Readonly<Record<string, () => Promise<unknown>>> = {
 
 const hasNotes = () => !hasFlag('without-notes')
 
-export async function readingOf(root: string): Promise<Reading> {
+export const readingOf = oncePerBuild(computeReading)
+
+async function computeReading(root: string): Promise<Reading> {
   const deck = await readDeck(root)
   const aliases = aliasesBySlide(deck.slides)
   const rename = (markup: string) => renameInMarkup(markup, root)
