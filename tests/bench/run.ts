@@ -1,8 +1,12 @@
-/** `npm run bench [-- --json]`: prints each benchmark with its baseline. A missed target does not make it fail. */
+/**
+ * `npm run bench`: prints each benchmark with its baseline. A missed target does not make it fail. `--only simulator`,
+ * `browser` or `builds` runs one group, and `--json` prints data.
+ */
 import { parseArgs } from 'node:util'
 import { launchBrowser } from '../../scripts/build/browser.ts'
 import { measureArchitectures } from './architecture.ts'
 import { measureArticle } from './article.ts'
+import { measureBuilds } from './builds.ts'
 import { measureEngine } from './engine.ts'
 import { figure, median, summarizeRounds, type Figure } from './figures.ts'
 import { measureMessagesRound, measureScaleRounds, runBenchmark } from './programs.ts'
@@ -78,7 +82,7 @@ async function measureInBrowser(): Promise<Figure[]> {
   }
 }
 
-async function measure(): Promise<Figure[]> {
+async function measureSimulator(): Promise<Figure[]> {
   const [queue, ...throughputs] = await measureThroughput()
   return [
     queue,
@@ -88,8 +92,13 @@ async function measure(): Promise<Figure[]> {
     ...(await measureMemory(1000 / queue.value)),
     ...measureEngine(queue.value),
     ...(await measureArchitectures()),
-    ...(await measureInBrowser()),
   ]
+}
+
+const GROUPS: Readonly<Record<string, () => Promise<Figure[]>>> = {
+  simulator: measureSimulator,
+  browser: measureInBrowser,
+  builds: measureBuilds,
 }
 
 /** By result name. "Over" introduces the baseline, "likewise" repeats it, and a value's limit is in brackets. */
@@ -131,6 +140,13 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'lire-blocking': 'blocking time while /lire loads on a phone, CPU four times slower; over that deck',
   'lire-scroll':
     'CPU time of the main thread while it scrolls at 600 px/s; over the same page with its scripts blocked',
+  'build-stock': 'the build of a stock Slidev deck of 77 plain slides',
+  'build': 'a public build from nothing; over that build',
+  'start': '“npm start” after a change to one note, until it serves; likewise',
+  'export': '“npm run export”; likewise',
+  'build-3x': 'the public build of three times the slides; over that of the talk',
+  'start-3x': '“npm start”; likewise',
+  'export-3x': '“npm run export”; likewise',
 }
 
 const TARGETS: Readonly<Record<string, { min?: number; max?: number }>> = {
@@ -145,6 +161,10 @@ const TARGETS: Readonly<Record<string, { min?: number; max?: number }>> = {
   'rest-memory': { max: 1.02 },
   'lire-blocking': { max: 1 },
   'lire-scroll': { max: 1.5 },
+  'build': { max: 6 },
+  'start': { max: 4 },
+  'export': { max: 18 },
+  ...Object.fromEntries(['build', 'start', 'export'].map(command => [`${command}-3x`, { max: 3 }])),
   ...Object.fromEntries(['home', 'slide', 'labo'].map(page => [`picture-${page}`, { max: 0.7 }])),
   ...Object.fromEntries(['home', 'slide', 'labo'].map(page => [`tap-${page}`, { max: 2 }])),
 }
@@ -170,8 +190,11 @@ function formatNumber(n: number): string {
   return Math.abs(n) >= 100 ? Math.round(n).toLocaleString('en') : String(Number(n.toPrecision(3)))
 }
 
-const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } })
-const figures = await measure()
+const { values } = parseArgs({ options: { json: { type: 'boolean', default: false }, only: { type: 'string' } } })
+const groups = values.only === undefined ? Object.keys(GROUPS) : [values.only]
+if (!Object.hasOwn(GROUPS, groups[0])) throw new Error(`--only takes one of: ${Object.keys(GROUPS).join(', ')}.`)
+const figures: Figure[] = []
+for (const group of groups) figures.push(...(await GROUPS[group]()))
 console.log(
   values.json
     ? JSON.stringify(figures)

@@ -13,13 +13,17 @@ export interface SiteUrls {
   readonly stock: string
 }
 
-const STOCK_DECK = '---\ntheme: none\nfonts: { provider: none }\n---\n\n# Title\n'
+export function writeStockDeck(folder: string, slideCount: number): void {
+  const first = '---\ntheme: none\nfonts: { provider: none }\n---\n\n# Title\n'
+  const others = Array.from({ length: slideCount - 1 }, (_, i) => `\n---\n\n# Slide ${i + 2}\n\n- One\n- Two\n`)
+  writeFileSync(join(folder, 'slides.md'), first + others.join(''))
+  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction')
+}
 
 export async function withSites(use: (urls: SiteUrls) => Promise<void>): Promise<void> {
   const stockFolder = mkdtempSync(join(tmpdir(), 'deck-stock-'))
   try {
-    writeFileSync(join(stockFolder, 'slides.md'), STOCK_DECK)
-    symlinkSync(join(ROOT, 'node_modules'), join(stockFolder, 'node_modules'), 'junction')
+    writeStockDeck(stockFolder, 1)
     await runSlidev(['build', join(stockFolder, 'slides.md'), '--out', join(stockFolder, 'dist')])
     await withBuiltDeck([], async talkFolder => {
       const [talk, stock] = [await serveCompressed(talkFolder), await serveCompressed(join(stockFolder, 'dist'))]
