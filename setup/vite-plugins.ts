@@ -1,4 +1,4 @@
-/** What needs the deck and the settings that Slidev has loaded. The other plugins are in `vite.config.ts`. */
+/** What needs the deck and the settings that Slidev has loaded. The others are in `scripts/build/vite-config.ts`. */
 import process from 'node:process'
 import { defineVitePluginsSetup, type SlidevConfig } from '@slidev/types'
 import { sourceEditing } from '../scripts/build/editing/plugin.ts'

@@ -1,0 +1,82 @@
+/** This deck's plugins and build options, which Slidev merges into its own Vite configuration. */
+import { realpathSync } from 'node:fs'
+import { join } from 'node:path'
+import { defineConfig } from 'vite'
+import manifest from '../../package.json' with { type: 'json' }
+import { namedBreakpoints } from './breakpoints.ts'
+import { groupedChunks } from './chunks.ts'
+import { plainClassSelectors } from './class-selectors.ts'
+import { removeImportedComments } from './comments.ts'
+import { excludedComponents } from './component-search.ts'
+import { ROOT } from './deck.ts'
+import { unmarkedSettings } from './downloads.ts'
+import { compileDrawings } from './drawings/plugin.ts'
+import { exactFontRanges } from './font-ranges.ts'
+import { formerLabels } from './former-labels.ts'
+import { frontmatterErrors } from './frontmatter.ts'
+import { markImageParagraphs } from './images/paragraphs.ts'
+import { slideImages } from './images/plugin.ts'
+import { bundledLicences } from './licences.ts'
+import { readingPage } from './reading/plugin.ts'
+import { windowRelay } from './relay.ts'
+import { searchData } from './search.ts'
+import { buildConstants } from './site/constants.ts'
+import { prerenderedSite } from './site/plugin.ts'
+import { VUE_OPTIONS } from './site/renderer.ts'
+import { singleFileBuild } from './single-file.ts'
+import { privateCueGuard } from './privacy/plugin.ts'
+import { usedFilesOnly } from './privacy/used-files.ts'
+import { pureSimulator } from './pure-simulator.ts'
+import { compileScenarios } from './scenarios/compile.ts'
+import { watchScenarioFiles } from './scenarios/watch.ts'
+import { talkLoading } from './talk-files.ts'
+import { bundledWorkers } from './workers.ts'
+
+export default defineConfig(({ command }) => ({
+  plugins: [
+    readingPage(),
+    searchData(),
+    slideImages(),
+    usedFilesOnly(),
+    compileDrawings(),
+    formerLabels(),
+    windowRelay(),
+    compileScenarios(),
+    pureSimulator(),
+    watchScenarioFiles(),
+    frontmatterErrors(),
+    bundledLicences(),
+    unmarkedSettings(),
+    prerenderedSite(),
+    groupedChunks(),
+    talkLoading(),
+    bundledWorkers(),
+    singleFileBuild(),
+    privateCueGuard(),
+  ],
+  css: { postcss: { plugins: [namedBreakpoints, exactFontRanges, plainClassSelectors] } },
+  slidev: {
+    markdown: { markdownSetup: markdown => void markdown.use(markImageParagraphs).use(removeImportedComments) },
+    components: { globsExclude: excludedComponents(ROOT) },
+    vue: VUE_OPTIONS,
+  },
+  define: buildConstants(),
+  // Vite cannot follow Slidev's imports to these files. A package that it discovers later breaks the open page.
+  optimizeDeps: {
+    entries: [
+      '{components,composables,core,layouts,setup}/**/*.{vue,ts}',
+      '*.vue',
+      '!**/*.{test,d}.ts',
+      '!setup/{preparser,vite-plugins}.ts',
+    ],
+  },
+  // Serves the fonts when `node_modules` is a symlink, as in the copies of the project that tests use.
+  server: { fs: { allow: [realpathSync(join(ROOT, 'node_modules'))] } },
+  // Keeps the list of built files out of the output of `npm start`.
+  logLevel: command === 'build' ? 'warn' : 'info',
+  // `lib` in tsconfig.json rejects the language features that these browsers lack.
+  build: {
+    target: manifest.browserslist.map(browser => browser.replace(' ', '')),
+    rollupOptions: { checks: { pluginTimings: false } },
+  },
+}))
