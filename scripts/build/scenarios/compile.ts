@@ -2,18 +2,32 @@
  * Replaces the modules that read `scenarios/` with their values, so that the browser and the package get plain data and
  * need neither the files nor a YAML parser.
  */
+import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
+import { Worker } from 'node:worker_threads'
 import type { Plugin } from 'vite'
 import { SCENARIO_FILE } from '../../../sim/formats/scenario-file.ts'
+import { oncePerBuild } from '../once-per-build.ts'
 
 const COMPILED_MODULE = /\/sim\/catalogue\/(?:index|cover|challenge-scenarios|architectures|architecture-files)\.ts$/
 
 /** A repeated value shorter than this, as JSON, is not worth a constant. */
 const MIN_SHARED_LENGTH = 20
 
+/** Outlives a restart of the development server, as Node's modules do. */
+let edits = 0
+
+const THREAD_SCRIPT = `
+  const { parentPort, workerData } = process.getBuiltinModule('node:worker_threads')
+  import(workerData).then(module => parentPort.postMessage({ ...module }))`
+
+const importInThread = oncePerBuild(async (url: string): Promise<object> => {
+  const [exports] = await once(new Worker(THREAD_SCRIPT, { eval: true, workerData: url }), 'message')
+  return exports as object
+})
+
 export function compileScenarios(): Plugin {
-  let edits = 0
   return {
     name: 'deck:compile-scenarios',
     enforce: 'pre',
@@ -23,6 +37,8 @@ export function compileScenarios(): Plugin {
         const revisions: unknown = JSON.parse(readFileSync(id, 'utf8'))
         return { code: `${toModule({ revisions })}\nexport default revisions`, moduleType: 'js' }
       }
+      // The comparison simulates for seconds, during which the main thread compiles the rest.
+      if (id.endsWith('/sim/catalogue/architectures.ts')) return toModule(await importInThread(pathToFileURL(id).href))
       // Node evaluates a module once for each URL.
       if (COMPILED_MODULE.test(id)) return toModule((await import(`${pathToFileURL(id).href}?${edits}`)) as object)
     },
