@@ -61,7 +61,10 @@ async function addCopyOfSlides(root: string, copy: number): Promise<void> {
   for (const file of files) {
     const copyFile = file.replace('.md', `-${copy}.md`)
     const text = readFileSync(join(root, file), 'utf8')
-    writeFileSync(join(root, copyFile), text.replaceAll(/^routeAlias: .*/gm, `$&-${copy}`).replaceAll(/^aliases: .*\n/gm, ''))
+    writeFileSync(
+      join(root, copyFile),
+      text.replaceAll(/^routeAlias: .*/gm, `$&-${copy}`).replaceAll(/^aliases: .*\n/gm, ''),
+    )
     const block = new RegExp(String.raw`^---\nsrc: \./${file}\n[^]*?^---\n`, 'm')
     editSlides(root, slides => slides.replace(block, found => `${found}\n${found.replace(file, copyFile)}`))
   }
@@ -86,7 +89,10 @@ function timeNode(cwd: string, args: string[]): number {
 /** Until it prints its address. */
 async function timeStart(cwd: string): Promise<number> {
   const start = performance.now()
-  const server = spawn(process.execPath, [...npmScript('start'), '--port', '0'], { cwd, stdio: ['ignore', 'pipe', 'ignore'] })
+  const server = spawn(process.execPath, [...npmScript('start'), '--port', '0'], {
+    cwd,
+    stdio: ['ignore', 'pipe', 'ignore'],
+  })
   const exit = once(server, 'exit')
   try {
     for await (const line of createInterface(server.stdout)) {
