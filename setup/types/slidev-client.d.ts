@@ -44,6 +44,8 @@ declare module '@slidev/client' {
     clicksTotal: ComputedRef<number>
     isPrintMode: ComputedRef<boolean>
     isPrintWithClicks: Ref<boolean>
+    /** The numbers of the slides that `?range=` selects; all by default. */
+    printRange: Ref<number[]>
     isEmbedded: ComputedRef<boolean>
     isPlaying: ComputedRef<boolean>
     isPresenter: ComputedRef<boolean>

@@ -20,6 +20,8 @@ export const clicks = ref(0)
 export const isPrintMode = ref(false)
 /** True while printing one page per click. */
 export const isPrintWithClicks = ref(false)
+/** The numbers of the slides that are printed. */
+export const printRange = ref<number[]>([])
 /** True in the presenter's window. */
 export const isPresenter = ref(false)
 /** The slide routes that `useNav` returns. */
@@ -91,6 +93,7 @@ export function useNav(): SlidevNav {
     clicks: computed(() => clicks.value),
     isPrintMode: computed(() => isPrintMode.value),
     isPrintWithClicks,
+    printRange,
     isPresenter: computed(() => isPresenter.value),
     isPlaying: computed(() => !isPresenter.value),
     slides: computed(() => slides.value),

@@ -18,7 +18,8 @@ import PrintedContents from './PrintedContents.vue'
 
 const { route } = defineProps<{ route: SlideRoute }>()
 
-const { firstNo, chapters, appendix } = contentsOf(useNav().slides.value)
+const { slides, printRange } = useNav()
+const { firstNo, chapters, appendix } = contentsOf(slides.value, printRange.value)
 const exported = exportedClicks[route.no - 1]
 const { scenario, choices: offersChoices, still } = route.meta.slide.frontmatter
 const choices = (offersChoices === true && still !== true && findScenario(String(scenario))?.choices) || []

@@ -18,9 +18,10 @@ interface Contents {
   appendix: ContentsEntry[]
 }
 
-export function contentsOf(slides: readonly SlideRoute[]): Contents {
+/** @param printRange the numbers of the slides to print */
+export function contentsOf(slides: readonly SlideRoute[], printRange: readonly number[]): Contents {
   const chapterBySlide = assignChapters(slides.map(({ meta }) => meta.slide))
-  const exported = slides.filter(({ no }) => exportedClicks[no - 1]?.length !== 0)
+  const exported = slides.filter(({ no }) => printRange.includes(no) && exportedClicks[no - 1]?.length !== 0)
   const listed = exported.slice(1).map(slide => ({ slide, chapter: chapterBySlide[slide.no - 1] }))
   return {
     firstNo: exported.at(0)?.no,
