@@ -2,6 +2,7 @@
 /** Timer and pacing for a mirrored screen. The audience sees them too, so they take one small line in a corner. */
 import { ref } from 'vue'
 import './speaker.css'
+import { ignoreStrayClick } from './double-click.ts'
 import ShortenButtons from './ShortenButtons.vue'
 import TimerSetting from './TimerSetting.vue'
 import { startTimerAfterCover } from './timer-start.ts'
@@ -15,7 +16,7 @@ startTimerAfterCover()
 
 <template>
   <Teleport to="body">
-    <aside class="speaker pacing-overlay" aria-label="Cadence">
+    <aside class="speaker pacing-overlay" aria-label="Cadence" @click.capture="ignoreStrayClick">
       <TimerSetting v-if="isEditing" :talk="talk" @close="isEditing = false" />
       <template v-else>
         <button

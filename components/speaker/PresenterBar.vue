@@ -6,6 +6,7 @@
 import { computed, ref } from 'vue'
 import { timerTextOfSeconds } from '../../sim/ui/numbers.ts'
 import './speaker.css'
+import { ignoreStrayClick } from './double-click.ts'
 import PacingPanel from './PacingPanel.vue'
 import PhoneControls from './PhoneControls.vue'
 import { keepNotesInView } from './notes.ts'
@@ -25,7 +26,7 @@ startTimerAfterCover()
 
 <template>
   <Teleport to=".slidev-presenter .grid-section.bottom">
-    <div class="speaker presenter-bar">
+    <div class="speaker presenter-bar" @click.capture="ignoreStrayClick">
       <TimerSetting v-if="isEditing" :talk="talk" @close="isEditing = false" />
       <template v-else>
         <span v-if="visitLog.rehearsal !== null" class="rehearsing">Répétition</span>

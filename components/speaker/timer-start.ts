@@ -12,7 +12,9 @@ export function startTimerAfterCover(): void {
   watch(useNav().currentSlideNo, (no, previousNo) => {
     if (previousNo !== 1 || sharedState.timer.status !== 'stopped') return
     // A window that has just opened on the cover moves to where the other one is.
-    const isDriving = session.value?.isLeading.value && session.value.hasSeenMove()
+    if (!session.value?.hasSeenMove()) return
+    // On a mirrored screen, no presenter's window is open to lead.
+    const isDriving = session.value.isLeading.value || !session.value.hasPresenter.value
     if (!isDriving || plan.value[no - 1].chapter.appendix) return
     // The cover's words have been said by now.
     setTimer({ status: 'running', startedAt: Date.now() - 1000 * plan.value[0].seconds, pausedAt: 0 })
