@@ -18,3 +18,15 @@ it('shows a choice’s title as text', () => {
   expect(note.value).toContain('&lt;x-typed&gt;')
   expect(note.value).not.toContain('<x-typed')
 })
+
+it.each([
+  ['<p>Dit. [privé] Chut. [/privé] Dit aussi.</p>', ['[privé] Chut. [/privé]']],
+  ['<p>Dit. [privé] Un <em>mot</em></p>\n<p>de plus[/privé] dit.</p>', ['[privé] Un ', 'mot', 'de plus[/privé]']],
+  ['<p>Dit. [privé] Sans fin.</p><ul><li>Toujours.</li></ul>', ['[privé] Sans fin.', 'Toujours.']],
+  ['<p>Dit. [/privé] Dit aussi.</p>', []],
+])('marks only the private words of %s', (html, cues) => {
+  const note = document.createElement('div')
+  note.innerHTML = useSpokenNote(() => html).value
+  expect([...note.querySelectorAll('.private-cue')].map(cue => cue.textContent)).toEqual(cues)
+  expect(note.textContent).toBe(html.replaceAll(/<.*?>/g, ''))
+})

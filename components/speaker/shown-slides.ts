@@ -5,8 +5,10 @@ import { slideAlias } from '../../composables/place.ts'
 import { currentRun } from '../player/playback/current-run.ts'
 import { slides } from '../../composables/slidev.ts'
 import { withVoices } from '../../composables/voices.ts'
+import { mapTextNodes } from '../../core/article/markup.ts'
 import { choiceTitle, replaceChoicePassages } from '../../core/notes/choices.ts'
 import { noteForSlides } from '../../core/notes/conditions.ts'
+import { parseNote } from '../../core/notes/parse.ts'
 import { useVisitLog, type VisitLog } from './visits.ts'
 
 /**
@@ -24,11 +26,26 @@ export function shownAliases(aliases: readonly string[], { visits, skipped = [] 
 /** A slide's notes as the speakers should say them now. Slidev's notes component calls this, through a patch. */
 export function useSpokenNote(noteHtml: () => string | undefined): ComputedRef<string> {
   const visitLog = useVisitLog()
-  return computed(() =>
-    withVoices(
-      markChoices(noteForSlides(noteHtml() ?? '', shownAliases(slides.value.map(slideAlias), visitLog.value))),
-    ),
-  )
+  return computed(() => {
+    const note = noteForSlides(noteHtml() ?? '', shownAliases(slides.value.map(slideAlias), visitLog.value))
+    return markPrivateCues(withVoices(markChoices(note)))
+  })
+}
+
+/** So that nobody reads them aloud. A cue may span several elements, so each run of text is marked by itself. */
+function markPrivateCues(html: string): string {
+  const cue = (text: string) => text && `<span class="private-cue">${text}</span>`
+  let isOpen = false
+  return mapTextNodes(html, text => {
+    if (text.trim() === '') return text
+    const pieces = parseNote(text).map(({ mark, text: words }) => {
+      const source = mark?.source ?? ''
+      const endsCue = isOpen && mark?.kind === 'private' && !mark.opens
+      if (mark?.kind === 'private') isOpen = mark.opens
+      return endsCue ? cue(source) + words : isOpen ? cue(source + words) : source + words
+    })
+    return pieces.join('').replaceAll('</span><span class="private-cue">', '')
+  })
 }
 
 /** Every choice keeps its passage, since the room may ask for another. Styled in `styles/presenter.css`. */

@@ -25,7 +25,10 @@ export function textOf(html: string): string {
 }
 
 /** Applies `transform` to the text between tags, which is still escaped, and leaves the tags as they are. */
-function mapTextNodes(html: string, transform: (text: string, enclosingTags: readonly string[]) => string): string {
+export function mapTextNodes(
+  html: string,
+  transform: (text: string, enclosingTags: readonly string[]) => string,
+): string {
   const openTags: string[] = []
   return html.replaceAll(
     /<(\/?)([a-z][a-z0-9]*)[^>]*?(\/?)>|[^<]+/gi,

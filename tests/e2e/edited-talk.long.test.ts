@@ -231,7 +231,7 @@ it('marks only the current click’s items of bullet notes', async () => {
           .map(each => each.textContent.trim()),
       )
   await page.goto(`${deck.url}presenter/${no}`)
-  for (const expected of [['un'], ['deux', 'trois']]) {
+  for (const expected of [['un'], ['deux', '[privé] chut [/privé]', 'trois']]) {
     await expect.poll(markedTexts).toEqual(expected)
     await page.keyboard.press('PageDown')
   }
