@@ -1,7 +1,7 @@
 /** Tests the guards against mouse accidents in the projected window. */
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { effectScope, nextTick, ref, type EffectScope } from 'vue'
-import { contextMenu, fullscreen, sharedState } from '../../tests/support/slidev-client.ts'
+import { contextMenu, currentSlideNo, fullscreen, sharedState } from '../../tests/support/slidev-client.ts'
 import { guardProjectorWindow } from './projector.ts'
 import { setSession, type Session } from './session.ts'
 
@@ -26,6 +26,16 @@ it('hides the presenter’s cursor when the presenter leaves', async () => {
   await nextTick()
   sharedState.cursor = { x: 1, y: 2, style: 'cursor' }
   hasPresenter.value = false
+  await nextTick()
+  expect(sharedState.cursor).toBeNull()
+})
+
+it('hides the cursor on the next slide, but not on the next click', async () => {
+  sharedState.cursor = { x: 1, y: 2, style: 'cursor' }
+  positionKey.value = '3/2'
+  await nextTick()
+  expect(sharedState.cursor).not.toBeNull()
+  currentSlideNo.value++
   await nextTick()
   expect(sharedState.cursor).toBeNull()
 })

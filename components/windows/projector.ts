@@ -6,7 +6,7 @@ import { watch, watchEffect } from 'vue'
 import { useEventListener } from '@vueuse/core'
 import { useIsPresenting } from './useIsPresenting.ts'
 import type { Session } from './session.ts'
-import { closeContextMenu, sharedState } from '../../composables/slidev.ts'
+import { closeContextMenu, sharedState, useNav } from '../../composables/slidev.ts'
 
 /** `MouseEvent.button` 3 is back, and 4 is forward. */
 const FIRST_HISTORY_BUTTON = 3
@@ -20,6 +20,8 @@ export function guardProjectorWindow(session: Session, positionKey: () => string
   watch(session.hasPresenter, isPresent => {
     if (!isPresent) sharedState.cursor = null
   })
+  // It pointed at something on the last slide. Moving the mouse brings it back.
+  watch(useNav().currentSlideNo, () => (sharedState.cursor = null))
 
   useEventListener(window, 'keydown', closeContextMenu, { capture: true })
   watch(positionKey, closeContextMenu)
