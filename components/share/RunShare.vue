@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Opens the share dialog for the simulation on screen, and provides its link, image, video and event trace. */
-import { getCurrentInstance } from 'vue'
+import { getCurrentInstance, onBeforeUnmount } from 'vue'
 import { defaultClip, timingOf } from './clip.ts'
 import { labUrl, toSharedRun, exportTrace, type RunSource } from './sharing.ts'
 import type { PlaybackController } from '../player/playback/usePlaybackController.ts'
@@ -23,7 +23,12 @@ const { renderer, controller, source, image } = defineProps<{
 const emit = defineEmits<{ close: [] }>()
 
 // Mounted each time the dialog opens, so nothing below is reactive. Pausing keeps the scene behind it as it is shared.
+const interrupted = controller.playing.value ? controller.playback.value : null
 controller.pause()
+onBeforeUnmount(() => {
+  // The clicker closes the dialog too, and has then moved on to another cue.
+  if (interrupted && controller.playback.value?.epoch === interrupted.epoch) controller.resume(interrupted.to)
+})
 const frame = controller.frame.value
 const sharedRun = toSharedRun(controller, source)
 const { title } = sharedRun.scenario
