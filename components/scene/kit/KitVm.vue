@@ -1,12 +1,20 @@
 <script setup lang="ts">
 /** A VM or a node: a card with a 44-high heading. Slot content uses scene coordinates. */
+import { computed } from 'vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
 import type { IconName } from '../../../core/drawing/icon-names.ts'
 import type { Box } from './layout.ts'
+import { fitsUncut } from './text.ts'
+import { useReword } from '../../../composables/wording/useReword.ts'
 import { inkOf, type Tone } from '../../../core/drawing/tones.ts'
 
-const { icon = 'desktop-tower', tone = 'ink' } = defineProps<{
+const {
+  box,
+  name,
+  icon = 'desktop-tower',
+  tone = 'ink',
+} = defineProps<{
   box: Box
   name: string
   icon?: IconName
@@ -16,6 +24,10 @@ const { icon = 'desktop-tower', tone = 'ink' } = defineProps<{
   /** Without its heading. */
   bare?: boolean
 }>()
+
+const reword = useReword()
+/** The icon gives way to a name that it would cut. */
+const hasIcon = computed(() => fitsUncut(reword(name), box.width - 58))
 </script>
 
 <template>
@@ -29,14 +41,21 @@ const { icon = 'desktop-tower', tone = 'ink' } = defineProps<{
       stroke-width="4"
       :stroke-dasharray="lost ? '9 9' : undefined"
     />
-    <KitIcon v-if="!bare" :name="icon" :x="box.x + 28" :y="box.y + 25" :size="32" :tone="lost ? 'lost' : tone" />
+    <KitIcon
+      v-if="!bare && hasIcon"
+      :name="icon"
+      :x="box.x + 28"
+      :y="box.y + 25"
+      :size="32"
+      :tone="lost ? 'lost' : tone"
+    />
     <KitText
       v-if="!bare"
       :text="name"
-      :x="box.x + 50"
+      :x="box.x + (hasIcon ? 50 : 8)"
       :y="box.y + 25"
       :size="24"
-      :width="box.width - 58"
+      :width="box.width - (hasIcon ? 58 : 16)"
       anchor="start"
       :tone="lost ? 'lost' : tone"
     />

@@ -12,12 +12,12 @@ it('keeps the letter before a name', () => {
   expect(siteLegend()).toBe('A · Lyon, B · 92')
 })
 
-it('wraps a long name, then shortens it, then drops it, to keep the status', () => {
+it('wraps a long name, and drops the status, then the name, rather than cut it', () => {
   siteNames.value = { A: 'Saint-Quentin-en-Yvelines' }
   const at = (width: number) => fitHeading({ site: 'A', status: 'éteint' }, width)
   expect(at(450)).toEqual({ text: 'A · Saint-Quentin-en-Yvelines · éteint' })
   expect(at(240)).toMatchObject({ text: 'A · Saint-Quentin-en-Yvelines · éteint', lines: 2 })
-  expect(at(130).text).toMatch(/^A · Saint.*… · éteint$/)
+  expect(at(140).text).toBe('A · Saint-Quentin-en-Yvelines')
   expect(at(64).text).toBe('A · éteint')
   expect(at(30).text).toBe('A')
 })

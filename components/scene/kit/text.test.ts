@@ -35,3 +35,8 @@ it('wraps a long command under its prompt, and leaves alone the lines that fit',
     ...fitting,
   ])
 })
+
+it('leaves out a separator where it breaks the line', () => {
+  for (const width of [105, 140])
+    expect(fitText('C · Nantes · éteint', { size: 21, width, lines: 2 }).lines).toEqual(['C · Nantes', 'éteint'])
+})

@@ -19,7 +19,7 @@ interface FitOptions {
 }
 
 /** Text that does not fit at this size is cut. */
-const MIN_SIZE = 16
+export const MIN_SIZE = 16
 /** 12 px on an upright phone, where a canvas of `PORTRAIT_WIDTH` takes the whole screen. */
 export const MIN_PHONE_SIZE = 20
 export const PROMPT_WIDTH = 32
@@ -28,16 +28,16 @@ const MONO_ADVANCE_EM = 0.632
 export const measureText = (text: string, size: number, mono = false): number =>
   mono ? [...text].length * size * MONO_ADVANCE_EM : textWidth(text, size)
 
-export const fitsUncut = (text: string, width: number) => measureText(text, MIN_SIZE) <= width
+export const fitsUncut = (text: string, width: number, lines = 1) =>
+  wrapWords(text, lines, line => measureText(line, MIN_SIZE) <= width) !== null
 
 export function fitText(text: string, { size, width, lines = 1, mono }: FitOptions): { size: number; lines: string[] } {
   const fitsAt = (candidateSize: number) => (line: string) => measureText(line, candidateSize, mono) <= width
   if (width === Infinity || fitsAt(size)(text)) return { size, lines: [text] }
   const smallest = Math.min(size, MIN_SIZE)
-  const words = lines === 1 ? [text] : text.split(/(?<=[ -])/)
   for (let candidateSize = Math.floor(size); candidateSize >= smallest; candidateSize--) {
-    const rows = wrap(words, fitsAt(candidateSize))
-    if (rows.length <= lines && rows.every(fitsAt(candidateSize))) return { size: candidateSize, lines: rows }
+    const rows = wrapWords(text, lines, fitsAt(candidateSize))
+    if (rows) return { size: candidateSize, lines: rows }
   }
   const fits = fitsAt(smallest)
   const rows = wrap([...text], fits)
@@ -79,12 +79,20 @@ export function stackLines<T extends { readonly size: number }>(lines: readonly 
   })
 }
 
+/** Null if the text does not fit without cutting a word. */
+function wrapWords(text: string, lines: number, fits: (line: string) => boolean): string[] | null {
+  const rows = wrap(lines === 1 ? [text] : text.split(/(?<=[ -])/), fits)
+  return rows.length <= lines && rows.every(fits) ? rows : null
+}
+
 function wrap(pieces: readonly string[], fits: (line: string) => boolean): string[] {
+  // A line break replaces a separator.
+  const trim = (row: string) => row.trimEnd().replace(/ ·$/, '')
   const rows = ['']
   for (const piece of pieces) {
     const last = rows.length - 1
-    if (rows[last] === '' || fits((rows[last] + piece).trimEnd())) rows[last] += piece
+    if (rows[last] === '' || fits(trim(rows[last] + piece))) rows[last] += piece
     else rows.push(piece)
   }
-  return rows.map(row => row.trimEnd())
+  return rows.map(trim)
 }
