@@ -7,13 +7,13 @@ seed: 2
 
 description:
   vms:
-    - { name: cp1, host: esx-a, role: control-plane, disk: site, labels: { topology.kubernetes.io/region: paris } }
-    - { name: cp2, host: esx-a, role: control-plane, disk: site, labels: { topology.kubernetes.io/region: paris } }
-    - { name: cp3, host: esx-b, role: control-plane, disk: site, labels: { topology.kubernetes.io/region: paris } }
-    - { name: n1, host: esx-a, role: node, labels: { topology.kubernetes.io/region: paris } }
-    - { name: n2, host: esx-a, role: node, labels: { topology.kubernetes.io/region: paris } }
-    - { name: n3, host: esx-b, role: node, labels: { topology.kubernetes.io/region: paris } }
-    - { name: n4, host: esx-b, role: node, labels: { topology.kubernetes.io/region: paris } }
+    - { name: cp1, host: esx-a, role: control-plane, disk: site, labels: { topology.kubernetes.io/region: r1 } }
+    - { name: cp2, host: esx-a, role: control-plane, disk: site, labels: { topology.kubernetes.io/region: r1 } }
+    - { name: cp3, host: esx-b, role: control-plane, disk: site, labels: { topology.kubernetes.io/region: r1 } }
+    - { name: n1, host: esx-a, role: node, labels: { topology.kubernetes.io/region: r1 } }
+    - { name: n2, host: esx-a, role: node, labels: { topology.kubernetes.io/region: r1 } }
+    - { name: n3, host: esx-b, role: node, labels: { topology.kubernetes.io/region: r1 } }
+    - { name: n4, host: esx-b, role: node, labels: { topology.kubernetes.io/region: r1 } }
   # `spread`: `hard` is DoNotSchedule, `honor` adds nodeTaintsPolicy: Honor, and `soft` is ScheduleAnyway.
   workloads: [{ name: boutique, kind: deployment, replicas: 4, on: [n1, n2, n3, n4], spread: hard }]
   service: { name: boutique, rate: 300, workload: boutique, capacity: 100 }
