@@ -20,6 +20,7 @@ import ArticleMenu from './ArticleMenu.vue'
 import ArticleSources from './ArticleSources.vue'
 import TermCard from './TermCard.vue'
 import { searchTermsOf } from '../../core/article/normalize.ts'
+import { showFirstMatch } from './first-match.ts'
 import { article, mainSections, resolveAnchor } from './reading.ts'
 import { unfold } from './unfold.ts'
 import { useGradualRender } from './useGradualRender.ts'
@@ -80,6 +81,7 @@ async function onClick(event: MouseEvent): Promise<void> {
   savePosition()
   history.pushState({ ...history.state, reading: undefined }, '', addressOf(id))
   goToAnchor(id)
+  if (link.closest('.results')) showFirstMatch(document.getElementById(id)!, searchTerms.value)
   savePosition()
 }
 useEventListener('click', onClick)
@@ -113,7 +115,7 @@ useEventListener('click', onClick)
         >
           <h2 class="screen-only"><a class="heading-link" href="#fiche">Fiche pratique</a></h2>
           <ArticleFold label="L’architecture à choisir, les réglages, le guide de reprise">
-            <SummaryPages :depth="2" :has-sheets="hasPaperFigures" />
+            <SummaryPages :depth="2" :has-sheets="hasPaperFigures" :search-terms="searchTerms" />
           </ArticleFold>
         </section>
       </GradualPart>

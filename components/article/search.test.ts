@@ -22,8 +22,13 @@ it('needs every word, in any order, at the start of a word', () => {
   expect(anchorsFor(' ')).toEqual([])
 })
 
-it('searches the code of the summary', () => {
-  expect(anchorsFor('snapshot')).toEqual(['fiche'])
+it('finds words that are typed with a hyphen, if they follow each other', () => {
+  expect(anchorsFor('quorum-dépend')).toEqual(['diapositive-sites'])
+  expect(anchorsFor('quorum-lien')).toEqual([])
+})
+
+it('searches the code of the summary, and leads to its section', () => {
+  expect(find('snapshot')).toMatchObject([{ id: 'fiche-1-1', title: 'Fiche · Sauvegarder' }])
 })
 
 it('titles a result with the subheading or the English term that matched', () => {

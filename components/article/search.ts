@@ -1,9 +1,10 @@
 /** Searches the talk's text, the summary and the glossary. */
-import reading, { type Section } from 'virtual:deck-reading'
+import type { Section } from 'virtual:deck-reading'
 import { textOf } from '../../core/article/markup.ts'
 import { findMatches, normalizeForSearch, positionsOf } from '../../core/article/normalize.ts'
 import { blockText } from '../../core/article/reading-time.ts'
 import { anchorOf, sections, terms } from './reading.ts'
+import { sectionAnchorOf, summarySheets } from './summary/parts.ts'
 
 export interface SearchResult {
   /** The anchor to go to. */
@@ -34,11 +35,13 @@ export function search(searchTerms: readonly string[]): SearchResult[] {
     ...sections
       .filter(({ role }) => role !== 'omitted')
       .map(section => ({ id: anchorOf(section), title: section.title, blocks: section.blocks })),
-    {
-      id: 'fiche',
-      title: 'Fiche pratique',
-      blocks: [...reading.summary, ...reading.guide].flat().flatMap(({ blocks }) => blocks),
-    },
+    ...summarySheets.flatMap(({ page, label }) =>
+      page.map(({ titleHtml, blocks }, i) => ({
+        id: sectionAnchorOf(page, i),
+        title: titleHtml ? `${label} · ${textOf(titleHtml)}` : label,
+        blocks,
+      })),
+    ),
   ].flatMap(({ id, title, blocks }) => {
     const text = blocks.map(blockText).join(' ')
     if (!matches(`${title} ${text}`)) return []

@@ -44,11 +44,15 @@ export function searchTermsOf(query: string): string[] {
     .filter(term => term !== '')
 }
 
-/** Where a search term starts a word of a normalized text, so that « lien » does not find « client ». */
+/**
+ * Where a search term starts a word of a normalized text, so that « lien » does not find « client ». « split-brain »
+ * also finds « split brain ».
+ */
 export function positionsOf(term: string, normalized: string): number[] {
+  const [words, text] = [term, normalized].map(each => each.replaceAll(/(?<=\p{L})-/gu, ' '))
   const positions: number[] = []
-  for (let i = normalized.indexOf(term); i >= 0; i = normalized.indexOf(term, i + 1))
-    if (i === 0 || !/^\p{L}{2}/u.test(normalized.slice(i - 1, i + 1))) positions.push(i)
+  for (let i = text.indexOf(words); i >= 0; i = text.indexOf(words, i + 1))
+    if (i === 0 || !/^\p{L}{2}/u.test(text.slice(i - 1, i + 1))) positions.push(i)
   return positions
 }
 

@@ -4,17 +4,20 @@
  * size.
  */
 import type { SummaryPage } from 'virtual:deck-reading'
+import { highlight } from '../../../core/article/markup.ts'
 import { withDeckLinks } from '../deck-links.ts'
 import GradualPart from '../GradualPart.vue'
+import { sectionAnchorOf } from './parts.ts'
 import { isBesideText, isWide, sideColumnsOf } from './rows.ts'
 import SummaryBlockView from './SummaryBlockView.vue'
 
-defineProps<{
+const { searchTerms = [] } = defineProps<{
   page: SummaryPage
   /** On screen, snippets can be copied. */
   online?: boolean
   /** Added to the level of each heading. */
   depth?: number
+  searchTerms?: readonly string[]
 }>()
 
 function sectionClasses(section: SummaryPage[number]) {
@@ -30,7 +33,13 @@ function sectionClasses(section: SummaryPage[number]) {
 <!-- eslint-disable vue/no-v-html -- the project's own Markdown, rendered when the deck is built -->
 <template>
   <div class="summary-content" :class="{ online }" :style="{ '--side-columns': sideColumnsOf(page) }">
-    <section v-for="({ level, titleHtml, blocks }, i) in page" :key="i" :class="sectionClasses(page[i])">
+    <section
+      v-for="({ level, titleHtml, blocks }, i) in page"
+      :id="online ? sectionAnchorOf(page, i) : undefined"
+      :key="i"
+      :tabindex="online ? -1 : undefined"
+      :class="sectionClasses(page[i])"
+    >
       <component
         :is="`h${Math.min(6, level + (depth ?? 0))}`"
         v-if="titleHtml"
@@ -39,7 +48,7 @@ function sectionClasses(section: SummaryPage[number]) {
       /></component>
       <GradualPart v-for="(block, j) in blocks" :key="j">
         <SummaryBlockView
-          :block="block.kind === 'text' ? { ...block, html: withDeckLinks(block.html) } : block"
+          :block="block.kind === 'text' ? { ...block, html: withDeckLinks(highlight(block.html, searchTerms)) } : block"
           :online="online"
           :class="{
             'beside': isBesideText(page[i], j),
@@ -52,6 +61,9 @@ function sectionClasses(section: SummaryPage[number]) {
 </template>
 
 <style scoped>
+section {
+  scroll-margin-top: 64px;
+}
 .page-title {
   font-size: 2em;
   font-weight: 700;

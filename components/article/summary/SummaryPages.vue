@@ -6,6 +6,7 @@ import SummaryContent from './SummaryContent.vue'
 
 defineProps<{
   depth?: number
+  searchTerms?: readonly string[]
   /** On paper, `SummarySheets` replaces the column and takes its anchors. */
   hasSheets: boolean
 }>()
@@ -21,7 +22,7 @@ const isOnPaper = useMediaQuery('print')
       :data-guide-anchor="format === 'recovery' ? id : undefined"
       tabindex="-1"
     >
-      <SummaryContent :page="page" :depth="depth" online />
+      <SummaryContent :page="page" :depth="depth" :search-terms="searchTerms" online />
     </div>
   </div>
 </template>

@@ -31,6 +31,10 @@ export const summarySheets: SummarySheet[] = allPages.map((sheet, index) => {
   return { ...sheet, id, titleHtml: titlesSoFar.at(-1) ?? '' }
 })
 
+/** On screen, the anchor of each section of a page, to which the search leads. */
+export const sectionAnchorOf = (page: SummaryPage, index: number) =>
+  `fiche-${allPages.findIndex(each => each.page === page) + 1}-${index + 1}`
+
 const handoutSheets = summarySheets.filter(({ format }) => format === 'summary')
 const secondPart = handoutSheets.findIndex(({ id }, index) => id && index > 0)
 const openingCount = secondPart === -1 ? handoutSheets.length : secondPart
