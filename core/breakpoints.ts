@@ -15,6 +15,7 @@ export const BREAKPOINTS = {
   /** As narrow as an upright phone; `wide` is the opposite. */
   'phone-width': PHONE_WIDTH,
   'wide': '(min-width: 640px)',
+  'small-phone': '(max-width: 374px)',
   'short': '(max-height: 700px)',
   /** As short as a phone held sideways. */
   'phone-height': PHONE_HEIGHT,

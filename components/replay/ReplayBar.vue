@@ -164,4 +164,12 @@ function cycleSpeed(): void {
     padding: 0;
   }
 }
+@media (--small-phone) {
+  .controls :is(.play, .next) {
+    font-size: 14px;
+  }
+  .controls :is(.play, .next) svg {
+    display: none;
+  }
+}
 </style>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Checkboxes for playing the shortened talk and for text-to-speech. Each appears only if it is available. */
+import durations from 'virtual:deck-durations'
 import { usePreferences } from '../site/preferences.ts'
-import { SHORT_MINUTES } from '../../core/notes/steps.ts'
 
 defineProps<{ hasShortVersion: boolean; canReadAloud: boolean }>()
 const preferences = usePreferences()
@@ -10,7 +10,8 @@ const preferences = usePreferences()
 <template>
   <div v-if="hasShortVersion || canReadAloud">
     <label v-if="hasShortVersion">
-      <input v-model="preferences.isShort" type="checkbox" />Version courte, en {{ SHORT_MINUTES }}&nbsp;minutes
+      <input v-model="preferences.isShort" type="checkbox" />Version courte, en
+      {{ durations.talkMinutes[0] }}&nbsp;minutes
     </label>
     <label v-if="canReadAloud"><input v-model="preferences.readsAloud" type="checkbox" />Lire à voix haute</label>
   </div>

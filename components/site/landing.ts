@@ -30,7 +30,7 @@ export function landingRoute({ query }: { query: object }): { path: string } {
 export function redirectMistyped(to: RouteLocationNormalized): RouteLocationRaw | undefined {
   const { name, params, path, query, hash } = to
   if (path.endsWith('/index.html')) return { path: path.replace(/index\.html$/, ''), query, hash }
-  const isSlide = /^\d+$/.test(String(params.no)) || findSlide(slides.value, String(params.no))
+  const isSlide = slides.value.some(({ no }) => no === Number(params.no)) || findSlide(slides.value, String(params.no))
   const isUnknown = name === 'NotFound' || (name === 'play' && !isSlide)
   if (!isUnknown || needsSlides(query) || query.replay === '0') return
   mistypedPath.value = path

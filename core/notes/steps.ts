@@ -2,7 +2,7 @@
 import { htmlByClick } from './by-click.ts'
 import { countWords, WORDS_PER_MINUTE } from './click-durations.ts'
 
-/** Length of the player's short version, as in `--cut 20`. */
+/** The player's short version has the slides of `--cut 20`. It is over sooner, since it waits for no room. */
 export const SHORT_MINUTES = 20
 const MIN_STEP_SECONDS = 4
 

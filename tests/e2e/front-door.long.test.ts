@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { SITE_MENU } from '../../core/site-pages.ts'
 import { audit, AXE_SOURCE } from './audit.ts'
 import { measureSvgContrast } from './contrast.ts'
-import { newPublishedPage, PUBLISHED_URL, SCREENS, slideNo, speechOf } from './replay-support.ts'
+import { control, newPublishedPage, PUBLISHED_URL, SCREENS, slideNo, speechOf } from './replay-support.ts'
 import { startDeck, waitForSlide, type Deck } from './support.ts'
 
 let deck: Deck
@@ -39,12 +39,19 @@ it('announces the durations that the article and the player then show', async ()
   const page = await newPublishedPage(deck)
   await openDoor(page)
   const minutesIn = (text: string) => Number(/(\d+)\smin/.exec(text)![1])
-  const [article, talk] = (await choicesOf(page).allInnerTexts()).slice(0, 2).map(minutesIn)
+  const texts = await choicesOf(page).allInnerTexts()
+  const [article, talk] = texts.slice(0, 2).map(minutesIn)
   await page.locator('#chapitre-1').evaluate(heading => heading.scrollIntoView())
   expect(minutesIn(await page.locator('.time-left').innerText())).toBe(article)
   await choicesOf(page).nth(1).click()
   await speechOf(page).waitFor()
   expect(minutesIn(await page.locator('.time-left').innerText())).toBe(talk)
+  await control(page, /^Sommaire/).click()
+  const shortVersion = page.getByRole('dialog').locator('label', { hasText: 'Version courte' })
+  await shortVersion.click()
+  const short = minutesIn(await shortVersion.innerText())
+  expect(texts[1]).toContain(`${short} ou ${talk}`)
+  expect(minutesIn(await page.locator('.time-left').innerText())).toBe(short)
 })
 
 it.each(['fiche', 'labo', 'chez-vous'])('has the same menu on /%s', async path => {
@@ -54,16 +61,43 @@ it.each(['fiche', 'labo', 'chez-vous'])('has the same menu on /%s', async path =
   await expect.poll(() => links.allInnerTexts()).toEqual(Object.values(SITE_MENU))
 })
 
-it.each(['lir', 'lire/nulle-part'])('answers /%s with the front door, and says why', async path => {
+it.each(['lir', 'lire/nulle-part', '999', '0'])('answers /%s with the front door, and says why', async path => {
   const page = await newPublishedPage(deck, SCREENS.phone)
   await openDoor(page, path)
   expect(await page.getByRole('alert').innerText()).toContain(`/${path}`)
 })
 
-it.each(['1', '999'])('opens /%s in the player', async path => {
+it('opens a slide’s number in the player', async () => {
   const page = await newPublishedPage(deck)
-  await page.goto(PUBLISHED_URL + path)
+  await page.goto(PUBLISHED_URL + deck.slides.length)
   await speechOf(page).waitFor()
+})
+
+it('shows a word of the recovery guide that the search has found, on a phone', async () => {
+  const page = await newPublishedPage(deck, SCREENS.phone)
+  await openDoor(page)
+  await page.keyboard.press('/')
+  await page.getByRole('searchbox').fill('load-balancer')
+  await page
+    .getByRole('link', { name: /^Guide de reprise/ })
+    .last()
+    .tap()
+  const tops = () =>
+    page.locator('#fiche mark').evaluateAll(marks => marks.map(mark => mark.getBoundingClientRect().top))
+  await expect.poll(async () => (await tops()).some(top => top > 44 && top < SCREENS.phone.viewport.height)).toBe(true)
+})
+
+it('keeps the labels of the player’s buttons inside them on a small phone', async () => {
+  const page = await newPublishedPage(deck, { ...SCREENS.phone, viewport: { width: 320, height: 568 } })
+  await page.goto(`${PUBLISHED_URL}follower-perdu`)
+  await speechOf(page).waitFor()
+  await page.locator('#slideshow .run').getByRole('button', { name: /^m1/ }).first().tap()
+  await page.getByRole('menuitem').first().tap()
+  await control(page, 'Reprendre').waitFor()
+  const overflows = await page
+    .locator('.replay-bar .controls button')
+    .evaluateAll(buttons => buttons.filter(each => each.scrollWidth > each.clientWidth).map(each => each.textContent))
+  expect(overflows).toEqual([])
 })
 
 it.each(['before', 'after'])('projects from the root, opened %s the presenter’s window', async order => {
