@@ -4,11 +4,12 @@
  */
 import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { resolve } from 'node:path'
-import { finished, type Readable } from 'node:stream'
-import sirv from 'sirv'
+import { networkInterfaces } from 'node:os'
+import { extname, resolve } from 'node:path'
+import { checkPort } from 'get-port-please'
+import serveStatic from 'serve-static'
 
 export interface ServeOptions {
   /** First port to try; 0 lets the system choose. */
@@ -49,46 +50,22 @@ export async function serveDist(
 ): Promise<ServedDeck> {
   if (!existsSync(resolve(dir, 'index.html')))
     throw new Error(`There is no built deck in ${dir}: run “npm run build” first.`)
-  // `dev` looks files up on each request, so a rebuild needs no restart.
-  const serveFiles = sirv(dir, {
-    single: true,
-    etag: true,
-    gzip: true,
-    dev: true,
-    setHeaders: ({ req: { headers } }, _, { size }) => void (headers.range &&= normalizeRange(headers.range, size)),
-  })
-  function answer(request: IncomingMessage, response: ServerResponse): void {
-    const url = request.url ?? '/'
-    const notFound = (): void => fail(response, 404, 'Not found')
-    if (!LOCAL_HOST.test(request.headers.host ?? '')) {
-      fail(response, 403, 'This server answers only to localhost.')
-    } else if (url === base.slice(0, -1)) {
-      response.writeHead(302, { location: base }).end()
-    } else if (url.startsWith(base)) {
-      request.url = `/${url.slice(base.length)}`
-      if (HASHED_ASSET.test(url)) response.setHeader('Cache-Control', 'max-age=86400, immutable')
-      serveFiles(request, response, notFound)
-    } else {
-      notFound()
-    }
+  const serveFile = serveStatic(dir, { extensions: ['html'], redirect: false, setHeaders: cacheHashedAsset })
+  function serveFirstFound([file, ...others]: string[], response: ServerResponse): void {
+    if (file === undefined) return fail(response, 404, 'Not found')
+    serveFile(Object.assign(response.req, { url: file }), response, error =>
+      error ? fail(response, error.statusCode, 'The file cannot be read.') : serveFirstFound(others, response),
+    )
   }
-  const server = createServer((request, response) => {
-    const onError = (error: Error): void => {
-      console.error(`A request failed: ${error.message}`)
-      fail(response, 500, 'The file cannot be read.')
-    }
-    // sirv neither handles the errors of the file that it sends, nor closes it when the client hangs up.
-    response.once('pipe', (file: Readable) => {
-      file.on('error', onError)
-      finished(response, () => file.destroy())
-    })
-    try {
-      answer(request, response)
-    } catch (error) {
-      onError(error as Error)
-    }
+  const server = createServer(({ url = '/', headers }, response) => {
+    if (!LOCAL_HOST.test(headers.host ?? '')) return fail(response, 403, 'This server answers only to localhost.')
+    if (url === base.slice(0, -1)) return void response.writeHead(302, { location: base }).end()
+    if (!url.startsWith(base)) return fail(response, 404, 'Not found')
+    const [path] = url.slice(base.length - 1).split('?')
+    serveFirstFound([path, `${path}/index.html`, ...(extname(path) ? [] : ['/index.html'])], response)
   })
-  const boundPort = await listen(server, port)
+  await once(server.listen(await findPort(port), 'localhost'), 'listening')
+  const boundPort = (server.address() as AddressInfo).port
   // A connection that cannot be accepted, for lack of file descriptors for example, must not end the process.
   server.on('error', error => console.error(`A connection failed: ${error.message}`))
   const url = `http://localhost:${boundPort}${base}`
@@ -104,25 +81,15 @@ export async function serveDist(
   }
 }
 
-function fail(response: ServerResponse, status: number, message: string): void {
-  if (response.headersSent) return void response.destroy()
-  response.removeHeader('Cache-Control')
-  response.writeHead(status, { 'Content-Type': 'text/plain' }).end(message)
+function cacheHashedAsset(response: ServerResponse): void {
+  if (HASHED_ASSET.test(response.req.url ?? '')) response.setHeader('Cache-Control', 'max-age=86400, immutable')
 }
 
-/**
- * Rewrites a `Range` header with both bounds inside the file, since sirv misreads the other forms or throws. A range
- * that selects nothing starts after the end, which sirv answers with 416.
- *
- * @returns undefined for a header to ignore: malformed, or with several ranges
- */
-function normalizeRange(header: string, size: number): string | undefined {
-  const [, first, last] = /^bytes=(\d*)-(\d*)$/i.exec(header) ?? []
-  if (!first && !last) return undefined
-  // `bytes=-5` asks for the last five bytes.
-  const start = first ? Number(first) : Math.max(0, size - Number(last))
-  const end = first && last ? Math.min(Number(last), size - 1) : size - 1
-  return start <= end ? `bytes=${start}-${end}` : `bytes=${size}-`
+function fail(response: ServerResponse, status: number, message: string): void {
+  if (response.headersSent) return void response.destroy()
+  // The headers of a file may be set already.
+  const headers = { 'Content-Type': 'text/plain', 'Content-Length': message.length, 'Cache-Control': 'no-store' }
+  response.writeHead(status, headers).end(message)
 }
 
 export function baseOf(dir: string): string {
@@ -138,35 +105,16 @@ function usesHashRouter(dir: string): boolean {
   return readFileSync(resolve(dir, 'index.html'), 'utf8').includes(HASH_ROUTER_TAG)
 }
 
-/** Windows answers EACCES for the ports that Hyper-V, WSL or Docker reserve, in ranges of a hundred or more. */
-const UNAVAILABLE_PORT = ['EADDRINUSE', 'EACCES']
-
-/** Tries `firstPort` and the next ones, then lets the system choose. */
-async function listen(server: Server, firstPort: number, attemptsLeft = MAX_PORT_ATTEMPTS): Promise<number> {
-  const port = attemptsLeft > 0 && firstPort <= MAX_PORT ? firstPort : 0
-  if (port !== 0 && (await isUsedOnLoopback(port))) return listen(server, port + 1, attemptsLeft - 1)
-  try {
-    await once(server.listen(port, 'localhost'), 'listening')
-    return (server.address() as AddressInfo).port
-  } catch (error) {
-    if (port === 0 || !UNAVAILABLE_PORT.includes((error as NodeJS.ErrnoException).code ?? '')) throw error
-    return listen(server, port + 1, attemptsLeft - 1)
-  }
-}
-
-/** Node listens on one address of `localhost`, and a browser may reach another server on the other. */
-async function isUsedOnLoopback(port: number): Promise<boolean> {
-  for (const address of ['127.0.0.1', '::1']) {
-    const probe = createServer()
-    try {
-      await once(probe.listen(port, address), 'listening')
-      await once(probe.close(), 'close')
-    } catch (error) {
-      // A machine without IPv6 gives another error.
-      if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return true
-    }
-  }
-  return false
+/**
+ * The first free port from `first`, or else 0 to let the system choose: Windows reserves ranges of a hundred or more.
+ * Node listens on one address of `localhost`, and a browser may reach another server on the other.
+ */
+async function findPort(first: number): Promise<number> {
+  const addresses = Object.values(networkInterfaces()).flatMap((list = []) => list.map(({ address }) => address))
+  const loopbacks = ['127.0.0.1', '::1'].filter(address => addresses.includes(address))
+  for (let port = first; port > 0 && port <= Math.min(first + MAX_PORT_ATTEMPTS, MAX_PORT); port++)
+    if (await checkPort(port, loopbacks)) return port
+  return 0
 }
 
 export function parsePort(text: string): number {
