@@ -1,4 +1,5 @@
 /** Finds the name that a person probably meant, for error messages. */
+import editDistance from 'damerau-levenshtein'
 
 /** Ignores case and separators, so that "pre_vote", "Pre-Vote" and "pre.vote" all match `preVote`. */
 export const canonicalName = (name: string): string => name.toLowerCase().replace(/[\s_.-]/g, '')
@@ -42,24 +43,6 @@ export function suggestFewNames(input: string, names: readonly string[]): string
 function rankNames(input: string, names: readonly string[]) {
   const typed = canonicalName(input.slice(0, MAX_LENGTH))
   return names
-    .map(name => ({ name, canonical: canonicalName(name), distance: editDistance(typed, canonicalName(name)) }))
+    .map(name => ({ name, canonical: canonicalName(name), distance: editDistance(typed, canonicalName(name)).steps }))
     .sort((a, b) => a.distance - b.distance)
-}
-
-function editDistance(a: string, b: string): number {
-  const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)]
-  for (let i = 1; i <= a.length; i++) {
-    rows[i] = [i]
-    for (let j = 1; j <= b.length; j++) {
-      const isSwap = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1]
-      const substitution = rows[i - 1][j - 1] + (a[i - 1] === b[j - 1] ? 0 : 1)
-      rows[i][j] = Math.min(
-        rows[i - 1][j] + 1,
-        rows[i][j - 1] + 1,
-        substitution,
-        isSwap ? rows[i - 2][j - 2] + 1 : Infinity,
-      )
-    }
-  }
-  return rows[a.length][b.length]
 }
