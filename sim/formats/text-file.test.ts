@@ -2,33 +2,12 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { stating } from '../../tests/support/stating.ts'
 import { parseJson } from './json-file.ts'
-import { formatPosition, decodeText } from './text-file.ts'
+import { formatPosition } from './text-file.ts'
 
 const valueOrError = (text: string) => {
   const parsed = parseJson(text)
   return parsed.ok ? parsed.value : parsed.error.replaceAll('\u00a0', ' ')
 }
-
-const utf16 = (text: string, hasBom: boolean, isBigEndian: boolean) => {
-  const bytes = Buffer.from((hasBom ? '\ufeff' : '') + text, 'utf16le')
-  return isBigEndian ? bytes.swap16() : bytes
-}
-
-it('decodes every encoding that Windows tools write', () => {
-  const text = '{"title":"Élu à 3 s"}'
-  for (const bytes of [
-    Buffer.from(text),
-    Buffer.from(`\ufeff${text}`),
-    utf16(text, true, false),
-    utf16(text, true, true),
-    utf16(text, false, false),
-    utf16(text, false, true),
-    Buffer.from(text, 'latin1'),
-  ]) {
-    expect(decodeText(bytes)).toBe(text)
-  }
-  expect(decodeText(Buffer.from(''))).toBe('')
-})
 
 it.each([
   ['{"a": 1,}', { a: 1 }],

@@ -1,22 +1,4 @@
-/** What JSON and YAML files share: their encodings, and errors with a position and a cause. */
-
-/** Decodes UTF-8, UTF-16 (written by PowerShell's `>`) or Windows-1252. */
-export function decodeText(bytes: Uint8Array): string {
-  const [firstByte, secondByte] = bytes
-  // Without a byte order mark, UTF-16 shows in the zero byte of the first ASCII character.
-  const utf16 =
-    (firstByte === 0xff && secondByte === 0xfe) || (firstByte !== 0 && secondByte === 0)
-      ? 'utf-16le'
-      : (firstByte === 0xfe && secondByte === 0xff) || (firstByte === 0 && secondByte !== 0)
-        ? 'utf-16be'
-        : null
-  if (utf16 && bytes.length > 1) return new TextDecoder(utf16).decode(bytes)
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
-  } catch {
-    return new TextDecoder('windows-1252').decode(bytes)
-  }
-}
+/** What JSON and YAML files share: errors with a position and a cause. */
 
 export type Path = readonly (string | number)[]
 

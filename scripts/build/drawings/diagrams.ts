@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, parse } from 'node:path'
 import type { Diagram } from '../../../core/drawing/diagram.ts'
-import { decodeText } from '../../../sim/formats/text-file.ts'
+import { decodeText } from '../../../sim/formats/decode-text.ts'
 import { ROOT, type Problem } from '../deck.ts'
 import { DRAWINGS_FOLDER } from './files.ts'
 import { diagramHash, renderMermaid } from './mermaid-render.ts'

@@ -1,7 +1,7 @@
 /** Reads the files of `drawings/`. */
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { basename, join, parse } from 'node:path'
-import { decodeText } from '../../../sim/formats/text-file.ts'
+import { decodeText } from '../../../sim/formats/decode-text.ts'
 import { compileDrawing, type CompiledDrawing } from './compile.ts'
 
 export const DRAWINGS_FOLDER = 'drawings'

@@ -1,5 +1,5 @@
 /** Reads the files of one dump, compressed or not, for both the page and the command. */
-import { decodeText } from '../../formats/text-file.ts'
+import { decodeText } from '../../formats/decode-text.ts'
 import type { Cluster } from '../types.ts'
 import { importCluster } from './import-cluster.ts'
 import { checkSize, InputError } from './limits.ts'
