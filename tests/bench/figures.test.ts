@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../sim/kernel/time.ts'
 import { hashOf, checkpointOf } from '../../sim/kernel/trace.ts'
 import { busyCluster, runAndCountMessages, idleCluster, createSteadyEngine } from './cluster.ts'
-import { figure, median, summarizeRounds, perSecond, quantile } from './figures.ts'
+import { figure, median, summarizeRounds, perSecond } from './figures.ts'
 
 describe('a ratio', () => {
   it('is value over baseline', () => {
@@ -42,11 +42,9 @@ describe('a ratio', () => {
   })
 })
 
-it('median and quantile accept an unsorted list and do not modify it', () => {
+it('median accepts an unsorted list and does not modify it', () => {
   const list = [3, 1, 2, 10]
-  expect([median(list), median([5]), quantile(list, 0.5), quantile(list, 0.95), quantile(list, 0)]).toEqual([
-    2.5, 5, 2, 10, 1,
-  ])
+  expect([median(list), median([5])]).toEqual([2.5, 5])
   expect(list).toEqual([3, 1, 2, 10])
 })
 

@@ -2,6 +2,7 @@
  * Benchmark results, as printed by `npm run bench -- --json`, and their statistics. Baselines are measured in the same
  * run, so that ratios are comparable between machines.
  */
+import { quantile } from '../../sim/check/statistics.ts'
 
 export interface Figure {
   readonly name: string
@@ -25,17 +26,7 @@ export function perSecond({ events, seconds }: Throughput): number {
 }
 
 /** The list must not be empty. */
-export function median(values: readonly number[]): number {
-  const sorted = values.toSorted((a, b) => a - b)
-  const middle = sorted.length >> 1
-  return sorted.length % 2 === 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2
-}
-
-/** Nearest-rank quantile of a non-empty list. */
-export function quantile(values: readonly number[], fraction: number): number {
-  const sorted = values.toSorted((a, b) => a - b)
-  return sorted[Math.max(0, Math.ceil(sorted.length * fraction) - 1)]
-}
+export const median = (values: readonly number[]): number => quantile(values, 0.5)
 
 /** The median and the 95th percentile of frame times, in ms. */
 export const frameTimeFigures = (name: string, times: readonly number[], baseline: readonly number[]): Figure[] => [
