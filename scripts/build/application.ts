@@ -1,9 +1,10 @@
 /** Writes `themeConfig.application` into what the build derives from Markdown: notes, written text and exports. */
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseDocument } from 'yaml'
 import { createRenamer, parseApplication } from '../../core/wording/application.ts'
 import { oncePerBuild } from './once-per-build.ts'
+import { readText } from './read-text.ts'
 
 /** The targets of links and images, and the attributes that name something rather than describe it. */
 const REFERENCE = /(\]\([^)]*\)|\s(?:src|href|to|id|class|name|scenario|data-[\w-]+)="[^"]*")/
@@ -27,7 +28,7 @@ export function renameInMarkup(markup: string, root: string): string {
 /** A preparser needs it before Slidev has parsed the deck. */
 export const readThemeConfig = oncePerBuild((root: string): unknown => {
   const path = join(root, 'slides.md')
-  const headmatter = /^\uFEFF?---.*\r?\n([^]*?)^---/m.exec(existsSync(path) ? readFileSync(path, 'utf8') : '')?.[1]
+  const headmatter = /^---.*\r?\n([^]*?)^---/m.exec(existsSync(path) ? readText(path) : '')?.[1]
   const document = parseDocument(headmatter ?? '')
   return document.errors.length > 0 ? undefined : (document.toJS() as { themeConfig?: unknown } | null)?.themeConfig
 })

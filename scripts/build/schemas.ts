@@ -9,7 +9,8 @@ import { formatProblem, ROOT } from './deck.ts'
 import { loadDiagram, readDiagramSource, RENDERED_FOLDER, renderingOf } from './drawings/diagrams.ts'
 import { DRAWINGS_FOLDER } from './drawings/files.ts'
 import { GUIDE_FILE, guideSource } from './recovery-guide.ts'
-import { parseSummary, SUMMARY_FILE, summarySource } from './summary.ts'
+import { parseSummary, summarySource } from './summary.ts'
+import { SUMMARY_FILE } from '../editorial/source-lines.ts'
 
 const filesOf = (folder: string) =>
   existsSync(join(ROOT, folder)) ? readdirSync(join(ROOT, folder)).map(name => `${folder}/${name}`) : []

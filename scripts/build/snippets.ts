@@ -1,10 +1,11 @@
 /** Slidev's `<<< @/file#region` imports, for the Markdown that Slidev does not render: the article and the sheet. */
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { dirname, extname, isAbsolute, relative, resolve } from 'node:path'
 import type { MarkdownExit } from 'markdown-exit'
 import { searchForWorkspaceRoot } from 'vite'
 import { isDiagram, withoutDiagramComments } from './comments.ts'
 import { ROOT } from './deck.ts'
+import { readText } from './read-text.ts'
 import { regionOf } from './regions.ts'
 
 /** Where a Markdown text comes from. */
@@ -70,7 +71,7 @@ function importedBlock(target: string, origin: Origin): { info: string; content:
     if (isSlide) return undefined
     throw new Error(`Cannot quote ${path}: it is outside the project.`)
   }
-  const lines = readLines(locate(path))
+  const lines = readText(locate(path)).split(/\r?\n/)
   const quoted = region ? regionOf(lines, region) : lines
   if (!quoted && !isSlide)
     throw new Error(`Cannot quote ${path}: it needs “# region ${region}” and “# endregion ${region}”.`)
@@ -93,8 +94,3 @@ function isOutside(path: string, root: string): boolean {
   const fromWorkspace = relative(searchForWorkspaceRoot(root, root), path)
   return fromWorkspace.startsWith('..') || isAbsolute(fromWorkspace)
 }
-
-const readLines = (path: string) =>
-  readFileSync(path, 'utf8')
-    .replace(/^\uFEFF/, '')
-    .split(/\r?\n/)

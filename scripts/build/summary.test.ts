@@ -7,7 +7,7 @@ const SOURCE = `# One\n\n<Architectures />\n\n### Half\n\n\`\`\`sh etcd-join\n${
 
 it.each([
   ['LF', SOURCE],
-  ['CRLF and a byte order mark', `\uFEFF${SOURCE.replaceAll('\n', '\r\n')}`],
+  ['CRLF', SOURCE.replaceAll('\n', '\r\n')],
 ])('splits pages and sections but not code, with %s', (_, source) => {
   expect(parseSummary(source)).toEqual([
     [

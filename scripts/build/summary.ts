@@ -1,11 +1,10 @@
 /** Parses the talk's printable summary sheet. */
 import { createMarkdownExit } from 'markdown-exit'
 import type { SummaryBlock, SummaryPage } from 'virtual:deck-reading'
-import { readDocument } from '../editorial/source-lines.ts'
+import { readDocument, SUMMARY_FILE } from '../editorial/source-lines.ts'
 import { ROOT } from './deck.ts'
 import { snippetImports, type Origin } from './snippets.ts'
 
-export const SUMMARY_FILE = 'docs/fiche.md'
 const markdown = createMarkdownExit({ html: true }).use(snippetImports)
 type Tokens = ReturnType<typeof markdown.parse>
 
@@ -14,7 +13,7 @@ export const summarySource = (): string => readDocument(ROOT, SUMMARY_FILE)
 /** `---` starts a page and a heading starts a section. */
 export function parseSummary(source: string): SummaryPage[] {
   const pages: SummaryPage[] = [[]]
-  for (const tokens of topLevelBlocks(source.replace(/^\uFEFF/, ''), { root: ROOT })) {
+  for (const tokens of topLevelBlocks(source, { root: ROOT })) {
     const [{ type, tag }] = tokens
     const page = pages.at(-1)!
     if (type === 'hr') pages.push([])

@@ -1,10 +1,11 @@
 /** The Markdown that the speakers edit, with the file and line of a place in it. */
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { FENCED_CODE, INLINE_CODE } from '../../core/markdown-code.ts'
 import { parseNote, sourceOf, type Passage } from '../../core/notes/parse.ts'
 import { withoutComments } from '../build/comments.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
+import { readText } from '../build/read-text.ts'
 
 /** A slide, or a whole file. */
 export type Source = Pick<SourceSlide, 'file' | 'line' | 'raw'>
@@ -20,12 +21,11 @@ const CODE = new RegExp(`${FENCED_CODE}|${INLINE_CODE}`, 'gm')
 /** Empty if the project has no such file. */
 export function readSource(root: string, file: string): Source {
   const path = join(root, file)
-  return { file, line: 1, raw: existsSync(path) ? readFileSync(path, 'utf8') : '' }
+  return { file, line: 1, raw: existsSync(path) ? readText(path) : '' }
 }
 
 /** What a build takes from a Markdown file other than the slides. */
-export const readDocument = (root: string, file: string): string =>
-  withoutComments(readFileSync(join(root, file), 'utf8').replace(/^\uFEFF/, ''))
+export const readDocument = (root: string, file: string): string => withoutComments(readText(join(root, file)))
 
 /** @param offset in `raw`; a failed search (-1) gives the first line */
 export function placeOf({ file, line, raw }: Source, offset: number): Pick<Problem, 'file' | 'line'> {

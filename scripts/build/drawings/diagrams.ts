@@ -5,8 +5,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, parse } from 'node:path'
 import type { Diagram } from '../../../core/drawing/diagram.ts'
-import { decodeText } from '../../../sim/formats/decode-text.ts'
 import { ROOT, type Problem } from '../deck.ts'
+import { readText } from '../read-text.ts'
 import { DRAWINGS_FOLDER } from './files.ts'
 import { diagramHash, renderMermaid } from './mermaid-render.ts'
 
@@ -23,7 +23,7 @@ const loading = new Map<string, { source: string; loaded: Promise<LoadedDiagram>
 /** The source of a `<Schema>`, relative to the project's folder. It may not exist. */
 export const diagramFileOf = (name: string): string => `${DRAWINGS_FOLDER}/${name}.mmd`
 
-export const readDiagramSource = (file: string): string => decodeText(readFileSync(join(ROOT, file)))
+export const readDiagramSource = (file: string): string => readText(join(ROOT, file))
 
 /** @param file a `.mmd` file, or the Markdown that holds the source as a block */
 export function renderingOf(source: string, file: string): { path: string; hash: string } {

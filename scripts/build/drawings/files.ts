@@ -1,7 +1,7 @@
 /** Reads the files of `drawings/`. */
-import { existsSync, globSync, readFileSync } from 'node:fs'
+import { existsSync, globSync } from 'node:fs'
 import { basename, join, parse } from 'node:path'
-import { decodeText } from '../../../sim/formats/decode-text.ts'
+import { readText } from '../read-text.ts'
 import { compileDrawing, type CompiledDrawing } from './compile.ts'
 
 export const DRAWINGS_FOLDER = 'drawings'
@@ -20,7 +20,7 @@ export function pictureFileOf(root: string, name: string): string {
 }
 
 export function readDrawing(path: string): CompiledDrawing {
-  const source = decodeText(readFileSync(path))
+  const source = readText(path)
   if (compiled.get(path)?.source !== source)
     compiled.set(path, { source, drawing: compileDrawing(source, `${DRAWINGS_FOLDER}/${basename(path)}`) })
   return compiled.get(path)!.drawing

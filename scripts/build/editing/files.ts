@@ -33,7 +33,7 @@ export function readSource({ source }: SlideInfo): SlideSource {
 
 /** Whether Slidev has read the current version of this file. */
 function isLoaded(deck: LoadedDeck, path: string): boolean {
-  return readFileSync(path, 'utf8').replace(/^\uFEFF/, '') === deck.markdownFiles[path].raw
+  return new TextDecoder().decode(readFileSync(path)) === deck.markdownFiles[path].raw
 }
 
 /** Waits for Slidev to read the files that have just been saved. */
