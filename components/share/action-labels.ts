@@ -2,6 +2,7 @@
  * Labels the actions that a user applied to a simulation (`run.log`), for the captions of an exported video. Uses the
  * text of the menu item that triggers the action, or else the timeline's description of that instant.
  */
+import { lowerFirst } from 'es-toolkit/string'
 import { frameOf, describeInstant } from './clip.ts'
 import type { Micros } from '../../sim/ui/numbers.ts'
 import type { Run, TimedAction } from '../../sim/ui/run.ts'
@@ -39,9 +40,7 @@ function menuLabelOf(
     const menuItem = menuItemsFor(view, target).find(item => 'action' in item && serialize(item.action) === serialized)
     if (!menuItem) continue
     const title = titleOf(target)
-    return menuItem.label.includes(title)
-      ? menuItem.label
-      : `${title} : ${menuItem.label[0].toLowerCase()}${menuItem.label.slice(1)}`
+    return menuItem.label.includes(title) ? menuItem.label : `${title} : ${lowerFirst(menuItem.label)}`
   }
   return ''
 }

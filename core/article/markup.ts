@@ -1,5 +1,6 @@
 /** Highlights and links words in the deck's own HTML (slides, notes, glossary) without altering its tags. */
 import type { GlossaryTerm } from 'virtual:deck-reading'
+import { escapeRegExp } from 'es-toolkit/string'
 import { escapeHtml } from '../html.ts'
 import { normalizeWithOffsets, findMatches } from './normalize.ts'
 
@@ -108,10 +109,6 @@ export function linkTerms(html: string, { pattern, ids }: TermFinder, linkedIds:
       return `<a class="term" href="#${id}">${word}</a>`
     })
   })
-}
-
-function escapeRegExp(text: string): string {
-  return text.replaceAll(/[.*+?^${}()|[\]\\/]/g, '\\$&')
 }
 
 /** The anchors of the reading page that are not slides. */

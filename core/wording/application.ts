@@ -2,6 +2,7 @@
  * Renames the talk's example application, « la boutique », after `themeConfig.application`. Only displayed text is
  * renamed, so scenarios, links and traces do not depend on the setting.
  */
+import { escapeRegExp, upperFirst } from 'es-toolkit/string'
 
 export interface Application {
   /** Without its article. */
@@ -80,7 +81,7 @@ export function createRenamer(application: Application): (text: string) => strin
   const pattern = new RegExp(`(?<address>${ADDRESS})|${PHRASE}`, 'giu')
   // « la boutique Pro » must not become « la boutique Pro Pro ».
   const ownNames = [application.noun, application.id].filter(name => /.boutique|boutique./i.test(name))
-  const ownName = new RegExp(`(${ownNames.map(name => name.replace(/[.+]/g, '\\$&')).join('|') || '(?!)'})`)
+  const ownName = new RegExp(`(${ownNames.map(escapeRegExp).join('|') || '(?!)'})`)
   const renameIn = (text: string) =>
     text.replace(pattern, (match, ...rest) => {
       const { address, ...words } = rest.at(-1) as Record<string, string | undefined>
@@ -90,7 +91,7 @@ export function createRenamer(application: Application): (text: string) => strin
       const phrase = phraseOf(application, words)
       // A proper name keeps its own case.
       if (!isCapitalised || (application.article === null && phrase === application.noun)) return phrase
-      return phrase[0].toUpperCase() + phrase.slice(1)
+      return upperFirst(phrase)
     })
   return text =>
     /boutique/i.test(text)

@@ -10,6 +10,7 @@ import { nearestName, suggestName } from '../../sim/kernel/nearest-name.ts'
 import { ROOT, type Problem, type SourceSlide } from './deck.ts'
 import { figureLabelsOf } from './figures.ts'
 import { checkApplication, checkLabels, type Warn } from './wording-checks.ts'
+import { isFields } from '../../sim/catalogue/merge.ts'
 
 export const SLIDE_KEYS = [
   // This deck's, described in docs/slides.md.
@@ -147,18 +148,18 @@ function checkCaptions(captions: unknown, lastClick: number, warn: Warn): void {
   for (const [click, value] of Object.entries(captions ?? {})) {
     if (!/^\d+$/.test(click) || Number(click) > lastClick)
       warn(['captions', click], `la légende « ${click} » n’a pas de clic : ils vont de 0 à ${lastClick}`)
-    else if (isMap(value)) warn(['captions', click], `la légende « ${click} » s’écrit entre guillemets droits`)
+    else if (isFields(value)) warn(['captions', click], `la légende « ${click} » s’écrit entre guillemets droits`)
   }
 }
 
 function checkTheme({ themeConfig, fonts }: Record<string, unknown>, warn: Warn): void {
-  if (isMap(fonts) && !String(fonts.sans ?? 'Atkinson').startsWith('Atkinson'))
+  if (isFields(fonts) && !String(fonts.sans ?? 'Atkinson').startsWith('Atkinson'))
     warn(['fonts', 'sans'], '« fonts.sans » est sans effet : la police se choisit sous « themeConfig.font »')
-  if (!isMap(themeConfig)) return
+  if (!isFields(themeConfig)) return
   const checkKeys = (value: unknown, known: readonly string[], ...parents: string[]) => {
     const path = ['themeConfig', ...parents]
     if (value && typeof value !== 'object') warn(path, `« ${path.join('.')} » s’écrit { A: …, B: … }`)
-    for (const key of Object.keys(isMap(value) ? value : {}))
+    for (const key of Object.keys(isFields(value) ? value : {}))
       if (!known.includes(key))
         warn([...path, key], `« ${[...path, key].join('.')} » n’est pas une clé connue${suggestName(key, known)}`)
   }
@@ -176,9 +177,6 @@ function checkTheme({ themeConfig, fonts }: Record<string, unknown>, warn: Warn)
     if (!isColour(value))
       warn(['themeConfig', 'colors', key], `la couleur de « ${key} » s’écrit entre guillemets droits, comme "#00796b"`)
 }
-
-const isMap = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** The line, from 0, of the deepest key of `path` that starts a line; -1 if the first is absent. */
 function offsetOf(raw: string, path: readonly string[]): number {

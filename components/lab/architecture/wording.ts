@@ -1,4 +1,5 @@
 /** The French of « Tester mon architecture »: its settings, outcomes and cures. */
+import { upperFirst } from 'es-toolkit/string'
 import {
   hasThirdSite,
   hasVoteOnC,
@@ -67,8 +68,7 @@ export function failureTitle(failure: Failure): string {
 
 export function cureText({ changes, architecture }: Cure): string {
   const noteOn = (change: Change) => (change === 'threeZones' && architecture.witness ? ' (témoin sur\u00A0C)' : '')
-  const text = listText(changes.map(change => CHANGE_TEXTS[change] + noteOn(change)))
-  return text.charAt(0).toUpperCase() + text.slice(1)
+  return upperFirst(listText(changes.map(change => CHANGE_TEXTS[change] + noteOn(change))))
 }
 
 const quotedTitle = (failure: Failure) => `« ${failureTitle(failure)} »`.replaceAll(' ', '\u00A0')

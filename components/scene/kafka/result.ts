@@ -1,4 +1,5 @@
 /** What becomes of a Kafka producer's records: one sentence, and a face per record. */
+import { lowerFirst } from 'es-toolkit/string'
 import type { Tone } from '../../../core/drawing/tones.ts'
 import type { ClientView, KafkaView } from '../../../sim/ui/kafka.ts'
 import { plural } from '../../../sim/ui/numbers.ts'
@@ -104,5 +105,5 @@ const isBlocked = (view: KafkaView, client: ClientView) =>
     partitionsOf(view, client).some(p => p.isr.length < p.minInsync || silentMembersOf(view, p).length > 0))
 
 function outage(headline: string, detail: string): Result {
-  return { headline, detail, tone: 'bad', text: `${headline[0].toLowerCase()}${headline.slice(1)}, ${detail}` }
+  return { headline, detail, tone: 'bad', text: `${lowerFirst(headline)}, ${detail}` }
 }

@@ -1,4 +1,5 @@
 /** Joins two things by an arrow: straight if nothing is in the way, otherwise by the shortest path around. */
+import { sum } from 'es-toolkit/math'
 import type { Arrow } from '../../../core/drawing/picture.ts'
 import { textWidth } from '../../../core/drawing/text-width.ts'
 import { ancestorsOf, type Link, type Thing } from './frames.ts'
@@ -12,7 +13,6 @@ import {
   grown,
   intersection,
   sharedArea,
-  sum,
   type Box,
   type Point,
 } from './geometry.ts'

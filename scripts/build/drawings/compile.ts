@@ -1,10 +1,11 @@
 /** Compiles a drawing's YAML to a `Picture`, laid out once for a slide and once for an upright phone. */
+import { sum } from 'es-toolkit/math'
 import { chooseLandscape, choosePortrait, fullSlide } from '../../../core/drawing/orientation.ts'
 import type { Picture } from '../../../core/drawing/picture.ts'
 import type { Problem } from '../deck.ts'
 import { arrowsOf, isBlocked } from './arrows.ts'
 import { ancestorsOf, framesOf, type Frame, type Thing } from './frames.ts'
-import { cheapest, intersection, sum, type Size } from './geometry.ts'
+import { cheapest, intersection, type Size } from './geometry.ts'
 import { allowsColumns, layOut, type Layout } from './layout.ts'
 import { childrenOf, type Scene, type Side } from './measure.ts'
 import { parseDrawing, type Issue } from './parse.ts'

@@ -13,7 +13,6 @@ export interface Size {
 /** `x` and `y` are its top left corner. */
 export type Box = Point & Size
 
-export const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0)
 export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
 export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
 

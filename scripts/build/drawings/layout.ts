@@ -2,6 +2,7 @@
  * Gives each thing a box. One with `at` goes there. The others fill their container in rows, in the order in which they
  * are written. A box that would cover another moves to the nearest free place.
  */
+import { sum } from 'es-toolkit/math'
 import { ancestorsOf, isSiteName, type Thing } from './frames.ts'
 import {
   around,
@@ -13,7 +14,6 @@ import {
   intersection,
   movedInside,
   sharedArea,
-  sum,
   type Box,
   type Size,
 } from './geometry.ts'

@@ -1,7 +1,8 @@
 /** The room that things need: alone, with the text under them, and in rows inside a container. */
+import { sum } from 'es-toolkit/math'
 import { textWidth } from '../../../core/drawing/text-width.ts'
 import type { Frame, Thing } from './frames.ts'
-import { sum, type Box, type Size } from './geometry.ts'
+import { type Box, type Size } from './geometry.ts'
 import type { Kind } from './schema.ts'
 
 /** A `row` is above or below the sites. The others are columns. */

@@ -1,8 +1,9 @@
 /** Turns placed things into the zones and shapes of a picture. */
+import { sum } from 'es-toolkit/math'
 import type { Bounds, Shape, Zone } from '../../../core/drawing/picture.ts'
 import { box as rectangle, icon, member, pod, text } from '../../../core/drawing/shapes.ts'
 import { ancestorsOf, isSiteName, type Thing } from './frames.ts'
-import { centreOf, sum, type Box, type Point } from './geometry.ts'
+import { centreOf, type Box, type Point } from './geometry.ts'
 import type { Layout } from './layout.ts'
 import { BOX, boxLabelOf, childrenOf, LINE_HEIGHT_EM, SUB_FONT, subOf, subOffsetOf } from './measure.ts'
 

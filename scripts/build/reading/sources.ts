@@ -1,5 +1,6 @@
 /** Turns the sources of a section into numbered notes. */
 import type { Section } from 'virtual:deck-reading'
+import { upperFirst } from 'es-toolkit/string'
 import { escapeHtml } from '../../../core/html.ts'
 
 type Block = Section['blocks'][number]
@@ -49,5 +50,4 @@ const canEndWithCall = (block: Block): boolean =>
   !/^<(?:blockquote|p class="[^"]*screen-only)/.test(block.html)
 
 /** These names keep their lower case at the start of a sentence. */
-const capitalize = (word: string): string =>
-  /^(?:etcd|kube\w+|keepalived)$/.test(word) ? word : word[0].toUpperCase() + word.slice(1)
+const capitalize = (word: string): string => (/^(?:etcd|kube\w+|keepalived)$/.test(word) ? word : upperFirst(word))
