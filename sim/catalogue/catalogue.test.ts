@@ -11,9 +11,10 @@ import { runChecked, createMonitor } from '../check/properties.ts'
 import { createEngine } from '../kernel/world.ts'
 import { loadWorldWithInvariants } from '../commands/tooling.ts'
 import { rowOf } from '../run/rows.ts'
-import { openRun, playStory, runHash, type Run } from '../run/run.ts'
+import { openRun, playStory, type Run } from '../run/run.ts'
 import { cuesOf, validateScenario, type Scenario } from '../run/scenario.ts'
 import { scenarios, scenariosOfWorld } from '../../tests/support/scenarios.ts'
+import { runHash } from '../../tests/support/sim/run-hash.ts'
 
 interface GoldenTrace {
   readonly hash: string

@@ -15,9 +15,10 @@ import { ACTIONS, mutationStream, pick } from '../../tests/support/mutate.ts'
 import { checksum, fromBase64url, toBase64url } from './bytes.ts'
 import { ENGINE_VERSION, LINK_LIMIT, LOG_LIMIT } from '../run/limits.ts'
 import { encodeLink, playedScenario, type SharedRun } from './link.ts'
-import { openRun, playStory, dryRunAction, forkRun, runHash, withAction, type TimedAction } from '../run/run.ts'
+import { openRun, playStory, dryRunAction, forkRun, withAction, type TimedAction } from '../run/run.ts'
 import { cuesOf, type Scenario } from '../run/scenario.ts'
 import { openLink } from './share.ts'
+import { runHash } from '../../tests/support/sim/run-hash.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

@@ -6,18 +6,9 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../tests/support/scenarios.ts'
 import { digestOf } from './digest.ts'
-import {
-  actionTimeOf,
-  cueInstant,
-  frameAt,
-  forkRun,
-  openRun,
-  playStory,
-  recordTo,
-  runHash,
-  type TimedAction,
-} from './run.ts'
+import { actionTimeOf, cueInstant, frameAt, forkRun, openRun, playStory, recordTo, type TimedAction } from './run.ts'
 import { loadWorld } from './worlds.ts'
+import { runHash } from '../../tests/support/sim/run-hash.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

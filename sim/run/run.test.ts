@@ -20,7 +20,6 @@ import {
   playStory,
   recordTo,
   dryRunAction,
-  runHash,
   withAction,
   type Frame,
   type Run,
@@ -28,6 +27,7 @@ import {
 } from './run.ts'
 import { KEYFRAME_LIMIT } from './keyframes.ts'
 import { DEFAULT_TAIL, type Scenario, type Step } from './scenario.ts'
+import { runHash } from '../../tests/support/sim/run-hash.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

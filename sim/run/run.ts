@@ -8,7 +8,6 @@
  *
  * The first user action forks the run: the remaining story steps are dropped.
  */
-import { hashOf, checkpointOf } from '../kernel/trace.ts'
 import { handledCount } from '../kernel/queue.ts'
 import {
   createEngine,
@@ -221,8 +220,4 @@ export function seek(run: Run, at: Micros): Engine {
   }
   runUntil(player.engine, at)
   return player.engine
-}
-
-export function runHash(run: Run): string {
-  return hashOf(checkpointOf(run.recorder.kernel.trace))
 }

@@ -7,7 +7,8 @@ import { etcd } from '../worlds/etcd/world.ts'
 import { handledCount, NOBODY } from '../kernel/queue.ts'
 import { schedule, type World } from '../kernel/world.ts'
 import { EVENT_LIMIT } from './limits.ts'
-import { frameAt, openRun, recordSlice, recordTo, runHash, type Run } from './run.ts'
+import { frameAt, openRun, recordSlice, recordTo, type Run } from './run.ts'
+import { runHash } from '../../tests/support/sim/run-hash.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

@@ -8,10 +8,11 @@ import { expect, it } from 'vitest'
 import { launchBrowser } from '../../scripts/build/browser.ts'
 import { openEntry } from '../tools/page.ts'
 import { digestOf } from '../../sim/run/digest.ts'
-import { frameAt, openRun, playStory, recordTo, runHash } from '../../sim/run/run.ts'
+import { frameAt, openRun, playStory, recordTo } from '../../sim/run/run.ts'
 import { countForSuite, sampleForSuite } from '../support/amount.ts'
 import { fingerprints, userActions, openRuns } from './pages/hashes.ts'
 import type * as Entry from './pages/hashes.ts'
+import { runHash } from '../support/sim/run-hash.ts'
 
 /** The exports of `ENTRY`, a global inside the browser. */
 declare const page: typeof Entry

@@ -12,8 +12,8 @@ import {
 import { scenarios } from '../../support/scenarios.ts'
 import { SECOND } from '../../../sim/kernel/time.ts'
 import { digestOf } from '../../../sim/run/digest.ts'
-import { runHash } from '../../../sim/run/run.ts'
 import { cuesOf, type Scenario } from '../../../sim/run/scenario.ts'
+import { runHash } from '../../support/sim/run-hash.ts'
 
 /** Frames per second. All three rates have a frame every sixth of a second, where they are compared. */
 export const RATES = [30, 60, 144] as const

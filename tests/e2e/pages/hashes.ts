@@ -4,9 +4,10 @@
  */
 import { scenarios } from '../../support/scenarios.ts'
 import { digestOf } from '../../../sim/run/digest.ts'
-import { frameAt, openRun, playStory, runHash, type Run, type TimedAction } from '../../../sim/run/run.ts'
+import { frameAt, openRun, playStory, type Run, type TimedAction } from '../../../sim/run/run.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
+import { runHash } from '../../support/sim/run-hash.ts'
 
 export { playAll, RATES, SEED_COUNT as SEEDS } from './frame-rates.ts'
 

@@ -4,7 +4,7 @@ import { findSharedMutation } from '../../../../tests/support/sim/check/keyframe
 import { decodeLink } from '../../../../tests/support/links.ts'
 import { frozenScenario } from '../../../../tests/support/scenarios.ts'
 import { encodeLink } from '../../../formats/link.ts'
-import { frameAt, openRun, runHash, type TimedAction } from '../../../run/run.ts'
+import { frameAt, openRun, type TimedAction } from '../../../run/run.ts'
 import { createEngine } from '../../../kernel/world.ts'
 import { LINE_LIMIT } from './console.ts'
 import { act, advanceBy, stableCluster, decodeEvents } from '../../../../tests/support/sim/etcd/helpers.ts'
@@ -13,6 +13,7 @@ import { etcd } from '../world.ts'
 import { Code } from '../events/index.ts'
 import { runCommand, startClusterWithTwoClients } from '../../../../tests/support/sim/etcd/console.ts'
 import { MAX_OUTPUT_LINES } from './running-commands.ts'
+import { runHash } from '../../../../tests/support/sim/run-hash.ts'
 
 const replication = frozenScenario('replication')
 
