@@ -69,11 +69,11 @@ function openFiles(): void {
             <option v-for="(command, shell) in DUMP_COMMANDS" :key="shell" :value="command">{{ shell }}</option>
           </select>
         </label>
-        <AuditCommand :command="`${dumpCommand} > cluster.json`" />
         <p>
-          <strong>Ce fichier peut contenir des mots de passe</strong>, écrits dans des variables ou des ConfigMaps. Ne
-          le partagez pas, et supprimez-le ensuite. Les Secrets ne sont pas exportés.
+          <strong>Le fichier exporté peut contenir des mots de passe</strong>, écrits dans des variables ou des
+          ConfigMaps. Ne le partagez pas, et supprimez-le ensuite. Les Secrets ne sont pas exportés.
         </p>
+        <AuditCommand :command="`${dumpCommand} > cluster.json`" />
         <div class="audit-row">
           <button type="button" @click="choose(false)">Ouvrir des fichiers</button>
           <button type="button" @click="choose(true)">Ouvrir un dossier</button>

@@ -168,7 +168,7 @@ function cycleSpeed(): void {
   .controls :is(.play, .next) {
     font-size: 14px;
   }
-  .controls :is(.play, .next) svg {
+  .controls :is(.play, .next) > [aria-hidden] {
     display: none;
   }
 }

@@ -41,7 +41,7 @@ const across = computed(() => {
   const fits = ({ width, lines }: typeof layout) => fitsUncut(text.value, width, lines)
   if (fits(inside.value) || !fits(layout)) return null
   const { lines } = fitText(text.value, layout)
-  const [width, height] = [Math.max(...lines.map(line => measureText(line, MIN_SIZE))) + 6, 20 * lines.length]
+  const [width, height] = [Math.max(...lines.map(line => measureText(line, MIN_SIZE))) + 2, 20 * lines.length]
   return { layout, plate: { x: -width / 2, y: -height / 2, width, height } }
 })
 </script>
