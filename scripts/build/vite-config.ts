@@ -12,7 +12,6 @@ import { ROOT } from './deck.ts'
 import { unmarkedSettings } from './downloads.ts'
 import { compileDrawings } from './drawings/plugin.ts'
 import { exactFontRanges } from './font-ranges.ts'
-import { formerLabels } from './former-labels.ts'
 import { frontmatterErrors } from './frontmatter.ts'
 import { markImageParagraphs } from './images/paragraphs.ts'
 import { slideImages } from './images/plugin.ts'
@@ -39,7 +38,6 @@ export default defineConfig(({ command }) => ({
     slideImages(),
     usedFilesOnly(),
     compileDrawings(),
-    formerLabels(),
     windowRelay(),
     compileScenarios(),
     pureSimulator(),

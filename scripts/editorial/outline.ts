@@ -31,6 +31,7 @@ import { checkDisplacedNotes } from './displaced-notes.ts'
 import { checkFocusNames } from './focus-names.ts'
 import { checkFont } from './font.ts'
 import { checkDiagrams, checkIcons } from './icons.ts'
+import { checkDrawnLabels } from './labels/check.ts'
 import { checkArticlePlan, checkLinks } from './links.ts'
 import { checkDeadClicks, checkWrittenMarkup } from './leftovers.ts'
 import { checkNoteClicks } from './note-clicks.ts'
@@ -189,9 +190,9 @@ async function main(): Promise<void> {
   })
   selectCut(values.cut)
   const deck = await readDeck()
-  const order = await outlineOf(deck, ROOT, selectedCut())
+  const [labelProblems, order] = await Promise.all([checkDrawnLabels(deck, ROOT), outlineOf(deck, ROOT, selectedCut())])
   const { clickTimings, problems: timingProblems } = await measureClickTimings(deck.slides)
-  const problems = [...order.problems, ...timingProblems]
+  const problems = [...order.problems, ...labelProblems, ...timingProblems]
   for (const line of values.json || values.details ? listProblems(problems) : summarizeProblems(problems))
     console.error(line)
   if (values.json) {

@@ -300,7 +300,7 @@ function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, 
   if (handoutCues !== undefined && !(Array.isArray(handoutCues) && handoutCues.every(isCue)))
     report(`« handoutCues » doit être une liste de clics, de 0 à ${lastClick}`, 'handoutCues')
   if (numberOrZero(slide.frontmatter.keyClick) > lastClick)
-    report(`« keyClick » (${String(slide.frontmatter.keyClick)}) dépasse « clicks » (${lastClick})`, 'keyClick')
+    report(`« keyClick » (${String(slide.frontmatter.keyClick)}) dépasse « clicks » (${lastClick})`, 'keyClick')
   for (const part of splitAtFrames(slide.written ?? ''))
     if (typeof part !== 'string' && !isCue(Math.max(part.click ?? 0, part.before ?? 0)))
       report(`[image ${Math.max(part.click ?? 0, part.before ?? 0)}] dépasse « clicks » (${lastClick})`, 'clicks')

@@ -6,7 +6,6 @@ import type { Page } from 'playwright-chromium'
 import { extractText } from 'unpdf'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { ROOT } from '../../scripts/build/deck.ts'
-import { FORMER_TEXTS } from '../../scripts/build/former-texts.ts'
 import { buildProject, copyProject } from '../support/project.ts'
 import { startDeck, type Deck } from './support.ts'
 
@@ -150,13 +149,8 @@ exportFilename: essai
 <!-- Une note. -->
 
 ---
-routeAlias: kraft
-labels: { 'brokers, et le leader': Notre leader }
----
 
 # Seconde
-
-${FORMER_TEXTS.kraft['brokers, et le leader']}
 
 - [x] Fait[^1]
 
@@ -168,10 +162,6 @@ ${FORMER_TEXTS.kraft['brokers, et le leader']}
     await text(page, 'Première').waitFor()
     await page.keyboard.press('ArrowRight')
     await visible(page, '.footnotes').getByText('En bas de page').waitFor()
-  })
-
-  it('applies a label that names a former text', async () => {
-    await text(await open('kraft'), 'Notre leader').waitFor()
   })
 
   it('writes the PDF with Slidev’s exporter', async () => {

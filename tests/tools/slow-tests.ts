@@ -37,6 +37,7 @@ export const SLOW_TESTS = [
   'scripts/build/{drawings,editing,scenarios}/*.test.ts',
   'scripts/build/progress.test.ts',
   'scripts/build/site/snapshots.test.ts',
+  'scripts/editorial/labels/*.test.ts',
   'scripts/lint/*.test.ts',
   'scripts/new-enough.test.ts',
   'sim/commands/json-schema.test.ts',

@@ -11,7 +11,6 @@ import { findChoice, outcomeCueOf, outcomeOf } from '../../../sim/run/choices.ts
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { renamerOf } from '../application.ts'
 import type { SourceDeck, SourceSlide } from '../deck.ts'
-import { currentLabelsOf } from '../former-labels.ts'
 import { listImages } from '../images/references.ts'
 import type { Origin } from '../snippets.ts'
 import { blocksOf } from '../summary.ts'
@@ -151,7 +150,7 @@ const hasImage = ({ content, file, frontmatter: { image, backgroundImage } }: So
 /** In the slide's own words. */
 function runTexts(slide: SourceSlide, rename: (text: string) => string): Pick<SlideText, 'captions' | 'choices'> {
   const { scenarios, frontmatter } = slide
-  const labels = parseLabels(currentLabelsOf(slide, rename), rename)
+  const labels = parseLabels(Object(frontmatter.labels), rename)
   const reword = (text: string) => applyLabels(rename(text), labels)
   const main = scenarios?.scenario
   const [right, left] = [main, scenarios?.beside].map(run => (run ? cuesOf(run).map(reword) : []))

@@ -1,0 +1,67 @@
+/** Loads the deck's components in the current thread, with one slide in place of Slidev. */
+import vue from '@vitejs/plugin-vue'
+import { createServer, type Plugin } from 'vite'
+import { ROOT, type SourceDeck } from '../../build/deck.ts'
+import { compileDrawings } from '../../build/drawings/plugin.ts'
+import { compileScenarios } from '../../build/scenarios/compile.ts'
+import { buildConstants } from '../../build/site/constants.ts'
+
+const ADAPTER = 'composables/slidev.ts'
+
+const adapterStub = ({ title, themeConfig }: SourceDeck['headmatter']) => `
+  import { ref } from 'vue'
+  export const slideState = { frontmatter: {}, click: 0 }
+  export const configs = ${JSON.stringify({ title, themeConfig })}
+  export const PRELOAD_DELAY_MS = 0
+  export const useLive = () => ref(true)
+  export const useIsDisplayed = useLive
+  export const useNav = () => ({ slides: ref([]), currentSlideNo: ref(1), isPrintMode: ref(false), isPresenter: ref(false) })
+  export const useSlideContext = () => ({
+    $frontmatter: slideState.frontmatter,
+    $clicks: ref(slideState.click),
+    $clicksContext: { calculateSince: () => ({ currentOffset: ref(slideState.click - 1) }) },
+    $page: ref(1),
+    $renderContext: ref('slide'),
+  })`
+
+/** Reading the catalogue and comparing the architectures take seconds, and a simulation brings its own scenario. */
+const CATALOGUE = /\/sim\/catalogue\/(?:index|architectures)\.ts$/
+
+export async function createLoader(headmatter: SourceDeck['headmatter'], { hasChart }: { hasChart: boolean }) {
+  const server = await createServer({
+    configFile: false,
+    root: ROOT,
+    logLevel: 'warn',
+    server: { middlewareMode: true, ws: false, hmr: false, watch: null },
+    optimizeDeps: { noDiscovery: true },
+    define: buildConstants(),
+    plugins: [
+      {
+        name: 'deck:without-slidev',
+        enforce: 'pre',
+        load(id) {
+          if (id.endsWith(`/${ADAPTER}`)) return adapterStub(headmatter)
+          if (!hasChart && CATALOGUE.test(id)) return 'export const scenarios = [], unarchivedIds = []'
+        },
+        transform: (_, id) => (id.endsWith('.css') ? '' : undefined),
+      },
+      mountableVue(),
+      compileScenarios(),
+      compileDrawings(),
+      { name: 'deck:without-source-maps', enforce: 'post', transform: code => ({ code, map: { mappings: '' } }) },
+    ],
+  })
+  const load = (file: string) => server.ssrLoadModule(`/${file}`)
+  return { load, slideState: (await load(ADAPTER)).slideState as object }
+}
+
+/** Told that Node runs the code, the plugin would compile components that can only be rendered to a string. */
+function mountableVue(): Plugin {
+  const plugin = vue()
+  const transform = plugin.transform as { handler: (code: string, id: string) => unknown }
+  const { handler } = transform
+  transform.handler = function (code, id) {
+    return handler.call(this, code, id)
+  }
+  return plugin
+}
