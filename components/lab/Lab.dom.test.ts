@@ -3,7 +3,7 @@ import { flushPromises } from '@vue/test-utils'
 import { describe, expect, it, vi } from 'vitest'
 import { exportTrace } from '../share/sharing.ts'
 import { BENCH_FRAGMENT, STORIES_FRAGMENT } from './fragment.ts'
-import { FEATURED, SUPERSEDED } from './stories.ts'
+import { FEATURED } from './stories.ts'
 import { scenarios } from '../../tests/support/scenarios.ts'
 import { encodeLink } from '../../sim/formats/link.ts'
 import { cueInstant, openRun } from '../../sim/run/run.ts'
@@ -31,8 +31,6 @@ import {
 } from '../../tests/support/lab.ts'
 import { waitFor } from '../../tests/support/wait-for.ts'
 
-const listed = scenarios.filter(({ id }) => !SUPERSEDED.includes(id))
-
 /** Follows a card of the gallery. */
 const openCard = (title: string) =>
   followLink(
@@ -46,8 +44,8 @@ const openCard = (title: string) =>
 describe('the gallery', () => {
   it('shows a few scenarios, finds every other, and opens it at its first cue', async () => {
     await open(STORIES_FRAGMENT)
-    expect(page.findAll('.gallery a')).toHaveLength(listed.filter(({ id }) => FEATURED.includes(id)).length)
-    for (const scenario of sampleForSuite(listed, 4)) {
+    expect(page.findAll('.gallery a')).toHaveLength(scenarios.filter(({ id }) => FEATURED.includes(id)).length)
+    for (const scenario of sampleForSuite(scenarios, 4)) {
       await page.get('.gallery input').setValue(scenario.title)
       await openCard(scenario.title)
       expect(page.get('h2').text()).toBe(scenario.title)

@@ -8,22 +8,21 @@ import type { Scenario } from '../../sim/ui/run.ts'
 import { normalizeForSearch, searchTermsOf } from '../../core/article/normalize.ts'
 import { WORLDS } from '../player/worlds.ts'
 import { keywordsOf, topicsOf } from './search-keywords.ts'
-import { FEATURED, SUPERSEDED } from './stories.ts'
+import { FEATURED } from './stories.ts'
 import StoryCard from './StoryCard.vue'
 
-const shown = catalogue.filter(({ id }) => !SUPERSEDED.includes(id))
-const featured = FEATURED.flatMap(id => shown.find(s => s.id === id) ?? [])
+const featured = FEATURED.flatMap(id => catalogue.find(s => s.id === id) ?? [])
 
 const query = ref('')
 const searchTerms = computed(() => searchTermsOf(query.value))
 const searchTextById = new Map(
-  shown.map(s => [
+  catalogue.map(s => [
     s.id,
     normalizeForSearch([s.title, ...captionsOf(s.id), ...keywordsOf(s), WORLDS[s.world]?.title].join('\n')),
   ]),
 )
 const matches = computed<readonly Scenario[]>(() =>
-  shown.filter(s => searchTerms.value.every(word => searchTextById.get(s.id)!.includes(word))),
+  catalogue.filter(s => searchTerms.value.every(word => searchTextById.get(s.id)!.includes(word))),
 )
 const topics = computed(() => (matches.value.length > 0 ? topicsOf(searchTerms.value) : []))
 const countText = ({ length }: readonly Scenario[]) => plural(length, 'histoire', 'histoires')
@@ -32,7 +31,7 @@ const countText = ({ length }: readonly Scenario[]) => plural(length, 'histoire'
 <template>
   <main class="gallery">
     <header>
-      <p>Pour commencer, en voici {{ featured.length }} sur {{ shown.length }}.</p>
+      <p>Pour commencer, en voici {{ featured.length }} sur {{ catalogue.length }}.</p>
       <form role="search" @submit.prevent>
         <label
           >Chercher

@@ -15,25 +15,3 @@ export const FEATURED: readonly string[] = [
   'es-tiebreaker',
   'edge-probe',
 ]
-
-/** Older versions of the talk's scenarios. The gallery leaves them out, but their links still open. */
-export const SUPERSEDED: readonly string[] = [
-  'write-path',
-  'replication',
-  'two-reads',
-  'member-replaced',
-  'add-first',
-  'two-one-refused',
-  'bootstrap',
-  'follower-lost',
-  'leader-lost',
-  'uncommitted-lost',
-  'majority-lost',
-  'two-sites-cut',
-  'one-majority',
-  'split-brain-no-quorum',
-  'vm-snapshot',
-  'recovery',
-  'two-clusters-site-lost',
-  'two-clusters-hub',
-]

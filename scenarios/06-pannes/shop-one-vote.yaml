@@ -1,6 +1,6 @@
 # Two members on A and one on B. Without A, B’s member stands for election for ever.
 title: "2/1 : sans A, une voix ne suffit pas"
-extends: ../05-etcd-et-raft/shop-two-one.yaml
+extends: ../labo/etcd/shop-two-one.yaml
 
 story:
   - event: role-changed

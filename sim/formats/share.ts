@@ -78,11 +78,12 @@ export async function resolveScenario(
   // A scenario that was never in the catalogue, such as one built in the lab, needs no notice.
   if (!archived && !current && embedded) return { scenario: embedded, archived, notice: null }
   const original = archived?.scenario ?? embedded
+  const change = current ? 'a changé' : 'a été retirée'
   if (original)
     return {
       scenario: original,
       archived,
-      notice: 'Cette histoire a changé depuis : la voici telle qu’elle était racontée.',
+      notice: `Cette histoire ${change} depuis : la voici telle qu’elle était racontée.`,
     }
   return current
     ? {

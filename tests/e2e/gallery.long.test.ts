@@ -4,7 +4,6 @@
  */
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { SUPERSEDED } from '../../components/lab/stories.ts'
 import { scenarios } from '../support/scenarios.ts'
 import { digestOf } from '../../sim/run/digest.ts'
 import { frameAt, openRun, playStory } from '../../sim/run/run.ts'
@@ -73,10 +72,9 @@ it('plays each gallery scenario to its last cue, with the frames that Node compu
   const { context, browserErrors } = await deck.open()
   const page = await context.newPage()
   await page.goto(`${deck.url}labo#histoires`)
-  const listed = scenarios.filter(({ id }) => !SUPERSEDED.includes(id))
   await page.locator('.gallery').waitFor()
   const mismatches: string[] = []
-  for (const scenario of listed) {
+  for (const scenario of scenarios) {
     const [inNode, inPage] = [await framesInNode(scenario), await framesInPage(page, scenario.title)]
     for (const [cue, frame] of inNode.entries())
       if (inPage[cue] !== frame) mismatches.push(`${scenario.id}, cue ${cue}: ${inPage[cue]} instead of ${frame}`)

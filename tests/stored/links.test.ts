@@ -50,9 +50,9 @@ describe.each(CATALOGUES)('the catalogue %s', (variant, catalogue) => {
       const usesRecordedTimes = !scenario.story.some(step => step.event)
       const releasedRevision = format1Revision(expected.scenario)
       if (currentScenario && !usesRecordedTimes) expect(revisionOf(scenario)).toBe(releasedRevision)
-      expect(link.notice?.includes('Cette histoire a changé') ?? false).toBe(
-        currentScenario !== undefined && (isChanged || revisionOf(currentScenario) !== releasedRevision),
-      )
+      const isEdited = currentScenario && (isChanged || revisionOf(currentScenario) !== releasedRevision)
+      const change = catalogue(expected.scenario) ? 'a changé' : 'a été retirée'
+      expect(/Cette histoire (.+?) depuis/.exec(link.notice ?? '')?.[1]).toBe(isEdited ? change : undefined)
     }
   })
 

@@ -1,6 +1,6 @@
 # The cluster and failures of `kafka-two-two` with min.insync.replicas=3: writes wait instead of being lost.
 title: "Minimum 3 : le lien sature, puis A brûle"
-extends: kafka-two-two.yaml
+extends: ../../08-applications/kafka-two-two.yaml
 
 description:
   topics: { commandes: { minInsyncReplicas: 3 } }

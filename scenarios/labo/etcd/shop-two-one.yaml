@@ -1,6 +1,6 @@
 # Two members on A and one on B. B’s member cannot tell the loss of A from a cut link.
 title: "2/1 : sans A, plus de déploiement"
-extends: ../commun/etcd-boutique.yaml
+extends: ../../commun/etcd-boutique.yaml
 
 description:
   clients:

@@ -1,7 +1,7 @@
 # The only control plane is lost with site A, just before an 11:00 release. Pods still show as
 # Running and nothing can be changed. `third-zone-raft` replays the same failure with three zones.
 title: "A s’éteint : plus rien ne change"
-extends: ../commun/boutique.yaml
+extends: ../../commun/boutique.yaml
 
 description:
   # The clock starts at 10:52:30: A is lost at 10:53, before the 11:00 release.

@@ -1,6 +1,4 @@
 # One write, from the client to the commit: the leader proposes, a majority acknowledges.
-#
-# The lab lists `shop-write` instead. This file is kept for its id and its links.
 title: Une écriture, du client au commit
 extends: ../../commun/etcd-deux-sites.yaml
 

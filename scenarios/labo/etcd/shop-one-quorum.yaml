@@ -1,7 +1,7 @@
 # The partition of `shop-split-brain`, with a quorum. Both have the same fixed waits, so that they can be shown side by
 # side.
 title: Deux déploiements, un seul « OK »
-extends: ../commun/etcd-boutique.yaml
+extends: ../../commun/etcd-boutique.yaml
 
 description:
   clients:

@@ -1,6 +1,6 @@
 # `topology-trap` with nodeTaintsPolicy: Honor, which leaves the lost zone out of the count.
 title: "Deux zones : nodeTaintsPolicy écarte la zone morte"
-extends: topology-trap.yaml
+extends: ../../08-applications/topology-trap.yaml
 
 description:
   workloads: { boutique: { spread: honor } }
