@@ -12,6 +12,7 @@ const AUDITS = [
   'three-zones.json --etcd managed --failover all --storage-survives --load-balancer redundant',
   'pinned.json',
   'example.json',
+  'example.json --failover all --storage-survives',
   'example.json --failover all --storage-survives --witness Paris',
   'example.json --site-label topology.kubernetes.io/zone --site Nantes=cp2 --etcd Paris,Lyon,Nantes --load-balancer Paris -n kube-system --acknowledge api@Paris',
 ]
