@@ -28,6 +28,7 @@ export const SHARED_PROPERTIES: readonly string[] = [
   'newest[]',
   'leases[]',
   'membership',
+  'appliedRequests',
   'data',
   'diskChange',
   'panic',

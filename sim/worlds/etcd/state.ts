@@ -64,8 +64,15 @@ export interface Membership {
   readonly noSpace: readonly number[]
 }
 
+/** The client requests that a store has applied, latest first. etcd keeps no such list: it tells which writes are lost. */
+export interface AppliedRequests {
+  readonly request: number
+  readonly previous: AppliedRequests | null
+}
+
 export interface SnapshotData {
   readonly store: StoreSnapshot
+  readonly appliedRequests: AppliedRequests | null
   readonly membership: Membership
   readonly size: number
 }
@@ -150,6 +157,7 @@ export interface Member {
   snapshotIndex: number
   readonly backend: Backend
   store: Store
+  appliedRequests: AppliedRequests | null
   membership: Membership
   watches: Watch[]
   /** The leadership transfer in progress: request (-1 on shutdown), target raft id and start time. */

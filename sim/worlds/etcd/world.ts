@@ -207,6 +207,7 @@ function createMember(
     snapshotIndex: 0,
     backend: { applied: 0, nextFlushAt: 0, size: 0 },
     store: createStore(),
+    appliedRequests: null,
     membership: EMPTY_MEMBERSHIP,
     watches: [],
     transfer: null,

@@ -1,53 +1,80 @@
-/**
- * Detects lost writes: writes that were acknowledged or logged, and are now in no remaining member's log and in no
- * message in flight. An acknowledged write can be lost too, e.g. after --force-new-cluster.
- */
+/** Tells which writes are lost: for every member, or for the cluster that serves. */
 import type { Kernel } from '../../../kernel/world.ts'
-import { EntryType, type Entry } from '../../../raft/index.ts'
+import { EntryType, Role, type Entry } from '../../../raft/index.ts'
 import { recover } from '../member/lifecycle.ts'
-import { Outcome, type Command, type EtcdState, type Member, type Request } from '../state.ts'
+import {
+  Outcome,
+  type AppliedRequests,
+  type Command,
+  type EtcdState,
+  type Member,
+  type Request,
+  type SnapshotData,
+} from '../state.ts'
 import { ScheduledKind, pendingEntries } from '../scheduled.ts'
 
-/** Number of entries searched from the end of each log. Older writes are assumed present. */
+/** A write that got no answer is looked for in this many entries, at the end of each log. */
 const SEARCH_DEPTH = 64
-const WRITE_KINDS: ReadonlySet<string> = new Set(['put', 'delete', 'txn'])
 
-/** Returns a predicate for the current instant. The logs are scanned lazily, on first use. */
+const isWrite = ({ call: { kind } }: Request) => kind === 'put' || kind === 'delete' || kind === 'txn'
+
+/**
+ * Returns a predicate for the current instant: whether a write was acknowledged or logged, and is now on no remaining
+ * member and in no message in flight. The logs are scanned lazily, on first use.
+ */
 export function createLostWriteDetector(state: EtcdState, kernel: Kernel): (request: Request) => boolean {
-  let survivors: { readonly requestIds: ReadonlySet<number>; readonly firstSearchedId: number } | null = null
+  let survivors: Uint8Array | null = null
   const wasLogged = (id: number) =>
     state.members.some(({ wal }) =>
       // `replaced` holds the entries that a later leader overwrote.
       [...wal.replaced, ...wal.entries.slice(-SEARCH_DEPTH)].some(entry => requestIdOf(entry) === id),
     )
-  return ({ id, call, outcome }) => {
-    if (!WRITE_KINDS.has(call.kind) || outcome === Outcome.Failed || !(outcome === Outcome.Ok || wasLogged(id)))
-      return false
-    survivors ??= survivingWrites(state, kernel)
-    return id >= survivors.firstSearchedId && !survivors.requestIds.has(id)
+  return request => {
+    const { id, outcome } = request
+    if (!isWrite(request) || outcome === Outcome.Failed || !(outcome === Outcome.Ok || wasLogged(id))) return false
+    survivors ??= survivingRequests(state, kernel)
+    return survivors[id] === 0
   }
 }
 
-/** The requests that are still in a log or in flight. Those with an id below `firstSearchedId` were not searched. */
-function survivingWrites(state: EtcdState, kernel: Kernel) {
-  const requestIds = new Set<number>()
-  let firstSearchedId = 0
-  const collectRequestIds = (entries: readonly Entry[]) =>
-    entries
-      .map(requestIdOf)
-      .filter(id => id >= 0)
-      .map(id => (requestIds.add(id), id))
+/**
+ * Counts the acknowledged writes that the serving cluster lacks. After a restore or `--force-new-cluster`, they may
+ * survive on the other cluster's disks. If two clusters serve, this is about the newer one.
+ */
+export function countMissingWrites({ members, requests, availability }: EtcdState): number {
+  const [leader] = members.filter(m => isUpToDateLeader(m, members)).sort((a, b) => b.data!.lineage - a.data!.lineage)
+  if (!leader || !availability.available) return 0
+  const applied = new Uint8Array(requests.length)
+  markApplied(applied, leader.appliedRequests)
+  return requests.filter(request => !applied[request.id] && request.outcome === Outcome.Ok && isWrite(request)).length
+}
+
+/** It has applied the entries of all earlier terms, and no member with the same history is in a later one. */
+const isUpToDateLeader = ({ node, data, appliedTerm }: Member, members: readonly Member[]) =>
+  node?.role === Role.Leader &&
+  appliedTerm === node.term &&
+  members.every(other => !other.node || other.data!.lineage !== data!.lineage || other.node.term <= node.term)
+
+/** By request id: 1 if a member still has it, or if it is in flight. */
+function survivingRequests(state: EtcdState, kernel: Kernel): Uint8Array {
+  const marks = new Uint8Array(state.requests.length)
   for (const member of state.members) {
     if (member.data === null || isRemoved(state, member)) continue
-    const entries = member.node?.log.entries ?? recover(state, member).entries
-    const [oldestRequestId = 0] = collectRequestIds(entries.slice(-SEARCH_DEPTH))
-    // Older writes may be in the unsearched part of the log or in a snapshot.
-    if (entries.length > SEARCH_DEPTH || (entries[0]?.index ?? 1) > 1)
-      firstSearchedId = Math.max(firstSearchedId, oldestRequestId)
+    const disk = member.node ? null : recover(state, member)
+    markApplied(marks, (disk ? (disk.snapshot.data as SnapshotData) : member).appliedRequests)
+    markLogged(marks, (disk ?? member.node!.log).entries)
   }
   for (const scheduled of pendingEntries(kernel.queue))
-    if (scheduled.kind === ScheduledKind.Message) collectRequestIds(scheduled.body.entries)
-  return { requestIds, firstSearchedId }
+    if (scheduled.kind === ScheduledKind.Message) markLogged(marks, scheduled.body.entries)
+  return marks
+}
+
+function markApplied(marks: Uint8Array, latest: AppliedRequests | null): void {
+  for (let applied = latest; applied !== null; applied = applied.previous) marks[applied.request] = 1
+}
+
+function markLogged(marks: Uint8Array, entries: readonly Entry[]): void {
+  for (const id of entries.map(requestIdOf)) if (id >= 0) marks[id] = 1
 }
 
 /** Id of the client request behind a log entry; -1 for any other entry. */

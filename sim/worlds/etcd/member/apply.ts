@@ -71,6 +71,7 @@ function applyEmptyEntry(state: EtcdState, kernel: Kernel, member: Member, node:
 
 function applyCommand(state: EtcdState, kernel: Kernel, member: Member, entry: Entry, command: Command): void {
   const { body, request } = command
+  if (request >= 0) member.appliedRequests = { request, previous: member.appliedRequests }
   let outcome: Outcome = Outcome.Ok
   let endReason: EndReason = EndReason.None
   let response: Reply | null = null
@@ -177,6 +178,7 @@ export function installSnapshot(state: EtcdState, kernel: Kernel, member: Member
 export function loadSnapshot({ settings }: EtcdState, member: Member, snapshot: Snapshot): void {
   const data = snapshot.data as SnapshotData
   member.store = storeFrom(data.store, minimumTtlOf(settings.heartbeatInterval, settings.electionTicks))
+  member.appliedRequests = data.appliedRequests
   member.membership = data.membership
   member.applied = snapshot.index
   member.appliedTerm = snapshot.term

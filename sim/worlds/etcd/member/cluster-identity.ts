@@ -29,7 +29,7 @@ export function initialSnapshot(
 
 export function emptySnapshotData(): Omit<SnapshotData, 'membership'> {
   const store = createStore()
-  return { store: snapshotOf(store), size: databaseSizeOf(store) }
+  return { store: snapshotOf(store), appliedRequests: null, size: databaseSizeOf(store) }
 }
 
 export const initialMembersOf = ({ origin }: Cluster) => (origin.data as SnapshotData).membership.members

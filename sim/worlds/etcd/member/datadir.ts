@@ -211,6 +211,7 @@ export function restore(state: EtcdState, kernel: Kernel, member: Member, flags:
     JSON.stringify([backup, bumpRevision]),
     () => ({
       store: applyRestoreOptions(savedBackup.data.store, { bumpRevision, markCompacted }),
+      appliedRequests: savedBackup.data.appliedRequests,
       size: savedBackup.size,
     }),
   )

@@ -10,12 +10,8 @@ import { snapshotOf } from '../store/snapshot.ts'
 import type { EtcdState, Member, SnapshotData } from '../state.ts'
 import { storeSnapshot } from './wal.ts'
 
-export function snapshotData({
-  store,
-  membership,
-  backend,
-}: Pick<Member, 'store' | 'membership' | 'backend'>): SnapshotData {
-  return { store: snapshotOf(store), membership, size: fileSizeOf({ store, backend }) }
+export function snapshotData({ store, appliedRequests, membership, backend }: Member): SnapshotData {
+  return { store: snapshotOf(store), appliedRequests, membership, size: fileSizeOf({ store, backend }) }
 }
 
 /** Call between two `Ready`s, when every applied entry has been written to the WAL. */
