@@ -154,7 +154,7 @@ function onKey(event: KeyboardEvent): void {
       >
         <div>
           <p v-if="interactive && commands.length === 0" class="state">
-            Rien n’a encore été tapé ici. Essayez : <code lang="en">{{ EXAMPLE }}</code>
+            Rien n’a encore été tapé ici. Essayez <code lang="en">{{ EXAMPLE }}</code>, ou <code lang="en">help</code>.
           </p>
           <article v-for="c in commands" :key="c.id">
             <p class="line">{{ client }} $ {{ c.line }}</p>

@@ -2,7 +2,8 @@
 /** An etcdctl console with a client selector. When not interactive, shows the first console that has been used. */
 import { computed, ref } from 'vue'
 import type { EtcdView } from '../../../../sim/ui/etcd.ts'
-import type { PanelController } from '../../renderer.ts'
+import type { Action, PanelController } from '../../renderer.ts'
+import { isOff } from '../responses.ts'
 import Console from './Console.vue'
 import OutlinedButton from '../../panels/OutlinedButton.vue'
 
@@ -12,7 +13,14 @@ const { controller, view, interactive } = defineProps<{
   interactive: boolean
 }>()
 const client = ref('')
-const selected = computed(() => (interactive ? client.value : view.consoles[0]?.name) || view.clients[0]?.name || '')
+const firstRunning = computed(() => (view.clients.find(each => !isOff(view, each)) ?? view.clients[0])?.name ?? '')
+const selected = computed(() => (interactive ? client.value : view.consoles[0]?.name) || firstRunning.value)
+
+/** A console that has been used stays selected, whichever site returns. */
+function act(action: Action): void {
+  client.value = selected.value
+  controller.act(action)
+}
 </script>
 
 <template>
@@ -35,7 +43,7 @@ const selected = computed(() => (interactive ? client.value : view.consoles[0]?.
       :complete="controller.complete"
       :interactive="interactive"
       :refusal="controller.refusal.value"
-      @act="controller.act"
+      @act="act"
     />
   </div>
 </template>
@@ -62,7 +70,7 @@ const selected = computed(() => (interactive ? client.value : view.consoles[0]?.
   border-radius: 6px;
   font-size: 16px;
 }
-[aria-checked='true'] {
+[role='radio'][aria-checked='true'] {
   background: var(--ink);
   color: var(--surface);
 }

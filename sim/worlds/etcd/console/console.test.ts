@@ -156,6 +156,16 @@ describe('a console command', () => {
   })
 })
 
+it.each([
+  ['help', 0],
+  ['cp -rL /var/lib/etcd copie', 127],
+  ['./reprise.sh', 127],
+])('after %s, lists what the console accepts', (line, exit) => {
+  const command = runCommand(stableCluster(), line)
+  expect([...command.out, ...command.err].join(' ')).toEqual(stating('etcdctl', 'etcdutl', 'etcd --name', 'sleep'))
+  expect(command.exit).toBe(exit)
+})
+
 describe('lines that were pasted together', () => {
   const transcriptOf = ({ state }: EtcdEngine) =>
     state.commands.map(({ line, out, err, exit }) => [line, [...out, ...err].join('\n'), exit])
@@ -185,7 +195,7 @@ describe('lines that were pasted together', () => {
       ['OK', 0],
       [stating(3, '|', 'shell'), 2],
       ['Ligne 4 : m1 tourne déjà.', 1],
-      ['frob: command not found', 127],
+      [stating('frob: command not found', 'etcdctl'), 127],
       ['a\n1', 0],
     ])
   })

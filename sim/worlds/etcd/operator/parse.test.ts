@@ -226,7 +226,6 @@ describe('usage errors', () => {
     ],
     ['etcd --foo', 2, 'flag provided but not defined: -foo'],
     ['etcd --initial-cluster-state old', 2, 'invalid value "old" for flag -initial-cluster-state: invalid value'],
-    ['kubectl get pods', 127, 'kubectl: command not found'],
   ])('%s', (line, exit, usage) => {
     expect(parseCommand(splitWords(line), ETCD_3_6)).toEqual({ usage, exit })
   })

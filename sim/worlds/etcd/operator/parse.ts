@@ -39,6 +39,13 @@ const MAX_WORD_LENGTH = 200
 
 const DEFAULT_COMMAND_TIMEOUT_US = 5_000_000
 
+const HELP = `Cette console accepte\u00A0:
+etcdctl, pour lire, écrire et administrer\u202F;
+etcdutl, pour restaurer une sauvegarde\u202F;
+etcd --name MEMBRE, pour démarrer un membre\u202F;
+export, unset et sleep.
+Ajoutez --help à un outil pour voir ses options.`
+
 /** `args` begins with the tool's name. `version` is a full version such as "3.6.11". */
 export function parseCommand(args: readonly string[], version: string): ParsedCommand | UsageMessage {
   if (args.length > MAX_WORDS || args.some(word => word.length > MAX_WORD_LENGTH)) {
@@ -49,9 +56,9 @@ export function parseCommand(args: readonly string[], version: string): ParsedCo
   }
   const [name = '', ...rest] = args
   const tool = TOOLS.find(known => known === name)
+  if (name === '' || name === 'help') return { usage: name === '' ? 'commande vide' : HELP, exit: ExitCode.Success }
   // Same message and exit code as a shell.
-  if (!tool)
-    return name === '' ? { usage: 'commande vide', exit: 0 } : { usage: `${name}: command not found`, exit: 127 }
+  if (!tool) return { usage: `${name}: command not found\n${HELP}`, exit: 127 }
   if (tool === 'etcd') return parseEtcd(rest, version)
   const subcommand = findCommand(tool, rest, version)
   if ('usage' in subcommand) return subcommand
