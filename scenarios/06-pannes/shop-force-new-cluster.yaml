@@ -7,7 +7,7 @@ description:
   clients:
     - { name: kubectl, site: B, endpoints: [m3] }
     - { name: ops, site: B, endpoints: [m3] }
-  settings: { version: "3.6.14" }
+  settings: { version: '3.6.14' }
 
 story:
   - event: role-changed
@@ -23,42 +23,42 @@ story:
   - event: request-ended
     where: { why: deadline }
     plus: 20ms
-    cue: "A est perdu. m3 survit avec la v2, mais sans quorum."
+    cue: 'A est perdu. m3 survit avec la v2, mais sans quorum.'
     focus: [m3]
 
   - plus: 50ms
     act: { type: cut, from: A, to: B }
   - plus: 50ms
-    act: { type: etcdctl, client: ops, line: "# site A : éteint, hors du load balancer" }
+    act: { type: etcdctl, client: ops, line: '# site A : éteint, hors du load balancer' }
   - plus: 20ms
-    cue: "etcd déconseille de forcer la reprise. D’abord, on éteint A pour de bon."
+    cue: 'etcd déconseille de forcer la reprise. D’abord, on éteint A pour de bon.'
     focus: [m1, m2]
 
   - plus: 50ms
     act: { type: crash, member: m3 }
   - plus: 50ms
-    act: { type: etcdctl, client: ops, line: "# $ cp -rL /var/lib/etcd copie" }
+    act: { type: etcdctl, client: ops, line: '# $ cp -rL /var/lib/etcd copie' }
   - plus: 20ms
-    cue: "On arrête etcd sur m3, et on copie ses données."
+    cue: 'On arrête etcd sur m3, et on copie ses données.'
     focus: [m3]
 
   - plus: 50ms
-    act: { type: etcdctl, client: ops, line: "etcd --name m3 --data-dir copie --force-new-cluster" }
+    act: { type: etcdctl, client: ops, line: 'etcd --name m3 --data-dir copie --force-new-cluster' }
   - event: role-changed
     where: { to: leader }
     plus: 20ms
-    cue: "m3 repart seul : on ne perd que son retard. Ne rouvrez pas encore l’API."
+    cue: 'm3 repart seul : on ne perd que son retard. Ne rouvrez pas encore l’API.'
     focus: [m3]
 
   - plus: 50ms
-    act: { type: etcdctl, client: ops, line: "etcdctl --endpoints=m3:2379 snapshot save f.db" }
+    act: { type: etcdctl, client: ops, line: 'etcdctl --endpoints=m3:2379 snapshot save f.db' }
   - event: command-ended
     plus: 50ms
     afterClick: 2s
     act: { type: terminate, member: m3 }
   - plus: 200ms
     afterClick: 2.5s
-    # A simulated machine has a single data folder, so emptying it stands for taking a new one.
+    # The copy has served. Without it, m3 is drawn with the restored folder at once.
     act: { type: wipe-disk, member: m3 }
   - act:
       type: etcdctl
@@ -69,7 +69,7 @@ story:
         --mark-compacted
   - plus: 50ms
     afterClick: 6s
-    act: { type: etcdctl, client: ops, line: "etcd --name m3 --data-dir neuf" }
+    act: { type: etcdctl, client: ops, line: 'etcd --name m3 --data-dir neuf' }
   - event: role-changed
     where: { to: leader }
     plus: 50ms
@@ -77,12 +77,12 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: "On avance les révisions, on relance sans forcer, et kubectl répond."
+    cue: 'On avance les révisions, on relance sans forcer, et kubectl répond.'
     focus: [kubectl]
 
 choices:
   - name: rallumer-a
-    label: "Rallumer A"
+    label: 'Rallumer A'
     story:
       - plus: 50ms
         act: { type: restore-site, site: A }
@@ -93,12 +93,12 @@ choices:
       - event: request-ended
         where: { outcome: ok }
         plus: 20ms
-        cue: "A revient : le quorum se reforme seul, sans rien forcer."
+        cue: 'A revient : le quorum se reforme seul, sans rien forcer.'
         focus: [kubectl]
         expect: { served.can: true, voters.length: 3 }
 
   - name: forcer-m3
-    label: "Forcer m3"
+    label: 'Forcer m3'
     story:
       - plus: 50ms
         act: { type: cut, from: A, to: B }
@@ -109,12 +109,12 @@ choices:
       - event: role-changed
         where: { to: leader }
         plus: 20ms
-        cue: "A est éteint pour de bon. Forcé, m3 fait le quorum à lui seul."
+        cue: 'A est éteint pour de bon. Forcé, m3 fait le quorum à lui seul.'
         focus: [m3]
         expect: { members.m3.role: leader, voters.length: 1 }
 
   - name: les-deux
-    label: "Les deux"
+    label: 'Les deux'
     story:
       - plus: 50ms
         act: { type: cut, from: A, to: B }
@@ -129,5 +129,5 @@ choices:
       - event: role-changed
         where: { to: leader }
         plus: 500ms
-        cue: "A se rallume derrière un lien coupé : deux clusters, deux leaders."
+        cue: 'A se rallume derrière un lien coupé : deux clusters, deux leaders.'
         expect: { members.m3.role: leader, served.can: true }

@@ -20,7 +20,7 @@ import type { StoreSnapshot } from './store/snapshot.ts'
 import type { Store } from './store/store.ts'
 import type { VersionRules } from './versions.ts'
 import type { Wal, WalRecord } from './member/wal.ts'
-import type { Cluster, DataDir, MemberEntry, Backend, PendingJoin, MessageAction } from './member/types.ts'
+import type { Cluster, DataDir, Folder, MemberEntry, Backend, PendingJoin, MessageAction } from './member/types.ts'
 import type { Availability, CachedRange } from './clients/types.ts'
 
 /** `sentAt` of a message buffered at a paused member: it has arrived, so a later link cut cannot drop it. */
@@ -117,6 +117,10 @@ export interface Member {
   readonly drift: number
   /** The identity stored in its data directory; null while that is empty. */
   data: DataDir | null
+  /** The path of its data directory. */
+  folder: string
+  /** The machine's other data directories, by path. None is empty. */
+  readonly otherFolders: Map<string, Folder>
   /** Set while a paused peer holds up its first start. */
   pendingJoin: PendingJoin | null
   /** The last --listen-peer-urls that it was given. */

@@ -11,6 +11,7 @@ import { loadSnapshot } from './member/apply.ts'
 import { createAvailability, updateAvailability } from './clients/availability.ts'
 import { handleRetry, handleBackgroundWrite, dropRequestIfCut } from './clients/client.ts'
 import { complete } from './console/console-completion.ts'
+import { DEFAULT_FOLDER } from './member/folders.ts'
 import { emptySnapshotData, initialSnapshot } from './member/cluster-identity.ts'
 import { startMember } from './member/datadir.ts'
 import { descriptionSchema, validateDescription, settingsOf, type EtcdDescription } from './description.ts'
@@ -177,6 +178,8 @@ function createMember(
     name,
     drift,
     data,
+    folder: DEFAULT_FOLDER,
+    otherFolders: new Map(),
     wal: emptyWal(),
     disk: createDisk({ fsync: settings.fsync, jitter: settings.fsyncJitter }, streamOf(random, `${name}/disk`)),
     electionRandom: streamOf(random, `${name}/election`),

@@ -40,6 +40,7 @@ describe('<Console>', () => {
   it.each([
     ['etcd --name m3 --force-new-cluster', './m3.etcd'],
     ['etcd --name m3 --data-dir /var/lib/etcd --force-new-cluster', undefined],
+    ['etcd --name m3 --data-dir copie --force-new-cluster', 'copie'],
     ['etcd --name m3', undefined],
   ])('after %s, warns of an empty cluster in %s', (line, directory) => {
     const cluster = startCluster()

@@ -1,12 +1,12 @@
-/**
- * Warns about a command that is harmless here and harmful on a real machine. A simulated member has one data
- * directory, whatever `--data-dir` says, and released links rely on it, so the warning is no part of the run.
- */
+/** Warns about a forced start that finds the member's data here, and could find none on a real machine. */
 
 /** Empty if there is nothing to say. */
 export function warningFor(line: string): string {
   const forcesCluster = /(?:^|\s)etcd\s.*-force-new-cluster(?:=true)?(?:\s|$)/s.test(line)
-  if (!forcesCluster || /\s--?data-dir[=\s]/.test(line)) return ''
+  const folder = /\s--?data-dir[=\s]+["']?([^\s"']+)/.exec(line)?.[1]
+  if (!forcesCluster || folder === '/var/lib/etcd') return ''
+  if (folder)
+    return `Si ${folder} n’existait pas, le simulateur y a d’abord copié les données. Sans cette copie (cp -rL), un vrai etcd démarrerait un cluster vide dans ${folder}.`
   const name = /\s--?name[=\s]+["']?([\w.-]+)/.exec(line)?.[1] ?? 'default'
-  return `Attention\u00A0: sans --data-dir, un vrai etcd démarrerait un cluster vide dans ./${name}.etcd. Avec kubeadm, ajoutez --data-dir /var/lib/etcd. Le simulateur fait comme si vous l’aviez écrit.`
+  return `Attention\u00A0: sans --data-dir, un vrai etcd démarrerait un cluster vide dans ./${name}.etcd. Avec kubeadm, ajoutez --data-dir /var/lib/etcd. Le simulateur reprend les données du membre.`
 }

@@ -9,6 +9,7 @@ import { recordEvent, type Kernel, type Refusal } from '../../../kernel/world.ts
 import { linesOf, type InputLine } from './console-line.ts'
 import { parseShellLine, withEnvironmentFlags, type Environment } from './console-shell.ts'
 import { restore, startProcess, withDefaultFlags } from '../member/datadir.ts'
+import { changeFolder, folderOf } from '../member/folders.ts'
 import { resolveHosts } from '../member/peer-urls.ts'
 import { Code } from '../events/index.ts'
 import { ENUM_NAMES } from '../events/enums.ts'
@@ -164,17 +165,26 @@ function validateMachines(state: EtcdState, kernel: Kernel, operation: ToolOpera
 }
 
 /** The hosts of a cluster that this command would create. Any other start accepts an address that leads nowhere. */
-function foundersOf(state: EtcdState, { member, flags }: StartOperation): string[] {
-  const hasData = state.members.some(m => m.name === member && m.data !== null)
+function foundersOf(state: EtcdState, { member, dataDir, flags }: StartOperation): string[] {
+  const hasData = state.members.some(m => m.name === member && findsData(m, dataDir, flags.forceNewCluster))
   return hasData || flags.state === 'existing' ? [] : (resolveHosts(state, flags) ?? []).map(hostOf)
+}
+
+function findsData(machine: Member, dataDir = machine.folder, isForced = false): boolean {
+  const folder = folderOf(machine, dataDir)
+  return machine.otherFolders.has(folder) || (machine.data !== null && (isForced || folder === machine.folder))
 }
 
 const machineOf = (state: EtcdState, name: string) => state.members.find(m => m.name === name) as Member
 
-function runStart(state: EtcdState, kernel: Kernel, { member, flags }: StartOperation): CommandOutput {
+function runStart(state: EtcdState, kernel: Kernel, { member, dataDir, flags }: StartOperation): CommandOutput {
   const machine = machineOf(state, member)
+  const formerFolder = machine.folder
+  // The console has no `cp`, so it makes the copy that one forces.
+  if (dataDir) changeFolder(kernel, machine, folderOf(machine, dataDir), flags.forceNewCluster)
   // A number is a `StartFailure` code, which `ENUM_NAMES` turns into its name.
   const outcome = startProcess(state, kernel, machine, withDefaultFlags(state, machine, flags))
+  if (outcome !== null && machine.data === null) changeFolder(kernel, machine, formerFolder)
   return renderStart(
     typeof outcome === 'number' ? ENUM_NAMES['refused-start'][outcome] : null,
     hexId(machine.id, state.tokens[machine.id]),
@@ -182,10 +192,9 @@ function runStart(state: EtcdState, kernel: Kernel, { member, flags }: StartOper
 }
 
 function runRestore(state: EtcdState, kernel: Kernel, operation: RestoreOperation, tool: Tool): CommandOutput {
-  const refusal = restore(state, kernel, machineOf(state, operation.member), {
-    ...operation.flags,
-    backup: state.files.get(operation.file) ?? -1,
-  })
+  const machine = machineOf(state, operation.member)
+  const flags = { ...operation.flags, backup: state.files.get(operation.file) ?? -1 }
+  const refusal = restore(state, kernel, machine, flags, folderOf(machine, operation.dataDir))
   const output = renderRestore(operation, refusal?.refused ?? null, tool, state.settings.version)
   if (output === null) throw new Error(`invariant etcd/restore-output: no message for ${refusal?.refused}`)
   return output

@@ -57,7 +57,7 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
   'outcome': ['waiting', 'ok', 'failed', 'unknown'],
   'ended': END_REASONS.map(e => e.name),
   'change': ['add', 'remove', 'update', 'add-learner'],
-  'data': ['wiped', 'rolled-back', 'restored', 'forced', 'bootstrapped', 'joined'],
+  'data': ['wiped', 'rolled-back', 'restored', 'forced', 'bootstrapped', 'joined', 'switched'],
   'refused-start': [
     'bootstrapped-already',
     'not-in-cluster',
@@ -74,7 +74,15 @@ export const Loss = { Random: 0, Cut: 1, Down: 2, OtherCluster: 3, Removed: 4, I
 /** Why `transmit` returned no arrival time. */
 export const lossReasonOf = (arrivesAt: number) => (arrivesAt === CUT ? Loss.Cut : Loss.Random)
 
-export const DataDirChange = { Wiped: 0, RolledBack: 1, Restored: 2, Forced: 3, Bootstrapped: 4, Joined: 5 } as const
+export const DataDirChange = {
+  Wiped: 0,
+  RolledBack: 1,
+  Restored: 2,
+  Forced: 3,
+  Bootstrapped: 4,
+  Joined: 5,
+  Switched: 6,
+} as const
 export const StartFailure = {
   BootstrappedAlready: 0,
   NotInCluster: 1,

@@ -74,6 +74,7 @@ export const narrateDataDirChange: Narrator<'member', 'how'> = event => {
     `« --force-new-cluster » : ${event.member} oublie les autres membres et ce que son disque ne sait pas commité.`,
     `${event.member} crée ses données d’après sa configuration.`,
     `${event.member} rejoint le cluster qui l’a ajouté.`,
+    `${event.member} change de dossier de données.`,
   ][event.how]
 }
 

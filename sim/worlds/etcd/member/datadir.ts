@@ -180,8 +180,17 @@ export function restoreDiskImage(kernel: Kernel, member: Member, { data, wal }: 
   recordDiskChange(kernel, member, 'rolled-back', lastIndex)
 }
 
-/** `etcdutl snapshot restore` on this machine: a new cluster, new ids, the backup's keys. */
-export function restore(state: EtcdState, kernel: Kernel, member: Member, flags: RestoreFlags): Refusal | null {
+/**
+ * `etcdutl snapshot restore` on this machine: a new cluster, new ids, the backup's keys. A member without data takes
+ * the new folder as its own; any other keeps its folder until it is started on the new one.
+ */
+export function restore(
+  state: EtcdState,
+  kernel: Kernel,
+  member: Member,
+  flags: RestoreFlags,
+  folder = member.folder,
+): Refusal | null {
   const {
     backup,
     initialCluster,
@@ -190,8 +199,9 @@ export function restore(state: EtcdState, kernel: Kernel, member: Member, flags:
     bumpRevision = 0,
     markCompacted = false,
   } = flags
-  if (!isDown(kernel, member)) return refuse('still-running', member.name)
-  if (member.data !== null) return refuse('data-dir-not-empty', member.name)
+  const isInUse = folder === member.folder && member.data !== null
+  if (isInUse && !isDown(kernel, member)) return refuse('still-running', member.name)
+  if (isInUse || member.otherFolders.has(folder)) return refuse('data-dir-not-empty', member.name)
   const savedBackup = state.backups[backup]
   if (!savedBackup) return refuse('unknown-backup', String(backup))
   if (bumpRevision > 0 !== markCompacted) return refuse('bump-and-mark', member.name)
@@ -215,10 +225,17 @@ export function restore(state: EtcdState, kernel: Kernel, member: Member, flags:
       size: savedBackup.size,
     }),
   )
-  member.data = { ...initialDataDir(state, cluster, member.id), createdAt: kernel.now }
-  setWal(member, emptyWal())
+  const data = { ...initialDataDir(state, cluster, member.id), createdAt: kernel.now }
   // A backup is a copy of the file, free pages included.
-  member.backend.size = savedBackup.size
+  const backend = { applied: 0, size: savedBackup.size }
+  if (member.data !== null) {
+    member.otherFolders.set(folder, { data, wal: emptyWal(), backend, isJustRestored: true })
+    return null
+  }
+  member.folder = folder
+  member.data = data
+  setWal(member, emptyWal())
+  member.backend.size = backend.size
   recordDiskChange(kernel, member, 'restored', state.clusters[cluster].origin.index)
   return null
 }
@@ -307,7 +324,7 @@ const DISK_CHANGE_CODES = {
   'forced': DataDirChange.Forced,
 }
 
-function recordDiskChange(
+export function recordDiskChange(
   kernel: Kernel,
   member: Member,
   kind: keyof typeof DISK_CHANGE_CODES,
@@ -317,7 +334,7 @@ function recordDiskChange(
   recordEvent(kernel, Code.DataChanged, member.id, DISK_CHANGE_CODES[kind], member.data?.cluster ?? 0, lastIndex)
 }
 
-function setWal(member: Member, wal: Wal): void {
+export function setWal(member: Member, wal: Wal): void {
   member.wal = wal
   member.disk.records.length = 0
   member.disk.durable = 0

@@ -1,6 +1,7 @@
 /** Parts of a member's state, and the identity of its cluster. */
 import type { Snapshot } from '../../../raft/index.ts'
 import type { Micros } from '../../../kernel/time.ts'
+import type { Wal } from './wal.ts'
 
 /** A cluster as it was created, from a static configuration or a backup. */
 export interface Cluster {
@@ -22,6 +23,15 @@ export interface DataDir {
   readonly lineage: number
   /** When it was bootstrapped or restored, µs; omitted if it holds the cluster's whole history. */
   readonly createdAt?: number
+}
+
+/** A data directory that its machine's member is not using. */
+export interface Folder {
+  readonly data: DataDir | null
+  readonly wal: Wal
+  readonly backend: Pick<Backend, 'applied' | 'size'>
+  /** It comes from a backup, and no member has run on it. */
+  readonly isJustRestored: boolean
 }
 
 export interface MemberEntry {

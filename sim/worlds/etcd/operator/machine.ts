@@ -131,9 +131,11 @@ export function parseServerStart(parsed: ParsedFlags): StartOperation | UsageMes
       exit: ExitCode.Error,
     }
   const initialCluster = [...urlsByName.values()].map(([url]) => toAddress(url))
+  const dataDir = stringFlag(parsed, 'data-dir')
   return {
     kind: 'start',
     member: name,
+    ...(dataDir && { dataDir }),
     flags: {
       ...(initialClusterFlag !== undefined && { initialCluster }),
       ...typedUrlsOf(urlsByName),

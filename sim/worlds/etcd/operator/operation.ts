@@ -73,6 +73,8 @@ export interface StartOperation {
   readonly kind: 'start'
   /** --name; etcd's own default is "default". */
   readonly member: string
+  /** Without it, the machine's service chooses: the member keeps its folder. */
+  readonly dataDir?: string
   readonly flags: StartFlags
 }
 
