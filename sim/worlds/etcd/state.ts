@@ -142,6 +142,8 @@ export interface Member {
   connectedAt: number
   /** The `Ready` being persisted; no other is taken meanwhile. */
   readyInProgress: Ready | null
+  /** The sync in progress outlasts a tick. etcd ticks and saves in one loop, so Raft's timers wait for it. */
+  isStalled: boolean
   /** True once it has joined its cluster (embed/serve.go ReadyNotify). */
   acceptsClients: boolean
   earlyRequests: number[]

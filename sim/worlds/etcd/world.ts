@@ -195,6 +195,7 @@ function createMember(
     connectedAt: 0,
     exit: ExitCause.None,
     readyInProgress: null,
+    isStalled: false,
     acceptsClients: false,
     earlyRequests: [],
     pendingRequests: [],

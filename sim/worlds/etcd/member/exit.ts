@@ -52,6 +52,7 @@ function exitProcess(state: EtcdState, kernel: Kernel, member: Member, exit: Exi
   crashDisk(member.disk)
   member.node = null
   member.readyInProgress = null
+  member.isStalled = false
   member.lead = NONE
   member.acceptsClients = false
   breakWatches(

@@ -4,7 +4,7 @@
  * client requests to `serve.ts`.
  *
  * Simplifications: applying takes no time; the store is rebuilt from the snapshot and log after a crash, where etcd has
- * a database file; the next `Ready` waits for the current write.
+ * a database file; the next `Ready` waits for the current write; a write shorter than a tick delays no tick.
  */
 import { beginSync, endSync } from '../../../kernel/disk.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
@@ -64,7 +64,7 @@ export function handleTick(state: EtcdState, kernel: Kernel, member: Member): vo
   // After a pause only one tick fires, not all the missed ones, and the phase is preserved.
   schedule(kernel, period - ((kernel.now - member.tickPhase) % period), ScheduledKind.Tick, member.id - 1, null)
   const node = nodeOf(member)
-  tick(node)
+  if (!member.isStalled) tick(node)
   if (member.watches.length > 0) monitorLeader(state, kernel, member)
   if (node.role === Role.Leader && member.store.lessor.leases.size > 0) checkLeases(state, kernel, member)
   processReady(state, kernel, member)
@@ -129,6 +129,9 @@ export function handleSynced(state: EtcdState, kernel: Kernel, member: Member, a
   mergeSynced(member.wal, member.disk)
   recordEvent(kernel, Code.SyncEnded, member.id, lastIndex(nodeOf(member).log))
   finishReady(state, kernel, member, alreadySent)
+  // Go's ticker keeps one of the ticks that it could not deliver.
+  if (member.isStalled) tick(nodeOf(member))
+  member.isStalled = false
   processReady(state, kernel, member)
 }
 
@@ -167,6 +170,7 @@ function persistReady(state: EtcdState, kernel: Kernel, member: Member, node: Ra
   if (ready.hardState !== null || ready.entries.length > 0 || ready.snapshot !== null) writeRecord(member.disk, ready)
   if (ready.mustSync || ready.snapshot !== null) {
     const duration = beginSync(member.disk)
+    member.isStalled = duration >= tickPeriod(state, member)
     recordEvent(kernel, Code.SyncBegan, member.id, ready.entries.length, duration)
     schedule(kernel, duration, ScheduledKind.Synced, member.id - 1, isLeader)
     return

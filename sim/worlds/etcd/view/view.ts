@@ -99,7 +99,7 @@ export interface MemberView {
   /** Ticks since it last heard from a leader, out of `timeout`; 0 for a leader. */
   readonly elapsed: number
   readonly timeout: number
-  /** A running member ticks at `phase`, then every `period`, µs. */
+  /** A running member ticks at `phase`, then every `period`, µs. Omitted while its disk stalls. */
   readonly tick?: { readonly phase: Micros; readonly period: Micros }
   /** A disk sync is in progress. */
   readonly writing: boolean
@@ -280,7 +280,7 @@ function memberView(state: EtcdState, kernel: Kernel, member: Member): MemberVie
     votes: { granted: node.votes.filter(v => v > 0).length, refused: node.votes.filter(v => v < 0).length, needed },
     elapsed: node.role === Role.Leader ? 0 : node.electionElapsed,
     timeout: node.randomizedElectionTimeout,
-    tick: { phase: member.tickPhase, period: tickPeriod(state, member) },
+    ...(!member.isStalled && { tick: { phase: member.tickPhase, period: tickPeriod(state, member) } }),
     writing: member.disk.syncing >= 0,
   }
 }
