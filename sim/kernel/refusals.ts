@@ -20,6 +20,7 @@ const COMMON_MESSAGES: RefusalMessages = {
   'unknown-action': subject => `L’action « ${subject} » n’existe pas.`,
   'already-up': subject => `${subject} tourne déjà.`,
   'already-down': subject => `${subject} est déjà arrêté.`,
+  'client-stopped': subject => `${subject} est arrêté : il ne demande rien.`,
   'not-stopped': subject => `Personne n’a arrêté ${subject}.`,
   'already-paused': subject => `${subject} est déjà figé.`,
   'not-paused': subject => `${subject} n’est pas figé.`,

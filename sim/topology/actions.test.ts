@@ -6,6 +6,7 @@
 import { expect, it } from 'vitest'
 import { elasticsearch } from '../worlds/elasticsearch/world.ts'
 import { etcd } from '../worlds/etcd/world.ts'
+import type { KafkaView } from '../worlds/kafka/view.ts'
 import { kafka } from '../worlds/kafka/world.ts'
 import { createEngine, runUntil, type AnyWorld } from '../kernel/world.ts'
 import type { LinkView } from './view.ts'
@@ -99,4 +100,51 @@ it.each(WORLDS)('$id plays a cut, then its repair, one direction at a time', (wo
     }),
   )
   expect(cuts).toEqual(world === etcd ? ['forward', 'both', 'backward', 'none'] : ['both', 'both', 'none', 'none'])
+})
+
+it.each(WORLDS)('$id loses a site whose machines are already down', (world, machineField, _key, description) => {
+  const { state, kernel } = createEngine(world, description, { seed: 1 })
+  runUntil({ world, state, kernel }, 1_000_000)
+  const refusals = [
+    { type: 'crash', [machineField]: 'c' },
+    ...['lose-site', 'lose-site', 'restore-site'].map(type => ({ type, site: 'B' })),
+  ].map(action => world.act(state, kernel, action)?.refused)
+  expect(refusals).toEqual([undefined, undefined, 'site-already-lost', undefined])
+})
+
+const client = { name: 'shop', site: 'Office' }
+const CLIENTS: Readonly<Record<string, readonly [description: object, request: string]>> = {
+  etcd: [{ clients: [{ ...client, endpoints: ['a'] }] }, 'write'],
+  kafka: [{ producers: [{ ...client, topic: 't', acks: 'all' }] }, 'produce'],
+  elasticsearch: [{ clients: [{ ...client, nodes: ['a'] }], indices: [{ name: 'i' }] }, 'index'],
+}
+
+it.each(WORLDS)('$id loses and restores a site that only has a client', (world, _field, _key, cluster) => {
+  const [clients, request] = CLIENTS[world.id]
+  const description = { ...cluster, ...clients, sites: [...sites, { name: 'Office' }] }
+  expect(world.validateDescription(description)).toBeNull()
+  const { state, kernel } = createEngine(world, description, { seed: 1 })
+  const send = () => world.act(state, kernel, { type: request, client: 'shop' })?.refused
+  const change = (type: string) => world.act(state, kernel, { type, site: 'Office' })?.refused
+  expect([change('restore-site'), send()]).toEqual(['site-already-up', undefined])
+  expect([change('lose-site'), send()]).toEqual([undefined, expect.stringMatching(/-stopped$/)])
+  expect(change('lose-site')).toBe('site-already-lost')
+  expect([change('restore-site'), send()]).toEqual([undefined, undefined])
+})
+
+it('a Kafka producer sends nothing while its site of clients is lost', () => {
+  const description = {
+    ...WORLDS[1][3],
+    sites: [...sites, { name: 'Office' }],
+    producers: [{ ...client, topic: 't', acks: 'all', every: 1_000_000 }],
+  }
+  const world: AnyWorld = kafka
+  const engine = createEngine(world, description, { seed: 1 })
+  const [beforeLoss, duringLoss, afterReturn] = ['lose-site', 'restore-site', 'lose-site'].map((type, i) => {
+    runUntil(engine, 10_500_000 + i * 20_000_000)
+    expect(world.act(engine.state, engine.kernel, { type, site: 'Office' })).toBeNull()
+    return (world.view(engine.state, engine.kernel) as KafkaView).clients[0].counts.acknowledged
+  })
+  expect(beforeLoss).toBeGreaterThan(0)
+  expect([duringLoss, afterReturn]).toEqual([beforeLoss, beforeLoss + 20])
 })

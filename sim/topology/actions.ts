@@ -46,6 +46,10 @@ export interface Topology {
   readonly stop: (machine: number, siteLost: boolean) => void
   /** Called only for a machine that is down. */
   readonly start: (machine: number) => Refusal | null
+  /** Turns off a site whose machines are all down already. Returns false if it was off. */
+  readonly cutSitePower: (site: number) => boolean
+  /** Stops or starts the clients of a site that has no machine. Returns false if none changed. */
+  readonly setClientsStopped: (site: number, stopped: boolean) => boolean
   /** Replace the default pause and resume, which only defer the process's timers and messages. */
   readonly freeze?: (machine: number) => void
   readonly thaw?: (machine: number) => void
@@ -191,17 +195,17 @@ function setPaused({ kernel, codes, firstId }: Topology, machine: number, pause:
   if (!pause) releaseWaiting(kernel, machine)
 }
 
-function changeSite(
-  { kernel, network, isDestroyed, stop, start }: Topology,
-  name: string,
-  lose: boolean,
-): Refusal | null {
+function changeSite(topology: Topology, name: string, lose: boolean): Refusal | null {
+  const { kernel, network, isDestroyed, stop, start } = topology
   const site = network.sites.indexOf(name)
   if (site < 0) return refuse('unknown-site', name)
-  const targets = [...kernel.processes.keys()].filter(i => network.endpoints[i].site === site && !isDestroyed?.(i))
-  if (isDestroyed && targets.length === 0) return refuse(lose ? 'site-already-lost' : 'destroyed', name)
-  const changed = targets.filter(i => (kernel.processes[i].status !== ProcessStatus.Down) === lose)
-  if (changed.length === 0) return refuse(lose ? 'site-already-lost' : 'site-already-up', name)
+  const unchanged = refuse(lose ? 'site-already-lost' : 'site-already-up', name)
+  const machines = [...kernel.processes.keys()].filter(i => network.endpoints[i].site === site)
+  if (machines.length === 0) return topology.setClientsStopped(site, lose) ? null : unchanged
+  const targets = machines.filter(i => !isDestroyed?.(i))
+  if (targets.length === 0) return lose ? unchanged : refuse('destroyed', name)
+  const changed = targets.filter(i => isDown(topology, i) !== lose)
+  if (changed.length === 0) return lose && topology.cutSitePower(site) ? null : unchanged
   for (const machine of changed) {
     if (lose) stop(machine, true)
     else start(machine)

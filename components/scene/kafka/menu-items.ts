@@ -10,6 +10,7 @@ import {
   buildMenu,
   namedTargets,
   secondaryItem,
+  siteItem,
   siteItems,
   type TargetOf,
 } from '../topology/menu-items.ts'
@@ -58,7 +59,7 @@ export function menuItemsFor(view: KafkaView, target: Target): readonly MenuItem
     case 'site':
       return remainingMachines.some(m => m.site === target.name)
         ? [
-            ...siteItems(target.name, remainingMachines),
+            ...siteItemsOf(target.name, remainingMachines),
             { label: `Brûler le site ${target.name}`, action: { type: 'burn-site', site: target.name } },
           ]
         : []
@@ -73,6 +74,12 @@ export function menuItemsFor(view: KafkaView, target: Target): readonly MenuItem
         ? [{ label: 'Envoyer un message', action: { type: 'produce', client: target.name } }]
         : []
   }
+}
+
+/** A site whose machines were stopped one by one still runs its clients, so it can be lost. */
+function siteItemsOf(site: string, machines: ReturnType<typeof machinesOf>): ActionItem<KafkaAction>[] {
+  const isStillOn = machines.every(m => m.site !== site || (m.status === 'down' && !m.isPoweredOff))
+  return [...(isStillOn ? [siteItem(site, false)] : []), ...siteItems(site, machines)]
 }
 
 /** A link to a site that only has clients is not drawn, so it can only be repaired. */

@@ -7,7 +7,7 @@ import { isCut } from '../../kernel/network.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import { refuse } from '../../kernel/refusals.ts'
 import { recordEvent, type Kernel, type Refusal } from '../../kernel/world.ts'
-import { startRequest } from './clients.ts'
+import { handleConnectionLost, startRequest } from './clients.ts'
 import { EventCode } from './events.ts'
 import type { ElasticState, NodeState } from './state.ts'
 import { disconnectAll, isUp } from './transport.ts'
@@ -53,6 +53,19 @@ function topologyOf(state: ElasticState, kernel: Kernel): Topology {
       startNode(state, kernel, nodes[i])
       return null
     },
+    cutSitePower(site) {
+      const powered = nodes.filter(node => network.endpoints[node.index].site === site && !node.isPoweredOff)
+      for (const node of powered) node.isPoweredOff = true
+      return powered.length > 0
+    },
+    setClientsStopped(site, stopped) {
+      const clients = state.clients.filter(c => network.endpoints[c.endpoint].site === site && c.isStopped !== stopped)
+      for (const client of clients) {
+        client.isStopped = stopped
+        for (const { index } of nodes) handleConnectionLost(state, kernel, client, index)
+      }
+      return clients.length > 0
+    },
     recordDelay: ([[from, to]], latency, jitter) =>
       recordEvent(kernel, EventCode.LinkSet, network.endpoints[from].site, network.endpoints[to].site, latency, jitter),
   }
@@ -94,6 +107,7 @@ function submitRequest(
 ): Refusal | null {
   const client = state.clients.find(c => c.description.name === name)
   if (!client) return refuse('unknown-client', name)
+  if (client.isStopped) return refuse('client-stopped', name)
   if (state.requests.length >= REQUEST_LIMIT) return refuse('too-many-requests', name)
   const index = indexName === undefined ? 0 : state.indices.findIndex(i => i.name === indexName)
   if (index < 0 || state.indices.length === 0) return refuse('unknown-index', indexName ?? '')

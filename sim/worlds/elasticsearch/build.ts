@@ -45,6 +45,7 @@ export function build(description: ElasticDescription, kernel: Kernel): ElasticS
       index: i,
       endpoint: nodes.length + i,
       description: c,
+      isStopped: false,
       nodes: c.nodes.map(name => nodes.findIndex(n => n.name === name)),
     })),
     requests: [],

@@ -219,6 +219,8 @@ export interface Client {
   readonly endpoint: number
   readonly description: ClientDescription
   readonly nodes: readonly number[]
+  /** Its site has no node, and is lost. */
+  isStopped: boolean
 }
 
 export interface ElasticState {

@@ -201,6 +201,18 @@ function topologyOf(state: EtcdState, kernel: Kernel): Topology {
     firstId: 1,
     stop: (i, siteLost) => crash(state, kernel, members[i], siteLost ? ExitCause.SiteLost : ExitCause.Stopped),
     start: i => startMember(state, kernel, members[i]),
+    cutSitePower(site) {
+      const siteMembers = members.filter(({ id }) => network.endpoints[id - 1].site === site)
+      if (siteMembers.some(({ exit }) => exit === ExitCause.SiteLost)) return false
+      const stopped = siteMembers.filter(({ exit }) => exit === ExitCause.Stopped)
+      for (const member of stopped) member.exit = ExitCause.SiteLost
+      return stopped.length > 0
+    },
+    setClientsStopped(site, stopped) {
+      const clients = state.clients.filter(c => network.endpoints[c.endpoint].site === site && c.stopped !== stopped)
+      for (const client of clients) (stopped ? stopClient : startClient)(state, kernel, client)
+      return clients.length > 0
+    },
     freeze: i => pauseMember(kernel, members[i]),
     thaw: i => resumeMember(state, kernel, members[i]),
     delaysMachines: true,

@@ -15,7 +15,6 @@ export const modelLimits =
 
 export const explainRefusal = createExplainer({
   'unknown-member': subject => `Il n’y a pas de membre « ${subject} ».`,
-  'client-stopped': subject => `${subject} est arrêté : il ne demande rien.`,
   'client-already-stopped': subject => `${subject} est déjà arrêté.`,
   'client-already-up': subject => `${subject} tourne déjà.`,
   'still-running': subject => `${subject} tourne encore : arrêtez-le d’abord.`,

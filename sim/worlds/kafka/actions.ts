@@ -92,6 +92,11 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology {
       start(state, kernel, machines[i])
       return null
     },
+    cutSitePower(site) {
+      for (const machine of machines) if (network.endpoints[machine.index].site === site) machine.hasPower = false
+      return setClientsStopped(state, kernel, site, true)
+    },
+    setClientsStopped: (site, stopped) => setClientsStopped(state, kernel, site, stopped),
     isDestroyed: i => machines[i].isDestroyed,
     cutsClients: true,
     // Clients already need both directions to connect, and an open connection can still carry a last request.
@@ -105,11 +110,18 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology {
   }
 }
 
+function setClientsStopped(state: KafkaState, kernel: Kernel, site: number, stopped: boolean): boolean {
+  if (state.isSiteLost[site] === stopped) return false
+  if (stopped) stopClientsOf(state, kernel, site)
+  else state.isSiteLost[site] = false
+  return true
+}
+
 function destroySite(state: KafkaState, kernel: Kernel, name: string): Refusal | null {
   const site = state.network.sites.indexOf(name)
   if (site < 0) return refuse('unknown-site', name)
   const machines = machinesOf(state).filter(m => state.network.endpoints[m.index].site === site && !m.isDestroyed)
-  if (machines.length === 0) return refuse('site-already-lost', name)
+  if (machines.length === 0 && state.isSiteLost[site]) return refuse('site-already-lost', name)
   destroyAll(state, kernel, machines)
   stopClientsOf(state, kernel, site)
   return null
