@@ -12,7 +12,7 @@ function startDegradedCluster() {
     nodesOnSites(3, { indices: [{ name: 'logs' }], clients: [{ name: 'k', site: 'A', nodes: ['a', 'b', 'c'] }] }),
   )
   runFor(engine, 5)
-  applyAction(engine, { type: 'crash', node: 'b' })
+  applyAction(engine, { type: 'lose-site', site: 'B' })
   applyAction(engine, { type: 'pause', node: 'c' })
   applyAction(engine, { type: 'cut', from: 'A', to: 'B' })
   applyAction(engine, { type: 'cut', from: 'a', to: 'c' })
