@@ -8,25 +8,9 @@ import { outcomeCueOf, outcomeOf, withChoice } from '../../sim/run/choices.ts'
 import { StoppedRun } from '../../sim/run/run.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
+import { SCENE_PARTS } from '../build/reference/scene-parts.ts'
 import { scenarioPathOf } from '../build/scenarios/resolve.ts'
 import { runOf, viewAtClick } from '../../sim/run/played-run.ts'
-
-const PLATFORM_PARTS = [
-  ...['clients', 'kubectl', 'pending', 'load', 'load-balancer', 'copies', 'disks', 'witness', 'rpo', 'rto'],
-  ...['labels', 'controlPlaneEndpoint', 'targetRef', 'votes'],
-  ...['maxSkew', 'topologyKey', 'whenUnsatisfiable', 'labelSelector', 'minDomains'],
-  ...['nodeAffinityPolicy', 'nodeTaintsPolicy'],
-  ...['trafficDistribution', 'synchronous', 'releaseVip'],
-]
-
-/** By world, the parts of a scene that have no name in its view. docs/drawing.md describes them. */
-const SCENE_PARTS: Readonly<Record<string, readonly string[]>> = {
-  'platform': PLATFORM_PARTS,
-  'platform-etcd': PLATFORM_PARTS,
-  'fleet': ['copies', 'dns'],
-  'etcd': ['broken-disk'],
-  'elasticsearch': ['copies'],
-}
 
 export async function checkFocusNames(slides: readonly SourceSlide[], root: string): Promise<Problem[]> {
   const problems: Problem[] = []
@@ -93,14 +77,11 @@ function focusNamesOf(world: string, view: unknown): string[] {
     links?: Parameters<typeof linkName>[0][]
   }
   const siteNames = sites.map(site => (typeof site === 'string' ? site : site.name))
-  const fleetParts =
-    world === 'fleet'
-      ? siteNames.flatMap(site => ['policy', 'app', 'database', 'person'].map(part => `${site}/${part}`))
-      : []
+  const parts = (SCENE_PARTS[world] ?? [])
+    .flatMap(([names]) => names)
+    .flatMap(name => siteNames.map(site => name.replace('SITE', () => site)))
   // Links come first, so that « A–B » rather than « A » is proposed for « A-B ».
-  return [
-    ...new Set([...links.map(linkName), ...siteNames, ...namesIn(view), ...fleetParts, ...(SCENE_PARTS[world] ?? [])]),
-  ]
+  return [...new Set([...links.map(linkName), ...siteNames, ...namesIn(view), ...parts])]
 }
 
 function namesIn(value: unknown): string[] {

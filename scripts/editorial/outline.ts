@@ -28,6 +28,7 @@ import {
 } from './running-order.ts'
 import { readAllSlides } from './all-slides.ts'
 import { checkDisplacedNotes } from './displaced-notes.ts'
+import { checkInferredDrawings } from './inferred-drawing.ts'
 import { checkFocusNames } from './focus-names.ts'
 import { checkFont } from './font.ts'
 import { checkDiagrams, checkIcons } from './icons.ts'
@@ -74,6 +75,7 @@ export async function outlineOf(deck: SourceDeck, root: string, cut: number | un
     ...checkTransitions(deck),
     ...checkChoices(deck.slides),
     ...(await checkFocusNames(slides, root)),
+    ...(await checkInferredDrawings(slides)),
     ...checkIcons(slides),
     ...(await checkDiagrams(slides)),
     ...(await checkFont(headmatter, root)),

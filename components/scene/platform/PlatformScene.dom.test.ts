@@ -248,3 +248,9 @@ describe.each(scenarios.map(s => s.id))('%s', id => {
     expect(JSON.stringify(sceneText)).not.toMatch(/undefined|NaN|\bnull\b/)
   })
 })
+
+it('draws a spread constraint only where the scenario has not asked for the sites', () => {
+  const view = viewAt(playScenario('spread-anyway'), 0)
+  expect(draw(view).text()).toContain('maxSkew')
+  expect(draw({ ...view, drawing: 'sites' }).text()).not.toContain('maxSkew')
+})

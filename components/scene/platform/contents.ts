@@ -1,4 +1,5 @@
 /** Decides what the platform scene draws on each site. */
+import { drawnSpreadConstraintOf } from '../../../core/drawing/spread-subject.ts'
 import type { PlatformView, VmView } from '../../../sim/ui/platform.ts'
 import { isBlocked } from '../topology/labels.ts'
 
@@ -12,12 +13,8 @@ export type StorageItem =
 
 const MAX_BANDS = 4
 
-/** Returns the topology spread constraint if the cluster has a single workload. The scene then focuses on it. */
-export const soleSpreadConstraintOf = ({ workloads }: PlatformView) =>
-  workloads.length === 1 ? workloads[0].topologySpreadConstraints.at(0) : undefined
-
 export function podGroupingOf(view: PlatformView): PodGrouping {
-  if (soleSpreadConstraintOf(view)) return 'node'
+  if (drawnSpreadConstraintOf(view)) return 'node'
   const { workloads, database, service, sites } = view
   if (database !== '' || !service || workloads.length < 2 || workloads.length > MAX_BANDS) return 'site'
   // Bands cross two sites that hold nothing but nodes, and pass under a third that only votes.

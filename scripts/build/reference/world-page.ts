@@ -7,6 +7,7 @@ import { rowOf } from '../../../sim/run/rows.ts'
 import { openRun, playStory } from '../../../sim/run/run.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import { isDuration, isRequired, SAME_FIELDS_AS, type JsonSchema } from './editor-schema.ts'
+import { SCENE_PARTS } from './scene-parts.ts'
 
 /** Written as in a Kubernetes manifest, so their own fields are not listed. */
 const MANIFEST_FIELDS = [
@@ -26,6 +27,7 @@ export function worldPage(world: AnyWorld, scenarios: readonly Scenario[]): stri
     'Page produite par `npm run reference`. Pour commencer : [écrire une simulation](../orateurs/scenarios.md).',
     ...(other ? [`Ses champs et ses actions sont ceux de [\`${other}\`](${other}.md).`] : schemaSections(world.id)),
     ...eventSections(world, scenarios),
+    ...focusSections(world.id),
   ]
   return `${sections.join('\n\n')}\n`
 }
@@ -132,6 +134,15 @@ function eventSections(world: AnyWorld, scenarios: readonly Scenario[]): string[
 
 const code = (text: unknown) => `\`${text}\``
 const emphasize = (name: string, isBold: boolean) => (isBold ? `**${code(name)}**` : code(name))
+
+function focusSections(world: string): string[] {
+  const rows = (SCENE_PARTS[world] ?? []).map(([names, effect]) => [
+    names.map(name => `\`${name}\``).join(', '),
+    effect,
+  ])
+  const lead = '`focus` accepte tout nom de l’état simulé, et un lien, comme `A–B`.'
+  return ['## Noms de `focus`', lead, ...(rows.length > 0 ? [table(['Autre nom', 'Effet'], rows)] : [])]
+}
 
 function table(headings: string[], rows: string[][]): string {
   return [headings, headings.map(() => '---'), ...rows]

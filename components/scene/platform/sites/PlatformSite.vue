@@ -5,6 +5,7 @@
  * 'load' for the gauge, or a kind of storage.
  */
 import { computed } from 'vue'
+import { drawnSpreadConstraintOf } from '../../../../core/drawing/spread-subject.ts'
 import { plural } from '../../../../sim/ui/numbers.ts'
 import type { PlatformView, PodView } from '../../../../sim/ui/platform.ts'
 import { centreOf, inset, splitTop, type Box } from '../../kit/layout.ts'
@@ -12,7 +13,7 @@ import { fitsUncut } from '../../kit/text.ts'
 import { isMap } from '../../map/layout.ts'
 import { stableItems } from '../../stable.ts'
 import BandCell from './bands/BandCell.vue'
-import { isOverloaded, isRestartingVms, isSiteLost, outageOf, soleSpreadConstraintOf } from '../contents.ts'
+import { isOverloaded, isRestartingVms, isSiteLost, outageOf } from '../contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import { inwardsOf } from './map/routes.ts'
 import SiteCaptions from './map/SiteCaptions.vue'
@@ -103,7 +104,7 @@ const stoppedControlPlanes = computed(() =>
 )
 const podCount = computed(() => plural(spreadCountOf(view, site.value.name) ?? 0, 'pod', 'pods'))
 const spreadCount = computed(() =>
-  soleSpreadConstraintOf(view)?.nodeTaintsPolicy === 'Honor' ? 'ne compte plus' : `compte pour ${podCount.value}`,
+  drawnSpreadConstraintOf(view)?.nodeTaintsPolicy === 'Honor' ? 'ne compte plus' : `compte pour ${podCount.value}`,
 )
 /** Text after the site's name where time or placement is the point: outage duration, pod count, overload. */
 const status = computed(() => {
@@ -114,13 +115,13 @@ const status = computed(() => {
   if (!hasClockOnRoof(view)) return undefined
   // In a scene about topology spread, say whether the scheduler still counts the lost zone. It does, unless
   // nodeTaintsPolicy is Honor.
-  const hasCount = soleSpreadConstraintOf(view) && !inwards.value
+  const hasCount = drawnSpreadConstraintOf(view) && !inwards.value
   if (lost && hasCount && siteLayout.value.pods.some(pod => podNamed(pod.name).status === 'Terminating'))
     return box.value.width < WIDE_ROOF ? spreadCount.value : `éteint · ${spreadCount.value}`
   const outage = outageOf(view, name, at)
   // A clock already shows how much time has passed.
   if (lost) return outage === null || view.startsAt !== null ? 'éteint' : outageText(outage, box.value.width)
-  if (!soleSpreadConstraintOf(view)) return load.value?.collapsed ? 'en surcharge' : ''
+  if (!drawnSpreadConstraintOf(view)) return load.value?.collapsed ? 'en surcharge' : ''
   if (!hasCount || spreadCountOf(view, name) === null) return ''
   // The pods are overloaded, not the site, which has room for more.
   const activePods = siteLayout.value.pods.filter(pod => podNamed(pod.name).status !== 'Terminating')

@@ -4,9 +4,10 @@
  * the database operator's call, the only control plane, the votes that the site gathers, or the time of day.
  */
 import { computed } from 'vue'
+import { drawnSpreadConstraintOf } from '../../../../core/drawing/spread-subject.ts'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { boxAround, centreOf, inset, splitLeft, type Box } from '../../kit/layout.ts'
-import { hasSpreadControlPlanes, isSiteLost, soleSpreadConstraintOf, reachableVoters } from '../contents.ts'
+import { hasSpreadControlPlanes, isSiteLost, reachableVoters } from '../contents.ts'
 import { isOperatorCalling } from './operator-call.ts'
 import { NOTE_WIDTH } from './phone-layout.ts'
 import { siteLayoutOf, type PlatformLayout } from './layout.ts'
@@ -30,7 +31,7 @@ const isPartitioned = computed(() => view.links.some(link => link.cut) && !isSit
 const controlPlaneNode = computed(() => view.controlPlaneNodes.find(node => node.site === site))
 
 const noteKind = computed(() => {
-  if (soleSpreadConstraintOf(view) && controlPlaneNode.value?.zone && !view.nodes.some(node => node.site === site))
+  if (drawnSpreadConstraintOf(view) && controlPlaneNode.value?.zone && !view.nodes.some(node => node.site === site))
     return 'no-worker'
   // Each of the two clusters has a count of its own.
   if (view.store?.isSplit) return 'none'

@@ -1,4 +1,5 @@
 /** Places the cluster on a phone: with its sites stacked (`portrait`), or side by side (`narrow`). */
+import { drawnSpreadConstraintOf } from '../../../../core/drawing/spread-subject.ts'
 import type { PlatformView, PodView } from '../../../../sim/ui/platform.ts'
 import { boxAround, centreOf, grid, interiorOf, sceneLayout, splitLeft, splitTop, type Box } from '../../kit/layout.ts'
 import type { LayoutMode } from '../../kit/props.ts'
@@ -7,7 +8,6 @@ import {
   hasSpreadControlPlanes,
   siteContentsOf,
   podGroupingOf,
-  soleSpreadConstraintOf,
   type PodGrouping,
   type SiteContents,
 } from '../contents.ts'
@@ -53,7 +53,7 @@ export function phoneLayoutOf(view: PlatformView, mode: Exclude<LayoutMode, 'wid
   const scene = sceneLayout([...contents.keys()], {
     portrait,
     narrow: !portrait,
-    footer: soleSpreadConstraintOf(view) ? 214 : 120,
+    footer: drawnSpreadConstraintOf(view) ? 214 : 120,
     commandWidth: hasTerminalOrTimeline ? undefined : 0,
     heightOf: site => heightOf(contents.get(site)!, context),
     // Relative width of a site. A third site with no workload and at most one control plane is narrower.
@@ -66,7 +66,7 @@ export function phoneLayoutOf(view: PlatformView, mode: Exclude<LayoutMode, 'wid
       const crowdedShare = hasLoadBalancer ? 1.3 : 1.6
       if (!isSmall) return isCrowded && view.sites.length > 2 ? crowdedShare : 1
       if (hasLoadBalancer) return 0.7
-      return soleSpreadConstraintOf(view) ? 0.8 : 0.42
+      return drawnSpreadConstraintOf(view) ? 0.8 : 0.42
     },
   })
   const drawsVotes = view.store !== null && hasSpreadControlPlanes(view) && grouping !== 'node'
@@ -161,7 +161,7 @@ function placeControlPlanes(
     const columns = portrait ? Math.min(4, controlPlanes.length) : Math.ceil(controlPlanes.length / 2)
     const [left, remainingBox] = splitLeft(interior, columns * CONTROL_PLANE_SIZE.narrowWidth)
     const hasOnlyControlPlanes = nodes.length + storage.length + appVms.length === 0 && !contents.hasLoadBalancer
-    if (hasOnlyControlPlanes && soleSpreadConstraintOf(view)) siteLayout.note = remainingBox
+    if (hasOnlyControlPlanes && drawnSpreadConstraintOf(view)) siteLayout.note = remainingBox
     placeIn(hasOnlyControlPlanes && !siteLayout.note ? boxAround(centreOf(interior), left.width, left.height) : left)
     return remainingBox
   }

@@ -1,7 +1,7 @@
 /** The ways of customers on a phone. */
+import { drawnSpreadConstraintOf } from '../../../../core/drawing/spread-subject.ts'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { centreOf, type Box, type LinkPlace, type Point } from '../../kit/layout.ts'
-import { soleSpreadConstraintOf } from '../contents.ts'
 import { siteLayoutOf, type PlatformLayout } from './layout.ts'
 import { linkBetween } from '../links.ts'
 import { loadBalancerIconOf, loadBalancerPlateOf, TURN_RADIUS, type CustomerTrip } from './map/routes.ts'
@@ -109,7 +109,8 @@ function fromFacesTo(view: PlatformView, layout: PlatformLayout, end: Point): Po
 function departureOf(view: PlatformView, layout: PlatformLayout): Point[] {
   const { x, y, r } = lastFaceOf(view, layout)
   // Pending pods are above the faces, so the requests pass beside them.
-  if (soleSpreadConstraintOf(view)) return [x + r, centreOf(layout.result).x + FACES_WIDTH / 2 + r].map(x => ({ x, y }))
+  if (drawnSpreadConstraintOf(view))
+    return [x + r, centreOf(layout.result).x + FACES_WIDTH / 2 + r].map(x => ({ x, y }))
   return [{ x: centreOf(layout.result).x, y: layout.result.y + 4 }]
 }
 

@@ -1,8 +1,8 @@
 /** Shares the result's place between the Pending pods and the customers' faces. */
+import { drawnSpreadConstraintOf } from '../../../../core/drawing/spread-subject.ts'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { centreOf, splitTop, type Point } from '../../kit/layout.ts'
 import { isMap } from '../../map/layout.ts'
-import { soleSpreadConstraintOf } from '../contents.ts'
 import { faceCountOf } from '../labels.ts'
 import type { PlatformLayout } from './layout.ts'
 
@@ -21,7 +21,7 @@ export function resultBoxesOf(view: PlatformView, layout: PlatformLayout) {
   if (isMap(layout)) return { result, pending: view.sites.length > 2 ? aboveResult : layout.middle }
   // A scene about topology spread always keeps their room.
   const plainHeight = Math.sign(pendingPodsOf(view, layout).length) * PENDING_HEIGHT.plain
-  const [pending, rest] = splitTop(result, soleSpreadConstraintOf(view) ? PENDING_HEIGHT.withSpread : plainHeight)
+  const [pending, rest] = splitTop(result, drawnSpreadConstraintOf(view) ? PENDING_HEIGHT.withSpread : plainHeight)
   return { result: rest, pending }
 }
 

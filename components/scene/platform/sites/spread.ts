@@ -1,11 +1,11 @@
 /** The arithmetic of a topology spread constraint, as the scheduler does it. */
+import { drawnSpreadConstraintOf } from '../../../../core/drawing/spread-subject.ts'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import type { OutcomeLine } from '../../kit/text.ts'
-import { soleSpreadConstraintOf } from '../contents.ts'
 
 /** A site's pods, without the terminating ones. Null if the constraint ignores the site. */
 export function spreadCountOf(view: PlatformView, site: string): number | null {
-  const honoursTaints = soleSpreadConstraintOf(view)?.nodeTaintsPolicy === 'Honor'
+  const honoursTaints = drawnSpreadConstraintOf(view)?.nodeTaintsPolicy === 'Honor'
   const nodes = [...view.nodes, ...view.controlPlaneNodes]
     .filter(node => node.site === site && node.zone && node.registered)
     .filter(node => !honoursTaints || (node.ready && !node.outOfService && node.taintEffects.length === 0))
@@ -17,7 +17,7 @@ const countsOf = (view: PlatformView) => view.sites.flatMap(({ name }) => spread
 
 /** What one more pod would make on the emptiest site that could run it. Null unless the constraint refuses it. */
 export function refusalOf(view: PlatformView) {
-  const spread = soleSpreadConstraintOf(view)
+  const spread = drawnSpreadConstraintOf(view)
   if (!spread || !view.pods.some(pod => pod.node === '' && pod.why === 'spread')) return null
   const [best] = view.nodes
     .filter(node => node.ready && node.running)
@@ -29,7 +29,7 @@ export function refusalOf(view: PlatformView) {
 
 /** What the constraint is doing now. */
 export function spreadEffectLinesOf(view: PlatformView): OutcomeLine[] {
-  const { maxSkew, whenUnsatisfiable, nodeTaintsPolicy } = soleSpreadConstraintOf(view)!
+  const { maxSkew, whenUnsatisfiable, nodeTaintsPolicy } = drawnSpreadConstraintOf(view)!
   const refusal = refusalOf(view)
   if (refusal)
     return [

@@ -1,4 +1,5 @@
 /** Builds the terminal text under the Kubernetes drawing: a manifest excerpt, or a kubectl command and its output. */
+import { drawnSpreadConstraintOf } from '../../../../core/drawing/spread-subject.ts'
 import type {
   EntryPointView,
   PlatformView,
@@ -8,7 +9,7 @@ import type {
 } from '../../../../sim/ui/platform.ts'
 import type { TerminalLine } from '../../../../core/drawing/terminal-line.ts'
 import { latestRequestOf } from './command.ts'
-import { hasSpreadControlPlanes, podGroupingOf, soleSpreadConstraintOf } from '../contents.ts'
+import { hasSpreadControlPlanes, podGroupingOf } from '../contents.ts'
 
 interface Row {
   readonly name: string
@@ -44,7 +45,7 @@ export function terminalLines(
   if (focus.includes('controlPlaneEndpoint') && view.entryPoint) return endpointLines(view.entryPoint)
   if (focus.includes('targetRef') && view.primary) return primaryLines(view.primary)
   const request = latestRequestOf(view)
-  const spread = soleSpreadConstraintOf(view)
+  const spread = drawnSpreadConstraintOf(view)
   const outOfServiceNodes = view.nodes.filter(node => node.outOfService).map(node => node.name)
   if (request) {
     const isRecent = request.outcome === 'waiting' || at - request.answeredAt < REPLY_DISPLAY_MICROS
@@ -87,7 +88,7 @@ export function stripLines(
 
 /** The field that is in focus or decides. Empty between a failure and the evictions, when none plays a part. */
 function spokenSpreadLines(view: PlatformView, focus: readonly string[]): TerminalLine[] {
-  const spread = soleSpreadConstraintOf(view)!
+  const spread = drawnSpreadConstraintOf(view)!
   const keys = Object.keys(spread)
   const focused = keys.find(key => focus.includes(key))
   const isScheduling = view.pods.some(pod => pod.status !== 'Running')
@@ -175,7 +176,7 @@ const errorLine = (error: string): TerminalLine => ({
 function listingLines(view: PlatformView, resource: string): TerminalLine[] {
   const { answers: isApiUp, up: runningCount, quorum, error } = view.controlPlane
   if (!isApiUp) return [runningCount >= quorum && !view.entryPoint?.isDown ? ELLIPSIS : errorLine(error)]
-  const maxRows = soleSpreadConstraintOf(view) ? 3 : 2
+  const maxRows = drawnSpreadConstraintOf(view) ? 3 : 2
   const rows = rowsOf(view, resource)
   const visibleRows = rows.slice(0, maxRows)
   if (resource !== 'events') visibleRows.sort((a, b) => (a.name < b.name ? -1 : 1))

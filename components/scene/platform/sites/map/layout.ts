@@ -1,4 +1,5 @@
 /** Places the cluster on the map: control planes and the operator upstairs, everything else downstairs. */
+import { drawnSpreadConstraintOf } from '../../../../../core/drawing/spread-subject.ts'
 import type { PlatformView } from '../../../../../sim/ui/platform.ts'
 import { boxAround, centreOf, grid, splitTop, withoutLabels, type Box } from '../../../kit/layout.ts'
 import { MAP_RADIUS, MAP_ROOM, mapLayout, type MapLayout } from '../../../map/layout.ts'
@@ -7,7 +8,6 @@ import {
   hasSpreadControlPlanes,
   podGroupingOf,
   siteContentsOf,
-  soleSpreadConstraintOf,
   type SiteContents,
 } from '../../contents.ts'
 import { emptySiteLayout, sliceOf, toNamedBoxes, type PlatformLayout, type SiteLayout } from '../layout.ts'
@@ -43,7 +43,7 @@ export function platformMapOf(view: PlatformView, { detail }: { detail: boolean 
     middleWidth: Math.max(...middles.map(widthOf)),
     upperHeight: Math.max(...sides.map(upperHeightOf), ...middles.map(middleHeightOf)),
     lowerHeight: Math.max(...sides.map(lowerHeightOf)),
-    stripHeight: detail ? DETAILED_STRIP_HEIGHT[soleSpreadConstraintOf(view) ? 'withManifest' : 'plain'] : 0,
+    stripHeight: detail ? DETAILED_STRIP_HEIGHT[drawnSpreadConstraintOf(view) ? 'withManifest' : 'plain'] : 0,
   })
   const siteLayouts = names.map((site, i) => placeSite(site, floors[i], map))
   const sites = { ...map.sites }

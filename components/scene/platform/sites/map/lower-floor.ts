@@ -1,9 +1,10 @@
 /** Places a site's load balancer, storage, VMs and pods in a row that starts near the customers, and its nodes. */
+import { drawnSpreadConstraintOf } from '../../../../../core/drawing/spread-subject.ts'
 import type { PlatformView, PodView } from '../../../../../sim/ui/platform.ts'
 import { boxAround, centreOf, grid, inset, splitTop, type Box } from '../../../kit/layout.ts'
 import { measureText } from '../../../kit/text.ts'
 import { MAP_RADIUS, MAP_ROOM } from '../../../map/layout.ts'
-import { soleSpreadConstraintOf, type PodGrouping, type SiteContents } from '../../contents.ts'
+import { type PodGrouping, type SiteContents } from '../../contents.ts'
 import {
   NODE_HEADING_HEIGHT,
   packCells,
@@ -46,7 +47,7 @@ const ROW_HEIGHT = MAP_ROOM.lowerHeight
 const POD_COUNT_HEIGHT = 64
 
 export const hasPodCount = ({ view, contents, side }: Floor) =>
-  side !== 'middle' && contents.nodes.length > 0 && soleSpreadConstraintOf(view) !== undefined
+  side !== 'middle' && contents.nodes.length > 0 && drawnSpreadConstraintOf(view) !== undefined
 
 /** It does not depend on where the pods run, so that the sites keep their size. */
 export function lowerWidthOf(floor: Floor): number {
