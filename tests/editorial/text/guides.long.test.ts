@@ -38,7 +38,7 @@ const PLACES: [RegExp, string, Paste][] = [
   [/^ {2}- name:/, 'scenarios/07-troisieme-voix/room-chooses.yaml', append],
   [/^\[choix/, THIRD_VOTE, after(/[^]*\[\/choix\]\n\n/)],
   [/^scenario:/, THIRD_VOTE, replaceScenario],
-  [/^title:/, 'scenarios/mon-kafka.yaml', append],
+  [/^title:/, 'scenarios/chez-nous/notre-nuit.yaml', append],
   [/^(?:caption|steps):/, 'drawings/chez-nous.yaml', append],
   [/^steps:/, PAGE, text => text.replace('routeAlias: notre-production\n', '$&clicks: 1\n')],
   [/^steps:/, PAGE, text => text.replace(/routeAlias: notre-production\n[^]*?<!--[^.]*\./, '$& [click]')],
