@@ -1,6 +1,6 @@
 /** The ids of the lab's challenges (puzzles) that this visitor has won, saved in the browser. */
 import { createSharedComposable } from '@vueuse/core'
-import { lastingKey } from '../../composables/lasting-key.ts'
+import { lastingKey } from '../../composables/storage-migrations.ts'
 import { usePersisted } from '../../composables/persisted.ts'
 
 const STORED_SHAPE = ['']

@@ -1,6 +1,6 @@
 /** The position, settings and quiz answers of a visitor who replays the talk online, saved in the browser. */
 import { createSharedComposable } from '@vueuse/core'
-import { lastingKey } from '../../composables/lasting-key.ts'
+import { lastingKey } from '../../composables/storage-migrations.ts'
 import { usePersisted } from '../../composables/persisted.ts'
 
 export const SPEEDS = [0.75, 1, 1.25, 1.5, 2]

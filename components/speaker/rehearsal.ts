@@ -6,10 +6,9 @@
  */
 import type { Ref } from 'vue'
 import { timerTextOfSeconds, type Seconds } from '../../sim/ui/numbers.ts'
-import { lastingKey } from '../../composables/lasting-key.ts'
-import { matchesShape, usePersisted } from '../../composables/persisted.ts'
+import { lastingKey, migrateRehearsals } from '../../composables/storage-migrations.ts'
+import { usePersisted } from '../../composables/persisted.ts'
 import { groupByChapter, secondsBySlide, type PlannedSlide, type Visit } from '../../core/speaker/pacing.ts'
-import { aliasOfReleasedTitle } from './released-titles.ts'
 
 export interface Rehearsal {
   /** Epoch ms. */
@@ -46,30 +45,12 @@ export interface RehearsalComparison {
 }
 
 export function useRehearsals(): Ref<Rehearsal[]> {
-  return usePersisted(
-    lastingKey('répétitions', STORED_SHAPE, mergeRehearsals),
-    [],
-    STORED_SHAPE,
-    migrateTitlesToAliases,
-  )
+  return usePersisted(lastingKey('répétitions', STORED_SHAPE, mergeRehearsals), [], STORED_SHAPE, migrateRehearsals)
 }
 
 function mergeRehearsals(lists: Rehearsal[][]): Rehearsal[] {
   const byStart = new Map(lists.flat().map(rehearsal => [rehearsal.startedAt, rehearsal]))
   return [...byStart.values()].sort((a, b) => a.startedAt - b.startedAt)
-}
-
-/** The first release stored times by slide title. */
-function migrateTitlesToAliases(stored: unknown): unknown {
-  if (!matchesShape<Rehearsal[]>(STORED_SHAPE, stored)) return stored
-  return stored.map((rehearsal): Rehearsal => {
-    const seconds: Record<string, number> = {}
-    for (const [slide, time] of Object.entries(rehearsal.seconds)) {
-      const alias = aliasOfReleasedTitle(slide) ?? slide
-      seconds[alias] = (seconds[alias] ?? 0) + time
-    }
-    return { ...rehearsal, seconds }
-  })
 }
 
 /** @param end the timer's final value, in seconds */

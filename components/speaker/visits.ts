@@ -5,10 +5,10 @@
  */
 import { onScopeDispose, watch, type Ref } from 'vue'
 import { createGlobalState } from '@vueuse/core'
-import { matchesShape, usePersisted } from '../../composables/persisted.ts'
+import { usePersisted } from '../../composables/persisted.ts'
 import { elapsedSeconds, STOPPED_TIMER, toggleTimer, type Timer, type Visit } from '../../core/speaker/pacing.ts'
 import { slideAlias } from '../../composables/place.ts'
-import { aliasOfReleasedSlide } from '../../core/released-slides.ts'
+import { migrateVisits } from '../../composables/storage-migrations.ts'
 import { deckId, sharedState, useNav } from '../../composables/slidev.ts'
 import { setTimer, MAX_TIMER_AGE_MS } from './timer.ts'
 
@@ -73,18 +73,9 @@ export const useVisitLog = createGlobalState((): Ref<VisitLog> =>
     `${deckId} · passages`,
     EMPTY_VISIT_LOG,
     { visits: [{ slide: '', at: 0 }], rehearsal: null },
-    migrateNumbersToAliases,
+    migrateVisits,
   ),
 )
-
-/** The first release stored slide numbers. */
-function migrateNumbersToAliases(stored: unknown): unknown {
-  if (!matchesShape<{ visits: { no: number; at: number }[] }>({ visits: [{ no: 0, at: 0 }] }, stored)) return stored
-  return {
-    ...stored,
-    visits: stored.visits.map(({ no, at }): Visit => ({ slide: aliasOfReleasedSlide(no) ?? String(no), at })),
-  }
-}
 
 export function trackVisits(): void {
   const { currentSlideRoute, isPresenter } = useNav()

@@ -69,6 +69,9 @@ describe.each(RELEASES)('localStorage of %s', release => {
     expect(sharedState.timer).toEqual(stored('chronomètre').timer)
   })
 
+  // A session expires after three hours, so the first release's, which names slides by number, is not converted.
+  if (needsMigration) return
+
   it('keeps the actions applied to a run', async () => {
     const { openSession } = await import('../../components/windows/session.ts')
     const { deckId } = await import('../../composables/slidev.ts')

@@ -1,6 +1,55 @@
-/** Slide titles of the first release, which stored rehearsal times by title. */
-import { aliasOfReleasedSlide } from '../../core/released-slides.ts'
+/** Converts what earlier releases left in the browser's storage. `tests/stored/browser/` has a sample of each. */
+import { aliasOfReleasedSlide } from '../core/released-slides.ts'
+import { matchesShape, parseStored } from './persisted.ts'
+import { deckId } from './slidev.ts'
 
+/**
+ * Returns a key that outlives a change of the deck's title, and moves there what was saved under a key with a title.
+ *
+ * @param shape template that a stored value must match; see `matchesShape`
+ * @param merge combines the saved values. That of the present title, if any, is the last
+ */
+export function lastingKey<T>(name: string, shape: T, merge: (values: T[]) => T): string {
+  const suffix = ` ${import.meta.env.BASE_URL} · ${name}`
+  const key = `Deux sites, trois voix${suffix}`
+  const read = (each: string) => parseStored(shape, localStorage.getItem(each))
+  try {
+    const titledKeys = Object.keys(localStorage)
+      .filter(each => each !== key && each.endsWith(suffix) && read(each) !== null)
+      .sort((a, b) => Number(a.startsWith(deckId)) - Number(b.startsWith(deckId)))
+    if (titledKeys.length === 0) return key
+    const values = [key, ...titledKeys].map(read).filter(value => value !== null)
+    localStorage.setItem(key, JSON.stringify(merge(values)))
+    for (const each of titledKeys) localStorage.removeItem(each)
+  } catch {
+    // Storage is denied or full: the old entries stay where they are.
+  }
+  return key
+}
+
+/** The first release stored a rehearsal in progress by slide number. */
+export function migrateVisits(stored: unknown): unknown {
+  if (!matchesShape<{ visits: { no: number; at: number }[] }>({ visits: [{ no: 0, at: 0 }] }, stored)) return stored
+  return {
+    ...stored,
+    visits: stored.visits.map(({ no, at }) => ({ slide: aliasOfReleasedSlide(no) ?? String(no), at })),
+  }
+}
+
+/** The first release stored a rehearsal's times by slide title. */
+export function migrateRehearsals(stored: unknown): unknown {
+  if (!matchesShape<{ seconds: Record<string, number> }[]>([{ seconds: {} }], stored)) return stored
+  return stored.map(rehearsal => {
+    const seconds: Record<string, number> = {}
+    for (const [slide, time] of Object.entries(rehearsal.seconds)) {
+      const alias = aliasOfReleasedSlide(TITLES.indexOf(slide) + 1) ?? slide
+      seconds[alias] = (seconds[alias] ?? 0) + time
+    }
+    return { ...rehearsal, seconds }
+  })
+}
+
+/** Those of the first release's slides, in order. */
 const TITLES = [
   'Deux sites, trois voix',
   'A s’éteint : les pods restent verts, plus rien ne change',
@@ -55,7 +104,3 @@ const TITLES = [
   'Edge : deux nœuds ne font pas une majorité',
   'Pour aller plus loin',
 ]
-
-export function aliasOfReleasedTitle(title: string): string | undefined {
-  return aliasOfReleasedSlide(TITLES.indexOf(title) + 1)
-}
