@@ -4,10 +4,10 @@ import { readDeck } from '../build/deck.ts'
 import { checkInferredDrawings } from './inferred-drawing.ts'
 
 it.each([
-  ['nothing else', 1, { disk: 'site', settings: '', focus: '' }],
+  ['nothing else', 1, { disk: 'site', settings: '', focus: 'A' }],
   ['a cue about it', 0, { disk: 'site', settings: '', focus: 'maxSkew' }],
-  ['a named drawing', 0, { disk: 'site', settings: 'drawing: sites', focus: '' }],
-  ['stretched storage', 0, { disk: 'stretched', settings: '', focus: '' }],
+  ['a named drawing', 0, { disk: 'site', settings: 'drawing: sites', focus: 'A' }],
+  ['stretched storage', 0, { disk: 'stretched', settings: '', focus: 'A' }],
 ])('a soft spread with %s gives %i warning', async (_case, count, { disk, settings, focus }) => {
   const root = createDeck({
     'slides.md': '---\nscenario: ./mine.yaml\n---\n\n<Run />\n',
