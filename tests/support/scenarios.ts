@@ -31,11 +31,17 @@ export const loadCatalogue = ({ only }: { only?: string } = {}): Promise<Catalog
     warnings: [],
   })
 
+/** A YAML file must give each duration its unit. In these three, every other number is a seed or an index. */
+const withUnits = (data: unknown): unknown =>
+  JSON.parse(JSON.stringify(data), (name, value: unknown) =>
+    typeof value === 'number' && !['seed', 'index'].includes(name) ? `${value}us` : value,
+  )
+
 /** The content of `scenarios/` in a copy of the project, by path. Numbered folders keep their order. */
 export const frozenFiles: Readonly<Record<string, unknown>> = Object.fromEntries([
-  ['accueil.yaml', others.cover],
-  ['exemple.yaml', others.example],
-  ['durees.yaml', others.architectures.assumed],
+  ['accueil.yaml', withUnits(others.cover)],
+  ['exemple.yaml', withUnits(others.example)],
+  ['durees.yaml', withUnits(others.architectures.assumed)],
   ...scenarios.map((scenario, i) => [`${1000 + i}/${scenario.id}.json`, scenario]),
   ...others.challenges.map(scenario => [`defis/${scenario.id}.json`, scenario]),
   ...others.comparison.map(scenario => [`comparaison/${scenario.id}.json`, scenario]),
