@@ -17,10 +17,10 @@ export const directions: Rule.RuleModule = {
     if (layer === undefined) return {}
     const { imports, types, lazy, packages } = layer
 
-    function check(node: Rule.Node, source: unknown, alsoAllowed: string[] = []): void {
+    function check(node: TSESTree.Node, source: unknown, alsoAllowed: string[] = []): void {
       if (typeof source !== 'string') return
       const report = (target: string, allowed: string) =>
-        context.report({ node, messageId: 'direction', data: { from, target, allowed } })
+        context.report({ loc: node.loc, messageId: 'direction', data: { from, target, allowed } })
       if (!source.startsWith('.')) return packages.test(source) ? undefined : report(source, `the packages ${packages}`)
       const target = posix.join(posix.dirname(from), source)
       const paths = [...imports, ...alsoAllowed]
@@ -28,13 +28,13 @@ export const directions: Rule.RuleModule = {
       if (!isException && !paths.some(path => target.startsWith(path))) report(target, paths.join(', '))
     }
 
-    const checkDeclaration = (node: Rule.Node & Declaration) =>
-      check(node, node.source?.value, isTypeOnly(node) ? types : [])
+    const checkDeclaration = (node: Declaration) => check(node, node.source?.value, isTypeOnly(node) ? types : [])
     return {
       'ImportDeclaration, ExportNamedDeclaration, ExportAllDeclaration': checkDeclaration,
-      'ImportExpression': node => check(node, node.source.type === 'Literal' && node.source.value, lazy),
-      'TSImportType': (node: Rule.Node & TSESTree.TSImportType) => check(node, node.source?.value, types),
-    } as Rule.RuleListener
+      'ImportExpression': (node: TSESTree.ImportExpression) =>
+        check(node, node.source.type === 'Literal' && node.source.value, lazy),
+      'TSImportType': (node: TSESTree.TSImportType) => check(node, node.source?.value, types),
+    } as unknown as Rule.RuleListener
   },
 }
 
