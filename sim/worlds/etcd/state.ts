@@ -19,6 +19,7 @@ import type { KeyRange, StoreRequest, WatchEvent } from './clients/request.ts'
 import type { StoreSnapshot } from './store/snapshot.ts'
 import type { Store } from './store/store.ts'
 import type { VersionRules } from './versions.ts'
+import type { AppliedRequests } from './member/applied-requests.ts'
 import type { Wal, WalRecord } from './member/wal.ts'
 import type { Cluster, DataDir, Folder, MemberEntry, Backend, PendingJoin, MessageAction } from './member/types.ts'
 import type { Availability, CachedRange } from './clients/types.ts'
@@ -62,12 +63,6 @@ export interface Membership {
   readonly removed: readonly number[]
   /** Members whose store is over its quota. */
   readonly noSpace: readonly number[]
-}
-
-/** The client requests that a store has applied, latest first. etcd keeps no such list: it tells which writes are lost. */
-export interface AppliedRequests {
-  readonly request: number
-  readonly previous: AppliedRequests | null
 }
 
 export interface SnapshotData {

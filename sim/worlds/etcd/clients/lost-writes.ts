@@ -1,16 +1,9 @@
 /** Tells which writes are lost: for every member, or for the cluster that serves. */
 import type { Kernel } from '../../../kernel/world.ts'
 import { EntryType, Role, type Entry } from '../../../raft/index.ts'
+import { markApplied } from '../member/applied-requests.ts'
 import { recover } from '../member/lifecycle.ts'
-import {
-  Outcome,
-  type AppliedRequests,
-  type Command,
-  type EtcdState,
-  type Member,
-  type Request,
-  type SnapshotData,
-} from '../state.ts'
+import { Outcome, type Command, type EtcdState, type Member, type Request, type SnapshotData } from '../state.ts'
 import { ScheduledKind, pendingEntries } from '../scheduled.ts'
 
 /** A write that got no answer is looked for in this many entries, at the end of each log. */
@@ -46,7 +39,10 @@ export function countMissingWrites({ members, requests, availability }: EtcdStat
   if (!leader || !availability.available) return 0
   const applied = new Uint8Array(requests.length)
   markApplied(applied, leader.appliedRequests)
-  return requests.filter(request => !applied[request.id] && request.outcome === Outcome.Ok && isWrite(request)).length
+  let count = 0
+  for (let id = applied.indexOf(0); id >= 0; id = applied.indexOf(0, id + 1))
+    if (requests[id].outcome === Outcome.Ok && isWrite(requests[id])) count++
+  return count
 }
 
 /** It has applied the entries of all earlier terms, and no member with the same history is in a later one. */
@@ -60,17 +56,19 @@ function survivingRequests(state: EtcdState, kernel: Kernel): Uint8Array {
   const marks = new Uint8Array(state.requests.length)
   for (const member of state.members) {
     if (member.data === null || isRemoved(state, member)) continue
-    const disk = member.node ? null : recover(state, member)
-    markApplied(marks, (disk ? (disk.snapshot.data as SnapshotData) : member).appliedRequests)
-    markLogged(marks, (disk ?? member.node!.log).entries)
+    if (member.node) {
+      const { entries } = member.node.log
+      markApplied(marks, member.appliedRequests)
+      markLogged(marks, entries.slice(entries.findLastIndex(({ index }) => index <= member.applied) + 1))
+    } else {
+      const { snapshot, entries } = recover(state, member)
+      markApplied(marks, (snapshot.data as SnapshotData).appliedRequests)
+      markLogged(marks, entries)
+    }
   }
   for (const scheduled of pendingEntries(kernel.queue))
     if (scheduled.kind === ScheduledKind.Message) markLogged(marks, scheduled.body.entries)
   return marks
-}
-
-function markApplied(marks: Uint8Array, latest: AppliedRequests | null): void {
-  for (let applied = latest; applied !== null; applied = applied.previous) marks[applied.request] = 1
 }
 
 function markLogged(marks: Uint8Array, entries: readonly Entry[]): void {

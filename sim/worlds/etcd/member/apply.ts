@@ -14,6 +14,7 @@ import {
   type Snapshot,
 } from '../../../raft/index.ts'
 import { recordEvent, type Kernel } from '../../../kernel/world.ts'
+import { withRequest } from './applied-requests.ts'
 import { commitBatches, fileSizeOf, retainFileSize } from './backend.ts'
 import type { Reply } from '../clients/calls.ts'
 import { EndReason } from '../end-reasons.ts'
@@ -71,7 +72,7 @@ function applyEmptyEntry(state: EtcdState, kernel: Kernel, member: Member, node:
 
 function applyCommand(state: EtcdState, kernel: Kernel, member: Member, entry: Entry, command: Command): void {
   const { body, request } = command
-  if (request >= 0) member.appliedRequests = { request, previous: member.appliedRequests }
+  if (request >= 0) member.appliedRequests = withRequest(member.appliedRequests, request)
   let outcome: Outcome = Outcome.Ok
   let endReason: EndReason = EndReason.None
   let response: Reply | null = null
