@@ -8,7 +8,6 @@ import KitText from '../scene/kit/KitText.vue'
 import KitLabelledIcon from '../scene/kit/KitLabelledIcon.vue'
 import KitVm from '../scene/kit/KitVm.vue'
 import KitVoter from '../scene/kit/KitVoter.vue'
-import type { IconName } from '../../core/drawing/icon-names.ts'
 import { centreOf, type Box } from '../scene/kit/layout.ts'
 import { fillOf, inkOf } from '../../core/drawing/tones.ts'
 import type { Shape } from '../../core/drawing/picture.ts'
@@ -20,13 +19,6 @@ const { shape, box } = defineProps<{
   darkBoxes: readonly Box[]
 }>()
 
-const CARD_ICONS: Partial<Record<Shape['kind'], IconName>> = {
-  machine: 'hard-drives',
-  client: 'user',
-  api: 'steering-wheel',
-  cluster: 'steering-wheel',
-  operator: 'arrows-clockwise',
-}
 /** A lower card has no room for a heading, and is drawn as a chip. */
 const MIN_CARD_HEIGHT = 90
 
@@ -89,14 +81,7 @@ const label = computed(() => ({
     </template>
     <KitVm v-else-if="shape.kind === 'box'" v-bind="appearance" :box="box" name="" bare />
     <KitChip v-else-if="box.height < MIN_CARD_HEIGHT" v-bind="label" hollow />
-    <KitVm v-else v-bind="appearance" :box="box" :name="shape.label" :icon="shape.icon ?? CARD_ICONS[shape.kind]" />
-    <KitText
-      v-if="shape.sub"
-      :text="shape.sub"
-      :x="centre.x"
-      :y="box.y + box.height + 32"
-      :size="26"
-      :width="shape.subWidth"
-    />
+    <KitVm v-else v-bind="appearance" :box="box" :name="shape.label" :icon="shape.icon" />
+    <KitText v-if="shape.sub" :text="shape.sub" :x="centre.x" :y="box.y + box.height + 32" :size="26" />
   </g>
 </template>

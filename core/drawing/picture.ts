@@ -21,28 +21,10 @@ export interface Shape {
   readonly id?: string
   readonly at: Bounds
   /** A `group` is a labelled outline around other shapes, a `bar` a filled rectangle, and `code` a one-line chip. */
-  readonly kind:
-    | 'box'
-    | 'member'
-    | 'machine'
-    | 'vm'
-    | 'client'
-    | 'api'
-    | 'operator'
-    | 'cluster'
-    | 'pod'
-    | 'icon'
-    | 'text'
-    | 'code'
-    | 'terminal'
-    | 'group'
-    | 'bar'
-    | 'link'
+  readonly kind: 'box' | 'member' | 'vm' | 'pod' | 'icon' | 'text' | 'code' | 'terminal' | 'group' | 'bar' | 'link'
   readonly label: string
   /** Secondary label below the shape. */
   readonly sub?: string
-  /** The room for `sub`, where a longer word would meet its neighbour. */
-  readonly subWidth?: number
   readonly state?: 'leader' | 'lost' | 'pending'
   readonly highlight?: boolean
   readonly tone?: Tone
