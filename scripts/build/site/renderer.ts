@@ -1,13 +1,10 @@
 /** Renders the pages' components to HTML with Vue's server renderer. */
 import vue from '@vitejs/plugin-vue'
-import { createServer } from 'vite'
 import type { Component } from 'vue'
 import { renameInMarkup } from '../application.ts'
 import { ROOT, type SourceDeck } from '../deck.ts'
-import { compileDrawings } from '../drawings/plugin.ts'
 import { readingPage } from '../reading/plugin.ts'
-import { compileScenarios } from '../scenarios/compile.ts'
-import { buildConstants } from './constants.ts'
+import { createModuleServer } from './module-server.ts'
 
 /** @param module a component, relative to the project's folder */
 export type Render = (module: string, props?: Record<string, unknown>) => Promise<string>
@@ -28,30 +25,8 @@ const slidevStub = ({ headmatter: { title, themeConfig } }: SourceDeck, base: st
   export const useNav = () => ({ slides: { value: [] }, isPrintMode: { value: false } })`
 
 export async function withRenderer(deck: SourceDeck, base: string, use: (render: Render) => Promise<void>) {
-  const server = await createServer({
-    configFile: false,
-    root: ROOT,
-    base,
-    logLevel: 'warn',
-    server: { middlewareMode: true, ws: false, watch: null },
-    optimizeDeps: { noDiscovery: true },
-    define: buildConstants(),
-    plugins: [
-      {
-        name: 'deck:without-browser',
-        enforce: 'pre',
-        load: id => (id.endsWith('/composables/slidev.ts') ? slidevStub(deck, base) : undefined),
-        // The browser's build provides the styles.
-        transform: (_, id) => (id.endsWith('.css') ? '' : undefined),
-      },
-      vue(VUE_OPTIONS),
-      readingPage(),
-      compileScenarios(),
-      compileDrawings(),
-      // An empty source map stops Vite from computing one for each module, which is slow.
-      { name: 'deck:without-source-maps', enforce: 'post', transform: code => ({ code, map: { mappings: '' } }) },
-    ],
-  })
+  const stubs = { 'composables/slidev.ts': slidevStub(deck, base) }
+  const server = await createModuleServer(stubs, [vue(VUE_OPTIONS), readingPage()], base)
   try {
     const [{ createSSRApp }, { renderToString }] = [await import('vue'), await import('vue/server-renderer')]
     const { siteNames } = await server.ssrLoadModule('/composables/site-names.ts')

@@ -1,10 +1,8 @@
 /** Loads the deck's components in the current thread, with one slide in place of Slidev. */
 import vue from '@vitejs/plugin-vue'
-import { createServer, type Plugin } from 'vite'
-import { ROOT, type SourceDeck } from '../../build/deck.ts'
-import { compileDrawings } from '../../build/drawings/plugin.ts'
-import { compileScenarios } from '../../build/scenarios/compile.ts'
-import { buildConstants } from '../../build/site/constants.ts'
+import type { Plugin } from 'vite'
+import type { SourceDeck } from '../../build/deck.ts'
+import { createModuleServer } from '../../build/site/module-server.ts'
 
 const ADAPTER = 'composables/slidev.ts'
 
@@ -25,32 +23,14 @@ const adapterStub = ({ title, themeConfig }: SourceDeck['headmatter']) => `
   })`
 
 /** Reading the catalogue and comparing the architectures take seconds, and a simulation brings its own scenario. */
-const CATALOGUE = /\/sim\/catalogue\/(?:index|architectures)\.ts$/
+const WITHOUT_CATALOGUE = {
+  'sim/catalogue/index.ts': 'export const scenarios = [], unarchivedIds = []',
+  'sim/catalogue/architectures.ts': 'export const architectures = null',
+}
 
 export async function createLoader(headmatter: SourceDeck['headmatter'], { hasChart }: { hasChart: boolean }) {
-  const server = await createServer({
-    configFile: false,
-    root: ROOT,
-    logLevel: 'warn',
-    server: { middlewareMode: true, ws: false, hmr: false, watch: null },
-    optimizeDeps: { noDiscovery: true },
-    define: buildConstants(),
-    plugins: [
-      {
-        name: 'deck:without-slidev',
-        enforce: 'pre',
-        load(id) {
-          if (id.endsWith(`/${ADAPTER}`)) return adapterStub(headmatter)
-          if (!hasChart && CATALOGUE.test(id)) return 'export const scenarios = [], unarchivedIds = []'
-        },
-        transform: (_, id) => (id.endsWith('.css') ? '' : undefined),
-      },
-      mountableVue(),
-      compileScenarios(),
-      compileDrawings(),
-      { name: 'deck:without-source-maps', enforce: 'post', transform: code => ({ code, map: { mappings: '' } }) },
-    ],
-  })
+  const stubs = { [ADAPTER]: adapterStub(headmatter), ...(hasChart ? {} : WITHOUT_CATALOGUE) }
+  const server = await createModuleServer(stubs, [mountableVue()])
   const load = (file: string) => server.ssrLoadModule(`/${file}`)
   return { load, slideState: (await load(ADAPTER)).slideState as object }
 }
