@@ -5,7 +5,8 @@ import { describe, expect, it } from 'vitest'
 import { loadScenarioFile } from '../../sim/catalogue/load.ts'
 import { readScenario } from '../../sim/formats/scenario-file.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
-import { unpackArchive } from '../support/text-archive.ts'
+import { createDeck } from '../support/deck-files.ts'
+import { parseArchive, unpackArchive } from '../support/text-archive.ts'
 import { readStored, readStoredJson, storedPath } from './read.ts'
 
 it.each(readStoredJson<Scenario[]>('scenarios/json-36fe56c.json'))(
@@ -32,4 +33,14 @@ describe.each(['d61fc179', 'e819cf64'])('the folder of %s', release => {
       expect(await loadScenarioFile(join(root, path))).toEqual({ ok: true, scenario, warnings: [] })
     },
   )
+})
+
+it('gives a default to each duration that the durees.yaml of d61fc179 lacks', async () => {
+  const [older, newer] = ['d61fc179', 'e819cf64'].map(release =>
+    parseArchive(readStored(`scenarios/folder-${release}.txtar`)),
+  )
+  const root = createDeck({ ...newer, 'scenarios/durees.yaml': older['scenarios/durees.yaml'] })
+  const users = Object.keys(newer).filter(path => /\$app(?:Failover|Restore)/.test(newer[path]))
+  expect(users).not.toEqual([])
+  for (const path of users) expect(await loadScenarioFile(join(root, path)), path).toMatchObject({ ok: true })
 })
