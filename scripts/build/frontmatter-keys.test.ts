@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import ts from 'typescript'
 import { expect, it } from 'vitest'
+import { SLIDE_KEYS } from '../../core/frontmatter.ts'
 import { keyWarnings } from '../../tests/support/key-warnings.ts'
 import { ROOT } from './deck.ts'
-import { SLIDE_KEYS } from './frontmatter-keys.ts'
 
 it.each([
   [{ slide: 'minutes: 1\nminuts: 2' }, /^page.md:3: .*« minutes »/],

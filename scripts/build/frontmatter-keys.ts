@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { getDefaultConfig } from '@slidev/parser/core'
 import { PICTURE_NAMES } from '../../core/drawing/chapter-pictures.ts'
+import { SLIDE_KEYS } from '../../core/frontmatter.ts'
 import { withoutMarkup } from '../../core/html.ts'
 import { COLOUR_KEYS, isColour } from '../../core/theme/colours.ts'
 import { MAX_MARGIN_PERCENT, parseMargins } from '../../core/theme/margins.ts'
@@ -12,28 +13,6 @@ import { figureLabelsOf } from './figures.ts'
 import { checkApplication, checkLabels, type Warn } from './wording-checks.ts'
 import { isFields } from '../../sim/catalogue/merge.ts'
 
-export const SLIDE_KEYS = [
-  // This deck's, described in docs/slides.md.
-  ...[
-    'minutes',
-    'watch',
-    'question',
-    'source',
-    'cut',
-    'needs',
-    'appendix',
-    'optional',
-    'draft',
-    'portrait',
-    'handoutCues',
-  ],
-  ...['chapter', 'picture', 'labels', 'captions', 'scenario', 'expect', 'keyClick'],
-  ...['reserve', 'aliases', 'margins', 'handout'],
-  // Slidev's.
-  ...['layout', 'class', 'style', 'clicks', 'clicksStart', 'clickAnimation', 'routeAlias', 'src', 'title', 'level'],
-  ...['hide', 'disabled', 'hideInToc', 'preload', 'transition', 'zoom', 'dragPos', 'lang', 'background'],
-  ...['export', 'camera'],
-]
 /** Keys that have an effect only beside another key. */
 const REQUIRED_KEY: Record<string, string> = {
   adjust: 'scenario',
@@ -85,7 +64,7 @@ export function checkFrontmatterKeys(slides: readonly SourceSlide[], root: strin
 function checkKnownKeys(slide: SourceSlide, isHeadmatter: boolean, root: string, warn: Warn): void {
   const { frontmatter, content, scenarios } = slide
   const layoutKeys = keysOfLayout(layoutSource(slide, root))
-  const known = [...SLIDE_KEYS, ...Object.keys(REQUIRED_KEY), ...layoutKeys, ...(isHeadmatter ? HEADMATTER_KEYS : [])]
+  const known = [...SLIDE_KEYS, ...layoutKeys, ...(isHeadmatter ? HEADMATTER_KEYS : [])]
   const scenarioKeys = Object.keys(scenarios?.scenario?.description ?? {})
   for (const key of Object.keys(frontmatter)) {
     if (known.includes(key) || content.includes(`$frontmatter.${key}`)) continue
@@ -95,7 +74,10 @@ function checkKnownKeys(slide: SourceSlide, isHeadmatter: boolean, root: string,
     else if (THEME_KEYS.includes(key)) warn([key], `« ${key} » s’écrit sous « themeConfig », en tête de slides.md`)
     else if (HEADMATTER_KEYS.includes(key)) warn([key], `« ${key} » n’a d’effet qu’en tête de slides.md`)
     else
-      warn([key], `« ${key} » n’est pas une clé connue${nearest ? suggestName(key, known) : ' : voir docs/slides.md'}`)
+      warn(
+        [key],
+        `« ${key} » n’est pas une clé connue${nearest ? suggestName(key, known) : ' : voir docs/reference/frontmatter.md'}`,
+      )
   }
 }
 

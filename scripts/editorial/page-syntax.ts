@@ -8,7 +8,7 @@ import { parseNote } from '../../core/notes/parse.ts'
 import { isFields } from '../../sim/catalogue/merge.ts'
 import { withPlainSpaces } from '../../sim/formats/yaml-spaces.ts'
 import type { Problem } from '../build/deck.ts'
-import { SLIDE_KEYS } from '../build/frontmatter-keys.ts'
+import { SLIDE_KEYS } from '../../core/frontmatter.ts'
 import { sourceOfSlide, type AllSlides } from './all-slides.ts'
 import { ANSWERS_FILE, blankOut, placeOf, PUBLISHED_DOCUMENTS, withoutCode } from './source-lines.ts'
 

@@ -11,6 +11,12 @@ const KINDS = [
   ...(['text', 'code', 'terminal', 'bar', 'link', 'votes'] as const),
   ...(['site', 'zone', 'group', 'frame'] as const),
 ] as const
+const KINDS_DESCRIPTION = [
+  'Sa forme. Par défaut box, une boîte ; vm, une VM ; node, une VM avec un pod ; member, un votant ; pod ; icon.',
+  'Les textes : text, code et terminal.',
+  'Les symboles : bar, un rectangle plein ; link, le lien entre deux sites ; votes, de petits sites et leurs voix.',
+  'Les contenants : site ; zone, un fond gris ; group, un contour ; frame, un cadre invisible.',
+].join(' ')
 const TONES = ['ink', 'quiet', 'good', 'warning', 'bad', 'vote', 'a', 'b', 'c'] as const
 
 const optional = <Schema extends v.GenericSchema>(schema: Schema, description: string) =>
@@ -26,13 +32,13 @@ const pixels = integer(0, 1200, { unit: 'pixels' })
 const PERCENT = 'doit être un pourcentage, de 0 à 100'
 const percent = v.pipe(v.number(PERCENT), v.minValue(0, PERCENT), v.maxValue(100, PERCENT))
 const count = v.optional(integer(0, 7))
-const tone = optional(oneOf(TONES), 'La couleur. a, b et c sont celles des sites.')
+const tone = optional(oneOf(TONES), 'Sa couleur : ink, good, warning, bad, vote, quiet, ou celle d’un site, a, b ou c.')
 
 const geometry = {
   at: optional(pair(percent, '[50, 30]'), 'Son centre, en % de ce qui le contient. Sans at, il se place seul.'),
   size: optional(
     v.union([pixels, pair(pixels, '[300, 120]')], 's’écrit en pixels : 96, ou [300, 120]'),
-    'Sa taille en pixels : un nombre, ou [largeur, hauteur].',
+    'Sa taille en pixels : un nombre, ou [largeur, hauteur]. Le dessin fait 1168 de large, et 600 sur un téléphone.',
   ),
   font: optional(integer(16, 200, { unit: 'pixels' }), 'La taille de son texte, en pixels.'),
   width: optional(pixels, 'La largeur laissée à son texte, en pixels.'),
@@ -40,12 +46,18 @@ const geometry = {
 }
 
 export const thingSchema = fields({
-  kind: optional(oneOf(KINDS), 'Sa forme. Par défaut, box.'),
+  kind: optional(oneOf(KINDS), KINDS_DESCRIPTION),
   site: optional(oneOf(SITES), 'Le site où il se trouve.'),
-  in: optional(words, 'Le nom de l’élément qui le contient.'),
-  icon: optional(oneOf(ICON_NAMES), 'Son icône.'),
+  in: optional(
+    words,
+    'Le nom de l’élément qui le contient. Avec site, ce contenant s’étire d’un site à l’autre, comme un cluster.',
+  ),
+  icon: optional(oneOf(ICON_NAMES), 'Son icône, parmi celles de core/drawing/icon-names.ts.'),
   sub: optional(words, 'Une ligne de texte, dessous.'),
-  state: optional(oneOf(['normal', 'leader', 'lost', 'pending']), 'lost l’éteint, avec ce qu’il contient.'),
+  state: optional(
+    oneOf(['normal', 'leader', 'lost', 'pending']),
+    'lost l’éteint, avec ce qu’il contient ; normal le rallume ; leader couronne un votant ; pending met un pod en attente.',
+  ),
   highlight: optional(flag, 'L’entoure d’or.'),
   tone,
   regular: optional(flag, 'Un texte sans gras.'),
@@ -63,7 +75,7 @@ const arrowGeometry = {
   at: optional(percent, 'Où elle passe entre deux éléments face à face, en %. Par défaut, 50.'),
 }
 
-const arrowSchema = fields({
+export const arrowSchema = fields({
   from: v.pipe(words, v.description('Le nom de l’élément de départ.')),
   to: v.pipe(words, v.description('Le nom de l’élément d’arrivée.')),
   tone,

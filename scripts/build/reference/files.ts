@@ -1,14 +1,17 @@
-/** The files of `docs/reference/`: the French reference of each world, and the editors' JSON Schemas. */
+/** The files of `docs/reference/`: the French reference pages, and the editors' JSON Schemas. */
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import { loadWorld, worldNames } from '../../../sim/run/worlds.ts'
 import { drawingEditorSchema } from '../drawings/schema.ts'
 import { editorSchema } from './editor-schema.ts'
+import { drawingPage, frontmatterPage } from './key-pages.ts'
 import { worldPage } from './world-page.ts'
 
 /** Each file's text, by name. The pages take their examples from `scenarios`. */
 export async function referenceFiles(scenarios: readonly Scenario[]): Promise<Record<string, string>> {
   const files: Record<string, string> = {
     'scenario.schema.json': `${JSON.stringify(editorSchema())}\n`,
+    'drawing.md': drawingPage(),
+    'frontmatter.md': frontmatterPage(),
     'drawing.schema.json': `${JSON.stringify(drawingEditorSchema())}\n`,
   }
   for (const world of worldNames) {

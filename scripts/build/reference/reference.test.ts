@@ -6,6 +6,7 @@ import { parse } from 'yaml'
 import { loadWorld, worldNames } from '../../../sim/run/worlds.ts'
 import { drawingEditorSchema } from '../drawings/schema.ts'
 import { editorSchema } from './editor-schema.ts'
+import { drawingPage, frontmatterPage } from './key-pages.ts'
 
 const read = (name: string) => readFileSync(new URL(`../../../docs/reference/${name}`, import.meta.url), 'utf8')
 const schema = JSON.parse(JSON.stringify(editorSchema()))
@@ -14,6 +15,11 @@ describe('after “npm run reference”', () => {
   it('editors have the current schema', () => {
     expect(JSON.parse(read('scenario.schema.json'))).toEqual(schema)
     expect(JSON.parse(read('drawing.schema.json'))).toEqual(drawingEditorSchema())
+  })
+
+  it('the pages of the frontmatter and of the drawings are current', () => {
+    expect(read('frontmatter.md')).toBe(frontmatterPage())
+    expect(read('drawing.md')).toBe(drawingPage())
   })
 
   it.each(worldNames)('the page of %s has every field, action and event', async id => {

@@ -7,6 +7,7 @@ import { rowOf } from '../../../sim/run/rows.ts'
 import { openRun, playStory } from '../../../sim/run/run.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import { isDuration, isRequired, SAME_FIELDS_AS, type JsonSchema } from './editor-schema.ts'
+import { code, table } from './markdown.ts'
 import { SCENE_PARTS } from './scene-parts.ts'
 
 /** Written as in a Kubernetes manifest, so their own fields are not listed. */
@@ -132,7 +133,6 @@ function eventSections(world: AnyWorld, scenarios: readonly Scenario[]): string[
   ]
 }
 
-const code = (text: unknown) => `\`${text}\``
 const emphasize = (name: string, isBold: boolean) => (isBold ? `**${code(name)}**` : code(name))
 
 function focusSections(world: string): string[] {
@@ -142,10 +142,4 @@ function focusSections(world: string): string[] {
   ])
   const lead = '`focus` accepte tout nom de l’état simulé, et un lien, comme `A–B`.'
   return ['## Noms de `focus`', lead, ...(rows.length > 0 ? [table(['Autre nom', 'Effet'], rows)] : [])]
-}
-
-function table(headings: string[], rows: string[][]): string {
-  return [headings, headings.map(() => '---'), ...rows]
-    .map(cells => `| ${cells.map(cell => cell.replaceAll('|', '\\|')).join(' | ')} |`)
-    .join('\n')
 }
