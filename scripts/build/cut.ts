@@ -6,6 +6,8 @@
 import process from 'node:process'
 import type { SlideInfo, SlidevData } from '@slidev/types'
 import { parseCut, slidesCutFrom, timingOf } from '../../core/speaker/cut.ts'
+import { isPublic } from './privacy/audience.ts'
+import { findWithheldSlides } from './privacy/withheld.ts'
 
 type Deck = Pick<SlidevData, 'slides' | 'headmatter'>
 
@@ -25,9 +27,20 @@ export function selectedCut(): number | undefined {
   return process.env.DECK_CUT ? requireMinutes(process.env.DECK_CUT, 'DECK_CUT') : undefined
 }
 
-/** @param minutes undefined for the full talk */
-export function findCutSlides({ slides, headmatter }: Deck, minutes: number | undefined): SlideInfo[] {
-  if (minutes === undefined) return []
+/**
+ * Those that do not fit in `minutes` and, in a public build, those that are withheld.
+ *
+ * @param minutes undefined for the full talk
+ */
+export function findCutSlides(deck: Deck, minutes: number | undefined): SlideInfo[] {
+  const leftOut = [
+    ...(minutes === undefined ? [] : findExcess(deck, minutes)),
+    ...(isPublic() ? findWithheldSlides(deck) : []),
+  ]
+  return [...new Set(leftOut)]
+}
+
+function findExcess({ slides, headmatter }: Deck, minutes: number): SlideInfo[] {
   const timedSlides = slides.map(slide => {
     // A chapter's `cut:` applies to its slides, without lowering their own.
     const cuts = [slide.source, ...(slide.importChain ?? [])].flatMap(each => parseCut(each.frontmatter.cut) ?? [])

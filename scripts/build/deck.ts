@@ -13,6 +13,8 @@ import { cuesOf } from '../../sim/run/scenario.ts'
 import { removeHeaderComments, withoutComments } from './comments.ts'
 import { findCutSlides, selectedCut } from './cut.ts'
 import { oncePerBuild } from './once-per-build.ts'
+import { isExported } from './export/export-key.ts'
+import { findWithheldSlides } from './privacy/withheld.ts'
 import { splitWritten } from './reading/written.ts'
 import { resolveScenarios, type SlideScenarios } from './scenarios/resolve.ts'
 import { fillFrontmatter, fillMarkdown } from './scenarios/slide-durations.ts'
@@ -59,7 +61,7 @@ export interface Problem {
 export interface SourceDeck {
   /** In order, without those that are hidden or cut. */
   slides: SourceSlide[]
-  /** Those that `--cut` leaves out, in order. */
+  /** Those that `--cut` or a public build leaves out, in order. */
   cutSlides: Pick<SourceSlide, 'title' | 'frontmatter'>[]
   headmatter: Record<string, unknown>
   problems: Problem[]
@@ -83,6 +85,8 @@ async function parseDeck(root: string, cut: number | undefined): Promise<SourceD
     })),
   )
   const cutSlides = findCutSlides(deck, cut)
+  // So that the PDFs leave out the drafts too.
+  for (const { frontmatter } of findWithheldSlides(deck)) frontmatter.export = false
   const visible = deck.slides.filter(slide => !cutSlides.includes(slide))
   const shownAliases = new Set(visible.map(({ frontmatter }) => String(frontmatter.routeAlias)))
   for (const source of new Set(visible.flatMap(slide => [...(slide.importChain ?? []), slide.source])))
@@ -113,6 +117,10 @@ async function parseDeck(root: string, cut: number | undefined): Promise<SourceD
   }
   return { slides, cutSlides, headmatter: deck.headmatter, problems }
 }
+
+/** Whoever the build is for. */
+export const readPublishedSlides = async (root: string): Promise<SourceSlide[]> =>
+  (await readDeck(root)).slides.filter(({ frontmatter }) => isExported(frontmatter))
 
 export function checkHeaderYaml({ frontmatterDoc, start }: SourceSlideInfo, file: string): Problem[] {
   return (frontmatterDoc?.errors ?? []).map(error => ({

@@ -21,7 +21,7 @@ import { findRecorded, replaceFiles } from './out-folder.ts'
 import { isPublic } from './privacy/audience.ts'
 import { movePrivateOutputs } from './privacy/earlier-outputs.ts'
 import { refuseUnpublishable } from './privacy/refusals.ts'
-import { closingLines } from './privacy/warning.ts'
+import { closingLines } from './privacy/closing-lines.ts'
 import { showCount, withProgress } from './progress.ts'
 
 type Format = DocumentFormat | 'html'
@@ -167,7 +167,8 @@ async function main(): Promise<void> {
   movePrivateOutputs()
   await withProgress('Vérification des diapositives', checkDeck)
   const handedOut = formats.filter(format => !isPrivate(format))
-  if (handedOut.length > 0)
+  // `checkDeck` has already done this for a public build.
+  if (handedOut.length > 0 && !isPublic())
     await refuseUnpublishable(ROOT).catch((error: Error) => {
       reportFailure(handedOut, error)
       formats = formats.filter(isPrivate)

@@ -13,7 +13,7 @@ import { bundledLicences } from './licences.ts'
 import { runMain } from '../main.ts'
 import { selectAudience } from './privacy/audience.ts'
 import { movePrivateOutputs } from './privacy/earlier-outputs.ts'
-import { closingLines } from './privacy/warning.ts'
+import { closingLines } from './privacy/closing-lines.ts'
 import { compileScenarios } from './scenarios/compile.ts'
 import { checkDeck } from '../editorial/outline.ts'
 

@@ -24,11 +24,11 @@ export function checkNoteMarks({ shown, hidden, imports }: AllSlides, root: stri
   return shown.flatMap(slide => {
     if (!slide.note) return []
     const note = noteOf(sourceOfSlide(slide, root))
-    const prose = blankOut(blankComments(note.raw), CODE)
+    const prose = proseOf(note)
     const misusedMarks = placedPassages(note)
       .filter(({ mark, offset }) => mark?.kind !== 'unpaired' || prose[offset] === '[')
       .flatMap(passage => mistakesOf(passage, names).map(message => ({ ...placeOf(note, passage.offset), message })))
-    return [...misusedMarks, ...findUnknownMarks(note, prose)].sort((a, b) => a.line - b.line)
+    return [...misusedMarks, ...findUnknownMarks(note)].sort((a, b) => a.line - b.line)
   })
 }
 
@@ -56,8 +56,11 @@ function mistakesOf({ mark, conditions }: Passage, names: string[]): string[] {
   })
 }
 
-/** @param prose the note with its code blanked out */
-function findUnknownMarks(note: Source, prose: string): Problem[] {
+const proseOf = (note: Source): string => blankOut(blankComments(note.raw), CODE)
+
+/** Finds the brackets and the labels that look as if they hid a remark, and do not. */
+export function findUnknownMarks(note: Source): Problem[] {
+  const prose = proseOf(note)
   const publicText = placedPassages(note).map(({ mark, text, offset, isPrivate }) => {
     const start = offset + (mark?.source.length ?? 0)
     const end = start + text.length

@@ -14,8 +14,9 @@ import { commandArguments, hasFlag } from '../build/options.ts'
 import { formatProblem, readDeck, ROOT, type Problem, type SourceDeck } from '../build/deck.ts'
 import { checkFrontmatterKeys } from '../build/frontmatter-keys.ts'
 import { checkImages } from '../build/images/files.ts'
+import { isPublic } from '../build/privacy/audience.ts'
+import { refuseUnpublishable } from '../build/privacy/refusals.ts'
 import { checkPrivateMarks } from '../build/privacy/sources.ts'
-import { checkHiddenSlideFiles } from '../build/privacy/unshown.ts'
 import { runMain } from '../main.ts'
 import {
   roundedTimerText,
@@ -63,7 +64,6 @@ export async function outlineOf(deck: SourceDeck, root: string, cut: number | un
     ...syntaxProblems,
     ...checkSlideMarkup(allSlides, root),
     ...checkPrivateMarks(allSlides, root),
-    ...checkHiddenSlideFiles(slides, allSlides, root),
     ...errors.map(error => ({ ...error, fatal: true })),
     ...(await checkStatedResults(slides, root)),
     ...problems,
@@ -95,11 +95,12 @@ export async function outlineOf(deck: SourceDeck, root: string, cut: number | un
 }
 
 /**
- * Prints the slides that `--cut` leaves out, and the deck's editorial problems as warnings.
+ * Prints the slides that this version leaves out, and the deck's editorial problems as warnings.
  *
- * @throws Error listing the slides that cannot be shown as written
+ * @throws Error listing the slides that cannot be shown as written, or published
  */
 export async function checkDeck(warn: (line: string) => void = console.warn): Promise<void> {
+  if (isPublic()) await refuseUnpublishable(ROOT)
   const deck = await readDeck()
   const { problems } = await outlineOf(deck, ROOT, selectedCut())
   for (const line of listSlides(CUT_HEADING, deck.cutSlides)) warn(line)

@@ -3,12 +3,11 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { createDeck } from '../support/deck-files.ts'
 import { runScript } from '../support/project.ts'
-import { LISTED, placesFoundIn, placesListedIn, plantMarkers, SHOWN } from './private-places.ts'
+import { placesFoundIn, plantMarkers, SHOWN } from './private-places.ts'
 
-it('a public build holds what the talk shows, and lists anything else that it holds', async () => {
+it('a build holds what the talk shows, and nothing that the speakers hold back', async () => {
   const root = plantMarkers(createDeck({}))
-  const { ok, output } = await runScript(root, ['build', '--public', '--out=../site', '--router-mode=hash'])
+  const { ok, output } = await runScript(root, ['build', '--out=../site', '--router-mode=hash'])
   expect(ok, output).toBe(true)
-  expect(await placesFoundIn(join(root, '../site'))).toEqual(Object.keys({ ...SHOWN, ...LISTED }))
-  expect(placesListedIn(output)).toEqual(Object.keys(LISTED))
+  expect(await placesFoundIn(join(root, '../site'))).toEqual(Object.keys(SHOWN))
 })

@@ -46,6 +46,8 @@ export const SHOWN: Record<string, Place> = {
   'a comment in code': { written: '`<!-- SECRET -->`' },
   'a linked file': { written: '[Le plan](/plan.txt)', file: ['public/plan.txt', 'SECRET'] },
   'a setting': { file: ['public/reglages/haproxy.cfg', '# SECRET\n'] },
+  'a scenario for the lab': { file: ['scenarios/labo/essai-labo.json', JSON.stringify(SCENARIO)] },
+  'somebody’s file in the folder': { file: ['../site/assets/mon-tracking.js', 'SECRET'] },
   'a file that the host needs': { file: ['public/.well-known/security.txt', 'SECRET'] },
 }
 
@@ -79,26 +81,21 @@ export const ABSENT: Record<string, Place> = {
   'the backup of a setting': { file: ['public/reglages/haproxy.cfg.bak', 'SECRET'] },
   'the swap file of a setting': { file: ['public/reglages/.haproxy.cfg.swp', 'SECRET'] },
   'an environment file': { file: ['public/.env', 'SECRET'] },
-}
-
-/** Published, and named in the closing list. */
-export const LISTED: Record<string, Place> = {
-  'a comment after the notes': { afterNotes: '<!-- SECRET -->' },
-  'a commented slide': { afterNotes: '<!--\n---\n\n# SECRET\n-->' },
-  'a comment that is indented like code': { written: 'Avant.\n\n    <!-- SECRET -->\n\nAprès.' },
-  'an unknown mark': { note: '[confidentiel] SECRET' },
-  'an unknown key': { header: 'todo: SECRET' },
-  'a draft': { header: 'draft: true', body: 'SECRET' },
-  'a hidden element': { body: '<p v-if="false">SECRET</p>' },
-  'a slot that the layout lacks': { body: '::brouillon::\n\nSECRET' },
+  'a draft': { header: `${OPTIONAL}\ndraft: true`, title: '# SECRET', written: 'SECRET', note: 'SECRET' },
+  'a slide that is not exported': { header: `${OPTIONAL}\nexport: false`, title: '# SECRET', note: 'SECRET' },
+  'a file that no page names': { file: ['public/devis.txt', 'SECRET'] },
   'a file that only a cue names': { note: '[privé] <a href="/a.txt">a</a>', file: ['public/a.txt', 'SECRET'] },
   'the image of a hidden slide': { header: HIDDEN, body: '![Un plan](/b.svg)', file: ['public/b.svg', IMAGE] },
   'an unused scenario': { file: ['scenarios/brouillons/brouillon.json', JSON.stringify(SCENARIO)] },
-  'a scenario that was archived, then deleted': { file: ['sim/catalogue/revisions.json', ''] },
-  'somebody’s file in the folder': { file: ['../site/assets/mon-tracking.js', 'SECRET'] },
+  'the scenario of a slide that is not exported': {
+    header: 'export: false\nlayout: scene\nscenario: incident',
+    body: '<Run />',
+    file: ['scenarios/labo/incident.json', JSON.stringify(SCENARIO)],
+  },
+  'a scenario that was archived, then deleted': {},
 }
 
-const PLACES = { ...SHOWN, ...ABSENT, ...LISTED }
+const PLACES = { ...SHOWN, ...ABSENT }
 const NAMES = Object.keys(PLACES)
 
 const markerOf = (name: string) => `zq${NAMES.indexOf(name)}qz`
@@ -136,12 +133,6 @@ function slideOf({
   return [`---\nminutes: 1\n${header}\n---`, title, body, '::texte::', written, `<!--\n${note}\n-->`, afterNotes].join(
     '\n\n',
   )
-}
-
-/** The places whose file the closing list names. */
-export function placesListedIn(output: string): string[] {
-  const list = /^Passages privés.*(?:\n(?!attention).*)*/m.exec(output)![0].replaceAll('\\', '/')
-  return NAMES.filter(name => list.includes(`\n${PLACES[name].file?.[0] ?? pageOf(name)}:`))
 }
 
 /** The places whose marker is in the name or the content of one of these files. */

@@ -8,5 +8,14 @@ const FROZEN = fileURLToPath(new URL('scenarios.ts', import.meta.url))
 export const frozenScenarios = (): Plugin => ({
   name: 'frozen-scenarios',
   enforce: 'pre',
-  load: id => (REPLACED.test(id) ? `export * from ${JSON.stringify(FROZEN)}` : undefined),
+  load(id) {
+    if (!REPLACED.test(id)) return
+    const frozen = JSON.stringify(FROZEN)
+    if (!id.endsWith('/files.ts')) return `export * from ${frozen}`
+    // A test that names a folder has written its own scenarios there.
+    return `import * as real from ${JSON.stringify(`${id}?real`)}
+      import * as frozen from ${frozen}
+      export const { cataloguePaths } = real
+      export const loadCatalogue = options => (options?.root ? real : frozen).loadCatalogue(options)`
+  },
 })

@@ -1,14 +1,16 @@
 /**
- * Records the project's scenarios and their archived revisions as public, so that a public build does not list them.
- * For maintainers, after rewording a scenario: `npm run release:scenarios`.
+ * Records the project's scenarios, their archived revisions and its drawings as public already, which tells them from a
+ * speaker's own. For maintainers, after `npm run archive`: `npm run release:scenarios`.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ROOT } from '../../scripts/build/deck.ts'
-import released from '../../scripts/build/privacy/released-scenarios.json' with { type: 'json' }
-import { fingerprintOf, readBundledScenarios } from '../../scripts/build/privacy/scenarios.ts'
+import { pictureFileOf, pictureNames } from '../../scripts/build/drawings/files.ts'
+import { fingerprintOf } from '../../scripts/build/privacy/scenarios.ts'
+import { loadCatalogue } from '../../sim/catalogue/files.ts'
+import { loadRevisions } from '../../sim/formats/revisions.ts'
 
-// The earlier ones stay, since speakers may keep the scenarios of an earlier release.
-const fingerprints = new Set([...released, ...(await readBundledScenarios(ROOT)).map(fingerprintOf)])
-const file = join(ROOT, 'scripts/build/privacy/released-scenarios.json')
-writeFileSync(file, `${JSON.stringify([...fingerprints].sort(), null, 2)}\n`)
+const scenarios = [...(await loadCatalogue()).scenarios, ...(await loadRevisions()).map(({ scenario }) => scenario)]
+const drawings = pictureNames(ROOT).map(name => pictureFileOf(ROOT, name))
+const entries = new Set([...scenarios.map(fingerprintOf), 'exemple', ...drawings])
+writeFileSync(join(ROOT, 'scripts/build/privacy/released.json'), `${JSON.stringify([...entries].sort(), null, 2)}\n`)

@@ -7,7 +7,7 @@ const HOST_FILES = [
   /(?:^|\/)\.(?:htaccess|htpasswd|user\.ini)$/,
   /^\.(?:well-known|github)(?:\/[^./][^/]*)+$/,
   /^\.(?:nojekyll|domains|ovhconfig|assetsignore|gitlab-ci\.yml|gitattributes|gitignore)$/,
-  /^(?:CNAME|_headers|_redirects|robots\.txt|sitemap\.xml|favicon\.ico)$/,
+  /^(?:CNAME|_headers|_redirects|robots\.txt|sitemap\.xml|favicon\.ico|LICEN[CS]E(?:\.\w+)?|google\w+\.html)$/,
   /^(?:web\.config|netlify\.toml|vercel\.json|staticwebapp\.config\.json)$/,
 ]
 const BACKUP = /(?:~|#|\.(?:bak|bkp|backup|old|orig|rej|save|tmp|sw[m-p]|kate-swp|crswap)[\d._-]*)(?:\/|$)/i

@@ -50,16 +50,14 @@ it.each([
   await expect(buildDeck(files)).rejects.toThrow(place)
 })
 
-it('builds ordinary prose, links, code and correct cues, and only warns of other brackets', async () => {
+it('builds ordinary prose, links, code and correct cues', async () => {
   const prose = [
     'Un cloud privé : le nôtre (privé), public/privé. Privé de ses pairs, il attend.',
-    '[rire] [prise de parole] [privilèges] [un cloud privé](https://a.example) [/labo](/labo) ![réseau privé](a.png)',
+    '[un cloud privé](https://a.example) [/labo](/labo) ![réseau privé](a.png)',
     '`networks: [private]`, /etc/ssl/private',
   ].join('\n')
   const note = `${prose} [si cloud-prive]${CUE}[/si] [PRIVE] Respirer. [/Privé] [privé] sans fin`
-  const [, , ...warnings] = (await buildDeck(slide(note, prose), 'Respirer.')).split('\n')
-  const quoted = warnings.map(line => /\[.*?\]/.exec(line)?.[0])
-  expect(quoted).toEqual(['[rire]', '[prise de parole]', '[privilèges]', '[si cloud-prive]'])
+  expect(await buildDeck(slide(note, `${prose} [rire] [prise de parole] [privilèges]`), 'Respirer.')).toBe('')
 })
 
 it('stops when the text of a cue is in the output all the same', async () => {
@@ -68,19 +66,7 @@ it('stops when the text of a cue is in the output all the same', async () => {
   await expect(buildDeck({ ...slide(CUE), 'public/copie.md': CUE })).rejects.toThrow(/slides.md:6:.*copie.md/)
 })
 
-it('reports the files that only a hidden slide or chapter names', async () => {
-  const warnings = await buildDeck({
-    'slides.md':
-      '![](/le-plan.png)\n\n---\nhide: true\n---\n\n![](/plan.png) ![](/le-plan.png)\n\n---\nsrc: a.md\nhide: true\n---\n',
-    'a.md': '[devis](/mon%20devis.pdf)',
-    ...Object.fromEntries(['plan.png', 'le-plan.png', 'mon devis.pdf'].map(name => [`public/${name}`, ''])),
-  })
-  const files = ['public/mon devis.pdf', 'public/plan.png']
-  // At the slide, then in the closing list.
-  expect(warnings.match(/public\/[\w -]+\.\w+/g)).toEqual([...files, ...files])
-})
-
-it('only warns in a build that is not public', async () => {
+it('lets the speakers’ build through', async () => {
   vi.stubEnv('DECK_PUBLIC', '')
-  expect(await buildDeck(slide(`${CUE} [privée]`))).toMatch(/^slides.md:6:/)
+  expect(await buildDeck(slide(`${CUE} [privée]`), CUE)).toBe('')
 })

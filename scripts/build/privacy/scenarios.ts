@@ -1,66 +1,45 @@
-/**
- * Finds the speakers' own scenarios that no slide shows. A build leaves none out, because links and the lab open them.
- */
+/** Decides which scenarios, and which of their archived revisions, a public build holds. */
 import { createHash } from 'node:crypto'
 import { join, parse } from 'node:path'
-import { loadScenarioFile } from '../../../sim/catalogue/load.ts'
-import type { Revision } from '../../../sim/formats/revisions.ts'
-import { SCENARIO_FILE } from '../../../sim/formats/scenario-file.ts'
-import { readSource } from '../../editorial/source-lines.ts'
-import type { Problem, SourceSlide } from '../deck.ts'
+import { cataloguePaths } from '../../../sim/catalogue/files.ts'
+import type { Scenario } from '../../../sim/run/scenario.ts'
+import { readAllSlides } from '../../editorial/all-slides.ts'
+import { readPublishedSlides } from '../deck.ts'
 import { scenarioPathOf } from '../scenarios/resolve.ts'
-import { listFiles } from './files.ts'
-import released from './released-scenarios.json' with { type: 'json' }
+import released from './released.json' with { type: 'json' }
 
-const ARCHIVE_FILE = 'sim/catalogue/revisions.json'
-/** Outside any subfolder, a shared topology, or hidden. */
-const NOT_BUNDLED = /^scenarios\/(?:[^/]+$|commun\/)|\/\./
-
-interface BundledScenario extends Pick<Problem, 'file' | 'line'> {
-  id: string
-  /** Of its names and captions, without durations, which `durees.yaml` changes in many scenarios at once. */
-  words: string[]
+/**
+ * A scenario is published if a published slide plays it, if it is in `scenarios/labo/` and no slide plays it, or if the
+ * project has released it with the same words. So an outdated `released.json` takes nothing from the talk or the lab.
+ */
+export async function publishedScenarioTest(root: string): Promise<(scenario: Scenario) => boolean> {
+  const slides = await readPublishedSlides(root)
+  const { shown, hidden } = await readAllSlides(root)
+  const played = slides.flatMap(({ file, frontmatter }) => playedPaths(frontmatter, join(root, file), root))
+  const named = [...shown, ...hidden].flatMap(({ filepath, frontmatter }) => playedPaths(frontmatter, filepath, root))
+  const isForLab = (path: string) => path.startsWith(join(root, 'scenarios/labo/')) && !named.includes(path)
+  const ids = new Set([
+    ...cataloguePaths({ root })
+      .filter(path => played.includes(path) || isForLab(path))
+      .map(path => parse(path).name.normalize()),
+    ...slides.flatMap(({ scenarios }) => scenarios?.custom ?? []).map(({ id }) => id),
+  ])
+  return scenario => ids.has(scenario.id) || isReleased(scenario)
 }
 
-export async function checkUnshownScenarios(slides: readonly SourceSlide[], root: string): Promise<Problem[]> {
-  const shownPaths = slides.flatMap(({ file, frontmatter: { scenario, beside } }) =>
-    [scenario, beside].filter(Boolean).map(name => scenarioPathOf(String(name), join(root, file), root)),
-  )
-  const scenarios = await readBundledScenarios(root)
-  const current = scenarios.filter(({ file }) => file !== ARCHIVE_FILE)
-  return scenarios
-    .filter(scenario => !released.includes(fingerprintOf(scenario)) && !shownPaths.includes(join(root, scenario.file)))
-    .flatMap(({ file, line, id, words }) => {
-      if (file !== ARCHIVE_FILE) {
-        const remedy = 's’il est confidentiel, placez-le à la racine de scenarios/'
-        return { file, line, message: `aucune diapositive ne joue ce scénario, mais le site le contient : ${remedy}` }
-      }
-      if (current.some(each => each.id === id && words.every(word => each.words.includes(word)))) return []
-      const remedy = 'si elle est confidentielle, retirez-la de cette liste JSON, et ses liens ne l’ouvriront plus'
-      return { file, line, message: `une ancienne version de « ${id} » est archivée, avec ses textes : ${remedy}` }
-    })
-}
+const playedPaths = ({ scenario, beside }: Record<string, unknown>, markdownPath: string, root: string) =>
+  [scenario, beside].filter(Boolean).map(name => scenarioPathOf(String(name), markdownPath, root))
 
-export async function readBundledScenarios(root: string): Promise<BundledScenario[]> {
-  const scenarios: BundledScenario[] = []
-  const files = listFiles(join(root, 'scenarios'), { followLinks: true }).map(file => `scenarios/${file}`)
-  for (const file of files.filter(each => SCENARIO_FILE.test(each) && !NOT_BUNDLED.test(each))) {
-    const loaded = await loadScenarioFile(join(root, file))
-    const id = parse(file).name.normalize()
-    if (loaded.ok) scenarios.push({ file, line: 1, id, words: wordsOf({ ...loaded.scenario, id }) })
-  }
-  const revisions = JSON.parse(readSource(root, ARCHIVE_FILE).raw || '[]') as Revision[]
-  // `npm run archive` writes one per line, after the opening bracket.
-  for (const [i, { scenario }] of revisions.entries())
-    scenarios.push({ file: ARCHIVE_FILE, line: i + 2, id: scenario.id, words: wordsOf(scenario) })
-  return scenarios
-}
+export const isReleased = (scenario: Scenario): boolean => released.includes(fingerprintOf(scenario))
 
-/** `released-scenarios.json` has those of the project's own scenarios, which are public already. */
-export const fingerprintOf = ({ id, words }: BundledScenario): string =>
-  `${id} ${createHash('sha256').update(words.join()).digest('hex').slice(0, 8)}`
+/** Whether the project has a scenario of this name, or a drawing at this path, whatever the speakers made of it since. */
+export const isReleasedName = (name: string): boolean => released.some(entry => entry.split(' ')[0] === name)
 
-function wordsOf(value: unknown): string[] {
+export const fingerprintOf = (scenario: Scenario): string =>
+  `${scenario.id} ${createHash('sha256').update(wordsOf(scenario).join()).digest('hex').slice(0, 8)}`
+
+/** Of its names and captions, without durations, which `durees.yaml` changes in many scenarios at once. */
+export function wordsOf(value: unknown): string[] {
   if (typeof value === 'string') return value.replaceAll(/\d[\d,]*\s(?:s|min|h)\b/g, '').match(/[\p{L}\d]+/gu) ?? []
   return typeof value === 'object' && value !== null ? [...new Set(Object.values(value).flatMap(wordsOf))].sort() : []
 }

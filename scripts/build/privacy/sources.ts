@@ -1,11 +1,10 @@
-/** Checks, before a build, what `--public` would publish against the speakers' intention. */
+/** Checks, before a build, what a public one would hold against the speakers' intention. */
 import { globSync } from 'node:fs'
 import { sep } from 'node:path'
 import type { SourceSlideInfo } from '@slidev/types'
 import { sourceOfSlide, type AllSlides } from '../../editorial/all-slides.ts'
 import { placeOf, PUBLISHED_DOCUMENTS, readSource, type Source } from '../../editorial/source-lines.ts'
 import type { Problem } from '../deck.ts'
-import { isPublic } from './audience.ts'
 import { doubtfulMarksInCode, doubtfulMarksInNote, doubtfulMarksInText, type DoubtfulMark } from './doubtful-marks.ts'
 
 const IN_NOTES = 'n’ouvre ou ne ferme aucune note privée, et son texte serait publié : écrivez [privé] … [/privé]'
@@ -43,7 +42,6 @@ function problemsIn(source: Source, find: (text: string) => DoubtfulMark[], caus
     .map(({ offset, text }) => ({
       ...placeOf(source, offset),
       message: `« ${text} » ${cause}. Si ce texte est public, écrivez-le sans cette marque`,
-      fatal: isPublic(),
     }))
     .filter(({ line }, i, all) => line !== all[i - 1]?.line)
 }

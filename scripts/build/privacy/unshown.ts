@@ -1,14 +1,9 @@
-/** Finds what a public build holds although the talk does not show it, or shows it unfinished. */
-import { basename } from 'node:path'
-import { isExported } from '../export/export-key.ts'
-import { sourceOfSlide, type AllSlides } from '../../editorial/all-slides.ts'
+/** Finds what a public build would hold although the talk does not show it. */
 import { placeOf, PUBLISHED_DOCUMENTS, readSource, withoutCode, type Source } from '../../editorial/source-lines.ts'
 import { blankComments } from '../comments.ts'
 import type { Problem, SourceSlide } from '../deck.ts'
 import { checkFrontmatterKeys, layoutSource } from '../frontmatter-keys.ts'
-import { isHostFile, isStrayFile } from './files.ts'
-import { checkUnshownScenarios } from './scenarios.ts'
-import { findUnnamedDrawings, findUnnamedFiles } from './usage.ts'
+import { findUnnamedDrawings, markupOf } from './usage.ts'
 
 const HIDING_ATTRIBUTE =
   /v-(?:if|else-if|show)=["']?\s*(?:false|0|null)\b|display:\s*none|visibility:\s*hidden|(?<=\s|class=")(?:hidden|invisible)(?=[\s=>"])/
@@ -17,55 +12,37 @@ const WINDOW_CONDITION = /(?<=<)render-?when\b|\bisPresenter\b|\$renderContext\b
 const HIDING = `${HIDING_ATTRIBUTE.source}|${WINDOW_CONDITION.source}`
 const HIDDEN_ELEMENT = new RegExp(String.raw`<(?=[a-z])(?:[^<>]|(?<=="[^"]*)[<>])*?(${HIDING})`, 'gi')
 const SLOT_LINE = /^::\s*(?!texte\b|default\b)([\w.-]+)\s*::\s*$/gim
-const DRAFT_LINE = /^\s*draft\s*:/m
+/** Start tags that hide an element from the presenter only, or at some widths only. */
+const SHOWN_TO_AUDIENCE =
+  /^<(?:render-?when\b[^>]*\b(?:main|slide|visible|print)\b|[^>]*(?:"!\s*[\w$.]*isPresenter"|\w:(?:block|flex|grid|inline)\b))/i
+/** What follows one of these is shown when the element is not. */
+const ALTERNATIVE = /\bv-else\b|[#:]fallback\b/
 
-/** @param slides those of the version that is built */
-export async function findUnshown(slides: readonly SourceSlide[], root: string): Promise<Problem[]> {
-  const documents = PUBLISHED_DOCUMENTS.map(file => readSource(root, file))
-  const ignoredKeys = checkFrontmatterKeys(slides, root)
-  const drawings = findUnnamedDrawings(slides, root).filter(({ mayBeShown }) => mayBeShown)
+/** @param slides those that are published */
+export function findUnshown(slides: readonly SourceSlide[], root: string): Problem[] {
+  const sources = [...slides, ...PUBLISHED_DOCUMENTS.map(file => readSource(root, file))]
   return [
-    ...ignoredKeys.map(key => ({ ...key, message: `${key.message}. Corrigez cette ligne, ou commentez-la par un #` })),
-    ...slides.flatMap(checkDraft),
-    ...slides.flatMap(checkUnexported),
+    ...checkIgnoredKeys(slides, root),
     ...slides.flatMap(slide => checkSlots(slide, root)),
-    ...[...slides, ...documents].flatMap(checkHiddenElements),
-    ...[...slides, ...documents].flatMap(checkCommentsReadAsText),
-    ...drawings.map(({ file }) => ({
-      file,
-      line: 1,
-      message: 'un « :name » calculé peut désigner ce dessin : écrivez les noms en entier, ou déplacez ce fichier',
-    })),
-    ...unshownFilesOf(slides, root).map(file => ({
-      file: `public/${file}`,
-      line: 1,
-      message: 'aucune page ne cite ce fichier : sortez-le de public/ s’il est confidentiel',
-    })),
-    ...(await checkUnshownScenarios(slides, root)),
+    ...sources.flatMap(checkHiddenElements),
+    ...sources.flatMap(checkCommentsReadAsText),
   ]
 }
 
-/** For `outline`, which does not know whether the deck will be published, and reports no other unused file. */
-export function checkHiddenSlideFiles(slides: readonly SourceSlide[], { hidden }: AllSlides, root: string): Problem[] {
-  return unshownFilesOf(slides, root).flatMap(file => {
-    const slide = hidden.find(({ raw }) => raw.includes(file) || raw.includes(encodeURI(file)))
-    if (!slide) return []
-    const message = `public/${file} sera publié, bien que sa diapositive soit masquée : sortez-le de public/ s’il est confidentiel`
-    return { ...placeOf(sourceOfSlide(slide, root), slide.raw.indexOf(basename(file))), message, advisory: true }
-  })
+export function checkComputedDrawings(slides: readonly SourceSlide[], root: string): Problem[] {
+  const message = 'un « :name » calculé peut désigner ce dessin : écrivez les noms en entier, ou déplacez ce fichier'
+  return findUnnamedDrawings(slides, root).flatMap(({ file, mayBeShown }) =>
+    mayBeShown ? { file, line: 1, message } : [],
+  )
 }
 
-const unshownFilesOf = (slides: readonly SourceSlide[], root: string): string[] =>
-  findUnnamedFiles(slides, root).filter(file => !isStrayFile(file) && !isHostFile(file))
-
-function checkDraft(slide: SourceSlide): Problem[] {
-  const message = '« draft » ne masque pas cette diapositive : ajoutez « hide: true » pour la retirer'
-  return slide.frontmatter.draft ? [{ ...placeOf(slide, slide.raw.search(DRAFT_LINE)), message }] : []
-}
-
-function checkUnexported({ file, line, frontmatter }: SourceSlide): Problem[] {
-  const message = '« export » laisse cette diapositive dans le site et le fichier HTML : « hide: true » l’en retire'
-  return isExported(frontmatter) ? [] : [{ file, line, message }]
+/** Such as `hidden: true` or `todo: …`. A key that the speakers' own components read is meant to be public. */
+function checkIgnoredKeys(slides: readonly SourceSlide[], root: string): Problem[] {
+  const read = markupOf(slides, root).match(/(?<=(?:frontmatter|configs|themeConfigs?)\??\.)\w+/g) ?? ([] as string[])
+  const keyAt = ({ file, line }: Problem) => /\w+/.exec(readSource(root, file).raw.split('\n')[line - 1])?.[0] ?? ''
+  return checkFrontmatterKeys(slides, root)
+    .filter(problem => !read.includes(keyAt(problem)))
+    .map(problem => ({ ...problem, message: `${problem.message}. Corrigez cette ligne, ou commentez-la par un #` }))
 }
 
 function checkSlots(slide: SourceSlide, root: string): Problem[] {
@@ -86,8 +63,11 @@ function checkCommentsReadAsText(source: Source): Problem[] {
 }
 
 function checkHiddenElements(source: Source): Problem[] {
-  return [...withoutCode(blankComments(source.raw)).matchAll(HIDDEN_ELEMENT)].map(({ 1: attribute, index }) => ({
-    ...placeOf(source, index),
-    message: `« ${attribute.replace(/=.*/s, '')} » cache cet élément sans le retirer : effacez-le, ou mettez-le en commentaire`,
-  }))
+  const markup = withoutCode(blankComments(source.raw))
+  return [...markup.matchAll(HIDDEN_ELEMENT)]
+    .filter(({ index }) => !SHOWN_TO_AUDIENCE.test(markup.slice(index)) || ALTERNATIVE.test(markup))
+    .map(({ 1: attribute, index }) => ({
+      ...placeOf(source, index),
+      message: `« ${attribute.replace(/=.*/s, '')} » cache cet élément sans le retirer : effacez-le, ou mettez-le en commentaire`,
+    }))
 }

@@ -1,6 +1,6 @@
 /** Finds which drawings, and which files of `public/`, a version of the talk uses. */
 import { globSync } from 'node:fs'
-import { join, parse } from 'node:path'
+import { join, parse, posix } from 'node:path'
 import { unescape as decodePercent } from 'node:querystring'
 import { withoutPrivateNotes } from '../../../core/notes/private-cues.ts'
 import { PUBLISHED_DOCUMENTS, readSource, withoutCode } from '../../editorial/source-lines.ts'
@@ -10,7 +10,9 @@ import { diagramFileOf } from '../drawings/diagrams.ts'
 import { DRAWINGS_FOLDER, pictureFileOf } from '../drawings/files.ts'
 import { findImage } from '../images/files.ts'
 import { listImages } from '../images/references.ts'
-import { listFiles } from './files.ts'
+import { hasFlag } from '../options.ts'
+import { isPublic } from './audience.ts'
+import { isHostFile, isStrayFile, listFiles } from './files.ts'
 
 export interface UnnamedDrawing {
   file: string
@@ -19,11 +21,9 @@ export interface UnnamedDrawing {
 }
 
 /** The site's own pages offer these, whatever the slides. */
-const SITE_FILES = [
-  ...['favicon.svg', 'apercu.png', 'reprise.sh', 'reglages/boutique.yaml', 'reglages/haproxy.cfg'],
-  ...['reglages/keepalived.conf', 'reglages/base-trois-zones.yaml', 'reglages/base-bascule-vm.yaml'],
-  'reglages/base-deux-sites.yaml',
-]
+const SITE_FILE = /^(?:favicon\.svg|apercu\.png|reprise\.sh|reglages\/[^/]+)$/
+/** A file of `public/` that can load others. */
+const LINKING_FILE = /\.(?:html?|css|m?js|json|svg|webmanifest)$/i
 
 const FIGURES = [
   { tag: 'Picture', fileOf: (name: string, root: string) => pictureFileOf(root, name), extension: /\.ya?ml$/ },
@@ -35,7 +35,9 @@ const CHOICE_OF_STRINGS = /^(?:[^?]+\?\s*'[^']*'\s*:)*\s*'[^']*'\s*$/
 const COMPONENT_NAME = /(?<=<|\B:|\bis="'?|"layout":")[\w-]+|(?<=\/)[\w-]+(?=\.vue)/g
 const CODE_COMMENT = /<!--[^]*?-->|(?<=^|\s)(?:\/\*[^]*?\*\/|\/\/.*)/g
 /** What precedes a path in a link, an attribute, a `url()` or a string, rather than in a sentence. */
-const PATH_START = /(?:[("'`<=]|\]:\s)\s*\.?\/$|\}$/
+const PATH_START = /(?:[("'`<=]|\]:\s)\s*(?:\.?\/)?$|\}\/?$|https?:\S*\/$/
+/** The start of a path that a script completes, as in `/photos/${n}.jpg` or `'/photos/' + name`. */
+const COMPUTED_PATH = /(?<=["'`]\/)[^\s"'`$]+(?=\$\{|'\s*\+)/g
 
 export function findUnnamedDrawings(slides: readonly SourceSlide[], root: string): UnnamedDrawing[] {
   const hasDecision = /<Decision\b/.test(proseOf(slides, root))
@@ -52,27 +54,45 @@ export function findUnnamedDrawings(slides: readonly SourceSlide[], root: string
   })
 }
 
-/** Relative to `public/`. */
-export function findUnnamedFiles(slides: readonly SourceSlide[], root: string): string[] {
+/**
+ * Relative to `public/`: the stray files that nothing links to and, in a public build, any file that no published page
+ * links to, unless the host reads it.
+ */
+export function findLeftOutFiles(slides: readonly SourceSlide[], root: string): string[] {
   const folder = join(root, 'public')
-  const files = listFiles(folder, { followLinks: true }).filter(file => !SITE_FILES.includes(file))
-  if (files.length === 0) return []
-  // Given a whole text with a bare `%`, the decoder would corrupt its accents.
-  const comparable = (text: string) =>
-    text
-      .replaceAll(/(?:%[\da-f]{2})+/gi, run => decodePercent(run))
-      .normalize()
-      .toLowerCase()
-  const text = comparable(markupOf(slides, root) + proseOf(slides, root))
+  const needsLink = (file: string) => isStrayFile(file) || (isPublic() && !SITE_FILE.test(file) && !isHostFile(file))
+  const unlinked = new Set(listFiles(folder, { followLinks: true }).filter(needsLink))
+  if (unlinked.size === 0) return []
+  const markup = markupOf(slides, root)
+  const prefixes = (slides.map(({ content }) => content).join() + markup).match(COMPUTED_PATH) ?? []
   const images = slides.flatMap(({ file, content, frontmatter }) =>
     listImages(content, frontmatter).map(path => findImage(path, join(root, file), root)),
   )
-  const isLinked = (file: string) =>
-    text
-      .split(comparable(file))
-      .some((after, i, parts) => i > 0 && PATH_START.test(parts[i - 1].slice(-10)) && /^[\s"'`)>?#]/.test(after))
-  return files.filter(file => !images.includes(join(folder, file)) && !isLinked(file))
+  const isShown = (file: string) =>
+    images.includes(join(folder, file)) || (!isStrayFile(file) && prefixes.some(prefix => file.startsWith(prefix)))
+  const pages = [{ parent: '.', text: comparable(markup + proseOf(slides, root)) }]
+  // The loop also visits the pages that it appends.
+  for (const { parent, text } of pages)
+    for (const file of unlinked) {
+      if (!isShown(file) && !linksTo(text, file) && !linksTo(text, posix.relative(parent, file))) continue
+      unlinked.delete(file)
+      if (LINKING_FILE.test(file))
+        pages.push({ parent: posix.dirname(file), text: comparable(readSource(folder, file).raw) })
+    }
+  return [...unlinked]
 }
+
+const linksTo = (text: string, path: string): boolean =>
+  text
+    .split(comparable(path))
+    .some((after, i, parts) => i > 0 && PATH_START.test(parts[i - 1].slice(-200)) && /^[\s"'`)>?#]/.test(after))
+
+/** Given a whole text with a bare `%`, the decoder would corrupt its accents. */
+const comparable = (text: string): string =>
+  text
+    .replaceAll(/(?:%[\da-f]{2})+/gi, run => decodePercent(run))
+    .normalize()
+    .toLowerCase()
 
 /** Null if the name is only known in the browser. */
 function namesOf(tag: string): string[] | null {
@@ -86,7 +106,10 @@ function namesOf(tag: string): string[] | null {
 /** The written versions, the public notes and the documents. They can link to a file, but mount no figure. */
 function proseOf(slides: readonly SourceSlide[], root: string): string {
   return [
-    ...slides.flatMap(({ written = '', note = '' }) => [written, withoutPrivateNotes(note)]),
+    ...slides.flatMap(({ written = '', note = '' }) => [
+      written,
+      hasFlag('without-notes') ? '' : withoutPrivateNotes(note),
+    ]),
     ...PUBLISHED_DOCUMENTS.map(file => withoutComments(readSource(root, file).raw)),
   ]
     .map(text => `${withoutCode(text)}\n`)
@@ -94,7 +117,7 @@ function proseOf(slides: readonly SourceSlide[], root: string): string {
 }
 
 /** The slides, the global layers and styles, then every layout and component that one of those names. */
-function markupOf(slides: readonly SourceSlide[], root: string): string {
+export function markupOf(slides: readonly SourceSlide[], root: string): string {
   const find = (...patterns: string[]) => globSync(patterns, { cwd: root })
   const read = (file: string) => readSource(root, file).raw.replaceAll(CODE_COMMENT, '')
   // `<ChezNous>` is also written `<chez-nous>`.

@@ -64,3 +64,23 @@ it('leaves stray files out of any build, but not what a host needs or a slide li
   expect(copied.sort()).toEqual(kept)
   expect(script.match(/reglages\/[^"'`]+/g)).toEqual(['reglages/a.cfg'])
 })
+
+it('leaves out of a public build the files that no published page leads to', async () => {
+  const kept = ['CNAME', 'LICENSE.txt', 'demo/app.js', 'demo/data/a.json', 'demo/index.html', 'le-plan.png']
+  const alsoKept = ['photos/1.jpg', 'procédure.pdf', 'qr.pdf', 'reglages/mien.cfg']
+  const leftOut = ['brouillon.png', 'demo/notes.txt', 'devis.txt', 'extrait.yaml', 'mon devis.pdf', 'plan.png']
+  const { copied } = await buildDeck({
+    ...emptyFiles('public', [...kept, ...alsoKept, ...leftOut]),
+    'public/demo/index.html': '<script src="app.js"></script>',
+    'public/demo/app.js': 'fetch("./data/a.json")',
+    'slides.md': [
+      '99 % ![](/le-plan.png) [p](/proc%C3%A9dure.pdf) <iframe src="/demo/index.html" /> [q](https://a.org/b/qr.pdf)',
+      '<img :src="`/photos/${$clicks}.jpg`">\n\n<<< @/public/extrait.yaml#vu',
+      '---\nhide: true\n---\n\n![](/plan.png) ![](/le-plan.png)',
+      '---\ndraft: true\n---\n\n![](/brouillon.png)',
+      '---\nsrc: a.md\nexport: false\n---\n',
+    ].join('\n\n'),
+    'a.md': '[devis](/mon%20devis.pdf)',
+  })
+  expect(copied.sort()).toEqual([...kept, ...alsoKept])
+})

@@ -1,11 +1,11 @@
-/** Leaves stray files out of every build, and out of a public one the drawings that it does not show. */
+/** Leaves stray files out of every build, and out of a public one the drawings and files that it does not show. */
 import { cpSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { Plugin } from 'vite'
 import { readDeck, ROOT } from '../deck.ts'
 import { isPublic } from './audience.ts'
-import { isStrayFile, listFiles } from './files.ts'
-import { findUnnamedDrawings, findUnnamedFiles } from './usage.ts'
+import { listFiles } from './files.ts'
+import { findLeftOutFiles, findUnnamedDrawings } from './usage.ts'
 
 /** Captures the start of the call, then its list of patterns or its only pattern. */
 const GLOB_CALL = /(import\.meta\.glob(?:<[^(]*>)?\(\s*)(?:\[([^\]]*?),?\s*\]|('[^']*'))/g
@@ -20,10 +20,9 @@ export function usedFilesOnly(root = ROOT): Plugin {
     config: () => ({ build: { copyPublicDir: false } }),
     async buildStart() {
       const { slides } = await readDeck(root)
-      const strays = findUnnamedFiles(slides, root).filter(isStrayFile)
       const drawings = isPublic() ? findUnnamedDrawings(slides, root) : []
       leftOut = [
-        ...strays.map(file => `public/${file}`),
+        ...findLeftOutFiles(slides, root).map(file => `public/${file}`),
         ...drawings.filter(({ mayBeShown }) => !mayBeShown).map(({ file }) => file),
       ]
     },

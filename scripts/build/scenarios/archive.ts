@@ -1,6 +1,6 @@
-/** `npm run archive`: adds the catalogue's new revisions to the archive, so that short links keep opening them. */
+/** `npm run archive`: adds the new revisions of the published scenarios to the archive, so that links keep opening them. */
 import { readFileSync, writeFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { loadCatalogue } from '../../../sim/catalogue/files.ts'
 import { findRevision, type Revision } from '../../../sim/formats/revisions.ts'
@@ -8,6 +8,11 @@ import { withoutChoices } from '../../../sim/run/choices.ts'
 import { openRun, playStory, stepTimesOf } from '../../../sim/run/run.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
+import { runMain } from '../../main.ts'
+import { readDeck, ROOT } from '../deck.ts'
+import { selectAudience } from '../privacy/audience.ts'
+import { refuseUnpublishable } from '../privacy/refusals.ts'
+import { publishedScenarioTest } from '../privacy/scenarios.ts'
 
 /** Never removes a revision. One that is still current gets its corrected title and captions. */
 export async function archiveRevisions(scenarios: readonly Scenario[], archivePath: string): Promise<void> {
@@ -30,8 +35,16 @@ async function playSteps(scenario: Scenario): Promise<number[]> {
   return stepTimesOf(run)
 }
 
-if (import.meta.main)
+async function main(): Promise<void> {
+  selectAudience('public')
+  await refuseUnpublishable(ROOT)
+  // A scenario that the slide adjusts or captions has `~` in its id. Its links embed it.
+  const inFiles = (await readDeck()).slides.flatMap(({ scenarios }) => scenarios?.custom ?? [])
+  const scenarios = [...(await loadCatalogue()).scenarios, ...inFiles.filter(({ id }) => !id.includes('~'))]
   await archiveRevisions(
-    (await loadCatalogue()).scenarios,
-    fileURLToPath(new URL('../../../sim/catalogue/revisions.json', import.meta.url)),
+    scenarios.filter(await publishedScenarioTest(ROOT)),
+    join(ROOT, 'sim/catalogue/revisions.json'),
   )
+}
+
+if (import.meta.main) await runMain(main)

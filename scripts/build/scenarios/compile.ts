@@ -7,8 +7,13 @@ import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import type { Plugin } from 'vite'
+import type * as Catalogue from '../../../sim/catalogue/index.ts'
+import type { Revision } from '../../../sim/formats/revisions.ts'
 import { SCENARIO_FILE } from '../../../sim/formats/scenario-file.ts'
 import { oncePerBuild } from '../once-per-build.ts'
+import { ROOT } from '../deck.ts'
+import { isPublic } from '../privacy/audience.ts'
+import { publishedScenarioTest } from '../privacy/scenarios.ts'
 
 const COMPILED_MODULE = /\/sim\/catalogue\/(?:index|cover|challenge-scenarios|architectures|architecture-files)\.ts$/
 
@@ -34,13 +39,16 @@ export function compileScenarios(): Plugin {
     async load(id) {
       // The revisions of a scenario differ little from each other.
       if (this.environment.mode === 'build' && id.endsWith('/sim/catalogue/revisions.json')) {
-        const revisions: unknown = JSON.parse(readFileSync(id, 'utf8'))
+        const isKept = await scenarioFilter()
+        const revisions = (JSON.parse(readFileSync(id, 'utf8')) as Revision[]).filter(each => isKept(each.scenario))
         return { code: `${toModule({ revisions })}\nexport default revisions`, moduleType: 'js' }
       }
       // The comparison simulates for seconds, during which the main thread compiles the rest.
       if (id.endsWith('/sim/catalogue/architectures.ts')) return toModule(await importInThread(pathToFileURL(id).href))
+      if (!COMPILED_MODULE.test(id)) return
       // Node evaluates a module once for each URL.
-      if (COMPILED_MODULE.test(id)) return toModule((await import(`${pathToFileURL(id).href}?${edits}`)) as object)
+      const values = (await import(`${pathToFileURL(id).href}?${edits}`)) as object
+      return toModule(id.endsWith('/index.ts') ? await filterCatalogue(values as typeof Catalogue) : values)
     },
     configureServer({ watcher, moduleGraph, ws, config: { root } }) {
       watcher.on('all', (_event, path) => {
@@ -52,6 +60,14 @@ export function compileScenarios(): Plugin {
       })
     },
   }
+}
+
+const scenarioFilter = async () => (isPublic() ? await publishedScenarioTest(ROOT) : () => true)
+
+async function filterCatalogue(catalogue: typeof Catalogue): Promise<typeof Catalogue> {
+  const scenarios = catalogue.scenarios.filter(await scenarioFilter())
+  const unarchivedIds = catalogue.unarchivedIds.filter(id => scenarios.some(scenario => scenario.id === id))
+  return { ...catalogue, scenarios, unarchivedIds }
 }
 
 /** JavaScript that exports these JSON values. Each repeated part, such as a shared topology, is written once. */

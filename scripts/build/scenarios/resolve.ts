@@ -105,7 +105,7 @@ const fromFileError = ({ message, ...location }: LocatedError) => ({ message, lo
 
 /** The file that a slide's `scenario:` or `beside:` names, by its path or its id. */
 export function scenarioPathOf(reference: string, markdownPath: string, root: string): string | undefined {
-  if (!SCENARIO_FILE.test(reference)) return cataloguePaths({ only: reference })[0]
+  if (!SCENARIO_FILE.test(reference)) return cataloguePaths({ root, only: reference })[0]
   return candidatePaths(reference, markdownPath, root)
     .flatMap(each => [each, each.normalize('NFC'), each.normalize('NFD')])
     .find(existsSync)

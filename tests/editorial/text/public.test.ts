@@ -1,12 +1,16 @@
-import { it } from 'vitest'
-import { formatProblem, readDeck, ROOT } from '../../../scripts/build/deck.ts'
-import { findUnshown } from '../../../scripts/build/privacy/unshown.ts'
+import { afterEach, it, vi } from 'vitest'
+import { formatProblem, ROOT } from '../../../scripts/build/deck.ts'
+import { closingLines } from '../../../scripts/build/privacy/closing-lines.ts'
+import { findUnpublishable } from '../../../scripts/build/privacy/refusals.ts'
 import { failOnProblems } from '../report.ts'
 
-it.each([undefined, 20])('a public build holds nothing that the talk does not show (cut: %s)', async cut => {
-  const problems = await findUnshown((await readDeck(ROOT, cut)).slides, ROOT)
+afterEach(() => vi.unstubAllEnvs())
+
+it.each(['', '20'])('a public build has nothing to refuse or to report (cut: %j)', async cut => {
+  vi.stubEnv('DECK_PUBLIC', '1')
+  vi.stubEnv('DECK_CUT', cut)
   failOnProblems(
-    problems.map(formatProblem),
-    'A public build lists these. For scenarios that the project itself ships, run npm run release:scenarios.',
+    [...(await findUnpublishable(ROOT)).map(formatProblem), ...(await closingLines())],
+    'For scenarios that the project itself ships, run npm run release:scenarios.',
   )
 })

@@ -1,0 +1,56 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { loadRevisions } from '../../../sim/formats/revisions.ts'
+import { createDeck } from '../../../tests/support/deck-files.ts'
+import { closingLines } from './closing-lines.ts'
+
+const ARCHIVE = 'sim/catalogue/revisions.json'
+
+const scenario = (id: string, member = 'm1') => ({
+  id,
+  title: 'Un essai',
+  world: 'etcd',
+  seed: 1,
+  description: { sites: [{ name: 'A' }], links: [], members: [{ name: member, site: 'A' }], clients: [] },
+  story: [{ plus: 3_000_000, cue: 'Voici.' }],
+})
+
+const filesOf = (...paths: string[]) =>
+  Object.fromEntries(paths.map(path => [`scenarios/${path}.json`, JSON.stringify(scenario('any'))]))
+
+const archiveOf = (...scenarios: object[]) => JSON.stringify(scenarios.map(each => ({ at: [0], scenario: each })))
+
+beforeEach(() => void vi.stubEnv('DECK_PUBLIC', '1'))
+afterEach(() => vi.unstubAllEnvs())
+
+it.each([
+  ['', ['a.bak', 'etcd.env']],
+  ['1', ['a.bak', 'devis.txt', 'etcd.env']],
+])('names the files that it leaves out, system files apart, with DECK_PUBLIC=%j', async (isPublic, expected) => {
+  const names = ['a.bak', 'devis.txt', 'etcd.env', 'linked.env', '.htaccess', '.DS_Store', 'a/Thumbs.db']
+  const root = createDeck({
+    'slides.md': '[a](/linked.env)',
+    ...Object.fromEntries(names.map(name => [`public/${name}`, ''])),
+  })
+  vi.stubEnv('DECK_PUBLIC', isPublic)
+  const named = (await closingLines(root)).join().match(/(?<=public\/)\S*\w/g)
+  expect(named?.sort()).toEqual(expected)
+})
+
+it('leaves out the speakers’ scenarios that no published slide plays, archived or not', async () => {
+  const [{ scenario: released }] = await loadRevisions()
+  const root = createDeck({
+    'slides.md': '---\nscenario: played\n---\n\n---\nhide: true\nscenario: hidden\nbeside: hidden-in-lab\n---\n',
+    ...filesOf('01/hidden', '01/played', '01/unplayed', 'labo/for-lab', 'labo/hidden-in-lab'),
+    [ARCHIVE]: archiveOf(released, scenario('played'), scenario('deleted')),
+  })
+  expect(await closingLines(root)).toEqual([expect.stringMatching(/: hidden, unplayed, hidden-in-lab, deleted\.$/)])
+})
+
+it('names an archived revision of theirs that has words which the scenario has lost', async () => {
+  const root = createDeck({
+    'slides.md': '---\nscenario: played\n---\n',
+    ...filesOf('01/played'),
+    [ARCHIVE]: archiveOf(scenario('played'), scenario('played', 'banque')),
+  })
+  expect(await closingLines(root)).toEqual([expect.stringContaining(`${ARCHIVE}:3: `)])
+})

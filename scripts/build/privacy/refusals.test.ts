@@ -1,0 +1,91 @@
+import process from 'node:process'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { createDeck } from '../../../tests/support/deck-files.ts'
+import { findUnpublishable } from './refusals.ts'
+
+const DRAWING = 'alt: Un dessin.\ncaption: Chez la banque.\nthings:\n  a: { kind: text, label: Banque, site: A }\n'
+const SCENARIO = JSON.stringify({
+  world: 'etcd',
+  seed: 1,
+  description: { sites: [{ name: 'A' }], links: [], members: [{ name: 'm1', site: 'A' }], clients: [] },
+  story: [{ plus: 3_000_000, cue: 'Chez la banque.' }],
+})
+const FILES = {
+  'drawings/mien.yaml': DRAWING,
+  'drawings/contexte.yaml': DRAWING,
+  'scenarios/mien.json': SCENARIO,
+  'global-bottom.vue': '<template>{{ $frontmatter.pied }}</template>',
+}
+const PICTURE = '<Picture name="mien" />'
+const PLAYS = 'scenario: ./scenarios/mien.json'
+
+/** The header starts on line 4. If it has one line, the body is on line 7. */
+const slide = (header: string, body = 'Un texte.') => `---\n${header}\n---\n\n${body}\n\n`
+
+const problemsIn = (slides: string) => findUnpublishable(createDeck({ ...FILES, 'slides.md': `# Titre\n\n${slides}` }))
+
+const placesIn = async (slides: string) => (await problemsIn(slides)).map(({ file, line }) => `${file}:${line}`)
+
+beforeEach(() => void vi.stubEnv('DECK_PUBLIC', '1'))
+afterEach(() => {
+  vi.unstubAllEnvs()
+  vi.restoreAllMocks()
+})
+
+it.each(['hidden: true', 'Hide: true', 'todo: appeler le client'])('stops on the header %j', async header => {
+  expect(await placesIn(slide(header))).toEqual(['slides.md:4'])
+})
+
+it.each([
+  [slide('labels: { banque: Client }', PICTURE), ['Banque']],
+  [slide('captions: { 0: Autre. }', PICTURE), ['Chez la banque.']],
+  [slide(`captions: { 0: Autre. }\n${PLAYS}`, '<Run />'), ['Chez la banque.']],
+  [slide('captions: { 0: Autre. }', PICTURE) + slide('zoom: 1', PICTURE), []],
+  [slide('captions: { 0: Autre. }', '<Picture name="contexte" />'), []],
+  [slide(`labels: { m1: Paris }\n${PLAYS}`, '<Run />'), []],
+])('with %j, stops on these texts of the speakers’ files, which no slide shows: %j', async (slides, texts) => {
+  const messages = (await problemsIn(slides)).map(({ message }) => message).join()
+  expect(messages.match(/(?<=«\s)[^«]*(?=\s» est remplacé)/g) ?? []).toEqual(texts)
+})
+
+it.each([
+  '<RenderWhen context="presenter">Un.</RenderWhen>',
+  '<p v-if="$clicks > 0 && $nav.isPresenter">Un.</p>',
+  '<p v-if="!$nav.isPresenter">Un.</p><p v-else>Deux.</p>',
+  `<p v-show="$renderContext === 'presenter'">Un.</p>`,
+  '<p v-if="false">Un.</p>',
+  '::brouillon::',
+  'Un. <!— Deux. —>',
+  'Un. <!-- NB perso : deux. -->',
+  'Un. <!-- [confidentiel] Deux. -->',
+  'Un. <!-- [prive Deux. -->',
+  'Un. <!-- [A] Deux. --> <!-- Trois. -->',
+])('stops on %j', async body => {
+  expect(await placesIn(slide('zoom: 1', body))).toEqual(['slides.md:7'])
+})
+
+it.each([
+  ['a key that a layer reads', slide('pied: Lyon')],
+  ['what the presenter alone does not see', slide('zoom: 1', '<RenderWhen context="main">Un.</RenderWhen>')],
+  ['what a narrow screen alone hides', slide('zoom: 1', '<p class="hidden md:block">Un.</p>')],
+  ['code', slide('zoom: 1', '`$nav.isPresenter`')],
+  ['a passage about a deleted slide', slide('zoom: 1', 'Un. <!-- [si effacee]Deux.[/si] -->')],
+  ['a slide that is not published', slide('draft: true\ntodo: x', 'Un. <!-- NB perso : deux. [privée] -->')],
+])('accepts %s', async (_, slides) => {
+  expect(await placesIn(slides)).toEqual([])
+})
+
+it('accepts any notes in a build that has none', async () => {
+  vi.spyOn(process, 'argv', 'get').mockReturnValue(['node', 'build.ts', '--without-notes'])
+  expect(await placesIn(slide('zoom: 1', 'Un. <!-- NB perso : deux. -->'))).toEqual([])
+})
+
+it('stops on the drawings that a computed name would publish', async () => {
+  const slides = slide('zoom: 1', '<Picture :name="any" /> <Picture name="contexte" />')
+  expect(await placesIn(slides)).toEqual(['drawings/mien.yaml:1'])
+})
+
+it('stops when no slide is left', async () => {
+  const problems = await findUnpublishable(createDeck({ 'slides.md': '---\nexport: false\n---\n\n# A\n\n---\n\n# B' }))
+  expect(problems.map(({ message }) => message).join()).toContain('aucune diapositive')
+})

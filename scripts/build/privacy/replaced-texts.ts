@@ -1,0 +1,77 @@
+/**
+ * Finds the texts of the speakers' own drawings and scenarios that `labels` or `captions` hide on every slide. The
+ * browser does the replacing, so a site would hold the originals.
+ */
+import { join, parse, relative, sep } from 'node:path'
+import { parseDocument } from 'yaml'
+import { labelKey, PART_SEPARATOR } from '../../../core/wording/labels.ts'
+import { loadScenarioFile } from '../../../sim/catalogue/load.ts'
+import { placeOf, readSource } from '../../editorial/source-lines.ts'
+import type { Problem, SourceSlide } from '../deck.ts'
+import { pictureFileOf } from '../drawings/files.ts'
+import { scenarioPathOf } from '../scenarios/resolve.ts'
+import { isReleasedName } from './scenarios.ts'
+
+/** A file of the speakers', as one slide shows it. */
+interface Use {
+  slide: SourceSlide
+  file: string
+  replaced: string[]
+}
+
+/** Such as `b2`: it tells nothing, and the scenario needs it. */
+const MACHINE_NAME = /^[a-z]\d+$/
+
+export async function checkReplacedTexts(slides: readonly SourceSlide[], root: string): Promise<Problem[]> {
+  const scenarioUses = await Promise.all(slides.map(slide => scenariosOf(slide, root)))
+  const uses = [...slides.flatMap(slide => drawingsOf(slide, root)), ...scenarioUses.flat()]
+  return uses.flatMap(({ slide, file, replaced }) =>
+    [...new Set(replaced)]
+      .filter(text => uses.every(other => other.file !== file || other.replaced.includes(text)))
+      .map(text => ({
+        ...placeOf(slide, slide.raw.search(/^(?:labels|captions|besideCaptions)\s*:/m)),
+        message: `« ${text} » est remplacé à l’écran, mais serait publié : corrigez plutôt ce texte dans ${file}`,
+      })),
+  )
+}
+
+function drawingsOf(slide: SourceSlide, root: string): Use[] {
+  return [...slide.content.matchAll(/<Picture\b[^>]*?\sname=["']([^"']+)/g)].flatMap(([, name]) => {
+    const file = pictureFileOf(root, name)
+    if (isReleasedName(file)) return []
+    const drawing = (parseDocument(readSource(root, file).raw).toJS() ?? {}) as { steps?: unknown }
+    const overrides = (slide.frontmatter.captions ?? {}) as Record<number, unknown>
+    const frames = [drawing, drawing.steps].flat() as ({ caption?: string } | undefined)[]
+    const captions = frames.flatMap((frame, click) => (overrides[click] == null ? [] : (frame?.caption ?? [])))
+    return { slide, file, replaced: [...captions, ...relabelled(slide, drawing)] }
+  })
+}
+
+async function scenariosOf(slide: SourceSlide, root: string): Promise<Use[]> {
+  const uses: Use[] = []
+  for (const key of ['scenario', 'beside'] as const) {
+    const shown = slide.scenarios?.[key]
+    const path = shown && scenarioPathOf(String(slide.frontmatter[key]), join(root, slide.file), root)
+    if (!path || isReleasedName(parse(path).name)) continue
+    const loaded = await loadScenarioFile(path)
+    if (!loaded.ok) continue
+    const captions = textsOf(loaded.scenario, 'cue').filter(cue => !textsOf(shown, 'cue').includes(cue))
+    const file = relative(root, path).replaceAll(sep, '/')
+    uses.push({ slide, file, replaced: [...captions, ...relabelled(slide, loaded.scenario)] })
+  }
+  return uses
+}
+
+function relabelled({ frontmatter }: SourceSlide, content: unknown): string[] {
+  const keys = Object.keys(frontmatter.labels ?? {}).map(labelKey)
+  const texts = textsOf(content).flatMap(text => [text, ...text.split(PART_SEPARATOR)])
+  return texts.filter(text => keys.includes(labelKey(text)) && !MACHINE_NAME.test(text))
+}
+
+/** At any depth; with a `field`, only those of that name. */
+function textsOf(content: unknown, field?: string): string[] {
+  return Object.entries(content ?? {}).flatMap(([key, value]: [string, unknown]) => {
+    if (typeof value !== 'string') return textsOf(value, field)
+    return key === (field ?? key) ? value : []
+  })
+}
