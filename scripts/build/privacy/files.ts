@@ -1,7 +1,7 @@
 /** Lists a folder's files, and recognizes those that are not content. Paths are relative, with forward slashes. */
 import { constants } from 'node:buffer'
-import { existsSync, readdirSync, statSync } from 'node:fs'
-import { join } from 'node:path'
+import { statSync } from 'node:fs'
+import { globSync } from 'tinyglobby'
 
 const HOST_FILES = [
   /(?:^|\/)\.(?:htaccess|htpasswd|user\.ini)$/,
@@ -27,13 +27,6 @@ export const isStrayFile = (path: string): boolean =>
 /** Such as a recording or an archive: Node cannot hold it in a string. */
 export const isOversized = (fullPath: string): boolean => statSync(fullPath).size > constants.MAX_STRING_LENGTH
 
-/** Without Git's own files and broken links. A link to a folder is entered only with `followLinks`. */
-export function listFiles(folder: string, { followLinks = false } = {}): string[] {
-  return (existsSync(folder) ? readdirSync(folder, { withFileTypes: true }) : []).flatMap(entry => {
-    const path = join(folder, entry.name)
-    if (entry.name === '.git' || !existsSync(path)) return []
-    if (statSync(path).isFile()) return entry.name
-    const isEntered = followLinks ? statSync(path).isDirectory() : entry.isDirectory()
-    return isEntered ? listFiles(path, { followLinks }).map(file => `${entry.name}/${file}`) : []
-  })
-}
+/** Sorted, without Git's own files. */
+export const listFiles = (cwd: string, { followLinks = false, ignore = [] as string[] } = {}): string[] =>
+  globSync('**', { cwd, dot: true, followSymbolicLinks: followLinks, ignore: ['**/.git', ...ignore] }).sort()

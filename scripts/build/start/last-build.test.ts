@@ -25,23 +25,9 @@ const isBuilt = async (args: string[] = []) =>
 beforeEach(async () => {
   root = join(mkdtempSync(join(tmpdir(), 'start-')), 'talk')
   write('slides.md', 'one')
-  write('pages/a.md', 'scenario: ../../shared/Mon scénario.yaml # ours\nbeside: ../shared/later.yaml')
-  write('setup/main.ts', "import '../../shared/module'\nimport '../../shared/folder'")
-  write('scenarios/b.yaml', `extends: ${join(root, '../shared/absolute.yaml')}`)
-  write('../shared/Mon scénario.yaml', 'extends: ../bases/base.yaml')
-  for (const path of [
-    'bases/base.yaml',
-    'shared/module.ts',
-    'shared/folder/index.ts',
-    'shared/absolute.yaml',
-    'linked/a.png',
-    'theme/styles/index.css',
-  ])
-    write(`../${path}`, 'one')
-  write('public/logo.png', 'one')
-  for (const path of ['.package-lock.json', 'vue/package.json', 'vue/index.js', '@slidev/cli/package.json'])
-    write(`node_modules/${path}`, 'one')
-  symlinkSync(join(root, '../theme'), join(root, 'node_modules/slidev-theme-ours'), 'junction')
+  write('pages/a.md', '![](../public/logo.png)')
+  write('scenarios/a/b.yaml', 'extends: ../commun/base.yaml')
+  for (const path of ['public/logo.png', '../linked/a.png', 'node_modules/.package-lock.json']) write(path, 'one')
   symlinkSync(join(root, '../linked'), join(root, 'public/photos'), 'junction')
   symlinkSync(join(root, '../linked'), join(root, '../linked/loop'), 'junction')
   await buildIfChanged(root, join(root, 'dist'), [], build)
@@ -63,6 +49,8 @@ it('ignores what does not feed the build', async () => {
     'dist/.git/HEAD',
     'exports/deux-sites-trois-voix.pdf',
     'private/site/index.html',
+    'exports/site/index.html',
+    'public/.DS_Store',
     'node_modules/.vite/a',
     '../shared/other.yaml',
   ])
@@ -72,15 +60,15 @@ it('ignores what does not feed the build', async () => {
   expect(await isBuilt()).toBe(false)
 })
 
-it('does not visit the files inside an installed package', async () => {
-  for (const path of ['vue/index.js', '@slidev/cli/dist/cli.mjs']) write(`node_modules/${path}`)
-  expect(await isBuilt()).toBe(false)
-})
-
-it('builds after the installation of another version whose manifest has the same size', async () => {
-  write('node_modules/vue/package.json', 'two')
-  utimesSync(join(root, 'node_modules/vue/package.json'), 1, 1)
-  expect(await isBuilt()).toBe(true)
+it.each([
+  ['pages/a.md', 'scenario: ../../shared/Mon scénario.yaml'],
+  ['pages/a.md', 'beside: ..\\shared\\a.yaml'],
+  ['setup/main.ts', "import '../../shared/module'"],
+  ['scenarios/b.yaml', 'extends: /shared/a.yaml'],
+  ['node_modules/.package-lock.json', '{ "resolved": "../theme", "link": true }'],
+])('builds every time when %s leads outside the project: %s', async (path, text) => {
+  write(path, text)
+  expect([await isBuilt(), await isBuilt()]).toEqual([true, true])
 })
 
 it.each([
@@ -91,17 +79,9 @@ it.each([
   'exports/schema.png',
   '.env',
   'node_modules/.package-lock.json',
-  'node_modules/vue/package.json',
-  'node_modules/@slidev/cli/package.json',
-  'node_modules/added/package.json',
-  '../theme/styles/index.css',
   '../linked/a.png',
-  '../shared/Mon scénario.yaml',
-  '../shared/later.yaml',
-  '../shared/module.ts',
-  '../shared/folder/index.ts',
-  '../shared/absolute.yaml',
-  '../bases/base.yaml',
+  'public/.well-known/a.txt',
+  'docs/fiche.md',
   'dist/index.html',
   'dist/other.html',
 ])('builds once after %s is written', async path => {
@@ -109,13 +89,10 @@ it.each([
   expect([await isBuilt(), await isBuilt()]).toEqual([true, false])
 })
 
-it.each(['public/logo.png', '../bases', 'node_modules/vue', 'dist', 'dist/assets/a.js'])(
-  'builds once after %s is deleted',
-  async path => {
-    remove(path)
-    expect([await isBuilt(), await isBuilt()]).toEqual([true, false])
-  },
-)
+it.each(['public/logo.png', 'dist', 'dist/assets/a.js'])('builds once after %s is deleted', async path => {
+  remove(path)
+  expect([await isBuilt(), await isBuilt()]).toEqual([true, false])
+})
 
 it('notices an edit that keeps the size and date of a file', async () => {
   const { atime, mtime } = statSync(join(root, 'slides.md'))
