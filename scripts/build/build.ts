@@ -94,16 +94,16 @@ export async function buildDeck(args: string[]): Promise<string[]> {
     await addPreviews(built)
     otherFiles = await writeSite(built, destination)
   })
-  const kept = otherFiles.length > 0 ? [`Vos fichiers restent dans le dossier : ${otherFiles.join(', ')}.`] : []
+  const kept = otherFiles.length > 0 ? [`Vos fichiers restent dans le dossier : ${otherFiles.join(', ')}.`] : []
   return [...(await closingLines()), ...kept]
 }
 
 function checkDestination(destination: string): void {
   const [topFolder] = relative(ROOT, destination).split(sep)
   if (['', 'public'].includes(topFolder))
-    throw new Error('--out désigne vos sources : choisissez un dossier à part, comme exports/site.')
+    throw new Error('--out désigne vos sources : choisissez un dossier à part, comme exports/site.')
   if (!isPublic() && ['dist', 'exports', 'lib'].includes(topFolder))
-    throw new Error(`${topFolder}/ ne reçoit que des fichiers publics : retirez --private, ou changez --out.`)
+    throw new Error(`${topFolder}/ ne reçoit que des fichiers publics : retirez --private, ou changez --out.`)
 }
 
 /** @param destination a file name, or a folder whose other files are left alone */

@@ -15,7 +15,7 @@ const KEPT_BY_NPM =
 /** @throws Error when npm has kept an option: the `--` was missing, or the npm of Node 20 dropped it in PowerShell */
 export function commandArguments(args = process.argv.slice(2), env = process.env): string[] {
   if (Object.keys(env).some(name => KEPT_BY_NPM.test(name)))
-    throw new Error('Écrivez « -- » avant les options : npm start -- --cut 30. Dans PowerShell, tapez aussi npm.cmd.')
+    throw new Error('Écrivez « -- » avant les options : npm start -- --cut 30. Dans PowerShell, tapez aussi npm.cmd.')
   return args
 }
 

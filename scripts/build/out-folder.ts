@@ -32,7 +32,7 @@ export function refuseOverwriting(copies: [source: string, target: string][]): v
     .map(([, target]) => `\n  ${relative(ROOT, target)}`)
   if (names.length > 0)
     throw new Error(
-      `Ces fichiers sont à vous, ou ont été modifiés, et seraient écrasés. Déplacez-les, puis recommencez :${names.join('')}`,
+      `Ces fichiers sont à vous, ou ont été modifiés, et seraient écrasés. Déplacez-les, puis recommencez :${names.join('')}`,
     )
 }
 

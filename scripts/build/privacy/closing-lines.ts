@@ -14,7 +14,7 @@ export async function closingLines(root = ROOT): Promise<string[]> {
   const files = findLeftOutFiles((await readDeck(root)).slides, root).filter(file => !isSystemFile(file))
   const names = files.map(file => `public/${file}`).join(', ')
   return [
-    ...(names ? [`Fichiers écartés du site : ${names}. Pour en publier un, ajoutez un lien vers lui.`] : []),
+    ...(names ? [`Fichiers écartés du site : ${names}. Pour en publier un, ajoutez un lien vers lui.`] : []),
     ...(isPublic() ? await describeScenarios(root) : []),
   ]
 }
@@ -29,13 +29,13 @@ async function describeScenarios(root: string): Promise<string[]> {
     if (isReleased(revision) || !isPublished(revision)) return []
     const words = wordsOf(current.find(({ id }) => id === revision.id))
     if (wordsOf(revision).every(word => words.includes(word))) return []
-    const message = `le site garde cette ancienne version de « ${revision.id} », pour ses liens : effacez-la si elle est confidentielle`
+    const message = `le site garde cette ancienne version de « ${revision.id} », pour ses liens : effacez-la si elle est confidentielle`
     // `npm run archive` writes one per line, after the opening bracket.
     return formatProblem({ file: ARCHIVE_FILE, line: i + 2, message })
   })
   if (leftOut.length === 0) return formerTexts
   return [
-    `Scénarios écartés du site, car aucune diapositive publiée ne les joue : ${leftOut.join(', ')}.`,
+    `Scénarios écartés du site, car aucune diapositive publiée ne les joue : ${leftOut.join(', ')}.`,
     ...formerTexts,
   ]
 }

@@ -24,5 +24,5 @@ export function movePrivateOutputs(root = ROOT): void {
   ]
   files.forEach(move)
   const moved = [...sites, ...files]
-  if (moved.length > 0) console.log(`Déplacé dans private/, à cause de vos notes privées : ${moved.join(', ')}.`)
+  if (moved.length > 0) console.log(`Déplacé dans private/, à cause de vos notes privées : ${moved.join(', ')}.`)
 }

@@ -41,7 +41,7 @@ export async function refusePrivateFiles(folder: string, files: readonly string[
   const found = files.length > 0 ? await findPrivateFiles(folder, files, root) : []
   const names = found.map(({ file }) => `\n  ${relative(root, join(folder, file))}`)
   if (names.length > 0)
-    throw new Error(`Ces fichiers contiennent des notes privées. Sortez-les du dossier à publier :${names.join('')}`)
+    throw new Error(`Ces fichiers contiennent des notes privées. Sortez-les du dossier à publier :${names.join('')}`)
 }
 
 function soughtCues({ shown }: AllSlides, root: string) {

@@ -24,7 +24,7 @@ export async function findUnpublishable(root: string): Promise<Problem[]> {
   if (errors.length > 0) return errors
   const slides = await readPublishedSlides(root)
   if (slides.length === 0)
-    return [{ file: 'slides.md', line: 1, message: '« export » ou « draft » ne laisse aucune diapositive à publier' }]
+    return [{ file: 'slides.md', line: 1, message: '« export » ou « draft » ne laisse aucune diapositive à publier' }]
   const published = { ...all, shown: all.shown.filter(({ raw }) => slides.some(slide => slide.raw === raw)) }
   const withNotes = hasFlag('without-notes') ? [] : published.shown.filter(({ note }) => note)
   return [

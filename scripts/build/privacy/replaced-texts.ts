@@ -30,7 +30,7 @@ export async function checkReplacedTexts(slides: readonly SourceSlide[], root: s
       .filter(text => uses.every(other => other.file !== file || other.replaced.includes(text)))
       .map(text => ({
         ...placeOf(slide, slide.raw.search(/^(?:labels|captions|besideCaptions)\s*:/m)),
-        message: `« ${text} » est remplacé à l’écran, mais serait publié : corrigez plutôt ce texte dans ${file}`,
+        message: `« ${text} » est remplacé à l’écran, mais serait publié : corrigez plutôt ce texte dans ${file}`,
       })),
   )
 }

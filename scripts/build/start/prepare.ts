@@ -38,7 +38,7 @@ export async function buildOrFallBack(args: string[]): Promise<Served> {
 /** @throws Error when there is no build */
 export function newerBuild(): Served {
   const folder = builtAt(DIST) > builtAt(PRIVATE_SITE) ? DIST : PRIVATE_SITE
-  if (!builtAt(folder)) throw new Error('La présentation n’est pas construite : lancez npm start sans --no-build.')
+  if (!builtAt(folder)) throw new Error('La présentation n’est pas construite : lancez npm start sans --no-build.')
   return { folder, notice: describe(folder) }
 }
 
