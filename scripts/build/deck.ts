@@ -37,7 +37,7 @@ export interface SourceSlide {
   /** The Markdown after `::texte::`, for readers. */
   written?: string
   title?: string
-  /** As this version of the talk says them. */
+  /** As this version of the talk says them, without the slides that are not published. */
   note?: string
   /** With the passages of every version, and their marks. */
   uncutNote?: string
@@ -85,10 +85,12 @@ async function parseDeck(root: string, cut: number | undefined): Promise<SourceD
     })),
   )
   const cutSlides = findCutSlides(deck, cut)
-  // So that the PDFs leave out the drafts too.
-  for (const { frontmatter } of findWithheldSlides(deck)) frontmatter.export = false
+  const withheld = findWithheldSlides(deck)
+  // The PDFs are printed from the speakers' build. They leave out the drafts too, and what the notes say of them.
+  for (const { frontmatter } of withheld) frontmatter.export = false
   const visible = deck.slides.filter(slide => !cutSlides.includes(slide))
-  const shownAliases = new Set(visible.map(({ frontmatter }) => String(frontmatter.routeAlias)))
+  const published = visible.filter(slide => !withheld.includes(slide))
+  const shownAliases = new Set(published.map(({ frontmatter }) => String(frontmatter.routeAlias)))
   for (const source of new Set(visible.flatMap(slide => [...(slide.importChain ?? []), slide.source])))
     problems.push(...checkHeaderYaml(source, fromRoot(source.filepath)))
   for (const slide of deck.slides) removeComments(slide)

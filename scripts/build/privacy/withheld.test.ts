@@ -19,3 +19,8 @@ it.each([
   vi.stubEnv('DECK_PUBLIC', '1')
   expect(titlesOf((await readDeck(root)).slides)).toBe(published)
 })
+
+it('leaves what the notes say of a draft out of the documents, whoever the build is for', async () => {
+  const slides = '# A\n\n<!-- Un.[si b] Deux.[/si] -->\n\n---\nrouteAlias: b\ndraft: true\n---\n\n# B'
+  expect((await readDeck(createDeck({ 'slides.md': slides }))).slides[0].note).toBe('Un.')
+})
