@@ -128,7 +128,7 @@ async function writeSite(built: string, folder: string): Promise<string[]> {
   const kept = others.filter(file => !files.includes(file))
   if (isPublic()) await refusePrivateFiles(folder, kept, ROOT)
   replaceFiles(built, files, folder, earlier)
-  return kept.filter(file => !isHostFile(file))
+  return kept.filter(file => !isHostFile(file)).map(file => relative(ROOT, join(folder, file)))
 }
 
 async function main(): Promise<void> {
