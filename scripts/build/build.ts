@@ -16,12 +16,11 @@ import { movePrivateOutputs } from './privacy/earlier-outputs.ts'
 import { isHostFile, listFiles } from './privacy/files.ts'
 import { refusePrivateFiles } from './privacy/output.ts'
 import { closingLines } from './privacy/closing-lines.ts'
-import { withProgress } from './progress.ts'
 import { inlineDeck, SINGLE_FILE_OPTIONS, SINGLE_FILE_ENV } from './single-file.ts'
-import { PDFS_ENV } from './site/constants.ts'
+import { NO_PRERENDERING_ENV, PDFS_ENV } from './site/constants.ts'
 import { addPdfs } from './site/pdfs.ts'
 import { addPreviews } from './site/previews.ts'
-import { runSlidev } from './slidev.ts'
+import { runSlidev, type Check } from './slidev.ts'
 
 export const DIST = join(ROOT, 'dist')
 export const PRIVATE_SITE = join(ROOT, 'private/site')
@@ -36,6 +35,7 @@ const OPTIONS = {
   'private': { type: 'boolean' },
   'single-file': { type: 'boolean' },
   'with-pdfs': { type: 'boolean' },
+  'without-prerendering': { type: 'boolean' },
 } as const
 
 /**
@@ -44,17 +44,21 @@ const OPTIONS = {
  * @param args options for `slidev build`, or `--single-file`
  * @throws Error naming a failed build, or options that exclude each other
  */
-async function buildTo(folder: string, args: string[]): Promise<void> {
+async function buildTo(folder: string, args: string[], check?: Check): Promise<void> {
   const { values, rest } = splitOptions(args, OPTIONS)
   if (!values['single-file']) {
-    await runSlidev(['build', ...rest, '--out', folder], values['with-pdfs'] ? { [PDFS_ENV]: '1' } : {})
+    const env = {
+      ...(values['with-pdfs'] && { [PDFS_ENV]: '1' }),
+      ...(values['without-prerendering'] && { [NO_PRERENDERING_ENV]: '1' }),
+    }
+    await runSlidev(['build', ...rest, '--out', folder], env, check)
     // Without it, GitHub Pages leaves out of a branch the files whose names start with “_”, as some scripts' do.
     return writeFileSync(join(folder, '.nojekyll'), '')
   }
   const conflictingOption = args.find(arg => /^--(?:base|router-mode|with-pdfs)(?:=|$)/.test(arg))
   if (conflictingOption)
     throw new Error(`--single-file goes without ${conflictingOption.split('=')[0]}: a file has no address of its own.`)
-  await runSlidev(['build', ...rest, ...SINGLE_FILE_OPTIONS, '--out', folder], { [SINGLE_FILE_ENV]: '1' })
+  await runSlidev(['build', ...rest, ...SINGLE_FILE_OPTIONS, '--out', folder], { [SINGLE_FILE_ENV]: '1' }, check)
   await inlineDeck(folder)
 }
 
@@ -63,13 +67,17 @@ async function buildTo(folder: string, args: string[]): Promise<void> {
  *
  * @param args options for `slidev build`, or `--single-file`
  */
-export async function withBuiltDeck(args: string[], use: (folder: string) => void | Promise<void>): Promise<void> {
+export async function withBuiltDeck(
+  args: string[],
+  use: (folder: string) => void | Promise<void>,
+  check?: Check,
+): Promise<void> {
   mkdirSync(CACHE, { recursive: true })
   const folder = mkdtempSync(join(CACHE, 'deck-'))
   const remove = (): void => rmSync(folder, { recursive: true, force: true })
   process.once('exit', remove)
   try {
-    await buildTo(folder, args)
+    await buildTo(folder, args, check)
     await use(folder)
   } finally {
     process.off('exit', remove)
@@ -83,17 +91,19 @@ export async function withBuiltDeck(args: string[], use: (folder: string) => voi
  * @param args options for `slidev build`, or `--single-file`
  * @returns the lines to print last
  */
-export async function buildDeck(args: string[]): Promise<string[]> {
+export async function buildDeck(args: string[], check: Check): Promise<string[]> {
   const { out, 'single-file': isSingleFile, 'with-pdfs': hasPdfs } = splitOptions(args, OPTIONS).values
   const destination = resolve(ROOT, out ?? defaultFolder())
   checkDestination(destination)
   let otherFiles: string[] = []
-  await withBuiltDeck(args, async built => {
+  async function finish(built: string): Promise<void> {
     if (isSingleFile && out !== undefined) return writeSingleFile(built, destination)
     if (hasPdfs) await addPdfs(built)
     await addPreviews(built)
     otherFiles = await writeSite(built, destination)
-  })
+  }
+  console.log('Vérification et compilation des diapositives…')
+  await withBuiltDeck(args, finish, check)
   const kept = otherFiles.length > 0 ? [`Vos fichiers restent dans le dossier : ${otherFiles.join(', ')}.`] : []
   return [...(await closingLines()), ...kept]
 }
@@ -138,8 +148,7 @@ async function main(): Promise<void> {
   const args = applyDeckOptions()
   selectAudience(values.private ? 'speakers' : 'public')
   movePrivateOutputs()
-  await withProgress('Vérification des diapositives', checkDeck)
-  const lines = await withProgress('Construction', () => buildDeck(args))
+  const lines = await buildDeck(args, checkDeck)
   const place = values.out ?? relative(ROOT, defaultFolder())
   console.log(`La présentation est construite dans ${place}, ${isPublic() ? 'sans' : 'avec'} vos notes privées.`)
   for (const line of lines) console.log(line)

@@ -6,7 +6,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
-import { PDFDocument } from 'pdf-lib'
+import { partition } from 'es-toolkit'
+import { ParseSpeeds, PDFDocument } from 'pdf-lib'
 import { withBuiltDeck } from './build.ts'
 import { selectedCut } from './cut.ts'
 import { ROOT } from './deck.ts'
@@ -22,7 +23,6 @@ import { isPublic } from './privacy/audience.ts'
 import { movePrivateOutputs } from './privacy/earlier-outputs.ts'
 import { refuseUnpublishable } from './privacy/refusals.ts'
 import { closingLines } from './privacy/closing-lines.ts'
-import { showCount, withProgress } from './progress.ts'
 
 type Format = DocumentFormat | 'html'
 
@@ -42,6 +42,9 @@ const DEFAULT_FORMATS = 'html,pdf,pdf-per-slide,handout,summary,timing,script'
 
 /** They have the private cues, or the slides that are not handed out. The others never do, whatever the build. */
 const SPEAKER_FORMATS: Format[] = ['html', 'script', 'timing']
+
+/** They show every click. They share their pages, and take about as long as all the other documents. */
+const CLICK_FORMATS: Format[] = ['pdf', 'script', 'pptx']
 
 const isPrivate = (format: Format) => !isPublic() && SPEAKER_FORMATS.includes(format)
 
@@ -71,17 +74,16 @@ export async function exportDocument(
   root = ROOT,
   cache?: RenderCache,
 ): Promise<void> {
-  let sheetCount = 0
-  const onProgress = (rendered: number, total: number): void => {
-    sheetCount = total
-    showCount(`  ${exportPath(format)}: ${rendered} of ${total}`)
-  }
-  const bytes = await renderDocument(folder, root, format, onProgress, cache).finally(() => showCount(''))
+  console.log(`Impression de ${exportPath(format)}…`)
+  const bytes = await renderDocument(folder, root, format, cache)
   const [scripts, exports] = [format === 'recovery' ? recoveryFiles(folder) : [], join(root, 'exports')]
   if (scripts.length > 0) replaceFiles(folder, scripts, exports, findRecorded(exports, scripts))
-  save(root, format, bytes, `${format === 'pptx' ? sheetCount : (await PDFDocument.load(bytes)).getPageCount()} pages`)
+  save(root, format, bytes, format === 'pptx' ? 'one picture per click' : `${await countPages(bytes)} pages`)
   for (const file of scripts) console.log(`  ✓ exports/${file}`)
 }
+
+const countPages = async (pdf: Uint8Array) =>
+  (await PDFDocument.load(pdf, { parseSpeed: ParseSpeeds.Fastest })).getPageCount()
 
 function exportSingleFile(): Promise<void> {
   return withBuiltDeck(['--single-file'], async folder => {
@@ -139,17 +141,20 @@ export function parseFormats(options: string[] | undefined): Format[] {
   return chosen.filter(format => format !== 'script')
 }
 
-/** Returns the formats that were written. */
+/** Prints in two browsers at a time. Returns the formats that were written. */
 async function exportDocuments(formats: DocumentFormat[]): Promise<Format[]> {
   const written: Format[] = []
   // The URLs of the printable routes must not depend on the headmatter's `routerMode`.
-  await withBuiltDeck(['--router-mode', 'history'], async folder => {
-    const cache: RenderCache = {}
-    for (const format of formats)
-      await exportDocument(folder, format, ROOT, cache).then(
-        () => written.push(format),
-        (error: Error) => reportFailure([format], error),
-      )
+  await withBuiltDeck(['--router-mode', 'history', '--without-prerendering'], async folder => {
+    async function exportInTurn(group: DocumentFormat[]): Promise<void> {
+      const cache: RenderCache = {}
+      for (const format of group)
+        await exportDocument(folder, format, ROOT, cache).then(
+          () => written.push(format),
+          (error: Error) => reportFailure([format], error),
+        )
+    }
+    await Promise.all(partition(formats, format => CLICK_FORMATS.includes(format)).map(exportInTurn))
   }).catch((error: Error) => reportFailure(formats, error))
   return written
 }
@@ -165,7 +170,8 @@ async function main(): Promise<void> {
   const names = [...(values.format ?? []), ...positionals]
   let formats = parseFormats(names.length > 0 ? names : undefined)
   movePrivateOutputs()
-  await withProgress('Vérification des diapositives', checkDeck)
+  console.log('Vérification des diapositives…')
+  await checkDeck()
   const handedOut = formats.filter(format => !isPrivate(format))
   // `checkDeck` has already done this for a public build.
   if (handedOut.length > 0 && !isPublic())
@@ -173,10 +179,12 @@ async function main(): Promise<void> {
       reportFailure(handedOut, error)
       formats = formats.filter(isPrivate)
     })
-  if (formats.includes('html'))
-    await withProgress('Fichier HTML', exportSingleFile).catch((error: Error) => reportFailure(['html'], error))
   const documents = formats.filter(format => format !== 'html')
-  const written = documents.length > 0 ? await withProgress('Documents', () => exportDocuments(documents)) : []
+  if (formats.length > 0) console.log('Compilation…')
+  const [written] = await Promise.all([
+    documents.length > 0 ? exportDocuments(documents) : [],
+    formats.includes('html') && exportSingleFile().catch((error: Error) => reportFailure(['html'], error)),
+  ])
   for (const line of [...describeUses(written), ...(await closingLines())]) console.log(line)
 }
 

@@ -3,7 +3,6 @@ import { parseArgs } from 'node:util'
 import { exitWithNpm } from '../exit-with-npm.ts'
 import { runMain } from '../main.ts'
 import { applyDeckOptions, commandArguments } from './options.ts'
-import { withProgress } from './progress.ts'
 import { startupMessage, parsePort, serveDist } from './server.ts'
 
 async function main(): Promise<void> {
@@ -20,7 +19,8 @@ async function main(): Promise<void> {
   const buildOption = args.map(arg => arg.split('=')[0]).find(name => ['--cut', '--public', '--url'].includes(name))
   if (buildOption && values['no-build']) throw new Error(`${buildOption} needs a new build: remove --no-build.`)
   const port = parsePort(values.port)
-  // These load the simulator and the build tools, which is slow enough to need the progress lines.
+  console.log('Démarrage…')
+  // These load the simulator and the build tools, which takes a while.
   const { movePrivateOutputs } = await import('./privacy/earlier-outputs.ts')
   const { missingUrlWarning } = await import('./public-address.ts')
   const { buildOrFallBack, newerBuild } = await import('./start/prepare.ts')
@@ -39,4 +39,4 @@ async function main(): Promise<void> {
   if (warning) console.log(`  ${warning}`)
 }
 
-if (import.meta.main) await runMain(() => withProgress('Démarrage', main))
+if (import.meta.main) await runMain(main)

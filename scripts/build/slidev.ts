@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import process from 'node:process'
+import { PassThrough } from 'node:stream'
 import { ROOT } from './deck.ts'
 import { hasFlag } from './options.ts'
 import { OWN_COMMAND_ENV } from './privacy/audience.ts'
@@ -17,25 +18,37 @@ export function checkProjectFolder(folder = ROOT): void {
     throw new Error(`Slidev ne fonctionne pas dans ${folder}, à cause du « ${character} » : renommez ce dossier.`)
 }
 
+/** Runs beside Slidev, on another core. Its messages come first, and its failure is the only one reported. */
+export type Check = () => Promise<void>
+
 /**
- * Runs `slidev` to completion with inherited output. It is killed if this process exits.
+ * Runs `slidev` to completion, and prints its output. It is killed if this process exits.
  *
  * @param env extra environment variables
  * @throws Error when it fails or `DECK_URL` is invalid
  */
-export async function runSlidev(args: string[], env: Record<string, string> = {}): Promise<void> {
+export async function runSlidev(args: string[], env: Record<string, string> = {}, check?: Check): Promise<void> {
   checkProjectFolder()
   // Validate here: inside Slidev the error would come with a stack trace.
   deckUrl({ ...process.env, ...env })
   const child = spawn(process.execPath, [SLIDEV_BIN, ...args], {
     cwd: ROOT,
     // A test runner's NODE_ENV would produce a development build.
-    env: { ...process.env, NODE_ENV: undefined, [OWN_COMMAND_ENV]: '1', ...env },
-    // A program that prints JSON cannot share its output with Slidev's banner.
-    stdio: ['ignore', hasFlag('json') ? 'ignore' : 'inherit', 'inherit'],
+    // Without JITI_TRY_NATIVE, Slidev would transpile the files of `setup/` and their imports each time it needs one.
+    env: { ...process.env, NODE_ENV: undefined, JITI_TRY_NATIVE: '1', [OWN_COMMAND_ENV]: '1', ...env },
+    stdio: ['ignore', 'pipe', 'pipe'],
   })
+  const [output, errors] = [child.stdout, child.stderr].map(stream => stream.pipe(new PassThrough()))
   const stop = () => void child.kill()
   process.once('exit', stop)
-  const [code, signal] = await once(child, 'exit').finally(() => process.off('exit', stop))
+  const closed = once(child, 'close').finally(() => process.off('exit', stop))
+  await check?.().catch((error: unknown) => {
+    stop()
+    throw error
+  })
+  // A program that prints JSON cannot share its output with Slidev's banner.
+  output.on('data', (bytes: Buffer) => hasFlag('json') || process.stdout.write(bytes))
+  errors.on('data', (bytes: Buffer) => process.stderr.write(bytes))
+  const [code, signal] = await closed
   if (code !== 0) throw new Error(`“slidev ${args[0]}” ended with ${signal ?? `code ${code}`}.`)
 }

@@ -255,7 +255,7 @@ const withoutSpaces = (text: string) => text.replaceAll(/[\s\u2060]/g, '')
 /** The text of each page, without what a printer would lose within 4 mm of an edge. */
 async function printedPages(format: 'summary' | 'recovery' | 'handout'): Promise<string[]> {
   const marginPt = (4 * 72) / 25.4
-  const pdf = await getDocumentProxy(new Uint8Array(await renderDocument(join(root, 'dist'), root, format, undefined)))
+  const pdf = await getDocumentProxy(new Uint8Array(await renderDocument(join(root, 'dist'), root, format)))
   const texts: string[] = []
   for (let no = 1; no <= pdf.numPages; no++) {
     const page = await pdf.getPage(no)

@@ -27,7 +27,7 @@ const STEP = `<script setup>defineProps(['name'])</script><template><p>step-{{ n
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'deck-export-key-'))
 const root = join(folder, 'project')
 const cache = {}
-const render = (format: DocumentFormat) => renderDocument(join(root, 'dist'), root, format, undefined, cache)
+const render = (format: DocumentFormat) => renderDocument(join(root, 'dist'), root, format, cache)
 
 beforeAll(async () => {
   copyProject(root, write(join(folder, 'deck'), { 'slides.md': SLIDES.join('\n'), 'components/Step.vue': STEP }))
@@ -67,5 +67,5 @@ it('the site has a link preview of each slide, exported or not', () => {
 
 it('says why a deck that exports no slide has no PDF', async () => {
   const deck = createDeck({ 'slides.md': '---\nexport: false\n---\n\n# A\n\n---\n\n# B' })
-  await expect(renderDocument(deck, deck, 'pdf', undefined)).rejects.toThrow('export: false')
+  await expect(renderDocument(deck, deck, 'pdf')).rejects.toThrow('export: false')
 })

@@ -103,7 +103,7 @@ it('renders every other page', async () => {
 })
 
 it('has a legible handout with true page numbers, although the name is long', async () => {
-  const pdf = await renderDocument(join(root, 'dist'), root, 'handout', undefined)
+  const pdf = await renderDocument(join(root, 'dist'), root, 'handout')
   expect((await textsOf(pdf)).join(' ').match(/\(p\.\s\d+\)/g)?.length).toBeGreaterThan(10)
   expect(await findHandoutProblems(deck, pdf)).toEqual([])
 })

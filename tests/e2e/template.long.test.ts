@@ -121,7 +121,7 @@ it('draws no cluster on another cover', async () => {
 })
 
 it('prints one page per click', async () => {
-  const texts = await textsOf(await renderDocument(join(root, 'dist'), root, 'pdf', undefined))
+  const texts = await textsOf(await renderDocument(join(root, 'dist'), root, 'pdf'))
   expect(texts.filter(text => text.includes('Fin'))).toHaveLength(BULLET_COUNT + 1)
 })
 

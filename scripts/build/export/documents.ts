@@ -82,9 +82,9 @@ export async function renderDocument(
   folder: string,
   root: string,
   format: DocumentFormat,
-  onProgress: SheetSource['onProgress'],
   cache: RenderCache = {},
 ): Promise<Uint8Array> {
+  if (format === 'recovery' && cache.guide) return cache.guide
   const deck = await readDeck(root)
   if (FILTERED_FORMATS.includes(format) && !deck.slides.some(({ frontmatter }) => isExported(frontmatter)))
     throw new Error('Aucune diapositive à exporter : en tête de slides.md, « export: false » vaut pour toutes.')
@@ -93,7 +93,6 @@ export async function renderDocument(
   const source = {
     ...SOURCES[format],
     url: server.url + SOURCES[format].url,
-    onProgress,
     onOverflow: overflowReporter(root),
   }
   let browser: Browser | undefined
@@ -132,7 +131,7 @@ async function attachmentsOf(
   if (format !== 'summary' && format !== 'handout') return {}
   const files = readAttachments(folder, downloadFiles(folder))
   if (!hasGuide()) return files
-  cache.guide ??= await renderDocument(folder, root, 'recovery', undefined)
+  cache.guide ??= await renderDocument(folder, root, 'recovery')
   return { [GUIDE_PDF]: cache.guide, ...files }
 }
 

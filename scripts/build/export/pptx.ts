@@ -32,7 +32,6 @@ export function renderPptx(browser: Browser, source: SheetSource, deck: SourceDe
     })
     let index = 0
     for await (const png of captureSheets(page, source.sheetSelector, 'png')) {
-      source.onProgress?.(index, sheets.length)
       const { slide: no = 1, click = 0 } = sheets[index]
       const slide = deck.slides[no - 1]
       const altText = plainTitle(slide.title, no)

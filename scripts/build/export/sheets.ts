@@ -19,7 +19,6 @@ export interface SheetSource {
   prepare?: (page: Page) => Promise<void>
   /** Device pixel ratio, for screenshots. */
   scale?: number
-  onProgress?: (renderedCount: number, total: number) => void
   /** Gets the numbers of the slides whose content does not fit, if there are any. */
   onOverflow?: (slideNos: number[]) => Promise<void>
 }
@@ -89,14 +88,13 @@ export function describePage(sheets: readonly Sheet[], index: number): string {
   return `page ${index + 1}${slide === undefined ? '' : ` (slide ${slide}, click ${click})`}`
 }
 
-async function waitForSheets(page: Page, { sheetSelector, readySelector, onProgress }: SheetSource): Promise<Sheet[]> {
+async function waitForSheets(page: Page, { sheetSelector, readySelector }: SheetSource): Promise<Sheet[]> {
   let mostRendered = 0
   let lastProgressAt = Date.now()
   for (;;) {
     const states = await page.evaluate(readStates, { sheetSelector, readySelector })
     const sheets = states.map(({ id, title }) => ({ ...parseSheetId(id), title }))
     const renderedCount = states.filter(({ isRendered }) => isRendered).length
-    onProgress?.(renderedCount, states.length)
     if (renderedCount === states.length && renderedCount > 0) return sheets
     if (renderedCount > mostRendered) [mostRendered, lastProgressAt] = [renderedCount, Date.now()]
     if (Date.now() - lastProgressAt > STALL_TIMEOUT_MS) {

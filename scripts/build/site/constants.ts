@@ -5,6 +5,9 @@ import { deckUrl } from './address.ts'
 /** Set by `--with-pdfs`, for Slidev's process. */
 export const PDFS_ENV = 'DECK_PDFS'
 
+/** Set by `--without-prerendering`, likewise. Pages then wait for their scripts, which is short on localhost. */
+export const NO_PRERENDERING_ENV = 'DECK_NO_PRERENDERING'
+
 /** Vite's `define` option. */
 export function buildConstants(): Record<string, string> {
   return {

@@ -10,7 +10,8 @@ import { hasGuide } from '../recovery-guide.ts'
 export async function addPdfs(folder: string): Promise<void> {
   if (!existsSync(join(folder, 'lire/index.html')))
     throw new Error('--with-pdfs goes without hash routing or a relative --base: use “npm run export” for the PDFs.')
+  console.log('Impression des PDF du site…')
   const cache: RenderCache = {}
   for (const { format, file } of PUBLISHED_PDFS.filter(({ format }) => format !== 'recovery' || hasGuide()))
-    writeFileSync(join(folder, file), await renderDocument(folder, ROOT, format, undefined, cache))
+    writeFileSync(join(folder, file), await renderDocument(folder, ROOT, format, cache))
 }

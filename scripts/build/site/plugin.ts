@@ -3,6 +3,7 @@
  * then answers 200, links get a preview, and the page shows before its scripts arrive.
  */
 import { join } from 'node:path'
+import process from 'node:process'
 import { build, type Plugin, type ResolvedConfig, type Rolldown } from 'vite'
 import { KEY_FRAMES_FILE } from '../../../core/article/key-frames.ts'
 import { escapeHtml } from '../../../core/html.ts'
@@ -11,6 +12,7 @@ import { readDeck, ROOT } from '../deck.ts'
 import { pureSimulator } from '../pure-simulator.ts'
 import { HASH_ROUTER_TAG } from '../server.ts'
 import { siteUrl } from './address.ts'
+import { NO_PRERENDERING_ENV } from './constants.ts'
 import { pageHtml } from './html.ts'
 import { keyFramesSvg } from './key-frames.ts'
 import { isKnownCode, SLIDE_MODULE } from './known-code.ts'
@@ -49,10 +51,11 @@ export function prerenderedSite(): Plugin {
         const site = { shell: String(index.source), base: config.base, url: siteUrl(deck.headmatter), followsReader }
         const isOnePage = String(config.define?.__SLIDEV_HASH_ROUTE__) === 'true' || !site.base.startsWith('/')
         const [home, ...others] = await sitePages(deck)
-        if (isOnePage) {
+        if (isOnePage || process.env[NO_PRERENDERING_ENV]) {
           index.source = pageHtml(site, home, { head: markRouter(config) })
           return
         }
+        console.log(`Prérendu des ${others.length + 1} pages du site…`)
         const font = Object.keys(bundle).find(name => TEXT_FONT.test(name))
         const fontTag = `<link rel="preload" as="font" crossorigin href="${site.base}${font}">`
         const unknown = findUnknownModules(this, slideSources)

@@ -34,6 +34,7 @@ export async function addPreviews(folder: string): Promise<void> {
       writeFileSync(file, readFileSync(file, 'utf8').replace(`/${DEFAULT_PREVIEW}"`, `/${first}/${PREVIEW}"`))
   }
 
+  console.log('Images d’aperçu des liens…')
   const server = await serveDist(folder, { port: 0 })
   let browser: Browser | undefined
   try {

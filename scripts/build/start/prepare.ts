@@ -5,7 +5,6 @@ import { checkDeck } from '../../editorial/outline.ts'
 import { buildDeck, defaultFolder, DIST, PRIVATE_SITE } from '../build.ts'
 import { ROOT } from '../deck.ts'
 import { isPublic } from '../privacy/audience.ts'
-import { withProgress } from '../progress.ts'
 import { buildIfChanged } from './last-build.ts'
 
 interface Served {
@@ -49,12 +48,14 @@ async function checkAndBuild(args: string[]): Promise<string[]> {
     console.warn(message)
     messages.push(message)
   }
-  await withProgress('Vérification des diapositives', () => checkDeck(report)).catch((error: Error) => {
-    if (isPublic()) throw error
-    // One broken slide must not keep the speakers from presenting the others.
-    report(error.message)
-  })
-  for (const line of await withProgress('Construction', () => buildDeck(args))) report(line)
+  const check = () =>
+    checkDeck(report).catch((error: Error) => {
+      if (isPublic()) throw error
+      // One broken slide must not keep the speakers from presenting the others.
+      report(error.message)
+    })
+  // A public build is written to `dist/`, which may be published as it is.
+  for (const line of await buildDeck(isPublic() ? args : [...args, '--without-prerendering'], check)) report(line)
   return messages
 }
 

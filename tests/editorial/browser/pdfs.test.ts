@@ -26,7 +26,7 @@ let handout: Uint8Array
 const cache: RenderCache = {}
 beforeAll(async () => {
   deck = await startDeck(TALK_DIST, '/', ROOT)
-  handout = await renderDocument(TALK_DIST, ROOT, 'handout', undefined, cache)
+  handout = await renderDocument(TALK_DIST, ROOT, 'handout', cache)
 })
 afterAll(() => deck?.close())
 
@@ -71,7 +71,7 @@ describe('the PDF of the slides', async () => {
   let pdf: Uint8Array
   let pages: string[]
   beforeAll(async () => {
-    pdf = await renderDocument(TALK_DIST, ROOT, 'pdf-per-slide', undefined)
+    pdf = await renderDocument(TALK_DIST, ROOT, 'pdf-per-slide')
     pages = (await textsOf(pdf)).map(comparable)
   })
 
