@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { describeUses, exportPath, parseFormats } from './export.ts'
+import { describeUses, exportPath, formatsWithoutAppendix, parseFormats } from './export.ts'
 
 it('writes by default the PDF for the conference, and names it before the other files', () => {
   const lines = describeUses(parseFormats(undefined))
@@ -23,4 +23,10 @@ it('writes the speakers’ files to private/, unless every file is public', () =
   vi.stubEnv('DECK_PUBLIC', '1')
   onTestFinished(() => void vi.unstubAllEnvs())
   expect(privateFormats()).toEqual([])
+})
+
+it('leaves the appendix out of the slides only, by default those for the conference', () => {
+  expect(formatsWithoutAppendix(undefined)).toEqual(['pdf-per-slide'])
+  expect(formatsWithoutAppendix(['pdf,pptx'])).toEqual(['pdf', 'pptx'])
+  expect(() => formatsWithoutAppendix(['pdf,script'])).toThrow('pdf-per-slide')
 })

@@ -17,7 +17,7 @@ import { exitWithNpm } from '../exit-with-npm.ts'
 import { renderDocument, verifySingleFile, type DocumentFormat, type RenderCache } from './export/documents.ts'
 import { runMain } from '../main.ts'
 import { checkDeck } from '../editorial/outline.ts'
-import { applyDeckOptions } from './options.ts'
+import { applyDeckOptions, hasFlag } from './options.ts'
 import { findRecorded, replaceFiles } from './out-folder.ts'
 import { isPublic } from './privacy/audience.ts'
 import { movePrivateOutputs } from './privacy/earlier-outputs.ts'
@@ -40,6 +40,9 @@ const SUFFIXES: Record<Format, string> = {
 
 const DEFAULT_FORMATS = 'html,pdf,pdf-per-slide,handout,summary,timing,script'
 
+/** They can do without the appendix. The first is what a conference asks for. */
+const SLIDE_FORMATS: Format[] = ['pdf-per-slide', 'pdf', 'pptx']
+
 /** They have the private cues, or the slides that are not handed out. The others never do, whatever the build. */
 const SPEAKER_FORMATS: Format[] = ['html', 'script', 'timing']
 
@@ -55,11 +58,12 @@ const USES: [string, Format[]][] = [
   ['Votre secours sur scène, une page par clic', ['pdf']],
 ]
 
-/** Relative to the project's folder. Each cut has its own names, so it does not overwrite the full talk. */
+/** Relative to the project's folder. Each shorter version has its own names, so it does not overwrite the full talk. */
 export function exportPath(format: Format): string {
   const cut = selectedCut()
   const folder = isPrivate(format) ? 'private' : 'exports'
-  return `${folder}/deux-sites-trois-voix${cut === undefined ? '' : `-${cut}min`}${SUFFIXES[format]}`
+  const version = (cut === undefined ? '' : `-${cut}min`) + (hasFlag('without-appendix') ? '-sans-annexes' : '')
+  return `${folder}/deux-sites-trois-voix${version}${SUFFIXES[format]}`
 }
 
 /**
@@ -141,6 +145,13 @@ export function parseFormats(options: string[] | undefined): Format[] {
   return chosen.filter(format => format !== 'script')
 }
 
+/** @throws Error for a format that would keep its appendix */
+export function formatsWithoutAppendix(options: string[] | undefined): Format[] {
+  const formats = parseFormats(options ?? [SLIDE_FORMATS[0]])
+  if (formats.every(format => SLIDE_FORMATS.includes(format))) return formats
+  throw new Error(`--without-appendix goes only with these formats: ${SLIDE_FORMATS.join(', ')}.`)
+}
+
 /** Prints in two browsers at a time. Returns the formats that were written. */
 async function exportDocuments(formats: DocumentFormat[]): Promise<Format[]> {
   const written: Format[] = []
@@ -163,12 +174,13 @@ async function main(): Promise<void> {
   exitWithNpm()
   const { values, positionals } = parseArgs({
     args: applyDeckOptions(),
-    options: { format: { type: 'string', multiple: true } },
+    options: { 'format': { type: 'string', multiple: true }, 'without-appendix': { type: 'boolean' } },
     // Without the `--`, npm takes `--format` for one of its own options and passes only the value.
     allowPositionals: true,
   })
   const names = [...(values.format ?? []), ...positionals]
-  let formats = parseFormats(names.length > 0 ? names : undefined)
+  const chooseFormats = values['without-appendix'] ? formatsWithoutAppendix : parseFormats
+  let formats = chooseFormats(names.length > 0 ? names : undefined)
   movePrivateOutputs()
   console.log('Vérification des diapositives…')
   await checkDeck()

@@ -76,6 +76,13 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
         <template v-else-if=`,
       ],
     ]),
+    // Slidev reads `?range=` from the route, which is still empty when `setup/root.ts` runs.
+    replaceCode(
+      'print-range',
+      /@slidev\/client\/composables\/useNav\.ts$/,
+      'currentRoute?.query?.range as',
+      `(query.value.get('range') ?? currentRoute?.query?.range) as`,
+    ),
     // In print, Slidev gives a global layer the `$nav` of each page, but the `$page` of the first.
     ...replaceEach('printed-page', /@slidev\/client\/internals\/PrintSlideClick\.vue$/, [
       [/(?<=import \{ )(?=injectionSlideElement)/, 'injectionCurrentPage, '],

@@ -2,6 +2,7 @@
 import { pathToFileURL } from 'node:url'
 import { PDFDocument } from 'pdf-lib'
 import type { Browser, Page } from 'playwright-chromium'
+import { assignChapters } from '../../../core/chapters.ts'
 import { OVERFLOW_ADVICE } from '../../../core/paper/overflow.ts'
 import { SLIDE_CONTENT_SELECTOR } from '../../../core/paper/slide-content.ts'
 import { exportedClicksOf, isExported } from './export-key.ts'
@@ -10,6 +11,7 @@ import { launchBrowser } from '../browser.ts'
 import { selectedCut } from '../cut.ts'
 import { formatProblem, readDeck, ROOT, type SourceDeck } from '../deck.ts'
 import { downloadFiles, recoveryFiles } from '../downloads.ts'
+import { hasFlag } from '../options.ts'
 import { plainTitle } from '../reading/slide-html.ts'
 import { hasGuide } from '../recovery-guide.ts'
 import { serveDist } from '../server.ts'
@@ -92,7 +94,7 @@ export async function renderDocument(
   const server = await serveDist(folder, { port: 0 })
   const source = {
     ...SOURCES[format],
-    url: server.url + SOURCES[format].url,
+    url: server.url + SOURCES[format].url + (hasFlag('without-appendix') ? rangeOfTalk(deck) : ''),
     onOverflow: overflowReporter(root),
   }
   let browser: Browser | undefined
@@ -119,6 +121,11 @@ export async function renderDocument(
   } finally {
     await Promise.all([browser?.close(), server.close()])
   }
+}
+
+/** The parameter with which Slidev prints only the slides before the appendix. */
+function rangeOfTalk({ slides }: SourceDeck): string {
+  return `&range=1-${assignChapters(slides).filter(({ appendix }) => !appendix).length}`
 }
 
 async function attachmentsOf(
