@@ -146,7 +146,7 @@ it.each([
   ['an upright phone', '?replay', { width: 390, height: 844 }],
 ])('keeps long values clear of everything else on the cover and the last slides, on %s', async (_, query, viewport) => {
   const page = await openPage({ viewport })
-  for (const { no, clicks } of ['accueil', 'onze-heures', 'fin'].map(slideAt)) {
+  for (const { no, clicks } of ['accueil', 'merci', 'fin'].map(slideAt)) {
     await page.goto(`${deck.url}${no}${query}&clicks=${clicks}`)
     await waitForSlide(page, no, clicks)
     const slide = page.locator(`#slideshow .slidev-page-${no}`)

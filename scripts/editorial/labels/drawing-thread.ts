@@ -42,7 +42,8 @@ async function drawnTextsOf(slide: SourceSlide): Promise<string[] | null> {
 }
 
 /** Each click, then the outcome of each choice. */
-function framesOf({ frontmatter, scenarios: { scenario, beside } = {} }: SourceSlide) {
+function framesOf({ frontmatter, scenarios }: SourceSlide) {
+  const { scenario, beside } = scenarios ?? {}
   const played = (story = scenario) => ({
     ...frontmatter,
     labels: undefined,
