@@ -33,7 +33,7 @@ export function inspectionAt(run: Run, frame: AnyFrame, subject: Subject) {
 export const completionAt = (run: Run, frame: AnyFrame, line: string) =>
   run.world.complete?.(movedTo(run, frame).player.engine.state, line) ?? { from: 0, words: [] }
 
-/** Runs are cached and shared, so another controller may have moved or evicted this one since the frame was computed. */
+/** Runs are cached and shared, so another controller may have moved this one since the frame was computed. */
 function movedTo(run: Run, frame: AnyFrame): Run {
   if (run.player.engine.kernel.now !== frame.at) frameAt(run, frame.at)
   return run
