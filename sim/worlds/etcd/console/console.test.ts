@@ -162,7 +162,7 @@ it.each([
   ['./reprise.sh', 127],
 ])('after %s, lists what the console accepts', (line, exit) => {
   const command = runCommand(stableCluster(), line)
-  expect([...command.out, ...command.err].join(' ')).toEqual(stating('etcdctl', 'etcdutl', 'etcd --name', 'sleep'))
+  expect([...command.out, ...command.err].join(' ')).toEqual(stating('etcdctl', 'etcdutl', '--help', 'sleep'))
   expect(command.exit).toBe(exit)
 })
 

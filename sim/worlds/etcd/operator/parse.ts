@@ -39,12 +39,7 @@ const MAX_WORD_LENGTH = 200
 
 const DEFAULT_COMMAND_TIMEOUT_US = 5_000_000
 
-const HELP = `Cette console accepte\u00A0:
-etcdctl, pour lire, écrire et administrer\u202F;
-etcdutl, pour restaurer une sauvegarde\u202F;
-etcd --name MEMBRE, pour démarrer un membre\u202F;
-export, unset et sleep.
-Ajoutez --help à un outil pour voir ses options.`
+const HELP = 'Cette console accepte etcdctl, etcdutl et etcd (voir --help), export et sleep.'
 
 /** `args` begins with the tool's name. `version` is a full version such as "3.6.11". */
 export function parseCommand(args: readonly string[], version: string): ParsedCommand | UsageMessage {
