@@ -45,7 +45,7 @@ export function findRecorded(folder: string, files = listFiles(folder)): string[
   return files.filter(file => fs.existsSync(join(folder, file)) && (file === RECORD_FILE || isRecorded(file)))
 }
 
-/** For a folder that is known to hold a site. `slidev build` leaves no record, so all but the host's files are its own. */
+/** Of a folder known to hold a site. `slidev build` leaves no record, so all but the host's files are its own. */
 export function findSiteFiles(folder: string): string[] {
   if (fs.existsSync(join(folder, RECORD_FILE))) return findRecorded(folder)
   return listFiles(folder).filter(file => file === '_redirects' || !isHostFile(file))

@@ -32,7 +32,7 @@ const playedPaths = ({ scenario, beside }: Record<string, unknown>, markdownPath
 
 export const isReleased = (scenario: Scenario): boolean => released.includes(fingerprintOf(scenario))
 
-/** Whether the project has a scenario of this name, or a drawing at this path, whatever the speakers made of it since. */
+/** Whether the project has a scenario of this name, or a drawing at this path, even if the speakers have edited it. */
 export const isReleasedName = (name: string): boolean => released.some(entry => entry.split(' ')[0] === name)
 
 export const fingerprintOf = (scenario: Scenario): string =>

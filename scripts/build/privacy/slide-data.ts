@@ -3,9 +3,12 @@ import { extractImagesUsage } from '@slidev/parser/core'
 import type { SlidevData } from '@slidev/types'
 import { noteWithoutAbsentSlides } from '../../../core/notes/conditions.ts'
 import { isPublic } from './audience.ts'
+import { findWithheldSlides } from './withheld.ts'
 
 /** The preparser cannot: it gets one slide at a time, and only its text and header. */
-export function trimSlideData({ slides, config }: Pick<SlidevData, 'slides' | 'config'>): void {
+export function trimSlideData({ slides, config, headmatter }: SlidevData): void {
+  // Slidev's print page knows no `draft`.
+  for (const { frontmatter } of findWithheldSlides({ slides, headmatter })) frontmatter.export = false
   const aliases = new Set(slides.map(({ frontmatter }) => String(frontmatter.routeAlias)))
   // The article's plan also names the absent slides and their chapters.
   Reflect.deleteProperty(config, 'article')

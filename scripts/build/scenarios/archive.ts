@@ -1,4 +1,4 @@
-/** `npm run archive`: adds the new revisions of the published scenarios to the archive, so that links keep opening them. */
+/** `npm run archive`: stores the new revisions of the published scenarios, so that links keep opening them. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
