@@ -46,7 +46,6 @@ export const SHOWN: Record<string, Place> = {
   'a comment in code': { written: '`<!-- SECRET -->`' },
   'a linked file': { written: '[Le plan](/plan.txt)', file: ['public/plan.txt', 'SECRET'] },
   'a setting': { file: ['public/reglages/haproxy.cfg', '# SECRET\n'] },
-  'a scenario for the lab': { file: ['scenarios/labo/essai-labo.json', JSON.stringify(SCENARIO)] },
   'somebody’s file in the folder': { file: ['../site/assets/mon-tracking.js', 'SECRET'] },
   'a file that the host needs': { file: ['public/.well-known/security.txt', 'SECRET'] },
 }
@@ -96,6 +95,7 @@ export const ABSENT: Record<string, Place> = {
   'a file that no page names': { file: ['public/devis.txt', 'SECRET'] },
   'a file that only a cue names': { note: '[privé] <a href="/a.txt">a</a>', file: ['public/a.txt', 'SECRET'] },
   'the image of a hidden slide': { header: HIDDEN, body: '![Un plan](/b.svg)', file: ['public/b.svg', IMAGE] },
+  'a scenario beside the lab’s': { file: ['scenarios/labo/essai-labo.json', JSON.stringify(SCENARIO)] },
   'an unused scenario': { file: ['scenarios/brouillons/brouillon.json', JSON.stringify(SCENARIO)] },
   'the scenario of a slide that is not exported': {
     header: 'export: false\nlayout: scene\nscenario: incident',

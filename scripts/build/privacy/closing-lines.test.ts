@@ -38,12 +38,13 @@ it.each([
 
 it('leaves out the speakers’ scenarios that no published slide plays, archived or not', async () => {
   const [{ scenario: released }] = await loadRevisions()
+  // The project has released `replication` and `three-zones`, with other words.
   const root = createDeck({
-    'slides.md': '---\nscenario: played\n---\n\n---\nhide: true\nscenario: hidden\nbeside: hidden-in-lab\n---\n',
-    ...filesOf('01/hidden', '01/played', '01/unplayed', 'labo/for-lab', 'labo/hidden-in-lab'),
+    'slides.md': '---\nscenario: played\n---\n\n---\nhide: true\nscenario: hidden\nbeside: replication\n---\n',
+    ...filesOf('01/hidden', '01/played', '01/unplayed', 'labo/copy', 'labo/replication', 'labo/three-zones'),
     [ARCHIVE]: archiveOf(released, scenario('played'), scenario('deleted')),
   })
-  expect(await closingLines(root)).toEqual([expect.stringMatching(/: hidden, unplayed, hidden-in-lab, deleted\.$/)])
+  expect(await closingLines(root)).toEqual([expect.stringMatching(/: hidden, unplayed, copy, replication, deleted\.$/)])
 })
 
 it('names an archived revision of theirs that has words which the scenario has lost', async () => {

@@ -9,15 +9,16 @@ import { scenarioPathOf } from '../scenarios/resolve.ts'
 import released from './released.json' with { type: 'json' }
 
 /**
- * A scenario is published if a published slide plays it, if it is in `scenarios/labo/` and no slide plays it, or if the
- * project has released it with the same words. So an outdated `released.json` takes nothing from the talk or the lab.
+ * A scenario is published if a published slide plays it, or if the project has released it with the same words. One of
+ * the project's lab scenarios only needs its name, unless a slide plays it: rewording it must not take it off the site.
  */
 export async function publishedScenarioTest(root: string): Promise<(scenario: Scenario) => boolean> {
   const slides = await readPublishedSlides(root)
   const { shown, hidden } = await readAllSlides(root)
   const played = slides.flatMap(({ file, frontmatter }) => playedPaths(frontmatter, join(root, file), root))
   const named = [...shown, ...hidden].flatMap(({ filepath, frontmatter }) => playedPaths(frontmatter, filepath, root))
-  const isForLab = (path: string) => path.startsWith(join(root, 'scenarios/labo/')) && !named.includes(path)
+  const isForLab = (path: string) =>
+    path.startsWith(join(root, 'scenarios/labo/')) && isReleasedName(parse(path).name) && !named.includes(path)
   const ids = new Set([
     ...cataloguePaths({ root })
       .filter(path => played.includes(path) || isForLab(path))
