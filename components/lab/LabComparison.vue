@@ -7,8 +7,8 @@ import { computed, onMounted, useTemplateRef } from 'vue'
 import type { Lab } from './useLab.ts'
 import { useComparison } from './useComparison.ts'
 import { clockText } from '../../sim/ui/numbers.ts'
-import type { Frame, Run } from '../../sim/ui/run.ts'
-import { forecastRecovery } from '../player/recovery-forecast.ts'
+import type { Frame } from '../../sim/ui/run.ts'
+import { useCard } from '../player/card/useCard.ts'
 import type { AnyRenderer, ComparisonVariant } from '../scene/renderer.ts'
 import VerdictLine from '../player/VerdictLine.vue'
 import RunScene from '../player/RunScene.vue'
@@ -33,18 +33,18 @@ const {
   () => frame.at,
 )
 
-function sideOf(label: string, run: Run, sideFrame: Frame) {
-  const verdict = renderer.verdictOf && forecastRecovery(renderer.verdictOf, run, sideFrame.view, sideFrame.at).verdict
-  return { label, frame: sideFrame, verdict }
-}
+const card = useCard(() => ({ renderer, run: lab.run(), frame }))
+const variantCard = useCard(() => variantFrame.value && { renderer, run: variantRun(), frame: variantFrame.value })
 const sides = computed(() => [
-  sideOf('Cluster d’origine', lab.run(), frame),
-  ...(variantFrame.value ? [sideOf(`Variante « ${variant.title} »`, variantRun(), variantFrame.value)] : []),
+  { label: 'Cluster d’origine', frame, verdict: card.value!.verdict },
+  ...(variantFrame.value
+    ? [{ label: `Variante « ${variant.title} »`, frame: variantFrame.value, verdict: variantCard.value!.verdict }]
+    : []),
 ])
 const summary = computed(() => {
   if (!variantFrame.value) return 'Cette variante ne peut pas être construite.'
-  const [left, right] = sides.value.map(side => side.verdict?.tone)
-  return left && right ? comparisonSummary(left, right) : ''
+  const [left, right] = sides.value.map(side => side.verdict.tone)
+  return comparisonSummary(left, right)
 })
 
 const hasNextCue = computed(() => lab.branch.value === '' && lab.cue.value < lab.captions.value.length - 1)
@@ -78,7 +78,7 @@ defineExpose({ sides, summary })
     <div class="sides">
       <figure v-for="(side, i) in sides" :key="i">
         <figcaption>{{ side.label }}</figcaption>
-        <VerdictLine v-if="side.verdict" :verdict="side.verdict" next="" />
+        <VerdictLine :verdict="side.verdict" next="" />
         <RunScene :renderer="renderer" :frame="side.frame" :alive="lab.isAlive.value" />
       </figure>
     </div>

@@ -24,7 +24,7 @@ export function loadThumbnail(scenario: Scenario): Promise<Thumbnail> {
 
 async function computeThumbnail(scenario: Scenario): Promise<Thumbnail> {
   const [renderer, cueFrames] = [await loadRenderer(scenario.world), await cueFramesOf(scenario)]
-  const toneOf = ({ frame, cue }: CueFrame) => renderer.verdictOf?.(frame.view, cue.at).tone
+  const toneOf = ({ frame, cue }: CueFrame) => renderer.verdictOf(frame.view, cue.at).tone
   // Skip the initial state, which does not characterize the scenario.
   const candidates = cueFrames.slice(1)
   const worst =

@@ -13,6 +13,7 @@ import SceneDescription from './narration/SceneDescription.vue'
 import type { Step } from './narration/speech.ts'
 import PlayerBar from './controls/PlayerBar.vue'
 import ActionMenu from './ActionMenu.vue'
+import { applyRepair } from './card/apply-repair.ts'
 import { commandsOf } from './command-list.ts'
 import FlowsOption from './FlowsOption.vue'
 import PlayerChoices from './PlayerChoices.vue'
@@ -110,7 +111,13 @@ defineExpose({ openCommandList: interaction.openCommandList })
 
 <template>
   <div ref="root" class="player" :class="`in-${layout}`">
-    <VerdictLine v-if="interaction.banner" class="player-verdict" v-bind="interaction.banner" :mobile="isPhone" />
+    <VerdictLine
+      v-if="interaction.banner"
+      class="player-verdict"
+      v-bind="interaction.banner"
+      :mobile="isPhone"
+      @repair="applyRepair(controller, $event)"
+    />
     <div
       class="stage-row"
       :class="{ 'alone': !hasSidePanel, 'with-legend': shownPanel === LEGEND.id && !isInspecting }"

@@ -1,36 +1,49 @@
 <script setup lang="ts">
-/** Status banner above a simulation, with text, icon and colour. */
-import { computed } from 'vue'
-import type { Verdict } from '../scene/renderer.ts'
+/** Draws a `Card`: the status of a simulation, with its icon and colour, and what to do about it. */
+import { computed, defineAsyncComponent } from 'vue'
+import type { LastResort, Verdict } from '../scene/renderer.ts'
+import { repairText } from './card/card.ts'
+import type { Repair } from './card/candidates.ts'
 import { verdictParts } from './verdict-text.ts'
 
-const { verdict, next } = defineProps<{
+const ScenarioLink = defineAsyncComponent(() => import('./card/ScenarioLink.vue'))
+
+const { verdict, next, repair } = defineProps<{
   verdict: Verdict
-  /** Follow-up sentence: wait, intervene, or no intervention was needed. */
   next: string
+  repair?: Repair
+  link?: LastResort['link']
   /** Mobile layout, with the headline on its own line. */
   mobile?: boolean
 }>()
+defineEmits<{ repair: [repair: Repair] }>()
+
 const parts = computed(() => verdictParts(verdict))
 /** Characters that fit on the narrowest phone. */
 const MAX_HEADLINE_LENGTH = 29
 const MAX_DETAIL_LENGTH = 40
 const isLong = computed(
   () =>
-    parts.value.headline.length > MAX_HEADLINE_LENGTH || parts.value.detail.length + next.length > MAX_DETAIL_LENGTH,
+    repair !== undefined ||
+    parts.value.headline.length > MAX_HEADLINE_LENGTH ||
+    parts.value.detail.length + next.length > MAX_DETAIL_LENGTH,
 )
 const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
 </script>
 
 <template>
-  <p class="verdict-line" :class="[verdict.tone, { mobile, long: isLong }]">
+  <p class="verdict-line" :class="[verdict.tone, { mobile, long: isLong, advised: repair || link }]">
     <span class="sign" aria-hidden="true">{{ TONE_SYMBOLS[verdict.tone] }}</span>
-    <span
+    <span class="words"
       ><strong
         ><span>{{ parts.headline }}</span
         ><span v-if="parts.detail" class="rest">{{ ` ${parts.detail}` }}</span></strong
       ><span class="outlook">{{ next && ` ${next}` }}</span></span
     >
+    <button v-if="repair" type="button" class="advice" @pointerdown.prevent @click="$emit('repair', repair)">
+      {{ repairText(repair) }}
+    </button>
+    <ScenarioLink v-else-if="link" class="advice" v-bind="link" />
   </p>
 </template>
 
@@ -58,6 +71,24 @@ const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
   font-size: 18px;
   line-height: 26px;
   font-weight: 700;
+  text-align: center;
+}
+.words {
+  flex: 1;
+}
+.advice {
+  display: flex;
+  align-items: center;
+  justify-content: center;
+  align-self: stretch;
+  max-width: 40%;
+  padding: 0 10px;
+  border: 2px solid var(--ink);
+  border-radius: 8px;
+  background: var(--surface);
+  color: var(--ink);
+  font-weight: 700;
+  line-height: 1.1;
   text-align: center;
 }
 .good {
@@ -101,6 +132,9 @@ const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
     gap: 8px;
     padding: 1px 8px;
     line-height: 1.25;
+  }
+  .verdict-line.mobile.advised .sign {
+    display: none;
   }
   .verdict-line.mobile:not(.long) {
     font-size: 20px;

@@ -4,7 +4,8 @@ import { useEventListener, useTimeoutFn } from '@vueuse/core'
 import type { PlaybackController } from './playback/usePlaybackController.ts'
 import type { Frame } from '../../sim/ui/run.ts'
 import type { AnyRenderer, MenuItem, PlayerLayout, Action } from '../scene/renderer.ts'
-import { forecastRecovery } from './recovery-forecast.ts'
+import { repairText } from './card/card.ts'
+import { useCard } from './card/useCard.ts'
 import { verdictText } from './verdict-text.ts'
 
 const REFUSAL_BASE_MS = 5_000
@@ -46,16 +47,14 @@ export function useInteraction(context: () => InteractionContext) {
   })
 
   /** Only pages show a verdict. On a slide, the speaker or the replay's card gives it. */
-  const banner = computed(() => {
+  const banner = useCard(() => {
     const { layout, renderer, controller, frame } = context()
-    return layout !== 'slide' && renderer.verdictOf
-      ? forecastRecovery(renderer.verdictOf, controller.run(), frame.view, frame.at)
-      : null
+    return layout === 'slide' ? null : { renderer, run: controller.run(), frame }
   })
   const spokenVerdict = computed(() => {
     if (!banner.value) return undefined
-    const { verdict, next } = banner.value
-    return `${verdict.spoken ?? verdictText(verdict)} ${next}`.trim()
+    const { verdict, next, repair } = banner.value
+    return `${verdict.spoken ?? verdictText(verdict)} ${repair ? `Conseil\u00A0: ${repairText(repair)}.` : next}`.trim()
   })
 
   /** Cleared after enough time to read it twice. */

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 /** Shown once a visitor has acted on a slide's simulation: the lab's banner, and how to share the run. */
-import { computed, defineAsyncComponent, shallowRef } from 'vue'
+import { defineAsyncComponent, shallowRef } from 'vue'
+import { applyRepair } from '../player/card/apply-repair.ts'
+import { useCard } from '../player/card/useCard.ts'
 import type { SlideRun } from '../player/playback/slide-run.ts'
-import { forecastRecovery } from '../player/recovery-forecast.ts'
 import VerdictLine from '../player/VerdictLine.vue'
 import { useRenderer } from '../player/worlds.ts'
 
@@ -12,16 +13,16 @@ const RunShare = defineAsyncComponent(() => import('../share/RunShare.vue'))
 const { controller } = defineProps<{ controller: SlideRun<unknown> }>()
 
 const renderer = useRenderer(() => controller.world, reportError)
-const banner = computed(() => {
-  const [verdictOf, frame] = [renderer.value?.verdictOf, controller.frame.value]
-  return verdictOf && frame && forecastRecovery(verdictOf, controller.run(), frame.view, frame.at)
+const banner = useCard(() => {
+  const frame = controller.frame.value
+  return renderer.value && frame && { renderer: renderer.value, run: controller.run(), frame }
 })
 const isSharing = shallowRef(false)
 </script>
 
 <template>
   <div class="replay-card outcome">
-    <VerdictLine v-if="banner" v-bind="banner" />
+    <VerdictLine v-if="banner" v-bind="banner" @repair="applyRepair(controller, $event)" />
     <div class="actions">
       <button type="button" class="replay-button" @pointerdown.prevent @click="isSharing = true">Partager</button>
       <LabLink class="replay-button" :controller="controller">Labo</LabLink>
@@ -54,6 +55,17 @@ const isSharing = shallowRef(false)
 }
 .outcome :deep(.rest) {
   font-weight: 400;
+}
+/* On the smallest phones, the sentence scrolls under the button. */
+.outcome :deep(.advice) {
+  position: sticky;
+  bottom: 4px;
+  clear: both;
+  width: 100%;
+  max-width: none;
+  min-height: 44px;
+  margin: 2px 0;
+  padding: 0 4px;
 }
 .actions {
   display: flex;

@@ -2,13 +2,12 @@
 import { expect, it } from 'vitest'
 import { SECOND } from '../../sim/kernel/time.ts'
 import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
+import { cardAt, cardText } from '../../tests/support/cards.ts'
 import { frozenStart } from '../../tests/support/explore/frozen.ts'
 import { MARK_RULES } from '../../tests/support/explore/marks.ts'
 import { distanceToBox, PICTURE_RULES } from '../../tests/support/explore/picture-rules.ts'
 import { darkSitesOf, drawPicture, textsOf } from '../../tests/support/explore/picture.ts'
 import { stating } from '../../tests/support/stating.ts'
-import { forecastRecovery } from '../player/recovery-forecast.ts'
-import { verdictText } from '../player/verdict-text.ts'
 
 /** A step such as “crash node=es-a” names its fields. */
 function fieldsOf(step: string) {
@@ -29,56 +28,72 @@ async function play(id: string, cue: number, steps: string) {
   })
   const run = openRun(world, scenario, log)
   const { view } = frameAt(run, at)
-  const { verdict, next } = forecastRecovery(renderer.verdictOf!, run, view, at)
   return {
-    banner: `${verdictText(verdict)} ${next}`.replace(/\s/g, ' '),
+    card: () => cardAt(renderer, run, at),
     draw: (props = {}) => drawPicture(renderer, view, at, props),
   }
 }
 
 it.each([
-  ['cloud-third-site', 2, 'lose-site B, 5', ['…', 'rétablissez', 'A', 'B', 'B–C', 'sinon', '…']],
-  [
-    'cloud-third-site',
-    0,
-    'lose-site A, lose-site B, lose-site C, 1',
-    ['…', 'rétablissez', 'A', 'B', 'C', 'sinon', 'éteignez', 'A', 'B', 'C', 'pour de bon', '…'],
-  ],
+  ['cloud-third-site', 2, 'lose-site B, 5', ['…', 'rétablir', 'A']],
+  ['cloud-third-site', 0, 'lose-site A, lose-site B, lose-site C, 1', ['…', 'rétablir', 'A', 'et', 'B']],
   // m1 was already stopped, but cannot restart without its site.
-  ['shop-follower-then-leader', 3, 'lose-site A, 5', ['…', 'rétablissez', 'A', 'sinon', '…']],
-  // The cut link fences the former cluster.
-  ['shop-force-new-cluster', 4, 'lose-site B, 1', ['…', 'rétablissez', 'B', 'sinon', '…']],
-  ['shop-force-new-cluster', 4, 'lose-site B, restore-site A, 5', ['…', 'est leader', 1, 'perdue', '…']],
+  ['shop-follower-then-leader', 3, 'lose-site A, 5', ['…', 'rétablir', 'A']],
+  ['shop-two-one', 0, 'crash member=m1, crash member=m3, 5', ['…', 'redémarrer', 'm3']],
+  ['shop-write-lost', 2, 'lose-site B, 5', ['…', 'reconnecter', 'm1']],
+  // A is off for good, and its votes no longer count.
+  ['shop-backup', 2, 'lose-site B, 1', ['…', 0, 1, 1, 'rétablir', 'B']],
+  ['shop-force-new-cluster', 4, 'lose-site B, 1', ['…', 0, 1, 1, 'rétablir', 'B']],
+  ['shop-force-new-cluster', 4, 'lose-site B, restore-site A, 5', ['ancien cluster', 'perdre', 'A', 'rétablir', 'B']],
+  ['shop-recovery', 0, '0', ['…', 1, 3, 2, 'opérateur', 'survivant']],
+  ['shop-backup', 1, '0', ['…', 0, 3, 2, 'opérateur', 'sauvegarde']],
   ['shop-member-replaced', 3, 'lose-site B, 1, restore-site B, 5', ['…', 'tout va bien', '…']],
-  ['shop-two-one', 0, 'cut A B, write kubectl, 10', ['…', 'kubectl', 'sans réponse', 'rétablissez', 'A–B']],
-  ['shop-two-one', 4, 'lose-site B, 10', ['…', 'rétablissez', 'B', 'A–B']],
-  ['shop-vm-snapshot', 1, '0', ['…', 'm3', 'ancien disque', 'remplacez', 'm3']],
-  ['split-brain', 4, 'write c1, 10', ['…', 'dirigez', 'c1', 'm3']],
-  ['shop-split-brain', 0, 'cut A B, 5', ['…', 'de leur côté', 'rétablissez', 'A–B']],
+  ['shop-two-one', 0, 'cut A B, 10', ['…', 'kubectl', 'ne peut pas écrire', 'rétablir', 'A–B']],
+  // kubectl is lost with its site, and its last request says nothing of the cluster.
+  ['shop-two-one', 4, 'lose-site B, 10', ['m1', 'est leader', 2, 3, 'suffisent']],
+  // m3 would panic if it were restarted.
+  ['shop-vm-snapshot', 1, '0', ['…', 'm3', 'ancien disque', 'remplacerait', 'm3']],
+  ['split-brain', 4, 'write c1, 10', ['…', 'c1', 'ne peut pas écrire', 'dirigerait']],
+  ['shop-split-brain', 0, 'cut A B, 5', ['…', 'de leur côté', 'rétablir', 'A–B']],
   [
     'shop-split-brain',
     0,
     'write kubectl B, 0.001, cut A B, 0.1, heal A B, 6',
     ['…', 'kubectl', 'B', 'sans réponse', '…'],
   ],
-  ['kafka-two-two', 0, 'lose-site B, 20', ['…', 'b1', 'attend', 'b3', 'écarter', 'rétablissez', 'B']],
-  ['kafka-two-two', 0, 'cut A Clients, 5', ['…', 'b1', 'injoignable', 'rétablissez', 'A–Clients']],
-  ['kafka-two-two', 0, 'cut B Clients, 5', ['on écrit', '…', 'malgré', 'coupé']],
-  ['kafka-three-sites', 0, 'cut B C, lose-site A, 20', ['…', 1, 3, 2, 'rétablissez', 'A', 'B–C', '…']],
+  ['kafka-two-two', 0, 'lose-site B, 20', ['…', 'b1', 'attend', 'b3', 'écarter', 'rétablir', 'B']],
+  ['kafka-two-two', 0, 'cut A Clients, 5', ['…', 'b1', 'injoignable', 'rétablir', 'A–Clients']],
+  ['kafka-two-two', 0, 'cut B Clients, 5', ['rien', 'abouti', 'attendez']],
+  ['kafka-two-two', 0, 'cut B Clients, 20', ['on écrit', '…', 'malgré', 'coupé', '…']],
+  // B has a leader again, but the shop is still calling A.
+  ['kafka-three-sites', 0, 'lose-site A, 10', ['rien', 'abouti', 'attendez']],
+  ['kafka-two-two', 2, 'lose-site B, 20, restore-site B, 1', ['…', 'aucun contrôleur', 'attendez']],
+  ['kafka-three-sites', 0, 'burn-site B, 20', ['…', 'opérateur', 'pods']],
+  ['kafka-third-controller', 0, 'burn-site A, 1', ['…', 'trop tôt']],
+  ['kafka-third-controller', 0, 'burn-site A, 30', ['…', 'abaisser le minimum', 2]],
+  // The unclean election is only offered once B is back.
+  ['kafka-two-two', 3, 'lose-site B, 5', ['…', 'rétablir', 'B']],
+  ['kafka-three-sites', 0, 'cut B C, lose-site A, 20', ['…', 1, 3, 2, 'rétablir', 'B–C']],
   // Only B has the current copies.
-  ['kafka-third-controller', 0, 'lose-site A, 60, lose-site B, 20', ['…', 'rétablissez', 'A', 'B', 'sinon', '…']],
+  ['kafka-third-controller', 0, 'lose-site A, 60, lose-site B, 20', ['…', 'rétablir', 'A', 'et', 'B']],
+  ['es-tiebreaker', 3, 'lose-site B, 5', ['…', 1, 3, 2, 'rétablir', 'B']],
+  ['es-tiebreaker', 1, 'lose-site A, 40', ['…', 'attendez', '…']],
+  ['es-tiebreaker', 3, 'lose-site C, 1', ['…', 'sans majorité', 'on écrit encore', 'rétablir', 'A']],
+  ['es-tiebreaker', 1, 'lose-site B, 90, index cB, 70, restore-site B, 120', ['tout va bien', '…']],
+  ['two-clusters-probe', 0, 'cut A B, 2', ['…', 'rétablir', 'A–B']],
+  ['isolated-site', 0, 'lose-site B, 100, restore-site B, 10', ['…', 'répond', 'redémarrent']],
   // The election comes after more than a minute.
   ['es-tiebreaker', 1, 'lose-site A, 0.1', ['…', 'attendez', '…']],
-  ['es-tiebreaker', 3, 'cut B C, 90', ['…', 1, 3, 2, 'rétablissez', 'A', 'B–C', '…']],
+  ['es-tiebreaker', 3, 'cut B C, 90', ['…', 1, 3, 2, 'rétablir', 'A']],
   ['es-collision', 0, 'cut A B, cut A C, 0.5', ['…', 'es-a', 'sans majorité', '…']],
-  ['es-no-tiebreaker', 0, 'cut A B, 90', ['…', 'client', 'B', 'ne peut pas écrire', 'coupé', 'rétablissez', 'A–B']],
+  ['es-no-tiebreaker', 0, 'cut A B, 90', ['…', 'client', 'B', 'ne peut pas écrire', 'coupé', 'rétablir', 'A–B']],
   ['edge-probe', 1, 'restore-site n1, 0.05', ['caisse 1', 'n’écrit plus', '…', 'n2', 'est primaire', 'attendez', '…']],
   ['edge-probe', 0, 'cut n1 n2, 8, lose-site n2, 3', ['…', 'périmée', 'perdu', 'n2', '…']],
   // No write has failed yet.
   ['edge-probe', 0, 'lose-site n1, 0.001', ['personne', 'n’écrit', '…']],
-  ['edge-store', 0, 'lose-site Magasin, lose-site Siège, 3', ['…', 'rétablissez', 'Magasin', 'Siège']],
+  ['edge-store', 0, 'lose-site Magasin, lose-site Siège, 3', ['…', 'rétablir', 'Magasin']],
 ])('%s, cue %i, %s: %j', async (id, cue, steps, facts) => {
-  expect((await play(id, cue, steps)).banner).toEqual(stating(...facts))
+  expect(cardText((await play(id, cue, steps)).card())).toEqual(stating(...facts))
 })
 
 it.each([
@@ -97,7 +112,11 @@ it.each([
   ['es-tiebreaker', 2, '0', '1 copie à promouvoir'],
   ['es-tiebreaker', 3, 'lose-site B, 1', /écritures bloquées.*pas de master, il faut 2 voix sur 3,/],
   // The master has yet to notice that it has lost its majority.
-  ['es-tiebreaker', 3, 'cut B C, 1', 'on peut écrire'],
+  ['es-tiebreaker', 3, 'cut B C, 1', 'on écrit encore'],
+  // The witness wins an election, only to hand its state over.
+  ['es-tiebreaker', 3, 'lose-site B, 100, restore-site A, 10', /^(?!.*tbmaster).*pas de master/],
+  // The second outage's length, not the first one's.
+  ['three-zero-raft', 0, 'lose-site A, 120, restore-site A, 400, cut A B, 120, heal A B, 60', /arrêt.{0,3}2.min/],
   ['es-tiebreaker', 3, 'cut B C, 1, index cB, 1', 'écriture confirmée'],
   // a1 still runs, and has not learnt that B's copy was promoted.
   ['es-tiebreaker', 1, 'cut A B, cut A C, 180', /^(?!(?:.*primaire){2}).*périmée/],

@@ -33,7 +33,7 @@ const inBanner =
   ({ renderer }) => ({
     renderer: {
       ...renderer,
-      verdictOf: (view, at) => ({ ...renderer.verdictOf!(view, at), ...change(renderer.verdictOf!(view, at)) }),
+      verdictOf: (view, at) => ({ ...renderer.verdictOf(view, at), ...change(renderer.verdictOf(view, at)) }),
     },
   })
 const inView =
@@ -70,8 +70,9 @@ const together =
     faults.reduce((faulty, fault) => ({ ...faulty, ...fault(faulty) }), start)
 
 const alwaysFine = inBanner(() => ({ tone: 'good', headline: 'Tout va bien', detail: 'on écrit' }))
-const noRemedy = inBanner(() => ({ remedy: undefined }))
-const neverRestored = together(ignoring('restore-site'), noRemedy)
+const neverRestored = together(ignoring('restore-site'), ({ renderer }) => ({
+  renderer: { ...renderer, isRuledOut: () => true },
+}))
 const alwaysSmiling: Fault = ({ renderer }) => ({
   renderer: {
     ...renderer,
@@ -130,18 +131,9 @@ const wipedLogs = afterAction<KafkaState>('lose-site', ({ brokers }) => {
 const FAULTS: readonly [property: string, scenario: string, cue: number, actions: number, fault: Fault][] = [
   ['banner-agrees-with-colours', 'storage-witness', 0, 1, alwaysFine],
   ['actions-are-drawn', 'shop-two-one', 0, 1, ignoring('cut')],
-  ['outage-has-remedy', 'shop-two-one', 0, 1, noRemedy],
-  ['remedy-works', 'shop-two-one', 0, 1, inBanner(() => ({ remedy: 'Rétablissez B.' }))],
-  [
-    'remedy-works',
-    'shop-two-one',
-    4,
-    2,
-    inBanner(({ tone }) => (tone === 'bad' ? { remedy: 'Rétablissez le lien.' } : {})),
-  ],
   ['service-returns', 'shop-two-one', 0, 1, neverRestored],
   ['service-returns', 'three-zero-raft', 0, 1, neverRestored],
-  ['service-returns', 'shop-split-brain', 0, 1, together(ignoring('write'), noRemedy)],
+  ['service-returns', 'shop-split-brain', 0, 1, ignoring('write')],
   ['service-returns', 'kafka-two-two', 0, 1, neverRestored],
   ['service-returns', 'es-no-tiebreaker', 0, 1, neverRestored],
   ['service-returns', 'edge-store', 0, 1, neverRestored],
@@ -364,7 +356,7 @@ if (isLongSuite())
 
 it('plays every sequence, and prints the shortest one that reproduces a violation', async () => {
   const [start, report] = [await frozenStart('shop-split-brain', 0), createReport()]
-  await exploreAll({ ...start, ...noRemedy(start) }, report)
+  await exploreAll({ ...start, ...alwaysFine(start) }, report)
   // Its menus only offer to cut or heal its one link.
   expect(report.sequences).toBe(3)
   expect(formatFinding([...report.violations.values()][0])).toContain(

@@ -89,12 +89,23 @@ export interface Verdict {
   readonly detail?: string
   /** Screen reader text without the running timer, so that it is announced only once. */
   readonly spoken?: string
-  /** What the user can do if the system does not recover by itself. */
-  readonly remedy?: string
   /** The outage affects only some users, or only the redundancy. */
   readonly isPartialOutage?: true
+  /** Every user is served, but slowly or with less redundancy. */
+  readonly isDegraded?: true
+  /** There are two primaries, or two histories. No advice may lead to this. */
+  readonly isSplit?: true
+  /** Where clients send requests by themselves: when the latest one that succeeded was sent, µs; -1 if none has. */
+  readonly lastSuccessAt?: Micros
   /** Service is back but data was lost for good, so there is nothing to wait for or repair. */
   readonly over?: true
+}
+
+/** What an operator would do when nothing in the scene's menus restores the service. */
+export interface LastResort {
+  readonly text: string
+  /** A scenario of the lab that shows it, and the link's text. */
+  readonly link?: { readonly scenario: string; readonly text: string }
 }
 
 export interface ComparisonVariant<Description = unknown> {
@@ -132,7 +143,12 @@ export interface Renderer<V, T, A> {
   readonly isTransient?: (target: T) => boolean
   readonly describeScene: (view: V) => SceneText
   /** Returns the status displayed above the scene on pages. `at` is the view's time, µs. */
-  readonly verdictOf?: (view: V, at: number) => Verdict
+  readonly verdictOf: (view: V, at: number) => Verdict
+  /** Counts the confirmed writes that are lost. The card advises the repair that loses the fewest. */
+  readonly lostCountOf: (view: V) => number
+  /** Whether the card must not advise an action of the menus, because it would contradict the picture. */
+  isRuledOut?(view: V, action: A): boolean
+  readonly lastResortOf?: (view: V) => LastResort | undefined
   /** Returns advice if the latest request was refused for a reason the user can fix. */
   readonly adviceOf?: (view: V, at: number) => Advice | null
   /** Cluster-wide outcomes the user can request, such as a split vote. */

@@ -30,13 +30,7 @@ export function servingVerdict(facts: SceneFacts): Verdict {
     if (problem.tone === 'bad' && facts.areOutcomesFinal) return { ...verdict, tone: 'bad', over: true }
     // Screen readers would otherwise repeat it at each change of a count.
     const spoken = `${verdict.headline}.`
-    return {
-      ...verdict,
-      tone: 'waiting',
-      spoken,
-      isPartialOutage: true,
-      ...(linkState && { remedy: `Le lien est ${linkState}\u00A0: rétablissez-le.` }),
-    }
+    return { ...verdict, tone: 'waiting', spoken, isPartialOutage: true, isDegraded: true }
   }
   const detail = failure || (linkState && `le service tient malgré un lien ${linkState}`)
   return detail ? { tone: 'good', headline, detail } : { tone: 'good', headline: 'Tout va bien', detail: healthyDetail }

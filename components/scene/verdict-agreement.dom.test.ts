@@ -22,7 +22,7 @@ const SECOND = 1_000_000
 const FAULTS = isLongSuite() ? /^(?:crash|pause|isolate|cut|throttle|delay|lose-|stop-)/ : /^(?:lose-site|cut)$/
 
 async function disagreementAt(renderer: AnyRenderer, view: unknown, at: number): Promise<string[]> {
-  const [verdict, picture] = [renderer.verdictOf!(view, at), await drawPicture(renderer, view, at)]
+  const [verdict, picture] = [renderer.verdictOf(view, at), await drawPicture(renderer, view, at)]
   return [bannerAgreesWithColours({ verdict, picture }) ?? []].flat()
 }
 
@@ -35,7 +35,7 @@ async function disagreementsOf(scenario: Scenario, secondsAfterFault: readonly n
   const check = async (played: typeof run, at: number, label: string) =>
     found.push(...(await disagreementAt(renderer, frameAt(played, at).view, at)).map(each => `${label}: ${each}`))
   for (const [cue, at] of cues.entries()) await check(run, at, `${scenario.id}, cue ${cue}`)
-  const start = [...cues, 5 * SECOND].find(at => renderer.verdictOf!(frameAt(run, at).view, at).tone === 'good')
+  const start = [...cues, 5 * SECOND].find(at => renderer.verdictOf(frameAt(run, at).view, at).tone === 'good')
   if (start === undefined || secondsAfterFault.length === 0) return found
   const items = commandsOf(renderer, frameAt(run, start).view).flatMap(group => group.items)
   for (const { label, action } of new Map(items.map(item => [item.action.type, item])).values()) {
@@ -71,7 +71,7 @@ it('never calls Kafka healthy while a saturated link delays its copies and its o
     .find(item => item.action.type === 'throttle')!
   const run = openRun(world, scenario, [{ at: start, id: 'saturate', action }])
   for (let at = start + 10 * SECOND; at <= start + 90 * SECOND; at += 10 * SECOND)
-    expect(renderer.verdictOf!(frameAt(run, at).view, at).tone, `at ${at}`).not.toBe('good')
+    expect(renderer.verdictOf(frameAt(run, at).view, at).tone, `at ${at}`).not.toBe('good')
 })
 
 it('counts the same votes in the banner and in the picture once 2/1/1 has lost A', async () => {
@@ -80,7 +80,7 @@ it('counts the same votes in the banner and in the picture once 2/1/1 has lost A
   const run = openRun(world, scenario, [{ at: 5 * SECOND, id: 'loss', action: { type: 'lose-site', site: 'A' } }])
   for (let at = 9 * SECOND; at < 12 * SECOND; at += 1_000) {
     const { view } = frameAt<EtcdView>(run, at)
-    expect([renderer.verdictOf!(view, at).detail, tallyOf(view, at).votes]).toEqual([
+    expect([renderer.verdictOf(view, at).detail, tallyOf(view, at).votes]).toEqual([
       expect.stringMatching(/^2 voix/),
       2,
     ])

@@ -59,7 +59,7 @@ function videoSource(): VideoSource {
   }
 }
 
-const sides = frame ? [{ frame, verdict: renderer.verdictOf?.(frame.view, frame.at) }] : []
+const sides = frame ? [{ frame, verdict: renderer.verdictOf(frame.view, frame.at) }] : []
 const downloads: Downloads = {
   name: `${titleSlug}-a-${timeSlug(sharedRun.at)}`,
   picture: frame ? () => renderImageSvg(image ?? { sides }, renderOptions) : undefined,

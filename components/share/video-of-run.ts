@@ -35,13 +35,13 @@ export async function createRunVideo(
       const cue = run.cues[frame.cue]
       const svg = await drawing.svgOf(frame, cue?.at === at && cue.focus.length > 0 ? cue.focus : null, ms)
       if (svg !== drawn.svg) drawn = { svg, scene: await imageOf(svg) }
-      const verdict = renderer.verdictOf?.(view, at) ?? null
+      const verdict = renderer.verdictOf(view, at)
       const noInterventionNote =
-        verdict?.tone === 'good' && hadNoIntervention(run, at) ? ' Personne n’a eu à intervenir.' : ''
+        verdict.tone === 'good' && hadNoIntervention(run, at) ? ' Personne n’a eu à intervenir.' : ''
       paint(context, {
         scene: drawn.scene,
         title: renameApplication(title),
-        verdict: verdict && { tone: verdict.tone, text: renameApplication(verdictText(verdict)) + noInterventionNote },
+        verdict: { tone: verdict.tone, text: renameApplication(verdictText(verdict)) + noInterventionNote },
         caption: renameApplication(captionAt(run, at)),
         actionLabel: renameApplication(actionLabels.findLast(label => label.at <= at)?.text ?? ''),
         clock: clockText(at),

@@ -1,67 +1,47 @@
+/** Plays the future of a run on a copy of its engine, to learn what waiting or an action would lead to. */
+import { MS, SECOND, type Micros } from '../kernel/time.ts'
+import { restoreKeyframe, saveKeyframe, stepEngine, type Engine } from '../kernel/world.ts'
+import { seek, type Run, type TimedAction } from './run.ts'
+
+/** Playback stops ten minutes after the user's last action. */
+const MAX_HORIZON = 600 * SECOND
+const DEFAULT_HORIZON = 60 * SECOND
+/** Samples are close together just after the start, when things change fastest, and then further apart. */
+const MIN_SAMPLE_GAP = 100 * MS
+const MAX_SAMPLE_GAP = 5 * SECOND
+const SAMPLE_GAP_RATIO = 1 / 20
+const EVENTS_PER_BATCH = 500
+/** Shortens the horizon of a very busy cluster. */
+const MAX_EVENTS = 150_000
+
+export const viewOf = ({ world, state, kernel }: Engine): unknown => world.view(state, kernel)
+
+export const engineAt = (run: Run, at: Micros): Engine => copyOf(seek(run, at))
+
+/** A copy of the engine, just after the actions. Null if the world refuses one of them. */
+export function engineAfter(origin: Engine, actions: readonly TimedAction['action'][]): Engine | null {
+  const engine = copyOf(origin)
+  return actions.every(action => engine.world.act(engine.state, engine.kernel, action) === null) ? engine : null
+}
+
+/** Its trace is never read, so it retains the minimum of rows. */
+const copyOf = (engine: Engine) => restoreKeyframe(engine.world, saveKeyframe(engine), 1)
+
 /**
- * Predicts whether a condition, such as recovery, is reached without intervention, by running a copy of the engine with
- * no further actions. The answer is cached until the next action.
+ * Runs the engine to its world's horizon, and yields the instant of each sample while the engine is there. In between,
+ * it yields null after each small piece of work, so that the caller can let the page draw.
  */
-import type { Micros } from '../kernel/time.ts'
-import { handledCount } from '../kernel/queue.ts'
-import { restoreKeyframe, runUntil, saveKeyframe } from '../kernel/world.ts'
-import { seek, type Run } from './run.ts'
-
-/** Maximum and default look-ahead, µs. */
-const MAX_HORIZON: Micros = 900_000_000
-const DEFAULT_HORIZON: Micros = 60_000_000
-/** Samples over the look-ahead. The condition must hold twice in a row, to ignore flapping. */
-const SAMPLES = 120
-/** Event budget, which keeps the page responsive. Past it, the answer is unknown. */
-const MAX_EVENTS = 50_000
-
-/** An answer that is valid from `from` to `until`, as long as the number of applied actions is the same. */
-interface Prediction {
-  readonly key: string
-  readonly from: Micros
-  readonly until: Micros
-  readonly appliedActionCount: number
-  readonly isReached: boolean | null
-}
-
-const cache = new WeakMap<Run, Prediction>()
-
-/** Returns null if the event budget runs out. `key` identifies the condition in the cache. */
-export function happensWithoutIntervention(
-  run: Run,
-  at: Micros,
-  key: string,
-  condition: (view: unknown, at: Micros) => boolean,
-): boolean | null {
-  const appliedActionCount = run.actions.filter(a => a.at <= at).length
-  const cached = cache.get(run)
-  if (cached?.key === key && cached.appliedActionCount === appliedActionCount && at >= cached.from && at < cached.until)
-    return cached.isReached
-  const prediction = { ...lookAhead(run, at, condition), key, from: at, appliedActionCount }
-  cache.set(run, prediction)
-  return prediction.isReached
-}
-
-function lookAhead(
-  run: Run,
-  at: Micros,
-  condition: (view: unknown, at: Micros) => boolean,
-): Pick<Prediction, 'until' | 'isReached'> {
-  const { world } = run
-  // Saving and restoring a snapshot copies the engine. Its trace is never read, so it retains the minimum of rows.
-  const copy = restoreKeyframe(world, saveKeyframe(seek(run, at)), 1)
-  const { kernel, state } = copy
-  const horizon = Math.min(world.stepTimeout ?? DEFAULT_HORIZON, MAX_HORIZON)
-  const stopAtEventCount = handledCount(kernel.queue) + MAX_EVENTS
-  // Instant of the previous sample if the condition held then, otherwise -1.
-  let trueSince = -1
-  for (let sample = 1; sample <= SAMPLES; sample++) {
-    runUntil(copy, at + Math.floor((sample * horizon) / SAMPLES))
-    if (!condition(world.view(state, kernel), kernel.now)) trueSince = -1
-    else if (trueSince >= 0) return { until: trueSince, isReached: true }
-    else trueSince = kernel.now
-    if (handledCount(kernel.queue) > stopAtEventCount) return { until: kernel.now, isReached: null }
+export function* sampleAhead(engine: Engine): Generator<Micros | null> {
+  const { world, kernel } = engine
+  const from = kernel.now
+  const end = from + Math.min(world.stepTimeout ?? DEFAULT_HORIZON, MAX_HORIZON)
+  let eventCount = 0
+  yield from
+  while (kernel.now < end && eventCount < MAX_EVENTS) {
+    const gap = Math.round((kernel.now - from) * SAMPLE_GAP_RATIO)
+    const at = kernel.now + Math.min(Math.max(gap, MIN_SAMPLE_GAP), MAX_SAMPLE_GAP)
+    while (stepEngine(engine, at)) if (++eventCount % EVENTS_PER_BATCH === 0) yield null
+    kernel.now = at
+    yield at
   }
-  // A negative answer expires halfway, so that it is recomputed before playback reaches the horizon.
-  return { until: at + horizon / 2, isReached: false }
 }

@@ -1,5 +1,14 @@
 /** Scenarios, and the runs that play them. */
-export type { AnyWorld, Completion, EventGroup, Goal, Inspection, Subject } from '../kernel/world.ts'
+export type {
+  ActionKind,
+  AnyWorld,
+  Completion,
+  Engine,
+  EventGroup,
+  Goal,
+  Inspection,
+  Subject,
+} from '../kernel/world.ts'
 export { axisOf, TEMPO_LIMIT, type Axis } from '../run/axis.ts'
 export { betOf, settleBet } from '../run/bet.ts'
 export {
@@ -14,7 +23,7 @@ export { findChoice, outcomeCueOf, withChoice } from '../run/choices.ts'
 export { createComparison, type Difference } from '../run/comparison.ts'
 export { digestOf } from '../run/digest.ts'
 export { eventAfter, eventBefore } from '../run/events.ts'
-export { happensWithoutIntervention } from '../run/forecast.ts'
+export { engineAfter, engineAt, sampleAhead, viewOf } from '../run/forecast.ts'
 export { journalOf } from '../run/journal.ts'
 export { narrationOf, type NarratedEvent } from '../run/narration.ts'
 export {

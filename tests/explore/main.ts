@@ -14,6 +14,7 @@ import type { Result, Work } from './worker.ts'
 
 const OPTIONS = {
   actions: { type: 'string' },
+  advice: { type: 'boolean' },
   jobs: { type: 'string' },
   states: { type: 'boolean' },
   draw: { type: 'string' },
@@ -28,7 +29,7 @@ async function main(): Promise<void> {
   const maxActions = countOf(values.actions)
   const starts = scenarios.flatMap(scenario => startsOf(scenario, maxActions))
   const results = await exploreInThreads(
-    { starts, next: new Int32Array(new SharedArrayBuffer(4)), maxActions },
+    { starts, next: new Int32Array(new SharedArrayBuffer(4)), maxActions, isAdviceOnly: values.advice ?? false },
     countOf(values.jobs) ?? availableParallelism(),
   )
 
@@ -85,8 +86,8 @@ function summaryOf(results: readonly Result[]): string {
   for (const { report } of results) mergeReport(total, report)
   const cpuSeconds = Math.round(results.reduce((sum, result) => sum + result.cpuSeconds, 0))
   return (
-    `${total.sequences} sequences, ${total.randomSequences} random ones and ${total.shortFailures} short failures, ` +
-    `${total.endStates.size} end states, ${total.violations.size} kinds of violation, ${cpuSeconds} CPU-seconds`
+    `${total.sequences} sequences, ${total.randomSequences} random ones, ${total.shortFailures} short failures, ` +
+    `${total.followedFailures} failures with their advice, ${total.endStates.size} end states, ${total.violations.size} kinds of violation, ${cpuSeconds} CPU-seconds`
   )
 }
 

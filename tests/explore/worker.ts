@@ -6,6 +6,8 @@ import { createServer } from 'vite'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import { exploreEachFailure } from '../support/explore/each-failure.ts'
 import { exploreAll, exploreAtRandom, loadStart } from '../support/explore/explore.ts'
+import { exploreAdvice } from '../support/explore/follow-advice.ts'
+import { readCards } from '../support/explore/read-cards.ts'
 import { createReport } from '../support/explore/report.ts'
 import { exploreShortFailures } from '../support/explore/short-failures.ts'
 import type { Report } from '../support/explore/types.ts'
@@ -18,6 +20,8 @@ export interface Work {
   /** Shared by the threads: the index of the next start. */
   readonly next: Int32Array
   readonly maxActions?: number
+  /** Only follows the card's advice. */
+  readonly isAdviceOnly: boolean
 }
 
 export interface Result {
@@ -26,7 +30,7 @@ export interface Result {
   readonly cpuSeconds: number
 }
 
-const { starts, next, maxActions } = workerData as Work
+const { starts, next, maxActions, isAdviceOnly } = workerData as Work
 const server = await createServer({
   root: ROOT,
   configFile: false,
@@ -40,8 +44,9 @@ for (let index: number; (index = Atomics.add(next, 0, 1)) < starts.length;) {
   const start = await loadStart(starts[index].scenario, starts[index].cue, loadRenderer)
   const [report, usageBefore] = [createReport(), process.threadCpuUsage()]
   const seeds = Array.from({ length: start.exploration.randomSequences }, (_, i) => i + 1)
-  await exploreEachFailure(start, report)
-  if (starts[index].hasSequences) {
+  exploreAdvice(start, report, readCards)
+  if (!isAdviceOnly) await exploreEachFailure(start, report)
+  if (!isAdviceOnly && starts[index].hasSequences) {
     await exploreAll(start, report, maxActions)
     await exploreAtRandom(start, report, seeds)
     if (start.cue === 0) await exploreShortFailures(start, report)

@@ -117,6 +117,8 @@ export const renderer: Renderer<LampsView, { readonly lamp: string }, LightActio
     view.lamps.some(l => l.name === lamp && l.lit)
       ? []
       : [{ label: `Allumer ${lamp}`, action: { type: 'light', lamp } }],
+  verdictOf: () => ({ tone: 'good', headline: 'Tout va bien' }),
+  lostCountOf: () => 0,
   describeScene: view => ({
     tables: [
       {

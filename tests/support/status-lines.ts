@@ -67,7 +67,7 @@ export async function findFalseLines(scenario: Scenario, frameMs: number): Promi
     const cues = cuesOf(played).map((_, cue) => cueInstant(run, cue))
     for (const at of cues.slice(1).flatMap((to, i) => shownTimes(run, cues[i], to, frameMs))) {
       const { view } = frameAt(run, at)
-      const verdict = renderer.verdictOf!(view, at)
+      const verdict = renderer.verdictOf(view, at)
       const line = statusLineOf(verdict)
       const state = line + outlineOf(view)
       if (drawnStates.has(state)) continue
@@ -88,5 +88,5 @@ export async function startsHealthy(scenario: Scenario): Promise<boolean> {
   const [world, renderer] = [await loadWorld(scenario.world), await loadRenderer(scenario.world)]
   const run = openRun(world, scenario)
   const start = cueInstant(run, 0)
-  return renderer.verdictOf!(frameAt(run, start).view, start).tone === 'good'
+  return renderer.verdictOf(frameAt(run, start).view, start).tone === 'good'
 }

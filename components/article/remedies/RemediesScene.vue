@@ -37,7 +37,7 @@ const renderer = useRenderer(
 /** Undefined until there is a picture. */
 const status = computed(() => {
   if (error.value || outcomeError.value) return { text: error.value || outcomeError.value, isBad: true }
-  const verdict = frame.value && renderer.value?.verdictOf?.(frame.value.view, frame.value.at)
+  const verdict = frame.value && renderer.value?.verdictOf(frame.value.view, frame.value.at)
   const chances =
     !isPlaying.value && outcomes.value[0]?.manual === false && chancesText(decidingChancesOf(outcomes.value[0]))
   if (verdict && chances && verdict.tone === 'good')

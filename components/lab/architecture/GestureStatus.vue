@@ -14,7 +14,7 @@ const { frame, isPlaying } = playing
 
 const root = useTemplateRef('root')
 const status = computed(() => {
-  if (!frame.value || !renderer?.verdictOf) return null
+  if (!frame.value || !renderer) return null
   const view = frame.value.view as LabView
   return {
     verdict: headlineText(view, renderer.verdictOf(view, frame.value.at)),

@@ -6,6 +6,7 @@ import { plural } from '../../../sim/ui/numbers.ts'
 import {
   ELECTION_TIMING,
   type ClientView,
+  type ClusterView,
   type CopyView,
   type ElasticView,
   type NodeView,
@@ -50,7 +51,7 @@ function settingsOf(view: ElasticView, detail: boolean): string[] {
   return [`number_of_replicas: ${indices[0].replicas}`, ...(awareness ? ['…awareness.attributes: zone'] : [])]
 }
 
-/** The outcome of a client's latest request, or of the last three if `detail`. A failure outdates a success. */
+/** The outcome of a client's latest request, or of the last three if `detail`. A failure outdates a success, and a repair a failure. */
 export function clientStatusOf(view: ElasticView, client: ClientView, detail: boolean) {
   const { name, site, requests } = client
   const last = requests.at(-1)
@@ -58,7 +59,10 @@ export function clientStatusOf(view: ElasticView, client: ClientView, detail: bo
   if (!last) return { name, site, isIdle: true, face: FACES.idle, text: isNamed ? name : 'client' }
   const isBlocked = last.kind === 'index' && view.masters.every(({ health }) => health === 'red')
   const isOutdated = last.outcome === 'ok' && (isBlocked || last.answeredAt <= view.lastFailureAt)
-  const outlook = isOutdated ? outlookOf(view, client) : undefined
+  const next = outlookOf(view, client)
+  const hasFailed = last.outcome === 'failed' || last.outcome === 'unknown'
+  const isRepaired = hasFailed && last.answeredAt < view.lastStateAt && next.face === FACES.ok
+  const outlook = isOutdated || isRepaired ? next : undefined
   const summary =
     outlook?.text ?? `${last.kind === 'index' ? 'écriture' : 'lecture'} ${OUTCOME_LABELS[last.outcome].word}`
   const answer = detail ? requests.slice(-3).map(requestText).join(' ') : summary
@@ -69,12 +73,16 @@ export function clientStatusOf(view: ElasticView, client: ClientView, detail: bo
 /** What a write would do now. It waits for a replica that its primary cannot reach, until the master drops it. */
 function outlookOf(view: ElasticView, client: ClientView) {
   const state = view.masters.find(({ master, health }) => health !== 'red' && !obstacleOf(view, client, master))
-  const missing = state?.shards.filter(copy => isUnreachable(view, state.shards, copy))
-  if (!missing || missing.some(({ prirep }) => prirep === 'p'))
-    return { face: FACES.failed, text: 'écritures bloquées' }
+  const missing = state ? unreachableCopiesOf(view, state) : []
+  if (!state || missing.some(({ prirep }) => prirep === 'p')) return { face: FACES.failed, text: 'écritures bloquées' }
   if (missing.length > 0) return { face: FACES.waiting, text: 'écritures en attente' }
-  return { face: FACES.ok, text: 'on peut écrire' }
+  // A master that has lost its majority lets writes through until it notices.
+  const isDoomed = countReachableVoters(view, state.voters, state.master) < state.quorum
+  return isDoomed ? { face: FACES.waiting, text: 'on écrit encore' } : { face: FACES.ok, text: 'on peut écrire' }
 }
+
+export const unreachableCopiesOf = (view: ElasticView, { shards }: ClusterView) =>
+  shards.filter(copy => isUnreachable(view, shards, copy))
 
 /** What keeps a client from writing, or an empty string. */
 export function obstacleOf(view: ElasticView, { site, contacts }: ClientView, master: string): string {
@@ -110,7 +118,7 @@ export function tallyOf({ nodes, cluster, minimumMasterNodes }: ElasticView) {
   const isTakingOver = (master: NodeView) =>
     nodes.some(({ name, status, term }) => status === 'down' && term < master.term && cluster.nodes.includes(name))
   const tallies = nodes
-    .filter(node => node.votedFor === node.name)
+    .filter(node => node.votedFor === node.name && !node.votingOnly)
     .filter(node => node.term > cluster.term || (node.mode === 'master' && isTakingOver(node)))
     .map(({ name, votesFrom }) => ({
       subject: name,
@@ -189,7 +197,7 @@ function healthLines(view: ElasticView, detail: boolean): OutcomeLine[] {
     return [{ text: `${masters.length} clusters\u00A0: un par master`, tone: 'bad' }]
   const [{ health, shards }] = masters
   // Health stays green until the master notices the failure.
-  const unreachable = shards.filter(copy => isUnreachable(view, shards, copy))
+  const unreachable = unreachableCopiesOf(view, masters[0])
   if (health === 'green' && unreachable.length > 0)
     return [{ text: unreachableText(shards, unreachable), tone: 'warning' }]
   if (health === 'green' && !detail) return []

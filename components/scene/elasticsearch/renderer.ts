@@ -6,7 +6,7 @@ import { titleOf } from '../topology/menu-items.ts'
 import { menuItemsFor, targetsOf, type Target } from './menu-items.ts'
 import ElasticScene from './ElasticScene.vue'
 import { variantsOf } from './comparison.ts'
-import { verdictOf } from './verdict.ts'
+import { isRuledOut, verdictOf } from './verdict.ts'
 import { describeScene } from './labels.ts'
 
 const catPanel = (which: string) =>
@@ -26,6 +26,9 @@ export const renderer: Renderer<ElasticView, Target, ElasticAction> = {
   describeScene,
   variantsOf,
   verdictOf,
+  // No menu item promotes a stale copy.
+  lostCountOf: () => 0,
+  isRuledOut,
   noLeaderLabel: 'sans master',
   // Offers the statistics on how many rounds an election takes.
   hasRounds: true,

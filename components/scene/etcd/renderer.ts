@@ -7,7 +7,7 @@ import { menuItemsFor, targetsOf, titleOf } from './menu-items.ts'
 import { adviceOf } from './advice.ts'
 import { panels, strips } from './panels.ts'
 import Scene from './EtcdScene.vue'
-import { verdictOf } from './verdict.ts'
+import { isRuledOut, lastResortOf, lostCountOf, verdictOf } from './verdict.ts'
 import type { Target } from './target.ts'
 
 export const renderer: Renderer<EtcdView, Target, EtcdAction> = {
@@ -21,6 +21,9 @@ export const renderer: Renderer<EtcdView, Target, EtcdAction> = {
   variantsOf,
   describeScene: describeEtcdScene,
   verdictOf,
+  lostCountOf,
+  isRuledOut,
+  lastResortOf,
   adviceOf,
   goalItems: [{ label: 'Provoquer un vote partagé', goal: { verb: 'split' } }],
   isTransient: target => target.kind === 'message',

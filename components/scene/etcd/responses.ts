@@ -175,14 +175,19 @@ export function focusedConsequenceOf(
 
 /** Replaces « on peut écrire » if the cluster can commit, but not for every client. */
 function whoCannotWrite(view: EtcdView): Partial<Consequence> {
-  const running = view.clients.filter(client => !isOff(view, client))
-  // The operator has no more use for the members that it has fenced.
+  const text = blockedClientsText(view)
+  if (text) return { text, tone: 'warning', icon: 'smiley-sad' }
+  return view.clients.some(client => isOff(view, client)) ? { text: 'le quorum tient' } : {}
+}
+
+/** Names the running clients whose next write would fail. Empty if there is none. */
+export function blockedClientsText(view: EtcdView): string {
+  // The operator has no more use for the members that it has fenced or replaced.
   const hasMovedOn = ({ name, endpoints }: ClientView) =>
-    name === 'ops' && view.members.every(m => m.isFenced || !endpoints.includes(m.name))
-  const blocked = running.filter(client => !canWrite(view, client) && !hasMovedOn(client))
-  if (blocked.length === 0) return running.length < view.clients.length ? { text: 'le quorum tient' } : {}
-  const text = blocked.length > 1 ? `${blocked.length} clients bloqués` : `${blocked[0].name} ne peut pas écrire`
-  return { text, tone: 'warning', icon: 'smiley-sad' }
+    name === 'ops' && view.members.every(m => m.isFenced || m.isFormer || !endpoints.includes(m.name))
+  const blocked = view.clients.filter(client => !isOff(view, client) && !canWrite(view, client) && !hasMovedOn(client))
+  if (blocked.length === 0) return ''
+  return blocked.length > 1 ? `${blocked.length} clients bloqués` : `${blocked[0].name} ne peut pas écrire`
 }
 
 /** The count that etcd has just refused to reach, if `request` adds a voter that would cost it the quorum. */
@@ -200,7 +205,8 @@ export function clientConsequences(view: EtcdView, at: number): Consequence[] {
     request.outcome !== 'waiting' || at - lastActivityAt(request) >= NORMAL_WAIT_MICROS
   const requests = view.clients.map(client => latestRequests(client, client.requests.length).findLast(isSettled))
   return [...requests, undefined].map((request, i) => {
-    const consequence = consequenceOf(view, request)
+    const isVoid = request && !request.lost && isOff(view, view.clients[i])
+    const consequence = consequenceOf(view, isVoid ? undefined : request)
     const isUnanswered = consequence.text === NO_ANSWER
     return isUnanswered
       ? { ...consequence, text: `dernière demande de ${view.clients[i].name} ${NO_ANSWER}` }

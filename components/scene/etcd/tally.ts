@@ -48,9 +48,7 @@ export function tallyOf(view: EtcdView, at: number, focus?: readonly string[] | 
     ) ??
     findLeaderOrFallback(view)
   const side = member && !areSidesEqual(view, member) && partitionSideName(view, member)
-  // With every member stopped, a restored one, which has a cluster of its own, is the one to start again.
-  const restored = view.members.find(m => m.voters?.includes(m.name) && !m.voters.some(v => view.voters.includes(v)))
-  const total = votersOf(view, member ?? restored).length
+  const total = votersOf(view, member).length
   const tallyFor = (votes: number) => {
     if (side) return { votes, total, text: `côté ${side} : ${votes} voix sur ${total}`, sideOf: member.name }
     const needed = majorityOf(total)

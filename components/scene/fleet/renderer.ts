@@ -5,7 +5,7 @@ import type { Renderer } from '../renderer.ts'
 import { menuItemsFor, targetsOf, titleOf, type FleetTarget } from './menu-items.ts'
 import Scene from './FleetScene.vue'
 import { variantsOf } from './comparison.ts'
-import { verdictOf } from './verdict.ts'
+import { lostCountOf, verdictOf } from './verdict.ts'
 import { describeScene } from './labels.ts'
 
 export const renderer: Renderer<FleetView, FleetTarget, FleetAction> = {
@@ -24,4 +24,5 @@ export const renderer: Renderer<FleetView, FleetTarget, FleetAction> = {
   variantsOf,
   describeScene,
   verdictOf,
+  lostCountOf,
 }

@@ -1,9 +1,8 @@
 /** The status of a fleet, displayed above the scene on pages. */
 import { briefText } from '../../../sim/ui/numbers.ts'
-import type { FleetView, UsersView } from '../../../sim/ui/fleet.ts'
+import type { FleetView } from '../../../sim/ui/fleet.ts'
 import type { Verdict } from '../renderer.ts'
 import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
-import { repairRemedy } from '../topology/site-loss-remedy.ts'
 import { stoppedSuccessor } from './labels.ts'
 import { runningOn } from './running.ts'
 
@@ -18,7 +17,7 @@ export function verdictOf(view: FleetView, at: number): Verdict {
       tone: 'bad',
       headline: 'Deux primaires',
       detail: `${primaries.join(' et ')} acceptent chacun des écritures`,
-      ...repairRemedy([], view.links),
+      isSplit: true,
     }
   const [primary] = primaries
   const successor = stoppedSuccessor(view)
@@ -27,7 +26,7 @@ export function verdictOf(view: FleetView, at: number): Verdict {
       tone: 'bad',
       headline: `${primary} est primaire, mais sa base est périmée`,
       detail: `ce qu’il confirme sera perdu au retour de ${successor.name}`,
-      ...repairRemedy([successor.name], view.links),
+      isSplit: true,
     }
   const failingGroups = users.filter(u => !u.canWrite)
   if (failingGroups.length > 0) {
@@ -44,11 +43,6 @@ export function verdictOf(view: FleetView, at: number): Verdict {
       headline: `${who}${sinceText}${isPartial ? ` ; ${primary} est primaire` : ''}`,
       spoken: `${who}.`,
       ...(isPartial ? { isPartialOutage: true } : {}),
-      ...repairRemedy(
-        view.sites.filter(site => !site.up && site.holder).map(site => site.name),
-        view.links,
-      ),
-      ...remedyOf(view, failingGroups),
     }
   }
   const who = primary === undefined ? 'tout est servi' : `on écrit sur ${primary}`
@@ -74,19 +68,4 @@ export function verdictOf(view: FleetView, at: number): Verdict {
   })
 }
 
-/** Suggests what restores service without a repair: reroute users, promote a replica or restore quorum. */
-function remedyOf({ sites, clusters, data }: FleetView, failingGroups: readonly UsersView[]): Pick<Verdict, 'remedy'> {
-  const [primary] = data.primaries
-  const misrouted = failingGroups.filter(u => u.to !== primary)
-  if (failingGroups.some(u => u.to === primary)) return {}
-  if (primary !== undefined)
-    return misrouted.length > 0 ? { remedy: `Envoyez « ${misrouted[0].name} » vers ${primary}.` } : {}
-  // A replica ('copy') can be promoted by hand if failover is manual ('person') or relies on a timeout ('probe').
-  const promotable =
-    data.failover === 'person' || data.failover === 'probe'
-      ? sites.find(s => s.up && s.holder?.role === 'copy')
-      : undefined
-  if (promotable) return { remedy: `Faites de ${promotable.name} le primaire.` }
-  const survivingSite = sites.find(s => s.up && s.voters > 0 && clusters.some(c => c.name === s.cluster && !c.decides))
-  return survivingSite ? { remedy: `Restaurez le quorum sur ${survivingSite.name}.` } : {}
-}
+export const lostCountOf = ({ data }: FleetView) => data.lostWrites

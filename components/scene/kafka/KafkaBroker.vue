@@ -15,10 +15,8 @@ import { ICON_X, placeLogs, type BrokerLook } from './machine-layout.ts'
 import type { RecordColumn } from './records.ts'
 import { describeBroker, isDown, lagText, ISR_STATUS_LABELS, brokerStateText } from './labels.ts'
 
-const { broker, copyName, box, columns, look, detail } = defineProps<{
+const { broker, box, columns, look, detail } = defineProps<{
   broker: BrokerView
-  /** « copie 2 », if it holds the only partition. */
-  copyName?: string
   box: Box
   /** The records to draw, by partition. A record has the same column in every replica. */
   columns: Readonly<Record<string, readonly RecordColumn[]>>
@@ -49,8 +47,7 @@ const heading = computed(() => {
   const end = look.brokerStyle === 'row' ? logs.value.x : logs.value.x + logs.value.width
   return { x: NAME_X, width: end - NAME_X, size: 24, anchor: 'start' } as const
 })
-const label = computed(() => describeBroker(broker, copyName))
-const name = computed(() => (look.hasLogLabels ? broker.name : (copyName ?? broker.name)))
+const label = computed(() => describeBroker(broker))
 
 function labelOf(replica: ReplicaView): string {
   const standing = replica.standing === 'isr' ? 'ISR' : ISR_STATUS_LABELS[replica.standing]
@@ -72,7 +69,7 @@ function labelOf(replica: ReplicaView): string {
       :lost="isDown(broker) && !isOnLostSite"
     />
     <KitCrown v-if="isLeader" :x="ICON_X" :y="logs.headingY + OFFSETS.crown" :size="highlight ? 38 : 34" />
-    <KitText v-bind="heading" :text="name" :y="logs.headingY + OFFSETS.name" />
+    <KitText v-bind="heading" :text="broker.name" :y="logs.headingY + OFFSETS.name" />
     <KitText v-bind="{ ...heading, ...role }" :y="logs.headingY + OFFSETS.role" />
     <g
       v-for="(replica, i) in broker.replicas"

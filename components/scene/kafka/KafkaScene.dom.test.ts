@@ -142,11 +142,9 @@ describe('<KafkaScene>', () => {
     expect(Math.min(...others)).toBeGreaterThan(2)
   })
 
-  it('gives a copy the number of its broker, and keeps the names under « Détails » or with several partitions', () => {
+  it('names a broker as its menu and the card do', () => {
     const view = viewOf('kafka-three-sites', 0)
-    expect(namesIn(draw(view))).toEqual([stating('copie', 1), stating('copie', 2), stating('copie', 3)])
-    expect(namesIn(draw(view, { detail: true }))).toEqual(['b1', 'b2', 'b3'])
-    expect(namesIn(draw(viewOf('kafka-defaults', 0)))).toEqual(['b1', 'b2'])
+    for (const props of [{}, { detail: true }]) expect(namesIn(draw(view, props))).toEqual(['b1', 'b2', 'b3'])
   })
 
   it('draws in full any other name that a broker has', () => {

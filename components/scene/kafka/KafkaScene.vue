@@ -25,7 +25,7 @@ import KafkaIsr from './KafkaIsr.vue'
 import KafkaLink from './KafkaLink.vue'
 import KafkaOrders from './KafkaOrders.vue'
 import { isrOf } from './isr.ts'
-import { copyNamesOf, drawnSitesOf, siteHeading } from './labels.ts'
+import { drawnSitesOf, siteHeading } from './labels.ts'
 import { kafkaLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { exposedRecords, recordColumns } from './records.ts'
@@ -80,7 +80,6 @@ const siteGroups = stableItems(() =>
     return { controllers, caption, lacksQuorum: lacksQuorum(cluster.value, controllers) }
   }),
 )
-const copyNames = stableComputed(() => copyNamesOf(cluster.value))
 const replications = stableComputed(() => replicationsOf(cluster.value))
 const isr = stableComputed(() => isrOf(drawing.value, arrows.value, waits.value))
 /** An order's arrow covers a healthy link that it takes, but not the sign of a slow or cut one. */
@@ -111,7 +110,6 @@ const openLink = ({ from, to }: LinkView) =>
         v-for="broker in brokers"
         :key="broker.name"
         v-bind="{ broker, columns, exposed, interactive, detail, look: layout }"
-        :copy-name="copyNames[broker.name]"
         :box="layout.boxes[broker.name]"
         :is-on-lost-site="lostSites.includes(broker.site)"
         :highlight="focus?.includes(broker.name)"

@@ -3,7 +3,6 @@ import type { KafkaView } from '../../../sim/ui/kafka.ts'
 import type { SceneText } from '../renderer.ts'
 import { describeLinkWithEnds } from '../topology/labels.ts'
 import {
-  copyNamesOf,
   describeClient,
   describeController,
   describeMessage,
@@ -17,7 +16,6 @@ export function describeScene(view: KafkaView): SceneText {
     q =>
       `${q.active === '' ? 'Aucun contrôleur actif' : `Contrôleur actif : ${q.active}`}, ${q.up} sur ${q.voters} en marche, ${q.needed} nécessaires.`,
   )
-  const copyNames = copyNamesOf(view)
   return {
     lead: quorumSentences.join(' '),
     tables: [
@@ -41,7 +39,7 @@ export function describeScene(view: KafkaView): SceneText {
             b.name,
             b.site,
             brokerStateText(b) || 'follower',
-            [r.partition, copyNames[b.name]].filter(Boolean).join(', '),
+            r.partition,
             [ISR_STATUS_LABELS[r.standing], lagText(r)].filter(Boolean).join(', '),
             String(r.highWatermark),
             String(r.end),

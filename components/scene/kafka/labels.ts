@@ -67,23 +67,12 @@ export function partitionText({ name, leader, led, isr, replicas, minInsync }: P
   return `${name} : ${leader === '' ? 'pas de leader' : `leader ${leader}${led ? '' : ' absent'}`}, ISR ${isr.length} sur ${replicas}, minimum ${minInsync}`
 }
 
-/** By broker, « copie 2 » for one named b2. Empty unless there is one partition. */
-export function copyNamesOf(view: KafkaView): Partial<Record<string, string>> {
-  if (view.partitions.length !== 1) return {}
-  const numbered = view.brokers.filter(({ name, replicas }) => replicas.length > 0 && /^b\d+$/.test(name))
-  return Object.fromEntries(numbered.map(({ name }) => [name, `copie ${name.slice(1)}`]))
-}
-
-export function describeBroker(broker: BrokerView, copyName?: string): string {
+export function describeBroker(broker: BrokerView): string {
   const replicas = broker.replicas.map(
     r =>
       `${r.partition}, ${r.role === 'leader' ? 'leader' : 'follower'}, ${ISR_STATUS_LABELS[r.standing]}, ${plural(r.end, 'message', 'messages')}`,
   )
-  return [
-    `${broker.name} ${brokerStateText(broker)}`.trim(),
-    `broker${copyName ? `, ${copyName}` : ''}, site ${broker.site}`,
-    ...replicas,
-  ].join(' ; ')
+  return [`${broker.name} ${brokerStateText(broker)}`.trim(), `broker, site ${broker.site}`, ...replicas].join(' ; ')
 }
 
 const CONTROLLER_ROLE_LABELS = { active: 'contrôleur actif', candidate: 'candidat', follower: 'contrôleur' } as const

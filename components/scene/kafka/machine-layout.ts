@@ -1,7 +1,6 @@
 /** The size of a Kafka broker, and the places of its name and records. */
 import type { KafkaView } from '../../../sim/ui/kafka.ts'
 import type { Box } from '../kit/layout.ts'
-import { copyNamesOf } from './labels.ts'
 
 export interface BrokerLook {
   /** A broker's logs are beside its name in a `row`, and otherwise under it. */
@@ -18,7 +17,7 @@ export const GUTTER_WIDTH = 52
 const LOG_HEIGHT = 50
 /** Two lines. */
 const LABEL_HEIGHT = 60
-/** A label needs more room than a broker's name, which is shorter than « copie 1 ». */
+/** A label needs more room than a broker's name. */
 const MAX_LABEL_X = 146
 /** `heading` is the y of the icon, which leaves room for a crown. The others are margins around the logs. */
 const PLACES = {
@@ -32,8 +31,7 @@ const logStep = ({ hasLogLabels }: BrokerLook) => LOG_HEIGHT + (hasLogLabels ? L
 export function brokerLookOf(view: KafkaView, { isTight, detail }: Record<'isTight' | 'detail', boolean>): BrokerLook {
   const { brokers, partitions, clients } = view
   const hasLogLabels = detail || partitions.length > 1
-  const hasNames = hasLogLabels || Object.keys(copyNamesOf(view)).length < brokers.length
-  const brokerStyle = isTight || (hasNames && brokers.some(hasLongName)) ? 'stacked' : 'row'
+  const brokerStyle = isTight || brokers.some(hasLongName) ? 'stacked' : 'row'
   const upper = brokers.filter(broker => brokers.find(({ site }) => site === broker.site) !== broker)
   const called = [...partitions.map(({ leader }) => leader), ...clients.flatMap(({ sent }) => sent.map(m => m.sentTo))]
   const hasTextBetweenLogs = brokerStyle === 'stacked' || hasLogLabels

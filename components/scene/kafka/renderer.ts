@@ -7,7 +7,7 @@ import { menuItemsFor, targetsOf, type Target } from './menu-items.ts'
 import { describeScene } from './describe.ts'
 import KafkaScene from './KafkaScene.vue'
 import { variantsOf } from './comparison.ts'
-import { verdictOf } from './verdict.ts'
+import { isRuledOut, lastResortOf, lostCountOf, verdictOf } from './verdict.ts'
 
 export const renderer: Renderer<KafkaView, Target, KafkaAction> = {
   scene: KafkaScene,
@@ -27,5 +27,8 @@ export const renderer: Renderer<KafkaView, Target, KafkaAction> = {
   describeScene,
   variantsOf,
   verdictOf,
+  lostCountOf,
+  isRuledOut,
+  lastResortOf,
   noLeaderLabel: 'sans leader',
 }

@@ -3,26 +3,56 @@
  * lost.
  */
 import { plural } from '../../../sim/ui/numbers.ts'
-import type { BrokerView, ClientView, ControllerView, KafkaView, PartitionView } from '../../../sim/ui/kafka.ts'
-import type { Verdict } from '../renderer.ts'
+import type {
+  BrokerView,
+  ClientView,
+  ControllerView,
+  KafkaAction,
+  KafkaView,
+  PartitionView,
+} from '../../../sim/ui/kafka.ts'
+import type { LastResort, Verdict } from '../renderer.ts'
 import type { OutcomeLine } from '../kit/text.ts'
 import { DESPITE_FAILURE, NORMAL_WAIT_MICROS, servingVerdict } from '../serving-verdict.ts'
 import { lastAnswer } from './footer.ts'
 import { lagText, siteHeading } from './labels.ts'
 import { resultOf, stoppedResultOf } from './result.ts'
 import { areLinked } from '../topology/labels.ts'
-import { repairRemedy, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
 const STALLED = 'Kafka ne confirme plus'
 
-export function verdictOf(view: KafkaView, at: number): Verdict {
-  const verdict = describeHealth(view, at)
-  return verdict.tone === 'good' || verdict.over ? verdict : { ...repairs(view), ...verdict }
+export const lostCountOf = ({ partitions }: KafkaView) => partitions.reduce((sum, p) => sum + p.lost, 0)
+
+/** A dark site comes back whole, and a lit one machine by machine. */
+export function isRuledOut(view: KafkaView, action: KafkaAction): boolean {
+  if (action.type === 'restore-site') return !siteHeading(view, action.site).lost
+  const machines = [...view.brokers, ...view.controllers]
+  return action.type === 'restart' && machines.some(m => m.name === action.machine && siteHeading(view, m.site).lost)
 }
 
-function describeHealth(view: KafkaView, at: number): Verdict {
+/** No menu brings back what has burnt. */
+export function lastResortOf({ quorums, controllers, brokers, clients }: KafkaView): LastResort | undefined {
+  const remaining = controllers.filter(({ status }) => status !== 'destroyed')
+  if (quorums.some(({ cluster, needed }) => remaining.filter(each => each.cluster === cluster).length < needed))
+    return {
+      text: 'Un opérateur basculerait sur un autre cluster.',
+      link: { scenario: 'kafka-mirror', text: 'Basculer avec MirrorMaker' },
+    }
+  if (clients.some(({ kind, isStopped }) => kind === 'producer' && isStopped))
+    return {
+      text: 'Un opérateur relancerait ses pods sur un autre site.',
+      link: { scenario: 'site-loss-raft', text: 'Relancer des pods' },
+    }
+  if (brokers.every(({ status }) => status !== 'destroyed')) return undefined
+  return {
+    text: 'Un opérateur ajouterait des brokers sur un autre site.',
+    link: { scenario: 'kafka-three-sites', text: 'Essayer trois sites' },
+  }
+}
+
+export function verdictOf(view: KafkaView, at: number): Verdict {
   const { partitions, quorums, clients } = view
-  const lostCount = partitions.reduce((sum, p) => sum + p.lost, 0)
+  const lostCount = lostCountOf(view)
   const lossText = lostCount > 1 ? `${lostCount} messages acquittés sont perdus` : 'un message acquitté est perdu'
   const leaderless = partitions.find(p => p.leader === '' || !p.led)
   const inactiveQuorum = quorums
@@ -40,16 +70,10 @@ function describeHealth(view: KafkaView, at: number): Verdict {
         tone: 'bad',
         headline: outageText,
         detail: `${plural(inactiveQuorum.up, 'contrôleur', 'contrôleurs')} sur ${inactiveQuorum.voters}, il en faut ${inactiveQuorum.needed}`,
-        ...remedyForLostSites(view, inactiveQuorum, leaderless),
       }
     // An eligible replica is elected automatically. If none is left, an operator must step in.
     return leaderless.leader === '' && !inactiveQuorum
-      ? {
-          tone: 'bad',
-          headline: outageText,
-          detail: 'aucune copie à jour n’est là',
-          ...repairs(view, 'forcez l’élection, quitte à perdre des messages'),
-        }
+      ? { tone: 'bad', headline: outageText, detail: 'aucune copie à jour n’est là' }
       : { tone: 'waiting', headline: `${outageText} pour l’instant`, detail: 'pas de leader' }
   }
   const belowMinIsr = partitions.find(isBelowMinIsr)
@@ -62,11 +86,10 @@ function describeHealth(view: KafkaView, at: number): Verdict {
       tone: 'bad',
       headline: `« ${belowMinIsr.topic} » refuse les écritures`,
       detail: `${copiesText(belowMinIsr.isr.length)} à jour, il en faut ${belowMinIsr.minInsync}`,
-      ...repairs(view, inactiveQuorum ? '' : 'abaissez le minimum'),
     }
   if (producers.length > 0 && running.length === 0) {
     const { headline, detail } = stoppedResultOf(view, producers[0])
-    return { tone: 'bad', headline, detail, ...repairs(view, 'écrivez depuis un autre site') }
+    return { tone: 'bad', headline, detail }
   }
   for (const partition of partitions) {
     const detail = obstacleOf(view, partition)
@@ -80,6 +103,7 @@ function describeHealth(view: KafkaView, at: number): Verdict {
       headline: 'On écrit, mais aucun contrôleur ne décide',
       detail: 'au prochain broker perdu, plus de leader',
       isPartialOutage: true,
+      isDegraded: true,
     }
   const underReplicated = partitions.find(p => p.isr.length < p.replicas)
   const verdict = servingVerdict({
@@ -94,13 +118,10 @@ function describeHealth(view: KafkaView, at: number): Verdict {
     ),
     healthyDetail: 'toutes les copies sont à jour',
   })
-  if (verdict.tone === 'good') return verdict
-  const remainingSites = new Set(view.brokers.filter(({ status }) => status !== 'destroyed').map(({ site }) => site))
-  return {
-    ...verdict,
-    ...(isStalled && { headline: STALLED, spoken: `${STALLED}.`, isPartialOutage: undefined }),
-    ...(remainingSites.size > 1 ? repairs(view) : { remedy: 'Ajoutez des brokers sur un autre site.' }),
-  }
+  const confirmed = producers.flatMap(({ sent }) => sent).filter(({ fate }) => fate === 'acknowledged')
+  if (verdict.tone === 'good') return { ...verdict, lastSuccessAt: Math.max(-1, ...confirmed.map(m => m.sentAt)) }
+  if (!isStalled) return verdict
+  return { tone: 'waiting', headline: STALLED, detail: verdict.detail, spoken: `${STALLED}.` }
 }
 
 /** A record is late, and none has been confirmed since it left. */
@@ -135,13 +156,6 @@ function obstacleOf(
   return canShrink ? undefined : `${leader} attend ${silent.name}, qu’aucun contrôleur ne peut écarter`
 }
 
-/** A broker that restarts without a quorum exits after a minute, so a site that is up may have stopped machines. */
-function repairs(view: KafkaView, lastResort?: string): Pick<Verdict, 'remedy'> {
-  const stopped = [...view.brokers, ...view.controllers].filter(({ status }) => status === 'down')
-  const names = stopped.map(({ name, site }) => (siteHeading(view, site).lost ? site : name))
-  return repairRemedy([...new Set(names)], usefulLinks(view), lastResort)
-}
-
 /** The producers' results, but for a normal wait, then the lag of the running replicas. */
 function outcomesOf(view: KafkaView, at: number): OutcomeLine[] {
   const results = view.clients
@@ -159,30 +173,5 @@ function outcomesOf(view: KafkaView, at: number): OutcomeLine[] {
   return [...results, ...lags.map(lag => ({ text: `une copie suit mal, ${lag}`, tone: 'warning' as const }))]
 }
 
-function remedyForLostSites(
-  view: KafkaView,
-  { cluster, voters, needed, up }: KafkaView['quorums'][number],
-  { isr, elr }: PartitionView,
-): Pick<Verdict, 'remedy'> {
-  const { controllers, brokers } = view
-  const lastResort = 'basculez sur un autre cluster'
-  const lostVoters = controllers
-    .filter(controller => controller.cluster === cluster && siteHeading(view, controller.site).lost)
-    .map(({ site, status }) => ({ site, hasData: status !== 'destroyed' }))
-  // The site that brings the quorum back may only have stale copies.
-  const hasCurrentCopy = brokers.some(({ name, status }) => status === 'up' && [...isr, ...elr].includes(name))
-  const hasSeveralSites = new Set(lostVoters.filter(voter => voter.hasData).map(({ site }) => site)).size > 1
-  const hasStoppedAlone = controllers.some(({ site, status }) => status === 'down' && !siteHeading(view, site).lost)
-  if ((!hasCurrentCopy && hasSeveralSites) || hasStoppedAlone) return repairs(view, lastResort)
-  return siteLossRemedy(
-    { lostVoters, voterCount: voters, needed, missing: needed - up, links: usefulLinks(view) },
-    lastResort,
-  )
-}
-
-const usefulLinks = (view: KafkaView) =>
-  view.links.filter(({ from, to }) =>
-    [from, to].every(site => site === 'Clients' || siteHeading(view, site).status !== 'détruit'),
-  )
 const isBelowMinIsr = ({ isr, minInsync }: PartitionView) => isr.length < minInsync
 const copiesText = (n: number) => plural(n, 'copie', 'copies')

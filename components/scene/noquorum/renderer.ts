@@ -10,7 +10,7 @@ import { inspectMessageItem } from '../etcd/message-menu-items.ts'
 import { panels } from '../etcd/panels.ts'
 import Scene from '../etcd/EtcdScene.vue'
 import { linkTargets, linkItems, namedTargets } from '../topology/menu-items.ts'
-import { verdictOf } from './verdict.ts'
+import { lostCountOf, verdictOf } from './verdict.ts'
 import { linkOf } from '../etcd/links.ts'
 import type { Target } from '../etcd/target.ts'
 
@@ -41,5 +41,6 @@ export const renderer: Renderer<NoQuorumView, Target, Action> = {
   titleOf,
   menuItemsFor,
   verdictOf,
+  lostCountOf,
   describeScene: view => ({ ...describeEtcdScene(view), lead: `${view.note}. Chacun y décide seul.` }),
 }

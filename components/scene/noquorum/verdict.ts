@@ -2,22 +2,16 @@
 import type { EtcdView } from '../../../sim/ui/etcd.ts'
 import type { Verdict } from '../renderer.ts'
 import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
-import { repairRemedy } from '../topology/site-loss-remedy.ts'
 import { clientConsequences } from '../etcd/responses.ts'
 
+export const lostCountOf = ({ clients }: EtcdView) => clients.flatMap(c => c.requests).filter(r => r.lost).length
+
 export function verdictOf(view: EtcdView, at: number): Verdict {
-  const { members, clients, links } = view
+  const { members, links } = view
   const primaries = members.filter(m => m.role === 'leader').map(m => m.name)
   if (primaries.length > 1)
-    return {
-      tone: 'bad',
-      headline: `${primaries.join(' et ')} décident chacun de leur côté`,
-      ...repairRemedy(
-        [],
-        links.filter(l => l.kind === 'site'),
-      ),
-    }
-  const lostWriteCount = clients.flatMap(c => c.requests).filter(r => r.lost).length
+    return { tone: 'bad', headline: `${primaries.join(' et ')} décident chacun de leur côté`, isSplit: true }
+  const lostWriteCount = lostCountOf(view)
   if (lostWriteCount > 0)
     return {
       tone: 'bad',

@@ -1,39 +1,50 @@
 /** Builds the verdict of the platform: whether users are served, the API is up and data was lost. */
 import type { PlatformView } from '../../../sim/ui/platform.ts'
-import type { Verdict } from '../renderer.ts'
+import { FROM_SURVIVOR } from '../etcd/last-resorts.ts'
+import type { LastResort, Verdict } from '../renderer.ts'
 import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
 import { listText } from '../topology/labels.ts'
-import { apiStatusOf, lossText } from './labels.ts'
-import { isCutUnnoticed, remedyOf } from './remedy.ts'
+import { apiStatusOf, lossText, lostRequestsOf } from './labels.ts'
 
 export function verdictOf(view: PlatformView): Verdict {
   if (view.store?.isSplit)
-    return {
-      tone: 'bad',
-      headline: 'Deux clusters etcd',
-      detail: 'les anciens membres sont repartis',
-      remedy: 'Éteignez-les, et effacez leurs données avant de les rallumer.',
-    }
+    return { tone: 'bad', headline: 'Deux clusters etcd', detail: 'les anciens membres sont repartis', isSplit: true }
   const verdict = describeHealth(view)
+  const heldVm = view.vms.find(vm => vm.why === 'must-rule')
+  if (heldVm && verdict.tone !== 'good')
+    return { ...verdict, detail: `une règle «\u00A0must\u00A0» retient ${heldVm.name} sur ${heldVm.initialSite}` }
   const loss = lossText(view)
-  if (verdict.tone === 'good')
-    return loss
-      ? { tone: 'bad', headline: 'Tout répond, mais il manque des données', detail: loss, over: true }
-      : verdict
-  const remedy = remedyOf(view)
-  return remedy ? { ...verdict, remedy } : verdict
+  return verdict.tone === 'good' && loss
+    ? { tone: 'bad', headline: 'Tout répond, mais il manque des données', detail: loss, over: true }
+    : verdict
 }
 
-function failureOf({ sites, hosts, vms, pods, store, stoppedParts }: PlatformView): string | false {
+export const lostCountOf = (view: PlatformView) => lostRequestsOf(view) + (view.store?.lostWrites ?? 0)
+
+export function lastResortOf({ store }: PlatformView): LastResort | undefined {
+  if (store?.isSplit) return { text: 'Un opérateur éteindrait les anciens membres, puis effacerait leurs données.' }
+  return store?.members.some(member => member.panicked) ? FROM_SURVIVOR : undefined
+}
+
+/** Whether requests fail across a cut link although Kubernetes, which only watches its nodes, sees nothing wrong. */
+const isCutUnnoticed = ({ links, nodes, controlPlane }: PlatformView) =>
+  links.some(link => link.cut) &&
+  controlPlane.answers &&
+  nodes.length > 0 &&
+  nodes.every(node => node.ready && node.running)
+
+function failureOf({ sites, links, hosts, vms, pods, store, stoppedParts }: PlatformView): string | false {
   if (pods.some(pod => pod.node === '' && pod.why !== 'none')) return 'des pods restent pourtant Pending'
   const hasFailure =
     stoppedParts.length > 0 ||
     sites.some(site => site.lost) ||
     hosts.some(host => !host.up || host.isolated) ||
-    vms.some(vm => vm.status !== 'running') ||
-    (store?.members.some(member => member.panicked) ?? false) ||
-    pods.some(pod => !pod.alive)
-  return hasFailure && DESPITE_FAILURE
+    vms.some(vm => vm.status !== 'running' && vm.status !== 'booting') ||
+    (store?.members.some(member => member.panicked) ?? false)
+  if (hasFailure) return DESPITE_FAILURE
+  if (vms.some(vm => vm.status === 'booting')) return 'des machines redémarrent'
+  // `servingVerdict` names a cut link, which keeps the pods behind it from being ready.
+  return !links.some(link => link.cut) && pods.some(pod => !pod.alive) && 'des pods ne sont pas encore prêts'
 }
 
 function describeHealth(view: PlatformView): Verdict {
@@ -85,7 +96,7 @@ function describeHealth(view: PlatformView): Verdict {
     }
   if (stoppedWorkloads.length > 0)
     return { tone: 'bad', headline: `${serviceText}, mais ${stoppedText}`, isPartialOutage: true }
-  if (degraded > 0) return { tone: 'waiting', headline: `« ${name} » répond à tous, mais lentement` }
+  if (degraded > 0) return { tone: 'waiting', headline: `« ${name} » répond à tous, mais lentement`, isDegraded: true }
   if (controlPlane.isDisrupted) return disruptedVerdict
   const text = `${serviceText}${memberCount > 0 ? ', l’API aussi' : ''}`
   return serving(text, text)

@@ -26,5 +26,5 @@ story:
   - event: retried
     where: { error: NOT_ENOUGH_REPLICAS }
     plus: 1ms
-    cue: "A brûle. Éligible, la copie 3 est élue sans perte, mais on ne vend plus."
+    cue: "A brûle. Éligible, b3 est élu sans perte, mais on ne vend plus."
     expect: { partitions.commandes.lost: 0, partitions.commandes.leader: b3 }

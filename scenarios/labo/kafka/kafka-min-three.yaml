@@ -17,7 +17,7 @@ story:
   - event: leader-elected
     where: { broker: b3 }
     plus: 1s
-    cue: "A brûle. Neuf secondes plus tard, la copie 3 est leader, et rien d’acquitté n’est perdu."
+    cue: "A brûle. Neuf secondes plus tard, b3 est leader, et rien d’acquitté n’est perdu."
 
   - event: produce-refused
     nth: 1

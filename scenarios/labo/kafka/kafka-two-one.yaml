@@ -21,7 +21,7 @@ story:
   - event: isr-left
     where: { broker: b3 }
     plus: 1ms
-    cue: "Le lien sature : la copie 3 sort de l’ISR. Les deux qui comptent sont sur A."
+    cue: "Le lien sature : b3 sort de l’ISR. Les deux qui comptent sont sur A."
 
   - event: ended
     where: { outcome: acknowledged }

@@ -80,6 +80,7 @@ function createNode(
     copies: [],
     isPoweredOff: false,
     stoppedAt: -1,
+    appliedAt: -1,
     ...createVolatileState(),
     discoveryGeneration: 0,
     electionAttemptCount: 0,

@@ -221,6 +221,7 @@ function applyAcceptedState(state: ElasticState, kernel: Kernel, node: NodeState
   if (node.acceptedState.committedConfig !== node.acceptedState.votingConfig)
     node.acceptedState = { ...node.acceptedState, committedConfig: node.acceptedState.votingConfig }
   node.appliedState = node.acceptedState
+  node.appliedAt = kernel.now
   const { term, version } = node.appliedState
   recordEvent(kernel, EventCode.Applied, node.index + 1, term, version, healthOf(node.appliedState))
   reconcileCopies(state, kernel, node)

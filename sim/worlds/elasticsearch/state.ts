@@ -156,6 +156,8 @@ export interface NodeState {
   isPoweredOff: boolean
   /** When it last stopped, µs, or -1. */
   stoppedAt: number
+  /** When it last applied a cluster state, µs, or -1. */
+  appliedAt: number
   /** This field and the following ones are reset by a restart. */
   mode: Mode
   leader: number

@@ -162,6 +162,8 @@ export interface ElasticView {
   readonly links: readonly LinkView[]
   /** When a node last stopped or a link was last cut, µs; negative if neither has happened. */
   readonly lastFailureAt: Micros
+  /** When a node last applied a cluster state, as it does in every recovery, µs. */
+  readonly lastStateAt: Micros
   readonly clients: readonly ClientView[]
 }
 
@@ -188,6 +190,7 @@ export function view(state: ElasticState, kernel: Kernel): ElasticView {
     messages: messageViews(state, kernel),
     links: linkViews(state.network),
     lastFailureAt: Math.max(...state.network.cutAt, ...state.nodes.map(node => node.stoppedAt)),
+    lastStateAt: Math.max(...state.nodes.map(node => node.appliedAt)),
     clients: state.clients.map(({ index, description: { name, site, nodes } }) => {
       const requests = state.requests.filter(r => r.client === index)
       return {
@@ -239,7 +242,8 @@ function nodeView(state: ElasticState, kernel: Kernel, node: NodeState, newest: 
     votingOnly: isVotingOnly,
     data: isDataNode,
     roles: `${isDataNode ? 'd' : ''}${isMasterEligible ? 'm' : ''}${isVotingOnly ? 'v' : ''}`,
-    mode: isRunning ? MODES[mode] : 'candidate',
+    // A voting-only node wins an election only to hand its state over. It never commits one.
+    mode: isRunning && !(isVotingOnly && mode === Mode.Leader) ? MODES[mode] : 'candidate',
     term,
     accepted: node.acceptedState.version,
     applied: node.appliedState?.version ?? 0,

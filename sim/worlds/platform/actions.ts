@@ -212,6 +212,7 @@ function changeLink(
     state.linkCuts[link] = cut ? 1 : 0
     if (cut) state.linkCutTimes[link] = kernel.now
   }
+  if (cut) state.traffic.downtimeSinceCut = 0
   state.needsRefresh = true
   recordEvent(kernel, cut ? Code.SitesCut : Code.SitesHealed, fromSite, toSite)
   // As for a lost site, the silence began with the last heartbeat.

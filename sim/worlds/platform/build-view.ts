@@ -162,12 +162,14 @@ const floorToSecond = (micros: number) => Math.floor(micros / 1_000_000) * 1_000
 
 /**
  * Length of the current or latest API outage, µs. It is 0 if the API never went down (`apiLostAt` is -1), or if a VM
- * was lost since then without stopping it.
+ * was lost since then without stopping it. After a cut link, it is the time for which that cut stopped the service.
  */
-function apiDowntime({ apiUp, apiLostAt, apiRestoredAt, vms }: PlatformState, kernel: Kernel): number {
-  if (apiLostAt < 0) return 0
-  if (!apiUp) return floorToSecond(kernel.now - apiLostAt)
-  return vms.some(vm => vm.lostAt > apiRestoredAt) ? 0 : apiRestoredAt - apiLostAt
+function apiDowntime(state: PlatformState, kernel: Kernel): number {
+  const { apiUp, apiLostAt, apiRestoredAt, vms, linkCuts, linkCutTimes, traffic } = state
+  if (!apiUp && apiLostAt >= 0) return floorToSecond(kernel.now - apiLostAt)
+  const [cutAt, vmLostAt] = [Math.max(...linkCutTimes), Math.max(...vms.map(vm => vm.lostAt))]
+  if (cutAt > Math.max(0, apiRestoredAt, vmLostAt)) return linkCuts.includes(1) ? 0 : traffic.downtimeSinceCut
+  return apiLostAt < 0 || vmLostAt > apiRestoredAt ? 0 : apiRestoredAt - apiLostAt
 }
 
 function evictionDelayOf({ podSpecs }: PlatformState, workload: number) {

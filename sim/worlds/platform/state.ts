@@ -173,6 +173,8 @@ export interface Traffic {
   /** Since when some requests fail. It has no meaning while none does. */
   failingSince: Micros
   longestOutage: Micros
+  /** The part of `totalDowntime` since a link was last cut. */
+  downtimeSinceCut: Micros
   /** Requests that were written and then lost with a disk, in units of 10⁻⁹. */
   lostRequests: number
   /** Id of the latest timer for a queue overloading or draining. Earlier timers are ignored. */

@@ -34,6 +34,7 @@ export function createTraffic(rate: number): Traffic {
     downSince: -1,
     failingSince: -1,
     longestOutage: 0,
+    downtimeSinceCut: 0,
     lostRequests: 0,
     queueTimerId: 0,
   }
@@ -277,6 +278,7 @@ function trackOutage(state: PlatformState, kernel: Kernel): void {
   const outageDuration = kernel.now - traffic.downSince
   traffic.totalDowntime += outageDuration
   traffic.longestOutage = Math.max(traffic.longestOutage, outageDuration)
+  traffic.downtimeSinceCut += outageDuration
   traffic.downSince = -1
   recordEvent(kernel, Code.ServiceRestored, Math.round(outageDuration / 1_000))
 }

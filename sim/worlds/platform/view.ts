@@ -324,7 +324,10 @@ export interface PlatformView {
     readonly answers: boolean
     /** The VM that runs the active controller manager; empty if none. */
     readonly holder: string
-    /** The current or latest time without an etcd leader or quorum, µs; 0 if none since a VM was last lost. */
+    /**
+     * The current or latest time without an etcd leader or quorum, µs; 0 if none since a VM was last lost.
+     * After a cut link has healed, the time for which it stopped the service.
+     */
     readonly downtime: Micros
     /**
      * Time from the latest loss of a control plane until no request fails or stalls and the controllers run, µs; 0 if

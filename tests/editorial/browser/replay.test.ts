@@ -44,18 +44,31 @@ it('says what the lab says of the same run, which a visitor with reduced motion 
   await expect.poll(() => page.locator('.player-verdict').textContent()).toBe(sentence)
 })
 
-it('fits the longest sentence under a title of two lines, and moves neither the picture nor the buttons', async () => {
+it('fits a sentence and its repair under a title of two lines, and moves neither the picture nor the buttons', async () => {
   const page = await openReplay('lien-coupe-pods')
-  const fixedParts = [sceneOf(page), ...['button', 'a'].map(tag => page.locator(`.replay-card ${tag}`))]
+  const fixedParts = [sceneOf(page), ...['button', 'a'].map(tag => page.locator(`.replay-card .actions ${tag}`))]
   const places = () => Promise.all(fixedParts.map(part => part.boundingBox()))
   await cause(page, /^Lien entre/)
-  await page.locator('.replay-card a').waitFor()
+  await page.locator('.replay-card .actions a').waitFor()
   const placesBefore = await places()
 
   await cause(page, /^Site A/)
-  await expect.poll(async () => (await bannerOf(page).innerText()).length).toBeGreaterThan(230)
+  await expect.poll(() => bannerOf(page).innerText()).toMatch(/site\sA/)
   const [banner, room] = [(await bannerOf(page).boundingBox())!, (await speechOf(page).boundingBox())!]
   expect(banner.y + banner.height).toBeLessThanOrEqual(room.y + room.height)
   expect(await places()).toEqual(placesBefore)
   expect(await findUnreachableControls(page)).toEqual([])
+})
+
+it('applies a repair in two steps with one tap, and leaves the keys to the replay', async () => {
+  const page = await openReplay('site-eteint')
+  await cause(page, /^Site A/)
+  await cause(page, /^Site B/)
+  await page.evaluate(() => (document.activeElement as SVGElement).blur())
+  await bannerOf(page)
+    .getByRole('button', { name: /site\sA.*site\sB/ })
+    .tap()
+  await expect.poll(() => bannerOf(page).innerText()).toContain('Attendez')
+  await page.keyboard.press('PageDown')
+  await bannerOf(page).waitFor({ state: 'detached' })
 })

@@ -13,8 +13,9 @@ export function serviceReturns<V, E>(
     now.isRepaired &&
     now.stage !== 'changing' &&
     isServed(now, past) === false &&
-    !now.verdict.remedy &&
-    `all is repaired, the service is not back, and ${bannerOf(now)} gives no remedy`
+    !now.verdict.isSplit &&
+    !now.hasRepair() &&
+    `all is repaired, the service is not back, and ${bannerOf(now)} advises no repair`
 }
 
 /** Reads the colours of the drawing, so it shares no rule with the verdicts. */

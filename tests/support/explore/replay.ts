@@ -1,10 +1,10 @@
 /** Plays a finished sequence again from time 0, as the player would from a share link. */
-import { forecastRecovery } from '../../../components/player/recovery-forecast.ts'
 import { createMonitor, runChecked } from '../../../sim/check/properties.ts'
 import type { Micros } from '../../../sim/kernel/time.ts'
 import { createEngine } from '../../../sim/kernel/world.ts'
 import { digestOf } from '../../../sim/run/digest.ts'
 import { frameAt, openRun, type Run } from '../../../sim/run/run.ts'
+import { cardsOf } from '../cards.ts'
 import { bannerOf } from './properties.ts'
 import { addViolation, type Sequence } from './sequence.ts'
 
@@ -26,9 +26,8 @@ function checkForecasts(sequence: Sequence, run: Run): void {
     if (verdict.isPartialOutage && outage?.verdict.isPartialOutage) continue
     // A look at the instant of the next action precedes it, but the player would have applied it.
     if (!outage || sequence.log.some(step => step.at === outage.at)) continue
-    const { verdict: shown, next } = forecastRecovery(start.renderer.verdictOf!, run, outage.view, outage.at)
-    if (next && shown.tone === 'bad')
-      addViolation(sequence, `forecast: ${bannerOf(outage)} ends by itself, but says “${next}”`, outage.at)
+    if (cardsOf(start.renderer, run)(outage.at).isRepairNeeded)
+      addViolation(sequence, `forecast: ${bannerOf(outage)} ends by itself, but calls for action`, outage.at)
   }
 }
 

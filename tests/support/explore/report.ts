@@ -6,6 +6,7 @@ export const createReport = (): Report => ({
   sequences: 0,
   randomSequences: 0,
   shortFailures: 0,
+  followedFailures: 0,
   violations: new Map(),
   endStates: new Map(),
 })
@@ -21,6 +22,7 @@ export function mergeReport(total: Report, part: Report): void {
   total.sequences += part.sequences
   total.randomSequences += part.randomSequences
   total.shortFailures += part.shortFailures
+  total.followedFailures += part.followedFailures
   for (const list of ['violations', 'endStates'] as const)
     for (const finding of part[list].values()) addFinding(total[list], finding)
 }

@@ -3,6 +3,7 @@ import { verdictText } from '../../../components/player/verdict-text.ts'
 import type { Micros } from '../../../sim/kernel/time.ts'
 import { createEngine, restoreKeyframe, runUntil, saveKeyframe, type Engine } from '../../../sim/kernel/world.ts'
 import { actionTimeOf, cueInstant, openRun, recordTo, type TimedAction } from '../../../sim/run/run.ts'
+import { repairOf } from '../cards.ts'
 import { drawPicture, RED_TEXT, textsOf } from './picture.ts'
 import { addFinding } from './report.ts'
 import type { Action, Moment, Report, Start } from './types.ts'
@@ -102,10 +103,11 @@ export function addViolation(sequence: Sequence, text: string, at = sequence.eng
 export async function look(sequence: Sequence, stage: Moment['stage'], isDrawn = true): Promise<void> {
   const { start, engine, log, moments, isRepaired } = sequence
   const [view, at] = [viewOf(sequence), engine.kernel.now]
-  const verdict = start.renderer.verdictOf!(view, at)
+  const verdict = start.renderer.verdictOf(view, at)
   const picture = isDrawn ? await drawPicture(start.renderer, view, at) : null
   const evidence = start.exploration.evidenceOf(engine.state, engine.kernel, moments.at(-1)?.evidence)
-  const now: Moment = { at, stage, isRepaired, log: [...log], view, verdict, evidence, picture }
+  const hasRepair = () => repairOf(start.renderer, engine) !== null
+  const now: Moment = { at, stage, isRepaired, log: [...log], view, verdict, hasRepair, evidence, picture }
   for (const [name, property] of Object.entries(start.exploration.properties)) {
     const problem = property(now, moments)
     if (problem) addViolation(sequence, `${name}: ${problem}`)
@@ -114,12 +116,10 @@ export async function look(sequence: Sequence, stage: Moment['stage'], isDrawn =
   if (stage !== 'changing') addFinding(sequence.report.endStates, findingOf(sequence, describeEndState(now), at))
 }
 
-/** Leaves out what only varies with the path: the list of things to restore, and past commands in a terminal. */
+/** Leaves out past commands in a terminal, which only vary with the path. */
 function describeEndState({ isRepaired, verdict, picture }: Moment): string {
   const redTexts = [...new Set(textsOf(picture!, RED_TEXT))].filter(text => !/^(?:coupé$|#|$)/.test(text)).sort()
-  const remedy = verdict.remedy?.replace(/(Rétablissez|éteignez) .*?(?=, sinon|, copiez| et restaurez|\.)/g, '$1…')
-  const banner = `${verdictText(verdict)} ${remedy ?? ''}`.trim()
-  return `${isRepaired ? 'repaired, ' : ''}${verdict.tone} “${banner}” [${redTexts.join(' | ')}]`
+  return `${isRepaired ? 'repaired, ' : ''}${verdict.tone} “${verdictText(verdict)}” [${redTexts.join(' | ')}]`
 }
 
 function findingOf({ start: { scenario, cue }, log }: Sequence, text: string, at: Micros) {

@@ -19,6 +19,8 @@ export interface Moment<View = unknown, Evidence = unknown> {
   readonly log: readonly TimedAction[]
   readonly view: View
   readonly verdict: Verdict
+  /** Whether the card would advise a repair. It searches, so call it last, and only during the look. */
+  readonly hasRepair: () => boolean
   readonly evidence: Evidence
   /** Drawing is slow, so this is null at a `changing` moment, except at the cue and just before a hurried action. */
   readonly picture: Picture | null
@@ -100,6 +102,8 @@ export interface Report {
   sequences: number
   randomSequences: number
   shortFailures: number
+  /** The failures after which the card's advice was followed. */
+  followedFailures: number
   readonly violations: Map<string, Finding>
   readonly endStates: Map<string, Finding>
 }

@@ -26,6 +26,7 @@ import { consoleViews, type ConsoleView } from '../console/console-view.ts'
 import { highestCommit } from '../member/backend.ts'
 import { recover } from '../member/lifecycle.ts'
 import { countMissingWrites, createLostWriteDetector } from '../clients/lost-writes.ts'
+import { isFormer } from '../member/former.ts'
 import { listedName, votersOf } from '../member/membership.ts'
 import { Outcome, type ChangeContext, type Command, type EtcdState, type Member } from '../state.ts'
 import { clientView, isFenced, type ClientView } from './view-clients.ts'
@@ -76,6 +77,8 @@ export interface MemberView {
   readonly panic?: NonNullable<Member['panic']>
   /** The client named `ops` has cut itself off from it, to recover without it. It has not started since. */
   readonly isFenced?: true
+  /** Its data belongs to a cluster that a restore or `--force-new-cluster` has replaced. */
+  readonly isFormer?: true
   /** It has never run. */
   readonly unborn?: true
   readonly hasData: boolean
@@ -142,7 +145,7 @@ export interface EtcdView {
   readonly links: readonly LinkView[]
   readonly clients: readonly ClientView[]
   readonly consoles: readonly ConsoleView[]
-  /** Member names, according to the member with the highest applied index. */
+  /** Member names, according to the member with the highest applied index, former ones aside. */
   readonly voters: readonly string[]
   readonly learners: readonly string[]
   readonly quorum: number
@@ -218,8 +221,9 @@ function latestBackup({ backups, requests, clients, network }: EtcdState): EtcdV
 }
 
 function latestMembership(state: EtcdState): Pick<EtcdView, 'voters' | 'learners'> {
-  let [newest] = state.members
-  for (const m of state.members) if (m.applied > newest.applied || newest.membership.members.length === 0) newest = m
+  const living = state.members.filter(m => !isFormer(state, m))
+  let [newest] = living
+  for (const m of living) if (m.applied > newest.applied || newest.membership.members.length === 0) newest = m
   const listNames = (learner: boolean) =>
     newest.membership.members.filter(m => m.learner === learner).map(m => listedName(state, m))
   return { voters: listNames(false), learners: listNames(true) }
@@ -245,6 +249,7 @@ function memberView(state: EtcdState, kernel: Kernel, member: Member): MemberVie
     ...(status !== 'down' && startCount > 1 && { restartedAt: member.startedAt }),
     ...(startCount === 0 && { unborn: true as const }),
     ...(isFenced(state, member) && { isFenced: true as const }),
+    ...(isFormer(state, member) && { isFormer: true as const }),
     ...(member.diskChange && { diskChange: member.diskChange }),
     ...(exit === 'panicked' && member.panic && { panic: member.panic }),
     voters: votersOf(member).map(m => listedName(state, m)),

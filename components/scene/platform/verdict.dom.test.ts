@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../sim/kernel/time.ts'
-import { cueInstant, frameAt, openRun } from '../../../sim/run/run.ts'
+import { cueInstant, openRun } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import type { PlatformDescription } from '../../../sim/worlds/platform/description.ts'
 import { threeSites } from '../../../tests/support/sim/platform/helpers.ts'
 import { frozenScenario } from '../../../tests/support/scenarios.ts'
-import { forecastRecovery } from '../../player/recovery-forecast.ts'
-import { verdictOf } from './verdict.ts'
+import { cardAt, cardText } from '../../../tests/support/cards.ts'
+import { renderer } from './renderer.ts'
 
 const cut = (from: string, to: string) => ({ type: 'cut', from, to })
 const heal = (from: string, to: string) => ({ type: 'heal', from, to })
@@ -34,8 +34,8 @@ async function bannerAfter(description: PlatformDescription, steps: readonly ({ 
   )
   const run = openRun(await loadWorld('platform'), { ...frozenScenario('third-zone'), description, story })
   const at = cueInstant(run, steps.filter(step => typeof step === 'number').length)
-  const { verdict, next } = forecastRecovery(verdictOf, run, frameAt(run, at).view, at)
-  return { ...verdict, next }
+  const card = cardAt(renderer, run, at)
+  return { ...card.verdict, next: cardText(card) }
 }
 
 describe('on three zones', () => {
@@ -48,10 +48,10 @@ describe('on three zones', () => {
     expect([tone, headline, next]).toEqual(['bad', expect.stringContaining('50'), expect.stringContaining('A–B')])
   })
 
-  it('says to switch off an isolated site that keeps the VIP, which brings the shop back', async () => {
+  it('says to restore a link of an isolated site that keeps the VIP, which brings the shop back', async () => {
     const { tone, next } = await bannerAfter(threeZones, [...isolateA, 300])
-    expect([tone, next]).toEqual(['bad', expect.stringMatching(/VIP.* A\b/)])
-    expect((await bannerAfter(threeZones, [...isolateA, 300, lose('A'), 30])).headline).toMatch(/^Tout répond/)
+    expect([tone, next]).toEqual(['bad', expect.stringContaining('Rétablir le lien A–B')])
+    expect((await bannerAfter(threeZones, [...isolateA, 300, heal('A', 'B'), 400])).headline).toMatch(/^Tout répond/)
   })
 
   it('keeps reporting lost writes once everything answers again', async () => {
@@ -68,6 +68,6 @@ describe('on stretched storage', () => {
 
   it('asks for the site that has the last writes, not the one that came back', async () => {
     const { tone, next } = await bannerAfter(stretched, [lose('A'), 200, lose('B'), 10, restore('A'), 200])
-    expect([tone, next]).toEqual(['bad', expect.stringMatching(/ B\.$/)])
+    expect([tone, next]).toEqual(['bad', expect.stringMatching(/ B$/)])
   })
 })

@@ -1,0 +1,97 @@
+/** Keeps the card of a run up to date. The forecast and the search for a repair run in short slices, between frames. */
+import { computed, onScopeDispose, shallowRef, watch, type ComputedRef } from 'vue'
+import { clamp } from '@vueuse/core'
+import { engineAt, type Frame, type Run } from '../../../sim/ui/run.ts'
+import type { AnyRenderer } from '../../scene/renderer.ts'
+import { cardOf, type Card, type Findings } from './card.ts'
+import { forecastOf, isFresh, needsRepair } from './forecast.ts'
+import { findRepair } from './repair.ts'
+
+/** A slice takes half a frame: half of the time that the page has just kept for itself, within these bounds. */
+const MIN_SLICE_MS = 8
+const MAX_SLICE_MS = 25
+const HURRIED_HOLD_MICROS = 10_000_000
+const MIN_RETRY_MICROS = 2_000_000
+
+interface Shown {
+  readonly renderer: AnyRenderer
+  readonly run: Run
+  readonly frame: Frame
+}
+
+/** @param shownOf returns null while there is no card to show */
+export function useCard(shownOf: () => Shown | null): ComputedRef<Card | null> {
+  const shown = computed(shownOf)
+  const findings = shallowRef<Findings>({})
+  /** Whether the forecast is hurried, or predates a client's request. It is shown until it is replaced. */
+  let isOutdated = false
+  let retryAt = 0
+  let work: Generator<void, void> | null = null
+  let timer: ReturnType<typeof setTimeout> | undefined
+
+  function* updateForecast({ renderer, run, frame: { view, at } }: Shown) {
+    // A short look is enough to say « Attendez », but not to turn green.
+    const isHurried = !findings.value.forecast && renderer.verdictOf(view, at).tone !== 'good'
+    const forecast = yield* forecastOf(renderer, engineAt(run, at), isHurried ? HURRIED_HOLD_MICROS : Infinity)
+    findings.value = { ...findings.value, forecast }
+    isOutdated = forecast.troubledUntil === Infinity
+    retryAt = 0
+  }
+
+  function* updateRepair(current: Shown) {
+    const { renderer, run, frame } = current
+    const repair = yield* findRepair(renderer, engineAt(run, frame.at), findings.value.forecast!)
+    findings.value = { ...findings.value, repair }
+    // A repair may stop working as the outage goes on, so it is tried again whenever the outage has doubled in age.
+    const age = frame.at - (appliedActionsOf(current).at(-1)?.at ?? 0)
+    retryAt = frame.at + Math.max(MIN_RETRY_MICROS, repair?.length === 0 ? 0 : age)
+  }
+
+  function nextWork(): Generator<void, void> | null {
+    if (!shown.value) return null
+    const { forecast } = findings.value
+    const { view, at } = shown.value.frame
+    if (!forecast || isOutdated || !isFresh(forecast, at)) return updateForecast(shown.value)
+    const isDue = at >= retryAt && needsRepair(forecast, shown.value.renderer.verdictOf(view, at), at)
+    return isDue ? updateRepair(shown.value) : null
+  }
+
+  function scheduleSlice(): void {
+    const scheduledAt = performance.now()
+    timer = setTimeout(() => {
+      const now = performance.now()
+      const end = now + clamp((now - scheduledAt) / 2, MIN_SLICE_MS, MAX_SLICE_MS)
+      while (work && performance.now() < end) if (work.next().done) work = nextWork()
+      timer = undefined
+      if (work) scheduleSlice()
+    })
+  }
+
+  watch(
+    shown,
+    (current, previous) => {
+      const change = changeBetween(previous, current)
+      if (change !== 'time') work = null
+      if (change === 'request') isOutdated = true
+      if (change === 'other') findings.value = {}
+      work ??= nextWork()
+      if (work && timer === undefined) scheduleSlice()
+    },
+    { immediate: true },
+  )
+  onScopeDispose(() => clearTimeout(timer))
+
+  return computed(() => shown.value && cardOf(shown.value.renderer, shown.value.run, shown.value.frame, findings.value))
+}
+
+const appliedActionsOf = ({ run, frame }: Shown) => run.actions.filter(({ at }) => at <= frame.at)
+
+/** Whether only the time has changed, a client has also sent a request, or anything else has happened. */
+function changeBetween(previous: Shown | null | undefined, current: Shown | null): 'time' | 'request' | 'other' {
+  if (!current || previous?.run.scenario !== current.run.scenario) return 'other'
+  const [before, now] = [appliedActionsOf(previous), appliedActionsOf(current)]
+  if (previous.run === current.run && before.length === now.length) return 'time'
+  const { world, recorder } = current.run
+  if (now.length !== before.length + 1) return 'other'
+  return world.classifyAction(recorder.state, now.at(-1)!.action).kind === 'client' ? 'request' : 'other'
+}

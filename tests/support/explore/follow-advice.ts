@@ -1,0 +1,140 @@
+/**
+ * After each site or link failure that the menus offer, does what the card says. The cluster must end up serving, and
+ * the card must never leave green by itself. `service.ts` is the judge, not the search that gives the advice.
+ */
+import { SECOND, type Micros } from '../../../sim/kernel/time.ts'
+import { restoreKeyframe, runUntil, saveKeyframe } from '../../../sim/kernel/world.ts'
+import { cueInstant, dryRunAction, forkRun, frameAt, openRun, seek, type Run } from '../../../sim/run/run.ts'
+import { toWorldId } from '../../../sim/run/worlds.ts'
+import { addFinding } from './report.ts'
+import { SERVICES, type Service } from './service.ts'
+import type { Action, Report, Start } from './types.ts'
+
+/** What a visitor sees of the card. */
+export interface SeenCard {
+  readonly isGreen: boolean
+  readonly callsForAction: boolean
+  readonly text: string
+  /** The actions behind its button. None if it says what an operator would do instead. */
+  readonly advice: () => { readonly text: string; readonly actions: readonly Action[] }
+}
+export type CardReader = (start: Start, run: Run) => (at: Micros) => SeenCard
+
+const FAILURES = ['lose-site', 'burn-site', 'cut']
+/** The card is read this many times until the world has settled. A prime, so as not to fall on the forecast's samples. */
+const READINGS = 149
+/** A probe may take half a minute to promote a replica. */
+const MIN_SETTLE_TIME = 45 * SECOND
+/** A visitor who has tapped this many times is going round in circles. */
+const MAX_TAPS = 4
+
+export function exploreAdvice(start: Start, report: Report, readCards: CardReader): void {
+  const { world, scenario, cue, renderer, exploration } = start
+  const story = openRun(world, scenario)
+  const cueAt = cueInstant(story, cue)
+  const settleTime = Math.max(exploration.lookTimes.at(-1)!, MIN_SETTLE_TIME)
+  const step = Math.round(settleTime / READINGS)
+
+  function addViolation({ log }: Run, at: Micros, text: string): void {
+    const finding = { text: `${scenario.world}, ${text}`, scenario: scenario.id, cue, log, at, count: 1 }
+    addFinding(report.violations, finding)
+  }
+
+  /** Reads the card until the world has settled. Returns when it first calls for action, if it does. */
+  function watch(run: Run, cardAt: (at: Micros) => SeenCard, from: Micros, stopsAtCall: boolean): Micros | null {
+    let [wasGreen, calledAt] = [false, null as Micros | null]
+    for (let at = from; at <= from + settleTime; at += step) {
+      const { isGreen, callsForAction, text } = cardAt(at)
+      if (wasGreen && !isGreen) addViolation(run, at, `card-stays-green: it turns to “${text}”`)
+      if (isGreen && calledAt !== null) {
+        addViolation(run, calledAt, 'card-calls-for-nothing: it asks for an action, and turns green without one')
+        return null
+      }
+      wasGreen = isGreen
+      if (callsForAction) calledAt ??= at
+      if (callsForAction && stopsAtCall) break
+    }
+    return calledAt
+  }
+
+  /** Taps a moment after reading the advice, and again each time that the card has another. */
+  function follow(run: Run, cardAt: (at: Micros) => SeenCard, readAt: Micros, tapCount = 0): void {
+    const { text, actions } = cardAt(readAt).advice()
+    const tapAt = readAt + step
+    if (/trop tôt/.test(text) && tapAt < run.log.at(-1)!.at + settleTime) return follow(run, cardAt, tapAt, tapCount)
+    if (actions.length === 0) return checkGivingUp(run, tapAt, text)
+    if (tapCount === MAX_TAPS) return addViolation(run, readAt, `advice-works: the card still says “${text}”`)
+    const repaired = withActions(run, tapAt, actions)
+    const nextCardAt = readCards(start, repaired)
+    const calledAt = watch(repaired, nextCardAt, tapAt, true)
+    const service = serviceAt(repaired, tapAt + settleTime)
+    // A first step need not be enough, if the card then gives the next.
+    if (service.writerCount > 1 || (!service.isServed && calledAt === null))
+      return addViolation(repaired, tapAt + settleTime, `advice-works: ${problemOf(service)} after “${text}”`)
+    const undone = service.lostCount > 0 ? serviceIfUndone(run, tapAt) : null
+    if (undone && undone.lostCount < service.lostCount)
+      addViolation(repaired, tapAt + settleTime, `advice-loses-least: undoing the failure loses less than “${text}”`)
+    if (calledAt !== null) follow(repaired, nextCardAt, calledAt, tapCount + 1)
+  }
+
+  /** The card may only give up, on a cluster that does not serve, if the visitor's failure cannot simply be undone. */
+  function checkGivingUp(run: Run, at: Micros, text: string): void {
+    if (!serviceAt(run, at + settleTime).isServed && (run.log.length > 1 || serviceIfUndone(run, at)))
+      addViolation(run, at, `advice-works: clients are not served, and the card only says “${text}”`)
+    addFinding(report.endStates, {
+      text: `${scenario.world}, no repair: “${text}”`,
+      scenario: scenario.id,
+      cue,
+      log: run.log,
+      at,
+      count: 1,
+    })
+  }
+
+  /** Null unless undoing the visitor's failure gives a cluster that serves. */
+  function serviceIfUndone(run: Run, at: Micros): Service | null {
+    const { type, site, from, to } = run.log[0].action
+    const undo = type === 'cut' ? { type: 'heal', from, to } : { type: 'restore-site', site }
+    const service = serviceAt(run, at, undo)
+    return service.isServed && service.writerCount <= 1 ? service : null
+  }
+
+  function serviceAt(run: Run, at: Micros, action?: Action): Service {
+    const engine = restoreKeyframe(world, saveKeyframe(seek(run, at)))
+    if (action) world.act(engine.state, engine.kernel, action)
+    if (action) runUntil(engine, at + settleTime)
+    return SERVICES[toWorldId(scenario.world)](engine)
+  }
+
+  const { view } = frameAt(story, cueAt)
+  const failures = renderer
+    .targetsOf(view)
+    .filter(({ kind, from }) => kind === 'site' || (kind === 'link' && !isMember(view, from)))
+    .flatMap(target => renderer.menuItemsFor(view, target).flatMap(item => ('action' in item ? item.action : [])))
+    .filter(action => FAILURES.includes(action.type) && dryRunAction(story, cueAt, action) === null)
+  for (const failure of failures) {
+    report.followedFailures++
+    const run = withActions(story, cueAt, [failure])
+    const cardAt = readCards(start, run)
+    const calledAt = watch(run, cardAt, cueAt, false)
+    const settledAt = cueAt + settleTime
+    if (calledAt === null) {
+      const service = serviceAt(run, settledAt)
+      if (!service.isServed || service.writerCount > 1)
+        addViolation(run, settledAt, `advice-works: ${problemOf(service)} under “${cardAt(settledAt).text}”`)
+      continue
+    }
+    // One visitor lets the outage settle first, and another taps at once.
+    if (cardAt(settledAt).callsForAction) follow(run, cardAt, settledAt)
+    follow(run, cardAt, calledAt)
+  }
+}
+
+const withActions = (run: Run, at: Micros, actions: readonly Action[]) =>
+  forkRun(run, [...run.log, ...actions.map((action, i) => ({ at, id: String(run.log.length + i), action }))])
+
+const problemOf = ({ isServed }: Service) => (isServed ? 'two machines take writes' : 'clients are not served')
+
+/** etcd also has a link between each pair of members. */
+const isMember = (view: unknown, name: string) =>
+  (view as { members?: readonly { name: string }[] }).members?.some(member => member.name === name) ?? false
