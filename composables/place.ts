@@ -2,6 +2,7 @@
  * Builds the deck's paths and URLs. The public URL comes from `DECK_URL` at build time, otherwise from `publicUrl` in
  * the headmatter of `slides.md`. Paths work in any copy of the deck, even without a public URL.
  */
+import type { Frontmatter } from '../core/frontmatter.ts'
 import { normalizePublicUrl } from '../core/public-address.ts'
 import { SPEAKER_HOSTS } from '../core/site-pages.ts'
 import { configs, pathPrefix } from './slidev.ts'
@@ -13,7 +14,7 @@ export interface SlideInfo {
     readonly slide: {
       readonly title?: string
       readonly noteHTML?: string
-      readonly frontmatter: Record<string, unknown>
+      readonly frontmatter: Frontmatter
     }
   }
 }
@@ -48,7 +49,7 @@ export function publicHref(path: string): string {
  * survive a reordering of the slides.
  */
 export function slideAlias({ no, meta }: SlideInfo): string {
-  return String(meta.slide.frontmatter.routeAlias ?? no)
+  return meta.slide.frontmatter.routeAlias ?? String(no)
 }
 
 export function slidePath(alias: string, click: number): string {

@@ -5,6 +5,7 @@ import { slidesTitle, useIsSlideActive, useNav, useSlideContext } from '@slidev/
 import { injectionFrontmatter } from '@slidev/client/constants.ts'
 import { slides } from '@slidev/client/logic/slides.ts'
 import { magicKeys } from '@slidev/client/state/storage.ts'
+import type { Frontmatter } from '../core/frontmatter.ts'
 
 export {
   addSyncMethod,
@@ -73,8 +74,7 @@ export function useIsDisplayed(): ComputedRef<boolean> {
 }
 
 /** Lets components that are drawn outside a slide read its frontmatter. */
-export const provideFrontmatter = (frontmatter: Record<string, unknown>): void =>
-  provide(injectionFrontmatter, frontmatter)
+export const provideFrontmatter = (frontmatter: Frontmatter): void => provide(injectionFrontmatter, frontmatter)
 
 /** Calls back once the first slide is resolved. Before that, Slidev does not know the window's role. */
 export function whenRouted(callback: () => void): void {

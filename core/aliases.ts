@@ -1,9 +1,8 @@
 /** A slide answers to its `routeAlias`, and to its `aliases`: those of the slides that were merged into it. */
+import type { Frontmatter } from './frontmatter.ts'
 
-type Frontmatter = Record<string, unknown>
-
-export function aliasesOf({ routeAlias, aliases }: Frontmatter): string[] {
-  return [routeAlias ?? [], aliases ?? []].flat().map(String)
+export function aliasesOf({ routeAlias, aliases = [] }: Frontmatter): string[] {
+  return routeAlias === undefined ? aliases : [routeAlias, ...aliases]
 }
 
 export function findSlide<Route extends { meta: { slide: { frontmatter: Frontmatter } } }>(

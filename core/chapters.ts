@@ -5,10 +5,11 @@
  * to every imported slide and the chapter survives the removal of any of them. The title of a slide with
  * `layout: chapter` names the chapter; further down, a different name starts a new one.
  */
+import type { Frontmatter } from './frontmatter.ts'
 
 interface Slide {
   title?: string
-  frontmatter: Record<string, unknown>
+  frontmatter: Frontmatter
 }
 
 interface Route {
@@ -25,7 +26,7 @@ export interface Chapter {
 
 /** The chapter of each slide. Slides before the first chapter, such as the cover, belong to it. */
 export function assignChapters(slides: readonly Slide[]): Chapter[] {
-  const talkLength = slides.findLastIndex(slide => slide.frontmatter.appendix !== true) + 1
+  const talkLength = slides.findLastIndex(slide => !slide.frontmatter.appendix) + 1
   let chapter: Chapter = { no: 0, title: '' }
   let previousKey: unknown
   const chapters = slides.slice(0, talkLength).map(slide => {

@@ -26,12 +26,14 @@ const count = v.pipe(amount, v.integer('n’est pas un entier'))
 const clickList = v.array(count, 'doit être une liste de clics, comme [1, 3]')
 const LENGTH = 'n’est pas un nombre de minutes'
 /** A length of the talk, written `30`, `30min` or `30 min`. */
-export const talkMinutes = v.pipe(
+const talkMinutes = v.pipe(
   v.union([v.string(), v.number()], LENGTH),
   v.transform(String),
   v.regex(/^\s*[1-9]\d*\s*(?:min)?\s*$/, LENGTH),
   v.transform(length => Number.parseInt(length)),
 )
+/** A mistyped value counts as true, so that it publishes nothing. */
+const isDraft = v.pipe(v.unknown(), v.transform(Boolean))
 /** Checked against the scenario or the drawing that it changes, which gives a more precise error. */
 const checkedLater = v.unknown()
 
@@ -47,7 +49,7 @@ const identity = {
   ),
   hide: described(v.unknown(), '`true` masque la diapositive, ou tout le chapitre à côté de `src`.'),
   draft: described(
-    flag,
+    isDraft,
     '`true` marque un brouillon, qui n’est pas publié. Sur la première diapositive d’un chapitre, il vaut pour le chapitre.',
   ),
 }
@@ -179,19 +181,19 @@ interface ComputedKeys {
 /** It may have other keys: Slidev's, a layout's, or those that a slide reads as `$frontmatter.KEY`. */
 export type Frontmatter = v.InferOutput<typeof schema> & ComputedKeys
 
-export interface FrontmatterError {
-  readonly key: string
-  readonly message: string
+/** A key with a wrong value is left out, so that one mistake does not stop the talk. Parsing twice changes nothing. */
+export function parseFrontmatter(written: object): Frontmatter {
+  const errors = frontmatterErrorsOf(written)
+  return v.parse(schema, Object.fromEntries(Object.entries(written).filter(([key]) => !errors.has(key))))
 }
 
-/** A key with a wrong value is left out, so that one mistake does not stop the talk. Parsing twice changes nothing. */
-export function parseFrontmatter(written: object): { frontmatter: Frontmatter; errors: FrontmatterError[] } {
-  const values: Record<string, unknown> = { ...written }
-  const errors = new Map<string, FrontmatterError>()
-  for (const { path, message } of v.safeParse(schema, values).issues ?? []) {
-    const key = String(path![0].key)
-    if (!errors.has(key)) errors.set(key, { key, message: `« ${key} » ${message} : ${JSON.stringify(values[key])}` })
-  }
-  for (const key of errors.keys()) delete values[key]
-  return { frontmatter: v.parse(schema, values), errors: [...errors.values()] }
+/** A French sentence for each key that has a wrong value. */
+export function frontmatterErrorsOf(written: object): Map<string, string> {
+  const { issues = [] } = v.safeParse(schema, written, { abortPipeEarly: true })
+  return new Map(
+    issues.map(({ path, message }) => {
+      const [{ key, value }] = path!
+      return [String(key), `« ${String(key)} » ${message} : ${JSON.stringify(value)}`]
+    }),
+  )
 }

@@ -7,6 +7,7 @@ import { createRequire } from 'node:module'
 import process from 'node:process'
 import { isDeepStrictEqual } from 'node:util'
 import { definePreparserSetup, type SlidevPreparserExtension } from '@slidev/types'
+import { parseFrontmatter } from '../core/frontmatter.ts'
 import { setCoverLayout } from '../core/cover.ts'
 import { escapePlaceholders } from '../core/notes/markdown.ts'
 import { withoutPrivateNotes } from '../core/notes/private-cues.ts'
@@ -46,6 +47,18 @@ const coverExtension = (headmatter: object): SlidevPreparserExtension => ({
   },
 })
 
+/** From here on, and in the pages, a frontmatter has the schema's type. `readDeck` reports the wrong values. */
+const frontmatterExtension: SlidevPreparserExtension = {
+  name: 'deck:frontmatter',
+  transformSlide(_, frontmatter) {
+    const parsed = parseFrontmatter(frontmatter)
+    if (parsed.defaults) parsed.defaults = parseFrontmatter(parsed.defaults)
+    for (const key of Object.keys(frontmatter)) if (parsed[key] === undefined) delete frontmatter[key]
+    for (const key of Object.keys(frontmatter)) frontmatter[key] = parsed[key]
+    return Promise.resolve(undefined)
+  },
+}
+
 const slideExtensions = (filepath: string, isSolo: boolean): SlidevPreparserExtension[] => [
   {
     name: 'deck:written',
@@ -70,10 +83,10 @@ const slideExtensions = (filepath: string, isSolo: boolean): SlidevPreparserExte
         frontmatter.clickDurations = clickDurationsOf(
           // Animations keep the pace of the full talk, since slides can be skipped after the build.
           noteForSlides(note ?? '', { has: () => true }),
-          Number(frontmatter.clicks ?? 0),
+          frontmatter.clicks ?? 0,
           // Minutes during which the audience watches and nobody speaks.
-          Number(frontmatter.watch ?? 0),
-          Number(frontmatter.minutes ?? 0),
+          frontmatter.watch ?? 0,
+          frontmatter.minutes ?? 0,
           // Every page downloads these numbers.
         ).map(seconds => Math.round(100 * seconds) / 100)
       return Promise.resolve(note && escapePlaceholders(isPublic() ? withoutPrivateNotes(note) : note))
@@ -88,6 +101,7 @@ export default definePreparserSetup(async ({ filepath, headmatter, mode }) => {
   return [
     ...(await cutPreparser(filepath)),
     coverExtension(headmatter),
+    frontmatterExtension,
     ...slideExtensions(filepath, isSoloTalk(headmatter)),
   ]
 })

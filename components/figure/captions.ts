@@ -1,6 +1,5 @@
 /** The caption of a static figure. The slide's `captions` map a click to its caption. */
-
-type Frontmatter = Record<string, unknown>
+import type { Frontmatter } from '../../core/frontmatter.ts'
 
 /**
  * Returns the last caption set at or before a click.

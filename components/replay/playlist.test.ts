@@ -26,7 +26,7 @@ it('times every click of a build without notes', () => {
 })
 
 it('skips in both directions the slides that the short version leaves out', () => {
-  const short = playlistOf([{}], [{ cut: 45 }], [{ cut: '20min' }], [{ cut: 10 }]).filter(each => each.isInShortVersion)
+  const short = playlistOf([{}], [{ cut: 45 }], [{ cut: 20 }], [{ cut: 10 }]).filter(each => each.isInShortVersion)
   expect([neighbourOf(short, 1, 1)?.no, neighbourOf(short, 4, -1)?.no, neighbourOf(short, 4, 1)]).toEqual([
     4,
     1,

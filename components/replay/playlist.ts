@@ -29,7 +29,7 @@ export function buildPlaylist(routes: readonly SlideRoute[], isShort = false, ch
   const shownAliases = new Set(plan.filter(slide => !isShort || !cutSlides.includes(slide)).map(({ alias }) => alias))
   return plan.map((slide, index) => {
     const { frontmatter, noteHTML } = routes[index].meta.slide
-    const notes = noteForChoice(noteHTML ?? '', choice || (frontmatter.defaultChoice as string | undefined))
+    const notes = noteForChoice(noteHTML ?? '', choice || frontmatter.defaultChoice)
     return {
       no: slide.no,
       alias: slide.alias,

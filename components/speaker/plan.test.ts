@@ -33,8 +33,8 @@ it('agrees with the outline on aliases, titles, chapters, durations and optional
   expect(plan.filter(({ chapter }) => chapter.title === '')).toEqual([])
 })
 
-it('uses defaults for invalid minutes and for a deck without chapters', () => {
-  const [slide] = planOf([{ no: 1, meta: { slide: { frontmatter: { minutes: 'deux' } } } }])
+it('uses defaults for a slide without minutes, in a deck without chapters', () => {
+  const [slide] = planOf([{ no: 1, meta: { slide: { frontmatter: {} } } }])
   expect(slide).toEqual({
     no: 1,
     alias: '1',

@@ -41,7 +41,7 @@ export function usePacing() {
   const margin = computed(() => marginOfPlan(plan.value))
   const pacing = computed(() => {
     const { no, clicks: current } = place.value
-    const total = Number(slides.value[no - 1]?.meta.slide.frontmatter.clicks ?? 0)
+    const total = slides.value[no - 1]?.meta.slide.frontmatter.clicks ?? 0
     const progress = { skipped: skipped.value, clicks: { current, total }, marginSeconds: margin.value }
     return computePacing(plan.value, no, elapsed.value, visitLog.value.visits, progress)
   })

@@ -1,4 +1,5 @@
 /** The drawings of the two sites that open the chapters. Each shows the chapter's question, not its answer. */
+import type { Frontmatter } from '../frontmatter.ts'
 import { chooseLandscape, choosePortrait, type Choose } from './orientation.ts'
 import type { Picture, Shape, Zone } from './picture.ts'
 import { box, icon, member, pod, siteLink, twoSites } from './shapes.ts'
@@ -135,7 +136,7 @@ const PORTRAIT = picturesFor(choosePortrait)
 export const PICTURE_NAMES = Object.keys(LANDSCAPE)
 
 /** The picture named by `picture:`. A numeric `chapter:` selects one by its position in the list above. */
-export function pictureOf({ picture, chapter }: Record<string, unknown>): Picture | undefined {
+export function pictureOf({ picture, chapter }: Frontmatter): Picture | undefined {
   const found = Object.entries(LANDSCAPE).find(([name], index) => (picture ? name === picture : index + 1 === chapter))
   return found && { ...found[1], portrait: PORTRAIT[found[0]] }
 }

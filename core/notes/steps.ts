@@ -1,4 +1,5 @@
 /** Cuts a slide's speech into the steps of the replay player, one per click, each with its duration. */
+import type { Frontmatter } from '../frontmatter.ts'
 import { htmlByClick } from './by-click.ts'
 import { countWords, WORDS_PER_MINUTE } from './click-durations.ts'
 
@@ -16,9 +17,9 @@ export interface Step {
 export const SILENT_STEP: Step = { html: '', seconds: 8 }
 
 /** A visitor reads and watches in turn, so a step lasts as long as it does on stage. */
-export function splitSteps(notes: string, frontmatter: Record<string, unknown>): Step[] {
-  const parts = htmlByClick(notes, frontmatter.clicks == null ? undefined : Number(frontmatter.clicks))
-  const silentMinutes = Number(frontmatter.watch ?? 0) / parts.length
+export function splitSteps(notes: string, frontmatter: Frontmatter): Step[] {
+  const parts = htmlByClick(notes, frontmatter.clicks)
+  const silentMinutes = (frontmatter.watch ?? 0) / parts.length
   return parts.map(html => {
     const seconds = 60 * (countWords(html) / WORDS_PER_MINUTE + silentMinutes)
     return html === '' ? SILENT_STEP : { html, seconds: Math.max(MIN_STEP_SECONDS, seconds) }

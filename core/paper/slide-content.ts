@@ -1,4 +1,5 @@
 /** What the handout, the reading page and the export need to know to show a slide as a still picture. */
+import type { Frontmatter } from '../frontmatter.ts'
 
 /**
  * Matches once a slide has loaded, even with a layout such as `none` that has no `.slidev-layout`. Its layers are drawn
@@ -17,9 +18,8 @@ export function isSlideDrawn(slide: Element | null): boolean {
 export const LAST_CLICK = 999_999
 
 /** The click that shows what the slide's title says. */
-export function keyClickOf({ keyClick, handoutCues, clicks }: Record<string, unknown>): number {
-  const lastListed: unknown = Array.isArray(handoutCues) ? handoutCues.at(-1) : undefined
-  return Number(keyClick ?? lastListed ?? clicks ?? LAST_CLICK)
+export function keyClickOf({ keyClick, handoutCues, clicks }: Frontmatter): number {
+  return keyClick ?? handoutCues?.at(-1) ?? clicks ?? LAST_CLICK
 }
 
 /** The clicks that a slide prints before its last one, in order. Only Slidev can count them, once it is mounted. */

@@ -1,11 +1,15 @@
 /** Tests which slides a shortened talk leaves out. Each slide below lasts one minute, unless it says otherwise. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { parseFrontmatter } from '../frontmatter.ts'
 import { secondsOf } from './pacing.ts'
 import { slidesCutFrom, slidesToDrop, timingOf } from './cut.ts'
 
 const talkOf = (slides: Record<string, object>) =>
-  Object.entries(slides).map(([alias, frontmatter]) => ({ alias, ...timingOf({ minutes: 1, ...frontmatter }) }))
+  Object.entries(slides).map(([alias, frontmatter]) => ({
+    alias,
+    ...timingOf(parseFrontmatter({ minutes: 1, ...frontmatter })),
+  }))
 const aliasesOf = (slides: { alias: string }[]) => slides.map(({ alias }) => alias).join('')
 
 it.each([

@@ -5,6 +5,7 @@
  * priority: when more must go, `optional` slides go first, then those with the highest `cut`. A slide with neither
  * stays, unless it `needs` one that goes or is hidden. On stage, a slide that the speech has already promised goes last.
  */
+import type { Frontmatter } from '../frontmatter.ts'
 import { secondsOf, type PlannedSlide } from './pacing.ts'
 
 export type TimedSlide = Pick<
@@ -13,16 +14,15 @@ export type TimedSlide = Pick<
 >
 
 /** Appendix slides take no time. */
-export function timingOf(frontmatter: Record<string, unknown>): Omit<TimedSlide, 'alias'> {
-  const { minutes, reserve, optional, appendix, cut, needs } = frontmatter
-  const isTimed = appendix !== true && typeof minutes === 'number' && minutes > 0
-  const reserveSeconds = isTimed && typeof reserve === 'number' ? reserve : 0
+export function timingOf(frontmatter: Frontmatter): Omit<TimedSlide, 'alias'> {
+  const { minutes = 0, reserve = 0, optional = false, appendix, cut, needs } = frontmatter
+  const isTimed = !appendix && minutes > 0
   return {
-    seconds: isTimed ? Math.round(minutes * 60) + reserveSeconds : 0,
-    reserveSeconds,
-    optional: isTimed && optional === true,
-    cut: parseCut(cut),
-    needs: needs === undefined ? undefined : [needs].flat().map(String),
+    seconds: isTimed ? Math.round(minutes * 60) + reserve : 0,
+    reserveSeconds: isTimed ? reserve : 0,
+    optional: isTimed && optional,
+    cut,
+    needs,
   }
 }
 
@@ -65,12 +65,6 @@ export function slidesToDrop<T extends TimedSlide>(slides: readonly T[], excessS
     if (isEnough(others)) chosen = others
   }
   return withDependants(chosen, slides)
-}
-
-/** Reads `30`, `30min` or `30 min`; undefined for anything else. */
-export function parseCut(value: unknown): number | undefined {
-  const minutes = /^([1-9]\d*)\s*(?:min)?$/.exec(String(value).trim())?.[1]
-  return minutes === undefined ? undefined : Number(minutes)
 }
 
 /** These slides and all that need them, directly or not, in the talk's order. */

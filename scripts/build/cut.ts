@@ -5,7 +5,8 @@
  */
 import process from 'node:process'
 import type { SlideInfo, SlidevData } from '@slidev/types'
-import { parseCut, slidesCutFrom, timingOf } from '../../core/speaker/cut.ts'
+import { parseFrontmatter } from '../../core/frontmatter.ts'
+import { slidesCutFrom, timingOf } from '../../core/speaker/cut.ts'
 import { isPublic } from './privacy/audience.ts'
 import { findWithheldSlides } from './privacy/withheld.ts'
 
@@ -43,15 +44,17 @@ export function findCutSlides(deck: Deck, minutes: number | undefined): SlideInf
 function findExcess({ slides, headmatter }: Deck, minutes: number): SlideInfo[] {
   const timedSlides = slides.map(slide => {
     // A chapter's `cut:` applies to its slides, without lowering their own.
-    const cuts = [slide.source, ...(slide.importChain ?? [])].flatMap(each => parseCut(each.frontmatter.cut) ?? [])
-    const frontmatter = { ...(headmatter.defaults as object), ...slide.frontmatter, cut: Math.max(0, ...cuts) }
-    return { slide, alias: String(slide.frontmatter.routeAlias), ...timingOf(frontmatter) }
+    const cuts = [slide.source, ...(slide.importChain ?? [])].flatMap(
+      each => parseFrontmatter(each.frontmatter).cut ?? [],
+    )
+    const frontmatter = parseFrontmatter({ ...(headmatter.defaults as object), ...slide.frontmatter })
+    return { slide, alias: frontmatter.routeAlias ?? '', ...timingOf(frontmatter), cut: Math.max(0, ...cuts) }
   })
   return slidesCutFrom(timedSlides, minutes).map(({ slide }) => slide)
 }
 
 function requireMinutes(text: string, name: string): number {
-  const minutes = parseCut(text)
+  const minutes = parseFrontmatter({ cut: text }).cut
   if (minutes === undefined)
     throw new Error(`${name} attend un nombre de minutes, comme 45, 30 ou 20, pas « ${text} ».`)
   return minutes

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { load } from '@slidev/parser/fs'
 import { mergeSlideExport } from '@slidev/parser/utils'
 import type { SlideInfo, SourceSlideInfo } from '@slidev/types'
+import { frontmatterErrorsOf, parseFrontmatter, type Frontmatter } from '../../core/frontmatter.ts'
 import { setCoverLayout } from '../../core/cover.ts'
 import { noteForCut, noteForSlides, noteForSpeakers } from '../../core/notes/conditions.ts'
 import { isSoloTalk } from '../../core/speaker-names.ts'
@@ -41,7 +42,7 @@ export interface SourceSlide {
   note?: string
   /** With the passages of every version, and their marks. */
   uncutNote?: string
-  frontmatter: Record<string, unknown>
+  frontmatter: Frontmatter
   /** The simulation named by `scenario:` and the one shown next to it (`beside:`), with the slide's captions. */
   scenarios?: SlideScenarios
 }
@@ -62,7 +63,7 @@ export interface SourceDeck {
   /** In order, without those that are hidden or cut. */
   slides: SourceSlide[]
   /** Those that `--cut` or a public build leaves out, in order. */
-  cutSlides: Pick<SourceSlide, 'title' | 'frontmatter'>[]
+  cutSlides: Pick<SourceSlide, 'file' | 'line' | 'title' | 'frontmatter'>[]
   headmatter: Record<string, unknown>
   problems: Problem[]
 }
@@ -92,7 +93,10 @@ async function parseDeck(root: string, cut: number | undefined): Promise<SourceD
   const published = visible.filter(slide => !withheld.includes(slide))
   const shownAliases = new Set(published.map(({ frontmatter }) => String(frontmatter.routeAlias)))
   for (const source of new Set(visible.flatMap(slide => [...(slide.importChain ?? []), slide.source])))
-    problems.push(...checkHeaderYaml(source, fromRoot(source.filepath)))
+    problems.push(
+      ...checkHeaderYaml(source, fromRoot(source.filepath)),
+      ...checkValues(source, fromRoot(source.filepath)),
+    )
   for (const slide of deck.slides) removeComments(slide)
   // Without `title:`, the deck has that of its first slide.
   if (deck.headmatter.title) deck.headmatter.title = deck.entry.slides[0].frontmatter.title ?? deck.slides[0].title
@@ -117,7 +121,12 @@ async function parseDeck(root: string, cut: number | undefined): Promise<SourceD
     fillFrontmatter(slide.frontmatter, root)
     problems.push(...(await attachScenarios(slide, root)))
   }
-  return { slides, cutSlides, headmatter: deck.headmatter, problems }
+  const leftOut = cutSlides.map(({ source, title, frontmatter }) => ({
+    ...locate(source),
+    title,
+    frontmatter: parseFrontmatter(frontmatter),
+  }))
+  return { slides, cutSlides: leftOut, headmatter: deck.headmatter, problems }
 }
 
 /** Whoever the build is for. */
@@ -134,11 +143,28 @@ export function checkHeaderYaml({ frontmatterDoc, start }: SourceSlideInfo, file
   }))
 }
 
+/** Reads the YAML itself: inside Slidev, the preparser has already left the wrong values out. */
+function checkValues({ frontmatterDoc, start, raw }: SourceSlideInfo, file: string): Problem[] {
+  const written = (frontmatterDoc?.errors.length === 0 && frontmatterDoc.toJSON()) || {}
+  return [...frontmatterErrorsOf({ ...written.defaults, ...written })].map(([key, message]) => ({
+    file,
+    line: lineOf({ line: start + 1, raw }, key),
+    message,
+  }))
+}
+
+/** The line of a frontmatter key, or of the slide when the key is not there. */
+export function lineOf({ line, raw }: Pick<SourceSlide, 'line' | 'raw'>, key: string | undefined): number {
+  if (key === undefined) return line
+  const offset = raw.split(/\r?\n/).findIndex(text => new RegExp(`^${key}\\s*:`).test(text))
+  return line + Math.max(0, offset)
+}
+
 /** As in Slidev, `export` is also inherited from the headmatter itself. */
-function withDefaults(own: Record<string, unknown>, headmatter: Record<string, unknown>): Record<string, unknown> {
+function withDefaults(own: Record<string, unknown>, headmatter: Record<string, unknown>): Frontmatter {
   const defaults = headmatter.defaults as Record<string, unknown> | undefined
   const option = mergeSlideExport(headmatter.export, defaults?.export, own.export)
-  return { ...defaults, ...own, ...(option === undefined ? {} : { export: option }) }
+  return parseFrontmatter({ ...defaults, ...own, ...(option === undefined ? {} : { export: option }) })
 }
 
 /** Outside Slidev, no preparser has done it. `splitWritten` cleans the content. */
@@ -166,10 +192,9 @@ async function attachScenarios(slide: SourceSlide, root: string): Promise<Proble
   Object.assign(frontmatter, frontmatter.scenarioReferences)
   slide.scenarios = await resolveScenarios(frontmatter, join(root, slide.file), root)
   const { scenario, errors, warnings } = slide.scenarios
-  if (scenario && SCENARIO_FILE.test(String(frontmatter.scenario))) frontmatter.clicks ??= cuesOf(scenario).length - 1
+  if (scenario && SCENARIO_FILE.test(frontmatter.scenario!)) frontmatter.clicks ??= cuesOf(scenario).length - 1
   return [...errors, ...warnings].map(({ key, message, location }, i) => {
-    const offset = slide.raw.split('\n').findIndex(line => line.startsWith(`${key}:`))
     const severity = i < errors.length ? { fatal: true } : location && { advisory: true }
-    return { file: slide.file, line: slide.line + Math.max(0, offset), ...location, message, ...severity }
+    return { file: slide.file, line: lineOf(slide, key), ...location, message, ...severity }
   })
 }

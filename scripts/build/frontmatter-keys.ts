@@ -120,7 +120,7 @@ function checkEffects(slide: SourceSlide, root: string, warn: Warn): void {
   if (isSet('labels')) checkLabels(slide, labels ?? [], root, warn)
   // The captions of a simulation are checked with its scenario.
   if (!isSet('captions') || frontmatter.scenario !== undefined) return
-  if (labels) checkCaptions(frontmatter.captions, Number(frontmatter.clicks ?? 0), warn)
+  if (labels) checkCaptions(frontmatter.captions, frontmatter.clicks ?? 0, warn)
   else warnIneffective('captions', 'simulation ni figure fixe')
 }
 

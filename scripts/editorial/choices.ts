@@ -14,12 +14,11 @@ export function checkChoices(slides: readonly SourceSlide[]): Problem[] {
 }
 
 const offeredChoices = ({ frontmatter, scenarios }: SourceSlide) =>
-  (frontmatter.choices === true && scenarios?.scenario?.choices) || []
+  (frontmatter.choices && scenarios?.scenario?.choices) || []
 
 function findOfferMistakes(slide: SourceSlide): string[] {
   const { frontmatter, scenarios } = slide
   if (!frontmatter.choices || !scenarios?.scenario) return []
-  if (frontmatter.choices !== true) return ['« choices » doit valoir true ici : les choix s’écrivent dans le scénario']
   if (frontmatter.still || frontmatter.beside) return ['« choices » est sans effet avec « still » ou « beside »']
   const choices = offeredChoices(slide)
   const clickerChoice = choices.find(choice => choice.default)

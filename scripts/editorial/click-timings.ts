@@ -28,12 +28,12 @@ export async function measureClickTimings(
   for (const { file, line, note, frontmatter, scenarios: resolved } of slides) {
     const speakingSeconds = clickDurationsOf(
       note ?? '',
-      Number(frontmatter.clicks ?? 0),
-      Number(frontmatter.watch ?? 0),
-      Number(frontmatter.minutes ?? 0),
+      frontmatter.clicks ?? 0,
+      frontmatter.watch ?? 0,
+      frontmatter.minutes ?? 0,
     )
     const scenario = resolved?.scenario
-    const animatedSeconds = frontmatter.still === true ? [] : await animationSeconds(scenario, speakingSeconds)
+    const animatedSeconds = frontmatter.still ? [] : await animationSeconds(scenario, speakingSeconds)
     clickTimings.push(
       speakingSeconds.map((seconds, click) => ({
         said: roundToTenths(seconds),

@@ -44,7 +44,7 @@ async function checkScenario(slide: SourceSlide, key: 'scenario' | 'beside', roo
     const known = await focusNamesAt(played, click)
     for (const [position, name] of focus.entries()) {
       if (!known || known.includes(name)) continue
-      const path = scenarioPathOf(String(slide.frontmatter[key]), join(root, slide.file), root)!
+      const path = scenarioPathOf(slide.frontmatter[key]!, join(root, slide.file), root)!
       problems.push({
         ...locateScenarioField(path, root, data => [...pathIn(data), 'focus', position]),
         message: `« ${name} », sous « focus », ne désigne rien ${place}${suggestName(name, known)}`,

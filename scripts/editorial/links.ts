@@ -1,4 +1,5 @@
 /** Finds links to slides that do not exist. A link to a slide that is hidden or cut becomes plain text. */
+import { parseFrontmatter } from '../../core/frontmatter.ts'
 import { aliasesOf } from '../../core/aliases.ts'
 import { nearestName, suggestName } from '../../sim/kernel/nearest-name.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
@@ -26,11 +27,13 @@ const LINK = new RegExp(
   'gm',
 )
 
-/** The sheet that we ship links to these slides. It must also suit a deck written for 1.0, which may not have them. */
+/** The sheet that we ship links to these slides. A speaker may delete them and keep the sheet as it is. */
 const OPTIONAL_IN_SUMMARY = ['deja-etire', 'vers-deux-clusters', 'kafka-trois-sites']
 
+const aliasesIn = (slides: AllSlides['shown']) => slides.flatMap(each => aliasesOf(parseFrontmatter(each.frontmatter)))
+
 export function checkLinks(slides: readonly SourceSlide[], { shown, hidden }: AllSlides, root: string): Problem[] {
-  const [known, hiddenAliases] = [shown, hidden].map(list => list.flatMap(({ frontmatter }) => aliasesOf(frontmatter)))
+  const [known, hiddenAliases] = [shown, hidden].map(aliasesIn)
   const sources = [...slides, ...PUBLISHED_DOCUMENTS.map(file => readSource(root, file))]
   return sources.flatMap(source =>
     [...withoutImages(withoutCode(source.raw)).matchAll(LINK)].flatMap(({ 0: target, index }) => {
@@ -56,7 +59,7 @@ export function checkArticlePlan(headmatter: Record<string, unknown>, all: AllSl
     return [
       { ...place, message: '« article » a une ligne par chapitre : son titre, puis ses diapositives entre crochets' },
     ]
-  const known = [...all.shown, ...all.hidden].flatMap(({ frontmatter }) => aliasesOf(frontmatter))
+  const known = aliasesIn([...all.shown, ...all.hidden])
   return plan
     .flatMap(([, aliases]) => aliases)
     .filter(alias => !known.includes(alias))

@@ -99,32 +99,19 @@ describe('the minutes', () => {
     ])
   })
 
-  it('must be present, numeric and a whole number of seconds', () => {
+  it('must be present, and a whole number of seconds', () => {
     const withoutMinutes = slide()
     delete withoutMinutes.frontmatter.minutes
     expect(problemsOf(withoutMinutes, slide())).toEqual(['pages/x.md:10: il manque « minutes »'])
-    expect(problemsOf(slide({ minutes: 'deux' }), slide())).toEqual([
-      stating('pages/x.md:11', 'minutes', 'nombre', 'deux'),
-    ])
     expect(problemsOf(slide({ minutes: 0.123 }), slide({ minutes: 50.877 }))[0]).toContain('nombre entier de secondes')
   })
 })
 
 describe('the frontmatter', () => {
   it.each([
-    [{ watch: 'x' }, 'watch'],
-    [{ clicks: 1.5 }, 'clicks'],
-    [{ clicks: '3' }, 'clicks'],
-    [{ reserve: '30s' }, 'reserve'],
-    [{ clicks: 2, keyClick: -1 }, 'keyClick'],
     [{ clicks: 2, handoutCues: [1, 3] }, 'handoutCues'],
     [{ clicks: 2, keyClick: 3 }, 'keyClick'],
-    [{ optional: 'oui' }, 'optional'],
-    [{ draft: 1 }, 'draft'],
-    [{ scenario: 'election', clicks: 3, still: 'oui' }, 'still'],
     [{ still: true }, 'still'],
-    [{ chapter: true }, 'chapter'],
-    [{ cut: [45, 30] }, 'cut'],
     [{ watch: 52 }, 'watch'],
   ])('%j is reported at the line of %s', (frontmatter, key) => {
     const [problem] = runningOrder([slide(frontmatter)], catalogue, FULL_LENGTH).problems
@@ -140,7 +127,7 @@ describe('routeAlias', () => {
     ).toEqual([stating('pages/x.md:12', 'quorum', '…')])
   })
 
-  it.each([42, '27', 'Élection', 'deux/sites', 'labo'])('rejects %j', routeAlias => {
+  it.each(['27', 'Élection', 'deux/sites', 'labo'])('rejects %j', routeAlias => {
     expect(problemsOf(slide({ routeAlias }))).toEqual([expect.stringMatching(`^pages/x.md:12: ..${routeAlias}`)])
   })
 

@@ -8,14 +8,14 @@
 import { countWords, WORDS_PER_MINUTE } from '../../core/notes/click-durations.ts'
 import { parseTimeString } from '@slidev/parser/utils'
 import { assignChapters } from '../../core/chapters.ts'
-import { parseCut, slidesToDrop, timingOf } from '../../core/speaker/cut.ts'
+import { slidesToDrop, timingOf } from '../../core/speaker/cut.ts'
 import { marginOf } from '../../core/speaker/margin.ts'
 import { isBulletNote } from '../../core/notes/markdown.ts'
 import { timerTextOfSeconds } from '../../sim/kernel/durations.ts'
 import type { Seconds } from '../../sim/kernel/time.ts'
 import { RESERVED_ALIASES } from '../build/reading/links.ts'
 import { splitAtFrames } from '../build/reading/written.ts'
-import type { Problem, SourceSlide } from '../build/deck.ts'
+import { lineOf, type Problem, type SourceSlide } from '../build/deck.ts'
 import { SCENARIO_FILE } from '../../sim/formats/scenario-file.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { suggestFewNames } from '../../sim/kernel/nearest-name.ts'
@@ -85,10 +85,6 @@ export interface RunningOrder {
 /** For what the deck handles by itself. */
 const ADVICE = { advisory: true }
 
-const MINUTE_KEYS = ['minutes', 'watch']
-const INTEGER_KEYS = ['reserve', 'clicks', 'keyClick']
-const BOOLEAN_KEYS = ['optional', 'draft', 'still', 'appendix', 'handout']
-
 /** An alias is one URL segment that is easy to type on any keyboard. */
 const ALIAS_PATTERN = /^[a-z][a-z0-9]*(?:-[a-z0-9]+)*$/
 
@@ -118,22 +114,24 @@ export function runningOrder(
     }
     const { frontmatter } = slide
     const appendix = frontmatter.appendix === true
-    checkTypes(frontmatter, report)
+    for (const key of ['minutes', 'watch'] as const)
+      if (!isWholeSeconds(frontmatter[key] ?? 0))
+        report(`« ${key} » ne fait pas un nombre entier de secondes : ${frontmatter[key]}`, key, ADVICE)
     checkClicks(slide, cueCountById, report)
     checkAliases(slide, titleByAlias, report)
 
     const row: OutlineSlide = {
       no: index + 1,
-      address: typeof frontmatter.routeAlias === 'string' ? frontmatter.routeAlias : '',
+      address: frontmatter.routeAlias ?? '',
       chapter: chapters[index].no,
       title: slide.title ?? '',
-      minutes: appendix ? 0 : numberOrZero(frontmatter.minutes),
-      watch: appendix ? 0 : numberOrZero(frontmatter.watch),
-      reserve: appendix ? 0 : numberOrZero(frontmatter.reserve),
-      clicks: numberOrZero(frontmatter.clicks),
+      minutes: appendix ? 0 : (frontmatter.minutes ?? 0),
+      watch: appendix ? 0 : (frontmatter.watch ?? 0),
+      reserve: appendix ? 0 : (frontmatter.reserve ?? 0),
+      clicks: frontmatter.clicks ?? 0,
       noteWords: countWords(slide.note ?? ''),
       bullets: isBulletNote(slide.note ?? ''),
-      scenario: typeof frontmatter.scenario === 'string' ? frontmatter.scenario : null,
+      scenario: frontmatter.scenario ?? null,
       still: frontmatter.still === true,
       optional: !appendix && frontmatter.optional === true,
       draft: frontmatter.draft === true || draftChapters.has(chapters[index]),
@@ -153,13 +151,8 @@ export function runningOrder(
         ADVICE,
       )
     if (row.title === '' && !isOrdinary(slide)) report('il manque un titre', undefined, ADVICE)
-    if (frontmatter.question !== undefined && (typeof frontmatter.question !== 'string' || row.clicks === 0))
-      report(
-        row.clicks === 0
-          ? 'aucun clic ne répond à « question »'
-          : `« question » n’est pas un texte : ${JSON.stringify(frontmatter.question)}`,
-        'question',
-      )
+    if (frontmatter.question !== undefined && row.clicks === 0)
+      report('aucun clic ne répond à « question »', 'question')
     return row
   })
 
@@ -234,30 +227,6 @@ function checkLength(
     )
 }
 
-function checkTypes(frontmatter: Record<string, unknown>, report: Report): void {
-  for (const key of [...MINUTE_KEYS, ...INTEGER_KEYS]) {
-    const value = frontmatter[key]
-    if (value === undefined) continue
-    if (typeof value !== 'number' || !Number.isFinite(value))
-      report(`« ${key} » n’est pas un nombre : ${JSON.stringify(value)}`, key)
-    else if (INTEGER_KEYS.includes(key) && !Number.isInteger(value))
-      report(`« ${key} » n’est pas un entier : ${value}`, key)
-    else if (value < 0) report(`« ${key} » est inférieur à 0 : ${value}`, key)
-    else if (!isWholeSeconds(value))
-      report(`« ${key} » ne fait pas un nombre entier de secondes : ${value}`, key, ADVICE)
-  }
-  const { cut, chapter } = frontmatter
-  if (cut !== undefined && parseCut(cut) === undefined)
-    report(`« cut » n’est pas un nombre de minutes : ${JSON.stringify(cut)}`, 'cut')
-  if (chapter !== undefined && typeof chapter !== 'string' && typeof chapter !== 'number')
-    report(`« chapter » n’est ni un nom ni un numéro : ${JSON.stringify(chapter)}`, 'chapter')
-  for (const key of BOOLEAN_KEYS) {
-    const value = frontmatter[key]
-    if (value !== undefined && typeof value !== 'boolean')
-      report(`« ${key} » doit valoir true ou false, pas ${JSON.stringify(value)}`, key)
-  }
-}
-
 /**
  * Checks `clicks` against the cues of `scenario:` and `beside:` (a second scenario, shown next to it). The clicks
  * that are chosen for a frame must be in range.
@@ -265,7 +234,7 @@ function checkTypes(frontmatter: Record<string, unknown>, report: Report): void 
 function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, report: Report): void {
   const cueCountById = new Map(builtInCueCounts)
   for (const key of ['scenario', 'beside'] as const) {
-    const reference = String(slide.frontmatter[key])
+    const reference = slide.frontmatter[key] ?? ''
     // `readDeck` has reported why.
     if (slide.scenarios?.errors.some(error => error.key === key)) return
     const loaded = slide.scenarios?.[key]
@@ -273,10 +242,10 @@ function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, 
   }
   const { scenario, clicks, handoutCues } = slide.frontmatter
   if (scenario !== undefined) {
-    const cueCount = typeof scenario === 'string' ? cueCountById.get(scenario) : undefined
+    const cueCount = cueCountById.get(scenario)
     if (cueCount === undefined)
       report(
-        `le scénario « ${String(scenario)} » est inconnu${suggestFewNames(String(scenario), [...cueCountById.keys()])}`,
+        `le scénario « ${scenario} » est inconnu${suggestFewNames(scenario, [...cueCountById.keys()])}`,
         'scenario',
         { fatal: true },
       )
@@ -295,12 +264,12 @@ function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, 
     report('« still » est sans effet sans « scenario »', 'still')
   // Slidev counts the clicks of such a slide once it is shown.
   if (clicks === undefined && CLICK_MARKUP.test(slide.content)) return
-  const lastClick = numberOrZero(clicks)
-  const isCue = (cue: unknown) => Number.isInteger(cue) && Number(cue) >= 0 && Number(cue) <= lastClick
-  if (handoutCues !== undefined && !(Array.isArray(handoutCues) && handoutCues.every(isCue)))
+  const lastClick = clicks ?? 0
+  const isCue = (cue: number) => cue <= lastClick
+  if (handoutCues && !handoutCues.every(isCue))
     report(`« handoutCues » doit être une liste de clics, de 0 à ${lastClick}`, 'handoutCues')
-  if (numberOrZero(slide.frontmatter.keyClick) > lastClick)
-    report(`« keyClick » (${String(slide.frontmatter.keyClick)}) dépasse « clicks » (${lastClick})`, 'keyClick')
+  if ((slide.frontmatter.keyClick ?? 0) > lastClick)
+    report(`« keyClick » (${slide.frontmatter.keyClick}) dépasse « clicks » (${lastClick})`, 'keyClick')
   for (const part of splitAtFrames(slide.written ?? ''))
     if (typeof part !== 'string' && !isCue(Math.max(part.click ?? 0, part.before ?? 0)))
       report(`[image ${Math.max(part.click ?? 0, part.before ?? 0)}] dépasse « clicks » (${lastClick})`, 'clicks')
@@ -315,10 +284,10 @@ function checkBeside(
   if (beside === undefined) return
   const [besideCueCount, mainCueCount] = [beside, scenario].map(id => cueCountById.get(String(id)))
   if (besideCueCount === undefined)
-    report(`le scénario « ${String(beside)} », sous « beside », est inconnu`, 'beside', { fatal: true })
+    report(`le scénario « ${beside} », sous « beside », est inconnu`, 'beside', { fatal: true })
   else if (besideCueCount !== mainCueCount)
     report(
-      `« ${String(beside)} » a ${besideCueCount} légendes, et son voisin ${mainCueCount ?? 0} : il en faut autant`,
+      `« ${beside} » a ${besideCueCount} légendes, et son voisin ${mainCueCount ?? 0} : il en faut autant`,
       'beside',
     )
 }
@@ -328,28 +297,17 @@ function checkAliases(slide: SourceSlide, titleByAlias: Map<string, string>, rep
   const { title = '', frontmatter } = slide
   if (frontmatter.routeAlias === undefined && !isOrdinary(slide))
     report('il manque « routeAlias » : un mot ou deux, qui resteront l’adresse de la diapositive')
-  for (const key of ['routeAlias', 'aliases'])
+  for (const key of ['routeAlias', 'aliases'] as const)
     for (const alias of [frontmatter[key] ?? []].flat()) {
-      if (typeof alias !== 'string' || !ALIAS_PATTERN.test(alias))
+      if (!ALIAS_PATTERN.test(alias))
         report(
-          `« ${String(alias)} » n’est pas une adresse : une lettre, puis des minuscules sans accent, des chiffres ou des tirets`,
+          `« ${alias} » n’est pas une adresse : une lettre, puis des minuscules sans accent, des chiffres ou des tirets`,
           key,
         )
       else if (RESERVED_ALIASES.includes(alias)) report(`« ${alias} » est une page du site`, key)
       else if (titleByAlias.has(alias)) report(`« ${alias} » est déjà l’adresse de « ${titleByAlias.get(alias)} »`, key)
       else titleByAlias.set(alias, title)
     }
-}
-
-/** The line of a frontmatter key, or of the slide when the key is not there. */
-export function lineOf({ line, raw }: SourceSlide, key: string | undefined): number {
-  if (key === undefined) return line
-  const offset = raw.split(/\r?\n/).findIndex(text => new RegExp(`^${key}\\s*:`).test(text))
-  return line + Math.max(0, offset)
-}
-
-function numberOrZero(value: unknown): number {
-  return typeof value === 'number' && Number.isFinite(value) ? value : 0
 }
 
 export function secondsOf(rows: readonly OutlineSlide[]): number {

@@ -1,5 +1,6 @@
 /** The built-in components and values of Slidev that our templates use. Slidev adds them at build time. */
 import type { DefineComponent } from 'vue'
+import type { Frontmatter } from '../../core/frontmatter.ts'
 
 declare module 'vue' {
   interface GlobalComponents {
@@ -7,7 +8,7 @@ declare module 'vue' {
   }
 
   interface ComponentCustomProperties {
-    $frontmatter: Record<string, unknown>
+    $frontmatter: Frontmatter
     $page: number
   }
 }

@@ -12,13 +12,15 @@ declare module '@slidev/client' {
   import type { ClicksContext, RenderContext, SlideRoute as UntypedRoute, SlidevConfig } from '@slidev/types'
   import type { ComputedRef, Ref } from 'vue'
 
+  type Frontmatter = import('../../core/frontmatter.ts').Frontmatter
+
   /** A slide as the router knows it. Only the client's sources give `meta` its fields. */
   export type SlideRoute = UntypedRoute & {
     meta: {
       layout?: string
       clicks?: number
       slide: {
-        frontmatter: Record<string, unknown>
+        frontmatter: Frontmatter
         noteHTML: string
         title?: string
         level?: number
@@ -36,7 +38,7 @@ declare module '@slidev/client' {
     currentSlideNo: ComputedRef<number>
     currentSlideRoute: ComputedRef<SlideRoute>
     currentLayout: ComputedRef<string>
-    currentFrontmatter: ComputedRef<Record<string, unknown>>
+    currentFrontmatter: ComputedRef<Frontmatter>
     hasPrimarySlide: ComputedRef<boolean>
     hasNext: ComputedRef<boolean>
     hasPrev: ComputedRef<boolean>
@@ -64,7 +66,7 @@ declare module '@slidev/client' {
     $page: Ref<number>
     /** Where the slide is drawn; print and export report `slide`. */
     $renderContext: Ref<RenderContext>
-    $frontmatter: Record<string, unknown>
+    $frontmatter: Frontmatter
   }
 
   export function useNav(): SlidevNav
@@ -130,7 +132,7 @@ declare module '@slidev/client/state/storage.ts' {
 declare module '@slidev/client/constants.ts' {
   import type { InjectionKey } from 'vue'
 
-  export const injectionFrontmatter: InjectionKey<Record<string, unknown>>
+  export const injectionFrontmatter: InjectionKey<import('../../core/frontmatter.ts').Frontmatter>
 }
 
 declare module '@slidev/client/composables/useClicks.ts' {

@@ -36,7 +36,7 @@ const run = useInlineRun(scenario, {
   firstCue,
   keyCue,
   start,
-  clickDurations: frontmatter.clickDurations as readonly number[] | undefined,
+  clickDurations: frontmatter.clickDurations,
   position: positionOf(slideNo),
   storageKey,
   isInView: toRef(() => isInView),

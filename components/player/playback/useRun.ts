@@ -47,7 +47,7 @@ export function useRun<V = unknown>(): SlideRun<V> {
     scenario,
     ready,
     live,
-    clickDurations: ($frontmatter.clickDurations as readonly number[] | undefined)?.map(seconds =>
+    clickDurations: $frontmatter.clickDurations?.map(seconds =>
       $frontmatter.choices ? Math.min(seconds, CHOICE_SECONDS) : seconds,
     ),
     transitionRate: () => replaySpeed.value,

@@ -13,7 +13,7 @@ const { $frontmatter, $page } = useSlideContext()
 const { currentSlideNo } = useNav()
 const runComponent = shallowRef<Component | null>(null)
 const loadError = shallowRef('')
-const error = computed(() => String($frontmatter.scenarioError ?? loadError.value))
+const error = computed(() => $frontmatter.scenarioError ?? loadError.value)
 let isRequested = false
 
 function importRun(): Promise<{ default: Component }> {

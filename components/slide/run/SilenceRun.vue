@@ -24,7 +24,7 @@ const views = computed(() => {
   const frames = [beside.frame.value, frame.value]
   return frames.every(Boolean) ? frames.map(each => each!.view as EtcdView) : null
 })
-const member = String($frontmatter.seenFrom)
+const member = $frontmatter.seenFrom!
 const problem = computed(() => {
   if (beside.world !== 'etcd' || run.world !== 'etcd') return 'Cette image demande deux scénarios d’etcd.'
   const isDrawable = ({ sites, members }: EtcdView) =>

@@ -28,8 +28,8 @@ const still = $frontmatter.still === true
 const run = useRun()
 const { frame, error, caption, live, isViewed, step, digest } = run
 const panel = computed(() => {
-  const { panel: panelId, panelAt } = $frontmatter
-  return typeof panelId === 'string' && (!Array.isArray(panelAt) || panelAt.includes(step.value)) ? panelId : 'none'
+  const { panel: panelId = 'none', panelAt } = $frontmatter
+  return !panelAt || panelAt.includes(step.value) ? panelId : 'none'
 })
 const renderer = useRenderer(() => run.world, run.showError)
 /** Whether the panel has a strip, whose room is kept even at the clicks that hide it. */

@@ -28,7 +28,6 @@ it.each([
   ['cue crash cue cue cue cue', { keyClick: 3 }, [0, 3]],
   ['cue crash cue cue cue cue', { handoutCues: [3, 1, 9], keyClick: 2 }, [1, 2, 3]],
   ['cue crash cue cue cue cue', { handoutCues: [4] }, []],
-  ['cue crash cue cue cue cue', { handoutCues: 'tous' }, [0]],
 ])('prints the story “%s” with %j at clicks %j, before its ending', (steps, frontmatter, clicks) => {
   expect(pagesOf({ content: '<Run />', scenarios: scenariosOf(steps), frontmatter })).toEqual(clicks)
 })

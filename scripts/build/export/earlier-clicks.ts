@@ -15,7 +15,7 @@ const OTHER_COMPONENT = /<(?!(?:AskedTitle|InlineIcon|Picture|Schema|VClicks?|VA
 export function earlierClicksOf({ frontmatter, content, scenarios }: SourceSlide): number[] | null {
   const { handoutCues, clicks, choices } = frontmatter
   const keyClick = keyClickOf(frontmatter)
-  if (Array.isArray(handoutCues)) return [keyClick, ...handoutCues.map(Number)]
+  if (handoutCues) return [keyClick, ...handoutCues]
   if (REMOVING_MARKUP.test(content)) return null
   if (scenarios?.scenario) {
     const outcomes = choices ? (scenarios.scenario.choices ?? []).map(outcomeCueOf) : []

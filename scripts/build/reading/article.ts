@@ -53,7 +53,7 @@ export function articleOf(
     const slide = slides[i]
     const ownBlocks = slideBlocks(slide, { ...texts[i], ...runTexts(slide, rename) }, hasNotes)
     const linkedBlocks = mapHtml(ownBlocks, html => withPrintedAddresses(resolveSlideLinks(html, aliases)))
-    const citedBlocks = withSourceCalls(linkedBlocks, String(slide.frontmatter.source ?? ''), sources)
+    const citedBlocks = withSourceCalls(linkedBlocks, slide.frontmatter.source ?? '', sources)
     const blocks = mapHtml(citedBlocks, html => colourSites(linkTerms(html)))
     const isShortAnswer = i === 0 && hasShortAnswer
     if (isShortAnswer) shortAnswer = blocks
@@ -118,7 +118,7 @@ function spokenBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): B
   const { handoutCues, layout } = frontmatter
   const speech = speechByClick(hasNotes ? withChoiceTitles(note, slide.scenarios?.scenario?.choices) : '')
   const hasPicture = hasImage(slide) || (layout !== 'cover' && /<(?!AskedTitle|VClick|VAfter)[A-Z]/.test(content))
-  const listed: number[] = Array.isArray(handoutCues) && handoutCues.length > 1 ? handoutCues : []
+  const listed = handoutCues && handoutCues.length > 1 ? handoutCues : []
   const clicks = Array.from({ length: Math.max(speech.length, ...listed.map(click => click + 1)) }, (_, click) => click)
   return [
     ...(hasPicture && listed.length === 0 ? [frameOf(slide, text)] : []),
@@ -188,7 +188,7 @@ function frameOf(
     crop: slide.scenarios?.scenario && !isSeenFromMember ? 'run' : isDrawing ? 'drawing' : 'slide',
     start: line.isStill ? 'still' : line.isTried ? 'waits' : 'plays',
     hasRemedies: line.hasRemedies,
-    lastClick: (isDrawing && !line.isStill && Number(slide.frontmatter.clicks)) || undefined,
+    lastClick: (isDrawing && !line.isStill && slide.frontmatter.clicks) || undefined,
     captionHtml,
     panels: exportedPanels(panels, slide, captions),
     alt: [runCaption, ...alts].join(' ').trim() || `${title}. ${textOf(html).replaceAll(/\s+/g, ' ')}`.trim(),
@@ -229,7 +229,7 @@ function panelsOf(
     ]
   if (before === undefined) return [shown]
   // The cases of a drawing are alternatives, not a before and an after.
-  const isCase = !scenarios?.scenario && Array.isArray(handoutCues) && handoutCues.includes(before)
+  const isCase = !scenarios?.scenario && handoutCues?.includes(before)
   if (isCase) return [{ click: before, label: '', captionHtml: '' }, shown]
   return [
     { click: before, label: 'D’abord', captionHtml: escapeHtml(captions[before] ?? '') },

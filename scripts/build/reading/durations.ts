@@ -17,7 +17,7 @@ export function durationsOf(slides: readonly SourceSlide[], article: Article, ha
     return slides
       .filter((_, index) => !chapters[index].appendix && !cut.includes(plan[index]))
       .flatMap(({ note = '', frontmatter }) => {
-        const speech = noteForChoice(hasNotes ? note : '', frontmatter.defaultChoice as string | undefined)
+        const speech = noteForChoice(hasNotes ? note : '', frontmatter.defaultChoice)
         return splitSteps(noteForSlides(speech, shownAliases), frontmatter)
       })
   }

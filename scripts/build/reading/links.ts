@@ -39,7 +39,7 @@ export function linkedAlias(target: string): string | undefined {
 export type Aliases = readonly (readonly string[])[]
 
 export function aliasesBySlide(slides: readonly SourceSlide[]): Aliases {
-  return slides.map(({ frontmatter }, i) => aliasesOf({ routeAlias: i + 1, ...frontmatter }))
+  return slides.map(({ frontmatter }, i) => aliasesOf({ routeAlias: String(i + 1), ...frontmatter }))
 }
 
 /**

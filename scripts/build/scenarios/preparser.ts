@@ -5,6 +5,7 @@
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { SlidevPreparserExtension } from '@slidev/types'
+import type { Frontmatter } from '../../../core/frontmatter.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { resolveScenarios } from './resolve.ts'
 import { fillFrontmatter, fillMarkdown } from './slide-durations.ts'
@@ -20,7 +21,7 @@ export function scenarioPreparser(entry: string): SlidevPreparserExtension {
       currentPath = [...markdownPaths].find(path => hasLines(path, lines)) ?? entry
       markdownPaths.delete(currentPath)
     },
-    async transformSlide(content, frontmatter: Record<string, unknown>) {
+    async transformSlide(content, frontmatter: Frontmatter) {
       const { src } = frontmatter
       if (typeof src === 'string')
         markdownPaths.add(join(src.startsWith('/') ? root : dirname(currentPath), src.split('#')[0]))
@@ -32,7 +33,7 @@ export function scenarioPreparser(entry: string): SlidevPreparserExtension {
   }
 }
 
-async function embedScenarios(frontmatter: Record<string, unknown>, markdownPath: string, root: string): Promise<void> {
+async function embedScenarios(frontmatter: Frontmatter, markdownPath: string, root: string): Promise<void> {
   const { scenario, beside, custom, errors } = await resolveScenarios(frontmatter, markdownPath, root)
   if (scenario) frontmatter.clicks ??= cuesOf(scenario).length - 1
   // The player words the notes before the scenario is loaded.

@@ -8,6 +8,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { dirname, join, parse, relative, sep } from 'node:path'
+import type { Frontmatter } from '../../../core/frontmatter.ts'
 import { cataloguePaths, loadCatalogue } from '../../../sim/catalogue/files.ts'
 import { loadScenarioFile, locateError, type LocatedError } from '../../../sim/catalogue/load.ts'
 import { SCENARIO_FILE } from '../../../sim/formats/scenario-file.ts'
@@ -42,14 +43,14 @@ const KEYS = [
 ] as const
 
 export async function resolveScenarios(
-  frontmatter: Record<string, unknown>,
+  frontmatter: Frontmatter,
   markdownPath: string,
   root: string,
 ): Promise<SlideScenarios> {
   const resolved: SlideScenarios = { custom: [], errors: [], warnings: [] }
   for (const { key, adjustKey, captionKey } of KEYS) {
-    if (frontmatter[key] === undefined) continue
-    const reference = String(frontmatter[key])
+    const reference = frontmatter[key]
+    if (reference === undefined) continue
     const isFile = SCENARIO_FILE.test(reference)
     const warnings: LocatedError[] = []
     const original = isFile

@@ -51,7 +51,7 @@ function framesOf({ frontmatter, scenarios }: SourceSlide) {
     beside: beside?.id,
     customScenarios: [story, beside].filter(Boolean),
   })
-  const clickCount = scenario ? cuesOf(scenario).length : Number(frontmatter.clicks ?? 0) + 1
+  const clickCount = scenario ? cuesOf(scenario).length : (frontmatter.clicks ?? 0) + 1
   const endings = (scenario?.choices ?? []).map(({ name }) => withChoice(scenario!, name))
   return [
     ...Array.from({ length: clickCount }, (_, click) => ({ frontmatter: played(), click })),

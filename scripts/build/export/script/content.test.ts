@@ -88,7 +88,7 @@ describe('scriptOf', () => {
     const { slides } = scriptFor([
       { frontmatter: { routeAlias: 'etcd', minutes: 1 } },
       { frontmatter: { routeAlias: 'kraft', minutes: 1, cut: 30 } },
-      { frontmatter: { minutes: 1, needs: 'kraft' } },
+      { frontmatter: { minutes: 1, needs: ['kraft'] } },
       { note },
     ])
     expect(slides.map(({ isSkippable }) => isSkippable)).toEqual([false, true, true, false])
