@@ -5,7 +5,7 @@
 import { findNodeAtLocation, getNodeValue, parseTree, printParseErrorCode, visit, type Node } from 'jsonc-parser'
 import { VALUE_LIMIT } from '../kernel/schema.ts'
 import { validateJsonLimits } from './json.ts'
-import { positionAt, syntaxError, type ParsedFile, type Path, type Position } from './text-file.ts'
+import { positionAt, syntaxError, WRONG_ENCODING, type ParsedFile, type Path, type Position } from './text-file.ts'
 
 /** @param maxValues containers count as values */
 export function parseJson(text: string, maxValues = VALUE_LIMIT): ParsedFile {
@@ -16,6 +16,7 @@ export function parseJson(text: string, maxValues = VALUE_LIMIT): ParsedFile {
   } catch {
     /* Not strict JSON: use the tolerant parser below. */
   }
+  if (text.includes('\0')) return WRONG_ENCODING
   const normalized = toPlainJson(text)
   const error = validateJsonLimits(normalized, maxValues) ?? firstError(normalized)
   if (typeof error === 'string') return { ok: false, error }

@@ -25,6 +25,12 @@ export interface FileError {
 
 export type ParsedFile = ParsedData | FileError
 
+/** For a text that has null characters: it was UTF-16 without a byte order mark, or no text at all. */
+export const WRONG_ENCODING: FileError = {
+  ok: false,
+  error: 'ce fichier est binaire, ou en UTF-16 sans BOM : enregistrez-le en UTF-8',
+}
+
 export function positionAt(text: string, offset: number): Position {
   const lines = text.slice(0, offset).split(/\r\n?|\n/)
   return { line: lines.length, column: lines[lines.length - 1].length + 1 }

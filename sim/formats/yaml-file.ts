@@ -1,7 +1,7 @@
 /** Parses a YAML file, keeping the position of each value. Import it dynamically: the parser is large. */
 import { isMap, isNode, isSeq, parseDocument, visit, type Document, type ErrorCode } from 'yaml'
 import { joinDecimalCommas } from './decimal-commas.ts'
-import { positionAt, syntaxError, type ParsedFile, type Path } from './text-file.ts'
+import { positionAt, syntaxError, WRONG_ENCODING, type ParsedFile, type Path } from './text-file.ts'
 import { withPlainSpaces } from './yaml-spaces.ts'
 
 /** In characters. Enough for a scenario with the maximum number of steps. */
@@ -25,6 +25,7 @@ export const causeOfYamlError = (code: ErrorCode) => CAUSES[code] ?? QUOTES_OR_I
 
 export function parseYaml(source: string): ParsedFile {
   if (source.length > MAX_LENGTH) return { ok: false, error: `il dépasse ${MAX_LENGTH} caractères` }
+  if (source.includes('\0')) return WRONG_ENCODING
   const text = withPlainSpaces(source.replace(/\r\n?/g, '\n'))
 
   try {
