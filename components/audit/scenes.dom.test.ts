@@ -1,8 +1,8 @@
 /** The audit draws clusters that the talk does not have. */
 import { describe, expect, it } from 'vitest'
-import { animateLoss } from '../../sim/audit/animation.ts'
+import { animateLoss } from '../../sim/audit/scenes/animation.ts'
 import { createNode } from '../../sim/audit/example.ts'
-import { animateProduct } from '../../sim/audit/product-simulations.ts'
+import { animateProduct } from '../../sim/audit/scenes/product-simulations.ts'
 import type { LossAnimation } from '../../sim/ui/audit.ts'
 import type { KafkaView } from '../../sim/ui/kafka.ts'
 import { drawScene } from '../../tests/support/motion/film.ts'

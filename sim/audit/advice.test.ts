@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { controlPlanes, setupOf, statefulSet, webDeployment, WORKERS } from '../../tests/support/sim/audit/cluster.ts'
-import { listFixes } from './advice.ts'
+import { listFixes } from './wording/advice.ts'
 import { auditCluster } from './audit.ts'
-import { formatReport } from './text-report.ts'
+import { formatReport } from './wording/text-report.ts'
 import type { Answers } from './types.ts'
 
 it.each<[string, Answers, string[]]>([

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { brotliDecompressSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { listFixes } from './advice.ts'
+import { listFixes } from './wording/advice.ts'
 import { auditCluster, auditSite } from './audit.ts'
 import {
   extend,
@@ -17,11 +17,11 @@ import {
   withVariables,
 } from '../../tests/support/sim/audit/cluster.ts'
 import { createNode, createVolume, createWorkload, mountClaim, spreadOverZones } from './example.ts'
-import { animateLoss } from './animation.ts'
-import { keepNamespaces, listHeadlines } from './summary.ts'
-import { tableOf } from './table.ts'
+import { animateLoss } from './scenes/animation.ts'
+import { keepNamespaces, listHeadlines } from './wording/summary.ts'
+import { tableOf } from './wording/table.ts'
 import type { Answers, MembersView } from './types.ts'
-import { isStopped } from './wording.ts'
+import { isStopped } from './wording/text.ts'
 
 const PINNED = { nodeSelector: { 'topology.kubernetes.io/zone': 'A' } }
 const RELEASE = { 'app.kubernetes.io/instance': 'shop' }

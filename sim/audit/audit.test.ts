@@ -21,10 +21,10 @@ import {
   WORKERS,
 } from '../../tests/support/sim/audit/cluster.ts'
 import { createExample, createNode, createVolume, createWorkload, mountClaim, spreadOverZones } from './example.ts'
-import { animateProduct } from './product-simulations.ts'
-import { animateLoss } from './animation.ts'
+import { animateProduct } from './scenes/product-simulations.ts'
+import { animateLoss } from './scenes/animation.ts'
 import type { Answers, Fix } from './types.ts'
-import { isSafe } from './wording.ts'
+import { isSafe } from './wording/text.ts'
 
 const otherDeployment = (spec: object, nodes = ['a']) => createWorkload('Deployment', 'other', nodes, spec)
 const HOST_PORT = { containers: [{ ports: [{ hostPort: 80 }] }] }

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest'
 import { NODES, statefulSet, webDeployment } from '../../tests/support/sim/audit/cluster.ts'
 import { runAudit } from './command.ts'
 import { createWorkload } from './example.ts'
-import { DUMP_REMINDER } from './summary.ts'
+import { DUMP_REMINDER } from './wording/summary.ts'
 
 const fileOf = (content: BlobPart, name = 'dump') => ({ name, content: new Blob([content]) })
 const WORKLOADS = [...webDeployment(), ...createWorkload('StatefulSet', 'db', ['a'], {}, { namespace: 'data' })]

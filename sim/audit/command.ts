@@ -5,10 +5,10 @@ import { InputError } from './input/limits.ts'
 import { toPlainText } from './input/objects.ts'
 import { readCluster, type DumpFile } from './input/read-files.ts'
 import { countUnplacedNodes, labelOf, listSiteLabels, listSites, listSiteSetups, unifySiteNames } from './sites.ts'
-import { keepNamespaces, listFindings } from './summary.ts'
-import { formatReport } from './text-report.ts'
+import { keepNamespaces, listFindings } from './wording/summary.ts'
+import { formatReport } from './wording/text-report.ts'
 import type { Answers, Cluster, Report, Setup } from './types.ts'
-import { OUTCOMES, qualifiedName } from './wording.ts'
+import { OUTCOMES, qualifiedName } from './wording/text.ts'
 
 interface Flags {
   readonly 'json'?: boolean

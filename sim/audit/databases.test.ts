@@ -8,11 +8,11 @@ import {
   service,
   setupOf,
 } from '../../tests/support/sim/audit/cluster.ts'
-import { remedyOf } from './advice.ts'
+import { remedyOf } from './wording/advice.ts'
 import { auditCluster } from './audit.ts'
-import { CAUSES } from './causes.ts'
+import { CAUSES } from './wording/causes.ts'
 import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
-import { formatReport } from './text-report.ts'
+import { formatReport } from './wording/text-report.ts'
 import type { Answers } from './types.ts'
 
 const EMPTY_DIR = { volumes: [{ emptyDir: {} }] }

@@ -1,6 +1,6 @@
 /** Tests the verdicts that rest on no known product: files, annotations, leader labels, controllers and peers. */
 import { describe, expect, it } from 'vitest'
-import { listFixes } from './advice.ts'
+import { listFixes } from './wording/advice.ts'
 import { auditCluster, auditSite } from './audit.ts'
 import {
   extend,
@@ -13,10 +13,10 @@ import {
 } from '../../tests/support/sim/audit/cluster.ts'
 import { createNode, createWorkload } from './example.ts'
 import { collectObjects } from './input/read-dump.ts'
-import { animateLoss } from './animation.ts'
-import { listHeadlines } from './summary.ts'
-import { listCells, tableOf } from './table.ts'
-import { formatReport } from './text-report.ts'
+import { animateLoss } from './scenes/animation.ts'
+import { listHeadlines } from './wording/summary.ts'
+import { listCells, tableOf } from './wording/table.ts'
+import { formatReport } from './wording/text-report.ts'
 import type { Answers } from './types.ts'
 
 const PINNED = { nodeSelector: { 'topology.kubernetes.io/zone': 'A' } }

@@ -11,8 +11,8 @@ import {
   withLabels,
 } from '../../tests/support/sim/audit/cluster.ts'
 import { createExample, createVolume, createWorkload, mountClaim } from './example.ts'
-import { PRODUCTS } from './products.ts'
-import { animateLoss } from './animation.ts'
+import { PRODUCTS } from './facts/products.ts'
+import { animateLoss } from './scenes/animation.ts'
 import type { Answers } from './types.ts'
 
 type Shape = { kind?: string; name?: string; labels?: object; containers?: object[] }

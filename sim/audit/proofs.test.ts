@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs'
 import { brotliDecompressSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { extend, NODES, replaceInJson, service, setupOf, withLabels } from '../../tests/support/sim/audit/cluster.ts'
-import { remedyOf } from './advice.ts'
+import { remedyOf } from './wording/advice.ts'
 import { auditSite } from './audit.ts'
-import { CAVEATS } from './caveats.ts'
+import { CAVEATS } from './wording/caveats.ts'
 import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
 
 const RELEASE = { 'app.kubernetes.io/instance': 'shop' }

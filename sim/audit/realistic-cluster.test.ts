@@ -5,10 +5,10 @@
 import { readFileSync } from 'node:fs'
 import { brotliDecompressSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { listFixes } from './advice.ts'
+import { listFixes } from './wording/advice.ts'
 import { auditCluster, auditSite } from './audit.ts'
 import { setupOf } from '../../tests/support/sim/audit/cluster.ts'
-import { tableOf } from './table.ts'
+import { tableOf } from './wording/table.ts'
 
 const archive = readFileSync(new URL('realistic-cluster.json.br', import.meta.url))
 const setup = setupOf([JSON.parse(brotliDecompressSync(archive).toString())])

@@ -10,10 +10,10 @@ import {
 } from '../../tests/support/sim/audit/cluster.ts'
 import { auditCluster, auditSite } from './audit.ts'
 import { createNode, createVolume, createWorkload, mountClaim, spreadOverZones } from './example.ts'
-import { tallyOutcomes } from './summary.ts'
-import { tableOf } from './table.ts'
+import { tallyOutcomes } from './wording/summary.ts'
+import { tableOf } from './wording/table.ts'
 import type { ApplicationReport, Fix, Setup } from './types.ts'
-import { isDoubtful, isSafe, isStopped } from './wording.ts'
+import { isDoubtful, isSafe, isStopped } from './wording/text.ts'
 
 const FIXES = Object.keys({ 'third-zone': 0, 'failover': 0, 'honor': 0 } satisfies Record<Fix, 0>) as Fix[]
 const ZONE = 'topology.kubernetes.io/zone'

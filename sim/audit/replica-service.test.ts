@@ -10,9 +10,9 @@ import {
   withLabels,
   withVariables,
 } from '../../tests/support/sim/audit/cluster.ts'
-import { listFixes } from './advice.ts'
+import { listFixes } from './wording/advice.ts'
 import { auditCluster } from './audit.ts'
-import { CAUSES } from './causes.ts'
+import { CAUSES } from './wording/causes.ts'
 import { createWorkload } from './example.ts'
 
 const web = (variables: Record<string, string>) => createWorkload('Deployment', 'web', ['b'], withVariables(variables))

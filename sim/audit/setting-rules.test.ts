@@ -14,9 +14,9 @@ import {
 import { auditSite } from './audit.ts'
 import { createNode, createWorkload } from './example.ts'
 import { findReplicationSettings } from './input/replication-settings.ts'
-import { PRODUCTS } from './products.ts'
-import { SETTING_RULES } from './setting-rules.ts'
-import { isSafe } from './wording.ts'
+import { PRODUCTS } from './facts/products.ts'
+import { SETTING_RULES } from './rules/setting-rules.ts'
+import { isSafe } from './wording/text.ts'
 
 const verdictOf = (objects: object[]) =>
   auditSite(setupOf([...NODES, createNode('c', 'C'), ...objects]), 'A').applications.find(({ name }) => name === 'db')!

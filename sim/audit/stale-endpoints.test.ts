@@ -9,11 +9,11 @@ import {
   withVariables,
   WORKERS,
 } from '../../tests/support/sim/audit/cluster.ts'
-import { animateLoss } from './animation.ts'
+import { animateLoss } from './scenes/animation.ts'
 import { auditCluster, auditSite } from './audit.ts'
 import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
-import { keepNamespaces } from './summary.ts'
-import { listCells } from './table.ts'
+import { keepNamespaces } from './wording/summary.ts'
+import { listCells } from './wording/table.ts'
 
 const dns = (nodes: string) => createWorkload('Deployment', 'coredns', [...nodes], {}, { namespace: 'kube-system' })
 const prices = (nodes: string, name = 'prices') => [

@@ -9,7 +9,7 @@ import {
 } from '../../tests/support/sim/audit/cluster.ts'
 import { auditCluster } from './audit.ts'
 import { createExample } from './example.ts'
-import { listHeadlines, overallVerdict, tallyOutcomes } from './summary.ts'
+import { listHeadlines, overallVerdict, tallyOutcomes } from './wording/summary.ts'
 import type { Answers } from './types.ts'
 
 const ANSWERED: Answers = { etcd: 'stacked', loadBalancer: 'redundant' }

@@ -7,10 +7,10 @@ import {
   withLabels,
   withVariables,
 } from '../../tests/support/sim/audit/cluster.ts'
-import { listFixes } from './advice.ts'
+import { listFixes } from './wording/advice.ts'
 import { auditCluster, auditSite } from './audit.ts'
 import { createNode, createWorkload } from './example.ts'
-import { COMPONENT, INSTANCE, NAME } from './products.ts'
+import { COMPONENT, INSTANCE, NAME } from './facts/products.ts'
 
 const setupWith = (objects: object[]) => setupOf([...NODES, createNode('c', 'C'), ...objects.flat()])
 const outcomesWithout = (site: string, ...objects: object[]) =>

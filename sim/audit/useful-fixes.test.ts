@@ -8,9 +8,9 @@ import {
   withVariables,
   WORKERS,
 } from '../../tests/support/sim/audit/cluster.ts'
-import { remedyOf } from './advice.ts'
+import { remedyOf } from './wording/advice.ts'
 import { auditSite } from './audit.ts'
-import { CAUSES } from './causes.ts'
+import { CAUSES } from './wording/causes.ts'
 import { createExample, createWorkload } from './example.ts'
 import type { Fix, Setup } from './types.ts'
 import { listUsefulFixes } from './useful-fixes.ts'

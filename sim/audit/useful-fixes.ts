@@ -2,7 +2,7 @@
 import { auditSite } from './audit.ts'
 import { hasThreeZones } from './infrastructure.ts'
 import type { Fix, Setup, WorkloadId, ZoneReport } from './types.ts'
-import { lineOf, OUTCOMES } from './wording.ts'
+import { lineOf, OUTCOMES } from './wording/text.ts'
 
 /** Those that improve the line when added to the fixes of `setup`, whose report is `zone`. */
 export function listUsefulFixes(setup: Setup, zone: ZoneReport, application?: WorkloadId): Fix[] {

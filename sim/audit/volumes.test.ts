@@ -10,8 +10,8 @@ import {
   webDeployment,
 } from '../../tests/support/sim/audit/cluster.ts'
 import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
-import { keepNamespaces } from './summary.ts'
-import { tableOf } from './table.ts'
+import { keepNamespaces } from './wording/summary.ts'
+import { tableOf } from './wording/table.ts'
 
 const PINNED = { nodeSelector: { 'topology.kubernetes.io/zone': 'A' } }
 const RBD = { csi: { driver: 'rook-ceph.rbd.csi.ceph.com' } }

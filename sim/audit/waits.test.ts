@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { extend, NODES, service, setupOf, statefulSet, withVariables } from '../../tests/support/sim/audit/cluster.ts'
 import { auditSite } from './audit.ts'
 import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
-import { listCells } from './table.ts'
+import { listCells } from './wording/table.ts'
 
 const PINNED = { nodeSelector: { 'topology.kubernetes.io/zone': 'A' } }
 const AGENT = { containers: [{ name: 'web' }, { name: 'agent' }] }

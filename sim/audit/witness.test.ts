@@ -9,11 +9,11 @@ import {
   WORKERS,
 } from '../../tests/support/sim/audit/cluster.ts'
 import { auditCluster, auditSite } from './audit.ts'
-import { CAVEATS } from './caveats.ts'
+import { CAVEATS } from './wording/caveats.ts'
 import { runAudit } from './command.ts'
-import { findLabLayout } from './lab-layout.ts'
-import { listHeadlines, overallVerdict } from './summary.ts'
-import { formatReport } from './text-report.ts'
+import { findLabLayout } from './scenes/lab-layout.ts'
+import { listHeadlines, overallVerdict } from './wording/summary.ts'
+import { formatReport } from './wording/text-report.ts'
 import type { Answers } from './types.ts'
 
 const TWO_SITES = [...controlPlanes('AAB'), ...WORKERS, staticPod('haproxy', 'cp2')]

@@ -1,16 +1,16 @@
 /** The audit of a user’s cluster. */
-export { listFixes, remedyOf } from '../audit/advice.ts'
-export { animateLoss } from '../audit/animation.ts'
+export { listFixes, remedyOf } from '../audit/wording/advice.ts'
+export { animateLoss } from '../audit/scenes/animation.ts'
 export { auditCluster, auditSite } from '../audit/audit.ts'
-export type { CauseText } from '../audit/causes.ts'
+export type { CauseText } from '../audit/wording/causes.ts'
 export { createExample } from '../audit/example.ts'
 export { rankedSiteNames } from '../audit/infrastructure.ts'
 export { DUMP_COMMANDS } from '../audit/input/dump-command.ts'
-export { importCluster } from '../audit/input/import-cluster.ts'
+export { importCluster } from '../audit/facts/import-cluster.ts'
 export { checkCount, InputError, isDumpFileName, LIMITS, TABLE_COMMAND } from '../audit/input/limits.ts'
 export { collectObjects } from '../audit/input/read-dump.ts'
 export { readCluster, type DumpFile } from '../audit/input/read-files.ts'
-export { findLabLayout } from '../audit/lab-layout.ts'
+export { findLabLayout } from '../audit/scenes/lab-layout.ts'
 export {
   labelOf,
   listSiteLabels,
@@ -22,7 +22,7 @@ export {
   unifySiteNames,
   withSiteLabel,
 } from '../audit/sites.ts'
-export { stepAt } from '../audit/steps.ts'
+export { stepAt } from '../audit/scenes/steps.ts'
 export {
   clusterTitle,
   DUMP_REMINDER,
@@ -32,8 +32,8 @@ export {
   scopeText,
   tallyOutcomes,
   unseenText,
-} from '../audit/summary.ts'
-export { tableOf, type Cell, type Row } from '../audit/table.ts'
+} from '../audit/wording/summary.ts'
+export { tableOf, type Cell, type Row } from '../audit/wording/table.ts'
 export type {
   Answers,
   ApplicationReport,
@@ -48,7 +48,7 @@ export type {
   WorkloadId,
   ZoneReport,
 } from '../audit/types.ts'
-export { withoutSharedCondition } from '../audit/witness.ts'
+export { withoutSharedCondition } from '../audit/wording/witness.ts'
 export {
   apiLabel,
   brokenText,
@@ -60,5 +60,5 @@ export {
   OUTCOMES,
   qualifiedName,
   sitesLike,
-} from '../audit/wording.ts'
+} from '../audit/wording/text.ts'
 export { listUsefulFixes } from '../audit/useful-fixes.ts'

@@ -8,7 +8,7 @@ import process from 'node:process'
 import { stringify } from 'yaml'
 import { auditCluster } from '../../sim/audit/audit.ts'
 import { createNode, createWorkload, spreadOverZones } from '../../sim/audit/example.ts'
-import { importCluster } from '../../sim/audit/input/import-cluster.ts'
+import { importCluster } from '../../sim/audit/facts/import-cluster.ts'
 import { readDump } from '../../sim/audit/input/read-dump.ts'
 
 const PODS_PER_NODE = 30

@@ -1,14 +1,9 @@
 /** What the name of a workload, an image, a label, a class or a driver suggests. */
-import { anyOf, guess } from './guess.ts'
+import { anyOf } from './guess.ts'
 
 /** A program that others keep their data in. */
-export const DATA_STORE = guess(
-  /^(?:postgres(?:ql)?(?:-repmgr)?|postgis|timescaledb|mysql(?:-server)?|mariadb|mongo(?:db)?|redis|valkey|minio|clickhouse(?:-server)?|cassandra|cockroach|influxdb|couchdb|weaviate|.*-db)$/m,
-  {
-    matches: ['postgres', 'harbor-db'],
-    spares: ['postgres-exporter'],
-  },
-)
+export const DATA_STORE =
+  /^(?:postgres(?:ql)?(?:-repmgr)?|postgis|timescaledb|mysql(?:-server)?|mariadb|mongo(?:db)?|redis|valkey|minio|clickhouse(?:-server)?|cassandra|cockroach|influxdb|couchdb|weaviate|.*-db)$/m
 
 const DATABASE_NAME = anyOf(
   ...['postgres(?:ql)?', 'postgis', 'pgvector', 'pgvecto-rs', 'pgautoupgrade', 'paradedb', 'citus', 'spilo'],
@@ -30,193 +25,95 @@ const VERSION = '[\\d.]+'
  * The image of a database or of a message broker, whose name may include a vendor, a version, an edition or a system.
  * Unlike `DATA_STORE`, it is not used to guess which workloads call each other.
  */
-export const VENDOR_DATABASE = guess(
-  new RegExp(`^(?:${VENDOR}-)?${DATABASE_NAME}(?:${VERSION})?(?:[-_]${anyOf(VERSION, EDITION, SYSTEM)})*$`, 'm'),
-  {
-    matches: ['postgresql-16', 'mysql-80-c9s', 'percona-server-mongodb', 'mongodb-community-server', 'timescaledb-ha'],
-    spares: ['postgres-operator', 'postgrest', 'mysql-router', 'mssql-tools', 'mongo-express', 'kafka-ui'],
-  },
+export const VENDOR_DATABASE = new RegExp(
+  `^(?:${VENDOR}-)?${DATABASE_NAME}(?:${VERSION})?(?:[-_]${anyOf(VERSION, EDITION, SYSTEM)})*$`,
+  'm',
 )
 
 /** An image that is named after its edition: only the folder before it names the program. */
-export const GENERIC_IMAGE = guess(/^(?:server|free|express|enterprise)$/, {
-  matches: ['server', 'free'],
-  spares: ['metrics-server'],
-})
+export const GENERIC_IMAGE = /^(?:server|free|express|enterprise)$/
 
 /** A store that usually holds nothing that cannot be computed again. */
-export const CACHE_IMAGE = guess(/^(?!.*-db$).*(?:redis|valkey)/, {
-  matches: ['redis', 'redis-7', 'valkey'],
-  spares: ['postgres', 'redis-db'],
-})
+export const CACHE_IMAGE = /^(?!.*-db$).*(?:redis|valkey)/
 
 /** A container that only serves the one beside it. */
-export const SIDECAR_NAME = guess(/exporter|metrics|proxy|agent|sidecar|sentinel|backup|reload|fluent|busybox/, {
-  matches: ['jmx-exporter', 'istio-proxy'],
-  spares: ['kafka'],
-})
+export const SIDECAR_NAME = /exporter|metrics|proxy|agent|sidecar|sentinel|backup|reload|fluent|busybox/
 
 /** A pooler or a proxy that is made for a database, or named after one. */
-export const DATABASE_PROXY = guess(
-  /(?:^|-)(?:pg-?bouncer|pgpool2?|pgcat|pgdog|odyssey|pooler|proxysql|maxscale|mongos|twemproxy|nutcracker|predixy|(?:db|database|pg|postgres(?:ql)?|mysql|mariadb|redis|valkey|sentinel)(?:-ha|-cluster)?-?(?:haproxy|proxy|router))(?:-(?:r[wo]?|repl))?$/m,
-  {
-    matches: ['crunchy-pgbouncer', 'orders-pooler-ro', 'mysqlrouter', 'argocd-redis-ha-haproxy'],
-    spares: ['pgbouncer-exporter', 'oauth2-proxy', 'cloud-sql-proxy'],
-  },
-)
+export const DATABASE_PROXY =
+  /(?:^|-)(?:pg-?bouncer|pgpool2?|pgcat|pgdog|odyssey|pooler|proxysql|maxscale|mongos|twemproxy|nutcracker|predixy|(?:db|database|pg|postgres(?:ql)?|mysql|mariadb|redis|valkey|sentinel)(?:-ha|-cluster)?-?(?:haproxy|proxy|router))(?:-(?:r[wo]?|repl))?$/m
 
 /** What the name of a database adds to that of its application. */
-export const STORE_SUFFIX = guess(/-(?:db|database|pg|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis)$/, {
-  matches: ['wiki-db', 'shop-postgresql'],
-  spares: ['db-admin'],
-})
+export const STORE_SUFFIX = /-(?:db|database|pg|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis)$/
 
 /** A program from which a CSI driver may take secrets. */
-export const SECRET_STORE = guess(/^(?:vault(?:-enterprise)?|openbao)$/m, {
-  matches: ['vault', 'openbao'],
-  spares: ['vault-k8s', 'vaultwarden'],
-})
+export const SECRET_STORE = /^(?:vault(?:-enterprise)?|openbao)$/m
 
 /** A CSI driver that fetches secrets before the pod starts. */
-export const SECRET_DRIVER = guess(/^secrets-store\.|^csi\.vso\./, {
-  matches: ['secrets-store.csi.k8s.io', 'csi.vso.hashicorp.com'],
-  spares: ['nfs.csi.k8s.io'],
-})
+export const SECRET_DRIVER = /^secrets-store\.|^csi\.vso\./
 
 /** A file system that a node mounts without attaching it, for dumps that have no CSIDriver. */
-export const UNATTACHED_DRIVER = guess(
-  /^(?:nfs|smb)\.csi\.k8s\.io$|^efs\.csi\.aws\.com$|^file\.csi\.azure\.com$|^filestore\.csi\./,
-  {
-    matches: ['nfs.csi.k8s.io', 'efs.csi.aws.com'],
-    spares: ['ebs.csi.aws.com'],
-  },
-)
+export const UNATTACHED_DRIVER =
+  /^(?:nfs|smb)\.csi\.k8s\.io$|^efs\.csi\.aws\.com$|^file\.csi\.azure\.com$|^filestore\.csi\./
 
 /** The container that attaches the volumes of a CSI driver to a new node. */
-export const ATTACHER_CONTAINER = guess(/^(?:csi-)?attacher$/m, {
-  matches: ['csi-attacher', 'attacher'],
-  spares: ['csi-provisioner'],
-})
+export const ATTACHER_CONTAINER = /^(?:csi-)?attacher$/m
 
 /** A part of a driver's name that tells it from no other. */
-export const GENERIC_DRIVER_WORD = guess(/^(?:csi|driver|storage|k8s|io|com|org|net|)$/, {
-  matches: ['csi', 'driver'],
-  spares: ['longhorn', 'rbd'],
-})
+export const GENERIC_DRIVER_WORD = /^(?:csi|driver|storage|k8s|io|com|org|net|)$/
 
 /** A webhook that adds containers to pods. */
-export const INJECTOR_NAME = guess(/(?:^|-)injector$/, {
-  matches: ['vault-agent-injector'],
-  spares: ['cert-manager-cainjector'],
-})
+export const INJECTOR_NAME = /(?:^|-)injector$/
 
 /** It may receive traffic for others. */
-export const PROXY_NAME = guess(/ingress|gateway|proxy|router/, {
-  matches: ['acme-ingress', 'router-default'],
-  spares: ['web'],
-})
+export const PROXY_NAME = /ingress|gateway|proxy|router/
 
 /** An ingress controller that also has route kinds of its own, which the audit does not read. */
-export const PROXY_WITH_OWN_ROUTES = guess(/traefik|istio|envoy|contour|kong/, {
-  matches: ['rke2-traefik', 'istio-ingressgateway'],
-  spares: ['ingress-nginx'],
-})
+export const PROXY_WITH_OWN_ROUTES = /traefik|istio|envoy|contour|kong/
 
 /** A class that a cloud's load balancer serves, or the network plugin of each node. */
-export const MANAGED_CLASS = guess(/^(?:alb\b|gce\b|gke-|azure-a|amazon-|cilium$)/, {
-  matches: ['alb', 'gce-internal', 'cilium'],
-  spares: ['nginx', 'albi'],
-})
+export const MANAGED_CLASS = /^(?:alb\b|gce\b|gke-|azure-a|amazon-|cilium$)/
 
 /** A controller, whatever else the dump shows. */
-export const OPERATOR_NAME = guess(/-(?:operator|controller-manager)$/, {
-  matches: ['postgres-operator'],
-  spares: ['operator-portal'],
-})
+export const OPERATOR_NAME = /-(?:operator|controller-manager)$/
 
 /** A controller, unless something calls it. */
-export const CONTROLLER_NAME = guess(/(?:^|-)(?:controller|operator|controller-manager|cainjector)$/, {
-  matches: ['argocd-application-controller', 'operator'],
-  spares: ['controller-ui'],
-})
+export const CONTROLLER_NAME = /(?:^|-)(?:controller|operator|controller-manager|cainjector)$/
 
 /** A platform component that does its work through the API. */
-export const API_CLIENT_NAME = guess(/controller|operator|manager|metrics|csi-|provisioner|injector|deployer|argocd/, {
-  matches: ['metrics-server', 'csi-attacher'],
-  spares: ['grafana'],
-})
+export const API_CLIENT_NAME = /controller|operator|manager|metrics|csi-|provisioner|injector|deployer|argocd/
 
 /** It holds the platform rather than applications. */
-export const PLATFORM_NAMESPACE = guess(
-  /^(?:kube|openshift|cattle|calico|tigera)-|-system$|^(?:argocd|cert-manager|ingress-nginx|kyverno|monitoring|rook-ceph|traefik|velero)$/,
-  {
-    matches: ['kube-system', 'longhorn-system', 'monitoring'],
-    spares: ['production', 'kubeflow'],
-  },
-)
+export const PLATFORM_NAMESPACE =
+  /^(?:kube|openshift|cattle|calico|tigera)-|-system$|^(?:argocd|cert-manager|ingress-nginx|kyverno|monitoring|rook-ceph|traefik|velero)$/
 
 /** A part of a name that only tells members apart. */
-export const MEMBER_WORD = guess(/^(?:\d+[a-z]?|[a-z]\d*|(?:zone|az|dc|rack|site|node|member)\d*[a-z]?)$/, {
-  matches: ['0', 'b', 'zone', 'az2', 'rack1'],
-  spares: ['orders'],
-})
+export const MEMBER_WORD = /^(?:\d+[a-z]?|[a-z]\d*|(?:zone|az|dc|rack|site|node|member)\d*[a-z]?)$/
 
 /** Workloads that differ by it do not stand in for each other. */
-export const PART_WORD = guess(/\b(?:primary|master|read|secondary|slave|replicas|(?:shard|rs)-?\d+)\b/g, {
-  matches: ['db-primary', 'db-shard-1'],
-  spares: ['db-reader'],
-})
+export const PART_WORD = /\b(?:primary|master|read|secondary|slave|replicas|(?:shard|rs)-?\d+)\b/g
 
 /** A member that votes or promotes, and holds no data. */
-export const TIEBREAKER_WORD = guess(
-  /(?:^|[-_])(witness|arbiter|arbitrator|tie-?breaker|sentinel|monitor)(?:-?\d+)?$/i,
-  {
-    matches: ['db-witness', 'pgd-node-witness', 'arbiter', 'db-sentinel-1'],
-    spares: ['witness-db', 'monitoring'],
-  },
-)
+export const TIEBREAKER_WORD = /(?:^|[-_])(witness|arbiter|arbitrator|tie-?breaker|sentinel|monitor)(?:-?\d+)?$/i
 
 /** Its value is the role of a pod. */
-export const ROLE_LABEL = guess(/(?:role|component|type)$/i, {
-  matches: ['kubedb.com/role', 'redis_setup_type', 'REPMGR_NODE_TYPE'],
-  spares: ['app.kubernetes.io/name'],
-})
+export const ROLE_LABEL = /(?:role|component|type)$/i
 
 /** A pooler of the primary. */
-export const PRIMARY_POOLER = guess(/^(?!.*\b(?:ro|read(?:-?only)?|replicas?)\b).*\b(?:rw|write[rs]?|primary)\b/, {
-  matches: ['orders-pooler-rw', 'orders-rw-pooler'],
-  spares: ['orders-pooler', 'primary-pooler-ro', 'reads'],
-})
+export const PRIMARY_POOLER = /^(?!.*\b(?:ro|read(?:-?only)?|replicas?)\b).*\b(?:rw|write[rs]?|primary)\b/
 
 /** What a chart adds to the name of an installation for each role. */
-export const ROLE_SUFFIX = guess(/-(?:controller|broker|master|data|node|arbiter|hidden)$/, {
-  matches: ['bus-broker', 'logs-master'],
-  spares: ['master-data-api'],
-})
+export const ROLE_SUFFIX = /-(?:controller|broker|master|data|node|arbiter|hidden)$/
 
 /** Its value is the shard of a pod. */
-export const SHARD_LABEL = guess(/shard(?:-?(?:id|name))?$/i, {
-  matches: ['shard', 'example.com/shard-name'],
-  spares: ['shard-count'],
-})
+export const SHARD_LABEL = /shard(?:-?(?:id|name))?$/i
 
 /** It differs between pods, but stays with each. */
-export const FIXED_LABEL = guess(
-  /hash|revision|version|zone|rack|shard|index|ordinal|(?:pod|node|broker|member).?(?:id|name)/i,
-  {
-    matches: ['statefulset.kubernetes.io/pod-name', 'controller-revision-hash'],
-    spares: ['role'],
-  },
-)
+export const FIXED_LABEL =
+  /hash|revision|version|zone|rack|shard|index|ordinal|(?:pod|node|broker|member).?(?:id|name)/i
 
 /** The value of a label that marks the members that do not lead. */
-export const FOLLOWER_VALUE = guess(/replica|slave|standby|secondary|follower|passive|^read|^ro$|^false$/i, {
-  matches: ['replica', 'standby', 'false'],
-  spares: ['master', 'true'],
-})
+export const FOLLOWER_VALUE = /replica|slave|standby|secondary|follower|passive|^read|^ro$|^false$/i
 
 /** A label, as `key=value`, that marks the member that the others copy. */
-export const PRIMARY_LABEL = guess(/master|primary|leader|active|write|=rw$/i, {
-  matches: ['role=master', 'vault-active=true'],
-  spares: ['track=canary'],
-})
+export const PRIMARY_LABEL = /master|primary|leader|active|write|=rw$/i

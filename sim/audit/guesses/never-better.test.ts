@@ -15,10 +15,10 @@ import type { RecordedLoss } from '../../../tests/support/sim/audit/recorded.ts'
 import { createRandom, randomInt, streamOf } from '../../kernel/random.ts'
 import { auditSite } from '../audit.ts'
 import { createNode, createWorkload } from '../example.ts'
-import { INSTANCE, NAME } from '../products.ts'
+import { INSTANCE, NAME } from '../facts/products.ts'
 import { listSites } from '../sites.ts'
 import type { Workload } from '../types.ts'
-import { isSafe, keyOf } from '../wording.ts'
+import { isSafe, keyOf } from '../wording/text.ts'
 
 interface Item {
   kind: string

@@ -1,6 +1,6 @@
 /** Reads a configuration file line by line, whatever its format, and finds the Services that it names. */
 import { WATCHED_SECTION } from '../guesses/settings.ts'
-import { findAddresses, isDispensable } from './addresses.ts'
+import { findAddresses, isDispensable } from '../graph/addresses.ts'
 
 /** Larger files are dashboards, scripts or certificates. */
 const MAX_CHARACTERS = 100_000

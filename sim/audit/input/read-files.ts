@@ -1,7 +1,7 @@
 /** Reads the files of one dump, compressed or not, for both the page and the command. */
 import { decodeText } from '../../formats/decode-text.ts'
 import type { Cluster } from '../types.ts'
-import { importCluster } from './import-cluster.ts'
+import { importCluster } from '../facts/import-cluster.ts'
 import { checkSize, InputError } from './limits.ts'
 import { toPlainText } from './objects.ts'
 import { collectObjects, readValues, resemblesDump } from './read-dump.ts'

@@ -6,8 +6,8 @@
 import * as v from 'valibot'
 import { VOTER_LIST_VARIABLE } from '../guesses/replication.ts'
 import { API_OPTION, AUTHENTICATION_ANNOTATION, LEADER_ELECTION, PASSIVE_ANNOTATION } from '../guesses/settings.ts'
-import { PROOFS } from '../proofs.ts'
-import { createResolver, findAddresses, indexPublicHosts, isDispensable, type Address } from './addresses.ts'
+import { PROOFS } from '../facts/proofs.ts'
+import { createResolver, findAddresses, indexPublicHosts, isDispensable, type Address } from '../graph/addresses.ts'
 import { decodeFile, findHostsInFile, withoutComments } from './files.ts'
 import { memoize } from './memoize.ts'
 import { hasReadyCondition, type Dump, type NamedService, type Pod } from './objects.ts'
@@ -26,8 +26,8 @@ import {
 } from './pod-spec.ts'
 import { findFixedPrimary, findReplication, findVaultStorage } from './replication.ts'
 import { findReplicationSettings } from './replication-settings.ts'
-import { createStartCallFinder } from './start-calls.ts'
-import { createRegistryFinder } from './start-links.ts'
+import { createStartCallFinder } from '../graph/start-calls.ts'
+import { createRegistryFinder } from '../graph/start-links.ts'
 import { runsTool } from './tools.ts'
 
 const STATELESS_OWNERS = ['ReplicaSet', 'DaemonSet', 'Job', 'Node']

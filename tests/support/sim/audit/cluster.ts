@@ -1,7 +1,7 @@
 /** Builds small clusters for the audit's tests: a control plane on each of A, B and C, and the workers `a` and `b`. */
 import { auditSite } from '../../../../sim/audit/audit.ts'
 import { createNode, createVolume, createWorkload, mountClaim } from '../../../../sim/audit/example.ts'
-import { importCluster } from '../../../../sim/audit/input/import-cluster.ts'
+import { importCluster } from '../../../../sim/audit/facts/import-cluster.ts'
 import { collectObjects } from '../../../../sim/audit/input/read-dump.ts'
 import type { Answers, Fix } from '../../../../sim/audit/types.ts'
 

@@ -1,0 +1,69 @@
+/** Follows what workloads depend on during the loss of a site: controllers, webhooks, DNS and ingress. */
+import type { Cause } from '../wording/causes.ts'
+import { losesControllers } from '../rules/control-plane.ts'
+import { simulateLoss, startSimulation } from '../simulation/site-loss.ts'
+import { nodeNamesOn } from '../sites.ts'
+import { applicationIdOf, isDataStore, matches, PROXIES_OF_OTHER_ROUTES, PROXIES_WITH_OWN_ROUTES } from './traits.ts'
+import type { Cluster, Role, Setup, Webhook, Workload } from '../types.ts'
+import { isSameWorkload } from '../wording/text.ts'
+
+const losesAllPods = ({ pods }: Workload, lostNodes: ReadonlySet<string>) => pods.every(pod => lostNodes.has(pod.node))
+
+/** The webhooks that are, or may be, left without a pod. */
+export function findInterruptedWebhooks(setup: Setup, site: string): Webhook[] {
+  const { workloads, webhooks } = setup.cluster
+  const lostNodes = nodeNamesOn(setup, site)
+  const isLost = (i: number) => losesAllPods(workloads[i], lostNodes)
+  return webhooks.filter(
+    ({ backends, areBackendsKnown }) => backends.every(isLost) || (!areBackendsKnown && backends.some(isLost)),
+  )
+}
+
+/** The workloads whose lost pods nothing can replace even with an API and room, by position, with the reason. */
+export function findBlockedWorkloads(setup: Setup, site: string): Map<number, Cause> {
+  const { workloads } = setup.cluster
+  if (losesControllers(setup, site)) return new Map(workloads.map((_, i) => [i, 'controllers']))
+  const blocked = new Map<number, Cause>()
+  for (const [i, workload] of workloads.entries()) if (workload.cannotCreatePods) blocked.set(i, 'cannot-create')
+  const lostNodes = nodeNamesOn(setup, site)
+  const webhooks = findInterruptedWebhooks(setup, site).filter(
+    ({ backends, targets }) =>
+      backends.length > 0 && targets.length > 0 && backends.every(i => losesAllPods(workloads[i], lostNodes)),
+  )
+  if (webhooks.length === 0) return blocked
+  // A webhook that must admit its own pods never returns.
+  for (const { backends, targets } of webhooks)
+    for (const i of backends) if (targets.includes(i)) blocked.set(i, 'webhook')
+  const podStats = simulateLoss(startSimulation(setup, { site, blocked }, { index: 0 }))
+  for (const { backends, targets } of webhooks)
+    if (backends.every(i => podStats[i].servingAtEnd === 0))
+      for (const i of targets) blocked.set(i, blocked.get(i) ?? 'webhook')
+  return blocked
+}
+
+/**
+ * The workloads of a role that are left without a pod. Several DNS workloads of one kind in one namespace stand in for
+ * each other, as do the members of a split set; otherwise each ingress publishes its own routes.
+ */
+export function findInterrupted(
+  workloads: readonly Workload[],
+  role: Role,
+  lostNodes: ReadonlySet<string>,
+): Workload[] {
+  const providers = workloads.filter(workload => workload.role === role && workload.pods.length > 0)
+  const peersOf = (provider: Workload) =>
+    role === 'dns'
+      ? providers.filter(({ namespace, kind }) => namespace === provider.namespace && kind === provider.kind)
+      : providers.filter(peer => isSameWorkload(applicationIdOf(peer), applicationIdOf(provider)))
+  return providers.filter(provider => peersOf(provider).every(peer => losesAllPods(peer, lostNodes)))
+}
+
+/** Whether an ingress may publish applications through routes that the dump does not show. */
+export function hasUnseenRoutes({ workloads, hasOtherRoutes }: Cluster, { traits }: Workload): boolean {
+  if (matches(PROXIES_OF_OTHER_ROUTES, traits)) return !hasOtherRoutes
+  return matches(PROXIES_WITH_OWN_ROUTES, traits) || workloads.every(({ entries }) => !entries)
+}
+
+/** Such routes may lead to any application that has a Service, but hardly to a database. */
+export const mayBePublished = (workload: Workload) =>
+  workload.role === 'application' && !workload.entries && !workload.isUnexposed && !isDataStore(workload)

@@ -1,0 +1,162 @@
+/**
+ * Follows a workload's claims to their PersistentVolumes in a kubectl dump, to find which nodes can mount them.
+ * `caveats` flags storage whose survival the audit cannot judge.
+ */
+import type { Labels, NodeSelector, PersistentVolume } from '../../worlds/platform/kubernetes/api-types.ts'
+import { matchesNodeSelector, toLabelMap } from '../../worlds/platform/kubernetes/selectors.ts'
+import { caveatsWhere } from '../wording/caveats.ts'
+import { groupBy } from '../group-by.ts'
+import { UNATTACHED_DRIVER } from '../guesses/names.ts'
+import { LONGHORN_DRIVER } from './products.ts'
+import { ZONE_LABELS } from '../sites.ts'
+import type { Volume } from '../types.ts'
+import type { Dump, ObjectOf, Pod } from '../input/objects.ts'
+
+const NODE_LOCAL_VOLUME_TYPES = ['emptyDir', 'configMap', 'secret', 'projected', 'downwardAPI', 'hostPath', 'image']
+
+/** It contains a space, so no storage class can equal it. */
+const NO_CLASS = 'sans classe'
+
+export type ReplicaIndex = ReturnType<typeof indexLonghornReplicas>
+
+/** The healthy ones, by volume handle. */
+export const indexLonghornReplicas = (dump: Dump) =>
+  groupBy(
+    [...dump.Replica.values()].filter(({ spec }) => spec.healthyAt && !spec.failedAt),
+    ({ spec }) => spec.volumeName,
+  )
+
+/**
+ * @param pods those of one workload: another's mount, such as a backup's, does not show that two writers are safe
+ * @param readyPods a pod that is not ready may still be waiting for its volume
+ */
+export function importStorage(dump: Dump, pods: readonly Pod[], readyPods: readonly Pod[], replicas: ReplicaIndex) {
+  const mounts = readyPods.flatMap(pod => volumesOf(dump, pod).map(volume => ({ volume, node: pod.spec.nodeName })))
+  const mountsByVolume = groupBy(mounts, ({ volume }) => volume)
+  const isOnSeveralNodes = (volume: ObjectOf<'PersistentVolume'>) =>
+    new Set(mountsByVolume.get(volume)?.map(({ node }) => node)).size > 1
+
+  function toVolume(volume: ObjectOf<'PersistentVolume'>): Volume {
+    const { driver, volumeHandle, volumeAttributes } = volume.spec.csi
+    const { server = volume.spec.nfs?.server, fsName, clusterID, numberOfReplicas } = volumeAttributes
+    const isLonghorn = driver === LONGHORN_DRIVER
+    // The id of a RADOS namespace or of a subvolume group is a hash.
+    const cephNamespace = clusterID && !/^[\da-f]{32}$/.test(clusterID) ? clusterID : undefined
+    const servers = findService(dump, server)
+    if (isLonghorn && volume.spec.accessModes.includes('ReadWriteMany'))
+      servers.push({ 'longhorn.io/share-manager': volumeHandle })
+    if (/\.(?:cephfs|nfs)\.csi\.ceph\.com$/.test(driver))
+      servers.push({
+        app: 'rook-ceph-mds',
+        ...(fsName && { rook_file_system: fsName }),
+        ...(cephNamespace && { $namespace: cephNamespace }),
+      })
+    return {
+      name: volume.metadata.name,
+      storageClass: volume.spec.storageClassName || driver || (server ? 'NFS' : NO_CLASS),
+      csiDriver: driver,
+      isForOneNode: isForOneNode(volume.spec.accessModes) && !isOnSeveralNodes(volume),
+      cephNamespace,
+      affinity: affinityOf(volume).at(0),
+      replicaNodes: replicas.get(volumeHandle)?.map(({ spec }) => spec.nodeID),
+      replicaCount: isLonghorn ? Number(numberOfReplicas) || undefined : undefined,
+      servers,
+    }
+  }
+  const inlineVolumesOf = ({ spec }: Pod): Volume[] =>
+    spec.volumes
+      // An inline CSI volume holds secrets or certificates, unless it is a file share.
+      .filter(({ type, claim, csiDriver }) =>
+        csiDriver === undefined ? !claim && !NODE_LOCAL_VOLUME_TYPES.includes(type) : UNATTACHED_DRIVER.test(csiDriver),
+      )
+      .map(({ type, nfsServer }) => ({
+        name: nfsServer ?? type,
+        storageClass: type === 'nfs' ? 'NFS' : NO_CLASS,
+        csiDriver: '',
+        servers: findService(dump, nfsServer),
+      }))
+  const volumesByPod = pods.map(pod => volumesOf(dump, pod))
+  const volumes = volumesByPod.flat().filter(volume => volume !== undefined)
+  const exclusiveVolumes = volumes.filter(volume => isExclusive(dump, volume))
+  const claimedFolders = volumes.flatMap(({ spec }) => (spec.hostPath && !spec.nodeAffinity ? spec.hostPath.path : []))
+  const mountedFolders = pods.flatMap(({ spec }) => spec.volumes.flatMap(volume => volume.nodeFolder ?? []))
+  return {
+    nodeFolders: [...new Set([...mountedFolders, ...claimedFolders])].filter(Boolean),
+    hasClaims: volumesByPod.some(podVolumes => podVolumes.length > 0),
+    volume: exclusiveVolumes.length > 0 ? ('single' as const) : undefined,
+    isOnLonghorn:
+      exclusiveVolumes.length > 0 && exclusiveVolumes.every(({ spec }) => spec.csi.driver === LONGHORN_DRIVER),
+    persistentVolumes: volumesByPod.map(podVolumes => mergeVolumeAffinities(dump, podVolumes.flatMap(affinityOf))),
+    volumesByPod: volumesByPod.map((podVolumes, i) => [
+      ...podVolumes.flatMap(volume => (volume ? toVolume(volume) : [])),
+      ...inlineVolumesOf(pods[i]),
+    ]),
+    caveats: caveatsWhere({
+      'no-volume': volumesByPod.flat().includes(undefined),
+      'local-disk': claimedFolders.length > 0,
+    }),
+  }
+}
+
+/** Whether Longhorn force-deletes this kind's pods on a lost node. Undefined if the dump lacks its settings. */
+export function doesLonghornDeletePods(dump: Dump, kind: string): boolean | undefined {
+  const setting = [...dump.Setting.values()].find(({ metadata }) => metadata.name === 'node-down-pod-deletion-policy')
+  return setting?.value.includes(kind.toLowerCase())
+}
+
+const isForOneNode = (accessModes: readonly string[]) =>
+  !accessModes.includes('ReadWriteMany') && accessModes.join() !== 'ReadOnlyMany'
+
+/** Whether a lost node keeps the volume from the others. ReadWriteOnce is enforced only when a volume is attached. */
+function isExclusive(dump: Dump, { spec }: ObjectOf<'PersistentVolume'>): boolean {
+  const { accessModes, csi, nfs, cephfs, glusterfs, azureFile } = spec
+  if (accessModes.includes('ReadWriteOncePod')) return true
+  if (!isForOneNode(accessModes)) return false
+  if (nfs ?? cephfs ?? glusterfs ?? azureFile) return false
+  return dump.CSIDriver.get(csi.driver)?.spec.attachRequired ?? !UNATTACHED_DRIVER.test(csi.driver)
+}
+
+/** The traits of the pods behind the Service that has this IP address or DNS name, if the cluster has one. */
+function findService(dump: Dump, address: string | undefined): Labels[] {
+  if (address === undefined) return []
+  const [name, namespace] = address.split('.')
+  const service =
+    dump.Service.get(`${namespace}/${name}`) ??
+    [...dump.Service.values()].find(
+      ({ spec, status }) =>
+        spec.clusterIP === address || status?.loadBalancer?.ingress.some(({ ip }) => ip === address),
+    )
+  const hasSelector = service && Object.keys(service.spec.selector).length > 0
+  return hasSelector ? [{ ...service.spec.selector, $namespace: service.metadata.namespace }] : []
+}
+
+/** Undefined stands for an object that is missing from the dump. An unbound claim has no volume yet. */
+function volumesOf(dump: Dump, { metadata, spec }: Pod) {
+  return spec.volumes.flatMap(({ claim: name }) => {
+    if (name === undefined) return []
+    const claim = dump.PersistentVolumeClaim.get(`${metadata.namespace}/${name}`)
+    if (claim && !claim.spec.volumeName && !spec.nodeName) return []
+    return [dump.PersistentVolume.get(claim?.spec.volumeName ?? '')]
+  })
+}
+
+/** Older volumes have a zone label instead of a node affinity, with `__` between zones. */
+function affinityOf(volume: ObjectOf<'PersistentVolume'> | undefined): NodeSelector[] {
+  if (volume?.spec.nodeAffinity?.required) return [volume.spec.nodeAffinity.required]
+  const values = ZONE_LABELS.flatMap(key => volume?.metadata.labels[key]?.split('__') ?? [])
+  if (values.length === 0) return []
+  return [{ nodeSelectorTerms: ZONE_LABELS.map(key => ({ matchExpressions: [{ key, operator: 'In', values }] })) }]
+}
+
+/** The model gives each pod one volume, so several become one that only their common nodes can mount. */
+function mergeVolumeAffinities(dump: Dump, selectors: readonly NodeSelector[]): PersistentVolume {
+  if (selectors.length === 0) return {}
+  if (new Set(selectors.map(selector => JSON.stringify(selector))).size === 1)
+    return { nodeAffinity: { required: selectors[0] } }
+  const values = [...dump.Node.values()]
+    .map(({ metadata }) => ({ name: metadata.name, labels: toLabelMap(metadata.labels) }))
+    .filter(node => selectors.every(selector => matchesNodeSelector(selector, node)))
+    .map(node => node.name)
+  const matchFields = [{ key: 'metadata.name', operator: 'In', values } as const]
+  return { nodeAffinity: { required: { nodeSelectorTerms: [{ matchFields }] } } }
+}

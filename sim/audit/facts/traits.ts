@@ -1,0 +1,231 @@
+/** Recognises a workload by its traits: which product it is a member of, and what it does for the others. */
+import * as names from '../guesses/names.ts'
+import { COMPONENT, NAME, PRODUCTS, type Essential, type Matcher, type Product, type Traits } from './products.ts'
+import type { Link, Membership, Role, Workload, WorkloadId } from '../types.ts'
+
+/** Helpers that an operator runs on each node without a DaemonSet. They take room, but have no verdict. */
+export const NODE_HELPERS: Matcher = [
+  { 'longhorn.io/component': /^instance-manager$/ },
+  { app: /^rook-ceph-(?:crashcollector|exporter)$/ },
+  { $namespace: /^openshift-/, app: /^guard$/ },
+]
+
+/** Programs that usually have a quorum, however they were installed. */
+export const QUORUM_PROGRAMS: Matcher = [
+  { $server: /^(?:elasticsearch|opensearch|(?:cp-)?zookeeper|etcd|(?:redis|valkey)-sentinel|mariadb-galera)$/m },
+  { $image: /^(?:redis|valkey)$/m, $container: /sentinel/ },
+]
+
+/** Programs that others keep their data in. This only says who may call whom: it gives them no verdict of their own. */
+const DATA_STORES: Matcher = ['$image', NAME].map(key => ({ [key]: names.DATA_STORE }))
+
+const DATABASE_PROXIES: Matcher = [
+  ...['$image', '$container', '$name', NAME, COMPONENT, 'component'].map(key => ({ [key]: names.DATABASE_PROXY })),
+  { 'cnpg.io/poolerName': /./ },
+  { [NAME]: /percona|postgres|mysql|mariadb|mongo|redis|valkey/, [COMPONENT]: /proxy$|router$/ },
+  {
+    '$image': /proxy$|^(?:envoy|nginx|socat)$/,
+    '$port': /^(?:[56]432|3306|6379|27017)$/m,
+    'gateway.envoyproxy.io/owning-gateway-name': /^$/,
+  },
+]
+
+export const PROXIES_WITH_OWN_ROUTES: Matcher = [
+  ...['$name', NAME].map(key => ({ [key]: names.PROXY_WITH_OWN_ROUTES })),
+  { istio: /./ },
+]
+
+/** The proxies of one Gateway, and OpenShift's routers. The audit reads their routes if they are exported. */
+export const PROXIES_OF_OTHER_ROUTES: Matcher = [
+  { 'gateway.networking.k8s.io/gateway-name': /./ },
+  { 'gateway.envoyproxy.io/owning-gateway-name': /./ },
+  { 'ingresscontroller.operator.openshift.io/deployment-ingresscontroller': /./ },
+]
+
+/** A lookup goes to the pod of its own node, or to any pod if that node has none (openshift/kubernetes, PR 574). */
+export const OPENSHIFT_DNS: Matcher = [{ 'dns.operator.openshift.io/daemonset-dns': /./ }]
+
+const API_CLIENTS: Matcher = [{ $name: names.API_CLIENT_NAME }]
+const CONTROLLER_NAMES: Matcher = ['$name', COMPONENT].map(key => ({ [key]: names.CONTROLLER_NAME }))
+/** A proxy keeps its last routes without the API, even if it is called a controller. */
+const PROXY_NAMES: Matcher = [{ $name: names.PROXY_NAME }]
+
+/**
+ * The first role that matches wins. Beyond `dns`, `ingress` and `admission`, a role changes no exit code. Each comment
+ * names the repositories in whose charts or manifests the next line was read.
+ */
+const ROLES: readonly (readonly [Role, Matcher])[] = [
+  ['platform', [{ $kind: /^Job$/ }, { [NAME]: /ingress/, [COMPONENT]: /^default-backend$/ }]],
+  [
+    'dns',
+    [
+      // k3s-io/k3s, coredns/helm, rancher/rke2-charts
+      { 'k8s-app': /^(?:kube-dns|coredns)$/ },
+      { [NAME]: /^(?:rke2-)?coredns$/ },
+      { $image: /(?:^|-)coredns$/m },
+      { $name: /^(?:coredns|kube-dns)$/ },
+      // openshift/cluster-dns-operator
+      ...OPENSHIFT_DNS,
+    ],
+  ],
+  [
+    'ingress',
+    [
+      // kubernetes/ingress-nginx, traefik/traefik-helm-chart, rancher/rke2-charts
+      { [NAME]: /^(?:rke2-)?(?:ingress-nginx|traefik)$/ },
+      { $name: /(?:ingress-nginx|nginx-ingress)-controller$|^traefik$/ },
+      { $namespace: /^ingress-nginx$/, $name: /controller$/ },
+      // nginx/kubernetes-ingress, bitnami/charts, haproxy-ingress/charts, haproxytech/helm-charts
+      { [NAME]: /^(?:nginx-ingress(?:-controller)?|haproxy-ingress|kubernetes-ingress)$/ },
+      // Kong/charts, whose `ingress` chart names its pods `gateway`
+      { $image: /^kong(?:-gateway)?$/m },
+      { [NAME]: /^kong$/ },
+      // envoyproxy/gateway
+      { [NAME]: /^envoy$/ },
+      // projectcontour/contour, bitnami/charts
+      { $namespace: /^projectcontour$/, $name: /envoy$/ },
+      { [NAME]: /^contour$/, [COMPONENT]: /^envoy$/ },
+      // istio/istio, whose waypoints are gateways inside the mesh
+      { istio: /^(?:ingress|gateway$)/ },
+      { 'gateway.networking.k8s.io/gateway-name': /./, 'gateway.istio.io/managed': /^(?!.*mesh)/ },
+      // openshift/cluster-ingress-operator
+      { 'ingresscontroller.operator.openshift.io/deployment-ingresscontroller': /./ },
+    ],
+  ],
+  [
+    'admission',
+    [
+      // kyverno/kyverno, open-policy-agent/gatekeeper
+      { 'app.kubernetes.io/part-of': /kyverno/, [COMPONENT]: /^admission-controller$/ },
+      { $name: /^(?:kyverno|.*kyverno-admission-controller|gatekeeper-controller-manager|istiod)$/ },
+      // istio/istio, which adds its revision to the name
+      { app: /^istiod$/ },
+    ],
+  ],
+  [
+    'controller',
+    [
+      { $name: names.OPERATOR_NAME },
+      { $namespace: /^(?:kyverno|cert-manager|metallb-system)$/, $name: /(?:controller|cainjector)$/ },
+    ],
+  ],
+  ['platform', [{ $kind: /^(?:DaemonSet|Node)$/ }, { $namespace: names.PLATFORM_NAMESPACE }]],
+]
+
+export const matches = (matcher: Matcher | undefined, traits: Traits) =>
+  matcher?.some(patterns => Object.keys(patterns).every(key => patterns[key].test(traits[key] ?? ''))) ?? false
+
+export const isEssential = ({ members, except }: Essential, traits: Traits) =>
+  matches(members, traits) && !matches(except, traits)
+
+export const roleOf = (traits: Traits): Role =>
+  ROLES.find(([, matcher]) => matches(matcher, traits))?.[0] ?? 'application'
+
+/** Undefined for a product whose replicas are independent, which is judged like any workload. */
+export function productOf({ membership }: Pick<Workload, 'membership'>): Product | undefined {
+  return membership?.product.voters || membership?.product.copies ? membership.product : undefined
+}
+
+export const applicationIdOf = ({ application, namespace, kind, name }: Workload): WorkloadId =>
+  application ?? { namespace, kind, name }
+
+/** Whether a workload serves what the storage system of `member` holds, as Ceph's S3 gateway does. */
+export const isDaemonOf = ({ namespace, traits }: Workload, member: Workload) =>
+  namespace === member.namespace && matches(member.membership?.product.daemons, traits)
+
+/** Whether it calls something by name, for certain. */
+export const needsDns = (links: readonly Link[]) => links.some(link => link.isCertain && !link.isByIp)
+
+/** Only the first container counts, since a database or an application may have a pooler as a sidecar. */
+export function isDatabaseProxy({ membership, kind, traits }: Workload): boolean {
+  const [$image, $container] = [traits.$image, traits.$container].map(lines => lines.split('\n')[0])
+  return !membership && kind !== 'Job' && matches(DATABASE_PROXIES, { ...traits, $image, $container })
+}
+
+/** An unknown program with volumes may be the database of its own release. */
+export const isOwnStore = ({ kind, membership, role, pods }: Workload) =>
+  kind === 'StatefulSet' && !membership && role === 'application' && pods.some(pod => pod.volumes.length > 0)
+
+/** To its clients, the proxy of a database is one too. */
+export function isDataStore(workload: Workload): boolean {
+  if (isDatabaseProxy(workload)) return true
+  const product = productOf(workload)
+  return product ? product.csiDriver === undefined : workload.kind !== 'Job' && matches(DATA_STORES, workload.traits)
+}
+
+/** Without a claim, data may still be in memory, in an `emptyDir` or in a folder of the node. */
+export const mayHoldData = ({ pods, traits, caveats }: Workload) =>
+  pods.some(pod => pod.volumes.length > 0) ||
+  caveats.includes('local-disk') ||
+  matches(
+    [
+      ...DATA_STORES,
+      { $server: names.VENDOR_DATABASE },
+      ...QUORUM_PROGRAMS,
+      { $replication: /shards|drives/ },
+      { $replication: /peers/, $volume: /emptyDir/ },
+    ],
+    traits,
+  )
+
+/** Its program, its settings or a claim for each pod suggest that its pods vote or copy each other. */
+export const hasSignOfMajority = ({ kind, pods, traits, proof }: Workload) =>
+  proof !== undefined ||
+  (!['Deployment', 'DaemonSet'].includes(kind) && pods.some(pod => pod.volumes.length > 0)) ||
+  matches([...DATA_STORES, ...QUORUM_PROGRAMS, { $replication: /./ }], traits)
+
+interface ApiSigns {
+  readonly electsLeaderInApi: boolean
+  readonly readsApi: boolean
+  readonly hasOwnToken: boolean
+  /** The variables or the arguments of another workload name it. */
+  readonly isCalled: boolean
+  /** Anything at all leads to it: a link, even a doubtful one, or a Service that is open to the outside. */
+  readonly isReached: boolean
+}
+
+/**
+ * A controller is named, elects its leader or reads the API as controllers do, and nothing shows that it serves
+ * requests or keeps data. A token alone only raises a doubt, because most charts create one whether it is used or not.
+ */
+export function findApiUse(workload: Workload, signs: ApiSigns): Pick<Workload, 'isController' | 'mayNeedApi'> {
+  const { namespace, role, kind, traits, membership, entries, pods } = workload
+  const { electsLeaderInApi, readsApi, hasOwnToken, isCalled, isReached } = signs
+  if (['dns', 'ingress'].includes(role) || ['DaemonSet', 'Job', 'Node'].includes(kind) || membership) return {}
+  if (entries || pods.some(pod => pod.volumes.length > 0)) return { mayNeedApi: readsApi }
+  if (role === 'controller') return { isController: true }
+  const isSystemClient = namespace === 'kube-system' && matches(API_CLIENTS, traits)
+  const actsAsController =
+    ((electsLeaderInApi || matches(CONTROLLER_NAMES, traits)) && !(role === 'application' && isCalled)) ||
+    ((readsApi || isSystemClient) && !isReached)
+  return {
+    isController: actsAsController && !matches(PROXY_NAMES, traits),
+    mayNeedApi: readsApi || (hasOwnToken && !isReached && !isDataStore(workload)),
+  }
+}
+
+/** The DNS reads its records from the API. The kubelets keep a DaemonSet's pods, and nothing else is asked of it. */
+export const needsApi = ({ role, kind, traits, isController = false, mayNeedApi = false }: Workload) =>
+  kind !== 'DaemonSet' &&
+  (isController ||
+    mayNeedApi ||
+    ['controller', 'admission', 'dns'].includes(role) ||
+    (role === 'platform' && matches(API_CLIENTS, traits)))
+
+export function membershipOf(traits: Traits): Membership | undefined {
+  const labelled = PRODUCTS.find(({ members }) => matches(members, traits))
+  const product = labelled ?? PRODUCTS.find(({ images }) => matches(images, traits))
+  if (product === undefined) return undefined
+  const [isVoter, holdsData] = [matches(product.voters, traits), matches(product.copies, traits)]
+  // A node that only routes requests must not borrow the verdict of those that vote or hold data.
+  if ((product.voters || product.copies) && !isVoter && !holdsData && !matches(product.observers, traits))
+    return undefined
+  const labels = product.groupBy?.map(key => traits[key]).filter(Boolean) ?? []
+  return {
+    product,
+    installation: labels.join('-') || traits.$name.replace(product.nameSuffix ?? '', ''),
+    isVoter,
+    holdsData,
+    isUnlabelled: !labelled,
+  }
+}

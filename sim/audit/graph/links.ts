@@ -1,0 +1,180 @@
+/** Finds what each workload calls: the Services that its settings name, and the data stores that it probably uses. */
+import { groupBy } from '../group-by.ts'
+import { STORE_SUFFIX } from '../guesses/names.ts'
+import { INSTANCE } from '../facts/products.ts'
+import { applicationIdOf, isDaemonOf, isDataStore, isOwnStore, productOf } from '../facts/traits.ts'
+import type { Link, Workload } from '../types.ts'
+import { keyOf } from '../wording/text.ts'
+import type { Selection } from './leaders.ts'
+import { memoize } from '../input/memoize.ts'
+import type { Dump, NamedService, ServiceAddress } from '../input/objects.ts'
+import { findProxyLinks, isProxy } from './proxies.ts'
+import type { Backends, ImportedWorkload } from './services.ts'
+
+/** What each workload needs to serve and to start, by position. The workloads must already have their `application`. */
+export function findLinks(
+  dump: Dump,
+  imported: readonly ImportedWorkload[],
+  backends: Backends,
+  selections: ReadonlyMap<string, Selection>,
+  entries: ReadonlyMap<number, readonly Link[]>,
+) {
+  const workloads = imported.map(({ workload }) => workload)
+  const keys = workloads.map(workload => keyOf(applicationIdOf(workload)))
+  const membersByKey = groupBy(workloads.keys(), i => keys[i])
+
+  const targetsOf = ({ service, pod }: ServiceAddress) =>
+    (backends.get(service) ?? []).filter(i => !pod || imported[i].pods.some(({ metadata }) => metadata.name === pod))
+
+  const isBalanced = ({ service, pod }: ServiceAddress) =>
+    !pod && dump.Service.get(service)?.spec.internalTrafficPolicy !== 'Local'
+  const endpointsOf = memoize(service =>
+    targetsOf({ service })
+      .flatMap(i => workloads[i].pods)
+      .filter(pod => selections.get(service)?.pods.includes(pod.name) ?? true),
+  )
+
+  function linksTo(services: readonly NamedService[], except?: string): Link[] {
+    const named = services
+      .map(each => ({ ...each, targets: targetsOf(each) }))
+      .filter(({ targets }) => targets.length > 0 && !targets.some(i => keys[i] === except))
+    const selectsReplicas = ({ service, pod }: ServiceAddress) => !pod && selections.get(service)?.followsReplicas
+    // Reads that have a setting of their own do not fall back on the primary.
+    const isForReads = (setting: number, key: string) =>
+      named.every(each => each.setting !== setting || keys[each.targets[0]] !== key || selectsReplicas(each))
+    // The members of one set stand in for each other, as do the servers of one program that one setting lists.
+    const alternatives = groupBy(named, ({ targets: [first], setting, isCertain, isMentioned }) =>
+      [
+        isCertain,
+        isMentioned,
+        isForReads(setting, keys[first]),
+        workloads[first].application ? keys[first] : `${setting} ${workloads[first].traits.$image || first}`,
+      ].join(),
+    )
+    return [...alternatives.values()].map(group => {
+      const followsLeader = group.every(({ service, pod }) => !pod && selections.get(service)?.followsLeader)
+      const pods = group.map(({ service, pod }) => (pod ? [pod] : selections.get(service)?.pods))
+      // The Service of a primary follows it to any member.
+      const widen = (i: number) => (followsLeader || productOf(workloads[i])?.primary ? membersByKey.get(keys[i])! : i)
+      return {
+        backends: [...new Set(group.flatMap(({ targets }) => targets.flatMap(widen)))],
+        isCertain: group[0].isCertain,
+        isMentioned: group[0].isMentioned,
+        endpoints: group.filter(isBalanced).map(({ service }) => endpointsOf(service)),
+        followsLeader,
+        followsReplicas: group.every(selectsReplicas),
+        pods: !followsLeader && pods.every(names => names !== undefined) ? pods.flat() : undefined,
+      }
+    })
+  }
+
+  const namedLinks = imported.map(({ workload, settings }, i) => {
+    const { role, votesFor } = workload
+    const services = settings.flatMap(each => each.services)
+    // The files of a shared proxy list what it publishes, and it outlives any of them.
+    const links = linksTo(
+      role === 'ingress' || role === 'dns' ? services.filter(each => !each.isMentioned) : services,
+      keys[i],
+    )
+    // Those who call a tiebreaker want the data behind it.
+    if (votesFor) return [{ backends: votesFor, isCertain: true }]
+    // The data does without it, as do the clients that also name the data, unless they ask sentinels for the primary.
+    const called = links.flatMap(link => link.backends)
+    const isSpare = ({ votesFor: data = [], membership }: Workload) =>
+      data.some(member => member === i || (!membership && called.includes(member)))
+    return links.filter(link => !link.backends.every(other => isSpare(workloads[other])))
+  })
+  const startLinks = imported.map(({ settings }, i) => {
+    const services = settings.flatMap(each => each.startServices)
+    const proxies = services.flatMap(({ isPublic, isCertain, ...address }) =>
+      (isPublic ? targetsOf(address) : [])
+        .flatMap(target => entries.get(target) ?? [])
+        .map(link => ({ ...link, isCertain: isCertain && link.isCertain, isMentioned: true })),
+    )
+    // An init container may name its own set without waiting for it, but a registry may really hold its own image.
+    const [registries, awaited] = [true, false].map(side =>
+      services.filter(each => (each.isPublic !== undefined) === side),
+    )
+    return [...linksTo(awaited, keys[i]), ...linksTo(registries), ...proxies]
+  })
+  const stores = groupBy(
+    [...membersByKey.values()].filter(
+      ([first]) => !workloads[first].votesFor && (isDataStore(workloads[first]) || isOwnStore(workloads[first])),
+    ),
+    ([first]) => workloads[first].namespace,
+  )
+
+  /** Most charts keep the address of their database in a Secret or a file, which the dump does not show. */
+  function probableLinksOf({ workload, settings }: ImportedWorkload, position: number): Link[] {
+    const neighbours = stores.get(workload.namespace)
+    if (!neighbours || isDataStore(workload) || workload.role === 'controller' || workload.kind === 'DaemonSet')
+      return []
+    const namedPrograms = namedLinks[position].flatMap(link => link.backends.map(i => workloads[i].traits.$image))
+    const secrets = settings.flatMap(each => each.secrets)
+    return neighbours
+      .filter(([first]) => {
+        const store = workloads[first]
+        if (namedPrograms.includes(store.traits.$image)) return false
+        if (!isDataStore(store)) return !workload.isStateful && isInstalledWith(workload, store)
+        return (
+          isInstalledWith(workload, store) ||
+          isNamedAfter(workload.name, applicationIdOf(store).name.replace(STORE_SUFFIX, '')) ||
+          secrets.some(secret => isNamedAfter(secret, applicationIdOf(store).name)) ||
+          settings.some(each => each.hasHiddenAddresses) ||
+          /configMap|secret/.test(workload.traits.$volume)
+        )
+      })
+      .map(members => ({ backends: members, isCertain: false }))
+  }
+
+  const sharedStores = groupBy(
+    namedLinks.flatMap((links, i) =>
+      links
+        .filter(({ isCertain, backends: [first] }) => isCertain && isDataStore(workloads[first]))
+        .map(({ backends: [first] }) => ({ namespace: workloads[i].namespace, store: first }))
+        .filter(({ namespace, store }) => namespace !== workloads[store].namespace),
+    ),
+    ({ namespace }) => namespace,
+  )
+  /** A ConfigMap that was not exported may name the stores of other namespaces that the workload's neighbours use. */
+  function unreadLinksOf({ workload }: ImportedWorkload, position: number): Link[] {
+    if (!workload.lacksConfigMaps || workload.role !== 'application' || isDataStore(workload)) return []
+    const named = namedLinks[position].flatMap(link => link.backends.map(i => keys[i]))
+    return [...new Set(sharedStores.get(workload.namespace)?.map(({ store }) => keys[store]))]
+      .filter(key => !named.includes(key))
+      .map(key => ({ backends: membersByKey.get(key)!, isCertain: false }))
+  }
+
+  const storageSystems = [...membersByKey.values()].filter(([first]) => productOf(workloads[first])?.daemons)
+  /** Rook gives its daemons the IP addresses of the monitors, in a Secret. */
+  const storageLinksOf = ({ workload }: ImportedWorkload): Link[] =>
+    storageSystems
+      .filter(([first]) => isDaemonOf(workload, workloads[first]))
+      .map(members => ({ backends: members, isCertain: true, isByIp: true }))
+
+  const allStores = [...stores.values()].flat()
+  const proxyLinks = workloads.map((each, i) =>
+    isProxy(each) ? findProxyLinks(each, namedLinks[i], allStores, workloads) : [],
+  )
+  const links = imported.map((each, i) => [
+    ...namedLinks[i],
+    ...(proxyLinks[i] ?? []),
+    ...probableLinksOf(each, i),
+    ...unreadLinksOf(each, i),
+    ...storageLinksOf(each),
+  ])
+  return { links, startLinks, hasUnseenTarget: proxyLinks.map(each => each === null) }
+}
+
+/** They have the same release, or the label with which an operator marks a database and its proxies. */
+function isInstalledWith({ release, traits }: Workload, store: Workload): boolean {
+  const labels = [INSTANCE, ...(productOf(store)?.groupBy?.slice(0, 1) ?? [])].filter(key => !key.startsWith('$'))
+  return (
+    (release !== undefined && release === store.release) ||
+    labels.some(key => traits[key] && traits[key] === store.traits[key])
+  )
+}
+
+/** Credentials and clients are often named after their database: `db-app`, `owner.db.credentials`. */
+const isNamedAfter = (text: string, name: string) =>
+  text.split('.').some(part => part === name || part.startsWith(`${name}-`))

@@ -1,0 +1,69 @@
+/** Finds the workloads behind each Service of a dump. */
+import { groupBy } from '../group-by.ts'
+import type { Workload } from '../types.ts'
+import type { Dump, ObjectOf, Pod, PodSettings } from '../input/objects.ts'
+
+/** A workload with the objects that it comes from. Lists of these are in the order of `Cluster.workloads`. */
+export interface ImportedWorkload {
+  readonly workload: Workload
+  readonly controller?: ObjectOf<'Deployment'>
+  readonly pods: readonly Pod[]
+  readonly settings: readonly PodSettings[]
+}
+
+/** Positions of workloads, by `namespace/name` of Service. */
+export type Backends = ReadonlyMap<string, readonly number[]>
+
+const DNS_PORT = 53
+
+export function indexBackends(dump: Dump, imported: readonly ImportedWorkload[]): Backends {
+  if (dump.Service.size === 0) return new Map()
+  const podsByLabel = new Map<string, { position: number; pod: Pod }[]>()
+  for (const [position, { pods }] of imported.entries()) {
+    for (const pod of pods) {
+      const entry = { position, pod }
+      for (const [name, value] of Object.entries(pod.metadata.labels)) {
+        const key = `${pod.metadata.namespace}/${name}=${value}`
+        if (!podsByLabel.get(key)?.push(entry)) podsByLabel.set(key, [entry])
+      }
+    }
+  }
+  const withPrimary = groupBy(
+    [...imported.keys()].filter(i => imported[i].workload.membership?.product.promotedBy),
+    i => imported[i].workload.namespace,
+  )
+  function backendsOf({ metadata: { namespace, name }, spec }: ObjectOf<'Service'>): number[] {
+    const selector = Object.entries(spec.selector)
+    const primaryService = primaryServiceOf(dump, `${namespace}/${name}`)
+    if (primaryService) return backendsOf(primaryService)
+    // Patroni writes the endpoints of its primary's Service itself. That Service is named after the installation.
+    if (selector.length === 0)
+      return (withPrimary.get(namespace) ?? []).filter(i =>
+        [name, name.replace(/-(?:primary|ha)$/, '')].includes(imported[i].workload.membership!.installation),
+      )
+    const [fewest] = selector
+      .map(([key, value]) => podsByLabel.get(`${namespace}/${key}=${value}`) ?? [])
+      .sort((a, b) => a.length - b.length)
+    const selected = fewest.filter(({ pod }) => selector.every(([key, value]) => pod.metadata.labels[key] === value))
+    return [...new Set(selected.map(({ position }) => position))].filter(i => imported[i].workload.kind !== 'Job')
+  }
+  return new Map([...dump.Service].map(([key, service]) => [key, backendsOf(service)]))
+}
+
+/** mariadb-operator's `-secondary` Service has no selector: it leads to the pods that `-primary` does not select. */
+export function primaryServiceOf({ Service: services }: Dump, key: string): ObjectOf<'Service'> | undefined {
+  const isSecondary = key.endsWith('-secondary') && Object.keys(services.get(key)?.spec.selector ?? {}).length === 0
+  return isSecondary ? services.get(key.replace(/secondary$/, 'primary')) : undefined
+}
+
+/** Whether each Service that takes lookups to a DNS keeps them on their node. Another may serve its metrics. */
+export function isNodeLocalDns(dump: Dump, backends: Backends, position: number): boolean {
+  const resolvers = [...dump.Service]
+    .filter(([key]) => backends.get(key)!.includes(position))
+    .filter(([, { spec }]) => spec.ports.length === 0 || spec.ports.some(({ port }) => port === DNS_PORT))
+  return resolvers.length > 0 && resolvers.every(([, { spec }]) => spec.internalTrafficPolicy === 'Local')
+}
+
+/** The workloads behind the Services that a workload's settings name. */
+export const namedBackendsOf = ({ settings }: ImportedWorkload, backends: Backends) =>
+  settings.flatMap(({ services }) => services.flatMap(({ service }) => backends.get(service) ?? []))

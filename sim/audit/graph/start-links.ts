@@ -1,0 +1,66 @@
+/** Finds what a new pod needs in order to start, beyond its init containers: registries and CSI drivers. */
+import { ATTACHER_CONTAINER, GENERIC_DRIVER_WORD, SECRET_DRIVER, SECRET_STORE } from '../guesses/names.ts'
+import { groupBy } from '../group-by.ts'
+import { applicationIdOf } from '../facts/traits.ts'
+import type { Link } from '../types.ts'
+import { keyOf } from '../wording/text.ts'
+import { createResolver, indexPublicHosts } from './addresses.ts'
+import type { Dump, StartService } from '../input/objects.ts'
+import { containersOf, type RawSpec } from '../input/pod-spec.ts'
+import type { ImportedWorkload } from './services.ts'
+
+/** The first part of an image's name is a registry if it has a dot or a port. */
+const REGISTRY_PATTERN = /^(?=[^/]*[.:])([^/:]+)(?::(\d+))?\//
+const LOOPBACK_HOSTS = ['localhost', '127.0.0.1']
+
+/** Returns a function that finds the Services of the cluster from which a pod's images come. */
+export function createRegistryFinder(dump: Dump) {
+  const [resolve, publicHosts] = [createResolver(dump), indexPublicHosts(dump)]
+  const nodePorts = new Map(
+    [...dump.Service].flatMap(([key, { spec }]) => spec.ports.map(({ nodePort }) => [nodePort, key] as const)),
+  )
+  return (spec: RawSpec): StartService[] =>
+    containersOf(spec).flatMap(({ image, imagePullPolicy }) => {
+      const [, host = '', port] = REGISTRY_PATTERN.exec(String(image)) ?? []
+      const internal = LOOPBACK_HOSTS.includes(host) ? nodePorts.get(Number(port)) : resolve(host, '')?.service
+      const services = internal ? [internal] : (publicHosts.get(host) ?? [])
+      // With another policy, the new node may already have the image.
+      const isCertain = imagePullPolicy === 'Always' && services.length === 1
+      return services.map((service, i) => ({
+        service,
+        isCertain,
+        isMentioned: true,
+        isPublic: !internal,
+        setting: -1 - i,
+      }))
+    })
+}
+
+/** By position. A dump does not say which pods serve a driver, nor from where it takes secrets: these are guesses. */
+export function findDriverLinks(dump: Dump, imported: readonly ImportedWorkload[]): Link[][] {
+  const workloads = imported.map(({ workload }) => workload)
+  const positions = [...workloads.keys()]
+  const attachers = positions.filter(i =>
+    ATTACHER_CONTAINER.test(`${workloads[i].traits.$container}\n${workloads[i].traits.$image}`),
+  )
+  const secretStores = groupBy(
+    positions.filter(i => workloads[i].isStateful && SECRET_STORE.test(workloads[i].traits.$image)),
+    i => keyOf(applicationIdOf(workloads[i])),
+  )
+  /** Those whose names have the most words of the driver's. */
+  function attachersOf(driver: string): number[] {
+    if (dump.CSIDriver.get(driver)?.spec.attachRequired === false) return []
+    const words = driver.split('.').filter(word => !GENERIC_DRIVER_WORD.test(word))
+    const scoreOf = (i: number) =>
+      words.filter(word => `${keyOf(workloads[i])} ${workloads[i].traits.$image}`.includes(word)).length
+    const best = Math.max(1, ...attachers.map(scoreOf))
+    return attachers.filter(i => scoreOf(i) === best)
+  }
+  return imported.map(({ workload, pods }) => {
+    const drivers = new Set(workload.pods.flatMap(pod => pod.volumes.map(volume => volume.csiDriver)))
+    const mountsSecrets = pods.at(0)?.spec.volumes.some(({ csiDriver = '' }) => SECRET_DRIVER.test(csiDriver))
+    return [...[...drivers].map(attachersOf), ...(mountsSecrets ? secretStores.values() : [])]
+      .filter(backends => backends.length > 0)
+      .map(backends => ({ backends, isCertain: false, isMentioned: true }))
+  })
+}

@@ -1,0 +1,78 @@
+/** Finds the admission webhooks without which new pods are refused or incomplete, and the workloads on both ends. */
+import type { Labels, LabelSelector } from '../../worlds/platform/kubernetes/api-types.ts'
+import { matchesLabels, requirementsOf, toLabelMap } from '../../worlds/platform/kubernetes/selectors.ts'
+import { INJECTOR_NAME } from '../guesses/names.ts'
+import type { Webhook, Workload } from '../types.ts'
+import type { Dump, ObjectOf } from '../input/objects.ts'
+import type { ImportedWorkload } from './services.ts'
+
+type Configuration = ObjectOf<'ValidatingWebhookConfiguration'>['webhooks'][number]
+
+const NAME_LABEL = 'kubernetes.io/metadata.name'
+
+/** Whether admission added containers to those of its template. */
+export function hasInjectedContainers({ controller, pods }: ImportedWorkload): boolean {
+  const [declared, running] = [controller?.spec.template?.spec, pods.at(0)?.spec].map(spec =>
+    spec ? spec.containers.length + spec.initContainers.length : 0,
+  )
+  return declared > 0 && running > declared
+}
+
+/** @param isInjected by position of workload */
+export function importWebhooks(dump: Dump, workloads: readonly Workload[], isInjected: readonly boolean[]): Webhook[] {
+  const positionsWhere = (predicate: (workload: Workload, i: number) => boolean) =>
+    [...workloads.keys()].filter(i => predicate(workloads[i], i))
+  const [validating, mutating] = [dump.ValidatingWebhookConfiguration, dump.MutatingWebhookConfiguration].map(kind =>
+    [...kind.values()].flatMap(({ webhooks }) => webhooks),
+  )
+  // Without the configurations, a known admission controller may be fail-closed for any other namespace.
+  const isAdmission = ({ role }: Workload) => role === 'admission'
+  const guessed = positionsWhere(each => isAdmission(each) || INJECTOR_NAME.test(each.name)).map(backend => ({
+    backends: [backend],
+    areBackendsKnown: true,
+    targets: [],
+    possibleTargets: positionsWhere(({ namespace }, i) =>
+      isAdmission(workloads[backend]) ? namespace !== workloads[backend].namespace : isInjected[i],
+    ),
+  }))
+  const configured = [...validating, ...mutating].filter(admitsPods).flatMap(webhook => {
+    const { service } = webhook.clientConfig
+    // A webhook with a URL runs outside the cluster.
+    if (service === undefined) return []
+    const matchLabels = dump.Service.get(`${service.namespace}/${service.name}`)?.spec.selector
+    const isClosed = webhook.failurePolicy !== 'Ignore'
+    // One that fails open lets a pod start without the container that it may be the one to inject.
+    const matters = (i: number) => isClosed || (isInjected[i] && mutating.includes(webhook))
+    return {
+      backends: positionsWhere(
+        ({ namespace, traits }) => namespace === service.namespace && selects({ matchLabels }, traits),
+      ),
+      areBackendsKnown: matchLabels !== undefined,
+      targets: positionsWhere(workload => isClosed && appliesTo(dump, webhook, workload) === true),
+      possibleTargets: positionsWhere((workload, i) => matters(i) && appliesTo(dump, webhook, workload) !== false),
+    }
+  })
+  const hasConfigurations = dump.ValidatingWebhookConfiguration.size + dump.MutatingWebhookConfiguration.size > 0
+  return (hasConfigurations ? configured : guessed).filter(({ possibleTargets }) => possibleTargets.length > 0)
+}
+
+const selects = (selector: LabelSelector, labels: Labels) => matchesLabels(requirementsOf(selector), toLabelMap(labels))
+
+const admitsPods = ({ rules }: Configuration) =>
+  rules.some(
+    ({ apiGroups, operations, resources }) =>
+      apiGroups.some(group => group === '' || group === '*') &&
+      operations.some(operation => operation === 'CREATE' || operation === '*') &&
+      resources.some(resource => /^(?:pods|\*)(?:\/(?:\*|binding))?$/.test(resource)),
+  )
+
+/** Undefined if it depends on a CEL condition, or on labels of a Namespace that is not in the dump. */
+function appliesTo(dump: Dump, webhook: Configuration, { namespace, traits }: Workload): boolean | undefined {
+  const { namespaceSelector = {}, objectSelector = {}, matchConditions } = webhook
+  const labels = dump.Namespace.get(namespace)?.metadata.labels
+  const requirements = requirementsOf(namespaceSelector)
+  const matchExpressions = requirements.filter(({ key }) => labels !== undefined || key === NAME_LABEL)
+  if (!selects(objectSelector, traits) || !selects({ matchExpressions }, { ...labels, [NAME_LABEL]: namespace }))
+    return false
+  return matchConditions.length === 0 && matchExpressions.length === requirements.length ? true : undefined
+}

@@ -1,0 +1,77 @@
+/** Shows a verdict whose cause no simulator models: where the votes, the copies and the pods are, site by site. */
+import { majorityOf } from '../../worlds/platform/rules.ts'
+import { etcdMembers, rankedSiteNames } from '../infrastructure.ts'
+import { indexSites } from '../sites.ts'
+import { applicationIdOf, productOf } from '../facts/traits.ts'
+import type {
+  ApplicationReport,
+  MemberGroup,
+  MembersView,
+  LossAnimation,
+  Setup,
+  Workload,
+  ZoneReport,
+} from '../types.ts'
+import { isSameWorkload, isStopped, keyOf } from '../wording/text.ts'
+
+const MAX_APPLICATIONS = 4
+
+export function drawMembers(setup: Setup, zone: ZoneReport, application: ApplicationReport): LossAnimation {
+  const siteByNode = indexSites(setup)
+  // A Map's iterator also visits what is added meanwhile, so this follows the chain to the first failure.
+  const chain = new Map([[keyOf(application), application]])
+  for (const { dependsOn = [] } of chain.values())
+    for (const line of zone.applications)
+      if (dependsOn.some(provider => isSameWorkload(line, provider))) chain.set(keyOf(line), line)
+  const lines = [...chain.values()].slice(0, MAX_APPLICATIONS)
+
+  function groupsOf(line: ApplicationReport): MemberGroup[] {
+    const workloads = setup.cluster.workloads.filter(each => isSameWorkload(applicationIdOf(each), line))
+    const toGroup = (kind: MemberGroup['kind'], members: readonly Workload[]): MemberGroup => ({
+      application: line.name,
+      kind,
+      total: members.reduce((total, { desired }) => total + desired, 0),
+      members: members.flatMap(({ pods }) =>
+        pods.map(({ name, node, isPrimary, isLeader = false }) => ({
+          name,
+          isPrimary: isPrimary || isLeader,
+          site: siteByNode.get(node)!,
+        })),
+      ),
+    })
+    const voters = toGroup(
+      'votes',
+      workloads.filter(each => each.membership?.isVoter),
+    )
+    const copies = toGroup(
+      'copies',
+      workloads.filter(each => each.membership?.holdsData),
+    )
+    const areCopiesApart = workloads.some(({ membership }) => membership?.holdsData !== membership?.isVoter)
+    const groups = productOf(workloads[0])
+      ? [{ ...voters, needed: majorityOf(voters.total) }, ...(areCopiesApart ? [copies] : [])]
+      : [toGroup('pods', workloads)]
+    return groups.filter(({ total }) => total > 0).map((group, i) => (i === 0 ? { ...group, verdict: line } : group))
+  }
+  const voters = etcdMembers(setup)
+  const etcd: MemberGroup = {
+    application: 'etcd',
+    kind: 'votes',
+    total: voters.length,
+    needed: majorityOf(voters.length),
+    members: voters.filter(voter => voter.isUp).map(({ name, site }) => ({ name, site, isPrimary: false })),
+    verdict: zone.controlPlane,
+  }
+  const needsApi = voters.length > 0 && isStopped(zone.controlPlane) && lines.some(line => line.cause === 'api')
+  const before: MembersView = {
+    sites: rankedSiteNames(setup),
+    groups: [...lines.flatMap(groupsOf), ...(needsApi ? [etcd] : [])],
+  }
+  return {
+    world: 'members',
+    steps: [
+      { secondsSinceLoss: -1, at: 0, caption: 'Tous les sites sont en service.', view: before },
+      { secondsSinceLoss: 0, at: 0, caption: `Le site ${zone.zone} tombe.`, view: { ...before, lostSite: zone.zone } },
+    ],
+  }
+}

@@ -1,0 +1,108 @@
+/** Finds the workloads whose result after a site loss depends on competition for nodes. */
+import { isBound } from '../../worlds/platform/kubernetes/api-objects.ts'
+import type { PodSpec } from '../../worlds/platform/kubernetes/pod-spec.ts'
+import { isRunning } from '../../worlds/platform/reachability.ts'
+import { caveatsWhere, type Caveat } from '../wording/caveats.ts'
+import { inspectRoom } from './room.ts'
+import { podsByWorkload, type ServingPodStats, type SiteLossSimulation } from './site-loss.ts'
+import type { Workload } from '../types.ts'
+
+interface Contender {
+  /** The workload's index in the model. */
+  readonly index: number
+  readonly spec: PodSpec
+  readonly priority: number
+  /** Some of its lost pods were replaced. */
+  readonly isRescheduled: boolean
+  /** It lost pods with the site, and has Pending ones. */
+  readonly isWaiting: boolean
+  readonly caveats: Caveat[]
+}
+
+/**
+ * The caveats of each workload:
+ * - `preemption`: a Pending pod could evict pods of lower priority, which the model does not simulate.
+ * - `contention`: its replacements found room, but other pods could have been scheduled there first.
+ * - `search`: only one order was played, and its replacements have rules about other pods, or few nodes to choose from.
+ */
+export function findContentionCaveats(
+  simulation: SiteLossSimulation,
+  workloads: readonly Workload[],
+  podStats: readonly ServingPodStats[],
+  isSearchCutShort: boolean,
+): Caveat[][] {
+  const { state } = simulation.engine
+  const room = inspectRoom(state)
+  const all = listContenders(simulation, workloads, podStats)
+  const rivalsOf = createRivalFinder(all)
+  const waiting = all.filter(each => each.isWaiting)
+  const rescheduled = all.filter(each => each.isRescheduled)
+  const shortOfResources = waiting.filter(each => room.lacksResources(each.index))
+
+  for (const each of waiting) for (const rival of rivalsOf(each)) flagRival(rival, each.priority, true)
+  for (const each of rescheduled) if (rivalsOf(each).some(rival => rival.isRescheduled)) each.caveats.push('contention')
+  if (shortOfResources.length > 0) flagResourceShortage(shortOfResources, all)
+
+  const isRoomDisputed = rescheduled.length > 1 || shortOfResources.length > 0
+  if (isRoomDisputed || isSearchCutShort) {
+    const runningNodeCount = state.vms.filter(isRunning).length
+    for (const { index, spec, caveats } of rescheduled) {
+      const nodeCount = room.countNodes(index)
+      // With no room left, its replacements might not fit if the others land elsewhere.
+      if (isRoomDisputed && nodeCount === 0) caveats.push('contention')
+      if (isSearchCutShort && (rulesAboutPods(spec).length > 0 || nodeCount < runningNodeCount / 2))
+        caveats.push('search')
+    }
+  }
+  return all.map(each => each.caveats)
+}
+
+function listContenders(
+  simulation: SiteLossSimulation,
+  workloads: readonly Workload[],
+  podStats: readonly ServingPodStats[],
+): Contender[] {
+  const { state } = simulation.engine
+  return podsByWorkload(simulation).map((pods, i) => {
+    const index = simulation.workloadIndexes[i]
+    const { servingBefore, servingAfterLoss, servingAtEnd } = podStats[i]
+    return {
+      index,
+      spec: state.podSpecs[index],
+      priority: workloads[i].priority,
+      isRescheduled: servingAtEnd > servingAfterLoss,
+      isWaiting: state.apiUp && servingAfterLoss < servingBefore && !pods.every(isBound),
+      caveats: [],
+    }
+  })
+}
+
+const rulesAboutPods = (spec: PodSpec) => [...spec.spread, ...spec.podAffinity, ...spec.podAntiAffinity]
+
+/** Returns a function that lists the other workloads whose pods count in the placement of one. */
+function createRivalFinder(all: readonly Contender[]) {
+  const byIndex = new Map(all.map(each => [each.index, each]))
+  return ({ index, spec }: Contender): Contender[] => {
+    const inRules = [...rulesAboutPods(spec), ...spec.existingAntiAffinity]
+      .flatMap(rule => rule.workloads)
+      .flatMap(other => byIndex.get(other) ?? [])
+    const onSamePorts = spec.hostPorts.flatMap(port => all.filter(other => other.spec.hostPorts.includes(port)))
+    return [...inRules, ...onSamePorts].filter(other => other.index !== index)
+  }
+}
+
+/** A pod that is Pending for lack of resources competes with every workload that requests CPU or memory. */
+function flagResourceShortage(pending: readonly Contender[], all: readonly Contender[]): void {
+  const lowestPriority = Math.min(...all.map(each => each.priority))
+  const highestPendingPriority = Math.max(...pending.map(each => each.priority))
+  for (const each of pending) if (each.priority > lowestPriority) each.caveats.push('preemption')
+  for (const each of all) flagRival(each, highestPendingPriority, each.spec.milliCpu + each.spec.memoryBytes > 0)
+}
+
+function flagRival(
+  { priority, isRescheduled, caveats }: Contender,
+  pendingPriority: number,
+  wantsSameRoom: boolean,
+): void {
+  caveats.push(...caveatsWhere({ preemption: priority < pendingPriority, contention: wantsSameRoom && isRescheduled }))
+}

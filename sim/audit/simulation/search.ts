@@ -1,0 +1,52 @@
+/** Looks for the worst way in which Kubernetes can evict and replace the pods of a lost site. */
+import { listSuitableNodes, simulateOrder } from './diagnosis.ts'
+import type { Loss } from './site-loss.ts'
+import { nodeNamesOn } from '../sites.ts'
+import type { Setup, Workload } from '../types.ts'
+
+/** Only the pods that have to be replaced count towards `maxLostPods`. */
+const FULL_SEARCH = { orderCount: 12, maxVictims: 4, maxLostPods: 500 }
+/** The only order of a search that is cut short. It picks nodes at random, which spares most of the filtering. */
+const FIRST_ORDER = 10
+
+const isConfined = ({ nodeSelector = {}, affinity }: Workload['model']) =>
+  Object.keys(nodeSelector).length > 0 || affinity?.nodeAffinity !== undefined
+
+/** Returns each order that was played, with its results, and the final state of the first. */
+export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: number) => void) {
+  const { workloads } = setup.cluster
+  const lostNodes = nodeNamesOn(setup, loss.site)
+  const lostPods = workloads.flatMap(({ model, pods }) =>
+    model.kind === 'pod' ? [] : pods.filter(pod => lostNodes.has(pod.node)),
+  )
+  const isCutShort = lostPods.length > FULL_SEARCH.maxLostPods
+  const { state, workloadIndexes, ...firstRun } = simulateOrder(
+    setup,
+    loss,
+    { index: FIRST_ORDER, isBatched: isCutShort },
+    isCutShort,
+  )
+  const runs = [firstRun]
+  // Without an API, or without a pod to replace, nothing moves in any order.
+  const orderCount = state.apiUp && lostPods.length > 0 && !isCutShort ? FULL_SEARCH.orderCount : 0
+  for (let index = 0; index < orderCount; index++) {
+    if (index === FIRST_ORDER) continue
+    onProgress?.(index / orderCount)
+    const { order, results } = simulateOrder(setup, loss, { index }, isCutShort)
+    runs.push({ order, results })
+  }
+  // A workload that is confined to a few nodes, and that always just found room, gets an order played against it.
+  const victims = [...workloads.keys()].filter(
+    i =>
+      !isCutShort &&
+      isConfined(workloads[i].model) &&
+      runs.some(run => run.results[i].caveats.includes('contention')) &&
+      runs.every(run => run.results[i].servingAtEnd === run.results[i].servingBefore),
+  )
+  for (const workload of victims.slice(0, FULL_SEARCH.maxVictims)) {
+    const nodes = listSuitableNodes(state, workloadIndexes[workload]).map(node => node.name)
+    const { order, results } = simulateOrder(setup, loss, { index: 0, victim: { workload, nodes } }, false)
+    runs.push({ order, results })
+  }
+  return { state, runs }
+}

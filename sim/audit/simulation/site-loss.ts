@@ -1,0 +1,245 @@
+/** Simulates the loss of one site in the Kubernetes model (`platform`), and counts each workload's serving pods. */
+import { createRandom, randomInt, streamOf } from '../../kernel/random.ts'
+import { SECOND } from '../../kernel/time.ts'
+import { createEngine, runUntil, type Engine } from '../../kernel/world.ts'
+import type { PlatformDescription, WorkloadDescription } from '../../worlds/platform/description.ts'
+import { groupPods, isBound, isTerminating, type Pod } from '../../worlds/platform/kubernetes/api-objects.ts'
+import { isRunning, vmOfNode } from '../../worlds/platform/reachability.ts'
+import type { PlatformState } from '../../worlds/platform/state.ts'
+import { platform } from '../../worlds/platform/world.ts'
+import type { Cause } from '../wording/causes.ts'
+import { isNodeHealthSettled, stopHeartbeats } from './heartbeats.ts'
+import { describeInfrastructure } from '../infrastructure.ts'
+import { siteOfNode } from '../sites.ts'
+import type { Setup } from '../types.ts'
+
+export const LOSS_AT = 21 * SECOND
+const SAMPLE_PERIOD = 10 * SECOND
+/** Longer than a VM's failover, and than a leader election followed by the grace period of a node. */
+const QUIET_PERIOD = 240 * SECOND
+/** The last renewal of the Leases before the loss stays at 20 s, so the loss is detected as usual. */
+const BATCH_PERIOD = 20 * SECOND
+const MAX_DURATION = 4 * 3_600 * SECOND
+const FIRST_SHUFFLED_ORDER = 2
+const FIRST_ORDER_WITH_RANDOM_NODES = 8
+
+export interface Loss {
+  readonly site: string
+  /** The positions of the workloads whose pods cannot be replaced. */
+  readonly blocked: ReadonlyMap<number, Cause>
+}
+
+/** Kubernetes is not deterministic, so each loss is played in several orders. */
+export interface Order {
+  /**
+   * 0 keeps the dump's order of nodes and workloads, 1 reverses it, and others shuffle it. It also selects the outcome
+   * of the model's two eviction races.
+   */
+  readonly index: number
+  /** The controllers act in batches, which is faster and makes durations less exact. */
+  readonly isBatched?: boolean
+  /** The position of a workload that is evicted last, while the others go first to the nodes that suit it. */
+  readonly victim?: { readonly workload: number; readonly nodes: readonly string[] }
+}
+
+export interface SiteLossSimulation {
+  readonly engine: Engine<PlatformState>
+  readonly site: string
+  /** The model's index of each of the cluster's workloads. */
+  readonly workloadIndexes: readonly number[]
+}
+
+/** Counts of one workload's serving pods. `settledSeconds` is the time from the loss to their last change. */
+export interface ServingPodStats {
+  readonly servingBefore: number
+  readonly servingAfterLoss: number
+  servingAtEnd: number
+  outageSeconds: number
+  settledSeconds: number
+}
+
+/**
+ * Builds the cluster and runs it up to the loss.
+ * @param workloadWithTraffic the index of a workload that gets user traffic, for the report's animation
+ */
+export function startSimulation(
+  setup: Setup,
+  { site, blocked }: Loss,
+  { index: order, isBatched, victim }: Order,
+  workloadWithTraffic?: number,
+): SiteLossSimulation {
+  const { cluster } = setup
+  const { description: infrastructure, initialActions } = describeInfrastructure(setup, site)
+  // Each workload and node has its own random stream, so that adding one does not change the order of the others.
+  const random = createRandom(order)
+  const streamFor = ({ namespace = '', name }: { namespace?: string; name: string }) =>
+    streamOf(random, `${namespace}/${name}`)
+  function reorder<T extends { name: string }>(items: readonly T[], isLast: (item: T) => boolean): T[] {
+    const ranked = items.map((item, i) => ({
+      item,
+      rank: order < FIRST_SHUFFLED_ORDER ? -order * i : randomInt(streamFor(item), 1_000_000),
+    }))
+    return ranked
+      .sort((a, b) => Number(isLast(a.item)) - Number(isLast(b.item)) || a.rank - b.rank)
+      .map(({ item }) => item)
+  }
+  const survivingNodes = cluster.nodes.filter(node => siteOfNode(setup, node) !== site)
+  const serviceName = workloadWithTraffic === undefined ? undefined : cluster.workloads[workloadWithTraffic].name
+  const models = [
+    ...cluster.workloads.map(({ model }, i) =>
+      blocked.has(i) ? withoutController(model) : adaptWorkload(setup, model),
+    ),
+    ...cluster.otherPods,
+  ].map((model, i) => {
+    const { name, on = [] } = model
+    // `on` and `prefer`: current and preferred nodes. Scoring is simplified, so the last orders add random ones.
+    const randomNodes =
+      order >= FIRST_ORDER_WITH_RANDOM_NODES && survivingNodes.length > 0
+        ? on.map(() => survivingNodes[randomInt(streamFor(model), survivingNodes.length)].name)
+        : []
+    // The model's service finds its workload by name alone, so namesakes in other namespaces are renamed.
+    return {
+      ...model,
+      name: name === serviceName && i !== workloadWithTraffic ? `${name}/${i}` : name,
+      prefer: [...on, ...(victim ? on.map((_, pod) => victim.nodes[pod % victim.nodes.length]) : randomNodes)],
+      // First race: in half of the orders, a replacement is scheduled before the node's next pod is evicted.
+      evictionInterval: order % 4 >= 2 ? SECOND / 2 : 0,
+    }
+  })
+  const victimModel = victim && models[victim.workload]
+  const victimNodes = victim ? cluster.workloads[victim.workload].pods.map(pod => pod.node) : []
+  const workloads = reorder(models, model => model === victimModel)
+  const description: PlatformDescription = {
+    ...infrastructure,
+    vms: reorder(infrastructure.vms, vm => victimNodes.includes(vm.name)),
+    settings: {
+      ...infrastructure.settings,
+      // Second race: in odd orders, two nodes are tainted before evictions stop in a partly lost zone.
+      taintsBeforeEvictionsStop: order % 2 === 0 ? 0 : 2,
+      // Timed retries only refresh the scheduler's messages, and dominate the cost of a large cluster.
+      pendingPodRetryDelay: 2 * MAX_DURATION,
+      ...(isBatched && { watchDelay: BATCH_PERIOD, nodeLeaseRenewInterval: BATCH_PERIOD }),
+    },
+    workloads,
+    service: serviceName ? { name: serviceName, workload: serviceName, rate: 100, capacity: 1_000 } : undefined,
+  }
+  const engine = createEngine(platform, description, { seed: 1 })
+  // The audit reads no Event, and they are slow to write in a large cluster.
+  engine.state.nextEventRow = Infinity
+  for (const action of initialActions) platform.act(engine.state, engine.kernel, action)
+  runUntil(engine, LOSS_AT)
+  const positions = new Map(workloads.map((model, i) => [model, i]))
+  return { engine, site, workloadIndexes: cluster.workloads.map((_, i) => positions.get(models[i])!) }
+}
+
+/**
+ * Loses the site and runs, with no human action, until nothing more can change.
+ * @param onSample may draw the age of each Lease, so the nodes then keep their heartbeats to the end
+ */
+export function simulateLoss(simulation: SiteLossSimulation, onSample?: () => void): ServingPodStats[] {
+  const { state, kernel } = simulation.engine
+  const servingBefore = countServing(simulation)
+  platform.act(state, kernel, { type: 'lose-site', site: simulation.site })
+  const podStats = countServing(simulation).map((servingAfterLoss, i) => ({
+    servingBefore: servingBefore[i],
+    servingAfterLoss,
+    servingAtEnd: servingAfterLoss,
+    outageSeconds: 0,
+    settledSeconds: 0,
+  }))
+  onSample?.()
+  let settledSamples = 0
+  runUntilSettled(simulation, counts => {
+    for (const [i, stats] of podStats.entries()) {
+      if (stats.servingAtEnd === 0) stats.outageSeconds += SAMPLE_PERIOD / SECOND
+      if (stats.servingAtEnd !== counts[i]) stats.settledSeconds = (kernel.now - LOSS_AT) / SECOND
+      stats.servingAtEnd = counts[i]
+    }
+    if (onSample) return onSample()
+    // A VM that fails over has begun to start by the end of the quiet period.
+    const isSettled = kernel.now >= LOSS_AT + QUIET_PERIOD && isNodeHealthSettled(state)
+    settledSamples = isSettled ? settledSamples + 1 : 0
+    // Between two samples, the node monitor has reacted to the last change.
+    if (settledSamples === 2) stopHeartbeats(kernel)
+  })
+  return podStats
+}
+
+/** Taints the stopped nodes out-of-service, as an operator would. Returns the settled counts. */
+export function simulateFencing(simulation: SiteLossSimulation): number[] {
+  const { state, kernel } = simulation.engine
+  // The garbage collector would delete these one by one, which is slow in a large cluster. Nothing waits for them.
+  const isLeftover = (pod: Pod) => {
+    const { kind, volume } = state.workloads[pod.workload]
+    return (
+      kind === 'deployment' &&
+      volume === undefined &&
+      isBound(pod) &&
+      isTerminating(pod) &&
+      !isRunning(vmOfNode(state, pod.node))
+    )
+  }
+  const { pods } = state.objects
+  for (const pod of pods.splice(0)) if (!isLeftover(pod)) pods.push(pod)
+  for (const vm of state.vms) if (!isRunning(vm)) platform.act(state, kernel, { type: 'out-of-service', node: vm.name })
+  runUntilSettled(simulation)
+  return countServing(simulation)
+}
+
+/** The time from the loss until these nodes all ran again; undefined unless the hypervisor has restarted them. */
+export function restartSecondsOf({ vms }: PlatformState, nodes: readonly string[]): number | undefined {
+  const restarted = vms.filter(vm => nodes.includes(vm.name) && isRunning(vm) && vm.phaseStartedAt > LOSS_AT)
+  if (restarted.length === 0 || restarted.length < new Set(nodes).size) return undefined
+  return Math.ceil((Math.max(...restarted.map(vm => vm.phaseStartedAt)) - LOSS_AT) / SECOND)
+}
+
+/** In the order of the cluster's workloads. */
+export const podsByWorkload = ({ engine, workloadIndexes }: SiteLossSimulation) => [
+  ...groupPods(engine.state.objects, 'workload', workloadIndexes).values(),
+]
+
+export const compareWorstFirst = (a: ServingPodStats, b: ServingPodStats) =>
+  a.servingAtEnd - b.servingAtEnd || b.outageSeconds - a.outageSeconds || b.settledSeconds - a.settledSeconds
+
+const withoutController = (model: WorkloadDescription): WorkloadDescription => ({
+  ...model,
+  kind: 'pod',
+  replicas: model.on?.length,
+  volume: undefined,
+})
+
+/** Applies the `nodeTaintsPolicy: Honor` fix. */
+function adaptWorkload(setup: Setup, model: WorkloadDescription): WorkloadDescription {
+  const constraints = model.topologySpreadConstraints ?? []
+  if (!setup.fixes?.includes('honor') || constraints.length === 0) return model
+  return {
+    ...model,
+    // The fix could start Pending pods before the loss, which is compared from the state of the dump.
+    replicas: model.on?.length,
+    topologySpreadConstraints: constraints.map(constraint => ({ ...constraint, nodeTaintsPolicy: 'Honor' })),
+  }
+}
+
+function runUntilSettled(simulation: SiteLossSimulation, onSample?: (counts: readonly number[]) => void): void {
+  const { state, kernel } = simulation.engine
+  const deadline = kernel.now + MAX_DURATION
+  let previousCounts = countServing(simulation)
+  for (let lastActivityAt = kernel.now; kernel.now < Math.min(deadline, lastActivityAt + QUIET_PERIOD);) {
+    runUntil(simulation.engine, kernel.now + SAMPLE_PERIOD)
+    const counts = countServing(simulation)
+    if (isEvicting(state) || counts.some((count, i) => count !== previousCounts[i])) lastActivityAt = kernel.now
+    previousCounts = counts
+    onSample?.(counts)
+  }
+}
+
+/** Whether pods await their eviction, or nodes their NoExecute taint. A null `interval` means evictions stopped. */
+const isEvicting = ({ apiUp, controllerManager: { evictionDeadlines, taintQueues } }: PlatformState) =>
+  apiUp && (evictionDeadlines.size > 0 || taintQueues.some(queue => queue.interval !== null && queue.nodes.size > 0))
+
+/** Counts containers, because pods stay Ready in the API after their node is lost. */
+function countServing({ engine: { state }, workloadIndexes }: SiteLossSimulation): number[] {
+  const counts = new Int32Array(state.workloads.length)
+  for (const vm of state.vms) for (const container of vm.containers) if (container.ready) counts[container.workload]++
+  return workloadIndexes.map(index => counts[index])
+}

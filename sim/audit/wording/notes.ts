@@ -1,0 +1,122 @@
+/** The closing notes of the cluster audit's report, in French: what the user's input lacks and what is assumed. */
+import { plural } from '../../kernel/plural.ts'
+import { ZONE_LABEL } from '../../worlds/platform/kubernetes/node-spec.ts'
+import { CAVEATS, type Caveat } from './caveats.ts'
+import { groupBy } from '../group-by.ts'
+import { failoverOf, isEtcdAssumed, isLoadBalancerAssumed, witnessSite } from '../infrastructure.ts'
+import { LONGHORN_DRIVER } from '../facts/products.ts'
+import { countUnplacedNodes, listSites, nodeNamesOn } from '../sites.ts'
+import { productOf } from '../facts/traits.ts'
+import type { Setup, ZoneReport } from '../types.ts'
+import { listText, qualifiedName, shortListText } from './text.ts'
+
+const MAX_FILE_NAMES = 3
+const MAX_WORKLOAD_NAMES = 6
+/** These are made for programs that are no known product, whose `kind` would only say StatefulSet. */
+const UNNAMED_PRODUCT_ASSUMPTIONS = [CAVEATS.quorum.assumption, CAVEATS['default-parity'].assumption]
+
+/** The limits that stand beside the headline. @param openClasses the storage classes whose survival is unknown */
+export function listUnseen({ cluster }: Setup, openClasses: readonly string[]): string[] {
+  const { workloads, hasPods, hasServices, gap } = cluster
+  if (!hasPods) return ['les applications']
+  const hasUnroutedIngress = workloads.some(({ role }) => role === 'ingress') && !workloads.some(each => each.entries)
+  const hiddenSources = workloads.some(each => each.lacksConfigMaps)
+    ? 'des ConfigMaps ou des Secrets'
+    : 'des Secrets ou des images'
+  const candidates = [
+    gap && 'les namespaces absents de l’export',
+    openClasses.length > 0 && `où le stockage garde ses données (${openClasses.join(', ')})`,
+    hasServices ? `les dépendances écrites dans ${hiddenSources}` : 'les dépendances entre applications',
+    hasUnroutedIngress && 'ce que publie chaque ingress',
+    workloads.some(productOf) && 'les réglages de réplication absents de l’export',
+    'les données d’un emptyDir (elles ne reviennent pas avec le pod)',
+    'les services hors du cluster',
+    'le réseau',
+    'la charge',
+  ]
+  return candidates.filter(text => typeof text === 'string')
+}
+
+/** @param setups one per meaning of "site" that was played */
+export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]): string[] {
+  const [setup] = setups
+  const { cluster, answers } = setup
+  const someWorkloadHas = (caveat: Caveat) => cluster.workloads.some(workload => workload.caveats.includes(caveat))
+  const unplacedNodeCount = Math.max(...setups.map(countUnplacedNodes))
+  const { skippedFiles = [] } = cluster
+  const assuming = zones.flatMap(zone => zone.applications.filter(line => line.assumption))
+  const assumptions = [...groupBy(assuming, line => line.assumption)].map(([assumption, lines]) => {
+    const subjects = lines.map(line =>
+      UNNAMED_PRODUCT_ASSUMPTIONS.includes(assumption) ? qualifiedName(line) : line.kind,
+    )
+    return `Hypothèse pour ${listText([...new Set(subjects)])} : ${assumption}.`
+  })
+  const answeredClasses = Object.entries(answers.storageClasses ?? {}).map(
+    ([name, site]) => `${name} ${site === 'redundant' ? 'survit à la perte de chaque site' : `n’est qu’à ${site}`}`,
+  )
+  const hasLonghornVolumes = cluster.workloads.some(({ pods }) =>
+    pods.some(pod => pod.volumes.some(volume => volume.csiDriver === LONGHORN_DRIVER && !volume.replicaNodes)),
+  )
+  const withUnreadSettings = cluster.workloads
+    .filter(each => each.lacksConfigMaps)
+    .sort((a, b) => Number(b.role === 'application') - Number(a.role === 'application'))
+  const unreadyNodeCount = cluster.nodes.filter(node => !node.ready).length
+  const emptySites = listSites(setup).filter(site => nodeNamesOn(setup, site).size === 0)
+  const witness = witnessSite(setup)
+  const notes: [applies: unknown, text: string][] = [
+    [
+      unplacedNodeCount,
+      `${plural(unplacedNodeCount, 'nœud', 'nœuds')} sans label de site : précisez le site de chacun, ou choisissez un autre label.`,
+    ],
+    [setups.length > 1, 'Régions et zones diffèrent : les deux sont jouées.'],
+    [setups.length === 1 && answers.siteLabel !== ZONE_LABEL, `Le label ${answers.siteLabel} donne le site des nœuds.`],
+    [
+      unplacedNodeCount === 0 && listSites(setup).length === 1,
+      `Tous les nœuds sont sur le même site. Si ce n’est pas le cas, précisez le site de chacun, ou choisissez un autre label.`,
+    ],
+    [unreadyNodeCount, `${plural(unreadyNodeCount, 'nœud', 'nœuds')} déjà hors service avant la panne.`],
+    [emptySites.length, `Aucun nœud sur ${emptySites.join(', ')} : vérifiez qu’il s’agit bien d’un site distinct.`],
+    [
+      !cluster.hasPods,
+      'L’export ne contient aucun pod : seul le control plane est évalué. Exportez aussi les pods de tous les namespaces.',
+    ],
+    [
+      cluster.gap,
+      'L’export est partiel : il y manque des namespaces, donc des pods. Refaites-le pour tous les namespaces.',
+    ],
+    [
+      withUnreadSettings.length,
+      `L’export n’a pas les ConfigMaps de ${shortListText(withUnreadSettings.map(qualifiedName), MAX_WORKLOAD_NAMES)} : une dépendance qui y est écrite n’est pas vue. Ajoutez configmaps à la liste de kubectl get, et refaites l’export.`,
+    ],
+    [cluster.hasPods && !cluster.gap, 'Hypothèse : l’export couvre tous les namespaces.'],
+    [isLoadBalancerAssumed(setup), 'Hypothèse : le load balancer de l’API survit à la perte de chaque site.'],
+    [hasLonghornVolumes, 'L’export ne situe pas les copies des volumes de Longhorn : ajoutez-y replicas.longhorn.io.'],
+    [
+      skippedFiles.length,
+      `${plural(skippedFiles.length, 'fichier ignoré', 'fichiers ignorés')}, sans rapport avec un export : ${skippedFiles.slice(0, MAX_FILE_NAMES).join(', ')}${skippedFiles.length > MAX_FILE_NAMES ? '…' : '.'}`,
+    ],
+    ...assumptions.map((text): [boolean, string] => [true, text]),
+    [answeredClasses.length, `Selon vos réponses, le stockage ${listText(answeredClasses)}.`],
+    [
+      someWorkloadHas('no-controller'),
+      'Des contrôleurs manquent dans l’export : leurs applications sont déduites des pods.',
+    ],
+    [someWorkloadHas('no-volume'), 'Des volumes manquent dans l’export : leurs applications ne sont pas évaluées.'],
+    [isEtcdAssumed(setup), 'Hypothèse : etcd tourne sur les nœuds du control plane.'],
+    [answers.storageSurvives, 'Selon votre réponse, le stockage partagé survit à la perte de chaque site.'],
+    [
+      failoverOf(setup) !== 'none',
+      `La bascule des VM suppose un stockage étiré, son témoin ${witness ? `à ${witness}` : 'sur un troisième site'}, assez de place et un démarrage en 2 min.`,
+    ],
+    [
+      listSites(setup).length > 1,
+      'Un lien coupé n’est évalué que pour l’API. Même sur trois zones, il peut arrêter une application.',
+    ],
+    [cluster.hasPods, 'Les durées supposent les réglages par défaut de Kubernetes et des pods prêts en 10 s.'],
+    [
+      true,
+      'Non évalués : les quotas, un registre d’images hors du cluster et tout ce que l’export ne montre pas. Seul un exercice réel les vérifie.',
+    ],
+  ]
+  return notes.filter(([applies]) => applies).map(([, text]) => text)
+}

@@ -1,0 +1,212 @@
+/** Reduces a report to what was found for each site, and narrows it to some namespaces. */
+import { plural } from '../../kernel/plural.ts'
+import { groupBy } from '../group-by.ts'
+import { isProminent, listCells, type Cell } from './table.ts'
+import type { ApplicationReport, Outcome, Report, WorkloadId, ZoneReport } from '../types.ts'
+import { isWitnessShared, needsWitness, onlyAwaitsWitness } from './witness.ts'
+import {
+  isDoubtful,
+  isReducedAtWorst,
+  isSafe,
+  isStopped,
+  keyOf,
+  listText,
+  OUTCOME_LABELS,
+  OUTCOMES,
+  shortListText,
+} from './text.ts'
+
+const MAX_CAUSES_NAMED = 3
+const MAX_SITES_NAMED = 3
+const WITNESS_CONDITION = 'si le témoin du stockage est sur un troisième site'
+const SHARED_CONDITION = `Tout ce qui suit ne vaut que ${WITNESS_CONDITION}. S’il tombe avec un site, aucune VM ne redémarre.`
+export const DUMP_REMINDER =
+  'L’audit n’a lu qu’un export : pour prouver que rien ne s’arrête, il faut éteindre un site.'
+
+type ShortVerdict = Pick<ApplicationReport, 'outcome' | 'summary'>
+
+/**
+ * What decides `survives` and the exit code. A conditional API only awaits the user's answers on its load balancer and
+ * etcd: counting it would fail the check of clusters in which nothing was found, and that released versions passed.
+ * The same goes for an application that only awaits the answer on the witness.
+ */
+export const listFindings = (zones: readonly ZoneReport[]) =>
+  zones.flatMap(({ zone, controlPlane, applications }) =>
+    [...(controlPlane.outcome === 'conditional' ? [] : [controlPlane]), ...applications]
+      .filter(line => !isSafe(line) && !onlyAwaitsWitness(line))
+      .map(line => ({ zone, line })),
+  )
+
+/** Lists the API, these namespaces, what they depend on, and the platform components that take applications down. */
+export function keepNamespaces(report: Report, namespaces: readonly string[]): Report {
+  if (namespaces.length === 0) return report
+  const isChosen = ({ namespace }: WorkloadId) => namespaces.includes(namespace)
+  const lines = report.zones.flatMap(zone => zone.applications)
+  const linesByKey = groupBy(lines, keyOf)
+  const listed = new Set(lines.filter(line => isChosen(line) || line.dependency).map(keyOf))
+  // A Set's iterator also visits what is added meanwhile, so this follows whole chains.
+  for (const key of listed)
+    for (const provider of linesByKey.get(key)?.flatMap(line => line.dependsOn ?? []) ?? []) listed.add(keyOf(provider))
+  const zones = report.zones.map(zone => ({
+    ...zone,
+    applications: zone.applications.filter(line => listed.has(keyOf(line))),
+    workloads: zone.workloads.filter(isChosen),
+  }))
+  const hiddenStopCount = new Set(lines.filter(line => isStopped(line) && !listed.has(keyOf(line))).map(keyOf)).size
+  const hiddenText = hiddenStopCount > 0 ? ` (${plural(hiddenStopCount, 'arrêt trouvé', 'arrêts trouvés')})` : ''
+  return {
+    ...report,
+    namespaces,
+    survives: report.isComplete && listFindings(zones).length === 0,
+    zones: sortZones(zones),
+    alreadyBroken: report.alreadyBroken.filter(isChosen),
+    notes: [`Ce rapport se limite à : ${namespaces.join(', ')}.`, ...report.notes],
+    unseen: [`les autres namespaces${hiddenText}`, ...report.unseen],
+  }
+}
+
+/** Worst first. Sites that share a headline are side by side, in alphabetical order. */
+export const sortZones = (zones: readonly ZoneReport[]) =>
+  [...groupBy(zones.toSorted(compareZones), findingsText).values()].flatMap(alike =>
+    alike.sort((a, b) => (`${a.siteLabel} ${a.zone}` < `${b.siteLabel} ${b.zone}` ? -1 : 1)),
+  )
+
+/** A lost API, then the most stopped applications, the most that are not safe, and the most outages. */
+function compareZones(a: ZoneReport, b: ZoneReport): number {
+  const compareCounts = (predicate: (line: ApplicationReport) => unknown) =>
+    b.applications.filter(predicate).length - a.applications.filter(predicate).length
+  return (
+    Number(b.api === 'down') - Number(a.api === 'down') ||
+    compareCounts(line => isStopped(line) && isProminent(line)) ||
+    compareCounts(isStopped) ||
+    compareCounts(line => !isSafe(line)) ||
+    compareCounts(line => line.outcome === 'recovers')
+  )
+}
+
+/** One sentence for each site, worst first. Sites with the same findings share theirs, as all do a shared condition. */
+export function listHeadlines(report: Report): string[] {
+  const { zones, isComplete } = report
+  if (zones.length === 0) return ['Aucun site n’est connu : rien n’a été évalué.']
+  if (zones.length === 1 && isComplete) return [`Ce cluster n’a qu’un site : sans ${zones[0].zone}, tout s’arrête.`]
+  const isShared = isWitnessShared(report)
+  const provisoOf = (zone: ZoneReport) =>
+    needsWitness(zone) && !isShared ? `. Cela ne vaut que ${WITNESS_CONDITION}` : ''
+  const headlines = [...groupBy(zones, zone => findingsText(zone) + provisoOf(zone))].map(([text, alike]) => {
+    const sites = alike.map(({ zone }) => zone)
+    return `Sans ${listText(sites, 'ou')} : ${text}.`
+  })
+  return isShared ? [SHARED_CONDITION, ...headlines] : headlines
+}
+
+export const hasStop = (zone: ZoneReport) => zone.api === 'down' || zone.applications.some(isStopped)
+
+/** The worst finding of the whole report, in one short sentence. */
+export function overallVerdict(report: Report): ShortVerdict {
+  const { zones, isComplete } = report
+  if (zones.length === 0)
+    return { outcome: 'unknown', summary: 'Aucun site n’est connu : indiquez celui de chaque nœud.' }
+  const fatal = zones.filter(hasStop)
+  if (zones.length === 1 && isComplete) return { outcome: 'down', summary: listHeadlines(report)[0] }
+  const proviso = zones.some(needsWitness) ? ` Le reste ne tient que ${WITNESS_CONDITION}.` : ''
+  if (fatal.length > 0) return { outcome: 'down', summary: fatalSitesText(fatal) + proviso }
+  if (zones.some(zone => zone.api === 'unknown'))
+    return { outcome: 'unknown', summary: `L’API n’est pas évaluée : indiquez où tourne le control plane.${proviso}` }
+  const cells = zones.flatMap(zone => [zone.controlPlane, ...listCells(zone)])
+  const hasApplications = zones.some(zone => zone.applications.length > 0)
+  const hasOutages = cells.some(cell => cell.outcome === 'recovers' || cell.outageSeconds !== undefined)
+  const noStop = `Aucun arrêt ${hasOutages || proviso ? 'durable ' : ''}trouvé${hasApplications ? '' : ' pour l’API'}`
+  if (proviso) {
+    const hasOtherDoubts = cells.some(cell => !isSafe(cell) && !onlyAwaitsWitness(cell))
+    const others = hasOtherDoubts ? ', mais d’autres conditions restent' : ''
+    return {
+      outcome: 'conditional',
+      summary: `Tout dépend du témoin du stockage. S’il est sur un troisième site : ${noStop.replace('Aucun', 'aucun')}${others}.`,
+    }
+  }
+  if (cells.some(isDoubtful)) return { outcome: 'conditional', summary: `${noStop}, sous condition.` }
+  if (countCells(cells, 'degraded') > 0) return { outcome: 'degraded', summary: `${noStop}, mais un service réduit.` }
+  if (hasApplications && !isComplete)
+    return { outcome: 'conditional', summary: `${noStop}, mais l’export est incomplet.` }
+  return { outcome: hasOutages ? 'recovers' : 'serving', summary: `${noStop}, quel que soit le site perdu.` }
+}
+
+function fatalSitesText(zones: readonly ZoneReport[]): string {
+  const [worst] = zones
+  if (zones.length === 1) return `Sans ${worst.zone}, ${stoppedText(worst, listCells(worst).filter(isStopped))}.`
+  if (zones.length > MAX_SITES_NAMED) return `Il y a ${zones.length} sites que vous ne pouvez pas perdre.`
+  return `Vous ne pouvez perdre ${zones.map(({ zone }) => `ni ${zone}`).join(zones.length > 2 ? ', ' : ' ')}.`
+}
+
+/** How many cells of the site's column have each outcome, worst first, as its headline counts them. */
+export function tallyOutcomes(zone: ZoneReport): ShortVerdict[] {
+  const cells = listCells(zone)
+  const labels = { ...OUTCOME_LABELS, conditional: 'à vérifier' }
+  return OUTCOMES.filter(outcome => countCells(cells, outcome) > 0).map(outcome => ({
+    outcome,
+    summary: `${labels[outcome]} : ${countCells(cells, outcome)}`,
+  }))
+}
+
+const countCells = (cells: readonly ApplicationReport[], outcome: Outcome) =>
+  cells.filter(cell => countedOutcomeOf(cell) === outcome).length
+
+/** Every doubt counts as `conditional`, unless it cannot stop the application. */
+function countedOutcomeOf(line: ApplicationReport): Outcome {
+  if (isDoubtful(line)) return 'conditional'
+  return isReducedAtWorst(line) ? 'degraded' : line.outcome
+}
+
+export const clusterTitle = ({ clusterName }: Report) =>
+  clusterName && (/^cluster/i.test(clusterName) ? clusterName : `Cluster ${clusterName}`)
+
+export const unseenText = ({ unseen }: Report) => `Hors de vue : ${listText(unseen)}.`
+
+export function scopeText({ zones, namespaces }: Report): string {
+  const cells = zones.slice(0, 1).flatMap(listCells)
+  const platformCount = cells.filter(cell => cell.isPlatform).length
+  const applications = plural(cells.length - platformCount, 'application', 'applications')
+  const counts = platformCount > 0 ? `${applications}, ${platformText(platformCount)}` : applications
+  return namespaces ? `${counts}, pour ${listText(namespaces)} seulement` : counts
+}
+
+const platformText = (count: number) => plural(count, 'composant de plateforme', 'composants de plateforme')
+
+/** Counts each cell of the site's column once, those of the platform included. */
+function findingsText(zone: ZoneReport): string {
+  const cells = listCells(zone)
+  const countOf = (outcome: Outcome) => countCells(cells, outcome)
+  const doubtCount = countOf('conditional')
+  const hasApiOutage = zone.controlPlane.outageSeconds !== undefined
+  const hasOutages = countOf('recovers') > 0 || hasApiOutage || needsWitness(zone)
+  const parts = [
+    stoppedText(zone, cells.filter(isStopped)) ?? (hasOutages ? 'aucun arrêt durable trouvé' : 'aucun arrêt trouvé'),
+    zone.api === 'unknown' && 'API non évaluée',
+    zone.controlPlane.outcome === 'degraded' && 'aucun pod n’est remplacé',
+    hasApiOutage && 'coupure de l’API',
+    zone.controlPlane.outcome === 'conditional' && 'API sous condition',
+    doubtCount > 0 && `${doubtCount} à vérifier`,
+    countOf('degraded') > 0 && `${countOf('degraded')} en service réduit`,
+    countOf('recovers') > 0 && plural(countOf('recovers'), 'coupure passagère', 'coupures passagères'),
+  ]
+  return parts.filter(Boolean).join(', ')
+}
+
+function stoppedText({ api, applications }: ZoneReport, stopped: readonly Cell[]): string | undefined {
+  const services = applications.filter(isStopped).flatMap(line => line.dependency ?? [])
+  const shared = new Set([...(api === 'down' ? ['l’API'] : []), ...services])
+  const others = stopped.filter(({ dependency = '' }) => !shared.has(dependency))
+  const platformCount = others.filter(cell => cell.isPlatform).length
+  const ownCount = others.length - platformCount
+  const count = shared.size + ownCount + platformCount
+  if (count === 0) return undefined
+  const subjects = [
+    ...shared,
+    ...(ownCount > 0 ? [plural(ownCount, 'application', 'applications')] : []),
+    ...(platformCount > 0 ? [platformText(platformCount)] : []),
+  ]
+  const origins = others.flatMap(({ origin }) => (origin ? origin.name : []))
+  const causes = shortListText([...new Set(origins)], MAX_CAUSES_NAMED)
+  const causeText = origins.length > 0 ? ` (dont ${origins.length} à cause de ${causes})` : ''
+  return `${listText(subjects)} ${count > 1 ? 's’arrêtent' : 's’arrête'}${causeText}`
+}

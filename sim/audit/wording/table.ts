@@ -1,0 +1,125 @@
+/** The table of the first page: one row for each Helm release or owner, and one column for each site. */
+import { plural } from '../../kernel/plural.ts'
+import { groupBy } from '../group-by.ts'
+import { PRODUCTS } from '../facts/products.ts'
+import type { ApplicationReport, Report, WorkloadId, ZoneReport } from '../types.ts'
+import { isDoubtful, isStopped, keyOf, OUTCOMES, qualifiedName } from './text.ts'
+
+/** The verdict of a row for one site: that of its worst application. `subject` is the one that its summary is about. */
+export interface Cell extends ApplicationReport {
+  readonly subject: WorkloadId
+  /** The application of another row with which the failure starts. */
+  readonly origin?: ApplicationReport
+}
+
+/** One cell for each of the table's `columns`. */
+export type Row = readonly Cell[]
+
+/** The applications of one site's report, by `keyOf`. */
+type Lines = ReadonlyMap<string, ApplicationReport>
+
+const MAX_PARTS_NAMED = 4
+const PRODUCT_KINDS = new Set(PRODUCTS.filter(({ voters, copies }) => voters ?? copies).map(({ name }) => name))
+
+export const isProminent = (line: ApplicationReport) => !line.isPlatform || line.dependency !== undefined
+
+/** `atRisk` comes worst first, after the API. The other groups are folded. Sites are in the order of the report. */
+export function tableOf({ zones: columns }: Report) {
+  const rows = groupBy(columns.flatMap(listCells), keyOf)
+  const rankOf = (row: Row) => Math.min(...row.map(line => OUTCOMES.indexOf(line.outcome)))
+  const sorted = [...rows.values()].sort((a, b) => rankOf(a) - rankOf(b))
+  const isAtRisk = (row: Row) => row.some(line => line.dependency || isStopped(line) || isDoubtful(line))
+  const prominent = sorted.filter(row => row.some(isProminent))
+  const others = prominent.filter(row => !isAtRisk(row))
+  const hasOutage = (row: Row) => row.some(line => line.outcome === 'recovers')
+  const apiRow: Row = columns.map(({ controlPlane }) => toCell([controlPlane], new Map()))
+  return {
+    columns,
+    atRisk: [...(columns.length > 0 ? [apiRow] : []), ...prominent.filter(isAtRisk)],
+    interrupted: others.filter(hasOutage),
+    holding: others.filter(row => !hasOutage(row)),
+    platform: sorted.filter(row => !row.some(isProminent)),
+  }
+}
+
+export function listCells({ applications, workloads }: ZoneReport): Cell[] {
+  const lines = new Map(applications.map(line => [keyOf(line), line]))
+  const rows = groupBy(applications, line => `${line.namespace}/${line.release ?? line.name}`)
+  const withLosses = new Set(workloads.filter(each => each.lostPods > 0).map(each => `${each.namespace}/${each.name}`))
+  const isAffected = ({ outcome, namespace, workloads: names = [] }: ApplicationReport) =>
+    outcome !== 'serving' || names.some(name => withLosses.has(`${namespace}/${name}`))
+  return [...rows.values()].map(parts =>
+    toCell(
+      parts.toSorted((a, b) => compareWorstFirst(a, b) || Number(isAffected(b)) - Number(isAffected(a))),
+      lines,
+    ),
+  )
+}
+
+/** @param parts worst first */
+function toCell(parts: readonly ApplicationReport[], lines: Lines): Cell {
+  const [worst] = parts
+  // Of the failures that explain the verdict, the row tells the one that takes the most parts with it.
+  const chains = parts.filter(part => severityOf(part) === severityOf(worst)).map(part => traceFailure(part, lines))
+  const [[chain]] = [...groupBy(chains, each => each.at(-1)).values()].sort((a, b) => b.length - a.length)
+  const [told, first] = [chain.findLast(line => parts.includes(line))!, chain.at(-1)!]
+  const origin = first === told ? undefined : first
+  const isOriginNamed = !origin || (chain.at(-2) === told && told.cause !== 'storage-down')
+  const cell = {
+    ...worst,
+    origin,
+    subject: { namespace: told.namespace, kind: told.kind, name: told.name },
+    summary: isOriginNamed ? told.summary : `${told.summary}, à cause de ${qualifiedName(first)}`,
+  }
+  if (parts.length === 1) return cell
+  const name = worst.release ?? worst.name
+  const shortNameOf = (part: WorkloadId) =>
+    part.name.startsWith(`${name}-`) ? part.name.slice(name.length + 1) : part.name
+  // The row of a product and its helpers keeps the product's votes in view.
+  const main = parts.find(part => part.name === name && PRODUCT_KINDS.has(part.kind))
+  const names = parts
+    .filter(part => part !== main)
+    .map(shortNameOf)
+    .sort()
+  const namesText = `${names.slice(0, MAX_PARTS_NAMED).join(', ')}${names.length > MAX_PARTS_NAMED ? '…' : ''}`
+  const alsoStopped = parts.filter(part => part !== told && isStopped(part)).length
+  const prefix = origin || told.name === name || told.outcome === 'serving' ? '' : `${shortNameOf(told)} : `
+  // One part in doubt and another reduced make a reduced service that may stop.
+  const isReducedToo = isDoubtful(worst) && parts.some(part => part.outcome === 'degraded')
+  return {
+    ...cell,
+    ...(isReducedToo && { outcome: 'degraded', caveats: [...worst.caveats, 'dependency'] }),
+    kind: 'release',
+    name,
+    isPlatform: parts.every(part => part.isPlatform),
+    dependency: parts.find(part => part.dependency)?.dependency,
+    description: main ? `${main.description}, avec ${namesText}` : `${parts.length} composants : ${namesText}`,
+    summary: `${prefix}${cell.summary}${alsoStopped > 0 ? ` (et ${plural(alsoStopped, 'autre arrêt', 'autres arrêts')})` : ''}`,
+  }
+}
+
+/** From `line` to the application with which its failure starts. Each one's verdict explains that of the previous. */
+function traceFailure(line: ApplicationReport, lines: Lines): ApplicationReport[] {
+  // A Set's iterator also visits what is added meanwhile, and a cycle adds nothing.
+  const chain = new Set([line])
+  for (const each of chain) {
+    const provider = (each.dependsOn ?? [])
+      .flatMap(id => lines.get(keyOf(id)) ?? [])
+      .find(other => (isStopped(each) ? severityOf(other) <= severityOf(each) : severityOf(other) === severityOf(each)))
+    if (provider) chain.add(provider)
+  }
+  return [...chain]
+}
+
+/** Lower is worse. A doubt may be a stop, so it comes before a service that is only reduced. */
+const severityOf = (line: ApplicationReport) =>
+  isDoubtful(line) ? OUTCOMES.indexOf('degraded') - 0.5 : OUTCOMES.indexOf(line.outcome)
+
+/** Among equal verdicts, an application comes before its helpers. */
+function compareWorstFirst(a: ApplicationReport, b: ApplicationReport): number {
+  return (
+    severityOf(a) - severityOf(b) ||
+    OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) ||
+    Number(isProminent(b)) - Number(isProminent(a))
+  )
+}

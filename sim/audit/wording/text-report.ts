@@ -1,0 +1,97 @@
+/** The report as `sim audit` prints it: the summary, then each site's findings by cause. */
+import { plural } from '../../kernel/plural.ts'
+import { listFixes } from './advice.ts'
+import { groupBy } from '../group-by.ts'
+import { clusterTitle, DUMP_REMINDER, hasStop, listHeadlines, scopeText, unseenText } from './summary.ts'
+import { tableOf, type Row } from './table.ts'
+import type { Report, ZoneReport } from '../types.ts'
+import { withoutSharedCondition } from './witness.ts'
+import {
+  apiLabel,
+  brokenText,
+  groupByCause,
+  isolationText,
+  isSafe,
+  listText,
+  OUTCOME_LABELS,
+  qualifiedName,
+  sitesLike,
+} from './text.ts'
+
+/** @param hints the options that would answer the report's open questions */
+export function formatReport(fullReport: Report, hints: readonly string[]): string {
+  const report = withoutSharedCondition(fullReport)
+  const { columns, atRisk, interrupted, holding, platform } = tableOf(report)
+  const formatRow = (row: Row) => [
+    `${qualifiedName(row[0])}  ${row[0].description}`.trim(),
+    ...row.map((line, i) => `  sans ${columns[i].zone} : ${line.summary}`),
+  ]
+  function remarksOf(row: Row): string {
+    const remarks = row.flatMap((line, i) =>
+      line.outcome === 'serving' ? [] : { site: columns[i].zone, text: line.summary },
+    )
+    const texts = [...groupBy(remarks, ({ text }) => text)].map(
+      ([text, alike]) =>
+        `sans ${listText(
+          alike.map(({ site }) => site),
+          'ou',
+        )} : ${text}`,
+    )
+    return texts.length > 0 ? `  ${texts.join(' ; ')}` : ''
+  }
+  const fixes = listFixes(report).flatMap(({ remedy, names, plan }, i) => [
+    `  ${i + 1}. ${remedy}${names && ` (${names})`}`,
+    ...(plan ? [`     Le plan complet, sur le site de la présentation : /lire#${plan}`] : []),
+  ])
+  const titled = (title: string, lines: readonly string[]) => (lines.length > 0 ? [title, ...lines] : [])
+  const formatShortRow = (row: Row) => `  ${qualifiedName(row[0])}${remarksOf(row)}`
+  const sections = [
+    [
+      `${[clusterTitle(report), scopeText(report)].filter(Boolean).join(' : ')}.`,
+      ...listHeadlines(report),
+      ...(report.zones.every(hasStop) ? [] : [DUMP_REMINDER]),
+      unseenText(report),
+    ],
+    atRisk.flatMap(formatRow),
+    titled('Plateforme', platform.filter(row => row.some(line => line.outcome !== 'serving')).flatMap(formatRow)),
+    titled(
+      `Coupure passagère pour ${plural(interrupted.length, 'application', 'applications')}`,
+      interrupted.map(formatShortRow),
+    ),
+    titled(
+      `Aucun arrêt trouvé pour ${plural(holding.length, 'application', 'applications')}`,
+      holding.map(formatShortRow),
+    ),
+    titled('À faire d’abord', fixes),
+    titled(
+      'Déjà en panne',
+      report.alreadyBroken.map(workload => `  ${brokenText(workload)}`),
+    ),
+    ...report.zones.map(zone => formatZone(zone, sitesLike(zone, report).length)),
+    report.cuts.map(isolationText),
+    report.notes,
+    titled(
+      'Pour préciser ce rapport',
+      hints.map(hint => `  ${hint}`),
+    ),
+  ]
+  return `${sections
+    .filter(lines => lines.length > 0)
+    .map(lines => lines.join('\n'))
+    .join('\n\n')}\n`
+}
+
+/** Platform components that are safe are left out. */
+function formatZone(report: ZoneReport, siteCount: number): string[] {
+  const { zone, apiReason, applications } = report
+  return [
+    `Perte du site ${zone}. ${apiLabel(report)}. ${apiReason}`,
+    ...groupByCause(
+      applications.filter(line => !line.isPlatform || line.dependency || !isSafe(line)),
+      siteCount,
+    ).flatMap(({ title, remedy, lines }) => [
+      `  ${[`${title}.`, remedy].filter(Boolean).join(' ')}`,
+      ...lines.map(line => `    [${OUTCOME_LABELS[line.outcome]}] ${line.kind} ${qualifiedName(line)}. ${line.reason}`),
+    ]),
+  ]
+}
