@@ -21,7 +21,7 @@ import { animateLoss } from './scenes/animation.ts'
 import { keepNamespaces, listHeadlines } from './wording/summary.ts'
 import { tableOf } from './wording/table.ts'
 import type { Answers, MembersView } from './types.ts'
-import { isStopped } from './wording/text.ts'
+import { isStopped } from './rules/findings.ts'
 
 const PINNED = { nodeSelector: { 'topology.kubernetes.io/zone': 'A' } }
 const RELEASE = { 'app.kubernetes.io/instance': 'shop' }

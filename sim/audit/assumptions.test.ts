@@ -6,7 +6,7 @@ import { runAudit } from './command.ts'
 import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
 import { listHeadlines } from './wording/summary.ts'
 import type { Answers } from './types.ts'
-import { isSafe } from './wording/text.ts'
+import { isSafe } from './rules/findings.ts'
 
 const CLUSTER = [...NODES, createNode('c', 'C')]
 const ETCD_PODS = ['cp0', 'cp1', 'cp2'].map(node => staticPod('etcd', node))

@@ -24,7 +24,7 @@ import { createExample, createNode, createVolume, createWorkload, mountClaim, sp
 import { animateProduct } from './scenes/product-simulations.ts'
 import { animateLoss } from './scenes/animation.ts'
 import type { Answers, Fix } from './types.ts'
-import { isSafe } from './wording/text.ts'
+import { isSafe } from './rules/findings.ts'
 
 const otherDeployment = (spec: object, nodes = ['a']) => createWorkload('Deployment', 'other', nodes, spec)
 const HOST_PORT = { containers: [{ ports: [{ hostPort: 80 }] }] }

@@ -4,11 +4,12 @@ import { isEtcdAssumed, isLoadBalancerAssumed, isWitnessAssumed } from './infras
 import { InputError } from './input/limits.ts'
 import { toPlainText } from './input/objects.ts'
 import { readCluster, type DumpFile } from './input/read-files.ts'
+import { OUTCOMES } from './rules/findings.ts'
 import { countUnplacedNodes, labelOf, listSiteLabels, listSites, listSiteSetups, unifySiteNames } from './sites.ts'
+import type { Answers, Cluster, Report, Setup } from './types.ts'
 import { keepNamespaces, listFindings } from './wording/summary.ts'
 import { formatReport } from './wording/text-report.ts'
-import type { Answers, Cluster, Report, Setup } from './types.ts'
-import { OUTCOMES, qualifiedName } from './wording/text.ts'
+import { qualifiedName } from './workload-id.ts'
 
 interface Flags {
   readonly 'json'?: boolean

@@ -189,3 +189,15 @@ function chooseVoters(setup: Setup, lostSite?: string): Voter[] {
   if (losesAllServers && setup.answers.etcd !== 'managed') return servers
   return members.length > 0 ? members : [{ name: 'API', site: PROVIDER_SITE, isUp: true }]
 }
+
+/** Whether the dump shows controller managers or schedulers, and none that is Ready outlives the site. */
+export function losesControllers(setup: Setup, site: string): boolean {
+  const { nodes } = setup.cluster
+  if (setup.fixes?.includes('third-zone')) return false
+  const restarts = failoverOf(setup, site) !== 'none' && !stopsStorage(setup, site)
+  const survivors = nodes.filter(node => restarts || siteOfNode(setup, node) !== site)
+  return (['kube-controller-manager', 'kube-scheduler'] as const).some(
+    component =>
+      nodes.some(node => component in node.components) && !survivors.some(node => node.components[component]),
+  )
+}

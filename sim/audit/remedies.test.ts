@@ -13,7 +13,8 @@ import { createNode, createVolume, createWorkload, mountClaim, spreadOverZones }
 import { tallyOutcomes } from './wording/summary.ts'
 import { tableOf } from './wording/table.ts'
 import type { ApplicationReport, Fix, Setup } from './types.ts'
-import { isDoubtful, isSafe, isStopped } from './wording/text.ts'
+import { isSafe, isStopped } from './rules/findings.ts'
+import { isDoubtful } from './wording/text.ts'
 
 const FIXES = Object.keys({ 'third-zone': 0, 'failover': 0, 'honor': 0 } satisfies Record<Fix, 0>) as Fix[]
 const ZONE = 'topology.kubernetes.io/zone'

@@ -16,7 +16,7 @@ import { createNode, createWorkload } from './example.ts'
 import { findReplicationSettings } from './input/replication-settings.ts'
 import { PRODUCTS } from './facts/products.ts'
 import { SETTING_RULES } from './rules/setting-rules.ts'
-import { isSafe } from './wording/text.ts'
+import { isSafe } from './rules/findings.ts'
 
 const verdictOf = (objects: object[]) =>
   auditSite(setupOf([...NODES, createNode('c', 'C'), ...objects]), 'A').applications.find(({ name }) => name === 'db')!

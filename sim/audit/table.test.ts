@@ -4,7 +4,8 @@ import { expect, it } from 'vitest'
 import { listHeadlines, sortZones } from './wording/summary.ts'
 import { listCells, tableOf } from './wording/table.ts'
 import type { ApplicationReport, Outcome, Report, WorkloadReport, ZoneReport } from './types.ts'
-import { isDoubtful, isStopped, OUTCOMES } from './wording/text.ts'
+import { isStopped, OUTCOMES } from './rules/findings.ts'
+import { isDoubtful } from './wording/text.ts'
 
 const RUNS = { seed: 68, numRuns: 300 }
 const SIZE = 6

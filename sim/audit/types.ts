@@ -180,9 +180,25 @@ export interface Workload extends WorkloadId {
   readonly priority: number
   /** The simulator's description of it. `on` lists the nodes of the pods that are ready in the dump. */
   readonly model: WorkloadDescription & { readonly on: readonly string[] }
-  /** What the simulator does not model about it. */
-  readonly caveats: readonly Caveat[]
+  readonly signs: Signs
 }
+
+/** What the dump shows of a workload, and that the simulator does not model. `rules/doubt-rules.ts` reads them. */
+export type Signs = Readonly<Partial<Record<LackSign | PlacementSign | StartSign | DataSign, boolean>>>
+
+type LackSign = 'lacksPods' | 'lacksController' | 'lacksVolume' | 'lacksLonghornPolicy' | 'hasUnreadField'
+type PlacementSign = 'hasOwnScheduler' | 'hasPodGates' | 'claimsDevices' | 'hasUnreadSelector' | 'hasOperator'
+type StartSign =
+  | 'hasMixedPods'
+  | 'hasSurplusPods'
+  | 'hasUnreadyPods'
+  | 'hasUnreadyMember'
+  | 'neverPullsImage'
+  | 'hasMissingConfig'
+  | 'hasUnplacedCall'
+  | 'hasUnseenTarget'
+/** `hasMembers`: its pods may vote or copy each other, as may those of a set that `isSplit` or `sharesNodeData`. */
+type DataSign = 'hasMembers' | 'isSplit' | 'sharesNodeData' | 'claimsNodeFolder' | 'mountsNodeFolder' | 'restartsEmpty'
 
 export interface Cluster {
   /** From the labels of its nodes, or else the name of the file. */
@@ -240,21 +256,14 @@ export interface Verdict {
   readonly outcome: Outcome
   readonly cause: Cause
   readonly caveats: readonly Caveat[]
+}
+
+interface Line extends WorkloadId, Verdict {
   /** French sentences. */
   readonly reason: string
 }
 
-/** What one rule finds about a known product. */
-export interface Finding extends Omit<Verdict, 'caveats'> {
-  readonly summary: string
-  readonly caveats?: readonly Caveat[]
-  readonly assumption?: string
-  readonly dependsOn?: ApplicationReport['dependsOn']
-  /** An outage that its own pods do not show. */
-  readonly outageSeconds?: number
-}
-
-export interface WorkloadReport extends WorkloadId, Verdict {
+export interface WorkloadReport extends Line {
   readonly desired: number
   /** Ready pods on the lost site, and volumes that exist nowhere else. They are known whatever the outcome. */
   readonly lostPods: number
@@ -276,7 +285,7 @@ export interface WorkloadReport extends WorkloadId, Verdict {
 }
 
 /** One installation of a known product, which is then its `kind`, a set split into several workloads, or a workload. */
-export interface ApplicationReport extends WorkloadId, Verdict {
+export interface ApplicationReport extends Line {
   readonly isPlatform: boolean
   /** The names of its workloads. */
   readonly workloads?: readonly string[]

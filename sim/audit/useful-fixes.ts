@@ -1,8 +1,9 @@
 /** Finds the what-if changes that are worth offering for one line of the report, by simulating each. */
 import { auditSite } from './audit.ts'
 import { hasThreeZones } from './infrastructure.ts'
+import { OUTCOMES } from './rules/findings.ts'
 import type { Fix, Setup, WorkloadId, ZoneReport } from './types.ts'
-import { lineOf, OUTCOMES } from './wording/text.ts'
+import { lineOf } from './wording/text.ts'
 
 /** Those that improve the line when added to the fixes of `setup`, whose report is `zone`. */
 export function listUsefulFixes(setup: Setup, zone: ZoneReport, application?: WorkloadId): Fix[] {

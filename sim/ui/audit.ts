@@ -49,16 +49,7 @@ export type {
   ZoneReport,
 } from '../audit/types.ts'
 export { withoutSharedCondition } from '../audit/wording/witness.ts'
-export {
-  apiLabel,
-  brokenText,
-  groupByCause,
-  isolationText,
-  isSameWorkload,
-  isStopped,
-  OUTCOME_LABELS,
-  OUTCOMES,
-  qualifiedName,
-  sitesLike,
-} from '../audit/wording/text.ts'
+export { isStopped, OUTCOMES } from '../audit/rules/findings.ts'
+export { apiLabel, brokenText, groupByCause, isolationText, OUTCOME_LABELS, sitesLike } from '../audit/wording/text.ts'
+export { isSameWorkload, qualifiedName } from '../audit/workload-id.ts'
 export { listUsefulFixes } from '../audit/useful-fixes.ts'

@@ -1,8 +1,8 @@
 /** Recognises a database that is no known product, and that has a single pod. */
 import { CACHE_IMAGE, DATA_STORE, GENERIC_IMAGE, SIDECAR_NAME, VENDOR_DATABASE } from '../guesses/names.ts'
-import type { Traits } from './products.ts'
-import { isOwnStore } from './traits.ts'
 import type { Workload } from '../types.ts'
+import type { Traits } from './products.ts'
+import { isOwnStore, usesNodeFolder } from './traits.ts'
 
 /** Those of SQL Server and Oracle, whose images have names such as `server` once copied to another registry. */
 const DATABASE_PORT = /^(?:1433|1521)$/m
@@ -22,10 +22,10 @@ function sharesSingleNodeVolume(workload: Workload): boolean {
 }
 
 /** A store whose only pod writes to an `emptyDir` or to its container. A cache is expected to restart empty. */
-export function restartsEmpty({ desired, pods, traits, caveats }: Workload): boolean {
+export function restartsEmpty({ desired, pods, traits, signs }: Workload): boolean {
   const isStore = listDatabaseImages(traits).some(image => !CACHE_IMAGE.test(image))
-  const hasDisk = pods.some(pod => pod.volumes.length > 0) || caveats.includes('local-disk')
-  return isStore && desired === 1 && !hasDisk && !caveats.includes('no-volume')
+  const hasDisk = pods.some(pod => pod.volumes.length > 0) || usesNodeFolder({ signs })
+  return isStore && desired === 1 && !hasDisk && !signs.lacksVolume
 }
 
 function listDatabaseImages({ $kind, $server, $container, $program, $port }: Traits): string[] {

@@ -1,11 +1,11 @@
 /** Follows what workloads depend on during the loss of a site: controllers, webhooks, DNS and ingress. */
-import type { Cause } from '../wording/causes.ts'
-import { losesControllers } from '../rules/control-plane.ts'
+import { losesControllers } from '../infrastructure.ts'
 import { simulateLoss, startSimulation } from '../simulation/site-loss.ts'
 import { nodeNamesOn } from '../sites.ts'
-import { applicationIdOf, isDataStore, matches, PROXIES_OF_OTHER_ROUTES, PROXIES_WITH_OWN_ROUTES } from './traits.ts'
 import type { Cluster, Role, Setup, Webhook, Workload } from '../types.ts'
-import { isSameWorkload } from '../wording/text.ts'
+import type { Cause } from '../wording/causes.ts'
+import { isSameWorkload } from '../workload-id.ts'
+import { applicationIdOf, isDataStore, matches, PROXIES_OF_OTHER_ROUTES, PROXIES_WITH_OWN_ROUTES } from './traits.ts'
 
 const losesAllPods = ({ pods }: Workload, lostNodes: ReadonlySet<string>) => pods.every(pod => lostNodes.has(pod.node))
 

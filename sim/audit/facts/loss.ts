@@ -1,19 +1,17 @@
-/** Gathers what the loss of a site means for each workload, beyond its pod counts, and has each one assessed. */
-import { caveatsWhere } from '../wording/caveats.ts'
-import { hasUnseenRoutes, mayBePublished } from './interruptions.ts'
-import type { SimulationResult } from '../simulation/diagnosis.ts'
+/** What the loss of a site takes from each workload and from what it stands on, before any other one is judged. */
 import { groupBy } from '../group-by.ts'
 import { failoverOf, stopsStorage } from '../infrastructure.ts'
+import type { SimulationResult } from '../simulation/diagnosis.ts'
 import type { Loss } from '../simulation/site-loss.ts'
 import { countUnplacedNodes, indexSites, nodeNamesOn } from '../sites.ts'
-import { hasSeveralPrimaries, mayLoseOtherMembers } from './tolerance.ts'
-import { needsApi, needsDns, productOf } from './traits.ts'
 import type { Setup, Webhook, Workload, ZoneReport } from '../types.ts'
+import { keyOf } from '../workload-id.ts'
+import { hasUnseenRoutes, mayBePublished } from './interruptions.ts'
+import { hasSeveralPrimaries, mayLoseOtherMembers } from './tolerance.ts'
+import { needsDns, productOf } from './traits.ts'
 import { createVolumeAssessor } from './volumes.ts'
-import { keyOf, sortWorstFirst } from '../wording/text.ts'
-import { assessWorkload, mergeMembers, type AssessedWorkload, type LossContext } from '../rules/workload-rules.ts'
 
-interface SimulatedLoss extends Loss {
+export interface SimulatedLoss extends Loss {
   readonly api: ZoneReport['api']
   /** By order, then by workload. */
   readonly results: readonly (readonly SimulationResult[])[]
@@ -23,83 +21,99 @@ interface SimulatedLoss extends Loss {
   readonly webhooks: readonly Webhook[]
 }
 
-/** Returns a function, because outages of storage and waits are known only once their providers are assessed. */
-export function createWorkloadAssessor(setup: Setup, simulated: SimulatedLoss) {
+export type LossFacts = ReturnType<typeof findLossFacts>['workloads'][number]
+
+/** `sets` has one entry for each set that is split into several workloads and is no known product. */
+export function findLossFacts(setup: Setup, { site, api, blocked, results, ...lost }: SimulatedLoss) {
   const { nodes, workloads, gap } = setup.cluster
-  const { site, api, blocked, results, lostDns, lostIngresses, webhooks } = simulated
-  const lostNodes = nodeNamesOn(setup, site)
+  const [lostNodes, siteByNode] = [nodeNamesOn(setup, site), indexSites(setup)]
   const failover = failoverOf(setup, site)
-  const losesNodeDisks = failover === 'all' && stopsStorage(setup, site)
   const assessVolume = createVolumeAssessor(setup, site)
-  const losesUnroutedIngress = lostIngresses.some(ingress => hasUnseenRoutes(setup.cluster, ingress))
-  const webhookTargets = new Set(webhooks.flatMap(webhook => webhook.possibleTargets))
-  const clusterCaveats = caveatsWhere({
-    'no-site': countUnplacedNodes(setup) > 0,
-    'api-unknown': api === 'unknown',
-    'capacity': nodes.some(node => node.ready && node.nodeFields.allocatable?.cpu === undefined),
-  })
-  function caveatsOf(workload: Workload, i: number) {
-    const { caveats, pods, role, kind, links = [] } = workload
-    const placementCaveats = caveatsWhere({
-      'moved-volume': failover !== 'none' && pods.some(pod => pod.volumes.some(volume => volume.affinity)),
-      // Where the dump shows that a workload needs the DNS or an ingress, `followLinks` gives a firm verdict instead.
-      'dns': lostDns.length > 0 && role !== 'dns' && !needsDns(links),
-      'ingress': losesUnroutedIngress && mayBePublished(workload),
-      // The lost pods of a DaemonSet are not replaced, so a webhook has nothing to refuse.
-      'webhook': webhookTargets.has(i) && !blocked.has(i) && kind !== 'DaemonSet',
-      'members': mayLoseOtherMembers(workload, workloads, lostNodes),
-      'primaries': pods.some(pod => lostNodes.has(pod.node)) && hasSeveralPrimaries(workload, workloads),
-      'api-down': api === 'down' && needsApi(workload),
-      'partial': gap !== undefined && kind !== 'Job' && pods.every(pod => lostNodes.has(pod.node)),
-    })
-    return [...caveats, ...placementCaveats, ...clusterCaveats]
-  }
-  const siteByNode = indexSites(setup)
-  const countSites = (names: readonly string[]) => new Set(names.map(name => siteByNode.get(name))).size
+  const losesUnroutedIngress = lost.lostIngresses.some(ingress => hasUnseenRoutes(setup.cluster, ingress))
+  const webhookTargets = new Set(lost.webhooks.flatMap(webhook => webhook.possibleTargets))
+  const isOnThreeSites = (names: readonly string[]) => new Set(names.map(name => siteByNode.get(name))).size >= 3
   const workers = nodes.filter(({ ready, nodeFields }) => ready && !nodeFields.taints?.length)
-  const hasWorkersOnThreeSites = countSites(workers.map(node => node.name)) >= 3
+  const cluster = {
+    api,
+    lostNodes,
+    isOnlySite: lostNodes.size === nodes.length,
+    hasWorkersOnThreeSites: isOnThreeSites(workers.map(node => node.name)),
+    hasUnplacedNodes: countUnplacedNodes(setup) > 0,
+    lacksCapacity: nodes.some(node => node.ready && node.nodeFields.allocatable?.cpu === undefined),
+    /** Every node is a VM on a stretched storage that stops. */
+    losesNodeDisks: failover === 'all' && stopsStorage(setup, site),
+  }
+
+  function factsOf(workload: Workload, i: number, simulated: readonly SimulationResult[]) {
+    const { pods, role, kind, links = [] } = workload
+    const lostPods = pods.filter(pod => lostNodes.has(pod.node)).length
+    const volumes = groupBy(new Set(pods.flatMap(pod => pod.volumes)), assessVolume)
+    const [stranded, gone, unplaced] = (['stranded', 'lost', 'unknown'] as const).map(fate => volumes.get(fate) ?? [])
+    return {
+      cluster,
+      workload,
+      simulated,
+      blockedBy: blocked.get(i),
+      lostPods,
+      lostVolumes: new Set([...stranded, ...gone].map(volume => volume.name)).size,
+      goneVolumes: gone,
+      unplacedVolumes: unplaced,
+      isOnThreeSites: cluster.hasWorkersOnThreeSites || isOnThreeSites(pods.map(pod => pod.node)),
+      movesPinnedVolume: failover !== 'none' && pods.some(pod => pod.volumes.some(volume => volume.affinity)),
+      // Where the dump shows that a workload needs the DNS or an ingress, its links give a firm verdict instead.
+      mayLoseDns: lost.lostDns.length > 0 && role !== 'dns' && !needsDns(links),
+      mayLoseIngress: losesUnroutedIngress && mayBePublished(workload),
+      // The lost pods of a DaemonSet are not replaced, so a webhook has nothing to refuse.
+      mayLoseWebhook: webhookTargets.has(i) && !blocked.has(i) && kind !== 'DaemonSet',
+      mayLoseOtherMembers: mayLoseOtherMembers(workload, workloads, lostNodes),
+      hasSeveralPrimaries: lostPods > 0 && hasSeveralPrimaries(workload, workloads),
+      mayLackRoom: gap !== undefined && kind !== 'Job' && lostPods === pods.length,
+    }
+  }
+
   const splitSets = groupBy(
     [...workloads.keys()].filter(i => workloads[i].application && !productOf(workloads[i])),
     i => keyOf(workloads[i].application!),
   )
-  return function assessAll(
-    storageOutages: LossContext['storageOutages'],
-    waits: ReadonlyMap<number, LossContext['wait']>,
-  ): AssessedWorkload[] {
-    const lossOf = (workload: Workload, i: number): LossContext => ({
-      caveats: caveatsOf(workload, i),
-      lostNodes,
-      losesNodeDisks,
-      assessVolume,
-      storageOutages,
-      blockedBy: blocked.get(i),
-      wait: waits.get(i),
-      isOnlySite: lostNodes.size === nodes.length,
-      isOnThreeSites: hasWorkersOnThreeSites || countSites(workload.pods.map(pod => pod.node)) >= 3,
-    })
-    const all = workloads.map((workload, i) =>
-      assessWorkload(
-        workload,
-        results.map(order => order[i]),
-        lossOf(workload, i),
-      ),
-    )
-    for (const positions of splitSets.values()) {
-      const members = positions.map(i => workloads[i])
-      const { workload, results: merged } = mergeMembers(
-        members,
-        results.map(order => positions.map(i => order[i])),
-      )
-      const loss = lossOf(workload, positions[0])
-      const caveats = [
-        ...loss.caveats,
-        ...members.flatMap(each => each.caveats),
-        ...caveatsWhere({ quorum: workload.isStateful }),
-      ]
-      const wait = sortWorstFirst(positions.flatMap(i => waits.get(i) ?? [])).at(0)
-      const { report } = assessWorkload(workload, merged, { ...loss, caveats, wait })
-      for (const i of positions) all[i] = { ...all[i], setReport: report }
-    }
-    return all
+  const resultsOf = (i: number) => results.map(order => order[i])
+  return {
+    workloads: workloads.map((workload, i) => factsOf(workload, i, resultsOf(i))),
+    sets: [...splitSets.values()].map(positions => {
+      const merged = results.map(order => mergeResults(positions.map(i => order[i])))
+      return { positions, facts: factsOf(mergeMembers(positions.map(i => workloads[i])), positions[0], merged) }
+    }),
+  }
+}
+
+function mergeMembers(members: readonly Workload[]): Workload {
+  const signs = members.flatMap(({ signs }) => Object.entries(signs).filter(([, isShown]) => isShown))
+  return {
+    ...members[0],
+    ...members[0].application,
+    desired: members.reduce((total, { desired }) => total + desired, 0),
+    pods: members.flatMap(({ pods }) => pods),
+    nodeFolders: [...new Set(members.flatMap(({ nodeFolders = [] }) => nodeFolders))],
+    proof: members.toSorted((a, b) => (a.proof?.losses ?? 0) - (b.proof?.losses ?? 0))[0].proof,
+    signs: {
+      ...Object.fromEntries(signs),
+      hasMembers: members[0].signs.hasMembers,
+      hasUnreadyPods: members[0].signs.hasUnreadyPods,
+      hasUnreadyMember: members.some(each => each.signs.hasUnreadyPods),
+      isSplit: members[0].isStateful,
+    },
+  }
+}
+
+function mergeResults(results: readonly SimulationResult[]): SimulationResult {
+  const total = (key: keyof SimulationResult & `serving${string}`) => results.reduce((all, each) => all + each[key], 0)
+  return {
+    ...(results.find(each => each.servingAtEnd < each.servingBefore) ?? results[0]),
+    servingBefore: total('servingBefore'),
+    servingAfterLoss: total('servingAfterLoss'),
+    servingAtEnd: total('servingAtEnd'),
+    servingAfterFencing: total('servingAfterFencing'),
+    outageSeconds: Math.min(...results.map(each => each.outageSeconds)),
+    settledSeconds: Math.max(...results.map(each => each.settledSeconds)),
+    risks: results.flatMap(each => each.risks),
   }
 }

@@ -1,9 +1,9 @@
-/** Translates a Pod into the simulator's fields, and lists what the simulator cannot express (its caveats). */
+/** Translates a Pod into the simulator's fields, and lists what the simulator cannot express. */
 import type { PodAffinityTerm, PodFields } from '../../worlds/platform/kubernetes/api-types.ts'
 import { MILLI_SCALE, parseQuantity } from '../../worlds/platform/kubernetes/quantity.ts'
 import { requirementsOf } from '../../worlds/platform/kubernetes/selectors.ts'
-import { caveatsWhere, type Caveat } from '../wording/caveats.ts'
 import type { Pod } from '../input/objects.ts'
+import type { Signs } from '../types.ts'
 
 type Spec = Pod['spec']
 
@@ -53,11 +53,11 @@ export function toPodFields(pods: readonly Pod[]): PodFields {
  * What may prevent the replacement of these pods.
  * @param perPodLabels `namespace/key` of the labels that differ between the pods of some workload
  */
-export function findPlacementCaveats(
+export function findPlacementSigns(
   pods: readonly Pod[],
   template: Spec | undefined,
   perPodLabels: ReadonlySet<string>,
-): Caveat[] {
+): Signs {
   const [{ metadata, spec }] = pods
   const specs = [...pods.map(pod => pod.spec), ...(template ? [template] : [])]
   const terms: PodAffinityTerm[] = [
@@ -69,17 +69,18 @@ export function findPlacementCaveats(
     requirementsOf(labelSelector).some(({ key }) =>
       [metadata.namespace, ...namespaces].some(namespace => perPodLabels.has(`${namespace}/${key}`)),
     )
-  return caveatsWhere({
-    'scheduler': Boolean(template?.nodeName) || specs.some(podSpec => podSpec.schedulerName !== 'default-scheduler'),
-    'operator': specs.some(podSpec => podSpec.schedulingGates.length + podSpec.readinessGates.length > 0),
-    'devices': specs.some(podSpec => podSpec.resourceClaims.length > 0),
-    'local-disk': spec.volumes.some(volume => volume.nodeFolder !== undefined),
-    'local-image': specs
+  return {
+    hasOwnScheduler:
+      Boolean(template?.nodeName) || specs.some(podSpec => podSpec.schedulerName !== 'default-scheduler'),
+    hasPodGates: specs.some(podSpec => podSpec.schedulingGates.length + podSpec.readinessGates.length > 0),
+    claimsDevices: specs.some(podSpec => podSpec.resourceClaims.length > 0),
+    mountsNodeFolder: spec.volumes.some(volume => volume.nodeFolder !== undefined),
+    neverPullsImage: specs
       .flatMap(each => [...each.containers, ...each.initContainers])
       .some(each => each.imagePullPolicy === 'Never'),
-    'selector': terms.some(term => usesNamespaceLabels(term) || usesPerPodLabels(term)),
-    'mixed': new Set(pods.map(placementKey)).size > 1 || (template !== undefined && isStricter(template, spec)),
-  })
+    hasUnreadSelector: terms.some(term => usesNamespaceLabels(term) || usesPerPodLabels(term)),
+    hasMixedPods: new Set(pods.map(placementKey)).size > 1 || (template !== undefined && isStricter(template, spec)),
+  }
 }
 
 const termsOf = ({ affinity }: Spec, kind: 'podAffinity' | 'podAntiAffinity') =>

@@ -1,16 +1,12 @@
-/**
- * Follows a workload's claims to their PersistentVolumes in a kubectl dump, to find which nodes can mount them.
- * `caveats` flags storage whose survival the audit cannot judge.
- */
+/** Follows a workload's claims to their PersistentVolumes in a kubectl dump, to find which nodes can mount them. */
 import type { Labels, NodeSelector, PersistentVolume } from '../../worlds/platform/kubernetes/api-types.ts'
 import { matchesNodeSelector, toLabelMap } from '../../worlds/platform/kubernetes/selectors.ts'
-import { caveatsWhere } from '../wording/caveats.ts'
 import { groupBy } from '../group-by.ts'
 import { UNATTACHED_DRIVER } from '../guesses/names.ts'
-import { LONGHORN_DRIVER } from './products.ts'
+import type { Dump, ObjectOf, Pod } from '../input/objects.ts'
 import { ZONE_LABELS } from '../sites.ts'
 import type { Volume } from '../types.ts'
-import type { Dump, ObjectOf, Pod } from '../input/objects.ts'
+import { LONGHORN_DRIVER } from './products.ts'
 
 const NODE_LOCAL_VOLUME_TYPES = ['emptyDir', 'configMap', 'secret', 'projected', 'downwardAPI', 'hostPath', 'image']
 
@@ -91,10 +87,7 @@ export function importStorage(dump: Dump, pods: readonly Pod[], readyPods: reado
       ...podVolumes.flatMap(volume => (volume ? toVolume(volume) : [])),
       ...inlineVolumesOf(pods[i]),
     ]),
-    caveats: caveatsWhere({
-      'no-volume': volumesByPod.flat().includes(undefined),
-      'local-disk': claimedFolders.length > 0,
-    }),
+    signs: { lacksVolume: volumesByPod.flat().includes(undefined), claimsNodeFolder: claimedFolders.length > 0 },
   }
 }
 

@@ -2,42 +2,34 @@
  * Whether an application's data outlives the members that it loses. Only a row of `proofs.ts` settles that. Anything
  * less, even a product's default, is an assumption, and the verdict is conditional.
  */
-import { CAVEATS, type Caveat } from '../wording/caveats.ts'
-import { applicationIdOf, matches, QUORUM_PROGRAMS } from './traits.ts'
+import type { Members } from '../rules/findings.ts'
 import type { ReadyPod, Workload } from '../types.ts'
-import { isSameWorkload } from '../wording/text.ts'
+import type { Caveat } from '../wording/caveats.ts'
+import { isSameWorkload } from '../workload-id.ts'
+import type { SiteFacts } from './members.ts'
+import { applicationIdOf, matches, QUORUM_PROGRAMS } from './traits.ts'
 
 const LEADING_ROLE = /role=(?:master|primary|leader)$|(?:master|primary|leader|-active)=true$/i
 const hasLeadingRole = (pod: ReadyPod) => Object.entries(pod.labels).some(label => LEADING_ROLE.test(label.join('=')))
 
-interface Weight {
+export interface Weight {
   readonly isSettled: boolean
   /** Set if one member is lost and the dump says nothing either way. */
-  readonly assumption?: string
-}
-
-interface Sites {
-  readonly site: string
-  readonly siteOfPod: (pod: ReadyPod) => string
-  readonly isVouchedFor: (member: Workload) => boolean
+  readonly assumed?: Caveat
 }
 
 /** For a known product that loses a copy. `setting` is what decides its number of copies, if anything does. */
-export function weighProduct(
-  setting: Caveat | undefined,
-  members: readonly { readonly workload: Workload }[],
-  sites: Sites,
-): Weight {
+export function weighProduct(setting: Caveat | undefined, members: Members, sites: SiteFacts): Weight {
   const workloads = members.map(({ workload }) => workload).filter(({ pods }) => pods.length > 0)
   const isProved = workloads.every(({ proof }) => proof && proof.losses > 0 && !proof.needs)
   if (!setting) return { isSettled: isProved }
   if (workloads.every(each => each.proof?.needs === 'answer' && sites.isVouchedFor(each))) return { isSettled: true }
   if (!losesOneCopyOfThree(workloads, sites)) return { isSettled: false }
-  return { isSettled: isProved, assumption: isProved ? undefined : CAVEATS[setting].assumption }
+  return { isSettled: isProved, assumed: isProved ? undefined : setting }
 }
 
 /** The layout that these products recommend: copies on three sites, of which the lost one has a single member. */
-function losesOneCopyOfThree(members: readonly Workload[], { site, siteOfPod }: Sites): boolean {
+function losesOneCopyOfThree(members: readonly Workload[], { site, siteOfPod }: SiteFacts): boolean {
   const pods = members.flatMap(({ membership, pods }) => (membership?.holdsData ? pods : []))
   // Such a product counts nodes, whatever the number of its daemons on each.
   const countsNodes = members[0].membership?.product.minCopyNodes !== undefined
@@ -53,7 +45,7 @@ export function weighMajority(workload: Workload, lostNodes: ReadonlySet<string>
   if (proof && (!proof.needs || primaryNode))
     return { isSettled: lostCount <= proof.losses && !losesPrimary(workload, lostNodes) }
   const isUsual = traits.$replication === 'peers' && lostCount === 1 && !losesPrimary(workload, lostNodes)
-  return { isSettled: false, assumption: isUsual ? CAVEATS.quorum.assumption : undefined }
+  return { isSettled: false, assumed: isUsual ? 'quorum' : undefined }
 }
 
 /** A label follows a failover, unlike a setting. Either says where the primary is, and not that it has all the data. */

@@ -153,10 +153,13 @@ export function isDataStore(workload: Workload): boolean {
   return product ? product.csiDriver === undefined : workload.kind !== 'Job' && matches(DATA_STORES, workload.traits)
 }
 
+export const usesNodeFolder = ({ signs }: Pick<Workload, 'signs'>) =>
+  Boolean(signs.claimsNodeFolder || signs.mountsNodeFolder || signs.sharesNodeData)
+
 /** Without a claim, data may still be in memory, in an `emptyDir` or in a folder of the node. */
-export const mayHoldData = ({ pods, traits, caveats }: Workload) =>
+export const mayHoldData = ({ pods, traits, signs }: Workload) =>
   pods.some(pod => pod.volumes.length > 0) ||
-  caveats.includes('local-disk') ||
+  usesNodeFolder({ signs }) ||
   matches(
     [
       ...DATA_STORES,

@@ -1,10 +1,10 @@
 /** Finds the Services that select only some members of an application, and the operator that may move their label. */
-import { groupBy } from '../group-by.ts'
-import { FIXED_LABEL, FOLLOWER_VALUE, PRIMARY_LABEL } from '../guesses/names.ts'
 import { NAME } from '../facts/products.ts'
 import { applicationIdOf } from '../facts/traits.ts'
-import { keyOf } from '../wording/text.ts'
+import { groupBy } from '../group-by.ts'
+import { FIXED_LABEL, FOLLOWER_VALUE, PRIMARY_LABEL } from '../guesses/names.ts'
 import type { Dump } from '../input/objects.ts'
+import { keyOf } from '../workload-id.ts'
 import { primaryServiceOf, type Backends, type ImportedWorkload } from './services.ts'
 
 export interface Selection {

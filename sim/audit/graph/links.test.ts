@@ -12,7 +12,7 @@ import {
 import { runAudit } from '../command.ts'
 import { createWorkload } from '../example.ts'
 import { applicationIdOf } from '../facts/traits.ts'
-import { keyOf } from '../wording/text.ts'
+import { keyOf } from '../workload-id.ts'
 import { collectObjects } from '../input/read-dump.ts'
 
 const PROVIDERS = [

@@ -1,13 +1,13 @@
 /** Finds what each workload calls: the Services that its settings name, and the data stores that it probably uses. */
-import { groupBy } from '../group-by.ts'
-import { STORE_SUFFIX } from '../guesses/names.ts'
 import { INSTANCE } from '../facts/products.ts'
 import { applicationIdOf, isDaemonOf, isDataStore, isOwnStore, productOf } from '../facts/traits.ts'
-import type { Link, Workload } from '../types.ts'
-import { keyOf } from '../wording/text.ts'
-import type { Selection } from './leaders.ts'
+import { groupBy } from '../group-by.ts'
+import { STORE_SUFFIX } from '../guesses/names.ts'
 import { memoize } from '../input/memoize.ts'
 import type { Dump, NamedService, ServiceAddress } from '../input/objects.ts'
+import type { Link, Workload } from '../types.ts'
+import { keyOf } from '../workload-id.ts'
+import type { Selection } from './leaders.ts'
 import { findProxyLinks, isProxy } from './proxies.ts'
 import type { Backends, ImportedWorkload } from './services.ts'
 

@@ -1,12 +1,12 @@
 /** Finds what a new pod needs in order to start, beyond its init containers: registries and CSI drivers. */
-import { ATTACHER_CONTAINER, GENERIC_DRIVER_WORD, SECRET_DRIVER, SECRET_STORE } from '../guesses/names.ts'
-import { groupBy } from '../group-by.ts'
 import { applicationIdOf } from '../facts/traits.ts'
-import type { Link } from '../types.ts'
-import { keyOf } from '../wording/text.ts'
-import { createResolver, indexPublicHosts } from './addresses.ts'
+import { groupBy } from '../group-by.ts'
+import { ATTACHER_CONTAINER, GENERIC_DRIVER_WORD, SECRET_DRIVER, SECRET_STORE } from '../guesses/names.ts'
 import type { Dump, StartService } from '../input/objects.ts'
 import { containersOf, type RawSpec } from '../input/pod-spec.ts'
+import type { Link } from '../types.ts'
+import { keyOf } from '../workload-id.ts'
+import { createResolver, indexPublicHosts } from './addresses.ts'
 import type { ImportedWorkload } from './services.ts'
 
 /** The first part of an image's name is a registry if it has a dot or a port. */

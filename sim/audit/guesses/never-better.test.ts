@@ -18,7 +18,8 @@ import { createNode, createWorkload } from '../example.ts'
 import { INSTANCE, NAME } from '../facts/products.ts'
 import { listSites } from '../sites.ts'
 import type { Workload } from '../types.ts'
-import { isSafe, keyOf } from '../wording/text.ts'
+import { isSafe } from '../rules/findings.ts'
+import { keyOf } from '../workload-id.ts'
 
 interface Item {
   kind: string

@@ -1,151 +1,91 @@
 /** Judges the primary of a known product: whether it is lost, and whether what promotes a replica is still there. */
-import { spanTextOfSeconds } from '../../kernel/durations.ts'
 import { SECOND } from '../../kernel/time.ts'
 import { DEFAULT_STARTUP_DURATION } from '../../worlds/platform/description.ts'
-import { caveatsWhere, type Caveat } from '../wording/caveats.ts'
-import type { Product } from '../facts/products.ts'
-import { failoverDelayOf, findSettingDoubt } from './setting-doubts.ts'
+import { lossesOf, sum, type InstallationFacts } from '../facts/members.ts'
 import { applicationIdOf, matches } from '../facts/traits.ts'
-import type { Finding } from '../types.ts'
-import { qualifiedName } from '../wording/text.ts'
-import { copiesOf, operatorsOf, sum, type ApplicationContext, type AssessedWorkload } from './workload-rules.ts'
+import type { Caveat } from '../wording/caveats.ts'
+import { applyFirst, type Finding, type ProductFinding } from './findings.ts'
+import { settingOf } from './setting-doubts.ts'
 
-type Members = readonly AssessedWorkload[]
+type PrimaryRule = (facts: InstallationFacts) => Finding<ProductFinding> | false | undefined
 
-export const mayLosePrimary = (members: Members, context: ApplicationContext) =>
-  listLostPrimaries(members, context).length > 0
+const NO_FAILOVER = { kind: 'no-failover', outcome: 'manual' } as const
 
-/** If no label shows the primary, it may be any copy. */
-function listLostPrimaries(members: Members, { site, siteOfPod }: ApplicationContext) {
-  const pods = copiesOf(members).flatMap(({ workload }) => workload.pods)
-  const primaries = pods.filter(pod => pod.isPrimary)
-  return (primaries.length > 0 ? primaries : pods).filter(pod => siteOfPod(pod) === site)
+const IF_PRIMARY_IS_LEFT: readonly PrimaryRule[] = [
+  stepsDownWithoutApi,
+  function stopsWhenIsolated({ product: { stopsIsolatedPrimary: check }, members, operators, site }) {
+    const isIsolated = site.controlPlaneObstacle === 'api' && lossesOf(members) > 0
+    const isChecked = check && !operators.some(({ workload }) => matches(check.exceptWith, workload.traits))
+    return isIsolated && isChecked && { kind: 'isolated-primary', outcome: 'manual', cause: 'api' }
+  },
+]
+
+const IF_PRIMARY_IS_LOST: readonly PrimaryRule[] = [
+  stepsDownWithoutApi,
+  function lacksControlPlane({ product, site: { controlPlaneObstacle: cause } }) {
+    return product.promotedBy === 'operator' && cause && { ...NO_FAILOVER, cause }
+  },
+  function lacksOperator({ product, operators }) {
+    const isGone = operators.length > 0 && sum(operators, 'atEnd') === 0
+    return product.promotedBy === 'operator' && isGone && { ...NO_FAILOVER, cause: 'primary' }
+  },
+  function lacksPlugin(facts) {
+    const { plugin } = findLostPlugins(facts)
+    return plugin?.seconds === Infinity && { ...NO_FAILOVER, cause: 'plugin', dependsOn: [plugin.id] }
+  },
+  failOver,
+]
+
+export function checkPrimary(facts: InstallationFacts) {
+  const rules = facts.lostPrimaries.length > 0 ? IF_PRIMARY_IS_LOST : IF_PRIMARY_IS_LEFT
+  return facts.product.promotedBy && applyFirst(rules, facts)
 }
 
-export const checkSettings = (product: Product, members: Members, context: ApplicationContext) =>
-  findSettingDoubt(product, members, {
-    losesPrimary: mayLosePrimary(members, context),
-    keepsOperator: !context.controlPlaneObstacle && sum(operatorsOf(product, context.all), 'afterLoss') > 0,
-  })
-
-export function checkPrimary(product: Product, members: Members, context: ApplicationContext): Finding | undefined {
-  const { promotedBy } = product
-  const obstacle = promotedBy === 'operator' ? context.controlPlaneObstacle : undefined
-  if (promotedBy === 'api' && context.controlPlaneObstacle === 'api') {
-    const reason = 'Sans API, Patroni rétrograde son primaire, sauf avec failsafe_mode si tous ses membres répondent.'
-    return { outcome: 'manual', cause: 'api', summary: 'lecture seule sans API', reason }
-  }
-  if (promotedBy === undefined) return undefined
-  const operators = operatorsOf(product, context.all)
-  if (!mayLosePrimary(members, context)) return checkIsolation(product, members, operators, context)
-  const noFailover = {
-    outcome: 'manual',
-    reason: 'Le primaire est perdu, et rien ne promeut un réplica : plus d’écritures.',
-  } as const
-  if (obstacle)
-    return {
-      ...noFailover,
-      cause: obstacle,
-      summary: obstacle === 'api' ? 'pas de bascule sans API' : 'pas de bascule',
-    }
-  const returning = operators.filter(({ counts }) => counts.atEnd > 0)
-  if (promotedBy === 'operator' && operators.length > 0 && returning.length === 0)
-    return { ...noFailover, cause: 'primary', summary: 'pas de bascule sans opérateur' }
-  const awaited = sum(operators, 'afterLoss') === 0 ? returning.at(0)?.report : undefined
-  const plugins = listLostPlugins(members, context.all)
-  const plugin = plugins.awaited.sort((a, b) => b.seconds - a.seconds).at(0)
-  const blame = plugin && ({ cause: 'plugin', dependsOn: [plugin.id] } as const)
-  if (plugin?.seconds === Infinity)
-    return { ...noFailover, ...blame!, summary: `pas de bascule sans le plugin ${plugin.id.name}` }
-  const waits = [awaited?.outageSeconds ?? 0, plugin?.seconds ?? 0, delayStartOf(members, context)]
-  const outageSeconds = Math.max(...waits) + failoverDelayOf(members)
-  const absent = [awaited && 'de l’opérateur', plugin && `du plugin ${qualifiedName(plugin.id)}`].filter(Boolean)
-  const awaitedText = absent.length > 0 ? `, au retour ${absent.join(' et ')}` : ''
-  const delay = outageSeconds > 0 ? ` après environ ${spanTextOfSeconds(outageSeconds)}${awaitedText}` : ''
-  return {
-    outcome: 'recovers',
-    cause: 'election',
-    ...blame,
-    outageSeconds,
-    summary: outageSeconds > 0 ? `bascule après ${spanTextOfSeconds(outageSeconds)}` : 'bascule du primaire',
-    reason: `Un réplica prend le relais${delay}. ${describeLostWrites(product, members)}`,
-    ...describeRestart(members, context),
-    caveats: [
-      ...caveatsWhere({
-        'owner': promotedBy === 'operator' && operators.length === 0,
-        'primary-service': promotedBy === 'voters' && product.operator !== undefined && returning.length === 0,
-      }),
-      ...plugins.caveats,
-      ...(awaited?.caveats ?? []),
-    ],
-  }
+function stepsDownWithoutApi({ product, site }: InstallationFacts): ReturnType<PrimaryRule> {
+  const losesLock = product.promotedBy === 'api' && site.controlPlaneObstacle === 'api'
+  return losesLock && { kind: 'read-only', outcome: 'manual', cause: 'api' }
 }
 
-/** PostgreSQL may take each confirmation from a replica beside the primary (cloudnative-pg, pull request 11144). */
-function describeLostWrites({ promotedBy }: Product, members: Members): string {
-  const losesReplica = sum(copiesOf(members), 'before') - sum(copiesOf(members), 'afterLoss') > 1
-  // Redis, whose sentinels promote, has no synchronous replica.
-  return losesReplica && promotedBy !== 'voters' && !members.every(({ workload }) => workload.isAsynchronous)
-    ? 'Les dernières écritures sont perdues si la réplication est asynchrone, ou si seuls des réplicas synchrones de ce site les ont confirmées.'
-    : 'Si la réplication est asynchrone, les dernières écritures sont perdues.'
+function failOver(facts: InstallationFacts): Finding<ProductFinding> {
+  const { product, members, operators, lostPrimaries, site } = facts
+  const returning = operators.find(({ counts }) => counts.atEnd > 0)
+  const awaited = sum(operators, 'afterLoss') === 0 ? returning?.verdict : undefined
+  const { plugin, doubts } = findLostPlugins(facts)
+  const caveats: Caveat[] = [
+    ...(product.promotedBy === 'operator' && operators.length === 0 ? (['owner'] as const) : []),
+    ...(product.promotedBy === 'voters' && product.operator && !returning ? (['primary-service'] as const) : []),
+    ...doubts,
+    ...(awaited?.caveats ?? []),
+  ]
+  const recovery = { outcome: 'recovers', caveats, dependsOn: plugin && [plugin.id] } as const
+  const delay = settingOf(facts, 'failoverDelay') || 0
+  const vmSeconds = site.restartSecondsOf(lostPrimaries.map(pod => pod.node)) ?? Infinity
+  const restartSeconds = vmSeconds + DEFAULT_STARTUP_DURATION / SECOND
+  if (restartSeconds <= delay && members.every(({ facts }) => facts.loss.lostVolumes === 0))
+    return { ...recovery, kind: 'primary-restart', cause: 'primary-restart', outageSeconds: restartSeconds }
+  // `failoverDelay` starts once the primary is seen as not Ready: its node is seen as lost, or has restarted.
+  const delayStart = delay > 0 ? Math.min(site.detectionSeconds, vmSeconds) : 0
+  const outageSeconds = Math.max(awaited?.outageSeconds ?? 0, plugin?.seconds ?? 0, delayStart) + delay
+  const cause = plugin ? 'plugin' : 'election'
+  return { ...recovery, kind: 'failover', cause, outageSeconds, awaitsOperator: awaited !== undefined }
 }
 
-const vmSecondsOf = (members: Members, context: ApplicationContext) =>
-  context.restartSecondsOf(listLostPrimaries(members, context).map(pod => pod.node))
-
-/** `failoverDelay` starts once the primary is seen as not Ready: its node is seen as lost, or has restarted. */
-const delayStartOf = (members: Members, context: ApplicationContext) =>
-  failoverDelayOf(members) > 0 ? Math.min(context.detectionSeconds, vmSecondsOf(members, context) ?? Infinity) : 0
-
-/** What happens instead of a promotion if `failoverDelay` outlasts the restart of the primary's VM. */
-function describeRestart(members: Members, context: ApplicationContext) {
-  const vmSeconds = vmSecondsOf(members, context)
-  if (vmSeconds === undefined || members.some(({ report }) => report.lostVolumes > 0)) return undefined
-  const outageSeconds = vmSeconds + DEFAULT_STARTUP_DURATION / SECOND
-  if (outageSeconds > failoverDelayOf(members)) return undefined
-  const outage = spanTextOfSeconds(outageSeconds)
-  return {
-    cause: 'primary-restart',
-    outageSeconds,
-    summary: `redémarre après ${outage}`,
-    reason: `Le primaire redémarre après environ ${outage}, sans perte, si sa VM revient avec son volume avant la fin de failoverDelay.`,
-  } as const
-}
-
-/** The plugins that are left without a pod, with the time until each returns, and the doubts on them. */
-function listLostPlugins(members: Members, all: Members) {
+/** Of the plugins that are left without a pod: the one that returns last, and the doubts on all. */
+function findLostPlugins({ members, site: { all } }: InstallationFacts) {
   const awaited = []
-  const caveats: Caveat[] = []
+  const doubts: Caveat[] = []
   for (const { backends, isCertain } of members.flatMap(({ workload }) => workload.plugins ?? [])) {
     const servers = backends.map(i => all[i])
     if (sum(servers, 'afterLoss') > 0) continue
-    if (!isCertain || servers.every(({ report }) => report.outcome === 'unknown')) caveats.push('plugin')
+    if (!isCertain || servers.every(({ verdict }) => verdict.outcome === 'unknown')) doubts.push('plugin')
     // Barman's second pod is not Ready until it gets the Lease, so it cannot be told from a broken one.
     else if (servers.some(({ counts }) => counts.before > 0 && counts.before < counts.desired))
-      caveats.push('plugin-standby')
+      doubts.push('plugin-standby')
     else {
-      const { workload, report } = servers.find(({ counts }) => counts.atEnd > 0) ?? servers[0]
-      awaited.push({ id: applicationIdOf(workload), seconds: report.outageSeconds ?? Infinity })
-      caveats.push(...report.caveats)
+      const { workload, verdict } = servers.find(({ counts }) => counts.atEnd > 0) ?? servers[0]
+      awaited.push({ id: applicationIdOf(workload), seconds: verdict.outageSeconds ?? Infinity })
+      doubts.push(...verdict.caveats)
     }
   }
-  return { awaited, caveats }
-}
-
-function checkIsolation(
-  { stopsIsolatedPrimary }: Product,
-  members: Members,
-  operators: Members,
-  { controlPlaneObstacle }: ApplicationContext,
-): Finding | undefined {
-  const isIsolated = controlPlaneObstacle === 'api' && sum(members, 'afterLoss') < sum(members, 'before')
-  if (!isIsolated || !stopsIsolatedPrimary) return undefined
-  if (operators.some(({ workload }) => matches(stopsIsolatedPrimary.exceptWith, workload.traits))) return undefined
-  return {
-    outcome: 'manual',
-    cause: 'api',
-    summary: 'le primaire s’arrête de lui-même',
-    reason:
-      'Le primaire ne joint plus ni l’API ni certaines instances : il s’arrête de lui-même, sauf si isolationCheck est désactivé ou si l’opérateur est antérieur à la version 1.27.',
-  }
+  return { plugin: awaited.sort((a, b) => b.seconds - a.seconds).at(0), doubts }
 }

@@ -1,37 +1,30 @@
 /**
- * Passes verdicts along links: an application stops with what it calls, and with the proxies that publish it. A link
- * that the dump only suggests passes a doubt, never a stop.
+ * Passes verdicts along the graph: an application stops with what it calls, and with the proxies that publish it. A
+ * probable link passes a doubt, never a stop.
  */
-import { spanTextOfSeconds } from '../../kernel/durations.ts'
-import type { AssessedApplication } from './product-rules.ts'
-import { CAVEATS, type Caveat } from '../wording/caveats.ts'
-import { matches, needsDns, OPENSHIFT_DNS, productOf } from '../facts/traits.ts'
-import type { Link, Outcome, Verdict, WorkloadId } from '../types.ts'
-import { isSafe, isStopped, lossText, OUTCOMES, qualifiedName } from '../wording/text.ts'
-import { appendCaveats, copiesOf, nodeFoldersOf, sum, type AssessedWorkload } from './workload-rules.ts'
-
-/** What the callers of an application get. */
-interface Service {
-  readonly outcome: Extract<Outcome, 'down' | 'manual' | 'conditional' | 'recovers' | 'serving'>
-  readonly outageSeconds: number
-  /** It is `conditional` only because the link is not certain: the provider does stop. */
-  readonly isProviderStopped?: boolean
-  /** It is `conditional` only because a share of the calls goes to lost pods. */
-  readonly isStale?: boolean
-}
-
-/** What a link does to the application at its start. */
-export interface Effect extends Service {
-  readonly provider: AssessedApplication
-  /** The link is not certain. */
-  readonly isGuess?: boolean
-  /** The provider may serve, but the link leads to its replicas, and none is left. */
-  readonly lacksReplicas?: boolean
-}
+import { copiesOf, podsOf, sum } from '../facts/members.ts'
+import { needsDns } from '../facts/traits.ts'
+import type { Link, Outcome, WorkloadId } from '../types.ts'
+import type { Caveat } from '../wording/caveats.ts'
+import { isLeaderServiceEmpty } from './application-rules.ts'
+import { subjectOf } from './doubt-rules.ts'
+import {
+  isSafe,
+  isStopped,
+  outageOf,
+  OUTCOMES,
+  rankOf,
+  withFinding,
+  type Application,
+  type Effect,
+  type Finding,
+  type JudgedWorkload,
+  type Members,
+} from './findings.ts'
+import { createStaleCallFinder } from './stale-calls.ts'
 
 export interface LinkContext {
-  /** Every workload of the cluster, at the positions that links use. */
-  readonly all: readonly AssessedWorkload[]
+  readonly all: Members
   readonly lostNodes: ReadonlySet<string>
   /** The DNS workloads that are left without a pod. Every call by name needs them. */
   readonly lostDns: readonly number[]
@@ -39,250 +32,175 @@ export interface LinkContext {
   readonly hasStaleEndpoints: boolean
 }
 
-const SERVING: Service = { outcome: 'serving', outageSeconds: 0 }
 /** These concern the caller by themselves, or not at all. */
 const PRIVATE_CAVEATS: readonly Caveat[] = ['ingress', 'dns', 'api-unknown', 'no-site', 'no-controller']
-const STALE_CLAUSE = 'et des appels vont aux pods perdus'
-const STALE_TEXT =
-  'Ces pods restent derrière leur Service : une part des appels échoue, sauf si trafficDistribution les garde sur leur site.'
 
-const compareWorstFirst = (a: Service, b: Service) =>
-  OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) ||
-  Number(b.isProviderStopped ?? false) - Number(a.isProviderStopped ?? false) ||
-  Number(a.isStale ?? false) - Number(b.isStale ?? false) ||
+/** What the caller gets. */
+export const outcomeOf = ({ outcome, isProbable }: Effect): Outcome =>
+  isProbable && isStopped({ outcome }) ? 'conditional' : outcome
+
+/** Among doubts, a provider that does stop comes first, and calls to lost pods last. */
+const compareEffects = (a: Effect, b: Effect) =>
+  OUTCOMES.indexOf(outcomeOf(a)) - OUTCOMES.indexOf(outcomeOf(b)) ||
+  Number(isStopped(b)) - Number(isStopped(a)) ||
+  Number(a.kind === 'stale') - Number(b.kind === 'stale') ||
   b.outageSeconds - a.outageSeconds
 
+const linksOf = ({ members }: Application, kind: 'links' | 'entries' | 'gates') =>
+  members.flatMap(({ workload }) => workload[kind] ?? [])
+
+const prevails = (effect: Effect, { verdict }: Application) => OUTCOMES.indexOf(outcomeOf(effect)) <= rankOf(verdict)
+
 /** `worstEffectOf` tells how any other links fare, once every verdict has been passed on. */
-export function followLinks(applications: readonly AssessedApplication[], context: LinkContext) {
-  const { all, lostNodes, lostDns, hasStaleEndpoints } = context
-  const applicationOf = new Map(applications.flatMap(each => each.members.map(member => [member, each] as const)))
-  const inherited = new Map<AssessedApplication, Effect>()
-  const serviceOf = (application: AssessedApplication) => inherited.get(application) ?? ownServiceOf(application)
-
-  /** The backends stand in for each other, so the one that fares best decides. Those already down do not count. */
-  function effectOf(link: Link): Effect | undefined {
-    const { backends, isCertain, isMentioned, pods, followsLeader, followsReplicas } = link
-    const effects = backends
-      .filter(i => all[i].counts.before > 0 || all[i].report.caveats.includes('no-pods'))
-      .map((i): Effect => {
-        const { workload, report, counts } = all[i]
-        const provider = applicationOf.get(all[i])!
-        const { outcome, outageSeconds, isStale } = serviceOf(provider)
-        if (followsLeader && provider.isLeaderServiceEmpty && !isStopped({ outcome }))
-          return { provider, outcome: 'manual', outageSeconds: 0 }
-        const shortage = followsReplicas && !isStopped({ outcome }) && findReplicaShortage(provider, pods!, lostNodes)
-        if (shortage) return { provider, outcome: shortage, outageSeconds, lacksReplicas: true }
-        // A set may serve while the only member that the caller names is gone.
-        if (isStopped(report) && counts.atEnd === 0 && !isStopped({ outcome }))
-          return { provider, outcome: report.outcome as 'down' | 'manual', outageSeconds: 0 }
-        const namedPods = workload.pods.filter(pod => pods?.includes(pod.name))
-        const losesNamedPods = namedPods.length > 0 && namedPods.every(pod => lostNodes.has(pod.node))
-        return losesNamedPods && !followsReplicas && (isStale || isSafe({ outcome })) && counts.atEnd < counts.before
-          ? { provider, outcome: 'conditional', outageSeconds }
-          : { provider, outcome, outageSeconds, isStale }
-      })
-    const best = effects.sort(compareWorstFirst).at(-1)
-    if (best === undefined || isCertain) return best
-    if (!isSafe(best)) return { ...best, outcome: 'conditional', isGuess: true, isProviderStopped: isStopped(best) }
-    return isMentioned ? { ...best, isGuess: true } : { ...best, ...SERVING }
-  }
-
-  /** A Service that keeps some of its pods still sends a share of the calls to the others. */
-  function staleEffectsOf({ backends, isCertain, endpoints = [] }: Link): Effect[] {
-    if (!hasStaleEndpoints) return []
-    return endpoints.flatMap((pods): Effect[] => {
-      const lost = pods.filter(pod => lostNodes.has(pod.node))
-      if (lost.length === 0 || lost.length === pods.length) return []
-      const owner = backends.find(i => all[i].workload.pods.some(pod => pod.name === lost[0].name))!
-      const provider = applicationOf.get(all[owner])!
-      return [{ provider, outcome: 'conditional', outageSeconds: 0, isStale: true, isGuess: !isCertain }]
-    })
-  }
-  const effectsOf = (links: readonly Link[]) =>
-    links.flatMap(link => [effectOf(link) ?? [], staleEffectsOf(link)].flat()).sort(compareWorstFirst)
-
-  const dns = [...all.keys()].filter(i => all[i].workload.role === 'dns' && !all[i].workload.isNodeLocalDns)
-  const openShiftDns = dns.filter(i => matches(OPENSHIFT_DNS, all[i].workload.traits))
-  const podsOf = (positions: readonly number[]) => positions.flatMap(i => all[i].workload.pods)
-  const staleLookups = staleEffectsOf({
-    backends: dns,
-    isCertain: true,
-    endpoints: [podsOf(openShiftDns), podsOf(dns.filter(i => !openShiftDns.includes(i)))],
-  })
-  const nodesWithDns = new Set(podsOf(openShiftDns).map(pod => pod.node))
-  /** OpenShift's lost DNS pods get no lookup from a node that has its own, even if the caller names their Service. */
-  const staysOnNode = ({ members }: AssessedApplication, { provider, isStale }: Effect) =>
-    isStale &&
-    openShiftDns.some(i => provider.members.includes(all[i])) &&
-    members.every(({ workload }) => workload.pods.every(({ node }) => lostNodes.has(node) || nodesWithDns.has(node)))
-
-  const callers = applications.flatMap(application => {
-    const links = application.members.flatMap(({ workload }) => workload.links ?? [])
-    const dnsLinks = needsDns(links) ? [{ backends: lostDns, isCertain: true }] : []
-    const lookups = links.some(link => !link.isByIp)
-      ? staleLookups.filter(each => each.provider !== application).map(each => ({ ...each, isGuess: !needsDns(links) }))
-      : []
-    return links.length > 0 ? { application, links: [...links, ...dnsLinks], lookups } : []
-  })
-  const halfLostProviders = new Map(
-    callers.map(({ application, links, lookups }) => [
-      application,
-      [...links.flatMap(staleEffectsOf), ...lookups]
-        .filter(effect => !staysOnNode(application, effect))
-        .map(effect => effect.provider),
-    ]),
-  )
-  const callEffects = new Map<AssessedApplication, Effect[]>()
+export function followLinks(applications: readonly Application[], context: LinkContext) {
+  const network = createNetwork(applications, context)
+  const { inherited, serviceOf, callEffectsOf } = network
   // A service only gets worse, so this ends, and a cycle of links never blames the first failure on its victims.
   for (let hasChanged = true; hasChanged;) {
     hasChanged = false
-    for (const { application, links, lookups } of callers) {
-      const effects = [...effectsOf(links), ...lookups].filter(effect => !staysOnNode(application, effect))
-      callEffects.set(application, effects)
-      const worst = effects.sort(compareWorstFirst).at(0)
-      if (worst === undefined || compareWorstFirst(worst, serviceOf(application)) >= 0) continue
+    for (const application of applications) {
+      const worst = callEffectsOf(application).at(0)
+      if (worst === undefined || compareEffects(worst, serviceOf(application)) >= 0) continue
       inherited.set(application, worst)
       hasChanged = true
     }
   }
-
-  /** Each of these would be enough to put the caller in doubt, so a report on its namespace must keep them all. */
-  function staleCausesOf(caller: AssessedApplication, effect: Effect): AssessedApplication[] {
-    const direct = halfLostProviders.get(caller) ?? []
-    const chain = new Set([effect.provider])
-    // A reduced provider passes on a doubt that its own line does not name. The iterator visits what is added.
-    for (const provider of chain) {
-      const next = inherited.get(provider)
-      if (next?.isStale && !prevails(next, provider) && !direct.includes(provider)) chain.add(next.provider)
-    }
-    return [...chain, ...direct]
+  return {
+    applications: applications.map(application => addLinkFindings(application, network)),
+    worstEffectOf: (links: readonly Link[]) => network.effectsOf(links).at(0),
   }
-
-  // Callers inside the cluster do not go through an application's proxies, so these effects travel no further.
-  const affected = applications.map(application => {
-    const entries = effectsOf(application.members.flatMap(({ workload }) => workload.entries ?? []))
-    const [worstEntry, bestEntry] = [entries.at(0), entries.at(-1)]
-    const keepsAnEntry = worstEntry && isStopped(worstEntry) && !isStopped(bestEntry!)
-    const entry = keepsAnEntry
-      ? { ...worstEntry, outcome: 'conditional' as const, isGuess: true, isProviderStopped: true }
-      : worstEntry
-    const gates = effectsOf(application.members.flatMap(({ workload }) => workload.gates ?? []))
-    const worst = [...(entry ? [entry] : []), ...gates].sort(compareWorstFirst).at(0)
-    const effect = worst && compareWorstFirst(worst, serviceOf(application)) < 0 ? worst : inherited.get(application)
-    if (effect?.isStale && prevails(effect, application))
-      return applyEffect(application, effect, staleCausesOf(application, effect))
-    const line = effect && !effect.isStale ? applyEffect(application, effect, [effect.provider]) : application
-    // A guessed call adds nothing to a line that already depends on another.
-    const staleCall = [...(callEffects.get(application) ?? []), ...gates].find(
-      ({ isStale, isGuess }) => isStale && (!isGuess || line === application),
-    )
-    // Calls to lost pods bring a service that is already reduced no closer to a stop.
-    if (!staleCall || !['conditional', 'unknown'].includes(line.application.outcome)) return line
-    return addStaleCall(line, staleCall, staleCausesOf(application, staleCall))
-  })
-  return { applications: affected, worstEffectOf: (links: readonly Link[]) => effectsOf(links).at(0) }
 }
 
-function ownServiceOf({ application, members, workloads }: AssessedApplication): Service {
-  const { outcome, caveats } = application
-  if (outcome === 'down' || outcome === 'manual') return { outcome, outageSeconds: 0 }
-  const needsNewPods = sum(members, 'afterLoss') === 0 || productOf(members[0].workload) !== undefined
-  const outageSeconds = Math.min(...workloads.map(report => report.outageSeconds ?? Infinity))
-  const knownSeconds = Number.isFinite(outageSeconds) ? outageSeconds : 0
-  const shared = caveats.filter(each => !PRIVATE_CAVEATS.includes(each))
-  if (shared.some(caveat => needsNewPods || !CAVEATS[caveat].isAboutNewPods))
-    return { outcome: 'conditional', outageSeconds: knownSeconds }
-  return outcome === 'recovers' || knownSeconds > 0 ? { outcome: 'recovers', outageSeconds: knownSeconds } : SERVING
+type Network = ReturnType<typeof createNetwork>
+
+/** Tells what links lead to, given the worst effect that each application has `inherited` so far. */
+function createNetwork(applications: readonly Application[], context: LinkContext) {
+  const { all, lostDns } = context
+  const applicationOf = new Map(applications.flatMap(each => each.members.map(member => [member, each] as const)))
+  const providerAt = (i: number) => applicationOf.get(all[i])!
+  const own = new Map(applications.map(application => [application, findOwnService(application)]))
+  const inherited = new Map<Application, Effect>()
+  const serviceOf = (application: Application) => inherited.get(application) ?? own.get(application)!
+  const { staleEffectsOf, withLookups } = createStaleCallFinder(context, providerAt)
+
+  /** The backends stand in for each other, so the one that fares best decides. Those already down do not count. */
+  function effectOf(link: Link): Effect | never[] {
+    const best = link.backends
+      .filter(i => all[i].counts.before > 0 || all[i].workload.signs.lacksPods)
+      .map(i => findEffect(link, all[i], providerAt(i), serviceOf(providerAt(i)), context.lostNodes))
+      .sort(compareEffects)
+      .at(-1)
+    if (best === undefined || link.isCertain) return best ?? []
+    if (isSafe(best) && !link.isMentioned) return { ...best, outcome: 'serving', outageSeconds: 0 }
+    return { ...best, isProbable: true }
+  }
+  const effectsOf = (links: readonly Link[]) =>
+    links.flatMap(link => [effectOf(link), staleEffectsOf(link)].flat()).sort(compareEffects)
+
+  function callEffectsOf(caller: Application): Effect[] {
+    const links = linksOf(caller, 'links')
+    const dns = lostDns.length > 0 && needsDns(links) ? [{ backends: lostDns, isCertain: true }] : []
+    return withLookups(caller, links, effectsOf([...links, ...dns])).sort(compareEffects)
+  }
+  const halfLostProvidersOf = (caller: Application, links = linksOf(caller, 'links')) =>
+    withLookups(caller, links, links.flatMap(staleEffectsOf)).map(effect => effect.provider)
+  return { inherited, serviceOf, effectsOf, callEffectsOf, halfLostProvidersOf }
 }
+
+function findOwnService(provider: Application): Effect {
+  const { verdict, members, installation } = provider
+  const service = { kind: 'provider', provider } as const
+  if (isStopped(verdict)) return { ...service, outcome: verdict.outcome, outageSeconds: 0 }
+  const shortest = Math.min(...members.map(member => outageOf(provider, member) ?? Infinity))
+  const outageSeconds = Number.isFinite(shortest) ? shortest : 0
+  const needsNewPods = sum(members, 'afterLoss') === 0 || installation !== undefined
+  const isShared = (caveat: Caveat) =>
+    !PRIVATE_CAVEATS.includes(caveat) && (needsNewPods || subjectOf(caveat) !== 'new-pods')
+  if (verdict.caveats.some(isShared)) return { ...service, outcome: 'conditional', outageSeconds }
+  const isInterrupted = verdict.outcome === 'recovers' || outageSeconds > 0
+  return { ...service, outcome: isInterrupted ? 'recovers' : 'serving', outageSeconds }
+}
+
+/** What one backend of a link gives. A set may serve while the only members that the caller reaches are gone. */
+function findEffect(
+  link: Link,
+  backend: JudgedWorkload,
+  provider: Application,
+  service: Effect,
+  lost: NodeSet,
+): Effect {
+  const [outcome, isStale] = [outcomeOf(service), service.kind === 'stale']
+  const effect = { kind: 'provider', provider, outcome, outageSeconds: service.outageSeconds } as const
+  if (isStopped(effect)) return effect
+  if (link.followsLeader && isLeaderServiceEmpty(provider)) return { ...effect, outcome: 'manual', outageSeconds: 0 }
+  const shortage = link.followsReplicas && findReplicaShortage(provider, link.pods!, lost)
+  if (shortage) return { ...effect, kind: 'replicas', outcome: shortage }
+  const { workload, verdict, counts } = backend
+  if (isStopped(verdict) && counts.atEnd === 0) return { ...effect, outcome: verdict.outcome, outageSeconds: 0 }
+  const named = link.followsReplicas ? [] : workload.pods.filter(pod => link.pods?.includes(pod.name))
+  const losesNamedPods = named.length > 0 && named.every(pod => lost.has(pod.node)) && counts.atEnd < counts.before
+  if (losesNamedPods) return { ...effect, outcome: 'conditional' }
+  return isStale ? { ...effect, kind: 'stale' } : effect
+}
+
+type NodeSet = ReadonlySet<string>
 
 /** What the callers of a Service of replicas get, if it is left empty. A failover takes one replica out of it. */
-function findReplicaShortage(
-  { members }: AssessedApplication,
-  names: readonly string[],
-  lostNodes: ReadonlySet<string>,
-) {
+function findReplicaShortage({ members }: Application, names: readonly string[], lostNodes: NodeSet) {
   const copies = copiesOf(members).length > 0 ? copiesOf(members) : members
-  const pods = copies.flatMap(({ workload }) => workload.pods)
-  const survivors = pods.filter(pod => !lostNodes.has(pod.node))
+  const survivors = podsOf(copies).filter(pod => !lostNodes.has(pod.node))
   const replicaCount = survivors.filter(pod => names.includes(pod.name)).length
   const promotedCount = replicaCount === survivors.length ? 1 : 0
-  if (replicaCount > promotedCount || !pods.some(pod => names.includes(pod.name))) return undefined
+  if (replicaCount > promotedCount || !podsOf(copies).some(pod => names.includes(pod.name))) return undefined
   if (sum(copies, 'atEnd') > survivors.length) return 'conditional'
   return sum(copies, 'afterFencing') > survivors.length ? 'manual' : 'down'
 }
 
-const prevails = ({ outcome }: Effect, { application }: AssessedApplication) =>
-  OUTCOMES.indexOf(outcome) <= OUTCOMES.indexOf(application.outcome)
-
-function idOf({ application: { namespace, kind, name } }: AssessedApplication): WorkloadId {
-  return { namespace, kind, name }
+function addLinkFindings(application: Application, network: Network): Application {
+  const gates = network.effectsOf(linksOf(application, 'gates'))
+  // Callers inside the cluster do not go through an application's proxies, so these effects travel no further.
+  const wayIn = [...findEntryEffect(application, network), ...gates].sort(compareEffects).at(0)
+  const isWayInWorse = wayIn && compareEffects(wayIn, network.serviceOf(application)) < 0
+  const effect = isWayInWorse ? wayIn : network.inherited.get(application)
+  const causesOf = (each: Effect) =>
+    (each.kind === 'stale' ? listStaleCauses(application, each, network) : [each.provider]).map(({ id }) => id)
+  // Calls to lost pods bring a service that is already reduced no closer to a stop.
+  const applies = effect !== undefined && (effect.kind !== 'stale' || prevails(effect, application))
+  const judged = applies ? withFinding(application, toFinding(effect, causesOf(effect))) : application
+  if ((applies && effect.kind === 'stale') || !['conditional', 'unknown'].includes(judged.verdict.outcome))
+    return judged
+  // These calls would still fail once the other doubt is settled. A probable one adds nothing to another provider.
+  const call = [...network.callEffectsOf(application), ...gates].find(
+    ({ kind, isProbable }) => kind === 'stale' && !(isProbable && applies),
+  )
+  return withFinding(
+    judged,
+    call && { kind: 'stale-call', effect: call, caveats: ['dependency'], dependsOn: causesOf(call) },
+  )
 }
 
-function applyEffect(
-  assessed: AssessedApplication,
-  effect: Effect,
-  causes: readonly AssessedApplication[],
-): AssessedApplication {
-  const { application, workloads } = assessed
-  const provider = idOf(effect.provider)
-  const { namespace, name } = provider
-  const clause = describeEffect(effect, namespace === application.namespace ? name : qualifiedName(provider))
-  const isDoubt = effect.outcome === 'conditional'
-  const isWorst = prevails(effect, assessed)
-  const question = effect.isGuess && isDoubt ? ` ${CAVEATS.dependency.text}` : ''
-  const consequence = effect.isStale ? ` ${STALE_TEXT}` : ''
-  const cause = effect.lacksReplicas && isStopped(effect) ? 'no-replica' : 'dependency'
-  const verdict: Verdict = {
-    outcome: isWorst ? effect.outcome : application.outcome,
-    cause: isWorst && !isStopped(application) ? cause : application.cause,
-    caveats: isStopped(effect) ? [] : [...(isDoubt ? (['dependency'] as const) : []), ...application.caveats],
-    reason: `${application.name} ${clause}.${consequence}${question} ${ownReasonOf(assessed, effect)}`.trim(),
+/** If another proxy still leads to the application, the stop of one is only a doubt. */
+function findEntryEffect(application: Application, { effectsOf }: Network): Effect[] {
+  const effects = effectsOf(linksOf(application, 'entries'))
+  const keepsAnEntry = effects.some(effect => !isStopped({ outcome: outcomeOf(effect) }))
+  return effects.slice(0, 1).map(worst => (isStopped(worst) && keepsAnEntry ? { ...worst, isProbable: true } : worst))
+}
+
+function toFinding(effect: Effect, dependsOn: readonly WorkloadId[]): Finding {
+  const outcome = outcomeOf(effect)
+  const cause = effect.kind === 'replicas' && isStopped({ outcome }) ? 'no-replica' : 'dependency'
+  const caveats = outcome === 'conditional' ? (['dependency'] as const) : []
+  return { kind: 'dependency', effect, outcome, cause, caveats, dependsOn, outageSeconds: effect.outageSeconds }
+}
+
+/** Each of these would be enough to put the caller in doubt, so a report on its namespace must keep them all. */
+function listStaleCauses(caller: Application, effect: Effect, network: Network): Application[] {
+  const direct = network.halfLostProvidersOf(caller)
+  const chain = new Set([effect.provider])
+  // A reduced provider passes on a doubt that its own line does not name. The iterator visits what is added.
+  for (const provider of chain) {
+    const next = network.inherited.get(provider)
+    if (next?.kind === 'stale' && !prevails(next, provider) && !direct.includes(provider)) chain.add(next.provider)
   }
-  const summary = isWorst ? clause : isDoubt ? `${application.summary}, ${clause}` : application.summary
-  const dependsOn = [...causes.map(idOf), ...(application.dependsOn ?? [])]
-  return {
-    ...assessed,
-    application: { ...application, ...verdict, summary, dependsOn },
-    workloads: workloads.map(report => ({
-      ...report,
-      ...verdict,
-      outageSeconds:
-        isStopped(verdict) || report.outageSeconds === null
-          ? null
-          : Math.max(report.outageSeconds, effect.outageSeconds),
-    })),
-  }
-}
-
-/** These calls would still fail once the line's other doubt is settled. That doubt stays its cause. */
-function addStaleCall({ application, ...line }: AssessedApplication, effect: Effect, causes: AssessedApplication[]) {
-  const clause = describeEffect(effect, qualifiedName(idOf(effect.provider)))
-  const summary = `${application.summary}, ${effect.isGuess ? clause : STALE_CLAUSE}`
-  const reason = `${application.reason} ${application.name} ${clause}. ${STALE_TEXT}`
-  const caveats = [...new Set([...application.caveats, 'dependency' as const])]
-  const dependsOn = [...(application.dependsOn ?? []), ...causes.map(idOf)]
-  const workloads = line.workloads.map(report => ({ ...report, caveats, reason }))
-  return { ...line, application: { ...application, summary, reason, caveats, dependsOn }, workloads }
-}
-
-/** What its own pods do is no longer the answer, and « Continue de servir » would contradict it. */
-function ownReasonOf({ application, members, workloads }: AssessedApplication, effect: Effect): string {
-  if (isSafe(application) || (isStopped(effect) && !isStopped(application))) return ''
-  return application.outcome === 'degraded' && effect.outcome === 'conditional'
-    ? appendCaveats(lossText(workloads), application.caveats, nodeFoldersOf(members))
-    : application.reason
-}
-
-function describeEffect(effect: Effect, provider: string): string {
-  const { outcome, outageSeconds, isGuess, isProviderStopped } = effect
-  const { assumption, caveats } = effect.provider.application
-  const subject = `dépend ${isGuess ? 'peut-être ' : ''}${effect.lacksReplicas ? 'des réplicas ' : ''}de ${provider}`
-  if (effect.isStale) return `${subject}, ${STALE_CLAUSE}`
-  if (effect.lacksReplicas)
-    return `${subject}, ${outcome === 'conditional' && !isProviderStopped ? 'qui doivent redémarrer' : 'et il n’en reste aucun'}`
-  const isOnlyAssumed = assumption && caveats.length === 1 && CAVEATS[caveats[0]].assumption === assumption
-  if (outcome === 'conditional' && !isProviderStopped)
-    return `${subject}, qui ${isOnlyAssumed ? `tient si ${assumption}` : 'risque de s’arrêter'}`
-  if (outcome !== 'recovers') return `${subject}, qui s’arrête`
-  return `${subject}, qui ${outageSeconds > 0 ? `revient après ${spanTextOfSeconds(outageSeconds)}` : 'bascule'}`
+  return [...chain, ...direct]
 }

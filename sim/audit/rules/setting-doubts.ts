@@ -1,54 +1,49 @@
 /** Holds the replication settings that the dump shows against what the loss of a site leaves of a known product. */
 import { majorityOf } from '../../worlds/platform/rules.ts'
+import { lossesOf, sum, type InstallationFacts } from '../facts/members.ts'
 import type { Product } from '../facts/products.ts'
-import { SETTING_RULES, type Survivors } from './setting-rules.ts'
 import type { ReplicationSetting } from '../types.ts'
-import { copiesOf, sum, votersOf, type AssessedWorkload } from './workload-rules.ts'
+import type { Members, SettingDoubt } from './findings.ts'
+import { SETTING_RULES, type Survivors } from './setting-rules.ts'
 
-type Members = readonly AssessedWorkload[]
-
-const sourcesOf = (members: Members) => members.flatMap(({ workload }) => workload.replicationSettings ?? [])
 const valueIn = (settings: readonly ReplicationSetting[], name: string) =>
   settings.find(each => each.name === name)?.value
 
-/** How long CloudNativePG waits before it promotes a replica, in seconds. */
-export const failoverDelayOf = (members: Members) => valueIn(sourcesOf(members).flat(), 'failoverDelay') || 0
+export const settingOf = ({ settings }: InstallationFacts, name: string) => valueIn(settings.flat(), name)
 
-/** A French clause on the first setting that the survivors may not satisfy, or that is not evaluated. */
-export function findSettingDoubt(
-  product: Product,
-  members: Members,
-  loss: Pick<Survivors, 'losesPrimary' | 'keepsOperator'>,
-): string | undefined {
-  const [copies, voters, sources] = [copiesOf(members), votersOf(members), sourcesOf(members)]
-  const all = sources.flat()
+/** The first setting that the survivors may not satisfy, or that is not evaluated. */
+export function findSettingDoubt(facts: InstallationFacts): SettingDoubt | undefined {
+  const { product, members, copies, voters, operators, settings, lostPrimaries, site } = facts
+  if (lossesOf(members) === 0) return undefined
+  const all = settings.flat()
   const counts = {
     copies: sum(copies, 'afterLoss'),
     lostCopies: sum(copies, 'desired') - sum(copies, 'afterLoss'),
     voters: sum(voters, 'afterLoss'),
+    losesPrimary: lostPrimaries.length > 0,
+    keepsOperator: !site.controlPlaneObstacle && sum(operators, 'afterLoss') > 0,
   }
-  const doubts = sources.flatMap(source => {
+  const doubts = settings.flatMap(source => {
     const ownSetting = (name: string) => valueIn(source, name)
-    const left = { ...loss, ...counts, ownSetting, setting: (name: string) => ownSetting(name) ?? valueIn(all, name) }
+    const left = { ...counts, ownSetting, setting: (name: string) => ownSetting(name) ?? valueIn(all, name) }
     return source.flatMap(setting => doubtOn(product, setting, left) ?? [])
   })
   return doubts.at(0) ?? doubtOnVoterList(voters)
 }
 
-function doubtOn(product: Product, { name, value, isUnknown }: ReplicationSetting, left: Survivors) {
-  const unevaluated = `le réglage ${name} n’est pas évalué`
-  if (isUnknown) return unevaluated
+function doubtOn(product: Product, setting: ReplicationSetting, left: Survivors): SettingDoubt | undefined {
+  const { name, value, isUnknown } = setting
+  if (isUnknown) return { name, threat: 'unknown' }
   const rule = SETTING_RULES[product.name]?.find(each => each.name === name)
   if (!rule || (rule.isAboutFailover && !left.losesPrimary)) return undefined
-  if (!rule.holds) return value === 0 ? undefined : unevaluated
-  if (rule.holds(value, left)) return undefined
-  return `le réglage ${name} peut bloquer ${rule.isAboutFailover ? 'la bascule' : 'les écritures'}`
+  if (!rule.holds) return value === 0 ? undefined : { name, threat: 'unknown' }
+  return rule.holds(value, left) ? undefined : { name, threat: rule.isAboutFailover ? 'failover' : 'writes' }
 }
 
 /** A majority of the pods is not enough if the settings list more voters. */
-function doubtOnVoterList(voters: Members): string | undefined {
+function doubtOnVoterList(voters: Members): SettingDoubt | undefined {
   const listed = Math.max(0, ...voters.map(({ workload }) => workload.listedVoterCount ?? 0))
   const left = sum(voters, 'afterLoss')
   const needsOthers = left >= majorityOf(sum(voters, 'desired')) && left < majorityOf(listed)
-  return needsOthers ? 'sa majorité dépend de votants absents de l’export' : undefined
+  return needsOthers ? { name: '', threat: 'outside-voters' } : undefined
 }

@@ -1,13 +1,8 @@
 /** A lost pod returns only if what it needs in order to start is up. That may itself have to start, and so on. */
-import type { AssessedApplication } from './product-rules.ts'
-import type { Effect } from './propagation.ts'
-import type { Cluster, Link, WorkloadId } from '../types.ts'
-import { isStopped, keyOf, qualifiedName } from '../wording/text.ts'
-
-/** How the worst of what a workload's new pods need fares. */
-export interface Wait extends Pick<Effect, 'outcome' | 'outageSeconds'> {
-  readonly provider?: WorkloadId
-}
+import type { Wait } from '../facts/survival.ts'
+import type { Cluster, Link } from '../types.ts'
+import type { Effect } from './findings.ts'
+import { outcomeOf } from './propagation.ts'
 
 /** By position of workload. */
 export type Waits = ReadonlyMap<number, Wait>
@@ -43,33 +38,9 @@ export function settleWaits<T extends { readonly worstEffectOf: (links: readonly
     for (const [i, links] of startLinks) {
       const effect = assessment.worstEffectOf(links)
       if (effect === undefined || effect.outcome === 'serving') continue
-      const { namespace, kind, name } = effect.provider.application
-      next.set(i, { outcome: effect.outcome, outageSeconds: effect.outageSeconds, provider: { namespace, kind, name } })
+      next.set(i, { outcome: outcomeOf(effect), outageSeconds: effect.outageSeconds, provider: effect.provider.id })
     }
     if (pass === MAX_PASSES || signatureOf(next) === signatureOf(waits)) return assessment
     waits = next
-  }
-}
-
-/** Names what the application waits for, if that changed its verdict. */
-export function explainWait(assessed: AssessedApplication, { provider }: Partial<Wait> = {}): AssessedApplication {
-  const { application, members, workloads } = assessed
-  const isDoubt = application.caveats.includes('start')
-  const isHeld = members.some(({ report }) => report.cause === 'start') && application.outcome !== 'serving'
-  if (provider === undefined || !(isDoubt || isHeld)) return assessed
-  const name = provider.namespace === application.namespace ? provider.name : qualifiedName(provider)
-  const needed = keyOf(provider) === keyOf(application) ? 'un autre de ses pods' : name
-  const clause = `ne redémarre ${isHeld ? '' : 'peut-être '}pas sans ${needed}`
-  const isOnlyFinding = isStopped(application) ? application.cause === 'start' : application.caveats[0] === 'start'
-  const reason = `${application.reason} Un pod perdu ${clause}.`
-  return {
-    ...assessed,
-    application: {
-      ...application,
-      reason,
-      summary: isOnlyFinding ? clause : `${application.summary}, ${clause}`,
-      dependsOn: [...(application.dependsOn ?? []), provider],
-    },
-    workloads: workloads.map(report => ({ ...report, reason })),
   }
 }

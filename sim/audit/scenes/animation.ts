@@ -7,14 +7,12 @@ import { SECOND } from '../../kernel/time.ts'
 import type { PlatformView } from '../../worlds/platform/view.ts'
 import { platform } from '../../worlds/platform/world.ts'
 import { auditSite } from '../audit.ts'
-import type { Cause } from '../wording/causes.ts'
-import { CAVEATS } from '../wording/caveats.ts'
 import { findBlockedWorkloads } from '../facts/interruptions.ts'
+import { applicationIdOf, productOf } from '../facts/traits.ts'
 import { isWitnessAssumed, rankedSiteNames } from '../infrastructure.ts'
-import { drawMembers } from './members.ts'
-import { animateProduct, type Layout } from './product-simulations.ts'
+import { subjectOf } from '../rules/doubt-rules.ts'
+import { isSafe, isStopped } from '../rules/findings.ts'
 import { searchOrders } from '../simulation/search.ts'
-import { withShortNames } from './short-names.ts'
 import {
   compareWorstFirst,
   LOSS_AT,
@@ -24,17 +22,20 @@ import {
   type Order,
 } from '../simulation/site-loss.ts'
 import { indexSites } from '../sites.ts'
-import { applicationIdOf, productOf } from '../facts/traits.ts'
 import type {
+  AnimationStep,
   ApplicationReport,
   LossAnimation,
-  AnimationStep,
   Setup,
   Workload,
   WorkloadId,
   ZoneReport,
 } from '../types.ts'
-import { isSafe, isSameWorkload, isStopped } from '../wording/text.ts'
+import type { Cause } from '../wording/causes.ts'
+import { isSameWorkload } from '../workload-id.ts'
+import { drawMembers } from './members.ts'
+import { animateProduct, type Layout } from './product-simulations.ts'
+import { withShortNames } from './short-names.ts'
 
 /** Beyond this, nodes are too small to draw, so pods are drawn directly on their site. */
 const MAX_NODES_DRAWN = 8
@@ -66,7 +67,7 @@ export function animateLoss(
     return drawMembers(setup, zone, line)
   const isPlainWorkload = members.length === 1 && !productOf(members[0])
   // The Kubernetes scene shows customers who are served as soon as a pod runs.
-  if (isPlainWorkload && (isStopped(line) || line.caveats.every(caveat => CAVEATS[caveat].isAboutNewPods)))
+  if (isPlainWorkload && (isStopped(line) || line.caveats.every(caveat => subjectOf(caveat) === 'new-pods')))
     return animatePods(setup, site, members[0])
   return animateInOwnScene(setup, site, members, line) ?? drawMembers(setup, zone, line)
 }

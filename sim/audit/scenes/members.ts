@@ -1,18 +1,19 @@
 /** Shows a verdict whose cause no simulator models: where the votes, the copies and the pods are, site by site. */
 import { majorityOf } from '../../worlds/platform/rules.ts'
-import { etcdMembers, rankedSiteNames } from '../infrastructure.ts'
-import { indexSites } from '../sites.ts'
 import { applicationIdOf, productOf } from '../facts/traits.ts'
+import { etcdMembers, rankedSiteNames } from '../infrastructure.ts'
+import { isStopped } from '../rules/findings.ts'
+import { indexSites } from '../sites.ts'
 import type {
   ApplicationReport,
+  LossAnimation,
   MemberGroup,
   MembersView,
-  LossAnimation,
   Setup,
   Workload,
   ZoneReport,
 } from '../types.ts'
-import { isSameWorkload, isStopped, keyOf } from '../wording/text.ts'
+import { isSameWorkload, keyOf } from '../workload-id.ts'
 
 const MAX_APPLICATIONS = 4
 

@@ -2,10 +2,11 @@
 import { isBound } from '../../worlds/platform/kubernetes/api-objects.ts'
 import type { PodSpec } from '../../worlds/platform/kubernetes/pod-spec.ts'
 import { isRunning } from '../../worlds/platform/reachability.ts'
-import { caveatsWhere, type Caveat } from '../wording/caveats.ts'
+import type { Workload } from '../types.ts'
 import { inspectRoom } from './room.ts'
 import { podsByWorkload, type ServingPodStats, type SiteLossSimulation } from './site-loss.ts'
-import type { Workload } from '../types.ts'
+
+export type Risk = 'preemption' | 'contention' | 'search'
 
 interface Contender {
   /** The workload's index in the model. */
@@ -16,21 +17,21 @@ interface Contender {
   readonly isRescheduled: boolean
   /** It lost pods with the site, and has Pending ones. */
   readonly isWaiting: boolean
-  readonly caveats: Caveat[]
+  readonly risks: Risk[]
 }
 
 /**
- * The caveats of each workload:
+ * The risks of each workload:
  * - `preemption`: a Pending pod could evict pods of lower priority, which the model does not simulate.
  * - `contention`: its replacements found room, but other pods could have been scheduled there first.
  * - `search`: only one order was played, and its replacements have rules about other pods, or few nodes to choose from.
  */
-export function findContentionCaveats(
+export function findRisks(
   simulation: SiteLossSimulation,
   workloads: readonly Workload[],
   podStats: readonly ServingPodStats[],
   isSearchCutShort: boolean,
-): Caveat[][] {
+): Risk[][] {
   const { state } = simulation.engine
   const room = inspectRoom(state)
   const all = listContenders(simulation, workloads, podStats)
@@ -40,21 +41,21 @@ export function findContentionCaveats(
   const shortOfResources = waiting.filter(each => room.lacksResources(each.index))
 
   for (const each of waiting) for (const rival of rivalsOf(each)) flagRival(rival, each.priority, true)
-  for (const each of rescheduled) if (rivalsOf(each).some(rival => rival.isRescheduled)) each.caveats.push('contention')
+  for (const each of rescheduled) if (rivalsOf(each).some(rival => rival.isRescheduled)) each.risks.push('contention')
   if (shortOfResources.length > 0) flagResourceShortage(shortOfResources, all)
 
   const isRoomDisputed = rescheduled.length > 1 || shortOfResources.length > 0
   if (isRoomDisputed || isSearchCutShort) {
     const runningNodeCount = state.vms.filter(isRunning).length
-    for (const { index, spec, caveats } of rescheduled) {
+    for (const { index, spec, risks } of rescheduled) {
       const nodeCount = room.countNodes(index)
       // With no room left, its replacements might not fit if the others land elsewhere.
-      if (isRoomDisputed && nodeCount === 0) caveats.push('contention')
+      if (isRoomDisputed && nodeCount === 0) risks.push('contention')
       if (isSearchCutShort && (rulesAboutPods(spec).length > 0 || nodeCount < runningNodeCount / 2))
-        caveats.push('search')
+        risks.push('search')
     }
   }
-  return all.map(each => each.caveats)
+  return all.map(each => each.risks)
 }
 
 function listContenders(
@@ -72,7 +73,7 @@ function listContenders(
       priority: workloads[i].priority,
       isRescheduled: servingAtEnd > servingAfterLoss,
       isWaiting: state.apiUp && servingAfterLoss < servingBefore && !pods.every(isBound),
-      caveats: [],
+      risks: [],
     }
   })
 }
@@ -95,14 +96,15 @@ function createRivalFinder(all: readonly Contender[]) {
 function flagResourceShortage(pending: readonly Contender[], all: readonly Contender[]): void {
   const lowestPriority = Math.min(...all.map(each => each.priority))
   const highestPendingPriority = Math.max(...pending.map(each => each.priority))
-  for (const each of pending) if (each.priority > lowestPriority) each.caveats.push('preemption')
+  for (const each of pending) if (each.priority > lowestPriority) each.risks.push('preemption')
   for (const each of all) flagRival(each, highestPendingPriority, each.spec.milliCpu + each.spec.memoryBytes > 0)
 }
 
 function flagRival(
-  { priority, isRescheduled, caveats }: Contender,
+  { priority, isRescheduled, risks }: Contender,
   pendingPriority: number,
   wantsSameRoom: boolean,
 ): void {
-  caveats.push(...caveatsWhere({ preemption: priority < pendingPriority, contention: wantsSameRoom && isRescheduled }))
+  if (priority < pendingPriority) risks.push('preemption')
+  if (wantsSameRoom && isRescheduled) risks.push('contention')
 }

@@ -10,9 +10,9 @@ import { matchesNodeAffinity } from '../../worlds/platform/kubernetes/pod-spec.t
 import { findUntoleratedTaint, matchesNodeSelector } from '../../worlds/platform/kubernetes/selectors.ts'
 import { isRunning, vmOfNode } from '../../worlds/platform/reachability.ts'
 import type { PlatformState } from '../../worlds/platform/state.ts'
+import type { Setup } from '../types.ts'
 import type { Cause } from '../wording/causes.ts'
-import type { Caveat } from '../wording/caveats.ts'
-import { findContentionCaveats } from './contention.ts'
+import { findRisks, type Risk } from './contention.ts'
 import { inspectRoom, type Room } from './room.ts'
 import {
   podsByWorkload,
@@ -24,7 +24,6 @@ import {
   type ServingPodStats,
   type SiteLossSimulation,
 } from './site-loss.ts'
-import type { Setup } from '../types.ts'
 
 /** One workload in one simulation. The loss is simulated several times, with different eviction orders. */
 export interface SimulationResult extends ServingPodStats {
@@ -35,9 +34,7 @@ export interface SimulationResult extends ServingPodStats {
   readonly obstacleAfterFencing?: Cause
   /** Set if no running node could take any of its pods, whatever else happened. */
   readonly placementObstacle?: Cause
-  /** Its storage stops with the site, then returns. */
-  readonly waitsForStorage?: boolean
-  readonly caveats: readonly Caveat[]
+  readonly risks: readonly Risk[]
 }
 
 const PENDING_CAUSES: Record<(typeof PENDING_REASON_NAMES)[number], Cause | undefined> = {
@@ -60,7 +57,7 @@ export function simulateOrder(setup: Setup, loss: Loss, order: Order, isSearchCu
   const { state } = simulation.engine
   const podStats = simulateLoss(simulation)
   const obstacles = findObstacles(simulation)
-  const caveats = findContentionCaveats(simulation, setup.cluster.workloads, podStats, isSearchCutShort)
+  const risks = findRisks(simulation, setup.cluster.workloads, podStats, isSearchCutShort)
   const isBack = podStats.every(stats => stats.servingAtEnd >= Math.max(1, stats.servingBefore))
   const servingAfterFencing = isBack ? podStats.map(stats => stats.servingAtEnd) : simulateFencing(simulation)
   const obstaclesAfterFencing = findObstacles(simulation)
@@ -71,7 +68,7 @@ export function simulateOrder(setup: Setup, loss: Loss, order: Order, isSearchCu
     obstacleAfterFencing: obstaclesAfterFencing[i],
     placementObstacle:
       servingAfterFencing[i] === 0 ? findPlacementObstacle(state, simulation.workloadIndexes[i]) : undefined,
-    caveats: caveats[i],
+    risks: risks[i],
   }))
   return { order, state, workloadIndexes: simulation.workloadIndexes, results }
 }

@@ -40,7 +40,7 @@ export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: numb
     i =>
       !isCutShort &&
       isConfined(workloads[i].model) &&
-      runs.some(run => run.results[i].caveats.includes('contention')) &&
+      runs.some(run => run.results[i].risks.includes('contention')) &&
       runs.every(run => run.results[i].servingAtEnd === run.results[i].servingBefore),
   )
   for (const workload of victims.slice(0, FULL_SEARCH.maxVictims)) {

@@ -1,11 +1,13 @@
 /** The advice of the first page: what to change or to check, starting with the worst finding. */
+import { groupBy } from '../group-by.ts'
+import { isStopped, OUTCOMES } from '../rules/findings.ts'
+import type { ApplicationReport, Report, WorkloadId, ZoneReport } from '../types.ts'
+import { qualifiedName } from '../workload-id.ts'
 import { causeTextOf, QUORUM_CAUSES, type Cause, type CauseText } from './causes.ts'
 import { CAVEATS } from './caveats.ts'
-import { groupBy } from '../group-by.ts'
 import { isProminent } from './table.ts'
-import type { ApplicationReport, Report, WorkloadId, ZoneReport } from '../types.ts'
+import { isReducedAtWorst, lineOf, shortListText, sitesLike } from './text.ts'
 import { needsWitness } from './witness.ts'
-import { isReducedAtWorst, isStopped, lineOf, OUTCOMES, qualifiedName, shortListText, sitesLike } from './text.ts'
 
 interface Finding {
   readonly text: CauseText

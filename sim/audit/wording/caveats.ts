@@ -1,98 +1,66 @@
-/**
- * The cluster audit's warnings: things that the simulator does not model and that could change how a workload survives
- * a site loss. A workload with a caveat is never reported safe.
- */
+/** The words for each caveat: something that the audit cannot see or simulate, and that could change a verdict. */
 
-interface CaveatRule {
+interface CaveatText {
   readonly text: string
   /** The fact that would settle it, as the table names it. */
   readonly short: string
-  /** It is about the replacement of lost pods, so it says nothing against those that are left. */
-  readonly isAboutNewPods?: true
   /** The usual setting with which the verdict would be safe. The dump does not show it. */
   readonly assumption?: string
   /** How to settle it, if there is a quicker way than a drill. */
   readonly check?: string
-  /** The caveat matters only if the workload has a pod on the lost site. */
-  readonly onlyIfPodsLost?: true
-  /** The simulated counts mean nothing, so none is reported. */
-  readonly makesOutcomeUnknown?: true
 }
 
-const RULES = {
+const TEXTS = {
   'no-site': {
     check: 'Indiquez le site de chaque nœud.',
     short: 'site de certains nœuds inconnu',
-    makesOutcomeUnknown: true,
     text: 'Le site de certains nœuds est inconnu.',
   },
   'no-pods': {
     check: 'Refaites l’export avec tous les pods et tous les nœuds.',
     short: 'pods absents de l’export',
-    makesOutcomeUnknown: true,
     text: 'Ses pods ou leurs nœuds manquent dans l’export.',
   },
   'no-volume': {
     check: 'Ajoutez à l’export les volumes et leurs demandes (PV et PVC).',
     short: 'volumes absents de l’export',
-    makesOutcomeUnknown: true,
     text: 'Ses PV ou ses PVC manquent dans l’export.',
   },
   'mismatch': {
     short: 'état de départ non reproduit',
-    makesOutcomeUnknown: true,
     text: 'Le modèle ne reproduit pas son état avant la panne.',
   },
   'scheduler': {
-    isAboutNewPods: true,
     short: 'selon son propre placement',
-    makesOutcomeUnknown: true,
-    onlyIfPodsLost: true,
     text: 'Un autre scheduler, ou un champ nodeName, place ses pods.',
   },
   'owner': {
-    isAboutNewPods: true,
-    onlyIfPodsLost: true,
     short: 'selon son opérateur',
     text: 'Le remplacement de ses pods dépend d’un opérateur non simulé.',
   },
   'unreadable': {
-    isAboutNewPods: true,
     short: 'réglage inconnu de l’audit',
-    makesOutcomeUnknown: true,
-    onlyIfPodsLost: true,
     text: 'Un champ de ses pods a une valeur que l’audit ne connaît pas.',
   },
   'devices': {
-    isAboutNewPods: true,
     short: 'selon le matériel libre',
-    makesOutcomeUnknown: true,
-    onlyIfPodsLost: true,
     text: 'Ses pods demandent du matériel par une ResourceClaim.',
   },
   'selector': {
-    isAboutNewPods: true,
     short: 'selon ses règles de placement',
-    makesOutcomeUnknown: true,
-    onlyIfPodsLost: true,
     text: 'Son placement dépend de labels de namespace ou propres à un pod.',
   },
   'operator': {
-    isAboutNewPods: true,
     short: 'selon son opérateur',
-    onlyIfPodsLost: true,
     text: 'Un opérateur ou un contrôleur externe peut intervenir sur ses pods.',
   },
   'mixed': {
-    isAboutNewPods: true,
     short: 'selon le déploiement en cours',
-    onlyIfPodsLost: true,
     text: 'Ses pods diffèrent entre eux ou de leur modèle : un déploiement est-il en cours ?',
   },
   'quorum': {
     check:
       'Cherchez dans ses réglages combien de copies a chaque donnée, et s’il lui faut une majorité de ses membres.',
-    onlyIfPodsLost: true,
     short: 'selon son quorum',
     assumption: 'les données sont répliquées entre les sites, et une majorité des membres suffit',
     text: 'Son propre quorum, ou la bascule de son primaire, reste à vérifier.',
@@ -125,69 +93,50 @@ const RULES = {
   'start': {
     check:
       'Vérifiez qu’un nouveau pod démarre sans ce site : registre d’images, secrets, webhooks et conteneurs d’initialisation.',
-    isAboutNewPods: true,
-    onlyIfPodsLost: true,
     short: 'si ses nouveaux pods démarrent',
     text: 'Ses nouveaux pods peuvent attendre un service qui ne revient pas.',
   },
   'start-call': {
     check:
       'Vérifiez que les adresses appelées au démarrage répondent sans ce site : conteneurs d’initialisation, sondes et postStart.',
-    isAboutNewPods: true,
-    onlyIfPodsLost: true,
     short: 'selon ce qu’elle appelle au démarrage',
     text: 'Au démarrage, ses pods appellent une adresse que l’export ne situe sur aucun site.',
   },
   'local-image': {
     check: 'Vérifiez que ses images sont déjà sur les nœuds des autres sites, ou publiez-les dans un registre.',
-    isAboutNewPods: true,
-    onlyIfPodsLost: true,
     short: 'si son image est sur les autres nœuds',
     text: 'Avec imagePullPolicy à Never, un pod ne démarre que sur un nœud qui a déjà son image.',
   },
   'missing-config': {
     check: 'Recréez les ConfigMaps et les Secrets que ses pods réclament.',
-    isAboutNewPods: true,
-    onlyIfPodsLost: true,
     short: 'ConfigMap ou Secret introuvable',
     text: 'Ses pods réclament une ConfigMap ou un Secret qui manque parmi ceux de son namespace : sans cet objet, aucun ne démarre.',
   },
   'local-disk': {
     check:
       'Regardez si le dossier que nomme le verdict contient des données. Si oui, vérifiez qu’elles ont une copie sur un autre site.',
-    isAboutNewPods: true,
     short: 'si elle se passe du disque du nœud',
-    onlyIfPodsLost: true,
     text: 'Ses pods utilisent un dossier du nœud, dont le contenu ne les suit pas.',
   },
   'ephemeral-data': {
     check: 'Si ses données comptent, sauvegardez-les avant d’ajouter un volume : recréer son pod les efface.',
-    isAboutNewPods: true,
     short: 'si elle peut repartir sans ses données',
-    onlyIfPodsLost: true,
     text: 'Elle n’a aucun volume persistant : ce que son pod a écrit disparaît avec lui.',
   },
   'node-data': {
     short: 'si les pods restants ont les mêmes fichiers',
-    onlyIfPodsLost: true,
     text: 'Les fichiers des pods perdus peuvent manquer à ceux qui restent.',
   },
   'capacity': {
-    isAboutNewPods: true,
     short: 'selon la place libre',
-    onlyIfPodsLost: true,
     text: 'La capacité des nœuds est inconnue.',
   },
   'contention': {
-    isAboutNewPods: true,
     short: 'selon la place libre',
-    onlyIfPodsLost: true,
     text: 'D’autres pods peuvent prendre la place de ses remplaçants.',
   },
   'moved-volume': {
-    isAboutNewPods: true,
     short: 'si son volume suit la VM',
-    onlyIfPodsLost: true,
     text: 'Son volume doit suivre la VM sur l’autre site.',
   },
   'no-controller': {
@@ -227,7 +176,6 @@ const RULES = {
     text: 'La préemption, non simulée, peut évincer des pods au profit de pods prioritaires.',
   },
   'order': {
-    isAboutNewPods: true,
     short: 'selon l’ordre des remplacements',
     text: 'Le résultat varie avec l’ordre des évictions et le choix des nœuds : voici le pire observé.',
   },
@@ -271,20 +219,15 @@ const RULES = {
   'api-unknown': { short: 'si l’API survit', text: 'Le calcul suppose que l’API survit.' },
   'api-down': { short: 'si elle se passe de l’API', text: 'Ses pods doivent pouvoir se passer de l’API.' },
   'search': {
-    isAboutNewPods: true,
     short: 'selon l’ordre des remplacements',
-    onlyIfPodsLost: true,
     text: 'La recherche est écourtée sur ce grand cluster : un autre ordre des évictions peut donner pire.',
   },
   'partial': {
-    isAboutNewPods: true,
     short: 'export partiel',
     text: 'Des pods absents de l’export peuvent empêcher son retour.',
   },
   'unready': {
-    isAboutNewPods: true,
     short: 'si ses nouveaux pods démarrent',
-    onlyIfPodsLost: true,
     text: 'Il lui manque déjà des pods : ses remplaçants peuvent échouer aussi.',
   },
   'dns': { short: 'si elle se passe du DNS', text: 'Le DNS du cluster est interrompu.' },
@@ -294,8 +237,6 @@ const RULES = {
     text: 'Un ingress est interrompu, et l’export ne montre pas tout ce qu’il publie.',
   },
   'webhook': {
-    isAboutNewPods: true,
-    onlyIfPodsLost: true,
     short: 'selon un webhook',
     text: 'Un webhook d’admission est en panne : il peut refuser les remplaçants, ou les laisser démarrer sans le conteneur qu’il injecte.',
   },
@@ -343,7 +284,6 @@ const RULES = {
     text: 'Seul un votant absent de l’export (arbitre, membre externe) lui garderait la majorité.',
   },
   'longhorn-policy': {
-    isAboutNewPods: true,
     short: 'selon un réglage de Longhorn',
     text: 'Le réglage node-down-pod-deletion-policy de Longhorn, absent de l’export, peut lui éviter cette attente.',
   },
@@ -351,10 +291,7 @@ const RULES = {
     short: 'selon ce dont elle dépend',
     text: 'L’export ne dit pas si elle peut s’en passer.',
   },
-} satisfies Record<string, CaveatRule>
+} satisfies Record<string, CaveatText>
 
-export type Caveat = keyof typeof RULES
-export const CAVEATS: Readonly<Record<Caveat, CaveatRule>> = RULES
-
-export const caveatsWhere = (conditions: Partial<Record<Caveat, boolean>>) =>
-  (Object.keys(conditions) as Caveat[]).filter(caveat => conditions[caveat])
+export type Caveat = keyof typeof TEXTS
+export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = TEXTS

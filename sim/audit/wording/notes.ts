@@ -1,14 +1,15 @@
 /** The closing notes of the cluster audit's report, in French: what the user's input lacks and what is assumed. */
 import { plural } from '../../kernel/plural.ts'
 import { ZONE_LABEL } from '../../worlds/platform/kubernetes/node-spec.ts'
-import { CAVEATS, type Caveat } from './caveats.ts'
+import { LONGHORN_DRIVER } from '../facts/products.ts'
+import { productOf } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
 import { failoverOf, isEtcdAssumed, isLoadBalancerAssumed, witnessSite } from '../infrastructure.ts'
-import { LONGHORN_DRIVER } from '../facts/products.ts'
 import { countUnplacedNodes, listSites, nodeNamesOn } from '../sites.ts'
-import { productOf } from '../facts/traits.ts'
-import type { Setup, ZoneReport } from '../types.ts'
-import { listText, qualifiedName, shortListText } from './text.ts'
+import type { Setup, Signs, ZoneReport } from '../types.ts'
+import { qualifiedName } from '../workload-id.ts'
+import { CAVEATS } from './caveats.ts'
+import { listText, shortListText } from './text.ts'
 
 const MAX_FILE_NAMES = 3
 const MAX_WORKLOAD_NAMES = 6
@@ -41,7 +42,7 @@ export function listUnseen({ cluster }: Setup, openClasses: readonly string[]): 
 export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]): string[] {
   const [setup] = setups
   const { cluster, answers } = setup
-  const someWorkloadHas = (caveat: Caveat) => cluster.workloads.some(workload => workload.caveats.includes(caveat))
+  const someWorkloadHas = (sign: keyof Signs) => cluster.workloads.some(workload => workload.signs[sign])
   const unplacedNodeCount = Math.max(...setups.map(countUnplacedNodes))
   const { skippedFiles = [] } = cluster
   const assuming = zones.flatMap(zone => zone.applications.filter(line => line.assumption))
@@ -98,10 +99,10 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
     ...assumptions.map((text): [boolean, string] => [true, text]),
     [answeredClasses.length, `Selon vos réponses, le stockage ${listText(answeredClasses)}.`],
     [
-      someWorkloadHas('no-controller'),
+      someWorkloadHas('lacksController'),
       'Des contrôleurs manquent dans l’export : leurs applications sont déduites des pods.',
     ],
-    [someWorkloadHas('no-volume'), 'Des volumes manquent dans l’export : leurs applications ne sont pas évaluées.'],
+    [someWorkloadHas('lacksVolume'), 'Des volumes manquent dans l’export : leurs applications ne sont pas évaluées.'],
     [isEtcdAssumed(setup), 'Hypothèse : etcd tourne sur les nœuds du control plane.'],
     [answers.storageSurvives, 'Selon votre réponse, le stockage partagé survit à la perte de chaque site.'],
     [

@@ -1,20 +1,12 @@
 /** Reduces a report to what was found for each site, and narrows it to some namespaces. */
 import { plural } from '../../kernel/plural.ts'
 import { groupBy } from '../group-by.ts'
-import { isProminent, listCells, type Cell } from './table.ts'
+import { isSafe, isStopped, OUTCOMES } from '../rules/findings.ts'
 import type { ApplicationReport, Outcome, Report, WorkloadId, ZoneReport } from '../types.ts'
+import { keyOf } from '../workload-id.ts'
+import { isProminent, listCells, type Cell } from './table.ts'
+import { isDoubtful, isReducedAtWorst, listText, OUTCOME_LABELS, shortListText } from './text.ts'
 import { isWitnessShared, needsWitness, onlyAwaitsWitness } from './witness.ts'
-import {
-  isDoubtful,
-  isReducedAtWorst,
-  isSafe,
-  isStopped,
-  keyOf,
-  listText,
-  OUTCOME_LABELS,
-  OUTCOMES,
-  shortListText,
-} from './text.ts'
 
 const MAX_CAUSES_NAMED = 3
 const MAX_SITES_NAMED = 3
@@ -27,7 +19,7 @@ type ShortVerdict = Pick<ApplicationReport, 'outcome' | 'summary'>
 
 /**
  * What decides `survives` and the exit code. A conditional API only awaits the user's answers on its load balancer and
- * etcd: counting it would fail the check of clusters in which nothing was found, and that released versions passed.
+ * etcd: counting it would fail the check of clusters in which nothing was found.
  * The same goes for an application that only awaits the answer on the witness.
  */
 export const listFindings = (zones: readonly ZoneReport[]) =>

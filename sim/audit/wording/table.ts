@@ -1,9 +1,11 @@
 /** The table of the first page: one row for each Helm release or owner, and one column for each site. */
 import { plural } from '../../kernel/plural.ts'
-import { groupBy } from '../group-by.ts'
 import { PRODUCTS } from '../facts/products.ts'
+import { groupBy } from '../group-by.ts'
+import { isStopped, OUTCOMES } from '../rules/findings.ts'
 import type { ApplicationReport, Report, WorkloadId, ZoneReport } from '../types.ts'
-import { isDoubtful, isStopped, keyOf, OUTCOMES, qualifiedName } from './text.ts'
+import { keyOf, qualifiedName } from '../workload-id.ts'
+import { isDoubtful } from './text.ts'
 
 /** The verdict of a row for one site: that of its worst application. `subject` is the one that its summary is about. */
 export interface Cell extends ApplicationReport {

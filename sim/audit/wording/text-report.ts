@@ -1,22 +1,14 @@
 /** The report as `sim audit` prints it: the summary, then each site's findings by cause. */
 import { plural } from '../../kernel/plural.ts'
-import { listFixes } from './advice.ts'
 import { groupBy } from '../group-by.ts'
+import { isSafe } from '../rules/findings.ts'
+import type { Report, ZoneReport } from '../types.ts'
+import { qualifiedName } from '../workload-id.ts'
+import { listFixes } from './advice.ts'
 import { clusterTitle, DUMP_REMINDER, hasStop, listHeadlines, scopeText, unseenText } from './summary.ts'
 import { tableOf, type Row } from './table.ts'
-import type { Report, ZoneReport } from '../types.ts'
+import { apiLabel, brokenText, groupByCause, isolationText, listText, OUTCOME_LABELS, sitesLike } from './text.ts'
 import { withoutSharedCondition } from './witness.ts'
-import {
-  apiLabel,
-  brokenText,
-  groupByCause,
-  isolationText,
-  isSafe,
-  listText,
-  OUTCOME_LABELS,
-  qualifiedName,
-  sitesLike,
-} from './text.ts'
 
 /** @param hints the options that would answer the report's open questions */
 export function formatReport(fullReport: Report, hints: readonly string[]): string {

@@ -1,20 +1,7 @@
-/** Marks the verdicts that depend on where the stretched storage's witness is, when the user has not said so. */
+/** Presents the verdicts that depend on where the stretched storage's witness is, when the user has not said so. */
+import { isStopped } from '../rules/findings.ts'
+import type { ApplicationReport, Report, Verdict, ZoneReport } from '../types.ts'
 import { CAVEATS } from './caveats.ts'
-import type { ApplicationReport, Report, Verdict, WorkloadReport, ZoneReport } from '../types.ts'
-import { isSafe, isStopped, keyOf, OUTCOMES, sortWorstFirst } from './text.ts'
-import { appendCaveats } from '../rules/workload-rules.ts'
-
-/** Takes the same loss with the witness on a third site, then on the lost one. */
-export function markWitnessDoubts(best: ZoneReport, worst: ZoneReport): ZoneReport {
-  const [controlPlane] = markLines([best.controlPlane], [worst.controlPlane])
-  return {
-    ...best,
-    apiReason: controlPlane.reason,
-    controlPlane,
-    applications: sortWorstFirst(markLines(best.applications, worst.applications)),
-    workloads: sortWorstFirst(markLines(best.workloads, worst.workloads)),
-  }
-}
 
 export const needsWitness = ({ controlPlane, applications }: ZoneReport) =>
   [controlPlane, ...applications].some(line => line.caveats.includes('witness'))
@@ -44,20 +31,4 @@ export function withoutSharedCondition(report: Report): Report {
     return { ...zone, controlPlane, apiReason: controlPlane.reason, applications: zone.applications.map(shorten) }
   })
   return { ...report, zones }
-}
-
-function markLines<Line extends ApplicationReport | WorkloadReport>(best: readonly Line[], worst: readonly Line[]) {
-  const worstByKey = new Map(worst.map(line => [keyOf(line), line]))
-  return best.map((line): Line => {
-    const other = worstByKey.get(keyOf(line))!
-    const isSlower = other.outcome === 'recovers' && other.reason !== line.reason
-    if (isStopped(line) || !(isSlower || OUTCOMES.indexOf(other.outcome) < OUTCOMES.indexOf(line.outcome))) return line
-    return {
-      ...line,
-      ...('summary' in line && { summary: `${line.summary}, ${CAVEATS.witness.short}` }),
-      outcome: isSafe(line) ? 'conditional' : line.outcome,
-      caveats: [...line.caveats, 'witness'],
-      reason: appendCaveats(line.reason, ['witness']),
-    }
-  })
 }

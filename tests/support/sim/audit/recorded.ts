@@ -6,7 +6,7 @@ import type { Recording } from '../../../compare/kubernetes/recordings.ts'
 import { auditSite } from '../../../../sim/audit/audit.ts'
 import { importCluster } from '../../../../sim/audit/facts/import-cluster.ts'
 import { readDump } from '../../../../sim/audit/input/read-dump.ts'
-import { isSafe } from '../../../../sim/audit/wording/text.ts'
+import { isSafe } from '../../../../sim/audit/rules/findings.ts'
 
 export interface RecordedLoss {
   readonly name: string

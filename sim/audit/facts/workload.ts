@@ -1,0 +1,166 @@
+/** The facts that a workload's own objects give: its traits, its pods, its volumes and its model for the simulator. */
+import type { WorkloadDescription } from '../../worlds/platform/description.ts'
+import { hasReadyCondition, type Dump, type Pod } from '../input/objects.ts'
+import { settingsKeyOf } from '../input/settings.ts'
+import type { Workload } from '../types.ts'
+import { CONTROLLER_KINDS, PLAIN_OWNER_KINDS, type PodGroup } from './owners.ts'
+import { findPlacementSigns, toPodFields } from './pod-fields.ts'
+import { INSTANCE, type Traits } from './products.ts'
+import { doesLonghornDeletePods, importStorage, type ReplicaIndex } from './storage.ts'
+import { matches, membershipOf, productOf, QUORUM_PROGRAMS, roleOf } from './traits.ts'
+
+function isOnReadyNode(dump: Dump, pod: Pod): boolean {
+  const node = dump.Node.get(pod.spec.nodeName)
+  return node !== undefined && hasReadyCondition(node)
+}
+
+/** A sealed Vault neither votes nor serves, even if its probe keeps it Ready. */
+const isSealed = ({ metadata: { labels } }: Pod) => (labels['vault-sealed'] ?? labels['openbao-sealed']) === 'true'
+export const isServing = (dump: Dump, pod: Pod) => hasReadyCondition(pod) && !isSealed(pod) && isOnReadyNode(dump, pod)
+
+export function findPerPodLabels({ namespace, pods }: PodGroup): string[] {
+  return [...new Set(pods.flatMap(pod => Object.keys(pod.metadata.labels)))]
+    .filter(key => pods.some(pod => pod.metadata.labels[key] !== pods[0].metadata.labels[key]))
+    .map(key => `${namespace}/${key}`)
+}
+
+/** Read from the first pod or, if there is none, from the template. */
+export function traitsOf(dump: Dump, { namespace, kind, name, controller, pods }: PodGroup): Traits {
+  const { metadata, spec } = pods.at(0) ?? controller?.spec.template ?? {}
+  const containers = spec?.containers ?? []
+  const images = containers.map(container => container.image.split(':')[0]).join('\n')
+  return {
+    ...metadata?.labels,
+    ...Object.fromEntries(containers.flatMap(({ env }) => env.map(variable => [`$${variable.name}`, variable.value]))),
+    $program: '',
+    $server: images,
+    ...(pods.length > 0 && dump.settings.get(settingsKeyOf(pods[0]))?.traits),
+    $namespace: namespace,
+    $kind: kind,
+    $name: name,
+    $owner: controller?.metadata.ownerReferences.at(0)?.kind ?? '',
+    $image: images,
+    $tag: containers.at(0)?.image.split(':')[1] ?? '',
+    $container: containers.map(container => container.name).join('\n'),
+    $port: containers.flatMap(({ ports }) => ports.map(port => port.containerPort)).join('\n'),
+    $volume: spec?.volumes.map(volume => volume.type).join('\n') ?? '',
+  }
+}
+
+function releaseOf({ controller }: PodGroup, traits: Traits): string | undefined {
+  const { annotations, ownerReferences = [], labels = {} } = controller?.metadata ?? {}
+  const helmRelease = annotations?.['meta.helm.sh/release-name']
+  // The `release` label may also mean `stable` or `canary`, or only be there for Prometheus to select the pod.
+  const legacyRelease = [traits.release, labels.release].find(
+    name => name && !/^(?:stable|canary|latest)$|prom/.test(name),
+  )
+  const owner = ownerReferences.at(0)?.name
+  return [helmRelease, owner, traits[INSTANCE], labels[INSTANCE], legacyRelease].find(Boolean)
+}
+
+export function toWorkload(
+  dump: Dump,
+  group: PodGroup,
+  perPodLabels: ReadonlySet<string>,
+  longhornReplicas: ReplicaIndex,
+): Workload {
+  const { namespace, kind, name, controller } = group
+  const declaredPodCount = kind === 'DaemonSet' ? controller?.status.desiredNumberScheduled : controller?.spec.replicas
+  const desired = declaredPodCount ?? Math.max(1, group.pods.length)
+  const traits = traitsOf(dump, group)
+  const membership = membershipOf(traits)
+  const cannotCreatePods = controller?.status.conditions.some(
+    ({ type, status }) => type === 'ReplicaFailure' && status === 'True',
+  )
+  const identity = {
+    namespace,
+    kind,
+    name,
+    desired,
+    traits,
+    membership,
+    role: roleOf(traits),
+    release: releaseOf(group, traits),
+    cannotCreatePods,
+  }
+  if (group.pods.length === 0) {
+    const model = { name, kind: 'pod', replicas: 0, on: [] } as const
+    return {
+      ...identity,
+      isStateful: kind === 'StatefulSet',
+      priority: 0,
+      model,
+      pods: [],
+      signs: { lacksPods: !cannotCreatePods },
+    }
+  }
+  const ordinalOf = (pod: Pod) => (kind === 'StatefulSet' ? Number(pod.metadata.name.split('-').at(-1)) : 0)
+  const servingPods = group.pods.filter(pod => isServing(dump, pod)).sort((a, b) => ordinalOf(a) - ordinalOf(b))
+  const pendingPods = group.pods.filter(pod => !pod.spec.nodeName)
+  const pods = [...new Set([...servingPods, ...pendingPods, ...group.pods])]
+  const storage = importStorage(dump, pods, servingPods, longhornReplicas)
+  const isRead = CONTROLLER_KINDS.some(readKind => readKind === kind)
+  const hasOperator = !isRead && ![...PLAIN_OWNER_KINDS, 'Pod', 'Node'].includes(kind)
+  const isQuorumProgram = kind !== 'Job' && matches(QUORUM_PROGRAMS, traits)
+  const isDeletedByLonghorn = storage.isOnLonghorn && isRead && doesLonghornDeletePods(dump, kind)
+  // Once Longhorn has deleted the old pod, nothing holds its name or its volume, as for a Deployment without one.
+  const modelKind = isDeletedByLonghorn
+    ? 'deployment'
+    : modelKindOf(
+        kind,
+        hasOperator && (storage.volume !== undefined || (storage.hasClaims && membership !== undefined)),
+      )
+  const isReplaced = modelKind !== 'pod'
+  return {
+    ...identity,
+    isStateful: kind === 'StatefulSet' || storage.volume !== undefined || isQuorumProgram,
+    priority: pods[0].spec.priority,
+    nodeFolders: storage.nodeFolders,
+    pods: servingPods.map(({ metadata, spec }, i) => ({
+      name: metadata.name,
+      node: spec.nodeName,
+      isPrimary: matches(membership?.product.primary, metadata.labels),
+      labels: metadata.labels,
+      volumes: storage.volumesByPod[i],
+    })),
+    model: {
+      ...toPodFields(pods),
+      name,
+      kind: modelKind,
+      // A pod that has a node but is not ready is left out: nothing says that its replacement would work.
+      replicas: Math.max(
+        servingPods.length,
+        isReplaced ? Math.min(desired, servingPods.length + pendingPods.length) : 0,
+      ),
+      on: servingPods.map(pod => pod.spec.nodeName),
+      podNames: servingPods.map(pod => pod.metadata.name),
+      podManagementPolicy: hasOperator ? 'Parallel' : controller?.spec.podManagementPolicy,
+      ...(isReplaced && {
+        volume: isDeletedByLonghorn ? undefined : storage.volume,
+        persistentVolumes: storage.persistentVolumes,
+      }),
+    },
+    signs: {
+      ...storage.signs,
+      ...(isReplaced && findPlacementSigns(pods, controller?.spec.template?.spec, perPodLabels)),
+      lacksPods: pods.some(({ spec }) => spec.nodeName !== '' && !dump.Node.has(spec.nodeName)),
+      lacksController: isRead && !controller,
+      hasUnreadField: [controller, ...pods].some(object => object?.hasUnreadField),
+      hasOperator,
+      hasMembers:
+        !productOf({ membership }) && (((kind === 'StatefulSet' || hasOperator) && desired > 1) || isQuorumProgram),
+      lacksLonghornPolicy: isDeletedByLonghorn === undefined,
+      hasSurplusPods: servingPods.length > desired,
+      hasUnreadyPods: isReplaced && servingPods.length < desired,
+    },
+  }
+}
+
+/**
+ * Pods that exist once per node never move, so they are imported as they are. Those of an operator are replaced like a
+ * StatefulSet's if each has its volume, and otherwise like a Deployment's.
+ */
+function modelKindOf(kind: string, isStateful: boolean): WorkloadDescription['kind'] {
+  if (kind === 'Pod' || kind === 'Node' || kind === 'DaemonSet') return 'pod'
+  return kind.startsWith('StatefulSet') || isStateful ? 'statefulset' : 'deployment'
+}

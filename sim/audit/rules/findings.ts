@@ -1,0 +1,165 @@
+/** What the rules can find about an application, and the one function that turns findings into a verdict. */
+import type { InstallationFacts, PodCounts } from '../facts/members.ts'
+import type { Essential } from '../facts/products.ts'
+import type { WorkloadFacts } from '../facts/survival.ts'
+import type { Outcome, Verdict, Workload, WorkloadId } from '../types.ts'
+import type { Cause } from '../wording/causes.ts'
+import type { Caveat } from '../wording/caveats.ts'
+
+/** What a link does to the application at its start. */
+export interface Effect {
+  /** `replicas`: the link leads to replicas only, and none is left. `stale`: a share of the calls goes to lost pods. */
+  readonly kind: 'provider' | 'replicas' | 'stale'
+  readonly provider: Application
+  /** What a certain link would pass on. */
+  readonly outcome: Outcome
+  readonly outageSeconds: number
+  readonly isProbable?: boolean
+}
+
+/** A replication setting that the survivors may not satisfy, or that is not evaluated. */
+export interface SettingDoubt {
+  readonly name: string
+  readonly threat: 'writes' | 'failover' | 'unknown' | 'outside-voters'
+}
+
+export interface Votes {
+  readonly left: number
+  readonly total: number
+  /** The installation that has the votes, if it is another one. */
+  readonly holder?: WorkloadId
+}
+
+/** The first finding of an application that is no known product. */
+export type WorkloadFinding =
+  | { kind: 'not-evaluated'; blockers: readonly Caveat[] }
+  | { kind: 'idle-controller' }
+  | { kind: 'lacks-pods'; obstacle: Cause }
+  | { kind: 'has-all-pods' }
+
+/** The first finding of a known product. `unless` is what the dump does not show, and that could lift a stop. */
+export type ProductFinding = { unless?: 'outside-voter' | 'replica-elsewhere' } & (
+  | { kind: 'not-evaluated'; blockers: readonly Caveat[] }
+  | { kind: 'holds' | 'restarts' | 'storage-down' | 'had-no-quorum' | 'read-only' | 'isolated-primary' }
+  | { kind: 'few-copies'; left: number; total: number }
+  | { kind: 'no-copy' }
+  | { kind: 'no-essential'; essential: Essential }
+  | { kind: 'no-quorum' | 'needs-outside-voter' | 'cannot-promote'; votes: Votes }
+  | { kind: 'no-failover' | 'primary-restart' }
+  | { kind: 'failover'; awaitsOperator: boolean }
+)
+
+/** Each of these comes on top of the findings before it. */
+export type LaterFinding =
+  | { kind: 'leader-service'; relabelling: Relabelling; operator?: string }
+  | { kind: 'wait'; provider: WorkloadId; isHeld: boolean }
+  | { kind: 'lost-tiebreaker' | 'storage-provider' | 'witness' }
+  | { kind: 'shared-votes'; votes: Votes }
+  | { kind: 'dependency' | 'stale-call'; effect: Effect }
+
+/** What moves the label by which a Service selects a leader, or why nothing does. */
+export type Relabelling = 'no-control-plane' | 'members' | 'unknown' | 'no-operator' | 'operator' | 'late' | 'bypassed'
+
+export type ApiFinding =
+  | { kind: 'api-witness' | 'api-quorum' | 'api-load-balancer' | 'api-servers' | 'api-unplaced' }
+  | { kind: 'api-controllers' | 'api-managed' | 'api-holds' | 'api-returns' }
+
+/** What any finding does to the verdict. */
+export interface Impact {
+  readonly outcome?: Outcome
+  readonly cause?: Cause
+  readonly caveats?: readonly Caveat[]
+  /** Null if it is unknown. */
+  readonly outageSeconds?: number | null
+  readonly dependsOn?: readonly WorkloadId[]
+  /** The caveat that the usual setting would lift. */
+  readonly assumed?: Caveat
+}
+
+export type Finding<Kind = WorkloadFinding | ProductFinding | LaterFinding | ApiFinding> = Readonly<Kind> & Impact
+
+export interface Conclusion extends Verdict, Pick<Impact, 'assumed'> {
+  /** Time with no pod serving; null if it does not end or is unknown. */
+  readonly outageSeconds: number | null
+  readonly dependsOn: readonly WorkloadId[]
+}
+
+export interface Judged {
+  readonly findings: readonly Finding[]
+  readonly verdict: Conclusion
+}
+
+export interface JudgedWorkload extends Judged {
+  readonly workload: Workload
+  readonly facts: WorkloadFacts
+  /** Where the simulation cannot be trusted, no lost pod is assumed to return. */
+  readonly counts: PodCounts
+}
+
+export type Members = readonly JudgedWorkload[]
+
+export interface Application extends Judged {
+  readonly id: WorkloadId
+  readonly members: Members
+  /** A known product is judged on its installation. Anything else is judged as one workload, which may be a sum. */
+  readonly installation?: InstallationFacts
+  readonly whole?: JudgedWorkload
+}
+
+/** Worst first. */
+export const OUTCOMES = ['down', 'manual', 'degraded', 'unknown', 'conditional', 'recovers', 'serving'] as const
+
+export const rankOf = ({ outcome }: Pick<Verdict, 'outcome'>) => OUTCOMES.indexOf(outcome)
+export const isSafe = ({ outcome }: Impact) => outcome === 'serving' || outcome === 'recovers'
+export const isStopped = ({ outcome }: Impact) => outcome === 'down' || outcome === 'manual'
+
+export const sortWorstFirst = <T extends Pick<Verdict, 'outcome'>>(lines: readonly T[]) =>
+  lines.toSorted((a, b) => rankOf(a) - rankOf(b))
+
+const UNTOUCHED: Conclusion = { outcome: 'serving', cause: 'none', caveats: [], outageSeconds: 0, dependsOn: [] }
+
+/** The worst finding decides, and any caveat rules out a safe verdict. A stop lifts the doubts found before it. */
+export function conclude(findings: readonly Finding[]): Conclusion {
+  return findings.reduce((before, finding): Conclusion => {
+    const { outcome: own = 'serving', caveats = [], outageSeconds = 0, dependsOn = [] } = finding
+    const outcome = caveats.length > 0 && isSafe({ outcome: own }) ? 'conditional' : own
+    // Members without data are judged on the votes that they lose, whatever their pods do.
+    const isReset = finding.kind === 'lost-tiebreaker'
+    const prevails = isReset || rankOf({ outcome }) <= rankOf(before)
+    const endsUnknown = isStopped(finding) || outageSeconds === null || before.outageSeconds === null
+    // A provider is the first thing to name.
+    const merge = <T>(old: readonly T[], added: readonly T[]) =>
+      finding.kind === 'dependency' ? [...added, ...old] : [...old, ...added]
+    return {
+      outcome: prevails ? outcome : before.outcome,
+      cause: isReset || (prevails && !isStopped(before)) ? (finding.cause ?? before.cause) : before.cause,
+      caveats: isReset || isStopped(finding) ? caveats : [...new Set(merge(before.caveats, caveats))],
+      outageSeconds: endsUnknown ? null : Math.max(before.outageSeconds, outageSeconds),
+      dependsOn: merge(before.dependsOn, dependsOn),
+      assumed: finding.assumed ?? before.assumed,
+    }
+  }, UNTOUCHED)
+}
+
+export const judge = (...findings: Finding[]): Judged => ({ findings, verdict: conclude(findings) })
+
+export const withFinding = <T extends Judged>(judged: T, finding: Finding | undefined): T =>
+  finding ? { ...judged, ...judge(...judged.findings, finding) } : judged
+
+/** The result of the first rule that has one. */
+export function applyFirst<Facts, Result>(
+  rules: readonly ((facts: Facts) => Result | false | undefined)[],
+  facts: Facts,
+) {
+  for (const rule of rules) {
+    const result = rule(facts)
+    if (result) return result
+  }
+  return undefined
+}
+
+/** A member of a known product is out at least as long as its own pods. */
+export function outageOf({ verdict: { outageSeconds }, whole }: Application, { verdict: own }: JudgedWorkload) {
+  if (whole || outageSeconds === null) return outageSeconds
+  return own.outageSeconds === null ? null : Math.max(outageSeconds, own.outageSeconds)
+}

@@ -1,0 +1,148 @@
+/** Runs the rules on the loss of one site, in their order: API, workloads, applications, links, then the witness. */
+import { SECOND } from '../../kernel/time.ts'
+import { findBlockedWorkloads, findInterrupted, findInterruptedWebhooks } from '../facts/interruptions.ts'
+import { findLossFacts, type SimulatedLoss } from '../facts/loss.ts'
+import { groupApplications, podsOf, type SiteFacts } from '../facts/members.ts'
+import { findWorkloadFacts, type StorageOutages } from '../facts/survival.ts'
+import { applicationIdOf } from '../facts/traits.ts'
+import { isSystemVouchedFor } from '../facts/volumes.ts'
+import { isWitnessAssumed } from '../infrastructure.ts'
+import { searchOrders } from '../simulation/search.ts'
+import { restartSecondsOf } from '../simulation/site-loss.ts'
+import { indexSites, nodeNamesOn } from '../sites.ts'
+import type { Setup } from '../types.ts'
+import { keyOf } from '../workload-id.ts'
+import { applyApplicationRules, judgeMembers } from './application-rules.ts'
+import { judgeApi, type JudgedApi } from './control-plane.ts'
+import {
+  isStopped,
+  rankOf,
+  sortWorstFirst,
+  withFinding,
+  type Application,
+  type Judged,
+  type Members,
+} from './findings.ts'
+import { followLinks } from './propagation.ts'
+import { findStorageOutages } from './storage-outages.ts'
+import { listStartLinks, settleWaits, type Waits } from './waits.ts'
+import { judgeWorkload } from './workload-rules.ts'
+
+export interface JudgedApplication extends Application {
+  /** Set when applications suffer from its loss: what it is to them. */
+  readonly service?: 'dns' | 'ingress' | 'webhook' | 'storage'
+  /** It had no pod before the loss, which is not to blame. */
+  readonly isAlreadyDown?: boolean
+}
+
+export interface JudgedSite {
+  readonly site: SiteFacts
+  readonly api: JudgedApi
+  readonly applications: readonly JudgedApplication[]
+}
+
+export function judgeSite(setup: Setup, site: string, onProgress?: (share: number) => void): JudgedSite {
+  const best = judgeLoss(setup, site, onProgress)
+  if (!isWitnessAssumed(setup)) return best
+  const worst = judgeLoss({ ...setup, answers: { ...setup.answers, witness: site } }, site)
+  const worstByKey = new Map(worst.applications.map(each => [keyOf(each.id), each]))
+  const applications = best.applications.map(each => checkWitness(each, worstByKey.get(keyOf(each.id))!))
+  return { ...best, api: checkWitness(best.api, worst.api), applications }
+}
+
+/** Compares the loss with the stretched storage's witness on a third site, and on the lost one. */
+function checkWitness<T extends Judged & Pick<Application, 'whole'>>(best: T, worst: T): T {
+  const courseOf = ({ verdict, whole }: T) =>
+    [verdict.outcome, verdict.cause, verdict.outageSeconds, whole?.facts.worst.settledSeconds].join()
+  const isSlower = worst.verdict.outcome === 'recovers' && courseOf(worst) !== courseOf(best)
+  const matters = !isStopped(best.verdict) && (isSlower || rankOf(worst.verdict) < rankOf(best.verdict))
+  return withFinding(best, matters ? { kind: 'witness', caveats: ['witness'] } : undefined)
+}
+
+function judgeLoss(setup: Setup, site: string, onProgress?: (share: number) => void): JudgedSite {
+  const { workloads } = setup.cluster
+  const blocked = findBlockedWorkloads(setup, site)
+  const { state, runs } = searchOrders(setup, { site, blocked }, onProgress)
+  const api = judgeApi(setup, site, state)
+  const [lostNodes, siteByNode] = [nodeNamesOn(setup, site), indexSites(setup)]
+  const loss: SimulatedLoss = {
+    site,
+    blocked,
+    api: api.status,
+    results: runs.map(run => run.results),
+    lostDns: findInterrupted(workloads, 'dns', lostNodes),
+    lostIngresses: findInterrupted(workloads, 'ingress', lostNodes),
+    // Without an API, no pod is created for a webhook to refuse.
+    webhooks: api.status === 'down' ? [] : findInterruptedWebhooks(setup, site),
+  }
+  const withoutControllers = api.verdict.cause === 'controllers' ? 'controllers' : undefined
+  const siteFactsOf = (all: Members): SiteFacts => ({
+    all,
+    tiebreakers: all.filter(({ workload }) => workload.votesFor),
+    site,
+    siteOfPod: pod => siteByNode.get(pod.node)!,
+    controlPlaneObstacle: api.status === 'down' ? 'api' : withoutControllers,
+    detectionSeconds: (api.verdict.outageSeconds ?? 0) + state.settings.nodeMonitorGracePeriod / SECOND,
+    restartSecondsOf: nodes => restartSecondsOf(state, nodes),
+    isVouchedFor: member => isSystemVouchedFor(setup, member),
+  })
+  const restarting = [...workloads.keys()].filter(
+    i => api.status !== 'down' && !blocked.has(i) && workloads[i].pods.some(pod => lostNodes.has(pod.node)),
+  )
+  const facts = findLossFacts(setup, loss)
+  const lostDns = loss.lostDns.map(workload => workloads.indexOf(workload))
+  const settled = settleWaits(listStartLinks(setup.cluster, restarting), waits => {
+    const { applications, ...rest } = judgeApplications(facts, waits, siteFactsOf)
+    const { all, controlPlaneObstacle } = rest.site
+    const hasStaleEndpoints = controlPlaneObstacle !== undefined
+    return { ...rest, ...followLinks(applications, { all, lostNodes, lostDns, hasStaleEndpoints }) }
+  })
+  const applications = settled.applications.flatMap(each => addRoles(each, loss, settled))
+  return { site: settled.site, api, applications: applications.sort((a, b) => rankOf(a.verdict) - rankOf(b.verdict)) }
+}
+
+function judgeApplications(facts: ReturnType<typeof findLossFacts>, waits: Waits, siteOf: (all: Members) => SiteFacts) {
+  const judgeAll = (outages: StorageOutages) =>
+    siteOf(facts.workloads.map((each, i) => judgeWorkload(findWorkloadFacts(each, outages, waits.get(i)))))
+  // Pods stop with what serves their volumes, which may be a file server whose own volume is on Ceph or Longhorn.
+  const first = judgeAll(new Map())
+  const direct = findStorageOutages(first)
+  const outages = direct.size > 0 ? findStorageOutages(judgeAll(direct)) : direct
+  const site = direct.size > 0 ? judgeAll(outages) : first
+  const sets = new Map(
+    facts.sets.map(({ positions, facts: set }) => {
+      const wait = sortWorstFirst(positions.flatMap(i => waits.get(i) ?? [])).at(0)
+      return [site.all[positions[0]], judgeWorkload(findWorkloadFacts(set, outages, wait))]
+    }),
+  )
+  const applications = groupApplications(site.all).map(members =>
+    applyApplicationRules(judgeMembers(members, site, sets.get(members[0])), site),
+  )
+  const stoppedStorage = new Set([...outages.values()].flat().map(({ server }) => server))
+  return { site, outages, stoppedStorage, applications }
+}
+
+/** Adds what an application is to the others, and the storage that it stops with. */
+function addRoles(
+  application: Application,
+  { lostDns, lostIngresses, webhooks }: SimulatedLoss,
+  { site, outages, stoppedStorage }: Omit<ReturnType<typeof judgeApplications>, 'applications'>,
+): JudgedApplication | JudgedApplication[] {
+  const { members, verdict } = application
+  if (members.every(({ workload }) => workload.pods.length === 0 && !workload.signs.lacksPods))
+    return members.map(whole => ({ ...whole, id: whole.workload, members: [whole], whole, isAlreadyDown: true }))
+  const [first] = members
+  const services = {
+    dns: lostDns.includes(first.workload),
+    ingress: lostIngresses.includes(first.workload),
+    webhook: first.counts.afterLoss === 0 && webhooks.some(({ backends }) => backends.some(i => site.all[i] === first)),
+    storage:
+      (first.workload.membership?.product.csiDriver && isStopped(verdict)) ||
+      members.some(({ workload }) => stoppedStorage.has(workload)),
+  }
+  const service = (['dns', 'ingress', 'webhook', 'storage'] as const).find(each => services[each])
+  const volumes = podsOf(members).flatMap(pod => pod.volumes)
+  const providers = volumes.flatMap(volume => outages.get(volume) ?? []).map(({ server }) => applicationIdOf(server))
+  const finding = { kind: 'storage-provider', dependsOn: providers } as const
+  return { ...withFinding(application, providers.length > 0 ? finding : undefined), service }
+}

@@ -1,0 +1,108 @@
+/** Turns the verdicts of one site into the lines of the report. */
+import { plural } from '../../kernel/plural.ts'
+import { podsOf, sum, type SiteFacts } from '../facts/members.ts'
+import { groupBy } from '../group-by.ts'
+import { outageOf, sortWorstFirst, type Application, type Conclusion, type JudgedWorkload } from '../rules/findings.ts'
+import type { JudgedApplication, JudgedSite } from '../rules/site.ts'
+import type { ApplicationReport, WorkloadReport, ZoneReport } from '../types.ts'
+import { keyOf } from '../workload-id.ts'
+import { describeApi } from './api.ts'
+import { CAVEATS } from './caveats.ts'
+import { describeInstallation } from './products.ts'
+import { countBySiteText, openClassesOf } from './text.ts'
+import { describeApplication } from './verdicts.ts'
+import { servesWhileReplaced } from './workloads.ts'
+
+const SERVICE_NAMES = { dns: 'le DNS', ingress: 'l’ingress', webhook: 'un webhook d’admission', storage: 'le stockage' }
+
+export function describeSite({ site, api, applications }: JudgedSite, siteLabel: string): ZoneReport {
+  const controlPlane = describeApi(api)
+  const lines = applications.map(application => toLine(application, site))
+  const workloads = applications.flatMap((each, i) =>
+    each.members.map(member => toWorkloadLine(each, member, lines[i])),
+  )
+  return {
+    zone: site.site,
+    siteLabel,
+    api: api.status,
+    apiReason: controlPlane.reason,
+    controlPlane,
+    // Programs still find what is already down among the workloads.
+    applications: sortWorstFirst(lines.filter((_, i) => !applications[i].isAlreadyDown)),
+    workloads: sortWorstFirst(workloads),
+  }
+}
+
+const assumptionOf = ({ assumed }: Conclusion) => assumed && CAVEATS[assumed].assumption
+
+function toLine(application: JudgedApplication, { siteOfPod }: SiteFacts): ApplicationReport {
+  const { id, members, verdict, installation, whole, service } = application
+  const [{ workload }] = members
+  const sites = countBySiteText(podsOf(members).map(siteOfPod))
+  const { summary, reason } = describeApplication(application)
+  return inReleasedOrder(application, {
+    namespace: id.namespace,
+    kind: id.kind,
+    name: id.name,
+    isPlatform: installation ? installation.product.csiDriver !== undefined : workload.role !== 'application',
+    description: installation
+      ? describeInstallation(installation)
+      : `${plural(sum(members, 'desired'), 'pod', 'pods')}${sites && ` (${sites})`}`,
+    outcome: verdict.outcome,
+    cause: verdict.cause,
+    caveats: verdict.caveats,
+    reason,
+    assumption: assumptionOf(verdict),
+    summary,
+    servesWhileReplaced: (whole && servesWhileReplaced(whole)) || undefined,
+    dependency: service && SERVICE_NAMES[service],
+    dependsOn: [...groupBy(verdict.dependsOn, keyOf).values()].map(([provider]) => provider),
+    release: workload.release,
+    workloads: members.map(member => member.workload.name),
+  })
+}
+
+/** The order of the fields in the JSON depends on the kind of finding. */
+function inReleasedOrder({ findings, installation }: Application, line: ApplicationReport): ApplicationReport {
+  const hasProvider = findings.some(({ kind }) => ['wait', 'dependency', 'stale-call'].includes(kind))
+  const verdictFields = {
+    'not-evaluated': 'outcome cause caveats reason',
+    'restarts': 'outcome reason caveats cause',
+    'no-failover': 'outcome reason cause caveats',
+  }[findings[0].kind as string]
+  const isCount = /^(?:few-copies|no-copy|no-essential|no-quorum|needs-outside|storage-down)/.test(findings[0].kind)
+  const fields = installation
+    ? `summary assumption dependsOn ${verdictFields ?? (isCount ? 'cause reason outcome' : 'outcome cause reason')} caveats`
+    : `outcome cause caveats reason assumption summary servesWhileReplaced${hasProvider ? ' dependsOn' : ''}`
+  const keys = `namespace kind name isPlatform description ${fields}`.split(' ')
+  return { ...Object.fromEntries(keys.map(key => [key, undefined])), ...line }
+}
+
+/** A workload has its own counts, and the verdict of its application. */
+function toWorkloadLine(application: Application, member: JudgedWorkload, line: ApplicationReport): WorkloadReport {
+  const { workload, facts, counts, verdict } = member
+  const isSimulated = verdict.outcome !== 'unknown'
+  // A known product counts its survivors even if the return of the others could not be simulated.
+  const isCounted = isSimulated || (application.installation && application.findings[0].kind !== 'not-evaluated')
+  const afterLoss = application.whole ? facts.worst.servingAfterLoss : counts.afterLoss
+  const best = isSimulated ? Math.max(...facts.results.map(result => result.servingAtEnd)) : counts.atEnd
+  return {
+    namespace: workload.namespace,
+    kind: workload.kind,
+    name: workload.name,
+    desired: workload.desired,
+    lostPods: facts.loss.lostPods,
+    lostVolumes: facts.loss.lostVolumes,
+    caveats: line.caveats,
+    storageClasses: openClassesOf([member]),
+    nodeFolders: facts.needsNodeFolder ? workload.nodeFolders : undefined,
+    readyAfterLoss: isCounted ? afterLoss : null,
+    readyAtEnd: isCounted ? counts.atEnd : null,
+    readyAtBest: isCounted ? best : null,
+    outageSeconds: outageOf(application, member),
+    assumption: assumptionOf(verdict),
+    outcome: line.outcome,
+    cause: line.cause,
+    reason: line.reason,
+  }
+}

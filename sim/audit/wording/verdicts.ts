@@ -1,0 +1,149 @@
+/** Words the findings of an application: the first gives its text, and each later one amends it. */
+import { spanTextOfSeconds } from '../../kernel/durations.ts'
+import { lossesOf } from '../facts/members.ts'
+import {
+  conclude,
+  isSafe,
+  isStopped,
+  rankOf,
+  type Application,
+  type Conclusion,
+  type Effect,
+  type Finding,
+  type LaterFinding,
+  type ProductFinding,
+  type Relabelling,
+} from '../rules/findings.ts'
+import { outcomeOf } from '../rules/propagation.ts'
+import type { WorkloadId } from '../types.ts'
+import { isSameWorkload, qualifiedName } from '../workload-id.ts'
+import { CAVEATS } from './caveats.ts'
+import { describeProduct, noFailoverText } from './products.ts'
+import { appendCaveats, lossText, soleAssumptionOf } from './text.ts'
+import { describeWorkload } from './workloads.ts'
+
+/** `summary` is a few words for the table, and `reason` whole sentences. */
+export interface Text {
+  readonly summary: string
+  readonly reason: string
+}
+
+const STALE_CLAUSE = 'et des appels vont aux pods perdus'
+const STALE_TEXT =
+  'Ces pods restent derrière leur Service : une part des appels échoue, sauf si trafficDistribution les garde sur leur site.'
+
+export function describeApplication(application: Application): Text {
+  const { findings, installation, whole } = application
+  const [first, ...later] = findings
+  return later.reduce(
+    (text, finding, i) =>
+      amend(text, finding as Finding<LaterFinding>, conclude(findings.slice(0, i + 1)), application),
+    installation ? describeProduct(first as Finding<ProductFinding>, installation) : describeWorkload(whole!),
+  )
+}
+
+/** @param before the verdict that `text` is about */
+function amend(text: Text, finding: Finding<LaterFinding>, before: Conclusion, application: Application): Text {
+  const { summary, reason } = text
+  const { id, members } = application
+  switch (finding.kind) {
+    case 'leader-service': {
+      if (!finding.cause) return text
+      const [short, how] = describeRelabelling(finding)
+      return {
+        summary: short,
+        reason: `${lossText(members)} Son Service ne sélectionne que des pods de ce site. ${how}`,
+      }
+    }
+    case 'wait': {
+      const needed = isSameWorkload(finding.provider, id) ? 'un autre de ses pods' : nameFrom(id, finding.provider)
+      const clause = `ne redémarre ${finding.isHeld ? '' : 'peut-être '}pas sans ${needed}`
+      const isOnlyFinding = isStopped(before) ? before.cause === 'start' : before.caveats[0] === 'start'
+      return { summary: isOnlyFinding ? clause : `${summary}, ${clause}`, reason: `${reason} Un pod perdu ${clause}.` }
+    }
+    case 'lost-tiebreaker':
+      return {
+        summary: `perd ${lossesOf(members)} voix, aucune donnée`,
+        reason: `${lossText(members)} Ces membres ne portent pas de données, mais la bascule du primaire peut dépendre d’eux.`,
+      }
+    case 'shared-votes':
+      return {
+        summary: `${finding.votes.left} voix sur ${finding.votes.total}, ${CAVEATS.quorum.short}`,
+        reason: isSafe(before) ? appendCaveats(reason, ['quorum']) : reason,
+      }
+    case 'dependency':
+      return describeDependency(text, finding.effect, before, application)
+    case 'stale-call': {
+      const clause = describeEffect(finding.effect, qualifiedName(finding.effect.provider.id))
+      return {
+        summary: `${summary}, ${finding.effect.isProbable ? clause : STALE_CLAUSE}`,
+        reason: `${reason} ${id.name} ${clause}. ${STALE_TEXT}`,
+      }
+    }
+    case 'witness':
+      return withWitnessDoubt(text)
+    case 'storage-provider':
+      return text
+  }
+}
+
+export const withWitnessDoubt = ({ summary, reason }: Text): Text => ({
+  summary: `${summary}, ${CAVEATS.witness.short}`,
+  reason: appendCaveats(reason, ['witness']),
+})
+
+const nameFrom = (reader: WorkloadId, other: WorkloadId) =>
+  other.namespace === reader.namespace ? other.name : qualifiedName(other)
+
+function describeRelabelling(finding: Finding<Extract<LaterFinding, { kind: 'leader-service' }>>) {
+  const delay = spanTextOfSeconds(finding.outageSeconds ?? 0)
+  const texts: Record<Relabelling, [summary: string, reason: string]> = {
+    'no-control-plane': [noFailoverText(finding), 'Sans control plane, il ne peut pas être dirigé vers un autre pod.'],
+    'no-operator': [
+      noFailoverText(finding),
+      `Son opérateur, ${finding.operator}, s’arrête aussi : rien ne déplace le label.`,
+    ],
+    'members': ['bascule du primaire', 'Il suit le membre qui prend le relais.'],
+    'operator': ['bascule du primaire', 'Son opérateur pose le label sur un autre pod.'],
+    'late': [
+      `bascule après ${delay}`,
+      `Son opérateur, perdu lui aussi, revient après environ ${delay} et pose le label sur un autre pod.`,
+    ],
+    'unknown': [CAVEATS.relabel.short, CAVEATS.relabel.text],
+    'bypassed': [CAVEATS['leader-service'].short, CAVEATS['leader-service'].text],
+  }
+  return texts[finding.relabelling]
+}
+
+function describeDependency(text: Text, effect: Effect, before: Conclusion, { id, members }: Application): Text {
+  const outcome = outcomeOf(effect)
+  const isDoubt = outcome === 'conditional'
+  const clause = describeEffect(effect, nameFrom(id, effect.provider.id))
+  // What its own pods do is no longer the answer, and « Continue de servir » would contradict it.
+  const isOverruled = isSafe(before) || (isStopped({ outcome }) && !isStopped(before))
+  const isReduced = before.outcome === 'degraded' && isDoubt
+  const sentences = [
+    `${id.name} ${clause}.`,
+    effect.kind === 'stale' && STALE_TEXT,
+    effect.isProbable && isDoubt && CAVEATS.dependency.text,
+    !isOverruled && (isReduced ? appendCaveats(lossText(members), before.caveats, members) : text.reason),
+  ]
+  const added = isDoubt ? `${text.summary}, ${clause}` : text.summary
+  return {
+    summary: rankOf({ outcome }) <= rankOf(before) ? clause : added,
+    reason: sentences.filter(Boolean).join(' '),
+  }
+}
+
+function describeEffect({ kind, provider, outcome, outageSeconds, isProbable }: Effect, name: string): string {
+  const subject = `dépend ${isProbable ? 'peut-être ' : ''}${kind === 'replicas' ? 'des réplicas ' : ''}de ${name}`
+  if (kind === 'stale') return `${subject}, ${STALE_CLAUSE}`
+  if (kind === 'replicas')
+    return `${subject}, ${outcome === 'conditional' ? 'qui doivent redémarrer' : 'et il n’en reste aucun'}`
+  if (outcome === 'conditional') {
+    const assumption = soleAssumptionOf(provider.verdict)
+    return `${subject}, qui ${assumption ? `tient si ${assumption}` : 'risque de s’arrêter'}`
+  }
+  if (outcome !== 'recovers') return `${subject}, qui s’arrête`
+  return `${subject}, qui ${outageSeconds > 0 ? `revient après ${spanTextOfSeconds(outageSeconds)}` : 'bascule'}`
+}
