@@ -87,7 +87,7 @@ it('draws no « boutique » and overflows at no click, and uses every label th
   expect(words.match(SHOP)).toBeNull()
   const renamed = [
     'Le portail des sinistres tourne dans des pods',
-    'deploy/portail-des-sinistres',
+    'deployment/portail-des-sinistres',
     'f portail-des-sinistres.yaml',
   ]
   expect(renamed.filter(text => !words.includes(text))).toEqual([])
@@ -128,10 +128,10 @@ it('keeps the words on every frame of an animation', async () => {
 
 it.each([
   ['print?print=true', '.print-slide-container .recovery', ['Zscène', 'Zgraphique', 'Ztableau']],
-  ['handout', '.interactive .still .recovery', ['Zscène', 'Zgraphique', 'Ztableau', 'deploy/portail-des-sinistres']],
+  ['handout', '.interactive .still .recovery', ['Zscène', 'Zgraphique', 'deployment/portail-des-sinistres']],
   ['fiche', '.sheet .measured', ['app: portail-des-sinistres', 'Trois zones']],
-  ['presenter/site-eteint', '.slidev-note', ['Un portail des sinistres, trois pods']],
-  ['site-eteint?replay', '.spoken', ['Zscène', 'Un portail des sinistres, trois pods']],
+  ['presenter/site-eteint', '.slidev-note', ['Un portail des sinistres, deux sites']],
+  ['site-eteint?replay', '.spoken', ['Zscène', 'Un portail des sinistres, deux sites']],
   ['labo', '#app svg.scene', []],
 ])('has them on /%s', async (path, selector, texts) => {
   const page = await open(path)
