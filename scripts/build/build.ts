@@ -9,6 +9,7 @@ import { exitWithNpm } from '../exit-with-npm.ts'
 import { ROOT } from './deck.ts'
 import { runMain } from '../main.ts'
 import { checkDeck } from '../editorial/outline.ts'
+import { startBuild } from './once-per-build.ts'
 import { applyDeckOptions, commandArguments, splitOptions } from './options.ts'
 import { findRecorded, findSiteFiles, refuseOverwriting, replaceFiles } from './out-folder.ts'
 import { isPublic, selectAudience } from './privacy/audience.ts'
@@ -95,6 +96,7 @@ export async function buildDeck(args: string[], check: Check): Promise<string[]>
   const { out, 'single-file': isSingleFile, 'with-pdfs': hasPdfs } = splitOptions(args, OPTIONS).values
   const destination = resolve(ROOT, out ?? defaultFolder())
   checkDestination(destination)
+  startBuild()
   let otherFiles: string[] = []
   async function finish(built: string): Promise<void> {
     if (isSingleFile && out !== undefined) return writeSingleFile(built, destination)

@@ -17,6 +17,7 @@ import { exitWithNpm } from '../exit-with-npm.ts'
 import { renderDocument, verifySingleFile, type DocumentFormat, type RenderCache } from './export/documents.ts'
 import { runMain } from '../main.ts'
 import { checkDeck } from '../editorial/outline.ts'
+import { startBuild } from './once-per-build.ts'
 import { applyDeckOptions, hasFlag } from './options.ts'
 import { findRecorded, replaceFiles } from './out-folder.ts'
 import { isPublic } from './privacy/audience.ts'
@@ -182,6 +183,7 @@ async function main(): Promise<void> {
   const chooseFormats = values['without-appendix'] ? formatsWithoutAppendix : parseFormats
   let formats = chooseFormats(names.length > 0 ? names : undefined)
   movePrivateOutputs()
+  startBuild()
   console.log('Vérification des diapositives…')
   await checkDeck()
   const handedOut = formats.filter(format => !isPrivate(format))

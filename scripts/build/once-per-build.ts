@@ -1,11 +1,19 @@
-/** A dozen plugins need the deck. `slidev build` reads it once, whereas the development server must see each edit. */
+/** Many steps need the deck. A build reads it once, whereas the development server must see each edit. */
 import process from 'node:process'
+
+/** True from the start in the process of `slidev build`. */
+let isBuilding = process.argv[2] === 'build'
+
+/** For our own commands, once they have applied their options. */
+export function startBuild(): void {
+  isBuilding = true
+}
 
 /** Callers share the result, so they must not change it. */
 export function oncePerBuild<Args extends unknown[], Result>(read: (...args: Args) => Result): typeof read {
-  if (process.argv[2] !== 'build') return read
   const results = new Map<string, Result>()
   return (...args) => {
+    if (!isBuilding) return read(...args)
     const key = JSON.stringify(args)
     if (!results.has(key)) results.set(key, read(...args))
     return results.get(key)!

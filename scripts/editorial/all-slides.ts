@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 import { load, parse } from '@slidev/parser/fs'
 import type { SourceSlideInfo } from '@slidev/types'
+import { oncePerBuild } from '../build/once-per-build.ts'
 import type { Source } from './source-lines.ts'
 
 export interface AllSlides {
@@ -20,7 +21,7 @@ export const sourceOfSlide = ({ filepath, start, raw }: SourceSlideInfo, root: s
   raw,
 })
 
-export async function readAllSlides(root: string): Promise<AllSlides> {
+export const readAllSlides = oncePerBuild(async (root: string): Promise<AllSlides> => {
   const deck = await load({ userRoot: root, roots: [root], allowedRoots: [root] }, join(root, 'slides.md'))
   const shown = deck.slides.map(({ source }) => source)
   const others = Object.values(deck.markdownFiles)
@@ -31,7 +32,7 @@ export async function readAllSlides(root: string): Promise<AllSlides> {
   const inHiddenChapters = await Promise.all(hiddenChapters.map(slide => readChapter(root, slide)))
   const hidden = [...others.filter(({ imports }) => !imports), ...inHiddenChapters.flat()]
   return { shown, hidden, imports: others.filter(({ imports }) => imports) }
-}
+})
 
 async function readChapter(root: string, { frontmatter }: SourceSlideInfo): Promise<SourceSlideInfo[]> {
   const path = join(root, String(frontmatter.src).split('#')[0])

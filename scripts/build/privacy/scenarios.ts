@@ -5,6 +5,7 @@ import { cataloguePaths } from '../../../sim/catalogue/files.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import { readAllSlides } from '../../editorial/all-slides.ts'
 import { readPublishedSlides } from '../deck.ts'
+import { oncePerBuild } from '../once-per-build.ts'
 import { scenarioPathOf } from '../scenarios/resolve.ts'
 import released from './released.json' with { type: 'json' }
 
@@ -12,7 +13,7 @@ import released from './released.json' with { type: 'json' }
  * A scenario is published if a published slide plays it, or if the project has released it with the same words. One of
  * the project's lab scenarios only needs its name, unless a slide plays it: rewording it must not take it off the site.
  */
-export async function publishedScenarioTest(root: string): Promise<(scenario: Scenario) => boolean> {
+export const publishedScenarioTest = oncePerBuild(async (root: string): Promise<(scenario: Scenario) => boolean> => {
   const slides = await readPublishedSlides(root)
   const { shown, hidden } = await readAllSlides(root)
   const played = slides.flatMap(({ file, frontmatter }) => playedPaths(frontmatter, join(root, file), root))
@@ -26,7 +27,7 @@ export async function publishedScenarioTest(root: string): Promise<(scenario: Sc
     ...slides.flatMap(({ scenarios }) => scenarios?.custom ?? []).map(({ id }) => id),
   ])
   return scenario => ids.has(scenario.id) || isReleased(scenario)
-}
+})
 
 const playedPaths = ({ scenario, beside }: Record<string, unknown>, markdownPath: string, root: string) =>
   [scenario, beside].filter(Boolean).map(name => scenarioPathOf(String(name), markdownPath, root))
