@@ -1,13 +1,14 @@
 /** Times the commands that a speaker waits for, in a copy of the project. These are wall times: both cores count. */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { createInterface } from 'node:readline'
 import manifest from '../../package.json' with { type: 'json' }
 import { readDeck, ROOT } from '../../scripts/build/deck.ts'
+import { COMPARISON_CACHE } from '../../scripts/build/scenarios/comparison.ts'
 import { SLIDEV_BIN } from '../../scripts/build/slidev.ts'
 import { copyProject } from '../support/project.ts'
 import { figure, median, type Figure } from './figures.ts'
@@ -41,6 +42,7 @@ async function timeCommands(copies: number): Promise<Times> {
   const root = folder.path
   copyTalk(root)
   for (let copy = 2; copy <= copies; copy++) await addCopyOfSlides(root, copy)
+  rmSync(join(root, COMPARISON_CACHE), { recursive: true, force: true })
   const build = timeNode(root, npmScript('build'))
   // `npm start` has no earlier build to reuse, as after any edit.
   editSlides(root, text => text.replace(/^-->$/m, 'Une phrase de plus.\n-->'))

@@ -15,7 +15,7 @@ export const frozenScenarios = (): Plugin => ({
     // A test that names a folder has written its own scenarios there.
     return `import * as real from ${JSON.stringify(`${id}?real`)}
       import * as frozen from ${frozen}
-      export const { cataloguePaths } = real
+      export const { cataloguePaths, requireScenarios } = real
       export const loadCatalogue = options => (options?.root ? real : frozen).loadCatalogue(options)`
   },
 })

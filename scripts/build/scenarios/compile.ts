@@ -2,18 +2,16 @@
  * Replaces the modules that read `scenarios/` with their values, so that the browser and the package get plain data and
  * need neither the files nor a YAML parser.
  */
-import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
-import { Worker } from 'node:worker_threads'
 import type { Plugin } from 'vite'
 import type * as Catalogue from '../../../sim/catalogue/index.ts'
 import type { Revision } from '../../../sim/formats/revisions.ts'
 import { SCENARIO_FILE } from '../../../sim/formats/scenario-file.ts'
-import { oncePerBuild } from '../once-per-build.ts'
 import { ROOT } from '../deck.ts'
 import { isPublic } from '../privacy/audience.ts'
 import { publishedScenarioTest } from '../privacy/scenarios.ts'
+import { loadComparison } from './comparison.ts'
 
 const COMPILED_MODULE = /\/sim\/catalogue\/(?:index|cover|challenge-scenarios|architectures|architecture-files)\.ts$/
 
@@ -22,15 +20,6 @@ const MIN_SHARED_LENGTH = 20
 
 /** Outlives a restart of the development server, as Node's modules do. */
 let edits = 0
-
-const THREAD_SCRIPT = `
-  const { parentPort, workerData } = process.getBuiltinModule('node:worker_threads')
-  import(workerData).then(module => parentPort.postMessage({ ...module }))`
-
-const importInThread = oncePerBuild(async (url: string): Promise<object> => {
-  const [exports] = await once(new Worker(THREAD_SCRIPT, { eval: true, workerData: url }), 'message')
-  return exports as object
-})
 
 export function compileScenarios(): Plugin {
   return {
@@ -43,8 +32,7 @@ export function compileScenarios(): Plugin {
         const revisions = (JSON.parse(readFileSync(id, 'utf8')) as Revision[]).filter(each => isKept(each.scenario))
         return { code: `${toModule({ revisions })}\nexport default revisions`, moduleType: 'js' }
       }
-      // The comparison simulates for seconds, during which the main thread compiles the rest.
-      if (id.endsWith('/sim/catalogue/architectures.ts')) return toModule(await importInThread(pathToFileURL(id).href))
+      if (id.endsWith('/sim/catalogue/architectures.ts')) return toModule(await loadComparison(ROOT))
       if (!COMPILED_MODULE.test(id)) return
       // Node evaluates a module once for each URL.
       const values = (await import(`${pathToFileURL(id).href}?${edits}`)) as object
