@@ -1,8 +1,31 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { BUILT_IN_RESOURCES, DUMP_COMMANDS, OPTIONAL_RESOURCES } from './dump-command.ts'
+import { DUMP_COMMANDS } from './dump-command.ts'
 import { SCHEMAS } from './objects.ts'
+
+/** What kubectl calls the kinds whose name is not their plural. */
+const RESOURCES: Record<string, string> = {
+  Namespace: 'ns',
+  Service: 'svc',
+  ConfigMap: 'cm',
+  Deployment: 'deploy',
+  StatefulSet: 'sts',
+  DaemonSet: 'ds',
+  PersistentVolume: 'pv',
+  PersistentVolumeClaim: 'pvc',
+  Endpoints: 'ep',
+  Ingress: 'ingresses',
+  IngressClass: 'ingressclasses',
+  Route: 'routes.route.openshift.io',
+  Replica: 'replicas.longhorn.io',
+  Setting: 'settings.longhorn.io',
+  Cluster: 'clusters.postgresql.cnpg.io',
+  Pooler: 'poolers.postgresql.cnpg.io',
+  KafkaTopic: 'kafkatopics.kafka.strimzi.io',
+}
+const resourceOf = (kind: string) =>
+  RESOURCES[kind] ?? `${kind.toLowerCase()}s${/^Gateway$|Route$/.test(kind) ? '.gateway.networking.k8s.io' : ''}`
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8')
 
@@ -16,12 +39,13 @@ it('lists every kind that the audit reads, except Secret', () => {
   const withoutSchema = ['read-dump.ts', 'replication-settings.ts'].flatMap(file =>
     [...read(file).matchAll(/\bkind === '([A-Z]\w+)'/g)].map(([, kind]) => kind),
   )
-  const listed = Object.keys({ ...BUILT_IN_RESOURCES, ...OPTIONAL_RESOURCES })
-  expect([...Object.keys(SCHEMAS), ...withoutSchema].filter(kind => !listed.includes(kind))).toEqual(['Secret'])
+  const kinds = [...Object.keys(SCHEMAS), ...withoutSchema, 'Endpoints']
+  const exported = listExported(kinds.map(resourceOf))
+  expect(kinds.filter(kind => !exported.includes(resourceOf(kind)))).toEqual(['Secret'])
 })
 
 it('asks only for the built-in kinds on a cluster without operators', () => {
-  expect(listExported(['nodes', 'secrets'])).toEqual(Object.values(BUILT_IN_RESOURCES))
+  expect(listExported(['nodes', 'secrets']).filter(name => !/^[a-z]+$/.test(name))).toEqual([])
 })
 
 it('adds the kinds that are installed, but not those of other projects that have the same name', () => {
@@ -33,7 +57,7 @@ it('adds the kinds that are installed, but not those of other projects that have
     'routes.serving.knative.dev',
     'sealedsecrets.bitnami.com',
   ]
-  expect(listExported([...others, ...wanted])).toEqual([...wanted, ...Object.values(BUILT_IN_RESOURCES)])
+  expect(listExported([...others, ...wanted])).toEqual([...wanted, ...listExported([])])
 })
 
 it('is in the guide, piped into the audit', () => {
