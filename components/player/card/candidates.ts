@@ -1,4 +1,5 @@
 /** Lists the repairs that the scene's menus offer, the likeliest first. */
+import { sortBy, uniqBy } from 'es-toolkit/array'
 import { engineAfter, viewOf, type ActionKind, type Engine } from '../../../sim/ui/run.ts'
 import type { Action, ActionItem, AnyRenderer } from '../../scene/renderer.ts'
 
@@ -58,8 +59,7 @@ function stepsOf(renderer: AnyRenderer, engine: Engine): Step[] {
     if ('from' in target) return siteNames.includes(target.from) ? 1 : 3
     return target.kind === 'site' ? 0 : 2
   }
-  const steps = targets
-    .toSorted((a, b) => rankOf(a) - rankOf(b))
+  const steps = sortBy(targets, [rankOf])
     .flatMap(target =>
       renderer
         .menuItemsFor(view, target)
@@ -73,9 +73,8 @@ function stepsOf(renderer: AnyRenderer, engine: Engine): Step[] {
     )
     // Secondary administration, such as forcing a new cluster, needs precautions that one tap cannot take.
     .filter(({ kind, more }) => kind === 'repair' || !more)
-    .toSorted((a, b) => Number(a.more ?? false) - Number(b.more ?? false))
   // Several menus may offer the same action.
-  return [...new Map(steps.map(step => [keyOf(step), steps.find(first => keyOf(first) === keyOf(step))!])).values()]
+  return uniqBy(sortBy(steps, [step => Number(step.more ?? false)]), keyOf)
 }
 
 /** Away from its menu, « Rétablir le lien » must say which one. */

@@ -6,7 +6,6 @@ import { forecastOf, Level, type Forecast } from './forecast.ts'
 
 /** Bounds one search in a large cluster. The likeliest candidates come first. */
 const MAX_TRIALS = 60
-
 /** A service that has been whole for this long after a repair has kept it. */
 const HOLD_MICROS = 120_000_000
 

@@ -1,4 +1,5 @@
 /** Builds the verdict of the platform: whether users are served, the API is up and data was lost. */
+import { upperFirst } from 'es-toolkit/string'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { FROM_SURVIVOR } from '../etcd/last-resorts.ts'
 import type { LastResort, Verdict } from '../renderer.ts'
@@ -71,7 +72,7 @@ function describeHealth(view: PlatformView): Verdict {
     headline: 'L’API répond, mais le control plane se remet de la panne',
   } as const
   if (service === null) {
-    if (!isApiAvailable) return { tone, headline: capitalize(apiOutageText), detail }
+    if (!isApiAvailable) return { tone, headline: upperFirst(apiOutageText), detail }
     if (stoppedWorkloads.length > 0) return { tone: 'bad', headline: `L’API répond, mais ${stoppedText}` }
     if (memberCount === 0) return stoppedMachinesVerdict(view) ?? serving('Les machines tournent', '')
     return controlPlane.isDisrupted ? disruptedVerdict : serving('L’API répond', 'l’API répond')
@@ -114,5 +115,3 @@ function stoppedMachinesVerdict({ vms, sites, stretchedStorage }: PlatformView):
     headline: `${names} ${stoppedVms.length > 1 ? 'sont à l’arrêt' : 'est à l’arrêt'}`,
   }
 }
-
-const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
