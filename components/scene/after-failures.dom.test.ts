@@ -36,7 +36,7 @@ async function play(id: string, cue: number, steps: string) {
 
 it.each([
   ['cloud-third-site', 2, 'lose-site B, 5', ['…', 'rétablir', 'A']],
-  ['cloud-third-site', 0, 'lose-site A, lose-site B, lose-site C, 1', ['…', 'rétablir', 'A', 'et', 'B']],
+  ['cloud-third-site', 0, 'lose-site A, lose-site B, lose-site C, 1', ['…', 'rétablir', 'C', 'et', 'A']],
   // m1 was already stopped, but cannot restart without its site.
   ['shop-follower-then-leader', 3, 'lose-site A, 5', ['…', 'rétablir', 'A']],
   ['shop-two-one', 0, 'crash member=m1, crash member=m3, 5', ['…', 'redémarrer', 'm3']],
@@ -75,7 +75,7 @@ it.each([
   ['kafka-two-two', 3, 'lose-site B, 5', ['…', 'rétablir', 'B']],
   ['kafka-three-sites', 0, 'cut B C, lose-site A, 20', ['…', 1, 3, 2, 'rétablir', 'B–C']],
   // Only B has the current copies.
-  ['kafka-third-controller', 0, 'lose-site A, 60, lose-site B, 20', ['…', 'rétablir', 'A', 'et', 'B']],
+  ['kafka-third-controller', 0, 'lose-site A, 60, lose-site B, 20', ['…', 'rétablir', 'B', 'et', 'A']],
   ['es-tiebreaker', 3, 'lose-site B, 5', ['…', 1, 3, 2, 'rétablir', 'B']],
   ['es-tiebreaker', 1, 'lose-site A, 40', ['…', 'attendez', '…']],
   ['es-tiebreaker', 3, 'lose-site C, 1', ['…', 'sans majorité', 'on écrit encore', 'rétablir', 'A']],

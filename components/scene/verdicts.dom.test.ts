@@ -36,8 +36,8 @@ it.each<[id: string, cue: number, tone: string, facts: Fact[]]>([
   ['three-zones', 1, 'good unaided', ['m2', 'est leader', 2, 3, 'suffisent']],
   // Not unaided: an operator has restored A in the meantime.
   ['three-zones', 2, 'good', ['m1', 'est leader', 2, 3, 'suffisent']],
-  ['two-two-one', 3, 'bad', ['personne ne peut écrire', 2, 5, 3, 'rétablir', 'C']],
-  ['forced-loss', 1, 'bad', ['personne ne peut écrire', 0, 3, 2, 'rétablir', 'A', 'redémarrer', 'm3']],
+  ['two-two-one', 3, 'bad', ['personne ne peut écrire', 2, 5, 3, 'redémarrer', 'm2']],
+  ['forced-loss', 1, 'bad', ['personne ne peut écrire', 0, 3, 2, 'redémarrer', 'm3', 'rétablir', 'A']],
   ['split-brain-no-quorum', 4, 'bad', ['une écriture', 'perdue']],
   ['kafka-min-three', 2, 'bad', ['commandes', 'refuse', 2, 3, 'abaisser', 2, 'commandes']],
   ['kafka-controllers-lost', 1, 'bad', ['personne n’écrit', 'commandes', 1, 3, 2, 'rétablir', 'A']],

@@ -8,8 +8,8 @@ const MAX_HORIZON = 600 * SECOND
 const DEFAULT_HORIZON = 60 * SECOND
 /** Samples are close together just after the start, when things change fastest, and then further apart. */
 const MIN_SAMPLE_GAP = 100 * MS
-const MAX_SAMPLE_GAP = 5 * SECOND
-const SAMPLE_GAP_RATIO = 1 / 20
+const MAX_SAMPLE_GAP = 10 * SECOND
+const SAMPLE_GAP_RATIO = 1 / 10
 const EVENTS_PER_BATCH = 500
 /** Shortens the horizon of a very busy cluster. */
 const MAX_EVENTS = 150_000

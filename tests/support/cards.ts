@@ -3,6 +3,7 @@ import { cardOf, repairText, type Card } from '../../components/player/card/card
 import { forecastOf, isFresh, needsRepair, type Forecast } from '../../components/player/card/forecast.ts'
 import type { Repair } from '../../components/player/card/candidates.ts'
 import { findRepair } from '../../components/player/card/repair.ts'
+import { lastFaultOf } from '../../components/player/intervention.ts'
 import { verdictText } from '../../components/player/verdict-text.ts'
 import type { AnyRenderer } from '../../components/scene/renderer.ts'
 import type { Micros } from '../../sim/kernel/time.ts'
@@ -22,7 +23,7 @@ export function cardsOf(renderer: AnyRenderer, run: Run) {
     const isRepairNeeded = needsRepair(forecast, renderer.verdictOf(frame.view, at), at)
     function withRepair(): Card {
       if (!isRepairNeeded) return card
-      const repair = resultOf(findRepair(renderer, engineAt(run, at), forecast!))
+      const repair = resultOf(findRepair(renderer, engineAt(run, at), forecast!, lastFaultOf(run, at)?.action))
       return cardOf(renderer, run, frame, { forecast, repair })
     }
     return { card, isRepairNeeded, withRepair }

@@ -21,8 +21,8 @@ type Target = { readonly kind: string } & ({ readonly name: string } | { readonl
 
 export const actionsOf = (repair: Repair): Action[] => repair.map(({ action }) => action)
 
-/** Putting back what broke comes before administration, such as a failover, and single steps before pairs. */
-export function* candidateGroups(renderer: AnyRenderer, origin: Engine): Generator<Group> {
+/** Putting back what broke, the latest first, comes before administration, such as a failover, and single steps before pairs. */
+export function* candidateGroups(renderer: AnyRenderer, origin: Engine, lastFault?: Action): Generator<Group> {
   function stepsAfter(earlier: Repair, kind: ActionKind): Step[] {
     const engine = engineAfter(origin, actionsOf(earlier))
     return engine ? stepsOf(renderer, engine).filter(step => step.kind === kind) : []
@@ -32,7 +32,9 @@ export function* candidateGroups(renderer: AnyRenderer, origin: Engine): Generat
       for (const second of stepsAfter([first], kind))
         if (!has(firstSteps.slice(0, i + 1), second)) yield [first, second]
   }
-  const repairs = stepsAfter([], 'repair')
+  const undoesLastFault = ({ action }: Step) =>
+    Object.entries(action).every(([field, value]) => field === 'type' || lastFault?.[field] === value)
+  const repairs = sortBy(stepsAfter([], 'repair'), [step => Number(!undoesLastFault(step))])
   yield { candidates: repairs.map(step => [step]) }
   yield { candidates: pairsOf(repairs, 'repair') }
   // After three failures or more, only repairing everything may help.

@@ -3,7 +3,7 @@ import type { Micros } from '../../../sim/ui/numbers.ts'
 import type { Frame, Run } from '../../../sim/ui/run.ts'
 import type { AnyRenderer, LastResort, Verdict } from '../../scene/renderer.ts'
 import { listText } from '../../scene/topology/labels.ts'
-import { hadNoIntervention } from '../intervention.ts'
+import { hadNoIntervention, lastFaultOf } from '../intervention.ts'
 import { Level, needsRepair, type Forecast } from './forecast.ts'
 import type { Repair } from './candidates.ts'
 
@@ -30,7 +30,7 @@ export function cardOf(renderer: AnyRenderer, run: Run, { view, at }: Frame, { f
   const isGood = verdict.tone === 'good'
   // What a user's failure leads to is not known yet, so the card cannot be green.
   if (!forecast) return { verdict: isGood && run.log.length > 0 ? { ...verdict, tone: 'waiting' } : verdict, next: '' }
-  if (isGood && isUnproven(verdict, forecast, lastFaultAt(run, at)) && forecast.level === Level.Whole)
+  if (isGood && isUnproven(verdict, forecast, lastFaultOf(run, at)?.at ?? -1) && forecast.level === Level.Whole)
     return { verdict: { tone: 'waiting', headline: 'Rien n’a encore abouti depuis la panne' }, next: WAIT }
   if (isGood && at > forecast.troubledUntil)
     return { verdict, next: hadNoIntervention(run, at) ? 'Personne n’a eu à intervenir.' : '' }
@@ -45,16 +45,14 @@ export function cardOf(renderer: AnyRenderer, run: Run, { view, at }: Frame, { f
   if (repair?.length === 0) return { verdict: shown, next: 'Attendez\u00A0: il est trop tôt pour réparer.' }
   if (repair !== null) return { verdict: shown, next: '', repair }
   const { text, link } = renderer.lastResortOf?.(view) ?? { text: 'Aucun geste de cette simulation ne le répare.' }
-  return { verdict: shown, next: text, link }
+  // The lab may already be playing that scenario.
+  const isShown = run.log.length === 0 && run.scenario.id === link?.scenario
+  return { verdict: shown, next: text, link: isShown ? undefined : link }
 }
 
 /** Whether no request sent since the failure has succeeded yet, in a world whose clients will send one. */
 const isUnproven = ({ lastSuccessAt = Infinity }: Verdict, forecast: Forecast, faultAt: Micros) =>
   lastSuccessAt < faultAt && forecast.lastSuccessAt >= faultAt
-
-const lastFaultAt = ({ world, recorder, actions }: Run, at: Micros) =>
-  actions.findLast(each => each.at <= at && world.classifyAction(recorder.state, each.action).kind === 'fault')?.at ??
-  -1
 
 /** « Rétablir le site A et le lien A–B », or with two verbs, « Perdre le site A, puis rétablir le site B ». */
 export function repairText(repair: Repair): string {

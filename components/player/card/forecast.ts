@@ -58,20 +58,16 @@ export function* forecastOf(renderer: AnyRenderer, engine: Engine, holdTime = In
   const isCutShort = to - wholeSince >= holdTime
   const lasting = samples.filter(({ at }) => at >= (isCutShort ? wholeSince : to - (to - from) * LASTING_SHARE))
   const level = Math.min(...lasting.map(({ verdict }) => levelOf(verdict)))
-  const last = samples.at(-1)!.verdict
   const lastTimeWhen = (holds: (verdict: Verdict) => boolean) => samples.findLast(s => holds(s.verdict))?.at ?? -1
-  /** A weakness that ends by itself, although another one stays. */
-  const isPassing = (verdict: Verdict) =>
-    level === Level.Degraded && levelOf(verdict) === level && verdict.headline !== last.headline
   return {
     from,
     to,
     level,
-    recoversAfter: lastTimeWhen(verdict => levelOf(verdict) < level || isPassing(verdict)),
+    recoversAfter: lastTimeWhen(verdict => levelOf(verdict) < level),
     troubledUntil: isCutShort ? Infinity : lastTimeWhen(verdict => verdict.tone !== 'good'),
     splits: samples.some(({ verdict }, i) => i > 0 && verdict.isSplit && !samples[i - 1].verdict.isSplit),
     lostCount: renderer.lostCountOf(viewOf(engine)),
-    lastSuccessAt: last.lastSuccessAt ?? -1,
+    lastSuccessAt: samples.at(-1)!.verdict.lastSuccessAt ?? -1,
     end: engine,
   }
 }

@@ -1,6 +1,6 @@
 /** Searches the scene's menus for a repair that restores the service and keeps it, by playing each on a copy. */
 import { engineAfter, viewOf, type Engine } from '../../../sim/ui/run.ts'
-import type { AnyRenderer } from '../../scene/renderer.ts'
+import type { Action, AnyRenderer } from '../../scene/renderer.ts'
 import { actionsOf, candidateGroups, type Repair } from './candidates.ts'
 import { forecastOf, Level, type Forecast } from './forecast.ts'
 
@@ -20,8 +20,13 @@ interface Trial {
  *
  * @param waiting the forecast without any action
  */
-export function* findRepair(renderer: AnyRenderer, origin: Engine, waiting: Forecast): Generator<void, Repair | null> {
-  const { best, failed } = yield* tryCandidates(renderer, origin, waiting)
+export function* findRepair(
+  renderer: AnyRenderer,
+  origin: Engine,
+  waiting: Forecast,
+  lastFault?: Action,
+): Generator<void, Repair | null> {
+  const { best, failed } = yield* tryCandidates(renderer, origin, waiting, lastFault)
   if (best) return best.repair
   // Kafka, for one, refuses a new setting until its controllers have elected a leader.
   const firstSteps = [{ repair: [], forecast: waiting }, ...failed.filter(isHarmlessStep)]
@@ -34,12 +39,12 @@ export function* findRepair(renderer: AnyRenderer, origin: Engine, waiting: Fore
   }
 }
 
-function* tryCandidates(renderer: AnyRenderer, origin: Engine, waiting: Forecast) {
+function* tryCandidates(renderer: AnyRenderer, origin: Engine, waiting: Forecast, lastFault?: Action) {
   const lostSoFar = renderer.lostCountOf(viewOf(origin))
   const failed: Trial[] = []
   let best: Trial | undefined
   let trialCount = 0
-  for (const { candidates, isAdministration } of candidateGroups(renderer, origin)) {
+  for (const { candidates, isAdministration } of candidateGroups(renderer, origin, lastFault)) {
     if (best && isAdministration) break
     for (const repair of candidates) {
       if (++trialCount > MAX_TRIALS) return { best, failed }

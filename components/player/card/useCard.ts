@@ -3,6 +3,7 @@ import { computed, onScopeDispose, shallowRef, watch, type ComputedRef } from 'v
 import { clamp } from '@vueuse/core'
 import { engineAt, type Frame, type Run } from '../../../sim/ui/run.ts'
 import type { AnyRenderer } from '../../scene/renderer.ts'
+import { lastFaultOf } from '../intervention.ts'
 import { cardOf, type Card, type Findings } from './card.ts'
 import { forecastOf, isFresh, needsRepair } from './forecast.ts'
 import { findRepair } from './repair.ts'
@@ -40,7 +41,8 @@ export function useCard(shownOf: () => Shown | null): ComputedRef<Card | null> {
 
   function* updateRepair(current: Shown) {
     const { renderer, run, frame } = current
-    const repair = yield* findRepair(renderer, engineAt(run, frame.at), findings.value.forecast!)
+    const lastFault = lastFaultOf(run, frame.at)?.action
+    const repair = yield* findRepair(renderer, engineAt(run, frame.at), findings.value.forecast!, lastFault)
     findings.value = { ...findings.value, repair }
     // A repair may stop working as the outage goes on, so it is tried again whenever the outage has doubled in age.
     const age = frame.at - (appliedActionsOf(current).at(-1)?.at ?? 0)

@@ -110,8 +110,9 @@ function statusLabelOf(
     const awaitsFirstStart = isStoppedWithoutData(member) && isInMemberList && (leaderOrFallback || !diskChange)
     if (awaitsFirstStart) return { text: 'déclaré', tone: 'warning' }
     if (diskChange) return DISK_LABELS[diskChange.kind]
-    // A restored member is alone in a cluster of its own, from which nobody has removed it.
-    if (!isInMemberList && String(member.voters) !== member.name)
+    // Nobody has removed a restored member, which is alone in its cluster, nor the learner whose data it was given.
+    const isFormerLearner = member.isFormer && member.standing === 'learner'
+    if (!isInMemberList && !isFormerLearner && String(member.voters) !== member.name)
       return member.hasData ? REMOVED_LABEL : { text: 'en réserve', tone: 'quiet' }
     return member.panic ? { text, tone: 'bad', icon: 'warning' } : { text, tone: 'quiet' }
   }

@@ -103,7 +103,6 @@ export function verdictOf(view: KafkaView, at: number): Verdict {
       headline: 'On écrit, mais aucun contrôleur ne décide',
       detail: 'au prochain broker perdu, plus de leader',
       isPartialOutage: true,
-      isDegraded: true,
     }
   const underReplicated = partitions.find(p => p.isr.length < p.replicas)
   const verdict = servingVerdict({
