@@ -46,10 +46,10 @@ export function useInteraction(context: () => InteractionContext) {
     return { ...place, title: renderer.titleOf(target), items, keyboard, onChoose: choose, onClose: close }
   })
 
-  /** Only pages show a verdict. On a slide, the speaker or the replay's card gives it. */
+  /** Only the lab shows it. The replay has a card of its own, and the article a status line. */
   const banner = useCard(() => {
     const { layout, renderer, controller, frame } = context()
-    return layout === 'slide' ? null : { renderer, run: controller.run(), frame }
+    return layout === 'page' || layout === 'phone' ? { renderer, run: controller.run(), frame } : null
   })
   const spokenVerdict = computed(() => {
     if (!banner.value) return undefined
