@@ -62,11 +62,11 @@ describe('npm run export', () => {
 
   it('hides content until its click', async () => {
     const { rows } = await deckOutline(FIXTURE_DECK)
-    // This slide reveals a diagram with the word « recommandé » at its first click.
+    // This slide reveals a diagram with the word « recommencer » at its first click.
     const { no } = rows.find(({ address }) => address === 'on-etire') as OutlineSlide
     const page = rows.slice(0, no - 1).reduce((sum, { clicks }) => sum + clicks + 1, 0)
     const texts = await pageTexts(PDF)
-    expect([texts[page], texts[page + 1]].map(text => text.includes('recommandé'))).toEqual([false, true])
+    expect([texts[page], texts[page + 1]].map(text => text.includes('recommencer'))).toEqual([false, true])
   })
 
   it('has a language, a title, bookmarks and tagged tables', async () => {
