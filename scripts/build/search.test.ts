@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, expect, it, vi } from 'vitest'
+import { KRAFT_TEXTS } from '../../core/drawing/kraft-quorum.ts'
 import { searchDataOf } from './search.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'deck-search-'))
@@ -17,7 +18,7 @@ afterAll(() => rmSync(root, { recursive: true }))
 
 it('gives the words of a slide and of its figure, and the prepared answers', async () => {
   const { shownWords, answers } = await searchDataOf(root)
-  expect(shownWords[0].trim().split(/\s+/)).toEqual(['Velero', 'oui', 'non'])
+  expect(shownWords[0].trim().split(/\s+/)).toEqual(['Velero', ...KRAFT_TEXTS.flatMap(text => text.split(/\s+/))])
   expect(answers).toEqual([{ question: 'Et etcd', answer: 'Oui | non', slides: ['Un', ' Deux'] }])
 })
 
