@@ -184,21 +184,15 @@ export interface Workload extends WorkloadId {
 }
 
 /** What the dump shows of a workload, and that the simulator does not model. `rules/doubt-rules.ts` reads them. */
-export type Signs = Readonly<Partial<Record<LackSign | PlacementSign | StartSign | DataSign, boolean>>>
+export type Signs = Readonly<Partial<Record<LackSign | PlacementSign | StartSign | CallSign | DataSign, boolean>>>
 
-type LackSign = 'lacksPods' | 'lacksController' | 'lacksVolume' | 'lacksLonghornPolicy' | 'hasUnreadField'
+type LackSign = `lacks${'Pods' | 'Controller' | 'Volume' | 'LonghornPolicy' | 'ConfigMap'}` | 'hasUnreadField'
 type PlacementSign = 'hasOwnScheduler' | 'hasPodGates' | 'claimsDevices' | 'hasUnreadSelector' | 'hasOperator'
-type StartSign =
-  | 'hasMixedPods'
-  | 'hasSurplusPods'
-  | 'hasUnreadyPods'
-  | 'hasUnreadyMember'
-  | 'neverPullsImage'
-  | 'hasMissingConfig'
-  | 'hasUnplacedCall'
-  | 'hasUnseenTarget'
-/** `hasMembers`: its pods may vote or copy each other, as may those of a set that `isSplit` or `sharesNodeData`. */
-type DataSign = 'hasMembers' | 'isSplit' | 'sharesNodeData' | 'claimsNodeFolder' | 'mountsNodeFolder' | 'restartsEmpty'
+type StartSign = 'hasMixedPods' | 'hasSurplusPods' | 'hasUnreadyPods' | 'neverPullsImage' | 'hasMissingConfig'
+type CallSign = 'hasUnplacedCall' | 'hasUnseenTarget' | 'publishesLostPods'
+/** `hasMembers`: its pods may vote or copy each other, as they may if it `sharesNodeData`. */
+type DataSign =
+  'hasMembers' | 'sharesNodeData' | `${'claims' | 'mounts'}NodeFolder` | 'restartsEmpty' | 'hasScratchData'
 
 export interface Cluster {
   /** From the labels of its nodes, or else the name of the file. */

@@ -94,13 +94,7 @@ function mergeMembers(members: readonly Workload[]): Workload {
     pods: members.flatMap(({ pods }) => pods),
     nodeFolders: [...new Set(members.flatMap(({ nodeFolders = [] }) => nodeFolders))],
     proof: members.toSorted((a, b) => (a.proof?.losses ?? 0) - (b.proof?.losses ?? 0))[0].proof,
-    signs: {
-      ...Object.fromEntries(signs),
-      hasMembers: members[0].signs.hasMembers,
-      hasUnreadyPods: members[0].signs.hasUnreadyPods,
-      hasUnreadyMember: members.some(each => each.signs.hasUnreadyPods),
-      isSplit: members[0].isStateful,
-    },
+    signs: { ...Object.fromEntries(signs), ...(members[0].isStateful && { hasMembers: true }) },
   }
 }
 

@@ -57,7 +57,7 @@ function weighData({ workload, cluster, lostPods, isOnThreeSites }: LossFacts, l
   const { signs, membership, proof, desired, traits, hasIndependentPods } = workload
   // The replicas of a known product without votes, such as Prometheus, need no majority.
   const isProved = Boolean(membership && proof)
-  const losesMembers = lostPods > 0 && !isProved && Boolean(signs.hasMembers || signs.sharesNodeData || signs.isSplit)
+  const losesMembers = lostPods > 0 && !isProved && Boolean(signs.hasMembers || signs.sharesNodeData)
   const keepsMajority = 2 * left > desired
   const mayHold = losesMembers && keepsMajority && (isOnThreeSites || lostPods === 1)
   const { isSettled: holds, assumed } = mayHold ? weighMajority(workload, cluster.lostNodes) : { isSettled: false }

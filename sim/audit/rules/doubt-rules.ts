@@ -5,7 +5,6 @@
 import type { WorkloadFacts } from '../facts/survival.ts'
 import { losesPrimary } from '../facts/tolerance.ts'
 import { hasSignOfMajority, needsApi } from '../facts/traits.ts'
-import type { Signs } from '../types.ts'
 import type { Caveat } from '../wording/caveats.ts'
 
 interface DoubtRule {
@@ -26,36 +25,29 @@ const losesItsPrimary = (f: WorkloadFacts) => f.survivorCount > 0 && losesPrimar
 const onlyAwaitsFencing = ({ worst }: WorkloadFacts) => worst.servingAtEnd === 0 && worst.servingAfterFencing > 0
 const variesWithOrder = (f: WorkloadFacts) => f.results.some(each => each.servingAtEnd !== f.worst.servingAtEnd)
 const startsAmiss = (f: WorkloadFacts) => f.results.some(each => each.servingBefore !== f.workload.pods.length)
-const memberRules = (sign: keyof Signs): DoubtRule[] => [
-  { caveat: 'quorum', about: 'members', when: f => f.signs[sign] && f.data.isAtRisk && !hasOnlyFolder(f) },
-  { caveat: 'node-data', about: 'members', when: f => f.signs[sign] && f.data.isAtRisk && hasOnlyFolder(f) },
-]
 
 export const DOUBT_RULES: readonly DoubtRule[] = [
   { caveat: 'failover', about: 'service', when: f => f.data.isAtRisk && losesItsPrimary(f) },
   { caveat: 'one-replica', about: 'service', when: f => f.loss.unplacedVolumes.some(each => each.replicaCount === 1) },
   { caveat: 'storage', about: 'service', when: f => f.loss.unplacedVolumes.length > 0 },
   { caveat: 'no-volume', about: 'service', blocks: true, when: f => f.signs.lacksVolume },
-  { caveat: 'local-disk', about: 'new-pods', when: f => f.needsNodeFolder && f.signs.claimsNodeFolder },
+  { caveat: 'local-disk', about: 'new-pods', when: f => f.needsNodeFolder },
   { caveat: 'scheduler', about: 'new-pods', blocks: true, when: f => f.losesPods && f.signs.hasOwnScheduler },
   { caveat: 'operator', about: 'new-pods', when: f => f.needsNewPods && f.signs.hasPodGates },
   { caveat: 'devices', about: 'new-pods', blocks: true, when: f => f.losesPods && f.signs.claimsDevices },
-  { caveat: 'local-disk', about: 'new-pods', when: f => f.needsNodeFolder && f.signs.mountsNodeFolder },
   { caveat: 'local-image', about: 'new-pods', when: f => f.needsNewPods && f.signs.neverPullsImage },
   { caveat: 'selector', about: 'new-pods', blocks: true, when: f => f.losesPods && f.signs.hasUnreadSelector },
-  { caveat: 'mixed', about: 'new-pods', when: f => f.needsNewPods && f.signs.hasMixedPods },
+  { caveat: 'mixed', about: 'new-pods', when: f => f.needsNewPods && (f.signs.hasMixedPods || f.signs.hasSurplusPods) },
   { caveat: 'no-pods', about: 'service', blocks: true, when: f => f.signs.lacksPods },
   { caveat: 'no-controller', about: 'service', when: f => f.signs.lacksController },
   { caveat: 'unreadable', about: 'new-pods', blocks: true, when: f => f.losesPods && f.signs.hasUnreadField },
   { caveat: 'owner', about: 'new-pods', when: f => f.needsNewPods && f.signs.hasOperator },
-  ...memberRules('hasMembers'),
+  { caveat: 'quorum', about: 'members', when: f => f.data.isAtRisk && !hasOnlyFolder(f) },
+  { caveat: 'node-data', about: 'members', when: f => f.data.isAtRisk && hasOnlyFolder(f) },
   { caveat: 'longhorn-policy', about: 'new-pods', when: f => f.signs.lacksLonghornPolicy && onlyAwaitsFencing(f) },
-  { caveat: 'mixed', about: 'new-pods', when: f => f.needsNewPods && f.signs.hasSurplusPods },
   { caveat: 'unready', about: 'new-pods', when: f => f.needsNewPods && f.signs.hasUnreadyPods },
   { caveat: 'missing-config', about: 'new-pods', when: f => f.needsNewPods && f.signs.hasMissingConfig },
   { caveat: 'start-call', about: 'new-pods', when: f => f.needsNewPods && f.signs.hasUnplacedCall },
-  { caveat: 'local-disk', about: 'new-pods', when: f => f.needsNodeFolder },
-  ...memberRules('sharesNodeData'),
   { caveat: 'ephemeral-data', about: 'new-pods', when: f => f.needsNewPods && f.signs.restartsEmpty },
   { caveat: 'proxy', about: 'service', when: f => f.signs.hasUnseenTarget },
   { caveat: 'moved-volume', about: 'new-pods', when: f => f.needsNewPods && f.loss.movesPinnedVolume },
@@ -69,8 +61,6 @@ export const DOUBT_RULES: readonly DoubtRule[] = [
   { caveat: 'no-site', about: 'service', blocks: true, when: f => f.cluster.hasUnplacedNodes },
   { caveat: 'api-unknown', about: 'service', when: f => f.cluster.api === 'unknown' },
   { caveat: 'capacity', about: 'new-pods', when: f => f.needsNewPods && f.cluster.lacksCapacity },
-  ...memberRules('isSplit'),
-  { caveat: 'unready', about: 'new-pods', when: f => f.needsNewPods && f.signs.hasUnreadyMember },
   { caveat: 'preemption', about: 'service', when: f => f.risks.includes('preemption') },
   { caveat: 'contention', about: 'new-pods', when: f => f.needsNewPods && f.risks.includes('contention') },
   { caveat: 'search', about: 'new-pods', when: f => f.needsNewPods && f.risks.includes('search') },

@@ -40,7 +40,7 @@ function toLine(application: JudgedApplication, { siteOfPod }: SiteFacts): Appli
   const [{ workload }] = members
   const sites = countBySiteText(podsOf(members).map(siteOfPod))
   const { summary, reason } = describeApplication(application)
-  return inReleasedOrder(application, {
+  return {
     namespace: id.namespace,
     kind: id.kind,
     name: id.name,
@@ -59,23 +59,7 @@ function toLine(application: JudgedApplication, { siteOfPod }: SiteFacts): Appli
     dependsOn: [...groupBy(verdict.dependsOn, keyOf).values()].map(([provider]) => provider),
     release: workload.release,
     workloads: members.map(member => member.workload.name),
-  })
-}
-
-/** The order of the fields in the JSON depends on the kind of finding. */
-function inReleasedOrder({ findings, installation }: Application, line: ApplicationReport): ApplicationReport {
-  const hasProvider = findings.some(({ kind }) => ['wait', 'dependency', 'stale-call'].includes(kind))
-  const verdictFields = {
-    'not-evaluated': 'outcome cause caveats reason',
-    'restarts': 'outcome reason caveats cause',
-    'no-failover': 'outcome reason cause caveats',
-  }[findings[0].kind as string]
-  const isCount = /^(?:few-copies|no-copy|no-essential|no-quorum|needs-outside|storage-down)/.test(findings[0].kind)
-  const fields = installation
-    ? `summary assumption dependsOn ${verdictFields ?? (isCount ? 'cause reason outcome' : 'outcome cause reason')} caveats`
-    : `outcome cause caveats reason assumption summary servesWhileReplaced${hasProvider ? ' dependsOn' : ''}`
-  const keys = `namespace kind name isPlatform description ${fields}`.split(' ')
-  return { ...Object.fromEntries(keys.map(key => [key, undefined])), ...line }
+  }
 }
 
 /** A workload has its own counts, and the verdict of its application. */

@@ -38,7 +38,7 @@ export function describeProduct(finding: Finding<ProductFinding>, facts: Install
     }
   const setting = settingText(findSettingDoubt(facts))
   const assumption = soleAssumptionOf(finding)
-  const doubt = assumption ? `si ${assumption}` : caveats.length > 0 && doubtText(caveats[0], members, 'storage')
+  const doubt = assumption ? `si ${assumption}` : caveats.length > 0 && doubtText(caveats[0], members)
   const summary = doubt && lossesOf(members) === 0 ? doubt : [short, doubt].filter(Boolean).join(', ')
   const remark = setting ? ` Mais ${setting}.` : assumed ? ` Hypothèse : ${CAVEATS[assumed].assumption}.` : ''
   return {

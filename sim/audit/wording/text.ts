@@ -63,8 +63,8 @@ export const openClassesOf = (members: Members) => [
 ]
 
 /** The fact that would settle a caveat, with the storage classes or the folders of these members. */
-export function doubtText(caveat: Caveat, members: Members, only?: Caveat): string {
-  const [classes, folders] = [openClassesOf(members), only ? [] : nodeFoldersOf(members)]
+export function doubtText(caveat: Caveat, members: Members): string {
+  const [classes, folders] = [openClassesOf(members), nodeFoldersOf(members)]
   if (caveat === 'storage' && classes.length > 0) return `${CAVEATS.storage.short} ${listText(classes.map(quoted))}`
   if (caveat === 'local-disk' && folders.length > 0)
     return `si ${foldersText(folders)} ne ${folders.length > 1 ? 'contiennent' : 'contient'} pas de données`
