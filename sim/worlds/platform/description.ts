@@ -55,6 +55,8 @@ export interface WorkloadDescription extends PodFields {
    * the first replacement is scheduled while the next pod still counts in the lost zone.
    */
   readonly evictionInterval?: number
+  /** `terminationGracePeriodSeconds: 0`: an evicted pod is removed without waiting for its kubelet. */
+  readonly hasNoGracePeriod?: boolean
   /** Names of the initial pods, by ordinal. A StatefulSet always names its pods itself. */
   readonly podNames?: readonly string[]
   readonly podManagementPolicy?: 'OrderedReady' | 'Parallel'

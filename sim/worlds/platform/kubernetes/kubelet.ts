@@ -50,13 +50,17 @@ export function renewNodeLease(state: PlatformState, kernel: Kernel, vm: Vm): vo
 }
 
 export function syncKubelets(state: PlatformState, kernel: Kernel, nodes: readonly number[]): void {
-  for (const [node, pods] of groupPods(state.objects, 'node', nodes)) {
+  const active = nodes.filter(node => isRunning(vmOfNode(state, node)))
+  for (const [node, pods] of groupPods(state.objects, 'node', active)) {
     const vm = vmOfNode(state, node)
-    if (!isRunning(vm) || !canKubeletReachApi(state, vm)) continue
-    const assignedPodIds = new Set(pods.map(pod => pod.id))
-    const containers = new Map(vm.containers.map(container => [container.pod, container]))
-    for (const [pod, container] of containers) if (!assignedPodIds.has(pod)) stopContainer(state, kernel, vm, container)
-    for (const pod of pods) syncPod(state, kernel, vm, pod, containers.get(pod.id))
+    if (!canKubeletReachApi(state, vm)) continue
+    // A node has few pods, and most are at the position of their container.
+    const containers = pods.map(({ id }, i) =>
+      vm.containers[i]?.pod === id ? vm.containers[i] : vm.containers.find(container => container.pod === id),
+    )
+    for (const [i, container] of vm.containers.entries())
+      if (containers[i] !== container && !containers.includes(container)) stopContainer(state, kernel, vm, container)
+    for (const [i, pod] of pods.entries()) syncPod(state, kernel, vm, pod, containers[i])
   }
 }
 

@@ -6,7 +6,7 @@ import type { PlatformState } from '../state.ts'
 import { ElectedComponent } from './controller-state.ts'
 import { syncKubelets } from './kubelet.ts'
 import { schedulePods } from './scheduler/scheduler.ts'
-import { syncEvictions } from './taint-eviction.ts'
+import { mayEvict, syncEvictions } from './taint-eviction.ts'
 import { syncAttachments } from './volumes.ts'
 import { syncWorkloads } from './workload-controllers.ts'
 
@@ -22,7 +22,13 @@ export function reconcile(state: PlatformState, kernel: Kernel): void {
       : [...new Set([...queue[kind], ...(state.workQueue?.[kind] ?? [])])].sort((a, b) => a - b)
 
   if (activeControllerManager(state) !== null) {
-    syncEvictions(state, kernel, listChanged('nodes'))
+    // A node that loses its taints causes a full resync, which cancels the evictions that were planned there.
+    const mayCancel = queue.isFullResync && state.controllerManager.evictionDeadlines.size > 0
+    syncEvictions(
+      state,
+      kernel,
+      listChanged('nodes').filter(node => mayCancel || mayEvict(state, node)),
+    )
     if (queue.isFullResync) syncAttachments(state, kernel)
     syncWorkloads(state, kernel, listChanged('workloads'))
     syncEndpoints(state, kernel)

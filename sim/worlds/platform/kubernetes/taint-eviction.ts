@@ -5,12 +5,13 @@
 import { NOBODY } from '../../../kernel/queue.ts'
 import { SECOND } from '../../../kernel/time.ts'
 import { recordEvent, type Kernel } from '../../../kernel/world.ts'
+import { RemovalCause } from '../enums.ts'
 import { Code } from '../events/index.ts'
 import { activeControllerManager } from '../reachability.ts'
 import type { PlatformState } from '../state.ts'
 import { groupPods, isTerminating, type Pod } from './api-objects.ts'
 import { currentTaints } from './node-spec.ts'
-import { deletePod } from './pods.ts'
+import { deletePod, forceDeletePod } from './pods.ts'
 import { toleratedSeconds } from './selectors.ts'
 import { ScheduledKind, schedule } from '../scheduled.ts'
 
@@ -24,6 +25,9 @@ export function syncEvictions(state: PlatformState, kernel: Kernel, nodes: reado
     for (const pod of activePods) if ((deadlines.get(pod.id) ?? Infinity) <= kernel.now) evict(state, kernel, pod)
   }
 }
+
+export const mayEvict = ({ objects, nodeSpecs }: PlatformState, node: number) =>
+  !objects.nodes[node].ready || currentTaints(nodeSpecs[node], objects.nodes[node]).length > 0
 
 export const millisSinceLease = (state: PlatformState, kernel: Kernel, node: number) =>
   Math.round((kernel.now - state.objects.nodes[node].leaseRenewedAt) / 1_000)
@@ -56,5 +60,6 @@ function evict(state: PlatformState, kernel: Kernel, pod: Pod): void {
     recordEvent(kernel, Code.PodEvicted, id, workload, node, millisSinceLease(state, kernel, node))
   else recordEvent(kernel, Code.TaintNotTolerated, id, workload, node)
   state.controllerManager.evictionDeadlines.delete(id)
-  deletePod(state, kernel, pod)
+  if (state.workloads[workload].hasNoGracePeriod) forceDeletePod(state, kernel, pod, RemovalCause.Stopped)
+  else deletePod(state, kernel, pod)
 }

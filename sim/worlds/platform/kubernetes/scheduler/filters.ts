@@ -32,12 +32,15 @@ export function filterNodes(
   const filterByName = createNodeNameFilter(pod)
   const filterBySpread = createSpreadFilter(snapshot, pod.workload, pod.spec, pod.revision)
   const filterByPodAffinity = createPodAffinityFilter(snapshot, pod.workload, pod.spec)
+  const { spec } = pod
+  // In a large cluster, not calling the filters that have nothing to check saves much of the time.
+  const hasNodeAffinity = spec.nodeSelector.length > 0 || spec.nodeAffinity !== null
   const filter: Filter = node =>
     filterByName(node) ??
-    filterByTaints(node, pod.spec) ??
-    filterByNodeAffinity(node, pod.spec) ??
-    filterByPorts(node, pod.spec) ??
-    filterByResources(node, pod.spec) ??
+    (node.taints.length > 0 || node.spec.unschedulable ? filterByTaints(node, spec) : null) ??
+    (hasNodeAffinity ? filterByNodeAffinity(node, spec) : null) ??
+    (spec.hostPorts.length > 0 ? filterByPorts(node, spec) : null) ??
+    filterByResources(node, spec) ??
     filterByVolume(node, pod) ??
     filterBySpread(node) ??
     filterByPodAffinity(node)
