@@ -79,6 +79,7 @@ describe('the reported dumps', () => {
     const dump = JSON.parse(JSON.stringify(dumps['cnpg-isolated-primary']).replaceAll(':1.30.0', ':1.25.1')) as object
     expect(auditSite(setupOf([dump]), 'a').workloads.find(({ name }) => name === 'pg')?.caveats).toEqual([
       'synchronous',
+      'no-resource',
     ])
   })
 
@@ -181,6 +182,7 @@ describe('an entry point', () => {
       spec: { ingressClassName, rules: [{ http: { paths: [{ backend: { service: { name: 'web' } } }] } }] },
     },
   ]
+  const gateway = [{ kind: 'Gateway', metadata: { ...metadata, name: 'public' }, spec: { gatewayClassName: 'eg' } }]
   const route = [
     {
       kind: 'HTTPRoute',
@@ -209,7 +211,8 @@ describe('an entry point', () => {
       'conditional',
     ],
     ['of a Gateway is a doubt without its routes', [envoy, traefik, ingress('traefik')], 'serving', 'conditional'],
-    ['may be a Gateway', [envoy, traefik, route], 'down', 'serving'],
+    ['may be a Gateway', [envoy, traefik, gateway, route], 'down', 'serving'],
+    ['may have other routes if its Gateway is not exported', [envoy, traefik, route], 'down', 'conditional'],
     ['is a doubt for all in a dump without routes', [nginx()], 'conditional', 'conditional'],
   ])('%s', (_, objects, web, caller) => {
     const outcomes = outcomesOf([app('web', 'bc'), calling('caller', 'web'), database('db', 'b'), ...objects])

@@ -256,7 +256,7 @@ describe('a ConfigMap that was not exported', () => {
   it.each<[string, object[][], string, boolean]>([
     ['may name what a neighbour calls', [neighbour], 'conditional', true],
     ['is not replaced by another', [neighbour, configMap('unrelated')], 'conditional', true],
-    ['is only noted without such a sign', [], 'serving', true],
+    ['may name a Service that no neighbour calls', [], 'conditional', true],
     ['raises nothing once exported', [neighbour, configMap('web')], 'serving', false],
   ])('%s', (_, objects, outcome, isNoted) => {
     const { zones, notes } = auditCluster(setupWith([store, web, ...objects]))

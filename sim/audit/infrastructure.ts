@@ -21,7 +21,7 @@ interface Voter {
 /** Empty if etcd is managed or its location is unknown. */
 export function etcdMembers(setup: Setup): Voter[] {
   const { etcd } = setup.answers
-  if (etcd === 'managed') return []
+  if (etcd === 'managed' || (setup.cluster.lacksControlPlane && typeof etcd !== 'object')) return []
   const members =
     typeof etcd === 'object'
       ? etcd.map((site, i) => ({ name: `etcd ${i + 1}`, site: resolveSite(setup, site), isUp: true }))
@@ -44,7 +44,7 @@ export const apiServers = (setup: Setup): Voter[] =>
   setup.fixes?.includes('third-zone')
     ? etcdMembers(setup)
     : setup.cluster.nodes
-        .filter(node => node.runsApiServer)
+        .filter(node => node.runsApiServer && !setup.cluster.lacksControlPlane)
         .map(node => toVoter(setup, node, 'kube-apiserver'))
         .filter(server => server.isUp)
 

@@ -5,6 +5,7 @@ import type { KafkaView } from '../worlds/kafka/view.ts'
 import {
   auditWebWithoutSiteA,
   auditWithoutSiteA,
+  emptyResource,
   NODES,
   NOT_READY,
   setupOf,
@@ -222,8 +223,10 @@ it('leaves an unknown stateful application conditional, but not Prometheus', () 
 describe.each(WITH_PRIMARY)('PostgreSQL (%#)', (shape, roleLabel) => {
   const operator = (node: string, spec = {}) => createWorkload('Deployment', 'cnpg-controller-manager', [node], spec)
   /** The first pod is the primary. */
-  const database = (nodes: string) =>
-    members(nodes, shape).map((object, i) => (i === 1 ? withLabels(object, { [roleLabel]: 'primary' }) : object))
+  const database = (nodes: string) => [
+    ...members(nodes, shape).map((object, i) => (i === 1 ? withLabels(object, { [roleLabel]: 'primary' }) : object)),
+    emptyResource('postgresql'),
+  ]
 
   it.each([
     ['aa', 'down', {}],

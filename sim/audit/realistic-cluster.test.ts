@@ -16,7 +16,7 @@ const report = auditCluster(setup)
 
 it.each([
   ['paie-db', 'down copies', 'serving none'],
-  ['commandes-db', 'manual api', 'serving none'],
+  ['commandes-db', 'manual api', 'conditional no-resource'],
   ['bus', 'down kafka-quorum', 'conditional min-isr'],
   ['logs', 'down elastic-quorum', 'conditional awareness'],
   ['vault', 'down quorum', 'conditional storage'],

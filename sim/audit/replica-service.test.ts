@@ -136,7 +136,13 @@ it.each([
   const other = replaceInJson(cloudNativePg(otherNodes), '"db', '"other')
   const labels = { 'cnpg.io/cluster': cluster, 'cnpg.io/poolerName': 'pool' }
   const pooler = createWorkload('Deployment', 'web', ['b'], { containers: [{ image: 'pgbouncer' }] }, { labels })
-  const objects = [...cloudNativePg(dbNodes), ...other, ...pooler, resource('Pooler', 'pool', { type: 'ro' })]
+  const objects = [
+    ...cloudNativePg(dbNodes),
+    ...other,
+    ...pooler,
+    resource('Cluster', cluster, {}),
+    resource('Pooler', 'pool', { type: 'ro' }),
+  ]
   expect(auditWebWithoutSiteA(objects).outcome).toBe(outcome)
 })
 

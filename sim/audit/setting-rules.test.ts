@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import {
   cloudNativePg as instances,
+  emptyResource,
   NODES,
   service,
   setupOf,
@@ -71,7 +72,10 @@ const topicMinimum = (minimum: string) => [
   ...kafka(''),
   topicResource({ config: { 'min.insync.replicas': minimum }, replicas: 3 }),
 ]
-const patroni = (setting: string) => statefulSet('db', 'abc', 'spilo', { application: 'spilo' }, { args: [setting] })
+const patroni = (setting: string) => [
+  ...statefulSet('db', 'abc', 'spilo', { application: 'spilo' }, { args: [setting] }),
+  emptyResource('postgresql'),
+]
 const patroniAnnotation = (config: string) => [
   ...patroni(''),
   { ...resource('Endpoints', null, { name: 'db-config', annotations: { config } }), apiVersion: 'v1' },
@@ -156,7 +160,7 @@ it.each([
 })
 
 it.each([
-  ['of another installation', cloudNativePg('bac', synchronous(2), { name: 'other' })],
+  ['of another installation', [...cloudNativePg('bac', synchronous(2), { name: 'other' }), emptyResource()]],
   ['of an installation that loses nothing', cloudNativePg('bbc', synchronous(1, { standbyNamesPre: ['other'] }))],
   ['about failover while the primary runs', cloudNativePg('bbaac', synchronous(1, { failoverQuorum: true }))],
   ['in a malformed resource', cloudNativePg('bac', [null, 7], { annotations: null, labels: 3 })],

@@ -88,6 +88,12 @@ export interface Webhook {
   readonly possibleTargets: readonly number[]
 }
 
+export interface Endpoints {
+  readonly pods: readonly ReadyPod[]
+  /** With `publishNotReadyAddresses`, lost pods stay among them even if the API is up. */
+  readonly keepsLostPods?: boolean
+}
+
 /** Something that a workload needs: any one of `backends`, which are positions in `Cluster.workloads`. */
 export interface Link {
   readonly backends: readonly number[]
@@ -100,7 +106,7 @@ export interface Link {
   /** Set if it leads to some pods only: those that it names, or that its Service selects for good. */
   readonly pods?: readonly string[]
   /** The pods behind each Service that it calls as a whole. */
-  readonly endpoints?: readonly (readonly ReadyPod[])[]
+  readonly endpoints?: readonly Endpoints[]
   /** Its Service selects the leader by a label. */
   readonly followsLeader?: boolean
   /** Its Service selects all members but the leader. `pods` are those of today. */
@@ -138,9 +144,11 @@ export interface Workload extends WorkloadId {
   readonly startLinks?: readonly Link[]
   /** It uses ConfigMaps that were not exported. */
   readonly lacksConfigMaps?: boolean
+  /** The resource of its operator that the dump lacks, as kubectl names it. */
+  readonly absentResource?: string
   /** The proxies that publish it, if a route of the dump leads to it. */
   readonly entries?: readonly Link[]
-  /** What those proxies call for each of its requests, such as an authentication service. */
+  /** What those proxies call for each of its requests, and the proxies of routes that the dump lacks. */
   readonly gates?: readonly Link[]
   /** All that it does goes through the API. */
   readonly isController?: boolean
@@ -178,6 +186,7 @@ export interface Workload extends WorkloadId {
   readonly cannotCreatePods?: boolean
   readonly desired: number
   readonly priority: number
+  readonly canPreempt?: boolean
   /** The simulator's description of it. `on` lists the nodes of the pods that are ready in the dump. */
   readonly model: WorkloadDescription & { readonly on: readonly string[] }
   readonly signs: Signs
@@ -212,6 +221,12 @@ export interface Cluster {
   /** The dump leaves namespaces out. `unscoped`: it holds only `default` or `kube-system`, as when -A is forgotten. */
   readonly gap?: 'partial' | 'unscoped'
   readonly webhooks: readonly Webhook[]
+  /** One link to each Service, which settings that the dump lacks may name. */
+  readonly services: readonly Link[]
+  /** The nodes that run pods of the dump, and that it lacks. */
+  readonly absentNodes: readonly string[]
+  /** One of them runs a part of the control plane, whose votes therefore cannot be counted. */
+  readonly lacksControlPlane: boolean
 }
 
 /** What a dump cannot tell. */
@@ -327,7 +342,7 @@ export interface Report {
   readonly namespaces?: readonly string[]
   /** No site has a finding: see `listFindings`. It says nothing of what is `unseen`. */
   readonly survives: boolean
-  /** False if the input lacks pods, sites or namespaces, so that no result could clear the cluster. */
+  /** False if the input lacks pods, nodes, sites or namespaces, so that no result could clear the cluster. */
   readonly isComplete: boolean
   /** The workloads that lack pods before any loss. Those that have none are in no application. */
   readonly alreadyBroken: readonly (WorkloadId & { readonly ready: number; readonly desired: number })[]

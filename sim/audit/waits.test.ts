@@ -94,7 +94,7 @@ it.each<[string, object[][], string]>([
   ['a probe of itself', [webWith({ readinessProbe: exec('curl http://127.0.0.1:80') }), ledger('a')], 'recovers'],
   ['its start hook', [webWith({ lifecycle: { postStart: PING } }), ledger('a')], 'down'],
   ['nothing but a stop hook', [webWith({ lifecycle: { preStop: PING } }), ledger('a')], 'recovers'],
-  ['a socket opened by Bash', [webAfter('echo >/dev/tcp/ledger/5432'), ledger('a')], 'conditional'],
+  ['a socket opened by Bash', [webAfter('echo >/dev/tcp/ledger/5432'), ledger('a')], 'down'],
   ['a mounted script', [runningScript, ledger('a')], 'conditional'],
   ['a host outside the cluster', [webAfter('nc -z db.example.com 5432')], 'conditional'],
   ['such a host before its program', [webWith(exec('wait-for db.example.com:5432 -- web').exec)], 'conditional'],

@@ -5,11 +5,12 @@
 import { relateWorkloads } from '../graph/graph.ts'
 import { ROUTE_KINDS } from '../graph/routes.ts'
 import { hasInjectedContainers, importWebhooks } from '../graph/webhooks.ts'
+import type { Dump } from '../input/dump.ts'
 import { checkCount, LIMITS } from '../input/limits.ts'
-import type { Dump, Pod } from '../input/objects.ts'
+import type { Pod } from '../input/objects.ts'
 import { settingsKeyOf } from '../input/settings.ts'
 import type { Cluster } from '../types.ts'
-import { importNodes, isSystemStaticPod } from './import-nodes.ts'
+import { COMPONENT_PATTERN, importNodes, isSystemStaticPod, staticPodName } from './import-nodes.ts'
 import { groupByOwner } from './owners.ts'
 import { toPodFields } from './pod-fields.ts'
 import { indexLonghornReplicas } from './storage.ts'
@@ -42,12 +43,13 @@ export function importCluster(dump: Dump): Cluster {
       settings: [...new Set(group.pods.map(settingsKeyOf))].flatMap(key => dump.settings.get(key) ?? []),
     }))
     .filter(({ workload }) => workload.desired > 0)
-  const workloads = relateWorkloads(dump, imported, nodes)
+  const { workloads, services } = relateWorkloads(dump, imported, nodes)
   checkCount(
     workloads.reduce((sum, { desired }) => sum + desired, 0),
     LIMITS.pods,
     'pods',
   )
+  const strays = pods.filter(({ spec }) => spec.nodeName !== '' && !dump.Node.has(spec.nodeName))
   const version = [...dump.Node.values()][0].status.nodeInfo?.kubeletVersion ?? ''
   return {
     name: Object.entries(nodes[0].nodeFields.labels ?? {}).find(([key]) => CLUSTER_NAME_LABEL.test(key))?.[1],
@@ -60,6 +62,9 @@ export function importCluster(dump: Dump): Cluster {
       .map(pod => ({ ...toPodFields([pod]), name: pod.metadata.name, kind: 'pod', on: [pod.spec.nodeName] })),
     webhooks: importWebhooks(dump, workloads, imported.map(hasInjectedContainers)),
     minorVersion: Number(/^v1\.(\d+)/.exec(version)?.[1]) || undefined,
+    services,
+    absentNodes: [...new Set(strays.map(pod => pod.spec.nodeName))],
+    lacksControlPlane: strays.some(pod => isSystemStaticPod(pod) && COMPONENT_PATTERN.test(staticPodName(pod))),
     hasPods: pods.length > 0,
     gap: findGap(dump, pods),
   }

@@ -1,10 +1,11 @@
 /** Imports the Nodes of a kubectl dump, with the control-plane components that each one runs. */
 import { parseQuantity } from '../../worlds/platform/kubernetes/quantity.ts'
+import type { Dump } from '../input/dump.ts'
+import { hasReadyCondition, type ObjectOf, type Pod } from '../input/objects.ts'
 import { ZONE_LABELS } from '../sites.ts'
 import type { ClusterNode, ControlPlaneComponent } from '../types.ts'
-import { hasReadyCondition, type Dump, type ObjectOf, type Pod } from '../input/objects.ts'
 
-const COMPONENT_PATTERN = /^(?:openshift-)?(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$/
+export const COMPONENT_PATTERN = /^(?:openshift-)?(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$/
 
 export const isSystemStaticPod = ({ metadata }: Pod) =>
   metadata.ownerReferences.some(owner => owner.kind === 'Node') &&
@@ -28,9 +29,12 @@ export function importNodes(dump: Dump): ClusterNode[] {
       })
   }
   const isShown = (component: ControlPlaneComponent) => [...componentsByNode.values()].some(each => component in each)
+  // k3s gives the etcd role to each member of its own etcd. Several servers without it share an external database.
+  const isK3s = (node: ObjectOf<'Node'>) => node.status.nodeInfo?.kubeletVersion?.includes('+k3s')
+  const sharesDatabase = nodes.filter(hasControlPlaneRole).filter(isK3s).length > 1
   // API server pods with no etcd pod beside them mean that etcd runs somewhere the dump does not show.
   const assumesStackedEtcd =
-    !isShown('etcd') && !isShown('kube-apiserver') && !nodes.some(node => hasRole(node, 'etcd'))
+    !sharesDatabase && !isShown('etcd') && !isShown('kube-apiserver') && !nodes.some(node => hasRole(node, 'etcd'))
   // OpenShift accepts arbiters beside two control planes or more (openshift/installer, pkg/types/validation). The role
   // may also be that of a storage's arbiter, which is likelier if it would make an odd number of votes even.
   const controlPlaneCount = nodes.filter(hasControlPlaneRole).length

@@ -33,10 +33,13 @@ export function findLossFacts(setup: Setup, { site, api, blocked, results, ...lo
   const webhookTargets = new Set(lost.webhooks.flatMap(webhook => webhook.possibleTargets))
   const isOnThreeSites = (names: readonly string[]) => new Set(names.map(name => siteByNode.get(name))).size >= 3
   const workers = nodes.filter(({ ready, nodeFields }) => ready && !nodeFields.taints?.length)
+  const lostZones = new Set(nodes.filter(node => lostNodes.has(node.name)).map(node => node.zone))
   const cluster = {
     api,
     lostNodes,
     isOnlySite: lostNodes.size === nodes.length,
+    /** The lost nodes have a zone label, which no node of another site shares. */
+    isZoneLabelled: !lostZones.has('') && nodes.every(node => lostNodes.has(node.name) || !lostZones.has(node.zone)),
     hasWorkersOnThreeSites: isOnThreeSites(workers.map(node => node.name)),
     hasUnplacedNodes: countUnplacedNodes(setup) > 0,
     lacksCapacity: nodes.some(node => node.ready && node.nodeFields.allocatable?.cpu === undefined),

@@ -1,7 +1,8 @@
 /** Groups the pods of a kubectl dump by the workload that owns them. */
+import type { Dump } from '../input/dump.ts'
+import type { ObjectOf, Pod } from '../input/objects.ts'
 import type { WorkloadId } from '../types.ts'
 import { staticPodName } from './import-nodes.ts'
-import type { Dump, ObjectOf, Pod } from '../input/objects.ts'
 
 export interface PodGroup extends WorkloadId {
   readonly controller?: ObjectOf<'Deployment'>

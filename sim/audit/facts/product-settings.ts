@@ -1,15 +1,30 @@
 /** Gives a workload the replication settings of its pods, its operator's resources and its clients. */
-import { INSTANCE } from './products.ts'
+import type { ImportedWorkload } from '../graph/services.ts'
+import type { Dump } from '../input/dump.ts'
 import { CLUSTER_INSTANCES, SETTING_RULES } from '../rules/setting-rules.ts'
 import type { Link, ReplicationSetting, Workload } from '../types.ts'
-import type { Dump } from '../input/objects.ts'
-import type { ImportedWorkload } from '../graph/services.ts'
+import { INSTANCE, type Matcher } from './products.ts'
+import { matches } from './traits.ts'
 
 const CLIENT_SETTINGS = new Set(
   Object.values(SETTING_RULES)
     .flat()
     .flatMap(rule => (rule.isSetByClients ? rule.name : [])),
 )
+
+const ownedBy = (kind: string, name: string) => ({ kind, name, of: [{ $owner: new RegExp(`^${kind}$`) }] as Matcher })
+
+/** The objects in which operators keep settings that could change a safe verdict. */
+const OPERATOR_RESOURCES: readonly ReturnType<typeof ownedBy>[] = [
+  { kind: 'Cluster', name: 'clusters.postgresql.cnpg.io', of: [{ $kind: /^Cluster$/ }] },
+  { kind: 'Kafka', name: 'kafkas.kafka.strimzi.io', of: [{ 'strimzi.io/kind': /^Kafka$/ }] },
+  { kind: 'postgresql', name: 'postgresqls.acid.zalan.do', of: [{ application: /^spilo$/ }] },
+  ownedBy('PostgresCluster', 'postgresclusters'),
+  ownedBy('MongoDBCommunity', 'mongodbcommunity'),
+  ownedBy('PerconaServerMongoDB', 'perconaservermongodbs'),
+  ownedBy('PerconaXtraDBCluster', 'perconaxtradbclusters'),
+  ownedBy('RedisFailover', 'redisfailovers'),
+]
 
 /** By position of workload, one list for each object that has settings. */
 export function gatherProductSettings(
@@ -40,17 +55,27 @@ export function isAsynchronous(
   return isClusterRead && settings.every(({ name, value }) => value === 0 || !/sync/i.test(name))
 }
 
-function ownSettingsOf(
-  dump: Dump,
-  { workload, settings, controller }: ImportedWorkload,
-): (readonly ReplicationSetting[])[] {
-  const { namespace, name, membership, traits } = workload
+/** The resource that holds the settings of a product's operator, if the dump lacks it. */
+export function findAbsentResource(dump: Dump, imported: ImportedWorkload): string | undefined {
+  const { namespace, membership, traits } = imported.workload
+  const { kind, name } = OPERATOR_RESOURCES.find(({ of }) => membership && matches(of, traits)) ?? {}
+  const has = (kind = '', name: string) => dump.uids.has(`${kind}/${namespace}/${name}`)
+  // Patroni also runs without an operator, and keeps its current settings in one of these.
+  const isRead = (each: string) =>
+    has(kind, each) || (kind === 'postgresql' && ['Endpoints', 'ConfigMap'].some(other => has(other, `${each}-config`)))
+  return name && !resourceNamesOf(imported).some(isRead) ? name : undefined
+}
+
+function resourceNamesOf({ workload: { name, membership, traits }, controller }: ImportedWorkload): string[] {
   const owner = controller?.metadata.ownerReferences.at(0)?.name
   // An instance label may be that of a release, which other installations share.
   const instance = membership?.product.groupBy?.includes(INSTANCE) ? traits[INSTANCE] : undefined
-  const names = [...new Set([membership?.installation, name, owner, instance])].filter(Boolean)
-  return [
-    ...settings.map(each => each.replicationSettings),
-    ...names.flatMap(each => dump.resourceSettings.get(`${namespace}/${each}`) ?? []),
-  ]
+  return [...new Set([membership?.installation, name, owner, instance])].filter(each => each !== undefined)
 }
+
+const ownSettingsOf = (dump: Dump, imported: ImportedWorkload): (readonly ReplicationSetting[])[] => [
+  ...imported.settings.map(each => each.replicationSettings),
+  ...resourceNamesOf(imported).flatMap(
+    name => dump.resourceSettings.get(`${imported.workload.namespace}/${name}`) ?? [],
+  ),
+]

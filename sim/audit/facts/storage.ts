@@ -3,12 +3,13 @@ import type { Labels, NodeSelector, PersistentVolume } from '../../worlds/platfo
 import { matchesNodeSelector, toLabelMap } from '../../worlds/platform/kubernetes/selectors.ts'
 import { groupBy } from '../group-by.ts'
 import { UNATTACHED_DRIVER } from '../guesses/names.ts'
-import type { Dump, ObjectOf, Pod } from '../input/objects.ts'
+import type { Dump } from '../input/dump.ts'
+import type { ObjectOf, Pod } from '../input/objects.ts'
 import { ZONE_LABELS } from '../sites.ts'
 import type { Volume } from '../types.ts'
 import { LONGHORN_DRIVER } from './products.ts'
 
-const NODE_LOCAL_VOLUME_TYPES = ['emptyDir', 'configMap', 'secret', 'projected', 'downwardAPI', 'hostPath', 'image']
+const POD_VOLUME_TYPES = /^(?:emptyDir|ephemeral|configMap|secret|projected|downwardAPI|hostPath|image)$/
 
 /** It contains a space, so no storage class can equal it. */
 const NO_CLASS = 'sans classe'
@@ -63,7 +64,7 @@ export function importStorage(dump: Dump, pods: readonly Pod[], readyPods: reado
     spec.volumes
       // An inline CSI volume holds secrets or certificates, unless it is a file share.
       .filter(({ type, claim, csiDriver }) =>
-        csiDriver === undefined ? !claim && !NODE_LOCAL_VOLUME_TYPES.includes(type) : UNATTACHED_DRIVER.test(csiDriver),
+        csiDriver === undefined ? !claim && !POD_VOLUME_TYPES.test(type) : UNATTACHED_DRIVER.test(csiDriver),
       )
       .map(({ type, nfsServer }) => ({
         name: nfsServer ?? type,
@@ -72,6 +73,9 @@ export function importStorage(dump: Dump, pods: readonly Pod[], readyPods: reado
         servers: findService(dump, nfsServer),
       }))
   const volumesByPod = pods.map(pod => volumesOf(dump, pod))
+  const ephemeralByPod = pods.map(pod =>
+    volumesOf(dump, pod, ({ type, name }) => (type === 'ephemeral' ? `${pod.metadata.name}-${name}` : undefined)),
+  )
   const volumes = volumesByPod.flat().filter(volume => volume !== undefined)
   const exclusiveVolumes = volumes.filter(volume => isExclusive(dump, volume))
   const claimedFolders = volumes.flatMap(({ spec }) => (spec.hostPath && !spec.nodeAffinity ? spec.hostPath.path : []))
@@ -86,8 +90,15 @@ export function importStorage(dump: Dump, pods: readonly Pod[], readyPods: reado
     volumesByPod: volumesByPod.map((podVolumes, i) => [
       ...podVolumes.flatMap(volume => (volume ? toVolume(volume) : [])),
       ...inlineVolumesOf(pods[i]),
+      // Each new pod gets a new one, so it only matters if it can fail apart from its node.
+      ...ephemeralByPod[i].flatMap(each =>
+        each && affinityOf(each).length === 0 ? { ...toVolume(each), isForOneNode: false } : [],
+      ),
     ]),
-    signs: { lacksVolume: volumesByPod.flat().includes(undefined), claimsNodeFolder: claimedFolders.length > 0 },
+    signs: {
+      lacksVolume: [...volumesByPod, ...ephemeralByPod].flat().includes(undefined),
+      claimsNodeFolder: claimedFolders.length > 0,
+    },
   }
 }
 
@@ -124,8 +135,12 @@ function findService(dump: Dump, address: string | undefined): Labels[] {
 }
 
 /** Undefined stands for an object that is missing from the dump. An unbound claim has no volume yet. */
-function volumesOf(dump: Dump, { metadata, spec }: Pod) {
-  return spec.volumes.flatMap(({ claim: name }) => {
+function volumesOf(
+  dump: Dump,
+  { metadata, spec }: Pod,
+  claimOf = (volume: Pod['spec']['volumes'][number]) => volume.claim,
+) {
+  return spec.volumes.map(claimOf).flatMap(name => {
     if (name === undefined) return []
     const claim = dump.PersistentVolumeClaim.get(`${metadata.namespace}/${name}`)
     if (claim && !claim.spec.volumeName && !spec.nodeName) return []

@@ -118,8 +118,8 @@ export const matches = (matcher: Matcher | undefined, traits: Traits) =>
 export const isEssential = ({ members, except }: Essential, traits: Traits) =>
   matches(members, traits) && !matches(except, traits)
 
-export const roleOf = (traits: Traits): Role =>
-  ROLES.find(([, matcher]) => matches(matcher, traits))?.[0] ?? 'application'
+export const roleOf = (traits: Traits, except?: Role): Role =>
+  ROLES.find(([role, matcher]) => role !== except && matches(matcher, traits))?.[0] ?? 'application'
 
 /** Undefined for a product whose replicas are independent, which is judged like any workload. */
 export function productOf({ membership }: Pick<Workload, 'membership'>): Product | undefined {

@@ -1,6 +1,7 @@
 /** The facts that a workload's own objects give: its traits, its pods, its volumes and its model for the simulator. */
 import type { WorkloadDescription } from '../../worlds/platform/description.ts'
-import { hasReadyCondition, type Dump, type Pod } from '../input/objects.ts'
+import type { Dump } from '../input/dump.ts'
+import { hasReadyCondition, type Pod } from '../input/objects.ts'
 import { settingsKeyOf } from '../input/settings.ts'
 import type { Workload } from '../types.ts'
 import { CONTROLLER_KINDS, PLAIN_OWNER_KINDS, type PodGroup } from './owners.ts'
@@ -8,6 +9,10 @@ import { findPlacementSigns, toPodFields } from './pod-fields.ts'
 import { INSTANCE, type Traits } from './products.ts'
 import { doesLonghornDeletePods, importStorage, type ReplicaIndex } from './storage.ts'
 import { matches, membershipOf, productOf, QUORUM_PROGRAMS, roleOf } from './traits.ts'
+
+/** Nobody waits longer than this for a pod to be deleted. */
+const MAX_GRACE_SECONDS = 7_200
+const UNREACHABLE = { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute' } as const
 
 function isOnReadyNode(dump: Dump, pod: Pod): boolean {
   const node = dump.Node.get(pod.spec.nodeName)
@@ -102,7 +107,9 @@ export function toWorkload(
   const isRead = CONTROLLER_KINDS.some(readKind => readKind === kind)
   const hasOperator = !isRead && ![...PLAIN_OWNER_KINDS, 'Pod', 'Node'].includes(kind)
   const isQuorumProgram = kind !== 'Job' && matches(QUORUM_PROGRAMS, traits)
-  const isDeletedByLonghorn = storage.isOnLonghorn && isRead && doesLonghornDeletePods(dump, kind)
+  const grace = pods[0].spec.terminationGracePeriodSeconds
+  const isDeletedByLonghorn =
+    storage.isOnLonghorn && isRead && (grace ?? 0) <= MAX_GRACE_SECONDS && doesLonghornDeletePods(dump, kind)
   // Once Longhorn has deleted the old pod, nothing holds its name or its volume, as for a Deployment without one.
   const modelKind = isDeletedByLonghorn
     ? 'deployment'
@@ -115,6 +122,7 @@ export function toWorkload(
     ...identity,
     isStateful: kind === 'StatefulSet' || storage.volume !== undefined || isQuorumProgram,
     priority: pods[0].spec.priority,
+    canPreempt: pods[0].spec.preemptionPolicy !== 'Never',
     nodeFolders: storage.nodeFolders,
     pods: servingPods.map(({ metadata, spec }, i) => ({
       name: metadata.name,
@@ -125,6 +133,8 @@ export function toWorkload(
     })),
     model: {
       ...toPodFields(pods),
+      ...(isDeletedByLonghorn && { tolerations: delayEviction(pods[0].spec.tolerations, grace ?? 0) }),
+      hasNoGracePeriod: grace === 0,
       name,
       kind: modelKind,
       // A pod that has a node but is not ready is left out: nothing says that its replacement would work.
@@ -163,4 +173,12 @@ export function toWorkload(
 function modelKindOf(kind: string, isStateful: boolean): WorkloadDescription['kind'] {
   if (kind === 'Pod' || kind === 'Node' || kind === 'DaemonSet') return 'pod'
   return kind.startsWith('StatefulSet') || isStateful ? 'statefulset' : 'deployment'
+}
+
+/** Longhorn deletes an evicted pod only once its grace period is over (longhorn-manager, handlePodDeletionIfNodeDown). */
+function delayEviction(tolerations: Pod['spec']['tolerations'], seconds: number) {
+  // Admission adds this toleration to a pod that has none, and the first that matches counts.
+  return [...tolerations, { ...UNREACHABLE, tolerationSeconds: 300 }].map(each =>
+    each.tolerationSeconds === undefined ? each : { ...each, tolerationSeconds: each.tolerationSeconds + seconds },
+  )
 }

@@ -1,11 +1,13 @@
 /** Finds the host names in the value of a variable or of an argument, and the Service that a host name leads to. */
 import { ADDRESS_SETTING, IGNORED_SETTING, OPTIONAL_SETTING, WORD_SETTING } from '../guesses/settings.ts'
-import type { Dump, ServiceAddress } from '../input/objects.ts'
+import type { Dump, ServiceAddress } from '../input/dump.ts'
 
 export interface Address {
   readonly host: string
   /** False for a word that may be something else than a host, and for a service that a program may do without. */
   readonly isCertain: boolean
+  /** It is a host even if no Service has its name, unlike the `sleep` of `sleep 3600`. */
+  readonly isExplicit?: boolean
 }
 
 interface PublicRoute {
@@ -14,38 +16,58 @@ interface PublicRoute {
   readonly services: readonly { readonly name: string; readonly namespace?: string }[]
 }
 
-const SEPARATORS = /[\s,;"'()[\]{}|&?`]+/
-/** `scheme://user@host:port/path`, where only the host is required. */
-const URL_PATTERN = /^(.*?:\/\/)?(?:[^/]*@)?([a-z\d][a-z\d.-]*)(:\d+)?(?:[/:].*)?$/i
-/** What may precede a host: a member's number (`0:db`), a resolver (`dns:///`, `dnssrv+_grpc._tcp.`), or `</dev/tcp/`. */
-const HOST_PREFIX = /^(?:\d+:(?=[a-z])|[\d<>]*\/dev\/tcp\/|dns:\/\/\/|dns\w*\+(?:_[\w-]+\.)*)/
+const SEPARATORS = /[\s,;"'()[\]{}<>|&?`]+/
+/** A run of the characters of a host name, without the `_service._tcp.` of a DNS record. */
+const TOKEN = /(?:_[\w-]+\.)*(\w[\w.-]*)/g
+const HOST_KEY = /^(?:host(?:name)?|server|address|url)s?$/i
+/** The text before a host, in a URL that is not that of a bucket or of a file. */
+const NETWORK_SCHEME = /(?<!s3a?|gs|file|unix):\/\/(?:[^/]*@)?$/
+const PORT = /^[1-9]\d{3,4}$/
 /** Longer values are certificates or scripts. */
 const MAX_CHARACTERS = { value: 20_000, word: 1_000 }
 const MAX_ALIASES = 4
 
 export const isDispensable = (setting: string) => IGNORED_SETTING.test(setting) || OPTIONAL_SETTING.test(setting)
 
-/** @param setting the name of the variable, or an empty string for a command line */
+/**
+ * Every token of a value may be a host, whatever the syntax: its neighbours only say how likely that is.
+ * @param setting the name of the variable, or an empty string for a command line
+ */
 export function findAddresses(setting: string, value: string): Address[] {
   if (IGNORED_SETTING.test(setting)) return []
-  const words = value
-    .slice(0, MAX_CHARACTERS.value)
+  const words = decode(value.slice(0, MAX_CHARACTERS.value))
     .split(SEPARATORS)
-    .filter(word => word.length <= MAX_CHARACTERS.word && word !== ':' && word !== '')
+    .filter(word => word.length <= MAX_CHARACTERS.word && !/^[:=]?$/.test(word))
   return words.flatMap((word, i) => {
+    const [previous, next] = [(words[i - 1] ?? '').replace(/[:=]$/, ''), words[i + 1] ?? '']
     // The nearest name tells what a word is: `host=db`, `--host db`, `"host": "db"`, or else the variable's.
-    const equalsAt = word.lastIndexOf('=')
-    const previous = (words[i - 1] ?? '').replace(/:$/, '')
-    const isNamedByPrevious = /^-[^=]+$/.test(previous) || (setting !== '' && /^(?:host|server|url)$/i.test(previous))
-    const name = equalsAt >= 0 ? word.slice(0, equalsAt) : isNamedByPrevious ? previous : setting
-    const [, scheme, host, port] = URL_PATTERN.exec(word.slice(equalsAt + 1).replace(HOST_PREFIX, '')) ?? []
-    if (!host || IGNORED_SETTING.test(name)) return []
-    const isAddress = Boolean(scheme ?? port) || host.includes('.') || ADDRESS_SETTING.test(name)
-    // The first word of a command is a program.
-    if (!isAddress && (WORD_SETTING.test(name) || (setting === '' && i === 0))) return []
-    return { host: host.toLowerCase(), isCertain: isAddress && !OPTIONAL_SETTING.test(`${setting} ${name}`) }
+    const isNamedByPrevious = /^-[^=]+$/.test(previous) || (setting !== '' && HOST_KEY.test(previous))
+    return [...word.matchAll(TOKEN)].flatMap(({ 0: token, 1: host, index }) => {
+      const [before, after] = [word.slice(0, index), word.slice(index + token.length)]
+      const key = before.slice(0, Math.max(0, before.lastIndexOf('=')))
+      const name = key || (isNamedByPrevious ? previous : setting)
+      const isMarked =
+        /(?:\/\/|@|\/dev\/tcp\/)$/.test(before) || /^:\d/.test(after) || (after === '' && PORT.test(next))
+      // A scheme, a user, a key, an option or a part of a path.
+      const hasOtherRole = /^[^/]*(?::\/\/|@)|^(?::[a-z][\w.]*)*=/i.test(after) || /^-+$/.test(before)
+      const isInPath = before.endsWith('/') && !/(?:\/\/|\/dev\/tcp\/)$/.test(before) && !/^:\d/.test(after)
+      if (hasOtherRole || isInPath || /^\d+$/.test(host) || IGNORED_SETTING.test(name)) return []
+      const isNamed = [name, `${previous} ${key}`].some(each => ADDRESS_SETTING.test(each)) && !/^:[a-z]/i.test(after)
+      const isAddress = isMarked || isNamed || host.includes('.')
+      // The first word of a command is a program.
+      if (!isAddress && (WORD_SETTING.test(name) || (setting === '' && i === 0))) return []
+      const isCertain = isAddress && !OPTIONAL_SETTING.test(`${setting} ${name}`)
+      const isExplicit = NETWORK_SCHEME.test(before) || /^:\d{3}/.test(after) || /host$/i.test(name)
+      return { host: host.toLowerCase(), isCertain, isExplicit }
+    })
   })
 }
+
+/** Undoes the escapes of URLs and of JSON. */
+const decode = (text: string) =>
+  text
+    .replace(/%([23][A-F\d]|40)/gi, (_, code: string) => String.fromCharCode(parseInt(code, 16)))
+    .replaceAll('\\/', '/')
 
 /** Resolves a host as the cluster's DNS does for a pod of `namespace`, through ExternalName Services too. */
 export function createResolver({ Service: services }: Dump) {

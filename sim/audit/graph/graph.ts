@@ -2,31 +2,32 @@
 import { restartsEmpty } from '../facts/databases.ts'
 import { findProof } from '../facts/find-proofs.ts'
 import { findApplications } from '../facts/installations.ts'
-import { gatherProductSettings, isAsynchronous } from '../facts/product-settings.ts'
+import { mayBePublished } from '../facts/interruptions.ts'
+import { findAbsentResource, gatherProductSettings, isAsynchronous } from '../facts/product-settings.ts'
 import { findTiebreakers } from '../facts/tiebreakers.ts'
-import { findApiUse, isDataStore, mayHoldData } from '../facts/traits.ts'
-import type { Dump } from '../input/objects.ts'
+import { findApiUse, isDataStore, mayHoldData, roleOf } from '../facts/traits.ts'
+import type { Dump } from '../input/dump.ts'
 import type { ClusterNode, Workload } from '../types.ts'
 import { findOperators, findSelections } from './leaders.ts'
 import { findLinks } from './links.ts'
 import { findPlugins } from './plugins.ts'
 import { findPooledReplicas } from './poolers.ts'
 import { findEntries, findGates } from './routes.ts'
-import { indexBackends, isNodeLocalDns, type ImportedWorkload } from './services.ts'
+import { findResolvers, indexBackends, isNodeLocalDns, type ImportedWorkload } from './services.ts'
 import { hasUnplacedCall } from './start-calls.ts'
 import { findDriverLinks } from './start-links.ts'
 
 const DATALESS_VOLUME = /^(?:configMap|projected|downwardAPI|emptyDir|)$/
 
 /** Adds to each workload its application, what it calls and what publishes it. */
-export function relateWorkloads(
-  dump: Dump,
-  imported: readonly ImportedWorkload[],
-  nodes: readonly ClusterNode[],
-): Workload[] {
+export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], nodes: readonly ClusterNode[]) {
   const backends = indexBackends(dump, imported)
   const tiebreakers = findTiebreakers(imported, backends)
   const applications = findApplications(imported, backends, nodes, tiebreakers)
+  const resolvers = findResolvers(
+    imported.map(each => each.workload),
+    backends,
+  )
   const grouped = imported.map((each, i) => {
     const application = applications.get(i)
     // An arbitrator of no known installation is an ordinary workload.
@@ -34,12 +35,18 @@ export function relateWorkloads(
     const lacksConfigMaps = each.settings.some(settings => settings.lacksConfigMaps)
     const signs = {
       ...each.workload.signs,
+      lacksConfigMap: each.settings.some(settings => settings.usesAbsentConfigMap),
+      hasScratchData:
+        each.workload.model.kind !== 'pod' &&
+        each.workload.kind !== 'Job' &&
+        each.settings.some(settings => settings.hasScratchData),
       hasMissingConfig: each.settings.some(settings => settings.hasMissingConfig),
       hasUnplacedCall:
         each.workload.model.kind !== 'pod' && each.settings.some(settings => hasUnplacedCall(settings, backends)),
     }
     const votesFor = tiebreakers.get(i)
-    return { ...each, workload: { ...each.workload, application, membership, votesFor, lacksConfigMaps, signs } }
+    const role = resolvers.includes(i) ? 'dns' : roleOf(each.workload.traits, 'dns')
+    return { ...each, workload: { ...each.workload, role, application, membership, votesFor, lacksConfigMaps, signs } }
   })
   const selections = findSelections(dump, grouped, backends)
   const leaderFields = new Map(
@@ -51,10 +58,11 @@ export function relateWorkloads(
         : [],
     ),
   )
-  const [entries, gates] = [findEntries(dump, grouped, backends), findGates(dump, grouped, backends)]
-  const { links, startLinks, hasUnseenTarget } = findLinks(dump, grouped, backends, selections, entries)
+  const { entries, possibleEntries, unseenEntries, withLostPods } = findEntries(dump, grouped, backends)
+  const gates = findGates(dump, grouped, backends)
+  const { links, startLinks, services, hasUnseenTarget } = findLinks(dump, grouped, backends, selections, entries)
   const driverLinks = findDriverLinks(dump, grouped)
-  const exposed = new Set([...backends.values()].flat())
+  const exposed = new Set([...backends.values(), ...links.flat().map(link => link.backends)].flat())
   const called = new Set(links.flat().flatMap(link => (link.isCertain ? link.backends : [])))
   const reached = new Set([
     ...[...links, ...gates.values()].flat().flatMap(link => link.backends),
@@ -66,6 +74,7 @@ export function relateWorkloads(
   const workloads = grouped.map(each => each.workload)
   const related = grouped.map((each, i) => {
     const { namespace, pods } = each.workload
+    const mayHaveUnseenRoute = exposed.has(i) && !entries.has(i) && mayBePublished(each.workload)
     const workload: Workload = {
       ...each.workload,
       pods: pods.map(pod => ({ ...pod, ...leaderFields.get(`${namespace}/${pod.name}`) })),
@@ -74,12 +83,18 @@ export function relateWorkloads(
         sharesNodeData: exposed.has(i) && sharesDataAmongNodes(each),
         restartsEmpty: exposed.has(i) && restartsEmpty(each.workload),
         hasUnseenTarget: hasUnseenTarget[i],
+        publishesLostPods: withLostPods.has(i),
       },
       plugins: findPlugins(dump, each, backends),
       links: [...findPooledReplicas(dump, each.workload, workloads), ...links[i]],
       startLinks: [...startLinks[i], ...driverLinks[i]],
       entries: entries.get(i),
-      gates: gates.get(i),
+      gates: [
+        ...(gates.get(i) ?? []),
+        ...(entries.has(i) ? [] : (possibleEntries.get(i) ?? [])),
+        ...(mayHaveUnseenRoute ? unseenEntries : []),
+      ],
+      absentResource: findAbsentResource(dump, each),
       isUnexposed: backends.size > 0 && !exposed.has(i),
       isNodeLocalDns: each.workload.role === 'dns' && isNodeLocalDns(dump, backends, i),
       listedVoterCount: Math.max(0, ...each.settings.map(({ listedVoterCount }) => listedVoterCount)),
@@ -99,11 +114,12 @@ export function relateWorkloads(
       workload: { ...workload, ...apiUse, hasIndependentPods: hasIndependentPods({ ...each, workload }) },
     }
   })
-  return related.map((each, i) => ({
+  const complete = related.map((each, i) => ({
     ...each.workload,
     proof: findProof(i, related),
     operators: each.workload.pods.some(pod => pod.isLeader) ? findOperators(each, related) : undefined,
   }))
+  return { workloads: complete, services }
 }
 
 function sharesDataAmongNodes({ workload, settings }: ImportedWorkload): boolean {

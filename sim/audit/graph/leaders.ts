@@ -3,7 +3,7 @@ import { NAME } from '../facts/products.ts'
 import { applicationIdOf } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
 import { FIXED_LABEL, FOLLOWER_VALUE, PRIMARY_LABEL } from '../guesses/names.ts'
-import type { Dump } from '../input/objects.ts'
+import type { Dump } from '../input/dump.ts'
 import { keyOf } from '../workload-id.ts'
 import { primaryServiceOf, type Backends, type ImportedWorkload } from './services.ts'
 

@@ -57,7 +57,8 @@ it.each<[Record<string, string>, string]>([
   [{ DB_HOST_1: 'pg' }, 'pg'],
   [{ CACHE: 'pg' }, 'pg?'],
   [{ SMTP_HOST: 'pg' }, 'pg?'],
-  [{ DB_HOST: 'far' }, ''],
+  // No Service of this namespace has that name, so one of its database may be missing.
+  [{ DB_HOST: 'far' }, 'pg?'],
   [{ DB_HOST: 'outside' }, ''],
   [{ DB_HOST: 'loop' }, ''],
   [{ DB_HOST: 'pg.production.example.com' }, ''],

@@ -3,13 +3,13 @@ import { INSTANCE } from '../facts/products.ts'
 import { applicationIdOf, isDaemonOf, isDataStore, isOwnStore, productOf } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
 import { STORE_SUFFIX } from '../guesses/names.ts'
+import type { Dump, NamedService, ServiceAddress } from '../input/dump.ts'
 import { memoize } from '../input/memoize.ts'
-import type { Dump, NamedService, ServiceAddress } from '../input/objects.ts'
 import type { Link, Workload } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
 import type { Selection } from './leaders.ts'
 import { findProxyLinks, isProxy } from './proxies.ts'
-import type { Backends, ImportedWorkload } from './services.ts'
+import { keepsLostPods, type Backends, type ImportedWorkload } from './services.ts'
 
 /** What each workload needs to serve and to start, by position. The workloads must already have their `application`. */
 export function findLinks(
@@ -28,11 +28,12 @@ export function findLinks(
 
   const isBalanced = ({ service, pod }: ServiceAddress) =>
     !pod && dump.Service.get(service)?.spec.internalTrafficPolicy !== 'Local'
-  const endpointsOf = memoize(service =>
-    targetsOf({ service })
+  const endpointsOf = memoize(service => ({
+    pods: targetsOf({ service })
       .flatMap(i => workloads[i].pods)
       .filter(pod => selections.get(service)?.pods.includes(pod.name) ?? true),
-  )
+    keepsLostPods: keepsLostPods(dump, service),
+  }))
 
   function linksTo(services: readonly NamedService[], except?: string): Link[] {
     const named = services
@@ -89,7 +90,7 @@ export function findLinks(
     const proxies = services.flatMap(({ isPublic, isCertain, ...address }) =>
       (isPublic ? targetsOf(address) : [])
         .flatMap(target => entries.get(target) ?? [])
-        .map(link => ({ ...link, isCertain: isCertain && link.isCertain, isMentioned: true })),
+        .map(link => ({ ...link, isCertain: isCertain && link.isCertain })),
     )
     // An init container may name its own set without waiting for it, but a registry may really hold its own image.
     const [registries, awaited] = [true, false].map(side =>
@@ -127,23 +128,23 @@ export function findLinks(
       .map(members => ({ backends: members, isCertain: false }))
   }
 
-  const sharedStores = groupBy(
-    namedLinks.flatMap((links, i) =>
-      links
-        .filter(({ isCertain, backends: [first] }) => isCertain && isDataStore(workloads[first]))
-        .map(({ backends: [first] }) => ({ namespace: workloads[i].namespace, store: first }))
-        .filter(({ namespace, store }) => namespace !== workloads[store].namespace),
+  const exposed = new Set([...backends.values()].flat())
+  const orphans = groupBy(
+    [...membersByKey.values()].filter(
+      ([first]) => workloads[first].kind !== 'Job' && (!exposed.has(first) || isDataStore(workloads[first])),
     ),
-    ({ namespace }) => namespace,
+    ([first]) => workloads[first].namespace,
   )
-  /** A ConfigMap that was not exported may name the stores of other namespaces that the workload's neighbours use. */
-  function unreadLinksOf({ workload }: ImportedWorkload, position: number): Link[] {
-    if (!workload.lacksConfigMaps || workload.role !== 'application' || isDataStore(workload)) return []
-    const named = namedLinks[position].flatMap(link => link.backends.map(i => keys[i]))
-    return [...new Set(sharedStores.get(workload.namespace)?.map(({ store }) => keys[store]))]
-      .filter(key => !named.includes(key))
-      .map(key => ({ backends: membersByKey.get(key)!, isCertain: false }))
-  }
+  /** A Service that the dump lacks may lead to a workload that has none, or to a store, which often has several. */
+  const absentLinksOf = ({ settings }: ImportedWorkload, position: number): Link[] =>
+    [...new Set(settings.flatMap(each => each.absentServicesIn))]
+      .flatMap(namespace => orphans.get(namespace) ?? [])
+      .filter(members => !members.includes(position))
+      .map(members => ({
+        backends: members,
+        isCertain: false,
+        endpoints: [{ pods: members.flatMap(i => workloads[i].pods) }],
+      }))
 
   const storageSystems = [...membersByKey.values()].filter(([first]) => productOf(workloads[first])?.daemons)
   /** Rook gives its daemons the IP addresses of the monitors, in a Secret. */
@@ -160,10 +161,11 @@ export function findLinks(
     ...namedLinks[i],
     ...(proxyLinks[i] ?? []),
     ...probableLinksOf(each, i),
-    ...unreadLinksOf(each, i),
+    ...absentLinksOf(each, i),
     ...storageLinksOf(each),
   ])
-  return { links, startLinks, hasUnseenTarget: proxyLinks.map(each => each === null) }
+  const services = [...backends.keys()].flatMap(service => linksTo([{ service, isCertain: false, setting: 0 }]))
+  return { links, startLinks, services, hasUnseenTarget: proxyLinks.map(each => each === null) }
 }
 
 /** They have the same release, or the label with which an operator marks a database and its proxies. */

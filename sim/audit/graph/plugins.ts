@@ -4,8 +4,8 @@
  */
 import * as v from 'valibot'
 import { groupBy } from '../group-by.ts'
+import type { Dump } from '../input/dump.ts'
 import type { Link } from '../types.ts'
-import type { Dump } from '../input/objects.ts'
 import type { Backends, ImportedWorkload } from './services.ts'
 
 const PLUGIN_LABEL = 'cnpg.io/pluginName'

@@ -1,8 +1,8 @@
 /** Finds the CloudNativePG Poolers that lead to the replicas only. */
 import * as v from 'valibot'
 import { PRIMARY_POOLER } from '../guesses/names.ts'
+import type { Dump } from '../input/dump.ts'
 import type { Link, Workload } from '../types.ts'
-import type { Dump } from '../input/objects.ts'
 
 const POOLER = v.object({
   apiVersion: v.optional(v.pipe(v.string(), v.startsWith('postgresql.cnpg.io/'))),

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import {
   auditWebWithoutSiteA,
   cloudNativePg,
+  emptyResource,
   NODES,
   service,
   statefulSet,
@@ -78,7 +79,7 @@ it.each([
   ['baa', 'conditional'],
   ['bb', 'serving'],
 ])('with instances on %s, a client of a CloudNativePG Pooler is %s', (nodes, outcome) => {
-  expect(outcomeOf(client(), POOLER, cloudNativePg(nodes), database('other', 'a'))).toBe(outcome)
+  expect(outcomeOf(client(), POOLER, [...cloudNativePg(nodes), emptyResource()], database('other', 'a'))).toBe(outcome)
 })
 
 it('follows a chain of proxies across namespaces, up to the exit code of one namespace', async () => {

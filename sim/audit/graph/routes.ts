@@ -1,26 +1,25 @@
 /** Follows Ingresses, Gateway API routes and OpenShift Routes, from published workloads to their proxies. */
+import { INSTANCE, NAME, type Matcher } from '../facts/products.ts'
+import { isDataStore, matches } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
 import { MANAGED_CLASS, PROXY_NAME } from '../guesses/names.ts'
-import { INSTANCE, NAME, type Matcher } from '../facts/products.ts'
-import { matches } from '../facts/traits.ts'
+import type { Dump } from '../input/dump.ts'
+import type { ObjectOf } from '../input/objects.ts'
 import type { Link, Workload } from '../types.ts'
 import { createResolver } from './addresses.ts'
-import type { Dump, ObjectOf } from '../input/objects.ts'
-import type { Backends, ImportedWorkload } from './services.ts'
+import { keepsLostPods, type Backends, type ImportedWorkload } from './services.ts'
 
-export const ROUTE_KINDS = ['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute'] as const
+export const ROUTE_KINDS = ['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute', 'UDPRoute'] as const
+/** The protocols of the listeners to which each kind can attach. */
+const PROTOCOLS = { HTTPRoute: /HTTP|^$/, GRPCRoute: /HTTP|^$/, TLSRoute: /TLS/, TCPRoute: /TCP|TLS/, UDPRoute: /UDP/ }
 const ROUTER_LABEL = 'ingresscontroller.operator.openshift.io/deployment-ingresscontroller'
 const POSSIBLE_PROXIES: Matcher = ['$namespace', '$name', '$image', NAME].map(key => ({
   [key]: PROXY_NAME,
   $kind: /^(?!Job)/,
 }))
 
-/** The proxies through which traffic reaches each published workload, by position. */
-export function findEntries(
-  dump: Dump,
-  imported: readonly ImportedWorkload[],
-  backends: Backends,
-): Map<number, Link[]> {
+/** The proxies that publish each workload, by position, and those that publish what the dump does not show. */
+export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], backends: Backends) {
   const resolve = createResolver(dump)
   const workloads = imported.map(({ workload }) => workload)
   const proxies = [...workloads.keys()].filter(i => workloads[i].role === 'ingress')
@@ -36,20 +35,54 @@ export function findEntries(
     preferProxies(candidates.filter(i => predicate(workloads[i])))
   const backendsAt = (host: string) => backends.get(resolve(host, '')?.service ?? '') ?? []
 
-  /** Takes the first kind of evidence that finds a proxy. Without any, each proxy may be the one. */
+  const outerServices = [...dump.Service].filter(([, { spec }]) => /LoadBalancer|NodePort/.test(spec.type ?? ''))
+  const outer = new Set(outerServices.flatMap(([key]) => backends.get(key)!))
+  /** The workloads that traffic can reach from outside the cluster. */
+  const doors = [...workloads.keys()].filter(
+    i =>
+      (outer.has(i) || workloads[i].model.hostPorts?.some(port => /^TCP\/(?:80|443)$/.test(port))) &&
+      !isDataStore(workloads[i]),
+  )
+  /** A load balancer checks each node itself if traffic stays on the node that receives it. */
+  function toLink(positions: readonly number[], isCertain: boolean): Link {
+    const endpoints = outerServices
+      .filter(
+        ([key, { spec }]) =>
+          spec.externalTrafficPolicy !== 'Local' && backends.get(key)!.some(i => positions.includes(i)),
+      )
+      .map(([key]) =>
+        endpointsOf(
+          dump,
+          key,
+          backends.get(key)!.filter(i => positions.includes(i)),
+          imported,
+        ),
+      )
+    return { backends: positions, isCertain, endpoints }
+  }
+
+  /** Takes the first kind of evidence that finds a proxy. Without any, each candidate may be the one. */
   function linksTo(className: string, ...evidence: (readonly number[])[]): Link[] {
     const found = evidence.find(positions => positions.length > 0)
-    if (found) return [{ backends: found, isCertain: true }]
-    if (MANAGED_CLASS.test(className)) return []
+    if (!found && MANAGED_CLASS.test(className)) return []
     const words = className.split(/[-./]/).filter(Boolean)
+    const isNamesake = ({ namespace, name, traits }: Workload) =>
+      words.every(word => `${namespace} ${name} ${traits[NAME]} ${traits.$image}`.includes(word))
     // An Ingress without a class goes to the default controller, which is one of the known proxies.
-    const namesakes =
-      className === ''
-        ? proxies
-        : proxiesWhere(({ namespace, name, traits }) =>
-            words.every(word => `${namespace} ${name} ${traits[NAME]} ${traits.$image}`.includes(word)),
-          )
-    return (namesakes.length > 0 ? namesakes : proxies).map(i => ({ backends: [i], isCertain: namesakes.length === 1 }))
+    const guessed = found ?? (className === '' ? proxies : proxiesWhere(isNamesake))
+    const links = found ? [toLink(found, true)] : guessed.map(i => toLink([i], guessed.length === 1))
+    if (guessed.some(i => proxies.includes(i) || doors.includes(i))) return links
+    // What was found may only configure the proxy, which is then a neighbour or has the name of the class.
+    const isNear = (each: Workload) =>
+      (className !== '' && isNamesake(each)) ||
+      guessed.some(i => workloads[i].namespace === each.namespace && each.role !== 'dns')
+    const others = [...workloads.keys()].filter(
+      i => !guessed.includes(i) && workloads[i].kind !== 'Job' && !isDataStore(workloads[i]) && isNear(workloads[i]),
+    )
+    const nearDoors = others.filter(i => doors.includes(i))
+    const fallback =
+      guessed.length > 0 ? others.filter(i => isNamesake(workloads[i])) : [...others, ...proxies, ...doors]
+    return [...links, ...[...new Set(nearDoors.length > 0 ? nearDoors : fallback)].map(i => toLink([i], false))]
   }
 
   function linksOfIngress({ className: ownClass, addresses }: ObjectOf<'Ingress'>): Link[] {
@@ -80,10 +113,25 @@ export function findEntries(
     )
   }
 
-  const entries = new Map<number, Link[]>()
+  const [entries, possibleEntries] = [new Map<number, Link[]>(), new Map<number, Link[]>()]
+  const withLostPods = new Set<number>()
+  const applications = groupBy(
+    [...workloads.keys()].filter(i => workloads[i].role === 'application' && !isDataStore(workloads[i])),
+    i => workloads[i].namespace,
+  )
   function publish(services: readonly { name: string; namespace?: string }[], routeNamespace: string, links: Link[]) {
-    const published = services.flatMap(({ name, namespace = routeNamespace }) => backendsAt(`${name}.${namespace}`))
-    for (const i of new Set(published)) entries.set(i, [...(entries.get(i) ?? []), ...links])
+    for (const { name, namespace = routeNamespace } of services) {
+      const key = `${namespace}/${name}`
+      // A Service that the dump lacks may lead to any application of its namespace.
+      const isAbsent = dump.Service.size > 0 && !dump.Service.has(key)
+      const published = isAbsent ? (applications.get(namespace) ?? []) : backendsAt(`${name}.${namespace}`)
+      for (const i of published) {
+        const added = links.filter(link => link.isCertain || !link.backends.includes(i))
+        const target = isAbsent ? possibleEntries : entries
+        target.set(i, [...(target.get(i) ?? []), ...(isAbsent ? added.map(asProbable) : added)])
+        if (keepsLostPods(dump, key)) withLostPods.add(i)
+      }
+    }
   }
   for (const ingress of dump.Ingress.values())
     publish(ingress.services, ingress.metadata.namespace, linksOfIngress(ingress))
@@ -102,7 +150,46 @@ export function findEntries(
     const routers = proxiesWhere(({ traits }) => status.ingress.some(each => each.routerName === traits[ROUTER_LABEL]))
     publish([spec.to], metadata.namespace, linksTo('router', routers))
   }
-  return entries
+  const unseen = listGatewaysWithUnseenRoutes(dump).flatMap(key =>
+    linksOfGateway(...(key.split('/') as [string, string])),
+  )
+  return { entries, possibleEntries, withLostPods, unseenEntries: unseen.map(asProbable) }
+}
+
+const asProbable = (link: Link): Link => ({ ...link, isCertain: false })
+
+const endpointsOf = (dump: Dump, service: string, positions: readonly number[], all: readonly ImportedWorkload[]) => ({
+  pods: positions.flatMap(i => all[i].workload.pods),
+  keepsLostPods: keepsLostPods(dump, service),
+})
+
+/** A listener counts its routes of every kind. A Gateway that was not exported may have any number. */
+function listGatewaysWithUnseenRoutes(dump: Dump): string[] {
+  const references = ROUTE_KINDS.flatMap(kind =>
+    [...dump[kind].values()].flatMap(({ metadata, spec }) =>
+      spec.parentRefs
+        .filter(parent => parent.kind === 'Gateway')
+        .map(({ namespace = metadata.namespace, name, sectionName }) => ({
+          kind,
+          key: `${namespace}/${name}`,
+          sectionName,
+        })),
+    ),
+  )
+  const routes = groupBy(references, ({ key }) => key)
+  return [...new Set([...dump.Gateway.keys(), ...routes.keys()])].filter(key => {
+    const gateway = dump.Gateway.get(key)
+    return (
+      !gateway ||
+      gateway.status.listeners.some(({ name, attachedRoutes }) => {
+        const protocol = gateway.spec.listeners.find(listener => listener.name === name)?.protocol ?? ''
+        const seen = routes
+          .get(key)
+          ?.filter(({ kind, sectionName = name }) => sectionName === name && PROTOCOLS[kind].test(protocol))
+        return attachedRoutes > (seen?.length ?? 0)
+      })
+    )
+  })
 }
 
 /** What the Ingresses of each workload call before they pass it a request, by position. */
@@ -118,10 +205,9 @@ export function findGates(dump: Dump, imported: readonly ImportedWorkload[], bac
       .flatMap(({ gates }) => gates)
       .map(({ service, isCertain }) => ({
         backends: backends.get(service) ?? [],
-        endpoints: [(backends.get(service) ?? []).flatMap(i => imported[i].workload.pods)],
+        endpoints: [endpointsOf(dump, service, backends.get(service) ?? [], imported)],
         // A route without that gate still leads to the workload.
         isCertain: isCertain && own.every(({ gates }) => gates.some(gate => gate.service === service)),
-        isMentioned: true,
       }))
   return new Map([...groupBy(routes, route => route.position)].map(([position, own]) => [position, linksOf(own)]))
 }

@@ -1,7 +1,8 @@
 /** Finds the workloads behind each Service of a dump. */
 import { groupBy } from '../group-by.ts'
+import type { Dump, PodSettings } from '../input/dump.ts'
+import type { ObjectOf, Pod } from '../input/objects.ts'
 import type { Workload } from '../types.ts'
-import type { Dump, ObjectOf, Pod, PodSettings } from '../input/objects.ts'
 
 /** A workload with the objects that it comes from. Lists of these are in the order of `Cluster.workloads`. */
 export interface ImportedWorkload {
@@ -67,3 +68,16 @@ export function isNodeLocalDns(dump: Dump, backends: Backends, position: number)
 /** The workloads behind the Services that a workload's settings name. */
 export const namedBackendsOf = ({ settings }: ImportedWorkload, backends: Backends) =>
   settings.flatMap(({ services }) => services.flatMap(({ service }) => backends.get(service) ?? []))
+
+/** Members find each other by a headless Service, which balances nothing. */
+export function keepsLostPods({ Service: services }: Dump, key: string): boolean {
+  const { publishNotReadyAddresses, clusterIP } = services.get(key)?.spec ?? {}
+  return publishNotReadyAddresses === true && clusterIP !== 'None'
+}
+
+/** The kubelets send lookups to one Service. Another CoreDNS is a workload like any other. */
+export function findResolvers(workloads: readonly Workload[], backends: Backends): readonly number[] {
+  const named = [...workloads.keys()].filter(i => workloads[i].role === 'dns')
+  const system = named.filter(i => /^(?:kube-system|openshift-dns)$/.test(workloads[i].namespace))
+  return [backends.get('kube-system/kube-dns') ?? [], system].find(found => found.length > 0) ?? named
+}

@@ -1,9 +1,9 @@
 /** Finds what a pod calls before it is ready, in its probes, its start hooks and the scripts that it mounts. */
 import { CALLED_HOST, LOCAL_HOST, WAITING_COMMAND } from '../guesses/settings.ts'
-import { createResolver, findAddresses, indexPublicHosts } from './addresses.ts'
+import type { Dump, NamedService, PodSettings } from '../input/dump.ts'
 import { withoutComments } from '../input/files.ts'
 import { memoize } from '../input/memoize.ts'
-import type { Dump, NamedService, PodSettings } from '../input/objects.ts'
+import { createResolver, findAddresses, indexPublicHosts } from './addresses.ts'
 import type { Backends } from './services.ts'
 
 interface PodCommands {

@@ -2,7 +2,7 @@
 import { applicationIdOf } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
 import { ATTACHER_CONTAINER, GENERIC_DRIVER_WORD, SECRET_DRIVER, SECRET_STORE } from '../guesses/names.ts'
-import type { Dump, StartService } from '../input/objects.ts'
+import type { Dump, StartService } from '../input/dump.ts'
 import { containersOf, type RawSpec } from '../input/pod-spec.ts'
 import type { Link } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
@@ -61,6 +61,6 @@ export function findDriverLinks(dump: Dump, imported: readonly ImportedWorkload[
     const mountsSecrets = pods.at(0)?.spec.volumes.some(({ csiDriver = '' }) => SECRET_DRIVER.test(csiDriver))
     return [...[...drivers].map(attachersOf), ...(mountsSecrets ? secretStores.values() : [])]
       .filter(backends => backends.length > 0)
-      .map(backends => ({ backends, isCertain: false, isMentioned: true }))
+      .map(backends => ({ backends, isCertain: false }))
   })
 }

@@ -2,8 +2,9 @@
 import type { Labels, LabelSelector } from '../../worlds/platform/kubernetes/api-types.ts'
 import { matchesLabels, requirementsOf, toLabelMap } from '../../worlds/platform/kubernetes/selectors.ts'
 import { INJECTOR_NAME } from '../guesses/names.ts'
+import type { Dump } from '../input/dump.ts'
+import type { ObjectOf } from '../input/objects.ts'
 import type { Webhook, Workload } from '../types.ts'
-import type { Dump, ObjectOf } from '../input/objects.ts'
 import type { ImportedWorkload } from './services.ts'
 
 type Configuration = ObjectOf<'ValidatingWebhookConfiguration'>['webhooks'][number]

@@ -133,6 +133,9 @@ const EXAMPLES: Record<Name, { matches: string[]; spares: string[] }> = {
     matches: ['sh -c until nc -z db 5432; do sleep 1; done; exec web', './wait-for-it.sh db:5432 -- web'],
     spares: ['web --upstream=https://example.com'],
   },
+  DATA_FOLDER: { matches: ['/data', '/var/lib/mysql', '/app/pgdata', '/bitnami/kafka'], spares: ['/work', '/etc/app'] },
+  DATA_SETTING: { matches: ['PGDATA', '--data-dir', '--dbpath', '--storage.tsdb.path'], spares: ['HOME', 'TMPDIR'] },
+  SCRATCH_FOLDER: { matches: ['/var/lib/nginx', '/data/cache', '/tmp/data'], spares: ['/data', '/var/lib/catalogs'] },
   LOCAL_HOST: { matches: ['127.0.0.1', 'kubernetes.default.svc'], spares: ['192.0.2.1'] },
 }
 

@@ -34,7 +34,7 @@ export const OPTIONAL_SETTING = nameThat({
 })
 
 const ADDRESS = anyOf('host', 'host_?name', 'addr', 'address', 'url', 'uri', 'endpoint', 'dsn', 'data.?source')
-const SERVER = anyOf('server', 'service', 'service_name', 'svc', 'broker', 'node', 'upstream', 'target')
+const SERVER = anyOf('server', 'service', '(?:service|server)_?name', 'svc', 'broker', 'node', 'upstream', 'target')
 const FIRST_CONTACT = anyOf('bootstrap', 'seed', 'peer', 'connect', 'join', 'contact.?point')
 /** After another word, a backend is a kind of driver. */
 const BACKEND_ALONE = '^-*backend'
@@ -117,3 +117,14 @@ export const WAITING_COMMAND = nameThat({ contains: ['until ', 'while ! ', 'wait
 
 /** The pod itself, its node or the API, which no new pod is without. */
 export const LOCAL_HOST = /^(?:127\.|0\.0\.0\.0|169\.254\.|localhost\b|kubernetes\.default\b)/
+
+/** A folder in which programs keep their data. */
+export const DATA_FOLDER = /^\/(?:var\/(?:lib|opt)|bitnami)\/|(?:data|[/_-](?:db|databases?|storage|uploads))(?:\/|$)/i
+
+/** A setting that names such a folder. */
+export const DATA_SETTING =
+  /(?:data|storage|db|database|store|tsdb)(?:[._-]?(?:dir|directory|path|root|folder|home|file))?$/i
+
+/** A folder or a volume whose content a program can do without. */
+export const SCRATCH_FOLDER =
+  /cache|scratch|(?:^|[/_-])(?:te?mp|logs?|run|sockets?|nginx|secrets?|certs?|conf(?:ig)?|plugins)(?:[/_-]|$)/i

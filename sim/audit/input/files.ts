@@ -1,6 +1,6 @@
 /** Reads a configuration file line by line, whatever its format, and finds the Services that it names. */
+import { findAddresses, isDispensable, type Address } from '../graph/addresses.ts'
 import { WATCHED_SECTION } from '../guesses/settings.ts'
-import { findAddresses, isDispensable } from '../graph/addresses.ts'
 
 /** Larger files are dashboards, scripts or certificates. */
 const MAX_CHARACTERS = 100_000
@@ -40,9 +40,9 @@ export function readLines(file: string): { keys: string[]; value: string }[] {
 }
 
 /** The hosts that a file names as addresses. A bare word is not enough here: a file has too many. */
-export function findHostsInFile(file: string): string[] {
+export function findAddressesInFile(file: string): Address[] {
   const addresses = readLines(file)
     .filter(({ keys }) => !keys.some(key => isDispensable(key) || WATCHED_SECTION.test(key)))
     .flatMap(({ keys, value }) => findAddresses(keys.at(-1) ?? 'file', value))
-  return [...new Set(addresses.flatMap(({ host, isCertain }) => (isCertain ? host : [])))]
+  return [...new Map(addresses.filter(each => each.isCertain).map(each => [each.host, each])).values()]
 }

@@ -2,7 +2,6 @@
 import * as v from 'valibot'
 import { object, optional } from 'valibot'
 import { QUANTITY_PATTERN } from '../../worlds/platform/kubernetes/quantity.ts'
-import type { ReplicationSetting } from '../types.ts'
 import { isSystemPath } from './host-paths.ts'
 import { imageNameOf } from './image-name.ts'
 
@@ -89,6 +88,7 @@ const volume = v.pipe(
   }),
   v.transform(source => ({
     type: Object.keys(source).find(key => key !== 'name') ?? 'emptyDir',
+    name: String(source.name),
     claim: source.persistentVolumeClaim?.claimName,
     nfsServer: source.nfs?.server,
     csiDriver: source.csi?.driver,
@@ -101,6 +101,8 @@ const podSpec = object({
   nodeName: optional(text, ''),
   schedulerName: optional(text, 'default-scheduler'),
   priority: optional(v.number(), 0),
+  preemptionPolicy: v.nullish(text),
+  terminationGracePeriodSeconds: v.nullish(v.number()),
   nodeSelector: labels,
   affinity,
   containers,
@@ -210,7 +212,9 @@ const ingress = v.pipe(
 const gatewayRoute = object({
   metadata,
   spec: object({
-    parentRefs: list(object({ kind: optional(text, 'Gateway'), namespace: optional(text), name: text })),
+    parentRefs: list(
+      object({ kind: optional(text, 'Gateway'), namespace: optional(text), name: text, sectionName: optional(text) }),
+    ),
     hostnames: list(text),
     rules: list(object({ backendRefs: list(object({ namespace: optional(text), name: text })) })),
   }),
@@ -284,6 +288,8 @@ export const SCHEMAS = {
       type: optional(text),
       clusterIP: optional(text),
       internalTrafficPolicy: optional(text),
+      externalTrafficPolicy: optional(text),
+      publishNotReadyAddresses: v.nullish(v.boolean()),
       externalName: optional(text),
       ports: list(object({ port: optional(count), nodePort: optional(count) })),
     }),
@@ -299,13 +305,23 @@ export const SCHEMAS = {
   ),
   Gateway: object({
     metadata,
-    spec: object({ gatewayClassName: text }),
-    status: v.nullish(object({ addresses: list(object({ value: text })) }), {}),
+    spec: object({
+      gatewayClassName: text,
+      listeners: list(object({ name: optional(text), protocol: optional(text, '') })),
+    }),
+    status: v.nullish(
+      object({
+        addresses: list(object({ value: text })),
+        listeners: list(object({ name: optional(text), attachedRoutes: optional(count, 0) })),
+      }),
+      {},
+    ),
   }),
   HTTPRoute: gatewayRoute,
   GRPCRoute: gatewayRoute,
   TLSRoute: gatewayRoute,
   TCPRoute: gatewayRoute,
+  UDPRoute: gatewayRoute,
   /** OpenShift's. */
   Route: object({
     metadata,
@@ -327,71 +343,6 @@ export const SCHEMAS = {
 export type Kind = keyof typeof SCHEMAS
 export type ObjectOf<K extends Kind> = v.InferOutput<(typeof SCHEMAS)[K]>
 export type Pod = ObjectOf<'Pod'>
-
-export interface ServiceAddress {
-  /** `namespace/name` */
-  readonly service: string
-  /** Set for a name such as `db-0.db`, which leads to one pod of a headless Service. */
-  readonly pod?: string
-}
-
-export interface NamedService extends ServiceAddress {
-  readonly isCertain: boolean
-  /** It is named in a file, or by the public host name of its Ingress. */
-  readonly isMentioned?: boolean
-  /** The position of the variable, the command line or the file that names it. */
-  readonly setting: number
-}
-
-export interface StartService extends NamedService {
-  /** Set for a registry: whether it is reached through the proxies that publish it. */
-  readonly isPublic?: boolean
-}
-
-/** What is left of the environment and the arguments of a pod, once `settings.ts` has read them. */
-export interface PodSettings {
-  readonly services: readonly NamedService[]
-  /** What its init containers, probes and start hooks call, and the registries of its images. */
-  readonly startServices: readonly StartService[]
-  /** One of those calls goes to a host that is no Service of the dump. */
-  readonly callsOutsideAtStart: boolean
-  /** It requires a ConfigMap or a Secret that is not among those of its namespace. */
-  readonly hasMissingConfig: boolean
-  /** The Secrets from which its variables come. */
-  readonly secrets: readonly string[]
-  /** An address may come from a Secret or a ConfigMap that the audit does not see. */
-  readonly hasHiddenAddresses: boolean
-  readonly lacksConfigMaps: boolean
-  readonly electsLeaderInApi: boolean
-  /** Its command line says which objects of the API it reads, or how to reach them. */
-  readonly readsApi: boolean
-  /** It has a ServiceAccount of its own, and does not turn down the token. */
-  readonly hasOwnToken: boolean
-  readonly traits: Readonly<Record<'$program' | '$server' | '$replication' | '$replicaSet' | '$storage', string>>
-  readonly keepsFilesOnNode: boolean
-  /** What each row of `PROOFS` reads in the settings of its main container. */
-  readonly lossesByProof: readonly (number | undefined)[]
-  readonly primaryNode?: string
-  readonly replicationSettings: readonly ReplicationSetting[]
-  /** The length of its list of voters, or 0. */
-  readonly listedVoterCount: number
-  /** The classes of the dump's Ingresses that its arguments claim. */
-  readonly ingressClasses: readonly string[]
-}
-
-/** Objects by kind, then by `namespace/name`. Those that have no namespace are keyed by name. */
-export type Dump = { readonly [K in Kind]: Map<string, ObjectOf<K>> } & {
-  /** By `settingsKeyOf`. */
-  readonly settings: Map<string, PodSettings>
-  /** Those of each resource of an operator, by `namespace/name` of installation. */
-  readonly resourceSettings: Map<string, ReplicationSetting[][]>
-  /** The enabled plugins of each CloudNativePG Cluster that was read, by `namespace/name`. */
-  readonly plugins: Map<string, readonly string[]>
-  /** The type of each CloudNativePG Pooler that was read, by `namespace/name`. */
-  readonly poolerTypes: Map<string, string>
-  /** The Services that the annotations of an Ingress name, by `namespace/name` of Ingress. */
-  readonly gates: Map<string, readonly Omit<NamedService, 'setting'>[]>
-}
 
 export const hasReadyCondition = ({ status }: ObjectOf<'Node' | 'Pod'>) =>
   status.conditions.some(({ type, status }) => type === 'Ready' && status === 'True')

@@ -1,7 +1,13 @@
 /** Reads the parts of a pod's spec that the schemas drop: variables, arguments and the objects that they come from. */
 import * as v from 'valibot'
 import { SIDECAR_NAME } from '../guesses/names.ts'
-import { CERTIFICATE_CONFIG_MAP, HIDDEN_ADDRESS_VARIABLE } from '../guesses/settings.ts'
+import {
+  CERTIFICATE_CONFIG_MAP,
+  DATA_FOLDER,
+  DATA_SETTING,
+  HIDDEN_ADDRESS_VARIABLE,
+  SCRATCH_FOLDER,
+} from '../guesses/settings.ts'
 import { isAgentPath } from './host-paths.ts'
 import type { Pod } from './objects.ts'
 
@@ -20,6 +26,7 @@ interface Reference {
   readonly key?: unknown
   readonly optional?: unknown
   readonly readOnly?: unknown
+  readonly mountPath?: unknown
   readonly items?: readonly ({ readonly key?: unknown } | null)[]
 }
 
@@ -123,6 +130,28 @@ export function keepsFilesOnNode({ metadata, spec: { volumes } }: Pod, spec: Raw
   })
 }
 
+/** Whether a container writes its data in a volume that is deleted with its pod. */
+export function keepsDataInScratch(pod: Pod, spec: RawSpec, container: Container, values: ReadonlyMap<string, string>) {
+  const options = [...values.get('')!.matchAll(/(--?[\w.-]{1,80})[= ](\/\S+)/g)].map(([, name, path]) => [name, path])
+  const paths = [...values, ...options].flatMap(([name, path]) =>
+    DATA_SETTING.test(name) && !SCRATCH_FOLDER.test(name) ? `${path}/` : [],
+  )
+  const scratch = listOf(spec.volumes).filter((_, i) => /^(?:emptyDir|ephemeral)$/.test(pod.spec.volumes[i]?.type))
+  const folders = listOf(container.volumeMounts).map(mount => `${String(mount?.mountPath).replace(/\/$/, '')}/`)
+  // A path belongs to the deepest mount above it.
+  const named = paths.map(path =>
+    folders
+      .filter(folder => path.startsWith(folder))
+      .sort()
+      .at(-1),
+  )
+  return listOf(container.volumeMounts).some((mount, i) => {
+    if (mount?.readOnly || !scratch.some(volume => volume?.name === mount?.name)) return false
+    const isScratch = [folders[i], String(mount?.name)].some(text => SCRATCH_FOLDER.test(text))
+    return named.includes(folders[i]) || (DATA_FOLDER.test(folders[i]) && !isScratch)
+  })
+}
+
 /** The files of the ConfigMaps that a pod mounts. */
 export function readFiles(spec: RawSpec, namespace: string, configMaps: RawObjects['configMaps']) {
   return fileSourcesOf(spec)
@@ -153,8 +182,10 @@ export function findAbsentObjects(spec: RawSpec, namespace: string, { configMaps
     .filter(({ name, secretName }) => secretNames.get(namespace)?.has(String(secretName ?? name)) === false)
   // Every namespace has this ConfigMap, so it shows that the others were exported too.
   const hasAll = configMaps.has(`${namespace}/kube-root-ca.crt`)
+  const absentSettings = absentConfigMaps.filter(({ name }) => !CERTIFICATE_CONFIG_MAP.test(String(name)))
   return {
-    lacksConfigMaps: !hasAll && absentConfigMaps.some(({ name }) => !CERTIFICATE_CONFIG_MAP.test(String(name))),
+    lacksConfigMaps: !hasAll && absentSettings.length > 0,
+    usesAbsentConfigMap: absentSettings.some(({ optional }) => !hasAll || optional !== true),
     hasMissingConfig: [...(hasAll ? absentConfigMaps : []), ...absentSecrets].some(({ optional }) => optional !== true),
   }
 }

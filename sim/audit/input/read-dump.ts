@@ -1,12 +1,13 @@
 /** Reads kubectl's output as people save or paste it, and keeps only the scheduling fields. */
 import * as v from 'valibot'
+import { readPluginNames } from '../graph/plugins.ts'
+import { readPoolerType } from '../graph/poolers.ts'
 import { readJson, readYaml } from './documents.ts'
+import type { Dump } from './dump.ts'
 import { checkCount, checkSize, InputError, LIMITS, REDO_ADVICE } from './limits.ts'
 import { NODE_TABLE_HEADER, readNodeTable } from './node-table.ts'
-import { SCHEMAS, toPlainText, type Dump, type Kind, type Pod } from './objects.ts'
-import { readPluginNames } from '../graph/plugins.ts'
+import { SCHEMAS, toPlainText, type Kind, type Pod } from './objects.ts'
 import type { RawObjects } from './pod-spec.ts'
-import { readPoolerType } from '../graph/poolers.ts'
 import { readResource } from './replication-settings.ts'
 import { readGates, readSettings, settingsKeyOf } from './settings.ts'
 
@@ -32,6 +33,8 @@ const KUBECTL_ADVICE: readonly (readonly [RegExp, string])[] = [
 ]
 /** A workload whose volume or Service is missing gets a caveat, and other projects reuse the names of these kinds. */
 const SKIPPABLE_KIND = /^(?:PersistentVolume|Service|Replica|Setting|Ingress|Gateway|CSIDriver|\w*Route)/
+/** Clusters share the names of these objects, and seldom create them anew. */
+const LASTING_KIND = /^(?:Node|Namespace|Service|Deployment|StatefulSet|DaemonSet)$/
 
 export const readDump = (source: string) => collectObjects(readValues(source))
 
@@ -66,7 +69,7 @@ export const resemblesDump = (text: string) =>
 /** Takes objects and lists of objects. Of a Secret only the name is read, and of other kinds their replication. */
 export function collectObjects(values: Iterable<unknown>): Dump {
   const dump = Object.fromEntries(
-    [...Object.keys(SCHEMAS), 'settings', 'resourceSettings', 'plugins', 'poolerTypes', 'gates'].map(kind => [
+    [...Object.keys(SCHEMAS), 'settings', 'uids', 'resourceSettings', 'plugins', 'poolerTypes', 'gates'].map(kind => [
       kind,
       new Map(),
     ]),
@@ -105,9 +108,23 @@ function collect(dump: Dump, raw: RawObjects, value: unknown, listedKind: string
   if (depth > LIMITS.depth) throw new InputError(`L’imbrication dépasse ${LIMITS.depth} niveaux.`)
   const { kind = listedKind, items = value } = value as { kind?: unknown; items?: unknown }
   if (typeof kind !== 'string') return
-  if (Array.isArray(items)) for (const item of items) collect(dump, raw, item, kind.replace(/List$/, ''), depth + 1)
-  else if (Object.hasOwn(SCHEMAS, kind)) addObject(dump, raw, kind as Kind, value)
+  if (Array.isArray(items)) {
+    for (const item of items) collect(dump, raw, item, kind.replace(/List$/, ''), depth + 1)
+    return
+  }
+  if (kind !== 'Pod' && kind !== 'Secret') recordUid(dump, kind, value)
+  if (Object.hasOwn(SCHEMAS, kind)) addObject(dump, raw, kind as Kind, value)
   else addOtherObject(dump, raw, kind, value)
+}
+
+function recordUid({ uids }: Dump, kind: string, { metadata }: { metadata?: Record<string, string> }): void {
+  const key = `${kind}/${metadata?.namespace ?? ''}/${metadata?.name}`
+  const [known, uid] = [uids.get(key), metadata?.uid]
+  if (known && uid && known !== uid && LASTING_KIND.test(kind))
+    throw new InputError(
+      'Cet export mêle plusieurs clusters : un même objet y a deux uid. Auditez chaque cluster à part.',
+    )
+  uids.set(key, uid ?? known)
 }
 
 function addOtherObject(

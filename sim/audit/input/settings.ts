@@ -4,17 +4,27 @@
  * dump, flags and counts.
  */
 import * as v from 'valibot'
-import { VOTER_LIST_VARIABLE } from '../guesses/replication.ts'
-import { API_OPTION, AUTHENTICATION_ANNOTATION, LEADER_ELECTION, PASSIVE_ANNOTATION } from '../guesses/settings.ts'
 import { PROOFS } from '../facts/proofs.ts'
 import { createResolver, findAddresses, indexPublicHosts, isDispensable, type Address } from '../graph/addresses.ts'
-import { decodeFile, findHostsInFile, withoutComments } from './files.ts'
+import { createStartCallFinder } from '../graph/start-calls.ts'
+import { createRegistryFinder } from '../graph/start-links.ts'
+import { VOTER_LIST_VARIABLE } from '../guesses/replication.ts'
+import {
+  API_OPTION,
+  AUTHENTICATION_ANNOTATION,
+  LEADER_ELECTION,
+  LOCAL_HOST,
+  PASSIVE_ANNOTATION,
+} from '../guesses/settings.ts'
+import type { Dump, NamedService } from './dump.ts'
+import { decodeFile, findAddressesInFile, withoutComments } from './files.ts'
 import { memoize } from './memoize.ts'
-import { hasReadyCondition, type Dump, type NamedService, type Pod } from './objects.ts'
+import { hasReadyCondition, type Pod } from './objects.ts'
 import {
   containersOf,
   findAbsentObjects,
   findMainContainer,
+  keepsDataInScratch,
   keepsFilesOnNode,
   listOf,
   readEnvironment,
@@ -24,10 +34,8 @@ import {
   type RawObjects,
   type RawSpec,
 } from './pod-spec.ts'
-import { findFixedPrimary, findReplication, findVaultStorage } from './replication.ts'
 import { findReplicationSettings } from './replication-settings.ts'
-import { createStartCallFinder } from '../graph/start-calls.ts'
-import { createRegistryFinder } from '../graph/start-links.ts'
+import { findFixedPrimary, findReplication, findVaultStorage } from './replication.ts'
 import { runsTool } from './tools.ts'
 
 const STATELESS_OWNERS = ['ReplicaSet', 'DaemonSet', 'Job', 'Node']
@@ -63,7 +71,7 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
     })
     const mounted = readFiles(spec, namespace, raw.configMaps)
     const files = mounted.map(file => file.content)
-    const { services, initServices } = findServices(dump.Service.size > 0 ? values : [], files, namespace)
+    const { services, initServices, absentServicesIn } = findServices(values, files, namespace)
     const calls = findStartCalls({
       namespace,
       environments,
@@ -97,6 +105,11 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
       ...findAbsentObjects(spec, namespace, raw),
       services: [...services, ...calls.whileRunning],
       startServices: [...initServices, ...calls.atStart, ...findRegistries(spec)],
+      absentServicesIn,
+      hasScratchData: pod.spec.containers.some(
+        (_, i) =>
+          (main < 0 || i === main) && keepsDataInScratch(pod, spec, containersOf(spec)[i], environments[i].values),
+      ),
       callsOutsideAtStart: calls.goesOutside,
       secrets: environments.flatMap(({ secrets }) => secrets),
       hasHiddenAddresses: environments.some(({ hasHiddenAddresses }) => hasHiddenAddresses),
@@ -131,9 +144,10 @@ const toText = (settings: readonly string[]) => settings.flatMap(withoutComments
 /** Returns a function that finds the Services that a pod names, and those that its init containers need. */
 function createServiceFinder(dump: Dump) {
   const [resolve, publicHosts] = [createResolver(dump), indexPublicHosts(dump)]
+  const namespaces = new Set([...dump.Pod.values()].map(pod => pod.metadata.namespace))
   const findersByName = memoize(name => memoize(value => findAddresses(name, value)))
   const addressesOf = ({ name, value }: Setting) => findersByName(name)(value)
-  const addressesIn = memoize(file => findHostsInFile(file).map(host => ({ host, isCertain: true })))
+  const addressesIn = memoize(findAddressesInFile)
 
   return (values: readonly Setting[], files: readonly string[], namespace: string) => {
     function servicesAt({ host, isCertain }: Address, setting: number, isMentioned = false): NamedService[] {
@@ -150,7 +164,22 @@ function createServiceFinder(dump: Dump) {
     }
     const initAddressesOf = (each: Setting) =>
       each.isInit ? [...addressesOf(each), ...addressesIn(decodeFile(each.value))] : []
+    function namespaceIfAbsent({ host, isCertain, isExplicit }: Address): string[] {
+      const [name, domain = namespace, suffix = 'svc'] = host.split('.')
+      const isService =
+        isCertain &&
+        (isExplicit || host.includes('.svc')) &&
+        suffix === 'svc' &&
+        !LOCAL_HOST.test(host) &&
+        host !== 'tcp'
+      return isService && namespaces.has(domain) && !dump.Service.has(`${domain}/${name}`) && !resolve(host, namespace)
+        ? [domain]
+        : []
+    }
+    // A short name in a file is often one that the file defines, as nginx's upstreams are.
+    const qualified = files.flatMap(addressesIn).filter(({ host }) => host.includes('.svc'))
     return {
+      absentServicesIn: [...new Set([...values.flatMap(addressesOf), ...qualified].flatMap(namespaceIfAbsent))],
       services: [
         ...values.flatMap((each, i) =>
           addressesOf(each).flatMap(({ host, isCertain }) =>
@@ -177,12 +206,14 @@ export function readGates(dump: Dump, { ingressAnnotations }: RawObjects): void 
       if (PASSIVE_ANNOTATION.test(name) || isDispensable(name)) return []
       const isAuthentication = AUTHENTICATION_ANNOTATION.test(name)
       // A proxy runs in another namespace, so a short name is not one of this Ingress's neighbours.
-      return findHostsInFile(value.replaceAll(/\$(?:http_)?host\b/g, () => hosts.at(0) ?? '')).flatMap(host => {
-        const internal = resolve(host, '')?.service
-        const published = isAuthentication ? (publicHosts.get(host) ?? []) : []
-        const named = (internal ? [internal] : published).filter(service => !own.includes(service))
-        return named.map(service => ({ service, isCertain: isAuthentication && named.length === 1 }))
-      })
+      return findAddressesInFile(value.replaceAll(/\$(?:http_)?host\b/g, () => hosts.at(0) ?? '')).flatMap(
+        ({ host }) => {
+          const internal = resolve(host, '')?.service
+          const published = isAuthentication ? (publicHosts.get(host) ?? []) : []
+          const named = (internal ? [internal] : published).filter(service => !own.includes(service))
+          return named.map(service => ({ service, isCertain: isAuthentication && named.length === 1 }))
+        },
+      )
     })
     dump.gates.set(key, gates)
   }

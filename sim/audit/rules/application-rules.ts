@@ -69,7 +69,13 @@ function findRelabelling({ members, installation }: Application, { all, controlP
   if (returning === undefined)
     return { relabelling: 'no-operator', operator: operators[0].workload.name, outcome: 'manual', cause: 'primary' }
   if (sum(operators, 'afterLoss') > 0) return { ...failover, relabelling: 'operator' }
-  return { ...failover, relabelling: 'late', caveats: returning.caveats, outageSeconds: returning.outageSeconds ?? 0 }
+  return {
+    ...failover,
+    relabelling: 'late',
+    cause: 'primary',
+    caveats: returning.caveats,
+    outageSeconds: returning.outageSeconds ?? 0,
+  }
 }
 
 /** Names what the application waits for in order to start, if that changed its verdict. */

@@ -38,10 +38,15 @@ interface ApiFacts {
 
 type ApiRule = (facts: ApiFacts) => Finding<ApiFinding> | false
 
+const lacksQuorum = ({ left, total }: Votes) => total > 0 && left < majorityOf(total)
+const isWellSpread = ({ setup, site, votes }: ApiFacts) =>
+  !lacksQuorum({ ...votes, left: etcdMembers(setup).filter(member => member.site !== site).length })
+
 /** In each table, the first rule that applies gives the finding. */
 const IF_API_STOPS: readonly ApiRule[] = [
   ({ setup, site }) => stopsStorage(setup, site) && { kind: 'api-witness', cause: 'witness' },
-  ({ votes: { left, total } }) => total > 0 && left < majorityOf(total) && { kind: 'api-quorum', cause: 'quorum' },
+  facts => lacksQuorum(facts.votes) && isWellSpread(facts) && { kind: 'api-quorum', cause: 'member-down' },
+  ({ votes }) => lacksQuorum(votes) && { kind: 'api-quorum', cause: 'quorum' },
   ({ setup, site }) => loadBalancerSite(setup) === site && { kind: 'api-load-balancer', cause: 'load-balancer' },
   () => ({ kind: 'api-servers', cause: 'api' }),
 ]

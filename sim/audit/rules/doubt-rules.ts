@@ -6,6 +6,7 @@ import type { WorkloadFacts } from '../facts/survival.ts'
 import { losesPrimary } from '../facts/tolerance.ts'
 import { hasSignOfMajority, needsApi } from '../facts/traits.ts'
 import type { Caveat } from '../wording/caveats.ts'
+import { SETTING_RULES } from './setting-rules.ts'
 
 interface DoubtRule {
   readonly caveat: Caveat
@@ -24,6 +25,9 @@ const hasOnlyFolder = (f: WorkloadFacts) => f.needsNodeFolder && !hasSignOfMajor
 const losesItsPrimary = (f: WorkloadFacts) => f.survivorCount > 0 && losesPrimary(f.workload, f.cluster.lostNodes)
 const onlyAwaitsFencing = ({ worst }: WorkloadFacts) => worst.servingAtEnd === 0 && worst.servingAfterFencing > 0
 const variesWithOrder = (f: WorkloadFacts) => f.results.some(each => each.servingAtEnd !== f.worst.servingAtEnd)
+const losesUnprovedData = (f: WorkloadFacts) => f.losesPods && !f.data.holds && !f.signs.restartsEmpty
+const restsOnSettings = (f: WorkloadFacts) =>
+  f.data.holds || (f.workload.membership?.product.name ?? '') in SETTING_RULES
 const startsAmiss = (f: WorkloadFacts) => f.results.some(each => each.servingBefore !== f.workload.pods.length)
 
 export const DOUBT_RULES: readonly DoubtRule[] = [
@@ -49,6 +53,9 @@ export const DOUBT_RULES: readonly DoubtRule[] = [
   { caveat: 'missing-config', about: 'new-pods', when: f => f.needsNewPods && f.signs.hasMissingConfig },
   { caveat: 'start-call', about: 'new-pods', when: f => f.needsNewPods && f.signs.hasUnplacedCall },
   { caveat: 'ephemeral-data', about: 'new-pods', when: f => f.needsNewPods && f.signs.restartsEmpty },
+  { caveat: 'scratch-data', about: 'new-pods', when: f => losesUnprovedData(f) && f.signs.hasScratchData },
+  { caveat: 'lost-endpoints', about: 'service', when: f => f.losesPods && f.signs.publishesLostPods },
+  { caveat: 'no-config', about: 'service', when: f => f.losesPods && f.signs.lacksConfigMap && restsOnSettings(f) },
   { caveat: 'proxy', about: 'service', when: f => f.signs.hasUnseenTarget },
   { caveat: 'moved-volume', about: 'new-pods', when: f => f.needsNewPods && f.loss.movesPinnedVolume },
   { caveat: 'dns', about: 'service', when: f => f.loss.mayLoseDns },

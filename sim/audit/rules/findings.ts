@@ -8,8 +8,11 @@ import type { Caveat } from '../wording/caveats.ts'
 
 /** What a link does to the application at its start. */
 export interface Effect {
-  /** `replicas`: the link leads to replicas only, and none is left. `stale`: a share of the calls goes to lost pods. */
-  readonly kind: 'provider' | 'replicas' | 'stale'
+  /**
+   * `replicas`: the link leads to replicas only, and none is left. `stale`: a share of the calls goes to lost pods.
+   * `unread`: settings that the dump lacks may name the provider.
+   */
+  readonly kind: 'provider' | 'replicas' | 'stale' | 'unread'
   readonly provider: Application
   /** What a certain link would pass on. */
   readonly outcome: Outcome
@@ -33,7 +36,7 @@ export interface Votes {
 /** The first finding of an application that is no known product. */
 export type WorkloadFinding =
   | { kind: 'not-evaluated'; blockers: readonly Caveat[] }
-  | { kind: 'idle-controller' }
+  | { kind: 'idle-controller' | 'preempts' }
   | { kind: 'lacks-pods'; obstacle: Cause }
   | { kind: 'has-all-pods' }
 
@@ -54,6 +57,7 @@ export type LaterFinding =
   | { kind: 'leader-service'; relabelling: Relabelling; operator?: string }
   | { kind: 'wait'; provider: WorkloadId; isHeld: boolean }
   | { kind: 'lost-tiebreaker' | 'storage-provider' | 'witness' }
+  | { kind: 'unread-settings'; provider: WorkloadId }
   | { kind: 'shared-votes'; votes: Votes }
   | { kind: 'dependency' | 'stale-call'; effect: Effect }
 

@@ -6,6 +6,7 @@ import { applicationIdOf, matches } from '../facts/traits.ts'
 import type { Caveat } from '../wording/caveats.ts'
 import { applyFirst, type Finding, type ProductFinding } from './findings.ts'
 import { settingOf } from './setting-doubts.ts'
+import { FAILSAFE_MODE, ISOLATION_CHECK } from './setting-rules.ts'
 
 type PrimaryRule = (facts: InstallationFacts) => Finding<ProductFinding> | false | undefined
 
@@ -13,7 +14,9 @@ const NO_FAILOVER = { kind: 'no-failover', outcome: 'manual' } as const
 
 const IF_PRIMARY_IS_LEFT: readonly PrimaryRule[] = [
   stepsDownWithoutApi,
-  function stopsWhenIsolated({ product: { stopsIsolatedPrimary: check }, members, operators, site }) {
+  function stopsWhenIsolated(facts) {
+    const { product, members, operators, site } = facts
+    const check = settingOf(facts, ISOLATION_CHECK) !== 0 && product.stopsIsolatedPrimary
     const isIsolated = site.controlPlaneObstacle === 'api' && lossesOf(members) > 0
     const isChecked = check && !operators.some(({ workload }) => matches(check.exceptWith, workload.traits))
     return isIsolated && isChecked && { kind: 'isolated-primary', outcome: 'manual', cause: 'api' }
@@ -41,7 +44,11 @@ export function checkPrimary(facts: InstallationFacts) {
   return facts.product.promotedBy && applyFirst(rules, facts)
 }
 
-function stepsDownWithoutApi({ product, site }: InstallationFacts): ReturnType<PrimaryRule> {
+/** In failsafe mode, a primary that still reaches every member keeps its role (patroni, docs/dcs_failsafe_mode.rst). */
+function stepsDownWithoutApi({ product, site, members, settings }: InstallationFacts): ReturnType<PrimaryRule> {
+  const modes = settings.flat().filter(({ name }) => name === FAILSAFE_MODE)
+  const isFailsafe = modes.length > 0 && modes.every(({ value }) => value === 1)
+  if (isFailsafe && sum(members, 'afterLoss') === sum(members, 'desired')) return undefined
   const losesLock = product.promotedBy === 'api' && site.controlPlaneObstacle === 'api'
   return losesLock && { kind: 'read-only', outcome: 'manual', cause: 'api' }
 }
@@ -66,7 +73,7 @@ function failOver(facts: InstallationFacts): Finding<ProductFinding> {
   // `failoverDelay` starts once the primary is seen as not Ready: its node is seen as lost, or has restarted.
   const delayStart = delay > 0 ? Math.min(site.detectionSeconds, vmSeconds) : 0
   const outageSeconds = Math.max(awaited?.outageSeconds ?? 0, plugin?.seconds ?? 0, delayStart) + delay
-  const cause = plugin ? 'plugin' : 'election'
+  const cause = plugin ? 'plugin' : awaited ? 'primary' : 'election'
   return { ...recovery, kind: 'failover', cause, outageSeconds, awaitsOperator: awaited !== undefined }
 }
 

@@ -9,6 +9,7 @@ import { isBlocking, subjectOf } from './doubt-rules.ts'
 import { isStopped, type Finding, type JudgedWorkload, type Members, type ProductFinding } from './findings.ts'
 import { checkPrimary } from './primary.ts'
 import { findSettingDoubt } from './setting-doubts.ts'
+import { STANDBY_COUNTS } from './setting-rules.ts'
 
 type ProductResult = Finding<ProductFinding> | undefined
 
@@ -26,13 +27,21 @@ const PRODUCT_DOUBTS: readonly ((facts: InstallationFacts, finding: Finding) => 
   ({ product, members }, { kind }) =>
     kind === 'restarts' && !product.csiDriver && caveatsOf(members).includes('local-disk') && 'local-disk',
   ({ product, isSettled }) => !isSettled && (product.ifAnyCopyLost ?? 'quorum'),
-  ({ product, members, losesMostCopies }) =>
-    losesMostCopies && !members.every(({ workload }) => workload.isAsynchronous) && product.ifMostCopiesLost,
+  facts => facts.losesMostCopies && !keepsStandbys(facts) && facts.product.ifMostCopiesLost,
   ({ hasUnseenVoters }) => hasUnseenVoters && 'quorum',
   facts => findSettingDoubt(facts) && 'replication-setting',
+  ({ members, isSettled }) =>
+    isSettled && lossesOf(members) > 0 && members.some(each => each.workload.absentResource) && 'no-resource',
 ]
 
 const caveatsOf = (members: Members) => [...new Set(members.flatMap(({ verdict }) => verdict.caveats))]
+
+/** Whether CloudNativePG's Cluster shows that writes wait for no more standbys than are left. */
+function keepsStandbys({ product, members, copies, settings }: InstallationFacts): boolean {
+  const demands = settings.flat().filter(({ name, value }) => STANDBY_COUNTS.includes(name) && value !== 0)
+  const areMet = demands.length > 0 && demands.every(({ value }) => value < sum(copies, 'afterLoss'))
+  return members.every(({ workload }) => workload.isAsynchronous) || (product.promotedBy === 'operator' && areMet)
+}
 
 export function judgeProduct(facts: InstallationFacts): Finding<ProductFinding> {
   const findings = PRODUCT_RULES.flatMap(rule => rule(facts)).filter(finding => finding !== undefined)
@@ -91,8 +100,9 @@ function checkQuorum({ product, voters, electorate, lostPrimaries }: Installatio
   const [total, left] = [sum(electorate, 'desired'), sum(electorate, 'afterLoss')]
   if (total === 0 || left >= majorityOf(total)) return undefined
   if (lossesOf(electorate) === 0) return { kind: 'had-no-quorum', outcome: 'conditional', cause: 'unready' }
+  const cause = total - lossesOf(electorate) >= majorityOf(total) ? 'member-down' : (product.quorumCause ?? 'quorum')
   const holder = voters.length === 0 ? applicationIdOf(electorate[0].workload) : undefined
-  const loss = { votes: { left, total, holder }, cause: product.quorumCause ?? 'quorum', dependsOn: holder && [holder] }
+  const loss = { votes: { left, total, holder }, cause, dependsOn: holder && [holder] }
   const stop = { ...loss, kind: 'no-quorum', outcome: 'down' } as const
   // If the quorum is already lost, the loss of the site only makes it worse.
   const finding = checkCount(electorate, majorityOf(total), stop) ?? stop

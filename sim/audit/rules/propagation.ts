@@ -3,7 +3,7 @@
  * probable link passes a doubt, never a stop.
  */
 import { copiesOf, podsOf, sum } from '../facts/members.ts'
-import { needsDns } from '../facts/traits.ts'
+import { isDataStore, needsDns } from '../facts/traits.ts'
 import type { Link, Outcome, WorkloadId } from '../types.ts'
 import type { Caveat } from '../wording/caveats.ts'
 import { isLeaderServiceEmpty } from './application-rules.ts'
@@ -30,19 +30,30 @@ export interface LinkContext {
   readonly lostDns: readonly number[]
   /** Nothing takes the lost pods out of their Services. */
   readonly hasStaleEndpoints: boolean
+  /** The lost nodes run again elsewhere, with their pods. */
+  readonly doNodesReturn: boolean
+  readonly services: readonly Link[]
 }
 
 /** These concern the caller by themselves, or not at all. */
-const PRIVATE_CAVEATS: readonly Caveat[] = ['ingress', 'dns', 'api-unknown', 'no-site', 'no-controller']
+const PRIVATE_CAVEATS: readonly Caveat[] = [
+  'ingress',
+  'dns',
+  'api-unknown',
+  'no-site',
+  'no-controller',
+  'lost-endpoints',
+]
 
 /** What the caller gets. */
 export const outcomeOf = ({ outcome, isProbable }: Effect): Outcome =>
   isProbable && isStopped({ outcome }) ? 'conditional' : outcome
 
-/** Among doubts, a provider that does stop comes first, and calls to lost pods last. */
+/** Among doubts, a provider that does stop comes first, then calls to lost pods, and unread settings last. */
 const compareEffects = (a: Effect, b: Effect) =>
   OUTCOMES.indexOf(outcomeOf(a)) - OUTCOMES.indexOf(outcomeOf(b)) ||
   Number(isStopped(b)) - Number(isStopped(a)) ||
+  Number(a.kind === 'unread') - Number(b.kind === 'unread') ||
   Number(a.kind === 'stale') - Number(b.kind === 'stale') ||
   b.outageSeconds - a.outageSeconds
 
@@ -90,9 +101,7 @@ function createNetwork(applications: readonly Application[], context: LinkContex
       .map(i => findEffect(link, all[i], providerAt(i), serviceOf(providerAt(i)), context.lostNodes))
       .sort(compareEffects)
       .at(-1)
-    if (best === undefined || link.isCertain) return best ?? []
-    if (isSafe(best) && !link.isMentioned) return { ...best, outcome: 'serving', outageSeconds: 0 }
-    return { ...best, isProbable: true }
+    return best ? { ...best, isProbable: !link.isCertain } : []
   }
   const effectsOf = (links: readonly Link[]) =>
     links.flatMap(link => [effectOf(link), staleEffectsOf(link)].flat()).sort(compareEffects)
@@ -100,7 +109,24 @@ function createNetwork(applications: readonly Application[], context: LinkContex
   function callEffectsOf(caller: Application): Effect[] {
     const links = linksOf(caller, 'links')
     const dns = lostDns.length > 0 && needsDns(links) ? [{ backends: lostDns, isCertain: true }] : []
-    return withLookups(caller, links, effectsOf([...links, ...dns])).sort(compareEffects)
+    return withLookups(caller, links, [...effectsOf([...links, ...dns]), ...unreadEffectsOf(caller)]).sort(
+      compareEffects,
+    )
+  }
+
+  const isUnread = ({ workload }: JudgedWorkload) =>
+    workload.signs.lacksConfigMap && !['dns', 'ingress'].includes(workload.role)
+  const troubles = all.some(isUnread) ? effectsOf(context.services).filter(({ outcome }) => outcome !== 'serving') : []
+  /** A ConfigMap that the dump lacks may name any Service. The platform hardly calls beyond its own namespace. */
+  function unreadEffectsOf(caller: Application): Effect[] {
+    if (!caller.members.some(isUnread)) return []
+    const isNeighbour = ({ provider }: Effect) => provider.id.namespace === caller.id.namespace
+    const isApplication = caller.members[0].workload.role === 'application'
+    const candidates = troubles.filter(each => each.provider !== caller && (isApplication || isNeighbour(each)))
+    const doubt = candidates.find(each => !isSafe(each) && isNeighbour(each)) ?? candidates.find(each => !isSafe(each))
+    if (doubt) return [{ ...doubt, kind: 'unread', outcome: 'conditional', outageSeconds: 0 }]
+    // Nearly every loss interrupts something, so only a store or a neighbour is worth naming.
+    return candidates.filter(each => isNeighbour(each) || isDataStore(each.provider.members[0].workload)).slice(0, 1)
   }
   const halfLostProvidersOf = (caller: Application, links = linksOf(caller, 'links')) =>
     withLookups(caller, links, links.flatMap(staleEffectsOf)).map(effect => effect.provider)
@@ -189,6 +215,7 @@ function findEntryEffect(application: Application, { effectsOf }: Network): Effe
 function toFinding(effect: Effect, dependsOn: readonly WorkloadId[]): Finding {
   const outcome = outcomeOf(effect)
   const cause = effect.kind === 'replicas' && isStopped({ outcome }) ? 'no-replica' : 'dependency'
+  if (effect.kind === 'unread') return { kind: 'unread-settings', provider: effect.provider.id, caveats: ['no-config'] }
   const caveats = outcome === 'conditional' ? (['dependency'] as const) : []
   return { kind: 'dependency', effect, outcome, cause, caveats, dependsOn, outageSeconds: effect.outageSeconds }
 }

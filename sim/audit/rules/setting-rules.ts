@@ -47,6 +47,9 @@ const keepsCopies = (copies: number, needed: number, left: Survivors) =>
 
 /** Every Cluster of CloudNativePG has it, so it shows that its spec was exported. */
 export const CLUSTER_INSTANCES = 'Cluster.spec.instances'
+export const STANDBY_COUNTS = ['synchronous.number', 'minSyncReplicas', 'maxSyncReplicas']
+export const ISOLATION_CHECK = 'isolationCheck.enabled'
+export const FAILSAFE_MODE = 'failsafe_mode'
 
 /** A demand that is lowered to the number of healthy replicas, which only the operator keeps up to date. */
 const isMetOrLowered = (count: number, left: Survivors) => left.keepsOperator || hasReplicas(count, left)
@@ -70,6 +73,7 @@ const CLOUDNATIVE_PG: SettingRule[] = [
     holds: (value, left) => value === 0 || left.lostCopies - 1 < (left.setting('synchronous.number') ?? 1),
   },
   { name: 'failoverDelay', holds: always },
+  { name: ISOLATION_CHECK, holds: always },
   { name: 'minSyncReplicas', holds: isMetOrLowered },
   { name: 'maxSyncReplicas', holds: isMetOrLowered },
   { name: 'maxStandbyNamesFromCluster' },
@@ -97,6 +101,7 @@ const PATRONI: SettingRule[] = [
   { name: 'synchronous_node_count', holds: always },
   { name: 'synchronous_standby_names' },
   { name: 'sync_priority', holds: isPositive },
+  { name: FAILSAFE_MODE, holds: always },
   { name: 'nosync' },
   { name: 'nofailover', isAboutFailover: true },
   { name: 'failover_priority', isAboutFailover: true, holds: isPositive },

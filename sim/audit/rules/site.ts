@@ -60,7 +60,7 @@ function checkWitness<T extends Judged & Pick<Application, 'whole'>>(best: T, wo
 }
 
 function judgeLoss(setup: Setup, site: string, onProgress?: (share: number) => void): JudgedSite {
-  const { workloads } = setup.cluster
+  const { workloads, services } = setup.cluster
   const blocked = findBlockedWorkloads(setup, site)
   const { state, runs } = searchOrders(setup, { site, blocked }, onProgress)
   const api = judgeApi(setup, site, state)
@@ -91,11 +91,12 @@ function judgeLoss(setup: Setup, site: string, onProgress?: (share: number) => v
   )
   const facts = findLossFacts(setup, loss)
   const lostDns = loss.lostDns.map(workload => workloads.indexOf(workload))
+  const graph = { lostNodes, lostDns, services, doNodesReturn: restartSecondsOf(state, [...lostNodes]) !== undefined }
   const settled = settleWaits(listStartLinks(setup.cluster, restarting), waits => {
     const { applications, ...rest } = judgeApplications(facts, waits, siteFactsOf)
     const { all, controlPlaneObstacle } = rest.site
     const hasStaleEndpoints = controlPlaneObstacle !== undefined
-    return { ...rest, ...followLinks(applications, { all, lostNodes, lostDns, hasStaleEndpoints }) }
+    return { ...rest, ...followLinks(applications, { ...graph, all, hasStaleEndpoints }) }
   })
   const applications = settled.applications.flatMap(each => addRoles(each, loss, settled))
   return { site: settled.site, api, applications: applications.sort((a, b) => rankOf(a.verdict) - rankOf(b.verdict)) }

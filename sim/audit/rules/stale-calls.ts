@@ -6,13 +6,13 @@ import type { Application, Effect } from './findings.ts'
 import type { LinkContext } from './propagation.ts'
 
 export function createStaleCallFinder(context: LinkContext, providerAt: (position: number) => Application) {
-  const { all, lostNodes, hasStaleEndpoints } = context
+  const { all, lostNodes, hasStaleEndpoints, doNodesReturn } = context
 
   function staleEffectsOf({ backends, isCertain, endpoints = [] }: Link): Effect[] {
-    if (!hasStaleEndpoints) return []
-    return endpoints.flatMap((pods): Effect[] => {
+    return endpoints.flatMap(({ pods, keepsLostPods }): Effect[] => {
+      if (!hasStaleEndpoints && (!keepsLostPods || doNodesReturn)) return []
       const lost = pods.filter(pod => lostNodes.has(pod.node))
-      if (lost.length === 0 || lost.length === pods.length) return []
+      if (lost.length === 0 || (lost.length === pods.length && hasStaleEndpoints)) return []
       const provider = providerAt(backends.find(i => all[i].workload.pods.some(pod => pod.name === lost[0].name))!)
       return [{ kind: 'stale', provider, outcome: 'conditional', outageSeconds: 0, isProbable: !isCertain }]
     })
@@ -21,7 +21,11 @@ export function createStaleCallFinder(context: LinkContext, providerAt: (positio
   const dns = [...all.keys()].filter(i => all[i].workload.role === 'dns' && !all[i].workload.isNodeLocalDns)
   const openShiftDns = dns.map(i => all[i]).filter(({ workload }) => matches(OPENSHIFT_DNS, workload.traits))
   const otherDns = dns.map(i => all[i]).filter(member => !openShiftDns.includes(member))
-  const lookups = staleEffectsOf({ backends: dns, isCertain: true, endpoints: [openShiftDns, otherDns].map(podsOf) })
+  const lookups = staleEffectsOf({
+    backends: dns,
+    isCertain: true,
+    endpoints: [openShiftDns, otherDns].map(each => ({ pods: podsOf(each) })),
+  })
   const nodesWithDns = new Set(podsOf(openShiftDns).map(pod => pod.node))
   /** OpenShift's lost DNS pods get no lookup from a node that has its own, even if the caller names their Service. */
   const staysOnNode = ({ members }: Application, { kind, provider }: Effect) =>

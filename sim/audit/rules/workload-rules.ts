@@ -29,6 +29,15 @@ const WORKLOAD_RULES: readonly ((subject: Case) => Finding<WorkloadFinding> | fa
     const isIdle = workload.isController && caveats.includes('api-down') && worst.servingAtEnd > 0
     return isIdle && { kind: 'idle-controller', outcome: 'manual', cause: 'api' }
   },
+  function evictsLowerPriorities({ obstacle, worst }) {
+    if (obstacle !== 'resources' || !worst.risks.includes('preempts')) return undefined
+    return {
+      kind: 'preempts',
+      outcome: 'conditional',
+      cause: obstacle,
+      outageSeconds: worst.servingAfterLoss > 0 ? 0 : null,
+    }
+  },
   function membersMayLackQuorum({ obstacle, caveats, worst }) {
     const isAtRisk = worst.servingAtEnd > 0 && (caveats.includes('quorum') || caveats.includes('node-data'))
     const cause = obstacle === 'volume-zone' ? 'not-modelled' : obstacle
@@ -86,6 +95,7 @@ function findObstacle({ workload: { kind }, worst, loss, cluster }: WorkloadFact
   if (worst.placementObstacle) return worst.placementObstacle
   if (isPerNode) return 'no-node'
   if (loss.blockedBy && worst.obstacle !== 'api') return loss.blockedBy
+  if (worst.obstacle === 'evictions-stopped' && cluster.isZoneLabelled) return 'zone-partly-up'
   // If tainting the lost nodes out-of-service (fencing) brings no pod back, what still blocks them after it is the real
   // cause. Stopped evictions are reported as they are.
   const isLifted = worst.servingAfterFencing > worst.servingAtEnd || worst.obstacle === 'evictions-stopped'

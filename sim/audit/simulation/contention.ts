@@ -2,17 +2,19 @@
 import { isBound } from '../../worlds/platform/kubernetes/api-objects.ts'
 import type { PodSpec } from '../../worlds/platform/kubernetes/pod-spec.ts'
 import { isRunning } from '../../worlds/platform/reachability.ts'
+import { groupBy } from '../group-by.ts'
 import type { Workload } from '../types.ts'
 import { inspectRoom } from './room.ts'
 import { podsByWorkload, type ServingPodStats, type SiteLossSimulation } from './site-loss.ts'
 
-export type Risk = 'preemption' | 'contention' | 'search'
+export type Risk = 'preemption' | 'preempts' | 'contention' | 'search'
 
 interface Contender {
   /** The workload's index in the model. */
   readonly index: number
   readonly spec: PodSpec
   readonly priority: number
+  readonly canPreempt?: boolean
   /** Some of its lost pods were replaced. */
   readonly isRescheduled: boolean
   /** It lost pods with the site, and has Pending ones. */
@@ -23,6 +25,7 @@ interface Contender {
 /**
  * The risks of each workload:
  * - `preemption`: a Pending pod could evict pods of lower priority, which the model does not simulate.
+ * - `preempts`: it is that pod, and a node would then have room for it.
  * - `contention`: its replacements found room, but other pods could have been scheduled there first.
  * - `search`: only one order was played, and its replacements have rules about other pods, or few nodes to choose from.
  */
@@ -43,6 +46,13 @@ export function findRisks(
   for (const each of waiting) for (const rival of rivalsOf(each)) flagRival(rival, each.priority, true)
   for (const each of rescheduled) if (rivalsOf(each).some(rival => rival.isRescheduled)) each.risks.push('contention')
   if (shortOfResources.length > 0) flagResourceShortage(shortOfResources, all)
+  for (const [priority, pending] of groupBy(shortOfResources, each => each.priority)) {
+    const victims = new Set(all.filter(each => each.priority < priority).map(each => each.index))
+    if (victims.size === 0) continue
+    const pods = state.objects.pods.filter(pod => !victims.has(pod.workload))
+    const freed = inspectRoom({ ...state, objects: { ...state.objects, pods } })
+    for (const each of pending) if (each.canPreempt && freed.countNodes(each.index) > 0) each.risks.push('preempts')
+  }
 
   const isRoomDisputed = rescheduled.length > 1 || shortOfResources.length > 0
   if (isRoomDisputed || isSearchCutShort) {
@@ -71,6 +81,7 @@ function listContenders(
       index,
       spec: state.podSpecs[index],
       priority: workloads[i].priority,
+      canPreempt: workloads[i].canPreempt,
       isRescheduled: servingAtEnd > servingAfterLoss,
       isWaiting: state.apiUp && servingAfterLoss < servingBefore && !pods.every(isBound),
       risks: [],
@@ -78,7 +89,7 @@ function listContenders(
   })
 }
 
-const rulesAboutPods = (spec: PodSpec) => [...spec.spread, ...spec.podAffinity, ...spec.podAntiAffinity]
+export const rulesAboutPods = (spec: PodSpec) => [...spec.spread, ...spec.podAffinity, ...spec.podAntiAffinity]
 
 /** Returns a function that lists the other workloads whose pods count in the placement of one. */
 function createRivalFinder(all: readonly Contender[]) {
@@ -95,8 +106,8 @@ function createRivalFinder(all: readonly Contender[]) {
 /** A pod that is Pending for lack of resources competes with every workload that requests CPU or memory. */
 function flagResourceShortage(pending: readonly Contender[], all: readonly Contender[]): void {
   const lowestPriority = Math.min(...all.map(each => each.priority))
-  const highestPendingPriority = Math.max(...pending.map(each => each.priority))
-  for (const each of pending) if (each.priority > lowestPriority) each.risks.push('preemption')
+  const highestPendingPriority = Math.max(...pending.map(each => (each.canPreempt ? each.priority : -Infinity)))
+  for (const each of pending) if (each.canPreempt && each.priority > lowestPriority) each.risks.push('preemption')
   for (const each of all) flagRival(each, highestPendingPriority, each.spec.milliCpu + each.spec.memoryBytes > 0)
 }
 

@@ -1,11 +1,13 @@
 /** Looks for the worst way in which Kubernetes can evict and replace the pods of a lost site. */
-import { listSuitableNodes, simulateOrder } from './diagnosis.ts'
-import type { Loss } from './site-loss.ts'
+import type { PlatformState } from '../../worlds/platform/state.ts'
 import { nodeNamesOn } from '../sites.ts'
 import type { Setup, Workload } from '../types.ts'
+import { rulesAboutPods } from './contention.ts'
+import { listSuitableNodes, simulateOrder, type SimulationResult } from './diagnosis.ts'
+import type { Loss } from './site-loss.ts'
 
 /** Only the pods that have to be replaced count towards `maxLostPods`. */
-const FULL_SEARCH = { orderCount: 12, maxVictims: 4, maxLostPods: 500 }
+const FULL_SEARCH = { orderCount: 12, maxVictims: 4, minPodsToSkip: 100, maxLostPods: 500 }
 /** The only order of a search that is cut short. It picks nodes at random, which spares most of the filtering. */
 const FIRST_ORDER = 10
 
@@ -29,11 +31,16 @@ export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: numb
   const runs = [firstRun]
   // Without an API, or without a pod to replace, nothing moves in any order.
   const orderCount = state.apiUp && lostPods.length > 0 && !isCutShort ? FULL_SEARCH.orderCount : 0
+  const skipped =
+    lostPods.length > FULL_SEARCH.minPodsToSkip ? findSteady(state, workloadIndexes, firstRun.results) : undefined
   for (let index = 0; index < orderCount; index++) {
     if (index === FIRST_ORDER) continue
     onProgress?.(index / orderCount)
-    const { order, results } = simulateOrder(setup, loss, { index }, isCutShort)
-    runs.push({ order, results })
+    const { results } = simulateOrder(setup, loss, { index, skipped }, isCutShort)
+    runs.push({
+      order: { index },
+      results: results.map((result, i) => (skipped?.has(i) ? firstRun.results[i] : result)),
+    })
   }
   // A workload that is confined to a few nodes, and that always just found room, gets an order played against it.
   const victims = [...workloads.keys()].filter(
@@ -49,4 +56,18 @@ export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: numb
     runs.push({ order, results })
   }
   return { state, runs }
+}
+
+/** If no pod is short of room, no order matters to a workload that keeps serving, and that no placement rule names. */
+function findSteady(state: PlatformState, indexes: readonly number[], results: readonly SimulationResult[]) {
+  if (results.some(({ risks, obstacle }) => risks.length > 0 || obstacle === 'resources')) return undefined
+  const ruled = new Set(
+    state.podSpecs.flatMap((spec, i) => rulesAboutPods(spec).flatMap(rule => [i, ...rule.workloads])),
+  )
+  const isFree = (index: number) => !ruled.has(index) && state.podSpecs[index].hostPorts.length === 0
+  // In a zone that keeps some nodes, the order decides which ones are tainted.
+  const isSteady = (i: number) => results[i].servingAfterLoss > 0 && isFree(indexes[i])
+  return results.some(({ obstacle }) => obstacle === 'evictions-stopped')
+    ? undefined
+    : new Set([...indexes.keys()].filter(isSteady))
 }

@@ -19,6 +19,7 @@ const SAMPLE_PERIOD = 10 * SECOND
 const QUIET_PERIOD = 240 * SECOND
 /** The last renewal of the Leases before the loss stays at 20 s, so the loss is detected as usual. */
 const BATCH_PERIOD = 20 * SECOND
+const NO_POD: WorkloadDescription = { name: '', kind: 'pod', replicas: 0 }
 const MAX_DURATION = 4 * 3_600 * SECOND
 const FIRST_SHUFFLED_ORDER = 2
 const FIRST_ORDER_WITH_RANDOM_NODES = 8
@@ -38,6 +39,8 @@ export interface Order {
   readonly index: number
   /** The controllers act in batches, which is faster and makes durations less exact. */
   readonly isBatched?: boolean
+  /** The positions of the workloads that are left out, because no order changes their result. */
+  readonly skipped?: ReadonlySet<number>
   /** The position of a workload that is evicted last, while the others go first to the nodes that suit it. */
   readonly victim?: { readonly workload: number; readonly nodes: readonly string[] }
 }
@@ -65,7 +68,7 @@ export interface ServingPodStats {
 export function startSimulation(
   setup: Setup,
   { site, blocked }: Loss,
-  { index: order, isBatched, victim }: Order,
+  { index: order, isBatched, skipped, victim }: Order,
   workloadWithTraffic?: number,
 ): SiteLossSimulation {
   const { cluster } = setup
@@ -87,7 +90,11 @@ export function startSimulation(
   const serviceName = workloadWithTraffic === undefined ? undefined : cluster.workloads[workloadWithTraffic].name
   const models = [
     ...cluster.workloads.map(({ model }, i) =>
-      blocked.has(i) ? withoutController(model) : adaptWorkload(setup, model),
+      skipped?.has(i)
+        ? { ...NO_POD, name: model.name }
+        : blocked.has(i)
+          ? withoutController(model)
+          : adaptWorkload(setup, model),
     ),
     ...cluster.otherPods,
   ].map((model, i) => {
@@ -227,7 +234,8 @@ function runUntilSettled(simulation: SiteLossSimulation, onSample?: (counts: rea
   for (let lastActivityAt = kernel.now; kernel.now < Math.min(deadline, lastActivityAt + QUIET_PERIOD);) {
     runUntil(simulation.engine, kernel.now + SAMPLE_PERIOD)
     const counts = countServing(simulation)
-    if (isEvicting(state) || counts.some((count, i) => count !== previousCounts[i])) lastActivityAt = kernel.now
+    if (isEvicting(state) || isDetaching(state) || counts.some((count, i) => count !== previousCounts[i]))
+      lastActivityAt = kernel.now
     previousCounts = counts
     onSample?.(counts)
   }
@@ -236,6 +244,10 @@ function runUntilSettled(simulation: SiteLossSimulation, onSample?: (counts: rea
 /** Whether pods await their eviction, or nodes their NoExecute taint. A null `interval` means evictions stopped. */
 const isEvicting = ({ apiUp, controllerManager: { evictionDeadlines, taintQueues } }: PlatformState) =>
   apiUp && (evictionDeadlines.size > 0 || taintQueues.some(queue => queue.interval !== null && queue.nodes.size > 0))
+
+/** A volume that its pod has left stays attached to a lost node for six minutes. */
+const isDetaching = ({ apiUp, volumes }: PlatformState) =>
+  apiUp && [...volumes.values()].some(each => each.releasedAt >= 0)
 
 /** Counts containers, because pods stay Ready in the API after their node is lost. */
 function countServing({ engine: { state }, workloadIndexes }: SiteLossSimulation): number[] {

@@ -22,7 +22,7 @@ export function describeApi({ findings, verdict, votes, memberSites }: JudgedApi
     'api-servers': ['aucun API server', 'Il ne reste aucun API server prêt.'],
     'api-unplaced': [
       'où tourne etcd ?',
-      'L’export ne dit pas où tourne etcd : sur les control planes hors d’un pod (Kubespray, Talos), sur d’autres machines, ou chez un fournisseur.',
+      'L’export ne dit pas où tourne etcd : sur les control planes hors d’un pod (Kubespray, Talos), sur d’autres machines, ou chez un fournisseur. k3s peut aussi le remplacer par une base externe.',
     ],
     'api-controllers': [
       'répond, sans rien remplacer',

@@ -113,9 +113,19 @@ const CAUSE_TEXTS = {
     remedy: 'Confiez les pods sans contrôleur à un Deployment ou à un StatefulSet.',
   },
   'unready': { title: 'Des pods manquent déjà avant la panne' },
+  'member-down': {
+    title: 'Un membre déjà hors service manque au quorum',
+    remedy: 'Remettez en service les membres qui manquent déjà : avec eux, la majorité survivrait à ce site.',
+  },
+  'zone-partly-up': {
+    title: 'Kubernetes suspend les évictions dans une zone qui garde des nœuds',
+    remedy:
+      'Faites basculer toutes les VM du site ou aucune, ou prévoyez qui pose le taint out-of-service sur les nœuds perdus.',
+    slide: 'topologie',
+  },
   'primary': {
-    title: 'Personne ne promeut le réplica de la base',
-    remedy: 'Confiez la bascule à un opérateur, et assurez-lui une API.',
+    title: 'L’opérateur de la base tombe avec son primaire',
+    remedy: 'Faites tourner l’opérateur de la base en deux pods, sur deux sites.',
     slide: 'trois-zero',
   },
   'no-replica': {

@@ -123,6 +123,26 @@ const TEXTS = {
     short: 'si elle peut repartir sans ses données',
     text: 'Elle n’a aucun volume persistant : ce que son pod a écrit disparaît avec lui.',
   },
+  'scratch-data': {
+    check: 'Si ses données comptent, sauvegardez-les avant d’ajouter un volume : recréer son pod les efface.',
+    short: 'si elle peut repartir sans ses données',
+    text: 'Son dossier de données est un emptyDir ou un volume éphémère : il disparaît avec le pod.',
+  },
+  'lost-endpoints': {
+    check: 'Publiez l’application par un Service sans publishNotReadyAddresses.',
+    short: 'des requêtes vont aux pods perdus',
+    text: 'Avec publishNotReadyAddresses, ses pods perdus restent derrière le Service qui la publie.',
+  },
+  'no-config': {
+    check: 'Refaites l’export avec les configmaps, et vérifiez que celles de ses pods existent.',
+    short: 'selon une ConfigMap absente de l’export',
+    text: 'Ses pods lisent une ConfigMap que l’export n’a pas.',
+  },
+  'no-resource': {
+    check: 'Refaites l’export avec les objets de ses opérateurs, que nomment les notes du rapport.',
+    short: 'selon les réglages de son opérateur',
+    text: 'L’objet qui porte ses réglages de réplication manque dans l’export.',
+  },
   'node-data': {
     short: 'si les pods restants ont les mêmes fichiers',
     text: 'Les fichiers des pods perdus peuvent manquer à ceux qui restent.',

@@ -63,6 +63,7 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
     .sort((a, b) => Number(b.role === 'application') - Number(a.role === 'application'))
   const unreadyNodeCount = cluster.nodes.filter(node => !node.ready).length
   const emptySites = listSites(setup).filter(site => nodeNamesOn(setup, site).size === 0)
+  const absentResources = [...new Set(cluster.workloads.flatMap(each => each.absentResource ?? []))]
   const witness = witnessSite(setup)
   const notes: [applies: unknown, text: string][] = [
     [
@@ -87,11 +88,19 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
     ],
     [
       withUnreadSettings.length,
-      `L’export n’a pas les ConfigMaps de ${shortListText(withUnreadSettings.map(qualifiedName), MAX_WORKLOAD_NAMES)} : une dépendance qui y est écrite n’est pas vue. Ajoutez configmaps à la liste de kubectl get, et refaites l’export.`,
+      `L’export n’a pas les ConfigMaps de ${shortListText(withUnreadSettings.map(qualifiedName), MAX_WORKLOAD_NAMES)} : une dépendance qui y est écrite n’est pas vue. Exportez aussi configmaps.`,
     ],
+    [
+      cluster.absentNodes.length,
+      `L’export est incomplet : des pods tournent sur ${shortListText(cluster.absentNodes, MAX_WORKLOAD_NAMES)}, qu’il n’a pas. Refaites-le avec tous les nœuds.`,
+    ],
+    [absentResources.length, `Des réglages de réplication manquent : exportez aussi ${listText(absentResources)}.`],
     [cluster.hasPods && !cluster.gap, 'Hypothèse : l’export couvre tous les namespaces.'],
     [isLoadBalancerAssumed(setup), 'Hypothèse : le load balancer de l’API survit à la perte de chaque site.'],
-    [hasLonghornVolumes, 'L’export ne situe pas les copies des volumes de Longhorn : ajoutez-y replicas.longhorn.io.'],
+    [
+      hasLonghornVolumes,
+      'L’export ne situe pas les copies des volumes de Longhorn : exportez aussi replicas.longhorn.io.',
+    ],
     [
       skippedFiles.length,
       `${plural(skippedFiles.length, 'fichier ignoré', 'fichiers ignorés')}, sans rapport avec un export : ${skippedFiles.slice(0, MAX_FILE_NAMES).join(', ')}${skippedFiles.length > MAX_FILE_NAMES ? '…' : '.'}`,

@@ -13,7 +13,7 @@ import {
   type SettingDoubt,
   type Votes,
 } from '../rules/findings.ts'
-import { findSettingDoubt } from '../rules/setting-doubts.ts'
+import { findSettingDoubt, settingOf } from '../rules/setting-doubts.ts'
 import { qualifiedName } from '../workload-id.ts'
 import { CAVEATS } from './caveats.ts'
 import { appendCaveats, countBySiteText, doubtText, lossText, OUTCOME_LABELS, soleAssumptionOf } from './text.ts'
@@ -24,6 +24,9 @@ const UNLESS_TEXTS = {
   'replica-elsewhere':
     'Une intervention ne ramène les membres perdus que si Longhorn a une copie de leurs volumes ailleurs : l’export ne le montre pas.',
 }
+
+/** cloudnative-pg, docs/src/replication.md. */
+const PREFERRED_TEXT = ' Avec dataDurability à preferred, elle devient asynchrone dès que les réplicas manquent.'
 
 export function describeProduct(finding: Finding<ProductFinding>, facts: InstallationFacts): Text {
   const { caveats = [], assumed, unless } = finding
@@ -145,7 +148,7 @@ function describeFailover(
   const delay = outageSeconds ? spanTextOfSeconds(outageSeconds) : ''
   return [
     delay ? `bascule après ${delay}` : 'bascule du primaire',
-    `Un réplica prend le relais${delay && ` après environ ${delay}${awaited}`}. ${describeLostWrites(facts)}`,
+    `Un réplica prend le relais${delay && ` après environ ${delay}${awaited}`}. ${describeLostWrites(facts)}${settingOf(facts, 'dataDurability') === 0 ? PREFERRED_TEXT : ''}`,
   ]
 }
 

@@ -47,6 +47,8 @@ export const DOUBTS_ON_SURVIVORS: readonly Caveat[] = [
   'leader-service',
   'witness',
   'proxy',
+  'no-config',
+  'lost-endpoints',
   'preemption',
 ]
 
@@ -66,6 +68,7 @@ export const openClassesOf = (members: Members) => [
 export function doubtText(caveat: Caveat, members: Members): string {
   const [classes, folders] = [openClassesOf(members), nodeFoldersOf(members)]
   if (caveat === 'storage' && classes.length > 0) return `${CAVEATS.storage.short} ${listText(classes.map(quoted))}`
+  if (caveat === 'no-resource') return `selon ses réglages : exportez ${members[0].workload.absentResource}`
   if (caveat === 'local-disk' && folders.length > 0)
     return `si ${foldersText(folders)} ne ${folders.length > 1 ? 'contiennent' : 'contient'} pas de données`
   return CAVEATS[caveat].short
@@ -128,5 +131,9 @@ export function groupByCause(applications: readonly ApplicationReport[], siteCou
   const groups = groupBy(sortWorstFirst(applications), line =>
     line.cause === 'none' && !isSafe(line) ? 'not-modelled' : line.cause,
   )
-  return [...groups].map(([cause, lines]) => ({ cause, ...causeTextOf(cause, siteCount), lines }))
+  return [...groups].map(([cause, lines]) => {
+    const text = causeTextOf(cause, siteCount)
+    // On three sites, the remedy depends on what stops the API, and comes with its own line.
+    return { cause, ...(cause === 'api' && siteCount > 2 ? { title: text.title } : text), lines }
+  })
 }

@@ -80,6 +80,11 @@ function amend(text: Text, finding: Finding<LaterFinding>, before: Conclusion, a
         reason: `${reason} ${id.name} ${clause}. ${STALE_TEXT}`,
       }
     }
+    case 'unread-settings':
+      return {
+        summary: isSafe(before) ? CAVEATS['no-config'].short : summary,
+        reason: `${reason} Une ConfigMap absente de l’export peut nommer un service touché, comme ${nameFrom(id, finding.provider)}.`,
+      }
     case 'witness':
       return withWitnessDoubt(text)
     case 'storage-provider':

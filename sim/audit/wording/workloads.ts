@@ -15,6 +15,13 @@ export function describeWorkload(judged: JudgedWorkload): Text {
       summary: `non évalué : ${CAVEATS[verdict.caveats.find(isBlocking)!].short}`,
       reason: appendCaveats(`Non évalué. ${lossText([judged])}`.trim(), finding.blockers),
     }
+  if (finding.kind === 'preempts') {
+    const reason = `${lossText([judged])} La place manque, mais le scheduler peut évincer des pods moins prioritaires.`
+    return {
+      summary: 'si elle évince des pods moins prioritaires',
+      reason: appendCaveats(reason, verdict.caveats, [judged]),
+    }
+  }
   const isShort = verdict.outcome === 'degraded' || isStopped(verdict)
   const caveats = verdict.caveats.filter(caveat => !isShort || caveat !== 'api-down')
   const summary = verdict.outcome === 'conditional' ? summarizeDoubt(judged) : summarize(judged)

@@ -84,3 +84,6 @@ export function cloudNativePg(nodes: string, spec = {}): object[] {
     ...createWorkload('Deployment', 'cnpg-controller-manager', ['b'], {}, { namespace: 'cnpg-system' }),
   ]
 }
+
+/** The object of an operator, which shows that it has no setting on replication. */
+export const emptyResource = (kind = 'Cluster', name = 'db') => ({ kind, metadata: { namespace: 'production', name } })

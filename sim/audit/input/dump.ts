@@ -1,0 +1,75 @@
+/** What is kept of a dump once it has been read. */
+import type { ReplicationSetting } from '../types.ts'
+import type { Kind, ObjectOf } from './objects.ts'
+
+export interface ServiceAddress {
+  /** `namespace/name` */
+  readonly service: string
+  /** Set for a name such as `db-0.db`, which leads to one pod of a headless Service. */
+  readonly pod?: string
+}
+
+export interface NamedService extends ServiceAddress {
+  readonly isCertain: boolean
+  /** It is named in a file, or by the public host name of its Ingress. */
+  readonly isMentioned?: boolean
+  /** The position of the variable, the command line or the file that names it. */
+  readonly setting: number
+}
+
+export interface StartService extends NamedService {
+  /** Set for a registry: whether it is reached through the proxies that publish it. */
+  readonly isPublic?: boolean
+}
+
+/** What is left of the environment and the arguments of a pod, once `settings.ts` has read them. */
+export interface PodSettings {
+  readonly services: readonly NamedService[]
+  /** What its init containers, probes and start hooks call, and the registries of its images. */
+  readonly startServices: readonly StartService[]
+  /** One of those calls goes to a host that is no Service of the dump. */
+  readonly callsOutsideAtStart: boolean
+  /** It requires a ConfigMap or a Secret that is not among those of its namespace. */
+  readonly hasMissingConfig: boolean
+  /** The Secrets from which its variables come. */
+  readonly secrets: readonly string[]
+  /** An address may come from a Secret or a ConfigMap that the audit does not see. */
+  readonly hasHiddenAddresses: boolean
+  readonly lacksConfigMaps: boolean
+  /** Whether it was not exported or no longer exists, running pods still have its settings. */
+  readonly usesAbsentConfigMap: boolean
+  /** The namespaces in which it calls a Service that the dump lacks. */
+  readonly absentServicesIn: readonly string[]
+  readonly hasScratchData: boolean
+  readonly electsLeaderInApi: boolean
+  /** Its command line says which objects of the API it reads, or how to reach them. */
+  readonly readsApi: boolean
+  /** It has a ServiceAccount of its own, and does not turn down the token. */
+  readonly hasOwnToken: boolean
+  readonly traits: Readonly<Record<'$program' | '$server' | '$replication' | '$replicaSet' | '$storage', string>>
+  readonly keepsFilesOnNode: boolean
+  /** What each row of `PROOFS` reads in the settings of its main container. */
+  readonly lossesByProof: readonly (number | undefined)[]
+  readonly primaryNode?: string
+  readonly replicationSettings: readonly ReplicationSetting[]
+  /** The length of its list of voters, or 0. */
+  readonly listedVoterCount: number
+  /** The classes of the dump's Ingresses that its arguments claim. */
+  readonly ingressClasses: readonly string[]
+}
+
+/** Objects by kind, then by `namespace/name`. Those that have no namespace are keyed by name. */
+export type Dump = { readonly [K in Kind]: Map<string, ObjectOf<K>> } & {
+  /** By `settingsKeyOf`. */
+  readonly settings: Map<string, PodSettings>
+  /** Those of each resource of an operator, by `namespace/name` of installation. */
+  readonly resourceSettings: Map<string, ReplicationSetting[][]>
+  /** The uid of each object that was read, if it has one, by `kind/namespace/name`. Pods are left out. */
+  readonly uids: Map<string, unknown>
+  /** The enabled plugins of each CloudNativePG Cluster that was read, by `namespace/name`. */
+  readonly plugins: Map<string, readonly string[]>
+  /** The type of each CloudNativePG Pooler that was read, by `namespace/name`. */
+  readonly poolerTypes: Map<string, string>
+  /** The Services that the annotations of an Ingress name, by `namespace/name` of Ingress. */
+  readonly gates: Map<string, readonly Omit<NamedService, 'setting'>[]>
+}
