@@ -1,4 +1,5 @@
 /** The files of `docs/reference/`: the French reference pages, and the editors' JSON Schemas. */
+import { auditPage } from '../../../sim/audit/wording/reference.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import { loadWorld, worldNames } from '../../../sim/run/worlds.ts'
 import { drawingEditorSchema } from '../drawings/schema.ts'
@@ -9,6 +10,7 @@ import { worldPage } from './world-page.ts'
 /** Each file's text, by name. The pages take their examples from `scenarios`. */
 export async function referenceFiles(scenarios: readonly Scenario[]): Promise<Record<string, string>> {
   const files: Record<string, string> = {
+    'audit.md': auditPage(),
     'scenario.schema.json': `${JSON.stringify(editorSchema())}\n`,
     'drawing.md': drawingPage(),
     'frontmatter.md': frontmatterPage(),

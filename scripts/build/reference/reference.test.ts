@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { Ajv2020 } from 'ajv/dist/2020.js'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { auditPage } from '../../../sim/audit/wording/reference.ts'
 import { loadWorld, worldNames } from '../../../sim/run/worlds.ts'
 import { drawingEditorSchema } from '../drawings/schema.ts'
 import { editorSchema } from './editor-schema.ts'
@@ -20,6 +21,10 @@ describe('after “npm run reference”', () => {
   it('the pages of the frontmatter and of the drawings are current', () => {
     expect(read('frontmatter.md')).toBe(frontmatterPage())
     expect(read('drawing.md')).toBe(drawingPage())
+  })
+
+  it('the page of the audit’s rules is current', () => {
+    expect(read('audit.md')).toBe(auditPage())
   })
 
   it.each(worldNames)('the page of %s has every field, action and event', async id => {
