@@ -112,7 +112,7 @@ function collect(dump: Dump, raw: RawObjects, value: unknown, listedKind: string
     for (const item of items) collect(dump, raw, item, kind.replace(/List$/, ''), depth + 1)
     return
   }
-  if (kind !== 'Pod' && kind !== 'Secret') recordUid(dump, kind, value)
+  if (!/^(?:Pod|Secret|.*List)$/.test(kind)) recordUid(dump, kind, value)
   if (Object.hasOwn(SCHEMAS, kind)) addObject(dump, raw, kind as Kind, value)
   else addOtherObject(dump, raw, kind, value)
 }
