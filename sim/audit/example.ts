@@ -17,6 +17,7 @@ export function createExample(): object[] {
     ...createWorkload('StatefulSet', 'base', ['n3'], mountClaim('base')),
     ...createVolume('base', ['Lyon']),
     ...createWorkload('Deployment', 'coredns', ['n1', 'n4'], {}, { namespace: 'kube-system' }),
+    { kind: 'Kafka', metadata: { namespace: NAMESPACE, name: 'bus' } },
     ...createKafkaPool('controller', ['n1', 'n2', 'n3']),
     ...createKafkaPool('broker', ['n1', 'n2', 'n3', 'n4']),
   ]
