@@ -8,7 +8,7 @@ import { weighMajority } from './tolerance.ts'
 import { mayHoldData, usesNodeFolder } from './traits.ts'
 
 /** How something that pods need fares. */
-export type Outage = Pick<Conclusion, 'outcome' | 'outageSeconds'> & Pick<Impact, 'caveats'>
+type Outage = Pick<Conclusion, 'outcome' | 'outageSeconds'> & Pick<Impact, 'caveats'>
 export type StorageOutages = ReadonlyMap<Volume, readonly (Outage & { readonly server: Workload })[]>
 /** How the worst of what a workload's new pods need fares. */
 export type Wait = Outage & { readonly provider?: WorkloadId }

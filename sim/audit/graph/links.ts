@@ -1,10 +1,10 @@
 /** Finds what each workload calls: the Services that its settings name, and the data stores that it probably uses. */
+import { memoize } from 'es-toolkit/function'
 import { INSTANCE } from '../facts/products.ts'
 import { applicationIdOf, isDaemonOf, isDataStore, isOwnStore, productOf } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
 import { STORE_SUFFIX } from '../guesses/names.ts'
 import type { Dump, NamedService, ServiceAddress } from '../input/dump.ts'
-import { memoize } from '../input/memoize.ts'
 import type { Link, Workload } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
 import type { Selection } from './leaders.ts'
@@ -28,7 +28,7 @@ export function findLinks(
 
   const isBalanced = ({ service, pod }: ServiceAddress) =>
     !pod && dump.Service.get(service)?.spec.internalTrafficPolicy !== 'Local'
-  const endpointsOf = memoize(service => ({
+  const endpointsOf = memoize((service: string) => ({
     pods: targetsOf({ service })
       .flatMap(i => workloads[i].pods)
       .filter(pod => selections.get(service)?.pods.includes(pod.name) ?? true),

@@ -1,8 +1,8 @@
 /** Finds what a pod calls before it is ready, in its probes, its start hooks and the scripts that it mounts. */
+import { memoize } from 'es-toolkit/function'
 import { CALLED_HOST, LOCAL_HOST, WAITING_COMMAND } from '../guesses/settings.ts'
 import type { Dump, NamedService, PodSettings } from '../input/dump.ts'
 import { withoutComments } from '../input/files.ts'
-import { memoize } from '../input/memoize.ts'
 import { createResolver, findAddresses, indexPublicHosts } from './addresses.ts'
 import type { Backends } from './services.ts'
 
@@ -23,8 +23,8 @@ const FIRST_CALL = 1_000_000
 
 export function createStartCallFinder(dump: Dump) {
   const [resolve, publicHosts] = [createResolver(dump), indexPublicHosts(dump)]
-  const addressesIn = memoize(command => findAddresses('', command))
-  const hostsCalledBy = memoize(command => ` ${command}`.toLowerCase().match(CALLED_HOST) ?? [])
+  const addressesIn = memoize((command: string) => findAddresses('', command))
+  const hostsCalledBy = memoize((command: string) => ` ${command}`.toLowerCase().match(CALLED_HOST) ?? [])
 
   function servicesCalledBy(commands: readonly string[], namespace: string): NamedService[] {
     return commands.flatMap(addressesIn).flatMap(({ host, isCertain }, i) => {

@@ -41,3 +41,8 @@ it('adds up the decompressed sizes of several files', async () => {
 it('stops decompressing at the limit, before it finds that the end of the file is missing', async () => {
   await expect(read(gzipSync(dumpOf(5 * LIMIT_BYTES)).subarray(0, -8))).rejects.toThrow(TOO_LARGE)
 })
+
+it('names the encoding of a dump in UTF-16 without a byte order mark', async () => {
+  const content = new Blob([Buffer.from('{"apiVersion": "v1", "items": []}', 'utf16le')])
+  await expect(readCluster([{ name: 'a.json', content }])).rejects.toThrow('UTF-16')
+})

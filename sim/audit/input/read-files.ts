@@ -1,5 +1,6 @@
 /** Reads the files of one dump, compressed or not, for both the page and the command. */
 import { decodeText } from '../../formats/decode-text.ts'
+import { WRONG_ENCODING } from '../../formats/text-file.ts'
 import type { Cluster } from '../types.ts'
 import { importCluster } from '../facts/import-cluster.ts'
 import { checkSize, InputError } from './limits.ts'
@@ -28,7 +29,10 @@ export async function readCluster(files: readonly DumpFile[], onProgress?: (shar
     if (/^(?:PK\u0003\u0004|[^]{257}ustar)/.test(String.fromCharCode(...bytes.subarray(0, 262))))
       throw inFile(name, new InputError('C’est une archive. Extrayez-la avec tar xf ou unzip, puis donnez le dossier.'))
     totalSize += bytes.length
-    texts.push(decodeText(bytes))
+    const text = decodeText(bytes)
+    if (text.includes('\0') && (files.length === 1 || resemblesDump(text.replaceAll('\0', ''))))
+      throw inFile(name, new InputError(`Lecture impossible, car ${WRONG_ENCODING.error}.`))
+    texts.push(text)
   }
   const skippedFiles: string[] = []
   function* values() {

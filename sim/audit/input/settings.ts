@@ -3,6 +3,7 @@
  * Ingresses, once the whole dump is known. Values may be secrets, so none is kept: only the names of objects of the
  * dump, flags and counts.
  */
+import { memoize } from 'es-toolkit/function'
 import * as v from 'valibot'
 import { PROOFS } from '../facts/proofs.ts'
 import { createResolver, findAddresses, indexPublicHosts, isDispensable, type Address } from '../graph/addresses.ts'
@@ -18,7 +19,6 @@ import {
 } from '../guesses/settings.ts'
 import type { Dump, NamedService } from './dump.ts'
 import { decodeFile, findAddressesInFile, withoutComments } from './files.ts'
-import { memoize } from './memoize.ts'
 import { hasReadyCondition, type Pod } from './objects.ts'
 import {
   containersOf,
@@ -145,7 +145,7 @@ const toText = (settings: readonly string[]) => settings.flatMap(withoutComments
 function createServiceFinder(dump: Dump) {
   const [resolve, publicHosts] = [createResolver(dump), indexPublicHosts(dump)]
   const namespaces = new Set([...dump.Pod.values()].map(pod => pod.metadata.namespace))
-  const findersByName = memoize(name => memoize(value => findAddresses(name, value)))
+  const findersByName = memoize((name: string) => memoize((value: string) => findAddresses(name, value)))
   const addressesOf = ({ name, value }: Setting) => findersByName(name)(value)
   const addressesIn = memoize(findAddressesInFile)
 

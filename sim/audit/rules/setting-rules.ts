@@ -19,7 +19,7 @@ export interface Survivors {
   readonly setting: (name: string) => number | undefined
 }
 
-export interface SettingRule {
+interface SettingRule {
   /** Matches the last words of a key, in any case and with any separators: `min.isr` matches `KAFKA_LOG_MIN_ISR`. */
   readonly name: string
   /** Used instead of the name, for a setting that is no key followed by a value. Its group captures the value. */

@@ -1,4 +1,5 @@
 /** The advice of the first page: what to change or to check, starting with the worst finding. */
+import { lowerFirst } from 'es-toolkit/string'
 import { groupBy } from '../group-by.ts'
 import { isStopped, OUTCOMES } from '../rules/findings.ts'
 import type { ApplicationReport, Report, WorkloadId, ZoneReport } from '../types.ts'
@@ -54,9 +55,7 @@ export function remedyOf(zone: ZoneReport, siteCount: number, application?: Work
     else {
       const text = outcome === 'conditional' || outcome === 'unknown' ? checkOf(line) : causeTextOf(cause, siteCount)
       if (text.remedy)
-        return line === first
-          ? text
-          : { ...text, remedy: `${qualifiedName(line)}\u00a0: ${text.remedy[0].toLowerCase()}${text.remedy.slice(1)}` }
+        return line === first ? text : { ...text, remedy: `${qualifiedName(line)}\u00a0: ${lowerFirst(text.remedy)}` }
     }
   }
   return undefined
