@@ -37,6 +37,7 @@ export function auditCluster(setup: Setup, onProgress?: (share: number) => void)
     clusterName: setup.cluster.name,
     survives: isComplete && listFindings(zones).length === 0,
     isComplete,
+    absentNodes: absentNodes.length > 0 ? absentNodes : undefined,
     zones: sortZones(zones),
     alreadyBroken: workloads
       .filter(({ pods, desired, signs }) => pods.length < desired && !signs.lacksPods)

@@ -205,7 +205,7 @@ describe('a dump that is not one whole cluster', () => {
     const worker = auditCluster(setupOf([...NODES, ...webDeployment({}, ['b', 'gone'])]))
     expect(worker).toMatchObject({
       isComplete: false,
-      notes: expect.arrayContaining([expect.stringContaining('gone')]),
+      absentNodes: ['gone'],
     })
     const { zones } = auditCluster(setupOf([...NODES, ...WEB, staticPod('etcd', 'cp0'), staticPod('etcd', 'gone')]))
     expect(zones.map(zone => zone.api)).toEqual(['unknown', 'unknown', 'unknown'])

@@ -344,6 +344,8 @@ export interface Report {
   readonly survives: boolean
   /** False if the input lacks pods, nodes, sites or namespaces, so that no result could clear the cluster. */
   readonly isComplete: boolean
+  /** Set if pods run on nodes that the input lacks. */
+  readonly absentNodes?: readonly string[]
   /** The workloads that lack pods before any loss. Those that have none are in no application. */
   readonly alreadyBroken: readonly (WorkloadId & { readonly ready: number; readonly desired: number })[]
   /** Worst first. */

@@ -25,7 +25,7 @@ export type LossFacts = ReturnType<typeof findLossFacts>['workloads'][number]
 
 /** `sets` has one entry for each set that is split into several workloads and is no known product. */
 export function findLossFacts(setup: Setup, { site, api, blocked, results, ...lost }: SimulatedLoss) {
-  const { nodes, workloads, gap } = setup.cluster
+  const { nodes, workloads, gap, absentNodes } = setup.cluster
   const [lostNodes, siteByNode] = [nodeNamesOn(setup, site), indexSites(setup)]
   const failover = failoverOf(setup, site)
   const assessVolume = createVolumeAssessor(setup, site)
@@ -41,7 +41,7 @@ export function findLossFacts(setup: Setup, { site, api, blocked, results, ...lo
     /** The lost nodes have a zone label, which no node of another site shares. */
     isZoneLabelled: !lostZones.has('') && nodes.every(node => lostNodes.has(node.name) || !lostZones.has(node.zone)),
     hasWorkersOnThreeSites: isOnThreeSites(workers.map(node => node.name)),
-    hasUnplacedNodes: countUnplacedNodes(setup) > 0,
+    hasUnplacedNodes: countUnplacedNodes(setup) + absentNodes.length > 0,
     lacksCapacity: nodes.some(node => node.ready && node.nodeFields.allocatable?.cpu === undefined),
     /** Every node is a VM on a stretched storage that stops. */
     losesNodeDisks: failover === 'all' && stopsStorage(setup, site),

@@ -192,6 +192,7 @@ const TEXTS = {
     text: 'L’export ne montre pas ce qui poserait ce label sur un autre pod.',
   },
   'preemption': {
+    check: 'Ajoutez de la capacité, ou vérifiez que les pods les moins prioritaires peuvent être évincés.',
     short: 'selon les pods prioritaires',
     text: 'La préemption, non simulée, peut évincer des pods au profit de pods prioritaires.',
   },

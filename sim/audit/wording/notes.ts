@@ -90,10 +90,6 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
       withUnreadSettings.length,
       `L’export n’a pas les ConfigMaps de ${shortListText(withUnreadSettings.map(qualifiedName), MAX_WORKLOAD_NAMES)} : une dépendance qui y est écrite n’est pas vue. Exportez aussi configmaps.`,
     ],
-    [
-      cluster.absentNodes.length,
-      `L’export est incomplet : des pods tournent sur ${shortListText(cluster.absentNodes, MAX_WORKLOAD_NAMES)}, qu’il n’a pas. Refaites-le avec tous les nœuds.`,
-    ],
     [absentResources.length, `Des réglages de réplication manquent : exportez aussi ${listText(absentResources)}.`],
     [cluster.hasPods && !cluster.gap, 'Hypothèse : l’export couvre tous les namespaces.'],
     [isLoadBalancerAssumed(setup), 'Hypothèse : le load balancer de l’API survit à la perte de chaque site.'],

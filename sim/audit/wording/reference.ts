@@ -13,6 +13,7 @@ const REPORT_FIELDS: Record<keyof Report | 'unacknowledged', string> = {
   clusterName: 'le nom du cluster',
   namespaces: 'ceux de `--namespace`',
   isComplete: 'faux s’il manque les pods, des nœuds, le site d’un nœud ou l’option `-A`',
+  absentNodes: 'les nœuds qui portent des pods et manquent dans l’export, s’il y en a',
   survives: 'vrai si l’export est complet et sans constat',
   zones:
     'la perte de chaque site, la pire d’abord : `zone`, `siteLabel`, `api` (`up`, `down` ou `unknown`), `apiReason`, puis les verdicts `controlPlane`, `applications` et `workloads`',

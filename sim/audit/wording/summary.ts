@@ -10,6 +10,7 @@ import { isWitnessShared, needsWitness, onlyAwaitsWitness } from './witness.ts'
 
 const MAX_CAUSES_NAMED = 3
 const MAX_SITES_NAMED = 3
+const MAX_NODES_NAMED = 6
 const WITNESS_CONDITION = 'si le témoin du stockage est sur un troisième site'
 const SHARED_CONDITION = `Tout ce qui suit ne vaut que ${WITNESS_CONDITION}. S’il tombe avec un site, aucune VM ne redémarre.`
 export const DUMP_REMINDER =
@@ -80,6 +81,7 @@ function compareZones(a: ZoneReport, b: ZoneReport): number {
 export function listHeadlines(report: Report): string[] {
   const { zones, isComplete } = report
   if (zones.length === 0) return ['Aucun site n’est connu : rien n’a été évalué.']
+  if (report.absentNodes) return [absentNodesText(report.absentNodes)]
   if (zones.length === 1 && isComplete) return [`Ce cluster n’a qu’un site : sans ${zones[0].zone}, tout s’arrête.`]
   const isShared = isWitnessShared(report)
   const provisoOf = (zone: ZoneReport) =>
@@ -91,6 +93,9 @@ export function listHeadlines(report: Report): string[] {
   return isShared ? [SHARED_CONDITION, ...headlines] : headlines
 }
 
+const absentNodesText = (names: readonly string[]) =>
+  `Pas de verdict : des pods tournent sur ${shortListText(names, MAX_NODES_NAMED)}, que l’export n’a pas. Refaites-le avec tous les nœuds.`
+
 export const hasStop = (zone: ZoneReport) => zone.api === 'down' || zone.applications.some(isStopped)
 
 /** The worst finding of the whole report, in one short sentence. */
@@ -98,6 +103,7 @@ export function overallVerdict(report: Report): ShortVerdict {
   const { zones, isComplete } = report
   if (zones.length === 0)
     return { outcome: 'unknown', summary: 'Aucun site n’est connu : indiquez celui de chaque nœud.' }
+  if (report.absentNodes) return { outcome: 'unknown', summary: absentNodesText(report.absentNodes) }
   const fatal = zones.filter(hasStop)
   if (zones.length === 1 && isComplete) return { outcome: 'down', summary: listHeadlines(report)[0] }
   const proviso = zones.some(needsWitness) ? ` Le reste ne tient que ${WITNESS_CONDITION}.` : ''
