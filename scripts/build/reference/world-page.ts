@@ -1,4 +1,6 @@
 /** Writes the French reference of a world, in Markdown: its fields and actions from the JSON Schema, and its events. */
+import { readFileSync } from 'node:fs'
+import { parse } from 'yaml'
 import { scenarioSchema } from '../../../sim/commands/json-schema.ts'
 import { SETTING_NAMES } from '../../../sim/formats/setting-names.ts'
 import type { Aliases } from '../../../sim/kernel/normalize.ts'
@@ -21,6 +23,8 @@ const MANIFEST_FIELDS = [
   'topologySpreadConstraints',
 ]
 
+const OMISSIONS: Record<string, string> = parse(readFileSync(new URL('omissions.yaml', import.meta.url), 'utf8'))
+
 export function worldPage(world: AnyWorld, scenarios: readonly Scenario[]): string {
   const other = SAME_FIELDS_AS[world.id]
   const sections = [
@@ -29,6 +33,7 @@ export function worldPage(world: AnyWorld, scenarios: readonly Scenario[]): stri
     ...(other ? [`Ses champs et ses actions sont ceux de [\`${other}\`](${other}.md).`] : schemaSections(world.id)),
     ...eventSections(world, scenarios),
     ...focusSections(world.id),
+    ...(world.id in OMISSIONS ? ['## Ce qui manque', OMISSIONS[world.id].trim()] : []),
   ]
   return `${sections.join('\n\n')}\n`
 }
