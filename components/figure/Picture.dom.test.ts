@@ -4,6 +4,7 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { clicks, resetSlide } from '../../tests/support/slidev-client.ts'
 import { parseArchive } from '../../tests/support/text-archive.ts'
 import { siteNames } from '../../composables/site-names.ts'
+import { icon } from '../../core/drawing/shapes.ts'
 import { compileDrawing } from '../../scripts/build/drawings/compile.ts'
 import * as pictureModules from './picture-modules.ts'
 import Picture from './Picture.vue'
@@ -99,6 +100,16 @@ describe('<Picture>', () => {
     expect(clips).toHaveLength(1)
     expect(Number(clips[0].attributes('width'))).toBeLessThanOrEqual(picture.zones[0].at[2])
     expect(Number(clips[0].get('rect').attributes('width'))).toBe(picture.things.find(({ id }) => id === 'k8s')!.at[2])
+  })
+
+  it('shrinks the label of an icon that would leave the drawing', () => {
+    const sizeAt = (x: number) => {
+      const things = [icon('globe', x, 100, 80, { label: 'portail-des-sinistres' })]
+      const drawing = mount(PictureDrawing, { props: { picture: { ...data, zones: [], arrows: [], things } } })
+      return parseFloat(drawing.get<SVGTextElement>('.thing text').element.style.fontSize)
+    }
+    expect(sizeAt(100)).toBeLessThan(sizeAt(500))
+    expect(sizeAt(data.size[0] - 100)).toBe(sizeAt(100))
   })
 
   it('reports an unknown picture name', async () => {

@@ -98,6 +98,7 @@ const arrows = computed(() =>
         :key="i"
         :shape="shape"
         :box="boxOf(shape.at)"
+        :canvas-width="width"
         :dark-boxes="darkBoxes"
       />
       <g v-for="({ points, label, labelPoint, tone }, i) in arrows" :key="i">

@@ -15,6 +15,7 @@ import type { Shape } from '../../core/drawing/picture.ts'
 const { shape, box } = defineProps<{
   shape: Shape
   box: Box
+  canvasWidth: number
   /** The lost sites, over which an outline is drawn again in light colours. */
   darkBoxes: readonly Box[]
 }>()
@@ -55,7 +56,7 @@ const label = computed(() => ({
       :icon="shape.icon ?? 'question'"
       :size="box.height"
       :label="shape.label"
-      :width="280"
+      :width="Math.min(280, 2 * centre.x, 2 * (canvasWidth - centre.x))"
     />
     <KitText v-else-if="shape.kind === 'text'" v-bind="label" :lines="shape.maxLines ?? 2" :regular="shape.regular" />
     <KitChip v-else-if="shape.kind === 'code'" v-bind="label" mono />

@@ -187,18 +187,23 @@ strong {
 .several-codes .half > :deep(ol) {
   font-size: 27px;
 }
-/* Beside a picture, width is what is short. */
+/* Beside a picture, width is what is short. The codes shrink if a long address or long names take their height. */
 .several-codes.with-picture .codes {
+  display: flex;
+  flex-direction: column;
   width: 230px;
 }
 .several-codes.with-picture .codes a {
-  grid-template-columns: none;
+  display: flex;
+  flex-direction: column;
   gap: 0;
+  min-height: 0;
   place-items: center;
   text-align: center;
 }
 .several-codes.with-picture .qr {
   width: 136px;
+  min-height: 0;
 }
 .several-codes.with-picture strong {
   font-size: 20px;
