@@ -13,6 +13,7 @@ import { unmarkedSettings } from './downloads.ts'
 import { compileDrawings } from './drawings/plugin.ts'
 import { exactFontRanges } from './font-ranges.ts'
 import { frontmatterErrors } from './frontmatter.ts'
+import { sharedGlobFiles } from './glob-files.ts'
 import { markImageParagraphs } from './images/paragraphs.ts'
 import { slideImages } from './images/plugin.ts'
 import { bundledLicences } from './licences.ts'
@@ -33,6 +34,7 @@ import { bundledWorkers } from './workers.ts'
 
 export default defineConfig(({ command }) => ({
   plugins: [
+    sharedGlobFiles(),
     readingPage(),
     searchData(),
     slideImages(),
