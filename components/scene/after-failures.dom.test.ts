@@ -44,7 +44,12 @@ it.each([
   // A is off for good, and its votes no longer count.
   ['shop-backup', 2, 'lose-site B, 1', ['…', 0, 1, 1, 'rétablir', 'B']],
   ['shop-force-new-cluster', 4, 'lose-site B, 1', ['…', 0, 1, 1, 'rétablir', 'B']],
-  ['shop-force-new-cluster', 4, 'lose-site B, restore-site A, 5', ['ancien cluster', 'perdre', 'A', 'rétablir', 'B']],
+  [
+    'shop-force-new-cluster',
+    4,
+    'lose-site B, restore-site A, 5',
+    ['ancien cluster', '…', 'perdre', 'A', 'rétablir', 'B'],
+  ],
   ['shop-recovery', 0, '0', ['…', 1, 3, 2, 'opérateur', 'survivant']],
   ['shop-backup', 1, '0', ['…', 0, 3, 2, 'opérateur', 'sauvegarde']],
   ['shop-member-replaced', 3, 'lose-site B, 1, restore-site B, 5', ['…', 'tout va bien', '…']],

@@ -21,7 +21,10 @@ type Target = { readonly kind: string } & ({ readonly name: string } | { readonl
 
 export const actionsOf = (repair: Repair): Action[] => repair.map(({ action }) => action)
 
-/** Putting back what broke, the latest first, comes before administration, such as a failover, and single steps before pairs. */
+/**
+ * Putting back what broke, the latest first, comes before administration, such as a failover. Single steps come before
+ * pairs.
+ */
 export function* candidateGroups(renderer: AnyRenderer, origin: Engine, lastFault?: Action): Generator<Group> {
   function stepsAfter(earlier: Repair, kind: ActionKind): Step[] {
     const engine = engineAfter(origin, actionsOf(earlier))

@@ -51,7 +51,10 @@ function settingsOf(view: ElasticView, detail: boolean): string[] {
   return [`number_of_replicas: ${indices[0].replicas}`, ...(awareness ? ['…awareness.attributes: zone'] : [])]
 }
 
-/** The outcome of a client's latest request, or of the last three if `detail`. A failure outdates a success, and a repair a failure. */
+/**
+ * The outcome of a client's latest request, or of the last three if `detail`. A failure of the cluster outdates a
+ * success, and a recovery outdates a failed request.
+ */
 export function clientStatusOf(view: ElasticView, client: ClientView, detail: boolean) {
   const { name, site, requests } = client
   const last = requests.at(-1)

@@ -16,8 +16,12 @@ const MIN_TIMED_OUTAGE_MICROS = 100_000
 /** @param at the instant of the view, µs */
 export function verdictOf(view: EtcdView, at: number): Verdict {
   if (isSplitBrain(view)) return { tone: 'bad', headline: 'Deux clusters acceptent des écritures', isSplit: true }
-  if (view.members.some(m => m.isFormer && m.status === 'up' && hasQuorum(view, m)))
-    return { tone: 'bad', headline: 'L’ancien cluster est reparti', detail: 'il y a deux histoires', isSplit: true }
+  const formerMembers = view.members.filter(m => m.isFormer && m.status === 'up' && hasQuorum(view, m))
+  if (formerMembers.length > 0) {
+    const formerLeader = formerMembers.find(m => m.role === 'leader')
+    const detail = `${formerLeader ? `${formerLeader.name} est leader, et ` : ''}il y a deux histoires`
+    return { tone: 'bad', headline: 'L’ancien cluster est reparti', detail, isSplit: true }
+  }
   // Votes are counted from the leader if it reaches a majority, otherwise from the best-connected voter.
   const { hasWorkingLeader, countedFrom, present, voterCount, needed, missing } = quorumOf(view)
   // After a restore there may be two clusters. Report the one that accepts writes.

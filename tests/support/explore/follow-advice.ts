@@ -21,7 +21,7 @@ export interface SeenCard {
 export type CardReader = (start: Start, run: Run) => (at: Micros) => SeenCard
 
 const FAILURES = ['lose-site', 'burn-site', 'cut']
-/** The card is read this many times until the world has settled. A prime, so as not to fall on the forecast's samples. */
+/** How often the card is read until the world has settled. A prime, so as to miss the forecast's samples. */
 const READINGS = 149
 /** A probe may take half a minute to promote a replica. */
 const MIN_SETTLE_TIME = 45 * SECOND

@@ -98,7 +98,11 @@ const bannerAgreesWithClients: EtcdProperty = (now, past) => {
     return `a write is confirmed after ${bannerOf(before)}`
   if (confirmedCount === probes.length) return null
   if (before.verdict.headline === 'Tout va bien') return `a write fails after ${bannerOf(before)}`
-  return now.verdict.tone === 'good' && `a write has just failed, under ${bannerOf(now)}`
+  // No menu lets a client write from a dark site, and the picture leaves its answer out.
+  const hasFailed = now.view.clients
+    .filter(({ site }) => !darkSitesOf(now.picture!).includes(site))
+    .some(({ requests }) => requests.some(({ sentAt, outcome }) => sentAt === before.at && outcome !== 'ok'))
+  return hasFailed && now.verdict.tone === 'good' && `a write has just failed, under ${bannerOf(now)}`
 }
 
 const votesAgree: EtcdProperty = now => {
