@@ -143,7 +143,8 @@ const successesAreCurrent: EtcdProperty = (now, past) => {
   const [results, terminal] = [greenTextsOf(picture, '.footer'), greenTextsOf(picture, '.terminal')]
   for (const client of unserved) {
     const hasMovedOn =
-      client.name === 'ops' && members.every(m => !client.endpoints.includes(m.name) || fencedSites.includes(m.site))
+      client.name === 'ops' &&
+      members.every(m => !client.endpoints.includes(m.name) || m.isFormer || fencedSites.includes(m.site))
     if (results.includes('on peut écrire') && !hasMovedOn) return `“on peut écrire”, but ${client.name} cannot`
     const answer = lastAnswerOf(client)
     // A backup needs no quorum, so the probe says nothing of it.
