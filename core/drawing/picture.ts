@@ -1,4 +1,4 @@
-/** Data model of a static illustration: zones, shapes, arrows and the changes at each click. */
+/** Data model of a static illustration: its zones, shapes and arrows at each click. */
 import type { IconName } from '../../core/drawing/icon-names.ts'
 import type { TerminalLine } from '../../core/drawing/terminal-line.ts'
 import type { Tone } from './tones.ts'
@@ -17,7 +17,7 @@ export interface Zone {
 }
 
 export interface Shape {
-  /** Needed only if a step or an arrow refers to the shape. */
+  /** Its name in the drawing's file. */
   readonly id?: string
   readonly at: Bounds
   /** A `group` is a labelled outline around other shapes, a `bar` a filled rectangle, and `code` a one-line chip. */
@@ -40,7 +40,7 @@ export interface Shape {
   readonly lines?: readonly TerminalLine[]
 }
 
-/** `from` and `to` are ids, by which a step can remove it. */
+/** `from` and `to` are ids of shapes or zones. */
 export interface Arrow {
   readonly from?: string
   readonly to?: string
@@ -53,56 +53,25 @@ export interface Arrow {
   readonly labelAt?: readonly [x: number, y: number]
 }
 
+/** All that is drawn at one click. */
 export interface Step {
-  /** Removes all that was drawn before. */
-  readonly clears?: boolean
-  readonly zones?: Readonly<Record<string, Partial<Zone>>>
-  readonly things?: Readonly<Record<string, Partial<Shape>>>
-  readonly caption?: string
-  readonly addZones?: readonly Zone[]
-  readonly addThings?: readonly Shape[]
-  readonly addArrows?: readonly Arrow[]
-  /** Arrows to remove, written `from→to`. */
-  readonly dropArrows?: readonly string[]
-}
-
-export interface Picture {
-  readonly alt: string
-  readonly size: readonly [width: number, height: number]
   /** Above the drawing: one line, or two in portrait. */
   readonly caption?: string
   readonly zones: readonly Zone[]
   /** In drawing order: containers come before their contents. */
   readonly things: readonly Shape[]
   readonly arrows: readonly Arrow[]
-  /** The n-th is applied at click n, on top of those before it. */
+}
+
+export interface Picture extends Step {
+  readonly alt: string
+  readonly size: readonly [width: number, height: number]
+  /** The n-th replaces the drawing at click n. */
   readonly steps?: readonly Step[]
   /** The same picture arranged for an upright phone. Without it, this one is scaled down. */
   readonly portrait?: Picture
 }
 
-type PictureFrame = Pick<Picture, 'zones' | 'things' | 'arrows'>
-
-/** Returns the picture after `clicks` steps. Extra clicks have no effect. */
-export function frameAt(picture: Picture, clicks: number): PictureFrame {
-  return (picture.steps ?? [])
-    .slice(0, Math.max(0, clicks))
-    .reduce<PictureFrame>(
-      (previous, step) => applyStep(step.clears ? { zones: [], things: [], arrows: [] } : previous, step),
-      picture,
-    )
-}
-
-function applyStep(before: PictureFrame, step: Step): PictureFrame {
-  return {
-    zones: [...before.zones.map(zone => ({ ...zone, ...step.zones?.[zone.id] })), ...(step.addZones ?? [])],
-    things: [
-      ...before.things.map(thing => ({ ...thing, ...step.things?.[thing.id ?? ''] })),
-      ...(step.addThings ?? []),
-    ],
-    arrows: [
-      ...before.arrows.filter(({ from, to }) => !step.dropArrows?.includes(`${from}→${to}`)),
-      ...(step.addArrows ?? []),
-    ],
-  }
-}
+/** Returns what is drawn after `clicks` steps. Extra clicks have no effect. */
+export const frameAt = (picture: Picture, clicks: number): Step =>
+  picture.steps?.slice(0, Math.max(0, clicks)).at(-1) ?? picture

@@ -35,12 +35,11 @@ export const downtimeOf = ({ rto, operatorActedAt }: Recovery) =>
 export function recoveryPicture(recoveries: readonly Recovery[], alt: string, startsHealthy: boolean): Picture {
   return inBothOrientations(choose => {
     const loss = lossScene(choose)
-    const lossStep = { clears: true, caption: loss.caption, addZones: loss.zones, addThings: loss.things }
     return {
       alt,
       size: choose([1168, 510], [600, 810]),
       ...(startsHealthy ? healthyScene(choose) : loss),
-      steps: [...(startsHealthy ? [lossStep] : []), ...recoveries.map(recovery => recoveryStep(choose, recovery))],
+      steps: [...(startsHealthy ? [loss] : []), ...recoveries.map(recovery => recoveryStep(choose, recovery))],
     }
   })
 }
@@ -53,7 +52,7 @@ function healthyScene(choose: Choose) {
   }
 }
 
-function lossScene(choose: Choose) {
+function lossScene(choose: Choose): Step {
   return {
     caption: 'A est perdu, avec la VM et tout ce qui est rangé avec elle.',
     zones: sites(choose, true),
@@ -62,6 +61,7 @@ function lossScene(choose: Choose) {
       icon('question', ...choose([948, 190], [471, 260]), 130, { tone: 'quiet' }),
       text('Qu’y a-t-il sur B ?', ...choose([584, 400], [300, 540]), 600, { size: 64 }),
     ],
+    arrows: [],
   }
 }
 
@@ -98,10 +98,9 @@ function recoveryStep(choose: Choose, recovery: Recovery): Step {
     text(value, x, choose(416, 706), width, { size: choose(62, 42), tone: isGood ? 'good' : 'bad' }),
   ]
   return {
-    clears: true,
     caption: `${storage.name}\u00A0: ${storage.outcome}.`,
-    addZones: [...sites(choose, true), ...witness],
-    addThings: [
+    zones: [...sites(choose, true), ...witness],
+    things: [
       ...lostOnA(choose, false),
       icon(storage.icon, ...choose([848, 178], [471, 150]), choose(96, 72), { label: storage.label, highlight: true }),
       isAutomatic
@@ -120,7 +119,7 @@ function recoveryStep(choose: Choose, recovery: Recovery): Step {
         choose([900, 536], [415, 370]),
       ),
     ],
-    addArrows: [
+    arrows: [
       {
         way: choose([450, 208, 718, 208], [264, 250, 338, 190]),
         label: choose(intervalText(recovery), ''),

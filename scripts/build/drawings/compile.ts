@@ -79,16 +79,15 @@ function pictureOf(
   const [first, ...later] = layouts.map((layout, click) => ({
     ...drawnAt(click, layout),
     arrows: arrowsOf(layout, !isOverfull(layout, fullHeight)).filter((_, i) => layout.arrows[i].click <= click),
-    caption: captions[click],
   }))
-  const steps = later.map(({ zones, things, arrows, caption }) => ({
-    clears: true,
-    caption,
-    addZones: zones,
-    addThings: things,
-    addArrows: arrows,
-  }))
-  return { alt: drawing.alt?.trim() || describe(frames[0]), size: [width, height], ...first, steps }
+  const steps = later.map((drawn, i) => ({ caption: captions[i + 1], ...drawn }))
+  return {
+    alt: drawing.alt?.trim() || describe(frames[0]),
+    size: [width, height],
+    ...first,
+    caption: captions[0],
+    steps,
+  }
 }
 
 /** The things without a site leave their rows only if the drawing is too tall, and for the same side at every click. */

@@ -34,12 +34,10 @@ it.each([
 
 it('prints a drawing before a click changes or clears it, and not before one adds or highlights', () => {
   const box = (id: string): Shape => ({ id, kind: 'box', label: id, at: [0, 0, 9, 9] })
-  const steps: Step[] = [
-    { addThings: [box('b')] },
-    { things: { a: { state: 'lost' } } },
-    { things: { b: { highlight: true } } },
-    { clears: true, addThings: [box('c')] },
-  ]
+  const lost: Shape = { ...box('a'), state: 'lost' }
+  const steps = [[box('a'), box('b')], [lost, box('b')], [lost, { ...box('b'), highlight: true }], [box('c')]].map(
+    (things): Step => ({ zones: [], things, arrows: [] }),
+  )
   const picture: Picture = { alt: '', size: [9, 9], zones: [], things: [box('a')], arrows: [], steps }
   expect(clicksBeforeChanges(picture)).toEqual([1, 3])
 })

@@ -58,11 +58,5 @@ describe.each(pictureNames(ROOT))('picture %s', name => {
       }
       expect(fitText(caption, { ...captionFit, width }).size, caption).toBe(captionFit.size)
     }
-    for (const step of picture.steps ?? []) {
-      expect(picture.things.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(step.things ?? {})))
-      expect(picture.arrows.map(({ from, to }) => `${from}→${to}`)).toEqual(
-        expect.arrayContaining([...(step.dropArrows ?? [])]),
-      )
-    }
   })
 })
