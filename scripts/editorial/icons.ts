@@ -1,17 +1,14 @@
-/** Finds unknown icons, in `<InlineIcon>` and in the slides' figures, unknown figures and faulty drawings. */
+/** Finds unknown icons in `<InlineIcon>`, unknown figures and faulty drawings. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { LOGO_NAMES } from '../../core/drawing/logo-names.ts'
-import { pictureOf } from '../../core/drawing/chapter-pictures.ts'
 import { ICON_NAMES } from '../../core/drawing/icon-names.ts'
 import { suggestName } from '../../sim/kernel/nearest-name.ts'
 import { blankComments } from '../build/comments.ts'
 import { ROOT, type Problem, type SourceSlide } from '../build/deck.ts'
 import { diagramFileOf, loadDiagram } from '../build/drawings/diagrams.ts'
 import { pictureFileOf, pictureNames, readDrawing } from '../build/drawings/files.ts'
-import { placeOf, readSource, withoutCode, type Source } from './source-lines.ts'
-
-const CHAPTER_PICTURES_FILE = 'core/drawing/chapter-pictures.ts'
+import { placeOf, withoutCode, type Source } from './source-lines.ts'
 
 export function checkIcons(slides: readonly SourceSlide[]): Problem[] {
   const knownPictures = pictureNames(ROOT)
@@ -24,8 +21,6 @@ export function checkIcons(slides: readonly SourceSlide[]): Problem[] {
       if (!existsSync(path)) problems.push(...checkName('la figure', name, knownPictures, slide, offset))
       else problems.push(...readDrawing(path).problems)
     }
-    if (slide.frontmatter.layout === 'chapter')
-      problems.push(...checkPicture(pictureOf(slide.frontmatter), readSource(ROOT, CHAPTER_PICTURES_FILE)))
   }
   return problems
 }
@@ -42,14 +37,6 @@ export async function checkDiagrams(slides: readonly SourceSlide[]): Promise<Pro
   return problems
 }
 
-/** @param source the module that defines the picture */
-export function checkPicture(picture: unknown, source: Source): Problem[] {
-  return [...new Set(iconsIn(picture))].flatMap(name => {
-    const offset = Math.max(source.raw.indexOf(`'${name}'`), source.raw.indexOf(`"${name}"`))
-    return checkName('l’icône', name, ICON_NAMES, source, offset)
-  })
-}
-
 function namedTags({ raw }: Source, tag: string): { name: string; offset: number }[] {
   const pattern = new RegExp(String.raw`<${tag}\b(?:[^>"]|"[^"]*")*?\sname=(["'])(.*?)\1`, 'g')
   return [...withoutCode(blankComments(raw)).matchAll(pattern)].map(({ 2: name, index }) => ({ name, offset: index }))
@@ -58,12 +45,4 @@ function namedTags({ raw }: Source, tag: string): { name: string; offset: number
 function checkName(subject: string, name: string, known: readonly string[], source: Source, offset: number): Problem[] {
   if (known.includes(name)) return []
   return [{ ...placeOf(source, offset), message: `${subject} « ${name} » est inconnue${suggestName(name, known)}` }]
-}
-
-/** In every step and orientation. */
-function iconsIn(value: unknown): string[] {
-  if (typeof value !== 'object' || value === null) return []
-  return Object.entries(value).flatMap(([key, child]) =>
-    key === 'icon' && typeof child === 'string' ? child : iconsIn(child),
-  )
 }

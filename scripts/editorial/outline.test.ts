@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { createDeck, write, type Files } from '../../tests/support/deck-files.ts'
 import { formatProblem } from '../build/deck.ts'
-import { checkPicture } from './icons.ts'
 import { deckOutline } from '../../tests/support/deck-outline.ts'
 
 /** An etcd scenario with members m1 to m3. Its second caption is on line 10. */
@@ -95,14 +94,6 @@ describe('icons', () => {
       '<InlineIcon name="ceph" /> <InlineIcon name="globe" />\n<InlineIcon tone="bad" name="glob" />\n<Picture name="etccd" />'
     expect(await problemsAbout(/inconnue/, createDeck({ 'slides.md': slide('un', content) }))).toEqual(
       matching(/^slides.md:9: .*glob\s».*globe/, /^slides.md:10: .*etccd/),
-    )
-  })
-
-  it('are checked in every step of a figure, and listed when none is near', () => {
-    const picture = { things: [{ icon: 'globe' }], steps: [{ addThings: [{ icon: 'pare-chocs' }] }] }
-    const source = { file: 'figure.ts', line: 1, raw: "icon('globe'),\nicon('pare-chocs')," }
-    expect(checkPicture(picture, source).map(formatProblem)).toEqual(
-      matching(/^figure.ts:2: .*pare-chocs.*camera.*globe/),
     )
   })
 })
