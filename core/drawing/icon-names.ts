@@ -1,4 +1,4 @@
-/** The names of `icons.ts`, in a module that Node can load. */
+/** The names of `icon-files.ts`, in a module that Node can load. */
 export const ICON_NAMES = [
   'arrow-counter-clockwise',
   'arrows-clockwise',
