@@ -4,12 +4,7 @@ export { composeFile } from '../architecture/compose.ts'
 export { failuresOf, offeredFailure } from '../architecture/failures.ts'
 export { alwaysNeedsPerson, decidingChancesOf, Harm, harmOf, worstOf, type Worsening } from '../architecture/harm.ts'
 export { findCure, type Change, type Cure } from '../architecture/cure.ts'
-export {
-  ARCHITECTURE_LINK_PREFIX,
-  decodeArchitectureLink,
-  encodeArchitectureLink,
-  type SharedArchitecture,
-} from '../architecture/link.ts'
+export { ARCHITECTURE_LINK_PREFIX, decodeArchitectureLink, encodeArchitectureLink } from '../architecture/link.ts'
 export {
   COMPARED,
   comparedKeyOf,
@@ -38,5 +33,5 @@ export {
   withEnding,
   type Chance,
 } from '../catalogue/endings.ts'
-export { ENDINGS, type Ending } from '../catalogue/outcome.ts'
+export type { Ending } from '../catalogue/outcome.ts'
 export { actionsOf, isSamePart, MAX_GESTURES, type DrawnPart, type Gesture } from '../architecture/gestures.ts'

@@ -8,7 +8,6 @@ export { scenarios, unarchivedIds } from '../catalogue/index.ts'
 export {
   architectureWith,
   eventsAfter,
-  FAILURES,
   FAULT_TIME,
   measureFailure,
   withFailure,

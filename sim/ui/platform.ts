@@ -16,7 +16,6 @@ export type {
   NodeView,
   PlatformView,
   PodView,
-  RequestPathView,
   RequestView,
   ServiceRouteView,
   ServiceView,

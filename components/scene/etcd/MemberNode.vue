@@ -116,7 +116,7 @@ const showsElectionCount = computed(() => status.electionCount > 1 && term === u
         :width="width"
         tone="vote"
       />
-      <KitDisk v-if="status.isWiped" :y="place.shape.valueY + 2" :size="radius * 1.1" wiped />
+      <KitDisk v-if="status.isWiped" :y="place.shape.valueY + 2" :size="radius * 1.1" />
       <KitChip
         v-else-if="status.value && !hasLog && !showsRivalTerm"
         class="value"

@@ -1,31 +1,14 @@
 <script setup lang="ts">
-/** A disk. A wiped one is red, struck out and marked with an eraser, so that it cannot pass for a restart. */
+/** A wiped disk: red, struck out and marked with an eraser, so that it cannot pass for a restart. */
 import KitIcon from './KitIcon.vue'
 import KitLabelledIcon from './KitLabelledIcon.vue'
 
-const { size = 64 } = defineProps<{
-  x?: number
-  y?: number
-  size?: number
-  label?: string
-  wiped?: boolean
-  lost?: boolean
-  highlight?: boolean
-}>()
+defineProps<{ y: number; size: number }>()
 </script>
 
 <template>
-  <KitLabelledIcon
-    icon="hard-drive"
-    :x="x"
-    :y="y"
-    :size="size"
-    :label="label"
-    :tone="wiped ? 'bad' : 'ink'"
-    :lost="lost"
-    :highlight="highlight"
-  >
-    <g v-if="wiped" :transform="`scale(${size / 64})`" stroke-linecap="round">
+  <KitLabelledIcon icon="hard-drive" :y="y" :size="size" tone="bad">
+    <g :transform="`scale(${size / 64})`" stroke-linecap="round">
       <path d="M-26 -24L26 24" stroke="var(--surface)" stroke-width="13" />
       <path d="M-26 -24L26 24" stroke="var(--bad)" stroke-width="5" />
       <circle cx="22" cy="-20" r="17" fill="var(--surface)" />

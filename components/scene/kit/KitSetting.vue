@@ -1,11 +1,11 @@
 <script setup lang="ts">
-/** A setting or a step, on a light plate with a tick. A remedy is green; what is merely in force is not. */
+/** A setting that is a remedy, on a green plate with a tick. */
 import { inkOf } from '../../../core/drawing/tones.ts'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
 import { centreOf, inset, type Box } from './layout.ts'
 
-defineProps<{ box: Box; text: string; mono?: boolean; remedy?: boolean; highlight?: boolean }>()
+defineProps<{ box: Box; text: string; highlight?: boolean }>()
 </script>
 
 <template>
@@ -13,19 +13,13 @@ defineProps<{ box: Box; text: string; mono?: boolean; remedy?: boolean; highligh
     <rect
       v-bind="inset(box, 1.5)"
       rx="12"
-      :fill="highlight ? 'var(--gold)' : remedy ? 'var(--good-tint)' : 'var(--surface)'"
-      :stroke="inkOf(remedy && !highlight ? 'good' : 'ink')"
+      :fill="highlight ? 'var(--gold)' : 'var(--good-tint)'"
+      :stroke="inkOf(highlight ? 'ink' : 'good')"
       stroke-width="3"
     />
-    <KitIcon
-      name="check-circle"
-      :x="box.x + 36"
-      :y="centreOf(box).y"
-      :size="44"
-      :tone="highlight ? 'black' : remedy ? 'good' : 'ink'"
-    />
+    <KitIcon name="check-circle" :x="box.x + 36" :y="centreOf(box).y" :size="44" :tone="highlight ? 'black' : 'good'" />
     <KitText
-      v-bind="{ text, mono }"
+      :text="text"
       :x="box.x + 68"
       :y="centreOf(box).y"
       :size="30"

@@ -38,7 +38,6 @@ const cells = computed(() => {
       :box="cells[i]"
       :text="TEXTS[name]"
       :highlight="focus.includes(name)"
-      remedy
     />
   </g>
 </template>
