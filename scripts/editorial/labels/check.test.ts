@@ -13,6 +13,7 @@ it('names the labels that a simulation or a board draws at no click, and no othe
     'slides.md': [
       slide('scenario: ./essai.json\npanel: journal', ['mandat 2', 'mendat 3', 'éteint', 'Titre'], '<Run />'),
       slide('clicks: 0', ['Perdre A', 'introuvable'], `<Board name="a" :placings="['2/1']" alt="" />`),
+      slide('scenario: ./essai.json\nchoices: true', ['absente'], '<Invitation><Run /></Invitation>'),
       slide('scenario: inconnu', ['sans objet'], '<Run />'),
       slide('scenario: ./essai.json', ['chez nous'], '<Run /> <ChezNous />'),
     ].join('\n'),
@@ -21,5 +22,6 @@ it('names the labels that a simulation or a board draws at no click, and no othe
   expect(problems.map(formatProblem)).toEqual([
     expect.stringMatching(/^slides.md:6: «\smendat 3\s» .*Mandat/),
     expect.stringMatching(/^slides.md:19: «\sintrouvable\s»/),
+    expect.stringMatching(/^slides.md:\d+: «\sabsente\s»/),
   ])
 })

@@ -11,6 +11,9 @@ const adapterStub = ({ title, themeConfig }: SourceDeck['headmatter']) => `
   export const slideState = { frontmatter: {}, click: 0 }
   export const configs = ${JSON.stringify({ title, themeConfig })}
   export const PRELOAD_DELAY_MS = 0
+  export const fullscreen = { isFullscreen: ref(false) }
+  export const showOverview = ref(false)
+  export const useDrawings = () => ({ drawingEnabled: ref(false) })
   export const useLive = () => ref(true)
   export const useIsDisplayed = useLive
   export const useNav = () => ({ slides: ref([]), currentSlideNo: ref(1), isPrintMode: ref(false), isPresenter: ref(false) })
