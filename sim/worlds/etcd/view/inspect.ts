@@ -17,7 +17,8 @@ import { recover } from '../member/lifecycle.ts'
 import { listedName } from '../member/membership.ts'
 import type { EtcdState, Member } from '../state.ts'
 import { databaseSizeOf } from '../store/size.ts'
-import { nameOfRaftId, PROGRESS_STATE_NAMES } from './view.ts'
+import { nameOfRaftId } from './entry-label.ts'
+import { PROGRESS_STATE_NAMES } from './view.ts'
 import { siteNameOf } from '../../../kernel/network.ts'
 
 const ROLES = ['follower', 'candidat', 'leader', 'pré-candidat'] as const

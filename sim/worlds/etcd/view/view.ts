@@ -7,15 +7,11 @@ import { linkViews, statusOf, type LinkView } from '../../../topology/view.ts'
 import { siteNameOf } from '../../../kernel/network.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import {
-  ConfChangeType,
-  EntryType,
   firstIndex,
   ProgressState,
   lastIndex,
   majorityOf,
-  NONE,
   Role,
-  type ConfChange,
   type Entry,
   type Message,
   type RaftNode,
@@ -28,13 +24,14 @@ import { recover } from '../member/lifecycle.ts'
 import { countMissingWrites, createLostWriteDetector } from '../clients/lost-writes.ts'
 import { isFormer } from '../member/former.ts'
 import { listedName, votersOf } from '../member/membership.ts'
-import { Outcome, type ChangeContext, type Command, type EtcdState, type Member } from '../state.ts'
+import { Outcome, type EtcdState, type Member } from '../state.ts'
 import { clientView, isFenced, type ClientView } from './view-clients.ts'
 import type { Answer, RequestMessage } from '../clients/messages.ts'
 import { isDelivery, routeOf } from '../member/route.ts'
 import { isHeartbeat } from '../events/host-narration.ts'
 import { pendingEntries, ScheduledKind } from '../scheduled.ts'
 import { tickPeriod } from '../member/member.ts'
+import { entryLabel, isWrite, nameOfRaftId } from './entry-label.ts'
 import { significanceOf, type Significance } from './notable-messages.ts'
 
 export type { LinkView } from '../../../topology/view.ts'
@@ -229,10 +226,6 @@ function latestMembership(state: EtcdState): Pick<EtcdView, 'voters' | 'learners
   return { voters: listNames(false), learners: listNames(true) }
 }
 
-/** Member name for a raft id; empty for `NONE` and for a member without a machine. */
-export const nameOfRaftId = (state: EtcdState, raftId: number) =>
-  raftId === NONE || state.machineIds[raftId] === 0 ? '' : state.members[state.machineIds[raftId] - 1].name
-
 function memberView(state: EtcdState, kernel: Kernel, member: Member): MemberView {
   const site = siteNameOf(state.network, member.id - 1)
   const status = statusOf(kernel, member.id - 1)
@@ -339,26 +332,6 @@ function logCells(state: EtcdState, entries: readonly Entry[], committed: number
     committed: e.index <= committed,
     durable: e.index <= durable,
   }))
-}
-
-const isWrite = ({ type, data }: Entry) =>
-  type === EntryType.Normal && data !== null && ['put', 'delete'].includes((data as Command).body.kind)
-
-/** Short label of an entry: "x=7", "+m4"; empty for a term's empty entry. */
-export function entryLabel(state: EtcdState, { type, data }: Entry): string {
-  if (type === EntryType.Normal) {
-    const command = data as Command | null
-    if (command === null) return ''
-    return command.body.kind === 'publish'
-      ? nameOfRaftId(state, command.body.raftId)
-      : command.body.kind === 'alarm'
-        ? 'alarme'
-        : labelOf(command.body)
-  }
-  const { type: change, context } = data as ConfChange
-  const { member: machineId, address, promote } = context as ChangeContext
-  const sign = change === ConfChangeType.RemoveNode ? '−' : change === ConfChangeType.UpdateNode ? '→' : '+'
-  return `${promote ? '↑' : sign}${listedName(state, { machineId, address })}`
 }
 
 /** Messages buffered at a paused process have already arrived, so they are not shown. */
