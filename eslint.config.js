@@ -106,7 +106,11 @@ export default tseslint.config(
   // Node preloads it with `-r`, which takes CommonJS in every version.
   { files: ['scripts/new-enough.cjs'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
   // Each `declare module` block has its own imports.
-  { files: ['**/*.d.ts'], rules: { 'no-duplicate-imports': 'off' } },
+  // An ambient module can import a relative path only with `import()`.
+  {
+    files: ['**/*.d.ts'],
+    rules: { 'no-duplicate-imports': 'off', '@typescript-eslint/consistent-type-imports': 'off' },
+  },
   {
     files: ['sim/**/*.ts', 'tests/support/sim/**/*.ts'],
     ignores: ['sim/cli.ts', '**/*.test.ts'],

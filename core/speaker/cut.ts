@@ -3,7 +3,7 @@
  *
  * `cut: 30` in a slide's frontmatter drops it from versions of 30 minutes or less. It is also the speakers' order of
  * priority: when more must go, `optional` slides go first, then those with the highest `cut`. A slide with neither
- * stays, unless it `needs` one that goes or is hidden. On stage, a slide that the speech has already promised goes last.
+ * stays, unless it `needs` one that goes or is hidden. On stage, a slide that the speech has promised goes last.
  */
 import type { Frontmatter } from '../frontmatter.ts'
 import { secondsOf, type PlannedSlide } from './pacing.ts'

@@ -114,6 +114,7 @@ export const LAYERS: Record<string, Layer> = {
 
   // These run in Node: what they share with the page is in core.
   'scripts/': { imports: ['core/', 'sim/', 'setup/', 'package.json'], packages: NO_SLIDEV_CLIENT },
+  'scripts/bin/': { imports: ['lib/'], packages: NO_SLIDEV_CLIENT },
   'setup/preparser.ts': { imports: ['scripts/', 'core/'], packages: ANY },
   'setup/vite-plugins.ts': { imports: ['scripts/', 'core/'], packages: ANY },
 }

@@ -35,7 +35,6 @@ export const SLOW_TESTS = [
   'components/{article,audit,figure/chart,lab,slide/run}/**/*.dom.test.ts',
   // Commands and build tools
   'scripts/build/{drawings,editing,scenarios}/*.test.ts',
-  'scripts/build/progress.test.ts',
   'scripts/build/site/snapshots.test.ts',
   'scripts/editorial/labels/*.test.ts',
   'scripts/lint/*.test.ts',
