@@ -5,8 +5,6 @@
 import { readFileSync } from 'node:fs'
 import { brotliDecompressSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { listFixes } from './wording/advice.ts'
-import { auditCluster, auditSite } from './audit.ts'
 import {
   extend,
   NODES,
@@ -16,12 +14,14 @@ import {
   withLabels,
   withVariables,
 } from '../../tests/support/sim/audit/cluster.ts'
+import { auditCluster, auditSite } from './audit.ts'
 import { createNode, createVolume, createWorkload, mountClaim, spreadOverZones } from './example.ts'
+import { isStopped } from './outcomes.ts'
 import { animateLoss } from './scenes/animation.ts'
+import type { Answers, MembersView } from './types.ts'
+import { listFixes } from './wording/advice.ts'
 import { keepNamespaces, listHeadlines } from './wording/summary.ts'
 import { tableOf } from './wording/table.ts'
-import type { Answers, MembersView } from './types.ts'
-import { isStopped } from './rules/findings.ts'
 
 const PINNED = { nodeSelector: { 'topology.kubernetes.io/zone': 'A' } }
 const RELEASE = { 'app.kubernetes.io/instance': 'shop' }

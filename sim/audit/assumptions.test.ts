@@ -4,9 +4,9 @@ import { extend, NODES, setupOf, statefulSet, staticPod, webDeployment } from '.
 import { auditCluster, auditSite } from './audit.ts'
 import { runAudit } from './command.ts'
 import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
-import { listHeadlines } from './wording/summary.ts'
+import { isSafe } from './outcomes.ts'
 import type { Answers } from './types.ts'
-import { isSafe } from './rules/findings.ts'
+import { listHeadlines } from './wording/summary.ts'
 
 const CLUSTER = [...NODES, createNode('c', 'C')]
 const ETCD_PODS = ['cp0', 'cp1', 'cp2'].map(node => staticPod('etcd', node))

@@ -3,8 +3,6 @@
  * the site of each control plane, `Answers` are facts that the user adds, and a `Fix` is a what-if change.
  */
 import { describe, expect, it } from 'vitest'
-import type { PlatformView } from '../worlds/platform/view.ts'
-import { auditCluster, auditSite } from './audit.ts'
 import {
   auditWebWithoutSiteA,
   auditWithoutSiteA,
@@ -20,11 +18,13 @@ import {
   withLabels,
   WORKERS,
 } from '../../tests/support/sim/audit/cluster.ts'
+import type { PlatformView } from '../worlds/platform/view.ts'
+import { auditCluster, auditSite } from './audit.ts'
 import { createExample, createNode, createVolume, createWorkload, mountClaim, spreadOverZones } from './example.ts'
-import { animateProduct } from './scenes/product-simulations.ts'
+import { isSafe } from './outcomes.ts'
 import { animateLoss } from './scenes/animation.ts'
+import { animateProduct } from './scenes/product-simulations.ts'
 import type { Answers, Fix } from './types.ts'
-import { isSafe } from './rules/findings.ts'
 
 const otherDeployment = (spec: object, nodes = ['a']) => createWorkload('Deployment', 'other', nodes, spec)
 const HOST_PORT = { containers: [{ ports: [{ hostPort: 80 }] }] }

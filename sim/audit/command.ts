@@ -4,7 +4,7 @@ import { isEtcdAssumed, isLoadBalancerAssumed, isWitnessAssumed } from './infras
 import { InputError } from './input/limits.ts'
 import { toPlainText } from './input/objects.ts'
 import { readCluster, type DumpFile } from './input/read-files.ts'
-import { OUTCOMES } from './rules/findings.ts'
+import { OUTCOMES } from './outcomes.ts'
 import { countUnplacedNodes, labelOf, listSiteLabels, listSites, listSiteSetups, unifySiteNames } from './sites.ts'
 import type { Answers, Cluster, Report, Setup } from './types.ts'
 import { keepNamespaces, listFindings } from './wording/summary.ts'

@@ -13,7 +13,7 @@ import {
 import { createRandom, randomInt, streamOf } from '../kernel/random.ts'
 import { auditCluster } from './audit.ts'
 import { createWorkload } from './example.ts'
-import { isSafe } from './rules/findings.ts'
+import { isSafe } from './outcomes.ts'
 
 const ANSWERS = { etcd: 'stacked', loadBalancer: 'redundant', storageSurvives: true } as const
 

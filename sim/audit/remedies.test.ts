@@ -10,10 +10,10 @@ import {
 } from '../../tests/support/sim/audit/cluster.ts'
 import { auditCluster, auditSite } from './audit.ts'
 import { createNode, createVolume, createWorkload, mountClaim, spreadOverZones } from './example.ts'
+import { isSafe, isStopped } from './outcomes.ts'
+import type { ApplicationReport, Fix, Setup } from './types.ts'
 import { tallyOutcomes } from './wording/summary.ts'
 import { tableOf } from './wording/table.ts'
-import type { ApplicationReport, Fix, Setup } from './types.ts'
-import { isSafe, isStopped } from './rules/findings.ts'
 import { isDoubtful } from './wording/text.ts'
 
 const FIXES = Object.keys({ 'third-zone': 0, 'failover': 0, 'honor': 0 } satisfies Record<Fix, 0>) as Fix[]

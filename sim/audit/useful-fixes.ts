@@ -1,7 +1,7 @@
 /** Finds the what-if changes that are worth offering for one line of the report, by simulating each. */
 import { auditSite } from './audit.ts'
 import { hasThreeZones } from './infrastructure.ts'
-import { OUTCOMES } from './rules/findings.ts'
+import { OUTCOMES } from './outcomes.ts'
 import type { Fix, Setup, WorkloadId, ZoneReport } from './types.ts'
 import { lineOf } from './wording/text.ts'
 

@@ -1,16 +1,16 @@
 /** The audit of a user’s cluster. */
-export { listFixes, remedyOf } from '../audit/wording/advice.ts'
-export { animateLoss } from '../audit/scenes/animation.ts'
 export { auditCluster, auditSite } from '../audit/audit.ts'
-export type { CauseText } from '../audit/wording/causes.ts'
 export { createExample } from '../audit/example.ts'
+export { importCluster } from '../audit/facts/import-cluster.ts'
 export { rankedSiteNames } from '../audit/infrastructure.ts'
 export { DUMP_COMMANDS } from '../audit/input/dump-command.ts'
-export { importCluster } from '../audit/facts/import-cluster.ts'
 export { checkCount, InputError, isDumpFileName, LIMITS, TABLE_COMMAND } from '../audit/input/limits.ts'
 export { collectObjects } from '../audit/input/read-dump.ts'
 export { readCluster, type DumpFile } from '../audit/input/read-files.ts'
+export { isStopped, OUTCOMES } from '../audit/outcomes.ts'
+export { animateLoss } from '../audit/scenes/animation.ts'
 export { findLabLayout } from '../audit/scenes/lab-layout.ts'
+export { stepAt } from '../audit/scenes/steps.ts'
 export {
   labelOf,
   listSiteLabels,
@@ -22,18 +22,6 @@ export {
   unifySiteNames,
   withSiteLabel,
 } from '../audit/sites.ts'
-export { stepAt } from '../audit/scenes/steps.ts'
-export {
-  clusterTitle,
-  DUMP_REMINDER,
-  keepNamespaces,
-  listHeadlines,
-  overallVerdict,
-  scopeText,
-  tallyOutcomes,
-  unseenText,
-} from '../audit/wording/summary.ts'
-export { tableOf, type Cell, type Row } from '../audit/wording/table.ts'
 export type {
   Answers,
   ApplicationReport,
@@ -48,8 +36,20 @@ export type {
   WorkloadId,
   ZoneReport,
 } from '../audit/types.ts'
-export { withoutSharedCondition } from '../audit/wording/witness.ts'
-export { isStopped, OUTCOMES } from '../audit/rules/findings.ts'
-export { apiLabel, brokenText, groupByCause, isolationText, OUTCOME_LABELS, sitesLike } from '../audit/wording/text.ts'
-export { isSameWorkload, qualifiedName } from '../audit/workload-id.ts'
 export { listUsefulFixes } from '../audit/useful-fixes.ts'
+export { listFixes, remedyOf } from '../audit/wording/advice.ts'
+export type { CauseText } from '../audit/wording/causes.ts'
+export {
+  clusterTitle,
+  DUMP_REMINDER,
+  keepNamespaces,
+  listHeadlines,
+  overallVerdict,
+  scopeText,
+  tallyOutcomes,
+  unseenText,
+} from '../audit/wording/summary.ts'
+export { tableOf, type Cell, type Row } from '../audit/wording/table.ts'
+export { apiLabel, brokenText, groupByCause, isolationText, OUTCOME_LABELS, sitesLike } from '../audit/wording/text.ts'
+export { withoutSharedCondition } from '../audit/wording/witness.ts'
+export { isSameWorkload, qualifiedName } from '../audit/workload-id.ts'

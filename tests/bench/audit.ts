@@ -48,7 +48,7 @@ function generateDump(nodeCount: number, format: string, shape?: string): string
   return `items:\n${items.map(item => stringify([item])).join('')}kind: List\n`
 }
 
-/** Deployments of one to three pods, as real clusters have: some with a volume, and some whose pods repel each other. */
+/** Deployments of one to three pods, as in real clusters: some with a volume, and some with anti-affinity. */
 function generateMixed(workers: readonly string[]): object[] {
   return Array.from({ length: (workers.length * PODS_PER_NODE) / 2 }, (_, i) => {
     const name = `w${i}`

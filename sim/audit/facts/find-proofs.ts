@@ -1,10 +1,10 @@
 /** Looks up each workload in `proofs.ts`. Only a row gives a proof: all the rest can only lower or withdraw it. */
-import { DEMAND_SETTING } from '../guesses/replication.ts'
-import { PROOFS } from './proofs.ts'
-import { TOPIC_COPIES } from '../rules/setting-rules.ts'
-import { matches, membershipOf } from './traits.ts'
-import type { Proof, ReplicationSetting } from '../types.ts'
 import type { ImportedWorkload } from '../graph/services.ts'
+import { DEMAND_SETTING } from '../guesses/replication.ts'
+import type { Proof, ReplicationSetting } from '../types.ts'
+import { PROOFS } from './proofs.ts'
+import { TOPIC_COPIES } from './setting-rules.ts'
+import { matches, membershipOf } from './traits.ts'
 
 /** The workloads must already have their links and their replication settings. */
 export function findProof(position: number, all: readonly ImportedWorkload[]): Proof | undefined {

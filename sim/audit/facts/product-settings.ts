@@ -1,9 +1,9 @@
 /** Gives a workload the replication settings of its pods, its operator's resources and its clients. */
 import type { ImportedWorkload } from '../graph/services.ts'
 import type { Dump } from '../input/dump.ts'
-import { CLUSTER_INSTANCES, SETTING_RULES } from '../rules/setting-rules.ts'
 import type { Link, ReplicationSetting, Workload } from '../types.ts'
 import { INSTANCE, type Matcher } from './products.ts'
+import { CLUSTER_INSTANCES, SETTING_RULES } from './setting-rules.ts'
 import { matches } from './traits.ts'
 
 const CLIENT_SETTINGS = new Set(

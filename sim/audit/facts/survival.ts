@@ -1,14 +1,14 @@
 /** What is left of a workload, once the outages of its storage and of what its new pods need are known. */
-import { isStopped, sortWorstFirst, type Conclusion, type Impact } from '../rules/findings.ts'
+import { isStopped, sortWorstFirst } from '../outcomes.ts'
 import type { SimulationResult } from '../simulation/diagnosis.ts'
 import { compareWorstFirst } from '../simulation/site-loss.ts'
-import type { Volume, Workload, WorkloadId } from '../types.ts'
+import type { Verdict, Volume, Workload, WorkloadId } from '../types.ts'
 import type { LossFacts } from './loss.ts'
 import { weighMajority } from './tolerance.ts'
 import { mayHoldData, usesNodeFolder } from './traits.ts'
 
-/** How something that pods need fares. */
-type Outage = Pick<Conclusion, 'outcome' | 'outageSeconds'> & Pick<Impact, 'caveats'>
+/** How something that pods need fares. `outageSeconds` is null if the outage does not end or is unknown. */
+type Outage = Pick<Verdict, 'outcome'> & Partial<Verdict> & { readonly outageSeconds: number | null }
 export type StorageOutages = ReadonlyMap<Volume, readonly (Outage & { readonly server: Workload })[]>
 /** How the worst of what a workload's new pods need fares. */
 export type Wait = Outage & { readonly provider?: WorkloadId }

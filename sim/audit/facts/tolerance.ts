@@ -2,15 +2,21 @@
  * Whether an application's data outlives the members that it loses. Only a row of `proofs.ts` settles that. Anything
  * less, even a product's default, is an assumption, and the verdict is conditional.
  */
-import type { Members } from '../rules/findings.ts'
 import type { ReadyPod, Workload } from '../types.ts'
 import type { Caveat } from '../wording/caveats.ts'
 import { isSameWorkload } from '../workload-id.ts'
-import type { SiteFacts } from './members.ts'
 import { applicationIdOf, matches, QUORUM_PROGRAMS } from './traits.ts'
 
 const LEADING_ROLE = /role=(?:master|primary|leader)$|(?:master|primary|leader|-active)=true$/i
 const hasLeadingRole = (pod: ReadyPod) => Object.entries(pod.labels).some(label => LEADING_ROLE.test(label.join('=')))
+
+export interface Sites {
+  /** The lost one. */
+  readonly site: string
+  readonly siteOfPod: (pod: ReadyPod) => string
+  /** Whether the user said that the storage system of this member survives. */
+  readonly isVouchedFor: (member: Workload) => boolean
+}
 
 export interface Weight {
   readonly isSettled: boolean
@@ -19,8 +25,7 @@ export interface Weight {
 }
 
 /** For a known product that loses a copy. `setting` is what decides its number of copies, if anything does. */
-export function weighProduct(setting: Caveat | undefined, members: Members, sites: SiteFacts): Weight {
-  const workloads = members.map(({ workload }) => workload).filter(({ pods }) => pods.length > 0)
+export function weighProduct(setting: Caveat | undefined, workloads: readonly Workload[], sites: Sites): Weight {
   const isProved = workloads.every(({ proof }) => proof && proof.losses > 0 && !proof.needs)
   if (!setting) return { isSettled: isProved }
   if (workloads.every(each => each.proof?.needs === 'answer' && sites.isVouchedFor(each))) return { isSettled: true }
@@ -29,7 +34,7 @@ export function weighProduct(setting: Caveat | undefined, members: Members, site
 }
 
 /** The layout that these products recommend: copies on three sites, of which the lost one has a single member. */
-function losesOneCopyOfThree(members: readonly Workload[], { site, siteOfPod }: SiteFacts): boolean {
+function losesOneCopyOfThree(members: readonly Workload[], { site, siteOfPod }: Sites): boolean {
   const pods = members.flatMap(({ membership, pods }) => (membership?.holdsData ? pods : []))
   // Such a product counts nodes, whatever the number of its daemons on each.
   const countsNodes = members[0].membership?.product.minCopyNodes !== undefined

@@ -175,7 +175,7 @@ function modelKindOf(kind: string, isStateful: boolean): WorkloadDescription['ki
   return kind.startsWith('StatefulSet') || isStateful ? 'statefulset' : 'deployment'
 }
 
-/** Longhorn deletes an evicted pod only once its grace period is over (longhorn-manager, handlePodDeletionIfNodeDown). */
+/** Longhorn deletes an evicted pod only after its grace period (longhorn-manager, handlePodDeletionIfNodeDown). */
 function delayEviction(tolerations: Pod['spec']['tolerations'], seconds: number) {
   // Admission adds this toleration to a pod that has none, and the first that matches counts.
   return [...tolerations, { ...UNREACHABLE, tolerationSeconds: 300 }].map(each =>

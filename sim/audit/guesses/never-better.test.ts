@@ -16,9 +16,9 @@ import { createRandom, randomInt, streamOf } from '../../kernel/random.ts'
 import { auditSite } from '../audit.ts'
 import { createNode, createWorkload } from '../example.ts'
 import { INSTANCE, NAME } from '../facts/products.ts'
+import { isSafe } from '../outcomes.ts'
 import { listSites } from '../sites.ts'
 import type { Workload } from '../types.ts'
-import { isSafe } from '../rules/findings.ts'
 import { keyOf } from '../workload-id.ts'
 
 interface Item {

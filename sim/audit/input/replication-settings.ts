@@ -1,6 +1,6 @@
 /** Finds the settings of `setting-rules.ts` in a pod's texts and in an operator's resources. Only numbers are kept. */
+import { SETTING_RULES } from '../facts/setting-rules.ts'
 import { REPLICATION_KEY, TUNING_KEY } from '../guesses/replication.ts'
-import { SETTING_RULES } from '../rules/setting-rules.ts'
 import type { ReplicationSetting } from '../types.ts'
 import { withoutComments } from './files.ts'
 import { LIMITS } from './limits.ts'

@@ -1,13 +1,9 @@
 /** Judges an application by itself: a known product, a set that is split into several workloads, or a workload. */
-import { findInstallationFacts, lossesOf, podsOf, sum, type SiteFacts } from '../facts/members.ts'
 import { applicationIdOf, productOf } from '../facts/traits.ts'
+import { isSafe, isStopped, rankOf, sortWorstFirst } from '../outcomes.ts'
 import {
   conclude,
-  isSafe,
-  isStopped,
   judge,
-  rankOf,
-  sortWorstFirst,
   withFinding,
   type Application,
   type Finding,
@@ -16,7 +12,9 @@ import {
   type LaterFinding,
   type Members,
   type Relabelling,
+  type SiteFacts,
 } from './findings.ts'
+import { findInstallationFacts, lossesOf, podsOf, sum } from './members.ts'
 import { judgeProduct } from './product-rules.ts'
 
 type ApplicationRule = (application: Application, site: SiteFacts) => Finding<LaterFinding> | undefined

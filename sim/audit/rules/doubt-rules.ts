@@ -2,11 +2,11 @@
  * What the audit cannot see or simulate about a workload, in the order in which the report names it. A workload with a
  * caveat is never safe. To add one, add a row here, its words in `wording/caveats.ts`, and a test.
  */
+import { SETTING_RULES } from '../facts/setting-rules.ts'
 import type { WorkloadFacts } from '../facts/survival.ts'
 import { losesPrimary } from '../facts/tolerance.ts'
 import { hasSignOfMajority, needsApi } from '../facts/traits.ts'
 import type { Caveat } from '../wording/caveats.ts'
-import { SETTING_RULES } from './setting-rules.ts'
 
 interface DoubtRule {
   readonly caveat: Caveat

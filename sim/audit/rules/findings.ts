@@ -1,8 +1,9 @@
 /** What the rules can find about an application, and the one function that turns findings into a verdict. */
-import type { InstallationFacts, PodCounts } from '../facts/members.ts'
-import type { Essential } from '../facts/products.ts'
+import type { Sites, Weight } from '../facts/tolerance.ts'
+import { isSafe, isStopped, rankOf } from '../outcomes.ts'
+import type { Essential, Product } from '../facts/products.ts'
 import type { WorkloadFacts } from '../facts/survival.ts'
-import type { Outcome, Verdict, Workload, WorkloadId } from '../types.ts'
+import type { Outcome, ReadyPod, ReplicationSetting, Verdict, Workload, WorkloadId } from '../types.ts'
 import type { Cause } from '../wording/causes.ts'
 import type { Caveat } from '../wording/caveats.ts'
 
@@ -102,6 +103,39 @@ export interface JudgedWorkload extends Judged {
 
 export type Members = readonly JudgedWorkload[]
 
+/** Serving pods. */
+export type PodCounts = Readonly<Record<'desired' | 'before' | 'afterLoss' | 'atEnd' | 'afterFencing', number>>
+
+export interface SiteFacts extends Sites {
+  /** Why nothing can act through the API, if that is so. */
+  readonly controlPlaneObstacle?: 'api' | 'controllers'
+  /** How long Kubernetes takes to see that a node is lost, once any outage of the API is added. */
+  readonly detectionSeconds: number
+  /** How long these lost nodes take to run again elsewhere. Undefined if they do not fail over. */
+  readonly restartSecondsOf: (nodes: readonly string[]) => number | undefined
+  /** Every workload of the cluster, at the positions that links use. */
+  readonly all: Members
+  /** Those that vote for others, and hold no data. */
+  readonly tiebreakers: Members
+}
+
+export interface InstallationFacts extends Weight {
+  readonly product: Product
+  readonly site: SiteFacts
+  readonly members: Members
+  readonly voters: Members
+  readonly copies: Members
+  readonly operators: Members
+  /** The voters that count: its own, or those of the installation that votes for it. */
+  readonly electorate: Members
+  /** Its voters may run elsewhere, as with Kafka and a separate ZooKeeper, or be members whose roles are not shown. */
+  readonly hasUnseenVoters: boolean
+  readonly losesMostCopies: boolean
+  /** If no label shows the primary, it may be any copy. */
+  readonly lostPrimaries: readonly ReadyPod[]
+  readonly settings: readonly (readonly ReplicationSetting[])[]
+}
+
 export interface Application extends Judged {
   readonly id: WorkloadId
   readonly members: Members
@@ -109,16 +143,6 @@ export interface Application extends Judged {
   readonly installation?: InstallationFacts
   readonly whole?: JudgedWorkload
 }
-
-/** Worst first. */
-export const OUTCOMES = ['down', 'manual', 'degraded', 'unknown', 'conditional', 'recovers', 'serving'] as const
-
-export const rankOf = ({ outcome }: Pick<Verdict, 'outcome'>) => OUTCOMES.indexOf(outcome)
-export const isSafe = ({ outcome }: Impact) => outcome === 'serving' || outcome === 'recovers'
-export const isStopped = ({ outcome }: Impact) => outcome === 'down' || outcome === 'manual'
-
-export const sortWorstFirst = <T extends Pick<Verdict, 'outcome'>>(lines: readonly T[]) =>
-  lines.toSorted((a, b) => rankOf(a) - rankOf(b))
 
 const UNTOUCHED: Conclusion = { outcome: 'serving', cause: 'none', caveats: [], outageSeconds: 0, dependsOn: [] }
 

@@ -1,15 +1,16 @@
 /** Judges a known product on the votes, the copies and the primary that outlive the site. */
 import { majorityOf } from '../../worlds/platform/rules.ts'
-import { lossesOf, podsOf, sum, type InstallationFacts } from '../facts/members.ts'
 import { LONGHORN_DRIVER, type Product } from '../facts/products.ts'
+import { STANDBY_COUNTS } from '../facts/setting-rules.ts'
 import { applicationIdOf, isEssential } from '../facts/traits.ts'
+import { isStopped } from '../outcomes.ts'
 import type { ReadyPod } from '../types.ts'
 import type { Caveat } from '../wording/caveats.ts'
 import { isBlocking, subjectOf } from './doubt-rules.ts'
-import { isStopped, type Finding, type JudgedWorkload, type Members, type ProductFinding } from './findings.ts'
+import type { Finding, InstallationFacts, JudgedWorkload, Members, ProductFinding } from './findings.ts'
+import { lossesOf, podsOf, sum } from './members.ts'
 import { checkPrimary } from './primary.ts'
 import { findSettingDoubt } from './setting-doubts.ts'
-import { STANDBY_COUNTS } from './setting-rules.ts'
 
 type ProductResult = Finding<ProductFinding> | undefined
 

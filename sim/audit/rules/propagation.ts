@@ -2,38 +2,15 @@
  * Passes verdicts along the graph: an application stops with what it calls, and with the proxies that publish it. A
  * probable link passes a doubt, never a stop.
  */
-import { copiesOf, podsOf, sum } from '../facts/members.ts'
 import { isDataStore, needsDns } from '../facts/traits.ts'
+import { isSafe, isStopped, OUTCOMES, rankOf } from '../outcomes.ts'
 import type { Link, Outcome, WorkloadId } from '../types.ts'
 import type { Caveat } from '../wording/caveats.ts'
 import { isLeaderServiceEmpty } from './application-rules.ts'
 import { subjectOf } from './doubt-rules.ts'
-import {
-  isSafe,
-  isStopped,
-  outageOf,
-  OUTCOMES,
-  rankOf,
-  withFinding,
-  type Application,
-  type Effect,
-  type Finding,
-  type JudgedWorkload,
-  type Members,
-} from './findings.ts'
-import { createStaleCallFinder } from './stale-calls.ts'
-
-export interface LinkContext {
-  readonly all: Members
-  readonly lostNodes: ReadonlySet<string>
-  /** The DNS workloads that are left without a pod. Every call by name needs them. */
-  readonly lostDns: readonly number[]
-  /** Nothing takes the lost pods out of their Services. */
-  readonly hasStaleEndpoints: boolean
-  /** The lost nodes run again elsewhere, with their pods. */
-  readonly doNodesReturn: boolean
-  readonly services: readonly Link[]
-}
+import { outageOf, withFinding, type Application, type Effect, type Finding, type JudgedWorkload } from './findings.ts'
+import { copiesOf, podsOf, sum } from './members.ts'
+import { createStaleCallFinder, type LinkContext } from './stale-calls.ts'
 
 /** These concern the caller by themselves, or not at all. */
 const PRIVATE_CAVEATS: readonly Caveat[] = [

@@ -1,10 +1,10 @@
 /** Holds the replication settings that the dump shows against what the loss of a site leaves of a known product. */
 import { majorityOf } from '../../worlds/platform/rules.ts'
-import { lossesOf, sum, type InstallationFacts } from '../facts/members.ts'
 import type { Product } from '../facts/products.ts'
+import { SETTING_RULES, type Survivors } from '../facts/setting-rules.ts'
 import type { ReplicationSetting } from '../types.ts'
-import type { Members, SettingDoubt } from './findings.ts'
-import { SETTING_RULES, type Survivors } from './setting-rules.ts'
+import type { InstallationFacts, Members, SettingDoubt } from './findings.ts'
+import { lossesOf, sum } from './members.ts'
 
 const valueIn = (settings: readonly ReplicationSetting[], name: string) =>
   settings.find(each => each.name === name)?.value

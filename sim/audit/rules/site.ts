@@ -2,11 +2,11 @@
 import { SECOND } from '../../kernel/time.ts'
 import { findBlockedWorkloads, findInterrupted, findInterruptedWebhooks } from '../facts/interruptions.ts'
 import { findLossFacts, type SimulatedLoss } from '../facts/loss.ts'
-import { groupApplications, podsOf, type SiteFacts } from '../facts/members.ts'
 import { findWorkloadFacts, type StorageOutages } from '../facts/survival.ts'
 import { applicationIdOf } from '../facts/traits.ts'
 import { isSystemVouchedFor } from '../facts/volumes.ts'
 import { isWitnessAssumed } from '../infrastructure.ts'
+import { isStopped, rankOf, sortWorstFirst } from '../outcomes.ts'
 import { searchOrders } from '../simulation/search.ts'
 import { restartSecondsOf } from '../simulation/site-loss.ts'
 import { indexSites, nodeNamesOn } from '../sites.ts'
@@ -14,15 +14,8 @@ import type { Setup } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
 import { applyApplicationRules, judgeMembers } from './application-rules.ts'
 import { judgeApi, type JudgedApi } from './control-plane.ts'
-import {
-  isStopped,
-  rankOf,
-  sortWorstFirst,
-  withFinding,
-  type Application,
-  type Judged,
-  type Members,
-} from './findings.ts'
+import { withFinding, type Application, type Judged, type Members, type SiteFacts } from './findings.ts'
+import { groupApplications, podsOf } from './members.ts'
 import { followLinks } from './propagation.ts'
 import { findStorageOutages } from './storage-outages.ts'
 import { listStartLinks, settleWaits, type Waits } from './waits.ts'

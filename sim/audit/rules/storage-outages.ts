@@ -1,10 +1,11 @@
 /** Finds the volumes whose storage system or file server stops, even for a while. */
-import { groupApplications, podsOf, sum, type SiteFacts } from '../facts/members.ts'
 import type { StorageOutages } from '../facts/survival.ts'
 import { isDaemonOf } from '../facts/traits.ts'
 import { findSystem, listStorageSystems } from '../facts/volumes.ts'
+import { isStopped, sortWorstFirst } from '../outcomes.ts'
 import { judgeMembers } from './application-rules.ts'
-import { isStopped, outageOf, sortWorstFirst, type Members } from './findings.ts'
+import { outageOf, type Members, type SiteFacts } from './findings.ts'
+import { groupApplications, podsOf, sum } from './members.ts'
 
 export function findStorageOutages(site: SiteFacts): StorageOutages {
   const { all } = site

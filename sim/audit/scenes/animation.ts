@@ -10,8 +10,8 @@ import { auditSite } from '../audit.ts'
 import { findBlockedWorkloads } from '../facts/interruptions.ts'
 import { applicationIdOf, productOf } from '../facts/traits.ts'
 import { isWitnessAssumed, rankedSiteNames } from '../infrastructure.ts'
+import { isSafe, isStopped } from '../outcomes.ts'
 import { subjectOf } from '../rules/doubt-rules.ts'
-import { isSafe, isStopped } from '../rules/findings.ts'
 import { searchOrders } from '../simulation/search.ts'
 import {
   compareWorstFirst,

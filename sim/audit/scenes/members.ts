@@ -2,7 +2,7 @@
 import { majorityOf } from '../../worlds/platform/rules.ts'
 import { applicationIdOf, productOf } from '../facts/traits.ts'
 import { etcdMembers, rankedSiteNames } from '../infrastructure.ts'
-import { isStopped } from '../rules/findings.ts'
+import { isStopped } from '../outcomes.ts'
 import { indexSites } from '../sites.ts'
 import type {
   ApplicationReport,

@@ -1,7 +1,7 @@
 /** The advice of the first page: what to change or to check, starting with the worst finding. */
 import { lowerFirst } from 'es-toolkit/string'
 import { groupBy } from '../group-by.ts'
-import { isStopped, OUTCOMES } from '../rules/findings.ts'
+import { isStopped, OUTCOMES } from '../outcomes.ts'
 import type { ApplicationReport, Report, WorkloadId, ZoneReport } from '../types.ts'
 import { qualifiedName } from '../workload-id.ts'
 import { causeTextOf, QUORUM_CAUSES, type Cause, type CauseText } from './causes.ts'

@@ -1,8 +1,9 @@
 /** Turns the verdicts of one site into the lines of the report. */
 import { plural } from '../../kernel/plural.ts'
-import { podsOf, sum, type SiteFacts } from '../facts/members.ts'
 import { groupBy } from '../group-by.ts'
-import { outageOf, sortWorstFirst, type Application, type Conclusion, type JudgedWorkload } from '../rules/findings.ts'
+import { sortWorstFirst } from '../outcomes.ts'
+import { outageOf, type Application, type Conclusion, type JudgedWorkload, type SiteFacts } from '../rules/findings.ts'
+import { podsOf, sum } from '../rules/members.ts'
 import type { JudgedApplication, JudgedSite } from '../rules/site.ts'
 import type { ApplicationReport, WorkloadReport, ZoneReport } from '../types.ts'
 import { keyOf } from '../workload-id.ts'

@@ -2,22 +2,29 @@
 import { spanTextOfSeconds } from '../../kernel/durations.ts'
 import { plural } from '../../kernel/plural.ts'
 import { majorityOf } from '../../worlds/platform/rules.ts'
-import { lossesOf, podsOf, sum, type InstallationFacts } from '../facts/members.ts'
-import {
-  isSafe,
-  isStopped,
-  type Finding,
-  type Impact,
-  type Members,
-  type ProductFinding,
-  type SettingDoubt,
-  type Votes,
+import { isSafe, isStopped } from '../outcomes.ts'
+import type {
+  Finding,
+  Impact,
+  InstallationFacts,
+  Members,
+  ProductFinding,
+  SettingDoubt,
+  Votes,
 } from '../rules/findings.ts'
+import { lossesOf, podsOf, sum } from '../rules/members.ts'
 import { findSettingDoubt, settingOf } from '../rules/setting-doubts.ts'
 import { qualifiedName } from '../workload-id.ts'
 import { CAVEATS } from './caveats.ts'
-import { appendCaveats, countBySiteText, doubtText, lossText, OUTCOME_LABELS, soleAssumptionOf } from './text.ts'
-import type { Text } from './verdicts.ts'
+import {
+  appendCaveats,
+  countBySiteText,
+  doubtText,
+  lossText,
+  OUTCOME_LABELS,
+  soleAssumptionOf,
+  type Text,
+} from './text.ts'
 
 const UNLESS_TEXTS = {
   'outside-voter': CAVEATS['outside-voter'].text,

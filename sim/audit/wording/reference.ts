@@ -1,9 +1,9 @@
 /** The text of `docs/reference/audit.md`, made from the tables that the audit runs on. */
 import { PRODUCTS } from '../facts/products.ts'
+import { SETTING_RULES } from '../facts/setting-rules.ts'
 import { groupBy } from '../group-by.ts'
+import { OUTCOMES } from '../outcomes.ts'
 import { DOUBT_RULES, isBlocking, subjectOf } from '../rules/doubt-rules.ts'
-import { OUTCOMES } from '../rules/findings.ts'
-import { SETTING_RULES } from '../rules/setting-rules.ts'
 import type { Report } from '../types.ts'
 import { CAUSES } from './causes.ts'
 import { CAVEATS, type Caveat } from './caveats.ts'

@@ -1,7 +1,7 @@
 /** Reduces a report to what was found for each site, and narrows it to some namespaces. */
 import { plural } from '../../kernel/plural.ts'
 import { groupBy } from '../group-by.ts'
-import { isSafe, isStopped, OUTCOMES } from '../rules/findings.ts'
+import { isSafe, isStopped, OUTCOMES } from '../outcomes.ts'
 import type { ApplicationReport, Outcome, Report, WorkloadId, ZoneReport } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
 import { isProminent, listCells, type Cell } from './table.ts'

@@ -2,7 +2,7 @@
 import { plural } from '../../kernel/plural.ts'
 import { PRODUCTS } from '../facts/products.ts'
 import { groupBy } from '../group-by.ts'
-import { isStopped, OUTCOMES } from '../rules/findings.ts'
+import { isStopped, OUTCOMES } from '../outcomes.ts'
 import type { ApplicationReport, Report, WorkloadId, ZoneReport } from '../types.ts'
 import { keyOf, qualifiedName } from '../workload-id.ts'
 import { isDoubtful } from './text.ts'

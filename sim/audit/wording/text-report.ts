@@ -1,7 +1,7 @@
 /** The report as `sim audit` prints it: the summary, then each site's findings by cause. */
 import { plural } from '../../kernel/plural.ts'
 import { groupBy } from '../group-by.ts'
-import { isSafe } from '../rules/findings.ts'
+import { isSafe } from '../outcomes.ts'
 import type { Report, ZoneReport } from '../types.ts'
 import { qualifiedName } from '../workload-id.ts'
 import { listFixes } from './advice.ts'

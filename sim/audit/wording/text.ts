@@ -1,13 +1,20 @@
 /** Sorts, groups and words (in French) the cluster audit's report, for both the web page and the command line. */
 import { plural } from '../../kernel/plural.ts'
-import { sum } from '../facts/members.ts'
 import { groupBy } from '../group-by.ts'
+import { isSafe, sortWorstFirst } from '../outcomes.ts'
 import { subjectOf } from '../rules/doubt-rules.ts'
-import { isSafe, sortWorstFirst, type Impact, type Members } from '../rules/findings.ts'
+import type { Impact, Members } from '../rules/findings.ts'
+import { sum } from '../rules/members.ts'
 import type { ApplicationReport, CutReport, Outcome, Report, Verdict, WorkloadId, ZoneReport } from '../types.ts'
 import { isSameWorkload, qualifiedName } from '../workload-id.ts'
 import { causeTextOf } from './causes.ts'
 import { CAVEATS, type Caveat } from './caveats.ts'
+
+/** `summary` is a few words for the table, and `reason` whole sentences. */
+export interface Text {
+  readonly summary: string
+  readonly reason: string
+}
 
 export const OUTCOME_LABELS: Readonly<Record<Outcome, string>> = {
   down: 'reste à l’arrêt',

@@ -1,11 +1,8 @@
 /** Words the findings of an application: the first gives its text, and each later one amends it. */
 import { spanTextOfSeconds } from '../../kernel/durations.ts'
-import { lossesOf } from '../facts/members.ts'
+import { isSafe, isStopped, rankOf } from '../outcomes.ts'
 import {
   conclude,
-  isSafe,
-  isStopped,
-  rankOf,
   type Application,
   type Conclusion,
   type Effect,
@@ -14,19 +11,14 @@ import {
   type ProductFinding,
   type Relabelling,
 } from '../rules/findings.ts'
+import { lossesOf } from '../rules/members.ts'
 import { outcomeOf } from '../rules/propagation.ts'
 import type { WorkloadId } from '../types.ts'
 import { isSameWorkload, qualifiedName } from '../workload-id.ts'
 import { CAVEATS } from './caveats.ts'
 import { describeProduct, noFailoverText } from './products.ts'
-import { appendCaveats, lossText, soleAssumptionOf } from './text.ts'
+import { appendCaveats, lossText, soleAssumptionOf, type Text } from './text.ts'
 import { describeWorkload } from './workloads.ts'
-
-/** `summary` is a few words for the table, and `reason` whole sentences. */
-export interface Text {
-  readonly summary: string
-  readonly reason: string
-}
 
 const STALE_CLAUSE = 'et des appels vont aux pods perdus'
 const STALE_TEXT =

@@ -1,5 +1,5 @@
 /** Presents the verdicts that depend on where the stretched storage's witness is, when the user has not said so. */
-import { isStopped } from '../rules/findings.ts'
+import { isStopped } from '../outcomes.ts'
 import type { ApplicationReport, Report, Verdict, ZoneReport } from '../types.ts'
 import { CAVEATS } from './caveats.ts'
 

@@ -1,11 +1,19 @@
 /** Words the verdict of an application that is judged on its pods. */
 import { spanTextOfSeconds } from '../../kernel/durations.ts'
 import { plural } from '../../kernel/plural.ts'
+import { isStopped } from '../outcomes.ts'
 import { isBlocking } from '../rules/doubt-rules.ts'
-import { isStopped, type Finding, type JudgedWorkload, type WorkloadFinding } from '../rules/findings.ts'
+import type { Finding, JudgedWorkload, WorkloadFinding } from '../rules/findings.ts'
 import { CAVEATS } from './caveats.ts'
-import { appendCaveats, DOUBTS_ON_SURVIVORS, doubtText, isReducedAtWorst, lossText, OUTCOME_LABELS } from './text.ts'
-import type { Text } from './verdicts.ts'
+import {
+  appendCaveats,
+  DOUBTS_ON_SURVIVORS,
+  doubtText,
+  isReducedAtWorst,
+  lossText,
+  OUTCOME_LABELS,
+  type Text,
+} from './text.ts'
 
 export function describeWorkload(judged: JudgedWorkload): Text {
   const { findings, verdict, counts } = judged
@@ -30,7 +38,7 @@ export function describeWorkload(judged: JudgedWorkload): Text {
   return { summary: range + summary, reason: appendCaveats(result, caveats, [judged]) }
 }
 
-/** The pods that are left serve, and only the return of the others is in doubt. Without a leader they may be useless. */
+/** The pods left serve, and only the return of the others is in doubt. Without a leader they may be useless. */
 export const servesWhileReplaced = ({ counts, workload, verdict }: JudgedWorkload) =>
   counts.afterLoss > 0 &&
   counts.atEnd > counts.afterLoss &&

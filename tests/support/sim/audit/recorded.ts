@@ -2,11 +2,11 @@
  * Compares the ready pods that the audit predicts from a kubectl dump with those that a real control plane had after
  * the same node loss, as recorded by `npm run check:kubernetes -- --dump`.
  */
-import type { Recording } from '../../../compare/kubernetes/recordings.ts'
 import { auditSite } from '../../../../sim/audit/audit.ts'
 import { importCluster } from '../../../../sim/audit/facts/import-cluster.ts'
 import { readDump } from '../../../../sim/audit/input/read-dump.ts'
-import { isSafe } from '../../../../sim/audit/rules/findings.ts'
+import { isSafe } from '../../../../sim/audit/outcomes.ts'
+import type { Recording } from '../../../compare/kubernetes/recordings.ts'
 
 export interface RecordedLoss {
   readonly name: string

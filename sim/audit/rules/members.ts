@@ -1,49 +1,11 @@
 /** What the loss of a site leaves of one installation of a known product: its votes, its copies and its primary. */
 import { majorityOf } from '../../worlds/platform/rules.ts'
+import type { Product } from '../facts/products.ts'
+import { weighProduct } from '../facts/tolerance.ts'
+import { applicationIdOf, matches, productOf } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
-import type { JudgedWorkload, Members } from '../rules/findings.ts'
-import type { ReadyPod, ReplicationSetting, Workload } from '../types.ts'
 import { isSameWorkload, keyOf } from '../workload-id.ts'
-import type { Product } from './products.ts'
-import { weighProduct, type Weight } from './tolerance.ts'
-import { applicationIdOf, matches, productOf } from './traits.ts'
-
-/** Serving pods. */
-export type PodCounts = Readonly<Record<'desired' | 'before' | 'afterLoss' | 'atEnd' | 'afterFencing', number>>
-
-export interface SiteFacts {
-  readonly site: string
-  readonly siteOfPod: (pod: ReadyPod) => string
-  /** Why nothing can act through the API, if that is so. */
-  readonly controlPlaneObstacle?: 'api' | 'controllers'
-  /** How long Kubernetes takes to see that a node is lost, once any outage of the API is added. */
-  readonly detectionSeconds: number
-  /** How long these lost nodes take to run again elsewhere. Undefined if they do not fail over. */
-  readonly restartSecondsOf: (nodes: readonly string[]) => number | undefined
-  /** Whether the user said that the storage system of this member survives. */
-  readonly isVouchedFor: (member: Workload) => boolean
-  /** Every workload of the cluster, at the positions that links use. */
-  readonly all: Members
-  /** Those that vote for others, and hold no data. */
-  readonly tiebreakers: Members
-}
-
-export interface InstallationFacts extends Weight {
-  readonly product: Product
-  readonly site: SiteFacts
-  readonly members: Members
-  readonly voters: Members
-  readonly copies: Members
-  readonly operators: Members
-  /** The voters that count: its own, or those of the installation that votes for it. */
-  readonly electorate: Members
-  /** Its voters may run elsewhere, as with Kafka and a separate ZooKeeper, or be members whose roles are not shown. */
-  readonly hasUnseenVoters: boolean
-  readonly losesMostCopies: boolean
-  /** If no label shows the primary, it may be any copy. */
-  readonly lostPrimaries: readonly ReadyPod[]
-  readonly settings: readonly (readonly ReplicationSetting[])[]
-}
+import type { InstallationFacts, JudgedWorkload, Members, PodCounts, SiteFacts } from './findings.ts'
 
 export const sum = (members: Members, key: keyof PodCounts) =>
   members.reduce((total, { counts }) => total + counts[key], 0)
@@ -62,11 +24,12 @@ export function findInstallationFacts(product: Product, members: Members, site: 
   const named = voters.length > 0 ? [] : findNamedVoters(product, members, site.all)
   // If no member is known to hold the data, any may.
   const holders = copies.length > 0 ? copies : members
+  const running = holders.map(({ workload }) => workload).filter(({ pods }) => pods.length > 0)
   const losesCopies = lossesOf(holders) > 0
   const majority = majorityOf(sum(voters.length > 0 ? voters : members, 'desired'))
   const primaries = podsOf(copies).filter(pod => pod.isPrimary)
   return {
-    ...(losesCopies ? weighProduct(product.ifAnyCopyLost, holders, site) : { isSettled: true }),
+    ...(losesCopies ? weighProduct(product.ifAnyCopyLost, running, site) : { isSettled: true }),
     product,
     site,
     members,
