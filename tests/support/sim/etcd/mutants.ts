@@ -32,7 +32,7 @@ export const mutants: readonly EtcdMutant[] = [
     rule: 'a member votes for everyone who asks',
     module: '../../../../sim/raft/vote.ts',
     caughtBy: 'election-safety',
-    seed: 7,
+    seed: 8,
     replace: (_: typeof vote): Partial<typeof vote> => ({ canVote: () => true }),
   },
   {
@@ -87,7 +87,7 @@ export const mutants: readonly EtcdMutant[] = [
     rule: 'a candidate’s log may be behind',
     module: '../../../../sim/raft/vote.ts',
     caughtBy: 'leader-completeness',
-    seed: 7,
+    seed: 12,
     replace: (_: typeof vote): Partial<typeof vote> => ({ isUpToDate: () => true }),
   },
   {
