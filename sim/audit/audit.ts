@@ -19,7 +19,7 @@ import { listFindings, sortZones } from './wording/summary.ts'
 
 /** @param onProgress receives the share of the simulations done so far */
 export function auditCluster(setup: Setup, onProgress?: (share: number) => void): Report {
-  const { gap, workloads, absentNodes } = setup.cluster
+  const { gap, workloads, absentNodes, absentServices } = setup.cluster
   const setups = listSiteSetups(setup)
   for (const each of setups)
     checkCount(listSites(each).length, LIMITS.sites, 'sites', 'Choisissez un autre label avec --site-label.')
@@ -28,7 +28,7 @@ export function auditCluster(setup: Setup, onProgress?: (share: number) => void)
   const isComplete =
     workloads.some(({ pods }) => pods.length > 0) &&
     gap !== 'unscoped' &&
-    absentNodes.length === 0 &&
+    absentNodes.length + absentServices.length === 0 &&
     setups.every(each => countUnplacedNodes(each) === 0)
   const openClasses = [
     ...new Set(zones.flatMap(zone => zone.workloads.flatMap(each => each.storageClasses ?? []))),

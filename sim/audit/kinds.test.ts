@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import {
   cloudNativePg,
   controlPlanes,
+  endpoints,
   extend,
   NODES,
   NOT_READY,
@@ -165,6 +166,20 @@ describe('a missing object', () => {
     expect(lineOf([...objects, ...callerWith({ DB_HOST: 'orders' })]).outcome).toBe('conditional')
     const others = callerWith({ RUN: 'sleep 3600', BACKUPS: 's3://orders', LOG_TARGET: 'stdout' })
     expect(lineOf([...objects, ...others]).outcome).toBe('serving')
+  })
+
+  it('that is a Service makes the dump incomplete if it has Endpoints, and is no doubt if it has none', () => {
+    const objects = [...NODES, ...statefulSet('db', 'a', 'acme'), ...callerWith({ STORE: 'db' })]
+    const all = [...objects, endpoints('kubernetes', [], 'default')]
+    const report = auditCluster(setupOf([...all, endpoints('db', ['db-0'])]))
+    expect([report.isComplete, report.notes.join()]).toEqual([false, expect.stringContaining('production/db')])
+    expect(auditCluster(setupOf([...all, endpoints('old', ['deleted-0'])])).isComplete).toBe(true)
+    expect([all, objects].map(each => lineOf(each).outcome)).toEqual(['serving', 'conditional'])
+  })
+
+  it('that is the node port of a registry is a doubt on new pods', () => {
+    const pulling = (port: number) => webDeployment({ containers: [{ image: `localhost:${port}/web` }] }, ['a'])
+    expect([30500, 5001].map(port => lineOf(pulling(port)).caveats)).toEqual([['start-call'], []])
   })
 
   it('of an operator is named, and is a doubt once a member is lost', () => {

@@ -1,67 +1,34 @@
 /** Removing an object that another one refers to, or respelling an address, never makes a verdict safe. */
 import { expect, it } from 'vitest'
 import { sampleForSuite, seedsForSuite } from '../../tests/support/amount.ts'
-import { CASES, readArchive, type Item } from '../../tests/support/sim/audit/cases.ts'
+import { NODES, service, statefulSet, webDeployment, withVariables } from '../../tests/support/sim/audit/cluster.ts'
 import {
-  NODES,
-  service,
-  setupOf,
-  statefulSet,
-  webDeployment,
-  withVariables,
-} from '../../tests/support/sim/audit/cluster.ts'
+  CALLERS,
+  CASE_DUMPS,
+  listGreener,
+  listReferenced,
+  listRemovable,
+  REPORTED_DUMPS,
+  verdictsOf,
+} from '../../tests/support/sim/audit/removals.ts'
 import { createRandom, randomInt, streamOf } from '../kernel/random.ts'
-import { auditCluster } from './audit.ts'
 import { createWorkload } from './example.ts'
-import { isSafe } from './outcomes.ts'
-
-const ANSWERS = { etcd: 'stacked', loadBalancer: 'redundant', storageSurvives: true } as const
-
-/** Whether each application is safe without each site. Empty if the dump is not called complete. */
-function verdictsOf(items: object[]): Map<string, boolean> {
-  const { isComplete, zones } = auditCluster(setupOf(items, ANSWERS))
-  const lines = zones.flatMap(({ zone, applications }) =>
-    applications.map(line => [`${line.namespace}/${line.name} without ${zone}`, isSafe(line)] as const),
-  )
-  return new Map(isComplete ? lines : [])
-}
-
-const listGreener = (before: Map<string, boolean>, items: object[]) =>
-  [...verdictsOf(items)].filter(([name, isGreen]) => isGreen && before.get(name) === false).map(([name]) => name)
 
 const drawerOf = (seed: number, name: string) => {
   const random = streamOf(createRandom(seed), name)
   return <T>(choices: readonly T[]) => choices[randomInt(random, choices.length)]
 }
 
-/** Nothing refers to a pod or to a route, and a label that repeats a name is no reference. */
-function listReferenced(items: readonly Item[]): Item[] {
-  const texts = items.map(item =>
-    JSON.stringify(item, (key, value: unknown) => (/labels|selector/i.test(key) ? undefined : value)),
-  )
-  return items.filter(({ kind, metadata: { name } }, i) => {
-    if (/^(?:Pod|Secret|Ingress|\w*Route)$/.test(kind)) return false
-    const reference =
-      kind === 'Service'
-        ? `(?://|@|"value":"|"(?:service|backendRefs)":\\[?\\{"name":")${name}[.:"/]`
-        : `"${name}(?:"|-\\w+")`
-    return texts.some((text, other) => other !== i && new RegExp(reference).test(text))
-  })
-}
+const DUMPS = [...CASE_DUMPS, ...sampleForSuite(REPORTED_DUMPS, 4)]
 
-const DUMPS = [
-  ...Object.entries(CASES).filter(([, { check }]) => !check.incomplete),
-  ...sampleForSuite(Object.entries(readArchive('reported-cases') as Record<string, { items: Item[] }>), 4),
-]
+it.each(DUMPS)('no missing object makes %s greener', (name, items) => {
+  const referenced = listReferenced(items)
+  expect(listGreener(items, new Set([1, 2, 3].map(seed => drawerOf(seed, name)(referenced))))).toEqual([])
+})
 
-it.each(DUMPS)('no missing object makes %s greener', (name, { items }) => {
-  const [before, referenced] = [verdictsOf(items), listReferenced(items)]
-  const removals = new Set(seedsForSuite(3, 30).map(seed => drawerOf(seed, name)(referenced)))
-  const faults = [...removals].flatMap(removed => {
-    const others = items.filter(item => item !== removed)
-    return listGreener(before, others).map(line => `${line}, and without ${removed.kind} ${removed.metadata.name}`)
-  })
-  expect(faults).toEqual([])
+it.each(seedsForSuite(40, 80))('no missing Service makes a verdict safe, with seed %i', seed => {
+  const [name, items] = drawerOf(seed, 'caller')(CALLERS)
+  expect(listGreener(items, listRemovable(items)), name).toEqual([])
 })
 
 const SPELLINGS = {

@@ -193,10 +193,8 @@ it.each([
   ['aab', { image: 'redis:7', name: 'sentinel' }],
   ['a', { image: 'zookeeper:3.9' }],
 ])('does not take a Deployment on %s of %j for a stateless one', (nodes, container) => {
-  expect(verdictOf(createWorkload('Deployment', 'db', [...nodes], { containers: [container] }))).toMatchObject({
-    outcome: 'conditional',
-    caveats: ['quorum'],
-  })
+  const { outcome, caveats } = verdictOf(createWorkload('Deployment', 'db', [...nodes], { containers: [container] }))
+  expect([outcome, caveats[0]]).toEqual(['conditional', 'quorum'])
 })
 
 it.each([

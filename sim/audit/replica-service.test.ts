@@ -95,14 +95,11 @@ it.each<[Record<string, string>, string]>([
   expect(outcomeOf(cnpg('ba'), variables)).toBe(outcome)
 })
 
-it.each([
-  ['pool-ro', true],
-  ['pool-rw', false],
-])('doubts the replicas behind the Pooler %s: %s', (name, namesReplicas) => {
+it.each(['pool-ro', 'pool-rw'])('doubts the replicas behind the Pooler %s, which the dump lacks', name => {
   const labels = { 'cnpg.io/cluster': 'db', 'cnpg.io/poolerName': name }
   const pooler = createWorkload('Deployment', 'web', ['b'], { containers: [{ image: 'pgbouncer' }] }, { labels })
   const { reason, outcome } = auditWebWithoutSiteA([...cnpg('ab'), ...pooler])
-  expect([outcome, reason.includes('réplicas')]).toEqual(['conditional', namesReplicas])
+  expect([outcome, reason.includes('réplicas')]).toEqual(['conditional', true])
 })
 
 it.each([
@@ -114,7 +111,7 @@ it.each([
   ['pool', {}, 'baa', 'serving'],
   ['pool', null, 'baa', 'conditional'],
   ['pool', null, 'bab', 'serving'],
-  ['pool-rw', null, 'baa', 'serving'],
+  ['pool-rw', null, 'baa', 'conditional'],
 ])('a client of the Pooler %s, exported as %j, with instances on %s, is %s', (name, spec, nodes, outcome) => {
   const labels = { 'cnpg.io/cluster': 'db', 'cnpg.io/poolerName': name }
   const objects = [

@@ -101,6 +101,8 @@ export interface Link {
   readonly isCertain: boolean
   /** A file or a public host name leads to it: less than a variable, but more than a shared release. */
   readonly isMentioned?: boolean
+  /** The dump lacks its Service, which may select any of their pods, and keep those that are lost. */
+  readonly lacksService?: boolean
   /** It needs no DNS. */
   readonly isByIp?: boolean
   /** Set if it leads to some pods only: those that it names, or that its Service selects for good. */
@@ -195,7 +197,8 @@ export interface Workload extends WorkloadId {
 /** What the dump shows of a workload, and that the simulator does not model. `rules/doubt-rules.ts` reads them. */
 export type Signs = Readonly<Partial<Record<LackSign | PlacementSign | StartSign | CallSign | DataSign, boolean>>>
 
-type LackSign = `lacks${'Pods' | 'Controller' | 'Volume' | 'LonghornPolicy' | 'ConfigMap'}` | 'hasUnreadField'
+type LackSign =
+  `lacks${'Pods' | 'Controller' | 'Volume' | 'LonghornPolicy' | 'ConfigMap' | 'Service'}` | 'hasUnreadField'
 type PlacementSign = 'hasOwnScheduler' | 'hasPodGates' | 'claimsDevices' | 'hasUnreadSelector' | 'hasOperator'
 type StartSign = 'hasMixedPods' | 'hasSurplusPods' | 'hasUnreadyPods' | 'neverPullsImage' | 'hasMissingConfig'
 type CallSign = 'hasUnplacedCall' | 'hasUnseenTarget' | 'publishesLostPods'
@@ -223,6 +226,8 @@ export interface Cluster {
   readonly webhooks: readonly Webhook[]
   /** One link to each Service, which settings that the dump lacks may name. */
   readonly services: readonly Link[]
+  /** The Services that have Endpoints in the dump, and that it lacks. */
+  readonly absentServices: readonly string[]
   /** The nodes that run pods of the dump, and that it lacks. */
   readonly absentNodes: readonly string[]
   /** One of them runs a part of the control plane, whose votes therefore cannot be counted. */
@@ -342,7 +347,7 @@ export interface Report {
   readonly namespaces?: readonly string[]
   /** No site has a finding: see `listFindings`. It says nothing of what is `unseen`. */
   readonly survives: boolean
-  /** False if the input lacks pods, nodes, sites or namespaces, so that no result could clear the cluster. */
+  /** False if the input lacks pods, nodes, Services, sites or namespaces, so that no result could clear the cluster. */
   readonly isComplete: boolean
   /** Set if pods run on nodes that the input lacks. */
   readonly absentNodes?: readonly string[]

@@ -2,6 +2,7 @@
  * Turns the objects of a kubectl dump into the nodes and workloads that the audit simulates. What the simulator cannot
  * represent is recorded in each workload's `signs`.
  */
+import { listAbsentServices } from '../graph/absent-services.ts'
 import { relateWorkloads } from '../graph/graph.ts'
 import { ROUTE_KINDS } from '../graph/routes.ts'
 import { hasInjectedContainers, importWebhooks } from '../graph/webhooks.ts'
@@ -63,6 +64,7 @@ export function importCluster(dump: Dump): Cluster {
     webhooks: importWebhooks(dump, workloads, imported.map(hasInjectedContainers)),
     minorVersion: Number(/^v1\.(\d+)/.exec(version)?.[1]) || undefined,
     services,
+    absentServices: listAbsentServices(dump),
     absentNodes: [...new Set(strays.map(pod => pod.spec.nodeName))],
     lacksControlPlane: strays.some(pod => isSystemStaticPod(pod) && COMPONENT_PATTERN.test(staticPodName(pod))),
     hasPods: pods.length > 0,

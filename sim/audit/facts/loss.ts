@@ -7,7 +7,7 @@ import { countUnplacedNodes, indexSites, nodeNamesOn } from '../sites.ts'
 import type { Setup, Webhook, Workload, ZoneReport } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
 import { hasUnseenRoutes, mayBePublished } from './interruptions.ts'
-import { hasSeveralPrimaries, mayLoseOtherMembers } from './tolerance.ts'
+import { hasLeadingRole, hasSeveralPrimaries, mayLoseOtherMembers } from './tolerance.ts'
 import { needsDns, productOf } from './traits.ts'
 import { createVolumeAssessor } from './volumes.ts'
 
@@ -47,8 +47,10 @@ export function findLossFacts(setup: Setup, { site, api, blocked, results, ...lo
     losesNodeDisks: failover === 'all' && stopsStorage(setup, site),
   }
 
+  const losesPods = (i: number) => workloads[i].pods.some(pod => lostNodes.has(pod.node))
+
   function factsOf(workload: Workload, i: number, simulated: readonly SimulationResult[]) {
-    const { pods, role, kind, links = [] } = workload
+    const { pods, role, kind, signs, links = [], gates = [] } = workload
     const lostPods = pods.filter(pod => lostNodes.has(pod.node)).length
     const volumes = groupBy(new Set(pods.flatMap(pod => pod.volumes)), assessVolume)
     const [stranded, gone, unplaced] = (['stranded', 'lost', 'unknown'] as const).map(fate => volumes.get(fate) ?? [])
@@ -68,6 +70,9 @@ export function findLossFacts(setup: Setup, { site, api, blocked, results, ...lo
       mayLoseIngress: losesUnroutedIngress && mayBePublished(workload),
       // The lost pods of a DaemonSet are not replaced, so a webhook has nothing to refuse.
       mayLoseWebhook: webhookTargets.has(i) && !blocked.has(i) && kind !== 'DaemonSet',
+      mayReachLostPods:
+        [...links, ...gates].some(link => link.lacksService && link.backends.some(losesPods)) ||
+        (signs.lacksService && pods.some(pod => lostNodes.has(pod.node) && hasLeadingRole(pod)) && pods.length > 1),
       mayLoseOtherMembers: mayLoseOtherMembers(workload, workloads, lostNodes),
       hasSeveralPrimaries: lostPods > 0 && hasSeveralPrimaries(workload, workloads),
       mayLackRoom: gap !== undefined && kind !== 'Job' && lostPods === pods.length,

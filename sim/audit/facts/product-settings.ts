@@ -36,7 +36,7 @@ export function gatherProductSettings(
   for (const [client, { settings }] of imported.entries()) {
     const demands = settings.flatMap(each => each.replicationSettings).filter(({ name }) => CLIENT_SETTINGS.has(name))
     if (demands.length === 0) continue
-    const named = links[client].filter(link => link.isCertain || link.isMentioned)
+    const named = links[client].filter(link => link.isCertain || link.isMentioned || link.lacksService)
     for (const server of named.flatMap(link => link.backends)) sources[server].push(demands)
   }
   return sources

@@ -130,6 +130,7 @@ function findService(dump: Dump, address: string | undefined): Labels[] {
       ({ spec, status }) =>
         spec.clusterIP === address || status?.loadBalancer?.ingress.some(({ ip }) => ip === address),
     )
+  if (!service && address.includes('.svc')) return [{ $namespace: namespace, $name: name }]
   const hasSelector = service && Object.keys(service.spec.selector).length > 0
   return hasSelector ? [{ ...service.spec.selector, $namespace: service.metadata.namespace }] : []
 }

@@ -8,7 +8,8 @@ import { isSameWorkload } from '../workload-id.ts'
 import { applicationIdOf, matches, QUORUM_PROGRAMS } from './traits.ts'
 
 const LEADING_ROLE = /role=(?:master|primary|leader)$|(?:master|primary|leader|-active)=true$/i
-const hasLeadingRole = (pod: ReadyPod) => Object.entries(pod.labels).some(label => LEADING_ROLE.test(label.join('=')))
+export const hasLeadingRole = (pod: ReadyPod) =>
+  Object.entries(pod.labels).some(label => LEADING_ROLE.test(label.join('=')))
 
 export interface Sites {
   /** The lost one. */

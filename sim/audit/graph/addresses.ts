@@ -57,7 +57,7 @@ export function findAddresses(setting: string, value: string): Address[] {
       // The first word of a command is a program.
       if (!isAddress && (WORD_SETTING.test(name) || (setting === '' && i === 0))) return []
       const isCertain = isAddress && !OPTIONAL_SETTING.test(`${setting} ${name}`)
-      const isExplicit = NETWORK_SCHEME.test(before) || /^:\d{3}/.test(after) || /host$/i.test(name)
+      const isExplicit = NETWORK_SCHEME.test(before) || /^:\d{3}/.test(after) || /host$|^-(?:h|v?zv?)$/i.test(name)
       return { host: host.toLowerCase(), isCertain, isExplicit }
     })
   })
@@ -76,22 +76,26 @@ export function createResolver({ Service: services }: Dump) {
     for (const ip of [spec.clusterIP, ...(status?.loadBalancer?.ingress.map(each => each.ip) ?? [])])
       servicesByIp.set(ip, key)
 
-  function findService([name, ...domain]: readonly string[], namespace: string): string | undefined {
-    const key = `${domain.at(0) ?? namespace}/${name}`
-    return (domain.length < 2 || domain[1] === 'svc') && services.has(key) ? key : undefined
-  }
-
-  return function resolve(host: string, namespace: string, aliasCount = 0): ServiceAddress | undefined {
+  return function resolve(
+    host: string,
+    namespace: string,
+    mayExist?: (service: string) => unknown,
+    aliasCount = 0,
+  ): ServiceAddress | undefined {
+    function findService([name, ...domain]: readonly string[]): string | undefined {
+      const key = `${domain.at(0) ?? namespace}/${name}`
+      return (domain.length < 2 || domain[1] === 'svc') && (services.has(key) || mayExist?.(key)) ? key : undefined
+    }
     const labels = host.replace(/\.$/, '').split('.')
-    const service = servicesByIp.get(host) ?? findService(labels, namespace)
+    const service = servicesByIp.get(host) ?? findService(labels)
     if (service === undefined) {
-      const parent = labels.length > 1 && /-\d+$/.test(labels[0]) && findService(labels.slice(1), namespace)
+      const parent = labels.length > 1 && /-\d+$/.test(labels[0]) && findService(labels.slice(1))
       return parent ? { service: parent, pod: labels[0] } : undefined
     }
-    const { externalName } = services.get(service)!.spec
+    const { externalName } = services.get(service)?.spec ?? {}
     if (externalName === undefined) return { service }
     // An external name is absolute: no namespace completes it.
-    return aliasCount < MAX_ALIASES ? resolve(externalName, '', aliasCount + 1) : undefined
+    return aliasCount < MAX_ALIASES ? resolve(externalName, '', mayExist, aliasCount + 1) : undefined
   }
 }
 

@@ -8,6 +8,7 @@ import { findTiebreakers } from '../facts/tiebreakers.ts'
 import { findApiUse, isDataStore, mayHoldData, roleOf } from '../facts/traits.ts'
 import type { Dump } from '../input/dump.ts'
 import type { ClusterNode, Workload } from '../types.ts'
+import { hasAllEndpoints } from './absent-services.ts'
 import { findOperators, findSelections } from './leaders.ts'
 import { findLinks } from './links.ts'
 import { findPlugins } from './plugins.ts'
@@ -60,7 +61,13 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
   )
   const { entries, possibleEntries, unseenEntries, withLostPods } = findEntries(dump, grouped, backends)
   const gates = findGates(dump, grouped, backends)
-  const { links, startLinks, services, hasUnseenTarget } = findLinks(dump, grouped, backends, selections, entries)
+  const { links, startLinks, services, mayLackService, hasUnseenTarget } = findLinks(
+    dump,
+    grouped,
+    backends,
+    selections,
+    entries,
+  )
   const driverLinks = findDriverLinks(dump, grouped)
   const exposed = new Set([...backends.values(), ...links.flat().map(link => link.backends)].flat())
   const called = new Set(links.flat().flatMap(link => (link.isCertain ? link.backends : [])))
@@ -75,13 +82,16 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
   const related = grouped.map((each, i) => {
     const { namespace, pods } = each.workload
     const mayHaveUnseenRoute = exposed.has(i) && !entries.has(i) && mayBePublished(each.workload)
+    const isUnexposed = backends.size > 0 && !exposed.has(i)
+    const mayServe = exposed.has(i) || mayLackService.has(i) || each.controller?.spec.serviceName !== undefined
     const workload: Workload = {
       ...each.workload,
       pods: pods.map(pod => ({ ...pod, ...leaderFields.get(`${namespace}/${pod.name}`) })),
       signs: {
         ...each.workload.signs,
-        sharesNodeData: exposed.has(i) && sharesDataAmongNodes(each),
-        restartsEmpty: exposed.has(i) && restartsEmpty(each.workload),
+        sharesNodeData: mayServe && sharesDataAmongNodes(each),
+        restartsEmpty: (mayServe || !isUnexposed) && restartsEmpty(each.workload),
+        lacksService: mayLackService.has(i) && !hasAllEndpoints(dump),
         hasUnseenTarget: hasUnseenTarget[i],
         publishesLostPods: withLostPods.has(i),
       },
@@ -95,7 +105,7 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
         ...(mayHaveUnseenRoute ? unseenEntries : []),
       ],
       absentResource: findAbsentResource(dump, each),
-      isUnexposed: backends.size > 0 && !exposed.has(i),
+      isUnexposed,
       isNodeLocalDns: each.workload.role === 'dns' && isNodeLocalDns(dump, backends, i),
       listedVoterCount: Math.max(0, ...each.settings.map(({ listedVoterCount }) => listedVoterCount)),
       primaryNode: each.settings.at(0)?.primaryNode,

@@ -7,6 +7,7 @@ import { STORE_SUFFIX } from '../guesses/names.ts'
 import type { Dump, NamedService, ServiceAddress } from '../input/dump.ts'
 import type { Link, Workload } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
+import { createCandidateFinder, hasAllEndpoints } from './absent-services.ts'
 import type { Selection } from './leaders.ts'
 import { findProxyLinks, isProxy } from './proxies.ts'
 import { keepsLostPods, type Backends, type ImportedWorkload } from './services.ts'
@@ -85,6 +86,16 @@ export function findLinks(
       data.some(member => member === i || (!membership && called.includes(member)))
     return links.filter(link => !link.backends.every(other => isSpare(workloads[other])))
   })
+  const candidatesOf = createCandidateFinder(dump, imported, backends)
+  const absentLinksOf = ({ settings }: ImportedWorkload, position: number): Link[] =>
+    [...new Set(settings.flatMap(each => each.services).flatMap(({ service }) => candidatesOf(service)))]
+      .filter(members => !members.includes(position))
+      .map(members => ({
+        backends: members,
+        isCertain: false,
+        endpoints: [{ pods: members.flatMap(i => workloads[i].pods) }],
+        lacksService: !hasAllEndpoints(dump),
+      }))
   const startLinks = imported.map(({ settings }, i) => {
     const services = settings.flatMap(each => each.startServices)
     const proxies = services.flatMap(({ isPublic, isCertain, ...address }) =>
@@ -128,24 +139,6 @@ export function findLinks(
       .map(members => ({ backends: members, isCertain: false }))
   }
 
-  const exposed = new Set([...backends.values()].flat())
-  const orphans = groupBy(
-    [...membersByKey.values()].filter(
-      ([first]) => workloads[first].kind !== 'Job' && (!exposed.has(first) || isDataStore(workloads[first])),
-    ),
-    ([first]) => workloads[first].namespace,
-  )
-  /** A Service that the dump lacks may lead to a workload that has none, or to a store, which often has several. */
-  const absentLinksOf = ({ settings }: ImportedWorkload, position: number): Link[] =>
-    [...new Set(settings.flatMap(each => each.absentServicesIn))]
-      .flatMap(namespace => orphans.get(namespace) ?? [])
-      .filter(members => !members.includes(position))
-      .map(members => ({
-        backends: members,
-        isCertain: false,
-        endpoints: [{ pods: members.flatMap(i => workloads[i].pods) }],
-      }))
-
   const storageSystems = [...membersByKey.values()].filter(([first]) => productOf(workloads[first])?.daemons)
   /** Rook gives its daemons the IP addresses of the monitors, in a Secret. */
   const storageLinksOf = ({ workload }: ImportedWorkload): Link[] =>
@@ -164,8 +157,17 @@ export function findLinks(
     ...absentLinksOf(each, i),
     ...storageLinksOf(each),
   ])
-  const services = [...backends.keys()].flatMap(service => linksTo([{ service, isCertain: false, setting: 0 }]))
-  return { links, startLinks, services, hasUnseenTarget: proxyLinks.map(each => each === null) }
+  const exposed = new Set([...backends.values()].flat())
+  const unexposed = [...workloads.keys()].filter(i => !exposed.has(i) && workloads[i].isStateful)
+  const services = [
+    ...[...backends.keys()].flatMap(service => linksTo([{ service, isCertain: false, setting: 0 }])),
+    ...links.flat().filter(link => link.lacksService),
+    ...(hasAllEndpoints(dump) ? [] : unexposed).map(i => ({ backends: [i], isCertain: false })),
+  ]
+  const named = [...dump.settings.values()].flatMap(each => [...each.services, ...each.startServices])
+  const namedServices = new Set([...named, ...[...dump.gates.values()].flat()].map(({ service }) => service))
+  const mayLackService = new Set([...namedServices].flatMap(candidatesOf).flat())
+  return { links, startLinks, services, mayLackService, hasUnseenTarget: proxyLinks.map(each => each === null) }
 }
 
 /** They have the same release, or the label with which an operator marks a database and its proxies. */

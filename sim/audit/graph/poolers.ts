@@ -1,6 +1,5 @@
 /** Finds the CloudNativePG Poolers that lead to the replicas only. */
 import * as v from 'valibot'
-import { PRIMARY_POOLER } from '../guesses/names.ts'
 import type { Dump } from '../input/dump.ts'
 import type { Link, Workload } from '../types.ts'
 
@@ -15,12 +14,12 @@ export function readPoolerType(pooler: object): string | undefined {
   return success ? output.spec.type : undefined
 }
 
-/** The type is not on the pods: without its object, a Pooler may be read-only unless its name says otherwise. */
+/** The type is not on the pods: without its object, a Pooler may be read-only, whatever its name. */
 export function findPooledReplicas(dump: Dump, { namespace, traits }: Workload, all: readonly Workload[]): Link[] {
   const name = traits['cnpg.io/poolerName']
   if (!name) return []
   const type = dump.poolerTypes.get(`${namespace}/${name}`)
-  if (type ? type !== 'ro' : PRIMARY_POOLER.test(name)) return []
+  if (type && type !== 'ro') return []
   const isItsDatabase = (other: Workload) =>
     other.namespace === namespace && other.membership && other.traits['cnpg.io/cluster'] === traits['cnpg.io/cluster']
   const backends = [...all.keys()].filter(i => isItsDatabase(all[i]))

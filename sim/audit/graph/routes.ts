@@ -6,6 +6,7 @@ import { MANAGED_CLASS, PROXY_NAME } from '../guesses/names.ts'
 import type { Dump } from '../input/dump.ts'
 import type { ObjectOf } from '../input/objects.ts'
 import type { Link, Workload } from '../types.ts'
+import { createCandidateFinder, hasAllEndpoints } from './absent-services.ts'
 import { createResolver } from './addresses.ts'
 import { keepsLostPods, type Backends, type ImportedWorkload } from './services.ts'
 
@@ -45,20 +46,17 @@ export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], b
   )
   /** A load balancer checks each node itself if traffic stays on the node that receives it. */
   function toLink(positions: readonly number[], isCertain: boolean): Link {
+    const ownOf = (key: string) => backends.get(key)!.filter(i => positions.includes(i))
     const endpoints = outerServices
-      .filter(
-        ([key, { spec }]) =>
-          spec.externalTrafficPolicy !== 'Local' && backends.get(key)!.some(i => positions.includes(i)),
-      )
-      .map(([key]) =>
-        endpointsOf(
-          dump,
-          key,
-          backends.get(key)!.filter(i => positions.includes(i)),
-          imported,
-        ),
-      )
-    return { backends: positions, isCertain, endpoints }
+      .filter(([key, { spec }]) => spec.externalTrafficPolicy !== 'Local' && ownOf(key).length > 0)
+      .map(([key]) => endpointsOf(dump, key, ownOf(key), imported))
+    // Traffic reaches a proxy somehow, so it may have a Service that the dump lacks.
+    const lacksService = !hasAllEndpoints(dump) && !positions.some(i => doors.includes(i))
+    return {
+      backends: positions,
+      isCertain,
+      endpoints: lacksService ? [endpointsOf(dump, '', positions, imported)] : endpoints,
+    }
   }
 
   /** Takes the first kind of evidence that finds a proxy. Without any, each candidate may be the one. */
@@ -194,20 +192,28 @@ function listGatewaysWithUnseenRoutes(dump: Dump): string[] {
 
 /** What the Ingresses of each workload call before they pass it a request, by position. */
 export function findGates(dump: Dump, imported: readonly ImportedWorkload[], backends: Backends): Map<number, Link[]> {
-  const routes = [...dump.Ingress].flatMap(([key, { metadata, services }]) =>
-    [...new Set(services.flatMap(({ name }) => backends.get(`${metadata.namespace}/${name}`) ?? []))].map(position => ({
-      position,
-      gates: dump.gates.get(key) ?? [],
-    })),
-  )
+  const candidatesOf = createCandidateFinder(dump, imported, backends)
+  const positionsOf = (service: string) => backends.get(service) ?? candidatesOf(service).flat()
+  const routes = [...dump.Ingress].flatMap(([key, { metadata, services }]) => {
+    const keys = services.map(({ name }) => `${metadata.namespace}/${name}`)
+    const gates = dump.gates.get(key) ?? []
+    return keys.flatMap(service =>
+      positionsOf(service).map(position => ({ position, gates, isKnown: backends.has(service) })),
+    )
+  })
   const linksOf = (own: typeof routes): Link[] =>
     own
       .flatMap(({ gates }) => gates)
       .map(({ service, isCertain }) => ({
-        backends: backends.get(service) ?? [],
-        endpoints: [endpointsOf(dump, service, backends.get(service) ?? [], imported)],
+        backends: positionsOf(service),
+        endpoints: [endpointsOf(dump, service, positionsOf(service), imported)],
+        lacksService: !backends.has(service) && !hasAllEndpoints(dump),
         // A route without that gate still leads to the workload.
-        isCertain: isCertain && own.every(({ gates }) => gates.some(gate => gate.service === service)),
+        isCertain:
+          isCertain &&
+          backends.has(service) &&
+          own.some(({ isKnown }) => isKnown) &&
+          own.every(({ gates }) => gates.some(gate => gate.service === service)),
       }))
   return new Map([...groupBy(routes, route => route.position)].map(([position, own]) => [position, linksOf(own)]))
 }

@@ -3,6 +3,7 @@ import { memoize } from 'es-toolkit/function'
 import { CALLED_HOST, LOCAL_HOST, WAITING_COMMAND } from '../guesses/settings.ts'
 import type { Dump, NamedService, PodSettings } from '../input/dump.ts'
 import { withoutComments } from '../input/files.ts'
+import { createLocator } from './absent-services.ts'
 import { createResolver, findAddresses, indexPublicHosts } from './addresses.ts'
 import type { Backends } from './services.ts'
 
@@ -22,16 +23,15 @@ const API_SERVICE = 'default/kubernetes'
 const FIRST_CALL = 1_000_000
 
 export function createStartCallFinder(dump: Dump) {
-  const [resolve, publicHosts] = [createResolver(dump), indexPublicHosts(dump)]
+  const [resolve, locate, publicHosts] = [createResolver(dump), createLocator(dump), indexPublicHosts(dump)]
   const addressesIn = memoize((command: string) => findAddresses('', command))
   const hostsCalledBy = memoize((command: string) => ` ${command}`.toLowerCase().match(CALLED_HOST) ?? [])
 
   function servicesCalledBy(commands: readonly string[], namespace: string): NamedService[] {
-    return commands.flatMap(addressesIn).flatMap(({ host, isCertain }, i) => {
-      const address = resolve(host, namespace)
-      const setting = FIRST_CALL + i
-      if (address) return { ...address, isCertain, setting }
-      return (publicHosts.get(host) ?? []).map(service => asDoubt({ service, isCertain, setting }))
+    return commands.flatMap(addressesIn).flatMap((named, i) => {
+      const [address, setting] = [locate(named, namespace), FIRST_CALL + i]
+      if (address) return { ...address, setting }
+      return (publicHosts.get(named.host) ?? []).map(service => asDoubt({ service, isCertain: false, setting }))
     })
   }
 

@@ -22,6 +22,7 @@ const EXAMPLES: Record<Name, { matches: string[]; spares: string[] }> = {
     spares: ['pgbouncer-exporter', 'oauth2-proxy', 'cloud-sql-proxy'],
   },
   STORE_SUFFIX: { matches: ['wiki-db', 'shop-postgresql'], spares: ['db-admin'] },
+  SERVICE_SUFFIX: { matches: ['db-rw', 'zk-1', 'bus-headless'], spares: ['db-password'] },
   SECRET_STORE: { matches: ['vault', 'openbao'], spares: ['vault-k8s', 'vaultwarden'] },
   SECRET_DRIVER: { matches: ['secrets-store.csi.k8s.io', 'csi.vso.hashicorp.com'], spares: ['nfs.csi.k8s.io'] },
   UNATTACHED_DRIVER: { matches: ['nfs.csi.k8s.io', 'efs.csi.aws.com'], spares: ['ebs.csi.aws.com'] },
@@ -44,10 +45,6 @@ const EXAMPLES: Record<Name, { matches: string[]; spares: string[] }> = {
   ROLE_LABEL: {
     matches: ['kubedb.com/role', 'redis_setup_type', 'REPMGR_NODE_TYPE'],
     spares: ['app.kubernetes.io/name'],
-  },
-  PRIMARY_POOLER: {
-    matches: ['orders-pooler-rw', 'orders-rw-pooler'],
-    spares: ['orders-pooler', 'primary-pooler-ro', 'reads'],
   },
   ROLE_SUFFIX: { matches: ['bus-broker', 'logs-master'], spares: ['master-data-api'] },
   SHARD_LABEL: { matches: ['shard', 'example.com/shard-name'], spares: ['shard-count'] },

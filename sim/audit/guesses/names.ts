@@ -46,6 +46,9 @@ export const DATABASE_PROXY =
 /** What the name of a database adds to that of its application. */
 export const STORE_SUFFIX = /-(?:db|database|pg|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|redis)$/
 
+/** What the name of a Service adds to that of its workload. */
+export const SERVICE_SUFFIX = /-(?:r[wo]?|headless|hl|svc|service|primary|master|secondary|replicas?|\d+)$/
+
 /** A program from which a CSI driver may take secrets. */
 export const SECRET_STORE = /^(?:vault(?:-enterprise)?|openbao)$/m
 
@@ -98,9 +101,6 @@ export const TIEBREAKER_WORD = /(?:^|[-_])(witness|arbiter|arbitrator|tie-?break
 
 /** Its value is the role of a pod. */
 export const ROLE_LABEL = /(?:role|component|type)$/i
-
-/** A pooler of the primary. */
-export const PRIMARY_POOLER = /^(?!.*\b(?:ro|read(?:-?only)?|replicas?)\b).*\b(?:rw|write[rs]?|primary)\b/
 
 /** What a chart adds to the name of an installation for each role. */
 export const ROLE_SUFFIX = /-(?:controller|broker|master|data|node|arbiter|hidden)$/

@@ -3,7 +3,7 @@ import type { ReplicationSetting } from '../types.ts'
 import type { Kind, ObjectOf } from './objects.ts'
 
 export interface ServiceAddress {
-  /** `namespace/name` */
+  /** `namespace/name`. One that the dump lacks ends with a star, after its namespace and any workload of its name. */
   readonly service: string
   /** Set for a name such as `db-0.db`, which leads to one pod of a headless Service. */
   readonly pod?: string
@@ -38,8 +38,6 @@ export interface PodSettings {
   readonly lacksConfigMaps: boolean
   /** Whether it was not exported or no longer exists, running pods still have its settings. */
   readonly usesAbsentConfigMap: boolean
-  /** The namespaces in which it calls a Service that the dump lacks. */
-  readonly absentServicesIn: readonly string[]
   readonly hasScratchData: boolean
   readonly electsLeaderInApi: boolean
   /** Its command line says which objects of the API it reads, or how to reach them. */
@@ -66,6 +64,8 @@ export type Dump = { readonly [K in Kind]: Map<string, ObjectOf<K>> } & {
   readonly resourceSettings: Map<string, ReplicationSetting[][]>
   /** The uid of each object that was read, if it has one, by `kind/namespace/name`. Pods are left out. */
   readonly uids: Map<string, unknown>
+  /** The pods that each Endpoints lists, all by `namespace/name`. */
+  readonly endpointPods: Map<string, readonly string[]>
   /** The enabled plugins of each CloudNativePG Cluster that was read, by `namespace/name`. */
   readonly plugins: Map<string, readonly string[]>
   /** The type of each CloudNativePG Pooler that was read, by `namespace/name`. */

@@ -220,6 +220,19 @@ const gatewayRoute = object({
   }),
 })
 
+/** The `namespace/name` of the pods that an Endpoints lists. */
+export const ENDPOINT_PODS = v.pipe(
+  object({
+    metadata,
+    subsets: list(object({ addresses: list(object({ targetRef: optional(object({ name: text })) })) })),
+  }),
+  v.transform(({ metadata: { namespace }, subsets }) =>
+    subsets
+      .flatMap(each => each.addresses)
+      .flatMap(({ targetRef }) => (targetRef ? `${namespace}/${targetRef.name}` : [])),
+  ),
+)
+
 export const SCHEMAS = {
   Node: object({
     metadata,

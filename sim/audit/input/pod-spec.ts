@@ -181,7 +181,7 @@ export function findAbsentObjects(spec: RawSpec, namespace: string, { configMaps
     .flatMap(([, secret]) => secret ?? [])
     .filter(({ name, secretName }) => secretNames.get(namespace)?.has(String(secretName ?? name)) === false)
   // Every namespace has this ConfigMap, so it shows that the others were exported too.
-  const hasAll = configMaps.has(`${namespace}/kube-root-ca.crt`)
+  const hasAll = [namespace, 'kube-public'].some(each => configMaps.has(`${each}/kube-root-ca.crt`))
   const absentSettings = absentConfigMaps.filter(({ name }) => !CERTIFICATE_CONFIG_MAP.test(String(name)))
   return {
     lacksConfigMaps: !hasAll && absentSettings.length > 0,

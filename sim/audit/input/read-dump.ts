@@ -6,7 +6,7 @@ import { readJson, readYaml } from './documents.ts'
 import type { Dump } from './dump.ts'
 import { checkCount, checkSize, InputError, LIMITS, REDO_ADVICE } from './limits.ts'
 import { NODE_TABLE_HEADER, readNodeTable } from './node-table.ts'
-import { SCHEMAS, toPlainText, type Kind, type Pod } from './objects.ts'
+import { ENDPOINT_PODS, SCHEMAS, toPlainText, type Kind, type Pod } from './objects.ts'
 import type { RawObjects } from './pod-spec.ts'
 import { readResource } from './replication-settings.ts'
 import { readGates, readSettings, settingsKeyOf } from './settings.ts'
@@ -68,12 +68,8 @@ export const resemblesDump = (text: string) =>
 
 /** Takes objects and lists of objects. Of a Secret only the name is read, and of other kinds their replication. */
 export function collectObjects(values: Iterable<unknown>): Dump {
-  const dump = Object.fromEntries(
-    [...Object.keys(SCHEMAS), 'settings', 'uids', 'resourceSettings', 'plugins', 'poolerTypes', 'gates'].map(kind => [
-      kind,
-      new Map(),
-    ]),
-  ) as Dump
+  const indexes = ['settings', 'uids', 'resourceSettings', 'endpointPods', 'plugins', 'poolerTypes', 'gates']
+  const dump = Object.fromEntries([...Object.keys(SCHEMAS), ...indexes].map(kind => [kind, new Map()])) as Dump
   const raw: RawObjects = {
     pods: new Map(),
     configMaps: new Map(),
@@ -127,12 +123,8 @@ function recordUid({ uids }: Dump, kind: string, { metadata }: { metadata?: Reco
   uids.set(key, uid ?? known)
 }
 
-function addOtherObject(
-  { resourceSettings, plugins, poolerTypes }: Dump,
-  raw: RawObjects,
-  kind: string,
-  value: object,
-): void {
+function addOtherObject(dump: Dump, raw: RawObjects, kind: string, value: object): void {
+  const { resourceSettings, endpointPods, plugins, poolerTypes } = dump
   const { metadata, data } = value as { metadata?: { namespace?: string; name?: string }; data?: unknown }
   const { namespace = '', name = '' } = metadata ?? {}
   if (kind === 'Secret') {
@@ -140,6 +132,8 @@ function addOtherObject(
     return
   }
   if (kind === 'ConfigMap') raw.configMaps.set(`${namespace}/${name}`, data)
+  const endpoints = kind === 'Endpoints' && v.safeParse(ENDPOINT_PODS, value)
+  if (endpoints && endpoints.success) endpointPods.set(toPlainText(`${namespace}/${name}`), endpoints.output)
   const { installation, settings } = readResource(kind, value)
   const pluginNames = kind === 'Cluster' && readPluginNames(value)
   if (pluginNames) plugins.set(installation, pluginNames)

@@ -6,17 +6,12 @@
 import { memoize } from 'es-toolkit/function'
 import * as v from 'valibot'
 import { PROOFS } from '../facts/proofs.ts'
-import { createResolver, findAddresses, indexPublicHosts, isDispensable, type Address } from '../graph/addresses.ts'
+import { createLocator } from '../graph/absent-services.ts'
+import { findAddresses, indexPublicHosts, isDispensable, type Address } from '../graph/addresses.ts'
 import { createStartCallFinder } from '../graph/start-calls.ts'
 import { createRegistryFinder } from '../graph/start-links.ts'
 import { VOTER_LIST_VARIABLE } from '../guesses/replication.ts'
-import {
-  API_OPTION,
-  AUTHENTICATION_ANNOTATION,
-  LEADER_ELECTION,
-  LOCAL_HOST,
-  PASSIVE_ANNOTATION,
-} from '../guesses/settings.ts'
+import { API_OPTION, AUTHENTICATION_ANNOTATION, LEADER_ELECTION, PASSIVE_ANNOTATION } from '../guesses/settings.ts'
 import type { Dump, NamedService } from './dump.ts'
 import { decodeFile, findAddressesInFile, withoutComments } from './files.ts'
 import { hasReadyCondition, type Pod } from './objects.ts'
@@ -71,7 +66,7 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
     })
     const mounted = readFiles(spec, namespace, raw.configMaps)
     const files = mounted.map(file => file.content)
-    const { services, initServices, absentServicesIn } = findServices(values, files, namespace)
+    const { services, initServices } = findServices(values, files, namespace)
     const calls = findStartCalls({
       namespace,
       environments,
@@ -105,7 +100,6 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
       ...findAbsentObjects(spec, namespace, raw),
       services: [...services, ...calls.whileRunning],
       startServices: [...initServices, ...calls.atStart, ...findRegistries(spec)],
-      absentServicesIn,
       hasScratchData: pod.spec.containers.some(
         (_, i) =>
           (main < 0 || i === main) && keepsDataInScratch(pod, spec, containersOf(spec)[i], environments[i].values),
@@ -143,47 +137,32 @@ const toText = (settings: readonly string[]) => settings.flatMap(withoutComments
 
 /** Returns a function that finds the Services that a pod names, and those that its init containers need. */
 function createServiceFinder(dump: Dump) {
-  const [resolve, publicHosts] = [createResolver(dump), indexPublicHosts(dump)]
-  const namespaces = new Set([...dump.Pod.values()].map(pod => pod.metadata.namespace))
+  const [locate, publicHosts] = [createLocator(dump), indexPublicHosts(dump)]
   const findersByName = memoize((name: string) => memoize((value: string) => findAddresses(name, value)))
   const addressesOf = ({ name, value }: Setting) => findersByName(name)(value)
-  const addressesIn = memoize(findAddressesInFile)
+  // A short name in a file is often one that the file defines, as nginx's upstreams are.
+  const addressesIn = memoize((file: string) => findAddressesInFile(file).map(each => ({ ...each, isExplicit: false })))
 
   return (values: readonly Setting[], files: readonly string[], namespace: string) => {
-    function servicesAt({ host, isCertain }: Address, setting: number, isMentioned = false): NamedService[] {
-      const address = resolve(host, namespace)
+    function servicesAt(named: Address, setting: number, isMentioned = false): NamedService[] {
+      const address = locate(named, namespace)
       if (address === undefined) {
         // A public address may only be there to build links, and one that several Services share names none of them.
-        const published = publicHosts.get(host) ?? []
-        return isCertain && published.length === 1
+        const published = publicHosts.get(named.host) ?? []
+        return named.isCertain && published.length === 1
           ? [{ service: published[0], isCertain: false, isMentioned: true, setting }]
           : []
       }
       const pod = dump.Pod.has(`${address.service.split('/')[0]}/${address.pod}`) ? address.pod : undefined
-      return [{ ...address, pod, isCertain: isCertain && !isMentioned, isMentioned, setting }]
+      return [{ ...address, pod, isCertain: address.isCertain && !isMentioned, isMentioned, setting }]
     }
     const initAddressesOf = (each: Setting) =>
       each.isInit ? [...addressesOf(each), ...addressesIn(decodeFile(each.value))] : []
-    function namespaceIfAbsent({ host, isCertain, isExplicit }: Address): string[] {
-      const [name, domain = namespace, suffix = 'svc'] = host.split('.')
-      const isService =
-        isCertain &&
-        (isExplicit || host.includes('.svc')) &&
-        suffix === 'svc' &&
-        !LOCAL_HOST.test(host) &&
-        host !== 'tcp'
-      return isService && namespaces.has(domain) && !dump.Service.has(`${domain}/${name}`) && !resolve(host, namespace)
-        ? [domain]
-        : []
-    }
-    // A short name in a file is often one that the file defines, as nginx's upstreams are.
-    const qualified = files.flatMap(addressesIn).filter(({ host }) => host.includes('.svc'))
     return {
-      absentServicesIn: [...new Set([...values.flatMap(addressesOf), ...qualified].flatMap(namespaceIfAbsent))],
       services: [
         ...values.flatMap((each, i) =>
-          addressesOf(each).flatMap(({ host, isCertain }) =>
-            servicesAt({ host, isCertain: isCertain && each.isRunning }, i),
+          addressesOf(each).flatMap(address =>
+            servicesAt({ ...address, isCertain: address.isCertain && each.isRunning }, i),
           ),
         ),
         ...files.flatMap((file, i) =>
@@ -197,7 +176,7 @@ function createServiceFinder(dump: Dump) {
 
 /** A proxy fails each request whose authentication service does not answer. Other annotations only suggest a need. */
 export function readGates(dump: Dump, { ingressAnnotations }: RawObjects): void {
-  const [resolve, publicHosts] = [createResolver(dump), indexPublicHosts(dump)]
+  const [locate, publicHosts] = [createLocator(dump), indexPublicHosts(dump)]
   for (const [key, annotations] of ingressAnnotations) {
     if (!v.is(TEXT_RECORD, annotations)) continue
     const { metadata, hosts, services } = dump.Ingress.get(key)!
@@ -208,7 +187,7 @@ export function readGates(dump: Dump, { ingressAnnotations }: RawObjects): void 
       // A proxy runs in another namespace, so a short name is not one of this Ingress's neighbours.
       return findAddressesInFile(value.replaceAll(/\$(?:http_)?host\b/g, () => hosts.at(0) ?? '')).flatMap(
         ({ host }) => {
-          const internal = resolve(host, '')?.service
+          const internal = locate({ host, isCertain: true }, '')?.service
           const published = isAuthentication ? (publicHosts.get(host) ?? []) : []
           const named = (internal ? [internal] : published).filter(service => !own.includes(service))
           return named.map(service => ({ service, isCertain: isAuthentication && named.length === 1 }))

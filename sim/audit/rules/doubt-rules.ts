@@ -56,6 +56,7 @@ export const DOUBT_RULES: readonly DoubtRule[] = [
   { caveat: 'scratch-data', about: 'new-pods', when: f => losesUnprovedData(f) && f.signs.hasScratchData },
   { caveat: 'lost-endpoints', about: 'service', when: f => f.losesPods && f.signs.publishesLostPods },
   { caveat: 'no-config', about: 'service', when: f => f.losesPods && f.signs.lacksConfigMap && restsOnSettings(f) },
+  { caveat: 'no-service', about: 'service', when: f => f.loss.mayReachLostPods },
   { caveat: 'proxy', about: 'service', when: f => f.signs.hasUnseenTarget },
   { caveat: 'moved-volume', about: 'new-pods', when: f => f.needsNewPods && f.loss.movesPinnedVolume },
   { caveat: 'dns', about: 'service', when: f => f.loss.mayLoseDns },

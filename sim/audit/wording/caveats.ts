@@ -138,6 +138,11 @@ const TEXTS = {
     short: 'selon une ConfigMap absente de l’export',
     text: 'Ses pods lisent une ConfigMap que l’export n’a pas.',
   },
+  'no-service': {
+    check: 'Refaites l’export avec les services et les endpoints.',
+    short: 'selon un Service absent de l’export',
+    text: 'Une adresse nomme un Service que l’export n’a pas, et qui peut mener à des pods perdus.',
+  },
   'no-resource': {
     check: 'Refaites l’export avec les objets de ses opérateurs, que nomment les notes du rapport.',
     short: 'selon les réglages de son opérateur',

@@ -90,6 +90,10 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
       withUnreadSettings.length,
       `L’export n’a pas les ConfigMaps de ${shortListText(withUnreadSettings.map(qualifiedName), MAX_WORKLOAD_NAMES)} : une dépendance qui y est écrite n’est pas vue. Exportez aussi configmaps.`,
     ],
+    [
+      cluster.absentServices.length,
+      `L’export est incomplet : il a les Endpoints de ${shortListText(cluster.absentServices, MAX_WORKLOAD_NAMES)}, sans Service. Exportez aussi services.`,
+    ],
     [absentResources.length, `Des réglages de réplication manquent : exportez aussi ${listText(absentResources)}.`],
     [cluster.hasPods && !cluster.gap, 'Hypothèse : l’export couvre tous les namespaces.'],
     [isLoadBalancerAssumed(setup), 'Hypothèse : le load balancer de l’API survit à la perte de chaque site.'],

@@ -55,6 +55,7 @@ export const DOUBTS_ON_SURVIVORS: readonly Caveat[] = [
   'witness',
   'proxy',
   'no-config',
+  'no-service',
   'lost-endpoints',
   'preemption',
 ]

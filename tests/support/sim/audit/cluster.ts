@@ -61,6 +61,12 @@ export const service = (name: string, selector: object, spec = {}, namespace = '
   spec: { selector, ...spec },
 })
 
+export const endpoints = (name: string, pods: string[], namespace = 'production') => ({
+  kind: 'Endpoints',
+  metadata: { namespace, name },
+  subsets: [{ addresses: pods.map(pod => ({ targetRef: { kind: 'Pod', name: pod } })) }],
+})
+
 export const withVariables = (variables: Record<string, string>, container = {}) => ({
   containers: [{ env: Object.entries(variables).map(([name, value]) => ({ name, value })), ...container }],
 })

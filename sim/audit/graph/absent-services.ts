@@ -1,0 +1,70 @@
+/**
+ * Services that a dump lacks. Their Endpoints prove that they exist, and the dump is then incomplete. An address only
+ * suggests one, which leads to probable links.
+ */
+import { applicationIdOf, isDataStore } from '../facts/traits.ts'
+import { groupBy } from '../group-by.ts'
+import { SERVICE_SUFFIX } from '../guesses/names.ts'
+import { LOCAL_HOST } from '../guesses/settings.ts'
+import type { Dump, NamedService } from '../input/dump.ts'
+import { keyOf } from '../workload-id.ts'
+import { createResolver, type Address } from './addresses.ts'
+import type { Backends, ImportedWorkload } from './services.ts'
+
+/** Every cluster has these, so they show that the others were exported too. */
+export const hasAllEndpoints = ({ uids }: Dump) => uids.has('Endpoints/default/kubernetes')
+
+export const listAbsentServices = ({ endpointPods, Pod: pods, Service: services }: Dump) =>
+  [...endpointPods].flatMap(([key, listed]) => (!services.has(key) && listed.some(pod => pods.has(pod)) ? key : []))
+
+/** The names of the workloads that a Service may be named after. */
+const stemsOf = (service: string) => [service, service.replace(SERVICE_SUFFIX, '')]
+
+/** Returns a function that finds the Service of an address, even one that the dump lacks. */
+export function createLocator(dump: Dump) {
+  const resolve = createResolver(dump)
+  const namespaces = new Set([...dump.Pod.values()].map(pod => pod.metadata.namespace))
+  const names = new Set(listWorkloadNames(dump))
+  const namesakeOf = (service: string) => stemsOf(service).find(stem => names.has(stem))
+  const hasNamespace = (service: string) => namespaces.has(service.split('/')[0])
+  return ({ host, isCertain, isExplicit }: Address, namespace: string): Omit<NamedService, 'setting'> | undefined => {
+    const found = resolve(host, namespace)
+    if (found) return { ...found, isCertain }
+    const isHost = isCertain && (isExplicit || host.includes('.svc'))
+    if (LOCAL_HOST.test(host) || host === 'tcp' || (!isHost && hasAllEndpoints(dump))) return undefined
+    const absent = resolve(host, namespace, isHost ? hasNamespace : namesakeOf)?.service
+    if (absent === undefined) return undefined
+    // The word may be a secret, so only names of the dump are kept.
+    return { service: `${namesakeOf(absent) ?? absent.split('/')[0]}/*`, isCertain: false }
+  }
+}
+
+const listWorkloadNames = (dump: Dump) =>
+  [...dump.Deployment.values(), ...dump.StatefulSet.values(), ...dump.Pod.values()].flatMap(({ metadata, spec }) => {
+    const names = 'replicas' in spec ? [metadata.name, spec.serviceName] : [metadata.ownerReferences.at(0)?.name]
+    return names.flatMap(name => (name ? `${metadata.namespace}/${name}` : []))
+  })
+
+/** Returns a function that lists the members of each application to which a Service that the dump lacks may lead. */
+export function createCandidateFinder(dump: Dump, imported: readonly ImportedWorkload[], backends: Backends) {
+  const exposed = new Set([...backends.values()].flat())
+  const positions = [...imported.keys()].filter(i => imported[i].workload.kind !== 'Job')
+  const applications = [...groupBy(positions, i => keyOf(applicationIdOf(imported[i].workload))).values()]
+  const namesOf = ({ workload: { namespace, name, application }, controller }: ImportedWorkload) =>
+    [name, application?.name, controller?.spec.serviceName].flatMap(each => (each ? `${namespace}/${each}` : []))
+  const byName = new Map(
+    applications.flatMap(members => members.flatMap(i => namesOf(imported[i])).map(name => [name, members])),
+  )
+  // A store often has several Services.
+  const orphans = groupBy(
+    applications.filter(
+      ([first]) => !exposed.has(first) || imported[first].workload.isStateful || isDataStore(imported[first].workload),
+    ),
+    ([first]) => imported[first].workload.namespace,
+  )
+  return (service: string): number[][] => {
+    if (dump.Service.has(service)) return []
+    const namesakes = stemsOf(service.replace('/*', '')).flatMap(stem => (byName.has(stem) ? [byName.get(stem)!] : []))
+    return namesakes.length > 0 ? namesakes : (orphans.get(service.split('/')[0]) ?? [])
+  }
+}

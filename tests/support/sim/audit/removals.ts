@@ -1,0 +1,111 @@
+/** Dumps from which the tests remove one object, to see whether a verdict then turns safe. */
+import { auditCluster } from '../../../../sim/audit/audit.ts'
+import { createWorkload } from '../../../../sim/audit/example.ts'
+import { isSafe } from '../../../../sim/audit/outcomes.ts'
+import { CASES, readArchive, type Item } from './cases.ts'
+import { endpoints, NODES, service, setupOf, statefulSet, webDeployment, withLabels, withVariables } from './cluster.ts'
+
+type NamedDump = readonly [name: string, items: Item[]]
+
+const ANSWERS = { etcd: 'stacked', loadBalancer: 'redundant', storageSurvives: true } as const
+
+/** Whether each application is safe without each site. Empty if the dump is not called complete. */
+export function verdictsOf(items: object[]): Map<string, boolean> {
+  const { isComplete, zones } = auditCluster(setupOf(items, ANSWERS))
+  const lines = zones.flatMap(({ zone, applications }) =>
+    applications.map(line => [`${line.namespace}/${line.name} without ${zone}`, isSafe(line)] as const),
+  )
+  return new Map(isComplete ? lines : [])
+}
+
+export function listGreener(items: Item[], removals: Iterable<Item>): string[] {
+  const before = verdictsOf(items)
+  return [...removals].flatMap(removed =>
+    [...verdictsOf(items.filter(item => item !== removed))]
+      .filter(([name, isGreen]) => isGreen && before.get(name) === false)
+      .map(([name]) => `${name}, and without ${removed.kind} ${removed.metadata.name}`),
+  )
+}
+
+/** Nothing refers to a pod or to a route, and a label that repeats a name is no reference. */
+export function listReferenced(items: readonly Item[]): Item[] {
+  const texts = items.map(item =>
+    JSON.stringify(item, (key, value: unknown) => (/labels|selector/i.test(key) ? undefined : value)),
+  )
+  return items.filter(({ kind, metadata: { name } }, i) => {
+    if (/^(?:Pod|Secret|Ingress|\w*Route)$/.test(kind)) return false
+    const reference =
+      kind === 'Service'
+        ? `(?://|@|"value":"|"(?:service|backendRefs)":\\[?\\{"name":")${name}[.:"/]`
+        : `"${name}(?:"|-\\w+")`
+    return texts.some((text, other) => other !== i && new RegExp(reference).test(text))
+  })
+}
+
+export const CASE_DUMPS = Object.entries(CASES).flatMap(([name, { check, items }]): NamedDump[] =>
+  check.incomplete ? [] : [[name, items]],
+)
+export const REPORTED_DUMPS = Object.entries(readArchive('reported-cases') as Record<string, { items: Item[] }>).map(
+  ([name, { items }]): NamedDump => [name, items],
+)
+
+const namespace = 'production'
+const run = (command: string) => ({ exec: { command: ['sh', '-c', command] } })
+const ingress = (url: string) => ({
+  kind: 'Ingress',
+  metadata: { namespace, name: 'web', annotations: { 'nginx.ingress.kubernetes.io/auth-url': url } },
+  spec: { ingressClassName: 'alb', defaultBackend: { service: { name: 'web' } } },
+})
+
+/** The ways in which `web` names a Service. It runs on `a` if it only needs that Service in order to start. */
+const REFERENCES: Record<string, (name: string) => object[]> = {
+  'a bare word': name => webDeployment(withVariables({ STORE: name }), ['b']),
+  'an argument': name => webDeployment({ containers: [{ args: ['web', '--store', name] }] }, ['b']),
+  'a URL': name => webDeployment(withVariables({ STORE: `acme://${name}` }), ['b']),
+  'a probe': name => webDeployment({ containers: [{ readinessProbe: run(`pg_isready -h ${name}`) }] }, ['b']),
+  'a start hook': name =>
+    webDeployment({ containers: [{ lifecycle: { postStart: run(`curl http://${name}`) } }] }, ['a']),
+  'an init command': name => webDeployment({ initContainers: [run(`nc -z ${name} 5432`).exec] }, ['a']),
+  'a registry': name => webDeployment({ containers: [{ image: `${name}.production.svc:5000/web` }] }, ['a']),
+  'an auth-url': name => [...webDeployment({}, ['b']), ingress(`http://${name}.production.svc/auth`)],
+  'a file': name => [
+    ...webDeployment({ volumes: [{ configMap: { name: 'web' } }] }, ['b']),
+    { kind: 'ConfigMap', metadata: { namespace, name: 'web' }, data: { file: `host: ${name}` } },
+  ],
+  'an alias': name => [
+    ...webDeployment(withVariables({ DB_HOST: 'alias' }), ['b']),
+    service('alias', {}, { externalName: `${name}.production.svc.cluster.local` }),
+  ],
+}
+
+const [SET, LEADER, ...FOLLOWERS] = statefulSet('db', 'abb', 'acme')
+/** What is behind that Service, which the loss of A affects: its objects, and more of the Service's spec. */
+const PROVIDERS: Record<string, [object[], object?]> = {
+  'a set that stops': [statefulSet('db', 'a', 'acme')],
+  'a store without a disk': [createWorkload('Deployment', 'db', ['a'], { containers: [{ image: 'postgres' }] })],
+  'a leader': [[SET, withLabels(LEADER, { role: 'master' }), ...FOLLOWERS], { selector: { role: 'master' } }],
+  'pods that stay listed': [createWorkload('Deployment', 'db', ['a', 'b']), { publishNotReadyAddresses: true }],
+}
+
+/** Without Endpoints, a word shows that a Service is missing only if a workload has that name. */
+const EXPORTS: [name: string, others: object[]][] = [
+  ['db', []],
+  ['db-rw', []],
+  ['orders', [endpoints('kubernetes', [], 'default'), endpoints('orders', ['db-0']), endpoints('web', ['web-0'])]],
+]
+
+/** An ExternalName has no Endpoints and no pods: without it, its name is that of any machine outside the cluster. */
+export const listRemovable = (items: readonly Item[]) =>
+  items.filter(({ kind, metadata }) => /^(?:Service|ConfigMap|Endpoints)$/.test(kind) && metadata.name !== 'alias')
+
+export const CALLERS = Object.entries(REFERENCES).flatMap(([how, callerOf]) =>
+  Object.entries(PROVIDERS).flatMap(([what, [provider, spec]]) =>
+    EXPORTS.map(([name, others]): NamedDump => {
+      const services = [service(name, { app: 'db' }, spec), service('web', { app: 'web' })]
+      return [
+        `${name}, ${what}, in ${how}`,
+        [...NODES, ...provider, ...services, ...callerOf(name), ...others] as Item[],
+      ]
+    }),
+  ),
+)
