@@ -19,6 +19,7 @@ const OPERATOR_RESOURCES: readonly ReturnType<typeof ownedBy>[] = [
   { kind: 'Cluster', name: 'clusters.postgresql.cnpg.io', of: [{ $kind: /^Cluster$/ }] },
   { kind: 'Kafka', name: 'kafkas.kafka.strimzi.io', of: [{ 'strimzi.io/kind': /^Kafka$/ }] },
   { kind: 'postgresql', name: 'postgresqls.acid.zalan.do', of: [{ application: /^spilo$/ }] },
+  { kind: 'postgresql', name: 'endpoints', of: [{ application: /^patroni$/ }, { $image: /^patroni$/m }] },
   ownedBy('PostgresCluster', 'postgresclusters'),
   ownedBy('MongoDBCommunity', 'mongodbcommunity'),
   ownedBy('PerconaServerMongoDB', 'perconaservermongodbs'),

@@ -31,7 +31,7 @@ const DATABASE_PROXIES: Matcher = [
 ]
 
 export const PROXIES_WITH_OWN_ROUTES: Matcher = [
-  ...['$name', NAME].map(key => ({ [key]: names.PROXY_WITH_OWN_ROUTES })),
+  ...['$name', '$image', NAME].map(key => ({ [key]: names.PROXY_WITH_OWN_ROUTES })),
   { istio: /./ },
 ]
 
@@ -87,7 +87,10 @@ const ROLES: readonly (readonly [Role, Matcher])[] = [
       { [NAME]: /^contour$/, [COMPONENT]: /^envoy$/ },
       // istio/istio, whose waypoints are gateways inside the mesh
       { istio: /^(?:ingress|gateway$)/ },
+      { $name: /^istio-ingressgateway$/ },
       { 'gateway.networking.k8s.io/gateway-name': /./, 'gateway.istio.io/managed': /^(?!.*mesh)/ },
+      // By their usual names: these proxies have kinds of route that are not read.
+      { $image: /^(?:apisix|emissary|gloo-envoy-wrapper|cloudflared)$/ },
       // openshift/cluster-ingress-operator
       { 'ingresscontroller.operator.openshift.io/deployment-ingresscontroller': /./ },
     ],

@@ -19,9 +19,11 @@ interface PublicRoute {
 const SEPARATORS = /[\s,;"'()[\]{}<>|&?`]+/
 /** A run of the characters of a host name, without the `_service._tcp.` of a DNS record. */
 const TOKEN = /(?:_[\w-]+\.)*(\w[\w.-]*)/g
-const HOST_KEY = /^(?:host(?:name)?|server|address|url)s?$/i
-/** The text before a host, in a URL that is not that of a bucket or of a file. */
-const NETWORK_SCHEME = /(?<!s3a?|gs|file|unix):\/\/(?:[^/]*@)?$/
+const HOST_KEY = /(?:^|[$._])(?:host(?:name)?|server|address|url)s?$/i
+/** The text before a host in a URL. */
+const NETWORK_SCHEME = /:\/\/(?:[^/]*@)?$/
+/** The text before the name of a file, of a bucket, or of a database after its port. */
+const LOCAL_NAME = /(?:\b(?:s3a?|gs|file|unix|sqlite3?|h2:\w+):\/*|:\d+:)$/
 const PORT = /^[1-9]\d{3,4}$/
 /** Longer values are certificates or scripts. */
 const MAX_CHARACTERS = { value: 20_000, word: 1_000 }
@@ -50,8 +52,9 @@ export function findAddresses(setting: string, value: string): Address[] {
         /(?:\/\/|@|\/dev\/tcp\/)$/.test(before) || /^:\d/.test(after) || (after === '' && PORT.test(next))
       // A scheme, a user, a key, an option or a part of a path.
       const hasOtherRole = /^[^/]*(?::\/\/|@)|^(?::[a-z][\w.]*)*=/i.test(after) || /^-+$/.test(before)
-      const isInPath = before.endsWith('/') && !/(?:\/\/|\/dev\/tcp\/)$/.test(before) && !/^:\d/.test(after)
-      if (hasOtherRole || isInPath || /^\d+$/.test(host) || IGNORED_SETTING.test(name)) return []
+      const isInPath = LOCAL_NAME.test(before) || /(?<!\/|\/dev\/tcp)\/$/.test(before)
+      if (hasOtherRole || (isInPath && !/^:\d/.test(after)) || /^\d+$/.test(host) || IGNORED_SETTING.test(name))
+        return []
       const isNamed = [name, `${previous} ${key}`].some(each => ADDRESS_SETTING.test(each)) && !/^:[a-z]/i.test(after)
       const isAddress = isMarked || isNamed || host.includes('.')
       // The first word of a command is a program.

@@ -2,7 +2,7 @@
 import { INSTANCE, NAME, type Matcher } from '../facts/products.ts'
 import { isDataStore, matches } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
-import { MANAGED_CLASS, PROXY_NAME } from '../guesses/names.ts'
+import { MANAGED_CLASS, PLATFORM_NAMESPACE, PROXY_NAME } from '../guesses/names.ts'
 import type { Dump } from '../input/dump.ts'
 import type { ObjectOf } from '../input/objects.ts'
 import type { Link, Workload } from '../types.ts'
@@ -36,13 +36,18 @@ export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], b
     preferProxies(candidates.filter(i => predicate(workloads[i])))
   const backendsAt = (host: string) => backends.get(resolve(host, '')?.service ?? '') ?? []
 
-  const outerServices = [...dump.Service].filter(([, { spec }]) => /LoadBalancer|NodePort/.test(spec.type ?? ''))
+  const outerServices = [...dump.Service].filter(
+    ([, { spec }]) => /LoadBalancer|NodePort/.test(spec.type ?? '') || spec.externalIPs.length > 0,
+  )
   const outer = new Set(outerServices.flatMap(([key]) => backends.get(key)!))
+  // On the network of its node, a pod need not declare its ports.
+  const listensOnNode = ({ workload: { model, namespace }, pods }: ImportedWorkload) =>
+    model.hostPorts?.length
+      ? model.hostPorts.some(port => /^TCP\/(?:80|443)$/.test(port))
+      : pods.at(0)?.spec.hostNetwork && !PLATFORM_NAMESPACE.test(namespace)
   /** The workloads that traffic can reach from outside the cluster. */
   const doors = [...workloads.keys()].filter(
-    i =>
-      (outer.has(i) || workloads[i].model.hostPorts?.some(port => /^TCP\/(?:80|443)$/.test(port))) &&
-      !isDataStore(workloads[i]),
+    i => (outer.has(i) || listensOnNode(imported[i])) && !isDataStore(workloads[i]),
   )
   /** A load balancer checks each node itself if traffic stays on the node that receives it. */
   function toLink(positions: readonly number[], isCertain: boolean): Link {
@@ -97,8 +102,9 @@ export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], b
     )
   }
 
-  function linksOfGateway(namespace: string, name: string): Link[] {
-    const gateway = dump.Gateway.get(`${namespace}/${name}`)
+  function linksOfGateway(key: string): Link[] {
+    const [namespace, name] = key.split('/')
+    const gateway = dump.Gateway.get(key)
     return linksTo(
       gateway?.spec.gatewayClassName ?? name,
       proxiesWhere(
@@ -134,10 +140,11 @@ export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], b
   for (const ingress of dump.Ingress.values())
     publish(ingress.services, ingress.metadata.namespace, linksOfIngress(ingress))
   for (const { metadata, spec } of ROUTE_KINDS.flatMap(kind => [...dump[kind].values()])) {
-    // A route whose parent is a Service belongs to a mesh.
-    const links = spec.parentRefs
-      .filter(({ kind }) => kind === 'Gateway')
-      .flatMap(({ namespace = metadata.namespace, name }) => linksOfGateway(namespace, name))
+    const links = spec.parentRefs.flatMap(({ kind, namespace = metadata.namespace, name }) => {
+      if (kind === 'Gateway') return linksOfGateway(`${namespace}/${name}`)
+      // A route whose parent is a Service belongs to a mesh. A ListenerSet, which is not read, extends some Gateway.
+      return kind.endsWith('ListenerSet') ? [...dump.Gateway.keys()].flatMap(linksOfGateway).map(asProbable) : []
+    })
     publish(
       spec.rules.flatMap(rule => rule.backendRefs),
       metadata.namespace,
@@ -146,11 +153,9 @@ export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], b
   }
   for (const { metadata, spec, status } of dump.Route.values()) {
     const routers = proxiesWhere(({ traits }) => status.ingress.some(each => each.routerName === traits[ROUTER_LABEL]))
-    publish([spec.to], metadata.namespace, linksTo('router', routers))
+    publish([spec.to, ...spec.alternateBackends], metadata.namespace, linksTo('router', routers))
   }
-  const unseen = listGatewaysWithUnseenRoutes(dump).flatMap(key =>
-    linksOfGateway(...(key.split('/') as [string, string])),
-  )
+  const unseen = listGatewaysWithUnseenRoutes(dump).flatMap(linksOfGateway)
   return { entries, possibleEntries, withLostPods, unseenEntries: unseen.map(asProbable) }
 }
 

@@ -72,7 +72,7 @@ export const INJECTOR_NAME = /(?:^|-)injector$/
 export const PROXY_NAME = /ingress|gateway|proxy|router/
 
 /** An ingress controller that also has route kinds of its own, which the audit does not read. */
-export const PROXY_WITH_OWN_ROUTES = /traefik|istio|envoy|contour|kong/
+export const PROXY_WITH_OWN_ROUTES = /traefik|istio|envoy|contour|kong|apisix|emissary|cloudflared/
 
 /** A class that a cloud's load balancer serves, or the network plugin of each node. */
 export const MANAGED_CLASS = /^(?:alb\b|gce\b|gke-|azure-a|amazon-|cilium$)/

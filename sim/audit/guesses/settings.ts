@@ -119,12 +119,19 @@ export const WAITING_COMMAND = nameThat({ contains: ['until ', 'while ! ', 'wait
 export const LOCAL_HOST = /^(?:127\.|0\.0\.0\.0|169\.254\.|localhost\b|kubernetes\.default\b)/
 
 /** A folder in which programs keep their data. */
-export const DATA_FOLDER = /^\/(?:var\/(?:lib|opt)|bitnami)\/|(?:data|[/_-](?:db|databases?|storage|uploads))(?:\/|$)/i
+export const DATA_FOLDER = nameThat({
+  contains: [
+    `^/${anyOf('var/lib', 'var/opt', 'var/spool', 'bitnami', 'prometheus', 'loki')}/`,
+    `${anyOf('(?<!meta)data(?:-?[0-9]+)?', '[/_-](?:db|databases?|storage|uploads)', '_home')}(?:/|$)`,
+  ],
+})
+
+const DATA = anyOf('data', 'storage', 'db', 'database', 'store', 'tsdb', 'uploads?', 'state', 'filesystem')
+const PLACE = anyOf('dir', '(?:root)?directory', 'path', 'root', 'folder', 'home', 'file', 'location', 'url')
 
 /** A setting that names such a folder. */
-export const DATA_SETTING =
-  /(?:data|storage|db|database|store|tsdb)(?:[._-]?(?:dir|directory|path|root|folder|home|file))?$/i
+export const DATA_SETTING = nameThat({ endsWith: [`${DATA}(?:[._-]?${PLACE}s?)?`, 'log[._]dirs'] })
 
 /** A folder or a volume whose content a program can do without. */
 export const SCRATCH_FOLDER =
-  /cache|scratch|(?:^|[/_-])(?:te?mp|logs?|run|sockets?|nginx|secrets?|certs?|conf(?:ig)?|plugins)(?:[/_-]|$)/i
+  /cache|scratch|(?:^|[/_-])(?:te?mp|logs?(?![._]dirs)|run|sockets?|sessions|istio|nginx|secrets?|certs?|conf(?:ig)?|plugins)(?:[/_-]|$)/i

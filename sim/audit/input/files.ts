@@ -1,4 +1,5 @@
 /** Reads a configuration file line by line, whatever its format, and finds the Services that it names. */
+import { attempt } from 'es-toolkit/util'
 import { findAddresses, isDispensable, type Address } from '../graph/addresses.ts'
 import { WATCHED_SECTION } from '../guesses/settings.ts'
 
@@ -8,6 +9,8 @@ const COMMENT = /^\s*(?:#|;|\/\/|<!--)|\s#\s/
 /** `key: value`, `key = value`, `"key": value`, `- key: value` or `<key>value`, but not the scheme of a URL. */
 const ENTRY = /^[\s-]*(?:["']?([\w.-]+)["']?\s*(?:=|:(?!\/\/|\d))|<([\w.-]+)>)(.*)/
 const INI_SECTION = /^\[+([\w. -]+)\]/
+const XML_COMMENT = /<!--[^]*?(?:-->|$)/g
+const XML_PROPERTY = /\b(?:name|key)(?:="|>)([\w.-]+)(?:"|<\/\w+>)\s*<?value[=>]/g
 /** Long enough to hold an address. */
 const BASE64 = /^[A-Za-z\d+/]{24,}={0,2}$/
 
@@ -20,8 +23,7 @@ export const withoutComments = (file: string) =>
 /** An injected agent may get its file as a variable, in base64. Empty for any other value. */
 export function decodeFile(value: string): string {
   if (value.length % 4 !== 0 || value.length > MAX_CHARACTERS || !BASE64.test(value)) return ''
-  // Compact JSON is one line, whose first key would name all its values.
-  return atob(value).replaceAll(/[{,](?=")/g, '\n')
+  return atob(value)
 }
 
 /** Each line with the keys that enclose it, which tell `tracing: { endpoint }` from `storage: { endpoint }`. */
@@ -39,9 +41,17 @@ export function readLines(file: string): { keys: string[]; value: string }[] {
   })
 }
 
+/** JSON and XML may hold any number of entries on a line, and XML may give a key as the value of `name`. */
+function toOneEntryPerLine(file: string): string {
+  const [, json] = attempt(() => /^\s*[{[]/.test(file) && JSON.stringify(JSON.parse(file), null, 1))
+  if (json) return json
+  if (!/^\s*</.test(file)) return file
+  return file.replaceAll(XML_COMMENT, '').replaceAll(XML_PROPERTY, '$1=').replaceAll('><', '>\n<')
+}
+
 /** The hosts that a file names as addresses. A bare word is not enough here: a file has too many. */
 export function findAddressesInFile(file: string): Address[] {
-  const addresses = readLines(file)
+  const addresses = readLines(toOneEntryPerLine(file))
     .filter(({ keys }) => !keys.some(key => isDispensable(key) || WATCHED_SECTION.test(key)))
     .flatMap(({ keys, value }) => findAddresses(keys.at(-1) ?? 'file', value))
   return [...new Map(addresses.filter(each => each.isCertain).map(each => [each.host, each])).values()]

@@ -101,6 +101,7 @@ const podSpec = object({
   nodeName: optional(text, ''),
   schedulerName: optional(text, 'default-scheduler'),
   priority: optional(v.number(), 0),
+  hostNetwork: v.nullish(v.boolean()),
   preemptionPolicy: v.nullish(text),
   terminationGracePeriodSeconds: v.nullish(v.number()),
   nodeSelector: labels,
@@ -303,6 +304,7 @@ export const SCHEMAS = {
       internalTrafficPolicy: optional(text),
       externalTrafficPolicy: optional(text),
       publishNotReadyAddresses: v.nullish(v.boolean()),
+      externalIPs: list(text),
       externalName: optional(text),
       ports: list(object({ port: optional(count), nodePort: optional(count) })),
     }),
@@ -338,7 +340,7 @@ export const SCHEMAS = {
   /** OpenShift's. */
   Route: object({
     metadata,
-    spec: object({ host: optional(text), to: object({ name: text }) }),
+    spec: object({ host: optional(text), to: object({ name: text }), alternateBackends: list(object({ name: text })) }),
     status: v.nullish(object({ ingress: list(object({ routerName: optional(text, '') })) }), {}),
   }),
   CSIDriver: object({ metadata, spec: object({ attachRequired: optional(v.boolean(), true) }) }),

@@ -83,6 +83,8 @@ export interface RawSpec {
 export const TEXT_RECORD = v.record(v.string(), v.string())
 /** `$(NAME)` as Kubernetes expands it, or `${NAME}` and `$NAME` as a shell does. */
 const REFERENCE_PATTERN = /\$(?:\(([\w.-]+)\)|\{(\w+)\}|(\w+))/g
+/** Alone, in a list, or in the URL of a file. */
+const PATH = /(?<=^|[,;"']|(?:sqlite3?|file):\/{0,3})\/[^/,;"'][^,;"']*/g
 /** Variables that repeat each other could otherwise grow exponentially. */
 const MAX_EXPANDED_CHARACTERS = 2_000
 
@@ -132,9 +134,12 @@ export function keepsFilesOnNode({ metadata, spec: { volumes } }: Pod, spec: Raw
 
 /** Whether a container writes its data in a volume that is deleted with its pod. */
 export function keepsDataInScratch(pod: Pod, spec: RawSpec, container: Container, values: ReadonlyMap<string, string>) {
-  const options = [...values.get('')!.matchAll(/(--?[\w.-]{1,80})[= ](\/\S+)/g)].map(([, name, path]) => [name, path])
-  const paths = [...values, ...options].flatMap(([name, path]) =>
-    DATA_SETTING.test(name) && !SCRATCH_FOLDER.test(name) ? `${path}/` : [],
+  const options = [...values.get('')!.matchAll(/(--?[\w.-]{1,80})[= ](["']?\/\S+)/g)].map(([, name, path]) => [
+    name,
+    path,
+  ])
+  const paths = [...values, ...options].flatMap(([name, value]) =>
+    DATA_SETTING.test(name) && !SCRATCH_FOLDER.test(name) ? (value.match(PATH) ?? []).map(path => `${path}/`) : [],
   )
   const scratch = listOf(spec.volumes).filter((_, i) => /^(?:emptyDir|ephemeral)$/.test(pod.spec.volumes[i]?.type))
   const folders = listOf(container.volumeMounts).map(mount => `${String(mount?.mountPath).replace(/\/$/, '')}/`)
@@ -203,7 +208,7 @@ export function readEnvironment(container: Container, namespace: string, configM
   // Kubernetes gives each pod a variable with the address of each Service of its namespace.
   const valueOf = (name: string) =>
     values.get(name)?.slice(0, MAX_EXPANDED_CHARACTERS) ??
-    /^(\w+)_SERVICE_HOST$/.exec(name)?.[1].replaceAll('_', '-').concat(`.${namespace}`) ??
+    /^(\w+)_(?:SERVICE_HOST|PORT_\d+_TCP_ADDR)$/.exec(name)?.[1].replaceAll('_', '-').concat(`.${namespace}`) ??
     (name.endsWith('PORT') ? '0' : undefined)
   const expand = (text: string) =>
     text.replace(

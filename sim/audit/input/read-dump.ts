@@ -7,7 +7,7 @@ import type { Dump } from './dump.ts'
 import { checkCount, checkSize, InputError, LIMITS, REDO_ADVICE } from './limits.ts'
 import { NODE_TABLE_HEADER, readNodeTable } from './node-table.ts'
 import { ENDPOINT_PODS, SCHEMAS, toPlainText, type Kind, type Pod } from './objects.ts'
-import type { RawObjects } from './pod-spec.ts'
+import { listOf, type RawObjects } from './pod-spec.ts'
 import { readResource } from './replication-settings.ts'
 import { readGates, readSettings, settingsKeyOf } from './settings.ts'
 
@@ -34,7 +34,7 @@ const KUBECTL_ADVICE: readonly (readonly [RegExp, string])[] = [
 /** A workload whose volume or Service is missing gets a caveat, and other projects reuse the names of these kinds. */
 const SKIPPABLE_KIND = /^(?:PersistentVolume|Service|Replica|Setting|Ingress|Gateway|CSIDriver|\w*Route)/
 /** Clusters share the names of these objects, and seldom create them anew. */
-const LASTING_KIND = /^(?:Node|Namespace|Service|Deployment|StatefulSet|DaemonSet)$/
+const LASTING_OBJECT = /^(?:Node|podCIDR|Namespace|Service|Deployment|StatefulSet|DaemonSet)\/|\/kube-root-ca\.crt$/
 
 export const readDump = (source: string) => collectObjects(readValues(source))
 
@@ -108,19 +108,33 @@ function collect(dump: Dump, raw: RawObjects, value: unknown, listedKind: string
     for (const item of items) collect(dump, raw, item, kind.replace(/List$/, ''), depth + 1)
     return
   }
-  if (!/^(?:Pod|Secret|.*List)$/.test(kind)) recordUid(dump, kind, value)
+  if (!/^(?:Secret|.*List)$/.test(kind)) recordIdentity(dump, kind, value)
   if (Object.hasOwn(SCHEMAS, kind)) addObject(dump, raw, kind as Kind, value)
   else addOtherObject(dump, raw, kind, value)
 }
 
-function recordUid({ uids }: Dump, kind: string, { metadata }: { metadata?: Record<string, string> }): void {
-  const key = `${kind}/${metadata?.namespace ?? ''}/${metadata?.name}`
-  const [known, uid] = [uids.get(key), metadata?.uid]
-  if (known && uid && known !== uid && LASTING_KIND.test(kind))
-    throw new InputError(
-      'Cet export mêle plusieurs clusters : un même objet y a deux uid. Auditez chaque cluster à part.',
-    )
-  uids.set(key, uid ?? known)
+interface Identity {
+  readonly metadata?: Partial<Record<'namespace' | 'name' | 'uid' | 'deletionTimestamp', string>> & {
+    readonly ownerReferences?: readonly (Partial<Record<'kind' | 'name' | 'uid', string>> | null)[]
+  }
+  readonly spec?: { readonly podCIDR?: string }
+}
+
+/** One cluster has one uid for each name, even in a pod's reference to its owner, and one node for each range. */
+function recordIdentity({ uids }: Dump, kind: string, { metadata, spec }: Identity): void {
+  function record(key: string, uid: string | undefined) {
+    const known = uids.get(key)
+    if (known && uid && known !== uid && LASTING_OBJECT.test(key))
+      throw new InputError(
+        'Cet export mêle plusieurs clusters : un même objet y a deux uid, ou deux nœuds un même podCIDR. Auditez chaque cluster à part.',
+      )
+    uids.set(key, uid ?? known)
+  }
+  const { namespace = '', name, uid, ownerReferences, deletionTimestamp } = metadata ?? {}
+  const owner = deletionTimestamp ? undefined : listOf(ownerReferences).at(0)
+  if (kind !== 'Pod') record(`${kind}/${namespace}/${name}`, uid)
+  else if (owner?.kind === 'DaemonSet') record(`DaemonSet/${namespace}/${owner.name}`, owner.uid)
+  if (kind === 'Node' && spec?.podCIDR) record(`podCIDR/${spec.podCIDR}`, name)
 }
 
 function addOtherObject(dump: Dump, raw: RawObjects, kind: string, value: object): void {
