@@ -1,4 +1,5 @@
 /** Looks for the worst way in which Kubernetes can evict and replace the pods of a lost site. */
+import { SECOND } from '../../kernel/time.ts'
 import type { PlatformState } from '../../worlds/platform/state.ts'
 import { nodeNamesOn } from '../sites.ts'
 import type { Setup, Workload } from '../types.ts'
@@ -33,13 +34,14 @@ export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: numb
   const orderCount = state.apiUp && lostPods.length > 0 && !isCutShort ? FULL_SEARCH.orderCount : 0
   const skipped =
     lostPods.length > FULL_SEARCH.minPodsToSkip ? findSteady(state, workloadIndexes, firstRun.results) : undefined
+  const latest = skipped && asIfTaintedLast(state, workloads, firstRun.results)
   for (let index = 0; index < orderCount; index++) {
     if (index === FIRST_ORDER) continue
     onProgress?.(index / orderCount)
     const { results } = simulateOrder(setup, loss, { index, skipped }, isCutShort)
     runs.push({
       order: { index },
-      results: results.map((result, i) => (skipped?.has(i) ? firstRun.results[i] : result)),
+      results: results.map((result, i) => (skipped?.has(i) ? latest![i] : result)),
     })
   }
   // A workload that is confined to a few nodes, and that always just found room, gets an order played against it.
@@ -56,6 +58,17 @@ export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: numb
     runs.push({ order, results })
   }
   return { state, runs }
+}
+
+/** Nodes are tainted one by one, so the worst order for a steady workload is the one in which its node comes last. */
+function asIfTaintedLast(state: PlatformState, workloads: readonly Workload[], results: readonly SimulationResult[]) {
+  const taintedAt = new Map(state.nodeSpecs.map(({ name }, i) => [name, state.objects.nodes[i].taintedAt]))
+  const last = Math.max(...taintedAt.values())
+  return results.map((result, i) => {
+    const own = Math.max(...workloads[i].pods.map(pod => taintedAt.get(pod.node)!))
+    const delay = own >= 0 && result.settledSeconds > 0 ? Math.round((last - own) / SECOND) : 0
+    return { ...result, settledSeconds: result.settledSeconds + delay }
+  })
 }
 
 /** If no pod is short of room, no order matters to a workload that keeps serving, and that no placement rule names. */
