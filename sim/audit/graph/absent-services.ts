@@ -20,6 +20,8 @@ export const listAbsentServices = ({ endpointPods, Pod: pods, Service: services 
 /** The names of the workloads that a Service may be named after. */
 const stemsOf = (service: string) => [service, service.replace(SERVICE_SUFFIX, '')]
 
+export type Locator = ReturnType<typeof createLocator>
+
 /** Returns a function that finds the Service of an address, even one that the dump lacks. */
 export function createLocator(dump: Dump) {
   const resolve = createResolver(dump)

@@ -3,7 +3,7 @@ import { memoize } from 'es-toolkit/function'
 import { CALLED_HOST, LOCAL_HOST, WAITING_COMMAND } from '../guesses/settings.ts'
 import type { Dump, NamedService, PodSettings } from '../input/dump.ts'
 import { withoutComments } from '../input/files.ts'
-import { createLocator } from './absent-services.ts'
+import type { Locator } from './absent-services.ts'
 import { createResolver, findAddresses, indexPublicHosts } from './addresses.ts'
 import type { Backends } from './services.ts'
 
@@ -22,8 +22,8 @@ const API_SERVICE = 'default/kubernetes'
 /** Servers that have the same `setting` stand in for each other, so each call gets a number that no variable has. */
 const FIRST_CALL = 1_000_000
 
-export function createStartCallFinder(dump: Dump) {
-  const [resolve, locate, publicHosts] = [createResolver(dump), createLocator(dump), indexPublicHosts(dump)]
+export function createStartCallFinder(dump: Dump, locate: Locator) {
+  const [resolve, publicHosts] = [createResolver(dump), indexPublicHosts(dump)]
   const addressesIn = memoize((command: string) => findAddresses('', command))
   const hostsCalledBy = memoize((command: string) => ` ${command}`.toLowerCase().match(CALLED_HOST) ?? [])
 

@@ -6,7 +6,7 @@ import type { Dump, StartService } from '../input/dump.ts'
 import { containersOf, type RawSpec } from '../input/pod-spec.ts'
 import type { Link } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
-import { createLocator } from './absent-services.ts'
+import type { Locator } from './absent-services.ts'
 import { indexPublicHosts } from './addresses.ts'
 import type { ImportedWorkload } from './services.ts'
 
@@ -16,8 +16,8 @@ const LOOPBACK_HOSTS = ['localhost', '127.0.0.1']
 const FIRST_NODE_PORT = 30_000
 
 /** Returns a function that finds the Services of the cluster from which a pod's images come. */
-export function createRegistryFinder(dump: Dump) {
-  const [locate, publicHosts] = [createLocator(dump), indexPublicHosts(dump)]
+export function createRegistryFinder(dump: Dump, locate: Locator) {
+  const publicHosts = indexPublicHosts(dump)
   const nodePorts = new Map(
     [...dump.Service].flatMap(([key, { spec }]) => spec.ports.map(({ nodePort }) => [nodePort, key] as const)),
   )

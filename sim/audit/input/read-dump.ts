@@ -9,7 +9,7 @@ import { NODE_TABLE_HEADER, readNodeTable } from './node-table.ts'
 import { ENDPOINT_PODS, SCHEMAS, toPlainText, type Kind, type Pod } from './objects.ts'
 import { listOf, type RawObjects } from './pod-spec.ts'
 import { readResource } from './replication-settings.ts'
-import { readGates, readSettings, settingsKeyOf } from './settings.ts'
+import { readSettings, settingsKeyOf } from './settings.ts'
 
 /** Unindented lines that a terminal or a chat adds: code fences, warnings, commands and bare prompts. */
 const NOISE_PATTERNS = [
@@ -79,7 +79,6 @@ export function collectObjects(values: Iterable<unknown>): Dump {
   for (const value of values) collect(dump, raw, value, '', 0)
   if (dump.Node.size === 0) throw new InputError(`Cet export ne contient aucun objet Node. ${REDO_ADVICE}`)
   readSettings(dump, raw)
-  readGates(dump, raw)
   return dump
 }
 

@@ -6,7 +6,7 @@
 import { memoize } from 'es-toolkit/function'
 import * as v from 'valibot'
 import { PROOFS } from '../facts/proofs.ts'
-import { createLocator } from '../graph/absent-services.ts'
+import { createLocator, type Locator } from '../graph/absent-services.ts'
 import { findAddresses, indexPublicHosts, isDispensable, type Address } from '../graph/addresses.ts'
 import { createStartCallFinder } from '../graph/start-calls.ts'
 import { createRegistryFinder } from '../graph/start-links.ts'
@@ -51,8 +51,10 @@ interface Setting {
 }
 
 export function readSettings(dump: Dump, raw: RawObjects): void {
-  const [findServices, findRegistries] = [createServiceFinder(dump), createRegistryFinder(dump)]
-  const findStartCalls = createStartCallFinder(dump)
+  const locate = createLocator(dump)
+  readGates(dump, raw, locate)
+  const [findServices, findRegistries] = [createServiceFinder(dump, locate), createRegistryFinder(dump, locate)]
+  const findStartCalls = createStartCallFinder(dump, locate)
   const replicationSettingsIn = memoize(findReplicationSettings)
   const classes = new Set([...dump.Ingress.values()].map(ingress => ingress.className))
   for (const [key, { pod, spec: rawSpec }] of raw.pods) {
@@ -136,8 +138,8 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
 const toText = (settings: readonly string[]) => settings.flatMap(withoutComments).join('\n')
 
 /** Returns a function that finds the Services that a pod names, and those that its init containers need. */
-function createServiceFinder(dump: Dump) {
-  const [locate, publicHosts] = [createLocator(dump), indexPublicHosts(dump)]
+function createServiceFinder(dump: Dump, locate: Locator) {
+  const publicHosts = indexPublicHosts(dump)
   const findersByName = memoize((name: string) => memoize((value: string) => findAddresses(name, value)))
   const addressesOf = ({ name, value }: Setting) => findersByName(name)(value)
   // A short name in a file is often one that the file defines, as nginx's upstreams are.
@@ -175,8 +177,8 @@ function createServiceFinder(dump: Dump) {
 }
 
 /** A proxy fails each request whose authentication service does not answer. Other annotations only suggest a need. */
-export function readGates(dump: Dump, { ingressAnnotations }: RawObjects): void {
-  const [locate, publicHosts] = [createLocator(dump), indexPublicHosts(dump)]
+function readGates(dump: Dump, { ingressAnnotations }: RawObjects, locate: Locator): void {
+  const publicHosts = indexPublicHosts(dump)
   for (const [key, annotations] of ingressAnnotations) {
     if (!v.is(TEXT_RECORD, annotations)) continue
     const { metadata, hosts, services } = dump.Ingress.get(key)!
