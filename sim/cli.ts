@@ -41,19 +41,20 @@ const COMMAND_PREFIX = IS_CHECKOUT ? 'npm run --silent sim --' : 'npx deux-sites
 
 const AUDIT_USAGE = `${COMMAND_PREFIX} audit <files, folder or -> [options: see audit --help]`
 
-const AUDIT_OPTIONS = `Options (celles qui portent * peuvent être répétées) :
-  --json                         le rapport en JSON, décrit dans docs/reference/audit.md
-  --site-label LABEL             le label qui donne le site d’un nœud ; par défaut, sa zone
-  --site SITE=NŒUD,NŒUD *        place ces nœuds sur ce site
-  --etcd stacked|managed|A,A,B   sur les control planes, chez un fournisseur, ou le site de chaque membre
-  --load-balancer redundant|SITE le load balancer de l’API est redondant, ou n’est que sur ce site
-  --failover control-plane|all   les VM qui redémarrent sur un autre site ; par défaut, none
-  --witness elsewhere|SITE       avec --failover, le site du témoin du stockage
-  --storage-survives             le stockage partagé survit, sauf un volume lié au site ou à une seule copie
-  --storage-class CLASSE=SITE *  le seul site qui a les données de cette classe, ou redundant
-  --namespace, -n NOM *          limite le rapport et le code de sortie à ce namespace et à ce dont il dépend,
-                                 plus l’API, et le DNS, l’ingress, les webhooks ou le stockage en panne
-  --acknowledge CONSTAT *        accepte un constat : api ou NAMESPACE/NOM, puis au besoin @SITE et =OUTCOME`
+const AUDIT_OPTIONS = [
+  ['--json', 'le rapport en JSON, décrit dans docs/reference/audit.md'],
+  ['--site-label LABEL', 'le label qui donne le site d’un nœud ; par défaut, sa zone'],
+  ['--site SITE=N1,N2 *', 'place ces nœuds sur ce site'],
+  ['--etcd stacked|managed|A,A,B', 'sur les control planes, chez un fournisseur, ou le site de chaque membre'],
+  ['--load-balancer redundant|SITE', 'le load balancer de l’API est redondant, ou n’est que sur ce site'],
+  ['--failover control-plane|all', 'les VM qui redémarrent sur un autre site ; par défaut, none'],
+  ['--witness elsewhere|SITE', 'si des VM redémarrent, le site du témoin du stockage'],
+  ['--storage-survives', 'le stockage partagé survit, sauf un volume lié au site ou à une seule copie'],
+  ['--storage-class CLASSE=SITE *', 'le seul site qui a les données de cette classe, ou redundant'],
+  ['--namespace, -n NOM *', 'limite le rapport et le code de sortie à ce namespace et à ce dont il dépend,'],
+  ['', 'plus l’API, et le DNS, l’ingress, les webhooks ou le stockage en panne'],
+  ['--acknowledge CONSTAT *', 'accepte un constat : api ou NAMESPACE/NOM, puis au besoin @SITE et =OUTCOME'],
+]
 
 const AUDIT_HELP = [
   `usage: ${AUDIT_USAGE}`,
@@ -66,7 +67,8 @@ const AUDIT_HELP = [
   'Avec PowerShell :',
   `  ${DUMP_COMMANDS.PowerShell} | ${COMMAND_PREFIX.replace(' ', '.cmd ')} audit -`,
   '',
-  AUDIT_OPTIONS,
+  'Options (celles qui portent * peuvent être répétées) :',
+  ...AUDIT_OPTIONS.map(([option, effect]) => `  ${option.padEnd(30)} ${effect}`),
   '',
   'Code de sortie : 0 sans constat, 1 avec un constat ou un export incomplet, 2 en cas d’erreur.',
 ].join('\n')

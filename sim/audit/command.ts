@@ -76,7 +76,7 @@ function listHints(setup: Setup, { zones, storageClasses }: Report): string[] {
     ) && 'Le type des poolers : exportez aussi poolers.postgresql.cnpg.io',
     ...openClasses.map(name => `Le stockage ${name} : --storage-class CLASSE=redundant|SITE`),
     cluster.workloads.some(({ membership }) => membership?.product.name === 'Longhorn') &&
-      'Longhorn : exportez aussi replicas.longhorn.io,settings.longhorn.io',
+      'Longhorn : exportez aussi replicas.longhorn.io et settings.longhorn.io',
   ]
   return hints.filter(hint => typeof hint === 'string')
 }

@@ -21,7 +21,7 @@ export const REDO_ADVICE = 'Refaites l’export avec la commande de la page /che
 export function checkSize(bytes: number): void {
   if (bytes > LIMITS.bytes)
     throw new InputError(
-      `L’export dépasse ${LIMITS.bytes / 1e6} Mo une fois décompressé. Refaites-le sans indentation, en ajoutant | jq -c . après -o json.`,
+      `L’export dépasse ${LIMITS.bytes / 1e6} Mo une fois décompressé. Refaites-le sans indentation, en le passant à jq -c.`,
     )
 }
 
