@@ -29,7 +29,6 @@ import {
 } from './running-order.ts'
 import { readAllSlides } from './all-slides.ts'
 import { checkDisplacedNotes } from './displaced-notes.ts'
-import { checkInferredDrawings } from './inferred-drawing.ts'
 import { checkFocusNames } from './focus-names.ts'
 import { checkFont } from './font.ts'
 import { checkDiagrams, checkIcons } from './icons.ts'
@@ -75,7 +74,6 @@ export async function outlineOf(deck: SourceDeck, root: string, cut: number | un
     ...checkTransitions(deck),
     ...checkChoices(deck.slides),
     ...(await checkFocusNames(slides, root)),
-    ...(await checkInferredDrawings(slides)),
     ...checkIcons(slides),
     ...(await checkDiagrams(slides)),
     ...(await checkFont(headmatter, root)),

@@ -249,8 +249,16 @@ describe.each(scenarios.map(s => s.id))('%s', id => {
   })
 })
 
-it('draws a spread constraint only where the scenario has not asked for the sites', () => {
-  const view = viewAt(playScenario('spread-anyway'), 0)
-  expect(draw(view).text()).toContain('maxSkew')
-  expect(draw({ ...view, drawing: 'sites' }).text()).not.toContain('maxSkew')
+it.each([
+  ['spread-trap', undefined, true],
+  ['spread-trap', 'sites', false],
+  ['spread-anyway', undefined, false],
+  ['spread-anyway', 'spread', true],
+] as const)('%s, with the drawing %s, shows its constraint: %s', (id, drawing, isShown) => {
+  const view = viewAt(playScenario(id), 0)
+  expect(
+    draw({ ...view, drawing })
+      .text()
+      .includes('maxSkew'),
+  ).toBe(isShown)
 })

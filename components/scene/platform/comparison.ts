@@ -72,14 +72,21 @@ function failoverVariants(description: PlatformDescription): readonly Variant[] 
 }
 
 function spreadVariants(description: PlatformDescription): readonly Variant[] {
-  const { workloads = [] } = description
+  const { workloads = [], vms, entryPoint } = description
   const current = workloads.find(w => w.spread !== undefined)?.spread
   if (current === undefined) return []
+  // Beside a strict constraint, the soft one is drawn too.
+  const isDrawn = workloads.length === 1 && !entryPoint && vms.every(({ disk }) => disk !== 'stretched')
+  const settings = { ...(isDrawn && { drawing: 'spread' as const }), ...description.settings }
   const others = (Object.keys(SPREAD_TITLES) as (keyof typeof SPREAD_TITLES)[]).filter(spread => spread !== current)
   return others.map(spread => ({
     id: spread,
     title: SPREAD_TITLES[spread],
-    description: { ...description, workloads: workloads.map(w => (w.spread === current ? { ...w, spread } : w)) },
+    description: {
+      ...description,
+      settings,
+      workloads: workloads.map(w => (w.spread === current ? { ...w, spread } : w)),
+    },
   }))
 }
 

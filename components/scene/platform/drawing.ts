@@ -1,8 +1,8 @@
 /** Chooses among the platform's drawings: the one that the scenario names, or else the one that fits its cluster. */
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 
-export function drawingOf(view: PlatformView): NonNullable<PlatformView['drawing']> {
-  if (view.drawing) return view.drawing
+export function drawingOf(view: PlatformView): Exclude<PlatformView['drawing'], 'spread' | undefined> {
+  if (view.drawing) return view.drawing === 'spread' ? 'sites' : view.drawing
   if (isAboutStorage(view)) return 'storage'
   if (isAboutEntryPoint(view)) return 'entry-point'
   return isAboutRequests(view) ? 'requests' : 'sites'

@@ -4,6 +4,7 @@ extends: spread-trap.yaml
 
 description:
   workloads: { web: { spread: soft } }
+  settings: { drawing: spread }
 
 story:
   - plus: 25s

@@ -2,7 +2,7 @@
 
 type Part = readonly [names: readonly string[], effect: string]
 
-export const SPREAD_FIELDS = [
+const SPREAD_FIELDS = [
   ...['maxSkew', 'topologyKey', 'whenUnsatisfiable', 'labelSelector', 'minDomains'],
   ...['nodeAffinityPolicy', 'nodeTaintsPolicy'],
 ]

@@ -266,5 +266,5 @@ export const LIMITS = {
   rate: 100_000,
 } as const
 
-export const DRAWINGS = ['sites', 'requests', 'entry-point', 'storage'] as const
+export const DRAWINGS = ['sites', 'requests', 'entry-point', 'storage', 'spread'] as const
 export type Drawing = (typeof DRAWINGS)[number]

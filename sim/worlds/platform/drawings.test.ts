@@ -6,6 +6,7 @@ it.each([
   ['requests', 'service.workload'],
   ['entry-point', 'service'],
   ['storage', 'stretched'],
+  ['spread', 'application'],
   ['unknown', 'requests'],
 ])('refuses the drawing %s for a bare cluster, and names %s', (drawing, missing) => {
   expect(validateDescription({ ...threeSites(1, 1), settings: { drawing } })).toContain(missing)

@@ -15,6 +15,7 @@ function missingPartOf({
   storage,
   service,
   entryPoint,
+  workloads = [],
 }: PlatformDescription): string | null {
   switch (settings?.drawing) {
     case 'requests':
@@ -26,6 +27,12 @@ function missingPartOf({
     case 'storage':
       if (hosts.some(({ site }) => site === storage?.witness)) return 'un témoin sur un site sans hôte'
       return vms.every(({ disk }) => disk === 'stretched') ? null : 'un disque « stretched » pour chaque VM'
+    case 'spread':
+      if (workloads.length !== 1) return 'une seule application'
+      if (vms.some(({ disk }) => disk === 'stretched')) return 'des VM sans disque « stretched »'
+      return workloads[0].spread || workloads[0].topologySpreadConstraints?.length
+        ? null
+        : 'une contrainte de répartition'
     default:
       return null
   }
