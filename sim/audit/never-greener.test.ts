@@ -1,14 +1,24 @@
 /** Removing an object that another one refers to, or respelling an address, never makes a verdict safe. */
 import { expect, it } from 'vitest'
 import { sampleForSuite, seedsForSuite } from '../../tests/support/amount.ts'
-import { NODES, service, statefulSet, webDeployment, withVariables } from '../../tests/support/sim/audit/cluster.ts'
+import {
+  NODES,
+  replaceInJson,
+  service,
+  statefulSet,
+  webDeployment,
+  withVariables,
+} from '../../tests/support/sim/audit/cluster.ts'
 import {
   CALLERS,
+  CALLERS_BY_IP,
+  CALLERS_FROM_AFAR,
   CASE_DUMPS,
   listGreener,
   listReferenced,
   listRemovable,
   REPORTED_DUMPS,
+  UNTRACEABLE_CALLERS,
   verdictsOf,
 } from '../../tests/support/sim/audit/removals.ts'
 import { createRandom, randomInt, streamOf } from '../kernel/random.ts'
@@ -31,6 +41,22 @@ it.each(seedsForSuite(40, 80))('no missing Service makes a verdict safe, with se
   expect(listGreener(items, listRemovable(items)), name).toEqual([])
 })
 
+it.each([CALLERS_BY_IP[0], CALLERS_BY_IP.at(-4)!, CALLERS_FROM_AFAR[0]])('no missing object hides %s', (_, items) => {
+  expect([...verdictsOf(items)].filter(([name]) => name.endsWith('/web without A'))).toEqual([
+    [expect.any(String), false],
+  ])
+  expect(listGreener(items, listRemovable(items))).toEqual([])
+})
+
+// The one limit of the property: these dumps are those of a cluster that never had the Service.
+it.each(sampleForSuite(UNTRACEABLE_CALLERS, 4))('nothing but a bare word is left of %s', (_, items) => {
+  const word = items.some(({ metadata }) => metadata.name === 'alias') ? 'alias' : 'orders'
+  const left = items.filter(({ kind, metadata }) => kind !== 'Service' || metadata.name !== word)
+  const others = left.filter(({ metadata }) => !metadata.name.startsWith('web'))
+  expect(JSON.stringify(others)).not.toContain(word)
+  expect(verdictsOf(left)).toEqual(verdictsOf(replaceInJson(left, word, 'memory')))
+})
+
 const SPELLINGS = {
   before: [
     '',
@@ -44,6 +70,9 @@ const SPELLINGS = {
     '["',
     '(',
     '<a>',
+    '-h',
+    '-Dkey=',
+    'a # ',
   ],
   host: ['db', 'DB', 'db.production', 'db.production.svc', 'db.production.svc.cluster.local.', 'db-0.db'],
   after: ['', ':5432', ',1433', ':5432/shop?ssl=1', '\\MAIN', ' 5432', ';a=1', '|other', '"]', ')', '</a>', '#1'],

@@ -103,6 +103,8 @@ export interface Link {
   readonly isMentioned?: boolean
   /** The dump lacks its Service, which may select any of their pods, and keep those that are lost. */
   readonly lacksService?: boolean
+  /** The dump lacks its Service, which may be an ExternalName. */
+  readonly mayBeAlias?: boolean
   /** It needs no DNS. */
   readonly isByIp?: boolean
   /** Set if it leads to some pods only: those that it names, or that its Service selects for good. */
@@ -201,7 +203,7 @@ type LackSign =
   `lacks${'Pods' | 'Controller' | 'Volume' | 'LonghornPolicy' | 'ConfigMap' | 'Service'}` | 'hasUnreadField'
 type PlacementSign = 'hasOwnScheduler' | 'hasPodGates' | 'claimsDevices' | 'hasUnreadSelector' | 'hasOperator'
 type StartSign = 'hasMixedPods' | 'hasSurplusPods' | 'hasUnreadyPods' | 'neverPullsImage' | 'hasMissingConfig'
-type CallSign = 'hasUnplacedCall' | 'hasUnseenTarget' | 'publishesLostPods'
+type CallSign = 'hasUnplacedCall' | 'hasUnseenTarget' | 'publishesLostPods' | 'callsUnknownHost' | 'hasUnseenRoutes'
 /** `hasMembers`: its pods may vote or copy each other, as they may if it `sharesNodeData`. */
 type DataSign =
   'hasMembers' | 'sharesNodeData' | `${'claims' | 'mounts'}NodeFolder` | 'restartsEmpty' | 'hasScratchData'
@@ -212,8 +214,6 @@ export interface Cluster {
   /** Files of a folder that are no kubectl output. */
   readonly skippedFiles?: readonly string[]
   readonly hasServices?: boolean
-  /** The dump has routes of Gateway API or of OpenShift. */
-  readonly hasOtherRoutes?: boolean
   readonly nodes: readonly ClusterNode[]
   readonly workloads: readonly Workload[]
   /** Pods that take room but count for no workload: unready, node helpers, or part of the control plane. */

@@ -17,6 +17,7 @@ import { auditSite } from './audit.ts'
 import { createNode, createVolume, createWorkload } from './example.ts'
 
 const namespace = 'production'
+const ROUTER_LABEL = 'ingresscontroller.operator.openshift.io/deployment-ingresscontroller'
 const lineOf = (objects: object[], name = 'web') =>
   auditWithoutSiteA(objects).applications.find(line => line.name === name)!
 
@@ -45,6 +46,20 @@ describe('a caller of a database that stops', () => {
     { URL: 'dns:///db:50051' },
   ])('stops with the variables %j', variables => expect(outcomeWith(withVariables(variables))).toBe('down'))
 
+  it.each(['psql -hdb', 'sqlcmd -Sdb,1433', '-Dkey=db', `${'padding '.repeat(20_000)}store=db`])(
+    'is in doubt with the options of row %#',
+    OPTIONS => expect(outcomeWith(withVariables({ OPTIONS }))).toBe('conditional'),
+  )
+
+  it('is in doubt with an address at the end of a long file', () => {
+    expect(outcomeWithFile(`${'size: 1\n'.repeat(20_000)}host: db`)).toBe('conditional')
+  })
+
+  it.each<Record<string, string>>([{ RABBITMQ_VHOST: 'shop' }, { KEEP_HOST: 'true' }, { DIGEST: 'sha256:1234abcd' }])(
+    'calls no absent Service by %j',
+    variables => expect(outcomeWith(withVariables(variables))).toBe('serving'),
+  )
+
   it.each(['sqlite:///db', 'jdbc:h2:mem:db', 'file:db', 's3://db', 'jdbc:oracle:thin:@ora.example.org:1521:db'])(
     'does not call it by %s',
     URL => expect(outcomeWith(withVariables({ URL }))).toBe('serving'),
@@ -59,12 +74,17 @@ describe('a caller of a database that stops', () => {
     '<property>\n  <name>store.host</name>\n  <value>db</value>\n</property>',
     "define('DB_HOST', 'db');",
     '$host = "db";',
+    'dsn: "label=a # b host=db"',
   ])('is in doubt with the file %j', file => expect(outcomeWithFile(file)).toBe('conditional'))
 
-  it.each(['<!--\n<host>db</host>\n-->', '{"tracing":{"url":"http://db"}}', '{"user":"db","name":"db"}'])(
-    'does not call it by the file %j',
-    file => expect(outcomeWithFile(file)).toBe('serving'),
-  )
+  it.each([
+    '<!--\n<host>db</host>\n-->',
+    '{"tracing":{"url":"http://db"}}',
+    '{"user":"db","name":"db"}',
+    'host: pg.example.org # not the db',
+    'upstream app {\n}\nproxy_pass http://app;',
+    'proxy_set_header Host $host;',
+  ])('does not call it by the file %j', file => expect(outcomeWithFile(file)).toBe('serving'))
 })
 
 describe('an application whose proxy stops', () => {
@@ -111,10 +131,46 @@ describe('an application whose proxy stops', () => {
     expect(lineOf([...objects, { kind: 'HTTPRoute', metadata, spec }]).outcome).toBe('conditional')
   })
 
+  it('is in doubt if the dump has routes of another proxy, and no Ingress', () => {
+    const other = [...createWorkload('Deployment', 'other', ['b']), service('other', { app: 'other' })]
+    const router = createWorkload('Deployment', 'router-default', ['b'], {}, { labels: { [ROUTER_LABEL]: 'default' } })
+    const route = {
+      kind: 'Route',
+      metadata,
+      spec: { to: { name: 'other' } },
+      status: { ingress: [{ routerName: 'default' }] },
+    }
+    expect(lineOf([...proxy('ingress-nginx-controller'), ...web, ...other, ...router, route]).caveats).toEqual([
+      'ingress',
+    ])
+  })
+
+  it('is in doubt if a route of another namespace leads to a Service that the dump lacks', () => {
+    const route = { ...ingressTo('alias', 'nginx'), metadata: { namespace: 'edge', name: 'web' } }
+    const other = [
+      ...createWorkload('Deployment', 'other', ['b']),
+      service('other', { app: 'other' }),
+      ingressTo('other', 'alb'),
+    ]
+    expect(lineOf([...proxy('ingress-nginx-controller'), ...web, ...other, route]).outcome).toBe('conditional')
+  })
+
   it('stops if it is an alternate backend of a Route', () => {
     const route = { kind: 'Route', metadata, spec: { to: { name: 'other' }, alternateBackends: [{ name: 'web' }] } }
     expect(lineOf([...proxy('router-default'), ...web, service('other', { app: 'other' }), route]).outcome).toBe('down')
   })
+})
+
+it('doubts a lost admission controller if the dump only has the other kind of webhook', () => {
+  const kyverno = createWorkload(
+    'Deployment',
+    'kyverno',
+    ['a'],
+    { nodeSelector: { 'topology.kubernetes.io/zone': 'A' } },
+    { namespace: 'kyverno' },
+  )
+  const other = { kind: 'MutatingWebhookConfiguration', metadata: { name: 'other' }, webhooks: [{ clientConfig: {} }] }
+  expect(lineOf([...kyverno, other, ...webDeployment({}, ['a'])]).caveats).toEqual(['webhook'])
 })
 
 it('names the Endpoints that hold the settings of a Patroni without an operator', () => {
@@ -145,6 +201,12 @@ it.each([
 it.each<[string, (id: string) => object]>([
   ['a range of pods', id => extend(createNode(id, 'A'), 'spec', { podCIDR: '10.244.0.0/24' })],
   ['a certificate', uid => ({ kind: 'ConfigMap', metadata: { namespace, name: 'kube-root-ca.crt', uid } })],
+  [
+    'the name of a certificate',
+    id => ({ kind: 'ConfigMap', metadata: { namespace: id, name: 'kube-root-ca.crt' }, data: { 'ca.crt': id } }),
+  ],
+  ['the Service of the API', clusterIP => service('kubernetes', {}, { clusterIP }, 'default')],
+  ['kube-system', uid => ({ kind: 'Namespace', metadata: { name: 'kube-system', uid } })],
   [
     'the name of a DaemonSet',
     uid =>

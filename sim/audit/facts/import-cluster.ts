@@ -4,7 +4,6 @@
  */
 import { listAbsentServices } from '../graph/absent-services.ts'
 import { relateWorkloads } from '../graph/graph.ts'
-import { ROUTE_KINDS } from '../graph/routes.ts'
 import { hasInjectedContainers, importWebhooks } from '../graph/webhooks.ts'
 import type { Dump } from '../input/dump.ts'
 import { checkCount, LIMITS } from '../input/limits.ts'
@@ -55,7 +54,6 @@ export function importCluster(dump: Dump): Cluster {
   return {
     name: Object.entries(nodes[0].nodeFields.labels ?? {}).find(([key]) => CLUSTER_NAME_LABEL.test(key))?.[1],
     hasServices: dump.Service.size > 0,
-    hasOtherRoutes: [...ROUTE_KINDS, 'Route' as const].some(kind => dump[kind].size > 0),
     nodes,
     workloads,
     otherPods: pods

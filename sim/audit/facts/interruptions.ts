@@ -2,10 +2,10 @@
 import { losesControllers } from '../infrastructure.ts'
 import { simulateLoss, startSimulation } from '../simulation/site-loss.ts'
 import { nodeNamesOn } from '../sites.ts'
-import type { Cluster, Role, Setup, Webhook, Workload } from '../types.ts'
+import type { Role, Setup, Webhook, Workload } from '../types.ts'
 import type { Cause } from '../wording/causes.ts'
 import { isSameWorkload } from '../workload-id.ts'
-import { applicationIdOf, isDataStore, matches, PROXIES_OF_OTHER_ROUTES, PROXIES_WITH_OWN_ROUTES } from './traits.ts'
+import { applicationIdOf, isDataStore } from './traits.ts'
 
 const losesAllPods = ({ pods }: Workload, lostNodes: ReadonlySet<string>) => pods.every(pod => lostNodes.has(pod.node))
 
@@ -58,12 +58,6 @@ export function findInterrupted(
   return providers.filter(provider => peersOf(provider).every(peer => losesAllPods(peer, lostNodes)))
 }
 
-/** Whether an ingress may publish applications through routes that the dump does not show. */
-export function hasUnseenRoutes({ workloads, hasOtherRoutes }: Cluster, { traits }: Workload): boolean {
-  if (matches(PROXIES_OF_OTHER_ROUTES, traits)) return !hasOtherRoutes
-  return matches(PROXIES_WITH_OWN_ROUTES, traits) || workloads.every(({ entries }) => !entries)
-}
-
-/** Such routes may lead to any application that has a Service, but hardly to a database. */
+/** Routes that the dump does not show may lead to any application that has a Service, but hardly to a database. */
 export const mayBePublished = (workload: Workload) =>
   workload.role === 'application' && !workload.entries && !workload.isUnexposed && !isDataStore(workload)

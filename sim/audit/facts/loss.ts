@@ -6,7 +6,7 @@ import type { Loss } from '../simulation/site-loss.ts'
 import { countUnplacedNodes, indexSites, nodeNamesOn } from '../sites.ts'
 import type { Setup, Webhook, Workload, ZoneReport } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
-import { hasUnseenRoutes, mayBePublished } from './interruptions.ts'
+import { mayBePublished } from './interruptions.ts'
 import { hasLeadingRole, hasSeveralPrimaries, mayLoseOtherMembers } from './tolerance.ts'
 import { needsDns, productOf } from './traits.ts'
 import { createVolumeAssessor } from './volumes.ts'
@@ -29,7 +29,7 @@ export function findLossFacts(setup: Setup, { site, api, blocked, results, ...lo
   const [lostNodes, siteByNode] = [nodeNamesOn(setup, site), indexSites(setup)]
   const failover = failoverOf(setup, site)
   const assessVolume = createVolumeAssessor(setup, site)
-  const losesUnroutedIngress = lost.lostIngresses.some(ingress => hasUnseenRoutes(setup.cluster, ingress))
+  const losesUnroutedIngress = lost.lostIngresses.some(ingress => ingress.signs.hasUnseenRoutes)
   const webhookTargets = new Set(lost.webhooks.flatMap(webhook => webhook.possibleTargets))
   const isOnThreeSites = (names: readonly string[]) => new Set(names.map(name => siteByNode.get(name))).size >= 3
   const workers = nodes.filter(({ ready, nodeFields }) => ready && !nodeFields.taints?.length)

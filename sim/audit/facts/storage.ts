@@ -1,6 +1,7 @@
 /** Follows a workload's claims to their PersistentVolumes in a kubectl dump, to find which nodes can mount them. */
 import type { Labels, NodeSelector, PersistentVolume } from '../../worlds/platform/kubernetes/api-types.ts'
 import { matchesNodeSelector, toLabelMap } from '../../worlds/platform/kubernetes/selectors.ts'
+import { createResolver } from '../graph/addresses.ts'
 import { groupBy } from '../group-by.ts'
 import { UNATTACHED_DRIVER } from '../guesses/names.ts'
 import type { Dump } from '../input/dump.ts'
@@ -35,7 +36,8 @@ export function importStorage(dump: Dump, pods: readonly Pod[], readyPods: reado
 
   function toVolume(volume: ObjectOf<'PersistentVolume'>): Volume {
     const { driver, volumeHandle, volumeAttributes } = volume.spec.csi
-    const { server = volume.spec.nfs?.server, fsName, clusterID, numberOfReplicas } = volumeAttributes
+    const { fsName, clusterID, numberOfReplicas } = volumeAttributes
+    const server = serverOf(volume)
     const isLonghorn = driver === LONGHORN_DRIVER
     // The id of a RADOS namespace or of a subvolume group is a hash.
     const cephNamespace = clusterID && !/^[\da-f]{32}$/.test(clusterID) ? clusterID : undefined
@@ -120,17 +122,18 @@ function isExclusive(dump: Dump, { spec }: ObjectOf<'PersistentVolume'>): boolea
   return dump.CSIDriver.get(csi.driver)?.spec.attachRequired ?? !UNATTACHED_DRIVER.test(csi.driver)
 }
 
+const serverOf = ({ spec }: ObjectOf<'PersistentVolume'>) => spec.csi.volumeAttributes.server ?? spec.nfs?.server
+
+/** The addresses from which a pod mounts files. */
+export const listFileServers = (dump: Dump, pod: Pod) =>
+  [...pod.spec.volumes.map(each => each.nfsServer), ...volumesOf(dump, pod).map(each => each && serverOf(each))].filter(
+    server => server !== undefined,
+  )
+
 /** The traits of the pods behind the Service that has this IP address or DNS name, if the cluster has one. */
 function findService(dump: Dump, address: string | undefined): Labels[] {
   if (address === undefined) return []
-  const [name, namespace] = address.split('.')
-  const service =
-    dump.Service.get(`${namespace}/${name}`) ??
-    [...dump.Service.values()].find(
-      ({ spec, status }) =>
-        spec.clusterIP === address || status?.loadBalancer?.ingress.some(({ ip }) => ip === address),
-    )
-  if (!service && address.includes('.svc')) return [{ $namespace: namespace, $name: name }]
+  const service = dump.Service.get(createResolver(dump)(address, '')?.service ?? '')
   const hasSelector = service && Object.keys(service.spec.selector).length > 0
   return hasSelector ? [{ ...service.spec.selector, $namespace: service.metadata.namespace }] : []
 }

@@ -1,15 +1,17 @@
 /**
  * Services that a dump lacks. Their Endpoints prove that they exist, and the dump is then incomplete. An address only
- * suggests one, which leads to probable links.
+ * suggests one, which leads to probable links. An ExternalName has no Endpoints, and may lead to any other Service.
  */
 import { applicationIdOf, isDataStore } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
 import { SERVICE_SUFFIX } from '../guesses/names.ts'
-import { LOCAL_HOST } from '../guesses/settings.ts'
+import { LOCAL_HOST, NO_HOST } from '../guesses/settings.ts'
 import type { Dump, NamedService } from '../input/dump.ts'
 import { keyOf } from '../workload-id.ts'
 import { createResolver, type Address } from './addresses.ts'
 import type { Backends, ImportedWorkload } from './services.ts'
+
+const IP_V4 = /^\d+(?:\.\d+){3}$/
 
 /** Every cluster has these, so they show that the others were exported too. */
 export const hasAllEndpoints = ({ uids }: Dump) => uids.has('Endpoints/default/kubernetes')
@@ -29,16 +31,28 @@ export function createLocator(dump: Dump) {
   const names = new Set(listWorkloadNames(dump))
   const namesakeOf = (service: string) => stemsOf(service).find(stem => names.has(stem))
   const hasNamespace = (service: string) => namespaces.has(service.split('/')[0])
+  const hasEndpoints = hasAllEndpoints(dump)
+  const isServiceIp = createRangeTest([...dump.Service.values()].map(({ spec }) => spec.clusterIP ?? ''))
   return ({ host, isCertain, isExplicit }: Address, namespace: string): Omit<NamedService, 'setting'> | undefined => {
     const found = resolve(host, namespace)
     if (found) return { ...found, isCertain }
-    const isHost = isCertain && (isExplicit || host.includes('.svc'))
-    if (LOCAL_HOST.test(host) || host === 'tcp' || (!isHost && hasAllEndpoints(dump))) return undefined
+    const isHost = isExplicit || host.includes('.svc')
+    if (LOCAL_HOST.test(host) || NO_HOST.test(host) || (!isHost && hasEndpoints)) return undefined
+    if (!hasEndpoints && isServiceIp(host)) return { service: '*', isCertain: false }
     const absent = resolve(host, namespace, isHost ? hasNamespace : namesakeOf)?.service
     if (absent === undefined) return undefined
+    const namesake = namesakeOf(absent)
     // The word may be a secret, so only names of the dump are kept.
-    return { service: `${namesakeOf(absent) ?? absent.split('/')[0]}/*`, isCertain: false }
+    return { service: `${namesake ?? absent.split('/')[0]}/*`, isCertain: false, mayBeAlias: hasEndpoints || !namesake }
   }
+}
+
+/** No object gives the range of Services. It is taken for the smallest block that holds these, and at least a /16. */
+function createRangeTest(addresses: readonly string[]) {
+  const toBits = (address: string) => address.split('.').reduce((bits, byte) => (bits << 8) | Number(byte), 0)
+  const known = addresses.filter(address => IP_V4.test(address)).map(toBits)
+  const prefixLength = known.reduce((length, bits) => Math.min(length, Math.clz32(bits ^ known[0])), 16)
+  return (host: string) => known.length > 0 && IP_V4.test(host) && Math.clz32(toBits(host) ^ known[0]) >= prefixLength
 }
 
 const listWorkloadNames = (dump: Dump) =>
@@ -66,6 +80,7 @@ export function createCandidateFinder(dump: Dump, imported: readonly ImportedWor
   )
   return (service: string): number[][] => {
     if (dump.Service.has(service)) return []
+    if (service === '*') return [...orphans.values()].flat()
     const namesakes = stemsOf(service.replace('/*', '')).flatMap(stem => (byName.has(stem) ? [byName.get(stem)!] : []))
     return namesakes.length > 0 ? namesakes : (orphans.get(service.split('/')[0]) ?? [])
   }

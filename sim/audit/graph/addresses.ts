@@ -1,5 +1,6 @@
 /** Finds the host names in the value of a variable or of an argument, and the Service that a host name leads to. */
-import { ADDRESS_SETTING, IGNORED_SETTING, OPTIONAL_SETTING, WORD_SETTING } from '../guesses/settings.ts'
+import { memoize } from 'es-toolkit/function'
+import { ADDRESS_SETTING, HOST_SETTING, IGNORED_SETTING, OPTIONAL_SETTING, WORD_SETTING } from '../guesses/settings.ts'
 import type { Dump, ServiceAddress } from '../input/dump.ts'
 
 export interface Address {
@@ -25,9 +26,10 @@ const NETWORK_SCHEME = /:\/\/(?:[^/]*@)?$/
 /** The text before the name of a file, of a bucket, or of a database after its port. */
 const LOCAL_NAME = /(?:\b(?:s3a?|gs|file|unix|sqlite3?|h2:\w+):\/*|:\d+:)$/
 const PORT = /^[1-9]\d{3,4}$/
-/** Longer values are certificates or scripts. */
-const MAX_CHARACTERS = { value: 20_000, word: 1_000 }
+/** A longer word is a key or an encoded file. */
+const MAX_WORD_LENGTH = 1_000
 const MAX_ALIASES = 4
+const IP_ADDRESS = /^[\d.]+$|:/
 
 export const isDispensable = (setting: string) => IGNORED_SETTING.test(setting) || OPTIONAL_SETTING.test(setting)
 
@@ -37,9 +39,9 @@ export const isDispensable = (setting: string) => IGNORED_SETTING.test(setting) 
  */
 export function findAddresses(setting: string, value: string): Address[] {
   if (IGNORED_SETTING.test(setting)) return []
-  const words = decode(value.slice(0, MAX_CHARACTERS.value))
+  const words = decode(value)
     .split(SEPARATORS)
-    .filter(word => word.length <= MAX_CHARACTERS.word && !/^[:=]?$/.test(word))
+    .filter(word => word.length <= MAX_WORD_LENGTH && !/^[:=]?$/.test(word))
   return words.flatMap((word, i) => {
     const [previous, next] = [(words[i - 1] ?? '').replace(/[:=]$/, ''), words[i + 1] ?? '']
     // The nearest name tells what a word is: `host=db`, `--host db`, `"host": "db"`, or else the variable's.
@@ -50,6 +52,8 @@ export function findAddresses(setting: string, value: string): Address[] {
       const name = key || (isNamedByPrevious ? previous : setting)
       const isMarked =
         /(?:\/\/|@|\/dev\/tcp\/)$/.test(before) || /^:\d/.test(after) || (after === '' && PORT.test(next))
+      // The value of a short option may follow its letter, as in `-hdb`.
+      if (before === '-' && !after.includes('=')) return { host: host.slice(1).toLowerCase(), isCertain: false }
       // A scheme, a user, a key, an option or a part of a path.
       const hasOtherRole = /^[^/]*(?::\/\/|@)|^(?::[a-z][\w.]*)*=/i.test(after) || /^-+$/.test(before)
       const isInPath = LOCAL_NAME.test(before) || /(?<!\/|\/dev\/tcp)\/$/.test(before)
@@ -60,7 +64,7 @@ export function findAddresses(setting: string, value: string): Address[] {
       // The first word of a command is a program.
       if (!isAddress && (WORD_SETTING.test(name) || (setting === '' && i === 0))) return []
       const isCertain = isAddress && !OPTIONAL_SETTING.test(`${setting} ${name}`)
-      const isExplicit = NETWORK_SCHEME.test(before) || /^:\d{3}/.test(after) || /host$|^-(?:h|v?zv?)$/i.test(name)
+      const isExplicit = NETWORK_SCHEME.test(before) || /^:\d{3,5}(?![\w.])/.test(after) || HOST_SETTING.test(name)
       return { host: host.toLowerCase(), isCertain, isExplicit }
     })
   })
@@ -74,10 +78,12 @@ const decode = (text: string) =>
 
 /** Resolves a host as the cluster's DNS does for a pod of `namespace`, through ExternalName Services too. */
 export function createResolver({ Service: services }: Dump) {
-  const servicesByIp = new Map<string | undefined, string>()
-  for (const [key, { spec, status }] of services)
-    for (const ip of [spec.clusterIP, ...(status?.loadBalancer?.ingress.map(each => each.ip) ?? [])])
-      servicesByIp.set(ip, key)
+  const serviceAt = memoize((address: string) =>
+    [...services].find(
+      ([, { spec, status }]) =>
+        spec.clusterIP === address || status?.loadBalancer?.ingress.some(({ ip }) => ip === address),
+    ),
+  )
 
   return function resolve(
     host: string,
@@ -90,7 +96,7 @@ export function createResolver({ Service: services }: Dump) {
       return (domain.length < 2 || domain[1] === 'svc') && (services.has(key) || mayExist?.(key)) ? key : undefined
     }
     const labels = host.replace(/\.$/, '').split('.')
-    const service = servicesByIp.get(host) ?? findService(labels)
+    const service = IP_ADDRESS.test(host) ? serviceAt(host)?.[0] : findService(labels)
     if (service === undefined) {
       const parent = labels.length > 1 && /-\d+$/.test(labels[0]) && findService(labels.slice(1))
       return parent ? { service: parent, pod: labels[0] } : undefined

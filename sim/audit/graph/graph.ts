@@ -59,7 +59,11 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
         : [],
     ),
   )
-  const { entries, possibleEntries, unseenEntries, withLostPods } = findEntries(dump, grouped, backends)
+  const { entries, possibleEntries, unseenEntries, withLostPods, withUnseenRoutes } = findEntries(
+    dump,
+    grouped,
+    backends,
+  )
   const gates = findGates(dump, grouped, backends)
   const { links, startLinks, services, mayLackService, hasUnseenTarget } = findLinks(
     dump,
@@ -84,6 +88,7 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
     const mayHaveUnseenRoute = exposed.has(i) && !entries.has(i) && mayBePublished(each.workload)
     const isUnexposed = backends.size > 0 && !exposed.has(i)
     const mayServe = exposed.has(i) || mayLackService.has(i) || each.controller?.spec.serviceName !== undefined
+    const calls = [...each.settings.flatMap(settings => settings.services), ...(gates.get(i) ?? [])]
     const workload: Workload = {
       ...each.workload,
       pods: pods.map(pod => ({ ...pod, ...leaderFields.get(`${namespace}/${pod.name}`) })),
@@ -94,6 +99,8 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
         lacksService: mayLackService.has(i) && !hasAllEndpoints(dump),
         hasUnseenTarget: hasUnseenTarget[i],
         publishesLostPods: withLostPods.has(i),
+        hasUnseenRoutes: withUnseenRoutes.includes(i),
+        callsUnknownHost: calls.some(call => call.mayBeAlias),
       },
       plugins: findPlugins(dump, each, backends),
       links: [...findPooledReplicas(dump, each.workload, workloads), ...links[i]],

@@ -1,6 +1,7 @@
 /** Follows Ingresses, Gateway API routes and OpenShift Routes, from published workloads to their proxies. */
+import { uniqBy } from 'es-toolkit/array'
 import { INSTANCE, NAME, type Matcher } from '../facts/products.ts'
-import { isDataStore, matches } from '../facts/traits.ts'
+import { isDataStore, matches, PROXIES_OF_OTHER_ROUTES, PROXIES_WITH_OWN_ROUTES } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
 import { MANAGED_CLASS, PLATFORM_NAMESPACE, PROXY_NAME } from '../guesses/names.ts'
 import type { Dump } from '../input/dump.ts'
@@ -10,7 +11,7 @@ import { createCandidateFinder, hasAllEndpoints } from './absent-services.ts'
 import { createResolver } from './addresses.ts'
 import { keepsLostPods, type Backends, type ImportedWorkload } from './services.ts'
 
-export const ROUTE_KINDS = ['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute', 'UDPRoute'] as const
+const ROUTE_KINDS = ['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute', 'UDPRoute'] as const
 /** The protocols of the listeners to which each kind can attach. */
 const PROTOCOLS = { HTTPRoute: /HTTP|^$/, GRPCRoute: /HTTP|^$/, TLSRoute: /TLS/, TCPRoute: /TCP|TLS/, UDPRoute: /UDP/ }
 const ROUTER_LABEL = 'ingresscontroller.operator.openshift.io/deployment-ingresscontroller'
@@ -118,6 +119,7 @@ export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], b
   }
 
   const [entries, possibleEntries] = [new Map<number, Link[]>(), new Map<number, Link[]>()]
+  const unseen = listGatewaysWithUnseenRoutes(dump).flatMap(linksOfGateway)
   const withLostPods = new Set<number>()
   const applications = groupBy(
     [...workloads.keys()].filter(i => workloads[i].role === 'application' && !isDataStore(workloads[i])),
@@ -126,8 +128,9 @@ export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], b
   function publish(services: readonly { name: string; namespace?: string }[], routeNamespace: string, links: Link[]) {
     for (const { name, namespace = routeNamespace } of services) {
       const key = `${namespace}/${name}`
-      // A Service that the dump lacks may lead to any application of its namespace.
+      // A Service that the dump lacks may lead to any application of its namespace or, as an alias, to any Service.
       const isAbsent = dump.Service.size > 0 && !dump.Service.has(key)
+      if (isAbsent) unseen.push(...links)
       const published = isAbsent ? (applications.get(namespace) ?? []) : backendsAt(`${name}.${namespace}`)
       for (const i of published) {
         const added = links.filter(link => link.isCertain || !link.backends.includes(i))
@@ -155,8 +158,18 @@ export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], b
     const routers = proxiesWhere(({ traits }) => status.ingress.some(each => each.routerName === traits[ROUTER_LABEL]))
     publish([spec.to, ...spec.alternateBackends], metadata.namespace, linksTo('router', routers))
   }
-  const unseen = listGatewaysWithUnseenRoutes(dump).flatMap(linksOfGateway)
-  return { entries, possibleEntries, withLostPods, unseenEntries: unseen.map(asProbable) }
+  const used = new Set([...entries.values()].flat().flatMap(link => link.backends))
+  /** A kind of which the dump has no object may not have been exported. */
+  function hasUnseenRoutes(proxy: number): boolean {
+    const { traits } = workloads[proxy]
+    if (matches(PROXIES_OF_OTHER_ROUTES, traits))
+      return [...ROUTE_KINDS, 'Route' as const].every(kind => dump[kind].size === 0)
+    return (
+      matches(PROXIES_WITH_OWN_ROUTES, traits) || entries.size === 0 || (dump.Ingress.size === 0 && !used.has(proxy))
+    )
+  }
+  const unseenEntries = uniqBy(unseen, link => link.backends.join()).map(asProbable)
+  return { entries, possibleEntries, withLostPods, unseenEntries, withUnseenRoutes: proxies.filter(hasUnseenRoutes) }
 }
 
 const asProbable = (link: Link): Link => ({ ...link, isCertain: false })
@@ -209,7 +222,8 @@ export function findGates(dump: Dump, imported: readonly ImportedWorkload[], bac
   const linksOf = (own: typeof routes): Link[] =>
     own
       .flatMap(({ gates }) => gates)
-      .map(({ service, isCertain }) => ({
+      .map(({ service, isCertain, mayBeAlias }) => ({
+        mayBeAlias,
         backends: positionsOf(service),
         endpoints: [endpointsOf(dump, service, positionsOf(service), imported)],
         lacksService: !backends.has(service) && !hasAllEndpoints(dump),

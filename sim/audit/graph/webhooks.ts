@@ -26,7 +26,7 @@ export function importWebhooks(dump: Dump, workloads: readonly Workload[], isInj
   const [validating, mutating] = [dump.ValidatingWebhookConfiguration, dump.MutatingWebhookConfiguration].map(kind =>
     [...kind.values()].flatMap(({ webhooks }) => webhooks),
   )
-  // Without the configurations, a known admission controller may be fail-closed for any other namespace.
+  // Without its configuration, a known admission controller may be fail-closed for any other namespace.
   const isAdmission = ({ role }: Workload) => role === 'admission'
   const guessed = positionsWhere(each => isAdmission(each) || INJECTOR_NAME.test(each.name)).map(backend => ({
     backends: [backend],
@@ -53,8 +53,11 @@ export function importWebhooks(dump: Dump, workloads: readonly Workload[], isInj
       possibleTargets: positionsWhere((workload, i) => matters(i) && appliesTo(dump, webhook, workload) !== false),
     }
   })
-  const hasConfigurations = dump.ValidatingWebhookConfiguration.size + dump.MutatingWebhookConfiguration.size > 0
-  return (hasConfigurations ? configured : guessed).filter(({ possibleTargets }) => possibleTargets.length > 0)
+  // A kind of which the dump has no object may not have been exported.
+  const lacksKind = validating.length === 0 || mutating.length === 0
+  const served = new Set([...validating, ...mutating].map(({ clientConfig }) => clientConfig.service?.namespace))
+  const unseen = guessed.filter(({ backends: [i] }) => lacksKind && !served.has(workloads[i].namespace))
+  return [...configured, ...unseen].filter(({ possibleTargets }) => possibleTargets.length > 0)
 }
 
 const selects = (selector: LabelSelector, labels: Labels) => matchesLabels(requirementsOf(selector), toLabelMap(labels))

@@ -105,6 +105,8 @@ const EXAMPLES: Record<Name, { matches: string[]; spares: string[] }> = {
     matches: ['PGHOST', 'DB_HOST_RO', 'KAFKA_BROKERS', '--join', '-h'],
     spares: ['CACHE', 'SESSION_BACKEND'],
   },
+  HOST_SETTING: { matches: ['DB_HOST', '--hosts', '-h'], spares: ['RABBITMQ_VHOST', 'LOG_TARGET'] },
+  NO_HOST: { matches: ['true', 'db_host'], spares: ['db', 'nonce'] },
   WORD_SETTING: { matches: ['DB_USER', 'DB_DRIVER', 'POSTGRES_DB'], spares: ['DB', 'CACHE'] },
   HIDDEN_ADDRESS_VARIABLE: { matches: ['DATABASE_URL', 'DB_PASSWORD'], spares: ['API_KEY'] },
   WATCHED_SECTION: { matches: ['scrape_configs', 'monitors'], spares: ['storage', 'scraper'] },

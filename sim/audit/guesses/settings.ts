@@ -47,7 +47,13 @@ export const ADDRESS_SETTING = nameThat({
   equals: ['-h'],
 })
 
-const IDENTITY = anyOf('name', 'user', 'id', 'key', 'prefix', 'group', 'role', 'label')
+/** Its value is a host even if nothing has that name. A virtual host is a part of a server. */
+export const HOST_SETTING = /(?<!v|virtual.?)hosts?$|^-(?:h|v?zv?)$/i
+
+/** What such a setting holds when it is a switch, or when it is not in use. */
+export const NO_HOST = /^(?:tcp|true|false|yes|no|on|off|none|null|auto)$|_/
+
+const IDENTITY = anyOf('name', 'user', 'id', 'prefix', 'group', 'role', 'label')
 const VARIANT = anyOf('type', 'kind', 'class', 'mode', 'scheme', 'protocol')
 const DRIVER = anyOf('driver', 'vendor', 'dialect', 'engine', 'adapter', 'client', 'provider')
 /** `DB` alone may be a host, but `POSTGRES_DB` names a database. */

@@ -1,8 +1,10 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { createNode } from '../example.ts'
 import { DUMP_COMMANDS } from './dump-command.ts'
 import { SCHEMAS } from './objects.ts'
+import { readDump } from './read-dump.ts'
 
 /** What kubectl calls the kinds whose name is not their plural. */
 const RESOURCES: Record<string, string> = {
@@ -58,6 +60,12 @@ it('adds the kinds that are installed, but not those of other projects that have
     'sealedsecrets.bitnami.com',
   ]
   expect(listExported([...others, ...wanted])).toEqual([...wanted, ...listExported([])])
+})
+
+it('gives a dump that the audit refuses, if kubectl was refused a kind', () => {
+  const kubectl = `kubectl() { [ "$1" = get ] && echo '${JSON.stringify(createNode('a', 'A'))}'; return 1; }`
+  const dump = execFileSync('sh', ['-c', `${kubectl}\n${DUMP_COMMANDS['bash, zsh']}`], { encoding: 'utf8' })
+  expect(() => readDump(dump)).toThrow('refuse un type')
 })
 
 it('is in the guide, piped into the audit', () => {

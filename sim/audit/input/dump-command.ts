@@ -22,8 +22,11 @@ const OPTIONAL = `'^(${Object.values(OPTIONAL_RESOURCES).flat().join('|')})\\.'`
 /** `kubectl get` exports nothing if one kind is not installed. Any user may ask which ones are. */
 const INSTALLED = 'kubectl api-resources -o name'
 
+/** kubectl exports the other kinds if it is refused one. This line then tells that kind from one without objects. */
+const FAILURE = `'error: kubectl'`
+
 /** By shell. */
 export const DUMP_COMMANDS = {
-  'bash, zsh': `kubectl get "$(${INSTALLED} | grep -E ${OPTIONAL} | tr '\\n' ,)${BUILT_IN}" -A -o json`,
-  'PowerShell': `kubectl get ((@(${INSTALLED}) -match ${OPTIONAL}) + '${BUILT_IN}' -join ',') -A -o json`,
+  'bash, zsh': `(kubectl get "$(${INSTALLED} | grep -E ${OPTIONAL} | tr '\\n' ,)${BUILT_IN}" -A -o json || echo ${FAILURE})`,
+  'PowerShell': `& { kubectl get ((@(${INSTALLED}) -match ${OPTIONAL}) + '${BUILT_IN}' -join ',') -A -o json; if ($LASTEXITCODE) { ${FAILURE} } }`,
 }

@@ -3,7 +3,7 @@ import type { ReplicationSetting } from '../types.ts'
 import type { Kind, ObjectOf } from './objects.ts'
 
 export interface ServiceAddress {
-  /** `namespace/name`. One that the dump lacks ends with a star, after its namespace and any workload of its name. */
+  /** `namespace/name`. One that the dump lacks ends with a star, after what is known of those two. */
   readonly service: string
   /** Set for a name such as `db-0.db`, which leads to one pod of a headless Service. */
   readonly pod?: string
@@ -13,6 +13,8 @@ export interface NamedService extends ServiceAddress {
   readonly isCertain: boolean
   /** It is named in a file, or by the public host name of its Ingress. */
   readonly isMentioned?: boolean
+  /** It is plainly a host, and the dump lacks it: an ExternalName of that name could lead to any Service. */
+  readonly mayBeAlias?: boolean
   /** The position of the variable, the command line or the file that names it. */
   readonly setting: number
 }

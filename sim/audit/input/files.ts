@@ -1,11 +1,12 @@
 /** Reads a configuration file line by line, whatever its format, and finds the Services that it names. */
+import { uniqBy } from 'es-toolkit/array'
 import { attempt } from 'es-toolkit/util'
 import { findAddresses, isDispensable, type Address } from '../graph/addresses.ts'
 import { WATCHED_SECTION } from '../guesses/settings.ts'
 
-/** Larger files are dashboards, scripts or certificates. */
-const MAX_CHARACTERS = 100_000
-const COMMENT = /^\s*(?:#|;|\/\/|<!--)|\s#\s/
+const COMMENT_LINE = /^\s*(?:#|;|\/\/|<!--)/
+/** It starts a comment in most formats, but not in all, nor inside a string. */
+const COMMENT_SIGN = /\s#\s/
 /** `key: value`, `key = value`, `"key": value`, `- key: value` or `<key>value`, but not the scheme of a URL. */
 const ENTRY = /^[\s-]*(?:["']?([\w.-]+)["']?\s*(?:=|:(?!\/\/|\d))|<([\w.-]+)>)(.*)/
 const INI_SECTION = /^\[+([\w. -]+)\]/
@@ -13,23 +14,24 @@ const XML_COMMENT = /<!--[^]*?(?:-->|$)/g
 const XML_PROPERTY = /\b(?:name|key)(?:="|>)([\w.-]+)(?:"|<\/\w+>)\s*<?value[=>]/g
 /** Long enough to hold an address. */
 const BASE64 = /^[A-Za-z\d+/]{24,}={0,2}$/
+const NGINX_UPSTREAM = /\bupstream\s+([\w.-]+)\s*\{/g
+/** Any other value may be code, or a template. */
+const URL_OR_NAME = /:\/\/|^[\s"']*[\w.:-]+[\s"',]*$/
 
-export const withoutComments = (file: string) =>
-  file
-    .slice(0, MAX_CHARACTERS)
-    .split('\n')
-    .map(line => line.split(COMMENT, 1)[0])
+const linesOf = (file: string) => file.split('\n').filter(line => !COMMENT_LINE.test(line))
+
+export const withoutComments = (file: string) => linesOf(file).map(line => line.split(COMMENT_SIGN, 1)[0])
 
 /** An injected agent may get its file as a variable, in base64. Empty for any other value. */
 export function decodeFile(value: string): string {
-  if (value.length % 4 !== 0 || value.length > MAX_CHARACTERS || !BASE64.test(value)) return ''
-  return atob(value)
+  return value.length % 4 === 0 && BASE64.test(value) ? atob(value) : ''
 }
 
 /** Each line with the keys that enclose it, which tell `tracing: { endpoint }` from `storage: { endpoint }`. */
-export function readLines(file: string): { keys: string[]; value: string }[] {
+export function readLines(file: string): { keys: string[]; value: string; comment: string }[] {
   let parents: { readonly key: string; readonly indent: number }[] = []
-  return withoutComments(file).flatMap(line => {
+  return linesOf(file).flatMap(text => {
+    const [line, ...comments] = text.split(COMMENT_SIGN)
     const indent = line.search(/[^\s-]/)
     if (indent < 0) return []
     const section = INI_SECTION.exec(line)?.[1]
@@ -37,7 +39,8 @@ export function readLines(file: string): { keys: string[]; value: string }[] {
     const key = entry?.[1] ?? entry?.[2]
     parents = section ? [{ key: section, indent: -1 }] : parents.filter(parent => parent.indent < indent)
     if (key) parents.push({ key, indent })
-    return { keys: parents.map(parent => parent.key), value: (entry?.[3] ?? line).replaceAll(/<\/?[\w.-]+>/g, ' ') }
+    const value = (entry?.[3] ?? line).replaceAll(/<\/?[\w.-]+>/g, ' ')
+    return { keys: parents.map(parent => parent.key), value, comment: comments.join(' ') }
   })
 }
 
@@ -51,8 +54,18 @@ function toOneEntryPerLine(file: string): string {
 
 /** The hosts that a file names as addresses. A bare word is not enough here: a file has too many. */
 export function findAddressesInFile(file: string): Address[] {
+  const upstreams = Array.from(file.matchAll(NGINX_UPSTREAM), ([, name]) => name.toLowerCase())
   const addresses = readLines(toOneEntryPerLine(file))
     .filter(({ keys }) => !keys.some(key => isDispensable(key) || WATCHED_SECTION.test(key)))
-    .flatMap(({ keys, value }) => findAddresses(keys.at(-1) ?? 'file', value))
-  return [...new Map(addresses.filter(each => each.isCertain).map(each => [each.host, each])).values()]
+    .flatMap(({ keys, value, comment }) => [
+      ...findAddresses(keys.at(-1) ?? 'file', value).map(each => ({
+        ...each,
+        isExplicit: each.isExplicit && URL_OR_NAME.test(value) && !upstreams.includes(each.host),
+      })),
+      ...(comment ? findAddresses('file', comment) : []).map(each => ({ ...each, isExplicit: false })),
+    ])
+  return uniqBy(
+    addresses.filter(each => each.isCertain),
+    ({ host, isExplicit }) => `${host} ${isExplicit}`,
+  )
 }

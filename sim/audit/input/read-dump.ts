@@ -26,6 +26,10 @@ const LOGS_PATTERN = /^==== START logs for (.*) ====$[^]*?(?:==== END logs for \
 const KUBECTL_ERROR_PATTERN = /^(?:Error from server|error:|Unable to connect|The connection to the server).*/m
 /** By what the error says. The first that matches wins. */
 const KUBECTL_ADVICE: readonly (readonly [RegExp, string])[] = [
+  [
+    /^error: kubectl$/,
+    'Lisez son message dans le terminal. S’il refuse un type, obtenez ce droit, ou retirez ce type de la commande.',
+  ],
   [/Unauthorized|logged in|credentials|token/i, 'Reconnectez-vous au cluster, puis refaites l’export.'],
   [/have a resource type/, 'Ce cluster ne connaît pas l’un des types demandés : retirez-le de la commande.'],
   [/connect|timeout/i, 'Le cluster ne répond pas : vérifiez le réseau et le contexte de kubectl.'],
@@ -34,7 +38,7 @@ const KUBECTL_ADVICE: readonly (readonly [RegExp, string])[] = [
 /** A workload whose volume or Service is missing gets a caveat, and other projects reuse the names of these kinds. */
 const SKIPPABLE_KIND = /^(?:PersistentVolume|Service|Replica|Setting|Ingress|Gateway|CSIDriver|\w*Route)/
 /** Clusters share the names of these objects, and seldom create them anew. */
-const LASTING_OBJECT = /^(?:Node|podCIDR|Namespace|Service|Deployment|StatefulSet|DaemonSet)\/|\/kube-root-ca\.crt$/
+const LASTING_OBJECT = /^(?:cluster|Node|Namespace|Service|Deployment|StatefulSet|DaemonSet)\/|\/kube-root-ca\.crt$/
 
 export const readDump = (source: string) => collectObjects(readValues(source))
 
@@ -116,16 +120,17 @@ interface Identity {
   readonly metadata?: Partial<Record<'namespace' | 'name' | 'uid' | 'deletionTimestamp', string>> & {
     readonly ownerReferences?: readonly (Partial<Record<'kind' | 'name' | 'uid', string>> | null)[]
   }
-  readonly spec?: { readonly podCIDR?: string }
+  readonly spec?: Partial<Record<'podCIDR' | 'clusterIP', string>>
+  readonly data?: Partial<Record<'ca.crt', string>>
 }
 
-/** One cluster has one uid for each name, even in a pod's reference to its owner, and one node for each range. */
-function recordIdentity({ uids }: Dump, kind: string, { metadata, spec }: Identity): void {
+/** A cluster has one uid for each name, one node for each range of pods, one address for its API and one authority. */
+function recordIdentity({ uids }: Dump, kind: string, { metadata, spec, data }: Identity): void {
   function record(key: string, uid: string | undefined) {
     const known = uids.get(key)
     if (known && uid && known !== uid && LASTING_OBJECT.test(key))
       throw new InputError(
-        'Cet export mêle plusieurs clusters : un même objet y a deux uid, ou deux nœuds un même podCIDR. Auditez chaque cluster à part.',
+        'Cet export mêle plusieurs clusters : il a deux uid pour un objet, deux nœuds pour un podCIDR, deux adresses de l’API ou deux certificats racines. Auditez chaque cluster à part.',
       )
     uids.set(key, uid ?? known)
   }
@@ -133,7 +138,9 @@ function recordIdentity({ uids }: Dump, kind: string, { metadata, spec }: Identi
   const owner = deletionTimestamp ? undefined : listOf(ownerReferences).at(0)
   if (kind !== 'Pod') record(`${kind}/${namespace}/${name}`, uid)
   else if (owner?.kind === 'DaemonSet') record(`DaemonSet/${namespace}/${owner.name}`, owner.uid)
-  if (kind === 'Node' && spec?.podCIDR) record(`podCIDR/${spec.podCIDR}`, name)
+  if (kind === 'Node' && spec?.podCIDR) record(`cluster/podCIDR/${spec.podCIDR}`, name)
+  if (kind === 'Service' && `${namespace}/${name}` === 'default/kubernetes') record('cluster/api', spec?.clusterIP)
+  if (kind === 'ConfigMap' && name === 'kube-root-ca.crt') record('cluster/authority', data?.['ca.crt'])
 }
 
 function addOtherObject(dump: Dump, raw: RawObjects, kind: string, value: object): void {

@@ -6,6 +6,7 @@
 import { memoize } from 'es-toolkit/function'
 import * as v from 'valibot'
 import { PROOFS } from '../facts/proofs.ts'
+import { listFileServers } from '../facts/storage.ts'
 import { createLocator, type Locator } from '../graph/absent-services.ts'
 import { findAddresses, indexPublicHosts, isDispensable, type Address } from '../graph/addresses.ts'
 import { createStartCallFinder } from '../graph/start-calls.ts'
@@ -75,6 +76,10 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
       files: mounted,
       commands: values.filter(({ name }) => name === ''),
     })
+    const absentServers = listFileServers(dump, pod).flatMap(host => {
+      const server = locate({ host, isCertain: false }, '')
+      return server && !dump.Service.has(server.service) ? { ...server, setting: 0 } : []
+    })
     const hiddenLines = environments.flatMap(each => each.hiddenNames.map(name => `${name}=*`))
     const lines = values.map(({ name, value }) => `${name}=${value}`)
     const mayHoldData = !STATELESS_OWNERS.includes(ownerReferences.at(0)?.kind ?? '') || keepsFilesOnNode(pod, spec)
@@ -100,7 +105,7 @@ export function readSettings(dump: Dump, raw: RawObjects): void {
     const { serviceAccountName, automountServiceAccountToken } = spec
     dump.settings.set(key, {
       ...findAbsentObjects(spec, namespace, raw),
-      services: [...services, ...calls.whileRunning],
+      services: [...services, ...calls.whileRunning, ...absentServers],
       startServices: [...initServices, ...calls.atStart, ...findRegistries(spec)],
       hasScratchData: pod.spec.containers.some(
         (_, i) =>
@@ -142,8 +147,7 @@ function createServiceFinder(dump: Dump, locate: Locator) {
   const publicHosts = indexPublicHosts(dump)
   const findersByName = memoize((name: string) => memoize((value: string) => findAddresses(name, value)))
   const addressesOf = ({ name, value }: Setting) => findersByName(name)(value)
-  // A short name in a file is often one that the file defines, as nginx's upstreams are.
-  const addressesIn = memoize((file: string) => findAddressesInFile(file).map(each => ({ ...each, isExplicit: false })))
+  const addressesIn = memoize(findAddressesInFile)
 
   return (values: readonly Setting[], files: readonly string[], namespace: string) => {
     function servicesAt(named: Address, setting: number, isMentioned = false): NamedService[] {
@@ -188,11 +192,11 @@ function readGates(dump: Dump, { ingressAnnotations }: RawObjects, locate: Locat
       const isAuthentication = AUTHENTICATION_ANNOTATION.test(name)
       // A proxy runs in another namespace, so a short name is not one of this Ingress's neighbours.
       return findAddressesInFile(value.replaceAll(/\$(?:http_)?host\b/g, () => hosts.at(0) ?? '')).flatMap(
-        ({ host }) => {
-          const internal = locate({ host, isCertain: true }, '')?.service
+        ({ host, isExplicit }) => {
+          const { service: internal, mayBeAlias } = locate({ host, isCertain: true, isExplicit }, '') ?? {}
           const published = isAuthentication ? (publicHosts.get(host) ?? []) : []
           const named = (internal ? [internal] : published).filter(service => !own.includes(service))
-          return named.map(service => ({ service, isCertain: isAuthentication && named.length === 1 }))
+          return named.map(service => ({ service, mayBeAlias, isCertain: isAuthentication && named.length === 1 }))
         },
       )
     })

@@ -11,7 +11,7 @@ import type { Caveat } from '../wording/caveats.ts'
 export interface Effect {
   /**
    * `replicas`: the link leads to replicas only, and none is left. `stale`: a share of the calls goes to lost pods.
-   * `unread`: settings that the dump lacks may name the provider.
+   * `unread`: an object that the dump lacks may name the provider.
    */
   readonly kind: 'provider' | 'replicas' | 'stale' | 'unread'
   readonly provider: Application

@@ -92,14 +92,16 @@ function createNetwork(applications: readonly Application[], context: LinkContex
   }
 
   const isUnread = ({ workload }: JudgedWorkload) =>
-    workload.signs.lacksConfigMap && !['dns', 'ingress'].includes(workload.role)
+    (workload.signs.lacksConfigMap || workload.signs.callsUnknownHost) && !['dns', 'ingress'].includes(workload.role)
   const troubles = all.some(isUnread) ? effectsOf(context.services).filter(({ outcome }) => outcome !== 'serving') : []
-  /** A ConfigMap that the dump lacks may name any Service. The platform hardly calls beyond its own namespace. */
+  /** An absent ConfigMap or ExternalName may name any Service. The platform's files hardly leave its namespace. */
   function unreadEffectsOf(caller: Application): Effect[] {
     if (!caller.members.some(isUnread)) return []
     const isNeighbour = ({ provider }: Effect) => provider.id.namespace === caller.id.namespace
-    const isApplication = caller.members[0].workload.role === 'application'
-    const candidates = troubles.filter(each => each.provider !== caller && (isApplication || isNeighbour(each)))
+    const goesFar = caller.members.some(
+      ({ workload }) => workload.role === 'application' || workload.signs.callsUnknownHost,
+    )
+    const candidates = troubles.filter(each => each.provider !== caller && (goesFar || isNeighbour(each)))
     const doubt = candidates.find(each => !isSafe(each) && isNeighbour(each)) ?? candidates.find(each => !isSafe(each))
     if (doubt) return [{ ...doubt, kind: 'unread', outcome: 'conditional', outageSeconds: 0 }]
     // Nearly every loss interrupts something, so only a store or a neighbour is worth naming.
@@ -169,7 +171,7 @@ function addLinkFindings(application: Application, network: Network): Applicatio
     (each.kind === 'stale' ? listStaleCauses(application, each, network) : [each.provider]).map(({ id }) => id)
   // Calls to lost pods bring a service that is already reduced no closer to a stop.
   const applies = effect !== undefined && (effect.kind !== 'stale' || prevails(effect, application))
-  const judged = applies ? withFinding(application, toFinding(effect, causesOf(effect))) : application
+  const judged = applies ? withFinding(application, toFinding(application, effect, causesOf(effect))) : application
   if ((applies && effect.kind === 'stale') || !['conditional', 'unknown'].includes(judged.verdict.outcome))
     return judged
   // These calls would still fail once the other doubt is settled. A probable one adds nothing to another provider.
@@ -189,10 +191,11 @@ function findEntryEffect(application: Application, { effectsOf }: Network): Effe
   return effects.slice(0, 1).map(worst => (isStopped(worst) && keepsAnEntry ? { ...worst, isProbable: true } : worst))
 }
 
-function toFinding(effect: Effect, dependsOn: readonly WorkloadId[]): Finding {
+function toFinding({ members }: Application, effect: Effect, dependsOn: readonly WorkloadId[]): Finding {
   const outcome = outcomeOf(effect)
   const cause = effect.kind === 'replicas' && isStopped({ outcome }) ? 'no-replica' : 'dependency'
-  if (effect.kind === 'unread') return { kind: 'unread-settings', provider: effect.provider.id, caveats: ['no-config'] }
+  const absent = members.some(({ workload }) => workload.signs.lacksConfigMap) ? 'no-config' : 'no-service'
+  if (effect.kind === 'unread') return { kind: 'unread-settings', provider: effect.provider.id, caveats: [absent] }
   const caveats = outcome === 'conditional' ? (['dependency'] as const) : []
   return { kind: 'dependency', effect, outcome, cause, caveats, dependsOn, outageSeconds: effect.outageSeconds }
 }

@@ -139,7 +139,8 @@ const TEXTS = {
     text: 'Ses pods lisent une ConfigMap que l’export n’a pas.',
   },
   'no-service': {
-    check: 'Refaites l’export avec les services et les endpoints.',
+    check:
+      'Refaites l’export avec les services et les endpoints. Si le doute reste, cherchez où mènent les adresses de l’application.',
     short: 'selon un Service absent de l’export',
     text: 'Une adresse nomme un Service que l’export n’a pas, et qui peut mener à des pods perdus.',
   },

@@ -72,11 +72,15 @@ function amend(text: Text, finding: Finding<LaterFinding>, before: Conclusion, a
         reason: `${reason} ${id.name} ${clause}. ${STALE_TEXT}`,
       }
     }
-    case 'unread-settings':
+    case 'unread-settings': {
+      const [caveat] = finding.caveats!
+      const subject =
+        caveat === 'no-config' ? 'Une ConfigMap absente de l’export' : 'Un Service qu’elle appelle, absent de l’export,'
       return {
-        summary: isSafe(before) ? CAVEATS['no-config'].short : summary,
-        reason: `${reason} Une ConfigMap absente de l’export peut nommer un service touché, comme ${nameFrom(id, finding.provider)}.`,
+        summary: isSafe(before) ? CAVEATS[caveat].short : summary,
+        reason: `${reason} ${subject} peut nommer un service touché, comme ${nameFrom(id, finding.provider)}.`,
       }
+    }
     case 'witness':
       return withWitnessDoubt(text)
     case 'storage-provider':

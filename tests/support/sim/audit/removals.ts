@@ -3,7 +3,18 @@ import { auditCluster } from '../../../../sim/audit/audit.ts'
 import { createWorkload } from '../../../../sim/audit/example.ts'
 import { isSafe } from '../../../../sim/audit/outcomes.ts'
 import { CASES, readArchive, type Item } from './cases.ts'
-import { endpoints, NODES, service, setupOf, statefulSet, webDeployment, withLabels, withVariables } from './cluster.ts'
+import {
+  endpoints,
+  extend,
+  NODES,
+  replaceInJson,
+  service,
+  setupOf,
+  statefulSet,
+  webDeployment,
+  withLabels,
+  withVariables,
+} from './cluster.ts'
 
 type NamedDump = readonly [name: string, items: Item[]]
 
@@ -62,6 +73,8 @@ const REFERENCES: Record<string, (name: string) => object[]> = {
   'a bare word': name => webDeployment(withVariables({ STORE: name }), ['b']),
   'an argument': name => webDeployment({ containers: [{ args: ['web', '--store', name] }] }, ['b']),
   'a URL': name => webDeployment(withVariables({ STORE: `acme://${name}` }), ['b']),
+  'a host': name => webDeployment(withVariables({ DB_HOST: name }), ['b']),
+  'an optional host': name => webDeployment(withVariables({ SMTP_HOST: name }), ['b']),
   'a probe': name => webDeployment({ containers: [{ readinessProbe: run(`pg_isready -h ${name}`) }] }, ['b']),
   'a start hook': name =>
     webDeployment({ containers: [{ lifecycle: { postStart: run(`curl http://${name}`) } }] }, ['a']),
@@ -71,10 +84,6 @@ const REFERENCES: Record<string, (name: string) => object[]> = {
   'a file': name => [
     ...webDeployment({ volumes: [{ configMap: { name: 'web' } }] }, ['b']),
     { kind: 'ConfigMap', metadata: { namespace, name: 'web' }, data: { file: `host: ${name}` } },
-  ],
-  'an alias': name => [
-    ...webDeployment(withVariables({ DB_HOST: 'alias' }), ['b']),
-    service('alias', {}, { externalName: `${name}.production.svc.cluster.local` }),
   ],
 }
 
@@ -87,25 +96,61 @@ const PROVIDERS: Record<string, [object[], object?]> = {
   'pods that stay listed': [createWorkload('Deployment', 'db', ['a', 'b']), { publishNotReadyAddresses: true }],
 }
 
-/** Without Endpoints, a word shows that a Service is missing only if a workload has that name. */
-const EXPORTS: [name: string, others: object[]][] = [
-  ['db', []],
-  ['db-rw', []],
-  ['orders', [endpoints('kubernetes', [], 'default'), endpoints('orders', ['db-0']), endpoints('web', ['web-0'])]],
+const API = [service('kubernetes', {}, { clusterIP: '198.51.100.1' }, 'default')]
+const endpointsOf = (name: string) => [
+  endpoints('kubernetes', [], 'default'),
+  endpoints(name, ['db-0']),
+  endpoints('web', ['web-0']),
+]
+const alias = service('alias', {}, { externalName: 'orders.production.svc.cluster.local' })
+
+/** The provider's Service, the name by which it is called, and what else is exported. */
+const EXPORTS: Record<string, [name: string, called: string, others: object[]]> = {
+  'its own name': ['db', 'db', []],
+  'its name and a suffix': ['db-rw', 'db-rw', []],
+  'another name': ['orders', 'orders', []],
+  'another name, with Endpoints': ['orders', 'orders', endpointsOf('orders')],
+  'an alias': ['orders', 'alias', [alias]],
+  'an alias, with Endpoints': ['orders', 'alias', [alias, ...endpointsOf('orders')]],
+}
+
+/**
+ * A removed Service leaves no trace if all of these hold: it is only named by a bare word, that word is the name of no
+ * workload, and the dump has no Endpoints of that name. `STORE=orders` then reads exactly like `STORE=memory`.
+ */
+const leavesNoTrace = (how: string, exported: string) =>
+  ['a bare word', 'an argument'].includes(how) && /^another name$|^an alias/.test(exported)
+
+export const listRemovable = (items: readonly Item[]) =>
+  items.filter(({ kind }) => /^(?:Service|ConfigMap|Endpoints)$/.test(kind))
+
+const withProviders = (title: string, name: string, others: object[]) =>
+  Object.entries(PROVIDERS).map(([what, [provider, spec]]): NamedDump => {
+    const services = [service(name, { app: 'db' }, { clusterIP: IP, ...spec }), service('web', { app: 'web' })]
+    return [`${what}, ${title}`, [...NODES, ...API, ...provider, ...services, ...others] as Item[]]
+  })
+
+const callersWhere = (hasTrace: boolean) =>
+  Object.entries(REFERENCES).flatMap(([how, callerOf]) =>
+    Object.entries(EXPORTS)
+      .filter(([exported]) => leavesNoTrace(how, exported) !== hasTrace)
+      .flatMap(([exported, [name, called, others]]) =>
+        withProviders(`by ${exported} in ${how}`, name, [...callerOf(called), ...others]),
+      ),
+  )
+
+const IP = '198.51.100.9'
+export const CALLERS_BY_IP = [
+  ...withProviders('by its IP in a variable', 'orders', webDeployment(withVariables({ STORE: IP }), ['b'])),
+  ...withProviders('by its IP in a volume', 'orders', webDeployment({ volumes: [{ nfs: { server: IP } }] }, ['b'])),
 ]
 
-/** An ExternalName has no Endpoints and no pods: without it, its name is that of any machine outside the cluster. */
-export const listRemovable = (items: readonly Item[]) =>
-  items.filter(({ kind, metadata }) => /^(?:Service|ConfigMap|Endpoints)$/.test(kind) && metadata.name !== 'alias')
+/** The alias is in the caller's namespace, and leads out of it. */
+export const CALLERS_FROM_AFAR = withProviders('by an alias in another namespace', 'orders', [
+  ...replaceInJson(REFERENCES['a URL']('alias'), namespace, 'shop'),
+  extend(alias, 'metadata', { namespace: 'shop' }),
+  ...endpointsOf('orders'),
+])
 
-export const CALLERS = Object.entries(REFERENCES).flatMap(([how, callerOf]) =>
-  Object.entries(PROVIDERS).flatMap(([what, [provider, spec]]) =>
-    EXPORTS.map(([name, others]): NamedDump => {
-      const services = [service(name, { app: 'db' }, spec), service('web', { app: 'web' })]
-      return [
-        `${name}, ${what}, in ${how}`,
-        [...NODES, ...provider, ...services, ...callerOf(name), ...others] as Item[],
-      ]
-    }),
-  ),
-)
+export const CALLERS = [...callersWhere(true), ...CALLERS_BY_IP, ...CALLERS_FROM_AFAR]
+export const UNTRACEABLE_CALLERS = callersWhere(false)
