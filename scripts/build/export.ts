@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
-import { partition } from 'es-toolkit'
+import { groupBy } from 'es-toolkit'
 import { ParseSpeeds, PDFDocument } from 'pdf-lib'
 import { withBuiltDeck } from './build.ts'
 import { selectedCut } from './cut.ts'
@@ -47,8 +47,13 @@ const SLIDE_FORMATS: Format[] = ['pdf-per-slide', 'pdf', 'pptx']
 /** They have the private cues, or the slides that are not handed out. The others never do, whatever the build. */
 const SPEAKER_FORMATS: Format[] = ['html', 'script', 'timing']
 
-/** They show every click. They share their pages, and take about as long as all the other documents. */
-const CLICK_FORMATS: Format[] = ['pdf', 'script', 'pptx']
+/** Three queues of about the same length. Formats that share pages are in the same one; the texts have the third. */
+const QUEUES: Partial<Record<Format, string>> = {
+  'pdf': 'clicks',
+  'script': 'clicks',
+  'pptx': 'slides',
+  'pdf-per-slide': 'slides',
+}
 
 const isPrivate = (format: Format) => !isPublic() && SPEAKER_FORMATS.includes(format)
 
@@ -153,7 +158,7 @@ export function formatsWithoutAppendix(options: string[] | undefined): Format[] 
   throw new Error(`--without-appendix goes only with these formats: ${SLIDE_FORMATS.join(', ')}.`)
 }
 
-/** Prints in two browsers at a time. Returns the formats that were written. */
+/** Prints in one browser per queue. Returns the formats that were written. */
 async function exportDocuments(formats: DocumentFormat[]): Promise<Format[]> {
   const written: Format[] = []
   // The URLs of the printable routes must not depend on the headmatter's `routerMode`.
@@ -166,7 +171,7 @@ async function exportDocuments(formats: DocumentFormat[]): Promise<Format[]> {
           (error: Error) => reportFailure([format], error),
         )
     }
-    await Promise.all(partition(formats, format => CLICK_FORMATS.includes(format)).map(exportInTurn))
+    await Promise.all(Object.values(groupBy(formats, format => QUEUES[format] ?? 'texts')).map(exportInTurn))
   }).catch((error: Error) => reportFailure(formats, error))
   return written
 }

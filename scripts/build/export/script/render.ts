@@ -4,7 +4,7 @@
  * Its pictures are the pages of the PDF of one page per click, scaled down: they take no time to capture, and stay
  * sharp when zoomed.
  */
-import { PDFArray, PDFDict, PDFDocument, PDFName, PDFRef, PDFString, type PDFEmbeddedPage } from 'pdf-lib'
+import { ParseSpeeds, PDFArray, PDFDict, PDFDocument, PDFName, PDFRef, PDFString, type PDFEmbeddedPage } from 'pdf-lib'
 import type { Browser } from 'playwright-chromium'
 import { setBookmarks, type Bookmark } from '../bookmarks.ts'
 import type { Script } from './content.ts'
@@ -21,7 +21,7 @@ const PRINTED_AREA = { width: 688, height: 1016 }
 
 /** @throws Error when a picture has no place on the printed pages */
 export async function renderScript(browser: Browser, script: Script, clicksPdf: Uint8Array): Promise<Uint8Array> {
-  const clicks = await PDFDocument.load(clicksPdf)
+  const clicks = await PDFDocument.load(clicksPdf, { parseSpeed: ParseSpeeds.Fastest })
   const { width, height } = clicks.getPage(0).getSize()
   const document = await PDFDocument.load(await printHtml(browser, scriptHtml(script, width / height)))
   const frames = takeFrames(document)
