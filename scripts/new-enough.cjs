@@ -72,5 +72,9 @@ function restart() {
 if (!fs.existsSync(MODULES)) install()
 requireFinishedInstallation()
 
+// Spares the script, and those that it starts, from compiling the same files again. Node checks each file's content.
+process.env.NODE_COMPILE_CACHE = path.join(MODULES, '.cache', 'compiled')
+
 const found = process.versions.node.split('.').map(Number)
 if (found[0] < OLDEST[0] || (found[0] === OLDEST[0] && found[1] < OLDEST[1])) restart()
+else require('module').enableCompileCache()

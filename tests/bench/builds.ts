@@ -42,7 +42,8 @@ async function timeCommands(copies: number): Promise<Times> {
   const root = folder.path
   copyTalk(root)
   for (let copy = 2; copy <= copies; copy++) await addCopyOfSlides(root, copy)
-  rmSync(join(root, COMPARISON_CACHE), { recursive: true, force: true })
+  for (const cache of [COMPARISON_CACHE, 'node_modules/.cache/compiled'])
+    rmSync(join(root, cache), { recursive: true, force: true })
   const build = timeNode(root, npmScript('build'))
   // `npm start` has no earlier build to reuse, as after any edit.
   editSlides(root, text => text.replace(/^-->$/m, 'Une phrase de plus.\n-->'))

@@ -7,7 +7,6 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
 import process from 'node:process'
-import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { countPassedTests, stepLine } from './report.ts'
 import { runSteps, type Step } from './steps.ts'
@@ -59,8 +58,6 @@ const { values } = parseArgs({
 const steps = values.rest ? restSuite(values['reuse-talk'] ? [buildFixture] : [buildTalk, buildFixture]) : QUICK_SUITE
 const env = {
   ...process.env,
-  // The tests start Node about a hundred times. The cache saves each from stripping types and compiling again.
-  NODE_COMPILE_CACHE: fileURLToPath(new URL('../../node_modules/.cache/compiled', import.meta.url)),
   // The compilers and the simulator allocate many short-lived objects. More room for them means fewer collections.
   NODE_OPTIONS: `--max-semi-space-size=128 ${process.env.NODE_OPTIONS ?? ''}`,
   DECK_TESTS: values.long ? 'long' : values.rest ? 'rest' : 'quick',
