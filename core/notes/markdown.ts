@@ -24,6 +24,7 @@ export function isBulletNote(note: string): boolean {
 /** The HTML that makes sense in a note. `<node>` or `<source>` is more likely a placeholder in a command. */
 const NOTE_TAGS =
   'a abbr b big blockquote br code del details div em font h[1-6] hr i img ins kbd li mark ol p pre q rt ruby s small span strike strong sub summary sup table tbody td th thead tr u ul'
+const TAG_NAME = new RegExp(`^(?:${NOTE_TAGS.replaceAll(' ', '|')})$`)
 export const NOTE_CODE = String.raw`${FENCED_CODE}|${INLINE_CODE}|\n\n(?:(?: {4}|\t).*\n?)+`
 /** An allowed tag, or a link such as `<https://etcd.io>` or `<nom@example.org>`. */
 const MARKUP = String.raw`<\/?(?:${NOTE_TAGS.replaceAll(' ', '|')})[\s/>]|<(?:https?:|mailto:|[\w.+-]+@)[^\s<>]+>`
@@ -31,7 +32,7 @@ const MARKUP = String.raw`<\/?(?:${NOTE_TAGS.replaceAll(' ', '|')})[\s/>]|<(?:ht
 const IMPORT_MARK = String.raw`<<<(?![\w/!?].*>)`
 const ANGLE_BRACKET = new RegExp(String.raw`${NOTE_CODE}|${MARKUP}|${IMPORT_MARK}|\\?<`, 'gm')
 
-export const isNoteTag = (name: string): boolean => new RegExp(`^(?:${NOTE_TAGS.replaceAll(' ', '|')})$`).test(name)
+export const isNoteTag = (name: string): boolean => TAG_NAME.test(name)
 
 /** Escapes placeholders such as `<ID>` in a Markdown note, which a browser would read as an element and hide. */
 export function escapePlaceholders(note: string): string {

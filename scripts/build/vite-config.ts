@@ -27,6 +27,7 @@ import { singleFileBuild } from './single-file.ts'
 import { privateCueGuard } from './privacy/plugin.ts'
 import { usedFilesOnly } from './privacy/used-files.ts'
 import { pureSimulator } from './pure-simulator.ts'
+import { earlyComparison } from './scenarios/comparison.ts'
 import { compileScenarios } from './scenarios/compile.ts'
 import { watchScenarioFiles } from './scenarios/watch.ts'
 import { talkLoading } from './talk-files.ts'
@@ -42,6 +43,7 @@ export default defineConfig(({ command }) => ({
     compileDrawings(),
     windowRelay(),
     compileScenarios(),
+    earlyComparison(ROOT),
     pureSimulator(),
     watchScenarioFiles(),
     frontmatterErrors(),

@@ -8,9 +8,11 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { Worker } from 'node:worker_threads'
-import { attempt } from 'es-toolkit'
+import { attempt, noop } from 'es-toolkit'
+import type { Plugin } from 'vite'
 import { requireScenarios } from '../../../sim/catalogue/files.ts'
 import { loadDurations } from '../../../sim/catalogue/load.ts'
+import { oncePerBuild } from '../once-per-build.ts'
 import { listFiles } from '../privacy/files.ts'
 
 /** From the project's folder. */
@@ -20,8 +22,17 @@ const THREAD_SCRIPT = `
   const { parentPort, workerData } = process.getBuiltinModule('node:worker_threads')
   import(workerData).then(module => parentPort.postMessage({ ...module }))`
 
+export const loadComparison = oncePerBuild(readOrSimulate)
+
+/** The bundler reaches the comparison late, and would then wait for it. It reports the errors when it does. */
+export const earlyComparison = (root: string): Plugin => ({
+  name: 'deck:early-comparison',
+  apply: 'build',
+  config: () => void loadComparison(root).catch(noop),
+})
+
 /** Simulates in a thread, so that the main one goes on compiling. */
-export async function loadComparison(root: string): Promise<object> {
+async function readOrSimulate(root: string): Promise<object> {
   const key = await hashInputs(root)
   const file = join(root, COMPARISON_CACHE, `${key}.json`)
   const [, stored] = attempt(() => JSON.parse(readFileSync(file, 'utf8')) as object)
