@@ -53,6 +53,12 @@ describe.skipIf(process.platform === 'win32')('npm start', () => {
     expect(existsSync(join(project.cwd, 'node_modules'))).toBe(true)
   })
 
+  it.each(['20.20.2', '24.2.0'])('under Node %s asks for npm ci when an update needs a new package', version => {
+    const project = createProject(version, WORKING_NODE, 'import "new-package"')
+    writeFileSync(join(project.cwd, 'package.json'), '{ "type": "module", "devDependencies": { "new-package": "1" } }')
+    expect(runNode(project, START).stderr.match(/new-package.*npm ci/g)).toHaveLength(1)
+  })
+
   it('accepts what another package manager installed', () => {
     const project = createProject('24.2.0')
     rmSync(join(project.cwd, 'node_modules/.package-lock.json'))

@@ -41,6 +41,14 @@ function requireFinishedInstallation() {
   process.exit(1)
 }
 
+/** After a `git pull`, Node's own error names a package, but not what to do. */
+function explainMissingPackage(exitCode) {
+  if (exitCode === 0) return
+  const names = Object.keys(require('../package.json').devDependencies || {})
+  const missing = names.find(name => !fs.existsSync(path.join(MODULES, name)))
+  if (missing) console.error(`The package ${missing} is not installed: run “npm ci”, with a network.`)
+}
+
 /** npm installs only the package of this platform, among those that `scripts/node/` lists. */
 function findInstalledNode() {
   const program = process.platform === 'win32' ? 'node.exe' : 'node'
@@ -77,4 +85,5 @@ process.env.NODE_COMPILE_CACHE = path.join(MODULES, '.cache', 'compiled')
 
 const found = process.versions.node.split('.').map(Number)
 if (found[0] < OLDEST[0] || (found[0] === OLDEST[0] && found[1] < OLDEST[1])) restart()
-else require('module').enableCompileCache()
+require('module').enableCompileCache()
+process.on('exit', explainMissingPackage)
