@@ -2,11 +2,13 @@
  * Records the project's scenarios, their archived revisions and its drawings as public already, which tells them from a
  * speaker's own. For maintainers, after `npm run archive`: `npm run release:scenarios`.
  */
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { parse } from 'yaml'
 import { ROOT } from '../../scripts/build/deck.ts'
 import { pictureFileOf, pictureNames } from '../../scripts/build/drawings/files.ts'
-import { fingerprintOf } from '../../scripts/build/privacy/scenarios.ts'
+import { replaceableTextsOf } from '../../scripts/build/privacy/replaced-texts.ts'
+import { fingerprintOf, hashOfWords } from '../../scripts/build/privacy/scenarios.ts'
 import { loadCatalogue } from '../../sim/catalogue/files.ts'
 import { loadRevisions } from '../../sim/formats/revisions.ts'
 
@@ -14,3 +16,7 @@ const scenarios = [...(await loadCatalogue()).scenarios, ...(await loadRevisions
 const drawings = pictureNames(ROOT).map(name => pictureFileOf(ROOT, name))
 const entries = new Set([...scenarios.map(fingerprintOf), 'exemple', ...drawings])
 writeFileSync(join(ROOT, 'scripts/build/privacy/released.json'), `${JSON.stringify([...entries].sort(), null, 2)}\n`)
+
+const contents = [...scenarios, ...drawings.map(file => parse(readFileSync(join(ROOT, file), 'utf8')))]
+const texts = new Set(contents.flatMap(replaceableTextsOf).map(hashOfWords))
+writeFileSync(join(ROOT, 'scripts/build/privacy/released-texts.json'), `${JSON.stringify([...texts].sort())}\n`)

@@ -12,7 +12,7 @@ const SCENARIO = JSON.stringify({
 })
 const FILES = {
   'drawings/mien.yaml': DRAWING,
-  'drawings/contexte.yaml': DRAWING,
+  'drawings/contexte.yaml': `${DRAWING}  b: { kind: text, label: hyperviseurs, site: B }\n`,
   'scenarios/mien.json': SCENARIO,
   'global-bottom.vue': '<template>{{ $frontmatter.pied }}</template>',
 }
@@ -41,7 +41,8 @@ it.each([
   [slide('captions: { 0: Autre. }', PICTURE), ['Chez la banque.']],
   [slide(`captions: { 0: Autre. }\n${PLAYS}`, '<Run />'), ['Chez la banque.']],
   [slide('captions: { 0: Autre. }', PICTURE) + slide('zoom: 1', PICTURE), []],
-  [slide('captions: { 0: Autre. }', '<Picture name="contexte" />'), []],
+  [slide('captions: { 0: Autre. }', '<Picture name="contexte" />'), ['Chez la banque.']],
+  [slide('labels: { Banque: Client, hyperviseurs: ESXi }', '<Picture name="contexte" />'), ['Banque']],
   [slide(`labels: { m1: Paris }\n${PLAYS}`, '<Run />'), []],
 ])('with %j, stops on these texts of the speakers’ files, which no slide shows: %j', async (slides, texts) => {
   const messages = (await problemsIn(slides)).map(({ message }) => message).join()

@@ -1,5 +1,5 @@
 /**
- * Finds the texts of the speakers' own drawings and scenarios that `labels` or `captions` hide on every slide. The
+ * Finds the speakers' own texts, in drawings and scenarios, that `labels` or `captions` hide on every slide. The
  * browser does the replacing, so a site would hold the originals.
  */
 import { join, parse, relative, sep } from 'node:path'
@@ -10,12 +10,14 @@ import { placeOf, readSource } from '../../editorial/source-lines.ts'
 import type { Problem, SourceSlide } from '../deck.ts'
 import { pictureFileOf } from '../drawings/files.ts'
 import { scenarioPathOf } from '../scenarios/resolve.ts'
-import { isReleasedName } from './scenarios.ts'
+import { isReleasedName, isReleasedText } from './scenarios.ts'
 
-/** A file of the speakers', as one slide shows it. */
+/** A file, as one slide shows it. */
 interface Use {
   slide: SourceSlide
   file: string
+  /** The project has released it, although the speakers may have added their own texts. */
+  isShipped: boolean
   replaced: string[]
 }
 
@@ -25,8 +27,9 @@ const MACHINE_NAME = /^[a-z]\d+$/
 export async function checkReplacedTexts(slides: readonly SourceSlide[], root: string): Promise<Problem[]> {
   const scenarioUses = await Promise.all(slides.map(slide => scenariosOf(slide, root)))
   const uses = [...slides.flatMap(slide => drawingsOf(slide, root)), ...scenarioUses.flat()]
-  return uses.flatMap(({ slide, file, replaced }) =>
+  return uses.flatMap(({ slide, file, isShipped, replaced }) =>
     [...new Set(replaced)]
+      .filter(text => !isShipped || !isReleasedText(text))
       .filter(text => uses.every(other => other.file !== file || other.replaced.includes(text)))
       .map(text => ({
         ...placeOf(slide, slide.raw.search(/^(?:labels|captions|besideCaptions)\s*:/m)),
@@ -38,12 +41,11 @@ export async function checkReplacedTexts(slides: readonly SourceSlide[], root: s
 function drawingsOf(slide: SourceSlide, root: string): Use[] {
   return [...slide.content.matchAll(/<Picture\b[^>]*?\sname=["']([^"']+)/g)].flatMap(([, name]) => {
     const file = pictureFileOf(root, name)
-    if (isReleasedName(file)) return []
     const drawing = (parseDocument(readSource(root, file).raw).toJS() ?? {}) as { steps?: unknown }
     const overrides = (slide.frontmatter.captions ?? {}) as Record<number, unknown>
     const frames = [drawing, drawing.steps].flat() as ({ caption?: string } | undefined)[]
     const captions = frames.flatMap((frame, click) => (overrides[click] == null ? [] : (frame?.caption ?? [])))
-    return { slide, file, replaced: [...captions, ...relabelled(slide, drawing)] }
+    return { slide, file, isShipped: isReleasedName(file), replaced: [...captions, ...relabelled(slide, drawing)] }
   })
 }
 
@@ -52,21 +54,24 @@ async function scenariosOf(slide: SourceSlide, root: string): Promise<Use[]> {
   for (const key of ['scenario', 'beside'] as const) {
     const shown = slide.scenarios?.[key]
     const path = shown && scenarioPathOf(String(slide.frontmatter[key]), join(root, slide.file), root)
-    if (!path || isReleasedName(parse(path).name)) continue
+    if (!path) continue
     const loaded = await loadScenarioFile(path)
     if (!loaded.ok) continue
     const captions = textsOf(loaded.scenario, 'cue').filter(cue => !textsOf(shown, 'cue').includes(cue))
     const file = relative(root, path).replaceAll(sep, '/')
-    uses.push({ slide, file, replaced: [...captions, ...relabelled(slide, loaded.scenario)] })
+    const isShipped = isReleasedName(parse(path).name)
+    uses.push({ slide, file, isShipped, replaced: [...captions, ...relabelled(slide, loaded.scenario)] })
   }
   return uses
 }
 
 function relabelled({ frontmatter }: SourceSlide, content: unknown): string[] {
   const keys = Object.keys(frontmatter.labels ?? {}).map(labelKey)
-  const texts = textsOf(content).flatMap(text => [text, ...text.split(PART_SEPARATOR)])
-  return texts.filter(text => keys.includes(labelKey(text)) && !MACHINE_NAME.test(text))
+  return replaceableTextsOf(content).filter(text => keys.includes(labelKey(text)) && !MACHINE_NAME.test(text))
 }
+
+export const replaceableTextsOf = (content: unknown): string[] =>
+  textsOf(content).flatMap(text => [text, ...text.split(PART_SEPARATOR)])
 
 /** At any depth; with a `field`, only those of that name. */
 function textsOf(content: unknown, field?: string): string[] {

@@ -1,5 +1,5 @@
 /** Decides which scenarios, and which of their archived revisions, a public build holds. */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { join, parse } from 'node:path'
 import { cataloguePaths } from '../../../sim/catalogue/files.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
@@ -7,6 +7,7 @@ import { readAllSlides } from '../../editorial/all-slides.ts'
 import { readPublishedSlides } from '../deck.ts'
 import { oncePerBuild } from '../once-per-build.ts'
 import { scenarioPathOf } from '../scenarios/resolve.ts'
+import releasedTexts from './released-texts.json' with { type: 'json' }
 import released from './released.json' with { type: 'json' }
 
 /**
@@ -37,8 +38,12 @@ export const isReleased = (scenario: Scenario): boolean => released.includes(fin
 /** Whether the project has a scenario of this name, or a drawing at this path, even if the speakers have edited it. */
 export const isReleasedName = (name: string): boolean => released.some(entry => entry.split(' ')[0] === name)
 
-export const fingerprintOf = (scenario: Scenario): string =>
-  `${scenario.id} ${createHash('sha256').update(wordsOf(scenario).join()).digest('hex').slice(0, 8)}`
+/** Whether one of the project's scenarios or drawings has this name or caption. */
+export const isReleasedText = (text: string): boolean => releasedTexts.includes(hashOfWords(text))
+
+export const fingerprintOf = (scenario: Scenario): string => `${scenario.id} ${hashOfWords(scenario)}`
+
+export const hashOfWords = (value: unknown): string => hash('sha256', wordsOf(value).join()).slice(0, 8)
 
 /** Of its names and captions, without durations, which `durees.yaml` changes in many scenarios at once. */
 export function wordsOf(value: unknown): string[] {
