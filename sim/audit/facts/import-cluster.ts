@@ -2,13 +2,12 @@
  * Turns the objects of a kubectl dump into the nodes and workloads that the audit simulates. What the simulator cannot
  * represent is recorded in each workload's `signs`.
  */
+import { sumBy } from 'es-toolkit/math'
 import { listAbsentServices } from '../graph/absent-services.ts'
 import { relateWorkloads } from '../graph/graph.ts'
-import { hasInjectedContainers, importWebhooks } from '../graph/webhooks.ts'
 import type { Dump } from '../input/dump.ts'
 import { checkCount, LIMITS } from '../input/limits.ts'
 import type { Pod } from '../input/objects.ts'
-import { settingsKeyOf } from '../input/settings.ts'
 import type { Cluster } from '../types.ts'
 import { COMPONENT_PATTERN, importNodes, isSystemStaticPod, staticPodName } from './import-nodes.ts'
 import { groupByOwner } from './owners.ts'
@@ -24,31 +23,20 @@ export function importCluster(dump: Dump): Cluster {
   const pods = [...dump.Pod.values()].filter(
     ({ metadata, status }) => status.phase !== 'Succeeded' && status.phase !== 'Failed' && !metadata.deletionTimestamp,
   )
-  const groups = groupByOwner(
-    dump,
-    pods.filter(pod => !isSystemStaticPod(pod)),
-  ).filter(
-    group =>
-      !matches(NODE_HELPERS, traitsOf(dump, group)) &&
-      (group.kind !== 'Job' || group.pods.some(pod => isServing(dump, pod))),
-  )
+  const ownPods = pods.filter(pod => !isSystemStaticPod(pod))
+  const groups = groupByOwner(dump, ownPods)
+    .filter(group => !matches(NODE_HELPERS, traitsOf(group)))
+    .filter(group => group.kind !== 'Job' || group.pods.some(pod => isServing(dump, pod)))
   const perPodLabels = new Set(groups.flatMap(findPerPodLabels))
   const countedPods = new Set(groups.flatMap(group => group.pods.filter(pod => isServing(dump, pod))))
   const longhornReplicas = indexLonghornReplicas(dump)
   const nodes = importNodes(dump)
   const imported = groups
-    .map(group => ({
-      ...group,
-      workload: toWorkload(dump, group, perPodLabels, longhornReplicas),
-      settings: [...new Set(group.pods.map(settingsKeyOf))].flatMap(key => dump.settings.get(key) ?? []),
-    }))
+    .map(group => ({ ...group, workload: toWorkload(dump, group, perPodLabels, longhornReplicas) }))
     .filter(({ workload }) => workload.desired > 0)
-  const { workloads, services } = relateWorkloads(dump, imported, nodes)
-  checkCount(
-    workloads.reduce((sum, { desired }) => sum + desired, 0),
-    LIMITS.pods,
-    'pods',
-  )
+  const { workloads, services, webhooks } = relateWorkloads(dump, imported, nodes)
+  const podCount = sumBy(workloads, ({ desired }) => desired)
+  checkCount(podCount, LIMITS.pods, 'pods')
   const strays = pods.filter(({ spec }) => spec.nodeName !== '' && !dump.Node.has(spec.nodeName))
   const version = [...dump.Node.values()][0].status.nodeInfo?.kubeletVersion ?? ''
   return {
@@ -59,7 +47,7 @@ export function importCluster(dump: Dump): Cluster {
     otherPods: pods
       .filter(pod => dump.Node.has(pod.spec.nodeName) && !countedPods.has(pod))
       .map(pod => ({ ...toPodFields([pod]), name: pod.metadata.name, kind: 'pod', on: [pod.spec.nodeName] })),
-    webhooks: importWebhooks(dump, workloads, imported.map(hasInjectedContainers)),
+    webhooks,
     minorVersion: Number(/^v1\.(\d+)/.exec(version)?.[1]) || undefined,
     services,
     absentServices: listAbsentServices(dump),

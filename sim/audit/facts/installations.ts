@@ -2,7 +2,7 @@
  * Decides which workloads are judged together: one installation of a known product, or a set that is split into one
  * workload per site or per member. Sharing a Helm release is never enough, since a release may hold two installations.
  */
-import { namedBackendsOf, type Backends, type ImportedWorkload } from '../graph/services.ts'
+import type { Inventory } from '../graph/services.ts'
 import { groupBy } from '../group-by.ts'
 import { MEMBER_WORD, PART_WORD, ROLE_SUFFIX, SHARD_LABEL } from '../guesses/names.ts'
 import type { ClusterNode, Workload, WorkloadId } from '../types.ts'
@@ -17,29 +17,25 @@ type Group = readonly number[]
 
 /** The application of each workload that is not one by itself, by position. */
 export function findApplications(
-  imported: readonly ImportedWorkload[],
-  backends: Backends,
+  inventory: Inventory,
   nodes: readonly ClusterNode[],
   tiebreakers: ReadonlyMap<number, Group>,
-): Map<number, WorkloadId> {
-  const workloads = imported.map(({ workload }) => workload)
+) {
+  const { workloads } = inventory
   const stemOf = createStemmer(nodes)
-  const {
-    labelled = [],
-    arbitrators = [],
-    others = [],
-  } = Object.fromEntries(groupBy(workloads.keys(), i => kindOf(workloads[i])))
+  const kinds = groupBy(workloads.keys(), i => kindOf(workloads[i]))
+  const { labelled = [], arbitrators = [], others = [] } = Object.fromEntries(kinds)
   const groups = [
     ...[...groupBy(labelled, i => installationKeyOf(workloads[i])).values()].flatMap(group =>
       separateNamesakes(group, workloads, stemOf),
     ),
     // A member without data cannot stand in for one that has some.
     ...[...groupBy(others, i => tiebreakers.has(i)).values()].flatMap(positions =>
-      joinSiblings(positions, imported, backends, nodes, stemOf),
+      joinSiblings(positions, inventory, nodes),
     ),
   ].filter(group => group.length > 1 || productOf(workloads[group[0]]))
 
-  const ids = groups.map(group => idOf(group.map(i => imported[i])))
+  const ids = groups.map(group => idOf(group.map(i => workloads[i])))
   const grouped = new Set(groups.flat())
   const namesakes = groupBy([...ids, ...workloads.filter((_, i) => !grouped.has(i))], keyOf)
   const applications = new Map<number, WorkloadId>()
@@ -49,7 +45,7 @@ export function findApplications(
     for (const i of group) applications.set(i, uniqueId)
   }
   for (const i of arbitrators) {
-    const group = findArbitrated(imported[i], groups, workloads, backends)
+    const group = findArbitrated(i, groups, inventory)
     if (group) applications.set(i, applications.get(group[0])!)
   }
   return applications
@@ -89,17 +85,12 @@ function createStemmer(nodes: readonly ClusterNode[]) {
 }
 
 /** Groups the workloads that run the same program in the same role, where the dump shows that they belong together. */
-function joinSiblings(
-  positions: Group,
-  imported: readonly ImportedWorkload[],
-  backends: Backends,
-  nodes: readonly ClusterNode[],
-  stemOf: (name: string) => string,
-): Group[] {
+function joinSiblings(positions: Group, { imported, backends, namedBy }: Inventory, nodes: readonly ClusterNode[]) {
+  const stemOf = createStemmer(nodes)
   const zones = new Map(nodes.map(node => [node.name, node.zone]))
   const selections = [...backends].flatMap(([service, selected]) => selected.map(position => ({ service, position })))
   const servicesByPosition = groupBy(selections, ({ position }) => position)
-  const named = new Map(positions.map(i => [i, new Set(namedBackendsOf(imported[i], backends))]))
+  const named = new Map(positions.map(i => [i, new Set(namedBy(i))]))
 
   /** Workloads of the same role that have one of these in common are siblings. */
   function tiesOf(i: number): string[] {
@@ -147,10 +138,10 @@ function roleKeyOf({ namespace, kind, name, traits }: Workload): string {
   return [namespace, kind, traits.$image, component, shards, name.match(PART_WORD)].join('/')
 }
 
-function idOf(members: readonly ImportedWorkload[]): WorkloadId {
-  const [{ workload }] = members
+function idOf(members: readonly Workload[]): WorkloadId {
+  const [workload] = members
   const { namespace, kind, membership } = workload
-  const names = members.map(member => member.workload.name)
+  const names = members.map(member => member.name)
   const product = productOf(workload)
   const isLabelled = kindOf(workload) === 'labelled' && !membership?.isUnlabelled
   // A name that comes from a variable is shown only if a workload's name shows it already.
@@ -172,14 +163,9 @@ function commonName(names: readonly string[]): string {
 }
 
 /** The installation that an arbitrator names, or else the only one of its release, or of its namespace. */
-function findArbitrated(
-  arbitrator: ImportedWorkload,
-  groups: readonly Group[],
-  workloads: readonly Workload[],
-  backends: Backends,
-) {
-  const { namespace, release, membership } = arbitrator.workload
-  const named = namedBackendsOf(arbitrator, backends)
+function findArbitrated(arbitrator: number, groups: readonly Group[], { workloads, namedBy }: Inventory) {
+  const { namespace, release, membership } = workloads[arbitrator]
+  const named = namedBy(arbitrator)
   const candidates = groups.filter(([first]) => productOf(workloads[first])?.name === membership!.product.name)
   const neighbours = candidates.filter(([first]) => workloads[first].namespace === namespace)
   return [

@@ -1,34 +1,41 @@
 /** Groups the pods of a kubectl dump by the workload that owns them. */
-import type { Dump } from '../input/dump.ts'
-import type { ObjectOf, Pod } from '../input/objects.ts'
+import { uniq, uniqBy } from 'es-toolkit/array'
+import { groupBy } from '../group-by.ts'
+import type { Dump, PodSettings } from '../input/dump.ts'
+import { settingsKeyOf, type ObjectOf, type Pod } from '../input/objects.ts'
 import type { WorkloadId } from '../types.ts'
+import { keyOf } from '../workload-id.ts'
 import { staticPodName } from './import-nodes.ts'
 
 export interface PodGroup extends WorkloadId {
   readonly controller?: ObjectOf<'Deployment'>
-  readonly pods: Pod[]
+  readonly pods: readonly Pod[]
+  /** One for each owner of its pods, such as each ReplicaSet. */
+  readonly settings: readonly PodSettings[]
 }
 
 /** The kinds whose objects are read, and those that replace pods like a Deployment but are known by their pods only. */
 export const CONTROLLER_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet'] as const
 export const PLAIN_OWNER_KINDS = ['ReplicaSet', 'ReplicationController', 'Job']
 
+export const hasSetting = ({ settings }: PodGroup, flag: keyof PodSettings) => settings.some(each => each[flag])
+
 export function groupByOwner(dump: Dump, pods: readonly Pod[]): PodGroup[] {
-  const groups = new Map<string, PodGroup>()
-  for (const kind of CONTROLLER_KINDS) {
-    for (const [key, controller] of dump[kind]) {
-      const { namespace, name } = controller.metadata
-      if (!controller.metadata.deletionTimestamp)
-        groups.set(`${kind}/${key}`, { namespace, kind, name, controller, pods: [] })
-    }
-  }
-  for (const pod of pods) {
-    const owner = ownerOf(pod)
-    const key = `${owner.kind}/${owner.namespace}/${owner.name}`
-    if (!groups.has(key)) groups.set(key, { ...owner, pods: [] })
-    groups.get(key)!.pods.push(pod)
-  }
-  return [...groups.values()]
+  const podsByOwner = groupBy(pods, pod => keyOf(ownerOf(pod)))
+  const controllers = CONTROLLER_KINDS.flatMap(kind =>
+    [...dump[kind].values()]
+      .filter(({ metadata }) => !metadata.deletionTimestamp)
+      .map(controller => ({
+        namespace: controller.metadata.namespace,
+        kind,
+        name: controller.metadata.name,
+        controller,
+      })),
+  )
+  return uniqBy([...controllers, ...[...podsByOwner.values()].map(([pod]) => ownerOf(pod))], keyOf).map(owner => {
+    const own = podsByOwner.get(keyOf(owner)) ?? []
+    return { ...owner, pods: own, settings: uniq(own.map(settingsKeyOf)).flatMap(key => dump.settings.get(key) ?? []) }
+  })
 }
 
 /** ReplicaSets are not in the dump, but a Deployment names each one after itself and the template's hash. */

@@ -1,5 +1,5 @@
 /** Gives a workload the replication settings of its pods, its operator's resources and its clients. */
-import type { ImportedWorkload } from '../graph/services.ts'
+import type { ImportedWorkload, Inventory } from '../graph/services.ts'
 import type { Dump } from '../input/dump.ts'
 import type { Link, ReplicationSetting, Workload } from '../types.ts'
 import { INSTANCE, type Matcher } from './products.ts'
@@ -28,11 +28,7 @@ const OPERATOR_RESOURCES: readonly ReturnType<typeof ownedBy>[] = [
 ]
 
 /** By position of workload, one list for each object that has settings. */
-export function gatherProductSettings(
-  dump: Dump,
-  imported: readonly ImportedWorkload[],
-  links: readonly (readonly Link[])[],
-) {
+export function gatherProductSettings({ dump, imported }: Inventory, links: readonly (readonly Link[])[]) {
   const sources = imported.map(each => ownSettingsOf(dump, each))
   for (const [client, { settings }] of imported.entries()) {
     const demands = settings.flatMap(each => each.replicationSettings).filter(({ name }) => CLIENT_SETTINGS.has(name))
@@ -44,14 +40,10 @@ export function gatherProductSettings(
 }
 
 /** Only the Cluster of CloudNativePG shows all that its writes wait for. Each such setting has `sync` in its name. */
-export function isAsynchronous(
-  dump: Dump,
-  { namespace, membership }: Workload,
-  settings: readonly ReplicationSetting[],
-): boolean {
+export function isAsynchronous(dump: Dump, { namespace, membership }: Workload, settings: ReplicationSetting[]) {
   const isClusterRead =
     membership?.product.promotedBy === 'operator' &&
-    dump.plugins.has(`${namespace}/${membership.installation}`) &&
+    dump.Cluster.has(`${namespace}/${membership.installation}`) &&
     settings.some(({ name }) => name === CLUSTER_INSTANCES)
   return isClusterRead && settings.every(({ name, value }) => value === 0 || !/sync/i.test(name))
 }
@@ -76,7 +68,5 @@ function resourceNamesOf({ workload: { name, membership, traits }, controller }:
 
 const ownSettingsOf = (dump: Dump, imported: ImportedWorkload): (readonly ReplicationSetting[])[] => [
   ...imported.settings.map(each => each.replicationSettings),
-  ...resourceNamesOf(imported).flatMap(
-    name => dump.resourceSettings.get(`${imported.workload.namespace}/${name}`) ?? [],
-  ),
+  ...resourceNamesOf(imported).flatMap(name => dump.resourceSettings.get(`${imported.namespace}/${name}`) ?? []),
 ]

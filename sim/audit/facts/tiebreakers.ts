@@ -5,7 +5,7 @@
 import { ROLE_LABEL, TIEBREAKER_WORD } from '../guesses/names.ts'
 import { INSTANCE, NAME } from './products.ts'
 import type { Workload } from '../types.ts'
-import { namedBackendsOf, type Backends, type ImportedWorkload } from '../graph/services.ts'
+import type { Inventory } from '../graph/services.ts'
 
 interface Role {
   readonly word: string
@@ -14,10 +14,9 @@ interface Role {
 }
 
 /** By position, the workloads that each one votes for. They have its namespace, and its program or its chart. */
-export function findTiebreakers(imported: readonly ImportedWorkload[], backends: Backends): Map<number, number[]> {
-  const workloads = imported.map(({ workload }) => workload)
+export function findTiebreakers({ workloads, where, namedBy }: Inventory): Map<number, number[]> {
   const roles = workloads.map(workload => findRole(workload, workloads))
-  const named = imported.map(each => namedBackendsOf(each, backends))
+  const named = [...workloads.keys()].map(namedBy)
   const tiebreakers = new Map<number, number[]>()
   for (const [position, role] of roles.entries()) {
     if (!role) continue
@@ -26,9 +25,7 @@ export function findTiebreakers(imported: readonly ImportedWorkload[], backends:
     const isAkin = (other: Workload) =>
       programsOf(other).includes(program) ||
       [NAME, INSTANCE].every(key => traits[key] && traits[key] === other.traits[key])
-    const candidates = [...workloads.keys()].filter(
-      i => !roles[i] && workloads[i].namespace === namespace && workloads[i].isStateful && isAkin(workloads[i]),
-    )
+    const candidates = where((each, i) => !roles[i] && each.namespace === namespace && each.isStateful && isAkin(each))
     // A name proves little: a workload that has clients of its own may be a database like any other.
     const hasClients = named.some(
       (targets, i) => i !== position && !candidates.includes(i) && targets.includes(position),

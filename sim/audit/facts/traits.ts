@@ -2,6 +2,7 @@
 import * as names from '../guesses/names.ts'
 import { COMPONENT, NAME, PRODUCTS, type Essential, type Matcher, type Product, type Traits } from './products.ts'
 import type { Link, Membership, Role, Workload, WorkloadId } from '../types.ts'
+import { keyOf } from '../workload-id.ts'
 
 /** Helpers that an operator runs on each node without a DaemonSet. They take room, but have no verdict. */
 export const NODE_HELPERS: Matcher = [
@@ -45,10 +46,7 @@ export const PROXIES_OF_OTHER_ROUTES: Matcher = [
 /** A lookup goes to the pod of its own node, or to any pod if that node has none (openshift/kubernetes, PR 574). */
 export const OPENSHIFT_DNS: Matcher = [{ 'dns.operator.openshift.io/daemonset-dns': /./ }]
 
-const API_CLIENTS: Matcher = [{ $name: names.API_CLIENT_NAME }]
-const CONTROLLER_NAMES: Matcher = ['$name', COMPONENT].map(key => ({ [key]: names.CONTROLLER_NAME }))
-/** A proxy keeps its last routes without the API, even if it is called a controller. */
-const PROXY_NAMES: Matcher = [{ $name: names.PROXY_NAME }]
+export const API_CLIENTS: Matcher = [{ $name: names.API_CLIENT_NAME }]
 
 /**
  * The first role that matches wins. Beyond `dns`, `ingress` and `admission`, a role changes no exit code. Each comment
@@ -132,6 +130,8 @@ export function productOf({ membership }: Pick<Workload, 'membership'>): Product
 export const applicationIdOf = ({ application, namespace, kind, name }: Workload): WorkloadId =>
   application ?? { namespace, kind, name }
 
+export const applicationKeyOf = (workload: Workload) => keyOf(workload.application ?? workload)
+
 /** Whether a workload serves what the storage system of `member` holds, as Ceph's S3 gateway does. */
 export const isDaemonOf = ({ namespace, traits }: Workload, member: Workload) =>
   namespace === member.namespace && matches(member.membership?.product.daemons, traits)
@@ -179,36 +179,6 @@ export const hasSignOfMajority = ({ kind, pods, traits, proof }: Workload) =>
   proof !== undefined ||
   (!['Deployment', 'DaemonSet'].includes(kind) && pods.some(pod => pod.volumes.length > 0)) ||
   matches([...DATA_STORES, ...QUORUM_PROGRAMS, { $replication: /./ }], traits)
-
-interface ApiSigns {
-  readonly electsLeaderInApi: boolean
-  readonly readsApi: boolean
-  readonly hasOwnToken: boolean
-  /** The variables or the arguments of another workload name it. */
-  readonly isCalled: boolean
-  /** Anything at all leads to it: a link, even a doubtful one, or a Service that is open to the outside. */
-  readonly isReached: boolean
-}
-
-/**
- * A controller is named, elects its leader or reads the API as controllers do, and nothing shows that it serves
- * requests or keeps data. A token alone only raises a doubt, because most charts create one whether it is used or not.
- */
-export function findApiUse(workload: Workload, signs: ApiSigns): Pick<Workload, 'isController' | 'mayNeedApi'> {
-  const { namespace, role, kind, traits, membership, entries, pods } = workload
-  const { electsLeaderInApi, readsApi, hasOwnToken, isCalled, isReached } = signs
-  if (['dns', 'ingress'].includes(role) || ['DaemonSet', 'Job', 'Node'].includes(kind) || membership) return {}
-  if (entries || pods.some(pod => pod.volumes.length > 0)) return { mayNeedApi: readsApi }
-  if (role === 'controller') return { isController: true }
-  const isSystemClient = namespace === 'kube-system' && matches(API_CLIENTS, traits)
-  const actsAsController =
-    ((electsLeaderInApi || matches(CONTROLLER_NAMES, traits)) && !(role === 'application' && isCalled)) ||
-    ((readsApi || isSystemClient) && !isReached)
-  return {
-    isController: actsAsController && !matches(PROXY_NAMES, traits),
-    mayNeedApi: readsApi || (hasOwnToken && !isReached && !isDataStore(workload)),
-  }
-}
 
 /** The DNS reads its records from the API. The kubelets keep a DaemonSet's pods, and nothing else is asked of it. */
 export const needsApi = ({ role, kind, traits, isController = false, mayNeedApi = false }: Workload) =>

@@ -2,9 +2,8 @@
 import type { WorkloadDescription } from '../../worlds/platform/description.ts'
 import type { Dump } from '../input/dump.ts'
 import { hasReadyCondition, type Pod } from '../input/objects.ts'
-import { settingsKeyOf } from '../input/settings.ts'
 import type { Workload } from '../types.ts'
-import { CONTROLLER_KINDS, PLAIN_OWNER_KINDS, type PodGroup } from './owners.ts'
+import { CONTROLLER_KINDS, hasSetting, PLAIN_OWNER_KINDS, type PodGroup } from './owners.ts'
 import { findPlacementSigns, toPodFields } from './pod-fields.ts'
 import { INSTANCE, type Traits } from './products.ts'
 import { doesLonghornDeletePods, importStorage, type ReplicaIndex } from './storage.ts'
@@ -30,7 +29,7 @@ export function findPerPodLabels({ namespace, pods }: PodGroup): string[] {
 }
 
 /** Read from the first pod or, if there is none, from the template. */
-export function traitsOf(dump: Dump, { namespace, kind, name, controller, pods }: PodGroup): Traits {
+export function traitsOf({ namespace, kind, name, controller, pods, settings }: PodGroup): Traits {
   const { metadata, spec } = pods.at(0) ?? controller?.spec.template ?? {}
   const containers = spec?.containers ?? []
   const images = containers.map(container => container.image.split(':')[0]).join('\n')
@@ -39,7 +38,7 @@ export function traitsOf(dump: Dump, { namespace, kind, name, controller, pods }
     ...Object.fromEntries(containers.flatMap(({ env }) => env.map(variable => [`$${variable.name}`, variable.value]))),
     $program: '',
     $server: images,
-    ...(pods.length > 0 && dump.settings.get(settingsKeyOf(pods[0]))?.traits),
+    ...settings.at(0)?.traits,
     $namespace: namespace,
     $kind: kind,
     $name: name,
@@ -72,7 +71,7 @@ export function toWorkload(
   const { namespace, kind, name, controller } = group
   const declaredPodCount = kind === 'DaemonSet' ? controller?.status.desiredNumberScheduled : controller?.spec.replicas
   const desired = declaredPodCount ?? Math.max(1, group.pods.length)
-  const traits = traitsOf(dump, group)
+  const traits = traitsOf(group)
   const membership = membershipOf(traits)
   const cannotCreatePods = controller?.status.conditions.some(
     ({ type, status }) => type === 'ReplicaFailure' && status === 'True',
@@ -87,17 +86,11 @@ export function toWorkload(
     role: roleOf(traits),
     release: releaseOf(group, traits),
     cannotCreatePods,
+    isStateful: kind === 'StatefulSet',
   }
   if (group.pods.length === 0) {
     const model = { name, kind: 'pod', replicas: 0, on: [] } as const
-    return {
-      ...identity,
-      isStateful: kind === 'StatefulSet',
-      priority: 0,
-      model,
-      pods: [],
-      signs: { lacksPods: !cannotCreatePods },
-    }
+    return { ...identity, priority: 0, model, pods: [], signs: { lacksPods: !cannotCreatePods } }
   }
   const ordinalOf = (pod: Pod) => (kind === 'StatefulSet' ? Number(pod.metadata.name.split('-').at(-1)) : 0)
   const servingPods = group.pods.filter(pod => isServing(dump, pod)).sort((a, b) => ordinalOf(a) - ordinalOf(b))
@@ -110,17 +103,13 @@ export function toWorkload(
   const grace = pods[0].spec.terminationGracePeriodSeconds
   const isDeletedByLonghorn =
     storage.isOnLonghorn && isRead && (grace ?? 0) <= MAX_GRACE_SECONDS && doesLonghornDeletePods(dump, kind)
+  const hasOwnVolumes = storage.volume !== undefined || (storage.hasClaims && membership !== undefined)
   // Once Longhorn has deleted the old pod, nothing holds its name or its volume, as for a Deployment without one.
-  const modelKind = isDeletedByLonghorn
-    ? 'deployment'
-    : modelKindOf(
-        kind,
-        hasOperator && (storage.volume !== undefined || (storage.hasClaims && membership !== undefined)),
-      )
+  const modelKind = isDeletedByLonghorn ? 'deployment' : modelKindOf(kind, hasOperator && hasOwnVolumes)
   const isReplaced = modelKind !== 'pod'
   return {
     ...identity,
-    isStateful: kind === 'StatefulSet' || storage.volume !== undefined || isQuorumProgram,
+    isStateful: identity.isStateful || storage.volume !== undefined || isQuorumProgram,
     priority: pods[0].spec.priority,
     canPreempt: pods[0].spec.preemptionPolicy !== 'Never',
     nodeFolders: storage.nodeFolders,
@@ -156,6 +145,9 @@ export function toWorkload(
       lacksPods: pods.some(({ spec }) => spec.nodeName !== '' && !dump.Node.has(spec.nodeName)),
       lacksController: isRead && !controller,
       hasUnreadField: [controller, ...pods].some(object => object?.hasUnreadField),
+      lacksConfigMap: hasSetting(group, 'usesAbsentConfigMap'),
+      hasMissingConfig: hasSetting(group, 'hasMissingConfig'),
+      hasScratchData: isReplaced && kind !== 'Job' && hasSetting(group, 'hasScratchData'),
       hasOperator,
       hasMembers:
         !productOf({ membership }) && (((kind === 'StatefulSet' || hasOperator) && desired > 1) || isQuorumProgram),

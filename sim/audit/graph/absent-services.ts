@@ -2,22 +2,25 @@
  * Services that a dump lacks. Their Endpoints prove that they exist, and the dump is then incomplete. An address only
  * suggests one, which leads to probable links. An ExternalName has no Endpoints, and may lead to any other Service.
  */
-import { applicationIdOf, isDataStore } from '../facts/traits.ts'
+import { isDataStore } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
 import { SERVICE_SUFFIX } from '../guesses/names.ts'
 import { LOCAL_HOST, NO_HOST } from '../guesses/settings.ts'
 import type { Dump, NamedService } from '../input/dump.ts'
-import { keyOf } from '../workload-id.ts'
+import { keyIn } from '../input/objects.ts'
 import { createResolver, type Address } from './addresses.ts'
-import type { Backends, ImportedWorkload } from './services.ts'
+import type { ImportedWorkload, Inventory } from './services.ts'
 
 const IP_V4 = /^\d+(?:\.\d+){3}$/
 
 /** Every cluster has these, so they show that the others were exported too. */
 export const hasAllEndpoints = ({ uids }: Dump) => uids.has('Endpoints/default/kubernetes')
 
-export const listAbsentServices = ({ endpointPods, Pod: pods, Service: services }: Dump) =>
-  [...endpointPods].flatMap(([key, listed]) => (!services.has(key) && listed.some(pod => pods.has(pod)) ? key : []))
+export const listAbsentServices = ({ Endpoints: endpoints, Pod: pods, Service: services }: Dump) =>
+  [...endpoints].flatMap(([key, { metadata, subsets }]) => {
+    const listed = subsets.flatMap(each => each.addresses).flatMap(({ targetRef }) => targetRef ?? [])
+    return !services.has(key) && listed.some(pod => pods.has(keyIn(metadata, pod))) ? key : []
+  })
 
 /** The names of the workloads that a Service may be named after. */
 const stemsOf = (service: string) => [service, service.replace(SERVICE_SUFFIX, '')]
@@ -62,10 +65,8 @@ const listWorkloadNames = (dump: Dump) =>
   })
 
 /** Returns a function that lists the members of each application to which a Service that the dump lacks may lead. */
-export function createCandidateFinder(dump: Dump, imported: readonly ImportedWorkload[], backends: Backends) {
-  const exposed = new Set([...backends.values()].flat())
-  const positions = [...imported.keys()].filter(i => imported[i].workload.kind !== 'Job')
-  const applications = [...groupBy(positions, i => keyOf(applicationIdOf(imported[i].workload))).values()]
+export function createCandidateFinder({ dump, imported, workloads, exposed, ...inventory }: Inventory) {
+  const applications = inventory.applications.filter(([first]) => workloads[first].kind !== 'Job')
   const namesOf = ({ workload: { namespace, name, application }, controller }: ImportedWorkload) =>
     [name, application?.name, controller?.spec.serviceName].flatMap(each => (each ? `${namespace}/${each}` : []))
   const byName = new Map(
@@ -74,9 +75,9 @@ export function createCandidateFinder(dump: Dump, imported: readonly ImportedWor
   // A store often has several Services.
   const orphans = groupBy(
     applications.filter(
-      ([first]) => !exposed.has(first) || imported[first].workload.isStateful || isDataStore(imported[first].workload),
+      ([first]) => !exposed.has(first) || workloads[first].isStateful || isDataStore(workloads[first]),
     ),
-    ([first]) => imported[first].workload.namespace,
+    ([first]) => workloads[first].namespace,
   )
   return (service: string): number[][] => {
     if (dump.Service.has(service)) return []

@@ -1,4 +1,5 @@
 /** Finds the host names in the value of a variable or of an argument, and the Service that a host name leads to. */
+import { union } from 'es-toolkit/array'
 import { memoize } from 'es-toolkit/function'
 import { ADDRESS_SETTING, HOST_SETTING, IGNORED_SETTING, OPTIONAL_SETTING, WORD_SETTING } from '../guesses/settings.ts'
 import type { Dump, ServiceAddress } from '../input/dump.ts'
@@ -9,12 +10,6 @@ export interface Address {
   readonly isCertain: boolean
   /** It is a host even if no Service has its name, unlike the `sleep` of `sleep 3600`. */
   readonly isExplicit?: boolean
-}
-
-interface PublicRoute {
-  readonly metadata: { readonly namespace: string }
-  readonly hosts: readonly string[]
-  readonly services: readonly { readonly name: string; readonly namespace?: string }[]
 }
 
 const SEPARATORS = /[\s,;"'()[\]{}<>|&?`]+/
@@ -110,23 +105,8 @@ export function createResolver({ Service: services }: Dump) {
 
 /** The Services that the dump's Ingresses and routes publish, by public host name. */
 export function indexPublicHosts(dump: Dump): Map<string, string[]> {
-  const routes: readonly PublicRoute[] = [
-    ...dump.Ingress.values(),
-    ...[...dump.HTTPRoute.values()].map(({ metadata, spec }) => ({
-      metadata,
-      hosts: spec.hostnames,
-      services: spec.rules.flatMap(rule => rule.backendRefs),
-    })),
-    ...[...dump.Route.values()].map(({ metadata, spec }) => ({
-      metadata,
-      hosts: spec.host ? [spec.host] : [],
-      services: [spec.to],
-    })),
-  ]
   const servicesByHost = new Map<string, string[]>()
-  for (const { metadata, hosts, services } of routes) {
-    const keys = services.map(({ name, namespace = metadata.namespace }) => `${namespace}/${name}`)
-    for (const host of hosts) servicesByHost.set(host, [...new Set([...(servicesByHost.get(host) ?? []), ...keys])])
-  }
+  for (const { hosts, services } of [...dump.Ingress.values(), ...dump.HTTPRoute.values(), ...dump.Route.values()])
+    for (const host of hosts) servicesByHost.set(host, union(servicesByHost.get(host) ?? [], services))
   return servicesByHost
 }

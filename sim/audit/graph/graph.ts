@@ -1,79 +1,40 @@
 /** Builds the graph of who needs whom, and adds to each workload the facts that depend on its neighbours. */
 import { restartsEmpty } from '../facts/databases.ts'
-import { findProof } from '../facts/find-proofs.ts'
 import { findApplications } from '../facts/installations.ts'
 import { mayBePublished } from '../facts/interruptions.ts'
+import { hasSetting } from '../facts/owners.ts'
 import { findAbsentResource, gatherProductSettings, isAsynchronous } from '../facts/product-settings.ts'
+import { COMPONENT, type Matcher } from '../facts/products.ts'
+import { findProof } from '../facts/find-proofs.ts'
 import { findTiebreakers } from '../facts/tiebreakers.ts'
-import { findApiUse, isDataStore, mayHoldData, roleOf } from '../facts/traits.ts'
+import { API_CLIENTS, isDataStore, matches, mayHoldData, roleOf } from '../facts/traits.ts'
+import { CONTROLLER_NAME, PROXY_NAME } from '../guesses/names.ts'
 import type { Dump } from '../input/dump.ts'
-import type { ClusterNode, Workload } from '../types.ts'
+import type { ClusterNode } from '../types.ts'
 import { hasAllEndpoints } from './absent-services.ts'
-import { findOperators, findSelections } from './leaders.ts'
+import { findPlugins, findPooledReplicas } from './cloudnative-pg.ts'
+import { findOperators, findSelections, indexLeaders } from './leaders.ts'
 import { findLinks } from './links.ts'
-import { findPlugins } from './plugins.ts'
-import { findPooledReplicas } from './poolers.ts'
 import { findEntries, findGates } from './routes.ts'
-import { findResolvers, indexBackends, isNodeLocalDns, type ImportedWorkload } from './services.ts'
+import { createInventory, findResolvers, isNodeLocalDns, type ImportedWorkload, type Inventory } from './services.ts'
 import { hasUnplacedCall } from './start-calls.ts'
 import { findDriverLinks } from './start-links.ts'
+import { findWebhooks } from './webhooks.ts'
 
 const DATALESS_VOLUME = /^(?:configMap|projected|downwardAPI|emptyDir|)$/
+const CONTROLLER_NAMES: Matcher = ['$name', COMPONENT].map(key => ({ [key]: CONTROLLER_NAME }))
 
 /** Adds to each workload its application, what it calls and what publishes it. */
 export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], nodes: readonly ClusterNode[]) {
-  const backends = indexBackends(dump, imported)
-  const tiebreakers = findTiebreakers(imported, backends)
-  const applications = findApplications(imported, backends, nodes, tiebreakers)
-  const resolvers = findResolvers(
-    imported.map(each => each.workload),
-    backends,
-  )
-  const grouped = imported.map((each, i) => {
-    const application = applications.get(i)
-    // An arbitrator of no known installation is an ordinary workload.
-    const membership = application || !each.workload.membership?.isVoter ? each.workload.membership : undefined
-    const lacksConfigMaps = each.settings.some(settings => settings.lacksConfigMaps)
-    const signs = {
-      ...each.workload.signs,
-      lacksConfigMap: each.settings.some(settings => settings.usesAbsentConfigMap),
-      hasScratchData:
-        each.workload.model.kind !== 'pod' &&
-        each.workload.kind !== 'Job' &&
-        each.settings.some(settings => settings.hasScratchData),
-      hasMissingConfig: each.settings.some(settings => settings.hasMissingConfig),
-      hasUnplacedCall:
-        each.workload.model.kind !== 'pod' && each.settings.some(settings => hasUnplacedCall(settings, backends)),
-    }
-    const votesFor = tiebreakers.get(i)
-    const role = resolvers.includes(i) ? 'dns' : roleOf(each.workload.traits, 'dns')
-    return { ...each, workload: { ...each.workload, role, application, membership, votesFor, lacksConfigMaps, signs } }
-  })
-  const selections = findSelections(dump, grouped, backends)
-  const leaderFields = new Map(
-    [...selections].flatMap(([service, { pods, followsLeader, namesPrimary }]) =>
-      followsLeader
-        ? pods.map(
-            pod => [`${service.split('/')[0]}/${pod}`, { isLeader: true, isNamedPrimary: namesPrimary }] as const,
-          )
-        : [],
-    ),
-  )
-  const { entries, possibleEntries, unseenEntries, withLostPods, withUnseenRoutes } = findEntries(
-    dump,
-    grouped,
-    backends,
-  )
-  const gates = findGates(dump, grouped, backends)
-  const { links, startLinks, services, mayLackService, hasUnseenTarget } = findLinks(
-    dump,
-    grouped,
-    backends,
-    selections,
-    entries,
-  )
-  const driverLinks = findDriverLinks(dump, grouped)
-  const exposed = new Set([...backends.values(), ...links.flat().map(link => link.backends)].flat())
+  const inventory = groupWorkloads(createInventory(dump, imported), nodes)
+  const { backends } = inventory
+  const selections = findSelections(inventory)
+  const leaders = indexLeaders(selections)
+  const { entries, possibleEntries, unseenEntries, withLostPods, withUnseenRoutes } = findEntries(inventory)
+  const gates = findGates(inventory)
+  const { links, startLinks, services, mayLackService, hasUnseenTarget } = findLinks(inventory, selections, entries)
+  const driverLinks = findDriverLinks(inventory)
+  const exposed = new Set([...inventory.exposed, ...links.flat().flatMap(link => link.backends)])
   const called = new Set(links.flat().flatMap(link => (link.isCertain ? link.backends : [])))
   const reached = new Set([
     ...[...links, ...gates.values()].flat().flatMap(link => link.backends),
@@ -81,29 +42,29 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
       ['LoadBalancer', 'NodePort'].includes(dump.Service.get(key)?.spec.type ?? '') ? positions : [],
     ),
   ])
-  const productSettings = gatherProductSettings(dump, grouped, links)
-  const workloads = grouped.map(each => each.workload)
-  const related = grouped.map((each, i) => {
-    const { namespace, pods } = each.workload
-    const mayHaveUnseenRoute = exposed.has(i) && !entries.has(i) && mayBePublished(each.workload)
+  const productSettings = gatherProductSettings(inventory, links)
+  const related = inventory.imported.map((each, i) => {
+    const { namespace, settings, workload: own } = each
+    const mayHaveUnseenRoute = exposed.has(i) && !entries.has(i) && mayBePublished(own)
     const isUnexposed = backends.size > 0 && !exposed.has(i)
     const mayServe = exposed.has(i) || mayLackService.has(i) || each.controller?.spec.serviceName !== undefined
-    const calls = [...each.settings.flatMap(settings => settings.services), ...(gates.get(i) ?? [])]
-    const workload: Workload = {
-      ...each.workload,
-      pods: pods.map(pod => ({ ...pod, ...leaderFields.get(`${namespace}/${pod.name}`) })),
+    const calls = [...settings.flatMap(source => source.services), ...(gates.get(i) ?? [])]
+    const workload = {
+      ...own,
+      pods: own.pods.map(pod => ({ ...pod, ...leaders.get(`${namespace}/${pod.name}`) })),
       signs: {
-        ...each.workload.signs,
+        ...own.signs,
         sharesNodeData: mayServe && sharesDataAmongNodes(each),
-        restartsEmpty: (mayServe || !isUnexposed) && restartsEmpty(each.workload),
+        restartsEmpty: (mayServe || !isUnexposed) && restartsEmpty(own),
         lacksService: mayLackService.has(i) && !hasAllEndpoints(dump),
         hasUnseenTarget: hasUnseenTarget[i],
+        hasUnplacedCall: own.model.kind !== 'pod' && settings.some(source => hasUnplacedCall(source, inventory)),
         publishesLostPods: withLostPods.has(i),
         hasUnseenRoutes: withUnseenRoutes.includes(i),
         callsUnknownHost: calls.some(call => call.mayBeAlias),
       },
-      plugins: findPlugins(dump, each, backends),
-      links: [...findPooledReplicas(dump, each.workload, workloads), ...links[i]],
+      plugins: findPlugins(inventory, each),
+      links: [...findPooledReplicas(inventory, own), ...links[i]],
       startLinks: [...startLinks[i], ...driverLinks[i]],
       entries: entries.get(i),
       gates: [
@@ -111,32 +72,62 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
         ...(entries.has(i) ? [] : (possibleEntries.get(i) ?? [])),
         ...(mayHaveUnseenRoute ? unseenEntries : []),
       ],
+      lacksConfigMaps: hasSetting(each, 'lacksConfigMaps'),
       absentResource: findAbsentResource(dump, each),
       isUnexposed,
-      isNodeLocalDns: each.workload.role === 'dns' && isNodeLocalDns(dump, backends, i),
-      listedVoterCount: Math.max(0, ...each.settings.map(({ listedVoterCount }) => listedVoterCount)),
-      primaryNode: each.settings.at(0)?.primaryNode,
+      isNodeLocalDns: own.role === 'dns' && isNodeLocalDns(inventory, i),
+      listedVoterCount: Math.max(0, ...settings.map(({ listedVoterCount }) => listedVoterCount)),
+      primaryNode: settings.at(0)?.primaryNode,
       replicationSettings: productSettings[i],
-      isAsynchronous: isAsynchronous(dump, each.workload, productSettings[i].flat()),
+      isAsynchronous: isAsynchronous(dump, own, productSettings[i].flat()),
     }
-    const apiUse = findApiUse(workload, {
-      electsLeaderInApi: each.settings.some(settings => settings.electsLeaderInApi),
-      readsApi: each.settings.some(settings => settings.readsApi),
-      hasOwnToken: each.settings.some(settings => settings.hasOwnToken),
-      isCalled: called.has(i),
-      isReached: reached.has(i),
-    })
-    return {
-      ...each,
-      workload: { ...workload, ...apiUse, hasIndependentPods: hasIndependentPods({ ...each, workload }) },
-    }
+    const apiUse = findApiUse({ ...each, workload }, { isCalled: called.has(i), isReached: reached.has(i) })
+    return { ...each, workload: { ...workload, ...apiUse } }
   })
-  const complete = related.map((each, i) => ({
+  const workloads = related.map((each, i) => ({
     ...each.workload,
+    hasIndependentPods: hasIndependentPods(each),
     proof: findProof(i, related),
     operators: each.workload.pods.some(pod => pod.isLeader) ? findOperators(each, related) : undefined,
   }))
-  return { workloads: complete, services }
+  return { workloads, services, webhooks: findWebhooks(inventory) }
+}
+
+/** Gives each workload its application and its role, on which links depend. */
+function groupWorkloads(inventory: Inventory, nodes: readonly ClusterNode[]): Inventory {
+  const tiebreakers = findTiebreakers(inventory)
+  const applications = findApplications(inventory, nodes, tiebreakers)
+  const resolvers = findResolvers(inventory)
+  const grouped = inventory.imported.map(({ workload, ...group }, i) => {
+    const application = applications.get(i)
+    // An arbitrator of no known installation is an ordinary workload.
+    const membership = application || !workload.membership?.isVoter ? workload.membership : undefined
+    const role = resolvers.includes(i) ? 'dns' : roleOf(workload.traits, 'dns')
+    return { ...group, workload: { ...workload, role, application, membership, votesFor: tiebreakers.get(i) } }
+  })
+  return createInventory(inventory.dump, grouped, inventory.backends)
+}
+
+/**
+ * A controller is named, elects its leader or reads the API as controllers do, and nothing shows that it serves
+ * requests or keeps data. A token alone only raises a doubt, because most charts create one whether it is used or not.
+ * `isCalled`: a certain link leads to it. `isReached`: any link does, or a Service that is open to the outside.
+ */
+function findApiUse(group: ImportedWorkload, { isCalled, isReached }: Record<'isCalled' | 'isReached', boolean>) {
+  const { namespace, role, kind, name, traits, membership, entries, pods } = group.workload
+  const readsApi = hasSetting(group, 'readsApi')
+  if (['dns', 'ingress'].includes(role) || ['DaemonSet', 'Job', 'Node'].includes(kind) || membership) return {}
+  if (entries || pods.some(pod => pod.volumes.length > 0)) return { mayNeedApi: readsApi }
+  if (role === 'controller') return { isController: true }
+  const isSystemClient = namespace === 'kube-system' && matches(API_CLIENTS, traits)
+  const looksLikeOne = hasSetting(group, 'electsLeaderInApi') || matches(CONTROLLER_NAMES, traits)
+  const actsAsOne =
+    (looksLikeOne && !(role === 'application' && isCalled)) || ((readsApi || isSystemClient) && !isReached)
+  return {
+    // A proxy keeps its last routes without the API, even if it is called a controller.
+    isController: actsAsOne && !PROXY_NAME.test(name),
+    mayNeedApi: readsApi || (hasSetting(group, 'hasOwnToken') && !isReached && !isDataStore(group.workload)),
+  }
 }
 
 function sharesDataAmongNodes({ workload, settings }: ImportedWorkload): boolean {

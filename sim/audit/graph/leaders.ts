@@ -1,13 +1,11 @@
 /** Finds the Services that select only some members of an application, and the operator that may move their label. */
 import { NAME } from '../facts/products.ts'
-import { applicationIdOf } from '../facts/traits.ts'
-import { groupBy } from '../group-by.ts'
 import { FIXED_LABEL, FOLLOWER_VALUE, PRIMARY_LABEL } from '../guesses/names.ts'
-import type { Dump } from '../input/dump.ts'
-import { keyOf } from '../workload-id.ts'
-import { primaryServiceOf, type Backends, type ImportedWorkload } from './services.ts'
+import { primaryServiceOf, type ImportedWorkload, type Inventory } from './services.ts'
 
-export interface Selection {
+export type Selections = ReadonlyMap<string, Selection>
+
+interface Selection {
   readonly pods: readonly string[]
   /** It selects by a label such as `role=master`, which something sets on running pods. */
   readonly followsLeader: boolean
@@ -17,15 +15,13 @@ export interface Selection {
 }
 
 /** By `namespace/name` of Service. The workloads must already have their `application`. */
-export function findSelections(dump: Dump, imported: readonly ImportedWorkload[], backends: Backends) {
-  const keys = imported.map(({ workload }) => keyOf(applicationIdOf(workload)))
-  const membersByKey = groupBy(imported.keys(), i => keys[i])
+export function findSelections({ dump, imported, backends, membersOf }: Inventory) {
   const selections = new Map<string, Selection>()
   for (const [service, positions] of backends) {
-    if (positions.length === 0 || positions.some(i => keys[i] !== keys[positions[0]])) continue
+    if (positions.length === 0 || positions.some(i => membersOf(i) !== membersOf(positions[0]))) continue
     const primaryService = primaryServiceOf(dump, service)
     const selector = Object.entries((primaryService ?? dump.Service.get(service)!).spec.selector)
-    const pods = membersByKey.get(keys[positions[0]])!.flatMap(i => imported[i].pods.map(pod => pod.metadata))
+    const pods = membersOf(positions[0]).flatMap(i => imported[i].pods.map(pod => pod.metadata))
     const selected = pods.filter(({ labels }) => selector.every(([key, value]) => labels[key] === value))
     if (selected.length === pods.length) continue
     const excludesLeader = ([key, value]: [string, string]) =>
@@ -50,6 +46,15 @@ export function findSelections(dump: Dump, imported: readonly ImportedWorkload[]
     })
   }
   return selections
+}
+
+/** What Services say of the pods that they select as leaders, by `namespace/name` of pod. */
+export function indexLeaders(selections: Selections) {
+  const leaders = new Map<string, { isLeader: true; isNamedPrimary?: boolean }>()
+  for (const [service, { pods, followsLeader, namesPrimary }] of selections)
+    for (const pod of followsLeader ? pods : [])
+      leaders.set(`${service.split('/')[0]}/${pod}`, { isLeader: true, isNamedPrimary: namesPrimary })
+  return leaders
 }
 
 /** The controllers that are named after what manages a workload, or else after the kind or the API of its owner. */

@@ -1,28 +1,20 @@
 /** Finds what each workload calls: the Services that its settings name, and the data stores that it probably uses. */
 import { memoize } from 'es-toolkit/function'
 import { INSTANCE } from '../facts/products.ts'
-import { applicationIdOf, isDaemonOf, isDataStore, isOwnStore, productOf } from '../facts/traits.ts'
+import { applicationIdOf, applicationKeyOf, isDaemonOf, isDataStore, isOwnStore, productOf } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
 import { STORE_SUFFIX } from '../guesses/names.ts'
-import type { Dump, NamedService, ServiceAddress } from '../input/dump.ts'
+import type { NamedService, ServiceAddress } from '../input/dump.ts'
 import type { Link, Workload } from '../types.ts'
-import { keyOf } from '../workload-id.ts'
 import { createCandidateFinder, hasAllEndpoints } from './absent-services.ts'
-import type { Selection } from './leaders.ts'
+import type { Selections } from './leaders.ts'
 import { findProxyLinks, isProxy } from './proxies.ts'
-import { keepsLostPods, type Backends, type ImportedWorkload } from './services.ts'
+import { keepsLostPods, type ImportedWorkload, type Inventory } from './services.ts'
 
 /** What each workload needs to serve and to start, by position. The workloads must already have their `application`. */
-export function findLinks(
-  dump: Dump,
-  imported: readonly ImportedWorkload[],
-  backends: Backends,
-  selections: ReadonlyMap<string, Selection>,
-  entries: ReadonlyMap<number, readonly Link[]>,
-) {
-  const workloads = imported.map(({ workload }) => workload)
-  const keys = workloads.map(workload => keyOf(applicationIdOf(workload)))
-  const membersByKey = groupBy(workloads.keys(), i => keys[i])
+export function findLinks(inventory: Inventory, selections: Selections, entries: ReadonlyMap<number, readonly Link[]>) {
+  const { dump, imported, workloads, backends, applications, exposed, membersOf, where } = inventory
+  const keys = workloads.map(applicationKeyOf)
 
   const targetsOf = ({ service, pod }: ServiceAddress) =>
     (backends.get(service) ?? []).filter(i => !pod || imported[i].pods.some(({ metadata }) => metadata.name === pod))
@@ -57,7 +49,7 @@ export function findLinks(
       const followsLeader = group.every(({ service, pod }) => !pod && selections.get(service)?.followsLeader)
       const pods = group.map(({ service, pod }) => (pod ? [pod] : selections.get(service)?.pods))
       // The Service of a primary follows it to any member.
-      const widen = (i: number) => (followsLeader || productOf(workloads[i])?.primary ? membersByKey.get(keys[i])! : i)
+      const widen = (i: number) => (followsLeader || productOf(workloads[i])?.primary ? membersOf(i) : i)
       return {
         backends: [...new Set(group.flatMap(({ targets }) => targets.flatMap(widen)))],
         isCertain: group[0].isCertain,
@@ -86,7 +78,7 @@ export function findLinks(
       data.some(member => member === i || (!membership && called.includes(member)))
     return links.filter(link => !link.backends.every(other => isSpare(workloads[other])))
   })
-  const candidatesOf = createCandidateFinder(dump, imported, backends)
+  const candidatesOf = createCandidateFinder(inventory)
   const absentLinksOf = ({ settings }: ImportedWorkload, position: number): Link[] =>
     [...new Set(settings.flatMap(each => each.services).flatMap(({ service }) => candidatesOf(service)))]
       .filter(members => !members.includes(position))
@@ -110,7 +102,7 @@ export function findLinks(
     return [...linksTo(awaited, keys[i]), ...linksTo(registries), ...proxies]
   })
   const stores = groupBy(
-    [...membersByKey.values()].filter(
+    applications.filter(
       ([first]) => !workloads[first].votesFor && (isDataStore(workloads[first]) || isOwnStore(workloads[first])),
     ),
     ([first]) => workloads[first].namespace,
@@ -139,7 +131,7 @@ export function findLinks(
       .map(members => ({ backends: members, isCertain: false }))
   }
 
-  const storageSystems = [...membersByKey.values()].filter(([first]) => productOf(workloads[first])?.daemons)
+  const storageSystems = applications.filter(([first]) => productOf(workloads[first])?.daemons)
   /** Rook gives its daemons the IP addresses of the monitors, in a Secret. */
   const storageLinksOf = ({ workload }: ImportedWorkload): Link[] =>
     storageSystems
@@ -157,8 +149,7 @@ export function findLinks(
     ...absentLinksOf(each, i),
     ...storageLinksOf(each),
   ])
-  const exposed = new Set([...backends.values()].flat())
-  const unexposed = [...workloads.keys()].filter(i => !exposed.has(i) && workloads[i].isStateful)
+  const unexposed = where((each, i) => !exposed.has(i) && each.isStateful)
   const services = [
     ...[...backends.keys()].flatMap(service => linksTo([{ service, isCertain: false, setting: 0 }])),
     ...links.flat().filter(link => link.lacksService),

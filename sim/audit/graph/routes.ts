@@ -9,7 +9,7 @@ import type { ObjectOf } from '../input/objects.ts'
 import type { Link, Workload } from '../types.ts'
 import { createCandidateFinder, hasAllEndpoints } from './absent-services.ts'
 import { createResolver } from './addresses.ts'
-import { keepsLostPods, type Backends, type ImportedWorkload } from './services.ts'
+import { keepsLostPods, type ImportedWorkload, type Inventory } from './services.ts'
 
 const ROUTE_KINDS = ['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute', 'UDPRoute'] as const
 /** The protocols of the listeners to which each kind can attach. */
@@ -21,20 +21,15 @@ const POSSIBLE_PROXIES: Matcher = ['$namespace', '$name', '$image', NAME].map(ke
 }))
 
 /** The proxies that publish each workload, by position, and those that publish what the dump does not show. */
-export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], backends: Backends) {
+export function findEntries(inventory: Inventory) {
+  const { dump, imported, workloads, backends, where } = inventory
   const resolve = createResolver(dump)
-  const workloads = imported.map(({ workload }) => workload)
-  const proxies = [...workloads.keys()].filter(i => workloads[i].role === 'ingress')
+  const proxies = where(({ role }) => role === 'ingress')
+  const candidates = where(({ role, traits }) => role === 'ingress' || matches(POSSIBLE_PROXIES, traits))
   /** Evidence may also point at a proxy that no label gives away, but a known one comes first. */
-  function preferProxies(positions: readonly number[]): readonly number[] {
-    const known = positions.filter(i => workloads[i].role === 'ingress')
-    return known.length > 0 ? known : positions
-  }
-  const candidates = [...workloads.keys()].filter(
-    i => proxies.includes(i) || matches(POSSIBLE_PROXIES, workloads[i].traits),
-  )
-  const proxiesWhere = (predicate: (workload: Workload) => unknown) =>
-    preferProxies(candidates.filter(i => predicate(workloads[i])))
+  const proxiesWhere = (test: (workload: Workload) => unknown) =>
+    [proxies, candidates].map(positions => positions.filter(i => test(workloads[i]))).find(found => found.length > 0) ??
+    []
   const backendsAt = (host: string) => backends.get(resolve(host, '')?.service ?? '') ?? []
 
   const outerServices = [...dump.Service].filter(
@@ -47,21 +42,19 @@ export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], b
       ? model.hostPorts.some(port => /^TCP\/(?:80|443)$/.test(port))
       : pods.at(0)?.spec.hostNetwork && !PLATFORM_NAMESPACE.test(namespace)
   /** The workloads that traffic can reach from outside the cluster. */
-  const doors = [...workloads.keys()].filter(
-    i => (outer.has(i) || listensOnNode(imported[i])) && !isDataStore(workloads[i]),
-  )
+  const doors = where((each, i) => (outer.has(i) || listensOnNode(imported[i])) && !isDataStore(each))
   /** A load balancer checks each node itself if traffic stays on the node that receives it. */
   function toLink(positions: readonly number[], isCertain: boolean): Link {
     const ownOf = (key: string) => backends.get(key)!.filter(i => positions.includes(i))
     const endpoints = outerServices
       .filter(([key, { spec }]) => spec.externalTrafficPolicy !== 'Local' && ownOf(key).length > 0)
-      .map(([key]) => endpointsOf(dump, key, ownOf(key), imported))
+      .map(([key]) => endpointsOf(inventory, key, ownOf(key)))
     // Traffic reaches a proxy somehow, so it may have a Service that the dump lacks.
     const lacksService = !hasAllEndpoints(dump) && !positions.some(i => doors.includes(i))
     return {
       backends: positions,
       isCertain,
-      endpoints: lacksService ? [endpointsOf(dump, '', positions, imported)] : endpoints,
+      endpoints: lacksService ? [endpointsOf(inventory, '', positions)] : endpoints,
     }
   }
 
@@ -80,9 +73,7 @@ export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], b
     const isNear = (each: Workload) =>
       (className !== '' && isNamesake(each)) ||
       guessed.some(i => workloads[i].namespace === each.namespace && each.role !== 'dns')
-    const others = [...workloads.keys()].filter(
-      i => !guessed.includes(i) && workloads[i].kind !== 'Job' && !isDataStore(workloads[i]) && isNear(workloads[i]),
-    )
+    const others = where((each, i) => !guessed.includes(i) && each.kind !== 'Job' && !isDataStore(each) && isNear(each))
     const nearDoors = others.filter(i => doors.includes(i))
     const fallback =
       guessed.length > 0 ? others.filter(i => isNamesake(workloads[i])) : [...others, ...proxies, ...doors]
@@ -122,12 +113,12 @@ export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], b
   const unseen = listGatewaysWithUnseenRoutes(dump).flatMap(linksOfGateway)
   const withLostPods = new Set<number>()
   const applications = groupBy(
-    [...workloads.keys()].filter(i => workloads[i].role === 'application' && !isDataStore(workloads[i])),
+    where(each => each.role === 'application' && !isDataStore(each)),
     i => workloads[i].namespace,
   )
-  function publish(services: readonly { name: string; namespace?: string }[], routeNamespace: string, links: Link[]) {
-    for (const { name, namespace = routeNamespace } of services) {
-      const key = `${namespace}/${name}`
+  function publish(services: readonly string[], links: Link[]) {
+    for (const key of services) {
+      const [namespace, name] = key.split('/')
       // A Service that the dump lacks may lead to any application of its namespace or, as an alias, to any Service.
       const isAbsent = dump.Service.size > 0 && !dump.Service.has(key)
       if (isAbsent) unseen.push(...links)
@@ -140,23 +131,18 @@ export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], b
       }
     }
   }
-  for (const ingress of dump.Ingress.values())
-    publish(ingress.services, ingress.metadata.namespace, linksOfIngress(ingress))
-  for (const { metadata, spec } of ROUTE_KINDS.flatMap(kind => [...dump[kind].values()])) {
-    const links = spec.parentRefs.flatMap(({ kind, namespace = metadata.namespace, name }) => {
-      if (kind === 'Gateway') return linksOfGateway(`${namespace}/${name}`)
+  for (const ingress of dump.Ingress.values()) publish(ingress.services, linksOfIngress(ingress))
+  for (const { services, parents } of ROUTE_KINDS.flatMap(kind => [...dump[kind].values()])) {
+    const links = parents.flatMap(({ kind, key }) => {
+      if (kind === 'Gateway') return linksOfGateway(key)
       // A route whose parent is a Service belongs to a mesh. A ListenerSet, which is not read, extends some Gateway.
       return kind.endsWith('ListenerSet') ? [...dump.Gateway.keys()].flatMap(linksOfGateway).map(asProbable) : []
     })
-    publish(
-      spec.rules.flatMap(rule => rule.backendRefs),
-      metadata.namespace,
-      links,
-    )
+    publish(services, links)
   }
-  for (const { metadata, spec, status } of dump.Route.values()) {
-    const routers = proxiesWhere(({ traits }) => status.ingress.some(each => each.routerName === traits[ROUTER_LABEL]))
-    publish([spec.to, ...spec.alternateBackends], metadata.namespace, linksTo('router', routers))
+  for (const { services, routers } of dump.Route.values()) {
+    const own = proxiesWhere(({ traits }) => routers.includes(traits[ROUTER_LABEL]))
+    publish(services, linksTo('router', own))
   }
   const used = new Set([...entries.values()].flat().flatMap(link => link.backends))
   /** A kind of which the dump has no object may not have been exported. */
@@ -174,23 +160,17 @@ export function findEntries(dump: Dump, imported: readonly ImportedWorkload[], b
 
 const asProbable = (link: Link): Link => ({ ...link, isCertain: false })
 
-const endpointsOf = (dump: Dump, service: string, positions: readonly number[], all: readonly ImportedWorkload[]) => ({
-  pods: positions.flatMap(i => all[i].workload.pods),
+const endpointsOf = ({ dump, workloads }: Inventory, service: string, positions: readonly number[]) => ({
+  pods: positions.flatMap(i => workloads[i].pods),
   keepsLostPods: keepsLostPods(dump, service),
 })
 
 /** A listener counts its routes of every kind. A Gateway that was not exported may have any number. */
 function listGatewaysWithUnseenRoutes(dump: Dump): string[] {
   const references = ROUTE_KINDS.flatMap(kind =>
-    [...dump[kind].values()].flatMap(({ metadata, spec }) =>
-      spec.parentRefs
-        .filter(parent => parent.kind === 'Gateway')
-        .map(({ namespace = metadata.namespace, name, sectionName }) => ({
-          kind,
-          key: `${namespace}/${name}`,
-          sectionName,
-        })),
-    ),
+    [...dump[kind].values()]
+      .flatMap(route => route.parents)
+      .flatMap(parent => (parent.kind === 'Gateway' ? { ...parent, kind } : [])),
   )
   const routes = groupBy(references, ({ key }) => key)
   return [...new Set([...dump.Gateway.keys(), ...routes.keys()])].filter(key => {
@@ -209,14 +189,14 @@ function listGatewaysWithUnseenRoutes(dump: Dump): string[] {
 }
 
 /** What the Ingresses of each workload call before they pass it a request, by position. */
-export function findGates(dump: Dump, imported: readonly ImportedWorkload[], backends: Backends): Map<number, Link[]> {
-  const candidatesOf = createCandidateFinder(dump, imported, backends)
+export function findGates(inventory: Inventory): Map<number, Link[]> {
+  const { dump, backends } = inventory
+  const candidatesOf = createCandidateFinder(inventory)
   const positionsOf = (service: string) => backends.get(service) ?? candidatesOf(service).flat()
-  const routes = [...dump.Ingress].flatMap(([key, { metadata, services }]) => {
-    const keys = services.map(({ name }) => `${metadata.namespace}/${name}`)
+  const routes = [...dump.Ingress].flatMap(([key, { services }]) => {
     const gates = dump.gates.get(key) ?? []
-    return keys.flatMap(service =>
-      positionsOf(service).map(position => ({ position, gates, isKnown: backends.has(service) })),
+    return services.flatMap(each =>
+      positionsOf(each).map(position => ({ position, gates, isKnown: backends.has(each) })),
     )
   })
   const linksOf = (own: typeof routes): Link[] =>
@@ -225,7 +205,7 @@ export function findGates(dump: Dump, imported: readonly ImportedWorkload[], bac
       .map(({ service, isCertain, mayBeAlias }) => ({
         mayBeAlias,
         backends: positionsOf(service),
-        endpoints: [endpointsOf(dump, service, positionsOf(service), imported)],
+        endpoints: [endpointsOf(inventory, service, positionsOf(service))],
         lacksService: !backends.has(service) && !hasAllEndpoints(dump),
         // A route without that gate still leads to the workload.
         isCertain:

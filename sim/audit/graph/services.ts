@@ -1,23 +1,46 @@
 /** Finds the workloads behind each Service of a dump. */
+import type { PodGroup } from '../facts/owners.ts'
+import { applicationKeyOf } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
-import type { Dump, PodSettings } from '../input/dump.ts'
+import type { Dump } from '../input/dump.ts'
 import type { ObjectOf, Pod } from '../input/objects.ts'
 import type { Workload } from '../types.ts'
 
-/** A workload with the objects that it comes from. Lists of these are in the order of `Cluster.workloads`. */
-export interface ImportedWorkload {
+/** A workload with the objects that it comes from. */
+export interface ImportedWorkload extends PodGroup {
   readonly workload: Workload
-  readonly controller?: ObjectOf<'Deployment'>
-  readonly pods: readonly Pod[]
-  readonly settings: readonly PodSettings[]
 }
 
-/** Positions of workloads, by `namespace/name` of Service. */
-export type Backends = ReadonlyMap<string, readonly number[]>
+export type Inventory = ReturnType<typeof createInventory>
 
 const DNS_PORT = 53
 
-export function indexBackends(dump: Dump, imported: readonly ImportedWorkload[]): Backends {
+/** What each search for links looks up. Its numbers are positions in `Cluster.workloads`. */
+export function createInventory(
+  dump: Dump,
+  imported: readonly ImportedWorkload[],
+  backends = indexBackends(dump, imported),
+) {
+  const workloads = imported.map(({ workload }) => workload)
+  const keys = workloads.map(applicationKeyOf)
+  const membersByKey = groupBy(workloads.keys(), i => keys[i])
+  return {
+    dump,
+    imported,
+    workloads,
+    backends,
+    exposed: new Set([...backends.values()].flat()),
+    applications: [...membersByKey.values()],
+    membersOf: (i: number) => membersByKey.get(keys[i])!,
+    where: (test: (workload: Workload, i: number) => unknown) => [...keys.keys()].filter(i => test(workloads[i], i)),
+    /** The workloads behind the Services that its settings name. */
+    namedBy: (i: number) =>
+      imported[i].settings.flatMap(each => each.services).flatMap(({ service }) => backends.get(service) ?? []),
+  }
+}
+
+/** By `namespace/name` of Service. */
+function indexBackends(dump: Dump, imported: readonly ImportedWorkload[]): ReadonlyMap<string, readonly number[]> {
   if (dump.Service.size === 0) return new Map()
   const podsByLabel = new Map<string, { position: number; pod: Pod }[]>()
   for (const [position, { pods }] of imported.entries()) {
@@ -58,16 +81,12 @@ export function primaryServiceOf({ Service: services }: Dump, key: string): Obje
 }
 
 /** Whether each Service that takes lookups to a DNS keeps them on their node. Another may serve its metrics. */
-export function isNodeLocalDns(dump: Dump, backends: Backends, position: number): boolean {
+export function isNodeLocalDns({ dump, backends }: Inventory, position: number): boolean {
   const resolvers = [...dump.Service]
     .filter(([key]) => backends.get(key)!.includes(position))
     .filter(([, { spec }]) => spec.ports.length === 0 || spec.ports.some(({ port }) => port === DNS_PORT))
   return resolvers.length > 0 && resolvers.every(([, { spec }]) => spec.internalTrafficPolicy === 'Local')
 }
-
-/** The workloads behind the Services that a workload's settings name. */
-export const namedBackendsOf = ({ settings }: ImportedWorkload, backends: Backends) =>
-  settings.flatMap(({ services }) => services.flatMap(({ service }) => backends.get(service) ?? []))
 
 /** Members find each other by a headless Service, which balances nothing. */
 export function keepsLostPods({ Service: services }: Dump, key: string): boolean {
@@ -76,8 +95,8 @@ export function keepsLostPods({ Service: services }: Dump, key: string): boolean
 }
 
 /** The kubelets send lookups to one Service. Another CoreDNS is a workload like any other. */
-export function findResolvers(workloads: readonly Workload[], backends: Backends): readonly number[] {
-  const named = [...workloads.keys()].filter(i => workloads[i].role === 'dns')
+export function findResolvers({ workloads, backends, where }: Inventory): readonly number[] {
+  const named = where(({ role }) => role === 'dns')
   const system = named.filter(i => /^(?:kube-system|openshift-dns)$/.test(workloads[i].namespace))
   return [backends.get('kube-system/kube-dns') ?? [], system].find(found => found.length > 0) ?? named
 }

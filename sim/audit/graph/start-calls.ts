@@ -5,14 +5,11 @@ import type { Dump, NamedService, PodSettings } from '../input/dump.ts'
 import { withoutComments } from '../input/files.ts'
 import type { Locator } from './absent-services.ts'
 import { createResolver, findAddresses, indexPublicHosts } from './addresses.ts'
-import type { Backends } from './services.ts'
+import type { Inventory } from './services.ts'
 
 interface PodCommands {
   readonly namespace: string
-  readonly environments: readonly {
-    readonly startChecks: readonly string[]
-    readonly healthChecks: readonly string[]
-  }[]
+  readonly environments: readonly Record<'startChecks' | 'healthChecks', readonly string[]>[]
   /** The command line of each container. That of an init container is not `isRunning`. */
   readonly commands: readonly { readonly value: string; readonly isRunning: boolean }[]
   readonly files: readonly { readonly name: string; readonly content: string }[]
@@ -62,7 +59,7 @@ export function createStartCallFinder(dump: Dump, locate: Locator) {
 }
 
 /** Whether a new pod calls something that no pod of the dump serves, and whose site is therefore unknown. */
-export function hasUnplacedCall({ callsOutsideAtStart, startServices }: PodSettings, backends: Backends): boolean {
+export function hasUnplacedCall({ callsOutsideAtStart, startServices }: PodSettings, { backends }: Inventory): boolean {
   const hasNoPod = (service: string) => service !== API_SERVICE && !backends.get(service)?.length
   return callsOutsideAtStart || startServices.some(({ service }) => hasNoPod(service))
 }

@@ -1,6 +1,4 @@
 /** Finds what a new pod needs in order to start, beyond its init containers: registries and CSI drivers. */
-import { applicationIdOf } from '../facts/traits.ts'
-import { groupBy } from '../group-by.ts'
 import { ATTACHER_CONTAINER, GENERIC_DRIVER_WORD, SECRET_DRIVER, SECRET_STORE } from '../guesses/names.ts'
 import type { Dump, StartService } from '../input/dump.ts'
 import { containersOf, type RawSpec } from '../input/pod-spec.ts'
@@ -8,7 +6,7 @@ import type { Link } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
 import type { Locator } from './absent-services.ts'
 import { indexPublicHosts } from './addresses.ts'
-import type { ImportedWorkload } from './services.ts'
+import type { Inventory } from './services.ts'
 
 /** The first part of an image's name is a registry if it has a dot or a port. */
 const REGISTRY_PATTERN = /^(?=[^/]*[.:])([^/:]+)(?::(\d+))?\//
@@ -32,26 +30,16 @@ export function createRegistryFinder(dump: Dump, locate: Locator) {
       const services = internal ? [internal] : (publicHosts.get(host) ?? [])
       // With another policy, the new node may already have the image.
       const isCertain = imagePullPolicy === 'Always' && services.length === 1
-      return services.map((service, i) => ({
-        service,
-        isCertain,
-        isMentioned: true,
-        isPublic: !internal,
-        setting: -1 - i,
-      }))
+      const call = { isCertain, isMentioned: true, isPublic: !internal }
+      return services.map((service, i) => ({ ...call, service, setting: -1 - i }))
     })
 }
 
 /** By position. A dump does not say which pods serve a driver, nor from where it takes secrets: these are guesses. */
-export function findDriverLinks(dump: Dump, imported: readonly ImportedWorkload[]): Link[][] {
-  const workloads = imported.map(({ workload }) => workload)
-  const positions = [...workloads.keys()]
-  const attachers = positions.filter(i =>
-    ATTACHER_CONTAINER.test(`${workloads[i].traits.$container}\n${workloads[i].traits.$image}`),
-  )
-  const secretStores = groupBy(
-    positions.filter(i => workloads[i].isStateful && SECRET_STORE.test(workloads[i].traits.$image)),
-    i => keyOf(applicationIdOf(workloads[i])),
+export function findDriverLinks({ dump, imported, workloads, applications, where }: Inventory): Link[][] {
+  const attachers = where(({ traits }) => ATTACHER_CONTAINER.test(`${traits.$container}\n${traits.$image}`))
+  const secretStores = applications.map(members =>
+    members.filter(i => workloads[i].isStateful && SECRET_STORE.test(workloads[i].traits.$image)),
   )
   /** Those whose names have the most words of the driver's. */
   function attachersOf(driver: string): number[] {
@@ -65,7 +53,7 @@ export function findDriverLinks(dump: Dump, imported: readonly ImportedWorkload[
   return imported.map(({ workload, pods }) => {
     const drivers = new Set(workload.pods.flatMap(pod => pod.volumes.map(volume => volume.csiDriver)))
     const mountsSecrets = pods.at(0)?.spec.volumes.some(({ csiDriver = '' }) => SECRET_DRIVER.test(csiDriver))
-    return [...[...drivers].map(attachersOf), ...(mountsSecrets ? secretStores.values() : [])]
+    return [...[...drivers].map(attachersOf), ...(mountsSecrets ? secretStores : [])]
       .filter(backends => backends.length > 0)
       .map(backends => ({ backends, isCertain: false }))
   })

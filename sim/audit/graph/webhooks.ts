@@ -5,34 +5,32 @@ import { INJECTOR_NAME } from '../guesses/names.ts'
 import type { Dump } from '../input/dump.ts'
 import type { ObjectOf } from '../input/objects.ts'
 import type { Webhook, Workload } from '../types.ts'
-import type { ImportedWorkload } from './services.ts'
+import type { ImportedWorkload, Inventory } from './services.ts'
 
 type Configuration = ObjectOf<'ValidatingWebhookConfiguration'>['webhooks'][number]
 
 const NAME_LABEL = 'kubernetes.io/metadata.name'
 
 /** Whether admission added containers to those of its template. */
-export function hasInjectedContainers({ controller, pods }: ImportedWorkload): boolean {
+function hasInjectedContainers({ controller, pods }: ImportedWorkload): boolean {
   const [declared, running] = [controller?.spec.template?.spec, pods.at(0)?.spec].map(spec =>
     spec ? spec.containers.length + spec.initContainers.length : 0,
   )
   return declared > 0 && running > declared
 }
 
-/** @param isInjected by position of workload */
-export function importWebhooks(dump: Dump, workloads: readonly Workload[], isInjected: readonly boolean[]): Webhook[] {
-  const positionsWhere = (predicate: (workload: Workload, i: number) => boolean) =>
-    [...workloads.keys()].filter(i => predicate(workloads[i], i))
+export function findWebhooks({ dump, imported, workloads, where }: Inventory): Webhook[] {
+  const isInjected = imported.map(hasInjectedContainers)
   const [validating, mutating] = [dump.ValidatingWebhookConfiguration, dump.MutatingWebhookConfiguration].map(kind =>
     [...kind.values()].flatMap(({ webhooks }) => webhooks),
   )
   // Without its configuration, a known admission controller may be fail-closed for any other namespace.
   const isAdmission = ({ role }: Workload) => role === 'admission'
-  const guessed = positionsWhere(each => isAdmission(each) || INJECTOR_NAME.test(each.name)).map(backend => ({
+  const guessed = where(each => isAdmission(each) || INJECTOR_NAME.test(each.name)).map(backend => ({
     backends: [backend],
     areBackendsKnown: true,
     targets: [],
-    possibleTargets: positionsWhere(({ namespace }, i) =>
+    possibleTargets: where(({ namespace }, i) =>
       isAdmission(workloads[backend]) ? namespace !== workloads[backend].namespace : isInjected[i],
     ),
   }))
@@ -45,12 +43,10 @@ export function importWebhooks(dump: Dump, workloads: readonly Workload[], isInj
     // One that fails open lets a pod start without the container that it may be the one to inject.
     const matters = (i: number) => isClosed || (isInjected[i] && mutating.includes(webhook))
     return {
-      backends: positionsWhere(
-        ({ namespace, traits }) => namespace === service.namespace && selects({ matchLabels }, traits),
-      ),
+      backends: where(({ namespace, traits }) => namespace === service.namespace && selects({ matchLabels }, traits)),
       areBackendsKnown: matchLabels !== undefined,
-      targets: positionsWhere(workload => isClosed && appliesTo(dump, webhook, workload) === true),
-      possibleTargets: positionsWhere((workload, i) => matters(i) && appliesTo(dump, webhook, workload) !== false),
+      targets: where(workload => isClosed && appliesTo(dump, webhook, workload) === true),
+      possibleTargets: where((workload, i) => matters(i) && appliesTo(dump, webhook, workload) !== false),
     }
   })
   // A kind of which the dump has no object may not have been exported.

@@ -66,12 +66,6 @@ export type Dump = { readonly [K in Kind]: Map<string, ObjectOf<K>> } & {
   readonly resourceSettings: Map<string, ReplicationSetting[][]>
   /** The uid of each object that was read, if it has one, by `kind/namespace/name`. Pods are left out. */
   readonly uids: Map<string, unknown>
-  /** The pods that each Endpoints lists, all by `namespace/name`. */
-  readonly endpointPods: Map<string, readonly string[]>
-  /** The enabled plugins of each CloudNativePG Cluster that was read, by `namespace/name`. */
-  readonly plugins: Map<string, readonly string[]>
-  /** The type of each CloudNativePG Pooler that was read, by `namespace/name`. */
-  readonly poolerTypes: Map<string, string>
   /** The Services that the annotations of an Ingress name, by `namespace/name` of Ingress. */
   readonly gates: Map<string, readonly Omit<NamedService, 'setting'>[]>
 }

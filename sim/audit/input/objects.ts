@@ -184,6 +184,10 @@ const webhookConfiguration = object({
   ),
 })
 
+/** The `namespace/name` to which an object refers. */
+export const keyIn = (owner: { namespace: string }, { namespace, name }: { namespace?: string; name: string }) =>
+  `${namespace ?? owner.namespace}/${name}`
+
 const loadBalancerStatus = v.nullish(
   object({ loadBalancer: optional(object({ ingress: list(object({ ip: optional(text) })) })) }),
 )
@@ -204,35 +208,48 @@ const ingress = v.pipe(
     metadata,
     className: spec.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'] ?? '',
     services: [spec.defaultBackend, ...spec.rules.flatMap(rule => rule.http?.paths.map(path => path.backend))].flatMap(
-      backend => backend?.service ?? [],
+      backend => (backend?.service ? keyIn(metadata, backend.service) : []),
     ),
     hosts: spec.rules.flatMap(({ host }) => host ?? []),
     addresses: status?.loadBalancer?.ingress.flatMap(({ ip }) => ip ?? []) ?? [],
   })),
 )
-const gatewayRoute = object({
-  metadata,
-  spec: object({
-    parentRefs: list(
-      object({ kind: optional(text, 'Gateway'), namespace: optional(text), name: text, sectionName: optional(text) }),
-    ),
-    hostnames: list(text),
-    rules: list(object({ backendRefs: list(object({ namespace: optional(text), name: text })) })),
-  }),
-})
-
-/** The `namespace/name` of the pods that an Endpoints lists. */
-export const ENDPOINT_PODS = v.pipe(
+const reference = object({ namespace: optional(text), name: text })
+const parent = object({ ...reference.entries, kind: optional(text, 'Gateway'), sectionName: optional(text) })
+const gatewayRoute = v.pipe(
   object({
     metadata,
-    subsets: list(object({ addresses: list(object({ targetRef: optional(object({ name: text })) })) })),
+    spec: object({
+      parentRefs: list(parent),
+      hostnames: list(text),
+      rules: list(object({ backendRefs: list(reference) })),
+    }),
   }),
-  v.transform(({ metadata: { namespace }, subsets }) =>
-    subsets
-      .flatMap(each => each.addresses)
-      .flatMap(({ targetRef }) => (targetRef ? `${namespace}/${targetRef.name}` : [])),
-  ),
+  v.transform(({ metadata, spec }) => ({
+    metadata,
+    hosts: spec.hostnames,
+    services: spec.rules.flatMap(rule => rule.backendRefs).map(backend => keyIn(metadata, backend)),
+    parents: spec.parentRefs.map(each => ({ ...each, key: keyIn(metadata, each) })),
+  })),
 )
+const openShiftRoute = v.pipe(
+  object({
+    metadata,
+    spec: object({ host: optional(text), to: reference, alternateBackends: list(reference) }),
+    status: v.nullish(object({ ingress: list(object({ routerName: optional(text, '') })) }), {}),
+  }),
+  v.transform(({ metadata, spec, status }) => ({
+    metadata,
+    hosts: spec.host ? [spec.host] : [],
+    services: [spec.to, ...spec.alternateBackends].map(backend => keyIn(metadata, backend)),
+    routers: status.ingress.map(each => each.routerName),
+  })),
+)
+
+/** Other projects have kinds of the same names. */
+const cloudNativePg = <S extends v.GenericSchema>(spec: S) =>
+  object({ apiVersion: optional(v.pipe(v.string(), v.startsWith('postgresql.cnpg.io/'))), metadata, spec })
+const plugin = object({ name: text, enabled: v.nullish(v.boolean(), true) })
 
 export const SCHEMAS = {
   Node: object({
@@ -337,12 +354,15 @@ export const SCHEMAS = {
   TLSRoute: gatewayRoute,
   TCPRoute: gatewayRoute,
   UDPRoute: gatewayRoute,
-  /** OpenShift's. */
-  Route: object({
+  Route: openShiftRoute,
+  Endpoints: object({
     metadata,
-    spec: object({ host: optional(text), to: object({ name: text }), alternateBackends: list(object({ name: text })) }),
-    status: v.nullish(object({ ingress: list(object({ routerName: optional(text, '') })) }), {}),
+    subsets: list(object({ addresses: list(object({ targetRef: optional(reference) })) })),
   }),
+  Cluster: cloudNativePg(
+    object({ plugins: list(plugin), externalClusters: list(object({ plugin: v.nullish(plugin) })) }),
+  ),
+  Pooler: cloudNativePg(object({ type: v.nullish(v.picklist(['rw', 'ro', 'r']), 'rw') })),
   CSIDriver: object({ metadata, spec: object({ attachRequired: optional(v.boolean(), true) }) }),
   ValidatingWebhookConfiguration: webhookConfiguration,
   MutatingWebhookConfiguration: webhookConfiguration,
@@ -361,3 +381,7 @@ export type Pod = ObjectOf<'Pod'>
 
 export const hasReadyCondition = ({ status }: ObjectOf<'Node' | 'Pod'>) =>
   status.conditions.some(({ type, status }) => type === 'Ready' && status === 'True')
+
+/** The pods of one owner have the same settings. */
+export const settingsKeyOf = ({ metadata: { namespace, name, ownerReferences } }: Pod) =>
+  `${namespace}/${ownerReferences.at(0)?.kind}/${ownerReferences.find(({ kind }) => kind !== 'Node')?.name ?? name}`

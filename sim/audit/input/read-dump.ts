@@ -1,15 +1,13 @@
 /** Reads kubectl's output as people save or paste it, and keeps only the scheduling fields. */
 import * as v from 'valibot'
-import { readPluginNames } from '../graph/plugins.ts'
-import { readPoolerType } from '../graph/poolers.ts'
 import { readJson, readYaml } from './documents.ts'
 import type { Dump } from './dump.ts'
 import { checkCount, checkSize, InputError, LIMITS, REDO_ADVICE } from './limits.ts'
 import { NODE_TABLE_HEADER, readNodeTable } from './node-table.ts'
-import { ENDPOINT_PODS, SCHEMAS, toPlainText, type Kind, type Pod } from './objects.ts'
+import { SCHEMAS, settingsKeyOf, toPlainText, type Kind, type Pod } from './objects.ts'
 import { listOf, type RawObjects } from './pod-spec.ts'
 import { readResource } from './replication-settings.ts'
-import { readSettings, settingsKeyOf } from './settings.ts'
+import { readSettings } from './settings.ts'
 
 /** Unindented lines that a terminal or a chat adds: code fences, warnings, commands and bare prompts. */
 const NOISE_PATTERNS = [
@@ -36,7 +34,8 @@ const KUBECTL_ADVICE: readonly (readonly [RegExp, string])[] = [
   [/^/, 'Vérifiez vos droits avec kubectl auth can-i --list.'],
 ]
 /** A workload whose volume or Service is missing gets a caveat, and other projects reuse the names of these kinds. */
-const SKIPPABLE_KIND = /^(?:PersistentVolume|Service|Replica|Setting|Ingress|Gateway|CSIDriver|\w*Route)/
+const SKIPPABLE_KIND =
+  /^(?:PersistentVolume|Service|Endpoints|Cluster|Pooler|Replica|Setting|Ingress|Gateway|CSIDriver|\w*Route)/
 /** Clusters share the names of these objects, and seldom create them anew. */
 const LASTING_OBJECT = /^(?:cluster|Node|Namespace|Service|Deployment|StatefulSet|DaemonSet)\/|\/kube-root-ca\.crt$/
 
@@ -72,7 +71,7 @@ export const resemblesDump = (text: string) =>
 
 /** Takes objects and lists of objects. Of a Secret only the name is read, and of other kinds their replication. */
 export function collectObjects(values: Iterable<unknown>): Dump {
-  const indexes = ['settings', 'uids', 'resourceSettings', 'endpointPods', 'plugins', 'poolerTypes', 'gates']
+  const indexes = ['settings', 'uids', 'resourceSettings', 'gates']
   const dump = Object.fromEntries([...Object.keys(SCHEMAS), ...indexes].map(kind => [kind, new Map()])) as Dump
   const raw: RawObjects = {
     pods: new Map(),
@@ -113,7 +112,9 @@ function collect(dump: Dump, raw: RawObjects, value: unknown, listedKind: string
   }
   if (!/^(?:Secret|.*List)$/.test(kind)) recordIdentity(dump, kind, value)
   if (Object.hasOwn(SCHEMAS, kind)) addObject(dump, raw, kind as Kind, value)
-  else addOtherObject(dump, raw, kind, value)
+  // These two also hold replication settings.
+  if (!Object.hasOwn(SCHEMAS, kind) || kind === 'Cluster' || kind === 'Endpoints')
+    addOtherObject(dump, raw, kind, value)
 }
 
 interface Identity {
@@ -143,8 +144,7 @@ function recordIdentity({ uids }: Dump, kind: string, { metadata, spec, data }: 
   if (kind === 'ConfigMap' && name === 'kube-root-ca.crt') record('cluster/authority', data?.['ca.crt'])
 }
 
-function addOtherObject(dump: Dump, raw: RawObjects, kind: string, value: object): void {
-  const { resourceSettings, endpointPods, plugins, poolerTypes } = dump
+function addOtherObject({ resourceSettings }: Dump, raw: RawObjects, kind: string, value: object): void {
   const { metadata, data } = value as { metadata?: { namespace?: string; name?: string }; data?: unknown }
   const { namespace = '', name = '' } = metadata ?? {}
   if (kind === 'Secret') {
@@ -152,13 +152,7 @@ function addOtherObject(dump: Dump, raw: RawObjects, kind: string, value: object
     return
   }
   if (kind === 'ConfigMap') raw.configMaps.set(`${namespace}/${name}`, data)
-  const endpoints = kind === 'Endpoints' && v.safeParse(ENDPOINT_PODS, value)
-  if (endpoints && endpoints.success) endpointPods.set(toPlainText(`${namespace}/${name}`), endpoints.output)
   const { installation, settings } = readResource(kind, value)
-  const pluginNames = kind === 'Cluster' && readPluginNames(value)
-  if (pluginNames) plugins.set(installation, pluginNames)
-  const poolerType = kind === 'Pooler' && readPoolerType(value)
-  if (poolerType) poolerTypes.set(installation, poolerType)
   if (settings.length === 0) return
   if (!resourceSettings.has(installation)) resourceSettings.set(installation, [])
   resourceSettings.get(installation)!.push(settings)

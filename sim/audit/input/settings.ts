@@ -15,7 +15,7 @@ import { VOTER_LIST_VARIABLE } from '../guesses/replication.ts'
 import { API_OPTION, AUTHENTICATION_ANNOTATION, LEADER_ELECTION, PASSIVE_ANNOTATION } from '../guesses/settings.ts'
 import type { Dump, NamedService } from './dump.ts'
 import { decodeFile, findAddressesInFile, withoutComments } from './files.ts'
-import { hasReadyCondition, type Pod } from './objects.ts'
+import { hasReadyCondition } from './objects.ts'
 import {
   containersOf,
   findAbsentObjects,
@@ -37,10 +37,6 @@ import { runsTool } from './tools.ts'
 const STATELESS_OWNERS = ['ReplicaSet', 'DaemonSet', 'Job', 'Node']
 /** MongoDB's option, the key of its file, and the variable of Bitnami's image. */
 const REPLICA_SET = /--replSet\b|replSetName|^MONGODB_REPLICA_SET_MODE=\w/m
-
-/** The pods of one owner have the same settings. */
-export const settingsKeyOf = ({ metadata: { namespace, name, ownerReferences } }: Pod) =>
-  `${namespace}/${ownerReferences.at(0)?.kind}/${ownerReferences.find(({ kind }) => kind !== 'Node')?.name ?? name}`
 
 /** A variable or, under an empty name, a command line. */
 interface Setting {
@@ -185,8 +181,7 @@ function readGates(dump: Dump, { ingressAnnotations }: RawObjects, locate: Locat
   const publicHosts = indexPublicHosts(dump)
   for (const [key, annotations] of ingressAnnotations) {
     if (!v.is(TEXT_RECORD, annotations)) continue
-    const { metadata, hosts, services } = dump.Ingress.get(key)!
-    const own = services.map(({ name }) => `${metadata.namespace}/${name}`)
+    const { hosts, services: own } = dump.Ingress.get(key)!
     const gates = Object.entries(annotations).flatMap(([name, value]) => {
       if (PASSIVE_ANNOTATION.test(name) || isDispensable(name)) return []
       const isAuthentication = AUTHENTICATION_ANNOTATION.test(name)

@@ -107,6 +107,7 @@ export type Members = readonly JudgedWorkload[]
 export type PodCounts = Readonly<Record<'desired' | 'before' | 'afterLoss' | 'atEnd' | 'afterFencing', number>>
 
 export interface SiteFacts extends Sites {
+  readonly lostNodes: ReadonlySet<string>
   /** Why nothing can act through the API, if that is so. */
   readonly controlPlaneObstacle?: 'api' | 'controllers'
   /** How long Kubernetes takes to see that a node is lost, once any outage of the API is added. */

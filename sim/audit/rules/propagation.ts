@@ -8,19 +8,20 @@ import type { Link, Outcome, WorkloadId } from '../types.ts'
 import type { Caveat } from '../wording/caveats.ts'
 import { isLeaderServiceEmpty } from './application-rules.ts'
 import { subjectOf } from './doubt-rules.ts'
-import { outageOf, withFinding, type Application, type Effect, type Finding, type JudgedWorkload } from './findings.ts'
+import {
+  outageOf,
+  withFinding,
+  type Application,
+  type Effect,
+  type Finding,
+  type JudgedWorkload,
+  type SiteFacts,
+} from './findings.ts'
 import { copiesOf, podsOf, sum } from './members.ts'
-import { createStaleCallFinder, type LinkContext } from './stale-calls.ts'
+import { createStaleCallFinder } from './stale-calls.ts'
 
 /** These concern the caller by themselves, or not at all. */
-const PRIVATE_CAVEATS: readonly Caveat[] = [
-  'ingress',
-  'dns',
-  'api-unknown',
-  'no-site',
-  'no-controller',
-  'lost-endpoints',
-]
+const PRIVATE_CAVEATS: Caveat[] = ['ingress', 'dns', 'api-unknown', 'no-site', 'no-controller', 'lost-endpoints']
 
 /** What the caller gets. */
 export const outcomeOf = ({ outcome, isProbable }: Effect): Outcome =>
@@ -38,6 +39,12 @@ const linksOf = ({ members }: Application, kind: 'links' | 'entries' | 'gates') 
   members.flatMap(({ workload }) => workload[kind] ?? [])
 
 const prevails = (effect: Effect, { verdict }: Application) => OUTCOMES.indexOf(outcomeOf(effect)) <= rankOf(verdict)
+
+interface LinkContext extends SiteFacts {
+  /** The DNS workloads that are left without a pod. Every call by name needs them. */
+  readonly lostDns: readonly number[]
+  readonly services: readonly Link[]
+}
 
 /** `worstEffectOf` tells how any other links fare, once every verdict has been passed on. */
 export function followLinks(applications: readonly Application[], context: LinkContext) {
@@ -75,7 +82,7 @@ function createNetwork(applications: readonly Application[], context: LinkContex
   function effectOf(link: Link): Effect | never[] {
     const best = link.backends
       .filter(i => all[i].counts.before > 0 || all[i].workload.signs.lacksPods)
-      .map(i => findEffect(link, all[i], providerAt(i), serviceOf(providerAt(i)), context.lostNodes))
+      .map(i => findEffect(link, all[i], { ...serviceOf(providerAt(i)), provider: providerAt(i) }, context))
       .sort(compareEffects)
       .at(-1)
     return best ? { ...best, isProbable: !link.isCertain } : []
@@ -127,13 +134,8 @@ function findOwnService(provider: Application): Effect {
 }
 
 /** What one backend of a link gives. A set may serve while the only members that the caller reaches are gone. */
-function findEffect(
-  link: Link,
-  backend: JudgedWorkload,
-  provider: Application,
-  service: Effect,
-  lost: NodeSet,
-): Effect {
+function findEffect(link: Link, backend: JudgedWorkload, service: Effect, { lostNodes: lost }: SiteFacts): Effect {
+  const { provider } = service
   const [outcome, isStale] = [outcomeOf(service), service.kind === 'stale']
   const effect = { kind: 'provider', provider, outcome, outageSeconds: service.outageSeconds } as const
   if (isStopped(effect)) return effect
@@ -148,10 +150,8 @@ function findEffect(
   return isStale ? { ...effect, kind: 'stale' } : effect
 }
 
-type NodeSet = ReadonlySet<string>
-
 /** What the callers of a Service of replicas get, if it is left empty. A failover takes one replica out of it. */
-function findReplicaShortage({ members }: Application, names: readonly string[], lostNodes: NodeSet) {
+function findReplicaShortage({ members }: Application, names: readonly string[], lostNodes: ReadonlySet<string>) {
   const copies = copiesOf(members).length > 0 ? copiesOf(members) : members
   const survivors = podsOf(copies).filter(pod => !lostNodes.has(pod.node))
   const replicaCount = survivors.filter(pod => names.includes(pod.name)).length

@@ -73,6 +73,7 @@ function judgeLoss(setup: Setup, site: string, onProgress?: (share: number) => v
     all,
     tiebreakers: all.filter(({ workload }) => workload.votesFor),
     site,
+    lostNodes,
     siteOfPod: pod => siteByNode.get(pod.node)!,
     controlPlaneObstacle: api.status === 'down' ? 'api' : withoutControllers,
     detectionSeconds: (api.verdict.outageSeconds ?? 0) + state.settings.nodeMonitorGracePeriod / SECOND,
@@ -84,12 +85,9 @@ function judgeLoss(setup: Setup, site: string, onProgress?: (share: number) => v
   )
   const facts = findLossFacts(setup, loss)
   const lostDns = loss.lostDns.map(workload => workloads.indexOf(workload))
-  const graph = { lostNodes, lostDns, services, doNodesReturn: restartSecondsOf(state, [...lostNodes]) !== undefined }
   const settled = settleWaits(listStartLinks(setup.cluster, restarting), waits => {
     const { applications, ...rest } = judgeApplications(facts, waits, siteFactsOf)
-    const { all, controlPlaneObstacle } = rest.site
-    const hasStaleEndpoints = controlPlaneObstacle !== undefined
-    return { ...rest, ...followLinks(applications, { ...graph, all, hasStaleEndpoints }) }
+    return { ...rest, ...followLinks(applications, { ...rest.site, lostDns, services }) }
   })
   const applications = settled.applications.flatMap(each => addRoles(each, loss, settled))
   return { site: settled.site, api, applications: applications.sort((a, b) => rankOf(a.verdict) - rankOf(b.verdict)) }

@@ -1,23 +1,14 @@
 /** Finds the calls that go to lost pods, because these stay behind a Service that has other pods. */
 import { matches, needsDns, OPENSHIFT_DNS } from '../facts/traits.ts'
 import type { Link } from '../types.ts'
-import type { Application, Effect, Members } from './findings.ts'
+import type { Application, Effect, SiteFacts } from './findings.ts'
 import { podsOf } from './members.ts'
 
-export interface LinkContext {
-  readonly all: Members
-  readonly lostNodes: ReadonlySet<string>
-  /** The DNS workloads that are left without a pod. Every call by name needs them. */
-  readonly lostDns: readonly number[]
-  /** Nothing takes the lost pods out of their Services. */
-  readonly hasStaleEndpoints: boolean
-  /** The lost nodes run again elsewhere, with their pods. */
-  readonly doNodesReturn: boolean
-  readonly services: readonly Link[]
-}
-
-export function createStaleCallFinder(context: LinkContext, providerAt: (position: number) => Application) {
-  const { all, lostNodes, hasStaleEndpoints, doNodesReturn } = context
+export function createStaleCallFinder(site: SiteFacts, providerAt: (position: number) => Application) {
+  const { all, lostNodes } = site
+  // Without a control plane, nothing takes the lost pods out of their Services.
+  const hasStaleEndpoints = site.controlPlaneObstacle !== undefined
+  const doNodesReturn = site.restartSecondsOf([...lostNodes]) !== undefined
 
   function staleEffectsOf({ backends, isCertain, endpoints = [] }: Link): Effect[] {
     return endpoints.flatMap(({ pods, keepsLostPods }): Effect[] => {

@@ -65,68 +65,44 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
   const emptySites = listSites(setup).filter(site => nodeNamesOn(setup, site).size === 0)
   const absentResources = [...new Set(cluster.workloads.flatMap(each => each.absentResource ?? []))]
   const witness = witnessSite(setup)
-  const notes: [applies: unknown, text: string][] = [
-    [
-      unplacedNodeCount,
+  const notes = [
+    unplacedNodeCount &&
       `${plural(unplacedNodeCount, 'nœud', 'nœuds')} sans label de site : précisez le site de chacun, ou choisissez un autre label.`,
-    ],
-    [setups.length > 1, 'Régions et zones diffèrent : les deux sont jouées.'],
-    [setups.length === 1 && answers.siteLabel !== ZONE_LABEL, `Le label ${answers.siteLabel} donne le site des nœuds.`],
-    [
-      unplacedNodeCount === 0 && listSites(setup).length === 1,
+    setups.length > 1 && 'Régions et zones diffèrent : les deux sont jouées.',
+    setups.length === 1 && answers.siteLabel !== ZONE_LABEL && `Le label ${answers.siteLabel} donne le site des nœuds.`,
+    unplacedNodeCount === 0 &&
+      listSites(setup).length === 1 &&
       `Tous les nœuds sont sur le même site. Si ce n’est pas le cas, précisez le site de chacun, ou choisissez un autre label.`,
-    ],
-    [unreadyNodeCount, `${plural(unreadyNodeCount, 'nœud', 'nœuds')} déjà hors service avant la panne.`],
-    [emptySites.length, `Aucun nœud sur ${emptySites.join(', ')} : vérifiez qu’il s’agit bien d’un site distinct.`],
-    [
-      !cluster.hasPods,
+    unreadyNodeCount && `${plural(unreadyNodeCount, 'nœud', 'nœuds')} déjà hors service avant la panne.`,
+    emptySites.length && `Aucun nœud sur ${emptySites.join(', ')} : vérifiez qu’il s’agit bien d’un site distinct.`,
+    !cluster.hasPods &&
       'L’export ne contient aucun pod : seul le control plane est évalué. Exportez aussi les pods de tous les namespaces.',
-    ],
-    [
-      cluster.gap,
+    cluster.gap &&
       'L’export est partiel : il y manque des namespaces, donc des pods. Refaites-le pour tous les namespaces.',
-    ],
-    [
-      withUnreadSettings.length,
+    withUnreadSettings.length &&
       `L’export n’a pas les ConfigMaps de ${shortListText(withUnreadSettings.map(qualifiedName), MAX_WORKLOAD_NAMES)} : une dépendance qui y est écrite n’est pas vue. Exportez aussi configmaps.`,
-    ],
-    [
-      cluster.absentServices.length,
+    cluster.absentServices.length &&
       `L’export est incomplet : il a les Endpoints de ${shortListText(cluster.absentServices, MAX_WORKLOAD_NAMES)}, sans Service. Exportez aussi services.`,
-    ],
-    [absentResources.length, `Des réglages de réplication manquent : exportez aussi ${listText(absentResources)}.`],
-    [cluster.hasPods && !cluster.gap, 'Hypothèse : l’export couvre tous les namespaces.'],
-    [isLoadBalancerAssumed(setup), 'Hypothèse : le load balancer de l’API survit à la perte de chaque site.'],
-    [
-      hasLonghornVolumes,
+    absentResources.length && `Des réglages de réplication manquent : exportez aussi ${listText(absentResources)}.`,
+    cluster.hasPods && !cluster.gap && 'Hypothèse : l’export couvre tous les namespaces.',
+    isLoadBalancerAssumed(setup) && 'Hypothèse : le load balancer de l’API survit à la perte de chaque site.',
+    hasLonghornVolumes &&
       'L’export ne situe pas les copies des volumes de Longhorn : exportez aussi replicas.longhorn.io.',
-    ],
-    [
-      skippedFiles.length,
+    skippedFiles.length &&
       `${plural(skippedFiles.length, 'fichier ignoré', 'fichiers ignorés')}, sans rapport avec un export : ${skippedFiles.slice(0, MAX_FILE_NAMES).join(', ')}${skippedFiles.length > MAX_FILE_NAMES ? '…' : '.'}`,
-    ],
-    ...assumptions.map((text): [boolean, string] => [true, text]),
-    [answeredClasses.length, `Selon vos réponses, le stockage ${listText(answeredClasses)}.`],
-    [
-      someWorkloadHas('lacksController'),
+    ...assumptions,
+    answeredClasses.length && `Selon vos réponses, le stockage ${listText(answeredClasses)}.`,
+    someWorkloadHas('lacksController') &&
       'Des contrôleurs manquent dans l’export : leurs applications sont déduites des pods.',
-    ],
-    [someWorkloadHas('lacksVolume'), 'Des volumes manquent dans l’export : leurs applications ne sont pas évaluées.'],
-    [isEtcdAssumed(setup), 'Hypothèse : etcd tourne sur les nœuds du control plane.'],
-    [answers.storageSurvives, 'Selon votre réponse, le stockage partagé survit à la perte de chaque site.'],
-    [
-      failoverOf(setup) !== 'none',
+    someWorkloadHas('lacksVolume') && 'Des volumes manquent dans l’export : leurs applications ne sont pas évaluées.',
+    isEtcdAssumed(setup) && 'Hypothèse : etcd tourne sur les nœuds du control plane.',
+    answers.storageSurvives && 'Selon votre réponse, le stockage partagé survit à la perte de chaque site.',
+    failoverOf(setup) !== 'none' &&
       `La bascule des VM suppose un stockage étiré, son témoin ${witness ? `à ${witness}` : 'sur un troisième site'}, assez de place et un démarrage en 2 min.`,
-    ],
-    [
-      listSites(setup).length > 1,
+    listSites(setup).length > 1 &&
       'Un lien coupé n’est évalué que pour l’API. Même sur trois zones, il peut arrêter une application.',
-    ],
-    [cluster.hasPods, 'Les durées supposent les réglages par défaut de Kubernetes et des pods prêts en 10 s.'],
-    [
-      true,
-      'Non évalués : les quotas, un registre d’images hors du cluster et tout ce que l’export ne montre pas. Seul un exercice réel les vérifie.',
-    ],
+    cluster.hasPods && 'Les durées supposent les réglages par défaut de Kubernetes et des pods prêts en 10 s.',
+    'Non évalués : les quotas, un registre d’images hors du cluster et tout ce que l’export ne montre pas. Seul un exercice réel les vérifie.',
   ]
-  return notes.filter(([applies]) => applies).map(([, text]) => text)
+  return notes.filter(text => typeof text === 'string')
 }

@@ -22,21 +22,23 @@ export function formatReport(fullReport: Report, hints: readonly string[]): stri
     const remarks = row.flatMap((line, i) =>
       line.outcome === 'serving' ? [] : { site: columns[i].zone, text: line.summary },
     )
-    const texts = [...groupBy(remarks, ({ text }) => text)].map(
-      ([text, alike]) =>
-        `sans ${listText(
-          alike.map(({ site }) => site),
-          'ou',
-        )} : ${text}`,
-    )
+    const texts = [...groupBy(remarks, ({ text }) => text)].map(([text, alike]) => {
+      const sites = alike.map(({ site }) => site)
+      return `sans ${listText(sites, 'ou')} : ${text}`
+    })
     return texts.length > 0 ? `  ${texts.join(' ; ')}` : ''
   }
   const fixes = listFixes(report).flatMap(({ remedy, names, plan }, i) => [
     `  ${i + 1}. ${remedy}${names && ` (${names})`}`,
     ...(plan ? [`     Le plan complet, sur le site de la présentation : /lire#${plan}`] : []),
   ])
+  const indent = (line: string) => `  ${line}`
   const titled = (title: string, lines: readonly string[]) => (lines.length > 0 ? [title, ...lines] : [])
-  const formatShortRow = (row: Row) => `  ${qualifiedName(row[0])}${remarksOf(row)}`
+  const folded = (title: string, rows: readonly Row[]) =>
+    titled(
+      `${title} pour ${plural(rows.length, 'application', 'applications')}`,
+      rows.map(row => indent(qualifiedName(row[0]) + remarksOf(row))),
+    )
   const sections = [
     [
       `${[clusterTitle(report), scopeText(report)].filter(Boolean).join(' : ')}.`,
@@ -46,31 +48,17 @@ export function formatReport(fullReport: Report, hints: readonly string[]): stri
     ],
     atRisk.flatMap(formatRow),
     titled('Plateforme', platform.filter(row => row.some(line => line.outcome !== 'serving')).flatMap(formatRow)),
-    titled(
-      `Coupure passagère pour ${plural(interrupted.length, 'application', 'applications')}`,
-      interrupted.map(formatShortRow),
-    ),
-    titled(
-      `Aucun arrêt trouvé pour ${plural(holding.length, 'application', 'applications')}`,
-      holding.map(formatShortRow),
-    ),
+    folded('Coupure passagère', interrupted),
+    folded('Aucun arrêt trouvé', holding),
     titled('À faire d’abord', fixes),
-    titled(
-      'Déjà en panne',
-      report.alreadyBroken.map(workload => `  ${brokenText(workload)}`),
-    ),
+    titled('Déjà en panne', report.alreadyBroken.map(brokenText).map(indent)),
     ...report.zones.map(zone => formatZone(zone, sitesLike(zone, report).length)),
     report.cuts.map(isolationText),
     report.notes,
-    titled(
-      'Pour préciser ce rapport',
-      hints.map(hint => `  ${hint}`),
-    ),
+    titled('Pour préciser ce rapport', hints.map(indent)),
   ]
-  return `${sections
-    .filter(lines => lines.length > 0)
-    .map(lines => lines.join('\n'))
-    .join('\n\n')}\n`
+  const paragraphs = sections.filter(lines => lines.length > 0).map(lines => lines.join('\n'))
+  return `${paragraphs.join('\n\n')}\n`
 }
 
 /** Platform components that are safe are left out. */
