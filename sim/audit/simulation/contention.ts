@@ -1,6 +1,7 @@
 /** Finds the workloads whose result after a site loss depends on competition for nodes. */
 import { isBound } from '../../worlds/platform/kubernetes/api-objects.ts'
 import type { PodSpec } from '../../worlds/platform/kubernetes/pod-spec.ts'
+import { withoutPods } from '../../worlds/platform/kubernetes/pods.ts'
 import { isRunning } from '../../worlds/platform/reachability.ts'
 import { groupBy } from '../group-by.ts'
 import type { Workload } from '../types.ts'
@@ -49,8 +50,7 @@ export function findRisks(
   for (const [priority, pending] of groupBy(shortOfResources, each => each.priority)) {
     const victims = new Set(all.filter(each => each.priority < priority).map(each => each.index))
     if (victims.size === 0) continue
-    const pods = state.objects.pods.filter(pod => !victims.has(pod.workload))
-    const freed = inspectRoom({ ...state, objects: { ...state.objects, pods } })
+    const freed = inspectRoom({ ...state, objects: withoutPods(state, pod => victims.has(pod.workload)) })
     for (const each of pending) if (each.canPreempt && freed.countNodes(each.index) > 0) each.risks.push('preempts')
   }
 

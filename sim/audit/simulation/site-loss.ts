@@ -3,7 +3,8 @@ import { createRandom, randomInt, streamOf } from '../../kernel/random.ts'
 import { SECOND } from '../../kernel/time.ts'
 import { createEngine, runUntil, type Engine } from '../../kernel/world.ts'
 import type { PlatformDescription, WorkloadDescription } from '../../worlds/platform/description.ts'
-import { groupPods, isBound, isTerminating, type Pod } from '../../worlds/platform/kubernetes/api-objects.ts'
+import { isBound, isTerminating, type Pod } from '../../worlds/platform/kubernetes/api-objects.ts'
+import { withoutPods } from '../../worlds/platform/kubernetes/pods.ts'
 import { isRunning, vmOfNode } from '../../worlds/platform/reachability.ts'
 import type { PlatformState } from '../../worlds/platform/state.ts'
 import { platform } from '../../worlds/platform/world.ts'
@@ -19,6 +20,7 @@ const SAMPLE_PERIOD = 10 * SECOND
 const QUIET_PERIOD = 240 * SECOND
 /** The last renewal of the Leases before the loss stays at 20 s, so the loss is detected as usual. */
 const BATCH_PERIOD = 20 * SECOND
+/** One empty workload stands for all those that are skipped. */
 const NO_POD: WorkloadDescription = { name: '', kind: 'pod', replicas: 0 }
 const MAX_DURATION = 4 * 3_600 * SECOND
 const FIRST_SHUFFLED_ORDER = 2
@@ -90,14 +92,11 @@ export function startSimulation(
   const serviceName = workloadWithTraffic === undefined ? undefined : cluster.workloads[workloadWithTraffic].name
   const models = [
     ...cluster.workloads.map(({ model }, i) =>
-      skipped?.has(i)
-        ? { ...NO_POD, name: model.name }
-        : blocked.has(i)
-          ? withoutController(model)
-          : adaptWorkload(setup, model),
+      blocked.has(i) ? withoutController(model) : adaptWorkload(setup, model),
     ),
     ...cluster.otherPods,
   ].map((model, i) => {
+    if (skipped?.has(i)) return NO_POD
     const { name, on = [] } = model
     // `on` and `prefer`: current and preferred nodes. Scoring is simplified, so the last orders add random ones.
     const randomNodes =
@@ -115,7 +114,7 @@ export function startSimulation(
   })
   const victimModel = victim && models[victim.workload]
   const victimNodes = victim ? cluster.workloads[victim.workload].pods.map(pod => pod.node) : []
-  const workloads = reorder(models, model => model === victimModel)
+  const workloads = reorder([...new Set(models)], model => model === victimModel)
   const description: PlatformDescription = {
     ...infrastructure,
     vms: reorder(infrastructure.vms, vm => victimNodes.includes(vm.name)),
@@ -145,31 +144,36 @@ export function startSimulation(
  */
 export function simulateLoss(simulation: SiteLossSimulation, onSample?: () => void): ServingPodStats[] {
   const { state, kernel } = simulation.engine
-  const servingBefore = countServing(simulation)
+  const servingBefore = [...state.readyCounts]
   platform.act(state, kernel, { type: 'lose-site', site: simulation.site })
-  const podStats = countServing(simulation).map((servingAfterLoss, i) => ({
+  const podStats = state.readyCounts.map((servingAfterLoss, i) => ({
     servingBefore: servingBefore[i],
     servingAfterLoss,
     servingAtEnd: servingAfterLoss,
     outageSeconds: 0,
     settledSeconds: 0,
   }))
+  const secondsSinceLoss = () => (kernel.now - LOSS_AT) / SECOND
+  function addOutage(stats: ServingPodStats): void {
+    if (stats.servingAtEnd === 0) stats.outageSeconds += secondsSinceLoss() - stats.settledSeconds
+  }
   onSample?.()
   let settledSamples = 0
-  runUntilSettled(simulation, counts => {
-    for (const [i, stats] of podStats.entries()) {
-      if (stats.servingAtEnd === 0) stats.outageSeconds += SAMPLE_PERIOD / SECOND
-      if (stats.servingAtEnd !== counts[i]) stats.settledSeconds = (kernel.now - LOSS_AT) / SECOND
-      stats.servingAtEnd = counts[i]
+  runUntilSettled(simulation, changed => {
+    for (const i of changed) {
+      addOutage(podStats[i])
+      podStats[i].settledSeconds = secondsSinceLoss()
+      podStats[i].servingAtEnd = state.readyCounts[i]
     }
     if (onSample) return onSample()
     // A VM that fails over has begun to start by the end of the quiet period.
-    const isSettled = kernel.now >= LOSS_AT + QUIET_PERIOD && isNodeHealthSettled(state)
-    settledSamples = isSettled ? settledSamples + 1 : 0
+    const mayFailOver = state.settings.ha && kernel.now < LOSS_AT + QUIET_PERIOD
+    settledSamples = !mayFailOver && isNodeHealthSettled(state) ? settledSamples + 1 : 0
     // Between two samples, the node monitor has reacted to the last change.
     if (settledSamples === 2) stopHeartbeats(kernel)
   })
-  return podStats
+  podStats.forEach(addOutage)
+  return simulation.workloadIndexes.map(index => podStats[index])
 }
 
 /** Taints the stopped nodes out-of-service, as an operator would. Returns the settled counts. */
@@ -186,11 +190,10 @@ export function simulateFencing(simulation: SiteLossSimulation): number[] {
       !isRunning(vmOfNode(state, pod.node))
     )
   }
-  const { pods } = state.objects
-  for (const pod of pods.splice(0)) if (!isLeftover(pod)) pods.push(pod)
+  state.objects = withoutPods(state, isLeftover)
   for (const vm of state.vms) if (!isRunning(vm)) platform.act(state, kernel, { type: 'out-of-service', node: vm.name })
   runUntilSettled(simulation)
-  return countServing(simulation)
+  return simulation.workloadIndexes.map(index => state.readyCounts[index])
 }
 
 /** The time from the loss until these nodes all ran again; undefined unless the hypervisor has restarted them. */
@@ -201,9 +204,8 @@ export function restartSecondsOf({ vms }: PlatformState, nodes: readonly string[
 }
 
 /** In the order of the cluster's workloads. */
-export const podsByWorkload = ({ engine, workloadIndexes }: SiteLossSimulation) => [
-  ...groupPods(engine.state.objects, 'workload', workloadIndexes).values(),
-]
+export const podsByWorkload = ({ engine, workloadIndexes }: SiteLossSimulation) =>
+  workloadIndexes.map(index => engine.state.objects.podsByWorkload[index])
 
 export const compareWorstFirst = (a: ServingPodStats, b: ServingPodStats) =>
   a.servingAtEnd - b.servingAtEnd || b.outageSeconds - a.outageSeconds || b.settledSeconds - a.settledSeconds
@@ -227,18 +229,23 @@ function adaptWorkload(setup: Setup, model: WorkloadDescription): WorkloadDescri
   }
 }
 
-function runUntilSettled(simulation: SiteLossSimulation, onSample?: (counts: readonly number[]) => void): void {
-  const { state, kernel } = simulation.engine
+/** @param onSample receives the model's index of each workload whose serving pods have changed since the last sample */
+function runUntilSettled({ engine }: SiteLossSimulation, onSample?: (changed: readonly number[]) => void): void {
+  const { state, kernel } = engine
   const deadline = kernel.now + MAX_DURATION
-  let previousCounts = countServing(simulation)
   for (let lastActivityAt = kernel.now; kernel.now < Math.min(deadline, lastActivityAt + QUIET_PERIOD);) {
-    runUntil(simulation.engine, kernel.now + SAMPLE_PERIOD)
-    const counts = countServing(simulation)
-    if (isEvicting(state) || isDetaching(state) || counts.some((count, i) => count !== previousCounts[i]))
-      lastActivityAt = kernel.now
-    previousCounts = counts
-    onSample?.(counts)
+    const before = state.readyCounts.slice()
+    runUntil(engine, kernel.now + SAMPLE_PERIOD)
+    const changed = listDifferences(before, state.readyCounts)
+    if (isEvicting(state) || isDetaching(state) || changed.length > 0) lastActivityAt = kernel.now
+    onSample?.(changed)
   }
+}
+
+function listDifferences(before: readonly number[], after: readonly number[]): number[] {
+  const positions = []
+  for (let i = 0; i < before.length; i++) if (after[i] !== before[i]) positions.push(i)
+  return positions
 }
 
 /** Whether pods await their eviction, or nodes their NoExecute taint. A null `interval` means evictions stopped. */
@@ -248,10 +255,3 @@ const isEvicting = ({ apiUp, controllerManager: { evictionDeadlines, taintQueues
 /** A volume that its pod has left stays attached to a lost node for six minutes. */
 const isDetaching = ({ apiUp, volumes }: PlatformState) =>
   apiUp && [...volumes.values()].some(each => each.releasedAt >= 0)
-
-/** Counts containers, because pods stay Ready in the API after their node is lost. */
-function countServing({ engine: { state }, workloadIndexes }: SiteLossSimulation): number[] {
-  const counts = new Int32Array(state.workloads.length)
-  for (const vm of state.vms) for (const container of vm.containers) if (container.ready) counts[container.workload]++
-  return workloadIndexes.map(index => counts[index])
-}

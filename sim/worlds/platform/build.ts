@@ -17,6 +17,7 @@ import { createInitialPods } from './kubernetes/initial-pods.ts'
 import { startLeaderElection } from './kubernetes/leader-election.ts'
 import { createNodeSpec, UNLABELLED_ZONE } from './kubernetes/node-spec.ts'
 import { createPodSpecs } from './kubernetes/pod-spec.ts'
+import { usageOf } from './kubernetes/pods.ts'
 import { bestPrimaryCandidate } from './primary-host.ts'
 import { VmPhase, type PlatformState, type Vm } from './state.ts'
 import { createStretchedStorage } from './stretched-storage.ts'
@@ -91,11 +92,13 @@ function createState(description: PlatformDescription): PlatformState {
     nodes,
     controlPlanes: nodes.filter(i => vms[i].role === 'control-plane'),
     nodeSpecs,
+    nodesByName: new Map(nodeSpecs.map(({ name }, node) => [name, node])),
     podSpecs: createPodSpecs(workloads, settings.defaultUnreachableTolerationSeconds),
     zones: [...new Set([...(settings.zones ? sites : [UNLABELLED_ZONE]), ...nodeSpecs.map(spec => spec.zone)])],
     podNames: [],
     podNameCounters: new Map(),
     bindingCounts: workloads.map(() => 0),
+    readyCounts: workloads.map(() => 0),
     objects: {
       nodes: nodes.map(vm => ({
         vm,
@@ -106,6 +109,10 @@ function createState(description: PlatformDescription): PlatformState {
         outOfService: false,
       })),
       pods: [],
+      podsByWorkload: workloads.map(() => []),
+      podsByNode: nodes.map(() => []),
+      unboundPods: [],
+      usageByNode: nodes.map(() => usageOf([], [])),
       replicas: [],
       generations: workloads.map(() => 1),
       endpoints: [],

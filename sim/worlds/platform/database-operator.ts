@@ -32,7 +32,7 @@ export const RETRY_PERIOD: Micros = 2_000_000
 const TOKEN_LIFE_AFTER_DELETION: Micros = 70_000_000
 
 export function startOperator(state: PlatformState, kernel: Kernel, database: ManagedDatabase): void {
-  const [firstPod] = state.objects.pods.filter(pod => pod.workload === database.operatorWorkload && pod.ready)
+  const [firstPod] = state.objects.podsByWorkload[database.operatorWorkload].filter(pod => pod.ready)
   database.operatorLease.holder = firstPod?.id ?? -1
   schedule(kernel, RETRY_PERIOD, ScheduledKind.OperatorRound, NOBODY, null)
 }
@@ -132,18 +132,16 @@ function isFailoverDue(
   database: ManagedDatabase,
   reporting: readonly RunningContainer[],
 ): boolean {
-  const { pods, replicas } = state.objects
+  const pods = state.objects.podsByWorkload[database.workload]
   const { synchronous, failoverDelay = 0 } = state.description.database!
-  const isReady = pods.some(
-    pod => pod.workload === database.workload && pod.ready && isCurrentPrimary(state, database, pod),
-  )
+  const isReady = pods.some(pod => pod.ready && isCurrentPrimary(state, database, pod))
   if (isReady || reporting.some(({ container }) => isCurrentPrimary(state, database, container))) {
     database.primaryFailingSince = -1
     return false
   }
   if (database.primaryFailingSince < 0) database.primaryFailingSince = kernel.now
   // `failoverQuorum`: any one replica may be the only one with the last writes, so all of them must answer.
-  const hasQuorum = !synchronous || reporting.length >= replicas[database.workload] - 1
+  const hasQuorum = !synchronous || reporting.length >= state.objects.replicas[database.workload] - 1
   return hasQuorum && kernel.now >= database.primaryFailingSince + failoverDelay
 }
 

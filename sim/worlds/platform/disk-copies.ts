@@ -2,6 +2,7 @@
  * Copies of a VM's disk: periodic crash-consistent replicas on the other site, backups, and snapshots stored with the
  * disk itself.
  */
+import { cloneState } from '../../kernel/clone.ts'
 import { NOBODY } from '../../kernel/queue.ts'
 import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events/index.ts'
@@ -27,15 +28,7 @@ export function recordApiWrite(state: PlatformState, kernel: Kernel): void {
     vm.data = { writtenRequests: vm.data.writtenRequests, writtenAt: kernel.now }
 }
 
-export function cloneObjects(objects: ApiObjects): ApiObjects {
-  return {
-    ...objects,
-    nodes: objects.nodes.map(n => ({ ...n })),
-    pods: objects.pods.map(p => ({ ...p })),
-    replicas: [...objects.replicas],
-    generations: [...objects.generations],
-  }
-}
+export const cloneObjects = (objects: ApiObjects) => cloneState(objects, ['endpoints', 'events'])
 
 /** The span of writes lost by starting from this copy, µs. */
 export const rpoOf = (vm: Vm, copy: DiskCopy) => Math.max(0, vm.data.writtenAt - copy.takenAt)

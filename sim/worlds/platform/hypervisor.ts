@@ -9,6 +9,7 @@ import type { Micros } from '../../kernel/time.ts'
 import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { restoreFromCopy, rpoOf } from './disk-copies.ts'
 import { Code } from './events/index.ts'
+import { loseContainers } from './kubernetes/kubelet.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
 import { hostDeclaredLostAt, finishPrimaryElection, primaryHostOf, refreshPrimaryHosts } from './primary-host.ts'
 import { areLinked, holdsDiskLock, isRunning, siteOf } from './reachability.ts'
@@ -105,7 +106,7 @@ function loseVm(state: PlatformState, kernel: Kernel, vm: Vm, detectionDelay: Mi
   if (vm.lostAt < 0) vm.lostAt = kernel.now
   setPhase(state, kernel, vm, VmPhase.Lost)
   vm.lossNoticedAt = kernel.now + detectionDelay
-  vm.containers = []
+  loseContainers(state, vm)
   recordEvent(kernel, event, vm.index, vm.host)
   schedule(kernel, detectionDelay, ScheduledKind.HostDeclaredLost, NOBODY, { vm: vm.index, since: vm.phaseStartedAt })
 }
@@ -115,7 +116,7 @@ export function switchOffVm(state: PlatformState, kernel: Kernel, vm: Vm): void 
   if (vm.lostAt < 0) vm.lostAt = kernel.now
   setPhase(state, kernel, vm, VmPhase.Stuck)
   vm.stuckReason = StuckReason.SwitchedOff
-  vm.containers = []
+  loseContainers(state, vm)
 }
 
 function setPhase(state: PlatformState, kernel: Kernel, vm: Vm, phase: VmPhase): void {
@@ -247,7 +248,7 @@ export function bootVm(
 
 export function revertToSnapshot(state: PlatformState, kernel: Kernel, vm: Vm, host: number, snapshot: DiskCopy): void {
   if (vm.lostAt < 0) vm.lostAt = kernel.now
-  vm.containers = []
+  loseContainers(state, vm)
   bootVm(state, kernel, vm, host, snapshot)
 }
 

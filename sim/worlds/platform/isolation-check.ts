@@ -44,7 +44,7 @@ function probePrimary(state: PlatformState, kernel: Kernel, database: ManagedDat
     container.stoppingSince = kernel.now
     state.needsRefresh = true
     recordEvent(kernel, Code.PrimaryIsolated, container.pod, container.workload)
-    enqueuePod(state, kernel, { workload: container.workload, node: vm.node })
+    enqueuePod(state, kernel, { id: container.pod, workload: container.workload })
   }
   if (!hasFinishedStopping(state, kernel, database, primary)) return
   recordEvent(kernel, Code.PrimaryStopped, container.pod, container.workload)
@@ -91,11 +91,7 @@ function tryToReadApi(state: PlatformState, kernel: Kernel, database: ManagedDat
 /** Without the API, a single instance that does not answer is enough. */
 function isInstanceMissing(state: PlatformState, database: ManagedDatabase, site: number): boolean {
   const answering = runningContainers(state, database.workload).filter(other => areLinked(state, site, other.site))
-  return state.objects.pods.some(
-    pod =>
-      pod.workload === database.workload &&
-      isBound(pod) &&
-      !isTerminating(pod) &&
-      !answering.some(({ container }) => container.pod === pod.id),
+  return state.objects.podsByWorkload[database.workload].some(
+    pod => isBound(pod) && !isTerminating(pod) && !answering.some(({ container }) => container.pod === pod.id),
   )
 }

@@ -284,6 +284,7 @@ export interface PlatformState {
   readonly controlPlanes: readonly number[]
   /** By node index. */
   readonly nodeSpecs: readonly NodeSpec[]
+  readonly nodesByName: ReadonlyMap<string | undefined, number>
   /** By workload index. */
   podSpecs: readonly PodSpec[]
   readonly zones: readonly string[]
@@ -293,6 +294,8 @@ export interface PlatformState {
   readonly podNameCounters: Map<string, number>
   /** Pods bound so far, by workload: the position in its `prefer` list. */
   readonly bindingCounts: number[]
+  /** Containers that are ready, by workload. Pods stay Ready in the API after their node is lost. */
+  readonly readyCounts: number[]
   objects: ApiObjects
   /** By claim; see `volumeOf`. */
   readonly volumes: Map<number, Volume>
@@ -355,5 +358,6 @@ export const IMMUTABLE_PROPERTIES = [
   'events',
   'events[]',
   'nodeSpecs',
+  'nodesByName',
   'podSpecs',
 ] as const

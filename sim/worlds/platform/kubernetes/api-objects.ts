@@ -4,8 +4,12 @@ import type { Micros } from '../../../kernel/time.ts'
 /** Everything etcd holds. Restoring a control plane's disk rolls all of it back. */
 export interface ApiObjects {
   nodes: NodeObject[]
-  /** Sorted by id. */
-  pods: Pod[]
+  /** Sorted by id, like the three indexes that follow. Only `pods.ts` changes these lists. */
+  readonly pods: Pod[]
+  readonly podsByWorkload: readonly Pod[][]
+  readonly podsByNode: readonly Pod[][]
+  readonly unboundPods: Pod[]
+  readonly usageByNode: NodeUsage[]
   /** Desired number of pods, by workload index. */
   replicas: number[]
   /** Current rollout revision, by workload index. */
@@ -32,6 +36,17 @@ export interface NodeObject {
   /** When the unreachable:NoExecute taint was added; -1 without it. */
   taintedAt: Micros
   outOfService: boolean
+}
+
+/** What the pods of a node take from it. Terminating pods keep their resources until they are gone. */
+export interface NodeUsage {
+  milliCpu: number
+  memoryBytes: number
+  pods: number
+  /** Pods that are not Terminating. */
+  activePods: number
+  readonly scalarResources: Map<string, number>
+  readonly hostPorts: string[]
 }
 
 export interface Pod {
@@ -102,29 +117,18 @@ export const isBound = (pod: Pod) => pod.node >= 0
 
 export const isTerminating = (pod: Pod) => pod.deletedAt >= 0
 
-/** Position of a pod in `pods`, by binary search; -1 if it no longer exists. */
-export function findPodIndex({ pods }: ApiObjects, id: number): number {
-  let [low, high] = [0, pods.length]
-  while (low < high) {
+/** The position that a pod has, or would have, in a list sorted by id. */
+export function positionOf(pods: readonly Pod[], id: number): number {
+  let low = 0
+  for (let high = pods.length; low < high;) {
     const middle = (low + high) >> 1
     if (pods[middle].id < id) low = middle + 1
     else high = middle
   }
-  return pods[low]?.id === id ? low : -1
+  return low
 }
 
-export const findPod = (objects: ApiObjects, id: number): Pod | undefined => objects.pods[findPodIndex(objects, id)]
-
-/** Collects the pods of the given nodes or workloads in one scan. The result is in the order of `keys`. */
-export function groupPods({ pods }: ApiObjects, by: 'node' | 'workload', keys: readonly number[]): Map<number, Pod[]> {
-  const groups = new Map(keys.map((key): [number, Pod[]] => [key, []]))
-  if (groups.size === 0) return groups
-  // In a large cluster this scan dominates, and an array is much faster to probe than a Map. A key may be -1.
-  const slots = new Array<Pod[] | undefined>(Math.max(...keys) + 2).fill(undefined)
-  for (const [key, group] of groups) slots[key + 1] = group
-  for (const pod of pods) {
-    const slot = (by === 'node' ? pod.node : pod.workload) + 1
-    if (slot < slots.length) slots[slot]?.push(pod)
-  }
-  return groups
+export function findPod({ pods }: ApiObjects, id: number): Pod | undefined {
+  const pod = pods.at(positionOf(pods, id))
+  return pod?.id === id ? pod : undefined
 }

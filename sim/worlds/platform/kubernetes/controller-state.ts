@@ -45,5 +45,5 @@ export interface ControllerManager {
 export interface WorkQueue {
   isFullResync: boolean
   readonly workloads: Set<number>
-  readonly nodes: Set<number>
+  readonly podIds: Set<number>
 }

@@ -45,8 +45,8 @@ const translateContainerStart: Translator<'pod' | 'workload'> = ({ pod, workload
 const TRANSLATORS: { readonly [Name in EventName]?: Translator<(typeof EVENTS)[Name]['fields'][number][0]> } = {
   'node-not-ready': ({ node }, state) => [
     nodeStatusEvent(state.nodeSpecs[node].name, 'NodeNotReady'),
-    ...state.objects.pods
-      .filter(pod => pod.node === node && pod.containerStatus === ContainerStatus.Ready && !isTerminating(pod))
+    ...state.objects.podsByNode[node]
+      .filter(pod => pod.containerStatus === ContainerStatus.Ready && !isTerminating(pod))
       .map(pod => warningEvent('NodeNotReady', podRef(state, pod.id), 'Node is not ready')),
   ],
   'node-ready': ({ node }, state) => [nodeStatusEvent(state.nodeSpecs[node].name, 'NodeReady')],

@@ -2,28 +2,24 @@
 import { vmOfNode } from '../reachability.ts'
 import type { PlatformState } from '../state.ts'
 import { ContainerStatus, isBound, PendingReason, type Pod } from './api-objects.ts'
-import { createContainer, mountVolume } from './kubelet.ts'
-import { bindPod, createPod } from './pods.ts'
+import { createContainer, mountVolume, setReady } from './kubelet.ts'
+import { bindPod, createPod, withoutPods } from './pods.ts'
 import { tryToBind } from './scheduler/scheduler.ts'
 import { createSnapshot } from './scheduler/snapshot.ts'
 import { daemonNodes } from './workload-controllers.ts'
 
 /** Pods whose node is given (a workload's `on` list) are bound first; the scheduler places the others around them. */
 export function createInitialPods(state: PlatformState): void {
-  const nodeByName = new Map(state.nodeSpecs.map(({ name }, node) => [name, node]))
-  for (const [workload, { on: presetNodeNames = [] }] of state.workloads.entries())
-    createPodsOf(
-      state,
-      workload,
-      presetNodeNames.flatMap(name => nodeByName.get(name) ?? []),
-    )
+  for (const workload of state.workloads.keys()) createPodsOf(state, workload)
   scheduleRemainingPods(state)
-  state.objects.pods = state.objects.pods.filter(pod => isBound(pod) || !awaitsLowerOrdinal(state, pod))
+  const uncreated = new Set(state.objects.unboundPods.filter(pod => awaitsLowerOrdinal(state, pod)))
+  if (uncreated.size > 0) state.objects = withoutPods(state, pod => uncreated.has(pod))
   for (const pod of state.objects.pods) if (isBound(pod)) startAsReady(state, pod)
 }
 
-function createPodsOf(state: PlatformState, workload: number, presetNodes: readonly number[]): void {
-  const { kind, replicas = 1, podNames = [] } = state.workloads[workload]
+function createPodsOf(state: PlatformState, workload: number): void {
+  const { kind, replicas = 1, podNames = [], on = [] } = state.workloads[workload]
+  const presetNodes = on.map(name => state.nodesByName.get(name)).filter(node => node !== undefined)
   // A pod's `ordinal` is its target node in a DaemonSet, its number in a StatefulSet, and otherwise 0.
   const ordinals =
     kind === 'daemonset'
@@ -39,12 +35,12 @@ function createPodsOf(state: PlatformState, workload: number, presetNodes: reado
 /** Repeats until nothing more fits, because a pod may require one that is described after it. */
 function scheduleRemainingPods(state: PlatformState): void {
   const snapshot = createSnapshot(state)
-  for (let hasBoundPod = true; hasBoundPod;) {
+  for (let hasBoundPod = true; hasBoundPod && state.objects.unboundPods.length > 0;) {
     hasBoundPod = false
     // Ties between nodes depend on earlier pods only, so appending a workload does not move the others.
-    for (const node of snapshot.nodes) node.activePods = 0
+    for (const node of snapshot.nodes) node.usage.activePods = 0
     for (const pod of state.objects.pods) {
-      if (isBound(pod)) snapshot.nodes[pod.node].activePods++
+      if (isBound(pod)) snapshot.nodes[pod.node].usage.activePods++
       // `tryToBind` returns null on success, and otherwise the reasons for the rejection.
       else if (!awaitsLowerOrdinal(state, pod) && tryToBind(state, snapshot, pod) === null) hasBoundPod = true
     }
@@ -64,5 +60,7 @@ function startAsReady(state: PlatformState, pod: Pod): void {
   if (pod.pendingReason !== PendingReason.None) return
   pod.ready = true
   pod.containerStatus = ContainerStatus.Ready
-  vm.containers.push({ ...createContainer(pod), ready: true })
+  const container = createContainer(pod)
+  vm.containers.push(container)
+  setReady(state, container, true)
 }

@@ -11,7 +11,7 @@ import { Code } from '../events/index.ts'
 import { canKubeletReachApi, isRunning, siteOf, vmOfNode } from '../reachability.ts'
 import type { Container, PlatformState, Vm } from '../state.ts'
 import { RemovalCause } from '../enums.ts'
-import { ContainerStatus, groupPods, isTerminating, PendingReason, type Pod } from './api-objects.ts'
+import { ContainerStatus, isTerminating, PendingReason, type Pod } from './api-objects.ts'
 import { removePod } from './pods.ts'
 import { volumeOf } from './volumes.ts'
 import { enqueueAll, enqueuePod } from './work-queue.ts'
@@ -33,6 +33,15 @@ export const createContainer = ({ id, workload, ordinal }: Pick<Pod, 'id' | 'wor
   stoppingSince: -1,
 })
 
+export function setReady({ readyCounts }: PlatformState, container: Container, ready: boolean): void {
+  readyCounts[container.workload] += Number(ready) - Number(container.ready)
+  container.ready = ready
+}
+
+export function loseContainers(state: PlatformState, vm: Vm): void {
+  for (const container of vm.containers.splice(0)) setReady(state, container, false)
+}
+
 export function renewNodeLease(state: PlatformState, kernel: Kernel, vm: Vm): void {
   schedule(kernel, state.settings.nodeLeaseRenewInterval, ScheduledKind.RenewNodeLease, vm.index, null)
   if (!canKubeletReachApi(state, vm)) return
@@ -49,19 +58,20 @@ export function renewNodeLease(state: PlatformState, kernel: Kernel, vm: Vm): vo
   enqueueAll(state, kernel)
 }
 
-export function syncKubelets(state: PlatformState, kernel: Kernel, nodes: readonly number[]): void {
-  const active = nodes.filter(node => isRunning(vmOfNode(state, node)))
-  for (const [node, pods] of groupPods(state.objects, 'node', active)) {
-    const vm = vmOfNode(state, node)
-    if (!canKubeletReachApi(state, vm)) continue
-    // A node has few pods, and most are at the position of their container.
-    const containers = pods.map(({ id }, i) =>
-      vm.containers[i]?.pod === id ? vm.containers[i] : vm.containers.find(container => container.pod === id),
-    )
-    for (const [i, container] of vm.containers.entries())
-      if (containers[i] !== container && !containers.includes(container)) stopContainer(state, kernel, vm, container)
-    for (const [i, pod] of pods.entries()) syncPod(state, kernel, vm, pod, containers[i])
-  }
+/** Stops the containers whose pod is gone, then syncs all the node's pods. */
+export function resyncKubelet(state: PlatformState, kernel: Kernel, node: number): void {
+  const vm = vmOfNode(state, node)
+  if (!isListening(state, vm)) return
+  const pods = state.objects.podsByNode[node].slice()
+  // Most containers are at the position of their pod.
+  const orphans = vm.containers.filter(({ pod }, i) => pods[i]?.id !== pod && !pods.some(({ id }) => id === pod))
+  for (const container of orphans) stopContainer(state, kernel, vm, container)
+  pods.forEach((pod, i) => syncContainer(state, kernel, vm, pod, i))
+}
+
+export function syncPod(state: PlatformState, kernel: Kernel, pod: Pod): void {
+  const vm = vmOfNode(state, pod.node)
+  if (isListening(state, vm)) syncContainer(state, kernel, vm, pod, vm.containers.length - 1)
 }
 
 /** Attaches the pod's volume, if it has one. Returns the `PendingReason` that prevents it, or `None`. */
@@ -83,10 +93,10 @@ export function markContainerReady(state: PlatformState, kernel: Kernel, vm: Vm,
   const outcome = tryToStart(state, kernel, vm, container)
   if (outcome === 'exits') return exitContainer(state, kernel, vm, container)
   if (outcome === 'waits') return scheduleReadiness(state, kernel, vm, container)
-  container.ready = true
+  setReady(state, container, true)
   container.readyAt = kernel.now
   state.needsRefresh = true
-  enqueuePod(state, kernel, { workload: container.workload, node: vm.node })
+  enqueuePod(state, kernel, { id: container.pod, workload: container.workload })
 }
 
 export function crashContainer(state: PlatformState, kernel: Kernel, vm: Vm, container: Container): void {
@@ -100,24 +110,30 @@ export function exitContainer(state: PlatformState, kernel: Kernel, vm: Vm, cont
   // Any count above 8 gives the maximum, and a shift cannot take an unbounded one.
   const doublings = Math.min(container.exitCount - 1, 8)
   const backOff = doublings < 0 ? 0 : Math.min(BACK_OFF.max, BACK_OFF.initial * (1 << doublings))
-  container.ready = false
+  setReady(state, container, false)
   container.startCount++
   container.exitCount++
   container.failedProbes = 0
   container.stoppingSince = -1
   state.needsRefresh = true
   scheduleReadiness(state, kernel, vm, container, backOff)
-  enqueuePod(state, kernel, { workload: container.workload, node: vm.node })
+  enqueuePod(state, kernel, { id: container.pod, workload: container.workload })
 }
 
 /** Ends the process and starts it afresh, without a back-off. It stays down for as long as its pod is stopped. */
 export function resetContainer(state: PlatformState, kernel: Kernel, vm: Vm, container: Container): void {
   const { pod: id, workload, ordinal, startCount } = container
+  setReady(state, container, false)
   Object.assign(container, createContainer({ id, workload, ordinal }), { startCount: startCount + 1 })
   scheduleReadiness(state, kernel, vm, container)
 }
 
-function syncPod(state: PlatformState, kernel: Kernel, vm: Vm, pod: Pod, container: Container | undefined): void {
+const isListening = (state: PlatformState, vm: Vm) => isRunning(vm) && canKubeletReachApi(state, vm)
+
+/** @param position where the pod's container probably is, among those of the VM */
+function syncContainer(state: PlatformState, kernel: Kernel, vm: Vm, pod: Pod, position: number): void {
+  const probable = vm.containers.at(position)
+  const container = probable?.pod === pod.id ? probable : vm.containers.findLast(each => each.pod === pod.id)
   if (isTerminating(pod)) {
     if (container) stopContainer(state, kernel, vm, container)
     return removePod(state, kernel, pod, RemovalCause.Stopped)
@@ -166,6 +182,7 @@ function scheduleReadiness(
 }
 
 function stopContainer(state: PlatformState, kernel: Kernel, vm: Vm, container: Container): void {
+  setReady(state, container, false)
   vm.containers = vm.containers.filter(other => other !== container)
   state.needsRefresh = true
   recordEvent(kernel, Code.ContainerStopped, container.pod, container.workload, vm.node)

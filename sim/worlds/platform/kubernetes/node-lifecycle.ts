@@ -9,7 +9,6 @@ import { Code } from '../events/index.ts'
 import { activeControllerManager } from '../reachability.ts'
 import { isGracePeriodOver, normalTaintInterval, taintInterval } from '../rules.ts'
 import type { PlatformState } from '../state.ts'
-import { groupPods } from './api-objects.ts'
 import { millisSinceLease, syncEvictions } from './taint-eviction.ts'
 import { enqueueAll } from './work-queue.ts'
 import { ScheduledKind, schedule } from '../scheduled.ts'
@@ -18,19 +17,16 @@ const EXCLUDE_DISRUPTION_LABEL = 'node.kubernetes.io/exclude-disruption'
 
 export function monitorNodes(state: PlatformState, kernel: Kernel): void {
   const zones = state.zones.map(() => ({ total: 0, notReady: 0 }))
-  const failedNodes: number[] = []
   for (const [node, nodeObject] of state.objects.nodes.entries()) {
     if (!nodeObject.registered) continue
     const spec = state.nodeSpecs[node]
     const zone = state.zones.indexOf(spec.zone)
-    if (updateNodeHealth(state, kernel, node)) failedNodes.push(node)
+    updateNodeHealth(state, kernel, node)
     if (needsTaint(state, node)) state.controllerManager.taintQueues[zone].nodes.add(node)
     if (spec.labels.has(EXCLUDE_DISRUPTION_LABEL)) continue
     zones[zone].total++
     if (!nodeObject.ready) zones[zone].notReady++
   }
-  // Their pods leave the endpoints, although they may still be running.
-  for (const pods of groupPods(state.objects, 'node', failedNodes).values()) for (const pod of pods) pod.ready = false
   updateEvictionRates(state, kernel, zones)
   taintQueuedNodes(state, kernel)
 }
@@ -60,20 +56,20 @@ function needsTaint(state: PlatformState, node: number): boolean {
   return registered && !ready && taintedAt < 0
 }
 
-/** Returns whether the node has just become NotReady. */
-function updateNodeHealth(state: PlatformState, kernel: Kernel, node: number): boolean {
+function updateNodeHealth(state: PlatformState, kernel: Kernel, node: number): void {
   const nodeObject = state.objects.nodes[node]
   const { nodeLeases } = state.controllerManager
   if (nodeObject.leaseRenewedAt !== nodeLeases[node].renewedAt)
     nodeLeases[node] = { renewedAt: nodeObject.leaseRenewedAt, observedAt: kernel.now }
-  if (!nodeObject.ready) return false
+  if (!nodeObject.ready) return
   nodeObject.taintedAt = -1
-  if (!isGracePeriodOver(state, kernel.now - nodeLeases[node].observedAt)) return false
+  if (!isGracePeriodOver(state, kernel.now - nodeLeases[node].observedAt)) return
   nodeObject.ready = false
+  // Its pods leave the endpoints, although they may still be running.
+  for (const pod of state.objects.podsByNode[node]) pod.ready = false
   recordEvent(kernel, Code.NodeNotReady, node, millisSinceLease(state, kernel, node))
   recordApiWrite(state, kernel)
   enqueueAll(state, kernel)
-  return true
 }
 
 /** When every zone is down, the controller assumes that it is the one cut off, and cancels all evictions. */

@@ -2,7 +2,7 @@
 import type { Kernel } from '../../../kernel/world.ts'
 import type { PlatformState } from '../state.ts'
 import { RemovalCause } from '../enums.ts'
-import { isBound, isTerminating } from './api-objects.ts'
+import { isTerminating, type Pod } from './api-objects.ts'
 import { forceDeletePod } from './pods.ts'
 
 /** Kubernetes' gcCheckPeriod, µs. */
@@ -11,17 +11,17 @@ export const POD_GC_PERIOD = 20_000_000
 const QUARANTINE_DURATION = 40_000_000
 
 export function collectGarbagePods(state: PlatformState, kernel: Kernel): void {
-  const { nodes, pods } = state.objects
+  const { nodes, podsByNode } = state.objects
   const { missingSince } = state.controllerManager
-  for (const [node, { registered }] of nodes.entries()) {
+  const isGone = (node: number) => kernel.now - (missingSince.get(node) ?? kernel.now) >= QUARANTINE_DURATION
+  if (missingSince.size === 0 && nodes.every(node => node.registered && !node.outOfService)) return
+  const garbage: Pod[] = []
+  for (const [node, { registered, ready, outOfService }] of nodes.entries()) {
     if (registered) missingSince.delete(node)
     else if (!missingSince.has(node)) missingSince.set(node, kernel.now)
+    if (isGone(node)) garbage.push(...podsByNode[node])
+    else if (outOfService && !ready) garbage.push(...podsByNode[node].filter(isTerminating))
   }
-  if (missingSince.size === 0 && !nodes.some(node => node.outOfService)) return
-  for (const pod of pods.filter(isBound)) {
-    const { ready, outOfService } = nodes[pod.node]
-    const missingDuration = kernel.now - (missingSince.get(pod.node) ?? kernel.now)
-    if (missingDuration >= QUARANTINE_DURATION) forceDeletePod(state, kernel, pod, RemovalCause.NodeDeleted)
-    else if (isTerminating(pod) && outOfService && !ready) forceDeletePod(state, kernel, pod, RemovalCause.OutOfService)
-  }
+  for (const pod of garbage.sort((a, b) => a.id - b.id))
+    forceDeletePod(state, kernel, pod, isGone(pod.node) ? RemovalCause.NodeDeleted : RemovalCause.OutOfService)
 }

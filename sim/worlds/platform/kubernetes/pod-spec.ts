@@ -7,7 +7,6 @@ import type {
   LabelSelector,
   NodeSelector,
   PodAffinityTerm,
-  PodFields,
   Requirement,
   Toleration,
   TopologySpreadConstraint,
@@ -49,10 +48,7 @@ export function createPodSpecs(
   const templates = workloads.map(podTemplateOf)
   const findWorkloads = createWorkloadFinder(templates)
   const specs = templates.map((template, i) =>
-    compilePodSpec(
-      { ...workloads[i], ...template, tolerations: admittedTolerations(workloads[i], defaultTolerationSeconds) },
-      findWorkloads,
-    ),
+    compilePodSpec(workloads[i], template, defaultTolerationSeconds, findWorkloads),
   )
   for (const [owner, spec] of specs.entries()) {
     for (const { topologyKey, workloads: selectedWorkloads } of spec.podAntiAffinity) {
@@ -67,8 +63,13 @@ export function matchesNodeAffinity({ nodeSelector, nodeAffinity }: PodSpec, nod
   return matchesLabels(nodeSelector, node.labels) && (nodeAffinity === null || matchesNodeSelector(nodeAffinity, node))
 }
 
-function compilePodSpec(template: PodTemplate & PodFields, findWorkloads: WorkloadFinder): PodSpec {
-  const { namespace, resources, tolerations, affinity } = template
+function compilePodSpec(
+  workload: WorkloadDescription,
+  template: PodTemplate,
+  defaultTolerationSeconds: number,
+  findWorkloads: WorkloadFinder,
+): PodSpec {
+  const { namespace, resources, affinity } = template
   const resolve = (terms: readonly PodAffinityTerm[] = []) =>
     terms.map(term => ({ topologyKey: term.topologyKey, workloads: findWorkloads(term, namespace) }))
   const affinityTerms = resolve(affinity.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution)
@@ -78,9 +79,9 @@ function compilePodSpec(template: PodTemplate & PodFields, findWorkloads: Worklo
     namespace,
     milliCpu: parseQuantity(resources.requests?.cpu ?? '0', MILLI_SCALE),
     memoryBytes: parseQuantity(resources.requests?.memory ?? '0'),
-    scalarResources: Object.entries(template.scalarResources ?? {}),
-    hostPorts: template.hostPorts ?? [],
-    tolerations,
+    scalarResources: Object.entries(workload.scalarResources ?? {}),
+    hostPorts: workload.hostPorts ?? [],
+    tolerations: admittedTolerations(workload, defaultTolerationSeconds),
     nodeSelector: requirementsOf({ matchLabels: template.nodeSelector }),
     nodeAffinity: affinity.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? null,
     spread: template.topologySpreadConstraints

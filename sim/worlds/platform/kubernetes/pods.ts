@@ -3,7 +3,9 @@ import { recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
 import type { PlatformState } from '../state.ts'
 import { RemovalCause } from '../enums.ts'
-import { ContainerStatus, findPodIndex, isBound, PendingReason, type Pod } from './api-objects.ts'
+import { ContainerStatus, isBound, isTerminating, PendingReason, positionOf } from './api-objects.ts'
+import type { ApiObjects, NodeUsage, Pod } from './api-objects.ts'
+import type { PodSpec } from './pod-spec.ts'
 import { claimVolume } from './volumes.ts'
 import { enqueueAll, enqueuePod } from './work-queue.ts'
 
@@ -21,11 +23,15 @@ export function createPod(state: PlatformState, workload: number, ordinal: numbe
     containerStatus: ContainerStatus.NotStarted,
   }
   registerName(state, name ?? generateName(state, pod))
-  state.objects.pods.push(pod)
+  for (const list of listsOf(state.objects, pod)) list.push(pod)
   return pod
 }
 
 export function bindPod(state: PlatformState, pod: Pod, node: number): void {
+  const { unboundPods, podsByNode, usageByNode } = state.objects
+  unboundPods.splice(positionOf(unboundPods, pod.id), 1)
+  podsByNode[node].splice(positionOf(podsByNode[node], pod.id), 0, pod)
+  addUsage(usageByNode[node], pod, state.podSpecs[pod.workload])
   pod.node = node
   pod.pendingReason = PendingReason.None
   pod.schedulingError = ''
@@ -36,6 +42,7 @@ export function bindPod(state: PlatformState, pod: Pod, node: number): void {
 /** Sets deletionTimestamp. The pod stays Terminating until its kubelet confirms that the container has stopped. */
 export function deletePod(state: PlatformState, kernel: Kernel, pod: Pod): void {
   if (!isBound(pod)) return removePod(state, kernel, pod, RemovalCause.NeverPlaced)
+  if (!isTerminating(pod)) state.objects.usageByNode[pod.node].activePods--
   pod.deletedAt = kernel.now
   pod.ready = false
   enqueuePod(state, kernel, pod)
@@ -48,10 +55,48 @@ export function forceDeletePod(state: PlatformState, kernel: Kernel, pod: Pod, c
 }
 
 export function removePod(state: PlatformState, kernel: Kernel, pod: Pod, cause: number): void {
-  state.objects.pods.splice(findPodIndex(state.objects, pod.id), 1)
+  const { objects, podSpecs } = state
+  for (const list of listsOf(objects, pod)) list.splice(positionOf(list, pod.id), 1)
+  if (isBound(pod)) objects.usageByNode[pod.node] = usageOf(objects.podsByNode[pod.node], podSpecs)
   recordEvent(kernel, Code.PodGone, pod.id, pod.workload, cause)
   enqueueAll(state, kernel)
 }
+
+/** The API's objects without the pods that pass the test. It records no event, and queues nothing. */
+export function withoutPods({ objects, podSpecs }: PlatformState, isDropped: (pod: Pod) => boolean): ApiObjects {
+  const keep = (pods: readonly Pod[]) => pods.filter(pod => !isDropped(pod))
+  const podsByNode = objects.podsByNode.map(keep)
+  return {
+    ...objects,
+    pods: keep(objects.pods),
+    podsByWorkload: objects.podsByWorkload.map(keep),
+    podsByNode,
+    unboundPods: keep(objects.unboundPods),
+    usageByNode: podsByNode.map(pods => usageOf(pods, podSpecs)),
+  }
+}
+
+export function usageOf(pods: readonly Pod[], specs: readonly PodSpec[]): NodeUsage {
+  const usage = { milliCpu: 0, memoryBytes: 0, pods: 0, activePods: 0, scalarResources: new Map(), hostPorts: [] }
+  for (const pod of pods) addUsage(usage, pod, specs[pod.workload])
+  return usage
+}
+
+function addUsage(usage: NodeUsage, pod: Pod, spec: PodSpec): void {
+  usage.milliCpu += spec.milliCpu
+  usage.memoryBytes += spec.memoryBytes
+  usage.pods++
+  if (!isTerminating(pod)) usage.activePods++
+  for (const [name, amount] of spec.scalarResources)
+    usage.scalarResources.set(name, (usage.scalarResources.get(name) ?? 0) + amount)
+  for (const port of spec.hostPorts) usage.hostPorts.push(port)
+}
+
+const listsOf = ({ pods, podsByWorkload, podsByNode, unboundPods }: ApiObjects, pod: Pod) => [
+  pods,
+  podsByWorkload[pod.workload],
+  isBound(pod) ? podsByNode[pod.node] : unboundPods,
+]
 
 function generateName(state: PlatformState, { workload, ordinal }: Pod): string {
   const { name, kind, replicas = 1 } = state.workloads[workload]
@@ -62,7 +107,7 @@ function generateName(state: PlatformState, { workload, ordinal }: Pod): string 
 /** Advances the counter of every prefix of the name, past any number in use, so that generated names stay unique. */
 function registerName({ podNames, podNameCounters }: PlatformState, name: string): void {
   podNames.push(name)
-  for (const { index } of name.matchAll(/-/g)) {
+  for (let index = name.indexOf('-'); index >= 0; index = name.indexOf('-', index + 1)) {
     const [prefix, suffix] = [name.slice(0, index), name.slice(index + 1)]
     const numberInUse = /^\d{1,9}$/.test(suffix) ? Number(suffix) : 0
     podNameCounters.set(prefix, Math.max((podNameCounters.get(prefix) ?? 0) + 1, numberInUse))

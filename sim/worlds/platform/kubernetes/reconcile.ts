@@ -3,8 +3,9 @@ import type { Kernel } from '../../../kernel/world.ts'
 import { activeControllerManager, activeLeader } from '../reachability.ts'
 import { syncEndpoints, syncRoutes } from '../services.ts'
 import type { PlatformState } from '../state.ts'
+import { findPod, isBound, type Pod } from './api-objects.ts'
 import { ElectedComponent } from './controller-state.ts'
-import { syncKubelets } from './kubelet.ts'
+import { resyncKubelet, syncPod } from './kubelet.ts'
 import { schedulePods } from './scheduler/scheduler.ts'
 import { mayEvict, syncEvictions } from './taint-eviction.ts'
 import { syncAttachments } from './volumes.ts'
@@ -16,25 +17,28 @@ export function reconcile(state: PlatformState, kernel: Kernel): void {
   if (queue === null) return
   state.workQueue = null
   // Each stage also sees what the earlier stages of this pass have queued.
-  const listChanged = (kind: 'nodes' | 'workloads') =>
-    queue.isFullResync || state.workQueue?.isFullResync
-      ? [...state[kind].keys()]
-      : [...new Set([...queue[kind], ...(state.workQueue?.[kind] ?? [])])].sort((a, b) => a - b)
+  const isFullResync = () => queue.isFullResync || state.workQueue?.isFullResync
+  const listQueued = (kind: 'podIds' | 'workloads') =>
+    [...new Set([...queue[kind], ...(state.workQueue?.[kind] ?? [])])].sort((a, b) => a - b)
+  const listWorkloads = () => (isFullResync() ? [...state.workloads.keys()] : listQueued('workloads'))
+  const listPods = () =>
+    listQueued('podIds')
+      .map(id => findPod(state.objects, id))
+      .filter((pod): pod is Pod => pod !== undefined && isBound(pod))
+      .sort((a, b) => a.node - b.node)
 
   if (activeControllerManager(state) !== null) {
     // A node that loses its taints causes a full resync, which cancels the evictions that were planned there.
     const mayCancel = queue.isFullResync && state.controllerManager.evictionDeadlines.size > 0
-    syncEvictions(
-      state,
-      kernel,
-      listChanged('nodes').filter(node => mayCancel || mayEvict(state, node)),
-    )
+    const nodes = queue.isFullResync ? state.nodes.keys() : new Set(listPods().map(pod => pod.node))
+    const affected = [...nodes].filter(node => mayCancel || mayEvict(state, node))
+    syncEvictions(state, kernel, affected)
     if (queue.isFullResync) syncAttachments(state, kernel)
-    syncWorkloads(state, kernel, listChanged('workloads'))
+    syncWorkloads(state, kernel, listWorkloads())
     syncEndpoints(state, kernel)
   }
-  if (activeLeader(state, ElectedComponent.Scheduler) !== null)
-    schedulePods(state, kernel, new Set(listChanged('workloads')))
-  syncKubelets(state, kernel, listChanged('nodes'))
+  if (activeLeader(state, ElectedComponent.Scheduler) !== null) schedulePods(state, kernel, new Set(listWorkloads()))
+  if (isFullResync()) for (const node of state.nodes.keys()) resyncKubelet(state, kernel, node)
+  else for (const pod of listPods()) syncPod(state, kernel, pod)
   syncRoutes(state)
 }

@@ -9,7 +9,7 @@ import { RemovalCause } from '../enums.ts'
 import { Code } from '../events/index.ts'
 import { activeControllerManager } from '../reachability.ts'
 import type { PlatformState } from '../state.ts'
-import { groupPods, isTerminating, type Pod } from './api-objects.ts'
+import { isTerminating, type Pod } from './api-objects.ts'
 import { currentTaints } from './node-spec.ts'
 import { deletePod, forceDeletePod } from './pods.ts'
 import { toleratedSeconds } from './selectors.ts'
@@ -18,8 +18,8 @@ import { ScheduledKind, schedule } from '../scheduled.ts'
 export function syncEvictions(state: PlatformState, kernel: Kernel, nodes: readonly number[]): void {
   if (activeControllerManager(state) === null) return
   const deadlines = state.controllerManager.evictionDeadlines
-  for (const [node, pods] of groupPods(state.objects, 'node', nodes)) {
-    const activePods = pods.filter(pod => !isTerminating(pod))
+  for (const node of nodes) {
+    const activePods = state.objects.podsByNode[node].filter(pod => !isTerminating(pod))
     // Deleting a Node does not cancel the timers that are already running.
     if (state.objects.nodes[node].registered) updateDeadlines(state, kernel, node, activePods)
     for (const pod of activePods) if ((deadlines.get(pod.id) ?? Infinity) <= kernel.now) evict(state, kernel, pod)

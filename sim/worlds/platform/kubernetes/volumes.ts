@@ -46,12 +46,10 @@ export function claimVolume(state: PlatformState, pod: Pod): void {
  * skips that delay (KEP-2268).
  */
 export function syncAttachments(state: PlatformState, kernel: Kernel): void {
-  const { pods, nodes } = state.objects
-  const volumesInUse = new Set(
-    pods.filter(pod => volumeOf(state, pod)?.attachedNode === pod.node).map(pod => volumeOf(state, pod)),
-  )
+  const { podsByWorkload, nodes } = state.objects
   for (const volume of state.volumes.values()) {
-    if (volume.attachedNode < 0 || volumesInUse.has(volume)) {
+    const isUser = (pod: Pod) => pod.node === volume.attachedNode && volumeOf(state, pod) === volume
+    if (volume.attachedNode < 0 || podsByWorkload[volume.workload].some(isUser)) {
       volume.releasedAt = -1
       continue
     }

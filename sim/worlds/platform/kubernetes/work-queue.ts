@@ -13,16 +13,16 @@ export function enqueueAll(state: PlatformState, kernel: Kernel): void {
   getOrCreateQueue(state, kernel).isFullResync = true
 }
 
-/** Queues only the pod's workload and node (-1 if it has none), which keeps passes cheap in a large cluster. */
-export function enqueuePod(state: PlatformState, kernel: Kernel, pod: Pick<Pod, 'workload' | 'node'>): void {
+/** Queues only the pod and its workload, which keeps passes cheap in a large cluster. */
+export function enqueuePod(state: PlatformState, kernel: Kernel, pod: Pick<Pod, 'id' | 'workload'>): void {
   const queue = getOrCreateQueue(state, kernel)
   queue.workloads.add(pod.workload)
-  if (pod.node >= 0) queue.nodes.add(pod.node)
+  queue.podIds.add(pod.id)
 }
 
 function getOrCreateQueue(state: PlatformState, kernel: Kernel): WorkQueue {
   if (state.workQueue === null) {
-    state.workQueue = { isFullResync: false, workloads: new Set(), nodes: new Set() }
+    state.workQueue = { isFullResync: false, workloads: new Set(), podIds: new Set() }
     schedule(kernel, state.settings.watchDelay ?? WATCH_DELAY, ScheduledKind.Reconcile, NOBODY, null)
   }
   return state.workQueue

@@ -5,7 +5,7 @@
 import { recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
 import type { PlatformState } from '../state.ts'
-import { groupPods, isBound, isTerminating, type Pod } from './api-objects.ts'
+import { isBound, isTerminating, type Pod } from './api-objects.ts'
 import { currentTaints } from './node-spec.ts'
 import { matchesNodeAffinity } from './pod-spec.ts'
 import { createPod, deletePod } from './pods.ts'
@@ -13,7 +13,8 @@ import { findUntoleratedTaint, toleratedSeconds } from './selectors.ts'
 import { enqueuePod } from './work-queue.ts'
 
 export function syncWorkloads(state: PlatformState, kernel: Kernel, workloads: readonly number[]): void {
-  for (const [workload, pods] of groupPods(state.objects, 'workload', workloads)) {
+  for (const workload of workloads) {
+    const pods = [...state.objects.podsByWorkload[workload]]
     const { kind } = state.workloads[workload]
     if (kind === 'deployment') syncDeployment(state, kernel, workload, pods)
     else if (kind === 'statefulset') syncStatefulSet(state, kernel, workload, pods)

@@ -33,27 +33,30 @@ export function filterNodes(
   const filterBySpread = createSpreadFilter(snapshot, pod.workload, pod.spec, pod.revision)
   const filterByPodAffinity = createPodAffinityFilter(snapshot, pod.workload, pod.spec)
   const { spec } = pod
+  const rejections = new Map<Rejection, number>()
+  function reject(reason: Rejection | null): boolean {
+    if (reason !== null) rejections.set(reason, (rejections.get(reason) ?? 0) + 1)
+    return reason !== null
+  }
+  function rejectAll(reasons: readonly Rejection[]): boolean {
+    reasons.forEach(reject)
+    return reasons.length > 0
+  }
   // In a large cluster, not calling the filters that have nothing to check saves much of the time.
   const hasNodeAffinity = spec.nodeSelector.length > 0 || spec.nodeAffinity !== null
-  const filter: Filter = node =>
-    filterByName(node) ??
-    (node.taints.length > 0 || node.spec.unschedulable ? filterByTaints(node, spec) : null) ??
-    (hasNodeAffinity ? filterByNodeAffinity(node, spec) : null) ??
-    (spec.hostPorts.length > 0 ? filterByPorts(node, spec) : null) ??
-    filterByResources(node, spec) ??
-    filterByVolume(node, pod) ??
-    filterBySpread(node) ??
-    filterByPodAffinity(node)
-  const feasible: NodeInfo[] = []
-  const rejections = new Map<Rejection, number>()
-  const preferred = snapshot.nodes.find(({ spec }) => spec.name === pod.preferredNode)
-  if (preferred && filter(preferred) === null) return { feasible: [preferred], rejections }
-  for (const node of snapshot.nodes) {
-    const reasons = filter(node)
-    if (reasons === null) feasible.push(node)
-    else for (const reason of reasons) rejections.set(reason, (rejections.get(reason) ?? 0) + 1)
-  }
-  return { feasible, rejections }
+  const isFeasible = (node: NodeInfo) =>
+    !reject(
+      filterByName(node) ??
+        (node.taints.length > 0 ? filterByTaints(node, spec) : null) ??
+        (hasNodeAffinity && !matchesNodeAffinity(spec, node.spec) ? 'node-affinity' : null) ??
+        (spec.hostPorts.length > 0 ? filterByPorts(node, spec) : null),
+    ) &&
+    !rejectAll(listMissingResources(node, spec)) &&
+    !reject(filterByVolume(node, pod) ?? filterBySpread(node) ?? filterByPodAffinity(node))
+  const preferred = snapshot.findNode(pod.preferredNode)
+  if (preferred && isFeasible(preferred)) return { feasible: [preferred], rejections }
+  rejections.clear()
+  return { feasible: snapshot.nodes.filter(isFeasible), rejections }
 }
 
 /** When a pod names its nodes, the others are excluded before any other filter runs. */
@@ -65,37 +68,33 @@ function createNodeNameFilter({ targetNode, spec }: PodToSchedule): Filter {
       : [[targetNode]]
   if (namesByTerm.length === 0 || namesByTerm.includes(undefined)) return () => null
   const names = new Set(namesByTerm.flat())
-  return node => (names.has(node.spec.name) ? null : ['node-name'])
+  return node => (names.has(node.spec.name) ? null : 'node-name')
 }
 
-function filterByTaints(node: NodeInfo, { tolerations }: PodSpec): Rejection[] | null {
-  if (node.spec.unschedulable && !findToleration(tolerations, UNSCHEDULABLE_TAINT)) return ['unschedulable']
-  const taint = findUntoleratedTaint(node.taints, tolerations)
-  return taint ? [taint] : null
+function filterByTaints(node: NodeInfo, { tolerations }: PodSpec): Rejection | null {
+  if (node.spec.unschedulable && !findToleration(tolerations, UNSCHEDULABLE_TAINT)) return 'unschedulable'
+  return findUntoleratedTaint(node.taints, tolerations) ?? null
 }
 
-function filterByNodeAffinity(node: NodeInfo, spec: PodSpec): Rejection[] | null {
-  return matchesNodeAffinity(spec, node.spec) ? null : ['node-affinity']
-}
-
-function filterByPorts({ usedPorts }: NodeInfo, { hostPorts }: PodSpec): Rejection[] | null {
-  return hostPorts.some(port => usedPorts.has(port)) ? ['ports'] : null
+function filterByPorts({ usage }: NodeInfo, { hostPorts }: PodSpec): Rejection | null {
+  return hostPorts.some(port => usage.hostPorts.includes(port)) ? 'ports' : null
 }
 
 /** Reports every missing resource. A resource that the pod does not request is not checked. */
-function filterByResources({ requested, requestedScalars, spec }: NodeInfo, pod: PodSpec): Rejection[] | null {
+function listMissingResources({ usage, spec }: NodeInfo, pod: PodSpec): Rejection[] {
   const { allocatable, scalarResources } = spec
   const missingResources: Rejection[] = []
-  if (requested.pods + 1 > allocatable.pods) missingResources.push('pods')
-  if (pod.milliCpu > 0 && requested.milliCpu + pod.milliCpu > allocatable.milliCpu) missingResources.push('cpu')
-  if (pod.memoryBytes > 0 && requested.memoryBytes + pod.memoryBytes > allocatable.memoryBytes)
+  if (usage.pods + 1 > allocatable.pods) missingResources.push('pods')
+  if (pod.milliCpu > 0 && usage.milliCpu + pod.milliCpu > allocatable.milliCpu) missingResources.push('cpu')
+  if (pod.memoryBytes > 0 && usage.memoryBytes + pod.memoryBytes > allocatable.memoryBytes)
     missingResources.push('memory')
   for (const [name, amount] of pod.scalarResources)
-    if ((requestedScalars.get(name) ?? 0) + amount > (scalarResources.get(name) ?? 0)) missingResources.push('scalar')
-  return missingResources.length > 0 ? missingResources : null
+    if ((usage.scalarResources.get(name) ?? 0) + amount > (scalarResources.get(name) ?? 0))
+      missingResources.push('scalar')
+  return missingResources
 }
 
-function filterByVolume(node: NodeInfo, { volumeSite, volumeAffinity }: PodToSchedule): Rejection[] | null {
-  if (volumeSite >= 0 && volumeSite !== node.site) return ['volume']
-  return volumeAffinity && !matchesNodeSelector(volumeAffinity, node.spec) ? ['volume'] : null
+function filterByVolume(node: NodeInfo, { volumeSite, volumeAffinity }: PodToSchedule): Rejection | null {
+  if (volumeSite >= 0 && volumeSite !== node.site) return 'volume'
+  return volumeAffinity && !matchesNodeSelector(volumeAffinity, node.spec) ? 'volume' : null
 }

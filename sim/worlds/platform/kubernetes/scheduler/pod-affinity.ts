@@ -7,6 +7,7 @@ import type { NodeInfo, Snapshot } from './snapshot.ts'
 type OccupiedDomains = readonly [topologyKey: string, values: ReadonlySet<string | undefined>]
 
 export function createPodAffinityFilter(snapshot: Snapshot, workload: number, spec: PodSpec): Filter {
+  if (spec.podAffinity.length + spec.podAntiAffinity.length + spec.existingAntiAffinity.length === 0) return () => null
   const requiredDomains = findOccupiedDomains(snapshot, spec.podAffinity)
   const forbiddenDomains = findOccupiedDomains(snapshot, spec.podAntiAffinity)
   const forbiddenByOthers = findOccupiedDomains(snapshot, spec.existingAntiAffinity)
@@ -18,9 +19,9 @@ export function createPodAffinityFilter(snapshot: Snapshot, workload: number, sp
     const hasAffinity = isFirstOfGroup
       ? requiredDomains.every(([topologyKey]) => node.spec.labels.has(topologyKey))
       : requiredDomains.every(domains => containsNode(domains, node))
-    if (!hasAffinity) return ['pod-affinity']
-    if (forbiddenDomains.some(domains => containsNode(domains, node))) return ['pod-anti-affinity']
-    return forbiddenByOthers.some(domains => containsNode(domains, node)) ? ['existing-anti-affinity'] : null
+    if (!hasAffinity) return 'pod-affinity'
+    if (forbiddenDomains.some(domains => containsNode(domains, node))) return 'pod-anti-affinity'
+    return forbiddenByOthers.some(domains => containsNode(domains, node)) ? 'existing-anti-affinity' : null
   }
 }
 
@@ -31,8 +32,7 @@ function findOccupiedDomains(snapshot: Snapshot, terms: readonly TopologyTerm[])
   const byKey = new Map<string, Set<string | undefined>>()
   for (const { topologyKey, workloads } of terms) {
     const values = byKey.get(topologyKey) ?? new Set()
-    for (const workload of workloads)
-      for (const { node } of snapshot.placementsOf(workload)) values.add(node.spec.labels.get(topologyKey))
+    for (const node of snapshot.nodesOfPods(workloads)) values.add(node.spec.labels.get(topologyKey))
     // A node without the label belongs to no domain.
     values.delete(undefined)
     byKey.set(topologyKey, values)

@@ -26,7 +26,7 @@ export type Rejection = keyof typeof MESSAGES | Taint
 export type RejectionCounts = ReadonlyMap<Rejection, number>
 
 /** Returns null if the node passes. */
-export type Filter = (node: NodeInfo) => readonly Rejection[] | null
+export type Filter = (node: NodeInfo) => Rejection | null
 
 /** The FailedScheduling message, without its part on preemption, which is not modelled. */
 export function formatFitError(rejections: RejectionCounts, nodeCount: number, minorVersion: number): string {

@@ -18,8 +18,7 @@ import { ScheduledKind, schedule } from '../../scheduled.ts'
 
 export function schedulePods(state: PlatformState, kernel: Kernel, changedWorkloads: ReadonlySet<number>): void {
   const hasChanged = (term: TopologyTerm) => term.workloads.some(workload => changedWorkloads.has(workload))
-  const pendingPods = state.objects.pods.filter(({ node, workload }) => {
-    if (node >= 0) return false
+  const pendingPods = state.objects.unboundPods.filter(({ workload }) => {
     const { spread, podAffinity } = state.podSpecs[workload]
     return changedWorkloads.has(workload) || spread.some(hasChanged) || podAffinity.some(hasChanged)
   })
@@ -40,7 +39,7 @@ export function schedulePods(state: PlatformState, kernel: Kernel, changedWorklo
     }
   }
   // A binding can change why other pods are Pending, but the scheduler only notices when it retries them on a timer.
-  if (pendingPods.some(isBound) && state.objects.pods.some(pod => !isBound(pod)))
+  if (pendingPods.some(isBound) && state.objects.unboundPods.length > 0)
     schedule(kernel, state.settings.pendingPodRetryDelay, ScheduledKind.RetryPendingPods, NOBODY, null)
 }
 
@@ -50,7 +49,6 @@ export function tryToBind(state: PlatformState, snapshot: Snapshot, pod: Pod): R
   const { feasible, rejections } = filterNodes(snapshot, candidate)
   if (feasible.length === 0) return rejections
   bindPod(state, pod, pickBestNode(snapshot, candidate, feasible).index)
-  snapshot.add(pod)
   return null
 }
 

@@ -1,4 +1,5 @@
 /** Chooses among feasible nodes. Simplified: kube-scheduler has more criteria and breaks ties at random. */
+import { isTerminating } from '../api-objects.ts'
 import { findToleration } from '../selectors.ts'
 import type { PodToSchedule } from './filters.ts'
 import type { NodeInfo, Snapshot } from './snapshot.ts'
@@ -7,9 +8,9 @@ import type { NodeInfo, Snapshot } from './snapshot.ts'
 export function pickBestNode(snapshot: Snapshot, pod: PodToSchedule, feasible: readonly NodeInfo[]): NodeInfo {
   const replicasByZone = new Map<string, number>()
   const replicasByNode = new Map<NodeInfo, number>()
-  for (const { node, activePods } of snapshot.placementsOf(pod.workload)) {
-    replicasByZone.set(node.spec.zone, (replicasByZone.get(node.spec.zone) ?? 0) + activePods)
-    replicasByNode.set(node, activePods)
+  for (const node of snapshot.nodesOfPods([pod.workload], replica => !isTerminating(replica))) {
+    replicasByZone.set(node.spec.zone, (replicasByZone.get(node.spec.zone) ?? 0) + 1)
+    replicasByNode.set(node, (replicasByNode.get(node) ?? 0) + 1)
   }
   // In order of priority. On a feasible node, an untolerated taint can only be PreferNoSchedule.
   const costs: readonly ((node: NodeInfo) => number)[] = [
@@ -17,13 +18,13 @@ export function pickBestNode(snapshot: Snapshot, pod: PodToSchedule, feasible: r
     node => replicasByZone.get(node.spec.zone) ?? 0,
     node => replicasByNode.get(node) ?? 0,
     allocatedShare,
-    node => node.activePods,
+    node => node.usage.activePods,
   ]
   return costs.reduce(keepCheapest, feasible)[0]
 }
 
-function allocatedShare({ requested, spec: { allocatable } }: NodeInfo): number {
-  return requested.milliCpu / (allocatable.milliCpu || 1) + requested.memoryBytes / (allocatable.memoryBytes || 1)
+function allocatedShare({ usage, spec: { allocatable } }: NodeInfo): number {
+  return usage.milliCpu / (allocatable.milliCpu || 1) + usage.memoryBytes / (allocatable.memoryBytes || 1)
 }
 
 function keepCheapest(nodes: readonly NodeInfo[], costOf: (node: NodeInfo) => number): readonly NodeInfo[] {

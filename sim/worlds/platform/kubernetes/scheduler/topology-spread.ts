@@ -2,10 +2,11 @@
  * The PodTopologySpread filter. By default it ignores taints when it lists domains. A lost zone, or a zone with only a
  * control plane, therefore counts as a domain with no pod, which caps every other zone at maxSkew pods.
  */
+import { isTerminating } from '../api-objects.ts'
 import { matchesNodeAffinity, type PodSpec } from '../pod-spec.ts'
 import { findUntoleratedTaint } from '../selectors.ts'
 import type { Filter } from './rejections.ts'
-import type { NodeInfo, Placement, Snapshot } from './snapshot.ts'
+import type { NodeInfo, Snapshot } from './snapshot.ts'
 
 type Constraint = PodSpec['spread'][number]
 
@@ -14,29 +15,29 @@ export function createSpreadFilter(snapshot: Snapshot, workload: number, spec: P
     const { topologyKey, maxSkew, minDomains = 1, workloads } = constraint
     const selfMatch = workloads.includes(workload) ? 1 : 0
     const isByRevision = selfMatch > 0 && revision !== undefined && constraint.matchLabelKeys?.length
-    const placements = isByRevision
-      ? [snapshot.nodesOfRevision(workload, revision).map(node => ({ node, activePods: 1 }))]
-      : workloads.map(each => snapshot.placementsOf(each))
-    const counts = countPodsByDomain(snapshot, spec, constraint, placements)
+    // Terminating pods are not counted; pods that merely run on a NotReady node are.
+    const podNodes = isByRevision
+      ? snapshot.nodesOfPods([workload], pod => !isTerminating(pod) && pod.generation === revision)
+      : snapshot.nodesOfPods(workloads, pod => !isTerminating(pod))
+    const counts = countPodsByDomain(snapshot, spec, constraint, podNodes)
     const globalMinimum = counts.size < minDomains ? 0 : Math.min(...counts.values())
     return { topologyKey, counts, maxExistingPods: globalMinimum + maxSkew - selfMatch }
   })
   return node => {
     for (const { topologyKey, counts, maxExistingPods } of limits) {
       const domain = node.spec.labels.get(topologyKey)
-      if (domain === undefined) return ['spread-label']
-      if ((counts.get(domain) ?? 0) > maxExistingPods) return ['spread']
+      if (domain === undefined) return 'spread-label'
+      if ((counts.get(domain) ?? 0) > maxExistingPods) return 'spread'
     }
     return null
   }
 }
 
-/** Terminating pods are not counted; pods that merely run on a NotReady node are. */
 function countPodsByDomain(
   snapshot: Snapshot,
   spec: PodSpec,
   constraint: Constraint,
-  placements: readonly Iterable<Placement>[],
+  podNodes: readonly NodeInfo[],
 ): Map<string, number> {
   const counts = new Map<string, number>()
   const add = (node: NodeInfo, pods: number) => {
@@ -45,7 +46,7 @@ function countPodsByDomain(
     if (isEligible(node, spec, constraint)) counts.set(domain, (counts.get(domain) ?? 0) + pods)
   }
   for (const node of snapshot.nodes) add(node, 0)
-  for (const ofWorkload of placements) for (const { node, activePods } of ofWorkload) add(node, activePods)
+  for (const node of podNodes) add(node, 1)
   return counts
 }
 
