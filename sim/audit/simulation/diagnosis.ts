@@ -58,7 +58,9 @@ export function simulateOrder(setup: Setup, loss: Loss, order: Order, isSearchCu
   const podStats = simulateLoss(simulation)
   const obstacles = findObstacles(simulation)
   const risks = findRisks(simulation, setup.cluster.workloads, podStats, isSearchCutShort)
-  const isBack = podStats.every(stats => stats.servingAtEnd >= Math.max(1, stats.servingBefore))
+  const isBack = podStats.every(
+    (stats, i) => order.skipped?.has(i) || stats.servingAtEnd >= Math.max(1, stats.servingBefore),
+  )
   const servingAfterFencing = isBack ? podStats.map(stats => stats.servingAtEnd) : simulateFencing(simulation)
   const obstaclesAfterFencing = findObstacles(simulation)
   const results = podStats.map((stats, i): SimulationResult => ({
