@@ -95,8 +95,8 @@ function removeNoise(source: string): string {
     ? text.replace(LOGS_PATTERN, logs => logs.replace(/[^\n]+/g, ''))
     : text
   // Nearly every line of a dump is indented, so one pass finds the few that are worth testing.
-  return withoutLogs.replace(/^[^\s{}\]"].*/gm, line =>
-    NOISE_PATTERNS.some(pattern => pattern.test(line)) ? '' : line,
+  return withoutLogs.replace(/(^|\n)([^\s{}\]"].*)/g, (match, lineBreak: string, line: string) =>
+    NOISE_PATTERNS.some(pattern => pattern.test(line)) ? lineBreak : match,
   )
 }
 
