@@ -86,7 +86,7 @@ export function mountVolume(state: PlatformState, vm: Vm, pod: Pod): number {
 }
 
 export function markContainerReady(state: PlatformState, kernel: Kernel, vm: Vm, containerStart: ContainerStart): void {
-  const container = vm.containers.find(
+  const container = vm.containers.findLast(
     ({ pod, startCount }) => pod === containerStart.pod && startCount === containerStart.startCount,
   )
   if (container === undefined || isStopped(state, 'pod', state.podNames[container.pod])) return
@@ -169,16 +169,8 @@ function scheduleReadiness(
   { pod, workload, startCount }: Container,
   backOff: Micros = 0,
 ): void {
-  schedule(
-    kernel,
-    backOff + (state.workloads[workload].start ?? DEFAULT_STARTUP_DURATION),
-    ScheduledKind.ContainerReady,
-    vm.index,
-    {
-      pod,
-      startCount,
-    },
-  )
+  const delay = backOff + (state.workloads[workload].start ?? DEFAULT_STARTUP_DURATION)
+  schedule(kernel, delay, ScheduledKind.ContainerReady, vm.index, { pod, startCount })
 }
 
 function stopContainer(state: PlatformState, kernel: Kernel, vm: Vm, container: Container): void {

@@ -1,5 +1,6 @@
 /** Chooses among feasible nodes. Simplified: kube-scheduler has more criteria and breaks ties at random. */
 import { isTerminating } from '../api-objects.ts'
+import type { Taint } from '../api-types.ts'
 import { findToleration } from '../selectors.ts'
 import type { PodToSchedule } from './filters.ts'
 import type { NodeInfo, Snapshot } from './snapshot.ts'
@@ -12,9 +13,10 @@ export function pickBestNode(snapshot: Snapshot, pod: PodToSchedule, feasible: r
     replicasByZone.set(node.spec.zone, (replicasByZone.get(node.spec.zone) ?? 0) + 1)
     replicasByNode.set(node, (replicasByNode.get(node) ?? 0) + 1)
   }
+  const countUntolerated = (count: number, taint: Taint) => count + Number(!findToleration(pod.spec.tolerations, taint))
   // In order of priority. On a feasible node, an untolerated taint can only be PreferNoSchedule.
   const costs: readonly ((node: NodeInfo) => number)[] = [
-    node => node.taints.filter(taint => !findToleration(pod.spec.tolerations, taint)).length,
+    node => node.taints.reduce(countUntolerated, 0),
     node => replicasByZone.get(node.spec.zone) ?? 0,
     node => replicasByNode.get(node) ?? 0,
     allocatedShare,
@@ -28,11 +30,7 @@ function allocatedShare({ usage, spec: { allocatable } }: NodeInfo): number {
 }
 
 function keepCheapest(nodes: readonly NodeInfo[], costOf: (node: NodeInfo) => number): readonly NodeInfo[] {
-  let [cheapest, lowestCost]: [NodeInfo[], number] = [[], Infinity]
-  for (const node of nodes) {
-    const cost = costOf(node)
-    if (cost < lowestCost) [cheapest, lowestCost] = [[], cost]
-    if (cost === lowestCost) cheapest.push(node)
-  }
-  return cheapest
+  const costs = nodes.map(costOf)
+  const lowestCost = Math.min(...costs)
+  return nodes.filter((_, i) => costs[i] === lowestCost)
 }
