@@ -52,12 +52,12 @@ const PENDING_CAUSES: Record<(typeof PENDING_REASON_NAMES)[number], Cause | unde
 }
 
 /** Plays one order, then the out-of-service taint. Returns one result per workload. */
-export function simulateOrder(setup: Setup, loss: Loss, order: Order, isSearchCutShort: boolean) {
+export function simulateOrder(setup: Setup, loss: Loss, order: Order) {
   const simulation = startSimulation(setup, loss, order)
   const { state } = simulation.engine
   const podStats = simulateLoss(simulation)
   const obstacles = findObstacles(simulation)
-  const risks = findRisks(simulation, setup.cluster.workloads, podStats, isSearchCutShort)
+  const risks = findRisks(simulation, setup.cluster.workloads, podStats, order.isBatched === true)
   const isBack = podStats.every(
     (stats, i) => order.skipped?.has(i) || stats.servingAtEnd >= Math.max(1, stats.servingBefore),
   )

@@ -33,7 +33,7 @@ it('plays once the workloads that no order can affect, and finds the worst resul
   expect(playedOnce).toEqual(['pair0', 'pair1', 'pair2', 'free'])
   const worstOf = (all: typeof runs) =>
     setup.cluster.workloads.map((_, i) => all.map(({ results }) => results[i]).sort(compareWorstFirst)[0])
-  expect(worstOf(runs)).toEqual(worstOf(runs.map(({ order }) => simulateOrder(setup, LOSS, order, false))))
+  expect(worstOf(runs)).toEqual(worstOf(runs.map(({ order }) => simulateOrder(setup, LOSS, order))))
 })
 
 it('plays every workload in every order if few pods are lost, or if room is short', () => {

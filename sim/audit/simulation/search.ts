@@ -23,12 +23,8 @@ export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: numb
     model.kind === 'pod' ? [] : pods.filter(pod => lostNodes.has(pod.node)),
   )
   const isCutShort = lostPods.length > FULL_SEARCH.maxLostPods
-  const { state, workloadIndexes, ...firstRun } = simulateOrder(
-    setup,
-    loss,
-    { index: FIRST_ORDER, isBatched: isCutShort },
-    isCutShort,
-  )
+  const firstOrder = { index: FIRST_ORDER, isBatched: isCutShort }
+  const { state, workloadIndexes, ...firstRun } = simulateOrder(setup, loss, firstOrder)
   const runs = [firstRun]
   // Without an API, or without a pod to replace, nothing moves in any order.
   const orderCount = state.apiUp && lostPods.length > 0 && !isCutShort ? FULL_SEARCH.orderCount : 0
@@ -38,11 +34,8 @@ export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: numb
   for (let index = 0; index < orderCount; index++) {
     if (index === FIRST_ORDER) continue
     onProgress?.(index / orderCount)
-    const { results } = simulateOrder(setup, loss, { index, skipped }, isCutShort)
-    runs.push({
-      order: { index },
-      results: results.map((result, i) => (skipped?.has(i) ? latest![i] : result)),
-    })
+    const { results } = simulateOrder(setup, loss, { index, skipped })
+    runs.push({ order: { index }, results: results.map((result, i) => (skipped?.has(i) ? latest![i] : result)) })
   }
   // A workload that is confined to a few nodes, and that always just found room, gets an order played against it.
   const victims = [...workloads.keys()].filter(
@@ -54,7 +47,7 @@ export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: numb
   )
   for (const workload of victims.slice(0, FULL_SEARCH.maxVictims)) {
     const nodes = listSuitableNodes(state, workloadIndexes[workload]).map(node => node.name)
-    const { order, results } = simulateOrder(setup, loss, { index: 0, victim: { workload, nodes } }, false)
+    const { order, results } = simulateOrder(setup, loss, { index: 0, victim: { workload, nodes } })
     runs.push({ order, results })
   }
   return { state, runs }

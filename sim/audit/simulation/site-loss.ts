@@ -39,7 +39,7 @@ export interface Order {
    * of the model's two eviction races.
    */
   readonly index: number
-  /** The controllers act in batches, which is faster and makes durations less exact. */
+  /** The only order of a search that is cut short. Controllers act in batches, which makes durations less exact. */
   readonly isBatched?: boolean
   /** The positions of the workloads that are left out, because no order changes their result. */
   readonly skipped?: ReadonlySet<number>
