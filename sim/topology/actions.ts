@@ -66,7 +66,7 @@ export interface Topology {
 
 type DirectedPair = readonly [from: number, to: number]
 
-const bothWays = (a: number, b: number): DirectedPair[] => [
+export const bothWays = (a: number, b: number): DirectedPair[] => [
   [a, b],
   [b, a],
 ]

@@ -7,6 +7,8 @@
  */
 import { describe, expect, it } from 'vitest'
 import {
+  firstIndex,
+  lastIndex,
   campaign,
   ConfChangeType,
   createNode,
@@ -15,14 +17,11 @@ import {
   ProgressState,
   forgetLeader,
   hasReady,
-  logStatus,
   MsgType,
   NONE,
   Note,
   ready,
   Role,
-  setRandomizedElectionTimeout,
-  status,
   step,
   StepError,
   type RaftOptions,
@@ -30,6 +29,7 @@ import {
 import { groupOf, nodeOf, stabilize } from '../../../tests/support/sim/raft/conformance-group.ts'
 import { proposeConfChange } from '../propose.ts'
 import { elect, feed, makeNode, msg, settle, takeNotes, ticks } from '../../../tests/support/sim/raft/helpers.ts'
+import { status } from '../../../tests/support/sim/raft/status.ts'
 
 describe('a message from the network (rawnode.go Step)', () => {
   // etcd's numbers for the messages that never cross the network, such as MsgHup, MsgBeat and the storage messages.
@@ -157,23 +157,22 @@ describe('inspecting a node', () => {
     ])
   })
 
-  it('logStatus reports the log’s bounds and the indexes handed to the host', () => {
+  it('the log has its bounds and the indexes handed to the host', () => {
     const node = makeNode({ after: [10, 1], log: [1, 1], commit: 11 })
-    expect(logStatus(node)).toMatchObject({
-      first: 11,
-      last: 12,
+    expect([firstIndex(node.log), lastIndex(node.log)]).toEqual([11, 12])
+    expect(node.log).toMatchObject({
       lastSentToStorage: 12,
       applying: 10,
-      pending: null,
+      pendingSnapshot: null,
       snapshot: { index: 10 },
     })
     const batch = ready(node)
-    expect([batch.committed.length, logStatus(node).applying, status(node).applied]).toEqual([1, 11, 10])
+    expect([batch.committed.length, node.log.applying, status(node).applied]).toEqual([1, 11, 10])
   })
 
   it('the election timeout can be overridden', () => {
     const node = makeNode()
-    setRandomizedElectionTimeout(node, 3)
+    node.randomizedElectionTimeout = 3
     expect(ticks(node, 2)).toEqual([])
     expect(ticks(node, 1).map(m => m.type)).toEqual([MsgType.Vote, MsgType.Vote])
   })

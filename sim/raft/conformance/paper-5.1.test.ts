@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { campaign } from '../campaign.ts'
 import type { RaftNode } from '../node.ts'
-import { status } from '../status.ts'
+import { status } from '../../../tests/support/sim/raft/status.ts'
 import { elect, entries, feed, makeNode, msg, settle, termsOf } from '../../../tests/support/sim/raft/helpers.ts'
 import { MsgType, Role } from '../types.ts'
 

@@ -49,7 +49,6 @@ export function build(description: ElasticDescription, kernel: Kernel): ElasticS
       nodes: c.nodes.map(name => nodes.findIndex(n => n.name === name)),
     })),
     requests: [],
-    deliveredMessageCount: 0,
   }
   nodes.forEach(({ startAt }, i) => {
     kernel.processes.push(createProcess())

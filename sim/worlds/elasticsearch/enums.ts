@@ -1,4 +1,6 @@
 /** Numeric enumerations stored in simulated Elasticsearch events, and their readable names. */
+import { enumOf } from '../../kernel/enum.ts'
+
 const MESSAGE_NAMES = [
   'PeersRequest',
   'PeersResponse',
@@ -35,35 +37,37 @@ export type MessageName = (typeof MESSAGE_NAMES)[number]
 export const Msg = Object.fromEntries(MESSAGE_NAMES.map((m, i) => [m, i])) as Readonly<Record<MessageName, number>>
 
 /** Why a node became candidate, master or follower; also why a vote or a publication failed. */
-export const ModeReason = {
-  None: 0,
-  ElectionWon: 1,
-  LeaderFailed: 2,
-  LeaderDisconnected: 3,
-  HigherTerm: 4,
-  NoQuorum: 5,
-  PublishTimeout: 6,
-  FoundLeader: 7,
-  OtherTerm: 8,
-  StateBehind: 9,
-  NodeStarted: 10,
-  StateTransfer: 11,
-} as const
+const MODE_REASON_NAMES = {
+  None: 'none',
+  ElectionWon: 'won',
+  LeaderFailed: 'leader-failed',
+  LeaderDisconnected: 'leader-disconnected',
+  HigherTerm: 'higher-term',
+  NoQuorum: 'no-quorum',
+  PublishTimeout: 'timeout',
+  FoundLeader: 'follows',
+  OtherTerm: 'other-term',
+  StateBehind: 'state-behind',
+  NodeStarted: 'started',
+  StateTransfer: 'state-transfer',
+}
+export const ModeReason = enumOf(MODE_REASON_NAMES)
 export const LeaveReason = { Disconnected: 0, ChecksFailed: 1, Lagging: 2 } as const
 export const LossReason = { LinkCut: 0, Random: 1, NodeDown: 2 } as const
 export const StopReason = { Killed: 0, SiteLost: 1 } as const
 export const UnassignedReason = { Delayed: 0, ForcedAwareness: 1, NoNode: 2, NoInSyncCopy: 3, Awareness: 4 } as const
 export const RelocationReason = { Awareness: 0, Balance: 1 } as const
-export const EndReason = {
-  None: 0,
-  NoMaster: 1,
-  PrimaryInactive: 2,
-  NotRecovered: 3,
-  ConnectionLost: 4,
-  Timeout: 5,
-  NoShard: 6,
-  NoIndex: 7,
-} as const
+const END_REASON_NAMES = {
+  None: 'none',
+  NoMaster: 'no-master',
+  PrimaryInactive: 'primary-inactive',
+  NotRecovered: 'not-recovered',
+  ConnectionLost: 'connection-lost',
+  Timeout: 'timeout',
+  NoShard: 'no-shard',
+  NoIndex: 'no-index',
+}
+export const EndReason = enumOf(END_REASON_NAMES)
 export const Health = { Green: 0, Yellow: 1, Red: 2 } as const
 
 /**
@@ -75,33 +79,11 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
   mode: ['candidate', 'leader', 'follower'],
   loss: ['link-cut', 'random-loss', 'node-down'],
   stop: ['killed', 'site-lost'],
-  why: [
-    'none',
-    'won',
-    'leader-failed',
-    'leader-disconnected',
-    'higher-term',
-    'no-quorum',
-    'timeout',
-    'follows',
-    'other-term',
-    'state-behind',
-    'started',
-    'state-transfer',
-  ],
+  why: Object.values(MODE_REASON_NAMES),
   left: ['disconnected', 'followers check retry count exceeded', 'lagging'],
   health: ['green', 'yellow', 'red'],
   kept: ['delayed', 'forced-awareness', 'no-node', 'no-in-sync-copy', 'awareness'],
   relocation: ['awareness', 'balance'],
   outcome: ['waiting', 'ok', 'failed', 'unknown'],
-  ended: [
-    'none',
-    'no-master',
-    'primary-inactive',
-    'not-recovered',
-    'connection-lost',
-    'timeout',
-    'no-shard',
-    'no-index',
-  ],
+  ended: Object.values(END_REASON_NAMES),
 }

@@ -61,6 +61,7 @@ function randomCluster({ below: randomBelow, chance, pick }: RandomChoices): Ela
 }
 
 const FAULT_KINDS = ['crash', 'pause', 'isolate', 'cut-nodes', 'cut-sites', 'lose-site', 'delay'] as const
+const NODE_REPAIRS = { crash: 'start', pause: 'resume', isolate: 'rejoin' } as const
 
 function randomFault(
   kind: (typeof FAULT_KINDS)[number],
@@ -68,53 +69,29 @@ function randomFault(
   nodes: readonly string[],
   sites: readonly string[],
 ): readonly [fault: ElasticAction, repair: ElasticAction] {
-  const node = pick(nodes)
-  const otherNode = pick(nodes)
+  const [node, otherNode] = [pick(nodes), pick(nodes)]
   const [site, otherSite] = [pick(sites), pick(sites)]
   const oneWay = randomBelow(2) === 0
-  switch (kind) {
-    case 'crash':
-      return [
-        { type: 'crash', node },
-        { type: 'start', node },
-      ]
-    case 'pause':
-      return [
-        { type: 'pause', node },
-        { type: 'resume', node },
-      ]
-    case 'isolate':
-      return [
-        { type: 'isolate', node },
-        { type: 'rejoin', node },
-      ]
-    case 'cut-nodes':
-      return [
-        { type: 'cut', from: node, to: otherNode, oneWay },
-        { type: 'heal', from: node, to: otherNode, oneWay },
-      ]
-    case 'cut-sites':
-      return [
-        { type: 'cut', from: site, to: otherSite, oneWay },
-        { type: 'heal', from: site, to: otherSite, oneWay },
-      ]
-    case 'lose-site':
-      return [
-        { type: 'lose-site', site },
-        { type: 'restore-site', site },
-      ]
-    case 'delay':
-      return [
-        {
-          type: 'delay',
-          from: site,
-          to: otherSite,
-          latency: pick([1_000, 100_000, 500_000]),
-          jitter: 10_000,
-        },
-        { type: 'delay', from: site, to: otherSite, latency: 1_000 },
-      ]
+  if (kind === 'lose-site')
+    return [
+      { type: kind, site },
+      { type: 'restore-site', site },
+    ]
+  if (kind === 'delay') {
+    const repair = { type: kind, from: site, to: otherSite, latency: 1_000 }
+    return [{ ...repair, latency: pick([1_000, 100_000, 500_000]), jitter: 10_000 }, repair]
   }
+  if (kind === 'cut-nodes' || kind === 'cut-sites') {
+    const link = kind === 'cut-nodes' ? { from: node, to: otherNode, oneWay } : { from: site, to: otherSite, oneWay }
+    return [
+      { type: 'cut', ...link },
+      { type: 'heal', ...link },
+    ]
+  }
+  return [
+    { type: kind, node },
+    { type: NODE_REPAIRS[kind], node },
+  ]
 }
 
 export function generateFuzzCase(seed: number, until: number): FuzzCase {

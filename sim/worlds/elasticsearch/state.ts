@@ -232,7 +232,6 @@ export interface ElasticState {
   readonly nodes: NodeState[]
   readonly clients: Client[]
   readonly requests: Request[]
-  deliveredMessageCount: number
 }
 
 /** Immutable properties that snapshots of the simulation share instead of copying (see `World.immutableProperties`). */

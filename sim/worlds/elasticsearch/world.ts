@@ -166,7 +166,6 @@ function receive(state: ElasticState, kernel: Kernel, message: Message): void {
   if (dropIfLinkWasCut(state, kernel, message)) return
   if (message.to >= state.nodes.length) return deliverToClient(state, kernel, message)
   if (!isUp(kernel, message.to)) return refuseConnection(state, kernel, message)
-  state.deliveredMessageCount++
   const node = state.nodes[message.to]
   if (node.unreachablePeers.length > 0) node.unreachablePeers = node.unreachablePeers.filter(p => p !== message.from)
   MESSAGE_HANDLERS[message.kind](state, kernel, node, message)

@@ -16,7 +16,7 @@ import {
   type Refusal,
   type Goal,
 } from '../../kernel/world.ts'
-import { promotable, Role, setRandomizedElectionTimeout, type RaftNode } from '../../raft/index.ts'
+import { promotable, Role, type RaftNode } from '../../raft/index.ts'
 import { Code } from './events/index.ts'
 import { tickPeriod } from './member/member.ts'
 import type { EtcdState, Member } from './state.ts'
@@ -50,7 +50,7 @@ export function setElectionTimers(state: EtcdState, kernel: Kernel, { timers }: 
   }
   for (const { member: name, ticks, later: phaseShift } of timers) {
     const member = state.members.find(m => m.name === name) as Member
-    setRandomizedElectionTimeout(member.node as RaftNode, ticks)
+    member.node!.randomizedElectionTimeout = ticks
     member.tickPhase += phaseShift
     recordEvent(kernel, Code.Nudged, member.id, ticks, phaseShift)
   }

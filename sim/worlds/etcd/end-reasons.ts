@@ -1,5 +1,6 @@
 /** The reasons why a request can end, numbered so that traces can store them. */
 import { ERRORS, type EtcdError } from './errors.ts'
+import { enumOf } from '../../kernel/enum.ts'
 
 interface EndReasonInfo {
   /** As written in scenario conditions. */
@@ -50,6 +51,4 @@ const REASONS_BY_NAME = {
 export const END_REASONS: readonly EndReasonInfo[] = Object.values(REASONS_BY_NAME)
 
 export type EndReason = number
-export const EndReason = Object.fromEntries(Object.keys(REASONS_BY_NAME).map((name, i) => [name, i])) as Readonly<
-  Record<keyof typeof REASONS_BY_NAME, EndReason>
->
+export const EndReason = enumOf(REASONS_BY_NAME)

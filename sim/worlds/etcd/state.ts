@@ -201,7 +201,6 @@ export interface Watcher {
   /** Number of the current stream; incremented whenever a stream is opened or abandoned. */
   stream: number
   nextRevision: number
-  eventCount: number
   /** Its last events, newest last; all of them are in the trace by revision. */
   received: WatchBatch[]
   cancelReason: EndReason

@@ -1,6 +1,6 @@
 /** User actions on Kafka clusters. */
 import * as v from 'valibot'
-import { topologyActions, type Topology } from '../../topology/actions.ts'
+import { bothWays, topologyActions, type Topology } from '../../topology/actions.ts'
 import { nameSchema } from '../../topology/description.ts'
 import { createActionMethods, defineActions, type ActionOf } from '../../kernel/action-table.ts'
 import { siteNameOf } from '../../kernel/network.ts'
@@ -144,10 +144,7 @@ function throttle(
   const { sites } = state.network
   const [a, b] = [sites.indexOf(from), sites.indexOf(to)]
   if (a < 0 || b < 0) return refuse('unknown-link', `${from}–${to}`)
-  for (const [x, y] of [
-    [a, b],
-    [b, a],
-  ]) {
+  for (const [x, y] of bothWays(a, b)) {
     const linkIndex = x * sites.length + y
     state.bandwidth[linkIndex] = bandwidth ?? state.initialBandwidth[linkIndex]
     // The event holds kB/s.

@@ -21,7 +21,7 @@ import { NO_LEADER, type Image, type Partition } from './image.ts'
 import { placeReplicas } from './placement.ts'
 import { createMetadataNode } from './quorum.ts'
 import { ACKS_ALL, ErrorCode, type Broker, type Client, type KafkaState, type Replica } from './state.ts'
-import { ScheduledKind, schedule, type Refetch } from './scheduled.ts'
+import { ScheduledKind, schedule } from './scheduled.ts'
 
 export function build(description: KafkaDescription, kernel: Kernel): KafkaState {
   const settings = settingsOf(description)
@@ -103,7 +103,7 @@ export function build(description: KafkaDescription, kernel: Kernel): KafkaState
     if (kind === 'producer' && produceInterval > 0)
       schedule(kernel, clientConfigs[index].from ?? 0, ScheduledKind.PeriodicProduce, NOBODY, index)
     for (const { partition, correlationId } of state.clients[index].positions)
-      schedule(kernel, 0, ScheduledKind.Refetch, NOBODY, { client: index, partition, correlationId } satisfies Refetch)
+      schedule(kernel, 0, ScheduledKind.Refetch, NOBODY, { client: index, partition, correlationId })
   }
   return state
 }

@@ -1,5 +1,5 @@
 /** Numeric codes used in Kafka events, and their readable names. */
-import type { Rpc } from './state.ts'
+import { ERROR_NAMES, type Rpc } from './state.ts'
 
 const RPC_KINDS = [
   'raft',
@@ -18,26 +18,6 @@ export const RPC_CODES = Object.fromEntries(RPC_KINDS.map((kind, code) => [kind,
 
 /** Why an RPC was lost. `Sender` means that the sender stopped during the transfer. */
 export const LossReason = { Random: 0, Cut: 1, Down: 2, Sender: 3 } as const
-
-/** Kafka's error names, indexed by `ErrorCode`. */
-export const ERROR_NAMES = [
-  'NONE',
-  'NOT_ENOUGH_REPLICAS',
-  'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-  'NOT_LEADER_OR_FOLLOWER',
-  'REQUEST_TIMED_OUT',
-  'NETWORK_EXCEPTION',
-  'LEADER_NOT_AVAILABLE',
-  'FENCED_LEADER_EPOCH',
-  'UNKNOWN_LEADER_EPOCH',
-  'OFFSET_OUT_OF_RANGE',
-  'OFFSET_NOT_AVAILABLE',
-  'NOT_CONTROLLER',
-  'INVALID_UPDATE_VERSION',
-  'INELIGIBLE_REPLICA',
-  'DUPLICATE_BROKER_REGISTRATION',
-  'TIMEOUT_EXCEPTION',
-] as const
 
 /**
  * Names indexed by code, for each kind of event field. `why` is the cause of a controller's change of `role`, `how` the

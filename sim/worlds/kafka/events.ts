@@ -26,8 +26,8 @@ import {
   type Names,
 } from './french.ts'
 import { CLIENT_EVENTS } from './client-events.ts'
-import { ERROR_NAMES, RPC_CODES } from './enums.ts'
-import { LeaveReason } from './state.ts'
+import { RPC_CODES } from './enums.ts'
+import { ERROR_NAMES, LeaveReason } from './state.ts'
 
 export const GROUPS: readonly EventGroup[] = [
   { id: 'copies', title: 'Copies' },

@@ -7,8 +7,8 @@ import type { NamedFields } from '../../kernel/event-table.ts'
 import { createExplainer } from '../../kernel/refusals.ts'
 import { spanText } from '../../kernel/durations.ts'
 import { Role } from '../../raft/index.ts'
-import { Outcome, type KafkaState } from './state.ts'
-import { ERROR_NAMES, RPC_CODES } from './enums.ts'
+import { ERROR_NAMES, Outcome, type KafkaState } from './state.ts'
+import { RPC_CODES } from './enums.ts'
 
 export interface Names {
   readonly endpoint: (endpoint: number) => string

@@ -3,7 +3,7 @@
  * kafka-metadata-quorum.sh and the leader's replica state (Partition.scala, Replica.scala).
  */
 import { spanText } from '../../kernel/durations.ts'
-import { logStatus, majorityOf } from '../../raft/index.ts'
+import { lastIndex, majorityOf } from '../../raft/index.ts'
 import {
   keyValueSection,
   type Inspection,
@@ -110,7 +110,7 @@ function inspectController(
           ? []
           : [
               ['HighWatermark', String(node.log.committed), 'dernière décision qu’il sait commitée'],
-              ['LogEndOffset', String(logStatus(node).last), 'fin de son journal de métadonnées'],
+              ['LogEndOffset', String(lastIndex(node.log)), 'fin de son journal de métadonnées'],
             ]),
       ]),
       ...(active === null

@@ -11,6 +11,7 @@ import type { Entry, HardState, Message as RaftMessage, RaftNode, Snapshot } fro
 import type { KafkaSettings } from './description.ts'
 import type { Image } from './image.ts'
 import type { Divergence, LogRecord } from './log.ts'
+import { enumOf } from '../../kernel/enum.ts'
 
 /** An RPC in flight between two network endpoints. */
 export interface Envelope {
@@ -82,25 +83,28 @@ export interface FetchResponse {
   readonly divergence: Divergence | null
 }
 
-export const ErrorCode = {
-  None: 0,
-  NotEnoughReplicas: 1,
-  NotEnoughReplicasAfterAppend: 2,
-  NotLeaderOrFollower: 3,
-  RequestTimedOut: 4,
-  NetworkException: 5,
-  LeaderNotAvailable: 6,
-  FencedLeaderEpoch: 7,
-  UnknownLeaderEpoch: 8,
-  OffsetOutOfRange: 9,
-  OffsetNotAvailable: 10,
-  NotController: 11,
-  InvalidUpdateVersion: 12,
-  IneligibleReplica: 13,
-  DuplicateBrokerRegistration: 14,
-  DeliveryTimeout: 15,
+const ERRORS = {
+  None: 'NONE',
+  NotEnoughReplicas: 'NOT_ENOUGH_REPLICAS',
+  NotEnoughReplicasAfterAppend: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+  NotLeaderOrFollower: 'NOT_LEADER_OR_FOLLOWER',
+  RequestTimedOut: 'REQUEST_TIMED_OUT',
+  NetworkException: 'NETWORK_EXCEPTION',
+  LeaderNotAvailable: 'LEADER_NOT_AVAILABLE',
+  FencedLeaderEpoch: 'FENCED_LEADER_EPOCH',
+  UnknownLeaderEpoch: 'UNKNOWN_LEADER_EPOCH',
+  OffsetOutOfRange: 'OFFSET_OUT_OF_RANGE',
+  OffsetNotAvailable: 'OFFSET_NOT_AVAILABLE',
+  NotController: 'NOT_CONTROLLER',
+  InvalidUpdateVersion: 'INVALID_UPDATE_VERSION',
+  IneligibleReplica: 'INELIGIBLE_REPLICA',
+  DuplicateBrokerRegistration: 'DUPLICATE_BROKER_REGISTRATION',
+  DeliveryTimeout: 'TIMEOUT_EXCEPTION',
 } as const
-export type ErrorCode = (typeof ErrorCode)[keyof typeof ErrorCode]
+export const ErrorCode = enumOf(ERRORS)
+export type ErrorCode = number
+/** Kafka's error names, indexed by `ErrorCode`. */
+export const ERROR_NAMES = Object.values(ERRORS)
 
 export interface MetadataNode {
   readonly electionRandom: Stream

@@ -73,29 +73,13 @@ function bytesOf(state: KafkaState, body: Rpc): number {
 
 /** Heartbeats, Raft messages and empty fetches are too frequent to be traced. */
 export function isTraced(body: Rpc): boolean {
-  switch (body.kind) {
-    case 'produce':
-    case 'produced':
-    case 'alter-partition':
-      return true
-    case 'fetched':
-      return body.records.length > 0
-    default:
-      return false
-  }
+  if (body.kind === 'fetched') return body.records.length > 0
+  return body.kind === 'produce' || body.kind === 'produced' || body.kind === 'alter-partition'
 }
 
 function partitionOf(state: KafkaState, body: Rpc): number {
-  switch (body.kind) {
-    case 'produce':
-    case 'produced':
-      return state.messages[body.message].partition
-    case 'alter-partition':
-    case 'fetched':
-      return body.partition
-    default:
-      return -1
-  }
+  if (body.kind === 'produce' || body.kind === 'produced') return state.messages[body.message].partition
+  return body.kind === 'alter-partition' || body.kind === 'fetched' ? body.partition : -1
 }
 
 /** Id of the first produced message that an RPC refers to, or -1. */

@@ -10,6 +10,7 @@ import { isUnfenced, minIsrOf, type Image, type Partition } from './image.ts'
 import { maximalIsr, partitionAt } from './isr.ts'
 import { countOnLeaderSiteOnly, deliveryStatusOf, leaderOf, type DeliveryStatus } from './losses.ts'
 import {
+  ERROR_NAMES,
   ACKS_ALL,
   ErrorCode,
   isClient,
@@ -23,7 +24,6 @@ import {
   type Replica,
 } from './state.ts'
 import { isLostInTransfer, isInterrupted, isTraced, messageIdOf } from './transport.ts'
-import { ERROR_NAMES } from './enums.ts'
 import { activeControllerOf, newestImage } from './metadata.ts'
 import { ScheduledKind, pendingEntries } from './scheduled.ts'
 import { countVotes, voteMessageViews, type VoteMessageView } from './vote-view.ts'

@@ -5,7 +5,7 @@ import { isCut } from '../../kernel/network.ts'
 import { refuse } from '../../kernel/refusals.ts'
 import { text } from '../../kernel/schema.ts'
 import { recordEvent, type Kernel, type Refusal } from '../../kernel/world.ts'
-import { cutSites } from '../../topology/actions.ts'
+import { bothWays, cutSites } from '../../topology/actions.ts'
 import { CUT, HEAL } from '../../topology/common-actions.ts'
 import { nameSchema } from '../../topology/description.ts'
 import { Code } from './events.ts'
@@ -50,16 +50,8 @@ export const { actionSchemas, validateAction, classifyAction, applyAction: act }
 function changeLink({ network }: State, kernel: Kernel, from: string, to: string, shouldCut: boolean): Refusal | null {
   const [a, b] = [network.sites.indexOf(from), network.sites.indexOf(to)]
   if (a < 0 || b < 0 || a === b) return refuse('unknown-link', `${from}–${to}`)
-  return cutSites(
-    { kernel, network, codes: Code },
-    [
-      [a, b],
-      [b, a],
-    ],
-    shouldCut,
-  )
-    ? null
-    : refuse(shouldCut ? 'already-cut' : 'not-cut', `${from}–${to}`)
+  if (cutSites({ kernel, network, codes: Code }, bothWays(a, b), shouldCut)) return null
+  return refuse(shouldCut ? 'already-cut' : 'not-cut', `${from}–${to}`)
 }
 
 /** Sends a request to the first of the client's members that it can reach. A null value makes it a read. */

@@ -5,6 +5,7 @@ import { isVoter } from '../../../sim/raft/tracker.ts'
 import { Cluster } from './cluster.ts'
 import { formatProgress, constantName, parseChanges } from './notation.ts'
 import { isEnabled, positionalsOf, valuesOf, type Command } from './script.ts'
+import { status } from '../../support/sim/raft/status.ts'
 
 const TIMING = { electionTick: 3, heartbeatTick: 1 }
 
@@ -46,7 +47,7 @@ function execute(cluster: Cluster, command: Command): string[] | undefined {
       raft.transferLeader(cluster.node(numberOf(command, 'from')), numberOf(command, 'to'))
       return
     case 'set-randomized-election-timeout':
-      raft.setRandomizedElectionTimeout(cluster.node(id), numberOf(command, 'timeout'))
+      cluster.node(id).randomizedElectionTimeout = numberOf(command, 'timeout')
       return
     case 'tick-election':
       for (let i = 0; i < TIMING.electionTick; i++) raft.tick(cluster.node(id))
@@ -119,6 +120,6 @@ function deliverMessages(cluster: Cluster, command: Command): string[] {
 }
 
 function formatState(node: raft.RaftNode): string {
-  const { id, role, term, lead } = raft.status(node)
+  const { id, role, term, lead } = status(node)
   return `${id}: State${constantName(raft.Role, role)} (${isVoter(node, id) ? 'Voter' : 'Non-Voter'}) Term:${term} Lead:${lead}`
 }

@@ -48,10 +48,7 @@ export function continueCacheSync(
   if (cacheIndex < 0 || client.stopped) return
   const { range, requireLeader } = client.cachedRanges[cacheIndex]
   if (outcome !== Outcome.Ok) {
-    schedule(kernel, RELIST_DELAY, ScheduledKind.Relist, NOBODY, {
-      client: client.index,
-      failedRequestId: id,
-    } satisfies Relist)
+    schedule(kernel, RELIST_DELAY, ScheduledKind.Relist, NOBODY, { client: client.index, failedRequestId: id })
   } else if (reply?.kind === 'range') {
     sendCacheRequest(state, kernel, client, cacheIndex, {
       kind: 'watch',

@@ -29,7 +29,7 @@ function clusterWithWatch(): EtcdEngine {
   advanceBy(engine, 20_000)
   write(engine)
   advanceBy(engine, 50_000)
-  expect(lastWatcher(engine).eventCount).toBe(1)
+  expect(lastWatcher(engine).received.flatMap(({ events }) => events)).toHaveLength(1)
   return engine
 }
 

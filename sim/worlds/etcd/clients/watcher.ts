@@ -49,7 +49,6 @@ export function handleWatchEvents(state: EtcdState, kernel: Kernel, body: WatchB
   // Duplicate sent after a resumption.
   if (body.revision < watcher.nextRevision) return
   watcher.nextRevision = body.revision + 1
-  watcher.eventCount += body.events.length
   watcher.received = [...watcher.received.slice(1 - MAX_BATCHES), body]
   recordEvent(kernel, Code.Watched, watcher.client, watcher.id, body.revision, body.events.length, body.member)
   printWatchEvents(state, kernel, watcher, body.events)

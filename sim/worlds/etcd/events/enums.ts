@@ -1,6 +1,32 @@
 /** Numeric enumerations stored in simulated etcd events, and their readable names. */
 import { END_REASONS } from '../end-reasons.ts'
 import { CUT } from '../../../kernel/network.ts'
+import { enumOf } from '../../../kernel/enum.ts'
+import { Reason } from '../../../raft/index.ts'
+
+const START_FAILURE_NAMES = {
+  BootstrappedAlready: 'bootstrapped-already',
+  NotInCluster: 'not-in-cluster',
+  NoPeerReachable: 'nobody-to-ask',
+  NoData: 'no-data',
+  MemberListMismatch: 'no-match',
+  NotAdvertised: 'not-advertised',
+  NoVoterLeft: 'no-voter-left',
+}
+export const StartFailure = enumOf(START_FAILURE_NAMES)
+
+const DATA_DIR_CHANGE_NAMES = {
+  Wiped: 'wiped',
+  RolledBack: 'rolled-back',
+  Restored: 'restored',
+  Forced: 'forced',
+  Bootstrapped: 'bootstrapped',
+  Joined: 'joined',
+  Switched: 'switched',
+}
+export const DataDirChange = enumOf(DATA_DIR_CHANGE_NAMES)
+
+const toKebabCase = (name: string) => name.replace(/\B[A-Z]/g, '-$&').toLowerCase()
 
 /**
  * The names of each enumeration's values, indexed by value. The keys are the field types of the event tables: `why` is
@@ -30,65 +56,16 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
     'MsgPreVote',
     'MsgPreVoteResp',
   ],
-  'why': [
-    'none',
-    'timeout',
-    'majority',
-    'votes-lost',
-    'higher-term',
-    'leader-of-term',
-    'quorum-silent',
-    'already-voted',
-    'leader-exists',
-    'log-behind',
-    'transfer',
-    'change-pending',
-    'joint',
-    'not-joint',
-    'not-member',
-    'no-leader',
-    'transferring',
-    'too-much-uncommitted',
-    'no-forwarding',
-    'obsolete',
-    'fast-forward',
-  ],
+  'why': Object.keys(Reason).map(toKebabCase),
   'loss': ['random-loss', 'link-cut', 'member-down', 'other-cluster', 'removed', 'by-hand'],
   'outcome': ['waiting', 'ok', 'failed', 'unknown'],
   'ended': END_REASONS.map(e => e.name),
   'change': ['add', 'remove', 'update', 'add-learner'],
-  'data': ['wiped', 'rolled-back', 'restored', 'forced', 'bootstrapped', 'joined', 'switched'],
-  'refused-start': [
-    'bootstrapped-already',
-    'not-in-cluster',
-    'nobody-to-ask',
-    'no-data',
-    'no-match',
-    'not-advertised',
-    'no-voter-left',
-  ],
+  'data': Object.values(DATA_DIR_CHANGE_NAMES),
+  'refused-start': Object.values(START_FAILURE_NAMES),
 }
 
 /** Why a message was dropped. `Injected`: on purpose, by a `lose-message` action. */
 export const Loss = { Random: 0, Cut: 1, Down: 2, OtherCluster: 3, Removed: 4, Injected: 5 } as const
 /** Why `transmit` returned no arrival time. */
 export const lossReasonOf = (arrivesAt: number) => (arrivesAt === CUT ? Loss.Cut : Loss.Random)
-
-export const DataDirChange = {
-  Wiped: 0,
-  RolledBack: 1,
-  Restored: 2,
-  Forced: 3,
-  Bootstrapped: 4,
-  Joined: 5,
-  Switched: 6,
-} as const
-export const StartFailure = {
-  BootstrappedAlready: 0,
-  NotInCluster: 1,
-  NoPeerReachable: 2,
-  NoData: 3,
-  MemberListMismatch: 4,
-  NotAdvertised: 5,
-  NoVoterLeft: 6,
-} as const

@@ -43,7 +43,6 @@ export function openWatch(state: EtcdState, kernel: Kernel, member: Member, requ
       member: 0,
       stream: 0,
       nextRevision: call.revision || member.store.revision + 1,
-      eventCount: 0,
       received: [],
       cancelReason: EndReason.None,
     }

@@ -10,6 +10,7 @@ import { randomClusterFaults, randomClientStops, randomMessageFaults } from './f
 import { randomClientLoad } from './fuzz-load.ts'
 import type { FuzzCaseOf } from '../../../kernel/fuzz.ts'
 import type { EtcdAction } from '../actions.ts'
+import type { Micros } from '../../../kernel/time.ts'
 
 /** State, during recovery, of the members that are not needed for a majority; `cut` means isolated. */
 export type MinorityState = 'healed' | 'down' | 'cut'
@@ -19,15 +20,10 @@ export interface FuzzCase extends FuzzCaseOf<EtcdDescription, EtcdAction> {
   readonly rest: MinorityState
 }
 
-interface FuzzCaseOptions {
-  /** Duration, µs. */
-  readonly duration?: number
-}
-
 const CLUSTER_SIZES = [1, 2, 3, 4, 5, 6, 7]
 const SITES = ['A', 'B', 'C']
 
-export function generateFuzzCase(seed: number, { duration = 60_000_000 }: FuzzCaseOptions = {}): FuzzCase {
+export function generateFuzzCase(seed: number, duration: Micros): FuzzCase {
   // Stream names are part of the seed: renaming them would invalidate the regression and mutant seeds.
   const random = createRandomChoices(seed, 'storm')
   const sites = SITES.slice(0, random.between(1, SITES.length))

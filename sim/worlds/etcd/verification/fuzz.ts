@@ -50,7 +50,7 @@ const HISTORY_STEP_BUDGET = 100_000
 
 /** The fuzz case for a seed, lasting `seconds` of virtual time. */
 export function fuzzCaseOf(seed: number, seconds: number): FuzzCase {
-  return generateFuzzCase(seed, { duration: seconds * 1_000_000 })
+  return generateFuzzCase(seed, seconds * 1_000_000)
 }
 
 /**

@@ -344,7 +344,7 @@ describe('the history checker rejects', () => {
 })
 
 describe('the result', () => {
-  it('of a failure has the longest valid prefix and the unexplained request', () => {
+  it('of a failure names the revision and the unexplained request', () => {
     const validPut = succeeded(1, 0, 1, put('a', '1'), putReply(2))
     const invalidGet = succeeded(2, 2, 3, get('a'), getReply(2, kv('a', '1', 2, 2, 7)))
     expect(
@@ -354,8 +354,7 @@ describe('the result', () => {
         { ...invalidGet, response: getReply(2) },
       ]),
     ).toMatchObject({
-      validPrefix: [{ revision: 2, writer: validPut, events: [{ type: 'put', kv: kv('a', '1', 2) }] }],
-      offendingRequest: { client: 2 },
+      message: expect.stringMatching(/^at revision 2, client 2's /),
     })
   })
 

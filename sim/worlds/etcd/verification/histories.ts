@@ -19,17 +19,8 @@ export interface HistoryRevision {
 
 export type HistoryVerdict =
   | { readonly verdict: 'linearizable'; readonly steps: number; readonly history: readonly HistoryRevision[] }
-  /**
-   * `unknown` means that the search ran out of budget. `validPrefix` is the longest consistent history.
-   * `offendingRequest` is null if a revision has no possible writer.
-   */
-  | {
-      readonly verdict: 'not-linearizable' | 'unknown'
-      readonly steps: number
-      readonly message: string
-      readonly validPrefix: readonly HistoryRevision[]
-      readonly offendingRequest: RecordedRequest | null
-    }
+  /** `unknown` means that the search ran out of budget. */
+  | { readonly verdict: 'not-linearizable' | 'unknown'; readonly steps: number; readonly message: string }
 
 interface HistoryOptions {
   /** Extra constraint: whether a revision may have produced these events. */
@@ -44,7 +35,6 @@ interface HistoryOptions {
 const DEFAULT_STEP_BUDGET = 1_000_000
 
 interface Gap {
-  readonly revision: number
   readonly stateBefore: StoreState
   /** How many writes of each group in the pool have been used so far. */
   readonly usedByGroup: Uint16Array
@@ -61,19 +51,13 @@ interface Search {
   /** Log index of each revision in `validPrefix`, or the last known one before it. */
   readonly logIndexes: number[]
   steps: number
-  deepestFailure: {
-    message: string
-    validPrefix: readonly HistoryRevision[]
-    offendingRequest: RecordedRequest | null
-    revision: number
-  }
+  deepestFailure: { message: string; revision: number }
 }
 
 /** Checks requests, given in any order, against an initially empty store. Equal times count as concurrent. */
 export function checkHistory(requests: readonly RecordedRequest[], options: HistoryOptions = {}): HistoryVerdict {
   const evidence = collectEvidence(requests, options.watchEvents ?? [])
-  if (evidence.contradiction)
-    return { verdict: 'not-linearizable', steps: 0, validPrefix: [], ...evidence.contradiction }
+  if (evidence.contradiction) return { verdict: 'not-linearizable', steps: 0, message: evidence.contradiction }
   const search: Search = {
     evidence,
     pool: createWritePool(requests, evidence),
@@ -81,13 +65,14 @@ export function checkHistory(requests: readonly RecordedRequest[], options: Hist
     validPrefix: [],
     logIndexes: [],
     steps: 0,
-    deepestFailure: { message: '', validPrefix: [], offendingRequest: null, revision: -1 },
+    deepestFailure: { message: '', revision: -1 },
   }
   const budget = options.budget ?? DEFAULT_STEP_BUDGET
-  const failWith = (verdict: 'not-linearizable' | 'unknown') => {
-    const { message, validPrefix, offendingRequest } = search.deepestFailure
-    return { verdict, steps: search.steps, message, validPrefix, offendingRequest }
-  }
+  const failWith = (verdict: 'not-linearizable' | 'unknown') => ({
+    verdict,
+    steps: search.steps,
+    message: search.deepestFailure.message,
+  })
   const initial = emptyStore(evidence.historicalRevisions)
   const gaps: Gap[] = []
   const exploredStates = new Set<string>()
@@ -206,9 +191,9 @@ function openGap(search: Search, stateBefore: StoreState, usedByGroup: Uint16Arr
     ...candidatesFor(search.pool, search.evidence, stateBefore, usedByGroup, previousLogIndex(search, revision)),
   ]
   if (candidates.length === 0) {
-    recordDeadEnd(search, revision, null, `no write that may have happened explains revision ${revision}`)
+    recordDeadEnd(search, revision, `no write that may have happened explains revision ${revision}`)
   }
-  return { revision, stateBefore, usedByGroup, candidates, nextCandidate: 0 }
+  return { stateBefore, usedByGroup, candidates, nextCandidate: 0 }
 }
 
 function rejectRequest(search: Search, revision: number, request: RecordedRequest, reason: string): null {
@@ -217,19 +202,12 @@ function rejectRequest(search: Search, revision: number, request: RecordedReques
   recordDeadEnd(
     search,
     revision,
-    request,
     `at revision ${revision}, client ${request.client}'s ${JSON.stringify(request.request)} of ${request.sentAt}, ${outcome} ${reason}`,
   )
   return null
 }
 
 /** Keeps the failure with the highest revision for the error message. */
-function recordDeadEnd(
-  search: Search,
-  revision: number,
-  offendingRequest: RecordedRequest | null,
-  message: string,
-): void {
-  if (revision <= search.deepestFailure.revision) return
-  search.deepestFailure = { message, offendingRequest, revision, validPrefix: search.validPrefix.slice() }
+function recordDeadEnd(search: Search, revision: number, message: string): void {
+  if (revision > search.deepestFailure.revision) search.deepestFailure = { message, revision }
 }

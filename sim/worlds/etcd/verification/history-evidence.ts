@@ -33,7 +33,7 @@ export interface Evidence {
   /** Past revisions that some client read explicitly (`get --rev`). */
   readonly historicalRevisions: ReadonlySet<number>
   /** A violation that is evident without searching, or null. */
-  readonly contradiction: { readonly message: string; readonly offendingRequest: RecordedRequest } | null
+  readonly contradiction: string | null
 }
 
 type AnsweredRequest = RecordedRequest & { readonly response: StoreResponse }
@@ -55,7 +55,7 @@ export function collectEvidence(requests: readonly RecordedRequest[], watchEvent
   const historicalRevisions = new Set<number>()
   const readsByKey = new Map<string, Read[]>()
   const putRevisionsByKey = new Map<string, number[]>()
-  let contradiction: Evidence['contradiction'] = null
+  let contradiction: string | null = null
   let lastRevision = 1
 
   const recordObservation = (kv: KeyValue): void => {
@@ -67,20 +67,14 @@ export function collectEvidence(requests: readonly RecordedRequest[], watchEvent
     const revision = response.revision
     lastRevision = Math.max(lastRevision, revision)
     if (revision < (createsRevision(response) ? 2 : 1)) {
-      contradiction ??= {
-        offendingRequest: entry,
-        message: `client ${entry.client} was answered at revision ${revision}, but an empty store is at 1`,
-      }
+      contradiction ??= `client ${entry.client} was answered at revision ${revision}, but an empty store is at 1`
     }
     let revisionRequests = byRevision.get(revision)
     if (!revisionRequests) byRevision.set(revision, (revisionRequests = { writer: null, otherRequests: [] }))
     if (!createsRevision(response)) revisionRequests.otherRequests.push(entry)
     else if (revisionRequests.writer === null) revisionRequests.writer = entry
     else
-      contradiction ??= {
-        offendingRequest: entry,
-        message: `clients ${revisionRequests.writer.client} and ${entry.client} were both told that their write made revision ${revision}`,
-      }
+      contradiction ??= `clients ${revisionRequests.writer.client} and ${entry.client} were both told that their write made revision ${revision}`
     forEachReturnedKeyValue(response, recordObservation)
     if (response.kind === 'range' && entry.request.kind === 'range') {
       const readRevision = entry.request.revision || revision
@@ -214,7 +208,7 @@ function earliestResponsesOf(answered: readonly AnsweredRequest[], lastRevision:
 function findStaleResponse(
   answered: readonly AnsweredRequest[],
   { excludingWriter, includingWriter, earliestRequest }: EarliestResponses,
-): Evidence['contradiction'] {
+): string | null {
   for (const entry of answered) {
     const { request, response, sentAt, client } = entry
     // Serializable reads may be stale. `latestSendTime` already keeps them from seeing the future.
@@ -224,12 +218,10 @@ function findStaleResponse(
     const newerResponseAt = isWrite ? excludingWriter[revision] : includingWriter[revision + 1]
     if (sentAt <= newerResponseAt) continue
     const earlierRequest = earliestRequest(isWrite ? revision : revision + 1, isWrite)
-    return {
-      offendingRequest: entry,
-      message:
-        `client ${client}'s ${JSON.stringify(request)} of ${sentAt} was answered at revision ${revision}, ` +
-        `but client ${earlierRequest.client} had been answered at revision ${earlierRequest.response.revision} by ${earlierRequest.answeredAt}`,
-    }
+    return (
+      `client ${client}'s ${JSON.stringify(request)} of ${sentAt} was answered at revision ${revision}, ` +
+      `but client ${earlierRequest.client} had been answered at revision ${earlierRequest.response.revision} by ${earlierRequest.answeredAt}`
+    )
   }
   return null
 }

@@ -72,7 +72,6 @@ interface WatchVerdict {
   /** Which guarantee is violated; null if none is, or if the budget ran out. */
   readonly property: 'history' | 'watch' | null
   readonly message: string
-  readonly steps: number
   /** Empty unless the verdict is `valid`. */
   readonly history: readonly HistoryRevision[]
 }
@@ -91,30 +90,23 @@ export function checkHistoryAndWatches(
 ): WatchVerdict {
   for (const watch of watches) {
     const message = checkWatch(watch)
-    if (message) return { verdict: 'invalid', property: 'watch', message, steps: 0, history: [] }
+    if (message) return { verdict: 'invalid', property: 'watch', message, history: [] }
   }
   const withWatches = searchHistory(requests, watches, budget)
   if (withWatches.verdict === 'linearizable') {
     const message = compareWatchesWithHistory(watches, withWatches.history)
-    if (message) return { verdict: 'invalid', property: 'watch', message, steps: withWatches.steps, history: [] }
-    return { verdict: 'valid', property: null, message: '', steps: withWatches.steps, history: withWatches.history }
+    if (message) return { verdict: 'invalid', property: 'watch', message, history: [] }
+    return { verdict: 'valid', property: null, message: '', history: withWatches.history }
   }
   // No history explains both. If one explains the responses alone, the watches are at fault.
   const withHint = searchHistory(requests, appliedChanges, budget)
   const withoutWatches =
     withHint.verdict === 'linearizable' || appliedChanges.length === 0 ? withHint : checkHistory(requests, { budget })
-  const steps = withWatches.steps + withoutWatches.steps
-  if (withoutWatches.verdict !== 'linearizable') {
-    return {
-      ...(withoutWatches.verdict === 'not-linearizable'
-        ? failureVerdict(withoutWatches, 'history')
-        : failureVerdict(withWatches, null)),
-      steps,
-    }
-  }
+  if (withoutWatches.verdict === 'not-linearizable') return failureVerdict(withoutWatches, 'history')
+  if (withoutWatches.verdict !== 'linearizable') return failureVerdict(withWatches, null)
   const difference = compareWatchesWithHistory(watches, withoutWatches.history)
   const verdict = failureVerdict(withWatches, 'watch')
-  return { ...verdict, message: difference ?? verdict.message, steps }
+  return { ...verdict, message: difference ?? verdict.message }
 }
 
 function searchHistory(
@@ -132,10 +124,10 @@ function searchHistory(
 }
 
 function failureVerdict(
-  { verdict, message, steps }: Exclude<HistoryVerdict, { verdict: 'linearizable' }>,
+  { verdict, message }: Exclude<HistoryVerdict, { verdict: 'linearizable' }>,
   property: 'history' | 'watch' | null,
 ): WatchVerdict {
-  return { verdict: verdict === 'unknown' ? 'unknown' : 'invalid', property, message, steps, history: [] }
+  return { verdict: verdict === 'unknown' ? 'unknown' : 'invalid', property, message, history: [] }
 }
 
 interface ReceivedEvents {

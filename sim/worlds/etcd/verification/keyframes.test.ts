@@ -11,7 +11,7 @@ import { etcd } from '../world.ts'
 
 /** Plays 12 s of random faults; returns the path of a shared value that was mutated, or null. */
 const findMutation = (seed: number, world: World<never, never, never, unknown> = etcd as never) => {
-  const { description, actions, until } = generateFuzzCase(seed, { duration: 12_000_000 })
+  const { description, actions, until } = generateFuzzCase(seed, 12_000_000)
   return findSharedMutation(createEngine(world, description as never, { seed }), actions, until)
 }
 

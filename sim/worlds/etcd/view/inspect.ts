@@ -4,7 +4,7 @@
  */
 import { millisText } from '../../../kernel/durations.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
-import { lastIndex, logStatus, majorityOf, NONE, Role, status, type RaftNode } from '../../../raft/index.ts'
+import { firstIndex, isPaused, lastIndex, majorityOf, NONE, Role, type RaftNode } from '../../../raft/index.ts'
 import {
   keyValueSection,
   type Inspection,
@@ -54,14 +54,14 @@ function describeStatus(state: EtcdState, kernel: Kernel, { id, node }: Member):
 }
 
 function consensusSection(state: EtcdState, node: RaftNode): InspectionSection {
-  const { term, vote, lead, commit, applied, leadTransferee } = status(node)
-  const { first, last } = logStatus(node)
+  const { term, vote, lead, leadTransferee, log } = node
+  const [first, last] = [firstIndex(log), lastIndex(log)]
   return keyValueSection('Consensus', [
     ['term', String(term), 'mandat'],
     ['vote', nameOfRaftId(state, vote) || 'personne', 'sa voix dans ce mandat'],
     ['lead', nameOfRaftId(state, lead) || 'aucun', 'le leader qu’il connaît'],
-    ['commit', String(commit), 'dernière entrée qu’il sait commitée'],
-    ['applied', String(applied), 'dernière entrée appliquée'],
+    ['commit', String(log.committed), 'dernière entrée qu’il sait commitée'],
+    ['applied', String(log.applied), 'dernière entrée appliquée'],
     ['journal', last < first ? 'vide' : `${first} à ${last}`, 'entrées gardées en mémoire'],
     ...(leadTransferee === NONE
       ? []
@@ -93,12 +93,12 @@ function progressSection(state: EtcdState, node: RaftNode): InspectionSection {
   return {
     title: 'Progression des membres',
     columns: ['membre', 'match', 'next', 'état', 'en vol', 'actif'],
-    rows: status(node).progress.map(p => [
+    rows: node.progress.map(p => [
       nameOfRaftId(state, p.id),
       String(p.match),
       String(p.next),
-      `${PROGRESS_STATE_NAMES[p.state]}${p.paused ? ' (en attente)' : ''}`,
-      String(p.inflight),
+      `${PROGRESS_STATE_NAMES[p.flow]}${isPaused(p) ? ' (en attente)' : ''}`,
+      String(p.inflights.count),
       p.recentActive || p.id === node.config.id ? 'oui' : 'non',
     ]),
     empty: '',

@@ -1,9 +1,8 @@
-/** Read-only copies of a Raft node's state (etcd's status.go), for tests, views and the embedding code. */
-import { firstIndex, lastIndex } from './log.ts'
-import type { RaftNode } from './node.ts'
-import { isPaused, type ProgressState } from './progress.ts'
-import { isFull } from './inflights.ts'
-import { Role, type ConfState, type NodeId, type Snapshot } from './types.ts'
+/** Read-only copies of a Raft node's state (etcd's status.go). */
+import type { RaftNode } from '../../../../sim/raft/node.ts'
+import { isPaused, type ProgressState } from '../../../../sim/raft/progress.ts'
+import { isFull } from '../../../../sim/raft/inflights.ts'
+import { Role, type ConfState, type NodeId } from '../../../../sim/raft/types.ts'
 
 export interface PeerStatus {
   readonly id: NodeId
@@ -63,26 +62,4 @@ export function status(node: RaftNode): Status {
     conf,
     progress,
   }
-}
-
-export interface LogStatus {
-  readonly first: number
-  readonly last: number
-  /** Entries after this one are not yet handed to the host to persist. */
-  readonly lastSentToStorage: number
-  /** Last index handed to the host to apply. */
-  readonly applying: number
-  /** The snapshot sent to members whose next entry has been compacted. */
-  readonly snapshot: Snapshot | null
-  readonly pending: Snapshot | null
-}
-
-export function logStatus({ log }: RaftNode): LogStatus {
-  const { lastSentToStorage, applying, snapshot, pendingSnapshot: pending } = log
-  return { first: firstIndex(log), last: lastIndex(log), lastSentToStorage, applying, snapshot, pending }
-}
-
-/** Overrides the current election timeout, for tests and scripted scenarios. */
-export function setRandomizedElectionTimeout(node: RaftNode, ticks: number): void {
-  node.randomizedElectionTimeout = ticks
 }
