@@ -12,7 +12,6 @@ const MAX_SHOWN = 3
 
 <style scoped>
 .picture-error {
-  margin: 0;
   color: var(--bad);
   font-size: 24px;
   font-weight: 700;

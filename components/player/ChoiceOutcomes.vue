@@ -36,7 +36,6 @@ const outcomes = computed(() => choiceOutcomesOf(scenarioId))
 figure {
   display: flex;
   flex-direction: column;
-  margin: 0;
 }
 figcaption {
   /* Two lines. Firefox 115 lacks the `lh` unit. */

@@ -38,7 +38,6 @@ const longest = computed(() => cues.map(reword).sort((a, b) => textWidth(b, 1) -
 }
 .slide-caption p {
   grid-area: 1 / 1;
-  margin: 0;
   font-size: inherit;
   line-height: inherit;
 }

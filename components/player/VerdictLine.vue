@@ -53,7 +53,6 @@ const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
   align-items: center;
   gap: 12px;
   min-height: 44px;
-  margin: 0;
   padding: 5px 14px;
   border: 2px solid;
   border-radius: 10px;

@@ -58,7 +58,6 @@ const isPromptOpen = ref(false)
 }
 .offer p {
   flex-basis: 100%;
-  margin: 0;
   font-size: 36px;
   line-height: 1.25;
   text-align: center;

@@ -47,7 +47,6 @@ async function download({ name, create }: OfferedFile): Promise<void> {
 }
 .downloads p {
   flex-basis: 100%;
-  margin: 0;
   overflow-wrap: anywhere;
 }
 </style>

@@ -40,7 +40,6 @@ export async function createRunVideo(
         verdict.tone === 'good' && hadNoIntervention(run, at) ? ' Personne n’a eu à intervenir.' : ''
       paint(context, {
         scene: drawn.scene,
-        title: renameApplication(title),
         verdict: { tone: verdict.tone, text: renameApplication(verdictText(verdict)) + noInterventionNote },
         caption: renameApplication(captionAt(run, at)),
         actionLabel: renameApplication(actionLabels.findLast(label => label.at <= at)?.text ?? ''),

@@ -12,9 +12,7 @@ interface Banner {
 
 export interface Picture {
   readonly scene: CanvasImageSource & { readonly width: number; readonly height: number }
-  /** If null, the title is shown instead. */
-  readonly verdict: Banner | null
-  readonly title: string
+  readonly verdict: Banner
   readonly caption: string
   /** Label of the latest user action. Replaces the caption. */
   readonly actionLabel: string
@@ -49,15 +47,14 @@ export async function loadVideoFonts(): Promise<void> {
 
 export function paint(
   context: CanvasRenderingContext2D,
-  { scene, verdict, title, caption, actionLabel, clock }: Picture,
+  { scene, verdict, caption, actionLabel, clock }: Picture,
 ): void {
   context.save()
   context.scale(context.canvas.width / WIDTH, context.canvas.height / HEIGHT)
   context.fillStyle = cssValueOf('paper')
   context.fillRect(0, 0, WIDTH, HEIGHT)
   context.textBaseline = 'middle'
-  if (verdict) paintVerdict(context, verdict)
-  else paintHeadline(context, title, MARGIN, BANNER.width)
+  paintVerdict(context, verdict)
   context.font = `400 28px ${mono()}`
   context.textAlign = 'right'
   context.fillText(clock, WIDTH - MARGIN, BANNER_MIDDLE)

@@ -79,7 +79,6 @@ const resetWithSites = (sites: 2 | 3) => set({ sites, moves: [] })
   gap: 8px;
 }
 .eight .caption {
-  margin: 0;
   font-size: 26px;
   line-height: 1.15;
 }
@@ -101,8 +100,6 @@ const resetWithSites = (sites: 2 | 3) => set({ sites, moves: [] })
   display: flex;
   flex-wrap: wrap;
   gap: 2px 28px;
-  margin: 0;
-  padding: 0;
   list-style: none;
   font-size: 24px;
   line-height: 26px;

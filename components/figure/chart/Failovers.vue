@@ -4,10 +4,10 @@
  * Slidev click adds simulated ones as bars. The simulations also run in print and previews.
  */
 import { computed, watchEffect } from 'vue'
-import { useIsDisplayed, useSlideContext } from '../../../composables/slidev.ts'
+import { useIsDisplayed, useLive, useSlideContext } from '../../../composables/slidev.ts'
 import { useStudy } from '../study/useStudy.ts'
 import FailoverChart from './FailoverChart.vue'
-import StudyBar from './StudyBar.vue'
+import StudyProgress from './StudyProgress.vue'
 import { countText } from './number-formats.ts'
 
 const { runs } = defineProps<{
@@ -23,6 +23,8 @@ const studies = [false, true].map(preVote => ({
 }))
 const showsSimulated = computed(() => $clicks.value > 0)
 const isDisplayed = useIsDisplayed()
+// True only on the slide being presented: not in print or in previews.
+const interactive = useLive()
 // Started before the click, so that the bars are complete when they appear.
 watchEffect(() => {
   if (showsSimulated.value || isDisplayed.value)
@@ -41,11 +43,14 @@ const ended = computed(() => studies.every(({ study }) => ['done', 'stopped', 'f
         :simulated="showsSimulated ? study.results.value : []"
       />
     </div>
-    <StudyBar
-      :studies="studies.map(s => s.study)"
-      :visible="showsSimulated"
-      :label="`${countText(runs * 2)} bascules simulées`"
-    />
+    <div class="bar">
+      <StudyProgress
+        v-if="showsSimulated"
+        :studies="studies.map(s => s.study)"
+        :interactive="interactive"
+        :label="`${countText(runs * 2)} bascules simulées`"
+      />
+    </div>
   </figure>
 </template>
 
@@ -58,5 +63,9 @@ const ended = computed(() => studies.every(({ study }) => ['done', 'stopped', 'f
   display: grid;
   grid-template-columns: 1fr 1fr;
   gap: 24px;
+}
+/* Reserves the space of the progress bar, to avoid a layout shift. */
+.bar {
+  min-height: 40px;
 }
 </style>

@@ -43,7 +43,6 @@ const sites = computed(() => {
 
 <style scoped>
 .tile p {
-  margin: 0;
   font-size: 24px;
   line-height: 30px;
   white-space: nowrap;

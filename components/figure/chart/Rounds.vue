@@ -139,7 +139,6 @@ tbody {
 }
 p {
   max-width: 900px;
-  margin: 0;
 }
 @media (--narrow) {
   th,

@@ -1,8 +1,6 @@
 /** The rows of the comparison tables: each architecture's measured outcomes, and the French words for them. */
 import { architectures } from '../../../sim/ui/catalogue.ts'
-import { spanText } from '../../../sim/ui/numbers.ts'
-
-const MINUTE = 60_000_000
+import { MINUTE, spanText } from '../../../sim/ui/numbers.ts'
 
 export interface Architecture {
   /** Its key in the comparison's results. */

@@ -141,7 +141,6 @@ kbd {
   font-size: 14px;
 }
 .model-limits {
-  margin: 0;
   font-size: 17px;
   line-height: 1.35;
 }

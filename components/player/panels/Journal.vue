@@ -79,8 +79,6 @@ function choose(id: string): void {
   height: 100%;
   display: flex;
   flex-direction: column-reverse;
-  margin: 0;
-  padding: 0;
   list-style: none;
   overflow: hidden;
   mask-image: linear-gradient(transparent, #000 28px);

@@ -174,7 +174,6 @@ const alone = computed(() => {
 }
 /* Under the frame, which it is about. */
 .run-caption p {
-  margin: 0;
   font-size: 26px;
   font-weight: 700;
   line-height: 38px;

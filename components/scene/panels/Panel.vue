@@ -38,7 +38,6 @@ header {
 }
 h3 {
   flex: 1;
-  margin: 0;
   font-size: 17px;
   font-weight: 700;
   line-height: 1.3;

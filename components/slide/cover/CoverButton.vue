@@ -34,9 +34,6 @@ function press(): void {
 .touch {
   outline: none;
 }
-.touch[role='button'] {
-  cursor: pointer;
-}
 .touch :deep(.hit) {
   fill: transparent;
 }

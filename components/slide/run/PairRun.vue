@@ -86,7 +86,6 @@ const renderer = computed(
 }
 .run .captions p {
   flex: 1;
-  margin: 0;
   font-size: 26px;
   line-height: 34px;
   text-align: center;

@@ -97,8 +97,6 @@ dd {
   flex: none;
 }
 ol {
-  margin: 0;
-  padding: 0;
   list-style: none;
 }
 li {

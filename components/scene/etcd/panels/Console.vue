@@ -209,7 +209,8 @@ input {
   border: 1.5px solid var(--link);
   border-radius: 6px;
 }
-input:focus-visible {
+input:focus-visible,
+.past:focus-visible {
   outline: 2px solid var(--gold);
 }
 button {
@@ -233,11 +234,7 @@ button:focus-visible {
 .still {
   overflow: hidden;
 }
-.past:focus-visible {
-  outline: 2px solid var(--gold);
-}
 p {
-  margin: 0;
   line-height: 1.3;
 }
 .state {

@@ -17,7 +17,6 @@ const error = computed(() => lastError(consoles))
 
 <style scoped>
 .console-strip {
-  margin: 0;
   padding: 5px 16px 6px;
   overflow: hidden;
   border-radius: 8px;

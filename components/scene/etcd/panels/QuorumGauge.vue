@@ -58,15 +58,10 @@ const text = computed(() => quorumText(quorum.value))
   line-height: 1.25;
   font-size: 17px;
 }
-.lost {
-  color: var(--bad-text);
-}
 ul {
   flex: 1;
   min-height: 0;
   overflow: auto;
-  margin: 0;
-  padding: 0;
   list-style: none;
 }
 ul:focus-visible {
@@ -94,6 +89,7 @@ small {
 .unreached {
   color: var(--ink-quiet);
 }
+.lost,
 .stale {
   color: var(--bad-text);
 }

@@ -34,8 +34,6 @@ p {
   line-height: 1.25;
 }
 ol {
-  margin: 0;
-  padding: 0;
   list-style: none;
 }
 li {

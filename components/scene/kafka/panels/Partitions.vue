@@ -42,7 +42,6 @@ defineProps<{ view: KafkaView }>()
 
 <style scoped>
 p {
-  margin: 0;
   line-height: 1.25;
 }
 dl {

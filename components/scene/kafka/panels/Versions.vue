@@ -31,7 +31,6 @@ const sources = [...new Set(versions.map(v => v.source))].join(', ')
 
 <style scoped>
 p {
-  margin: 0;
   line-height: 1.25;
 }
 .key {
@@ -48,7 +47,6 @@ p {
 }
 ol {
   margin: 2px 0 0;
-  padding: 0;
   list-style: none;
 }
 li {

@@ -88,9 +88,6 @@ const accessibleText = computed(() =>
 .mark.lost {
   border-color: var(--bad-text);
 }
-.mark.lost b {
-  color: var(--bad-text);
-}
 /* A label wider than its span is aligned to the span's start. */
 .stretch {
   position: absolute;
@@ -129,6 +126,7 @@ const accessibleText = computed(() =>
 .rto {
   border-color: var(--bad);
 }
+.mark.lost b,
 .rto b {
   color: var(--bad-text);
 }

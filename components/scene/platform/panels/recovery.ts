@@ -1,5 +1,5 @@
 /** Reads the times of a VM's last copy, failure and recovery from the simulated cluster, and lays them out. */
-import { clockText, spanText } from '../../../../sim/ui/numbers.ts'
+import { SECOND, clockText, spanText } from '../../../../sim/ui/numbers.ts'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 
 /** Instants, µs; null for what has not happened. */
@@ -29,8 +29,6 @@ export function recoveryTimesOf({ recoveries, vms }: PlatformView, at: number): 
 
 /** A snapshot is lost along with the VM's disk, so it does not count as a copy. */
 const survivesDiskLoss = (copy: PlatformView['vms'][number]['copies'][number]) => copy.kind !== 'snapshot'
-
-const SECOND = 1_000_000
 
 export interface Mark {
   readonly id: 'copied' | 'lost' | 'back'

@@ -4,7 +4,7 @@
  * same for all spans of up to eight hours, so that slides can be compared.
  */
 import { computed } from 'vue'
-import { clockText, elapsedText } from '../../../../sim/ui/numbers.ts'
+import { HOUR, clockText, elapsedText } from '../../../../sim/ui/numbers.ts'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import { recoveryTimesOf } from '../panels/recovery.ts'
 import { CANVAS, centreOf, type Box } from '../../kit/layout.ts'
@@ -15,7 +15,6 @@ import KitText from '../../kit/KitText.vue'
 
 const { view, at, box } = defineProps<{ view: PlatformView; at: number; box: Box; focus: readonly string[] }>()
 
-const HOUR_MICROS = 3_600_000_000
 const SCALE_HOURS = 8
 /** The first seconds of an outage would distract from the data that it lost. */
 const MIN_OUTAGE_MICROS = 60_000_000
@@ -36,7 +35,7 @@ const spans = computed(() => {
   const rpo = lostAt === null || copiedAt === null ? 0 : lostAt - copiedAt
   const rto = lostAt === null ? 0 : (recoveredAt ?? at) - lostAt
   const isOutageShown = rto >= MIN_OUTAGE_MICROS || (rto > 0 && recoveredAt !== null)
-  const scale = Math.max(SCALE_HOURS * HOUR_MICROS, rpo, rto)
+  const scale = Math.max(SCALE_HOURS * HOUR, rpo, rto)
   const layOutSpan = (span: number, side: -1 | 1) => {
     const width = span > 0 ? Math.max(4, ((halfWidth.value - 40) * span) / scale) : 0
     const sideX = side * (halfWidth.value + SIDE_WIDTH / 2)
