@@ -7,6 +7,7 @@
  * 3. `rules/`: ordered tables from facts to findings, and `conclude`, from findings to a verdict;
  * 4. `wording/`: the French.
  */
+import { uniq } from 'es-toolkit/array'
 import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
 import { checkCount, LIMITS } from './input/limits.ts'
 import { auditIsolation } from './rules/control-plane.ts'
@@ -30,9 +31,7 @@ export function auditCluster(setup: Setup, onProgress?: (share: number) => void)
     gap !== 'unscoped' &&
     absentNodes.length + absentServices.length === 0 &&
     setups.every(each => countUnplacedNodes(each) === 0)
-  const openClasses = [
-    ...new Set(zones.flatMap(zone => zone.workloads.flatMap(each => each.storageClasses ?? []))),
-  ].sort()
+  const openClasses = uniq(zones.flatMap(zone => zone.workloads.flatMap(each => each.storageClasses ?? []))).sort()
   return {
     clusterName: setup.cluster.name,
     survives: isComplete && listFindings(zones).length === 0,

@@ -9,7 +9,6 @@ import { countUnplacedNodes, labelOf, listSiteLabels, listSites, listSiteSetups,
 import type { Answers, Cluster, Report, Setup } from './types.ts'
 import { keepNamespaces, listFindings } from './wording/summary.ts'
 import { formatReport } from './wording/text-report.ts'
-import { qualifiedName } from './workload-id.ts'
 
 interface Flags {
   readonly 'json'?: boolean
@@ -95,23 +94,15 @@ function parseAcknowledgement(text: string) {
 }
 
 function listUnacknowledged({ zones }: Report, known: readonly ReturnType<typeof parseAcknowledgement>[]) {
-  return listFindings(zones)
-    .map(({ zone, line }) => ({
-      name: line.namespace ? qualifiedName(line) : 'api',
-      // A finding on a whole set may have been acknowledged under the name of one of its workloads.
-      aliases: line.workloads?.map(name => `${line.namespace}/${name}`) ?? [],
-      site: zone,
-      outcome: line.outcome,
-    }))
-    .filter(
-      finding =>
-        !known.some(
-          ({ name, site = finding.site, outcome = finding.outcome }) =>
-            [finding.name, escapeName(finding.name), ...finding.aliases].includes(name) &&
-            site === finding.site &&
-            outcome === finding.outcome,
-        ),
+  return listFindings(zones).flatMap(({ zone, line: { namespace, outcome, workloads = [], ...line } }) => {
+    const name = namespace ? `${namespace}/${line.name}` : 'api'
+    // A finding on a whole set may have been acknowledged under the name of one of its workloads.
+    const names = [name, escapeName(name), ...workloads.map(each => `${namespace}/${each}`)]
+    const isKnown = known.some(
+      each => names.includes(each.name) && (each.site ?? zone) === zone && (each.outcome ?? outcome) === outcome,
     )
+    return isKnown ? [] : { name, site: zone, outcome }
+  })
 }
 
 function toAnswers(cluster: Cluster, { site = [], etcd, failover = 'none', witness, ...flags }: Flags): Answers {
@@ -125,46 +116,31 @@ function toAnswers(cluster: Cluster, { site = [], etcd, failover = 'none', witne
   const unknownNode = nodeSites.map(([name]) => name).find(name => !cluster.nodes.some(node => node.name === name))
   if (unknownNode !== undefined)
     throw new InputError(`--site : nœud inconnu, « ${unknownNode} ». Voyez kubectl get nodes.`)
-  const { 'site-label': siteLabel, 'load-balancer': loadBalancer } = flags
+  const { 'site-label': siteLabel, 'load-balancer': loadBalancer, 'storage-survives': storageSurvives } = flags
   if (siteLabel !== undefined && !cluster.nodes.some(node => labelOf(node, siteLabel)))
     throw new InputError(
       `--site-label attend un label des nœuds. Candidats : ${listSiteLabels(cluster).join(', ') || 'aucun'}.`,
     )
-  const answers = {
-    sites: Object.fromEntries(nodeSites),
-    siteLabel,
-    failover,
-    storageSurvives: flags['storage-survives'],
-  } as const
-  const knownSites = [
-    ...cluster.nodes.map(node => node.zone),
-    ...listSiteSetups({ cluster, answers }).flatMap(listSites),
-  ]
+  const answers = { sites: Object.fromEntries(nodeSites), siteLabel, failover } as const
+  const playedSites = listSiteSetups({ cluster, answers }).flatMap(listSites)
+  const knownSites = [...cluster.nodes.map(node => node.zone), ...playedSites]
   const isKeyword = etcd === undefined || etcd === 'stacked' || etcd === 'managed'
   if (!isKeyword && !etcd.includes(',') && !knownSites.includes(etcd))
     throw new InputError('--etcd attend stacked, managed, ou les sites des membres, séparés par des virgules.')
   const etcdSites = isKeyword ? [] : splitList([etcd])
   if (loadBalancer !== undefined && !['redundant', ...knownSites, ...etcdSites].includes(loadBalancer))
     throw new InputError('--load-balancer attend redundant, ou le nom d’un site du cluster.')
-  if (
-    witness !== undefined &&
-    (failover === 'none' || !witness || !['elsewhere', ...knownSites, ...etcdSites].includes(witness))
-  )
+  const isWitnessKnown = witness && ['elsewhere', ...knownSites, ...etcdSites].includes(witness)
+  if (witness !== undefined && (failover === 'none' || !isWitnessKnown))
     throw new InputError('--witness attend elsewhere ou un site du cluster, et ne sert que si des VM basculent.')
   const storageClasses = parseStorageClasses(cluster, splitList(flags['storage-class']), knownSites)
-  return unifySiteNames(cluster, {
-    ...answers,
-    etcd: isKeyword ? etcd : etcdSites,
-    loadBalancer,
-    witness,
-    storageClasses,
-  })
+  const places = { etcd: isKeyword ? etcd : etcdSites, loadBalancer, witness, storageClasses } as const
+  return unifySiteNames(cluster, { ...answers, ...places, storageSurvives })
 }
 
 function parseStorageClasses({ workloads }: Cluster, values: readonly string[], sites: readonly string[]) {
-  const classes = new Set(
-    workloads.flatMap(({ pods }) => pods.flatMap(pod => pod.volumes.map(each => each.storageClass))),
-  )
+  const volumes = workloads.flatMap(({ pods }) => pods.flatMap(pod => pod.volumes))
+  const classes = new Set(volumes.map(each => each.storageClass))
   const entries = values.map(value => value.split('='))
   if (entries.some(([name, site]) => !classes.has(name) || !['redundant', ...sites].includes(site)))
     throw new InputError(

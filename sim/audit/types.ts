@@ -363,37 +363,3 @@ export interface Report {
   /** What the input lacks and what is assumed, in French. */
   readonly notes: readonly string[]
 }
-
-export interface AnimationStep<View = unknown> {
-  /** -1 before the loss. */
-  readonly secondsSinceLoss: number
-  /** Simulated time of the view, µs. */
-  readonly at: number
-  readonly caption: string
-  readonly view: View
-}
-
-export interface MemberGroup {
-  readonly application: string
-  readonly kind: 'votes' | 'copies' | 'pods'
-  /** Those that are ready before the loss, out of `total`. */
-  readonly members: readonly { readonly name: string; readonly site: string; readonly isPrimary: boolean }[]
-  readonly total: number
-  readonly needed?: number
-  /** Set on the first group of each application. */
-  readonly verdict?: ApplicationReport
-}
-
-export interface MembersView {
-  readonly sites: readonly string[]
-  readonly lostSite?: string
-  readonly groups: readonly MemberGroup[]
-}
-
-export interface LossAnimation {
-  /** The id of the simulator that produced the views, which selects their renderer, or `members`. */
-  readonly world: string
-  readonly steps: readonly AnimationStep[]
-  /** What the scene assumes beyond the input, in French. */
-  readonly assumption?: string
-}

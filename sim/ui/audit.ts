@@ -10,7 +10,8 @@ export { readCluster, type DumpFile } from '../audit/input/read-files.ts'
 export { isStopped, OUTCOMES } from '../audit/outcomes.ts'
 export { animateLoss } from '../audit/scenes/animation.ts'
 export { findLabLayout } from '../audit/scenes/lab-layout.ts'
-export { stepAt } from '../audit/scenes/steps.ts'
+export type { MemberGroup, MembersView } from '../audit/scenes/members.ts'
+export { stepAt, type LossAnimation } from '../audit/scenes/steps.ts'
 export {
   labelOf,
   listSiteLabels,
@@ -27,9 +28,6 @@ export type {
   ApplicationReport,
   Cluster,
   Fix,
-  LossAnimation,
-  MemberGroup,
-  MembersView,
   Outcome,
   Report,
   Setup,

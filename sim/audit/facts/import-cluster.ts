@@ -12,7 +12,7 @@ import type { Cluster } from '../types.ts'
 import { COMPONENT_PATTERN, importNodes, isSystemStaticPod, staticPodName } from './import-nodes.ts'
 import { groupByOwner } from './owners.ts'
 import { toPodFields } from './pod-fields.ts'
-import { indexLonghornReplicas } from './storage.ts'
+import { indexStorage } from './storage.ts'
 import { matches, NODE_HELPERS } from './traits.ts'
 import { findPerPodLabels, isServing, toWorkload, traitsOf } from './workload.ts'
 
@@ -29,10 +29,10 @@ export function importCluster(dump: Dump): Cluster {
     .filter(group => group.kind !== 'Job' || group.pods.some(pod => isServing(dump, pod)))
   const perPodLabels = new Set(groups.flatMap(findPerPodLabels))
   const countedPods = new Set(groups.flatMap(group => group.pods.filter(pod => isServing(dump, pod))))
-  const longhornReplicas = indexLonghornReplicas(dump)
+  const storage = indexStorage(dump)
   const nodes = importNodes(dump)
   const imported = groups
-    .map(group => ({ ...group, workload: toWorkload(dump, group, perPodLabels, longhornReplicas) }))
+    .map(group => ({ ...group, workload: toWorkload(dump, group, perPodLabels, storage) }))
     .filter(({ workload }) => workload.desired > 0)
   const { workloads, services, webhooks } = relateWorkloads(dump, imported, nodes)
   const podCount = sumBy(workloads, ({ desired }) => desired)

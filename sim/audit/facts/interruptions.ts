@@ -1,11 +1,11 @@
 /** Follows what workloads depend on during the loss of a site: controllers, webhooks, DNS and ingress. */
+import { groupBy } from '../group-by.ts'
 import { losesControllers } from '../infrastructure.ts'
 import { simulateLoss, startSimulation } from '../simulation/site-loss.ts'
 import { nodeNamesOn } from '../sites.ts'
 import type { Role, Setup, Webhook, Workload } from '../types.ts'
 import type { Cause } from '../wording/causes.ts'
-import { isSameWorkload } from '../workload-id.ts'
-import { applicationIdOf, isDataStore } from './traits.ts'
+import { applicationKeyOf, isDataStore } from './traits.ts'
 
 const losesAllPods = ({ pods }: Workload, lostNodes: ReadonlySet<string>) => pods.every(pod => lostNodes.has(pod.node))
 
@@ -45,17 +45,12 @@ export function findBlockedWorkloads(setup: Setup, site: string): Map<number, Ca
  * The workloads of a role that are left without a pod. Several DNS workloads of one kind in one namespace stand in for
  * each other, as do the members of a split set; otherwise each ingress publishes its own routes.
  */
-export function findInterrupted(
-  workloads: readonly Workload[],
-  role: Role,
-  lostNodes: ReadonlySet<string>,
-): Workload[] {
+export function findInterrupted(workloads: readonly Workload[], role: Role, lostNodes: ReadonlySet<string>) {
   const providers = workloads.filter(workload => workload.role === role && workload.pods.length > 0)
-  const peersOf = (provider: Workload) =>
-    role === 'dns'
-      ? providers.filter(({ namespace, kind }) => namespace === provider.namespace && kind === provider.kind)
-      : providers.filter(peer => isSameWorkload(applicationIdOf(peer), applicationIdOf(provider)))
-  return providers.filter(provider => peersOf(provider).every(peer => losesAllPods(peer, lostNodes)))
+  const groups = groupBy(providers, each =>
+    role === 'dns' ? `${each.namespace}/${each.kind}` : applicationKeyOf(each),
+  )
+  return [...groups.values()].filter(peers => peers.every(peer => losesAllPods(peer, lostNodes))).flat()
 }
 
 /** Routes that the dump does not show may lead to any application that has a Service, but hardly to a database. */

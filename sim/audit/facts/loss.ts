@@ -4,33 +4,33 @@ import { failoverOf, stopsStorage } from '../infrastructure.ts'
 import type { SimulationResult } from '../simulation/diagnosis.ts'
 import type { Loss } from '../simulation/site-loss.ts'
 import { countUnplacedNodes, indexSites, nodeNamesOn } from '../sites.ts'
-import type { Setup, Webhook, Workload, ZoneReport } from '../types.ts'
+import type { Setup, Workload, ZoneReport } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
-import { mayBePublished } from './interruptions.ts'
+import { findInterrupted, findInterruptedWebhooks, mayBePublished } from './interruptions.ts'
 import { hasLeadingRole, hasSeveralPrimaries, mayLoseOtherMembers } from './tolerance.ts'
 import { needsDns, productOf } from './traits.ts'
 import { createVolumeAssessor } from './volumes.ts'
 
-export interface SimulatedLoss extends Loss {
+interface SimulatedLoss extends Loss {
   readonly api: ZoneReport['api']
   /** By order, then by workload. */
   readonly results: readonly (readonly SimulationResult[])[]
-  /** What is left without a pod. */
-  readonly lostDns: readonly Workload[]
-  readonly lostIngresses: readonly Workload[]
-  readonly webhooks: readonly Webhook[]
 }
 
 export type LossFacts = ReturnType<typeof findLossFacts>['workloads'][number]
 
 /** `sets` has one entry for each set that is split into several workloads and is no known product. */
-export function findLossFacts(setup: Setup, { site, api, blocked, results, ...lost }: SimulatedLoss) {
+export function findLossFacts(setup: Setup, { site, api, blocked, results }: SimulatedLoss) {
   const { nodes, workloads, gap, absentNodes } = setup.cluster
   const [lostNodes, siteByNode] = [nodeNamesOn(setup, site), indexSites(setup)]
   const failover = failoverOf(setup, site)
   const assessVolume = createVolumeAssessor(setup, site)
-  const losesUnroutedIngress = lost.lostIngresses.some(ingress => ingress.signs.hasUnseenRoutes)
-  const webhookTargets = new Set(lost.webhooks.flatMap(webhook => webhook.possibleTargets))
+  const [lostDns, lostIngresses] = (['dns', 'ingress'] as const).map(role =>
+    findInterrupted(workloads, role, lostNodes),
+  )
+  // Without an API, no pod is created for a webhook to refuse.
+  const webhooks = api === 'down' ? [] : findInterruptedWebhooks(setup, site)
+  const webhookTargets = new Set(webhooks.flatMap(webhook => webhook.possibleTargets))
   const isOnThreeSites = (names: readonly string[]) => new Set(names.map(name => siteByNode.get(name))).size >= 3
   const workers = nodes.filter(({ ready, nodeFields }) => ready && !nodeFields.taints?.length)
   const lostZones = new Set(nodes.filter(node => lostNodes.has(node.name)).map(node => node.zone))
@@ -66,8 +66,8 @@ export function findLossFacts(setup: Setup, { site, api, blocked, results, ...lo
       isOnThreeSites: cluster.hasWorkersOnThreeSites || isOnThreeSites(pods.map(pod => pod.node)),
       movesPinnedVolume: failover !== 'none' && pods.some(pod => pod.volumes.some(volume => volume.affinity)),
       // Where the dump shows that a workload needs the DNS or an ingress, its links give a firm verdict instead.
-      mayLoseDns: lost.lostDns.length > 0 && role !== 'dns' && !needsDns(links),
-      mayLoseIngress: losesUnroutedIngress && mayBePublished(workload),
+      mayLoseDns: lostDns.length > 0 && role !== 'dns' && !needsDns(links),
+      mayLoseIngress: lostIngresses.some(each => each.signs.hasUnseenRoutes) && mayBePublished(workload),
       // The lost pods of a DaemonSet are not replaced, so a webhook has nothing to refuse.
       mayLoseWebhook: webhookTargets.has(i) && !blocked.has(i) && kind !== 'DaemonSet',
       mayReachLostPods:
@@ -85,6 +85,7 @@ export function findLossFacts(setup: Setup, { site, api, blocked, results, ...lo
   )
   const resultsOf = (i: number) => results.map(order => order[i])
   return {
+    interrupted: { lostDns, lostIngresses, webhooks },
     workloads: workloads.map((workload, i) => factsOf(workload, i, resultsOf(i))),
     sets: [...splitSets.values()].map(positions => {
       const merged = results.map(order => mergeResults(positions.map(i => order[i])))

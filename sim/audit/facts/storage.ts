@@ -15,20 +15,24 @@ const POD_VOLUME_TYPES = /^(?:emptyDir|ephemeral|configMap|secret|projected|down
 /** It contains a space, so no storage class can equal it. */
 const NO_CLASS = 'sans classe'
 
-export type ReplicaIndex = ReturnType<typeof indexLonghornReplicas>
+export type StorageIndex = ReturnType<typeof indexStorage>
 
-/** The healthy ones, by volume handle. */
-export const indexLonghornReplicas = (dump: Dump) =>
-  groupBy(
-    [...dump.Replica.values()].filter(({ spec }) => spec.healthyAt && !spec.failedAt),
-    ({ spec }) => spec.volumeName,
-  )
+export function indexStorage(dump: Dump) {
+  const resolve = createResolver(dump)
+  const healthy = [...dump.Replica.values()].filter(({ spec }) => spec.healthyAt && !spec.failedAt)
+  /** The traits of the pods behind the Service that has this IP address or DNS name, if the cluster has one. */
+  function findServers(address = ''): Labels[] {
+    const { spec, metadata } = dump.Service.get(resolve(address, '')?.service ?? '') ?? {}
+    return spec && Object.keys(spec.selector).length > 0 ? [{ ...spec.selector, $namespace: metadata!.namespace }] : []
+  }
+  return { findServers, replicasByVolume: groupBy(healthy, ({ spec }) => spec.volumeName) }
+}
 
 /**
  * @param pods those of one workload: another's mount, such as a backup's, does not show that two writers are safe
  * @param readyPods a pod that is not ready may still be waiting for its volume
  */
-export function importStorage(dump: Dump, pods: readonly Pod[], readyPods: readonly Pod[], replicas: ReplicaIndex) {
+export function importStorage(dump: Dump, pods: readonly Pod[], readyPods: readonly Pod[], index: StorageIndex) {
   const mounts = readyPods.flatMap(pod => volumesOf(dump, pod).map(volume => ({ volume, node: pod.spec.nodeName })))
   const mountsByVolume = groupBy(mounts, ({ volume }) => volume)
   const isOnSeveralNodes = (volume: ObjectOf<'PersistentVolume'>) =>
@@ -41,7 +45,7 @@ export function importStorage(dump: Dump, pods: readonly Pod[], readyPods: reado
     const isLonghorn = driver === LONGHORN_DRIVER
     // The id of a RADOS namespace or of a subvolume group is a hash.
     const cephNamespace = clusterID && !/^[\da-f]{32}$/.test(clusterID) ? clusterID : undefined
-    const servers = findService(dump, server)
+    const servers = index.findServers(server)
     if (isLonghorn && volume.spec.accessModes.includes('ReadWriteMany'))
       servers.push({ 'longhorn.io/share-manager': volumeHandle })
     if (/\.(?:cephfs|nfs)\.csi\.ceph\.com$/.test(driver))
@@ -57,7 +61,7 @@ export function importStorage(dump: Dump, pods: readonly Pod[], readyPods: reado
       isForOneNode: isForOneNode(volume.spec.accessModes) && !isOnSeveralNodes(volume),
       cephNamespace,
       affinity: affinityOf(volume).at(0),
-      replicaNodes: replicas.get(volumeHandle)?.map(({ spec }) => spec.nodeID),
+      replicaNodes: index.replicasByVolume.get(volumeHandle)?.map(({ spec }) => spec.nodeID),
       replicaCount: isLonghorn ? Number(numberOfReplicas) || undefined : undefined,
       servers,
     }
@@ -72,7 +76,7 @@ export function importStorage(dump: Dump, pods: readonly Pod[], readyPods: reado
         name: nfsServer ?? type,
         storageClass: type === 'nfs' ? 'NFS' : NO_CLASS,
         csiDriver: '',
-        servers: findService(dump, nfsServer),
+        servers: index.findServers(nfsServer),
       }))
   const volumesByPod = pods.map(pod => volumesOf(dump, pod))
   const ephemeralByPod = pods.map(pod =>
@@ -129,14 +133,6 @@ export const listFileServers = (dump: Dump, pod: Pod) =>
   [...pod.spec.volumes.map(each => each.nfsServer), ...volumesOf(dump, pod).map(each => each && serverOf(each))].filter(
     server => server !== undefined,
   )
-
-/** The traits of the pods behind the Service that has this IP address or DNS name, if the cluster has one. */
-function findService(dump: Dump, address: string | undefined): Labels[] {
-  if (address === undefined) return []
-  const service = dump.Service.get(createResolver(dump)(address, '')?.service ?? '')
-  const hasSelector = service && Object.keys(service.spec.selector).length > 0
-  return hasSelector ? [{ ...service.spec.selector, $namespace: service.metadata.namespace }] : []
-}
 
 /** Undefined stands for an object that is missing from the dump. An unbound claim has no volume yet. */
 function volumesOf(

@@ -31,9 +31,7 @@ export function findWorkloadFacts(loss: LossFacts, storageOutages: StorageOutage
   const data = weighData(loss, survivorCount, losesOnlyItsShare)
   const needsNewPods = lostPods > 0 && !losesOnlyItsShare
   return {
-    loss,
-    cluster,
-    workload,
+    ...loss,
     signs,
     data,
     results,

@@ -4,43 +4,16 @@
  */
 import type { ReadyPod, Workload } from '../types.ts'
 import type { Caveat } from '../wording/caveats.ts'
-import { isSameWorkload } from '../workload-id.ts'
-import { applicationIdOf, matches, QUORUM_PROGRAMS } from './traits.ts'
+import { applicationKeyOf, matches, QUORUM_PROGRAMS } from './traits.ts'
 
 const LEADING_ROLE = /role=(?:master|primary|leader)$|(?:master|primary|leader|-active)=true$/i
 export const hasLeadingRole = (pod: ReadyPod) =>
   Object.entries(pod.labels).some(label => LEADING_ROLE.test(label.join('=')))
 
-export interface Sites {
-  /** The lost one. */
-  readonly site: string
-  readonly siteOfPod: (pod: ReadyPod) => string
-  /** Whether the user said that the storage system of this member survives. */
-  readonly isVouchedFor: (member: Workload) => boolean
-}
-
 export interface Weight {
   readonly isSettled: boolean
   /** Set if one member is lost and the dump says nothing either way. */
   readonly assumed?: Caveat
-}
-
-/** For a known product that loses a copy. `setting` is what decides its number of copies, if anything does. */
-export function weighProduct(setting: Caveat | undefined, workloads: readonly Workload[], sites: Sites): Weight {
-  const isProved = workloads.every(({ proof }) => proof && proof.losses > 0 && !proof.needs)
-  if (!setting) return { isSettled: isProved }
-  if (workloads.every(each => each.proof?.needs === 'answer' && sites.isVouchedFor(each))) return { isSettled: true }
-  if (!losesOneCopyOfThree(workloads, sites)) return { isSettled: false }
-  return { isSettled: isProved, assumed: isProved ? undefined : setting }
-}
-
-/** The layout that these products recommend: copies on three sites, of which the lost one has a single member. */
-function losesOneCopyOfThree(members: readonly Workload[], { site, siteOfPod }: Sites): boolean {
-  const pods = members.flatMap(({ membership, pods }) => (membership?.holdsData ? pods : []))
-  // Such a product counts nodes, whatever the number of its daemons on each.
-  const countsNodes = members[0].membership?.product.minCopyNodes !== undefined
-  const lost = new Set(pods.filter(pod => siteOfPod(pod) === site).map(pod => (countsNodes ? pod.node : pod)))
-  return new Set(pods.map(siteOfPod)).size >= 3 && lost.size === 1
 }
 
 /** For an unknown program that keeps a majority of its pods, which proves nothing if each has its share of the data. */
@@ -67,7 +40,7 @@ export function losesPrimary(workload: Workload, lostNodes: ReadonlySet<string>)
 /** Several primaries contradict a row by which each member has all the data. */
 export function hasSeveralPrimaries(workload: Workload, all: readonly Workload[]): boolean {
   if (workload.proof?.losses !== Infinity) return false
-  const members = all.filter(other => isSameWorkload(applicationIdOf(other), applicationIdOf(workload)))
+  const members = all.filter(other => applicationKeyOf(other) === applicationKeyOf(workload))
   const pods = members.flatMap(member => member.pods)
   const leaders = pods.filter(hasLeadingRole)
   // A role that every member has may come from their template.
@@ -86,7 +59,7 @@ export function mayLoseOtherMembers(workload: Workload, all: readonly Workload[]
     .filter(other => !isLabelled || other.membership?.isUnlabelled)
     .filter(other => other.namespace === namespace && other.isStateful && other.traits.$program === traits.$program)
     .filter(other => isKnownProgram || mayShareCluster(workload, other))
-    .filter(other => hasLosses(other) && !isSameWorkload(applicationIdOf(other), applicationIdOf(workload)))
+    .filter(other => hasLosses(other) && applicationKeyOf(other) !== applicationKeyOf(workload))
     .some(
       other =>
         hasLosses(workload) || 2 * countLeft(other) <= other.desired - (other.votesFor ? workload.pods.length : 0),

@@ -159,20 +159,17 @@ export function isDataStore(workload: Workload): boolean {
 export const usesNodeFolder = ({ signs }: Pick<Workload, 'signs'>) =>
   Boolean(signs.claimsNodeFolder || signs.mountsNodeFolder || signs.sharesNodeData)
 
+const SIGNS_OF_DATA: Matcher = [
+  { $server: names.VENDOR_DATABASE },
+  { $replication: /shards|drives/ },
+  { $replication: /peers/, $volume: /emptyDir/ },
+]
+
 /** Without a claim, data may still be in memory, in an `emptyDir` or in a folder of the node. */
 export const mayHoldData = ({ pods, traits, signs }: Workload) =>
   pods.some(pod => pod.volumes.length > 0) ||
   usesNodeFolder({ signs }) ||
-  matches(
-    [
-      ...DATA_STORES,
-      { $server: names.VENDOR_DATABASE },
-      ...QUORUM_PROGRAMS,
-      { $replication: /shards|drives/ },
-      { $replication: /peers/, $volume: /emptyDir/ },
-    ],
-    traits,
-  )
+  matches([...DATA_STORES, ...QUORUM_PROGRAMS, ...SIGNS_OF_DATA], traits)
 
 /** Its program, its settings or a claim for each pod suggest that its pods vote or copy each other. */
 export const hasSignOfMajority = ({ kind, pods, traits, proof }: Workload) =>

@@ -1,10 +1,10 @@
 /** What the loss of a site does to volumes: where their data is, and which system serves them. */
+import { uniq } from 'es-toolkit/array'
 import { matchesNodeSelector, toLabelMap } from '../../worlds/platform/kubernetes/selectors.ts'
 import { groupBy } from '../group-by.ts'
 import { indexSites, resolveSite } from '../sites.ts'
 import type { Setup, Volume, VolumeFate, Workload } from '../types.ts'
-import { keyOf } from '../workload-id.ts'
-import { applicationIdOf } from './traits.ts'
+import { applicationKeyOf } from './traits.ts'
 
 export function createVolumeAssessor(setup: Setup, site: string): (volume: Volume) => VolumeFate {
   const { storageSurvives, storageClasses = {} } = setup.answers
@@ -21,9 +21,7 @@ export function createVolumeAssessor(setup: Setup, site: string): (volume: Volum
   /** Ceph and Longhorn put the copies of a volume on distinct nodes. Whether they keep running is judged apart. */
   function keepsCopies(volume: Volume): boolean {
     const members = findSystem(systems, volume) ?? []
-    const hosts = [
-      ...new Set(members.flatMap(each => (each.membership!.holdsData ? each.pods.map(pod => pod.node) : []))),
-    ]
+    const hosts = uniq(members.flatMap(each => (each.membership!.holdsData ? each.pods.map(pod => pod.node) : [])))
     const lostHostCount = hosts.filter(isLost).length
     // If the volume declares no number of copies, any lost host may have had the only one.
     return hosts.length > lostHostCount && lostHostCount < (volume.replicaCount ?? 1)
@@ -41,18 +39,13 @@ export function createVolumeAssessor(setup: Setup, site: string): (volume: Volum
   }
 }
 
-export const listStorageSystems = (workloads: readonly Workload[]) => [
-  ...groupBy(
-    workloads.filter(workload => workload.membership?.product.csiDriver),
-    workload => keyOf(applicationIdOf(workload)),
-  ).values(),
-]
+export function listStorageSystems(workloads: readonly Workload[]): Workload[][] {
+  const members = workloads.filter(workload => workload.membership?.product.csiDriver)
+  return [...groupBy(members, applicationKeyOf).values()]
+}
 
 /** The workloads of the installation that serves the volume. Undefined if none can, or if several could. */
-export function findSystem(
-  systems: readonly Workload[][],
-  { csiDriver, cephNamespace }: Volume,
-): Workload[] | undefined {
+export function findSystem(systems: readonly Workload[][], { csiDriver, cephNamespace }: Volume) {
   const candidates = systems.filter(
     ([{ namespace, membership }]) =>
       membership!.product.csiDriver!.test(csiDriver) && namespace === (cephNamespace ?? namespace),

@@ -6,7 +6,7 @@ import type { Workload } from '../types.ts'
 import { CONTROLLER_KINDS, hasSetting, PLAIN_OWNER_KINDS, type PodGroup } from './owners.ts'
 import { findPlacementSigns, toPodFields } from './pod-fields.ts'
 import { INSTANCE, type Traits } from './products.ts'
-import { doesLonghornDeletePods, importStorage, type ReplicaIndex } from './storage.ts'
+import { doesLonghornDeletePods, importStorage, type StorageIndex } from './storage.ts'
 import { matches, membershipOf, productOf, QUORUM_PROGRAMS, roleOf } from './traits.ts'
 
 /** Nobody waits longer than this for a pod to be deleted. */
@@ -62,12 +62,7 @@ function releaseOf({ controller }: PodGroup, traits: Traits): string | undefined
   return [helmRelease, owner, traits[INSTANCE], labels[INSTANCE], legacyRelease].find(Boolean)
 }
 
-export function toWorkload(
-  dump: Dump,
-  group: PodGroup,
-  perPodLabels: ReadonlySet<string>,
-  longhornReplicas: ReplicaIndex,
-): Workload {
+export function toWorkload(dump: Dump, group: PodGroup, perPodLabels: Set<string>, index: StorageIndex): Workload {
   const { namespace, kind, name, controller } = group
   const declaredPodCount = kind === 'DaemonSet' ? controller?.status.desiredNumberScheduled : controller?.spec.replicas
   const desired = declaredPodCount ?? Math.max(1, group.pods.length)
@@ -96,7 +91,7 @@ export function toWorkload(
   const servingPods = group.pods.filter(pod => isServing(dump, pod)).sort((a, b) => ordinalOf(a) - ordinalOf(b))
   const pendingPods = group.pods.filter(pod => !pod.spec.nodeName)
   const pods = [...new Set([...servingPods, ...pendingPods, ...group.pods])]
-  const storage = importStorage(dump, pods, servingPods, longhornReplicas)
+  const storage = importStorage(dump, pods, servingPods, index)
   const isRead = CONTROLLER_KINDS.some(readKind => readKind === kind)
   const hasOperator = !isRead && ![...PLAIN_OWNER_KINDS, 'Pod', 'Node'].includes(kind)
   const isQuorumProgram = kind !== 'Job' && matches(QUORUM_PROGRAMS, traits)
@@ -107,6 +102,7 @@ export function toWorkload(
   // Once Longhorn has deleted the old pod, nothing holds its name or its volume, as for a Deployment without one.
   const modelKind = isDeletedByLonghorn ? 'deployment' : modelKindOf(kind, hasOperator && hasOwnVolumes)
   const isReplaced = modelKind !== 'pod'
+  const startingCount = isReplaced ? pendingPods.length : 0
   return {
     ...identity,
     isStateful: identity.isStateful || storage.volume !== undefined || isQuorumProgram,
@@ -127,10 +123,7 @@ export function toWorkload(
       name,
       kind: modelKind,
       // A pod that has a node but is not ready is left out: nothing says that its replacement would work.
-      replicas: Math.max(
-        servingPods.length,
-        isReplaced ? Math.min(desired, servingPods.length + pendingPods.length) : 0,
-      ),
+      replicas: Math.max(servingPods.length, Math.min(desired, servingPods.length + startingCount)),
       on: servingPods.map(pod => pod.spec.nodeName),
       podNames: servingPods.map(pod => pod.metadata.name),
       podManagementPolicy: hasOperator ? 'Parallel' : controller?.spec.podManagementPolicy,

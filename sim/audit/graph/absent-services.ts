@@ -8,7 +8,7 @@ import { SERVICE_SUFFIX } from '../guesses/names.ts'
 import { LOCAL_HOST, NO_HOST } from '../guesses/settings.ts'
 import type { Dump, NamedService } from '../input/dump.ts'
 import { keyIn } from '../input/objects.ts'
-import { createResolver, type Address } from './addresses.ts'
+import { createResolver, indexPublicHosts, type Address } from './addresses.ts'
 import type { ImportedWorkload, Inventory } from './services.ts'
 
 const IP_V4 = /^\d+(?:\.\d+){3}$/
@@ -27,7 +27,7 @@ const stemsOf = (service: string) => [service, service.replace(SERVICE_SUFFIX, '
 
 export type Locator = ReturnType<typeof createLocator>
 
-/** Returns a function that finds the Service of an address, even one that the dump lacks. */
+/** `locate` finds the Service of an address, even one that the dump lacks. `publishedAt` takes a public host name. */
 export function createLocator(dump: Dump) {
   const resolve = createResolver(dump)
   const namespaces = new Set([...dump.Pod.values()].map(pod => pod.metadata.namespace))
@@ -36,7 +36,11 @@ export function createLocator(dump: Dump) {
   const hasNamespace = (service: string) => namespaces.has(service.split('/')[0])
   const hasEndpoints = hasAllEndpoints(dump)
   const isServiceIp = createRangeTest([...dump.Service.values()].map(({ spec }) => spec.clusterIP ?? ''))
-  return ({ host, isCertain, isExplicit }: Address, namespace: string): Omit<NamedService, 'setting'> | undefined => {
+  const publicHosts = indexPublicHosts(dump)
+  function locate(
+    { host, isCertain, isExplicit }: Address,
+    namespace: string,
+  ): Omit<NamedService, 'setting'> | undefined {
     const found = resolve(host, namespace)
     if (found) return { ...found, isCertain }
     const isHost = isExplicit || host.includes('.svc')
@@ -48,6 +52,7 @@ export function createLocator(dump: Dump) {
     // The word may be a secret, so only names of the dump are kept.
     return { service: `${namesake ?? absent.split('/')[0]}/*`, isCertain: false, mayBeAlias: hasEndpoints || !namesake }
   }
+  return { resolve, locate, publishedAt: (host: string) => publicHosts.get(host) ?? [] }
 }
 
 /** No object gives the range of Services. It is taken for the smallest block that holds these, and at least a /16. */

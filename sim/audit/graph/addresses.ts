@@ -1,6 +1,5 @@
 /** Finds the host names in the value of a variable or of an argument, and the Service that a host name leads to. */
 import { union } from 'es-toolkit/array'
-import { memoize } from 'es-toolkit/function'
 import { ADDRESS_SETTING, HOST_SETTING, IGNORED_SETTING, OPTIONAL_SETTING, WORD_SETTING } from '../guesses/settings.ts'
 import type { Dump, ServiceAddress } from '../input/dump.ts'
 
@@ -24,7 +23,6 @@ const PORT = /^[1-9]\d{3,4}$/
 /** A longer word is a key or an encoded file. */
 const MAX_WORD_LENGTH = 1_000
 const MAX_ALIASES = 4
-const IP_ADDRESS = /^[\d.]+$|:/
 
 export const isDispensable = (setting: string) => IGNORED_SETTING.test(setting) || OPTIONAL_SETTING.test(setting)
 
@@ -73,12 +71,9 @@ const decode = (text: string) =>
 
 /** Resolves a host as the cluster's DNS does for a pod of `namespace`, through ExternalName Services too. */
 export function createResolver({ Service: services }: Dump) {
-  const serviceAt = memoize((address: string) =>
-    [...services].find(
-      ([, { spec, status }]) =>
-        spec.clusterIP === address || status?.loadBalancer?.ingress.some(({ ip }) => ip === address),
-    ),
-  )
+  const servicesByIp = new Map<string | undefined, string>()
+  for (const [key, { spec, status }] of services)
+    for (const ip of [spec.clusterIP, ...status.addresses]) servicesByIp.set(ip, key)
 
   return function resolve(
     host: string,
@@ -91,7 +86,7 @@ export function createResolver({ Service: services }: Dump) {
       return (domain.length < 2 || domain[1] === 'svc') && (services.has(key) || mayExist?.(key)) ? key : undefined
     }
     const labels = host.replace(/\.$/, '').split('.')
-    const service = IP_ADDRESS.test(host) ? serviceAt(host)?.[0] : findService(labels)
+    const service = servicesByIp.get(host) ?? findService(labels)
     if (service === undefined) {
       const parent = labels.length > 1 && /-\d+$/.test(labels[0]) && findService(labels.slice(1))
       return parent ? { service: parent, pod: labels[0] } : undefined

@@ -5,7 +5,7 @@ import { mayBePublished } from '../facts/interruptions.ts'
 import { hasSetting } from '../facts/owners.ts'
 import { findAbsentResource, gatherProductSettings, isAsynchronous } from '../facts/product-settings.ts'
 import { COMPONENT, type Matcher } from '../facts/products.ts'
-import { findProof } from '../facts/find-proofs.ts'
+import { findProof } from '../facts/proofs.ts'
 import { findTiebreakers } from '../facts/tiebreakers.ts'
 import { API_CLIENTS, isDataStore, matches, mayHoldData, roleOf } from '../facts/traits.ts'
 import { CONTROLLER_NAME, PROXY_NAME } from '../guesses/names.ts'
@@ -17,7 +17,6 @@ import { findOperators, findSelections, indexLeaders } from './leaders.ts'
 import { findLinks } from './links.ts'
 import { findEntries, findGates } from './routes.ts'
 import { createInventory, findResolvers, isNodeLocalDns, type ImportedWorkload, type Inventory } from './services.ts'
-import { hasUnplacedCall } from './start-calls.ts'
 import { findDriverLinks } from './start-links.ts'
 import { findWebhooks } from './webhooks.ts'
 
@@ -58,7 +57,7 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
         restartsEmpty: (mayServe || !isUnexposed) && restartsEmpty(own),
         lacksService: mayLackService.has(i) && !hasAllEndpoints(dump),
         hasUnseenTarget: hasUnseenTarget[i],
-        hasUnplacedCall: own.model.kind !== 'pod' && settings.some(source => hasUnplacedCall(source, inventory)),
+        hasUnplacedCall: own.model.kind !== 'pod' && hasUnplacedCall(each, inventory),
         publishesLostPods: withLostPods.has(i),
         hasUnseenRoutes: withUnseenRoutes.includes(i),
         callsUnknownHost: calls.some(call => call.mayBeAlias),
@@ -128,6 +127,12 @@ function findApiUse(group: ImportedWorkload, { isCalled, isReached }: Record<'is
     isController: actsAsOne && !PROXY_NAME.test(name),
     mayNeedApi: readsApi || (hasSetting(group, 'hasOwnToken') && !isReached && !isDataStore(group.workload)),
   }
+}
+
+/** Whether a new pod calls something that no pod of the dump serves, and whose site is therefore unknown. */
+function hasUnplacedCall({ settings }: ImportedWorkload, { backends }: Inventory): boolean {
+  const hasNoPod = (service: string) => service !== 'default/kubernetes' && !backends.get(service)?.length
+  return settings.some(each => each.callsOutsideAtStart || each.startServices.some(({ service }) => hasNoPod(service)))
 }
 
 function sharesDataAmongNodes({ workload, settings }: ImportedWorkload): boolean {

@@ -1,4 +1,5 @@
 /** Finds what each workload calls: the Services that its settings name, and the data stores that it probably uses. */
+import { partition } from 'es-toolkit/array'
 import { memoize } from 'es-toolkit/function'
 import { INSTANCE } from '../facts/products.ts'
 import { applicationIdOf, applicationKeyOf, isDaemonOf, isDataStore, isOwnStore, productOf } from '../facts/traits.ts'
@@ -66,10 +67,8 @@ export function findLinks(inventory: Inventory, selections: Selections, entries:
     const { role, votesFor } = workload
     const services = settings.flatMap(each => each.services)
     // The files of a shared proxy list what it publishes, and it outlives any of them.
-    const links = linksTo(
-      role === 'ingress' || role === 'dns' ? services.filter(each => !each.isMentioned) : services,
-      keys[i],
-    )
+    const isShared = role === 'ingress' || role === 'dns'
+    const links = linksTo(isShared ? services.filter(each => !each.isMentioned) : services, keys[i])
     // Those who call a tiebreaker want the data behind it.
     if (votesFor) return [{ backends: votesFor, isCertain: true }]
     // The data does without it, as do the clients that also name the data, unless they ask sentinels for the primary.
@@ -96,9 +95,7 @@ export function findLinks(inventory: Inventory, selections: Selections, entries:
         .map(link => ({ ...link, isCertain: isCertain && link.isCertain })),
     )
     // An init container may name its own set without waiting for it, but a registry may really hold its own image.
-    const [registries, awaited] = [true, false].map(side =>
-      services.filter(each => (each.isPublic !== undefined) === side),
-    )
+    const [registries, awaited] = partition(services, each => each.isPublic !== undefined)
     return [...linksTo(awaited, keys[i]), ...linksTo(registries), ...proxies]
   })
   const stores = groupBy(

@@ -5,7 +5,6 @@ import { containersOf, type RawSpec } from '../input/pod-spec.ts'
 import type { Link } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
 import type { Locator } from './absent-services.ts'
-import { indexPublicHosts } from './addresses.ts'
 import type { Inventory } from './services.ts'
 
 /** The first part of an image's name is a registry if it has a dot or a port. */
@@ -14,8 +13,7 @@ const LOOPBACK_HOSTS = ['localhost', '127.0.0.1']
 const FIRST_NODE_PORT = 30_000
 
 /** Returns a function that finds the Services of the cluster from which a pod's images come. */
-export function createRegistryFinder(dump: Dump, locate: Locator) {
-  const publicHosts = indexPublicHosts(dump)
+export function createRegistryFinder(dump: Dump, { locate, publishedAt }: Locator) {
   const nodePorts = new Map(
     [...dump.Service].flatMap(([key, { spec }]) => spec.ports.map(({ nodePort }) => [nodePort, key] as const)),
   )
@@ -27,7 +25,7 @@ export function createRegistryFinder(dump: Dump, locate: Locator) {
       const internal = LOOPBACK_HOSTS.includes(host)
         ? serviceOn(Number(port))
         : locate({ host, isCertain: true }, '')?.service
-      const services = internal ? [internal] : (publicHosts.get(host) ?? [])
+      const services = internal ? [internal] : publishedAt(host)
       // With another policy, the new node may already have the image.
       const isCertain = imagePullPolicy === 'Always' && services.length === 1
       const call = { isCertain, isMentioned: true, isPublic: !internal }

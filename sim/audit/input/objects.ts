@@ -13,6 +13,9 @@ const KEPT_VARIABLES =
   /^(?:cluster\.name|node\.(?:roles|master|data\w*|voting_only)|KAFKA_(?:CFG_)?PROCESS_ROLES|REPMGR_NODE_TYPE)$/
 
 const list = <S extends v.GenericSchema>(item: S) => v.nullish(v.array(item), [])
+/** An object that may be left out, like each of its fields. */
+const section = <E extends v.ObjectEntries>(entries: E) =>
+  v.nullish(object(entries), (): v.InferInput<v.ObjectSchema<E, undefined>> => ({}) as never)
 const text = v.pipe(
   v.union([v.string(), v.number(), v.boolean()]),
   v.transform(value => toPlainText(String(value))),
@@ -21,7 +24,7 @@ const text = v.pipe(
 const count = v.pipe(v.number(), v.integer(), v.minValue(0))
 const labels = v.nullish(v.record(v.string(), v.nullish(text, '')), {})
 const quantities = v.nullish(v.record(v.string(), v.pipe(text, v.regex(QUANTITY_PATTERN))), {})
-const resources = v.nullish(object({ requests: quantities }), {})
+const resources = section({ requests: quantities })
 const effect = v.picklist(['NoSchedule', 'PreferNoSchedule', 'NoExecute'])
 const policy = optional(v.picklist(['Honor', 'Ignore']))
 const conditions = list(object({ type: text, status: text }))
@@ -46,14 +49,11 @@ const podAffinity = optional(
     ),
   }),
 )
-const affinity = v.nullish(
-  object({
-    nodeAffinity: optional(object({ requiredDuringSchedulingIgnoredDuringExecution: nodeSelector })),
-    podAffinity,
-    podAntiAffinity: podAffinity,
-  }),
-  {},
-)
+const affinity = section({
+  nodeAffinity: optional(object({ requiredDuringSchedulingIgnoredDuringExecution: nodeSelector })),
+  podAffinity,
+  podAntiAffinity: podAffinity,
+})
 const variables = v.pipe(
   v.unknown(),
   v.transform(
@@ -165,9 +165,9 @@ const controller = object({
     replicas: optional(count, 1),
     serviceName: optional(text),
     podManagementPolicy: optional(v.picklist(['OrderedReady', 'Parallel'])),
-    template: optional(object({ metadata: v.nullish(object({ labels }), {}), spec: optional(podSpec) })),
+    template: optional(object({ metadata: section({ labels }), spec: optional(podSpec) })),
   }),
-  status: v.nullish(object({ desiredNumberScheduled: optional(count), conditions }), {}),
+  status: section({ desiredNumberScheduled: optional(count), conditions }),
 })
 
 const webhookConfiguration = object({
@@ -188,8 +188,9 @@ const webhookConfiguration = object({
 export const keyIn = (owner: { namespace: string }, { namespace, name }: { namespace?: string; name: string }) =>
   `${namespace ?? owner.namespace}/${name}`
 
-const loadBalancerStatus = v.nullish(
-  object({ loadBalancer: optional(object({ ingress: list(object({ ip: optional(text) })) })) }),
+const loadBalancerStatus = v.pipe(
+  section({ loadBalancer: section({ ingress: list(object({ ip: optional(text) })) }) }),
+  v.transform(({ loadBalancer }) => ({ addresses: loadBalancer.ingress.flatMap(({ ip }) => ip ?? []) })),
 )
 const ingressBackend = optional(object({ service: optional(object({ name: text })) }))
 const ingress = v.pipe(
@@ -211,7 +212,7 @@ const ingress = v.pipe(
       backend => (backend?.service ? keyIn(metadata, backend.service) : []),
     ),
     hosts: spec.rules.flatMap(({ host }) => host ?? []),
-    addresses: status?.loadBalancer?.ingress.flatMap(({ ip }) => ip ?? []) ?? [],
+    addresses: status.addresses,
   })),
 )
 const reference = object({ namespace: optional(text), name: text })
@@ -236,7 +237,7 @@ const openShiftRoute = v.pipe(
   object({
     metadata,
     spec: object({ host: optional(text), to: reference, alternateBackends: list(reference) }),
-    status: v.nullish(object({ ingress: list(object({ routerName: optional(text, '') })) }), {}),
+    status: section({ ingress: list(object({ routerName: optional(text, '') })) }),
   }),
   v.transform(({ metadata, spec, status }) => ({
     metadata,
@@ -254,13 +255,10 @@ const plugin = object({ name: text, enabled: v.nullish(v.boolean(), true) })
 export const SCHEMAS = {
   Node: object({
     metadata,
-    spec: v.nullish(
-      object({
-        unschedulable: optional(v.boolean()),
-        taints: list(object({ key: text, value: optional(text), effect })),
-      }),
-      {},
-    ),
+    spec: section({
+      unschedulable: optional(v.boolean()),
+      taints: list(object({ key: text, value: optional(text), effect })),
+    }),
     status: object({
       allocatable: quantities,
       conditions,
@@ -271,10 +269,7 @@ export const SCHEMAS = {
     metadata,
     hasUnreadField,
     spec: podSpec,
-    status: v.nullish(
-      object({ phase: optional(text), conditions, containerStatuses, initContainerStatuses: containerStatuses }),
-      {},
-    ),
+    status: section({ phase: optional(text), conditions, containerStatuses, initContainerStatuses: containerStatuses }),
   }),
   Deployment: controller,
   StatefulSet: controller,
@@ -290,25 +285,19 @@ export const SCHEMAS = {
       glusterfs: presenceOnly,
       azureFile: presenceOnly,
       nfs,
-      csi: v.nullish(
-        object({
-          driver: optional(text, ''),
-          volumeHandle: optional(text, ''),
-          volumeAttributes: v.nullish(
-            object({
-              server: optional(text),
-              fsName: optional(text),
-              clusterID: optional(text),
-              numberOfReplicas: optional(text),
-            }),
-            {},
-          ),
+      csi: section({
+        driver: optional(text, ''),
+        volumeHandle: optional(text, ''),
+        volumeAttributes: section({
+          server: optional(text),
+          fsName: optional(text),
+          clusterID: optional(text),
+          numberOfReplicas: optional(text),
         }),
-        {},
-      ),
+      }),
       claimRef: optional(object({ namespace: optional(text, 'default'), name: text })),
     }),
-    status: v.nullish(object({ phase: optional(text) }), {}),
+    status: section({ phase: optional(text) }),
   }),
   PersistentVolumeClaim: object({ metadata, spec: object({ volumeName: optional(text) }) }),
   Namespace: object({ metadata }),
@@ -341,13 +330,10 @@ export const SCHEMAS = {
       gatewayClassName: text,
       listeners: list(object({ name: optional(text), protocol: optional(text, '') })),
     }),
-    status: v.nullish(
-      object({
-        addresses: list(object({ value: text })),
-        listeners: list(object({ name: optional(text), attachedRoutes: optional(count, 0) })),
-      }),
-      {},
-    ),
+    status: section({
+      addresses: list(object({ value: text })),
+      listeners: list(object({ name: optional(text), attachedRoutes: optional(count, 0) })),
+    }),
   }),
   HTTPRoute: gatewayRoute,
   GRPCRoute: gatewayRoute,

@@ -13,7 +13,7 @@ import type { Pod } from './objects.ts'
 
 /** Objects as they were parsed: a pod of each owner by `settingsKeyOf`, and the others by `namespace/name`. */
 export interface RawObjects {
-  readonly pods: Map<string, { readonly pod: Pod; readonly spec: unknown }>
+  readonly pods: Map<string, { readonly pod: Pod; readonly spec: RawSpec }>
   readonly configMaps: Map<string, unknown>
   /** By namespace. */
   readonly secretNames: Map<string, Set<string>>
@@ -80,15 +80,19 @@ export interface RawSpec {
   readonly automountServiceAccountToken?: unknown
 }
 
-export const TEXT_RECORD = v.record(v.string(), v.string())
+const TEXT_RECORD = v.record(v.string(), v.string())
 /** `$(NAME)` as Kubernetes expands it, or `${NAME}` and `$NAME` as a shell does. */
 const REFERENCE_PATTERN = /\$(?:\(([\w.-]+)\)|\{(\w+)\}|(\w+))/g
 /** Alone, in a list, or in the URL of a file. */
 const PATH = /(?<=^|[,;"']|(?:sqlite3?|file):\/{0,3})\/[^/,;"'][^,;"']*/g
+const PATH_OPTION = /(--?[\w.-]{1,80})[= ](["']?\/\S+)/g
 /** Variables that repeat each other could otherwise grow exponentially. */
 const MAX_EXPANDED_CHARACTERS = 2_000
 
 export const listOf = <T>(items: readonly T[] | undefined): readonly T[] => (Array.isArray(items) ? (items as T[]) : [])
+
+/** The data of a ConfigMap, or annotations. Undefined for anything else. */
+export const textsIn = (value: unknown) => (v.is(TEXT_RECORD, value) ? value : undefined)
 
 /** Its init containers come last. */
 export const containersOf = (spec: RawSpec) => [...listOf(spec.containers), ...listOf(spec.initContainers)]
@@ -133,23 +137,15 @@ export function keepsFilesOnNode({ metadata, spec: { volumes } }: Pod, spec: Raw
 }
 
 /** Whether a container writes its data in a volume that is deleted with its pod. */
-export function keepsDataInScratch(pod: Pod, spec: RawSpec, container: Container, values: ReadonlyMap<string, string>) {
-  const options = [...values.get('')!.matchAll(/(--?[\w.-]{1,80})[= ](["']?\/\S+)/g)].map(([, name, path]) => [
-    name,
-    path,
-  ])
+export function keepsDataInScratch(pod: Pod, spec: RawSpec, { container, command, values }: ReadContainer) {
+  const options = Array.from(command.matchAll(PATH_OPTION), ([, name, path]) => [name, path])
   const paths = [...values, ...options].flatMap(([name, value]) =>
     DATA_SETTING.test(name) && !SCRATCH_FOLDER.test(name) ? (value.match(PATH) ?? []).map(path => `${path}/`) : [],
   )
   const scratch = listOf(spec.volumes).filter((_, i) => /^(?:emptyDir|ephemeral)$/.test(pod.spec.volumes[i]?.type))
   const folders = listOf(container.volumeMounts).map(mount => `${String(mount?.mountPath).replace(/\/$/, '')}/`)
   // A path belongs to the deepest mount above it.
-  const named = paths.map(path =>
-    folders
-      .filter(folder => path.startsWith(folder))
-      .sort()
-      .at(-1),
-  )
+  const named = paths.map(path => folders.toSorted().findLast(folder => path.startsWith(folder)))
   return listOf(container.volumeMounts).some((mount, i) => {
     if (mount?.readOnly || !scratch.some(volume => volume?.name === mount?.name)) return false
     const isScratch = [folders[i], String(mount?.name)].some(text => SCRATCH_FOLDER.test(text))
@@ -162,12 +158,11 @@ export function readFiles(spec: RawSpec, namespace: string, configMaps: RawObjec
   return fileSourcesOf(spec)
     .flatMap(source => source?.configMap ?? [])
     .filter(({ name }) => !CERTIFICATE_CONFIG_MAP.test(String(name)))
-    .flatMap(({ name, items }) => {
-      const data = configMaps.get(`${namespace}/${String(name)}`)
-      return Object.entries(v.is(TEXT_RECORD, data) ? data : {})
+    .flatMap(({ name, items }) =>
+      Object.entries(textsIn(configMaps.get(`${namespace}/${String(name)}`)) ?? {})
         .filter(([file]) => listOf(items).length === 0 || listOf(items).some(item => item?.key === file))
-        .map(([file, content]) => ({ name: file, content }))
-    })
+        .map(([file, content]) => ({ name: file, content })),
+    )
 }
 
 /** Tells a ConfigMap that was not exported from a ConfigMap or a Secret that no longer exists. */
@@ -190,21 +185,31 @@ export function findAbsentObjects(spec: RawSpec, namespace: string, { configMaps
   const absentSettings = absentConfigMaps.filter(({ name }) => !CERTIFICATE_CONFIG_MAP.test(String(name)))
   return {
     lacksConfigMaps: !hasAll && absentSettings.length > 0,
+    /** Whether it was not exported or no longer exists, running pods still have its settings. */
     usesAbsentConfigMap: absentSettings.some(({ optional }) => !hasAll || optional !== true),
+    /** It requires a ConfigMap or a Secret that is not among those of its namespace. */
     hasMissingConfig: [...(hasAll ? absentConfigMaps : []), ...absentSecrets].some(({ optional }) => optional !== true),
   }
 }
 
+export type ReadContainer = ReturnType<typeof readContainers>[number]
+
+/** An init container is not `isRunning` once its pod has started, unless it is a sidecar. */
+export function readContainers(spec: RawSpec, namespace: string, configMaps: RawObjects['configMaps']) {
+  return containersOf(spec).map((container, i) => {
+    const isInit = i >= listOf(spec.containers).length
+    const isRunning = !isInit || container.restartPolicy === 'Always'
+    return { ...readEnvironment(container, namespace, configMaps), container, isInit, isRunning }
+  })
+}
+
 /** `values` holds the expanded variables by name, and the command line under an empty name. */
-export function readEnvironment(container: Container, namespace: string, configMaps: RawObjects['configMaps']) {
+function readEnvironment(container: Container, namespace: string, configMaps: RawObjects['configMaps']) {
   const values = new Map<string, string>()
   const secrets: string[] = []
   const hiddenNames: string[] = []
   let hasHiddenAddresses = false
-  function dataOf(name: unknown): Record<string, string> | undefined {
-    const data = configMaps.get(`${namespace}/${String(name)}`)
-    return v.is(TEXT_RECORD, data) ? data : undefined
-  }
+  const dataOf = (name: unknown) => textsIn(configMaps.get(`${namespace}/${String(name)}`))
   // Kubernetes gives each pod a variable with the address of each Service of its namespace.
   const valueOf = (name: string) =>
     values.get(name)?.slice(0, MAX_EXPANDED_CHARACTERS) ??
@@ -231,11 +236,12 @@ export function readEnvironment(container: Container, namespace: string, configM
     else if (secretKeyRef ?? configMapKeyRef) hiddenNames.push(name)
     if (secretKeyRef) secrets.push(String(secretKeyRef.name))
   }
-  values.set('', expand([...listOf(container.command), ...listOf(container.args)].join(' ')))
+  const command = expand([...listOf(container.command), ...listOf(container.args)].join(' '))
+  values.set('', command)
   hasHiddenAddresses ||= hiddenNames.some(name => HIDDEN_ADDRESS_VARIABLE.test(name))
   const startChecks = [container.startupProbe, container.lifecycle?.postStart].flatMap(toCommandLine).map(expand)
   const healthChecks = [container.readinessProbe, container.livenessProbe].flatMap(toCommandLine).map(expand)
-  return { values, startChecks, healthChecks, secrets, hiddenNames, hasHiddenAddresses }
+  return { values, command, startChecks, healthChecks, secrets, hiddenNames, hasHiddenAddresses }
 }
 
 /** Empty if the handler can call nothing but its own pod. */

@@ -169,7 +169,7 @@ function addObject(dump: Dump, raw: RawObjects, kind: Kind, value: object): void
       /^(?:Node|Namespace|PersistentVolume|CSIDriver)$/.test(kind) ? name : `${namespace}/${name}`,
       result.output,
     )
-    if (kind === 'Pod') raw.pods.set(settingsKeyOf(result.output as Pod), { pod: result.output as Pod, spec })
+    if (kind === 'Pod') raw.pods.set(settingsKeyOf(result.output as Pod), { pod: result.output as Pod, spec: spec! })
     if (kind === 'Ingress') raw.ingressAnnotations.set(`${namespace}/${name}`, metadata?.annotations)
     if (kind !== 'Node') return checkCount(objects.size, LIMITS.pods, `objets ${kind}`)
     return checkCount(objects.size, LIMITS.nodes, 'nœuds', 'Choisissez-en avec kubectl get nodes -l LABEL -o json.')

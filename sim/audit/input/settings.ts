@@ -3,33 +3,20 @@
  * Ingresses, once the whole dump is known. Values may be secrets, so none is kept: only the names of objects of the
  * dump, flags and counts.
  */
+import { uniq } from 'es-toolkit/array'
 import { memoize } from 'es-toolkit/function'
-import * as v from 'valibot'
 import { PROOFS } from '../facts/proofs.ts'
 import { listFileServers } from '../facts/storage.ts'
 import { createLocator, type Locator } from '../graph/absent-services.ts'
-import { findAddresses, indexPublicHosts, isDispensable, type Address } from '../graph/addresses.ts'
+import { findAddresses, isDispensable, type Address } from '../graph/addresses.ts'
 import { createStartCallFinder } from '../graph/start-calls.ts'
 import { createRegistryFinder } from '../graph/start-links.ts'
 import { VOTER_LIST_VARIABLE } from '../guesses/replication.ts'
 import { API_OPTION, AUTHENTICATION_ANNOTATION, LEADER_ELECTION, PASSIVE_ANNOTATION } from '../guesses/settings.ts'
-import type { Dump, NamedService } from './dump.ts'
+import type { Dump, NamedService, StartService } from './dump.ts'
 import { decodeFile, findAddressesInFile, withoutComments } from './files.ts'
-import { hasReadyCondition } from './objects.ts'
-import {
-  containersOf,
-  findAbsentObjects,
-  findMainContainer,
-  keepsDataInScratch,
-  keepsFilesOnNode,
-  listOf,
-  readEnvironment,
-  readFiles,
-  TEXT_RECORD,
-  withoutSidecarVolumes,
-  type RawObjects,
-  type RawSpec,
-} from './pod-spec.ts'
+import { hasReadyCondition, type ObjectOf, type Pod } from './objects.ts'
+import * as podSpec from './pod-spec.ts'
 import { findReplicationSettings } from './replication-settings.ts'
 import { findFixedPrimary, findReplication, findVaultStorage } from './replication.ts'
 import { runsTool } from './tools.ts'
@@ -38,165 +25,139 @@ const STATELESS_OWNERS = ['ReplicaSet', 'DaemonSet', 'Job', 'Node']
 /** MongoDB's option, the key of its file, and the variable of Bitnami's image. */
 const REPLICA_SET = /--replSet\b|replSetName|^MONGODB_REPLICA_SET_MODE=\w/m
 
-/** A variable or, under an empty name, a command line. */
-interface Setting {
-  readonly name: string
-  readonly value: string
-  readonly isInit: boolean
-  /** An init container runs only when the pod starts, unless it is a sidecar. */
-  readonly isRunning: boolean
+export type PodSettings = ReturnType<ReturnType<typeof createPodReader>>
+
+export function readSettings(dump: Dump, raw: podSpec.RawObjects): void {
+  const locator = createLocator(dump)
+  for (const [key, annotations] of raw.ingressAnnotations)
+    dump.gates.set(key, findGates(dump.Ingress.get(key)!, podSpec.textsIn(annotations) ?? {}, locator))
+  const readPod = createPodReader(dump, raw, locator)
+  for (const [key, { pod, spec }] of raw.pods) dump.settings.set(key, readPod(pod, spec))
 }
 
-export function readSettings(dump: Dump, raw: RawObjects): void {
-  const locate = createLocator(dump)
-  readGates(dump, raw, locate)
-  const [findServices, findRegistries] = [createServiceFinder(dump, locate), createRegistryFinder(dump, locate)]
-  const findStartCalls = createStartCallFinder(dump, locate)
+function createPodReader(dump: Dump, raw: podSpec.RawObjects, locator: Locator) {
+  const [findServices, findRegistries] = [createServiceFinder(dump, locator), createRegistryFinder(dump, locator)]
+  const findStartCalls = createStartCallFinder(dump, locator)
   const replicationSettingsIn = memoize(findReplicationSettings)
   const classes = new Set([...dump.Ingress.values()].map(ingress => ingress.className))
-  for (const [key, { pod, spec: rawSpec }] of raw.pods) {
-    const [{ namespace, name: podName, ownerReferences }, spec] = [pod.metadata, rawSpec as RawSpec]
-    const environments = containersOf(spec).map(container => readEnvironment(container, namespace, raw.configMaps))
-    const values = environments.flatMap(({ values }, i): Setting[] => {
-      const isInit = i >= pod.spec.containers.length
-      const isRunning =
-        !isInit || pod.spec.initContainers.at(i - pod.spec.containers.length)?.restartPolicy === 'Always'
-      return [...values].map(([name, value]) => ({ name, value, isInit, isRunning }))
-    })
-    const mounted = readFiles(spec, namespace, raw.configMaps)
+  return (pod: Pod, spec: podSpec.RawSpec) => {
+    const { namespace, name: podName, ownerReferences } = pod.metadata
+    const containers = podSpec.readContainers(spec, namespace, raw.configMaps)
+    const mounted = podSpec.readFiles(spec, namespace, raw.configMaps)
     const files = mounted.map(file => file.content)
-    const { services, initServices } = findServices(values, files, namespace)
-    const calls = findStartCalls({
-      namespace,
-      environments,
-      files: mounted,
-      commands: values.filter(({ name }) => name === ''),
-    })
+    const { services, initServices } = findServices(containers, files, namespace)
+    const calls = findStartCalls(containers, mounted, namespace)
     const absentServers = listFileServers(dump, pod).flatMap(host => {
-      const server = locate({ host, isCertain: false }, '')
+      const server = locator.locate({ host, isCertain: false }, '')
       return server && !dump.Service.has(server.service) ? { ...server, setting: 0 } : []
     })
-    const hiddenLines = environments.flatMap(each => each.hiddenNames.map(name => `${name}=*`))
-    const lines = values.map(({ name, value }) => `${name}=${value}`)
-    const mayHoldData = !STATELESS_OWNERS.includes(ownerReferences.at(0)?.kind ?? '') || keepsFilesOnNode(pod, spec)
-    const portNames = listOf(spec.containers).flatMap(({ ports }) => listOf(ports).map(port => String(port?.name)))
-    const main = findMainContainer(pod, spec)
+    const lines = containers.flatMap(linesOf)
+    const hiddenLines = containers.flatMap(each => each.hiddenNames.map(name => `${name}=*`))
+    const keepsFilesOnNode = podSpec.keepsFilesOnNode(pod, spec)
+    const mayHoldData = keepsFilesOnNode || !STATELESS_OWNERS.includes(ownerReferences.at(0)?.kind ?? '')
+    const ports = podSpec.listOf(spec.containers).flatMap(container => podSpec.listOf(container.ports))
+    const main = podSpec.findMainContainer(pod, spec)
     const program = pod.spec.containers[main]?.image.split(':')[0] ?? ''
     const servers = pod.spec.containers.map((container, i) => {
-      const isTool = runsTool(container, environments[i].values.get('')!, { isSidecar: i !== Math.max(main, 0) })
+      const isTool = runsTool(container, containers[i].command, { isSidecar: i !== Math.max(main, 0) })
       // A hook may start the server.
-      return isTool && !containersOf(spec)[i].lifecycle?.postStart ? '' : container.image.split(':')[0]
+      return isTool && !containers[i].container.lifecycle?.postStart ? '' : container.image.split(':')[0]
     })
-    const ownLines = [
-      ...Array.from(environments[main]?.values ?? [], ([name, value]) => `${name}=${value}`),
-      ...(mayHoldData ? readFiles(withoutSidecarVolumes(spec, main), namespace, raw.configMaps) : []).map(
-        file => file.content,
-      ),
-    ]
+    const ownSpec = mayHoldData ? podSpec.withoutSidecarVolumes(spec, main) : {}
+    const ownFiles = podSpec.readFiles(ownSpec, namespace, raw.configMaps).map(file => file.content)
+    const ownLines = [...(main < 0 ? [] : linesOf(containers[main])), ...ownFiles]
     const ownText = toText(ownLines)
-    const initText = toText(lines.filter((_, i) => !values[i].isRunning))
-    const primary = findFixedPrimary(podName, `${ownText}\n${initText}`)
-    const primaryPod = dump.Pod.get(`${namespace}/${primary}`)
-    const voterLists = values.filter(({ name }) => VOTER_LIST_VARIABLE.test(name))
-    const { serviceAccountName, automountServiceAccountToken } = spec
-    dump.settings.set(key, {
-      ...findAbsentObjects(spec, namespace, raw),
-      services: [...services, ...calls.whileRunning, ...absentServers],
-      startServices: [...initServices, ...calls.atStart, ...findRegistries(spec)],
-      hasScratchData: pod.spec.containers.some(
-        (_, i) =>
-          (main < 0 || i === main) && keepsDataInScratch(pod, spec, containersOf(spec)[i], environments[i].values),
-      ),
+    const allText = mayHoldData && toText([...lines, ...ports.map(port => String(port?.name)), ...files])
+    const initText = toText(containers.filter(each => !each.isRunning).flatMap(linesOf))
+    const primary = dump.Pod.get(`${namespace}/${findFixedPrimary(podName, `${ownText}\n${initText}`)}`)
+    const voterLists = containers.flatMap(each => [...each.values]).filter(([name]) => VOTER_LIST_VARIABLE.test(name))
+    const holders = containers.filter((each, i) => (main < 0 ? !each.isInit : i === main))
+    const account = spec.automountServiceAccountToken !== false && spec.serviceAccountName
+    return {
+      ...podSpec.findAbsentObjects(spec, namespace, raw),
+      services: [...services, ...calls.whileRunning, ...absentServers] as readonly NamedService[],
+      /** What its init containers, probes and start hooks call, and the registries of its images. */
+      startServices: [...initServices, ...calls.atStart, ...findRegistries(spec)] as readonly StartService[],
+      /** One of those calls goes to a host that is no Service of the dump. */
       callsOutsideAtStart: calls.goesOutside,
-      secrets: environments.flatMap(({ secrets }) => secrets),
-      hasHiddenAddresses: environments.some(({ hasHiddenAddresses }) => hasHiddenAddresses),
+      hasScratchData: holders.some(container => podSpec.keepsDataInScratch(pod, spec, container)),
+      /** The Secrets from which its variables come. */
+      secrets: containers.flatMap(({ secrets }) => secrets),
+      /** An address may come from a Secret or a ConfigMap that the audit does not see. */
+      hasHiddenAddresses: containers.some(({ hasHiddenAddresses }) => hasHiddenAddresses),
       electsLeaderInApi: lines.some(line => LEADER_ELECTION.test(line)),
-      readsApi: values.some(({ name, value, isRunning }) => name === '' && isRunning && API_OPTION.test(value)),
-      hasOwnToken:
-        Boolean(serviceAccountName) && serviceAccountName !== 'default' && automountServiceAccountToken !== false,
+      readsApi: containers.some(({ command, isRunning }) => isRunning && API_OPTION.test(command)),
+      hasOwnToken: Boolean(account) && account !== 'default',
       traits: {
         $program: program,
         $server: servers.join('\n'),
-        $replication: mayHoldData ? findReplication(podName, toText([...lines, ...portNames, ...files]), ownText) : '',
+        $replication: allText === false ? '' : findReplication(podName, allText, ownText),
         $replicaSet: String(REPLICA_SET.test(ownText)),
         $storage: findVaultStorage(pod, ownText),
       },
-      keepsFilesOnNode: keepsFilesOnNode(pod, spec),
+      keepsFilesOnNode,
+      /** What each row of `PROOFS` reads in the settings of its main container. */
       lossesByProof: PROOFS.map(({ losses }) => (losses ? losses(ownText, program) : Infinity)),
-      primaryNode: primaryPod && hasReadyCondition(primaryPod) ? primaryPod.spec.nodeName : undefined,
+      primaryNode: primary && hasReadyCondition(primary) ? primary.spec.nodeName : undefined,
       // A rule that looks up another setting takes the first.
-      replicationSettings: [...new Set([...ownLines, ...lines, ...hiddenLines, ...files])].flatMap(
-        replicationSettingsIn,
-      ),
-      listedVoterCount: Math.max(0, ...voterLists.map(({ value }) => countVoters(value))),
-      ingressClasses: values
-        .flatMap(({ name, value }) => (name === '' ? (/ingress[.-]?class[= ]([\w.-]+)/i.exec(value)?.[1] ?? []) : []))
+      replicationSettings: uniq([...ownLines, ...lines, ...hiddenLines, ...files]).flatMap(replicationSettingsIn),
+      listedVoterCount: Math.max(0, ...voterLists.map(([, list]) => countVoters(list))),
+      /** The classes of the dump's Ingresses that its arguments claim. */
+      ingressClasses: containers
+        .flatMap(({ command }) => /ingress[.-]?class[= ]([\w.-]+)/i.exec(command)?.[1] ?? [])
         .filter(name => classes.has(name)),
-    })
+    }
   }
 }
 
+const linesOf = ({ values }: podSpec.ReadContainer) => Array.from(values, ([name, value]) => `${name}=${value}`)
 const toText = (settings: readonly string[]) => settings.flatMap(withoutComments).join('\n')
 
 /** Returns a function that finds the Services that a pod names, and those that its init containers need. */
-function createServiceFinder(dump: Dump, locate: Locator) {
-  const publicHosts = indexPublicHosts(dump)
+function createServiceFinder(dump: Dump, { locate, publishedAt }: Locator) {
   const findersByName = memoize((name: string) => memoize((value: string) => findAddresses(name, value)))
-  const addressesOf = ({ name, value }: Setting) => findersByName(name)(value)
   const addressesIn = memoize(findAddressesInFile)
 
-  return (values: readonly Setting[], files: readonly string[], namespace: string) => {
+  return (containers: readonly podSpec.ReadContainer[], files: readonly string[], namespace: string) => {
     function servicesAt(named: Address, setting: number, isMentioned = false): NamedService[] {
       const address = locate(named, namespace)
       if (address === undefined) {
         // A public address may only be there to build links, and one that several Services share names none of them.
-        const published = publicHosts.get(named.host) ?? []
-        return named.isCertain && published.length === 1
-          ? [{ service: published[0], isCertain: false, isMentioned: true, setting }]
-          : []
+        const published = named.isCertain ? publishedAt(named.host) : []
+        return published.length === 1 ? [{ service: published[0], isCertain: false, isMentioned: true, setting }] : []
       }
       const pod = dump.Pod.has(`${address.service.split('/')[0]}/${address.pod}`) ? address.pod : undefined
       return [{ ...address, pod, isCertain: address.isCertain && !isMentioned, isMentioned, setting }]
     }
-    const initAddressesOf = (each: Setting) =>
-      each.isInit ? [...addressesOf(each), ...addressesIn(decodeFile(each.value))] : []
-    return {
-      services: [
-        ...values.flatMap((each, i) =>
-          addressesOf(each).flatMap(address =>
-            servicesAt({ ...address, isCertain: address.isCertain && each.isRunning }, i),
-          ),
-        ),
-        ...files.flatMap((file, i) =>
-          addressesIn(file).flatMap(address => servicesAt(address, values.length + i, true)),
-        ),
-      ],
-      initServices: values.flatMap((each, i) => initAddressesOf(each).flatMap(address => servicesAt(address, i))),
-    }
+    const settings = containers.flatMap(({ values, isInit, isRunning }) =>
+      Array.from(values, ([name, value]) => ({ value, isInit, isRunning, addresses: findersByName(name)(value) })),
+    )
+    const named = settings.flatMap(({ addresses, isRunning }, i) =>
+      addresses.flatMap(address => servicesAt({ ...address, isCertain: address.isCertain && isRunning }, i)),
+    )
+    const mentioned = files.flatMap((file, i) =>
+      addressesIn(file).flatMap(each => servicesAt(each, settings.length + i, true)),
+    )
+    const initServices = settings.flatMap(({ addresses, value, isInit }, i) =>
+      isInit ? [...addresses, ...addressesIn(decodeFile(value))].flatMap(address => servicesAt(address, i)) : [],
+    )
+    return { services: [...named, ...mentioned], initServices }
   }
 }
 
 /** A proxy fails each request whose authentication service does not answer. Other annotations only suggest a need. */
-function readGates(dump: Dump, { ingressAnnotations }: RawObjects, locate: Locator): void {
-  const publicHosts = indexPublicHosts(dump)
-  for (const [key, annotations] of ingressAnnotations) {
-    if (!v.is(TEXT_RECORD, annotations)) continue
-    const { hosts, services: own } = dump.Ingress.get(key)!
-    const gates = Object.entries(annotations).flatMap(([name, value]) => {
-      if (PASSIVE_ANNOTATION.test(name) || isDispensable(name)) return []
-      const isAuthentication = AUTHENTICATION_ANNOTATION.test(name)
+function findGates({ hosts, services }: ObjectOf<'Ingress'>, annotations: Record<string, string>, locator: Locator) {
+  return Object.entries(annotations).flatMap(([name, value]) => {
+    if (PASSIVE_ANNOTATION.test(name) || isDispensable(name)) return []
+    const isAuthentication = AUTHENTICATION_ANNOTATION.test(name)
+    return findAddressesInFile(value.replaceAll(/\$(?:http_)?host\b/g, () => hosts.at(0) ?? '')).flatMap(address => {
       // A proxy runs in another namespace, so a short name is not one of this Ingress's neighbours.
-      return findAddressesInFile(value.replaceAll(/\$(?:http_)?host\b/g, () => hosts.at(0) ?? '')).flatMap(
-        ({ host, isExplicit }) => {
-          const { service: internal, mayBeAlias } = locate({ host, isCertain: true, isExplicit }, '') ?? {}
-          const published = isAuthentication ? (publicHosts.get(host) ?? []) : []
-          const named = (internal ? [internal] : published).filter(service => !own.includes(service))
-          return named.map(service => ({ service, mayBeAlias, isCertain: isAuthentication && named.length === 1 }))
-        },
-      )
+      const { service: internal, mayBeAlias } = locator.locate(address, '') ?? {}
+      const published = isAuthentication ? locator.publishedAt(address.host) : []
+      const named = (internal ? [internal] : published).filter(service => !services.includes(service))
+      return named.map(service => ({ service, mayBeAlias, isCertain: isAuthentication && named.length === 1 }))
     })
-    dump.gates.set(key, gates)
-  }
+  })
 }
 
 /** ZooKeeper separates its servers with spaces or semicolons. A server has two ports, and its client address one. */

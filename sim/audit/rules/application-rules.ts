@@ -67,13 +67,8 @@ function findRelabelling({ members, installation }: Application, { all, controlP
   if (returning === undefined)
     return { relabelling: 'no-operator', operator: operators[0].workload.name, outcome: 'manual', cause: 'primary' }
   if (sum(operators, 'afterLoss') > 0) return { ...failover, relabelling: 'operator' }
-  return {
-    ...failover,
-    relabelling: 'late',
-    cause: 'primary',
-    caveats: returning.caveats,
-    outageSeconds: returning.outageSeconds ?? 0,
-  }
+  const { caveats, outageSeconds } = returning
+  return { ...failover, relabelling: 'late', cause: 'primary', caveats, outageSeconds: outageSeconds ?? 0 }
 }
 
 /** Names what the application waits for in order to start, if that changed its verdict. */

@@ -19,14 +19,9 @@ import {
 } from '../infrastructure.ts'
 import type { CutReport, Setup, ZoneReport } from '../types.ts'
 import type { Caveat } from '../wording/caveats.ts'
-import { applyFirst, judge, type ApiFinding, type Finding, type Judged, type Votes } from './findings.ts'
+import { applyFirst, judge, type ApiFinding, type Finding, type Votes } from './findings.ts'
 
-export interface JudgedApi extends Judged {
-  readonly status: ZoneReport['api']
-  readonly votes: Votes
-  /** The site of each member of etcd. */
-  readonly memberSites: readonly string[]
-}
+export type JudgedApi = ReturnType<typeof judgeApi>
 
 interface ApiFacts {
   readonly setup: Setup
@@ -64,13 +59,13 @@ const IF_API_ANSWERS: readonly ApiRule[] = [
   },
 ]
 
-export function judgeApi(setup: Setup, site: string, state: PlatformState): JudgedApi {
+export function judgeApi(setup: Setup, site: string, state: PlatformState) {
   const members = etcdMembers(setup)
   const votes = { left: members.filter(member => member.isUp && member.site !== site).length, total: members.length }
   const finding = applyFirst(state.apiUp ? IF_API_ANSWERS : IF_API_STOPS, { setup, site, state, votes })!
   const judged = judge(state.apiUp ? finding : { ...finding, outcome: 'down' })
   const { outcome } = judged.verdict
-  const status = outcome === 'down' || outcome === 'unknown' ? outcome : 'up'
+  const status: ZoneReport['api'] = outcome === 'down' || outcome === 'unknown' ? outcome : 'up'
   return { ...judged, status, votes, memberSites: members.map(member => member.site) }
 }
 

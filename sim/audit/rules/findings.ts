@@ -1,11 +1,11 @@
 /** What the rules can find about an application, and the one function that turns findings into a verdict. */
-import type { Sites, Weight } from '../facts/tolerance.ts'
 import { isSafe, isStopped, rankOf } from '../outcomes.ts'
-import type { Essential, Product } from '../facts/products.ts'
+import type { Essential } from '../facts/products.ts'
 import type { WorkloadFacts } from '../facts/survival.ts'
-import type { Outcome, ReadyPod, ReplicationSetting, Verdict, Workload, WorkloadId } from '../types.ts'
+import type { Outcome, ReadyPod, Verdict, Workload, WorkloadId } from '../types.ts'
 import type { Cause } from '../wording/causes.ts'
 import type { Caveat } from '../wording/caveats.ts'
+import type { InstallationFacts } from './members.ts'
 
 /** What a link does to the application at its start. */
 export interface Effect {
@@ -37,19 +37,17 @@ export interface Votes {
 /** The first finding of an application that is no known product. */
 export type WorkloadFinding =
   | { kind: 'not-evaluated'; blockers: readonly Caveat[] }
-  | { kind: 'idle-controller' | 'preempts' }
+  | { kind: 'idle-controller' | 'preempts' | 'has-all-pods' }
   | { kind: 'lacks-pods'; obstacle: Cause }
-  | { kind: 'has-all-pods' }
 
 /** The first finding of a known product. `unless` is what the dump does not show, and that could lift a stop. */
 export type ProductFinding = { unless?: 'outside-voter' | 'replica-elsewhere' } & (
   | { kind: 'not-evaluated'; blockers: readonly Caveat[] }
   | { kind: 'holds' | 'restarts' | 'storage-down' | 'had-no-quorum' | 'read-only' | 'isolated-primary' }
   | { kind: 'few-copies'; left: number; total: number }
-  | { kind: 'no-copy' }
   | { kind: 'no-essential'; essential: Essential }
   | { kind: 'no-quorum' | 'needs-outside-voter' | 'cannot-promote'; votes: Votes }
-  | { kind: 'no-failover' | 'primary-restart' }
+  | { kind: 'no-copy' | 'no-failover' | 'primary-restart' }
   | { kind: 'failover'; awaitsOperator: boolean }
 )
 
@@ -106,7 +104,12 @@ export type Members = readonly JudgedWorkload[]
 /** Serving pods. */
 export type PodCounts = Readonly<Record<'desired' | 'before' | 'afterLoss' | 'atEnd' | 'afterFencing', number>>
 
-export interface SiteFacts extends Sites {
+export interface SiteFacts {
+  /** The lost one. */
+  readonly site: string
+  readonly siteOfPod: (pod: ReadyPod) => string
+  /** Whether the user said that the storage system of this member survives. */
+  readonly isVouchedFor: (member: Workload) => boolean
   readonly lostNodes: ReadonlySet<string>
   /** Why nothing can act through the API, if that is so. */
   readonly controlPlaneObstacle?: 'api' | 'controllers'
@@ -118,23 +121,6 @@ export interface SiteFacts extends Sites {
   readonly all: Members
   /** Those that vote for others, and hold no data. */
   readonly tiebreakers: Members
-}
-
-export interface InstallationFacts extends Weight {
-  readonly product: Product
-  readonly site: SiteFacts
-  readonly members: Members
-  readonly voters: Members
-  readonly copies: Members
-  readonly operators: Members
-  /** The voters that count: its own, or those of the installation that votes for it. */
-  readonly electorate: Members
-  /** Its voters may run elsewhere, as with Kafka and a separate ZooKeeper, or be members whose roles are not shown. */
-  readonly hasUnseenVoters: boolean
-  readonly losesMostCopies: boolean
-  /** If no label shows the primary, it may be any copy. */
-  readonly lostPrimaries: readonly ReadyPod[]
-  readonly settings: readonly (readonly ReplicationSetting[])[]
 }
 
 export interface Application extends Judged {

@@ -1,11 +1,13 @@
 /** What the loss of a site leaves of one installation of a known product: its votes, its copies and its primary. */
 import { majorityOf } from '../../worlds/platform/rules.ts'
 import type { Product } from '../facts/products.ts'
-import { weighProduct } from '../facts/tolerance.ts'
-import { applicationIdOf, matches, productOf } from '../facts/traits.ts'
+import type { Weight } from '../facts/tolerance.ts'
+import { applicationIdOf, applicationKeyOf, matches, productOf } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
-import { isSameWorkload, keyOf } from '../workload-id.ts'
-import type { InstallationFacts, JudgedWorkload, Members, PodCounts, SiteFacts } from './findings.ts'
+import type { Workload } from '../types.ts'
+import type { Caveat } from '../wording/caveats.ts'
+import { isSameWorkload } from '../workload-id.ts'
+import type { JudgedWorkload, Members, PodCounts, SiteFacts } from './findings.ts'
 
 export const sum = (members: Members, key: keyof PodCounts) =>
   members.reduce((total, { counts }) => total + counts[key], 0)
@@ -16,10 +18,12 @@ export const copiesOf = (members: Members) => members.filter(({ workload }) => w
 const votersOf = (members: Members) => members.filter(({ workload }) => workload.membership?.isVoter)
 
 export const groupApplications = (workloads: Members) => [
-  ...groupBy(workloads, ({ workload }) => keyOf(applicationIdOf(workload))).values(),
+  ...groupBy(workloads, ({ workload }) => applicationKeyOf(workload)).values(),
 ]
 
-export function findInstallationFacts(product: Product, members: Members, site: SiteFacts): InstallationFacts {
+export type InstallationFacts = ReturnType<typeof findInstallationFacts>
+
+export function findInstallationFacts(product: Product, members: Members, site: SiteFacts) {
   const [voters, copies] = [votersOf(members), copiesOf(members)]
   const named = voters.length > 0 ? [] : findNamedVoters(product, members, site.all)
   // If no member is known to hold the data, any may.
@@ -36,9 +40,12 @@ export function findInstallationFacts(product: Product, members: Members, site: 
     voters,
     copies,
     operators: product.operator ? site.all.filter(({ workload }) => matches(product.operator, workload.traits)) : [],
+    /** The voters that count: its own, or those of the installation that votes for it. */
     electorate: [voters, named].find(each => each.length > 0) ?? findNeighbourVoters(product, members, site.all),
+    /** Its voters may run elsewhere, as with Kafka and a separate ZooKeeper, or be members whose roles are hidden. */
     hasUnseenVoters: product.voters !== undefined && voters.length + named.length === 0,
     losesMostCopies: losesCopies && sum(copies, 'atEnd') < majority,
+    /** If no label shows the primary, it may be any copy. */
     lostPrimaries: (primaries.length > 0 ? primaries : podsOf(copies)).filter(pod => site.siteOfPod(pod) === site.site),
     settings: members.flatMap(({ workload }) => workload.replicationSettings ?? []),
   }
@@ -59,4 +66,22 @@ function findNeighbourVoters({ externalVoters }: Product, [{ workload: member }]
     workload.namespace === member.namespace && productOf(workload)?.name === externalVoters
   const installations = externalVoters ? groupApplications(all.filter(isCandidate)) : []
   return installations.length === 1 ? installations[0] : []
+}
+
+/** For a known product that loses a copy. `setting` is what decides its number of copies, if anything does. */
+function weighProduct(setting: Caveat | undefined, workloads: readonly Workload[], sites: SiteFacts): Weight {
+  const isProved = workloads.every(({ proof }) => proof && proof.losses > 0 && !proof.needs)
+  if (!setting) return { isSettled: isProved }
+  if (workloads.every(each => each.proof?.needs === 'answer' && sites.isVouchedFor(each))) return { isSettled: true }
+  if (!losesOneCopyOfThree(workloads, sites)) return { isSettled: false }
+  return { isSettled: isProved, assumed: isProved ? undefined : setting }
+}
+
+/** The layout that these products recommend: copies on three sites, of which the lost one has a single member. */
+function losesOneCopyOfThree(members: readonly Workload[], { site, siteOfPod }: SiteFacts): boolean {
+  const pods = members.flatMap(({ membership, pods }) => (membership?.holdsData ? pods : []))
+  // Such a product counts nodes, whatever the number of its daemons on each.
+  const countsNodes = members[0].membership?.product.minCopyNodes !== undefined
+  const lost = new Set(pods.filter(pod => siteOfPod(pod) === site).map(pod => (countsNodes ? pod.node : pod)))
+  return new Set(pods.map(siteOfPod)).size >= 3 && lost.size === 1
 }

@@ -4,8 +4,8 @@ import { DEFAULT_STARTUP_DURATION } from '../../worlds/platform/description.ts'
 import { FAILSAFE_MODE, ISOLATION_CHECK } from '../facts/setting-rules.ts'
 import { applicationIdOf, matches } from '../facts/traits.ts'
 import type { Caveat } from '../wording/caveats.ts'
-import { applyFirst, type Finding, type InstallationFacts, type ProductFinding } from './findings.ts'
-import { lossesOf, sum } from './members.ts'
+import { applyFirst, type Finding, type ProductFinding } from './findings.ts'
+import { lossesOf, sum, type InstallationFacts } from './members.ts'
 import { settingOf } from './setting-doubts.ts'
 
 type PrimaryRule = (facts: InstallationFacts) => Finding<ProductFinding> | false | undefined
@@ -68,7 +68,7 @@ function failOver(facts: InstallationFacts): Finding<ProductFinding> {
   const delay = settingOf(facts, 'failoverDelay') || 0
   const vmSeconds = site.restartSecondsOf(lostPrimaries.map(pod => pod.node)) ?? Infinity
   const restartSeconds = vmSeconds + DEFAULT_STARTUP_DURATION / SECOND
-  if (restartSeconds <= delay && members.every(({ facts }) => facts.loss.lostVolumes === 0))
+  if (restartSeconds <= delay && members.every(({ facts }) => facts.lostVolumes === 0))
     return { ...recovery, kind: 'primary-restart', cause: 'primary-restart', outageSeconds: restartSeconds }
   // `failoverDelay` starts once the primary is seen as not Ready: its node is seen as lost, or has restarted.
   const delayStart = delay > 0 ? Math.min(site.detectionSeconds, vmSeconds) : 0

@@ -1,7 +1,7 @@
 /** Runs the rules on the loss of one site, in their order: API, workloads, applications, links, then the witness. */
 import { SECOND } from '../../kernel/time.ts'
-import { findBlockedWorkloads, findInterrupted, findInterruptedWebhooks } from '../facts/interruptions.ts'
-import { findLossFacts, type SimulatedLoss } from '../facts/loss.ts'
+import { findBlockedWorkloads } from '../facts/interruptions.ts'
+import { findLossFacts } from '../facts/loss.ts'
 import { findWorkloadFacts, type StorageOutages } from '../facts/survival.ts'
 import { applicationIdOf } from '../facts/traits.ts'
 import { isSystemVouchedFor } from '../facts/volumes.ts'
@@ -58,16 +58,6 @@ function judgeLoss(setup: Setup, site: string, onProgress?: (share: number) => v
   const { state, runs } = searchOrders(setup, { site, blocked }, onProgress)
   const api = judgeApi(setup, site, state)
   const [lostNodes, siteByNode] = [nodeNamesOn(setup, site), indexSites(setup)]
-  const loss: SimulatedLoss = {
-    site,
-    blocked,
-    api: api.status,
-    results: runs.map(run => run.results),
-    lostDns: findInterrupted(workloads, 'dns', lostNodes),
-    lostIngresses: findInterrupted(workloads, 'ingress', lostNodes),
-    // Without an API, no pod is created for a webhook to refuse.
-    webhooks: api.status === 'down' ? [] : findInterruptedWebhooks(setup, site),
-  }
   const withoutControllers = api.verdict.cause === 'controllers' ? 'controllers' : undefined
   const siteFactsOf = (all: Members): SiteFacts => ({
     all,
@@ -83,13 +73,13 @@ function judgeLoss(setup: Setup, site: string, onProgress?: (share: number) => v
   const restarting = [...workloads.keys()].filter(
     i => api.status !== 'down' && !blocked.has(i) && workloads[i].pods.some(pod => lostNodes.has(pod.node)),
   )
-  const facts = findLossFacts(setup, loss)
-  const lostDns = loss.lostDns.map(workload => workloads.indexOf(workload))
+  const facts = findLossFacts(setup, { site, blocked, api: api.status, results: runs.map(run => run.results) })
+  const lostDns = facts.interrupted.lostDns.map(workload => workloads.indexOf(workload))
   const settled = settleWaits(listStartLinks(setup.cluster, restarting), waits => {
     const { applications, ...rest } = judgeApplications(facts, waits, siteFactsOf)
     return { ...rest, ...followLinks(applications, { ...rest.site, lostDns, services }) }
   })
-  const applications = settled.applications.flatMap(each => addRoles(each, loss, settled))
+  const applications = settled.applications.flatMap(each => addRoles(each, facts.interrupted, settled))
   return { site: settled.site, api, applications: applications.sort((a, b) => rankOf(a.verdict) - rankOf(b.verdict)) }
 }
 
@@ -117,7 +107,7 @@ function judgeApplications(facts: ReturnType<typeof findLossFacts>, waits: Waits
 /** Adds what an application is to the others, and the storage that it stops with. */
 function addRoles(
   application: Application,
-  { lostDns, lostIngresses, webhooks }: SimulatedLoss,
+  { lostDns, lostIngresses, webhooks }: ReturnType<typeof findLossFacts>['interrupted'],
   { site, outages, stoppedStorage }: Omit<ReturnType<typeof judgeApplications>, 'applications'>,
 ): JudgedApplication | JudgedApplication[] {
   const { members, verdict } = application

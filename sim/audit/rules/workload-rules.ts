@@ -6,7 +6,7 @@ import type { Caveat } from '../wording/caveats.ts'
 import { findDoubts, isBlocking, subjectOf } from './doubt-rules.ts'
 import { applyFirst, judge, type Finding, type JudgedWorkload, type WorkloadFinding } from './findings.ts'
 
-interface Case extends Pick<WorkloadFacts, 'workload' | 'worst' | 'sparesLostPods' | 'storageReturn'> {
+interface Case extends WorkloadFacts {
   readonly caveats: readonly Caveat[]
   readonly blockers: readonly Caveat[]
   /** Why it ends with fewer pods than it had, if it does. */
@@ -31,12 +31,8 @@ const WORKLOAD_RULES: readonly ((subject: Case) => Finding<WorkloadFinding> | fa
   },
   function evictsLowerPriorities({ obstacle, worst }) {
     if (obstacle !== 'resources' || !worst.risks.includes('preempts')) return undefined
-    return {
-      kind: 'preempts',
-      outcome: 'conditional',
-      cause: obstacle,
-      outageSeconds: worst.servingAfterLoss > 0 ? 0 : null,
-    }
+    const outageSeconds = worst.servingAfterLoss > 0 ? 0 : null
+    return { kind: 'preempts', outcome: 'conditional', cause: obstacle, outageSeconds }
   },
   function membersMayLackQuorum({ obstacle, caveats, worst }) {
     const isAtRisk = worst.servingAtEnd > 0 && (caveats.includes('quorum') || caveats.includes('node-data'))
@@ -64,13 +60,13 @@ const WORKLOAD_RULES: readonly ((subject: Case) => Finding<WorkloadFinding> | fa
 ]
 
 export function judgeWorkload(facts: WorkloadFacts): JudgedWorkload {
-  const { workload, worst, survivorCount, sparesLostPods, storageReturn } = facts
+  const { workload, worst, survivorCount } = facts
   const caveats = findDoubts(facts)
   // What the model ignores about placement only adds constraints, so it cannot save pods that no node can take.
   const blockers = caveats.filter(
     each => isBlocking(each) && !(worst.placementObstacle && subjectOf(each) === 'new-pods'),
   )
-  const subject = { workload, worst, sparesLostPods, storageReturn, caveats, blockers, obstacle: findObstacle(facts) }
+  const subject = { ...facts, caveats, blockers, obstacle: findObstacle(facts) }
   const isKnown = blockers.length === 0
   const usual = caveats.includes('quorum') ? facts.data.assumed : caveats.find(each => each === 'default-parity')
   const details = { caveats, outageSeconds: worst.outageSeconds, assumed: isKnown ? usual : undefined }
@@ -85,16 +81,16 @@ export function judgeWorkload(facts: WorkloadFacts): JudgedWorkload {
 }
 
 /** `unready` means that the pods were missing before the loss. */
-function findObstacle({ workload: { kind }, worst, loss, cluster }: WorkloadFacts): Cause | undefined {
+function findObstacle({ workload: { kind }, worst, lostPods, blockedBy, cluster }: WorkloadFacts): Cause | undefined {
   // A workload is compared with what it had before the loss, and needs no per-node pod on a node that is gone.
   const isPerNode = kind === 'DaemonSet' || kind === 'Node'
-  if (worst.servingAtEnd >= Math.max(1, worst.servingBefore - (isPerNode ? loss.lostPods : 0))) return undefined
+  if (worst.servingAtEnd >= Math.max(1, worst.servingBefore - (isPerNode ? lostPods : 0))) return undefined
   if (worst.servingAtEnd >= worst.servingBefore) return 'unready'
   if (cluster.isOnlySite) return 'single-site'
   if (kind === 'Pod' && worst.placementObstacle !== 'storage-down') return 'bare-pod'
   if (worst.placementObstacle) return worst.placementObstacle
   if (isPerNode) return 'no-node'
-  if (loss.blockedBy && worst.obstacle !== 'api') return loss.blockedBy
+  if (blockedBy && worst.obstacle !== 'api') return blockedBy
   if (worst.obstacle === 'evictions-stopped' && cluster.isZoneLabelled) return 'zone-partly-up'
   // If tainting the lost nodes out-of-service (fencing) brings no pod back, what still blocks them after it is the real
   // cause. Stopped evictions are reported as they are.

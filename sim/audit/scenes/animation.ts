@@ -13,29 +13,15 @@ import { isWitnessAssumed, rankedSiteNames } from '../infrastructure.ts'
 import { isSafe, isStopped } from '../outcomes.ts'
 import { subjectOf } from '../rules/doubt-rules.ts'
 import { searchOrders } from '../simulation/search.ts'
-import {
-  compareWorstFirst,
-  LOSS_AT,
-  simulateLoss,
-  startSimulation,
-  type Loss,
-  type Order,
-} from '../simulation/site-loss.ts'
+import { compareWorstFirst, LOSS_AT, simulateLoss, startSimulation, type Loss } from '../simulation/site-loss.ts'
 import { indexSites } from '../sites.ts'
-import type {
-  AnimationStep,
-  ApplicationReport,
-  LossAnimation,
-  Setup,
-  Workload,
-  WorkloadId,
-  ZoneReport,
-} from '../types.ts'
+import type { ApplicationReport, Setup, Workload, WorkloadId, ZoneReport } from '../types.ts'
 import type { Cause } from '../wording/causes.ts'
 import { isSameWorkload } from '../workload-id.ts'
 import { drawMembers } from './members.ts'
 import { animateProduct, type Layout } from './product-simulations.ts'
 import { withShortNames } from './short-names.ts'
+import type { AnimationStep, LossAnimation } from './steps.ts'
 
 /** Beyond this, nodes are too small to draw, so pods are drawn directly on their site. */
 const MAX_NODES_DRAWN = 8
@@ -49,12 +35,7 @@ const UNMODELLED_CAUSES: readonly Cause[] = ['dependency', 'storage-down']
  * A scene is used only if it models the cause of the verdict. Otherwise, the members are drawn by site.
  * @param application without it, only the control plane is shown
  */
-export function animateLoss(
-  setup: Setup,
-  site: string,
-  application?: WorkloadId,
-  zoneReport?: ZoneReport,
-): LossAnimation {
+export function animateLoss(setup: Setup, site: string, application?: WorkloadId, zoneReport?: ZoneReport) {
   if (application === undefined) return animatePods(setup, site)
   const { workloads } = setup.cluster
   const members = workloads.filter(workload => isSameWorkload(applicationIdOf(workload), application))
@@ -86,12 +67,8 @@ function animatePods(setup: Setup, site: string, target?: Workload): LossAnimati
   const { workloads } = setup.cluster
   const loss = { site, blocked: findBlockedWorkloads(setup, site) }
   const index = target && workloads.indexOf(target)
-  const simulation = startSimulation(
-    setup,
-    loss,
-    index === undefined ? { index: 0 } : findWorstOrder(setup, loss, index),
-    index,
-  )
+  const order = index === undefined ? { index: 0 } : findWorstOrder(setup, loss, index)
+  const simulation = startSimulation(setup, loss, order, index)
   const { state, kernel } = simulation.engine
   const steps: AnimationStep<PlatformView>[] = []
   function captureStep(isLast = false): void {
@@ -145,7 +122,7 @@ function findLayout(setup: Setup, members: readonly Workload[], lostSite: string
   return isDrawable ? { sites, voters, copies } : undefined
 }
 
-function findWorstOrder(setup: Setup, loss: Loss, workload: number): Order {
+function findWorstOrder(setup: Setup, loss: Loss, workload: number) {
   const { runs } = searchOrders(setup, loss)
   return runs.toSorted((a, b) => compareWorstFirst(a.results[workload], b.results[workload]))[0].order
 }

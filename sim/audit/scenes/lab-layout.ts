@@ -12,14 +12,6 @@ import { countUnplacedNodes, listSiteSetups } from '../sites.ts'
 import type { Setup } from '../types.ts'
 import { listText } from '../wording/text.ts'
 
-export interface LabLayout {
-  readonly architecture: Architecture
-  /** The cluster's sites that stand for A, B and, if the lab has it, C. */
-  readonly sites: readonly string[]
-  /** What the lab cannot reproduce, in French. */
-  readonly differences: readonly string[]
-}
-
 type Site = ReturnType<typeof rankSites>[number]
 type Votes = readonly number[]
 
@@ -29,8 +21,11 @@ const LAYOUTS = COUNTS.flatMap(a => COUNTS.flatMap(b => COUNTS.map(c => [a, b, c
 )
 const MANAGED_VOTES = [1, 1, 1]
 
-/** Null if the cluster has no link to cut, or if its nodes or its etcd are not placed. */
-export function findLabLayout(audited: Setup): LabLayout | null {
+/**
+ * `sites` stand for A, B and, if the lab has it, C. `differences` is what the lab cannot reproduce, in French.
+ * Null if the cluster has no link to cut, or if its nodes or its etcd are not placed.
+ */
+export function findLabLayout(audited: Setup) {
   const [setup] = listSiteSetups(audited)
   const sites = rankSites(setup)
   const votes = setup.answers.etcd === 'managed' ? MANAGED_VOTES : sites.map(site => site.votes)
@@ -78,16 +73,10 @@ function closestLayout(votes: Votes): Architecture['controlPlanes'] {
 function listSiteDifferences(drawn: readonly Site[]): string[] {
   // Without any worker, the applications run on the control planes.
   const hasWorkers = (site: Site) => site.workers > 0 || drawn.every(each => each.workers === 0)
-  return [
-    ...drawn
-      .slice(0, 2)
-      .filter(site => !hasWorkers(site))
-      .map(({ name }) => `${name} y a des workers`),
-    ...drawn
-      .slice(2)
-      .filter(hasWorkers)
-      .map(({ name }) => `${name} n’y porte qu’une voix, sans application`),
-  ]
+  return drawn.flatMap((site, i) => {
+    if (i < 2) return hasWorkers(site) ? [] : `${site.name} y a des workers`
+    return hasWorkers(site) ? `${site.name} n’y porte qu’une voix, sans application` : []
+  })
 }
 
 function listEtcdDifferences(setup: Setup) {

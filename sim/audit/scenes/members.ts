@@ -4,16 +4,26 @@ import { applicationIdOf, productOf } from '../facts/traits.ts'
 import { etcdMembers, rankedSiteNames } from '../infrastructure.ts'
 import { isStopped } from '../outcomes.ts'
 import { indexSites } from '../sites.ts'
-import type {
-  ApplicationReport,
-  LossAnimation,
-  MemberGroup,
-  MembersView,
-  Setup,
-  Workload,
-  ZoneReport,
-} from '../types.ts'
+import type { ApplicationReport, ReadyPod, Setup, Workload, ZoneReport } from '../types.ts'
 import { isSameWorkload, keyOf } from '../workload-id.ts'
+import type { LossAnimation } from './steps.ts'
+
+export interface MemberGroup {
+  readonly application: string
+  readonly kind: 'votes' | 'copies' | 'pods'
+  /** Those that are ready before the loss, out of `total`. */
+  readonly members: readonly { readonly name: string; readonly site: string; readonly isPrimary: boolean }[]
+  readonly total: number
+  readonly needed?: number
+  /** Set on the first group of each application. */
+  readonly verdict?: ApplicationReport
+}
+
+export interface MembersView {
+  readonly sites: readonly string[]
+  readonly lostSite?: string
+  readonly groups: readonly MemberGroup[]
+}
 
 const MAX_APPLICATIONS = 4
 
@@ -26,28 +36,19 @@ export function drawMembers(setup: Setup, zone: ZoneReport, application: Applica
       if (dependsOn.some(provider => isSameWorkload(line, provider))) chain.set(keyOf(line), line)
   const lines = [...chain.values()].slice(0, MAX_APPLICATIONS)
 
+  function toMember({ name, node, isPrimary, isLeader = false }: ReadyPod) {
+    return { name, isPrimary: isPrimary || isLeader, site: siteByNode.get(node)! }
+  }
   function groupsOf(line: ApplicationReport): MemberGroup[] {
     const workloads = setup.cluster.workloads.filter(each => isSameWorkload(applicationIdOf(each), line))
     const toGroup = (kind: MemberGroup['kind'], members: readonly Workload[]): MemberGroup => ({
       application: line.name,
       kind,
       total: members.reduce((total, { desired }) => total + desired, 0),
-      members: members.flatMap(({ pods }) =>
-        pods.map(({ name, node, isPrimary, isLeader = false }) => ({
-          name,
-          isPrimary: isPrimary || isLeader,
-          site: siteByNode.get(node)!,
-        })),
-      ),
+      members: members.flatMap(({ pods }) => pods.map(toMember)),
     })
-    const voters = toGroup(
-      'votes',
-      workloads.filter(each => each.membership?.isVoter),
-    )
-    const copies = toGroup(
-      'copies',
-      workloads.filter(each => each.membership?.holdsData),
-    )
+    const having = (part: 'isVoter' | 'holdsData') => workloads.filter(each => each.membership?.[part])
+    const [voters, copies] = [toGroup('votes', having('isVoter')), toGroup('copies', having('holdsData'))]
     const areCopiesApart = workloads.some(({ membership }) => membership?.holdsData !== membership?.isVoter)
     const groups = productOf(workloads[0])
       ? [{ ...voters, needed: majorityOf(voters.total) }, ...(areCopiesApart ? [copies] : [])]

@@ -13,7 +13,7 @@ import type { KafkaDescription } from '../../worlds/kafka/description.ts'
 import type { KafkaView } from '../../worlds/kafka/view.ts'
 import { kafka } from '../../worlds/kafka/world.ts'
 import { CAUSES, type Cause } from '../wording/causes.ts'
-import type { LossAnimation, AnimationStep } from '../types.ts'
+import type { AnimationStep } from './steps.ts'
 
 const LOSS_AT = 30 * SECOND
 const DURATION_SECONDS = 120
@@ -42,15 +42,8 @@ interface Application {
   keepMostExposed(view: unknown, beforeLoss: unknown, site: string): unknown
 }
 
-interface ApplicationResult {
-  /** Why writes have not resumed by the end, if they have not. */
-  readonly obstacle?: Cause
-  readonly outageSeconds: number
-  readonly animation: LossAnimation
-}
-
 /** A dump shows no topic and no index, so the animation uses common settings, which it states. */
-export function animateProduct(world: 'kafka' | 'elasticsearch', layout: Layout, site: string): ApplicationResult {
+export function animateProduct(world: 'kafka' | 'elasticsearch', layout: Layout, site: string) {
   const sites = layout.sites.map(name => ({ name }))
   const application = (world === 'kafka' ? describeKafka : describeElasticsearch)(layout, sites)
   const results = SEEDS.map(seed => simulateApplication(application, site, seed))
@@ -116,7 +109,8 @@ function mostExposed<Id>(lostCopies: [id: Id, isLeader: boolean][]): Id | undefi
   return lostCopies.toSorted((a, b) => countOf(b[0]) - countOf(a[0]) || Number(b[1]) - Number(a[1])).at(0)?.[0]
 }
 
-function simulateApplication(application: Application, site: string, seed: number): ApplicationResult {
+/** `obstacle` is why writes have not resumed by the end, if they have not. */
+function simulateApplication(application: Application, site: string, seed: number) {
   const { world, description } = application
   const engine = createEngine(world, description, { seed })
   const { state, kernel } = engine

@@ -1,7 +1,23 @@
 /** Reads an animation at any time, since two that share a clock do not have their steps at the same times. */
 import { SECOND } from '../../kernel/time.ts'
 import type { PlatformView, ServiceView } from '../../worlds/platform/view.ts'
-import type { AnimationStep, LossAnimation } from '../types.ts'
+
+export interface AnimationStep<View = unknown> {
+  /** -1 before the loss. */
+  readonly secondsSinceLoss: number
+  /** Simulated time of the view, µs. */
+  readonly at: number
+  readonly caption: string
+  readonly view: View
+}
+
+export interface LossAnimation {
+  /** The id of the simulator that produced the views, which selects their renderer, or `members`. */
+  readonly world: string
+  readonly steps: readonly AnimationStep[]
+  /** What the scene assumes beyond the input, in French. */
+  readonly assumption?: string
+}
 
 /** The latest step, with its clocks moved on to that time. */
 export function stepAt({ world, steps }: LossAnimation, secondsSinceLoss: number): AnimationStep {

@@ -1,4 +1,6 @@
 /** The advice of the first page: what to change or to check, starting with the worst finding. */
+import { sortBy, uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
 import { lowerFirst } from 'es-toolkit/string'
 import { groupBy } from '../group-by.ts'
 import { isStopped, OUTCOMES } from '../outcomes.ts'
@@ -91,18 +93,12 @@ function listPrecautions(report: Report): { remedy: string; plan?: string }[] {
 
 function listRemedies(report: Report) {
   const all = report.zones.flatMap(zone => listFindings(zone, sitesLike(zone, report).length))
-  const fixes = [...groupBy(all, finding => finding.text.remedy).values()].map(findings => ({
-    findings: findings.toSorted((a, b) => a.rank - b.rank),
-    rank: Math.min(...new Set(findings.map(({ rank }) => rank))),
-    weight: findings.reduce((total, { weight }) => total + weight, 0),
-  }))
-  return fixes
-    .sort((a, b) => a.rank - b.rank || b.weight - a.weight)
-    .filter(({ rank }, i) => i < (rank <= RANKS.manual ? MAX_FIXES.stops : MAX_FIXES.usual))
-    .map(({ findings }) => {
-      const { text } = findings[0]
-      const names = [...new Set(findings.flatMap(({ name }) => name ?? []))]
-      return { ...text, names: shortListText(names, MAX_NAMES_PER_FIX) }
+  const groups = [...groupBy(all, finding => finding.text.remedy).values()].map(alike => sortBy(alike, ['rank']))
+  return sortBy(groups, [([worst]) => worst.rank, alike => -sumBy(alike, ({ weight }) => weight)])
+    .filter(([{ rank }], i) => i < (rank <= RANKS.manual ? MAX_FIXES.stops : MAX_FIXES.usual))
+    .map(alike => {
+      const names = uniq(alike.flatMap(({ name }) => name ?? []))
+      return { ...alike[0].text, names: shortListText(names, MAX_NAMES_PER_FIX) }
     })
 }
 

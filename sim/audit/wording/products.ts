@@ -3,16 +3,8 @@ import { spanTextOfSeconds } from '../../kernel/durations.ts'
 import { plural } from '../../kernel/plural.ts'
 import { majorityOf } from '../../worlds/platform/rules.ts'
 import { isSafe, isStopped } from '../outcomes.ts'
-import type {
-  Finding,
-  Impact,
-  InstallationFacts,
-  Members,
-  ProductFinding,
-  SettingDoubt,
-  Votes,
-} from '../rules/findings.ts'
-import { lossesOf, podsOf, sum } from '../rules/members.ts'
+import type { Finding, Impact, Members, ProductFinding, SettingDoubt, Votes } from '../rules/findings.ts'
+import { lossesOf, podsOf, sum, type InstallationFacts } from '../rules/members.ts'
 import { findSettingDoubt, settingOf } from '../rules/setting-doubts.ts'
 import { qualifiedName } from '../workload-id.ts'
 import { CAVEATS } from './caveats.ts'
@@ -94,7 +86,7 @@ function describeFinding(finding: Finding<ProductFinding>, facts: InstallationFa
         `Les données ne restent que sur ${finding.left} nœud. Il en faut ${facts.product.minCopyNodes}, sauf si min_size a été abaissé.`,
       ]
     case 'no-copy': {
-      const areVolumesLost = facts.copies.every(({ facts: { loss } }) => loss.lostVolumes >= loss.lostPods)
+      const areVolumesLost = facts.copies.every(({ facts: loss }) => loss.lostVolumes >= loss.lostPods)
       const summary = `toutes les ${areVolumesLost ? 'copies' : 'instances'} perdues`
       return [summary, 'Aucune instance qui porte les données ne reste en service.']
     }

@@ -1,4 +1,5 @@
 /** Reduces a report to what was found for each site, and narrows it to some namespaces. */
+import { lowerFirst } from 'es-toolkit/string'
 import { plural } from '../../kernel/plural.ts'
 import { groupBy } from '../group-by.ts'
 import { isSafe, isStopped, OUTCOMES } from '../outcomes.ts'
@@ -117,10 +118,8 @@ export function overallVerdict(report: Report): ShortVerdict {
   if (proviso) {
     const hasOtherDoubts = cells.some(cell => !isSafe(cell) && !onlyAwaitsWitness(cell))
     const others = hasOtherDoubts ? ', mais d’autres conditions restent' : ''
-    return {
-      outcome: 'conditional',
-      summary: `Tout dépend du témoin du stockage. S’il est sur un troisième site : ${noStop.replace('Aucun', 'aucun')}${others}.`,
-    }
+    const summary = `Tout dépend du témoin du stockage. S’il est sur un troisième site : ${lowerFirst(noStop)}${others}.`
+    return { outcome: 'conditional', summary }
   }
   if (cells.some(isDoubtful)) return { outcome: 'conditional', summary: `${noStop}, sous condition.` }
   if (countCells(cells, 'degraded') > 0) return { outcome: 'degraded', summary: `${noStop}, mais un service réduit.` }

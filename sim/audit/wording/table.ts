@@ -1,8 +1,9 @@
 /** The table of the first page: one row for each Helm release or owner, and one column for each site. */
+import { sortBy } from 'es-toolkit/array'
 import { plural } from '../../kernel/plural.ts'
 import { PRODUCTS } from '../facts/products.ts'
 import { groupBy } from '../group-by.ts'
-import { isStopped, OUTCOMES } from '../outcomes.ts'
+import { isStopped, rankOf } from '../outcomes.ts'
 import type { ApplicationReport, Report, WorkloadId, ZoneReport } from '../types.ts'
 import { keyOf, qualifiedName } from '../workload-id.ts'
 import { isDoubtful } from './text.ts'
@@ -28,8 +29,7 @@ export const isProminent = (line: ApplicationReport) => !line.isPlatform || line
 /** `atRisk` comes worst first, after the API. The other groups are folded. Sites are in the order of the report. */
 export function tableOf({ zones: columns }: Report) {
   const rows = groupBy(columns.flatMap(listCells), keyOf)
-  const rankOf = (row: Row) => Math.min(...row.map(line => OUTCOMES.indexOf(line.outcome)))
-  const sorted = [...rows.values()].sort((a, b) => rankOf(a) - rankOf(b))
+  const sorted = sortBy([...rows.values()], [row => Math.min(...row.map(rankOf))])
   const isAtRisk = (row: Row) => row.some(line => line.dependency || isStopped(line) || isDoubtful(line))
   const prominent = sorted.filter(row => row.some(isProminent))
   const others = prominent.filter(row => !isAtRisk(row))
@@ -50,12 +50,9 @@ export function listCells({ applications, workloads }: ZoneReport): Cell[] {
   const withLosses = new Set(workloads.filter(each => each.lostPods > 0).map(each => `${each.namespace}/${each.name}`))
   const isAffected = ({ outcome, namespace, workloads: names = [] }: ApplicationReport) =>
     outcome !== 'serving' || names.some(name => withLosses.has(`${namespace}/${name}`))
-  return [...rows.values()].map(parts =>
-    toCell(
-      parts.toSorted((a, b) => compareWorstFirst(a, b) || Number(isAffected(b)) - Number(isAffected(a))),
-      lines,
-    ),
-  )
+  const compare = (a: ApplicationReport, b: ApplicationReport) =>
+    compareWorstFirst(a, b) || Number(isAffected(b)) - Number(isAffected(a))
+  return [...rows.values()].map(parts => toCell(parts.toSorted(compare), lines))
 }
 
 /** @param parts worst first */
@@ -79,10 +76,7 @@ function toCell(parts: readonly ApplicationReport[], lines: Lines): Cell {
     part.name.startsWith(`${name}-`) ? part.name.slice(name.length + 1) : part.name
   // The row of a product and its helpers keeps the product's votes in view.
   const main = parts.find(part => part.name === name && PRODUCT_KINDS.has(part.kind))
-  const names = parts
-    .filter(part => part !== main)
-    .map(shortNameOf)
-    .sort()
+  const names = parts.flatMap(part => (part === main ? [] : shortNameOf(part))).sort()
   const namesText = `${names.slice(0, MAX_PARTS_NAMED).join(', ')}${names.length > MAX_PARTS_NAMED ? '…' : ''}`
   const alsoStopped = parts.filter(part => part !== told && isStopped(part)).length
   const prefix = origin || told.name === name || told.outcome === 'serving' ? '' : `${shortNameOf(told)} : `
@@ -115,13 +109,8 @@ function traceFailure(line: ApplicationReport, lines: Lines): ApplicationReport[
 
 /** Lower is worse. A doubt may be a stop, so it comes before a service that is only reduced. */
 const severityOf = (line: ApplicationReport) =>
-  isDoubtful(line) ? OUTCOMES.indexOf('degraded') - 0.5 : OUTCOMES.indexOf(line.outcome)
+  isDoubtful(line) ? rankOf({ outcome: 'degraded' }) - 0.5 : rankOf(line)
 
 /** Among equal verdicts, an application comes before its helpers. */
-function compareWorstFirst(a: ApplicationReport, b: ApplicationReport): number {
-  return (
-    severityOf(a) - severityOf(b) ||
-    OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) ||
-    Number(isProminent(b)) - Number(isProminent(a))
-  )
-}
+const compareWorstFirst = (a: ApplicationReport, b: ApplicationReport) =>
+  severityOf(a) - severityOf(b) || rankOf(a) - rankOf(b) || Number(isProminent(b)) - Number(isProminent(a))

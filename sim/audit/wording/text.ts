@@ -69,7 +69,7 @@ const nodeFoldersOf = (members: Members) => [
   ...new Set(members.flatMap(({ facts, workload }) => (facts.needsNodeFolder && workload.nodeFolders) || [])),
 ]
 export const openClassesOf = (members: Members) => [
-  ...new Set(members.flatMap(({ facts }) => facts.loss.unplacedVolumes.map(volume => volume.storageClass))),
+  ...new Set(members.flatMap(({ facts }) => facts.unplacedVolumes.map(volume => volume.storageClass))),
 ]
 
 /** The fact that would settle a caveat, with the storage classes or the folders of these members. */
@@ -114,7 +114,7 @@ export const lineOf = ({ applications, controlPlane }: ZoneReport, application?:
 /** What is certain whatever the outcome. Empty if nothing is lost. */
 export function lossText(members: Members): string {
   const [pods, volumes] = (['lostPods', 'lostVolumes'] as const).map(key =>
-    members.reduce((total, { facts }) => total + facts.loss[key], 0),
+    members.reduce((total, { facts }) => total + facts[key], 0),
   )
   const losses = [
     pods > 0 && `${plural(pods, 'pod', 'pods')} sur ${sum(members, 'desired')}`,

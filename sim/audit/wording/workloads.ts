@@ -59,7 +59,7 @@ function summarizeDoubt(judged: JudgedWorkload): string {
 function summarize(judged: JudgedWorkload): string {
   const { verdict, counts, workload } = judged
   const { outcome, cause, caveats, outageSeconds } = verdict
-  const { lostPods, lostVolumes } = judged.facts.loss
+  const { lostPods, lostVolumes } = judged.facts
   const doubt = caveats.find(caveat => DOUBTS_ON_SURVIVORS.includes(caveat))
   const podsText = `${plural(counts.atEnd, 'pod', 'pods')} sur ${counts.desired}`
   if (outcome === 'recovers') return `coupure de ${spanTextOfSeconds(outageSeconds!)}`
