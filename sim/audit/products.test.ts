@@ -8,8 +8,11 @@ import {
   emptyResource,
   NODES,
   NOT_READY,
+  service,
   setupOf,
+  statefulSet,
   withLabels,
+  withVariables,
 } from '../../tests/support/sim/audit/cluster.ts'
 import { createExample, createVolume, createWorkload, mountClaim } from './example.ts'
 import { PRODUCTS } from './facts/products.ts'
@@ -150,11 +153,13 @@ it('does not count the controllers of Bitnami’s Kafka as brokers if they say t
 })
 
 it.each([
-  ['aab', 'down'],
-  ['abb', 'conditional'],
-])('with the ZooKeeper of its namespace on %s, Kafka is %s', (nodes, outcome) => {
-  const zooKeeper = members(nodes, { name: 'zk', labels: app('zookeeper', 'zookeeper') })
-  expect(verdictOf([...members('bbb', { labels: app('kafka', 'kafka') }), ...zooKeeper]).outcome).toBe(outcome)
+  ['aab', { ZOOKEEPER_CONNECT: 'zk:2181' }, 'down'],
+  ['aab', {}, 'conditional'],
+  ['abb', {}, 'conditional'],
+])('with a ZooKeeper on %s and the variables %j, Kafka is %s', (nodes, variables, outcome) => {
+  const zooKeeper = [...statefulSet('zk', nodes, 'zookeeper'), service('zk', { app: 'zk' })]
+  const kafka = statefulSet('web', 'bbb', 'kafka', {}, withVariables(variables).containers[0])
+  expect(auditWebWithoutSiteA([...kafka, ...zooKeeper]).outcome).toBe(outcome)
 })
 
 it('does not clear the coordinating nodes of Elasticsearch with its masters', () => {

@@ -44,7 +44,7 @@ export interface Product {
   readonly arbitrators?: Matcher
   /** An even number of voters usually comes with an arbitrator, which may run outside the cluster. */
   readonly hasOutsideArbitrators?: true
-  /** The product that votes for an installation that has no voter. It is looked for in the same namespace. */
+  /** The product that votes for an installation that has no voter, and whose settings name it. */
   readonly externalVoters?: string
   /** The members that hold data. */
   readonly copies?: Matcher

@@ -57,7 +57,8 @@ export function findAddresses(setting: string, value: string): Address[] {
       // The first word of a command is a program.
       if (!isAddress && (WORD_SETTING.test(name) || (setting === '' && i === 0))) return []
       const isCertain = isAddress && !OPTIONAL_SETTING.test(`${setting} ${name}`)
-      const isExplicit = NETWORK_SCHEME.test(before) || /^:\d{3,5}(?![\w.])/.test(after) || HOST_SETTING.test(name)
+      const isUrl = NETWORK_SCHEME.test(before) || /^:\d{3,5}(?![\w.])/.test(after)
+      const isExplicit = isUrl || (isMarked && host.includes('.')) || HOST_SETTING.test(name) || previous === 'nslookup'
       return { host: host.toLowerCase(), isCertain, isExplicit }
     })
   })

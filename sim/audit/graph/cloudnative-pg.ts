@@ -1,28 +1,24 @@
 /** The links that CloudNativePG's own objects give: from a Cluster to its plugins, and from a Pooler to the replicas. */
 import { groupBy } from '../group-by.ts'
 import type { Link, Workload } from '../types.ts'
-import type { ImportedWorkload, Inventory } from './services.ts'
+import type { Inventory } from './services.ts'
 
 const PLUGIN_LABEL = 'cnpg.io/pluginName'
-const BARMAN = { name: 'barman-cloud.cloudnative-pg.io', sidecar: 'plugin-barman-cloud' }
 
 /**
  * The operator loads them all before each reconciliation, so before a failover (cloudnative-pg/cloudnative-pg,
- * internal/controller/cluster_controller.go). Without the Cluster object, any installed plugin may be enabled, and a
- * sidecar shows that Barman's is.
+ * internal/controller/cluster_controller.go). Without the Cluster object, any installed plugin may be enabled.
  */
-export function findPlugins({ dump, backends }: Inventory, { workload, pods }: ImportedWorkload): Link[] | undefined {
+export function findPlugins({ dump, backends }: Inventory, workload: Workload): Link[] | undefined {
   if (workload.membership?.product.promotedBy !== 'operator') return undefined
   const services = groupBy(dump.Service.keys(), key => dump.Service.get(key)!.metadata.labels[PLUGIN_LABEL])
   const { spec } = dump.Cluster.get(`${workload.namespace}/${workload.membership.installation}`) ?? {}
   const plugins = spec && [...spec.plugins, ...spec.externalClusters.map(each => each.plugin)]
   const declared = plugins?.flatMap(each => (each?.enabled ? each.name : []))
-  const containers = pods.flatMap(({ spec }) => [...spec.containers, ...spec.initContainers])
-  const enabled = declared ?? (containers.some(({ name }) => name === BARMAN.sidecar) ? [BARMAN.name] : [])
-  return [...new Set(declared ?? [...enabled, ...services.keys()])].filter(Boolean).flatMap(name => {
+  return [...new Set(declared ?? services.keys())].filter(Boolean).flatMap(name => {
     // Each operator only uses the Service of its own namespace, and the dump does not tell which has this Cluster.
     const installs = services.get(name)?.map(key => backends.get(key) ?? []) ?? [[]]
-    return installs.map(each => ({ backends: each, isCertain: enabled.includes(name) && installs.length === 1 }))
+    return installs.map(each => ({ backends: each, isCertain: declared !== undefined && installs.length === 1 }))
   })
 }
 

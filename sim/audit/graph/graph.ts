@@ -62,7 +62,7 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
         hasUnseenRoutes: withUnseenRoutes.includes(i),
         callsUnknownHost: calls.some(call => call.mayBeAlias),
       },
-      plugins: findPlugins(inventory, each),
+      plugins: findPlugins(inventory, own),
       links: [...findPooledReplicas(inventory, own), ...links[i]],
       startLinks: [...startLinks[i], ...driverLinks[i]],
       entries: entries.get(i),

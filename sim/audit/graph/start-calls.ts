@@ -1,6 +1,6 @@
 /** Finds what a pod calls before it is ready, in its probes, its start hooks and the scripts that it mounts. */
 import { memoize } from 'es-toolkit/function'
-import { CALLED_HOST, LOCAL_HOST, WAITING_COMMAND } from '../guesses/settings.ts'
+import { LOCAL_HOST, WAITING_COMMAND } from '../guesses/settings.ts'
 import type { Dump, NamedService } from '../input/dump.ts'
 import { withoutComments } from '../input/files.ts'
 import type { ReadContainer, readFiles } from '../input/pod-spec.ts'
@@ -14,7 +14,6 @@ const FIRST_CALL = 1_000_000
 
 export function createStartCallFinder(dump: Dump, { resolve, locate, publishedAt }: Locator) {
   const addressesIn = memoize((command: string) => findAddresses('', command))
-  const hostsCalledBy = memoize((command: string) => ` ${command}`.toLowerCase().match(CALLED_HOST) ?? [])
 
   function servicesCalledBy(commands: readonly string[], namespace: string): NamedService[] {
     return commands.flatMap(addressesIn).flatMap((named, i) => {
@@ -24,15 +23,11 @@ export function createStartCallFinder(dump: Dump, { resolve, locate, publishedAt
     })
   }
 
-  function goesOutside(command: string, namespace: string): boolean {
-    // A bare word is a host if a Service has its name. One that does not resolve is an ExternalName.
-    const shortNames = addressesIn(command).flatMap(({ host }) =>
-      dump.Service.has(`${namespace}/${host}`) ? host : [],
-    )
-    return [...hostsCalledBy(command), ...shortNames].some(
-      host => !LOCAL_HOST.test(host) && !resolve(host, namespace) && publishedAt(host).length === 0,
-    )
-  }
+  /** A dot is not enough, since a file's name has one too. A Service that does not resolve is an ExternalName. */
+  const goesOutside = (command: string, namespace: string) =>
+    addressesIn(command)
+      .filter(({ host, isExplicit }) => (isExplicit && host.includes('.')) || dump.Service.has(`${namespace}/${host}`))
+      .some(({ host }) => !LOCAL_HOST.test(host) && !resolve(host, namespace) && publishedAt(host).length === 0)
 
   return (containers: readonly ReadContainer[], files: Files, namespace: string) => {
     const healthChecks = containers.flatMap(each => each.healthChecks)

@@ -124,10 +124,6 @@ const EXAMPLES: Record<Name, { matches: string[]; spares: string[] }> = {
     matches: ['nginx.ingress.kubernetes.io/mirror-target'],
     spares: ['nginx.ingress.kubernetes.io/configuration-snippet'],
   },
-  CALLED_HOST: {
-    matches: ['curl https://example.com/ready', 'until nc -z -w 2 db.example.com 5432', 'wait-for 192.0.2.1:5432'],
-    spares: ['python manage.py migrate', 'chown 1000:1000 /data', 'sh ping.sh 5'],
-  },
   WAITING_COMMAND: {
     matches: ['sh -c until nc -z db 5432; do sleep 1; done; exec web', './wait-for-it.sh db:5432 -- web'],
     spares: ['web --upstream=https://example.com'],

@@ -101,23 +101,6 @@ const FOR_OTHER_TOOLS = anyOf('last-applied', 'link', 'monitor', 'homepage', 'ex
 /** No request waits for its host. */
 export const PASSIVE_ANNOTATION = nameThat({ contains: [SIDE_ROUTE, FOR_OTHER_TOOLS] })
 
-/** Its last label may be a namespace, with digits and hyphens. */
-const DOMAIN_NAME = '(?:[a-z0-9-]{1,63}[.]){1,8}[a-z][a-z0-9-]{1,62}'
-const IP_ADDRESS = '(?:[0-9]{1,3}[.]){3}[0-9]{1,3}'
-const HOST = anyOf(DOMAIN_NAME, IP_ADDRESS)
-const BEFORE_HOST = anyOf(
-  '://',
-  '@',
-  '/dev/tcp/',
-  ' -h ',
-  'host[= ]',
-  'nslookup ',
-  ' nc (?:-[a-z0-9]+ (?:[0-9]+ )?){0,4}',
-)
-
-/** A host that a command calls. A dot is not enough, since the name of a file has one too. */
-export const CALLED_HOST = new RegExp(`(?<=${BEFORE_HOST})${HOST}|(?<=[ ="'])${HOST}(?=:[0-9])`, 'gi')
-
 /** A container's command that waits for something before it starts the program. */
 export const WAITING_COMMAND = nameThat({ contains: ['until ', 'while ! ', 'wait-for', ' -wait '] })
 

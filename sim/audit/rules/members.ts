@@ -7,7 +7,7 @@ import { groupBy } from '../group-by.ts'
 import type { Workload } from '../types.ts'
 import type { Caveat } from '../wording/caveats.ts'
 import { isSameWorkload } from '../workload-id.ts'
-import type { JudgedWorkload, Members, PodCounts, SiteFacts } from './findings.ts'
+import type { Members, PodCounts, SiteFacts } from './findings.ts'
 
 export const sum = (members: Members, key: keyof PodCounts) =>
   members.reduce((total, { counts }) => total + counts[key], 0)
@@ -41,7 +41,7 @@ export function findInstallationFacts(product: Product, members: Members, site: 
     copies,
     operators: product.operator ? site.all.filter(({ workload }) => matches(product.operator, workload.traits)) : [],
     /** The voters that count: its own, or those of the installation that votes for it. */
-    electorate: [voters, named].find(each => each.length > 0) ?? findNeighbourVoters(product, members, site.all),
+    electorate: voters.length > 0 ? voters : named,
     /** Its voters may run elsewhere, as with Kafka and a separate ZooKeeper, or be members whose roles are hidden. */
     hasUnseenVoters: product.voters !== undefined && voters.length + named.length === 0,
     losesMostCopies: losesCopies && sum(copies, 'atEnd') < majority,
@@ -58,14 +58,6 @@ function findNamedVoters({ externalVoters }: Product, members: Members, all: Mem
     .flatMap(link => link.backends.map(i => all[i].workload))
     .find(workload => externalVoters !== undefined && productOf(workload)?.name === externalVoters)
   return named ? all.filter(({ workload }) => isSameWorkload(applicationIdOf(workload), named.application)) : []
-}
-
-/** If the members name none, only a namespace's sole installation is taken for the one that they use. */
-function findNeighbourVoters({ externalVoters }: Product, [{ workload: member }]: Members, all: Members): Members {
-  const isCandidate = ({ workload }: JudgedWorkload) =>
-    workload.namespace === member.namespace && productOf(workload)?.name === externalVoters
-  const installations = externalVoters ? groupApplications(all.filter(isCandidate)) : []
-  return installations.length === 1 ? installations[0] : []
 }
 
 /** For a known product that loses a copy. `setting` is what decides its number of copies, if anything does. */

@@ -37,28 +37,19 @@ type Line = Verdict & Pick<ApplicationReport, 'servesWhileReplaced'>
 export const isDoubtful = (line: Line) =>
   line.outcome === 'unknown' ||
   (line.outcome === 'conditional' && !isReducedAtWorst(line)) ||
-  (line.outcome === 'degraded' && line.caveats.some(caveat => DOUBTS_ON_SURVIVORS.includes(caveat)))
+  (line.outcome === 'degraded' && line.caveats.some(concernsSurvivors))
 
 /** Only the return of its lost pods is in doubt, so it is no worse off than if they could not return. */
 export const isReducedAtWorst = ({ outcome, caveats, servesWhileReplaced }: Line) =>
   outcome === 'conditional' &&
   servesWhileReplaced === true &&
-  caveats.every(caveat => subjectOf(caveat) === 'new-pods' || caveat === 'api-unknown' || caveat === 'no-controller')
+  caveats.every(caveat => subjectOf(caveat) === 'new-pods' || HARMLESS_CAVEATS.includes(caveat))
 
-export const DOUBTS_ON_SURVIVORS: readonly Caveat[] = [
-  'storage',
-  'dns',
-  'ingress',
-  'dependency',
-  'relabel',
-  'leader-service',
-  'witness',
-  'proxy',
-  'no-config',
-  'no-service',
-  'lost-endpoints',
-  'preemption',
-]
+/** These are about the service, and yet say nothing against the pods that are left. */
+const HARMLESS_CAVEATS: readonly Caveat[] = ['api-unknown', 'no-controller']
+
+export const concernsSurvivors = (caveat: Caveat) =>
+  subjectOf(caveat) === 'service' && caveat !== 'api-down' && !HARMLESS_CAVEATS.includes(caveat)
 
 const MAX_FOLDERS_NAMED = 3
 

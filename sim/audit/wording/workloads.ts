@@ -7,7 +7,7 @@ import type { Finding, JudgedWorkload, WorkloadFinding } from '../rules/findings
 import { CAVEATS } from './caveats.ts'
 import {
   appendCaveats,
-  DOUBTS_ON_SURVIVORS,
+  concernsSurvivors,
   doubtText,
   isReducedAtWorst,
   lossText,
@@ -60,7 +60,7 @@ function summarize(judged: JudgedWorkload): string {
   const { verdict, counts, workload } = judged
   const { outcome, cause, caveats, outageSeconds } = verdict
   const { lostPods, lostVolumes } = judged.facts
-  const doubt = caveats.find(caveat => DOUBTS_ON_SURVIVORS.includes(caveat))
+  const doubt = caveats.find(concernsSurvivors)
   const podsText = `${plural(counts.atEnd, 'pod', 'pods')} sur ${counts.desired}`
   if (outcome === 'recovers') return `coupure de ${spanTextOfSeconds(outageSeconds!)}`
   if (outcome === 'serving' && lostPods === 0) return 'pas touchée'
