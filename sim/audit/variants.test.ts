@@ -60,6 +60,20 @@ describe('a caller of a database that stops', () => {
     variables => expect(outcomeWith(withVariables(variables))).toBe('serving'),
   )
 
+  it.each(['[ -z standalone ]', 'http://store-{0...3}', 'http://web-0:2380', 'http://cp0:9100'])(
+    'is not in doubt, in another namespace, with %s',
+    script => {
+      const web = createWorkload(
+        'Deployment',
+        'web',
+        ['b'],
+        { containers: [{ args: ['sh', '-c', script] }] },
+        { namespace: 'shop' },
+      )
+      expect(lineOf([...database, ...web]).outcome).toBe('serving')
+    },
+  )
+
   it.each(['sqlite:///db', 'jdbc:h2:mem:db', 'file:db', 's3://db', 'jdbc:oracle:thin:@ora.example.org:1521:db'])(
     'does not call it by %s',
     URL => expect(outcomeWith(withVariables({ URL }))).toBe('serving'),

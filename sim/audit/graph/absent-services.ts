@@ -49,8 +49,9 @@ export function createLocator(dump: Dump) {
     const absent = resolve(host, namespace, isHost ? hasNamespace : namesakeOf)?.service
     if (absent === undefined) return undefined
     const namesake = namesakeOf(absent)
+    const mayBeAlias = (hasEndpoints || !namesake) && !dump.Pod.has(absent) && !dump.Node.has(host)
     // The word may be a secret, so only names of the dump are kept.
-    return { service: `${namesake ?? absent.split('/')[0]}/*`, isCertain: false, mayBeAlias: hasEndpoints || !namesake }
+    return { service: `${namesake ?? absent.split('/')[0]}/*`, isCertain: false, mayBeAlias }
   }
   return { resolve, locate, publishedAt: (host: string) => publicHosts.get(host) ?? [] }
 }

@@ -58,7 +58,8 @@ export function findAddresses(setting: string, value: string): Address[] {
       if (!isAddress && (WORD_SETTING.test(name) || (setting === '' && i === 0))) return []
       const isCertain = isAddress && !OPTIONAL_SETTING.test(`${setting} ${name}`)
       const isUrl = NETWORK_SCHEME.test(before) || /^:\d{3,5}(?![\w.])/.test(after)
-      const isExplicit = isUrl || (isMarked && host.includes('.')) || HOST_SETTING.test(name) || previous === 'nslookup'
+      const isProbed = previous === 'nslookup' || (/^-v?zv?$/.test(previous) && /^\d+$/.test(next))
+      const isExplicit = isUrl || (isMarked && host.includes('.')) || HOST_SETTING.test(name) || isProbed
       return { host: host.toLowerCase(), isCertain, isExplicit }
     })
   })

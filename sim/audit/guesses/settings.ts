@@ -48,10 +48,10 @@ export const ADDRESS_SETTING = nameThat({
 })
 
 /** Its value is a host even if nothing has that name. A virtual host is a part of a server. */
-export const HOST_SETTING = /(?<!v|virtual.?)hosts?$|^-(?:h|v?zv?)$/i
+export const HOST_SETTING = /(?<!v|virtual.?)hosts?$|^-h$/i
 
-/** What such a setting holds when it is a switch, or when it is not in use. */
-export const NO_HOST = /^(?:tcp|true|false|yes|no|on|off|none|null|auto)$|_/
+/** What such a setting holds when it is a switch or is not in use, the name of a variable, or the start of a pattern. */
+export const NO_HOST = /^(?:tcp|true|false|yes|no|on|off|none|null|auto)$|_|-$/
 
 const IDENTITY = anyOf('name', 'user', 'id', 'prefix', 'group', 'role', 'label')
 const VARIANT = anyOf('type', 'kind', 'class', 'mode', 'scheme', 'protocol')
