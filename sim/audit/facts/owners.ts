@@ -1,9 +1,8 @@
 /** Groups the pods of a kubectl dump by the workload that owns them. */
 import { uniq, uniqBy } from 'es-toolkit/array'
 import { groupBy } from '../group-by.ts'
-import type { Dump } from '../input/dump.ts'
+import type { Dump, PodSettings } from '../input/dump.ts'
 import { settingsKeyOf, type ObjectOf, type Pod } from '../input/objects.ts'
-import type { PodSettings } from '../input/settings.ts'
 import type { WorkloadId } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
 import { staticPodName } from './import-nodes.ts'

@@ -1,4 +1,4 @@
-/** The links that CloudNativePG's own objects give: from a Cluster to its plugins, and from a Pooler to the replicas. */
+/** The links that CloudNativePG's objects give: from a Cluster to its plugins, and from a Pooler to the replicas. */
 import { groupBy } from '../group-by.ts'
 import type { Link, Workload } from '../types.ts'
 import type { Inventory } from './services.ts'

@@ -12,7 +12,10 @@ const PRIMARY_KEY = `${anyOf('master', 'primary', 'replicaof', 'slaveof')}(?:.?$
 const BEFORE_HOST = `[=: "']{1,40}(?:[a-z]{1,20}://)?`
 
 /** A setting whose only value is the first pod of a set, which is captured. */
-export const FIXED_PRIMARY = new RegExp(`${PRIMARY_KEY}${BEFORE_HOST}([a-z0-9-]{1,63})-0(?![\\w-]|.*\\1-[1-9])`, 'i')
+export const FIXED_PRIMARY = new RegExp(
+  `${PRIMARY_KEY}${BEFORE_HOST}([a-z0-9-]{1,63})-0(?![\\w-]|.{0,2000}\\1-[1-9])`,
+  'i',
+)
 
 /** A way to find the other members. */
 export const PEER_DISCOVERY =

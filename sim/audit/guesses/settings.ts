@@ -50,7 +50,7 @@ export const ADDRESS_SETTING = nameThat({
 /** Its value is a host even if nothing has that name. A virtual host is a part of a server. */
 export const HOST_SETTING = /(?<!v|virtual.?)hosts?$|^-h$/i
 
-/** What such a setting holds when it is a switch or is not in use, the name of a variable, or the start of a pattern. */
+/** A switch, a setting that is not in use, the name of a variable, or the start of a range of hosts. */
 export const NO_HOST = /^(?:tcp|true|false|yes|no|on|off|none|null|auto)$|_|-$/
 
 const IDENTITY = anyOf('name', 'user', 'id', 'prefix', 'group', 'role', 'label')

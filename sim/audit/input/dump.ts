@@ -1,7 +1,6 @@
 /** What is kept of a dump once it has been read. */
 import type { ReplicationSetting } from '../types.ts'
 import type { Kind, ObjectOf } from './objects.ts'
-import type { PodSettings } from './settings.ts'
 
 export interface ServiceAddress {
   /** `namespace/name`. One that the dump lacks ends with a star, after what is known of those two. */
@@ -23,6 +22,40 @@ export interface NamedService extends ServiceAddress {
 export interface StartService extends NamedService {
   /** Set for a registry: whether it is reached through the proxies that publish it. */
   readonly isPublic?: boolean
+}
+
+/** What is left of the environment and the arguments of a pod, once `settings.ts` has read them. */
+export interface PodSettings {
+  readonly services: readonly NamedService[]
+  /** What its init containers, probes and start hooks call, and the registries of its images. */
+  readonly startServices: readonly StartService[]
+  /** One of those calls goes to a host that is no Service of the dump. */
+  readonly callsOutsideAtStart: boolean
+  /** It requires a ConfigMap or a Secret that is not among those of its namespace. */
+  readonly hasMissingConfig: boolean
+  /** The Secrets from which its variables come. */
+  readonly secrets: readonly string[]
+  /** An address may come from a Secret or a ConfigMap that the audit does not see. */
+  readonly hasHiddenAddresses: boolean
+  readonly lacksConfigMaps: boolean
+  /** Whether it was not exported or no longer exists, running pods still have its settings. */
+  readonly usesAbsentConfigMap: boolean
+  readonly hasScratchData: boolean
+  readonly electsLeaderInApi: boolean
+  /** Its command line says which objects of the API it reads, or how to reach them. */
+  readonly readsApi: boolean
+  /** It has a ServiceAccount of its own, and does not turn down the token. */
+  readonly hasOwnToken: boolean
+  readonly traits: Readonly<Record<'$program' | '$server' | '$replication' | '$replicaSet' | '$storage', string>>
+  readonly keepsFilesOnNode: boolean
+  /** What each row of `PROOFS` reads in the settings of its main container. */
+  readonly lossesByProof: readonly (number | undefined)[]
+  readonly primaryNode?: string
+  readonly replicationSettings: readonly ReplicationSetting[]
+  /** The length of its list of voters, or 0. */
+  readonly listedVoterCount: number
+  /** The classes of the dump's Ingresses that its arguments claim. */
+  readonly ingressClasses: readonly string[]
 }
 
 /** Objects by kind, then by `namespace/name`. Those that have no namespace are keyed by name. */

@@ -185,9 +185,7 @@ export function findAbsentObjects(spec: RawSpec, namespace: string, { configMaps
   const absentSettings = absentConfigMaps.filter(({ name }) => !CERTIFICATE_CONFIG_MAP.test(String(name)))
   return {
     lacksConfigMaps: !hasAll && absentSettings.length > 0,
-    /** Whether it was not exported or no longer exists, running pods still have its settings. */
     usesAbsentConfigMap: absentSettings.some(({ optional }) => !hasAll || optional !== true),
-    /** It requires a ConfigMap or a Secret that is not among those of its namespace. */
     hasMissingConfig: [...(hasAll ? absentConfigMaps : []), ...absentSecrets].some(({ optional }) => optional !== true),
   }
 }

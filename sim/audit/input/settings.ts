@@ -13,7 +13,7 @@ import { createStartCallFinder } from '../graph/start-calls.ts'
 import { createRegistryFinder } from '../graph/start-links.ts'
 import { VOTER_LIST_VARIABLE } from '../guesses/replication.ts'
 import { API_OPTION, AUTHENTICATION_ANNOTATION, LEADER_ELECTION, PASSIVE_ANNOTATION } from '../guesses/settings.ts'
-import type { Dump, NamedService, StartService } from './dump.ts'
+import type { Dump, NamedService, PodSettings } from './dump.ts'
 import { decodeFile, findAddressesInFile, withoutComments } from './files.ts'
 import { hasReadyCondition, type ObjectOf, type Pod } from './objects.ts'
 import * as podSpec from './pod-spec.ts'
@@ -24,8 +24,6 @@ import { runsTool } from './tools.ts'
 const STATELESS_OWNERS = ['ReplicaSet', 'DaemonSet', 'Job', 'Node']
 /** MongoDB's option, the key of its file, and the variable of Bitnami's image. */
 const REPLICA_SET = /--replSet\b|replSetName|^MONGODB_REPLICA_SET_MODE=\w/m
-
-export type PodSettings = ReturnType<ReturnType<typeof createPodReader>>
 
 export function readSettings(dump: Dump, raw: podSpec.RawObjects): void {
   const locator = createLocator(dump)
@@ -40,7 +38,7 @@ function createPodReader(dump: Dump, raw: podSpec.RawObjects, locator: Locator) 
   const findStartCalls = createStartCallFinder(dump, locator)
   const replicationSettingsIn = memoize(findReplicationSettings)
   const classes = new Set([...dump.Ingress.values()].map(ingress => ingress.className))
-  return (pod: Pod, spec: podSpec.RawSpec) => {
+  return (pod: Pod, spec: podSpec.RawSpec): PodSettings => {
     const { namespace, name: podName, ownerReferences } = pod.metadata
     const containers = podSpec.readContainers(spec, namespace, raw.configMaps)
     const mounted = podSpec.readFiles(spec, namespace, raw.configMaps)
@@ -75,15 +73,11 @@ function createPodReader(dump: Dump, raw: podSpec.RawObjects, locator: Locator) 
     const account = spec.automountServiceAccountToken !== false && spec.serviceAccountName
     return {
       ...podSpec.findAbsentObjects(spec, namespace, raw),
-      services: [...services, ...calls.whileRunning, ...absentServers] as readonly NamedService[],
-      /** What its init containers, probes and start hooks call, and the registries of its images. */
-      startServices: [...initServices, ...calls.atStart, ...findRegistries(spec)] as readonly StartService[],
-      /** One of those calls goes to a host that is no Service of the dump. */
+      services: [...services, ...calls.whileRunning, ...absentServers],
+      startServices: [...initServices, ...calls.atStart, ...findRegistries(spec)],
       callsOutsideAtStart: calls.goesOutside,
       hasScratchData: holders.some(container => podSpec.keepsDataInScratch(pod, spec, container)),
-      /** The Secrets from which its variables come. */
       secrets: containers.flatMap(({ secrets }) => secrets),
-      /** An address may come from a Secret or a ConfigMap that the audit does not see. */
       hasHiddenAddresses: containers.some(({ hasHiddenAddresses }) => hasHiddenAddresses),
       electsLeaderInApi: lines.some(line => LEADER_ELECTION.test(line)),
       readsApi: containers.some(({ command, isRunning }) => isRunning && API_OPTION.test(command)),
@@ -96,13 +90,11 @@ function createPodReader(dump: Dump, raw: podSpec.RawObjects, locator: Locator) 
         $storage: findVaultStorage(pod, ownText),
       },
       keepsFilesOnNode,
-      /** What each row of `PROOFS` reads in the settings of its main container. */
       lossesByProof: PROOFS.map(({ losses }) => (losses ? losses(ownText, program) : Infinity)),
       primaryNode: primary && hasReadyCondition(primary) ? primary.spec.nodeName : undefined,
       // A rule that looks up another setting takes the first.
       replicationSettings: uniq([...ownLines, ...lines, ...hiddenLines, ...files]).flatMap(replicationSettingsIn),
       listedVoterCount: Math.max(0, ...voterLists.map(([, list]) => countVoters(list))),
-      /** The classes of the dump's Ingresses that its arguments claim. */
       ingressClasses: containers
         .flatMap(({ command }) => /ingress[.-]?class[= ]([\w.-]+)/i.exec(command)?.[1] ?? [])
         .filter(name => classes.has(name)),

@@ -1,11 +1,11 @@
 /** What the rules can find about an application, and the one function that turns findings into a verdict. */
 import { isSafe, isStopped, rankOf } from '../outcomes.ts'
-import type { Essential } from '../facts/products.ts'
+import type { Essential, Product } from '../facts/products.ts'
 import type { WorkloadFacts } from '../facts/survival.ts'
-import type { Outcome, ReadyPod, Verdict, Workload, WorkloadId } from '../types.ts'
+import type { Weight } from '../facts/tolerance.ts'
+import type { Outcome, ReadyPod, ReplicationSetting, Verdict, Workload, WorkloadId } from '../types.ts'
 import type { Cause } from '../wording/causes.ts'
 import type { Caveat } from '../wording/caveats.ts'
-import type { InstallationFacts } from './members.ts'
 
 /** What a link does to the application at its start. */
 export interface Effect {
@@ -121,6 +121,23 @@ export interface SiteFacts {
   readonly all: Members
   /** Those that vote for others, and hold no data. */
   readonly tiebreakers: Members
+}
+
+export interface InstallationFacts extends Weight {
+  readonly product: Product
+  readonly site: SiteFacts
+  readonly members: Members
+  readonly voters: Members
+  readonly copies: Members
+  readonly operators: Members
+  /** The voters that count: its own, or those of the installation that votes for it. */
+  readonly electorate: Members
+  /** Its voters may run elsewhere, as with Kafka and a separate ZooKeeper, or be members whose roles are not shown. */
+  readonly hasUnseenVoters: boolean
+  readonly losesMostCopies: boolean
+  /** If no label shows the primary, it may be any copy. */
+  readonly lostPrimaries: readonly ReadyPod[]
+  readonly settings: readonly (readonly ReplicationSetting[])[]
 }
 
 export interface Application extends Judged {

@@ -7,7 +7,7 @@ import { groupBy } from '../group-by.ts'
 import type { Workload } from '../types.ts'
 import type { Caveat } from '../wording/caveats.ts'
 import { isSameWorkload } from '../workload-id.ts'
-import type { Members, PodCounts, SiteFacts } from './findings.ts'
+import type { InstallationFacts, Members, PodCounts, SiteFacts } from './findings.ts'
 
 export const sum = (members: Members, key: keyof PodCounts) =>
   members.reduce((total, { counts }) => total + counts[key], 0)
@@ -21,9 +21,7 @@ export const groupApplications = (workloads: Members) => [
   ...groupBy(workloads, ({ workload }) => applicationKeyOf(workload)).values(),
 ]
 
-export type InstallationFacts = ReturnType<typeof findInstallationFacts>
-
-export function findInstallationFacts(product: Product, members: Members, site: SiteFacts) {
+export function findInstallationFacts(product: Product, members: Members, site: SiteFacts): InstallationFacts {
   const [voters, copies] = [votersOf(members), copiesOf(members)]
   const named = voters.length > 0 ? [] : findNamedVoters(product, members, site.all)
   // If no member is known to hold the data, any may.
@@ -40,12 +38,9 @@ export function findInstallationFacts(product: Product, members: Members, site: 
     voters,
     copies,
     operators: product.operator ? site.all.filter(({ workload }) => matches(product.operator, workload.traits)) : [],
-    /** The voters that count: its own, or those of the installation that votes for it. */
     electorate: voters.length > 0 ? voters : named,
-    /** Its voters may run elsewhere, as with Kafka and a separate ZooKeeper, or be members whose roles are hidden. */
     hasUnseenVoters: product.voters !== undefined && voters.length + named.length === 0,
     losesMostCopies: losesCopies && sum(copies, 'atEnd') < majority,
-    /** If no label shows the primary, it may be any copy. */
     lostPrimaries: (primaries.length > 0 ? primaries : podsOf(copies)).filter(pod => site.siteOfPod(pod) === site.site),
     settings: members.flatMap(({ workload }) => workload.replicationSettings ?? []),
   }

@@ -4,8 +4,8 @@ import { DEFAULT_STARTUP_DURATION } from '../../worlds/platform/description.ts'
 import { FAILSAFE_MODE, ISOLATION_CHECK } from '../facts/setting-rules.ts'
 import { applicationIdOf, matches } from '../facts/traits.ts'
 import type { Caveat } from '../wording/caveats.ts'
-import { applyFirst, type Finding, type ProductFinding } from './findings.ts'
-import { lossesOf, sum, type InstallationFacts } from './members.ts'
+import { applyFirst, type Finding, type InstallationFacts, type ProductFinding } from './findings.ts'
+import { lossesOf, sum } from './members.ts'
 import { settingOf } from './setting-doubts.ts'
 
 type PrimaryRule = (facts: InstallationFacts) => Finding<ProductFinding> | false | undefined

@@ -3,8 +3,8 @@ import { majorityOf } from '../../worlds/platform/rules.ts'
 import type { Product } from '../facts/products.ts'
 import { SETTING_RULES, type Survivors } from '../facts/setting-rules.ts'
 import type { ReplicationSetting } from '../types.ts'
-import type { Members, SettingDoubt } from './findings.ts'
-import { lossesOf, sum, type InstallationFacts } from './members.ts'
+import type { InstallationFacts, Members, SettingDoubt } from './findings.ts'
+import { lossesOf, sum } from './members.ts'
 
 const valueIn = (settings: readonly ReplicationSetting[], name: string) =>
   settings.find(each => each.name === name)?.value

@@ -3,8 +3,16 @@ import { spanTextOfSeconds } from '../../kernel/durations.ts'
 import { plural } from '../../kernel/plural.ts'
 import { majorityOf } from '../../worlds/platform/rules.ts'
 import { isSafe, isStopped } from '../outcomes.ts'
-import type { Finding, Impact, Members, ProductFinding, SettingDoubt, Votes } from '../rules/findings.ts'
-import { lossesOf, podsOf, sum, type InstallationFacts } from '../rules/members.ts'
+import type {
+  Finding,
+  Impact,
+  InstallationFacts,
+  Members,
+  ProductFinding,
+  SettingDoubt,
+  Votes,
+} from '../rules/findings.ts'
+import { lossesOf, podsOf, sum } from '../rules/members.ts'
 import { findSettingDoubt, settingOf } from '../rules/setting-doubts.ts'
 import { qualifiedName } from '../workload-id.ts'
 import { CAVEATS } from './caveats.ts'
