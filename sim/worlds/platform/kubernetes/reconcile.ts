@@ -29,9 +29,10 @@ export function reconcile(state: PlatformState, kernel: Kernel): void {
 
   if (activeControllerManager(state) !== null) {
     // A node that loses its taints causes a full resync, which cancels the evictions that were planned there.
-    const mayCancel = queue.isFullResync && state.controllerManager.evictionDeadlines.size > 0
+    const plannedPods = queue.isFullResync ? [...state.controllerManager.evictionDeadlines.keys()] : []
+    const plannedNodes = new Set(plannedPods.map(id => findPod(state.objects, id)?.node))
     const nodes = queue.isFullResync ? state.nodes.keys() : new Set(listPods().map(pod => pod.node))
-    const affected = [...nodes].filter(node => mayCancel || mayEvict(state, node))
+    const affected = [...nodes].filter(node => plannedNodes.has(node) || mayEvict(state, node))
     syncEvictions(state, kernel, affected)
     if (queue.isFullResync) syncAttachments(state, kernel)
     syncWorkloads(state, kernel, listWorkloads())

@@ -16,6 +16,11 @@ import { pickBestNode } from './scoring.ts'
 import { createSnapshot, type Snapshot } from './snapshot.ts'
 import { ScheduledKind, schedule } from '../../scheduled.ts'
 
+interface Failure {
+  readonly rejections: RejectionCounts
+  readonly message: string
+}
+
 export function schedulePods(state: PlatformState, kernel: Kernel, changedWorkloads: ReadonlySet<number>): void {
   const hasChanged = (term: TopologyTerm) => term.workloads.some(workload => changedWorkloads.has(workload))
   const pendingPods = state.objects.unboundPods.filter(({ workload }) => {
@@ -25,17 +30,19 @@ export function schedulePods(state: PlatformState, kernel: Kernel, changedWorklo
   if (pendingPods.length === 0) return
   const snapshot = createSnapshot(state)
   // Identical pods fail identically until some pod is bound.
-  const failures = new Map<string, RejectionCounts>()
+  const failures = new Map<string, Failure>()
   for (const pod of pendingPods) {
     const podKey = `${pod.workload}/${pod.ordinal}`
-    const rejections = failures.get(podKey) ?? tryToBind(state, snapshot, pod)
+    const known = failures.get(podKey)
+    const rejections = known?.rejections ?? tryToBind(state, snapshot, pod)
     if (rejections === null) {
       failures.clear()
       recordEvent(kernel, Code.PodBound, pod.id, pod.workload, pod.node)
       enqueuePod(state, kernel, pod)
     } else {
-      failures.set(podKey, rejections)
-      reportUnschedulable(state, kernel, pod, rejections, snapshot.nodes.length)
+      const message = known?.message ?? formatFitError(rejections, snapshot.nodes.length, state.settings.minor)
+      failures.set(podKey, { rejections, message })
+      reportUnschedulable(state, kernel, pod, { rejections, message }, snapshot.nodes.length)
     }
   }
   // A binding can change why other pods are Pending, but the scheduler only notices when it retries them on a timer.
@@ -70,10 +77,9 @@ function reportUnschedulable(
   state: PlatformState,
   kernel: Kernel,
   pod: Pod,
-  rejections: RejectionCounts,
+  { rejections, message }: Failure,
   nodeCount: number,
 ): void {
-  const message = formatFitError(rejections, nodeCount, state.settings.minor)
   if (message === pod.schedulingError) return
   pod.schedulingError = message
   pod.pendingReason = mainPendingReason(state, pod, rejections)
