@@ -3,7 +3,7 @@ import { createEngine, restoreKeyframe, runUntil, saveKeyframe, type Engine } fr
 import type { PlatformState } from '../state.ts'
 import { generateFuzzCase } from '../verification/fuzz-case.ts'
 import { platform } from '../world.ts'
-import { usageOf } from './pods.ts'
+import { usageOf } from './node-usage.ts'
 
 function expectIndexesToMatch({ objects, workloads, nodes, vms, podSpecs, readyCounts }: PlatformState): void {
   const { pods, podsByWorkload, podsByNode, unboundPods, usageByNode } = objects

@@ -3,9 +3,8 @@ import { recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
 import type { PlatformState } from '../state.ts'
 import { RemovalCause } from '../enums.ts'
-import { ContainerStatus, isBound, isTerminating, PendingReason, positionOf } from './api-objects.ts'
-import type { ApiObjects, NodeUsage, Pod } from './api-objects.ts'
-import type { PodSpec } from './pod-spec.ts'
+import { ContainerStatus, isBound, isTerminating, PendingReason, positionOf, type Pod } from './api-objects.ts'
+import { addUsage, usageOf } from './node-usage.ts'
 import { claimVolume } from './volumes.ts'
 import { enqueueAll, enqueuePod } from './work-queue.ts'
 
@@ -63,7 +62,7 @@ export function removePod(state: PlatformState, kernel: Kernel, pod: Pod, cause:
 }
 
 /** The API's objects without the pods that pass the test. It records no event, and queues nothing. */
-export function withoutPods({ objects, podSpecs }: PlatformState, isDropped: (pod: Pod) => boolean): ApiObjects {
+export function withoutPods({ objects, podSpecs }: PlatformState, isDropped: (pod: Pod) => boolean) {
   const keep = (pods: readonly Pod[]) => pods.filter(pod => !isDropped(pod))
   const podsByNode = objects.podsByNode.map(keep)
   return {
@@ -76,23 +75,7 @@ export function withoutPods({ objects, podSpecs }: PlatformState, isDropped: (po
   }
 }
 
-export function usageOf(pods: readonly Pod[], specs: readonly PodSpec[]): NodeUsage {
-  const usage = { milliCpu: 0, memoryBytes: 0, pods: 0, activePods: 0, scalarResources: new Map(), hostPorts: [] }
-  for (const pod of pods) addUsage(usage, pod, specs[pod.workload])
-  return usage
-}
-
-function addUsage(usage: NodeUsage, pod: Pod, spec: PodSpec): void {
-  usage.milliCpu += spec.milliCpu
-  usage.memoryBytes += spec.memoryBytes
-  usage.pods++
-  if (!isTerminating(pod)) usage.activePods++
-  for (const [name, amount] of spec.scalarResources)
-    usage.scalarResources.set(name, (usage.scalarResources.get(name) ?? 0) + amount)
-  for (const port of spec.hostPorts) usage.hostPorts.push(port)
-}
-
-const listsOf = ({ pods, podsByWorkload, podsByNode, unboundPods }: ApiObjects, pod: Pod) => [
+const listsOf = ({ pods, podsByWorkload, podsByNode, unboundPods }: PlatformState['objects'], pod: Pod) => [
   pods,
   podsByWorkload[pod.workload],
   isBound(pod) ? podsByNode[pod.node] : unboundPods,
