@@ -57,7 +57,8 @@ export async function takeSnapshots(request: SnapshotRequest, onFailure: (page: 
   for (let lostSeconds = 0; pages.length > 0 && lostSeconds < MAX_LOST_SECONDS;) {
     // With Node's default, the thread spends a seventh of its time collecting garbage.
     const options = { workerData: { ...request, pages }, resourceLimits: { maxYoungGenerationSizeMb: 192 } }
-    const thread = new Worker(new URL('./snapshot-thread.ts', import.meta.url), options)
+    // With our environment, Node's compile cache would keep the scripts of every build.
+    const thread = new Worker(new URL('./snapshot-thread.ts', import.meta.url), { ...options, env: {} })
     // Counted in ticks, so that the time during which a laptop sleeps is left out.
     let idleSeconds = 0
     const timer = setInterval(() => {
