@@ -93,13 +93,13 @@ export function advanceCommand(state: EtcdState, kernel: Kernel, command: Operat
 function sendPlannedRequests(
   state: EtcdState,
   kernel: Kernel,
-  { id: commandId, leaseUntil, client: clientIndex }: OperatorCommand,
+  command: OperatorCommand,
   plannedRequests: readonly PlannedRequest[],
 ): void {
-  const client = state.clients[clientIndex]
-  const operation = state.commands[commandId].operation as ClusterOperation
+  const client = state.clients[command.client]
+  const operation = command.operation as ClusterOperation
   // A keep-alive stream times out when its lease expires (lease.go deadlineLoop).
-  const timeout = isKeepAliveLoop(operation) ? leaseUntil - kernel.now : operation.timeout
+  const timeout = isKeepAliveLoop(operation) ? command.leaseUntil - kernel.now : operation.timeout
   // Recorded before sending, because `sendRequest` looks its endpoints up here. Request ids are sequential.
   const inFlight = plannedRequests.map(({ endpoint }, i): CommandRequest => {
     const machineIds = (endpoint ? [endpoint] : endpointsOf(client, operation)).map(({ member }) =>
@@ -107,7 +107,7 @@ function sendPlannedRequests(
     )
     return { request: state.requests.length + i, endpoint: endpoint?.text ?? '', machineIds, timeout, result: null }
   })
-  state.commands[commandId] = { ...state.commands[commandId], inFlight }
+  state.commands[command.id] = { ...command, inFlight }
   // Member 0: let the client pick among those endpoints.
   for (const { call } of plannedRequests) sendRequest(state, kernel, client, call, 0, timeout)
 }

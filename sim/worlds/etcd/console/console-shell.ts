@@ -94,13 +94,9 @@ export function withEnvironmentFlags(
     const variable = `${tool.toUpperCase()}_${name.toUpperCase().replaceAll('-', '_')}`
     const value = env.get(variable) ?? ''
     if (value === '') continue
-    if (
-      args.some(
-        word =>
-          word.replace(/^--?/, '-').split('=')[0] === `-${name}` ||
-          (short !== undefined && word.startsWith(`-${short}`)),
-      )
-    ) {
+    const setsFlag = (word: string) =>
+      word.replace(/^--?/, '-').split('=')[0] === `-${name}` || (short !== undefined && word.startsWith(`-${short}`))
+    if (args.some(setsFlag)) {
       return {
         usage: `conflicting environment variable "${variable}" is shadowed by corresponding command-line flag`,
         exit: ExitCode.Error,

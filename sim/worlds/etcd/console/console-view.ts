@@ -33,15 +33,9 @@ const MAX_VISIBLE_LINES = 40
 const viewCache = new WeakMap<OperatorCommand, ConsoleCommandView>()
 
 export function consoleViews({ clients, commands }: EtcdState): readonly ConsoleView[] {
-  const viewsByClient = new Map<number, ConsoleCommandView[]>()
-  for (let i = commands.length - 1; i >= 0; i--) {
-    const clientViews = viewsByClient.get(commands[i].client) ?? []
-    if (clientViews.length === 0) viewsByClient.set(commands[i].client, clientViews)
-    if (clientViews.length < MAX_VISIBLE_COMMANDS) clientViews.push(commandViewOf(commands[i]))
-  }
   return clients.flatMap(({ index, description }) => {
-    const clientViews = viewsByClient.get(index)
-    return clientViews ? [{ name: description.name, commands: clientViews.reverse() }] : []
+    const latest = commands.filter(({ client }) => client === index).slice(-MAX_VISIBLE_COMMANDS)
+    return latest.length > 0 ? [{ name: description.name, commands: latest.map(commandViewOf) }] : []
   })
 }
 

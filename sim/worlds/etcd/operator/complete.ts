@@ -8,7 +8,6 @@ import {
   subcommandsOf,
   findValueFlag,
   findSpec,
-  type CommandSpec,
   type Flag,
 } from './grammar.ts'
 
@@ -38,14 +37,7 @@ function candidatesFor(precedingWords: readonly string[], prefix: string, names:
   return spec.completions === 'members' ? names.members : spec.completions === 'backups' ? names.backups : []
 }
 
-interface CursorContext {
-  readonly path: readonly string[]
-  readonly spec: CommandSpec | null
-  readonly argumentCount: number
-  readonly flagAwaitingValue: Flag | null
-}
-
-function cursorContextOf(tool: Tool, precedingWords: readonly string[], version: string): CursorContext {
+function cursorContextOf(tool: Tool, precedingWords: readonly string[], version: string) {
   const specs = commandSpecsOf(tool, version)
   const path: string[] = []
   let spec = findSpec(specs, path) ?? null

@@ -89,12 +89,9 @@ function memberLines(header: Header, reply: Extract<Reply, { kind: 'member-list'
 
 export function formatAsFields({ reply, header }: Result, options: OutputOptions): string[] {
   if (header === null || reply === null) return []
-  const head = headerLines(
-    header,
-    reply.kind === 'member-list' ? 0 : 'revision' in reply ? reply.revision : header.revision,
-  )
-  if (reply.kind === 'member-list') return [...head, ...memberLines(header, reply)]
-  return [...head, ...bodyLines(reply, header, options)]
+  if (reply.kind === 'member-list') return [...headerLines(header, 0), ...memberLines(header, reply)]
+  const revision = 'revision' in reply ? reply.revision : header.revision
+  return [...headerLines(header, revision), ...bodyLines(reply, header, options)]
 }
 
 export function statusFields({ endpoint, header, reply }: Result, version: string): string[] {

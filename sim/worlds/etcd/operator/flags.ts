@@ -51,18 +51,10 @@ export function parseFlags(words: readonly string[], flags: readonly Flag[]): Fl
     const label = isLongFlag ? `--${name}` : `'${name}' in ${word}`
     const flag = flags.find(f => (isLongFlag ? f.name : f.short) === name)
     if (!flag) return { error: `unknown ${isLongFlag ? 'flag' : 'shorthand flag'}: ${label}` }
-    let value = isLongFlag
-      ? equalsIndex < 0
-        ? null
-        : word.slice(equalsIndex + 1)
-      : word.length === 2
-        ? null
-        : word.slice(word[2] === '=' ? 3 : 2)
-    if (value === null && flag.kind === 'bool') value = 'true'
-    if (value === null) {
-      if (i + 1 >= words.length) return { error: `flag needs an argument: ${label}` }
-      value = words[++i]
-    }
+    const hasInlineValue = isLongFlag ? equalsIndex >= 0 : word.length > 2
+    const valueStart = isLongFlag ? equalsIndex + 1 : word[2] === '=' ? 3 : 2
+    const value = hasInlineValue ? word.slice(valueStart) : flag.kind === 'bool' ? 'true' : words.at(++i)
+    if (value === undefined) return { error: `flag needs an argument: ${label}` }
     const error = setFlag(values, flag, value)
     if (error !== null) return { error }
   }
@@ -84,11 +76,8 @@ export function parseGoFlags(words: readonly string[], flags: readonly Flag[]): 
     if (name === 'help' || name === 'h') return { help: true }
     const flag = flags.find(f => f.name === name)
     if (!flag) return { error: `flag provided but not defined: -${name}` }
-    let value = inlineValue ?? (flag.kind === 'bool' ? 'true' : null)
-    if (value === null) {
-      if (i + 1 >= words.length) return { error: `flag needs an argument: -${name}` }
-      value = words[++i]
-    }
+    const value = inlineValue ?? (flag.kind === 'bool' ? 'true' : words.at(++i))
+    if (value === undefined) return { error: `flag needs an argument: -${name}` }
     if (setFlag(values, flag, value) !== null)
       return { error: `invalid boolean value ${quote(value)} for -${name}: parse error` }
   }

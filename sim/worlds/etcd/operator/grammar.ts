@@ -196,10 +196,7 @@ const UNSUPPORTED_SUBCOMMANDS: Readonly<Record<string, readonly string[]>> = {
 
 export function commandSpecsOf(tool: Tool, version: string): readonly CommandSpec[] {
   if (tool === 'etcd') return [serverCommand]
-  const specs =
-    tool === 'etcdctl'
-      ? [...onlineCommands(version), ...offlineCommands(version, tool)]
-      : offlineCommands(version, tool)
+  const specs = [...(tool === 'etcdctl' ? onlineCommands(version) : []), ...offlineCommands(version, tool)]
   // 3.4 has no etcdutl.
   return specs.length === 0 ? [] : [...specs, { path: ['version'], synopsis: '', flags: [] }]
 }
@@ -230,12 +227,9 @@ export function resolveSubcommand(
   path: readonly string[],
   prefix: string,
 ): { readonly name: string; readonly isUnsupported: boolean } | null {
+  if (prefix === '') return null
   const supportedNames = subcommandsOf(tool, version, path)
   const allNames = [...supportedNames, ...(UNSUPPORTED_SUBCOMMANDS[[tool, ...path].join(' ')] ?? [])]
-  const matches = allNames.includes(prefix)
-    ? [prefix]
-    : prefix === ''
-      ? []
-      : allNames.filter(name => name.startsWith(prefix))
+  const matches = allNames.includes(prefix) ? [prefix] : allNames.filter(name => name.startsWith(prefix))
   return matches.length === 1 ? { name: matches[0], isUnsupported: !supportedNames.includes(matches[0]) } : null
 }

@@ -7,7 +7,7 @@ import { FATAL_MESSAGES } from '../errors.ts'
 import { ExitCode, type BackupStatusOperation, type RestoreOperation, type Tool } from './operation.ts'
 import { quote } from './go.ts'
 import { minorVersionOf } from './grammar.ts'
-import { errorOutput, type CommandOutput } from './result.ts'
+import type { CommandOutput } from './result.ts'
 import { formatBytes, formatTable } from './table.ts'
 
 const GO_PANIC_EXIT_CODE = 2
@@ -83,14 +83,9 @@ export function renderRestore(
 ): CommandOutput | null {
   const err = deprecationNotice(tool, version, 'restore')
   if (refusalCode === null) return { out: [], err, exit: ExitCode.Success }
+  const fail = (message: string) => ({ out: [], err: [...err, `Error: ${message}`], exit: ExitCode.Error })
+  if (refusalCode === 'unknown-backup') return fail(`open ${file}: no such file or directory`)
   // A running member's data directory is not empty, so it gets the same message.
-  const errorMessage =
-    refusalCode === 'data-dir-not-empty' || refusalCode === 'still-running'
-      ? `data-dir ${quote(dataDir)} ${minorVersionOf(version) < 5 ? 'exists' : 'not empty or could not be read'}`
-      : refusalCode === 'unknown-backup'
-        ? `open ${file}: no such file or directory`
-        : null
-  if (errorMessage === null) return null
-  const { err: lines, exit } = errorOutput(errorMessage)
-  return { out: [], err: [...err, ...lines], exit }
+  if (refusalCode !== 'data-dir-not-empty' && refusalCode !== 'still-running') return null
+  return fail(`data-dir ${quote(dataDir)} ${minorVersionOf(version) < 5 ? 'exists' : 'not empty or could not be read'}`)
 }

@@ -72,7 +72,8 @@ function renderFailure({ call, outputOptions }: ClusterOperation, error: string)
   }
 }
 
-function renderSuccess({ call, outputOptions }: ClusterOperation, result: Result, minor: number): CommandOutput {
+function renderSuccess(operation: ClusterOperation, result: Result, minor: number): CommandOutput {
+  const { call, outputOptions } = operation
   const { header, reply } = result
   if (header === null || reply === null) return errorOutput('rpc error: code = Unavailable desc = no answer')
   if (call.kind === 'compact') return successOutput([`compacted revision ${call.revision}`])
@@ -96,16 +97,11 @@ function renderSuccess({ call, outputOptions }: ClusterOperation, result: Result
     return successOutput(
       memberAddLines(outputOptions, result, header, call.learner && minor >= 6 ? 'added as learner' : 'added'),
     )
-  return successOutput(formatAsSimple(call, outputOptions, result, header, reply))
+  return successOutput(formatAsSimple(operation, result, header, reply))
 }
 
-function formatAsSimple(
-  call: ClusterOperation['call'],
-  outputOptions: OutputOptions,
-  result: Result,
-  header: Header,
-  reply: Reply,
-): string[] {
+function formatAsSimple(operation: ClusterOperation, result: Result, header: Header, reply: Reply): string[] {
+  const { call, outputOptions } = operation
   switch (call.kind) {
     case 'lease-revoke':
       return [`lease ${formatLeaseId(call.id)} revoked`]

@@ -71,18 +71,13 @@ function consensusSection(state: EtcdState, node: RaftNode): InspectionSection {
 
 function timersSection({ settings }: EtcdState, node: RaftNode): InspectionSection {
   const tickNote = `1 tic = ${millisText(settings.heartbeatInterval)}`
-  const elapsedNote = node.role === Role.Leader ? 'depuis le dernier contrôle de majorité' : 'sans nouvelle d’un leader'
+  const isLeader = node.role === Role.Leader
+  const timeout = isLeader ? node.config.electionTick : node.randomizedElectionTimeout
+  const elapsedNote = isLeader ? 'depuis le dernier contrôle de majorité' : 'sans nouvelle d’un leader'
   return keyValueSection('Minuteries', [
-    [
-      'electionElapsed',
-      formatTicks(
-        node.electionElapsed,
-        node.role === Role.Leader ? node.config.electionTick : node.randomizedElectionTimeout,
-      ),
-      elapsedNote,
-    ],
+    ['electionElapsed', formatTicks(node.electionElapsed, timeout), elapsedNote],
     ['electionTimeout', formatTicks(node.config.electionTick), tickNote],
-    ...(node.role === Role.Leader ? [['heartbeatTimeout', formatTicks(1), 'un battement à chaque tic']] : []),
+    ...(isLeader ? [['heartbeatTimeout', formatTicks(1), 'un battement à chaque tic']] : []),
     ['checkQuorum', 'oui', 'un leader sans majorité démissionne'],
     ['preVote', node.config.preVote ? 'oui' : 'non', 'demande avant d’ouvrir un mandat'],
   ])
