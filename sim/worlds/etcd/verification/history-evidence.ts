@@ -173,13 +173,7 @@ function collectFromRequest(
 }
 
 /** By revision: the earliest response at that revision or later, excluding or including the write that created it. */
-interface EarliestResponses {
-  readonly excludingWriter: Float64Array
-  readonly includingWriter: Float64Array
-  readonly earliestRequest: (readRevision: number, excludesWriter: boolean) => AnsweredRequest
-}
-
-function earliestResponsesOf(answered: readonly AnsweredRequest[], lastRevision: number): EarliestResponses {
+function earliestResponsesOf(answered: readonly AnsweredRequest[], lastRevision: number) {
   const excludingWriter = new Float64Array(lastRevision + 2).fill(Infinity)
   const includingWriter = new Float64Array(lastRevision + 2).fill(Infinity)
   for (const entry of answered) {
@@ -194,7 +188,7 @@ function earliestResponsesOf(answered: readonly AnsweredRequest[], lastRevision:
   return {
     excludingWriter,
     includingWriter,
-    earliestRequest: (minRevision, excludesWriter) =>
+    earliestRequest: (minRevision: number, excludesWriter: boolean) =>
       answered.find(({ answeredAt, response }) => {
         const { revision } = response
         return (
@@ -207,7 +201,7 @@ function earliestResponsesOf(answered: readonly AnsweredRequest[], lastRevision:
 
 function findStaleResponse(
   answered: readonly AnsweredRequest[],
-  { excludingWriter, includingWriter, earliestRequest }: EarliestResponses,
+  { excludingWriter, includingWriter, earliestRequest }: ReturnType<typeof earliestResponsesOf>,
 ): string | null {
   for (const entry of answered) {
     const { request, response, sentAt, client } = entry

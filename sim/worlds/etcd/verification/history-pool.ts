@@ -106,16 +106,9 @@ export function candidatesFor(
       // 0 if later reads rule this put out here; otherwise the revision by which it must happen, or Infinity.
       const neededByRevision =
         key === null ? Infinity : evidence.unacknowledgedPutBound(key, stateBefore.kvs.get(key), revision)
-      return neededByRevision > 0
-        ? [
-            {
-              writer,
-              groupIndex,
-              neededByRevision,
-              logIndex: logIndexes[countBelow(logIndexes.length, i => logIndexes[i] <= lastLogIndex)] ?? Infinity,
-            },
-          ]
-        : []
+      if (neededByRevision === 0) return []
+      const logIndex = logIndexes[countBelow(logIndexes.length, i => logIndexes[i] <= lastLogIndex)] ?? Infinity
+      return [{ writer, groupIndex, neededByRevision, logIndex }]
     })
     .sort((a, b) => compare(a.logIndex, b.logIndex) || compare(a.neededByRevision, b.neededByRevision))
 }

@@ -7,6 +7,7 @@ import type { Kernel } from '../../../kernel/world.ts'
 import type { AnyRequest } from './history-model.ts'
 import type { RevisionSample } from './history-revisions.ts'
 import type { RecordedWatch } from './history-watches.ts'
+import type { Call } from '../clients/calls.ts'
 import type { WatchEvent } from '../clients/request.ts'
 import { eventsSince, type RevisionEvents } from '../store/watch.ts'
 import type { Store } from '../store/store.ts'
@@ -130,33 +131,13 @@ export function recordedRequests(requests: readonly Request[]): readonly Recorde
 /** Pseudo client id for the members' own requests. */
 const INTERNAL_CLIENT_ID = -1
 
-function toRecordedRequest({
-  client,
-  call,
-  sentAt,
-  answeredAt,
-  outcome,
-  reply,
-  index,
-}: Request): RecordedRequest | null {
-  switch (call.kind) {
-    case 'put':
-    case 'delete':
-    case 'txn':
-    case 'range':
-    case 'compact':
-    case 'lease-grant':
-    case 'lease-revoke':
-      break
-    default:
-      return null
-  }
-  const commonFields = {
-    client,
-    sentAt,
-    request: call satisfies AnyRequest,
-    ...(index > 0 ? { logIndex: index } : {}),
-  }
+const STORE_CALLS: readonly Call['kind'][] = ['put', 'delete', 'txn', 'range', 'compact', 'lease-grant', 'lease-revoke']
+const isStoreCall = (call: Call): call is AnyRequest => STORE_CALLS.includes(call.kind)
+
+function toRecordedRequest(request: Request): RecordedRequest | null {
+  const { client, call, sentAt, answeredAt, outcome, reply, index } = request
+  if (!isStoreCall(call)) return null
+  const commonFields = { client, sentAt, request: call, ...(index > 0 ? { logIndex: index } : {}) }
   if (outcome === Outcome.Ok)
     return { ...commonFields, answeredAt, response: reply as RecordedRequest['response'], outcome: 'ok' }
   return {

@@ -130,13 +130,7 @@ function failureVerdict(
   return { verdict: verdict === 'unknown' ? 'unknown' : 'invalid', property, message, history: [] }
 }
 
-interface ReceivedEvents {
-  readonly watch: RecordedWatch
-  readonly eventsByRevision: ReadonlyMap<number, readonly WatchEvent[]>
-  readonly deliveredRevision: number
-}
-
-function indexReceivedEvents(watch: RecordedWatch): ReceivedEvents {
+function indexReceivedEvents(watch: RecordedWatch) {
   const eventsByRevision = new Map<number, WatchEvent[]>()
   let deliveredRevision = watch.startRevision - 1
   for (const batch of watch.batches) {
@@ -151,7 +145,7 @@ function indexReceivedEvents(watch: RecordedWatch): ReceivedEvents {
 
 /** Describes how the events received for a revision differ from those it produced, or returns null. */
 function findEventMismatch(
-  { watch, eventsByRevision, deliveredRevision }: ReceivedEvents,
+  { watch, eventsByRevision, deliveredRevision }: ReturnType<typeof indexReceivedEvents>,
   produced: readonly WatchEvent[],
   revision: number,
 ): string | null {

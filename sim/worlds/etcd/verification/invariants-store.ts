@@ -25,11 +25,7 @@ function revisionsNeverDecrease(): MemberCheck {
       applied,
       store: { revision },
     } = member
-    const previous = previousByReplica[replica.index]
-    if (previous === undefined) {
-      previousByReplica[replica.index] = { applied, revision }
-      return null
-    }
+    const previous = (previousByReplica[replica.index] ??= { applied, revision })
     if (applied < previous.applied) return null
     const previousRevision = previous.revision
     previous.applied = applied

@@ -33,11 +33,6 @@ export interface Recovery {
   readonly healedIds: Set<number>
 }
 
-function startClients(state: EtcdState, kernel: Kernel): void {
-  for (const { stopped, description } of state.clients)
-    if (stopped) act(state, kernel, { type: 'start-client', client: description.name })
-}
-
 export function beginRecovery(
   state: EtcdState,
   kernel: Kernel,
@@ -45,7 +40,8 @@ export function beginRecovery(
   minorityState: MinorityState,
   random: RandomChoices,
 ): Recovery {
-  startClients(state, kernel)
+  for (const { stopped, description } of state.clients)
+    if (stopped) act(state, kernel, { type: 'start-client', client: description.name })
   const healedIds = new Set(state.members.map(m => m.id))
   const configurations = possibleVoterSets(state, recorder)
   if (minorityState !== 'healed') {
