@@ -308,7 +308,7 @@ export interface EtcdState {
   readonly availability: Availability
 }
 
-interface DiskChange {
+export interface DiskChange {
   readonly kind: 'wiped' | 'rolled-back' | 'restored' | 'forced'
   readonly at: Micros
 }

@@ -94,23 +94,20 @@ export type Reply =
   | { readonly kind: 'snapshot-save'; readonly backup: number }
   | { readonly kind: 'done' }
 
+const READ_CALLS: readonly Call['kind'][] = [
+  'range',
+  'member-list',
+  'status',
+  'health',
+  'hash',
+  'alarm-list',
+  'lease-list',
+  'lease-time-to-live',
+  'watch',
+]
+
 /** Reads are tried again elsewhere when they fail (clientv3's retry policy, repeatable); writes are not. */
-export function isRepeatable(call: Call): boolean {
-  switch (call.kind) {
-    case 'range':
-    case 'member-list':
-    case 'status':
-    case 'health':
-    case 'hash':
-    case 'alarm-list':
-    case 'lease-list':
-    case 'lease-time-to-live':
-    case 'watch':
-      return true
-    default:
-      return false
-  }
-}
+export const isRepeatable = ({ kind }: Call) => READ_CALLS.includes(kind)
 
 const ADMINISTRATION_CALLS: readonly Call['kind'][] = [
   'member-add',

@@ -34,13 +34,8 @@ export function handleAnswer(state: EtcdState, kernel: Kernel, body: Answer): vo
   const hasFailed = body.outcome !== Outcome.Ok
   if (hasFailed && shouldRetry(state, request, body.endReason) && request.attempts < MAX_ATTEMPTS) {
     recordEvent(kernel, Code.RequestRetried, client.index, request.id, body.endReason)
-    schedule(
-      kernel,
-      RETRY_BACKOFF / 2 + randomInt(client.retryRandom, RETRY_BACKOFF),
-      ScheduledKind.Retry,
-      NOBODY,
-      request.id,
-    )
+    const backoff = RETRY_BACKOFF / 2 + randomInt(client.retryRandom, RETRY_BACKOFF)
+    schedule(kernel, backoff, ScheduledKind.Retry, NOBODY, request.id)
     return
   }
   endRequest(state, kernel, request, body)
@@ -68,13 +63,8 @@ export function handleDeadline(state: EtcdState, kernel: Kernel, client: Client)
   }
   client.timeoutScheduled = client.pendingRequestIds.length > 0
   if (!client.timeoutScheduled) return
-  schedule(
-    kernel,
-    state.requests[client.pendingRequestIds[0]].sentAt + timeout - kernel.now,
-    ScheduledKind.ClientDeadline,
-    NOBODY,
-    client.index,
-  )
+  const timeLeft = state.requests[client.pendingRequestIds[0]].sentAt + timeout - kernel.now
+  schedule(kernel, timeLeft, ScheduledKind.ClientDeadline, NOBODY, client.index)
 }
 
 export function giveUp(state: EtcdState, kernel: Kernel, request: Request, reason: EndReason): void {

@@ -1,7 +1,7 @@
 /** Shared by the event tables: common fields, name lookups and French formatting. */
 import type { NamedFields } from '../../../kernel/event-table.ts'
 import { labelOf, type Call } from '../clients/calls.ts'
-import type { EtcdState, OperatorCommand } from '../state.ts'
+import type { EtcdState } from '../state.ts'
 
 export type Narrator<Named extends string, Numeric extends string> = (
   event: NamedFields<Named, Numeric>,
@@ -11,30 +11,21 @@ export type Narrator<Named extends string, Numeric extends string> = (
 export const memberField = [['member', 'node']] as const
 export const clientField = [['client', 'client']] as const
 
-export interface Names {
-  readonly node: (id: number) => string
-  readonly client: (index: number) => string
-  readonly site: (index: number) => string
-  /** A request as the subject of a sentence. */
-  readonly request: (request: number) => string
-  readonly requestLabel: (request: number) => string
-  readonly storeError: (request: number) => string
-  readonly watchedKey: (watcher: number) => string
-  readonly command: (id: number) => OperatorCommand
-}
+export type Names = ReturnType<typeof namesOf>
 
-export const namesOf = (state: EtcdState): Names => ({
-  node: id => state.members[id - 1]?.name ?? 'personne',
-  client: index => state.clients[index].description.name,
-  site: index => state.network.sites[index],
-  request: request => describeCall(state.requests[request].call),
-  requestLabel: request => labelOf(state.requests[request].call),
-  storeError: request => {
+export const namesOf = (state: EtcdState) => ({
+  node: (id: number) => state.members[id - 1]?.name ?? 'personne',
+  client: (index: number) => state.clients[index].description.name,
+  site: (index: number) => state.network.sites[index],
+  /** A request as the subject of a sentence. */
+  request: (request: number) => describeCall(state.requests[request].call),
+  requestLabel: (request: number) => labelOf(state.requests[request].call),
+  storeError: (request: number) => {
     const { reply } = state.requests[request]
     return reply?.kind === 'error' ? reply.error : ''
   },
-  watchedKey: watcher => state.watchers[watcher].range.key,
-  command: id => state.commands[id],
+  watchedKey: (watcher: number) => state.watchers[watcher].range.key,
+  command: (id: number) => state.commands[id],
 })
 
 function describeCall(call: Call): string {

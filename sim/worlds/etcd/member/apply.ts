@@ -37,7 +37,7 @@ import {
   type Member,
   type SnapshotData,
 } from '../state.ts'
-import { notifyWatches } from './watches.ts'
+import { catchUp, notifyWatches } from './watches.ts'
 import { raiseAlarm } from './raft-node.ts'
 import { sendAnswer } from './answer.ts'
 import { REMOVAL_DELAY } from './exit.ts'
@@ -172,7 +172,7 @@ export function installSnapshot(state: EtcdState, kernel: Kernel, member: Member
   member.backend.size = (snapshot.data as SnapshotData).size
   recordEvent(kernel, Code.SnapshotInstalled, member.id, snapshot.index, snapshot.term, member.store.revision)
   // Watches catch up from the store on the revisions that the snapshot skipped.
-  if (member.watches.length > 0) notifyWatches(state, kernel, member, member.store.revision, null)
+  for (const watch of [...member.watches]) catchUp(state, kernel, member, watch)
   if (member.readBatch !== null) serveReads(state, kernel, member)
 }
 

@@ -56,15 +56,10 @@ const urlsOf = ({ peerUrls, address }: MemberLocation) => peerUrls ?? address
 /** The token, followed by the members' addresses if they differ from those in the scenario's description. */
 function clusterKey({ clusters }: EtcdState, token: string, initialMembers: readonly MemberLocation[]): string {
   const defaultCluster = clusters.find(c => c.key === token)
-  const isInDefaultCluster = (member: MemberLocation) =>
-    urlsOf(member) === undefined &&
-    defaultCluster !== undefined &&
-    initialMembersOf(defaultCluster).some(m => m.machineId === member.machineId)
-  const hasDefaultMembers =
-    defaultCluster !== undefined &&
-    initialMembersOf(defaultCluster).length === initialMembers.length &&
-    initialMembers.every(isInDefaultCluster)
-  if (hasDefaultMembers) return token
+  const defaultMembers = defaultCluster && initialMembersOf(defaultCluster)
+  const isDefault = (member: MemberLocation) =>
+    urlsOf(member) === undefined && defaultMembers?.some(m => m.machineId === member.machineId)
+  if (defaultMembers?.length === initialMembers.length && initialMembers.every(isDefault)) return token
   // The URLs are sorted, because the name that each is given to does not enter the id.
   const urls = initialMembers.flatMap(m => urlsOf(m) ?? []).sort()
   return `${token}\n${[...initialMembers.map(m => m.machineId), ...urls].join(' ')}`
@@ -108,13 +103,8 @@ export function findOrCreateCluster(
     learner: false,
   }))
   // A log starts with one configuration entry per member. Clusters from the scenario's description omit them.
-  const hasConfigEntries = key !== token
-  const origin = initialSnapshot(
-    members,
-    createInitialData(),
-    hasConfigEntries ? members.length : 0,
-    hasConfigEntries ? 1 : 0,
-  )
+  const [index, term] = key === token ? [0, 0] : [members.length, 1]
+  const origin = initialSnapshot(members, createInitialData(), index, term)
   return state.clusters.push({ token, key, dataSource, lineage: ++state.lineageCount, origin }) - 1
 }
 

@@ -7,7 +7,7 @@ import { commitBatches } from './backend.ts'
 import { EndReason } from '../end-reasons.ts'
 import { Code } from '../events/index.ts'
 import { ExitCause, Outcome, type EtcdState, type Member } from '../state.ts'
-import { breakWatches } from './watches.ts'
+import { breakWatches, scheduleResume } from './watches.ts'
 import { sendAnswer } from './answer.ts'
 import { ScheduledKind, deferredEntries } from '../scheduled.ts'
 
@@ -55,12 +55,9 @@ function exitProcess(state: EtcdState, kernel: Kernel, member: Member, exit: Exi
   member.isStalled = false
   member.lead = NONE
   member.acceptsClients = false
-  breakWatches(
-    state,
-    kernel,
-    member,
-    bufferedEvents.flatMap(scheduled => (scheduled.kind === ScheduledKind.WatchOpen ? scheduled.body : [])),
-  )
+  breakWatches(state, kernel, member)
+  // Watches that were being opened during a pause look for another member too.
+  for (const { kind, body } of bufferedEvents) if (kind === ScheduledKind.WatchOpen) scheduleResume(kernel, body)
   // Fail all pending requests, including those buffered during a pause.
   const unanswered = [
     ...member.pendingRequests.map(s => s.request),

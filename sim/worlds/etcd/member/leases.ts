@@ -6,14 +6,7 @@
 import { recordEvent, type Kernel } from '../../../kernel/world.ts'
 import type { LeaseCall, Reply } from '../clients/calls.ts'
 import { Code } from '../events/index.ts'
-import {
-  demoteLessor,
-  EXPIRY_CHECK_PERIOD,
-  promoteLessor,
-  remainingTtl,
-  renewLease,
-  takeExpiredLeases,
-} from '../store/lessor.ts'
+import { EXPIRY_CHECK_PERIOD, promoteLessor, remainingTtl, renewLease, takeExpiredLeases } from '../store/lessor.ts'
 import { attachedKeys, errorResponse } from '../store/store.ts'
 import type { EtcdState, Member } from '../state.ts'
 import { nodeOf, proposeCommand } from './raft-node.ts'
@@ -24,10 +17,6 @@ export function takeOverLeases(state: EtcdState, kernel: Kernel, member: Member)
   promoteLessor(member.store.lessor, electionTicks * heartbeatInterval, kernel.now)
   if (member.store.lessor.leases.size > 0)
     recordEvent(kernel, Code.LeasesExtended, member.id, member.store.lessor.leases.size)
-}
-
-export function releaseLeases(member: Member): void {
-  demoteLessor(member.store.lessor)
 }
 
 /** Every 500 ms the leader proposes to revoke expired leases. */

@@ -13,14 +13,13 @@ import { serverTimeout } from '../description.ts'
 import { EndReason } from '../end-reasons.ts'
 import { Code } from '../events/index.ts'
 import { serveThroughLeader, isForLeader } from './forward.ts'
-import { releaseLeases } from './leases.ts'
 import { checkStrictReconfig, proposeChange, votersOf } from './membership.ts'
 import { queueRead, failReadsOnLeaderChange, answerRange } from './reads.ts'
 import { openWatch } from './watches.ts'
 import { addPending } from './pending-requests.ts'
 import type { RangeRequest, TxnRequest, StoreRequest } from '../clients/request.ts'
 import { hashKV } from '../store/hash.ts'
-import { leaseIds } from '../store/lessor.ts'
+import { demoteLessor, leaseIds } from '../store/lessor.ts'
 import { validateRequest } from '../store/validate.ts'
 import { isOverQuota, requestBytes, databaseSizeOf } from '../store/size.ts'
 import { snapshotData } from './snapshots.ts'
@@ -170,14 +169,9 @@ export function handleServerTimeout(state: EtcdState, kernel: Kernel, member: Me
     sendAnswer(state, kernel, member, pending.request, Outcome.Unknown, timeoutReasonOf(state, kernel, member, pending))
   }
   member.timeoutScheduled = member.pendingRequests.length > 0
-  if (member.timeoutScheduled)
-    schedule(
-      kernel,
-      member.pendingRequests[0].since + timeout - kernel.now,
-      ScheduledKind.ServerTimeout,
-      member.id - 1,
-      null,
-    )
+  if (!member.timeoutScheduled) return
+  const timeLeft = member.pendingRequests[0].since + timeout - kernel.now
+  schedule(kernel, timeLeft, ScheduledKind.ServerTimeout, member.id - 1, null)
 }
 
 /** Why it timed out, as far as the member can tell (parseProposeCtxErr). */
@@ -213,7 +207,7 @@ export function handleLeaderChange(state: EtcdState, kernel: Kernel, member: Mem
   const isLeader = node.lead === member.data?.raftId
   const previousLeader = member.lead
   member.lead = node.lead
-  if (previousLeader !== NONE && previousLeader === member.data?.raftId) releaseLeases(member)
+  if (previousLeader !== NONE && previousLeader === member.data?.raftId) demoteLessor(member.store.lessor)
   if (node.lead === NONE) return
   member.leaderlessTicks = 0
   if (isLeader) member.electedAt = kernel.now
@@ -223,10 +217,9 @@ export function handleLeaderChange(state: EtcdState, kernel: Kernel, member: Mem
 function serveOperator(state: EtcdState, kernel: Kernel, member: Member, id: number, call: OperatorCall): void {
   const replyOk = (reply: Reply) => sendReply(state, kernel, member, id, reply)
   switch (call.kind) {
-    case 'member-list': {
+    case 'member-list':
       if (call.serializable || !state.rules.isMemberListLinearizable) return answerRange(state, kernel, member, id)
       return queueRead(kernel, member, id)
-    }
     case 'health':
       return queueRead(kernel, member, id)
     case 'member-add':
@@ -246,10 +239,9 @@ function serveOperator(state: EtcdState, kernel: Kernel, member: Member, id: num
       return replyOk({ kind: 'hash', revision: member.store.revision, hash: hashKV(member.store) })
     case 'lease-list':
       return replyOk({ kind: 'lease-list', ids: leaseIds(member.store.lessor) })
-    case 'defrag': {
+    case 'defrag':
       defragment(member)
       return replyOk({ kind: 'done' })
-    }
     case 'snapshot-save':
       return replyOk({ kind: 'snapshot-save', backup: saveBackup(state, kernel, member) })
     case 'status':

@@ -3,7 +3,7 @@
  * entries, and since 3.6 in memory every 100. Recent entries are kept for slow followers.
  */
 import { recordEvent, type Kernel } from '../../../kernel/world.ts'
-import { compact, createSnapshot, firstIndex, type RaftNode, type Snapshot } from '../../../raft/index.ts'
+import { compact, createSnapshot, firstIndex, type RaftNode } from '../../../raft/index.ts'
 import { fileSizeOf } from './backend.ts'
 import { Code } from '../events/index.ts'
 import { snapshotOf } from '../store/snapshot.ts'
@@ -34,12 +34,10 @@ function snapshotAndCompact(
   shouldSaveToDisk: boolean,
 ): void {
   const snapshot = createSnapshot(node, member.applied, snapshotData(member))
-  if (shouldSaveToDisk) saveSnapshot(kernel, member, snapshot)
+  if (shouldSaveToDisk) {
+    storeSnapshot(member.wal, snapshot)
+    member.snapshotIndex = snapshot.index
+    recordEvent(kernel, Code.SnapshotSaved, member.id, snapshot.index, snapshot.term)
+  }
   if (compactIndex >= firstIndex(node.log)) compact(node, compactIndex)
-}
-
-function saveSnapshot(kernel: Kernel, member: Member, snapshot: Snapshot): void {
-  storeSnapshot(member.wal, snapshot)
-  member.snapshotIndex = snapshot.index
-  recordEvent(kernel, Code.SnapshotSaved, member.id, snapshot.index, snapshot.term)
 }

@@ -67,7 +67,8 @@ function serveWatch(state: EtcdState, kernel: Kernel, member: Member, watcherId:
   catchUp(state, kernel, member, watch)
 }
 
-function catchUp(state: EtcdState, kernel: Kernel, member: Member, watch: Watch): void {
+/** Sends the revisions that the watch has missed, from the store. */
+export function catchUp(state: EtcdState, kernel: Kernel, member: Member, watch: Watch): void {
   if (watch.nextRevision > member.store.revision) return
   const missed = eventsSince(member.store, watch.range, watch.nextRevision)
   if ('compactRevision' in missed) {
@@ -81,21 +82,15 @@ function catchUp(state: EtcdState, kernel: Kernel, member: Member, watch: Watch)
   watch.nextRevision = member.store.revision + 1
 }
 
-/**
- * Sends a revision's events to matching watches. `events` is null after a snapshot: watches catch up from the store.
- */
+/** Sends a revision's events to matching watches. */
 export function notifyWatches(
   state: EtcdState,
   kernel: Kernel,
   member: Member,
   revision: number,
-  events: readonly WatchEvent[] | null,
+  events: readonly WatchEvent[],
 ): void {
   for (const watch of [...member.watches]) {
-    if (events === null) {
-      catchUp(state, kernel, member, watch)
-      continue
-    }
     if (watch.nextRevision > revision) continue
     const matching = events.filter(e => inRange(watch.range, e.kv.key))
     if (matching.length > 0 && !sendBatch(state, kernel, member, watch, { revision, events: matching })) continue
@@ -138,15 +133,9 @@ function sendBatch(
   return cancelReason === EndReason.None
 }
 
-/** Breaks the streams of an exiting member. `bufferedWatcherIds`: open requests buffered during a pause. */
-export function breakWatches(
-  state: EtcdState,
-  kernel: Kernel,
-  member: Member,
-  bufferedWatcherIds: readonly number[],
-): void {
+/** Breaks the streams of an exiting member. */
+export function breakWatches(state: EtcdState, kernel: Kernel, member: Member): void {
   for (const { watcher, stream } of member.watches) breakStream(kernel, state.watchers[watcher], stream)
-  for (const watcher of bufferedWatcherIds) scheduleResume(kernel, watcher)
   member.watches = []
 }
 
