@@ -109,10 +109,7 @@ function promoteByOperator(state: FleetState, kernel: Kernel, replica: DatabaseN
       majoritySites.includes(n.site) &&
       (state.description.data.mode === 'async' || inSync.includes(n.site)),
   )
-  const mostAdvanced = candidates.reduce<DatabaseNode | null>(
-    (a, b) => (a === null || b.epoch > a.epoch || (b.epoch === a.epoch && b.seq > a.seq) ? b : a),
-    null,
-  )
+  const [mostAdvanced] = candidates.toSorted((a, b) => b.epoch - a.epoch || b.seq - a.seq)
   if (mostAdvanced) promote(state, kernel, mostAdvanced, 'operator')
 }
 

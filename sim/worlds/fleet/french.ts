@@ -9,17 +9,12 @@ import { plural } from '../../kernel/plural.ts'
 import type { Failover } from './description.ts'
 import type { FleetState } from './state.ts'
 
-export interface Names {
-  readonly site: (index: number) => string
-  readonly cluster: (index: number) => string
-  readonly users: (index: number) => string
-  readonly epoch: number
-}
+export type Names = ReturnType<typeof namesOf>
 
-export const namesOf = ({ sites, clusters, userGroups, epoch }: FleetState): Names => ({
-  site: index => sites[index].name,
-  cluster: index => clusters[index].name,
-  users: index => userGroups[index].name,
+export const namesOf = ({ sites, clusters, userGroups, epoch }: FleetState) => ({
+  site: (index: number) => sites[index].name,
+  cluster: (index: number) => clusters[index].name,
+  users: (index: number) => userGroups[index].name,
   epoch,
 })
 

@@ -4,7 +4,7 @@
  * tenure of one database primary, and `seq` the sequence number of a write.
  */
 import { isCut } from '../../kernel/network.ts'
-import { startedVoters, type FleetState, type DatabaseNode, type EpochOrigin } from './state.ts'
+import { startedVoters, type FleetState, type DatabaseNode, type EpochOrigin, type LogPosition } from './state.ts'
 
 export const areConnected = ({ sites, network }: FleetState, a: number, b: number): boolean =>
   sites[a].isUp && sites[b].isUp && (a === b || (!isCut(network, a, b) && !isCut(network, b, a)))
@@ -71,11 +71,6 @@ export interface WriteHistory {
   readonly staleWriters: readonly number[]
   /** Whether the node has the first n writes of the current epoch's history. */
   readonly hasFirstWrites: (node: DatabaseNode, n: number) => boolean
-}
-
-interface LogPosition {
-  epoch: number
-  seq: number
 }
 
 export function trackWrites(): (state: FleetState, now: number) => WriteHistory {

@@ -158,13 +158,8 @@ function build(description: FleetDescription, kernel: Kernel): FleetState {
   }
 }
 
-interface RecurringTimer {
-  period: number
-  kind: Extract<Scheduled, { body: null }>['kind']
-}
-
 /** Heartbeats are sent five times per failure detection timeout. Periods are in µs. */
-function recurringTimers({ data, hub }: FleetDescription): readonly RecurringTimer[] {
+function recurringTimers({ data, hub }: FleetDescription) {
   const heartbeatInterval = Math.floor(data.silence / 5)
   return [
     { period: data.every ?? DEFAULT_REPLICATION_PERIOD, kind: ScheduledKind.Replicate },

@@ -35,25 +35,17 @@ export function requestLabel({ requests }: State, request: number): string {
 }
 
 /** Resolves the numeric ids in events to names. Member 0 means none. */
-interface Names {
-  readonly node: (memberId: number) => string
-  readonly site: (index: number) => string
-  readonly client: (index: number) => string
-  readonly requestPhrase: (id: number) => string
-  readonly requestLabel: (request: number) => string
-}
-
-const namesOf = (state: State): Names => ({
-  node: memberId => state.members[memberId - 1]?.name ?? 'personne',
-  site: index => state.network.sites[index],
-  client: index => state.clients[index].name,
-  requestPhrase: id => requestPhrase(state, id),
-  requestLabel: request => requestLabel(state, request),
+const namesOf = (state: State) => ({
+  node: (memberId: number) => state.members[memberId - 1]?.name ?? 'personne',
+  site: (index: number) => state.network.sites[index],
+  client: (index: number) => state.clients[index].name,
+  requestPhrase: (id: number) => requestPhrase(state, id),
+  requestLabel: (request: number) => requestLabel(state, request),
 })
 
 const memberField = ['member', 'node'] as const
 
-const EVENTS = defineEvents<Names>()({
+const EVENTS = defineEvents<ReturnType<typeof namesOf>>()({
   'began': {
     fields: [],
     group: 'primaries',

@@ -63,23 +63,14 @@ export function fuzz(
 
 /** In the reported property ids, `calm/` means "after all links are restored". */
 function checkConvergence({ state: { members, requests }, kernel: { now } }: Engine<State>): FuzzFailure | null {
+  const unmet = (property: string, sentence: string): FuzzFailure => ({ at: now, property, sentence })
   const primaries = members.filter(m => m.isPrimary).map(m => m.name)
   if (primaries.length !== 1)
-    return {
-      at: now,
-      property: 'calm/one-primary',
-      sentence: `${primaries.length} primaries once all is healed: ${primaries.join(', ')}`,
-    }
+    return unmet('calm/one-primary', `${primaries.length} primaries once all is healed: ${primaries.join(', ')}`)
   const keys = new Set(members.flatMap(m => [...m.store.keys()]))
   const divergentKey = [...keys].find(key => new Set(members.map(m => m.store.get(key)?.requestId)).size > 1)
   if (divergentKey !== undefined)
-    return {
-      at: now,
-      property: 'calm/one-value',
-      sentence: `members hold different values of ${divergentKey} once all is healed`,
-    }
+    return unmet('calm/one-value', `members hold different values of ${divergentKey} once all is healed`)
   const stuckRequest = requests.find(r => r.answeredAt < 0 && members.some(m => m.queuedRequestIds.includes(r.id)))
-  return stuckRequest === undefined
-    ? null
-    : { at: now, property: 'calm/progress', sentence: `request ${stuckRequest.id} still waits once all is healed` }
+  return stuckRequest ? unmet('calm/progress', `request ${stuckRequest.id} still waits once all is healed`) : null
 }

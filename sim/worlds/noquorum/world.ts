@@ -90,12 +90,9 @@ function handle(state: State, kernel: Kernel, scheduled: Scheduled): void {
   }
   if (scheduled.kind === ScheduledKind.Heartbeat) return tick(state, kernel, memberById(state, scheduled.body))
   if (scheduled.kind === ScheduledKind.Message) {
-    const envelope = scheduled.body
-    if (
-      !isLostInTransit(state.network, networkAddressOf(envelope.from), networkAddressOf(envelope.to), envelope.sentAt)
-    )
-      receive(state, kernel, memberById(state, envelope.to), envelope)
-    return
+    const { from, to, sentAt } = scheduled.body
+    if (isLostInTransit(state.network, networkAddressOf(from), networkAddressOf(to), sentAt)) return
+    return receive(state, kernel, memberById(state, to), scheduled.body)
   }
   const { requestId, memberId, route, sentAt } = scheduled.body
   if (isLostInTransit(state.network, ...route, sentAt)) return
