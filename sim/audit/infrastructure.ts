@@ -121,10 +121,7 @@ export function rankSites({ cluster, answers }: Setup) {
 export const rankedSiteNames = (setup: Setup) => rankSites(setup).map(({ name }) => name)
 
 /** Returns the description, and the actions that bring it to the state of the dump. */
-export function describeInfrastructure(
-  setup: Setup,
-  lostSite?: string,
-): { description: PlatformDescription; initialActions: PlatformAction[] } {
+export function describeInfrastructure(setup: Setup, lostSite?: string) {
   const { nodes, minorVersion } = setup.cluster
   const failover = failoverOf(setup, lostSite)
   const witness = listSites(setup).find(site => stopsStorage(setup, site)) ?? WITNESS_SITE
@@ -152,19 +149,18 @@ export function describeInfrastructure(
   const sites = new Set([...rankedSiteNames(setup), ...hosts.values(), ...(failover === 'none' ? [] : [witness])])
   // Every voter of the model is a Node. Those that are not in reality must not count as topology domains.
   const votersWithoutNode = setup.fixes?.includes('third-zone') && setup.answers.etcd !== 'managed' ? [] : extraVoters
-  return {
-    description: {
-      sites: [...sites].map(name => ({ name })),
-      hosts: [...hosts].map(([name, site]) => ({ name, site })),
-      vms,
-      storage: failover === 'none' ? undefined : { witness },
-      settings: { zones: false, ha: failover !== 'none', leaseSpread: 0, ...(minorVersion && { minor: minorVersion }) },
-    },
-    initialActions: [
-      ...votersWithoutNode.map(({ name }) => ({ type: 'delete-node', node: name }) as const),
-      ...[...hosts.keys()].filter(host => host.startsWith('down/')).map(host => ({ type: 'lose-host', host }) as const),
-    ],
+  const description: PlatformDescription = {
+    sites: [...sites].map(name => ({ name })),
+    hosts: [...hosts].map(([name, site]) => ({ name, site })),
+    vms,
+    storage: failover === 'none' ? undefined : { witness },
+    settings: { zones: false, ha: failover !== 'none', leaseSpread: 0, ...(minorVersion && { minor: minorVersion }) },
   }
+  const initialActions: PlatformAction[] = [
+    ...votersWithoutNode.map(({ name }) => ({ type: 'delete-node', node: name }) as const),
+    ...[...hosts.keys()].filter(host => host.startsWith('down/')).map(host => ({ type: 'lose-host', host }) as const),
+  ]
+  return { description, initialActions }
 }
 
 /**

@@ -117,9 +117,6 @@ export interface Link {
   readonly followsReplicas?: boolean
 }
 
-/** `drives`: each object is striped over the drives of several pods. `default-drives`: no setting gives the parity. */
-export type Replication = 'peers' | 'shards' | 'drives' | 'default-drives'
-
 /** What a row of `proofs.ts` shows of a workload's data. */
 export interface Proof {
   /** `primary`: its primary must be left. `answer`: the user must say that this storage survives. */
@@ -275,6 +272,8 @@ export interface Verdict {
 interface Line extends WorkloadId, Verdict {
   /** French sentences. */
   readonly reason: string
+  /** A usual setting that the dump does not show, in French. A safe verdict never has one. */
+  readonly assumption?: string
 }
 
 export interface WorkloadReport extends Line {
@@ -294,8 +293,6 @@ export interface WorkloadReport extends Line {
   readonly storageClasses?: readonly string[]
   /** The folders that the `local-disk` caveat is about. */
   readonly nodeFolders?: readonly string[]
-  /** As for an application. */
-  readonly assumption?: string
 }
 
 /** One installation of a known product, which is then its `kind`, a set split into several workloads, or a workload. */
@@ -305,8 +302,6 @@ export interface ApplicationReport extends Line {
   readonly workloads?: readonly string[]
   /** Its Helm release or its owner. Applications of one namespace that share it have one row in the table. */
   readonly release?: string
-  /** A usual setting that the dump does not show, in French. A safe verdict never has one. */
-  readonly assumption?: string
   /** Set on the API if it returns after an outage, which a `conditional` outcome would hide. */
   readonly outageSeconds?: number
   /** Set if the pods that are left serve, and others may join them, which a `conditional` outcome would hide. */

@@ -8,7 +8,7 @@ import { MEMBER_WORD, PART_WORD, ROLE_SUFFIX, SHARD_LABEL } from '../guesses/nam
 import type { ClusterNode, Workload, WorkloadId } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
 import { COMPONENT, INSTANCE, NAME } from './products.ts'
-import { matches, productOf } from './traits.ts'
+import { matches, productOf, selectsNodes } from './traits.ts'
 
 /** With this many voters, a workload is a whole installation unless something else than its name says otherwise. */
 const WHOLE_QUORUM = 3
@@ -95,12 +95,9 @@ function joinSiblings(positions: Group, { imported, backends, namedBy }: Invento
   /** Workloads of the same role that have one of these in common are siblings. */
   function tiesOf(i: number): string[] {
     const { workload, controller } = imported[i]
-    const { name, traits, release, pods, desired, model, isStateful, membership } = workload
+    const { name, traits, release, pods, desired, isStateful, membership } = workload
     const services = (servicesByPosition.get(i) ?? []).map(({ service }) => service)
-    const isConfined =
-      new Set(pods.map(pod => zones.get(pod.node))).size <= 1 ||
-      Object.keys(model.nodeSelector ?? {}).length > 0 ||
-      model.affinity?.nodeAffinity !== undefined
+    const isConfined = new Set(pods.map(pod => zones.get(pod.node))).size <= 1 || selectsNodes(workload)
     if (!isStateful) return isConfined ? services.map(service => `service ${service} ${stemOf(name)}`) : []
     const peers = [...named.get(i)!].filter(peer => named.get(peer)?.has(i))
     const owner = controller?.metadata.ownerReferences.at(0)
@@ -154,10 +151,8 @@ function idOf(members: readonly Workload[]): WorkloadId {
 function commonName(names: readonly string[]): string {
   if (names.length === 1) return names[0]
   const words = names[0].split('-')
-  const common = words.slice(
-    0,
-    words.findIndex((word, i) => names.some(name => name.split('-')[i] !== word)),
-  )
+  const firstDifference = words.findIndex((word, i) => names.some(name => name.split('-')[i] !== word))
+  const common = words.slice(0, firstDifference)
   while (common.length > 1 && MEMBER_WORD.test(common.at(-1)!)) common.pop()
   return common.join('-') || names[0]
 }

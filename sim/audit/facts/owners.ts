@@ -4,7 +4,7 @@ import { groupBy } from '../group-by.ts'
 import type { Dump, PodSettings } from '../input/dump.ts'
 import { settingsKeyOf, type ObjectOf, type Pod } from '../input/objects.ts'
 import type { WorkloadId } from '../types.ts'
-import { keyOf } from '../workload-id.ts'
+import { keyOf, toWorkloadId } from '../workload-id.ts'
 import { staticPodName } from './import-nodes.ts'
 
 export interface PodGroup extends WorkloadId {
@@ -25,12 +25,7 @@ export function groupByOwner(dump: Dump, pods: readonly Pod[]): PodGroup[] {
   const controllers = CONTROLLER_KINDS.flatMap(kind =>
     [...dump[kind].values()]
       .filter(({ metadata }) => !metadata.deletionTimestamp)
-      .map(controller => ({
-        namespace: controller.metadata.namespace,
-        kind,
-        name: controller.metadata.name,
-        controller,
-      })),
+      .map(controller => ({ ...toWorkloadId({ ...controller.metadata, kind }), controller })),
   )
   return uniqBy([...controllers, ...[...podsByOwner.values()].map(([pod]) => ownerOf(pod))], keyOf).map(owner => {
     const own = podsByOwner.get(keyOf(owner)) ?? []

@@ -83,7 +83,12 @@ const ALL: Matcher = [{}]
 const STATEFUL = { $kind: /^StatefulSet$/ }
 const running = ($image: RegExp, others = {}): Matcher => [{ ...STATEFUL, $image, ...others }]
 
+/** Matches if any of these traits does, together with `others`. */
+export const anyTrait = (keys: readonly string[], pattern: RegExp, others = {}): Matcher =>
+  keys.map(key => ({ ...others, [key]: pattern }))
+
 const KAFKA_IMAGE = /^(?:kafka(?:-native)?|cp-(?:enterprise-)?kafka|cp-server)$/m
+const KAFKA_ROLES = ['$KAFKA_PROCESS_ROLES', '$KAFKA_CFG_PROCESS_ROLES']
 
 const KAFKA = {
   name: 'Kafka',
@@ -100,7 +105,7 @@ const withRole = (...roles: string[]): Matcher =>
   roles.flatMap(role => [
     { [`elasticsearch.k8s.elastic.co/node-${role}`]: /true/ },
     { [`$node.${role}`]: /true/ },
-    ...['$node.roles', 'opensearch.role'].map(key => ({ [key]: new RegExp(`\\b${role}\\b`) })),
+    ...anyTrait(['$node.roles', 'opensearch.role'], new RegExp(`\\b${role}\\b`)),
     { [COMPONENT]: new RegExp(`^${role}$`) },
   ])
 
@@ -168,7 +173,7 @@ const SENTINEL = {
   promotedBy: 'voters',
 } as const
 
-const GARBD: Matcher = ['$image', '$container', '$name', NAME].map(key => ({ [key]: /garbd?$|galera-arbitrator$/m }))
+const GARBD = anyTrait(['$image', '$container', '$name', NAME], /garbd?$|galera-arbitrator$/m)
 
 export const PRODUCTS: readonly Product[] = [
   {
@@ -185,32 +190,25 @@ export const PRODUCTS: readonly Product[] = [
     members: [{ ...STATEFUL, [NAME]: /^kafka$/ }],
     // The same image runs Connect and MirrorMaker, which have no role, no claim and no broker's port.
     images: [
-      ...['$KAFKA_PROCESS_ROLES', '$KAFKA_CFG_PROCESS_ROLES'].map(key => ({ $kind: /^(?!Job$)/, [key]: /./ })),
+      ...anyTrait(KAFKA_ROLES, /./, { $kind: /^(?!Job$)/ }),
       { $kind: /Set$/, $image: KAFKA_IMAGE, $volume: /persistentVolumeClaim/ },
       { $image: KAFKA_IMAGE, $port: /^9092$/m },
     ],
     groupBy: [INSTANCE],
-    voters: [
-      { [COMPONENT]: /^controller-eligible$/ },
-      { $KAFKA_CFG_PROCESS_ROLES: /controller/ },
-      { $KAFKA_PROCESS_ROLES: /controller/ },
-    ],
+    voters: [{ [COMPONENT]: /^controller-eligible$/ }, ...anyTrait(KAFKA_ROLES, /controller/)],
     // Older versions of the chart do not show whether their controllers are brokers too, which is the default.
     copies: [{ $KAFKA_CFG_PROCESS_ROLES: /broker|^$/, $KAFKA_PROCESS_ROLES: /broker|^$|\$/ }],
   },
   {
     name: 'ZooKeeper',
     source: 'bitnami/charts, bitnami/zookeeper/templates/statefulset.yaml',
-    members: [
-      { ...STATEFUL, [COMPONENT]: /^zookeeper$/ },
-      { ...STATEFUL, $image: /^(?:cp-)?zookeeper$/m },
-    ],
+    members: [{ ...STATEFUL, [COMPONENT]: /^zookeeper$/ }, ...running(/^(?:cp-)?zookeeper$/m)],
     voters: ALL,
   },
   {
     name: 'ClickHouse Keeper',
     source: 'Altinity/clickhouse-operator, pkg/model/chk',
-    members: [{ ...STATEFUL, $image: /^clickhouse-keeper$/m }],
+    members: running(/^clickhouse-keeper$/m),
     voters: ALL,
   },
   {
@@ -310,11 +308,7 @@ export const PRODUCTS: readonly Product[] = [
   {
     name: 'RabbitMQ',
     source: 'rabbitmq/cluster-operator, internal/metadata/label.go; bitnami/charts, bitnami/rabbitmq',
-    members: [
-      { ...STATEFUL, [COMPONENT]: /^rabbitmq$/ },
-      { ...STATEFUL, [NAME]: /^rabbitmq$/ },
-      { ...STATEFUL, $image: /^rabbitmq$/m },
-    ],
+    members: anyTrait([COMPONENT, NAME, '$image'], /^rabbitmq$/m, STATEFUL),
     voters: ALL,
     copies: ALL,
     ifAnyCopyLost: 'queues',
@@ -338,18 +332,14 @@ export const PRODUCTS: readonly Product[] = [
     name: 'Vault',
     source: 'hashicorp/vault-helm, templates/server-statefulset.yaml',
     // Without a volume for it, Vault keeps its data in another system and has no quorum of its own.
-    members: [NAME, '$program'].map(key => ({ ...STATEFUL, [key]: SECRET_STORE, $storage: /./ })),
+    members: anyTrait([NAME, '$program'], SECRET_STORE, { ...STATEFUL, $storage: /./ }),
     images: running(SECRET_STORE, { $container: /^vault$/m, $storage: /./ }),
     voters: ALL,
   },
   {
     name: 'etcd',
     source: 'bitnami/charts, bitnami/etcd/templates/statefulset.yaml',
-    members: [
-      { ...STATEFUL, [COMPONENT]: /^etcd$/ },
-      { ...STATEFUL, [NAME]: /^etcd$/ },
-      { ...STATEFUL, $image: /^etcd$/m },
-    ],
+    members: anyTrait([COMPONENT, NAME, '$image'], /^etcd$/m, STATEFUL),
     voters: ALL,
   },
   {

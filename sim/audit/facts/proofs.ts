@@ -6,7 +6,7 @@ import type { ImportedWorkload } from '../graph/services.ts'
 import { DEMAND_SETTING } from '../guesses/replication.ts'
 import { countOf, findParityLosses, findReplicationFactor } from '../input/replication.ts'
 import type { Proof, ReplicationSetting } from '../types.ts'
-import type { Matcher } from './products.ts'
+import { anyTrait, type Matcher } from './products.ts'
 import { TOPIC_COPIES } from './setting-rules.ts'
 import { matches, membershipOf } from './traits.ts'
 
@@ -45,7 +45,7 @@ export const PROOFS: readonly ProofRule[] = [
   { of: program(/^rqlite$/), source: 'rqlite/rqlite.io, content/en/docs/Clustering/general-guidelines' },
   {
     // Any pod may call a container `sentinel`.
-    of: ['$program', '$container'].map(key => ({ $product: /^Redis Sentinel$/, [key]: /redis|valkey|^sentinel$/ })),
+    of: anyTrait(['$program', '$container'], /redis|valkey|^sentinel$/, { $product: /^Redis Sentinel$/ }),
     source: 'redis/redis-doc, docs/management/replication.md',
   },
   { of: program(/^(?:redis|valkey)$/), needs: 'primary', source: 'redis/redis-doc, docs/management/replication.md' },

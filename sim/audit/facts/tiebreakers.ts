@@ -7,12 +7,6 @@ import { INSTANCE, NAME } from './products.ts'
 import type { Workload } from '../types.ts'
 import type { Inventory } from '../graph/services.ts'
 
-interface Role {
-  readonly word: string
-  /** A label, a variable or the program says so, and not only the workload's name. */
-  readonly isDeclared: boolean
-}
-
 /** By position, the workloads that each one votes for. They have its namespace, and its program or its chart. */
 export function findTiebreakers({ workloads, where, namedBy }: Inventory): Map<number, number[]> {
   const roles = workloads.map(workload => findRole(workload, workloads))
@@ -45,7 +39,8 @@ export function findTiebreakers({ workloads, where, namedBy }: Inventory): Map<n
   return tiebreakers
 }
 
-function findRole({ name, namespace, traits, membership }: Workload, all: readonly Workload[]): Role | undefined {
+/** `isDeclared`: a label, a variable or the program says so, and not only the workload's name. */
+function findRole({ name, namespace, traits, membership }: Workload, all: readonly Workload[]) {
   // Redis listens there, beside its sentinel.
   if (/^6379$/m.test(traits.$port)) return undefined
   if (membership) {

@@ -1,8 +1,17 @@
 /** Recognises a workload by its traits: which product it is a member of, and what it does for the others. */
 import * as names from '../guesses/names.ts'
-import { COMPONENT, NAME, PRODUCTS, type Essential, type Matcher, type Product, type Traits } from './products.ts'
-import type { Link, Membership, Role, Workload, WorkloadId } from '../types.ts'
-import { keyOf } from '../workload-id.ts'
+import {
+  anyTrait,
+  COMPONENT,
+  NAME,
+  PRODUCTS,
+  type Essential,
+  type Matcher,
+  type Product,
+  type Traits,
+} from './products.ts'
+import type { Link, Membership, Role, Workload } from '../types.ts'
+import { keyOf, toWorkloadId } from '../workload-id.ts'
 
 /** Helpers that an operator runs on each node without a DaemonSet. They take room, but have no verdict. */
 export const NODE_HELPERS: Matcher = [
@@ -18,10 +27,10 @@ export const QUORUM_PROGRAMS: Matcher = [
 ]
 
 /** Programs that others keep their data in. This only says who may call whom: it gives them no verdict of their own. */
-const DATA_STORES: Matcher = ['$image', NAME].map(key => ({ [key]: names.DATA_STORE }))
+const DATA_STORES = anyTrait(['$image', NAME], names.DATA_STORE)
 
 const DATABASE_PROXIES: Matcher = [
-  ...['$image', '$container', '$name', NAME, COMPONENT, 'component'].map(key => ({ [key]: names.DATABASE_PROXY })),
+  ...anyTrait(['$image', '$container', '$name', NAME, COMPONENT, 'component'], names.DATABASE_PROXY),
   { 'cnpg.io/poolerName': /./ },
   { [NAME]: /percona|postgres|mysql|mariadb|mongo|redis|valkey/, [COMPONENT]: /proxy$|router$/ },
   {
@@ -32,7 +41,7 @@ const DATABASE_PROXIES: Matcher = [
 ]
 
 export const PROXIES_WITH_OWN_ROUTES: Matcher = [
-  ...['$name', '$image', NAME].map(key => ({ [key]: names.PROXY_WITH_OWN_ROUTES })),
+  ...anyTrait(['$name', '$image', NAME], names.PROXY_WITH_OWN_ROUTES),
   { istio: /./ },
 ]
 
@@ -127,8 +136,7 @@ export function productOf({ membership }: Pick<Workload, 'membership'>): Product
   return membership?.product.voters || membership?.product.copies ? membership.product : undefined
 }
 
-export const applicationIdOf = ({ application, namespace, kind, name }: Workload): WorkloadId =>
-  application ?? { namespace, kind, name }
+export const applicationIdOf = (workload: Workload) => workload.application ?? toWorkloadId(workload)
 
 export const applicationKeyOf = (workload: Workload) => keyOf(workload.application ?? workload)
 
@@ -155,6 +163,9 @@ export function isDataStore(workload: Workload): boolean {
   const product = productOf(workload)
   return product ? product.csiDriver === undefined : workload.kind !== 'Job' && matches(DATA_STORES, workload.traits)
 }
+
+export const selectsNodes = ({ model: { nodeSelector = {}, affinity } }: Workload) =>
+  Object.keys(nodeSelector).length > 0 || affinity?.nodeAffinity !== undefined
 
 export const usesNodeFolder = ({ signs }: Pick<Workload, 'signs'>) =>
   Boolean(signs.claimsNodeFolder || signs.mountsNodeFolder || signs.sharesNodeData)

@@ -13,14 +13,13 @@ import { matches, membershipOf, productOf, QUORUM_PROGRAMS, roleOf } from './tra
 const MAX_GRACE_SECONDS = 7_200
 const UNREACHABLE = { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute' } as const
 
-function isOnReadyNode(dump: Dump, pod: Pod): boolean {
-  const node = dump.Node.get(pod.spec.nodeName)
-  return node !== undefined && hasReadyCondition(node)
-}
-
 /** A sealed Vault neither votes nor serves, even if its probe keeps it Ready. */
 const isSealed = ({ metadata: { labels } }: Pod) => (labels['vault-sealed'] ?? labels['openbao-sealed']) === 'true'
-export const isServing = (dump: Dump, pod: Pod) => hasReadyCondition(pod) && !isSealed(pod) && isOnReadyNode(dump, pod)
+
+export function isServing(dump: Dump, pod: Pod): boolean {
+  const node = dump.Node.get(pod.spec.nodeName)
+  return node !== undefined && hasReadyCondition(node) && hasReadyCondition(pod) && !isSealed(pod)
+}
 
 export function findPerPodLabels({ namespace, pods }: PodGroup): string[] {
   return [...new Set(pods.flatMap(pod => Object.keys(pod.metadata.labels)))]

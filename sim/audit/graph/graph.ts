@@ -4,7 +4,7 @@ import { findApplications } from '../facts/installations.ts'
 import { mayBePublished } from '../facts/interruptions.ts'
 import { hasSetting } from '../facts/owners.ts'
 import { findAbsentResource, gatherProductSettings, isAsynchronous } from '../facts/product-settings.ts'
-import { COMPONENT, type Matcher } from '../facts/products.ts'
+import { anyTrait, COMPONENT } from '../facts/products.ts'
 import { findProof } from '../facts/proofs.ts'
 import { findTiebreakers } from '../facts/tiebreakers.ts'
 import { API_CLIENTS, isDataStore, matches, mayHoldData, roleOf } from '../facts/traits.ts'
@@ -21,7 +21,7 @@ import { findDriverLinks } from './start-links.ts'
 import { findWebhooks } from './webhooks.ts'
 
 const DATALESS_VOLUME = /^(?:configMap|projected|downwardAPI|emptyDir|)$/
-const CONTROLLER_NAMES: Matcher = ['$name', COMPONENT].map(key => ({ [key]: CONTROLLER_NAME }))
+const CONTROLLER_NAMES = anyTrait(['$name', COMPONENT], CONTROLLER_NAME)
 
 /** Adds to each workload its application, what it calls and what publishes it. */
 export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], nodes: readonly ClusterNode[]) {

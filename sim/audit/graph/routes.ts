@@ -1,6 +1,6 @@
 /** Follows Ingresses, Gateway API routes and OpenShift Routes, from published workloads to their proxies. */
 import { uniqBy } from 'es-toolkit/array'
-import { INSTANCE, NAME, type Matcher } from '../facts/products.ts'
+import { anyTrait, INSTANCE, NAME } from '../facts/products.ts'
 import { isDataStore, matches, PROXIES_OF_OTHER_ROUTES, PROXIES_WITH_OWN_ROUTES } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
 import { MANAGED_CLASS, PLATFORM_NAMESPACE, PROXY_NAME } from '../guesses/names.ts'
@@ -15,10 +15,7 @@ const ROUTE_KINDS = ['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute', 'UDPRoute
 /** The protocols of the listeners to which each kind can attach. */
 const PROTOCOLS = { HTTPRoute: /HTTP|^$/, GRPCRoute: /HTTP|^$/, TLSRoute: /TLS/, TCPRoute: /TCP|TLS/, UDPRoute: /UDP/ }
 const ROUTER_LABEL = 'ingresscontroller.operator.openshift.io/deployment-ingresscontroller'
-const POSSIBLE_PROXIES: Matcher = ['$namespace', '$name', '$image', NAME].map(key => ({
-  [key]: PROXY_NAME,
-  $kind: /^(?!Job)/,
-}))
+const POSSIBLE_PROXIES = anyTrait(['$namespace', '$name', '$image', NAME], PROXY_NAME, { $kind: /^(?!Job)/ })
 
 /** The proxies that publish each workload, by position, and those that publish what the dump does not show. */
 export function findEntries(inventory: Inventory) {

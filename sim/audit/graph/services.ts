@@ -3,7 +3,7 @@ import type { PodGroup } from '../facts/owners.ts'
 import { applicationKeyOf } from '../facts/traits.ts'
 import { groupBy } from '../group-by.ts'
 import type { Dump } from '../input/dump.ts'
-import type { ObjectOf, Pod } from '../input/objects.ts'
+import type { ObjectOf } from '../input/objects.ts'
 import type { Workload } from '../types.ts'
 
 /** A workload with the objects that it comes from. */
@@ -42,16 +42,10 @@ export function createInventory(
 /** By `namespace/name` of Service. */
 function indexBackends(dump: Dump, imported: readonly ImportedWorkload[]): ReadonlyMap<string, readonly number[]> {
   if (dump.Service.size === 0) return new Map()
-  const podsByLabel = new Map<string, { position: number; pod: Pod }[]>()
-  for (const [position, { pods }] of imported.entries()) {
-    for (const pod of pods) {
-      const entry = { position, pod }
-      for (const [name, value] of Object.entries(pod.metadata.labels)) {
-        const key = `${pod.metadata.namespace}/${name}=${value}`
-        if (!podsByLabel.get(key)?.push(entry)) podsByLabel.set(key, [entry])
-      }
-    }
-  }
+  const labels = imported.flatMap(({ pods }, position) =>
+    pods.flatMap(pod => Object.entries(pod.metadata.labels).map(([key, value]) => ({ position, pod, key, value }))),
+  )
+  const podsByLabel = groupBy(labels, ({ pod, key, value }) => `${pod.metadata.namespace}/${key}=${value}`)
   const withPrimary = groupBy(
     [...imported.keys()].filter(i => imported[i].workload.membership?.product.promotedBy),
     i => imported[i].workload.namespace,

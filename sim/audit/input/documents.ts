@@ -1,18 +1,12 @@
 /**
  * Splits kubectl's JSON or YAML output into objects. The readers in sim/formats do not fit: dumps are a thousand times
- * larger than scenarios, and errors must not quote them.
+ * larger than scenarios, and errors must not quote them. Each `value` comes with the offset of its `end` in the text.
  */
 import { visit } from 'jsonc-parser'
 import { parseDocument } from 'yaml'
 import { endOfString } from '../../formats/json.ts'
 import { formatPosition, positionAt } from '../../formats/text-file.ts'
 import { InputError, LIMITS } from './limits.ts'
-
-export interface ParsedValue {
-  readonly value: unknown
-  /** Offset of the end of the value in the text. */
-  readonly end: number
-}
 
 const SPACE = 0x20
 const TRUNCATED_MESSAGE =
@@ -25,7 +19,7 @@ const TOO_DEEP_YAML_PATTERN = new RegExp(`^[ ?-]{${4 * LIMITS.depth}}|(?:[[{] ?)
 const errorAt = (text: string, offset: number, cause: string) =>
   new InputError(`Lecture impossible ${formatPosition(positionAt(text, offset))} : ${cause}.`)
 
-export function* readJson(text: string): Generator<ParsedValue> {
+export function* readJson(text: string) {
   let [depth, start] = [0, 0]
   for (let i = 0; i < text.length; i++) {
     // Most of kubectl's output is indentation.
@@ -59,7 +53,7 @@ function parseJsonRange(text: string, start: number, end: number): unknown {
   }
 }
 
-export function* readYaml(text: string): Generator<ParsedValue> {
+export function* readYaml(text: string) {
   // The second alternative separates lists that were appended with `>>`.
   for (const [start, end] of splitBefore(text, 0, text.length, /^---(?=\s)|^apiVersion: v1\nitems:/gm)) {
     const document = text.slice(start, end)

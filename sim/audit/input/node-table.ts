@@ -15,6 +15,7 @@ export function readNodeTable(text: string): unknown[] {
   const lines = text.split('\n')
   const headerIndex = lines.findIndex(line => NODE_TABLE_HEADER.test(line))
   const columns = [...(lines[headerIndex] ?? '').matchAll(/\S+/g)]
+  const columnStarts = columns.map(({ index }) => index)
   const nodes: unknown[] = []
   for (let i = headerIndex + 1; i < lines.length && !/^\s*NAME(?:SPACE)?\s/.test(lines[i]); i++) {
     const words = lines[i].trim().split(/\s+/)
@@ -23,10 +24,7 @@ export function readNodeTable(text: string): unknown[] {
       throw new InputError(
         `Lecture impossible ligne ${i + 1} : cette ligne du tableau des nœuds est incomplète. Recopiez la sortie de ${TABLE_COMMAND}`,
       )
-    const cells = splitRow(
-      lines[i],
-      columns.map(({ index }) => index),
-    )
+    const cells = splitRow(lines[i], columnStarts)
     const namedCells = columns.map(([name], column) => [name, cells[column] ?? ''] as const)
     nodes.push(toNode(new Map(namedCells.filter(([, cell]) => cell !== '' && cell !== '<none>'))))
   }

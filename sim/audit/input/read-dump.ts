@@ -165,12 +165,10 @@ function addObject(dump: Dump, raw: RawObjects, kind: Kind, value: object): void
   const result = v.safeParse(SCHEMAS[kind], value, { abortEarly: true })
   if (result.success) {
     const { namespace, name } = result.output.metadata
-    objects.set(
-      /^(?:Node|Namespace|PersistentVolume|CSIDriver)$/.test(kind) ? name : `${namespace}/${name}`,
-      result.output,
-    )
+    const key = /^(?:Node|Namespace|PersistentVolume|CSIDriver)$/.test(kind) ? name : `${namespace}/${name}`
+    objects.set(key, result.output)
     if (kind === 'Pod') raw.pods.set(settingsKeyOf(result.output as Pod), { pod: result.output as Pod, spec: spec! })
-    if (kind === 'Ingress') raw.ingressAnnotations.set(`${namespace}/${name}`, metadata?.annotations)
+    if (kind === 'Ingress') raw.ingressAnnotations.set(key, metadata?.annotations)
     if (kind !== 'Node') return checkCount(objects.size, LIMITS.pods, `objets ${kind}`)
     return checkCount(objects.size, LIMITS.nodes, 'nœuds', 'Choisissez-en avec kubectl get nodes -l LABEL -o json.')
   }

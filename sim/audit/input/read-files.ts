@@ -13,25 +13,22 @@ export interface DumpFile {
   readonly content: Blob
 }
 
+const UNREADABLE_MESSAGE = 'Fichier illisible ou tronqué. S’il est compressé, passez-le à gunzip.'
+
 /** @param onProgress receives the share of the files read so far */
 export async function readCluster(files: readonly DumpFile[], onProgress?: (share: number) => void): Promise<Cluster> {
   const texts: string[] = []
   let totalSize = 0
   for (const { name, content } of files) {
     const bytes = await decompress(content, totalSize).catch((error: unknown) => {
-      throw inFile(
-        name,
-        error instanceof InputError
-          ? error
-          : new InputError('Fichier illisible ou tronqué. S’il est compressé, passez-le à gunzip.'),
-      )
+      throw inFile(name, error instanceof InputError ? error.message : UNREADABLE_MESSAGE)
     })
     if (/^(?:PK\u0003\u0004|[^]{257}ustar)/.test(String.fromCharCode(...bytes.subarray(0, 262))))
-      throw inFile(name, new InputError('C’est une archive. Extrayez-la avec tar xf ou unzip, puis donnez le dossier.'))
+      throw inFile(name, 'C’est une archive. Extrayez-la avec tar xf ou unzip, puis donnez le dossier.')
     totalSize += bytes.length
     const text = decodeText(bytes)
     if (text.includes('\0') && (files.length === 1 || resemblesDump(text.replaceAll('\0', ''))))
-      throw inFile(name, new InputError(`Lecture impossible, car ${WRONG_ENCODING.error}.`))
+      throw inFile(name, `Lecture impossible, car ${WRONG_ENCODING.error}.`)
     texts.push(text)
   }
   const skippedFiles: string[] = []
@@ -41,7 +38,7 @@ export async function readCluster(files: readonly DumpFile[], onProgress?: (shar
         yield* readValues(text, share => onProgress?.((i + share) / texts.length))
       } catch (error) {
         if (!(error instanceof InputError) || files.length === 1) throw error
-        if (resemblesDump(text)) throw inFile(files[i].name, error)
+        if (resemblesDump(text)) throw inFile(files[i].name, error.message)
         skippedFiles.push(toPlainText(files[i].name))
       }
     }
@@ -79,5 +76,4 @@ async function decompress(content: Blob, sizeBefore: number): Promise<Uint8Array
   return new Uint8Array(await plain.arrayBuffer())
 }
 
-const inFile = (name: string, error: InputError) =>
-  name ? new InputError(`${toPlainText(name)} : ${error.message}`) : error
+const inFile = (name: string, message: string) => new InputError(name ? `${toPlainText(name)} : ${message}` : message)

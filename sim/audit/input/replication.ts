@@ -1,9 +1,11 @@
 /** Reads in a pod's settings how its program copies its data. */
 import { PART_WORD } from '../guesses/names.ts'
 import * as signs from '../guesses/replication.ts'
-import type { Replication } from '../types.ts'
 import { readLines } from './files.ts'
 import type { Pod } from './objects.ts'
+
+/** `drives`: each object is striped over the drives of several pods. `default-drives`: no setting gives the parity. */
+type Replication = 'peers' | 'shards' | 'drives' | 'default-drives'
 
 /** As in minio/minio: docs/distributed/DESIGN.md, and `DefaultParityBlocks` in internal/config/storageclass. */
 const STRIPE = { maxDrives: 16, maxDefaultParity: 4 }

@@ -86,6 +86,5 @@ const RULES_BY_CAVEAT = new Map(DOUBT_RULES.map(rule => [rule.caveat, rule]))
 export const subjectOf = (caveat: Caveat) => RULES_BY_CAVEAT.get(caveat)?.about ?? 'service'
 export const isBlocking = (caveat: Caveat) => RULES_BY_CAVEAT.get(caveat)?.blocks === true
 
-export const findDoubts = (facts: WorkloadFacts) => [
-  ...new Set(DOUBT_RULES.filter(rule => rule.when(facts)).map(rule => rule.caveat)),
-]
+export const findDoubts = (facts: WorkloadFacts) =>
+  DOUBT_RULES.filter(rule => rule.when(facts)).map(rule => rule.caveat)

@@ -21,12 +21,6 @@ export interface Effect {
   readonly isProbable?: boolean
 }
 
-/** A replication setting that the survivors may not satisfy, or that is not evaluated. */
-export interface SettingDoubt {
-  readonly name: string
-  readonly threat: 'writes' | 'failover' | 'unknown' | 'outside-voters'
-}
-
 export interface Votes {
   readonly left: number
   readonly total: number
@@ -68,10 +62,7 @@ export type ApiFinding =
   | { kind: 'api-controllers' | 'api-managed' | 'api-holds' | 'api-returns' }
 
 /** What any finding does to the verdict. */
-export interface Impact {
-  readonly outcome?: Outcome
-  readonly cause?: Cause
-  readonly caveats?: readonly Caveat[]
+export interface Impact extends Partial<Verdict> {
   /** Null if it is unknown. */
   readonly outageSeconds?: number | null
   readonly dependsOn?: readonly WorkloadId[]

@@ -3,8 +3,14 @@ import { majorityOf } from '../../worlds/platform/rules.ts'
 import type { Product } from '../facts/products.ts'
 import { SETTING_RULES, type Survivors } from '../facts/setting-rules.ts'
 import type { ReplicationSetting } from '../types.ts'
-import type { InstallationFacts, Members, SettingDoubt } from './findings.ts'
+import type { InstallationFacts, Members } from './findings.ts'
 import { lossesOf, sum } from './members.ts'
+
+/** A replication setting that the survivors may not satisfy, or that is not evaluated. */
+export interface SettingDoubt {
+  readonly name: string
+  readonly threat: 'writes' | 'failover' | 'unknown' | 'outside-voters'
+}
 
 const valueIn = (settings: readonly ReplicationSetting[], name: string) =>
   settings.find(each => each.name === name)?.value

@@ -13,7 +13,7 @@ import { indexSites, nodeNamesOn } from '../sites.ts'
 import type { Setup } from '../types.ts'
 import { keyOf } from '../workload-id.ts'
 import { applyApplicationRules, judgeMembers } from './application-rules.ts'
-import { judgeApi, type JudgedApi } from './control-plane.ts'
+import { judgeApi } from './control-plane.ts'
 import { withFinding, type Application, type Judged, type Members, type SiteFacts } from './findings.ts'
 import { groupApplications, podsOf } from './members.ts'
 import { followLinks } from './propagation.ts'
@@ -28,11 +28,7 @@ export interface JudgedApplication extends Application {
   readonly isAlreadyDown?: boolean
 }
 
-export interface JudgedSite {
-  readonly site: SiteFacts
-  readonly api: JudgedApi
-  readonly applications: readonly JudgedApplication[]
-}
+export type JudgedSite = ReturnType<typeof judgeLoss>
 
 export function judgeSite(setup: Setup, site: string, onProgress?: (share: number) => void): JudgedSite {
   const best = judgeLoss(setup, site, onProgress)
@@ -52,7 +48,7 @@ function checkWitness<T extends Judged & Pick<Application, 'whole'>>(best: T, wo
   return withFinding(best, matters ? { kind: 'witness', caveats: ['witness'] } : undefined)
 }
 
-function judgeLoss(setup: Setup, site: string, onProgress?: (share: number) => void): JudgedSite {
+function judgeLoss(setup: Setup, site: string, onProgress?: (share: number) => void) {
   const { workloads, services } = setup.cluster
   const blocked = findBlockedWorkloads(setup, site)
   const { state, runs } = searchOrders(setup, { site, blocked }, onProgress)

@@ -10,18 +10,7 @@ import { podsByWorkload, type ServingPodStats, type SiteLossSimulation } from '.
 
 export type Risk = 'preemption' | 'preempts' | 'contention' | 'search'
 
-interface Contender {
-  /** The workload's index in the model. */
-  readonly index: number
-  readonly spec: PodSpec
-  readonly priority: number
-  readonly canPreempt?: boolean
-  /** Some of its lost pods were replaced. */
-  readonly isRescheduled: boolean
-  /** It lost pods with the site, and has Pending ones. */
-  readonly isWaiting: boolean
-  readonly risks: Risk[]
-}
+type Contender = ReturnType<typeof listContenders>[number]
 
 /**
  * The risks of each workload:
@@ -72,19 +61,22 @@ function listContenders(
   simulation: SiteLossSimulation,
   workloads: readonly Workload[],
   podStats: readonly ServingPodStats[],
-): Contender[] {
+) {
   const { state } = simulation.engine
   return podsByWorkload(simulation).map((pods, i) => {
     const index = simulation.workloadIndexes[i]
     const { servingBefore, servingAfterLoss, servingAtEnd } = podStats[i]
     return {
+      /** The workload's index in the model. */
       index,
       spec: state.podSpecs[index],
       priority: workloads[i].priority,
       canPreempt: workloads[i].canPreempt,
+      /** Some of its lost pods were replaced. */
       isRescheduled: servingAtEnd > servingAfterLoss,
+      /** It lost pods with the site, and has Pending ones. */
       isWaiting: state.apiUp && servingAfterLoss < servingBefore && !pods.every(isBound),
-      risks: [],
+      risks: [] as Risk[],
     }
   })
 }
@@ -111,11 +103,7 @@ function flagResourceShortage(pending: readonly Contender[], all: readonly Conte
   for (const each of all) flagRival(each, highestPendingPriority, each.spec.milliCpu + each.spec.memoryBytes > 0)
 }
 
-function flagRival(
-  { priority, isRescheduled, risks }: Contender,
-  pendingPriority: number,
-  wantsSameRoom: boolean,
-): void {
-  if (priority < pendingPriority) risks.push('preemption')
-  if (wantsSameRoom && isRescheduled) risks.push('contention')
+function flagRival(rival: Contender, pendingPriority: number, wantsSameRoom: boolean): void {
+  if (rival.priority < pendingPriority) rival.risks.push('preemption')
+  if (wantsSameRoom && rival.isRescheduled) rival.risks.push('contention')
 }

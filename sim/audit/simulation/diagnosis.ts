@@ -1,6 +1,5 @@
 /** Plays the loss of a site in one order, and finds why each workload then lacks pods. */
 import {
-  isBound,
   isTerminating,
   PENDING_REASON_NAMES,
   PendingReason,
@@ -15,6 +14,7 @@ import type { Cause } from '../wording/causes.ts'
 import { findRisks, type Risk } from './contention.ts'
 import { inspectRoom, type Room } from './room.ts'
 import {
+  isOnLostNode,
   podsByWorkload,
   simulateFencing,
   simulateLoss,
@@ -106,7 +106,7 @@ function findObstacles(simulation: SiteLossSimulation): (Cause | undefined)[] {
 /** In the order of a replacement: the lost pod is evicted, a new one is scheduled, the old one is deleted. */
 function obstacleOf(state: PlatformState, pods: readonly Pod[], room: Room): Cause | undefined {
   if (!state.apiUp) return 'api'
-  const lostPods = pods.filter(pod => isBound(pod) && !isRunning(vmOfNode(state, pod.node)))
+  const lostPods = pods.filter(pod => isOnLostNode(state, pod))
   const unevictedPod = lostPods.find(pod => !isTerminating(pod))
   if (unevictedPod) {
     const isNodeTainted = state.objects.nodes[unevictedPod.node].taintedAt >= 0

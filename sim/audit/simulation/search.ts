@@ -1,6 +1,7 @@
 /** Looks for the worst way in which Kubernetes can evict and replace the pods of a lost site. */
 import { SECOND } from '../../kernel/time.ts'
 import type { PlatformState } from '../../worlds/platform/state.ts'
+import { selectsNodes } from '../facts/traits.ts'
 import { nodeNamesOn } from '../sites.ts'
 import type { Setup, Workload } from '../types.ts'
 import { rulesAboutPods } from './contention.ts'
@@ -11,9 +12,6 @@ import type { Loss } from './site-loss.ts'
 const FULL_SEARCH = { orderCount: 12, maxVictims: 4, minPodsToSkip: 100, maxLostPods: 500 }
 /** The only order of a search that is cut short. It picks nodes at random, which spares most of the filtering. */
 const FIRST_ORDER = 10
-
-const isConfined = ({ nodeSelector = {}, affinity }: Workload['model']) =>
-  Object.keys(nodeSelector).length > 0 || affinity?.nodeAffinity !== undefined
 
 /** Returns each order that was played, with its results, and the final state of the first. */
 export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: number) => void) {
@@ -41,7 +39,7 @@ export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: numb
   const victims = [...workloads.keys()].filter(
     i =>
       !isCutShort &&
-      isConfined(workloads[i].model) &&
+      selectsNodes(workloads[i]) &&
       runs.some(run => run.results[i].risks.includes('contention')) &&
       runs.every(run => run.results[i].servingAtEnd === run.results[i].servingBefore),
   )
@@ -67,13 +65,11 @@ function asIfTaintedLast(state: PlatformState, workloads: readonly Workload[], r
 /** If no pod is short of room, no order matters to a workload that keeps serving, and that no placement rule names. */
 function findSteady(state: PlatformState, indexes: readonly number[], results: readonly SimulationResult[]) {
   if (results.some(({ risks, obstacle }) => risks.length > 0 || obstacle === 'resources')) return undefined
+  // In a zone that keeps some nodes, the order decides which ones are tainted.
+  if (results.some(({ obstacle }) => obstacle === 'evictions-stopped')) return undefined
   const ruled = new Set(
     state.podSpecs.flatMap((spec, i) => rulesAboutPods(spec).flatMap(rule => [i, ...rule.workloads])),
   )
   const isFree = (index: number) => !ruled.has(index) && state.podSpecs[index].hostPorts.length === 0
-  // In a zone that keeps some nodes, the order decides which ones are tainted.
-  const isSteady = (i: number) => results[i].servingAfterLoss > 0 && isFree(indexes[i])
-  return results.some(({ obstacle }) => obstacle === 'evictions-stopped')
-    ? undefined
-    : new Set([...indexes.keys()].filter(isSteady))
+  return new Set([...indexes.keys()].filter(i => results[i].servingAfterLoss > 0 && isFree(indexes[i])))
 }

@@ -1,7 +1,7 @@
 /** Simulates the loss of one site in the Kubernetes model (`platform`), and counts each workload's serving pods. */
 import { createRandom, randomInt, streamOf } from '../../kernel/random.ts'
 import { SECOND } from '../../kernel/time.ts'
-import { createEngine, runUntil, type Engine } from '../../kernel/world.ts'
+import { createEngine, runUntil } from '../../kernel/world.ts'
 import type { PlatformDescription, WorkloadDescription } from '../../worlds/platform/description.ts'
 import { isBound, isTerminating, type Pod } from '../../worlds/platform/kubernetes/api-objects.ts'
 import { withoutPods } from '../../worlds/platform/kubernetes/pods.ts'
@@ -47,12 +47,7 @@ export interface Order {
   readonly victim?: { readonly workload: number; readonly nodes: readonly string[] }
 }
 
-export interface SiteLossSimulation {
-  readonly engine: Engine<PlatformState>
-  readonly site: string
-  /** The model's index of each of the cluster's workloads. */
-  readonly workloadIndexes: readonly number[]
-}
+export type SiteLossSimulation = ReturnType<typeof startSimulation>
 
 /** Counts of one workload's serving pods. `settledSeconds` is the time from the loss to their last change. */
 export interface ServingPodStats {
@@ -64,7 +59,7 @@ export interface ServingPodStats {
 }
 
 /**
- * Builds the cluster and runs it up to the loss.
+ * Builds the cluster and runs it up to the loss. `workloadIndexes` has the model's index of each of its workloads.
  * @param workloadWithTraffic the index of a workload that gets user traffic, for the report's animation
  */
 export function startSimulation(
@@ -72,7 +67,7 @@ export function startSimulation(
   { site, blocked }: Loss,
   { index: order, isBatched, skipped, victim }: Order,
   workloadWithTraffic?: number,
-): SiteLossSimulation {
+) {
   const { cluster } = setup
   const { description: infrastructure, initialActions } = describeInfrastructure(setup, site)
   // Each workload and node has its own random stream, so that adding one does not change the order of the others.
@@ -176,19 +171,15 @@ export function simulateLoss(simulation: SiteLossSimulation, onSample?: () => vo
   return simulation.workloadIndexes.map(index => podStats[index])
 }
 
+export const isOnLostNode = (state: PlatformState, pod: Pod) => isBound(pod) && !isRunning(vmOfNode(state, pod.node))
+
 /** Taints the stopped nodes out-of-service, as an operator would. Returns the settled counts. */
 export function simulateFencing(simulation: SiteLossSimulation): number[] {
   const { state, kernel } = simulation.engine
   // The garbage collector would delete these one by one, which is slow in a large cluster. Nothing waits for them.
   const isLeftover = (pod: Pod) => {
     const { kind, volume } = state.workloads[pod.workload]
-    return (
-      kind === 'deployment' &&
-      volume === undefined &&
-      isBound(pod) &&
-      isTerminating(pod) &&
-      !isRunning(vmOfNode(state, pod.node))
-    )
+    return kind === 'deployment' && volume === undefined && isTerminating(pod) && isOnLostNode(state, pod)
   }
   state.objects = withoutPods(state, isLeftover)
   for (const vm of state.vms) if (!isRunning(vm)) platform.act(state, kernel, { type: 'out-of-service', node: vm.name })

@@ -6,7 +6,7 @@ import { outageOf, type Application, type Conclusion, type JudgedWorkload, type 
 import { podsOf, sum } from '../rules/members.ts'
 import type { JudgedApplication, JudgedSite } from '../rules/site.ts'
 import type { ApplicationReport, WorkloadReport, ZoneReport } from '../types.ts'
-import { keyOf } from '../workload-id.ts'
+import { keyOf, toWorkloadId } from '../workload-id.ts'
 import { describeApi } from './api.ts'
 import { CAVEATS } from './caveats.ts'
 import { describeInstallation } from './products.ts'
@@ -42,9 +42,7 @@ function toLine(application: JudgedApplication, { siteOfPod }: SiteFacts): Appli
   const sites = countBySiteText(podsOf(members).map(siteOfPod))
   const { summary, reason } = describeApplication(application)
   return {
-    namespace: id.namespace,
-    kind: id.kind,
-    name: id.name,
+    ...toWorkloadId(id),
     isPlatform: installation ? installation.product.csiDriver !== undefined : workload.role !== 'application',
     description: installation
       ? describeInstallation(installation)
@@ -72,9 +70,7 @@ function toWorkloadLine(application: Application, member: JudgedWorkload, line: 
   const afterLoss = application.whole ? facts.worst.servingAfterLoss : counts.afterLoss
   const best = isSimulated ? Math.max(...facts.results.map(result => result.servingAtEnd)) : counts.atEnd
   return {
-    namespace: workload.namespace,
-    kind: workload.kind,
-    name: workload.name,
+    ...toWorkloadId(workload),
     desired: workload.desired,
     lostPods: facts.lostPods,
     lostVolumes: facts.lostVolumes,

@@ -3,17 +3,9 @@ import { spanTextOfSeconds } from '../../kernel/durations.ts'
 import { plural } from '../../kernel/plural.ts'
 import { majorityOf } from '../../worlds/platform/rules.ts'
 import { isSafe, isStopped } from '../outcomes.ts'
-import type {
-  Finding,
-  Impact,
-  InstallationFacts,
-  Members,
-  ProductFinding,
-  SettingDoubt,
-  Votes,
-} from '../rules/findings.ts'
+import type { Finding, Impact, InstallationFacts, Members, ProductFinding, Votes } from '../rules/findings.ts'
 import { lossesOf, podsOf, sum } from '../rules/members.ts'
-import { findSettingDoubt, settingOf } from '../rules/setting-doubts.ts'
+import { findSettingDoubt, settingOf, type SettingDoubt } from '../rules/setting-doubts.ts'
 import { qualifiedName } from '../workload-id.ts'
 import { CAVEATS } from './caveats.ts'
 import {
@@ -129,7 +121,7 @@ function describeFinding(finding: Finding<ProductFinding>, facts: InstallationFa
       return [`redémarre après ${outage}`, reason]
     }
     case 'failover':
-      return describeFailover(finding, finding.awaitsOperator, facts)
+      return describeFailover(finding, facts)
   }
 }
 
@@ -145,11 +137,8 @@ function describeSurvival({ product, members, voters, copies, hasUnseenVoters }:
   return [product.promotedBy ? `${summary}, primaire intact` : summary, survival]
 }
 
-function describeFailover(
-  { outageSeconds, dependsOn }: Impact,
-  awaitsOperator: boolean,
-  facts: InstallationFacts,
-): Words {
+function describeFailover(finding: Finding<{ awaitsOperator: boolean }>, facts: InstallationFacts): Words {
+  const { outageSeconds, dependsOn, awaitsOperator } = finding
   const absent = [awaitsOperator && 'de l’opérateur', dependsOn && `du plugin ${qualifiedName(dependsOn[0])}`]
   const awaited = absent.some(Boolean) ? `, au retour ${absent.filter(Boolean).join(' et ')}` : ''
   const delay = outageSeconds ? spanTextOfSeconds(outageSeconds) : ''

@@ -5,7 +5,7 @@ import { PRODUCTS } from '../facts/products.ts'
 import { groupBy } from '../group-by.ts'
 import { isStopped, rankOf } from '../outcomes.ts'
 import type { ApplicationReport, Report, WorkloadId, ZoneReport } from '../types.ts'
-import { keyOf, qualifiedName } from '../workload-id.ts'
+import { keyOf, qualifiedName, toWorkloadId } from '../workload-id.ts'
 import { isDoubtful } from './text.ts'
 
 /** The verdict of a row for one site: that of its worst application. `subject` is the one that its summary is about. */
@@ -67,7 +67,7 @@ function toCell(parts: readonly ApplicationReport[], lines: Lines): Cell {
   const cell = {
     ...worst,
     origin,
-    subject: { namespace: told.namespace, kind: told.kind, name: told.name },
+    subject: toWorkloadId(told),
     summary: isOriginNamed ? told.summary : `${told.summary}, à cause de ${qualifiedName(first)}`,
   }
   if (parts.length === 1) return cell

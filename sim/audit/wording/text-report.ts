@@ -6,7 +6,7 @@ import type { Report, ZoneReport } from '../types.ts'
 import { qualifiedName } from '../workload-id.ts'
 import { listFixes } from './advice.ts'
 import { clusterTitle, DUMP_REMINDER, hasStop, listHeadlines, scopeText, unseenText } from './summary.ts'
-import { tableOf, type Row } from './table.ts'
+import { isProminent, tableOf, type Row } from './table.ts'
 import { apiLabel, brokenText, groupByCause, isolationText, listText, OUTCOME_LABELS, sitesLike } from './text.ts'
 import { withoutSharedCondition } from './witness.ts'
 
@@ -67,7 +67,7 @@ function formatZone(report: ZoneReport, siteCount: number): string[] {
   return [
     `Perte du site ${zone}. ${apiLabel(report)}. ${apiReason}`,
     ...groupByCause(
-      applications.filter(line => !line.isPlatform || line.dependency || !isSafe(line)),
+      applications.filter(line => isProminent(line) || !isSafe(line)),
       siteCount,
     ).flatMap(({ title, remedy, lines }) => [
       `  ${[`${title}.`, remedy].filter(Boolean).join(' ')}`,
