@@ -49,71 +49,47 @@ export function describeMember(m: MemberView, visibleLabel = detailedRoleLabel(m
 }
 
 /** Returns a message's short label. Empty for a plain heartbeat. */
-export function messageText(m: MessageView): string {
+export const messageText = (m: MessageView) => lookOf(m).text
+export const messageCategory = (m: MessageView) => lookOf(m).category
+
+function lookOf(m: MessageView): { category: MessageCategory; text: string } {
   switch (m.type) {
     case 'MsgPreVote':
-      return 'et si ?'
+      return { category: 'vote', text: 'et si ?' }
     case 'MsgVote':
-      return 'voix ?'
+      return { category: 'vote', text: 'voix ?' }
     case 'MsgPreVoteResp':
     case 'MsgVoteResp':
-      return m.refused ? 'non' : 'oui'
+      return { category: 'vote', text: m.refused ? 'non' : 'oui' }
     case 'MsgApp':
-      return m.entries === 0 ? `commité : ${m.commit}` : m.label || `mandat ${m.term}`
+      if (m.entries === 0) return { category: 'ack', text: `commité : ${m.commit}` }
+      return { category: 'entry', text: m.label || `mandat ${m.term}` }
     case 'MsgAppResp':
-      return m.refused ? 'refus' : 'reçu'
+      return { category: 'ack', text: m.refused ? 'refus' : 'reçu' }
     case 'MsgTimeoutNow':
-      return 'à toi'
+      return { category: 'vote', text: 'à toi' }
     case 'MsgSnap':
-      return 'snapshot'
+      return { category: 'entry', text: 'snapshot' }
     case 'MsgReadIndex':
-      return 'index ?'
+      return { category: 'client', text: 'index ?' }
     case 'MsgReadIndexResp':
-      return `index ${m.index}`
+      return { category: 'client', text: `index ${m.index}` }
     case 'MsgProp':
     case 'request':
-      return m.label
+      return { category: 'client', text: m.label }
     case 'answer':
-      return m.refused ? '?' : 'OK'
+      return { category: 'client', text: m.refused ? '?' : 'OK' }
     case 'MsgHeartbeat':
-      return m.checks ? 'tu me suis ?' : ''
+      return { category: m.checks ? 'vote' : 'beat', text: m.checks ? 'tu me suis ?' : '' }
     case 'MsgHeartbeatResp':
-      return m.checks ? 'oui' : ''
+      return { category: m.checks ? 'vote' : 'beat', text: m.checks ? 'oui' : '' }
     default:
-      return ''
+      return { category: 'beat', text: '' }
   }
 }
 
 /** Time of the response, or of the request while it is pending, µs. */
 export const lastActivityAt = (r: RequestView) => Math.max(r.sentAt, r.answeredAt)
-
-export function messageCategory(m: MessageView): MessageCategory {
-  switch (m.type) {
-    case 'MsgVote':
-    case 'MsgVoteResp':
-    case 'MsgPreVote':
-    case 'MsgPreVoteResp':
-    case 'MsgTimeoutNow':
-      return 'vote'
-    case 'MsgApp':
-      return m.entries > 0 ? 'entry' : 'ack'
-    case 'MsgSnap':
-      return 'entry'
-    case 'MsgAppResp':
-      return 'ack'
-    case 'MsgHeartbeat':
-    case 'MsgHeartbeatResp':
-      return m.checks ? 'vote' : 'beat'
-    case 'MsgProp':
-    case 'MsgReadIndex':
-    case 'MsgReadIndexResp':
-    case 'request':
-    case 'answer':
-      return 'client'
-    default:
-      return 'beat'
-  }
-}
 
 /** Returns an in-flight message's accessible name, starting with its visible text. */
 export function describeMessage(m: MessageView): string {

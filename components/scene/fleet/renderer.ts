@@ -1,6 +1,6 @@
 /** Connects the fleet scene, panel, menus and descriptions to the run UI. */
 import type { FleetAction, FleetView } from '../../../sim/ui/fleet.ts'
-import { lazyPanel } from '../panels/lazy-panel.ts'
+import { lazyPanel, viewAndTime } from '../panels/lazy-panel.ts'
 import type { Renderer } from '../renderer.ts'
 import { menuItemsFor, targetsOf, titleOf, type FleetTarget } from './menu-items.ts'
 import Scene from './FleetScene.vue'
@@ -10,14 +10,7 @@ import { describeScene } from './labels.ts'
 
 export const renderer: Renderer<FleetView, FleetTarget, FleetAction> = {
   scene: Scene,
-  panels: [
-    lazyPanel(
-      'service',
-      'Service et données',
-      () => import('./panels/FleetService.vue'),
-      ({ frame }) => ({ view: frame.view, at: frame.at }),
-    ),
-  ],
+  panels: [lazyPanel('service', 'Service et données', () => import('./panels/FleetService.vue'), viewAndTime)],
   targetsOf,
   titleOf,
   menuItemsFor,

@@ -3,7 +3,7 @@ import { linkName } from '../../../core/drawing/link-name.ts'
 import type { FleetView, FlightView, SiteView, UsersView } from '../../../sim/ui/fleet.ts'
 import { centreOf, inset, lengthOf, ROOF_OVERHANG, type Box, type Point } from '../kit/layout.ts'
 import { transitPoint } from '../kit/transit.ts'
-import { shorten, stopAtObstacle } from '../lanes/routes.ts'
+import { stopAtObstacle, trim } from '../lanes/routes.ts'
 import { VOTE_REQUEST, type Flight, type SteadyFlow } from '../lanes/traffic.ts'
 import { customerRoute, isMap, type MapLayout } from '../map/layout.ts'
 import { isBlocked } from '../topology/labels.ts'
@@ -38,7 +38,7 @@ export function flightsOf(view: FleetView, layout: FleetLayout, messages: readon
     const isPolicy = message.parcel === 'orders' && !isBlocked(view.links, from, to)
     const way = isPolicy ? policyRouteOf(layout, siteOf(view, from), to) : routeBetweenSites(view, layout, from, to)
     // Clear of what stands just behind the walls.
-    const route = shorten(skip(way, 10), 10)
+    const route = trim(way, 10, 10)
     return { from, to, look, ...transitPoint(route, message, at) }
   })
 }
@@ -94,7 +94,7 @@ const isAppDownstairs = (layout: FleetLayout, site: string) =>
   isMap(layout) && layout.places[site].front.y === layout.rows.pods
 
 export function routeToDatabase({ front, database }: SitePlaces): Point[] {
-  return shorten(skip([front, { x: database.x, y: front.y }, database], front.size * 0.58), database.size * 0.64)
+  return trim([front, { x: database.x, y: front.y }, database], front.size * 0.58, database.size * 0.64)
 }
 
 /**
@@ -110,7 +110,7 @@ export function forwardingRouteOf({ users, data }: FleetView, layout: FleetLayou
   const direction = Math.sign(database.x - front.x)
   if (layout.result.y < database.y) {
     const corner = { x: database.x - direction * (front.y - database.y), y: front.y }
-    return shorten(skip([front, corner, database], front.size * 0.58), database.size * 0.64)
+    return trim([front, corner, database], front.size * 0.58, database.size * 0.64)
   }
   const { x, width } = layout.result
   const wallX = (direction > 0 ? x : x + width) - direction * CLEARANCE
@@ -146,7 +146,7 @@ function purchaseFlows(view: FleetView, layout: FleetLayout): SteadyFlow[] {
     const [users, places] = [view.users.find(({ to }) => to === name), layout.places[name]]
     if (!users || !holder || !isAppDownstairs(layout, name) || !runningOn(view, name).answersUsers) return []
     if (users.canWrite && holder.role !== 'primary') return []
-    const route = shorten(skip(routeToDatabase(places), 16), 16)
+    const route = trim(routeToDatabase(places), 16, 16)
     const flow = { route, periodMs: COPY_PERIOD_MS, speed: 80, lingerMs: users.canWrite ? 0 : 600 }
     return [
       { from: name, to: name, flow, look: { icon: 'package', hollow: true, tone: users.canWrite ? 'ink' : 'bad' } },
@@ -210,7 +210,5 @@ function routeBetweenSites(view: FleetView, layout: FleetLayout, from: string, t
   if (isBlocked(view.links, from, to)) return stopAtObstacle(start, link)
   return [...start, ...link.points, ...besideDatabase(to, link.points.at(-1)!)]
 }
-
-const skip = (route: readonly Point[], distance: number) => shorten(route.toReversed(), distance).toReversed()
 
 const siteOf = ({ sites }: FleetView, name: string) => sites.find(site => site.name === name)!

@@ -11,7 +11,7 @@ import KitText from '../kit/KitText.vue'
 import { centreOf, grid, type Point } from '../kit/layout.ts'
 import { stableComputed, stableItems } from '../stable.ts'
 import { electionOf, isForced, settingLines } from './footer.ts'
-import { clientHistory, describeClient, partitionText } from './labels.ts'
+import { clientHistory, describeClient, partitionText, producersOf } from './labels.ts'
 import type { KafkaLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { facesOf, resultOf } from './result.ts'
@@ -32,22 +32,19 @@ const strip = stableComputed(() => ({
 }))
 const partitionBoxes = stableComputed(() => grid(layout.command, cluster.partitions.length, 1))
 const producers = stableItems(() =>
-  cluster.clients
-    .filter(client => client.kind === 'producer')
-    .map((client, i, all) => {
-      const { headline, detail, tone } = resultOf(cluster, client)
-      const first = all.length === 1 ? { text: headline, size: 40 } : { text: `${client.name} · ${headline}` }
-      const lines = [
-        { size: 28, tone, ...first },
-        { size: 28, text: detail },
-      ]
-      return { name: client.name, label: describeClient(client), box: grid(layout.result, all.length, 1)[i], lines }
-    }),
+  producersOf(cluster).map((client, i, all) => {
+    const { headline, detail, tone } = resultOf(cluster, client)
+    const first = all.length === 1 ? { text: headline, size: 40 } : { text: `${client.name} · ${headline}` }
+    const lines = [
+      { size: 28, tone, ...first },
+      { size: 28, text: detail },
+    ]
+    return { name: client.name, label: describeClient(client), box: grid(layout.result, all.length, 1)[i], lines }
+  }),
 )
 const faces = stableComputed(() => {
   if (!layout.faces) return []
-  const producer = cluster.clients.find(({ kind }) => kind === 'producer')!
-  const row = facesOf(cluster, producer)
+  const row = facesOf(cluster, producersOf(cluster)[0])
   const size = Math.min(layout.faces.height, layout.faces.width / row.length)
   const { x, y } = centreOf(layout.faces)
   return row.map((face, i) => ({ ...face, size, y, x: x + (i - (row.length - 1) / 2) * size }))

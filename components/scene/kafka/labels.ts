@@ -15,32 +15,21 @@ const STATUS_LABELS = { destroyed: 'détruit', down: 'arrêté', paused: 'figé'
 
 type DeliveryStatus = keyof ClientView['counts']
 
-export const DELIVERY_LABELS: Readonly<
-  Record<DeliveryStatus, { readonly mark: string; readonly one: string; readonly many: string }>
-> = {
-  'acknowledged': { mark: '✓', one: 'acquitté', many: 'acquittés' },
-  'copied': { mark: '⇢', one: 'sauvé par la copie', many: 'sauvés par la copie' },
-  'waiting': { mark: '…', one: 'en attente', many: 'en attente' },
+/** The worst first. */
+export const DELIVERY_LABELS: Readonly<Record<DeliveryStatus, { mark: string; one: string; many: string }>> = {
+  'lost': { mark: '✕', one: 'perdu', many: 'perdus' },
+  'out-of-reach': { mark: '–', one: 'hors d’atteinte', many: 'hors d’atteinte' },
   'refused': { mark: '✕', one: 'refusé', many: 'refusés' },
   'unknown': { mark: '?', one: 'sans réponse', many: 'sans réponse' },
-  'out-of-reach': { mark: '–', one: 'hors d’atteinte', many: 'hors d’atteinte' },
-  'lost': { mark: '✕', one: 'perdu', many: 'perdus' },
+  'copied': { mark: '⇢', one: 'sauvé par la copie', many: 'sauvés par la copie' },
+  'waiting': { mark: '…', one: 'en attente', many: 'en attente' },
+  'acknowledged': { mark: '✓', one: 'acquitté', many: 'acquittés' },
 }
-const STATUSES_WORST_FIRST: readonly DeliveryStatus[] = [
-  'lost',
-  'out-of-reach',
-  'refused',
-  'unknown',
-  'copied',
-  'waiting',
-  'acknowledged',
-]
 
-/** Counts the most severe outcomes: "5 perdus, 6 acquittés". */
-export function countsText({ counts }: ClientView, maxStatuses = 2): string {
-  const presentStatuses = STATUSES_WORST_FIRST.filter(status => counts[status] > 0)
-  return presentStatuses
-    .slice(0, maxStatuses)
+/** Counts each outcome: "5 perdus, 6 acquittés". */
+export function countsText({ counts }: ClientView): string {
+  return (Object.keys(DELIVERY_LABELS) as DeliveryStatus[])
+    .filter(status => counts[status] > 0)
     .map(status => plural(counts[status], DELIVERY_LABELS[status].one, DELIVERY_LABELS[status].many))
     .join(', ')
 }
@@ -85,7 +74,7 @@ const CLIENT_KIND_LABELS = { producer: 'producteur', consumer: 'consommateur', m
 /** 'Clients' is the name of the extra site that holds the clients outside the data centres. */
 export function describeClient(client: ClientView): string {
   const { name, kind, site, acks } = client
-  const activity = kind === 'consumer' ? readText(client) : countsText(client, Infinity) || 'rien envoyé'
+  const activity = kind === 'consumer' ? readText(client) : countsText(client) || 'rien envoyé'
   return `${name}, ${CLIENT_KIND_LABELS[kind]}${client.isStopped ? ' arrêté' : ''}, ${site === 'Clients' ? 'hors des sites' : `site ${site}`}${kind === 'consumer' ? '' : `, acks=${acks}`} : ${activity}`
 }
 
@@ -97,9 +86,11 @@ export function clientHistory(client: ClientView): string {
 
 export const isDown = ({ status }: BrokerView | ControllerView) => status === 'down' || status === 'destroyed'
 
+export const machinesOf = ({ brokers, controllers }: KafkaView) => [...brokers, ...controllers]
+export const producersOf = ({ clients }: KafkaView) => clients.filter(({ kind }) => kind === 'producer')
+
 /** In the view's order, which gives their colours. A site that only has clients is not drawn. */
-export const drawnSitesOf = ({ sites, brokers, controllers }: KafkaView) =>
-  sites.filter(site => [...brokers, ...controllers].some(machine => machine.site === site))
+export const drawnSitesOf = (view: KafkaView) => view.sites.filter(site => machinesOf(view).some(m => m.site === site))
 
 /** From left to right: the first site, any others, then the second. */
 export function siteOrderOf(view: KafkaView): string[] {

@@ -5,7 +5,7 @@
 import type { KafkaView } from '../../../sim/ui/kafka.ts'
 import { boxAround, CANVAS, grid, NARROW_CANVAS, type Box, type SceneLayout } from '../kit/layout.ts'
 import type { LayoutMode, LayoutOptions } from '../kit/props.ts'
-import { siteOrderOf } from './labels.ts'
+import { machinesOf, siteOrderOf } from './labels.ts'
 import { placeLinks } from './link-layout.ts'
 import { brokerLookOf, hasLongName, type BrokerLook } from './machine-layout.ts'
 import { placeShops, type Shop } from './shop-layout.ts'
@@ -72,7 +72,7 @@ function placeColumns(view: KafkaView, order: readonly string[], options: { mode
   const largeCount = options.areEqual ? order.length : 2
   const shared = width - gap * (largeCount - 1) - (hasSmallSite ? small + gap : 0)
   const smallWidth = options.mode === 'wide' && view.controllers.some(hasLongName) ? SMALL_SITE_WITH_LONG_NAMES : small
-  const hasLongNames = order.length === 2 && [...view.brokers, ...view.controllers].some(hasLongName)
+  const hasLongNames = order.length === 2 && machinesOf(view).some(hasLongName)
   const largeWidth = Math.max(hasLongNames ? WIDE.minSite : minSite, shared / largeCount)
   const columns: Record<string, Box> = {}
   let x = 0

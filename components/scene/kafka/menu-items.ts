@@ -14,6 +14,7 @@ import {
   siteItems,
   type TargetOf,
 } from '../topology/menu-items.ts'
+import { drawnSitesOf, machinesOf, producersOf } from './labels.ts'
 
 export type Target = TargetOf<'machine' | 'client' | 'partition'>
 
@@ -21,23 +22,14 @@ export type Target = TargetOf<'machine' | 'client' | 'partition'>
 const SATURATED_BANDWIDTH = 20_000
 const SLOW_LATENCY = 300_000
 
-const machinesOf = (view: KafkaView) => [...view.brokers, ...view.controllers]
-const hasMachines = (view: KafkaView, name: string) => machinesOf(view).some(m => m.site === name)
-
 /** Returns the menu targets: brokers, controllers, sites, links, partitions and producers. */
 export function targetsOf(view: KafkaView): readonly Target[] {
   return [
     ...namedTargets('machine', machinesOf(view)),
-    ...namedTargets(
-      'site',
-      view.sites.filter(s => hasMachines(view, s)),
-    ),
+    ...namedTargets('site', drawnSitesOf(view)),
     ...linkTargets(view.links.filter(link => linkItemsOf(view, link).length > 0)),
     ...namedTargets('partition', view.partitions),
-    ...namedTargets(
-      'client',
-      view.clients.filter(c => c.kind === 'producer'),
-    ),
+    ...namedTargets('client', producersOf(view)),
   ]
 }
 
@@ -70,7 +62,7 @@ export function menuItemsFor(view: KafkaView, target: Target): readonly MenuItem
     case 'partition':
       return partitionItems(view, target.name)
     case 'client':
-      return view.clients.some(c => c.name === target.name && c.kind === 'producer' && !c.isStopped)
+      return producersOf(view).some(c => c.name === target.name && !c.isStopped)
         ? [{ label: 'Envoyer un message', action: { type: 'produce', client: target.name } }]
         : []
   }
@@ -86,7 +78,7 @@ function siteItemsOf(site: string, machines: ReturnType<typeof machinesOf>): Act
 function linkItemsOf(view: KafkaView, link: LinkView): ActionItem<KafkaAction>[] {
   const cuts = linkItems({ ...link, cut: isCut(link) })
   const [bandwidth, delays] = [bandwidthItem(link), delayItems(link, SLOW_LATENCY)]
-  if (hasMachines(view, link.from) && hasMachines(view, link.to)) return [...cuts, bandwidth, ...delays]
+  if ([link.from, link.to].every(site => drawnSitesOf(view).includes(site))) return [...cuts, bandwidth, ...delays]
   const heal = cuts.filter(({ action }) => action.type === 'heal')
   return [...heal, ...(isSaturated(link) ? [bandwidth] : []), ...(link.latency > link.normal ? delays : [])]
 }
@@ -103,16 +95,10 @@ function partitionItems(view: KafkaView, name: string): readonly ActionItem<Kafk
   const { topic, minInsync, replicas, unclean, leader } = partition
   const items: ActionItem<KafkaAction>[] = []
   if (leader === '') items.push({ label: 'Forcer une élection « unclean »', action: { type: 'elect-unclean', topic } })
-  if (minInsync > 1)
-    items.push({
-      label: `Abaisser le minimum à ${minInsync - 1}`,
-      action: { type: 'configure', topic, minInsyncReplicas: minInsync - 1 },
-    })
+  const setMinimum = (minInsyncReplicas: number): KafkaAction => ({ type: 'configure', topic, minInsyncReplicas })
+  if (minInsync > 1) items.push({ label: `Abaisser le minimum à ${minInsync - 1}`, action: setMinimum(minInsync - 1) })
   if (minInsync < replicas)
-    items.push({
-      label: `Porter le minimum à ${minInsync + 1}`,
-      action: { type: 'configure', topic, minInsyncReplicas: minInsync + 1 },
-    })
+    items.push({ label: `Porter le minimum à ${minInsync + 1}`, action: setMinimum(minInsync + 1) })
   items.push({
     label: unclean ? 'Interdire l’élection « unclean »' : 'Permettre l’élection « unclean »',
     action: { type: 'configure', topic, uncleanLeaderElection: !unclean },

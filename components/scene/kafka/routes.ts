@@ -2,8 +2,9 @@
 import { linkName } from '../../../core/drawing/link-name.ts'
 import type { BrokerView, KafkaView } from '../../../sim/ui/kafka.ts'
 import { centreOf, type Point } from '../kit/layout.ts'
-import { shorten, stopAtObstacle } from '../lanes/routes.ts'
+import { stopAtObstacle, trim } from '../lanes/routes.ts'
 import { areLinked, isBlocked, isSaturated, linkBetween } from '../topology/labels.ts'
+import { machinesOf } from './labels.ts'
 import type { KafkaLayout } from './layout.ts'
 import { GUTTER_WIDTH, ICON_X, placeLogs } from './machine-layout.ts'
 import { SHOP_RADIUS } from './shop-layout.ts'
@@ -25,8 +26,7 @@ const TIP_GAP = { frame: 7, cross: 28 }
 /** Above the A–B link, for the orders that do not take it. */
 const OFF_LINK_RISE = 18
 
-export const machineOf = ({ cluster }: KafkaDrawing, name: string) =>
-  [...cluster.brokers, ...cluster.controllers].find(machine => machine.name === name)
+export const machineOf = ({ cluster }: KafkaDrawing, name: string) => machinesOf(cluster).find(m => m.name === name)
 
 export const siteOf = (drawing: KafkaDrawing, name: string) =>
   (machineOf(drawing, name) ?? drawing.cluster.clients.find(client => client.name === name)!).site
@@ -119,9 +119,6 @@ function tipOf({ layout, cluster }: KafkaDrawing, site: string, broker: BrokerVi
   const isMiddle = layout.order.slice(1, -1).includes(broker.site)
   return { x: isMiddle && shop.x > centreOf(box).x + 1 ? gutterX : box.x + ICON_X, y }
 }
-
-const trim = (route: readonly Point[], atStart: number, atEnd: number) =>
-  shorten(shorten(route.toReversed(), atStart).toReversed(), atEnd)
 
 /** Level with a broker's first log, at its end or in the gutter. */
 function logEndOf({ layout }: KafkaDrawing, { name }: BrokerView): Point {

@@ -15,7 +15,7 @@ import type { LastResort, Verdict } from '../renderer.ts'
 import type { OutcomeLine } from '../kit/text.ts'
 import { DESPITE_FAILURE, NORMAL_WAIT_MICROS, servingVerdict } from '../serving-verdict.ts'
 import { lastAnswer } from './footer.ts'
-import { lagText, siteHeading } from './labels.ts'
+import { lagText, machinesOf, producersOf, siteHeading } from './labels.ts'
 import { resultOf, stoppedResultOf } from './result.ts'
 import { areLinked } from '../topology/labels.ts'
 
@@ -26,7 +26,7 @@ export const lostCountOf = ({ partitions }: KafkaView) => partitions.reduce((sum
 /** A dark site comes back whole, and a lit one machine by machine. */
 export function isRuledOut(view: KafkaView, action: KafkaAction): boolean {
   if (action.type === 'restore-site') return !siteHeading(view, action.site).lost
-  const machines = [...view.brokers, ...view.controllers]
+  const machines = machinesOf(view)
   return action.type === 'restart' && machines.some(m => m.name === action.machine && siteHeading(view, m.site).lost)
 }
 
@@ -51,14 +51,14 @@ export function lastResortOf({ quorums, controllers, brokers, clients }: KafkaVi
 }
 
 export function verdictOf(view: KafkaView, at: number): Verdict {
-  const { partitions, quorums, clients } = view
+  const { partitions, quorums } = view
   const lostCount = lostCountOf(view)
   const lossText = lostCount > 1 ? `${lostCount} messages acquittés sont perdus` : 'un message acquitté est perdu'
   const leaderless = partitions.find(p => p.leader === '' || !p.led)
   const inactiveQuorum = quorums
     .map(q => ({ ...q, up: countReachableControllers(view, q.cluster) }))
     .find(q => q.active === '')
-  const producers = clients.filter(({ kind }) => kind === 'producer')
+  const producers = producersOf(view)
   const running = producers.filter(({ isStopped }) => !isStopped)
   const isStalled = running.length > 0 && running.every(client => isLeftWaiting(client, at))
   if (leaderless?.fencedLeader && !isStalled && running.some(client => lastAnswer(client)?.fate === 'out-of-reach'))
@@ -78,10 +78,7 @@ export function verdictOf(view: KafkaView, at: number): Verdict {
   }
   const belowMinIsr = partitions.find(isBelowMinIsr)
   // With acks=1 the leader's copy is enough, whatever the minimum.
-  if (
-    belowMinIsr &&
-    (clients.some(c => c.kind === 'producer' && c.acks === 'all') || clients.every(c => c.kind !== 'producer'))
-  )
+  if (belowMinIsr && (producers.length === 0 || producers.some(({ acks }) => acks === 'all')))
     return {
       tone: 'bad',
       headline: `« ${belowMinIsr.topic} » refuse les écritures`,
@@ -110,7 +107,7 @@ export function verdictOf(view: KafkaView, at: number): Verdict {
     outcomes: outcomesOf(view, at),
     failure: underReplicated
       ? `${copiesText(underReplicated.isr.length)} à jour sur ${underReplicated.replicas}, c’est assez`
-      : [...view.brokers, ...view.controllers].some(({ status }) => status !== 'up') && DESPITE_FAILURE,
+      : machinesOf(view).some(({ status }) => status !== 'up') && DESPITE_FAILURE,
     // The scene does not show the state of a link to a lost site.
     links: view.links.filter(
       ({ from, to }) => ![from, to].some(site => site !== 'Clients' && siteHeading(view, site).lost),
@@ -138,12 +135,10 @@ function countReachableControllers({ controllers, links }: KafkaView, cluster: s
 }
 
 /** Why a partition confirms nothing although it has a leader and enough replicas in its ISR. */
-function obstacleOf(
-  { brokers, controllers, clients, links }: KafkaView,
-  { leader, awaitedIsr, cluster }: PartitionView,
-) {
+function obstacleOf(view: KafkaView, { leader, awaitedIsr, cluster }: PartitionView) {
+  const { brokers, controllers, links } = view
   const { site } = brokers.find(({ name }) => name === leader)!
-  const producers = clients.filter(({ kind }) => kind === 'producer')
+  const producers = producersOf(view)
   if (producers.length > 0 && producers.every(producer => !areLinked(links, site, producer.site)))
     return `${leader}, le leader, est injoignable`
   const isReached = (machine: BrokerView | ControllerView) =>
@@ -157,13 +152,11 @@ function obstacleOf(
 
 /** The producers' results, but for a normal wait, then the lag of the running replicas. */
 function outcomesOf(view: KafkaView, at: number): OutcomeLine[] {
-  const results = view.clients
-    .filter(({ kind }) => kind === 'producer')
-    .flatMap(client => {
-      const isLate = client.sent.some(({ fate, sentAt }) => fate === 'waiting' && at - sentAt >= NORMAL_WAIT_MICROS)
-      const { tone, text } = resultOf(view, client, { warnsOfLastSite: true })
-      return tone === 'bad' || isLate ? { tone, text } : []
-    })
+  const results = producersOf(view).flatMap(client => {
+    const isLate = client.sent.some(({ fate, sentAt }) => fate === 'waiting' && at - sentAt >= NORMAL_WAIT_MICROS)
+    const { tone, text } = resultOf(view, client, { warnsOfLastSite: true })
+    return tone === 'bad' || isLate ? { tone, text } : []
+  })
   const replicas = view.brokers.flatMap(broker => (broker.status === 'up' ? broker.replicas : []))
   const lags = replicas
     .toSorted((a, b) => b.lag - a.lag)

@@ -49,6 +49,10 @@ export function shorten(route: readonly Point[], distance: number): Point[] {
   return [...kept, pointAlong(route, length / lengthOf(route))]
 }
 
+/** Shortens a line at both ends. */
+export const trim = (route: readonly Point[], startGap: number, endGap: number): Point[] =>
+  shorten(shorten(route.toReversed(), startGap).toReversed(), endGap)
+
 const onLane = ({ lanes }: LaneLayout, site: string, { x }: Point): Point => ({ x, y: lanes[site].y })
 
 /** An end that is level with the link faces it, and needs no lane. */

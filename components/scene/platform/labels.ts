@@ -41,21 +41,23 @@ export function nodeStatusText(node: NodeView): string {
   return node.ready ? 'Ready' : 'NotReady'
 }
 
-const PENDING_REASON_LABELS = {
-  'none': '',
-  'no-node': 'aucun nœud',
-  'hardware': 'matériel perdu',
-  'volume-zone': 'volume d’une autre zone',
-  'spread': 'maxSkew, zone vide comptée',
-  'resources': 'plus de place',
-  'node-affinity': 'affinité de nœud',
-  'pod-affinity': 'affinité de pod',
-  'pod-anti-affinity': 'anti-affinité',
-  'volume-attached': 'volume attaché ailleurs',
-  'no-label': 'nœuds sans label de zone',
-} as const
+/** By `pod.why`. `reason` is for descriptions and statistics, and `note` goes under the pod's name. */
+export const PENDING_LABELS: Readonly<Record<PodView['why'], { reason: string; note: string }>> = {
+  'none': { reason: '', note: 'cherche un nœud' },
+  'no-node': { reason: 'aucun nœud', note: 'aucun nœud' },
+  'hardware': { reason: 'matériel perdu', note: 'attend son nœud' },
+  'volume-zone': { reason: 'volume d’une autre zone', note: 'attend son volume' },
+  'spread': { reason: 'maxSkew, zone vide comptée', note: 'zone prise pour pleine' },
+  'resources': { reason: 'plus de place', note: 'plus de place' },
+  'node-affinity': { reason: 'affinité de nœud', note: 'attend son nœud' },
+  'pod-affinity': { reason: 'affinité de pod', note: 'attend un pod' },
+  'pod-anti-affinity': { reason: 'anti-affinité', note: 'anti-affinité' },
+  'volume-attached': { reason: 'volume attaché ailleurs', note: 'attend son volume' },
+  'no-label': { reason: 'nœuds sans label de zone', note: 'zone inconnue' },
+}
+
 /** Why the pod cannot be scheduled or started; empty if nothing blocks it. */
-export const pendingReasonText = (pod: PodView) => PENDING_REASON_LABELS[pod.why]
+export const pendingReasonText = (pod: PodView) => PENDING_LABELS[pod.why].reason
 
 export function podStatusText(
   pod: PodView,

@@ -3,6 +3,7 @@ import type { NodeView, PlatformAction, PlatformView, VmView } from '../../../si
 import { inspectItem, type MenuItem, type ActionItem } from '../renderer.ts'
 import { linkBetween } from '../topology/labels.ts'
 import { linkTargets, linkItems, namedTargets, siteItem, type TargetOf } from '../topology/menu-items.ts'
+import { isSiteLost } from './contents.ts'
 import { drawsMachines } from './drawing.ts'
 
 export type Target = TargetOf<
@@ -31,12 +32,7 @@ export function targetsOf(view: PlatformView): readonly Target[] {
 export function menuItemsFor(view: PlatformView, target: Target): readonly MenuItem<PlatformAction>[] {
   switch (target.kind) {
     case 'site':
-      return [
-        siteItem(
-          target.name,
-          view.sites.some(s => s.name === target.name && s.lost),
-        ),
-      ]
+      return [siteItem(target.name, isSiteLost(view, target.name))]
     case 'link':
       return linkItems(linkBetween(view.links, target.from, target.to))
     case 'host':

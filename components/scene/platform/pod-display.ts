@@ -4,7 +4,7 @@
  */
 import type { PlatformView, PodView } from '../../../sim/ui/platform.ts'
 import { drawnPrimaryOf } from './contents.ts'
-import { isStaleRunning, isStarting } from './labels.ts'
+import { isStaleRunning, isStarting, PENDING_LABELS } from './labels.ts'
 
 export type PodDisplayState =
   /** Running: the initial release, or a later one. */
@@ -35,7 +35,7 @@ type PodContext = Pick<
 export function podDisplayOf(view: PodContext, pod: PodView): PodDisplay {
   const workload = view.workloads.find(w => w.name === pod.workload)
   const display = (displayState: PodDisplayState, note = ''): PodDisplay => ({ displayState, note })
-  if (pod.status === 'Pending') return display('unscheduled', PENDING_NOTES[pod.why])
+  if (pod.status === 'Pending') return display('unscheduled', PENDING_LABELS[pod.why].note)
   if (pod.isRestarting)
     return display('blocked', view.operatorBlocked && pod.workload === view.operator ? 'sans API' : 'redémarre')
   const { primaries = [], stopping = [] } = view.managedDatabase ?? {}
@@ -59,23 +59,8 @@ export function podDisplayOf(view: PodContext, pod: PodView): PodDisplay {
     )
   const replacements = replacementsOf(view, pod)
   if (replacements.some(p => p.node !== '')) return display('replaced')
-  if (replacements.length > 0) return display('dead', PENDING_NOTES[replacements[0].why])
+  if (replacements.length > 0) return display('dead', PENDING_LABELS[replacements[0].why].note)
   return display('dead', workload?.kind === 'statefulset' ? 'attend quelqu’un' : '')
-}
-
-/** By `pod.why`, the reason for which a pod cannot be scheduled or started. */
-const PENDING_NOTES: Readonly<Record<PodView['why'], string>> = {
-  'none': 'cherche un nœud',
-  'no-node': 'aucun nœud',
-  'hardware': 'attend son nœud',
-  'volume-zone': 'attend son volume',
-  'volume-attached': 'attend son volume',
-  'spread': 'zone prise pour pleine',
-  'no-label': 'zone inconnue',
-  'resources': 'plus de place',
-  'node-affinity': 'attend son nœud',
-  'pod-affinity': 'attend un pod',
-  'pod-anti-affinity': 'anti-affinité',
 }
 
 function isReplica(view: PodContext, pod: PodView): boolean {

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Large one-line summary of the latest command and its error, for slides. */
 import { computed } from 'vue'
-import type { ConsoleView } from '../../../../sim/ui/etcd.ts'
+import type { EtcdView } from '../../../../sim/ui/etcd.ts'
 import { lastError, lastCommands } from './console-strip.ts'
 
-const { consoles } = defineProps<{ consoles: readonly ConsoleView[] }>()
-const lines = computed(() => lastCommands(consoles))
-const error = computed(() => lastError(consoles))
+const { view } = defineProps<{ view: EtcdView }>()
+const lines = computed(() => lastCommands(view.consoles))
+const error = computed(() => lastError(view.consoles))
 </script>
 
 <template>

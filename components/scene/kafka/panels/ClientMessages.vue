@@ -16,7 +16,7 @@ const MAX_MESSAGES = 12
       <span>{{ readText(client) }}</span><span v-if="client.error" class="bad" lang="en"> {{ client.error }}</span>
     </p>
     <template v-else>
-      <p>{{ countsText(client, Infinity) || 'rien envoyé' }}</p>
+      <p>{{ countsText(client) || 'rien envoyé' }}</p>
       <ol>
         <li v-for="m in client.sent.slice(-MAX_MESSAGES).reverse()" :key="m.number">
           <b>{{ m.number }}</b>

@@ -5,9 +5,9 @@ import KitArrow from '../../kit/KitArrow.vue'
 import KitPod from '../../kit/KitPod.vue'
 import KitText from '../../kit/KitText.vue'
 import { centreOf } from '../../kit/layout.ts'
+import { trim } from '../../lanes/routes.ts'
 import { isMap } from '../../map/layout.ts'
 import { PHONE, type RequestLayout } from './layout.ts'
-import { trim } from './routes.ts'
 
 const { layout, site, isDone, isEntryDrawn } = defineProps<{
   layout: RequestLayout

@@ -6,12 +6,13 @@ import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import KitLink from '../../kit/KitLink.vue'
 import KitText from '../../kit/KitText.vue'
 import { lengthOf, pathThrough, type Point } from '../../kit/layout.ts'
+import { trim } from '../../lanes/routes.ts'
 import { stableComputed } from '../../stable.ts'
 import { linkBetween } from '../../topology/labels.ts'
 import type { Target } from '../menu-items.ts'
 import type { RequestLayout } from './layout.ts'
 import { promotionOf } from './parts.ts'
-import { CROSS_RADIUS, podRoute, trim } from './routes.ts'
+import { CROSS_RADIUS, podRoute } from './routes.ts'
 
 const { view, layout } = defineProps<{
   view: PlatformView

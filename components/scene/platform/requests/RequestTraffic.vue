@@ -10,11 +10,12 @@ import KitFlow from '../../kit/KitFlow.vue'
 import KitMessage from '../../kit/KitMessage.vue'
 import KitRequests from '../../kit/KitRequests.vue'
 import { centreOf, lengthOf, pathThrough } from '../../kit/layout.ts'
+import { trim } from '../../lanes/routes.ts'
 import { stableComputed } from '../../stable.ts'
 import { requestFlowsOf, writeFlowsOf, type RequestFlow, type WriteFlow } from './flows.ts'
 import type { RequestLayout } from './layout.ts'
 import { servesCustomers, type Parts } from './parts.ts'
-import { reportRoute, trim } from './routes.ts'
+import { reportRoute } from './routes.ts'
 
 const { view, layout, parts } = defineProps<{ view: PlatformView; layout: RequestLayout; parts: Parts }>()
 

@@ -3,10 +3,11 @@ import type { PlatformView, ServiceRouteView } from '../../../../sim/ui/platform
 import { tripMsOf, type Flow } from '../../kit/flow.ts'
 import { CUSTOMERS, type MessageEnds } from '../../kit/message-ends.ts'
 import type { Point } from '../../kit/layout.ts'
+import { trim } from '../../lanes/routes.ts'
 import { areLinked } from '../contents.ts'
 import type { RequestLayout } from './layout.ts'
 import { isCutOff, podsOn, primarySiteOf, promotionOf, servesCustomers, siteOfPod, type Parts } from './parts.ts'
-import { entryRoutes, podRoute, trim, untilBlocked, writeRoute } from './routes.ts'
+import { entryRoutes, podRoute, untilBlocked, writeRoute } from './routes.ts'
 
 /** Its ends are sites, or `CUSTOMERS`. */
 interface SiteFlow extends MessageEnds {

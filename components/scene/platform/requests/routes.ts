@@ -81,10 +81,6 @@ export function untilBlocked(
   return shorten([...before, end], isCut ? CROSS_RADIUS : 0)
 }
 
-/** Shortens a line at both ends. */
-export const trim = (route: readonly Point[], startGap: number, endGap: number): Point[] =>
-  shorten(shorten(route.toReversed(), startGap).toReversed(), endGap)
-
 const nearestIn = ({ x, y, width, height }: Box, point: Point): Point => ({
   x: Math.max(x, Math.min(x + width, point.x)),
   y: Math.max(y, Math.min(y + height, point.y)),

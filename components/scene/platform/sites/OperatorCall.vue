@@ -6,7 +6,7 @@ import KitArrow from '../../kit/KitArrow.vue'
 import KitFlow from '../../kit/KitFlow.vue'
 import KitText from '../../kit/KitText.vue'
 import { centreOf, type Box, type Point } from '../../kit/layout.ts'
-import { shorten } from '../../lanes/routes.ts'
+import { trim } from '../../lanes/routes.ts'
 import { reachableVoters } from '../contents.ts'
 import IconMessage from '../IconMessage.vue'
 
@@ -60,7 +60,7 @@ const points = computed(() =>
   oriented(isBelowOperator ? [{ ...line.value[0], y: box.y - 8 }, ...line.value] : line.value),
 )
 const flow = computed(() => ({
-  route: shorten(shorten(oriented(line.value).toReversed(), CLEARANCE.tail).toReversed(), CLEARANCE.head),
+  route: trim(oriented(line.value), CLEARANCE.tail, CLEARANCE.head),
   periodMs: 2_600,
   speed: Math.max(100, (box.width + reach) / 2),
   lingerMs: 700,
