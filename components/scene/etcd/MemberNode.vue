@@ -10,7 +10,7 @@ import KitVoter from '../kit/KitVoter.vue'
 import { fillOf } from '../../../core/drawing/tones.ts'
 import { pressable } from '../pressable.ts'
 import type { MemberPlace } from './layout.ts'
-import type { MemberStatus } from './member-status.ts'
+import type { MemberStatus, ValueState } from './member-status.ts'
 import SteadyTimer from './SteadyTimer.vue'
 import type { Timer } from './useTraffic.ts'
 
@@ -28,13 +28,7 @@ const { status, place, term, hasLog } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [] }>()
 
-const VALUE_REMARKS = {
-  committed: '',
-  offline: '',
-  uncommitted: 'non commitée',
-  behind: 'en retard',
-  diverged: '',
-}
+const VALUE_REMARKS: Partial<Record<ValueState, string>> = { uncommitted: 'non commitée', behind: 'en retard' }
 const REMOVED_RADIUS = 28
 const radius = computed(() => (status.isRemoved ? REMOVED_RADIUS : place.shape.radius))
 const width = computed(() => place.cell.width / place.scale - 4)

@@ -8,16 +8,6 @@ import { blockedDirection, describeLinkState } from '../topology/labels.ts'
 import { messageText, messageCategory, detailedRoleLabel } from './labels.ts'
 import { OUTCOMES } from '../request-outcomes.ts'
 
-const MEMBER_HEADINGS = [
-  'Membre',
-  'Site',
-  'Rôle',
-  'Mandat',
-  'Fin du journal',
-  'Commité jusqu’à',
-  'Leader connu',
-] as const
-
 function memberRow(m: MemberView): string[] {
   const standing = m.standing === 'learner' ? ', sans voix' : m.standing === 'stranger' ? ', hors du cluster' : ''
   return [
@@ -67,7 +57,7 @@ export function describeEtcdScene(view: EtcdView): SceneText {
     tables: [
       {
         caption: 'Les membres du cluster',
-        headings: MEMBER_HEADINGS,
+        headings: ['Membre', 'Site', 'Rôle', 'Mandat', 'Fin du journal', 'Commité jusqu’à', 'Leader connu'],
         rows: view.members.map(memberRow),
       },
     ],

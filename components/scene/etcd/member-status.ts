@@ -17,7 +17,7 @@ interface StatusLabel {
   readonly icon?: IconName
 }
 
-type ValueState = 'committed' | 'uncommitted' | 'diverged' | 'behind' | 'offline'
+export type ValueState = 'committed' | 'uncommitted' | 'diverged' | 'behind' | 'offline'
 
 export interface MemberStatus {
   readonly name: string

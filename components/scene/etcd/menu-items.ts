@@ -94,15 +94,7 @@ function memberItems(view: EtcdView, member: string): readonly ActionItem<EtcdAc
   const memberLinks = view.links.filter(
     l => l.kind === 'member' && (l.from === member || l.to === member) && !crossesPartition(view, l),
   )
-  const isolationItems =
-    memberLinks.length === 0
-      ? []
-      : [
-          isolationItem(
-            'member',
-            member,
-            memberLinks.every(l => l.cut === 'both'),
-          ),
-        ]
-  return [...machineItems('member', member, status), ...isolationItems]
+  const items = machineItems('member', member, status)
+  const isIsolated = memberLinks.every(l => l.cut === 'both')
+  return memberLinks.length > 0 ? [...items, isolationItem('member', member, isIsolated)] : items
 }

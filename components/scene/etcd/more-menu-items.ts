@@ -17,14 +17,9 @@ export function secondaryItems(view: EtcdView, target: Target): readonly ActionI
   if (target.kind === 'client') return readItems(view, target.name)
   if (target.kind === 'link') return delayItems(linkOf(view, target.from, target.to), SLOW_ONE_WAY_LATENCY_MICROS)
   const member = target.kind === 'member' ? view.members.find(m => m.name === target.name) : undefined
-  return member === undefined
-    ? []
-    : [
-        ...membershipItems(view, member),
-        ...memberLinkItems(view, member),
-        ...diskItems(member),
-        ...(member.status === 'up' ? nextMessageItems(view, member.name) : []),
-      ]
+  if (member === undefined) return []
+  const messageItems = member.status === 'up' ? nextMessageItems(view, member.name) : []
+  return [...membershipItems(view, member), ...memberLinkItems(view, member), ...diskItems(member), ...messageItems]
 }
 
 function readItems(view: EtcdView, client: string): readonly ActionItem<EtcdAction>[] {
@@ -99,16 +94,9 @@ function diskItems({ name, status, fsync, lastIndex, hasData }: MemberView): rea
       moreItem(`Démarrer ${name} dans le cluster existant`, { type: 'start', member: name, state: 'existing' }),
       speedItem,
     ]
+  const rollBack: EtcdAction = { type: 'roll-back-disk', member: name, entries: ROLLED_BACK_ENTRIES }
   return [
-    ...(lastIndex > ROLLED_BACK_ENTRIES
-      ? [
-          moreItem(`Remettre à ${name} un disque plus ancien`, {
-            type: 'roll-back-disk',
-            member: name,
-            entries: ROLLED_BACK_ENTRIES,
-          }),
-        ]
-      : []),
+    ...(lastIndex > ROLLED_BACK_ENTRIES ? [moreItem(`Remettre à ${name} un disque plus ancien`, rollBack)] : []),
     moreItem(`Effacer le disque de ${name}`, { type: 'wipe-disk', member: name }),
     moreItem(`Repartir du survivant ${name}, seul`, { type: 'start', member: name, forceNewCluster: true }),
     speedItem,

@@ -55,16 +55,11 @@ export function tripOf(view: EtcdView, layout: Layout, ends: LinkEnds, size: Siz
     return points.length > 1 ? points : [route[route.length >> 1]]
   }
 
-  const upToCut = (points: Route, box: Size): Route =>
-    cut
-      ? points.slice(
-          0,
-          Math.max(
-            1,
-            points.findIndex(point => gapBetween(point, box, cut) < CROSS_RADIUS),
-          ),
-        )
-      : points
+  function upToCut(points: Route, box: Size): Route {
+    if (!cut) return points
+    const firstOnCross = points.findIndex(point => gapBetween(point, box, cut) < CROSS_RADIUS)
+    return points.slice(0, Math.max(1, firstOnCross))
+  }
 
   const whole = clearOfEnds(size)
   return {

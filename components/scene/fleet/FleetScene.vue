@@ -74,10 +74,7 @@ const waited = computed(() => {
   const isWaiting = failover === 'person' && primaries.length === 0 && lostAt >= 0 && at - lostAt >= MINUTE
   return isWaiting ? Math.floor((at - lostAt) / SECOND) * SECOND : 0
 })
-const acting = stableComputed(() => ({
-  note: noteOf(fleet, { isLongWait: waited.value > 0, isAboutDns: isFocused('dns') }),
-}))
-const note = computed(() => acting.value.note)
+const note = stableComputed(() => noteOf(fleet, { isLongWait: waited.value > 0, isAboutDns: isFocused('dns') }))
 /** A replica's cluster runs one, which stays in view once it has promoted it. */
 const hasScript = ({ name, decides, holder }: SiteView) =>
   decides &&

@@ -26,22 +26,11 @@ export function variantsOf(description: FleetDescription): readonly ComparisonVa
         hub: description.hub && { ...description.hub, manages: parts.map(p => p.site) },
         data: { ...data, mode: 'async', every: 1_000_000, failover: 'person' },
       }
-  return [
-    {
-      id: 'shape',
-      title: hasClusterPerSite ? 'Sur un cluster étiré' : 'Sur un cluster par site',
-      description: variant,
-    },
-    ...(sites.length > 0 && data.mode === 'async'
-      ? [
-          {
-            id: 'copy',
-            title: 'Copie dix fois plus rare',
-            description: { ...description, data: { ...data, every: 10 * (data.every ?? 500_000) } },
-          },
-        ]
-      : []),
-  ]
+  const title = hasClusterPerSite ? 'Sur un cluster étiré' : 'Sur un cluster par site'
+  const otherShape = { id: 'shape', title, description: variant }
+  if (sites.length === 0 || data.mode !== 'async') return [otherShape]
+  const withRarerCopies = { ...description, data: { ...data, every: 10 * (data.every ?? 500_000) } }
+  return [otherShape, { id: 'copy', title: 'Copie dix fois plus rare', description: withRarerCopies }]
 }
 
 const EDGE_VARIANT_TITLES = {

@@ -8,26 +8,18 @@ export function variantsOf(description: KafkaDescription): readonly Variant[] {
   const { topics, producers, settings } = description
   const allowsUnclean = topics.some(t => t.uncleanLeaderElection ?? settings?.uncleanLeaderElection ?? false)
   const usesAcksAll = producers.some(p => (p.acks ?? 'all') === 'all')
-  return [
-    ...minIsrVariants(description),
-    {
-      id: 'unclean',
-      title: allowsUnclean ? 'Sans élection unclean' : 'Avec élection unclean',
-      description: { ...description, topics: topics.map(t => ({ ...t, uncleanLeaderElection: !allowsUnclean })) },
-    },
-    ...(producers.length > 0
-      ? [
-          {
-            id: 'acks',
-            title: usesAcksAll ? 'Avec acks=1' : 'Avec acks=all',
-            description: {
-              ...description,
-              producers: producers.map(p => ({ ...p, acks: usesAcksAll ? (1 as const) : ('all' as const) })),
-            },
-          },
-        ]
-      : []),
-  ]
+  const acks: 1 | 'all' = usesAcksAll ? 1 : 'all'
+  const otherElection: Variant = {
+    id: 'unclean',
+    title: allowsUnclean ? 'Sans élection unclean' : 'Avec élection unclean',
+    description: { ...description, topics: topics.map(t => ({ ...t, uncleanLeaderElection: !allowsUnclean })) },
+  }
+  const otherAcks: Variant = {
+    id: 'acks',
+    title: `Avec acks=${acks}`,
+    description: { ...description, producers: producers.map(p => ({ ...p, acks })) },
+  }
+  return [...minIsrVariants(description), otherElection, ...(producers.length > 0 ? [otherAcks] : [])]
 }
 
 /** Changes min.insync.replicas on the first replicated topic, and on the others that have the same value. */
@@ -38,10 +30,8 @@ function minIsrVariants(description: KafkaDescription): readonly Variant[] {
   const minIsr = (t: TopicDescription) => t.minInsyncReplicas ?? settings?.minInsyncReplicas ?? 1
   const replicatedTopic = topics.find(t => replicationFactorOf(t) > 1)
   if (!replicatedTopic) return []
-  const [before, after] = [
-    minIsr(replicatedTopic),
-    otherMinimum(minIsr(replicatedTopic), replicationFactorOf(replicatedTopic)),
-  ]
+  const before = minIsr(replicatedTopic)
+  const after = otherMinimum(before, replicationFactorOf(replicatedTopic))
   const withNewMinimum = (t: TopicDescription) =>
     replicationFactorOf(t) > 1 && minIsr(t) === before ? { ...t, minInsyncReplicas: after } : t
   return [

@@ -23,37 +23,29 @@ export function describeScene(view: PlatformView): SceneText {
   return {
     lead: summaryOf(view),
     tables: [
-      ...(view.nodes.length > 0
-        ? [
-            {
-              caption: 'Les nœuds, vus par l’API',
-              headings: ['Nœud', 'Site', 'État', 'Dernier bail', 'En vrai'],
-              rows: view.nodes.map(n => [
-                n.name,
-                n.site,
-                nodeStatusText(n),
-                // Time since the node last renewed its Lease.
-                `il y a ${elapsedText(n.silent)}`,
-                n.running ? 'tourne' : 'arrêté',
-              ]),
-            },
-          ]
-        : []),
-      ...(view.pods.length > 0
-        ? [
-            {
-              caption: 'Les pods, vus par l’API',
-              headings: ['Pod', 'Nœud', 'État', 'En vrai'],
-              rows: view.pods.map(p => [
-                p.name,
-                p.node || 'aucun',
-                pendingReasonText(p) ? `${p.status}, ${pendingReasonText(p)}` : podStatusText(p, view),
-                p.alive ? 'tourne' : 'ne tourne pas',
-              ]),
-            },
-          ]
-        : []),
-    ],
+      {
+        caption: 'Les nœuds, vus par l’API',
+        headings: ['Nœud', 'Site', 'État', 'Dernier bail', 'En vrai'],
+        rows: view.nodes.map(n => [
+          n.name,
+          n.site,
+          nodeStatusText(n),
+          // Time since the node last renewed its Lease.
+          `il y a ${elapsedText(n.silent)}`,
+          n.running ? 'tourne' : 'arrêté',
+        ]),
+      },
+      {
+        caption: 'Les pods, vus par l’API',
+        headings: ['Pod', 'Nœud', 'État', 'En vrai'],
+        rows: view.pods.map(p => [
+          p.name,
+          p.node || 'aucun',
+          pendingReasonText(p) ? `${p.status}, ${pendingReasonText(p)}` : podStatusText(p, view),
+          p.alive ? 'tourne' : 'ne tourne pas',
+        ]),
+      },
+    ].filter(({ rows }) => rows.length > 0),
     lists: [
       {
         title: 'Sites et liens',
@@ -71,17 +63,7 @@ export function describeScene(view: PlatformView): SceneText {
           view.store?.members.map(m => `${m.name}\u00A0: ${describeMember(m)}${m.votes ? ', avec une voix' : ''}.`) ??
           [],
       },
-      {
-        title: 'Demandes',
-        items: view.clients.flatMap(c =>
-          c.requests
-            .slice(-3)
-            .map(
-              r =>
-                `${c.name}, ${r.label} : ${{ ok: 'réponse', failed: 'pas de réponse', waiting: 'en attente' }[r.outcome]}.`,
-            ),
-        ),
-      },
+      { title: 'Demandes', items: view.clients.flatMap(describeRequests) },
       {
         title: 'Reprises',
         items: view.recoveries.map(r => `${r.vm} : perte ${elapsedText(r.rpo)}, arrêt ${elapsedText(r.rto)}.`),
@@ -89,6 +71,11 @@ export function describeScene(view: PlatformView): SceneText {
     ].filter(({ items }) => items.length > 0),
   }
 }
+
+const OUTCOME_LABELS = { ok: 'réponse', failed: 'pas de réponse', waiting: 'en attente' }
+
+const describeRequests = ({ name, requests }: PlatformView['clients'][number]) =>
+  requests.slice(-3).map(r => `${name}, ${r.label} : ${OUTCOME_LABELS[r.outcome]}.`)
 
 function describeLoadBalancer(view: PlatformView, site: string): string {
   const holdsVip = drawnAddressesOf(view).some(({ kind, holders }) => kind === 'vip' && holders.includes(site))

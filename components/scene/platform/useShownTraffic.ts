@@ -1,12 +1,14 @@
 import { computed } from 'vue'
 import type { ServiceView } from '../../../sim/ui/platform.ts'
+import { useFlowClock } from '../kit/flow-clock.ts'
 import { useHasUserActed } from '../user-acted.ts'
 import { customersText, faceCountOf } from './labels.ts'
-import { useAreRequestsMoving } from './useAreRequestsMoving.ts'
 
 /** The rates that the faces show: the previous ones while moving requests show a story's change first. */
 export function useShownTraffic(service: () => ServiceView, awaitsRequests: () => boolean) {
-  const areRequestsMoving = useAreRequestsMoving()
+  const clock = useFlowClock()
+  /** False in a still picture, which must hold no result back. Unlike the flow clock, it rarely changes. */
+  const areRequestsMoving = computed(() => clock.value !== null)
   const hasUserActed = useHasUserActed()
   const traffic = computed(() => {
     if (!awaitsRequests() || !areRequestsMoving.value || hasUserActed.value) return service()

@@ -43,15 +43,14 @@ const bar = computed(() => ({
     <rect v-if="highlight" v-bind="bar" fill="none" stroke="var(--gold)" stroke-width="18" />
     <rect v-bind="bar" fill="var(--surface)" stroke="var(--ink)" stroke-width="3" />
     <rect v-bind="bar" :width="bar.width * Math.min(1, percent / 100)" :fill="fillOf(tone)" />
-    <template v-if="hasWords">
-      <KitText
-        :text="percent > 100 ? 'débordé' : 'de charge'"
-        :x="box.x + 4"
-        :y="bar.y + 68"
-        anchor="start"
-        :tone="tone"
-      />
-    </template>
+    <KitText
+      v-if="hasWords"
+      :text="percent > 100 ? 'débordé' : 'de charge'"
+      :x="box.x + 4"
+      :y="bar.y + 68"
+      anchor="start"
+      :tone="tone"
+    />
     <template v-if="hasWords && !isAlone">
       <path :d="`M${centreOf(bar).x} ${bar.y - 6}v50`" stroke="var(--ink)" stroke-width="3" />
       <KitText :text="'seuil\u00A0: 50\u00A0%'" :x="centreOf(bar).x" :y="bar.y + 68" :size="24" />
