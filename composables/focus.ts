@@ -51,31 +51,25 @@ function isDeckShortcut(event: KeyboardEvent, control: HTMLElement): boolean {
  * @param isShowingSlides false on other pages, where focus is left alone
  */
 export function releaseFocusForShortcuts(isShowingSlides: () => boolean): void {
+  function releaseAfterClick(): void {
+    const control = isShowingSlides() ? focusedControl() : null
+    if (control && !control.matches(':focus-visible')) control.blur()
+  }
   // Blur only after the click is handled, and never remove keyboard focus.
-  useEventListener(
-    window,
-    'pointerup',
-    () =>
-      setTimeout(() => {
-        const control = isShowingSlides() ? focusedControl() : null
-        if (control && !control.matches(':focus-visible')) control.blur()
-      }),
-    { capture: true },
-  )
-  useEventListener(
-    window,
-    'keydown',
-    event => {
-      if (!isShowingSlides()) return
-      const control = focusedControl()
-      if (control && isDeckShortcut(event, control)) control.blur()
-      if (isPageKey(event) && document.activeElement instanceof HTMLInputElement) document.activeElement.blur()
-      // Firefox fires no blur event when the focused element is removed, so Slidev's copy would stay stale.
-      activeElement.value = document.activeElement
-    },
-    { capture: true },
-  )
+  onCapture('pointerup', () => setTimeout(releaseAfterClick))
+  onCapture('keydown', event => {
+    if (!isShowingSlides()) return
+    const control = focusedControl()
+    if (control && isDeckShortcut(event, control)) control.blur()
+    if (isPageKey(event) && document.activeElement instanceof HTMLInputElement) document.activeElement.blur()
+    // Firefox fires no blur event when the focused element is removed, so Slidev's copy would stay stale.
+    activeElement.value = document.activeElement
+  })
 }
+
+/** Listens before any element or shortcut gets the event. */
+const onCapture = <Type extends keyof WindowEventMap>(type: Type, listener: (event: WindowEventMap[Type]) => void) =>
+  useEventListener(window, type, listener, { capture: true })
 
 /** Chromium's Keyboard Lock: https://wicg.github.io/keyboard-lock/ */
 interface Keyboard {
@@ -88,14 +82,9 @@ interface Keyboard {
  * (Escape) would exit full screen, so where Keyboard Lock exists, exiting takes a long press.
  */
 export function neutralizeClickerKeys(): void {
-  useEventListener(
-    window,
-    'keydown',
-    event => {
-      if (event.key === 'F5' && !hasModifier(event)) event.preventDefault()
-    },
-    { capture: true },
-  )
+  onCapture('keydown', event => {
+    if (event.key === 'F5' && !hasModifier(event)) event.preventDefault()
+  })
   useEventListener(document, 'fullscreenchange', () => {
     const { keyboard } = navigator as Navigator & { keyboard?: Keyboard }
     if (document.fullscreenElement) void keyboard?.lock?.(['Escape']).catch(() => {})

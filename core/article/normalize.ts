@@ -3,25 +3,18 @@
  * offsets are kept so that matches can be highlighted in the original text.
  */
 
-export interface NormalizedText {
-  readonly text: string
-  /** The source offset of each character of `text`, followed by the source's length. */
-  readonly offsets: readonly number[]
-}
-
 const EQUIVALENTS: Readonly<Record<string, string>> = { 'œ': 'oe', 'æ': 'ae', '’': "'", '‑': '-', '–': '-' }
 
-export function normalizeWithOffsets(text: string): NormalizedText {
+/** `offsets` has the source offset of each character of the new `text`, followed by the source's length. */
+export function normalizeWithOffsets(text: string): { text: string; offsets: number[] } {
   let normalized = ''
   const offsets: number[] = []
   let sourceOffset = 0
   for (const letter of text) {
     const lower = letter.toLowerCase()
     const plain = (EQUIVALENTS[lower] ?? lower.normalize('NFD').replace(/\p{M}/gu, '')).replace(/[\s\u2060]/gu, ' ')
-    for (const part of plain) {
-      normalized += part
-      for (let codeUnit = 0; codeUnit < part.length; codeUnit++) offsets.push(sourceOffset)
-    }
+    normalized += plain
+    while (offsets.length < normalized.length) offsets.push(sourceOffset)
     sourceOffset += letter.length
   }
   offsets.push(sourceOffset)

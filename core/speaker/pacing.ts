@@ -45,14 +45,6 @@ interface Progress {
   readonly marginSeconds?: Seconds
 }
 
-interface ChapterPacing {
-  readonly no: number
-  readonly title: string
-  readonly plannedSeconds: Seconds
-  readonly spentSeconds: Seconds
-  readonly isCurrent: boolean
-}
-
 export interface Pacing {
   /** Negative when early; 0 when on time, or late by less than the margin. */
   readonly lateSeconds: Seconds
@@ -61,7 +53,7 @@ export interface Pacing {
   readonly slideEndSeconds: Seconds
   /** Length of the talk if all that follows takes its planned time. */
   readonly projectedEndSeconds: Seconds
-  readonly chapters: readonly ChapterPacing[]
+  readonly chapters: ReturnType<typeof paceChapters>
 }
 
 export type Timer = Omit<SharedState['timer'], 'slides'>
@@ -140,14 +132,8 @@ export function secondsBySlide(visits: readonly Visit[], end: number): Map<strin
 
 /** Groups items by chapter. `Map.groupBy` would need Safari 17.4 and Chrome 117. */
 export function groupByChapter<T>(items: readonly T[], slideOf: (item: T) => PlannedSlide): T[][] {
-  const chapters = new Map<number, T[]>()
-  for (const item of items) {
-    const { no } = slideOf(item).chapter
-    const chapter = chapters.get(no)
-    if (chapter) chapter.push(item)
-    else chapters.set(no, [item])
-  }
-  return [...chapters.values()]
+  const chapterNoOf = (item: T) => slideOf(item).chapter.no
+  return [...new Set(items.map(chapterNoOf))].map(no => items.filter(item => chapterNoOf(item) === no))
 }
 
 /** The planned time that has not been used, but no less and no more than the remaining clicks take. */
@@ -163,11 +149,7 @@ function plannedEndTimes(plan: readonly PlannedSlide[], start: number): number[]
   return plan.map(({ seconds }) => (end += seconds))
 }
 
-function paceChapters(
-  plan: readonly PlannedSlide[],
-  current: PlannedSlide,
-  used: Map<string, number>,
-): ChapterPacing[] {
+function paceChapters(plan: readonly PlannedSlide[], current: PlannedSlide, used: Map<string, number>) {
   return groupByChapter(plan, slide => slide).map(slides => ({
     ...slides[0].chapter,
     plannedSeconds: secondsOf(slides),
