@@ -29,8 +29,8 @@ it('the title and layout shown while a slide loads', () => {
 
 it('the script’s title, chapter, slide title, speaker and voice', () => {
   const rows = [{ click: 0, picture: 0, passages: [{ click: 0, voice: 0, isPrivate: false, html: '' }] }]
-  const slides = [{ no: 1, title: MARKUP, chapter: MARKUP, rows, isSkippable: false }]
-  expectEscaped(scriptHtml({ title: MARKUP, speakers: [MARKUP], voices: [MARKUP], slides }, 16 / 9), 5)
+  const slides = [{ no: 1, title: MARKUP, chapter: MARKUP, rows, secondsLeft: undefined, isSkippable: false }]
+  expectEscaped(scriptHtml({ title: MARKUP, cut: undefined, speakers: [MARKUP], voices: [MARKUP], slides }, 16 / 9), 5)
 })
 
 it('the article’s sources, and its captions that come from a scenario', () => {

@@ -6,15 +6,6 @@ export interface ContentsEntry {
   children: ContentsEntry[]
 }
 
-/** Consecutive elements that stay on one page. `gap` is the space after them. Sizes are in px. */
-interface Block {
-  first: HTMLElement
-  height: number
-  gap: number
-  hasHeading: boolean
-  isShortEnd: boolean
-}
-
 export function readContents(): ContentsEntry[] {
   const entriesOf = (list: Element | null): ContentsEntry[] =>
     [...(list?.children ?? [])].map(item => {
@@ -79,8 +70,11 @@ export function writePageNumbers({ pages, heads }: { pages: Record<string, numbe
   style.textContent = `@counter-style running-head { system: fixed; symbols: ${symbols.join(' ')} }`
 }
 
-/** The blocks of the printed chapters, without the breaks of an earlier pass. A paragraph is never split. */
-export function measureBlocks(): Block[] {
+/**
+ * The blocks of the printed chapters, without the breaks of an earlier pass. A block is consecutive elements that stay
+ * on one page, so a paragraph is never split. `gap` is the space after it. Sizes are in px.
+ */
+export function measureBlocks() {
   const parts = [
     ...document.querySelectorAll<HTMLElement>(
       '.chapter > h2, .lire-slide > .anchor, .chapter .passage > :not(.paper-figure), .chapter .paper-row, .story-end',
@@ -111,7 +105,7 @@ export function measureBlocks(): Block[] {
   })
 }
 
-export function breakBefore(blocks: Block[], indexes: number[]): void {
+export function breakBefore(blocks: { first: HTMLElement }[], indexes: number[]): void {
   for (const index of indexes) blocks[index].first.style.breakBefore = 'page'
   // After a forced break, a margin would be kept.
   for (const index of [0, ...indexes]) blocks[index].first.style.marginTop = '0'

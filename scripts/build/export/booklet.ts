@@ -55,16 +55,13 @@ export async function printBooklet(page: Page, print: () => Promise<Uint8Array>)
     const sizes = await blocks.evaluate(all =>
       all.map(({ height, gap, hasHeading, isShortEnd }) => ({ height, gap, hasHeading, isShortEnd })),
     )
-    const firstBlocks = paginate(
-      sizes.map(({ height }) => height),
-      TEXT_HEIGHT_PX,
-      {
-        gaps: sizes.map(({ gap }) => gap),
-        maxBlank: TEXT_HEIGHT_PX / 3,
-        breakCosts: sizes.map(({ hasHeading }) => (hasHeading ? 0 : SPLIT_SECTION_COST_PX)),
-        lastResorts: sizes.map(({ isShortEnd }) => isShortEnd),
-      },
-    ).map(({ from }) => from)
+    const heights = sizes.map(({ height }) => height)
+    const firstBlocks = paginate(heights, TEXT_HEIGHT_PX, {
+      gaps: sizes.map(({ gap }) => gap),
+      maxBlank: TEXT_HEIGHT_PX / 3,
+      breakCosts: sizes.map(({ hasHeading }) => (hasHeading ? 0 : SPLIT_SECTION_COST_PX)),
+      lastResorts: sizes.map(({ isShortEnd }) => isShortEnd),
+    }).map(({ from }) => from)
     await blocks.evaluate(breakBefore, firstBlocks.slice(1))
 
     const pdf = await print()

@@ -177,10 +177,8 @@ async function withBookmarks({ pdf, sheets }: PrintedSheets, { slides, headmatte
     title: plainTitle(title, index + 1),
     page: sheets.findIndex(({ slide }) => slide === index + 1),
   }))
-  setBookmarks(
-    document,
-    bookmarks.filter(({ page }) => page >= 0),
-  )
+  const ofPrintedSlides = bookmarks.filter(({ page }) => page >= 0)
+  setBookmarks(document, ofPrintedSlides)
   return document.save()
 }
 

@@ -38,18 +38,12 @@ export function renderPptx(browser: Browser, source: SheetSource, deck: SourceDe
       // The slide's `export` key may have skipped clicks since the previous picture.
       const from = sheets[index - 1]?.slide === no ? sheets[index - 1].click! + 1 : 0
       const to = sheets[index + 1]?.slide === no ? click : Infinity
+      const note = withChoiceTitles(slide.note ?? '', slide.scenarios?.scenario?.choices)
+      const spoken = notesByClick(note).slice(from, to + 1)
       pptx
         .addSlide()
         .addImage({ data: `image/png;base64,${png.toString('base64')}`, x: 0, y: 0, w: '100%', h: '100%', altText })
-        .addNotes(
-          plainText(
-            escapePlaceholders(
-              notesByClick(withChoiceTitles(slide.note ?? '', slide.scenarios?.scenario?.choices))
-                .slice(from, to + 1)
-                .join(''),
-            ),
-          ),
-        )
+        .addNotes(plainText(escapePlaceholders(spoken.join(''))))
       index++
     }
     return (await pptx.write({ outputType: 'uint8array' })) as Uint8Array

@@ -55,38 +55,24 @@ function removeLocalLinks(): void {
 /** The text nodes of each sheet that must be found in the PDF. Runs in the browser. */
 function findVisibleTexts(sheetElements: (HTMLElement | SVGElement)[]): string[][] {
   const range = document.createRange()
-  const isClippedOrRasterized = (text: Node, sheet: Element): boolean => {
-    range.selectNodeContents(text)
-    const box = range.getBoundingClientRect()
-    for (
-      let ancestor = text.parentElement;
-      ancestor !== null && ancestor !== sheet.parentElement;
-      ancestor = ancestor.parentElement
-    ) {
-      const { filter, overflow } = getComputedStyle(ancestor)
-      // Chromium prints filtered elements as bitmaps.
-      if (filter !== 'none') return true
-      if (overflow === 'visible') continue
-      const clipBox = ancestor.getBoundingClientRect()
-      if (
-        box.left < clipBox.left - 1 ||
-        box.right > clipBox.right + 1 ||
-        box.top < clipBox.top - 1 ||
-        box.bottom > clipBox.bottom + 1
-      )
-        return true
-    }
-    return box.width === 0
+  /** By this element, or by an ancestor up to its sheet. */
+  const isClippedOrRasterized = (box: DOMRect, element: Element, sheet: Element): boolean => {
+    const { filter, overflow } = getComputedStyle(element)
+    // Chromium prints filtered elements as bitmaps.
+    if (filter !== 'none') return true
+    if (overflow !== 'visible' && sticksOut(box, element.getBoundingClientRect())) return true
+    return element !== sheet && isClippedOrRasterized(box, element.parentElement!, sheet)
   }
+  const sticksOut = (box: DOMRect, clip: DOMRect) =>
+    box.left < clip.left - 1 || box.right > clip.right + 1 || box.top < clip.top - 1 || box.bottom > clip.bottom + 1
   return sheetElements.map(sheet => {
     const texts: string[] = []
     const walker = document.createTreeWalker(sheet, NodeFilter.SHOW_TEXT)
     for (let text = walker.nextNode(); text !== null; text = walker.nextNode()) {
-      if (
-        text.parentElement?.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
-        !isClippedOrRasterized(text, sheet)
-      )
-        texts.push(text.textContent ?? '')
+      if (!text.parentElement?.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue
+      range.selectNodeContents(text)
+      const box = range.getBoundingClientRect()
+      if (box.width > 0 && !isClippedOrRasterized(box, text.parentElement, sheet)) texts.push(text.textContent ?? '')
     }
     return texts
   })

@@ -59,13 +59,8 @@ export async function withSheets<T>(
         )
     const faults = await page.locator(source.sheetSelector).evaluateAll(findFaults)
     // A broken logo is on every page: name only the first.
-    const messages = [...new Set(faults.flat())].map(
-      fault =>
-        `${describePage(
-          sheets,
-          faults.findIndex(ofSheet => ofSheet.includes(fault)),
-        )} ${fault}`,
-    )
+    const firstPageWith = (fault: string) => faults.findIndex(ofSheet => ofSheet.includes(fault))
+    const messages = [...new Set(faults.flat())].map(fault => `${describePage(sheets, firstPageWith(fault))} ${fault}`)
     if (messages.length > 0) throw new Error(messages.join('\n'))
     if (source.style) await page.addStyleTag({ content: source.style })
     await source.prepare?.(page)

@@ -11,38 +11,17 @@ import type { Sheet } from '../sheets.ts'
 import { passagesOf, type Passage } from './passages.ts'
 import { keepPossibleWords, variantOf } from './variants.ts'
 
-export interface Script {
-  title: string
-  /** The length given to `--cut`, in minutes; undefined for the full talk. */
-  cut?: number
-  speakers: string[]
-  /** The labels of `[A]` and `[B]`; empty for a single speaker. */
-  voices: string[]
-  slides: ScriptSlide[]
-}
-
-export interface ScriptSlide {
-  no: number
-  title: string
-  chapter: string
-  /** What the timer should show when the slide appears; undefined in the appendix. */
-  secondsLeft?: number
-  /** « Raccourcir » may skip it. */
-  isSkippable: boolean
-  rows: ScriptRow[]
-}
-
-export interface ScriptRow {
-  click: number
-  /** The page of the PDF of one page per click, from 0. */
-  picture: number
-  passages: Passage[]
-}
+export type Script = ReturnType<typeof scriptOf>
+export type ScriptSlide = Script['slides'][number]
+export type ScriptRow = ScriptSlide['rows'][number]
 
 const UNNAMED_VOICES = ['Voix 1', 'Voix 2']
 
-/** @param sheets one per click, as rendered: only Slidev knows how many clicks a slide has */
-export function scriptOf({ slides, headmatter }: SourceDeck, sheets: readonly Sheet[], cut?: number): Script {
+/**
+ * @param sheets one per click, as rendered: only Slidev knows how many clicks a slide has
+ * @param cut the length given to `--cut`, in minutes; undefined for the full talk
+ */
+export function scriptOf({ slides, headmatter }: SourceDeck, sheets: readonly Sheet[], cut?: number) {
   const title = plainText(String(headmatter.title ?? ''))
   const speakers = speakersOf(headmatter)
   const isSolo = speakers.length === 1
@@ -51,25 +30,24 @@ export function scriptOf({ slides, headmatter }: SourceDeck, sheets: readonly Sh
   const plan = slides.map(({ frontmatter }, i) => ({ no: i + 1, alias: timings[i].address, ...timingOf(frontmatter) }))
   const skippable = slidesToDrop(plan, Infinity)
   const shown = plan.map(slide => ({ ...slide, isSkippable: skippable.includes(slide) }))
-  const passagesOfSlide = ({ uncutNote = '', scenarios }: SourceSlide) =>
-    passagesOf(
-      withChoiceTitles(
-        keepPossibleWords(noteForSpeakers(noteForCut(uncutNote, cut), isSolo), shown),
-        scenarios?.scenario?.choices,
-      ),
-      conditions => variantOf(conditions, shown),
-    )
+  function passagesOfSlide({ uncutNote = '', scenarios }: SourceSlide): Passage[] {
+    const note = keepPossibleWords(noteForSpeakers(noteForCut(uncutNote, cut), isSolo), shown)
+    return passagesOf(withChoiceTitles(note, scenarios?.scenario?.choices), conditions => variantOf(conditions, shown))
+  }
   return {
     title,
     cut,
     speakers,
+    /** The labels of `[A]` and `[B]`. */
     voices: isSolo ? [] : (speakerLabels(speakers) ?? UNNAMED_VOICES),
     slides: slides.map((slide, index) => ({
       no: index + 1,
       // The cover shows the deck's own title.
       title: slide.title?.includes('configs.title') ? title : plainTitle(slide.title, index + 1),
       chapter: plainText(chapterLabel(chapters[index])),
+      /** What the timer should show when the slide appears. */
       secondsLeft: chapters[index].appendix ? undefined : secondsOf(timings.slice(index)) + marginSeconds,
+      /** « Raccourcir » may skip it. */
       isSkippable: shown[index].isSkippable,
       rows: rowsOf(
         passagesOfSlide(slide),
@@ -80,9 +58,10 @@ export function scriptOf({ slides, headmatter }: SourceDeck, sheets: readonly Sh
 }
 
 /** Words after more click marks than the slide has clicks are said on its last picture. */
-function rowsOf(passages: Passage[], pictures: number[]): ScriptRow[] {
+function rowsOf(passages: Passage[], pictures: number[]) {
   return pictures.map((picture, click) => ({
     click,
+    /** The page of the PDF of one page per click, from 0. */
     picture,
     passages: passages.filter(passage => Math.min(passage.click, pictures.length - 1) === click),
   }))
