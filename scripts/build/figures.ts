@@ -40,11 +40,12 @@ export function figureLabelsOf({ content, frontmatter }: SourceSlide): string[] 
   return figures.length > 0 ? [...new Set(figures.flat())] : undefined
 }
 
-function labelsOf(picture: Picture): string[] {
-  const labels: string[] = []
-  JSON.stringify(picture, (field, value: unknown) => {
-    if (TEXT_FIELDS.includes(field) && typeof value === 'string' && value !== '') labels.push(value)
-    return value
+const labelsOf = (picture: Picture): string[] => textsOf(picture, TEXT_FIELDS).filter(text => text !== '')
+
+/** At any depth; with `fields`, only those of these names. */
+export function textsOf(content: unknown, fields?: readonly string[]): string[] {
+  return Object.entries(content ?? {}).flatMap(([key, value]: [string, unknown]) => {
+    if (typeof value !== 'string') return textsOf(value, fields)
+    return !fields || fields.includes(key) ? value : []
   })
-  return labels
 }

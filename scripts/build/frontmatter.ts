@@ -41,13 +41,11 @@ export function frontmatterErrors(root: string = ROOT): Plugin {
         const problems = [...syntaxProblems, ...deck.problems, ...checkImages(deck.slides, root)].filter(
           ({ fatal }) => fatal,
         )
-        const warnings = [...deck.problems, ...checkFrontmatterKeys(deck.slides, root)]
-          .filter(({ advisory }) => advisory)
-          .concat(
-            syntaxProblems.filter(({ fatal }) => !fatal),
-            checkPrivateMarks(all, root),
-          )
-          .map(formatProblem)
+        const warnings = [
+          ...[...deck.problems, ...checkFrontmatterKeys(deck.slides, root)].filter(({ advisory }) => advisory),
+          ...syntaxProblems.filter(({ fatal }) => !fatal),
+          ...checkPrivateMarks(all, root),
+        ].map(formatProblem)
         for (const warning of warnings) if (!printedWarnings.includes(warning)) console.warn(`attention : ${warning}`)
         printedWarnings = warnings
         if (problems.length > 0)

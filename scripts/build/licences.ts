@@ -36,24 +36,14 @@ export function packagesOf(bundle: Rolldown.OutputBundle, root: string): string[
 /** One notice per package. A package without a licence file refers to another with the same licence. */
 export function licencesOf(folders: readonly string[]): string[] {
   const packages = folders.map(folder => {
-    const {
-      name,
-      version,
-      license = 'licence non précisée',
-      homepage,
-      author,
-    } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest
+    const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest
+    const { name, version, license = 'licence non précisée', homepage, author } = manifest
     const files = readdirSync(folder)
       .filter(file => /^(?:licen[cs]e|copying|notice|ofl)\b/i.test(file))
       .sort()
     const text = files.map(file => readFileSync(join(folder, file), 'utf8').trim()).join('\n\n')
-    return {
-      name,
-      version,
-      license,
-      text,
-      origin: [typeof author === 'string' ? author : author?.name, homepage].filter(Boolean).join(', '),
-    }
+    const origin = [typeof author === 'string' ? author : author?.name, homepage].filter(Boolean).join(', ')
+    return { name, version, license, text, origin }
   })
   return packages.map(({ name, version, license, text, origin }) => {
     const sameLicencePackage = packages.find(other => other.license === license && other.text !== '')
@@ -62,15 +52,11 @@ export function licencesOf(folders: readonly string[]): string[] {
 }
 
 export function bundledLicences(): Plugin {
-  let root = ''
   return {
     name: 'deck:licences',
     apply: 'build',
-    configResolved(config) {
-      root = config.root
-    },
     generateBundle(_, bundle) {
-      const notices = [RAFT_NOTICE, ...licencesOf(packagesOf(bundle, root))]
+      const notices = [RAFT_NOTICE, ...licencesOf(packagesOf(bundle, this.environment.config.root))]
       // The byte order mark declares UTF-8 when the server does not.
       const source = `\uFEFFCette présentation contient des parties des logiciels et des polices qui suivent, chacun sous sa licence.\nLes logos sont des marques de leurs propriétaires. Celui d’Apache Kafka (Apache Software Foundation) est sous licence Apache-2.0, https://www.apache.org/licenses/LICENSE-2.0.\n\n${notices.join(`\n\n${'-'.repeat(72)}\n\n`)}\n`
       this.emitFile({ type: 'asset', fileName: LICENCES_FILE, source })

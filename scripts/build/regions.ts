@@ -3,11 +3,6 @@
  * `snippets-slidev.test.ts` compares the two.
  */
 
-interface MarkStyle {
-  readonly start: RegExp
-  readonly end: RegExp
-}
-
 interface MarkSyntax {
   /** What precedes the keyword. */
   readonly before: string
@@ -28,7 +23,7 @@ const SYNTAXES: readonly MarkSyntax[] = [
   { before: String.raw`\(\*\s*#`, after: String.raw`\*\)` },
 ]
 
-const STYLES = SYNTAXES.map(({ before, after = '$', keywords = ['region', 'endregion'] }): MarkStyle => {
+const STYLES = SYNTAXES.map(({ before, after = '$', keywords = ['region', 'endregion'] }) => {
   const [start, end] = keywords.map(keyword => new RegExp(String.raw`^\s*${before}${keyword}\b(?<name>.*?)\s*${after}`))
   return { start, end }
 })

@@ -140,10 +140,7 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
     ]),
     ...editorPatches().map((patch): Plugin => ({ ...patch, apply: 'serve' })),
     // Only the development server's editor reads the frontmatter's source text.
-    {
-      ...replaceCode('no-raw-frontmatter', /\.frontmatter$/, /"frontmatterRaw":"(?:[^"\\]|\\.)*",/g, ''),
-      apply: 'build',
-    },
+    inBuild(replaceCode('no-raw-frontmatter', /\.frontmatter$/, /"frontmatterRaw":"(?:[^"\\]|\\.)*",/g, '')),
     // The dialog shows this logo at 20 px, and the PNG weighs 94 kB.
     replaceCode('vector-logo', /@slidev\/client\/internals\/InfoDialog\.vue$/, 'assets/logo.png', 'assets/logo.svg'),
     // Templates are compiled at build time.
@@ -187,15 +184,9 @@ function unusedPresenterFeatures(): Plugin[] {
       '',
     ),
     // Only the development server shows the notes' source. A build would ship a syntax highlighter for it.
-    {
-      ...replaceCode(
-        'no-note-source',
-        /@slidev\/client\/internals\/NoteDisplay\.vue$/,
-        /await import\(.*shiki'\)/,
-        '{}',
-      ),
-      apply: 'build',
-    },
+    inBuild(
+      replaceCode('no-note-source', /@slidev\/client\/internals\/NoteDisplay\.vue$/, /await import\(.*shiki'\)/, '{}'),
+    ),
   ]
 }
 
@@ -206,10 +197,9 @@ function directiveOnDemand(name: string, createPlugin: string): Plugin[] {
     import { ${createPlugin} } from '@slidev/client/modules/v-${name}.ts'`
   const install = `${createPlugin}().install(${name}Owner().appContext.app)`
   return [
-    {
-      ...replaceCode(`no-v-${name}`, /@slidev\/client\/setup\/main\.ts$/, new RegExp(`.*${createPlugin}.*`, 'g'), ''),
-      apply: 'build',
-    },
+    inBuild(
+      replaceCode(`no-v-${name}`, /@slidev\/client\/setup\/main\.ts$/, new RegExp(`.*${createPlugin}.*`, 'g'), ''),
+    ),
     {
       name: `deck:v-${name}`,
       apply: 'build',
@@ -247,7 +237,7 @@ function lazyPopUps(): Plugin[] {
       `import { defineAsyncComponent } from 'vue'
       const Tooltip = defineAsyncComponent(async () => (await import('floating-vue')).Tooltip)`,
     ),
-  ].map(patch => ({ ...patch, apply: 'build' }))
+  ].map(inBuild)
 }
 
 /** Slidev's editors would show the preparser's text, and save it over a file that has changed meanwhile. */
@@ -300,6 +290,8 @@ export function replaceCode(name: string, id: RegExp, search: string | RegExp, r
     },
   }))
 }
+
+export const inBuild = (patch: Plugin): Plugin => ({ ...patch, apply: 'build' })
 
 function replaceEach(name: string, id: RegExp, replacements: readonly [string | RegExp, string][]): Plugin[] {
   return replacements.map(([search, replacement], i) => replaceCode(`${name}-${i + 1}`, id, search, replacement))

@@ -3,7 +3,7 @@ import process from 'node:process'
 import type { Plugin, Rolldown } from 'vite'
 import { IMAGE_PATH } from './images/references.ts'
 import { SINGLE_FILE_ENV } from './single-file.ts'
-import { replaceCode } from './slidev-patches.ts'
+import { inBuild, replaceCode } from './slidev-patches.ts'
 
 const ROUTE_TABLE = /\/setup\/routes\.ts$|\/composables\/slidev\.ts$/
 const TALK_PAGE = /\/pages\/(?:play|presenter)\.vue$/
@@ -22,7 +22,7 @@ export function talkLoading(): Plugin[] {
     };
     const preloadWithoutRetry =`,
   )
-  return [talkFileList(), { ...retriedImports, apply: 'build' }]
+  return [talkFileList(), inBuild(retriedImports)]
 }
 
 function talkFileList(): Plugin {

@@ -7,7 +7,7 @@ import process from 'node:process'
 import type { Plugin } from 'vite'
 import { ROOT } from './deck.ts'
 import { SINGLE_FILE_ENV, singleFileWorker } from './single-file.ts'
-import { replaceCode } from './slidev-patches.ts'
+import { inBuild, replaceCode } from './slidev-patches.ts'
 
 /** Matches the creation of a module worker, and captures its file. */
 const WORKER = /new Worker\(new URL\('(\.[\w./-]+\.ts)', import\.meta\.url\), \{\s*type: 'module',?\s*\}\)/
@@ -16,10 +16,7 @@ export function bundledWorkers(): Plugin[] {
   return [
     workerChunks(),
     // Before an `import()`, Vite adds preloading links to the document, and a worker has none.
-    {
-      ...replaceCode('no-preload-in-workers', /vite\/preload-helper/, 'deps.length > 0', '$& && self.document'),
-      apply: 'build',
-    },
+    inBuild(replaceCode('no-preload-in-workers', /vite\/preload-helper/, 'deps.length > 0', '$& && self.document')),
   ]
 }
 
@@ -39,10 +36,8 @@ function workerChunks(): Plugin {
           return { code: source.replace(call, creation), map: null }
         }
         const chunk = this.emitFile({ type: 'chunk', id })
-        return {
-          code: source.replace(call, `new Worker(import.meta.ROLLUP_FILE_URL_${chunk}, { type: 'module' })`),
-          map: null,
-        }
+        const creation = `new Worker(import.meta.ROLLUP_FILE_URL_${chunk}, { type: 'module' })`
+        return { code: source.replace(call, creation), map: null }
       },
     },
   }

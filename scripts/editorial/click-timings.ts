@@ -25,22 +25,18 @@ export async function measureClickTimings(
 ): Promise<{ clickTimings: ClickTiming[][]; problems: Problem[] }> {
   const problems: Problem[] = []
   const clickTimings: ClickTiming[][] = []
-  for (const { file, line, note, frontmatter, scenarios: resolved } of slides) {
-    const speakingSeconds = clickDurationsOf(
-      note ?? '',
-      frontmatter.clicks ?? 0,
-      frontmatter.watch ?? 0,
-      frontmatter.minutes ?? 0,
-    )
-    const scenario = resolved?.scenario
-    const animatedSeconds = frontmatter.still ? [] : await animationSeconds(scenario, speakingSeconds)
+  for (const { file, line, note = '', frontmatter, scenarios } of slides) {
+    const { clicks = 0, watch = 0, minutes, still } = frontmatter
+    const speakingSeconds = clickDurationsOf(note, clicks, watch, minutes)
+    const scenario = scenarios?.scenario
+    const animatedSeconds = scenario && !still ? await animationSeconds(scenario, speakingSeconds) : []
     clickTimings.push(
       speakingSeconds.map((seconds, click) => ({
         said: roundToTenths(seconds),
         shown: roundToTenths(animatedSeconds[click] ?? 0),
       })),
     )
-    if (isBulletNote(note ?? '')) continue
+    if (isBulletNote(note)) continue
     for (const [click, seconds] of animatedSeconds.entries()) {
       if (seconds > speakingSeconds[click] + TOLERANCE_SECONDS)
         problems.push({
@@ -54,19 +50,14 @@ export async function measureClickTimings(
   return { clickTimings, problems }
 }
 
-/** How long each click plays, from one cue of the scenario to the next. Empty without a scenario. */
-async function animationSeconds(scenario: Scenario | undefined, speakingSeconds: readonly number[]): Promise<number[]> {
-  if (!scenario) return []
+/** How long each click plays, from one cue of the scenario to the next. */
+async function animationSeconds(scenario: Scenario, speakingSeconds: readonly number[]): Promise<number[]> {
   const run = await runOf(scenario)
-  return speakingSeconds
-    .slice(0, cuesOf(scenario).length)
-    .map((seconds, click) =>
-      click === 0
-        ? 0
-        : playbackLengthMs(
-            fittedTempoBetween(run, cueInstant(run, click - 1), cueInstant(run, click), 1000 * seconds),
-          ) / 1000,
-    )
+  return speakingSeconds.slice(0, cuesOf(scenario).length).map((seconds, click) => {
+    if (click === 0) return 0
+    const tempo = fittedTempoBetween(run, cueInstant(run, click - 1), cueInstant(run, click), 1000 * seconds)
+    return playbackLengthMs(tempo) / 1000
+  })
 }
 
 const roundToTenths = (seconds: number): number => Math.round(10 * seconds) / 10

@@ -171,16 +171,11 @@ function formatVerdict(problems: readonly Problem[]): string {
 }
 
 function formatClickTimings(rows: readonly OutlineSlide[], clickTimings: readonly ClickTiming[][]): string {
-  const lines = rows.flatMap(({ no, scenario }, i) =>
-    clickTimings[i].some(({ shown }) => shown > 0)
-      ? [
-          `${String(no).padStart(2)}  ${scenario!.padEnd(18)}  ${clickTimings[i]
-            .slice(1)
-            .map(({ said, shown }) => `${shown.toFixed(1)}/${said.toFixed(1)}`.padStart(9))
-            .join('  ')}`,
-        ]
-      : [],
-  )
+  const cellOf = ({ said, shown }: ClickTiming) => `${shown.toFixed(1)}/${said.toFixed(1)}`.padStart(9)
+  const lines = rows.flatMap(({ no, scenario }, i) => {
+    if (!clickTimings[i].some(({ shown }) => shown > 0)) return []
+    return [String(no).padStart(2), scenario!.padEnd(18), ...clickTimings[i].slice(1).map(cellOf)].join('  ')
+  })
   return ['Secondes d’animation / de parole, par clic :', ...lines].join('\n')
 }
 

@@ -10,7 +10,7 @@ import { withPlainSpaces } from '../../sim/formats/yaml-spaces.ts'
 import type { Problem } from '../build/deck.ts'
 import { SLIDE_KEYS } from '../../core/frontmatter.ts'
 import { sourceOfSlide, type AllSlides } from './all-slides.ts'
-import { ANSWERS_FILE, blankOut, placeOf, PUBLISHED_DOCUMENTS, withoutCode } from './source-lines.ts'
+import { ANSWERS_FILE, blankOut, placeOf, PUBLISHED_DOCUMENTS, withoutCode, type Source } from './source-lines.ts'
 
 interface Finding extends Pick<Problem, 'message' | 'fatal'> {
   /** In the text that was searched; -1 if it has no such mistake. */
@@ -55,11 +55,9 @@ export function checkPageSyntax({ shown, imports, hidden }: AllSlides, root: str
   if (fileProblems.some(({ fatal }) => fatal)) return fileProblems
   // A hidden slide can swallow the next one.
   const neighbours = hidden.filter(slide => pages.has(sourceOfSlide(slide, root).file))
-  const slideProblems = [...slides, ...neighbours].flatMap(slide => {
-    const finding = findingsOf(slide).find(({ offset }) => offset >= 0)
-    if (!finding) return []
-    return { ...placeOf(sourceOfSlide(slide, root), finding.offset), message: finding.message, fatal: finding.fatal }
-  })
+  const slideProblems = [...slides, ...neighbours].flatMap(slide =>
+    firstProblemOf(sourceOfSlide(slide, root), findingsOf(slide)),
+  )
   // A formatter breaks every header of a file in the same way.
   const isFirst = (problem: Problem) =>
     problem === slideProblems.find(({ file, message }) => file === problem.file && message === problem.message)
@@ -103,10 +101,12 @@ function checkFile(file: string, root: string): Problem[] {
         'les accents sont abîmés, car ce texte a été ouvert dans un autre codage : reprenez sa version précédente',
     },
   ]
+  return firstProblemOf({ file, line: 1, raw }, findings)
+}
+
+function firstProblemOf(source: Source, findings: readonly Finding[]): Problem[] {
   const finding = findings.find(({ offset }) => offset >= 0)
-  return finding
-    ? [{ ...placeOf({ file, line: 1, raw }, finding.offset), message: finding.message, fatal: finding.fatal }]
-    : []
+  return finding ? [{ ...placeOf(source, finding.offset), message: finding.message, fatal: finding.fatal }] : []
 }
 
 /**

@@ -102,10 +102,6 @@ export function runningOrder(
   const problems: Problem[] = []
   const cueCountById = new Map(scenarios.map(({ id, cues }) => [id, cues.length]))
   const chapters = assignChapters(slides)
-  // A chapter whose first slide is a draft is a draft throughout.
-  const draftChapters = new Set(
-    chapters.filter((chapter, i) => chapter !== chapters[i - 1] && slides[i].frontmatter.draft === true),
-  )
   const titleByAlias = new Map<string, string>()
 
   const rows = slides.map((slide, index): OutlineSlide => {
@@ -120,6 +116,8 @@ export function runningOrder(
     checkClicks(slide, cueCountById, report)
     checkAliases(slide, titleByAlias, report)
 
+    // A chapter whose first slide is a draft is a draft throughout.
+    const firstOfChapter = slides[chapters.indexOf(chapters[index])]
     const row: OutlineSlide = {
       no: index + 1,
       address: frontmatter.routeAlias ?? '',
@@ -134,7 +132,7 @@ export function runningOrder(
       scenario: frontmatter.scenario ?? null,
       still: frontmatter.still === true,
       optional: !appendix && frontmatter.optional === true,
-      draft: frontmatter.draft === true || draftChapters.has(chapters[index]),
+      draft: frontmatter.draft === true || firstOfChapter.frontmatter.draft === true,
       appendix,
     }
     // Only the appendix slides that end the deck are in the appendix chapter.

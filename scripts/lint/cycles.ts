@@ -4,14 +4,18 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
+import { memoize } from 'es-toolkit/function'
 import type { Rule } from 'eslint'
 
 const RELATIVE_IMPORT = /^(?:import|export) (?:[\w\s{},*$]+ from )?'(\.[^']*\.(?:ts|vue))'/gm
 /** An editor keeps ESLint running while files change. */
 const CACHE_LIFETIME_MS = 10_000
 
-const importsByFile = new Map<string, readonly string[]>()
-setInterval(() => importsByFile.clear(), CACHE_LIFETIME_MS).unref()
+const importsOf = memoize((file: string): readonly string[] => {
+  const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
+  return Array.from(text.matchAll(RELATIVE_IMPORT), ([, source]) => resolve(dirname(file), source))
+})
+setInterval(() => importsOf.cache.clear(), CACHE_LIFETIME_MS).unref()
 
 export const cycles: Rule.RuleModule = {
   meta: { type: 'problem', messages: { cycle: 'Import cycle: {{files}}.' }, schema: [] },
@@ -39,14 +43,4 @@ function findImportChain(from: string, to: string, visited: Set<string>): readon
     if (chain) return [from, ...chain]
   }
   return null
-}
-
-function importsOf(file: string): readonly string[] {
-  let imports = importsByFile.get(file)
-  if (imports === undefined) {
-    const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
-    imports = Array.from(text.matchAll(RELATIVE_IMPORT), ([, source]) => resolve(dirname(file), source))
-    importsByFile.set(file, imports)
-  }
-  return imports
 }

@@ -121,11 +121,7 @@ function outsidersOf(scene: Scene): Thing[][] {
 }
 
 function columnOf(side: Side, scene: Scene): Column {
-  const things = scene.sides.includes(side)
-    ? outsidersOf(scene)
-        .filter((_, i) => scene.sides[i] === side)
-        .flat()
-    : []
+  const things = scene.sides.flatMap((each, i) => (each === side ? outsidersOf(scene)[i] : []))
   const { width, height } = rowsOf(things, MAX_COLUMN_WIDTH, COLUMN_SPACING, scene)
   return { things, width: width && width + COLUMN_GAPS, height }
 }

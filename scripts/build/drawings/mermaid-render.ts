@@ -81,9 +81,10 @@ export async function renderMermaid(text: string): Promise<Diagram | { refusal: 
   }
 }
 
-export function fontFace(): string {
+/** Embeds the deck's text font under this name. */
+export function fontFace(family = `'${FONT}'`): string {
   const font = readFileSync(new URL(FONT_FILE, MODULES)).toString('base64')
-  return `@font-face { font-family: '${FONT}'; font-weight: 200 800; src: url(data:font/woff2;base64,${font}) }`
+  return `@font-face { font-family: ${family}; font-weight: 200 800; src: url(data:font/woff2;base64,${font}) }`
 }
 
 /** Runs in the page, so it can use nothing else of this module. */

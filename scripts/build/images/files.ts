@@ -3,6 +3,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { dirname, join, relative, sep } from 'node:path'
 import { unescape as decodePercent } from 'node:querystring'
 import { nearestName } from '../../../sim/kernel/nearest-name.ts'
+import { placeOf } from '../../editorial/source-lines.ts'
 import type { Problem, SourceSlide } from '../deck.ts'
 import { listImages } from './references.ts'
 
@@ -30,14 +31,9 @@ export function findImage(path: string, markdownFile: string, root: string): str
 export function checkImages(slides: readonly SourceSlide[], root: string): Problem[] {
   return slides.flatMap(({ file, line, raw, content, note = '', frontmatter }) =>
     listImages(`${content}\n${note}`, frontmatter).flatMap((path): Problem[] => {
-      const offset = raw.split('\n').findIndex(text => text.includes(path))
+      const place = placeOf({ file, line, raw }, raw.indexOf(path))
       const problem = (cause: string, fatal: boolean) => [
-        {
-          file,
-          line: line + Math.max(0, offset),
-          message: `le fichier « ${path} » ${cause}`,
-          fatal,
-        },
+        { ...place, message: `le fichier « ${path} » ${cause}`, fatal },
       ]
       if (REMOTE.test(path))
         return problem('demande un réseau : copiez-le dans public/ pour exporter ou présenter hors ligne', false)
@@ -51,10 +47,8 @@ export function checkImages(slides: readonly SourceSlide[], root: string): Probl
 function adviceFor(missingPath: string, root: string): string {
   const folder = join(root, 'public')
   const files = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : []
-  const nearest = nearestName(
-    missingPath,
-    files.map(file => `/${file.replaceAll(sep, '/')}`),
-  )
+  const paths = files.map(file => `/${file.replaceAll(sep, '/')}`)
+  const nearest = nearestName(missingPath, paths)
   return `copiez-le dans public/${nearest ? `, où le nom le plus proche est « ${nearest} »` : ''}`
 }
 

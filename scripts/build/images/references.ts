@@ -1,4 +1,5 @@
 /** Finds the paths of images, videos and linked files in a slide's Markdown and frontmatter. */
+import { cloneDeepWith } from 'es-toolkit/object'
 import { fileHrefOf, fileLinkAttributes } from '../../../core/file-links.ts'
 import { FENCED_CODE, INLINE_CODE } from '../../../core/markdown-code.ts'
 
@@ -61,12 +62,8 @@ export function linkFiles(markup: string, base: string): string {
 }
 
 export function mapFrontmatterImages(frontmatter: Record<string, unknown>, mapPath: MapPath): Record<string, unknown> {
-  const mapValue = (value: unknown): unknown => {
-    if (typeof value === 'string') return IMAGE_PATH.test(value) ? mapPath(value) : value
-    if (Array.isArray(value)) return value.map(mapValue)
-    if (typeof value !== 'object' || value === null) return value
-    return Object.fromEntries(Object.entries(value).map(([key, child]) => [key, mapValue(child)]))
-  }
+  const mapValue = (value: unknown) =>
+    cloneDeepWith(value, each => (typeof each === 'string' && IMAGE_PATH.test(each) ? mapPath(each) : undefined))
   return Object.fromEntries(
     Object.entries(frontmatter).map(([key, value]) => [key, IMAGE_KEYS.includes(key) ? mapValue(value) : value]),
   )

@@ -9,6 +9,7 @@ import { loadScenarioFile } from '../../../sim/catalogue/load.ts'
 import { placeOf, readSource } from '../../editorial/source-lines.ts'
 import type { Problem, SourceSlide } from '../deck.ts'
 import { pictureFileOf } from '../drawings/files.ts'
+import { textsOf } from '../figures.ts'
 import { scenarioPathOf } from '../scenarios/resolve.ts'
 import { isReleasedName, isReleasedText } from './scenarios.ts'
 
@@ -57,7 +58,7 @@ async function scenariosOf(slide: SourceSlide, root: string): Promise<Use[]> {
     if (!path) continue
     const loaded = await loadScenarioFile(path)
     if (!loaded.ok) continue
-    const captions = textsOf(loaded.scenario, 'cue').filter(cue => !textsOf(shown, 'cue').includes(cue))
+    const captions = textsOf(loaded.scenario, ['cue']).filter(cue => !textsOf(shown, ['cue']).includes(cue))
     const file = relative(root, path).replaceAll(sep, '/')
     const isShipped = isReleasedName(parse(path).name)
     uses.push({ slide, file, isShipped, replaced: [...captions, ...relabelled(slide, loaded.scenario)] })
@@ -72,11 +73,3 @@ function relabelled({ frontmatter }: SourceSlide, content: unknown): string[] {
 
 export const replaceableTextsOf = (content: unknown): string[] =>
   textsOf(content).flatMap(text => [text, ...text.split(PART_SEPARATOR)])
-
-/** At any depth; with a `field`, only those of that name. */
-function textsOf(content: unknown, field?: string): string[] {
-  return Object.entries(content ?? {}).flatMap(([key, value]: [string, unknown]) => {
-    if (typeof value !== 'string') return textsOf(value, field)
-    return key === (field ?? key) ? value : []
-  })
-}

@@ -141,10 +141,7 @@ function eventSections(world: AnyWorld, scenarios: readonly Scenario[]): string[
 const emphasize = (name: string, isBold: boolean) => (isBold ? `**${code(name)}**` : code(name))
 
 function focusSections(world: string): string[] {
-  const rows = (SCENE_PARTS[world] ?? []).map(([names, effect]) => [
-    names.map(name => `\`${name}\``).join(', '),
-    effect,
-  ])
+  const rows = (SCENE_PARTS[world] ?? []).map(([names, effect]) => [names.map(code).join(', '), effect])
   const lead = '`focus` accepte tout nom de l’état simulé, et un lien, comme `A–B`.'
   return ['## Noms de `focus`', lead, ...(rows.length > 0 ? [table(['Autre nom', 'Effet'], rows)] : [])]
 }

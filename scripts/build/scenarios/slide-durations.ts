@@ -2,9 +2,9 @@
  * Writes the assumed durations that a slide cites, such as `$vmStart`, and the application's name into its text, notes
  * and frontmatter.
  */
+import { cloneDeepWith } from 'es-toolkit/object'
 import { fillText, type Durations } from '../../../sim/catalogue/durations.ts'
 import { loadDurations } from '../../../sim/catalogue/load.ts'
-import { isFields } from '../../../sim/catalogue/merge.ts'
 import { renameInMarkup } from '../application.ts'
 
 const TEXT_KEYS = ['source', 'question']
@@ -30,11 +30,8 @@ function fillDurations(markdown: string, root: string): string {
 }
 
 export function fillFrontmatter(frontmatter: Record<string, unknown>, root: string): void {
-  const fill = (value: unknown): unknown => {
-    if (typeof value === 'string') return fillDurations(value, root)
-    if (Array.isArray(value)) return value.map(fill)
-    return isFields(value) ? Object.fromEntries(Object.entries(value).map(([key, text]) => [key, fill(text)])) : value
-  }
+  const fill = (value: unknown) =>
+    cloneDeepWith(value, each => (typeof each === 'string' ? fillDurations(each, root) : undefined))
   for (const key of DRAWN_KEYS) if (key in frontmatter) frontmatter[key] = fill(frontmatter[key])
   for (const key of TEXT_KEYS)
     if (typeof frontmatter[key] === 'string') frontmatter[key] = fillMarkdown(frontmatter[key], root)

@@ -6,12 +6,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { keyFrameId } from '../../../core/article/key-frames.ts'
 import { ROOT, type SourceDeck } from '../deck.ts'
+import { fontFace } from '../drawings/mermaid-render.ts'
 import { readingOf } from '../reading/plugin.ts'
 import type { Render } from './renderer.ts'
 
-/** An image cannot load a font, so it embeds the one that the labels were fitted with. */
-const TEXT_FONT =
-  '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2'
 const STYLE = `:root { font-family: labels, sans-serif; color: var(--ink); --font-code: monospace }
 :root > svg:not(:target), .pointer-only, .flow .wordless:not(.heartbeat) { display: none }
 text { white-space: pre }`
@@ -32,8 +30,8 @@ export async function keyFramesSvg({ slides }: SourceDeck, render: Render): Prom
     }
   }
   const colours = readFileSync(join(ROOT, 'styles/colours.css'), 'utf8')
-  const font = readFileSync(join(ROOT, 'node_modules', TEXT_FONT), 'base64')
-  const fontRule = `@font-face { font-family: labels; font-weight: 200 800; src: url(data:font/woff2;base64,${font}) }`
+  // An image cannot load a font, so it embeds the one that the labels were fitted with.
+  const fontRule = fontFace('labels')
   const body = frames.join('').replaceAll(/<[^>]+>/g, shortenTag)
   return `<svg xmlns="http://www.w3.org/2000/svg"><style><![CDATA[${colours}${fontRule}${STYLE}]]></style>${body}</svg>`
 }

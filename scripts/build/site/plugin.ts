@@ -26,14 +26,10 @@ import { describeUnknownFiles } from './unknown-files.ts'
 const TEXT_FONT = /next-latin-wght-normal.*\.woff2$/
 
 export function prerenderedSite(): Plugin {
-  let config: ResolvedConfig
   const slideSources = new Map<string, string>()
   return {
     name: 'deck:site',
     apply: 'build',
-    configResolved(resolved) {
-      config = resolved
-    },
     // This runs after Slidev's Markdown plugin, and before Vue's.
     transform: {
       filter: { id: SLIDE_MODULE },
@@ -46,13 +42,15 @@ export function prerenderedSite(): Plugin {
       async handler(_, bundle) {
         const index = bundle['index.html']
         if (index?.type !== 'asset') return
+        const config = this.environment.getTopLevelConfig()
         const deck = await readDeck()
         const followsReader = canFollowReader(deck.headmatter.colorSchema, deck.slides)
         const site = { shell: String(index.source), base: config.base, url: siteUrl(deck.headmatter), followsReader }
-        const isOnePage = String(config.define?.__SLIDEV_HASH_ROUTE__) === 'true' || !site.base.startsWith('/')
+        const hasHashRouter = String(config.define?.__SLIDEV_HASH_ROUTE__) === 'true'
+        const isOnePage = hasHashRouter || !site.base.startsWith('/')
         const [home, ...others] = await sitePages(deck)
         if (isOnePage || process.env[NO_PRERENDERING_ENV]) {
-          index.source = pageHtml(site, home, { head: markRouter(config) })
+          index.source = pageHtml(site, home, { head: hasHashRouter ? HASH_ROUTER_TAG : '' })
           return
         }
         console.log(`Prérendu des ${others.length + 1} pages du site…`)
@@ -105,9 +103,6 @@ function findUnknownModules(context: Rolldown.PluginContext, slideSources: Map<s
   const unknown = modules.filter(module => !isKnownCode(module, ROOT, slideSources.get(module.id)))
   return new Map(unknown.map(({ id, importers }) => [id, importers]))
 }
-
-const markRouter = ({ define }: ResolvedConfig): string =>
-  String(define?.__SLIDEV_HASH_ROUTE__) === 'true' ? HASH_ROUTER_TAG : ''
 
 async function bundleScript(file: string, { build: { target } }: ResolvedConfig): Promise<string> {
   const input = join(import.meta.dirname, file)
