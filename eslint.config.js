@@ -103,8 +103,8 @@ export default tseslint.config(
       ],
     },
   },
-  // Node preloads it with `-r`, which takes CommonJS in every version.
-  { files: ['scripts/new-enough.cjs'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
+  // A Node of any version must be able to read these, and say that it is too old.
+  { files: ['scripts/new-enough.cjs', 'scripts/bin/*.cjs'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
   // Each `declare module` block has its own imports.
   // An ambient module can import a relative path only with `import()`.
   {

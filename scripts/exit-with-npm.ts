@@ -12,10 +12,8 @@ export function exitWithNpm(): void {
   // A server started without npm is allowed to outlive its shell.
   if (process.env.npm_lifecycle_event === undefined) return
   const parentPid = process.ppid
-  // When `new-enough.cjs` has restarted the script, the parent is the older Node and the shell is its parent.
-  const watchedPids = [parentPid, Number(process.env.SCRIPT_SHELL_PID ?? parentPid)]
   setInterval(() => {
-    if (process.ppid !== parentPid || !watchedPids.every(isRunning)) process.exit(143)
+    if (process.ppid !== parentPid || !isRunning(parentPid)) process.exit(143)
   }, POLL_MS).unref()
 }
 

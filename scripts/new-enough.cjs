@@ -1,19 +1,15 @@
 /**
- * Preloaded before each npm script. In a fresh clone, it first installs the dependencies.
- *
- * Under an older Node, which would reject the `.ts` extension or exit without doing anything, it runs the script again
- * with the Node that `npm ci` installed. It does not use `node_modules/.bin/node`, because npm 10 deletes that link.
+ * Preloaded before each npm script. It refuses an older Node, which would reject the `.ts` extension or exit without
+ * doing anything. In a fresh clone, it then installs the dependencies.
  * Written in old syntax so that any version can run it.
  */
 'use strict'
 
+require('./bin/require-node.cjs')
+
 const childProcess = require('child_process')
 const fs = require('fs')
-const os = require('os')
 const path = require('path')
-
-/** The first version with `import.meta.main`. */
-const OLDEST = [24, 2]
 
 const MODULES = path.join(__dirname, '..', 'node_modules')
 
@@ -49,41 +45,11 @@ function explainMissingPackage(exitCode) {
   if (missing) console.error(`The package ${missing} is not installed: run “npm ci”, with a network.`)
 }
 
-/** npm installs only the package of this platform, among those that `scripts/node/` lists. */
-function findInstalledNode() {
-  const program = process.platform === 'win32' ? 'node.exe' : 'node'
-  return Object.keys(require('./node/package.json').optionalDependencies)
-    .map(name => path.join(MODULES, name, 'bin', program))
-    .find(file => fs.existsSync(file))
-}
-
-function refuse(advice) {
-  console.error(`Node ${OLDEST.join('.')} or later is needed here, and this is ${process.version}. ${advice}`)
-  process.exit(1)
-}
-
-function restart() {
-  const otherwise = 'install the version that .nvmrc names.'
-  const node = findInstalledNode()
-  if (!node) refuse(`“npm ci” brings one on Linux, on macOS and on Windows (x64); elsewhere, ${otherwise}`)
-  if (fs.realpathSync(node) === fs.realpathSync(process.execPath)) refuse('Run “npm ci” again.')
-  // For the programs that the script starts by name.
-  process.env.PATH = path.dirname(node) + path.delimiter + process.env.PATH
-  // This process is blocked until the script ends, so the script watches the shell itself: see `exit-with-npm.ts`.
-  process.env.SCRIPT_SHELL_PID = String(process.ppid)
-  const result = childProcess.spawnSync(node, process.execArgv.concat(process.argv.slice(1)), { stdio: 'inherit' })
-  if (result.error) refuse(`The one that “npm ci” brought does not start (${result.error.code}): ${otherwise}`)
-  process.exit(result.signal ? 128 + os.constants.signals[result.signal] : result.status)
-}
-
 // Never over an existing folder: `npm ci` deletes it first, and the speaker may be offline.
 if (!fs.existsSync(MODULES)) install()
 requireFinishedInstallation()
 
 // Spares the script, and those that it starts, from compiling the same files again. Node checks each file's content.
 process.env.NODE_COMPILE_CACHE = path.join(MODULES, '.cache', 'compiled')
-
-const found = process.versions.node.split('.').map(Number)
-if (found[0] < OLDEST[0] || (found[0] === OLDEST[0] && found[1] < OLDEST[1])) restart()
 require('module').enableCompileCache()
 process.on('exit', explainMissingPackage)

@@ -4,19 +4,7 @@
  */
 import { execFileSync } from 'node:child_process'
 import process from 'node:process'
-
-// Under any other version, npm silently skips the native packages of Rolldown and Oxc, without which Vite cannot load.
-// `engines` cannot say so, because it also applies to the built package, which needs neither.
-// This script may already run under the Node of `node_modules`: the version that counts is npm's own.
-const version = /\bnode\/v(\S+)/.exec(process.env.npm_config_user_agent ?? '')?.[1] ?? process.versions.node
-const [major, minor] = version.split('.').map(Number)
-if (!(major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19))) {
-  console.error(
-    `This project installs under Node 20.19 or a later 20, or 22.12 or later, and this is v${version}. ` +
-      'Install Node 24, then run “npm ci” again.',
-  )
-  process.exit(1)
-}
+import './bin/require-node.cjs'
 
 const { npm_command: command, npm_config_global: global } = process.env
 // pnpm and Yarn set only the second one.

@@ -20,20 +20,12 @@ import { cutPreparser } from '../scripts/build/cut-preparser.ts'
 import { selectedCut } from '../scripts/deck/cut.ts'
 import { isPublic, OWN_COMMAND_ENV, selectAudience } from '../scripts/deck/audience.ts'
 import { splitWritten } from '../scripts/deck/reading/written.ts'
-import { exitWithNpm } from '../scripts/exit-with-npm.ts'
 import type * as Scenarios from '../scripts/build/scenarios/preparser.ts'
 
 const requireWithNode = createRequire(import.meta.url)
 
 // `npx slidev` may run under a Node that reads no TypeScript, and this is the first of our files that it loads.
-if (!process.features.typescript) {
-  process.env.SLIDEV_RESTARTED = '1'
-  requireWithNode('../scripts/new-enough.cjs')
-} else if (process.env.SLIDEV_RESTARTED) {
-  // Only once, although this file is evaluated at every edit.
-  delete process.env.SLIDEV_RESTARTED
-  exitWithNpm()
-}
+requireWithNode('../scripts/bin/require-node.cjs')
 
 // Slidev transpiles and evaluates this file's imports at every edit. Node's own loader reads the simulator only once.
 const { scenarioPreparser } = requireWithNode('../scripts/build/scenarios/preparser.ts') as typeof Scenarios

@@ -1,4 +1,4 @@
-# Speakers present from any laptop, with the Node that it has: there, the deck must install, start, build and export.
+# Speakers present from any laptop: there, the deck must install, start, build and export.
 name: Platforms
 
 # macOS minutes are expensive, so only a change to the installation or the build starts these jobs.
@@ -23,8 +23,6 @@ jobs:
       fail-fast: false
       matrix:
         os: [macos-latest, windows-latest, ubuntu-latest]
-        # Node 20 comes with npm 10, and Node 24 with npm 11.
-        node: [20, 24]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 40
     defaults:
@@ -37,7 +35,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version-file: .nvmrc
           cache: npm
       - run: npm ci
       - name: npm start

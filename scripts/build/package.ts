@@ -31,7 +31,7 @@ export async function bundleTo(folder: string): Promise<void> {
     ssr: { noExternal: true },
     build: {
       ssr: true,
-      target: 'node20',
+      target: 'node26',
       outDir: folder,
       emptyOutDir: false,
       rolldownOptions: {

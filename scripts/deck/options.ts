@@ -12,7 +12,7 @@ import { deckUrl } from './address.ts'
 const KEPT_BY_NPM =
   /^npm_config_(?:base|browser_path|build|cut|details|open|out|port|private|public|remote|router_mode|single_file|speech|url|with_pdfs|without_appendix|without_notes)$/
 
-/** @throws Error when npm has kept an option: the `--` was missing, or the npm of Node 20 dropped it in PowerShell */
+/** @throws Error when npm has kept an option: the `--` was missing, or PowerShell dropped it */
 export function commandArguments(args = process.argv.slice(2), env = process.env): string[] {
   if (Object.keys(env).some(name => KEPT_BY_NPM.test(name)))
     throw new Error('Écrivez « -- » avant les options : npm start -- --cut 30. Dans PowerShell, tapez aussi npm.cmd.')

@@ -1,4 +1,4 @@
-/** Turns a file's bytes into text. Node 20's own decoder would turn the « ’ » of Windows-1252 into a control code. */
+/** Turns a file's bytes into text. `TextDecoder` does not choose its encoding from a byte order mark. */
 import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
 import isUtf8 from 'isutf8'
 

@@ -22,24 +22,24 @@ export function removeTempFolders(): void {
   for (const folder of folders) rmSync(folder, { recursive: true, force: true })
 }
 
-/** An environment with the given `node` first on the PATH, without the variables of npm and Vitest. */
-function environment(node: string): NodeJS.ProcessEnv {
+/** An environment with this Node first on the PATH, without the variables of npm and Vitest. */
+function environment(): NodeJS.ProcessEnv {
   const keptVariables = Object.entries(process.env).filter(
     ([name]) => !/^(?:npm_|INIT_CWD|NODE_ENV|NODE_OPTIONS|VITEST|PATH$)/i.test(name),
   )
   const pathFolders = (process.env.PATH ?? '').split(delimiter).filter(folder => !folder.includes('node_modules'))
   return {
     ...Object.fromEntries(keptVariables),
-    PATH: [dirname(node), ...pathFolders].join(delimiter),
+    PATH: [dirname(process.execPath), ...pathFolders].join(delimiter),
   } as NodeJS.ProcessEnv
 }
 
 /** Runs a shell command in a folder and returns its stdout. Rejects if it fails. */
-export async function runShell(folder: string, line: string, node: string = process.execPath): Promise<string> {
+export async function runShell(folder: string, line: string): Promise<string> {
   const shell = process.platform === 'win32' ? ['cmd', '/c'] : ['sh', '-c']
   const { stdout } = await promisify(execFile)(shell[0], [shell[1], line], {
     cwd: folder,
-    env: environment(node),
+    env: environment(),
     maxBuffer: 2 ** 28,
   })
   return stdout
@@ -75,7 +75,7 @@ const TSC = `node "${join(ROOT, 'node_modules/typescript/bin/tsc')}"`
 const COMPILER_OPTIONS = { strict: true, target: 'es2023', lib: ['es2023'], module: 'nodenext', types: [] }
 
 /** Checks the CLI, API, types and server of the package installed in `folder` against this checkout. */
-export async function checkInstalledPackage(folder: string, node: string = process.execPath): Promise<void> {
+export async function checkInstalledPackage(folder: string): Promise<void> {
   const runInCheckout = (args: string) => runShell(ROOT, `node sim/cli.ts ${args}`)
   for (const args of [
     '--version',
@@ -85,8 +85,8 @@ export async function checkInstalledPackage(folder: string, node: string = proce
     'failover --runs 20',
     'fuzz --seeds 1..2 --seconds 5 --json',
   ])
-    expect(await runShell(folder, `npx deux-sites-trois-voix sim ${args}`, node), args).toBe(await runInCheckout(args))
-  await expect(runShell(folder, 'npx deux-sites-trois-voix sim dance', node)).rejects.toThrow(
+    expect(await runShell(folder, `npx deux-sites-trois-voix sim ${args}`), args).toBe(await runInCheckout(args))
+  await expect(runShell(folder, 'npx deux-sites-trois-voix sim dance')).rejects.toThrow(
     'npx deux-sites-trois-voix sim run',
   )
 
@@ -98,17 +98,17 @@ export async function checkInstalledPackage(folder: string, node: string = proce
   await runShell(folder, TSC)
   writeFileSync(join(folder, 'print.mjs'), 'import answer from "./script.mjs"\nconsole.log(JSON.stringify(answer))')
   const { hash } = JSON.parse((await runInCheckout('run election')).trim().split('\n').at(-1)!) as { hash: string }
-  expect(JSON.parse(await runShell(folder, 'node print.mjs', node))).toEqual({
+  expect(JSON.parse(await runShell(folder, 'node print.mjs'))).toEqual({
     hash,
     differs: true,
     wrong: null,
     schema: true,
   })
 
-  await checkGuideExamples(folder, node)
+  await checkGuideExamples(folder)
 
   const program = join(folder, 'node_modules/deux-sites-trois-voix', binOf(folder))
-  const server = spawn(node, [program, '--port', '0'], { cwd: folder, env: environment(node) })
+  const server = spawn(process.execPath, [program, '--port', '0'], { cwd: folder, env: environment() })
   try {
     const urls: string[] = []
     for await (const line of createInterface({ input: server.stdout })) {
@@ -123,7 +123,7 @@ export async function checkInstalledPackage(folder: string, node: string = proce
 }
 
 /** In the guide, each example is followed by its output. */
-async function checkGuideExamples(folder: string, node: string): Promise<void> {
+async function checkGuideExamples(folder: string): Promise<void> {
   const guide = readFileSync(join(ROOT, 'docs/simulator.md'), 'utf8')
   const examples = [...guide.matchAll(/```ts\n(.*?)```\s+```text\n(.*?)```/gs)]
   expect(examples).toHaveLength(guide.match(/```ts/g)!.length)
@@ -131,7 +131,7 @@ async function checkGuideExamples(folder: string, node: string): Promise<void> {
   for (const [, source, output] of examples) {
     writeFileSync(join(folder, 'example.mts'), source)
     await runShell(folder, `${TSC} --strict --module nodenext example.mts`)
-    expect(await runShell(folder, 'node example.mjs', node)).toBe(output)
+    expect(await runShell(folder, 'node example.mjs')).toBe(output)
   }
 }
 

@@ -1,40 +1,19 @@
-/**
- * Installs the package from `npm pack` and from a git URL, and uses it on the oldest supported Node. Needs the npm
- * registry or a filled cache.
- */
+/** Installs the package from `npm pack` and from a git URL, and uses it. Needs the npm registry or a filled cache. */
 import { execFileSync } from 'node:child_process'
-import { cpSync, existsSync, readFileSync } from 'node:fs'
+import { cpSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
-import process from 'node:process'
 import { pathToFileURL } from 'node:url'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, expect, it } from 'vitest'
 import { ROOT } from '../../scripts/deck/deck.ts'
 import { runShell, createTempFolder, removeTempFolders, checkInstalledPackage } from './installed.ts'
 
-const OLDEST_NODE_MAJOR = 20
-let node: string
-
-/** Name of the npm package with Node for this platform, the only one that `npm ci` installed. */
-function nodePackage(): string {
-  const { optionalDependencies } = JSON.parse(readFileSync(join(ROOT, 'scripts/node/package.json'), 'utf8')) as {
-    optionalDependencies: object
-  }
-  return Object.keys(optionalDependencies).find(name => existsSync(join(ROOT, 'node_modules', name)))!
-}
-
-beforeAll(async () => {
-  const [folder, name] = [createTempFolder(), nodePackage()]
-  await runShell(folder, `npm install --prefer-offline ${name}@${OLDEST_NODE_MAJOR}`)
-  node = join(folder, 'node_modules', name, 'bin', process.platform === 'win32' ? 'node.exe' : 'node')
-  expect(await runShell(folder, 'node --version', node)).toMatch(`v${OLDEST_NODE_MAJOR}.`)
-})
 afterAll(removeTempFolders)
 
 it('works when installed from npm pack', async () => {
   const [target, folder] = [createTempFolder(), createTempFolder()]
   const file = (await runShell(ROOT, `npm pack --pack-destination "${target}"`)).trim().split('\n').at(-1)!
-  await runShell(folder, `npm install --offline "${join(target, file)}"`, node)
-  await checkInstalledPackage(folder, node)
+  await runShell(folder, `npm install --offline "${join(target, file)}"`)
+  await checkInstalledPackage(folder)
 })
 
 it('works when installed from a git URL', async () => {
@@ -61,7 +40,7 @@ it('works when installed from a git URL', async () => {
     '--message',
     'As it stands',
   )
-  await runShell(folder, `npm install --prefer-offline "git+${pathToFileURL(repository).href}"`, node)
+  await runShell(folder, `npm install --prefer-offline "git+${pathToFileURL(repository).href}"`)
   expect(existsSync(join(folder, 'node_modules/@slidev'))).toBe(false)
-  await checkInstalledPackage(folder, node)
+  await checkInstalledPackage(folder)
 })
