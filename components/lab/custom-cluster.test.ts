@@ -1,5 +1,5 @@
 /** Tests the conversion between the etcd cluster that a user configures in a form and a playable scenario. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { encodeLink } from '../../sim/formats/link.ts'
 import { frameAt, openRun, playStory, type TimedAction } from '../../sim/run/run.ts'

@@ -2,7 +2,7 @@
  * Tests concurrent changes to a simulation's player state (`Playback`) from several windows, with no presenter window
  * to order them. The windows must converge and lose no user action.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { TimedAction } from '../../sim/run/run.ts'
 import { createBroadcastBus, type BroadcastBus } from '../../tests/support/fake-broadcast.ts'

@@ -1,5 +1,5 @@
 /** Up to five windows open, close, reload, freeze and wake, with delayed messages and clocks that disagree. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, expect, it, vi } from 'vitest'
 import { isLongSuite } from '../../tests/support/amount.ts'
 import {

@@ -2,7 +2,7 @@
  * Tests synchronization between the presenter's window and viewer windows. An intent is a navigation request forwarded
  * to the presenter, and a playback is the state of a simulation's player.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { isReactive, reactive } from 'vue'
 import { createBroadcastBus, type BroadcastBus } from '../../tests/support/fake-broadcast.ts'

@@ -1,5 +1,5 @@
 /** Tests the last-writer-wins value shared between browser windows. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { createBroadcastBus } from '../../tests/support/fake-broadcast.ts'
 import { JOIN_TIMEOUT_MS } from './joining.ts'

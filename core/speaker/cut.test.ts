@@ -1,5 +1,5 @@
 /** Tests which slides a shortened talk leaves out. Each slide below lasts one minute, unless it says otherwise. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parseFrontmatter } from '../frontmatter.ts'
 import { secondsOf } from './pacing.ts'

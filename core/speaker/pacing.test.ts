@@ -1,5 +1,5 @@
 /** Tests the presenter's timer and how early or late the talk is against its schedule. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   elapsedSeconds,

@@ -12,7 +12,6 @@ import { ROOT } from '../deck/deck.ts'
 import { unmarkedSettings } from './downloads.ts'
 import { compileDrawings } from '../deck/drawings/plugin.ts'
 import { embeddedFiles } from './embedded-files.ts'
-import { exactFontRanges } from './font-ranges.ts'
 import { frontmatterErrors } from './frontmatter.ts'
 import { sharedGlobFiles } from './glob-files.ts'
 import { markImageParagraphs } from './images/paragraphs.ts'
@@ -60,7 +59,7 @@ export default defineConfig(({ command }) => ({
     singleFileBuild(),
     privateCueGuard(),
   ],
-  css: { postcss: { plugins: [namedBreakpoints, exactFontRanges, plainClassSelectors] } },
+  css: { postcss: { plugins: [namedBreakpoints, plainClassSelectors] } },
   slidev: {
     markdown: { markdownSetup: markdown => void markdown.use(markImageParagraphs).use(removeImportedComments) },
     components: { globsExclude: excludedComponents(ROOT) },

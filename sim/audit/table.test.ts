@@ -1,5 +1,5 @@
 /** Properties of the rows and the headlines, on random reports whose dependencies may form chains and cycles. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { isStopped, OUTCOMES } from './model/outcomes.ts'
 import type { ApplicationReport, Outcome, Report, WorkloadReport, ZoneReport } from './model/types.ts'

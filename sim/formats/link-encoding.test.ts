@@ -1,5 +1,5 @@
 /** Tests the binary encodings that pack a simulation into a share link: varints, base64url and JSON values. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fromBase64url, readVarint, toBase64url, writeVarint } from './bytes.ts'
 import { ACTION_SHAPES, OBJECT_SHAPES } from './codebook-2.ts'

@@ -2,7 +2,7 @@
  * Tests share links, which pack a simulation run into a URL fragment: scenario, seed, settings, user actions and
  * playback position (`at` in µs, and `cue`, the index of a cue).
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { decodeLink } from '../../tests/support/links.ts'
 import { scenariosOfWorld } from '../../tests/support/scenarios.ts'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { beginSync, crashDisk, createDisk, endSync, type Disk } from './disk.ts'
 import { createRandom, streamOf } from './random.ts'

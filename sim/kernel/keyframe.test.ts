@@ -2,7 +2,7 @@
  * A keyframe is a snapshot of a whole simulation. Resuming from one must not change what follows, which these tests
  * check by hashing the recorded events (the trace). Times are in µs.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { etcd } from '../worlds/etcd/world.ts'
 import { cluster } from '../../tests/support/sim/etcd/helpers.ts'

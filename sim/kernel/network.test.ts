@@ -2,7 +2,7 @@
  * Tests the simulated network. `transmit(network, now, from, to)` returns a message's arrival time in µs. Cuts also
  * take `(network, now, from, to)`, with indexes of endpoints or sites. The default test latency is 100 µs.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   CUT,

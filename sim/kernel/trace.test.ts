@@ -2,7 +2,7 @@
  * Tests the trace: a packed log with one row per event, and a running hash. `checkpointOf` captures its position and
  * hash state (a checkpoint), from which `resumeTrace` resumes.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { countForSuite } from '../../tests/support/amount.ts'
 import {

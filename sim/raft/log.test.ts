@@ -1,5 +1,5 @@
 /** Tests a Raft node's log. A log is written as its entries' terms, from index 1. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { acceptAppend } from './append.ts'
 import {

@@ -2,7 +2,7 @@
  * Tests when a Raft node grants its vote. `feed` delivers a message and returns the responses. Notes are trace events:
  * in `VoteRefused`, `a` to `d` are the candidate, term, reason, and a member id or the voter's last index.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { createLog } from './log.ts'
 import { entries, feed, makeNode, msg, takeNotes, ticks } from '../../tests/support/sim/raft/helpers.ts'

@@ -2,7 +2,7 @@
  * When the log of user actions changes, `forkRun` reuses the part of the simulation that precedes the change. The
  * result must equal a run opened with that log and simulated from the start.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../tests/support/scenarios.ts'
 import { digestOf } from './digest.ts'

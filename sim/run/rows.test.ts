@@ -2,7 +2,7 @@
  * A run records one trace row per event, evicts old rows, and recomputes them by replay when they are read. These tests
  * compare what it returns with a trace that retains every row.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { twoSites } from '../../tests/support/sim/etcd/helpers.ts'
 import { etcd } from '../worlds/etcd/world.ts'

@@ -2,7 +2,7 @@
  * Tests a run: the execution of a scenario's steps (`story`), each an action or a cue (a captioned instant). A user
  * action forks the run, dropping the remaining steps. A frame is what the run shows at one time, in µs.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { countForSuite, sampleForSuite } from '../../tests/support/amount.ts'
 import { scenariosOfWorld } from '../../tests/support/scenarios.ts'

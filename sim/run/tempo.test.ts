@@ -2,7 +2,7 @@
  * A tempo maps playback time (ms) to simulated time (µs): slow around important events, fast when idle. Each click of
  * the presenter plays from one cue (captioned instant) to the next.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../tests/support/scenarios.ts'
 import { decodeEvents, twoSites } from '../../tests/support/sim/etcd/helpers.ts'

@@ -3,7 +3,7 @@
  * hashes its event trace and the states (frames) shown at its cues.
  */
 import { fileURLToPath } from 'node:url'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { launchBrowser } from '../../scripts/deck/browser.ts'
 import { openEntry } from '../tools/page.ts'

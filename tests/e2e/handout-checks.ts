@@ -157,7 +157,7 @@ async function linesOf(pdf: Uint8Array) {
       ),
     })
   }
-  await document.destroy()
+  await document.loadingTask.destroy()
   return pages
 }
 

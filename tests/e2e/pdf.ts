@@ -49,6 +49,9 @@ export async function linkedPagesOf(bytes: Uint8Array, index: number): Promise<n
 
 /** By file name. */
 export async function attachmentsOf(path: string): Promise<Record<string, Uint8Array>> {
-  const attachments = (await (await openPdf(path)).getAttachments()) as Record<string, { content: Uint8Array }> | null
-  return Object.fromEntries(Object.entries(attachments ?? {}).map(([name, { content }]) => [name, content]))
+  const pdf = await openPdf(path)
+  const attachments: Record<string, Uint8Array> = {}
+  for (const name of (await pdf.getAttachments())?.keys() ?? [])
+    attachments[name] = (await pdf.getAttachmentContent(name))!
+  return attachments
 }

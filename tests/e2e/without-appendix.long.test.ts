@@ -34,7 +34,7 @@ it('writes the talk alone under its own name, with links to its own pages only',
   const destinations = await pdf.getDestinations()
   async function pagesLinkedFrom(pageNo: number): Promise<number[]> {
     const links = await (await pdf.getPage(pageNo)).getAnnotations()
-    return Promise.all(links.map(async ({ dest }) => (await pdf.getPageIndex(destinations[dest][0])) + 1))
+    return Promise.all(links.map(async ({ dest }) => (await pdf.getPageIndex(destinations.get(dest)![0])) + 1))
   }
   expect([await pagesLinkedFrom(2), await pagesLinkedFrom(3)]).toEqual([[3, 4], [4]])
   expect((await pdf.getOutline()).map(({ title }) => title)).toEqual(['Essai', 'Liens', 'Conclusion'])

@@ -1,5 +1,5 @@
 /** Generates clusters of every supported size for layout property tests. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Point } from '../../components/scene/kit/layout.ts'
 import type { Placement } from '../../components/scene/etcd/layout.ts'
 

@@ -2,7 +2,7 @@
  * Tests the quorum board's model. "2/1 −A" means two control planes on site A and one on B, with A lost. "5 −4"
  * means five control planes on one site, with the fourth lost.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   parseBoard,

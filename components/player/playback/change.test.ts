@@ -1,5 +1,5 @@
 /** Tests how user changes update a playback (the state of a simulation's player), and how two windows merge theirs. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { TimedAction } from '../../../sim/run/run.ts'
 import {

@@ -1,5 +1,5 @@
 /** Tests how the simulated time on screen (the playhead) follows from the player's state and the wall clock. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { countForSuite } from '../../../tests/support/amount.ts'
 import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'

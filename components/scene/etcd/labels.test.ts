@@ -1,5 +1,5 @@
 /** Tests the French labels, accessible names and colours of the etcd drawing. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'
 import { ENUM_NAMES } from '../../../sim/worlds/etcd/events/enums.ts'

@@ -1,5 +1,5 @@
 /** Tests the positions of members and clients in the etcd drawing. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { linkName } from '../../../core/drawing/link-name.ts'
 import { scenariosOfWorld } from '../../../tests/support/scenarios.ts'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { linkName } from '../../../core/drawing/link-name.ts'
 import type { EtcdView } from '../../../sim/ui/etcd.ts'

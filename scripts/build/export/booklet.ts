@@ -81,9 +81,9 @@ export async function printBooklet(page: Page, print: () => Promise<Uint8Array>)
 async function placesOfAnchors(pdf: Uint8Array): Promise<Place[]> {
   const document = await getDocumentProxy(new Uint8Array(pdf), { verbosity: 0 })
   const places: Place[] = []
-  for (const [id, [pageRef, , , y]] of Object.entries(await document.getDestinations()))
+  for (const [id, [pageRef, , , y]] of await document.getDestinations())
     places.push({ id: decodeURIComponent(id), pageNo: (await document.getPageIndex(pageRef)) + 1, isAtTop: y > TOP_PT })
-  await document.destroy()
+  await document.loadingTask.destroy()
   return places
 }
 

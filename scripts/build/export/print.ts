@@ -94,6 +94,6 @@ export async function textsOf(pdf: Uint8Array): Promise<string[]> {
     const { items } = await (await document.getPage(no)).getTextContent()
     texts.push(items.map(item => ('str' in item ? `${item.str}${item.hasEOL ? ' ' : ''}` : '')).join(''))
   }
-  await document.destroy()
+  await document.loadingTask.destroy()
   return texts
 }

@@ -29,7 +29,8 @@ export async function codesOf(no: number, urlPrefix: string): Promise<QrCode[]> 
   const codes: QrCode[] = []
   for (const { url, rect } of links) {
     const pageViewport = page.getViewport({ scale: SCALE })
-    const [left, top, right, bottom] = pageViewport.convertToViewportRectangle(rect) as number[]
+    const [left, top] = pageViewport.convertToViewportPoint(rect[0], rect[1]) as number[]
+    const [right, bottom] = pageViewport.convertToViewportPoint(rect[2], rect[3]) as number[]
     const [x, y] = [Math.min(left, right), Math.min(top, bottom)]
     const canvas = new OffscreenCanvas(Math.ceil(Math.abs(right - left)), Math.ceil(Math.abs(bottom - top)))
     const context = canvas.getContext('2d')!

@@ -1,5 +1,5 @@
 /** Tests how the etcd console cleans up and parses typed or pasted command lines. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { linesOf } from './console-line.ts'
 import { parseShellLine, sleepOf } from './console-shell.ts'

@@ -1,5 +1,5 @@
 /** Tests tab completion of etcdctl, etcdutl and etcd command lines. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { completeWord, type CompletionSources } from './complete.ts'
 import { parseCommand } from './parse.ts'

@@ -1,5 +1,5 @@
 /** Tests the hexadecimal member and cluster ids that the simulated etcdctl prints and accepts. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareHexIds, hexToDecimal, clusterHexId, hexId, resolveMember } from './ids.ts'
 

@@ -1,5 +1,5 @@
 /** Tests the parser of etcdctl, etcdutl and etcd command lines, including its error messages and exit codes. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { ToolOperation, ClusterOperation } from './operation.ts'
 import { commandSpecsOf } from './grammar.ts'

@@ -2,7 +2,7 @@
  * Property tests against a naive model that copies all keys at every revision, keeps every event and shares no code
  * with the store.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type {
   Compare,

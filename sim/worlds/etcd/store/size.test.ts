@@ -1,5 +1,5 @@
 /** Tests the database size and the space quota of the simulated etcd store. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { applyToStore } from './apply.ts'
 import { quotaCostOf, isOverQuota, databaseSizeOf, utf8Length } from './size.ts'

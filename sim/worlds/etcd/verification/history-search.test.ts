@@ -5,7 +5,7 @@
  * Builders: `succeeded(client, sentAt, answeredAt, request, response)`, `unanswered(sentAt, request)` and `kv(key,
  * value, modRevision, createRevision, version)`.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checkLinearizable } from '../../../../tests/support/sim/check/linearizability.ts'
 import { randomInt, createRandom, streamOf } from '../../../kernel/random.ts'
