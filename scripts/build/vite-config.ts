@@ -12,6 +12,7 @@ import { ROOT } from '../deck/deck.ts'
 import { unmarkedSettings } from './downloads.ts'
 import { compileDrawings } from '../deck/drawings/plugin.ts'
 import { embeddedFiles } from './embedded-files.ts'
+import { exactFontRanges } from './font-ranges.ts'
 import { frontmatterErrors } from './frontmatter.ts'
 import { sharedGlobFiles } from './glob-files.ts'
 import { markImageParagraphs } from './images/paragraphs.ts'
@@ -59,7 +60,7 @@ export default defineConfig(({ command }) => ({
     singleFileBuild(),
     privateCueGuard(),
   ],
-  css: { postcss: { plugins: [namedBreakpoints, plainClassSelectors] } },
+  css: { postcss: { plugins: [namedBreakpoints, exactFontRanges, plainClassSelectors] } },
   slidev: {
     markdown: { markdownSetup: markdown => void markdown.use(markImageParagraphs).use(removeImportedComments) },
     components: { globsExclude: excludedComponents(ROOT) },
@@ -82,6 +83,8 @@ export default defineConfig(({ command }) => ({
   // `lib` in tsconfig.json rejects the language features that these browsers lack.
   build: {
     target: manifest.browserslist.map(browser => browser.replace(' ', '')),
+    // A small font would go into the style sheet, which every page waits for, although few use its glyphs.
+    assetsInlineLimit: file => (file.endsWith('.woff2') ? false : undefined),
     rollupOptions: { checks: { pluginTimings: false } },
   },
 }))
