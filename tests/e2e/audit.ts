@@ -19,6 +19,9 @@ const HIDDEN_SLIDES = '.slidev-page[style*="display: none"]'
 /** Hides Slidev's empty drawing layer, which stops axe from measuring the contrast of what is under it. */
 const HIDE_DRAWING_LAYER_CSS = '.slidev-slide-content > svg.pointer-events-none { display: none }'
 
+/** axe ignores the top layer, and would not measure a dialog's text over the controls that the dialog covers. */
+const RAISE_DIALOGS_CSS = 'dialog:modal { z-index: 9999 }'
+
 /** Slidev's controls fade out after a resize, and axe would measure their contrast halfway. Runs in the browser. */
 async function waitForTransitions(): Promise<void> {
   const transitions = document.getAnimations().filter(animation => animation instanceof CSSTransition)
@@ -27,7 +30,7 @@ async function waitForTransitions(): Promise<void> {
 
 /** Lists serious and critical violations with their rule, element and reason. The page must have loaded axe. */
 export async function audit(page: Page): Promise<string[]> {
-  await page.addStyleTag({ content: HIDE_DRAWING_LAYER_CSS })
+  await page.addStyleTag({ content: HIDE_DRAWING_LAYER_CSS + RAISE_DIALOGS_CSS })
   await page.evaluate(waitForTransitions)
   const { violations, passes } = await page.evaluate(
     async ([options, hidden]) => {
