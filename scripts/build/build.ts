@@ -13,7 +13,6 @@ import { startBuild } from '../deck/once-per-build.ts'
 import { applyDeckOptions, commandArguments, splitOptions } from '../deck/options.ts'
 import { findRecorded, refuseOverwriting } from './out-folder.ts'
 import { isPublic, selectAudience } from '../deck/audience.ts'
-import { movePrivateOutputs } from './privacy/earlier-outputs.ts'
 import { listFiles } from '../deck/files.ts'
 import { refusePrivateFiles } from './privacy/output.ts'
 import { closingLines } from './privacy/closing-lines.ts'
@@ -120,7 +119,6 @@ async function main(): Promise<void> {
   if (values.public && values.private) throw new Error('Choisissez entre --public et --private.')
   const args = applyDeckOptions()
   selectAudience(values.private ? 'speakers' : 'public')
-  movePrivateOutputs()
   const lines = await buildDeck(args, checkDeck)
   const place = values.out ?? relative(ROOT, defaultFolder())
   console.log(`La présentation est construite dans ${place}, ${isPublic() ? 'sans' : 'avec'} vos notes privées.`)

@@ -22,7 +22,6 @@ import { startBuild } from '../deck/once-per-build.ts'
 import { applyDeckOptions, hasFlag } from '../deck/options.ts'
 import { findRecorded, replaceFiles } from './out-folder.ts'
 import { isPublic, selectAudience } from '../deck/audience.ts'
-import { movePrivateOutputs } from './privacy/earlier-outputs.ts'
 import { refuseUnpublishable } from './privacy/refusals.ts'
 import { closingLines } from './privacy/closing-lines.ts'
 
@@ -186,7 +185,6 @@ async function buildAndExport(formats: Format[]): Promise<void> {
 
 /** @throws Error when the deck cannot be read, before any file is written */
 async function exportFormats(formats: Format[]): Promise<void> {
-  movePrivateOutputs()
   startBuild()
   console.log('Vérification des diapositives…')
   await checkDeck()

@@ -39,7 +39,7 @@ export function refuseOverwriting(copies: [source: string, target: string][]): v
     )
 }
 
-export const isSingleFile = (path: string): boolean => readBytes(path).includes('id="deck-script"')
+const isSingleFile = (path: string): boolean => readBytes(path).includes('id="deck-script"')
 
 /** Those of `files` that a build wrote in `folder`. A file that somebody has since edited or copied is theirs. */
 export function findRecorded(folder: string, files = listFiles(folder)): string[] {
@@ -76,7 +76,7 @@ const readRecord = (folder: string) =>
   fs.existsSync(join(folder, RECORD_FILE)) ? fs.readFileSync(join(folder, RECORD_FILE), 'utf8') : ''
 
 /** Also removes the subfolders that this empties. */
-export function removeFiles(folder: string, files: readonly string[]): void {
+function removeFiles(folder: string, files: readonly string[]): void {
   for (const file of files) {
     fs.rmSync(join(folder, file))
     for (let parent = dirname(file); parent !== '.'; parent = dirname(parent))

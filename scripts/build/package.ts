@@ -12,7 +12,6 @@ import { exitWithNpm } from '../exit-with-npm.ts'
 import { bundledLicences } from './licences.ts'
 import { runMain } from '../main.ts'
 import { selectAudience } from '../deck/audience.ts'
-import { movePrivateOutputs } from './privacy/earlier-outputs.ts'
 import { closingLines } from './privacy/closing-lines.ts'
 import { compileScenarios } from '../deck/scenarios/compile.ts'
 import { checkDeck } from './check-deck.ts'
@@ -49,7 +48,6 @@ export async function bundleTo(folder: string): Promise<void> {
 async function main(): Promise<void> {
   exitWithNpm()
   selectAudience('public')
-  movePrivateOutputs()
   await checkDeck()
   await withBuiltDeck([], async deck => {
     rmSync(LIB, { recursive: true, force: true })

@@ -21,15 +21,8 @@ async function main(): Promise<void> {
   const port = parsePort(values.port)
   console.log('Démarrage…')
   // These load the simulator and the build tools, which takes a while.
-  const { movePrivateOutputs } = await import('./privacy/earlier-outputs.ts')
   const { missingUrlWarning } = await import('./public-address.ts')
   const { buildOrFallBack, newerBuild } = await import('./start/prepare.ts')
-  try {
-    movePrivateOutputs()
-  } catch (error) {
-    // Windows cannot move an open PDF, which must not keep the talk from starting.
-    console.error((error as Error).message)
-  }
   const { folder, notice } = values['no-build']
     ? await newerBuild()
     : await buildOrFallBack(values.base === undefined ? [] : ['--base', values.base])

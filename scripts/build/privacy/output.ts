@@ -15,7 +15,7 @@ import { isOversized } from '../../deck/files.ts'
 /** Anything shorter, such as « Respirer », could be in the site by chance. */
 const MIN_LETTERS = { cue: 16, line: 40 }
 
-export const CUE_MARK = /\[\/?priv(?:é|e\u0301?)\]/i
+const CUE_MARK = /\[\/?priv(?:é|e\u0301?)\]/i
 
 interface PrivateFile {
   file: string
