@@ -4,6 +4,7 @@
  * pages → components → composables → core → sim/ui → sim/run → sim/kernel.
  */
 import { worldNames } from '../../sim/run/worlds.ts'
+import { FEATURES } from '../deck/modules/features.ts'
 
 /** A layer may always import its own files. */
 export interface Layer {
@@ -26,24 +27,6 @@ export const ANY = /^/
 const WORLDS = worldNames.filter(id => id !== 'platform-etcd')
 const ENGINE = ['sim/run/', 'sim/kernel/']
 const SHARED = ['composables/', 'core/']
-
-/** The folders of `components/`. Each may import those before it. */
-export const FEATURES = [
-  'scene',
-  'windows',
-  'loading',
-  'player',
-  'site',
-  'share',
-  'figure',
-  'slide',
-  'speaker',
-  'editing',
-  'replay',
-  'article',
-  'lab',
-  'audit',
-].map(name => `components/${name}/`)
 
 /** The stages of the audit. Each may import those before it. The files at the top of `sim/audit/` run them. */
 const AUDIT_STAGES = [

@@ -2,7 +2,7 @@
 import { isAbsolute } from 'node:path'
 import type { Rolldown } from 'vite'
 import { COMPONENTS, fileOf, isKnownCode, SLIDE_MODULE } from '../../../deck/modules/known-code.ts'
-import { FEATURES } from '../../../lint/layers.ts'
+import { FEATURES } from '../../../deck/modules/features.ts'
 
 export type Module = Pick<Rolldown.ModuleInfo, 'id' | 'code' | 'importers' | 'importedIds' | 'dynamicallyImportedIds'>
 
