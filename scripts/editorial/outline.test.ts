@@ -209,3 +209,27 @@ it('fails on a misspelt click and on the click that it loses, without stopping a
   const problems = (await deckOutline(root)).problems.filter(({ message }) => message.includes('[click]'))
   expect(problems.filter(({ fatal, advisory }) => !fatal && !advisory).map(({ line }) => line)).toEqual([12, 11])
 })
+
+describe('a shortened talk', () => {
+  const deckWith = (kafkaKey: string, ownMinutes: number) =>
+    createDeck({
+      'slides.md':
+        slide('un', '', 'minutes: 19') +
+        chapter('a.md', 'chapter: Applications') +
+        slide('mienne', '', `minutes: ${ownMinutes}`),
+      'pages/a.md': slide('kafka', '', `minutes: 1\n${kafkaKey}`) + slide('suite', '', 'minutes: 1\ncut: 30'),
+    })
+
+  it('fails with the time that is too much, and the length that would fit', async () => {
+    const { problems } = await deckOutline(deckWith('', 1.5), 20)
+    expect(problems.filter(({ advisory }) => !advisory).map(formatProblem)).toEqual(matching(/1:30 de plus.*--cut 22/))
+  })
+
+  it.each([
+    ['cut: 15', 1],
+    ['hide: true', 1],
+    ['', 0],
+  ])('names the chapter that it loses when its last slide has %j', async (key, count) => {
+    expect(await problemsAbout(/chapitre.*Applications/, deckWith(key, 1), 20)).toHaveLength(count)
+  })
+})

@@ -40,7 +40,13 @@ import { checkPageSyntax } from './page-syntax.ts'
 import { listProblems, summarizeProblems } from '../deck/report.ts'
 import { checkSlideMarkup } from './slide-markup.ts'
 import { formatSpeech } from './speech.ts'
-import { checkChapterOrder, checkPublishedNotes, checkRemovedProducts, checkRewrittenSlides } from './stale-text.ts'
+import {
+  checkChapterOrder,
+  checkCutChapters,
+  checkPublishedNotes,
+  checkRemovedProducts,
+  checkRewrittenSlides,
+} from './stale-text.ts'
 import { checkStatedResults } from './stated-results.ts'
 import { checkCutTerms } from './terms.ts'
 import { checkTransitions } from './transitions.ts'
@@ -73,7 +79,7 @@ export async function outlineOf(deck: SourceDeck, root: string, cut: number | un
     ...checkNoteMarks(allSlides, root),
     ...checkNoteClicks(slides),
     ...checkTransitions(deck),
-    ...(cut === undefined ? [] : checkCutTerms(deck, allSlides, root, cut)),
+    ...(cut === undefined ? [] : [...checkCutChapters(deck), ...checkCutTerms(deck, allSlides, root, cut)]),
     ...checkChoices(deck.slides),
     ...(await checkFocusNames(slides, root)),
     ...checkIcons(slides),

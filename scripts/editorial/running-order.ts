@@ -208,7 +208,9 @@ function checkLength(
   const totalText = `le total fait ${roundedTimerText(seconds)}, soit ${roundedTimerText(Math.abs(excessSeconds))} de ${excessSeconds > 0 ? 'plus' : 'moins'} que ${roundedTimerText(target)}`
   if (cut !== undefined) {
     if (excessSeconds > 0)
-      report(`${totalText} : tout ce qui pouvait sauter est retiré ; donnez un « cut » à d’autres diapositives`)
+      report(
+        `${totalText}, et il ne reste que des diapositives sans « cut » ni « optional » : écrivez « cut: ${cut} » dans l’en-tête de celles que vous retirez, ou demandez --cut ${Math.ceil(seconds / 60)}`,
+      )
     else if (-excessSeconds > target * CUT_TOLERANCE) report(totalText, undefined, ADVICE)
     return
   }

@@ -2,8 +2,9 @@
 import { spawnSync } from 'node:child_process'
 import { basename } from 'node:path'
 import { parseSync } from '@slidev/parser/core'
+import { uniqBy } from 'es-toolkit/array'
 import { countWords } from '../../core/notes/click-durations.ts'
-import type { Problem, SourceSlide } from '../deck/deck.ts'
+import type { Problem, SourceDeck, SourceSlide } from '../deck/deck.ts'
 import { speechByClick } from '../../core/notes/by-click.ts'
 import { isPublic } from '../deck/audience.ts'
 import { splitWritten } from '../deck/reading/written.ts'
@@ -40,6 +41,18 @@ export function checkRemovedProducts([cover]: readonly SourceSlide[], { shown }:
       ...(headingOffset < 0 ? [] : [adviceAt(summary, headingOffset, message('la fiche'))]),
       ...(isInShortAnswer ? [adviceAt(cover, cover.raw.indexOf(product), message('la réponse courte'))] : []),
     ]
+  })
+}
+
+/** The opening announces the chapters. A speaker's own `cut` or `hide` can leave one without a slide. */
+export function checkCutChapters({ slides, cutSlides }: SourceDeck): Problem[] {
+  const kept = slides.map(({ frontmatter }) => frontmatter.chapter)
+  const lost = cutSlides.filter(
+    ({ frontmatter: { chapter, appendix } }) => chapter && !appendix && !kept.includes(chapter),
+  )
+  return uniqBy(lost, ({ frontmatter }) => frontmatter.chapter).map(({ file, line, frontmatter }) => {
+    const message = `le chapitre « ${frontmatter.chapter} » n’a plus de diapositive dans cette version : gardez-en une, ou relisez les notes qui l’annoncent`
+    return { file, line, message, advisory: true }
   })
 }
 

@@ -72,6 +72,19 @@ it.each([
   failOnProblems(missing, `Give these slides a “cut:” under ${shortest}, or shorten the others.`)
 })
 
+it.each([0.5, 1, 3, 10, 30])(
+  'keeps each topic and the cut link beside %d minutes of a speaker’s own slides',
+  minutes => {
+    const withOwn = [...plan, { alias: 'own', ...timingOf({ minutes }) }]
+    const missing = [20, 21, 25, 30, 40, 51].flatMap(cut =>
+      slidesCutFrom(withOwn, cut)
+        .filter(({ alias }) => [...TOPICS, 'a-vous'].includes(alias))
+        .map(({ alias }) => `--cut ${cut}: ${alias}`),
+    )
+    failOnProblems(missing, 'Remove their “cut:” and “optional:”: the guide says that they always stay.')
+  },
+)
+
 it('drops none of the speakers’ outline on stage while added slides can save the time', () => {
   const dropped = plan.flatMap((_, begunCount) => {
     const added = slidesToDrop(plan, Infinity, begunCount).filter(slide => !isRequested(slide))
