@@ -1,6 +1,6 @@
 /** Every slide of the project's files, whichever version of the talk is being checked. */
-import { readFileSync } from 'node:fs'
-import { join, relative, sep } from 'node:path'
+import { readFileSync, statSync } from 'node:fs'
+import { dirname, join, relative, sep } from 'node:path'
 import { load, parse } from '@slidev/parser/fs'
 import type { SourceSlideInfo } from '@slidev/types'
 import { oncePerBuild } from './once-per-build.ts'
@@ -34,12 +34,13 @@ export const readAllSlides = oncePerBuild(async (root: string): Promise<AllSlide
   return { shown, hidden, imports: others.filter(({ imports }) => imports) }
 })
 
-async function readChapter(root: string, { frontmatter }: SourceSlideInfo): Promise<SourceSlideInfo[]> {
-  const path = join(root, String(frontmatter.src).split('#')[0])
-  try {
-    return (await parse(readFileSync(path, 'utf8'), path)).slides
-  } catch {
-    // A hidden chapter may have been deleted since.
-    return []
-  }
+/** @param readPaths the files that lead to this one, which may import one of them again */
+async function readChapter(root: string, from: SourceSlideInfo, readPaths: string[] = []): Promise<SourceSlideInfo[]> {
+  const [src] = String(from.frontmatter.src).split('#')
+  const path = join(src.startsWith('/') ? root : dirname(from.filepath), src)
+  // A hidden chapter may have been deleted since.
+  if (!statSync(path, { throwIfNoEntry: false })?.isFile() || readPaths.includes(path)) return []
+  const { slides } = await parse(readFileSync(path, 'utf8'), path)
+  const imports = slides.filter(({ frontmatter }) => frontmatter.src)
+  return slides.concat(...(await Promise.all(imports.map(slide => readChapter(root, slide, [...readPaths, path])))))
 }

@@ -233,3 +233,38 @@ describe('a shortened talk', () => {
     expect(await problemsAbout(/chapitre.*Applications/, deckWith(key, 1), 20)).toHaveLength(count)
   })
 })
+
+describe('a file of pages/', () => {
+  const unimportedIn = async (slides: string, files: Files) => {
+    const { problems } = await deckOutline(createDeck({ 'slides.md': slide('un') + slides, ...files }))
+    return problems.filter(({ message, advisory }) => message.includes('importe') && !advisory).map(({ file }) => file)
+  }
+
+  it('fails the outline if nothing imports it, even through another such file', async () => {
+    const files = {
+      'pages/10-decision.md': slide('decision'),
+      'pages/10-ouverture.md': `${slide('merci')}---\nsrc: ./à moi/on recrute.md\n---\n`,
+      'pages/à moi/on recrute.md': slide('on-recrute'),
+    }
+    expect(await unimportedIn(chapter('10-decision.md', '# src: ./pages/10-ouverture.md'), files)).toEqual([
+      'pages/10-ouverture.md',
+      'pages/à moi/on recrute.md',
+    ])
+  })
+
+  it.each([
+    ['in part', chapter('a.md#2')],
+    ['by a hidden chapter', chapter('a.md', 'hide: true')],
+    ['from the root', '---\nsrc: /pages/a.md\ndisabled: true\n---\n'],
+    ['as a listing', slide('deux', '<<< @/pages/a.md\n\n<<< ./pages/suite/b.md')],
+  ])('may be imported %s, and backups and other files are ignored', async (_, slides) => {
+    const files = {
+      'pages/a.md': `${slide('a')}---\nsrc: ./suite/b.md\n---\n`,
+      'pages/suite/b.md': `${slide('b')}---\nsrc: ../a.md\nhide: true\n---\n`,
+      'pages/a.md.orig': '',
+      'pages/._a.md': '',
+      'pages/cas.yaml': '',
+    }
+    expect(await unimportedIn(slides, files)).toEqual([])
+  })
+})

@@ -50,6 +50,7 @@ import {
 import { checkStatedResults } from './stated-results.ts'
 import { checkCutTerms } from './terms.ts'
 import { checkTransitions } from './transitions.ts'
+import { checkUnimportedPages } from './unimported-pages.ts'
 
 export const CUT_HEADING = 'Retirées de cette version :'
 
@@ -68,6 +69,7 @@ export async function outlineOf(deck: SourceDeck, root: string, cut: number | un
   if (syntaxProblems.some(({ fatal }) => fatal)) return { ...order, problems: syntaxProblems }
   const all = [
     ...syntaxProblems,
+    ...checkUnimportedPages(allSlides, root),
     ...checkSlideMarkup(allSlides, root),
     ...checkPrivateMarks(allSlides, root),
     ...errors.map(error => ({ ...error, fatal: true })),
