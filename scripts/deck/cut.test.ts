@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { createDeck } from '../../tests/support/deck-files.ts'
 import { selectCut, selectedCut } from './cut.ts'
 import { readDeck } from './deck.ts'
 
@@ -24,6 +25,12 @@ it.each([
   writeFileSync(join(root, 'slides.md'), '# A\n\n---\ncut: 45\n---\n# B\n\n---\nsrc: ./page.md\ncut: 20\n---\n')
   writeFileSync(join(root, 'page.md'), '# C\n\n---\ncut: 30min\n---\n# D\n')
   expect((await readDeck(root, cut)).slides.map(({ title }) => title).join('')).toBe(titles)
+})
+
+it('keeps the slides that have neither “cut” nor “optional”, even if they do not fit', async () => {
+  const slides = ['# A', '---\nminutes: 20\n---\n# B', '---\nminutes: 1\ncut: 9\n---\n# C', '---\nminutes: 1\n---\n# D']
+  const deck = await readDeck(createDeck({ 'slides.md': slides.join('\n\n') }), 20)
+  expect(deck.slides.map(({ title }) => title).join('')).toBe('ABD')
 })
 
 it('accepts only a number of minutes', () => {

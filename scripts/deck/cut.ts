@@ -47,8 +47,10 @@ function findExcess({ slides, headmatter }: Deck, minutes: number): SlideInfo[] 
     const cuts = [slide.source, ...(slide.importChain ?? [])].flatMap(
       each => parseFrontmatter(each.frontmatter).cut ?? [],
     )
+    // Even a `cut` of 0 would let a slide go when time is short.
+    const cut = cuts.length > 0 ? Math.max(...cuts) : undefined
     const frontmatter = parseFrontmatter({ ...(headmatter.defaults as object), ...slide.frontmatter })
-    return { slide, alias: frontmatter.routeAlias ?? '', ...timingOf(frontmatter), cut: Math.max(0, ...cuts) }
+    return { slide, alias: frontmatter.routeAlias ?? '', ...timingOf(frontmatter), cut }
   })
   return slidesCutFrom(timedSlides, minutes).map(({ slide }) => slide)
 }
