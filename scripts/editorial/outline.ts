@@ -50,6 +50,7 @@ import {
 import { checkStatedResults } from './stated-results.ts'
 import { checkCutTerms } from './terms.ts'
 import { checkTransitions } from './transitions.ts'
+import { checkRecoveries } from './unfenced-recovery.ts'
 import { checkUnimportedPages } from './unimported-pages.ts'
 
 export const CUT_HEADING = 'Retirées de cette version :'
@@ -84,6 +85,7 @@ export async function outlineOf(deck: SourceDeck, root: string, cut: number | un
     ...(cut === undefined ? [] : [...checkCutChapters(deck), ...checkCutTerms(deck, allSlides, root, cut)]),
     ...checkChoices(deck.slides),
     ...(await checkFocusNames(slides, root)),
+    ...(await checkRecoveries(slides, root)),
     ...checkIcons(slides),
     ...(await checkDiagrams(slides)),
     ...(await checkFont(headmatter, root)),

@@ -30,7 +30,8 @@ story:
     cue: "x = 2 est commitée, le client a reçu « OK ». Tout s’éteint aussitôt."
 
   - plus: 1s
-    act: { type: etcdctl, client: ops, line: etcd --name m3 --data-dir /var/lib/etcd --force-new-cluster }
+    act: { type: fence-site, site: A }
+  - act: { type: etcdctl, client: ops, line: etcd --name m3 --data-dir /var/lib/etcd --force-new-cluster }
   - event: role-changed
     where: { member: m3, to: leader }
     plus: 20ms

@@ -23,6 +23,7 @@ story:
 
   - plus: 100ms
     act: { type: lose-site, site: A }
+  - act: { type: fence-site, site: A }
   - plus: 100ms
     act: { type: crash, member: m3 }
   - plus: 500ms
