@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { mentionedAliases, noteForSlides, noteForSpeakers, noteWithoutAbsentSlides } from './conditions.ts'
+import { mentionedAliases, noteForCut, noteForSlides, noteForSpeakers, noteWithoutAbsentSlides } from './conditions.ts'
 
 const said = (note: string, ...shown: string[]) => noteForSlides(note, new Set(shown))
 
@@ -31,6 +31,17 @@ it.each([
   ['[privé]1[sans solo]2[/sans][/privé]', '[privé]1[/privé]', '[privé]12[/privé]'],
 ])('words “%s” for one speaker and for two', (note, solo, pair) => {
   expect([noteForSpeakers(note, true), noteForSpeakers(note, false)]).toEqual([solo, pair])
+})
+
+it.each([
+  ['a slide', 'si a', 'si', (note: string) => said(note)],
+  ['a slide that is not built', 'si a', 'si', (note: string) => noteWithoutAbsentSlides(note, new Set())],
+  ['the speakers', 'si solo', 'si', (note: string) => noteForSpeakers(note, false)],
+  ['the length', 'min 30', 'min', (note: string) => noteForCut(note, 20)],
+])('removes the whole line of a passage that depends on %s, and keeps the paragraphs', (_, open, close, resolve) => {
+  const line = `[${open}] [B] Dropped. [/${close}]`
+  expect(resolve(`One.\n${line}\n${line} \r\nTwo.\n${line}\n\nThree.`)).toBe('One.\nTwo.\n\nThree.')
+  expect(resolve(`One. ${line}\nTwo.`)).toBe('One. \nTwo.')
 })
 
 it('finds the slides that are mentioned aloud', () => {

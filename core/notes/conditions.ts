@@ -24,7 +24,7 @@ export function noteForSlides(note: string, shownAliases: Pick<ReadonlySet<strin
     if (!isSaidWith(passage, shownAliases)) return clickMarkOf(passage)
     return startsWithPaired(passage, 'si', 'sans') ? passage.text : sourceOf([passage])
   })
-  return withoutEmptyBlocks(said.join(''))
+  return withoutEmptyBlocks(joinSaid(said))
 }
 
 /** Whether the `[si]` and `[sans]` conditions of a passage hold when these slides are shown. */
@@ -39,10 +39,11 @@ export function noteForCut(note: string, talkMinutes = Infinity): string {
   const fails = (condition: Condition) =>
     'minutes' in condition &&
     (condition.keyword === 'min' ? talkMinutes < condition.minutes : talkMinutes > condition.minutes)
-  return parseNote(note)
-    .filter(({ conditions }) => !conditions.some(fails))
-    .map(passage => (startsWithPaired(passage, 'min', 'max') ? passage.text : sourceOf([passage])))
-    .join('')
+  const said = parseNote(note).map(passage => {
+    if (passage.conditions.some(fails)) return ''
+    return startsWithPaired(passage, 'min', 'max') ? passage.text : sourceOf([passage])
+  })
+  return joinSaid(said)
 }
 
 /** The notes as one speaker, or a pair, says them. A condition that still depends on a slide keeps its marks. */
@@ -69,15 +70,26 @@ function resolveConditions(
   isPresent: boolean,
 ): string {
   let previousCount = 0
-  return parseNote(note)
-    .map(passage => {
-      const decided = passage.conditions.filter(condition => 'aliases' in condition && isDecided(condition.aliases))
-      const startsWithDecidedMark = decided.length !== previousCount
-      previousCount = decided.length
-      if (decided.some(({ keyword }) => (keyword === 'si') !== isPresent)) return clickMarkOf(passage)
-      return startsWithDecidedMark ? passage.text : sourceOf([passage])
-    })
-    .join('')
+  const said = parseNote(note).map(passage => {
+    const decided = passage.conditions.filter(condition => 'aliases' in condition && isDecided(condition.aliases))
+    const startsWithDecidedMark = decided.length !== previousCount
+    previousCount = decided.length
+    if (decided.some(({ keyword }) => (keyword === 'si') !== isPresent)) return clickMarkOf(passage)
+    return startsWithDecidedMark ? passage.text : sourceOf([passage])
+  })
+  return joinSaid(said)
+}
+
+/**
+ * A passage that had its line to itself takes that line with it, since an empty line would end the paragraph.
+ *
+ * @param texts one for each passage, empty if it is not said
+ */
+function joinSaid(texts: readonly string[]): string {
+  return texts.reduce((said, text, i) => {
+    const followsEmptiedLine = texts[i - 1] === '' && (said === '' || said.endsWith('\n'))
+    return said + (followsEmptiedLine ? text.replace(/^[ \t]*\r?\n/, '') : text)
+  }, '')
 }
 
 /** The slides that these notes speak of aloud, in a `[si]` passage. */
