@@ -1,6 +1,6 @@
 /** Wherever the talk says when to stretch a cluster, it gives the same conditions. */
 import { readFileSync } from 'node:fs'
-import { it } from 'vitest'
+import { expect, it } from 'vitest'
 import { frameAt } from '../../../core/drawing/picture.ts'
 import { ROOT } from '../../../scripts/deck/deck.ts'
 import { readDrawing } from '../../../scripts/deck/drawings/files.ts'
@@ -33,7 +33,6 @@ it.each([
   ['the drawing', labelsOf(decisions[0].things)],
   ['the drawing on a phone', labelsOf(decisions[1].things)],
   ['the drawing’s alt', picture.alt],
-  ['the speech of on-etire', textOf('on-etire', 'note')],
   ['the text of on-etire', textOf('on-etire', 'written')],
   ['the alt of merci', textOf('merci', 'alt')],
   ['the article’s opening', textOf('accueil', 'written')],
@@ -48,6 +47,12 @@ it.each([
     Object.entries(CONDITIONS).flatMap(([name, pattern]) => (pattern.test(text) ? [] : name)),
     'Add these conditions there, or change the decision everywhere.',
   )
+})
+
+it('says the three outcomes aloud, in the drawing’s order, and leaves the thresholds to the drawing', () => {
+  const speech = textOf('on-etire', 'note')
+  expect(speech).toMatch(/copie de la base[^]*trois zones[^]*témoin[^]*stockage synchrone[^]*un cluster par site/)
+  expect(speech).not.toMatch(/millisecondes/)
 })
 
 it('asks for as many « oui » as there are questions about two sites', () => {

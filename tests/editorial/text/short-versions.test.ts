@@ -10,12 +10,12 @@ import { failOnProblems } from '../report.ts'
 /** Words of the speech that announce or recall another slide, and the slides of which one must then be shown. */
 const REFERENCES: [RegExp, ...string[]][] = [
   [/on y revient à la fin/, 'onze-heures'],
-  [/(?:panne de|production de|comme à) onze heures/, 'site-eteint'],
+  [/(?:panne de|production de|notre cas à) onze heures/, 'site-eteint'],
   [/il suffit de la redémarrer en face|j’achète la licence/, 'trois-hyperviseurs', 'trois-zero'],
-  [/notre snapshot de VM|Cette fois, sur le site B|l’hyperviseur relançait ma VM/, 'trois-hyperviseurs'],
+  [/notre snapshot de VM|retenu la leçon|l’hyperviseur relançait ma VM/, 'trois-hyperviseurs'],
   [/mon 3\/0|de mon opérateur/, 'trois-zero'],
   [/Gardez votre pari en tête/, 'trois-sites'],
-  [/notre pari|mon pari|Tu as gagné|Pari gagné|Je maintiens|c’est pareil/, 'faites-vos-jeux'],
+  [/notre pari|mon pari|Pari gagné|Je maintiens|c’est pareil/, 'faites-vos-jeux'],
   [/si elle a vraiment la poisse/, 'leader-perdu'],
   [/revoilà le split brain/, 'split-brain'],
   [/Heureusement, ça se soigne/, 'a-vous'],
@@ -28,7 +28,7 @@ const ADVISED: [RegExp, string][] = [
   [/Kafka/, 'kafka'],
   [/Elasticsearch/, 'elasticsearch'],
   [/témoin/, 'bascule-vm'],
-  [/dix millisecondes/, 'trois-zones'],
+  [/trois zones/, 'trois-zones'],
   [/un cluster par site/, 'deux-clusters'],
 ]
 const CLOSING_SLIDES = ['on-etire', 'merci']
@@ -37,14 +37,29 @@ const SELF_EXPLANATORY = ['a-vous', 'bascule-vm', 'trois-zones', 'deux-clusters'
 
 /** Each condition of the final rule, and the words that give its reason. */
 const REASONS = {
-  'a third site': /répartitions qui tiennent partout ont une voix ailleurs/,
-  'within 10 ms': /chaque écriture attend sa voix|Dès qu’un deuxième membre l’a écrite/,
+  'a third site': /perdre n’importe lequel, il faut une voix sur un troisième site/,
+  'within 10 ms': /chaque écriture attend sa voix/,
   'a copy of the database there': /(?:ne perdre aucun achat|ne rien perdre)[^]*copie de la base/,
   'two sites within 5 ms': /chaque écriture traverse le lien/,
   'VMs that restart by themselves': /je ne touche à rien[^]*relance mes VM/,
   'a synchronous storage': /vrais disques, dernière écriture comprise/,
   'its witness': /départager les deux côtés|Si les deux côtés continuaient/,
 }
+
+/** What the speech calls by its name, whenever that slide is shown. */
+const NAMES = [
+  ['latence', 'bascule-vm'],
+  ['vSAN', 'bascule-vm'],
+  ['vSphere HA', 'bascule-vm'],
+  ['PostgreSQL', 'a-vous'],
+  ['CloudNativePG', 'a-vous'],
+  ['trafficDistribution', 'a-vous'],
+  ['force-new-cluster', 'survivant'],
+  ['bump-revision', 'snapshot-etcd'],
+  ['out-of-service', 'trois-classes'],
+  ['topologySpreadConstraints', 'topologie'],
+  ['allocation awareness', 'elasticsearch'],
+]
 
 const { slides } = await readDeck()
 const plan = slides.map(({ frontmatter, uncutNote = '' }) => ({
@@ -125,9 +140,29 @@ it('ends Kafka on its answer for three sites', () => {
 it('never leaves the room with one setting for the cut link', () => {
   const problems = wholeVersions.flatMap(({ name, speeches }) => {
     const { said } = speeches.findLast(({ alias }) => ['a-vous', 'conditions'].includes(alias))!
-    return /ne suffit pas|d’autres réglages/.test(said) ? [] : name
+    return /ne suffit pas[^]*base synchrone[^]*VIP/.test(said) ? [] : name
   })
-  failOnProblems([...new Set(problems)], 'Say that keeping requests in their zone is not enough, as the text does.')
+  failOnProblems(
+    [...new Set(problems)],
+    'Say that keeping requests in their zone is not enough, and what else it takes.',
+  )
+})
+
+it('gives the remedy in the choice that loses purchases', () => {
+  const problems = wholeVersions.flatMap(({ name, speeches }) => {
+    const { said } = speeches.find(({ alias }) => alias === 'a-vous')!
+    return /sera perdu[^[]*base synchrone[^[]*VIP/.test(said) ? [] : name
+  })
+  failOnProblems([...new Set(problems)], 'Say the remedy of public/reglages/ in the passage of “isoler-a”.')
+})
+
+it('names the settings and products that a listener will look up', () => {
+  const problems = wholeVersions.flatMap(({ name, aliases, speeches }) =>
+    NAMES.filter(([, alias]) => aliases.has(alias))
+      .filter(([word]) => !speeches.some(({ said }) => said.includes(word)))
+      .map(([word]) => `${name}: ${word}`),
+  )
+  failOnProblems([...new Set(problems)], 'Say these names on their slide, or in a [sans …] line if it can be cut.')
 })
 
 it('has time for the words that replace its cut slides', () => {

@@ -14,7 +14,7 @@ import { failOnProblems } from '../report.ts'
 /** The words of the glossary that someone who operates Kubernetes knows. */
 const KNOWN = [
   ...['API', 'bare metal', 'bascule', 'control plane', 'DNS', 'domaine de panne', 'HA', 'hyperviseur'],
-  ...['kubelet', 'load balancer', 'majorité', 'nœud', 'pod', 'snapshot', 'StatefulSet', 'VM'],
+  ...['kubelet', 'load balancer', 'majorité', 'nœud', 'pod', 'snapshot', 'StatefulSet', 'taint', 'VM'],
 ]
 /** « un témoin, dont on reparlera » */
 const ANNOUNCED = ['trois-hyperviseurs: témoin']
