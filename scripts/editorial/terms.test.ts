@@ -29,8 +29,11 @@ describe('a term whose slide is cut', () => {
     },
   )
 
-  it('is explained for the rest of the talk by a sentence that replaces its slide', () => {
-    expect(unexplainedIn('Le réplica[sans base], une copie,[/sans] attend.', 'Revoici le réplica.')).toEqual([])
+  it.each([
+    'Regardez.\n[sans base] Le réplica est une copie. [/sans]\nLe réplica attend.',
+    'Le réplica[sans base], une copie,[/sans] attend.',
+  ])('is explained for the rest of the talk by: %s', note => {
+    expect(unexplainedIn(note, 'Revoici le réplica.')).toEqual([])
   })
 })
 

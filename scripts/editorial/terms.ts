@@ -2,7 +2,8 @@
  * Finds the terms that the room hears before their explanation.
  *
  * One slide explains each term, and says so with `introduces:`. Where that slide is cut, another can explain the term
- * in a sentence that has a `[sans]` passage for it: « son journal[sans ecriture], la liste de ses écritures[/sans] ».
+ * in a sentence that is, or that holds, a `[sans]` passage for it: « [sans ecriture] Voici son journal, la liste de ses
+ * écritures. [/sans] ».
  */
 import { uniqBy } from 'es-toolkit/array'
 import { createTermFinder, type TermFinder } from '../../core/article/markup.ts'
@@ -57,7 +58,7 @@ export function checkCutTerms(deck: SourceDeck, { shown }: AllSlides, root: stri
     file,
     line,
     advisory: true,
-    message: `« ${term} » est dit ici, mais cette version retire « ${alias} », qui l’explique : dites ce que c’est, entre [sans ${alias}] et [/sans]`,
+    message: `« ${term} » est dit ici, mais cette version retire « ${alias} », qui l’explique : expliquez-le avant, sur une ligne [sans ${alias}] … [/sans]`,
   }))
 }
 

@@ -37,6 +37,7 @@ const PLACES: [RegExp, string, Paste][] = [
   [/^labels:/, PAGE, after(/^routeAlias: contexte\n/m)],
   [/^ {2}- name:/, 'scenarios/07-troisieme-voix/room-chooses.yaml', append],
   [/^\[choix/, THIRD_VOTE, after(/[^]*\[\/choix\]\n\n/)],
+  [/^\[B\]/, PAGE, after(/^routeAlias: site-eteint\n[^]*?^<!--\n/m)],
   [/^scenario:/, THIRD_VOTE, replaceScenario],
   [/^title:/, 'scenarios/chez-nous/notre-nuit.yaml', append],
   [/^(?:caption|steps):/, 'drawings/chez-nous.yaml', append],
