@@ -10,9 +10,9 @@ import { failOnProblems } from '../report.ts'
 /** Words of the speech that announce or recall another slide, and the slides of which one must then be shown. */
 const REFERENCES: [RegExp, ...string[]][] = [
   [/on y revient à la fin/, 'onze-heures'],
-  [/(?:panne de|production de|notre cas à) onze heures/, 'site-eteint'],
+  [/(?:panne de|production de|Comme à) onze heures/, 'site-eteint'],
   [/il suffit de la redémarrer en face|j’achète la licence/, 'trois-hyperviseurs', 'trois-zero'],
-  [/notre snapshot de VM|retenu la leçon|l’hyperviseur relançait ma VM/, 'trois-hyperviseurs'],
+  [/notre snapshot de VM|Cette fois, sur le site B|l’hyperviseur relançait ma VM/, 'trois-hyperviseurs'],
   [/mon 3\/0|de mon opérateur/, 'trois-zero'],
   [/Gardez votre pari en tête/, 'trois-sites'],
   [/notre pari|mon pari|Pari gagné|Je maintiens|c’est pareil/, 'faites-vos-jeux'],
