@@ -48,6 +48,7 @@ export function normalize(schema: v.GenericSchema, value: unknown, context: Norm
 
 /** Returns the only name that matches, ignoring case and separators; otherwise the input. */
 export function matchName(inputName: string, names: readonly string[]): string {
+  if (names.includes(inputName)) return inputName
   const matches = names.filter(name => canonicalName(name) === canonicalName(inputName))
   return matches.length === 1 ? matches[0] : inputName
 }
