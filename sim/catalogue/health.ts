@@ -1,6 +1,6 @@
 /** Reads from a view what an outcome records. The lab's picture reads the API and the loss here too. */
 import type { FleetView } from '../worlds/fleet/view.ts'
-import type { PlatformView } from '../worlds/platform/view.ts'
+import type { HealthView, PlatformView } from '../worlds/platform/view.ts'
 import type { Chance } from './endings.ts'
 import type { LastingOutage, Outcome, Phase } from './outcome.ts'
 
@@ -13,7 +13,7 @@ export interface Health extends Pick<Outcome, 'lost' | 'databaseLoss'> {
 }
 
 /** It is `slow` while some of its requests fail or stall, or no controller runs. */
-export function apiLevelOf({ controlPlane: { answers, isDisrupted, holder } }: PlatformView): 'up' | 'slow' | 'down' {
+export function apiLevelOf({ controlPlane: { answers, isDisrupted, holder } }: HealthView): 'up' | 'slow' | 'down' {
   if (!answers) return 'down'
   return isDisrupted || holder === '' ? 'slow' : 'up'
 }
@@ -26,19 +26,19 @@ export const isApiShownDisrupted = ({ controlPlane: { answers, isDisrupted, down
   answers && isDisrupted && !service && downtime < ELECTION_LIMIT_MICROS
 
 /** The platform gives replicas no lag, so it is inferred from the promotion of an asynchronous one. */
-export function databaseLossOf({ service, managedDatabase }: PlatformView): 'none' | 'lag' | 'writes' {
+export function databaseLossOf({ service, managedDatabase }: HealthView): 'none' | 'lag' | 'writes' {
   if (service !== null && service.lost > 0) return 'writes'
   return managedDatabase && managedDatabase.promotionCount > 0 && !managedDatabase.isSynchronous ? 'lag' : 'none'
 }
 
 const servedOf = (served: number, failed: number) => (failed === 0 ? 'all' : served > 0 ? 'some' : 'none')
 
-const votersOf = ({ sites, vms }: PlatformView) =>
+const votersOf = ({ sites, vms }: HealthView) =>
   sites.map(
     ({ name }) => vms.filter(vm => vm.site === name && vm.role === 'control-plane' && vm.status === 'running').length,
   )
 
-export function healthOf(view: View): Health {
+export function healthOf(view: HealthView | FleetView): Health {
   if ('clusters' in view) return fleetHealthOf(view)
   const { service, entryPoint, recoveries } = view
   return {
@@ -58,13 +58,13 @@ export function healthOf(view: View): Health {
 }
 
 /** When the API returns, the operator may see a stopped primary before any controller takes it out of its Service. */
-function mayOperatorAct({ managedDatabase, primary, controlPlane }: PlatformView): boolean {
+function mayOperatorAct({ managedDatabase, primary, controlPlane }: HealthView): boolean {
   if (!managedDatabase || controlPlane.up < controlPlane.quorum) return false
   return !managedDatabase.primaries.includes(primary) || managedDatabase.stopping.includes(primary)
 }
 
 /** A has lost B's API server, and may have another. Without any, its primary stops whichever one it was using. */
-function mayConnectionMatter(view: PlatformView): boolean {
+function mayConnectionMatter(view: HealthView): boolean {
   const [a, b, ...others] = view.sites
   const isReachedFromA = ({ name, lost }: typeof a) => !lost && !isCut(view, a.name, name)
   if (a.lost || !b || isReachedFromA(b)) return false
@@ -111,7 +111,7 @@ export function lastingOutageOf(view: View): LastingOutage | undefined {
   }
 }
 
-const isCut = ({ links }: PlatformView, a: string, b: string) =>
+const isCut = ({ links }: HealthView, a: string, b: string) =>
   links.some(({ from, to, cut }) => cut && ((from === a && to === b) || (from === b && to === a)))
 
 function reachableVotesOf(view: PlatformView): number {

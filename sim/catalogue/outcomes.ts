@@ -8,7 +8,8 @@ import { SECOND, type Micros } from '../kernel/time.ts'
 import { rowAt } from '../kernel/trace.ts'
 import { createEngine, runUntil, type AnyWorld, type Engine } from '../kernel/world.ts'
 import { withoutChoices } from '../run/choices.ts'
-import { frameAt, openRun, playStory } from '../run/run.ts'
+import { advanceStory, recordExactly } from '../run/recorder.ts'
+import { frameAt, openRun } from '../run/run.ts'
 import type { Scenario } from '../run/scenario.ts'
 import { loadWorld } from '../run/worlds.ts'
 import { DEFAULT_DNS_TTL, type PlatformDescription } from '../worlds/platform/description.ts'
@@ -115,11 +116,11 @@ export function faultsOf(scenario: Scenario, failure: Failure): Action[] {
 /** The story's first action is the failure, and the others are a person's. */
 function measureStory(world: AnyWorld, scenario: Scenario): Outcome {
   const run = openRun(world, scenario)
-  const end = playStory(run)
-  const [loss, ...repairs] = run.actions
-  const samples = Array.from({ length: Math.floor((end - loss.at) / SECOND) + 1 }, (_, second) =>
-    healthOf(frameAt<View>(run, loss.at + second * SECOND).view),
-  )
+  while (run.actions.length === 0) advanceStory(run)
+  const samples: Health[] = []
+  // Reading the recorder saves playing the story a second time.
+  for (let at = run.actions[0].at; recordExactly(run, at); at += SECOND) samples.push(healthIn(run.recorder))
+  const [, ...repairs] = run.actions
   const outage = lastingOutageOf(frameAt<View>(run, repairs[0].at - SECOND).view)
   const outcome = outcomeOf(samples)
   return {
@@ -151,10 +152,12 @@ function watchUnattended(engine: Engine, scenario: Scenario, failure: Failure, v
     samples.slice(-60).every(health => works(health, 'api') && works(health, 'shop') && !health.mayDecide.operator)
   while (samples.length <= maxSeconds && !hasRecovered()) {
     runUntil(engine, FAULT_TIME + samples.length * SECOND)
-    samples.push(healthOf(world.view(engine.state, engine.kernel)))
+    samples.push(healthIn(engine))
   }
   return samples
 }
+
+const healthIn = ({ world, state, kernel }: Engine) => healthOf((world.healthView ?? world.view)(state, kernel) as View)
 
 /** @param samples one per second, from the failure */
 function outcomeOf(samples: readonly Health[]): Outcome {

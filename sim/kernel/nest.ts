@@ -76,6 +76,9 @@ export function nestedKernel(
 /** Converts a queue entry to the inner world's numbering; null if it belongs to the outer world. */
 export function toNestedEntry({ kindOffset, ownerOffset }: Nest, entry: Scheduled): Scheduled | null {
   if (entry.kind < kindOffset) return null
+  const { at, seq, kind, incarnation, body, from, sentAt } = entry
   // `NOBODY` marks an entry that belongs to no process. It is not an index, so it takes no offset.
-  return { ...entry, kind: entry.kind - kindOffset, owner: entry.owner === NOBODY ? NOBODY : entry.owner - ownerOffset }
+  const owner = entry.owner === NOBODY ? NOBODY : entry.owner - ownerOffset
+  // A spread would give the copy another hidden class than the queue's entries, which slows every handler.
+  return { at, seq, kind: kind - kindOffset, owner, incarnation, body, from, sentAt }
 }

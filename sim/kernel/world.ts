@@ -156,6 +156,8 @@ export interface World<Description, State, Action, View> {
   /** Called when an entry is due for a paused process. Returns the entry to keep (the default), or null to drop it. */
   deferWhilePaused?(state: State, kernel: Kernel, entry: Scheduled): Scheduled | null
   view(state: State, kernel: Kernel): View
+  /** The part of `view` that the comparison reads at every second. Omitted if the whole view is cheap enough. */
+  healthView?(state: State, kernel: Kernel): unknown
   /** How playback slows down for an event; null if it does not. */
   slowMotionOf(code: number, fields: ArrayLike<number>): SlowMotion | null
   /**

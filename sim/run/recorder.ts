@@ -33,11 +33,20 @@ export function advance(run: Run, until: Micros | 'end'): boolean {
   return false
 }
 
-export function advanceStory(run: Run): void {
+/** Records up to an instant and no further, with the steps that are due by then. False if the run ends before it. */
+export function recordExactly(run: Run, at: Micros): boolean {
+  while (!run.isStoryOver) if (advanceStory(run, at)) return true
+  if (at > endTimeOf(run)) return false
+  while (!advanceLog(run, at));
+  return true
+}
+
+/** Records one batch of the story. Returns true if it has reached `until`, and no step is due by then. */
+export function advanceStory(run: Run, until = Infinity): boolean {
   const step = run.scenario.story[run.stepIndex]
   if (step === undefined) {
     run.isStoryOver = true
-    return
+    return false
   }
   const { kernel } = run.recorder
   const firstUserActionAt = run.log[0]?.at ?? Infinity
@@ -47,13 +56,16 @@ export function advanceStory(run: Run): void {
     // The user acts before this step, which drops the rest of the story.
     run.isStoryOver = true
   } else if (dueAt < 0) {
+    if (kernel.now >= until && nextDueTime(kernel.queue) > until) return true
     const timeout = run.world.stepTimeout ?? STEP_TIMEOUT
     if (kernel.now - run.stepWaitStart > timeout)
       failStep(run, describeTimeout(step, timeout), run.world.explainStall?.(run.recorder.state))
-    awaitEvent(run, step, Math.min(kernel.now + BATCH_TIME, firstUserActionAt))
-  } else if (advanceRecorder(run, dueAt)) {
+    awaitEvent(run, step, Math.min(kernel.now + BATCH_TIME, firstUserActionAt, until))
+  } else if (advanceRecorder(run, Math.min(dueAt, until))) {
+    if (dueAt > until) return true
     executeStep(run, step, dueAt)
   }
+  return false
 }
 
 function describeTimeout({ event, where = {} }: Step, timeout: Micros): string {

@@ -3,11 +3,13 @@ import { describe, expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../tests/support/scenarios.ts'
 import { errorStating } from '../../tests/support/stating.ts'
 import { twoSites } from '../../tests/support/sim/etcd/helpers.ts'
+import type { EtcdState } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { handledCount, NOBODY } from '../kernel/queue.ts'
 import { schedule, type World } from '../kernel/world.ts'
 import { EVENT_LIMIT } from './limits.ts'
-import { frameAt, openRun, recordSlice, recordTo, type Run } from './run.ts'
+import { recordExactly } from './recorder.ts'
+import { frameAt, openRun, playStory, recordSlice, recordTo, type Run } from './run.ts'
 import { runHash } from '../../tests/support/sim/run-hash.ts'
 
 const scenarios = scenariosOfWorld('etcd')
@@ -110,4 +112,19 @@ it('stops an endless run at the event limit', () => {
   expect(eventCount(run)).toBe(EVENT_LIMIT + 1)
   // Earlier frames remain available.
   expect(frameAt(run, 500).at).toBe(500)
+})
+
+describe('recording exactly', () => {
+  it('leaves the recorder at the frame of each instant, until the run ends', () => {
+    for (const scenario of [busyScenario, ...scenarios.slice(0, 4)]) {
+      const [referenceRun, run] = [openRun(etcd, scenario), openRun(etcd, scenario)]
+      const end = playStory(referenceRun)
+      const stepTimes = [...referenceRun.actions, ...referenceRun.cues].flatMap(({ at }) => [Math.max(0, at - 1), at])
+      for (const at of [...stepTimes, end].sort((a, b) => a - b)) {
+        expect(recordExactly(run, at)).toBe(true)
+        expect(etcd.view(run.recorder.state as EtcdState, run.recorder.kernel)).toEqual(frameAt(referenceRun, at).view)
+      }
+      expect(recordExactly(run, end + 1)).toBe(false)
+    }
+  })
 })

@@ -64,6 +64,7 @@ export function build(description: EtcdDescription, kernel: Kernel): EtcdState {
     deliveredMessageCount: 0,
     lineageCount: clusters.length,
     availability: createAvailability(),
+    hasChanged: true,
   }
   for (const [i, member] of description.members.entries()) {
     kernel.processes.push(createProcess())

@@ -312,6 +312,11 @@ export interface EtcdState {
   /** Number of lineages created: see `Cluster.lineage`. */
   lineageCount: number
   readonly availability: Availability
+  /**
+   * Set when availability is updated, and when a member changes leader, becomes ready or applies entries. A world that
+   * embeds etcd resets it, to skip the other events, which are nearly all ticks and heartbeats.
+   */
+  hasChanged: boolean
 }
 
 export interface DiskChange {

@@ -46,6 +46,7 @@ function stopMember(state: EtcdState, kernel: Kernel, member: Member): void {
 
 export function moveControlPlane(state: EtcdState, memberIndex: number, site: number): void {
   for (const endpoint of [memberIndex, state.clients[memberIndex].endpoint]) moveEndpoint(state.network, endpoint, site)
+  state.availability.stale = true
 }
 
 export function writeThrough(state: EtcdState, kernel: Kernel, memberIndex: number): void {

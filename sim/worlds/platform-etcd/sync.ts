@@ -12,7 +12,7 @@ import { cloneObjects } from '../platform/disk-copies.ts'
 import { Code } from '../platform/events/index.ts'
 import type { ApiObjects } from '../platform/kubernetes/api-objects.ts'
 import { enqueueAll } from '../platform/kubernetes/work-queue.ts'
-import { controlPlanes, isRunning, siteOf } from '../platform/reachability.ts'
+import { isRunning, siteOf } from '../platform/reachability.ts'
 import { VmPhase, type DiskCopy, type DiskContents, type PlatformState } from '../platform/state.ts'
 import { accumulateTraffic } from '../platform/traffic.ts'
 import { refreshAvailability } from '../platform/world.ts'
@@ -73,6 +73,7 @@ function syncLinks(state: PlatformEtcdState, kernel: Kernel): void {
       setSiteCut(state.store.network, kernel.now, Math.floor(i / sites.length), i % sites.length, cut === 1)
   }
   state.syncedLinkCuts = linkCuts.slice()
+  state.store.availability.stale = true
 }
 
 export const captureImage = (
@@ -92,7 +93,7 @@ export const captureImage = (
 function syncVm(state: PlatformEtcdState, kernel: Kernel, memberIndex: number): void {
   const { platform: platformState, store: storeState, syncedVms } = state
   const synced = syncedVms[memberIndex]
-  const vm = controlPlanes(platformState)[memberIndex]
+  const vm = platformState.vms[platformState.controlPlanes[memberIndex]]
   if (vm.copies !== synced.copies) {
     synced.images = vm.copies.map(
       copy => synced.images[synced.copies.indexOf(copy)] ?? captureImage(platformState, storeState, memberIndex),
@@ -117,11 +118,12 @@ function syncWrites(
   { platform: platformState, store: storeState, syncedVms }: PlatformEtcdState,
   kernel: Kernel,
 ): void {
-  const controlPlaneVms = controlPlanes(platformState)
-  const writerIndex = controlPlaneVms.findIndex(
-    (vm, i) => vm.data !== syncedVms[i].data && vm.data.writtenAt === kernel.now,
-  )
-  for (const [i, synced] of syncedVms.entries()) synced.data = controlPlaneVms[i].data
+  let writerIndex = -1
+  for (let i = 0; i < syncedVms.length; i++) {
+    const { data } = platformState.vms[platformState.controlPlanes[i]]
+    if (writerIndex < 0 && data !== syncedVms[i].data && data.writtenAt === kernel.now) writerIndex = i
+    syncedVms[i].data = data
+  }
   if (writerIndex >= 0) writeThrough(storeState, kernel, writerIndex)
 }
 
@@ -151,10 +153,11 @@ function detectRollback(state: PlatformEtcdState, kernel: Kernel): void {
 
 export function refreshServing(state: PlatformEtcdState, kernel: Kernel): void {
   const { platform: platformState, store: storeState, storeOffsets, syncedVms } = state
+  if (!storeState.hasChanged && !storeState.availability.stale) return
+  storeState.hasChanged = false
   const storeKernel = nestedKernel(kernel, storeOffsets)
   const { serving: before, knowsLeader } = platformState.store!
   detectRollback(state, kernel)
-  // This runs after every event, and almost never finds a change.
   let serving = before
   for (let i = 0; i < syncedVms.length; i++) {
     const member = storeState.members[i]

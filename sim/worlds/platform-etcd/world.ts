@@ -9,6 +9,7 @@ import type { Kernel, Landmark, Refusal, World } from '../../kernel/world.ts'
 import { Code as EtcdCode } from '../etcd/events/index.ts'
 import { embeddedEtcd as etcd } from '../etcd/embedded.ts'
 import type { PlatformAction } from '../platform/actions.ts'
+import { healthView } from '../platform/build-view.ts'
 import { COMMIT_ANIMATION } from '../platform/constants.ts'
 import type { PlatformDescription } from '../platform/description.ts'
 import { BootSource } from '../platform/enums.ts'
@@ -16,7 +17,7 @@ import { Code, EVENTS } from '../platform/events/index.ts'
 import { modelLimitsWith, narrateMemberRecovery } from '../platform/french.ts'
 import { controlPlanes, siteOf } from '../platform/reachability.ts'
 import { RequestOutcome, type PlatformState } from '../platform/state.ts'
-import type { PlatformView } from '../platform/view.ts'
+import type { HealthView, PlatformView, StoreView } from '../platform/view.ts'
 import { platform } from '../platform/world.ts'
 import { electionSlowMotionOf, electionViewOf } from './election.ts'
 import { buildStore, forceNewCluster, storeViewOf } from './store.ts'
@@ -67,6 +68,8 @@ export const platformEtcd: World<PlatformDescription, PlatformEtcdState, Platfor
   remedyOf: (state, action) => platform.remedyOf!(state.platform, action),
   handle,
   view: viewOf,
+  healthView: (state, kernel) =>
+    withVoters(healthView(state.platform, kernel), storeViewOf(state.store, state.platform)),
   slowMotionOf(code, fields) {
     if (code === Code.RequestEnded && readFields(EVENTS['request-ended'], fields).outcome === RequestOutcome.Ok)
       return { ...platform.slowMotionOf(code, fields)!, leadIn: COMMIT_ANIMATION, isEssential: true }
@@ -120,19 +123,21 @@ function landmark(state: PlatformEtcdState, code: number, fields: ArrayLike<numb
   return mark.kind === 'fault' && !MEMBER_STOP_EVENTS.has(etcdCodeOf(code)) ? null : mark
 }
 
-/** A control plane counts only if its etcd member votes, and as up only if that member runs. */
 function viewOf(state: PlatformEtcdState, kernel: Kernel): PlatformView {
-  const view = platform.view(state.platform, kernel)
   const store = storeViewOf(state.store, state.platform)
-  const voters = store.members.filter(m => m.votes)
   const isSplit = store.members.some(m => m.role === 'leader' && !m.votes)
+  return {
+    ...withVoters(platform.view(state.platform, kernel), store),
+    store: { ...store, ...electionViewOf(state, kernel), isSplit, lostWrites: state.lostWrites },
+  }
+}
+
+/** A control plane counts only if its etcd member votes, and as up only if that member runs. */
+function withVoters<View extends HealthView>(view: View, store: Pick<StoreView, 'members' | 'quorum'>): View {
+  const voters = store.members.filter(m => m.votes)
   // A stopped member has no role.
   const up = voters.filter(m => m.role !== '').length
-  return {
-    ...view,
-    store: { ...store, ...electionViewOf(state, kernel), isSplit, lostWrites: state.lostWrites },
-    controlPlane: { ...view.controlPlane, members: voters.length, up, quorum: store.quorum },
-  }
+  return { ...view, controlPlane: { ...view.controlPlane, members: voters.length, up, quorum: store.quorum } }
 }
 
 /** Restoring one control plane out of several loses no data by itself, so it is narrated differently. */

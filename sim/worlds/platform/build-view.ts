@@ -2,6 +2,7 @@
 import { SECOND } from '../../kernel/time.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { lostWrites } from './database.ts'
+import { holdersOf } from './entry-point.ts'
 import { STUCK_REASON_NAMES } from './enums.ts'
 import { entryPointView, isOperatorBlocked, managedDatabaseView, stretchedStorageView } from './failover-views.ts'
 import {
@@ -32,7 +33,7 @@ import { majorityOf } from './rules.ts'
 import { findReadyContainer } from './services.ts'
 import { RequestOutcome, VmPhase, type PlatformState, type RequestCounts, type Vm } from './state.ts'
 import { isStretchedStorageAvailable } from './stretched-storage.ts'
-import type { NodeView, PlatformView, PodView, ServiceView, VmView } from './view.ts'
+import type { CommonView, HealthView, NodeView, PlatformView, PodView, ServiceView, VmView } from './view.ts'
 import { findRestartHost } from './vm-placement.ts'
 
 const READY_CONDITION = { status: 'True', reason: 'KubeletReady' } as const
@@ -45,7 +46,6 @@ const MAX_EVENTS = 24
 export function view(state: PlatformState, kernel: Kernel): PlatformView {
   const { sites, hosts, vms, description } = state
   const activeControllerVm = activeControllerManager(state)
-  const controlPlaneVms = controlPlanes(state)
   const readyContainers = vms.filter(isRunning).flatMap(vm => vm.containers.filter(container => container.ready))
   const alivePods = new Set(readyContainers.map(container => container.pod))
   const restartingPods = new Set(
@@ -55,12 +55,9 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
   for (const { workload } of readyContainers) aliveCounts[workload]++
   const nodesOf = (role: Vm['role']) =>
     state.objects.nodes.filter(node => vms[node.vm].role === role).map(node => nodeView(state, kernel, node))
-  const answers = isApiUp(state)
   const podIds = new Set(state.objects.pods.map(p => p.id))
   return {
     startsAt: state.settings.startsAt ?? null,
-    ...(state.settings.hideVotes && { hideVotes: true }),
-    ...(state.settings.drawing && { drawing: state.settings.drawing }),
     sites: sites.map((name, i) => ({
       name,
       lost: state.isSiteLost[i],
@@ -68,13 +65,6 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
       hasStretchedStorage: isStretchedStorageAvailable(state, i),
       reachesApi: canReachApiEndpoint(state, i),
     })),
-    links: sites.flatMap((from, a) =>
-      sites.slice(a + 1).map((to, i) => {
-        const index = a * sites.length + a + 1 + i
-        const cut = state.linkCuts[index] === 1
-        return { from, to, cut, ...(cut && { cutAt: state.linkCutTimes[index] }) }
-      }),
-    ),
     hosts: hosts.map(h => ({ name: h.name, site: sites[h.site], up: h.up, isolated: h.isolated })),
     stoppedParts: state.stoppedParts,
     vms: vms.map(vm => vmView(state, kernel, vm, vm === activeControllerVm)),
@@ -108,31 +98,11 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
       .flatMap(vm =>
         vm.containers.filter(c => !podIds.has(c.pod)).map(c => ({ name: state.podNames[c.pod], node: vm.name })),
       ),
-    controlPlane: {
-      members: controlPlaneVms.length,
-      up: controlPlaneVms.filter(isRunning).length,
-      quorum: majorityOf(controlPlaneVms.length),
-      answers,
-      downtime: apiDowntime(state, kernel),
-      ...disruptionView(state, kernel),
-      gracePeriod: state.settings.nodeMonitorGracePeriod,
-      holder: activeControllerVm?.name ?? '',
-      error: answers
-        ? ''
-        : ERROR_SUMMARIES[diagnoseApi(isEntryPointDown(state) ? [] : controlPlaneVms.filter(isRunning), kernel.now)],
-    },
-    ...(state.stretchedStorage.isInUse && { stretchedStorage: stretchedStorageView(state) }),
-    ...(state.addresses && { entryPoint: entryPointView(state) }),
     store: null,
     service: serviceView(state, kernel),
     database: description.database?.workload ?? '',
-    primary: state.podNames[state.objects.primaryPod] ?? '',
     operator: description.database?.operator?.workload ?? '',
     operatorBlocked: isOperatorBlocked(state),
-    ...(state.database && { managedDatabase: managedDatabaseView(state, state.database) }),
-    recoveries: state.recoveries
-      .filter(entry => vms[entry.vm].role !== 'node')
-      .map(entry => ({ vm: vms[entry.vm].name, kind: entry.kind, rpo: entry.rpo, rto: entry.rto, at: entry.at })),
     clients: (description.clients ?? []).map((c, client) => ({
       name: c.name,
       site: c.site,
@@ -154,6 +124,61 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
         )
         .slice(-MAX_REQUESTS),
     })),
+    // Spreads come last: V8 adds the fields that follow one much more slowly.
+    ...(state.settings.hideVotes && { hideVotes: true }),
+    ...(state.settings.drawing && { drawing: state.settings.drawing }),
+    ...(state.stretchedStorage.isInUse && { stretchedStorage: stretchedStorageView(state) }),
+    ...(state.addresses && { entryPoint: entryPointView(state) }),
+    ...commonView(state, kernel),
+  }
+}
+
+export function healthView(state: PlatformState, kernel: Kernel): HealthView {
+  const { sites, addresses, description } = state
+  return {
+    sites: sites.map((name, i) => ({ name, lost: state.isSiteLost[i] })),
+    vms: controlPlanes(state).map(vm => ({
+      role: vm.role,
+      site: sites[siteOf(state, vm)],
+      initialSite: sites[vm.homeSite],
+      status: VM_STATUSES[vm.phase],
+    })),
+    service: description.service ? { ...perSecond(state.traffic.flow), lost: lostRequestsOf(state) } : null,
+    ...(addresses && { entryPoint: { service: { holders: holdersOf(state, addresses.service).map(i => sites[i]) } } }),
+    ...commonView(state, kernel),
+  }
+}
+
+function commonView(state: PlatformState, kernel: Kernel): CommonView {
+  const { sites, vms } = state
+  const controlPlaneVms = controlPlanes(state)
+  const answers = isApiUp(state)
+  return {
+    links: sites.flatMap((from, a) =>
+      sites.slice(a + 1).map((to, i) => {
+        const index = a * sites.length + a + 1 + i
+        const cut = state.linkCuts[index] === 1
+        return { from, to, cut, ...(cut && { cutAt: state.linkCutTimes[index] }) }
+      }),
+    ),
+    controlPlane: {
+      members: controlPlaneVms.length,
+      up: controlPlaneVms.filter(isRunning).length,
+      quorum: majorityOf(controlPlaneVms.length),
+      answers,
+      downtime: apiDowntime(state, kernel),
+      gracePeriod: state.settings.nodeMonitorGracePeriod,
+      holder: activeControllerManager(state)?.name ?? '',
+      error: answers
+        ? ''
+        : ERROR_SUMMARIES[diagnoseApi(isEntryPointDown(state) ? [] : controlPlaneVms.filter(isRunning), kernel.now)],
+      ...disruptionView(state, kernel),
+    },
+    primary: state.podNames[state.objects.primaryPod] ?? '',
+    recoveries: state.recoveries
+      .filter(entry => vms[entry.vm].role !== 'node')
+      .map(entry => ({ vm: vms[entry.vm].name, kind: entry.kind, rpo: entry.rpo, rto: entry.rto, at: entry.at })),
+    ...(state.database && { managedDatabase: managedDatabaseView(state, state.database) }),
   }
 }
 
@@ -196,10 +221,7 @@ function vmView(state: PlatformState, kernel: Kernel, vm: Vm, isActiveController
     initialSite: state.sites[vm.homeSite],
     status: VM_STATUSES[vm.phase],
     since: vm.phaseStartedAt,
-    ...(vm.movedAt !== undefined && { movedAt: vm.movedAt }),
-    ...(vm.phase === VmPhase.Stuck && { why: STUCK_REASON_NAMES[vm.stuckReason] }),
     disk: vm.disk,
-    ...(vm.placement && { placement: vm.placement }),
     isolated: state.hosts[vm.host].isolated,
     lostAt: vm.lostAt,
     acts: isActiveController,
@@ -216,6 +238,9 @@ function vmView(state: PlatformState, kernel: Kernel, vm: Vm, isActiveController
             ? !state.hosts[vm.host].isolated
             : findRestartHost(state, vm, true) >= 0,
     })),
+    ...(vm.movedAt !== undefined && { movedAt: vm.movedAt }),
+    ...(vm.phase === VmPhase.Stuck && { why: STUCK_REASON_NAMES[vm.stuckReason] }),
+    ...(vm.placement && { placement: vm.placement }),
   }
 }
 
@@ -285,7 +310,6 @@ function serviceView(state: PlatformState, kernel: Kernel): ServiceView | null {
   return {
     name: service.name,
     rate: traffic.rate,
-    ...perSecond(traffic.flow),
     endpoints: endpointViews(state),
     routes: routeViews(state),
     previous: { ...perSecond(traffic.previousFlow), until: traffic.flowChangedAt },
@@ -296,10 +320,13 @@ function serviceView(state: PlatformState, kernel: Kernel): ServiceView | null {
     prefersSameZone: service.trafficDistribution !== undefined,
     prefersSameZoneFromStart: state.prefersSameZoneFromStart,
     workload: service.workload ?? '',
-    lost: Math.round((traffic.lostRequests + lostWrites(state)) / 1e9),
+    lost: lostRequestsOf(state),
     loads: loadViews(state),
+    ...perSecond(traffic.flow),
   }
 }
+
+const lostRequestsOf = (state: PlatformState) => Math.round((state.traffic.lostRequests + lostWrites(state)) / 1e9)
 
 const perSecond = ({ served, degraded, failed }: RequestCounts): RequestCounts => ({
   served: served / 1_000,

@@ -362,3 +362,14 @@ export interface PlatformView {
     readonly requests: readonly RequestView[]
   }[]
 }
+
+/** What the whole view and the health view have in full. */
+export type CommonView = Pick<PlatformView, 'links' | 'controlPlane' | 'primary' | 'managedDatabase' | 'recoveries'>
+
+/** The part of the view from which an outage is measured. Of the VMs, it needs only the control planes. */
+export interface HealthView extends CommonView {
+  readonly sites: readonly Pick<SiteView, 'name' | 'lost'>[]
+  readonly vms: readonly Pick<VmView, 'role' | 'site' | 'initialSite' | 'status'>[]
+  readonly entryPoint?: { readonly service: Pick<AddressView, 'holders'> }
+  readonly service: Pick<ServiceView, keyof RequestCounts | 'lost'> | null
+}

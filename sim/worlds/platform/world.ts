@@ -37,7 +37,7 @@ import { controlPlanes, isApiUp, isEntryPointDown, isRunning } from './reachabil
 import { majorityOf } from './rules.ts'
 import { RequestOutcome, IMMUTABLE_PROPERTIES, type PlatformState } from './state.ts'
 import { handleSample, handleQueueThreshold, refreshTraffic, accumulateTraffic } from './traffic.ts'
-import { view } from './build-view.ts'
+import { healthView, view } from './build-view.ts'
 import type { PlatformView } from './view.ts'
 import { ENUM_NAMES } from './enums.ts'
 import { ScheduledKind, schedule, type Scheduled } from './scheduled.ts'
@@ -56,6 +56,7 @@ export const platform: World<PlatformDescription, PlatformState, PlatformAction,
   remedyOf,
   handle,
   view,
+  healthView,
   inspect,
   groups: GROUPS,
   modelLimits,

@@ -20,6 +20,7 @@ export function createAvailability(): Availability {
 export function updateAvailability(state: EtcdState, kernel: Kernel): void {
   const { availability } = state
   availability.stale = false
+  state.hasChanged = true
   const available = canAcknowledgeWrites(state, kernel)
   if (available === availability.available) return
   if (!available) availability.totalAvailableTime += kernel.now - availability.since

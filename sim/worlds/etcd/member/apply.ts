@@ -53,6 +53,7 @@ export function applyEntries(
   node: RaftNode,
   entries: readonly Entry[],
 ): void {
+  state.hasChanged = true
   commitBatches(member, kernel.now)
   for (const entry of entries) {
     member.applied = entry.index

@@ -35,6 +35,7 @@ const FIRST_LEASE_ID = 1_000_000
 
 export function becomeReady(state: EtcdState, kernel: Kernel, member: Member): void {
   member.acceptsClients = true
+  state.hasChanged = true
   const { earlyRequests } = member
   member.earlyRequests = []
   for (const id of earlyRequests) serve(state, kernel, member, id)
@@ -207,6 +208,7 @@ export function handleLeaderChange(state: EtcdState, kernel: Kernel, member: Mem
   const isLeader = node.lead === member.data?.raftId
   const previousLeader = member.lead
   member.lead = node.lead
+  state.hasChanged = true
   if (previousLeader !== NONE && previousLeader === member.data?.raftId) demoteLessor(member.store.lessor)
   if (node.lead === NONE) return
   member.leaderlessTicks = 0
