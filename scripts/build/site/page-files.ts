@@ -1,4 +1,5 @@
 /** Finds the scripts and style sheets that a page needs, so that its HTML can ask for them without waiting. */
+import { memoize } from 'es-toolkit'
 import type { Rolldown } from 'vite'
 import type { SitePage } from '../../../core/site-pages.ts'
 import type { SourceSlide } from '../../deck/deck.ts'
@@ -40,11 +41,12 @@ export function needsOfSlide({ frontmatter, scenarios }: SourceSlide, no: number
 export function createFileFinder(bundle: Rolldown.OutputBundle, base: string) {
   const chunks = Object.values(bundle).filter(file => file.type === 'chunk')
   const chunkByScope = new Map(chunks.flatMap(chunk => (chunk.code.match(SCOPE_ID) ?? []).map(id => [id, chunk])))
+  const chunksEndingIn = memoize((ending: string) => chunksWith([ending], bundle))
 
   /** Each chunk follows those that it imports. */
   function chunksOf(fileEndings: readonly string[] = [], html = ''): Rolldown.OutputChunk[] {
     const drawn = [...new Set(html.match(SCOPE_ID))].flatMap(id => chunkByScope.get(id) ?? [])
-    return withDependencies([...chunksWith(fileEndings, bundle), ...drawn], bundle)
+    return withDependencies([...fileEndings.flatMap(ending => chunksEndingIn(ending)), ...drawn], bundle)
   }
   const urlsOf = (files: Rolldown.OutputChunk[]) =>
     files.toSorted((a, b) => b.code.length - a.code.length).map(({ fileName }) => base + fileName)
