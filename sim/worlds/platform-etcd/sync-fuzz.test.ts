@@ -38,14 +38,17 @@ function findStaleValue({ state, kernel }: Engine<PlatformEtcdState>): string | 
 
 it('never keeps a stale value of etcd', () => {
   for (const seed of SEEDS) {
-    const stale = play(seed).find(engine => findStaleValue(engine) !== null)
-    expect(stale && findStaleValue(stale), `seed ${seed}, ${stale?.kernel.now} µs`).toBeUndefined()
+    let stale: string | null = null
+    for (const engine of play(seed)) stale ??= findStaleValue(engine)
+    expect(stale, `seed ${seed}`).toBeNull()
   }
 })
 
 it('has a health view that is part of its whole view', () => {
   for (const seed of SEEDS) {
-    for (const { state, kernel } of play(seed).filter((_, i) => i % EVENTS_PER_VIEW === 0)) {
+    let eventCount = 0
+    for (const { state, kernel } of play(seed)) {
+      if (eventCount++ % EVENTS_PER_VIEW !== 0) continue
       const view = platformEtcd.view(state, kernel)
       const vms = view.vms.filter(vm => vm.role === 'control-plane')
       expect({ ...view, vms }, `seed ${seed}`).toMatchObject(platformEtcd.healthView!(state, kernel) as HealthView)
