@@ -6,7 +6,7 @@
 #   un stockage étiré, avec son témoin dans un troisième lieu. Sinon, perdre le site du témoin
 #   arrête tout.
 #
-# Une règle : le primaire vit du côté qui a la majorité d’etcd. Nous l’appelons A.
+# Une règle : le primaire vit du côté qui a la majorité d’etcd. Ce côté s’appelle ici A.
 #
 # Ce que vous risquez :
 # - La copie est asynchrone : promouvoir un réplica après une panne perd tout ce qu’il n’a pas reçu.
@@ -143,10 +143,12 @@ spec:
 #      primaryLease.leaseDurationSeconds: 65
 #      failoverDelay: 180
 #
-#    Le chart officiel (cluster 0.8.1) ignore ces champs, sans le dire. Avec lui, posez-les par
-#    cette commande, que helm upgrade ne défait pas, ou par un patch Kustomize dans Git.
-#    D’après sa documentation, Argo CD (non essayé) passe par kubectl apply, qui ne la défait pas.
-#    Avec Replace=true, il passe par kubectl replace, qui la défait, tout comme --force-replace de Helm.
+#    Avec le chart officiel (cluster), faites les deux : mettez ces champs dans ses valeurs, sous
+#    « cluster », puis lancez la commande ci-dessous, ou ajoutez un patch Kustomize dans Git.
+#    - Jusqu’à la version 0.9.0, le chart ignore ces champs sans le dire : seul le patch les pose.
+#    - Sa branche main, en décembre 2026, lit smartShutdownTimeout et failoverDelay,
+#      mais pas primaryLease. Sans votre valeur, elle écrit smartShutdownTimeout: 180.
+#    helm upgrade, Argo CD ou Flux peuvent défaire le patch : refaites l’étape 6 après chaque mise à jour.
 #
 #   kubectl patch cluster.postgresql.cnpg.io base --type merge -p '
 #     spec:

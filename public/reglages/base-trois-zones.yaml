@@ -121,10 +121,12 @@ spec:
 #      failoverDelay: 0
 #      primaryLease: (absent)
 #
-#    Le chart officiel (cluster 0.8.1) ignore ces champs, sans le dire. Avec lui, posez-les par
-#    cette commande, que helm upgrade ne défait pas, ou par un patch Kustomize dans Git.
-#    D’après sa documentation, Argo CD (non essayé) passe par kubectl apply, qui ne la défait pas.
-#    Avec Replace=true, il passe par kubectl replace, qui la défait, tout comme --force-replace de Helm.
+#    Avec le chart officiel (cluster), faites les deux : mettez ces champs dans ses valeurs, sous
+#    « cluster », puis lancez la commande ci-dessous, ou ajoutez un patch Kustomize dans Git.
+#    - Jusqu’à la version 0.9.0, le chart ignore ces champs sans le dire : seul le patch les pose.
+#    - Sa branche main, en décembre 2026, lit smartShutdownTimeout et failoverDelay,
+#      mais pas primaryLease. Sans votre valeur, elle écrit smartShutdownTimeout: 180.
+#    helm upgrade, Argo CD ou Flux peuvent défaire le patch : refaites l’étape 6 après chaque mise à jour.
 #
 #   kubectl patch cluster.postgresql.cnpg.io base --type merge -p '
 #     spec:
