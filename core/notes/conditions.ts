@@ -28,7 +28,10 @@ export function noteForSlides(note: string, shownAliases: Pick<ReadonlySet<strin
 }
 
 /** Whether the `[si]` and `[sans]` conditions of a passage hold when these slides are shown. */
-export function isSaidWith({ conditions }: Passage, shownAliases: Pick<ReadonlySet<string>, 'has'>): boolean {
+export function isSaidWith(
+  { conditions }: Pick<Passage, 'conditions'>,
+  shownAliases: Pick<ReadonlySet<string>, 'has'>,
+): boolean {
   const fails = (condition: Condition) =>
     'aliases' in condition && condition.aliases.some(alias => shownAliases.has(alias)) !== (condition.keyword === 'si')
   return !conditions.some(fails)

@@ -45,9 +45,10 @@ it.each([
   expect(text).not.toMatch(/said-[ae]|Confidentiel/)
 })
 
-it('the script has every click', async () => {
+it('the script has a picture and all the words of each slide of the talk', async () => {
   const text = (await textsOf(await render('script'))).join(' ')
-  expect([text.match(/step-\w\d/g)?.length, text.match(/said-\w\d/g)?.length]).toEqual([15, 15])
+  expect(text.match(/(?<=step-)\w\d/g)).toEqual(['a2', 'b2', 'c2', 'd0'])
+  expect(text.match(/said-\w\d/g)).toHaveLength(12)
 })
 
 it('the timing keeps the chapter of an excluded slide', async () => {

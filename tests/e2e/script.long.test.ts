@@ -59,46 +59,42 @@ beforeAll(async () => {
   pages = (await textsOf(bytes)).map(normalizeSpaces)
 })
 
-it('draws each picture once', () => {
-  for (const { slide, click } of SHEETS) expect(pages.join().split(`(image-${slide}-${click})`)).toHaveLength(2)
+it('draws one picture for each slide of the talk, on the page of its title', () => {
+  const pictures = SLIDES.filter(({ appendix }) => !appendix).map(({ clicks }, i) => `(image-${i + 1}-${clicks})`)
+  expect(pages.join().match(/\(image-.*?\)/g)).toEqual(pictures)
+  for (const [i, picture] of pictures.entries())
+    expect(pagesWith(picture)).toEqual(pagesWith(`${i + 1} · ${SLIDES[i].title.slice(0, 5)}`))
 })
 
-it('keeps the words of a click on the page of its picture, under the title of its slide', () => {
-  expect(pagesWith('3 · Douze clics').length).toBeGreaterThan(1)
-  for (let click = 0; click < 12; click++) {
-    const [page] = pagesWith(`(image-3-${click})`)
-    expect(pages[page]).toMatch(new RegExp(`3 · Douze clics.*début-3-${click}\\b.*fin-3-${click}(?!\\d)`))
-  }
+it('goes on from one slide to the next, and keeps a turn on the page of its click', () => {
+  expect(pagesWith('3 · Douze clics')).toEqual([0])
+  for (let click = 1; click < 12; click++)
+    expect(pages).toContainEqual(expect.stringMatching(`clic ${click} Ada début-3-${click} .*fin-3-${click}\\b`))
 })
 
-it('starts words that no page can hold beside their picture, and prints them all', () => {
-  expect(pagesWith('4 · Monologue')[0]).toBe(pagesWith('(image-4-0)')[0])
-  for (const id of ['4-0', '4-1']) {
-    expect(pagesWith(`début-${id}`)).toEqual(pagesWith(`(image-${id})`))
-    expect(pagesWith(`fin-${id}`)[0]).toBeGreaterThan(pagesWith(`début-${id}`)[0])
-  }
+it('prints all the words of a turn that no page can hold', () => {
+  for (const id of ['4-0', '4-1']) expect(pagesWith(`fin-${id}`)[0]).toBeGreaterThan(pagesWith(`début-${id}`)[0])
+  expect(pagesWith('début-4-0')).toEqual(pagesWith('4 · Monologue'))
 })
 
 it('prints names, titles and notes as text', () => {
-  expect(pages[0]).toMatch(/Ada Lovelace · <Grâce> Hopper.*40 min.*5:00.*Ada un.*<Grâce> deux.*souffler.*trois/)
+  expect(pages[0]).toMatch(/Ada Lovelace · <Grâce> Hopper.*5:00.*Ada un.*<Grâce> deux.*souffler.*trois/)
+  for (const page of pages) expect(page).toContain('version de 40 min')
   expect(pages.join(' ')).toMatch(/Un titre <b> très long.*<script>vu<\/script>/)
 })
 
-it('starts the appendix on a new page, without a time', () => {
-  expect(pages.at(-1)).toMatch(/6 · Question.*Confidence/)
-  expect(pages.at(-1)).not.toMatch(/\d:\d\d/)
+it('lists the appendix without its notes', () => {
+  expect(pages.at(-1)).toMatch(/Annexes.*6\. Question/)
+  expect(pages.join()).not.toMatch(/Réponse|Confidence/)
 })
 
 it('bookmarks each slide under its chapter, and leaves no link in place of a picture', async () => {
   const pdf = await getDocumentProxy(new Uint8Array(bytes))
   const chapters = await pdf.getOutline()
-  expect(chapters.map(({ title, items }) => [title, items.length])).toEqual([
-    ['1 · Pannes', 5],
-    ['Annexes', 1],
-  ])
+  expect(chapters.map(({ title, items }) => [title, items.length])).toEqual([['1 · Pannes', 5]])
   const bookmarks = chapters.flatMap(({ items }) => items as { dest: Parameters<typeof pdf.getPageIndex> }[])
   expect(await Promise.all(bookmarks.map(({ dest }) => pdf.getPageIndex(dest[0])))).toEqual(
-    SLIDES.map((_, i) => pagesWith(`(image-${i + 1}-0)`)[0]),
+    SLIDES.slice(0, -1).map((_, i) => pagesWith(`(image-${i + 1}-`)[0]),
   )
   expect(await (await pdf.getPage(1)).getAnnotations()).toEqual([])
 })

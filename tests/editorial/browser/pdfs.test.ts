@@ -1,4 +1,4 @@
-/** Checks the talk's handout, and its PDF of the slides without their clicks. */
+/** Checks the talk's booklet, its script, and its PDF of the slides without their clicks. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { findHandoutProblems } from '../../e2e/handout-checks.ts'
 import { linkedPagesOf, normalizeSpaces } from '../../e2e/pdf.ts'
@@ -14,6 +14,7 @@ import { cuesOf } from '../../../sim/run/scenario.ts'
 import { failOnProblems } from '../report.ts'
 
 const MAX_HANDOUT_PAGES = 34
+const MAX_SCRIPT_PAGES = 25
 const MIN_PAGE_CHARACTERS = 700
 /** The end of a line is read as a space. */
 const BROKEN_ADDRESS = /\([a-z][\w-]+\.[^\s)]*[^\s)/]\s/g
@@ -62,6 +63,11 @@ it('the handout, its sheets and the guide do not rely on a web site', async () =
     pages.flatMap(page => normalizeSpaces(page).match(WEB_SITE) ?? []),
     'The talk may have no public address: name the attached file instead.',
   )
+})
+
+it(`the script has at most ${MAX_SCRIPT_PAGES} pages`, async () => {
+  const { length } = await textsOf(await renderDocument(TALK_DIST, ROOT, 'script'))
+  failOnProblems(length > MAX_SCRIPT_PAGES ? [`it has ${length}`] : [], 'Shorten the private cues, or drop variants.')
 })
 
 describe('the PDF of the slides', async () => {

@@ -31,7 +31,7 @@ function scriptFor(slides: Slide[], speakers?: unknown) {
 const compact = (html: string) => html.replaceAll(/\s*(<[^>]+>)\s*/g, '$1')
 const htmlOf = (note: string) => passagesOf(note).map(({ html }) => compact(html))
 const textOf = ({ html }: { html: string }) => html.replaceAll(/<[^>]+>/g, '').trim()
-const wordsByClick = (slide: Slide) => scriptFor([slide]).slides[0].rows.map(({ passages }) => passages.map(textOf))
+const wordsByClick = (slide: Slide) => scriptFor([slide]).slides[0].clicks.map(passages => passages.map(textOf))
 
 describe('passagesOf', () => {
   it('keeps the speaker across clicks and private cues', () => {
@@ -67,7 +67,7 @@ describe('passagesOf', () => {
 })
 
 describe('scriptOf', () => {
-  it('gives each click a row, whatever the number of click marks', () => {
+  it('gives each click its words, whatever the number of click marks', () => {
     expect(wordsByClick({ clicks: 1 })).toEqual([[], []])
     expect(wordsByClick({ clicks: 2, note: 'un [click] deux' })).toEqual([['un'], ['deux'], []])
     expect(wordsByClick({ clicks: 1, note: 'un [click] deux [click] trois' })).toEqual([['un'], ['deux', 'trois']])
@@ -92,10 +92,16 @@ describe('scriptOf', () => {
     expect(slides.map(({ isSkippable }) => isSkippable)).toEqual([false, true, true])
   })
 
-  it('counts down the minutes and reserves, and gives the appendix no time', () => {
+  it('counts down the minutes and reserves, and sets the appendix apart', () => {
     const frontmatters = [{ minutes: 1.5, reserve: 20 }, {}, { minutes: 0.25 }, { minutes: 3, appendix: true }]
-    const { slides } = scriptFor(frontmatters.map(frontmatter => ({ frontmatter })))
-    expect(slides.map(({ secondsLeft }) => secondsLeft)).toEqual([125, 15, 15, undefined])
+    const { slides, appendix } = scriptFor(frontmatters.map(frontmatter => ({ frontmatter })))
+    expect(slides.map(({ secondsLeft }) => secondsLeft)).toEqual([125, 15, 15])
+    expect(appendix.map(({ no }) => no)).toEqual([4])
+  })
+
+  it('pictures a slide at its key click, or else at its last', () => {
+    const { slides } = scriptFor([{ clicks: 2 }, { clicks: 2, frontmatter: { keyClick: 1 } }])
+    expect(slides.map(({ picture }) => picture)).toEqual([2, 4])
   })
 
   it.each([
@@ -117,7 +123,7 @@ it.each([
   ['', 'Tu paries.'],
 ])('prints only the speech of “%s”', (speakers, speech) => {
   const { slides } = scriptFor([{ note: '[si solo]Je parie.[/si][sans solo]Tu paries.[/sans]' }], speakers)
-  expect(slides[0].rows[0].passages.map(textOf)).toEqual([speech])
+  expect(slides[0].clicks[0].map(textOf)).toEqual([speech])
 })
 
 describe('a speech that depends on skipped slides', () => {
@@ -128,63 +134,64 @@ describe('a speech that depends on skipped slides', () => {
     { routeAlias: 'isr', minutes: 1, needs: ['kafka'] },
   ].map(frontmatter => ({ frontmatter }))
 
-  /** The printed lines of each click, with a turn's speaker on its line. */
-  function linesOf(slide: Slide): string[][] {
+  /** The printed lines of the slide's planned speech, and of the closing section. */
+  function linesOf(slide: Slide) {
     const script = scriptFor([...EARLIER_SLIDES, slide], 'Ada et Grace')
     const html = scriptHtml({ ...script, slides: script.slides.slice(-1) }, 16 / 9)
-    return [...html.matchAll(/<b class="click">.*?<\/b>([\s\S]*?)<\/td>/g)].map(([, row]) =>
-      row
-        .replaceAll(/<div class="label">(.*?)<\/div>/g, '$1 — ')
-        .split('</div>')
-        .map(line => textOf({ html: line }).replaceAll(/\s+/g, ' '))
+    const [planned, variants = []] = html.split('<section class="variants">').map(part =>
+      [...part.matchAll(/<div class="(?:margin|passage).*?>(.*?)<\/div>/gs)]
+        .map(([, line]) => textOf({ html: line.replaceAll(/<\/(?:b|span)>/g, ' | ') }))
+        .map(line => line.replaceAll(/\s+/g, ' ').replace(/ \|$/, ''))
         .filter(Boolean),
     )
+    return { planned, variants }
   }
 
-  it('is printed as planned, then what changes, in whole sentences', () => {
-    const note = '[A] Voilà. [si kraft]Il faut **donc[/si][sans kraft]Passons. Il leur **faut[/sans] des pods**. Deux.'
-    expect(linesOf({ note })).toEqual([
-      [
-        'Ada — Voilà. Il faut donc des pods. Deux.',
-        'Si vous sautez la 2, remplacez « Il faut donc des pods. » par :',
-        'Ada — Passons. Il leur faut des pods.',
+  it('is printed as planned, and each click that varies is printed whole at the end', () => {
+    const note = `[A] Un.\n\n[click] Deux.\n[si kraft] Comme promis. [/si]\n[sans kraft] [B] Passons. [/sans]
+      [privé] Boire. [/privé]\n\n[click] [A] Trois.`
+    expect(linesOf({ note, clicks: 2 })).toEqual({
+      planned: [
+        'Ada | Un.',
+        'clic 1 | variante',
+        'Ada | Deux. Comme promis.',
+        'Privé | Boire.',
+        'clic 2',
+        'Ada | Trois.',
       ],
-    ])
+      variants: [
+        'clic 1',
+        'Ada | Deux.',
+        'si vous gardez la 2 | Ada | Comme promis.',
+        'si vous sautez la 2 | Grace | Passons.',
+      ],
+    })
   })
 
-  it('says where to add or drop a sentence, and who speaks, under its click', () => {
-    const note =
-      '[A] [sans kraft]Avant. [/sans]Un. [click] Deux.[sans kraft] [B] Et trois ?[/sans] [click] [A] Fin.[si kraft] Promis.[/si]'
-    expect(linesOf({ note, clicks: 2 })).toEqual([
-      ['Ada — Un.', 'Si vous sautez la 2, commencez par :', 'Ada — Avant.'],
-      ['Ada — Deux.', 'Si vous sautez la 2, ajoutez, après « Deux. » :', 'Grace — Et trois ?'],
-      ['Ada — Fin. Promis.', 'Si vous sautez la 2, ne dites pas « Promis. »'],
-    ])
+  it('keeps the place of a condition on part of a sentence', () => {
+    const { planned, variants } = linesOf({ note: 'Il faut **[si kraft]donc [/si]des** pods.' })
+    expect(planned).toEqual(['variante', 'Il faut donc des pods.'])
+    expect(variants).toEqual(['Il faut', 'si vous gardez la 2 | donc', 'des pods.'])
   })
 
   it.each([
-    ['slides that cannot be skipped', 'Un[si etcd] a[/si][si absente] b[/si][si etcd, kraft] c[/si].', []],
-    ['one of two slides', 'Un[si kraft, kafka] a[/si].', ['la 2 et la 3']],
-    ['two slides, in two sentences', 'Un[si kraft] a[/si]. Deux[si kafka] b[/si].', ['la 2', 'la 3']],
-    ['two slides, in one sentence', 'Un[si kraft] a[/si][si kafka] b[/si].', ['la 2', 'la 3', 'la 2 et la 3']],
-    ['an addition before a change', 'Un.[sans kraft] Et.[/sans] Deux[si kafka] b[/si].', ['la 2', 'la 3']],
-    ['a slide that needs another', 'Un[si kafka] a[/si][si isr] b[/si].', ['la 4', 'la 3 et la 4']],
-    ['a condition in another', 'Un[sans kraft][sans kafka] a[/sans][/sans].', ['la 2 et la 3']],
-  ])('has only the cases that can occur and differ: %s', (_, note, cases) => {
-    const [lines] = linesOf({ note })
-    expect(lines.flatMap(line => /^Si vous sautez (.*?),/.exec(line)?.[1] ?? [])).toEqual(cases)
-  })
-
-  it('prints last, as an exception, the case of two slides that changes the same sentence', () => {
-    const [lines] = linesOf({ note: 'Un[sans kraft][sans kafka] a[/sans][/sans]. Deux[si kafka] b[/si].' })
-    expect(lines.filter(line => line.startsWith('Si'))).toEqual([
-      'Si vous sautez la 3, remplacez « Deux b. » par :',
-      'Si vous sautez la 2 et la 3, remplacez plutôt « Un. Deux b. » par :',
-    ])
+    ['slides that cannot be skipped', '[si etcd] A. [/si][si absente] B. [/si][si etcd, kraft] C. [/si]', []],
+    ['one of two slides', '[si kraft, kafka] A. [/si]', ['si vous gardez la 2 ou la 3 | A.']],
+    ['neither of two slides', '[sans kraft, kafka] A. [/sans]', ['si vous sautez la 2 et la 3 | A.']],
+    ['a slide that needs another', '[si isr] A. [/si]', ['si vous gardez la 4 | A.']],
+    [
+      'a condition in another',
+      '[sans kraft][si kafka] A. [/si][/sans]',
+      ['si vous sautez la 2, si vous gardez la 3 | A.'],
+    ],
+    ['a condition that always fails', '[sans etcd][si kafka] A. [/si][/sans]', []],
+    ['a cue', '[sans kraft][privé] Vite. [/privé][/sans]', ['si vous sautez la 2 | Privé | Vite.']],
+  ])('names only the cases that can occur: %s', (_, note, variants) => {
+    expect(linesOf({ note }).variants).toEqual(variants)
   })
 
   it('has no case in which its own slide is skipped too', () => {
     const frontmatter = { minutes: 1, needs: ['kraft'] }
-    expect(linesOf({ note: 'Un[si kraft] a[/si].', frontmatter })).toEqual([['Un a.']])
+    expect(linesOf({ note: 'Un[si kraft] a[/si].', frontmatter })).toEqual({ planned: ['Un a.'], variants: [] })
   })
 })

@@ -1,32 +1,48 @@
 /** What the script says about each slide: its place in the talk, the time left, and the words of each click. */
 import { assignChapters, chapterLabel } from '../../../../core/chapters.ts'
 import { withChoiceTitles } from '../../../../core/notes/choices.ts'
-import { noteForCut, noteForSpeakers } from '../../../../core/notes/conditions.ts'
+import { noteForCut, noteForSlides, noteForSpeakers } from '../../../../core/notes/conditions.ts'
+import { keyClickOf } from '../../../../core/paper/slide-content.ts'
 import { slidesToDrop, timingOf } from '../../../../core/speaker/cut.ts'
 import { speakerLabels, speakersOf } from '../../../../core/speaker-names.ts'
 import { runningOrder, secondsOf } from '../../../editorial/running-order.ts'
-import type { SourceDeck, SourceSlide } from '../../../deck/deck.ts'
+import type { SourceDeck } from '../../../deck/deck.ts'
 import { plainText, plainTitle } from '../../../deck/plain-text.ts'
 import type { Sheet } from '../sheets.ts'
 import { passagesOf, type Passage } from './passages.ts'
-import { plannedNoteOf, variantsOf, type Variant } from './variants.ts'
+import { variantsOf, type Variant } from './variants.ts'
 
-export type Script = ReturnType<typeof scriptOf>
-export type ScriptSlide = Script['slides'][number]
-export type ScriptRow = ScriptSlide['rows'][number]
+export interface Script {
+  title: string
+  /** The length given to `--cut`, in minutes; undefined for the full talk. */
+  cut?: number
+  speakers: string[]
+  /** The labels of `[A]` and `[B]`; none for one speaker. */
+  voices: string[]
+  slides: ScriptSlide[]
+  /** These slides are only listed. */
+  appendix: ScriptSlide[]
+}
 
-interface Speech {
-  passages: Passage[]
+export interface ScriptSlide {
+  no: number
+  title: string
+  chapter: string
+  /** What the timer should show when the slide appears. */
+  secondsLeft: number
+  /** « Raccourcir » may skip it. */
+  isSkippable: boolean
+  /** The page of its key click in the PDF of one page per click, from 0. */
+  picture: number
+  /** The planned speech, by click. */
+  clicks: Passage[][]
   variants: Variant[]
 }
 
 const UNNAMED_VOICES = ['Voix 1', 'Voix 2']
 
-/**
- * @param sheets one per click, as rendered: only Slidev knows how many clicks a slide has
- * @param cut the length given to `--cut`, in minutes; undefined for the full talk
- */
-export function scriptOf({ slides, headmatter }: SourceDeck, sheets: readonly Sheet[], cut?: number) {
+/** @param sheets one per click, as rendered: only Slidev knows how many clicks a slide has */
+export function scriptOf({ slides, headmatter }: SourceDeck, sheets: readonly Sheet[], cut?: number): Script {
   const title = plainText(String(headmatter.title ?? ''))
   const speakers = speakersOf(headmatter)
   const isSolo = speakers.length === 1
@@ -35,43 +51,33 @@ export function scriptOf({ slides, headmatter }: SourceDeck, sheets: readonly Sh
   const plan = slides.map(({ frontmatter }, i) => ({ no: i + 1, alias: timings[i].address, ...timingOf(frontmatter) }))
   const skippable = slidesToDrop(plan, Infinity)
   const shown = plan.map(slide => ({ ...slide, isSkippable: skippable.includes(slide) }))
-  function speechOf({ uncutNote = '', scenarios }: SourceSlide, index: number): Speech {
+  const shownAliases = new Set(plan.map(({ alias }) => alias))
+
+  const all = slides.map(({ title: slideTitle, frontmatter, uncutNote = '', scenarios }, index): ScriptSlide => {
+    const { no, isSkippable } = shown[index]
     const note = withChoiceTitles(noteForSpeakers(noteForCut(uncutNote, cut), isSolo), scenarios?.scenario?.choices)
-    return { passages: passagesOf(plannedNoteOf(note, shown)), variants: variantsOf(note, shown[index], shown) }
-  }
+    const planned = passagesOf(noteForSlides(note, shownAliases))
+    const pages = sheets.flatMap((sheet, page) => (sheet.slide === no ? page : []))
+    // Words after more click marks than the slide has clicks are said on its last one.
+    const clamped = (click: number) => Math.min(click, pages.length - 1)
+    return {
+      no,
+      // The cover shows the deck's own title.
+      title: slideTitle?.includes('configs.title') ? title : plainTitle(slideTitle, no),
+      chapter: plainText(chapterLabel(chapters[index])),
+      secondsLeft: secondsOf(timings.slice(index)) + marginSeconds,
+      isSkippable,
+      picture: pages[clamped(keyClickOf(frontmatter))],
+      clicks: pages.map((_, click) => planned.filter(passage => clamped(passage.click) === click)),
+      variants: variantsOf(note, shown[index], shown).map(each => ({ ...each, click: clamped(each.click) })),
+    }
+  })
   return {
     title,
     cut,
     speakers,
-    /** The labels of `[A]` and `[B]`. */
     voices: isSolo ? [] : (speakerLabels(speakers) ?? UNNAMED_VOICES),
-    slides: slides.map((slide, index) => ({
-      no: index + 1,
-      // The cover shows the deck's own title.
-      title: slide.title?.includes('configs.title') ? title : plainTitle(slide.title, index + 1),
-      chapter: plainText(chapterLabel(chapters[index])),
-      /** What the timer should show when the slide appears. */
-      secondsLeft: chapters[index].appendix ? undefined : secondsOf(timings.slice(index)) + marginSeconds,
-      /** « Raccourcir » may skip it. */
-      isSkippable: shown[index].isSkippable,
-      rows: rowsOf(
-        speechOf(slide, index),
-        sheets.flatMap((sheet, page) => (sheet.slide === index + 1 ? page : [])),
-      ),
-    })),
+    slides: all.filter((_, index) => !chapters[index].appendix),
+    appendix: all.filter((_, index) => chapters[index].appendix),
   }
-}
-
-/** Words after more click marks than the slide has clicks are said on its last picture. */
-function rowsOf({ passages, variants }: Speech, pictures: number[]) {
-  return pictures.map((picture, click) => {
-    const isInRow = (words: { click: number }) => Math.min(words.click, pictures.length - 1) === click
-    return {
-      click,
-      /** The page of the PDF of one page per click, from 0. */
-      picture,
-      passages: passages.filter(isInRow),
-      variants: variants.filter(isInRow),
-    }
-  })
 }

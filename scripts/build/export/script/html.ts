@@ -5,9 +5,9 @@ import { dirname, join } from 'node:path'
 import { escapeHtml } from '../../../../core/html.ts'
 import { timerTextOfSeconds } from '../../../../sim/kernel/durations.ts'
 import { ROOT } from '../../../deck/deck.ts'
-import type { Script, ScriptRow, ScriptSlide } from './content.ts'
+import type { Script, ScriptSlide } from './content.ts'
 import type { Passage } from './passages.ts'
-import type { Variant } from './variants.ts'
+import type { SkipCondition } from './variants.ts'
 
 /** Each frame is a link to this scheme and its picture's number, because a PDF records the position of its links. */
 export const PICTURE_SCHEME = 'picture:'
@@ -16,81 +16,96 @@ const FONT_SHEETS = ['next/wght.css', 'next/wght-italic.css', 'mono/wght.css'].m
   name => `@fontsource-variable/atkinson-hyperlegible-${name}`,
 )
 
-const SLIDE_LIST = new Intl.ListFormat('fr')
-const EXCERPT_WORDS = 4
+const ALL_OF = new Intl.ListFormat('fr')
+const ONE_OF = new Intl.ListFormat('fr', { type: 'disjunction' })
 
 /** @param aspectRatio the width of a picture over its height */
-export function scriptHtml(script: Script, aspectRatio: number): string {
+export function scriptHtml({ title, cut, speakers, voices, slides, appendix }: Script, aspectRatio: number): string {
   const styles = [
     ...FONT_SHEETS.map(embeddedFonts),
     readFileSync(join(ROOT, 'styles/colours.css'), 'utf8'),
     readFileSync(join(import.meta.dirname, 'script.css'), 'utf8'),
   ]
+  const version = cut === undefined ? 'version complète' : `version de ${cut}\u00A0min`
   return `<!doctype html>
     <html lang="fr" style="--aspect-ratio: ${aspectRatio}">
     <meta charset="utf-8">
     <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; font-src data:">
-    <title>${escapeHtml(script.title)}\u00A0: script</title>
-    <style>${styles.join('\n')}</style>
-    ${script.slides.map(slide => slideHtml(slide, script)).join('\n')}`
+    <title>${escapeHtml(title)}\u00A0: script</title>
+    <style>${styles.join('\n')} @page { @bottom-center { content: '${version}' } }</style>
+    <header>${escapeHtml([title, ...speakers].join(' · '))}</header>
+    ${slides.map((slide, i) => slideHtml(slide, voices, slide.chapter !== slides[i - 1]?.chapter)).join('\n')}
+    ${appendixHtml(appendix)}
+    ${variantsHtml(slides, voices)}`
 }
 
-/** A table, because the browser repeats its head on each page. */
-function slideHtml(slide: ScriptSlide, script: Script): string {
-  const { no, title, chapter, secondsLeft, isSkippable, rows } = slide
-  const version = script.cut === undefined ? 'version complète' : `version de ${script.cut}\u00A0min`
-  const edition = no === 1 ? [...script.speakers, version].join(' · ') : version
-  return `<table class="slide ${secondsLeft === undefined ? 'appendix' : 'timed'}">
-    <thead><tr><th>
-      <div class="place"><span>${escapeHtml(chapter)}</span><span>${escapeHtml(edition)}</span></div>
-      <div class="heading">
-        <h1>${no} · ${escapeHtml(title)}${isSkippable ? ' <span class="skippable">peut sauter</span>' : ''}</h1>
-        ${secondsLeft === undefined ? '' : `<span class="time">il reste ${timerTextOfSeconds(secondsLeft)}</span>`}
-      </div>
-    </th></tr></thead>
-    ${rows.map(row => rowHtml(row, script.voices)).join('\n')}
-  </table>`
+function slideHtml(slide: ScriptSlide, voices: string[], opensChapter: boolean): string {
+  const { no, title, chapter, secondsLeft, isSkippable, picture, clicks, variants } = slide
+  const rows = clicks.map((passages, click) => {
+    const hasVariant = variants.some(variant => variant.click === click)
+    return clickHtml(
+      click,
+      passages.map(passage => passageHtml(passage, voices)),
+      hasVariant,
+    )
+  })
+  return `<section class="slide">
+    ${opensChapter && chapter ? `<h1 class="chapter">${escapeHtml(chapter)}</h1>` : ''}
+    <div class="heading">
+      <h2>${no} · ${escapeHtml(title)}${isSkippable ? ' <span class="tag">peut sauter</span>' : ''}</h2>
+      <b class="time">reste ${timerTextOfSeconds(secondsLeft)}</b>
+    </div>
+    <a class="picture" href="${PICTURE_SCHEME}${picture}" aria-hidden="true"></a>
+    ${rows.join('\n')}
+  </section>`
 }
 
-function rowHtml({ click, picture, passages, variants }: ScriptRow, voices: string[]): string {
-  return `<tr><td><div class="row">
-    <div class="picture"><a href="${PICTURE_SCHEME}${picture}" aria-hidden="true"></a></div>
-    <b class="click">${click > 0 ? `clic\u00A0${click}` : ''}</b>
-    <div>${passagesHtml(passages, voices)}${variants.map(each => variantHtml(each, voices)).join('')}</div>
-  </div></td></tr>`
-}
-
-function passagesHtml(passages: Passage[], voices: string[]): string {
-  return passages
-    .map(({ voice, isPrivate, html }) => {
-      if (isPrivate) return `<div class="passage private"><div class="label">Privé</div>${html}</div>`
-      if (voice === undefined || voices.length === 0) return `<div class="passage">${html}</div>`
-      return `<div class="passage voice-${voice}"><div class="label">${escapeHtml(voices[voice])}</div>${html}</div>`
-    })
-    .join('')
-}
-
-function variantHtml(variant: Variant, voices: string[]): string {
-  const slides = SLIDE_LIST.format(variant.skipped.map(no => `la\u00A0${no}`))
-  return `<div class="variant">
-    <div class="condition"><b>Si vous sautez ${slides}</b>, ${escapeHtml(instructionOf(variant))}</div>
-    ${passagesHtml(variant.passages, voices)}
+function clickHtml(click: number, passages: string[], hasVariant = false): string {
+  const mark = click > 0 ? `<b>clic\u00A0${click}</b>` : ''
+  return `<div class="click">
+    <div class="margin">${mark}${hasVariant ? '<i>variante</i>' : ''}</div>${passages.join('')}
   </div>`
 }
 
-function instructionOf({ replaced, after, isOverride, passages }: Variant): string {
-  const rather = isOverride ? ' plutôt' : ''
-  if (passages.length === 0) return `ne dites pas ${excerptOf(replaced)}`
-  if (replaced !== '') return `remplacez${rather} ${excerptOf(replaced)} par\u00A0:`
-  return after === undefined ? `commencez${rather} par\u00A0:` : `ajoutez${rather}, après ${excerptOf(after)}\u00A0:`
+function passageHtml({ voice, isPrivate, html }: Passage, voices: string[], condition = ''): string {
+  const speaker = voice === undefined ? undefined : voices[voice]
+  const [kind, label] = isPrivate ? ['private', 'Privé'] : speaker ? [`voice-${voice}`, speaker] : ['', '']
+  const tag = condition && `<span class="tag">${condition}</span> `
+  return `<div class="passage ${kind}">${tag}${label && `<b class="label">${escapeHtml(label)}</b> `}${html}</div>`
 }
 
-/** Enough of both ends to find the sentences in the speech above. */
-function excerptOf(text: string): string {
-  const words = text.split(' ')
-  const shown =
-    words.length > 3 * EXCERPT_WORDS ? words.toSpliced(EXCERPT_WORDS, words.length - 2 * EXCERPT_WORDS, '[…]') : words
-  return `«\u00A0${shown.join(' ')}\u00A0»`
+function appendixHtml(slides: ScriptSlide[]): string {
+  if (slides.length === 0) return ''
+  return `<section class="appendix">
+    <h1>Annexes</h1>
+    <p>Pendant les questions, tapez G, puis le numéro. Leurs notes sont dans la fenêtre du présentateur.</p>
+    <ol>${slides.map(({ no, title }) => `<li value="${no}">${escapeHtml(title)}</li>`).join('')}</ol>
+  </section>`
+}
+
+function variantsHtml(slides: ScriptSlide[], voices: string[]): string {
+  const sections = slides
+    .filter(({ variants }) => variants.length > 0)
+    .map(({ no, title, variants }) => {
+      const rows = variants.map(({ click, passages }) =>
+        clickHtml(
+          click,
+          passages.map(each => passageHtml(each, voices, each.saidIf.map(conditionText).join(', '))),
+        ),
+      )
+      return `<h2>${no} · ${escapeHtml(title)}</h2>${rows.join('\n')}`
+    })
+  if (sections.length === 0) return ''
+  return `<section class="variants">
+    <h1>Si vous sautez des diapositives</h1>
+    <p>Ces textes remplacent ceux qui sont marqués «\u00A0variante\u00A0». Une phrase étiquetée ne se dit que dans le cas indiqué.</p>
+    ${sections.join('\n')}
+  </section>`
+}
+
+function conditionText({ keyword, slideNos }: SkipCondition): string {
+  const slides = slideNos.map(no => `la\u00A0${no}`)
+  return keyword === 'si' ? `si vous gardez ${ONE_OF.format(slides)}` : `si vous sautez ${ALL_OF.format(slides)}`
 }
 
 function embeddedFonts(styleSheet: string): string {

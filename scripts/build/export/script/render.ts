@@ -1,7 +1,7 @@
 /**
  * Prints the speakers' script. It is not a route of the deck, so that no build can publish it.
  *
- * Its pictures are the pages of the PDF of one page per click, scaled down: they take no time to capture, and stay
+ * Its pictures are pages of the PDF of one page per click, scaled down: they take no time to capture, and stay
  * sharp when zoomed.
  */
 import { ParseSpeeds, PDFArray, PDFDict, PDFDocument, PDFName, PDFRef, PDFString, type PDFEmbeddedPage } from 'pdf-lib'
@@ -16,41 +16,35 @@ interface Frame {
   box: ReturnType<PDFArray['asRectangle']>
 }
 
-/** A4 without the margins of `script.css`, in CSS pixels. */
-const PRINTED_AREA = { width: 688, height: 1016 }
-
 /** @throws Error when a picture has no place on the printed pages */
 export async function renderScript(browser: Browser, script: Script, clicksPdf: Uint8Array): Promise<Uint8Array> {
   const clicks = await PDFDocument.load(clicksPdf, { parseSpeed: ParseSpeeds.Fastest })
   const { width, height } = clicks.getPage(0).getSize()
   const document = await PDFDocument.load(await printHtml(browser, scriptHtml(script, width / height)))
   const frames = takeFrames(document)
-  for (const [index, picture] of (await embedPictures(document, clicks)).entries()) {
-    const frame = frames.get(index)
-    if (!frame) throw new Error(`Picture ${index + 1} of ${clicks.getPageCount()} has no place in the script.`)
-    document.getPage(frame.page).drawPage(picture, frame.box)
+  const pictures = await embedPictures(
+    document,
+    clicks,
+    script.slides.map(({ picture }) => picture),
+  )
+  for (const [index, { no, picture }] of script.slides.entries()) {
+    const frame = frames.get(picture)
+    if (!frame) throw new Error(`The picture of slide ${no} has no place in the script.`)
+    document.getPage(frame.page).drawPage(pictures[index], frame.box)
   }
   setBookmarks(document, bookmarksOf(script, frames))
   return document.save()
 }
 
 async function printHtml(browser: Browser, html: string): Promise<Uint8Array> {
-  const page = await browser.newPage({ viewport: PRINTED_AREA })
+  const page = await browser.newPage()
   try {
     await page.setContent(html)
     await page.evaluate(async () => void (await Promise.all([...document.fonts].map(font => font.load()))))
-    await page.evaluate(markTallRows, PRINTED_AREA.height)
     return await page.pdf({ preferCSSPageSize: true, printBackground: true, tagged: true })
   } finally {
     await page.close()
   }
-}
-
-/** Runs in the browser. */
-function markTallRows(pageHeight: number): void {
-  for (const { tHead, tBodies } of document.querySelectorAll<HTMLTableElement>('.slide'))
-    for (const row of tBodies[0].rows)
-      row.classList.toggle('taller-than-page', tHead!.offsetHeight + row.offsetHeight > pageHeight)
 }
 
 /** Removes the links that stand for pictures, and returns their positions by picture. */
@@ -70,8 +64,12 @@ function takeFrames(document: PDFDocument): Map<number, Frame> {
   return frames
 }
 
-async function embedPictures(document: PDFDocument, clicks: PDFDocument): Promise<PDFEmbeddedPage[]> {
-  const pages = await document.copyPages(clicks, clicks.getPageIndices())
+async function embedPictures(
+  document: PDFDocument,
+  clicks: PDFDocument,
+  indexes: number[],
+): Promise<PDFEmbeddedPage[]> {
+  const pages = await document.copyPages(clicks, indexes)
   const contents = pages.map(({ node }) => node.get(PDFName.of('Contents')))
   const pictures = await document.embedPages(pages)
   await document.flush()
@@ -82,8 +80,8 @@ async function embedPictures(document: PDFDocument, clicks: PDFDocument): Promis
 
 function bookmarksOf({ slides }: Script, frames: Map<number, Frame>): Bookmark[] {
   const chapters: Required<Bookmark>[] = []
-  for (const { no, title, chapter, rows } of slides) {
-    const { page } = frames.get(rows[0].picture)!
+  for (const { no, title, chapter, picture } of slides) {
+    const { page } = frames.get(picture)!
     if (chapter !== chapters.at(-1)?.title) chapters.push({ title: chapter, page, children: [] })
     chapters.at(-1)!.children.push({ title: `${no} · ${title}`, page })
   }
