@@ -5,7 +5,8 @@
 #   s’il y en a (les commandes de base-trois-zones.yaml), puis les deux commandes ci-dessous.
 #   Dans l’ordre inverse, CoreDNS peut se placer sur C, et le taint ne l’en déloge pas.
 # Mettez aussi Kubernetes à jour. Avant 1.35.11, 1.36.7 et 1.37.3, kube-proxy peut rater sa zone
-#   au démarrage : il ignore alors PreferSameZone jusqu’à sa relance.
+#   au démarrage : il ignore alors PreferSameZone jusqu’à sa relance. Pendant les essais, en 1.34.3,
+#   il était relancé au besoin.
 # À adapter : l’image et les ports.
 # Essayé : ce fichier et ses commandes, avec Kubernetes 1.34.3, son kube-proxy, CoreDNS 1.8.4
 #   et CloudNativePG 1.31.0 : site éteint, lien coupé, A coupé de tout. Des scripts tenaient lieu

@@ -17,11 +17,11 @@ const rows = sheetRows(architectures.results)
     <OutcomeTable :headings="SHEET_HEADINGS" :rows="rows" />
     <WithoutSettings :rows="rows" />
     <figcaption>
-      Arrêts de l’API ou des clients, simulés et arrondis, si une VM démarre en
-      {{ durationText(architectures.assumed.vmStart) }}. Avec leurs réglages, les lignes encadrées ne perdent rien.
-      Ailleurs, perdre A coûte les derniers achats&#8239;; en Mono-CP et 3/0, etcd revient à sa sauvegarde. Un point est
-      un control plane&#8239;; Mono-CP n’en a qu’un. Partout, B a un load balancer, de la place et un réplica de la
-      base.
+      Un point est un control plane&#8239;; Mono-CP n’en a qu’un. Les arrêts de l’API ou des clients sont simulés&nbsp;:
+      une VM démarre en
+      {{ durationText(architectures.assumed.vmStart) }}, et B a un load balancer, de la place et un réplica de la base.
+      Les lignes encadrées ne perdent rien. Ailleurs, perdre A coûte les derniers achats&#8239;; en Mono-CP et 3/0, etcd
+      revient à sa sauvegarde.
     </figcaption>
   </figure>
 </template>

@@ -102,7 +102,7 @@ export function realTrialText(architecture: Architecture, failure: Failure | nul
   if (failure === 'isolatedA' && remedies.includes('synchronous'))
     return 'Avec le vrai opérateur, comptez environ deux minutes. Et un achat se perd si l’application annule sa validation en attente, puis la croit réussie.'
   if (failure === 'linkCut' && hasVoteOnC(architecture) && !remedies.includes('releaseVip'))
-    return 'Sur un vrai cluster, sans notre réglage de HAProxy, des workers sont aussi passés NotReady pendant une minute.'
+    return 'Sur un vrai cluster, sans le réglage de HAProxy, des workers sont aussi passés NotReady pendant une minute.'
   return ''
 }
 

@@ -92,4 +92,4 @@ story:
   - event: request-ended
     where: { client: api, outcome: ok }
     plus: 50ms
-    cue: "Les autres control planes rejoignent, un par un. Nous n’avons pas essayé OpenShift : suivez la procédure de Red Hat."
+    cue: "Les autres control planes rejoignent, un par un. OpenShift n’a pas été essayé : suivez la procédure de Red Hat."
