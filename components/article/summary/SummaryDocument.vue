@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The `/fiche` page: the summary and the recovery guide. */
 import { useMounted } from '@vueuse/core'
+import { publicHref } from '../../../composables/place.ts'
 import { themeText } from '../../../composables/theme-config.ts'
 import Speakers from '../../slide/Speakers.vue'
 import SitePage from '../../site/SitePage.vue'
@@ -16,7 +17,7 @@ const facts = themeText('facts')
   <SitePage page="fiche">
     <main>
       <SummaryPages :has-sheets="isMounted" />
-      <SummarySheets v-if="isMounted" :sheets="summarySheets" />
+      <SummarySheets v-if="isMounted" :sheets="summarySheets" :code-url="publicHref('/fiche')" />
       <Speakers class="screen-only" />
       <p v-if="facts" class="screen-only">{{ facts }}</p>
     </main>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The summary and the guide as A4 sheets. A page that overflows shows its authors an alert, which stops the export. */
-import { onMounted, ref, useTemplateRef } from 'vue'
+import { defineAsyncComponent, onMounted, ref, useTemplateRef } from 'vue'
 import { useMediaQuery } from '@vueuse/core'
 import { siteLegend } from '../../../composables/site-names.ts'
 import { publicUrl } from '../../../composables/place.ts'
@@ -13,7 +13,14 @@ import { isWide } from './rows.ts'
 import SummaryContent from './SummaryContent.vue'
 import '../handout/sheet.css'
 
-defineProps<{ sheets: readonly SummarySheet[]; depth?: number }>()
+const QrCode = defineAsyncComponent(() => import('../../share/QrCode.vue'))
+
+defineProps<{
+  sheets: readonly SummarySheet[]
+  depth?: number
+  /** Where the first page's QR code leads. The booklet has its own, on its cover. */
+  codeUrl?: string
+}>()
 const isOnPaper = useMediaQuery('print')
 const authors = [themeText('speakers'), themeText('company')].filter(Boolean).join(' · ')
 const address = publicUrl().replace(/^https?:\/\//, '')
@@ -46,6 +53,7 @@ onMounted(async () => {
       :key="i"
       ref="elements"
       class="sheet summary-sheet"
+      :class="{ 'has-code': codeUrl && i === 0 }"
       :data-format="format"
     >
       <SummaryContent
@@ -54,7 +62,7 @@ onMounted(async () => {
         :class="{
           'measured': overflows,
           'full-width': page.every(isWide),
-          'beside-logos': hasLogos && no === 1,
+          'beside-corner': (hasLogos && no === 1) || (codeUrl && i === 0),
         }"
       />
       <footer>
@@ -67,6 +75,9 @@ onMounted(async () => {
         >
       </footer>
       <Logos v-if="no === 1" />
+      <a v-if="codeUrl && i === 0" class="sheet-code" :href="codeUrl" data-waitfor=".qr">
+        <QrCode :text="codeUrl" label="Code QR : cette fiche et ses fichiers, en ligne" />
+      </a>
       <p v-if="!id && titleHtml" class="continued" v-html="titleHtml" />
       <p v-if="siteLegend()" class="sites">{{ siteLegend() }}</p>
       <p v-if="overflows?.[i] && warns" class="too-long" role="alert">
@@ -135,7 +146,20 @@ onMounted(async () => {
   max-width: 46mm;
   height: 8mm;
 }
-.beside-logos :deep(.page-title) {
+/* In the top margin and beside the title, so that an address cannot make the page overflow. */
+.sheet-code {
+  position: absolute;
+  top: 2.6mm;
+  right: 10.4mm;
+  width: 16.4mm;
+}
+.has-code > :is(.logos, .sites) {
+  right: 28mm;
+}
+.has-code > .logos {
+  max-width: 30mm;
+}
+.beside-corner :deep(.page-title) {
   padding-right: 48mm;
 }
 /* In the top margin, so that naming the sites cannot make a page overflow. */
