@@ -79,12 +79,12 @@ useFittedText(useTemplateRef('cover'), alone)
   letter-spacing: -0.022em;
 }
 
-/* The names take the place of the buttons, and a little of the title's if they are long. */
+/* The names take the place of the buttons, down to the slide's bottom margin. The title shrinks if they need more. */
 .heading .speakers {
   --names-size: 1.5em;
 
   max-height: 88px;
-  margin: 10px 0 -70px;
+  margin: 10px 0 -50px;
   /* Letters reach below so tight a line, which would count as an overflow and shrink them. */
   padding-bottom: 4px;
   font-size: 21px;

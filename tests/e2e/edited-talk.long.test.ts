@@ -173,6 +173,11 @@ it('shows the speakers large on their own machine, and the site’s choices once
   )
   expect(namesPx).toBeGreaterThanOrEqual(24)
   expect(companyPx).toBeGreaterThanOrEqual(16)
+  const bottomMargin = await page.locator('.cover').evaluate(cover => {
+    const { bottom, height } = cover.getBoundingClientRect()
+    return (bottom - cover.querySelector('.speakers')!.getBoundingClientRect().bottom) / height
+  })
+  expect(bottomMargin).toBeGreaterThan(0.04)
 
   const site = 'https://talk.test/'
   await page.route(`${site}**`, async route => {
@@ -198,7 +203,7 @@ it('prints the names on each page of the summary and the guide, and their logos,
   await page.goto(`${deck.url}fiche`)
   await page.locator('.summary-sheet .measured').first().waitFor()
   expect(await page.locator('.summary-sheet .logos img').count()).toBe(2 * THEME.logos.length)
-  const parts = page.locator('.summary-sheet > :is(footer, .logos, .sites, .continued)')
+  const parts = page.locator('.summary-sheet > :is(footer, .logos, .sites, .continued, .sheet-code)')
   expect(await parts.evaluateAll(findCovered)).toEqual([])
   // The export fails if a page overflows.
   const credits = [NAMES.speakers, new URL(THEME.publicUrl).host, THEME.facts.split(';')[0]]
