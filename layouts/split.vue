@@ -55,7 +55,7 @@ defineOptions({ inheritAttrs: false })
     --print-link-room: 0px;
   }
   /* On paper, the simulation's QR code goes under the text. */
-  .print-links .halves:has(.run) > .half:not(:has(.run)) {
+  .halves:has(.print-link) > .half:not(:has(.run)) {
     padding-bottom: 136px;
   }
 }

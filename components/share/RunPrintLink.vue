@@ -1,27 +1,25 @@
 <script setup lang="ts">
-/** On a printed slide, shows a link and QR code to its simulation at this click, if the deck has a public URL. */
-import { defineAsyncComponent } from 'vue'
+/** In the PDF of the slides, a QR code that opens the simulation in the lab, at this click. It needs a public URL. */
+import { defineAsyncComponent, inject } from 'vue'
 import { publicUrl } from '../../composables/place.ts'
-import { useNav } from '../../composables/slidev.ts'
+import { PRINTED_PAGE } from '../../composables/printed-page.ts'
 
 defineProps<{ scenarioId: string; click: number }>()
-const { isPrintMode } = useNav()
-const isPrinted = isPrintMode.value && publicUrl() !== ''
-// Every run of a printed deck has its link, so one class reserves the column for all of them.
-if (isPrinted) document.body.classList.add('print-links')
+const page = inject(PRINTED_PAGE, undefined)
 // Disable Vue's default loading delay, since printed pages must not start timers.
 const RunAddress = defineAsyncComponent({ loader: () => import('./RunAddress.vue'), delay: 0 })
 </script>
 
 <template>
-  <div v-if="isPrinted" class="print-link" data-waitfor=".run-address">
-    <RunAddress :scenario-id="scenarioId" :click="click" label="Rejouer cette simulation" />
+  <div v-if="page?.hasCode && publicUrl()" class="print-link" data-waitfor=".run-address">
+    <RunAddress :scenario-id="scenarioId" :click="click" />
   </div>
 </template>
 
-<!-- Always positioned in a reserved column to the right of the scene, so nothing overlaps. -->
+<!-- Positioned in a column that only its page reserves, to the right of the scene, so nothing overlaps. -->
 <style>
-.print-links .run :is(.stage-row, .still-row) {
+/* stylelint-disable-next-line plugin/no-unsupported-browser-features -- only the export's Chromium prints the code */
+.run:has(.print-link) :is(.stage-row, .still-row) {
   padding-right: var(--print-link-room, 112px);
 }
 .run .print-link.print-link {
@@ -31,14 +29,5 @@ const RunAddress = defineAsyncComponent({ loader: () => import('./RunAddress.vue
   right: var(--print-link-right, 0);
   width: 96px;
   margin: 0;
-  font-size: 14px;
-  text-align: center;
-}
-.run .print-link .run-address {
-  flex-direction: column;
-  gap: 4px;
-}
-.run .print-link .code {
-  width: 100%;
 }
 </style>

@@ -111,7 +111,7 @@ it('has the custom captions on the reading page and in the handout, and a printe
     for (const caption of ['Deuxième repère', 'Légende <b>remplacée</b>'])
       await page.getByText(caption).first().waitFor({ state: 'attached' })
   }
-  await page.goto(`${deck.url}print?print=true`)
+  await page.goto(`${deck.url}print?print=cases`)
   const link = await page.locator('a.run-address').first().getAttribute('href')
   await page.goto(link!.replace('https://talk.example/', deck.url))
   await expect.poll(() => page.title()).toMatch(/^cas /)

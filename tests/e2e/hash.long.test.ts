@@ -43,9 +43,9 @@ it('printed links of a hash-routed build open in both router modes', async () =>
   await withBuildPage(buildFolder, async (page, { url, slides }) => {
     // A slide with a simulation. In print, it links to a replay of that simulation.
     simulationSlide = slides.find(slide => slide.scenario && slide.clicks > 0)!
-    await page.goto(`${url}?print=clicks#/${simulationSlide.no}?clicks=1`)
+    await page.goto(`${url}?print=cases#/print`)
     printedLinks.push(
-      (await page.locator(`#slideshow .slidev-page-${simulationSlide.no} a.run-address`).getAttribute('href')) ?? '',
+      (await page.locator(`.slidev-page-${simulationSlide.no} a.run-address`).getAttribute('href')) ?? '',
     )
     await page.goto(`${url}?print#/handout`)
     printedLinks.push(

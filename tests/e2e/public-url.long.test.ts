@@ -1,25 +1,28 @@
 /**
- * With a public URL configured, each printed run has a link and a QR code that reopen it on the `/labo` page at the
- * same click (cue).
+ * With a public URL configured, each run in the PDF of the slides has one QR code, which reopens it on the `/labo` page
+ * at the same click (cue).
  */
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { Locator, Page } from 'playwright-chromium'
+import type { Locator } from 'playwright-chromium'
 import { encode } from 'uqr'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { scenarios } from '../support/scenarios.ts'
 import { cueInstant, openRun } from '../../sim/run/run.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { exportDocument, exportPath } from '../../scripts/build/export.ts'
+import { SLIDE_SHEETS } from '../../scripts/build/export/documents.ts'
+import { withSheets } from '../../scripts/build/export/sheets.ts'
 import { openEntry } from '../tools/page.ts'
 import type { OutlineSlide } from '../../scripts/editorial/running-order.ts'
 import { decodeLink } from '../support/links.ts'
 import { buildProject, FIXTURE_DECK, FIXTURE_PROJECT } from '../support/project.ts'
+import { findCoveredCodes } from './covered-codes.ts'
 import { expectedDigest } from './frames.ts'
 import type * as Reader from './pages/codes.ts'
-import { findOverflows, waitForSlide, startDeck, type Deck } from './support.ts'
+import { waitForSlide, startDeck, type Deck } from './support.ts'
 
 declare const page: typeof Reader
 
@@ -81,51 +84,19 @@ async function expectReplayLink(link: Locator, outlineSlide: OutlineSlide, click
   expect(await drawnModules(link.locator('.qr')), label).toEqual(encode(href, { ecc: 'M', border: 4 }).data)
 }
 
-async function openPrintedLink(page: Page, outlineSlide: OutlineSlide, click: number): Promise<Locator> {
-  await page.goto(`${deck.url}${outlineSlide.no}?print=clicks&clicks=${click}`)
-  await waitForSlide(page, outlineSlide.no, click)
-  return page.locator(`#slideshow .slidev-page-${outlineSlide.no} .run-address`)
-}
-
-/** The slide texts that the link overlaps. */
-function textsCoveredBy(link: Locator): Promise<string[]> {
-  return link.evaluate(address => {
-    const linkBox = address.getBoundingClientRect()
-    const texts = [...address.closest('.slidev-page')!.querySelectorAll('text, p, h1, span')].filter(
-      text => !address.contains(text) && !text.contains(address),
-    )
-    return texts
-      .filter(text => {
-        const box = text.getBoundingClientRect()
-        return (
-          box.width > 0 &&
-          text.textContent!.trim() !== '' &&
-          text.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
-          box.left < linkBox.right &&
-          box.right > linkBox.left &&
-          box.top < linkBox.bottom &&
-          box.bottom > linkBox.top
-        )
-      })
-      .map(text => text.textContent!.trim())
+it('prints a link to each run on its first page, and leaves the whole width to the others', async () => {
+  await withSheets(deck.browser, { ...SLIDE_SHEETS, url: `${deck.url}print?print=cases` }, async page => {
+    for (const outlineSlide of simulationSlides) {
+      const pages = page.locator(`.slidev-page-${outlineSlide.no}`)
+      await expectReplayLink(pages.first().locator('.run-address'), outlineSlide, 0)
+      expect(await pages.locator('.run-address').count()).toBe(1)
+    }
+    const paddings = await page
+      .locator('.run:not(:has(.qr)) :is(.stage-row, .still-row)')
+      .evaluateAll(rows => rows.map(row => getComputedStyle(row).paddingRight))
+    expect(new Set(paddings)).toEqual(new Set(['0px']))
+    expect(await page.locator(SLIDE_SHEETS.sheetSelector).evaluateAll(findCoveredCodes)).toEqual([])
   })
-}
-
-it('prints a link to the run and cue on each page, without overflow', async () => {
-  const { context, browserErrors } = await deck.open()
-  const page = await context.newPage()
-  for (const [outlineSlide, click] of simulationSlides.flatMap(run =>
-    [0, run.clicks].map(click => [run, click] as const),
-  )) {
-    const link = await openPrintedLink(page, outlineSlide, click)
-    await expectReplayLink(link, outlineSlide, click)
-    // The column beside the scene is too narrow for a URL.
-    expect(await link.locator('.letters').textContent()).toMatch(/^[\p{L} ]+$/u)
-    expect(await findOverflows(page, outlineSlide.no), `slide ${outlineSlide.no} at click ${click}`).toEqual([])
-    expect(await textsCoveredBy(link), `slide ${outlineSlide.no} at click ${click}`).toEqual([])
-  }
-  await context.close()
-  expect(browserErrors).toEqual([])
 })
 
 it('points printed lab links to the public URL', async () => {
@@ -196,13 +167,13 @@ it('gives the handout the code of the site, and each of its runs the code of its
 })
 
 /** The URLs of a PDF's QR codes, in order. Asserts that each code encodes the URL of its clickable link. */
-async function codesOf(path: string, slideUrls: string[] = []): Promise<string[]> {
+async function codesOf(path: string, otherUrls: string[] = []): Promise<string[]> {
   const reader = await openEntry(deck.browser, QR_READER)
   const pages = await reader.page.evaluate(bytes => page.open(bytes), readFileSync(join(buildFolder, path), 'base64'))
   const codes = []
   for (let no = 1; no <= pages; no++) {
     const found = await reader.page.evaluate(([each, url]) => page.codesOf(each, url), [no, PUBLIC_URL] as const)
-    const replayCodes = found.filter(({ href }) => href.startsWith(LAB_URL) || slideUrls.includes(href))
+    const replayCodes = found.filter(({ href }) => href.startsWith(LAB_URL) || otherUrls.includes(href))
     codes.push(...replayCodes.map(code => ({ ...code, no })))
   }
   expect(
@@ -217,29 +188,26 @@ async function codesOf(path: string, slideUrls: string[] = []): Promise<string[]
 it('every QR code can be scanned and opens its run at its cue', async () => {
   // The export reads the slides from the folder that it writes to.
   cpSync(FIXTURE_DECK, buildFolder, { recursive: true })
-  await exportDocument(buildFolder, 'pdf', buildFolder)
-  await exportDocument(buildFolder, 'handout', buildFolder)
-  const cues = deck.slides
-    .filter(outlineSlide => outlineSlide.scenario)
-    .flatMap(outlineSlide =>
-      Array.from({ length: outlineSlide.clicks + 1 }, (_, click) => ({ ...outlineSlide, click })),
-    )
+  for (const format of ['pdf', 'pdf-per-slide', 'handout', 'summary'] as const)
+    await exportDocument(buildFolder, format, buildFolder)
   const challengesUrl = `${LAB_URL}defis`
-  const printed = await codesOf(exportPath('pdf'))
-  expect(printed).toContain(challengesUrl)
-  const codes = printed.filter(code => code !== challengesUrl)
-  expect(codes).toHaveLength(cues.length)
+  // The speakers project their backup, so it has only the codes that the slides show on stage.
+  expect(await codesOf(exportPath('pdf'))).toEqual([challengesUrl])
+  const codes = (await codesOf(exportPath('pdf-per-slide'))).filter(code => code !== challengesUrl)
+  expect(codes).toHaveLength(simulationSlides.length)
+  const sheetUrl = `${PUBLIC_URL}/fiche`
+  expect(await codesOf(exportPath('summary'), [sheetUrl])).toEqual([sheetUrl])
   // The handout has one code per run. It draws only the scene, without the invitation around the last one.
   const slideUrls = simulationSlides.map(({ address }) => `${PUBLIC_URL}/${address}`)
   expect(await codesOf(exportPath('handout'), slideUrls)).toEqual(slideUrls)
   const { context, browserErrors } = await deck.open()
   const lab = await context.newPage()
-  for (const [i, { no, click, scenario }] of cues.entries()) {
+  for (const [i, { no, scenario }] of simulationSlides.entries()) {
     // Only the fragment changes, so the lab opens the link without a reload.
     await lab.goto(codes[i].replace(`${PUBLIC_URL}/`, deck.url))
-    const digest = await expectedDigest(scenario!, click)
+    const digest = await expectedDigest(scenario!, 0)
     await expect
-      .poll(() => lab.locator('main.run').getAttribute('data-digest'), { message: `slide ${no} at click ${click}` })
+      .poll(() => lab.locator('main.run').getAttribute('data-digest'), { message: `slide ${no}` })
       .toBe(digest)
   }
   await context.close()

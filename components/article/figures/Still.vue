@@ -43,7 +43,6 @@ const scale = computed(() => (upright && height.value > maxHeight ? maxHeight / 
 <style>
 /* `ArticleFigure.vue` sets the sizes. */
 .still .scaled {
-  --print-link-room: 0;
   --slidev-slide-container-scale: var(--scale);
 
   position: relative;
@@ -99,7 +98,7 @@ const scale = computed(() => (upright && height.value > maxHeight ? maxHeight / 
 .still.crop-run .run-caption,
 .still:not(.crop-slide) :is(h1, .frame-logos, .frame-background),
 .still h1:first-of-type,
-.still :is(.frame-mark, .frame-source, .print-link, .hypervisors figcaption) {
+.still :is(.frame-mark, .frame-source, .hypervisors figcaption) {
   display: none !important;
 }
 </style>

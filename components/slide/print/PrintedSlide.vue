@@ -13,8 +13,8 @@ import { outcomeCueOf } from '../../../sim/ui/run.ts'
 import { findScenario } from '../../player/playback/scenario-lookup.ts'
 import { contentsOf } from './contents.ts'
 import { printedStepsOf } from './printed-steps.ts'
-import PrintedChoice from './PrintedChoice.vue'
 import PrintedContents from './PrintedContents.vue'
+import PrintedPage from './PrintedPage.vue'
 
 const { route } = defineProps<{ route: SlideRoute }>()
 
@@ -32,10 +32,14 @@ const pages = computed(() => {
   const listed = exported && [...new Set(exported.map(click => clamp(click, first, last)))]
   const clicks = listed ?? [...pagesBeforeEnding(earlierClicks[route.no - 1], first, last), last]
   const printedChoices = choices.filter(choice => listed?.includes(Math.min(outcomeCueOf(choice), last)) ?? true)
-  return printedStepsOf(clicks, printedChoices).map(({ click, choice }, i, { length }) => ({
+  const steps = printedStepsOf(clicks, printedChoices)
+  // A code takes room from the scene, so it goes where the story starts. The outcome of a choice has no link.
+  const pageWithCode = steps.findIndex(({ choice }) => choice === undefined)
+  return steps.map(({ click, choice }, i, { length }) => ({
     key: i === length - 1 ? 'ending' : `${click}/${choice}`,
     click,
     choice,
+    hasCode: i === pageWithCode,
     style: length > 1 ? { '--page-of-slide': `" · ${i + 1}/${length}"` } : {},
   }))
 })
@@ -48,8 +52,8 @@ const pages = computed(() => {
     <div :id="String(route.no)" />
     <div :id="`slide-${route.no}`" />
   </template>
-  <PrintedChoice v-for="{ key, click, choice, style } in pages" :key="key" :name="choice">
+  <PrintedPage v-for="{ key, click, choice, hasCode, style } in pages" :key="key" v-bind="{ choice, hasCode }">
     <slot :clicks="key === 'ending' ? ending : createFixedClicks(route, click)" :style="style" />
-  </PrintedChoice>
+  </PrintedPage>
   <PrintedContents v-if="route.no === firstNo && chapters.length > 1" title="Sommaire" :entries="chapters" />
 </template>

@@ -60,7 +60,7 @@ if ($renderContext.value !== 'overview') useSteadyFlows(() => isViewed.value, bo
         :label="description"
         :announced="isViewed"
       />
-      <RunPrintLink v-if="!isDark" :scenario-id="frame.scenario" :click="step" />
+      <RunPrintLink :scenario-id="frame.scenario" :click="step" />
     </template>
   </RunBox>
 </template>

@@ -10,11 +10,11 @@ import { useMediaQuery } from '@vueuse/core'
 import { useRun } from '../../player/playback/useRun.ts'
 import { useNav, useSlideContext } from '../../../composables/slidev.ts'
 import { BREAKPOINTS } from '../../../core/breakpoints.ts'
+import { PRINTED_PAGE } from '../../../composables/printed-page.ts'
 import { isPortrait } from '../../../composables/replay-state.ts'
 import ChoiceOutcomes from '../../player/ChoiceOutcomes.vue'
 import RunBox from '../../player/RunBox.vue'
 import SlideChoices from '../../player/SlideChoices.vue'
-import { PRINTED_CHOICE } from '../print/printed-choice.ts'
 import PrintedOutcome from '../print/PrintedOutcome.vue'
 import SlidePlayer from './SlidePlayer.vue'
 import StillView from './StillView.vue'
@@ -38,7 +38,8 @@ const offersChoices = $frontmatter.choices === true && !still
 const { isPrintMode } = useNav()
 const isOnPaper = computed(() => isPrintMode.value || $renderContext.value === 'overview')
 const showsOutcomes = computed(() => offersChoices && isOnPaper.value && run.choice.value !== '')
-const printedChoice = computed(inject(PRINTED_CHOICE, () => undefined))
+const printedPage = inject(PRINTED_PAGE, undefined)
+const printedChoice = computed(() => printedPage?.choice)
 const isPhone = useMediaQuery(BREAKPOINTS.phone)
 const isPhonePromptDismissed = ref(false)
 </script>

@@ -15,7 +15,6 @@ import { DEFAULT_PREVIEW } from './html.ts'
 
 const PREVIEW = 'apercu.jpg'
 const PAGE_VIEWPORT = { width: 1200, height: 630 }
-const WITHOUT_QR_CODES = '.run { --print-link-room: 0 } .print-link { display: none !important }'
 
 /**
  * Does nothing without a public URL: link previews need an absolute one, and drawing takes a browser and time. If it
@@ -39,7 +38,7 @@ export async function addPreviews(folder: string): Promise<void> {
   let browser: Browser | undefined
   try {
     browser = await launchBrowser()
-    const source = { ...SLIDE_SHEETS, url: `${server.url}print?print=true&every-slide`, style: WITHOUT_QR_CODES }
+    const source = { ...SLIDE_SHEETS, url: `${server.url}print?print=true&every-slide` }
     await withSheets(browser, source, async page => {
       let index = 0
       for await (const image of captureSheets(page, source.sheetSelector, 'jpeg'))

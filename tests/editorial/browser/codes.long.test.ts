@@ -22,9 +22,13 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-it('nothing covers a QR code in the organisers’ PDF', async () => {
+it('each slide of the organisers’ PDF has one QR code at most, which nothing covers', async () => {
   await withSheets(deck.browser, { ...SLIDE_SHEETS, url: `${deck.url}print?print=cases` }, async page => {
-    expect(await page.locator('.print-link .qr').count()).toBeGreaterThan(0)
+    const slideNos = await page
+      .locator('.print-slide-container:has(.print-link .qr)')
+      .evaluateAll(pages => pages.map(({ id }) => id.split('-')[0]))
+    expect(slideNos.length).toBeGreaterThan(0)
+    expect(slideNos).toEqual([...new Set(slideNos)])
     failOnProblems(
       await page.locator(SLIDE_SHEETS.sheetSelector).evaluateAll(findCoveredCodes),
       'Each line starts with a slide’s number and its click, from 1. Keep the code’s column free on that page.',
