@@ -1,4 +1,4 @@
-/** Pagination of the timing table and of the handout. */
+/** Pagination of the timing table and of the booklet. */
 
 /** The items of one sheet; `to` is exclusive. */
 export interface SheetRange {

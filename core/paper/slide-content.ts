@@ -1,4 +1,4 @@
-/** What the handout, the reading page and the export need to know to show a slide as a still picture. */
+/** What the booklet, the reading page and the export need to know to show a slide as a still picture. */
 import type { Frontmatter } from '../frontmatter.ts'
 
 /**

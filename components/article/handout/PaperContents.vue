@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The handout's contents, and what it leaves out. Only the export writes the page numbers. */
+/** The booklet's contents, and what it leaves out. Only the export writes the page numbers. */
 import { publicHref } from '../../../composables/place.ts'
 import ArticleContents from '../ArticleContents.vue'
 import { paperContents } from '../contents.ts'

@@ -1,4 +1,4 @@
-<!-- The key to the handout's figures, under the first of them. -->
+<!-- The key to the booklet's figures, under the first of them. -->
 <template>
   <p class="paper-key print-only">
     <strong>Pour lire les simulations.</strong> Un cercle a une voix&nbsp;: c’est un control plane (cp1) ou un membre

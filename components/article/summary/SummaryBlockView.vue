@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A block of Markdown, in the summary sheet or the talk's text. Sizes follow the surrounding font size. */
+/** A block of Markdown, in the sheet or the talk's text. Sizes follow the surrounding font size. */
 import type { SummaryBlock } from 'virtual:deck-reading'
 import ArchitectureDetails from '../../figure/chart/ArchitectureDetails.vue'
 import DiagramSvg from '../../figure/DiagramSvg.vue'

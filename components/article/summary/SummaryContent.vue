@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * One page of the summary sheet or of the recovery guide, printed or online. Sizes follow the surrounding font
+ * One page of the sheet or of the recovery guide, printed or online. Sizes follow the surrounding font
  * size.
  */
 import type { SummaryPage } from 'virtual:deck-reading'

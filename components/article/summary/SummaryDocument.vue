@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The `/fiche` page: the summary and the recovery guide. */
+/** The `/fiche` page: the sheet and the recovery guide. */
 import { useMounted } from '@vueuse/core'
 import { publicHref } from '../../../composables/place.ts'
 import { themeText } from '../../../composables/theme-config.ts'

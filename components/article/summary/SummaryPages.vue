@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The summary and the recovery guide, in one column. */
+/** The sheet and the recovery guide, in one column. */
 import { useMediaQuery } from '@vueuse/core'
 import { summarySheets } from './parts.ts'
 import SummaryContent from './SummaryContent.vue'

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The summary and the guide as A4 sheets. A page that overflows shows its authors an alert, which stops the export. */
+/** The sheet and the guide on A4 pages. A page that overflows shows its authors an alert, which stops the export. */
 import { defineAsyncComponent, onMounted, ref, useTemplateRef } from 'vue'
 import { useMediaQuery } from '@vueuse/core'
 import { siteLegend } from '../../../composables/site-names.ts'

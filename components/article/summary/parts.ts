@@ -1,4 +1,4 @@
-/** The pages of the summary sheet, then those of the recovery guide, and the anchors that lead to them. */
+/** The pages of the sheet, then those of the recovery guide, and the anchors that lead to them. */
 import reading, { type SummaryPage } from 'virtual:deck-reading'
 
 export interface SummarySheet {
@@ -39,11 +39,11 @@ const handoutSheets = summarySheets.filter(({ format }) => format === 'summary')
 const secondPart = handoutSheets.findIndex(({ id }, index) => id && index > 0)
 const openingCount = secondPart === -1 ? handoutSheets.length : secondPart
 
-/** The handout opens on the summary's first part, and has the others after its chapters. */
+/** The booklet opens on the sheet's first part, and has the others after its chapters. */
 export const openingSheets = handoutSheets.slice(0, openingCount).map(withoutNextPageMention)
 export const closingSheets = handoutSheets.slice(openingCount)
 
-/** In the handout, « [réglages, page suivante](#fiche-2), » would be false. The export adds the page's number. */
+/** In the booklet, « [réglages, page suivante](#fiche-2), » would be false. The export adds the page's number. */
 function withoutNextPageMention(sheet: SummarySheet): SummarySheet {
   const page = sheet.page.map(section => ({
     ...section,

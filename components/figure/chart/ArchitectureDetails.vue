@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * The summary sheet's table: who gets up on each architecture once it has its settings, then what happens without them.
+ * The sheet's table: who gets up on each architecture once it has its settings, then what happens without them.
  * It says everything in words, so that it reads in black and white.
  */
 import { architectures } from '../../../sim/ui/catalogue.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * Who gets up on each architecture, once it has its settings. The build plays `scenarios/comparaison` for it. The slide
- * has the summary sheet's rows, with the length of each long outage; `detailed` gives the sheet's table.
+ * has the sheet's rows, with the length of each long outage; `detailed` gives the sheet's table.
  */
 import { computed } from 'vue'
 import { usePortrait } from '../../../composables/replay-state.ts'

@@ -1,4 +1,4 @@
-/** The summary sheet's comparison: each architecture with its settings, and the failures that need those settings. */
+/** The sheet's comparison: each architecture with its settings, and the failures that need those settings. */
 import { worstOf } from '../../../sim/ui/architecture.ts'
 import type { architectures, Outcome } from '../../../sim/ui/catalogue.ts'
 import { MINUTE } from '../../../sim/ui/numbers.ts'

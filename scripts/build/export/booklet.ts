@@ -1,5 +1,5 @@
 /**
- * Prints the handout as a booklet. Chromium can neither balance pages nor refer to one, so this chooses the page
+ * Prints the booklet. Chromium can neither balance pages nor refer to one, so this chooses the page
  * breaks, prints, reads from the PDF where each anchor fell, writes those numbers in the page, and prints again.
  */
 import { isDeepStrictEqual } from 'node:util'
@@ -38,7 +38,7 @@ const SPLIT_SECTION_COST_PX = TEXT_HEIGHT_PX / 5
 const MAX_PASSES = 4
 
 /**
- * @param page the handout, fully drawn, with its print styles
+ * @param page the booklet, fully drawn, with its print styles
  * @throws Error if the page numbers keep changing
  */
 export async function printBooklet(page: Page, print: () => Promise<Uint8Array>): Promise<Uint8Array> {
@@ -74,7 +74,7 @@ export async function printBooklet(page: Page, print: () => Promise<Uint8Array>)
     pages = printed.pages
     heads = printed.heads
   }
-  throw new Error(`The page numbers of the handout still change after ${MAX_PASSES} passes.`)
+  throw new Error(`The page numbers of the booklet still change after ${MAX_PASSES} passes.`)
 }
 
 /** Chromium gives a named destination to each element that a link leads to. */

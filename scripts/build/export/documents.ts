@@ -32,7 +32,7 @@ export type DocumentFormat = 'pdf' | 'pdf-per-slide' | 'handout' | 'summary' | '
 export interface RenderCache {
   /** The slides, printed with one page per click, if the script and the backup have the same pages. */
   clicks?: PrintedSheets
-  /** The recovery guide's PDF, which the summary and the handout carry. */
+  /** The recovery guide's PDF, which the sheet and the booklet carry. */
   guide?: Uint8Array
 }
 
@@ -191,7 +191,7 @@ async function withBookmarks({ pdf, sheets }: PrintedSheets, { slides, headmatte
   return document.save()
 }
 
-/** The guide is printed from the summary sheet's page, whose title it would otherwise take. */
+/** The guide is printed from the sheet's page, whose title it would otherwise take. */
 async function withGuideTitle(pdf: Uint8Array, root: string): Promise<Uint8Array> {
   const document = await PDFDocument.load(pdf, { updateMetadata: false })
   document.setTitle(`${String((await readDeck(root)).headmatter.title)} · Guide de reprise`)

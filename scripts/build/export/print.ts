@@ -31,7 +31,7 @@ export function printSheets(
     const pdf = await layOut(page, () => page.pdf({ preferCSSPageSize: true, printBackground: true, ...options }))
     const printedTexts = (await textsOf(pdf)).map(toComparable)
     if (!source.isFlowed && printedTexts.length !== sheets.length)
-      throw new Error(`${sheets.length} sheets became ${printedTexts.length} pages.`)
+      throw new Error(`The PDF has ${printedTexts.length} pages instead of ${sheets.length}.`)
     const wholeText = printedTexts.join('')
     // A page break, with its footer, may fall inside one half of a text.
     const isPrinted = (text: string, index: number) =>

@@ -24,7 +24,7 @@ export interface SheetSource {
 }
 
 export interface Sheet {
-  /** Of a section of the handout, or of a page of contents. */
+  /** Of a section of the booklet, or of a page of contents. */
   title?: string
   /** From 1. */
   slide?: number
