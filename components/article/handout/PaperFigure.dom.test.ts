@@ -1,5 +1,6 @@
 import { mount } from '@vue/test-utils'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
+import { siteNames } from '../../../composables/site-names.ts'
 import { frameWith, sectionWith } from '../../../tests/support/deck-reading.ts'
 import { slides } from '../../../tests/support/slidev-client.ts'
 import PaperFigure from './PaperFigure.vue'
@@ -27,4 +28,11 @@ it('prints each panel at its click, two in a row, without buttons', async () => 
 it('reports an unknown scenario instead of keeping the printer waiting', async () => {
   const figure = await printRun('inconnu', [0])
   expect(figure.get('[role="alert"]').text()).toContain('inconnu')
+})
+
+it('names every site by its letter, whether or not its town would fit', async () => {
+  siteNames.value = { A: 'Saint-Quentin-en-Yvelines', B: 'Lyon' }
+  onTestFinished(() => void (siteNames.value = {}))
+  const figure = await printRun('replication', [0])
+  expect(figure.findAll('.site-name').map(roof => roof.text())).toEqual(['Site A', 'Site B'])
 })

@@ -7,6 +7,7 @@ import KitText from './KitText.vue'
 import { ROOF_TOP, ROOF_OVERHANG, ROOF_HEIGHT, type Box } from './layout.ts'
 import { useIsOnPaper } from './paper.ts'
 import { fitHeading, headingParts, isNameCramped, LOST_STATUS } from './site-heading.ts'
+import { siteName } from '../../../composables/site-names.ts'
 import { fillOf, siteTone, tintOf } from '../../../core/drawing/tones.ts'
 
 const { name, index, box, lost, title, status } = defineProps<{
@@ -37,8 +38,14 @@ const walls = computed(() => ({
   height: box.height - ROOF_TOP - 8,
 }))
 const roofFill = computed(() => (lost ? 'var(--lost-roof)' : fillOf(siteTone(index))))
-const heading = computed(() => ({ site: name, title, status: status ?? (lost ? LOST_STATUS : '') }))
 const isOnPaper = useIsOnPaper()
+const heading = computed(() => ({
+  site: name,
+  // In the booklet, only some roofs have room for a town. Its first page names them all.
+  name: isOnPaper ? '' : siteName(name),
+  title,
+  status: status ?? (lost ? LOST_STATUS : ''),
+}))
 const hasIcon = computed(
   () => lost && box.width >= MIN_WIDTH_WITH_ICON && !isNameCramped(heading.value, box.width - 40, box.width - 80),
 )
@@ -65,7 +72,7 @@ const headingWidth = computed(() => box.width - (hasIcon.value ? 80 : 40))
     >
       <rect v-bind="roof" rx="8" :fill="roofFill" />
       <KitText
-        v-bind="fitHeading(heading, headingWidth, isOnPaper)"
+        v-bind="fitHeading(heading, headingWidth)"
         :x="box.x + 24"
         :y="roof.y + ROOF_HEIGHT / 2"
         :width="headingWidth"

@@ -1,6 +1,6 @@
 /** Chooses the text on a site's roof, for the room it has. */
 import { isEqual } from 'es-toolkit'
-import { siteLabel, siteName } from '../../../composables/site-names.ts'
+import { siteName, SITES } from '../../../composables/site-names.ts'
 import { fitsUncut, measureText } from './text.ts'
 
 /** A heading is shortened rather than drawn smaller than this. A name given by the speakers may be a little smaller. */
@@ -12,46 +12,43 @@ export const LOST_STATUS = 'éteint'
 
 interface Heading {
   readonly site: string
-  /** Replaces « Site A ». The site's name follows it. */
+  /** The town that the speakers gave the site, or an empty string. */
+  readonly name: string
+  /** Replaces « Site A ». The name follows it. */
   readonly title?: string
   readonly status?: string
 }
 
-export function headingParts({ site, title, status }: Heading): string[] {
-  const fullTitle = title === undefined ? siteLabel(site) : joinParts(title, siteName(site))
+export function headingParts({ site, name, title, status }: Heading): string[] {
+  const fullTitle = joinParts(title ?? (name ? site : `Site ${site}`), name)
   return status ? [fullTitle, status] : [fullTitle]
 }
 
 /** Whether the heading would lose a word, or wrap, if it had `narrower` instead of `width`. */
 export const isNameCramped = (heading: Heading, width: number, narrower: number) =>
-  siteName(heading.site) !== '' && !isEqual(fitHeading(heading, width), fitHeading(heading, narrower))
+  heading.name !== '' && !isEqual(fitHeading(heading, width), fitHeading(heading, narrower))
 
 /**
  * A name is whole or absent. Without room for both, it gives way to the status, unless the dark roof already says that.
- * Only a name that is too long by itself takes two lines. On paper they would be too small, so it is left out: the
- * cover gives it.
+ * Only a name that is too long by itself takes two lines.
  */
-export function fitHeading(
-  heading: Heading,
-  width: number,
-  isOnPaper = false,
-): { text: string; size?: number; lines?: number } {
-  const { site, title = site, status } = heading
-  const name = siteName(site)
+export function fitHeading(heading: Heading, width: number): { text: string; size?: number; lines?: number } {
+  const { site, name, title = site, status } = heading
   const parts = headingParts(heading)
   if (!name && !fitsUncut(parts[0], width)) return { text: title, ...ON_TWO_LINES }
   if (!name) return { text: measureText(joinParts(...parts), MIN_SIZE) <= width ? joinParts(...parts) : parts[0] }
-  if (isOnPaper) {
-    const unnamed = heading.title ?? `Site ${site}`
-    const texts = [joinParts(...parts), joinParts(unnamed, status), parts[0], unnamed]
-    return { text: texts.find(each => measureText(each, MIN_NAMED_SIZE) <= width) ?? title }
-  }
+  const fits = (text: string) => measureText(text, MIN_NAMED_SIZE) <= width
   const named = joinParts(title, name)
-  const shortened = status && status !== LOST_STATUS ? [joinParts(title, status), named] : [named]
-  const line = [joinParts(named, status), ...shortened].find(each => measureText(each, MIN_NAMED_SIZE) <= width)
+  const unnamed = joinParts(title, status)
+  if (status && status !== LOST_STATUS && fits(unnamed)) {
+    // Sites may show such a status side by side, so they all keep their name or none does.
+    const hasRoom = SITES.every(each => fits(joinParts(title, siteName(each), status)))
+    return { text: hasRoom ? joinParts(named, status) : unnamed }
+  }
+  const line = [joinParts(named, status), named].find(fits)
   if (line) return { text: line }
   if (fitsUncut(named, width, ON_TWO_LINES.lines)) return { text: named, ...ON_TWO_LINES }
-  return { text: measureText(joinParts(title, status), MIN_NAMED_SIZE) <= width ? joinParts(title, status) : title }
+  return { text: fits(unnamed) ? unnamed : title }
 }
 
 /** A drawing's title may already be the site's name. */
