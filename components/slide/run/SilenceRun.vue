@@ -69,7 +69,7 @@ if ($renderContext.value !== 'overview') useSteadyFlows(() => isViewed.value, bo
 .slidev-page[data-dark] .slidev-layout {
   background: var(--black);
 }
-.slidev-page[data-dark] h1 {
+.slidev-page[data-dark] :is(h1, .print-link) {
   color: var(--white);
 }
 .slidev-page[data-dark] :is(.frame-mark, .frame-source, .frame-logos) {
