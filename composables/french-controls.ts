@@ -133,10 +133,12 @@ const CONTROLS = [
   '.overview-slide-block [title^="Clicks in"]',
   // Overlays: overview buttons, info dialog and context menu.
   '#app > .fixed',
+  // The drawing toolbar.
+  'body > .z-nav',
 ].join(',')
 
 /** Containers in which controls appear and disappear. Only direct children are observed. */
-const CONTAINERS = '#app, #page-root, .grid-container, .grid-section.main, .grid-section.next'
+const CONTAINERS = 'body, #app, #page-root, .grid-container, .grid-section.main, .grid-section.next'
 
 /** Translates a Slidev string. Returns null for any other text. */
 export function toFrench(english: string): string | null {
@@ -186,7 +188,7 @@ export function translateControls(): void {
 function translate(node: Node, includeDescendants = true): void {
   if (node instanceof Text) {
     // Never translate the speaker's notes or slide. The italic note is Slidev's own "No notes." placeholder.
-    if (node.parentElement?.closest('.slidev-note:not(.italic), .slide-source')) return
+    if (node.parentElement?.closest('.slidev-note:not(.italic), .shiki')) return
     const french = toFrench(node.data)
     if (french !== null && french !== node.data) node.data = french
   } else if (node instanceof Element) {

@@ -26,6 +26,7 @@ export { useSlideContext as useLayerContext }
 export type { SharedState, SlideRoute } from '@slidev/client'
 export { createFixedClicks } from '@slidev/client/composables/useClicks.ts'
 export { useDrawings } from '@slidev/client/composables/useDrawings.ts'
+export { useDynamicSlideInfo } from '@slidev/client/composables/useSlideInfo.ts'
 /** The slides' routes, available before the router has started. */
 export { slides }
 export { closeContextMenu } from '@slidev/client/logic/contextMenu.ts'
@@ -91,3 +92,6 @@ export function loadPrint() {
 
 /** Loads Slidev's component for rendering a single slide. Used only by the reading pages. */
 export const loadSlide = () => import('@slidev/client/internals/SlideWrapper.vue')
+
+/** Loads Slidev's component for a rendered note. Used only by the development server's editor. */
+export const loadNoteDisplay = () => import('@slidev/client/internals/NoteDisplay.vue')

@@ -1,5 +1,6 @@
 /** Routes other than slides: print, handout, summary, timing table, lab, audit, rehearsals and the reading page. */
 import { defineRoutesSetup } from '@slidev/types'
+import type { RouteRecordRaw } from 'vue-router'
 import { landingRoute } from '../components/site/landing.ts'
 import { findPrerenderedPage } from '../components/site/prerendered-page.ts'
 import { loadPrint } from '../composables/slidev.ts'
@@ -26,5 +27,13 @@ export default defineRoutesSetup(routes => [
   ...routes
     // This remote control moves the slides without the session. The presenter view does its job on a phone.
     .filter(route => route.name !== 'clicker')
-    .map(route => (route.path === '' && route.redirect ? { ...route, redirect: landingRoute } : route)),
+    .map(adaptRoute),
 ])
+
+function adaptRoute(route: RouteRecordRaw): RouteRecordRaw {
+  if (route.path === '' && route.redirect) return { ...route, redirect: landingRoute }
+  // Slidev's page would show the preparser's text, and save it over a file that has changed meanwhile.
+  if (import.meta.env.DEV && route.name === 'notes-edit')
+    return { name: route.name, path: route.path, component: () => import('../components/editing/AllNotesEditor.vue') }
+  return route
+}

@@ -2,7 +2,7 @@
  * The text in Slidev's editors, under the development server: the author's source, saved shortly after each change. It
  * follows the file on disk, unless it has changes that are not saved yet.
  */
-import { createApp, h, reactive, ref } from 'vue'
+import { computed, createApp, h, reactive, ref, type Ref } from 'vue'
 import { promiseTimeout, useDebounceFn } from '@vueuse/core'
 import SaveErrors from './SaveErrors.vue'
 import { SOURCES_CHANGED, type SlideSource } from '../../core/notes/slide-source.ts'
@@ -59,6 +59,14 @@ addEventListener('beforeunload', event => {
 export function draftOf(no: number): Draft {
   if (!drafts.has(no)) drafts.set(no, createDraft(no))
   return drafts.get(no)!
+}
+
+/** The model of a text field. */
+export function useDraft(no: () => number, part: 'text' | 'note'): Ref<string> {
+  return computed({
+    get: () => draftOf(no())[part],
+    set: value => draftOf(no()).edit(part === 'text' ? { text: value } : { note: value }),
+  })
 }
 
 function createDraft(no: number) {

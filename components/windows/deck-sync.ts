@@ -3,16 +3,18 @@
  * title. The session carries the position, and `timer.ts` the timer. This module carries the rest: the pen's strokes,
  * the leader's cursor, and the click that Slidev's `/notes` shows.
  */
-import { watch } from 'vue'
+import { toRaw, watch } from 'vue'
 import { openChannel } from './channel.ts'
 import { startJoining } from './joining.ts'
 import { useSession } from './session.ts'
 import { addSyncMethod, disableBuiltinSync, sharedState, syncDirections, useNav } from '../../composables/slidev.ts'
 
+const NO_SYNC = { viewerSend: false, viewerReceive: false, presenterSend: false, presenterReceive: false }
+
 /** Call from the root setup, just before Slidev opens its channels. */
 export function replaceSlidevSync(deckId: string): void {
-  // Stops Slidev from moving other windows.
-  syncDirections.value = { viewerSend: false, viewerReceive: false, presenterSend: false, presenterReceive: false }
+  // Stops Slidev from moving other windows. A reactive change would be stored, and reach the origin's other decks.
+  Object.assign(toRaw(syncDirections.value), NO_SYNC)
   shareLeaderView(deckId)
   // The development server serves a single deck, and keeps the strokes itself.
   if (import.meta.hot) Object.assign(sharedState, { $syncUp: false })

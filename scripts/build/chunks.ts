@@ -60,7 +60,7 @@ export function assignChunks(graph: Graph): Map<string, string> {
     '/AskedTitle.vue',
     '/run/Run.vue',
   )
-  const slides = usedBy('/pages/play.vue', '/DrawingLayer.vue')
+  const slides = usedBy('/pages/play.vue')
   const replay = usedBy('/ReplayPlayer.vue')
   const withoutPlayer = usedBy(
     '.md',

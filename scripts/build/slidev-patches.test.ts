@@ -1,9 +1,10 @@
 import { globSync, readFileSync } from 'node:fs'
-import { compileScript, parse } from 'vue/compiler-sfc'
-import { build, type Plugin, type Rolldown } from 'vite'
+import { build, normalizePath, type Plugin, type Rolldown } from 'vite'
 import { expect, it } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
-import { PATCHED_SLIDEV, editorPatches, redirectImport, replaceCode } from './slidev-patches.ts'
+import { PATCHED_SLIDEV, editorPatches, replaceCode, replaceModule } from './slidev-patches.ts'
+
+type Hook = { filter: { id: RegExp }; handler: (source: string) => unknown }
 
 async function bundle(patch: Plugin): Promise<string> {
   const entry: Plugin = { name: 'entry', resolveId: id => id, load: id => (id === 'entry' ? 'alert("before")' : null) }
@@ -23,7 +24,7 @@ it('applies a patch that matches', async () => {
 it.each([
   ['the code changed', replaceCode('example', /entry/, 'other', 'after')],
   ['the file moved', replaceCode('example', /other/, 'before', 'after')],
-  ['the import is gone', redirectImport('example', /other/, id => id)],
+  ['the import is gone', replaceModule('example', /other/, '/own.ts')],
 ])('fails the build and names the patch when %s', async (_, patch) => {
   await expect(bundle(patch)).rejects.toThrow(new RegExp(`“example”.*${PATCHED_SLIDEV}`))
 })
@@ -33,22 +34,14 @@ it('names the installed version of Slidev as the one to return to', () => {
 })
 
 // No build applies these, since they are for the development server.
-it('applies every editor patch to the installed Slidev, whose components still compile', () => {
-  const paths = globSync('node_modules/@slidev/client/{composables,internals,pages,setup}/*').map(path =>
-    path.replaceAll('\\', '/'),
-  )
-  const patched = new Map<string, string>()
-  for (const { name, transform } of editorPatches()) {
-    const { filter, handler } = transform as { filter: { id: RegExp }; handler: (source: string) => { code: string } }
-    const path = paths.find(each => filter.id.test(each)) ?? expect.fail(`${name} matches no file`)
-    const server = { environment: { mode: 'dev' }, error: (message: string) => expect.fail(message) }
-    patched.set(path, handler.call(server, patched.get(path) ?? readFileSync(path, 'utf8')).code)
+it.each(editorPatches())('$name finds its target in the installed Slidev', ({ resolveId, transform }) => {
+  const files = globSync('node_modules/@slidev/client/{composables,internals,pages}/*.{ts,vue}').map(normalizePath)
+  if (resolveId) {
+    const imports = files.flatMap(file => readFileSync(file, 'utf8').match(/(?<= from ').+(?=')/g) ?? [])
+    expect(imports).toContainEqual(expect.stringMatching((resolveId as Hook).filter.id))
+    return
   }
-  const components = [...patched].filter(([path]) => path.endsWith('.vue'))
-  expect(components).toHaveLength(3)
-  for (const [id, code] of components) {
-    const { content } = compileScript(parse(code).descriptor, { id, inlineTemplate: true })
-    expect(content.match(/_ctx\.(?!__)\w+/g), `names that the template of ${id} no longer finds`).toBeNull()
-    expect(content, 'Slidev’s own saving').not.toMatch(/\bupdate\(/)
-  }
+  const { filter, handler } = transform as Hook
+  const source = readFileSync(files.find(file => filter.id.test(file))!, 'utf8')
+  expect(handler.call({ environment: {} }, source)).toHaveProperty('code')
 })

@@ -4,12 +4,9 @@
  */
 import type { SlidevConfig } from '@slidev/types'
 import type { Plugin } from 'vite'
-import { PRERENDERED_PAGE_ID } from '../../core/site-pages.ts'
 
 /** The version that the patches were written for. */
-export const PATCHED_SLIDEV = '53.3.0'
-
-const EMPTY_PLUGIN = '\0deck:empty-vue-plugin'
+export const PATCHED_SLIDEV = '53.5.1'
 
 const MARGINS = 'props.route.meta.slide.frontmatter.margins'
 
@@ -19,15 +16,6 @@ const adjacentSlide = (direction: number) => `adjacentSlideNo(currentSlideNo.val
 export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: string): Plugin[] {
   const isOn = (setting: unknown) => setting === true || setting === mode
   return [
-    // Slidev shares this storage key between all decks of an origin, and deck-sync.ts turns its sync off.
-    replaceCode(
-      'sync-directions',
-      /@slidev\/client\/state\/storage\.ts$/,
-      'slidev-sync-directions',
-      'deux-sites-trois-voix-sync-directions',
-    ),
-    // Its menu would turn Slidev's sync back on, beside the session.
-    replaceCode('no-sync-menu', /@slidev\/client\/internals\/NavControls\.vue$/, /<SyncControls .*\/>/, ''),
     // Slidev mounts the adjacent slides at once, and all the others after three seconds; `preload: false` would stop
     // both. A visitor gets the adjacent ones once the first is drawn, and a speaker has components/loading/preload.ts.
     ...replaceEach('mount-near-slides', /@slidev\/client\/internals\/SlidesShow\.vue$/, [
@@ -35,16 +23,7 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       ['route.meta.preload !== false', '$& && !showsSnapshot.value'],
       ['routes.forEach(preloadRoute)', mode === 'build' ? '' : 'routes.forEach(route => route.load())'],
     ]),
-    // Slidev starts in the task that runs its modules. A prerendered page is being read by then, so it gets a turn.
-    replaceCode(
-      'start-in-own-task',
-      /@slidev\/client\/main\.ts$/,
-      /(?=const app = createApp)/,
-      `if (document.getElementById('${PRERENDERED_PAGE_ID}')) await new Promise(resolve => setTimeout(resolve));`,
-    ),
-    // It stays on screen for as long as the network is down.
-    replaceCode('french-loading', /@slidev\/client\/internals\/SlideLoading\.vue$/, 'Loading slide...', 'Chargement…'),
-    // That component delays its own text, and on a phone it holds the slide's place.
+    // Slidev's loading component delays its own text, and on a phone it holds the slide's place.
     replaceCode('loading-at-once', /\/@slidev\/slides$/, 'delay: 300', 'delay: 0'),
     // The overview shows a slide's key frame.
     replaceCode(
@@ -76,13 +55,6 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
         <template v-else-if=`,
       ],
     ]),
-    // Slidev reads `?range=` from the route, which is still empty when `setup/root.ts` runs.
-    replaceCode(
-      'print-range',
-      /@slidev\/client\/composables\/useNav\.ts$/,
-      'currentRoute?.query?.range as',
-      `(query.value.get('range') ?? currentRoute?.query?.range) as`,
-    ),
     // In print, Slidev gives a global layer the `$nav` of each page, but the `$page` of the first.
     ...replaceEach('printed-page', /@slidev\/client\/internals\/PrintSlideClick\.vue$/, [
       [/(?<=import \{ )(?=injectionSlideElement)/, 'injectionCurrentPage, '],
@@ -126,7 +98,7 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       [/^/, `import { isDarkForReader } from '/components/site/reader-scheme.ts';`],
       [/(?<=return )(?=configs\.colorSchema === ['"]dark['"])/, 'isDarkForReader.value || '],
     ]),
-    ...(isOn(presenter) ? [...spokenNotes(), ...unusedPresenterFeatures()] : []),
+    ...(isOn(presenter) ? [...spokenNotes(), noNoteSource()] : []),
     // Slidev's F, for full screen, also answers Ctrl+F, ignores Caps Lock, and leaves the key to the browser too.
     ...replaceEach('plain-f', /@slidev\/client\/logic\/shortcuts\.ts$/, [
       ['if (!ev.repeat)', 'if (!ev.repeat && !ev.ctrlKey && !ev.metaKey && !ev.altKey)'],
@@ -139,28 +111,10 @@ export function slidevPatches({ presenter, twoslash }: SlidevConfig, mode: strin
       ['onSwipeEnd() {', '$& if (isPinching()) return;'],
     ]),
     ...editorPatches().map((patch): Plugin => ({ ...patch, apply: 'serve' })),
-    // Only the development server's editor reads the frontmatter's source text.
-    inBuild(replaceCode('no-raw-frontmatter', /\.frontmatter$/, /"frontmatterRaw":"(?:[^"\\]|\\.)*",/g, '')),
-    // The dialog shows this logo at 20 px, and the PNG weighs 94 kB.
-    replaceCode('vector-logo', /@slidev\/client\/internals\/InfoDialog\.vue$/, 'assets/logo.png', 'assets/logo.svg'),
-    // Templates are compiled at build time.
-    redirectImport('no-template-compiler', /\/vue\/dist\/vue\.esm-bundler\.js$/, id =>
-      id.replace('vue.esm-bundler', 'vue.runtime.esm-bundler'),
-    ),
-    // Slidev has no setting for what its G dialog searches. The deck's own dialog also serves in development.
-    {
-      ...redirectImport(
-        'goto-dialog',
-        /^\.\.?\/(?:internals\/)?Goto\.vue$/,
-        () => '/components/speaker/GotoDialog.vue',
-      ),
-      apply: undefined,
-    },
-    // The client needs one small function from a module that also imports a YAML parser.
-    redirectImport('no-yaml-parser', /^@slidev\/parser\/core$/, () => '@slidev/parser/utils'),
-    ...directiveOnDemand('mark', 'createVMarkDirective'),
-    ...directiveOnDemand('motion', 'createVMotionDirectives'),
-    ...(isOn(twoslash) ? [] : [noTwoslash(), ...lazyPopUps()]),
+    // Slidev has no setting for what its G dialog searches.
+    replaceModule('goto-dialog', /\/Goto\.vue$/, '/components/speaker/GotoDialog.vue'),
+    inBuild(replaceModule('lazy-drawing', /^drauu$/, '/components/loading/lazy-drawing.ts')),
+    ...(isOn(twoslash) ? [] : [inBuild(replaceModule('lazy-pop-ups', /^floating-vue$/, '/components/loading/lazy-pop-ups.ts'))]),
   ]
 }
 
@@ -174,102 +128,18 @@ function spokenNotes(): Plugin[] {
   ])
 }
 
-function unusedPresenterFeatures(): Plugin[] {
-  return [
-    // `setup/routes.ts` redirects that page.
-    replaceCode(
-      'no-clicker',
-      /@slidev\/client\/pages\/entry\.vue$/,
-      /<RouterLink to="\/clicker"[^]*?<\/RouterLink>/,
-      '',
-    ),
-    // Only the development server shows the notes' source. A build would ship a syntax highlighter for it.
-    inBuild(
-      replaceCode('no-note-source', /@slidev\/client\/internals\/NoteDisplay\.vue$/, /await import\(.*shiki'\)/, '{}'),
-    ),
-  ]
-}
-
-/** Slidev puts a directive's library in the first script. This moves it to the slides and components that use it. */
-function directiveOnDemand(name: string, createPlugin: string): Plugin[] {
-  const lookUp = new RegExp(`\\b_?resolveDirective\\(["']${name}["']\\)`, 'g')
-  const imports = `import { getCurrentInstance as ${name}Owner } from 'vue'
-    import { ${createPlugin} } from '@slidev/client/modules/v-${name}.ts'`
-  const install = `${createPlugin}().install(${name}Owner().appContext.app)`
-  return [
-    inBuild(
-      replaceCode(`no-v-${name}`, /@slidev\/client\/setup\/main\.ts$/, new RegExp(`.*${createPlugin}.*`, 'g'), ''),
-    ),
-    {
-      name: `deck:v-${name}`,
-      apply: 'build',
-      enforce: 'post',
-      transform: {
-        filter: { code: new RegExp(lookUp.source) },
-        handler: source => ({ code: `${imports}\n${source.replace(lookUp, `($& ?? (${install}, $&))`)}`, map: null }),
-      },
-    },
-  ]
-}
-
-/** Slidev bundles Twoslash's pop-ups even when the feature is off. */
-function noTwoslash(): Plugin {
-  return {
-    ...redirectImport('no-twoslash', /^@shikijs\/vitepress-twoslash\/client$/, () => EMPTY_PLUGIN),
-    load: id => (id === EMPTY_PLUGIN ? 'export default { install() {} }' : undefined),
-  }
-}
-
-/** Without Twoslash, a slide has no pop-up to move, and only a speaker's menus use their library. */
-function lazyPopUps(): Plugin[] {
-  const libraryImport = /import \{ \w+ \} from 'floating-vue'/
-  return [
-    replaceCode(
-      'no-pop-up-moves',
-      /@slidev\/client\/internals\/(?:SlidesShow|SlideContainer)\.vue$/,
-      libraryImport,
-      'const recomputeAllPoppers = () => {}',
-    ),
-    replaceCode(
-      'lazy-tooltip',
-      /@slidev\/client\/internals\/FormItem\.vue$/,
-      libraryImport,
-      `import { defineAsyncComponent } from 'vue'
-      const Tooltip = defineAsyncComponent(async () => (await import('floating-vue')).Tooltip)`,
-    ),
-  ].map(inBuild)
+/** Only the development server shows the notes' source. A build would ship a syntax highlighter for it. */
+function noNoteSource(): Plugin {
+  return inBuild(
+    replaceCode('no-note-source', /@slidev\/client\/internals\/NoteDisplay\.vue$/, /await import\(.*shiki'\)/, '{}'),
+  )
 }
 
 /** Slidev's editors would show the preparser's text, and save it over a file that has changed meanwhile. */
 export function editorPatches(): Plugin[] {
-  const importModels: [RegExp, string] = [
-    /(?<=<script setup lang="ts">)/,
-    `import { useAllNotes, useDraft } from '/components/editing/editors.ts';`,
-  ]
   return [
-    ...replaceEach('note-editor', /@slidev\/client\/internals\/NoteEditable\.vue$/, [
-      importModels,
-      [/const note = ref\(''\)[^]*?(?=const inputEl)/, `const note = useDraft(() => props.no, 'note');`],
-      ['update({ note: note.value }, props.no)', ''],
-      // Slidev would show the source when nothing is left of the note in this version of the talk.
-      [':note="note"', `:note="mode === 'source' ? note : ''"`],
-    ]),
-    ...replaceEach('side-editor', /@slidev\/client\/internals\/SideEditor\.vue$/, [
-      importModels,
-      [/const content = ref\(''\)[^]*?(?=function close)/, ''],
-      [/save\(\)(?=\s+e\.preventDefault)/, ''],
-      [
-        /const contentRef = [^]*?(?=const handlerDown)/,
-        `const contentRef = useDraft(() => currentSlideNo.value, 'text');
-        const noteRef = useDraft(() => currentSlideNo.value, 'note');`,
-      ],
-      [/(?<=class="relative overflow-hidden rounded)" style=".*?"/, ' slide-source"'],
-      [/^throttledWatch\([^]*?(?=<\/script>)/m, ''],
-    ]),
-    ...replaceEach('all-notes-editor', /@slidev\/client\/pages\/notes-edit\.vue$/, [
-      importModels,
-      [/const note = ref\([^]*?(?=<\/script>)/, 'const note = useAllNotes(() => slides.value.length);'],
-    ]),
+    replaceModule('note-editor', /\/NoteEditable\.vue$/, '/components/editing/NoteEditor.vue'),
+    replaceModule('side-editor', /\/useSideEditor$/, '/components/editing/useSideEditor.ts'),
     // When a save ends, Slidev would forget the move made meanwhile, which is still waiting for its own save.
     replaceCode('last-drag', /@slidev\/client\/composables\/useDragElements\.ts$/, 'newPatch = null', ''),
   ]
@@ -297,15 +167,15 @@ function replaceEach(name: string, id: RegExp, replacements: readonly [string | 
   return replacements.map(([search, replacement], i) => replaceCode(`${name}-${i + 1}`, id, search, replacement))
 }
 
-export function redirectImport(name: string, id: RegExp, redirect: (id: string) => string): Plugin {
+/** Gives Slidev's own files one of the deck's modules in place of the one that they import as `source`. */
+export function replaceModule(name: string, source: RegExp, replacement: string): Plugin {
   return requiredPatch(name, markApplied => ({
-    apply: 'build',
     resolveId: {
-      filter: { id },
-      handler(source, importer) {
+      filter: { id: source },
+      handler(_, importer = '') {
+        if (!importer.includes('/node_modules/@slidev/')) return
         markApplied()
-        const target = redirect(source)
-        return target === EMPTY_PLUGIN ? target : this.resolve(target, importer, { skipSelf: true })
+        return this.resolve(replacement, importer)
       },
     },
   }))

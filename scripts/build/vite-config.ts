@@ -1,6 +1,7 @@
 /** This deck's plugins and build options, which Slidev merges into its own Vite configuration. */
 import { realpathSync } from 'node:fs'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vite'
 import manifest from '../../package.json' with { type: 'json' }
 import { namedBreakpoints } from './breakpoints.ts'
@@ -35,6 +36,13 @@ import { talkLoading } from './talk-files.ts'
 import { bundledWorkers } from './workers.ts'
 import { siteReplacement } from './write-site.ts'
 
+const LIGHTER_MODULES = [
+  // Slidev asks for Vue with its template compiler, although every template is compiled by the build.
+  { find: /^vue$/, replacement: fileURLToPath(import.meta.resolve('vue/dist/vue.runtime.esm-bundler.js')) },
+  // Slidev's client takes one small function from a module that also imports a YAML parser.
+  { find: '@slidev/parser/core', replacement: '@slidev/parser/utils' },
+]
+
 export default defineConfig(({ command }) => ({
   plugins: [
     siteReplacement(),
@@ -67,6 +75,7 @@ export default defineConfig(({ command }) => ({
     vue: VUE_OPTIONS,
   },
   define: buildConstants(),
+  resolve: { alias: command === 'build' ? LIGHTER_MODULES : [] },
   // Vite cannot follow Slidev's imports to these files. A package that it discovers later breaks the open page.
   optimizeDeps: {
     entries: [

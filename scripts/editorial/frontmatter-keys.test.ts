@@ -48,7 +48,7 @@ it.each([
   expect(await keyWarnings(deck)).toEqual([])
 })
 
-it('supports each slide key of Slidev’s types', () => {
+it('supports each slide key of Slidev’s types, but for the grid of `nested`', () => {
   const file = join(ROOT, 'node_modules/@slidev/types/dist/index.d.mts')
   const { statements } = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest, true)
   function keysOf(name: string): string[] {
@@ -59,5 +59,5 @@ it('supports each slide key of Slidev’s types', () => {
   }
   const keys = keysOf('Frontmatter')
   expect(keys).toEqual(expect.arrayContaining(['layout', 'transition']))
-  expect(keys.filter(key => !SLIDE_KEYS.includes(key))).toEqual([])
+  expect(keys.filter(key => !SLIDE_KEYS.includes(key))).toEqual(['nested'])
 })

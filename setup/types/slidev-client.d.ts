@@ -146,7 +146,20 @@ declare module '@slidev/client/composables/useDrawings.ts' {
   import type { Ref } from 'vue'
 
   /** Drawing mode, shared by all windows through localStorage, and each slide's drawing as SVG. */
-  export function useDrawings(): { drawingEnabled: Ref<boolean>; drawingState: Record<number, string | undefined> }
+  export function useDrawings(): {
+    drawingEnabled: Ref<boolean>
+    drawingAllowed: Readonly<Ref<boolean>>
+    drawingState: Record<number, string | undefined>
+    /** Shows the current slide's drawing. */
+    loadCanvas: () => void
+  }
+}
+
+declare module '@slidev/client/composables/useSlideInfo.ts' {
+  import type { Ref } from 'vue'
+
+  /** Under the development server, it follows the slide's file. */
+  export function useDynamicSlideInfo(no: Ref<number>): { info: Readonly<Ref<{ noteHTML?: string } | null>> }
 }
 
 declare module '@slidev/client/logic/slides.ts' {
@@ -165,6 +178,19 @@ declare module '@slidev/client/internals/SlideWrapper.vue' {
   import type { SlideRoute } from '@slidev/client'
 
   const component: DefineComponent<{ clicksContext: ClicksContext; renderContext?: RenderContext; route: SlideRoute }>
+  export default component
+}
+
+declare module '@slidev/client/internals/NoteDisplay.vue' {
+  import type { DefineComponent } from 'vue'
+
+  const component: DefineComponent<{
+    note?: string
+    noteHtml?: string
+    mode?: 'rendered' | 'source'
+    placeholder?: string
+    autoScroll?: boolean
+  }>
   export default component
 }
 

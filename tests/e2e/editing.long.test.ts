@@ -128,7 +128,7 @@ it('edits the author’s slide in the side editor, and waits for half-typed fron
   const editor = page.locator('textarea').first()
   await expect.poll(() => editor.inputValue()).toMatch(/question: Où va la boutique[^]*^# La boutique[^]*::texte::/m)
   // The field is transparent, over a highlighted copy.
-  expect(await page.locator('.slide-source pre').first().innerText()).toContain('# La boutique')
+  expect(await page.locator('#page-root > .shadow pre').first().innerText()).toContain('# La boutique')
   const text = await editor.inputValue()
   await editor.fill(text.replace('dragPos', 'class: [large\ndragPos'))
   await page.getByRole('alert').filter({ hasText: 'YAML' }).waitFor()

@@ -95,7 +95,7 @@ describe('with every feature on', () => {
     await text(page, '42').waitFor()
   })
 
-  it('renders formulas, Comark, scoped styles, icons and alerts', async () => {
+  it('renders formulas, scoped styles, icons and alerts', async () => {
     const page = await open('texte?replay=0')
     for (const selector of ['.katex', 'p > svg', '.markdown-alert'])
       await visible(page, `.slidev-layout ${selector}`).waitFor()

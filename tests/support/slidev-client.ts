@@ -165,3 +165,5 @@ export const magicKeys = new Proxy<Record<string, { value: boolean }>>(
   {},
   { get: (_, key: string) => ({ value: pressedKeys[key] ?? false }) },
 )
+
+export const useDynamicSlideInfo = () => ({ info: ref(null) })

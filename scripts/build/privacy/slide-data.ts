@@ -14,6 +14,8 @@ export function trimSlideData({ slides, config, headmatter }: SlidevData): void 
   Reflect.deleteProperty(config, 'article')
   for (const slide of slides) {
     delete slide.frontmatter.article
+    // The header as it was typed, with its comments.
+    delete slide.frontmatterRaw
     // Slidev has listed the images of the comments too.
     slide.images = extractImagesUsage(slide.content, slide.frontmatter)
     if (isPublic()) slide.note &&= noteWithoutAbsentSlides(slide.note, aliases)

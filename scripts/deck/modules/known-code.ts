@@ -14,10 +14,10 @@ import { checksumOf, STOCK_CHECKSUMS } from './stock-files.ts'
 const filesIn = (folder: string, names: string) => names.split(' ').map(name => `${folder}/${name}`)
 
 /** `tests/e2e/author-slides.long.test.ts` compares them with what a browser draws. */
-export const SLIDEV_COMPONENTS = filesIn(
-  '@slidev/client/builtin',
-  'CodeBlockWrapper KaTexBlockWrapper Transform VAfter VClick VClicks',
-)
+export const SLIDEV_COMPONENTS = [
+  ...filesIn('@slidev/client/builtin', 'CodeBlockWrapper Transform VAfter VClick VClicks'),
+  '@slidev/addon-katex/components/KaTexBlockWrapper',
+]
 /** Without their extension. */
 export const COMPONENTS = [...recorded.components, ...SLIDEV_COMPONENTS]
 export const TAGS = COMPONENTS.map(file => posix.basename(file))
@@ -33,6 +33,8 @@ const DECK_FOLDER = /^(?:components\/[^/]+|composables|core|setup|sim)\//
 const LAYER_OR_LAYOUT = /^(?:layouts\/.+|[^/]+)\.vue$/
 /** The modules through which Slidev imports layers and setup files, a theme's and an addon's included. */
 const SLIDEV_SEARCH = /\/\.slidev\/virtual\/import-glob|^\/@slidev\/custom-nav-controls/
+/** Slidev's own features that it ships as addons. */
+const SLIDEV_ADDON = '/node_modules/@slidev/addon-'
 /** Captures the file of a component that a template uses without importing it. */
 const AUTOMATIC_IMPORT = /import __unplugin_components_\d+ from ['"](.+?)['"];/g
 
@@ -57,7 +59,7 @@ export function isKnownCode({ id, code, importers, importedIds }: Module, root: 
     return isPlainSlide(slideSource, TAGS) && hasKnownImports
   }
   const isFoundByName = importers.some(importer => SLIDEV_SEARCH.test(importer))
-  if (id.includes('/node_modules/')) return !isFoundByName
+  if (id.includes('/node_modules/')) return !isFoundByName || id.includes(SLIDEV_ADDON)
   if (![...(code ?? '').matchAll(AUTOMATIC_IMPORT)].every(([, module]) => isListed(module))) return false
   const name = nameOf(id)
   if (isLayerOrLayout(id) || name in STOCK_CHECKSUMS) return holdsNoOwnCode(fileOf(id, root), root)

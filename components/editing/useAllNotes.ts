@@ -1,20 +1,10 @@
-/** The models of Slidev's three editors, which `scripts/build/slidev-patches.ts` puts in place of its own. */
+/** Every note in one text, each under a line such as `--- #12`. */
 import { computed, ref, watch, type Ref } from 'vue'
 import { draftOf, saveErrors } from './drafts.ts'
-import './side-editor.css'
-
-/** For the notes and the side editor. */
-export function useDraft(no: () => number, part: 'text' | 'note'): Ref<string> {
-  return computed({
-    get: () => draftOf(no())[part],
-    set: value => draftOf(no()).edit(part === 'text' ? { text: value } : { note: value }),
-  })
-}
 
 const HEADER = /^---[ \t]*#(\d+)[ \t]*$/m
 const ALL_NOTES = 'Page des notes'
 
-/** For `/notes-edit`: every note, each under a line such as `--- #12`. */
 export function useAllNotes(slideCount: () => number): Ref<string> {
   const drafts = computed(() => Array.from({ length: slideCount() }, (_, i) => draftOf(i + 1)))
   const text = ref('')
