@@ -1,4 +1,5 @@
 /** Converts what earlier releases left in the browser's storage. `tests/stored/browser/` has a sample of each. */
+import { isClient } from '@vueuse/core'
 import { aliasOfReleasedSlide } from '../core/released-slides.ts'
 import { matchesShape, parseStored } from './persisted.ts'
 import { deckId } from './slidev.ts'
@@ -12,6 +13,8 @@ import { deckId } from './slidev.ts'
 export function lastingKey<T>(name: string, shape: T, merge: (values: T[]) => T): string {
   const suffix = ` ${import.meta.env.BASE_URL} · ${name}`
   const key = `Deux sites, trois voix${suffix}`
+  // The build renders pages in Node, which has no storage.
+  if (!isClient) return key
   const read = (each: string) => parseStored(shape, localStorage.getItem(each))
   try {
     const titledKeys = Object.keys(localStorage)

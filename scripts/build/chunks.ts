@@ -115,7 +115,7 @@ export function assignChunks(graph: Graph): Map<string, string> {
   return chunkNames
 }
 
-const union = (...sets: Modules[]): Modules => new Set(sets.flatMap(set => [...set]))
+const union = (...sets: Modules[]): Modules => sets.reduce((all, set) => all.union(set), new Set())
 
 /** What at least two of the sets hold. */
 const shared = (...sets: Modules[]): Modules =>

@@ -10,9 +10,8 @@ useSpeakerDeck()
 /** Leaves the cover before the speaker's tools have arrived, as a quick first press does. */
 async function leaveCoverAtOnce(query = ''): Promise<Page> {
   const page = await context.newPage()
-  let sendTools = () => {}
-  const sent = new Promise<void>(resolve => (sendTools = resolve))
-  await page.route('**/SpeakerTools-*.js', route => sent.then(() => route.continue()))
+  const tools = Promise.withResolvers<void>()
+  await page.route('**/SpeakerTools-*.js', route => tools.promise.then(() => route.continue()))
   await page.goto(deck.url + query)
   await waitForSlide(page, 1, 0)
   await expect
@@ -21,7 +20,7 @@ async function leaveCoverAtOnce(query = ''): Promise<Page> {
       return currentSlideNo(page)
     })
     .toBe(2)
-  sendTools()
+  tools.resolve()
   await page.locator('.announcer').waitFor({ state: 'attached' })
   return page
 }

@@ -1,4 +1,4 @@
-/** A small project in which to test `scripts/new-enough.cjs`, under any version of Node. */
+/** A small project in which to test `scripts/ensure-installed.cjs`, under any version of Node. */
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -20,7 +20,7 @@ const PRINT_ARGUMENTS = `
 export function createProject(version: string, code = PRINT_ARGUMENTS) {
   const cwd = mkdtempSync(join(tmpdir(), 'mon exposé (1) '))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
-  for (const path of ['new-enough.cjs', 'prepare.js', 'bin'])
+  for (const path of ['ensure-installed.cjs', 'prepare.js', 'bin'])
     cpSync(join('scripts', path), join(cwd, 'scripts', path), { recursive: true })
   const write = (folder: string, name: string, content: string) => {
     mkdirSync(join(cwd, folder), { recursive: true })

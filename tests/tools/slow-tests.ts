@@ -40,7 +40,7 @@ export const SLOW_TESTS = [
   'scripts/build/site/snapshots.test.ts',
   'scripts/editorial/labels/*.test.ts',
   'scripts/lint/*.test.ts',
-  'scripts/new-enough.test.ts',
+  'scripts/node-version.test.ts',
   'sim/commands/json-schema.test.ts',
   'tests/support/text/*.test.ts',
   'tests/release/commands.test.ts',

@@ -6,6 +6,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
+import { resolve } from 'node:path'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { countPassedTests, stepLine } from './report.ts'
@@ -60,6 +61,8 @@ const env = {
   ...process.env,
   // The compilers and the simulator allocate many short-lived objects. More room for them means fewer collections.
   NODE_OPTIONS: `--max-semi-space-size=128 ${process.env.NODE_OPTIONS ?? ''}`,
+  // Spares each step from compiling the same files again.
+  NODE_COMPILE_CACHE: resolve('node_modules/.cache/compiled'),
   DECK_TESTS: values.long ? 'long' : values.rest ? 'rest' : 'quick',
 }
 let warnings = ''

@@ -1,7 +1,6 @@
 /**
- * Preloaded before each npm script. It refuses an older Node, which would reject the `.ts` extension or exit without
- * doing anything. In a fresh clone, it then installs the dependencies.
- * Written in old syntax so that any version can run it.
+ * Preloaded before `npm test` and the speakers' commands: in a fresh clone, it installs the dependencies.
+ * It first refuses an older Node, whose npm may be too old to read `devEngines`, so it is written in old syntax.
  */
 'use strict'
 

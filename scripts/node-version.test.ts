@@ -1,6 +1,6 @@
 /** Tests that the commands refuse an older Node, and that npm's `prepare` script does not build in a checkout. */
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { describe, expect, it } from 'vitest'
@@ -26,11 +26,16 @@ describe.each([
   })
 })
 
-it('every npm script goes through the version check', () => {
-  const commands = Object.values(manifest.scripts).flatMap(line => line.split(' && '))
-  const unchecked = commands.filter(line => !/^(?:node -r \.\/scripts\/new-enough\.cjs|npm run) /.test(line))
-  // This one is plain JavaScript, and checks before it builds.
-  expect(unchecked).toEqual([manifest.scripts.prepare])
+it('asks npm to refuse an older Node for every other script', () => {
+  expect(manifest.devEngines.runtime).toEqual({ name: 'node', version: manifest.engines.node, onFail: 'error' })
+})
+
+it('installs before `npm test` and before each command of the speakers’ guides', () => {
+  const guides = globSync('docs/orateurs/*.md').map(file => readFileSync(file, 'utf8'))
+  const names = guides.flatMap(text => text.match(/(?<=npm run (?:--silent )?)[a-z][\w:]*/g) ?? [])
+  expect(names).toContain('outline')
+  for (const name of new Set(['start', 'test', ...names]))
+    expect(manifest.scripts).toHaveProperty([name], expect.stringContaining('-r ./scripts/ensure-installed.cjs'))
 })
 
 it('the package’s command starts under Node 26', () => {
