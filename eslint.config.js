@@ -104,7 +104,10 @@ export default tseslint.config(
     },
   },
   // A Node of any version must be able to read these, and say that it is too old.
-  { files: ['scripts/ensure-installed.cjs', 'scripts/bin/*.cjs'], rules: { '@typescript-eslint/no-require-imports': 'off' } },
+  {
+    files: ['scripts/ensure-installed.cjs', 'scripts/bin/*.cjs'],
+    rules: { '@typescript-eslint/no-require-imports': 'off' },
+  },
   // Each `declare module` block has its own imports.
   // An ambient module can import a relative path only with `import()`.
   {

@@ -13,7 +13,9 @@ const isOwnInstall =
   !['pack', 'publish', 'run', 'run-script'].includes(command) && global !== 'true' && installedIn === process.cwd()
 if (!isOwnInstall) {
   try {
-    execFileSync(process.execPath, ['-r', './scripts/ensure-installed.cjs', 'scripts/build/package.ts'], { stdio: 'inherit' })
+    execFileSync(process.execPath, ['-r', './scripts/ensure-installed.cjs', 'scripts/build/package.ts'], {
+      stdio: 'inherit',
+    })
   } catch {
     process.exitCode = 1
   }

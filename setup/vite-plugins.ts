@@ -5,7 +5,7 @@ import { sourceEditing } from '../scripts/build/editing/plugin.ts'
 import { trimSlideData } from '../scripts/build/privacy/slide-data.ts'
 import { remoteAccess } from '../scripts/build/remote-access.ts'
 import { remoteAddress, remotePassword } from '../scripts/build/remote-address.ts'
-import { slidevPatches } from '../scripts/build/slidev-patches.ts'
+import { slidevPatches } from '../scripts/build/patches/index.ts'
 
 /** Slidev allows 30 seconds, in which its development server cannot always load every simulation. */
 const EXPORT_TIMEOUT_MS = 600_000

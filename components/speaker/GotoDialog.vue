@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The dialog of the G key. It replaces Slidev's (see `slidev-patches.ts`), whose fuzzy search reads titles only. */
+/** The dialog of the G key. It replaces Slidev's (see `patches/navigation.ts`), which searches titles only. */
 import { computed, defineAsyncComponent, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { showGotoDialog, useNav, type SlideRoute } from '../../composables/slidev.ts'
 import { searchSlides } from './slide-search.ts'

@@ -1,5 +1,5 @@
 /**
- * Tells Slidev which slide is next or previous (see `scripts/build/slidev-patches.ts`), so that the clicker, swipes,
+ * Tells Slidev which slide is next or previous (see `patches/navigation.ts`), so that the clicker, swipes,
  * buttons and the presenter's preview all pass over the same slides. G and links still open any slide.
  */
 import { onScopeDispose, shallowReactive } from 'vue'

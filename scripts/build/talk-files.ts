@@ -3,7 +3,7 @@ import process from 'node:process'
 import type { Plugin, Rolldown } from 'vite'
 import { IMAGE_PATH } from '../deck/image-references.ts'
 import { SINGLE_FILE_ENV } from './single-file.ts'
-import { inBuild, replaceCode } from './slidev-patches.ts'
+import { inBuild, replaceCode } from './patches/patch.ts'
 
 const ROUTE_TABLE = /\/setup\/routes\.ts$|\/composables\/slidev\.ts$/
 const TALK_PAGE = /\/pages\/(?:play|presenter)\.vue$/

@@ -7,7 +7,7 @@ import process from 'node:process'
 import type { Plugin } from 'vite'
 import { ROOT } from '../deck/deck.ts'
 import { SINGLE_FILE_ENV, singleFileWorker } from './single-file.ts'
-import { inBuild, replaceCode } from './slidev-patches.ts'
+import { inBuild, replaceCode } from './patches/patch.ts'
 
 /** Matches the creation of a module worker, and captures its file. */
 const WORKER = /new Worker\(new URL\('(\.[\w./-]+\.ts)', import\.meta\.url\), \{\s*type: 'module',?\s*\}\)/

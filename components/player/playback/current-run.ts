@@ -10,7 +10,7 @@ export const isClickUnfinished = computed(() => {
   return replayLayout.value !== null && run !== null && run.live.value && run.isOnWayTo(run.step.value)
 })
 
-/** Slidev calls this before any move to the next click (`slidev-patches.ts`), and stays if it returns true. */
+/** Slidev calls this before any move to the next click (`patches/navigation.ts`), and stays if it returns true. */
 export function finishClickInPlayer(): boolean {
   if (!isClickUnfinished.value) return false
   currentRun.value!.skipToCue()

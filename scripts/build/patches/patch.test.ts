@@ -1,8 +1,10 @@
 import { globSync, readFileSync } from 'node:fs'
 import { build, normalizePath, type Plugin, type Rolldown } from 'vite'
 import { expect, it } from 'vitest'
-import manifest from '../../package.json' with { type: 'json' }
-import { PATCHED_SLIDEV, editorPatches, replaceCode, replaceModule } from './slidev-patches.ts'
+import manifest from '../../../package.json' with { type: 'json' }
+import { editorPatches } from './editors.ts'
+import { PATCHED_SLIDEV, replaceCode, replaceModule } from './patch.ts'
+import { bugPatches } from './slidev-bugs.ts'
 
 type Hook = { filter: { id: RegExp }; handler: (source: string) => unknown }
 
@@ -34,14 +36,20 @@ it('names the installed version of Slidev as the one to return to', () => {
 })
 
 // No build applies these, since they are for the development server.
-it.each(editorPatches())('$name finds its target in the installed Slidev', ({ resolveId, transform }) => {
-  const files = globSync('node_modules/@slidev/client/{composables,internals,pages}/*.{ts,vue}').map(normalizePath)
-  if (resolveId) {
-    const imports = files.flatMap(file => readFileSync(file, 'utf8').match(/(?<= from ').+(?=')/g) ?? [])
-    expect(imports).toContainEqual(expect.stringMatching((resolveId as Hook).filter.id))
-    return
-  }
-  const { filter, handler } = transform as Hook
-  const source = readFileSync(files.find(file => filter.id.test(file))!, 'utf8')
-  expect(handler.call({ environment: {} }, source)).toHaveProperty('code')
-})
+it.each([...editorPatches(), ...bugPatches()].filter(({ apply }) => apply === 'serve'))(
+  '$name finds its target in the installed Slidev',
+  ({ resolveId, transform }) => {
+    const files = globSync('node_modules/@slidev/client/{composables,internals,pages}/*.{ts,vue}').map(normalizePath)
+    if (resolveId) {
+      const imports = files.flatMap(file => readFileSync(file, 'utf8').match(/(?<= from ').+(?=')/g) ?? [])
+      expect(imports).toContainEqual(expect.stringMatching((resolveId as Hook).filter.id))
+      return
+    }
+    const { filter, handler } = transform as Hook
+    const source = readFileSync(
+      files.find(file => filter.id.test(file))!,
+      'utf8',
+    )
+    expect(handler.call({ environment: {} }, source)).toHaveProperty('code')
+  },
+)

@@ -1,0 +1,24 @@
+/** What a window loads, and when. Sizes are those of a library alone, minified and gzipped. */
+import type { Plugin } from 'vite'
+import { inBuild, replaceCode, replaceEach, replaceModule } from './patch.ts'
+
+/** @param mode `dev`, `build` or `export` */
+export const loadingPatches = (mode: string): Plugin[] => [
+  // Slidev mounts the adjacent slides at once, and all the others after three seconds; `preload: false` would stop
+  // both. A visitor gets the adjacent ones once the first is drawn, and a speaker has components/loading/preload.ts.
+  ...replaceEach('mount-near-slides', /@slidev\/client\/internals\/SlidesShow\.vue$/, [
+    [/(?=import DragControl)/, `import { showsSnapshot } from '/components/site/prerendered.ts';`],
+    ['route.meta.preload !== false', '$& && !showsSnapshot.value'],
+    ['routes.forEach(preloadRoute)', mode === 'build' ? '' : 'routes.forEach(route => route.load())'],
+  ]),
+  // Slidev's loading component delays its own text, and on a phone it holds the slide's place.
+  replaceCode('loading-at-once', /\/@slidev\/slides$/, 'delay: 300', 'delay: 0'),
+]
+
+/** Slidev starts its drawing library in every window. This spares a visitor 6 kB. */
+export const lazyDrawing = (): Plugin =>
+  inBuild(replaceModule('lazy-drawing', /^drauu$/, '/components/loading/lazy-drawing.ts'))
+
+/** For a deck without Twoslash. This spares a visitor 13 kB. */
+export const lazyPopUps = (): Plugin =>
+  inBuild(replaceModule('lazy-pop-ups', /^floating-vue$/, '/components/loading/lazy-pop-ups.ts'))
