@@ -131,6 +131,7 @@ it('a slide that is still loading keeps the top half of a phone', async () => {
   await page.goto(urlOf('a slide'))
   await waitForSlide(page, slide.no, 0)
   await page.keyboard.press('ArrowDown')
-  await page.locator('.slidev-page-active .slidev-slide-loading').waitFor()
+  const loading = page.locator('.slidev-page-active .slidev-slide-loading')
+  await expect.poll(() => loading.ariaSnapshot()).toBe('- text: Chargement…')
   expect((await page.locator('.replay-speech').boundingBox())!.y).toBeGreaterThan(300)
 })

@@ -144,8 +144,10 @@ it('translates Slidev’s controls into French in both windows', async () => {
   // Labels, tooltips and placeholders of the controls, without slides, notes or numbers.
   const controlTexts = (page: Page) =>
     page.evaluate(() =>
-      [...document.querySelectorAll('#app *')]
+      [...document.querySelectorAll('#app *, body > .z-nav *')]
         .filter(element => !element.closest('.slidev-slide-content, .slidev-note, .speaker'))
+        // A style hides this menu.
+        .filter(element => !element.closest('[title="Change sync settings"]'))
         .flatMap(element => [
           element.getAttribute('title'),
           element.getAttribute('placeholder'),

@@ -57,6 +57,30 @@ it('a reloaded presenter gets the projector’s strokes, and is told if it runs 
   await notice.waitFor({ state: 'detached' })
 })
 
+it('offers no sync of Slidev’s, and leaves that setting to the other decks of the origin', async () => {
+  const { presenter, open, close } = await openPair(deck)
+  onTestFinished(close)
+  await open(2)
+  await presenter.getByRole('button', { name: 'Dessiner' }).waitFor()
+  expect(await presenter.locator('button:has(> [title="Change sync settings"])').boundingBox()).toBeNull()
+  const stored = await presenter.evaluate(() => localStorage.getItem('slidev-sync-directions'))
+  expect(Object.values(JSON.parse(stored!))).toEqual([true, true, true, true])
+})
+
+it('a visitor downloads no drawing library, which the presenter does', async () => {
+  const { context } = await deck.open()
+  onTestFinished(() => context.close())
+  await context.addInitScript(disablePreloading)
+  const page = await context.newPage()
+  const scripts: Promise<string>[] = []
+  page.on('response', response => response.url().endsWith('.js') && scripts.push(response.text()))
+  const hasLibrary = async () => (await Promise.all(scripts)).some(script => script.includes('[drauu]'))
+  await page.goto(`${deck.url}2?replay=1`, { waitUntil: 'networkidle' })
+  expect(await hasLibrary()).toBe(false)
+  await page.goto(`${deck.url}presenter/2`)
+  await expect.poll(hasLibrary).toBe(true)
+})
+
 it('a visitor is told of a network drop, and gets the slide when it ends', async () => {
   const { context } = await deck.open()
   onTestFinished(() => context.close())

@@ -13,6 +13,7 @@ export const loadingPatches = (mode: string): Plugin[] => [
   ]),
   // Slidev's loading component delays its own text, and on a phone it holds the slide's place.
   replaceCode('loading-at-once', /\/@slidev\/slides$/, 'delay: 300', 'delay: 0'),
+  ...markOnDemand().map(inBuild),
 ]
 
 /** Slidev starts its drawing library in every window. This spares a visitor 6 kB. */
@@ -22,3 +23,28 @@ export const lazyDrawing = (): Plugin =>
 /** For a deck without Twoslash. This spares a visitor 13 kB. */
 export const lazyPopUps = (): Plugin =>
   inBuild(replaceModule('lazy-pop-ups', /^floating-vue$/, '/components/loading/lazy-pop-ups.ts'))
+
+/** Slidev installs `v-mark` in every window, with a library of 10 kB. The slides that use it install it instead. */
+function markOnDemand(): Plugin[] {
+  const lookUp = /\b_?resolveDirective\(["']mark["']\)/
+  const imports = `import { getCurrentInstance as markOwner } from 'vue'
+    import { createVMarkDirective } from '@slidev/client/modules/v-mark.ts'`
+  const install = 'createVMarkDirective().install(markOwner().appContext.app)'
+  return [
+    ...replaceEach('no-v-mark', /@slidev\/client\/setup\/main\.ts$/, [
+      [`import { createVMarkDirective } from '../modules/v-mark'`, ''],
+      ['app.use(createVMarkDirective())', ''],
+    ]),
+    {
+      name: 'deck:v-mark',
+      enforce: 'post',
+      transform: {
+        filter: { code: lookUp },
+        handler: source => ({
+          code: `${imports}\n${source.replace(new RegExp(lookUp, 'g'), `($& ?? (${install}, $&))`)}`,
+          map: null,
+        }),
+      },
+    },
+  ]
+}
