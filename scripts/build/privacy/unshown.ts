@@ -2,21 +2,12 @@
 import { placeOf, PUBLISHED_DOCUMENTS, readSource, withoutCode, type Source } from '../../deck/source-lines.ts'
 import { blankComments } from '../../deck/comments.ts'
 import type { Problem, SourceSlide } from '../../deck/deck.ts'
+import { findHiding, findWindowCondition } from '../../deck/hidden-elements.ts'
+import { offsetOf, parseMarkdownTags, type TemplateNode } from '../../deck/template.ts'
 import { checkFrontmatterKeys, layoutSource } from '../../editorial/frontmatter-keys.ts'
 import { findReadKeys } from './read-keys.ts'
 
-const HIDING_ATTRIBUTE =
-  /v-(?:if|else-if|show)=["']?\s*(?:false|0|null)\b|display:\s*none|visibility:\s*hidden|(?<=\s|class=")(?:hidden|invisible)(?=[\s=>"])/
-/** What only some windows show is in the scripts of all. */
-const WINDOW_CONDITION = /(?<=<)render-?when\b|\bisPresenter\b|\$renderContext\b/
-const HIDING = `${HIDING_ATTRIBUTE.source}|${WINDOW_CONDITION.source}`
-const HIDDEN_ELEMENT = new RegExp(String.raw`<(?=[a-z])(?:[^<>]|(?<=="[^"]*)[<>])*?(${HIDING})`, 'gi')
 const SLOT_LINE = /^::\s*(?!texte\b|default\b)([\w.-]+)\s*::\s*$/gim
-/** Start tags that hide an element from the presenter only, or at some widths only. */
-const SHOWN_TO_AUDIENCE =
-  /^<(?:render-?when\b[^>]*\b(?:main|slide|visible|print)\b|[^>]*(?:"!\s*[\w$.]*isPresenter"|\w:(?:block|flex|grid|inline)\b))/i
-/** What follows one of these is shown when the element is not. */
-const ALTERNATIVE = /\bv-else\b|[#:]fallback\b/
 
 /** @param slides those that are published */
 export function findUnshown(slides: readonly SourceSlide[], root: string): Problem[] {
@@ -55,12 +46,17 @@ function checkCommentsReadAsText(source: Source): Problem[] {
   }))
 }
 
+/** What only some windows show is in the scripts of all. */
 function checkHiddenElements(source: Source): Problem[] {
-  const markup = withoutCode(blankComments(source.raw))
-  return [...markup.matchAll(HIDDEN_ELEMENT)]
-    .filter(({ index }) => !SHOWN_TO_AUDIENCE.test(markup.slice(index)) || ALTERNATIVE.test(markup))
-    .map(({ 1: attribute, index }) => ({
-      ...placeOf(source, index),
-      message: `« ${attribute.replace(/=.*/s, '')} » cache cet élément sans le retirer : effacez-le, ou mettez-le en commentaire`,
-    }))
+  const check = (nodes: readonly TemplateNode[]): Problem[] =>
+    nodes
+      .filter(node => 'tag' in node)
+      .flatMap((element, i, siblings) => {
+        const cause = findHiding(element) ?? findWindowCondition(element, siblings.at(i + 1))
+        if (cause === undefined) return check(element.children)
+        const message = `« ${cause} » cache cet élément sans le retirer : effacez-le, ou mettez-le en commentaire`
+        return { ...placeOf(source, offsetOf(element)), message }
+      })
+  // Outside a slide, nothing has to close a `{{`.
+  return check(parseMarkdownTags(blankComments(source.raw).replaceAll('{{', '{ ')).nodes)
 }

@@ -1,0 +1,58 @@
+/** Reads the tags of a slide with Vue's parser, as Slidev does. */
+import { parse, type SFCTemplateBlock } from 'vue/compiler-sfc'
+import { blankOut, withoutCode } from './source-lines.ts'
+
+export type TemplateNode = NonNullable<SFCTemplateBlock['ast']>['children'][number]
+export type TemplateElement = Extract<TemplateNode, { tag: string }>
+type Directive = Extract<TemplateElement['props'][number], { modifiers: unknown }>
+type Expression = NonNullable<Directive['exp']>['ast']
+
+const OPENING = '<template>'
+/** What Markdown turns into text: links in angle brackets, and a `<` that opens no tag. */
+const TEXT_BRACKET = /\]\(<.*?>|\\<|<(?!!--|\/?[a-z][a-z\d-]*(?:\s[^<>]*(?:>|"[^"]*<)|\/?>))(?=[^\s=\d])/gi
+
+/** The parser reads on after an error. */
+export function parseTemplate(html: string): { nodes: TemplateNode[]; errorOffset?: number } {
+  const { descriptor, errors } = parse(`${OPENING}${html}</template>`, {
+    sourceMap: false,
+    templateParseOptions: { whitespace: 'preserve', comments: false },
+  })
+  const [errorOffset] = errors.flatMap(error => ('loc' in error ? offsetOf(error) : []))
+  return { nodes: descriptor.template?.ast?.children ?? [], errorOffset }
+}
+
+/** The tags that are written in a Markdown text, outside its code, with their offsets in that text. */
+export const parseMarkdownTags = (markdown: string) => parseTemplate(blankOut(withoutCode(markdown), TEXT_BRACKET))
+
+export const offsetOf = ({ loc }: Partial<Pick<TemplateNode, 'loc'>>): number =>
+  Math.max(0, (loc?.start.offset ?? 0) - OPENING.length)
+
+export const elementsOf = (nodes: readonly TemplateNode[]): TemplateElement[] =>
+  nodes.flatMap(node => ('tag' in node ? [node, ...elementsOf(node.children)] : []))
+
+/** The values that `name="…"` and `:name="…"`, or a directive such as `v-if`, write out. A computed one is undefined. */
+export function valuesOf({ props }: TemplateElement, name: string): unknown[] {
+  return props.flatMap(prop => {
+    if (!('modifiers' in prop)) return prop.name.toLowerCase() === name ? [prop.value?.content ?? ''] : []
+    if (![name, `:${name}`, `v-bind:${name}`].includes(prop.rawName ?? '')) return []
+    // Vue does not parse a lone word.
+    return [prop.exp?.ast ? literalOf(prop.exp.ast) : KEYWORDS.get(prop.exp?.loc.source ?? '')]
+  })
+}
+
+const KEYWORDS = new Map(Object.entries({ true: true, false: false, null: null }))
+
+function literalOf(node: Expression): unknown {
+  if (!node) return undefined
+  if (/^(?:String|Numeric|Boolean)Literal$/.test(node.type) && 'value' in node) return node.value
+  if (node.type === 'TemplateLiteral') return node.quasis.map(({ value }) => value.raw).join('…')
+  if (node.type === 'BinaryExpression' && node.operator === '+') return [node.left, node.right].map(literalOf).join('…')
+  if (node.type === 'LogicalExpression' && node.operator === '&&')
+    return [node.left, node.right].map(literalOf).find(value => value === false || value === 0)
+  if (node.type === 'ArrayExpression') return node.elements.map(literalOf)
+  if (node.type !== 'ObjectExpression') return undefined
+  const properties = node.properties.filter(property => property.type === 'ObjectProperty')
+  return Object.fromEntries(
+    properties.map(({ key, value }) => ['name' in key ? key.name : literalOf(key), literalOf(value)]),
+  )
+}
