@@ -49,12 +49,12 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 /** The code blocks of a slide, without what does not show: a byte order mark, `\r` and the final white space. */
 function shownBySlidev(markdown: string): string[] {
-  const blocks = slidevParser.parse(markdown, { id: 'slides.md__slidev_1.md' }).filter(({ type }) => type === 'fence')
+  const blocks = slidevParser.parse(markdown, { id: 'slides.md__slidev_1.md' }).filter(({ tag }) => tag === 'code')
   return blocks.map(({ content }) => content.replaceAll(/^\uFEFF|\r/g, '').trimEnd())
 }
 
 function printed(markdown: string): string[] {
-  const blocks = slideHtml(markdown, origin).matchAll(/<code class[^>]*>([^<]*)/g)
+  const blocks = slideHtml(markdown, origin).matchAll(/<pre><code>([^<]*)/g)
   return [...blocks].map(([, code]) => unescapeHtml(code).trimEnd())
 }
 
@@ -81,7 +81,7 @@ it('prints the lines that Slidev shows for a region, from a slide and from a wri
     const text = generatedFile(seed)
     write(root, { 'generated.txt': text })
     const [code] = shownBySlidev(line)
-    expect(printed(line), text).toEqual([code])
+    expect(printed(line), text).toEqual(code === '' ? [] : [code])
     // Slidev shows all of a file that lacks the region.
     if (code.endsWith('last line')) expect(() => blocksOf(line, origin), text).toThrow('region demo')
     else {

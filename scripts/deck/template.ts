@@ -30,7 +30,7 @@ export const offsetOf = ({ loc }: Partial<Pick<TemplateNode, 'loc'>>): number =>
 export const elementsOf = (nodes: readonly TemplateNode[]): TemplateElement[] =>
   nodes.flatMap(node => ('tag' in node ? [node, ...elementsOf(node.children)] : []))
 
-/** The values that `name="…"` and `:name="…"`, or a directive such as `v-if`, write out. A computed one is undefined. */
+/** What `name="…"`, `:name="…"` or a directive such as `v-if` writes out. A computed value is undefined. */
 export function valuesOf({ props }: TemplateElement, name: string): unknown[] {
   return props.flatMap(prop => {
     if (!('modifiers' in prop)) return prop.name.toLowerCase() === name ? [prop.value?.content ?? ''] : []

@@ -17,7 +17,7 @@ import { blocksOf } from '../summary.ts'
 import { createTermLinker } from './glossary.ts'
 import { aliasesBySlide, resolveSlideLinks, withPrintedAddresses, type Aliases } from '../../deck/reading/links.ts'
 import { planOf, writtenChaptersOf, type WrittenChapter } from '../../deck/reading/order.ts'
-import { asSectionText, boardOf, diagramSourcesOf, inlineHtml } from './slide-html.ts'
+import { asSectionText, boardOf, diagramSourcesOf, hasFigure, inlineHtml } from './slide-html.ts'
 import { plainText } from '../../deck/plain-text.ts'
 import { withSourceCalls } from './sources.ts'
 import { withoutUnshownMarkup } from '../../editorial/unshown-markup.ts'
@@ -118,7 +118,7 @@ function spokenBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): B
   const { frontmatter, content, note = '' } = slide
   const { handoutCues, layout } = frontmatter
   const speech = speechByClick(hasNotes ? withChoiceTitles(note, slide.scenarios?.scenario?.choices) : '')
-  const hasPicture = hasImage(slide) || (layout !== 'cover' && /<(?!AskedTitle|VClick|VAfter)[A-Z]/.test(content))
+  const hasPicture = hasImage(slide) || (layout !== 'cover' && hasFigure(content))
   // An image's description is often the slide's title.
   const hasOwnText = text.html !== '' && layout !== 'cover' && textOf(text.html).trim() !== text.title
   const listed = handoutCues && handoutCues.length > 1 ? handoutCues : []

@@ -1,25 +1,50 @@
 /** Tests the extraction of slide text and glossary terms for the reading page, the talk's article version. */
 import { expect, it } from 'vitest'
 import { glossaryOf } from './glossary.ts'
-import { componentAlts, slideHtml } from './slide-html.ts'
+import { componentAlts, hasFigure, slideHtml } from './slide-html.ts'
 
 it.each([
   ['# Titre\n\nUne *phrase*.\n\n<Run />\n', '<p>Une <em>phrase</em>.</p>'],
   ['# T\n\n<Schema name="x" alt="Un a > b." />\n', ''],
   [
     '# T\n\n::left::\n\n## Gauche\n\n- un\n\n::right::\n\n- deux',
-    '<h4>Gauche</h4>\n<ul>\n<li>un</li>\n</ul>\n<ul>\n<li>deux</li>\n</ul>',
+    '<h4>Gauche</h4><ul><li>un</li></ul><ul><li>deux</li></ul>',
   ],
   [
     '<v-click at="2">\n\n| a |\n|---|\n| <span v-click="2">b</span> |\n\n</v-click>',
-    '<table>\n<thead>\n<tr>\n<th>a</th>\n</tr>\n</thead>\n<tbody>\n<tr>\n<td><span>b</span></td>\n</tr>\n</tbody>\n</table>',
+    '<table><thead><tr><th>a</th></tr></thead><tbody><tr><td><span>b</span></td></tr></tbody></table>',
   ],
-  ['```text {1|2}\n[A] <b>\n```', '<pre><code class="language-text">[A] &lt;b&gt;\n</code></pre>'],
+  ['```text {1|2}\n[A] <b>\n```', '<pre><code>[A] &lt;b&gt;\n</code></pre>'],
   ['![La salle](./ma photo.jpg) <img src="/a.png" alt="Le logo">', '<p>La salle Le logo</p>'],
   ['Texte\n\n```mermaid\ngraph LR\n```\n\n<style>\np { color: red }\n</style>', '<p>Texte</p>'],
   ['`<!-- a -->`', '<p><code>&lt;!-- a --&gt;</code></p>'],
+  [
+    '<div class="flex text-white">\n  <div>Deux</div>\n  <div class="i-carbon-arrow-right" />\n  <div>Trois</div>\n</div>',
+    '<div><div>Deux</div><div>Trois</div></div>',
+  ],
+  [`<h2 id="a" text-9xl :style="{ color: 'white' }" @click="b">Un<span/> deux</h2>`, '<h4>Un deux</h4>'],
+  [
+    '<a href="/a?b&amp;c" class="absolute" lang=en>Un</a><br/>deux',
+    '<p><a href="/a?b&amp;c" lang="en">Un</a><br>deux</p>',
+  ],
+  ['<table><tr><td /><td colspan="2">a</td></tr></table>', '<table><tr><td></td><td colspan="2">a</td></tr></table>'],
+  ['Voir <Link to="annexe">l’annexe</Link><carbon-add />.', '<p>Voir l’annexe.</p>'],
+  ['<Carte><Carte>a</Carte>b</Carte>\n\n<ma-carte>c</ma-carte>\n\n<p hidden>d</p>\n\nUn', '<p>Un</p>'],
+  ['Page {{ $page }}, `{{ a }}`', '<p>Page , <code>{{ a }}</code></p>'],
+  ['```yaml\n# a\nb: {{ .Values.c\n```\n\nUn', '<pre><code># a\nb: {{ .Values.c\n</code></pre><p>Un</p>'],
+  ['<script setup>\nconst a = "<div>"\n</script>\n\nUn', '<p>Un</p>'],
 ])('renders the text of %j', (content, html) => {
-  expect(slideHtml(content)).toBe(html)
+  expect(slideHtml(content).replaceAll(/>\s+</g, '><')).toBe(html)
+})
+
+it.each([
+  ['<ma-carte />', true],
+  ['<svg><circle /></svg>', true],
+  ['Page {{ $page }}', true],
+  ['<v-clicks>\n\n- <Link to="a">un</Link>\n\n</v-clicks>', false],
+  ['`List<T> {{ a }}`', false],
+])('whether %j needs its picture is %s', (content, isNeeded) => {
+  expect(hasFigure(content)).toBe(isNeeded)
 })
 
 it('extracts the alt text of components', () => {
@@ -66,9 +91,9 @@ it('parses glossary terms and synonyms, grouped by heading', () => {
 })
 
 it.each([
-  ['<div style="background:red url(/salle.jpg)">a</div>', '<div style="background:red ">a</div>'],
-  [`<div style="background:url( '/la salle.jpg' )">a</div>`, '<div style="background:">a</div>'],
-  ['<div><svg><image href="/salle.jpg" /></svg></div>', '<div><svg></svg></div>'],
+  ['<div style="background:red url(/salle.jpg)">a</div>', '<div>a</div>'],
+  [`<div style="background:url( '/la salle.jpg' )">a</div>`, '<div>a</div>'],
+  ['<div><svg><image href="/salle.jpg" /></svg></div>', ''],
   ['`url(/salle.jpg)`', '<p><code>url(/salle.jpg)</code></p>'],
 ])('the text of %s asks for no image', (content, html) => {
   expect(slideHtml(content)).toBe(html)

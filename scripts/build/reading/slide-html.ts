@@ -1,90 +1,100 @@
 /**
  * A slide's Markdown as the plain HTML that the reading page shows beside its picture: sentences,
- * lists, tables and listings, without the title, the notes, the clicks and the components.
+ * lists, tables and listings, without the title, the notes, the clicks, the components and the styles.
  */
 import { componentPlugin } from '@mdit-vue/plugin-component'
 import { createMarkdownExit } from 'markdown-exit'
 import type { BoardBlock } from 'virtual:deck-reading'
-import { unescapeHtml } from '../../../core/article/markup.ts'
+import { escapeHtml } from '../../../core/html.ts'
 import { isDiagram } from '../../deck/comments.ts'
+import { findHiding } from '../../deck/hidden-elements.ts'
 import { mapMarkdownImages } from '../../deck/image-references.ts'
+import { withoutCode } from '../../deck/source-lines.ts'
+import {
+  elementsOf,
+  parseMarkdownTags,
+  parseTemplate,
+  valuesOf,
+  type TemplateElement,
+  type TemplateNode,
+} from '../../deck/template.ts'
 import { snippetImports, type Origin } from '../snippets.ts'
 
-const markdown = createMarkdownExit({ html: true }).use(snippetImports)
-/** For a slide that still has its components. Slidev's rule for them is typed for markdown-it. */
-const slideParser = createMarkdownExit({ html: true })
+/** With Slidev's rule for components, whose plugin is typed for markdown-it. */
+const markdown = createMarkdownExit({ html: true })
   .use(snippetImports)
   .use(parser => componentPlugin(parser as never))
 
-/** A Vue component with its content. */
-const COMPONENT = /<([A-Z]\w*)\b(?:[^>"]|"[^"]*")*?(?:\/>|>[\s\S]*?<\/\1>)/g
-const CLICKS =
-  /<\/?(?:v-clicks?|v-after|VClicks?|VAfter)\b(?:[^>"]|"[^"]*")*>|\s+v-(?:click|after|click-hide)(?:\.[\w.]+)?(?:="[^"]*")?(?=[\s>])/g
+/** These tags only time, place or link what they hold. Any other component may never show its content. */
+const WRAPPER = /^(?:v-?(?:clicks?|after|switch|drag)|template|transform|auto-?fit-?text|link|AskedTitle)$/i
+/** Components, drawings and media, which only the slide's picture shows. */
+const FIGURE = /[A-Z:-]|^(?:svg|canvas|video|audio|iframe|object)$/
+const KEPT_ATTRIBUTES = ['href', 'lang', 'colspan', 'rowspan', 'start']
 
-/** Scripts, styles and media, which belong to the slide's picture. */
-const EMBEDDED = /<(style|script|video|audio|iframe)\b[\s\S]*?<\/\1>/g
 const IMAGE = /<img\b(?:[^>"]|"[^"]*")*>/g
 
-/** Replaces each image's path, which would not parse if it had spaces. */
-const PLACEHOLDER = 'slide-image'
-/** An image other than an `<img>`: a CSS background, or a source in an SVG or a `<picture>`. */
-const OTHER_IMAGE = new RegExp(
-  String.raw`url\(\s*["']?${PLACEHOLDER}["']?\s*\)|<(?:image|source)\b[^<>]*${PLACEHOLDER}[^<>]*>`,
-  'gi',
-)
-
-const SLOT_SEPARATOR = '<!-- half -->'
-
 export function slideHtml(content: string, origin: Origin = {}): string {
-  const prose = mapMarkdownImages(escapeImportsInHtml(content, origin), () => PLACEHOLDER)
-    .replaceAll(OTHER_IMAGE, '')
+  // An image's path would not parse if it had spaces.
+  const prose = mapMarkdownImages(content, () => 'image')
     // The steps of a Magic Move are listings, which may be imported.
     .replaceAll(/^````(?:md|markdown) magic-move.*([\s\S]*?)^````/gm, '$1')
-    .replace(/^# .*$/m, '')
-    // A separator keeps lists in adjacent slots from merging.
-    .replaceAll(/^::\w+::$/gm, SLOT_SEPARATOR)
-    .replaceAll(CLICKS, '')
-    .replaceAll(COMPONENT, '')
-    // Drop line highlights such as `{1|2}`.
-    .replaceAll(/^(```\w*)[ \t]*\{[^}\n]*\}.*$/gm, '$1')
+    // A comment keeps the lists of adjacent slots from merging.
+    .replaceAll(/^::\s*[\w.:-]+\s*::\s*$/gm, '<!---->')
   const tokens = markdown.parse(prose, environmentOf(origin)).filter(token => !isDiagram(token))
-  const html = markdown.renderer.render(tokens, markdown.options, {})
-  return asSectionText(html.replaceAll(EMBEDDED, '').replaceAll(`${SLOT_SEPARATOR}\n`, '').trim())
+  // As in Slidev, a `{{` in code is text.
+  const { nodes } = parseTemplate(
+    markdown.renderer.render(tokens, markdown.options, {}).replaceAll('<code', '<code v-pre'),
+  )
+  const title = elementsOf(nodes).find(({ tag }) => tag === 'h1')
+
+  function htmlOf(node: TemplateNode): string {
+    if (!('tag' in node)) return 'content' in node && typeof node.content === 'string' ? escapeHtml(node.content) : ''
+    const { tag, children } = node
+    if (node === title || tag === 'style' || tag === 'script' || isFigure(node) || findHiding(node)) return ''
+    if (tag === 'img') return escapeHtml(attributeOf(node, 'alt') ?? '')
+    if (tag === 'br' || tag === 'hr') return `<${tag}>`
+    const inner = children.map(htmlOf).join('')
+    // An empty cell holds its column's place.
+    if (WRAPPER.test(tag) || (inner.trim() === '' && tag !== 'td' && tag !== 'th')) return inner
+    const attributes = KEPT_ATTRIBUTES.filter(name => attributeOf(node, name)).map(
+      name => ` ${name}="${escapeHtml(attributeOf(node, name)!)}"`,
+    )
+    return `<${tag}${attributes.join('')}>${inner}</${tag}>`
+  }
+  return asSectionText(nodes.map(htmlOf).join('').trim())
 }
 
 /** The source of each Mermaid diagram that a slide holds or imports. */
 export function diagramSourcesOf(content: string, origin: Origin): string[] {
-  return slideParser
+  return markdown
     .parse(content, environmentOf(origin))
     .filter(isDiagram)
     .map(token => token.content)
 }
 
 const environmentOf = (origin: Origin) => ({ origin: { ...origin, isSlide: true } })
+const isFigure = ({ tag }: TemplateElement) => FIGURE.test(tag) && !WRAPPER.test(tag)
+const attributeOf = (element: TemplateElement, name: string) =>
+  valuesOf(element, name).find(value => typeof value === 'string')
+const figuresOf = (content: string) => elementsOf(parseMarkdownTags(content).nodes).filter(isFigure)
 
-/** Slidev imports nothing in a block of HTML, such as the lines right under `<v-click>`, whose tags the text loses. */
-function escapeImportsInHtml(content: string, origin: Origin): string {
-  const blocks = slideParser.parse(content, environmentOf(origin)).filter(({ type }) => type === 'html_block')
-  const isInHtml = (line: number) => blocks.some(({ map }) => map && map[0] <= line && line < map[1])
-  return content
-    .split('\n')
-    .map((text, line) => (isInHtml(line) ? text.replace('<<<', '&lt;&lt;&lt;') : text))
-    .join('\n')
-}
+/** Whether the slide shows something that its HTML lacks, such as a component or a computed value. */
+export const hasFigure = (content: string): boolean =>
+  figuresOf(content).length > 0 || withoutCode(content).includes('{{')
 
-export function componentAlts(content: string): string[] {
-  return [...content.matchAll(/<[A-Z]\w*\b[^>]*?\salt="([^"]*)"/g)].map(([, alt]) => unescapeHtml(alt))
-}
+export const componentAlts = (content: string): string[] =>
+  figuresOf(content).flatMap(figure => attributeOf(figure, 'alt') ?? [])
 
 /** Undefined without a `<Board>`, or if its placings are not written out in the tag. */
 export function boardOf(content: string, click: number): BoardBlock | undefined {
-  const tag = /<Board\b(?:[^>"]|"[^"]*")*>/.exec(content)?.[0] ?? ''
-  const placings = /\s:placings="\[([^"]*)\]"/.exec(tag)?.[1].match(/(?<=')[^',]+(?='\s*(?:,|$))/g)
-  if (!placings) return undefined
+  const board = figuresOf(content).find(({ tag }) => tag === 'Board')
+  const [placings] = board ? valuesOf(board, 'placings') : []
+  const placing: unknown = Array.isArray(placings) && placings[Math.min(click, placings.length - 1)]
+  if (!board || typeof placing !== 'string') return undefined
   return {
-    placing: placings[Math.min(click, placings.length - 1)],
-    bet: tag.includes(':bet="true"') || /\sbet[\s/>]/.test(tag.replaceAll(/"[^"]*"/g, '')),
-    versus: /\sversus="([^"]*)"/.exec(tag)?.[1],
+    placing,
+    bet: valuesOf(board, 'bet').some(value => value === '' || value === true),
+    versus: attributeOf(board, 'versus'),
   }
 }
 
