@@ -13,7 +13,7 @@ const anchor = anchorOf(section)
 <!-- eslint-disable vue/no-v-html -- the deck's own titles -->
 <template>
   <div v-if="section.role === 'omitted'" :id="anchor" class="anchor" tabindex="-1" />
-  <article v-else class="lire-slide" :aria-label="section.title">
+  <article v-else class="lire-slide" :aria-label="section.title" :data-no="section.no">
     <h3 v-if="section.role === 'titled'" :id="anchor" class="anchor" tabindex="-1">
       <a class="heading-link" :href="`#${anchor}`" v-html="highlight(escapeHtml(section.title), searchTerms)" />
     </h3>

@@ -122,7 +122,7 @@ describe('the export', () => {
   beforeAll(async () => {
     const { ok, output } = await runScript(root, ['export', '--cut', '30', '--format', 'all'])
     expect(ok, output).toBe(true)
-    expect(output).toMatch(/warning: page 16 \(slide 11.* video/)
+    expect(output).toMatch(/warning: \S+:\d+: page 16 \(slide 11.* video/)
   })
 
   it('writes a single file that needs no other', async () => {

@@ -10,14 +10,18 @@ beforeAll(async () => {
 })
 afterAll(() => browser?.close())
 
-const print = (second: string) =>
+const print = (second: string, attributes = 'id="002-03"') =>
   printSheets(
     browser,
     {
       url: `data:text/html;charset=utf-8,${encodeURIComponent(`<style>section { break-inside: avoid } section + section { break-before: page }</style>
-    <div id="app"><section id="001-01"><p>Une page</p></section><section id="002-03">${second}</section></div>`)}`,
+    <div id="app"><section id="001-01"><p>Une page</p></section><section ${attributes}>${second}</section></div>`)}`,
       sheetSelector: 'section',
       readySelector: 'p',
+      slides: [
+        { file: 'slides.md', line: 1 },
+        { file: 'pages/a.md', line: 12 },
+      ],
     },
     {},
   ).then(({ pdf }) => pdf)
@@ -49,5 +53,10 @@ it.each([
   ],
   ['shows an error in place of a run', '<p role="alert">Scénario inconnu</p>', 'says: Scénario inconnu'],
 ])('reports a page that %s', async (_, sheet, reason) => {
-  await expect(print(sheet)).rejects.toThrow(`page 2 (slide 2, click 2) ${reason}`)
+  await expect(print(sheet)).rejects.toThrow(`pages/a.md:12: page 2 (slide 2, click 2) ${reason}`)
+})
+
+it('names the slide of a section of the booklet', async () => {
+  const printing = print('<p role="alert">Erreur</p>', 'aria-label="Avant, après" data-no="2"')
+  await expect(printing).rejects.toThrow('pages/a.md:12: “Avant, après” says: Erreur')
 })

@@ -96,6 +96,7 @@ export async function renderDocument(
   const source = {
     ...SOURCES[format],
     url: server.url + SOURCES[format].url + (hasFlag('without-appendix') ? rangeOfTalk(deck) : ''),
+    slides: deck.slides,
     onOverflow: overflowReporter(root),
   }
   let browser: Browser | undefined
@@ -160,7 +161,8 @@ export async function verifySingleFile(file: string): Promise<void> {
   if (!browser) return console.warn('warning: no browser was found, so the HTML file has not been opened to check it.')
   try {
     const url = `${pathToFileURL(file).href}?print=true&every-slide#/print`
-    await withSheets(browser, { ...SLIDE_SHEETS, url, onOverflow: overflowReporter(ROOT) }, () => {})
+    const { slides } = await readDeck()
+    await withSheets(browser, { ...SLIDE_SHEETS, url, slides, onOverflow: overflowReporter(ROOT) }, () => {})
   } finally {
     await browser.close()
   }

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser, Page } from 'playwright-chromium'
 import { findOverflowingSlides } from '../../../core/paper/overflow.ts'
+import type { SourceSlide } from '../../deck/deck.ts'
 import { replaceVideos } from './videos.ts'
 
 export interface SheetSource {
@@ -19,6 +20,8 @@ export interface SheetSource {
   prepare?: (page: Page) => Promise<void>
   /** Device pixel ratio, for screenshots. */
   scale?: number
+  /** The deck's, so that an error can name a file and a line. */
+  slides?: readonly Pick<SourceSlide, 'file' | 'line'>[]
   /** Gets the numbers of the slides whose content does not fit, if there are any. */
   onOverflow?: (slideNos: number[]) => Promise<void>
 }
@@ -29,6 +32,8 @@ export interface Sheet {
   /** From 1. */
   slide?: number
   click?: number
+  /** Of the slide that it shows, or whose text it is. */
+  source?: Pick<SourceSlide, 'file' | 'line'>
 }
 
 /** Longest wait without a new sheet. A busy machine can take this long to simulate a scenario. */
@@ -76,19 +81,24 @@ export async function withSheets<T>(
   }
 }
 
-/** `page 152 (slide 46, click 0)` */
+/** `pages/06-pannes.md:12: page 152 (slide 46, click 0)` */
 export function describePage(sheets: readonly Sheet[], index: number): string {
-  const { slide, click, title } = sheets[index]
-  if (title) return `“${title}”`
-  return `page ${index + 1}${slide === undefined ? '' : ` (slide ${slide}, click ${click})`}`
+  const { slide, click, title, source } = sheets[index]
+  const place = source ? `${source.file}:${source.line}: ` : ''
+  if (title) return `${place}“${title}”`
+  return `${place}page ${index + 1}${slide === undefined ? '' : ` (slide ${slide}, click ${click})`}`
 }
 
-async function waitForSheets(page: Page, { sheetSelector, readySelector }: SheetSource): Promise<Sheet[]> {
+async function waitForSheets(page: Page, { sheetSelector, readySelector, slides }: SheetSource): Promise<Sheet[]> {
   let mostRendered = 0
   let lastProgressAt = Date.now()
   for (;;) {
     const states = await page.evaluate(readStates, { sheetSelector, readySelector })
-    const sheets = states.map(({ id, title }) => ({ ...parseSheetId(id), title }))
+    const sheets = states.map(({ id, title, sectionNo }): Sheet => {
+      const sheet = parseSheetId(id)
+      const source = slides?.[(sheet.slide ?? sectionNo) - 1]
+      return { ...sheet, title, source }
+    })
     const renderedCount = states.filter(({ isRendered }) => isRendered).length
     if (renderedCount === states.length && renderedCount > 0) return sheets
     if (renderedCount > mostRendered) [mostRendered, lastProgressAt] = [renderedCount, Date.now()]
@@ -112,6 +122,7 @@ function readStates({ sheetSelector, readySelector }: Omit<SheetSource, 'url'>) 
   return [...document.querySelectorAll(sheetSelector)].map(sheet => ({
     id: sheet.id,
     title: sheet.getAttribute('aria-label') ?? undefined,
+    sectionNo: Number(sheet.getAttribute('data-no')),
     isRendered:
       sheet.querySelector(readySelector) !== null &&
       sheet.querySelector('.slidev-slide-loading') === null &&
