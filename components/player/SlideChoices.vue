@@ -29,6 +29,8 @@ const isOffered = computed(() => run.choices.value.some(({ from = 0 }) => [from,
 const isVoting = computed(
   () => run.branch.value === '' && run.choices.value.some(({ from = 0 }) => from === run.step.value),
 )
+/** Before its click, the button of an earlier choice stays pressed: that is what the clicker will play. */
+const pressedChoice = computed(() => run.choice.value || (run.playback.value?.earlierChoice ?? ''))
 const stripSize = computed(() => {
   const lengths = run.choices.value.map(({ label }) => label.length)
   if (lengths.some(length => length > MAX_LABEL_CHARACTERS)) return STRIP_SIZES.longLabels
@@ -57,7 +59,7 @@ useEventListener('keydown', event => {
     :style="stripSize"
     :inert="!run.live.value"
   >
-    <ChoiceBar :choices="run.choices.value" :current="run.choice.value" :numbered="!isPortrait" @choose="run.choose" />
+    <ChoiceBar :choices="run.choices.value" :current="pressedChoice" :numbered="!isPortrait" @choose="run.choose" />
   </div>
 </template>
 

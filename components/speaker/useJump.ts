@@ -43,9 +43,11 @@ export function useJump() {
 
   function jumpBack(): void {
     const { origins } = jumps.value
+    const isLate = origins.length > 0 && hasMovedOn(nav.currentSlideNo.value)
+    const { no, clicks } = origins.at(isLate ? 0 : -1) ?? placeInTalk.value
+    if (origins.length > 0) useSession().value?.expectReturn({ no, clicks })
     // This late, the press may be an accident. It counts as a jump, so that a second press undoes it.
-    if (origins.length > 0 && hasMovedOn(nav.currentSlideNo.value)) return jumpTo(origins[0].no, origins[0].clicks)
-    const { no, clicks } = origins.at(-1) ?? placeInTalk.value
+    if (isLate) return jumpTo(no, clicks)
     setJumps({ origins: origins.slice(0, -1), arrivalNo: no })
     void nav.go(no, clicks)
   }

@@ -4,7 +4,7 @@
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createBroadcastBus, type BroadcastBus } from '../../tests/support/fake-broadcast.ts'
-import { DEFAULT_VIEW_OPTIONS, type Playback } from '../player/playback/playback.ts'
+import { DEFAULT_VIEW_OPTIONS, lastChoiceOf, type Playback } from '../player/playback/playback.ts'
 import { REPLY_TIMEOUT_MS } from './requests.ts'
 import { openSession, type Session } from './session.ts'
 import type { Change } from '../player/playback/change.ts'
@@ -224,6 +224,26 @@ describe('entering a slide', () => {
     bus.deliver()
     for (const { playbacks } of [presenter, viewer, openWindow('viewer', storage)])
       expect(Object.keys(playbacks)).toEqual(['40/election'])
+  })
+
+  it('keeps its playback on a return from a question, once', () => {
+    const presenter = openPresenter()
+    presenter.publishPlayback(KEY, playbackAt(3))
+    presenter.expectReturn({ no: 4, clicks: 0 })
+    presenter.enter(4)
+    expect(presenter.playbacks[KEY]).toEqual(playbackAt(3))
+    for (const no of [5, 4]) presenter.enter(no)
+    expect(presenter.playbacks).toEqual({})
+  })
+
+  it('keeps the room’s choice after one slide too many, but not when the talk starts over', () => {
+    const presenter = openPresenter()
+    presenter.enter(4)
+    presenter.publishPlayback(KEY, { ...playbackAt(3), choice: 'cut' })
+    for (const no of [3, 4]) presenter.enter(no)
+    expect(lastChoiceOf(presenter.playbacks[KEY])).toBe('cut')
+    for (const no of [1, 2, 3, 4]) presenter.enter(no)
+    expect(presenter.playbacks).toEqual({})
   })
 
   it('discards its playback in a visitor’s tab', () => {

@@ -57,6 +57,8 @@ export interface Session {
   readonly touch: () => void
   /** Call on each change of position, with the slide's alias, before the slide reacts. */
   readonly reportPosition: (slide: string) => void
+  /** Call before going back to where the talk was left for a question, so that the slide is found as it was. */
+  readonly expectReturn: (to: Position) => void
   readonly announceRole: () => void
   /** Asks the leader to move. Returns false if the caller should move instead. */
   readonly requestNavigation: (move: RelativeMove) => boolean
@@ -97,6 +99,9 @@ export function openSession(options: SessionOptions): Session {
   let lastPosition = position()
   /** Where another window has sent this one; null once it has moved by itself. */
   let followedPosition: Position | null = null
+  let expectedReturn: Position | null = null
+  /** The slide shown before the current one. */
+  let previousNo = 0
   let hasSeenMove = false
   let isClosed = false
 
@@ -190,13 +195,18 @@ export function openSession(options: SessionOptions): Session {
   function reportPosition(slide: string): void {
     const [from, to] = [lastPosition, position()]
     const { stamp, playbacks } = replica.state()
+    const isEntering = to.no !== from.no && !isSamePosition(to, expectedReturn)
+    // Coming straight back to the start of a slide follows a click too many.
+    const isNewVote = to.clicks === 0 && to.no !== previousNo
+    if (to.no !== from.no) previousNo = from.no
     lastPosition = to
+    expectedReturn = null
     // Slidev lowers a click that its slide does not have, in each window and without any input.
     const isClamped = to.no === followedPosition?.no && to.clicks < followedPosition.clicks && inputStamp <= stamp
     if (isClamped) followedPosition = to
     if (isSamePosition(to, followedPosition)) return
-    if (to.no !== from.no) shownPlaybacks.value = playbacksOnEntering(slide, to.clicks, shownPlaybacks.value)
-    moveTalkHere(to.no === from.no ? playbacks : playbacksOnEntering(slide, to.clicks, playbacks))
+    if (isEntering) shownPlaybacks.value = playbacksOnEntering(slide, isNewVote, shownPlaybacks.value)
+    moveTalkHere(isEntering ? playbacksOnEntering(slide, isNewVote, playbacks) : playbacks)
   }
 
   function askLeader(command: Command): boolean {
@@ -241,6 +251,7 @@ export function openSession(options: SessionOptions): Session {
     hasSeenMove: () => hasSeenMove,
     touch,
     reportPosition,
+    expectReturn: to => (expectedReturn = to),
     announceRole() {
       // A viewer that becomes a presenter keeps its position.
       if (isPresenter()) moveTalkHere()

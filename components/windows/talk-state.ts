@@ -2,7 +2,7 @@
  * What the windows of a talk agree on. They send it whole, and merging two copies gives the same result in any order,
  * so a late message does no harm.
  */
-import { mergePlaybacks, type Playback } from '../player/playback/playback.ts'
+import { lastChoiceOf, mergePlaybacks, type Playback } from '../player/playback/playback.ts'
 import type { Stamp } from './stamps.ts'
 
 export interface Position {
@@ -44,13 +44,17 @@ export function mergeStates(own: TalkState, other: TalkState): TalkState {
   return { ...latest, playbacks }
 }
 
+/** Matches no click, so that no window shows the playback. */
+const NO_CUE = -1
+
 /**
- * A slide starts as scripted, whatever was done to it during a question or a rehearsal, unless it is entered at the
- * click at which the room's choice was left.
+ * A slide is entered as scripted, whatever was done to it during a question or a rehearsal. Only the room's choice
+ * remains, unless `isNewVote`.
  */
-export function playbacksOnEntering(slide: string, click: number, playbacks: Playbacks): Playbacks {
-  const entries = Object.entries(playbacks)
-  const isOnSlide = (key: string) => key.startsWith(`${slide}/`)
-  const resumesChoice = entries.some(([key, { choice, cue }]) => isOnSlide(key) && choice && cue === click)
-  return resumesChoice ? playbacks : Object.fromEntries(entries.filter(([key]) => !isOnSlide(key)))
+export function playbacksOnEntering(slide: string, isNewVote: boolean, playbacks: Playbacks): Playbacks {
+  const entries = Object.entries(playbacks).flatMap(([key, playback]): [string, Playback][] => {
+    if (!key.startsWith(`${slide}/`)) return [[key, playback]]
+    return lastChoiceOf(playback) && !isNewVote ? [[key, { ...playback, cue: NO_CUE }]] : []
+  })
+  return Object.fromEntries(entries)
 }

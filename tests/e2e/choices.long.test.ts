@@ -11,7 +11,7 @@ import { outcomeOf } from '../../sim/run/choices.ts'
 import { CHOICES_YAML, scenarioWithChoices as scenario } from '../support/choices.ts'
 import { buildProject, copyProject } from '../support/project.ts'
 import { architectureFiles } from '../support/scenarios.ts'
-import { openPair, slideOf, type Pair } from './pair.ts'
+import { jumpTo, openPair, slideOf, type Pair } from './pair.ts'
 import { startDeck, waitForSlide, type Deck } from './support.ts'
 
 const SLIDES = `---
@@ -46,6 +46,10 @@ choices: true
 
 [click] [A] Suite.
 -->
+
+---
+
+# Fin
 `
 const NO = 2
 const [byDefault, other] = scenario.choices!.map(choice => ({ ...choice, caption: outcomeOf(scenario, choice).cue }))
@@ -118,12 +122,49 @@ it.each(['presenter', 'projector'] as const)('plays a number pressed in the %sâ€
   await pair.settle(NO, 2)
 })
 
-it('plays the default with the clicker, also after going back from another choice', async () => {
+it.each(['presenter', 'projector'] as const)('replays the choice with the clicker of the %sâ€™s window', async name => {
+  const pair = await openWindows()
+  async function press(key: string, no: number, click: number): Promise<void> {
+    await pair[name].keyboard.press(key)
+    await pair.settle(no, click)
+  }
+  await pair[name].keyboard.press('2')
+  await expectOutcome(pair.both, other)
+  const detours: [key: string, no: number, click: number][][] = [
+    [
+      ['ArrowLeft', NO, 0],
+      ['ArrowRight', NO, 1],
+    ],
+    [
+      ['ArrowRight', NO, 2],
+      ['ArrowLeft', NO, 1],
+    ],
+    [
+      ['ArrowDown', NO + 1, 0],
+      ['ArrowLeft', NO, 2],
+      ['ArrowLeft', NO, 1],
+    ],
+    [
+      ['ArrowLeft', NO, 0],
+      ['ArrowLeft', NO - 1, 0],
+      ['ArrowRight', NO, 0],
+      ['ArrowRight', NO, 1],
+    ],
+  ]
+  for (const detour of detours) {
+    for (const step of detour) await press(...step)
+    await expectOutcome(pair.both, other)
+  }
+})
+
+it('plays the default with the clicker when the talk comes to the slide again', async () => {
   const { both, projector, settle } = await openWindows()
   await projector.keyboard.press('2')
   await expectOutcome(both, other)
-  await projector.keyboard.press('PageUp')
-  await settle(NO, 0)
+  for (const no of [NO + 1, NO - 1, NO]) {
+    await jumpTo(projector, no)
+    await settle(no, 0)
+  }
   await projector.keyboard.press('PageDown')
   await expectOutcome(both, byDefault)
 })

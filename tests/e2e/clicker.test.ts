@@ -7,7 +7,7 @@ import type { Locator, Page } from 'playwright-chromium'
 import { betOf } from '../../sim/run/bet.ts'
 import { scenarios } from '../support/scenarios.ts'
 import { expectedDigest, expectedFrame } from './frames.ts'
-import { openPair, slideOf, type Pair } from './pair.ts'
+import { jumpTo, openPair, slideOf, type Pair } from './pair.ts'
 import { displayedDigest, startDeck, waitForFrames, waitForSlide, type Deck } from './support.ts'
 import type { OutlineSlide } from '../../scripts/editorial/running-order.ts'
 import { sampleForSuite } from '../support/amount.ts'
@@ -348,3 +348,17 @@ it.each([
     }
   },
 )
+
+it.each([
+  ['presenter', 0],
+  ['projector', 1],
+] as const)('Backspace in the %s’s window comes back to the failure caused at click %i', async (name, click) => {
+  const { no } = electionSlide
+  await openInBoth(electionSlide, click)
+  await interactions['an action chosen'](slideOf(pair[name], no), pair[name])
+  await jumpTo(pair[name], deck.slides.length)
+  await pair.settle(deck.slides.length, 0)
+  await pair[name].keyboard.press('Backspace')
+  await pair.settle(no, click)
+  for (const page of pair.both) await slideOf(page, no).locator('.member.down[aria-label^="m2,"]').waitFor()
+})

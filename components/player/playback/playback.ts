@@ -32,6 +32,8 @@ export interface Playback {
   readonly cue: number
   /** Name of the scenario's choice that leads to this cue, if one was picked. */
   readonly choice?: string
+  /** The choice last picked on the slide, which its click plays again. Read it through `lastChoiceOf`. */
+  readonly earlierChoice?: string
   /** Changes on each slide click or reset. Playbacks of the same epoch merge by union. */
   readonly epoch: string
   readonly branches: readonly Branch[]
@@ -65,6 +67,9 @@ const EMPTY_LOG: readonly TimedAction[] = []
 export function displayedBranchId({ branch, branches }: Playback): string {
   return branches.some(b => b.id === branch) ? branch : ''
 }
+
+export const lastChoiceOf = (playback?: Playback | null): string | undefined =>
+  playback?.choice ?? playback?.earlierChoice
 
 export function actionLogOf({ branch, branches }: Playback): readonly TimedAction[] {
   return branches.find(b => b.id === branch)?.log ?? EMPTY_LOG

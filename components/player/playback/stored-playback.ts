@@ -8,6 +8,7 @@ type StoredPlayback = ReturnType<typeof toStoredPlayback>
 const STORED_SHAPE = {
   cue: 0,
   choice: null,
+  earlierChoice: null,
   epoch: '',
   branches: [{ id: '', born: 0, log: [{ at: 0, id: '', action: {} }] }],
   branch: '',

@@ -6,11 +6,11 @@
  * the click's cue.
  */
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue'
-import { cueInstant, withChoice } from '../../../sim/ui/run.ts'
+import { cueInstant, findChoice, outcomeCueOf, withChoice } from '../../../sim/ui/run.ts'
 import { slideAlias } from '../../../composables/place.ts'
 import { exposeToPlayer, replaySpeed } from '../../../composables/replay-state.ts'
 import { currentRun } from './current-run.ts'
-import { DEFAULT_VIEW_OPTIONS, isNewer, includesActionsOf, type Playback } from './playback.ts'
+import { DEFAULT_VIEW_OPTIONS, isNewer, includesActionsOf, lastChoiceOf, type Playback } from './playback.ts'
 import { pausedAtCue, playingToCue } from './playhead.ts'
 import { clickCountOf, loadWorldOf, runOf } from './runs.ts'
 import { scenarioOf } from './scenario-lookup.ts'
@@ -92,14 +92,26 @@ export function useRun<V = unknown>(): SlideRun<V> {
   })
 
   const scriptedRun = (choice?: string) => runOf(withChoice(scenario.value!, choice), [])
-  const pauseAtStep = () => setPlayback(pausedAtCue(scriptedRun(), step.value, UNPUBLISHED, windowId()))
+
+  /** The choice that was picked last is played at its own click, and only remembered at the others. */
+  function choicesAt(cue: number, latest?: Playback | null): Pick<Playback, 'choice' | 'earlierChoice'> {
+    const picked = findChoice(scenario.value!, lastChoiceOf(latest))
+    return picked && outcomeCueOf(picked) === cue ? { choice: picked.name } : { earlierChoice: picked?.name }
+  }
+
+  function pauseAtStep(): void {
+    const choices = choicesAt(step.value, sharedPlayback())
+    setPlayback({ ...pausedAtCue(scriptedRun(choices.choice), step.value, UNPUBLISHED, windowId()), ...choices })
+  }
 
   function start(): void {
     if (isUnmounted) return
     ready.value = true
-    captureErrors(pauseAtStep)
-    watch(step, (now, before) => captureErrors(() => moveTo(now, before)))
-    watch(live, onLiveChange, { immediate: true })
+    // Entering or leaving the slide changes its step too, but is no click: the shared playback must survive it.
+    watch([step, live], ([cue, isLive], [previousCue, wasLive]) =>
+      captureErrors(() => (isLive === wasLive ? moveTo(cue, previousCue) : resume())),
+    )
+    captureErrors(resume)
     watch(
       [live, session],
       ([isLive, currentSession], _, onCleanup) => {
@@ -133,18 +145,19 @@ export function useRun<V = unknown>(): SlideRun<V> {
       return setPlayback(remote)
     const version = live.value ? Math.max(playback.value?.version ?? 0, latestVersion()) + 1 : UNPUBLISHED
     const animates = live.value && cue === previousCue + 1 && !reducedMotion.value
-    // A choice lasts as long as its click. It is published again, in case another window has played the default.
-    const choice = [playback.value, live.value ? remote : undefined].find(each => each?.cue === cue)?.choice
+    // A choice made here is published again, in case another window has played the default.
+    const local = playback.value
+    const choices = choicesAt(cue, local?.cue === cue && local.choice ? local : session.value ? remote : local)
     // A follower's author sorts first, so that the playback of the window that moved wins at an equal version.
     const author = session.value?.isFollowing() ? ` ${windowId()}` : windowId()
     const scripted = animates
-      ? playingToCue(scriptedRun(choice), cue, Date.now(), version, author)
-      : pausedAtCue(scriptedRun(choice), cue, version, author)
+      ? playingToCue(scriptedRun(choices.choice), cue, Date.now(), version, author)
+      : pausedAtCue(scriptedRun(choices.choice), cue, version, author)
     // Keep the open panel. Keep the poll answer (`bet`, -1 for none) only for the next cue, which reveals the result.
     const viewOptions = playback.value?.viewOptions ?? DEFAULT_VIEW_OPTIONS
     const next = {
       ...scripted,
-      choice,
+      ...choices,
       viewOptions: {
         ...viewOptions,
         subject: null,
@@ -155,13 +168,11 @@ export function useRun<V = unknown>(): SlideRun<V> {
     if (live.value) publish(next)
   }
 
-  function onLiveChange(isLive: boolean): void {
-    captureErrors(() => {
-      // An inactive slide shows its cue. When it becomes active, it resumes the shared playback.
-      const remote = sharedPlayback()
-      if (isLive && remote?.cue === step.value) setPlayback(remote)
-      else if (!isLive) pauseAtStep()
-    })
+  /** An inactive slide shows its cue. When it becomes active, it resumes the shared playback. */
+  function resume(): void {
+    const remote = sharedPlayback()
+    if (live.value && remote?.cue === step.value) setPlayback(remote)
+    else pauseAtStep()
   }
 
   /** Shows the session's playback if it is for this click. */

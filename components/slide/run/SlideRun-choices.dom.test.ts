@@ -79,3 +79,26 @@ it.each<[string, KeyboardEventInit, (() => unknown)?]>([
   await press(key)
   expect([clicks.value, displayedDigest()]).toEqual([0, digestOfCue(0)])
 })
+
+it.each([0, 2])('plays the choice again after going to click %i and back', async click => {
+  await mountLoadedRun()
+  await press({ key: '2' })
+  await goToClick(click)
+  expect(displayedDigest()).toBe(digestOfCue(click))
+  await goToClick(1)
+  expect(displayedDigest()).toBe(digestOfCue(1, 'stop-m2'))
+})
+
+it('shows which choice the clicker will play, until another one is picked', async () => {
+  await mountLoadedRun()
+  for (const [key, member] of [
+    ['2', 'm2'],
+    ['1', 'm1'],
+  ]) {
+    await press({ key })
+    await goToClick(0)
+    expect(run.get('.choice-bar [aria-pressed="true"]').text()).toContain(member)
+  }
+  await goToClick(1)
+  expect(displayedDigest()).toBe(digestOfCue(1))
+})
