@@ -18,10 +18,12 @@ const selectedIndex = ref(0)
 const talkSearch = shallowRef<TalkSearch<SlideRoute>>()
 const found = computed(() => talkSearch.value?.(query.value))
 const matches = computed(() => found.value?.slides ?? searchSlides(slides.value, query.value))
-const answers = computed(() => (isPresenter.value ? (found.value?.answers ?? []) : []))
+const answers = computed(() => found.value?.answers ?? [])
 
 watch(showGotoDialog, isOpen => {
   query.value = ''
+  // The window may have changed its role since the last search.
+  talkSearch.value = undefined
   if (isOpen) void nextTick(() => input.value?.focus())
   if (isOpen) loadTalkSearch().catch(console.warn)
 })
@@ -29,7 +31,7 @@ watch(query, () => (selectedIndex.value = 0))
 
 async function loadTalkSearch(): Promise<void> {
   const [{ createTalkSearch }, data] = await Promise.all([import('./talk-search.ts'), import('virtual:deck-search')])
-  talkSearch.value = createTalkSearch(slides.value, data.default)
+  talkSearch.value = createTalkSearch(slides.value, data.default, { isPresenter: isPresenter.value })
 }
 
 function close(): void {

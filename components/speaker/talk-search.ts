@@ -11,16 +11,24 @@ export type TalkSearch<S> = (query: string) => { slides: S[]; answers: PreparedA
 /** A number is a slide's, and a shorter word would match every answer. */
 const ANSWER_QUERY = /\p{L}[\p{L}\p{N}]{2}/u
 
-/** The slides that a matching answer names are found too, after those that have the words themselves. */
-export function createTalkSearch<S extends NotedSlide>(slides: readonly S[], data: SearchData): TalkSearch<S> {
+/**
+ * The slides that a matching answer names are found too, after those that have the words themselves. Only the
+ * presenter's window searches the private cues and the answers.
+ */
+export function createTalkSearch<S extends NotedSlide>(
+  slides: readonly S[],
+  data: SearchData,
+  { isPresenter }: { isPresenter: boolean },
+): TalkSearch<S> {
   const texts = slides.map(({ no, meta }) => {
-    const note = parseNote(meta.slide.noteHTML ?? '').map(wordsOf)
-    return [data.shownWords[no - 1], ...note].join(' ').replaceAll(/<[^>]+>|&\w+;/g, ' ')
+    const note = parseNote(meta.slide.noteHTML ?? '').filter(({ isPrivate }) => isPresenter || !isPrivate)
+    return [data.shownWords[no - 1], ...note.map(wordsOf)].join(' ').replaceAll(/<[^>]+>|&\w+;/g, ' ')
   })
   return query => {
-    const asked = ANSWER_QUERY.test(query)
-      ? data.answers.filter(({ question, answer }) => hasWords(`${question} ${answer}`, query))
-      : []
+    const asked =
+      isPresenter && ANSWER_QUERY.test(query)
+        ? data.answers.filter(({ question, answer }) => hasWords(`${question} ${answer}`, query))
+        : []
     const answers = [...new Set([...asked.filter(({ question }) => hasWords(question, query)), ...asked])]
     const named = answers.flatMap(answer => answer.slides.flatMap(title => searchSlides(slides, title).slice(0, 1)))
     return { slides: [...new Set([...searchSlides(slides, query, ({ no }) => texts[no - 1]), ...named])], answers }

@@ -128,12 +128,12 @@ it('prints one page per click', async () => {
 it.each([
   ['presenter/1', true],
   ['1', false],
-])('G on %s finds the slide of an answer, and shows the answer: %s', async (path, isShown) => {
+])('G on %s finds an answer and its slide: %s', async (path, isShown) => {
   const page = await open(path)
   await page.locator('.slidev-layout').first().waitFor()
   await page.keyboard.press('g')
   await page.locator('#slidev-goto-input:focus').fill('patroni')
-  await page.getByRole('option', { name: 'Sponsors' }).waitFor()
-  if (isShown) await page.getByText('Il rétrograde.').waitFor()
+  await page.getByText(isShown ? 'Il rétrograde.' : 'Aucune diapositive').waitFor()
+  expect(await page.getByRole('option', { name: 'Sponsors' }).count()).toBe(Number(isShown))
   expect(await page.locator('#slidev-goto-dialog.answering').count()).toBe(Number(isShown))
 })
