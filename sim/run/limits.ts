@@ -18,6 +18,6 @@ export const ANSWER_LIMIT = 6
 export const CHOICE_LIMIT = 6
 export const LABEL_LIMIT = 30
 /** Increment when the same scenario, seed and log give a different run. Links and trace files store it. */
-export const ENGINE_VERSION = 18
+export const ENGINE_VERSION = 19
 /** Characters in a share link's URL fragment. */
 export const LINK_LIMIT = 100_000

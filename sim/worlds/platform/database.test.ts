@@ -130,6 +130,23 @@ describe('a primary without the API', () => {
     expect(run.view().service?.lost).toBeCloseTo(seconds * 10, -1)
   })
 
+  it('feeds no replica that comes back while it shuts down, so all that it confirmed alone is lost', () => {
+    const run = play(ISOLATE_A, {}, 65)
+    for (const to of ['B', 'C']) run.at(65, { type: 'heal', from: 'A', to })
+    const uncopied = [66, 70, 80].map(at => (run.at(at), run.view().managedDatabase!.uncopied))
+    expect(uncopied[0]).toBeGreaterThan(30 * 10)
+    expect(uncopied).toEqual(uncopied.toSorted((a, b) => a - b))
+    run.at(600)
+    expect(run.view().service!.lost).toBeGreaterThan(uncopied[2])
+  })
+
+  it('goes on feeding the replica that it had, after it has left its Service', () => {
+    const run = play(ISOLATE_A, { instances: ['n1', 'n1', 'n2'] }, 65)
+    for (const to of ['B', 'C']) run.at(65, { type: 'heal', from: 'A', to })
+    run.at(200)
+    expect(run.view()).toMatchObject({ primary: '', managedDatabase: { stopping: ['db-0'], uncopied: 0 } })
+  })
+
   it('returns as a replica, without those writes', () => {
     const run = play(ISOLATE_A)
     const { lost } = run.view().service!

@@ -22,7 +22,7 @@ export function createDatabase({ database, vms, workloads = [] }: PlatformDescri
   return {
     workload: indexOf(database.workload),
     operatorWorkload: indexOf(database.operator.workload),
-    instances: new Map([[0, { isPrimary: true, writtenRequests: 0 }]]),
+    instances: new Map([[0, { isPrimary: true, writtenRequests: 0, streamsFrom: -1 }]]),
     confirmedRequests: 0,
     operatorLease: { holder: -1, renewedAt: 0 },
     apiConnection: apiServer < 0 ? null : { vm: apiServer, silentSince: -1 },
@@ -35,7 +35,7 @@ export function createDatabase({ database, vms, workloads = [] }: PlatformDescri
 
 /** The data of the StatefulSet's pod with this ordinal. A new ordinal starts as an empty replica. */
 export function instanceOf({ instances }: ManagedDatabase, ordinal: number): DatabaseInstance {
-  if (!instances.has(ordinal)) instances.set(ordinal, { isPrimary: false, writtenRequests: 0 })
+  if (!instances.has(ordinal)) instances.set(ordinal, { isPrimary: false, writtenRequests: 0, streamsFrom: -1 })
   return instances.get(ordinal)!
 }
 
@@ -88,11 +88,21 @@ export function writablePrimaryFor(state: PlatformState, site: number, client: C
   return !isSynchronous || replicasOf(state, state.database, primary).length > 0 ? primary : null
 }
 
-/** The running replicas that receive this primary's writes. */
-export const replicasOf = (state: PlatformState, database: ManagedDatabase, primary: Container) =>
-  runningContainers(state, database.workload).filter(
-    ({ site, container }) => !isPrimary(database, container) && primaryFrom(state, site) === primary,
-  )
+/**
+ * The running replicas that receive this primary's writes. One that is shutting down refuses new connections, those of
+ * replicas too, but goes on feeding the replicas that it had.
+ */
+export function replicasOf(state: PlatformState, database: ManagedDatabase, primary: Container): RunningContainer[] {
+  const running = runningContainers(state, database.workload)
+  const primarySite = running.find(({ container }) => container === primary)?.site ?? -1
+  return running.filter(({ site, container }) => {
+    if (isPrimary(database, container)) return false
+    if (primary.stoppingSince < 0) return primaryFrom(state, site) === primary
+    return (
+      database.instances.get(container.ordinal)?.streamsFrom === primary.ordinal && areLinked(state, site, primarySite)
+    )
+  })
+}
 
 /** Whether the first instance is the primary, and every other one follows it. */
 export const isBackToStart = (state: PlatformState, database: ManagedDatabase) =>
@@ -109,10 +119,14 @@ export function confirmWrites(database: ManagedDatabase, ordinal: number, reques
 }
 
 export function replicateWrites(state: PlatformState, database: ManagedDatabase): void {
-  for (const { container: primary } of runningPrimaries(state, database)) {
-    const { writtenRequests } = instanceOf(database, primary.ordinal)
-    for (const { container } of replicasOf(state, database, primary))
-      instanceOf(database, container.ordinal).writtenRequests = writtenRequests
+  const streams = runningPrimaries(state, database).flatMap(({ container: primary }) =>
+    replicasOf(state, database, primary).map(({ container }) => ({ from: primary.ordinal, to: container.ordinal })),
+  )
+  for (const instance of database.instances.values()) instance.streamsFrom = -1
+  for (const { from, to } of streams) {
+    const replica = instanceOf(database, to)
+    replica.streamsFrom = from
+    replica.writtenRequests = instanceOf(database, from).writtenRequests
   }
 }
 

@@ -227,6 +227,8 @@ export interface DatabaseInstance {
   isPrimary: boolean
   /** In units of 10⁻⁹. */
   writtenRequests: number
+  /** The ordinal of the primary whose writes it was last receiving; -1 for none. */
+  streamsFrom: number
 }
 
 export interface ManagedDatabase {

@@ -26,7 +26,8 @@ export function drawnPodsOf(view: PlatformView, layout: RequestLayout, parts: Pa
     const isOverloaded = view.service!.loads.some(load => load.site === site && load.collapsed)
     // A pod that still serves its customers is green, whatever the API thinks of it.
     const isFailing =
-      pod.isRestarting || (isDatabase ? confirmsNothing(view, pod) : isOverloaded || (failsCheck && pod.alive))
+      pod.isRestarting ||
+      (isDatabase ? confirmsNothing(view, pod) || isStopping(view, pod) : isOverloaded || (failsCheck && pod.alive))
     return {
       pod,
       box,
@@ -64,6 +65,12 @@ function labelPlaceOf(layout: RequestLayout, site: string, isDatabase: boolean) 
 
 const isReplaced = (view: PlatformView, pod: PodView) => runsAsPrimary(view, pod) && pod.name !== drawnPrimaryOf(view)
 
+/** A primary finishes its shutdown even once its links are back, and nothing else then explains the outage. */
+const isStopping = (view: PlatformView, pod: PodView) =>
+  (view.managedDatabase?.stopping.includes(pod.name) ?? false) &&
+  !isReplaced(view, pod) &&
+  !isCutOff(view, siteOfPod(view, pod)!)
+
 const confirmsNothing = (view: PlatformView, pod: PodView) =>
   runsAsPrimary(view, pod) &&
   view.managedDatabase!.isSynchronous &&
@@ -71,6 +78,7 @@ const confirmsNothing = (view: PlatformView, pod: PodView) =>
 
 function roleOf(view: PlatformView, pod: PodView, hasRoom: boolean): string {
   if (confirmsNothing(view, pod)) return hasRoom ? 'ne confirme rien' : 'bloqué'
+  if (isStopping(view, pod)) return hasRoom ? 'le primaire s’arrête' : 's’arrête'
   if (isPrimary(view, pod) && !hasRoom) return 'primaire'
   const wasPrimary = hasRoom && !pod.alive && pod.role === 'former-primary'
   if (isReplaced(view, pod) || (wasPrimary && !isPrimary(view, pod))) return 'ancien primaire'

@@ -20,7 +20,7 @@ export function customersResultOf(service: ServiceView): Result {
 
 /** Null if no purchase is at stake. */
 export function purchasesResultOf(view: PlatformView): Result | null {
-  const { isSynchronous, uncopied = 0 } = view.managedDatabase ?? {}
+  const { isSynchronous, uncopied = 0, stopping = [] } = view.managedDatabase ?? {}
   const service = view.service!
   const lost = lostRequestsOf(view)
   const isClosed = service.served + service.degraded === 0
@@ -29,7 +29,8 @@ export function purchasesResultOf(view: PlatformView): Result | null {
     return { headline: `${purchasesText(lost)} ${agreed(lost, 'perdu')}`, detail, isClause: true, tone: 'bad' }
   }
   const site = primarySiteOf(view)
-  if (uncopied > 0 && site && isCutOff(view, site) && !isClosed && !promotionOf(view)?.isDone)
+  const isAtRisk = site && (isCutOff(view, site) || stopping.length > 0)
+  if (uncopied > 0 && isAtRisk && !isClosed && !promotionOf(view)?.isDone)
     return { headline: purchasesText(uncopied), detail: `sur ${site} seulement`, tone: 'warning' }
   if (!isSynchronous || service.served < service.rate || !promotionOf(view)?.isDone) return null
   const detail = service.lost > 0 ? 'cette fois' : customersText(service)
