@@ -1,4 +1,4 @@
-/** Says whether the Kubernetes API answers, under which site, and how long it was stopped or unreliable. */
+/** Says whether the Kubernetes API answers, and how long it was stopped or unreliable. */
 import { briefText, elapsedText } from '../../../sim/ui/numbers.ts'
 import { ELECTION_LIMIT_MICROS, isApiShownDisrupted, type PlatformView } from '../../../sim/ui/platform.ts'
 import { API_UNREACHABLE, apiStatusOf } from './labels.ts'
@@ -9,12 +9,6 @@ export function shownApiStatusOf(view: PlatformView) {
   return isApiShownDisrupted(view)
     ? ({ text: 'API perturbée', tone: 'warning', icon: 'hourglass-medium' } as const)
     : apiStatusOf(view)
-}
-
-/** The API's status reads as that of the site above it, so it leaves a site that cannot reach an API that answers. */
-export function apiSideOf({ sites: [a, b] }: PlatformView, usual: 'left' | 'right') {
-  if (!b || a.reachesApi === b.reachesApi) return usual
-  return a.reachesApi ? 'left' : 'right'
 }
 
 /** @param detail keeps the figures once the failure is fully repaired, and adds the election's share */

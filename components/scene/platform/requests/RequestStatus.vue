@@ -13,8 +13,8 @@ import KitText from '../../kit/KitText.vue'
 import { centreOf, grid, splitLeft, type Box } from '../../kit/layout.ts'
 import { isMap } from '../../map/layout.ts'
 import MapVerdict from '../../map/MapVerdict.vue'
-import { apiSideOf, shownApiStatusOf } from '../api-outage.ts'
 import { etcdLossText, everyLossText, nodeStatusText } from '../labels.ts'
+import { useApiStatus } from '../useApiStatus.ts'
 import { tallyOf } from '../votes.ts'
 import { PHONE, type RequestLayout } from './layout.ts'
 import type { Parts } from './parts.ts'
@@ -44,10 +44,14 @@ const clockLabel = computed(() => {
   return cuts.length > 1 ? 'coupé depuis' : 'lien coupé depuis'
 })
 const showsQuorum = computed(() => parts.comparison || view.controlPlane.up < view.controlPlane.members)
+const { side, status } = useApiStatus(
+  () => view,
+  () => (isMap(layout) ? 'right' : 'left'),
+)
 /** Where architectures are compared, the picture has the words of their measured outcomes. */
 const api = computed(() => {
   if (parts.comparison && apiLevelOf(view) === 'slow') return { text: 'API perturbée', tone: 'warning' } as const
-  const { text, tone } = shownApiStatusOf(view)
+  const { text, tone } = status.value
   return { text, tone }
 })
 const tally = computed(() => tallyOf(view))
@@ -58,15 +62,13 @@ const boxes = computed(() => {
   if (!isMap(layout)) {
     const width = footer.width * (loss.value ? API_SHARE : 1)
     const [verdict, rest] =
-      apiSideOf(view, 'left') === 'left'
-        ? splitLeft(footer, width)
-        : splitLeft(footer, footer.width - width).toReversed()
+      side.value === 'left' ? splitLeft(footer, width) : splitLeft(footer, footer.width - width).toReversed()
     return { verdict, loss: rest, settings: footer }
   }
   const { x, width } = layout.middle
   const settings = followsDatabase.value || showsClock.value ? splitLeft(footer, CLOCK_WIDTH)[1] : footer
   const sides = [splitLeft(footer, x)[0], splitLeft(footer, x + width)[1]]
-  const [other, verdict] = apiSideOf(view, 'right') === 'left' ? sides.toReversed() : sides
+  const [other, verdict] = side.value === 'left' ? sides.toReversed() : sides
   // Under a site, the ticks would pass for its own votes, even once it is lost.
   const tally = { x: layout.width / 2, y: centreOf(footer).y - TALLY_RISE, width }
   return { verdict, tally, loss: other, settings }

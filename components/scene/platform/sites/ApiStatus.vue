@@ -4,25 +4,36 @@ import { computed } from 'vue'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import KitOutcome from '../../kit/KitOutcome.vue'
 import { splitLeft, type Box } from '../../kit/layout.ts'
-import { apiOutageTextsOf, apiSideOf, shownApiStatusOf } from '../api-outage.ts'
+import { apiOutageTextsOf } from '../api-outage.ts'
 import { storeLossText } from '../labels.ts'
+import { useApiStatus, type Side } from '../useApiStatus.ts'
 import type { PlatformLayout } from './layout.ts'
 
-const { view, layout, box, hidesDurations } = defineProps<{
+const {
+  view,
+  layout,
+  box,
+  hidesDurations,
+  usualSide = 'left',
+} = defineProps<{
   view: PlatformView
   layout: PlatformLayout
   box: Box
   hidesDurations?: boolean
+  usualSide?: Side
 }>()
 
 const MIN_WIDTH_WITH_ICON = 280
 
+const { side, status } = useApiStatus(
+  () => view,
+  () => usualSide,
+)
 /** What is left of the box once it has moved clear of A. */
 const place = computed(() => {
   const { width } = layout.sites[view.sites[0].name]
-  return layout.isStacked || apiSideOf(view, 'left') === 'left' ? box : splitLeft(box, Math.max(0, width - box.x))[1]
+  return layout.isStacked || side.value === 'left' ? box : splitLeft(box, Math.max(0, width - box.x))[1]
 })
-const status = computed(() => shownApiStatusOf(view))
 const lines = computed(() => {
   const statusLine = { text: status.value.text, tone: status.value.tone, size: 44 }
   if (hidesDurations) return [statusLine]

@@ -6,7 +6,7 @@ import KitClock from '../../kit/KitClock.vue'
 import KitTally from '../../kit/KitTally.vue'
 import { centreOf, grid } from '../../kit/layout.ts'
 import { stableComputed } from '../../stable.ts'
-import { apiSideOf } from '../api-outage.ts'
+import { useApiStatus } from '../useApiStatus.ts'
 import ApiStatus from './ApiStatus.vue'
 import type { PlatformLayout } from './layout.ts'
 import { tallyOf } from '../votes.ts'
@@ -26,11 +26,15 @@ const box = computed(() => layout.command)
 const tally = computed(() => tallyOf(view))
 /** The count is in the middle, under neither site. Without customers, it has the whole box. */
 const columns = computed(() => grid(box.value, view.service ? (tally.value ? 3 : 2) : 1))
+const usualSide = computed(() => (tally.value ? 'right' : 'left'))
+const { side } = useApiStatus(
+  () => view,
+  () => usualSide.value,
+)
 /** The API's status, and across from it the clock, which would otherwise be read as the length of its outage. */
 const sides = computed(() => {
   const [left, right] = [columns.value[0], columns.value.at(-1)!]
-  const isApiLeft = apiSideOf(view, tally.value ? 'right' : 'left') === 'left'
-  return isApiLeft ? { api: left, clock: right } : { api: right, clock: left }
+  return side.value === 'left' ? { api: left, clock: right } : { api: right, clock: left }
 })
 const scale = computed(() => (view.service ? 1 : Math.min(MAX_TALLY_SCALE, box.value.height / TALLY_HEIGHT)))
 const centre = computed(() => centreOf(box.value))
@@ -41,6 +45,6 @@ const markXs = stableComputed(() => (view.service ? [] : markXsOf(view, layout, 
   <g v-if="tally" :transform="`translate(${centre.x} ${centre.y}) scale(${scale})`">
     <KitTally v-bind="tally" :width="columns[0].width / scale - 24" :mark-xs="markXs" />
   </g>
-  <ApiStatus v-if="view.service" v-bind="{ view, layout }" :box="sides.api" />
+  <ApiStatus v-if="view.service" v-bind="{ view, layout, usualSide }" :box="sides.api" />
   <KitClock v-if="view.service && wait" :x="sides.clock.x" :y="centre.y" :elapsed="wait" />
 </template>

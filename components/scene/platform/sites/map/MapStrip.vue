@@ -16,11 +16,12 @@ import { centreOf, grid, inset, splitLeft, splitTop, type Box } from '../../../k
 import { measureText } from '../../../kit/text.ts'
 import MapVerdict, { VERDICT_INDENT, VERDICT_SIZE } from '../../../map/MapVerdict.vue'
 import { stableComputed } from '../../../stable.ts'
-import { apiOutageTextsOf, apiSideOf, shownApiStatusOf } from '../../api-outage.ts'
+import { apiOutageTextsOf, shownApiStatusOf } from '../../api-outage.ts'
 import { latestRequestOf, receiverOf } from '../command.ts'
 import { hasReachableMajority } from '../../contents.ts'
 import { apiText, statisticsTextsOf, storeLossText } from '../../labels.ts'
 import type { Target } from '../../menu-items.ts'
+import { useApiStatus, type Side } from '../../useApiStatus.ts'
 import { spreadEffectLinesOf } from '../spread.ts'
 import { countedVotersOf, tallyOf } from '../../votes.ts'
 import { hasOnlyVoters, type PlatformMap } from './layout.ts'
@@ -48,12 +49,16 @@ const GAP = 28
 const isManifest = computed(() => !detail && lines.some(({ text }) => text.startsWith('- ')))
 const hasLargeTally = computed(() => !detail && hasOnlyVoters(view) && lines.length === 0 && !storeLossText(view))
 const showsStatus = computed(() => detail || (lines.length === 0 && !comparesTraits.value))
-/** The API's status is usually under B, unless B has no control plane. What it displaces goes under B. */
-const isApiOnA = computed(() => {
+/** The API's status is usually under B, unless B has no control plane. */
+function usualSide(): Side {
   const hasControlPlaneOnB = view.vms.some(vm => vm.role === 'control-plane' && vm.site === view.sites.at(1)?.name)
-  const usual = hasControlPlaneOnB || timeOfDay || detail || !view.service ? 'right' : 'left'
-  return showsStatus.value && (detail || view.service) && apiSideOf(view, usual) === 'left'
-})
+  return hasControlPlaneOnB || timeOfDay || detail || !view.service ? 'right' : 'left'
+}
+const { side, status: statusUnderSite } = useApiStatus(() => view, usualSide)
+/** Without customers, the status is under the tally, between the sites. */
+const status = stableComputed(() => (view.service ? statusUnderSite.value : shownApiStatusOf(view)))
+/** What the status displaces goes under B. */
+const isApiOnA = computed(() => showsStatus.value && (detail || view.service) && side.value === 'left')
 /** A command's line rises from the terminal, which must then be under its receiver. */
 const isCommandToA = computed(() => {
   const request = lines.at(0)?.kind === 'command' ? latestRequestOf(view) : undefined
@@ -102,7 +107,6 @@ const effectLines = stableComputed(() =>
   isManifest.value ? spreadEffectLinesOf(view).map(line => ({ ...line, size: 32 })) : [],
 )
 const tally = computed(() => tallyOf(view))
-const status = stableComputed(() => shownApiStatusOf(view))
 const outageTexts = stableComputed(() => (hidesDurations ? [] : apiOutageTextsOf(view, detail)))
 const statistics = stableComputed(() => (detail ? statisticsTextsOf(view, [timeOfDay, ...outageTexts.value]) : []))
 </script>
