@@ -1,4 +1,5 @@
 /** Lists each partition's latest records, so that all replicas draw a record in the same column. */
+import { maxBy } from 'es-toolkit/array'
 import type { BrokerView, KafkaView, PartitionView, ReplicaView } from '../../../sim/ui/kafka.ts'
 
 export interface RecordColumn {
@@ -17,7 +18,8 @@ export function recordColumns({ partitions, brokers, clients }: KafkaView): Reco
     .filter(({ fate }) => ONCE_ACKNOWLEDGED_STATUSES.includes(fate))
   const replicas = brokers.flatMap(broker => broker.replicas)
   const columnsOf = ({ name: partition, lastLost }: PartitionView) => {
-    const cells = replicas.flatMap(replica => (replica.partition === partition ? replica.cells : []))
+    const logs = replicas.filter(replica => replica.partition === partition)
+    const cells = logs.flatMap(log => log.cells)
     // A lost record is in no log any more, but keeps its column.
     const deliveryStatuses = new Map(confirmed.filter(m => m.partition === partition).map(m => [m.number, m.fate]))
     for (const number of lastLost) deliveryStatuses.set(number, 'lost')
@@ -25,15 +27,23 @@ export function recordColumns({ partitions, brokers, clients }: KafkaView): Reco
     const others = [...new Set([...cells.map(cell => cell.number), ...deliveryStatuses.keys()])]
       .filter(number => !lastLost.includes(number))
       .sort((a, b) => a - b)
-    return [...lastLost, ...others.slice(lastLost.length - MAX_COLUMNS)]
-      .sort((a, b) => a - b)
-      .map(number => ({
-        number,
-        isCommitted: deliveryStatuses.has(number) || cells.some(cell => cell.number === number && cell.committed),
-        isLost: deliveryStatuses.get(number) === 'lost',
-      }))
+    return inOrderOf(maxBy(logs, ({ end }) => end)?.cells ?? [], [
+      ...lastLost,
+      ...others.slice(lastLost.length - MAX_COLUMNS),
+    ]).map(number => ({
+      number,
+      isCommitted: deliveryStatuses.has(number) || cells.some(cell => cell.number === number && cell.committed),
+      isLost: deliveryStatuses.get(number) === 'lost',
+    }))
   }
   return Object.fromEntries(partitions.map(partition => [partition.name, columnsOf(partition)]))
+}
+
+/** Sorts by number, except that a message which was sent again may come after a later one in the log. */
+function inOrderOf(log: ReplicaView['cells'], numbers: readonly number[]): number[] {
+  const logged = [...new Set(log.map(({ number }) => number))].filter(number => numbers.includes(number))
+  let next = 0
+  return numbers.toSorted((a, b) => a - b).map(number => (logged.includes(number) ? logged[next++] : number))
 }
 
 /**
