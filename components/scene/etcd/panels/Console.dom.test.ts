@@ -41,6 +41,7 @@ describe('<Console>', () => {
     ['etcd --name m3 --force-new-cluster', './m3.etcd'],
     ['etcd --name m3 --data-dir /var/lib/etcd --force-new-cluster', undefined],
     ['etcd --name m3 --data-dir copie --force-new-cluster', 'copie'],
+    ['ssh m3 cp -rL /var/lib/etcd copie\netcd --name m3 --data-dir copie --force-new-cluster', undefined],
     ['etcd --name m3', undefined],
   ])('after %s, warns of an empty cluster in %s', (line, directory) => {
     const cluster = startCluster()

@@ -145,6 +145,23 @@ describe('pasting what help prints', () => {
     }
   })
 
+  it('forces the new cluster on a copy, and leaves the survivor’s own data as it was', () => {
+    const engine = breakDown(startBench(), [lose('A'), { type: 'crash', member: 'm3' }])
+    const { lineage } = memberOf(engine, 'm3').data!
+    const [copy, force] = commandsOf(helpOf(engine))
+    expect(force).toContain(`--data-dir ${copy.split(' ').at(-1)} --force-new-cluster`)
+    recover(engine)
+    expect(memberOf(engine, 'm3').otherFolders.get('/var/lib/etcd')?.data?.lineage).toBe(lineage)
+  })
+
+  it('has one instruction for former members that run out of reach, which never reconnects them', () => {
+    const engine = breakDown(startBench(), [{ type: 'fence-site', site: 'A' }])
+    recover(engine)
+    const lines = helpOf(breakDown(engine, [{ type: 'restore-site', site: 'A' }]))
+    expect(lines.filter(line => line.includes('hors de portée'))).toEqual([stating('m1', 'm2', 'éteignez', 'A')])
+    expect(lines.join()).not.toContain('rétablissez')
+  })
+
   it('takes the most advanced survivor', () => {
     const engine = breakDown(startBench({ membersPerSite: [3, 2] }), [{ type: 'crash', member: 'm4' }])
     expect(type(engine, 'etcdctl put late yes').exit).toBe(0)

@@ -82,7 +82,7 @@ export function growthLines(state: EtcdState, operator: Client, reference: Membe
     return [`# La reprise se fait sur ${siteNameOf(state.network, contact.id - 1)} : prenez la console de ce site.`]
   const strangers = runningMachines(state, operator).filter(member => !isCurrent(member))
   const stops = strangers.length === 0 ? [] : ['# Arrêter ce qui n’est pas du nouveau cluster.']
-  stops.push(...strangers.map(({ name }) => stopCommand(name)), ...unreachableLines(state, operator))
+  stops.push(...strangers.map(({ name }) => stopCommand(name)), ...unreachableLines(state, operator, isCurrent))
   const ending = formerLines(
     state,
     member => !entries.some(entry => entry.machineId === member.id && !isGone(state, entry)),
@@ -139,10 +139,18 @@ function shutdownLines(state: EtcdState, operator: Client): string[] {
   ]
 }
 
-function unreachableLines(state: EtcdState, operator: Client): string[] {
-  return state.members
-    .filter(member => member.node !== null && !isReachable(state, operator, member))
-    .map(({ name }) => `# ${name} tourne encore, hors de portée : éteignez son site, ou rétablissez le lien.`)
+/** Only a member of the new cluster may be reconnected. Any other must stop where it is. */
+function unreachableLines(state: EtcdState, operator: Client, isCurrent = (_: Member) => false): string[] {
+  function instructionFor(member: Member): string {
+    if (isCurrent(member)) return 'rétablissez le lien'
+    if (isOnSiteOf(state, operator, member)) return 'arrêtez la machine, sans rétablir le lien'
+    return `éteignez le site ${siteNameOf(state.network, member.id - 1)}, sans rétablir le lien`
+  }
+  const unreachable = state.members.filter(member => member.node !== null && !isReachable(state, operator, member))
+  return [...new Set(unreachable.map(instructionFor))].map(instruction => {
+    const names = unreachable.filter(member => instructionFor(member) === instruction).map(({ name }) => name)
+    return `# ${listText(names)} ${names.length > 1 ? 'tournent' : 'tourne'} encore, hors de portée : ${instruction}.`
+  })
 }
 
 /** A survivor that answers gives its snapshot without a quorum. Any other must first run alone, to apply its log. */
@@ -154,13 +162,13 @@ function survivorLines(state: EtcdState, survivor: Member, running: readonly Mem
   if (saved?.member === name && saved.revision === store.revision)
     return [title, `# Ses données sont déjà dans ${SURVIVOR_FILE}.`, ...stops]
   if (isServing(survivor)) return [title, saveCommand(name, SURVIVOR_FILE, { isPrivate: hasOtherClientPort }), ...stops]
-  const folder = quoteWord(survivor.folder)
+  const copy = freeFolder(state, name, 'copie', `${DEFAULT_FOLDER}-copie`)
   return [
     title,
-    '# Il ne répond pas : copier ses données, puis le relancer seul, sur un port que ses clients ignorent.',
+    '# Il ne répond pas : copier ses données, puis le relancer seul sur la copie, avec un port que ses clients ignorent.',
     ...stops,
-    copyCommand(name, folder, freeFolder(state, name, 'copie')),
-    forceCommand(name, folder),
+    copyCommand(name, quoteWord(survivor.folder), copy),
+    forceCommand(name, copy),
     WAIT_FOR_START,
     saveCommand(name, SURVIVOR_FILE, { isPrivate: true }),
     stopCommand(name),
@@ -216,11 +224,11 @@ function nextMachine(state: EtcdState, operator: Client, memberNames: readonly s
 }
 
 /** No data is erased: a machine that has some gets another folder. */
-function freeFolder({ members }: EtcdState, name: string, suffix: string): string {
+function freeFolder({ members }: EtcdState, name: string, suffix: string, preferred = DEFAULT_FOLDER): string {
   const machine = members.find(member => member.name === name)
   const isTaken = (folder: string) =>
     machine !== undefined && (machine.otherFolders.has(folder) || (machine.data !== null && machine.folder === folder))
-  let folder = DEFAULT_FOLDER
+  let folder = preferred
   for (let n = 1; isTaken(folder); n++) folder = `${DEFAULT_FOLDER}-${suffix}${n > 1 ? `-${n}` : ''}`
   return folder
 }
