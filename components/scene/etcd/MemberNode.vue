@@ -32,10 +32,11 @@ const VALUE_REMARKS: Partial<Record<ValueState, string>> = { uncommitted: 'non c
 const REMOVED_RADIUS = 28
 const radius = computed(() => (status.isRemoved ? REMOVED_RADIUS : place.shape.radius))
 const width = computed(() => place.cell.width / place.scale - 4)
-/** In a narrow cell the badge goes lower on the circle, so that it stays in the drawing. */
+/** In a narrow cell the badge goes lower on the circle, then shrinks, so that the next member does not cover it. */
 const badgeTransform = computed(() => {
-  const [x, y] = width.value < 3 * radius.value ? [1.1, 0.65] : [1.3, 0.2]
-  return `translate(${radius.value * x} ${radius.value * y})`
+  const room = width.value / radius.value
+  const [x, y, scale] = room < 2.7 ? [0.8, 0.8, 0.7] : room < 3 ? [1.1, 0.65, 1] : [1.3, 0.2, 1]
+  return `translate(${radius.value * x} ${radius.value * y}) scale(${scale})`
 })
 /** Under this width, « image: v2 » would be too small to read, so the key is left out. */
 const MIN_WIDTH_FOR_KEY = 132

@@ -87,3 +87,13 @@ it('names the two links to the cloud, between each link and its state', () => {
     expect([middle.y < vpnLabels[i].y, vpnLabels[i].y + 24 <= label!.y]).toEqual([true, true])
   }
 })
+
+it('keeps clients readable wherever five members are placed on three sites', () => {
+  const sites = ['A', 'B', 'C']
+  const clients = sites.map((site, i) => ({ name: `c${i + 1}`, site }))
+  for (let n = 0; n < 3 ** 5; n++) {
+    const members = [0, 1, 2, 3, 4].map(i => ({ name: `m${i + 1}`, site: sites[Math.floor(n / 3 ** i) % 3] }))
+    const scales = Object.values(layoutOf({ sites, members, clients }).clients).map(({ scale }) => scale)
+    expect(Math.min(...scales), members.map(({ site }) => site).join('')).toBeGreaterThan(0.7)
+  }
+})

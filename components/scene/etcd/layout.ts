@@ -91,6 +91,8 @@ const MAX_LANE_CLEARANCE = 20
 const THIRD_SITE_DROP = 96
 const CLIENT_COLUMN = { width: 136, height: 134 }
 const CLIENT_ROW = { width: 160, height: 84 }
+/** In a narrower site, a column would make the clients too small to read, so they go under the members. */
+const MIN_WIDTH_FOR_CLIENT_COLUMN = 240
 const HALF_WIDTH_OPTIONS = { canvas: { width: 568, height: 452 }, gap: 36, footer: 56, commandWidth: 0 }
 
 export function placementOf({ sites, members, clients, backup, drawLogs }: Placement): Placement {
@@ -147,12 +149,14 @@ export function layoutOf(placement: Placement, format: Format = 'slide', { isOnP
   const clients: [string, ClientPlace][] = []
   for (const [index, site] of placement.sites.entries()) {
     const interior = inset(interiorOf(scene.sites[site]), -6, 0)
+    const isTight = !portrait && clientsIn(site).length > 0 && interior.width < MIN_WIDTH_FOR_CLIENT_COLUMN
+    const areClientsBelow = hasClientsBelow || isTight
     // With their names under their icons, two clients fit a site's height, and only one on an upright phone.
-    const clientShape = hasClientsBelow || clientsIn(site).length > (portrait ? 1 : 2) ? CLIENT_ROW : CLIENT_COLUMN
+    const clientShape = areClientsBelow || clientsIn(site).length > (portrait ? 1 : 2) ? CLIENT_ROW : CLIENT_COLUMN
     const isRow = clientShape === CLIENT_ROW
     const clientsWidth = clientsIn(site).length > 0 ? Math.min(clientShape.width, interior.width * 0.4) : 0
-    const [memberArea, clientArea] = hasClientsBelow
-      ? splitTop(interior, interior.height - clientsHeight)
+    const [memberArea, clientArea] = areClientsBelow
+      ? splitTop(interior, interior.height - (hasClientsBelow ? clientsHeight : CLIENT_ROW.height))
       : index === 0 && !portrait
         ? splitLeft(interior, clientsWidth).reverse()
         : splitLeft(interior, interior.width - clientsWidth)
