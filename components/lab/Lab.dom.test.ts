@@ -3,6 +3,7 @@ import { flushPromises } from '@vue/test-utils'
 import { describe, expect, it, vi } from 'vitest'
 import { exportTrace } from '../share/sharing.ts'
 import { BENCH_FRAGMENT, STORIES_FRAGMENT } from './fragment.ts'
+import { useWonChallenges } from './won-challenges.ts'
 import { FEATURED } from './stories.ts'
 import { scenarios } from '../../tests/support/scenarios.ts'
 import { encodeLink } from '../../sim/formats/link.ts'
@@ -316,6 +317,55 @@ it.each([
     await settle()
   }
   expect(page.get('.challenge').classes()).toContain('won')
+})
+
+describe('a link to a challenge that was won', () => {
+  const isTicked = () => useWonChallenges().value.length > 0
+  const WINS: Record<string, () => Promise<void>> = {
+    async statefulset() {
+      for (const label of ['Poser le taint', 'Avancer']) {
+        await page
+          .findAll('.challenge button')
+          .find(each => each.text().startsWith(label))!
+          .trigger('click')
+        await settle()
+      }
+    },
+    async placement() {
+      for (const [member, site] of [
+        ['m3', 'B'],
+        ['m4', 'C'],
+      ]) {
+        await page.get(`select[aria-label="Site de ${member}"]`).setValue(site)
+        await settle()
+      }
+    },
+  }
+
+  it.each(Object.keys(WINS))('is a replay, and the visitor’s own win counts: %s', async name => {
+    await open(`defi-${name}`)
+    await WINS[name]()
+    const link = fragment()
+    page.unmount()
+    useWonChallenges().value = []
+    await open(link)
+    expect([page.get('.challenge strong').text(), isTicked()]).toEqual([expect.stringContaining('rejoue'), false])
+    await button('Recommencer').trigger('click')
+    await settle()
+    await WINS[name]()
+    expect([page.get('.challenge strong').text(), isTicked()]).toEqual([expect.stringContaining('Gagné'), true])
+  })
+})
+
+it('sends to the bench’s own console, not to another story, once a site is off for good', async () => {
+  await open()
+  await page.get('.stage-scene [aria-label^="Site A"]').trigger('click')
+  await button('Perdre le site A').trigger('click')
+  await settle()
+  await page.get('.recovery-offer button').trigger('click')
+  await waitFor(() => expect(page.get('.verdict-line').text()).toMatch(/survivant.*console.*help/))
+  await settle()
+  expect(page.find('.verdict-line a').exists()).toBe(false)
 })
 
 it('draws both leaders of the challenge with a crown, although one is frozen', async () => {

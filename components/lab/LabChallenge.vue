@@ -37,12 +37,24 @@ const isWinning = computed(
 )
 
 const wonIds = useWonChallenges()
+/** A win that came whole with a link is someone else's. */
+const hasOwnMove = computed(() => {
+  const { wonAt = -1 } = result.value
+  const shared = lab.sharedLog.value
+  return !shared || currentRun.value?.log.some(({ id, at }) => at <= wonAt && !shared.some(each => each.id === id))
+})
 watchEffect(() => {
   const { id } = challenge.scenario
   // While another challenge loads, the run is still the previous one's.
   const isWon = result.value.status === 'won' && currentRun.value?.scenario.id === id
-  if (isWon && !wonIds.value.includes(id)) wonIds.value = [...wonIds.value, id]
+  if (isWon && hasOwnMove.value && !wonIds.value.includes(id)) wonIds.value = [...wonIds.value, id]
 })
+
+const winText = computed(() =>
+  wonIds.value.includes(challenge.scenario.id)
+    ? `Gagné en ${moves.value}\u202F!`
+    : `Ce lien rejoue une victoire en ${moves.value}.`,
+)
 
 /** Until its run is live, the lab ignores a request to open a panel. */
 const isShown = computed(() => currentRun.value !== null && lab.live.value)
@@ -72,7 +84,7 @@ const restart = () => lab.open(startOf(challenge.scenario))
     <div ref="card" class="challenge-card">
       <p role="status">
         <template v-if="result.status === 'won'"
-          ><strong>Gagné en {{ moves }} !</strong> <span>{{ challenge.explanation }}</span></template
+          ><strong>{{ winText }}</strong> <span>{{ challenge.explanation }}</span></template
         >
         <template v-else-if="result.status === 'lost'"
           ><strong>Perdu.</strong> <span>{{ result.reason }}</span></template

@@ -26,6 +26,8 @@ export interface Lab<V> extends PlaybackController<V> {
   readonly notice: Ref<string>
   /** Id of the variant (the same cluster with one setting changed) to compare with. Empty if there is none. */
   readonly variantId: Ref<string>
+  /** The actions that came with the link or the trace being shown. Null if the run was started here. */
+  readonly sharedLog: Readonly<Ref<readonly TimedAction[] | null>>
   readonly ready: Ref<boolean>
   /** Progress of a long recording, 0 to 1. Null when none is running. */
   readonly progress: Readonly<Ref<number | null>>
@@ -59,6 +61,7 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
   const ready = ref(false)
   const notice = ref('')
   const variantId = ref('')
+  const sharedLog = shallowRef<readonly TimedAction[] | null>(null)
   const live = computed(() => ready.value && visibility.value === 'visible')
   /** Id of the latest request to open a run. An asynchronous step gives up if its own id is no longer the latest. */
   let latestRequest = 0
@@ -108,14 +111,16 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
     next: RunSource,
     request: number,
     message = '',
-    { log = [], at, cue = 0 }: RequestedPosition = {},
+    position: RequestedPosition = {},
   ): Promise<void> {
+    const { log = [], at, cue = 0 } = position
     controller.error.value = ''
     try {
       await loadWorldOf(next.scenario)
       if (request !== latestRequest) return
       clear()
       source.value = { scenario: next.scenario, seed: next.seed, settings: next.settings }
+      sharedLog.value = position.log ?? null
       ready.value = true
       notice.value = message
       const scriptedRun = runOf(scenario.value, [])
@@ -179,7 +184,12 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
 
   async function showShared(run: SharedRun, message: string | null, request: number): Promise<void> {
     // Cue 0 at time 0 means "start at the first cue", whenever that cue occurs (see `startOf`).
-    await loadRun(run, request, message ?? '', run.cue === 0 && run.at === 0 && run.log.length === 0 ? {} : run)
+    await loadRun(
+      run,
+      request,
+      message ?? '',
+      run.cue === 0 && run.at === 0 && run.log.length === 0 ? { log: [] } : run,
+    )
   }
 
   async function tryNextSeed(): Promise<void> {
@@ -251,6 +261,7 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
     scenario,
     notice,
     variantId,
+    sharedLog,
     ready,
     live,
     progress: recorder.progress,

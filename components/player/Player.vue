@@ -14,6 +14,7 @@ import type { Step } from './narration/speech.ts'
 import PlayerBar from './controls/PlayerBar.vue'
 import ActionMenu from './ActionMenu.vue'
 import { applyRepair } from './card/apply-repair.ts'
+import type { Card } from './card/card.ts'
 import { commandsOf } from './command-list.ts'
 import FlowsOption from './FlowsOption.vue'
 import PlayerChoices from './PlayerChoices.vue'
@@ -107,6 +108,10 @@ function showPanel(id: string): void {
 }
 
 defineExpose({ openCommandList: interaction.openCommandList })
+
+/** Where the page offers this cluster's console, the card sends there rather than to another story. */
+const withConsoleAdvice = (card: Card): Card =>
+  card.link ? { ...card, link: undefined, next: `${card.next} Dans la console, help en donne les commandes.` } : card
 </script>
 
 <template>
@@ -114,7 +119,7 @@ defineExpose({ openCommandList: interaction.openCommandList })
     <VerdictLine
       v-if="interaction.banner"
       class="player-verdict"
-      v-bind="interaction.banner"
+      v-bind="$slots.offer ? withConsoleAdvice(interaction.banner) : interaction.banner"
       :mobile="isPhone"
       @repair="applyRepair(controller, $event)"
     />
