@@ -94,6 +94,6 @@ it('keeps clients readable wherever five members are placed on three sites', () 
   for (let n = 0; n < 3 ** 5; n++) {
     const members = [0, 1, 2, 3, 4].map(i => ({ name: `m${i + 1}`, site: sites[Math.floor(n / 3 ** i) % 3] }))
     const scales = Object.values(layoutOf({ sites, members, clients }).clients).map(({ scale }) => scale)
-    expect(Math.min(...scales), members.map(({ site }) => site).join('')).toBeGreaterThan(0.7)
+    expect(Math.min(...scales), members.map(({ site }) => site).join('')).toBeGreaterThan(0.9)
   }
 })

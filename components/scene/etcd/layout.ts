@@ -93,6 +93,7 @@ const CLIENT_COLUMN = { width: 136, height: 134 }
 const CLIENT_ROW = { width: 160, height: 84 }
 /** In a narrower site, a column would make the clients too small to read, so they go under the members. */
 const MIN_WIDTH_FOR_CLIENT_COLUMN = 240
+const SHORT_CLIENT_ROW = { ...CLIENT_ROW, width: 120 }
 const HALF_WIDTH_OPTIONS = { canvas: { width: 568, height: 452 }, gap: 36, footer: 56, commandWidth: 0 }
 
 export function placementOf({ sites, members, clients, backup, drawLogs }: Placement): Placement {
@@ -171,7 +172,8 @@ export function layoutOf(placement: Placement, format: Format = 'slide', { isOnP
       const y = cell.y + shape.centreY * scale + Math.min(MAX_LANE_CLEARANCE, spareHeight / 2)
       members.push([name, { x: centreOf(cell).x, y, cell, scale, shape, site }])
     }
-    for (const { name, cell, scale } of packInGrid(clientsIn(site), clientArea, clientShape)) {
+    const clientSize = isTight && !hasClientsBelow ? SHORT_CLIENT_ROW : clientShape
+    for (const { name, cell, scale } of packInGrid(clientsIn(site), clientArea, clientSize)) {
       const { x, y } = centreOf(cell)
       const icon = isRow ? { x: cell.x + 22 * scale, y: y - 16 * scale } : { x, y: y - 38 * scale }
       clients.push([name, { ...icon, cell, scale, site, inline: isRow }])
