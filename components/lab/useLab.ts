@@ -184,12 +184,8 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
 
   async function showShared(run: SharedRun, message: string | null, request: number): Promise<void> {
     // Cue 0 at time 0 means "start at the first cue", whenever that cue occurs (see `startOf`).
-    await loadRun(
-      run,
-      request,
-      message ?? '',
-      run.cue === 0 && run.at === 0 && run.log.length === 0 ? { log: [] } : run,
-    )
+    const isAtStart = run.cue === 0 && run.at === 0 && run.log.length === 0
+    await loadRun(run, request, message ?? '', isAtStart ? { log: [] } : run)
   }
 
   async function tryNextSeed(): Promise<void> {

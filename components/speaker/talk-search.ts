@@ -25,10 +25,8 @@ export function createTalkSearch<S extends NotedSlide>(
     return [data.shownWords[no - 1], ...note.map(wordsOf)].join(' ').replaceAll(/<[^>]+>|&\w+;/g, ' ')
   })
   return query => {
-    const asked =
-      isPresenter && ANSWER_QUERY.test(query)
-        ? data.answers.filter(({ question, answer }) => hasWords(`${question} ${answer}`, query))
-        : []
+    const searched = isPresenter && ANSWER_QUERY.test(query) ? data.answers : []
+    const asked = searched.filter(({ question, answer }) => hasWords(`${question} ${answer}`, query))
     const answers = [...new Set([...asked.filter(({ question }) => hasWords(question, query)), ...asked])]
     const named = answers.flatMap(answer => answer.slides.flatMap(title => searchSlides(slides, title).slice(0, 1)))
     return { slides: [...new Set([...searchSlides(slides, query, ({ no }) => texts[no - 1]), ...named])], answers }

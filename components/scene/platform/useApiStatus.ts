@@ -10,19 +10,22 @@ import { shownApiStatusOf } from './api-outage.ts'
 
 export type Side = 'left' | 'right'
 
-export function useApiStatus(view: () => PlatformView, usualSide: () => Side) {
+export function useApiStatus(source: () => { readonly view: PlatformView; readonly usualSide?: Side }) {
   const hasUserActed = useHasUserActed()
-  /** Undefined unless exactly one of the two sides reaches the API. */
-  const reaching = stableComputed((): { side: Side; site: string } | undefined => {
-    const [a, b] = view().sites
-    if (!b || a.reachesApi === b.reachesApi) return undefined
-    return a.reachesApi ? { side: 'left', site: a.name } : { side: 'right', site: b.name }
+  const side = computed<Side>(before => {
+    const { view, usualSide = 'left' } = source()
+    return (hasUserActed.value ? before : onlySideWithApi(view)) ?? usualSide
   })
-  const side = computed<Side>(before => (hasUserActed.value ? before : reaching.value?.side) ?? usualSide())
   const status = stableComputed(() => {
-    const shown = shownApiStatusOf(view())
-    const isElsewhere = reaching.value && reaching.value.side !== side.value
-    return { ...shown, text: isElsewhere ? `${shown.text} côté ${reaching.value!.site}` : shown.text }
+    const { view } = source()
+    const shown = shownApiStatusOf(view)
+    if ((onlySideWithApi(view) ?? side.value) === side.value) return shown
+    return { ...shown, text: `${shown.text} côté ${view.sites.find(site => site.reachesApi)!.name}` }
   })
   return { side, status }
+}
+
+function onlySideWithApi({ sites: [a, b] }: PlatformView): Side | undefined {
+  if (!b || a.reachesApi === b.reachesApi) return undefined
+  return a.reachesApi ? 'left' : 'right'
 }

@@ -95,13 +95,11 @@ export function writablePrimaryFor(state: PlatformState, site: number, client: C
 export function replicasOf(state: PlatformState, database: ManagedDatabase, primary: Container): RunningContainer[] {
   const running = runningContainers(state, database.workload)
   const primarySite = running.find(({ container }) => container === primary)?.site ?? -1
-  return running.filter(({ site, container }) => {
-    if (isPrimary(database, container)) return false
-    if (primary.stoppingSince < 0) return primaryFrom(state, site) === primary
-    return (
-      database.instances.get(container.ordinal)?.streamsFrom === primary.ordinal && areLinked(state, site, primarySite)
-    )
-  })
+  const isConnected = (site: number, { ordinal }: Container) =>
+    primary.stoppingSince < 0
+      ? primaryFrom(state, site) === primary
+      : database.instances.get(ordinal)?.streamsFrom === primary.ordinal && areLinked(state, site, primarySite)
+  return running.filter(({ site, container }) => !isPrimary(database, container) && isConnected(site, container))
 }
 
 /** Whether the first instance is the primary, and every other one follows it. */

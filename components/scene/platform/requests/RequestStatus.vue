@@ -44,10 +44,7 @@ const clockLabel = computed(() => {
   return cuts.length > 1 ? 'coupé depuis' : 'lien coupé depuis'
 })
 const showsQuorum = computed(() => parts.comparison || view.controlPlane.up < view.controlPlane.members)
-const { side, status } = useApiStatus(
-  () => view,
-  () => (isMap(layout) ? 'right' : 'left'),
-)
+const { side, status } = useApiStatus(() => ({ view, usualSide: isMap(layout) ? 'right' : 'left' }))
 /** Where architectures are compared, the picture has the words of their measured outcomes. */
 const api = computed(() => {
   if (parts.comparison && apiLevelOf(view) === 'slow') return { text: 'API perturbée', tone: 'warning' } as const

@@ -9,13 +9,7 @@ import { storeLossText } from '../labels.ts'
 import { useApiStatus, type Side } from '../useApiStatus.ts'
 import type { PlatformLayout } from './layout.ts'
 
-const {
-  view,
-  layout,
-  box,
-  hidesDurations,
-  usualSide = 'left',
-} = defineProps<{
+const { view, layout, box, hidesDurations, usualSide } = defineProps<{
   view: PlatformView
   layout: PlatformLayout
   box: Box
@@ -25,10 +19,7 @@ const {
 
 const MIN_WIDTH_WITH_ICON = 280
 
-const { side, status } = useApiStatus(
-  () => view,
-  () => usualSide,
-)
+const { side, status } = useApiStatus(() => ({ view, usualSide }))
 /** What is left of the box once it has moved clear of A. */
 const place = computed(() => {
   const { width } = layout.sites[view.sites[0].name]

@@ -27,10 +27,7 @@ const tally = computed(() => tallyOf(view))
 /** The count is in the middle, under neither site. Without customers, it has the whole box. */
 const columns = computed(() => grid(box.value, view.service ? (tally.value ? 3 : 2) : 1))
 const usualSide = computed(() => (tally.value ? 'right' : 'left'))
-const { side } = useApiStatus(
-  () => view,
-  () => usualSide.value,
-)
+const { side } = useApiStatus(() => ({ view, usualSide: usualSide.value }))
 /** The API's status, and across from it the clock, which would otherwise be read as the length of its outage. */
 const sides = computed(() => {
   const [left, right] = [columns.value[0], columns.value.at(-1)!]

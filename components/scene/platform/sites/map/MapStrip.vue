@@ -21,7 +21,7 @@ import { latestRequestOf, receiverOf } from '../command.ts'
 import { hasReachableMajority } from '../../contents.ts'
 import { apiText, statisticsTextsOf, storeLossText } from '../../labels.ts'
 import type { Target } from '../../menu-items.ts'
-import { useApiStatus, type Side } from '../../useApiStatus.ts'
+import { useApiStatus } from '../../useApiStatus.ts'
 import { spreadEffectLinesOf } from '../spread.ts'
 import { countedVotersOf, tallyOf } from '../../votes.ts'
 import { hasOnlyVoters, type PlatformMap } from './layout.ts'
@@ -50,11 +50,10 @@ const isManifest = computed(() => !detail && lines.some(({ text }) => text.start
 const hasLargeTally = computed(() => !detail && hasOnlyVoters(view) && lines.length === 0 && !storeLossText(view))
 const showsStatus = computed(() => detail || (lines.length === 0 && !comparesTraits.value))
 /** The API's status is usually under B, unless B has no control plane. */
-function usualSide(): Side {
+const { side, status: statusUnderSite } = useApiStatus(() => {
   const hasControlPlaneOnB = view.vms.some(vm => vm.role === 'control-plane' && vm.site === view.sites.at(1)?.name)
-  return hasControlPlaneOnB || timeOfDay || detail || !view.service ? 'right' : 'left'
-}
-const { side, status: statusUnderSite } = useApiStatus(() => view, usualSide)
+  return { view, usualSide: hasControlPlaneOnB || timeOfDay || detail || !view.service ? 'right' : 'left' }
+})
 /** Without customers, the status is under the tally, between the sites. */
 const status = stableComputed(() => (view.service ? statusUnderSite.value : shownApiStatusOf(view)))
 /** What the status displaces goes under B. */
