@@ -15,6 +15,7 @@ const ACTIONS = defineActions<Lamp>()({
   dim: {
     fields: { level: integer(0, 9) },
     kind: ({ level }, { normalLevel }) => (level < normalLevel ? 'fault' : 'repair'),
+    asRepair: { undoes: ['dim'] },
     description: 'Règle la lampe.',
     searchWords: kind => (kind === 'fault' ? ['baiss'] : []),
     apply(lamp, _kernel, { level }) {
@@ -33,7 +34,7 @@ const ACTIONS = defineActions<Lamp>()({
     apply: () => null,
   },
 })
-const { actionSchemas, validateAction, classifyAction, applyAction } = createActionMethods(ACTIONS)
+const { actionSchemas, validateAction, classifyAction, repairTraitsOf, applyAction } = createActionMethods(ACTIONS)
 
 const newLamp = (): Lamp => ({ normalLevel: 5, level: 5 })
 const kernel = {} as Kernel
@@ -67,6 +68,31 @@ it('gives an action the search words of its kind, after its own', () => {
   expect(traitsOf({ type: 'dim', level: 2 })).toEqual({ kind: 'fault', searchWords: ['baiss', ...FAILURE] })
   expect(traitsOf({ type: 'dim', level: 5 })).toEqual({ kind: 'repair', searchWords: REPAIR })
   expect(traitsOf({ type: 'look', at: 'bulb' })).toEqual({ kind: 'client', searchWords: [] })
+})
+
+it('names the subject of an action by its declared fields, in any order', () => {
+  const link = { fields: { from: v.string(), to: v.string(), note: v.string() }, description: '', apply: () => null }
+  const wires = createActionMethods(defineActions<Lamp>()({ cut: { ...link, subject: ['from', 'to'], kind: 'fault' } }))
+  const subjectOf = (from: string, to: string, note: string) =>
+    wires.classifyAction(newLamp(), { type: 'cut', from, to, note }).subject
+  expect(subjectOf('a', 'b', 'one')).toBe(subjectOf('b', 'a', 'other'))
+  expect(subjectOf('a', 'b', 'one')).not.toBe(subjectOf('a', 'c', 'one'))
+})
+
+it('gives no repair traits to an action that declares none', () => {
+  expect(repairTraitsOf(newLamp(), { type: 'dim', level: 5 })).toEqual({ undoes: ['dim'] })
+  expect(repairTraitsOf(newLamp(), { type: 'look', at: 'bulb' })).toBeUndefined()
+})
+
+it('makes a misspelt subject or undone action a compile error', () => {
+  const mend = { fields: { bulb: v.string() }, kind: 'repair', description: '', apply: () => null } as const
+  // @ts-expect-error The field is `bulb`.
+  defineActions<Lamp>()({ mend: { ...mend, subject: ['blub'] } })
+  // @ts-expect-error This part of the table has no `smash`.
+  defineActions<Lamp>()({ mend: { ...mend, asRepair: { undoes: ['smash'] } } })
+  const part = defineActions<Lamp, 'smash'>()({ mend: { ...mend, asRepair: { undoes: ['smash'] } } })
+  // @ts-expect-error Neither has the whole table.
+  expect(createActionMethods(part).actionSchemas).toHaveProperty('mend')
 })
 
 it('makes a misspelt action, a missing field and a missing kind compile errors', () => {

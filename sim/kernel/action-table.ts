@@ -7,7 +7,7 @@ import { suggestFewNames } from './nearest-name.ts'
 import { refuse } from './refusals.ts'
 import { fields as strictFields, firstIssue, text, type ActionSchemas, type DataOf } from './schema.ts'
 import { FAILURE, REPAIR } from './search-words.ts'
-import type { ActionKind, ActionTraits, Kernel, Refusal, Remedy } from './world.ts'
+import type { ActionKind, ActionTraits, Kernel, Refusal, RepairTraits } from './world.ts'
 
 /** The schema of each field or, for an action that has several shapes, a variant of whole actions. */
 type ActionFields = v.ObjectEntries | v.GenericSchema
@@ -18,12 +18,15 @@ type ActionWith<Type, Fields> = Fields extends v.GenericSchema
     ? { readonly type: Type } & DataOf<v.StrictObjectSchema<Fields, undefined>>
     : never
 
-interface ActionDefinition<State, Fields, Action> {
+/** @typeParam Undone the action types that `undoes` may name */
+interface ActionDefinition<State, Fields, Action, Undone> {
   readonly fields: Fields
+  /** The fields that name its site, link or machine. A fault and the action that undoes it declare the same. */
+  readonly subject?: readonly NoInfer<keyof Action>[]
   /** A function may read only what the scenario fixes, because `state` can be that of any instant. */
   readonly kind: ActionKind | ((action: Action, state: State) => ActionKind)
-  /** Unlike `kind`, a function is given the state in which the action would be applied. */
-  readonly remedy?: Remedy | ((action: Action, state: State) => Remedy)
+  /** Lets the card advise it. Unlike `kind`, a function is given the state in which the action would be applied. */
+  readonly asRepair?: RepairTraits<Undone> | ((action: Action, state: State) => RepairTraits<Undone>)
   /** A French sentence for the JSON Schema and `docs/reference`. */
   readonly description: string
   /** Stems that find it in the command search, besides its label and those of its kind. See `search-words.ts`. */
@@ -33,8 +36,8 @@ interface ActionDefinition<State, Fields, Action> {
 }
 
 /** Definitions by action type, in the order of the reference. Types and field names are public. */
-type ActionTable<State, T> = {
-  readonly [Type in keyof T]: ActionDefinition<State, T[Type], ActionWith<Type, T[Type]>>
+type ActionTable<State, T, OtherType> = {
+  readonly [Type in keyof T]: ActionDefinition<State, T[Type], ActionWith<Type, T[Type]>, NoInfer<keyof T> | OtherType>
 }
 
 /** The union of a table's actions. */
@@ -44,13 +47,15 @@ export type ActionOf<Table extends Record<string, { readonly fields: unknown }>>
 
 /**
  * Types each action's callbacks from its `fields`. Curried so that `State` is explicit while the fields are inferred.
+ *
+ * @typeParam OtherType the actions, in another part of the world's table, that these undo
  */
 export const defineActions =
-  <State>() =>
-  <T extends Record<string, ActionFields>>(actions: ActionTable<State, T>) =>
+  <State, OtherType extends string = never>() =>
+  <T extends Record<string, ActionFields>>(actions: ActionTable<State, T, OtherType>) =>
     actions
 
-type AnyTable<State> = Readonly<Record<string, ActionDefinition<State, ActionFields, never>>>
+type AnyTable<State, Type = string> = Readonly<Record<string, ActionDefinition<State, ActionFields, never, Type>>>
 
 const MAX_TYPE_LENGTH = 80
 const TYPE_SCHEMA = v.looseObject({ type: text(MAX_TYPE_LENGTH) }, 'doit être un objet')
@@ -58,7 +63,7 @@ const TYPE_SCHEMA = v.looseObject({ type: text(MAX_TYPE_LENGTH) }, 'doit être u
 const WORDS_BY_KIND: Partial<Record<ActionKind, readonly string[]>> = { fault: FAILURE, repair: REPAIR }
 
 /** Builds the schemas of a table's actions, and the functions that validate, classify and apply them. */
-export function createActionMethods<State, Table extends AnyTable<State>>(table: Table & AnyTable<State>) {
+export function createActionMethods<State, Table extends AnyTable<State>>(table: Table & AnyTable<State, keyof Table>) {
   type Action = ActionOf<Table> & { readonly type: string }
   const actionSchemas: ActionSchemas = Object.fromEntries(
     Object.entries(table).map(([type, { fields, description }]) => [
@@ -76,15 +81,20 @@ export function createActionMethods<State, Table extends AnyTable<State>>(table:
   }
 
   function classifyAction(state: State, action: Action): ActionTraits {
-    const { kind: kindOrRule, searchWords = [] } = table[action.type]
+    const { kind: kindOrRule, subject: subjectFields, searchWords = [] } = table[action.type]
     const kind = typeof kindOrRule === 'function' ? kindOrRule(action as never, state) : kindOrRule
     const ownWords = typeof searchWords === 'function' ? searchWords(kind) : searchWords
-    return { kind, searchWords: [...ownWords, ...(WORDS_BY_KIND[kind] ?? [])] }
+    // Sorted, because a link is the same from either end.
+    const subject = subjectFields
+      ?.map(field => (action as Record<PropertyKey, unknown>)[field])
+      .sort()
+      .join()
+    return { kind, subject, searchWords: [...ownWords, ...(WORDS_BY_KIND[kind] ?? [])] }
   }
 
-  function remedyOf(state: State, action: Action): Remedy {
-    const { remedy = {} } = table[action.type]
-    return typeof remedy === 'function' ? remedy(action as never, state) : remedy
+  function repairTraitsOf(state: State, action: Action): RepairTraits | undefined {
+    const { asRepair }: AnyTable<State>[string] = table[action.type]
+    return typeof asRepair === 'function' ? asRepair(action as never, state) : asRepair
   }
 
   function applyAction(state: State, kernel: Kernel, action: Action): Refusal | null {
@@ -93,7 +103,7 @@ export function createActionMethods<State, Table extends AnyTable<State>>(table:
       : refuse('unknown-action', action.type)
   }
 
-  return { actionSchemas, validateAction, classifyAction, remedyOf, applyAction }
+  return { actionSchemas, validateAction, classifyAction, repairTraitsOf, applyAction }
 }
 
 /** Prefers the actions that take the given fields: `stop` on a member is not `stop-client`. */

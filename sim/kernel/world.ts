@@ -49,14 +49,16 @@ export type ActionKind =
 
 export interface ActionTraits {
   readonly kind: ActionKind
+  /** The names of the site, link or machine that the action is about. Absent if it declares no subject. */
+  readonly subject?: string
   /** Stems that find the action in the command search, in lower case without accents. */
   readonly searchWords: readonly string[]
 }
 
-/** What an action does and costs as a remedy, in one state. The card chooses its advice from this. */
-export interface Remedy {
-  /** The types of the faults that it undoes, on the site, link or machine that it names. */
-  readonly undoes?: readonly string[]
+/** What an action does and risks if the card advises it, in one state. */
+export interface RepairTraits<ActionType = string> {
+  /** The types of the faults that it undoes, if they have the same subject. */
+  readonly undoes?: readonly ActionType[]
   /** It changes a speed or a delay, so it only mends a fault that had changed the same. */
   readonly isTuning?: boolean
   /** It can stop one of two sides that both accept writes. */
@@ -150,8 +152,8 @@ export interface World<Description, State, Action, View> {
   act(state: State, kernel: Kernel, action: Action): Refusal | null
   /** Classifies a valid action. The result is the same for the state of any instant of a run. */
   classifyAction(state: State, action: Action): ActionTraits
-  /** Omitted by a world whose actions repair nothing. */
-  remedyOf?(state: State, action: Action): Remedy
+  /** Undefined for an action that the card never advises. Omitted by a world that has no other. */
+  repairTraitsOf?(state: State, action: Action): RepairTraits | undefined
   handle(state: State, kernel: Kernel, entry: Scheduled): void
   /** Called when an entry is due for a paused process. Returns the entry to keep (the default), or null to drop it. */
   deferWhilePaused?(state: State, kernel: Kernel, entry: Scheduled): Scheduled | null

@@ -80,7 +80,10 @@ export function topologyActions<State extends WithNetwork, K extends string>(
   machineField: K,
   topologyOf: (state: State, kernel: Kernel) => Topology,
 ) {
-  const fields = { [machineField]: nameSchema } as Record<K, typeof nameSchema>
+  const aboutMachine = {
+    fields: { [machineField]: nameSchema } as Record<K, typeof nameSchema>,
+    subject: [machineField],
+  }
   const onMachine =
     (change: (topology: Topology, machine: number, name: string) => Refusal | null) =>
     (state: State, kernel: Kernel, action: Readonly<Record<K, string>>) => {
@@ -90,46 +93,46 @@ export function topologyActions<State extends WithNetwork, K extends string>(
     }
   const machineActions = {
     crash: {
-      fields,
+      ...aboutMachine,
       kind: 'fault',
       description: 'Arrête net une machine, qui garde son disque.',
       searchWords: STOP,
       apply: onMachine(crash),
     },
     restart: {
-      fields,
+      ...aboutMachine,
       kind: 'repair',
-      remedy: { undoes: ['crash'] },
+      asRepair: { undoes: ['crash'] },
       description: 'Redémarre une machine arrêtée.',
       searchWords: RESTART,
       apply: onMachine(restart),
     },
     pause: {
-      fields,
+      ...aboutMachine,
       kind: 'fault',
       description: 'Fige une machine.',
       searchWords: ['gel', 'bloqu', 'suspend', 'paus'],
       apply: onMachine((topology, machine, name) => changePause(topology, machine, name, true)),
     },
     resume: {
-      fields,
+      ...aboutMachine,
       kind: 'repair',
-      remedy: { undoes: ['pause'] },
+      asRepair: { undoes: ['pause'] },
       description: 'Relance une machine figée.',
       searchWords: RESTART,
       apply: onMachine((topology, machine, name) => changePause(topology, machine, name, false)),
     },
     isolate: {
-      fields,
+      ...aboutMachine,
       kind: 'fault',
       description: 'Coupe une machine des autres ; ses clients la joignent encore.',
       searchWords: [...DISCONNECT, 'isol'],
       apply: onMachine((topology, machine) => setIsolated(topology, machine, true)),
     },
     rejoin: {
-      fields,
+      ...aboutMachine,
       kind: 'repair',
-      remedy: { undoes: ['isolate'] },
+      asRepair: { undoes: ['isolate'] },
       description: 'Annule `isolate`.',
       apply: onMachine((topology, machine) => setIsolated(topology, machine, false)),
     },
@@ -157,8 +160,9 @@ export function topologyActions<State extends WithNetwork, K extends string>(
     },
     'delay': {
       fields: delayFields,
+      subject: ['from', 'to'],
       kind: (delay, { network }) => (isWorseThanNormal(network, delay) ? 'fault' : 'repair'),
-      remedy: { undoes: ['delay'], isTuning: true },
+      asRepair: { undoes: ['delay'], isTuning: true },
       description: 'Change la latence d’un lien.',
       searchWords: slowDownWords,
       apply: (state, kernel, delay) => setDelay(topologyOf(state, kernel), delay),

@@ -7,7 +7,7 @@ export type {
   EventGroup,
   Goal,
   Inspection,
-  Remedy,
+  RepairTraits,
   Subject,
 } from '../kernel/world.ts'
 export { axisOf, TEMPO_LIMIT, type Axis } from '../run/axis.ts'

@@ -1,7 +1,7 @@
 /** Combines the steps that the menus offer into repairs to try, the likeliest first. */
 import type { Engine } from '../../../sim/ui/run.ts'
 import type { Action, AnyRenderer } from '../../scene/renderer.ts'
-import { has, stepsAfter, undoesOneOf, type Repair, type Step } from './steps.ts'
+import { has, stepsAfter, type Repair, type Step } from './steps.ts'
 
 /** The faults of a run so far. */
 export interface Faults {
@@ -26,6 +26,9 @@ export interface Candidates {
 }
 
 export function candidatesOf(renderer: AnyRenderer, origin: Engine, faults: Faults): Candidates {
+  const subjectOf = (action: Action) => origin.world.classifyAction(origin.state, action).subject
+  const undoesOneOf = (undone: readonly Action[], { kind, undoes = [], action }: Step) =>
+    kind === 'repair' && undone.some(fault => undoes.includes(fault.type) && subjectOf(fault) === subjectOf(action))
   const isRepair = (step: Step) => step.kind === 'repair' && (!step.isTuning || undoesOneOf(faults.all, step))
   const isIntervention = (step: Step) => step.kind === 'intervention'
   const endsSplit = (step: Step) => step.endsSplit === true

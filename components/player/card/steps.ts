@@ -1,9 +1,9 @@
 /** The menu items that the card may advise, with what their world says of each. */
 import { sortBy, uniqBy } from 'es-toolkit/array'
-import { engineAfter, viewOf, type ActionKind, type Engine, type Remedy } from '../../../sim/ui/run.ts'
+import { engineAfter, viewOf, type ActionKind, type Engine, type RepairTraits } from '../../../sim/ui/run.ts'
 import type { Action, AnyRenderer } from '../../scene/renderer.ts'
 
-export interface Step extends Remedy {
+export interface Step extends RepairTraits {
   /** It names its target, since it is read away from its menu. */
   readonly label: string
   readonly action: Action
@@ -19,16 +19,6 @@ export const actionsOf = (repair: Repair): Action[] => repair.map(({ action }) =
 
 const keyOf = ({ action }: Step) => JSON.stringify(action)
 export const has = (steps: readonly Step[], step: Step) => steps.some(other => keyOf(other) === keyOf(step))
-
-/** The names of the site, link or machine that an action is about. A link has no direction here. */
-const subjectOf = (action: Action) =>
-  Object.entries(action)
-    .flatMap(([field, value]) => (field !== 'type' && typeof value === 'string' ? value : []))
-    .sort()
-    .join()
-
-export const undoesOneOf = (faults: readonly Action[], { kind, undoes = [], action }: Step) =>
-  kind === 'repair' && faults.some(fault => undoes.includes(fault.type) && subjectOf(fault) === subjectOf(action))
 
 /** What the menus offer once `earlier` has been applied: sites, their links, machines, then the links of machines. */
 export function stepsAfter(renderer: AnyRenderer, origin: Engine, earlier: Repair): Step[] {
@@ -46,12 +36,11 @@ export function stepsAfter(renderer: AnyRenderer, origin: Engine, earlier: Repai
     .flatMap(target => renderer.menuItemsFor(view, target))
     .filter(item => 'action' in item)
     .filter(({ action }) => !renderer.isRuledOut?.(view, action))
-  const steps = sortBy(items, [item => Number(item.more ?? false)]).flatMap(({ label, fullLabel, action, more }) => {
-    const { kind } = world.classifyAction(state, action)
-    const step: Step = { ...world.remedyOf?.(state, action), label: fullLabel ?? label, action, kind }
-    // Secondary administration, such as forcing a new cluster, needs precautions that one tap cannot take.
-    const needsPrecautions = more && kind !== 'repair' && !step.endsSplit
-    return step.isForbidden || needsPrecautions ? [] : step
+  // Secondary items are the less likely repairs.
+  const steps = sortBy(items, [item => Number(item.more ?? false)]).flatMap(({ label, fullLabel, action }): Step[] => {
+    const traits = world.repairTraitsOf?.(state, action)
+    if (!traits || traits.isForbidden) return []
+    return [{ ...traits, label: fullLabel ?? label, action, kind: world.classifyAction(state, action).kind }]
   })
   // Several menus may offer the same action.
   return uniqBy(steps, keyOf)

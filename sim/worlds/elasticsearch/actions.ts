@@ -42,7 +42,7 @@ export const {
   actionSchemas,
   validateAction,
   classifyAction,
-  remedyOf,
+  repairTraitsOf,
   applyAction: act,
 } = createActionMethods(ACTIONS)
 

@@ -37,28 +37,28 @@ const messageSelectorFields = {
 const sharedActions = topologyActions('member', topologyOf)
 
 /** The shared actions, with what the talk forbids in etcd. */
-const guardedActions = defineActions<EtcdState>()({
+const guardedActions = defineActions<EtcdState, keyof typeof sharedActions | 'terminate'>()({
   // A former cluster is switched off for good instead.
-  'lose-site': { ...sharedActions['lose-site'], remedy: {} },
+  'lose-site': { ...sharedActions['lose-site'], asRepair: undefined },
   'restore-site': {
     ...sharedActions['restore-site'],
-    remedy: ({ site }, state) => ({ undoes: ['lose-site'], isForbidden: mustStayOff(state, site) }),
+    asRepair: ({ site }, state) => ({ undoes: ['lose-site'], isForbidden: mustStayOff(state, site) }),
   },
   'restart': {
     ...sharedActions.restart,
-    remedy: ({ member }, state) => ({ undoes: ['crash', 'terminate'], isForbidden: mustStayOff(state, member) }),
+    asRepair: ({ member }, state) => ({ undoes: ['crash', 'terminate'], isForbidden: mustStayOff(state, member) }),
   },
   'resume': {
     ...sharedActions.resume,
-    remedy: ({ member }, state) => ({ undoes: ['pause'], isForbidden: mustStayOff(state, member) }),
+    asRepair: ({ member }, state) => ({ undoes: ['pause'], isForbidden: mustStayOff(state, member) }),
   },
   'rejoin': {
     ...sharedActions.rejoin,
-    remedy: ({ member }, state) => ({ undoes: ['isolate'], isForbidden: mustStayUnplugged(state, member) }),
+    asRepair: ({ member }, state) => ({ undoes: ['isolate'], isForbidden: mustStayUnplugged(state, member) }),
   },
   'heal': {
     ...sharedActions.heal,
-    remedy: ({ from, to }, state) => ({
+    asRepair: ({ from, to }, state) => ({
       undoes: ['cut'],
       isForbidden: mustStayUnplugged(state, from) || mustStayUnplugged(state, to),
     }),
@@ -69,13 +69,14 @@ const etcdActions = defineActions<EtcdState>()({
   'fence-site': {
     fields: { site: nameSchema },
     kind: 'intervention',
-    remedy: ({ site }, state) => ({ endsSplit: isReplaced(state, site) }),
+    asRepair: ({ site }, state) => ({ endsSplit: true, isForbidden: !isReplaced(state, site) }),
     description: 'Éteint un site pour de bon et coupe ses liens, pour repartir sans lui.',
     searchWords: [...STOP, 'fenc'],
     apply: (state, kernel, { site }) => fenceSite(state, kernel, site),
   },
   'terminate': {
     fields: { member: nameSchema },
+    subject: ['member'],
     kind: 'fault',
     description: 'Envoie SIGTERM : un leader passe la main avant de s’arrêter.',
     searchWords: STOP,
@@ -104,8 +105,9 @@ const etcdActions = defineActions<EtcdState>()({
   },
   'slow-disk': {
     fields: { member: nameSchema, fsync: micros(), jitter: v.optional(micros()) },
+    subject: ['member'],
     kind: ({ fsync, jitter = 0 }, state) => (fsync + jitter > longestNormalFsync(state) ? 'fault' : 'repair'),
-    remedy: { undoes: ['slow-disk'], isTuning: true },
+    asRepair: { undoes: ['slow-disk'], isTuning: true },
     description: 'Change la durée des fsync d’un membre.',
     searchWords: slowDownWords,
     apply: (state, kernel, action) =>
@@ -119,7 +121,8 @@ const etcdActions = defineActions<EtcdState>()({
       initialCluster: v.optional(list(text(TEXT_LIMIT), 1, LIMITS.members)),
     },
     kind: ({ forceNewCluster }) => (forceNewCluster ? 'intervention' : 'repair'),
-    remedy: ({ member }, state) => ({ isForbidden: mustStayOff(state, member) }),
+    // Forcing a new cluster needs precautions that one tap cannot take.
+    asRepair: ({ member, forceNewCluster }, state) => ({ isForbidden: forceNewCluster || mustStayOff(state, member) }),
     description: 'Démarre un membre avec ces options.',
     searchWords: kind => (kind === 'repair' ? RESTART : []),
     apply: (state, kernel, action) =>
@@ -211,7 +214,8 @@ const etcdActions = defineActions<EtcdState>()({
 const ACTIONS = { ...sharedActions, ...guardedActions, ...etcdActions }
 
 export type EtcdAction = ActionOf<typeof ACTIONS>
-export const { actionSchemas, validateAction, classifyAction, remedyOf, applyAction } = createActionMethods(ACTIONS)
+export const { actionSchemas, validateAction, classifyAction, repairTraitsOf, applyAction } =
+  createActionMethods(ACTIONS)
 
 export function act(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal | null {
   const hasStoppedJoin = stopPendingJoins(state, action)

@@ -4,7 +4,7 @@ import {
   act as applyEtcdAction,
   actionSchemas,
   classifyAction,
-  remedyOf,
+  repairTraitsOf,
   validateAction,
   type EtcdAction,
 } from './actions.ts'
@@ -32,7 +32,7 @@ export const etcd: World<EtcdDescription, EtcdState, EtcdAction, EtcdView> = {
   schemas: { description: descriptionSchema, actions: actionSchemas },
   act,
   classifyAction,
-  remedyOf,
+  repairTraitsOf,
   deferWhilePaused: bufferWhilePaused,
   view,
   clickSlowMotionOf,

@@ -29,6 +29,7 @@ const ACTIONS = defineActions<FleetState>()({
   'lose-site': { ...LOSE_SITE, fields: { site: name }, apply: changeSite },
   'stop-machine': {
     fields: { site: name },
+    subject: ['site'],
     kind: 'fault',
     description: 'Arrête la machine d’un site ; son BMC reste joignable.',
     searchWords: STOP,
@@ -36,7 +37,7 @@ const ACTIONS = defineActions<FleetState>()({
   },
   'restore-site': {
     ...RESTORE_SITE,
-    remedy: ({ site }, state) => ({
+    asRepair: ({ site }, state) => ({
       undoes: ['lose-site', 'stop-machine'],
       risk: staleWritesRisk(state, site),
     }),
@@ -46,7 +47,7 @@ const ACTIONS = defineActions<FleetState>()({
   'promote': {
     fields: { site: name },
     kind: 'intervention',
-    remedy: { risk: 'Les achats que la réplique n’a pas reçus sont perdus.' },
+    asRepair: { risk: 'Les achats que la réplique n’a pas reçus sont perdus.' },
     description: 'Promeut à la main la réplique d’un site.',
     apply: (state, kernel, { site }) => promoteManually(state, kernel, findSite(state, site), site),
   },
@@ -62,7 +63,7 @@ const ACTIONS = defineActions<FleetState>()({
   'start-hub': {
     fields: {},
     kind: 'repair',
-    remedy: { undoes: ['stop-hub'] },
+    asRepair: { undoes: ['stop-hub'] },
     description: 'Relance le hub.',
     searchWords: RESTART,
     apply: (state, kernel, { type }) => changeHub(state, kernel, type),
@@ -88,18 +89,20 @@ const ACTIONS = defineActions<FleetState>()({
   'route': {
     fields: { users: name, to: name },
     kind: 'intervention',
+    asRepair: {},
     description: 'Envoie un groupe d’utilisateurs vers un autre site.',
     apply: routeUsers,
   },
   'restore-quorum': {
     fields: { cluster: name, site: name },
     kind: 'intervention',
-    remedy: { risk: 'Les écritures que ce site n’a pas reçues sont perdues.' },
+    asRepair: { risk: 'Les écritures que ce site n’a pas reçues sont perdues.' },
     description: 'Réduit un cluster à un seul site, pour lui rendre un quorum.',
     apply: (state, kernel, { cluster, site }) => restoreQuorum(state, kernel, cluster, findSite(state, site), site),
   },
   'stop-part': {
     fields: partFields,
+    subject: ['part', 'name'],
     kind: 'fault',
     description:
       'Arrête un seul élément : un control plane (`A-1`, `A-2`…) ou, par le nom de leur site, l’application ou la base.',
@@ -107,15 +110,17 @@ const ACTIONS = defineActions<FleetState>()({
   },
   'start-part': {
     fields: partFields,
+    subject: ['part', 'name'],
     kind: 'repair',
-    remedy: { undoes: ['stop-part'] },
+    asRepair: { undoes: ['stop-part'] },
     description: 'Annule `stop-part`.',
     apply: (state, kernel, part) => changePart(state, kernel, part, false),
   },
 })
 
 export type FleetAction = ActionOf<typeof ACTIONS>
-export const { actionSchemas, validateAction, classifyAction, remedyOf, applyAction } = createActionMethods(ACTIONS)
+export const { actionSchemas, validateAction, classifyAction, repairTraitsOf, applyAction } =
+  createActionMethods(ACTIONS)
 
 export function act(state: FleetState, kernel: Kernel, action: FleetAction): Refusal | null {
   const refusal = applyAction(state, kernel, action)

@@ -7,7 +7,7 @@ import { NOBODY } from '../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../kernel/random.ts'
 import type { Kernel, World } from '../../kernel/world.ts'
 import { DEFAULT_LINK, findLink, toLinkSettings } from '../../topology/description.ts'
-import { act, actionSchemas, classifyAction, remedyOf, validateAction, type FleetAction } from './actions.ts'
+import { act, actionSchemas, classifyAction, repairTraitsOf, validateAction, type FleetAction } from './actions.ts'
 import { onPolicyUpdate, onPoll, pollAll } from './hub.ts'
 import {
   sendHeartbeats,
@@ -48,7 +48,7 @@ export const fleet: World<FleetDescription, FleetState, FleetAction, FleetView> 
   build,
   act,
   classifyAction,
-  remedyOf,
+  repairTraitsOf,
   handle,
   view,
   groups: GROUPS,

@@ -30,6 +30,7 @@ const kafkaActions = defineActions<KafkaState>()({
   },
   'cut-power': {
     fields: { machine: nameSchema },
+    subject: ['machine'],
     kind: 'fault',
     description: 'Coupe le courant d’une machine : son broker perd le cache disque, soit ce qu’il a écrit depuis 30 s.',
     searchWords: STOP,
@@ -38,8 +39,9 @@ const kafkaActions = defineActions<KafkaState>()({
   // `bandwidth` is in bytes per second.
   'throttle': {
     fields: { from: nameSchema, to: nameSchema, bandwidth: v.optional(integer(1, LIMITS.bytes)) },
+    subject: ['from', 'to'],
     kind: ({ bandwidth }) => (bandwidth === undefined ? 'repair' : 'fault'),
-    remedy: { undoes: ['throttle'], isTuning: true },
+    asRepair: { undoes: ['throttle'], isTuning: true },
     description: 'Limite le débit entre deux sites ; sans `bandwidth`, le rétablit.',
     searchWords: slowDownWords,
     apply: throttle,
@@ -57,7 +59,11 @@ const kafkaActions = defineActions<KafkaState>()({
       uncleanLeaderElection: optionalBoolean,
     },
     kind: 'intervention',
-    remedy: { risk: 'Avec moins de copies, une autre panne peut perdre des messages confirmés.' },
+    asRepair: ({ uncleanLeaderElection }) => ({
+      // The setting would outlast the outage, unlike `elect-unclean`.
+      isForbidden: uncleanLeaderElection !== undefined,
+      risk: 'Avec moins de copies, une autre panne peut perdre des messages confirmés.',
+    }),
     description: 'Change les réglages d’un topic, comme `kafka-configs.sh --alter`.',
     apply: alterConfig,
   },
@@ -65,7 +71,7 @@ const kafkaActions = defineActions<KafkaState>()({
   'elect-unclean': {
     fields: { topic: nameSchema },
     kind: 'intervention',
-    remedy: { risk: 'Ce geste peut perdre des messages confirmés\u00A0: ceux qui manquent à la copie élue.' },
+    asRepair: { risk: 'Ce geste peut perdre des messages confirmés\u00A0: ceux qui manquent à la copie élue.' },
     description: 'Force l’élection d’un leader hors de l’ISR, comme `kafka-leader-election.sh`.',
     apply: (state, kernel, { topic }) => forceUncleanElection(state, kernel, topic),
   },
@@ -73,7 +79,7 @@ const kafkaActions = defineActions<KafkaState>()({
 
 const ACTIONS = {
   ...sharedActions,
-  restart: { ...sharedActions.restart, remedy: { undoes: ['crash', 'cut-power'] } },
+  restart: { ...sharedActions.restart, asRepair: { undoes: ['crash', 'cut-power'] } as const },
   ...kafkaActions,
 }
 
@@ -82,7 +88,7 @@ export const {
   actionSchemas,
   validateAction,
   classifyAction,
-  remedyOf,
+  repairTraitsOf,
   applyAction: act,
 } = createActionMethods(ACTIONS)
 

@@ -49,7 +49,7 @@ export const {
   actionSchemas,
   validateAction,
   classifyAction,
-  remedyOf,
+  repairTraitsOf,
   applyAction: act,
 } = createActionMethods(ACTIONS)
 

@@ -6,7 +6,7 @@ import { createActionMethods, defineActions, type ActionOf } from '../../kernel/
 import { refuse } from '../../kernel/refusals.ts'
 import { integer, optionalBoolean, text } from '../../kernel/schema.ts'
 import { DISCONNECT, RESTART, STOP } from '../../kernel/search-words.ts'
-import { recordEvent, type Kernel, type Refusal, type Remedy } from '../../kernel/world.ts'
+import { recordEvent, type Kernel, type Refusal, type RepairTraits } from '../../kernel/world.ts'
 import { CUT, HEAL, LOSE_SITE, RESTORE_SITE } from '../../topology/common-actions.ts'
 import { LIMITS } from './description.ts'
 import { takeCopy, newestCopy } from './disk-copies.ts'
@@ -41,6 +41,7 @@ const infrastructureActions = defineActions<PlatformState>()({
   'restore-site': { ...RESTORE_SITE, fields: { site: name }, apply: changeSite },
   'lose-host': {
     fields: { host: name },
+    subject: ['host'],
     kind: 'fault',
     description: 'Éteint un hyperviseur.',
     searchWords: STOP,
@@ -48,8 +49,9 @@ const infrastructureActions = defineActions<PlatformState>()({
   },
   'restore-host': {
     fields: { host: name },
+    subject: ['host'],
     kind: 'repair',
-    remedy: { undoes: ['lose-host'] },
+    asRepair: { undoes: ['lose-host'] },
     description: 'Le rallume.',
     searchWords: RESTART,
     apply: changeHost,
@@ -59,7 +61,7 @@ const infrastructureActions = defineActions<PlatformState>()({
   'fail-over': {
     fields: { vm: name },
     kind: 'intervention',
-    remedy: olderDiskRemedy,
+    asRepair: olderDiskTraits,
     description: 'Démarre à la main une VM depuis sa réplique.',
     searchWords: RESTART,
     apply: (state, kernel, action) => withVm(state, action.vm, vm => startFromCopy(state, kernel, vm, 'replica')),
@@ -67,7 +69,7 @@ const infrastructureActions = defineActions<PlatformState>()({
   'restore-backup': {
     fields: { vm: name },
     kind: 'intervention',
-    remedy: olderDiskRemedy,
+    asRepair: olderDiskTraits,
     description: 'Restaure une VM depuis sa sauvegarde, puis la démarre.',
     apply: (state, kernel, action) => withVm(state, action.vm, vm => startFromCopy(state, kernel, vm, 'backup')),
   },
@@ -81,6 +83,7 @@ const infrastructureActions = defineActions<PlatformState>()({
   },
   'isolate-host': {
     fields: { host: name },
+    subject: ['host'],
     kind: 'fault',
     description: 'Coupe le réseau d’administration d’un hyperviseur ; ses VM tournent encore.',
     searchWords: [...DISCONNECT, 'isol'],
@@ -88,8 +91,9 @@ const infrastructureActions = defineActions<PlatformState>()({
   },
   'rejoin-host': {
     fields: { host: name },
+    subject: ['host'],
     kind: 'repair',
-    remedy: { undoes: ['isolate-host'] },
+    asRepair: { undoes: ['isolate-host'] },
     description: 'Le rétablit.',
     apply: changeHostIsolation,
   },
@@ -103,13 +107,13 @@ const infrastructureActions = defineActions<PlatformState>()({
   'revert-snapshot': {
     fields: { vm: name },
     kind: 'intervention',
-    remedy: olderDiskRemedy,
     description: 'Ramène une VM à son snapshot.',
     apply: (state, kernel, action) => withVm(state, action.vm, vm => revertSnapshot(state, kernel, vm)),
   },
   'migrate': {
     fields: { vm: name, host: name, withDisk: optionalBoolean },
     kind: 'intervention',
+    asRepair: {},
     description: 'Déplace à chaud une VM vers un hôte qui lit son disque, ou avec son disque.',
     apply: (state, kernel, action) => withVm(state, action.vm, vm => moveVm(state, kernel, vm, action)),
   },
@@ -132,7 +136,8 @@ const infrastructureActions = defineActions<PlatformState>()({
 const ACTIONS = { ...infrastructureActions, ...kubernetesActions, ...partActions }
 
 export type PlatformAction = ActionOf<typeof ACTIONS>
-export const { actionSchemas, validateAction, classifyAction, remedyOf, applyAction } = createActionMethods(ACTIONS)
+export const { actionSchemas, validateAction, classifyAction, repairTraitsOf, applyAction } =
+  createActionMethods(ACTIONS)
 
 function withVm(state: PlatformState, name: string, apply: (vm: Vm) => Refusal | null): Refusal | null {
   const vm = state.vms.find(candidate => candidate.name === name)
@@ -227,7 +232,7 @@ function changeLink(
 }
 
 /** An etcd member that starts on a copy of its disk has forgotten writes that the others count on. */
-function olderDiskRemedy({ vm: name }: { vm: string }, state: PlatformState): Remedy {
+function olderDiskTraits({ vm: name }: { vm: string }, state: PlatformState): RepairTraits<never> {
   const members = controlPlanes(state)
   return {
     isForbidden: members.length > 1 && members.some(vm => vm.name === name),

@@ -19,6 +19,7 @@ const fields = { part: oneOf(PARTS), name: text(2 * LIMITS.name) }
 export const partActions = defineActions<PlatformState>()({
   'stop-part': {
     fields,
+    subject: ['part', 'name'],
     kind: 'fault',
     description:
       'Arrête un seul élément, que rien ne relance : une VM, un pod ou, par le nom de leur site, un load balancer, le témoin, les disques étirés.',
@@ -26,8 +27,9 @@ export const partActions = defineActions<PlatformState>()({
   },
   'start-part': {
     fields,
+    subject: ['part', 'name'],
     kind: 'repair',
-    remedy: { undoes: ['stop-part'] },
+    asRepair: { undoes: ['stop-part'] },
     description: 'Annule `stop-part`.',
     apply: (state, kernel, part) => changePart(state, kernel, part, false),
   },

@@ -1,6 +1,6 @@
 /**
  * What the talk asks of the card's advice. The rules judge its text and its actions from the run's history and from
- * `service.ts`. They never read the `remedy` of an action, from which the advice is chosen.
+ * `service.ts`. They never read the `asRepair` of an action, from which the advice is chosen.
  */
 import type { Micros } from '../../../sim/kernel/time.ts'
 import { dryRunAction, frameAt, type Run } from '../../../sim/run/run.ts'

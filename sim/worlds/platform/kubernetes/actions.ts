@@ -46,6 +46,7 @@ export const kubernetesActions = defineActions<PlatformState>()({
   'force-delete': {
     fields: { pod: podName },
     kind: 'intervention',
+    asRepair: {},
     description: '`kubectl delete pod --force --grace-period=0`.',
     searchWords: KILL,
     apply: (state, kernel, { pod }) => forceDelete(state, kernel, pod),
@@ -53,18 +54,21 @@ export const kubernetesActions = defineActions<PlatformState>()({
   'out-of-service': {
     fields: { node: name },
     kind: 'intervention',
+    asRepair: {},
     description: 'Pose le taint `out-of-service` sur un nœud.',
     apply: (state, kernel, { node }) => setOutOfService(state, kernel, node, true),
   },
   'in-service': {
     fields: { node: name },
     kind: 'intervention',
+    asRepair: {},
     description: 'Le retire.',
     apply: (state, kernel, { node }) => setOutOfService(state, kernel, node, false),
   },
   'delete-node': {
     fields: { node: name },
     kind: 'intervention',
+    asRepair: ({ node }, state) => ({ isForbidden: state.objects.nodes[findNode(state, node)]?.ready }),
     description: '`kubectl delete node`.',
     apply: (state, kernel, { node }) => deleteNode(state, kernel, node),
   },
