@@ -12,6 +12,7 @@ import { currentRun as run } from '../player/playback/current-run.ts'
 import BetBar from '../player/BetBar.vue'
 import BetChoices from '../player/BetChoices.vue'
 import BetResult from './BetResult.vue'
+import { runAnswers } from './run-answers.ts'
 
 const emit = defineEmits<{ awaits: [question: string] }>()
 const preferences = usePreferences()
@@ -27,11 +28,17 @@ const settledBets = computed(() => {
   return settleBets(isChecked.value ? [betName.value] : revealed, bets)
 })
 
+/** Names the bet that the run opens at this step or, failing that, settles. */
+const runBetName = computed(() => {
+  const { step, betAt } = run.value!
+  return `${run.value!.run().scenario.id}/${betAt(step.value + 1) ? step.value + 1 : step.value}`
+})
+
 /** '' unless a bet awaits its answer. `ReplayAnnouncer` says it, so that it follows the speech. */
 const openQuestion = computed(() => {
   if (!run.value?.live.value) return layout.value !== '' && chosen.value < 0 ? layoutBetOf(betName.value).question : ''
-  const { step, playback } = run.value
-  const isOpen = run.value.isPausedAtCue(step.value) && playback.value?.viewOptions.bet === -1
+  const { step } = run.value
+  const isOpen = run.value.isPausedAtCue(step.value) && !runAnswers.has(runBetName.value)
   return isOpen ? (run.value.betAt(step.value + 1)?.bet.question ?? '') : ''
 })
 watchEffect(() => emit('awaits', openQuestion.value))
@@ -53,8 +60,8 @@ function check(): void {
       :controller="run"
       :cue="run.step.value"
       :arrived="run.isPausedAtCue(run.step.value)"
-      :chosen="run.playback.value.viewOptions.bet"
-      @choose="run.setViewOptions({ bet: $event })"
+      :chosen="runAnswers.get(runBetName) ?? -1"
+      @choose="runAnswers.set(runBetName, $event)"
     >
       <template #default>Pari noté. La réponse est à l’étape suivante.</template>
       <template #result="{ result }"
