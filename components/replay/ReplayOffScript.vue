@@ -89,4 +89,22 @@ const isSharing = shallowRef(false)
     flex-direction: column;
   }
 }
+/* The text takes the whole width, above one row of buttons, so that the slide's title stays in view. */
+@media (--phone-width) and (--short) {
+  .outcome {
+    position: relative;
+    display: block;
+  }
+  .outcome .verdict-line:not(:has(.advice)) {
+    padding-bottom: 50px;
+  }
+  .outcome :deep(.advice) {
+    width: calc(100% - 116px);
+  }
+  .actions {
+    position: absolute;
+    inset: auto 10px 8px auto;
+    flex-direction: row;
+  }
+}
 </style>

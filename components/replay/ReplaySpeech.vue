@@ -132,6 +132,11 @@ watchEffect(() => emit('box', box.value))
     margin-top: 0;
   }
 }
+@media (--phone-width) and (--short) {
+  .off-script .cards {
+    margin-top: auto;
+  }
+}
 @media (--upright), (--phone-height) {
   .speech {
     padding: 5px 12px 0;

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { TALK_DIST } from '../../support/project.ts'
 import { ROOT } from '../../../scripts/deck/deck.ts'
-import { findUnreachableControls, speechOf } from '../../e2e/replay-support.ts'
+import { control, findUnreachableControls, speechOf } from '../../e2e/replay-support.ts'
 import { startDeck, type Deck } from '../../e2e/support.ts'
 
 let deck: Deck
@@ -83,6 +83,27 @@ it('shows the whole sentence above its button, on the narrowest phone', async ()
   const [words, advice, room] = await Promise.all(parts.map(async part => (await part.boundingBox())!))
   expect(words.y + words.height).toBeLessThanOrEqual(advice.y + 1)
   expect(advice.y + advice.height).toBeLessThanOrEqual(room.y + room.height)
+})
+
+it('keeps the title in view above a tall card, on the narrowest phone', async () => {
+  const page = await openReplay('bascule-automatique', { click: 2, viewport: { width: 320, height: 568 } })
+  await cause(page, /^Cluster B/)
+  await bannerOf(page).getByRole('button').waitFor()
+  await expect.poll(() => page.locator('#app').evaluate(app => app.scrollHeight - app.clientHeight)).toBe(0)
+  expect(await findUnreachableControls(page)).toEqual([])
+})
+
+it('keeps the answer to a bet after a failure, and after a step back', async () => {
+  const page = await openReplay('snapshot-vm', { click: 1, viewport: { width: 1280, height: 720 } })
+  const answer = speechOf(page).getByRole('radio').first()
+  await answer.tap()
+  await cause(page, /^Site A/)
+  await control(page, 'Reprendre').tap()
+  await expect.poll(() => answer.isChecked()).toBe(true)
+  await control(page, 'Précédent').tap()
+  await answer.waitFor({ state: 'detached' })
+  await page.keyboard.press('PageDown')
+  await expect.poll(() => answer.isChecked()).toBe(true)
 })
 
 it('applies a repair in two steps with one tap, and leaves the keys to the replay', async () => {
