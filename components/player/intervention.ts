@@ -1,28 +1,36 @@
 /** Reads the faults and the interventions among a run's actions. */
 import { takeWhile } from 'es-toolkit/array'
 import type { Micros } from '../../sim/ui/numbers.ts'
-import type { Run } from '../../sim/ui/run.ts'
+import type { ActionKind, Run } from '../../sim/ui/run.ts'
 import type { Faults } from './card/candidates.ts'
 
 type Played = Run['actions'][number]
 
+/** @param actions by default, the story's and the visitor's */
+export const actionsUntil = (run: Run, at: Micros, actions: readonly Played[] = run.actions) =>
+  actions
+    .filter(each => each.at <= at)
+    .map(each => ({ ...each, kind: run.world.classifyAction(run.recorder.state, each.action).kind }))
+
+export const isFault = ({ kind }: { kind: ActionKind }) => kind === 'fault'
+const isByOperator = ({ kind }: { kind: ActionKind }) => kind === 'repair' || kind === 'intervention'
+
 /** There was a fault, and since then no repair and no administration. */
-export function hadNoIntervention({ world, recorder, actions }: Run, at: Micros): boolean {
-  const kinds = actions.filter(a => a.at <= at).map(({ action }) => world.classifyAction(recorder.state, action).kind)
-  const firstFaultIndex = kinds.indexOf('fault')
-  return (
-    firstFaultIndex >= 0 && !kinds.slice(firstFaultIndex).some(kind => kind === 'repair' || kind === 'intervention')
-  )
+export function hadNoIntervention(run: Run, at: Micros): boolean {
+  const actions = actionsUntil(run, at)
+  return actions.findIndex(isFault) > actions.findLastIndex(isByOperator)
 }
 
-export const lastFaultOf = ({ world, recorder, actions }: Run, at: Micros) =>
-  actions.findLast(each => each.at <= at && world.classifyAction(recorder.state, each.action).kind === 'fault')
+/** A repair or administration has followed the latest fault. */
+export function isBeingRepaired(run: Run, at: Micros): boolean {
+  const actions = actionsUntil(run, at)
+  return actions.some(isFault) && actions.findLastIndex(isByOperator) > actions.findLastIndex(isFault)
+}
 
-export function faultsOf({ world, recorder, actions, log }: Run, at: Micros): Faults {
-  const kindOf = ({ action }: Played) => world.classifyAction(recorder.state, action).kind
-  const faultsIn = (list: readonly Played[]) =>
-    list.filter(each => each.at <= at && kindOf(each) === 'fault').map(({ action }) => action)
-  const ofVisitor = faultsIn(log)
-  const beforeIntervention = takeWhile(actions, each => kindOf(each) !== 'intervention')
-  return { ofVisitor, accidents: [...faultsIn(beforeIntervention), ...ofVisitor], all: faultsIn(actions) }
+export function faultsOf(run: Run, at: Micros): Faults {
+  const all = actionsUntil(run, at)
+  const faultsIn = (actions: typeof all) => actions.filter(isFault).map(({ action }) => action)
+  const ofVisitor = faultsIn(actionsUntil(run, at, run.log))
+  const beforeIntervention = takeWhile(all, ({ kind }) => kind !== 'intervention')
+  return { ofVisitor, accidents: [...faultsIn(beforeIntervention), ...ofVisitor], all: faultsIn(all) }
 }

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import { SECOND } from '../../sim/kernel/time.ts'
 import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
+import { verdictAt } from '../player/card/past-losses.ts'
 import { cardAt, cardText } from '../../tests/support/cards.ts'
 import { frozenStart } from '../../tests/support/explore/frozen.ts'
 import { MARK_RULES } from '../../tests/support/explore/marks.ts'
@@ -27,8 +28,11 @@ async function play(id: string, cue: number, steps: string) {
     return first === undefined ? [] : { at, id: String(i), action: { type, ...fieldsOf(step) } }
   })
   const run = openRun(world, scenario, log)
-  const { view } = frameAt(run, at)
+  const frame = frameAt(run, at)
+  const { view } = frame
   return {
+    sharedVerdict: () => verdictAt(renderer, run, frame),
+    menuOfSite: (name: string) => renderer.menuItemsFor(view, { kind: 'site', name }).map(({ label }) => label),
     card: () => cardAt(renderer, run, at),
     draw: (props = {}) => drawPicture(renderer, view, at, props),
   }
@@ -117,24 +121,50 @@ it.each([
     ['…', 'premier pas', '…'],
   ],
   // The cost comes before the tap.
-  ['two-clusters-probe', 0, 'cut A B, 45', ['…', 'efface', 37, 'opérateur', 'copie', 'rétablir', 'A–B']],
-  [
-    'two-clusters-probe',
-    0,
-    'cut A B, 45, lose-site A, 5',
-    ['…', 'A', 'efface', 35, 'opérateur', 'rétablir', 'A', 'A–B'],
-  ],
+  ['two-clusters-probe', 0, 'cut A B, 45', ['…', 'efface', 115, 'opérateur', 'copie', 'rétablir', 'A–B']],
+  ['two-clusters-probe', 0, 'cut A B, 45, lose-site A, 5', ['…', 'efface', 113, 'opérateur', 'rétablir', 'A', 'A–B']],
   [
     'kafka-third-controller',
     0,
     'lose-site A, 40, burn-site B, 40, restore-site A, 60',
     ['…', 'peut perdre', 'forcer', 'unclean', 'minimum', 2],
   ],
-  // The story's loss is neither the repair's cost nor a reason to stay red.
-  ['shop-backup', 2, 'lose-site B, 5, restore-site B, 20', ['le service fonctionne', '…']],
+  // It includes what the picture already counts as lost, and a former primary still holds.
+  ['two-clusters-probe', 1, 'lose-site A, 30', ['…', 'efface', 50, 'opérateur', 'rétablir', 'A', 'A–B']],
+  ['two-clusters-probe', 2, 'lose-site A, 5', ['…', 'efface', 1498, 'opérateur', 'rétablir', 'A', 'A–B']],
+  ['room-chooses', 0, 'cut A B, cut A C, 200', ['…', 'efface', 501, 'opérateur', 'rétablir', 'A–B', 'A–C']],
+  ['kafka-two-two', 3, 'lose-site B, 30, restore-site B, 30', ['…', 'perd', 3, 'opérateur', 'unclean']],
+  // The story's loss is neither the repair's cost nor a reason to stay red, but the card names it.
+  ['shop-backup', 2, 'lose-site B, 5, restore-site B, 20', ['le service fonctionne', 1, 'perdue', 'avant']],
+  ['kafka-two-two', 4, 'lose-site B, 30, restore-site B, 30', ['le service fonctionne', 3, 'perdus', 'avant']],
+  ['two-clusters-failover', 3, 'lose-site B, 5, restore-site B, 9', ['le service fonctionne', 4, 'perdus', 'avant']],
+  // Just after a repair.
+  ['shop-one-vote', 0, 'cut A B, 5, heal A B, 0.001', ['le service revient', 'attendez', '…']],
+  ['es-no-tiebreaker', 1, 'lose-site B, 9, restore-site B, restore-site A, 0.001', ['plus de master', '…']],
   ['edge-store', 0, 'lose-site Magasin, lose-site Siège, 3', ['…', 'rétablir', 'Magasin']],
 ])('%s, cue %i, %s: %j', async (id, cue, steps, facts) => {
   expect(cardText((await play(id, cue, steps)).card())).toEqual(stating(...facts))
+})
+
+it('gives a shared picture the verdict of the card', async () => {
+  const { card, sharedVerdict } = await play('kafka-two-two', 4, 'lose-site B, 30, restore-site B, 30')
+  expect(sharedVerdict()).toEqual({ ...card().verdict, tone: 'good' })
+})
+
+it.each([
+  // Its only machine has never run.
+  ['shop-backup', 1, '0', 'B', 'Perdre le site B'],
+  ['shop-backup', 1, 'lose-site B, 1', 'B', 'Rétablir le site B'],
+  ['shop-backup', 1, 'lose-site B, 1, restore-site B, 1', 'B', 'Perdre le site B'],
+  // Its only member has panicked.
+  ['shop-vm-snapshot', 2, 'lose-site B, 1', 'B', 'Rétablir le site B'],
+  ['es-collision', 0, 'crash node=es-a, 1', 'A', 'Perdre le site A'],
+  ['kafka-three-sites', 0, 'crash machine=k3, crash machine=b3, 1', 'C', 'Perdre le site C'],
+  ['shop-split-brain', 0, '0', 'A', 'Couper le lien A–B'],
+  ['shop-split-brain', 1, '0', 'B', 'Rétablir le lien A–B'],
+])('%s, cue %i, %s: the menu of site %s offers “%s”, and not its opposite', async (id, cue, steps, site, label) => {
+  const labels = (await play(id, cue, steps)).menuOfSite(site)
+  expect(labels.filter(each => /^(?:Perdre|Couper|Rétablir)/.test(each))).toEqual([label])
 })
 
 it.each([

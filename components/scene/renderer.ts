@@ -107,6 +107,15 @@ export interface Verdict {
   readonly over?: 'loss' | 'request'
 }
 
+/** The confirmed writes that the picture reports as lost, since the start of the run. */
+export interface Loss {
+  readonly count: number
+  /** Those that no disk holds any more. A former primary keeps the others until it rejoins the new one. */
+  readonly erasedCount: number
+  /** « 3 achats perdus », or a loss that has no count: « etcd a perdu 4 min ». Empty if there is none. */
+  readonly text: string
+}
+
 /** What an operator would do when nothing in the scene's menus restores the service. */
 export interface LastResort {
   readonly text: string
@@ -150,9 +159,8 @@ export interface Renderer<V, T, A> {
   readonly describeScene: (view: V) => SceneText
   /** Returns the status displayed above the scene on pages. `at` is the view's time, µs. */
   readonly verdictOf: (view: V, at: number) => Verdict
-  /** Counts the confirmed writes that are lost. The card advises the repair that loses the fewest. */
-  readonly lostCountOf: (view: V) => number
-  /** What the card calls them, in the singular and the plural. By default, « écriture confirmée ». */
+  readonly lossOf: (view: V) => Loss
+  /** What the card calls confirmed writes, in the singular and the plural. By default, « écriture confirmée ». */
   readonly writeNoun?: readonly [string, string]
   /** Whether the card must not advise an action of the menus, because it would contradict the picture. */
   isRuledOut?(view: V, action: A): boolean

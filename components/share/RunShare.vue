@@ -3,6 +3,7 @@
 import { getCurrentInstance, onBeforeUnmount } from 'vue'
 import { defaultClip, timingOf } from './clip.ts'
 import { labUrl, toSharedRun, exportTrace, type RunSource } from './sharing.ts'
+import { verdictAt } from '../player/card/past-losses.ts'
 import type { PlaybackController } from '../player/playback/usePlaybackController.ts'
 import { tickText } from '../../sim/ui/numbers.ts'
 import { normalizeForSearch } from '../../core/article/normalize.ts'
@@ -59,7 +60,7 @@ function videoSource(): VideoSource {
   }
 }
 
-const sides = frame ? [{ frame, verdict: renderer.verdictOf(frame.view, frame.at) }] : []
+const sides = frame ? [{ frame, verdict: verdictAt(renderer, controller.run(), frame) }] : []
 const downloads: Downloads = {
   name: `${titleSlug}-a-${timeSlug(sharedRun.at)}`,
   picture: frame ? () => renderImageSvg(image ?? { sides }, renderOptions) : undefined,

@@ -6,6 +6,7 @@ import { captionAt, frameOf, timingOf, type Clip } from './clip.ts'
 import { renameApplication } from '../../composables/wording/reword.ts'
 import { clockText } from '../../sim/ui/numbers.ts'
 import type { Run } from '../../sim/ui/run.ts'
+import { verdictAt } from '../player/card/past-losses.ts'
 import { hadNoIntervention } from '../player/intervention.ts'
 import { labelActions } from './action-labels.ts'
 import { openOffscreenScene, type DrawingOptions } from './drawing.ts'
@@ -31,11 +32,11 @@ export async function createRunVideo(
     durationMs,
     async drawAt(ms, context) {
       const frame = frameOf(run, simulatedTimeAt(ms))
-      const { view, at } = frame
+      const { at } = frame
       const cue = run.cues[frame.cue]
       const svg = await drawing.svgOf(frame, cue?.at === at && cue.focus.length > 0 ? cue.focus : null, ms)
       if (svg !== drawn.svg) drawn = { svg, scene: await imageOf(svg) }
-      const verdict = renderer.verdictOf(view, at)
+      const verdict = verdictAt(renderer, run, frame)
       const noInterventionNote =
         verdict.tone === 'good' && hadNoIntervention(run, at) ? ' Personne n’a eu à intervenir.' : ''
       paint(context, {

@@ -34,7 +34,7 @@ const ACTIONS = defineActions<Lamp>()({
     apply: () => null,
   },
 })
-const { actionSchemas, validateAction, classifyAction, repairTraitsOf, applyAction } = createActionMethods(ACTIONS)
+const { actionSchemas, validateAction, classifyAction, asRepair, applyAction } = createActionMethods(ACTIONS)
 
 const newLamp = (): Lamp => ({ normalLevel: 5, level: 5 })
 const kernel = {} as Kernel
@@ -80,8 +80,8 @@ it('names the subject of an action by its declared fields, in any order', () => 
 })
 
 it('gives no repair traits to an action that declares none', () => {
-  expect(repairTraitsOf(newLamp(), { type: 'dim', level: 5 })).toEqual({ undoes: ['dim'] })
-  expect(repairTraitsOf(newLamp(), { type: 'look', at: 'bulb' })).toBeUndefined()
+  expect(asRepair(newLamp(), { type: 'dim', level: 5 })).toEqual({ undoes: ['dim'] })
+  expect(asRepair(newLamp(), { type: 'look', at: 'bulb' })).toBeUndefined()
 })
 
 it('makes a misspelt subject or undone action a compile error', () => {

@@ -92,9 +92,9 @@ export function createActionMethods<State, Table extends AnyTable<State>>(table:
     return { kind, subject, searchWords: [...ownWords, ...(WORDS_BY_KIND[kind] ?? [])] }
   }
 
-  function repairTraitsOf(state: State, action: Action): RepairTraits | undefined {
-    const { asRepair }: AnyTable<State>[string] = table[action.type]
-    return typeof asRepair === 'function' ? asRepair(action as never, state) : asRepair
+  function asRepair(state: State, action: Action): RepairTraits | undefined {
+    const { asRepair: traits }: AnyTable<State>[string] = table[action.type]
+    return typeof traits === 'function' ? traits(action as never, state) : traits
   }
 
   function applyAction(state: State, kernel: Kernel, action: Action): Refusal | null {
@@ -103,7 +103,7 @@ export function createActionMethods<State, Table extends AnyTable<State>>(table:
       : refuse('unknown-action', action.type)
   }
 
-  return { actionSchemas, validateAction, classifyAction, repairTraitsOf, applyAction }
+  return { actionSchemas, validateAction, classifyAction, asRepair, applyAction }
 }
 
 /** Prefers the actions that take the given fields: `stop` on a member is not `stop-client`. */

@@ -153,7 +153,7 @@ export interface World<Description, State, Action, View> {
   /** Classifies a valid action. The result is the same for the state of any instant of a run. */
   classifyAction(state: State, action: Action): ActionTraits
   /** Undefined for an action that the card never advises. Omitted by a world that has no other. */
-  repairTraitsOf?(state: State, action: Action): RepairTraits | undefined
+  asRepair?(state: State, action: Action): RepairTraits | undefined
   handle(state: State, kernel: Kernel, entry: Scheduled): void
   /** Called when an entry is due for a paused process. Returns the entry to keep (the default), or null to drop it. */
   deferWhilePaused?(state: State, kernel: Kernel, entry: Scheduled): Scheduled | null

@@ -45,8 +45,8 @@ for (let index: number; (index = Atomics.add(next, 0, 1)) < starts.length;) {
   const start = await loadStart(starts[index].scenario, starts[index].cue, loadRenderer)
   const [report, usageBefore] = [createReport(), process.threadCpuUsage()]
   const seeds = Array.from({ length: start.exploration.randomSequences }, (_, i) => i + 1)
-  exploreAdvice(start, report, readCards)
-  if (maxActions !== 1 && (isAdviceOnly || start.cue === 0)) explorePairs(start, report, readCards)
+  await exploreAdvice(start, report, readCards)
+  if (maxActions !== 1 && (isAdviceOnly || start.cue === 0)) await explorePairs(start, report, readCards)
   if (!isAdviceOnly) await exploreEachFailure(start, report)
   if (!isAdviceOnly && starts[index].hasSequences) {
     await exploreAll(start, report, maxActions)

@@ -118,7 +118,7 @@ export const renderer: Renderer<LampsView, { readonly lamp: string }, LightActio
       ? []
       : [{ label: `Allumer ${lamp}`, action: { type: 'light', lamp } }],
   verdictOf: () => ({ tone: 'good', headline: 'Tout va bien' }),
-  lostCountOf: () => 0,
+  lossOf: () => ({ count: 0, erasedCount: 0, text: '' }),
   describeScene: view => ({
     tables: [
       {

@@ -10,7 +10,7 @@ import type { CardReader, SeenCard } from '../../../tests/support/explore/visito
 
 async function violationsOf(id: string, cue: number, reader = readCards, explore = exploreAdvice) {
   const report = createReport()
-  explore(await frozenStart(id, cue), report, reader)
+  await explore(await frozenStart(id, cue), report, reader)
   expect(report.followedFailures + report.followedPairs).toBeGreaterThan(0)
   return [...report.violations.values()].map(formatFinding)
 }
@@ -22,6 +22,7 @@ it.each([
   ['kafka-two-two', 3],
   ['edge-probe', 0],
   ['storage-witness', 0],
+  ['two-clusters-probe', 1],
 ])('%s, from cue %i: the advice after each failure works', async (id, cue) => {
   expect(await violationsOf(id, cue)).toEqual([])
 })
@@ -58,6 +59,21 @@ it.each([
   ],
 ])('reports %s on %s', async (rule, id, reader) => {
   expect(await violationsOf(id, 0, reader)).toContainEqual(expect.stringContaining(rule))
+})
+
+const rewording = (from: RegExp, to: string) =>
+  planting(({ text, advice }) => ({
+    text: text.replace(from, to),
+    advice: () => ({ ...advice(), text: advice().text.replace(from, to) }),
+  }))
+
+it.each([
+  ['tap-costs-what-card-says', 'two-clusters-probe', 1, rewording(/efface \d+/, 'efface 49')],
+  ['card-states-shown-loss', 'two-clusters-failover', 3, rewording(/\d+ achats perdus/, 'rien n’a été perdu')],
+  ['card-states-shown-loss', 'two-clusters-failover', 3, rewording(/\d+ achats/, '99 achats')],
+  ['card-says-service-returns', 'shop-one-vote', 0, rewording(/revient/, 'va être perturbé')],
+])('reports %s on %s, from the picture', async (rule, id, cue, reader) => {
+  expect(await violationsOf(id, cue, reader)).toContainEqual(expect.stringContaining(rule))
 })
 
 const saying = (text: string) => planting(() => ({ advice: () => ({ text, actions: [] }) }))

@@ -30,7 +30,7 @@ export function candidatesOf(renderer: AnyRenderer, origin: Engine, faults: Faul
   const undoesOneOf = (undone: readonly Action[], { kind, undoes = [], action }: Step) =>
     kind === 'repair' && undone.some(fault => undoes.includes(fault.type) && subjectOf(fault) === subjectOf(action))
   const isRepair = (step: Step) => step.kind === 'repair' && (!step.isTuning || undoesOneOf(faults.all, step))
-  const isIntervention = (step: Step) => step.kind === 'intervention'
+  const isIntervention = (step: Step) => step.kind === 'intervention' && !step.endsSplit
   const endsSplit = (step: Step) => step.endsSplit === true
   const offered = (earlier: Repair, isWanted: (step: Step) => boolean) =>
     stepsAfter(renderer, origin, earlier).filter(isWanted)

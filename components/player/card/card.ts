@@ -4,7 +4,7 @@ import { plural, type Micros } from '../../../sim/ui/numbers.ts'
 import type { Frame, Run } from '../../../sim/ui/run.ts'
 import type { AnyRenderer, LastResort, Verdict } from '../../scene/renderer.ts'
 import { listText } from '../../scene/topology/labels.ts'
-import { hadNoIntervention, lastFaultOf } from '../intervention.ts'
+import { actionsUntil, hadNoIntervention, isBeingRepaired, isFault } from '../intervention.ts'
 import { verdictText } from '../verdict-text.ts'
 import { Level, needsRepair, type Forecast } from './forecast.ts'
 import type { Recommendation } from './repair.ts'
@@ -41,16 +41,20 @@ export function cardOf(
   const isGood = verdict.tone === 'good'
   // What a user's failure leads to is not known yet, so the card cannot be green.
   if (!forecast) return { verdict: isGood && run.log.length > 0 ? { ...verdict, tone: 'waiting' } : verdict, next: '' }
-  if (isGood && isUnproven(verdict, forecast, lastFaultOf(run, at)?.at ?? -1) && forecast.level === Level.Whole)
+  const faultAt = actionsUntil(run, at).findLast(isFault)?.at ?? -1
+  if (isGood && isUnproven(verdict, forecast, faultAt) && forecast.level === Level.Whole)
     return { verdict: { tone: 'waiting', headline: 'Rien n’a encore abouti depuis la panne' }, next: WAIT }
   if (isGood && at > forecast.troubledUntil)
     return { verdict, next: hadNoIntervention(run, at) ? 'Personne n’a eu à intervenir.' : '' }
   if (verdict.over && forecast.level === Level.Whole && at > forecast.recoversAfter) return { verdict, next: '' }
-  if (!needsRepair(forecast, verdict, at))
+  if (!needsRepair(forecast, verdict, at)) {
+    const isComingBack = forecast.level === Level.Whole && isBeingRepaired(run, at)
+    const headline = isComingBack ? 'Le service revient' : 'Le service va être perturbé'
     return {
-      verdict: isGood ? { tone: 'waiting', headline: 'Le service va être perturbé' } : { ...verdict, tone: 'waiting' },
+      verdict: isGood ? { tone: 'waiting', headline } : { ...verdict, tone: 'waiting' },
       next: forecast.level >= Level.Degraded ? WAIT : 'Attendez\u00A0: une partie du service revient toute seule.',
     }
+  }
   const tone = isGood || verdict.isDegraded ? 'waiting' : 'bad'
   const shown: Verdict = isGood
     ? { tone, headline: 'Le service tient encore', detail: troubleText(forecast) }
@@ -77,16 +81,18 @@ function troubleText({ outcome, level }: Forecast): string {
 function withRepair(
   { writeNoun = WRITE_NOUN }: AnyRenderer,
   verdict: Verdict,
-  { repair, lostCount, isEnough }: Recommendation,
+  { repair, lostCount, erasedCount, isEnough }: Recommendation,
 ): Card {
-  const risk = repair.find(step => step.risk)?.risk
-  // A risky step starts from an older copy, because the newer one is out of reach. Any other discards what is at hand.
-  const precaution = risk ? 'chercherait d’abord une copie à jour' : 'en ferait d’abord une copie'
-  const lossText = (loss: string) => `Ce geste efface ${loss}\u00A0: un opérateur ${precaution}.`
-  const otherCaution = risk ?? (isEnough ? '' : 'Ce geste n’est qu’un premier pas.')
-  const next = lostCount > 0 ? lossText(plural(lostCount, ...writeNoun)) : otherCaution
+  const count = Math.max(lostCount, erasedCount)
+  // What is lost but not erased is on a disk that is out of reach.
+  const lossText = (writes: string) =>
+    erasedCount === count
+      ? `Ce geste efface ${writes}\u00A0: un opérateur en ferait d’abord une copie.`
+      : `Ce geste perd ${writes}\u00A0: un opérateur chercherait d’abord une copie à jour.`
+  const otherCaution = repair.find(step => step.risk)?.risk ?? (isEnough ? '' : 'Ce geste n’est qu’un premier pas.')
+  const next = count > 0 ? lossText(plural(count, ...writeNoun)) : otherCaution
   // Screen readers would otherwise repeat it at each change of the count.
-  const spokenNext = lostCount > 0 ? lossText(`des ${writeNoun[1]}`) : next
+  const spokenNext = count > 0 ? lossText(`des ${writeNoun[1]}`) : next
   const spoken = `${verdict.spoken ?? verdictText(verdict)} ${spokenNext}`.trim()
   return { verdict: { ...verdict, spoken }, next, repair }
 }

@@ -1,7 +1,7 @@
 /** What becomes of the service from an instant on, if nobody acts. */
 import type { Micros } from '../../../sim/ui/numbers.ts'
 import { sampleAhead, viewOf, type Engine } from '../../../sim/ui/run.ts'
-import type { AnyRenderer, Verdict } from '../../scene/renderer.ts'
+import type { AnyRenderer, Loss, Verdict } from '../../scene/renderer.ts'
 
 /** How well a system serves, from worst to best. */
 export const Level = { Down: 0, Partial: 1, Degraded: 2, Whole: 3 } as const
@@ -31,8 +31,8 @@ export interface Forecast {
   readonly troubledUntil: Micros
   /** Whether a second primary or history appears on the way. */
   readonly splits: boolean
-  /** The confirmed writes that are lost in the end, since the start of the run. */
-  readonly lostCount: number
+  /** What the picture reports in the end. */
+  readonly loss: Loss
   /** The last verdict. */
   readonly outcome: Verdict
   readonly end: Engine
@@ -66,7 +66,7 @@ export function* forecastOf(renderer: AnyRenderer, engine: Engine, holdTime = In
     recoversAfter: lastTimeWhen(verdict => levelOf(verdict) < level),
     troubledUntil: isCutShort ? Infinity : lastTimeWhen(verdict => verdict.tone !== 'good'),
     splits: samples.some(({ verdict }, i) => i > 0 && verdict.isSplit && !samples[i - 1].verdict.isSplit),
-    lostCount: renderer.lostCountOf(viewOf(engine)),
+    loss: renderer.lossOf(viewOf(engine)),
     outcome: samples.at(-1)!.verdict,
     end: engine,
   }

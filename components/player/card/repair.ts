@@ -13,8 +13,9 @@ const HOLD_MICROS = 120_000_000
 export interface Recommendation {
   /** Empty if a repair only becomes possible after waiting. */
   readonly repair: Repair
-  /** The confirmed writes that it loses, beyond those that waiting would. */
+  /** What its trial adds to the picture's `Loss`. No write counts as lost if waiting loses as many. */
   readonly lostCount: number
+  readonly erasedCount: number
   /** False for a first step, after which the card has something else to advise. */
   readonly isEnough: boolean
 }
@@ -60,14 +61,14 @@ export function* findRepair(
     return (yield* trialsFrom(renderer, forecast.end, forecast, earlierLoss).bestOf(later.administration())) !== null
   }
   // Kafka, for one, refuses a new setting until its controllers have elected a leader.
-  if (yield* canBeCuredAfter(waiting)) return { repair: [], lostCount: 0, isEnough: false }
+  if (yield* canBeCuredAfter(waiting)) return { repair: [], lostCount: 0, erasedCount: 0, isEnough: false }
   // Its brokers also stop by themselves if they start without a controller.
   const restarted = yield* trialOf(candidates.allRepairs())
   return restarted && isHarmless(renderer, restarted) && (yield* canBeCuredAfter(restarted.forecast)) ? restarted : null
 }
 
 function trialsFrom(renderer: AnyRenderer, origin: Engine, waiting: Forecast, earlierLoss: () => number) {
-  const lostAnyway = Math.max(renderer.lostCountOf(viewOf(origin)), waiting.lostCount)
+  const before = renderer.lossOf(viewOf(origin))
   const trials = new Map<string, Trial>()
 
   /** Null for no step at all, or if the world refuses one. */
@@ -78,9 +79,15 @@ function trialsFrom(renderer: AnyRenderer, origin: Engine, waiting: Forecast, ea
     yield
     if (!engine) return null
     const forecast = yield* forecastOf(renderer, engine, HOLD_MICROS)
-    const lostCount =
-      forecast.lostCount > lostAnyway ? Math.max(0, forecast.lostCount - Math.max(lostAnyway, earlierLoss())) : 0
-    const trial = { repair, forecast, lostCount, isEnough: isCure(forecast, waiting) }
+    const { count, erasedCount } = forecast.loss
+    const losesMore = count > Math.max(before.count, waiting.loss.count)
+    const trial = {
+      repair,
+      forecast,
+      lostCount: losesMore ? Math.max(0, count - Math.max(before.count, earlierLoss())) : 0,
+      erasedCount: erasedCount - before.erasedCount,
+      isEnough: isCure(forecast, waiting),
+    }
     trials.set(key, trial)
     return trial
   }
@@ -110,9 +117,9 @@ function isHarmless(renderer: AnyRenderer, { repair, forecast, lostCount }: Tria
   return repair.some(step => !has(offeredAgain, step))
 }
 
-function isCure({ level, splits, lostCount }: Forecast, waiting: Forecast): boolean {
+function isCure({ level, splits, loss }: Forecast, waiting: Forecast): boolean {
   // While everybody is served, more redundancy is not worth a write.
-  if (waiting.level === Level.Degraded && lostCount > waiting.lostCount) return false
+  if (waiting.level === Level.Degraded && loss.count > waiting.loss.count) return false
   return !splits && level >= Level.Degraded && level > waiting.level
 }
 

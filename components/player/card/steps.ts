@@ -38,7 +38,7 @@ export function stepsAfter(renderer: AnyRenderer, origin: Engine, earlier: Repai
     .filter(({ action }) => !renderer.isRuledOut?.(view, action))
   // Secondary items are the less likely repairs.
   const steps = sortBy(items, [item => Number(item.more ?? false)]).flatMap(({ label, fullLabel, action }): Step[] => {
-    const traits = world.repairTraitsOf?.(state, action)
+    const traits = world.asRepair?.(state, action)
     if (!traits || traits.isForbidden) return []
     return [{ ...traits, label: fullLabel ?? label, action, kind: world.classifyAction(state, action).kind }]
   })

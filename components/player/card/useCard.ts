@@ -4,7 +4,7 @@ import { clamp } from '@vueuse/core'
 import type { Micros } from '../../../sim/ui/numbers.ts'
 import { engineAt, type Frame, type Run } from '../../../sim/ui/run.ts'
 import type { AnyRenderer } from '../../scene/renderer.ts'
-import { faultsOf } from '../intervention.ts'
+import { actionsUntil, faultsOf } from '../intervention.ts'
 import { cardOf, type Card, type Findings } from './card.ts'
 import { forecastOf, isFresh, needsRepair } from './forecast.ts'
 import { earlierLossOf, withoutPastLosses } from './past-losses.ts'
@@ -34,6 +34,8 @@ export function useCard(shownOf: () => Shown | null): ComputedRef<Card | null> {
   /** Whether the forecast is hurried, or predates a client's request. It is shown until it is replaced. */
   let isOutdated = false
   let retryAt = 0
+  /** What the picture said was at stake when the repair was last searched for. */
+  let searchedStakes = ''
   let work: Generator<void, void> | null = null
   let timer: ReturnType<typeof setTimeout> | undefined
 
@@ -49,6 +51,7 @@ export function useCard(shownOf: () => Shown | null): ComputedRef<Card | null> {
   function* updateRepair(current: Shown) {
     const { renderer, run, frame } = current
     const [origin, faults] = [engineAt(run, frame.at), faultsOf(run, frame.at)]
+    searchedStakes = stakesOf(current)
     const earlierLoss = earlierLossOf(renderer, run, frame.at)
     const recommendation = yield* findRepair(renderer, origin, findings.value.forecast!, faults, earlierLoss)
     findings.value = { ...findings.value, recommendation }
@@ -60,8 +63,8 @@ export function useCard(shownOf: () => Shown | null): ComputedRef<Card | null> {
     const { forecast } = findings.value
     const { view, at } = shown.value.frame
     if (!forecast || isOutdated || !isFresh(forecast, at)) return updateForecast(shown.value)
-    const isDue = at >= retryAt && needsRepair(forecast, shown.value.renderer.verdictOf(view, at), at)
-    return isDue ? updateRepair(shown.value) : null
+    if (!needsRepair(forecast, shown.value.renderer.verdictOf(view, at), at)) return null
+    return at >= retryAt || stakesOf(shown.value) !== searchedStakes ? updateRepair(shown.value) : null
   }
 
   function scheduleSlice(): void {
@@ -99,14 +102,16 @@ function lifetimeOf(recommendation: Recommendation | null, outageAge: Micros): M
   return Math.max(MIN_RETRY_MICROS, isWait ? 0 : outageAge)
 }
 
-const appliedActionsOf = ({ run, frame }: Shown) => run.actions.filter(({ at }) => at <= frame.at)
+/** A failover that happens meanwhile changes what a repair costs. */
+const stakesOf = ({ renderer, frame: { view, at } }: Shown) =>
+  `${renderer.lossOf(view).count} ${renderer.verdictOf(view, at).isSplit}`
+
+const appliedActionsOf = ({ run, frame }: Shown) => actionsUntil(run, frame.at)
 
 /** Whether only the time has changed, a client has also sent a request, or anything else has happened. */
 function changeBetween(previous: Shown | null | undefined, current: Shown | null): 'time' | 'request' | 'other' {
   if (!current || previous?.run.scenario !== current.run.scenario) return 'other'
   const [before, now] = [appliedActionsOf(previous), appliedActionsOf(current)]
   if (previous.run === current.run && before.length === now.length) return 'time'
-  const { world, recorder } = current.run
-  if (now.length !== before.length + 1) return 'other'
-  return world.classifyAction(recorder.state, now.at(-1)!.action).kind === 'client' ? 'request' : 'other'
+  return now.length === before.length + 1 && now.at(-1)!.kind === 'client' ? 'request' : 'other'
 }

@@ -10,10 +10,10 @@ import {
   buildMenu,
   secondaryItem,
   namedTargets,
-  siteItems,
+  siteItem,
   type TargetOf,
 } from '../topology/menu-items.ts'
-import { presentLinksOf } from './labels.ts'
+import { presentLinksOf, siteHeading } from './labels.ts'
 
 export type Target = TargetOf<'node' | 'client'>
 
@@ -39,7 +39,9 @@ export function menuItemsFor(view: ElasticView, target: Target): readonly MenuIt
       ])
     }
     case 'site':
-      return siteItems(target.name, view.nodes)
+      return view.nodes.some(n => n.site === target.name)
+        ? [siteItem(target.name, siteHeading(view, target.name).lost)]
+        : []
     case 'link':
       return [
         ...linkItems({ ...target, cut: !areLinked(view.links, target.from, target.to) }),

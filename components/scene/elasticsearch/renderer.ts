@@ -27,7 +27,7 @@ export const renderer: Renderer<ElasticView, Target, ElasticAction> = {
   variantsOf,
   verdictOf,
   // No menu item promotes a stale copy.
-  lostCountOf: () => 0,
+  lossOf: () => ({ count: 0, erasedCount: 0, text: '' }),
   isRuledOut,
   noLeaderLabel: 'sans master',
   // Offers the statistics on how many rounds an election takes.

@@ -5,9 +5,8 @@ import { DESPITE_FAILURE, missingVotesText, servingVerdict } from '../serving-ve
 import { clientStatusOf, countReachableVoters, obstacleOf, statusLines, unreachableCopiesOf } from './footer.ts'
 import { OUTCOME_LABELS, siteHeading } from './labels.ts'
 
-/** A dark site comes back whole, and a lit one node by node. */
+/** A dark site comes back whole, not node by node. */
 export function isRuledOut(view: ElasticView, action: ElasticAction): boolean {
-  if (action.type === 'restore-site') return !siteHeading(view, action.site).lost
   return action.type === 'restart' && view.nodes.some(n => n.name === action.node && siteHeading(view, n.site).lost)
 }
 
@@ -21,7 +20,9 @@ export function verdictOf(view: ElasticView): Verdict {
       isSplit: true,
     }
   if (masters.length === 0) {
-    if (cluster === null) return { tone: 'waiting', headline: 'Pas encore de master', detail: 'on vote' }
+    // A node that restarts has applied no state yet, but keeps on disk the last one that it accepted.
+    const headline = cluster || view.nodes.some(node => node.accepted > 0) ? 'Plus de master' : 'Pas encore de master'
+    if (cluster === null) return { tone: 'waiting', headline, detail: 'on vote' }
     const votes = countReachableVoters(view, cluster.voters)
     if (votes < cluster.quorum)
       return {
@@ -34,7 +35,7 @@ export function verdictOf(view: ElasticView): Verdict {
           `${cluster.voters[0]}, le seul nœud qui vote,`,
         ),
       }
-    return { tone: 'waiting', headline: 'Plus de master', detail: 'on vote' }
+    return { tone: 'waiting', headline, detail: 'on vote' }
   }
   const [{ master, health, voters, quorum }] = masters
   // It stays master until its checks of the others time out, and commits nothing meanwhile.

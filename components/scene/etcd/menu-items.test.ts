@@ -204,15 +204,12 @@ describe('menus reflect the current state', () => {
     expect(primaryLabels(isolated, m2)).toEqual(['Arrêter m2', 'Figer m2', 'Déconnecter m2 du réseau'])
   })
 
-  it('a site offers failure when up, restoration when down, and both when partly down', () => {
+  it('a site offers restoration only once it has been lost', () => {
     expect(primaryLabels(openScenario('replication'), site)).toEqual(['Perdre le site A'])
     expect(primaryLabels(choose(openScenario('replication'), site, 'Perdre le site A'), site)).toEqual([
       'Rétablir le site A',
     ])
-    expect(primaryLabels(choose(openScenario('replication'), m2, 'Arrêter m2'), site)).toEqual([
-      'Perdre le site A',
-      'Rétablir le site A',
-    ])
+    expect(primaryLabels(choose(openScenario('replication'), m2, 'Arrêter m2'), site)).toEqual(['Perdre le site A'])
   })
 
   it('a link offers to cut its working directions and to restore its cut ones', () => {

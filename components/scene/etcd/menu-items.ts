@@ -8,7 +8,7 @@ import {
   machineItems,
   buildMenu,
   namedTargets,
-  siteItems,
+  siteItem,
   titleOf as topologyTitleOf,
 } from '../topology/menu-items.ts'
 import { messageItems } from './message-menu-items.ts'
@@ -65,7 +65,9 @@ function primaryItems(view: EtcdView, target: Target): readonly ActionItem<EtcdA
     case 'member':
       return memberItems(view, target.name)
     case 'site':
-      return siteItems(target.name, view.members)
+      return view.members.some(m => m.site === target.name)
+        ? [siteItem(target.name, isSiteLost(view.members, target.name))]
+        : []
     case 'link':
       return linkItems(linkOf(view, target.from, target.to))
     case 'client':

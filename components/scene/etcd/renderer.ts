@@ -7,7 +7,8 @@ import { menuItemsFor, targetsOf, titleOf } from './menu-items.ts'
 import { adviceOf } from './advice.ts'
 import { panels, strips } from './panels.ts'
 import Scene from './EtcdScene.vue'
-import { isRuledOut, lastResortOf, lostCountOf, verdictOf } from './verdict.ts'
+import { lossOf } from './responses.ts'
+import { isRuledOut, lastResortOf, verdictOf } from './verdict.ts'
 import type { Target } from './target.ts'
 
 export const renderer: Renderer<EtcdView, Target, EtcdAction> = {
@@ -21,7 +22,7 @@ export const renderer: Renderer<EtcdView, Target, EtcdAction> = {
   variantsOf,
   describeScene: describeEtcdScene,
   verdictOf,
-  lostCountOf,
+  lossOf,
   isRuledOut,
   lastResortOf,
   adviceOf,

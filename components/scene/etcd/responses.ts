@@ -4,6 +4,7 @@ import { majorityOf, type ClientView, type EtcdView, type MemberView, type Reque
 import type { IconName } from '../../../core/drawing/icon-names.ts'
 import { linkName } from '../../../core/drawing/link-name.ts'
 import type { Tone } from '../../../core/drawing/tones.ts'
+import type { Loss } from '../renderer.ts'
 import { NORMAL_WAIT_MICROS } from '../serving-verdict.ts'
 import { areSitesLinked } from './links.ts'
 import { isLeader } from './roles.ts'
@@ -173,6 +174,16 @@ export function focusedConsequenceOf(
   const isAboutLatency = view.links.some(link => link.cut === 'none' && focus?.includes(linkName(link)))
   if (!isAboutLatency || !request || consequence.text !== COMMITTED) return consequence
   return { ...consequence, text: `commitée en ${Math.ceil((request.answeredAt - request.sentAt) / 1_000)}\u00A0ms` }
+}
+
+export function lossOf({ clients, missingWrites = 0 }: EtcdView): Loss {
+  const lostRequests = clients.flatMap(client => client.requests).filter(request => request.lost)
+  const erasedCount = lostRequests.filter(({ outcome }) => outcome === 'ok').length
+  const count = Math.max(missingWrites, erasedCount)
+  if (count > 0) return { count, erasedCount, text: plural(count, 'écriture perdue', 'écritures perdues') }
+  // The picture also reports a write that was lost before it could be confirmed.
+  const unconfirmed = lostRequests.at(-1)
+  return { count, erasedCount, text: unconfirmed ? `${formatKeyValue(unconfirmed.label)} perdue` : '' }
 }
 
 /** Replaces « on peut écrire » if the cluster can commit, but not for every client. */

@@ -75,9 +75,8 @@ function forgottenWriteWarnings({ members, drawLogs }: EtcdView): OutcomeLine[] 
     .map(m => ({ text: `${m.name} est en retard, sur un ancien disque`, tone: 'warning' }))
 }
 
-/** A dark site comes back whole, unless one of its members must not, and a lit one member by member. */
+/** A dark site comes back whole, unless one of its members must not. */
 export function isRuledOut({ members }: EtcdView, action: EtcdAction): boolean {
-  if (action.type === 'restore-site') return !isSiteLost(members, action.site)
   const site = members.find(m => 'member' in action && m.name === action.member)?.site
   return (
     site !== undefined &&
@@ -85,9 +84,6 @@ export function isRuledOut({ members }: EtcdView, action: EtcdAction): boolean {
     !members.some(m => m.site === site && (m.hasForgottenWrites || m.isFormer))
   )
 }
-
-export const lostCountOf = ({ clients, missingWrites = 0 }: EtcdView) =>
-  Math.max(missingWrites, clients.flatMap(c => c.requests).filter(r => r.lost && r.outcome === 'ok').length)
 
 /** Replacing a member needs a quorum, and starting again from one needs it to be on a site that is on. */
 export function lastResortOf(view: EtcdView): LastResort | undefined {

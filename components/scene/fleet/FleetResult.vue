@@ -2,7 +2,6 @@
 /** The result for customers: whether they can buy, and what is lost or how long they have waited. */
 import { computed } from 'vue'
 import type { FleetView } from '../../../sim/ui/fleet.ts'
-import { plural } from '../../../sim/ui/numbers.ts'
 import KitClock from '../kit/KitClock.vue'
 import KitText from '../kit/KitText.vue'
 import { pathThrough } from '../kit/layout.ts'
@@ -13,6 +12,7 @@ import { lossText, stoppedSuccessor } from './labels.ts'
 import type { FleetLayout } from './places.ts'
 import { runningOn } from './running.ts'
 import { routeOfUsers } from './traffic.ts'
+import { lossOf } from './verdict.ts'
 
 const { view, layout } = defineProps<{
   view: FleetView
@@ -37,7 +37,7 @@ const loss = computed(() => {
   const lastDiscarded = view.sites.map(({ holder }) => (holder?.role === 'copy' && holder.discarded) || 0)
   // A site's pile counts the last failure only, so a larger figure says that it is a total.
   if (lastDiscarded.some(count => count > 0 && count < lostWrites)) return `${lostWrites} perdus en tout`
-  return lostWrites > 0 ? plural(lostWrites, 'achat perdu', 'achats perdus') : ''
+  return lossOf(view).text
 })
 const wires = stableComputed(() =>
   view.users.map(users => {

@@ -5,7 +5,7 @@ import type { Renderer } from '../renderer.ts'
 import { menuItemsFor, targetsOf, titleOf, type FleetTarget } from './menu-items.ts'
 import Scene from './FleetScene.vue'
 import { variantsOf } from './comparison.ts'
-import { lostCountOf, verdictOf } from './verdict.ts'
+import { lossOf, verdictOf } from './verdict.ts'
 import { describeScene } from './labels.ts'
 
 export const renderer: Renderer<FleetView, FleetTarget, FleetAction> = {
@@ -17,6 +17,6 @@ export const renderer: Renderer<FleetView, FleetTarget, FleetAction> = {
   variantsOf,
   describeScene,
   verdictOf,
-  lostCountOf,
+  lossOf,
   writeNoun: ['achat confirmé', 'achats confirmés'],
 }

@@ -1,7 +1,7 @@
 /** The status of a fleet, displayed above the scene on pages. */
-import { briefText } from '../../../sim/ui/numbers.ts'
+import { briefText, plural } from '../../../sim/ui/numbers.ts'
 import type { FleetView } from '../../../sim/ui/fleet.ts'
-import type { Verdict } from '../renderer.ts'
+import type { Loss, Verdict } from '../renderer.ts'
 import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
 import { listText } from '../topology/labels.ts'
 import { stoppedSuccessor } from './labels.ts'
@@ -70,4 +70,8 @@ export function verdictOf(view: FleetView, at: number): Verdict {
   })
 }
 
-export const lostCountOf = ({ data }: FleetView) => data.lostWrites
+export const lossOf = ({ data: { lostWrites, erasedWrites } }: FleetView): Loss => ({
+  count: lostWrites,
+  erasedCount: erasedWrites,
+  text: lostWrites > 0 ? plural(lostWrites, 'achat perdu', 'achats perdus') : '',
+})

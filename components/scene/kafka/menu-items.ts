@@ -11,10 +11,9 @@ import {
   namedTargets,
   secondaryItem,
   siteItem,
-  siteItems,
   type TargetOf,
 } from '../topology/menu-items.ts'
-import { drawnSitesOf, machinesOf, producersOf } from './labels.ts'
+import { drawnSitesOf, machinesOf, producersOf, siteHeading } from './labels.ts'
 
 export type Target = TargetOf<'machine' | 'client' | 'partition'>
 
@@ -51,7 +50,7 @@ export function menuItemsFor(view: KafkaView, target: Target): readonly MenuItem
     case 'site':
       return remainingMachines.some(m => m.site === target.name)
         ? [
-            ...siteItemsOf(target.name, remainingMachines),
+            siteItem(target.name, siteHeading(view, target.name).lost),
             { label: `Brûler le site ${target.name}`, action: { type: 'burn-site', site: target.name } },
           ]
         : []
@@ -66,12 +65,6 @@ export function menuItemsFor(view: KafkaView, target: Target): readonly MenuItem
         ? [{ label: 'Envoyer un message', action: { type: 'produce', client: target.name } }]
         : []
   }
-}
-
-/** A site whose machines were stopped one by one still runs its clients, so it can be lost. */
-function siteItemsOf(site: string, machines: ReturnType<typeof machinesOf>): ActionItem<KafkaAction>[] {
-  const isStillOn = machines.every(m => m.site !== site || (m.status === 'down' && !m.isPoweredOff))
-  return [...(isStillOn ? [siteItem(site, false)] : []), ...siteItems(site, machines)]
 }
 
 /** A link to a site that only has clients is not drawn, so it can only be repaired. */

@@ -7,7 +7,7 @@ import { menuItemsFor, targetsOf, type Target } from './menu-items.ts'
 import { describeScene } from './describe.ts'
 import KafkaScene from './KafkaScene.vue'
 import { variantsOf } from './comparison.ts'
-import { isRuledOut, lastResortOf, lostCountOf, verdictOf } from './verdict.ts'
+import { isRuledOut, lastResortOf, lossOf, verdictOf } from './verdict.ts'
 
 export const renderer: Renderer<KafkaView, Target, KafkaAction> = {
   scene: KafkaScene,
@@ -27,7 +27,7 @@ export const renderer: Renderer<KafkaView, Target, KafkaAction> = {
   describeScene,
   variantsOf,
   verdictOf,
-  lostCountOf,
+  lossOf,
   writeNoun: ['message confirmé', 'messages confirmés'],
   isRuledOut,
   lastResortOf,

@@ -39,8 +39,8 @@ export function resultOf(view: KafkaView, client: ClientView, { warnsOfLastSite 
   const partitions = partitionsOf(view, client)
   const isFenced = partitions.some(({ fencedLeader }) => fencedLeader)
   if (client.isStopped && lost === 0) return stoppedResultOf(view, client)
-  const [{ isr, leader, fencedLeader, onLeaderSiteOnly }, other] = view.partitions
-  if (!other && isr.length === 0 && !leader && !fencedLeader) return outage('Kafka s’arrête', 'ISR vide, pas de leader')
+  const [{ leader, onLeaderSiteOnly }, other] = view.partitions
+  if (hasNoReplicaToElect(view)) return outage('Kafka s’arrête', 'ISR vide, pas de leader')
   if (lost > 0)
     return count(lost, 'bad', `${agree(lost, 'perdue')}, sur ${plural(confirmed, 'confirmée', 'confirmées')}`)
   const pending = `${waiting > 0 ? `${waiting} en attente, ` : ''}0 perdue`
@@ -61,6 +61,10 @@ export function resultOf(view: KafkaView, client: ClientView, { warnsOfLastSite 
   if (isBlocked(view, client)) return count(confirmed, 'ink', `${agree(confirmed, 'confirmée')} avant la panne`)
   return count(confirmed, 'good', `${agree(confirmed, 'confirmée')}${noLoss}`)
 }
+
+/** What is lost is then unknown: it depends on the replica that an operator elects. */
+export const hasNoReplicaToElect = ({ partitions: [{ isr, leader, fencedLeader }, other] }: KafkaView) =>
+  !other && isr.length === 0 && !leader && !fencedLeader
 
 /** A producer that is lost with its site says nothing of Kafka, which may be well. */
 export function stoppedResultOf(view: KafkaView, client: ClientView): Result {

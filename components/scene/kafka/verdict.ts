@@ -2,6 +2,7 @@
  * Builds the verdict displayed above a Kafka cluster: whether producers can write, why not, and whether records were
  * lost.
  */
+import { sumBy } from 'es-toolkit/math'
 import { plural } from '../../../sim/ui/numbers.ts'
 import type {
   BrokerView,
@@ -11,21 +12,24 @@ import type {
   KafkaView,
   PartitionView,
 } from '../../../sim/ui/kafka.ts'
-import type { LastResort, Verdict } from '../renderer.ts'
+import type { LastResort, Loss, Verdict } from '../renderer.ts'
 import type { OutcomeLine } from '../kit/text.ts'
 import { DESPITE_FAILURE, NORMAL_WAIT_MICROS, servingVerdict } from '../serving-verdict.ts'
 import { lastAnswer } from './footer.ts'
 import { lagText, machinesOf, producersOf, siteHeading } from './labels.ts'
-import { resultOf, stoppedResultOf } from './result.ts'
+import { hasNoReplicaToElect, resultOf, stoppedResultOf } from './result.ts'
 import { areLinked } from '../topology/labels.ts'
 
 const STALLED = 'Kafka ne confirme plus'
 
-export const lostCountOf = ({ partitions }: KafkaView) => partitions.reduce((sum, p) => sum + p.lost, 0)
+export function lossOf(view: KafkaView): Loss {
+  const count = hasNoReplicaToElect(view) ? 0 : sumBy(view.partitions, ({ lost }) => lost)
+  const text = count > 0 ? plural(count, 'message confirmé perdu', 'messages confirmés perdus') : ''
+  return { count, erasedCount: sumBy(view.partitions, ({ erased }) => erased), text }
+}
 
-/** A dark site comes back whole, and a lit one machine by machine. */
+/** A dark site comes back whole, not machine by machine. */
 export function isRuledOut(view: KafkaView, action: KafkaAction): boolean {
-  if (action.type === 'restore-site') return !siteHeading(view, action.site).lost
   const machines = machinesOf(view)
   return action.type === 'restart' && machines.some(m => m.name === action.machine && siteHeading(view, m.site).lost)
 }
@@ -52,7 +56,7 @@ export function lastResortOf({ quorums, controllers, brokers, clients }: KafkaVi
 
 export function verdictOf(view: KafkaView, at: number): Verdict {
   const { partitions, quorums } = view
-  const lostCount = lostCountOf(view)
+  const lostCount = lossOf(view).count
   const lossText = lostCount > 1 ? `${lostCount} messages acquittés sont perdus` : 'un message acquitté est perdu'
   const leaderless = partitions.find(p => p.leader === '' || !p.led)
   const inactiveQuorum = quorums

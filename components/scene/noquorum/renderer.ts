@@ -2,6 +2,7 @@
  * Plugs into the generic player the simulated store that has no quorum, which demonstrates split brain. It reuses the
  * etcd drawing, with a banner (`note`) and fewer menu actions.
  */
+import { linkName, type LinkEnds } from '../../../core/drawing/link-name.ts'
 import { describeEtcdScene } from '../etcd/describe.ts'
 import type { Action, EtcdView } from '../../../sim/ui/etcd.ts'
 import type { MenuItem, Renderer } from '../renderer.ts'
@@ -10,7 +11,8 @@ import { inspectMessageItem } from '../etcd/message-menu-items.ts'
 import { panels } from '../etcd/panels.ts'
 import Scene from '../etcd/EtcdScene.vue'
 import { linkTargets, linkItems, namedTargets } from '../topology/menu-items.ts'
-import { lostCountOf, verdictOf } from './verdict.ts'
+import { lossOf } from '../etcd/responses.ts'
+import { verdictOf } from './verdict.ts'
 import { linkOf } from '../etcd/links.ts'
 import type { Target } from '../etcd/target.ts'
 
@@ -24,8 +26,15 @@ function menuItemsFor(view: NoQuorumView, target: Target): readonly MenuItem<Act
       { label: 'Lire x', action: { type: 'read', client: target.name } },
     ]
   }
-  if (target.kind !== 'link') return []
-  const { from, to } = target
+  if (target.kind === 'link') return siteLinkItems(view, target)
+  // Only a link can fail in this world, so a site and its members offer their links.
+  const site = view.members.find(({ name }) => name === target.name)?.site ?? target.name
+  return view.links
+    .filter(({ from, to }) => from === site || to === site)
+    .flatMap(link => siteLinkItems(view, link).map(item => ({ ...item, label: `${item.label} ${linkName(link)}` })))
+}
+
+function siteLinkItems(view: NoQuorumView, { from, to }: LinkEnds) {
   const link = linkOf(view, from, to)
   return link?.kind === 'site' ? linkItems({ from, to, cut: link.cut !== 'none' }) : []
 }
@@ -41,6 +50,6 @@ export const renderer: Renderer<NoQuorumView, Target, Action> = {
   titleOf,
   menuItemsFor,
   verdictOf,
-  lostCountOf,
+  lossOf,
   describeScene: view => ({ ...describeEtcdScene(view), lead: `${view.note}. Chacun y décide seul.` }),
 }

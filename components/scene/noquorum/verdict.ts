@@ -4,14 +4,12 @@ import type { Verdict } from '../renderer.ts'
 import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
 import { clientConsequences } from '../etcd/responses.ts'
 
-export const lostCountOf = ({ clients }: EtcdView) => clients.flatMap(c => c.requests).filter(r => r.lost).length
-
 export function verdictOf(view: EtcdView, at: number): Verdict {
   const { members, links } = view
   const primaries = members.filter(m => m.role === 'leader').map(m => m.name)
   if (primaries.length > 1)
     return { tone: 'bad', headline: `${primaries.join(' et ')} décident chacun de leur côté`, isSplit: true }
-  const lostWriteCount = lostCountOf(view)
+  const lostWriteCount = view.clients.flatMap(c => c.requests).filter(r => r.lost).length
   if (lostWriteCount > 0)
     return {
       tone: 'bad',

@@ -7,7 +7,7 @@ import { menuItemsFor, targetsOf, type Target } from './menu-items.ts'
 import { describeScene } from './describe.ts'
 import PlatformScene from './PlatformScene.vue'
 import { variantsOf } from './comparison.ts'
-import { lastResortOf, lostCountOf, verdictOf } from './verdict.ts'
+import { lastResortOf, lossOf, verdictOf } from './verdict.ts'
 
 export const renderer: Renderer<PlatformView, Target, PlatformAction> = {
   scene: PlatformScene,
@@ -31,6 +31,6 @@ export const renderer: Renderer<PlatformView, Target, PlatformAction> = {
   describeScene,
   variantsOf,
   verdictOf,
-  lostCountOf,
+  lossOf,
   lastResortOf,
 }

@@ -2,7 +2,7 @@
 import { upperFirst } from 'es-toolkit/string'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { FROM_SURVIVOR } from '../etcd/last-resorts.ts'
-import type { LastResort, Verdict } from '../renderer.ts'
+import type { LastResort, Loss, Verdict } from '../renderer.ts'
 import { DESPITE_FAILURE, missingVotesText, servingVerdict } from '../serving-verdict.ts'
 import { listText } from '../topology/labels.ts'
 import { apiStatusOf, lossText, lostRequestsOf } from './labels.ts'
@@ -20,7 +20,12 @@ export function verdictOf(view: PlatformView): Verdict {
     : verdict
 }
 
-export const lostCountOf = (view: PlatformView) => lostRequestsOf(view) + (view.store?.lostWrites ?? 0)
+/** The picture gives etcd's loss as a duration, so only the customers' requests are counted if some are lost. */
+export const lossOf = (view: PlatformView): Loss => ({
+  count: lostRequestsOf(view) || (view.store?.lostWrites ?? 0),
+  erasedCount: view.managedDatabase?.erased ?? 0,
+  text: lossText(view),
+})
 
 export function lastResortOf({ store }: PlatformView): LastResort | undefined {
   if (store?.isSplit) return { text: 'Un opérateur éteindrait les anciens membres, puis effacerait leurs données.' }

@@ -56,16 +56,6 @@ export const siteItem = (site: string, lost: boolean): SiteItem =>
     ? { label: `Rétablir le site ${site}`, action: { type: 'restore-site', site } }
     : { label: `Perdre le site ${site}`, action: { type: 'lose-site', site } }
 
-/** A site where some machines run and others do not can be both lost and restored. */
-export function siteItems(
-  site: string,
-  machines: readonly { readonly site: string; readonly status: string }[],
-): SiteItem[] {
-  return [false, true]
-    .filter(down => machines.some(m => m.site === site && (m.status === 'down') === down))
-    .map(down => siteItem(site, down))
-}
-
 /** A link whose `cut` is a boolean does not support one-way cuts. */
 export function linkItems(link: AnyLink | undefined): LinkItem[] {
   if (link === undefined) return []

@@ -19,7 +19,7 @@ const REQUEST_LIMIT = 2_000
 const requestFields = { client: nameSchema, index: v.optional(nameSchema), node: v.optional(nameSchema) }
 
 const sharedActions = topologyActions('node', topologyOf)
-const elasticActions = defineActions<ElasticState>()({
+const elasticActions = defineActions<ElasticState, 'crash'>()({
   start: { ...sharedActions.restart, description: 'Comme `restart`.' },
   index: {
     fields: requestFields,
@@ -42,7 +42,7 @@ export const {
   actionSchemas,
   validateAction,
   classifyAction,
-  repairTraitsOf,
+  asRepair,
   applyAction: act,
 } = createActionMethods(ACTIONS)
 

@@ -214,8 +214,7 @@ const etcdActions = defineActions<EtcdState>()({
 const ACTIONS = { ...sharedActions, ...guardedActions, ...etcdActions }
 
 export type EtcdAction = ActionOf<typeof ACTIONS>
-export const { actionSchemas, validateAction, classifyAction, repairTraitsOf, applyAction } =
-  createActionMethods(ACTIONS)
+export const { actionSchemas, validateAction, classifyAction, asRepair, applyAction } = createActionMethods(ACTIONS)
 
 export function act(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal | null {
   const hasStoppedJoin = stopPendingJoins(state, action)
@@ -256,13 +255,18 @@ function topologyOf(state: EtcdState, kernel: Kernel): Topology {
     codes: Code,
     firstId: 1,
     stop: (i, siteLost) => crash(state, kernel, members[i], siteLost ? ExitCause.SiteLost : ExitCause.Stopped),
-    start: i => startMember(state, kernel, members[i]),
+    start(i) {
+      // A machine without data may fail to join, and its site is back on all the same.
+      if (members[i].data === null && members[i].exit === ExitCause.SiteLost) members[i].exit = ExitCause.None
+      return startMember(state, kernel, members[i])
+    },
     cutSitePower(site) {
       const siteMembers = members.filter(({ id }) => network.endpoints[id - 1].site === site)
       if (siteMembers.some(({ exit }) => exit === ExitCause.SiteLost)) return false
       const stopped = siteMembers.filter(({ exit }) => exit === ExitCause.Stopped)
-      for (const member of stopped) member.exit = ExitCause.SiteLost
-      return stopped.length > 0
+      // Another cause of exit, such as a panic, is only replaced if nothing else would show that the site is off.
+      for (const member of stopped.length > 0 ? stopped : siteMembers) member.exit = ExitCause.SiteLost
+      return true
     },
     setClientsStopped(site, stopped) {
       const clients = state.clients.filter(c => network.endpoints[c.endpoint].site === site && c.stopped !== stopped)

@@ -4,7 +4,7 @@ import {
   act as applyEtcdAction,
   actionSchemas,
   classifyAction,
-  repairTraitsOf,
+  asRepair,
   validateAction,
   type EtcdAction,
 } from './actions.ts'
@@ -32,7 +32,7 @@ export const etcd: World<EtcdDescription, EtcdState, EtcdAction, EtcdView> = {
   schemas: { description: descriptionSchema, actions: actionSchemas },
   act,
   classifyAction,
-  repairTraitsOf,
+  asRepair,
   deferWhilePaused: bufferWhilePaused,
   view,
   clickSlowMotionOf,

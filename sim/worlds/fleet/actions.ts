@@ -6,7 +6,6 @@ import * as v from 'valibot'
 import { createActionMethods, defineActions, type ActionOf } from '../../kernel/action-table.ts'
 import { text } from '../../kernel/schema.ts'
 import { isCut, setSiteCut } from '../../kernel/network.ts'
-import { plural } from '../../kernel/plural.ts'
 import { refuse } from '../../kernel/refusals.ts'
 import { RESTART, STOP } from '../../kernel/search-words.ts'
 import { recordEvent, type Kernel, type Refusal } from '../../kernel/world.ts'
@@ -37,18 +36,15 @@ const ACTIONS = defineActions<FleetState>()({
   },
   'restore-site': {
     ...RESTORE_SITE,
-    asRepair: ({ site }, state) => ({
-      undoes: ['lose-site', 'stop-machine'],
-      risk: staleWritesRisk(state, site),
-    }),
+    asRepair: { undoes: ['lose-site', 'stop-machine'] },
     fields: { site: name },
     apply: changeSite,
   },
   'promote': {
     fields: { site: name },
     kind: 'intervention',
-    asRepair: { risk: 'Les achats que la réplique n’a pas reçus sont perdus.' },
-    description: 'Promeut à la main la réplique d’un site.',
+    asRepair: { risk: 'Les achats que le réplica n’a pas reçus sont perdus.' },
+    description: 'Promeut à la main le réplica d’un site.',
     apply: (state, kernel, { site }) => promoteManually(state, kernel, findSite(state, site), site),
   },
   'cut': { ...CUT, fields: { from: name, to: name }, apply: changeLink },
@@ -119,8 +115,7 @@ const ACTIONS = defineActions<FleetState>()({
 })
 
 export type FleetAction = ActionOf<typeof ACTIONS>
-export const { actionSchemas, validateAction, classifyAction, repairTraitsOf, applyAction } =
-  createActionMethods(ACTIONS)
+export const { actionSchemas, validateAction, classifyAction, asRepair, applyAction } = createActionMethods(ACTIONS)
 
 export function act(state: FleetState, kernel: Kernel, action: FleetAction): Refusal | null {
   const refusal = applyAction(state, kernel, action)
@@ -170,13 +165,6 @@ function routeUsers(state: FleetState, kernel: Kernel, action: { users: string; 
   preferSite(group, to)
   recordEvent(kernel, Code.Routed, users, to)
   return null
-}
-
-/** They already count as lost, but they are on the former primary's disk until it rejoins the new one. */
-function staleWritesRisk(state: FleetState, site: string): string | undefined {
-  const count = nodeAt(state, findSite(state, site))?.staleWriteCount ?? 0
-  if (count === 0) return undefined
-  return `Le retour de ${site} efface ${plural(count, 'achat confirmé', 'achats confirmés')}\u00A0: un opérateur en ferait d’abord une copie.`
 }
 
 function stopSite(state: FleetState, kernel: Kernel, index: number, isPowerLoss: boolean): Refusal | null {

@@ -117,6 +117,11 @@ export function adoptEpoch(
     state.metrics.lostWrites += node.staleWriteCount
     node.role = 'copy'
     node.discardedWriteCount = node.seq - keptSeq
+    // A synchronous primary also discards writes that it never confirmed.
+    state.metrics.erasedWrites = Math.min(
+      state.metrics.erasedWrites + node.discardedWriteCount,
+      state.metrics.lostWrites,
+    )
     node.staleWriteCount = 0
     node.isSuspended = false
     node.replicasToDrop = []

@@ -163,6 +163,8 @@ interface RecoveryMetrics {
   /** Time span of the acknowledged writes lost by the last promotion, or -1 before any promotion. */
   rpo: Micros
   lostWrites: number
+  /** Those that a former primary has since discarded. */
+  erasedWrites: number
 }
 
 export interface FleetState {

@@ -123,6 +123,8 @@ export interface FleetView {
     readonly acked: number
     /** Includes those of a replaced primary that has stopped, which will discard them when it comes back. */
     readonly lostWrites: number
+    /** Those that a former primary has discarded. */
+    readonly erasedWrites: number
     /** The RPO, the RTO and the time at which the primary was lost are in µs, or -1 until measured. */
     readonly rpo: Micros
     readonly rto: Micros
@@ -200,6 +202,7 @@ export function view(state: FleetState, kernel: Kernel): FleetView {
       primaries: activePrimaries(state).map(node => sites[node.site].name),
       acked: writeAckTimes.length,
       lostWrites: metrics.lostWrites + stoppedNodes.reduce((sum, node) => sum + node.staleWriteCount, 0),
+      erasedWrites: metrics.erasedWrites,
       rpo: metrics.rpo,
       rto: metrics.rto,
       lostAt: metrics.primaryLostAt,

@@ -7,7 +7,7 @@ import { NOBODY } from '../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../kernel/random.ts'
 import type { Kernel, World } from '../../kernel/world.ts'
 import { DEFAULT_LINK, findLink, toLinkSettings } from '../../topology/description.ts'
-import { act, actionSchemas, classifyAction, repairTraitsOf, validateAction, type FleetAction } from './actions.ts'
+import { act, actionSchemas, classifyAction, asRepair, validateAction, type FleetAction } from './actions.ts'
 import { onPolicyUpdate, onPoll, pollAll } from './hub.ts'
 import {
   sendHeartbeats,
@@ -48,7 +48,7 @@ export const fleet: World<FleetDescription, FleetState, FleetAction, FleetView> 
   build,
   act,
   classifyAction,
-  repairTraitsOf,
+  asRepair,
   handle,
   view,
   groups: GROUPS,
@@ -155,7 +155,7 @@ function build(description: FleetDescription, kernel: Kernel): FleetState {
     messagesInFlight: [],
     lastRequestId: 0,
     lastMessageId: 0,
-    metrics: { primaryLostAt: -1, rto: -1, rpo: -1, lostWrites: 0 },
+    metrics: { primaryLostAt: -1, rto: -1, rpo: -1, lostWrites: 0, erasedWrites: 0 },
   }
 }
 

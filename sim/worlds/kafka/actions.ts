@@ -88,7 +88,7 @@ export const {
   actionSchemas,
   validateAction,
   classifyAction,
-  repairTraitsOf,
+  asRepair,
   applyAction: act,
 } = createActionMethods(ACTIONS)
 

@@ -55,14 +55,14 @@ export function countOnLeaderSiteOnly(state: KafkaState, partition: number, lead
   return [...ids].filter(id => state.messages[id].outcome === Outcome.Acknowledged).length
 }
 
-function storageStatus(state: KafkaState, kernel: Kernel, { id, partition }: Message): StorageStatus {
-  const leader = leaderOf(state, kernel, partition)
-  if (leader !== null) return hasMessage(leader.replica, id) ? 'acknowledged' : 'lost'
-  const isOnAnyDisk = state.brokers.some(
-    b => !b.isDestroyed && b.replicas.some(r => r.partition === partition && hasMessage(r, id)),
-  )
-  return isOnAnyDisk ? 'out-of-reach' : 'lost'
+function storageStatus(state: KafkaState, kernel: Kernel, message: Message): StorageStatus {
+  const leader = leaderOf(state, kernel, message.partition)
+  if (leader !== null) return hasMessage(leader.replica, message.id) ? 'acknowledged' : 'lost'
+  return isOnAnyDisk(state, message) ? 'out-of-reach' : 'lost'
 }
+
+export const isOnAnyDisk = ({ brokers }: KafkaState, { id, partition }: Message) =>
+  brokers.some(b => !b.isDestroyed && b.replicas.some(r => r.partition === partition && hasMessage(r, id)))
 
 /** Traces any increase in the number of lost acknowledged messages per partition, mirror targets included. */
 export function countLosses(state: KafkaState, kernel: Kernel): void {

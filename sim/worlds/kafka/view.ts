@@ -8,7 +8,7 @@ import { siteNameOf } from '../../kernel/network.ts'
 import { isStopped } from './connection.ts'
 import { isUnfenced, minIsrOf, type Image, type Partition } from './image.ts'
 import { maximalIsr, partitionAt } from './isr.ts'
-import { countOnLeaderSiteOnly, deliveryStatusOf, leaderOf, type DeliveryStatus } from './losses.ts'
+import { countOnLeaderSiteOnly, deliveryStatusOf, isOnAnyDisk, leaderOf, type DeliveryStatus } from './losses.ts'
 import {
   ERROR_NAMES,
   ACKS_ALL,
@@ -107,6 +107,8 @@ export interface PartitionView {
   readonly lost: number
   /** The numbers of the last `MAX_LOST_RECORDS` acknowledged messages that are lost. */
   readonly lastLost: readonly number[]
+  /** Of the `lost` messages, those that no disk holds any more. */
+  readonly erased: number
   /** Acknowledged messages that no broker outside the leader's site has received. */
   readonly onLeaderSiteOnly: number
 }
@@ -300,18 +302,17 @@ function partitionView(state: KafkaState, kernel: Kernel, partitionIndex: number
       minIsrOf(image, partition) !== minIsrOf(state.clusters[cluster].initialSnapshot.data as Image, partition),
     unclean: image.topics[partition.topic].allowsUncleanElection,
     forced: state.forcedElectionEpochs[partitionIndex] === partition.leaderEpoch,
-    lost: state.lostMessageCounts[partitionIndex],
-    lastLost: lastLostNumbers(state, kernel, partitionIndex),
+    ...lossView(state, kernel, partitionIndex),
     onLeaderSiteOnly: countOnLeaderSiteOnly(state, partitionIndex, partition.leader),
   }
 }
 
-function lastLostNumbers(state: KafkaState, kernel: Kernel, partition: number): number[] {
-  if (state.lostMessageCounts[partition] === 0) return []
-  return state.messages
-    .filter(m => m.partition === partition && deliveryStatusOf(state, kernel, m) === 'lost')
-    .slice(-MAX_LOST_RECORDS)
-    .map(m => m.id + 1)
+function lossView(state: KafkaState, kernel: Kernel, partition: number) {
+  const lost = state.lostMessageCounts[partition]
+  const isLost = (m: Message) => m.partition === partition && deliveryStatusOf(state, kernel, m) === 'lost'
+  const messages = lost === 0 ? [] : state.messages.filter(isLost)
+  const lastLost = messages.slice(-MAX_LOST_RECORDS).map(m => m.id + 1)
+  return { lost, lastLost, erased: messages.filter(m => !isOnAnyDisk(state, m)).length }
 }
 
 function clientView(state: KafkaState, kernel: Kernel, client: Client): ClientView {

@@ -1,7 +1,7 @@
 /** Entry point of the Kafka world: controllers, brokers, producers, consumers and mirrors of one or more clusters. */
 import { ProcessStatus } from '../../kernel/process.ts'
 import type { Kernel, World } from '../../kernel/world.ts'
-import { act, actionSchemas, classifyAction, repairTraitsOf, validateAction, type KafkaAction } from './actions.ts'
+import { act, actionSchemas, classifyAction, asRepair, validateAction, type KafkaAction } from './actions.ts'
 import { handleHeartbeatDue } from './broker.ts'
 import { handleAlterPartitionTimeout, handleIsrCheck } from './alter-partition.ts'
 import { build } from './build.ts'
@@ -53,7 +53,7 @@ export const kafka: World<KafkaDescription, KafkaState, KafkaAction, KafkaView> 
   build,
   act,
   classifyAction,
-  repairTraitsOf,
+  asRepair,
   handle,
   deferWhilePaused,
   view,

@@ -49,7 +49,7 @@ export const {
   actionSchemas,
   validateAction,
   classifyAction,
-  repairTraitsOf,
+  asRepair,
   applyAction: act,
 } = createActionMethods(ACTIONS)
 

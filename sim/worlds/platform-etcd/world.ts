@@ -65,7 +65,7 @@ export const platformEtcd: World<PlatformDescription, PlatformEtcdState, Platfor
   build,
   act,
   classifyAction: (state, action) => platform.classifyAction(state.platform, action),
-  repairTraitsOf: (state, action) => platform.repairTraitsOf!(state.platform, action),
+  asRepair: (state, action) => platform.asRepair!(state.platform, action),
   handle,
   view: viewOf,
   healthView: (state, kernel) =>

@@ -30,6 +30,7 @@ export function createDatabase({ database, vms, workloads = [] }: PlatformDescri
     promotion: null,
     promotionCount: 0,
     lostBeforeSynchronous: 0,
+    erasedRequests: 0,
   }
 }
 
@@ -170,6 +171,7 @@ export function tryToStart(
   const successor = primaryFrom(state, site)
   if (successor === null || state.objects.isFailingOver) return 'waits'
   database.instances.set(container.ordinal, { ...instanceOf(database, successor.ordinal), isPrimary: false })
+  database.erasedRequests = lostWrites(state)
   recordEvent(kernel, Code.PrimaryDemoted, container.pod, container.workload)
   return 'starts'
 }

@@ -96,6 +96,7 @@ export function managedDatabaseView(state: PlatformState, database: ManagedDatab
     successor: database.promotion ? state.podNames[database.promotion.pod] : '',
     uncopied: Math.round(uncopiedWrites(state, database) / 1e9),
     lostBeforeSynchronous: Math.round(database.lostBeforeSynchronous / 1e9),
+    erased: Math.round(database.erasedRequests / 1e9),
   }
 }
 

@@ -250,6 +250,8 @@ export interface ManagedDatabase {
   promotionCount: number
   /** The requests that were already lost when a repaired database was made synchronous, in units of 10⁻⁹. */
   lostBeforeSynchronous: number
+  /** The lost requests that a former primary has discarded, in units of 10⁻⁹. */
+  erasedRequests: number
 }
 
 export interface Recovery {

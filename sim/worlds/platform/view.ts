@@ -291,6 +291,8 @@ export interface ManagedDatabaseView {
   readonly uncopied: number
   /** Of the service's `lost` requests, those from before `enable-setting` made a repaired database synchronous. */
   readonly lostBeforeSynchronous: number
+  /** Of the service's `lost` requests, those that a former primary has discarded. */
+  readonly erased: number
 }
 
 export interface PlatformView {

@@ -4,14 +4,7 @@
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import { recordEvent, type Kernel, type Refusal, type World } from '../../kernel/world.ts'
-import {
-  actionSchemas,
-  applyAction,
-  classifyAction,
-  repairTraitsOf,
-  validateAction,
-  type PlatformAction,
-} from './actions.ts'
+import { actionSchemas, applyAction, classifyAction, asRepair, validateAction, type PlatformAction } from './actions.ts'
 import { build } from './build.ts'
 import { runOperatorRound } from './database-operator.ts'
 import { handleBackup, handleReplicate } from './disk-copies.ts'
@@ -60,7 +53,7 @@ export const platform: World<PlatformDescription, PlatformState, PlatformAction,
   build,
   act,
   classifyAction,
-  repairTraitsOf,
+  asRepair,
   handle,
   view,
   healthView,

@@ -45,7 +45,7 @@ const RULES: Record<string, (advice: Advice) => string | false | undefined> = {
     if (actions.length === 0) return false
     const lost = serviceAt(run, at, { actions, wait: settleTime }).lostCount
     const cost = lost === 0 ? 0 : lost - lostAnyway(run, at + settleTime)
-    const stated = Number(/efface (\d[\d ]*)/.exec(text)?.[1].replaceAll(' ', '') ?? 0)
+    const stated = Number(/(?:efface|perd) (\d[\d ]*)/.exec(text)?.[1].replaceAll(' ', '') ?? 0)
     // A side that goes on confirming doomed writes makes waiting cost more than the tap.
     if (cost > 0 && (stated < cost || stated > lost || !text.includes('opérateur'))) return `${cost} writes are lost`
     if (stated > lost) return `only ${lost} writes are lost`

@@ -5,6 +5,7 @@
 import type { Micros } from '../../../sim/kernel/time.ts'
 import { cueInstant, openRun, type Run } from '../../../sim/run/run.ts'
 import { brokenRules } from './advice-rules.ts'
+import { falseClaims, falseClaimsOfTap } from './card-claims.ts'
 import { addFinding } from './report.ts'
 import type { Service } from './service.ts'
 import type { Report, Start } from './types.ts'
@@ -22,7 +23,7 @@ import {
 /** How often the card is read until the world has settled. A prime, so as to miss the forecast's samples. */
 const READINGS = 149
 
-export function exploreAdvice(start: Start, report: Report, readCards: CardReader): void {
+export async function exploreAdvice(start: Start, report: Report, readCards: CardReader): Promise<void> {
   const { world, scenario, cue } = start
   const story = openRun(world, scenario)
   const cueAt = cueInstant(story, cue)
@@ -52,7 +53,7 @@ export function exploreAdvice(start: Start, report: Report, readCards: CardReade
   }
 
   /** Taps a moment after reading the advice, and again each time that the card has another. */
-  function follow(run: Run, cardAt: (at: Micros) => SeenCard, readAt: Micros, tapCount = 0): void {
+  async function follow(run: Run, cardAt: (at: Micros) => SeenCard, readAt: Micros, tapCount = 0): Promise<void> {
     const { text, actions } = cardAt(readAt).advice()
     const tapAt = readAt + step
     for (const problem of brokenRules({ run, at: readAt, text, actions, settleTime }))
@@ -61,6 +62,8 @@ export function exploreAdvice(start: Start, report: Report, readCards: CardReade
     if (/trop tôt/.test(text) && tapAt < run.log.at(-1)!.at + settleTime) return follow(run, cardAt, tapAt, tapCount)
     if (actions.length === 0) return checkGivingUp(run, tapAt, text)
     if (tapCount === MAX_TAPS) return addViolation(run, readAt, `advice-works: the card still says “${text}”`)
+    for (const problem of await falseClaimsOfTap(start, { run, at: readAt, text, actions }, readCards))
+      addViolation(run, readAt, problem)
     const repaired = withActions(run, tapAt, actions)
     const nextCardAt = readCards(start, repaired)
     const calledAt = watch(repaired, nextCardAt, tapAt, true)
@@ -71,7 +74,7 @@ export function exploreAdvice(start: Start, report: Report, readCards: CardReade
     const undone = service.lostCount > 0 ? serviceIfUndone(run, tapAt) : null
     if (undone && undone.lostCount < service.lostCount)
       addViolation(repaired, tapAt + settleTime, `advice-loses-least: undoing the failure loses less than “${text}”`)
-    if (calledAt !== null) follow(repaired, nextCardAt, calledAt, tapCount + 1)
+    if (calledAt !== null) await follow(repaired, nextCardAt, calledAt, tapCount + 1)
   }
 
   /** The card may only give up, on a cluster that does not serve, if the visitor's failure cannot simply be undone. */
@@ -105,6 +108,7 @@ export function exploreAdvice(start: Start, report: Report, readCards: CardReade
     const cardAt = readCards(start, run)
     const calledAt = watch(run, cardAt, cueAt, false)
     const settledAt = cueAt + settleTime
+    for (const problem of await falseClaims(start, run, settledAt, cardAt)) addViolation(run, settledAt, problem)
     if (calledAt === null) {
       const service = serviceAt(run, settledAt)
       if (!service.isServed || service.writerCount > 1)
@@ -112,8 +116,8 @@ export function exploreAdvice(start: Start, report: Report, readCards: CardReade
       continue
     }
     // One visitor lets the outage settle first, and another taps at once.
-    if (cardAt(settledAt).callsForAction) follow(run, cardAt, settledAt)
-    follow(run, cardAt, calledAt)
+    if (cardAt(settledAt).callsForAction) await follow(run, cardAt, settledAt)
+    await follow(run, cardAt, calledAt)
   }
 }
 

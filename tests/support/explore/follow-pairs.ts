@@ -2,6 +2,7 @@
 import { SECOND, type Micros } from '../../../sim/kernel/time.ts'
 import { cueInstant, frameAt, openRun, type Run } from '../../../sim/run/run.ts'
 import { brokenRules } from './advice-rules.ts'
+import { falseClaims, falseClaimsOfTap } from './card-claims.ts'
 import { addFinding } from './report.ts'
 import type { Report, Start } from './types.ts'
 import { failuresAt, MAX_TAPS, serviceAt, settleTimeOf, withActions, type CardReader } from './visitor.ts'
@@ -9,7 +10,7 @@ import { failuresAt, MAX_TAPS, serviceAt, settleTimeOf, withActions, type CardRe
 /** Long enough for an election, or for a probe to promote a replica. */
 const TIME_BETWEEN_FAILURES = 40 * SECOND
 
-export function explorePairs(start: Start, report: Report, readCards: CardReader): void {
+export async function explorePairs(start: Start, report: Report, readCards: CardReader): Promise<void> {
   const { world, scenario, cue } = start
   const settleTime = settleTimeOf(start)
   const findingOf = ({ log }: Run, at: Micros, text: string) => ({
@@ -23,17 +24,21 @@ export function explorePairs(start: Start, report: Report, readCards: CardReader
   const addViolation = (run: Run, at: Micros, text: string) =>
     addFinding(report.violations, findingOf(run, at, `${scenario.world}, ${text}`))
 
-  const lostAt = (run: Run, at: Micros) => start.renderer.lostCountOf(frameAt(run, at).view)
+  const lostAt = (run: Run, at: Micros) => start.renderer.lossOf(frameAt(run, at).view).count
 
-  function follow(run: Run, at: Micros, tapCount: number): void {
-    const card = readCards(start, run)(at)
+  async function follow(run: Run, at: Micros, tapCount: number): Promise<void> {
+    const cardAt = readCards(start, run)
+    const card = cardAt(at)
     const { text, actions } = card.callsForAction ? card.advice() : { text: card.text, actions: [] }
     addFinding(report.sentences, findingOf(run, at, text))
+    if (tapCount === 0) for (const problem of await falseClaims(start, run, at, cardAt)) addViolation(run, at, problem)
     if (!card.callsForAction) return checkEnd(run, at, { ...card, isRepaired: tapCount > 0 })
     for (const problem of brokenRules({ run, at, text, actions, settleTime })) addViolation(run, at, problem)
     if (actions.length === 0) return
     if (tapCount === MAX_TAPS) return addViolation(run, at, `advice-works: the card still says “${text}”`)
-    follow(withActions(run, at, actions), at + settleTime, tapCount + 1)
+    for (const problem of await falseClaimsOfTap(start, { run, at, text, actions }, readCards))
+      addViolation(run, at, problem)
+    await follow(withActions(run, at, actions), at + settleTime, tapCount + 1)
   }
 
   /** The card has nothing more to advise. */
@@ -57,7 +62,7 @@ export function explorePairs(start: Start, report: Report, readCards: CardReader
     const broken = withActions(story, firstAt, [first])
     for (const second of failuresAt(start, broken, secondAt)) {
       report.followedPairs++
-      follow(withActions(broken, secondAt, [second]), secondAt + settleTime, 0)
+      await follow(withActions(broken, secondAt, [second]), secondAt + settleTime, 0)
     }
   }
 }
