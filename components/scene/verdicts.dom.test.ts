@@ -45,7 +45,7 @@ it.each<[id: string, cue: number, tone: string, facts: Fact[]]>([
   ['es-tiebreaker', 3, 'waiting', ['es-b', 'est master', 'on écrit', 'manque une copie', 'rétablir', 'A']],
   ['es-crowded', 1, 'waiting', ['es-b', 'est master', 'on écrit', 'manque une copie', 'attendez']],
   ['es-one-by-one', 1, 'good unaided', ['es-a2', 'est master', 'panne']],
-  ['edge-probe', 2, 'bad', ['deux primaires', 'n1', 'n2', 'efface', 4, 'opérateur', 'rétablir', 'n1–n2']],
+  ['edge-probe', 2, 'bad', ['deux primaires', 'n1', 'n2', 'efface', 9, 'opérateur', 'rétablir', 'n1–n2']],
   ['edge-arbiter', 1, 'bad', ['échouent', 'caisse 1', '1,2', 'n2', 'est primaire', 'rétablir', 'n1']],
   ['edge-fencing', 2, 'good', ['on écrit', 'n2']],
   ['edge-fencing', 3, 'bad', ['personne n’écrit', '3,7', 'rétablir', 'n1–n2']],
@@ -59,7 +59,7 @@ it.each<[id: string, cue: number, tone: string, facts: Fact[]]>([
   ],
   // One healthy application must not hide the failed ones.
   ['site-loss', 3, 'bad', ['vitrine', 'répond', 'imprimante', 'commandes', 'ne tournent plus', 'rétablir', 'A']],
-  ['split-brain', 2, 'bad', ['deux clusters', 'éteindre', 'A', 'pour de bon']],
+  ['split-brain', 2, 'bad', ['deux clusters', 'efface', 1, 'opérateur', 'éteindre', 'A', 'pour de bon']],
   ['two-two-witness', 1, 'waiting', ['répond', 'panne', 'attendez']],
   ['three-zero', 1, 'good unaided', ['boutique', 'répond', 'panne']],
   ['three-zero', 2, 'bad', ['boutique', 'ne répond plus', 'personne ne décide', 0, 3, 2, 'rétablir', 'A']],
