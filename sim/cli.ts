@@ -54,7 +54,8 @@ const AUDIT_OPTIONS = [
   ['--storage-class CLASSE=SITE *', 'le seul site qui a les données de cette classe, ou redundant'],
   ['--namespace, -n NOM *', 'limite le rapport et le code de sortie à ce namespace et à ce dont il dépend,'],
   ['', 'plus l’API, et le DNS, l’ingress, les webhooks ou le stockage en panne'],
-  ['--acknowledge CONSTAT *', 'accepte un constat : api ou NAMESPACE/NOM, puis au besoin @SITE et =OUTCOME'],
+  ['--acknowledge CONSTAT *', 'accepte un constat : api ou NAMESPACE/NOM, puis au besoin @SITE et =OUTCOME ;'],
+  ['', 'export/NOM accepte l’absence de ce namespace ou de ce type'],
 ]
 
 const AUDIT_HELP = [

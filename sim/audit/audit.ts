@@ -16,22 +16,19 @@ import { listFindings, sortZones } from './wording/summary.ts'
 
 /** @param onProgress receives the share of the simulations done so far */
 export function auditCluster(setup: Setup, onProgress?: (share: number) => void): Report {
-  const { gap, workloads, absentNodes, absentServices } = setup.cluster
+  const { missing, workloads, absentNodes } = setup.cluster
   const setups = listSiteSetups(setup)
   for (const each of setups)
     checkCount(listSites(each).length, LIMITS.sites, 'sites', 'Choisissez un autre label avec --site-label.')
   const losses = setups.flatMap(each => listSites(each).map(site => [each, site] as const))
   const zones = losses.map((loss, i) => auditSite(...loss, share => onProgress?.((i + share) / losses.length)))
-  const isComplete =
-    workloads.some(({ pods }) => pods.length > 0) &&
-    gap !== 'unscoped' &&
-    absentNodes.length + absentServices.length === 0 &&
-    setups.every(each => countUnplacedNodes(each) === 0)
+  const isComplete = canClearCluster(setup) && missing === undefined
   const openClasses = uniq(zones.flatMap(zone => zone.workloads.flatMap(each => each.storageClasses ?? []))).sort()
   return {
     clusterName: setup.cluster.name,
     survives: isComplete && listFindings(zones).length === 0,
     isComplete,
+    missing,
     absentNodes: absentNodes.length > 0 ? absentNodes : undefined,
     zones: sortZones(zones),
     alreadyBroken: workloads
@@ -47,6 +44,12 @@ export function auditCluster(setup: Setup, onProgress?: (share: number) => void)
     notes: listNotes(setups, zones),
   }
 }
+
+/** Whether the input has pods, their nodes, and a site for each node. No acknowledgement can replace these. */
+export const canClearCluster = (setup: Setup) =>
+  setup.cluster.workloads.some(({ pods }) => pods.length > 0) &&
+  setup.cluster.absentNodes.length === 0 &&
+  listSiteSetups(setup).every(each => countUnplacedNodes(each) === 0)
 
 export function auditSite(setup: Setup, site: string, onProgress?: (share: number) => void): ZoneReport {
   return describeSite(judgeSite(setup, site, onProgress), setup.answers.siteLabel ?? ZONE_LABEL)

@@ -1,5 +1,5 @@
 /** `sim audit`: reads a kubectl dump and returns a report on the loss of each site. `sim/cli.ts` does the I/O. */
-import { auditCluster } from './audit.ts'
+import { auditCluster, canClearCluster } from './audit.ts'
 import { toPlainText } from './input/objects.ts'
 import { isEtcdAssumed, isLoadBalancerAssumed, isWitnessAssumed } from './model/infrastructure.ts'
 import { InputError } from './model/limits.ts'
@@ -34,7 +34,7 @@ interface Flags {
 
 const ACKNOWLEDGEMENT_PATTERN = new RegExp(`^(api|[^@=/]+/[^@=]+)(?:@([^=]+))?(?:=(${OUTCOMES.join('|')}))?$`)
 
-/** `passes` is true if the input is complete and every listed finding, if any, is acknowledged. */
+/** `passes` is true if each listed finding, and each namespace or kind that the input lacks, is acknowledged. */
 export async function runAudit(files: readonly DumpFile[], flags: Flags) {
   const cluster = await readCluster(files)
   const namespaces = splitList(flags.namespace)
@@ -46,7 +46,13 @@ export async function runAudit(files: readonly DumpFile[], flags: Flags) {
   const report = keepNamespaces(auditCluster(setup), namespaces)
   const findings = listUnacknowledged(report, acknowledgements)
   const unacknowledged = findings.map(({ name, site, outcome }) => `${name}@${site}=${outcome}`)
-  const passes = report.isComplete && unacknowledged.length === 0
+  const isAcknowledged = (name: string) => acknowledgements.some(each => each.name === `export/${name}`)
+  const isDumpAccepted =
+    canClearCluster(setup) &&
+    Object.values(report.missing ?? {})
+      .flat()
+      .every(isAcknowledged)
+  const passes = isDumpAccepted && unacknowledged.length === 0
   if (flags.json) return { passes, output: `${JSON.stringify({ ...report, unacknowledged })}\n` }
   const remainder =
     acknowledgements.length > 0 ? `\nConstats non acquittés : ${unacknowledged.join(', ') || 'aucun'}.\n` : ''
@@ -80,12 +86,6 @@ function listHints(setup: Setup, { zones, storageClasses }: Report): string[] {
     ),
     isLoadBalancerAssumed(setup) && 'Le load balancer de l’API : --load-balancer redundant|SITE',
     isWitnessAssumed(setup) && 'Le témoin du stockage : --witness elsewhere|SITE',
-    cluster.workloads.some(each => each.lacksConfigMaps) &&
-      'Les adresses écrites dans des ConfigMaps : exportez aussi configmaps',
-    cluster.workloads.some(
-      ({ traits, links }) =>
-        traits['cnpg.io/poolerName'] && links?.some(link => link.followsReplicas && !link.isCertain),
-    ) && 'Le type des poolers : exportez aussi poolers.postgresql.cnpg.io',
     ...openClasses.map(name => `Le stockage ${name} : --storage-class CLASSE=redundant|SITE`),
     cluster.workloads.some(({ membership }) => membership?.product.name === 'Longhorn') &&
       'Longhorn : exportez aussi replicas.longhorn.io et settings.longhorn.io',

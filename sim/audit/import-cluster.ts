@@ -4,9 +4,9 @@
  */
 import { sumBy } from 'es-toolkit/math'
 import { relateWorkloads } from './graph/graph.ts'
+import { findMissing } from './graph/missing.ts'
 import type { Dump } from './input/dump.ts'
 import { listAbsentServices } from './input/locator.ts'
-import type { Pod } from './input/objects.ts'
 import { checkCount, LIMITS } from './model/limits.ts'
 import type { Cluster } from './model/types.ts'
 import { matches, NODE_HELPERS } from './products/traits.ts'
@@ -55,21 +55,6 @@ export function importCluster(dump: Dump): Cluster {
     absentNodes: [...new Set(strays.map(pod => pod.spec.nodeName))],
     lacksControlPlane: strays.some(pod => isSystemStaticPod(pod) && COMPONENT_PATTERN.test(staticPodName(pod))),
     hasPods: pods.length > 0,
-    gap: findGap(dump, pods),
+    missing: findMissing(dump, workloads),
   }
-}
-
-/** Every cluster runs pods in a system namespace, and a bound volume's claim exists in some namespace. */
-function findGap(dump: Dump, pods: readonly Pod[]): Cluster['gap'] {
-  const namespaces = [...new Set(pods.map(pod => pod.metadata.namespace))]
-  if (namespaces.length === 1 && ['default', 'kube-system'].includes(namespaces[0])) return 'unscoped'
-  const hasSystemPods = namespaces.some(namespace => /^(?:kube-system$|openshift-)/.test(namespace))
-  const lacksClaims = [...dump.PersistentVolume.values()].some(
-    ({ spec: { claimRef }, status }) =>
-      status.phase === 'Bound' &&
-      claimRef &&
-      !namespaces.includes(claimRef.namespace) &&
-      !dump.PersistentVolumeClaim.has(`${claimRef.namespace}/${claimRef.name}`),
-  )
-  return pods.length > 0 && (!hasSystemPods || lacksClaims) ? 'partial' : undefined
 }

@@ -19,7 +19,7 @@ interface SimulatedLoss extends Loss {
 }
 
 export function findLossFacts(setup: Setup, { site, api, blocked, results }: SimulatedLoss): SiteLoss {
-  const { nodes, workloads, gap, absentNodes } = setup.cluster
+  const { nodes, workloads, missing, absentNodes } = setup.cluster
   const [lostNodes, siteByNode] = [nodeNamesOn(setup, site), indexSites(setup)]
   const failover = failoverOf(setup, site)
   const assessVolume = createVolumeAssessor(setup, site)
@@ -74,7 +74,7 @@ export function findLossFacts(setup: Setup, { site, api, blocked, results }: Sim
       lostCalledNodes: [...new Set(calledNodes.filter(names => names.every(name => lostNodes.has(name))).flat())],
       mayLoseOtherMembers: mayLoseOtherMembers(workload, workloads, lostNodes),
       hasSeveralPrimaries: lostPods > 0 && hasSeveralPrimaries(workload, workloads),
-      mayLackRoom: gap !== undefined && kind !== 'Job' && lostPods === pods.length,
+      mayLackRoom: Boolean(missing?.namespaces.length) && kind !== 'Job' && lostPods === pods.length,
     }
   }
 

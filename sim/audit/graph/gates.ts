@@ -37,8 +37,9 @@ export function findGates(inventory: Inventory, entries: ReadonlyMap<number, rea
     own
       .flatMap(({ gates }) => gates)
       .filter(gate => mayAuthenticate(position, gate))
-      .map(({ service, isCertain, mayBeAlias }) => ({
+      .map(({ service, isCertain, mayBeAlias, absentNamespace }) => ({
         mayBeAlias,
+        absentNamespace,
         backends: positionsOf(service),
         endpoints: [endpointsOf(inventory, service, positionsOf(service))],
         lacksService: !backends.has(service) && !hasAllEndpoints(dump),

@@ -65,6 +65,7 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
         hasUnplacedCall: own.model.kind !== 'pod' && hasUnplacedCall(each, inventory),
         publishesLostPods: withLostPods.has(i),
         hasUnseenRoutes: withUnseenRoutes.includes(i),
+        callsAbsentNamespace: calls.some(call => call.absentNamespace),
         callsUnknownHost: calls.some(call => call.mayBeAlias),
       },
       plugins: findPlugins(inventory, own),

@@ -11,7 +11,7 @@ import { anyTrait, INSTANCE, NAME } from '../products/products.ts'
 import { isDataStore, matches, PROXIES_OF_OTHER_ROUTES, PROXIES_WITH_OWN_ROUTES } from '../products/traits.ts'
 import { keepsLostPods, type ImportedWorkload, type Inventory } from './services.ts'
 
-const ROUTE_KINDS = ['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute', 'UDPRoute'] as const
+export const ROUTE_KINDS = ['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute', 'UDPRoute'] as const
 /** The protocols of the listeners to which each kind can attach. */
 const PROTOCOLS = { HTTPRoute: /HTTP|^$/, GRPCRoute: /HTTP|^$/, TLSRoute: /TLS/, TCPRoute: /TCP|TLS/, UDPRoute: /UDP/ }
 const ROUTER_LABEL = 'ingresscontroller.operator.openshift.io/deployment-ingresscontroller'

@@ -16,6 +16,8 @@ export interface NamedService extends ServiceAddress {
   readonly isMentioned?: boolean
   /** It is plainly a host, and the dump lacks it: an ExternalName of that name could lead to any Service. */
   readonly mayBeAlias?: boolean
+  /** Set if its address names a namespace of which the dump has no object. */
+  readonly absentNamespace?: string
   /** The position of the variable, the command line or the file that names it. */
   readonly setting: number
 }

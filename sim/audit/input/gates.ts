@@ -22,9 +22,14 @@ export function createGateFinder(dump: Dump, raw: RawObjects, locator: Locator) 
 
   function gatesAt(value: string, isAuthentication: boolean, namespace = ''): Gate[] {
     return findAddressesInFile(value).flatMap(address => {
-      const { service: internal, mayBeAlias } = locator.locate(address, namespace) ?? {}
+      const { service: internal, mayBeAlias, absentNamespace } = locator.locate(address, namespace) ?? {}
       const named = internal ? [internal] : isAuthentication ? locator.publishedAt(address.host) : []
-      return named.map(service => ({ service, mayBeAlias, isCertain: isAuthentication && named.length === 1 }))
+      return named.map(service => ({
+        service,
+        mayBeAlias,
+        absentNamespace: isAuthentication ? absentNamespace : undefined,
+        isCertain: isAuthentication && named.length === 1,
+      }))
     })
   }
 

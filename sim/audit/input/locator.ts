@@ -6,6 +6,7 @@ import { SERVICE_SUFFIX } from '../guesses/names.ts'
 import { LOCAL_HOST, NO_HOST } from '../guesses/settings.ts'
 import type { Address } from '../text/addresses.ts'
 import type { Dump, NamedService, ServiceAddress } from './dump.ts'
+import { listOccupiedNamespaces } from './namespaces.ts'
 import { keyIn } from './objects.ts'
 import { createResolver, indexPublicHosts } from './resolver.ts'
 
@@ -39,6 +40,7 @@ export interface Locator {
 export function createLocator(dump: Dump): Locator {
   const resolve = createResolver(dump)
   const namespaces = new Set([...dump.Pod.values()].map(pod => pod.metadata.namespace))
+  const occupied = listOccupiedNamespaces(dump)
   const names = new Set(listWorkloadNames(dump))
   const namesakeOf = (service: string) => stemsOf(service).find(stem => names.has(stem))
   const hasNamespace = (service: string) => namespaces.has(service.split('/')[0])
@@ -46,12 +48,21 @@ export function createLocator(dump: Dump): Locator {
   const isWhole = hasAllServices(dump)
   const isServiceIp = createRangeTest([...dump.Service.values()].map(({ spec }) => spec.clusterIP ?? ''))
   const publicHosts = indexPublicHosts(dump)
+  /** Without `.svc`, `db.shop` may be a public name, unless the dump lists the namespace `shop`. */
+  function findAbsentNamespace(host: string): string | undefined {
+    const [, name, suffix] = /\.([a-z\d-]+)(\.svc(?:\..*)?)$/.exec(host) ?? /^[^.]+\.([^.]+)$/.exec(host) ?? []
+    return name && (suffix || dump.Namespace.has(name)) && !occupied.has(name) && !LOCAL_HOST.test(host)
+      ? name
+      : undefined
+  }
   function locate(
     { host, isCertain, isExplicit }: Address,
     namespace: string,
   ): Omit<NamedService, 'setting'> | undefined {
     const found = resolve(host, namespace)
     if (found) return { ...found, isCertain }
+    const absentNamespace = isCertain ? findAbsentNamespace(host) : undefined
+    if (absentNamespace) return { service: `${absentNamespace}/*`, isCertain: false, absentNamespace }
     const isHost = isExplicit || host.includes('.svc')
     if (LOCAL_HOST.test(host) || NO_HOST.test(host) || (!isHost && hasEndpoints)) return undefined
     // The search domains of the nodes complete a short name that is no Service.

@@ -135,6 +135,8 @@ function createServiceFinder(dump: Dump, { locate, publishedAt }: Locator) {
         return published.length === 1 ? [{ service: published[0], isCertain: false, isMentioned: true, setting }] : []
       }
       const pod = dump.Pod.has(`${address.service.split('/')[0]}/${address.pod}`) ? address.pod : undefined
+      // A file may list addresses that the program never calls.
+      if (isMentioned && address.absentNamespace) return []
       return [{ ...address, pod, isCertain: address.isCertain && !isMentioned, isMentioned, setting }]
     }
     const settings = containers.flatMap(({ values, isInit, isRunning }) =>

@@ -72,6 +72,7 @@ export type Caveat =
   | 'lost-endpoints'
   | 'no-config'
   | 'no-service'
+  | 'no-namespace'
   | 'no-resource'
   | 'node-data'
   | 'capacity'

@@ -29,7 +29,7 @@ export function checkCount(
   count: number,
   limit: number,
   noun: string,
-  advice = 'Exportez un namespace à la fois, en remplaçant -A par -n NAMESPACE.',
+  advice = 'Exportez-le par parties, en remplaçant -A par -n NAMESPACE : chaque rapport nommera les namespaces qui lui manquent.',
 ): void {
   if (count > limit) throw new InputError(`Le cluster compte plus de ${limit} ${noun}. ${advice}`)
 }

@@ -104,6 +104,8 @@ export interface Link {
   readonly lacksService?: boolean
   /** The dump lacks its Service, which may be an ExternalName. */
   readonly mayBeAlias?: boolean
+  /** Set if its Service is in a namespace of which the dump has no object. */
+  readonly absentNamespace?: string
   /** It needs no DNS. */
   readonly isByIp?: boolean
   /** It leads to an agent of the network, which passes on its outages, and none of the doubts on its own pods. */
@@ -203,10 +205,18 @@ type LackSign =
   `lacks${'Pods' | 'Controller' | 'Volume' | 'LonghornPolicy' | 'ConfigMap' | 'Service'}` | 'hasUnreadField'
 type PlacementSign = 'hasOwnScheduler' | 'hasPodGates' | 'claimsDevices' | 'hasUnreadSelector' | 'hasOperator'
 type StartSign = 'hasMixedPods' | 'hasSurplusPods' | 'hasUnreadyPods' | 'neverPullsImage' | 'hasMissingConfig'
-type CallSign = 'hasUnplacedCall' | 'hasUnseenTarget' | 'publishesLostPods' | 'callsUnknownHost' | 'hasUnseenRoutes'
+type CallSign =
+  | 'hasUnplacedCall'
+  | 'hasUnseenTarget'
+  | 'publishesLostPods'
+  | `calls${'UnknownHost' | 'AbsentNamespace'}`
+  | 'hasUnseenRoutes'
 /** `hasMembers`: its pods may vote or copy each other, as they may if it `sharesNodeData`. */
 type DataSign =
   'hasMembers' | 'sharesNodeData' | `${'claims' | 'mounts'}NodeFolder` | 'restartsEmpty' | 'hasScratchData'
+
+/** What a dump refers to and lacks. `kinds` has the names that kubectl gives them. */
+export type Missing = Readonly<Record<'namespaces' | 'kinds', readonly string[]>>
 
 export interface Cluster {
   /** From the labels of its nodes, or else the name of the file. */
@@ -223,8 +233,7 @@ export interface Cluster {
   /** The Kubernetes version, such as 34 for 1.34. */
   readonly minorVersion?: number
   readonly hasPods: boolean
-  /** The dump leaves namespaces out. `unscoped`: it holds only `default` or `kube-system`, as when -A is forgotten. */
-  readonly gap?: 'partial' | 'unscoped'
+  readonly missing?: Missing
   readonly webhooks: readonly Webhook[]
   /** One link to each Service, which settings that the dump lacks may name. */
   readonly services: readonly Link[]
@@ -347,8 +356,9 @@ export interface Report {
   readonly namespaces?: readonly string[]
   /** No site has a finding: see `listFindings`. It says nothing of what is `unseen`. */
   readonly survives: boolean
-  /** False if the input lacks pods, nodes, Services, sites or namespaces, so that no result could clear the cluster. */
+  /** False if the input lacks nodes, sites, namespaces or a kind of object, so that no result could clear the cluster. */
   readonly isComplete: boolean
+  readonly missing?: Missing
   /** Set if pods run on nodes that the input lacks. */
   readonly absentNodes?: readonly string[]
   /** The workloads that lack pods before any loss. Those that have none are in no application. */

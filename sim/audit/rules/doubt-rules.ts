@@ -59,6 +59,7 @@ export const DOUBT_RULES: readonly DoubtRule[] = [
   { caveat: 'lost-endpoints', about: 'service', when: f => f.losesPods && f.signs.publishesLostPods },
   { caveat: 'no-config', about: 'service', when: f => f.losesPods && f.signs.lacksConfigMap && restsOnSettings(f) },
   { caveat: 'no-service', about: 'service', when: f => f.mayReachLostPods },
+  { caveat: 'no-namespace', about: 'service', when: f => f.signs.callsAbsentNamespace },
   { caveat: 'node-address', about: 'service', when: f => f.lostCalledNodes.length > 0 },
   { caveat: 'proxy', about: 'service', when: f => f.signs.hasUnseenTarget },
   { caveat: 'moved-volume', about: 'new-pods', when: f => f.needsNewPods && f.movesPinnedVolume },

@@ -145,8 +145,14 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
     short: 'selon un Service absent de l’export',
     text: 'Une adresse nomme un Service que l’export n’a pas, et qui peut mener à des pods perdus.',
   },
+  'no-namespace': {
+    check:
+      'Refaites l’export pour tous les namespaces. Si le doute reste, cherchez l’adresse périmée dans ses réglages.',
+    short: 'selon un namespace absent de l’export',
+    text: 'Elle appelle un Service d’un namespace dont l’export n’a aucun objet.',
+  },
   'no-resource': {
-    check: 'Refaites l’export avec les objets de ses opérateurs, que nomment les notes du rapport.',
+    check: 'Refaites l’export avec les objets de ses opérateurs, que nomme la première ligne du rapport.',
     short: 'selon les réglages de son opérateur',
     text: 'L’objet qui porte ses réglages de réplication manque dans l’export.',
   },

@@ -4,7 +4,7 @@ import { ZONE_LABEL } from '../../worlds/platform/kubernetes/node-spec.ts'
 import { groupBy } from '../model/group-by.ts'
 import { failoverOf, isEtcdAssumed, isLoadBalancerAssumed, witnessSite } from '../model/infrastructure.ts'
 import { countUnplacedNodes, listSites, nodeNamesOn } from '../model/sites.ts'
-import type { Setup, Signs, ZoneReport } from '../model/types.ts'
+import type { Setup, ZoneReport } from '../model/types.ts'
 import { qualifiedName } from '../model/workload-id.ts'
 import { LONGHORN_DRIVER } from '../products/products.ts'
 import { productOf } from '../products/traits.ts'
@@ -18,14 +18,14 @@ const UNNAMED_PRODUCT_ASSUMPTIONS = [CAVEATS.quorum.assumption, CAVEATS['default
 
 /** The limits that stand beside the headline. @param openClasses the storage classes whose survival is unknown */
 export function listUnseen({ cluster }: Setup, openClasses: readonly string[]): string[] {
-  const { workloads, hasPods, hasServices, gap } = cluster
+  const { workloads, hasPods, hasServices, missing } = cluster
   if (!hasPods) return ['les applications']
   const hasUnroutedIngress = workloads.some(({ role }) => role === 'ingress') && !workloads.some(each => each.entries)
   const hiddenSources = workloads.some(each => each.lacksConfigMaps)
     ? 'des ConfigMaps ou des Secrets'
     : 'des Secrets ou des images'
   const candidates = [
-    gap && 'les namespaces absents de l’export',
+    missing?.namespaces.length && 'les namespaces absents de l’export',
     openClasses.length > 0 && `où le stockage garde ses données (${openClasses.join(', ')})`,
     hasServices ? `les dépendances écrites dans ${hiddenSources}` : 'les dépendances entre applications',
     hasUnroutedIngress && 'ce que publie chaque ingress',
@@ -43,7 +43,6 @@ export function listUnseen({ cluster }: Setup, openClasses: readonly string[]): 
 export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]): string[] {
   const [setup] = setups
   const { cluster, answers } = setup
-  const someWorkloadHas = (sign: keyof Signs) => cluster.workloads.some(workload => workload.signs[sign])
   const unplacedNodeCount = Math.max(...setups.map(countUnplacedNodes))
   const { skippedFiles = [] } = cluster
   const assuming = zones.flatMap(zone => zone.applications.filter(line => line.assumption))
@@ -64,7 +63,6 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
     .sort((a, b) => Number(b.role === 'application') - Number(a.role === 'application'))
   const unreadyNodeCount = cluster.nodes.filter(node => !node.ready).length
   const emptySites = listSites(setup).filter(site => nodeNamesOn(setup, site).size === 0)
-  const absentResources = [...new Set(cluster.workloads.flatMap(each => each.absentResource ?? []))]
   const witness = witnessSite(setup)
   const notes = [
     unplacedNodeCount &&
@@ -78,14 +76,11 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
     emptySites.length && `Aucun nœud sur ${emptySites.join(', ')} : vérifiez qu’il s’agit bien d’un site distinct.`,
     !cluster.hasPods &&
       'L’export ne contient aucun pod : seul le control plane est évalué. Exportez aussi les pods de tous les namespaces.',
-    cluster.gap &&
-      'L’export est partiel : il y manque des namespaces, donc des pods. Refaites-le pour tous les namespaces.',
     withUnreadSettings.length &&
       `L’export n’a pas les ConfigMaps de ${shortListText(withUnreadSettings.map(qualifiedName), MAX_WORKLOAD_NAMES)} : une dépendance qui y est écrite n’est pas vue. Exportez aussi configmaps.`,
     cluster.absentServices.length &&
-      `L’export est incomplet : il a les Endpoints de ${shortListText(cluster.absentServices, MAX_WORKLOAD_NAMES)}, sans Service. Exportez aussi services.`,
-    absentResources.length && `Des réglages de réplication manquent : exportez aussi ${listText(absentResources)}.`,
-    cluster.hasPods && !cluster.gap && 'Hypothèse : l’export couvre tous les namespaces.',
+      `L’export a les Endpoints de ${shortListText(cluster.absentServices, MAX_WORKLOAD_NAMES)}, sans Service. Exportez aussi services.`,
+    cluster.hasPods && !cluster.missing && 'Hypothèse : l’export couvre tous les namespaces.',
     isLoadBalancerAssumed(setup) && 'Hypothèse : le load balancer de l’API survit à la perte de chaque site.',
     hasLonghornVolumes &&
       'L’export ne situe pas les copies des volumes de Longhorn : exportez aussi replicas.longhorn.io.',
@@ -93,9 +88,6 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
       `${plural(skippedFiles.length, 'fichier ignoré', 'fichiers ignorés')}, sans rapport avec un export : ${skippedFiles.slice(0, MAX_FILE_NAMES).join(', ')}${skippedFiles.length > MAX_FILE_NAMES ? '…' : '.'}`,
     ...assumptions,
     answeredClasses.length && `Selon vos réponses, le stockage ${listText(answeredClasses)}.`,
-    someWorkloadHas('lacksController') &&
-      'Des contrôleurs manquent dans l’export : leurs applications sont déduites des pods.',
-    someWorkloadHas('lacksVolume') && 'Des volumes manquent dans l’export : leurs applications ne sont pas évaluées.',
     isEtcdAssumed(setup) && 'Hypothèse : etcd tourne sur les nœuds du control plane.',
     answers.storageSurvives && 'Selon votre réponse, le stockage partagé survit à la perte de chaque site.',
     failoverOf(setup) !== 'none' &&

@@ -13,8 +13,8 @@ import { OUTCOME_LABELS } from './text.ts'
 const REPORT_FIELDS: Record<keyof Report | 'unacknowledged', string> = {
   clusterName: 'le nom du cluster',
   namespaces: 'ceux de `--namespace`',
-  isComplete:
-    'faux s’il manque les pods, des nœuds, un Service qui a des Endpoints, le site d’un nœud ou l’option `-A`',
+  isComplete: 'faux s’il manque des nœuds, le site d’un nœud, les pods, un namespace ou un type d’objet',
+  missing: 'les `namespaces` et les types (`kinds`) à ajouter à l’export, s’il y en a',
   absentNodes: 'les nœuds qui portent des pods et manquent dans l’export, s’il y en a',
   survives: 'vrai si l’export est complet et sans constat',
   zones:

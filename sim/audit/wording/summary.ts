@@ -3,7 +3,7 @@ import { lowerFirst } from 'es-toolkit/string'
 import { plural } from '../../kernel/plural.ts'
 import { groupBy } from '../model/group-by.ts'
 import { isSafe, isStopped, OUTCOMES } from '../model/outcomes.ts'
-import type { ApplicationReport, Outcome, Report, WorkloadId, ZoneReport } from '../model/types.ts'
+import type { ApplicationReport, Missing, Outcome, Report, WorkloadId, ZoneReport } from '../model/types.ts'
 import { keyOf } from '../model/workload-id.ts'
 import { isProminent, listCells, type Cell } from './table.ts'
 import { isDoubtful, isReducedAtWorst, listText, OUTCOME_LABELS, shortListText } from './text.ts'
@@ -12,6 +12,7 @@ import { isWitnessShared, needsWitness, onlyAwaitsWitness } from './witness.ts'
 const MAX_CAUSES_NAMED = 3
 const MAX_SITES_NAMED = 3
 const MAX_NODES_NAMED = 6
+const MAX_NAMESPACES_NAMED = 12
 const WITNESS_CONDITION = 'si le témoin du stockage est sur un troisième site'
 const SHARED_CONDITION = `Tout ce qui suit ne vaut que ${WITNESS_CONDITION}. S’il tombe avec un site, aucune VM ne redémarre.`
 export const DUMP_REMINDER =
@@ -78,8 +79,23 @@ function compareZones(a: ZoneReport, b: ZoneReport): number {
   )
 }
 
+/** What the dump lacks, then what each site takes with it. */
+export const listHeadlines = (report: Report): string[] => [
+  ...(report.missing ? [missingText(report.missing)] : []),
+  ...listSiteHeadlines(report),
+]
+
+function missingText({ namespaces, kinds }: Missing): string {
+  const names = shortListText(namespaces, MAX_NAMESPACES_NAMED)
+  const additions = [
+    namespaces.length > 0 && `${namespaces.length > 1 ? 'les namespaces' : 'le namespace'} ${names}`,
+    kinds.length > 0 && `${kinds.length > 1 ? 'les types' : 'le type'} ${listText(kinds)}`,
+  ]
+  return `L’export est incomplet : ajoutez-y ${additions.filter(Boolean).join(', ainsi que ')}.`
+}
+
 /** One sentence for each site, worst first. Sites with the same findings share theirs, as all do a shared condition. */
-export function listHeadlines(report: Report): string[] {
+function listSiteHeadlines(report: Report): string[] {
   const { zones, isComplete } = report
   if (zones.length === 0) return ['Aucun site n’est connu : rien n’a été évalué.']
   if (report.absentNodes) return [absentNodesText(report.absentNodes)]
@@ -99,8 +115,15 @@ const absentNodesText = (names: readonly string[]) =>
 
 export const hasStop = (zone: ZoneReport) => zone.api === 'down' || zone.applications.some(isStopped)
 
-/** The worst finding of the whole report, in one short sentence. */
+/** The worst finding of the whole report, in one short sentence. An incomplete dump says so first, and is never safe. */
 export function overallVerdict(report: Report): ShortVerdict {
+  const verdict = findWorstVerdict(report)
+  if (!report.missing) return verdict
+  const outcome = isSafe(verdict) ? 'conditional' : verdict.outcome
+  return { outcome, summary: `${missingText(report.missing)} En l’état, ${lowerFirst(verdict.summary)}` }
+}
+
+function findWorstVerdict(report: Report): ShortVerdict {
   const { zones, isComplete } = report
   if (zones.length === 0)
     return { outcome: 'unknown', summary: 'Aucun site n’est connu : indiquez celui de chaque nœud.' }
@@ -123,7 +146,7 @@ export function overallVerdict(report: Report): ShortVerdict {
   }
   if (cells.some(isDoubtful)) return { outcome: 'conditional', summary: `${noStop}, sous condition.` }
   if (countCells(cells, 'degraded') > 0) return { outcome: 'degraded', summary: `${noStop}, mais un service réduit.` }
-  if (hasApplications && !isComplete)
+  if (hasApplications && !isComplete && !report.missing)
     return { outcome: 'conditional', summary: `${noStop}, mais l’export est incomplet.` }
   return { outcome: hasOutages ? 'recovers' : 'serving', summary: `${noStop}, quel que soit le site perdu.` }
 }

@@ -20,13 +20,15 @@ type NamedDump = readonly [name: string, items: Item[]]
 
 const ANSWERS = { etcd: 'stacked', loadBalancer: 'redundant', storageSurvives: true } as const
 
-/** Whether each application is safe without each site. Empty if the dump is not called complete. */
+/** Whether each application is safe without each site. Empty if the dump lacks nodes, or Services that have Endpoints. */
 export function verdictsOf(items: object[]): Map<string, boolean> {
-  const { isComplete, zones } = auditCluster(setupOf(items, ANSWERS))
+  const setup = setupOf(items, ANSWERS)
+  const { zones } = auditCluster(setup)
+  const { absentNodes, absentServices } = setup.cluster
   const lines = zones.flatMap(({ zone, applications }) =>
     applications.map(line => [`${line.namespace}/${line.name} without ${zone}`, isSafe(line)] as const),
   )
-  return new Map(isComplete ? lines : [])
+  return new Map(absentNodes.length + absentServices.length === 0 ? lines : [])
 }
 
 export function listGreener(items: Item[], removals: Iterable<Item>): string[] {
@@ -54,7 +56,7 @@ export function listReferenced(items: readonly Item[]): Item[] {
 }
 
 export const CASE_DUMPS = Object.entries(CASES).flatMap(([name, { check, items }]): NamedDump[] =>
-  check.incomplete ? [] : [[name, items]],
+  check.incomplete && !check.outcomes ? [] : [[name, items]],
 )
 export const REPORTED_DUMPS = Object.entries(readArchive('reported-cases') as Record<string, { items: Item[] }>).map(
   ([name, { items }]): NamedDump => [name, items],
