@@ -26,6 +26,7 @@ import { groupApplications, podsOf } from './rules/members.ts'
 import { followLinks } from './rules/propagation.ts'
 import { findStorageOutages } from './rules/storage-outages.ts'
 import { listStartLinks, settleWaits, type Waits } from './rules/waits.ts'
+import { checkWayIn } from './rules/way-in.ts'
 import { judgeWorkload } from './rules/workload-rules.ts'
 import { searchOrders } from './simulation/search.ts'
 import { restartSecondsOf } from './simulation/site-loss.ts'
@@ -83,7 +84,9 @@ function judgeLoss(setup: Setup, site: string, onProgress?: (share: number) => v
     const { applications, ...rest } = judgeApplications(facts, waits, siteFactsOf)
     return { ...rest, ...followLinks(applications, { ...rest.site, lostDns, services }) }
   })
-  const applications = settled.applications.flatMap(each => addRoles(each, facts.interrupted, settled))
+  const applications = settled.applications.flatMap(each =>
+    addRoles(checkWayIn(each, settled.site), facts.interrupted, settled),
+  )
   return { site: settled.site, api, applications: applications.sort((a, b) => rankOf(a.verdict) - rankOf(b.verdict)) }
 }
 

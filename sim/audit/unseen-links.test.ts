@@ -76,7 +76,7 @@ describe('a store in another namespace', () => {
 
 describe('a Service without a selector', () => {
   const [set, pod, ...volume] = statefulSet('db', 'a', 'acme')
-  const db = [set, extend(pod, 'status', { podIP: '203.0.113.7' }), ...volume]
+  const db = [set, extend(pod, 'status', { podIP: '203.0.113.7', podIPs: [{ ip: '2001:db8::7' }] }), ...volume]
   const objects = [...calling({ DB_HOST: 'orders' }), service('orders', {})]
   const byIp = (ip: string) => ({ ...endpoints('orders', []), subsets: [{ addresses: [{ ip }] }] })
   const slice = {
@@ -89,6 +89,7 @@ describe('a Service without a selector', () => {
     ['a pod', 'down', endpoints('orders', ['db-0'])],
     ['the address of a pod', 'down', byIp('203.0.113.7')],
     ['that address in an EndpointSlice', 'down', slice],
+    ['its second address', 'down', { ...slice, endpoints: [{ addresses: ['2001:db8::7'] }] }],
     ['a lost node', 'conditional', byIp('192.0.2.1')],
     ['a node that is left', 'serving', byIp('192.0.2.2')],
     ['an outside server', 'serving', byIp('198.51.100.1')],
@@ -211,7 +212,7 @@ describe('the address of a LoadBalancer', () => {
     ],
     ['another class', 'serving', [web({ loadBalancerClass: 'example.org/lb' }), speakers('a', PINNED_TO_A)]],
     ['speakers everywhere', 'serving', [web(), speakers('abc')]],
-    ['an advertisement from the lost site', 'conditional', [web(), speakers('abc'), from('A')]],
+    ['an advertisement from the lost site', 'down', [web(), speakers('abc'), from('A')]],
     ['one from each of two sites', 'serving', [web(), speakers('abc'), from('A'), from('B')]],
   ])('with %s gives "%s"', (_, outcome, objects) => {
     expect(outcomeOfWeb(...objects)).toBe(outcome)

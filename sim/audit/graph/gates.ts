@@ -1,5 +1,6 @@
 /** Finds what stands between a proxy and the workloads that it publishes: the services that authenticate a request. */
 import type { Gate } from '../input/dump.ts'
+import { unknownFieldsOf } from '../input/known-fields.ts'
 import { hasAllEndpoints } from '../input/locator.ts'
 import { groupBy } from '../model/group-by.ts'
 import type { Link } from '../model/types.ts'
@@ -8,8 +9,8 @@ import { createCandidateFinder } from './absent-services.ts'
 import { endpointsOf } from './routes.ts'
 import type { Inventory } from './services.ts'
 
-/** What the routes of each workload call before they pass it a request, by position. */
-export function findGates(inventory: Inventory, entries: ReadonlyMap<number, readonly Link[]>): Map<number, Link[]> {
+/** By position, what the routes of each workload call before they pass it a request, and their unknown fields. */
+export function findGates(inventory: Inventory, entries: ReadonlyMap<number, readonly Link[]>) {
   const { dump, imported, workloads, backends } = inventory
   const candidatesOf = createCandidateFinder(inventory)
   const positionsOf = (service: string) => backends.get(service) ?? candidatesOf(service).flat()
@@ -36,7 +37,7 @@ export function findGates(inventory: Inventory, entries: ReadonlyMap<number, rea
   const linksOf = (position: number, own: typeof routes): Link[] =>
     own
       .flatMap(({ gates }) => gates)
-      .filter(gate => mayAuthenticate(position, gate))
+      .filter(gate => !gate.unknownField && mayAuthenticate(position, gate))
       .map(({ service, isCertain, mayBeAlias, absentNamespace }) => ({
         mayBeAlias,
         absentNamespace,
@@ -50,7 +51,13 @@ export function findGates(inventory: Inventory, entries: ReadonlyMap<number, rea
           own.some(({ isKnown }) => isKnown) &&
           own.every(({ gates }) => gates.some(gate => gate.service === service)),
       }))
-  return new Map(
-    [...groupBy(routes, route => route.position)].map(([position, own]) => [position, linksOf(position, own)]),
-  )
+  const byPosition = groupBy(routes, route => route.position)
+  const unreadServices = [...backends.keys()].filter(key => unknownFieldsOf(dump, 'Service', key).length > 0)
+  const unknownFieldsAt = (position: number) => [
+    ...(byPosition.get(position) ?? []).flatMap(({ gates }) => gates.flatMap(gate => gate.unknownField ?? [])),
+    ...unreadServices.flatMap(key =>
+      positionsOf(key).includes(position) ? unknownFieldsOf(dump, 'Service', key) : [],
+    ),
+  ]
+  return { gates: new Map([...byPosition].map(([i, own]) => [i, linksOf(i, own)])), unknownFieldsAt }
 }

@@ -2,7 +2,7 @@
 import { CONTROLLER_NAME, PROXY_NAME } from '../guesses/names.ts'
 import type { Dump } from '../input/dump.ts'
 import { hasAllEndpoints } from '../input/locator.ts'
-import type { ClusterNode, Link } from '../model/types.ts'
+import type { ClusterNode, Link, Restriction } from '../model/types.ts'
 import { restartsEmpty } from '../products/databases.ts'
 import { anyTrait, COMPONENT } from '../products/products.ts'
 import { API_CLIENTS, isDataStore, matches, mayBePublished, mayHoldData, roleOf } from '../products/traits.ts'
@@ -12,7 +12,7 @@ import { findGates } from './gates.ts'
 import { findApplications } from './installations.ts'
 import { findOperators, findSelections, indexLeaders } from './leaders.ts'
 import { findLinks } from './links.ts'
-import { findAnnouncers, findEntryNodes, findNodeLinks, findPodNetworkLinks } from './network.ts'
+import { findAnnouncers, findEntryNodes, findNodeLinks, findPodNetworkLinks, type Announcer } from './network.ts'
 import { findAbsentResource, gatherProductSettings, isAsynchronous } from './product-settings.ts'
 import { findProof } from './proof.ts'
 import { findEntries } from './routes.ts'
@@ -31,7 +31,7 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
   const selections = findSelections(inventory)
   const leaders = indexLeaders(selections)
   const { entries, possibleEntries, unseenEntries, withLostPods, withUnseenRoutes } = findEntries(inventory)
-  const gates = findGates(inventory, entries)
+  const { gates, unknownFieldsAt } = findGates(inventory, entries)
   const { links, startLinks, services, mayLackService, hasUnseenTarget } = findLinks(inventory, selections, entries)
   const driverLinks = findDriverLinks(inventory)
   const networkLinks = findPodNetworkLinks(inventory, links)
@@ -53,6 +53,7 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
     const mayServe = exposed.has(i) || mayLackService.has(i) || each.controller?.spec.serviceName !== undefined
     const calls = [...settings.flatMap(source => source.services), ...(gates.get(i) ?? [])]
     const onNodes = findNodeLinks(inventory, each)
+    const ownAnnouncers = listAnnouncers(i, entries.get(i) ?? [], announcers)
     const workload = {
       ...own,
       pods: own.pods.map(pod => ({ ...pod, ...leaders.get(`${namespace}/${pod.name}`) })),
@@ -79,10 +80,11 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
       entries: entries.get(i),
       gates: [
         ...(gates.get(i) ?? []),
-        ...listAnnouncers(i, entries.get(i) ?? [], announcers),
+        ...ownAnnouncers,
         ...(entries.has(i) ? [] : (possibleEntries.get(i) ?? [])),
         ...(mayHaveUnseenRoute ? unseenEntries : []),
       ],
+      restrictions: listRestrictions(ownAnnouncers, unknownFieldsAt(i)),
       lacksConfigMaps: hasSetting(each, 'lacksConfigMaps'),
       absentResource: findAbsentResource(dump, each),
       isUnexposed,
@@ -105,11 +107,20 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
 }
 
 /** What announces a workload's own address, or those of its proxies. With another way in, that is only a doubt. */
-function listAnnouncers(position: number, entries: readonly Link[], announcers: ReadonlyMap<number, Link[]>): Link[] {
+function listAnnouncers(position: number, entries: readonly Link[], announcers: ReadonlyMap<number, Announcer[]>) {
   const ofProxies = entries.map(({ backends }) => backends.flatMap(i => announcers.get(i) ?? []))
   const links = [...new Set([...(announcers.get(position) ?? []), ...ofProxies.flat()])]
   const isOnlyWay = entries.every((entry, i) => entry.isCertain && ofProxies[i].length > 0)
   return links.map(link => ({ ...link, isCertain: link.isCertain && isOnlyWay }))
+}
+
+/** If a workload has several addresses, its clients may use another one. */
+function listRestrictions(announcers: readonly Announcer[], unknownFields: readonly string[]): Restriction[] {
+  const isOnlyWay = announcers.length === 1 && announcers[0].isCertain
+  return [
+    ...announcers.flatMap(each => each.restrictions).map(each => ({ ...each, isCertain: each.isCertain && isOnlyWay })),
+    ...(unknownFields.length > 0 ? [{ sources: unknownFields, isCertain: false }] : []),
+  ]
 }
 
 /** Gives each workload its application and its role, on which links depend. */

@@ -24,6 +24,8 @@ export function indexListedEndpoints(dump: Dump): Map<string, Listed> {
     ({ status }) => status.phase !== 'Succeeded' && status.phase !== 'Failed',
   )
   const podsByIp = groupBy(running, ({ spec, status }) => (spec.hostNetwork ? spec.nodeName : status.podIP))
+  // A dual-stack pod has a second address.
+  for (const pod of running) for (const { ip } of pod.spec.hostNetwork ? [] : pod.status.podIPs) podsByIp.set(ip, [pod])
   const listed = new Map<string, Listed>()
   for (const [key, { metadata }] of services) {
     const groups = [...(dump.Endpoints.get(key)?.subsets ?? []), ...(slices.get(key) ?? [])]

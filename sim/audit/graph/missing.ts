@@ -5,10 +5,11 @@
 import { uniq } from 'es-toolkit/array'
 import type { Dump } from '../input/dump.ts'
 import { listAbsentServices } from '../input/locator.ts'
+import { POOL_ANNOTATIONS } from '../input/network-objects.ts'
 import { listEmptyNamespaces, listOccupiedNamespaces } from '../input/namespaces.ts'
+import { listTraefikRules, ROUTE_KINDS } from '../input/route-rules.ts'
 import type { Missing, Workload } from '../model/types.ts'
 import { matches, PROXIES_OF_OTHER_ROUTES, PROXIES_WITH_OWN_ROUTES } from '../products/traits.ts'
-import { ROUTE_KINDS } from './routes.ts'
 
 export function findMissing(dump: Dump, workloads: readonly Workload[]): Missing | undefined {
   // A list of nodes is a whole input for the audit of the API.
@@ -64,6 +65,9 @@ function listMissingKinds(dump: Dump, workloads: readonly Workload[]): string[] 
     Boolean(selector?.matchExpressions?.length || Object.keys(selector?.matchLabels ?? {}).length),
   )
   const hasUnsureProxy = workloads.some(({ entries }) => entries?.some(link => !link.isCertain))
+  const advertisements = [...dump.L2Advertisement.values(), ...dump.BGPAdvertisement.values()]
+  const hasPools =
+    dump.IPAddressPool.size > 0 || some(dump.Service, ({ metadata }) => metadata.annotations?.[POOL_ANNOTATIONS[0]])
   const isMissing = {
     'namespaces': dump.Namespace.size === 0 && selectsNamespaces,
     'pods': dump.Pod.size === 0,
@@ -87,6 +91,12 @@ function listMissingKinds(dump: Dump, workloads: readonly Workload[]): string[] 
       routes.length === 0 && some(dump.Gateway, ({ status }) => status.listeners.some(each => each.attachedRoutes > 0)),
     'middlewares.traefik.io':
       dump.Middleware.size === 0 && dump.gatedRoutes.some(({ gates }) => gates.some(gate => gate.lacksMiddleware)),
+    'traefikservices.traefik.io':
+      dump.TraefikService.size === 0 && listTraefikRules(dump).some(rule => rule.lacksTraefikService),
+    'ipaddresspools.metallb.io':
+      dump.IPAddressPool.size === 0 && advertisements.some(({ spec }) => spec.ipAddressPoolSelectors.length > 0),
+    'l2advertisements.metallb.io': advertisements.length === 0 && hasPools,
+    'bgpadvertisements.metallb.io': advertisements.length === 0 && hasPools,
     'poolers.postgresql.cnpg.io':
       dump.Pooler.size === 0 && workloads.some(({ traits }) => traits['cnpg.io/poolerName']),
   }

@@ -1,41 +1,29 @@
 /** Finds the links of the network: to what announces an address, connects a new pod, or listens on a node. */
-import { matchesLabels, requirementsOf, toLabelMap } from '../../worlds/platform/kubernetes/selectors.ts'
-import type { ObjectOf } from '../input/objects.ts'
-import type { Link } from '../model/types.ts'
+import type { Link, Restriction } from '../model/types.ts'
 import { ANNOUNCERS, matches, NETWORK_AGENTS } from '../products/traits.ts'
 import { indexNodesByIp } from './listed-endpoints.ts'
+import { findRestrictions } from './metallb.ts'
 import type { ImportedWorkload, Inventory } from './services.ts'
 
-const POOL_ANNOTATION = 'metallb.io/ip-allocated-from-pool'
+/** What announces one address. */
+export interface Announcer extends Link {
+  readonly restrictions: readonly Restriction[]
+}
 
-/** By position, what announces the address by which a workload is reached from outside. */
-export function findAnnouncers({ dump, workloads, backends, where }: Inventory): Map<number, Link[]> {
-  const advertisements = [...dump.L2Advertisement.values(), ...dump.BGPAdvertisement.values()]
+/** By position, what announces each address by which a workload is reached from outside. */
+export function findAnnouncers(inventory: Inventory): Map<number, Announcer[]> {
+  const { dump, backends, where } = inventory
   const installed = ANNOUNCERS.map(each => ({ ...each, pods: where(({ traits }) => matches(each.of, traits)) })).filter(
     ({ pods }) => pods.length > 0,
   )
-
-  /** The names of the speakers that may announce it, if its advertisements choose among the nodes. */
-  function listAllowed({ metadata }: ObjectOf<'Service'>, speakers: readonly number[]): string[] | undefined {
-    const pool = metadata.annotations?.[POOL_ANNOTATION]
-    const own = advertisements.filter(
-      ({ spec }) => !pool || spec.ipAddressPools.length === 0 || spec.ipAddressPools.includes(pool),
-    )
-    if (own.length === 0 || own.some(({ spec }) => spec.nodeSelectors.length === 0)) return undefined
-    const selectors = own.flatMap(({ spec }) => spec.nodeSelectors).map(each => requirementsOf(each ?? {}))
-    const isAllowed = (node: string) =>
-      selectors.some(each => matchesLabels(each, toLabelMap(dump.Node.get(node)!.metadata.labels)))
-    return speakers.flatMap(i => workloads[i].pods.filter(pod => isAllowed(pod.node)).map(pod => pod.name))
-  }
-
-  const links = new Map<number, Link[]>()
+  const links = new Map<number, Announcer[]>()
   for (const [key, service] of dump.Service) {
     const { type, loadBalancerClass } = service.spec
     const candidates = installed.filter(each => !loadBalancerClass || loadBalancerClass.includes(each.name))
     if (type !== 'LoadBalancer' || candidates.length === 0) continue
     const [{ name, pods: speakers, hasOtherUse }] = candidates
-    const pods = name === 'metallb' ? listAllowed(service, speakers) : undefined
-    const link = { backends: speakers, pods, isCertain: !hasOtherUse, isNetwork: true }
+    const restrictions = name === 'metallb' ? findRestrictions(inventory, key, speakers) : []
+    const link = { backends: speakers, restrictions, isCertain: !hasOtherUse, isNetwork: true }
     for (const i of backends.get(key)!) links.set(i, [...(links.get(i) ?? []), link])
   }
   return links

@@ -5,13 +5,13 @@ import type { Dump } from '../input/dump.ts'
 import { hasAllEndpoints } from '../input/locator.ts'
 import type { ObjectOf } from '../input/objects.ts'
 import { createResolver } from '../input/resolver.ts'
+import { listTraefikRules, ROUTE_KINDS } from '../input/route-rules.ts'
 import { groupBy } from '../model/group-by.ts'
 import type { Link, Workload } from '../model/types.ts'
 import { anyTrait, INSTANCE, NAME } from '../products/products.ts'
 import { isDataStore, matches, PROXIES_OF_OTHER_ROUTES, PROXIES_WITH_OWN_ROUTES } from '../products/traits.ts'
 import { keepsLostPods, type ImportedWorkload, type Inventory } from './services.ts'
 
-export const ROUTE_KINDS = ['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute', 'UDPRoute'] as const
 /** The protocols of the listeners to which each kind can attach. */
 const PROTOCOLS = { HTTPRoute: /HTTP|^$/, GRPCRoute: /HTTP|^$/, TLSRoute: /TLS/, TCPRoute: /TCP|TLS/, UDPRoute: /UDP/ }
 const ROUTER_LABEL = 'ingresscontroller.operator.openshift.io/deployment-ingresscontroller'
@@ -137,11 +137,10 @@ export function findEntries(inventory: Inventory) {
     })
     publish(services, links)
   }
-  for (const { rules } of dump.IngressRoute.values())
-    publish(
-      rules.flatMap(rule => rule.services),
-      linksTo('traefik'),
-    )
+  for (const { services, lacksTraefikService } of listTraefikRules(dump)) {
+    if (lacksTraefikService) unseen.push(...linksTo('traefik'))
+    else publish(services, linksTo('traefik'))
+  }
   for (const { services, routers } of dump.Route.values()) {
     const own = proxiesWhere(({ traits }) => routers.includes(traits[ROUTER_LABEL]))
     publish(services, linksTo('router', own))

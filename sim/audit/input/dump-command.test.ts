@@ -22,6 +22,8 @@ const RESOURCES: Record<string, string> = {
   Route: 'routes.route.openshift.io',
   IngressRoute: 'ingressroutes.traefik.io',
   Middleware: 'middlewares.traefik.io',
+  TraefikService: 'traefikservices.traefik.io',
+  IPAddressPool: 'ipaddresspools.metallb.io',
   L2Advertisement: 'l2advertisements.metallb.io',
   BGPAdvertisement: 'bgpadvertisements.metallb.io',
   Replica: 'replicas.longhorn.io',

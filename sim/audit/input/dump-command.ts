@@ -8,8 +8,8 @@ const BUILT_IN =
 const OPTIONAL_RESOURCES = {
   gatewayApi: ['gateways.gateway.networking', ...['http', 'grpc', 'tls', 'tcp', 'udp'].map(p => `${p}routes.gateway`)],
   openShift: ['routes.route.openshift'],
-  traefik: ['ingressroutes.traefik', 'middlewares.traefik'],
-  metalLb: ['l2advertisements.metallb', 'bgpadvertisements.metallb'],
+  traefik: ['ingressroutes.traefik', 'middlewares.traefik', 'traefikservices.traefik'],
+  metalLb: ['ipaddresspools.metallb', 'l2advertisements.metallb', 'bgpadvertisements.metallb'],
   longhorn: ['replicas.longhorn', 'settings.longhorn'],
   postgreSql: ['clusters.postgresql.cnpg', 'poolers.postgresql.cnpg', 'postgresqls.acid', 'postgresclusters'],
   kafka: ['kafkas.kafka.strimzi', 'kafkatopics.kafka.strimzi'],

@@ -31,6 +31,8 @@ export interface StartService extends NamedService {
 export interface Gate extends Omit<NamedService, 'setting'> {
   /** It is only what a Middleware that the dump lacks could call. */
   readonly lacksMiddleware?: boolean
+  /** Set for a field that the audit does not know, and that may call anything. `service` is then empty. */
+  readonly unknownField?: string
 }
 
 /** An Ingress, or one rule of another kind of route. */
@@ -71,6 +73,8 @@ export interface PodSettings {
   /** Whether it was not exported or no longer exists, running pods still have its settings. */
   readonly usesAbsentConfigMap: boolean
   readonly hasScratchData: boolean
+  /** MetalLB's speaker announces even from the nodes that a label excludes from load balancers. */
+  readonly ignoresExclusionLabel: boolean
   readonly electsLeaderInApi: boolean
   /** Its command line says which objects of the API it reads, or how to reach them. */
   readonly readsApi: boolean
@@ -96,5 +100,7 @@ export type Dump = { readonly [K in Kind]: Map<string, ObjectOf<K>> } & {
   readonly resourceSettings: Map<string, ReplicationSetting[][]>
   /** The uid of each object that was read, if it has one, by `kind/namespace/name`. Pods are left out. */
   readonly uids: Map<string, unknown>
+  /** See `known-fields.ts`. By `kind/namespace/name`. */
+  readonly unknownFields: Map<string, string[]>
   readonly gatedRoutes: GatedRoute[]
 }

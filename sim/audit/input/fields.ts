@@ -38,13 +38,15 @@ export const metadata = object({
   ),
 })
 
-export const annotatedMetadata = <Name extends string>(annotation: Name) =>
-  object({
+export function annotatedMetadata<Name extends string>(...names: Name[]) {
+  const entries = Object.fromEntries(names.map(name => [name, optional(text)]))
+  return object({
     ...metadata.entries,
-    annotations: v.nullish(
-      object({ [annotation]: optional(text) } as Record<Name, v.OptionalSchema<typeof text, undefined>>),
-    ),
+    annotations: v.nullish(object(entries as Record<Name, v.OptionalSchema<typeof text, undefined>>)),
   })
+}
+
+export const reference = object({ namespace: optional(text), name: text })
 
 /** The `namespace/name` to which an object refers. */
 export const keyIn = (owner: { namespace: string }, { namespace, name }: { namespace?: string; name: string }) =>

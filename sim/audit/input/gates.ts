@@ -4,9 +4,12 @@ import { AUTHENTICATION_ANNOTATION, PASSIVE_ANNOTATION, PASSIVE_MIDDLEWARE } fro
 import { isDispensable } from '../text/addresses.ts'
 import { findAddressesInFile } from '../text/files.ts'
 import type { Dump, Gate, GatedRoute } from './dump.ts'
+import { unknownFieldsOf } from './known-fields.ts'
 import type { Locator } from './locator.ts'
-import { toMiddlewareKey } from './network-objects.ts'
+import { SERVICE_MIDDLEWARES } from './network-objects.ts'
 import { listOf, textsIn, type RawObjects } from './pod-spec.ts'
+import { listRouteRules } from './route-rules.ts'
+import { toMiddlewareKey } from './traefik-objects.ts'
 
 const MIDDLEWARE_ANNOTATION = /^traefik\.ingress\.kubernetes\.io\/router\.middlewares$/
 const MIDDLEWARE_OPTION = /entrypoints\.[\w-]+\.http\.middlewares[= ](\S+)/gi
@@ -14,33 +17,57 @@ const MIDDLEWARE_OPTION = /entrypoints\.[\w-]+\.http\.middlewares[= ](\S+)/gi
 const CONFIG_MAP_OPTION = /--(?:nginx-)?configmaps?[= ]([\w.-]+\/[\w.-]+)/
 const KUBERNETES_PROVIDER = '@kubernetescrd'
 
+/** `required`: a request fails if it does not answer. `possible`: it may be called. `internal`: the same, unless public. */
+type Need = 'required' | 'possible' | 'internal'
+
+const asProbable = (gate: Gate): Gate => ({ ...gate, isCertain: false })
+const toUnknownGate = (unknownField: string): Gate => ({ service: '', isCertain: false, unknownField })
+
 export function createGateFinder(dump: Dump, raw: RawObjects, locator: Locator) {
-  // Traefik joins the namespace and the name with a dash.
+  // Traefik joins the namespace and the name with a dash, or with an underscore under `safeNaming`.
   const middlewares = new Map(
-    [...raw.middlewares.keys()].map(key => [key.replace('/', '-') + KUBERNETES_PROVIDER, key]),
+    [...raw.middlewares.keys()].flatMap(key =>
+      [key.replace(/[/.]/g, '-'), key.replace('/', '-'), key.replace('/', '_')].map(name => [
+        name + KUBERNETES_PROVIDER,
+        key,
+      ]),
+    ),
   )
 
-  function gatesAt(value: string, isAuthentication: boolean, namespace = ''): Gate[] {
-    return findAddressesInFile(value).flatMap(address => {
+  function gatesAt(value: string, need: Need, namespace = ''): Gate[] {
+    const isRequired = need === 'required'
+    return findAddressesInFile(value).flatMap((address): Gate[] => {
       const { service: internal, mayBeAlias, absentNamespace } = locator.locate(address, namespace) ?? {}
-      const named = internal ? [internal] : isAuthentication ? locator.publishedAt(address.host) : []
-      return named.map(service => ({
-        service,
-        mayBeAlias,
-        absentNamespace: isAuthentication ? absentNamespace : undefined,
-        isCertain: isAuthentication && named.length === 1,
-      }))
+      if (internal)
+        return [{ service: internal, mayBeAlias, isCertain: isRequired, ...(isRequired && { absentNamespace }) }]
+      if (need === 'internal') return []
+      const named = locator.publishedAt(address.host)
+      const services = named.length > 0 ? named : locator.publishedUnder(address.host)
+      return services.map(service => ({ service, isCertain: isRequired && named.length === 1 }))
     })
   }
 
+  /** A short name is one of Traefik's own namespace, which may be any. Several servers stand in for each other. */
+  function gatesOfServers(addresses: readonly unknown[]): Gate[] {
+    const texts = addresses.filter(address => typeof address === 'string')
+    return texts.flatMap(address => {
+      const named = gatesAt(address, texts.length === 1 ? 'required' : 'possible')
+      const hosts = findAddressesInFile(address).map(({ host }) => host)
+      return named.length > 0 ? named : guessWhere((_, name) => hosts.includes(name))
+    })
+  }
+
+  const gatesOfList = (references = '') =>
+    references.split(',').flatMap(each => (each.trim() ? gatesOfMiddleware(each.trim()) : []))
+
   /** A proxy fails each request whose authentication service does not answer. Other settings only suggest a need. */
   function gatesOfAnnotation([name, value]: [string, string], host: string): Gate[] {
-    if (MIDDLEWARE_ANNOTATION.test(name)) return value.split(',').flatMap(each => gatesOfMiddleware(each.trim()))
+    if (MIDDLEWARE_ANNOTATION.test(name)) return gatesOfList(value)
     if (PASSIVE_ANNOTATION.test(name) || isDispensable(name)) return []
     // A proxy runs in another namespace, so a short name is not one of this Ingress's neighbours.
     return gatesAt(
       value.replaceAll(/\$(?:http_)?host\b/g, () => host),
-      AUTHENTICATION_ANNOTATION.test(name),
+      AUTHENTICATION_ANNOTATION.test(name) ? 'required' : 'internal',
     )
   }
 
@@ -49,16 +76,14 @@ export function createGateFinder(dump: Dump, raw: RawObjects, locator: Locator) 
     const key = middlewares.get(reference) ?? reference
     if (chain.includes(key)) return []
     if (!raw.middlewares.has(key)) return guessGates(key)
-    const { forwardAuth, chain: next, plugin } = raw.middlewares.get(key) ?? {}
+    const { forwardAuth, rateLimit, chain: next, plugin } = raw.middlewares.get(key) ?? {}
     const [namespace] = key.split('/')
-    const address = typeof forwardAuth?.address === 'string' ? forwardAuth.address : ''
-    const named = gatesAt(address, true)
     return [
-      // A short name is one of Traefik's own namespace, which may be any.
-      ...(named.length > 0
-        ? named
-        : findAddressesInFile(address).flatMap(({ host }) => guessWhere((_, name) => name === host))),
-      ...(plugin ? gatesAt(JSON.stringify(plugin), false, namespace) : []),
+      ...unknownFieldsOf(dump, 'Middleware', key).map(toUnknownGate),
+      ...gatesOfServers([forwardAuth?.address]),
+      // Traefik answers 500 while the Redis of a rate limit is down.
+      ...gatesOfServers(listOf(rateLimit?.redis?.endpoints)),
+      ...(plugin ? gatesAt(JSON.stringify(plugin), 'possible', namespace) : []),
       ...listOf(next?.middlewares).flatMap(each =>
         gatesOfMiddleware(toMiddlewareKey(String(each?.namespace ?? namespace), String(each?.name)), [...chain, key]),
       ),
@@ -74,7 +99,8 @@ export function createGateFinder(dump: Dump, raw: RawObjects, locator: Locator) 
   function guessGates(key: string): Gate[] {
     if (PASSIVE_MIDDLEWARE.test(key) && !AUTHENTICATION_SERVICE.test(key)) return []
     const isOwn = (namespace: string) =>
-      key.startsWith(`${namespace}/`) || (key.startsWith(`${namespace}-`) && key.endsWith(KUBERNETES_PROVIDER))
+      key.startsWith(`${namespace}/`) ||
+      ([...'-_'].some(sign => key.startsWith(namespace + sign)) && key.endsWith(KUBERNETES_PROVIDER))
     const gates = guessWhere((namespace, name) => isOwn(namespace) || AUTHENTICATION_SERVICE.test(name))
     return gates.map(gate => ({ ...gate, lacksMiddleware: true }))
   }
@@ -83,23 +109,24 @@ export function createGateFinder(dump: Dump, raw: RawObjects, locator: Locator) 
     const ingresses = [...raw.ingressAnnotations].map(([key, value]) => {
       const { hosts, services } = dump.Ingress.get(key)!
       const annotations = Object.entries(textsIn(value) ?? {})
+      const gates = [
+        ...unknownFieldsOf(dump, 'Ingress', key).map(toUnknownGate),
+        ...annotations.flatMap(each => gatesOfAnnotation(each, hosts.at(0) ?? '')),
+        ...services.flatMap(each => gatesOfList(dump.Service.get(each)?.metadata.annotations?.[SERVICE_MIDDLEWARES])),
+      ]
       return {
         services,
-        gates: annotations.flatMap(each => gatesOfAnnotation(each, hosts.at(0) ?? '')),
+        gates: gates.filter(({ service }) => !services.includes(service)),
         skipsSharedGates: annotations.some(
           ([name, text]) => name.endsWith('/auth-url') || (name.endsWith('/enable-global-auth') && text === 'false'),
         ),
       }
     })
-    const rules = [...dump.IngressRoute.values(), ...dump.HTTPRoute.values()].flatMap(route => route.rules)
-    const others = rules.map(({ services, middlewares: keys }) => ({
-      services,
-      gates: keys.flatMap(key => gatesOfMiddleware(key)),
-    }))
-    return [...ingresses, ...others].map(route => ({
-      ...route,
-      gates: route.gates.filter(({ service }) => !route.services.includes(service)),
-    }))
+    const others = listRouteRules(dump).map(({ services, middlewares: keys, unknownFields, lacksTraefikService }) => {
+      const gates = [...unknownFields.map(toUnknownGate), ...keys.flatMap(key => gatesOfMiddleware(key))]
+      return { services, gates: lacksTraefikService ? gates.map(asProbable) : gates }
+    })
+    return [...ingresses, ...others]
   }
 
   /** What a proxy with this command line calls for all its routes. */
@@ -108,10 +135,10 @@ export function createGateFinder(dump: Dump, raw: RawObjects, locator: Locator) 
     const references = [...command.matchAll(MIDDLEWARE_OPTION)].flatMap(([, list]) => list.split(','))
     return [
       ...Object.entries(settings).flatMap(([name, value]) =>
-        AUTHENTICATION_ANNOTATION.test(name) ? gatesAt(value, true, namespace) : [],
+        AUTHENTICATION_ANNOTATION.test(name) ? gatesAt(value, 'required', namespace) : [],
       ),
       // A route may use another entry point.
-      ...references.flatMap(each => gatesOfMiddleware(each)).map(gate => ({ ...gate, isCertain: false })),
+      ...references.flatMap(each => gatesOfMiddleware(each)).map(asProbable),
     ]
   }
   return { listRoutes, findSharedGates }

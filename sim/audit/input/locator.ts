@@ -35,6 +35,8 @@ export interface Locator {
   readonly locate: (address: Address, namespace: string) => Omit<NamedService, 'setting'> | undefined
   /** The Services that a public host name leads to. */
   readonly publishedAt: (host: string) => readonly string[]
+  /** Those of the wildcard routes that cover it. The name may also be that of a server outside the cluster. */
+  readonly publishedUnder: (host: string) => readonly string[]
 }
 
 export function createLocator(dump: Dump): Locator {
@@ -75,7 +77,13 @@ export function createLocator(dump: Dump): Locator {
     // The word may be a secret, so only names of the dump are kept.
     return { service: `${namesake ?? absent.split('/')[0]}/*`, isCertain: false, mayBeAlias }
   }
-  return { resolve, locate, publishedAt: (host: string) => publicHosts.get(host) ?? [] }
+  const wildcards = [...publicHosts].filter(([name]) => name.startsWith('*'))
+  return {
+    resolve,
+    locate,
+    publishedAt: host => publicHosts.get(host) ?? [],
+    publishedUnder: host => wildcards.flatMap(([name, services]) => (host.endsWith(name.slice(1)) ? services : [])),
+  }
 }
 
 /** No object gives the range of Services. It is taken for the smallest block that holds these, and at least a /16. */

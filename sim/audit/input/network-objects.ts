@@ -1,7 +1,27 @@
 /** The fields that the audit keeps of Services, of routes, and of what lists or announces their addresses. */
 import * as v from 'valibot'
 import { object, optional } from 'valibot'
-import { annotatedMetadata, count, keyIn, labels, labelSelector, list, metadata, section, text } from './fields.ts'
+import {
+  annotatedMetadata,
+  count,
+  keyIn,
+  labels,
+  labelSelector,
+  list,
+  metadata,
+  reference,
+  section,
+  text,
+} from './fields.ts'
+
+/** The pool that MetalLB gave a Service, or else the one that it asks for. The prefix changed in MetalLB 0.14.9. */
+export const POOL_ANNOTATIONS = [
+  'metallb.io/ip-allocated-from-pool',
+  'metallb.universe.tf/ip-allocated-from-pool',
+  'metallb.io/address-pool',
+  'metallb.universe.tf/address-pool',
+] as const
+export const SERVICE_MIDDLEWARES = 'traefik.ingress.kubernetes.io/service.middlewares'
 
 const loadBalancerStatus = v.pipe(
   section({ loadBalancer: section({ ingress: list(object({ ip: optional(text) })) }) }),
@@ -31,11 +51,7 @@ const ingress = v.pipe(
     addresses: status.addresses,
   })),
 )
-const reference = object({ namespace: optional(text), name: text })
 const parent = object({ ...reference.entries, kind: optional(text, 'Gateway'), sectionName: optional(text) })
-
-/** `namespace/name`, unless the name is Traefik's own `name@provider`. */
-export const toMiddlewareKey = (namespace: string, name: string) => (name.includes('@') ? name : `${namespace}/${name}`)
 
 const filters = list(object({ extensionRef: v.nullish(object({ kind: text, name: text })) }))
 const gatewayRoute = v.pipe(
@@ -74,30 +90,6 @@ const openShiftRoute = v.pipe(
   })),
 )
 
-/** Other projects have kinds of the same names. */
-const traefikVersion = optional(v.pipe(v.string(), v.startsWith('traefik.')))
-const ingressRoute = v.pipe(
-  object({
-    apiVersion: traefikVersion,
-    metadata,
-    spec: object({
-      routes: list(
-        object({
-          services: list(object({ ...reference.entries, kind: optional(text, 'Service') })),
-          middlewares: list(reference),
-        }),
-      ),
-    }),
-  }),
-  v.transform(({ metadata, spec }) => ({
-    metadata,
-    rules: spec.routes.map(({ services, middlewares }) => ({
-      services: services.flatMap(each => (each.kind === 'Service' ? keyIn(metadata, each) : [])),
-      middlewares: middlewares.map(({ namespace = metadata.namespace, name }) => toMiddlewareKey(namespace, name)),
-    })),
-  })),
-)
-
 const ports = list(object({ port: v.nullish(count) }))
 const targetRef = optional(reference)
 /** It has the shape of a subset of Endpoints. */
@@ -122,12 +114,17 @@ const endpointSlice = v.pipe(
 /** MetalLB's. */
 const advertisement = object({
   metadata,
-  spec: section({ ipAddressPools: list(text), nodeSelectors: list(labelSelector) }),
+  spec: section({
+    ipAddressPools: list(text),
+    ipAddressPoolSelectors: list(labelSelector),
+    serviceSelectors: list(labelSelector),
+    nodeSelectors: list(labelSelector),
+  }),
 })
 
 export const NETWORK_SCHEMAS = {
   Service: object({
-    metadata: annotatedMetadata('metallb.io/ip-allocated-from-pool'),
+    metadata: annotatedMetadata(...POOL_ANNOTATIONS, SERVICE_MIDDLEWARES),
     spec: object({
       selector: labels,
       type: optional(text),
@@ -154,7 +151,7 @@ export const NETWORK_SCHEMAS = {
     metadata,
     spec: object({
       gatewayClassName: text,
-      listeners: list(object({ name: optional(text), protocol: optional(text, '') })),
+      listeners: list(object({ name: optional(text), hostname: optional(text), protocol: optional(text, '') })),
     }),
     status: section({
       addresses: list(object({ value: text })),
@@ -172,9 +169,7 @@ export const NETWORK_SCHEMAS = {
     subsets: list(object({ addresses: list(object({ ip: optional(text), targetRef })), ports })),
   }),
   EndpointSlice: endpointSlice,
-  IngressRoute: ingressRoute,
-  /** `gates.ts` reads its spec, which is not kept. */
-  Middleware: object({ apiVersion: traefikVersion, metadata }),
+  IPAddressPool: object({ metadata }),
   L2Advertisement: advertisement,
   BGPAdvertisement: advertisement,
 }

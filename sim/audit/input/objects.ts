@@ -17,6 +17,7 @@ import {
 import { isSystemPath } from './host-paths.ts'
 import { imageNameOf } from './image-name.ts'
 import { NETWORK_SCHEMAS } from './network-objects.ts'
+import { TRAEFIK_SCHEMAS } from './traefik-objects.ts'
 
 export { keyIn, toPlainText } from './fields.ts'
 
@@ -185,6 +186,7 @@ export const SCHEMAS = {
     status: section({
       phase: optional(text),
       podIP: v.nullish(text),
+      podIPs: list(object({ ip: optional(text) })),
       conditions,
       containerStatuses,
       initContainerStatuses: containerStatuses,
@@ -221,6 +223,7 @@ export const SCHEMAS = {
   PersistentVolumeClaim: object({ metadata, spec: object({ volumeName: optional(text) }) }),
   Namespace: object({ metadata }),
   ...NETWORK_SCHEMAS,
+  ...TRAEFIK_SCHEMAS,
   Cluster: cloudNativePg(
     object({ plugins: list(plugin), externalClusters: list(object({ plugin: v.nullish(plugin) })) }),
   ),

@@ -28,6 +28,7 @@ interface MiddlewareSpec {
   readonly chain?: {
     readonly middlewares?: readonly ({ readonly name?: unknown; readonly namespace?: unknown } | null)[]
   }
+  readonly rateLimit?: { readonly redis?: { readonly endpoints?: readonly unknown[] } }
   readonly plugin?: unknown
 }
 

@@ -3,6 +3,7 @@ import * as v from 'valibot'
 import { checkCount, checkSize, InputError, LIMITS, REDO_ADVICE } from '../model/limits.ts'
 import { readJson, readYaml } from './documents.ts'
 import type { Dump, GatedRoute } from './dump.ts'
+import { recordUnknownFields } from './known-fields.ts'
 import { NODE_TABLE_HEADER, readNodeTable } from './node-table.ts'
 import { SCHEMAS, settingsKeyOf, toPlainText, type Kind, type Pod } from './objects.ts'
 import { listOf, type RawObjects } from './pod-spec.ts'
@@ -35,7 +36,7 @@ const KUBECTL_ADVICE: readonly (readonly [RegExp, string])[] = [
 ]
 /** A workload whose volume or Service is missing gets a caveat, and other projects reuse the names of these kinds. */
 const SKIPPABLE_KIND =
-  /^(?:PersistentVolume|Service|Endpoint|Middleware|\w*Advertisement|Cluster|Pooler|Replica|Setting|Ingress|Gateway|CSIDriver|\w*Route)/
+  /^(?:PersistentVolume|Service|Endpoint|Middleware|TraefikService|IPAddressPool|\w*Advertisement|Cluster|Pooler|Replica|Setting|Ingress|Gateway|CSIDriver|\w*Route)/
 /** Clusters share the names of these objects, and seldom create them anew. */
 const LASTING_OBJECT = /^(?:cluster|Node|Namespace|Service|Deployment|StatefulSet|DaemonSet)\/|\/kube-root-ca\.crt$/
 
@@ -71,7 +72,7 @@ export const resemblesDump = (text: string) =>
 
 /** Takes objects and lists of objects. Of a Secret only the name is read, and of other kinds their replication. */
 export function collectObjects(values: Iterable<unknown>): Dump {
-  const indexes = ['settings', 'uids', 'resourceSettings']
+  const indexes = ['settings', 'uids', 'unknownFields', 'resourceSettings']
   const maps = Object.fromEntries([...Object.keys(SCHEMAS), ...indexes].map(kind => [kind, new Map()]))
   const dump = { ...maps, gatedRoutes: [] as GatedRoute[] } as Dump
   const raw: RawObjects = {
@@ -169,6 +170,7 @@ function addObject(dump: Dump, raw: RawObjects, kind: Kind, value: object): void
     const { namespace, name } = result.output.metadata
     const key = /^(?:Node|Namespace|PersistentVolume|CSIDriver)$/.test(kind) ? name : `${namespace}/${name}`
     objects.set(key, result.output)
+    recordUnknownFields(dump, kind, key, spec)
     if (kind === 'Pod') raw.pods.set(settingsKeyOf(result.output as Pod), { pod: result.output as Pod, spec: spec! })
     if (kind === 'Ingress') raw.ingressAnnotations.set(key, metadata?.annotations)
     if (kind === 'Middleware') raw.middlewares.set(key, spec)

@@ -1,6 +1,7 @@
 /** Finds the Service of the dump that a host name leads to. */
 import { union } from 'es-toolkit/array'
 import type { Dump, ServiceAddress } from './dump.ts'
+import { listRouteRules } from './route-rules.ts'
 
 const MAX_ALIASES = 4
 
@@ -36,7 +37,7 @@ export function createResolver({ Service: services }: Dump) {
 /** The Services that the dump's Ingresses and routes publish, by public host name. */
 export function indexPublicHosts(dump: Dump): Map<string, string[]> {
   const servicesByHost = new Map<string, string[]>()
-  for (const { hosts, services } of [...dump.Ingress.values(), ...dump.HTTPRoute.values(), ...dump.Route.values()])
+  for (const { hosts, services } of [...dump.Ingress.values(), ...listRouteRules(dump)])
     for (const host of hosts) servicesByHost.set(host, union(servicesByHost.get(host) ?? [], services))
   return servicesByHost
 }

@@ -91,6 +91,7 @@ function createPodReader(dump: Dump, raw: podSpec.RawObjects, locator: Locator) 
       hasScratchData: holders.some(container => podSpec.keepsDataInScratch(pod, spec, container)),
       secrets: containers.flatMap(({ secrets }) => secrets),
       hasHiddenAddresses: containers.some(({ hasHiddenAddresses }) => hasHiddenAddresses),
+      ignoresExclusionLabel: containers.some(({ command }) => /-ignore-exclude-lb(?!=[f0])/i.test(command)),
       electsLeaderInApi: lines.some(line => LEADER_ELECTION.test(line)),
       readsApi: containers.some(({ command, isRunning }) => isRunning && API_OPTION.test(command)),
       hasOwnToken: Boolean(account) && account !== 'default',

@@ -120,6 +120,15 @@ export interface Link {
   readonly followsReplicas?: boolean
 }
 
+/** Something on a request's way in that may keep it from reaching a workload. */
+export interface Restriction {
+  /** The only nodes that announce its address. Not set for a field that the audit does not know. */
+  readonly nodes?: readonly string[]
+  /** The objects, fields and labels that it comes from, as the report names them. */
+  readonly sources: readonly string[]
+  readonly isCertain: boolean
+}
+
 /** What a row of `proofs.ts` shows of a workload's data. */
 export interface Proof {
   /** `primary`: its primary must be left. `answer`: the user must say that this storage survives. */
@@ -156,6 +165,7 @@ export interface Workload extends WorkloadId {
   readonly entries?: readonly Link[]
   /** What authenticates its requests, what announces its address, and the proxies of routes that the dump lacks. */
   readonly gates?: readonly Link[]
+  readonly restrictions?: readonly Restriction[]
   /** All that it does goes through the API. */
   readonly isController?: boolean
   /** Something suggests that it works through the API, but does not prove it. */

@@ -160,6 +160,11 @@ export const CAUSES: Readonly<Record<Cause, CauseText>> = {
       'Pour abréger la coupure, il faut une instance sur un autre site : avec sa propre copie des données, sauf si l’application sait partager un volume.',
     slide: 'trois-classes',
   },
+  'announcement': {
+    title: 'MetalLB n’annonce l’adresse que depuis le site perdu',
+    remedy:
+      'Laissez des nœuds d’un autre site annoncer cette adresse : voyez les nodeSelectors de l’annonce, et le label exclude-from-external-load-balancers des nœuds.',
+  },
   'dependency': { title: 'Une application dont elle dépend est touchée' },
   'tiebreaker': { title: 'Des membres qui ne font que voter sont perdus' },
   'election': { title: 'Un autre membre prend le relais' },

@@ -241,6 +241,18 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
     short: 'selon ce qui est derrière ce proxy',
     text: 'L’export ne montre pas ce qui est derrière ce proxy.',
   },
+  'announcement': {
+    check:
+      'Vérifiez que des nœuds de chaque site peuvent annoncer l’adresse : voyez les sélecteurs des annonces de MetalLB, et le label exclude-from-external-load-balancers des nœuds.',
+    short: 'si un autre site annonce son adresse',
+    text: 'L’export ne montre aucun nœud d’un autre site qui annonce son adresse à coup sûr.',
+  },
+  'unknown-field': {
+    check:
+      'Cherchez, dans la documentation du champ que nomme le verdict, de quel service ou de quels nœuds il dépend.',
+    short: 'selon un champ que l’audit ne sait pas lire',
+    text: 'Sur son chemin d’entrée, un objet a un champ que l’audit ne sait pas lire.',
+  },
   'node-address': {
     check: 'Remplacez l’adresse du nœud par le nom d’un Service, ou par une adresse qui bascule.',
     short: 'passe par un nœud perdu',

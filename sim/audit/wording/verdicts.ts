@@ -17,9 +17,14 @@ import { lossesOf } from '../rules/members.ts'
 import { outcomeOf } from '../rules/propagation.ts'
 import { CAVEATS } from './caveats.ts'
 import { describeProduct, noFailoverText } from './products.ts'
-import { appendCaveats, lossText, soleAssumptionOf, type Text } from './text.ts'
+import { appendCaveats, lossText, shortListText, soleAssumptionOf, type Text } from './text.ts'
 import { describeWorkload } from './workloads.ts'
 
+const MAX_SOURCES_NAMED = 4
+const UNANNOUNCED = {
+  short: 'son adresse n’est plus annoncée',
+  text: 'Seuls des nœuds de ce site annoncent l’adresse par laquelle on la joint de l’extérieur.',
+}
 const STALE_CLAUSE = 'et des appels vont aux pods perdus'
 const STALE_TEXT =
   'Ces pods restent derrière leur Service : une part des appels échoue, sauf si trafficDistribution les garde sur leur site.'
@@ -86,6 +91,16 @@ function amend(text: Text, finding: Finding<LaterFinding>, before: Conclusion, a
       return {
         summary: isSafe(before) ? CAVEATS[caveat].short : summary,
         reason: `${reason} ${subject} peut nommer un service touché, comme ${nameFrom(id, finding.provider)}.`,
+      }
+    }
+    case 'announcement':
+    case 'unknown-field': {
+      const sources = shortListText(finding.sources, MAX_SOURCES_NAMED)
+      const { short, text: sentence } = finding.caveats ? CAVEATS[finding.kind] : UNANNOUNCED
+      const isOverruled = isSafe(before) || isStopped(finding)
+      return {
+        summary: `${isOverruled ? '' : `${summary}, `}${short} : ${sources}`,
+        reason: `${isOverruled ? '' : `${reason} `}${sentence} En cause : ${sources}.`,
       }
     }
     case 'witness':
