@@ -80,8 +80,8 @@ onBeforeUnmount(() => dialog.value?.close())
         <button type="button" @click="dialog?.close()">Fermer</button>
       </header>
       <AuditRemedy v-if="withoutFixes?.remedy" class="audit-notice" :cause="withoutFixes.remedy" />
-      <div v-if="offeredFixes.length > 0" class="audit-row" role="group" aria-label="Remèdes">
-        <strong>Essayer un remède :</strong>
+      <div v-if="offeredFixes.length > 0" class="audit-row" role="group" aria-label="Conseils">
+        <strong>Essayer un conseil :</strong>
         <label v-for="[fix, label] in offeredFixes" :key="fix"
           ><input v-model="fixes" type="checkbox" :value="fix" /><span>{{ label }}</span></label
         >
@@ -106,7 +106,7 @@ onBeforeUnmount(() => dialog.value?.close())
         <AuditScene
           v-for="(result, i) in results"
           :key="i"
-          :title="i === 0 ? 'Aujourd’hui' : 'Avec le remède'"
+          :title="i === 0 ? 'Aujourd’hui' : fixes.length > 1 ? 'Avec ces conseils' : 'Avec ce conseil'"
           :animation="result.animation"
           :zone-report="result.zoneReport"
           :seconds-since-loss="secondsSinceLoss"

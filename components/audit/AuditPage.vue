@@ -19,7 +19,7 @@ import AuditAnimation from './AuditAnimation.vue'
 import AuditSummary from './AuditSummary.vue'
 import AuditVerdict from './AuditVerdict.vue'
 
-const { worker, sourceKind, setup, suspendedAnswers, report, load, updateAnswers } = useAudit()
+const { reader, worker, sourceKind, setup, suspendedAnswers, report, load, restart, updateAnswers } = useAudit()
 /** The report line whose animation dialog is open: a lost site and, optionally, an application. */
 const { content: selection, ...panel } = usePanel<ReportSelection>()
 const result = useTemplateRef('result')
@@ -28,6 +28,7 @@ const namespace = ref('')
 const storageClasses = ref<readonly string[]>([])
 /** It heads the printed page. A dump rarely has it, so it can be changed. */
 const clusterName = ref(setup.value?.cluster.name ?? '')
+const restartReading = ref<() => unknown>(restart)
 
 const isOutdated = computed(() => worker.progress.value?.task === 'audit')
 const hasAnswered = computed(() => Object.keys(setup.value?.answers ?? {}).length > 0)
@@ -60,11 +61,13 @@ useEventListener('beforeprint', () => {
 })
 
 async function loadDump(files: readonly DumpFile[]): Promise<boolean> {
+  restartReading.value = () => loadDump(files)
+  if (!(await load({ kind: 'dump', files }))) return false
+  restartReading.value = restart
   namespace.value = ''
-  const isRead = await load({ kind: 'dump', files })
   clusterName.value = setup.value?.cluster.name ?? ''
   storageClasses.value = []
-  return isRead
+  return true
 }
 
 async function loadDroppedFiles(event: DragEvent): Promise<void> {
@@ -81,7 +84,14 @@ async function loadDroppedFiles(event: DragEvent): Promise<void> {
       <SiteLinks current="chez-vous" />
     </header>
     <AuditDump :load="loadDump" />
-    <AuditProgress v-if="!selection" :worker="worker" :class="{ floating: isOutdated && report }" />
+    <AuditProgress class="screen-only" :worker="reader" :restart="restartReading" />
+    <p v-if="reader.error.value && setup" class="screen-only">Le cluster ci-dessous n’a pas changé.</p>
+    <AuditProgress
+      v-if="!selection"
+      :worker="worker"
+      :restart="report ? undefined : restart"
+      :class="{ floating: isOutdated && report }"
+    />
     <div v-if="setup && shownReport" ref="result" :inert="isOutdated">
       <AuditSummary :report="shownReport" :setup="setup" :source-kind="sourceKind" @show="panel.open">
         <label v-if="namespaces.length > 1" class="audit-row screen-only">

@@ -2,7 +2,7 @@
 /** The progress of the Web Worker that audits the visitor's cluster, with a cancel button, or its error. */
 import type { AuditWorker } from './useAuditWorker.ts'
 
-defineProps<{ worker: AuditWorker }>()
+defineProps<{ worker: AuditWorker; restart?: () => unknown }>()
 
 const TASK_LABELS = { read: 'Lecture…', audit: 'Simulation…', animation: 'Simulation…' }
 </script>
@@ -15,5 +15,8 @@ const TASK_LABELS = { read: 'Lecture…', audit: 'Simulation…', animation: 'Si
     </label>
     <button type="button" @click="worker.cancel">Annuler</button>
   </div>
-  <p v-else-if="worker.error.value" role="alert">{{ worker.error.value }}</p>
+  <div v-else-if="worker.error.value" class="audit-row">
+    <p role="alert">{{ worker.error.value }}</p>
+    <button v-if="restart && worker.isCancelled.value" type="button" @click="restart()">Relancer</button>
+  </div>
 </template>

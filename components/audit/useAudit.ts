@@ -15,18 +15,19 @@ const setup = shallowRef<Setup | null>(null)
 const suspendedAnswers = shallowRef<readonly SiteAnswer[]>([])
 
 export function useAudit() {
-  const worker = useAuditWorker()
+  // Reading has its own worker, so that a wrong file does not interrupt the audit in progress.
+  const [reader, worker] = [useAuditWorker(), useAuditWorker()]
   const report = shallowRef<Report | null>(null)
 
-  /** Resolves to whether the source could be read. The old report is cleared so that it cannot pass for the new one. */
+  /** Resolves to whether the source could be read. Only then does it replace the cluster, its answers and its report. */
   async function load(source: ClusterSource): Promise<boolean> {
+    const cluster = await reader.run('read', source)
+    if (cluster === null) return false
     sourceKind.value = source.kind
-    setup.value = null
     report.value = null
     suspendedAnswers.value = []
-    const cluster = await worker.run('read', source)
-    if (cluster) void runAudit({ cluster, answers: {} })
-    return cluster !== null
+    void runAudit({ cluster, answers: {} })
+    return true
   }
 
   /** The previous report stays meanwhile, so that the questions below it do not move. */
@@ -48,7 +49,8 @@ export function useAudit() {
   useEventListener('beforeunload', event => {
     if (sourceKind.value === 'dump' && setup.value) event.preventDefault()
   })
-  void (setup.value ? runAudit(setup.value) : load({ kind: 'example' }))
+  const restart = () => (setup.value ? runAudit(setup.value) : load({ kind: 'example' }))
+  void restart()
 
-  return { worker, sourceKind, setup, suspendedAnswers, report, load, updateAnswers }
+  return { reader, worker, sourceKind, setup, suspendedAnswers, report, load, restart, updateAnswers }
 }

@@ -10,6 +10,7 @@ export function useAuditWorker() {
   )
   const progress = ref<{ task: TaskName; percent: number } | null>(null)
   const error = ref('')
+  const isCancelled = ref(false)
 
   function finish(errorMessage = ''): void {
     progress.value = null
@@ -21,6 +22,7 @@ export function useAuditWorker() {
     const showPercent = (percent: number) => (progress.value = { task, percent })
     showPercent(0)
     error.value = ''
+    isCancelled.value = false
     try {
       const result = await worker.call(task, input, showPercent)
       if (result !== null) finish()
@@ -34,10 +36,11 @@ export function useAuditWorker() {
   function cancel(): void {
     worker.stop()
     finish('Calcul annulé.')
+    isCancelled.value = true
   }
 
   onScopeDispose(worker.stop)
-  return { progress, error, run, cancel }
+  return { progress, error, isCancelled, run, cancel }
 }
 
 export type AuditWorker = ReturnType<typeof useAuditWorker>

@@ -53,6 +53,34 @@ it.each([
   expect(runAudit([...FILES, fileOf(content, 'other')], {})).rejects.toThrow(message),
 )
 
+it('says that a picture is no dump, instead of asking for another encoding', () =>
+  expect(runAudit([fileOf('\u0089PNG\r\n\u001a\n\0\0\0\rIHDR')], {})).rejects.toThrow('pas un export'))
+
+const tableOf = (...rows: string[]) =>
+  ['NAME STATUS ROLES AGE VERSION ZONE', ...rows.map(row => row.replace(' ', ' Ready master 1d v1.30.1 ')), ''].join(
+    '\n',
+  )
+
+it.each([
+  ['other nodes', tableOf('other1 A')],
+  ['other zones', tableOf('cp1 B', 'cp2 B')],
+])('refuses a second table with %s, in one text or in two files', async (_, second) => {
+  const first = tableOf('cp1 A', 'cp2 B')
+  for (const texts of [[first + second], [first, second]])
+    await expect(
+      runAudit(
+        texts.map(text => fileOf(text)),
+        {},
+      ),
+    ).rejects.toThrow('mêle plusieurs clusters')
+})
+
+it('reads the same table twice, and keeps the zones of the one that has them', async () => {
+  const table = tableOf('cp1 A', 'cp2 B')
+  const plain = table.replace(/ (?:ZONE|A|B)$/gm, '')
+  expect(await runAudit([fileOf(table + table + plain)], {})).toEqual(await runAudit([fileOf(table)], {}))
+})
+
 it('skips the unrelated files of a folder, and names them', async () => {
   const others = [fileOf('replicas: 3', 'values.yaml'), fileOf('{ // comment\n}', 'tsconfig.json')]
   const { output } = await runAudit([fileOf(JSON.stringify(NODES)), ...others], {})

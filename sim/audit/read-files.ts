@@ -2,6 +2,7 @@
 import { decodeText } from '../formats/decode-text.ts'
 import { WRONG_ENCODING } from '../formats/text-file.ts'
 import { importCluster } from './import-cluster.ts'
+import { NODE_TABLE_HEADER } from './input/node-table.ts'
 import { toPlainText } from './input/objects.ts'
 import { collectObjects, readValues, resemblesDump } from './input/read-dump.ts'
 import { checkSize, InputError, REDO_ADVICE } from './model/limits.ts'
@@ -28,8 +29,11 @@ export async function readCluster(files: readonly DumpFile[], onProgress?: (shar
       throw inFile(name, 'C’est une archive. Extrayez-la avec tar xf ou unzip, puis donnez le dossier.')
     totalSize += bytes.length
     const text = decodeText(bytes)
-    if (text.includes('\0') && (files.length === 1 || resemblesDump(text.replaceAll('\0', ''))))
+    const readable = text.includes('\0') ? text.replaceAll('\0', '') : undefined
+    if (readable !== undefined && (resemblesDump(readable) || NODE_TABLE_HEADER.test(readable)))
       throw inFile(name, `Lecture impossible, car ${WRONG_ENCODING.error}.`)
+    if (readable !== undefined && files.length === 1)
+      throw inFile(name, `Ce n’est pas un export de kubectl : ce fichier n’est pas du texte. ${REDO_ADVICE}`)
     texts.push(text)
   }
   const skippedFiles: string[] = []

@@ -64,7 +64,7 @@ it('audits a dump, compares a fix and prints, without sending or storing anythin
   await click(`Voir ${MARKUP_NAME} sans Paris`)
   await page.getByLabel('Control plane sur trois zones').check()
   await page.getByRole('region', { name: 'Aujourd’hui' }).getByText('0 pod en service').waitFor()
-  await page.getByRole('region', { name: 'Avec le remède' }).getByText('1 pod en service').waitFor()
+  await page.getByRole('region', { name: 'Avec ce conseil' }).getByText('1 pod en service').waitFor()
   await page.locator('svg.scene').nth(1).waitFor()
   await click('Fermer')
 
@@ -104,6 +104,37 @@ it('audits a dump, compares a fix and prints, without sending or storing anythin
   await page.getByRole('rowheader', { name: 'production/bus' }).waitFor({ state: 'detached' })
   await page.evaluate(AXE_SOURCE)
   expect([...(await audit(page)), ...browserErrors]).toEqual([])
+})
+
+it('keeps the report and the answers when a file is no dump, and runs a cancelled audit again', async () => {
+  const { page, summary, click, browserErrors } = await openPage()
+  const open = (name: string, content: string) =>
+    page.locator('[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) })
+  await open('prod.json', DUMP)
+  await summary.getByText('Cluster prod').waitFor()
+  const balancer = page.getByLabel('Où est le load balancer')
+  await balancer.selectOption('Lyon')
+  await summary.getByText('load balancer perdu').waitFor()
+
+  await open('logo.png', '\u0089PNG\r\n\u001a\n\0\0\0\rIHDR')
+  await page.getByRole('alert').getByText('pas un export').waitFor()
+  expect(await summary.textContent()).toMatch(/Cluster prod.*load balancer perdu/)
+  expect(await balancer.inputValue()).toContain('Lyon')
+
+  // Clicks before the worker can answer.
+  await page.evaluate(() => {
+    const observer = new MutationObserver(() => {
+      const cancel = [...document.querySelectorAll('button')].find(button => button.textContent === 'Annuler')
+      if (cancel) observer.disconnect()
+      cancel?.click()
+    })
+    observer.observe(document.body, { childList: true, subtree: true })
+  })
+  await balancer.selectOption('Paris')
+  await click('Relancer')
+  await summary.getByText('Cluster prod').waitFor()
+  expect(await balancer.inputValue()).toContain('Paris')
+  expect(browserErrors).toEqual([])
 })
 
 it('reads the JSON files of a chosen folder, and not its logs', async () => {

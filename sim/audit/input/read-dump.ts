@@ -4,7 +4,7 @@ import { checkCount, checkSize, InputError, LIMITS, REDO_ADVICE } from '../model
 import { readJson, readYaml } from './documents.ts'
 import type { Dump, GatedRoute } from './dump.ts'
 import { recordUnknownFields } from './known-fields.ts'
-import { NODE_TABLE_HEADER, readNodeTable } from './node-table.ts'
+import { NODE_TABLE_HEADER, readNodeTables } from './node-table.ts'
 import { SCHEMAS, settingsKeyOf, toPlainText, type Kind, type Pod } from './objects.ts'
 import { listOf, type RawObjects } from './pod-spec.ts'
 import { readResource } from './replication-settings.ts'
@@ -58,7 +58,7 @@ export function* readValues(source: string, onProgress?: (share: number) => void
       yield value
       onProgress?.(end / text.length)
     }
-  } else if (NODE_TABLE_HEADER.test(text)) yield readNodeTable(text)
+  } else if (NODE_TABLE_HEADER.test(text)) yield* readNodeTables(text)
   else if (text.trim() === '') throw new InputError(`Il n’y a rien à lire : le texte est vide. ${REDO_ADVICE}`)
   else
     throw new InputError(
@@ -134,7 +134,7 @@ function recordIdentity({ uids }: Dump, kind: string, { metadata, spec, data }: 
     const known = uids.get(key)
     if (known && uid && known !== uid && LASTING_OBJECT.test(key))
       throw new InputError(
-        'Cet export mêle plusieurs clusters : il a deux uid pour un objet, deux nœuds pour un podCIDR, deux adresses de l’API ou deux certificats racines. Auditez chaque cluster à part.',
+        'Cet export mêle plusieurs clusters : il a deux tableaux de nœuds différents, deux uid pour un objet, deux nœuds pour un podCIDR, deux adresses de l’API ou deux certificats racines. Auditez chaque cluster à part.',
       )
     uids.set(key, uid ?? known)
   }
