@@ -43,6 +43,7 @@ const AUDIT_USAGE = `${COMMAND_PREFIX} audit <files, folder or -> [options: see 
 
 const AUDIT_OPTIONS = [
   ['--json', 'le rapport en JSON, décrit dans docs/reference/audit.md'],
+  ['--details', 'ajoute au rapport la raison de chaque verdict, site par site'],
   ['--site-label LABEL', 'le label qui donne le site d’un nœud ; par défaut, sa zone'],
   ['--site SITE=N1,N2 *', 'place ces nœuds sur ce site'],
   ['--etcd stacked|managed|SITES', 'sur les control planes, chez un fournisseur, ou le site de chaque membre :'],
@@ -190,6 +191,7 @@ async function audit(args: string[]): Promise<void> {
       allowPositionals: true,
       options: {
         'json': { type: 'boolean' },
+        'details': { type: 'boolean' },
         'site': { type: 'string', multiple: true },
         'site-label': { type: 'string' },
         'etcd': { type: 'string', multiple: true },

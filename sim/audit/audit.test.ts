@@ -230,12 +230,12 @@ describe('a workload with something that is not modelled', () => {
   })
 
   it.each([
-    ['production', ['a', 'b'], true],
-    ['production', ['a'], false],
-    ['default', ['a', 'b'], false],
-  ])('in a dump of %s alone, with pods on %j, survives: %s', (namespace, nodes, survives) => {
-    const web = createWorkload('Deployment', 'web', nodes, {}, { namespace })
-    expect(auditCluster(setupOf([...controlPlanes('ABC'), ...WORKERS, ...web])).survives).toBe(survives)
+    [['a', 'b'], 'serving'],
+    [['a'], 'conditional'],
+  ])('in a dump of its namespace alone, with pods on %j, is %s, and the cluster is not cleared', (nodes, outcome) => {
+    const web = webDeployment({}, nodes)
+    const { survives, zones } = auditCluster(setupOf([...controlPlanes('ABC'), ...WORKERS, ...web]))
+    expect([survives, zones[0].applications[0].outcome]).toEqual([false, outcome])
   })
 
   it('reports that a cluster survives only when its pods and sites are known', () => {

@@ -20,6 +20,7 @@ import { formatReport } from './wording/text-report.ts'
 
 interface Flags {
   readonly 'json'?: boolean
+  readonly 'details'?: boolean
   readonly 'site'?: readonly string[]
   readonly 'site-label'?: string
   readonly 'etcd'?: string
@@ -54,9 +55,11 @@ export async function runAudit(files: readonly DumpFile[], flags: Flags) {
       .every(isAcknowledged)
   const passes = isDumpAccepted && unacknowledged.length === 0
   if (flags.json) return { passes, output: `${JSON.stringify({ ...report, unacknowledged })}\n` }
+  const hints = [...listHints(setup, report), ...(flags.details ? [] : ['La raison de chaque verdict : --details'])]
+  const text = formatReport(report, hints, flags.details)
   const remainder =
     acknowledgements.length > 0 ? `\nConstats non acquittés : ${unacknowledged.join(', ') || 'aucun'}.\n` : ''
-  return { passes, output: formatReport(report, listHints(setup, report)) + remainder + suggestOption(findings) }
+  return { passes, output: text + remainder + suggestOption(findings) }
 }
 
 function suggestOption(findings: ReturnType<typeof listUnacknowledged>): string {

@@ -42,7 +42,6 @@ export function importCluster(dump: Dump): Cluster {
   return {
     name: Object.entries(nodes[0].nodeFields.labels ?? {}).find(([key]) => CLUSTER_NAME_LABEL.test(key))?.[1],
     hasServices: dump.Service.size > 0,
-    lacksMiddlewares: dump.gatedRoutes.some(({ gates }) => gates.some(gate => gate.lacksMiddleware)),
     nodes,
     workloads,
     otherPods: pods

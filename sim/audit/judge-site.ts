@@ -23,7 +23,7 @@ import {
   type SiteFacts,
 } from './rules/findings.ts'
 import { groupApplications, podsOf } from './rules/members.ts'
-import { followLinks } from './rules/propagation.ts'
+import { findCertainOutages, followLinks } from './rules/propagation.ts'
 import { findStorageOutages } from './rules/storage-outages.ts'
 import { listStartLinks, settleWaits, type Waits } from './rules/waits.ts'
 import { checkWayIn } from './rules/way-in.ts'
@@ -82,11 +82,12 @@ function judgeLoss(setup: Setup, site: string, onProgress?: (share: number) => v
   const lostDns = facts.interrupted.lostDns.map(workload => workloads.indexOf(workload))
   const settled = settleWaits(listStartLinks(setup.cluster, restarting), waits => {
     const { applications, ...rest } = judgeApplications(facts, waits, siteFactsOf)
-    return { ...rest, ...followLinks(applications, { ...rest.site, lostDns, services }) }
+    return { ...rest, unlinked: applications, ...followLinks(applications, { ...rest.site, lostDns, services }) }
   })
-  const applications = settled.applications.flatMap(each =>
-    addRoles(checkWayIn(each, settled.site), facts.interrupted, settled),
-  )
+  const outages = findCertainOutages(settled.unlinked, { ...settled.site, lostDns, services })
+  const applications = settled.applications
+    .map((each, i) => ({ ...checkWayIn(each, settled.site), certainOutageSeconds: outages[i] }))
+    .flatMap(each => addRoles(each, facts.interrupted, settled))
   return { site: settled.site, api, applications: applications.sort((a, b) => rankOf(a.verdict) - rankOf(b.verdict)) }
 }
 

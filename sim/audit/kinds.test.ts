@@ -173,7 +173,9 @@ describe('a missing object', () => {
     const all = [...objects, endpoints('kubernetes', [], 'default')]
     const report = auditCluster(setupOf([...all, endpoints('db', ['db-0'])]))
     expect([report.isComplete, report.notes.join()]).toEqual([false, expect.stringContaining('production/db')])
-    expect(auditCluster(setupOf([...all, endpoints('old', ['deleted-0'])])).isComplete).toBe(true)
+    expect(
+      auditCluster(setupOf([...all, service('other', { app: 'other' }), endpoints('old', ['deleted-0'])])).isComplete,
+    ).toBe(true)
     expect([all, objects].map(each => lineOf(each).outcome)).toEqual(['serving', 'conditional'])
   })
 

@@ -51,7 +51,7 @@ it.each<[string, object[], Answers]>([
 ])('names the witness in the headlines until it is placed, for %s', (_, objects, answers) => {
   const namesWitness = (witness?: string) => {
     const report = auditCluster(setupOf([...TWO_SITES, ...objects], { ...ANSWERS, ...answers, witness }))
-    return [overallVerdict(report).summary, listHeadlines(report)[0]].map(text => text.includes('témoin'))
+    return [overallVerdict(report).summary, listHeadlines(report).join()].map(text => text.includes('témoin'))
   }
   expect([...namesWitness(), ...namesWitness('elsewhere')]).toEqual([true, true, false, false])
 })
@@ -61,7 +61,7 @@ it.each<[Answers['failover'], boolean]>([
   ['control-plane', true],
 ])('with the failover of %s, the command repeats the condition in its lines: %s', (failover, isRepeated) => {
   const report = auditCluster(setupOf([...TWO_SITES, ...WEB], { ...ANSWERS, failover }))
-  const output = formatReport(report, [])
+  const output = formatReport(report, [], true)
   expect([CAVEATS.witness.short, CAVEATS.witness.text].map(text => output.includes(text))).toEqual([
     isRepeated,
     isRepeated,

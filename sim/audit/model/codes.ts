@@ -36,6 +36,7 @@ export type Cause =
   | 'elastic-shards'
   | 'one-site'
   | 'lone-database'
+  | 'lost-data'
   | 'announcement'
   | 'dependency'
   | 'tiebreaker'

@@ -234,8 +234,6 @@ export interface Cluster {
   /** Files of a folder that are no kubectl output. */
   readonly skippedFiles?: readonly string[]
   readonly hasServices?: boolean
-  /** A route names a Middleware of Traefik that the dump lacks. */
-  readonly lacksMiddlewares?: boolean
   readonly nodes: readonly ClusterNode[]
   readonly workloads: readonly Workload[]
   /** Pods that take room but count for no workload: unready, node helpers, or part of the control plane. */
@@ -326,12 +324,14 @@ export interface ApplicationReport extends Line {
   readonly workloads?: readonly string[]
   /** Its Helm release or its owner. Applications of one namespace that share it have one row in the table. */
   readonly release?: string
-  /** Set on the API if it returns after an outage, which a `conditional` outcome would hide. */
-  readonly outageSeconds?: number
+  /** Set if it is certainly out for a while, which its outcome may hide. Null if that time is unknown. */
+  readonly outageSeconds?: number | null
   /** Set if the pods that are left serve, and others may join them, which a `conditional` outcome would hide. */
   readonly servesWhileReplaced?: true
   /** The applications that made its verdict worse. */
   readonly dependsOn?: readonly WorkloadId[]
+  /** How many workloads need it, directly or not. Not set if it keeps serving. */
+  readonly dependantCount?: number
   /** Set when applications suffer from its loss: what it is to them, such as « le DNS ». */
   readonly dependency?: string
   /** A few French words each: what it is made of, and the verdict. */

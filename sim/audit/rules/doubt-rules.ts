@@ -84,6 +84,9 @@ export const DOUBT_RULES: readonly DoubtRule[] = [
   { caveat: 'default-parity', about: 'service', when: f => f.data.assumesParity },
 ]
 
+/** Its data does not outlive its pods. */
+export const DATA_CAVEATS: readonly Caveat[] = ['ephemeral-data', 'scratch-data']
+
 const RULES_BY_CAVEAT = new Map(DOUBT_RULES.map(rule => [rule.caveat, rule]))
 
 /** The caveats that other rules raise are about the service. */

@@ -156,6 +156,8 @@ export interface JudgedApplication extends Application {
   readonly service?: 'dns' | 'ingress' | 'webhook' | 'storage'
   /** It had no pod before the loss, which is not to blame. */
   readonly isAlreadyDown?: boolean
+  /** See `findCertainOutages`. */
+  readonly certainOutageSeconds?: number | null
 }
 
 export interface JudgedApi extends Judged {

@@ -7,7 +7,7 @@ import { isSafe, isStopped, OUTCOMES, rankOf } from '../model/outcomes.ts'
 import type { Link, Outcome, WorkloadId } from '../model/types.ts'
 import { isDataStore, needsDns } from '../products/traits.ts'
 import { isLeaderServiceEmpty } from './application-rules.ts'
-import { subjectOf } from './doubt-rules.ts'
+import { DATA_CAVEATS, subjectOf } from './doubt-rules.ts'
 import {
   outageOf,
   withFinding,
@@ -19,11 +19,10 @@ import {
 } from './findings.ts'
 import { copiesOf, podsOf, sum } from './members.ts'
 import { createStaleCallFinder } from './stale-calls.ts'
+import { checkWayIn } from './way-in.ts'
 
 /** These concern the caller by themselves, or not at all. */
 const PRIVATE_CAVEATS: Caveat[] = ['ingress', 'dns', 'api-unknown', 'no-site', 'no-controller', 'lost-endpoints']
-
-const DATA_CAVEATS: Caveat[] = ['ephemeral-data', 'scratch-data']
 
 /** What the caller gets. */
 export const outcomeOf = ({ outcome, isProbable }: Effect): Outcome =>
@@ -38,6 +37,9 @@ const compareEffects = (a: Effect, b: Effect) =>
   Number(a.emptied !== undefined) - Number(b.emptied !== undefined) ||
   b.outageSeconds - a.outageSeconds
 
+const isCertain = ({ kind, outcome, isProbable }: Effect) =>
+  kind === 'provider' && outcome !== 'conditional' && !isProbable
+
 const linksOf = ({ members }: Application, kind: 'links' | 'entries' | 'gates') =>
   members.flatMap(({ workload }) => workload[kind] ?? [])
 
@@ -47,6 +49,8 @@ interface LinkContext extends SiteFacts {
   /** The DNS workloads that are left without a pod. Every call by name needs them. */
   readonly lostDns: readonly number[]
   readonly services: readonly Link[]
+  /** Only what is certain is passed on. */
+  readonly skipsDoubts?: boolean
 }
 
 /** `worstEffectOf` tells how any other links fare, once every verdict has been passed on. */
@@ -69,14 +73,30 @@ export function followLinks(applications: readonly Application[], context: LinkC
   }
 }
 
+/**
+ * How long each application is out whatever its doubts turn out to be: null if that time is unknown, and undefined
+ * without such an outage, or with a stop.
+ * @param applications as they were before `followLinks`
+ */
+export function findCertainOutages(applications: readonly Application[], context: LinkContext) {
+  return followLinks(applications, { ...context, skipsDoubts: true }).applications.map(each => {
+    const { verdict, findings, members } = checkWayIn(each, context)
+    const { votesFor, signs } = members[0].workload
+    if (isStopped(verdict) || votesFor || signs.lacksPods) return undefined
+    const losesAllPods = sum(members, 'before') > 0 && sum(members, 'afterLoss') === 0
+    const isInterrupted = losesAllPods || findings.some(({ outcome }) => outcome === 'recovers')
+    return verdict.outageSeconds || (isInterrupted ? null : undefined)
+  })
+}
+
 type Network = ReturnType<typeof createNetwork>
 
 /** Tells what links lead to, given the worst effect that each application has `inherited` so far. */
 function createNetwork(applications: readonly Application[], context: LinkContext) {
-  const { all, lostDns } = context
+  const { all, lostDns, skipsDoubts = false } = context
   const applicationOf = new Map(applications.flatMap(each => each.members.map(member => [member, each] as const)))
   const providerAt = (i: number) => applicationOf.get(all[i])!
-  const own = new Map(applications.map(application => [application, findOwnService(application)]))
+  const own = new Map(applications.map(application => [application, findOwnService(application, skipsDoubts)]))
   const inherited = new Map<Application, Effect>()
   const serviceOf = (application: Application) => inherited.get(application) ?? own.get(application)!
   const { staleEffectsOf, withLookups } = createStaleCallFinder(context, providerAt)
@@ -99,15 +119,14 @@ function createNetwork(applications: readonly Application[], context: LinkContex
       .at(-1)
     return best ? { ...best, isProbable: !link.isCertain } : []
   }
+  const worstFirst = (effects: Effect[]) => effects.filter(each => !skipsDoubts || isCertain(each)).sort(compareEffects)
   const effectsOf = (links: readonly Link[]) =>
-    links.flatMap(link => [effectOf(link), staleEffectsOf(link)].flat()).sort(compareEffects)
+    worstFirst(links.flatMap(link => [effectOf(link), staleEffectsOf(link)].flat()))
 
   function callEffectsOf(caller: Application): Effect[] {
     const links = linksOf(caller, 'links')
     const dns = lostDns.length > 0 && needsDns(links) ? [{ backends: lostDns, isCertain: true }] : []
-    return withLookups(caller, links, [...effectsOf([...links, ...dns]), ...unreadEffectsOf(caller)]).sort(
-      compareEffects,
-    )
+    return worstFirst(withLookups(caller, links, [...effectsOf([...links, ...dns]), ...unreadEffectsOf(caller)]))
   }
 
   const isUnread = ({ workload }: JudgedWorkload) =>
@@ -131,7 +150,7 @@ function createNetwork(applications: readonly Application[], context: LinkContex
   return { inherited, serviceOf, effectsOf, callEffectsOf, halfLostProvidersOf }
 }
 
-function findOwnService(provider: Application): Effect {
+function findOwnService(provider: Application, skipsDoubts: boolean): Effect {
   const { verdict, members, installation } = provider
   const service = { kind: 'provider', provider } as const
   if (isStopped(verdict)) return { ...service, outcome: verdict.outcome, outageSeconds: 0 }
@@ -140,10 +159,11 @@ function findOwnService(provider: Application): Effect {
   const needsNewPods = sum(members, 'afterLoss') === 0 || installation !== undefined
   const isShared = (caveat: Caveat) =>
     !PRIVATE_CAVEATS.includes(caveat) && (needsNewPods || subjectOf(caveat) !== 'new-pods')
-  const doubts = verdict.caveats.filter(isShared)
+  const doubts = skipsDoubts ? [] : verdict.caveats.filter(isShared)
   const emptied = doubts.every(caveat => DATA_CAVEATS.includes(caveat)) ? provider.id : undefined
   if (doubts.length > 0) return { ...service, outcome: 'conditional', outageSeconds, emptied }
-  const isInterrupted = verdict.outcome === 'recovers' || outageSeconds > 0
+  const isInterrupted =
+    outageSeconds > 0 || (skipsDoubts ? provider.findings : [verdict]).some(each => each.outcome === 'recovers')
   return { ...service, outcome: isInterrupted ? 'recovers' : 'serving', outageSeconds }
 }
 

@@ -2,7 +2,7 @@
 import type { WorkloadFacts } from '../facts/facts.ts'
 import type { Cause, Caveat } from '../model/codes.ts'
 import { isLoneDatabase } from '../products/databases.ts'
-import { findDoubts, isBlocking, subjectOf } from './doubt-rules.ts'
+import { DATA_CAVEATS, findDoubts, isBlocking, subjectOf } from './doubt-rules.ts'
 import { applyFirst, judge, type Finding, type JudgedWorkload, type WorkloadFinding } from './findings.ts'
 
 interface Case extends WorkloadFacts {
@@ -50,10 +50,11 @@ const WORKLOAD_RULES: readonly ((subject: Case) => Finding<WorkloadFinding> | fa
     const canReturn = worst.servingAfterFencing > 0 || obstacle === 'api' || obstacle === 'bare-pod'
     return obstacle && { kind: 'lacks-pods', obstacle, outcome: canReturn ? 'manual' : 'down', cause: obstacle }
   },
-  function returnsAfterOutage({ workload, worst, storageReturn }) {
+  function returnsAfterOutage({ workload, caveats, worst, storageReturn }) {
     if (worst.outageSeconds === 0) return undefined
     const placement = isLoneDatabase(workload) ? 'lone-database' : 'one-site'
-    return { kind: 'has-all-pods', outcome: 'recovers', cause: storageReturn ? 'storage-down' : placement }
+    const cause = caveats.some(caveat => DATA_CAVEATS.includes(caveat)) ? 'lost-data' : placement
+    return { kind: 'has-all-pods', outcome: 'recovers', cause: storageReturn ? 'storage-down' : cause }
   },
   () => ({ kind: 'has-all-pods', outcome: 'serving', cause: 'none' }),
 ]

@@ -1,33 +1,27 @@
-/** The advice of the first page: what to change or to check, starting with the worst finding. */
-import { sortBy, uniq } from 'es-toolkit/array'
-import { sumBy } from 'es-toolkit/math'
+/** The advice of the first page: what to change or to check: what stays down, then what most others depend on. */
+import { uniq } from 'es-toolkit/array'
 import { lowerFirst } from 'es-toolkit/string'
-import type { Cause } from '../model/codes.ts'
 import { groupBy } from '../model/group-by.ts'
-import { isStopped, OUTCOMES } from '../model/outcomes.ts'
+import { isSafe, isStopped, OUTCOMES } from '../model/outcomes.ts'
 import type { ApplicationReport, Report, WorkloadId, ZoneReport } from '../model/types.ts'
 import { qualifiedName } from '../model/workload-id.ts'
 import { causeTextOf, QUORUM_CAUSES, type CauseText } from './causes.ts'
 import { CAVEATS } from './caveats.ts'
 import { isProminent } from './table.ts'
-import { isReducedAtWorst, lineOf, shortListText, sitesLike } from './text.ts'
+import { hasOutage, isDoubtful, lineOf, shortListText, sitesLike } from './text.ts'
 import { needsWitness } from './witness.ts'
 
 interface Finding {
   readonly text: CauseText
-  /** Lower is worse. */
-  readonly rank: number
-  /** How many applications it stands for. */
-  readonly weight: number
+  /** Lower comes first: see `rankOf`. */
+  readonly rank: readonly number[]
+  readonly isStop: boolean
   readonly name?: string
 }
 
-/** Up to `usual` pieces of advice, or more if each is about an application that stops. */
-const MAX_FIXES = { usual: 3, stops: 6 }
-const MAX_NAMES_PER_FIX = 6
-const RANKS = { down: 0, manual: 1, doubt: 2, other: 3, platform: OUTCOMES.length + 3 }
-/** The API, the DNS or the storage take many applications with them. */
-const SHARED_WEIGHT = 3
+const MAX_NAMES_PER_FIX = 8
+/** A dump shows only some of the applications that need the DNS, an ingress, a webhook or the storage. */
+const UNSEEN_DEPENDANTS = 3
 
 const DRILL = 'En préproduction, arrêtez les nœuds d’un site et regardez si ces applications répondent encore.'
 
@@ -39,11 +33,16 @@ const backupOf = ({ zones }: Report) =>
     ? BACKUP
     : `${BACKUP} Si un fournisseur le gère, sauvegardez les objets du cluster.`
 
-function checkOf({ caveats }: Pick<ApplicationReport, 'caveats'>): CauseText {
+/** A doubt is settled first, if there is a quicker way than a drill. */
+function adviceFor(line: ApplicationReport, siteCount: number): CauseText {
+  const { outcome, cause, caveats } = line
+  const ofCause = causeTextOf(cause, siteCount)
+  if (outcome !== 'conditional' && outcome !== 'unknown') return ofCause
   // Where there is a sign of a quorum, the question is no longer whether a folder holds data.
   const open = caveats.filter(caveat => caveat !== 'local-disk' || !caveats.includes('quorum'))
-  const remedy = open.map(caveat => CAVEATS[caveat].check).find(Boolean) ?? DRILL
-  return { title: remedy, remedy }
+  const remedy =
+    open.map(caveat => CAVEATS[caveat].check).find(Boolean) ?? (hasOutage(line) ? ofCause.remedy : undefined)
+  return remedy && remedy === ofCause.remedy ? ofCause : { title: '', remedy: remedy ?? DRILL }
 }
 
 /** What to change or to check for one line. A line that suffers from another gets the remedy of that one. */
@@ -52,11 +51,11 @@ export function remedyOf(zone: ZoneReport, siteCount: number, application?: Work
   const lines = new Set([first])
   // A Set's iterator also visits what is added meanwhile, so this follows whole chains.
   for (const line of lines) {
-    const { outcome, cause, dependsOn = [] } = line
+    const { cause, dependsOn = [] } = line
     if (line !== zone.controlPlane && followsApi(line, zone)) lines.add(zone.controlPlane)
     else if (cause === 'dependency' || cause === 'start') for (const id of dependsOn) lines.add(lineOf(zone, id))
     else {
-      const text = outcome === 'conditional' || outcome === 'unknown' ? checkOf(line) : causeTextOf(cause, siteCount)
+      const text = adviceFor(line, siteCount)
       if (text.remedy)
         return line === first ? text : { ...text, remedy: `${qualifiedName(line)}\u00a0: ${lowerFirst(text.remedy)}` }
     }
@@ -67,10 +66,12 @@ export function remedyOf(zone: ZoneReport, siteCount: number, application?: Work
 const followsApi = ({ cause }: ApplicationReport, { controlPlane }: Pick<ZoneReport, 'controlPlane'>) =>
   cause === 'api' || cause === 'controllers' || (cause === 'storage-down' && controlPlane.cause === 'witness')
 
-export function listFixes(report: Report): (CauseText & { readonly names: string })[] {
-  const precautions = listPrecautions(report).map(step => ({ ...step, title: step.remedy, names: '' }))
-  const remedies = report.zones.length === 1 ? [{ ...causeTextOf('single-site', 1), names: '' }] : listRemedies(report)
-  const backups = precautions.length === 0 ? [{ title: BACKUP, remedy: backupOf(report), names: '' }] : []
+/** @param maxOthers how many pieces of advice may follow those about a stop, which are all given */
+export function listFixes(report: Report, maxOthers = 3): (CauseText & { readonly names: string })[] {
+  const precautions = listPrecautions(report).map(step => ({ ...step, title: '', names: '' }))
+  const remedies =
+    report.zones.length === 1 ? [{ ...causeTextOf('single-site', 1), names: '' }] : listRemedies(report, maxOthers)
+  const backups = precautions.length === 0 ? [{ title: '', remedy: backupOf(report), names: '' }] : []
   const fixes: (CauseText & { names: string })[] = [...precautions, ...remedies, ...backups]
   // A plan is linked once, from its first step.
   return fixes.map((fix, i, all) =>
@@ -92,41 +93,47 @@ function listPrecautions(report: Report): { remedy: string; plan?: string }[] {
   return [{ remedy: backup, plan: 'deja-etire' }, ...(vital.length < 2 ? [{ remedy: primary }] : [])]
 }
 
-function listRemedies(report: Report) {
+function listRemedies(report: Report, maxOthers: number) {
   const all = report.zones.flatMap(zone => listFindings(zone, sitesLike(zone, report).length))
-  const groups = [...groupBy(all, finding => finding.text.remedy).values()].map(alike => sortBy(alike, ['rank']))
-  return sortBy(groups, [([worst]) => worst.rank, alike => -sumBy(alike, ({ weight }) => weight)])
-    .filter(([{ rank }], i) => i < (rank <= RANKS.manual ? MAX_FIXES.stops : MAX_FIXES.usual))
-    .map(alike => {
-      const names = uniq(alike.flatMap(({ name }) => name ?? []))
-      return { ...alike[0].text, names: shortListText(names, MAX_NAMES_PER_FIX) }
-    })
+  const sorted = all.toSorted((a, b) => a.rank.map((figure, i) => figure - b.rank[i]).find(Boolean) ?? 0)
+  const groups = [...groupBy(sorted, finding => finding.text.remedy).values()]
+  const stopCount = groups.filter(([first]) => first.isStop).length
+  return groups.slice(0, stopCount + maxOthers).map(alike => {
+    const names = uniq(alike.flatMap(({ name }) => name ?? []))
+    return { ...alike[0].text, names: shortListText(names, MAX_NAMES_PER_FIX) }
+  })
 }
 
-function listFindings({ controlPlane, applications }: ZoneReport, siteCount: number): Finding[] {
-  const textOf = (cause: Cause) => causeTextOf(QUORUM_CAUSES.includes(cause) ? 'quorum' : cause, siteCount)
+function listFindings(zone: ZoneReport, siteCount: number): Finding[] {
+  const { controlPlane, applications } = zone
+  const withOneQuorum = (line: ApplicationReport) =>
+    QUORUM_CAUSES.includes(line.cause) ? ({ ...line, cause: 'quorum' } as const) : line
   const apiFinding = {
-    text: controlPlane.caveats.includes('witness') ? checkOf({ caveats: ['witness'] }) : textOf(controlPlane.cause),
-    rank: RANKS.down,
-    weight: SHARED_WEIGHT,
+    text: controlPlane.caveats.includes('witness')
+      ? { title: '', remedy: CAVEATS.witness.check }
+      : causeTextOf(controlPlane.cause, siteCount),
+    rank: [-1],
+    isStop: true,
     name: controlPlane.cause === 'quorum' ? 'etcd' : undefined,
   }
-  function toFinding(line: ApplicationReport): Finding | never[] {
-    // What waits for the API counts for the remedy of the API, and what stops with another for the remedy of that one.
-    if (followsApi(line, { controlPlane })) return { ...apiFinding, name: undefined, weight: Number(isProminent(line)) }
-    if (line.outcome === 'serving' || line.cause === 'dependency') return []
-    if (!isProminent(line) && !isStopped(line)) return []
-    const isDoubt = line.outcome === 'conditional' || line.outcome === 'unknown'
-    const text = isDoubt ? checkOf(line) : textOf(line.cause)
-    return { text, rank: rankOf(line, isDoubt), weight: line.dependency ? SHARED_WEIGHT : 1, name: qualifiedName(line) }
-  }
-  const needed = new Set(
-    applications.flatMap(line => (isStopped(line) ? (line.dependsOn ?? []) : [])).map(qualifiedName),
-  )
-  function rankOf(line: ApplicationReport, isDoubt: boolean): number {
-    if (!isProminent(line) && !needed.has(qualifiedName(line))) return RANKS.platform
-    if (line.outcome === 'down' || line.outcome === 'manual') return RANKS[line.outcome]
-    return isDoubt && !isReducedAtWorst(line) ? RANKS.doubt : RANKS.other + OUTCOMES.indexOf(line.outcome)
-  }
-  return [apiFinding, ...applications.flatMap(toFinding)].filter(({ text }) => text.remedy)
+  // What waits for the API gets the advice of the API, and what suffers from another application that of this one.
+  const findings = applications
+    .filter(line => line.outcome !== 'serving' && line.cause !== 'dependency' && !followsApi(line, zone))
+    .filter(line => isProminent(line) || !isSafe(line))
+    .map(line => ({
+      text: adviceFor(withOneQuorum(line), siteCount),
+      rank: rankOf(line),
+      isStop: isStopped(line),
+      name: qualifiedName(line),
+    }))
+  return [apiFinding, ...findings].filter(({ text }) => text.remedy)
 }
+
+/** Stops, then the most dependants, applications before the platform, doubts, and the worst outcome. */
+const rankOf = (line: ApplicationReport) => [
+  Number(!isStopped(line)),
+  -(line.dependantCount ?? 0) - (line.dependency ? UNSEEN_DEPENDANTS : 0),
+  Number(!isProminent(line)),
+  Number(!isDoubtful(line)),
+  OUTCOMES.indexOf(line.outcome),
+]

@@ -160,6 +160,12 @@ export const CAUSES: Readonly<Record<Cause, CauseText>> = {
       'Pour abréger la coupure, il faut une instance sur un autre site : avec sa propre copie des données, sauf si l’application sait partager un volume.',
     slide: 'trois-classes',
   },
+  'lost-data': {
+    title: 'Les données disparaissent avec le pod',
+    remedy:
+      'Si ces données comptent, ajoutez un volume persistant. Sauvegardez-les d’abord : recréer le pod les efface.',
+    slide: 'trois-classes',
+  },
   'announcement': {
     title: 'MetalLB n’annonce l’adresse que depuis le site perdu',
     remedy:

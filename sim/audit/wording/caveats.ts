@@ -1,5 +1,6 @@
 /** The words for each caveat: something that the audit cannot see or simulate, and that could change a verdict. */
 import type { Caveat } from '../model/codes.ts'
+import { CAUSES } from './causes.ts'
 
 interface CaveatText {
   readonly text: string
@@ -120,12 +121,12 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
     text: 'Ses pods utilisent un dossier du nœud, dont le contenu ne les suit pas.',
   },
   'ephemeral-data': {
-    check: 'Si ses données comptent, sauvegardez-les avant d’ajouter un volume : recréer son pod les efface.',
+    check: CAUSES['lost-data'].remedy,
     short: 'si elle peut repartir sans ses données',
     text: 'Elle n’a aucun volume persistant : ce que son pod a écrit disparaît avec lui.',
   },
   'scratch-data': {
-    check: 'Si ses données comptent, sauvegardez-les avant d’ajouter un volume : recréer son pod les efface.',
+    check: CAUSES['lost-data'].remedy,
     short: 'si elle peut repartir sans ses données',
     text: 'Son dossier de données est un emptyDir ou un volume éphémère : il disparaît avec le pod.',
   },

@@ -1,9 +1,10 @@
 /** Turns the verdicts of one site into the lines of the report. */
 import { plural } from '../../kernel/plural.ts'
 import { groupBy } from '../model/group-by.ts'
-import { sortWorstFirst } from '../model/outcomes.ts'
+import { isStopped, sortWorstFirst } from '../model/outcomes.ts'
 import type { ApplicationReport, WorkloadReport, ZoneReport } from '../model/types.ts'
 import { keyOf, toWorkloadId } from '../model/workload-id.ts'
+import { createDependantCounter } from '../rules/dependants.ts'
 import {
   outageOf,
   type Application,
@@ -18,14 +19,18 @@ import { describeApi } from './api.ts'
 import { CAVEATS } from './caveats.ts'
 import { describeInstallation } from './products.ts'
 import { countBySiteText, openClassesOf } from './text.ts'
-import { describeApplication } from './verdicts.ts'
+import { describeApplication, withOutage } from './verdicts.ts'
 import { servesWhileReplaced } from './workloads.ts'
 
 const SERVICE_NAMES = { dns: 'le DNS', ingress: 'l’ingress', webhook: 'un webhook d’admission', storage: 'le stockage' }
 
 export function describeSite({ site, api, applications }: JudgedSite, siteLabel: string): ZoneReport {
   const controlPlane = describeApi(api)
-  const lines = applications.map(application => toLine(application, site))
+  const countDependants = createDependantCounter(site.all)
+  const lines = applications.map(each => ({
+    ...toLine(each, site),
+    dependantCount: each.verdict.outcome === 'serving' ? undefined : countDependants(each),
+  }))
   const workloads = applications.flatMap((each, i) =>
     each.members.map(member => toWorkloadLine(each, member, lines[i])),
   )
@@ -48,6 +53,7 @@ function toLine(application: JudgedApplication, { siteOfPod }: SiteFacts): Appli
   const [{ workload }] = members
   const sites = countBySiteText(podsOf(members).map(siteOfPod))
   const { summary, reason } = describeApplication(application)
+  const outageSeconds = isStopped(verdict) ? undefined : application.certainOutageSeconds
   return {
     ...toWorkloadId(id),
     isPlatform: installation ? installation.product.csiDriver !== undefined : workload.role !== 'application',
@@ -59,7 +65,8 @@ function toLine(application: JudgedApplication, { siteOfPod }: SiteFacts): Appli
     caveats: verdict.caveats,
     reason,
     assumption: assumptionOf(verdict),
-    summary,
+    summary: withOutage(summary, verdict, outageSeconds),
+    outageSeconds,
     servesWhileReplaced: (whole && servesWhileReplaced(whole)) || undefined,
     dependency: service && SERVICE_NAMES[service],
     dependsOn: [...groupBy(verdict.dependsOn, keyOf).values()].map(([provider]) => provider),

@@ -21,15 +21,11 @@ export function listUnseen({ cluster }: Setup, openClasses: readonly string[]): 
   const { workloads, hasPods, hasServices, missing } = cluster
   if (!hasPods) return ['les applications']
   const hasUnroutedIngress = workloads.some(({ role }) => role === 'ingress') && !workloads.some(each => each.entries)
-  const hiddenSources = workloads.some(each => each.lacksConfigMaps)
-    ? 'des ConfigMaps ou des Secrets'
-    : 'des Secrets ou des images'
   const candidates = [
     missing?.namespaces.length && 'les namespaces absents de l’export',
     openClasses.length > 0 && `où le stockage garde ses données (${openClasses.join(', ')})`,
-    hasServices ? `les dépendances écrites dans ${hiddenSources}` : 'les dépendances entre applications',
+    hasServices ? 'les dépendances écrites dans des Secrets ou des images' : 'les dépendances entre applications',
     hasUnroutedIngress && 'ce que publie chaque ingress',
-    cluster.lacksMiddlewares && 'les Middlewares de Traefik absents de l’export',
     workloads.some(productOf) && 'les réglages de réplication absents de l’export',
     'les données d’un emptyDir (elles ne reviennent pas avec le pod)',
     'les services hors du cluster',
@@ -58,9 +54,6 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
   const hasLonghornVolumes = cluster.workloads.some(({ pods }) =>
     pods.some(pod => pod.volumes.some(volume => volume.csiDriver === LONGHORN_DRIVER && !volume.replicaNodes)),
   )
-  const withUnreadSettings = cluster.workloads
-    .filter(each => each.lacksConfigMaps)
-    .sort((a, b) => Number(b.role === 'application') - Number(a.role === 'application'))
   const unreadyNodeCount = cluster.nodes.filter(node => !node.ready).length
   const emptySites = listSites(setup).filter(site => nodeNamesOn(setup, site).size === 0)
   const witness = witnessSite(setup)
@@ -76,8 +69,6 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
     emptySites.length && `Aucun nœud sur ${emptySites.join(', ')} : vérifiez qu’il s’agit bien d’un site distinct.`,
     !cluster.hasPods &&
       'L’export ne contient aucun pod : seul le control plane est évalué. Exportez aussi les pods de tous les namespaces.',
-    withUnreadSettings.length &&
-      `L’export n’a pas les ConfigMaps de ${shortListText(withUnreadSettings.map(qualifiedName), MAX_WORKLOAD_NAMES)} : une dépendance qui y est écrite n’est pas vue. Exportez aussi configmaps.`,
     cluster.absentServices.length &&
       `L’export a les Endpoints de ${shortListText(cluster.absentServices, MAX_WORKLOAD_NAMES)}, sans Service. Exportez aussi services.`,
     cluster.hasPods && !cluster.missing && 'Hypothèse : l’export couvre tous les namespaces.',

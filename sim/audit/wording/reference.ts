@@ -33,11 +33,13 @@ const VERDICT_FIELDS = {
   'cause, caveats, reason': 'les codes ci-dessus, et l’explication en français',
   'assumption': 'le réglage à vérifier, avec lequel le verdict serait sûr',
   'release, dependsOn': 'pour une application : sa release Helm ou son propriétaire, et ce qui aggrave son verdict',
+  'dependantCount': 'pour une application touchée : le nombre de workloads qui ont besoin d’elle, même indirectement',
   'desired, lostPods, lostVolumes':
     'pour un workload : les pods voulus, les pods prêts perdus, les volumes sans autre copie',
   'readyAfterLoss': 'ses pods prêts juste après la perte, ou `null` si l’audit ne peut pas le dire',
   'readyAtEnd, readyAtBest': 'ses pods prêts à la fin, dans le pire et le meilleur des ordres joués',
-  'outageSeconds': 'sa durée sans aucun pod, ou `null` si elle ne finit pas',
+  'outageSeconds':
+    'pour un workload : sa durée sans aucun pod, ou `null` si elle ne finit pas. Pour une application : sa coupure certaine, s’il y en a une, ou `null` si sa durée est inconnue',
   'nodeFolders': 'avec `local-disk` : les dossiers du nœud où ses pods peuvent garder des données',
 }
 
@@ -71,7 +73,7 @@ export function auditPage(): string {
     'Un seul suffit pour que le verdict ne soit pas vert. Les premiers sont dans l’ordre où le rapport les nomme.',
     table('| code | porte sur | ce que dit le rapport | pour trancher |', doubts),
     '## Les causes',
-    table('| code | cause | remède |', causes),
+    table('| code | cause | conseil |', causes),
     '## Les produits reconnus',
     table('| produit | réglages lus | source de ses labels |', products),
     '## Le rapport en JSON',

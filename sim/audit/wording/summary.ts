@@ -6,7 +6,7 @@ import { isSafe, isStopped, OUTCOMES } from '../model/outcomes.ts'
 import type { ApplicationReport, Missing, Outcome, Report, WorkloadId, ZoneReport } from '../model/types.ts'
 import { keyOf } from '../model/workload-id.ts'
 import { isProminent, listCells, type Cell } from './table.ts'
-import { isDoubtful, isReducedAtWorst, listText, OUTCOME_LABELS, shortListText } from './text.ts'
+import { hasOutage, isDoubtful, isReducedAtWorst, listText, OUTCOME_LABELS, shortListText } from './text.ts'
 import { isWitnessShared, needsWitness, onlyAwaitsWitness } from './witness.ts'
 
 const MAX_CAUSES_NAMED = 3
@@ -136,7 +136,7 @@ function findWorstVerdict(report: Report): ShortVerdict {
     return { outcome: 'unknown', summary: `L’API n’est pas évaluée : indiquez où tourne le control plane.${proviso}` }
   const cells = zones.flatMap(zone => [zone.controlPlane, ...listCells(zone)])
   const hasApplications = zones.some(zone => zone.applications.length > 0)
-  const hasOutages = cells.some(cell => cell.outcome === 'recovers' || cell.outageSeconds !== undefined)
+  const hasOutages = cells.some(hasOutage)
   const noStop = `Aucun arrêt ${hasOutages || proviso ? 'durable ' : ''}trouvé${hasApplications ? '' : ' pour l’API'}`
   if (proviso) {
     const hasOtherDoubts = cells.some(cell => !isSafe(cell) && !onlyAwaitsWitness(cell))
@@ -198,15 +198,19 @@ function findingsText(zone: ZoneReport): string {
   const countOf = (outcome: Outcome) => countCells(cells, outcome)
   const doubtCount = countOf('conditional')
   const hasApiOutage = zone.controlPlane.outageSeconds !== undefined
-  const hasOutages = countOf('recovers') > 0 || hasApiOutage || needsWitness(zone)
+  const hasOutages = cells.some(hasOutage) || hasApiOutage || needsWitness(zone)
+  function outagesAmong(outcome: Outcome): string {
+    const count = countCells(cells.filter(hasOutage), outcome)
+    return count > 0 ? ` (dont ${count} avec une coupure certaine)` : ''
+  }
   const parts = [
     stoppedText(zone, cells.filter(isStopped)) ?? (hasOutages ? 'aucun arrêt durable trouvé' : 'aucun arrêt trouvé'),
     zone.api === 'unknown' && 'API non évaluée',
     zone.controlPlane.outcome === 'degraded' && 'aucun pod n’est remplacé',
     hasApiOutage && 'coupure de l’API',
     zone.controlPlane.outcome === 'conditional' && 'API sous condition',
-    doubtCount > 0 && `${doubtCount} à vérifier`,
-    countOf('degraded') > 0 && `${countOf('degraded')} en service réduit`,
+    doubtCount > 0 && `${doubtCount} à vérifier${outagesAmong('conditional')}`,
+    countOf('degraded') > 0 && `${countOf('degraded')} en service réduit${outagesAmong('degraded')}`,
     countOf('recovers') > 0 && plural(countOf('recovers'), 'coupure passagère', 'coupures passagères'),
   ]
   return parts.filter(Boolean).join(', ')

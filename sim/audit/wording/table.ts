@@ -1,12 +1,11 @@
 /** The table of the first page: one row for each Helm release or owner, and one column for each site. */
 import { sortBy } from 'es-toolkit/array'
-import { plural } from '../../kernel/plural.ts'
 import { groupBy } from '../model/group-by.ts'
 import { isStopped, rankOf } from '../model/outcomes.ts'
 import type { ApplicationReport, Report, WorkloadId, ZoneReport } from '../model/types.ts'
 import { keyOf, qualifiedName, toWorkloadId } from '../model/workload-id.ts'
 import { PRODUCTS } from '../products/products.ts'
-import { isDoubtful } from './text.ts'
+import { hasOutage, isDoubtful, listText } from './text.ts'
 
 /** The verdict of a row for one site: that of its worst application. `subject` is the one that its summary is about. */
 export interface Cell extends ApplicationReport {
@@ -33,13 +32,12 @@ export function tableOf({ zones: columns }: Report) {
   const isAtRisk = (row: Row) => row.some(line => line.dependency || isStopped(line) || isDoubtful(line))
   const prominent = sorted.filter(row => row.some(isProminent))
   const others = prominent.filter(row => !isAtRisk(row))
-  const hasOutage = (row: Row) => row.some(line => line.outcome === 'recovers')
   const apiRow: Row = columns.map(({ controlPlane }) => toCell([controlPlane], new Map()))
   return {
     columns,
     atRisk: [...(columns.length > 0 ? [apiRow] : []), ...prominent.filter(isAtRisk)],
-    interrupted: others.filter(hasOutage),
-    holding: others.filter(row => !hasOutage(row)),
+    interrupted: others.filter(row => row.some(hasOutage)),
+    holding: others.filter(row => !row.some(hasOutage)),
     platform: sorted.filter(row => !row.some(isProminent)),
   }
 }
@@ -79,7 +77,10 @@ function toCell(parts: readonly ApplicationReport[], lines: Lines): Cell {
   const main = parts.find(part => part.name === name && PRODUCT_KINDS.has(part.kind))
   const names = parts.flatMap(part => (part === main ? [] : shortNameOf(part))).sort()
   const namesText = `${names.slice(0, MAX_PARTS_NAMED).join(', ')}${names.length > MAX_PARTS_NAMED ? '…' : ''}`
-  const alsoStopped = parts.filter(part => part !== told && isStopped(part)).length
+  function alsoText(label: string, test: (part: ApplicationReport) => boolean): string {
+    const others = parts.filter(part => part !== told && test(part)).map(shortNameOf)
+    return others.length > 0 ? ` (${label} pour ${listText(others)})` : ''
+  }
   const prefix = origin || told.name === name || told.outcome === 'serving' ? '' : `${shortNameOf(told)} : `
   // One part in doubt and another reduced make a reduced service that may stop.
   const isReducedToo = isDoubtful(worst) && parts.some(part => part.outcome === 'degraded')
@@ -89,9 +90,10 @@ function toCell(parts: readonly ApplicationReport[], lines: Lines): Cell {
     kind: 'release',
     name,
     isPlatform: parts.every(part => part.isPlatform),
+    outageSeconds: parts.find(part => part.outageSeconds !== undefined)?.outageSeconds,
     dependency: parts.find(part => part.dependency)?.dependency,
     description: main ? `${main.description}, avec ${namesText}` : `${parts.length} composants : ${namesText}`,
-    summary: `${prefix}${cell.summary}${alsoStopped > 0 ? ` (et ${plural(alsoStopped, 'autre arrêt', 'autres arrêts')})` : ''}`,
+    summary: `${prefix}${cell.summary}${alsoText('arrêt aussi', isStopped)}${alsoText(hasOutage(told) ? 'coupure aussi' : 'coupure', hasOutage)}`,
   }
 }
 

@@ -40,6 +40,10 @@ export const isDoubtful = (line: Line) =>
   (line.outcome === 'conditional' && !isReducedAtWorst(line)) ||
   (line.outcome === 'degraded' && line.caveats.some(concernsSurvivors))
 
+/** It is out for a while, whatever else its verdict says. */
+export const hasOutage = ({ outcome, outageSeconds }: Pick<ApplicationReport, 'outcome' | 'outageSeconds'>) =>
+  outcome === 'recovers' || outageSeconds !== undefined
+
 /** Only the return of its lost pods is in doubt, so it is no worse off than if they could not return. */
 export const isReducedAtWorst = ({ outcome, caveats, servesWhileReplaced }: Line) =>
   outcome === 'conditional' &&

@@ -110,6 +110,15 @@ function amend(text: Text, finding: Finding<LaterFinding>, before: Conclusion, a
   }
 }
 
+/** Puts a certain outage first, unless the summary already states it as a fact. */
+export function withOutage(summary: string, { outcome }: Conclusion, seconds: number | null | undefined): string {
+  if (seconds === undefined) return summary
+  const duration = seconds === null ? '' : spanTextOfSeconds(seconds)
+  const isStated = seconds === null ? outcome === 'recovers' || /bascule/.test(summary) : summary.includes(duration)
+  if (isStated && !summary.includes('peut-être')) return summary
+  return `coupure${duration && ` de ${duration}`}, ${/^(?:si|selon) /.test(summary) ? 'puis retour ' : ''}${summary}`
+}
+
 export const withWitnessDoubt = ({ summary, reason }: Text): Text => ({
   summary: `${summary}, ${CAVEATS.witness.short}`,
   reason: appendCaveats(reason, ['witness']),
