@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import { listFixes, type Report } from '../../sim/ui/audit.ts'
 import type { ReportSelection } from './tasks.ts'
 import { saveFile } from '../share/save.ts'
-import AuditRemedy from './AuditRemedy.vue'
+import AuditCauseAdvice from './AuditCauseAdvice.vue'
 
 const { report } = defineProps<{ report: Report }>()
 const emit = defineEmits<{ show: [selection: ReportSelection] }>()
@@ -27,8 +27,8 @@ const download = () =>
       <div>
         <h3>À faire d’abord</h3>
         <ol>
-          <li v-for="fix in fixes" :key="fix.remedy">
-            <AuditRemedy :cause="fix" />
+          <li v-for="fix in fixes" :key="fix.advice">
+            <AuditCauseAdvice :cause="fix" />
             <small>{{ fix.names }}</small>
           </li>
         </ol>

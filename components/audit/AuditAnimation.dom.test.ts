@@ -82,9 +82,9 @@ it('starts again when a fix is ticked, and drops its scene when it is unticked',
   expect(await captionsAfter(0)).toHaveLength(1)
 })
 
-it('gives the remedy of the line, and offers only the fixes that help it', async () => {
+it('gives the advice of the line, and offers only the fixes that help it', async () => {
   await open()
-  expect(dialog.get('.audit-notice').text()).toContain(withoutFix.remedy!.remedy)
+  expect(dialog.get('.audit-notice').text()).toContain(withoutFix.advice!.advice)
   expect(dialog.findAll('[type="checkbox"]').map(box => box.attributes('value'))).toEqual(['third-zone', 'failover'])
 })
 

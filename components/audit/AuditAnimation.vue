@@ -10,7 +10,7 @@ import type { AuditWorker } from './useAuditWorker.ts'
 import type { Fix, Setup } from '../../sim/ui/audit.ts'
 import { spanTextOfSeconds } from '../../sim/ui/numbers.ts'
 import AuditProgress from './AuditProgress.vue'
-import AuditRemedy from './AuditRemedy.vue'
+import AuditCauseAdvice from './AuditCauseAdvice.vue'
 import AuditScene from './AuditScene.vue'
 
 const { worker, setup, selection } = defineProps<{ worker: AuditWorker; setup: Setup; selection: ReportSelection }>()
@@ -79,7 +79,7 @@ onBeforeUnmount(() => dialog.value?.close())
         </h2>
         <button type="button" @click="dialog?.close()">Fermer</button>
       </header>
-      <AuditRemedy v-if="withoutFixes?.remedy" class="audit-notice" :cause="withoutFixes.remedy" />
+      <AuditCauseAdvice v-if="withoutFixes?.advice" class="audit-notice" :cause="withoutFixes.advice" />
       <div v-if="offeredFixes.length > 0" class="audit-row" role="group" aria-label="Conseils">
         <strong>Essayer un conseil :</strong>
         <label v-for="[fix, label] in offeredFixes" :key="fix"

@@ -13,7 +13,7 @@ import {
   withoutSharedCondition,
   type Report,
 } from '../../sim/ui/audit.ts'
-import AuditRemedy from './AuditRemedy.vue'
+import AuditCauseAdvice from './AuditCauseAdvice.vue'
 import AuditVerdict from './AuditVerdict.vue'
 
 defineProps<{ report: Report }>()
@@ -40,7 +40,7 @@ useEventListener(['beforeprint', 'afterprint'], ({ type }) => (isPrinting.value 
       </p>
       <template v-for="group in groupByCause(zone.applications, sitesLike(zone, report).length)" :key="group.cause">
         <h3>{{ group.title }}</h3>
-        <AuditRemedy :cause="group" />
+        <AuditCauseAdvice :cause="group" />
         <ul>
           <li v-for="line in group.lines" :key="line.kind + qualifiedName(line)">
             <p>

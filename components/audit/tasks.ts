@@ -16,7 +16,7 @@ import {
   listSiteSetups,
   listUsefulFixes,
   readCluster,
-  remedyOf,
+  adviceOf,
   withSiteLabel,
   type DumpFile,
   type Fix,
@@ -66,7 +66,7 @@ export const tasks = {
     return {
       zoneReport,
       animation: animateLoss(labelledSetup, site, application, zoneReport),
-      remedy: remedyOf(zoneReport, listSites(labelledSetup).length, application),
+      advice: adviceOf(zoneReport, listSites(labelledSetup).length, application),
       usefulFixes: listUsefulFixes(labelledSetup, zoneReport, application),
     }
   },

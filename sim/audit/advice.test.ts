@@ -19,14 +19,14 @@ it.each<[string, Answers, string[]]>([
   (zones, answers, plans) => {
     const report = auditCluster(setupOf(controlPlanes(zones), answers))
     expect(listFixes(report).flatMap(fix => fix.plan ?? [])).toEqual(plans)
-    expect(listFixes(report).filter(fix => fix.remedy!.startsWith('Sauvegardez etcd'))).toHaveLength(1)
+    expect(listFixes(report).filter(fix => fix.advice!.startsWith('Sauvegardez etcd'))).toHaveLength(1)
     expect(formatReport(report, []).match(/(?<=\/lire#).*/g) ?? []).toEqual(plans)
   },
 )
 
 it('names the site of the majority for the backup and for the primary', () => {
   const fixes = listFixes(auditCluster(setupOf(controlPlanes('YZZ'))))
-  expect(fixes.flatMap(fix => fix.remedy!.match(/\b[YZ]\b/g) ?? [])).toEqual(['Z', 'Z'])
+  expect(fixes.flatMap(fix => fix.advice!.match(/\b[YZ]\b/g) ?? [])).toEqual(['Z', 'Z'])
 })
 
 it.each(['AAA', 'AAB'])('never tells a cluster on %s to use three sites', zones => {
@@ -36,7 +36,7 @@ it.each(['AAA', 'AAB'])('never tells a cluster on %s to use three sites', zones 
 
 it('names the setting to change, and links to no slide that ignores it', () => {
   const web = webDeployment({ tolerations: [{ operator: 'Exists' }] }, ['a'])
-  const [{ remedy, slide }] = listFixes(auditCluster(setupOf([...controlPlanes('ABC'), ...WORKERS, ...web])))
-  expect(remedy).toContain('tolerationSeconds')
+  const [{ advice, slide }] = listFixes(auditCluster(setupOf([...controlPlanes('ABC'), ...WORKERS, ...web])))
+  expect(advice).toContain('tolerationSeconds')
   expect(slide).toBeUndefined()
 })

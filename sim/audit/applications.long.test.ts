@@ -301,7 +301,7 @@ describe('the first page', () => {
     expect([report.survives, listHeadlines(report), listFixes(report)]).toEqual([
       true,
       ['Sans A, B ou C\u00a0: aucun arrêt trouvé, API sous condition.'],
-      [{ names: '', title: expect.any(String), remedy: expect.stringContaining('etcd') }],
+      [{ names: '', title: expect.any(String), advice: expect.stringContaining('etcd') }],
     ])
   })
 

@@ -8,7 +8,7 @@ import {
   service,
   setupOf,
 } from '../../tests/support/sim/audit/cluster.ts'
-import { remedyOf } from './wording/advice.ts'
+import { adviceOf } from './wording/advice.ts'
 import { auditCluster } from './audit.ts'
 import { CAUSES } from './wording/causes.ts'
 import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
@@ -135,7 +135,7 @@ it('says that an emptyDir does not come back, since an unknown program may keep 
 })
 
 describe('the advice to add a pod', () => {
-  const { remedy } = CAUSES['one-site']
+  const { advice } = CAUSES['one-site']
   const FAILOVER = { failover: 'all', witness: 'elsewhere', storageSurvives: true } as const
   const withVolume = (image: string, kind: string) => [
     ...single([{ image }], mountClaim('data'), kind),
@@ -150,7 +150,7 @@ describe('the advice to add a pod', () => {
   const NFS_VOLUME = replaceInJson(createVolume('data'), '"accessModes"', '"nfs":{"server":"nas"},"accessModes"')
 
   it('is given for a stateless program', () => {
-    expect(formatReport(reportOf(single([{ image: 'web' }])), [])).toContain(remedy)
+    expect(formatReport(reportOf(single([{ image: 'web' }])), [])).toContain(advice)
   })
 
   it.each<[string, object[]]>([
@@ -205,7 +205,7 @@ describe('the advice to add a pod', () => {
     const zone = report.zones.find(each => each.zone === 'A')!
     const line = zone.applications.find(({ name }) => name === 'db')!
     expect(line.cause).toBe('lone-database')
-    expect(remedyOf(zone, 3, line)!.remedy).not.toBe(remedy)
-    expect(formatReport(report, [])).not.toContain(remedy)
+    expect(adviceOf(zone, 3, line)!.advice).not.toBe(advice)
+    expect(formatReport(report, [])).not.toContain(advice)
   })
 })

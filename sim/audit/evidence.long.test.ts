@@ -314,6 +314,6 @@ it('counts a stopped platform component beside the applications, and names every
   const agent = createWorkload('StatefulSet', 'agent', ['a'], {}, { namespace: 'kube-system' })
   const report = auditCluster(setupWith([agent, app('lost', 'a', PINNED), app('kept', 'bc')]))
   expect(listHeadlines(report)[0]).toMatch(/1 application et 1 composant/)
-  const [table] = formatReport(report, []).split(listFixes(report)[0].remedy!)
+  const [table] = formatReport(report, []).split(listFixes(report)[0].advice!)
   for (const name of ['kube-system/agent', 'production/lost', 'production/kept']) expect(table).toContain(name)
 })

@@ -294,7 +294,7 @@ describe('what the dump says', () => {
 describe('the advice', () => {
   const adviceOn = (objects: object[], answers: Answers = {}) =>
     listFixes(auditCluster(setupOf(objects, { loadBalancer: 'redundant', etcd: 'stacked', ...answers })))
-      .map(({ remedy }) => remedy)
+      .map(({ advice }) => advice)
       .join('\n')
 
   it('is to repair a control plane, not to spread votes that are spread', () => {

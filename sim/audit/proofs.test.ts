@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { brotliDecompressSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { extend, NODES, replaceInJson, service, setupOf, withLabels } from '../../tests/support/sim/audit/cluster.ts'
-import { remedyOf } from './wording/advice.ts'
+import { adviceOf } from './wording/advice.ts'
 import { auditSite } from './audit.ts'
 import { CAVEATS } from './wording/caveats.ts'
 import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
@@ -336,7 +336,7 @@ describe('with folders of the nodes', () => {
       caveats: expect.arrayContaining(['quorum']),
       reason: expect.stringContaining('/data/logs'),
     })
-    expect(remedyOf(zoneOf(objects), 3, lineOf(objects))?.remedy).toBe(CAVEATS.quorum.check)
+    expect(adviceOf(zoneOf(objects), 3, lineOf(objects))?.advice).toBe(CAVEATS.quorum.check)
   })
 
   it('names the folder of a known product that restarts on another node', () => {

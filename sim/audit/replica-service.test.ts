@@ -145,5 +145,5 @@ it.each([
 
 it('advises reading through another Service', () => {
   const report = auditCluster(setupOf([...NODES, ...cnpg('ab'), ...web({ DB_HOST: 'db-ro' })]))
-  expect(listFixes(report)[0]).toMatchObject({ remedy: CAUSES['no-replica'].remedy, names: 'production/web' })
+  expect(listFixes(report)[0]).toMatchObject({ advice: CAUSES['no-replica'].advice, names: 'production/web' })
 })

@@ -84,15 +84,15 @@ describe('the report of a cluster with many applications', () => {
 
   it('advises on what stays down, then on what others depend on, with advice that fits the cause', () => {
     expect(listFixes(report).slice(0, 3)).toMatchObject([
-      { names: 'argocd/deployer', remedy: expect.stringContaining('out-of-service') },
-      { names: 'production/api et production/load', remedy: expect.stringContaining('deux pods') },
-      { names: 'monitoring/dashboards', remedy: expect.stringContaining('volume persistant') },
+      { names: 'argocd/deployer', advice: expect.stringContaining('out-of-service') },
+      { names: 'production/api et production/load', advice: expect.stringContaining('deux pods') },
+      { names: 'monitoring/dashboards', advice: expect.stringContaining('volume persistant') },
     ])
   })
 
   it('gives each piece of advice once, and names what keeps serving only in its details', () => {
     const text = formatReport(report, [])
-    for (const { remedy } of listFixes(report)) expect(text.split(remedy!)).toHaveLength(2)
+    for (const { advice } of listFixes(report)) expect(text.split(advice!)).toHaveLength(2)
     expect([text, formatReport(report, [], true)].map(each => each.includes('quiet'))).toEqual([false, true])
   })
 })

@@ -1,4 +1,4 @@
-/** What the panel of a verdict offers: the line's own remedy, and the fixes that change it. */
+/** What the panel of a verdict offers: the line's own advice, and the fixes that change it. */
 import { expect, it } from 'vitest'
 import {
   controlPlanes,
@@ -8,7 +8,7 @@ import {
   withVariables,
   WORKERS,
 } from '../../tests/support/sim/audit/cluster.ts'
-import { remedyOf } from './wording/advice.ts'
+import { adviceOf } from './wording/advice.ts'
 import { auditSite } from './audit.ts'
 import { CAUSES } from './wording/causes.ts'
 import { createExample, createWorkload } from './example.ts'
@@ -18,7 +18,7 @@ import { listUsefulFixes } from './useful-fixes.ts'
 function offersOf(setup: Setup, site: string, name?: string) {
   const zone = auditSite(setup, site)
   const line = zone.applications.find(each => each.name === name)
-  return { remedy: remedyOf(zone, 2, line)?.remedy, fixes: listUsefulFixes(setup, zone, line) }
+  return { advice: adviceOf(zone, 2, line)?.advice, fixes: listUsefulFixes(setup, zone, line) }
 }
 
 it('offers the taint, and no fix, to a StatefulSet that awaits it and to its client', () => {
@@ -29,8 +29,8 @@ it('offers the taint, and no fix, to a StatefulSet that awaits it and to its cli
     ...cache,
     ...webDeployment(withVariables({ HOST: 'cache' })),
   ])
-  expect(offersOf(setup, 'A', 'cache')).toEqual({ remedy: CAUSES.fencing.remedy, fixes: [] })
-  expect(offersOf(setup, 'A', 'web')).toEqual({ remedy: expect.stringMatching(/cache.*out-of-service/), fixes: [] })
+  expect(offersOf(setup, 'A', 'cache')).toEqual({ advice: CAUSES.fencing.advice, fixes: [] })
+  expect(offersOf(setup, 'A', 'web')).toEqual({ advice: expect.stringMatching(/cache.*out-of-service/), fixes: [] })
 })
 
 it.each<[string, string, Fix[], Fix[]]>([

@@ -35,7 +35,7 @@ export type {
   ZoneReport,
 } from '../audit/model/types.ts'
 export { listUsefulFixes } from '../audit/useful-fixes.ts'
-export { listFixes, remedyOf } from '../audit/wording/advice.ts'
+export { listFixes, adviceOf } from '../audit/wording/advice.ts'
 export type { CauseText } from '../audit/wording/causes.ts'
 export {
   clusterTitle,

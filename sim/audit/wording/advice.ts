@@ -34,19 +34,19 @@ const backupOf = ({ zones }: Report) =>
     : `${BACKUP} Si un fournisseur le gère, sauvegardez les objets du cluster.`
 
 /** A doubt is settled first, if there is a quicker way than a drill. */
-function adviceFor(line: ApplicationReport, siteCount: number): CauseText {
+function ownAdviceOf(line: ApplicationReport, siteCount: number): CauseText {
   const { outcome, cause, caveats } = line
   const ofCause = causeTextOf(cause, siteCount)
   if (outcome !== 'conditional' && outcome !== 'unknown') return ofCause
   // Where there is a sign of a quorum, the question is no longer whether a folder holds data.
   const open = caveats.filter(caveat => caveat !== 'local-disk' || !caveats.includes('quorum'))
-  const remedy =
-    open.map(caveat => CAVEATS[caveat].check).find(Boolean) ?? (hasOutage(line) ? ofCause.remedy : undefined)
-  return remedy && remedy === ofCause.remedy ? ofCause : { title: '', remedy: remedy ?? DRILL }
+  const advice =
+    open.map(caveat => CAVEATS[caveat].check).find(Boolean) ?? (hasOutage(line) ? ofCause.advice : undefined)
+  return advice && advice === ofCause.advice ? ofCause : { title: '', advice: advice ?? DRILL }
 }
 
-/** What to change or to check for one line. A line that suffers from another gets the remedy of that one. */
-export function remedyOf(zone: ZoneReport, siteCount: number, application?: WorkloadId): CauseText | undefined {
+/** What to change or to check for one line. A line that suffers from another gets the advice of that one. */
+export function adviceOf(zone: ZoneReport, siteCount: number, application?: WorkloadId): CauseText | undefined {
   const first = lineOf(zone, application)
   const lines = new Set([first])
   // A Set's iterator also visits what is added meanwhile, so this follows whole chains.
@@ -55,9 +55,9 @@ export function remedyOf(zone: ZoneReport, siteCount: number, application?: Work
     if (line !== zone.controlPlane && followsApi(line, zone)) lines.add(zone.controlPlane)
     else if (cause === 'dependency' || cause === 'start') for (const id of dependsOn) lines.add(lineOf(zone, id))
     else {
-      const text = adviceFor(line, siteCount)
-      if (text.remedy)
-        return line === first ? text : { ...text, remedy: `${qualifiedName(line)}\u00a0: ${lowerFirst(text.remedy)}` }
+      const text = ownAdviceOf(line, siteCount)
+      if (text.advice)
+        return line === first ? text : { ...text, advice: `${qualifiedName(line)}\u00a0: ${lowerFirst(text.advice)}` }
     }
   }
   return undefined
@@ -69,10 +69,10 @@ const followsApi = ({ cause }: ApplicationReport, { controlPlane }: Pick<ZoneRep
 /** @param maxOthers how many pieces of advice may follow those about a stop, which are all given */
 export function listFixes(report: Report, maxOthers = 3): (CauseText & { readonly names: string })[] {
   const precautions = listPrecautions(report).map(step => ({ ...step, title: '', names: '' }))
-  const remedies =
-    report.zones.length === 1 ? [{ ...causeTextOf('single-site', 1), names: '' }] : listRemedies(report, maxOthers)
-  const backups = precautions.length === 0 ? [{ title: '', remedy: backupOf(report), names: '' }] : []
-  const fixes: (CauseText & { names: string })[] = [...precautions, ...remedies, ...backups]
+  const ofCauses =
+    report.zones.length === 1 ? [{ ...causeTextOf('single-site', 1), names: '' }] : listAdvice(report, maxOthers)
+  const backups = precautions.length === 0 ? [{ title: '', advice: backupOf(report), names: '' }] : []
+  const fixes: (CauseText & { names: string })[] = [...precautions, ...ofCauses, ...backups]
   // A plan is linked once, from its first step.
   return fixes.map((fix, i, all) =>
     all.findIndex(({ plan }) => plan === fix.plan) < i ? { ...fix, plan: undefined } : fix,
@@ -80,23 +80,23 @@ export function listFixes(report: Report, maxOthers = 3): (CauseText & { readonl
 }
 
 /** What a cluster on one or two sites can do at once, without another site. */
-function listPrecautions(report: Report): { remedy: string; plan?: string }[] {
+function listPrecautions(report: Report): { advice: string; plan?: string }[] {
   const sites = report.zones.filter(zone => sitesLike(zone, report).length <= 2)
   if (report.zones.length === 1)
-    return [{ remedy: `Sauvegardez etcd et vos données hors du site ${sites[0].zone}, et répétez leur restauration.` }]
+    return [{ advice: `Sauvegardez etcd et vos données hors du site ${sites[0].zone}, et répétez leur restauration.` }]
   const vital = sites.filter(({ controlPlane }) => ['quorum', 'witness'].includes(controlPlane.cause))
   if (vital.length === 0 && !sites.some(zone => zone.api === 'unknown' || needsWitness(zone))) return []
   const site = vital.length === 1 && vital[0].controlPlane.cause === 'quorum' ? vital[0].zone : undefined
   const backup = `Sauvegardez etcd ${site ? `hors du site ${site}` : 'sur les deux sites'}, et répétez la reprise.`
   const primary = `Gardez le primaire de chaque base avec la majorité d’etcd${site ? `, à ${site}` : ''}.`
   // If both sites are vital, neither has the majority.
-  return [{ remedy: backup, plan: 'deja-etire' }, ...(vital.length < 2 ? [{ remedy: primary }] : [])]
+  return [{ advice: backup, plan: 'deja-etire' }, ...(vital.length < 2 ? [{ advice: primary }] : [])]
 }
 
-function listRemedies(report: Report, maxOthers: number) {
+function listAdvice(report: Report, maxOthers: number) {
   const all = report.zones.flatMap(zone => listFindings(zone, sitesLike(zone, report).length))
   const sorted = all.toSorted((a, b) => a.rank.map((figure, i) => figure - b.rank[i]).find(Boolean) ?? 0)
-  const groups = [...groupBy(sorted, finding => finding.text.remedy).values()]
+  const groups = [...groupBy(sorted, finding => finding.text.advice).values()]
   const stopCount = groups.filter(([first]) => first.isStop).length
   return groups.slice(0, stopCount + maxOthers).map(alike => {
     const names = uniq(alike.flatMap(({ name }) => name ?? []))
@@ -110,7 +110,7 @@ function listFindings(zone: ZoneReport, siteCount: number): Finding[] {
     QUORUM_CAUSES.includes(line.cause) ? ({ ...line, cause: 'quorum' } as const) : line
   const apiFinding = {
     text: controlPlane.caveats.includes('witness')
-      ? { title: '', remedy: CAVEATS.witness.check }
+      ? { title: '', advice: CAVEATS.witness.check }
       : causeTextOf(controlPlane.cause, siteCount),
     rank: [-1],
     isStop: true,
@@ -121,12 +121,12 @@ function listFindings(zone: ZoneReport, siteCount: number): Finding[] {
     .filter(line => line.outcome !== 'serving' && line.cause !== 'dependency' && !followsApi(line, zone))
     .filter(line => isProminent(line) || !isSafe(line))
     .map(line => ({
-      text: adviceFor(withOneQuorum(line), siteCount),
+      text: ownAdviceOf(withOneQuorum(line), siteCount),
       rank: rankOf(line),
       isStop: isStopped(line),
       name: qualifiedName(line),
     }))
-  return [apiFinding, ...findings].filter(({ text }) => text.remedy)
+  return [apiFinding, ...findings].filter(({ text }) => text.advice)
 }
 
 /** Stops, then the most dependants, applications before the platform, doubts, and the worst outcome. */

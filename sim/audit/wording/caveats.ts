@@ -121,12 +121,12 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
     text: 'Ses pods utilisent un dossier du nœud, dont le contenu ne les suit pas.',
   },
   'ephemeral-data': {
-    check: CAUSES['lost-data'].remedy,
+    check: CAUSES['lost-data'].advice,
     short: 'si elle peut repartir sans ses données',
     text: 'Elle n’a aucun volume persistant : ce que son pod a écrit disparaît avec lui.',
   },
   'scratch-data': {
-    check: CAUSES['lost-data'].remedy,
+    check: CAUSES['lost-data'].advice,
     short: 'si elle peut repartir sans ses données',
     text: 'Son dossier de données est un emptyDir ou un volume éphémère : il disparaît avec le pod.',
   },

@@ -65,7 +65,7 @@ export function auditPage(): string {
     SETTING_RULES[name]?.map(rule => code(rule.name)).join(', '),
     rows.map(row => code(row.source)).join(', '),
   ])
-  const causes = Object.entries(CAUSES).map(([cause, { title, remedy }]) => [code(cause), title, remedy])
+  const causes = Object.entries(CAUSES).map(([cause, { title, advice }]) => [code(cause), title, advice])
   return `${[
     '# Les règles de l’audit',
     'Page produite par `npm run reference`. Pour commencer : [Et chez vous ?](../orateurs/chez-vous.md)',

@@ -53,8 +53,8 @@ export function formatReport(fullReport: Report, hints: readonly string[], hasDe
   ].map(([text, alike]) => `${alike.map(([line]) => qualifiedName(line)).join(', ')}  ${text}`)
   const reduced = [...interrupted, ...holding].filter(row => !row.every(isSafe))
   const untouchedCount = [...holding, ...platform].filter(row => row.every(line => line.outcome === 'serving')).length
-  const fixes = listFixes(report, Infinity).flatMap(({ title, remedy, names, plan }, i) => [
-    `  ${i + 1}. ${title && `${title}. `}${remedy}${names && ` (${names})`}`,
+  const fixes = listFixes(report, Infinity).flatMap(({ title, advice, names, plan }, i) => [
+    `  ${i + 1}. ${title && `${title}. `}${advice}${names && ` (${names})`}`,
     ...(plan ? [`     Le plan complet, sur le site de la présentation : /lire#${plan}`] : []),
   ])
   const sections = [
@@ -89,8 +89,8 @@ function formatZone(report: ZoneReport, siteCount: number): string[] {
     ...groupByCause(
       applications.filter(line => isProminent(line) || !isSafe(line)),
       siteCount,
-    ).flatMap(({ title, remedy, lines }) => [
-      `  ${[`${title}.`, remedy].filter(Boolean).join(' ')}`,
+    ).flatMap(({ title, advice, lines }) => [
+      `  ${[`${title}.`, advice].filter(Boolean).join(' ')}`,
       ...lines.map(line => `    [${OUTCOME_LABELS[line.outcome]}] ${line.kind} ${qualifiedName(line)}. ${line.reason}`),
     ]),
   ]

@@ -142,7 +142,7 @@ export function groupByCause(applications: readonly ApplicationReport[], siteCou
   )
   return [...groups].map(([cause, lines]) => {
     const text = causeTextOf(cause, siteCount)
-    // On three sites, the remedy depends on what stops the API, and comes with its own line.
+    // On three sites, the advice depends on what stops the API, and comes with its own line.
     return { cause, ...(cause === 'api' && siteCount > 2 ? { title: text.title } : text), lines }
   })
 }

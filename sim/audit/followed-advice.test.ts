@@ -1,4 +1,4 @@
-/** An application that has one of our remedies never looks worse in the report than the same one without it. */
+/** An application that has followed our advice never looks worse in the report than the same one without it. */
 import { describe, expect, it } from 'vitest'
 import { countForSuite, sampleForSuite } from '../../tests/support/amount.ts'
 import {
@@ -39,7 +39,7 @@ const APART = { topologyKey: ZONE, labelSelector: { matchLabels: { app: 'web' } 
 const antiAffinity = (podAntiAffinity: object) => ({ affinity: { podAntiAffinity } })
 
 /** Each application without, then with, what the report advises for it. */
-function listRemedies(sites: string, spec: object): Record<string, [object[], object[]]> {
+function listAdvice(sites: string, spec: object): Record<string, [object[], object[]]> {
   const app = (nodes: string, more = {}, kind?: string) => web(nodes, { ...spec, ...more }, kind)
   const honor = spread({ nodeTaintsPolicy: 'Honor' })
   const withVolume = (zones: string[]) => [...app('a', mountClaim('web')), ...createVolume('web', zones)]
@@ -69,8 +69,8 @@ function listRemedies(sites: string, spec: object): Record<string, [object[], ob
 const rankOf = (line: ApplicationReport) =>
   [isStopped(line), isDoubtful(line), !isSafe(line) || line.outcome === 'recovers', true].indexOf(true)
 
-function expectNoWorse(remedy: string, before: ApplicationReport, after: ApplicationReport): void {
-  expect.soft(rankOf(after), `${remedy}: ${before.summary} → ${after.summary}`).toBeGreaterThanOrEqual(rankOf(before))
+function expectNoWorse(advice: string, before: ApplicationReport, after: ApplicationReport): void {
+  expect.soft(rankOf(after), `${advice}: ${before.summary} → ${after.summary}`).toBeGreaterThanOrEqual(rankOf(before))
 }
 const webWithoutA = (setup: Setup) => auditSite(setup, 'A').applications.find(({ name }) => name === 'web')!
 
@@ -90,13 +90,13 @@ describe.each(LAYOUTS.slice(0, countForSuite(1, LAYOUTS.length)))(
       ['uses the disk of its node', HOST_PATH, []],
     ]
 
-    it.each(sampleForSuite(situations, 2))('no remedy harms an application that %s', (_, spec, others) => {
-      for (const [remedy, versions] of Object.entries(listRemedies(sites, spec))) {
+    it.each(sampleForSuite(situations, 2))('no advice harms an application that %s', (_, spec, others) => {
+      for (const [advice, versions] of Object.entries(listAdvice(sites, spec))) {
         const [broken, cured] = versions.map(objects => setupOf([...nodesOf(votes, sites), ...others, ...objects]))
         const before = webWithoutA(broken)
-        expectNoWorse(remedy, before, webWithoutA(cured))
-        for (const fixes of remedy === 'Honor' ? [...FIXES.map(fix => [fix]), FIXES] : [FIXES])
-          expectNoWorse(`${fixes} instead of ${remedy}`, before, webWithoutA({ ...broken, fixes }))
+        expectNoWorse(advice, before, webWithoutA(cured))
+        for (const fixes of advice === 'Honor' ? [...FIXES.map(fix => [fix]), FIXES] : [FIXES])
+          expectNoWorse(`${fixes} instead of ${advice}`, before, webWithoutA({ ...broken, fixes }))
       }
     })
   },

@@ -16,8 +16,8 @@ const hasPlan = computed(() => findSlide(slides.value, cause.plan ?? '') !== und
 </script>
 
 <template>
-  <p v-if="cause.remedy">
-    <span>{{ `${cause.remedy} ` }}</span>
+  <p v-if="cause.advice">
+    <span>{{ `${cause.advice} ` }}</span>
     <a v-if="slide" class="screen-only" :href="hrefOf(`/${cause.slide}`)" target="_blank">Diapositive {{ slide.no }}</a>
     <a v-if="hasPlan" class="screen-only" :href="hrefOf(`/lire#${cause.plan}`)" target="_blank">Lire le plan</a>
   </p>
