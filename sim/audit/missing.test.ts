@@ -22,7 +22,7 @@ function listImproved(before: Report, after: Report): string[] {
 }
 
 /** Nothing refers to these. The dump is refused without nodes. */
-const UNREFERENCED = /^(?:Node|Ingress|IngressRoute|ValidatingWebhookConfiguration)$/
+const UNREFERENCED = /^(?:Node|ValidatingWebhookConfiguration)$/
 
 describe.each(seedsForSuite(3, 60))('a whole export drawn with seed %i', seed => {
   const items = createWholeExport(seed)

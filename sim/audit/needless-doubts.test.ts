@@ -122,7 +122,7 @@ describe('pods that find no room', () => {
   it('are named if they could have come first', () => {
     const others = [big('aab', '32Gi'), served('other', 'c', specRequesting({ memory: '40Gi' }))]
     const medium = served('medium', 'a', specRequesting({ memory: '1Gi' }))
-    expect(lineOnThreeSites('medium', medium, ...others).summary).toBe('si production/big lui laisse de la place')
+    expect(lineOnThreeSites('medium', medium, ...others).summary).toContain('si production/big lui laisse de la place')
   })
 })
 

@@ -94,6 +94,7 @@ describe('a field that the audit does not know', () => {
       'Middleware production/check (spec.inFlightReq2)',
       [route(checked), object('Middleware', 'check', { compress: {}, inFlightReq2: { store: 'x' } })],
     ],
+    ['Middleware secured@file', [route({ middlewares: [{ name: 'secured@file' }] })]],
     ['IngressRoute production/web (spec.routes.guard)', [route({ guard: 'x' })]],
     [
       'TraefikService production/split (spec.weighted.guard)',

@@ -4,14 +4,13 @@ import { unknownFieldsOf } from '../input/known-fields.ts'
 import { hasAllEndpoints } from '../input/locator.ts'
 import { groupBy } from '../model/group-by.ts'
 import type { Link } from '../model/types.ts'
-import { isDataStore } from '../products/traits.ts'
 import { createCandidateFinder } from './absent-services.ts'
 import { endpointsOf } from './routes.ts'
 import type { Inventory } from './services.ts'
 
 /** By position, what the routes of each workload call before they pass it a request, and their unknown fields. */
 export function findGates(inventory: Inventory, entries: ReadonlyMap<number, readonly Link[]>) {
-  const { dump, imported, workloads, backends } = inventory
+  const { dump, imported, backends } = inventory
   const candidatesOf = createCandidateFinder(inventory)
   const positionsOf = (service: string) => backends.get(service) ?? candidatesOf(service).flat()
 
@@ -31,13 +30,10 @@ export function findGates(inventory: Inventory, entries: ReadonlyMap<number, rea
       })),
     ),
   )
-  const mayAuthenticate = (position: number, { service, lacksMiddleware }: Gate) =>
-    !positionsOf(service).includes(position) &&
-    !(lacksMiddleware && positionsOf(service).some(i => isDataStore(workloads[i])))
   const linksOf = (position: number, own: typeof routes): Link[] =>
     own
       .flatMap(({ gates }) => gates)
-      .filter(gate => !gate.unknownField && mayAuthenticate(position, gate))
+      .filter(({ service }) => service !== '' && !positionsOf(service).includes(position))
       .map(({ service, isCertain, mayBeAlias, absentNamespace }) => ({
         mayBeAlias,
         absentNamespace,

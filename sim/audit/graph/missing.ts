@@ -37,15 +37,19 @@ function listMissingNamespaces(dump: Dump): string[] {
 function listExpectedNamespaces(dump: Dump, occupied: ReadonlySet<string>): string[] {
   const needsDefault = dump.uids.has('ConfigMap/kube-system/kube-root-ca.crt') || occupied.size === 1
   const calls = [...dump.settings.values()].flatMap(each => [...each.services, ...each.startServices])
-  const gates = dump.gatedRoutes.flatMap(route => route.gates)
   return [
     ...(needsDefault && occupied.has('kube-system') ? ['default'] : []),
-    ...[...calls, ...gates].flatMap(call => call.absentNamespace ?? []),
+    ...[...calls, ...listGates(dump)].flatMap(call => call.absentNamespace ?? []),
   ]
 }
 
 const onlyServesIngresses = ({ role, traits }: Workload) =>
   role === 'ingress' && !matches([...PROXIES_OF_OTHER_ROUTES, ...PROXIES_WITH_OWN_ROUTES], traits)
+
+const listGates = ({ gatedRoutes, settings }: Dump) => [
+  ...gatedRoutes.flatMap(route => route.gates),
+  ...[...settings.values()].flatMap(each => each.sharedGates),
+]
 
 const listWebhooks = (dump: Dump) =>
   [...dump.ValidatingWebhookConfiguration.values(), ...dump.MutatingWebhookConfiguration.values()].flatMap(
@@ -67,7 +71,13 @@ function listMissingKinds(dump: Dump, workloads: readonly Workload[]): string[] 
   const hasUnsureProxy = workloads.some(({ entries }) => entries?.some(link => !link.isCertain))
   const advertisements = [...dump.L2Advertisement.values(), ...dump.BGPAdvertisement.values()]
   const hasPools =
-    dump.IPAddressPool.size > 0 || some(dump.Service, ({ metadata }) => metadata.annotations?.[POOL_ANNOTATIONS[0]])
+    dump.IPAddressPool.size > 0 ||
+    some(dump.Service, ({ metadata }) => POOL_ANNOTATIONS.some(name => metadata.annotations?.[name]))
+  const hasTraefikObjects = dump.Middleware.size + dump.TraefikService.size > 0
+  // Those objects, and a controller that reads no other kind of route, are of no use without a route.
+  const lacksRoutes =
+    dump.gatedRoutes.length === 0 &&
+    (hasTraefikObjects || (dump.IngressClass.size > 0 && workloads.some(onlyServesIngresses)))
   const isMissing = {
     'namespaces': dump.Namespace.size === 0 && selectsNamespaces,
     'pods': dump.Pod.size === 0,
@@ -83,14 +93,13 @@ function listMissingKinds(dump: Dump, workloads: readonly Workload[]): string[] 
       dump.PersistentVolume.size === 0 && some(dump.PersistentVolumeClaim, claim => claim.spec.volumeName),
     'ingressclasses':
       dump.IngressClass.size === 0 && hasUnsureProxy && some(dump.Ingress, each => each.namesClassObject),
-    // A controller that reads no other kind of route is there for its Ingresses.
-    'ingresses': dump.gatedRoutes.length === 0 && dump.IngressClass.size > 0 && workloads.some(onlyServesIngresses),
+    'ingresses': lacksRoutes,
+    'ingressroutes.traefik.io': lacksRoutes && hasTraefikObjects,
     'gateways.gateway.networking.k8s.io':
       dump.Gateway.size === 0 && routes.some(({ parents }) => parents.some(({ kind }) => kind === 'Gateway')),
     'httproutes.gateway.networking.k8s.io':
       routes.length === 0 && some(dump.Gateway, ({ status }) => status.listeners.some(each => each.attachedRoutes > 0)),
-    'middlewares.traefik.io':
-      dump.Middleware.size === 0 && dump.gatedRoutes.some(({ gates }) => gates.some(gate => gate.lacksMiddleware)),
+    'middlewares.traefik.io': dump.Middleware.size === 0 && listGates(dump).some(gate => gate.lacksMiddleware),
     'traefikservices.traefik.io':
       dump.TraefikService.size === 0 && listTraefikRules(dump).some(rule => rule.lacksTraefikService),
     'ipaddresspools.metallb.io':

@@ -29,7 +29,7 @@ export interface StartService extends NamedService {
 
 /** A Service that a proxy calls before it passes a request on. */
 export interface Gate extends Omit<NamedService, 'setting'> {
-  /** It is only what a Middleware that the dump lacks could call. */
+  /** It stands for a Middleware object that the dump lacks. `service` is then empty. */
   readonly lacksMiddleware?: boolean
   /** Set for a field that the audit does not know, and that may call anything. `service` is then empty. */
   readonly unknownField?: string

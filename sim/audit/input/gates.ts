@@ -4,6 +4,7 @@ import { AUTHENTICATION_ANNOTATION, PASSIVE_ANNOTATION, PASSIVE_MIDDLEWARE } fro
 import { isDispensable } from '../text/addresses.ts'
 import { findAddressesInFile } from '../text/files.ts'
 import type { Dump, Gate, GatedRoute } from './dump.ts'
+import { toPlainText } from './fields.ts'
 import { unknownFieldsOf } from './known-fields.ts'
 import type { Locator } from './locator.ts'
 import { SERVICE_MIDDLEWARES } from './network-objects.ts'
@@ -16,12 +17,23 @@ const MIDDLEWARE_OPTION = /entrypoints\.[\w-]+\.http\.middlewares[= ](\S+)/gi
 /** The ConfigMap that a controller reads through the API, without mounting it. */
 const CONFIG_MAP_OPTION = /--(?:nginx-)?configmaps?[= ]([\w.-]+\/[\w.-]+)/
 const KUBERNETES_PROVIDER = '@kubernetescrd'
+const MAX_NAME_LENGTH = 120
 
 /** `required`: a request fails if it does not answer. `possible`: it may be called. `internal`: the same, unless public. */
 type Need = 'required' | 'possible' | 'internal'
 
 const asProbable = (gate: Gate): Gate => ({ ...gate, isCertain: false })
-const toUnknownGate = (unknownField: string): Gate => ({ service: '', isCertain: false, unknownField })
+const toUnknownGate = (unknownField?: string): Gate => ({ service: '', isCertain: false, unknownField })
+
+/** A Middleware that is no object of the dump may call anything, unless its name says that it only rewrites. */
+function toAbsentGate(key: string): Gate {
+  const isPassive = PASSIVE_MIDDLEWARE.test(key) && !AUTHENTICATION_SERVICE.test(key)
+  const lacksMiddleware = !key.includes('@') || key.endsWith(KUBERNETES_PROVIDER)
+  return {
+    ...toUnknownGate(isPassive ? undefined : `Middleware ${toPlainText(key).slice(0, MAX_NAME_LENGTH)}`),
+    lacksMiddleware,
+  }
+}
 
 export function createGateFinder(dump: Dump, raw: RawObjects, locator: Locator) {
   // Traefik joins the namespace and the name with a dash, or with an underscore under `safeNaming`.
@@ -53,7 +65,10 @@ export function createGateFinder(dump: Dump, raw: RawObjects, locator: Locator) 
     return texts.flatMap(address => {
       const named = gatesAt(address, texts.length === 1 ? 'required' : 'possible')
       const hosts = findAddressesInFile(address).map(({ host }) => host)
-      return named.length > 0 ? named : guessWhere((_, name) => hosts.includes(name))
+      if (named.length > 0) return named
+      return [...dump.Service].flatMap(([service, { metadata }]) =>
+        hosts.includes(metadata.name) ? { service, isCertain: false } : [],
+      )
     })
   }
 
@@ -75,7 +90,7 @@ export function createGateFinder(dump: Dump, raw: RawObjects, locator: Locator) 
   function gatesOfMiddleware(reference: string, chain: readonly string[] = []): Gate[] {
     const key = middlewares.get(reference) ?? reference
     if (chain.includes(key)) return []
-    if (!raw.middlewares.has(key)) return guessGates(key)
+    if (!raw.middlewares.has(key)) return [toAbsentGate(key)]
     const { forwardAuth, rateLimit, chain: next, plugin } = raw.middlewares.get(key) ?? {}
     const [namespace] = key.split('/')
     return [
@@ -88,21 +103,6 @@ export function createGateFinder(dump: Dump, raw: RawObjects, locator: Locator) 
         gatesOfMiddleware(toMiddlewareKey(String(each?.namespace ?? namespace), String(each?.name)), [...chain, key]),
       ),
     ]
-  }
-
-  const guessWhere = (test: (namespace: string, name: string) => boolean): Gate[] =>
-    [...dump.Service].flatMap(([service, { metadata }]) =>
-      test(metadata.namespace, metadata.name) ? { service, isCertain: false } : [],
-    )
-
-  /** One that the dump lacks may call a Service of its namespace, or any that is named as one that authenticates. */
-  function guessGates(key: string): Gate[] {
-    if (PASSIVE_MIDDLEWARE.test(key) && !AUTHENTICATION_SERVICE.test(key)) return []
-    const isOwn = (namespace: string) =>
-      key.startsWith(`${namespace}/`) ||
-      ([...'-_'].some(sign => key.startsWith(namespace + sign)) && key.endsWith(KUBERNETES_PROVIDER))
-    const gates = guessWhere((namespace, name) => isOwn(namespace) || AUTHENTICATION_SERVICE.test(name))
-    return gates.map(gate => ({ ...gate, lacksMiddleware: true }))
   }
 
   function listRoutes(): GatedRoute[] {

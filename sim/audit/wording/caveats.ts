@@ -249,10 +249,9 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
     text: 'L’export ne montre aucun nœud d’un autre site qui annonce son adresse à coup sûr.',
   },
   'unknown-field': {
-    check:
-      'Cherchez, dans la documentation du champ que nomme le verdict, de quel service ou de quels nœuds il dépend.',
-    short: 'selon un champ que l’audit ne sait pas lire',
-    text: 'Sur son chemin d’entrée, un objet a un champ que l’audit ne sait pas lire.',
+    check: 'Cherchez, dans le réglage que nomme le verdict, s’il appelle un service ou s’il restreint les nœuds.',
+    short: 'selon un réglage que l’audit ne sait pas lire',
+    text: 'Sur son chemin d’entrée, un champ est inconnu de l’audit, ou un Middleware manque dans l’export.',
   },
   'node-address': {
     check: 'Remplacez l’adresse du nœud par le nom d’un Service, ou par une adresse qui bascule.',
