@@ -19,7 +19,7 @@ export function useAudit() {
   const [reader, worker] = [useAuditWorker(), useAuditWorker()]
   const report = shallowRef<Report | null>(null)
 
-  /** Resolves to whether the source could be read. Only then does it replace the cluster, its answers and its report. */
+  /** Resolves to whether the source could be read. Only then does it replace the cluster and its answers. */
   async function load(source: ClusterSource): Promise<boolean> {
     const cluster = await reader.run('read', source)
     if (cluster === null) return false

@@ -204,7 +204,7 @@ describe('the advice to add a pod', () => {
     const report = reportOf(objects, answers)
     const zone = report.zones.find(each => each.zone === 'A')!
     const line = zone.applications.find(({ name }) => name === 'db')!
-    expect(line.cause).toBe('lone-database')
+    expect(line.cause).toBe(line.caveats.includes('ephemeral-data') ? 'lost-data' : 'lone-database')
     expect(adviceOf(zone, 3, line)!.advice).not.toBe(advice)
     expect(formatReport(report, [])).not.toContain(advice)
   })

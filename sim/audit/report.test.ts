@@ -72,6 +72,12 @@ it('names in a grouped row each part that stops or is interrupted', () => {
   ).toEqual(['four', 'one', 'three', 'two'])
 })
 
+it('warns of a store whose clients it has not found', () => {
+  const stores = ['orders', 'sessions'].map(name => served(name, 'a', { containers: [{ image: 'redis' }] }))
+  const { notes } = audit(...stores, served('web', 'ab', calling('orders')))
+  expect(notes.find(note => note.includes('client'))?.match(/production\/\w+/g)).toEqual(['production/sessions'])
+})
+
 describe('the report of a cluster with many applications', () => {
   const report = audit(
     served('load', 'a'),

@@ -19,7 +19,7 @@ const CONFIG_MAP_OPTION = /--(?:nginx-)?configmaps?[= ]([\w.-]+\/[\w.-]+)/
 const KUBERNETES_PROVIDER = '@kubernetescrd'
 const MAX_NAME_LENGTH = 120
 
-/** `required`: a request fails if it does not answer. `possible`: it may be called. `internal`: the same, unless public. */
+/** `required`: requests fail without it. `possible`: it may be called. `internal`: the same, unless it is public. */
 type Need = 'required' | 'possible' | 'internal'
 
 const asProbable = (gate: Gate): Gate => ({ ...gate, isCertain: false })

@@ -366,7 +366,7 @@ export interface Report {
   readonly namespaces?: readonly string[]
   /** No site has a finding: see `listFindings`. It says nothing of what is `unseen`. */
   readonly survives: boolean
-  /** False if the input lacks nodes, sites, namespaces or a kind of object, so that no result could clear the cluster. */
+  /** False if the input lacks nodes, sites, namespaces or a kind of object, so that nothing clears the cluster. */
   readonly isComplete: boolean
   readonly missing?: Missing
   /** Set if pods run on nodes that the input lacks. */

@@ -4,10 +4,10 @@ import { ZONE_LABEL } from '../../worlds/platform/kubernetes/node-spec.ts'
 import { groupBy } from '../model/group-by.ts'
 import { failoverOf, isEtcdAssumed, isLoadBalancerAssumed, witnessSite } from '../model/infrastructure.ts'
 import { countUnplacedNodes, listSites, nodeNamesOn } from '../model/sites.ts'
-import type { Setup, ZoneReport } from '../model/types.ts'
+import type { Setup, Workload, ZoneReport } from '../model/types.ts'
 import { qualifiedName } from '../model/workload-id.ts'
 import { LONGHORN_DRIVER } from '../products/products.ts'
-import { productOf } from '../products/traits.ts'
+import { applicationIdOf, applicationKeyOf, isDataStore, productOf } from '../products/traits.ts'
 import { CAVEATS } from './caveats.ts'
 import { listText, shortListText } from './text.ts'
 
@@ -35,6 +35,13 @@ export function listUnseen({ cluster }: Setup, openClasses: readonly string[]): 
   return candidates.filter(text => typeof text === 'string')
 }
 
+function listUncalledStores(workloads: readonly Workload[]): string[] {
+  const links = workloads.flatMap(({ links = [], gates = [] }) => [...links, ...gates])
+  const called = new Set(links.flatMap(link => link.backends).map(i => applicationKeyOf(workloads[i])))
+  const stores = workloads.filter(each => isDataStore(each) && !each.votesFor && !called.has(applicationKeyOf(each)))
+  return [...new Set(stores.map(each => qualifiedName(applicationIdOf(each))))]
+}
+
 /** @param setups one per meaning of "site" that was played */
 export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]): string[] {
   const [setup] = setups
@@ -54,6 +61,7 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
   const hasLonghornVolumes = cluster.workloads.some(({ pods }) =>
     pods.some(pod => pod.volumes.some(volume => volume.csiDriver === LONGHORN_DRIVER && !volume.replicaNodes)),
   )
+  const uncalledStores = cluster.hasServices ? listUncalledStores(cluster.workloads) : []
   const unreadyNodeCount = cluster.nodes.filter(node => !node.ready).length
   const emptySites = listSites(setup).filter(site => nodeNamesOn(setup, site).size === 0)
   const witness = witnessSite(setup)
@@ -69,6 +77,8 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
     emptySites.length && `Aucun nœud sur ${emptySites.join(', ')} : vérifiez qu’il s’agit bien d’un site distinct.`,
     !cluster.hasPods &&
       'L’export ne contient aucun pod : seul le control plane est évalué. Exportez aussi les pods de tous les namespaces.',
+    uncalledStores.length &&
+      `Aucun client trouvé pour ${shortListText(uncalledStores, MAX_WORKLOAD_NAMES)} : une application qui a cette adresse dans son image peut être verte à tort.`,
     cluster.absentServices.length &&
       `L’export a les Endpoints de ${shortListText(cluster.absentServices, MAX_WORKLOAD_NAMES)}, sans Service. Exportez aussi services.`,
     cluster.hasPods && !cluster.missing && 'Hypothèse : l’export couvre tous les namespaces.',
@@ -77,6 +87,8 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
       'L’export ne situe pas les copies des volumes de Longhorn : exportez aussi replicas.longhorn.io.',
     skippedFiles.length &&
       `${plural(skippedFiles.length, 'fichier ignoré', 'fichiers ignorés')}, sans rapport avec un export : ${skippedFiles.slice(0, MAX_FILE_NAMES).join(', ')}${skippedFiles.length > MAX_FILE_NAMES ? '…' : '.'}`,
+    zones.some(zone => zone.applications.some(({ cause }) => cause === 'election')) &&
+      'Si la réplication est asynchrone, une bascule perd les dernières écritures.',
     ...assumptions,
     answeredClasses.length && `Selon vos réponses, le stockage ${listText(answeredClasses)}.`,
     isEtcdAssumed(setup) && 'Hypothèse : etcd tourne sur les nœuds du control plane.',

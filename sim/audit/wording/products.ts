@@ -142,9 +142,11 @@ function describeFailover(finding: Finding<{ awaitsOperator: boolean }>, facts: 
   const absent = [awaitsOperator && 'de l’opérateur', dependsOn && `du plugin ${qualifiedName(dependsOn[0])}`]
   const awaited = absent.some(Boolean) ? `, au retour ${absent.filter(Boolean).join(' et ')}` : ''
   const delay = outageSeconds ? spanTextOfSeconds(outageSeconds) : ''
+  const isPreferred = settingOf(facts, 'dataDurability') === 0
+  const risk = isPreferred ? ', qui peut perdre des écritures (dataDurability à preferred)' : ''
   return [
-    delay ? `bascule après ${delay}` : 'bascule du primaire',
-    `Un réplica prend le relais${delay && ` après environ ${delay}${awaited}`}. ${describeLostWrites(facts)}${settingOf(facts, 'dataDurability') === 0 ? PREFERRED_TEXT : ''}`,
+    (delay ? `bascule après ${delay}` : 'bascule du primaire') + risk,
+    `Un réplica prend le relais${delay && ` après environ ${delay}${awaited}`}. ${describeLostWrites(facts)}${isPreferred ? PREFERRED_TEXT : ''}`,
   ]
 }
 

@@ -115,7 +115,7 @@ const absentNodesText = (names: readonly string[]) =>
 
 export const hasStop = (zone: ZoneReport) => zone.api === 'down' || zone.applications.some(isStopped)
 
-/** The worst finding of the whole report, in one short sentence. An incomplete dump says so first, and is never safe. */
+/** The worst finding of the whole report. An incomplete dump is announced first, and is never safe. */
 export function overallVerdict(report: Report): ShortVerdict {
   const verdict = findWorstVerdict(report)
   if (!report.missing) return verdict

@@ -20,7 +20,7 @@ type NamedDump = readonly [name: string, items: Item[]]
 
 const ANSWERS = { etcd: 'stacked', loadBalancer: 'redundant', storageSurvives: true } as const
 
-/** Whether each application is safe without each site. Empty if the dump lacks nodes, or Services that have Endpoints. */
+/** Whether each application is safe without each site. Empty if the dump lacks nodes or listed Services. */
 export function verdictsOf(items: object[]): Map<string, boolean> {
   const setup = setupOf(items, ANSWERS)
   const { zones } = auditCluster(setup)
