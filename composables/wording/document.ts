@@ -6,10 +6,10 @@ import { reword } from './reword.ts'
 
 const ATTRIBUTES = ['aria-label', 'title', 'alt']
 /**
- * `KitText` marks what it has reworded: a second pass would undo two labels that swap their texts. `.slide-source` is
- * the side editor's text.
+ * `KitText` marks what it has reworded: a second pass would undo two labels that swap their texts. The last selector is
+ * Slidev's side editor, which shows the source.
  */
-const UNTOUCHED = '[data-reworded], style, script, textarea, .slide-source'
+const UNTOUCHED = '[data-reworded], style, script, textarea, #page-root > .shadow'
 
 /**
  * @param labelsOf gives the `labels` of a slide, by its number
