@@ -116,6 +116,24 @@ describe.each(Object.entries(READER_SCREENS))('on a %s', (_, screen) => {
   })
 })
 
+it('on a phone, the figure that a swipe ends on is drawn in its place, and plays', async () => {
+  const { page, far } = await openArticle(READER_SCREENS.phone)
+  const middleOf = (figure: Locator) =>
+    figure.evaluate(element => {
+      const { top, height } = element.getBoundingClientRect()
+      return Math.round(scrollY + top + height / 2)
+    })
+  const middle = await middleOf(far)
+  await page.evaluate(async target => {
+    for (let frame = 1; frame <= 120; frame++) {
+      scrollTo(0, ((target - innerHeight / 2) * frame) / 120)
+      await new Promise(requestAnimationFrame)
+    }
+  }, middle)
+  await expectResult(far, 'm1 est arrêté.')
+  expect(await middleOf(far)).toBe(middle)
+})
+
 it('of two figures in view, one waits for the other, and a choice stops the one that plays', async () => {
   const { page, first, neighbour } = await openArticle({ viewport: { width: 1440, height: 1200 } })
   const mostPlaying = await page.evaluateHandle(() => {

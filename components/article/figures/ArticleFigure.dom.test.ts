@@ -8,6 +8,7 @@ import { mockMediaQueries } from '../../../tests/support/media-queries.ts'
 import { frozenScenario } from '../../../tests/support/scenarios.ts'
 import { mockScrolling } from '../../../tests/support/scrolling.ts'
 import { slides } from '../../../tests/support/slidev-client.ts'
+import { BREAKPOINTS } from '../../../core/breakpoints.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import { wantsFlows } from '../../player/flows-option.ts'
@@ -48,9 +49,9 @@ function mountFigure(frame: Partial<FrameBlock>, section: Partial<Section> = {})
 }
 
 /** Moves the page every 50 ms, without a rest. */
-async function keepScrolling(durationMs: number): Promise<void> {
+async function keepScrolling(durationMs: number, stepPx = 30): Promise<void> {
   for (let elapsed = 0; elapsed < durationMs; elapsed += 50) {
-    vi.stubGlobal('scrollY', scrollY + 30)
+    vi.stubGlobal('scrollY', scrollY + stepPx)
     dispatchEvent(new Event('scroll'))
     await vi.advanceTimersByTimeAsync(50)
   }
@@ -66,6 +67,31 @@ it('draws a folded figure only once its fold is open', async () => {
   await fold.trigger('toggle')
   await flushPromises()
   expect(fold.find('.undrawn').exists()).toBe(false)
+})
+
+describe('while the page scrolls', () => {
+  async function scrollToDrawing(screen: 'touch' | 'mouse', stepPx: number): Promise<VueWrapper> {
+    mockMediaQueries(query => screen === 'touch' && query === BREAKPOINTS.touch)
+    const figure = mountFigure({})
+    await keepScrolling(300, stepPx)
+    await scrollTo('in-view')
+    await keepScrolling(600, stepPx)
+    return figure
+  }
+
+  it('draws no figure during a swipe, then draws it once the page stops', async () => {
+    const figure = await scrollToDrawing('touch', 30)
+    expect(figure.find('.undrawn').exists()).toBe(true)
+    await vi.advanceTimersByTimeAsync(300)
+    expect(figure.find('.undrawn').exists()).toBe(false)
+  })
+
+  it.each([
+    ['a finger that follows the reading', 'touch', 2],
+    ['a mouse', 'mouse', 30],
+  ] as const)('draws it at once for %s', async (_, screen, stepPx) => {
+    expect((await scrollToDrawing(screen, stepPx)).find('.undrawn').exists()).toBe(false)
+  })
 })
 
 describe('a drawing with steps', () => {

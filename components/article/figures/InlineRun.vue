@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** The scene of a run in the article, with its menus. `RunFigure.vue` has its result line and its buttons. */
 import { computed, provide, reactive, ref, toRef, watch } from 'vue'
-import { whenever } from '@vueuse/core'
 import type { FrameBlock } from 'virtual:deck-reading'
 import { scenarioOf } from '../../player/playback/scenario-lookup.ts'
 import { positionOf } from '../reading.ts'
@@ -45,13 +44,7 @@ const run = useInlineRun(scenario, {
 const { frame, cue, caption, refusal, error } = run
 const { isScrolling } = useScrolling()
 const renderer = useRenderer(() => scenario.world, run.showError)
-/** Mounting a scene takes most of a frame on a phone, so it starts just after one, with nothing else to do. */
-const isDrawn = ref(false)
-whenever(
-  () => frame.value && renderer.value,
-  () => requestAnimationFrame(() => setTimeout(() => (isDrawn.value = true))),
-  { once: true },
-)
+const isDrawn = computed(() => Boolean(frame.value && renderer.value))
 
 const interaction = reactive(
   useInteraction(() => ({
@@ -101,7 +94,7 @@ defineExpose({
 
 <template>
   <p v-if="error" class="error" role="alert">{{ error }}</p>
-  <template v-else-if="isDrawn && frame && renderer">
+  <template v-else-if="frame && renderer">
     <RunScene
       :renderer="renderer"
       :frame="frame"
