@@ -1,4 +1,5 @@
-/** What the article costs a phone: how long it blocks while it loads, and how busy it is while it scrolls. */
+/** What the article costs a phone: how long it blocks while it loads, and how busy and smooth it is as it scrolls. */
+import { sum } from 'es-toolkit/math'
 import type { Browser, Page } from 'playwright-chromium'
 import { PHONE } from '../e2e/first-tap.ts'
 import { summarizeRounds, type Figure, type Round } from './figures.ts'
@@ -11,14 +12,15 @@ const LONG_MS = 50
 /** Slidev and the deck put off some work until three seconds after they have started. */
 const SETTLE_MS = 5_000
 const SCROLL_PX = 15_000
-/** 600 px/s at 60 frames per second. */
-const SCROLL_PX_PER_FRAME = 10
+const SCROLL_PX_PER_SECOND = 600
+const SCROLL_PX_PER_FRAME = SCROLL_PX_PER_SECOND / 60
 const ARTICLE_READY_SELECTOR = '.lire.interactive'
 
 export async function measureArticle(browser: Browser, { talk, stock }: SiteUrls): Promise<Figure[]> {
   const article = `${talk}lire/`
   const loads: Round[] = []
   const scrolls: Round[] = []
+  const longFrames: Round[] = []
   for (let round = 0; round < ROUNDS; round++) {
     loads.push([
       await blockingAtLoad(browser, article, ARTICLE_READY_SELECTOR),
@@ -28,8 +30,13 @@ export async function measureArticle(browser: Browser, { talk, stock }: SiteUrls
       await busyWhileScrolling(browser, article, 'run'),
       await busyWhileScrolling(browser, article, 'blocked'),
     ])
+    longFrames.push(await longFramesWhileScrolling(browser, article))
   }
-  return [summarizeRounds('lire-blocking', 'ms', loads), summarizeRounds('lire-scroll', 'ms', scrolls)]
+  return [
+    summarizeRounds('lire-blocking', 'ms', loads),
+    summarizeRounds('lire-scroll', 'ms', scrolls),
+    summarizeRounds('lire-long-frames', 'ms', longFrames),
+  ]
 }
 
 /** The total blocking time: what each task takes beyond 50 ms, from the request until the page has settled. */
@@ -76,6 +83,27 @@ export async function busyWhileScrolling(browser: Browser, url: string, scripts:
   await page.close()
   if (reachedPx < SCROLL_PX) throw new Error(`The article ends at ${reachedPx} px, before the end of the scroll.`)
   return 1_000 * metrics.find(({ name }) => name === 'TaskDuration')!.value
+}
+
+/** The time spent in long frames, and in all frames. The scroll follows the clock, as a finger would. */
+export async function longFramesWhileScrolling(browser: Browser, url: string): Promise<Round> {
+  const page = await openSlowPhone(browser)
+  await page.goto(url)
+  await waitFor(page, ARTICLE_READY_SELECTOR)
+  await page.waitForTimeout(SETTLE_MS)
+  const frameTimes = await page.evaluate(
+    async ([distance, speed]) => {
+      const starts = [await new Promise(requestAnimationFrame)]
+      for (let top = 0; top < distance; top = ((starts.at(-1)! - starts[0]) * speed) / 1_000) {
+        scrollTo(0, top)
+        starts.push(await new Promise(requestAnimationFrame))
+      }
+      return starts.slice(1).map((start, i) => start - starts[i])
+    },
+    [SCROLL_PX, SCROLL_PX_PER_SECOND],
+  )
+  await page.close()
+  return [sum(frameTimes.filter(ms => ms > LONG_MS)), sum(frameTimes)]
 }
 
 function waitFor(page: Page, selector: string): Promise<unknown> {

@@ -140,6 +140,7 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'lire-blocking': 'blocking time while /lire loads on a phone, CPU four times slower; over that deck',
   'lire-scroll':
     'CPU time of the main thread while it scrolls at 600 px/s; over the same page with its scripts blocked',
+  'lire-long-frames': 'time in frames over 50 ms during that scroll, CPU four times slower; over the whole scroll',
   'build-stock': 'the build of a stock Slidev deck of 77 plain slides',
   'build': 'a public build from nothing; over that build',
   'start': '“npm start” after a change to one note, until it serves; likewise',
@@ -161,6 +162,7 @@ const TARGETS: Readonly<Record<string, { min?: number; max?: number }>> = {
   'rest-memory': { max: 1.02 },
   'lire-blocking': { max: 1 },
   'lire-scroll': { max: 1.5 },
+  'lire-long-frames': { max: 0.02 },
   'build': { max: 6 },
   'start': { max: 4 },
   'export': { max: 18 },
