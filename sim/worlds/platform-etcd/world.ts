@@ -197,7 +197,10 @@ function act(state: PlatformEtcdState, kernel: Kernel, action: PlatformAction): 
 function handle(state: PlatformEtcdState, kernel: Kernel, timer: Scheduled): void {
   const storeTimer = toNestedEntry(state.storeOffsets, timer)
   if (storeTimer !== null) {
+    const hasReadEveryRow = state.platform.nextEventRow === kernel.trace.count
     runNested(kernel, state.storeOffsets, storeKernel => etcd.handle(state.store, storeKernel, storeTimer))
+    // No Kubernetes Event comes from etcd's rows, so the platform need not read them.
+    if (hasReadEveryRow) state.platform.nextEventRow = kernel.trace.count
     refreshServing(state, kernel)
   } else {
     platform.handle(state.platform, kernel, timer)

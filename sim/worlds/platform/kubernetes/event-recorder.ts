@@ -80,10 +80,7 @@ const EVENT_NAMES = Object.keys(EVENTS) as EventName[]
 /** Records the Events for the rows added to the trace since the last call. */
 export function recordKubeEvents(state: PlatformState, { now, trace }: Kernel): void {
   for (let row = Math.max(state.nextEventRow, firstRetainedRow(trace)); row < trace.count; row++) {
-    const code = codeAt(trace, row)
-    // Most rows are those of a simulated etcd.
-    if (code >= EVENT_NAMES.length) continue
-    const name = EVENT_NAMES[code]
+    const name = EVENT_NAMES[codeAt(trace, row)]
     const translate = TRANSLATORS[name]
     if (translate === undefined || controlPlanesWithQuorum(state).length === 0) continue
     const fields = readFields<(typeof EVENTS)[EventName]['fields']>(EVENTS[name], rowAt(trace, row).fields)
