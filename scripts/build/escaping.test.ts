@@ -27,10 +27,12 @@ it('the title and layout shown while a slide loads', () => {
   expectEscaped(slidePlaceholder(MARKUP, MARKUP), 2)
 })
 
-it('the script’s title, chapter, slide title, speaker and voice', () => {
-  const rows = [{ click: 0, picture: 0, passages: [{ click: 0, voice: 0, isPrivate: false, html: '' }], variants: [] }]
-  const slides = [{ no: 1, title: MARKUP, chapter: MARKUP, rows, secondsLeft: undefined, isSkippable: false }]
-  expectEscaped(scriptHtml({ title: MARKUP, cut: undefined, speakers: [MARKUP], voices: [MARKUP], slides }, 16 / 9), 5)
+it('the script’s title, chapter, speaker and voice, and a slide’s title in each of its sections', () => {
+  const passage = { click: 0, voice: 0, isPrivate: false, conditions: [], saidIf: [], html: '' }
+  const speech = { clicks: [[passage]], variants: [{ click: 0, passages: [passage] }] }
+  const slides = [{ no: 1, title: MARKUP, chapter: MARKUP, secondsLeft: 0, isSkippable: false, picture: 0, ...speech }]
+  const script = { title: MARKUP, speakers: [MARKUP], voices: [MARKUP], slides, appendix: slides }
+  expectEscaped(scriptHtml(script, 16 / 9), 9)
 })
 
 it('the article’s sources, and its captions that come from a scenario', () => {
