@@ -26,6 +26,8 @@ const SLIDES = [
     clicks: 0,
     note: `${'x'.repeat(200)} <script>vu</script>`,
   },
+  // Their lengths bring some titles close to the bottom of a page.
+  ...Array.from({ length: 40 }, (_, i) => ({ title: 'Suite', clicks: 0, note: sentences(1 + ((i * 7) % 13)) })),
   { title: 'Question', clicks: 0, note: '[A] Réponse. [privé] Confidence. [/privé]', appendix: true },
 ]
 const SHEETS = SLIDES.flatMap(({ clicks }, i) =>
@@ -63,7 +65,7 @@ it('draws one picture for each slide of the talk, on the page of its title', () 
   const pictures = SLIDES.filter(({ appendix }) => !appendix).map(({ clicks }, i) => `(image-${i + 1}-${clicks})`)
   expect(pages.join().match(/\(image-.*?\)/g)).toEqual(pictures)
   for (const [i, picture] of pictures.entries())
-    expect(pagesWith(picture)).toEqual(pagesWith(`${i + 1} · ${SLIDES[i].title.slice(0, 5)}`))
+    expect(pagesWith(picture)).toEqual(pagesWith(`${i + 1} · ${SLIDES[i].title.slice(0, 5)}`).slice(0, 1))
 })
 
 it('goes on from one slide to the next, and keeps a turn on the page of its click', () => {
@@ -78,20 +80,20 @@ it('prints all the words of a turn that no page can hold', () => {
 })
 
 it('prints names, titles and notes as text', () => {
-  expect(pages[0]).toMatch(/Ada Lovelace · <Grâce> Hopper.*5:00.*Ada un.*<Grâce> deux.*souffler.*trois/)
+  expect(pages[0]).toMatch(/Ada Lovelace · <Grâce> Hopper.*45:00.*Ada un.*<Grâce> deux.*souffler.*trois/)
   for (const page of pages) expect(page).toContain('version de 40 min')
   expect(pages.join(' ')).toMatch(/Un titre <b> très long.*<script>vu<\/script>/)
 })
 
 it('lists the appendix without its notes', () => {
-  expect(pages.at(-1)).toMatch(/Annexes.*6\. Question/)
+  expect(pages.at(-1)).toMatch(/Annexes.*46\. Question/)
   expect(pages.join()).not.toMatch(/Réponse|Confidence/)
 })
 
 it('bookmarks each slide under its chapter, and leaves no link in place of a picture', async () => {
   const pdf = await getDocumentProxy(new Uint8Array(bytes))
   const chapters = await pdf.getOutline()
-  expect(chapters.map(({ title, items }) => [title, items.length])).toEqual([['1 · Pannes', 5]])
+  expect(chapters.map(({ title, items }) => [title, items.length])).toEqual([['1 · Pannes', 45]])
   const bookmarks = chapters.flatMap(({ items }) => items as { dest: Parameters<typeof pdf.getPageIndex> }[])
   expect(await Promise.all(bookmarks.map(({ dest }) => pdf.getPageIndex(dest[0])))).toEqual(
     SLIDES.slice(0, -1).map((_, i) => pagesWith(`(image-${i + 1}-`)[0]),

@@ -50,10 +50,12 @@ function slideHtml(slide: ScriptSlide, voices: string[], opensChapter: boolean):
     )
   })
   return `<section class="slide">
-    ${opensChapter && chapter ? `<h1 class="chapter">${escapeHtml(chapter)}</h1>` : ''}
-    <div class="heading">
-      <h2>${no} · ${escapeHtml(title)}${isSkippable ? ' <span class="tag">peut sauter</span>' : ''}</h2>
-      <b class="time">reste ${timerTextOfSeconds(secondsLeft)}</b>
+    <div class="opening">
+      ${opensChapter && chapter ? `<h1 class="chapter">${escapeHtml(chapter)}</h1>` : ''}
+      <div class="heading">
+        <h2>${no} · ${escapeHtml(title)}${isSkippable ? ' <span class="tag">peut sauter</span>' : ''}</h2>
+        <b class="time">reste ${timerTextOfSeconds(secondsLeft)}</b>
+      </div>
     </div>
     <a class="picture" href="${PICTURE_SCHEME}${picture}" aria-hidden="true"></a>
     ${rows.join('\n')}
@@ -98,7 +100,7 @@ function variantsHtml(slides: ScriptSlide[], voices: string[]): string {
   if (sections.length === 0) return ''
   return `<section class="variants">
     <h1>Si vous sautez des diapositives</h1>
-    <p>Ces textes remplacent ceux qui sont marqués «\u00A0variante\u00A0». Une phrase étiquetée ne se dit que dans le cas indiqué.</p>
+    <p>Ces textes remplacent ceux qui sont marqués «\u00A0variante\u00A0». Un passage grisé ne se dit que dans le cas indiqué.</p>
     ${sections.join('\n')}
   </section>`
 }
