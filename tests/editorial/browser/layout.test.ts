@@ -1,11 +1,11 @@
 /** Checks that the built slides fit the screen, and that the summary and the guide fit their pages. */
-import { afterAll, beforeAll, it } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import { checkFigures, READER_SCREENS } from '../../e2e/figure-checks.ts'
 import { checkPortrait } from '../../e2e/portrait-checks.ts'
 import { checkSlides, SCREEN_SIZES } from '../../e2e/slide-checks.ts'
 import { startDeck, type Deck } from '../../e2e/support.ts'
 import { TALK_DIST } from '../../support/project.ts'
-import { ROOT } from '../../../scripts/deck/deck.ts'
+import { readDeck, ROOT } from '../../../scripts/deck/deck.ts'
 import { countForSuite } from '../../support/amount.ts'
 import { failOnProblems } from '../report.ts'
 
@@ -27,6 +27,27 @@ it.each([...SCREEN_SIZES.keys()].slice(0, countForSuite(1, SCREEN_SIZES.length))
     )
   },
 )
+
+it('tables stay above the source line under the header that logos add', async () => {
+  const withTable = (await readDeck()).slides.filter(({ content }) => /^\|---/m.test(content))
+  expect(withTable).not.toEqual([])
+  const { context } = await deck.open({ viewport: { width: 1280, height: 720 } })
+  const page = await context.newPage()
+  const problems: string[] = []
+  for (const { file, line, frontmatter } of withTable) {
+    await page.goto(`${deck.url}${frontmatter.routeAlias}?clicks=${frontmatter.clicks ?? 0}`)
+    const table = page.locator('#slideshow .slidev-layout table:visible').last()
+    const overlap = await table.evaluate(element => {
+      const slide = element.closest('.slidev-page')!
+      slide.prepend(Object.assign(document.createElement('div'), { className: 'frame-header' }))
+      const source = slide.querySelector('.frame-source > span')!
+      return element.getBoundingClientRect().bottom - source.getBoundingClientRect().top
+    })
+    if (overlap > 0) problems.push(`${file}:${line}: ${Math.ceil(overlap)} px`)
+  }
+  await context.close()
+  failOnProblems(problems, 'Remove a row from these tables, or tighten their rows.')
+})
 
 it('every click fills and fits an upright phone in the replay player', async () => {
   failOnProblems(
