@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * The title slide's cluster, on the front door and the handout's cover. It runs only while in view. Once the reader
+ * The title slide's cluster, on the front door and the booklet's cover. It runs only while in view. Once the reader
  * acts on it, its verdict replaces the legend.
  */
 import { ref, useTemplateRef } from 'vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * The top of the talk's text: the front door, then the short answer. It is also the handout's cover,
+ * The top of the talk's text: the front door, then the short answer. It is also the booklet's cover,
  * where the export fills `.attachments`.
  */
 import { defineAsyncComponent } from 'vue'

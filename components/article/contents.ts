@@ -1,4 +1,4 @@
-/** The entries of the table of contents, on screen and in the handout. */
+/** The entries of the table of contents, on screen and in the booklet. */
 import type { Article } from 'virtual:deck-reading'
 import { textOf } from '../../core/article/markup.ts'
 import { anchorOf, article } from './reading.ts'

@@ -7,7 +7,7 @@ import { mainSectionsOf, readingMinutesOf, wordCountOf } from '../../core/articl
 export const { article, glossary: terms } = reading
 export const sections = article.chapters.flatMap(chapter => chapter.sections)
 export const mainSections = mainSectionsOf(article)
-/** What the handout leaves out. */
+/** What the booklet leaves out. */
 export const screenOnlySections = article.chapters.flatMap(chapter => (chapter.isScreenOnly ? chapter.sections : []))
 export const firstFrame = sections.flatMap(({ blocks }) => blocks).find(({ kind }) => kind === 'frame')
 

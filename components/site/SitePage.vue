@@ -22,7 +22,7 @@ const MARGIN_TEXT = 'font: 9pt "Atkinson Hyperlegible Next Variable", sans-serif
 const WITHOUT_HEAD_OR_FOOT = ['top-left', 'bottom-left', 'bottom-right']
   .map(box => `@${box} { content: none }`)
   .join(' ')
-/** The handout's export redefines `running-head`, with the chapter of each page. */
+/** The booklet's export redefines `running-head`, with the chapter of each page. */
 const PAGE_RULES = `
 @counter-style running-head { system: cyclic; symbols: "" }
 @page {

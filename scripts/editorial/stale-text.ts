@@ -15,7 +15,7 @@ import { placeOf, readSource, SUMMARY_FILE, type Source } from '../deck/source-l
 /** Each has its slides, its section of the summary and a mention in the short answer. */
 const PRODUCTS = ['Kafka', 'Elasticsearch']
 
-/** Without a written version, the reading page and the handout show a slide's notes. */
+/** Without a written version, the reading page and the booklet show a slide's notes. */
 export function checkPublishedNotes(slides: readonly SourceSlide[]): Problem[] {
   return slides
     .filter(slide => isPublic() || !isOrdinary(slide))

@@ -1,6 +1,6 @@
 /**
  * Runs a study (statistics over many simulations) in a Web Worker, so the slide stays responsive. Studies are cached
- * per browser window and shared by the slide, its preview and the handout. They are seeded, so all windows agree.
+ * per browser window and shared by the slide, its preview and the booklet. They are seeded, so all windows agree.
  */
 import { computed, ref, shallowRef, type ComputedRef, type Ref, type ShallowRef } from 'vue'
 import { createWorkerClient } from '../../../core/worker-calls.ts'

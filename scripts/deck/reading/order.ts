@@ -9,7 +9,7 @@ export interface WrittenChapter {
   readonly label: string
   /** Folded, after the end of the main path. */
   readonly isAppendix: boolean
-  /** The handout leaves it out. */
+  /** The booklet leaves it out. */
   readonly isScreenOnly?: boolean
   readonly slideIndexes: number[]
 }
@@ -58,10 +58,10 @@ export function writtenChaptersOf(
   return withUnexportedInAppendix([...main, ...folded], slides)
 }
 
-/** Wherever the plan puts it, a slide that is not exported joins those that the handout leaves out. */
+/** Wherever the plan puts it, a slide that is not exported joins those that the booklet leaves out. */
 function withUnexportedInAppendix(chapters: WrittenChapter[], slides: readonly SourceSlide[]): WrittenChapter[] {
   const isExcluded = (index: number) => !isExported(slides[index].frontmatter)
-  // Such a deck has no handout.
+  // Such a deck has no booklet.
   if ([...slides.keys()].every(isExcluded)) return chapters
   const unprinted = chapters.flatMap(({ isScreenOnly, slideIndexes }) =>
     slideIndexes.filter(index => isScreenOnly || (isExcluded(index) && slides[index].written !== '')),
@@ -72,7 +72,7 @@ function withUnexportedInAppendix(chapters: WrittenChapter[], slides: readonly S
   return [...printed, ...appendicesOf(slides, unprinted)]
 }
 
-/** One for each value of `chapter:` among the slides that the handout leaves out. */
+/** One for each value of `chapter:` among the slides that the booklet leaves out. */
 function appendicesOf(slides: readonly SourceSlide[], indexes: readonly number[]): WrittenChapter[] {
   const titleOf = (index: number) => {
     const { chapter } = slides[index].frontmatter
