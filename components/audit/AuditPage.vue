@@ -28,6 +28,8 @@ const namespace = ref('')
 const storageClasses = ref<readonly string[]>([])
 /** It heads the printed page. A dump rarely has it, so it can be changed. */
 const clusterName = ref(setup.value?.cluster.name ?? '')
+/** The questions start afresh with each cluster. */
+const clusterCount = ref(0)
 const restartReading = ref<() => unknown>(restart)
 
 const isOutdated = computed(() => worker.progress.value?.task === 'audit')
@@ -64,6 +66,7 @@ async function loadDump(files: readonly DumpFile[]): Promise<boolean> {
   restartReading.value = () => loadDump(files)
   if (!(await load({ kind: 'dump', files }))) return false
   restartReading.value = restart
+  clusterCount.value++
   namespace.value = ''
   clusterName.value = setup.value?.cluster.name ?? ''
   storageClasses.value = []
@@ -103,7 +106,7 @@ async function loadDroppedFiles(event: DragEvent): Promise<void> {
         </label>
       </AuditSummary>
     </div>
-    <div v-if="setup" class="audit-columns screen-only">
+    <div v-if="setup" :key="clusterCount" class="audit-columns screen-only">
       <section class="audit-card" aria-labelledby="audit-questions-title">
         <h2 id="audit-questions-title">Ce que kubectl ne dit pas</h2>
         <AuditAnswers
