@@ -3,13 +3,16 @@ import { describe, expect, it } from 'vitest'
 import {
   extend,
   lineOnThreeSites,
+  NODES,
   PINNED_TO_A,
   served,
   service,
+  setupOf,
   withLabels,
   withVariables,
 } from '../../tests/support/sim/audit/cluster.ts'
 import { createNode, createWorkload } from './example.ts'
+import { animateLoss } from './scenes/animation.ts'
 
 type Objects = (object | object[])[]
 
@@ -179,6 +182,11 @@ describe("MetalLB's advertisements", () => {
     const line = lineOnThreeSites('web', pods(), speakers(), ofA, byService)
     expect(line).toMatchObject({ cause: 'announcement', dependsOn: [] })
     expect(line.summary).toContain('L2Advertisement metallb-system/A')
+  })
+
+  it('are not animated by the scene in which any running pod serves its customers', () => {
+    const setup = setupOf([...NODES, createNode('c', 'C'), ...pods(), ...speakers(), ofA, ...byService])
+    expect(animateLoss(setup, 'A', { namespace: 'production', kind: 'Deployment', name: 'web' }).world).toBe('members')
   })
 
   it.each([

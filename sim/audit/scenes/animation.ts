@@ -29,8 +29,8 @@ const MAX_NODES_DRAWN = 8
 /** The most that the Kafka and Elasticsearch scenes can draw. */
 const MAX_DRAWN = { sites: 3, votersPerSite: 3, copiesPerSite: 4 }
 
-/** No scene has a dependency or a storage system. */
-const UNMODELLED_CAUSES: readonly Cause[] = ['dependency', 'storage-down']
+/** No scene has a dependency, a storage system or MetalLB. */
+const UNMODELLED_CAUSES: readonly Cause[] = ['dependency', 'storage-down', 'announcement']
 
 /**
  * A scene is used only if it models the cause of the verdict. Otherwise, the members are drawn by site.
