@@ -42,6 +42,8 @@ async function mountQuestions(nodes = createNodes({ 'est-1': 'paris', 'est-2': '
     kind: 'dump',
     files: [{ name: '', content: new Blob([JSON.stringify(nodes)]) as globalThis.Blob }],
   })
+  // One worker reads the dump, then another audits it.
+  await FakeWorker.newest.deliverAll()
   await FakeWorker.newest.deliverAll()
   const field = (question: string) =>
     form

@@ -11,6 +11,7 @@ import { createNode, createWorkload } from './example.ts'
 const dump = JSON.stringify([
   ...['A', 'B', 'C'].flatMap(zone => [createNode(`cp-${zone}`, zone, true), createNode(`n-${zone}`, zone)]),
   ...createWorkload('Deployment', 'web', ['n-A', 'n-B']),
+  { kind: 'ConfigMap', metadata: { namespace: 'kube-system', name: 'coredns' } },
 ])
 const audit = (input: string | Buffer, args: readonly string[]) =>
   spawnSync(process.execPath, ['sim/cli.ts', 'audit', ...args], { input, encoding: 'utf8' })

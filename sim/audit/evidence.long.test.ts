@@ -259,9 +259,9 @@ describe('a ConfigMap that was not exported', () => {
     ['may name a Service that no neighbour calls', [], 'conditional', true],
     ['raises nothing once exported', [neighbour, configMap('web')], 'serving', false],
   ])('%s', (_, objects, outcome, isNoted) => {
-    const { zones, notes } = auditCluster(setupWith([store, web, ...objects]))
+    const { zones, missing } = auditCluster(setupWith([store, web, ...objects]))
     expect(zones[0].applications.find(({ name }) => name === 'web')?.outcome).toBe(outcome)
-    expect(notes.some(note => /shop\/web.*configmaps/.test(note))).toBe(isNoted)
+    expect(missing?.kinds.includes('configmaps') ?? false).toBe(isNoted)
   })
 })
 
@@ -310,10 +310,10 @@ describe('the words of the report', () => {
   })
 })
 
-it('counts a stopped platform component beside the applications, and names every row above the advice', () => {
+it('counts a stopped platform component beside the applications, and names each affected row above the advice', () => {
   const agent = createWorkload('StatefulSet', 'agent', ['a'], {}, { namespace: 'kube-system' })
   const report = auditCluster(setupWith([agent, app('lost', 'a', PINNED), app('kept', 'bc')]))
   expect(listHeadlines(report)[0]).toMatch(/1 application et 1 composant/)
   const [table] = formatReport(report, []).split(listFixes(report)[0].advice!)
-  for (const name of ['kube-system/agent', 'production/lost', 'production/kept']) expect(table).toContain(name)
+  for (const name of ['kube-system/agent', 'production/lost']) expect(table).toContain(name)
 })
