@@ -22,3 +22,14 @@ export const fileLinkAttributes = (base: string) => ({
   target: '_blank',
   ...(!base.startsWith('/') && { download: '' }),
 })
+
+/** The attributes whose value a browser requests. */
+export const ADDRESS_ATTRIBUTES = ['src', 'srcset', 'poster', 'href', 'xlink:href', 'data']
+export const ADDRESS_IN_SRCSET = /(?<=^\s*|,\s+|\s[\d.]+[xw],)\S+?(?=,?(?:\s|$))/g
+
+/** The element in which a build lists, as JSON pairs, the files whose address does not follow from the base. */
+export const FILE_TABLE_ID = 'deck-files'
+
+/** A file's key in that table, whether or not its address is percent-encoded. */
+export const fileKeyOf = (address: string): string =>
+  encodeURI(address.replaceAll(/^\.?\/|[?#].*/g, '').normalize()).replaceAll('%25', '%')

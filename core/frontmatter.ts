@@ -154,6 +154,17 @@ const documents = {
   ),
 }
 
+const files = {
+  publish: described(
+    names,
+    'Les fichiers, dessins, scénarios ou dossiers à [publier](../orateurs/publier.md#fichiers-dessins-et-scénarios) même si aucune page ne les nomme : `[public/photos/]`.',
+  ),
+  withhold: described(
+    names,
+    'Ceux à ne pas publier, même dans un dossier de `publish` : `[public/photos/client.jpg]`.',
+  ),
+}
+
 const TEXTS = 'n’est ni un texte ni une liste de textes'
 const themeText = v.nullable(v.union([v.string(), v.number()]))
 const texts = v.union([themeText, v.array(themeText)], TEXTS)
@@ -197,6 +208,7 @@ export const KEY_GROUPS = {
   'L’apparence': look,
   'La simulation': simulation,
   'Les documents': documents,
+  'En tête de `slides.md`': files,
   'Sous `themeConfig`, en tête de `slides.md`': theme,
 }
 

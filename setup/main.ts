@@ -7,6 +7,7 @@ import { promiseTimeout } from '@vueuse/core'
 import { findSlide } from '../core/aliases.ts'
 import { SITE_PAGES } from '../core/site-pages.ts'
 import { canFollowReader } from '../core/theme/reader-scheme.ts'
+import { addBaseToAddresses } from '../composables/base-addresses.ts'
 import { slideAlias } from '../composables/place.ts'
 import { redirectMistyped } from '../components/site/landing.ts'
 import { followReaderScheme, isRead } from '../components/site/reader-scheme.ts'
@@ -22,6 +23,7 @@ import { handleWakeLockRefusal } from '../composables/wake-lock.ts'
 import { warnWhileDisconnected } from './remote.ts'
 
 export default defineAppSetup(async ({ router }) => {
+  if (import.meta.env.BASE_URL !== '/') addBaseToAddresses(import.meta.env.BASE_URL)
   handleWakeLockRefusal()
   installLoadRecovery()
   showLoadProblems(router)

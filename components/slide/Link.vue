@@ -25,7 +25,11 @@ const slideName = computed(() => {
 /** NaN for an alias that no slide has. */
 const slideNo = computed(() => findSlide(slides.value, slideName.value ?? '')?.no ?? Number(slideName.value))
 /** `/kafka/` is a folder only if no slide has that alias. */
-const fileHref = computed(() => (slideNo.value > 0 ? undefined : fileHrefOf(String(to), base.value)))
+const fileHref = computed(() => {
+  // Slidev also takes `//example.org` for a path of the deck.
+  if (path.value.startsWith('//')) return path.value
+  return slideNo.value > 0 ? undefined : fileHrefOf(String(to), base.value)
+})
 const isLeftOut = computed(
   () =>
     slideName.value !== null &&

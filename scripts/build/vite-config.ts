@@ -12,7 +12,6 @@ import { excludedComponents } from './component-search.ts'
 import { ROOT } from '../deck/deck.ts'
 import { unmarkedSettings } from './downloads.ts'
 import { compileDrawings } from '../deck/drawings/plugin.ts'
-import { embeddedFiles } from './embedded-files.ts'
 import { exactFontRanges } from './font-ranges.ts'
 import { frontmatterErrors } from './frontmatter.ts'
 import { sharedGlobFiles } from './glob-files.ts'
@@ -27,8 +26,7 @@ import { prerenderedSite } from './site/plugin.ts'
 import { VUE_OPTIONS } from './site/renderer.ts'
 import { singleFileBuild } from './single-file.ts'
 import { privateCueGuard } from './privacy/plugin.ts'
-import { loadedFigures } from './privacy/figures/plugin.ts'
-import { namedFilesOnly } from './privacy/files/plugin.ts'
+import { publishedFiles } from './privacy/selection/plugin.ts'
 import { pureSimulator } from './pure-simulator.ts'
 import { earlyComparison } from '../deck/scenarios/comparison.ts'
 import { watchScenarioFiles } from './scenarios/watch.ts'
@@ -50,11 +48,9 @@ export default defineConfig(({ command }) => ({
     readingPage(),
     searchData(),
     slideImages(),
-    embeddedFiles(),
-    namedFilesOnly(),
+    publishedFiles(),
     compileDrawings(),
     windowRelay(),
-    loadedFigures(),
     earlyComparison(ROOT),
     pureSimulator(),
     watchScenarioFiles(),

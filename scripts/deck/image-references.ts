@@ -10,7 +10,7 @@ type MapPath = (path: string) => string
 const EXTENSION = String.raw`\.(?:a?png|jpe?g|jfif|gif|svg|webp|avif|bmp|ico|hei[cf]|tiff?|woff2?|[ot]tf|mp4|m4v|mov|webm|ogv)`
 
 /** A path may hold spaces and parentheses, so it is delimited by its extension. */
-const pathWithout = (excluded: string) => String.raw`(?:(?!${excluded}).)+?${EXTENSION}(?:[?#][\w=&%.-]*)?`
+const pathWithout = (excluded: string) => String.raw`(?:(?!${excluded}).)+?${EXTENSION}(?:[?#][\w=&%.,:#-]*)?`
 
 const ATTRIBUTE = String.raw`<(?:img|image|source|video|SlidevVideo|slidev-video)\b(?:[^<>"]|"[^"]*")*?\s`
 
@@ -22,11 +22,11 @@ const REFERENCES = [
   String.raw`(^\[[^\]^]+\]:\s*<?)(${pathWithout('>')})(?=[>\s]|$)`,
   String.raw`(${ATTRIBUTE}(?:src|href|poster)=")(${pathWithout('"')})(?=")`,
   String.raw`(${ATTRIBUTE}(?:(?:src|href|poster)=|:src=")')(${pathWithout("'")})(?=')`,
-  String.raw`(\burl\(\s*["']?)(${pathWithout('[";`{]')})(?=["']?\s*\))`,
+  String.raw`(\burl\(\s*["']?)(${pathWithout(String.raw`[";\`{]|'\s*\+`)})(?=["']?\s*\))`,
 ].map(pattern => new RegExp(pattern, 'gim'))
 
 /** Fenced code, inline code and comments, where a path is only text. */
-export const VERBATIM = new RegExp(String.raw`${FENCED_CODE}|${INLINE_CODE}|<!--[\s\S]*?-->`, 'gm')
+const VERBATIM = new RegExp(String.raw`${FENCED_CODE}|${INLINE_CODE}|<!--[\s\S]*?-->`, 'gm')
 
 const IMAGE_KEYS = ['image', 'background', 'backgroundImage', 'themeConfig']
 export const IMAGE_PATH = new RegExp(`${EXTENSION}$`, 'i')

@@ -25,7 +25,7 @@ const REQUIRED_KEY: Record<string, string> = {
   seenFrom: 'beside',
   panelAt: 'panel',
 }
-const HEADMATTER_KEYS = [...Object.keys(getDefaultConfig()), 'defaults', 'keywords', 'article']
+const HEADMATTER_KEYS = [...Object.keys(getDefaultConfig()), 'defaults', 'keywords', 'article', 'publish', 'withhold']
 
 export function checkFrontmatterKeys(slides: readonly SourceSlide[], root: string): Problem[] {
   const problems = new Map<string, Problem>()

@@ -1,11 +1,23 @@
 /** What a public build publishes for the deck of `named-files.ts`, and what stops it. */
-import { appendFileSync, readFileSync, realpathSync, rmSync } from 'node:fs'
+import { readFileSync, realpathSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import type { Page } from 'playwright-chromium'
 import { expect, it, onTestFinished } from 'vitest'
+import { launchBrowser } from '../../scripts/deck/browser.ts'
 import { listFiles } from '../../scripts/deck/files.ts'
 import { createDeck, write } from '../support/deck-files.ts'
 import { runScript } from '../support/project.ts'
-import { LOADED, NAMED_FILES, SITE_PATH, SITE_URL, UNLOADED, UNNAMED_FILES, writeNamingProject } from './named-files.ts'
+import {
+  LISTS,
+  LOADED,
+  NAMED_FILES,
+  SITE_PATH,
+  SITE_URL,
+  UNLOADED,
+  UNNAMED_FILES,
+  writeNamingProject,
+} from './named-files.ts'
 import { startDeck } from './support.ts'
 
 const textsOf = ({ drawings, scenarios }: typeof LOADED) => [...drawings, ...scenarios].map(name => `texte-${name}`)
@@ -14,6 +26,21 @@ const contentOf = (folder: string) =>
     .map(file => readFileSync(join(folder, file), 'utf8'))
     .join()
 
+const widthsOn = (page: Page, no: number) =>
+  page
+    .locator(`#slideshow .slidev-page-${no} img`)
+    .evaluateAll(images => images.map(image => (image as HTMLImageElement).naturalWidth))
+
+/** On the slide `adresses`. A style's image that is missing shows among the browser's errors. */
+async function expectAddressesToWork(page: Page): Promise<void> {
+  const loaded = Array.from({ length: 8 }, () => 9)
+  await expect.poll(() => widthsOn(page, 4)).toEqual(loaded)
+  await page.keyboard.press('PageDown')
+  await page.waitForURL(/clicks=1/)
+  await expect.poll(() => widthsOn(page, 4)).toEqual(loaded)
+  expect(await page.locator('#slideshow source').getAttribute('src')).toMatch(/#t=42,50$/)
+}
+
 it.each([
   ['/', ['--without-prerendering']],
   [SITE_PATH, ['--base', SITE_PATH]],
@@ -21,12 +48,16 @@ it.each([
   const root = writeNamingProject(realpathSync(createDeck({})))
   const { ok, output } = await runScript(root, ['build', '--url', SITE_URL, ...options])
   expect(ok, output).toBe(true)
-  expect(output).not.toMatch(/lien.*demo/)
+  expect(output).not.toMatch(/\blien\b.*demo/)
   const site = join(root, 'dist')
   const content = contentOf(site)
   expect(UNNAMED_FILES.filter(file => content.includes(`<desc>${file}<`))).toEqual([])
   expect(textsOf(UNLOADED).filter(text => content.includes(text))).toEqual([])
-  expect(output.match(/(?<=public\/)[^\s,]*\w/g)?.sort()).toEqual(UNNAMED_FILES.toSorted())
+  // Neither the lists nor a glob give away a name.
+  expect(content.match(/clients\.csv|interne\.svg|oublie\.yaml/g)).toBeNull()
+  const filesAfter = (heading: string) => new RegExp(`${heading}.*`).exec(output)![0].match(/(?<=public\/)[^,]*\w/g)!
+  expect(filesAfter('Fichiers écartés').sort()).toEqual(UNNAMED_FILES.toSorted())
+  expect(filesAfter('Vos fichiers publiés').sort()).toEqual(NAMED_FILES.toSorted())
 
   const deck = await startDeck(site, base, root)
   onTestFinished(() => deck.close())
@@ -35,36 +66,45 @@ it.each([
   const page = await context.newPage()
   await page.goto(`${deck.url}figures`)
   for (const text of textsOf(LOADED)) await page.locator('#slideshow').getByText(text).first().waitFor()
+  await page.goto(`${deck.url}adresses`)
+  await expectAddressesToWork(page)
+  const slide = page.locator('#slideshow .slidev-page-4')
+  await slide.getByText('GET /data : 200').waitFor()
+  expect(await slide.getByText('L’article').getAttribute('href')).toBe(`${base}lire`)
+  expect(await slide.getByText('ailleurs').getAttribute('href')).toBe('//autre.example/a.pdf')
   await page.goto(`${deck.url}fichiers`)
-  const widths = () =>
-    page.locator('#slideshow img').evaluateAll(images => images.map(image => (image as HTMLImageElement).naturalWidth))
-  await expect.poll(widths).toEqual(Array.from({ length: 8 }, () => 9))
+  await expect.poll(() => widthsOn(page, 2)).toEqual(Array.from({ length: 8 }, () => 9))
   expect(browserErrors).toEqual([])
   const [tab] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'démo' }).click()])
   await expect.poll(() => tab.title()).toBe('demo/index.html')
 })
 
-it.each([
-  {
-    missing: ['drawings/cadre.yaml', 'scenarios/chez-nous/appele.json'],
-    slide: '<Picture name="absent" /> <Cadre dessin="cadre" />',
-    causes: [/slides\.md:\d+:.*scénario.*appele/, /slides\.md:\d+:.*dessin.*absent/, /slides\.md:\d+:.*calcule un nom/],
-  },
-  {
-    missing: ['public/texte.txt', 'public/de-json.svg', 'public/icones'],
-    slide: '[Le plan](/absent.pdf), et [mon CV](/cv.html)',
-    causes: ['texte.txt', 'de-json.svg', 'icones/', 'absent.pdf'].map(
-      name => new RegExp(`slides\\.md:\\d+:.*/${name}`),
-    ),
-  },
-])('a build without $missing names the slides, and leaves the earlier site', async ({ missing, slide, causes }) => {
+it('the single file has a copy of what its pages load', async () => {
   const root = writeNamingProject(realpathSync(createDeck({})))
-  for (const file of missing) rmSync(join(root, file), { recursive: true })
-  appendFileSync(join(root, 'slides.md'), `\n---\nminutes: 1\n---\n\n# Une autre\n\n${slide}\n`)
+  const { ok, output } = await runScript(root, ['build', '--url', SITE_URL, '--single-file'])
+  expect(ok, output).toBe(true)
+  const browser = await launchBrowser()
+  onTestFinished(() => browser.close())
+  const page = await browser.newPage()
+  await page.goto(`${pathToFileURL(join(root, 'dist/index.html')).href}#/adresses`)
+  await expectAddressesToWork(page)
+  await page.getByText('GET /data : 200').waitFor()
+})
+
+it('a build that lacks files or answers names them, and leaves the earlier site', async () => {
+  const root = writeNamingProject(realpathSync(createDeck({})))
+  rmSync(join(root, 'public/texte.txt'))
+  const slide = '<Picture name="absent" /> [Le plan](/absent.pdf), [le livret](/livret.pdf) et [mon CV](/cv.html)'
+  const slides = readFileSync(join(root, 'slides.md'), 'utf8').replace(LISTS, '')
+  write(root, { 'slides.md': `${slides}\n---\nminutes: 1\n---\n\n# Une autre\n\n${slide}\n` })
   const site = write(join(root, 'dist'), { 'cv.html': 'Mon CV' })
-  const { ok, output } = await runScript(root, ['build', '--without-prerendering'])
+  const { ok, output } = await runScript(root, ['build', '--url', SITE_URL, '--without-prerendering'])
   expect(ok).toBe(false)
-  for (const cause of causes) expect(output).toMatch(cause)
+  for (const cause of ['dessin.*absent', '/texte.txt', '/absent.pdf', '/livret.pdf.*--with-pdfs'])
+    expect(output).toMatch(new RegExp(`slides\\.md:\\d+:.*${cause}`))
+  const doubtful = ['public/photos/client.svg', 'assets/interne.svg', 'drawings/etape-0.yaml', 'cas-simple.json']
+  for (const list of ['publish', 'withhold'])
+    for (const file of doubtful) expect(output).toMatch(new RegExp(`^${list}: .*${file}`, 'm'))
   expect(output).not.toMatch(/besoin.*cv\.html/)
   expect(listFiles(site)).toEqual(['cv.html'])
 })

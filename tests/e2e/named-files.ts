@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { write, type Files } from '../support/deck-files.ts'
 import { copyProject } from '../support/project.ts'
+import { frozenFiles } from '../support/scenarios.ts'
 
 /** The folder of the site, and its address. */
 export const SITE_PATH = '/conference/'
@@ -10,7 +11,9 @@ export const SITE_URL = 'https://moi.github.io/conference'
 /** Relative to `public/`. */
 export const NAMED_FILES = [
   ...['equipe/1.svg', 'equipe/2.svg', 'photos/1.svg', 'icones/etcd.svg', 'fond.svg', 'de-ts.svg', 'de-json.svg'],
-  ...['demo/index.html', 'demo/app.js', 'demo/data/a.json', 'page/index.html', 'page/style.css', 'commun/trait.svg'],
+  ...['demo/index.html', 'demo/app.js', 'page/index.html', 'page/style.css', 'commun/trait.svg'],
+  ...['avant.svg', 'apres.svg', 'carte.svg', 'racine.svg', 'entete.svg', 'affiche.svg', 'html.svg', 'donnees.json'],
+  ...['styles/1.svg', 'conference/1.svg', 'film.mp4'],
   ...['bare.pdf', 'outil.sh', 'a.svg', 'b.svg', 'le plan.svg', 'docs/été 2.txt', 'texte.txt', 'note.txt', 'guide.pdf'],
   ...['apple-touch-icon.png', 'BingSiteAuth.xml', 'site.webmanifest', 'icone-192.png', 'reglages/lie.yaml'],
 ]
@@ -18,6 +21,7 @@ export const NAMED_FILES = [
 export const UNNAMED_FILES = [
   ...['devis.txt', 'plan.svg', 'bare.pdf.txt', 'page/brouillon.txt', 'demo/.env', 'reglages/notre-prod.yaml'],
   ...['photos/client.svg', 'photos/devis.txt', 'demo/salle.txt', 'indice.txt', 'inutile.svg', 'commente.svg'],
+  ...['demo/data/a.json', 'data/clients.csv'],
   // The deck's own code has these words.
   ...['cluster.json', 'notes/perso.txt', 'assets/devis.txt'],
 ]
@@ -36,6 +40,16 @@ const scenario = (title: string) =>
 export const LOADED = { drawings: ['cadre', 'etape-0', 'entete'], scenarios: ['appele', 'cas-simple', 'passe'] }
 export const UNLOADED = { drawings: ['etape-9', 'oublie'], scenarios: ['cas-client', 'masque'] }
 
+/** The answer to the build's question. */
+export const LISTS = `publish: [public/equipe/, public/photos/1.svg, public/icones/, public/styles/, public/conference/,
+  drawings/etape-0.yaml, scenarios/chez-nous/cas-simple.json, assets/ok.svg]
+withhold: [${UNNAMED_FILES.map(file => `public/${file}`).join(', ')},
+  drawings/etape-9.yaml, drawings/oublie.yaml, scenarios/chez-nous/cas-client.json, scenarios/chez-nous/masque.json,
+  assets/, ${Object.keys(frozenFiles)
+    .map(name => `scenarios/${name}`)
+    .join(', ')}]
+`
+
 const SLIDES = `---
 theme: none
 title: Fichiers
@@ -44,7 +58,7 @@ fonts: { provider: none }
 preloadImages: false
 monaco: false
 duration: 1min
----
+${LISTS}---
 
 # Fichiers
 
@@ -86,12 +100,35 @@ dessin: entete
 <Titres cas="simple" autre="passe" />
 
 ---
+routeAlias: adresses
+minutes: 1
+clicks: 1
+layout: photo
+image: /entete.svg
+---
+
+# Des adresses
+
+<div class="flex">
+<img :src="$clicks ? '/apres.svg' : '/avant.svg'" alt="">
+<img v-for="n in 1" :src="\`/photos/\${n}.svg\`" :srcset="\`/photos/\${n}.svg 1x, /equipe/2.svg 0.5x\`" alt="">
+<img v-for="n in 1" :src="\`/conference/\${n}.svg\`" alt="">
+<Carte image="/carte.svg" /><Racine src="/racine.svg" /><Galerie nom="ok" />
+<span v-html="\`<img src='/html.svg' alt=''>\`" />
+<span v-for="n in 1" :style="{ background: 'url(/styles/' + n + '.svg)' }">Fond</span>
+</div>
+
+<SlidevVideo class="w-8" poster="/affiche.svg" preload="none"><source src="/film.mp4#t=42,50"></SlidevVideo>
+
+<a href="/lire">L’article</a>, [ailleurs](//autre.example/a.pdf), <Requete chemin="/data" />
+
+---
 export: false
 ---
 
 # Pour la salle
 
-![Le client](/photos/client.svg) <Picture name="etape-9" /> <Titres cas="client" autre="masque" />
+![Le client](/photos/client.svg) <Picture name="etape-9" /> <Titres cas="client" autre="masque" /> <Galerie nom="interne" />
 `
 
 const EQUIPE = `<script setup lang="ts">
@@ -130,6 +167,34 @@ const found = [findScenario('appele'), findScenario(\`cas-\${cas}\`), findScenar
 </template>
 `
 
+const REQUETE = `<script setup>
+import { ref } from 'vue'
+
+defineProps({ chemin: String })
+const status = ref()
+fetch('/donnees.json').then(response => (status.value = response.status))
+</script>
+
+<template>GET {{ chemin }} : {{ status }}</template>
+`
+
+const GALERIE = `<script setup>
+defineProps({ nom: String })
+const all = import.meta.glob("../assets/*.svg", { eager: true, import: 'default' })
+</script>
+
+<template><img :src="all[\`../assets/\${nom}.svg\`]" alt="" /></template>
+`
+
+const PHOTO_LAYOUT = `<script setup>
+defineProps({ image: String })
+</script>
+
+<template>
+  <div class="slidev-layout" :style="{ backgroundImage: \`url(\${image})\` }"><img :src="image" alt="" /><slot /></div>
+</template>
+`
+
 const CONTENTS: Record<string, string> = {
   'demo/index.html': '<title>demo/index.html</title><script src="app.js"></script>',
   'demo/app.js': '// demo/app.js',
@@ -165,5 +230,11 @@ export function writeNamingProject(folder: string): string {
     'components/equipe/photos.json': '{ "photo": "\\/de-json.svg" }',
     'components/Cadre.vue': `<script setup>\ndefineProps(['dessin'])\n</script>\n<template><Picture :name="dessin" /></template>`,
     'components/Titres.vue': TITRES,
+    'components/Carte.vue': `<script setup>\ndefineProps(['image'])\n</script>\n<template><img :src="image" alt="" /></template>`,
+    'components/Racine.vue': '<template><img alt="" /></template>',
+    'components/Requete.vue': REQUETE,
+    'components/Galerie.vue': GALERIE,
+    'layouts/photo.vue': PHOTO_LAYOUT,
+    ...filesOf(['assets/ok.svg', 'assets/interne.svg'], file => file, contentOf),
   })
 }

@@ -1,19 +1,24 @@
 /** Builds a few Vue templates with one of the deck's plugins, in a fraction of the time that Slidev takes. */
 import { readFileSync, realpathSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, parse } from 'node:path'
 import vue from '@vitejs/plugin-vue'
-import { build, type PluginOption } from 'vite'
+import { build, type Plugin, type PluginOption } from 'vite'
 import { vi } from 'vitest'
 import { readDeck } from '../../scripts/deck/deck.ts'
 import { listFiles } from '../../scripts/deck/files.ts'
 import { createDeck, write, type Files } from './deck-files.ts'
 
-/** `<Name>` is the file of `components/` that has this name. */
-const importsOf = (content: string, files: Files) =>
-  Object.keys(files).flatMap(file => {
-    const name = /^components\/.*?(\w+)\.vue$/.exec(file)?.[1]
-    return name && content.includes(`<${name}`) ? `import ${name} from './${file}'` : []
-  })
+/** As in Slidev, a compiled template imports the file of `components/` for each `<Name>` that it has. */
+const automaticImports = (files: Files, root: string): Plugin => ({
+  name: 'test:components',
+  transform(code) {
+    const used = Object.keys(files).filter(file => code.includes(`resolveComponent("${parse(file).name}")`))
+    return (
+      code +
+      used.map((file, i) => `\nimport used${i} from ${JSON.stringify(join(root, file))}\nalert(used${i})`).join('')
+    )
+  },
+})
 
 /** Each slide of `slides.md` is a template, not Markdown. The entry also imports `imported`. */
 export async function buildSlides(
@@ -24,7 +29,7 @@ export async function buildSlides(
   const root = write(join(realpathSync(createDeck({})), 'Ma conférence (été)'), files)
   const slides = (await readDeck(root)).slides.map(({ content }, i) => [
     `slides.md__slidev_${i + 1}.md`,
-    `<script setup>;${importsOf(content, files).join('\n')}</script><template><div>${content}</div></template>`,
+    `<template><div>${content}</div></template>`,
   ])
   const entry = [...slides.map(([file]) => file), ...imported].map(file => `import('./${file}').then(alert)`)
   write(root, {
@@ -38,7 +43,7 @@ export async function buildSlides(
     base,
     configFile: false,
     logLevel: 'silent',
-    plugins: [pluginOf(root), vue({ include: /\.(?:vue|md)$/ })],
+    plugins: [pluginOf(root), vue({ include: /\.(?:vue|md)$/ }), automaticImports(files, root)],
     resolve: { alias: { vue: 'https://vue.invalid' } },
     build: { assetsDir: 'built', rolldownOptions: { input: join(root, 'node_modules/slidev/main.js') } },
   })

@@ -35,7 +35,7 @@ export const SLOW_TESTS = [
   'components/{article,audit,figure/chart,lab,slide/run}/**/*.dom.test.ts',
   // Commands and build tools
   'scripts/build/{editing,scenarios}/*.test.ts',
-  'scripts/build/privacy/{figures,files}/*.test.ts',
+  'scripts/build/privacy/selection/*.test.ts',
   'scripts/deck/{drawings,scenarios}/*.test.ts',
   'scripts/build/site/snapshots.test.ts',
   'scripts/editorial/labels/*.test.ts',

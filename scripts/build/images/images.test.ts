@@ -5,6 +5,7 @@ import { afterAll, expect, it } from 'vitest'
 import { readDeck } from '../../deck/deck.ts'
 import { checkImages, findImage } from '../../editorial/images.ts'
 import { linkFiles, listImages, mapMarkdownImages } from '../../deck/image-references.ts'
+import { slideImages } from './plugin.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'deck-images-'))
 const root = join(folder, 'deck')
@@ -35,6 +36,7 @@ it.each([
   '<!-- ![a](a.png) -->',
   'a.png',
   `<img :src="'/a' + n + '.png'">`,
+  `<p :style="{ background: 'url(/a' + n + '.png)' }">`,
 ])('finds no image in %j', markdown => expect(listImages(markdown, {})).toEqual([]))
 
 it('finds images in layout keys and themeConfig, but not in text keys', () => {
@@ -81,4 +83,15 @@ it.each([
   ['`<a href="/a.txt">` <a href="/labo">a</a>', '`<a href="/a.txt">` <a href="/labo">a</a>'],
 ])('applies the base to the file links of %s', (markup, linked) => {
   expect(linkFiles(markup, '/talk/')).toBe(linked)
+})
+
+it.each([
+  ['/a.png#t=10,20', /^<video src="\/assets\/images\/\w+\.png#t=10,20">$/],
+  ['/a.png?v=2#t=0:42', /^<video src="\/assets\/images\/\w+\.png#t=0:42">$/],
+  ['/100% #1.png', /^<video src="\/assets\/images\/\w+\.png">$/],
+])('keeps the fragment of %j, if it has one', (path, expected) => {
+  write('public/a.png')
+  write('public/100% #1.png')
+  const { handler } = slideImages(root).transform as { handler: (source: string, id: string) => { code: string } }
+  expect(handler(`<video src="${path}">`, join(root, 'slides.md__slidev_1.md')).code).toMatch(expected)
 })

@@ -43,7 +43,8 @@ export function slideImages(root: string = ROOT): Plugin {
     const hash = createHash('sha256').update(bytes).digest('hex').slice(0, 16)
     const name = `assets/images/${hash}${extname(file).toLowerCase().replace('jfif', 'jpg')}`
     images.set(name, { bytes, file })
-    return prefix + name
+    // Such as a video's `#t=42`.
+    return prefix + name + (/(?<=\.\w{3,5}(?:\?[^#]*)?)#[^#/]*$/.exec(path)?.[0] ?? '')
   }
 
   return {

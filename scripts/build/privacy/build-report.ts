@@ -6,13 +6,14 @@ import process from 'node:process'
 export const REPORT_ENV = 'DECK_REPORT'
 
 interface BuildReport {
-  /** Relative to `public/`. */
+  /** The speakers' own, relative to the project's folder. Scenarios are not among them. */
+  publishedFiles: string[]
   leftOutFiles: string[]
   /** The ids that the pages' code asks for. */
   loadedScenarios: string[]
 }
 
-const report: BuildReport = { leftOutFiles: [], loadedScenarios: [] }
+const report: BuildReport = { publishedFiles: [], leftOutFiles: [], loadedScenarios: [] }
 
 /** Empty until this process has run or started a build. */
 export const lastReport = (): Readonly<BuildReport> => report

@@ -26,9 +26,13 @@ it('leaves out the speakers’ scenarios that no published slide plays, archived
   const [{ scenario: released }] = await loadRevisions()
   // The project has released `replication` and `three-zones`, with other words.
   const root = createDeck({
-    'slides.md': '---\nscenario: played\n---\n\n---\nhide: true\nscenario: hidden\nbeside: replication\n---\n',
-    ...filesOf('01/hidden', '01/played', '01/unplayed', 'labo/copy', 'labo/replication', 'labo/three-zones'),
+    'slides.md':
+      '---\nscenario: played\nbeside: ./scenarios/top.json\n---\n\n---\nhide: true\nscenario: hidden\nbeside: replication\n---\n',
+    ...filesOf('01/hidden', '01/played', 'top', '01/unplayed', 'labo/copy', 'labo/replication', 'labo/three-zones'),
     [ARCHIVE]: archiveOf(released, scenario('played'), scenario('deleted')),
   })
-  expect(await closingLines(root)).toEqual([expect.stringMatching(/: hidden, unplayed, copy, replication, deleted\.$/)])
+  expect(await closingLines(root)).toEqual([
+    expect.stringMatching(/publiés.: played, three-zones, top\.$/),
+    expect.stringMatching(/: hidden, unplayed, copy, replication, deleted\.$/),
+  ])
 })

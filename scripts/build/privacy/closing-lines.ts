@@ -1,30 +1,41 @@
-/** The last lines of a build: the speakers' files and scenarios that it leaves out. */
+/** The last lines of a build: the speakers' files and scenarios that it publishes, and those that it leaves out. */
+import { parse } from 'node:path'
 import { loadCatalogue } from '../../../sim/catalogue/files.ts'
 import type { Revision } from '../../../sim/formats/revisions.ts'
 import { readSource } from '../../deck/source-lines.ts'
 import { readDeck, ROOT } from '../../deck/deck.ts'
 import { isPublic } from '../../deck/audience.ts'
-import { isSystemFile } from '../../deck/files.ts'
-import { publishedScenarioTest } from '../../deck/scenarios/published.ts'
+import { isReleased, isReleasedName, publishedScenarioTest } from '../../deck/scenarios/published.ts'
 import { lastReport } from './build-report.ts'
 
 const ARCHIVE_FILE = 'sim/catalogue/revisions.json'
 
+const lineOf = (heading: string, names: readonly string[]): string[] =>
+  names.length > 0 ? [`${heading} : ${[...new Set(names)].join(', ')}.`] : []
+
 export async function closingLines(root = ROOT): Promise<string[]> {
-  const files = lastReport().leftOutFiles.filter(file => !isSystemFile(file))
-  const names = files.map(file => `public/${file}`).join(', ')
+  const { publishedFiles, leftOutFiles } = lastReport()
   return [
-    ...(names ? [`Fichiers écartés du site : ${names}. Pour en publier un, ajoutez un lien vers lui.`] : []),
+    ...(isPublic() ? lineOf('Vos fichiers publiés', publishedFiles) : []),
+    ...lineOf('Fichiers écartés du site', leftOutFiles),
     ...(isPublic() ? await describeScenarios(root) : []),
   ]
 }
 
 async function describeScenarios(root: string): Promise<string[]> {
   const isPublished = await publishedScenarioTest(root, lastReport().loadedScenarios)
-  const played = (await readDeck(root)).slides.flatMap(({ scenarios }) => scenarios?.custom ?? [])
-  const current = [...(await loadCatalogue({ root })).scenarios, ...played]
+  const { slides } = await readDeck(root)
+  const played = slides.flatMap(({ scenarios }) => scenarios?.custom ?? [])
+  const { scenarios } = await loadCatalogue({ root })
   const archived = (JSON.parse(readSource(root, ARCHIVE_FILE).raw || '[]') as Revision[]).map(each => each.scenario)
-  const leftOut = [...new Set([...current, ...archived].filter(each => !isPublished(each)).map(({ id }) => id))]
-  if (leftOut.length === 0) return []
-  return [`Scénarios écartés du site, car aucune diapositive publiée ne les joue : ${leftOut.join(', ')}.`]
+  const references = slides.flatMap(({ frontmatter }) => [frontmatter.scenario ?? [], frontmatter.beside ?? []].flat())
+  const own = [
+    ...scenarios.filter(each => isPublished(each) && !isReleased(each)).map(({ id }) => id),
+    ...references.map(each => parse(each).name).filter(name => !isReleasedName(name)),
+  ]
+  const leftOut = [...scenarios, ...played, ...archived].filter(each => !isPublished(each)).map(({ id }) => id)
+  return [
+    ...lineOf('Vos scénarios publiés', own),
+    ...lineOf('Scénarios écartés du site, car aucune diapositive publiée ne les joue', leftOut),
+  ]
 }

@@ -13,6 +13,10 @@ const compiled = new Map<string, { source: string; drawing: CompiledDrawing }>()
 export const pictureNames = (root: string): string[] =>
   globSync('*.{yaml,yml}', { cwd: join(root, DRAWINGS_FOLDER) }).map(file => parse(file).name)
 
+/** The pictures and the diagrams, relative to `root`. */
+export const drawingFiles = (root: string): string[] =>
+  globSync('*.{yaml,yml,mmd}', { cwd: join(root, DRAWINGS_FOLDER) }).map(file => `${DRAWINGS_FOLDER}/${file}`)
+
 /** The source of a `<Picture>`, relative to `root`. It may not exist. */
 export function pictureFileOf(root: string, name: string): string {
   const files = ['yaml', 'yml'].map(extension => `${DRAWINGS_FOLDER}/${name}.${extension}`)

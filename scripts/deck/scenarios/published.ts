@@ -1,18 +1,20 @@
 /** Decides which scenarios, and which of their archived revisions, a public build holds. */
 import { hash } from 'node:crypto'
-import { join, parse } from 'node:path'
+import { join, parse, relative } from 'node:path'
 import { cataloguePaths } from '../../../sim/catalogue/files.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import { readAllSlides } from '../all-slides.ts'
-import { readPublishedSlides } from '../deck.ts'
+import { readDeck, readPublishedSlides } from '../deck.ts'
+import { listOf, listsOf } from '../file-lists.ts'
 import { oncePerBuild } from '../once-per-build.ts'
 import { scenarioPathOf } from './resolve.ts'
 import releasedTexts from './shipped-texts.json' with { type: 'json' }
 import released from './shipped-fingerprints.json' with { type: 'json' }
 
 /**
- * A scenario is published if a published slide plays it, or if the project has released it with the same words. One of
- * the project's lab scenarios only needs its name, unless a slide plays it: rewording it must not take it off the site.
+ * A scenario is published if a published slide plays it, if `publish` lists it, or if the project has released it with
+ * the same words. One of the project's lab scenarios only needs its name, unless a slide plays it or `withhold` lists
+ * it: rewording it must not take it off the site.
  *
  * @param loadedIds those that the code of the published pages asks for, which only a build knows
  */
@@ -25,10 +27,15 @@ const createTest = oncePerBuild(async (root: string, loadedIds: readonly string[
   const named = [...shown, ...hidden].flatMap(({ filepath, frontmatter }) => playedPaths(frontmatter, filepath, root))
   const isForLab = (path: string) =>
     path.startsWith(join(root, 'scenarios/labo/')) && isReleasedName(parse(path).name) && !named.includes(path)
+  const lists = listsOf((await readDeck(root)).headmatter)
+  function isSelected(path: string): boolean {
+    const list = listOf(relative(root, path), lists)
+    return played.includes(path) || (list ? list === 'publish' : isForLab(path))
+  }
   const ids = new Set([
     ...loadedIds,
     ...cataloguePaths({ root })
-      .filter(path => played.includes(path) || isForLab(path))
+      .filter(isSelected)
       .map(path => parse(path).name.normalize()),
     ...slides.flatMap(({ scenarios }) => scenarios?.custom ?? []).map(({ id }) => id),
   ])
@@ -49,6 +56,12 @@ export const isReleasedName = (name: string): boolean => released.some(entry => 
 
 /** Whether one of the project's scenarios or drawings has this name or caption. */
 export const isReleasedText = (text: string): boolean => releasedTexts.includes(hashOfWords(text))
+
+export const drawingFingerprintOf = (file: string, source: string): string => `${file} ${hashOfWords(source)}`
+
+/** Whether the project has released the drawing at this path with the same words. */
+export const isReleasedDrawing = (file: string, source: string): boolean =>
+  released.includes(drawingFingerprintOf(file, source))
 
 export const fingerprintOf = (scenario: Scenario): string => `${scenario.id} ${hashOfWords(scenario)}`
 

@@ -10,7 +10,10 @@ it.each(['', '20'])('a public build has nothing to refuse or to report (cut: %j)
   vi.stubEnv('DECK_PUBLIC', '1')
   vi.stubEnv('DECK_CUT', cut)
   failOnProblems(
-    [...(await findUnpublishable(ROOT)).map(formatProblem), ...(await closingLines())],
+    [
+      ...(await findUnpublishable(ROOT)).map(formatProblem),
+      ...(await closingLines()).filter(line => line.includes('écartés')),
+    ],
     'A scenario that the project itself ships is listed until npm run release has recorded it.',
   )
 })

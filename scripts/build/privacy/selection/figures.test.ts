@@ -1,8 +1,11 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { Files } from '../../../../tests/support/deck-files.ts'
+import { releasedTalk } from '../../../../tests/support/project.ts'
 import { buildSlides } from '../../../../tests/support/small-build.ts'
 import { lastReport } from '../build-report.ts'
-import { loadedFigures } from './plugin.ts'
+import { publishedFiles } from './plugin.ts'
 
 const DRAWING = 'alt: Un dessin.\ncaption: Chez la banque.\nthings:\n  a: { kind: text, label: Banque, site: A }\n'
 const SCENARIO = JSON.stringify({
@@ -15,7 +18,6 @@ const PICTURES = ['a.yaml', 'contexte.yaml', 'etape-1.yaml', 'etape-2.yaml', "l'
 
 const component = (script: string, template = '<p />') =>
   `<script setup>${script}</script><template>${template}</template>`
-const USES_PICTURE = `import Picture from './figure/Picture.vue';`
 const USES_LOOKUP = `import { scenarioOf } from './player/playback/scenario-lookup.ts';`
 
 const FILES = {
@@ -24,14 +26,18 @@ const FILES = {
   'drawings/contexte.yaml': `${DRAWING}  b: { kind: text, label: hyperviseurs, site: B }\n`,
   'components/figure/Picture.vue': component(`alert(import.meta.glob('/drawings/*.{yaml,yml}', { query: '?raw' }))`),
   'components/player/playback/scenario-lookup.ts': 'export const scenarioOf = alert',
-  'components/Fixe.vue': component(USES_PICTURE, '<Picture name="a" /><!-- <Picture name="contexte" /> -->'),
-  'components/Cadre.vue': component(`${USES_PICTURE} defineProps(['nom'])`, '<Picture :name="nom" />'),
+  'components/Fixe.vue': component('', '<Picture name="a" /><!-- <Picture name="contexte" /> -->'),
+  'components/Cadre.vue': component(`defineProps(['nom'])`, '<Picture :name="nom" />'),
 }
 
-const buildDeck = (slides: string, files: Files = {}) =>
-  buildSlides({ ...FILES, ...files, 'slides.md': `Un.\n\n${slides}` }, loadedFigures, {
-    imported: ['components/figure/Picture.vue'],
-  })
+const buildDeck = (slides: string, files: Files = {}, lists = '') =>
+  buildSlides(
+    { ...FILES, ...files, 'slides.md': `${lists && `---\n${lists}\n---\n\n`}Un.\n\n${slides}` },
+    publishedFiles,
+    {
+      imported: ['components/figure/Picture.vue'],
+    },
+  )
 
 /** The header starts on line 4. If it has one line, the body is on line 7. */
 const slide = (header: string, body: string) => `---\n${header}\n---\n\n${body}\n\n`
@@ -42,25 +48,50 @@ afterEach(() => vi.unstubAllEnvs())
 it.each([
   ['<Picture name="a" /> <b>contexte</b>', ['a.yaml']],
   [`<Picture :name="$clicks > 1 ? 'a' : 'contexte'" />`, ['a.yaml', 'contexte.yaml']],
-  [`<Picture :name="['a', 'etape-1'][$clicks]" />`, ['a.yaml', 'etape-1.yaml']],
-  ['<Fixe />', ['a.yaml']],
-  ['<Cadre nom="contexte" />', ['contexte.yaml']],
-  [slide('dessin: a', '<Cadre :nom="$frontmatter.dessin" />'), ['a.yaml']],
-  ['<Picture :name="`etape-${$clicks}`" />', ['etape-1.yaml', 'etape-2.yaml']],
-  ['<Picture :name="`etape-${$clicks}`" />\n\n' + slide('hide: true', '<Cadre nom="etape-2" />'), ['etape-1.yaml']],
+  ['<Fixe /> <Marque nom="contexte" /> <InlineIcon name="etape-1" />', ['a.yaml']],
   [slide('draft: true', '<Fixe /> <Cadre nom="contexte" />'), []],
-])('bundles the drawings that %j can show', async (slides, expected) => {
+])('bundles the drawings that %j names', async (slides, expected) => {
   const { scripts } = await buildDeck(slides)
   expect(PICTURES.filter(name => scripts.includes(`/drawings/${name}`))).toEqual(expected)
 })
 
 it.each([
-  [`scenarioOf('cas-a')`, ['cas-a']],
-  [`const IDS = ['cas-a', 'autre']; for (const id of IDS) scenarioOf(id)`, ['autre', 'cas-a']],
-  ['const { cas } = defineProps(["cas"]); scenarioOf(`cas-${cas}`)', ['cas-b']],
-  [`const { cas } = defineProps(['cas']); scenarioOf('cas-' + cas)`, ['cas-b']],
-])('counts as played what a component loads with %s', async (script, expected) => {
-  await buildDeck('<Mien cas="b" />', { 'components/Mien.vue': component(USES_LOOKUP + script) })
+  [`<Picture :name="['a', 'etape-1'][$clicks]" />`, ['a.yaml', 'etape-1.yaml']],
+  ['<Cadre nom="contexte" class="a" />', ['contexte.yaml']],
+  [slide('dessin: a', '<Cadre :nom="$frontmatter.dessin" />'), ['a.yaml']],
+  ['<Picture :name="`etape-${$clicks}`" />', []],
+  ['<Picture v-bind="props" />', []],
+])('for %j, publishes %j and asks about the other drawings', async (slides, written) => {
+  const question = String(await buildDeck(slides).catch((error: Error) => error.message))
+  const [publish, withhold] = question.match(/^(?:publish|withhold): .*/gm)!
+  const bundledWith = async (line: string) => {
+    const { scripts } = await buildDeck(slides, {}, line)
+    return PICTURES.filter(name => scripts.includes(`/drawings/${name}`))
+  }
+  expect(await bundledWith(publish)).toEqual(PICTURES)
+  expect(await bundledWith(withhold)).toEqual(written)
+})
+
+it('asks about no drawing that the project ships, until its words change', async () => {
+  const shipped = readFileSync(join(releasedTalk(), 'drawings/revisions.yaml'), 'utf8')
+  const questionWith = (drawing: string) =>
+    buildDeck('<Cadre nom="a" />', { 'drawings/revisions.yaml': drawing }).catch((error: Error) => error.message)
+  expect(await questionWith(shipped)).not.toContain('revisions')
+  expect(await questionWith(shipped.replace('alt: ', 'alt: Banque '))).toContain('revisions')
+})
+
+it.each([
+  [`scenarioOf('cas-a')`, 'withhold: [scenarios/nous/autre.json, scenarios/nous/cas-b.json]', ['cas-a']],
+  [`for (const id of ['cas-a', 'autre']) scenarioOf(id)`, 'withhold: [scenarios/nous/cas-b.json]', ['autre', 'cas-a']],
+  [
+    'scenarioOf(`cas-${cas}`)',
+    'publish: [scenarios/nous/autre.json, scenarios/nous/cas-a.json, scenarios/nous/cas-b.json]',
+    ['autre', 'cas-a', 'cas-b'],
+  ],
+])('asks about the scenarios that a component with %s does not name', async (script, line, expected) => {
+  const files = { 'components/Mien.vue': component(USES_LOOKUP + script) }
+  await expect(buildDeck('<Mien cas="b" />', files)).rejects.toThrow(line)
+  await buildDeck('<Mien cas="b" />', files, line)
   expect(lastReport().loadedScenarios.toSorted()).toEqual(expected)
 })
 
@@ -71,13 +102,10 @@ it('takes no word of a slide for a scenario', async () => {
 
 it.each([
   [slide('zoom: 1', '<Picture name="absent" />'), {}, /slides\.md:7:.*absent/],
-  [slide('zoom: 1', '<Cadre :nom="inconnu" />'), {}, /slides\.md:3:.*calcule/],
-  [slide('zoom: 1', '<Fixe />'), { 'drawings/a.yaml': 'things: [' }, /slides\.md:\d:.*drawings\/a\.yaml:\d/],
+  [slide('zoom: 1', '<Fixe />'), { 'drawings/a.yaml': 'things: [' }, /drawings\/a\.yaml:\d/],
   [slide('scenario: absent', 'Deux.'), {}, /slides\.md:4:.*absent/],
-  [slide('zoom: 1', '<Mien />'), { 'scenarios/nous/autre.json': '{}' }, /slides\.md:3:.*nous\/autre\.json:\d/],
 ])('stops on %j, with %j', async (slides, files, cause) => {
-  const mine = { 'components/Mien.vue': component(`${USES_LOOKUP} scenarioOf('autre')`) }
-  await expect(buildDeck(slides, { ...mine, ...files })).rejects.toThrow(cause)
+  await expect(buildDeck(slides, files)).rejects.toThrow(cause)
 })
 
 it.each([

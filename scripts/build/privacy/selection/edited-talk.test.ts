@@ -2,9 +2,8 @@
  * Whatever the speakers edit, a published slide gets the scenarios that it had in rehearsal. This takes the build's
  * decision alone, edit by edit; `tests/e2e/published-as-rehearsed.long.test.ts` compares whole builds.
  */
-import { cpSync, readFileSync } from 'node:fs'
+import { cpSync } from 'node:fs'
 import { join } from 'node:path'
-import { transformWithOxc } from 'vite'
 import { afterEach, expect, it, vi } from 'vitest'
 import { loadCatalogue } from '../../../../sim/catalogue/files.ts'
 import { sampleForSuite } from '../../../../tests/support/amount.ts'
@@ -13,7 +12,8 @@ import { releasedTalk } from '../../../../tests/support/project.ts'
 import { LONGER, renameTowns, rewordScenarios, setDurations, SHORTER } from '../../../../tests/support/talk-edits.ts'
 import { readPublishedSlides, ROOT } from '../../../deck/deck.ts'
 import { publishedScenarioTest } from '../../../deck/scenarios/published.ts'
-import { LOADERS, requestsOf } from './requests.ts'
+import type { Module } from './graph.ts'
+import { mentionsInModules } from './pages.ts'
 
 /** `<Hypervisors>` plays these, although no header names them. */
 const CHART = { file: 'components/figure/study/recoveries.ts', ids: ['local', 'replicated', 'stretched'] }
@@ -31,11 +31,9 @@ const EDITS = [
   ...sampleForSuite([{ name: 'other towns', apply: renameTowns }], 0),
 ]
 
-async function idsLoadedByChart(): Promise<string[]> {
-  const id = join(ROOT, CHART.file)
-  const { code } = await transformWithOxc(readFileSync(id, 'utf8'), id)
-  const module = { id, code, importers: [], importedIds: [LOADERS.scenario], dynamicallyImportedIds: [] }
-  return requestsOf(module).flatMap(({ names }) => names ?? [])
+function idsLoadedByChart(): string[] {
+  const module = { id: join(ROOT, CHART.file) } as Module
+  return mentionsInModules([module], new Map(), ROOT).flatMap(({ text }) => text ?? [])
 }
 
 afterEach(() => vi.unstubAllEnvs())
@@ -52,7 +50,7 @@ it.each(EDITS)('after $name, the site has every scenario that a published slide 
   const catalogues = await Promise.all([...played].map(only => loadCatalogue({ root, only })))
   expect(catalogues.flatMap(({ errors }) => errors)).toEqual([])
   vi.stubEnv('DECK_PUBLIC', '1')
-  const isPublished = await publishedScenarioTest(root, await idsLoadedByChart())
+  const isPublished = await publishedScenarioTest(root, idsLoadedByChart())
   const published = catalogues.flatMap(({ scenarios }) => scenarios).filter(isPublished)
   expect(published.map(({ id }) => id)).toEqual([...played])
 })
