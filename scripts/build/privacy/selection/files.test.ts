@@ -67,6 +67,14 @@ it('publishes what the code and the data of a component name, but not what the b
   expect(copied).toEqual(['css.svg', 'json.svg', 'long.svg', 'ts.svg'])
 })
 
+it.each([
+  ['<script>export default () => h("img", { src: "/a.svg" })</script>'],
+  ['<script src="./mien.js"></script><template><p /></template>'],
+])('reads the script of %s', async source => {
+  const files = { 'components/Mien.vue': source, 'components/mien.js': 'export default { photo: "/a.svg" }' }
+  expect((await buildDeck('<Mien />', { ...files, ...emptyFiles(FILES) })).copied).toEqual(['a.svg'])
+})
+
 it('follows the links of a published file, and adds those that hosts and browsers ask for', async () => {
   const linked = ['commun/a.svg', 'demo/data/a.json', 'demo/img/1.png', 'demo/police (1).woff2', 'icone.png']
   const contents = {

@@ -51,8 +51,9 @@ export function mentionsInModules(modules: Module[], components: ReadonlyMap<str
     if (!isOwn)
       return (source?.match(/<\w+\s[^<>]*\b(?:src|href)="\/[^<>]*>/g) ?? []).flatMap(tag => mentionsInMarkup(tag))
     if (isStock(module)) return mentionsInMarkup(source ?? '', { withScripts: false })
-    const mentions = SCRIPT_FILE.test(id) && existsSync(id) ? mentionsInFile(id) : mentionsInMarkup(source ?? '')
-    const loaders = Object.entries(LOADERS).filter(([, path]) => mentions.some(({ text }) => path.test(text ?? '')))
+    const [path] = id.split('?')
+    const mentions = SCRIPT_FILE.test(path) && existsSync(path) ? mentionsInFile(path) : mentionsInMarkup(source ?? '')
+    const loaders = Object.entries(LOADERS).filter(([, loader]) => mentions.some(({ text }) => loader.test(text ?? '')))
     return [...mentions, ...loaders.map(([role]) => ({ role: role as Role, text: null }))]
   }
 

@@ -90,7 +90,7 @@ export function publishedFiles(root = ROOT): Plugin[] {
     },
     // This runs after Slidev's Markdown plugin, and before Vue's.
     transform: {
-      filter: { id: /\.(?:vue|md|[cm]?[jt]sx?)$/, code: /<template|import\.meta\.glob/ },
+      filter: { id: /\.(?:vue|md|[cm]?[jt]sx?)$/, code: /<template|<script|import\.meta\.glob/ },
       async handler(source, id) {
         if (/\.(?:vue|md)$/.test(id)) components.set(id, source)
         if (source.includes('import.meta.glob')) return excludeFromGlobs(source, await findExcluded(id, this))
