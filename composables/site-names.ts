@@ -17,3 +17,5 @@ export const siteLabel = (site: string): string => (siteName(site) ? `${site} ·
 
 /** The labels of the named sites, for pages whose text has only their letters. */
 export const siteLegend = (): string => SITES.filter(siteName).map(siteLabel).join(', ')
+
+export const hasLongSiteName = (): boolean => SITES.some(site => siteName(site).length > 10)

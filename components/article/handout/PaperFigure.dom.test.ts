@@ -30,9 +30,12 @@ it('reports an unknown scenario instead of keeping the printer waiting', async (
   expect(figure.get('[role="alert"]').text()).toContain('inconnu')
 })
 
-it('names every site by its letter, whether or not its town would fit', async () => {
-  siteNames.value = { A: 'Saint-Quentin-en-Yvelines', B: 'Lyon' }
+it.each([
+  [{ A: 'Lille', B: 'Strasbourg' }, ['A · Lille', 'B · Strasbourg']],
+  [{ A: 'Saint-Quentin-en-Yvelines', B: 'Lyon' }, ['Site A', 'Site B']],
+])('gives every roof its town, or none: %o', async (names, roofs) => {
+  siteNames.value = names
   onTestFinished(() => void (siteNames.value = {}))
   const figure = await printRun('replication', [0])
-  expect(figure.findAll('.site-name').map(roof => roof.text())).toEqual(['Site A', 'Site B'])
+  expect(figure.findAll('.site-name').map(roof => roof.text())).toEqual(roofs)
 })

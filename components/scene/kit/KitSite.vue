@@ -7,7 +7,7 @@ import KitText from './KitText.vue'
 import { ROOF_TOP, ROOF_OVERHANG, ROOF_HEIGHT, type Box } from './layout.ts'
 import { useIsOnPaper } from './paper.ts'
 import { fitHeading, headingParts, isNameCramped, LOST_STATUS } from './site-heading.ts'
-import { siteName } from '../../../composables/site-names.ts'
+import { hasLongSiteName, siteName } from '../../../composables/site-names.ts'
 import { fillOf, siteTone, tintOf } from '../../../core/drawing/tones.ts'
 
 const { name, index, box, lost, title, status } = defineProps<{
@@ -41,8 +41,8 @@ const roofFill = computed(() => (lost ? 'var(--lost-roof)' : fillOf(siteTone(ind
 const isOnPaper = useIsOnPaper()
 const heading = computed(() => ({
   site: name,
-  // In the booklet, only some roofs have room for a town. Its first page names them all.
-  name: isOnPaper ? '' : siteName(name),
+  // In the booklet, only some roofs would have room for a long name. Its first page names every town.
+  name: isOnPaper && hasLongSiteName() ? '' : siteName(name),
   title,
   status: status ?? (lost ? LOST_STATUS : ''),
 }))
