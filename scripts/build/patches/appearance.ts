@@ -23,4 +23,14 @@ export const appearancePatches = (): Plugin[] => [
     [/^/, `import { isDarkForReader } from '/components/site/reader-scheme.ts';`],
     [/(?<=return )(?=configs\.colorSchema === ['"]dark['"])/, 'isDarkForReader.value || '],
   ]),
+  // The deck's code is larger than Slidev's, so it shrinks if it must.
+  fitListings('CodeBlockWrapper', 'el'),
+  fitListings('ShikiMagicMove', 'container, steps'),
 ]
+
+/** A talk may not use the component, so only `tests/e2e/listings.long.test.ts` tells that this still applies. */
+function fitListings(component: string, args: string): Plugin {
+  const id = new RegExp(String.raw`@slidev/client/builtin/${component}\.vue$`)
+  const call = `import { useFitListings } from '/components/slide/fit-listings.ts'; useFitListings(${args});`
+  return { ...replaceCode(`fit-${component}`, id, /(?=onUnmounted\()/, call), renderStart: undefined }
+}

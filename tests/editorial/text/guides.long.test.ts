@@ -51,9 +51,9 @@ const FRAGMENT = /^(?:expect:|choices:|\[click\])/
 
 function examplesOf(guide: string): string[] {
   const markdown = readFileSync(join(ROOT, `docs/orateurs/${guide}.md`), 'utf8')
-  const matches = markdown.matchAll(/^```(?:md|yaml|text)\n([^]*?)^```|`(\[choix .*?)`/gm)
+  const matches = markdown.matchAll(/^(`{3,})(?:md|yaml|text)\n([^]*?)^\1|`(\[choix .*?)`/gm)
   return [...matches]
-    .map(([, block, sentence]) => block ?? `${sentence}\n\n`)
+    .map(([, , block, sentence]) => block ?? `${sentence}\n\n`)
     .filter(example => !FRAGMENT.test(example))
 }
 
