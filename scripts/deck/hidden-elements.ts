@@ -1,10 +1,14 @@
 /** Tells the elements that the audience never sees, from their attributes, classes and style properties. */
 import { mapKeys } from 'es-toolkit/object'
 import { normalizeClass, normalizeStyle } from 'vue'
-import { valuesOf, type TemplateElement } from './template.ts'
+import { isFalse, valuesOf, type TemplateElement } from './template.ts'
 
 const CONDITIONS = ['v-if', 'v-else-if', 'v-show']
-const HIDING_STYLES = { display: /^none\b/i, visibility: /^(?:hidden|collapse)\b/i }
+const HIDING_STYLES = {
+  'display': /^none\b/i,
+  'visibility': /^(?:hidden|collapse)\b/i,
+  'content-visibility': /^hidden\b/i,
+}
 const HIDING_CLASS = /^!?(?:hidden|invisible)!?$/
 /** Such as `md:block`. */
 const SHOWING_CLASS = /\w:(?:block|flex|grid|inline|visible)\b/
@@ -13,7 +17,6 @@ const NOT_PRESENTER = /^v-(?:if|else-if|show)=["']!\s*[\w$.]*isPresenter["']$/
 
 /** The attribute, class or style that hides it in every window. */
 export function findHiding(element: TemplateElement): string | undefined {
-  const isFalse = (value: unknown) => value !== undefined && !value
   // UnoCSS also takes an attribute for a class, and SVG takes one for a style.
   const attributes = element.props.flatMap(prop => ('modifiers' in prop ? [] : prop.name.toLowerCase()))
   const bound = valuesOf(element, 'hidden').some(Boolean) ? ['hidden'] : []

@@ -9,7 +9,7 @@ type Expression = NonNullable<Directive['exp']>['ast']
 
 const OPENING = '<template>'
 /** What Markdown turns into text: links in angle brackets, and a `<` that opens no tag. */
-const TEXT_BRACKET = /\]\(<.*?>|\\<|<(?!!--|\/?[a-z][a-z\d-]*(?:\s[^<>]*(?:>|"[^"]*<)|\/?>))(?=[^\s=\d])/gi
+const TEXT_BRACKET = /\]\(<.*?>|\\<|<(?!!--|\/?[a-z][a-z\d-]*(?:\s[^<>]*(?:>|"[^"]*<|='[^']*<)|\/?>))(?=[^\s=\d])/gi
 
 /** The parser reads on after an error. */
 export function parseTemplate(html: string): { nodes: TemplateNode[]; errorOffset?: number } {
@@ -34,21 +34,26 @@ export const elementsOf = (nodes: readonly TemplateNode[]): TemplateElement[] =>
 export function valuesOf({ props }: TemplateElement, name: string): unknown[] {
   return props.flatMap(prop => {
     if (!('modifiers' in prop)) return prop.name.toLowerCase() === name ? [prop.value?.content ?? ''] : []
+    if (prop.rawName === 'v-bind') return [(literalOf(prop.exp?.ast) as Record<string, unknown> | undefined)?.[name]]
     if (![name, `:${name}`, `v-bind:${name}`].includes(prop.rawName ?? '')) return []
     // Vue does not parse a lone word.
     return [prop.exp?.ast ? literalOf(prop.exp.ast) : KEYWORDS.get(prop.exp?.loc.source ?? '')]
   })
 }
 
+/** Whatever the computed values are. */
+export const isFalse = (value: unknown): boolean => value !== undefined && !value
+
 const KEYWORDS = new Map(Object.entries({ true: true, false: false, null: null }))
 
 function literalOf(node: Expression): unknown {
   if (!node) return undefined
+  if (node.type === 'NullLiteral') return null
   if (/^(?:String|Numeric|Boolean)Literal$/.test(node.type) && 'value' in node) return node.value
   if (node.type === 'TemplateLiteral') return node.quasis.map(({ value }) => value.raw).join('…')
   if (node.type === 'BinaryExpression' && node.operator === '+') return [node.left, node.right].map(literalOf).join('…')
   if (node.type === 'LogicalExpression' && node.operator === '&&')
-    return [node.left, node.right].map(literalOf).find(value => value === false || value === 0)
+    return [node.left, node.right].map(literalOf).find(isFalse)
   if (node.type === 'ArrayExpression') return node.elements.map(literalOf)
   if (node.type !== 'ObjectExpression') return undefined
   const properties = node.properties.filter(property => property.type === 'ObjectProperty')

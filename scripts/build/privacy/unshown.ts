@@ -8,6 +8,8 @@ import { checkFrontmatterKeys, layoutSource } from '../../editorial/frontmatter-
 import { findReadKeys } from './read-keys.ts'
 
 const SLOT_LINE = /^::\s*(?!texte\b|default\b)([\w.-]+)\s*::\s*$/gim
+/** One character of `{{`, `<title>`, `<textarea>` and `</template>`: a written version need not balance them. */
+const STOPS_PARSER = /\{(?=\{)|(?<=<\/?)t(?=itle|extarea|emplate)/g
 
 /** @param slides those that are published */
 export function findUnshown(slides: readonly SourceSlide[], root: string): Problem[] {
@@ -57,6 +59,5 @@ function checkHiddenElements(source: Source): Problem[] {
         const message = `« ${cause} » cache cet élément sans le retirer : effacez-le, ou mettez-le en commentaire`
         return { ...placeOf(source, offsetOf(element)), message }
       })
-  // Outside a slide, nothing has to close a `{{`.
-  return check(parseMarkdownTags(blankComments(source.raw).replaceAll('{{', '{ ')).nodes)
+  return check(parseMarkdownTags(blankComments(source.raw).replaceAll(STOPS_PARSER, 'x')).nodes)
 }

@@ -41,9 +41,10 @@ export function slideHtml(content: string, origin: Origin = {}): string {
     // A comment keeps the lists of adjacent slots from merging.
     .replaceAll(/^::\s*[\w.:-]+\s*::\s*$/gm, '<!---->')
   const tokens = markdown.parse(prose, environmentOf(origin)).filter(token => !isDiagram(token))
-  // As in Slidev, a `{{` in code is text.
+  const html = markdown.renderer.render(tokens, markdown.options, {})
+  // As in Slidev, a `{{` is text in code, and so is one that a formula never closes.
   const { nodes } = parseTemplate(
-    markdown.renderer.render(tokens, markdown.options, {}).replaceAll('<code', '<code v-pre'),
+    html.replaceAll('<code', '<code v-pre').replaceAll(/\{(?=\{(?![^<]*\}\}))/g, '&#123;'),
   )
   const title = elementsOf(nodes).find(({ tag }) => tag === 'h1')
 
