@@ -19,7 +19,8 @@ import AuditAnimation from './AuditAnimation.vue'
 import AuditSummary from './AuditSummary.vue'
 import AuditVerdict from './AuditVerdict.vue'
 
-const { reader, worker, sourceKind, setup, suspendedAnswers, report, load, restart, updateAnswers } = useAudit()
+const { reader, worker, sourceKind, clusterCount, setup, suspendedAnswers, report, load, restart, updateAnswers } =
+  useAudit()
 /** The report line whose animation dialog is open: a lost site and, optionally, an application. */
 const { content: selection, ...panel } = usePanel<ReportSelection>()
 const result = useTemplateRef('result')
@@ -28,8 +29,6 @@ const namespace = ref('')
 const storageClasses = ref<readonly string[]>([])
 /** It heads the printed page. A dump rarely has it, so it can be changed. */
 const clusterName = ref(setup.value?.cluster.name ?? '')
-/** The questions start afresh with each cluster. */
-const clusterCount = ref(0)
 const restartReading = ref<() => unknown>(restart)
 
 const isOutdated = computed(() => worker.progress.value?.task === 'audit')
@@ -66,7 +65,6 @@ async function loadDump(files: readonly DumpFile[]): Promise<boolean> {
   restartReading.value = () => loadDump(files)
   if (!(await load({ kind: 'dump', files }))) return false
   restartReading.value = restart
-  clusterCount.value++
   namespace.value = ''
   clusterName.value = setup.value?.cluster.name ?? ''
   storageClasses.value = []

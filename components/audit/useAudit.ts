@@ -18,12 +18,15 @@ export function useAudit() {
   // Reading has its own worker, so that a wrong file does not interrupt the audit in progress.
   const [reader, worker] = [useAuditWorker(), useAuditWorker()]
   const report = shallowRef<Report | null>(null)
+  /** A key for the questions, which start afresh with each cluster. */
+  const clusterCount = ref(0)
 
   /** Resolves to whether the source could be read. Only then does it replace the cluster and its answers. */
   async function load(source: ClusterSource): Promise<boolean> {
     const cluster = await reader.run('read', source)
     if (cluster === null) return false
     sourceKind.value = source.kind
+    clusterCount.value++
     report.value = null
     suspendedAnswers.value = []
     void runAudit({ cluster, answers: {} })
@@ -52,5 +55,5 @@ export function useAudit() {
   const restart = () => (setup.value ? runAudit(setup.value) : load({ kind: 'example' }))
   void restart()
 
-  return { reader, worker, sourceKind, setup, suspendedAnswers, report, load, restart, updateAnswers }
+  return { reader, worker, sourceKind, clusterCount, setup, suspendedAnswers, report, load, restart, updateAnswers }
 }
