@@ -16,6 +16,7 @@ const LONG_STARTS = [
   ['release-third-site', 0],
   ['kafka-two-two', 0],
   ['storage-witness', 2],
+  ['shop-backup', 1],
 ] as const
 
 it.each([...QUICK_STARTS, ...(isLongSuite() ? LONG_STARTS : [])])(

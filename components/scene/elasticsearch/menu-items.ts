@@ -13,7 +13,7 @@ import {
   siteItem,
   type TargetOf,
 } from '../topology/menu-items.ts'
-import { presentLinksOf, siteHeading } from './labels.ts'
+import { isToCome, presentLinksOf, siteHeading } from './labels.ts'
 
 export type Target = TargetOf<'node' | 'client'>
 
@@ -39,9 +39,7 @@ export function menuItemsFor(view: ElasticView, target: Target): readonly MenuIt
       ])
     }
     case 'site':
-      return view.nodes.some(n => n.site === target.name)
-        ? [siteItem(target.name, siteHeading(view, target.name).lost)]
-        : []
+      return isToCome(view, target.name) ? [] : [siteItem(target.name, siteHeading(view, target.name).lost)]
     case 'link':
       return [
         ...linkItems({ ...target, cut: !areLinked(view.links, target.from, target.to) }),
