@@ -28,7 +28,7 @@ export const appearancePatches = (): Plugin[] => [
   fitListings('ShikiMagicMove', 'container, steps'),
 ]
 
-/** A talk may not use the component, so only `tests/e2e/listings.long.test.ts` tells that this still applies. */
+/** A talk may not use the component, so `patch.test.ts` checks that this still applies, and the build does not. */
 function fitListings(component: string, args: string): Plugin {
   const id = new RegExp(String.raw`@slidev/client/builtin/${component}\.vue$`)
   const call = `import { useFitListings } from '/components/slide/fit-listings.ts'; useFitListings(${args});`

@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { build, normalizePath, type Plugin, type Rolldown } from 'vite'
 import { expect, it } from 'vitest'
 import manifest from '../../../package.json' with { type: 'json' }
+import { appearancePatches } from './appearance.ts'
 import { editorPatches } from './editors.ts'
 import { PATCHED_SLIDEV, replaceCode, replaceModule } from './patch.ts'
 import { bugPatches } from './slidev-bugs.ts'
@@ -35,21 +36,24 @@ it('names the installed version of Slidev as the one to return to', () => {
   expect(PATCHED_SLIDEV).toBe(manifest.devDependencies['@slidev/cli'])
 })
 
-// No build applies these, since they are for the development server.
-it.each([...editorPatches(), ...bugPatches()].filter(({ apply }) => apply === 'serve'))(
-  '$name finds its target in the installed Slidev',
-  ({ resolveId, transform }) => {
-    const files = globSync('node_modules/@slidev/client/{composables,internals,pages}/*.{ts,vue}').map(normalizePath)
-    if (resolveId) {
-      const imports = files.flatMap(file => readFileSync(file, 'utf8').match(/(?<= from ').+(?=')/g) ?? [])
-      expect(imports).toContainEqual(expect.stringMatching((resolveId as Hook).filter.id))
-      return
-    }
-    const { filter, handler } = transform as Hook
-    const source = readFileSync(
-      files.find(file => filter.id.test(file))!,
-      'utf8',
-    )
-    expect(handler.call({ environment: {} }, source)).toHaveProperty('code')
-  },
+// A build does not check these: they are for the development server, or for a component that a talk may not use.
+const uncheckedPatches = [...editorPatches(), ...bugPatches(), ...appearancePatches()].filter(
+  ({ apply, renderStart }) => apply === 'serve' || !renderStart,
 )
+
+it.each(uncheckedPatches)('$name finds its target in the installed Slidev', ({ resolveId, transform }) => {
+  const files = globSync('node_modules/@slidev/client/{builtin,composables,internals,pages}/*.{ts,vue}').map(
+    normalizePath,
+  )
+  if (resolveId) {
+    const imports = files.flatMap(file => readFileSync(file, 'utf8').match(/(?<= from ').+(?=')/g) ?? [])
+    expect(imports).toContainEqual(expect.stringMatching((resolveId as Hook).filter.id))
+    return
+  }
+  const { filter, handler } = transform as Hook
+  const source = readFileSync(
+    files.find(file => filter.id.test(file))!,
+    'utf8',
+  )
+  expect(handler.call({ environment: {} }, source)).toHaveProperty('code')
+})
