@@ -163,7 +163,7 @@ export const CAUSES: Readonly<Record<Cause, CauseText>> = {
   'lost-data': {
     title: 'Les données disparaissent avec le pod',
     advice:
-      'Si ces données comptent, ajoutez un volume persistant. Sauvegardez-les d’abord : recréer le pod les efface.',
+      'Si les données du pod comptent, ajoutez un volume persistant. Sauvegardez-les d’abord : recréer le pod les efface.',
     slide: 'trois-classes',
   },
   'announcement': {
