@@ -12,7 +12,7 @@ const LOST = new RegExp(String.raw`${NUMBER} ${WRITES}(?:(?:confirmé|acquitté)
 /** The pile of a former primary that has rejoined the new one. */
 const ERASED = new RegExp(`${NUMBER} effacé`)
 const COST = new RegExp(`geste (?:efface|perd) ${NUMBER}`)
-const LOSS_WITHOUT_NUMBER = /etcd a perdu|= ?\S+ perdue/
+const LOSS_WITHOUT_NUMBER = /etcd a perdu|[=:] ?\S+ perdue/
 
 /** 0 if the text has no such number. */
 const numberIn = (text: string, pattern: RegExp) => Number(pattern.exec(text)?.[1].replaceAll(' ', '') ?? 0)

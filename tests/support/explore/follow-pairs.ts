@@ -24,7 +24,7 @@ export async function explorePairs(start: Start, report: Report, readCards: Card
   const addViolation = (run: Run, at: Micros, text: string) =>
     addFinding(report.violations, findingOf(run, at, `${scenario.world}, ${text}`))
 
-  const lostAt = (run: Run, at: Micros) => start.renderer.lossOf(frameAt(run, at).view).count
+  const lossAt = (run: Run, at: Micros) => start.renderer.lossOf(frameAt(run, at).view).text
 
   async function follow(run: Run, at: Micros, tapCount: number): Promise<void> {
     const cardAt = readCards(start, run)
@@ -50,14 +50,14 @@ export async function explorePairs(start: Start, report: Report, readCards: Card
     const { isServed, writerCount } = serviceAt(run, at)
     if (card.isGreen && (!isServed || writerCount > 1))
       addViolation(run, at, `card-is-current: the cluster does not serve, under “${card.text}”`)
-    if (card.isRed && card.isRepaired && isServed && lostAt(run, at) <= lostByStory)
+    if (card.isRed && card.isRepaired && isServed && ['', lossOfStory].includes(lossAt(run, at)))
       addViolation(run, at, `card-is-current: the repair has worked, under “${card.text}”`)
   }
 
   const story = openRun(world, scenario)
   const firstAt = cueInstant(story, cue)
   const secondAt = firstAt + TIME_BETWEEN_FAILURES
-  const lostByStory = lostAt(story, firstAt)
+  const lossOfStory = lossAt(story, firstAt)
   for (const first of failuresAt(start, story, firstAt)) {
     const broken = withActions(story, firstAt, [first])
     for (const second of failuresAt(start, broken, secondAt)) {
