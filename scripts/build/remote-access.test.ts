@@ -12,7 +12,7 @@ const PRIVATE_TEXT = 'a private note'
 
 /** @param remote the value of `--remote` */
 async function startServer(remote: string | undefined) {
-  const slidevOptions = { mode: 'dev', remote, data: { config: {} }, utils: { shiki: {} } }
+  const slidevOptions = { mode: 'dev', remote, data: { config: { drawings: {} } }, utils: { shiki: {} } }
   const plugins = (await setUpPlugins(slidevOptions as never)) as Plugin[]
   const server = await createServer({
     configFile: false,
