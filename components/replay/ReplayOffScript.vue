@@ -90,21 +90,25 @@ const isSharing = shallowRef(false)
   }
 }
 /* The text takes the whole width, above one row of buttons, so that the slide's title stays in view. */
-@media (--phone-width) and (--short) {
-  .outcome {
-    position: relative;
-    display: block;
-  }
-  .outcome .verdict-line:not(:has(.advice)) {
-    padding-bottom: 50px;
-  }
-  .outcome :deep(.advice) {
-    width: calc(100% - 116px);
-  }
-  .actions {
-    position: absolute;
-    inset: auto 10px 8px auto;
-    flex-direction: row;
+/* stylelint-disable plugin/no-unsupported-browser-features -- without :has(), the buttons stay beside the text */
+@supports selector(:has(*)) {
+  @media (--phone-width) and (--short) {
+    .outcome {
+      position: relative;
+      display: block;
+    }
+    .outcome .verdict-line:not(:has(.advice)) {
+      padding-bottom: 50px;
+    }
+    .outcome :deep(.advice) {
+      width: calc(100% - 116px);
+    }
+    .actions {
+      position: absolute;
+      inset: auto 10px 8px auto;
+      flex-direction: row;
+    }
   }
 }
+/* stylelint-enable plugin/no-unsupported-browser-features */
 </style>
