@@ -136,7 +136,8 @@ it('runs its workers from the page’s own script', async () => {
   const page = await context.newPage()
   await page.goto(`${deck.url}chez-vous`)
   await page.getByText('Exemple fictif').first().waitFor()
-  expect(page.workers()).toHaveLength(1)
+  // One reads the dump, and the other audits it.
+  expect(page.workers()).toHaveLength(2)
   await context.close()
   expect(browserErrors).toEqual([])
 })
