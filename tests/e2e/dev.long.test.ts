@@ -32,7 +32,9 @@ it('shows its first slide without an error, having bundled the packages that pag
   await expectClick(page, 0)
   await context.close()
   expect(browserErrors).toEqual([])
-  const metadata = readFileSync(join(FIXTURE_PROJECT, 'node_modules/.vite/deps/_metadata.json'), 'utf8')
+  // The fixture's `node_modules` is a link, so Slidev believes that it is installed globally, and keeps its own cache.
+  const cache = join(FIXTURE_PROJECT, 'node_modules/@slidev/cli/node_modules/.vite')
+  const metadata = readFileSync(join(cache, 'deps/_metadata.json'), 'utf8')
   const { optimized } = JSON.parse(metadata) as { optimized: object }
   expect(Object.keys(optimized)).toEqual(expect.arrayContaining(['colord', 'gifenc', 'jsonc-parser', 'uqr', 'valibot']))
 })
