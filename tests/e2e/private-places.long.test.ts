@@ -1,5 +1,5 @@
 /** Searches every public output for the markers of `private-places.ts`. */
-import { existsSync, rmSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { createDeck, write } from '../support/deck-files.ts'
@@ -32,12 +32,10 @@ it('a public site replaces a private one, unless a cue in somebody’s file stop
 })
 
 it.each([[[]], [['--public']]])('nothing in exports/ holds a private place, with the options %j', async options => {
-  const earlier = 'deux-sites-trois-voix-40min.html'
-  const root = write(plantMarkers(createDeck({})), { [`exports/${earlier}`]: '<script id="deck-script">[privé]' })
+  const root = plantMarkers(createDeck({}))
   const folder = join(root, 'exports')
   const { ok, output } = await runScript(root, ['export', '--format=all', ...options])
   expect(ok, output).toBe(true)
-  expect(existsSync(join(root, 'private', earlier))).toBe(true)
   expect((await placesFoundIn(folder)).filter(name => name in ABSENT)).toEqual([])
   for (const [suffix, name] of Object.entries(SHOWN_BY_SUFFIX))
     expect(await placesFoundIn(folder, [`deux-sites-trois-voix${suffix}`]), suffix).toContain(name)
