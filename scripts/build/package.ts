@@ -37,6 +37,8 @@ export async function bundleTo(folder: string): Promise<void> {
         input: ENTRIES,
         // Neither is a fault: the YAML parser is imported on demand for browsers, and compiling scenarios takes time.
         checks: { ineffectiveDynamicImport: false, bundlerTimings: false },
+        // Otherwise a comment names the source file of each part of the bundle.
+        experimental: { attachDebugInfo: 'none' },
         // Editors read the documentation in `sim.d.ts`.
         output: { entryFileNames: '[name].js', chunkFileNames: 'parts/[name]-[hash].js', comments: { jsdoc: false } },
       },

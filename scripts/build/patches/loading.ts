@@ -13,6 +13,8 @@ export const loadingPatches = (mode: string): Plugin[] => [
   ]),
   // Slidev's loading component delays its own text, and on a phone it holds the slide's place.
   replaceCode('loading-at-once', /\/@slidev\/slides$/, 'delay: 300', 'delay: 0'),
+  // The dialog shows this logo at 20 px, and the PNG adds 94 kB to the package and to the single file.
+  replaceCode('vector-logo', /@slidev\/client\/internals\/InfoDialog\.vue$/, 'assets/logo.png', 'assets/logo.svg'),
   ...markOnDemand().map(inBuild),
 ]
 
