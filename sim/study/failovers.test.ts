@@ -1,5 +1,6 @@
 /** Tests the failover statistics, and the tasks: batch simulations that feed the deck's charts. */
 import { describe, expect, it } from 'vitest'
+import { descriptionOf } from '../../tests/support/cluster.ts'
 import { runTask } from './run-task.ts'
 import { histogramOf, recordedFailovers, summaryOf } from './failovers.ts'
 import { resultCount, type Task } from './task.ts'
@@ -27,8 +28,8 @@ describe('a histogram', () => {
 describe('a task', () => {
   const tasks: readonly Task[] = [
     { kind: 'failovers', preVote: true, runs: 120 },
-    { kind: 'timings', rtt: 5, fsync: 1, heartbeat: 100, election: 1_000 },
-    { kind: 'witness', rtt: 20 },
+    { kind: 'timings', rtt: 5, fsync: 1, heartbeat: 100, election: 1_000, cluster: descriptionOf('AAB') },
+    { kind: 'witness', rtt: 20, cluster: descriptionOf('ABC'), mainZonesRtt: 5 },
   ]
 
   it.each(tasks)('$kind yields the announced number of results, deterministically', task => {

@@ -19,14 +19,6 @@ const TRANSFER_WAIT = 2_000_000
 
 export const msToMicros = (ms: Millis) => Math.round(ms * 1_000)
 
-/** A cluster without clients, with one member on each item of `memberSites`. */
-export const clusterOn = (memberSites: readonly string[]): EtcdDescription => ({
-  sites: [...new Set(memberSites)].map(name => ({ name })),
-  links: [],
-  clients: [],
-  members: memberSites.map((site, i) => ({ name: `m${i + 1}`, site })),
-})
-
 export function startCluster(description: EtcdDescription, seed: number, until: Micros): Engine<EtcdState> {
   const engine = createEngine(etcd, description, { seed })
   runUntil(engine, until)

@@ -2,6 +2,7 @@
  * Measures etcd's write and failover times by simulation, in ms. The default cluster has two members on A and one on B.
  */
 import { describe, expect, it } from 'vitest'
+import { descriptionOf } from '../../tests/support/cluster.ts'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import { measureTimings, type Timings } from './timings.ts'
 import { tuningFor } from './tuning.ts'
@@ -9,7 +10,7 @@ import { measureWitness } from './witness.ts'
 
 const [SITE_A, SITE_B] = [0, 1]
 const writeMs = ({ writes }: Timings, leaderSite: number) => writes[leaderSite].ms!
-const defaults = { rtt: 5, fsync: 1, heartbeat: 100, election: 1_000 }
+const defaults = { rtt: 5, fsync: 1, heartbeat: 100, election: 1_000, cluster: descriptionOf('AAB') }
 
 describe('network and disk latency', () => {
   it('a write pays the inter-site RTT only if the leader’s site has no majority', () => {
@@ -27,7 +28,7 @@ describe('network and disk latency', () => {
 
   it('leadership is stable within etcd’s tuning rule, and writes fail far outside it', () => {
     expect(measureTimings({ ...defaults, rtt: 100 }).spuriousElections).toBe(0)
-    const outside = measureTimings({ rtt: 400, fsync: 1, heartbeat: 50, election: 250 })
+    const outside = measureTimings({ ...defaults, rtt: 400, fsync: 1, heartbeat: 50, election: 250 })
     expect(outside.writes[SITE_B].ms).toBeNull()
   })
 

@@ -14,7 +14,6 @@ import {
   msToMicros,
   sitesWithMembers,
   idleClusterDescription,
-  clusterOn,
   startCluster,
 } from './measurement.ts'
 
@@ -26,8 +25,7 @@ export interface TimingConditions {
   /** --heartbeat-interval and --election-timeout, ms. */
   readonly heartbeat: number
   readonly election: number
-  /** Defaults to two members on A and one on B. */
-  readonly cluster?: EtcdDescription
+  readonly cluster: EtcdDescription
 }
 
 /** Medians in ms, or null if the operation mostly failed. */
@@ -43,13 +41,7 @@ const FAILOVER_COUNT = 31
 
 const STARTUP_TIME = 2 * MINUTE
 
-export function measureTimings({
-  rtt,
-  fsync,
-  heartbeat,
-  election,
-  cluster = clusterOn(['A', 'A', 'B']),
-}: TimingConditions): Timings {
+export function measureTimings({ rtt, fsync, heartbeat, election, cluster }: TimingConditions): Timings {
   const description = idleClusterDescription(cluster, () => rtt, {
     heartbeatInterval: msToMicros(heartbeat),
     // etcd requires an election timeout of at least five heartbeats.

@@ -3,12 +3,15 @@
  * losing B. `BUDGETS` lists vendors' RTT limits.
  */
 import { describe, expect, it } from 'vitest'
+import { descriptionOf } from '../../tests/support/cluster.ts'
 import { BUDGETS, isWithinBudget } from './budgets.ts'
 import { measureWitness } from './witness.ts'
 
+const measureAt = (rtt: number) => measureWitness({ rtt, cluster: descriptionOf('ABC'), mainZonesRtt: 5 })
+
 describe('the RTT to the third zone', () => {
   it('affects write latency only once B is lost', () => {
-    const [near, far] = [measureWitness({ rtt: 5 }), measureWitness({ rtt: 49 })]
+    const [near, far] = [measureAt(5), measureAt(49)]
     expect(far.withAllZones! - near.withAllZones!).toBeLessThan(2)
     expect(far.withoutB! - near.withoutB!).toBeGreaterThan(42)
     expect(far.withoutB! - near.withoutB!).toBeLessThan(50)
@@ -16,7 +19,7 @@ describe('the RTT to the third zone', () => {
   })
 
   it('can be 200 ms for a vSAN witness, but would add 200 ms to each etcd write', () => {
-    expect(measureWitness({ rtt: 200 }).withoutB!).toBeGreaterThan(200)
+    expect(measureAt(200).withoutB!).toBeGreaterThan(200)
     expect(BUDGETS.map(b => isWithinBudget(b, 200))).toEqual([true, false, false, false])
   })
 

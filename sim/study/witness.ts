@@ -7,22 +7,15 @@ import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import type { EtcdState } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { runUntil, type Engine } from '../kernel/world.ts'
-import {
-  leaderOf,
-  moveLeaderTo,
-  medianWriteMs,
-  idleClusterDescription,
-  clusterOn,
-  startCluster,
-} from './measurement.ts'
+import { leaderOf, moveLeaderTo, medianWriteMs, idleClusterDescription, startCluster } from './measurement.ts'
 
 export interface WitnessConditions {
   /** Round trip between the third zone and the two others, ms. */
   readonly rtt: number
-  /** A three-site cluster. Defaults to one member per zone. */
-  readonly cluster?: EtcdDescription
-  /** RTT between the first two zones, ms. Defaults to 5. */
-  readonly mainZonesRtt?: number
+  /** A three-site cluster. */
+  readonly cluster: EtcdDescription
+  /** RTT between the first two zones, ms. */
+  readonly mainZonesRtt: number
 }
 
 /** Median write latency with the client and the leader on the first site, ms. Null if writes fail. */
@@ -37,11 +30,7 @@ export interface WitnessTimings {
 /** Interval at which the leader is polled, µs. */
 const POLL_INTERVAL = 100_000
 
-export function measureWitness({
-  rtt,
-  cluster = clusterOn(['A', 'B', 'C']),
-  mainZonesRtt = 5,
-}: WitnessConditions): WitnessTimings {
+export function measureWitness({ rtt, cluster, mainZonesRtt }: WitnessConditions): WitnessTimings {
   const [first, second, third] = cluster.sites.map(s => s.name)
   const description = idleClusterDescription(cluster, (a, b) => (a === third || b === third ? rtt : mainZonesRtt))
   const engine = startCluster(description, 1, MINUTE)

@@ -8,7 +8,7 @@ import type { EtcdDescription } from '../../../../sim/worlds/etcd/description.ts
 import { Outcome } from '../../../../sim/worlds/etcd/state.ts'
 import { etcd } from '../../../../sim/worlds/etcd/world.ts'
 import { sitesInMask, memberCountOf, type Layout } from '../../../../sim/study/layout.ts'
-import { clusterOn, startCluster } from '../../../../sim/study/measurement.ts'
+import { startCluster } from '../../../../sim/study/measurement.ts'
 
 export interface AvailabilityEstimate {
   readonly samples: number
@@ -59,7 +59,8 @@ const siteName = (siteIndex: number) => 'ABCDEFGHIJ'[siteIndex]
 
 /** The client is on a separate site that never fails, and knows every member. */
 function descriptionOf(layout: Layout): EtcdDescription {
-  const { members } = clusterOn(layout.flatMap((count, siteIndex) => Array<string>(count).fill(siteName(siteIndex))))
+  const memberSites = layout.flatMap((count, siteIndex) => Array<string>(count).fill(siteName(siteIndex)))
+  const members = memberSites.map((site, i) => ({ name: `m${i + 1}`, site }))
   return {
     sites: [...layout.map((_, siteIndex) => ({ name: siteName(siteIndex) })), { name: 'clients' }],
     links: [],
