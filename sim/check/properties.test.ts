@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createProcess } from '../kernel/process.ts'
 import { enqueue, ANY_INCARNATION, NOBODY } from '../kernel/queue.ts'
-import { createEngine, type Invariant, type Verification, type World } from '../kernel/world.ts'
+import { createEngine, type Engine, type Invariant, type Verification, type World } from '../kernel/world.ts'
 import { runChecked, createMonitor } from './properties.ts'
 
 interface CounterState {
@@ -69,17 +69,19 @@ const noJump: Invariant<CounterState> = {
 const engineWith = (...invariants: Invariant<CounterState>[]) =>
   createEngine(counterWorld(invariants), null, { seed: 1 })
 
+const runWithNewMonitor = (engine: Engine, until: number) => runChecked(engine, until, createMonitor(engine.world))
+
 describe('runChecked', () => {
   it('handles every event up to and including the end time, and advances the clock to it', () => {
     const engine = engineWith(atMost('ten', 10))
-    expect(runChecked(engine, 45)).toEqual({ events: 4, violations: [] })
+    expect(runWithNewMonitor(engine, 45)).toEqual({ events: 4, violations: [] })
     expect(engine.kernel.now).toBe(45)
-    expect(runChecked(engine, 50)).toEqual({ events: 1, violations: [] })
+    expect(runWithNewMonitor(engine, 50)).toEqual({ events: 1, violations: [] })
   })
 
   it('stops at the event that causes the first violation', () => {
     const engine = engineWith(atMost('three', 3))
-    expect(runChecked(engine, 1000)).toEqual({
+    expect(runWithNewMonitor(engine, 1000)).toEqual({
       events: 4,
       violations: [{ invariant: 'three', at: 40, sentence: '4 is more than 3' }],
     })
@@ -87,14 +89,14 @@ describe('runChecked', () => {
   })
 
   it('reports each invariant violated by that event once', () => {
-    const { violations } = runChecked(engineWith(atMost('a', 2), atMost('b', 5), atMost('c', 2)), 1000)
+    const { violations } = runWithNewMonitor(engineWith(atMost('a', 2), atMost('b', 5), atMost('c', 2)), 1000)
     expect(violations.map(v => v.invariant)).toEqual(['a', 'c'])
   })
 
   it('detects a violation caused by an action before the next event', () => {
     const engine = engineWith(atMost('ninety', 90))
     engine.world.act(engine.state, engine.kernel, { type: 'jump' })
-    expect(runChecked(engine, 5)).toEqual({
+    expect(runWithNewMonitor(engine, 5)).toEqual({
       events: 0,
       violations: [{ invariant: 'ninety', at: 0, sentence: '100 is more than 90' }],
     })
@@ -110,8 +112,9 @@ describe('runChecked', () => {
     ])
   })
 
-  it('creates a new monitor when none is passed', () => {
+  it('starts the invariants afresh in each monitor', () => {
     const world = counterWorld([noJump])
-    for (let i = 0; i < 2; i++) expect(runChecked(createEngine(world, null, { seed: 1 }), 100).violations).toEqual([])
+    for (let i = 0; i < 2; i++)
+      expect(runWithNewMonitor(createEngine(world, null, { seed: 1 }), 100).violations).toEqual([])
   })
 })

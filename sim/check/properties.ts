@@ -51,11 +51,7 @@ function combineInvariants(invariants: readonly Invariant<unknown>[]): Invariant
  * Runs the events up to and including `until` (µs) and stops at the first violation. Also checks before the first
  * event, since an action may just have changed the state. Without a violation, the clock ends at `until`.
  */
-export function runChecked(
-  engine: Engine,
-  until: Micros,
-  monitor: InvariantMonitor = createMonitor(engine.world),
-): CheckResult {
+export function runChecked(engine: Engine, until: Micros, monitor: InvariantMonitor): CheckResult {
   const { kernel } = engine
   let events = 0
   let violations = checkNow(engine, monitor)

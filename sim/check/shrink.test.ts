@@ -2,6 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { shrink } from './shrink.ts'
 
+const MAX_TRIALS = 1_000
 const range = (count: number) => Array.from({ length: count }, (_, i) => i)
 /** A failure predicate: a list fails as long as it contains all the required items. */
 const containsAll = (requiredItems: readonly number[]) => (items: readonly number[]) =>
@@ -17,8 +18,7 @@ describe('shrinking a failing list', () => {
     ['nothing at all', 50, []],
     ['the only item', 1, [0]],
   ])('finds %s, in order', (_, count, requiredItems) => {
-    const { items, minimal } = shrink(range(count), containsAll(requiredItems))
-    expect({ items, minimal }).toEqual({ items: requiredItems, minimal: true })
+    expect(shrink(range(count), containsAll(requiredItems), MAX_TRIALS)).toEqual(requiredItems)
   })
 
   it('returns a list from which no single item can be removed', () => {
@@ -31,8 +31,8 @@ describe('shrinking a failing list', () => {
           const fails = (items: readonly number[]) =>
             items.length > 0 && items.reduce((a, b) => a + b, 0) % divisor === 0
           fc.pre(fails(list))
-          const { items, minimal } = shrink(list, fails, 100_000)
-          expect(minimal && fails(items)).toBe(true)
+          const items = shrink(list, fails, 100_000)
+          expect(fails(items)).toBe(true)
           for (const i of items.keys()) expect(fails(items.filter((_, j) => j !== i))).toBe(false)
         },
       ),
@@ -40,10 +40,10 @@ describe('shrinking a failing list', () => {
   })
 
   it('finds a single culprit in about 2 log n trials', () => {
-    expect(shrink(range(1_024), containsAll([777])).trials).toBeLessThanOrEqual(22)
+    expect(shrink(range(1_024), containsAll([777]), 22)).toEqual([777])
   })
 
-  it('returns a result marked as not minimal when the trial limit is reached', () => {
+  it('returns a smaller list that still fails when the trial limit is reached', () => {
     let callCount = 0
     const result = shrink(
       range(1_000),
@@ -54,16 +54,16 @@ describe('shrinking a failing list', () => {
       25,
     )
     expect(callCount).toBe(25)
-    expect(result).toMatchObject({ trials: 25, minimal: false })
-    expect(containsAll([1, 500, 998])(result.items)).toBe(true)
-    expect(result.items.length).toBeLessThan(1_000)
+    expect(containsAll([1, 500, 998])(result)).toBe(true)
+    expect(result.length).toBeLessThan(1_000)
   })
 
   it('is deterministic', () => {
-    expect(shrink(range(300), containsAll([7, 200]))).toEqual(shrink(range(300), containsAll([7, 200])))
+    const run = () => shrink(range(300), containsAll([7, 200]), MAX_TRIALS)
+    expect(run()).toEqual(run())
   })
 
   it('refuses a list that does not fail', () => {
-    expect(() => shrink([1, 2], () => false)).toThrow('only a list that fails')
+    expect(() => shrink([1, 2], () => false, MAX_TRIALS)).toThrow('only a list that fails')
   })
 })

@@ -3,23 +3,11 @@
  * failure-inducing input”, 2002). It tries chunks and their complements, from halves down to single items.
  */
 
-interface ShrinkResult<T> {
-  /** Still fails; in the order of the original. */
-  readonly items: readonly T[]
-  readonly trials: number
-  /** True when no single item can be left out any more; false when the trials ran out first. */
-  readonly minimal: boolean
-}
-
 /**
- * Returns the smallest failing list found in `maxTrials` trials. `fails` must be deterministic. Throws if the input
- * does not fail.
+ * Returns the smallest failing list found in `maxTrials` trials, in the order of the original. `fails` must be
+ * deterministic. Throws if the input does not fail.
  */
-export function shrink<T>(
-  items: readonly T[],
-  fails: (items: readonly T[]) => boolean,
-  maxTrials = 1_000,
-): ShrinkResult<T> {
+export function shrink<T>(items: readonly T[], fails: (items: readonly T[]) => boolean, maxTrials: number) {
   if (!fails(items)) throw new Error('only a list that fails can be shrunk')
   let trials = 1
   let smallest = items
@@ -27,7 +15,7 @@ export function shrink<T>(
   while (smallest.length > 0) {
     let smaller: readonly T[] | null = null
     for (const candidate of candidates(smallest, chunkCount)) {
-      if (trials >= maxTrials) return { items: smallest, trials, minimal: false }
+      if (trials >= maxTrials) return smallest
       trials++
       if (fails(candidate)) {
         smaller = candidate
@@ -40,12 +28,12 @@ export function shrink<T>(
       chunkCount = Math.min(chunkCount, smaller.length)
       smallest = smaller
     } else if (chunkCount === smallest.length) {
-      return { items: smallest, trials, minimal: true }
+      return smallest
     } else {
       chunkCount = Math.min(chunkCount * 2, smallest.length)
     }
   }
-  return { items: smallest, trials, minimal: true }
+  return smallest
 }
 
 /** Yields each chunk, then each complement. With two chunks, the complements would be duplicates. */

@@ -27,12 +27,7 @@ export async function loadFuzzer(id: WorldId): Promise<FuzzCaseGenerator> {
 }
 
 /** The command that reproduces a fuzz case. etcd is the default world. */
-export function replayCommand(
-  world: string,
-  seed: number,
-  seconds: number,
-  commandPrefix = 'npm run --silent sim --',
-): string {
+export function replayCommand(world: string, seed: number, seconds: number, commandPrefix: string): string {
   return `${commandPrefix} fuzz${world === 'etcd' ? '' : ` --world ${world}`} --seeds ${seed}..${seed} --seconds ${seconds}`
 }
 
@@ -56,11 +51,7 @@ export function shrinkFuzzCase(
     failingActions.filter(action => !isClientRequest(action)),
     subset => fails(sortByTime([...subset, ...clientRequests])),
     SHRINK_RUNS,
-  ).items
-  return sortByTime([
-    ...faults,
-    ...(clientRequests.length === 0
-      ? []
-      : shrink(clientRequests, subset => fails(sortByTime([...faults, ...subset])), SHRINK_RUNS).items),
-  ])
+  )
+  const requests = shrink(clientRequests, subset => fails(sortByTime([...faults, ...subset])), SHRINK_RUNS)
+  return sortByTime([...faults, ...requests])
 }

@@ -38,7 +38,7 @@ export function describeFuzzCases<S extends { readonly description: unknown }>({
         const failure = fuzz(seed, generate(seed), createCheckedRunner(world))
         if (failure)
           violations.push(
-            `${failure.at} µs: ${failure.property}: ${failure.sentence} Again: ${replayCommand(world.id, seed, seconds)}`,
+            `${failure.at} µs: ${failure.property}: ${failure.sentence} Again: ${replayCommand(world.id, seed, seconds, 'npm run --silent sim --')}`,
           )
       }
       expect(violations).toEqual([])
