@@ -95,12 +95,9 @@ function effortOf({ changes }: Candidate): number {
 /** By effort, then by number of changes. */
 function candidatesFor(architecture: Architecture): Candidate[] {
   if (architecture.clusters === 2) return [{ changes: ['oneCluster'], architecture: COMPARED.thirdZoneConditions }]
-  const candidates: Candidate[] = []
-  let latest = withOneMoreChange({ changes: [], architecture })
-  while (latest.length > 0) {
-    candidates.push(...latest)
-    latest = latest.flatMap(withOneMoreChange)
-  }
+  const candidates = withOneMoreChange({ changes: [], architecture })
+  // The iterator also visits what is added meanwhile.
+  for (const candidate of candidates) candidates.push(...withOneMoreChange(candidate))
   return candidates
     .filter(candidate => !addsWrongDatabase(architecture, candidate.architecture))
     .sort((a, b) => effortOf(a) - effortOf(b))

@@ -5,23 +5,12 @@
  */
 import type { Scenario } from '../run/scenario.ts'
 import type { PlatformDescription } from '../worlds/platform/description.ts'
-import { ENDINGS, type Ending, type Outcome } from './outcome.ts'
+import { ENDINGS, REVERSED_CHANCES, type Ending, type Outcome } from './outcome.ts'
 
-export const CHANCES = ['router', 'operator', 'connection'] as const
+export const CHANCES = REVERSED_CHANCES.all
 export type Chance = (typeof CHANCES)[number]
 
-const REVERSED_CHANCES: Record<Ending, readonly Chance[]> = {
-  usual: [],
-  router: ['router'],
-  operator: ['operator'],
-  both: ['router', 'operator'],
-  connection: ['connection'],
-  routerAndConnection: ['router', 'connection'],
-  operatorAndConnection: ['operator', 'connection'],
-  all: CHANCES,
-}
-
-export const isReversed = (chance: Chance, ending: Ending) => REVERSED_CHANCES[ending].includes(chance)
+export const isReversed = (chance: Chance, ending: Ending) => REVERSED_CHANCES[ending].some(each => each === chance)
 
 /** The ending that differs from this one by one chance. */
 export const reverse = (chance: Chance, ending: Ending): Ending =>

@@ -2,18 +2,19 @@
 import type { Micros } from '../kernel/time.ts'
 import type { RequestPathView } from '../worlds/platform/view.ts'
 
-/** Named after the chances that fall the other way; `both` is the router and the operator. See `endings.ts`. */
-export const ENDINGS = [
-  'usual',
-  'router',
-  'operator',
-  'both',
-  'connection',
-  'routerAndConnection',
-  'operatorAndConnection',
-  'all',
-] as const
-export type Ending = (typeof ENDINGS)[number]
+/** By ending, the chances that fall the other way. See `endings.ts`. */
+export const REVERSED_CHANCES = {
+  usual: [],
+  router: ['router'],
+  operator: ['operator'],
+  both: ['router', 'operator'],
+  connection: ['connection'],
+  routerAndConnection: ['router', 'connection'],
+  operatorAndConnection: ['operator', 'connection'],
+  all: ['router', 'operator', 'connection'],
+} as const
+export type Ending = keyof typeof REVERSED_CHANCES
+export const ENDINGS = Object.keys(REVERSED_CHANCES) as readonly Ending[]
 
 /** What the API, the customers and the control planes are like, from a time after the failure until the next phase. */
 export interface Phase {
