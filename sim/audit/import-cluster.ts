@@ -7,6 +7,7 @@ import { relateWorkloads } from './graph/graph.ts'
 import { findMissing } from './graph/missing.ts'
 import type { Dump } from './input/dump.ts'
 import { listAbsentServices } from './input/locator.ts'
+import { isUnfinished } from './input/objects.ts'
 import { checkCount, LIMITS } from './model/limits.ts'
 import type { Cluster } from './model/types.ts'
 import { matches, NODE_HELPERS } from './products/traits.ts'
@@ -20,9 +21,7 @@ const CLUSTER_NAME_LABEL = /(?:^|\/)cluster(?:-?name)?$/
 
 export function importCluster(dump: Dump): Cluster {
   // A Terminating pod frees its room long before the first eviction.
-  const pods = [...dump.Pod.values()].filter(
-    ({ metadata, status }) => status.phase !== 'Succeeded' && status.phase !== 'Failed' && !metadata.deletionTimestamp,
-  )
+  const pods = [...dump.Pod.values()].filter(pod => isUnfinished(pod) && !pod.metadata.deletionTimestamp)
   const ownPods = pods.filter(pod => !isSystemStaticPod(pod))
   const groups = groupByOwner(dump, ownPods)
     .filter(group => !matches(NODE_HELPERS, traitsOf(group)))

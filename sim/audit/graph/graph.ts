@@ -27,7 +27,7 @@ const CONTROLLER_NAMES = anyTrait(['$name', COMPONENT], CONTROLLER_NAME)
 /** Adds to each workload its application, what it calls and what publishes it. */
 export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[], nodes: readonly ClusterNode[]) {
   const inventory = groupWorkloads(createInventory(dump, imported), nodes)
-  const { backends } = inventory
+  const { backends, servicesOf } = inventory
   const selections = findSelections(inventory)
   const leaders = indexLeaders(selections)
   const { entries, possibleEntries, unseenEntries, withLostPods, withUnseenRoutes } = findEntries(inventory)
@@ -39,12 +39,8 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
   const entryNodes = findEntryNodes(inventory)
   const exposed = new Set([...inventory.exposed, ...links.flat().flatMap(link => link.backends)])
   const called = new Set(links.flat().flatMap(link => (link.isCertain ? link.backends : [])))
-  const reached = new Set([
-    ...[...links, ...gates.values()].flat().flatMap(link => link.backends),
-    ...[...backends].flatMap(([key, positions]) =>
-      ['LoadBalancer', 'NodePort'].includes(dump.Service.get(key)?.spec.type ?? '') ? positions : [],
-    ),
-  ])
+  const linked = new Set([...links, ...gates.values()].flat().flatMap(link => link.backends))
+  const isOpen = (service: string) => ['LoadBalancer', 'NodePort'].includes(dump.Service.get(service)!.spec.type ?? '')
   const productSettings = gatherProductSettings(inventory, links)
   const related = inventory.imported.map((each, i) => {
     const { namespace, settings, workload: own } = each
@@ -75,7 +71,7 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
         ...links[i],
         ...onNodes.links.filter(link => !link.backends.includes(i)),
       ],
-      calledNodes: [...onNodes.calledNodes, ...(entryNodes.get(i) ?? [])],
+      calledNodes: [...onNodes.calledNodes, ...entryNodes[i]],
       startLinks: [...startLinks[i], ...driverLinks[i], ...networkLinks[i]],
       entries: entries.get(i),
       gates: [
@@ -94,7 +90,8 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
       replicationSettings: productSettings[i],
       isAsynchronous: isAsynchronous(dump, own, productSettings[i].flat()),
     }
-    const apiUse = findApiUse({ ...each, workload }, { isCalled: called.has(i), isReached: reached.has(i) })
+    const isReached = linked.has(i) || servicesOf(i).some(isOpen)
+    const apiUse = findApiUse({ ...each, workload }, { isCalled: called.has(i), isReached })
     return { ...each, workload: { ...workload, ...apiUse } }
   })
   const workloads = related.map((each, i) => ({

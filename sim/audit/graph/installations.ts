@@ -85,18 +85,16 @@ function createStemmer(nodes: readonly ClusterNode[]) {
 }
 
 /** Groups the workloads that run the same program in the same role, where the dump shows that they belong together. */
-function joinSiblings(positions: Group, { imported, backends, namedBy }: Inventory, nodes: readonly ClusterNode[]) {
+function joinSiblings(positions: Group, { imported, servicesOf, namedBy }: Inventory, nodes: readonly ClusterNode[]) {
   const stemOf = createStemmer(nodes)
   const zones = new Map(nodes.map(node => [node.name, node.zone]))
-  const selections = [...backends].flatMap(([service, selected]) => selected.map(position => ({ service, position })))
-  const servicesByPosition = groupBy(selections, ({ position }) => position)
   const named = new Map(positions.map(i => [i, new Set(namedBy(i))]))
 
   /** Workloads of the same role that have one of these in common are siblings. */
   function tiesOf(i: number): string[] {
     const { workload, controller } = imported[i]
     const { name, traits, release, pods, desired, isStateful, membership } = workload
-    const services = (servicesByPosition.get(i) ?? []).map(({ service }) => service)
+    const services = servicesOf(i)
     const isConfined = new Set(pods.map(pod => zones.get(pod.node))).size <= 1 || selectsNodes(workload)
     if (!isStateful) return isConfined ? services.map(service => `service ${service} ${stemOf(name)}`) : []
     const peers = [...named.get(i)!].filter(peer => named.get(peer)?.has(i))

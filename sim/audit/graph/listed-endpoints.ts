@@ -1,6 +1,6 @@
 /** Reads who is behind a Service without a selector, in its Endpoints and its EndpointSlices. */
 import type { Dump } from '../input/dump.ts'
-import type { Pod } from '../input/objects.ts'
+import { isUnfinished, type Pod } from '../input/objects.ts'
 import { groupBy } from '../model/group-by.ts'
 
 export interface Listed {
@@ -20,9 +20,7 @@ export function indexListedEndpoints(dump: Dump): Map<string, Listed> {
   if (services.length === 0) return new Map()
   const slices = groupBy(dump.EndpointSlice.values(), slice => slice.service)
   const nodesByIp = indexNodesByIp(dump)
-  const running = [...dump.Pod.values()].filter(
-    ({ status }) => status.phase !== 'Succeeded' && status.phase !== 'Failed',
-  )
+  const running = [...dump.Pod.values()].filter(isUnfinished)
   const podsByIp = groupBy(running, ({ spec, status }) => (spec.hostNetwork ? spec.nodeName : status.podIP))
   // A dual-stack pod has a second address.
   for (const pod of running) for (const { ip } of pod.spec.hostNetwork ? [] : pod.status.podIPs) podsByIp.set(ip, [pod])

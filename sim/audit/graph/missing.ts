@@ -10,6 +10,7 @@ import { listEmptyNamespaces, listOccupiedNamespaces } from '../input/namespaces
 import { listTraefikRules, ROUTE_KINDS } from '../input/route-rules.ts'
 import type { Missing, Workload } from '../model/types.ts'
 import { matches, PROXIES_OF_OTHER_ROUTES, PROXIES_WITH_OWN_ROUTES } from '../products/traits.ts'
+import { listWebhooks } from './webhooks.ts'
 
 export function findMissing(dump: Dump, workloads: readonly Workload[]): Missing | undefined {
   // A list of nodes is a whole input for the audit of the API.
@@ -50,11 +51,6 @@ const listGates = ({ gatedRoutes, settings }: Dump) => [
   ...gatedRoutes.flatMap(route => route.gates),
   ...[...settings.values()].flatMap(each => each.sharedGates),
 ]
-
-const listWebhooks = (dump: Dump) =>
-  [...dump.ValidatingWebhookConfiguration.values(), ...dump.MutatingWebhookConfiguration.values()].flatMap(
-    ({ webhooks }) => webhooks,
-  )
 
 /** As kubectl names them. A kind is missing if the dump has none of its objects, and another object names one. */
 function listMissingKinds(dump: Dump, workloads: readonly Workload[]): string[] {

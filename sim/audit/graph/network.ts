@@ -40,15 +40,14 @@ export function findPodNetworkLinks({ imported, where }: Inventory, links: reado
 }
 
 /** By position, the nodes whose own addresses are the only way to one of a workload's Services from outside. */
-export function findEntryNodes({ dump, backends }: Inventory): Map<number, string[][]> {
+export function findEntryNodes({ dump, workloads, servicesOf }: Inventory): string[][][] {
   const nodesByIp = indexNodesByIp(dump)
-  const entryNodes = new Map<number, string[][]>()
-  for (const [key, { spec }] of dump.Service) {
-    const nodes = spec.externalIPs.flatMap(ip => nodesByIp.get(ip) ?? [])
-    if (nodes.length === 0 || nodes.length < spec.externalIPs.length || spec.type === 'LoadBalancer') continue
-    for (const i of backends.get(key)!) entryNodes.set(i, [...(entryNodes.get(i) ?? []), nodes])
+  function entryNodesOf(service: string): string[][] {
+    const { externalIPs, type } = dump.Service.get(service)!.spec
+    const nodes = externalIPs.flatMap(ip => nodesByIp.get(ip) ?? [])
+    return nodes.length === 0 || nodes.length < externalIPs.length || type === 'LoadBalancer' ? [] : [nodes]
   }
-  return entryNodes
+  return workloads.map((_, i) => servicesOf(i).flatMap(entryNodesOf))
 }
 
 /** The nodes that each of its settings names, and the links to what listens there. */

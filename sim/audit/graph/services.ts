@@ -23,6 +23,8 @@ export interface Inventory {
   readonly listed: ReadonlyMap<string, Listed>
   /** The workloads that are behind some Service. */
   readonly exposed: ReadonlySet<number>
+  /** The Services that lead to this workload, by `namespace/name`. */
+  readonly servicesOf: (i: number) => string[]
   /** The members of each application. */
   readonly applications: readonly number[][]
   /** The members of this workload's application, itself included. */
@@ -43,13 +45,16 @@ export function createInventory(
   const workloads = imported.map(({ workload }) => workload)
   const keys = workloads.map(applicationKeyOf)
   const membersByKey = groupBy(workloads.keys(), i => keys[i])
+  const selections = [...backends].flatMap(([service, selected]) => selected.map(position => ({ service, position })))
+  const selectionsByPosition = groupBy(selections, ({ position }) => position)
   return {
     dump,
     imported,
     workloads,
     backends,
     listed,
-    exposed: new Set([...backends.values()].flat()),
+    exposed: new Set(selectionsByPosition.keys()),
+    servicesOf: i => selectionsByPosition.get(i)?.map(({ service }) => service) ?? [],
     applications: [...membersByKey.values()],
     membersOf: i => membersByKey.get(keys[i])!,
     where: test => [...keys.keys()].filter(i => test(workloads[i], i)),
@@ -100,11 +105,11 @@ export function primaryServiceOf({ Service: services }: Dump, key: string): Obje
 }
 
 /** Whether each Service that takes lookups to a DNS keeps them on their node. Another may serve its metrics. */
-export function isNodeLocalDns({ dump, backends }: Inventory, position: number): boolean {
-  const resolvers = [...dump.Service]
-    .filter(([key]) => backends.get(key)!.includes(position))
-    .filter(([, { spec }]) => spec.ports.length === 0 || spec.ports.some(({ port }) => port === DNS_PORT))
-  return resolvers.length > 0 && resolvers.every(([, { spec }]) => spec.internalTrafficPolicy === 'Local')
+export function isNodeLocalDns({ dump, servicesOf }: Inventory, position: number): boolean {
+  const resolvers = servicesOf(position)
+    .map(key => dump.Service.get(key)!.spec)
+    .filter(({ ports }) => ports.length === 0 || ports.some(({ port }) => port === DNS_PORT))
+  return resolvers.length > 0 && resolvers.every(spec => spec.internalTrafficPolicy === 'Local')
 }
 
 /** Kubernetes never updates the Endpoints of a Service without a selector. A product that promotes writes its own. */

@@ -11,6 +11,10 @@ type Configuration = ObjectOf<'ValidatingWebhookConfiguration'>['webhooks'][numb
 
 const NAME_LABEL = 'kubernetes.io/metadata.name'
 
+const webhooksIn = (kind: Dump['MutatingWebhookConfiguration']) => [...kind.values()].flatMap(each => each.webhooks)
+export const listWebhooks = (dump: Dump) =>
+  [dump.ValidatingWebhookConfiguration, dump.MutatingWebhookConfiguration].flatMap(webhooksIn)
+
 /** Whether admission added containers to those of its template. */
 function hasInjectedContainers({ controller, pods }: ImportedWorkload): boolean {
   const [declared, running] = [controller?.spec.template?.spec, pods.at(0)?.spec].map(spec =>
@@ -21,9 +25,8 @@ function hasInjectedContainers({ controller, pods }: ImportedWorkload): boolean 
 
 export function findWebhooks({ dump, imported, workloads, where }: Inventory): Webhook[] {
   const isInjected = imported.map(hasInjectedContainers)
-  const [validating, mutating] = [dump.ValidatingWebhookConfiguration, dump.MutatingWebhookConfiguration].map(kind =>
-    [...kind.values()].flatMap(({ webhooks }) => webhooks),
-  )
+  const validating = webhooksIn(dump.ValidatingWebhookConfiguration)
+  const mutating = webhooksIn(dump.MutatingWebhookConfiguration)
   // Without its configuration, a known admission controller may be fail-closed for any other namespace.
   const isAdmission = ({ role }: Workload) => role === 'admission'
   const guessed = where(each => isAdmission(each) || INJECTOR_NAME.test(each.name)).map(backend => ({

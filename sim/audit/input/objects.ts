@@ -247,6 +247,8 @@ export type Pod = ObjectOf<'Pod'>
 export const hasReadyCondition = ({ status }: ObjectOf<'Node' | 'Pod'>) =>
   status.conditions.some(({ type, status }) => type === 'Ready' && status === 'True')
 
+export const isUnfinished = ({ status }: Pod) => status.phase !== 'Succeeded' && status.phase !== 'Failed'
+
 /** The pods of one owner have the same settings. */
 export const settingsKeyOf = ({ metadata: { namespace, name, ownerReferences } }: Pod) =>
   `${namespace}/${ownerReferences.at(0)?.kind}/${ownerReferences.find(({ kind }) => kind !== 'Node')?.name ?? name}`
