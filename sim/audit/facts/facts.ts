@@ -14,8 +14,6 @@ export interface ClusterFacts {
   readonly isOnlySite: boolean
   /** The lost nodes have a zone label, which no node of another site shares. */
   readonly isZoneLabelled: boolean
-  /** Three sites or more have a ready node without a taint. */
-  readonly hasWorkersOnThreeSites: boolean
   /** Some nodes have no site, or are missing from the dump. */
   readonly hasUnplacedNodes: boolean
   /** Some ready nodes do not say how much room they have. */

@@ -31,13 +31,13 @@ export function findLossFacts(setup: Setup, { site, api, blocked, results }: Sim
   const webhookTargets = new Set(webhooks.flatMap(webhook => webhook.possibleTargets))
   const isOnThreeSites = (names: readonly string[]) => new Set(names.map(name => siteByNode.get(name))).size >= 3
   const workers = nodes.filter(({ ready, nodeFields }) => ready && !nodeFields.taints?.length)
+  const hasWorkersOnThreeSites = isOnThreeSites(workers.map(node => node.name))
   const lostZones = new Set(nodes.filter(node => lostNodes.has(node.name)).map(node => node.zone))
   const cluster: ClusterFacts = {
     api,
     lostNodes,
     isOnlySite: lostNodes.size === nodes.length,
     isZoneLabelled: !lostZones.has('') && nodes.every(node => lostNodes.has(node.name) || !lostZones.has(node.zone)),
-    hasWorkersOnThreeSites: isOnThreeSites(workers.map(node => node.name)),
     hasUnplacedNodes: countUnplacedNodes(setup) + absentNodes.length > 0,
     lacksCapacity: nodes.some(node => node.ready && node.nodeFields.allocatable?.cpu === undefined),
     losesNodeDisks: failover === 'all' && stopsStorage(setup, site),
@@ -59,7 +59,7 @@ export function findLossFacts(setup: Setup, { site, api, blocked, results }: Sim
       lostVolumes: new Set([...stranded, ...gone].map(volume => volume.name)).size,
       goneVolumes: gone,
       unplacedVolumes: unplaced,
-      isOnThreeSites: cluster.hasWorkersOnThreeSites || isOnThreeSites(pods.map(pod => pod.node)),
+      isOnThreeSites: hasWorkersOnThreeSites || isOnThreeSites(pods.map(pod => pod.node)),
       movesPinnedVolume: failover !== 'none' && pods.some(pod => pod.volumes.some(volume => volume.affinity)),
       // Where the dump shows that a workload needs the DNS or an ingress, its links give a firm verdict instead.
       mayLoseDns: lostDns.length > 0 && role !== 'dns' && !needsDns(links),

@@ -43,18 +43,15 @@ export function findWorkloadFacts(loss: LossFacts, storageOutages: StorageOutage
 }
 
 /** Whether pods that may vote or copy each other keep enough members. */
-function weighData(
-  { workload, cluster, lostPods, isOnThreeSites }: LossFacts,
-  left: number,
-  isItsShare: boolean,
-): DataFacts {
+function weighData(loss: LossFacts, left: number, isItsShare: boolean): DataFacts {
+  const { workload, lostPods, isOnThreeSites } = loss
   const { signs, membership, proof, desired, traits, hasIndependentPods } = workload
   // The replicas of a known product without votes, such as Prometheus, need no majority.
   const isProved = Boolean(membership && proof)
   const losesMembers = lostPods > 0 && !isProved && Boolean(signs.hasMembers || signs.sharesNodeData)
   const keepsMajority = 2 * left > desired
   const mayHold = losesMembers && keepsMajority && (isOnThreeSites || lostPods === 1)
-  const { isSettled: holds, assumed } = mayHold ? weighMajority(workload, cluster.lostNodes) : { isSettled: false }
+  const { isSettled: holds, assumed } = mayHold ? weighMajority(loss) : { isSettled: false }
   // A majority is enough for members that have no data to lose.
   const hasNothingToLose = hasIndependentPods || (isItsShare && keepsMajority && !mayHoldData(workload))
   return {

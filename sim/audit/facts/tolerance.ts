@@ -5,6 +5,7 @@
 import type { Caveat } from '../model/codes.ts'
 import type { ReadyPod, Workload } from '../model/types.ts'
 import { applicationKeyOf, matches, QUORUM_PROGRAMS } from '../products/traits.ts'
+import type { LossFacts } from './facts.ts'
 
 const LEADING_ROLE = /role=(?:master|primary|leader)$|(?:master|primary|leader|-active)=true$/i
 export const hasLeadingRole = (pod: ReadyPod) =>
@@ -17,13 +18,12 @@ export interface Weight {
 }
 
 /** For an unknown program that keeps a majority of its pods, which proves nothing if each has its share of the data. */
-export function weighMajority(workload: Workload, lostNodes: ReadonlySet<string>): Weight {
-  const { proof, traits, pods } = workload
-  const lostCount = pods.filter(pod => lostNodes.has(pod.node)).length
+export function weighMajority({ workload, lostPods, cluster: { lostNodes } }: LossFacts): Weight {
+  const { proof, traits } = workload
   const primaryNode = primaryNodeOf(workload)
   if (proof && (!proof.needs || primaryNode))
-    return { isSettled: lostCount <= proof.losses && !losesPrimary(workload, lostNodes) }
-  const isUsual = traits.$replication === 'peers' && lostCount === 1 && !losesPrimary(workload, lostNodes)
+    return { isSettled: lostPods <= proof.losses && !losesPrimary(workload, lostNodes) }
+  const isUsual = traits.$replication === 'peers' && lostPods === 1 && !losesPrimary(workload, lostNodes)
   return { isSettled: false, assumed: isUsual ? 'quorum' : undefined }
 }
 

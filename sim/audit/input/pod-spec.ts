@@ -5,7 +5,6 @@ import {
   CERTIFICATE_CONFIG_MAP,
   DATA_FOLDER,
   DATA_SETTING,
-  HIDDEN_ADDRESS_VARIABLE,
   SCRATCH_FOLDER,
   TOOL_FOLDER_SETTING,
 } from '../guesses/settings.ts'
@@ -262,20 +261,9 @@ function readEnvironment(container: Container, namespace: string, configMaps: Ra
   const script = [...listOf(container.command), ...listOf(container.args)].join(' ')
   const command = expand(script.includes('$') ? withValues(script, findConstants(script)) : script)
   values.set('', command)
-  const hasHiddenAddresses = hasHiddenSource || hiddenNames.some(name => HIDDEN_ADDRESS_VARIABLE.test(name))
   const startChecks = [container.startupProbe, container.lifecycle?.postStart].flatMap(toCommandLine).map(expand)
   const healthChecks = [container.readinessProbe, container.livenessProbe].flatMap(toCommandLine).map(expand)
-  return {
-    values,
-    script,
-    command,
-    startChecks,
-    healthChecks,
-    secrets,
-    hiddenNames,
-    hasHiddenSource,
-    hasHiddenAddresses,
-  }
+  return { values, script, command, startChecks, healthChecks, secrets, hiddenNames, hasHiddenSource }
 }
 
 /** Empty if the handler can call nothing but its own pod. */

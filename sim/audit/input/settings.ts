@@ -7,7 +7,7 @@ import { uniq } from 'es-toolkit/array'
 import { memoize } from 'es-toolkit/function'
 import { KEY_SECRET } from '../guesses/names.ts'
 import { VOTER_LIST_VARIABLE } from '../guesses/replication.ts'
-import { API_OPTION, LEADER_ELECTION } from '../guesses/settings.ts'
+import { API_OPTION, HIDDEN_ADDRESS_VARIABLE, LEADER_ELECTION } from '../guesses/settings.ts'
 import { PROOFS } from '../products/proofs.ts'
 import { hiddenTargetOf } from '../products/protocols.ts'
 import { findAddresses, type Address } from '../text/addresses.ts'
@@ -90,7 +90,7 @@ function createPodReader(dump: Dump, raw: podSpec.RawObjects, locator: Locator) 
       hiddenTargets: uniq(containers.flatMap(hiddenTargetsOf)),
       hasScratchData: holders.some(container => podSpec.keepsDataInScratch(pod, spec, container)),
       secrets: containers.flatMap(({ secrets }) => secrets),
-      hasHiddenAddresses: containers.some(({ hasHiddenAddresses }) => hasHiddenAddresses),
+      hasHiddenAddresses: containers.some(hasHiddenAddresses),
       ignoresExclusionLabel: containers.some(({ command }) => /-ignore-exclude-lb(?!=[f0])/i.test(command)),
       electsLeaderInApi: lines.some(line => LEADER_ELECTION.test(line)),
       readsApi: containers.some(({ command, isRunning }) => isRunning && API_OPTION.test(command)),
@@ -118,6 +118,9 @@ function createPodReader(dump: Dump, raw: podSpec.RawObjects, locator: Locator) 
 const linesOf = ({ values }: podSpec.ReadContainer) => Array.from(values, ([name, value]) => `${name}=${value}`)
 const portsOf = ({ values }: podSpec.ReadContainer) =>
   [...values].flatMap(([name, value]) => (/port$/i.test(name) && /^\d{2,5}$/.test(value) ? Number(value) : []))
+const hasHiddenAddresses = ({ hasHiddenSource, hiddenNames }: podSpec.ReadContainer) =>
+  hasHiddenSource || hiddenNames.some(name => HIDDEN_ADDRESS_VARIABLE.test(name))
+
 const hiddenTargetsOf = ({ hasHiddenSource, hiddenNames }: podSpec.ReadContainer) =>
   hasHiddenSource ? (['any'] as const) : hiddenNames.flatMap(name => hiddenTargetOf(name) ?? [])
 const toText = (settings: readonly string[]) => settings.flatMap(withoutComments).join('\n')

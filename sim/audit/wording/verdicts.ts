@@ -46,18 +46,12 @@ function amend(text: Text, finding: Finding<LaterFinding>, before: Conclusion, a
   switch (finding.kind) {
     case 'leader-service': {
       const [short, how] = describeRelabelling(finding)
+      const explanation = `Son Service ne sélectionne que des pods de ce site. ${how}`
+      if (finding.cause) return { summary: short, reason: `${lossText(members)} ${explanation}` }
       // The verdict was already worse, but the site of the primary must not read like the others.
-      if (!finding.cause)
-        return before.outcome === 'degraded'
-          ? {
-              summary: `${summary}, ${short}`,
-              reason: `${reason} Son Service ne sélectionne que des pods de ce site. ${how}`,
-            }
-          : text
-      return {
-        summary: short,
-        reason: `${lossText(members)} Son Service ne sélectionne que des pods de ce site. ${how}`,
-      }
+      return before.outcome === 'degraded'
+        ? { summary: `${summary}, ${short}`, reason: `${reason} ${explanation}` }
+        : text
     }
     case 'wait': {
       const needed = isSameWorkload(finding.provider, id) ? 'un autre de ses pods' : nameFrom(id, finding.provider)

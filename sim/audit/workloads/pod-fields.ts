@@ -60,11 +60,8 @@ export function findPlacementSigns(
 ): Signs {
   const [{ metadata, spec }] = pods
   const specs = [...pods.map(pod => pod.spec), ...(template ? [template] : [])]
-  const terms: PodAffinityTerm[] = [
-    ...termsOf(spec, 'podAffinity'),
-    ...termsOf(spec, 'podAntiAffinity'),
-    ...spec.topologySpreadConstraints.filter(constraint => constraint.whenUnsatisfiable === 'DoNotSchedule'),
-  ]
+  const strictSpreads = spec.topologySpreadConstraints.filter(each => each.whenUnsatisfiable === 'DoNotSchedule')
+  const terms: PodAffinityTerm[] = [...allTermsOf(spec), ...strictSpreads]
   const usesPerPodLabels = ({ labelSelector = {}, namespaces = [] }: PodAffinityTerm) =>
     requirementsOf(labelSelector).some(({ key }) =>
       [metadata.namespace, ...namespaces].some(namespace => perPodLabels.has(`${namespace}/${key}`)),
@@ -86,6 +83,8 @@ export function findPlacementSigns(
 const termsOf = ({ affinity }: Spec, kind: 'podAffinity' | 'podAntiAffinity') =>
   affinity[kind]?.requiredDuringSchedulingIgnoredDuringExecution ?? []
 
+const allTermsOf = (spec: Spec) => [...termsOf(spec, 'podAffinity'), ...termsOf(spec, 'podAntiAffinity')]
+
 const usesNamespaceLabels = ({ namespaceSelector = {} }: PodAffinityTerm) =>
   requirementsOf(namespaceSelector).some(({ key }) => key !== 'kubernetes.io/metadata.name')
 
@@ -102,10 +101,7 @@ const placementKey = ({ spec, metadata }: Pod) =>
 /** Whether the template asks for something that the running pod does not, as after an edit with OnDelete. */
 function isStricter(template: Spec, pod: Spec): boolean {
   const { nodeAffinity } = template.affinity
-  const countRules = (spec: Spec) =>
-    termsOf(spec, 'podAffinity').length +
-    termsOf(spec, 'podAntiAffinity').length +
-    spec.topologySpreadConstraints.length
+  const countRules = (spec: Spec) => allTermsOf(spec).length + spec.topologySpreadConstraints.length
   return (
     countRules(template) > countRules(pod) ||
     Object.entries(template.nodeSelector).some(([key, value]) => pod.nodeSelector[key] !== value) ||
