@@ -3,7 +3,7 @@
  * Plays a run: verdict, scene, menus, side panel, caption and controls. It knows neither clicks nor URLs: `SlidePlayer`
  * and `Lab` connect it to their page.
  */
-import { computed, defineAsyncComponent, provide, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue'
+import { computed, defineAsyncComponent, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import type { Frame } from '../../sim/ui/run.ts'
 import { DEFAULT_VIEW_OPTIONS } from './playback/playback.ts'
 import type { PlaybackController } from './playback/usePlaybackController.ts'
@@ -25,7 +25,6 @@ import { useInteraction } from './useInteraction.ts'
 import { useLatestEvent } from './useLatestEvent.ts'
 import VerdictLine from './VerdictLine.vue'
 import RunScene from './RunScene.vue'
-import { HAS_USER_ACTED } from '../scene/user-acted.ts'
 
 const CommandList = defineAsyncComponent(() => import('./CommandList.vue'))
 const StepControls = defineAsyncComponent(() => import('./controls/StepControls.vue'))
@@ -61,10 +60,6 @@ const isPhone = computed(() => layout === 'phone')
 const isLab = computed(() => layout === 'page' || isPhone.value)
 /** False once the user has acted. */
 const isScripted = computed(() => controller.branch.value === '')
-provide(
-  HAS_USER_ACTED,
-  computed(() => !isScripted.value),
-)
 /** The replay player has its own bar and tells the story itself, until the visitor acts. */
 const isLedByReplay = computed(() => replayLayout.value !== null && isScripted.value)
 const viewOptions = computed(() => controller.playback.value?.viewOptions ?? DEFAULT_VIEW_OPTIONS)
@@ -203,13 +198,7 @@ const withConsoleAdvice = (card: Card): Card =>
       :step="step"
       :narrate="controller.narrate"
     />
-    <SceneDescription
-      v-if="live"
-      :describe-scene="renderer.describeScene"
-      :view="frame.view"
-      :at="frame.at"
-      :still="!controller.playing.value"
-    />
+    <SceneDescription v-if="live" :renderer="renderer" :frame="frame" :still="!controller.playing.value" />
     <p v-if="live && layout === 'slide'" class="run-refusal" role="status">{{ controller.refusal.value }}</p>
     <div v-if="strip || reservesStrip" class="stage-strip">
       <component :is="strip.component" v-if="strip" v-bind="strip.propsOf({ frame, controller, interactive: live })" />

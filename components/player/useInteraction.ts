@@ -1,9 +1,10 @@
 /** The player's context menu, command palette and verdict, and how long it shows a refusal. */
-import { computed, ref, shallowRef, watch } from 'vue'
-import { useEventListener, useTimeoutFn } from '@vueuse/core'
+import { computed, provide, ref, shallowRef, watch } from 'vue'
+import { useEventListener, useTimeoutFn, whenever } from '@vueuse/core'
 import type { PlaybackController } from './playback/usePlaybackController.ts'
 import type { Frame } from '../../sim/ui/run.ts'
 import type { AnyRenderer, MenuItem, PlayerLayout, Action } from '../scene/renderer.ts'
+import { HAS_USER_ACTED } from '../scene/user-acted.ts'
 import { repairText } from './card/card.ts'
 import { useCard } from './card/useCard.ts'
 import { verdictText } from './verdict-text.ts'
@@ -34,6 +35,9 @@ export function useInteraction(context: () => InteractionContext) {
   let opener: Element | null = null
   /** Set while playback is paused for a transient target's menu. Holds the time to resume playing to. */
   let pausedForMenu: { readonly to: number | null } | null = null
+
+  const hasUserActed = computed(() => context().controller.branch.value !== '')
+  provide(HAS_USER_ACTED, hasUserActed)
 
   /** The props and listeners of `ActionMenu`; null while it is closed or has nothing to offer. */
   const menuProps = computed(() => {
@@ -66,19 +70,11 @@ export function useInteraction(context: () => InteractionContext) {
     () => REFUSAL_BASE_MS + REFUSAL_MS_PER_CHARACTER * refused.value.length,
     { immediate: false },
   )
-  watch(
-    refused,
-    text => {
-      if (text !== '') refusalTimer.start()
-    },
-    { immediate: true },
-  )
+  whenever(refused, () => refusalTimer.start(), { immediate: true })
   /** Advice for a refused user request. Scripted refusals are explained by their captions. */
   const advice = computed(() => {
-    const { layout, live, controller, renderer, frame } = context()
-    return layout !== 'slide' && live && controller.branch.value !== ''
-      ? (renderer.adviceOf?.(frame.view, frame.at) ?? null)
-      : null
+    const { layout, live, renderer, frame } = context()
+    return layout !== 'slide' && live && hasUserActed.value ? (renderer.adviceOf?.(frame.view, frame.at) ?? null) : null
   })
   watch(
     () => advice.value?.id,

@@ -3,9 +3,9 @@
  * text of the menu item that triggers the action, or else the timeline's description of that instant.
  */
 import { lowerFirst } from 'es-toolkit/string'
-import { frameOf, describeInstant } from './clip.ts'
+import { describeInstant } from './clip.ts'
 import type { Micros } from '../../sim/ui/numbers.ts'
-import type { Run, TimedAction } from '../../sim/ui/run.ts'
+import { frameAt, type Run, type TimedAction } from '../../sim/ui/run.ts'
 import type { AnyRenderer } from '../scene/renderer.ts'
 
 export interface ActionLabel {
@@ -20,7 +20,7 @@ export function labelActions(run: Run, renderer: AnyRenderer): readonly ActionLa
   return instants
     .map(at => {
       // The state 1 µs before the action, while its menu item still existed.
-      const { view } = frameOf(run, Math.max(0, at - 1))
+      const { view } = frameAt(run, Math.max(0, at - 1))
       const texts = run.log
         .filter(a => a.at === at)
         .map(({ action }) => menuLabelOf(renderer, view, action) || describeInstant(run, at))

@@ -12,7 +12,6 @@ import {
   timelineOf,
   virtualTimeAt,
   type Cue,
-  type Frame,
   type Run,
   type Tempo,
   type TimedAction,
@@ -97,8 +96,6 @@ export function captionAt(
   // The caption of a single-cue scenario only describes the start.
   return cues.length > 1 ? (cues.findLast(c => c.at === at)?.caption ?? '') : ''
 }
-
-export const frameOf = (run: Run, at: Micros): Frame => frameAt(run, at)
 
 /**
  * Describes the events at exactly `at`, from timeline labels other than candidacies ('contest'), or else the journal.

@@ -2,10 +2,10 @@
  * Turns a time range (clip) of a simulation into video frames: the drawing, its verdict, and the caption or latest user
  * action.
  */
-import { captionAt, frameOf, timingOf, type Clip } from './clip.ts'
+import { captionAt, timingOf, type Clip } from './clip.ts'
 import { renameApplication } from '../../composables/wording/reword.ts'
 import { clockText } from '../../sim/ui/numbers.ts'
-import type { Run } from '../../sim/ui/run.ts'
+import { frameAt, type Run } from '../../sim/ui/run.ts'
 import { verdictAt } from '../player/card/past-losses.ts'
 import { hadNoIntervention } from '../player/intervention.ts'
 import { labelActions } from './action-labels.ts'
@@ -31,7 +31,7 @@ export async function createRunVideo(
     title,
     durationMs,
     async drawAt(ms, context) {
-      const frame = frameOf(run, simulatedTimeAt(ms))
+      const frame = frameAt(run, simulatedTimeAt(ms))
       const { at } = frame
       const cue = run.cues[frame.cue]
       const svg = await drawing.svgOf(frame, cue?.at === at && cue.focus.length > 0 ? cue.focus : null, ms)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The scene of a run in the article, with its menus. `RunFigure.vue` has its result line and its buttons. */
-import { computed, provide, reactive, ref, toRef, watch } from 'vue'
+import { computed, reactive, ref, toRef, watch } from 'vue'
 import type { FrameBlock } from 'virtual:deck-reading'
 import { scenarioOf } from '../../player/playback/scenario-lookup.ts'
 import { positionOf } from '../reading.ts'
@@ -13,7 +13,6 @@ import ActionMenu from '../../player/ActionMenu.vue'
 import { useInteraction } from '../../player/useInteraction.ts'
 import { useRenderer } from '../../player/worlds.ts'
 import RunScene from '../../player/RunScene.vue'
-import { HAS_USER_ACTED } from '../../scene/user-acted.ts'
 
 const { slideNo, firstCue, keyCue, start, storageKey, isInView } = defineProps<{
   slideNo: number
@@ -70,10 +69,6 @@ const resultText = computed(() => refusal.value || caption.value || (verdict.val
 
 /** A story that starts by itself must not talk over a screen reader. */
 const isNarrated = ref(false)
-provide(
-  HAS_USER_ACTED,
-  computed(() => run.branch.value !== ''),
-)
 watch([run.branch, () => run.playback.value?.choice], () => (isNarrated.value = true))
 
 defineExpose({

@@ -5,7 +5,6 @@ import { comparedKeyOf, decidingChancesOf, type Architecture } from '../../../si
 import { architectures, type Failure } from '../../../sim/ui/catalogue.ts'
 import { usePlayedTrial } from '../../lab/architecture/usePlayedTrial.ts'
 import RunScene from '../../player/RunScene.vue'
-import { useRenderer } from '../../player/worlds.ts'
 import { chancesText } from '../../figure/chart/failure-cells.ts'
 import { useOutcomes } from '../comparison/trials.ts'
 import { statusLineOf } from '../figures/status-line.ts'
@@ -21,7 +20,7 @@ const trial = computed(() => ({
 }))
 const measuredTrials = computed(() => (failure ? [{ ...trial.value, failure }] : []))
 const { outcomes, error: outcomeError } = useOutcomes(() => measuredTrials.value)
-const { frame, error, isPlaying, finish, replay } = usePlayedTrial(
+const { frame, renderer, error, isPlaying, finish, replay } = usePlayedTrial(
   () => trial.value,
   () => outcomes.value[0],
 )
@@ -29,10 +28,6 @@ useTurnToPlay(() => isPlaying.value, finish)
 
 const { isScrolling } = useScrolling()
 const isUpright = useIsUpright()
-const renderer = useRenderer(
-  () => frame.value?.world,
-  () => (error.value = 'Le dessin n’a pas pu être chargé.'),
-)
 
 /** Undefined until there is a picture. */
 const status = computed(() => {

@@ -16,7 +16,6 @@ import {
 } from '../../../sim/ui/architecture.ts'
 import { ARCHITECTURES } from '../../figure/chart/architecture-rows.ts'
 import FlowsOption from '../../player/FlowsOption.vue'
-import { useRenderer } from '../../player/worlds.ts'
 import ArchitectureScene from './ArchitectureScene.vue'
 import ArchitectureSettings from './ArchitectureSettings.vue'
 import FailureAdvice from './FailureAdvice.vue'
@@ -67,10 +66,6 @@ const playing = usePlayedTrial(
 )
 const { isByHand } = playing
 const { obstacle, touch, promote } = useTouch(gestures, playing)
-const renderer = useRenderer(
-  () => playing.frame.value?.world,
-  () => (playing.error.value = 'Le dessin n’a pas pu être chargé.'),
-)
 const startingPoints = ARCHITECTURES.map(({ id, name }) => ({ name, settings: COMPARED[id as ComparedKey] }))
 const { content: openDialog, ...dialog } = usePanel<'files' | 'plan'>()
 /** The slides of the plan that concern this architecture. A speaker may have removed them. */
@@ -104,14 +99,14 @@ const shapeOf = ({ clusters, controlPlanes, witness }: Architecture) => [cluster
     <p v-if="notice || error" class="problem" role="alert">{{ notice || error }}</p>
     <ArchitectureScene
       class="picture"
-      v-bind="{ playing, renderer, isWaiting }"
+      v-bind="{ playing, isWaiting }"
       @start="isWaiting = false"
       @repair="play(null)"
       @touch="touch"
     >
       <p v-if="obstacle" class="problem" role="alert">{{ obstacle }}</p>
       <template v-if="isByHand">
-        <GestureStatus v-bind="{ playing, renderer }" @promote="promote" />
+        <GestureStatus :playing="playing" @promote="promote" />
         <p class="other-failures">Autres essais, sur l’architecture intacte&nbsp;:</p>
       </template>
     </ArchitectureScene>
@@ -169,10 +164,6 @@ const shapeOf = ({ clusters, controlPlanes, witness }: Architecture) => [cluster
 .problem {
   grid-area: problem;
   margin-block: 8px 4px;
-  padding: 8px 12px;
-  border: 2px solid var(--notice);
-  border-radius: 8px;
-  background: var(--notice-tint);
 }
 .picture {
   grid-area: picture;

@@ -6,21 +6,19 @@ import { BREAKPOINTS } from '../../../core/breakpoints.ts'
 import { SECOND, spanText } from '../../../sim/ui/numbers.ts'
 import FigureButton from '../../article/figures/FigureButton.vue'
 import SceneDescription from '../../player/narration/SceneDescription.vue'
-import type { AnyRenderer } from '../../scene/renderer.ts'
 import RunScene from '../../player/RunScene.vue'
 import type { Playing } from './usePlayedTrial.ts'
 import type { DrawnPart } from '../../../sim/ui/architecture.ts'
 import { STOPS_ON_TOUCH } from '../../scene/stops-on-touch.ts'
 import { partOf, type PartTarget } from './drawn-parts.ts'
 
-const { playing, renderer } = defineProps<{
+const { playing } = defineProps<{
   playing: Playing
-  renderer: AnyRenderer | null
   /** A failure is chosen, and has not been played yet. */
   isWaiting: boolean
 }>()
 defineEmits<{ start: []; repair: []; touch: [part: DrawnPart] }>()
-const { frame, error, span, elapsed, position, isPlaying, isPaused, isByHand } = playing
+const { frame, renderer, error, span, elapsed, position, isPlaying, isPaused, isByHand } = playing
 
 const isPortrait = useMediaQuery(BREAKPOINTS.portrait)
 const elapsedLabel = computed(() => spanText(Math.floor(elapsed.value / SECOND) * SECOND))
@@ -45,13 +43,7 @@ provide(STOPS_ON_TOUCH, true)
           :narrow="isPortrait"
           @open="$emit('touch', partOf($event as PartTarget))"
         />
-        <SceneDescription
-          :key="frame.world"
-          :describe-scene="renderer.describeScene"
-          :view="frame.view"
-          :at="frame.at"
-          :still="!isPlaying"
-        />
+        <SceneDescription :key="frame.world" :renderer="renderer" :frame="frame" :still="!isPlaying" />
       </template>
       <p v-else role="status">Chargement de la simulation…</p>
     </div>

@@ -2,22 +2,21 @@
 /** After a gesture, no card describes the picture. This does, from the frame that is shown. */
 import { computed, useTemplateRef } from 'vue'
 import type { DrawnPart } from '../../../sim/ui/architecture.ts'
-import type { AnyRenderer } from '../../scene/renderer.ts'
 import { listText } from '../../scene/topology/labels.ts'
 import { partText, promotableOf, stoppedPartsOf, type LabView } from './drawn-parts.ts'
 import { consequenceText, headlineText } from './frame-text.ts'
 import type { Playing } from './usePlayedTrial.ts'
 
-const { playing, renderer } = defineProps<{ playing: Playing; renderer: AnyRenderer | null }>()
+const { playing } = defineProps<{ playing: Playing }>()
 const emit = defineEmits<{ promote: [replica: DrawnPart] }>()
-const { frame, isPlaying } = playing
+const { frame, renderer, isPlaying } = playing
 
 const root = useTemplateRef('root')
 const status = computed(() => {
-  if (!frame.value || !renderer) return null
+  if (!frame.value || !renderer.value) return null
   const view = frame.value.view as LabView
   return {
-    verdict: headlineText(view, renderer.verdictOf(view, frame.value.at)),
+    verdict: headlineText(view, renderer.value.verdictOf(view, frame.value.at)),
     stopped: listText(stoppedPartsOf(view).map(partText)),
     consequence: consequenceText(view),
     replica: promotableOf(view),

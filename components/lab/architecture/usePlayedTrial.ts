@@ -6,6 +6,7 @@ import { MINUTE, SECOND } from '../../../sim/ui/numbers.ts'
 import { horizonOf } from '../../article/comparison/lanes.ts'
 import { useTrialFrame, type PlayedTrial } from '../../article/comparison/trials.ts'
 import { outageOf } from '../../figure/chart/failure-cells.ts'
+import { useRenderer } from '../../player/worlds.ts'
 import type { TrialFrame } from '../../article/comparison/failure-worker.ts'
 import { shownTimeOf, timeAfter } from './pace.ts'
 
@@ -36,6 +37,10 @@ export function usePlayedTrial(trial: () => PlayedTrial, outcome: () => Outcome 
   const { frame: latestFrame, error } = useTrialFrame(trial, time)
   /** The previous picture stays until the next one is ready. */
   const frame = computed<typeof latestFrame.value>(previous => latestFrame.value ?? previous ?? null)
+  const renderer = useRenderer(
+    () => frame.value?.world,
+    () => (error.value = 'Le dessin n’a pas pu être chargé.'),
+  )
 
   /** Waits for the first picture, so that a slow device misses nothing. */
   function advance(share: number, elapsedMs: number): number {
@@ -64,7 +69,7 @@ export function usePlayedTrial(trial: () => PlayedTrial, outcome: () => Outcome 
 
   watch(latestFrame, latest => (votes.value = latest?.votes ?? []))
   watch(clock.position, () => clock.isPlaying.value && pauseBeforeRepair())
-  return { ...clock, frame, error, span, elapsed, isByHand: computed(() => actions.value.length > 0), replay }
+  return { ...clock, frame, renderer, error, span, elapsed, isByHand: computed(() => actions.value.length > 0), replay }
 }
 
 function spanAfterAction({ architecture, durations }: PlayedTrial): number {

@@ -1,32 +1,22 @@
 <script setup lang="ts">
 /** Popup of secondary controls: speed, panel, message filter, command list, sharing and the model's limits. */
-import { onBeforeUnmount, ref, useTemplateRef } from 'vue'
-import { SPEEDS, type Speed } from '../playback/playback.ts'
-import type { MenuItem, ViewOptions } from '../../scene/renderer.ts'
+import { computed, onBeforeUnmount, ref, useTemplateRef } from 'vue'
+import { SPEEDS } from '../playback/playback.ts'
+import type { PlaybackController } from '../playback/usePlaybackController.ts'
+import { JOURNAL, LEGEND, NO_PANEL, type AnyRenderer, type MenuItem, type PlayerLayout } from '../../scene/renderer.ts'
 import OutlinedButton from '../../scene/panels/OutlinedButton.vue'
 
-defineProps<{
-  speed: Speed
+const { layout, renderer, controller } = defineProps<{
+  layout: PlayerLayout
+  renderer: AnyRenderer
+  controller: PlaybackController<unknown>
   panel: string
-  /** Message filter: 'all', 'protocol' (no heartbeats or client traffic), or a pair of member names. */
-  messages: ViewOptions['messages']
-  modelLimits: string
-  panels: readonly { readonly id: string; readonly title: string }[]
-  /** Cluster-wide outcomes the user can request, such as a split vote. */
-  goalItems: readonly MenuItem[]
-  filterable: boolean
-  /** False where the page has its own button. */
-  offersSharing: boolean
 }>()
-const emit = defineEmits<{
-  speed: [speed: Speed]
-  panel: [id: string]
-  messages: [messages: 'all' | 'protocol']
-  list: []
-  choose: [goal: MenuItem]
-  share: []
-  close: []
-}>()
+const emit = defineEmits<{ panel: [id: string]; list: []; choose: [goal: MenuItem]; share: []; close: [] }>()
+
+/** Message filter: 'all', 'protocol' (no heartbeats or client traffic), or a pair of member names. */
+const messages = computed(() => controller.playback.value?.viewOptions.messages ?? 'all')
+const panels = computed(() => [layout === 'slide' ? NO_PANEL : LEGEND, JOURNAL, ...renderer.panels])
 const modelLimitsOpen = ref(false)
 
 // Restore keyboard focus however the popup is closed.
@@ -50,13 +40,13 @@ const MESSAGES = [
         v-for="[value, label] in SPEEDS"
         :key="value"
         role="radio"
-        :aria-checked="speed === value"
-        @click="emit('speed', value)"
+        :aria-checked="controller.speed.value === value"
+        @click="controller.setSpeed(value)"
       >
         {{ label }}
       </OutlinedButton>
     </div>
-    <div v-if="filterable" role="radiogroup" aria-label="Messages">
+    <div v-if="renderer.hasProtocol" role="radiogroup" aria-label="Messages">
       <span aria-hidden="true">Messages</span>
       <OutlinedButton v-if="typeof messages !== 'string'" role="radio" aria-checked="true">
         {{ messages.join('–') }}
@@ -66,12 +56,12 @@ const MESSAGES = [
         :key="value"
         role="radio"
         :aria-checked="messages === value"
-        @click="emit('messages', value)"
+        @click="controller.setViewOptions({ messages: value })"
       >
         {{ label }}
       </OutlinedButton>
     </div>
-    <div v-if="panels.length > 1" class="panel-picker" role="radiogroup" aria-label="Panneau">
+    <div class="panel-picker" role="radiogroup" aria-label="Panneau">
       <span aria-hidden="true">Panneau</span>
       <OutlinedButton
         v-for="p in panels"
@@ -84,9 +74,10 @@ const MESSAGES = [
       </OutlinedButton>
     </div>
     <div>
-      <OutlinedButton v-if="offersSharing" @click="emit('share')">Partager…</OutlinedButton>
+      <!-- A page has its own button. -->
+      <OutlinedButton v-if="layout !== 'page'" @click="emit('share')">Partager…</OutlinedButton>
       <OutlinedButton @click="emit('list')">Toutes les actions <kbd>/</kbd></OutlinedButton>
-      <OutlinedButton v-for="goal in goalItems" :key="goal.label" @click="emit('choose', goal)">
+      <OutlinedButton v-for="goal in renderer.goalItems" :key="goal.label" @click="emit('choose', goal)">
         {{ goal.label }}
       </OutlinedButton>
       <slot />
@@ -94,7 +85,7 @@ const MESSAGES = [
         Limites de la simulation
       </OutlinedButton>
     </div>
-    <p v-if="modelLimitsOpen" class="model-limits" role="note">{{ modelLimits }}</p>
+    <p v-if="modelLimitsOpen" class="model-limits" role="note">{{ controller.run().world.modelLimits }}</p>
   </div>
 </template>
 

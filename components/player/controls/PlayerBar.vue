@@ -8,7 +8,7 @@ import { onClickOutside } from '@vueuse/core'
 import type { PlaybackController } from '../playback/usePlaybackController.ts'
 import { useTimeline } from './useTimeline.ts'
 import { clockText, LONG_FORMAT_THRESHOLD } from '../../../sim/ui/numbers.ts'
-import { JOURNAL, LEGEND, NO_PANEL, type AnyRenderer, type MenuItem, type PlayerLayout } from '../../scene/renderer.ts'
+import type { AnyRenderer, MenuItem, PlayerLayout } from '../../scene/renderer.ts'
 import PlayerButton from './PlayerButton.vue'
 import Timeline from './Timeline.vue'
 
@@ -110,16 +110,7 @@ onClickOutside(
     <div v-if="isMoreOpen && live" ref="popup" class="player-sheet more-sheet">
       <slot v-if="isPhone" name="extra" />
       <MoreControls
-        :speed="controller.speed.value"
-        :panel="panel"
-        :messages="controller.playback.value?.viewOptions.messages ?? 'all'"
-        :model-limits="controller.run().world.modelLimits"
-        :panels="[layout === 'slide' ? NO_PANEL : LEGEND, JOURNAL, ...renderer.panels]"
-        :goal-items="renderer.goalItems ?? []"
-        :filterable="renderer.hasProtocol ?? false"
-        :offers-sharing="layout !== 'page'"
-        @speed="controller.setSpeed"
-        @messages="controller.setViewOptions({ messages: $event })"
+        v-bind="{ layout, renderer, controller, panel }"
         @close="isMoreOpen = false"
         @panel="((isMoreOpen = false), emit('panel', $event))"
         @list="((isMoreOpen = false), emit('commandList'))"

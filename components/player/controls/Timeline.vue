@@ -69,15 +69,10 @@ const ARROW_KEY_STEPS: Readonly<Record<string, number>> = {
 /** PageUp and PageDown are left to the presentation remote. */
 function onKey(event: KeyboardEvent): void {
   const { axis } = props.data
-  const to =
-    event.key === 'Home'
-      ? 0
-      : event.key === 'End'
-        ? axis.end
-        : event.key in ARROW_KEY_STEPS
-          ? axis.instantAt(playheadFraction.value + ARROW_KEY_STEPS[event.key])
-          : null
-  if (!props.interactive || to === null || hasModifier(event)) return
+  const ends: Partial<Record<string, number>> = { Home: 0, End: axis.end }
+  const step = ARROW_KEY_STEPS[event.key]
+  const to = step ? axis.instantAt(playheadFraction.value + step) : ends[event.key]
+  if (!props.interactive || to === undefined || hasModifier(event)) return
   event.stopPropagation()
   event.preventDefault()
   emit('seek', to)

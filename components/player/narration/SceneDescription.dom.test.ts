@@ -9,6 +9,7 @@ import { stating } from '../../../tests/support/stating.ts'
 import { describeEtcdScene } from '../../scene/etcd/describe.ts'
 import SceneDescription from './SceneDescription.vue'
 
+const renderer = { describeScene: describeEtcdScene }
 const world = await loadWorld('etcd')
 const runOf = (id: string) =>
   openRun(
@@ -18,7 +19,7 @@ const runOf = (id: string) =>
 const propsAt = (id: string, at: (run: ReturnType<typeof runOf>) => number) => {
   const run = runOf(id)
   const instant = at(run)
-  return { view: frameAt<EtcdView>(run, instant).view, at: instant }
+  return { frame: frameAt<EtcdView>(run, instant) }
 }
 const atCue = (id: string, cue: number) => propsAt(id, run => cueInstant(run, cue))
 const collapseSpaces = (text: string) => text.replaceAll(/\s+/g, ' ').trim()
@@ -26,7 +27,7 @@ const collapseSpaces = (text: string) => text.replaceAll(/\s+/g, ' ').trim()
 describe('<SceneDescription>', () => {
   it('has a row for each member under headings that name its cells', () => {
     const description = mount(SceneDescription, {
-      props: { ...atCue('leader-lost', 1), describeScene: describeEtcdScene, still: true },
+      props: { ...atCue('leader-lost', 1), renderer, still: true },
     })
     expect(description.findAll('thead th').map(h => h.text())).toEqual([
       'Membre',
@@ -53,7 +54,7 @@ describe('<SceneDescription>', () => {
 
   it('says which client is stopped', () => {
     const items = mount(SceneDescription, {
-      props: { ...atCue('recovery', 2), describeScene: describeEtcdScene, still: true },
+      props: { ...atCue('recovery', 2), renderer, still: true },
     })
       .findAll('li')
       .map(item => collapseSpaces(item.text()))
@@ -63,7 +64,7 @@ describe('<SceneDescription>', () => {
 
   it('lists cut links and each client’s responses', () => {
     const description = mount(SceneDescription, {
-      props: { ...atCue('two-sites-cut', 1), describeScene: describeEtcdScene, still: true },
+      props: { ...atCue('two-sites-cut', 1), renderer, still: true },
     })
     const items = description.findAll('li').map(item => collapseSpaces(item.text()))
     expect(items).toContainEqual(stating('A', 'B', 'coupé', 'deux sens'))
@@ -74,13 +75,15 @@ describe('<SceneDescription>', () => {
   })
 
   it('reports the direction of a cut and an abnormal latency', () => {
-    const { view } = atCue('two-sites-cut', 0)
+    const { view } = atCue('two-sites-cut', 0).frame
     const links = (overrides: Partial<EtcdView['links'][number]>) =>
       mount(SceneDescription, {
         props: {
-          view: { ...view, links: view.links.map(l => (l.kind === 'site' ? { ...l, ...overrides } : l)) },
-          at: 0,
-          describeScene: describeEtcdScene,
+          frame: {
+            view: { ...view, links: view.links.map(l => (l.kind === 'site' ? { ...l, ...overrides } : l)) },
+            at: 0,
+          },
+          renderer,
           still: true,
         },
       })
@@ -96,23 +99,21 @@ describe('<SceneDescription>', () => {
       cueInstant(run, 1)
       return run.cues[1].at
     })
-    const description = mount(SceneDescription, { props: { ...vote, describeScene: describeEtcdScene, still: true } })
+    const description = mount(SceneDescription, { props: { ...vote, renderer, still: true } })
       .findAll('li')
       .map(item => collapseSpaces(item.text()))
-    const messagesInFlight = vote.view.messages.filter(m => !m.type.startsWith('MsgHeartbeat'))
+    const messagesInFlight = vote.frame.view.messages.filter(m => !m.type.startsWith('MsgHeartbeat'))
     expect(description.filter(w => w.includes('«'))).toHaveLength(messagesInFlight.length)
   })
 
   it('updates only while playback is paused', async () => {
     const [before, after] = [atCue('leader-lost', 0), atCue('leader-lost', 1)]
-    const description = mount(SceneDescription, { props: { ...before, describeScene: describeEtcdScene, still: true } })
+    const description = mount(SceneDescription, { props: { ...before, renderer, still: true } })
     const html = description.html()
-    await description.setProps({ ...after, describeScene: describeEtcdScene, still: false })
+    await description.setProps({ ...after, renderer, still: false })
     expect(description.html()).toBe(html)
-    await description.setProps({ describeScene: describeEtcdScene, still: true })
-    expect(description.html()).toBe(
-      mount(SceneDescription, { props: { ...after, describeScene: describeEtcdScene, still: true } }).html(),
-    )
+    await description.setProps({ renderer, still: true })
+    expect(description.html()).toBe(mount(SceneDescription, { props: { ...after, renderer, still: true } }).html())
     expect(description.html()).not.toBe(html)
   })
 })

@@ -3,27 +3,20 @@
  * Describes the scene as tables and lists for screen readers. It updates only while paused, so the content does not
  * change mid-read.
  */
-import { computed, shallowRef, watch } from 'vue'
+import { computed } from 'vue'
 import { clockText } from '../../../sim/ui/numbers.ts'
-import type { SceneText } from '../../scene/renderer.ts'
+import type { Frame } from '../../../sim/ui/run.ts'
+import type { AnyRenderer } from '../../scene/renderer.ts'
 
 const props = defineProps<{
-  describeScene: (view: never) => SceneText
-  view: unknown
-  /** Instant of the frame, µs. */
-  at: number
+  renderer: Pick<AnyRenderer, 'describeScene'>
+  frame: Pick<Frame<unknown>, 'view' | 'at'>
   /** Whether playback is paused. */
   still: boolean
 }>()
 
-const describedFrame = shallowRef({ view: props.view, at: props.at })
-watch(
-  () => [props.view, props.still] as const,
-  ([view, still]) => {
-    if (still) describedFrame.value = { view, at: props.at }
-  },
-)
-const sceneText = computed(() => props.describeScene(describedFrame.value.view as never))
+const describedFrame = computed<typeof props.frame>(previous => (previous && !props.still ? previous : props.frame))
+const sceneText = computed(() => props.renderer.describeScene(describedFrame.value.view))
 const lists = computed(() => sceneText.value.lists.filter(({ items }) => items.length > 0))
 </script>
 

@@ -50,13 +50,7 @@ const renderer = computed(
 <template>
   <RunBox :error="error" :frame="frame" :digest="digest">
     <template v-if="frame && leftFrame && left && right && renderer">
-      <SceneDescription
-        v-if="live"
-        :describe-scene="left.describeScene"
-        :view="leftFrame.view"
-        :at="leftFrame.at"
-        :still="!run.playing.value"
-      />
+      <SceneDescription v-if="live" :renderer="left" :frame="leftFrame" :still="!run.playing.value" />
       <SlidePlayer v-bind="{ run, frame, renderer }" :share-renderer="right" :portrait="live && isPortrait">
         <template v-if="caption" #caption>
           <div class="captions">

@@ -26,7 +26,7 @@ const PhonePrompt = defineAsyncComponent(() => import('../../share/PhonePrompt.v
 const { $frontmatter, $renderContext } = useSlideContext()
 const still = $frontmatter.still === true
 const run = useRun()
-const { frame, error, caption, live, isViewed, step, digest } = run
+const { frame, error, live, step, digest } = run
 const panel = computed(() => {
   const { panel: panelId = 'none', panelAt } = $frontmatter
   return !panelAt || panelAt.includes(step.value) ? panelId : 'none'
@@ -54,16 +54,7 @@ const isPhonePromptDismissed = ref(false)
     <template v-if="frame && renderer">
       <PrintedOutcome v-if="printedChoice" :scenario-id="frame.scenario" :choice="printedChoice" :renderer="renderer" />
       <ChoiceOutcomes v-else-if="showsOutcomes" :scenario-id="frame.scenario" :renderer="renderer" />
-      <StillView
-        v-else-if="still"
-        :renderer="renderer"
-        :controller="run"
-        :frame="frame"
-        :caption="caption"
-        :cue="step"
-        :watched="isViewed"
-        :panel="panel"
-      />
+      <StillView v-else-if="still" :renderer="renderer" :controller="run" :frame="frame" :panel="panel" />
       <SlidePlayer v-else v-bind="{ run, frame, renderer, panel, reservesStrip }" :narrow="live && isPortrait">
         <template #more><LabLink :controller="run" /></template>
       </SlidePlayer>

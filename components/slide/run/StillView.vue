@@ -6,7 +6,7 @@
 import { computed } from 'vue'
 import { briefText } from '../../../sim/ui/numbers.ts'
 import type { Frame } from '../../../sim/ui/run.ts'
-import type { PlaybackController } from '../../player/playback/usePlaybackController.ts'
+import type { SlideRun } from '../../player/playback/slide-run.ts'
 import SceneDescription from '../../player/narration/SceneDescription.vue'
 import { isPortrait, replayLayout } from '../../../composables/replay-state.ts'
 import RunPrintLink from '../../share/RunPrintLink.vue'
@@ -16,19 +16,17 @@ import SlideCaption from '../../player/SlideCaption.vue'
 import type { AnyRenderer } from '../../scene/renderer.ts'
 import RunScene from '../../player/RunScene.vue'
 
-const { renderer, controller, frame, cue, panel } = defineProps<{
+const { renderer, controller, panel } = defineProps<{
   renderer: AnyRenderer
-  controller: PlaybackController<unknown>
+  controller: SlideRun<unknown>
   frame: Frame<unknown>
-  caption: string
-  cue: number
-  /** Whether the slide is being viewed, rather than previewed or printed. */
-  watched: boolean
   /** Id of a panel, shown under the drawing if it has a strip, else beside it; or `none`. */
   panel: string
 }>()
 
-const focus = computed(() => controller.focusAt(cue))
+const { caption, step, isViewed } = controller
+
+const focus = computed(() => controller.focusAt(step.value))
 const strip = computed(() => renderer.strips?.find(({ id }) => id === panel))
 const hasPanel = computed(() => panel !== 'none' && !strip.value)
 </script>
@@ -40,8 +38,8 @@ const hasPanel = computed(() => panel !== 'none' && !strip.value)
       :renderer="renderer"
       :frame="frame"
       :focus="focus"
-      :alive="watched"
-      :narrow="watched && isPortrait"
+      :alive="isViewed"
+      :narrow="isViewed && isPortrait"
     />
     <SidePanel
       v-if="hasPanel"
@@ -54,16 +52,16 @@ const hasPanel = computed(() => panel !== 'none' && !strip.value)
     />
   </div>
   <div class="run-caption">
-    <SlideCaption :text="caption" :cues="controller.captions.value" :announced="watched" />
-    <RunPrintLink class="still-print" :scenario-id="frame.scenario" :click="cue" />
+    <SlideCaption :text="caption" :cues="controller.captions.value" :announced="isViewed" />
+    <RunPrintLink :scenario-id="frame.scenario" :click="step" />
   </div>
-  <SceneDescription v-if="watched" :describe-scene="renderer.describeScene" :view="frame.view" :at="frame.at" still />
+  <SceneDescription v-if="isViewed" :renderer="renderer" :frame="frame" still />
   <div v-if="strip" class="still-foot">
     <component :is="strip.component" v-bind="strip.propsOf({ frame, controller, interactive: false })" />
   </div>
-  <div v-if="watched && !replayLayout" class="still-where">
+  <div v-if="isViewed && !replayLayout" class="still-where">
     <span class="clock">{{ briefText(frame.at) }}</span>
-    <StoryLink :scenario="frame.scenario" :at="frame.at" :cue="cue" />
+    <StoryLink :scenario="frame.scenario" :at="frame.at" :cue="step" />
   </div>
 </template>
 
@@ -86,10 +84,6 @@ const hasPanel = computed(() => panel !== 'none' && !strip.value)
   flex: none;
   width: 256px;
   min-height: 0;
-}
-.still-print {
-  width: 230px;
-  margin-left: auto;
 }
 .still-foot {
   display: flex;
