@@ -4,7 +4,7 @@
  * link scrolls out of view, or after enough time to read it.
  */
 import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef } from 'vue'
-import { useEventListener } from '@vueuse/core'
+import { useEventListener, useTimeoutFn } from '@vueuse/core'
 import { textOf } from '../../core/article/markup.ts'
 import { withDeckLinks } from './deck-links.ts'
 import { article, terms } from './reading.ts'
@@ -24,7 +24,9 @@ const term = computed(() => termsById.get(openTermId.value))
 const position = ref({ left: '0px', top: '0px' })
 let activeLink: HTMLElement | null = null
 let wasOpenedByKeyboard = false
-let closeTimer: ReturnType<typeof setTimeout> | undefined
+
+const readingMs = () => MIN_OPEN_MS + textOf(term.value!.definition).split(/\s+/).length * MS_PER_WORD
+const closeTimer = useTimeoutFn(closeUnlessInUse, readingMs, { immediate: false })
 
 /**
  * Opens the definition at a link, or closes it if it is already open there.
@@ -43,12 +45,12 @@ async function toggle(link: HTMLElement, fromKeyboard: boolean): Promise<boolean
   link.setAttribute('aria-expanded', 'true')
   await nextTick()
   positionCard()
-  scheduleClose()
+  if (term.value) closeTimer.start()
   return true
 }
 
 function close(): void {
-  clearTimeout(closeTimer)
+  closeTimer.stop()
   activeLink?.removeAttribute('aria-expanded')
   activeLink = null
   openTermId.value = ''
@@ -68,22 +70,14 @@ function positionCard(): void {
   }
 }
 
-function scheduleClose(): void {
-  clearTimeout(closeTimer)
-  if (!term.value) return
-  const wordCount = textOf(term.value.definition).split(/\s+/).length
-  closeTimer = setTimeout(
-    () => {
-      // On a touch screen, :hover remains after a tap.
-      const isInUse =
-        card.value?.matches(':focus-within') ||
-        (wasOpenedByKeyboard && activeLink === document.activeElement) ||
-        (matchMedia('(hover: hover)').matches && [card.value, activeLink].some(element => element?.matches(':hover')))
-      if (isInUse) scheduleClose()
-      else close()
-    },
-    MIN_OPEN_MS + wordCount * MS_PER_WORD,
-  )
+function closeUnlessInUse(): void {
+  // On a touch screen, :hover remains after a tap.
+  const isInUse =
+    card.value?.matches(':focus-within') ||
+    (wasOpenedByKeyboard && activeLink === document.activeElement) ||
+    (matchMedia('(hover: hover)').matches && [card.value, activeLink].some(element => element?.matches(':hover')))
+  if (isInUse) closeTimer.start()
+  else close()
 }
 
 useEventListener(() => (term.value ? window : null), ['scroll', 'resize'], positionCard, { passive: true })

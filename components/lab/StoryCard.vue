@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Gallery card linking to a scenario. Its thumbnail is computed when the card nears the viewport. */
-import { ref, shallowRef, useTemplateRef } from 'vue'
-import { useIntersectionObserver } from '@vueuse/core'
+import { shallowRef, useTemplateRef } from 'vue'
+import { useElementVisibility, whenever } from '@vueuse/core'
 import { startOf } from '../player/playback/runs.ts'
 import { labHref } from '../share/sharing.ts'
 import { captionsOf } from '../player/playback/story.ts'
@@ -11,25 +11,11 @@ import { loadThumbnail, type Thumbnail } from './thumbnail.ts'
 
 const { scenario } = defineProps<{ scenario: Scenario }>()
 const href = labHref(startOf(scenario))
-const card = useTemplateRef('card')
-const isNearViewport = ref(false)
+const isNearViewport = useElementVisibility(useTemplateRef('card'), { rootMargin: '200px 0px' })
 const thumbnail = shallowRef<Thumbnail | null>(null)
 
-useIntersectionObserver(
-  card,
-  entries => {
-    isNearViewport.value = entries.at(-1)?.isIntersecting ?? false
-    // On failure the card keeps its text. The error is reported when the scenario is opened.
-    if (isNearViewport.value && !thumbnail.value)
-      loadThumbnail(scenario).then(
-        loaded => {
-          thumbnail.value = loaded
-        },
-        () => {},
-      )
-  },
-  { rootMargin: '200px 0px' },
-)
+// On failure the card keeps its text. The error is reported when the scenario is opened.
+whenever(isNearViewport, async () => (thumbnail.value = await loadThumbnail(scenario).catch(() => null)))
 </script>
 
 <template>

@@ -1,5 +1,5 @@
-import { ref, toValue } from 'vue'
-import { useIntersectionObserver, usePreferredReducedMotion, type MaybeComputedElementRef } from '@vueuse/core'
+import { toValue } from 'vue'
+import { useElementVisibility, usePreferredReducedMotion, type MaybeComputedElementRef } from '@vueuse/core'
 import { provideFlowClock } from '../scene/kit/flow-clock.ts'
 import { areFlowsStopped } from './flows-option.ts'
 
@@ -7,11 +7,7 @@ import { areFlowsStopped } from './flows-option.ts'
 export function useSteadyFlows(isAlive: () => boolean, scene: MaybeComputedElementRef): void {
   const motion = usePreferredReducedMotion()
   const mayMove = () => isAlive() && !areFlowsStopped.value && motion.value !== 'reduce'
-  const isInView = ref(false)
   // An observer costs time on every frame of a scroll, so a still scene has none.
-  useIntersectionObserver(
-    () => (mayMove() ? toValue(scene) : null),
-    entries => (isInView.value = entries.at(-1)!.isIntersecting),
-  )
+  const isInView = useElementVisibility(() => (mayMove() ? toValue(scene) : null))
   provideFlowClock(() => mayMove() && isInView.value)
 }

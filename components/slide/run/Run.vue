@@ -3,7 +3,8 @@
  * `<Run />` shows the slide's `scenario:`, or two scenarios side by side with `beside:`.
  * The simulator is loaded when the slide is shown or about to be, so that it stays out of the first slide's download.
  */
-import { computed, onUnmounted, shallowRef, watch, type Component } from 'vue'
+import { computed, shallowRef, type Component } from 'vue'
+import { useTimeoutFn, whenever } from '@vueuse/core'
 import { replayLayout } from '../../../composables/replay-state.ts'
 import { PRELOAD_DELAY_MS, useNav, useSlideContext, useIsDisplayed } from '../../../composables/slidev.ts'
 import RunBox from '../../player/RunBox.vue'
@@ -34,18 +35,10 @@ function load(): void {
   )
 }
 
-watch(
-  isDisplayed,
-  displayed => {
-    if (displayed) load()
-  },
-  { immediate: true },
-)
+whenever(isDisplayed, load, { immediate: true })
 // Slidev also mounts the slides before and after the current one. A visitor loads only the next one's run.
-if (!replayLayout.value) {
-  const preloadTimer = setTimeout(load, Math.max(0, PRELOAD_DELAY_MS - performance.now()))
-  onUnmounted(() => clearTimeout(preloadTimer))
-} else if ($page.value > currentSlideNo.value) load()
+if (!replayLayout.value) useTimeoutFn(load, Math.max(0, PRELOAD_DELAY_MS - performance.now()))
+else if ($page.value > currentSlideNo.value) load()
 </script>
 
 <template>
