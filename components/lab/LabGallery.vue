@@ -88,10 +88,6 @@ input {
 input::placeholder {
   color: var(--ink-quiet);
 }
-input:focus-visible {
-  outline: 3px solid var(--accent);
-  outline-offset: 1px;
-}
 output:empty {
   display: none;
 }

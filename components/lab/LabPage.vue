@@ -71,7 +71,6 @@ useEventListener(window, 'hashchange', async () => {
 }
 .lab.lab-page h1 {
   outline: none;
-  font-size: 24px;
 }
 .lab-page > .site-links {
   grid-area: 1 / -2;

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * One button for each choice of a scenario. Sizes follow the font size of the parent. The slot takes further buttons,
- * such as a reset.
- */
+/** One button for each choice of a scenario. Sizes follow the font size of the parent. */
 defineProps<{
   choices: readonly { readonly name: string; readonly label: string }[]
   /** Name of the choice being shown; '' for none. */
@@ -34,8 +31,9 @@ const emit = defineEmits<{ choose: [name: string] }>()
 <style scoped>
 .choice-bar {
   display: flex;
-  flex-wrap: wrap;
-  gap: 0.5em;
+  flex-wrap: var(--choice-wrap, wrap);
+  justify-content: center;
+  gap: var(--choice-row-gap, 0.5em) 0.5em;
 }
 button {
   flex: 1 1 auto;

@@ -4,24 +4,13 @@ import { wantsFlows } from './flows-option.ts'
 </script>
 
 <template>
-  <label class="flows-option"><input v-model="wantsFlows" type="checkbox" />Animer le trafic</label>
+  <label class="flows-option check-option"><input v-model="wantsFlows" type="checkbox" />Animer le trafic</label>
 </template>
 
+<style scoped src="./check-option.css"></style>
 <style scoped>
-.flows-option {
-  display: flex;
-  align-items: center;
-  gap: 10px;
-  min-height: 44px;
-  cursor: pointer;
-}
-input {
-  flex: none;
-  width: 24px;
-  height: 24px;
-}
 @media print, (prefers-reduced-motion: reduce) {
-  .flows-option {
+  label.flows-option {
     display: none;
   }
 }

@@ -80,11 +80,6 @@ useEventListener('keydown', event => {
   padding: 0 0.35em;
   text-align: start;
 }
-.slide-choices :deep(.choice-bar) {
-  flex-wrap: var(--choice-wrap, wrap);
-  justify-content: center;
-  row-gap: var(--choice-row-gap, 0.5em);
-}
 .withheld {
   visibility: hidden;
 }

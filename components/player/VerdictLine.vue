@@ -54,7 +54,7 @@ const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
   gap: 12px;
   min-height: 44px;
   padding: 5px 14px;
-  border: 2px solid;
+  border: 2px solid var(--tone);
   border-radius: 10px;
   font-size: 21px;
   line-height: 1.2;
@@ -66,6 +66,7 @@ const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
   width: 26px;
   height: 26px;
   border-radius: 50%;
+  background: var(--tone);
   color: var(--surface);
   font-size: 18px;
   line-height: 26px;
@@ -91,25 +92,16 @@ const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
   text-align: center;
 }
 .good {
-  border-color: var(--good);
+  --tone: var(--good);
   background: var(--good-tint);
 }
-.good .sign {
-  background: var(--good);
-}
 .waiting {
-  border-color: var(--warning);
+  --tone: var(--warning);
   background: var(--warning-tint);
 }
-.waiting .sign {
-  background: var(--warning);
-}
 .bad {
-  border-color: var(--bad-text);
+  --tone: var(--bad-text);
   background: var(--bad-tint);
-}
-.bad .sign {
-  background: var(--bad-text);
 }
 @media (--narrow) {
   .verdict-line:not(.mobile) {

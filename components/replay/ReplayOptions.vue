@@ -9,26 +9,19 @@ const preferences = usePreferences()
 
 <template>
   <div v-if="hasShortVersion || canReadAloud">
-    <label v-if="hasShortVersion">
+    <label v-if="hasShortVersion" class="check-option">
       <input v-model="preferences.isShort" type="checkbox" />Version courte, en
       {{ durations.talkMinutes[0] }}&nbsp;minutes
     </label>
-    <label v-if="canReadAloud"><input v-model="preferences.readsAloud" type="checkbox" />Lire à voix haute</label>
+    <label v-if="canReadAloud" class="check-option">
+      <input v-model="preferences.readsAloud" type="checkbox" />Lire à voix haute
+    </label>
   </div>
 </template>
 
+<style scoped src="../player/check-option.css"></style>
 <style scoped>
 label {
-  display: flex;
-  align-items: center;
-  gap: 10px;
-  min-height: 44px;
   font-weight: 600;
-  cursor: pointer;
-}
-input {
-  flex: none;
-  width: 24px;
-  height: 24px;
 }
 </style>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 /** Progress bar and cancel button shown while a long simulation is recomputed. */
+import OutlinedButton from '../scene/panels/OutlinedButton.vue'
+
 defineProps<{ progress: number }>()
 const emit = defineEmits<{ cancel: [] }>()
 </script>
@@ -7,7 +9,7 @@ const emit = defineEmits<{ cancel: [] }>()
 <template>
   <span class="recording-progress">
     <progress max="1" :value="progress" aria-label="Avancement" />
-    <button type="button" @pointerdown.prevent @click="emit('cancel')">Annuler</button>
+    <OutlinedButton @click="emit('cancel')">Annuler</OutlinedButton>
   </span>
 </template>
 
@@ -20,14 +22,6 @@ const emit = defineEmits<{ cancel: [] }>()
 button {
   min-height: 32px;
   padding: 0 12px;
-  border: 2px solid var(--ink);
-  border-radius: 8px;
-  background: var(--surface);
   font-size: 16px;
-}
-button:hover,
-button:focus-visible {
-  background: var(--accent-tint);
-  outline: 2px solid var(--accent);
 }
 </style>

@@ -51,9 +51,6 @@ function clearAll(): void {
 
 <style scoped>
 .buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 8px;
   align-items: center;
   margin: 8px 0 0;
 }

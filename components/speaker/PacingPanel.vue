@@ -200,10 +200,4 @@ th {
   text-align: left;
   text-overflow: ellipsis;
 }
-
-.buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 8px;
-}
 </style>

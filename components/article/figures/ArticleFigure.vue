@@ -10,6 +10,7 @@ import FigureSteps from './FigureSteps.vue'
 import RunFigure from './RunFigure.vue'
 import { useSteps } from './useSteps.ts'
 import { useIsNearViewport, useIsUpright, useScrolling } from '../viewport.ts'
+import './figure.css'
 
 const { frame, section } = defineProps<{ frame: FrameBlock; section: Section; storageKey: string }>()
 
@@ -61,23 +62,11 @@ const click = frame.lastClick ? useSteps(still, keyClick, wasNearViewport) : ref
 .lire-frame {
   break-inside: avoid;
 }
-/* Sizes are in pixels of the slide. Without containment, Chromium shrinks every page to fit a slide's hidden overflow. */
 .still {
-  --width: 920;
-  --height: 429;
   --scale: calc(var(--shown-width, var(--screen-width, 0)) / var(--width));
-
-  aspect-ratio: var(--width) / var(--height);
-  contain: strict;
 }
-.crop-drawing {
-  --height: 434;
-}
-.crop-slide {
-  --width: 980;
-  --height: 552;
-
-  outline: 1px solid var(--edge);
+.crop-run {
+  --height: 429;
 }
 figcaption {
   color: var(--ink-quiet);

@@ -41,7 +41,7 @@ const scale = computed(() => (upright && height.value > maxHeight ? maxHeight / 
 </template>
 
 <style>
-/* `ArticleFigure.vue` sets the sizes. */
+/* `figure.css` sets the sizes. */
 .still .scaled {
   --slidev-slide-container-scale: var(--scale);
 

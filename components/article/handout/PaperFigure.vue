@@ -28,7 +28,7 @@ const ownCaptions = reactive<Record<number, string>>({})
 
 <!-- eslint-disable vue/no-v-html -- the deck's own text, rendered when it is built -->
 <template>
-  <div class="paper-figure" :data-slidev-no="section.no">
+  <div class="paper-figure measured-for-print" :data-slidev-no="section.no">
     <div
       v-for="(row, i) in rows"
       :key="i"
@@ -122,13 +122,5 @@ figcaption strong {
 }
 .single .replay-code {
   right: 28mm;
-}
-/* Laid out but unseen, because a drawing measures itself. */
-@media screen {
-  .paper-figure {
-    height: 0;
-    overflow: hidden;
-    visibility: hidden;
-  }
 }
 </style>

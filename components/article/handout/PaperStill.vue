@@ -59,20 +59,10 @@ onMounted(() => document.fonts.ready.then(measure))
 .paper-still {
   overflow: hidden;
 }
-/* Sizes are in pixels of the slide. Without containment, Chromium shrinks every page to fit a slide's hidden overflow. */
 .still {
-  --width: 920;
-  --height: 434;
   --scale: calc(126 / 25.4 * 96 / var(--width));
-
-  aspect-ratio: var(--width) / var(--height);
-  contain: strict;
 }
 .crop-slide {
-  --width: 980;
-  --height: 552;
-
-  outline: 1px solid var(--edge);
   outline-offset: -1px;
 }
 .crop-drawing :deep(.caption) {

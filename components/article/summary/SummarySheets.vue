@@ -46,7 +46,7 @@ onMounted(async () => {
 
 <!-- eslint-disable vue/no-v-html -- the project's own Markdown, rendered when the deck is built -->
 <template>
-  <div class="summary-sheets">
+  <div class="summary-sheets measured-for-print">
     <section
       v-for="({ page, no, format, label, id, titleHtml }, i) in sheets"
       :id="isOnPaper ? id : undefined"
@@ -88,14 +88,6 @@ onMounted(async () => {
 </template>
 
 <style scoped>
-/* Laid out but unseen, to warn when one overflows. */
-@media screen {
-  .summary-sheets {
-    height: 0;
-    overflow: hidden;
-    visibility: hidden;
-  }
-}
 .summary-sheet {
   page: sheet;
   /* Breaks lines as the export does. Font hinting rounds each letter's width, which adds lines. */

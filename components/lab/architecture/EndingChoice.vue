@@ -68,7 +68,6 @@ a {
 }
 .ending.lab-buttons {
   flex-wrap: nowrap;
-  align-items: center;
   margin-block: 0 4px;
 }
 .ending.lab-buttons > button {

@@ -78,6 +78,5 @@ onUnmounted(cancelTimer)
   top: 0;
   left: 0;
   margin: 0;
-  white-space: nowrap;
 }
 </style>
