@@ -1,7 +1,7 @@
 /**
  * Fuzzing support shared by all worlds. The invariant checker is passed in, because worlds may not import sim/check.
  */
-import type { Engine, WorldWithInvariants } from './world.ts'
+import { createEngine, type Engine, type World, type WorldWithInvariants } from './world.ts'
 import { SECOND, type Micros } from './time.ts'
 
 export interface FuzzFailure {
@@ -32,6 +32,22 @@ export function playChecked<A extends { readonly type: string }>(
     if (world.act(state, kernel, action) === null) onApplied?.(action)
   }
   return runAndCheck(engine, until)
+}
+
+/**
+ * A world's `fuzz` function: it plays a case, and returns the first failure, or null.
+ *
+ * @param repairAndCheck ends the faults, and checks that the world recovers. `until` is the case's duration.
+ */
+export function createFuzz<Description, State, Action extends { readonly type: string }, View>(
+  world: World<Description, State, Action, View>,
+  repairAndCheck: (engine: Engine<State>, runAndCheck: CheckedRunner, until: Micros) => FuzzFailure | null,
+) {
+  return (seed: number, fuzzCase: FuzzCaseOf<Description, Action>, runAndCheck: CheckedRunner): FuzzFailure | null => {
+    const { description, actions, until } = fuzzCase
+    const engine = createEngine(world, description, { seed })
+    return playChecked(engine, actions, until, runAndCheck) ?? repairAndCheck(engine, runAndCheck, until)
+  }
 }
 
 export interface FuzzFinding extends Omit<FuzzFailure, 'at'> {

@@ -2,30 +2,22 @@
  * Runs a fuzz case, checking the invariants after every event. Then repairs all faults and checks liveness: the cluster
  * must elect a master, allocate and balance shards and acknowledge a write.
  */
-import { playChecked, type CheckedRunner, type FuzzFailure } from '../../kernel/fuzz.ts'
-import { createEngine, type Engine } from '../../kernel/world.ts'
-import { act } from './actions.ts'
+import { createFuzz, type CheckedRunner, type FuzzFailure } from '../../kernel/fuzz.ts'
+import type { Engine } from '../../kernel/world.ts'
 import { candidateNodesFor } from './deciders.ts'
 import { CopyStatus, Mode, Outcome, type ClusterState, type ElasticState } from './state.ts'
-import type { FuzzCase } from './fuzz-case.ts'
 import { newestCommittedState } from './view.ts'
 import { elasticsearch } from './world.ts'
 
 export { generateFuzzCase } from './fuzz-case.ts'
 
+const { act } = elasticsearch
+
 /** Covers fault detection, elections, lag timeouts, allocation delays and recoveries in sequence, µs. */
 const RECOVERY_TIMEOUT = 400_000_000
 const POLL_INTERVAL = 5_000_000
 
-/** Returns the first violation, or null. `runWithChecks` advances the simulation and checks the invariants. */
-export function fuzz(
-  seed: number,
-  { description, actions, until }: FuzzCase,
-  runWithChecks: CheckedRunner,
-): FuzzFailure | null {
-  const engine = createEngine(elasticsearch, description, { seed }) as Engine<ElasticState>
-  return playChecked(engine, actions, until, runWithChecks) ?? checkLiveness(engine, runWithChecks)
-}
+export const fuzz = createFuzz(elasticsearch, checkLiveness)
 
 function checkLiveness(engine: Engine<ElasticState>, runWithChecks: CheckedRunner): FuzzFailure | null {
   const { state, kernel } = engine

@@ -3,8 +3,8 @@
  * all faults are repaired, and writes must succeed again. Times are in µs.
  */
 import { SECOND } from '../../kernel/time.ts'
-import { playChecked, type CheckedRunner, type FuzzFailure, type FuzzCaseOf } from '../../kernel/fuzz.ts'
-import { createEngine, runUntil, type Engine } from '../../kernel/world.ts'
+import { createFuzz, type CheckedRunner, type FuzzFailure, type FuzzCaseOf } from '../../kernel/fuzz.ts'
+import { runUntil, type Engine } from '../../kernel/world.ts'
 import { createRandomChoices, type RandomChoices } from '../../kernel/random-choices.ts'
 import type { FleetAction } from './actions.ts'
 import { FAILOVERS, type FleetDescription } from './description.ts'
@@ -98,15 +98,7 @@ function randomAction({ clusters }: FleetDescription, { below: randomBelow, pick
   }
 }
 
-/** Returns the first violation, or null. `watch` runs the engine while checking the invariants. */
-export function fuzz(
-  seed: number,
-  { description, actions, until }: FuzzCase,
-  watch: CheckedRunner,
-): FuzzFailure | null {
-  const engine = createEngine(fleet, description, { seed })
-  return playChecked(engine, actions, until, watch) ?? checkLiveness(engine, watch)
-}
+export const fuzz = createFuzz(fleet, checkLiveness)
 
 /**
  * Repairs all faults, then expects a single primary, quorum everywhere, the latest policy, one epoch on all nodes

@@ -3,15 +3,13 @@
  * checks liveness: partitions get a leader and a full ISR, writes succeed, consumers catch up and logs match.
  */
 import { setLink } from '../../kernel/network.ts'
-import { playChecked, type CheckedRunner, type FuzzFailure } from '../../kernel/fuzz.ts'
-import { createEngine, type Engine } from '../../kernel/world.ts'
+import { createFuzz, type CheckedRunner, type FuzzFailure } from '../../kernel/fuzz.ts'
+import type { Engine } from '../../kernel/world.ts'
 import { majorityOf } from '../../raft/index.ts'
-import { act } from './actions.ts'
 import { isStopped } from './connection.ts'
 import { minIsrOf, type Partition } from './image.ts'
 import { leaderOf } from './losses.ts'
 import { ACKS_ALL, Outcome, type KafkaState } from './state.ts'
-import type { FuzzCase } from './fuzz-case.ts'
 import { kafka } from './world.ts'
 import { newestImage } from './metadata.ts'
 
@@ -23,21 +21,15 @@ const LIVENESS_CHECK_INTERVAL = 500_000
 /** In records. Producers keep writing, so consumers may stay slightly behind. */
 const MAX_CONSUMER_LAG = 5
 
-/** Returns the first violation, or null. `watch` advances the simulation to a time while checking the invariants. */
-export function fuzz(
-  seed: number,
-  { description, actions, until }: FuzzCase,
-  watch: CheckedRunner,
-): FuzzFailure | null {
-  const engine: Engine<KafkaState> = createEngine(kafka, description, { seed })
+export const fuzz = createFuzz(kafka, checkLiveness)
+
+function checkLiveness(engine: Engine<KafkaState>, watch: CheckedRunner): FuzzFailure | null {
   const { state, kernel } = engine
-  const failure = playChecked(engine, actions, until, watch)
-  if (failure) return failure
   repairAll(engine)
   const repairedAt = kernel.now
   for (;;) {
     // As systemd would, for a broker that exits because it could not register in time.
-    for (const { name } of state.brokers) act(state, kernel, { type: 'restart', machine: name })
+    for (const { name } of state.brokers) kafka.act(state, kernel, { type: 'restart', machine: name })
     const problem = findLivenessProblem(engine, repairedAt)
     if (problem === null) return null
     if (kernel.now - repairedAt > RECOVERY_TIMEOUT) return { at: kernel.now, property: 'progress', sentence: problem }
@@ -53,15 +45,15 @@ function repairAll({ state, kernel }: Engine<KafkaState>): void {
   for (const [i, from] of sites.entries()) {
     // Includes the link within the site, which a fuzz case can also cut or delay.
     for (const to of sites.slice(i)) {
-      act(state, kernel, { type: 'heal', from, to })
-      act(state, kernel, { type: 'throttle', from, to })
-      act(state, kernel, { type: 'delay', from, to, latency: 2_500, loss: 0 })
+      kafka.act(state, kernel, { type: 'heal', from, to })
+      kafka.act(state, kernel, { type: 'throttle', from, to })
+      kafka.act(state, kernel, { type: 'delay', from, to, latency: 2_500, loss: 0 })
     }
   }
   for (const [i, { name }] of machines.entries()) {
-    for (const other of machines.slice(i + 1)) act(state, kernel, { type: 'heal', from: name, to: other.name })
-    act(state, kernel, { type: 'resume', machine: name })
-    act(state, kernel, { type: 'restart', machine: name })
+    for (const other of machines.slice(i + 1)) kafka.act(state, kernel, { type: 'heal', from: name, to: other.name })
+    kafka.act(state, kernel, { type: 'resume', machine: name })
+    kafka.act(state, kernel, { type: 'restart', machine: name })
   }
   const { network } = state
   for (const a of network.sites.keys()) {

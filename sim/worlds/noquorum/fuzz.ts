@@ -2,8 +2,8 @@
  * Generates and runs fuzz cases with partitions, writes and reads. After all links are restored, the store must
  * converge on one primary and one value per key. Lost writes are expected, since this simulated store has no quorum.
  */
-import { playChecked, type CheckedRunner, type FuzzFailure, type FuzzCaseOf } from '../../kernel/fuzz.ts'
-import { createEngine, type Engine } from '../../kernel/world.ts'
+import { createFuzz, type CheckedRunner, type FuzzFailure, type FuzzCaseOf } from '../../kernel/fuzz.ts'
+import type { Engine } from '../../kernel/world.ts'
 import { createRandomChoices } from '../../kernel/random-choices.ts'
 import type { Action } from './actions.ts'
 import type { Description } from './description.ts'
@@ -46,18 +46,12 @@ export function generateFuzzCase(seed: number, duration: number): FuzzCase {
   return { description: { sites: sites.map(name => ({ name })), members, clients }, actions, until: duration }
 }
 
-/** Returns the first violation, or null. `watch` runs the engine while checking the invariants. */
-export function fuzz(
-  seed: number,
-  { description, actions, until }: FuzzCase,
-  watch: CheckedRunner,
-): FuzzFailure | null {
-  const engine = createEngine(noquorum, description, { seed })
+export const fuzz = createFuzz(noquorum, healAndCheck)
+
+function healAndCheck(engine: Engine<State>, watch: CheckedRunner): FuzzFailure | null {
   const { state, kernel } = engine
-  const failure = playChecked(engine, actions, until, watch)
-  if (failure) return failure
-  for (const { name: from } of description.sites)
-    for (const { name: to } of description.sites) noquorum.act(state, kernel, { type: 'heal', from, to })
+  for (const from of state.network.sites)
+    for (const to of state.network.sites) noquorum.act(state, kernel, { type: 'heal', from, to })
   return watch(engine, kernel.now + RECOVERY_TIMEOUT) ?? checkConvergence(engine)
 }
 

@@ -1,11 +1,10 @@
 /** Runs a fuzz case, checking every invariant after every event, then repairs everything and checks recovery. */
-import { playChecked, type CheckedRunner, type FuzzFailure } from '../../../kernel/fuzz.ts'
-import { createEngine, type Engine } from '../../../kernel/world.ts'
+import { createFuzz, type CheckedRunner, type FuzzFailure } from '../../../kernel/fuzz.ts'
+import type { Engine } from '../../../kernel/world.ts'
 import { PendingReason, type Pod } from '../kubernetes/api-objects.ts'
 import { volumeOf } from '../kubernetes/volumes.ts'
 import { controlPlanesWithQuorum } from '../reachability.ts'
 import { VmPhase, type PlatformState } from '../state.ts'
-import type { FuzzCase } from './fuzz-case.ts'
 import { platform } from '../world.ts'
 import type { PlatformAction } from '../actions.ts'
 
@@ -14,15 +13,9 @@ export { generateFuzzCase } from './fuzz-case.ts'
 /** Covers the grace period, tolerations, forced detach and boots with a margin, µs. */
 const RECOVERY_TIME = 1_200_000_000
 
-/** Returns the first failure, or null. */
-export function fuzz(
-  seed: number,
-  { description, actions, until }: FuzzCase,
-  advanceAndCheck: CheckedRunner,
-): FuzzFailure | null {
-  const engine = createEngine(platform, description, { seed })
-  const failure = playChecked(engine, actions, until, advanceAndCheck)
-  if (failure) return failure
+export const fuzz = createFuzz(platform, repairAndCheck)
+
+function repairAndCheck(engine: Engine<PlatformState>, advanceAndCheck: CheckedRunner, until: number) {
   for (const action of repairsOf(engine.state)) platform.act(engine.state, engine.kernel, action)
   const recoveryFailure = advanceAndCheck(engine, until + RECOVERY_TIME / 2)
   if (recoveryFailure) return recoveryFailure
