@@ -34,20 +34,21 @@ const ACTIONS = defineActions<Lamp>()({
     apply: () => null,
   },
 })
-const { actionSchemas, validateAction, classifyAction, asRepair, applyAction } = createActionMethods(ACTIONS)
+const { actionSchemas, actionMethods } = createActionMethods(ACTIONS)
+const { validateAction, classifyAction, asRepair, act } = actionMethods
 
 const newLamp = (): Lamp => ({ normalLevel: 5, level: 5 })
 const kernel = {} as Kernel
 
 it('applies the action that the type names, and passes on its refusal', () => {
   const lamp = newLamp()
-  expect(applyAction(lamp, kernel, { type: 'dim', level: 2 })).toBeNull()
+  expect(act(lamp, kernel, { type: 'dim', level: 2 })).toBeNull()
   expect(lamp.level).toBe(2)
-  expect(applyAction(lamp, kernel, { type: 'dim', level: 2 })).toEqual(refuse('same-level', '2'))
+  expect(act(lamp, kernel, { type: 'dim', level: 2 })).toEqual(refuse('same-level', '2'))
 })
 
 it.each(['smash', 'toString'])('refuses the unknown type %s', type => {
-  expect(applyAction(newLamp(), kernel, { type } as never)).toEqual(refuse('unknown-action', type))
+  expect(act(newLamp(), kernel, { type } as never)).toEqual(refuse('unknown-action', type))
   expect(validateAction({ type })).toContain('type')
 })
 
@@ -74,7 +75,7 @@ it('names the subject of an action by its declared fields, in any order', () => 
   const link = { fields: { from: v.string(), to: v.string(), note: v.string() }, description: '', apply: () => null }
   const wires = createActionMethods(defineActions<Lamp>()({ cut: { ...link, subject: ['from', 'to'], kind: 'fault' } }))
   const subjectOf = (from: string, to: string, note: string) =>
-    wires.classifyAction(newLamp(), { type: 'cut', from, to, note }).subject
+    wires.actionMethods.classifyAction(newLamp(), { type: 'cut', from, to, note }).subject
   expect(subjectOf('a', 'b', 'one')).toBe(subjectOf('b', 'a', 'other'))
   expect(subjectOf('a', 'b', 'one')).not.toBe(subjectOf('a', 'c', 'one'))
 })

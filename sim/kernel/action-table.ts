@@ -62,7 +62,7 @@ const TYPE_SCHEMA = v.looseObject({ type: text(MAX_TYPE_LENGTH) }, 'doit être u
 
 const WORDS_BY_KIND: Partial<Record<ActionKind, readonly string[]>> = { fault: FAILURE, repair: REPAIR }
 
-/** Builds the schemas of a table's actions, and the functions that validate, classify and apply them. */
+/** Builds the schemas of a table's actions, and the members of `World` that validate, classify and apply them. */
 export function createActionMethods<State, Table extends AnyTable<State>>(table: Table & AnyTable<State, keyof Table>) {
   type Action = ActionOf<Table> & { readonly type: string }
   const actionSchemas: ActionSchemas = Object.fromEntries(
@@ -97,13 +97,13 @@ export function createActionMethods<State, Table extends AnyTable<State>>(table:
     return typeof traits === 'function' ? traits(action as never, state) : traits
   }
 
-  function applyAction(state: State, kernel: Kernel, action: Action): Refusal | null {
+  function act(state: State, kernel: Kernel, action: Action): Refusal | null {
     return Object.hasOwn(table, action.type)
       ? table[action.type].apply(state, kernel, action as never)
       : refuse('unknown-action', action.type)
   }
 
-  return { actionSchemas, validateAction, classifyAction, asRepair, applyAction }
+  return { actionSchemas, actionMethods: { validateAction, classifyAction, asRepair, act } }
 }
 
 /** Prefers the actions that take the given fields: `stop` on a member is not `stop-client`. */

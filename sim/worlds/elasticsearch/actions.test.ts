@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { hashOf, checkpointOf } from '../../kernel/trace.ts'
 import { saveKeyframe } from '../../kernel/world.ts'
-import { act, type ElasticAction } from './actions.ts'
+import type { ElasticAction } from './actions.ts'
 import { runFor, applyAction, nodesOnSites, startCluster } from '../../../tests/support/sim/elasticsearch/helpers.ts'
 import { elasticsearch } from './world.ts'
 
@@ -50,7 +50,7 @@ it.each<[string, unknown]>([
   // The hash of the events recorded so far, and a copy of the whole simulation state.
   const snapshot = () => [hashOf(checkpointOf(kernel.trace)), saveKeyframe(engine)]
   const before = snapshot()
-  const refusal = act(state, kernel, action as ElasticAction)
+  const refusal = elasticsearch.act(state, kernel, action as ElasticAction)
   expect(refusal?.refused).toBe(reason)
   expect(snapshot()).toEqual(before)
   // 'Action impossible' is the fallback text for a refusal that has no explanation of its own.
@@ -60,5 +60,7 @@ it.each<[string, unknown]>([
 it('refuses a request to a node that the client cannot reach', () => {
   const engine = startDegradedCluster()
   applyAction(engine, { type: 'cut', from: 'A', to: 'C' })
-  expect(act(engine.state, engine.kernel, { type: 'index', client: 'k', node: 'c' })?.refused).toBe('out-of-reach')
+  expect(elasticsearch.act(engine.state, engine.kernel, { type: 'index', client: 'k', node: 'c' })?.refused).toBe(
+    'out-of-reach',
+  )
 })

@@ -38,13 +38,7 @@ const elasticActions = defineActions<ElasticState, 'crash'>()({
 const ACTIONS = { ...sharedActions, ...elasticActions }
 
 export type ElasticAction = ActionOf<typeof ACTIONS>
-export const {
-  actionSchemas,
-  validateAction,
-  classifyAction,
-  asRepair,
-  applyAction: act,
-} = createActionMethods(ACTIONS)
+export const { actionSchemas, actionMethods } = createActionMethods(ACTIONS)
 
 function topologyOf(state: ElasticState, kernel: Kernel): Topology {
   const { network, nodes } = state

@@ -1,7 +1,7 @@
 /** Tests the validation of Elasticsearch cluster descriptions and user actions. Error messages are in French. */
 import { describe, expect, it } from 'vitest'
 import { validateDescription, settingsOf, type ElasticDescription } from './description.ts'
-import { validateAction } from './actions.ts'
+import { elasticsearch } from './world.ts'
 import { nodesOnSites } from '../../../tests/support/sim/elasticsearch/helpers.ts'
 
 const valid = nodesOnSites(3, {
@@ -66,7 +66,7 @@ describe('an action', () => {
     [{ type: 'reboot' }, 'type'],
     [null, 'action'],
   ])('%j is valid (null) or gets an error that names: %s', (action, error) => {
-    if (error === null) expect(validateAction(action)).toBeNull()
-    else expect(validateAction(action)).toContain(error)
+    if (error === null) expect(elasticsearch.validateAction(action)).toBeNull()
+    else expect(elasticsearch.validateAction(action)).toContain(error)
   })
 })

@@ -4,15 +4,7 @@
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import type { Kernel, World } from '../../kernel/world.ts'
-import {
-  act,
-  actionSchemas,
-  classifyAction,
-  asRepair,
-  startNode,
-  validateAction,
-  type ElasticAction,
-} from './actions.ts'
+import { actionMethods, actionSchemas, startNode, type ElasticAction } from './actions.ts'
 import { build } from './build.ts'
 import {
   handleFollowerCheckTimeout,
@@ -86,12 +78,9 @@ export const elasticsearch: World<ElasticDescription, ElasticState, ElasticActio
   ...eventMethods,
   valueLabels: valueNamesOf,
   validateDescription,
-  validateAction,
+  ...actionMethods,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
-  act,
-  classifyAction,
-  asRepair,
   handle,
   deferWhilePaused: holdWhilePaused,
   view,

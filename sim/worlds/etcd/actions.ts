@@ -214,13 +214,14 @@ const etcdActions = defineActions<EtcdState>()({
 const ACTIONS = { ...sharedActions, ...guardedActions, ...etcdActions }
 
 export type EtcdAction = ActionOf<typeof ACTIONS>
-export const { actionSchemas, validateAction, classifyAction, asRepair, applyAction } = createActionMethods(ACTIONS)
+export const { actionSchemas, actionMethods } = createActionMethods(ACTIONS)
+export const { validateAction } = actionMethods
 
 export function act(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal | null {
   const hasStoppedJoin = stopPendingJoins(state, action)
-  const refusal = applyAction(state, kernel, action)
+  const refusal = actionMethods.act(state, kernel, action)
   if (refusal === null && action.type === 'heal') for (const end of [action.from, action.to]) unfence(state, end)
-  // `applyAction` refuses to stop a member that counts as down, but stopping its join was a success.
+  // The table refuses to stop a member that counts as down, but stopping its join was a success.
   return hasStoppedJoin ? null : refusal
 }
 

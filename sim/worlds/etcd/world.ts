@@ -1,13 +1,6 @@
 /** Entry point of the etcd simulation. */
 import type { Kernel, Refusal, World } from '../../kernel/world.ts'
-import {
-  act as applyEtcdAction,
-  actionSchemas,
-  classifyAction,
-  asRepair,
-  validateAction,
-  type EtcdAction,
-} from './actions.ts'
+import { act as applyEtcdAction, actionMethods, actionSchemas, type EtcdAction } from './actions.ts'
 import { updateAvailability } from './clients/availability.ts'
 import { asksOnlyForHelp } from './console/administration.ts'
 import { complete } from './console/console-completion.ts'
@@ -28,11 +21,9 @@ export const etcd: World<EtcdDescription, EtcdState, EtcdAction, EtcdView> = {
   ...embeddedEtcd,
   messageSentEvent: 'message-sent',
   validateDescription,
-  validateAction,
+  ...actionMethods,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   act,
-  classifyAction,
-  asRepair,
   deferWhilePaused: bufferWhilePaused,
   view,
   clickSlowMotionOf,

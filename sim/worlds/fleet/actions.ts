@@ -115,10 +115,10 @@ const ACTIONS = defineActions<FleetState>()({
 })
 
 export type FleetAction = ActionOf<typeof ACTIONS>
-export const { actionSchemas, validateAction, classifyAction, asRepair, applyAction } = createActionMethods(ACTIONS)
+export const { actionSchemas, actionMethods } = createActionMethods(ACTIONS)
 
 export function act(state: FleetState, kernel: Kernel, action: FleetAction): Refusal | null {
-  const refusal = applyAction(state, kernel, action)
+  const refusal = actionMethods.act(state, kernel, action)
   if (refusal === null) updateQuorum(state, kernel)
   return refusal
 }

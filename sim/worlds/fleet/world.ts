@@ -7,7 +7,7 @@ import { NOBODY } from '../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../kernel/random.ts'
 import type { Kernel, World } from '../../kernel/world.ts'
 import { DEFAULT_LINK, findLink, toLinkSettings } from '../../topology/description.ts'
-import { act, actionSchemas, classifyAction, asRepair, validateAction, type FleetAction } from './actions.ts'
+import { act, actionMethods, actionSchemas, type FleetAction } from './actions.ts'
 import { onPolicyUpdate, onPoll, pollAll } from './hub.ts'
 import {
   sendHeartbeats,
@@ -43,12 +43,10 @@ export const fleet: World<FleetDescription, FleetState, FleetAction, FleetView> 
   ...eventMethods,
   valueLabels: fieldValueNames,
   validateDescription,
-  validateAction,
+  ...actionMethods,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
   act,
-  classifyAction,
-  asRepair,
   handle,
   view,
   groups: GROUPS,

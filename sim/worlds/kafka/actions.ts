@@ -84,13 +84,7 @@ const ACTIONS = {
 }
 
 export type KafkaAction = ActionOf<typeof ACTIONS>
-export const {
-  actionSchemas,
-  validateAction,
-  classifyAction,
-  asRepair,
-  applyAction: act,
-} = createActionMethods(ACTIONS)
+export const { actionSchemas, actionMethods } = createActionMethods(ACTIONS)
 
 const machinesOf = (state: KafkaState): readonly Machine[] => [...state.controllers, ...state.brokers]
 

@@ -5,7 +5,6 @@
  */
 import { describe, expect, it } from 'vitest'
 import { runChecked, createMonitor } from '../../check/properties.ts'
-import { act } from './actions.ts'
 import type { KafkaSettings } from './description.ts'
 import {
   describeCluster,
@@ -153,7 +152,7 @@ describe('unclean.leader.election.enable', () => {
     runFor(engine, 5)
     expect(leaderOf(engine)).toBe('b2')
     const forced = startLeaderless()
-    expect(act(forced.state, forced.kernel, { type: 'elect-unclean', topic: 't' })).toBeNull()
+    expect(kafka.act(forced.state, forced.kernel, { type: 'elect-unclean', topic: 't' })).toBeNull()
     runFor(forced, 0.1)
     expect(leaderOf(forced)).toBe('b2')
   })

@@ -1,7 +1,7 @@
 /** Tests validation, placement, elections, log divergence, acks and broker sessions on small Kafka clusters. */
 import { describe, expect, it } from 'vitest'
 import { createRandom, streamOf } from '../../kernel/random.ts'
-import { act, type KafkaAction } from './actions.ts'
+import type { KafkaAction } from './actions.ts'
 import type { KafkaDescription } from './description.ts'
 import { RPC_CODES } from './enums.ts'
 import { GROUPS } from './events.ts'
@@ -85,13 +85,13 @@ describe('events and actions', () => {
     ]
     const before = structuredClone(engine.state)
     for (const action of invalidActions) {
-      const refusal = act(engine.state, engine.kernel, action)
+      const refusal = kafka.act(engine.state, engine.kernel, action)
       expect(refusal, JSON.stringify(action)).not.toBeNull()
       expect(kafka.explainRefusal(refusal!)).not.toContain('Action impossible')
     }
     expect(engine.state).toEqual(before)
     applyAction(engine, { type: 'burn-site', site: 'A' })
-    expect(act(engine.state, engine.kernel, { type: 'restart', machine: 'b1' })?.refused).toBe('destroyed')
+    expect(kafka.act(engine.state, engine.kernel, { type: 'restart', machine: 'b1' })?.refused).toBe('destroyed')
   })
 
   it('actions are validated against their schema', () => {

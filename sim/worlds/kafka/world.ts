@@ -1,7 +1,7 @@
 /** Entry point of the Kafka world: controllers, brokers, producers, consumers and mirrors of one or more clusters. */
 import { ProcessStatus } from '../../kernel/process.ts'
 import type { Kernel, World } from '../../kernel/world.ts'
-import { act, actionSchemas, classifyAction, asRepair, validateAction, type KafkaAction } from './actions.ts'
+import { actionMethods, actionSchemas, type KafkaAction } from './actions.ts'
 import { handleHeartbeatDue } from './broker.ts'
 import { handleAlterPartitionTimeout, handleIsrCheck } from './alter-partition.ts'
 import { build } from './build.ts'
@@ -48,12 +48,9 @@ export const kafka: World<KafkaDescription, KafkaState, KafkaAction, KafkaView> 
   ...eventMethods,
   valueLabels: fieldValueNames,
   validateDescription,
-  validateAction,
+  ...actionMethods,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
-  act,
-  classifyAction,
-  asRepair,
   handle,
   deferWhilePaused,
   view,

@@ -45,13 +45,7 @@ const ACTIONS = defineActions<State>()({
 })
 
 export type Action = ActionOf<typeof ACTIONS>
-export const {
-  actionSchemas,
-  validateAction,
-  classifyAction,
-  asRepair,
-  applyAction: act,
-} = createActionMethods(ACTIONS)
+export const { actionSchemas, actionMethods } = createActionMethods(ACTIONS)
 
 function changeLink({ network }: State, kernel: Kernel, from: string, to: string, shouldCut: boolean): Refusal | null {
   const [a, b] = [network.sites.indexOf(from), network.sites.indexOf(to)]

@@ -7,7 +7,7 @@ import { NOBODY } from '../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../kernel/random.ts'
 import { recordEvent, type Kernel, type World } from '../../kernel/world.ts'
 import { linkSettingsBetween } from '../../topology/description.ts'
-import { act, actionSchemas, classifyAction, asRepair, validateAction, type Action } from './actions.ts'
+import { actionMethods, actionSchemas, type Action } from './actions.ts'
 import { descriptionSchema, validateDescription, type Description } from './description.ts'
 import { Code, explainRefusal, modelLimits, GROUPS, MESSAGE_KINDS, eventMethods } from './events.ts'
 import { tick, randomizeTimeout, handleRequest, receive } from './member.ts'
@@ -27,12 +27,9 @@ export const noquorum: World<Description, State, Action, View> = {
   ...eventMethods,
   valueLabels: fieldValueNames,
   validateDescription,
-  validateAction,
+  ...actionMethods,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
-  act,
-  classifyAction,
-  asRepair,
   handle,
   view,
   groups: GROUPS,

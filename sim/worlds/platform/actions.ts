@@ -136,7 +136,7 @@ const infrastructureActions = defineActions<PlatformState>()({
 const ACTIONS = { ...infrastructureActions, ...kubernetesActions, ...partActions }
 
 export type PlatformAction = ActionOf<typeof ACTIONS>
-export const { actionSchemas, validateAction, classifyAction, asRepair, applyAction } = createActionMethods(ACTIONS)
+export const { actionSchemas, actionMethods } = createActionMethods(ACTIONS)
 
 function withVm(state: PlatformState, name: string, apply: (vm: Vm) => Refusal | null): Refusal | null {
   const vm = state.vms.find(candidate => candidate.name === name)

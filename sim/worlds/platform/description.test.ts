@@ -1,6 +1,6 @@
 /** Tests the validation of a simulated cluster's initial layout (its description) and of the actions applied to it. */
 import { describe, expect, it } from 'vitest'
-import { validateAction } from './actions.ts'
+import { platform } from './world.ts'
 import { validateDescription } from './description-schema.ts'
 import { threeSites } from '../../../tests/support/sim/platform/helpers.ts'
 
@@ -50,7 +50,7 @@ describe('validateAction', () => {
     [{ type: 'unplug' }, 'type'],
     [null, 'action'],
   ])('%j: %s', (action, error) => {
-    if (error === null) expect(validateAction(action)).toBeNull()
-    else expect(validateAction(action)).toContain(error)
+    if (error === null) expect(platform.validateAction(action)).toBeNull()
+    else expect(platform.validateAction(action)).toContain(error)
   })
 })

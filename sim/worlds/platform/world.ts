@@ -4,7 +4,7 @@
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import { recordEvent, type Kernel, type Refusal, type World } from '../../kernel/world.ts'
-import { actionSchemas, applyAction, classifyAction, asRepair, validateAction, type PlatformAction } from './actions.ts'
+import { actionMethods, actionSchemas, type PlatformAction } from './actions.ts'
 import { build } from './build.ts'
 import { runOperatorRound } from './database-operator.ts'
 import { handleBackup, handleReplicate } from './disk-copies.ts'
@@ -48,12 +48,10 @@ export const platform: World<PlatformDescription, PlatformState, PlatformAction,
   ...eventMethods,
   valueLabels: fieldValueNames,
   validateDescription,
-  validateAction,
+  ...actionMethods,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
   act,
-  classifyAction,
-  asRepair,
   handle,
   view,
   healthView,
@@ -92,7 +90,7 @@ function fieldValueNames(state: PlatformState, kind: string): readonly string[] 
 
 function act(state: PlatformState, kernel: Kernel, action: PlatformAction): Refusal | null {
   accumulateTraffic(state, kernel)
-  const refusal = applyAction(state, kernel, action)
+  const refusal = actionMethods.act(state, kernel, action)
   if (refusal === null) refreshAvailability(state, kernel)
   recordKubeEvents(state, kernel)
   return refusal
