@@ -7,6 +7,7 @@
  * `pinnedFromRow` pins them; row numbers, instants and the hash still cover the whole run. Read rows with `rowAt` or
  * `codeAt`.
  */
+import { countBelow } from './binary-search.ts'
 import { mix } from './random.ts'
 import type { Micros } from './time.ts'
 import { hashChunk } from './trace-hash.ts'
@@ -275,14 +276,8 @@ export function codeAt(trace: Trace, rowIndex: number): number {
 }
 
 export function firstRetainedRowAfter(trace: Trace, at: Micros): number {
-  let low = firstRetainedRow(trace)
-  let high = trace.count
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (locate(trace, middle).at <= at) low = middle + 1
-    else high = middle
-  }
-  return low
+  const first = firstRetainedRow(trace)
+  return first + countBelow(trace.count - first, i => locate(trace, first + i).at <= at)
 }
 
 interface RowLocation {

@@ -4,6 +4,7 @@
  * requests created or observed each revision, the latest time it can have been created, and which key-values it wrote.
  * The search uses these facts to discard candidate orders.
  */
+import { countBelow } from '../../../kernel/binary-search.ts'
 import { mayWrite, isSameKeyValue, type AnyRequest } from './history-model.ts'
 import type { KeyValue, StoreResponse, WatchEvent } from '../clients/request.ts'
 import { addToGroup } from '../lists.ts'
@@ -218,18 +219,6 @@ function findStaleResponse(
     )
   }
   return null
-}
-
-/** Binary search: the number of leading positions for which `isBelow` holds. */
-export function countBelow(length: number, isBelow: (index: number) => boolean): number {
-  let low = 0
-  let high = length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (isBelow(middle)) low = middle + 1
-    else high = middle
-  }
-  return low
 }
 
 /** Writes with an unknown outcome, sorted by send time. */

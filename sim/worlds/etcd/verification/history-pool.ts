@@ -5,7 +5,8 @@
  * Interchangeable writes (puts to one key, of values that nobody read) form one `WriteGroup`. The search only
  * counts how many of each group it has used, earliest first, instead of trying every permutation.
  */
-import { countBelow, unknownOutcomeWrites, type Evidence, type RecordedRequest } from './history-evidence.ts'
+import { countBelow } from '../../../kernel/binary-search.ts'
+import { unknownOutcomeWrites, type Evidence, type RecordedRequest } from './history-evidence.ts'
 import type { AnyRequest, StoreState } from './history-model.ts'
 import { addToGroup } from '../lists.ts'
 
