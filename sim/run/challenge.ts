@@ -139,10 +139,7 @@ function instantsToCheck(run: Run, from: Micros, to: Micros): Micros[] {
   recordTo(run, to)
   const instants = new Set<Micros>()
   for (let at = from - (from % CHECK_INTERVAL) + CHECK_INTERVAL; at <= to; at += CHECK_INTERVAL) instants.add(at)
-  for (const row of rowsAfter(run, from)) {
-    if (row.at > to) break
-    if (sentenceOf(run, row) !== null) instants.add(row.at)
-  }
+  for (const row of rowsAfter(run, from, to)) if (sentenceOf(run, row) !== null) instants.add(row.at)
   return [...instants].sort((a, b) => a - b)
 }
 

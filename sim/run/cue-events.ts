@@ -38,8 +38,7 @@ export function keyMomentsOf(
     .map(({ at, slowMotion }) => Math.max(from, at - (slowMotion.leadIn?.virtualDuration ?? 0)))
     .reduce((earliest, at) => Math.min(earliest, at), to)
   let firstTopEventAt = to
-  for (const { at, code, fields } of rowsAfter(run, from)) {
-    if (at > to) break
+  for (const { at, code, fields } of rowsAfter(run, from, to)) {
     const importance = world.importance(code, fields)
     if (importance === TOP_IMPORTANCE) firstTopEventAt = Math.min(firstTopEventAt, at)
     if (importance > 0 && narratedTimes.at(-1) !== at) narratedTimes.push(at)

@@ -16,10 +16,7 @@ export function eventAfter(run: Run, at: Micros): Micros | null {
     const from = until
     until = recordAhead(run, Math.min(until + 1_000_000, at + LOOK_AHEAD))
     if (until <= from) return null
-    for (const row of rowsAfter(run, from)) {
-      if (row.at > until) break
-      if (sentenceOf(run, row) !== null) return row.at
-    }
+    for (const row of rowsAfter(run, from, until)) if (sentenceOf(run, row) !== null) return row.at
   }
   return null
 }

@@ -34,10 +34,14 @@ export function firstRowAfter(run: Run, at: Micros): number {
   return rowIndex
 }
 
-/** The recorded rows that are later than `at`, in order. The run must be recorded up to `at`. */
-export function* rowsAfter(run: Run, at: Micros): Generator<TraceRow> {
+/** The recorded rows in (`at`, `until`], in order. The run must be recorded up to `at`. */
+export function* rowsAfter(run: Run, at: Micros, until: Micros = Infinity): Generator<TraceRow> {
   const { count } = run.recorder.kernel.trace
-  for (let rowIndex = firstRowAfter(run, at); rowIndex < count; rowIndex++) yield rowOf(run, rowIndex)
+  for (let rowIndex = firstRowAfter(run, at); rowIndex < count; rowIndex++) {
+    const row = rowOf(run, rowIndex)
+    if (row.at > until) return
+    yield row
+  }
 }
 
 /** The row's sentence in the on-screen log; null if it is not narrated. */

@@ -31,8 +31,7 @@ export function drawnEventsBetween(run: Run, from: Micros, to: Micros): SlowedEv
 
 function collect(run: Run, from: Micros, to: Micros, slowMotionOf: (row: TraceRow) => SlowMotion | null) {
   const events: SlowedEvent[] = []
-  for (const row of rowsAfter(run, from - LOOK_BACK)) {
-    if (row.at > to) break
+  for (const row of rowsAfter(run, from - LOOK_BACK, to)) {
     const slowMotion = slowMotionOf(row)
     if (slowMotion && row.at + slowMotion.virtualDuration > from)
       events.push({ at: row.at, slowMotion, importance: run.world.importance(row.code, row.fields) })

@@ -37,8 +37,7 @@ export function stillFrameTimes(run: Run, from: Micros, to: Micros, max = MAX_ST
 function rankCandidates(run: Run, from: Micros, to: Micros): Candidate[] {
   const { world } = run
   const candidates: Candidate[] = []
-  for (const { at, code, fields } of rowsAfter(run, from)) {
-    if (at >= to) break
+  for (const { at, code, fields } of rowsAfter(run, from, to)) {
     const slowMotion = world.slowMotionOf(code, fields)
     if (slowMotion === null) continue
     const midpoint = at + Math.floor(slowMotion.virtualDuration / 2)

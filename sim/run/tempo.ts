@@ -5,6 +5,7 @@
  *
  * The map is piecewise linear and monotonic. `fitted-tempo.ts` fits it to the time that a click may take.
  */
+import { countBelow } from '../kernel/binary-search.ts'
 import type { Micros } from '../kernel/time.ts'
 import type { ActionKind } from '../kernel/world.ts'
 import { rowsAfter } from './rows.ts'
@@ -77,11 +78,7 @@ export function playedTempoBetween(
 }
 
 function hasLandmarkAt(run: Run, at: Micros): boolean {
-  for (const row of rowsAfter(run, at - 1)) {
-    if (row.at > at) break
-    if (run.world.landmark(run.recorder.state, row.code, row.fields)) return true
-  }
-  return false
+  return [...rowsAfter(run, at - 1, at)].some(row => run.world.landmark(run.recorder.state, row.code, row.fields))
 }
 
 function buildTempo(from: Micros, to: Micros, { spans, pauseMsByTime }: SlowMotions): Tempo {
@@ -196,12 +193,5 @@ export function playbackMsAt(tempo: Tempo, at: Micros): number {
 
 /** Position of the last number at most `limit` in a list that never decreases; 0 when all are larger. */
 function lastIndexAtMost(list: readonly number[], limit: number): number {
-  let low = 0
-  let high = list.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (list[middle] <= limit) low = middle + 1
-    else high = middle
-  }
-  return Math.max(0, low - 1)
+  return Math.max(0, countBelow(list.length, i => list[i] <= limit) - 1)
 }
