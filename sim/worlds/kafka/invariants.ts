@@ -2,9 +2,8 @@
  * Safety invariants of the Kafka simulation, checked after every event. They are Kafka's documented guarantees
  * (design.html, KIP-101, KIP-497, KIP-966), verified on the logs rather than on the protocol steps.
  */
-import { readFields } from '../../kernel/event-table.ts'
+import { followEvents } from '../../kernel/event-reader.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
-import { codeAt, firstRetainedRow, rowAt } from '../../kernel/trace.ts'
 import type { Invariant, Kernel } from '../../kernel/world.ts'
 import { Code, EVENTS } from './events.ts'
 import { minIsrOf, type Partition } from './image.ts'
@@ -76,16 +75,9 @@ interface AcknowledgedMessage {
  */
 function trackMinIsr() {
   const minIsrByMessage = new Map<number, number>()
-  let nextRow = -1
-  return (state: KafkaState, { trace }: Kernel) => {
-    for (nextRow = Math.max(nextRow, firstRetainedRow(trace)); nextRow < trace.count; nextRow++) {
-      if (codeAt(trace, nextRow) !== Code.HighWatermark) continue
-      const {
-        broker: index,
-        partition,
-        before,
-        to,
-      } = readFields(EVENTS['high-watermark'], rowAt(trace, nextRow).fields)
+  const readAdvances = followEvents(EVENTS['high-watermark'], Code.HighWatermark)
+  return (state: KafkaState, kernel: Kernel) => {
+    for (const { broker: index, partition, before, to } of readAdvances(kernel)) {
       const broker = brokerOf(state, index)
       const minCopies = minIsrOf(broker.metadata.image, broker.metadata.image.partitions[partition] as Partition)
       for (const { messageId } of replicaOf(broker, partition)?.records.slice(before, to) ?? [])

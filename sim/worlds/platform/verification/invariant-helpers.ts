@@ -1,7 +1,6 @@
 /** Building blocks of the platform's invariants. */
-import { readFields, type EventFields } from '../../../kernel/event-table.ts'
-import { codeAt, firstRetainedRow, rowAt } from '../../../kernel/trace.ts'
-import type { Invariant, Kernel } from '../../../kernel/world.ts'
+import { followEvents } from '../../../kernel/event-reader.ts'
+import type { Invariant } from '../../../kernel/world.ts'
 import { EVENTS } from '../events/index.ts'
 import { VmPhase, type PlatformState } from '../state.ts'
 
@@ -11,18 +10,8 @@ export const defineInvariant = (id: string, start: Invariant<PlatformState>['sta
   start,
 })
 
-/** Returns a function that lists the events of one kind recorded since its previous call. */
-export function createEventReader<Name extends keyof typeof EVENTS>(name: Name) {
-  type Fields = (typeof EVENTS)[Name]['fields']
-  const code = Object.keys(EVENTS).indexOf(name)
-  let row = 0
-  return ({ trace }: Kernel) => {
-    const events: EventFields<Fields[number][0]>[] = []
-    for (row = Math.max(row, firstRetainedRow(trace)); row < trace.count; row++)
-      if (codeAt(trace, row) === code) events.push(readFields<Fields>(EVENTS[name], rowAt(trace, row).fields))
-    return events
-  }
-}
+export const createEventReader = <Name extends keyof typeof EVENTS>(name: Name) =>
+  followEvents<(typeof EVENTS)[Name]['fields']>(EVENTS[name], Object.keys(EVENTS).indexOf(name))
 
 /**
  * Sites with a control plane that reaches a majority, or is one on its own. Recomputed from hosts and links,
