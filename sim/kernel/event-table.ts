@@ -129,6 +129,18 @@ export function createEventMethods<S, Names, T extends Record<string, FieldList>
 
 export const fault = (text: string): Landmark => ({ kind: 'fault', text })
 export const repair = (text: string): Landmark => ({ kind: 'repair', text })
+
+export function requestLandmark({ request, ids }: NamedFields<'client', 'request'>, text: string): Landmark {
+  return { kind: 'asked', request, by: ids.client, text }
+}
+
+/** @param title what the product calls its leader */
+export function termStarted(owner: number, name: string, term: number, title: 'leader' | 'master'): Landmark {
+  const labels = [`mandat ${term} · ${name}`, `${term} · ${name}`, String(term)]
+  const screenReaderText = `mandat ${term}, ${title} ${name}`
+  return { kind: 'leadership-started', owner, no: term, text: name, labels, screenReaderText }
+}
+
 /** A link's label, the same in both directions. */
 export const linkLabel = (a: string, b: string) => (a < b ? `${a}–${b}` : `${b}–${a}`)
 

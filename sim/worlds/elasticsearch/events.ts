@@ -9,6 +9,7 @@ import {
   linkEvents,
   fault,
   repair,
+  termStarted,
   defineEvents,
   createEventMethods,
   SITE_PAIR_FIELDS,
@@ -54,17 +55,7 @@ const PROMINENT_MESSAGES: readonly number[] = [
 ]
 
 function termLandmark(event: NamedFields<'node', 'from' | 'to' | 'term'>): Landmark | null {
-  if (event.to === Mode.Leader) {
-    const { term, node: master } = event
-    return {
-      kind: 'leadership-started',
-      owner: event.ids.node,
-      no: term,
-      text: master,
-      labels: [`mandat ${term} · ${master}`, `${term} · ${master}`, String(term)],
-      screenReaderText: `mandat ${term}, master ${master}`,
-    }
-  }
+  if (event.to === Mode.Leader) return termStarted(event.ids.node, event.node, event.term, 'master')
   return event.from === Mode.Leader ? { kind: 'leadership-ended', owner: event.ids.node } : null
 }
 

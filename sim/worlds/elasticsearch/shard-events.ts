@@ -1,7 +1,6 @@
 /** Shard and client request events of the Elasticsearch simulation. Node fields are one-based. */
-import { defineEvents, type NamedFields } from '../../kernel/event-table.ts'
+import { defineEvents, requestLandmark } from '../../kernel/event-table.ts'
 import { spanText } from '../../kernel/durations.ts'
-import type { Landmark } from '../../kernel/world.ts'
 import {
   BLOCK_REASONS,
   RELOCATION_REASONS,
@@ -25,13 +24,6 @@ const SHARD_FIELDS = [
 
 /** Real time (`playbackMs`, ms) over which playback stretches a message's simulated delay (`virtualDuration`). */
 export const MESSAGE_ANIMATION_MS = 700
-
-const requestLandmark = ({ request, ids }: NamedFields<'client', 'request'>, names: Names): Landmark => ({
-  kind: 'asked',
-  request,
-  by: ids.client,
-  text: names.request(request),
-})
 
 export const SHARD_EVENTS = defineEvents<Names>()({
   'health-changed': {
@@ -94,7 +86,7 @@ export const SHARD_EVENTS = defineEvents<Names>()({
     importance: 2,
     screenTime: event => ({ virtualDuration: event.delay, playbackMs: MESSAGE_ANIMATION_MS }),
     narrate: (event, names) => `${event.client} demande à ${event.node} : ${names.request(event.request)}.`,
-    landmark: requestLandmark,
+    landmark: (event, names) => requestLandmark(event, names.request(event.request)),
   },
   'request-blocked': {
     fields: [...NODE_FIELD, ['request', 'int'], ['why', 'ended']],
@@ -126,7 +118,7 @@ export const SHARD_EVENTS = defineEvents<Names>()({
     group: 'clients',
     importance: 3,
     narrate: (event, names) => `${event.client} ne joint aucun nœud pour ${names.request(event.request)}.`,
-    landmark: requestLandmark,
+    landmark: (event, names) => requestLandmark(event, names.request(event.request)),
   },
   'shard-relocating': {
     fields: [...NODE_FIELD, ...SHARD_FIELDS, ['from', 'node'], ['to', 'node'], ['why', 'relocation']],

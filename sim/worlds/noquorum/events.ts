@@ -5,6 +5,7 @@ import {
   fault,
   repair,
   defineEvents,
+  requestLandmark,
   createEventMethods,
   SITE_PAIR_FIELDS,
   NODE_PAIR_FIELDS,
@@ -122,12 +123,7 @@ const EVENTS = defineEvents<ReturnType<typeof namesOf>>()({
     importance: 2,
     screenTime: event => ({ virtualDuration: event.delay, playbackMs: 800 }),
     narrate: (event, names) => `${event.client} envoie ${names.requestPhrase(event.request)} à ${event.member}.`,
-    landmark: (event, names) => ({
-      kind: 'asked',
-      request: event.request,
-      by: event.ids.client,
-      text: names.requestLabel(event.request),
-    }),
+    landmark: (event, names) => requestLandmark(event, names.requestLabel(event.request)),
   },
   'request-ended': {
     fields: [['client', 'client'], ['request', 'int'], memberField],

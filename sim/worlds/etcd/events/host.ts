@@ -9,6 +9,7 @@ import {
   fault,
   repair,
   defineEvents,
+  requestLandmark,
   type EventFields,
   type NamedFields,
   NODE_PAIR_FIELDS,
@@ -82,13 +83,6 @@ const exitLandmark =
     owner: ids.member,
     text: `${member} ${verb}`,
   })
-
-const requestLandmark = (event: NamedFields<'client', 'request'>, names: Names): Landmark => ({
-  kind: 'asked',
-  request: event.request,
-  by: event.ids.client,
-  text: names.requestLabel(event.request),
-})
 
 /**
  * Fields are [name, type] pairs. Values are integers: 'node' is a member id, and other types except 'int' and 'client'
@@ -180,7 +174,7 @@ export const hostEvents = defineEvents<Names>()({
     screenTime: animate,
     importance: 2,
     narrate: (event, names) => `${event.client} envoie ${names.request(event.request)} à ${event.member}.`,
-    landmark: requestLandmark,
+    landmark: (event, names) => requestLandmark(event, names.requestLabel(event.request)),
   },
   'request-blocked': {
     fields: [...memberField, ['request', 'int']],
@@ -212,7 +206,7 @@ export const hostEvents = defineEvents<Names>()({
     group: 'clients',
     importance: 3,
     narrate: (event, names) => `${event.client} ne joint aucun membre pour ${names.request(event.request)}.`,
-    landmark: requestLandmark,
+    landmark: (event, names) => requestLandmark(event, names.requestLabel(event.request)),
   },
   'ticks-advanced': { fields: [...memberField, ['ticks', 'int']], group: 'votes' },
   'request-lost': {

@@ -4,7 +4,7 @@
  *
  * No-break spaces: U+00A0 before a colon and inside guillemets, U+202F before ; ! ?
  */
-import { defineEvents, type EventFields, type NamedFields } from '../../../kernel/event-table.ts'
+import { defineEvents, termStarted, type EventFields, type NamedFields } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
 import type { Landmark, SlowMotion } from '../../../kernel/world.ts'
 import { Role, Reason } from '../../../raft/index.ts'
@@ -43,16 +43,7 @@ function roleChangeScreenTime(event: EventFields<'from' | 'to' | 'why'>): SlowMo
 /** Timeline marker for the start or end of a leadership, or for a candidacy ('contest'). `no` is the term. */
 function leadershipLandmark(event: NamedFields<'member', 'from' | 'to' | 'term'>): Landmark | null {
   const { member, from, to, term, ids } = event
-  if (to === Role.Leader) {
-    return {
-      kind: 'leadership-started',
-      owner: ids.member,
-      no: term,
-      text: member,
-      labels: [`mandat ${term} · ${member}`, `${term} · ${member}`, String(term)],
-      screenReaderText: `mandat ${term}, leader ${member}`,
-    }
-  }
+  if (to === Role.Leader) return termStarted(ids.member, member, term, 'leader')
   if (from === Role.Leader) return { kind: 'leadership-ended', owner: ids.member }
   return to === Role.Candidate ? { kind: 'contest', no: term, text: member } : null
 }

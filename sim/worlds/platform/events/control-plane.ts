@@ -1,5 +1,5 @@
 /** Simulator events about the Kubernetes API, leader election and kubectl. */
-import { defineEvents } from '../../../kernel/event-table.ts'
+import { defineEvents, requestLandmark } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
 import { COMMAND_ANIMATION } from '../constants.ts'
 import type { Names } from '../french.ts'
@@ -59,12 +59,7 @@ export const CONTROL_PLANE_EVENTS = defineEvents<Names>()({
     screenTime: () => COMMAND_ANIMATION,
     importance: 2,
     narrate: (event, names) => `${event.client} : ${names.request(event.request)}.`,
-    landmark: (event, names) => ({
-      kind: 'asked',
-      request: event.request,
-      by: event.ids.client,
-      text: names.request(event.request),
-    }),
+    landmark: (event, names) => requestLandmark(event, names.request(event.request)),
   },
   'request-ended': {
     fields: [
