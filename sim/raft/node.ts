@@ -294,20 +294,8 @@ export function createRejection(
   to: NodeId,
   { index = 0, logTerm = 0, rejectHint = 0 }: MessageFields<'index' | 'logTerm' | 'rejectHint'> = {},
 ): Message {
-  return {
-    type,
-    from: node.config.id,
-    to,
-    term: node.term,
-    logTerm,
-    index,
-    entries: NO_ENTRIES,
-    commit: 0,
-    reject: true,
-    rejectHint,
-    context: 0,
-    snapshot: null,
-  }
+  // Unlike a spread, `assign` keeps the hidden class that all messages share.
+  return Object.assign(createMessage(node, type, to, { index, logTerm }), { reject: true, rejectHint })
 }
 
 export function send(node: RaftNode, m: Message): void {

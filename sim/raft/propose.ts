@@ -7,7 +7,16 @@
  */
 import { asV2 } from './confchange.ts'
 import { lastIndex } from './log.ts'
-import { pushCompact, appendAsLeader, EMPTY_LIST, emitNote, send, type ProposedEntry, type RaftNode } from './node.ts'
+import {
+  pushCompact,
+  appendAsLeader,
+  createMessage,
+  EMPTY_LIST,
+  emitNote,
+  send,
+  type ProposedEntry,
+  type RaftNode,
+} from './node.ts'
 import { broadcastAppend } from './replicate.ts'
 import { payloadSize, payloadsSize } from './size.ts'
 import { isJoint, positionOf } from './tracker.ts'
@@ -45,20 +54,7 @@ export function proposeEntries(node: RaftNode, entries: readonly Entry[], from =
   if (node.role === Role.Leader) return proposeAsLeader(node, entries)
   if (node.role !== Role.Follower || node.lead === NONE) return drop(node, entries, Reason.NoLeader)
   if (node.config.disableProposalForwarding) return drop(node, entries, Reason.NoForwarding)
-  send(node, {
-    type: MsgType.Prop,
-    from,
-    to: node.lead,
-    term: 0,
-    logTerm: 0,
-    index: 0,
-    entries,
-    commit: 0,
-    reject: false,
-    rejectHint: 0,
-    context: 0,
-    snapshot: null,
-  })
+  send(node, Object.assign(createMessage(node, MsgType.Prop, node.lead, { term: 0 }), { from, entries }))
   return true
 }
 
