@@ -1,3 +1,5 @@
+import { IMMUTABLE_RAFT_PROPERTIES } from '../../raft/immutable.ts'
+
 /**
  * Playback saves copies of the simulation's state (keyframes) so that it can rewind. These properties, at any depth of
  * `EtcdState`, are immutable, so the copies share them instead of cloning them. `name`: the whole value is shared;
@@ -6,23 +8,12 @@
 export const SHARED_PROPERTIES: readonly string[] = [
   'body',
   'messages[]',
-  'afterAppend[]',
-  'toSelf[]',
   'waitingReads[]',
   // Raft: entries, snapshots, configurations.
-  'entries[]',
+  ...IMMUTABLE_RAFT_PROPERTIES,
   'replaced[]',
-  'snapshot',
-  'pending',
-  'conf',
-  'incoming',
-  'outgoing',
-  'lastHardState',
-  'lastSoftState',
-  'readStates[]',
   // Members, settings and clients.
   'committed[]',
-  'hardState',
   'softState',
   'records[]',
   'newest[]',

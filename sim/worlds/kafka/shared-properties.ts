@@ -1,22 +1,12 @@
+import { IMMUTABLE_RAFT_PROPERTIES } from '../../raft/immutable.ts'
+
 /** Immutable properties, which state snapshots share instead of copying. */
 export const SHARED: readonly string[] = [
   // In scheduled events.
   'body',
   // In Raft nodes.
-  'afterAppend[]',
-  'toSelf[]',
+  ...IMMUTABLE_RAFT_PROPERTIES,
   'notes[]',
-  'entries[]',
-  'tail',
-  'snapshot',
-  'pending',
-  'conf',
-  'incoming',
-  'outgoing',
-  'lastHardState',
-  'lastSoftState',
-  'readStates[]',
-  'hardState',
   // In `KafkaState`.
   'pendingIsrChange',
   'settings',
