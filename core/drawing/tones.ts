@@ -22,5 +22,8 @@ export type Tone = keyof typeof TOKENS
 
 export const inkOf = (tone: Tone) => `var(--${TOKENS[tone].ink})`
 export const fillOf = (tone: Tone) => `var(--${TOKENS[tone].fill})`
+/** The attributes of a lost shape, which is dark and dashed. */
+export const LOST_LOOK = { 'fill': fillOf('lost'), 'stroke': inkOf('lost'), 'stroke-dasharray': '8 8' } as const
+
 export const siteTone = (index: number): Tone => (['a', 'b'] as const)[index] ?? 'c'
 export const tintOf = (index: number) => `var(--site-${siteTone(index)}-tint)`

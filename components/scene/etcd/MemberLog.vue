@@ -2,6 +2,7 @@
 /** The end of a member's Raft log, oldest line first, with the state of its last line. */
 import { computed } from 'vue'
 import KitText from '../kit/KitText.vue'
+import { boxAround } from '../kit/layout.ts'
 import { fillOf, inkOf } from '../../../core/drawing/tones.ts'
 import type { MemberPlace } from './layout.ts'
 import type { LogLine } from './log-lines.ts'
@@ -23,13 +24,7 @@ const TONES = { committed: 'good', uncommitted: 'warning', conflicting: 'bad', f
 
 const width = computed(() => Math.min(250, place.cell.width / place.scale - 30))
 const yOf = (row: number) => place.shape.valueY + row * LINE_SPACING
-const boxOf = (row: number) => ({
-  x: -width.value / 2,
-  y: yOf(row) - LINE_HEIGHT / 2,
-  width: width.value,
-  height: LINE_HEIGHT,
-  rx: 8,
-})
+const boxOf = (row: number) => ({ ...boxAround({ x: 0, y: yOf(row) }, width.value, LINE_HEIGHT), rx: 8 })
 /** Earlier lines are lighter, so that the logs are compared on their last one. */
 const isSolid = (row: number) => lines[row].state === 'committed' && row === lines.length - 1 && !isShorter
 const isPushed = ({ state }: LogLine) => state === 'conflicting' && incoming > 0

@@ -3,8 +3,9 @@
 import { computed } from 'vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
+import { boxAround } from './layout.ts'
 import type { IconName } from '../../../core/drawing/icon-names.ts'
-import type { Tone } from '../../../core/drawing/tones.ts'
+import { LOST_LOOK, type Tone } from '../../../core/drawing/tones.ts'
 
 const {
   x = 0,
@@ -25,13 +26,7 @@ const {
   highlight?: boolean
 }>()
 
-const background = computed(() => ({
-  x: -size * 0.55,
-  y: -size * 0.55,
-  width: size * 1.1,
-  height: size * 1.1,
-  rx: size / 6,
-}))
+const background = computed(() => ({ ...boxAround({ x: 0, y: 0 }, size * 1.1), rx: size / 6 }))
 </script>
 
 <template>
@@ -44,14 +39,7 @@ const background = computed(() => ({
       stroke-width="18"
       paint-order="stroke"
     />
-    <rect
-      v-if="lost"
-      v-bind="background"
-      fill="var(--lost)"
-      stroke="var(--lost-ink)"
-      stroke-width="3"
-      stroke-dasharray="8 8"
-    />
+    <rect v-if="lost" v-bind="{ ...background, ...LOST_LOOK }" stroke-width="3" />
     <KitIcon :name="icon" :size="lost ? size * 0.85 : size" :tone="lost ? 'lost' : tone" />
     <slot />
     <KitText v-if="label" :text="label" :y="size * 0.55 + 26" :size="26" :width="width" :tone="tone" />

@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import KitButton from './KitButton.vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
-import { ROOF_TOP, ROOF_OVERHANG, ROOF_HEIGHT, type Box } from './layout.ts'
+import { inset, ROOF_TOP, ROOF_OVERHANG, ROOF_HEIGHT, splitTop, type Box } from './layout.ts'
 import { useIsOnPaper } from './paper.ts'
 import { fitHeading, headingParts, isNameCramped, LOST_STATUS } from './site-heading.ts'
 import { hasLongSiteName, siteName } from '../../../composables/site-names.ts'
@@ -31,12 +31,7 @@ const emit = defineEmits<{ open: [] }>()
 const MIN_WIDTH_WITH_ICON = 150
 
 const roof = computed(() => ({ ...box, y: box.y + ROOF_TOP, height: ROOF_HEIGHT }))
-const walls = computed(() => ({
-  x: box.x + ROOF_OVERHANG,
-  y: roof.value.y + 8,
-  width: box.width - 2 * ROOF_OVERHANG,
-  height: box.height - ROOF_TOP - 8,
-}))
+const walls = computed(() => inset(splitTop(box, ROOF_TOP + 8)[1], ROOF_OVERHANG, 0))
 const roofFill = computed(() => (lost ? 'var(--lost-roof)' : fillOf(siteTone(index))))
 const isOnPaper = useIsOnPaper()
 const heading = computed(() => ({

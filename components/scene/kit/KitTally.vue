@@ -39,6 +39,7 @@ const isPending = computed(() => !hasQuorum.value && votes + awaited >= quorum.v
 const spacing = computed(() => (inline ? Math.min(50, (0.4 * width) / total) : Math.min(56, width / total)))
 const xOf = (voter: number) => markXs?.[voter - 1] ?? (voter - (inline ? 0.5 : (total + 1) / 2)) * spacing.value
 const tickY = computed(() => (inline ? 0 : -24))
+const ringOf = (voter: number) => ({ cx: xOf(voter), cy: tickY.value, r: spacing.value * 0.35, fill: 'none' })
 const textPlace = computed(() => {
   const start = total * spacing.value + 14
   return inline ? ({ x: start, width: width - start, anchor: 'start' } as const) : { y: 28, width }
@@ -63,19 +64,13 @@ const summary = computed(() => {
       <circle
         v-else-if="isPending && voter <= votes + awaited"
         class="awaited"
-        :cx="xOf(voter)"
-        :cy="tickY"
-        :r="spacing * 0.35"
-        fill="none"
+        v-bind="ringOf(voter)"
         :stroke="inkOf('vote')"
         stroke-width="6"
       />
       <circle
         v-else
-        :cx="xOf(voter)"
-        :cy="tickY"
-        :r="spacing * 0.35"
-        fill="none"
+        v-bind="ringOf(voter)"
         :stroke="inkOf(hasQuorum || isPending ? 'quiet' : 'bad')"
         stroke-width="4"
         pathLength="60"

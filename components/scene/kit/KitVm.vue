@@ -14,6 +14,7 @@ const {
   name,
   icon = 'desktop-tower',
   tone = 'ink',
+  lost,
 } = defineProps<{
   box: Box
   name: string
@@ -25,6 +26,7 @@ const {
   bare?: boolean
 }>()
 
+const drawnTone = computed(() => (lost ? 'lost' : tone))
 const reword = useReword()
 /** The icon gives way to a name that it would cut. */
 const hasIcon = computed(() => fitsUncut(reword(name), box.width - 58))
@@ -37,18 +39,11 @@ const hasIcon = computed(() => fitsUncut(reword(name), box.width - 58))
       v-bind="box"
       rx="12"
       fill="var(--surface)"
-      :stroke="inkOf(lost ? 'lost' : tone)"
+      :stroke="inkOf(drawnTone)"
       stroke-width="4"
       :stroke-dasharray="lost ? '9 9' : undefined"
     />
-    <KitIcon
-      v-if="!bare && hasIcon"
-      :name="icon"
-      :x="box.x + 28"
-      :y="box.y + 25"
-      :size="32"
-      :tone="lost ? 'lost' : tone"
-    />
+    <KitIcon v-if="!bare && hasIcon" :name="icon" :x="box.x + 28" :y="box.y + 25" :size="32" :tone="drawnTone" />
     <KitText
       v-if="!bare"
       :text="name"
@@ -57,7 +52,7 @@ const hasIcon = computed(() => fitsUncut(reword(name), box.width - 58))
       :size="24"
       :width="box.width - (hasIcon ? 58 : 16)"
       anchor="start"
-      :tone="lost ? 'lost' : tone"
+      :tone="drawnTone"
     />
     <slot />
   </g>

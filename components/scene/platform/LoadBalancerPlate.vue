@@ -1,24 +1,21 @@
 <script setup lang="ts">
 /** A load balancer as one shape that holds its icon and its name. Requests may cross the icon. */
 import { computed } from 'vue'
+import { LOST_LOOK } from '../../../core/drawing/tones.ts'
 import KitIcon from '../kit/KitIcon.vue'
 import KitText from '../kit/KitText.vue'
 import { boxAround, centreOf, type Box } from '../kit/layout.ts'
 import { loadBalancerIconOf } from './sites/map/routes.ts'
 
-const {
-  box,
-  inwards = 1,
-  lost,
-  highlight,
-} = defineProps<{
+const { box, inwards, lost, highlight } = defineProps<{
   box: Box
-  /** The side that has the name: 1 for the right, -1 for the left. */
+  /** The side that has the name: -1 for the left, otherwise the right. */
   inwards?: number
   lost: boolean
   highlight: boolean
 }>()
 
+const look = computed(() => (lost ? LOST_LOOK : { fill: 'var(--surface)', stroke: 'var(--ink)' }))
 const icon = computed(() => loadBalancerIconOf(box, inwards))
 const iconWidth = computed(() => box.width - 2 * Math.abs(icon.value.x - centreOf(box).x))
 const label = computed(() => {
@@ -32,14 +29,7 @@ const isLabelGold = computed(() => highlight && !lost)
 <template>
   <g data-group="load-balancer">
     <rect v-if="highlight && lost" v-bind="box" rx="14" fill="none" stroke="var(--gold)" stroke-width="18" />
-    <rect
-      v-bind="box"
-      rx="14"
-      :fill="lost ? 'var(--lost)' : 'var(--surface)'"
-      :stroke="lost ? 'var(--lost-ink)' : 'var(--ink)'"
-      :stroke-dasharray="lost ? '8 8' : undefined"
-      stroke-width="4"
-    />
+    <rect v-bind="{ ...box, ...look }" rx="14" stroke-width="4" />
     <g :transform="`translate(${icon.x} ${icon.y}) rotate(180)`">
       <KitIcon name="arrows-split" :size="0.8 * iconWidth" :tone="lost ? 'lost' : 'ink'" />
     </g>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A site's address and its load balancer: filled while customers use it, outlined on standby, dark when stopped. */
 import { computed } from 'vue'
-import { fillOf } from '../../../../core/drawing/tones.ts'
+import { fillOf, LOST_LOOK } from '../../../../core/drawing/tones.ts'
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
 import KitButton from '../../kit/KitButton.vue'
 import KitText from '../../kit/KitText.vue'
@@ -24,11 +24,7 @@ const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 const LOOKS = {
   used: { status: 'en service', tone: 'white', shape: { fill: fillOf('good') } },
   standby: { status: 'en réserve', tone: 'good', shape: { fill: 'var(--surface)', stroke: fillOf('good') } },
-  stopped: {
-    status: 'arrêté',
-    tone: 'lost',
-    shape: { 'fill': 'var(--lost)', 'stroke': 'var(--lost-ink)', 'stroke-dasharray': '8 8' },
-  },
+  stopped: { status: 'arrêté', tone: 'lost', shape: LOST_LOOK },
 } as const
 
 const box = computed(() => layout.places[site].service)

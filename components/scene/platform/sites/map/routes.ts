@@ -40,7 +40,7 @@ export const loadBalancerPlateOf = (box: Box): Box =>
   )
 
 /** At the plate's outer end, which leaves the customers' line room to show its direction. */
-export function loadBalancerIconOf(plate: Box, inwards: number): Point {
+export function loadBalancerIconOf(plate: Box, inwards?: number): Point {
   const { x, y } = centreOf(plate)
   return { x: x - ((inwards || 1) * (plate.width - Math.min(plate.height, 0.33 * plate.width))) / 2, y }
 }
