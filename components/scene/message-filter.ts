@@ -6,9 +6,9 @@ export type MessageMode = 'all' | 'protocol' | readonly [string, string]
 const NON_PROTOCOL_TYPES = ['request', 'answer', 'MsgHeartbeat', 'MsgHeartbeatResp']
 
 export function matchesMessageMode(
-  mode: MessageMode,
+  mode: MessageMode | undefined,
   { type, from, to }: LinkEnds & { readonly type: string },
 ): boolean {
-  if (mode === 'all') return true
+  if (!mode || mode === 'all') return true
   return mode === 'protocol' ? !NON_PROTOCOL_TYPES.includes(type) : mode.includes(from) && mode.includes(to)
 }

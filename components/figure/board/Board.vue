@@ -11,12 +11,7 @@ import { useBoard } from './useBoard.ts'
 import BoardPanel from './BoardPanel.vue'
 import BoardSites from './BoardSites.vue'
 
-const {
-  name,
-  placings,
-  bet = false,
-  versus,
-} = defineProps<{
+const { name, placings, bet, versus } = defineProps<{
   /** Boards with the same name share their edits across slides and windows. */
   name: string
   /** One placement per click. "2/1 −A" means two control planes on A and one on B, with A lost. */

@@ -9,11 +9,7 @@ import BoardMember from './BoardMember.vue'
 import BoardVotes from './BoardVotes.vue'
 import { boardLayout } from './layout.ts'
 
-const {
-  board,
-  portrait,
-  assumedRatio = 0,
-} = defineProps<{
+const { board, portrait, assumedRatio } = defineProps<{
   board: Board
   live: boolean
   portrait: boolean

@@ -21,15 +21,7 @@ import { isStale, isToCome, presentLinksOf, siteHeading } from './labels.ts'
 import SiteLane from './SiteLane.vue'
 import { flightsOf, flowsOf, waitedFor } from './traffic.ts'
 
-const {
-  view,
-  at,
-  focus = null,
-  messages = 'all',
-  portrait,
-  narrow,
-  detail,
-} = defineProps<SceneProps & { view: ElasticView }>()
+const { view, at, focus = null, messages, portrait, narrow, detail } = defineProps<SceneProps & { view: ElasticView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
 const layout = stableComputed(() => elasticLayout(view, { mode: layoutModeOf({ portrait, narrow }), detail }))

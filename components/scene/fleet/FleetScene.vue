@@ -32,15 +32,7 @@ import { copyPathOf, flightsOf, flowsOf, forwardingRouteOf } from './traffic.ts'
 import { runningOn } from './running.ts'
 import { useStopsOnTouch } from '../stops-on-touch.ts'
 
-const {
-  view,
-  at,
-  focus = null,
-  messages = 'all',
-  portrait,
-  narrow,
-  detail,
-} = defineProps<SceneProps & { view: FleetView }>()
+const { view, at, focus = null, messages, portrait, narrow, detail } = defineProps<SceneProps & { view: FleetView }>()
 const emit = defineEmits<{ open: [target: FleetTarget, x: number, y: number] }>()
 
 const stopsOnTouch = useStopsOnTouch()
