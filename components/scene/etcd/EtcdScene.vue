@@ -7,6 +7,7 @@ import { computed } from 'vue'
 import type { EtcdView } from '../../../sim/ui/etcd.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitLink from '../kit/KitLink.vue'
+import KitRaftFlows from '../kit/KitRaftFlows.vue'
 import KitText from '../kit/KitText.vue'
 import { linkName } from '../../../core/drawing/link-name.ts'
 import type { SceneProps } from '../kit/props.ts'
@@ -31,7 +32,6 @@ import MemberNode from './MemberNode.vue'
 import { formatKeyValue, isSiteFenced, isSiteLost } from './labels.ts'
 import { isOutdated, latestRequests } from './responses.ts'
 import { placeOf } from './routes.ts'
-import SteadyFlows from './SteadyFlows.vue'
 import type { Target } from './target.ts'
 import { tripOf } from './trips.ts'
 import { useTraffic } from './useTraffic.ts'
@@ -39,7 +39,7 @@ import { useTraffic } from './useTraffic.ts'
 const {
   view,
   at,
-  messages = 'all',
+  messages,
   portrait = false,
   narrow,
   // Set on the lab page, where users experiment. Adds the terms, logs and latencies that slides omit.
@@ -139,7 +139,7 @@ function siteStatusOf(site: string, index: number): string | undefined {
       v-bind="place"
       :size="24"
     />
-    <SteadyFlows :flows="flows" />
+    <KitRaftFlows :flows="flows" />
     <KitArrow v-for="(trail, i) in trails" :key="i" v-bind="trail" style="stroke-width: 3; pointer-events: none" />
     <!-- Their pointer targets are larger than they are, and must not take the clicks meant for a member. -->
     <EtcdMessage

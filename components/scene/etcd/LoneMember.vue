@@ -2,13 +2,14 @@
 /** The second site with its only etcd member, which calls out while it stands for election. */
 import { computed } from 'vue'
 import type { EtcdView, MemberView } from '../../../sim/ui/etcd.ts'
+import KitRaftFlows from '../kit/KitRaftFlows.vue'
 import KitSite from '../kit/KitSite.vue'
 import KitText from '../kit/KitText.vue'
 import KitVoter from '../kit/KitVoter.vue'
 import { centreOf, interiorOf, type Box } from '../kit/layout.ts'
+import { CALL_TEXT } from '../kit/raft-flows.ts'
 import { pillSizeOf } from './flights.ts'
-import { CALL_TEXT, flowOf, steadyMessagesOf } from './steady-flows.ts'
-import SteadyFlows from './SteadyFlows.vue'
+import { flowOf, steadyMessagesOf } from './steady-flows.ts'
 import SteadyTimer from './SteadyTimer.vue'
 
 const { view, member, box, radius, lines, callEndX } = defineProps<{
@@ -56,7 +57,7 @@ const call = computed(() => {
     >
       <SteadyTimer v-if="call" :r="radius + 8" follows="MsgVote" />
     </KitVoter>
-    <SteadyFlows v-if="call" :flows="[call]" />
+    <KitRaftFlows v-if="call" :flows="[call]" />
     <KitText
       v-if="member.role.endsWith('candidate')"
       text="«&nbsp;Quelqu’un m’entend&#x202F;?&nbsp;»"

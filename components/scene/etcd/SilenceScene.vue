@@ -7,16 +7,17 @@ import { computed } from 'vue'
 import type { EtcdView, MemberView } from '../../../sim/ui/etcd.ts'
 import KitHighlight from '../kit/KitHighlight.vue'
 import KitIcon from '../kit/KitIcon.vue'
+import KitRaftFlows from '../kit/KitRaftFlows.vue'
 import KitSite from '../kit/KitSite.vue'
 import KitText from '../kit/KitText.vue'
 import KitVoter from '../kit/KitVoter.vue'
 import { centreOf, grid, interiorOf, ROOF_OVERHANG, type Box } from '../kit/layout.ts'
+import { HEART_SIZE } from '../kit/raft-flows.ts'
 import SceneSvg from '../SceneSvg.vue'
 import { isCut } from '../topology/labels.ts'
 import { isSiteLost } from './labels.ts'
 import LoneMember from './LoneMember.vue'
-import { flowOf, HEART_SIZE, steadyMessagesOf } from './steady-flows.ts'
-import SteadyFlows from './SteadyFlows.vue'
+import { flowOf, steadyMessagesOf } from './steady-flows.ts'
 
 const { views, member, dark, narrow } = defineProps<{
   views: readonly EtcdView[]
@@ -141,7 +142,7 @@ const alone = computed(() => {
           :status="row.isWriting ? 'écrit toujours' : undefined"
         >
           <KitVoter v-for="voter in row.voters" :key="voter.name" v-bind="voter" />
-          <SteadyFlows :flows="heartbeats[i]" />
+          <KitRaftFlows :flows="heartbeats[i]" />
         </KitSite>
         <LoneMember
           :view="views[i]"

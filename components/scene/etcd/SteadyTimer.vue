@@ -2,7 +2,8 @@
 /** An election timer that follows a steady flow. It is a component of its own, since it changes on every frame. */
 import { useFlowClock } from '../kit/flow-clock.ts'
 import KitTimer from '../kit/KitTimer.vue'
-import { steadyTimerAt, type SteadyMessage } from './steady-flows.ts'
+import type { SteadyMessage } from '../kit/raft-flows.ts'
+import { steadyTimerAt } from './steady-flows.ts'
 
 defineProps<{ r: number; follows: SteadyMessage['type'] }>()
 const clock = useFlowClock()

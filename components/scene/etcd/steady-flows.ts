@@ -1,21 +1,12 @@
 /** What an etcd cluster keeps sending while nothing changes: a leader's heartbeats, a lone candidate's calls. */
-import type { LinkEnds } from '../../../core/drawing/link-name.ts'
 import type { EtcdView, MemberView } from '../../../sim/ui/etcd.ts'
 import { phaseMsOf, type Flow } from '../kit/flow.ts'
 import { lengthOf, type Point } from '../kit/layout.ts'
+import type { SteadyMessage } from '../kit/raft-flows.ts'
 import { isBlocked } from '../topology/labels.ts'
 import { linksOfKind } from './links.ts'
 import { isCandidate, isLeader } from './roles.ts'
 import { hasQuorum, votersOf } from './tally.ts'
-
-export interface SteadyMessage extends LinkEnds {
-  readonly type: 'MsgHeartbeat' | 'MsgVote'
-  /** `blocked`: by a cut. `unanswered`: its receiver is not running. */
-  readonly fate: 'delivered' | 'blocked' | 'unanswered'
-}
-
-export const CALL_TEXT = 'voix\u202F?'
-export const HEART_SIZE = 42
 
 /** Far slower than etcd's ten heartbeats a second, so that one can talk over them. */
 const PERIODS_MS = { MsgHeartbeat: 1_600, MsgVote: 3_000 }

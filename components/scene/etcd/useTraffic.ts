@@ -3,22 +3,13 @@ import { computed, type Ref } from 'vue'
 import type { EtcdView, MemberView } from '../../../sim/ui/etcd.ts'
 import { useFlowClock } from '../kit/flow-clock.ts'
 import type { SceneProps } from '../kit/props.ts'
+import { CALL_TEXT, HEART_SIZE, type SteadyMessage } from '../kit/raft-flows.ts'
 import { matchesMessageMode } from '../message-filter.ts'
 import { stableComputed } from '../stable.ts'
 import { pillSizeOf, placeMessages } from './flights.ts'
 import type { Layout } from './layout.ts'
 import { crossesPartition, isSiteTrafficBlocked } from './links.ts'
-import {
-  CALL_TEXT,
-  flowOf,
-  HEART_SIZE,
-  isElectionDue,
-  isMidExchange,
-  steadyMessagesOf,
-  steadyTimerAt,
-  timerAt,
-  type SteadyMessage,
-} from './steady-flows.ts'
+import { flowOf, isElectionDue, isMidExchange, steadyMessagesOf, steadyTimerAt, timerAt } from './steady-flows.ts'
 import { isCandidate, isLeader } from './roles.ts'
 import { hasQuorum } from './tally.ts'
 import { tripOf } from './trips.ts'
@@ -36,8 +27,7 @@ export function useTraffic(
   const clock = useFlowClock()
   /** Between two cues, a pause or the lab's details show the very messages in flight, which a user can then act on. */
   const isExact = computed(() => !props().focus && (props().detail === true || clock.value === null))
-  const isWanted = (message: Parameters<typeof matchesMessageMode>[1]) =>
-    matchesMessageMode(props().messages ?? 'all', message)
+  const isWanted = (message: Parameters<typeof matchesMessageMode>[1]) => matchesMessageMode(props().messages, message)
   const isStopped = (name: string) => props().view.members.some(m => m.name === name && m.status !== 'up')
 
   const placedMessages = computed(() => {

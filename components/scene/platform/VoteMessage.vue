@@ -3,10 +3,9 @@
 import type { VoteMessageView } from '../../../sim/ui/platform.ts'
 import KitMessage from '../kit/KitMessage.vue'
 import KitVote from '../kit/KitVote.vue'
+import { CALL_TEXT } from '../kit/raft-flows.ts'
 
-defineProps<{ kind: VoteMessageView['kind'] | 'unanswered'; from: string; to: string; x?: number; y?: number }>()
-
-const CALL_TEXT = 'voix\u202F?'
+defineProps<{ kind: VoteMessageView['kind']; from: string; to: string; x?: number; y?: number }>()
 </script>
 
 <template>

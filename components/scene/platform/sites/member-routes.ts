@@ -1,7 +1,7 @@
 /** What the control planes' etcd members send each other, and where their votes are drawn. */
 import type { PlatformView } from '../../../../sim/ui/platform.ts'
-import type { Flow } from '../../kit/flow.ts'
 import { centreOf, type Point } from '../../kit/layout.ts'
+import type { RaftFlow } from '../../kit/raft-flows.ts'
 import { shorten } from '../../lanes/routes.ts'
 import { isMap } from '../../map/layout.ts'
 import { isBlocked } from '../../topology/labels.ts'
@@ -11,15 +11,6 @@ import { countedVotersOf } from '../votes.ts'
 import { vmBox, type PlatformLayout } from './layout.ts'
 import { memberRouteOnMap } from './map/routes.ts'
 import { voterShapeOf } from './shapes.ts'
-
-interface MemberFlow {
-  readonly kind: 'heartbeat' | 'call'
-  readonly from: string
-  readonly to: string
-  readonly flow: Flow
-  /** The drawn line, which joins the route to the members at its ends. */
-  readonly track: readonly Point[]
-}
 
 /** From the edge of a member to the centre of its message. */
 const CLEARANCE = 27
@@ -104,7 +95,7 @@ export function hasMemberFlows({ service, stretchedStorage, store }: PlatformVie
 }
 
 /** The leader's heartbeats, or else a minority's unanswered call. Empty during an election. */
-export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): MemberFlow[] {
+export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): RaftFlow[] {
   const { leader, members } = view.store!
   const from = leader || members.find(({ role }) => role === 'candidate')?.name
   if (!from || (!leader && hasReachableMajority(view))) return []
@@ -115,8 +106,8 @@ export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): Membe
       .filter(to => to !== from)
       .map(to => {
         const route = routeBetweenMembers(view, layout, from, to, true)
-        const track = [edgeOf(view, layout, from, route[0]), ...route, edgeOf(view, layout, to, route.at(-1)!)]
-        return { kind: 'heartbeat', from, to, track, flow: { route, ...HEARTBEAT_TIMING } }
+        const trail = [edgeOf(view, layout, from, route[0]), ...route, edgeOf(view, layout, to, route.at(-1)!)]
+        return { message: { type: 'MsgHeartbeat', from, to }, trail, flow: { route, ...HEARTBEAT_TIMING } }
       })
   }
   // One call to each other site is enough to show that nobody answers.
@@ -132,9 +123,9 @@ export function memberFlowsOf(view: PlatformView, layout: PlatformLayout): Membe
       ? shorten(whole.slice(0, whole.indexOf(linkBetween(layout, site, farSite)!.middle) + 1), CUT_CLEARANCE)
       : whole.slice(0, POINTS_UP_TO_LINK)
     const route = isBlocked(view.links, site, farSite) || isStarting ? toLink : whole
-    const track = [edgeOf(view, layout, from, route[0]), ...route]
+    const trail = [edgeOf(view, layout, from, route[0]), ...route]
     // On a phone, the cross is at the very end of the line, where a call would cover it.
     const clearance = !isMap(layout) && isBlocked(view.links, site, farSite) ? CUT_CLEARANCE : 0
-    return { kind: 'call', from, to, track, flow: { route: shorten(route, clearance), ...CALL_TIMING } }
+    return { message: { type: 'MsgVote', from, to }, trail, flow: { route: shorten(route, clearance), ...CALL_TIMING } }
   })
 }

@@ -1,21 +1,13 @@
 <script setup lang="ts">
 /** Heartbeats and calls for votes, on dotted paths. One that ends at a cut or at a stopped member turns red. */
 import { linkName } from '../../../core/drawing/link-name.ts'
-import KitFlow from '../kit/KitFlow.vue'
-import KitIcon from '../kit/KitIcon.vue'
-import KitMessage from '../kit/KitMessage.vue'
-import type { Flow } from '../kit/flow.ts'
-import { pathThrough, type Point } from '../kit/layout.ts'
-import { CALL_TEXT, HEART_SIZE, type SteadyMessage } from './steady-flows.ts'
+import KitFlow from './KitFlow.vue'
+import KitIcon from './KitIcon.vue'
+import KitMessage from './KitMessage.vue'
+import { pathThrough } from './layout.ts'
+import { CALL_TEXT, HEART_SIZE, type RaftFlow } from './raft-flows.ts'
 
-interface PlacedFlow {
-  readonly message: SteadyMessage
-  readonly flow: Flow
-  readonly trail?: readonly Point[]
-  /** The route leaves no room for a label. */
-  readonly small?: boolean
-}
-defineProps<{ flows: readonly PlacedFlow[] }>()
+defineProps<{ flows: readonly RaftFlow[] }>()
 </script>
 
 <template>
@@ -34,7 +26,11 @@ defineProps<{ flows: readonly PlacedFlow[] }>()
     :flow="flow"
   >
     <KitMessage v-if="message.type === 'MsgHeartbeat'" class="heartbeat" :from="message.from" :to="message.to">
-      <KitIcon name="heart" :size="small ? 0.7 * HEART_SIZE : HEART_SIZE" :tone="hasArrived ? 'bad' : 'vote'" />
+      <KitIcon
+        name="heart"
+        :size="small ? 0.7 * HEART_SIZE : HEART_SIZE"
+        :tone="hasArrived && message.fate === 'blocked' ? 'bad' : 'vote'"
+      />
     </KitMessage>
     <KitMessage
       v-else
