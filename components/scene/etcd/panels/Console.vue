@@ -3,29 +3,16 @@
  * A client's etcdctl terminal, with history (↑ ↓), completion (Tab) and interrupt (Ctrl-C). Pasted lines wait for
  * Enter, as with bracketed paste. When not interactive, it shows only the latest output.
  */
-import { computed, nextTick, ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { isPageKey } from '../../../../composables/focus.ts'
 import type { ConsoleView } from '../../../../sim/ui/etcd.ts'
 import type { Completion } from '../../../../sim/ui/run.ts'
 import ConsoleHistory from './ConsoleHistory.vue'
 import ConsoleShortcuts from './ConsoleShortcuts.vue'
-import {
-  applyCompletion,
-  encodeLineBreaks,
-  insertText,
-  lineCount,
-  recallFromHistory,
-  decodeLineBreaks,
-} from './prompt.ts'
+import { applyCompletion, encodeLineBreaks, lineCount, recallFromHistory, decodeLineBreaks } from './prompt.ts'
 import Panel from '../../panels/Panel.vue'
 
-const {
-  client,
-  consoles,
-  complete,
-  interactive,
-  refusal = '',
-} = defineProps<{
+const { client, consoles, complete, interactive } = defineProps<{
   client: string
   consoles: readonly ConsoleView[]
   complete: (line: string) => Completion
@@ -72,15 +59,13 @@ function send(): void {
 }
 
 /** Preserves line breaks, which a single-line input would drop. */
-async function paste(event: ClipboardEvent): Promise<void> {
+function paste(event: ClipboardEvent): void {
   const text = encodeLineBreaks(event.clipboardData?.getData('text') ?? '')
   if (lineCount(text) < 2 || isRunning.value) return
   event.preventDefault()
   const field = event.target as HTMLInputElement
-  const inserted = insertText(line.value, text, field.selectionStart, field.selectionEnd)
-  line.value = inserted.line
-  await nextTick()
-  field.setSelectionRange(inserted.caret, inserted.caret)
+  field.setRangeText(text, field.selectionStart!, field.selectionEnd!, 'end')
+  line.value = field.value
 }
 
 function interrupt(): void {
@@ -198,19 +183,22 @@ input:focus-visible {
 }
 button {
   flex: none;
-  height: 32px;
   padding: 0 8px;
+}
+/* The shortcuts and the history share these looks. */
+:deep(button) {
+  height: 32px;
   color: var(--black);
   background: var(--white);
   border-radius: 6px;
 }
-button:focus-visible {
+:deep(button:focus-visible) {
   outline: 3px solid var(--gold);
 }
-p {
+:deep(p) {
   line-height: 1.3;
 }
-.state {
+:deep(.state) {
   color: var(--ink-soft);
 }
 .refusal {

@@ -72,12 +72,6 @@ function classesOf({ isHelp }: ConsoleCommandView, { text, error }: ConsoleComma
 .still {
   overflow: hidden;
 }
-p {
-  line-height: 1.3;
-}
-.state {
-  color: var(--ink-soft);
-}
 .error,
 .exit {
   color: var(--bad-text);

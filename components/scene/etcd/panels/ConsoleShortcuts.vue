@@ -41,18 +41,11 @@ function goOn(): void {
 }
 button {
   flex: 1;
-  height: 32px;
-  color: var(--black);
-  background: var(--white);
-  border-radius: 6px;
   font-family: var(--font-text);
   white-space: nowrap;
 }
 button[aria-disabled='true'] {
   color: var(--ink-soft);
   background: var(--surface);
-}
-button:focus-visible {
-  outline: 3px solid var(--gold);
 }
 </style>

@@ -33,13 +33,3 @@ const LINE_BREAK_SYMBOL = '⏎'
 export const encodeLineBreaks = (pasted: string) => pasted.trim().replace(/\s*(?:\r\n?|\n)/g, ` ${LINE_BREAK_SYMBOL} `)
 export const decodeLineBreaks = (line: string) => line.replaceAll(new RegExp(` ?${LINE_BREAK_SYMBOL} ?`, 'g'), '\n')
 export const lineCount = (line: string) => line.split(LINE_BREAK_SYMBOL).length
-
-export function insertText(
-  line: string,
-  text: string,
-  from: number | null,
-  to: number | null,
-): { readonly line: string; readonly caret: number } {
-  const before = line.slice(0, from ?? line.length) + text
-  return { line: before + line.slice(to ?? line.length), caret: before.length }
-}
