@@ -1,6 +1,7 @@
 /** Variants of an etcd cluster's configuration, which the lab page runs side by side with the original. */
 import type { EtcdDescription } from '../../../sim/ui/etcd.ts'
 import type { ComparisonVariant } from '../renderer.ts'
+import { variantOf } from '../variant.ts'
 
 const DEFAULT_FSYNC_MICROS = 1_000
 
@@ -19,32 +20,23 @@ export function variantsOf(description: EtcdDescription): readonly ComparisonVar
   const names = resizedMembers.map(m => m.name)
   const addsSite = sites.length < 3
   return [
-    {
-      id: 'pre-vote',
-      title: preVote ? 'Sans pré-vote' : 'Avec pré-vote',
-      description: { ...description, settings: { ...settings, preVote: !preVote } },
-    },
-    {
-      id: 'members',
-      title: shouldGrow ? 'À cinq membres' : 'À trois membres',
-      description: {
-        ...description,
-        members: resizedMembers,
-        clients: clients
-          .map(c => ({ ...c, endpoints: c.endpoints.filter(e => names.includes(e)) }))
-          .map(c => (c.endpoints.length > 0 ? c : { ...c, endpoints: names })),
-      },
-    },
+    variantOf(description, 'pre-vote', preVote ? 'Sans pré-vote' : 'Avec pré-vote', {
+      settings: { ...settings, preVote: !preVote },
+    }),
+    variantOf(description, 'members', shouldGrow ? 'À cinq membres' : 'À trois membres', {
+      members: resizedMembers,
+      clients: clients
+        .map(c => ({ ...c, endpoints: c.endpoints.filter(e => names.includes(e)) }))
+        .map(c => (c.endpoints.length > 0 ? c : { ...c, endpoints: names })),
+    }),
     {
       id: 'sites',
       title: sites.length === 2 ? 'Sur trois sites' : 'Sur deux sites',
       description: addsSite ? onOneMoreSite(description) : onTwoSites(description),
     },
-    {
-      id: 'disk',
-      title: 'Disques dix fois plus lents',
-      description: { ...description, settings: { ...settings, fsync: 10 * (settings?.fsync ?? DEFAULT_FSYNC_MICROS) } },
-    },
+    variantOf(description, 'disk', 'Disques dix fois plus lents', {
+      settings: { ...settings, fsync: 10 * (settings?.fsync ?? DEFAULT_FSYNC_MICROS) },
+    }),
   ]
 }
 

@@ -4,6 +4,7 @@
  */
 import type { FleetDescription } from '../../../sim/ui/fleet.ts'
 import type { ComparisonVariant } from '../renderer.ts'
+import { variantOf } from '../variant.ts'
 
 export function variantsOf(description: FleetDescription): readonly ComparisonVariant<FleetDescription>[] {
   const { clusters, data, sites } = description
@@ -13,24 +14,22 @@ export function variantsOf(description: FleetDescription): readonly ComparisonVa
   const parts = clusters.flatMap(c => c.parts)
   const hasClusterPerSite = clusters.length > 1
   const [firstPart] = parts
-  const variant: FleetDescription = hasClusterPerSite
+  const shape: Partial<FleetDescription> = hasClusterPerSite
     ? {
-        ...description,
         clusters: [{ name: 'étiré', parts: parts.map(p => ({ ...p, voters: p === firstPart ? 2 : 1 })) }],
         hub: description.hub && { ...description.hub, manages: ['étiré'] },
         data: { ...data, mode: 'sync', failover: 'operator' },
       }
     : {
-        ...description,
         clusters: parts.map(p => ({ name: p.site, parts: [{ ...p, voters: 3 }] })),
         hub: description.hub && { ...description.hub, manages: parts.map(p => p.site) },
         data: { ...data, mode: 'async', every: 1_000_000, failover: 'person' },
       }
   const title = hasClusterPerSite ? 'Sur un cluster étiré' : 'Sur un cluster par site'
-  const otherShape = { id: 'shape', title, description: variant }
+  const otherShape = variantOf(description, 'shape', title, shape)
   if (sites.length === 0 || data.mode !== 'async') return [otherShape]
-  const withRarerCopies = { ...description, data: { ...data, every: 10 * (data.every ?? 500_000) } }
-  return [otherShape, { id: 'copy', title: 'Copie dix fois plus rare', description: withRarerCopies }]
+  const withRarerCopies = { data: { ...data, every: 10 * (data.every ?? 500_000) } }
+  return [otherShape, variantOf(description, 'copy', 'Copie dix fois plus rare', withRarerCopies)]
 }
 
 const EDGE_VARIANT_TITLES = {
@@ -51,23 +50,18 @@ function edgeVariants(description: FleetDescription): readonly ComparisonVariant
     .map(failover => {
       const { primary, copies, every, silence } = data
       const arbiter = failover === 'arbiter' ? { arbiter: 'arbitre' } : {}
-      return {
-        id: failover,
-        title: EDGE_VARIANT_TITLES[failover],
-        description: {
-          ...description,
-          sites: failover === 'arbiter' ? [...machines, { name: 'arbitre' }] : machines,
-          links: [],
-          data: {
-            primary,
-            copies,
-            silence,
-            ...(every === undefined ? {} : { every }),
-            mode: failover === 'probe' ? ('async' as const) : ('sync' as const),
-            failover,
-            ...arbiter,
-          },
+      return variantOf(description, failover, EDGE_VARIANT_TITLES[failover], {
+        sites: failover === 'arbiter' ? [...machines, { name: 'arbitre' }] : machines,
+        links: [],
+        data: {
+          primary,
+          copies,
+          silence,
+          ...(every === undefined ? {} : { every }),
+          mode: failover === 'probe' ? ('async' as const) : ('sync' as const),
+          failover,
+          ...arbiter,
         },
-      }
+      })
     })
 }

@@ -1,6 +1,7 @@
 /** Derives alternatives to a Kafka configuration, which the lab page simulates beside the original. */
 import type { KafkaDescription, TopicDescription } from '../../../sim/ui/kafka.ts'
 import type { ComparisonVariant } from '../renderer.ts'
+import { variantOf } from '../variant.ts'
 
 type Variant = ComparisonVariant<KafkaDescription>
 
@@ -9,16 +10,13 @@ export function variantsOf(description: KafkaDescription): readonly Variant[] {
   const allowsUnclean = topics.some(t => t.uncleanLeaderElection ?? settings?.uncleanLeaderElection ?? false)
   const usesAcksAll = producers.some(p => (p.acks ?? 'all') === 'all')
   const acks: 1 | 'all' = usesAcksAll ? 1 : 'all'
-  const otherElection: Variant = {
-    id: 'unclean',
-    title: allowsUnclean ? 'Sans élection unclean' : 'Avec élection unclean',
-    description: { ...description, topics: topics.map(t => ({ ...t, uncleanLeaderElection: !allowsUnclean })) },
-  }
-  const otherAcks: Variant = {
-    id: 'acks',
-    title: `Avec acks=${acks}`,
-    description: { ...description, producers: producers.map(p => ({ ...p, acks })) },
-  }
+  const electionTitle = allowsUnclean ? 'Sans élection unclean' : 'Avec élection unclean'
+  const otherElection = variantOf(description, 'unclean', electionTitle, {
+    topics: topics.map(t => ({ ...t, uncleanLeaderElection: !allowsUnclean })),
+  })
+  const otherAcks = variantOf(description, 'acks', `Avec acks=${acks}`, {
+    producers: producers.map(p => ({ ...p, acks })),
+  })
   return [...minIsrVariants(description), otherElection, ...(producers.length > 0 ? [otherAcks] : [])]
 }
 
@@ -34,13 +32,7 @@ function minIsrVariants(description: KafkaDescription): readonly Variant[] {
   const after = otherMinimum(before, replicationFactorOf(replicatedTopic))
   const withNewMinimum = (t: TopicDescription) =>
     replicationFactorOf(t) > 1 && minIsr(t) === before ? { ...t, minInsyncReplicas: after } : t
-  return [
-    {
-      id: 'min-isr',
-      title: `Avec minimum ${after}`,
-      description: { ...description, topics: topics.map(withNewMinimum) },
-    },
-  ]
+  return [variantOf(description, 'min-isr', `Avec minimum ${after}`, { topics: topics.map(withNewMinimum) })]
 }
 
 /** Picks a contrasting minimum. From 2: 3 with four or more replicas, which forces a cross-site copy, otherwise 1. */

@@ -4,6 +4,7 @@
  */
 import type { Disk, PlatformDescription, WorkloadDescription } from '../../../sim/ui/platform.ts'
 import type { ComparisonVariant } from '../renderer.ts'
+import { variantOf } from '../variant.ts'
 
 type Variant = ComparisonVariant<PlatformDescription>
 
@@ -29,14 +30,11 @@ function storageVariants(description: PlatformDescription): readonly Variant[] {
   const current = vms.find(vm => vm.role !== 'node' && vm.disk !== undefined)?.disk
   if (current === undefined) return []
   const others = (Object.keys(DISK_TITLES) as (keyof typeof DISK_TITLES)[]).filter(disk => disk !== current)
-  return others.map(disk => ({
-    id: disk,
-    title: DISK_TITLES[disk],
-    description: {
-      ...withStorageFor(description, disk),
+  return others.map(disk =>
+    variantOf(withStorageFor(description, disk), disk, DISK_TITLES[disk], {
       vms: vms.map(vm => (vm.disk === current ? { ...vm, disk } : vm)),
-    },
-  }))
+    }),
+  )
 }
 
 function withStorageFor(description: PlatformDescription, disk: Disk): PlatformDescription {
@@ -58,16 +56,10 @@ function failoverVariants(description: PlatformDescription): readonly Variant[] 
   const placement = vms.some(vm => vm.placement === 'must') ? 'should' : 'must'
   const preferred = sites.find(({ name }) => name !== (storage.preferred ?? sites[0].name))!.name
   return [
-    {
-      id: placement,
-      title: `Règle de placement « ${placement} »`,
-      description: { ...description, vms: vms.map(vm => (vm.disk === 'stretched' ? { ...vm, placement } : vm)) },
-    },
-    {
-      id: 'preferred',
-      title: `Site préféré : ${preferred}`,
-      description: { ...description, storage: { ...storage, preferred } },
-    },
+    variantOf(description, placement, `Règle de placement « ${placement} »`, {
+      vms: vms.map(vm => (vm.disk === 'stretched' ? { ...vm, placement } : vm)),
+    }),
+    variantOf(description, 'preferred', `Site préféré : ${preferred}`, { storage: { ...storage, preferred } }),
   ]
 }
 
@@ -79,15 +71,12 @@ function spreadVariants(description: PlatformDescription): readonly Variant[] {
   const isDrawn = workloads.length === 1 && !entryPoint && vms.every(({ disk }) => disk !== 'stretched')
   const settings = { ...(isDrawn && { drawing: 'spread' as const }), ...description.settings }
   const others = (Object.keys(SPREAD_TITLES) as (keyof typeof SPREAD_TITLES)[]).filter(spread => spread !== current)
-  return others.map(spread => ({
-    id: spread,
-    title: SPREAD_TITLES[spread],
-    description: {
-      ...description,
+  return others.map(spread =>
+    variantOf(description, spread, SPREAD_TITLES[spread], {
       settings,
       workloads: workloads.map(w => (w.spread === current ? { ...w, spread } : w)),
-    },
-  }))
+    }),
+  )
 }
 
 function entryPointVariants(description: PlatformDescription): readonly Variant[] {
@@ -100,18 +89,13 @@ function entryPointVariants(description: PlatformDescription): readonly Variant[
   ] as const
   return variants
     .filter(({ entryPoint }) => JSON.stringify(entryPoint) !== JSON.stringify(description.entryPoint))
-    .map(({ entryPoint, ...variant }) => ({ ...variant, description: { ...description, entryPoint } }))
+    .map(({ id, title, entryPoint }) => variantOf(description, id, title, { entryPoint }))
 }
 
 /** The node monitor grace period is 40 s before Kubernetes 1.32, and 50 s from then on. */
 function versionVariants(description: PlatformDescription): readonly Variant[] {
   if (!description.vms.some(vm => vm.role === 'node')) return []
   const otherMinorVersion = (description.settings?.minor ?? 32) < 32 ? 32 : 31
-  return [
-    {
-      id: 'version',
-      title: `Kubernetes 1.${otherMinorVersion}`,
-      description: { ...description, settings: { ...description.settings, minor: otherMinorVersion } },
-    },
-  ]
+  const settings = { ...description.settings, minor: otherMinorVersion }
+  return [variantOf(description, 'version', `Kubernetes 1.${otherMinorVersion}`, { settings })]
 }
