@@ -1,4 +1,4 @@
-/** The names of `logos.ts`, in a module that Node can load. */
+/** The names of `logo-files.ts`, in a module that Node can load. */
 export const LOGO_NAMES = [
   'argo',
   'ceph',

@@ -1,0 +1,13 @@
+/** The SVG source of each Simple Icons logo, under its name in `LOGO_NAMES`. */
+export { default as argo } from 'simple-icons/icons/argo.svg?raw'
+export { default as ceph } from 'simple-icons/icons/ceph.svg?raw'
+export { default as cilium } from 'simple-icons/icons/cilium.svg?raw'
+export { default as docker } from 'simple-icons/icons/docker.svg?raw'
+export { default as elasticsearch } from 'simple-icons/icons/elasticsearch.svg?raw'
+export { default as etcd } from 'simple-icons/icons/etcd.svg?raw'
+export { default as kafka } from 'simple-icons/icons/apachekafka.svg?raw'
+export { default as kubernetes } from 'simple-icons/icons/kubernetes.svg?raw'
+export { default as longhorn } from 'simple-icons/icons/longhorn.svg?raw'
+export { default as spinnaker } from 'simple-icons/icons/spinnaker.svg?raw'
+export { default as talos } from 'simple-icons/icons/talos.svg?raw'
+export { default as zfs } from 'simple-icons/icons/openzfs.svg?raw'
