@@ -3,8 +3,9 @@
  * What a control plane's VM recovers from, and what that costs, for three kinds of storage after the same site loss.
  * Each Slidev click shows one. The simulations also run in print and previews.
  */
-import { computed, shallowRef, watch } from 'vue'
-import { loadRecoveries, type Recovery } from '../study/recoveries.ts'
+import { computed, shallowRef } from 'vue'
+import { useAsyncState, whenever } from '@vueuse/core'
+import { loadRecoveries } from '../study/recoveries.ts'
 import { useNav, useSlideContext, useIsDisplayed } from '../../../composables/slidev.ts'
 import PictureDrawing from '../PictureDrawing.vue'
 import PointerControls from '../PointerControls.vue'
@@ -19,23 +20,13 @@ const { alt, startsHealthy } = defineProps<{
 const { $clicks } = useSlideContext()
 const isDisplayed = useIsDisplayed()
 const { isPresenter } = useNav()
-const measured = shallowRef<readonly Recovery[]>([])
 const failure = shallowRef('')
-watch(
-  isDisplayed,
-  displayed => {
-    if (displayed && measured.value.length === 0)
-      loadRecoveries().then(
-        all => {
-          measured.value = all
-        },
-        (reason: Error) => {
-          failure.value = reason.message
-        },
-      )
-  },
-  { immediate: true },
-)
+const { state: measured, execute: measure } = useAsyncState(loadRecoveries, [], {
+  immediate: false,
+  resetOnExecute: false,
+  onError: reason => (failure.value = (reason as Error).message),
+})
+whenever(isDisplayed, () => measure(), { immediate: true })
 
 const picture = computed(() => (measured.value.length > 0 ? recoveryPicture(measured.value, alt, startsHealthy) : null))
 const current = computed(() => measured.value.slice(0, Math.max(0, $clicks.value - (startsHealthy ? 1 : 0))).at(-1))
