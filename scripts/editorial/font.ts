@@ -23,20 +23,16 @@ export async function checkFont({ themeConfig }: Record<string, unknown>, root: 
 
 /** Asks a browser, as the slides will: Node has no list of fonts on macOS or Windows. */
 async function browserFinds(family: string): Promise<boolean> {
-  const browser = await launchBrowser()
-  try {
-    const page = await browser.newPage()
-    return await page.evaluate(
-      source =>
-        new FontFace('checked', source).load().then(
-          () => true,
-          () => false,
-        ),
-      installedSource(family, 'regular'),
-    )
-  } finally {
-    await browser.close()
-  }
+  await using browser = await launchBrowser()
+  const page = await browser.newPage()
+  return await page.evaluate(
+    source =>
+      new FontFace('checked', source).load().then(
+        () => true,
+        () => false,
+      ),
+    installedSource(family, 'regular'),
+  )
 }
 
 function causeOf(family: string): string {

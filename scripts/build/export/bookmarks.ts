@@ -29,11 +29,8 @@ function addItems(
   for (const [i, { title, page, children = [] }] of bookmarks.entries()) {
     const descendants = children.length > 0 ? addItems(document, children, refs[i]) : undefined
     count += descendants?.Count ?? 0
-    const item = context.obj({ Parent: parent, Dest: [document.getPage(page).ref, 'Fit'], ...descendants })
-    item.set(PDFName.of('Title'), PDFHexString.fromText(title))
-    if (i > 0) item.set(PDFName.of('Prev'), refs[i - 1])
-    if (i < refs.length - 1) item.set(PDFName.of('Next'), refs[i + 1])
-    context.assign(refs[i], item)
+    const item = { Title: PDFHexString.fromText(title), Dest: [document.getPage(page).ref, 'Fit'], ...descendants }
+    context.assign(refs[i], context.obj({ ...item, Parent: parent, Prev: refs[i - 1], Next: refs[i + 1] }))
   }
   return { First: refs[0], Last: refs[refs.length - 1], Count: count }
 }

@@ -1,22 +1,21 @@
 /** The documents that a browser renders from a built deck. */
 import { pathToFileURL } from 'node:url'
 import { PDFDocument } from 'pdf-lib'
-import type { Browser, Page } from 'playwright-chromium'
+import type { Page } from 'playwright-chromium'
 import { assignChapters } from '../../../core/chapters.ts'
-import { OVERFLOW_ADVICE } from '../../../core/paper/overflow.ts'
 import { SLIDE_CONTENT_SELECTOR } from '../../../core/paper/slide-content.ts'
 import { exportedClicksOf, isExported } from '../../deck/export-key.ts'
 import { PUBLISHED_PDFS } from '../../../core/site-pages.ts'
 import { launchBrowser } from '../../deck/browser.ts'
 import { selectedCut } from '../../deck/cut.ts'
-import { formatProblem, readDeck, ROOT, type SourceDeck } from '../../deck/deck.ts'
+import { readDeck, type SourceDeck } from '../../deck/deck.ts'
 import { downloadFiles, isSettingsFile, recoveryFiles, SHIPPED_SETTINGS } from '../downloads.ts'
 import { hasFlag } from '../../deck/options.ts'
 import { plainTitle } from '../../deck/plain-text.ts'
 import { hasGuide } from '../recovery-guide.ts'
 import { serveDist } from '../server.ts'
 import { readingOf } from '../reading/plugin.ts'
-import { readAttachments, withAttachments, type Attachments } from './attachments.ts'
+import { attachFiles, readAttachments, type Attachments } from './attachments.ts'
 import { printBooklet } from './booklet.ts'
 import { setBookmarks } from './bookmarks.ts'
 import { nameAttachments, redirectArticleLinks } from './paper-links.ts'
@@ -92,37 +91,35 @@ export async function renderDocument(
   if (FILTERED_FORMATS.includes(format) && !deck.slides.some(({ frontmatter }) => isExported(frontmatter)))
     throw new Error('Aucune diapositive à exporter : en tête de slides.md, « export: false » vaut pour toutes.')
   const attachments = await attachmentsOf(folder, root, format, cache)
+  await using cleanup = new AsyncDisposableStack()
   const server = await serveDist(folder, { port: 0 })
+  cleanup.defer(server.close)
   const source = {
     ...SOURCES[format],
     url: server.url + SOURCES[format].url + (hasFlag('without-appendix') ? rangeOfTalk(deck) : ''),
     slides: deck.slides,
-    onOverflow: overflowReporter(root),
   }
-  let browser: Browser | undefined
-  try {
-    browser = await launchBrowser()
-    if (format === 'pptx') return await renderPptx(browser, source, deck)
-    if (format === 'pdf-per-slide')
-      return await withBookmarks(await printSheets(browser, source, { tagged: true }), deck)
-    if (format === 'pdf' || format === 'script') {
-      const clicks = cache.clicks ?? (await printSheets(browser, source, { tagged: true }))
-      if (deck.slides.every(({ frontmatter }) => exportedClicksOf(frontmatter) === null)) cache.clicks = clicks
-      if (format === 'pdf') return await withBookmarks(clicks, deck)
-      return await renderScript(browser, scriptOf(deck, clicks.sheets, selectedCut()), clicks.pdf)
-    }
-    const prepare = async (page: Page) => {
-      await page.evaluate(nameAttachments, { names: Object.keys(attachments), guideName: GUIDE_PDF })
-      await page.evaluate(redirectArticleLinks)
-    }
-    const { pdf } = await (format === 'handout'
-      ? printSheets(browser, { ...source, prepare }, { tagged: true }, printBooklet)
-      : printSheets(browser, { ...source, prepare }, { outline: true, tagged: true }))
-    const titled = format === 'recovery' ? await withGuideTitle(pdf, root) : pdf
-    return await withAttachments(titled, attachments)
-  } finally {
-    await Promise.all([browser?.close(), server.close()])
+  await using browser = await launchBrowser()
+  if (format === 'pptx') return await renderPptx(browser, source, deck)
+  if (format === 'pdf-per-slide') return await withBookmarks(await printSheets(browser, source, { tagged: true }), deck)
+  if (format === 'pdf' || format === 'script') {
+    const clicks = cache.clicks ?? (await printSheets(browser, source, { tagged: true }))
+    if (deck.slides.every(({ frontmatter }) => exportedClicksOf(frontmatter) === null)) cache.clicks = clicks
+    if (format === 'pdf') return await withBookmarks(clicks, deck)
+    return await renderScript(browser, scriptOf(deck, clicks.sheets, selectedCut()), clicks.pdf)
   }
+  const prepare = async (page: Page) => {
+    await page.evaluate(nameAttachments, { names: Object.keys(attachments), guideName: GUIDE_PDF })
+    await page.evaluate(redirectArticleLinks)
+  }
+  const { pdf } = await (format === 'handout'
+    ? printSheets(browser, { ...source, prepare }, { tagged: true }, printBooklet)
+    : printSheets(browser, { ...source, prepare }, { outline: true, tagged: true }))
+  const document = await PDFDocument.load(pdf, { updateMetadata: false })
+  // The guide is printed from the sheet's page, whose title it would otherwise take.
+  if (format === 'recovery') document.setTitle(`${String(deck.headmatter.title)} · Guide de reprise`)
+  await attachFiles(document, attachments)
+  return await document.save()
 }
 
 /** The parameter with which Slidev prints only the slides before the appendix. */
@@ -157,27 +154,11 @@ async function attachmentsOf(
  * Without a browser it only warns, because producing that file needs none.
  */
 export async function verifySingleFile(file: string): Promise<void> {
-  const browser = await launchBrowser().catch(() => undefined)
+  await using browser = await launchBrowser().catch(() => undefined)
   if (!browser) return console.warn('warning: no browser was found, so the HTML file has not been opened to check it.')
-  try {
-    const url = `${pathToFileURL(file).href}?print=true&every-slide#/print`
-    const { slides } = await readDeck()
-    await withSheets(browser, { ...SLIDE_SHEETS, url, slides, onOverflow: overflowReporter(ROOT) }, () => {})
-  } finally {
-    await browser.close()
-  }
-}
-
-/** Each click and each format would report the same slide. */
-const reportedOverflows = new Set<string>()
-
-const overflowReporter = (root: string) => async (slideNos: number[]) => {
-  const { slides } = await readDeck(root)
-  for (const no of slideNos) {
-    const warning = formatProblem({ ...slides[no - 1], message: `la diapositive ${no} déborde : ${OVERFLOW_ADVICE}` })
-    if (!reportedOverflows.has(warning)) console.warn(`attention : ${warning}`)
-    reportedOverflows.add(warning)
-  }
+  const url = `${pathToFileURL(file).href}?print=true&every-slide#/print`
+  const { slides } = await readDeck()
+  await withSheets(browser, { ...SLIDE_SHEETS, url, slides }, () => {})
 }
 
 async function withBookmarks({ pdf, sheets }: PrintedSheets, { slides, headmatter }: SourceDeck): Promise<Uint8Array> {
@@ -190,12 +171,5 @@ async function withBookmarks({ pdf, sheets }: PrintedSheets, { slides, headmatte
   }))
   const ofPrintedSlides = bookmarks.filter(({ page }) => page >= 0)
   setBookmarks(document, ofPrintedSlides)
-  return document.save()
-}
-
-/** The guide is printed from the sheet's page, whose title it would otherwise take. */
-async function withGuideTitle(pdf: Uint8Array, root: string): Promise<Uint8Array> {
-  const document = await PDFDocument.load(pdf, { updateMetadata: false })
-  document.setTitle(`${String((await readDeck(root)).headmatter.title)} · Guide de reprise`)
   return document.save()
 }

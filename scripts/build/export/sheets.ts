@@ -1,8 +1,8 @@
 /** Opens a printable route of the built deck and checks that its sheets, one per exported page, are fully rendered. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser, Page } from 'playwright-chromium'
-import { findOverflowingSlides } from '../../../core/paper/overflow.ts'
-import type { SourceSlide } from '../../deck/deck.ts'
+import { findOverflowingSlides, OVERFLOW_ADVICE } from '../../../core/paper/overflow.ts'
+import { formatProblem, type SourceSlide } from '../../deck/deck.ts'
 import { replaceVideos } from './videos.ts'
 
 export interface SheetSource {
@@ -20,10 +20,8 @@ export interface SheetSource {
   prepare?: (page: Page) => Promise<void>
   /** Device pixel ratio, for screenshots. */
   scale?: number
-  /** The deck's, so that an error can name a file and a line. */
+  /** The deck's, so that an error can name a file and a line. With them, a slide that overflows gets a warning. */
   slides?: readonly Pick<SourceSlide, 'file' | 'line'>[]
-  /** Gets the numbers of the slides whose content does not fit, if there are any. */
-  onOverflow?: (slideNos: number[]) => Promise<void>
 }
 
 export interface Sheet {
@@ -50,35 +48,30 @@ export async function withSheets<T>(
   source: SheetSource,
   use: (page: Page, sheets: Sheet[]) => T | Promise<T>,
 ): Promise<T> {
-  const page = await browser.newPage({ deviceScaleFactor: source.scale })
-  try {
-    page.setDefaultTimeout(STALL_TIMEOUT_MS)
-    await page.emulateMedia({ media: source.media ?? 'screen' })
-    await page.goto(source.url)
-    const sheets = await waitForSheets(page, source)
-    const blankVideoCounts = await page.locator(source.sheetSelector).evaluateAll(replaceVideos)
-    for (const [index, count] of blankVideoCounts.entries())
-      if (count > 0)
-        console.warn(
-          `warning: ${describePage(sheets, index)} has a video that this browser cannot read: give it a “poster” image.`,
-        )
-    const faults = await page.locator(source.sheetSelector).evaluateAll(findFaults)
-    // A broken logo is on every page: name only the first.
-    const firstPageWith = (fault: string) => faults.findIndex(ofSheet => ofSheet.includes(fault))
-    const messages = [...new Set(faults.flat())].map(fault => `${describePage(sheets, firstPageWith(fault))} ${fault}`)
-    if (messages.length > 0) throw new Error(messages.join('\n'))
-    if (source.style) await page.addStyleTag({ content: source.style })
-    await source.prepare?.(page)
-    await page.evaluate(async () => void (await document.fonts.ready))
-    if (source.onOverflow && sheets[0].slide !== undefined) {
-      const overflows = await page.locator(source.sheetSelector).evaluateAll(findOverflowingSlides)
-      if (overflows.includes(true))
-        await source.onOverflow(sheets.flatMap(({ slide }, i) => (overflows[i] ? (slide ?? []) : [])))
-    }
-    return await use(page, sheets)
-  } finally {
-    await page.close()
+  await using page = await browser.newPage({ deviceScaleFactor: source.scale })
+  page.setDefaultTimeout(STALL_TIMEOUT_MS)
+  await page.emulateMedia({ media: source.media ?? 'screen' })
+  await page.goto(source.url)
+  const sheets = await waitForSheets(page, source)
+  const blankVideoCounts = await page.locator(source.sheetSelector).evaluateAll(replaceVideos)
+  for (const [index, count] of blankVideoCounts.entries())
+    if (count > 0)
+      console.warn(
+        `warning: ${describePage(sheets, index)} has a video that this browser cannot read: give it a “poster” image.`,
+      )
+  const faults = await page.locator(source.sheetSelector).evaluateAll(findFaults)
+  // A broken logo is on every page: name only the first.
+  const firstPageWith = (fault: string) => faults.findIndex(ofSheet => ofSheet.includes(fault))
+  const messages = [...new Set(faults.flat())].map(fault => `${describePage(sheets, firstPageWith(fault))} ${fault}`)
+  if (messages.length > 0) throw new Error(messages.join('\n'))
+  if (source.style) await page.addStyleTag({ content: source.style })
+  await source.prepare?.(page)
+  await page.evaluate(async () => void (await document.fonts.ready))
+  if (source.slides && sheets[0].slide !== undefined) {
+    const overflows = await page.locator(source.sheetSelector).evaluateAll(findOverflowingSlides)
+    for (const sheet of sheets.filter((_, i) => overflows[i])) warnOfOverflow(sheet)
   }
+  return await use(page, sheets)
 }
 
 /** `pages/06-pannes.md:12: page 152 (slide 46, click 0)` */
@@ -87,6 +80,16 @@ export function describePage(sheets: readonly Sheet[], index: number): string {
   const place = source ? `${source.file}:${source.line}: ` : ''
   if (title) return `${place}“${title}”`
   return `${place}page ${index + 1}${slide === undefined ? '' : ` (slide ${slide}, click ${click})`}`
+}
+
+/** Each click and each format would report the same slide. */
+const reportedOverflows = new Set<string>()
+
+function warnOfOverflow({ slide, source }: Sheet): void {
+  if (!source) return
+  const warning = formatProblem({ ...source, message: `la diapositive ${slide} déborde : ${OVERFLOW_ADVICE}` })
+  if (!reportedOverflows.has(warning)) console.warn(`attention : ${warning}`)
+  reportedOverflows.add(warning)
 }
 
 async function waitForSheets(page: Page, { sheetSelector, readySelector, slides }: SheetSource): Promise<Sheet[]> {

@@ -65,20 +65,16 @@ export async function renderMermaid(text: string): Promise<Diagram | { refusal: 
     { source, config: CONFIG },
     { source: source.replace(/^(\s*(?:flowchart|graph)\s+)(?:LR|RL)\b/m, '$1TB'), config: UPRIGHT_CONFIG },
   ]
-  const browser = await launchBrowser()
-  try {
-    const page = await browser.newPage()
-    await page.setContent('<!doctype html><html lang="fr"><body></body></html>')
-    await page.addStyleTag({ content: fontFace() })
-    await page.addScriptTag({ content: `window.moveLabels = ${moveLabelsOffArrows.toString()}` })
-    await page.addScriptTag({ path: fileURLToPath(new URL('mermaid/dist/mermaid.min.js', MODULES)) })
-    const result = await page.evaluate(renderInPage, { versions, font: FONT, id: DIAGRAM_ID })
-    if (!Array.isArray(result)) return result
-    const [wide, upright] = result.map(svg => restoreSpaces(roundNumbers(svg)))
-    return { wide, upright }
-  } finally {
-    await browser.close()
-  }
+  await using browser = await launchBrowser()
+  const page = await browser.newPage()
+  await page.setContent('<!doctype html><html lang="fr"><body></body></html>')
+  await page.addStyleTag({ content: fontFace() })
+  await page.addScriptTag({ content: `window.moveLabels = ${moveLabelsOffArrows.toString()}` })
+  await page.addScriptTag({ path: fileURLToPath(new URL('mermaid/dist/mermaid.min.js', MODULES)) })
+  const result = await page.evaluate(renderInPage, { versions, font: FONT, id: DIAGRAM_ID })
+  if (!Array.isArray(result)) return result
+  const [wide, upright] = result.map(svg => restoreSpaces(roundNumbers(svg)))
+  return { wide, upright }
 }
 
 /** Embeds the deck's text font under this name. */

@@ -37,14 +37,10 @@ export async function renderScript(browser: Browser, script: Script, clicksPdf: 
 }
 
 async function printHtml(browser: Browser, html: string): Promise<Uint8Array> {
-  const page = await browser.newPage()
-  try {
-    await page.setContent(html)
-    await page.evaluate(async () => void (await Promise.all([...document.fonts].map(font => font.load()))))
-    return await page.pdf({ preferCSSPageSize: true, printBackground: true, tagged: true })
-  } finally {
-    await page.close()
-  }
+  await using page = await browser.newPage()
+  await page.setContent(html)
+  await page.evaluate(async () => void (await Promise.all([...document.fonts].map(font => font.load()))))
+  return await page.pdf({ preferCSSPageSize: true, printBackground: true, tagged: true })
 }
 
 /** Removes the links that stand for pictures, and returns their positions by picture. */
