@@ -14,24 +14,19 @@ import { clickMarkOf, parseNote, sourceOf, startsWithPaired, type Condition, typ
 /** In place of an alias: it holds when `speakers` has one name. */
 export const SOLO = 'solo'
 
+type ShownAliases = Pick<ReadonlySet<string>, 'has'>
+
 /**
  * The notes as they are said when these slides are shown.
  *
  * @param note Markdown, or the HTML rendered from it
  */
-export function noteForSlides(note: string, shownAliases: Pick<ReadonlySet<string>, 'has'>): string {
-  const said = parseNote(note).map(passage => {
-    if (!isSaidWith(passage, shownAliases)) return clickMarkOf(passage)
-    return startsWithPaired(passage, 'si', 'sans') ? passage.text : sourceOf([passage])
-  })
-  return withoutEmptyBlocks(joinSaid(said))
+export function noteForSlides(note: string, shownAliases: ShownAliases): string {
+  return withoutEmptyBlocks(resolveConditions(note, shownAliases, () => true))
 }
 
 /** Whether the `[si]` and `[sans]` conditions of a passage hold when these slides are shown. */
-export function isSaidWith(
-  { conditions }: Pick<Passage, 'conditions'>,
-  shownAliases: Pick<ReadonlySet<string>, 'has'>,
-): boolean {
+export function isSaidWith({ conditions }: Pick<Passage, 'conditions'>, shownAliases: ShownAliases): boolean {
   const fails = (condition: Condition) =>
     'aliases' in condition && condition.aliases.some(alias => shownAliases.has(alias)) !== (condition.keyword === 'si')
   return !conditions.some(fails)
@@ -51,13 +46,14 @@ export function noteForCut(note: string, talkMinutes = Infinity): string {
 
 /** The notes as one speaker, or a pair, says them. A condition that still depends on a slide keeps its marks. */
 export function noteForSpeakers(note: string, isSolo: boolean): string {
-  return resolveConditions(note, aliases => aliases.includes(SOLO) && (isSolo || aliases.length === 1), isSolo)
+  const isDecided = (aliases: readonly string[]) => aliases.includes(SOLO) && (isSolo || aliases.length === 1)
+  return resolveConditions(note, { has: alias => isSolo && alias === SOLO }, isDecided)
 }
 
 /** The notes of a build that has only these slides. The marks that remain name no other. */
 export function noteWithoutAbsentSlides(note: string, builtAliases: ReadonlySet<string>): string {
   const isBuilt = (alias: string) => builtAliases.has(alias)
-  return parseNote(resolveConditions(note, aliases => !aliases.some(isBuilt), false))
+  return parseNote(resolveConditions(note, builtAliases, aliases => !aliases.some(isBuilt)))
     .map(({ mark, text }) =>
       mark?.kind === 'open' && 'aliases' in mark.scope
         ? `[${mark.keyword} ${mark.scope.aliases.filter(isBuilt).join(', ')}]${text}`
@@ -66,18 +62,14 @@ export function noteWithoutAbsentSlides(note: string, builtAliases: ReadonlySet<
     .join('')
 }
 
-/** @param isPresent whether the decided conditions say their `[si]` passages, rather than their `[sans]` ones */
-function resolveConditions(
-  note: string,
-  isDecided: (aliases: readonly string[]) => boolean,
-  isPresent: boolean,
-): string {
+/** @param isDecided whether to resolve the condition that names these slides; the others keep their marks */
+function resolveConditions(note: string, shown: ShownAliases, isDecided: (names: readonly string[]) => boolean) {
   let previousCount = 0
   const said = parseNote(note).map(passage => {
     const decided = passage.conditions.filter(condition => 'aliases' in condition && isDecided(condition.aliases))
     const startsWithDecidedMark = decided.length !== previousCount
     previousCount = decided.length
-    if (decided.some(({ keyword }) => (keyword === 'si') !== isPresent)) return clickMarkOf(passage)
+    if (!isSaidWith({ conditions: decided }, shown)) return clickMarkOf(passage)
     return startsWithDecidedMark ? passage.text : sourceOf([passage])
   })
   return joinSaid(said)
