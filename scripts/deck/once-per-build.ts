@@ -12,11 +12,16 @@ export function startBuild(): void {
 
 /** Callers share the result, so they must not change it. */
 export function oncePerBuild<Args extends unknown[], Result>(read: (...args: Args) => Result): typeof read {
+  // An export may build for both audiences.
+  const readOnce = oncePerArguments((_isPublic: boolean, ...args: Args) => read(...args))
+  return (...args) => (isBuilding ? readOnce(isPublic(), ...args) : read(...args))
+}
+
+/** For a function that reads nothing but its arguments, which are compared as JSON. */
+export function oncePerArguments<Args extends unknown[], Result>(read: (...args: Args) => Result): typeof read {
   const results = new Map<string, Result>()
   return (...args) => {
-    if (!isBuilding) return read(...args)
-    // An export may build for both audiences.
-    const key = JSON.stringify([isPublic(), args])
+    const key = JSON.stringify(args)
     if (!results.has(key)) results.set(key, read(...args))
     return results.get(key)!
   }

@@ -1,14 +1,15 @@
 /** Reads the files of `drawings/`. */
 import { existsSync, globSync } from 'node:fs'
 import { basename, join, parse } from 'node:path'
+import { oncePerArguments } from '../once-per-build.ts'
 import { readText } from '../read-text.ts'
 import { compileDrawing, type CompiledDrawing } from './compile.ts'
 
 export const DRAWINGS_FOLDER = 'drawings'
 export const DRAWING_FILE = /(?:^|[\\/])drawings[\\/][^\\/]+\.ya?ml$/
 
-/** By path. The checks, the article and the bundler each ask for every drawing. */
-const compiled = new Map<string, { source: string; drawing: CompiledDrawing }>()
+/** The checks, the article and the bundler each ask for every drawing. */
+const compileOnce = oncePerArguments(compileDrawing)
 
 export const pictureNames = (root: string): string[] =>
   globSync('*.{yaml,yml}', { cwd: join(root, DRAWINGS_FOLDER) }).map(file => parse(file).name)
@@ -24,8 +25,5 @@ export function pictureFileOf(root: string, name: string): string {
 }
 
 export function readDrawing(path: string): CompiledDrawing {
-  const source = readText(path)
-  if (compiled.get(path)?.source !== source)
-    compiled.set(path, { source, drawing: compileDrawing(source, `${DRAWINGS_FOLDER}/${basename(path)}`) })
-  return compiled.get(path)!.drawing
+  return compileOnce(readText(path), `${DRAWINGS_FOLDER}/${basename(path)}`)
 }

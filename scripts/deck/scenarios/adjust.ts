@@ -8,6 +8,7 @@ import { outcomeCueOf, stepsBefore, withChoice } from '../../../sim/run/choices.
 import { openRun, playStory, stepTimesOf } from '../../../sim/run/run.ts'
 import { cuesOf, withFixedDelay, type Scenario } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
+import { oncePerArguments } from '../once-per-build.ts'
 
 export interface Adjusted {
   readonly scenario: Scenario
@@ -19,19 +20,11 @@ export interface Adjusted {
 
 type Playable = Pick<Adjusted, 'scenario' | 'changedClicks'>
 
-/** The deck is parsed again at every edit, and an adjusted scenario is played several times. */
-const cache = new Map<string, Adjusted | string>()
-
-/** Returns the adjusted scenario, or a French error message. */
-export async function adjustScenario(
-  original: Scenario,
-  changes: unknown,
-  durations: Durations | null,
-): Promise<Adjusted | string> {
-  const key = JSON.stringify([original, changes, durations])
-  if (!cache.has(key)) cache.set(key, await adjust(original, changes, durations))
-  return cache.get(key)!
-}
+/**
+ * Returns the adjusted scenario, or a French error message. The deck is parsed again at every edit, and an adjusted
+ * scenario is played several times, so the result is kept.
+ */
+export const adjustScenario = oncePerArguments(adjust)
 
 async function adjust(original: Scenario, changes: unknown, durations: Durations | null): Promise<Adjusted | string> {
   if (!isFields(changes)) return 'on y écrit des champs de la description, comme { members: { m4: { site: B } } }'
