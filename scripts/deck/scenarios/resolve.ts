@@ -37,6 +37,13 @@ export interface SlideScenarios {
   warnings: ScenarioError[]
 }
 
+/** An unknown id gives neither a scenario nor an error. */
+interface Loaded {
+  original?: Scenario
+  error?: Omit<ScenarioError, 'key'>
+  warnings?: readonly LocatedError[]
+}
+
 const KEYS = [
   { key: 'scenario', adjustKey: 'adjust', captionKey: 'captions' },
   { key: 'beside', adjustKey: 'besideAdjust', captionKey: 'besideCaptions' },
@@ -52,16 +59,11 @@ export async function resolveScenarios(
     const reference = frontmatter[key]
     if (reference === undefined) continue
     const isFile = SCENARIO_FILE.test(reference)
-    const warnings: LocatedError[] = []
-    const original = isFile
-      ? await resolveFile(reference, markdownPath, root, warnings)
-      : await resolveId(reference, warnings)
+    const loaded = isFile ? await resolveFile(reference, markdownPath, root) : await resolveId(reference)
+    const { original, error, warnings = [] } = loaded
     resolved.warnings.push(...warnings.map(warning => ({ key, ...fromFileError(warning) })))
+    if (error) resolved.errors.push({ key, ...error })
     if (!original) continue
-    if ('message' in original) {
-      resolved.errors.push({ key, ...original })
-      continue
-    }
     const [changes, captions] = [frontmatter[adjustKey], frontmatter[captionKey] ?? {}]
     let scenario = original
     const adjusted = changes ? await adjustScenario(original, changes, durationsOf(root)) : null
@@ -93,13 +95,9 @@ function describeCaption(scenario: Scenario, name: number | string): string {
     : `du choix ${name}, « ${outcomeOf(scenario, findChoice(scenario, name)!).cue} »`
 }
 
-async function resolveId(
-  id: string,
-  warnings: LocatedError[],
-): Promise<Scenario | Omit<ScenarioError, 'key'> | undefined> {
-  const { scenarios, errors, warnings: found } = await loadCatalogue({ only: id })
-  warnings.push(...found)
-  return errors.length > 0 ? fromFileError(errors[0]) : scenarios[0]
+async function resolveId(id: string): Promise<Loaded> {
+  const { scenarios, errors, warnings } = await loadCatalogue({ only: id })
+  return errors.length > 0 ? { error: fromFileError(errors[0]), warnings } : { original: scenarios[0], warnings }
 }
 
 const fromFileError = ({ message, ...location }: LocatedError) => ({ message, location })
@@ -118,28 +116,23 @@ function candidatePaths(reference: string, markdownPath: string, root: string): 
   return [...new Set(folders.map(folder => join(folder, reference.replaceAll('\\', '/'))))]
 }
 
-async function resolveFile(
-  reference: string,
-  markdownPath: string,
-  root: string,
-  warnings: LocatedError[],
-): Promise<Scenario | Omit<ScenarioError, 'key'>> {
+async function resolveFile(reference: string, markdownPath: string, root: string): Promise<Loaded> {
   const fromRoot = (path: string) => relative(root, path).replaceAll(sep, '/')
   const path = scenarioPathOf(reference, markdownPath, root)
-  if (!path)
-    return {
-      message: `fichier introuvable : ${candidatePaths(reference, markdownPath, root).map(fromRoot).join(' ou ')}`,
-    }
+  if (!path) {
+    const candidates = candidatePaths(reference, markdownPath, root).map(fromRoot)
+    return { error: { message: `fichier introuvable : ${candidates.join(' ou ')}` } }
+  }
   const file = fromRoot(path).normalize()
   const result = await loadScenarioFile(path, { play: true })
-  if (!result.ok) return fromFileError(locateError(result, root))
-  warnings.push(...result.warnings.map(warning => locateError(warning, root)))
+  if (!result.ok) return { error: fromFileError(locateError(result, root)) }
+  const warnings = result.warnings.map(warning => locateError(warning, root))
   // The file's own id is not used: a copy of another scenario would collide with its original.
   const name = parse(file)
     .name.normalize('NFD')
     .replace(/[^\w-]/g, '')
     .slice(0, 24)
-  return { ...result.scenario, id: `${name}-${shortHash(file)}` }
+  return { original: { ...result.scenario, id: `${name}-${shortHash(file)}` }, warnings }
 }
 
 /** @param captions texts by click or choice, as a map or a list; an empty entry keeps the original caption */
