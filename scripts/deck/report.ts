@@ -12,9 +12,7 @@ export function listProblems(problems: readonly Problem[]): string[] {
 /** Like `listProblems`, with repeated advice in two lines, last. */
 export function summarizeProblems(problems: readonly Problem[]): string[] {
   const advice = problems.filter(({ advisory, aboutResult }) => advisory && !aboutResult)
-  const repeated = [...new Set(advice.map(kindOf))]
-    .map(kind => advice.filter(problem => kindOf(problem) === kind))
-    .filter(group => group.length > MAX_REPEATS)
+  const repeated = [...Map.groupBy(advice, kindOf).values()].filter(group => group.length > MAX_REPEATS)
   const grouped = new Set(repeated.flat())
   return [...listProblems(problems.filter(problem => !grouped.has(problem))), ...repeated.flatMap(formatGroup)]
 }

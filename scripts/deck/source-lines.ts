@@ -32,6 +32,10 @@ export function placeOf({ file, line, raw }: Source, offset: number): Pick<Probl
   return { file, line: line + raw.slice(0, Math.max(0, offset)).split('\n').length - 1 }
 }
 
+export function adviceAt(source: Source, offset: number, message: string): Problem {
+  return { ...placeOf(source, offset), message, advisory: true }
+}
+
 /** The notes of a slide that has some, as they are written: Slidev takes its last comment. */
 export function noteOf(slide: Source): Source {
   const comment = [...slide.raw.matchAll(/<!--([^]*?)-->/g)].at(-1)

@@ -10,7 +10,7 @@ import { MAX_MARGIN_PERCENT, parseMargins } from '../../core/theme/margins.ts'
 import { nearestName, suggestName } from '../../sim/kernel/nearest-name.ts'
 import { ROOT, type Problem, type SourceSlide } from '../deck/deck.ts'
 import { figureLabelsOf } from '../deck/figures.ts'
-import { checkApplication, checkLabels, type Warn } from './wording-checks.ts'
+import { checkApplication, checkKeysAt, checkLabels, type Warn } from './wording-checks.ts'
 import { isFields } from '../../sim/catalogue/merge.ts'
 
 /** Keys that have an effect only beside another key. */
@@ -126,9 +126,7 @@ function checkTheme({ themeConfig, fonts }: Record<string, unknown>, warn: Warn)
   const checkKeys = (value: unknown, known: readonly string[], ...parents: string[]) => {
     const path = ['themeConfig', ...parents]
     if (value && typeof value !== 'object') warn(path, `« ${path.join('.')} » s’écrit { A: …, B: … }`)
-    for (const key of Object.keys(isFields(value) ? value : {}))
-      if (!known.includes(key))
-        warn([...path, key], `« ${[...path, key].join('.')} » n’est pas une clé connue${suggestName(key, known)}`)
+    checkKeysAt(path, value, known, warn)
   }
   checkKeys(themeConfig, THEME_KEYS)
   for (const [key, message] of themeErrorsOf(themeConfig)) warn(['themeConfig', key], message)

@@ -2,7 +2,7 @@
 import type { Problem, SourceSlide } from '../deck/deck.ts'
 import { findUnshownMarkup } from './unshown-markup.ts'
 import { CLICK_MARKUP } from './click-count.ts'
-import { placeOf } from '../deck/source-lines.ts'
+import { adviceAt } from '../deck/source-lines.ts'
 
 /** Any component but those that ignore clicks, an expression that reads them, or code that is highlighted in steps. */
 const CLICK_READER =
@@ -17,18 +17,17 @@ export function checkDeadClicks(slides: readonly SourceSlide[]): Problem[] {
     if (readsClicks || typeof clicks !== 'number' || clicks <= usefulClicks) return []
     const remedy = usefulClicks === 0 ? 'retirez cette ligne' : 'écrivez « clicks: 1 », pour « question »'
     const message = `« clicks: ${clicks} » laisse des clics sans effet : ${remedy}, et revoyez les [click] des notes`
-    return { ...placeOf(slide, slide.raw.search(/^clicks:/m)), message, advisory: true }
+    return adviceAt(slide, slide.raw.search(/^clicks:/m), message)
   })
 }
 
 export function checkWrittenMarkup(slides: readonly SourceSlide[]): Problem[] {
   return slides.flatMap(slide =>
-    findUnshownMarkup(slide.written ?? '').map(markup => ({
-      ...placeOf(slide, slide.raw.indexOf(markup, slide.raw.search(/^::\s*texte/im))),
-      message:
+    findUnshownMarkup(slide.written ?? '').map(markup => {
+      const message =
         `le texte à lire ne peut pas montrer « ${markup.replace(/^<.*/, '$&>')} » : placez-le sur la diapositive, ` +
-        'et écrivez [image] ici ; la vidéo de la conférence va sous « videoUrl »',
-      advisory: true,
-    })),
+        'et écrivez [image] ici ; la vidéo de la conférence va sous « videoUrl »'
+      return adviceAt(slide, slide.raw.indexOf(markup, slide.raw.search(/^::\s*texte/im)), message)
+    }),
   )
 }

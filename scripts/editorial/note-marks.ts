@@ -8,7 +8,7 @@ import type { Problem } from '../deck/deck.ts'
 import { doubtfulMarksInNote } from './doubtful-marks.ts'
 import { findPersonalLabels } from './personal-labels.ts'
 import { sourceOfSlide, type AllSlides } from '../deck/all-slides.ts'
-import { blankOut, noteOf, placedPassages, placeOf, type Source } from '../deck/source-lines.ts'
+import { adviceAt, blankOut, noteOf, placedPassages, placeOf, type Source } from '../deck/source-lines.ts'
 
 const CODE = new RegExp(String.raw`${NOTE_CODE}|<(?<tag>code|pre)>[^]*?</\k<tag>>`, 'gm')
 const TAG_OR_ESCAPE = /<[a-z][^<>\n]*>|\\[[\]]/g
@@ -71,11 +71,10 @@ export function findUnknownMarks(note: Source): Problem[] {
   const isReference = ([, words, label = words]: (string | undefined)[]) => labels.includes(label?.toLowerCase() ?? '')
   // `checkPrivateMarks` reports these.
   const doubtfulOffsets = doubtfulMarksInNote(note.raw).map(({ offset }) => offset)
-  const personalLabels = findPersonalLabels(text).map(({ offset, text: label }) => ({
-    ...placeOf(note, offset),
-    message: `« ${label} » ne cache rien : cette note est publiée. Pour la garder pour vous, écrivez [privé] … [/privé]`,
-    advisory: true,
-  }))
+  const personalLabels = findPersonalLabels(text).map(({ offset, text: label }) => {
+    const message = `« ${label} » ne cache rien : cette note est publiée. Pour la garder pour vous, écrivez [privé] … [/privé]`
+    return adviceAt(note, offset, message)
+  })
   const unknownMarks = [...text.matchAll(BRACKETED)]
     .filter(match => match[0] !== '[]' && !isReference(match) && !doubtfulOffsets.includes(match.index))
     .map(({ 0: found, index }) => ({

@@ -7,7 +7,6 @@ import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { timingOf } from '../../core/speaker/cut.ts'
 import { loadCatalogue } from '../../sim/catalogue/files.ts'
-import { cuesOf } from '../../sim/run/scenario.ts'
 import { checkChoices } from './choices.ts'
 import { measureClickTimings, type ClickTiming } from './click-timings.ts'
 import { selectCut, selectedCut } from '../deck/cut.ts'
@@ -59,11 +58,7 @@ export const CUT_HEADING = 'Retirées de cette version :'
 export async function outlineOf(deck: SourceDeck, root: string, cut: number | undefined): Promise<RunningOrder> {
   const { slides, headmatter, problems } = deck
   const { scenarios, errors } = await loadCatalogue()
-  const order = runningOrder(
-    slides,
-    scenarios.map(scenario => ({ id: scenario.id, cues: cuesOf(scenario) })),
-    { duration: headmatter.duration, cut },
-  )
+  const order = runningOrder(slides, scenarios, { duration: headmatter.duration, cut })
   const keyProblems = checkFrontmatterKeys(slides, root)
   const allSlides = await readAllSlides(root)
   const syntaxProblems = checkPageSyntax(allSlides, root)

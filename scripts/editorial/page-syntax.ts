@@ -3,6 +3,7 @@ import { isUtf8 } from 'node:buffer'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { SourceSlideInfo } from '@slidev/types'
+import { uniqBy } from 'es-toolkit/array'
 import { FENCED_CODE, INLINE_CODE } from '../../core/markdown-code.ts'
 import { parseNote } from '../../core/notes/parse.ts'
 import { isFields } from '../../sim/catalogue/merge.ts'
@@ -59,9 +60,7 @@ export function checkPageSyntax({ shown, imports, hidden }: AllSlides, root: str
     firstProblemOf(sourceOfSlide(slide, root), findingsOf(slide)),
   )
   // A formatter breaks every header of a file in the same way.
-  const isFirst = (problem: Problem) =>
-    problem === slideProblems.find(({ file, message }) => file === problem.file && message === problem.message)
-  return [...fileProblems, ...slideProblems.filter(isFirst)]
+  return [...fileProblems, ...uniqBy(slideProblems, ({ file, message }) => `${file}: ${message}`)]
 }
 
 function checkFile(file: string, root: string): Problem[] {

@@ -9,7 +9,9 @@ import { formatTable } from './outline.ts'
 import { countWords } from '../../core/notes/click-durations.ts'
 import { roundedTimerText, expectedWords, hasWrongWordCount, runningOrder } from './running-order.ts'
 
-const catalogue = [{ id: 'election', cues: [1, 2, 3, 4] }]
+const storyOf = (cueCount: number) => Array.from({ length: cueCount }, () => ({ cue: 'Une légende.' }))
+
+const catalogue = [{ id: 'election', story: storyOf(4) }]
 
 const FULL_LENGTH = { duration: '51min' }
 
@@ -170,7 +172,7 @@ describe('a slide that plays a scenario', () => {
 
   it('can show a second scenario beside it only if both have the same number of cues', () => {
     const pair = { scenario: 'election', clicks: 3, still: true }
-    const extendedCatalogue = [...catalogue, { id: 'short', cues: [1, 2] }]
+    const extendedCatalogue = [...catalogue, { id: 'short', story: storyOf(2) }]
     const messages = (frontmatter: Record<string, unknown>) =>
       runningOrder([slide(frontmatter)], extendedCatalogue, FULL_LENGTH).problems.map(p => p.message)
     expect(messages({ ...pair, beside: 'election' })).toEqual([])

@@ -7,6 +7,7 @@
  */
 import { countWords, WORDS_PER_MINUTE } from '../../core/notes/click-durations.ts'
 import { parseTimeString } from '@slidev/parser/utils'
+import { attempt } from 'es-toolkit'
 import { assignChapters } from '../../core/chapters.ts'
 import { slidesToDrop, timingOf } from '../../core/speaker/cut.ts'
 import { marginOf } from '../../core/speaker/margin.ts'
@@ -17,7 +18,7 @@ import { RESERVED_ALIASES } from '../deck/reading/links.ts'
 import { splitAtFrames } from '../deck/reading/written.ts'
 import { lineOf, type Problem, type SourceSlide } from '../deck/deck.ts'
 import { SCENARIO_FILE } from '../../sim/formats/scenario-file.ts'
-import { cuesOf } from '../../sim/run/scenario.ts'
+import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
 import { suggestFewNames } from '../../sim/kernel/nearest-name.ts'
 import { CLICK_MARKUP, clickCountOf } from './click-count.ts'
 
@@ -37,11 +38,6 @@ interface TalkLength {
   duration?: unknown
   /** Minutes given to `--cut`; overrides `duration`. */
   cut?: number
-}
-
-interface ScenarioCues {
-  id: string
-  cues: readonly unknown[]
 }
 
 /** One slide of the running order. `npm run outline -- --json` prints these fields, so their names must not change. */
@@ -96,11 +92,11 @@ const ALIAS_PATTERN = /^[a-z][a-z0-9]*(?:-[a-z0-9]+)*$/
  */
 export function runningOrder(
   slides: readonly SourceSlide[],
-  scenarios: readonly ScenarioCues[],
+  scenarios: readonly Pick<Scenario, 'id' | 'story'>[],
   length: TalkLength,
 ): RunningOrder {
   const problems: Problem[] = []
-  const cueCountById = new Map(scenarios.map(({ id, cues }) => [id, cues.length]))
+  const cueCountById = new Map(scenarios.map(scenario => [scenario.id, cuesOf(scenario).length]))
   const chapters = assignChapters(slides)
   const titleByAlias = new Map<string, string>()
 
@@ -185,11 +181,8 @@ type Report = (message: string, key?: string, severity?: Pick<Problem, 'fatal' |
 
 /** Seconds of a Slidev duration such as `51min` or `51:00`; undefined when it is missing or invalid. */
 function parseDuration(duration: unknown): number | undefined {
-  try {
-    return Math.round(parseTimeString(String(duration ?? '')).seconds) || undefined
-  } catch {
-    return undefined
-  }
+  const [, parsed] = attempt(() => parseTimeString(String(duration ?? '')))
+  return Math.round(parsed?.seconds ?? 0) || undefined
 }
 
 /**

@@ -10,7 +10,7 @@ import { isPublic } from '../deck/audience.ts'
 import { splitWritten } from '../deck/reading/written.ts'
 import { isOrdinary } from './running-order.ts'
 import type { AllSlides } from '../deck/all-slides.ts'
-import { placeOf, readSource, SUMMARY_FILE, type Source } from '../deck/source-lines.ts'
+import { adviceAt, readSource, SUMMARY_FILE } from '../deck/source-lines.ts'
 
 /** Each has its slides, its section of the summary and a mention in the short answer. */
 const PRODUCTS = ['Kafka', 'Elasticsearch']
@@ -90,8 +90,4 @@ export function checkRewrittenSlides({ shown }: AllSlides, root: string): Proble
 function git(root: string, ...args: string[]): string {
   const { status, stdout } = spawnSync('git', args, { cwd: root, encoding: 'utf8' })
   return status === 0 ? stdout : ''
-}
-
-function adviceAt(source: Source, offset: number, message: string): Problem {
-  return { ...placeOf(source, offset), message, advisory: true }
 }

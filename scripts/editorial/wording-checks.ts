@@ -17,14 +17,16 @@ const DRAWING_COMPONENTS = COMPONENTS.filter(file => /\/(?:Run|Board|Invitation|
 export const SITE_NAME = /^site [abc]$/i
 const MARKUP = /^\s*(?:#+|-|\d+\.) |[\n*_`|<>"[\]]|(?<!\p{L})'|'(?!\p{L})/mu
 
+/** @param value what is written at `path`, which has no keys unless it is a map */
+export function checkKeysAt(path: readonly string[], value: unknown, known: readonly string[], warn: Warn): void {
+  for (const key of Object.keys(isFields(value) ? value : {}))
+    if (!known.includes(key))
+      warn([...path, key], `« ${[...path, key].join('.')} » n’est pas une clé connue${suggestName(key, known)}`)
+}
+
 export function checkApplication(setting: unknown, warn: Warn): void {
   const path = ['themeConfig', 'application']
-  for (const key of Object.keys(isFields(setting) ? setting : {}))
-    if (!APPLICATION_KEYS.includes(key))
-      warn(
-        [...path, key],
-        `« ${[...path, key].join('.')} » n’est pas une clé connue${suggestName(key, APPLICATION_KEYS)}`,
-      )
+  checkKeysAt(path, setting, APPLICATION_KEYS, warn)
   const application = parseApplication(setting)
   if (typeof application === 'string') warn(path, `l’application n’est pas renommée : ${application}`)
   else if (application?.icon && !ICON_NAMES.some(name => name === application.icon))

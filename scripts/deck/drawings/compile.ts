@@ -164,10 +164,9 @@ function describe({ things, arrows }: Frame): string {
   const labelled = things.filter(({ kind, label }) => label && kind !== 'site')
   const siteOf = (thing: Thing) => ancestorsOf(thing, things).find(({ kind }) => kind === 'site')
   return [
-    ...[...new Set(labelled.map(siteOf))].map(site => {
+    ...[...Map.groupBy(labelled, siteOf)].map(([site, contents]) => {
       const heading = site ? `${site.label || `Site ${site.name}`} : ` : ''
-      const labels = labelled.filter(thing => siteOf(thing) === site).map(({ label }) => label)
-      return `${heading}${labels.join(', ')}.`
+      return `${heading}${contents.map(({ label }) => label).join(', ')}.`
     }),
     ...arrows.map(({ from, to }) => `Une flèche va de ${labelOf(from)} à ${labelOf(to)}.`),
   ].join(' ')

@@ -6,7 +6,7 @@ import { nearestName, suggestName } from '../../../sim/kernel/nearest-name.ts'
 import type { Problem, SourceDeck, SourceSlide } from '../../deck/deck.ts'
 import { figureLabelsOf } from '../../deck/figures.ts'
 import { drawingComponentsOf, hasOwnCode, SITE_NAME, unmatchedLabels } from '../wording-checks.ts'
-import { placeOf } from '../../deck/source-lines.ts'
+import { adviceAt } from '../../deck/source-lines.ts'
 
 /** Takes a few seconds, so only `outline` runs it. */
 export async function checkDrawnLabels({ slides, headmatter }: SourceDeck, root: string): Promise<Problem[]> {
@@ -25,9 +25,8 @@ function problemsOf(slide: SourceSlide, drawnTexts: readonly string[], root: str
   const texts = [...drawnTexts, ...(figureLabelsOf(slide) ?? [])]
   return unmatchedLabels(slide, texts, root)
     .filter(label => !SITE_NAME.test(label))
-    .map(label => ({
-      ...placeOf(slide, Math.max(0, slide.raw.indexOf(label, slide.raw.indexOf('labels:')))),
-      message: `« ${label} » n’est dessiné à aucun clic de la diapositive${nearestName(label, texts) ? suggestName(label, texts) : ''}`,
-      advisory: true,
-    }))
+    .map(label => {
+      const message = `« ${label} » n’est dessiné à aucun clic de la diapositive${nearestName(label, texts) ? suggestName(label, texts) : ''}`
+      return adviceAt(slide, slide.raw.indexOf(label, slide.raw.indexOf('labels:')), message)
+    })
 }
