@@ -5,30 +5,12 @@
  * bit between engines. `Math.sqrt` is exactly specified by IEEE 754, so it is allowed.
  */
 
-const TRANSCENDENTAL_FUNCTIONS = [
-  'sin',
-  'cos',
-  'tan',
-  'asin',
-  'acos',
-  'atan',
-  'atan2',
-  'sinh',
-  'cosh',
-  'tanh',
-  'asinh',
-  'acosh',
-  'atanh',
-  'exp',
-  'expm1',
-  'log',
-  'log2',
-  'log10',
-  'log1p',
-  'pow',
-  'cbrt',
-  'hypot',
-]
+const EXACT_FUNCTIONS = /^(?:abs|ceil|clz32|floor|fround|imul|max|min|round|sign|sqrt|trunc)$/
+
+/** Any other function, so that one which JavaScript adds is refused until someone has checked it. */
+const TRANSCENDENTAL_FUNCTIONS = Object.getOwnPropertyNames(Math).filter(
+  name => typeof Reflect.get(Math, name) === 'function' && name !== 'random' && !EXACT_FUNCTIONS.test(name),
+)
 
 const HOST_GLOBALS = [
   'Date',
