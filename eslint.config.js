@@ -50,7 +50,7 @@ export default tseslint.config(
     // Where a visitor reads results that change.
     files: [
       'components/{audit,lab,article/comparison,player/panels,scene/*/panels}/**/*.vue',
-      '**/{BetResult,FigureButton,ReplayBar,Rounds,VerdictLine}.vue',
+      '**/{BetResult,FigureButton,ReplayBar,VerdictLine}.vue',
     ],
     rules: { 'vue/no-restricted-syntax': ['error', untranslatableText] },
   },

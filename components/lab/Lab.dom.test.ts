@@ -182,27 +182,6 @@ it('builds and plays a custom cluster, and encodes it in the URL', async () => {
   expect(pageDigest()).toBe(expectedDigest())
 })
 
-it('offers the election rounds statistics only for Elasticsearch, and starts it on demand', async () => {
-  const tasks: unknown[] = []
-  vi.stubGlobal(
-    'Worker',
-    class extends EventTarget {
-      postMessage({ input }: { input: unknown }) {
-        tasks.push(input)
-      }
-    },
-  )
-  await open(encodeLink(atThirdCue))
-  expect(button('Tours d’élection')).toBeUndefined()
-  const tiebreaker = scenarios.find(s => s.id === 'es-tiebreaker')!
-  await followLink(encodeLink({ ...atThirdCue, scenario: tiebreaker, seed: tiebreaker.seed, at: 0, cue: 0 }))
-  expect([tasks, page.find('.rounds').exists()]).toEqual([[], false])
-  await button('Tours d’élection').trigger('click')
-  await waitFor(() => expect(page.find('.rounds progress').exists()).toBe(true))
-  expect(tasks).toMatchObject([{ kind: 'election-attempts', delaysMs: [5, 10, 20, 50], runs: 1_000 }])
-  vi.unstubAllGlobals()
-})
-
 it('the comparison says which side survives, and its link reopens it', async () => {
   await open()
   await button('Comparer avec une variante').trigger('click')

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * Collapsed expert controls of the simulator's sandbox page: the random seed, and statistics over many simulations on
- * latency and disks (timings), the distance to a third zone (witness) and election attempts (rounds).
+ * latency and disks (timings) and on the distance to a third zone (witness).
  */
 import { computed, defineAsyncComponent, ref } from 'vue'
 import type { Lab } from './useLab.ts'
@@ -10,14 +10,12 @@ import type { AnyRenderer } from '../scene/renderer.ts'
 
 const LabTimings = defineAsyncComponent(() => import('./LabTimings.vue'))
 const LabWitness = defineAsyncComponent(() => import('./LabWitness.vue'))
-const Rounds = defineAsyncComponent(() => import('../figure/chart/Rounds.vue'))
 
 const { lab } = defineProps<{ lab: Lab<unknown>; renderer?: AnyRenderer | null }>()
 /** Input of the latency and disk statistics, which exist only for etcd. */
 const cluster = computed(() => lab.scenario.value.description as EtcdDescription)
 const showsTimings = ref(false)
 const showsWitness = ref(false)
-const showsRounds = ref(false)
 
 /** Restarts the run with another seed. Ignores anything but a uint32. */
 function reseed(event: Event): void {
@@ -41,14 +39,10 @@ function reseed(event: Event): void {
         </button>
         <button type="button" :aria-pressed="showsWitness" @click="showsWitness = !showsWitness">Troisième zone</button>
       </template>
-      <button v-if="renderer?.hasRounds" type="button" :aria-pressed="showsRounds" @click="showsRounds = !showsRounds">
-        Tours d’élection
-      </button>
     </div>
-    <template v-if="lab.frame.value && renderer">
-      <LabWitness v-if="showsWitness && renderer.hasTimings" :key="JSON.stringify(cluster)" :cluster="cluster" />
-      <LabTimings v-if="showsTimings && renderer.hasTimings" :key="JSON.stringify(cluster)" :cluster="cluster" />
-      <Rounds v-if="showsRounds && renderer.hasRounds" />
+    <template v-if="lab.frame.value && renderer?.hasTimings">
+      <LabWitness v-if="showsWitness" :key="JSON.stringify(cluster)" :cluster="cluster" />
+      <LabTimings v-if="showsTimings" :key="JSON.stringify(cluster)" :cluster="cluster" />
     </template>
   </details>
 </template>

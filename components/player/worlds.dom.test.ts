@@ -120,13 +120,7 @@ it('the lab lists and opens a new world without the tools of other worlds', asyn
   await settle()
   expect(page.get('h2').text()).toBe('Le soir')
   expect(litLamps()).toEqual([false, false])
-  for (const name of [
-    'Construire ce cluster',
-    'Comparer avec une variante',
-    'Distance et disques',
-    'Troisième zone',
-    'Tours d’élection',
-  ])
+  for (const name of ['Construire ce cluster', 'Comparer avec une variante', 'Distance et disques', 'Troisième zone'])
     expect(button(name), name).toBeUndefined()
   await button('Repère suivant')!.trigger('click')
   await settle()

@@ -174,7 +174,6 @@ export interface Renderer<V, T, A> {
   readonly hasProtocol?: true
   readonly variantsOf?: (description: never) => readonly ComparisonVariant[]
   readonly hasTimings?: true
-  readonly hasRounds?: true
 }
 
 // Erases the world's types for generic UI code, like `AnyWorld`.

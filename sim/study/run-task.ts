@@ -4,7 +4,6 @@
  */
 import { sampleFailover } from '../worlds/etcd/recorded/failover.ts'
 import type { Failover } from './failovers.ts'
-import { simulateAttemptCount } from './election-attempts.ts'
 import type { TaskResult, Task, TaskKind } from './task.ts'
 import { measureTimings } from './timings.ts'
 import { measureWitness } from './witness.ts'
@@ -25,12 +24,6 @@ export function* runTask(task: Task): Generator<readonly TaskResult<TaskKind>[],
           const { electedMs, campaigns } = sampleFailover(seed, task.preVote)
           return { electedMs, campaigns }
         })
-      }
-      return
-    case 'election-attempts':
-      for (const delayMs of task.delaysMs) {
-        for (const seeds of seedBatches(task.runs))
-          yield seeds.map(seed => ({ delayMs, attempts: simulateAttemptCount(delayMs, seed) }))
       }
       return
     case 'timings':

@@ -1,6 +1,5 @@
 /** Statistics over many runs. */
 export { BUDGETS, isWithinBudget } from '../study/budgets.ts'
-export { cumulativeWinRates, winProbabilityByFormula } from '../study/election-attempts.ts'
 export { histogramOf, recordedFailovers, summaryOf, type Failover } from '../study/failovers.ts'
 export {
   availabilityOf,

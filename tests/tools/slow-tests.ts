@@ -14,6 +14,7 @@ export const SLOW_TESTS = [
   'sim/kernel/trace.test.ts',
   'sim/raft/conformance/random-walk.test.ts',
   'sim/study/*.test.ts',
+  'sim/worlds/elasticsearch/election-attempts.test.ts',
   'sim/worlds/*/verification/*.test.ts',
   'sim/worlds/etcd/{member/message-faults,store/model,view/inspect}.test.ts',
   'sim/worlds/kafka/durability.test.ts',

@@ -30,6 +30,4 @@ export const renderer: Renderer<ElasticView, Target, ElasticAction> = {
   lossOf: () => ({ count: 0, erasedCount: 0, text: '' }),
   isRuledOut,
   noLeaderLabel: 'sans master',
-  // Offers the statistics on how many rounds an election takes.
-  hasRounds: true,
 }

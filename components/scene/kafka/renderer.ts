@@ -14,12 +14,6 @@ export const renderer: Renderer<KafkaView, Target, KafkaAction> = {
   panels: [
     lazyPanel('messages', 'Messages', () => import('./panels/Messages.vue')),
     lazyPanel('partitions', 'Partitions', () => import('./panels/Partitions.vue')),
-    lazyPanel(
-      'versions',
-      'De ZooKeeper à KRaft',
-      () => import('./panels/Versions.vue'),
-      () => ({}),
-    ),
   ],
   targetsOf,
   titleOf,

@@ -3,15 +3,16 @@
  * The formula ignores pre-vote: each candidate starts at a random time in its backoff window, and one wins if the two
  * times differ by at least the network delay.
  */
-import type { Millis } from '../kernel/time.ts'
-import type { ElasticDescription } from '../worlds/elasticsearch/description.ts'
-import { Mode } from '../worlds/elasticsearch/state.ts'
-import { elasticsearch } from '../worlds/elasticsearch/world.ts'
-import { createEngine, runUntil, stepEngine } from '../kernel/world.ts'
-import { backoffWindow } from '../worlds/elasticsearch/discovery.ts'
+import { expect, it } from 'vitest'
+import type { Millis } from '../../kernel/time.ts'
+import type { ElasticDescription } from './description.ts'
+import { Mode } from './state.ts'
+import { elasticsearch } from './world.ts'
+import { createEngine, runUntil, stepEngine } from '../../kernel/world.ts'
+import { backoffWindow } from './discovery.ts'
 
 /** Probability that an election succeeds within `attempts` attempts. `delayMs` is the one-way latency. */
-export function winProbabilityByFormula(delayMs: Millis, attempts: number): number {
+function winProbabilityByFormula(delayMs: Millis, attempts: number): number {
   let allFailProbability = 1
   for (let attempt = 0; attempt < attempts; attempt++) {
     // Two uniform times in a window w differ by at least d with probability (1 − d / w)².
@@ -25,7 +26,7 @@ const STARTUP_TIME = 10_000_000
 const ELECTION_DEADLINE = 60_000_000
 
 /** Kills the master of three nodes that are `delayMs` apart, and returns the attempts its successor needed. */
-export function simulateAttemptCount(delayMs: Millis, seed: number): number {
+function simulateAttemptCount(delayMs: Millis, seed: number): number {
   const sites = ['A', 'B', 'C']
   const description: ElasticDescription = {
     sites: sites.map(name => ({ name })),
@@ -52,6 +53,20 @@ export function simulateAttemptCount(delayMs: Millis, seed: number): number {
   return winner.electionAttemptCount - 1
 }
 
-/** Fraction of elections won within 1, 2, … `attempts` attempts. `attemptCounts` has one item per election. */
-export const cumulativeWinRates = (attemptCounts: readonly number[], attempts: number): readonly number[] =>
-  Array.from({ length: attempts }, (_, i) => attemptCounts.filter(n => n <= i + 1).length / attemptCounts.length)
+it.each([5, 20, 50])('at %i ms, elections end as soon as the formula says, within five points', delayMs => {
+  const attemptCounts = Array.from({ length: 1_000 }, (_, i) => simulateAttemptCount(delayMs, i + 1))
+  for (const attempts of [1, 2, 3]) {
+    const share = attemptCounts.filter(count => count <= attempts).length / attemptCounts.length
+    expect(Math.abs(share - winProbabilityByFormula(delayMs, attempts))).toBeLessThan(0.05)
+  }
+})
+
+// The formula reads the simulator's backoff windows, so these figures also check them.
+it.each([
+  [5, [0.902, 0.995, 0.9998]],
+  [10, [0.81, 0.982, 0.999]],
+  [20, [0.64, 0.932, 0.991]],
+  [50, [0.25, 0.67, 0.9]],
+])('at %i ms, the formula gives the figures for windows of 100, 200 and 300 ms', (delayMs, shares) => {
+  shares.forEach((share, i) => expect(winProbabilityByFormula(delayMs, i + 1)).toBeCloseTo(share, 2))
+})
