@@ -1,4 +1,5 @@
 /** Numeric codes used in VM and Kubernetes events, whose fields are integers. */
+import { codesOfNames } from './codes.ts'
 import { ADDRESS_KINDS, ADDRESS_NAMES } from './description.ts'
 import { PENDING_REASON_NAMES } from './kubernetes/api-objects.ts'
 
@@ -32,16 +33,7 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Why a VM does not restart. Named by `STUCK_REASON_NAMES`. */
-export const StuckReason = {
-  LocalDisk: 0,
-  SiteLost: 1,
-  CopyNeedsAPerson: 2,
-  NoWitness: 3,
-  NoFailover: 4,
-  StaleCopy: 5,
-  MustRule: 6,
-  SwitchedOff: 7,
-} as const
+export const StuckReason = codesOfNames(STUCK_REASON_NAMES)
 /** The VM's own disk, or a copy. The lower-case keys are the values of `DiskCopy.kind`. */
 export const BootSource = { Disk: 0, replica: 1, backup: 2, snapshot: 3 } as const
 /** Why a Pod object was removed. Named by `ENUM_NAMES.gone`. */

@@ -1,5 +1,6 @@
 /** The objects stored in the Kubernetes API. After a failure they can differ from what really runs. */
 import type { Micros } from '../../../kernel/time.ts'
+import { codesOfNames } from '../codes.ts'
 
 /** Everything etcd holds. Restoring a control plane's disk rolls all of it back. */
 export interface ApiObjects {
@@ -83,35 +84,22 @@ export interface KubeEvent {
 
 export const ContainerStatus = { NotStarted: 0, Running: 1, Ready: 2 } as const
 
-export const PendingReason = {
-  None: 0,
-  NoNode: 1,
-  /** The pod is pinned to a node that cannot take it. */
-  Hardware: 2,
-  VolumeZone: 3,
-  Spread: 4,
-  VolumeAttached: 5,
-  /** No node has the topology key of the pod's spread constraint. */
-  NoLabel: 6,
-  Resources: 7,
-  NodeAffinity: 8,
-  PodAffinity: 9,
-  PodAntiAffinity: 10,
-} as const
-
 export const PENDING_REASON_NAMES = [
   'none',
   'no-node',
+  // The pod is pinned to a node that cannot take it.
   'hardware',
   'volume-zone',
   'spread',
   'volume-attached',
+  // No node has the topology key of the pod's spread constraint.
   'no-label',
   'resources',
   'node-affinity',
   'pod-affinity',
   'pod-anti-affinity',
 ] as const
+export const PendingReason = codesOfNames(PENDING_REASON_NAMES)
 
 export const isBound = (pod: Pod) => pod.node >= 0
 
