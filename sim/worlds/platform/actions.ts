@@ -17,14 +17,12 @@ import {
   isolateHost,
   loseHost,
   migrateVm,
-  refreshHypervisor,
+  reactToTopologyChange,
   rejoinHost,
   restoreHost,
-  revertToSnapshot,
 } from './hypervisor.ts'
 import { kubernetesActions } from './kubernetes/actions.ts'
 import { oneOf } from './kubernetes/api-schema.ts'
-import { enqueueAll } from './kubernetes/work-queue.ts'
 import { partActions } from './part-actions.ts'
 import { refreshPrimaryHosts } from './primary-host.ts'
 import { areLinked, controlPlanes, isRunning, siteOf } from './reachability.ts'
@@ -154,7 +152,6 @@ function changeSite(
   if (site < 0) return refuse('unknown-site', name)
   if (state.isSiteLost[site] === isLoss) return refuse(isLoss ? 'site-already-lost' : 'site-already-up', name)
   state.isSiteLost[site] = isLoss
-  state.needsRefresh = true
   recordEvent(kernel, isLoss ? Code.SiteLost : Code.SiteRestored, site)
   for (const [i, host] of state.hosts.entries()) {
     if (host.site !== site || host.up !== isLoss) continue
@@ -163,11 +160,6 @@ function changeSite(
   }
   reactToTopologyChange(state, kernel)
   return null
-}
-
-function reactToTopologyChange(state: PlatformState, kernel: Kernel): void {
-  refreshHypervisor(state, kernel)
-  enqueueAll(state, kernel)
 }
 
 function changeHost(
@@ -180,7 +172,6 @@ function changeHost(
   if (index < 0) return refuse('unknown-host', name)
   if (state.isSiteLost[state.hosts[index].site]) return refuse('site-down', state.sites[state.hosts[index].site])
   if (state.hosts[index].up !== isLoss) return refuse(isLoss ? 'host-already-lost' : 'host-already-up', name)
-  state.needsRefresh = true
   if (isLoss) loseHost(state, kernel, index)
   else restoreHost(state, kernel, index)
   reactToTopologyChange(state, kernel)
@@ -222,7 +213,6 @@ function changeLink(
     if (cut) state.linkCutTimes[link] = kernel.now
   }
   if (cut) state.traffic.downtimeSinceCut = 0
-  state.needsRefresh = true
   recordEvent(kernel, cut ? Code.SitesCut : Code.SitesHealed, fromSite, toSite)
   // As for a lost site, the silence began with the last heartbeat.
   if (cut) refreshPrimaryHosts(state, kernel, lastHeartbeatTime(kernel.now))
@@ -282,7 +272,7 @@ function revertSnapshot(state: PlatformState, kernel: Kernel, vm: Vm): Refusal |
   if (state.hosts[vm.host].isolated && isRunning(vm)) return refuse('host-isolated', state.hosts[vm.host].name)
   const host = isRunning(vm) ? vm.host : findRestartHost(state, vm, true)
   if (host < 0) return refuse('snapshot-lost', vm.name)
-  revertToSnapshot(state, kernel, vm, host, snapshot)
+  bootVm(state, kernel, vm, host, snapshot)
   return null
 }
 

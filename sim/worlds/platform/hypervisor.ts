@@ -103,22 +103,19 @@ export function checkSilentHost(state: PlatformState, kernel: Kernel, outage: He
 
 function loseVm(state: PlatformState, kernel: Kernel, vm: Vm, detectionDelay: Micros, event = Code.VmLost): void {
   if (vm.phase === VmPhase.Lost || vm.phase === VmPhase.Stuck) return
-  if (vm.lostAt < 0) vm.lostAt = kernel.now
   setPhase(state, kernel, vm, VmPhase.Lost)
   vm.lossNoticedAt = kernel.now + detectionDelay
-  loseContainers(state, vm)
   recordEvent(kernel, event, vm.index, vm.host)
   schedule(kernel, detectionDelay, ScheduledKind.HostDeclaredLost, NOBODY, { vm: vm.index, since: vm.phaseStartedAt })
 }
 
 /** HA does not restart a VM that someone has switched off. */
 export function switchOffVm(state: PlatformState, kernel: Kernel, vm: Vm): void {
-  if (vm.lostAt < 0) vm.lostAt = kernel.now
   setPhase(state, kernel, vm, VmPhase.Stuck)
   vm.stuckReason = StuckReason.SwitchedOff
-  loseContainers(state, vm)
 }
 
+/** A VM that leaves the `Running` phase loses its containers, and its outage starts. */
 function setPhase(state: PlatformState, kernel: Kernel, vm: Vm, phase: VmPhase): void {
   const process = kernel.processes[vm.index]
   vm.phase = phase
@@ -126,6 +123,9 @@ function setPhase(state: PlatformState, kernel: Kernel, vm: Vm, phase: VmPhase):
   state.needsRefresh = true
   process.status = phase === VmPhase.Running ? ProcessStatus.Up : ProcessStatus.Down
   if (phase === VmPhase.Booting) process.incarnation++
+  if (phase === VmPhase.Running) return
+  if (vm.lostAt < 0) vm.lostAt = kernel.now
+  loseContainers(state, vm)
 }
 
 export function restoreHost(state: PlatformState, kernel: Kernel, index: number): void {
@@ -133,6 +133,11 @@ export function restoreHost(state: PlatformState, kernel: Kernel, index: number)
   host.up = true
   if (!host.isolated) host.lastHeartbeatAt = -1
   recordEvent(kernel, Code.HostRestored, index)
+}
+
+export function reactToTopologyChange(state: PlatformState, kernel: Kernel): void {
+  refreshHypervisor(state, kernel)
+  enqueueAll(state, kernel)
 }
 
 /** Runs after every change of sites, hosts or links, and of the stretched storage. */
@@ -219,6 +224,8 @@ export function migrateVm(state: PlatformState, kernel: Kernel, vm: Vm, host: nu
   enqueueAll(state, kernel)
 }
 
+const bootSourceOf = (copy: DiskCopy | null) => BootSource[copy?.kind ?? 'Disk']
+
 /** @param sourceCopy the copy to boot from, or null for the VM's own disk */
 export function bootVm(
   state: PlatformState,
@@ -233,23 +240,11 @@ export function bootVm(
   // Snapshots belong to the old disk, even if this boot never completes.
   if (sourceCopy !== null && sourceCopy.kind !== 'snapshot') vm.copies = vm.copies.filter(c => c.kind !== 'snapshot')
   setPhase(state, kernel, vm, VmPhase.Booting)
-  recordEvent(
-    kernel,
-    Code.VmBooting,
-    vm.index,
-    host,
-    sourceCopy === null ? BootSource.Disk : BootSource[sourceCopy.kind],
-  )
+  recordEvent(kernel, Code.VmBooting, vm.index, host, bootSourceOf(sourceCopy))
   schedule(kernel, delay + vm.bootDuration, ScheduledKind.Booted, NOBODY, {
     vm: vm.index,
     incarnation: kernel.processes[vm.index].incarnation,
   })
-}
-
-export function revertToSnapshot(state: PlatformState, kernel: Kernel, vm: Vm, host: number, snapshot: DiskCopy): void {
-  if (vm.lostAt < 0) vm.lostAt = kernel.now
-  loseContainers(state, vm)
-  bootVm(state, kernel, vm, host, snapshot)
 }
 
 export function handleBooted(
@@ -272,7 +267,7 @@ export function handleBooted(
     Code.Recovered,
     index,
     vm.host,
-    copy === null ? BootSource.Disk : BootSource[copy.kind],
+    bootSourceOf(copy),
     Math.round(rpo / 1_000),
     Math.round(rto / 1_000),
   )

@@ -7,10 +7,9 @@ import { setStopped, type NamedPart } from '../../topology/stopped-parts.ts'
 import { LIMITS } from './description.ts'
 import { PARTS, type Part } from './enums.ts'
 import { Code } from './events/index.ts'
-import { refreshHypervisor, switchOffVm } from './hypervisor.ts'
+import { reactToTopologyChange, switchOffVm } from './hypervisor.ts'
 import { oneOf } from './kubernetes/api-schema.ts'
 import { resetContainer } from './kubernetes/kubelet.ts'
-import { enqueueAll } from './kubernetes/work-queue.ts'
 import type { PlatformState } from './state.ts'
 
 // A pod's name adds a suffix to its workload's.
@@ -43,8 +42,7 @@ function changePart(state: PlatformState, kernel: Kernel, target: NamedPart<Part
   recordEvent(kernel, stops ? Code.PartStopped : Code.PartStarted, PARTS.indexOf(part), index)
   if (part === 'vm' && stops) switchOffVm(state, kernel, state.vms[index])
   if (part === 'pod') resetPod(state, kernel, name)
-  refreshHypervisor(state, kernel)
-  enqueueAll(state, kernel)
+  reactToTopologyChange(state, kernel)
   return null
 }
 
