@@ -19,7 +19,6 @@ import { podTemplateOf } from './kubernetes/pod-template.ts'
 import { toleratedSeconds } from './kubernetes/selectors.ts'
 import {
   activeControllerManager,
-  areLinked,
   canReachApiEndpoint,
   controlPlanes,
   isApiUp,
@@ -33,6 +32,7 @@ import { majorityOf } from './rules.ts'
 import { findReadyContainer } from './services.ts'
 import { RequestOutcome, VmPhase, type PlatformState, type RequestCounts, type Vm } from './state.ts'
 import { isStretchedStorageAvailable } from './stretched-storage.ts'
+import { siteOfServer } from './traffic.ts'
 import type { CommonView, HealthView, NodeView, PlatformView, PodView, ServiceView, VmView } from './view.ts'
 import { findRestartHost } from './vm-placement.ts'
 
@@ -348,29 +348,11 @@ function endpointViews(state: PlatformState): ServiceView['endpoints'] {
 }
 
 function loadViews(state: PlatformState): ServiceView['loads'] {
-  const {
-    hosts,
-    traffic,
-    description: { service },
-  } = state
   return state.sites.flatMap((site, siteIndex) => {
-    // A server's `id` is a host index if the service runs on VMs, otherwise a pod id.
-    const siteServers = traffic.servers.filter(({ id }) => {
-      if (service?.vms !== undefined) return hosts[id].site === siteIndex
-      // `areLinked` from a site to itself only checks that the site is up.
-      const location = findReadyContainer(state, id)
-      return location !== null && siteOf(state, location.vm) === siteIndex && areLinked(state, siteIndex, siteIndex)
-    })
-    if (siteServers.length === 0) return []
-    const sumRates = (getRate: (server: (typeof siteServers)[number]) => number) =>
-      siteServers.reduce((all, server) => all + getRate(server), 0) / 1_000
-    return [
-      {
-        site,
-        inflow: sumRates(server => server.inflow),
-        capacity: sumRates(server => server.capacity),
-        collapsed: siteServers.some(server => server.isOverloaded),
-      },
-    ]
+    const servers = state.traffic.servers.filter(server => siteOfServer(state, server) === siteIndex)
+    if (servers.length === 0) return []
+    const sum = (rate: 'inflow' | 'capacity') => servers.reduce((all, server) => all + server[rate], 0) / 1_000
+    const collapsed = servers.some(server => server.isOverloaded)
+    return [{ site, inflow: sum('inflow'), capacity: sum('capacity'), collapsed }]
   })
 }

@@ -97,17 +97,14 @@ export function refreshTraffic(state: PlatformState, kernel: Kernel): void {
   state.traffic.flowChangedAt = kernel.now
   state.traffic.flow = flow
   if (before.failed === 0) state.traffic.failingSince = kernel.now
-  recordEvent(
-    kernel,
-    Code.ServiceChanged,
-    toRequestsPerSecond(flow.served),
-    toRequestsPerSecond(flow.degraded),
-    toRequestsPerSecond(flow.failed),
-  )
+  recordEvent(kernel, Code.ServiceChanged, ...rateFieldsOf(flow))
   trackOutage(state, kernel)
 }
 
 const toRequestsPerSecond = (rate: number) => Math.round(rate / MILLI)
+
+const rateFieldsOf = ({ served, degraded, failed }: RequestCounts) =>
+  [toRequestsPerSecond(served), toRequestsPerSecond(degraded), toRequestsPerSecond(failed)] as const
 
 /** One site per equal share of the customers. */
 export function entrySitesOf(state: PlatformState): readonly number[] {
@@ -243,7 +240,7 @@ const overloadedSites = (state: PlatformState): readonly number[] => [
 ]
 
 /** A server's `id` is a host index if the service runs on VMs, otherwise a pod id. */
-function siteOfServer(state: PlatformState, { id }: Server): number {
+export function siteOfServer(state: PlatformState, { id }: Server): number {
   if (state.description.service?.vms !== undefined) return state.hosts[id].site
   const location = findReadyContainer(state, id)
   return location === null ? 0 : siteOf(state, location.vm)
@@ -286,14 +283,6 @@ function trackOutage(state: PlatformState, kernel: Kernel): void {
 /** Records the periodic traffic sample, which also paces playback while nothing else happens. */
 export function handleSample(state: PlatformState, kernel: Kernel): void {
   const { sample } = state.settings
-  const { flow } = state.traffic
   schedule(kernel, sample, ScheduledKind.Sample, NOBODY, null)
-  recordEvent(
-    kernel,
-    Code.Sampled,
-    toRequestsPerSecond(flow.served),
-    toRequestsPerSecond(flow.degraded),
-    toRequestsPerSecond(flow.failed),
-    sample / 1_000,
-  )
+  recordEvent(kernel, Code.Sampled, ...rateFieldsOf(state.traffic.flow), sample / 1_000)
 }
