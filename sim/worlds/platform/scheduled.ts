@@ -19,7 +19,8 @@ export const ScheduledKind = {
   EvictPods: 8,
   Reconcile: 9,
   ContainerReady: 10,
-  ForceDetach: 11,
+  /** The control loops go over everything: a volume may be force-detached, or Pending pods retried. */
+  Resync: 11,
   OperatorRound: 12,
   /** Body: timer id. */
   QueueThreshold: 13,
@@ -38,7 +39,6 @@ export const ScheduledKind = {
   LeaderExit: 21,
   /** Body: request. */
   RequestTimeout: 22,
-  RetryPendingPods: 23,
   /** Body: vm. */
   DropBackend: 24,
   /** Body: request. */
@@ -80,7 +80,7 @@ interface Bodies {
   [ScheduledKind.EvictPods]: number
   [ScheduledKind.Reconcile]: null
   [ScheduledKind.ContainerReady]: ContainerStart
-  [ScheduledKind.ForceDetach]: null
+  [ScheduledKind.Resync]: null
   [ScheduledKind.OperatorRound]: null
   [ScheduledKind.QueueThreshold]: number
   [ScheduledKind.RequestAnswered]: number
@@ -92,7 +92,6 @@ interface Bodies {
   [ScheduledKind.PodGc]: number
   [ScheduledKind.LeaderExit]: number
   [ScheduledKind.RequestTimeout]: number
-  [ScheduledKind.RetryPendingPods]: null
   [ScheduledKind.DropBackend]: number
   [ScheduledKind.ConnectTimeout]: number
   [ScheduledKind.WriteTimeout]: number

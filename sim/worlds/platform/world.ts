@@ -159,8 +159,7 @@ function dispatchTimer(state: PlatformState, kernel: Kernel, { kind, owner, body
       return reconcile(state, kernel)
     case ScheduledKind.ContainerReady:
       return markContainerReady(state, kernel, state.vms[owner], body)
-    case ScheduledKind.ForceDetach:
-    case ScheduledKind.RetryPendingPods:
+    case ScheduledKind.Resync:
       return enqueueAll(state, kernel)
     case ScheduledKind.OperatorRound:
       return runOperatorRound(state, kernel, state.database!)

@@ -58,7 +58,7 @@ export function syncAttachments(state: PlatformState, kernel: Kernel): void {
       detachVolume(state, kernel, volume, false)
     } else if (volume.releasedAt < 0) {
       volume.releasedAt = kernel.now
-      schedule(kernel, FORCE_DETACH_DELAY, ScheduledKind.ForceDetach, NOBODY, null)
+      schedule(kernel, FORCE_DETACH_DELAY, ScheduledKind.Resync, NOBODY, null)
     } else if (!(ready && registered) && kernel.now - volume.releasedAt >= FORCE_DETACH_DELAY) {
       detachVolume(state, kernel, volume, true)
     }

@@ -47,7 +47,7 @@ export function schedulePods(state: PlatformState, kernel: Kernel, changedWorklo
   }
   // A binding can change why other pods are Pending, but the scheduler only notices when it retries them on a timer.
   if (pendingPods.some(isBound) && state.objects.unboundPods.length > 0)
-    schedule(kernel, state.settings.pendingPodRetryDelay, ScheduledKind.RetryPendingPods, NOBODY, null)
+    schedule(kernel, state.settings.pendingPodRetryDelay, ScheduledKind.Resync, NOBODY, null)
 }
 
 /** Binds the pod and returns null, or returns why every node was rejected. */
