@@ -55,16 +55,11 @@ export const invariants: readonly Invariant<FleetState>[] = [
     id: 'restored-alone',
     start: () => {
       const readVoters = trackVoters()
-      let wasRestored: readonly boolean[] = []
       return state => {
         const { before, after } = readVoters(state)
-        const splitCluster = state.clusters.find(
-          (c, i) =>
-            c.wasQuorumRestored &&
-            !wasRestored[i] &&
-            [...before[i]].some(([site, voters]) => voters > 0 && !after[i].has(site) && state.sites[site].isUp),
+        const splitCluster = state.clusters.find((_, i) =>
+          [...before[i]].some(([site, voters]) => voters > 0 && !after[i].has(site) && state.sites[site].isUp),
         )
-        wasRestored = state.clusters.map(c => c.wasQuorumRestored)
         return splitCluster
           ? `Le cluster ${splitCluster.name} est restauré alors que d’autres membres vivent : il y en a deux.`
           : null
