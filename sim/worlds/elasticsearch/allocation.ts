@@ -10,7 +10,7 @@
 import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { lightestNode } from './balancer.ts'
 import { candidateNodesFor, findPromotableReplica } from './deciders.ts'
-import { EventCode } from './events.ts'
+import { EventCode, recordRouting } from './events.ts'
 import { cancelRelocation, completeRelocation, startRelocations } from './relocation.ts'
 import {
   CopyStatus,
@@ -109,15 +109,7 @@ function startCopy(kernel: Kernel, leader: NodeState, shard: Shard, allocationId
   const copy = shard.copies.find(c => c.allocationId === allocationId && c.status === CopyStatus.Initializing)
   if (!copy) return shard
   if (isRelocationTarget(copy)) return completeRelocation(kernel, leader, shard, copy)
-  recordEvent(
-    kernel,
-    EventCode.ShardStarted,
-    leader.index + 1,
-    shard.indexId,
-    shard.shardId,
-    copy.node + 1,
-    copy.isPrimary ? 1 : 0,
-  )
+  recordRouting(kernel, EventCode.ShardStarted, leader, shard, copy.node + 1, copy.isPrimary ? 1 : 0)
   const copies = shard.copies.map(c => (c === copy ? { ...c, status: CopyStatus.Started } : c))
   const next = { ...shard, copies, inSyncIds: [...new Set([...shard.inSyncIds, allocationId])] }
   if (healthOfShard(next) !== Health.Green) return next
@@ -152,7 +144,6 @@ function unassignCopies(
   isLost: (copy: Copy) => boolean,
   delayedUntil: number,
 ): Shard {
-  const masterEventId = leader.index + 1
   const isPrimaryLost = shard.copies.some(c => c.isPrimary && isLost(c))
   const cancelledTarget = shard.copies.find(c => isRelocationTarget(c) && (isPrimaryLost || isLost(c)))
   if (cancelledTarget)
@@ -172,12 +163,11 @@ function unassignCopies(
     // Only a started copy with no replacement under way waits for its node to return. 0 means no delay.
     const copyDelayedUntil =
       !hasRelocationTarget && c.status === CopyStatus.Started && delayedUntil > kernel.now ? delayedUntil : 0
-    recordEvent(
+    recordRouting(
       kernel,
       EventCode.ShardUnassigned,
-      masterEventId,
-      shard.indexId,
-      shard.shardId,
+      leader,
+      shard,
       c.node + 1,
       c.isPrimary ? 1 : 0,
       copyDelayedUntil === 0 ? 0 : copyDelayedUntil - kernel.now,
@@ -186,14 +176,7 @@ function unassignCopies(
   })
   const promotedPosition = isPrimaryLost ? findPromotableReplica(shard, copies) : -1
   if (promotedPosition < 0) return { ...shard, copies }
-  recordEvent(
-    kernel,
-    EventCode.ShardPromoted,
-    masterEventId,
-    shard.indexId,
-    shard.shardId,
-    copies[promotedPosition].node + 1,
-  )
+  recordRouting(kernel, EventCode.ShardPromoted, leader, shard, copies[promotedPosition].node + 1)
   return {
     ...shard,
     primaryTerm: shard.primaryTerm + 1,
@@ -212,15 +195,7 @@ export function reroute(state: ElasticState, kernel: Kernel, leader: NodeState, 
       if (placement === null) continue
       const allocationId = placement.allocationId || ++lastAllocationId
       const shard = shards[shardPosition]
-      recordEvent(
-        kernel,
-        EventCode.ShardAssigned,
-        leader.index + 1,
-        shard.indexId,
-        shard.shardId,
-        placement.node + 1,
-        copy.isPrimary ? 1 : 0,
-      )
+      recordRouting(kernel, EventCode.ShardAssigned, leader, shard, placement.node + 1, copy.isPrimary ? 1 : 0)
       const copies = shard.copies.map((c, i): Copy =>
         i === position
           ? {

@@ -1,8 +1,8 @@
-/** Starts the periodic checks between the master and its followers. */
+/** Sends the periodic checks between the master and its followers. A node's mode says which kind it sends. */
 import type { Kernel } from '../../kernel/world.ts'
 import { Mode, type ElasticState, type NodeState, type PeerCheck } from './state.ts'
 import { send } from './transport.ts'
-import { ScheduledKind, schedule, type CheckTimer } from './scheduled.ts'
+import { ScheduledKind, schedule, type CheckId } from './scheduled.ts'
 
 /** cluster.fault_detection.{leader_check,follower_check}.{interval,timeout,retry_count}; µs. */
 export const CHECK_SETTINGS = { interval: 1_000_000, timeout: 10_000_000, retries: 3 }
@@ -13,12 +13,19 @@ export function startFollowerChecks(
   leader: NodeState,
   nodes: readonly number[],
 ): void {
-  leader.followerChecks = leader.followerChecks.filter(c => nodes.includes(c.node))
+  leader.checks = leader.checks.filter(c => nodes.includes(c.node))
   for (const node of nodes) {
-    if (node === leader.index || leader.followerChecks.some(c => c.node === node)) continue
-    leader.followerChecks = [...leader.followerChecks, { node, seq: 0, failureCount: 0 }]
-    checkFollower(state, kernel, leader, node)
+    if (node === leader.index || leader.checks.some(c => c.node === node)) continue
+    const check = { node, seq: 0, failureCount: 0 }
+    leader.checks = [...leader.checks, check]
+    sendCheck(state, kernel, leader, check)
   }
+}
+
+export function startLeaderCheck(kernel: Kernel, node: NodeState, leader: number): void {
+  const check = { node: leader, seq: (node.checks.at(0)?.seq ?? 0) + 1, failureCount: 0 }
+  node.checks = [check]
+  scheduleCheck(kernel, node, check, 'CheckNext')
 }
 
 /** Schedules `owner`'s next check of a peer, or the timeout of the one just sent. */
@@ -26,31 +33,26 @@ export function scheduleCheck(
   kernel: Kernel,
   owner: NodeState,
   { node, seq }: PeerCheck,
-  kind: `${'Follower' | 'Leader'}Check${'Next' | 'Timeout'}`,
+  kind: 'CheckNext' | 'CheckTimeout',
 ): void {
-  const delay = kind.endsWith('Next') ? CHECK_SETTINGS.interval : CHECK_SETTINGS.timeout
-  schedule(kernel, delay, ScheduledKind[kind], owner.index, { node, seq, term: owner.term })
+  const delay = kind === 'CheckNext' ? CHECK_SETTINGS.interval : CHECK_SETTINGS.timeout
+  schedule(kernel, delay, ScheduledKind[kind], owner.index, { node, seq, term: owner.term, mode: owner.mode })
 }
 
-function checkFollower(state: ElasticState, kernel: Kernel, leader: NodeState, node: number): void {
-  const check = leader.followerChecks.find(c => c.node === node)
-  if (!check || leader.mode !== Mode.Leader) return
+function sendCheck(state: ElasticState, kernel: Kernel, owner: NodeState, check: PeerCheck): void {
   check.seq++
-  send(state, kernel, leader.index, node, 'FollowerCheck', { term: leader.term, seq: check.seq })
-  scheduleCheck(kernel, leader, check, 'FollowerCheckTimeout')
+  const name = owner.mode === Mode.Leader ? 'FollowerCheck' : 'LeaderCheck'
+  send(state, kernel, owner.index, check.node, name, { term: owner.term, seq: check.seq })
+  scheduleCheck(kernel, owner, check, 'CheckTimeout')
 }
 
-export function handleFollowerCheckNext(
-  state: ElasticState,
-  kernel: Kernel,
-  leader: NodeState,
-  { node, seq, term }: CheckTimer,
-): void {
-  const check = leader.followerChecks.find(c => c.node === node)
-  if (check?.seq === seq && leader.term === term) checkFollower(state, kernel, leader, node)
+/** The running check, or undefined if the timer or the response is stale. */
+export function currentCheck(owner: NodeState, { node, seq, term, mode }: CheckId): PeerCheck | undefined {
+  if (owner.term !== term || owner.mode !== mode) return undefined
+  return owner.checks.find(c => c.node === node && c.seq === seq)
 }
 
-export function startLeaderCheck(kernel: Kernel, node: NodeState, leader: number): void {
-  node.leaderCheck = { node: leader, seq: (node.leaderCheck?.seq ?? 0) + 1, failureCount: 0 }
-  scheduleCheck(kernel, node, node.leaderCheck, 'LeaderCheckNext')
+export function handleCheckNext(state: ElasticState, kernel: Kernel, owner: NodeState, id: CheckId): void {
+  const check = currentCheck(owner, id)
+  if (check) sendCheck(state, kernel, owner, check)
 }

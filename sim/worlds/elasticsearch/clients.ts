@@ -8,7 +8,7 @@
  * TransportReplicationAction.
  */
 import { CUT, LOST, settingsOf, transmit } from '../../kernel/network.ts'
-import { ANY_INCARNATION, NOBODY as NO_OWNER } from '../../kernel/queue.ts'
+import { NOBODY as NO_OWNER } from '../../kernel/queue.ts'
 import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { WRITE_TIMEOUT } from './description.ts'
 import { EventCode } from './events.ts'
@@ -26,9 +26,9 @@ import {
   type NodeState,
   type Request,
 } from './state.ts'
-import { isUp, send, createMessage } from './transport.ts'
+import { isUp, send, createMessage, deliverAt } from './transport.ts'
 import { EndReason, Msg } from './enums.ts'
-import { ScheduledKind, enqueue, schedule, type Message } from './scheduled.ts'
+import { ScheduledKind, schedule, type Message } from './scheduled.ts'
 
 /** Extra time a client waits beyond the request's timeout, µs. */
 const CLIENT_GRACE_PERIOD = 1_000_000
@@ -76,14 +76,7 @@ function sendRequest(state: ElasticState, kernel: Kernel, request: Request, node
     if (arrivesAt === CUT || arrivesAt === LOST) continue
     request.node = to
     recordEvent(kernel, EventCode.RequestSent, request.client, request.id, to + 1, arrivesAt - kernel.now)
-    enqueue(
-      kernel.queue,
-      arrivesAt,
-      ScheduledKind.Message,
-      to,
-      ANY_INCARNATION,
-      createMessage(kernel, Msg.Request, endpoint, to, { requestId: request.id }),
-    )
+    deliverAt(state, kernel, arrivesAt, createMessage(kernel, Msg.Request, endpoint, to, { requestId: request.id }))
     return
   }
   recordEvent(kernel, EventCode.NobodyReachable, request.client, request.id)
@@ -282,7 +275,7 @@ function respond(
     term: outcome,
     version: reason,
   })
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, NO_OWNER, ANY_INCARNATION, answer)
+  deliverAt(state, kernel, arrivesAt, answer)
 }
 
 export function handleAnswer(state: ElasticState, kernel: Kernel, message: Message): void {

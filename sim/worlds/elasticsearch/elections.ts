@@ -31,7 +31,6 @@ import type { Message } from './scheduled.ts'
 function becomeLeader(state: ElasticState, kernel: Kernel, node: NodeState): void {
   changeMode(kernel, node, Mode.Leader, ModeReason.ElectionWon, node.index)
   leaveCandidacy(node)
-  node.leaderCheck = null
   node.appliedVersionByNode = state.nodes.map(() => 0)
   node.storedCopiesByNode = state.nodes.map(() => null)
   node.loggedUnassigned = []
@@ -116,14 +115,9 @@ export function handleJoin(state: ElasticState, kernel: Kernel, node: NodeState,
 }
 
 function countVote(state: ElasticState, kernel: Kernel, node: NodeState, join: Join): void {
-  if (
-    join.to !== node.index ||
-    join.term !== node.term ||
-    !node.hasJoinedSinceStart ||
-    node.joins.some(j => j.from === join.from)
-  )
-    return
-  if (!state.nodes[join.from].isMasterEligible) return
+  // A node that has restarted counts no vote until it has voted again.
+  if (join.to !== node.index || join.term !== node.term || node.lastJoin === null) return
+  if (!state.nodes[join.from].isMasterEligible || node.joins.some(j => j.from === join.from)) return
   if (voterHasNewerState(join, node)) {
     recordEvent(kernel, EventCode.VoteDiscarded, node.index + 1, join.from + 1, join.term, ModeReason.StateBehind)
     return

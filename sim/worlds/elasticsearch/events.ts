@@ -17,10 +17,10 @@ import {
   NODE_PAIR_FIELDS,
 } from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
-import type { EventGroup, Landmark } from '../../kernel/world.ts'
+import { recordEvent, type EventGroup, type Kernel, type Landmark } from '../../kernel/world.ts'
 import { LEAVE_REASONS, narrateModeChange, namesOf, narrateMessage, type Names } from './french.ts'
 import { MESSAGE_ANIMATION_MS, SHARD_EVENTS, NODE_FIELD } from './shard-events.ts'
-import { Mode } from './state.ts'
+import { Mode, type NodeState, type Shard } from './state.ts'
 import { Msg, ENUM_NAMES, StopReason } from './enums.ts'
 
 export const EVENT_GROUPS: readonly EventGroup[] = [
@@ -246,3 +246,14 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
 const EVENTS = { ...COORDINATION_EVENTS, ...SHARD_EVENTS }
 export const EventCode = codesOf(EVENTS)
 export const eventMethods = createEventMethods(EVENTS, namesOf)
+
+/** Records a master's decision about a shard. `details` are the fields that follow the master and the shard. */
+export function recordRouting(
+  kernel: Kernel,
+  code: number,
+  leader: NodeState,
+  shard: Shard,
+  ...details: number[]
+): void {
+  recordEvent(kernel, code, leader.index + 1, shard.indexId, shard.shardId, ...details)
+}

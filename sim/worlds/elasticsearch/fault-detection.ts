@@ -9,37 +9,44 @@
 import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { EventCode } from './events.ts'
 import { markFaulty, submitTasks } from './publication.ts'
-import { Mode, type ElasticState, type NodeState } from './state.ts'
+import { Mode, type ElasticState, type NodeState, type PeerCheck } from './state.ts'
 import { send } from './transport.ts'
 import { LeaveReason, ModeReason } from './enums.ts'
-import { CHECK_SETTINGS, scheduleCheck } from './checks.ts'
+import { CHECK_SETTINGS, currentCheck, scheduleCheck } from './checks.ts'
 import { becomeCandidate, becomeFollower, ensureTermAtLeast, updateMaxTermSeen } from './mode.ts'
-import type { CheckTimer, Message } from './scheduled.ts'
+import type { CheckId, Message } from './scheduled.ts'
 
-export function handleFollowerCheckTimeout(
-  state: ElasticState,
-  kernel: Kernel,
-  leader: NodeState,
-  { node, seq, term }: CheckTimer,
-): void {
-  const check = leader.followerChecks.find(c => c.node === node)
-  if (check?.seq === seq && leader.term === term && leader.mode === Mode.Leader)
-    recordFollowerFailure(state, kernel, leader, node)
+export function handleCheckTimeout(state: ElasticState, kernel: Kernel, owner: NodeState, id: CheckId): void {
+  const check = currentCheck(owner, id)
+  if (check) recordFailure(state, kernel, owner, check)
 }
 
-function recordFollowerFailure(state: ElasticState, kernel: Kernel, leader: NodeState, node: number): void {
-  const check = leader.followerChecks.find(c => c.node === node)
-  if (!check) return
+function recordFailure(state: ElasticState, kernel: Kernel, owner: NodeState, check: PeerCheck): void {
   check.failureCount++
   check.seq++
-  recordEvent(kernel, EventCode.CheckFailed, leader.index + 1, node + 1, check.failureCount, CHECK_SETTINGS.retries)
-  if (check.failureCount >= CHECK_SETTINGS.retries)
-    return removeFollower(state, kernel, leader, node, LeaveReason.ChecksFailed)
-  scheduleCheck(kernel, leader, check, 'FollowerCheckNext')
+  recordEvent(
+    kernel,
+    EventCode.CheckFailed,
+    owner.index + 1,
+    check.node + 1,
+    check.failureCount,
+    CHECK_SETTINGS.retries,
+  )
+  if (check.failureCount < CHECK_SETTINGS.retries) scheduleCheck(kernel, owner, check, 'CheckNext')
+  else if (owner.mode === Mode.Leader) removeFollower(state, kernel, owner, check.node, LeaveReason.ChecksFailed)
+  else becomeCandidate(state, kernel, owner, ModeReason.LeaderFailed)
+}
+
+function recordResponse(state: ElasticState, kernel: Kernel, owner: NodeState, id: CheckId, isRefused: boolean): void {
+  const check = currentCheck(owner, id)
+  if (!check) return
+  if (isRefused) return recordFailure(state, kernel, owner, check)
+  check.failureCount = 0
+  scheduleCheck(kernel, owner, check, 'CheckNext')
 }
 
 function removeFollower(state: ElasticState, kernel: Kernel, leader: NodeState, node: number, reason: number): void {
-  leader.followerChecks = leader.followerChecks.filter(c => c.node !== node)
+  leader.checks = leader.checks.filter(c => c.node !== node)
   submitTasks(state, kernel, leader, { kind: 'left', node, reason })
   markFaulty(state, kernel, leader, node)
 }
@@ -60,47 +67,10 @@ export function handleFollowerCheckResponse(
   state: ElasticState,
   kernel: Kernel,
   leader: NodeState,
-  message: Message,
+  { from, term, seq, isRefused }: Message,
 ): void {
-  updateMaxTermSeen(state, kernel, leader, message.term)
-  const check = leader.followerChecks.find(c => c.node === message.from)
-  if (!check || check.seq !== message.seq || leader.mode !== Mode.Leader) return
-  if (message.isRefused) return recordFollowerFailure(state, kernel, leader, message.from)
-  check.failureCount = 0
-  scheduleCheck(kernel, leader, check, 'FollowerCheckNext')
-}
-
-/** Returns the running leader check, or null if the timer is stale. */
-function currentLeaderCheck(node: NodeState, { node: leader, seq, term }: CheckTimer) {
-  const check = node.leaderCheck
-  return check?.node === leader && check.seq === seq && node.term === term && node.mode === Mode.Follower ? check : null
-}
-
-export function handleLeaderCheckNext(state: ElasticState, kernel: Kernel, node: NodeState, timer: CheckTimer): void {
-  const check = currentLeaderCheck(node, timer)
-  if (check === null) return
-  check.seq++
-  send(state, kernel, node.index, check.node, 'LeaderCheck', { term: node.term, seq: check.seq })
-  scheduleCheck(kernel, node, check, 'LeaderCheckTimeout')
-}
-
-export function handleLeaderCheckTimeout(
-  state: ElasticState,
-  kernel: Kernel,
-  node: NodeState,
-  timer: CheckTimer,
-): void {
-  if (currentLeaderCheck(node, timer) !== null) recordLeaderFailure(state, kernel, node)
-}
-
-function recordLeaderFailure(state: ElasticState, kernel: Kernel, node: NodeState): void {
-  const check = node.leaderCheck
-  if (check === null) return
-  check.failureCount++
-  check.seq++
-  recordEvent(kernel, EventCode.CheckFailed, node.index + 1, check.node + 1, check.failureCount, CHECK_SETTINGS.retries)
-  if (check.failureCount >= CHECK_SETTINGS.retries) return becomeCandidate(state, kernel, node, ModeReason.LeaderFailed)
-  scheduleCheck(kernel, node, check, 'LeaderCheckNext')
+  updateMaxTermSeen(state, kernel, leader, term)
+  recordResponse(state, kernel, leader, { node: from, seq, term: leader.term, mode: Mode.Leader }, isRefused)
 }
 
 export function handleLeaderCheck(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
@@ -117,18 +87,13 @@ export function handleLeaderCheckResponse(
   state: ElasticState,
   kernel: Kernel,
   node: NodeState,
-  message: Message,
+  { from, term, seq, isRefused }: Message,
 ): void {
-  const check = currentLeaderCheck(node, { node: message.from, seq: message.seq, term: message.term })
-  if (check === null) return
-  if (message.isRefused) return recordLeaderFailure(state, kernel, node)
-  check.failureCount = 0
-  scheduleCheck(kernel, node, check, 'LeaderCheckNext')
+  recordResponse(state, kernel, node, { node: from, seq, term, mode: Mode.Follower }, isRefused)
 }
 
 export function handleDisconnected(state: ElasticState, kernel: Kernel, node: NodeState, peer: number): void {
-  if (node.mode === Mode.Leader && node.followerChecks.some(c => c.node === peer))
-    removeFollower(state, kernel, node, peer, LeaveReason.Disconnected)
-  else if (node.mode === Mode.Follower && node.leader === peer)
-    becomeCandidate(state, kernel, node, ModeReason.LeaderDisconnected)
+  if (!node.checks.some(c => c.node === peer)) return
+  if (node.mode === Mode.Leader) removeFollower(state, kernel, node, peer, LeaveReason.Disconnected)
+  else becomeCandidate(state, kernel, node, ModeReason.LeaderDisconnected)
 }

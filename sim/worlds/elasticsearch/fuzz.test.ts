@@ -58,7 +58,7 @@ const findMutation = (seed: number, immutableProperties = elasticsearch.immutabl
 
 it('never mutates state shared with snapshots, and detects a mutable property declared as shared', () => {
   for (let seed = 1; seed <= 12; seed++) expect(findMutation(seed), `seed ${seed}`).toBeNull()
-  for (const name of ['copies[]', 'followerChecks[]', 'pendingRequests[]']) {
+  for (const name of ['copies[]', 'checks[]', 'pendingRequests[]']) {
     expect(
       [1, 2, 3, 4, 5, 6].some(seed => findMutation(seed, [...elasticsearch.immutableProperties, name]) !== null),
       name,

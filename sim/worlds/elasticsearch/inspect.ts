@@ -79,11 +79,11 @@ function electionSection(
   ])
 }
 
-function followerChecksSection(state: ElasticState, { followerChecks }: NodeState): InspectionSection {
+function followerChecksSection(state: ElasticState, { checks }: NodeState): InspectionSection {
   return {
     title: 'Vérifications des nœuds',
     columns: ['nœud', 'échecs de suite'],
-    rows: followerChecks.map(c => [state.nodes[c.node].name, `${c.failureCount} sur 3`]),
+    rows: checks.map(c => [state.nodes[c.node].name, `${c.failureCount} sur 3`]),
     empty: 'Il est seul.',
   }
 }

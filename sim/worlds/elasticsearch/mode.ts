@@ -19,8 +19,7 @@ export function changeMode(kernel: Kernel, node: NodeState, to: Mode, reason: nu
 export function becomeCandidate(state: ElasticState, kernel: Kernel, node: NodeState, reason: number): void {
   changeMode(kernel, node, Mode.Candidate, reason, NO_NODE)
   failPublication(kernel, node, reason)
-  node.leaderCheck = null
-  node.followerChecks = []
+  node.checks = []
   node.tasks = []
   node.pendingJoiners = []
   node.peers = []
@@ -32,10 +31,10 @@ export function becomeCandidate(state: ElasticState, kernel: Kernel, node: NodeS
 
 export function becomeFollower(state: ElasticState, kernel: Kernel, node: NodeState, leader: number): void {
   if (node.mode === Mode.Follower && node.leader === leader) return
+  if (node.mode === Mode.Leader) node.checks = []
   changeMode(kernel, node, Mode.Follower, ModeReason.FoundLeader, leader)
   failPublication(kernel, node, ModeReason.FoundLeader)
   leaveCandidacy(node)
-  node.followerChecks = []
   node.tasks = []
   startLeaderCheck(kernel, node, leader)
   retryPendingRequests(state, kernel, node)
@@ -54,15 +53,13 @@ export const createVolatileState = () =>
     leader: NO_NODE,
     maxTermSeen: 0,
     appliedState: null,
-    hasJoinedSinceStart: false,
     joins: [],
     lastJoin: null,
     hasWonElection: false,
     pendingJoiners: [],
     peers: [],
     isSchedulingElections: false,
-    leaderCheck: null,
-    followerChecks: [],
+    checks: [],
     publication: null,
     tasks: [],
     appliedVersionByNode: [],
@@ -95,7 +92,6 @@ export const currentVoteFor = ({ lastJoin, term }: NodeState, to: number) =>
 export function joinInTerm(state: ElasticState, kernel: Kernel, node: NodeState, to: number, term: number): void {
   node.term = term
   node.maxTermSeen = Math.max(node.maxTermSeen, term)
-  node.hasJoinedSinceStart = true
   node.joins = []
   node.hasWonElection = false
   const join = voteOf(node, to)

@@ -105,7 +105,6 @@ function bestVotingConfig(state: ElasticState, leader: NodeState, members: reado
 function publish(state: ElasticState, kernel: Kernel, leader: NodeState, next: ClusterState): void {
   const publication: Publication = {
     state: next,
-    targets: next.nodes,
     votes: [],
     acceptedBy: [],
     appliedBy: [],
@@ -124,14 +123,7 @@ function publish(state: ElasticState, kernel: Kernel, leader: NodeState, next: C
     next.votingConfig.length,
   )
   // If the targets cannot form a quorum, the master steps down before sending anything.
-  if (
-    !hasQuorum(
-      state,
-      next,
-      next.nodes.filter(n => state.nodes[n].isMasterEligible),
-    )
-  )
-    return becomeCandidate(state, kernel, leader, ModeReason.NoQuorum)
+  if (!canReachQuorum(state, publication)) return becomeCandidate(state, kernel, leader, ModeReason.NoQuorum)
   schedule(kernel, PUBLISH_TIMEOUT, ScheduledKind.PublishTimeout, leader.index, next.version)
   // A voting-only master only hands its state over, to the nodes that can replace it.
   const isSkipped = (node: number) =>
@@ -244,20 +236,22 @@ export function markFaulty(state: ElasticState, kernel: Kernel, leader: NodeStat
     publication === null ||
     publication.faultyNodes.includes(node) ||
     publication.appliedBy.includes(node) ||
-    !publication.targets.includes(node)
+    !publication.state.nodes.includes(node)
   )
     return
   publication.faultyNodes = [...publication.faultyNodes, node]
   if (publication.isCommitted) return completeIfDone(state, kernel, leader, publication)
-  const remaining = publication.targets.filter(
-    n => state.nodes[n].isMasterEligible && !publication.faultyNodes.includes(n),
-  )
-  if (!hasQuorum(state, publication.state, remaining))
+  if (!canReachQuorum(state, publication))
     becomeCandidate(state, kernel, leader, leader.isVotingOnly ? ModeReason.StateTransfer : ModeReason.NoQuorum)
 }
 
+function canReachQuorum(state: ElasticState, { state: published, faultyNodes }: Publication): boolean {
+  const remaining = published.nodes.filter(n => state.nodes[n].isMasterEligible && !faultyNodes.includes(n))
+  return hasQuorum(state, published, remaining)
+}
+
 function completeIfDone(state: ElasticState, kernel: Kernel, leader: NodeState, publication: Publication): void {
-  const pendingNodes = publication.targets.filter(
+  const pendingNodes = publication.state.nodes.filter(
     n => n !== leader.index && !publication.appliedBy.includes(n) && !publication.faultyNodes.includes(n),
   )
   if (pendingNodes.length === 0 && publication.isCommitted) completePublication(state, kernel, leader, publication)
@@ -267,7 +261,7 @@ function completePublication(
   state: ElasticState,
   kernel: Kernel,
   leader: NodeState,
-  { state: published, targets }: Publication,
+  { state: published }: Publication,
 ): void {
   leader.publication = null
   // -1 differs from every health, so a master that had applied no state always records one.
@@ -277,7 +271,7 @@ function completePublication(
   if (previousHealth !== health)
     recordEvent(kernel, EventCode.HealthChanged, leader.index + 1, Math.max(0, previousHealth), health)
   leader.appliedVersionByNode[leader.index] = published.version
-  if (targets.some(n => leader.appliedVersionByNode[n] < published.version))
+  if (published.nodes.some(n => leader.appliedVersionByNode[n] < published.version))
     schedule(kernel, LAG_TIMEOUT, ScheduledKind.LagTimeout, leader.index, published.version)
   updateMaxTermSeen(state, kernel, leader, leader.maxTermSeen)
   // The new state may allow a reconfiguration or further allocations.

@@ -56,10 +56,9 @@ export function canWinElection(state: ElasticState, node: NodeState, joins: read
     return false
   if (!node.isVotingOnly) return true
   const fullNodeJoins = joins.filter(j => !state.nodes[j.from].isVotingOnly)
-  if (fullNodeJoins.length === 0) return false
   const hasSameState = (j: Join) =>
     j.acceptedTerm === node.acceptedState.term && j.acceptedVersion === node.acceptedState.version
-  return !(fullNodeJoins.some(hasSameState) && node.acceptedState.term > 0 && fullNodeJoins.every(hasSameState))
+  return fullNodeJoins.some(j => node.acceptedState.term === 0 || !hasSameState(j))
 }
 
 interface ReconfigurationInput {

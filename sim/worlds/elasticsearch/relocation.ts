@@ -4,9 +4,9 @@
  *
  * `leader` is the master. Events number nodes from 1, hence `+ 1`.
  */
-import { recordEvent, type Kernel } from '../../kernel/world.ts'
+import type { Kernel } from '../../kernel/world.ts'
 import { findRelocation } from './balancer.ts'
-import { EventCode } from './events.ts'
+import { EventCode, recordRouting } from './events.ts'
 import { CopyStatus, type ClusterState, type Copy, type ElasticState, type NodeState, type Shard } from './state.ts'
 
 export function startRelocations(
@@ -18,16 +18,7 @@ export function startRelocations(
   const relocation = findRelocation(state, cluster)
   if (!relocation) return cluster
   const { shard, source, to, reason } = relocation
-  recordEvent(
-    kernel,
-    EventCode.ShardRelocating,
-    leader.index + 1,
-    shard.indexId,
-    shard.shardId,
-    source.node + 1,
-    to + 1,
-    reason,
-  )
+  recordRouting(kernel, EventCode.ShardRelocating, leader, shard, source.node + 1, to + 1, reason)
   const target: Copy = {
     isPrimary: false,
     node: to,
@@ -44,15 +35,7 @@ export function startRelocations(
 export function completeRelocation(kernel: Kernel, leader: NodeState, shard: Shard, target: Copy): Shard {
   const source = shard.copies.find(c => c.allocationId === target.sourceAllocationId)!
   const { node, allocationId } = target
-  recordEvent(
-    kernel,
-    EventCode.ShardRelocated,
-    leader.index + 1,
-    shard.indexId,
-    shard.shardId,
-    source.node + 1,
-    node + 1,
-  )
+  recordRouting(kernel, EventCode.ShardRelocated, leader, shard, source.node + 1, node + 1)
   return {
     ...shard,
     inSyncIds: [...shard.inSyncIds.filter(id => id !== source.allocationId), allocationId],
@@ -62,13 +45,6 @@ export function completeRelocation(kernel: Kernel, leader: NodeState, shard: Sha
 
 /** Drops the target. The source stays where it is. */
 export function cancelRelocation(kernel: Kernel, leader: NodeState, shard: Shard, target: Copy): Shard {
-  recordEvent(
-    kernel,
-    EventCode.ShardRelocationCancelled,
-    leader.index + 1,
-    shard.indexId,
-    shard.shardId,
-    target.node + 1,
-  )
+  recordRouting(kernel, EventCode.ShardRelocationCancelled, leader, shard, target.node + 1)
   return { ...shard, copies: shard.copies.filter(c => c !== target) }
 }

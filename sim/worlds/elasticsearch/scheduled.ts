@@ -1,6 +1,6 @@
 /** The timers and messages that this world puts in the queue, and the body that each kind carries. */
 import { typedQueue, type ScheduledOf } from '../../kernel/typed-queue.ts'
-import type { ClusterState, Join, LocalCopy, StoredCopy } from './state.ts'
+import type { ClusterState, Join, LocalCopy, Mode, StoredCopy } from './state.ts'
 
 export const ScheduledKind = {
   Message: 0,
@@ -10,35 +10,35 @@ export const ScheduledKind = {
   FindPeers: 2,
   /** Body: generation. */
   Election: 3,
-  FollowerCheckNext: 4,
-  FollowerCheckTimeout: 5,
-  LeaderCheckNext: 6,
-  LeaderCheckTimeout: 7,
+  CheckNext: 4,
+  CheckTimeout: 5,
   /** Body: cluster state version. */
-  PublishTimeout: 8,
+  PublishTimeout: 6,
   /** Body: cluster state version. */
-  LagTimeout: 9,
-  Reroute: 10,
+  LagTimeout: 7,
+  Reroute: 8,
   /** Body: index id. */
-  CreateIndex: 11,
+  CreateIndex: 9,
   /** Body: allocation id. */
-  RecoveryDone: 12,
+  RecoveryDone: 10,
   /** Body: replication id. */
-  ReplicationRetry: 13,
+  ReplicationRetry: 11,
   /** Body: request id. */
-  RequestTimeout: 14,
+  RequestTimeout: 12,
   /** Body: request id. */
-  ClientDeadline: 15,
-  RecoveryRetry: 16,
-  ReconcileCopies: 17,
-  RetryRequests: 18,
+  ClientDeadline: 13,
+  RecoveryRetry: 14,
+  ReconcileCopies: 15,
+  RetryRequests: 16,
 } as const
 
-/** Identifies the check a timer belongs to, so that stale timers can be ignored. */
-export interface CheckTimer {
+/** Identifies the check that a timer or a response belongs to, so that stale ones can be ignored. */
+export interface CheckId {
   readonly node: number
   readonly seq: number
+  /** The term and mode of the node that checks. */
   readonly term: number
+  readonly mode: Mode
 }
 
 /** One shape for all messages. Each kind uses only some of the fields. */
@@ -69,10 +69,8 @@ interface Bodies {
   [ScheduledKind.Start]: number
   [ScheduledKind.FindPeers]: number
   [ScheduledKind.Election]: number
-  [ScheduledKind.FollowerCheckNext]: CheckTimer
-  [ScheduledKind.FollowerCheckTimeout]: CheckTimer
-  [ScheduledKind.LeaderCheckNext]: CheckTimer
-  [ScheduledKind.LeaderCheckTimeout]: CheckTimer
+  [ScheduledKind.CheckNext]: CheckId
+  [ScheduledKind.CheckTimeout]: CheckId
   [ScheduledKind.PublishTimeout]: number
   [ScheduledKind.LagTimeout]: number
   [ScheduledKind.Reroute]: null

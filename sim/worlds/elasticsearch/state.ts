@@ -106,7 +106,6 @@ export interface PeerCheck {
 
 export interface Publication {
   readonly state: ClusterState
-  readonly targets: readonly number[]
   /** Master-eligible nodes that have accepted it. */
   votes: number[]
   acceptedBy: number[]
@@ -164,7 +163,6 @@ export interface NodeState {
   maxTermSeen: number
   /** Last committed state the node has applied, or null if none. */
   appliedState: ClusterState | null
-  hasJoinedSinceStart: boolean
   joins: Join[]
   lastJoin: Join | null
   hasWonElection: boolean
@@ -182,8 +180,8 @@ export interface NodeState {
   schedulerGeneration: number
   isSchedulingElections: boolean
   preVote: { round: number; joins: Join[]; isFinished: boolean }
-  leaderCheck: PeerCheck | null
-  followerChecks: PeerCheck[]
+  /** A master checks each of its followers, a follower its master, and a candidate nobody. */
+  checks: PeerCheck[]
   publication: Publication | null
   tasks: Task[]
   appliedVersionByNode: number[]

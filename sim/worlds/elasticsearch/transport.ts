@@ -54,20 +54,9 @@ export function send(
   }
   // The arrival time, or `CUT` or `LOST`.
   const arrivesAt = transmit(state.network, kernel.now, from, to)
-  if (arrivesAt === CUT || arrivesAt === LOST) {
-    if (!isFaultDetection(kind))
-      recordEvent(
-        kernel,
-        EventCode.MessageLost,
-        from + 1,
-        to + 1,
-        kind,
-        arrivesAt === CUT ? LossReason.LinkCut : LossReason.Random,
-      )
-    return
-  }
-  // Kinds from `Msg.Request` onwards are client traffic, which has its own events.
-  if (!isFaultDetection(kind) && kind !== Msg.Disconnected && kind < Msg.Request) {
+  if (arrivesAt === CUT) return traceLoss(kernel, message, LossReason.LinkCut)
+  if (arrivesAt === LOST) return traceLoss(kernel, message, LossReason.Random)
+  if (!isFaultDetection(kind) && kind !== Msg.Disconnected) {
     recordEvent(
       kernel,
       EventCode.MessageSent,
@@ -79,23 +68,34 @@ export function send(
       arrivesAt - kernel.now,
     )
   }
+  deliverAt(state, kernel, arrivesAt, message)
+}
+
+/** The message is delivered even if its recipient restarts meanwhile. */
+export function deliverAt(state: ElasticState, kernel: Kernel, at: number, message: Message): void {
   // Clients have no process.
-  const owner = to < state.nodes.length ? to : NOBODY
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, owner, ANY_INCARNATION, message)
+  const owner = message.to < state.nodes.length ? message.to : NOBODY
+  enqueue(kernel.queue, at, ScheduledKind.Message, owner, ANY_INCARNATION, message)
+}
+
+function traceLoss(kernel: Kernel, { from, to, kind }: Message, reason: number): void {
+  if (!isFaultDetection(kind)) recordEvent(kernel, EventCode.MessageLost, from + 1, to + 1, kind, reason)
 }
 
 /** Returns true, and records the loss, if the link was cut while the message was in flight. */
-export function dropIfLinkWasCut(state: ElasticState, kernel: Kernel, { from, to, kind, sentAt }: Message): boolean {
+export function dropIfLinkWasCut(state: ElasticState, kernel: Kernel, message: Message): boolean {
+  const { from, to, sentAt } = message
   if (from === to || !isLostInTransit(state.network, from, to, sentAt)) return false
-  if (!isFaultDetection(kind)) recordEvent(kernel, EventCode.MessageLost, from + 1, to + 1, kind, LossReason.LinkCut)
+  traceLoss(kernel, message, LossReason.LinkCut)
   return true
 }
 
 /** Handles a message to a stopped node: the connection is refused, unless the machine has no power. */
-export function refuseConnection(state: ElasticState, kernel: Kernel, { from, to, kind, requestId }: Message): void {
+export function refuseConnection(state: ElasticState, kernel: Kernel, message: Message): void {
+  const { from, to, kind } = message
   if (kind === Msg.Disconnected) return
-  if (!isFaultDetection(kind)) recordEvent(kernel, EventCode.MessageLost, from + 1, to + 1, kind, LossReason.NodeDown)
-  if (!state.nodes[to].isPoweredOff) send(state, kernel, to, from, 'Disconnected', { requestId })
+  traceLoss(kernel, message, LossReason.NodeDown)
+  if (!state.nodes[to].isPoweredOff) send(state, kernel, to, from, 'Disconnected')
 }
 
 export function disconnectAll(state: ElasticState, kernel: Kernel, from: number): void {

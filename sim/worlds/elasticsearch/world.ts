@@ -7,14 +7,12 @@ import type { Kernel, World } from '../../kernel/world.ts'
 import { actionMethods, actionSchemas, startNode, type ElasticAction } from './actions.ts'
 import { build } from './build.ts'
 import {
-  handleFollowerCheckTimeout,
+  handleCheckTimeout,
   handleDisconnected,
   handleFollowerCheck,
   handleFollowerCheckResponse,
   handleLeaderCheck,
-  handleLeaderCheckNext,
   handleLeaderCheckResponse,
-  handleLeaderCheckTimeout,
 } from './fault-detection.ts'
 import {
   handleConnectionLost,
@@ -69,7 +67,7 @@ import { holdWhilePaused, isUp, refuseConnection, dropIfLinkWasCut } from './tra
 import { newestCommittedState, view, type ElasticView } from './view.ts'
 import { Msg, ENUM_NAMES } from './enums.ts'
 import { findPeers, forgetPeer, handlePeersRequest } from './discovery.ts'
-import { handleFollowerCheckNext } from './checks.ts'
+import { handleCheckNext } from './checks.ts'
 import { ScheduledKind, schedule, type Message, type Scheduled } from './scheduled.ts'
 
 export const elasticsearch: World<ElasticDescription, ElasticState, ElasticAction, ElasticView> = {
@@ -116,14 +114,10 @@ function handle(state: ElasticState, kernel: Kernel, { kind, owner, body }: Sche
       return findPeers(state, kernel, node, body)
     case ScheduledKind.Election:
       return attemptElection(state, kernel, node, body)
-    case ScheduledKind.FollowerCheckNext:
-      return handleFollowerCheckNext(state, kernel, node, body)
-    case ScheduledKind.FollowerCheckTimeout:
-      return handleFollowerCheckTimeout(state, kernel, node, body)
-    case ScheduledKind.LeaderCheckNext:
-      return handleLeaderCheckNext(state, kernel, node, body)
-    case ScheduledKind.LeaderCheckTimeout:
-      return handleLeaderCheckTimeout(state, kernel, node, body)
+    case ScheduledKind.CheckNext:
+      return handleCheckNext(state, kernel, node, body)
+    case ScheduledKind.CheckTimeout:
+      return handleCheckTimeout(state, kernel, node, body)
     case ScheduledKind.PublishTimeout:
       return handlePublishTimeout(state, kernel, node, body)
     case ScheduledKind.LagTimeout:
