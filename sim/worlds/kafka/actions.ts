@@ -191,7 +191,6 @@ function alterConfig(
   const { topicIndex, controller } = found
   const currentConfig = controller.active.draft.topics[topicIndex]
   configure(state, kernel, controller, topicIndex, {
-    ...currentConfig,
     minInsyncReplicas: minInsyncReplicas ?? currentConfig.minInsyncReplicas,
     allowsUncleanElection: uncleanLeaderElection ?? currentConfig.allowsUncleanElection,
   })
@@ -203,8 +202,8 @@ function forceUncleanElection(state: KafkaState, kernel: Kernel, topic: string):
   if ('refused' in found) return found
   const { topicIndex, controller } = found
   let hasElected = false
-  for (const [p, partition] of controller.active.draft.partitions.entries()) {
-    if (partition?.topic === topicIndex && partition.leader < 0 && electUnclean(state, kernel, controller, p))
+  for (const partition of controller.active.draft.partitions) {
+    if (partition?.topic === topicIndex && partition.leader < 0 && electUnclean(state, kernel, controller, partition))
       hasElected = true
   }
   return hasElected ? null : refuse('election-not-needed', topic)

@@ -47,7 +47,6 @@ export function build(description: KafkaDescription, kernel: Kernel): KafkaState
       clusterOf(topics[topic]) === cluster ? initialPartition(topic, replicas) : undefined,
     ),
     topics: topics.map(t => ({
-      name: t.name,
       minInsyncReplicas: t.minInsyncReplicas ?? settings.minInsyncReplicas,
       allowsUncleanElection: t.uncleanLeaderElection ?? settings.uncleanLeaderElection,
     })),

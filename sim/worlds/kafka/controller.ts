@@ -10,6 +10,7 @@ import {
   applyRecord,
   ElectionSource,
   NO_LEADER,
+  type Image,
   type MetadataRecord,
   type Partition,
   type TopicConfig,
@@ -31,15 +32,10 @@ export function checkSessions(state: KafkaState, kernel: Kernel, controller: Con
   )
   expired.sort((a, b) => active.lastHeartbeats[a] - active.lastHeartbeats[b])
   for (const broker of expired) {
-    proposeRecords(state, kernel, controller, draft => {
-      const partitionChanges = partitionRecords(
-        state,
-        draft,
-        p => p.isr.includes(broker),
-        p => ({ isr: without(p.isr, broker), brokerToFence: broker }),
-      )
-      return [{ kind: 'fence', broker }, ...partitionChanges]
-    })
+    const changes = partitionRecords(state, active.draft, p =>
+      p.isr.includes(broker) ? { isr: without(p.isr, broker), brokerToFence: broker } : null,
+    )
+    proposeRecords(state, kernel, controller, [{ kind: 'fence', broker }, ...changes])
   }
 }
 
@@ -65,35 +61,21 @@ export function handleHeartbeat(
       return
     }
     active.lastHeartbeats[broker] = kernel.now
-    proposeRecords(state, kernel, controller, draft => [
-      { kind: 'register', broker, incarnation },
-      // After an unclean shutdown the broker may have lost data, so it also leaves the ELR (KIP-966).
-      ...partitionRecords(
-        state,
-        draft,
-        p => p.isr.includes(broker) || p.elr.includes(broker),
-        p => ({
-          isr: without(p.isr, broker),
-          ...(state.settings.eligibleLeaderReplicas ? { crashedBroker: broker } : { brokerToFence: broker }),
-        }),
-      ),
-    ])
+    // After an unclean shutdown the broker may have lost data, so it also leaves the ELR (KIP-966).
+    const exclusion = state.settings.eligibleLeaderReplicas ? { crashedBroker: broker } : { brokerToFence: broker }
+    const changes = partitionRecords(state, active.draft, p =>
+      p.isr.includes(broker) || p.elr.includes(broker) ? { isr: without(p.isr, broker), ...exclusion } : null,
+    )
+    proposeRecords(state, kernel, controller, [{ kind: 'register', broker, incarnation }, ...changes])
     return
   }
   active.lastHeartbeats[broker] = kernel.now
   if (!registration.isFenced || appliedIndex < controller.metadata.appliedIndex) return
-  proposeRecords(state, kernel, controller, draft => {
-    const unfenced = applyRecord(draft, { kind: 'unfence', broker })
-    return [
-      { kind: 'unfence', broker },
-      ...partitionRecords(
-        state,
-        unfenced,
-        p => p.leader === NO_LEADER,
-        p => ({ isr: p.isr }),
-      ),
-    ]
-  })
+  const unfence: MetadataRecord = { kind: 'unfence', broker }
+  const elections = partitionRecords(state, applyRecord(active.draft, unfence), p =>
+    p.leader === NO_LEADER ? {} : null,
+  )
+  proposeRecords(state, kernel, controller, [unfence, ...elections])
 }
 
 /** Accepts or rejects a leader's request to change the ISR (AlterPartition, KIP-497). */
@@ -110,7 +92,7 @@ export function handleAlterPartition(
     draft === undefined || partition === undefined
       ? ErrorCode.NotController
       : validateAlterPartition(draft, partition, from, request)
-  if (error !== ErrorCode.None || partition === undefined) {
+  if (error !== ErrorCode.None) {
     recordEvent(kernel, Code.AlterRefused, controller.index, request.partition, error)
     send(state, kernel, controller.index, from, {
       kind: 'alter-refused',
@@ -121,14 +103,7 @@ export function handleAlterPartition(
     return
   }
   const isr = request.isr.map(r => r.broker)
-  proposeRecords(state, kernel, controller, draft =>
-    partitionRecords(
-      state,
-      draft,
-      p => p === partition,
-      () => ({ isr }),
-    ),
-  )
+  proposeChanges(state, kernel, controller, p => (p === partition ? { isr } : null))
 }
 
 /**
@@ -142,26 +117,15 @@ export function configure(
   topic: number,
   config: TopicConfig,
 ): void {
-  proposeRecords(state, kernel, controller, draft => {
-    const hasElrState = (p: Partition | undefined) =>
-      p?.topic === topic && (p.elr.length > 0 || p.lastKnownLeader !== NO_LEADER)
-    const clearElrRecords =
-      draft.topics[topic].minInsyncReplicas === config.minInsyncReplicas
-        ? []
-        : draft.partitions.flatMap((p, partitionIndex) =>
-            p && hasElrState(p)
-              ? [
-                  {
-                    kind: 'partition' as const,
-                    partitionIndex,
-                    electedFrom: ElectionSource.Isr,
-                    updated: { ...p, elr: [], lastKnownLeader: NO_LEADER, partitionEpoch: p.partitionEpoch + 1 },
-                  },
-                ]
-              : [],
-          )
-    return [{ kind: 'config', topic, config }, ...clearElrRecords]
+  const { draft } = controller.active as ActiveControllerState
+  const isMinIsrChanged = draft.topics[topic].minInsyncReplicas !== config.minInsyncReplicas
+  const clearElrRecords = draft.partitions.flatMap((p, partitionIndex): MetadataRecord[] => {
+    const hasElrState = p?.topic === topic && (p.elr.length > 0 || p.lastKnownLeader !== NO_LEADER)
+    if (!isMinIsrChanged || !hasElrState) return []
+    const updated = { ...p, elr: [], lastKnownLeader: NO_LEADER, partitionEpoch: p.partitionEpoch + 1 }
+    return [{ kind: 'partition', partitionIndex, updated, electedFrom: ElectionSource.Isr }]
   })
+  proposeRecords(state, kernel, controller, [{ kind: 'config', topic, config }, ...clearElrRecords])
 }
 
 /** Intervals start when the controller becomes active or, in Kafka 3.9, when a matching partition first appears. */
@@ -172,64 +136,45 @@ export function runPeriodicElections(state: KafkaState, kernel: Kernel, controll
       active.electionIntervalStarts[i] = kernel.now
     if (kernel.now - active.electionIntervalStarts[i] < intervalOf(state.settings)) continue
     active.electionIntervalStarts[i] = kernel.now
-    proposeRecords(state, kernel, controller, draft =>
-      partitionRecords(
-        state,
-        draft,
-        p => appliesTo(p) && (!needsUncleanTopic || draft.topics[p.topic].allowsUncleanElection),
-        p => ({ isr: p.isr, ...change }),
-      ),
+    proposeChanges(state, kernel, controller, p =>
+      appliesTo(p) && (!needsUncleanTopic || active.draft.topics[p.topic].allowsUncleanElection) ? change : null,
     )
   }
 }
 
 /** kafka-leader-election.sh --election-type unclean. Returns false if no leader is elected. */
-export function electUnclean(
-  state: KafkaState,
-  kernel: Kernel,
-  controller: Controller,
-  partitionIndex: number,
-): boolean {
-  return proposeRecords(state, kernel, controller, draft =>
-    partitionRecords(
-      state,
-      draft,
-      p => p === draft.partitions[partitionIndex],
-      p => ({ isr: p.isr, allowUnclean: true }),
-    ),
-  )
+export function electUnclean(state: KafkaState, kernel: Kernel, controller: Controller, partition: Partition): boolean {
+  return proposeChanges(state, kernel, controller, p => (p === partition ? { allowUnclean: true } : null))
 }
 
-function partitionRecords(
-  { settings }: KafkaState,
-  image: Controller['metadata']['image'],
-  appliesTo: (partition: Partition) => boolean,
-  changeRequestFor: (partition: Partition) => Omit<ChangeRequest, 'allowUnclean'> & Partial<ChangeRequest>,
-): MetadataRecord[] {
+/** What to change in a partition, or null to skip it. By default, it keeps its ISR and follows its topic's setting. */
+type RequestFor = (partition: Partition) => Partial<ChangeRequest> | null
+
+function partitionRecords({ settings }: KafkaState, image: Image, requestFor: RequestFor): MetadataRecord[] {
   return image.partitions.flatMap((partition, partitionIndex) => {
-    if (partition === undefined || !appliesTo(partition)) return []
+    const request = partition && requestFor(partition)
+    if (!partition || !request) return []
     const change = changePartition(image, partition, settings.eligibleLeaderReplicas, {
+      isr: partition.isr,
       allowUnclean: image.topics[partition.topic].allowsUncleanElection,
-      ...changeRequestFor(partition),
+      ...request,
     })
-    return change === null
-      ? []
-      : [{ kind: 'partition' as const, partitionIndex, updated: change.updated, electedFrom: change.electedFrom }]
+    return change === null ? [] : [{ kind: 'partition' as const, partitionIndex, ...change }]
   })
 }
 
-/** Proposes records and applies them to the draft image before they commit. Returns whether there were any. */
-function proposeRecords(
-  state: KafkaState,
-  kernel: Kernel,
-  controller: Controller,
-  buildRecords: (draft: ActiveControllerState['draft']) => MetadataRecord[],
-): boolean {
+/** Returns whether any partition changes. */
+function proposeChanges(state: KafkaState, kernel: Kernel, controller: Controller, requestFor: RequestFor): boolean {
+  const records = partitionRecords(state, (controller.active as ActiveControllerState).draft, requestFor)
+  proposeRecords(state, kernel, controller, records)
+  return records.length > 0
+}
+
+/** Proposes records and applies them to the draft image before they commit. */
+function proposeRecords(state: KafkaState, kernel: Kernel, controller: Controller, records: MetadataRecord[]): void {
   const active = controller.active as ActiveControllerState
-  const records = buildRecords(active.draft)
   active.draft = records.reduce(applyRecord, active.draft)
   append(state, kernel, controller, records)
-  return records.length > 0
 }
 
 const without = (brokers: readonly number[], broker: number) => brokers.filter(b => b !== broker)

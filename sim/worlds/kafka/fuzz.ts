@@ -2,7 +2,6 @@
  * Runs a Kafka fuzz case, checking the invariants after every event. Then repairs everything that was not destroyed and
  * checks liveness: partitions get a leader and a full ISR, writes succeed, consumers catch up and logs match.
  */
-import { setLink } from '../../kernel/network.ts'
 import { createFuzz, type CheckedRunner, type FuzzFailure } from '../../kernel/fuzz.ts'
 import type { Engine } from '../../kernel/world.ts'
 import { majorityOf } from '../../raft/index.ts'
@@ -54,11 +53,6 @@ function repairAll({ state, kernel }: Engine<KafkaState>): void {
     for (const other of machines.slice(i + 1)) kafka.act(state, kernel, { type: 'heal', from: name, to: other.name })
     kafka.act(state, kernel, { type: 'resume', machine: name })
     kafka.act(state, kernel, { type: 'restart', machine: name })
-  }
-  const { network } = state
-  for (const a of network.sites.keys()) {
-    for (const b of network.sites.keys())
-      setLink(network, a, b, { ...network.links[a * network.sites.length + b], loss: 0 })
   }
 }
 

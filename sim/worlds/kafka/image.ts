@@ -27,7 +27,6 @@ export interface Partition {
 }
 
 export interface TopicConfig {
-  readonly name: string
   readonly minInsyncReplicas: number
   readonly allowsUncleanElection: boolean
 }

@@ -41,9 +41,7 @@ function inspectBroker(state: KafkaState, kernel: Kernel, broker: Broker, machin
         ['fenced', machineView.fenced ? 'oui' : 'non', 'écarté par le contrôleur : ne peut pas être leader'],
         [
           'heartbeat',
-          lastHeartbeatAt === undefined || lastHeartbeatAt < 0
-            ? 'inconnu'
-            : `il y a ${spanText(kernel.now - lastHeartbeatAt)}`,
+          lastHeartbeatAt === undefined ? 'inconnu' : `il y a ${spanText(kernel.now - lastHeartbeatAt)}`,
           `le dernier que le contrôleur actif a reçu ; au-delà de ${spanText(state.settings.sessionTimeout)}, il l’écarte`,
         ],
       ]),
@@ -119,12 +117,7 @@ function inspectController(
             {
               title: 'Sessions des brokers',
               columns: ['broker', 'dernier heartbeat'],
-              rows: brokers.map(b => [
-                b.name,
-                (active.lastHeartbeats[b.index] ?? -1) < 0
-                  ? 'aucun'
-                  : `il y a ${spanText(kernel.now - active.lastHeartbeats[b.index])}`,
-              ]),
+              rows: brokers.map(b => [b.name, `il y a ${spanText(kernel.now - active.lastHeartbeats[b.index])}`]),
               empty: '',
             },
           ]),

@@ -72,8 +72,7 @@ export function stopLeading(state: KafkaState, kernel: Kernel, broker: Broker, r
   const { leaderState } = replica
   if (leaderState === null) return
   replica.leaderState = null
-  for (const w of leaderState.delayedProduces)
-    answerProduce(state, kernel, broker, w, ErrorCode.NotLeaderOrFollower, -1)
+  for (const w of leaderState.delayedProduces) answerProduce(state, kernel, broker, w, ErrorCode.NotLeaderOrFollower)
   for (const p of leaderState.delayedFetches)
     answerFetch(state, kernel, broker, replica, p.from, p.fetch, ErrorCode.NotLeaderOrFollower)
 }
@@ -113,7 +112,7 @@ function advanceHighWatermark(state: KafkaState, kernel: Kernel, broker: Broker,
     const error = hasMinIsr(broker, replica, maximalIsr(partitionAt(broker, replica), leaderState))
       ? ErrorCode.None
       : ErrorCode.NotEnoughReplicasAfterAppend
-    for (const w of completed) answerProduce(state, kernel, broker, w, error, w.requiredOffset - 1)
+    for (const w of completed) answerProduce(state, kernel, broker, w, error)
   }
   if (hasAdvanced) completeDelayedFetches(state, kernel, broker, replica)
 }
@@ -129,10 +128,10 @@ export function handleProduce(
   const replica = replicaOf(broker, partition)
   const reply = { message: id, attempt, from }
   if (replica === undefined || replica.leaderState === null)
-    return answerProduce(state, kernel, broker, reply, ErrorCode.NotLeaderOrFollower, -1)
+    return answerProduce(state, kernel, broker, reply, ErrorCode.NotLeaderOrFollower)
   if (acks === ACKS_ALL && !hasMinIsr(broker, replica, partitionAt(broker, replica).isr)) {
     recordEvent(kernel, Code.ProduceRefused, broker.index, partition, id, ErrorCode.NotEnoughReplicas)
-    return answerProduce(state, kernel, broker, reply, ErrorCode.NotEnoughReplicas, -1)
+    return answerProduce(state, kernel, broker, reply, ErrorCode.NotEnoughReplicas)
   }
   // Only a producer with acks=all is idempotent. `end` is the offset after the message, or 0 if it must be appended.
   let end = acks === ACKS_ALL ? replica.records.findIndex(r => r.messageId === id) + 1 : 0
@@ -142,7 +141,7 @@ export function handleProduce(
     end = replica.records.length
     recordEvent(kernel, Code.Appended, broker.index, partition, end - 1, id, replica.leaderEpoch)
   }
-  if (acks === 1) answerProduce(state, kernel, broker, reply, ErrorCode.None, end - 1)
+  if (acks === 1) answerProduce(state, kernel, broker, reply, ErrorCode.None)
   if (acks === ACKS_ALL) {
     replica.leaderState.delayedProduces = [...replica.leaderState.delayedProduces, { ...reply, requiredOffset: end }]
     const body: ProduceTimeout = { partition, message: id, attempt }
@@ -162,20 +161,19 @@ export function handleProduceTimeout(
   const expired = leaderState?.delayedProduces.find(w => w.message === message && w.attempt === attempt)
   if (!leaderState || !expired) return
   leaderState.delayedProduces = leaderState.delayedProduces.filter(w => w !== expired)
-  answerProduce(state, kernel, broker, expired, ErrorCode.RequestTimedOut, -1)
+  answerProduce(state, kernel, broker, expired, ErrorCode.RequestTimedOut)
 }
 
-/** `offset` is where the message was appended, or -1. With acks=0 only errors get here, and close the connection. */
+/** With acks=0 only errors get here, and close the connection. */
 function answerProduce(
   state: KafkaState,
   kernel: Kernel,
   broker: Broker,
   { message, attempt, from }: Attempt & { readonly from: number },
   error: ErrorCode,
-  offset: number,
 ): void {
   if (state.messages[message].acks !== 0)
-    send(state, kernel, broker.index, from, { kind: 'produced', message, attempt, error, offset })
+    send(state, kernel, broker.index, from, { kind: 'produced', message, attempt, error })
   else resetConnection(state, kernel, broker.index, from, { kind: 'produce', message, attempt })
 }
 

@@ -62,7 +62,6 @@ export function produce(state: KafkaState, kernel: Kernel, client: Client, copyO
     isPipelined: false,
     isHeld: false,
     endedAt: -1,
-    offset: -1,
   }
   state.messages.push(message)
   client.producedCount++
@@ -161,7 +160,7 @@ const isAwaited = ({ sentTo, attempts }: Message, attempt: number) => sentTo >= 
 export function handleProduced(
   state: KafkaState,
   kernel: Kernel,
-  { message: id, attempt, error, offset }: ProduceResponse,
+  { message: id, attempt, error }: ProduceResponse,
 ): void {
   const message = state.messages[id]
   if (!isAwaited(message, attempt)) return
@@ -170,7 +169,6 @@ export function handleProduced(
   const client = state.clients[message.client]
   const broker = message.sentTo
   if (error === ErrorCode.None) {
-    message.offset = offset
     finishDelivery(state, kernel, message, Outcome.Acknowledged, ErrorCode.None)
     client.flushRetryCount = 0
   } else {

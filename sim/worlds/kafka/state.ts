@@ -55,7 +55,6 @@ export interface AlterRefusal {
 export interface ProduceResponse extends Attempt {
   readonly kind: 'produced'
   readonly error: ErrorCode
-  readonly offset: number
 }
 
 export interface FetchRequest {
@@ -238,7 +237,6 @@ export interface Message {
   /** In flight, behind a request that the broker has not answered. */
   isHeld: boolean
   endedAt: number
-  offset: number
 }
 
 export interface ConsumerPosition {

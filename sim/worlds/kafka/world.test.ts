@@ -136,7 +136,7 @@ describe('an election', () => {
   const image = (fenced: readonly number[]): Image => ({
     brokers: [0, 1, 2].map(b => ({ incarnation: 1, isFenced: fenced.includes(b) })),
     partitions: [],
-    topics: [{ name: 't', minInsyncReplicas: 2, allowsUncleanElection: false }],
+    topics: [{ minInsyncReplicas: 2, allowsUncleanElection: false }],
   })
   const partition: Partition = {
     topic: 0,
