@@ -42,7 +42,7 @@ export function availableTime(
 
 export function canAcknowledgeWrites(state: EtcdState, kernel: Kernel): boolean {
   return state.members.some(
-    m => m.node?.role === Role.Leader && isUp(kernel, m.id) && reachesMajorities(state, kernel, m),
+    m => m.node?.role === Role.Leader && isUp(kernel, m.id) && reachesMajority(state, kernel, m),
   )
 }
 
@@ -55,24 +55,18 @@ export function canAcknowledgeWritesVia(state: EtcdState, kernel: Kernel, member
   if (leader?.node?.role !== Role.Leader || leader.node.term !== member.node.term || !isUp(kernel, leader.id))
     return false
   const isConnectedToLeader = leader === member || isOpenBothWays(network, member.id - 1, leader.id - 1)
-  return isConnectedToLeader && reachesMajorities(state, kernel, leader)
+  return isConnectedToLeader && reachesMajority(state, kernel, leader)
 }
 
 const isUp = (kernel: Kernel, machineId: number) => kernel.processes[machineId - 1].status === ProcessStatus.Up
 
-/** A joint configuration needs a majority of both the incoming and the outgoing voters. */
-function reachesMajorities(state: EtcdState, kernel: Kernel, { id, node }: Member): boolean {
-  const { voters, votersOutgoing } = node!.conf
-  return reachesMajority(state, kernel, id, voters) && reachesMajority(state, kernel, id, votersOutgoing)
-}
-
-/** @param voters raft ids. The result is true for an empty list, as outside a joint configuration. */
+/** etcd changes one member at a time, so a configuration is never joint. */
 function reachesMajority(
   { network, machineIds, members }: EtcdState,
   kernel: Kernel,
-  fromMachineId: number,
-  voters: readonly number[],
+  { id: fromMachineId, node }: Member,
 ): boolean {
+  const { voters } = node!.conf
   let reachedCount = 0
   for (const raftId of voters) {
     const machineId = machineIds[raftId]
@@ -84,5 +78,5 @@ function reachesMajority(
         isOpenBothWays(network, fromMachineId - 1, machineId - 1))
     if (isReached) reachedCount++
   }
-  return voters.length === 0 || reachedCount >= majorityOf(voters.length)
+  return reachedCount >= majorityOf(voters.length)
 }

@@ -90,11 +90,9 @@ function quorumHoldsCommitted(): MemberCheck {
     if (lastChecked.commitIndex === commitIndex && lastChecked.conf === node.conf) return null
     lastChecked.commitIndex = commitIndex
     lastChecked.conf = node.conf
-    const { voters, votersOutgoing } = node.conf
-    return hasQuorumWithoutEntry(observer, lineage, voters, commitIndex, durableIndexes) &&
-      (votersOutgoing.length === 0 ||
-        hasQuorumWithoutEntry(observer, lineage, votersOutgoing, commitIndex, durableIndexes))
-      ? `entry ${commitIndex} is committed, and a quorum of ${voters.join(' ')}${votersOutgoing.length > 0 ? ` and ${votersOutgoing.join(' ')}` : ''} does not hold it on disk`
+    const { voters } = node.conf
+    return hasQuorumWithoutEntry(observer, lineage, voters, commitIndex, durableIndexes)
+      ? `entry ${commitIndex} is committed, and a quorum of ${voters.join(' ')} does not hold it on disk`
       : null
   }
 }

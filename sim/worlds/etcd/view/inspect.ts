@@ -100,14 +100,13 @@ function progressSection(state: EtcdState, node: RaftNode): InspectionSection {
   }
 }
 
-function configurationSection(state: EtcdState, { membership, node }: Member): InspectionSection {
+function configurationSection(state: EtcdState, { membership }: Member): InspectionSection {
   const listNames = (learner: boolean) =>
     membership.members
       .filter(m => m.learner === learner)
       .map(m => `${listedName(state, m)}${m.started ? '' : ' (jamais démarré)'}`)
       .join(', ')
   const voters = membership.members.filter(m => !m.learner).length
-  const outgoing = node?.conf.votersOutgoing ?? []
   return keyValueSection(
     'Configuration',
     membership.members.length === 0
@@ -115,15 +114,6 @@ function configurationSection(state: EtcdState, { membership, node }: Member): I
       : [
           ['voters', listNames(false), `${majorityOf(voters)} voix font la majorité`],
           ['learners', listNames(true) || 'aucun', 'reçoivent le journal, ne votent pas'],
-          ...(outgoing.length > 0
-            ? [
-                [
-                  'votersOutgoing',
-                  outgoing.map(id => nameOfRaftId(state, id)).join(', '),
-                  'anciens votants, d’ici la fin du changement',
-                ],
-              ]
-            : []),
           ['alarmes', membership.noSpace.map(id => `NOSPACE (${nameOfRaftId(state, id)})`).join(', ') || 'aucune', ''],
         ],
     'Ce membre n’appartient à aucun cluster.',
