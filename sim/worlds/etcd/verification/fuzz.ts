@@ -32,7 +32,6 @@ import {
   appliedChanges,
   type Recorder,
 } from './history-record.ts'
-import { checkRevisions } from './history-revisions.ts'
 import { checkHistoryAndWatches } from './history-watches.ts'
 import { Outcome, type EtcdState } from '../state.ts'
 import { ALL_KEYS } from './fuzz-load.ts'
@@ -155,8 +154,7 @@ function pollCall({ engine: { state, kernel }, recorder }: FuzzRun, recovery: Re
 
 function checkHistories({ engine: { state, kernel }, recorder }: FuzzRun): FuzzFailure | 'undecided' | null {
   const at = kernel.now
-  const revisionViolation = checkRevisions(recorder.revisions)
-  if (revisionViolation !== null) return { at, property: 'revisions', sentence: revisionViolation }
+  if (recorder.revisionDecrease !== null) return { at, property: 'revisions', sentence: recorder.revisionDecrease }
   const requests = recordedRequests(state.requests)
   const watches = recordedWatches(recorder, state)
   // Fast path: the order in which members applied the writes usually explains the history.

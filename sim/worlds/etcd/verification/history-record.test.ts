@@ -165,3 +165,28 @@ it('reports an unexpected exit, but not a deliberate stop', () => {
   act(engine, { type: 'crash', member: 'm2' })
   expect(runUntil(5 * SECOND)).toMatchObject([{ sentence: 'm2 stopped by itself' }])
 })
+
+/** A member's index, its revision, and whether it has just restarted. */
+type RevisionSample = [member: number, revision: number, hasRestarted?: true]
+
+function revisionDecreaseAfter(...samples: RevisionSample[]) {
+  const { engine, recorder } = recordCalls([])
+  for (const [member, revision, hasRestarted] of samples) {
+    engine.state.members[member].store.revision = revision
+    if (hasRestarted) engine.kernel.processes[member].incarnation++
+    recordStep(recorder, engine.state, engine.kernel)
+  }
+  return recorder.revisionDecrease
+}
+
+it('accepts a revision that stays, rises, is behind another member’s, or goes back at a restart', () => {
+  expect(revisionDecreaseAfter([0, 1], [0, 1], [0, 4])).toBeNull()
+  expect(revisionDecreaseAfter([0, 5], [1, 2], [0, 5])).toBeNull()
+  expect(revisionDecreaseAfter([0, 5], [0, 2, true], [0, 3])).toBeNull()
+})
+
+it('reports a revision that goes back, even after its own restart or another member’s', () => {
+  expect(revisionDecreaseAfter([0, 5], [1, 7], [0, 4])).toMatch('m1 goes back from revision 5 to 4')
+  expect(revisionDecreaseAfter([0, 5], [0, 3, true], [0, 2])).toMatch('m1 goes back from revision 3 to 2')
+  expect(revisionDecreaseAfter([0, 5], [1, 1, true], [0, 2])).toMatch('m1 goes back from revision 5 to 2')
+})

@@ -5,7 +5,6 @@
  */
 import type { Kernel } from '../../../kernel/world.ts'
 import type { AnyRequest } from './history-model.ts'
-import type { RevisionSample } from './history-revisions.ts'
 import type { RecordedWatch } from './history-watches.ts'
 import type { Call } from '../clients/calls.ts'
 import type { WatchEvent } from '../clients/request.ts'
@@ -21,8 +20,8 @@ export interface Recorder {
     received: readonly WatchBatch[]
     readonly batches: WatchBatch[]
   }[]
-  /** Each member's revisions over time. After a restart a member starts again from its snapshot's revision. */
-  readonly revisions: RevisionSample[]
+  /** The first time that a member's revision went back, other than at a restart, which begins from its snapshot. */
+  revisionDecrease: string | null
   /**
    * The events of each revision, from the first member to apply it. A new segment starts where compaction left a gap.
    */
@@ -36,7 +35,7 @@ export interface Recorder {
 export function createRecorder(): Recorder {
   return {
     watches: [],
-    revisions: [],
+    revisionDecrease: null,
     segments: [{ startRevision: 2, lastRevision: 1, batches: [] }],
     memberStates: [],
     latestApplied: null,
@@ -69,13 +68,8 @@ export function recordStep(recorder: Recorder, state: EtcdState, kernel: Kernel)
     }
     recorded.isRunning = true
     if (recorded.revision !== store.revision || recorded.startCount !== incarnation) {
-      // `restored` marks a restart, after which the revision may be lower.
-      recorder.revisions.push({
-        member: i + 1,
-        at: kernel.now,
-        revision: store.revision,
-        restored: recorded.startCount !== incarnation,
-      })
+      if (store.revision < recorded.revision && recorded.startCount === incarnation)
+        recorder.revisionDecrease ??= `${name} goes back from revision ${recorded.revision} to ${store.revision} at ${kernel.now}`
       recorded.revision = store.revision
       recorded.startCount = incarnation
       recordChanges(recorder, store)
