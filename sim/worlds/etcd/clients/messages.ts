@@ -44,5 +44,4 @@ export interface Forwarded {
    * `proposed`: wait for the entry to be applied.
    */
   readonly answer: Reply | EndReason | 'retry' | 'proposed' | null
-  readonly sentAt: number
 }

@@ -118,7 +118,7 @@ function applyAlarm(state: EtcdState, member: Member, body: Alarm): Reply {
 
 function applyStoreRequest(state: EtcdState, kernel: Kernel, member: Member, body: StoreRequest): StoreResponse {
   const applied = applyToStore(member.store, body, kernel.now)
-  if (member.watches.length > 0 && applied.isMutation && applied.records.length > 0)
+  if (member.watches.length > 0 && applied.records.length > 0)
     notifyWatches(state, kernel, member, applied.response.revision, eventsOf(applied))
   return applied.response
 }

@@ -15,7 +15,7 @@ import {
   isSameCluster,
 } from './cluster-identity.ts'
 import { Code } from '../events/index.ts'
-import { DataDirChange, StartFailure } from '../events/enums.ts'
+import { DataDirChange, ENUM_NAMES, StartFailure } from '../events/enums.ts'
 import { highestCommit } from './backend.ts'
 import { beginJoin, peerStatus } from './join.ts'
 import { recover, recordStartFailure, startFromDisk } from './lifecycle.ts'
@@ -320,17 +320,10 @@ function stopVotersBeforePanic(state: EtcdState, kernel: Kernel, learner: Member
   }
 }
 
-const DISK_CHANGE_CODES: Record<DiskChange['kind'], number> = {
-  'wiped': DataDirChange.Wiped,
-  'rolled-back': DataDirChange.RolledBack,
-  'restored': DataDirChange.Restored,
-  'forced': DataDirChange.Forced,
-}
-
 export function recordDiskChange(kernel: Kernel, member: Member, kind: DiskChange['kind'], lastIndex: number): void {
   member.diskChange = { kind, at: kernel.now }
   if (kind !== 'rolled-back') member.indexBeforeRollBack = 0
-  recordEvent(kernel, Code.DataChanged, member.id, DISK_CHANGE_CODES[kind], member.data?.cluster ?? 0, lastIndex)
+  recordEvent(kernel, Code.DataChanged, member.id, ENUM_NAMES.data.indexOf(kind), member.data?.cluster ?? 0, lastIndex)
 }
 
 export function setWal(member: Member, wal: Wal): void {

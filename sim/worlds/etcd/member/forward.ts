@@ -56,7 +56,7 @@ function forwardToLeader(state: EtcdState, kernel: Kernel, member: Member, reque
     kernel.processes[leaderMachineId - 1].status === ProcessStatus.Down
   )
     return retryAfter(RETRY_DELAY)
-  forward(state, kernel, { request: requestId, from: member.id, to: leaderMachineId, answer: null, sentAt: kernel.now })
+  forward(state, kernel, { request: requestId, from: member.id, to: leaderMachineId, answer: null })
 }
 
 export function handleForwardRetry(state: EtcdState, kernel: Kernel, member: Member, requestId: number): void {
@@ -96,13 +96,8 @@ export function handleForward(state: EtcdState, kernel: Kernel, member: Member, 
   // No answer yet: this is the request, arriving at the member that its sender believes to be the leader.
   if (response === null) {
     const isLeader = member.node !== null && member.node.role === Role.Leader
-    return forward(state, kernel, {
-      ...body,
-      from: member.id,
-      to: body.from,
-      answer: isLeader ? handleOnLeader(state, kernel, member, request) : 'retry',
-      sentAt: kernel.now,
-    })
+    const answer = isLeader ? handleOnLeader(state, kernel, member, request) : 'retry'
+    return forward(state, kernel, { request, from: member.id, to: body.from, answer })
   }
   if (member.node === null) return
   const isRetryableFailure = typeof response === 'number' && !FINAL_ERRORS.includes(response)

@@ -16,22 +16,7 @@ import { isDelivery, routeOf, type Delivery } from './route.ts'
 import { ScheduledKind, enqueue, pendingEntries, pendingSince } from '../scheduled.ts'
 
 export const MESSAGES: readonly string[] = [
-  ...[
-    MsgType.Prop,
-    MsgType.App,
-    MsgType.AppResp,
-    MsgType.Vote,
-    MsgType.VoteResp,
-    MsgType.Snap,
-    MsgType.Heartbeat,
-    MsgType.HeartbeatResp,
-    MsgType.TransferLeader,
-    MsgType.TimeoutNow,
-    MsgType.ReadIndex,
-    MsgType.ReadIndexResp,
-    MsgType.PreVote,
-    MsgType.PreVoteResp,
-  ].map(type => ENUM_NAMES.message[type]),
+  ...Object.values(MsgType).map(type => ENUM_NAMES.message[type]),
   'request',
   'answer',
 ]

@@ -56,7 +56,6 @@ describe('a put', () => {
     expect(applyToStore(store, put('a', 'w', 7), 0)).toEqual({
       response: { kind: 'error', revision: 2, error: ERRORS.leaseNotFound.text },
       records: [],
-      isMutation: false,
     })
     expect(store).toEqual(before)
   })

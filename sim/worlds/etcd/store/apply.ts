@@ -26,13 +26,11 @@ import { eventOf } from './watch.ts'
 export interface ApplyResult {
   readonly response: StoreResponse
   readonly records: readonly KeyRecord[]
-  /** Whether the records are real changes; a compaction only rebuilds existing ones. */
-  readonly isMutation: boolean
 }
 
 /** The watch events of an applied request, in order; empty if nothing changed. */
-export function eventsOf({ records, isMutation }: ApplyResult): readonly WatchEvent[] {
-  return isMutation && records.length > 0 ? records.map(eventOf) : EMPTY_LIST
+export function eventsOf({ records }: ApplyResult): readonly WatchEvent[] {
+  return records.map(eventOf)
 }
 
 const EMPTY_LIST: readonly never[] = []
@@ -127,8 +125,8 @@ function compare<T extends string | number>(a: T, b: T, result: Compare['result'
 function applyCompaction(store: Store, revision: number): ApplyResult {
   if (revision <= store.compacted) return errorResult(store, 'compacted')
   if (revision > store.revision) return errorResult(store, 'futureRevision')
-  const records = compactStore(store, revision)
-  return { response: { kind: 'compact', revision: store.revision }, records, isMutation: false }
+  compactStore(store, revision)
+  return unchangedResult({ kind: 'compact', revision: store.revision })
 }
 
 /** A write transaction. Its changes share one main revision and have increasing sub revisions. */
@@ -148,7 +146,7 @@ function currentRevision({ store, records }: WriteTxn): number {
 
 function commitTxn(txn: WriteTxn, response: StoreResponse): ApplyResult {
   txn.store.revision = currentRevision(txn)
-  return { response, records: txn.records, isMutation: true }
+  return { response, records: txn.records }
 }
 
 function execute(txn: WriteTxn, operation: Operation): StoreResponse {
@@ -222,5 +220,5 @@ function errorResult(store: Store, error: ErrorName): ApplyResult {
 }
 
 function unchangedResult(response: StoreResponse): ApplyResult {
-  return { response, records: EMPTY_LIST, isMutation: false }
+  return { response, records: EMPTY_LIST }
 }

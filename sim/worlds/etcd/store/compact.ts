@@ -7,12 +7,8 @@ import { recordAt, type KeyRecord } from './records.ts'
 import { recordBytes } from './size.ts'
 import type { Store } from './store.ts'
 
-/**
- * Requires `store.compacted < revision <= store.revision`. Records are immutable, so shortened chains are rebuilt;
- * returns the new records.
- */
-export function compactStore(store: Store, revision: number): readonly KeyRecord[] {
-  const rebuilt: KeyRecord[] = []
+/** Requires `store.compacted < revision <= store.revision`. Records are immutable, so shortened chains are rebuilt. */
+export function compactStore(store: Store, revision: number): void {
   store.compacted = revision
   for (const [key, newest] of store.newest) {
     const recordAtRevision = recordAt(newest, revision)
@@ -27,13 +23,9 @@ export function compactStore(store: Store, revision: number): readonly KeyRecord
     }
     const retained = recordsNewerThan(newest, dropsTombstone ? recordAtRevision : recordAtRevision.previous)
     let previous: KeyRecord | null = null
-    for (const record of retained) {
-      previous = { ...record, previous }
-      rebuilt.push(previous)
-    }
+    for (const record of retained) previous = { ...record, previous }
     store.newest.set(key, previous!)
   }
-  return rebuilt
 }
 
 function recordsNewerThan(newest: KeyRecord, end: KeyRecord | null): readonly KeyRecord[] {
