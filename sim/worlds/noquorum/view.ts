@@ -90,55 +90,53 @@ function memberView(state: State, { now }: Kernel, m: Member): MemberView {
 /** The messages in flight. A `doomed` one will be lost to a link cut. */
 function messageViews(state: State, kernel: Kernel): MessageView[] {
   const defaults = { term: 0, entries: 0, commit: 0, index: 0, refused: false, label: '' }
-  return pendingEntries(kernel.queue)
-    .flatMap((scheduled): MessageView[] => {
-      const common = { ...defaults, id: scheduled.seq, arrivesAt: scheduled.at }
-      if (scheduled.kind === ScheduledKind.Message) {
-        const { from, to, message, sentAt } = scheduled.body
-        const label =
-          message.kind === 'write'
-            ? `${message.entry.key}=${message.entry.value}`
-            : message.kind === 'state'
-              ? 'état'
-              : ''
-        const receiver = memberById(state, to)
-        const isRoutine = message.kind === 'beat' && !(receiver.isPrimary && message.epoch > receiver.epoch)
-        const newest = message.kind === 'state' && message.entries.toSorted((a, b) => a.writtenAt - b.writtenAt).at(-1)
-        return [
-          {
-            ...common,
-            from: memberById(state, from).name,
-            to: receiver.name,
-            type: message.kind === 'beat' ? 'MsgHeartbeat' : 'MsgApp',
-            term: message.epoch,
-            entries: message.kind === 'beat' ? 0 : 1,
-            label,
-            ...(newest && { write: `${newest.key}=${newest.value}` }),
-            significance: isRoutine ? 'routine' : 'notable',
-            sentAt,
-            doomed: isLostInTransit(state.network, networkAddressOf(from), networkAddressOf(to), sentAt),
-          },
-        ]
-      }
-      if (scheduled.kind !== ScheduledKind.Request && scheduled.kind !== ScheduledKind.Answer) return []
-      const { requestId, memberId, route, sentAt } = scheduled.body
-      const client = state.clients[state.requests[requestId].clientIndex]
-      const isRequest = scheduled.kind === ScheduledKind.Request
-      const member = memberById(state, memberId)
-      const [sender, receiver] = isRequest ? [client, member] : [member, client]
+  return pendingEntries(kernel.queue).flatMap((scheduled): MessageView[] => {
+    const common = { ...defaults, id: scheduled.seq, arrivesAt: scheduled.at }
+    if (scheduled.kind === ScheduledKind.Message) {
+      const { from, to, message, sentAt } = scheduled.body
+      const label =
+        message.kind === 'write'
+          ? `${message.entry.key}=${message.entry.value}`
+          : message.kind === 'state'
+            ? 'état'
+            : ''
+      const receiver = memberById(state, to)
+      const isRoutine = message.kind === 'beat' && !(receiver.isPrimary && message.epoch > receiver.epoch)
+      const newest = message.kind === 'state' && message.entries.toSorted((a, b) => a.writtenAt - b.writtenAt).at(-1)
       return [
         {
           ...common,
-          from: sender.name,
+          from: memberById(state, from).name,
           to: receiver.name,
-          type: isRequest ? 'request' : 'answer',
-          label: requestLabel(state, requestId),
+          type: message.kind === 'beat' ? 'MsgHeartbeat' : 'MsgApp',
+          term: message.epoch,
+          entries: message.kind === 'beat' ? 0 : 1,
+          label,
+          ...(newest && { write: `${newest.key}=${newest.value}` }),
+          significance: isRoutine ? 'routine' : 'notable',
           sentAt,
-          doomed: isLostInTransit(state.network, ...route, sentAt),
+          doomed: isLostInTransit(state.network, networkAddressOf(from), networkAddressOf(to), sentAt),
         },
       ]
-    })
-    .sort((a, b) => a.id - b.id)
+    }
+    if (scheduled.kind !== ScheduledKind.Request && scheduled.kind !== ScheduledKind.Answer) return []
+    const { requestId, memberId, route, sentAt } = scheduled.body
+    const client = state.clients[state.requests[requestId].clientIndex]
+    const isRequest = scheduled.kind === ScheduledKind.Request
+    const member = memberById(state, memberId)
+    const [sender, receiver] = isRequest ? [client, member] : [member, client]
+    return [
+      {
+        ...common,
+        from: sender.name,
+        to: receiver.name,
+        type: isRequest ? 'request' : 'answer',
+        label: requestLabel(state, requestId),
+        sentAt,
+        doomed: isLostInTransit(state.network, ...route, sentAt),
+      },
+    ]
+  })
 }
 
 /** Whether a write was discarded everywhere, in favour of a newer one whose primary had not seen it. */

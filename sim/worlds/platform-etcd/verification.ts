@@ -37,50 +37,34 @@ export default platformEtcd
 
 function createVerification(): Verification<PlatformEtcdState> {
   type CombinedInvariant = Invariant<PlatformEtcdState>
-  const crossInvariants = new Map(
-    Object.entries(CROSS_CHECKS).map(([id, findViolation]): [CombinedInvariant, CrossCheck] => [
-      { id, start: () => state => findViolation(state, storeViewOf(state.store, state.platform)) },
-      findViolation,
-    ]),
-  )
-  const platformInvariants = new Map(
-    invariants.map((invariant): [CombinedInvariant, typeof invariant] => [
-      {
-        id: invariant.id,
-        start: () => {
-          const check = invariant.start()
-          return (state, kernel) => check(state.platform, kernel)
-        },
-      },
-      invariant,
-    ]),
-  )
-  const storeInvariants = new Map(
-    etcd.invariants.map((invariant): [CombinedInvariant, typeof invariant] => [
-      {
-        id: invariant.id,
-        start: () => {
-          const check = invariant.start()
-          return (state, kernel) => check(state.store, nestedKernel(kernel, state.storeOffsets))
-        },
-      },
-      invariant,
-    ]),
-  )
+  const crossInvariants = Object.keys(CROSS_CHECKS).map((id): CombinedInvariant => ({
+    id,
+    start: () => state => CROSS_CHECKS[id](state, storeViewOf(state.store, state.platform)),
+  }))
+  const platformInvariants = invariants.map((invariant): CombinedInvariant => ({
+    id: invariant.id,
+    start: () => {
+      const check = invariant.start()
+      return (state, kernel) => check(state.platform, kernel)
+    },
+  }))
+  const storeInvariants = etcd.invariants.map((invariant): CombinedInvariant => ({
+    id: invariant.id,
+    start: () => {
+      const check = invariant.start()
+      return (state, kernel) => check(state.store, nestedKernel(kernel, state.storeOffsets))
+    },
+  }))
   return {
-    invariants: [...crossInvariants.keys(), ...platformInvariants.keys(), ...storeInvariants.keys()],
+    invariants: [...crossInvariants, ...platformInvariants, ...storeInvariants],
     // One checker for all the selected invariants, so that the store's view is built once per event.
     combineChecks: selected => {
-      const crossChecks = selected.flatMap(candidate =>
-        crossInvariants.has(candidate)
-          ? [{ invariant: candidate.id, findViolation: crossInvariants.get(candidate) as CrossCheck }]
-          : [],
-      )
-      const platformChecks = selected
-        .flatMap(candidate => platformInvariants.get(candidate) ?? [])
+      const crossChecks = crossInvariants.filter(invariant => selected.includes(invariant))
+      const platformChecks = invariants
+        .filter((_, i) => selected.includes(platformInvariants[i]))
         .map(({ id, start }) => ({ invariant: id, check: start() }))
-      const selectedStoreInvariants = selected.flatMap(candidate => storeInvariants.get(candidate) ?? [])
-      const checkStore = selectedStoreInvariants.length > 0 ? etcd.combineChecks?.(selectedStoreInvariants) : undefined
+      const selectedStoreInvariants = etcd.invariants.filter((_, i) => selected.includes(storeInvariants[i]))
+      const checkStore = selectedStoreInvariants.length > 0 ? etcd.combineChecks(selectedStoreInvariants) : undefined
       let lastChangeCount = -1
       return (state, kernel) => {
         const violations: BrokenInvariant[] = []
@@ -89,7 +73,7 @@ function createVerification(): Verification<PlatformEtcdState> {
         }
         if (crossChecks.length > 0) {
           const view = storeViewOf(state.store, state.platform)
-          for (const { invariant, findViolation } of crossChecks) report(invariant, findViolation(state, view))
+          for (const { id } of crossChecks) report(id, CROSS_CHECKS[id](state, view))
         }
         // Events internal to the store do not change the platform.
         if (state.platformChangeCount !== lastChangeCount)

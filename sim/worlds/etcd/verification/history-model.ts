@@ -46,17 +46,6 @@ export function emptyStore(historicalRevisions: ReadonlySet<number> = new Set())
 }
 
 export function applyRequest(state: StoreState, request: AnyRequest): RequestEffect {
-  if (request.kind === 'range')
-    return { state, response: readRange(state, state.kvs, state.revision, request), events: NO_EVENTS }
-  if (request.kind === 'compact')
-    return { state, response: { kind: 'compact', revision: state.revision }, events: NO_EVENTS }
-  if (request.kind === 'lease-grant') {
-    return {
-      state,
-      response: { kind: 'lease-grant', revision: state.revision, id: request.id, ttl: request.ttl },
-      events: NO_EVENTS,
-    }
-  }
   const draft: Draft = { state, kvs: null, events: [] }
   const response = applyOperation(draft, request)
   return { state: draft.kvs ? commit(state, draft.kvs) : state, response, events: draft.events }
@@ -131,8 +120,6 @@ export function createStateKeyFunction(
   return ({ revision, kvs, past }) => `${revision};${keyOf(kvs, past)}`
 }
 
-const NO_EVENTS: readonly WatchEvent[] = []
-
 /** A request in progress. `kvs` is a copy made on the first change. */
 interface Draft {
   readonly state: StoreState
@@ -155,11 +142,12 @@ function commit(
   }
 }
 
-function applyOperation(
-  draft: Draft,
-  request: Exclude<StoreRequest, { kind: 'compact' | 'lease-grant' }> | RangeRequest,
-): StoreResponse | null {
+function applyOperation(draft: Draft, request: AnyRequest): StoreResponse | null {
   switch (request.kind) {
+    case 'compact':
+      return { kind: 'compact', revision: revisionOf(draft) }
+    case 'lease-grant':
+      return { kind: 'lease-grant', revision: revisionOf(draft), id: request.id, ttl: request.ttl }
     case 'range':
       return readRange(draft.state, kvsOf(draft), revisionOf(draft), request)
     case 'put': {

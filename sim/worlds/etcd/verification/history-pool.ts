@@ -8,6 +8,7 @@
 import { countBelow } from '../../../kernel/binary-search.ts'
 import { unknownOutcomeWrites, type Evidence, type RecordedRequest } from './history-evidence.ts'
 import type { AnyRequest, StoreState } from './history-model.ts'
+import type { PutRequest } from '../clients/request.ts'
 import { addToGroup } from '../lists.ts'
 
 export interface WritePool {
@@ -41,20 +42,21 @@ export function createWritePool(requests: readonly RecordedRequest[], evidence: 
     const groupIndex = groups.length
     indexByGroupKey.set(groupKey, groupIndex)
     groups.push({ writes: [write], key: write.request.kind === 'put' ? write.request.key : null })
-    for (const putId of putIdsOf(write.request)) addToGroup(groupsByPut, putId, groupIndex)
+    for (const put of putsOf(write.request)) addToGroup(groupsByPut, putIdOf(put), groupIndex)
   }
   const observedPutCounts = countObservedPuts(evidence)
   const unobservedGroups = [...groups.keys()].filter(groupIndex => {
     const { writes, key } = groups[groupIndex]
     if (key === null) return true
     // Exclude a group whose writes were all observed at specific revisions.
-    const putId = putIdsOf(writes[0].request)[0]
+    const putId = putIdOf(putsOf(writes[0].request)[0])
     return (groupsByPut.get(putId) as number[]).length > 1 || (observedPutCounts.get(putId) ?? 0) < writes.length
   })
   const grantIndexes = leaseGrantIndexes(requests)
   // A write that attaches a lease before its grant was probably rejected.
   const likelyLogIndex = ({ logIndex, request }: RecordedRequest) =>
-    logIndex !== undefined && leasesOf(request).every(id => (grantIndexes.get(id) ?? Infinity) < logIndex)
+    logIndex !== undefined &&
+    putsOf(request).every(({ lease }) => !lease || (grantIndexes.get(lease) ?? Infinity) < logIndex)
       ? [logIndex]
       : []
   const indexedGroups = groups.map(group => ({
@@ -70,11 +72,6 @@ function leaseGrantIndexes(requests: readonly RecordedRequest[]): Map<number, nu
   for (const { request, logIndex } of requests)
     if (request.kind === 'lease-grant' && logIndex !== undefined) logIndexes.set(request.id, logIndex)
   return logIndexes
-}
-
-function leasesOf(request: AnyRequest): readonly number[] {
-  if (request.kind === 'txn') return [...request.success, ...request.failure].flatMap(leasesOf)
-  return request.kind === 'put' && request.lease ? [request.lease] : []
 }
 
 /** A write that may fill a gap, with its index in `WritePool.groups` and its log index (Infinity if unknown). */
@@ -133,7 +130,7 @@ function groupKeyOf(request: AnyRequest, evidence: Evidence): string {
 
 const putIdOf = ({ key, value }: { readonly key: string; readonly value: string }) => `${key}\0${value}`
 
-function putIdsOf(request: AnyRequest): readonly string[] {
-  if (request.kind === 'txn') return [...request.success, ...request.failure].flatMap(putIdsOf)
-  return request.kind === 'put' ? [putIdOf(request)] : []
+function putsOf(request: AnyRequest): readonly PutRequest[] {
+  if (request.kind === 'txn') return [...request.success, ...request.failure].flatMap(putsOf)
+  return request.kind === 'put' ? [request] : []
 }

@@ -86,7 +86,7 @@ function createObserver(state: EtcdState): Observer {
     replicaCount: 0,
     version: 0,
     lastChangeMask: 0,
-    lastScannedMembers: [],
+    lastScannedMember: null,
     scanCount: 0,
     handledEventCount: -1,
     traceRowCount: -1,
@@ -94,7 +94,7 @@ function createObserver(state: EtcdState): Observer {
 }
 
 function createObservedMember(member: Member, index: number): ObservedMember {
-  const observed: ObservedMember = {
+  return {
     index,
     member,
     replica: null,
@@ -111,10 +111,7 @@ function createObservedMember(member: Member, index: number): ObservedMember {
     wal: member.wal,
     walRevision: -1,
     changeVersions: new Array<number>(CHANGE_KIND_COUNT).fill(0),
-    singletonList: [],
   }
-  observed.singletonList.push(observed)
-  return observed
 }
 
 function scan(observer: Observer, from: number, to: number): void {
@@ -126,7 +123,7 @@ function scan(observer: Observer, from: number, to: number): void {
   if (changeMask === 0) return
   observer.version = version
   observer.lastChangeMask = changeMask
-  observer.lastScannedMembers = to - from === 1 ? observedMembers[from].singletonList : observedMembers
+  observer.lastScannedMember = to - from === 1 ? observedMembers[from] : null
 }
 
 /** Updates one member and returns the bit mask of the kinds that changed. */

@@ -126,8 +126,8 @@ function combineRules(rules: readonly Rule[]): InvariantChecker<EtcdState> {
     const sinceVersion = checkedVersion
     checkedVersion = observer.version
     // Fast path: only one member has changed, in one scan, since the last check.
-    if (checkedVersion === sinceVersion + 1 && observer.lastScannedMembers.length === 1)
-      return checkMember(observer.lastScannedMembers[0], observer.lastChangeMask, observer, sinceVersion, NO_VIOLATIONS)
+    if (checkedVersion === sinceVersion + 1 && observer.lastScannedMember !== null)
+      return checkMember(observer.lastScannedMember, observer.lastChangeMask, observer, sinceVersion, NO_VIOLATIONS)
     let violations = NO_VIOLATIONS
     for (const observed of observer.observedMembers)
       violations = checkMember(observed, changeMaskSince(observed, sinceVersion), observer, sinceVersion, violations)

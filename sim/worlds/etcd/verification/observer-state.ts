@@ -81,8 +81,6 @@ export interface ObservedMember {
   walRevision: number
   /** By kind: the value of `Observer.version` at its last change. */
   readonly changeVersions: number[]
-  /** A preallocated list containing only this object. */
-  readonly singletonList: ObservedMember[]
 }
 
 export interface Observer {
@@ -92,9 +90,9 @@ export interface Observer {
   replicaCount: number
   /** Number of scans that found a change. */
   version: number
-  /** Bit mask of the kinds changed in the last such scan; `lastScannedMembers` lists the members scanned. */
+  /** Bit mask of the kinds changed in the last such scan; `lastScannedMember` is null if it covered several. */
   lastChangeMask: number
-  lastScannedMembers: readonly ObservedMember[]
+  lastScannedMember: ObservedMember | null
   /** Total number of scans. `handledEventCount` and `traceRowCount` give the run's position at the last one. */
   scanCount: number
   handledEventCount: number
