@@ -13,7 +13,6 @@ import {
   mayDuplicate,
   moveEndpoint,
   setEndpointCut,
-  setLink,
   setLinkOverride,
   setSiteCut,
   settingsOf,
@@ -180,12 +179,15 @@ describe('a cut', () => {
   })
 })
 
-describe('changed link settings', () => {
+describe('link settings', () => {
   const slow: LinkSettings = { latency: 900, jitter: 0, loss: 0, duplicates: 0.5, reorders: 0 }
+  const createNetworkWithLinkAToB = (settings: LinkSettings) =>
+    createNetwork(createRandom(1), ['A', 'B', 'C'], ENDPOINTS, (from, to) =>
+      from === 0 && to === 1 ? settings : { ...slow, latency: 100, duplicates: 0 },
+    )
 
   it('between sites apply to all their endpoints, in one direction', () => {
-    const network = createTestNetwork()
-    setLink(network, 0, 1, slow)
+    const network = createNetworkWithLinkAToB(slow)
     expect([
       transmit(network, 0, 0, 2),
       transmit(network, 0, 1, 2),
@@ -195,7 +197,7 @@ describe('changed link settings', () => {
     expect([mayDuplicate(network, 0, 2), mayDuplicate(network, 2, 0)]).toEqual([true, false])
   })
 
-  it('between endpoints survive site changes and moves', () => {
+  it('between endpoints survive a move', () => {
     const network = createTestNetwork()
     setLinkOverride(network, 0, 2, slow)
     expect([
@@ -203,7 +205,6 @@ describe('changed link settings', () => {
       settingsOf(network, 1, 2).latency,
       settingsOf(network, 2, 0).latency,
     ]).toEqual([900, 100, 100])
-    setLink(network, 0, 1, { ...slow, latency: 300 })
     moveEndpoint(network, 2, 2)
     expect([settingsOf(network, 0, 2).latency, settingsOf(network, 1, 2).latency]).toEqual([900, 100])
   })

@@ -147,11 +147,6 @@ export function insertEndpoint(
   refreshLinks(network)
 }
 
-export function setLink(network: Network, fromSite: number, toSite: number, settings: LinkSettings): void {
-  network.links[fromSite * network.sites.length + toSite] = settings
-  refreshLinks(network)
-}
-
 export function setLinkOverride(network: Network, from: number, to: number, settings: LinkSettings): void {
   network.linkOverrides[from * network.endpoints.length + to] = settings
   refreshLinks(network)
