@@ -246,6 +246,13 @@ it.each([
   expect(darkSitesOf(await (await play(id, 0, steps)).draw())).toEqual(sites)
 })
 
+it('stops drawing a restored member in green once its site is off', async () => {
+  const picture = await (await play('shop-learner', 3, 'lose-site B, 1')).draw()
+  expect(darkSitesOf(picture)).toEqual(['A', 'B'])
+  expect(picture.geometry.shapes.map(shape => shape.text)).toContain('restauré')
+  expect(PICTURE_RULES['nothing-lives-in-a-dead-site'](picture.geometry)).toEqual([])
+})
+
 it('keeps a late value late once its cluster has no leader', async () => {
   const picture = await (await play('silence-link-cut', 1, 'cut m1 m2, 12')).draw({ narrow: true })
   expect(textsOf(picture, '.member-node').filter(text => text.includes('en retard'))).toEqual([

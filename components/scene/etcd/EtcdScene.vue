@@ -78,10 +78,11 @@ const trails = stableItems(() =>
 )
 
 const backupValue = computed(() => formatKeyValue(view.backup?.store.at(-1)?.join('=') ?? ''))
-/** From the backup to each restored member, until it holds something newer. */
+/** From the backup to each restored member, until it holds something newer or its site is lost. */
 const restores = stableItems(() =>
   view.members
     .filter(({ diskChange }) => BACKUP in layout.value.clients && diskChange?.kind === 'restored')
+    .filter(({ site }) => !isSiteLost(view.members, site))
     .filter(({ log, voters = [] }) => voters.length <= 1 && !log.some(({ write }) => write))
     .map(({ name }) => tripOf(view, layout.value, { from: BACKUP, to: name }, { width: 0, height: 0 })!.whole),
 )

@@ -9,7 +9,7 @@ import { isCommitted } from './log-lines.ts'
 import { hasTwoTruths } from './responses.ts'
 import { isCandidate, isLeader } from './roles.ts'
 import { hasQuorum, findLeaderOrFallback, votersOf } from './tally.ts'
-import { describeMember, isStoppedWithoutData, briefRoleLabel, formatKeyValue } from './labels.ts'
+import { describeMember, isSiteLost, isStoppedWithoutData, briefRoleLabel, formatKeyValue } from './labels.ts'
 
 interface StatusLabel {
   readonly text: string
@@ -109,6 +109,8 @@ function statusLabelOf(
     // As after `member add`. If the whole cluster is stopped, what happened to the disk is shown instead.
     const awaitsFirstStart = isStoppedWithoutData(member) && isInMemberList && (leaderOrFallback || !diskChange)
     if (awaitsFirstStart) return { text: 'déclaré', tone: 'warning' }
+    if (diskChange?.kind === 'restored' && isSiteLost(view.members, member.site))
+      return { ...DISK_LABELS.restored, tone: 'quiet' }
     if (diskChange) return DISK_LABELS[diskChange.kind]
     // Nobody has removed a restored member, which is alone in its cluster, nor the learner whose data it was given.
     const isFormerLearner = member.isFormer && member.standing === 'learner'
