@@ -143,12 +143,12 @@ declare module '@slidev/client/composables/useClicks.ts' {
 }
 
 declare module '@slidev/client/composables/useDrawings.ts' {
-  import type { Ref } from 'vue'
+  import type { ComputedRef, Ref } from 'vue'
 
   /** Drawing mode, shared by all windows through localStorage, and each slide's drawing as SVG. */
   export function useDrawings(): {
     drawingEnabled: Ref<boolean>
-    drawingAllowed: Readonly<Ref<boolean>>
+    drawingAllowed: ComputedRef<boolean>
     drawingState: Record<number, string | undefined>
     /** Shows the current slide's drawing. */
     loadCanvas: () => void
@@ -185,6 +185,7 @@ declare module '@slidev/client/internals/NoteDisplay.vue' {
   import type { DefineComponent } from 'vue'
 
   const component: DefineComponent<{
+    class?: string | string[]
     note?: string
     noteHtml?: string
     mode?: 'rendered' | 'source'

@@ -17,6 +17,7 @@ const UPGRADES: [file: string, before: string, after: string, reported: string][
   ['state/storage.ts', 'showOverview = ref(false)', 'showOverview = computed(() => false)', 'value: is read-only'],
   ['composables/useNav.ts', ', force?: boolean', '', 'go: takes fewer parameters'],
   ['composables/useNav.ts', 'nextSlide: (lastClicks?: boolean', 'nextSlide: (clicks?: number', 'nextSlide: declared'],
+  ['composables/useDrawings.ts', 'loadCanvas: ()', 'showCanvas: ()', 'loadCanvas: does not exist'],
   ['shim-vue.d.ts', 'noteHTML: string', 'notes: string', 'noteHTML: declared as string'],
   ['internals/SlideWrapper.vue', 'renderContext: {', 'context: {', 'has no prop renderContext'],
   ['pages/print.vue', '</script>', 'defineProps<{ range: string }>()\n</script>', 'does not accept the declared props'],

@@ -10,6 +10,9 @@ const IMPORTS_FILE = resolve('setup/types/imports.ts').replaceAll('\\', '/')
 /** The types of Slidev's virtual modules and of its additions to the router. */
 const AMBIENT_FILES = ['node_modules/@slidev/types/client.d.ts', 'node_modules/@slidev/client/shim-vue.d.ts']
 
+/** Slidev types its drawing addon as `any`. Without this call, `useDrawings` has the type of the addon's stand-in. */
+const UNTYPED_CALL = 'getDrawingsProvider()?.useDrawings() ?? '
+
 const OPTIONS: ts.CompilerOptions = {
   target: ts.ScriptTarget.ES2023,
   module: ts.ModuleKind.ESNext,
@@ -60,7 +63,7 @@ function createProgram(declarations: string, modules: string[], editSource: (pat
   host.fileExists = path => path in virtualFiles || ts.sys.fileExists(onDisk(path))
   host.readFile = path => {
     if (path in virtualFiles) return virtualFiles[path]
-    const code = editSource(onDisk(path), readFileSync(onDisk(path), 'utf8'))
+    const code = editSource(onDisk(path), readFileSync(onDisk(path), 'utf8').replace(UNTYPED_CALL, ''))
     return path === onDisk(path) ? code : scriptOf(code, onDisk(path))
   }
   return ts.createProgram([DECLARED_FILE, IMPORTS_FILE, ...AMBIENT_FILES], OPTIONS, host)
