@@ -1,4 +1,5 @@
 /** What can go wrong on the day: a forgotten tab, a lost server, Caps Lock, and a visitor's two fingers. */
+import type { Response } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { jumpTo, openPair } from './pair.ts'
 import { disablePreloading, startDeck, waitForSlide, type Deck } from './support.ts'
@@ -72,9 +73,13 @@ it('a visitor downloads no drawing library, which the presenter does', async () 
   onTestFinished(() => context.close())
   await context.addInitScript(disablePreloading)
   const page = await context.newPage()
-  const scripts: Promise<string>[] = []
-  page.on('response', response => response.url().endsWith('.js') && scripts.push(response.text()))
-  const hasLibrary = async () => (await Promise.all(scripts)).some(script => script.includes('[drauu]'))
+  const responses: Response[] = []
+  page.on('response', response => response.url().endsWith('.js') && responses.push(response))
+  // Bodies are read on demand: the presenter is still loading scripts when the test closes its window.
+  async function hasLibrary() {
+    const scripts = await Promise.all(responses.splice(0).map(response => response.text()))
+    return scripts.some(script => script.includes('[drauu]'))
+  }
   await page.goto(`${deck.url}2?replay=1`, { waitUntil: 'networkidle' })
   expect(await hasLibrary()).toBe(false)
   await page.goto(`${deck.url}presenter/2`)
