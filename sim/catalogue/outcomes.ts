@@ -162,6 +162,7 @@ const healthIn = ({ world, state, kernel }: Engine) => healthOf((world.healthVie
 /** @param samples one per second, from the failure */
 function outcomeOf(samples: readonly Health[]): Outcome {
   const last = samples.at(-1)!
+  const phases = samples.map(({ phase }) => JSON.stringify(phase))
   const timeToRecover = (part: 'api' | 'shop') =>
     works(last, part) ? (samples.findLastIndex(sample => !works(sample, part)) + 1) * SECOND : null
   return {
@@ -175,7 +176,7 @@ function outcomeOf(samples: readonly Health[]): Outcome {
     }),
     manual: !works(last, 'api') || !works(last, 'shop'),
     phases: samples.flatMap(({ phase }, second) =>
-      JSON.stringify(phase) === JSON.stringify(samples[second - 1]?.phase) ? [] : { from: second * SECOND, ...phase },
+      phases[second] === phases[second - 1] ? [] : { from: second * SECOND, ...phase },
     ),
   }
 }

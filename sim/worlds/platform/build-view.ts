@@ -150,17 +150,12 @@ export function healthView(state: PlatformState, kernel: Kernel): HealthView {
 }
 
 function commonView(state: PlatformState, kernel: Kernel): CommonView {
-  const { sites, vms } = state
+  const { vms } = state
   const controlPlaneVms = controlPlanes(state)
   const answers = isApiUp(state)
+  const { disruption, isDisrupted } = disruptionView(state, kernel)
   return {
-    links: sites.flatMap((from, a) =>
-      sites.slice(a + 1).map((to, i) => {
-        const index = a * sites.length + a + 1 + i
-        const cut = state.linkCuts[index] === 1
-        return { from, to, cut, ...(cut && { cutAt: state.linkCutTimes[index] }) }
-      }),
-    ),
+    links: linkViews(state),
     controlPlane: {
       members: controlPlaneVms.length,
       up: controlPlaneVms.filter(isRunning).length,
@@ -172,7 +167,8 @@ function commonView(state: PlatformState, kernel: Kernel): CommonView {
       error: answers
         ? ''
         : ERROR_SUMMARIES[diagnoseApi(isEntryPointDown(state) ? [] : controlPlaneVms.filter(isRunning), kernel.now)],
-      ...disruptionView(state, kernel),
+      disruption,
+      isDisrupted,
     },
     primary: state.podNames[state.objects.primaryPod] ?? '',
     recoveries: state.recoveries
@@ -180,6 +176,17 @@ function commonView(state: PlatformState, kernel: Kernel): CommonView {
       .map(entry => ({ vm: vms[entry.vm].name, kind: entry.kind, rpo: entry.rpo, rto: entry.rto, at: entry.at })),
     ...(state.database && { managedDatabase: managedDatabaseView(state, state.database) }),
   }
+}
+
+function linkViews({ sites, linkCuts, linkCutTimes }: PlatformState): CommonView['links'] {
+  const links: CommonView['links'][number][] = []
+  for (let a = 0; a < sites.length; a++) {
+    for (let b = a + 1; b < sites.length; b++) {
+      const [from, to, index] = [sites[a], sites[b], a * sites.length + b]
+      links.push(linkCuts[index] === 1 ? { from, to, cut: true, cutAt: linkCutTimes[index] } : { from, to, cut: false })
+    }
+  }
+  return links
 }
 
 /** Ages are rounded down so that a view changes at most once a second. */

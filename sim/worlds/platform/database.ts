@@ -93,8 +93,12 @@ export function writablePrimaryFor(state: PlatformState, site: number, client: C
  * The running replicas that receive this primary's writes. One that is shutting down refuses new connections, those of
  * replicas too, but goes on feeding the replicas that it had.
  */
-export function replicasOf(state: PlatformState, database: ManagedDatabase, primary: Container): RunningContainer[] {
-  const running = runningContainers(state, database.workload)
+export function replicasOf(
+  state: PlatformState,
+  database: ManagedDatabase,
+  primary: Container,
+  running = runningContainers(state, database.workload),
+): RunningContainer[] {
   const primarySite = running.find(({ container }) => container === primary)?.site ?? -1
   const isConnected = (site: number, { ordinal }: Container) =>
     primary.stoppingSince < 0
@@ -118,9 +122,13 @@ export function confirmWrites(database: ManagedDatabase, ordinal: number, reques
 }
 
 export function replicateWrites(state: PlatformState, database: ManagedDatabase): void {
-  const streams = runningPrimaries(state, database).flatMap(({ container: primary }) =>
-    replicasOf(state, database, primary).map(({ container }) => ({ from: primary.ordinal, to: container.ordinal })),
-  )
+  const running = runningContainers(state, database.workload)
+  const streams: { from: number; to: number }[] = []
+  for (const { container: primary } of running) {
+    if (!isPrimary(database, primary)) continue
+    for (const { container } of replicasOf(state, database, primary, running))
+      streams.push({ from: primary.ordinal, to: container.ordinal })
+  }
   for (const instance of database.instances.values()) instance.streamsFrom = -1
   for (const { from, to } of streams) {
     const replica = instanceOf(database, to)
