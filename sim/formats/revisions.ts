@@ -55,7 +55,9 @@ export async function loadRevisions(): Promise<readonly Revision[]> {
 }
 
 export function findRevision(revisions: readonly Revision[], scenario: Scenario): Revision | undefined {
-  return revisions.find(({ scenario: other }) => other.id === scenario.id && revisionOf(other) === revisionOf(scenario))
+  const revision = revisionOf(scenario)
+  // The newest is the likeliest, and a checksum is slow.
+  return revisions.findLast(({ scenario: other }) => other.id === scenario.id && revisionOf(other) === revision)
 }
 
 /** Whether the scenario came from the archive, in which case a link can refer to it by id and revision. */
