@@ -2,7 +2,6 @@
 import { build } from 'vite'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createDeck, type Files } from '../../../tests/support/deck-files.ts'
-import { addToReport } from './build-report.ts'
 import { privateCueGuard } from './plugin.ts'
 
 const CUE = '[privé] Le **client** s’appelle\u00A0Hélène Durand. [/privé]'
@@ -24,11 +23,7 @@ async function buildDeck(files: Files, bundledText = ''): Promise<string> {
   return warn.mock.calls.join('\n')
 }
 
-beforeEach(() => {
-  vi.stubEnv('DECK_PUBLIC', '1')
-  // Test files share a process, so the report may be that of another file's build.
-  addToReport({ publishedFiles: [], leftOutFiles: [], loadedScenarios: [] })
-})
+beforeEach(() => void vi.stubEnv('DECK_PUBLIC', '1'))
 afterEach(() => {
   vi.unstubAllEnvs()
   vi.restoreAllMocks()
