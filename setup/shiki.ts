@@ -1,6 +1,9 @@
-/** Code blocks are dark in both colour schemes, like the scenes' terminals. This theme keeps comments above 4.5:1. */
+/**
+ * Editors and notes follow the colour scheme; `styles/code.css` gives a slide's listings the dark theme in both.
+ * These themes keep comments above 4.5:1.
+ */
 import { defineShikiSetup } from '@slidev/types'
 
-const THEME = 'github-dark-high-contrast'
-
-export default defineShikiSetup(() => ({ themes: { light: THEME, dark: THEME } }))
+export default defineShikiSetup(() => ({
+  themes: { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' },
+}))

@@ -1,7 +1,6 @@
 /** The model of Slidev's side editor. It replaces Slidev's own (see `scripts/build/patches/editors.ts`). */
 import { computed, type Ref } from 'vue'
 import { draftOf, useDraft } from './drafts.ts'
-import './side-editor.css'
 
 export function useSideEditor(no: Ref<number>) {
   return {
