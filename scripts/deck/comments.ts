@@ -1,15 +1,14 @@
 /** Removes the comments of the speakers' Markdown where it enters a build. What is written as code stays. */
-import { componentPlugin } from '@mdit-vue/plugin-component'
 import { parseSlide } from '@slidev/parser/core'
-import { createMarkdownExit, type MarkdownExit } from 'markdown-exit'
+import type { MarkdownExit } from 'markdown-exit'
+import { createSlideParser } from './slide-parser.ts'
 
 interface Comment {
   start: number
   end: number
 }
 
-/** With Slidev's rule for components, whose plugin is typed for markdown-it. */
-const parser = createMarkdownExit({ html: true }).use(markdown => componentPlugin(markdown as never))
+const parser = createSlideParser()
 
 /** On a line of its own, or after the labels of a statement. `%%{` opens a directive. */
 const DIAGRAM_COMMENT = String.raw`(?<=^[ \t>]*)%%(?!\{).*|(?<=[ \t;])%%(?!\{)[^"\]\r\n]*$`

@@ -58,6 +58,13 @@ it.each([
   ['# Été', '# Été\nkubectl drain <node>', /:7: .*balise/],
   ['# Été', '# Été\n<v-clicks>\n\n- un', /:7: .*balise/],
   ['# Été', '# Été\n{{ .Values.site }}', /:7: .*balise/],
+  ['# Été', '# Été\n\n<div>\n```mermaid\ngraph LR\n  a --> b\n\n  b --> c\n```\n</div>', /:9: .*ligne vide/],
+  ['# Été', '# Été\n\n<div>\n`<node>`\n</div>', /:9: .*balise/],
+  ['# Été', '# Été\n\n- un\n- <b>deux\n- trois</b>', /:9: .*balise/],
+  ['# Été', '# Été\n\n| a |\n|---|\n| b |\n| <node> |', /:11: .*balise/],
+  ['# Été', '# Été\n\n<div>\n\n::right::\n\n</div>', /:10: .*balise/],
+  ['# Été', '# Été\n\n<p v-else>sinon</p>', /:8: .*balise/],
+  ['# Été', '# Été\n\n<p :title="`${a`">x</p>', /:8: .*balise/],
   ['Été', 'EtÃ©', /:6: .*accents/],
 ])('says what is wrong when %j becomes %j', async (before, after, message) => {
   expect(await failuresOf(PAGE.replace(before, after))).toMatch(message)
@@ -67,8 +74,26 @@ it.each([
   'A --> B, et `<!--` ou `-->`',
   '```md\n---\nrouteAlias: exemple\n---\n<!-- a -->\n```',
   'a<b, <5 ms, <https://etcd.io>, <nœud>, `<node>`<br> <b v-if="$clicks < 2">{{ $page }}</b>',
+  '<div :style="{ width: `${20 + $clicks * 40}%`, margin: `${$clicks}px ${$page}px` }" />',
+  'La jauge : <b :title="`${$clicks} sur ${$page}`">{{$clicks}} et {{ Math.max(1,$page) }}</b>',
+  '$a<b>c$ et $x^{{2}}$, pour 5 $ ou 6 $\n\n$$\n\\frac{{n}}{2}\n\n<k\n$$',
+  '- une liste\n\n  ```yaml\n  a: {{ .Values.a }} <node>\n  ```\n\n> `{{ a`\n\n    <node> {{',
+  '- gauche\n::right::\n<div>\n\n```sh\ncat <a\n```\n\n</div>\n\n::bottom::\nbas',
+  '<template #right>\n\nDroite\n\n</template>',
+  '<script setup lang="ts">\nconst a = `<b>`\n</script>\n\n{{ a as string }}',
   '<!-- à revoir -->\nsource: un rapport',
   '<style>\nh1 {\n  layout: fixed;\n}\n</style>',
 ])('accepts %j, with CRLF and a byte order mark', async text => {
-  expect(await failuresOf(`\uFEFF${PAGE.replace('# Été', `# Été\n\n${text}`)}`.replaceAll('\n', '\r\n'))).toBe('')
+  expect(await failuresOf(`\uFEFF${PAGE.replace('# Été', () => `# Été\n\n${text}`)}`.replaceAll('\n', '\r\n'))).toBe('')
+})
+
+it('advises on a code block that compiles, but would show its backticks', async () => {
+  const page = PAGE.replace('# Été', '# Été\n\n<div>\n```sh\nls\n```\n</div>')
+  const { problems } = await deckOutline(createDeck({ 'slides.md': ENTRY, 'pages/a.md': page }))
+  expect(problems).toContainEqual({
+    file: 'pages/a.md',
+    line: 9,
+    advisory: true,
+    message: expect.stringMatching(/ligne vide/),
+  })
 })
