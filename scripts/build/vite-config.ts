@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vite'
 import manifest from '../../package.json' with { type: 'json' }
+import { titleAlerts } from './alert-titles.ts'
 import { namedBreakpoints } from './breakpoints.ts'
 import { groupedChunks } from './chunks.ts'
 import { plainClassSelectors } from './class-selectors.ts'
@@ -66,7 +67,9 @@ export default defineConfig(({ command }) => ({
   ],
   css: { postcss: { plugins: [namedBreakpoints, exactFontRanges, plainClassSelectors] } },
   slidev: {
-    markdown: { markdownSetup: markdown => void markdown.use(markImageParagraphs).use(removeImportedComments) },
+    markdown: {
+      markdownSetup: markdown => void markdown.use(markImageParagraphs).use(titleAlerts).use(removeImportedComments),
+    },
     components: { globsExclude: excludedComponents(ROOT) },
     vue: VUE_OPTIONS,
   },

@@ -46,7 +46,7 @@ async function computeReading(root: string): Promise<Reading> {
   const slides = deck.slides.map(({ title, content, file }, index) => ({
     // The cover shows the deck's own title.
     title: plainTitle(title?.includes('configs.title') ? String(deck.headmatter.title) : title, index + 1),
-    html: slideHtml(content, { root, file }),
+    html: slideHtml(content, { root, file }, title),
     alts: [...pictureAlts(content).map(rename), ...componentAlts(content)],
     uprightRatio: uprightRatioOf(content),
   }))

@@ -28,6 +28,7 @@ it.each([
     '<p><a href="/a?b&amp;c" lang="en">Un</a><br>deux</p>',
   ],
   ['<table><tr><td /><td colspan="2">a</td></tr></table>', '<table><tr><td></td><td colspan="2">a</td></tr></table>'],
+  ['> [!WARNING]\n> Jamais.', '<blockquote><p><strong>Attention</strong><br>\nJamais.</p></blockquote>'],
   ['Voir <Link to="annexe">l’annexe</Link><carbon-add />.', '<p>Voir l’annexe.</p>'],
   ['<Carte><Carte>a</Carte>b</Carte>\n\n<ma-carte>c</ma-carte>\n\n<p hidden>d</p>\n\nUn', '<p>Un</p>'],
   ['Page {{ $page }}, `{{ a }}`', '<p>Page , <code>{{ a }}</code></p>'],
@@ -36,6 +37,13 @@ it.each([
   ['$${{a}+b}$$\n\n*Un*', '<p>$${{a}+b}$$</p><p><em>Un</em></p>'],
 ])('renders the text of %j', (content, html) => {
   expect(slideHtml(content).replaceAll(/>\s+</g, '><')).toBe(html)
+})
+
+it.each([
+  ['Nos *salles*', '<p>Deux</p>'],
+  ['Un titre donné par l’en-tête', '<h4>Nos <em>salles</em></h4> <p>Deux</p>'],
+])('leaves out a second-level heading only if it is the title, here %j', (title, html) => {
+  expect(slideHtml('## Nos *salles*\n\nDeux', {}, title)).toBe(html)
 })
 
 it.each([

@@ -2,13 +2,12 @@
  * A slide's Markdown as the plain HTML that the reading page shows beside its picture: sentences,
  * lists, tables and listings, without the title, the notes, the clicks, the components and the styles.
  */
-import { componentPlugin } from '@mdit-vue/plugin-component'
-import { createMarkdownExit } from 'markdown-exit'
 import type { BoardBlock } from 'virtual:deck-reading'
 import { escapeHtml } from '../../../core/html.ts'
 import { isDiagram } from '../../deck/comments.ts'
 import { findHiding } from '../../deck/hidden-elements.ts'
 import { mapMarkdownImages } from '../../deck/image-references.ts'
+import { createSlideParser, SLOT_LINE, withLiteralCode } from '../../deck/slide-parser.ts'
 import { withoutCode } from '../../deck/source-lines.ts'
 import {
   elementsOf,
@@ -18,12 +17,12 @@ import {
   type TemplateElement,
   type TemplateNode,
 } from '../../deck/template.ts'
+import { titleAlerts } from '../alert-titles.ts'
 import { snippetImports, type Origin } from '../snippets.ts'
 
-/** With Slidev's rule for components, whose plugin is typed for markdown-it. */
-const markdown = createMarkdownExit({ html: true })
+const markdown = createSlideParser()
   .use(snippetImports)
-  .use(parser => componentPlugin(parser as never))
+  .use(parser => titleAlerts(parser, (_, title) => `**${title}**  `))
 
 /** These tags only time, place or link what they hold. Any other component may never show its content. */
 const WRAPPER = /^(?:v-?(?:clicks?|after|switch|drag)|template|transform|auto-?fit-?text|link|AskedTitle)$/i
@@ -33,20 +32,22 @@ const KEPT_ATTRIBUTES = ['href', 'lang', 'colspan', 'rowspan', 'start']
 
 const IMAGE = /<img\b(?:[^>"]|"[^"]*")*>/g
 
-export function slideHtml(content: string, origin: Origin = {}): string {
+/** @param slideTitle Slidev takes it from the first heading, whatever its level */
+export function slideHtml(content: string, origin: Origin = {}, slideTitle?: string): string {
   // An image's path would not parse if it had spaces.
   const prose = mapMarkdownImages(content, () => 'image')
     // The steps of a Magic Move are listings, which may be imported.
     .replaceAll(/^````(?:md|markdown) magic-move.*([\s\S]*?)^````/gm, '$1')
     // A comment keeps the lists of adjacent slots from merging.
-    .replaceAll(/^::\s*[\w.:-]+\s*::\s*$/gm, '<!---->')
+    .replaceAll(SLOT_LINE, '<!---->')
   const tokens = markdown.parse(prose, environmentOf(origin)).filter(token => !isDiagram(token))
   const html = markdown.renderer.render(tokens, markdown.options, {})
-  // As in Slidev, a `{{` is text in code, and so is one that a formula never closes.
-  const { nodes } = parseTemplate(
-    html.replaceAll('<code', '<code v-pre').replaceAll(/\{(?=\{(?![^<]*\}\}))/g, '&#123;'),
-  )
-  const title = elementsOf(nodes).find(({ tag }) => tag === 'h1')
+  // A `{{` that a formula never closes is text.
+  const { nodes } = parseTemplate(withLiteralCode(html).replaceAll(/\{(?=\{(?![^<]*\}\}))/g, '&#123;'))
+  const firstHeading = tokens.findIndex(({ type }) => type === 'heading_open')
+  const isTitledByHeading = firstHeading >= 0 && tokens[firstHeading + 1].content === slideTitle
+  const titleTag = isTitledByHeading ? tokens[firstHeading].tag : 'h1'
+  const title = elementsOf(nodes).find(({ tag }) => tag === titleTag)
 
   function htmlOf(node: TemplateNode): string {
     if (!('tag' in node)) return 'content' in node && typeof node.content === 'string' ? escapeHtml(node.content) : ''
