@@ -1,13 +1,15 @@
 <script setup lang="ts">
-/** The source, slide number and logos, on every slide except the cover. */
+/** The source, slide number and logos, on every slide except the cover, and what measures the slide. */
 import { defineAsyncComponent } from 'vue'
+import ClickCopy from './components/slide/fit/ClickCopy.vue'
 import Logos from './components/slide/Logos.vue'
-import { useNav } from './composables/slidev.ts'
+import { useLayerContext, useNav } from './composables/slidev.ts'
 
-const OverflowWarning =
-  import.meta.env.DEV && !useNav().isPrintMode.value
-    ? defineAsyncComponent(() => import('./components/editing/OverflowWarning.vue'))
-    : undefined
+const { $clicksContext: clicks } = useLayerContext()
+const { isPresenter } = useNav()
+const OverflowWarning = import.meta.env.DEV
+  ? defineAsyncComponent(() => import('./components/editing/OverflowWarning.vue'))
+  : undefined
 </script>
 
 <template>
@@ -16,7 +18,10 @@ const OverflowWarning =
     <b class="slide-number">{{ $page }}</b>
   </div>
   <Logos v-if="$frontmatter.layout !== 'cover'" class="frame-logos" />
-  <OverflowWarning v-if="OverflowWarning" />
+  <template v-if="$frontmatter.hasClickCopies">
+    <ClickCopy v-for="count in clicks.total + 1" :key="count" :click="count - 1" />
+  </template>
+  <OverflowWarning v-if="OverflowWarning && isPresenter" />
 </template>
 
 <style scoped>

@@ -1,8 +1,9 @@
 /** The only module that imports Slidev's client, so a Slidev upgrade is reviewed in one place. */
-import { computed, provide, type ComputedRef } from 'vue'
+import { computed, provide, shallowRef, type ComputedRef } from 'vue'
 import { useDocumentVisibility, whenever } from '@vueuse/core'
-import { slidesTitle, useIsSlideActive, useNav, useSlideContext } from '@slidev/client'
-import { injectionFrontmatter } from '@slidev/client/constants.ts'
+import { slidesTitle, useIsSlideActive, useNav, useSlideContext, type SlideRoute } from '@slidev/client'
+import { createFixedClicks } from '@slidev/client/composables/useClicks.ts'
+import { injectionClicksContext, injectionFrontmatter, injectionRenderContext } from '@slidev/client/constants.ts'
 import { slides } from '@slidev/client/logic/slides.ts'
 import { magicKeys } from '@slidev/client/state/storage.ts'
 import type { Frontmatter } from '../core/frontmatter.ts'
@@ -24,7 +25,7 @@ export {
  */
 export { useSlideContext as useLayerContext }
 export type { SharedState, SlideRoute } from '@slidev/client'
-export { createFixedClicks } from '@slidev/client/composables/useClicks.ts'
+export { createFixedClicks }
 export { useDrawings } from '@slidev/client/composables/useDrawings.ts'
 export { useDynamicSlideInfo } from '@slidev/client/composables/useSlideInfo.ts'
 /** The slides' routes, available before the router has started. */
@@ -76,6 +77,18 @@ export function useIsDisplayed(): ComputedRef<boolean> {
 
 /** Lets components that are drawn outside a slide read its frontmatter. */
 export const provideFrontmatter = (frontmatter: Frontmatter): void => provide(injectionFrontmatter, frontmatter)
+
+/**
+ * Lets a component draw the slide that it is in once more, as a preview of one click.
+ *
+ * @returns the slide's route
+ */
+export function provideStillClick(click: number): SlideRoute {
+  const route = useSlideContext().$route!
+  provide(injectionClicksContext, shallowRef(createFixedClicks(route, click)))
+  provide(injectionRenderContext, shallowRef('overview'))
+  return route
+}
 
 /** Calls back once the first slide is resolved. Before that, Slidev does not know the window's role. */
 export function whenRouted(callback: () => void): void {

@@ -229,6 +229,8 @@ interface ComputedKeys {
   /** The choice that the clicker plays. */
   defaultChoice?: string
   scenarioError?: string
+  /** The slide's height depends on the click. */
+  hasClickCopies?: boolean
 }
 
 /** It may have other keys: Slidev's, a layout's, or those that a slide reads as `$frontmatter.KEY`. */

@@ -18,7 +18,8 @@ defineOptions({ inheritAttrs: false })
 }
 
 /* The content sits slightly above the middle, which looks centred. */
-.default > :deep(h1) {
+.default > :deep(h1),
+.slidev-layout.default > :deep(h2:first-child) {
   margin-bottom: auto;
 }
 

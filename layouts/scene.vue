@@ -12,7 +12,7 @@ defineOptions({ inheritAttrs: false })
 <style scoped>
 .scene {
   gap: 2px;
-  padding-bottom: 35px;
+  padding-bottom: calc(35px / var(--body-scale));
 }
 
 .scene > :deep(:not(h1)) {
@@ -25,7 +25,7 @@ defineOptions({ inheritAttrs: false })
   flex: none;
   max-width: none;
   margin: 0;
-  font-size: 18px;
+  font-size: max(18px, var(--smallest-text));
   line-height: 1.25;
 }
 

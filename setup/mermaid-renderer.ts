@@ -5,6 +5,9 @@ import mermaid from 'mermaid/dist/mermaid.esm.mjs'
 import { moveLabelsOffArrows } from '../core/drawing/mermaid-labels.ts'
 import setupMermaid from './mermaid.ts'
 
+/** Slidev removes the width of a diagram that has a `scale`. No style sheet reaches into its shadow tree. */
+const FIT_STYLE = '<style>svg { width: 100%; min-height: 0 }</style>'
+
 let diagramCount = 0
 
 export default defineMermaidRendererSetup(() => async (code, options) => {
@@ -17,5 +20,5 @@ export default defineMermaidRendererSetup(() => async (code, options) => {
   copy.innerHTML = svg
   moveLabelsOffArrows(copy.querySelector('svg')!)
   copy.remove()
-  return copy.innerHTML
+  return copy.innerHTML + FIT_STYLE
 })

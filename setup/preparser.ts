@@ -16,6 +16,7 @@ import { clickDurationsOf } from '../core/notes/click-durations.ts'
 import { noteForCut, noteForSlides, noteForSpeakers } from '../core/notes/conditions.ts'
 import { isSoloTalk } from '../core/speaker-names.ts'
 import { removeHeaderComments, withoutComments } from '../scripts/deck/comments.ts'
+import { needsClickCopies } from '../scripts/deck/click-layout.ts'
 import { cutPreparser } from '../scripts/build/cut-preparser.ts'
 import { selectedCut } from '../scripts/deck/cut.ts'
 import { isPublic, OWN_COMMAND_ENV, selectAudience } from '../scripts/deck/audience.ts'
@@ -65,6 +66,7 @@ const slideExtensions = (filepath: string, isSolo: boolean): SlidevPreparserExte
     name: 'deck',
     transformSlide(content, frontmatter) {
       if ('handoutCues' in frontmatter) frontmatter.keyClick = keyClickOf(frontmatter)
+      if (needsClickCopies(content)) frontmatter.hasClickCopies = true
       return Promise.resolve(
         frontmatter.question ? content.replace(/^# (.+)$/m, '# <AskedTitle>$1</AskedTitle>') : undefined,
       )

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-/** Under the development server, tells the author that the slide's content does not fit. */
+/** In the presenter's window of the development server, tells the author that the slide's content does not fit. */
 import { ref, useTemplateRef } from 'vue'
 import { useIntervalFn } from '@vueuse/core'
-import { fullscreen, useIsDisplayed } from '../../composables/slidev.ts'
+import { useIsDisplayed } from '../../composables/slidev.ts'
 import { findOverflowingSlides, OVERFLOW_ADVICE } from '../../core/paper/overflow.ts'
 
 /** An edit, a click, a font or an image may each change the layout. */
@@ -14,8 +14,7 @@ const overflows = ref(false)
 
 useIntervalFn(() => {
   const slide = warning.value?.closest('.slidev-page')
-  // In full screen, the room is watching.
-  overflows.value = !!slide && isDisplayed.value && !fullscreen.isFullscreen.value && findOverflowingSlides([slide])[0]
+  overflows.value = !!slide && isDisplayed.value && findOverflowingSlides([slide])[0]
 }, CHECK_INTERVAL_MS)
 </script>
 

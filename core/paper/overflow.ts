@@ -1,10 +1,10 @@
 /** Finds content that does not fit on its slide, for the development server and for the export. */
 
-export const OVERFLOW_ADVICE = 'raccourcissez-la, coupez-la en deux, ou écrivez `zoom: 0.8` dans son en-tête'
+export const OVERFLOW_ADVICE = 'raccourcissez-la, coupez-la en deux, ou écrivez `zoom: 0.5` dans son en-tête'
 
 /**
- * For each slide, or sheet around one, whether a text or an image leaves it or is cut by its code block. Drawings fit
- * themselves. The export sends this function to the browser, so it uses nothing outside itself.
+ * For each slide, or sheet around one, whether it is still too tall once it has shrunk, or a text or an image leaves it
+ * or is cut by its code block. The export sends this function to the browser, so it uses nothing outside itself.
  */
 export function findOverflowingSlides(slides: Element[]): boolean[] {
   const range = document.createRange()
@@ -32,6 +32,7 @@ export function findOverflowingSlides(slides: Element[]): boolean[] {
 
   return slides.map(slide => {
     const page = slide.querySelector('.slidev-page') ?? slide
+    if (page.hasAttribute('data-too-tall')) return true
     // A template covers the margins too, which are outside the page.
     return [...page.children].some(child => !child.matches('.frame-background') && overflows(child, [page]))
   })

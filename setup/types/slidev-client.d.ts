@@ -61,6 +61,7 @@ declare module '@slidev/client' {
 
   export interface SlideContext {
     /** Taken once, at setup: it is not a ref. */
+    $route: SlideRoute | undefined
     $clicksContext: ClicksContext
     $clicks: Ref<number>
     $page: Ref<number>
@@ -130,8 +131,11 @@ declare module '@slidev/client/state/storage.ts' {
 }
 
 declare module '@slidev/client/constants.ts' {
-  import type { InjectionKey } from 'vue'
+  import type { ClicksContext, RenderContext } from '@slidev/types'
+  import type { InjectionKey, Ref } from 'vue'
 
+  export const injectionClicksContext: InjectionKey<Ref<ClicksContext>>
+  export const injectionRenderContext: InjectionKey<Ref<RenderContext>>
   export const injectionFrontmatter: InjectionKey<import('../../core/frontmatter.ts').Frontmatter>
 }
 

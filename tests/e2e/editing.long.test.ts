@@ -229,13 +229,17 @@ it('leaves the browser its shortcuts', async () => {
   await expect.poll(isFullScreen).toBe(true)
 })
 
-it('says that a slide overflows, until it fits', async () => {
+it('tells the presenter alone that a slide overflows, until it fits', async () => {
   const { page } = await open('presenter/muette')
+  const projector = await page.context().newPage()
+  await projector.goto(`${deck.url}muette?replay=0`)
   const before = read(CHAPTER)
   const warning = page.locator('#slideshow .frame-overflow:visible')
   await page.locator('#slideshow h1:visible').waitFor()
   writeFileSync(CHAPTER, before.replace(/(?<=routeAlias: muette[^#]*# .*\r\n)/, '- ligne\r\n'.repeat(22)))
   await warning.waitFor()
+  await projector.locator('.slidev-page-active[data-too-tall]').waitFor()
+  expect(await projector.locator('.frame-overflow').count()).toBe(0)
   writeFileSync(CHAPTER, before)
   await warning.waitFor({ state: 'detached' })
 })

@@ -1,7 +1,7 @@
 /** Steps through a deck and checks every click: overflow, simulated frame, text size, accessibility, console errors. */
 import { SLIDE_CONTENT_SELECTOR } from '../../core/paper/slide-content.ts'
 import { labelKey } from '../../core/wording/labels.ts'
-import { readDeck } from '../../scripts/deck/deck.ts'
+import { readDeck, ROOT } from '../../scripts/deck/deck.ts'
 import type { OutlineSlide } from '../../scripts/editorial/running-order.ts'
 import { FIXTURE_DECK } from '../support/project.ts'
 import { audit, AXE_SOURCE } from './audit.ts'
@@ -79,6 +79,9 @@ export async function checkSlides(
     if (pass !== undefined) await resizeTo(SCREEN_SIZES[(outlineSlide.no + pass) % SCREEN_SIZES.length])
     count.clicks += 1
     clickProblems.push(...(await findOverflows(page, outlineSlide.no)))
+    // The talk's own slides must fit at their full size.
+    const shrunkBodies = page.locator(`#slideshow .slidev-page-${outlineSlide.no} [data-shrunk]`)
+    if (slidesFolder === ROOT && (await shrunkBodies.count()) > 0) clickProblems.push('it is too tall, and has shrunk')
     if (frontmatter.labels) {
       const text = await page.locator(`#slideshow .slidev-page-${outlineSlide.no}`).textContent()
       drawnText = `${click === 0 ? '' : drawnText}${text}`

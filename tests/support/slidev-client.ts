@@ -81,6 +81,8 @@ export function resetSlide(newFrontmatter: Record<string, unknown> = {}): void {
 }
 
 export const injectionFrontmatter = Symbol('frontmatter')
+export const injectionClicksContext = Symbol('clicks')
+export const injectionRenderContext = Symbol('render context')
 export const pathPrefix = '/'
 export const resolveAssetUrl = (url: string) => url
 export const slidesTitle = 'Deux sites, trois voix'

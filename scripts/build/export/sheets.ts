@@ -66,7 +66,7 @@ export async function withSheets<T>(
   if (messages.length > 0) throw new Error(messages.join('\n'))
   if (source.style) await page.addStyleTag({ content: source.style })
   await source.prepare?.(page)
-  await page.evaluate(async () => void (await document.fonts.ready))
+  await page.evaluate(waitForLayout)
   if (source.slides && sheets[0].slide !== undefined) {
     const overflows = await page.locator(source.sheetSelector).evaluateAll(findOverflowingSlides)
     for (const sheet of sheets.filter((_, i) => overflows[i])) warnOfOverflow(sheet)
@@ -112,6 +112,12 @@ async function waitForSheets(page: Page, { sheetSelector, readySelector, slides 
     }
     await sleep(POLL_INTERVAL_MS)
   }
+}
+
+/** A slide is fitted in the frame after the one that lays out its fonts and images. Runs in the browser. */
+async function waitForLayout(): Promise<void> {
+  await document.fonts.ready
+  for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame)
 }
 
 /** Slidev gives slide 46 at click 0 the id `046-01`. */
