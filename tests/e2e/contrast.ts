@@ -1,5 +1,38 @@
-/** Measures the contrast of SVG text against the shapes under it. Axe only handles HTML backgrounds. */
-import type { Page } from 'playwright-chromium'
+/** Measures the contrast of the text that axe leaves out: in a drawing, over a photo or under an editor's field. */
+import { colord, extend } from 'colord'
+import a11y from 'colord/plugins/a11y'
+import type { Locator, Page } from 'playwright-chromium'
+
+extend([a11y])
+
+/** Lists the HTML texts of an element that are under 4.5:1, against the background colours of their ancestors. */
+export async function findFaintText(container: Locator): Promise<string[]> {
+  const texts = await container.evaluate(root => {
+    const canvas = document.createElement('canvas').getContext('2d', { willReadFrequently: true })!
+    const paint = (colour: string) => {
+      canvas.fillStyle = colour
+      canvas.fillRect(0, 0, 1, 1)
+      const [r, g, b] = canvas.getImageData(0, 0, 1, 1).data
+      return { r, g, b }
+    }
+    const lineageOf = (element: Element | null): Element[] =>
+      element ? [...lineageOf(element.parentElement), element] : []
+    const textOf = (element: Element) =>
+      element instanceof HTMLTextAreaElement
+        ? element.value
+        : [...element.childNodes].map(node => (node instanceof Text ? node.data.trim() : '')).join('')
+    return [root, ...root.querySelectorAll('*')].filter(textOf).map(element => {
+      const layers = ['white', ...lineageOf(element).map(each => getComputedStyle(each).backgroundColor)]
+      const background = layers.map(paint).at(-1)!
+      return { text: textOf(element), background, colour: paint(getComputedStyle(element).color) }
+    })
+  })
+  if (texts.length === 0) return ['no text to measure']
+  return texts.flatMap(({ text, colour, background }) => {
+    const ratio = colord(colour).contrast(background)
+    return ratio < 4.5 ? `“${text}” has ${ratio} : 1` : []
+  })
+}
 
 /**
  * Counts the SVG texts of a slide and lists those under 4.5:1. Large text gets no allowance, since it is small from
