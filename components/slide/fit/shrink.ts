@@ -26,18 +26,20 @@ export function fitSlide(page: HTMLElement, { mayShrink }: { mayShrink: boolean 
   const bodies = [...page.querySelectorAll<HTMLElement>(BODIES)]
   const blocks = bodies.flatMap(blocksOf)
 
-  function excessAt(scale: number): number {
+  function applyScale(scale: number): void {
     page.style.setProperty('--body-scale', String(scale))
     for (const body of bodies) body.toggleAttribute('data-shrunk', scale < 1)
+  }
+
+  function excessAt(scale: number): number {
+    applyScale(scale)
     return excessOf(blocks, page, scale)
   }
 
   const pictures = blocks.filter(isPicture)
   for (const { style } of pictures) style.removeProperty('--min-picture-height')
-  const fitsAsWritten = excessAt(1) <= TOLERANCE_PX
-  const minPictureHeight = Math.ceil(page.offsetHeight * MIN_PICTURE_SHARE)
-  const hasShortPicture = pictures.some(({ clientHeight }) => clientHeight < minPictureHeight)
-  if (!fitsAsWritten || hasShortPicture) keepHeights(pictures, minPictureHeight)
+  applyScale(1)
+  keepHeights(pictures, Math.ceil(page.offsetHeight * MIN_PICTURE_SHARE))
 
   const scale = mayShrink ? largestScale(candidate => excessAt(candidate) <= TOLERANCE_PX) : 1
   // Read by `core/paper/overflow.ts`.
@@ -45,12 +47,16 @@ export function fitSlide(page: HTMLElement, { mayShrink }: { mayShrink: boolean 
   return { scale, blocks }
 }
 
-/** A picture that is smaller by itself, such as a logo, is not enlarged. */
+/** Gives back their height to the pictures that the text has made too short. A small one, such as a logo, stays small. */
 function keepHeights(pictures: Block[], minHeight: number): void {
-  for (const picture of pictures) picture.toggleAttribute('data-own-height', true)
-  const ownHeights = pictures.map(({ clientHeight }) => clientHeight)
-  for (const [index, picture] of pictures.entries()) {
+  const short = pictures.filter(({ clientHeight }) => clientHeight < minHeight)
+  const heights = short.map(({ clientHeight }) => clientHeight)
+  for (const picture of short) picture.toggleAttribute('data-own-height', true)
+  const ownHeights = short.map(({ clientHeight }) => clientHeight)
+  for (const [index, picture] of short.entries()) {
     picture.toggleAttribute('data-own-height', false)
+    const hasGivenUpHeight = ownHeights[index] > heights[index] + TOLERANCE_PX
+    if (!hasGivenUpHeight) continue
     picture.style.setProperty('--min-picture-height', `min(${ownHeights[index]}px, ${minHeight}px / var(--body-scale))`)
   }
 }
