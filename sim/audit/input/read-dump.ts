@@ -4,6 +4,7 @@ import { checkCount, checkSize, InputError, LIMITS, REDO_ADVICE } from '../model
 import { readJson, readYaml } from './documents.ts'
 import type { Dump, GatedRoute } from './dump.ts'
 import { recordUnknownFields } from './known-fields.ts'
+import { checkKubectlErrors, KUBECTL_ERROR_PATTERN } from './kubectl-errors.ts'
 import { NODE_TABLE_HEADER, readNodeTables } from './node-table.ts'
 import { SCHEMAS, settingsKeyOf, toPlainText, type Kind, type Pod } from './objects.ts'
 import { listOf, type RawObjects } from './pod-spec.ts'
@@ -22,18 +23,6 @@ const NOISE_PATTERNS = [
 
 /** The containers' logs in the output of `kubectl cluster-info dump`. */
 const LOGS_PATTERN = /^==== START logs for (.*) ====$[^]*?(?:==== END logs for \1 ====$|(?![^]))/gm
-const KUBECTL_ERROR_PATTERN = /^(?:Error from server|error:|Unable to connect|The connection to the server).*/m
-/** By what the error says. The first that matches wins. */
-const KUBECTL_ADVICE: readonly (readonly [RegExp, string])[] = [
-  [
-    /^error: kubectl$/,
-    'Lisez son message dans le terminal. S’il refuse un type, obtenez ce droit, ou retirez ce type de la commande.',
-  ],
-  [/Unauthorized|logged in|credentials|token/i, 'Reconnectez-vous au cluster, puis refaites l’export.'],
-  [/have a resource type/, 'Ce cluster ne connaît pas l’un des types demandés : retirez-le de la commande.'],
-  [/connect|timeout/i, 'Le cluster ne répond pas : vérifiez le réseau et le contexte de kubectl.'],
-  [/^/, 'Vérifiez vos droits avec kubectl auth can-i --list.'],
-]
 /** A workload whose volume or Service is missing gets a caveat, and other projects reuse the names of these kinds. */
 const SKIPPABLE_KIND =
   /^(?:PersistentVolume|Service|Endpoint|Middleware|TraefikService|IPAddressPool|\w*Advertisement|Cluster|Pooler|Replica|Setting|Ingress|Gateway|CSIDriver|\w*Route)/
@@ -46,12 +35,7 @@ export const readDump = (source: string) => collectObjects(readValues(source))
 export function* readValues(source: string, onProgress?: (share: number) => void): Generator<unknown> {
   checkSize(source.length)
   const text = removeNoise(source)
-  const kubectlError = KUBECTL_ERROR_PATTERN.exec(text)
-  if (kubectlError) {
-    const line = text.slice(0, kubectlError.index).split('\n').length
-    const [, advice] = KUBECTL_ADVICE.find(([pattern]) => pattern.test(kubectlError[0]))!
-    throw new InputError(`La ligne ${line} est une erreur de kubectl : l’export est incomplet. ${advice}`)
-  }
+  checkKubectlErrors(text)
   const isJson = /^\s*[[{]/.test(text)
   if (isJson || /^[ -]*(?:apiVersion|kind|items):/m.test(text)) {
     for (const { value, end } of isJson ? readJson(text) : readYaml(text)) {
