@@ -1,4 +1,5 @@
 /** `sim audit`: reads a kubectl dump and returns a report on the loss of each site. `sim/cli.ts` does the I/O. */
+import { partition } from 'es-toolkit/array'
 import { auditCluster, canClearCluster } from './audit.ts'
 import { toPlainText } from './input/objects.ts'
 import { isEtcdAssumed, isLoadBalancerAssumed, isWitnessAssumed } from './model/infrastructure.ts'
@@ -43,23 +44,29 @@ export async function runAudit(files: readonly DumpFile[], flags: Flags) {
   if (unknownNamespace !== undefined)
     throw new InputError(`--namespace : l’export n’a aucune application dans « ${unknownNamespace} ».`)
   const acknowledgements = splitList(flags.acknowledge).map(parseAcknowledgement)
-  const setup = { cluster, answers: toAnswers(cluster, flags) }
+  const gaps = Object.values(cluster.missing ?? {}).flat()
+  const isAccepted = (gap: string) =>
+    acknowledgements.some(each => [gap, escapeName(gap)].some(name => each.name === `export/${name}`))
+  const [acceptedGaps, openGaps] = partition(gaps, isAccepted)
+  const setup = { cluster, answers: { ...toAnswers(cluster, flags), acceptedGaps } }
   const report = keepNamespaces(auditCluster(setup), namespaces)
   const findings = listUnacknowledged(report, acknowledgements)
   const unacknowledged = findings.map(({ name, site, outcome }) => `${name}@${site}=${outcome}`)
-  const isAcknowledged = (name: string) => acknowledgements.some(each => each.name === `export/${name}`)
-  const isDumpAccepted =
-    canClearCluster(setup) &&
-    Object.values(report.missing ?? {})
-      .flat()
-      .every(isAcknowledged)
-  const passes = isDumpAccepted && unacknowledged.length === 0
+  const passes = canClearCluster(setup) && openGaps.length === 0 && unacknowledged.length === 0
   if (flags.json) return { passes, output: `${JSON.stringify({ ...report, unacknowledged })}\n` }
   const hints = [...listHints(setup, report), ...(flags.details ? [] : ['La raison de chaque verdict : --details'])]
   const text = formatReport(report, hints, flags.details)
   const remainder =
     acknowledgements.length > 0 ? `\nConstats non acquittés : ${unacknowledged.join(', ') || 'aucun'}.\n` : ''
-  return { passes, output: text + remainder + suggestOption(findings) }
+  return { passes, output: text + remainder + suggestGapOption(openGaps) + suggestOption(findings) }
+}
+
+function suggestGapOption(gaps: readonly string[]): string {
+  const value = gaps.map(gap => `export/${escapeName(gap)}`).join()
+  return (
+    value &&
+    `\nSi vous ne pouvez pas compléter l’export, ajoutez cette option à la commande :\n--acknowledge ${value}\n`
+  )
 }
 
 function suggestOption(findings: ReturnType<typeof listUnacknowledged>): string {

@@ -4,7 +4,7 @@
  */
 import { sumBy } from 'es-toolkit/math'
 import { relateWorkloads } from './graph/graph.ts'
-import { findMissing } from './graph/missing.ts'
+import { findMissing, listUnseenKinds } from './graph/missing.ts'
 import type { Dump } from './input/dump.ts'
 import { listAbsentServices } from './input/locator.ts'
 import { isUnfinished } from './input/objects.ts'
@@ -41,6 +41,7 @@ export function importCluster(dump: Dump): Cluster {
   return {
     name: Object.entries(nodes[0].nodeFields.labels ?? {}).find(([key]) => CLUSTER_NAME_LABEL.test(key))?.[1],
     hasServices: dump.Service.size > 0,
+    unseenKinds: listUnseenKinds(dump, workloads),
     nodes,
     workloads,
     otherPods: pods

@@ -1,15 +1,33 @@
-/** Less input is never greener: without a namespace or a kind, no verdict improves or the headline says what to add. */
+/**
+ * Less input is never greener: without a namespace or a kind, no verdict improves or the report says what it lacks.
+ * And a whole export is never incomplete, whatever the cluster has installed and does not use.
+ */
 import { describe, expect, it } from 'vitest'
 import { seedsForSuite } from '../../tests/support/amount.ts'
 import type { Item } from '../../tests/support/sim/audit/cases.ts'
-import { NODES, served, setupOf, withVariables } from '../../tests/support/sim/audit/cluster.ts'
-import { createWholeExport, namespaceWithItsCertificate } from '../../tests/support/sim/audit/whole-export.ts'
+import {
+  extend,
+  NODES,
+  served,
+  service,
+  setupOf,
+  statefulSet,
+  withVariables,
+} from '../../tests/support/sim/audit/cluster.ts'
+import {
+  BARE_EXPORT,
+  createWholeExport,
+  drawUnused,
+  namespaceWithItsCertificate,
+  UNUSED,
+} from '../../tests/support/sim/audit/whole-export.ts'
 import { auditCluster } from './audit.ts'
 import { runAudit } from './command.ts'
+import { createWorkload } from './example.ts'
 import { rankOf } from './model/outcomes.ts'
 import type { Report } from './model/types.ts'
 import { keyOf } from './model/workload-id.ts'
-import { listHeadlines, overallVerdict } from './wording/summary.ts'
+import { listHeadlines, overallVerdict, unseenText } from './wording/summary.ts'
 
 const audit = (items: object[]) => auditCluster(setupOf(items, { etcd: 'stacked', loadBalancer: 'redundant' }))
 
@@ -21,8 +39,15 @@ function listImproved(before: Report, after: Report): string[] {
   return [...ranksOf(after)].flatMap(([name, rank]) => (rank > (ranks.get(name) ?? Infinity) ? name : []))
 }
 
-/** Nothing refers to these. The dump is refused without nodes. */
-const UNREFERENCED = /^(?:Node|ValidatingWebhookConfiguration)$/
+/** Nothing names an object of these kinds, so their absence is only out of view, with these words. */
+const UNNAMED_KINDS: Readonly<Partial<Record<string, string>>> = {
+  ValidatingWebhookConfiguration: 'webhooks d’admission',
+  Ingress: 'aucune route',
+  IngressRoute: 'aucune route',
+}
+
+const run = (items: object[], ...acknowledge: string[]) =>
+  runAudit([{ name: '', content: new Blob([JSON.stringify(items)]) }], { acknowledge })
 
 describe.each(seedsForSuite(3, 60))('a whole export drawn with seed %i', seed => {
   const items = createWholeExport(seed)
@@ -40,11 +65,132 @@ describe.each(seedsForSuite(3, 60))('a whole export drawn with seed %i', seed =>
   })
 
   it('gets no better verdict without a kind, unless it names that kind', () => {
-    for (const kind of new Set(items.map(item => item.kind).filter(each => !UNREFERENCED.test(each)))) {
+    for (const kind of new Set(items.map(item => item.kind).filter(each => each !== 'Node'))) {
       const report = without(item => item.kind === kind)
       const isNamed = report.missing?.kinds.some(name => name.startsWith(kind.toLowerCase()))
-      expect(isNamed ? [] : listImproved(whole, report), kind).toEqual([])
+      if (UNNAMED_KINDS[kind]) expect(unseenText(report)).toContain(UNNAMED_KINDS[kind])
+      else expect(isNamed ? [] : listImproved(whole, report), kind).toEqual([])
     }
+  })
+})
+
+it.each(Object.keys(UNUSED))('a whole export with %s is complete', name => {
+  expect(setupOf([...BARE_EXPORT, ...UNUSED[name]]).cluster.missing).toBeUndefined()
+})
+
+describe.each(seedsForSuite(6, 200))('a whole export with unused objects drawn with seed %i', seed => {
+  const unused = drawUnused(seed)
+  const items = [
+    ...(seed % 2 ? BARE_EXPORT : createWholeExport(seed)),
+    ...unused.flatMap(name => UNUSED[name]),
+  ] as Item[]
+
+  it('is complete', () => {
+    const { isComplete, missing } = audit(items)
+    expect([isComplete, missing], unused.join()).toEqual([true, undefined])
+  })
+
+  it('still names any namespace whose objects are taken out', () => {
+    for (const { metadata } of items.filter(({ kind }) => kind === 'Namespace')) {
+      const { missing } = setupOf(items.filter(item => item.metadata.namespace !== metadata.name)).cluster
+      expect(missing?.namespaces).toEqual([metadata.name])
+    }
+  })
+})
+
+it.each([
+  ['webhook', [], 'webhooks d’admission'],
+  ['webhook', UNUSED['the webhook of a deleted namespace'], 'webhooks de mutation'],
+  ['webhook', UNUSED['the webhook on pods of a deleted namespace'], 'webhooks de validation'],
+  ['route', UNUSED['an ingress controller'], 'aucune route'],
+  ['MetalLB', UNUSED['speakers and a pool'], 'annonces de MetalLB'],
+])('says once that it saw no %s (%#)', (word, objects, text) => {
+  const { unseen } = audit([...BARE_EXPORT, ...objects])
+  expect(unseen.filter(each => each.includes(word))).toEqual([expect.stringContaining(text)])
+})
+
+it('asks for the kind of route that a listener counts', () => {
+  const gateway = {
+    kind: 'Gateway',
+    metadata: { namespace: 'edge', name: 'outer' },
+    spec: { gatewayClassName: 'traefik', listeners: [{ name: 'db', protocol: 'TCP' }] },
+    status: { listeners: [{ name: 'db', attachedRoutes: 1 }] },
+  }
+  expect(audit([...BARE_EXPORT, gateway]).missing?.kinds).toEqual(['tcproutes.gateway.networking.k8s.io'])
+})
+
+describe('a database whose settings the dump does not show', () => {
+  const lineOf = (report: Report) => report.zones[0].applications.find(line => line.name === 'db')!
+  const ownedBy = (kind: string, [set, ...rest]: object[]) => [
+    extend(set, 'metadata', { ownerReferences: [{ kind, name: 'db' }] }),
+    ...rest,
+  ]
+  const spilo = statefulSet('db', 'abb', 'spilo-17', { 'application': 'spilo', 'cluster-name': 'db' })
+
+  it('is in doubt without an operator, and the report asks for no object', () => {
+    const report = audit([...BARE_EXPORT, ...spilo])
+    expect(report.zones.find(({ zone }) => zone === 'A')!.applications[0].caveats).toEqual(['synchronous'])
+    expect([report.missing, lineOf(report).summary]).toEqual([undefined, expect.not.stringContaining('export')])
+  })
+
+  it('makes the dump incomplete if its owner is of a kind that has no object', () => {
+    const other = { kind: 'postgresql', metadata: { namespace: 'production', name: 'other' } }
+    const items = [...BARE_EXPORT, ...ownedBy('postgresql', spilo)]
+    expect([audit(items).missing?.kinds, audit([...items, other]).missing]).toEqual([
+      ['postgresqls.acid.zalan.do'],
+      undefined,
+    ])
+  })
+})
+
+describe.each([
+  ['envFrom', (configMapRef: object) => ({ containers: [{ envFrom: [{ configMapRef }] }] })],
+  [
+    'a variable',
+    (configMapKeyRef: object) => ({ containers: [{ env: [{ name: 'DB_URL', valueFrom: { configMapKeyRef } }] }] }),
+  ],
+  ['a volume', (configMap: object) => ({ volumes: [{ configMap }] })],
+  ['a projected volume', (configMap: object) => ({ volumes: [{ projected: { sources: [{ configMap }] } }] })],
+])('an optional ConfigMap that is absent, in %s,', (_, specOf) => {
+  const stores = [
+    ...statefulSet('db', 'a', 'postgres'),
+    service('db', { app: 'db' }),
+    ...served('redis', 'a', { containers: [{ image: 'redis' }] }, 'edge'),
+  ]
+  const withShop = (spec: object) => [...BARE_EXPORT, ...stores, ...createWorkload('Deployment', 'shop', ['b'], spec)]
+  const items = withShop(specOf({ name: 'overrides', key: 'url', optional: true })) as Item[]
+
+  it('changes nothing in the report', () => expect(audit(items)).toEqual(audit(withShop({}))))
+
+  it('is only a doubt if no ConfigMap was exported', () => {
+    const { missing, zones } = audit(items.filter(({ kind }) => kind !== 'ConfigMap'))
+    expect([missing, zones[0].applications.find(line => line.name === 'shop')!.outcome]).toEqual([
+      undefined,
+      'conditional',
+    ])
+  })
+})
+
+describe('an acknowledged gap', () => {
+  const whole = [...BARE_EXPORT, ...served('api', 'a')]
+  const partial = [...whole, { kind: 'Namespace', metadata: { name: 'billing' } }]
+
+  it('leaves the exit code of the verdicts, with the option that the report gives', async () => {
+    const { passes, output } = await run(partial)
+    const [, option] = /--acknowledge (export\S+)/.exec(output)!
+    expect([passes, option, (await run(partial, option)).passes]).toEqual([false, 'export/billing', true])
+    expect((await run([...partial, ...statefulSet('db', 'a', 'postgres')], option)).passes).toBe(false)
+  })
+
+  it('is still announced, and does not cover another gap', async () => {
+    expect((await run(partial, 'export/billing')).output).toMatch(/incomplet.*billing/)
+    const withTwoGaps = [...partial, { kind: 'Namespace', metadata: { name: 'stock' } }]
+    expect((await run(withTwoGaps, 'export/billing', 'production/api')).passes).toBe(false)
+  })
+
+  it('is harmless once it no longer exists, as is a doubt that it caused', async () => {
+    const known = ['export/deleted', 'export/ingresses', 'production/api@A=conditional']
+    expect((await run([...whole, ...UNUSED['the webhook of a deleted namespace']], ...known)).passes).toBe(true)
   })
 })
 
@@ -79,10 +225,8 @@ describe('an application that calls another namespace', () => {
 
 it('gives the verdicts of a single namespace under the headline, and fails the check unless that is acknowledged', async () => {
   const items = [...NODES.filter(item => (item as Item).kind === 'Node'), ...served('web', 'a'), ...served('api', 'ab')]
-  const run = (...acknowledge: string[]) =>
-    runAudit([{ name: '', content: new Blob([JSON.stringify(items)]) }], { acknowledge })
-  const { output, passes } = await run('production/web')
-  expect([passes, (await run('production/web', 'export/kube-system')).passes]).toEqual([false, true])
+  const { output, passes } = await run(items, 'production/web')
+  expect([passes, (await run(items, 'production/web', 'export/kube-system')).passes]).toEqual([false, true])
   expect(output).toMatch(/^.*\nL’export est incomplet.*kube-system[^]*production\/web[^]*6.min/)
 })
 

@@ -187,7 +187,7 @@ it('doubts a lost admission controller if the dump only has the other kind of we
   expect(lineOf([...kyverno, other, ...webDeployment({}, ['a'])]).caveats).toEqual(['webhook'])
 })
 
-it('names the Endpoints that hold the settings of a Patroni without an operator', () => {
+it('names the Endpoints that may hold the settings of a Patroni, if none was exported', () => {
   const members = [createNode('c', 'C'), ...statefulSet('db', 'abc', 'patroni')]
   expect(lineOf(members, 'db').summary).toContain('exportez endpoints')
   expect(lineOf([...members, endpoints('db-config', [])], 'db').outcome).toBe('recovers')

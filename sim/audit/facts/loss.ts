@@ -43,6 +43,8 @@ export function findLossFacts(setup: Setup, { site, api, blocked, results }: Sim
     losesNodeDisks: failover === 'all' && stopsStorage(setup, site),
   }
 
+  // The pods of a namespace that the dump lacks take room. A user who accepts that gap has accepted this doubt.
+  const hasUnseenPods = missing?.namespaces.some(name => !setup.answers.acceptedGaps?.includes(name)) ?? false
   const losesPods = (i: number) => workloads[i].pods.some(pod => lostNodes.has(pod.node))
 
   function factsOf(workload: Workload, i: number, simulated: readonly SimulationResult[]): LossFacts {
@@ -74,7 +76,7 @@ export function findLossFacts(setup: Setup, { site, api, blocked, results }: Sim
       lostCalledNodes: [...new Set(calledNodes.filter(names => names.every(name => lostNodes.has(name))).flat())],
       mayLoseOtherMembers: mayLoseOtherMembers(workload, workloads, lostNodes),
       hasSeveralPrimaries: lostPods > 0 && hasSeveralPrimaries(workload, workloads),
-      mayLackRoom: Boolean(missing?.namespaces.length) && kind !== 'Job' && lostPods === pods.length,
+      mayLackRoom: hasUnseenPods && kind !== 'Job' && lostPods === pods.length,
     }
   }
 

@@ -13,7 +13,12 @@ import { findApplications } from './installations.ts'
 import { findOperators, findSelections, indexLeaders } from './leaders.ts'
 import { findLinks } from './links.ts'
 import { findAnnouncers, findEntryNodes, findNodeLinks, findPodNetworkLinks, type Announcer } from './network.ts'
-import { findAbsentResource, gatherProductSettings, isAsynchronous } from './product-settings.ts'
+import {
+  findAbsentResource,
+  gatherProductSettings,
+  hasUnseenPatroniSettings,
+  isAsynchronous,
+} from './product-settings.ts'
 import { findProof } from './proof.ts'
 import { findEntries } from './routes.ts'
 import { createInventory, findResolvers, isNodeLocalDns, type ImportedWorkload, type Inventory } from './services.ts'
@@ -59,6 +64,7 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
         restartsEmpty: (mayServe || !isUnexposed) && restartsEmpty(own),
         lacksService: mayLackService.has(i) && !hasAllEndpoints(dump),
         hasUnseenTarget: hasUnseenTarget[i],
+        hasUnseenSettings: hasUnseenPatroniSettings(dump, each),
         hasUnplacedCall: own.model.kind !== 'pod' && hasUnplacedCall(each, inventory),
         publishesLostPods: withLostPods.has(i),
         hasUnseenRoutes: withUnseenRoutes.includes(i),

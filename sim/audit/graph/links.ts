@@ -132,8 +132,7 @@ export function findLinks(inventory: Inventory, selections: Selections, entries:
           return !workload.isStateful && isInstalledWith(workload, store) && !IMAGE_SCANNER_NAME.test(store.name)
         return (
           belongsWith(imported[position], store) ||
-          settings.some(each => each.hasHiddenAddresses) ||
-          /configMap|secret/.test(workload.traits.$volume)
+          settings.some(each => each.hasHiddenAddresses || each.mountsSettings)
         )
       })
       .map(members => ({ backends: members, isCertain: false }))

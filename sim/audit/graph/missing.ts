@@ -1,16 +1,75 @@
 /**
- * Finds the namespaces and the kinds of object that a dump refers to and lacks. What they hold could make any verdict
- * worse, so such a dump is incomplete.
+ * Finds the namespaces and the kinds of object that a dump names and lacks. What they hold could make any verdict
+ * worse, so such a dump is incomplete. A kind that nothing names may simply be unused, and is only unseen.
  */
 import { uniq } from 'es-toolkit/array'
 import type { Dump } from '../input/dump.ts'
 import { listAbsentServices } from '../input/locator.ts'
-import { POOL_ANNOTATIONS } from '../input/network-objects.ts'
 import { listEmptyNamespaces, listOccupiedNamespaces } from '../input/namespaces.ts'
+import { isUnfinished, type Kind } from '../input/objects.ts'
 import { listTraefikRules, ROUTE_KINDS } from '../input/route-rules.ts'
-import type { Missing, Workload } from '../model/types.ts'
-import { matches, PROXIES_OF_OTHER_ROUTES, PROXIES_WITH_OWN_ROUTES } from '../products/traits.ts'
+import type { Missing, UnseenKind, Workload } from '../model/types.ts'
+import { matches, METALLB_SPEAKERS } from '../products/traits.ts'
+import { listAbsentOperatorKinds } from './product-settings.ts'
 import { listWebhooks } from './webhooks.ts'
+
+interface Reference {
+  /** As kubectl names it. */
+  readonly resource: string
+  /** One object of any of these kinds shows that the resource was exported. */
+  readonly kinds: readonly Kind[]
+  readonly isNamed: (dump: Dump, workloads: readonly Workload[]) => boolean
+}
+
+const ownerOfPods = (kind: Kind, resource: string): Reference => ({
+  resource,
+  kinds: [kind],
+  isNamed: (_, workloads) => workloads.some(each => each.kind === kind),
+})
+
+/** The status of a Gateway counts the routes of each listener, whose protocol gives their kind. */
+const attachedRoutes = (protocol: RegExp, resource: string): Reference => ({
+  resource: `${resource}.gateway.networking.k8s.io`,
+  kinds: ROUTE_KINDS,
+  isNamed: dump => listProtocolsWithRoutes(dump).some(each => protocol.test(each)),
+})
+
+const REFERENCES: readonly Reference[] = [
+  { resource: 'namespaces', kinds: ['Namespace'], isNamed: hasWebhookThatSelectsNamespaces },
+  { resource: 'pods', kinds: ['Pod'], isNamed: (_, workloads) => workloads.length > 0 },
+  ownerOfPods('Deployment', 'deployments'),
+  ownerOfPods('StatefulSet', 'statefulsets'),
+  ownerOfPods('DaemonSet', 'daemonsets'),
+  {
+    resource: 'services',
+    kinds: ['Service'],
+    isNamed: dump => dump.Endpoints.size + dump.EndpointSlice.size + dump.gatedRoutes.length > 0,
+  },
+  { resource: 'endpoints', kinds: ['Endpoints', 'EndpointSlice'], isNamed: hasServiceWithoutSelector },
+  { resource: 'persistentvolumeclaims', kinds: ['PersistentVolumeClaim'], isNamed: hasPodWithClaim },
+  { resource: 'persistentvolumes', kinds: ['PersistentVolume'], isNamed: hasBoundClaim },
+  { resource: 'ingressclasses', kinds: ['IngressClass'], isNamed: needsClassToFindProxy },
+  { resource: 'gateways.gateway.networking.k8s.io', kinds: ['Gateway'], isNamed: hasRouteWithGateway },
+  attachedRoutes(/^(?:HTTPS?)?$/, 'httproutes'),
+  attachedRoutes(/^TLS$/, 'tlsroutes'),
+  attachedRoutes(/^TCP$/, 'tcproutes'),
+  attachedRoutes(/^UDP$/, 'udproutes'),
+  {
+    resource: 'middlewares.traefik.io',
+    kinds: ['Middleware'],
+    isNamed: dump => listGates(dump).some(gate => gate.lacksMiddleware),
+  },
+  {
+    resource: 'traefikservices.traefik.io',
+    kinds: ['TraefikService'],
+    isNamed: dump => listTraefikRules(dump).some(rule => rule.lacksTraefikService),
+  },
+  {
+    resource: 'poolers.postgresql.cnpg.io',
+    kinds: ['Pooler'],
+    isNamed: (_, workloads) => workloads.some(({ traits }) => traits['cnpg.io/poolerName']),
+  },
+]
 
 export function findMissing(dump: Dump, workloads: readonly Workload[]): Missing | undefined {
   // A list of nodes is a whole input for the audit of the API.
@@ -19,92 +78,92 @@ export function findMissing(dump: Dump, workloads: readonly Workload[]): Missing
   return namespaces.length + kinds.length > 0 ? { namespaces, kinds } : undefined
 }
 
+export function listUnseenKinds(dump: Dump, workloads: readonly Workload[]): UnseenKind[] {
+  const hasSpeakers = workloads.some(({ traits }) => matches(METALLB_SPEAKERS, traits))
+  const candidates = [
+    dump.ValidatingWebhookConfiguration.size === 0 && 'validating-webhooks',
+    dump.MutatingWebhookConfiguration.size === 0 && 'mutating-webhooks',
+    dump.gatedRoutes.length === 0 && 'routes',
+    hasSpeakers && dump.L2Advertisement.size + dump.BGPAdvertisement.size === 0 && 'advertisements',
+  ] as const
+  return candidates.filter(kind => kind !== false)
+}
+
+function listMissingKinds(dump: Dump, workloads: readonly Workload[]): string[] {
+  const withoutObjects = REFERENCES.filter(({ kinds }) => kinds.every(kind => dump[kind].size === 0))
+  return uniq([
+    ...withoutObjects.filter(({ isNamed }) => isNamed(dump, workloads)).map(({ resource }) => resource),
+    // A dump may have only some objects of these two kinds.
+    ...(workloads.some(each => each.lacksConfigMaps) ? ['configmaps'] : []),
+    ...(listAbsentServices(dump).length > 0 ? ['services'] : []),
+    ...listAbsentOperatorKinds(dump, workloads),
+  ])
+}
+
 function listMissingNamespaces(dump: Dump): string[] {
   const occupied = listOccupiedNamespaces(dump)
   const hasSystem = [...occupied].some(name => /^(?:kube-system$|openshift-)/.test(name))
-  const volumes = [...dump.PersistentVolume.values()].filter(({ status }) => status.phase === 'Bound')
-  const closedWebhooks = listWebhooks(dump).filter(({ failurePolicy }) => failurePolicy !== 'Ignore')
-  const named = [
-    ...(hasSystem ? [] : ['kube-system']),
-    ...volumes.flatMap(({ spec }) => spec.claimRef?.namespace ?? []),
-    ...closedWebhooks.flatMap(({ clientConfig }) => clientConfig.service?.namespace ?? []),
-    // With the list of namespaces, an address that leads elsewhere may be out of date, and only raises a doubt.
-    ...(dump.Namespace.size > 0 ? [] : listExpectedNamespaces(dump, occupied)),
-  ]
-  return uniq([...listEmptyNamespaces(dump), ...named.filter(name => !occupied.has(name))]).sort()
+  // A namespace that the dump's own list lacks does not exist, whatever still names it.
+  const expected = dump.Namespace.size > 0 ? listEmptyNamespaces(dump) : listNamedNamespaces(dump, occupied)
+  return uniq([...(hasSystem ? [] : ['kube-system']), ...expected.filter(name => !occupied.has(name))]).sort()
 }
 
-/** `default` is never empty if ConfigMaps were exported, and no cluster has `kube-system` alone. */
-function listExpectedNamespaces(dump: Dump, occupied: ReadonlySet<string>): string[] {
+function listNamedNamespaces(dump: Dump, occupied: ReadonlySet<string>): string[] {
+  // `default` is never empty if ConfigMaps were exported, and no cluster has `kube-system` alone.
   const needsDefault = dump.uids.has('ConfigMap/kube-system/kube-root-ca.crt') || occupied.size === 1
+  const volumes = [...dump.PersistentVolume.values()].filter(({ status }) => status.phase === 'Bound')
   const calls = [...dump.settings.values()].flatMap(each => [...each.services, ...each.startServices])
   return [
     ...(needsDefault && occupied.has('kube-system') ? ['default'] : []),
+    ...volumes.flatMap(({ spec }) => spec.claimRef?.namespace ?? []),
     ...[...calls, ...listGates(dump)].flatMap(call => call.absentNamespace ?? []),
   ]
 }
-
-const onlyServesIngresses = ({ role, traits }: Workload) =>
-  role === 'ingress' && !matches([...PROXIES_OF_OTHER_ROUTES, ...PROXIES_WITH_OWN_ROUTES], traits)
 
 const listGates = ({ gatedRoutes, settings }: Dump) => [
   ...gatedRoutes.flatMap(route => route.gates),
   ...[...settings.values()].flatMap(each => each.sharedGates),
 ]
 
-/** As kubectl names them. A kind is missing if the dump has none of its objects, and another object names one. */
-function listMissingKinds(dump: Dump, workloads: readonly Workload[]): string[] {
-  const some = <T>(objects: ReadonlyMap<string, T>, test: (object: T) => unknown) => [...objects.values()].some(test)
-  const hasWorkload = (kind: string) => workloads.some(each => each.kind === kind)
-  const routes = ROUTE_KINDS.flatMap(kind => [...dump[kind].values()])
-  const namesService = dump.Endpoints.size + dump.EndpointSlice.size + dump.gatedRoutes.length > 0
-  const needsEndpoints = [...dump.Service].some(
+function hasWebhookThatSelectsNamespaces(dump: Dump): boolean {
+  return listWebhooks(dump).some(({ namespaceSelector }) => {
+    const { matchExpressions = [], matchLabels = {} } = namespaceSelector ?? {}
+    return matchExpressions.length + Object.keys(matchLabels).length > 0
+  })
+}
+
+/** Only the Endpoints of the same name tell where such a Service leads. */
+function hasServiceWithoutSelector({ Service: services }: Dump): boolean {
+  return [...services].some(
     ([key, { spec }]) => key !== 'default/kubernetes' && !spec.externalName && Object.keys(spec.selector).length === 0,
   )
-  const selectsNamespaces = listWebhooks(dump).some(({ namespaceSelector: selector }) =>
-    Boolean(selector?.matchExpressions?.length || Object.keys(selector?.matchLabels ?? {}).length),
-  )
+}
+
+/** A pod that has ended, or that waits for a node, may name a claim that does not exist. */
+function hasPodWithClaim({ Pod: pods }: Dump): boolean {
+  const placed = [...pods.values()].filter(pod => isUnfinished(pod) && pod.spec.nodeName !== '')
+  return placed.some(pod => pod.spec.volumes.some(volume => volume.claim))
+}
+
+/** A claim that is Pending or Lost may name a volume that does not exist. */
+function hasBoundClaim({ PersistentVolumeClaim: claims }: Dump): boolean {
+  return [...claims.values()].some(({ spec, status: { phase = 'Bound' } }) => spec.volumeName && phase === 'Bound')
+}
+
+function needsClassToFindProxy({ Ingress: ingresses }: Dump, workloads: readonly Workload[]): boolean {
   const hasUnsureProxy = workloads.some(({ entries }) => entries?.some(link => !link.isCertain))
-  const advertisements = [...dump.L2Advertisement.values(), ...dump.BGPAdvertisement.values()]
-  const hasPools =
-    dump.IPAddressPool.size > 0 ||
-    some(dump.Service, ({ metadata }) => POOL_ANNOTATIONS.some(name => metadata.annotations?.[name]))
-  const hasTraefikObjects = dump.Middleware.size + dump.TraefikService.size > 0
-  // Those objects, and a controller that reads no other kind of route, are of no use without a route.
-  const lacksRoutes =
-    dump.gatedRoutes.length === 0 &&
-    (hasTraefikObjects || (dump.IngressClass.size > 0 && workloads.some(onlyServesIngresses)))
-  const isMissing = {
-    'namespaces': dump.Namespace.size === 0 && selectsNamespaces,
-    'pods': dump.Pod.size === 0,
-    'deployments': dump.Deployment.size === 0 && hasWorkload('Deployment'),
-    'statefulsets': dump.StatefulSet.size === 0 && hasWorkload('StatefulSet'),
-    'daemonsets': dump.DaemonSet.size === 0 && hasWorkload('DaemonSet'),
-    'configmaps': workloads.some(each => each.lacksConfigMaps),
-    'services': (dump.Service.size === 0 && namesService) || listAbsentServices(dump).length > 0,
-    'endpoints': dump.Endpoints.size + dump.EndpointSlice.size === 0 && needsEndpoints,
-    'persistentvolumeclaims':
-      dump.PersistentVolumeClaim.size === 0 && some(dump.Pod, pod => pod.spec.volumes.some(each => each.claim)),
-    'persistentvolumes':
-      dump.PersistentVolume.size === 0 && some(dump.PersistentVolumeClaim, claim => claim.spec.volumeName),
-    'ingressclasses':
-      dump.IngressClass.size === 0 && hasUnsureProxy && some(dump.Ingress, each => each.namesClassObject),
-    'ingresses': lacksRoutes,
-    'ingressroutes.traefik.io': lacksRoutes && hasTraefikObjects,
-    'gateways.gateway.networking.k8s.io':
-      dump.Gateway.size === 0 && routes.some(({ parents }) => parents.some(({ kind }) => kind === 'Gateway')),
-    'httproutes.gateway.networking.k8s.io':
-      routes.length === 0 && some(dump.Gateway, ({ status }) => status.listeners.some(each => each.attachedRoutes > 0)),
-    'middlewares.traefik.io': dump.Middleware.size === 0 && listGates(dump).some(gate => gate.lacksMiddleware),
-    'traefikservices.traefik.io':
-      dump.TraefikService.size === 0 && listTraefikRules(dump).some(rule => rule.lacksTraefikService),
-    'ipaddresspools.metallb.io':
-      dump.IPAddressPool.size === 0 && advertisements.some(({ spec }) => spec.ipAddressPoolSelectors.length > 0),
-    'l2advertisements.metallb.io': advertisements.length === 0 && hasPools,
-    'bgpadvertisements.metallb.io': advertisements.length === 0 && hasPools,
-    'poolers.postgresql.cnpg.io':
-      dump.Pooler.size === 0 && workloads.some(({ traits }) => traits['cnpg.io/poolerName']),
-  }
-  const kinds = Object.entries(isMissing).flatMap(([name, isTrue]) => (isTrue ? name : []))
-  return uniq([...kinds, ...workloads.flatMap(each => each.absentResource ?? [])])
+  return hasUnsureProxy && [...ingresses.values()].some(each => each.namesClassObject)
+}
+
+function hasRouteWithGateway(dump: Dump): boolean {
+  const parents = ROUTE_KINDS.flatMap(kind => [...dump[kind].values()]).flatMap(route => route.parents)
+  return parents.some(({ kind }) => kind === 'Gateway')
+}
+
+function listProtocolsWithRoutes({ Gateway: gateways }: Dump): string[] {
+  return [...gateways.values()].flatMap(({ spec, status }) =>
+    status.listeners
+      .filter(listener => listener.attachedRoutes > 0)
+      .map(({ name }) => spec.listeners.find(listener => listener.name === name)?.protocol ?? ''),
+  )
 }

@@ -64,6 +64,8 @@ export interface PodSettings {
   readonly hasHiddenAddresses: boolean
   /** The kinds of store that the names of its hidden variables suggest. */
   readonly hiddenTargets: readonly HiddenTarget[]
+  /** One of its volumes is a Secret, or a ConfigMap that may exist. */
+  readonly mountsSettings: boolean
   /** It mounts a Secret that may be a configuration file. */
   readonly hasSecretFiles: boolean
   readonly nodeCalls: readonly NodeCall[]

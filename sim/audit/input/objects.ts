@@ -220,7 +220,11 @@ export const SCHEMAS = {
     }),
     status: section({ phase: optional(text) }),
   }),
-  PersistentVolumeClaim: object({ metadata, spec: object({ volumeName: optional(text) }) }),
+  PersistentVolumeClaim: object({
+    metadata,
+    spec: object({ volumeName: optional(text) }),
+    status: section({ phase: optional(text) }),
+  }),
   Namespace: object({ metadata }),
   ...NETWORK_SCHEMAS,
   ...TRAEFIK_SCHEMAS,

@@ -186,6 +186,22 @@ export function readFiles(spec: RawSpec, namespace: string, configMaps: RawObjec
     )
 }
 
+/** Every namespace has this ConfigMap, so it shows that the others were exported too. */
+const hasAllConfigMaps = (namespace: string, configMaps: RawObjects['configMaps']) =>
+  [namespace, 'kube-public'].some(each => configMaps.has(`${each}/kube-root-ca.crt`))
+
+/** An optional ConfigMap that does not exist gives a pod no variable and no file. */
+function givesNothing(configMap: Reference | undefined, namespace: string, configMaps: RawObjects['configMaps']) {
+  if (configMap?.optional !== true) return false
+  return !configMaps.has(`${namespace}/${String(configMap.name)}`) && hasAllConfigMaps(namespace, configMaps)
+}
+
+/** Whether one of its volumes is a Secret or a ConfigMap, whose files may hold an address. */
+export const mountsSettings = ({ volumes }: RawSpec, namespace: string, configMaps: RawObjects['configMaps']) =>
+  listOf(volumes).some(
+    each => each?.secret ?? (each?.configMap && !givesNothing(each.configMap, namespace, configMaps)),
+  )
+
 /** Tells a ConfigMap that was not exported from a ConfigMap or a Secret that no longer exists. */
 export function findAbsentObjects(spec: RawSpec, namespace: string, { configMaps, secretNames }: RawObjects) {
   const references = [
@@ -201,12 +217,11 @@ export function findAbsentObjects(spec: RawSpec, namespace: string, { configMaps
   const absentSecrets = references
     .flatMap(([, secret]) => secret ?? [])
     .filter(({ name, secretName }) => secretNames.get(namespace)?.has(String(secretName ?? name)) === false)
-  // Every namespace has this ConfigMap, so it shows that the others were exported too.
-  const hasAll = [namespace, 'kube-public'].some(each => configMaps.has(`${each}/kube-root-ca.crt`))
+  const hasAll = hasAllConfigMaps(namespace, configMaps)
   const absentSettings = absentConfigMaps.filter(({ name }) => !CERTIFICATE_CONFIG_MAP.test(String(name)))
   return {
-    lacksConfigMaps: !hasAll && absentSettings.length > 0,
-    usesAbsentConfigMap: absentSettings.some(({ optional }) => !hasAll || optional !== true),
+    lacksConfigMaps: !hasAll && absentSettings.some(({ optional }) => optional !== true),
+    usesAbsentConfigMap: absentSettings.some(each => !givesNothing(each, namespace, configMaps)),
     hasMissingConfig: [...(hasAll ? absentConfigMaps : []), ...absentSecrets].some(({ optional }) => optional !== true),
   }
 }
@@ -242,6 +257,7 @@ function readEnvironment(container: Container, namespace: string, configMaps: Ra
     )
 
   for (const source of listOf(container.envFrom)) {
+    if (givesNothing(source?.configMapRef, namespace, configMaps)) continue
     const data = source?.configMapRef && dataOf(source.configMapRef.name)
     for (const [name, value] of Object.entries(data ?? {})) values.set(name, value)
     if (source?.secretRef) secrets.push(String(source.secretRef.name))
@@ -250,6 +266,7 @@ function readEnvironment(container: Container, namespace: string, configMaps: Ra
   for (const variable of listOf(container.env)) {
     const name = String(variable?.name)
     const { fieldRef, secretKeyRef, configMapKeyRef } = variable?.valueFrom ?? {}
+    if (givesNothing(configMapKeyRef, namespace, configMaps)) continue
     const value = configMapKeyRef ? dataOf(configMapKeyRef.name)?.[String(configMapKeyRef.key)] : variable?.value
     if (typeof value === 'string') values.set(name, value.includes('$') ? expand(value) : value)
     else if (fieldRef?.fieldPath === 'metadata.namespace') values.set(name, namespace)

@@ -86,6 +86,7 @@ function createPodReader(dump: Dump, raw: podSpec.RawObjects, locator: Locator) 
       callsOutsideAtStart: calls.goesOutside || listRegistries(spec).some(isNode),
       nodeCalls: findNodeCalls(pod, [...running, ...mounts], containers.flatMap(portsOf)),
       sharedGates: containers.flatMap(({ command }) => findSharedGates(command, namespace)),
+      mountsSettings: podSpec.mountsSettings(spec, namespace, raw.configMaps),
       hasSecretFiles: podSpec.listMountedSecrets(spec).some(name => !KEY_SECRET.test(name)),
       hiddenTargets: uniq(containers.flatMap(hiddenTargetsOf)),
       hasScratchData: holders.some(container => podSpec.keepsDataInScratch(pod, spec, container)),

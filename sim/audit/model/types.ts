@@ -212,7 +212,9 @@ export interface Workload extends WorkloadId {
 export type Signs = Readonly<Partial<Record<LackSign | PlacementSign | StartSign | CallSign | DataSign, boolean>>>
 
 type LackSign =
-  `lacks${'Pods' | 'Controller' | 'Volume' | 'LonghornPolicy' | 'ConfigMap' | 'Service'}` | 'hasUnreadField'
+  | `lacks${'Pods' | 'Controller' | 'Volume' | 'LonghornPolicy' | 'ConfigMap' | 'Service'}`
+  | 'hasUnreadField'
+  | 'hasUnseenSettings'
 type PlacementSign = 'hasOwnScheduler' | 'hasPodGates' | 'claimsDevices' | 'hasUnreadSelector' | 'hasOperator'
 type StartSign = 'hasMixedPods' | 'hasSurplusPods' | 'hasUnreadyPods' | 'neverPullsImage' | 'hasMissingConfig'
 type CallSign =
@@ -225,6 +227,9 @@ type CallSign =
 type DataSign =
   'hasMembers' | 'sharesNodeData' | `${'claims' | 'mounts'}NodeFolder` | 'restartsEmpty' | 'hasScratchData'
 
+/** Objects that can make a verdict worse, although no other object names them. */
+export type UnseenKind = 'validating-webhooks' | 'mutating-webhooks' | 'routes' | 'advertisements'
+
 /** What a dump refers to and lacks. `kinds` has the names that kubectl gives them. */
 export type Missing = Readonly<Record<'namespaces' | 'kinds', readonly string[]>>
 
@@ -234,6 +239,8 @@ export interface Cluster {
   /** Files of a folder that are no kubectl output. */
   readonly skippedFiles?: readonly string[]
   readonly hasServices?: boolean
+  /** What the dump has no object of. The cluster may have none, or the export may have left them out. */
+  readonly unseenKinds: readonly UnseenKind[]
   readonly nodes: readonly ClusterNode[]
   readonly workloads: readonly Workload[]
   /** Pods that take room but count for no workload: unready, node helpers, or part of the control plane. */
@@ -271,6 +278,8 @@ export interface Answers {
   readonly storageSurvives?: boolean
   /** By storage class: the only site that has its data, or `redundant`. It takes precedence over `storageSurvives`. */
   readonly storageClasses?: Readonly<Record<string, string>>
+  /** The namespaces and kinds that the user knows the dump to lack. */
+  readonly acceptedGaps?: readonly string[]
 }
 
 /** What-if changes: control planes in three zones, failover of their VMs, or `nodeTaintsPolicy: Honor`. */

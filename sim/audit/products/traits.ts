@@ -47,15 +47,14 @@ export const PROXIES_OF_OTHER_ROUTES: Matcher = [
 /** A lookup goes to the pod of its own node, or to any pod if that node has none (openshift/kubernetes, PR 574). */
 export const OPENSHIFT_DNS: Matcher = [{ 'dns.operator.openshift.io/daemonset-dns': /./ }]
 
+export const METALLB_SPEAKERS: Matcher = [
+  { $kind: /^DaemonSet$/, $image: /^(?:metallb-)?speaker$/m },
+  ...anyTrait(['$namespace', '$name', 'app', NAME], /metallb/, { $kind: /^DaemonSet$/, $name: /speaker/ }),
+]
+
 /** What announces the address of a LoadBalancer Service, the likeliest first. `name` is in its `loadBalancerClass`. */
 export const ANNOUNCERS: readonly { name: string; of: Matcher; hasOtherUse?: boolean }[] = [
-  {
-    name: 'metallb',
-    of: [
-      { $kind: /^DaemonSet$/, $image: /^(?:metallb-)?speaker$/m },
-      ...anyTrait(['$namespace', '$name', 'app', NAME], /metallb/, { $kind: /^DaemonSet$/, $name: /speaker/ }),
-    ],
-  },
+  { name: 'metallb', of: METALLB_SPEAKERS },
   { name: 'purelb', of: [{ $image: /^lbnodeagent$/m }] },
   // It may only hold the address of the API.
   { name: 'kube-vip', of: [{ $image: /^kube-vip(?:-iptables)?$/m }], hasOtherUse: true },

@@ -32,9 +32,13 @@ const PRODUCT_DOUBTS: readonly ((facts: InstallationFacts, finding: Finding) => 
   facts => facts.losesMostCopies && !keepsStandbys(facts) && facts.product.ifMostCopiesLost,
   ({ hasUnseenVoters }) => hasUnseenVoters && 'quorum',
   facts => findSettingDoubt(facts) && 'replication-setting',
-  ({ members, isSettled }) =>
-    isSettled && lossesOf(members) > 0 && members.some(each => each.workload.absentResource) && 'no-resource',
+  ({ members, isSettled }) => isSettled && lossesOf(members) > 0 && findUnreadSettings(members),
 ]
+
+function findUnreadSettings(members: Members): Caveat | undefined {
+  if (members.some(({ workload }) => workload.absentResource)) return 'no-resource'
+  return members.some(({ workload }) => workload.signs.hasUnseenSettings) ? 'synchronous' : undefined
+}
 
 const caveatsOf = (members: Members) => [...new Set(members.flatMap(({ verdict }) => verdict.caveats))]
 

@@ -153,7 +153,7 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
     text: 'Elle appelle un Service d’un namespace dont l’export n’a aucun objet.',
   },
   'no-resource': {
-    check: 'Refaites l’export avec les objets de ses opérateurs, que nomme la première ligne du rapport.',
+    check: 'Ajoutez à l’export l’objet qui porte ses réglages : le verdict en nomme le type.',
     short: 'selon les réglages de son opérateur',
     text: 'L’objet qui porte ses réglages de réplication manque dans l’export.',
   },
@@ -283,7 +283,7 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
   },
   'dns': { short: 'si elle se passe du DNS', text: 'Le DNS du cluster est interrompu.' },
   'ingress': {
-    check: 'Ajoutez à l’export les Ingress et les routes, et vérifiez celles qui sont propres à cet ingress.',
+    check: 'Cherchez ce que publie cet ingress. S’il a des Ingress ou des routes, ajoutez-les à l’export.',
     short: 'si l’ingress perdu ne la publie pas',
     text: 'Un ingress est interrompu, et l’export ne montre pas tout ce qu’il publie.',
   },

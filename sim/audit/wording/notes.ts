@@ -4,7 +4,7 @@ import { ZONE_LABEL } from '../../worlds/platform/kubernetes/node-spec.ts'
 import { groupBy } from '../model/group-by.ts'
 import { failoverOf, isEtcdAssumed, isLoadBalancerAssumed, witnessSite } from '../model/infrastructure.ts'
 import { countUnplacedNodes, listSites, nodeNamesOn } from '../model/sites.ts'
-import type { Setup, Workload, ZoneReport } from '../model/types.ts'
+import type { Setup, UnseenKind, Workload, ZoneReport } from '../model/types.ts'
 import { qualifiedName } from '../model/workload-id.ts'
 import { LONGHORN_DRIVER } from '../products/products.ts'
 import { applicationIdOf, applicationKeyOf, isDataStore, productOf } from '../products/traits.ts'
@@ -18,14 +18,18 @@ const UNNAMED_PRODUCT_ASSUMPTIONS = [CAVEATS.quorum.assumption, CAVEATS['default
 
 /** The limits that stand beside the headline. @param openClasses the storage classes whose survival is unknown */
 export function listUnseen({ cluster }: Setup, openClasses: readonly string[]): string[] {
-  const { workloads, hasPods, hasServices, missing } = cluster
+  const { workloads, hasPods, hasServices, missing, unseenKinds } = cluster
   if (!hasPods) return ['les applications']
   const hasUnroutedIngress = workloads.some(({ role }) => role === 'ingress') && !workloads.some(each => each.entries)
   const candidates = [
     missing?.namespaces.length && 'les namespaces absents de l’export',
     openClasses.length > 0 && `où le stockage garde ses données (${openClasses.join(', ')})`,
     hasServices ? 'les dépendances écrites dans des Secrets ou des images' : 'les dépendances entre applications',
-    hasUnroutedIngress && 'ce que publie chaque ingress',
+    unseenWebhooksText(unseenKinds),
+    unseenKinds.includes('routes')
+      ? 'ce que le cluster publie (aucun Ingress ni aucune route dans l’export)'
+      : hasUnroutedIngress && 'ce que publie chaque ingress',
+    unseenKinds.includes('advertisements') && 'les annonces de MetalLB (aucune dans l’export)',
     workloads.some(productOf) && 'les réglages de réplication absents de l’export',
     'les données d’un emptyDir (elles ne reviennent pas avec le pod)',
     'les services hors du cluster',
@@ -33,6 +37,13 @@ export function listUnseen({ cluster }: Setup, openClasses: readonly string[]): 
     'la charge',
   ]
   return candidates.filter(text => typeof text === 'string')
+}
+
+function unseenWebhooksText(kinds: readonly UnseenKind[]): string | undefined {
+  const [lacksValidating, lacksMutating] = [kinds.includes('validating-webhooks'), kinds.includes('mutating-webhooks')]
+  if (lacksValidating && lacksMutating) return 'les webhooks d’admission (aucun dans l’export)'
+  if (lacksValidating) return 'les webhooks de validation (aucun dans l’export)'
+  return lacksMutating ? 'les webhooks de mutation (aucun dans l’export)' : undefined
 }
 
 function listUncalledStores(workloads: readonly Workload[]): string[] {

@@ -2,7 +2,7 @@
 import { createVolume, createWorkload, mountClaim } from '../../../../sim/audit/example.ts'
 import { createRandom, randomInt, streamOf } from '../../../../sim/kernel/random.ts'
 import type { Item } from './cases.ts'
-import { endpoints, NODES, PINNED_TO_A, served, service, statefulSet, withVariables } from './cluster.ts'
+import { endpoints, extend, NODES, PINNED_TO_A, served, service, statefulSet, withVariables } from './cluster.ts'
 
 export const namespaceWithItsCertificate = (name: string) => [
   { kind: 'Namespace', metadata: { name, labels: { team: name } } },
@@ -58,6 +58,82 @@ const WEBHOOK = object('ValidatingWebhookConfiguration', 'policy', {
     },
   ],
 })
+
+const installed = (name: string, labels = {}, spec = {}) =>
+  createWorkload('Deployment', name, ['a', 'b'], spec, { namespace: 'edge', labels })
+const speakers = createWorkload('DaemonSet', 'metallb-speaker', ['a', 'b'], {}, { namespace: 'edge' })
+const pool = object('IPAddressPool', 'edge/public')
+const leftoverWebhook = (kind: string, resource: string) =>
+  object(kind, `old-${resource}`, {
+    webhooks: [
+      {
+        clientConfig: { service: { namespace: 'deleted', name: 'webhook' } },
+        rules: [{ apiGroups: ['*'], operations: ['CREATE'], resources: [resource] }],
+      },
+    ],
+  })
+const optional = { name: 'overrides', key: 'url', optional: true }
+
+/** What a cluster may have without using it. Nothing can be added to the export of any of these. */
+export const UNUSED: Readonly<Record<string, object[]>> = {
+  'an ingress controller': [...installed('rke2-ingress-nginx-controller'), object('IngressClass', 'nginx')],
+  'a Middleware': [object('Middleware', 'edge/spare', { spec: { compress: {} } })],
+  'a TraefikService': [object('TraefikService', 'edge/spare', { spec: { weighted: { services: web } } })],
+  'a route to the dashboard of Traefik': [
+    object('Middleware', 'edge/password', { spec: { basicAuth: {} } }),
+    object('IngressRoute', 'edge/dashboard', {
+      spec: {
+        routes: [{ services: [{ name: 'api@internal', kind: 'TraefikService' }], middlewares: [{ name: 'password' }] }],
+      },
+    }),
+  ],
+  'a Gateway': [
+    object('Gateway', 'edge/spare', {
+      spec: { gatewayClassName: 'traefik', listeners: [{ name: 'http', protocol: 'HTTP' }] },
+      status: { listeners: [{ name: 'http', attachedRoutes: 0 }] },
+    }),
+  ],
+  'a pool of MetalLB': [pool],
+  'speakers and a pool': [...speakers, pool],
+  'an advertisement that selects no pool': [
+    object('L2Advertisement', 'edge/spare', { spec: { ipAddressPoolSelectors: [{ matchLabels: { use: 'none' } }] } }),
+  ],
+  'an old annotation of MetalLB': [
+    extend(service('old', { app: 'old' }), 'metadata', { annotations: { 'metallb.universe.tf/address-pool': 'old' } }),
+  ],
+  'the webhook of a deleted namespace': [leftoverWebhook('ValidatingWebhookConfiguration', 'widgets')],
+  'the webhook on pods of a deleted namespace': [leftoverWebhook('MutatingWebhookConfiguration', 'pods')],
+  'the volume of a deleted namespace': [
+    object('PersistentVolume', 'old', {
+      spec: { claimRef: { namespace: 'deleted', name: 'data' } },
+      status: { phase: 'Bound' },
+    }),
+  ],
+  'an empty namespace': namespaceWithItsCertificate('spare'),
+  'an optional ConfigMap': installed('tool', {}, { containers: [{ envFrom: [{ configMapRef: optional }] }] }),
+  'a Patroni that keeps its settings elsewhere': statefulSet('ledger', 'ab', 'patroni'),
+  'a Spilo without its operator': statefulSet('stock', 'ab', 'spilo-17', { application: 'spilo' }),
+  'a pod that waits for a claim': [object('Pod', 'production/waiting', { spec: mountClaim('never-made') })],
+  'a claim that lost its volume': [
+    object('PersistentVolumeClaim', 'production/lost', { spec: { volumeName: 'gone' }, status: { phase: 'Lost' } }),
+  ],
+}
+
+/** The whole export of a cluster with only its DNS and `web`, and so with few kinds of object. */
+export const BARE_EXPORT = [
+  ...NODES,
+  ...['default', 'kube-system', 'production', 'edge'].flatMap(namespaceWithItsCertificate),
+  service('kubernetes', {}, {}, 'default'),
+  endpoints('kubernetes', [], 'default'),
+  ...served('coredns', 'ab', {}, 'kube-system'),
+  ...served('web', 'ab', {}, 'production', { type: 'NodePort' }),
+] as Item[]
+
+/** About a third of what is `UNUSED`, by name. */
+export function drawUnused(seed: number): string[] {
+  const random = streamOf(createRandom(seed), 'unused')
+  return Object.keys(UNUSED).filter(() => randomInt(random, 3) === 0)
+}
 
 export function createWholeExport(seed: number): Item[] {
   const random = streamOf(createRandom(seed), 'export')
