@@ -42,8 +42,8 @@ function listImproved(before: Report, after: Report): string[] {
 /** Nothing names an object of these kinds, so their absence is only out of view, with these words. */
 const UNNAMED_KINDS: Readonly<Partial<Record<string, string>>> = {
   ValidatingWebhookConfiguration: 'webhooks d’admission',
-  Ingress: 'aucune route',
-  IngressRoute: 'aucune route',
+  Ingress: 'autres routes',
+  IngressRoute: 'autres routes',
 }
 
 const run = (items: object[], ...acknowledge: string[]) =>
@@ -102,7 +102,7 @@ it.each([
   ['webhook', [], 'webhooks d’admission'],
   ['webhook', UNUSED['the webhook of a deleted namespace'], 'webhooks de mutation'],
   ['webhook', UNUSED['the webhook on pods of a deleted namespace'], 'webhooks de validation'],
-  ['route', UNUSED['an ingress controller'], 'aucune route'],
+  ['route', UNUSED['an ingress controller'], 'autres routes'],
   ['MetalLB', UNUSED['speakers and a pool'], 'annonces de MetalLB'],
 ])('says once that it saw no %s (%#)', (word, objects, text) => {
   const { unseen } = audit([...BARE_EXPORT, ...objects])

@@ -11,8 +11,10 @@ import {
   withLabels,
   withVariables,
 } from '../../tests/support/sim/audit/cluster.ts'
+import { auditCluster } from './audit.ts'
 import { createNode, createWorkload } from './example.ts'
 import { animateLoss } from './scenes/animation.ts'
+import { formatReport } from './wording/text-report.ts'
 
 type Objects = (object | object[])[]
 
@@ -115,14 +117,7 @@ describe('a field that the audit does not know', () => {
     ['Ingress production/web (spec.guard)', [ingress({ guard: true })]],
     ['Route production/web (spec.guard)', [object('Route', 'web', { to: web[0], guard: true })]],
     ['Service production/web (spec.topologyKeys)', [service('web', { app: 'web' }, { topologyKeys: ['zone'] })]],
-    [
-      'L2Advertisement metallb-system/all (spec.interfaces)',
-      [...announced, advertisement('all', '', { interfaces: ['eth1'] })],
-    ],
-    [
-      'BGPAdvertisement metallb-system/all (spec.peers)',
-      [...announced, advertisement('all', '', { peers: ['a'] }, 'BGPAdvertisement')],
-    ],
+    ['L2Advertisement metallb-system/all (spec.guard)', [...announced, advertisement('all', '', { guard: 1 })]],
   ])('raises one doubt, which names %s', (field, objects) => {
     expect(lineOnThreeSites('web', published, ...objects)).toMatchObject({
       outcome: 'conditional',
@@ -137,7 +132,7 @@ describe('a field that the audit does not know', () => {
     ['is in an object that no request goes through', [route({}), object('Middleware', 'check', { tap: {} })]],
     [
       'only adds to another advertisement',
-      [speakers(), balanced(), advertisement('all', ''), advertisement('more', '', { peers: ['a'] })],
+      [speakers(), balanced(), advertisement('all', ''), advertisement('more', '', { guard: 1 })],
     ],
   ])('raises none if it %s', (_, objects) => {
     expect(lineOnThreeSites('web', published, ...objects).outcome).toBe('serving')
@@ -206,4 +201,102 @@ describe("MetalLB's advertisements", () => {
     const objects = [pods('ac'), speakers(), balanced({}, { externalTrafficPolicy }), advertisement('two', 'AB')]
     expect(lineOnThreeSites('web', ...objects).outcome).toBe(outcome)
   })
+})
+
+describe.each([
+  ['L2Advertisement', 'interfaces', /Vérifiez.*ont l’interface/g],
+  ['BGPAdvertisement', 'peers', /Vérifiez.*session BGP/g],
+])('a %s with %s', (kind, field, advice) => {
+  const naming = (sites: string) => advertisement('named', sites, { [field]: ['x'] }, kind)
+  const lineWith = (...objects: object[]) => lineOnThreeSites('web', published, speakers(), balanced(), objects)
+
+  it('raises one doubt, which names it', () => {
+    expect(lineWith(naming(''))).toMatchObject({
+      outcome: 'conditional',
+      caveats: [field],
+      summary: expect.stringContaining(`${kind} metallb-system/named (spec.${field})`),
+    })
+  })
+
+  it.each<[string, string, object[]]>([
+    ['selects only the lost site', 'down', [naming('A')]],
+    ['selects only other sites', 'serving', [naming('BC')]],
+    ['takes over from the lost site', 'conditional', [naming('B'), advertisement('plain', 'A')]],
+    ['only adds to another one', 'serving', [naming(''), advertisement('plain', 'B')]],
+  ])('that %s gives "%s"', (_, outcome, objects) => expect(lineWith(...objects).outcome).toBe(outcome))
+
+  it('says once what to check, for all the applications behind the ingress', () => {
+    const proxy = served('traefik', 'abc', {}, 'traefik', { type: 'LoadBalancer' })
+    const objects = [...NODES, createNode('c', 'C'), ...served('web', 'abc'), ...proxy, ingress(), ...speakers()]
+    expect(formatReport(auditCluster(setupOf([...objects, naming('')])), [], true).match(advice)).toHaveLength(1)
+  })
+})
+
+describe("MetalLB's speakers", () => {
+  const fromPod = (name: string) => ({ name, valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } })
+  const [node, address] = [fromPod('METALLB_NODE_NAME'), fromPod('METALLB_ML_BIND_ADDR')]
+  const labels = { name: 'METALLB_ML_LABELS', value: 'app=metallb' }
+  const lineWith = (container: object, ...objects: object[]) =>
+    lineOnThreeSites(
+      'web',
+      createWorkload('Deployment', 'web', [...'bc']),
+      createWorkload('DaemonSet', 'speaker', [...'abc'], { containers: [container] }, { namespace: 'metallb-system' }),
+      balanced(),
+      objects,
+    )
+
+  it.each<[string, string[], object]>([
+    ['both variables of memberlist', [], { env: [node, address, labels] }],
+    ['both of its options', [], { env: [node], args: ['--ml-bindaddr=0.0.0.0', '--ml-labels', 'app=metallb'] }],
+    ['variables that come from a Secret', [], { env: [node], envFrom: [{ secretRef: { name: 'speaker' } }] }],
+    ['neither variable', ['memberlist'], { env: [node] }],
+    ['only the address', ['memberlist'], { env: [node, address] }],
+    ['empty labels', ['memberlist'], { env: [node, address, { ...labels, value: '' }] }],
+    ['only the option for their node', ['memberlist'], { args: ['--node-name=a'] }],
+  ])('in layer 2 with %s raise the doubts %j', (_, caveats, container) => {
+    expect(lineWith(container, advertisement('all', '')).caveats).toEqual(caveats)
+  })
+
+  it.each<[string, string, object[]]>([
+    ['BGP alone', 'serving', [advertisement('all', '', {}, 'BGPAdvertisement')]],
+    ['layer 2 on other sites', 'serving', [advertisement('others', 'BC')]],
+    ['no advertisement, as in 0.12', 'conditional', []],
+    ['local pods elsewhere', 'serving', [advertisement('all', ''), balanced({}, { externalTrafficPolicy: 'Local' })]],
+  ])('without memberlist, and with %s, give "%s"', (_, outcome, objects) => {
+    expect(lineWith({ env: [node] }, ...objects).outcome).toBe(outcome)
+  })
+})
+
+describe("k3s's ServiceLB", () => {
+  function serviceLb(nodes: string, name = 'traefik', program = 'k3s') {
+    const prefix = `svccontroller.${program}.cattle.io`
+    const labels = { [`${prefix}/svcname`]: name, [`${prefix}/svcnamespace`]: 'traefik' }
+    const spec = nodes === 'a' ? PINNED_TO_A : {}
+    return createWorkload('DaemonSet', `svclb-${name}`, [...nodes], spec, { namespace: 'kube-system', labels })
+  }
+  function proxy(nodes = 'abc', spec = {}, ip = '192.0.2.1') {
+    const objects = served('traefik', nodes, {}, 'traefik', { type: 'LoadBalancer', ...spec })
+    return objects.with(-1, extend(objects.at(-1)!, 'status', { loadBalancer: { ingress: [{ ip }] } }))
+  }
+  const kubeVip = createWorkload('DaemonSet', 'kube-vip', [...'abc'], { containers: [{ image: 'kube-vip' }] })
+  const lineWith = (...objects: Objects) => lineOnThreeSites('web', served('web', 'abc'), ingress(), ...objects)
+
+  it.each<[string, string, Objects]>([
+    ['on the lost site', 'down', [proxy(), serviceLb('a')]],
+    ['on the lost site, in RKE2', 'down', [proxy(), serviceLb('a', 'traefik', 'rke2')]],
+    ['on two sites', 'serving', [proxy(), serviceLb('ab')]],
+    ['on the lost site for another Service', 'serving', [proxy(), serviceLb('abc'), serviceLb('a', 'other')]],
+    ['elsewhere for another Service', 'down', [proxy(), serviceLb('a'), serviceLb('abc', 'other')]],
+    [
+      'away from the pods, with the policy Local',
+      'conditional',
+      [proxy('ac', { externalTrafficPolicy: 'Local' }), serviceLb('ab')],
+    ],
+    ['beside kube-vip', 'down', [proxy(), serviceLb('a'), kubeVip]],
+    [
+      'beside MetalLB, which gave the address',
+      'serving',
+      [proxy('abc', {}, '198.51.100.1'), serviceLb('a'), speakers()],
+    ],
+  ])('%s gives "%s"', (_, outcome, objects) => expect(lineWith(...objects).outcome).toBe(outcome))
 })

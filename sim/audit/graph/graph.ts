@@ -120,10 +120,10 @@ function listAnnouncers(position: number, entries: readonly Link[], announcers: 
 /** If a workload has several addresses, its clients may use another one. */
 function listRestrictions(announcers: readonly Announcer[], unknownFields: readonly string[]): Restriction[] {
   const isOnlyWay = announcers.length === 1 && announcers[0].isCertain
-  return [
-    ...announcers.flatMap(each => each.restrictions).map(each => ({ ...each, isCertain: each.isCertain && isOnlyWay })),
-    ...(unknownFields.length > 0 ? [{ sources: unknownFields, isCertain: false }] : []),
-  ]
+  const restrictions = announcers
+    .flatMap(each => each.restrictions)
+    .map(each => (each.kind === 'announcement' && !isOnlyWay ? { ...each, isCertain: false } : each))
+  return unknownFields.length > 0 ? [...restrictions, { kind: 'unknown-field', sources: unknownFields }] : restrictions
 }
 
 /** Gives each workload its application and its role, on which links depend. */

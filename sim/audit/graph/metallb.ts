@@ -1,4 +1,7 @@
-/** Finds the nodes from which MetalLB may announce a Service, as its speakers do (`speaker/layer2_controller.go`). */
+/**
+ * Finds what may keep MetalLB from announcing a Service (`speaker/layer2_controller.go`). A node announces it if the
+ * node has a speaker, is not excluded from load balancers, and is selected by an advertisement of the Service's pool.
+ */
 import type { Labels, LabelSelector } from '../../worlds/platform/kubernetes/api-types.ts'
 import { matchesLabels, requirementsOf, toLabelMap } from '../../worlds/platform/kubernetes/selectors.ts'
 import type { Dump } from '../input/dump.ts'
@@ -6,69 +9,146 @@ import { unknownFieldsOf } from '../input/known-fields.ts'
 import { POOL_ANNOTATIONS } from '../input/network-objects.ts'
 import type { ObjectOf } from '../input/objects.ts'
 import type { Restriction } from '../model/types.ts'
+import { qualifiedName } from '../model/workload-id.ts'
 import { hasSetting } from '../workloads/owners.ts'
+import { findLocalNodes, nodesOf, restrictTo } from './announcing-nodes.ts'
 import type { Inventory } from './services.ts'
 
 const EXCLUSION_LABEL = 'node.kubernetes.io/exclude-from-external-load-balancers'
 
-type Service = ObjectOf<'Service'>
+/** A dump does not show which nodes have the interfaces, or reach the routers, that an advertisement names. */
+const REQUIREMENTS = ['interfaces', 'peers'] as const
 
-const selects = (selectors: readonly (LabelSelector | undefined)[], labels: Labels) =>
-  selectors.some(each => matchesLabels(requirementsOf(each ?? {}), toLabelMap(labels)))
+/** An advertisement that may apply to the Service. */
+interface Advertisement {
+  readonly name: string
+  readonly mayBeLayer2: boolean
+  /** The dump shows that it selects the Service's pool. */
+  readonly isSure: boolean
+  /** Those that it selects, among the nodes that have a speaker. */
+  readonly nodes: readonly string[]
+  readonly requirement?: (typeof REQUIREMENTS)[number]
+  readonly unknownFields: readonly string[]
+}
+
+/** What is known of one Service. */
+interface Context {
+  readonly speakerNodes: readonly string[]
+  readonly excludedNodes: ReadonlySet<string>
+  /** See `findLocalNodes`. */
+  readonly localNodes?: readonly string[]
+  readonly advertisements: readonly Advertisement[]
+}
 
 /** @param key that of the Service @param speakers their positions */
 export function findRestrictions(inventory: Inventory, key: string, speakers: readonly number[]): Restriction[] {
-  const { dump, imported, workloads, backends } = inventory
-  const service = dump.Service.get(key)!
-  const nodesOf = (positions: readonly number[]) => positions.flatMap(i => workloads[i].pods.map(pod => pod.node))
-  const labelsOf = (node: string) => dump.Node.get(node)!.metadata.labels
+  const { dump, imported, workloads } = inventory
+  const speakerNodes = nodesOf(inventory, speakers)
+  const advertisements = listAdvertisements(dump, dump.Service.get(key)!, speakerNodes)
+  if (advertisements.length === 0)
+    return [{ kind: 'announcement', nodes: [], sources: [`Service ${key}`], isCertain: false }]
   const ignoresLabel = speakers.every(i => hasSetting(imported[i], 'ignoresExclusionLabel'))
-  const eligible = nodesOf(speakers).filter(node => ignoresLabel || !(EXCLUSION_LABEL in labelsOf(node)))
-  const exclusion = eligible.length < nodesOf(speakers).length ? [`label ${EXCLUSION_LABEL}`] : []
-  if (dump.L2Advertisement.size + dump.BGPAdvertisement.size === 0)
-    return exclusion.length > 0 ? [{ nodes: eligible, sources: exclusion, isCertain: true }] : []
+  const excludedNodes = new Set(speakerNodes.filter(node => !ignoresLabel && EXCLUSION_LABEL in labelsOf(dump, node)))
+  const context = { speakerNodes, excludedNodes, localNodes: findLocalNodes(inventory, key), advertisements }
+  const withoutMemberlist = speakers.filter(i => hasSetting(imported[i], 'lacksMemberlist'))
+  return [
+    ...restrictByAdvertisements(context),
+    ...withoutMemberlist.map(i => toMemberlistDoubt(context, `DaemonSet ${qualifiedName(workloads[i])}`)),
+  ]
+}
 
-  const advertisements = listAdvertisements(dump, service)
-  // With this policy, only a node that has a pod of the Service announces it.
-  const local = service.spec.externalTrafficPolicy === 'Local' ? nodesOf(backends.get(key)!) : []
-  function restrict(applied: typeof advertisements, isCertain: boolean): Restriction[] {
-    const isSelected = (node: string) =>
-      applied.some(({ nodeSelectors }) => nodeSelectors.length === 0 || selects(nodeSelectors, labelsOf(node)))
-    const nodes = eligible.filter(isSelected)
-    const names = nodesOf(speakers).every(isSelected) ? [] : applied.map(({ name }) => name)
-    const unknownFields = advertisements.flatMap(each => each.unknownFields)
-    const sources = [...names, ...unknownFields, ...exclusion]
-    const hasMutePods = local.some(node => !nodes.includes(node))
-    if (sources.length === 0) return []
-    return [
-      { nodes, sources, isCertain: isCertain && nodes.length > 0 },
-      ...(hasMutePods ? [{ nodes: nodes.filter(node => local.includes(node)), sources, isCertain: false }] : []),
-    ]
-  }
+function restrictByAdvertisements(context: Context): Restriction[] {
+  const { advertisements } = context
+  // Advertisements add up, so those that surely apply give the nodes that can be counted on.
   const sure = advertisements.filter(each => each.isSure && each.unknownFields.length === 0)
-  if (sure.length > 0) return restrict(sure, sure.length === advertisements.length)
-  if (advertisements.length === 0) return [{ nodes: [], sources: [`Service ${key}`], isCertain: false }]
-  // Any one of them may be the only one that applies.
-  return advertisements.flatMap(each =>
-    each.unknownFields.length > 0 ? { sources: each.unknownFields, isCertain: false } : restrict([each], false),
+  if (sure.length > 0) {
+    const isCertain = sure.length === advertisements.length
+    return [...restrictByNodes(context, sure, { isCertain }), ...listRequirementDoubts(context, sure)]
+  }
+  // Any one of the others may be the only one that applies.
+  return advertisements.flatMap((each): Restriction[] => {
+    if (each.unknownFields.length > 0) return [{ kind: 'unknown-field', sources: each.unknownFields }]
+    return [...restrictByNodes(context, [each], { isCertain: false }), ...listRequirementDoubts(context, [each])]
+  })
+}
+
+function restrictByNodes(context: Context, applied: readonly Advertisement[], { isCertain }: { isCertain: boolean }) {
+  const { speakerNodes, excludedNodes, localNodes, advertisements } = context
+  const selectsAllSpeakers = new Set(applied.flatMap(({ nodes }) => nodes)).size === new Set(speakerNodes).size
+  const sources = [
+    ...(selectsAllSpeakers ? [] : applied.map(({ name }) => name)),
+    ...advertisements.flatMap(each => each.unknownFields),
+    ...(excludedNodes.size > 0 ? [`label ${EXCLUSION_LABEL}`] : []),
+  ]
+  // If every speaker announces, the link to the speakers already says it all.
+  if (sources.length === 0) return []
+  return restrictTo(listAnnouncingNodes(context, applied), { sources, isCertain, localNodes })
+}
+
+/** The nodes of the other sites may lack the interface or the router, unless an advertisement names none. */
+function listRequirementDoubts(context: Context, applied: readonly Advertisement[]): Restriction[] {
+  const unconditional = applied.filter(each => each.requirement === undefined)
+  return applied.flatMap(({ name, requirement }) =>
+    requirement
+      ? {
+          kind: requirement,
+          sources: [`${name} (spec.${requirement})`],
+          nodes: listAnnouncingNodes(context, applied),
+          successors: listAnnouncingNodes(context, unconditional),
+        }
+      : [],
   )
 }
 
-/** Those that may apply to a Service. One `isSure` if the dump shows that it selects the Service's pool. */
-function listAdvertisements(dump: Dump, service: Service) {
+/** In layer 2, one node holds the address. Without memberlist, the speakers go on choosing it once it is dead. */
+function toMemberlistDoubt(context: Context, speakers: string): Restriction {
+  const inLayer2 = context.advertisements.filter(each => each.mayBeLayer2)
+  const nodes = listAnnouncingNodes(context, inLayer2).filter(node => context.localNodes?.includes(node) ?? true)
+  return { kind: 'memberlist', sources: [speakers], nodes, successors: [] }
+}
+
+function listAnnouncingNodes({ excludedNodes }: Context, advertisements: readonly Advertisement[]): string[] {
+  return [...new Set(advertisements.flatMap(({ nodes }) => nodes))].filter(node => !excludedNodes.has(node))
+}
+
+function listAdvertisements(
+  dump: Dump,
+  service: ObjectOf<'Service'>,
+  speakerNodes: readonly string[],
+): Advertisement[] {
+  // Up to 0.12, MetalLB has no such object. Its speakers are then taken to announce from every node.
+  if (dump.L2Advertisement.size + dump.BGPAdvertisement.size === 0)
+    return [{ name: '', mayBeLayer2: true, isSure: true, nodes: speakerNodes, unknownFields: [] }]
   const poolName = POOL_ANNOTATIONS.map(name => service.metadata.annotations?.[name]).find(Boolean)
   const [poolKey = '', pool] = [...dump.IPAddressPool].find(([, { metadata }]) => metadata.name === poolName) ?? []
   return (['L2Advertisement', 'BGPAdvertisement'] as const).flatMap(kind =>
     [...dump[kind]].flatMap(([key, { spec }]) => {
-      const { ipAddressPools: names, ipAddressPoolSelectors: selectors, serviceSelectors, nodeSelectors } = spec
-      if (serviceSelectors.length > 0 && !selects(serviceSelectors, service.metadata.labels)) return []
-      const isSure =
-        names.length + selectors.length === 0 ||
-        names.includes(poolName ?? '') ||
-        (pool !== undefined && selects(selectors, pool.metadata.labels))
-      const isRuledOut = !isSure && poolName !== undefined && (selectors.length === 0 || pool !== undefined)
-      const unknownFields = [...unknownFieldsOf(dump, kind, key), ...unknownFieldsOf(dump, 'IPAddressPool', poolKey)]
-      return isRuledOut ? [] : { name: `${kind} ${key}`, nodeSelectors, isSure, unknownFields }
+      const hasPool = selectsPool(spec, poolName, pool?.metadata.labels)
+      if (hasPool === false || !allows(spec.serviceSelectors, service.metadata.labels)) return []
+      return {
+        name: `${kind} ${key}`,
+        mayBeLayer2: kind === 'L2Advertisement',
+        isSure: hasPool === true,
+        nodes: speakerNodes.filter(node => allows(spec.nodeSelectors, labelsOf(dump, node))),
+        requirement: REQUIREMENTS.find(field => spec[field].length > 0),
+        unknownFields: [...unknownFieldsOf(dump, kind, key), ...unknownFieldsOf(dump, 'IPAddressPool', poolKey)],
+      }
     }),
   )
 }
+
+/** Undefined if that depends on the name or the labels of the pool, and the dump does not show them. */
+function selectsPool(spec: ObjectOf<'L2Advertisement'>['spec'], name?: string, labels?: Labels): boolean | undefined {
+  const { ipAddressPools: names, ipAddressPoolSelectors: selectors } = spec
+  if (names.length + selectors.length === 0) return true
+  if (name === undefined) return undefined
+  if (names.includes(name)) return true
+  if (selectors.length === 0) return false
+  return labels && allows(selectors, labels)
+}
+
+/** An empty list of selectors allows everything. */
+const allows = (selectors: readonly (LabelSelector | undefined)[], labels: Labels) =>
+  selectors.length === 0 || selectors.some(each => matchesLabels(requirementsOf(each ?? {}), toLabelMap(labels)))
+
+const labelsOf = (dump: Dump, node: string) => dump.Node.get(node)!.metadata.labels

@@ -1,9 +1,16 @@
 /** Finds the links of the network: to what announces an address, connects a new pod, or listens on a node. */
-import type { Link, Restriction } from '../model/types.ts'
+import type { ObjectOf } from '../input/objects.ts'
+import { groupBy } from '../model/group-by.ts'
+import type { Link, Restriction, Workload } from '../model/types.ts'
+import { qualifiedName } from '../model/workload-id.ts'
 import { ANNOUNCERS, matches, NETWORK_AGENTS } from '../products/traits.ts'
+import { findLocalNodes, nodesOf, restrictTo } from './announcing-nodes.ts'
 import { indexNodesByIp } from './listed-endpoints.ts'
 import { findRestrictions } from './metallb.ts'
 import type { ImportedWorkload, Inventory } from './services.ts'
+
+/** Those of the labels of ServiceLB's pods. RKE2 runs the same code under its own name. */
+const SERVICE_LB_PREFIXES = ['svccontroller.k3s.cattle.io', 'svccontroller.rke2.cattle.io']
 
 /** What announces one address. */
 export interface Announcer extends Link {
@@ -12,21 +19,45 @@ export interface Announcer extends Link {
 
 /** By position, what announces each address by which a workload is reached from outside. */
 export function findAnnouncers(inventory: Inventory): Map<number, Announcer[]> {
-  const { dump, backends, where } = inventory
+  const { dump, backends, workloads, where } = inventory
   const installed = ANNOUNCERS.map(each => ({ ...each, pods: where(({ traits }) => matches(each.of, traits)) })).filter(
     ({ pods }) => pods.length > 0,
   )
+  const serviceLbPods = groupBy(
+    where(({ pods }) => pods.length > 0),
+    i => serviceOfServiceLb(workloads[i]),
+  )
+  const nodesByIp = indexNodesByIp(dump)
+
+  function announcerOf(key: string, { spec, status }: ObjectOf<'Service'>): Announcer | undefined {
+    const shared = installed.find(({ name }) => !spec.loadBalancerClass || spec.loadBalancerClass.includes(name))
+    // ServiceLB still runs its pods beside another load balancer, but only it gives out the addresses of nodes.
+    const isServedByOther = shared && !shared.hasOtherUse && !status.addresses.some(ip => nodesByIp.has(ip))
+    if (serviceLbPods.has(key) && !isServedByOther) return toServiceLb(inventory, key, serviceLbPods.get(key)!)
+    if (shared === undefined) return undefined
+    const restrictions = shared.name === 'metallb' ? findRestrictions(inventory, key, shared.pods) : []
+    return { backends: shared.pods, restrictions, isCertain: !shared.hasOtherUse, isNetwork: true }
+  }
+
   const links = new Map<number, Announcer[]>()
   for (const [key, service] of dump.Service) {
-    const { type, loadBalancerClass } = service.spec
-    const candidates = installed.filter(each => !loadBalancerClass || loadBalancerClass.includes(each.name))
-    if (type !== 'LoadBalancer' || candidates.length === 0) continue
-    const [{ name, pods: speakers, hasOtherUse }] = candidates
-    const restrictions = name === 'metallb' ? findRestrictions(inventory, key, speakers) : []
-    const link = { backends: speakers, restrictions, isCertain: !hasOtherUse, isNetwork: true }
-    for (const i of backends.get(key)!) links.set(i, [...(links.get(i) ?? []), link])
+    const link = service.spec.type === 'LoadBalancer' && announcerOf(key, service)
+    if (link) for (const i of backends.get(key)!) links.set(i, [...(links.get(i) ?? []), link])
   }
   return links
+}
+
+/** ServiceLB runs one DaemonSet for each Service, whose addresses are those of its nodes (k3s, `servicelb.go`). */
+function serviceOfServiceLb({ namespace, traits }: Workload): string | undefined {
+  const prefix = SERVICE_LB_PREFIXES.find(each => traits[`${each}/svcname`])
+  return prefix && `${traits[`${prefix}/svcnamespace`] ?? namespace}/${traits[`${prefix}/svcname`]}`
+}
+
+function toServiceLb(inventory: Inventory, key: string, positions: readonly number[]): Announcer {
+  const sources = positions.map(i => `DaemonSet ${qualifiedName(inventory.workloads[i])}`)
+  const options = { sources, isCertain: true, localNodes: findLocalNodes(inventory, key) }
+  const restrictions = restrictTo(nodesOf(inventory, positions), options)
+  return { backends: positions, restrictions, isCertain: true, isNetwork: true }
 }
 
 /** By position. A new pod gets no network from an agent that has stopped, unless it uses that of its node. */

@@ -77,6 +77,8 @@ export interface PodSettings {
   readonly hasScratchData: boolean
   /** MetalLB's speaker announces even from the nodes that a label excludes from load balancers. */
   readonly ignoresExclusionLabel: boolean
+  /** If it is MetalLB's speaker, it does not notice that another node is dead. */
+  readonly lacksMemberlist: boolean
   readonly electsLeaderInApi: boolean
   /** Its command line says which objects of the API it reads, or how to reach them. */
   readonly readsApi: boolean

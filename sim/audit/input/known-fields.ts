@@ -32,7 +32,6 @@ const TRAEFIK_BACKEND = `name kind namespace middlewares port scheme weight stic
   responseForwarding serversTransport nativeLB nodePortLB healthCheck passiveHealthCheck`
 const TRAEFIK_BACKENDS = fields('sticky', { services: fields(TRAEFIK_BACKEND) })
 
-/** `interfaces` and `peers` are left out: a dump does not show which nodes have them. */
 const ADVERTISEMENT = 'ipAddressPools ipAddressPoolSelectors nodeSelectors serviceSelectors'
 
 const KNOWN_FIELDS: Partial<Record<Kind, Fields>> = {
@@ -83,9 +82,9 @@ const KNOWN_FIELDS: Partial<Record<Kind, Fields>> = {
     },
   ),
   IPAddressPool: fields('addresses autoAssign avoidBuggyIPs serviceAllocation'),
-  L2Advertisement: fields(`${ADVERTISEMENT} preferredNodeSelectors`),
+  L2Advertisement: fields(`${ADVERTISEMENT} interfaces preferredNodeSelectors`),
   BGPAdvertisement: fields(
-    `${ADVERTISEMENT} aggregationLength aggregationLengthV6 localPref asPathPrepend communities`,
+    `${ADVERTISEMENT} peers aggregationLength aggregationLengthV6 localPref asPathPrepend communities`,
   ),
 }
 

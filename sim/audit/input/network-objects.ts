@@ -119,6 +119,8 @@ const advertisement = object({
     ipAddressPoolSelectors: list(labelSelector),
     serviceSelectors: list(labelSelector),
     nodeSelectors: list(labelSelector),
+    interfaces: list(text),
+    peers: list(text),
   }),
 })
 

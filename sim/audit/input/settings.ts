@@ -22,6 +22,7 @@ import { hasReadyCondition, type Pod } from './objects.ts'
 import * as podSpec from './pod-spec.ts'
 import { createReplicationReader } from './pod-replication.ts'
 import { createRegistryFinder, listRegistries } from './registries.ts'
+import { readSpeakerSettings } from './speaker-settings.ts'
 import { createStartCallFinder } from './start-calls.ts'
 import { runsTool } from './tools.ts'
 
@@ -81,6 +82,7 @@ function createPodReader(dump: Dump, raw: podSpec.RawObjects, locator: Locator) 
     const account = spec.automountServiceAccountToken !== false && spec.serviceAccountName
     return {
       ...podSpec.findAbsentObjects(spec, namespace, raw),
+      ...readSpeakerSettings(containers),
       services: [...services, ...calls.whileRunning, ...absentServers],
       startServices: [...initServices, ...calls.atStart, ...findRegistries(spec)],
       callsOutsideAtStart: calls.goesOutside || listRegistries(spec).some(isNode),
@@ -92,7 +94,6 @@ function createPodReader(dump: Dump, raw: podSpec.RawObjects, locator: Locator) 
       hasScratchData: holders.some(container => podSpec.keepsDataInScratch(pod, spec, container)),
       secrets: containers.flatMap(({ secrets }) => secrets),
       hasHiddenAddresses: containers.some(hasHiddenAddresses),
-      ignoresExclusionLabel: containers.some(({ command }) => /-ignore-exclude-lb(?!=[f0])/i.test(command)),
       electsLeaderInApi: lines.some(line => LEADER_ELECTION.test(line)),
       readsApi: containers.some(({ command, isRunning }) => isRunning && API_OPTION.test(command)),
       hasOwnToken: Boolean(account) && account !== 'default',

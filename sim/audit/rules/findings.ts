@@ -8,6 +8,7 @@ import type {
   Outcome,
   ReadyPod,
   ReplicationSetting,
+  Restriction,
   Verdict,
   Workload,
   WorkloadId,
@@ -62,7 +63,7 @@ export type LaterFinding =
   | { kind: 'wait'; provider: WorkloadId; isHeld: boolean }
   | { kind: 'lost-tiebreaker' | 'storage-provider' | 'witness' }
   | { kind: 'unread-settings'; provider: WorkloadId }
-  | { kind: 'announcement' | 'unknown-field'; sources: readonly string[] }
+  | { kind: Restriction['kind']; sources: readonly string[] }
   | { kind: 'shared-votes'; votes: Votes }
   | { kind: 'dependency' | 'stale-call'; effect: Effect }
 

@@ -29,7 +29,7 @@ const MAX_NODES_DRAWN = 8
 /** The most that the Kafka and Elasticsearch scenes can draw. */
 const MAX_DRAWN = { sites: 3, votersPerSite: 3, copiesPerSite: 4 }
 
-/** No scene has a dependency, a storage system or MetalLB. */
+/** No scene has a dependency, a storage system or an announced address. */
 const UNMODELLED_CAUSES: readonly Cause[] = ['dependency', 'storage-down', 'announcement']
 
 /**

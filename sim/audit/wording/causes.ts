@@ -167,9 +167,9 @@ export const CAUSES: Readonly<Record<Cause, CauseText>> = {
     slide: 'trois-classes',
   },
   'announcement': {
-    title: 'MetalLB n’annonce l’adresse que depuis le site perdu',
+    title: 'L’adresse n’est annoncée que depuis le site perdu',
     advice:
-      'Laissez des nœuds d’un autre site annoncer cette adresse : voyez les nodeSelectors de l’annonce, et le label exclude-from-external-load-balancers des nœuds.',
+      'Laissez des nœuds d’un autre site annoncer cette adresse : avec MetalLB, voyez les nodeSelectors de l’annonce et le label exclude-from-external-load-balancers des nœuds ; avec k3s, leurs labels enablelb et lbpool.',
   },
   'dependency': { title: 'Une application dont elle dépend est touchée' },
   'tiebreaker': { title: 'Des membres qui ne font que voter sont perdus' },

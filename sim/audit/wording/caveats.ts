@@ -244,9 +244,25 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
   },
   'announcement': {
     check:
-      'Vérifiez que des nœuds de chaque site peuvent annoncer l’adresse : voyez les sélecteurs des annonces de MetalLB, et le label exclude-from-external-load-balancers des nœuds.',
+      'Vérifiez que des nœuds de chaque site peuvent annoncer l’adresse : avec MetalLB, voyez les sélecteurs des annonces et le label exclude-from-external-load-balancers des nœuds ; avec k3s, leurs labels enablelb et lbpool.',
     short: 'si un autre site annonce son adresse',
     text: 'L’export ne montre aucun nœud d’un autre site qui annonce son adresse à coup sûr.',
+  },
+  'memberlist': {
+    check: 'Activez memberlist sur les speakers de MetalLB, pour qu’un autre nœud reprenne l’adresse.',
+    short: 'sans memberlist, son adresse peut rester sur un nœud perdu',
+    text: 'Sans memberlist, les speakers de MetalLB ne voient pas qu’un nœud est perdu : en couche 2, son adresse peut y rester.',
+  },
+  'interfaces': {
+    check: 'Vérifiez que les nœuds des autres sites ont l’interface que nomme l’annonce de MetalLB.',
+    short: 'selon les interfaces des nœuds',
+    text: 'MetalLB n’annonce son adresse que sur certaines interfaces, et l’export ne dit pas quels nœuds les ont.',
+  },
+  'peers': {
+    check:
+      'Vérifiez que les nœuds des autres sites ont une session BGP avec l’un des routeurs que nomme l’annonce de MetalLB, et que ce routeur survit à la perte du site.',
+    short: 'selon les routeurs BGP',
+    text: 'MetalLB n’annonce son adresse qu’à certains routeurs, et l’export ne dit pas quels nœuds les joignent.',
   },
   'unknown-field': {
     check: 'Cherchez, dans le réglage que nomme le verdict, s’il appelle un service ou s’il restreint les nœuds.',

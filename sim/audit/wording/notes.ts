@@ -27,7 +27,7 @@ export function listUnseen({ cluster }: Setup, openClasses: readonly string[]): 
     hasServices ? 'les dépendances écrites dans des Secrets ou des images' : 'les dépendances entre applications',
     unseenWebhooksText(unseenKinds),
     unseenKinds.includes('routes')
-      ? 'ce que le cluster publie (aucun Ingress ni aucune route dans l’export)'
+      ? 'les Ingress et autres routes (aucun dans l’export)'
       : hasUnroutedIngress && 'ce que publie chaque ingress',
     unseenKinds.includes('advertisements') && 'les annonces de MetalLB (aucune dans l’export)',
     workloads.some(productOf) && 'les réglages de réplication absents de l’export',

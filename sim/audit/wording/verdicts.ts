@@ -88,6 +88,9 @@ function amend(text: Text, finding: Finding<LaterFinding>, before: Conclusion, a
       }
     }
     case 'announcement':
+    case 'memberlist':
+    case 'interfaces':
+    case 'peers':
     case 'unknown-field': {
       const sources = shortListText(finding.sources, MAX_SOURCES_NAMED)
       const { short, text: sentence } = finding.caveats ? CAVEATS[finding.kind] : UNANNOUNCED
