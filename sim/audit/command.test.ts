@@ -1,10 +1,11 @@
 /** Tests the options of `sim audit` and the files that it reads, without starting it as a process. */
 import { execSync } from 'node:child_process'
 import { gzipSync } from 'node:zlib'
-import { expect, it } from 'vitest'
-import { NODES, statefulSet, webDeployment } from '../../tests/support/sim/audit/cluster.ts'
+import { describe, expect, it } from 'vitest'
+import { stringify } from 'yaml'
+import { extend, NODES, statefulSet, webDeployment } from '../../tests/support/sim/audit/cluster.ts'
 import { runAudit } from './command.ts'
-import { createVolume, createWorkload, mountClaim } from './example.ts'
+import { createNode, createVolume, createWorkload, mountClaim } from './example.ts'
 import { DUMP_REMINDER } from './wording/summary.ts'
 
 const fileOf = (content: BlobPart, name = 'dump') => ({ name, content: new Blob([content]) })
@@ -73,6 +74,56 @@ it.each([
         {},
       ),
     ).rejects.toThrow('mêle plusieurs clusters')
+})
+
+describe.each([
+  ['JSON', (items: object[]) => JSON.stringify({ kind: 'List', items })],
+  [
+    'YAML',
+    (items: object[]) =>
+      stringify({ apiVersion: 'v1', items, kind: 'List' }, { indentSeq: false, aliasDuplicateObjects: false }),
+  ],
+])('two %s lists of nodes', (_, toText) => {
+  const nodes = (prefix: string, zones: string, isControlPlane = true) =>
+    [...zones].map((zone, i) => createNode(`${prefix}${i}`, zone, isControlPlane))
+  const withUids = (list: object[]) => list.map((node, i) => extend(node, 'metadata', { uid: `uid-${i}` }))
+  const inputsOf = (...lists: object[][]) => [
+    lists.map(list => fileOf(toText(list))),
+    [fileOf(lists.map(toText).join(''))],
+  ]
+
+  it.each([
+    ['other names', nodes('east', 'AAB'), nodes('west', 'CCD')],
+    ['other zones', nodes('cp', 'AAB'), nodes('cp', 'ABC')],
+    [
+      'other workers',
+      [...nodes('cp', 'AAB'), ...nodes('east', 'AB', false)],
+      [...nodes('cp', 'AAB'), ...nodes('west', 'AB', false)],
+    ],
+    ['a control plane in only one', [...nodes('cp', 'AAB'), ...nodes('east', 'AB', false)], nodes('west', 'AB', false)],
+    ['no control plane', nodes('east', 'AB', false), nodes('west', 'AB', false)],
+  ])('with %s are refused, in two files or in one', async (_, first, second) => {
+    for (const files of inputsOf(first, second))
+      await expect(runAudit(files, {})).rejects.toThrow('mêle plusieurs clusters')
+  })
+
+  it.each([
+    ['a node was added', nodes('cp', 'AAB'), nodes('cp', 'AABB')],
+    ['a node got another label', withUids(nodes('cp', 'AAB')), withUids(nodes('cp', 'AAC'))],
+    ['one has the workers', nodes('cp', 'AAB'), nodes('n', 'AB', false)],
+  ])('are one cluster if %s', async (_, first, second) => {
+    for (const files of inputsOf(first, second)) expect((await runAudit(files, {})).output).toContain('l’API s’arrête')
+  })
+})
+
+it('refuses a table and a list of nodes of two clusters', () =>
+  expect(runAudit([fileOf(tableOf('east0 A')), fileOf(JSON.stringify(NODES))], {})).rejects.toThrow('mêle plusieurs'))
+
+it.each([{ json: true }, {}])('recognises its own report, made with %j, and skips it beside a dump', async flags => {
+  const dump = fileOf(JSON.stringify(NODES))
+  const report = fileOf((await runAudit([dump], flags)).output)
+  for (const files of [[report], [report, report]]) await expect(runAudit(files, {})).rejects.toThrow('un rapport')
+  expect((await runAudit([report, dump], {})).output).toContain('1 fichier ignoré')
 })
 
 it('reads the same table twice, and keeps the zones of the one that has them', async () => {

@@ -43,7 +43,8 @@ export async function readCluster(files: readonly DumpFile[], onProgress?: (shar
         yield* readValues(text, share => onProgress?.((i + share) / texts.length))
       } catch (error) {
         if (!(error instanceof InputError) || files.length === 1) throw error
-        if (resemblesDump(text)) throw inFile(files[i].name, error.message)
+        const areAllSkipped = skippedFiles.length === files.length - 1
+        if (resemblesDump(text) || areAllSkipped) throw inFile(files[i].name, error.message)
         skippedFiles.push(toPlainText(files[i].name))
       }
     }

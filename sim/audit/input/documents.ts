@@ -70,8 +70,13 @@ export function* readYaml(text: string) {
     const itemsStart = start + itemsHeader.index + itemsHeader[0].length
     const length = text.slice(itemsStart, end).search(/^(?:kind|metadata|apiVersion):/m)
     const itemsEnd = length < 0 ? end : itemsStart + length
-    for (const [from, to] of splitBefore(text, itemsStart, itemsEnd, /^- /gm))
-      yield { value: { kind, items: parseYamlRange(text, from, to) ?? [] }, end: to }
+    const parts: unknown[] = []
+    for (const [from, to] of splitBefore(text, itemsStart, itemsEnd, /^- /gm)) {
+      parts.push(parseYamlRange(text, from, to))
+      // Only the progress: the items stay in one list, whose nodes are compared with those of the other lists.
+      yield { value: undefined, end: to }
+    }
+    yield { value: { kind, items: parts.flat() }, end: itemsEnd }
     yield { value: parseYamlRange(text, itemsEnd, end), end }
   }
 }

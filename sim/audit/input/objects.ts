@@ -167,7 +167,7 @@ const plugin = object({ name: text, enabled: v.nullish(v.boolean(), true) })
 
 export const SCHEMAS = {
   Node: object({
-    metadata,
+    metadata: object({ ...metadata.entries, uid: v.fallback(optional(text), undefined) }),
     spec: section({
       unschedulable: optional(v.boolean()),
       taints: list(object({ key: text, value: optional(text), effect })),

@@ -5,8 +5,9 @@ import { readJson, readYaml } from './documents.ts'
 import type { Dump, GatedRoute } from './dump.ts'
 import { recordUnknownFields } from './known-fields.ts'
 import { checkKubectlErrors, KUBECTL_ERROR_PATTERN } from './kubectl-errors.ts'
+import { checkNodeLists, toNodeList, type NodeOrPod } from './node-lists.ts'
 import { NODE_TABLE_HEADER, readNodeTables } from './node-table.ts'
-import { SCHEMAS, settingsKeyOf, toPlainText, type Kind, type Pod } from './objects.ts'
+import { SCHEMAS, settingsKeyOf, toPlainText, type Kind, type ObjectOf, type Pod } from './objects.ts'
 import { listOf, type RawObjects } from './pod-spec.ts'
 import { readResource } from './replication-settings.ts'
 import { readSettings } from './settings.ts'
@@ -23,6 +24,10 @@ const NOISE_PATTERNS = [
 
 /** The containers' logs in the output of `kubectl cluster-info dump`. */
 const LOGS_PATTERN = /^==== START logs for (.*) ====$[^]*?(?:==== END logs for \1 ====$|(?![^]))/gm
+/** The audit's own report, as it is saved or printed. */
+const JSON_REPORT = v.object({ survives: v.boolean(), zones: v.array(v.unknown()) })
+const TEXT_REPORT_PATTERN = /^Hors de vue : /m
+const REPORT_MESSAGE = `C’est un rapport de l’audit, et non un export de kubectl. ${REDO_ADVICE}`
 /** A workload whose volume or Service is missing gets a caveat, and other projects reuse the names of these kinds. */
 const SKIPPABLE_KIND =
   /^(?:PersistentVolume|Service|Endpoint|Middleware|TraefikService|IPAddressPool|\w*Advertisement|Cluster|Pooler|Replica|Setting|Ingress|Gateway|CSIDriver|\w*Route)/
@@ -37,8 +42,10 @@ export function* readValues(source: string, onProgress?: (share: number) => void
   const text = removeNoise(source)
   checkKubectlErrors(text)
   const isJson = /^\s*[[{]/.test(text)
+  if (!isJson && TEXT_REPORT_PATTERN.test(text)) throw new InputError(REPORT_MESSAGE)
   if (isJson || /^[ -]*(?:apiVersion|kind|items):/m.test(text)) {
     for (const { value, end } of isJson ? readJson(text) : readYaml(text)) {
+      if (v.is(JSON_REPORT, value)) throw new InputError(REPORT_MESSAGE)
       yield value
       onProgress?.(end / text.length)
     }
@@ -66,8 +73,9 @@ export function collectObjects(values: Iterable<unknown>): Dump {
     ingressAnnotations: new Map(),
     middlewares: new Map(),
   }
-  for (const value of values) collect(dump, raw, value, '', 0)
+  const lists = Array.from(values, value => toNodeList(collect(dump, raw, value, '', 0)))
   if (dump.Node.size === 0) throw new InputError(`Cet export ne contient aucun objet Node. ${REDO_ADVICE}`)
+  checkNodeLists(lists.filter(nodes => nodes.length > 0))
   readSettings(dump, raw)
   return dump
 }
@@ -87,21 +95,22 @@ function removeNoise(source: string): string {
   )
 }
 
-/** @param listedKind the kind of the items of a typed list, such as a NodeList, in which they omit it */
-function collect(dump: Dump, raw: RawObjects, value: unknown, listedKind: string, depth: number): void {
-  if (typeof value !== 'object' || value === null) return
+/**
+ * @param listedKind the kind of the items of a typed list, such as a NodeList, in which they omit it
+ * @returns the nodes and the pods that the value holds
+ */
+function collect(dump: Dump, raw: RawObjects, value: unknown, listedKind: string, depth: number): NodeOrPod[] {
+  if (typeof value !== 'object' || value === null) return []
   if (depth > LIMITS.depth) throw new InputError(`L’imbrication dépasse ${LIMITS.depth} niveaux.`)
   const { kind = listedKind, items = value } = value as { kind?: unknown; items?: unknown }
-  if (typeof kind !== 'string') return
-  if (Array.isArray(items)) {
-    for (const item of items) collect(dump, raw, item, kind.replace(/List$/, ''), depth + 1)
-    return
-  }
+  if (typeof kind !== 'string') return []
+  if (Array.isArray(items)) return items.flatMap(item => collect(dump, raw, item, kind.replace(/List$/, ''), depth + 1))
   if (!/^(?:Secret|.*List)$/.test(kind)) recordIdentity(dump, kind, value)
-  if (Object.hasOwn(SCHEMAS, kind)) addObject(dump, raw, kind as Kind, value)
+  const object = Object.hasOwn(SCHEMAS, kind) ? addObject(dump, raw, kind as Kind, value) : undefined
   // These two also hold replication settings.
   if (!Object.hasOwn(SCHEMAS, kind) || kind === 'Cluster' || kind === 'Endpoints')
     addOtherObject(dump, raw, kind, value)
+  return kind === 'Node' || kind === 'Pod' ? [object as NodeOrPod] : []
 }
 
 interface Identity {
@@ -146,7 +155,7 @@ function addOtherObject({ resourceSettings }: Dump, raw: RawObjects, kind: strin
 }
 
 /** An unknown value costs a workload its verdict, but not the whole dump. */
-function addObject(dump: Dump, raw: RawObjects, kind: Kind, value: object): void {
+function addObject(dump: Dump, raw: RawObjects, kind: Kind, value: object): ObjectOf<Kind> | undefined {
   const objects: Map<string, unknown> = dump[kind]
   const { spec, metadata } = value as { spec?: Record<string, unknown>; metadata?: { annotations?: unknown } }
   const result = v.safeParse(SCHEMAS[kind], value, { abortEarly: true })
@@ -158,14 +167,15 @@ function addObject(dump: Dump, raw: RawObjects, kind: Kind, value: object): void
     if (kind === 'Pod') raw.pods.set(settingsKeyOf(result.output as Pod), { pod: result.output as Pod, spec: spec! })
     if (kind === 'Ingress') raw.ingressAnnotations.set(key, metadata?.annotations)
     if (kind === 'Middleware') raw.middlewares.set(key, spec)
-    if (kind !== 'Node') return checkCount(objects.size, LIMITS.pods, `objets ${kind}`)
-    return checkCount(objects.size, LIMITS.nodes, 'nœuds', 'Choisissez-en avec kubectl get nodes -l LABEL -o json.')
+    if (kind !== 'Node') checkCount(objects.size, LIMITS.pods, `objets ${kind}`)
+    else checkCount(objects.size, LIMITS.nodes, 'nœuds', 'Choisissez-en avec kubectl get nodes -l LABEL -o json.')
+    return result.output
   }
   const path = v.getDotPath(result.issues[0]) ?? ''
   const [section, field] = path.split('.')
   if ('hasUnreadField' in SCHEMAS[kind].entries && section === 'spec' && spec?.[field] !== undefined)
     return addObject(dump, raw, kind, { ...value, hasUnreadField: true, spec: { ...spec, [field]: undefined } })
-  if (SKIPPABLE_KIND.test(kind)) return
+  if (SKIPPABLE_KIND.test(kind)) return undefined
   throw new InputError(
     `Objet ${kind} numéro ${objects.size + 1} : le champ « ${toPlainText(path).slice(0, 200)} » manque ou est mal formé. ${REDO_ADVICE}`,
   )

@@ -3,13 +3,11 @@ import type { WorkloadDescription } from '../../worlds/platform/description.ts'
 import type { Labels, NodeFields, NodeSelector } from '../../worlds/platform/kubernetes/api-types.ts'
 import type { Cause, Caveat } from './codes.ts'
 import type { Product, Traits } from './product.ts'
+import type { NodeIdentity } from './same-cluster.ts'
 
 export type ControlPlaneComponent = 'etcd' | 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler'
 
-export interface ClusterNode {
-  readonly name: string
-  /** Empty without a zone label. */
-  readonly zone: string
+export interface ClusterNode extends NodeIdentity {
   readonly ready: boolean
   readonly runsApiServer: boolean
   /** OpenShift's member of etcd that has no API server. */

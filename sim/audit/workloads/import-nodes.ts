@@ -1,8 +1,8 @@
 /** Imports the Nodes of a kubectl dump, with the control-plane components that each one runs. */
 import { parseQuantity } from '../../worlds/platform/kubernetes/quantity.ts'
 import type { Dump } from '../input/dump.ts'
+import { hasControlPlaneRole, hasRole, identityOf } from '../input/node-lists.ts'
 import { hasReadyCondition, type ObjectOf, type Pod } from '../input/objects.ts'
-import { ZONE_LABELS } from '../model/sites.ts'
 import type { ClusterNode, ControlPlaneComponent } from '../model/types.ts'
 
 export const COMPONENT_PATTERN = /^(?:openshift-)?(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$/
@@ -51,8 +51,7 @@ export function importNodes(dump: Dump): ClusterNode[] {
       ...Object.fromEntries(Object.entries(scalars).map(([resource, quantity]) => [resource, parseQuantity(quantity)])),
     }
     return {
-      name,
-      zone: ZONE_LABELS.map(key => labels[key]).find(Boolean) ?? '',
+      ...identityOf(node),
       ready: hasReadyCondition(node),
       runsApiServer,
       isArbiter,
@@ -74,9 +73,3 @@ export function importNodes(dump: Dump): ClusterNode[] {
 /** Once a kubelet is silent, its node's condition is `Unknown`, and the status of its pods is out of date. */
 const isReporting = (node?: ObjectOf<'Node'>) =>
   node !== undefined && node.status.conditions.some(({ type, status }) => type === 'Ready' && status !== 'Unknown')
-
-const hasRole = ({ metadata: { labels } }: ObjectOf<'Node'>, role: string) =>
-  `node-role.kubernetes.io/${role}` in labels || labels['kubernetes.io/role'] === role
-
-const hasControlPlaneRole = (node: ObjectOf<'Node'>) =>
-  ['control-plane', 'controlplane', 'master'].some(role => hasRole(node, role))
