@@ -2,7 +2,8 @@ import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import { animateLoss, auditCluster, createExample, DUMP_REMINDER, findLabLayout } from '../../sim/ui/audit.ts'
 import type { PlatformView } from '../../sim/ui/platform.ts'
-import { controlPlanes, setupOf } from '../../tests/support/sim/audit/cluster.ts'
+import { createWorkload } from '../../sim/audit/example.ts'
+import { controlPlanes, NODES, PINNED_TO_A, setupOf, statefulSet } from '../../tests/support/sim/audit/cluster.ts'
 import AuditCutLink from './AuditCutLink.vue'
 import AuditSummary from './AuditSummary.vue'
 
@@ -59,4 +60,35 @@ it.each([
   const setup = setupOf(controlPlanes(zones))
   const summary = mount(AuditSummary, { props: { setup, report: auditCluster(setup), sourceKind: 'dump' } })
   expect(summary.text().includes(DUMP_REMINDER)).toBe(isRecalled)
+})
+
+const mountWith = (objects: object[]) => {
+  const setup = setupOf([...NODES, ...objects])
+  const summary = mount(AuditSummary, { props: { setup, report: auditCluster(setup), sourceKind: 'dump' } })
+  return { summary, rows: summary.findAll('tbody th span').map(each => each.text()) }
+}
+const thirteen = (objectsOf: (name: string) => object[]) =>
+  Array.from({ length: 13 }, (_, i) => objectsOf(`app${i}`)).flat()
+
+it('names a platform component that stops, and shows its row before the doubts', () => {
+  const doubtful = thirteen(name => statefulSet(name, 'abb', 'acme'))
+  const { summary, rows } = mountWith([
+    ...doubtful,
+    ...createWorkload('StatefulSet', 'sync', ['a'], {}, { namespace: 'argocd' }),
+  ])
+  expect(summary.get('h2').text()).toContain('argocd/sync s’arrête')
+  expect([rows[1], rows.length]).toEqual(['argocd/sync', 12])
+})
+
+it('names what stops on each of two sites, and shows those rows however many are worse', () => {
+  const pinned = thirteen(name => createWorkload('Deployment', name, ['a'], PINNED_TO_A))
+  const { summary, rows } = mountWith([
+    ...pinned,
+    ...createWorkload('StatefulSet', 'queue', ['b']),
+    ...statefulSet('db', 'b', 'x'),
+  ])
+  expect(summary.text()).toMatch(
+    /Sans A, production\/app0.*10.autres applications.*Sans B, production\/db et production\/queue/,
+  )
+  expect([rows.length, rows.includes('production/queue')]).toEqual([12, true])
 })

@@ -5,13 +5,12 @@ import {
   brokenText,
   clusterTitle,
   DUMP_REMINDER,
-  isStopped,
+  listStopSentences,
   OUTCOME_LABELS,
   OUTCOMES,
   overallVerdict,
   rankedSiteNames,
   scopeText,
-  tableOf,
   unseenText,
   withoutSharedCondition,
   withSiteLabel,
@@ -21,6 +20,7 @@ import {
 } from '../../sim/ui/audit.ts'
 import type { ReportSelection, ClusterSource } from './tasks.ts'
 import { plural } from '../../sim/ui/numbers.ts'
+import { foldRows } from './fold-rows.ts'
 import { leftToRight } from './site-order.ts'
 import AuditFold from './AuditFold.vue'
 import AuditTable from './AuditTable.vue'
@@ -30,28 +30,15 @@ const { report, setup } = defineProps<{ report: Report; setup: Setup; sourceKind
 const emit = defineEmits<{ show: [selection: ReportSelection] }>()
 
 const SOURCE_LABELS = { example: 'Exemple fictif', dump: 'Votre export' }
-/** What fits on one printed page, with the fixes and the assumptions. */
-const MAX_ROWS = 12
 
 /** A site has the same position, and so the same colour, as in the scenes and the lab. */
 const rankOf = ({ zone, siteLabel }: ZoneReport) =>
   leftToRight(rankedSiteNames(withSiteLabel(setup, siteLabel))).indexOf(zone)
 const table = computed(() => {
   const zones = report.zones.toSorted((a, b) => a.siteLabel.localeCompare(b.siteLabel) || rankOf(a) - rankOf(b))
-  return tableOf(withoutSharedCondition({ ...report, zones }))
+  return foldRows(withoutSharedCondition({ ...report, zones }))
 })
-const folds = computed(() => {
-  const { atRisk, interrupted, holding, platform } = table.value
-  const otherRows = atRisk.slice(MAX_ROWS)
-  const stoppedCount = platform.filter(row => row.some(isStopped)).length
-  const stoppedText = stoppedCount > 0 ? `, dont ${stoppedCount} à l’arrêt` : ''
-  return [
-    { rows: otherRows, label: plural(otherRows.length, 'autre application à risque', 'autres applications à risque') },
-    { rows: interrupted, label: `Coupure passagère : ${interrupted.length}` },
-    { rows: holding, label: `Aucun arrêt trouvé : ${holding.length}` },
-    { rows: platform, label: `Plateforme : ${platform.length}${stoppedText}` },
-  ].filter(({ rows }) => rows.length > 0)
-})
+const stopSentences = computed(() => listStopSentences(report))
 const shownOutcomes = computed(() => {
   const lines = report.zones.flatMap(zone => [zone.controlPlane, ...zone.applications])
   return OUTCOMES.filter(outcome => lines.some(line => line.outcome === outcome))
@@ -71,15 +58,11 @@ const today = new Date().toLocaleDateString('fr-FR', { dateStyle: 'long' })
       <span class="date"> · {{ today }}</span>
     </p>
     <h2 class="verdict"><AuditVerdict :line="overallVerdict(report)" /></h2>
+    <p v-if="setup.cluster.hasPods && stopSentences.length > 0" class="screen-only">{{ stopSentences.join(' ') }}</p>
     <p v-if="!['down', 'unknown'].includes(overallVerdict(report).outcome)">{{ DUMP_REMINDER }}</p>
-    <AuditTable
-      v-if="table.atRisk.length > 0"
-      :zones="table.columns"
-      :rows="table.atRisk.slice(0, MAX_ROWS)"
-      @show="emit('show', $event)"
-    />
+    <AuditTable v-if="table.rows.length > 0" :zones="table.columns" :rows="table.rows" @show="emit('show', $event)" />
     <div class="audit-row folds">
-      <AuditFold v-for="{ rows, label } in folds" :key="label" :label="label">
+      <AuditFold v-for="{ rows, label } in table.folds" :key="label" :label="label">
         <AuditTable :zones="table.columns" :rows="rows" @show="emit('show', $event)" />
       </AuditFold>
       <AuditFold v-if="report.alreadyBroken.length > 0" :label="`Déjà en panne : ${report.alreadyBroken.length}`">

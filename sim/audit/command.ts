@@ -65,7 +65,7 @@ function suggestGapOption(gaps: readonly string[]): string {
   const value = gaps.map(gap => `export/${escapeName(gap)}`).join()
   return (
     value &&
-    `\nSi vous ne pouvez pas compléter l’export, ajoutez cette option à la commande :\n--acknowledge ${value}\n`
+    `\nSi vous ne pouvez pas compléter l’export, ajoutez cette option à la commande :\n--acknowledge ${value}\n`
   )
 }
 

@@ -8,6 +8,7 @@ export { checkCount, InputError, isDumpFileName, LIMITS, REDO_ADVICE, TABLE_COMM
 export { collectObjects } from '../audit/input/read-dump.ts'
 export { readCluster, type DumpFile } from '../audit/read-files.ts'
 export { isStopped, OUTCOMES } from '../audit/model/outcomes.ts'
+export { isSameCluster } from '../audit/model/same-cluster.ts'
 export { animateLoss } from '../audit/scenes/animation.ts'
 export { findLabLayout } from '../audit/scenes/lab-layout.ts'
 export type { MemberGroup, MembersView } from '../audit/scenes/members.ts'
@@ -42,12 +43,13 @@ export {
   DUMP_REMINDER,
   keepNamespaces,
   listHeadlines,
+  listStopSentences,
   overallVerdict,
   scopeText,
   tallyOutcomes,
   unseenText,
 } from '../audit/wording/summary.ts'
-export { tableOf, type Cell, type Row } from '../audit/wording/table.ts'
+export { listStops, tableOf, type Cell, type Row } from '../audit/wording/table.ts'
 export { apiLabel, brokenText, groupByCause, isolationText, OUTCOME_LABELS, sitesLike } from '../audit/wording/text.ts'
 export { withoutSharedCondition } from '../audit/wording/witness.ts'
 export { isSameWorkload, qualifiedName } from '../audit/model/workload-id.ts'

@@ -169,7 +169,7 @@ export const CAUSES: Readonly<Record<Cause, CauseText>> = {
   'announcement': {
     title: 'L’adresse n’est annoncée que depuis le site perdu',
     advice:
-      'Laissez des nœuds d’un autre site annoncer cette adresse : avec MetalLB, voyez les nodeSelectors de l’annonce et le label exclude-from-external-load-balancers des nœuds ; avec k3s, leurs labels enablelb et lbpool.',
+      'Laissez des nœuds d’un autre site annoncer cette adresse : avec MetalLB, voyez les nodeSelectors de l’annonce et le label exclude-from-external-load-balancers des nœuds ; avec k3s, leurs labels enablelb et lbpool.',
   },
   'dependency': { title: 'Une application dont elle dépend est touchée' },
   'tiebreaker': { title: 'Des membres qui ne font que voter sont perdus' },

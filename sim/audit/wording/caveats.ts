@@ -153,7 +153,7 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
     text: 'Elle appelle un Service d’un namespace dont l’export n’a aucun objet.',
   },
   'no-resource': {
-    check: 'Ajoutez à l’export l’objet qui porte ses réglages : le verdict en nomme le type.',
+    check: 'Ajoutez à l’export l’objet qui porte ses réglages : le verdict en nomme le type.',
     short: 'selon les réglages de son opérateur',
     text: 'L’objet qui porte ses réglages de réplication manque dans l’export.',
   },
@@ -244,14 +244,14 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
   },
   'announcement': {
     check:
-      'Vérifiez que des nœuds de chaque site peuvent annoncer l’adresse : avec MetalLB, voyez les sélecteurs des annonces et le label exclude-from-external-load-balancers des nœuds ; avec k3s, leurs labels enablelb et lbpool.',
+      'Vérifiez que des nœuds de chaque site peuvent annoncer l’adresse : avec MetalLB, voyez les sélecteurs des annonces et le label exclude-from-external-load-balancers des nœuds ; avec k3s, leurs labels enablelb et lbpool.',
     short: 'si un autre site annonce son adresse',
     text: 'L’export ne montre aucun nœud d’un autre site qui annonce son adresse à coup sûr.',
   },
   'memberlist': {
     check: 'Activez memberlist sur les speakers de MetalLB, pour qu’un autre nœud reprenne l’adresse.',
     short: 'sans memberlist, son adresse peut rester sur un nœud perdu',
-    text: 'Sans memberlist, les speakers de MetalLB ne voient pas qu’un nœud est perdu : en couche 2, son adresse peut y rester.',
+    text: 'Sans memberlist, les speakers de MetalLB ne voient pas qu’un nœud est perdu : en couche 2, son adresse peut y rester.',
   },
   'interfaces': {
     check: 'Vérifiez que les nœuds des autres sites ont l’interface que nomme l’annonce de MetalLB.',

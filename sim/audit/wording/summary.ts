@@ -4,8 +4,8 @@ import { plural } from '../../kernel/plural.ts'
 import { groupBy } from '../model/group-by.ts'
 import { isSafe, isStopped, OUTCOMES } from '../model/outcomes.ts'
 import type { ApplicationReport, Missing, Outcome, Report, WorkloadId, ZoneReport } from '../model/types.ts'
-import { keyOf } from '../model/workload-id.ts'
-import { isProminent, listCells, type Cell } from './table.ts'
+import { keyOf, qualifiedName } from '../model/workload-id.ts'
+import { isProminent, listCells, listStops } from './table.ts'
 import { hasOutage, isDoubtful, isReducedAtWorst, listText, OUTCOME_LABELS, shortListText } from './text.ts'
 import { isWitnessShared, needsWitness, onlyAwaitsWitness } from './witness.ts'
 
@@ -151,9 +151,21 @@ function findWorstVerdict(report: Report): ShortVerdict {
   return { outcome: hasOutages ? 'recovers' : 'serving', summary: `${noStop}, quel que soit le site perdu.` }
 }
 
+const stopSentence = (alike: readonly ZoneReport[]) =>
+  `Sans ${listText(
+    alike.map(({ zone }) => zone),
+    'ou',
+  )}, ${stoppedText(alike[0])}.`
+
+/** What stops without each site, if the overall verdict has room only for the names of the sites. */
+export function listStopSentences({ zones, absentNodes }: Report): string[] {
+  const fatal = zones.filter(hasStop)
+  if (fatal.length < 2 || absentNodes) return []
+  return [...groupBy(fatal, stoppedText).values()].map(stopSentence)
+}
+
 function fatalSitesText(zones: readonly ZoneReport[]): string {
-  const [worst] = zones
-  if (zones.length === 1) return `Sans ${worst.zone}, ${stoppedText(worst, listCells(worst).filter(isStopped))}.`
+  if (zones.length === 1) return stopSentence(zones)
   if (zones.length > MAX_SITES_NAMED) return `Il y a ${zones.length} sites que vous ne pouvez pas perdre.`
   return `Vous ne pouvez perdre ${zones.map(({ zone }) => `ni ${zone}`).join(zones.length > 2 ? ', ' : ' ')}.`
 }
@@ -204,7 +216,7 @@ function findingsText(zone: ZoneReport): string {
     return count > 0 ? ` (dont ${count} avec une coupure certaine)` : ''
   }
   const parts = [
-    stoppedText(zone, cells.filter(isStopped)) ?? (hasOutages ? 'aucun arrêt durable trouvé' : 'aucun arrêt trouvé'),
+    stoppedText(zone) ?? (hasOutages ? 'aucun arrêt durable trouvé' : 'aucun arrêt trouvé'),
     zone.api === 'unknown' && 'API non évaluée',
     zone.controlPlane.outcome === 'degraded' && 'aucun pod n’est remplacé',
     hasApiOutage && 'coupure de l’API',
@@ -216,20 +228,20 @@ function findingsText(zone: ZoneReport): string {
   return parts.filter(Boolean).join(', ')
 }
 
-function stoppedText({ api, applications }: ZoneReport, stopped: readonly Cell[]): string | undefined {
-  const services = applications.filter(isStopped).flatMap(line => line.dependency ?? [])
-  const shared = new Set([...(api === 'down' ? ['l’API'] : []), ...services])
-  const others = stopped.filter(({ dependency = '' }) => !shared.has(dependency))
+/** The API and the services that applications need come first. The others are named, or counted if they are many. */
+function stoppedText(zone: ZoneReport): string | undefined {
+  const { services, named, others } = listStops(zone)
+  const count = services.length + named.length + others.length
+  if (count === 0) return undefined
   const platformCount = others.filter(cell => cell.isPlatform).length
   const ownCount = others.length - platformCount
-  const count = shared.size + ownCount + platformCount
-  if (count === 0) return undefined
   const subjects = [
-    ...shared,
-    ...(ownCount > 0 ? [plural(ownCount, 'application', 'applications')] : []),
+    ...services,
+    ...named.map(qualifiedName),
+    ...(ownCount > 0 ? [plural(ownCount, 'autre application', 'autres applications')] : []),
     ...(platformCount > 0 ? [platformText(platformCount)] : []),
   ]
-  const origins = others.flatMap(({ origin }) => (origin ? origin.name : []))
+  const origins = [...named, ...others].flatMap(({ origin }) => (origin ? origin.name : []))
   const causes = shortListText([...new Set(origins)], MAX_CAUSES_NAMED)
   const causeText = origins.length > 0 ? ` (dont ${origins.length} à cause de ${causes})` : ''
   return `${listText(subjects)} ${count > 1 ? 's’arrêtent' : 's’arrête'}${causeText}`

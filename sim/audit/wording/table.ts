@@ -21,6 +21,7 @@ export type Row = readonly Cell[]
 type Lines = ReadonlyMap<string, ApplicationReport>
 
 const MAX_PARTS_NAMED = 4
+const MAX_STOPS_NAMED = 3
 const PRODUCT_KINDS = new Set(PRODUCTS.filter(({ voters, copies }) => voters ?? copies).map(({ name }) => name))
 
 export const isProminent = (line: ApplicationReport) => !line.isPlatform || line.dependency !== undefined
@@ -40,6 +41,15 @@ export function tableOf({ zones: columns }: Report) {
     holding: others.filter(row => !row.some(hasOutage)),
     platform: sorted.filter(row => !row.some(isProminent)),
   }
+}
+
+/** What a site's headline says. It names applications before the platform, then causes before their effects. */
+export function listStops(zone: ZoneReport) {
+  const needed = zone.applications.filter(isStopped).flatMap(line => line.dependency ?? [])
+  const services = [...new Set([...(zone.api === 'down' ? ['l’API'] : []), ...needed])]
+  const rows = listCells(zone).filter(cell => isStopped(cell) && !services.includes(cell.dependency ?? ''))
+  const sorted = sortBy(rows, [cell => Number(cell.isPlatform), cell => Number(cell.origin !== undefined)])
+  return { services, named: sorted.slice(0, MAX_STOPS_NAMED), others: sorted.slice(MAX_STOPS_NAMED) }
 }
 
 export function listCells({ applications, workloads }: ZoneReport): Cell[] {
