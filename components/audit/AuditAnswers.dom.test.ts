@@ -39,12 +39,16 @@ async function mountQuestions(nodes = createNodes({ 'est-1': 'paris', 'est-2': '
         })
     },
   })
+  // The page's state outlives it, with the answers of the previous test. Another cluster drops them.
+  void audit.load({ kind: 'example' })
+  const reader = FakeWorker.newest
+  await reader.deliverAll()
   void audit.load({
     kind: 'dump',
     files: [{ name: '', content: new Blob([JSON.stringify(nodes)]) as globalThis.Blob }],
   })
   // One worker reads the dump, then another audits it.
-  await FakeWorker.newest.deliverAll()
+  await reader.deliverAll()
   await FakeWorker.newest.deliverAll()
   const field = (question: string) =>
     form

@@ -48,8 +48,13 @@ const sites = computed(() => [...new Set(listSiteSetups(setup).flatMap(listSites
 const suspendedText = computed(() =>
   suspended.map(({ question, storageClass }) => `${SUBJECTS[question]} ${storageClass}`.trim()).join(', '),
 )
-const siteLabels = listSiteLabels(setup.cluster)
-const hasChoiceOfLabel = siteLabels.some(label => setup.cluster.nodes.some(node => labelOf(node, label) !== node.zone))
+const cluster = computed(() => setup.cluster)
+const siteLabels = computed(() => listSiteLabels(cluster.value))
+const hasChoiceOfLabel = computed(() =>
+  siteLabels.value.some(label => cluster.value.nodes.some(node => labelOf(node, label) !== node.zone)),
+)
+/** A label that was chosen with an earlier export stays in the menu. */
+const offeredLabels = computed(() => [...new Set([...siteLabels.value, siteLabel.value])].filter(Boolean))
 
 function answerStorage(name: string, { target }: Event): void {
   emit('answer', { storageClasses: { ...setup.answers.storageClasses, [name]: (target as HTMLSelectElement).value } })
@@ -58,11 +63,11 @@ function answerStorage(name: string, { target }: Event): void {
 
 <template>
   <div class="audit-stack">
-    <label v-if="hasChoiceOfLabel" class="audit-field">
+    <label v-if="hasChoiceOfLabel || siteLabel" class="audit-field">
       Quel label donne le site ?
       <select v-model="siteLabel">
         <option value="">La zone et la région</option>
-        <option v-for="label in siteLabels" :key="label">{{ label }}</option>
+        <option v-for="label in offeredLabels" :key="label">{{ label }}</option>
       </select>
     </label>
     <label class="audit-field">

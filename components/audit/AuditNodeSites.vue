@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Asks for the site of each node, one by one or by a part of their names. */
-import { computed, ref, useTemplateRef } from 'vue'
-import { findMisspeltSites, labelOf, LIMITS, listNodeSites, type Setup } from '../../sim/ui/audit.ts'
+import { computed, ref, useTemplateRef, watch } from 'vue'
+import { findMisspeltSites, labelOf, LIMITS, listNodeSites, type Cluster, type Setup } from '../../sim/ui/audit.ts'
 
 const { setup } = defineProps<{ setup: Setup }>()
 const emit = defineEmits<{ answer: [sitesByNode: Record<string, string>] }>()
@@ -10,15 +10,23 @@ const summary = useTemplateRef('summary')
 const nameFilter = ref('')
 const siteToAssign = ref('')
 /** An empty site leaves it to the label. Edited locally, so that a render does not erase what is being typed. */
-const nodeSites = ref(
-  setup.cluster.nodes.map(node => ({ node, name: node.name, site: setup.answers.sites?.[node.name] ?? '' })),
-)
+const nodeSites = ref<{ node: Cluster['nodes'][number]; name: string; site: string }[]>([])
+const needsPlacing = ref(false)
 /** The names that the user has declared to be no typing mistake. */
 const confirmedSites = ref<string[]>([])
 
 const listedNodes = computed(() => nodeSites.value.filter(node => node.name.includes(nameFilter.value)))
 const misspelt = computed(() => findMisspeltSites(setup).find(({ typed }) => !confirmedSites.value.includes(typed)))
-const needsPlacing = setup.cluster.nodes.some(node => node.zone === '') || listNodeSites(setup).length > LIMITS.sites
+
+// Another export of the cluster may have other nodes.
+watch(
+  () => setup.cluster,
+  ({ nodes }) => {
+    nodeSites.value = nodes.map(node => ({ node, name: node.name, site: setup.answers.sites?.[node.name] ?? '' }))
+    needsPlacing.value = nodes.some(node => node.zone === '') || listNodeSites(setup).length > LIMITS.sites
+  },
+  { immediate: true },
+)
 
 function answer(): void {
   emit('answer', Object.fromEntries(nodeSites.value.map(({ name, site }) => [name, site])))

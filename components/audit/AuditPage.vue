@@ -2,6 +2,7 @@
 /** The `/chez-vous` page: simulates the loss of each site on the visitor's own cluster. */
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { useEventListener } from '@vueuse/core'
+import { hasAnswer } from './cluster-state.ts'
 import { droppedFiles } from './dump-files.ts'
 import { keepNamespaces, overallVerdict, type DumpFile } from '../../sim/ui/audit.ts'
 import type { ReportSelection } from './tasks.ts'
@@ -19,20 +20,22 @@ import AuditAnimation from './AuditAnimation.vue'
 import AuditSummary from './AuditSummary.vue'
 import AuditVerdict from './AuditVerdict.vue'
 
-const { reader, worker, sourceKind, clusterCount, setup, suspendedAnswers, report, load, restart, updateAnswers } =
-  useAudit()
+const ANSWER_NOTICES = {
+  kept: 'C’est le même cluster : vos réponses sont conservées.',
+  dropped: 'C’est un autre cluster : vos réponses précédentes sont effacées.',
+}
+
+const audit = useAudit()
+const { reader, worker, sourceKind, clusterCount, clusterName, setup, suspendedAnswers, earlierAnswers, report } = audit
 /** The report line whose animation dialog is open: a lost site and, optionally, an application. */
 const { content: selection, ...panel } = usePanel<ReportSelection>()
 const result = useTemplateRef('result')
 const namespace = ref('')
 /** Kept from the last report, so that their questions stay if a simulation fails. */
 const storageClasses = ref<readonly string[]>([])
-/** It heads the printed page. A dump rarely has it, so it can be changed. */
-const clusterName = ref(setup.value?.cluster.name ?? '')
-const restartReading = ref<() => unknown>(restart)
 
 const isOutdated = computed(() => worker.progress.value?.task === 'audit')
-const hasAnswered = computed(() => Object.keys(setup.value?.answers ?? {}).length > 0)
+const hasAnswered = computed(() => hasAnswer(setup.value?.answers ?? {}))
 const namespaces = computed(() => [...new Set(setup.value?.cluster.workloads.map(each => each.namespace))].sort())
 const shownReport = computed(
   () =>
@@ -43,6 +46,13 @@ const shownReport = computed(
     ),
 )
 
+watch(clusterCount, () => {
+  namespace.value = ''
+  storageClasses.value = report.value?.storageClasses ?? []
+})
+watch(namespaces, names => {
+  if (!names.includes(namespace.value)) namespace.value = ''
+})
 watch(report, async (value, previous) => {
   panel.discard()
   if (value === null) return
@@ -61,15 +71,7 @@ useEventListener('beforeprint', () => {
   classList.remove('dark')
 })
 
-async function loadDump(files: readonly DumpFile[]): Promise<boolean> {
-  restartReading.value = () => loadDump(files)
-  if (!(await load({ kind: 'dump', files }))) return false
-  restartReading.value = restart
-  namespace.value = ''
-  clusterName.value = setup.value?.cluster.name ?? ''
-  storageClasses.value = []
-  return true
-}
+const loadDump = (files: readonly DumpFile[]) => audit.load({ kind: 'dump', files })
 
 async function loadDroppedFiles(event: DragEvent): Promise<void> {
   if (!event.dataTransfer?.types.includes('Files')) return
@@ -85,24 +87,29 @@ async function loadDroppedFiles(event: DragEvent): Promise<void> {
       <SiteLinks current="chez-vous" />
     </header>
     <AuditDump :load="loadDump" />
-    <AuditProgress class="screen-only" :worker="reader" :restart="restartReading" />
+    <AuditProgress class="screen-only" :worker="reader" :restart="audit.reload" />
     <p v-if="reader.error.value && setup" class="screen-only">Le cluster ci-dessous n’a pas changé.</p>
     <AuditProgress
       v-if="!selection"
       :worker="worker"
-      :restart="report ? undefined : restart"
+      :restart="report ? undefined : audit.restart"
       :class="{ floating: isOutdated && report }"
     />
-    <div v-if="setup && shownReport" ref="result" :inert="isOutdated">
-      <AuditSummary :report="shownReport" :setup="setup" :source-kind="sourceKind" @show="panel.open">
-        <label v-if="namespaces.length > 1" class="audit-row screen-only">
-          Namespace
-          <select v-model="namespace">
-            <option value="">Tous</option>
-            <option v-for="name in namespaces" :key="name">{{ name }}</option>
-          </select>
-        </label>
-      </AuditSummary>
+    <div ref="result">
+      <p role="status" class="screen-only" :class="{ 'audit-notice': earlierAnswers }">
+        {{ earlierAnswers && ANSWER_NOTICES[earlierAnswers] }}
+      </p>
+      <div v-if="setup && shownReport" :inert="isOutdated">
+        <AuditSummary :report="shownReport" :setup="setup" :source-kind="sourceKind" @show="panel.open">
+          <label v-if="namespaces.length > 1" class="audit-row screen-only">
+            Namespace
+            <select v-model="namespace">
+              <option value="">Tous</option>
+              <option v-for="name in namespaces" :key="name">{{ name }}</option>
+            </select>
+          </label>
+        </AuditSummary>
+      </div>
     </div>
     <div v-if="setup" :key="clusterCount" class="audit-columns screen-only">
       <section class="audit-card" aria-labelledby="audit-questions-title">
@@ -111,7 +118,7 @@ async function loadDroppedFiles(event: DragEvent): Promise<void> {
           :setup="setup"
           :suspended="suspendedAnswers"
           :storage-classes="storageClasses"
-          @answer="updateAnswers"
+          @answer="audit.updateAnswers"
         />
         <!-- The table may be out of view. -->
         <p role="status"><AuditVerdict v-if="shownReport && hasAnswered" :line="overallVerdict(shownReport)" /></p>
@@ -133,6 +140,9 @@ async function loadDroppedFiles(event: DragEvent): Promise<void> {
 [inert] {
   opacity: 0.5;
   transition: opacity 0.2s 0.2s;
+}
+main p.audit-notice {
+  margin-bottom: 10px;
 }
 .floating {
   position: fixed;

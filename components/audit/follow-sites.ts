@@ -1,4 +1,4 @@
-/** Keeps the answers that name a site true when the user renames sites, moves nodes or chooses another label. */
+/** Keeps the answers that name a site true when the user renames sites, moves nodes, or changes the label or export. */
 import {
   listSites,
   listSiteSetups,
@@ -6,6 +6,7 @@ import {
   siteOfNode,
   unifySiteNames,
   type Answers,
+  type Cluster,
   type Setup,
 } from '../../sim/ui/audit.ts'
 
@@ -24,9 +25,14 @@ const QUESTION_ORDER = ['etcd', 'loadBalancer', 'witness', 'storageClasses']
 /**
  * An answer follows its site's nodes if they stay together. Otherwise it is suspended: the audit does without it until
  * they are together again, as when a site is renamed node by node, or until the user answers anew.
+ * @param cluster another export of the same cluster, if one was opened
  */
-export function followSites(previous: Setup, changes: Answers, suspendedBefore: readonly SiteAnswer[]) {
-  const { cluster } = previous
+export function followSites(
+  previous: Setup,
+  changes: Answers,
+  suspendedBefore: readonly SiteAnswer[],
+  cluster: Cluster,
+) {
   let answers = unifySiteNames(cluster, { ...previous.answers, ...changes })
   const isAnsweredAnew = ({ question, storageClass }: SiteAnswer) =>
     question === 'storageClasses' ? Object.hasOwn(changes.storageClasses ?? {}, storageClass) : question in changes
@@ -70,7 +76,9 @@ function successorOf(site: string, previous: Setup, { cluster, answers }: Setup)
   // Zones before regions, so that an answer stays as precise as it was.
   const before = listSiteSetups(previous).reverse()
   const after = listSiteSetups({ cluster, answers: { ...answers, loadBalancer: undefined } }).reverse()
-  const nodes = cluster.nodes.filter(node => before.some(setup => siteOfNode(setup, node) === site))
+  const ofSite = previous.cluster.nodes.filter(node => before.some(setup => siteOfNode(setup, node) === site))
+  const names = new Set(ofSite.map(node => node.name))
+  const nodes = cluster.nodes.filter(node => names.has(node.name))
   // It lasts as long as members of an external etcd are there.
   if (nodes.length === 0) return listSites(after[0]).find(each => each === resolveSite(after[0], site))
   const successors = after.flatMap(setup =>

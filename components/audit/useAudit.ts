@@ -2,58 +2,90 @@
  * State of the audit page, which imports a user's Kubernetes cluster and reports what losing each site would do. It
  * lives in memory only: nothing goes to storage or to the URL.
  */
-import { ref, shallowRef } from 'vue'
+import { computed, shallowRef } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import type { Answers, Report, Setup } from '../../sim/ui/audit.ts'
-import { followSites, type SiteAnswer } from './follow-sites.ts'
+import type { Answers, Cluster, Report } from '../../sim/ui/audit.ts'
+import { openCluster, withAnswers, type ClusterState } from './cluster-state.ts'
 import type { ClusterSource } from './tasks.ts'
 import { useAuditWorker } from './useAuditWorker.ts'
 
 // The cluster outlives the page's component: in the single file, the other pages share its document.
-const sourceKind = ref<ClusterSource['kind']>('example')
-const setup = shallowRef<Setup | null>(null)
-const suspendedAnswers = shallowRef<readonly SiteAnswer[]>([])
+const state = shallowRef<ClusterState | null>(null)
 
 export function useAudit() {
   // Reading has its own worker, so that a wrong file does not interrupt the audit in progress.
   const [reader, worker] = [useAuditWorker(), useAuditWorker()]
   const report = shallowRef<Report | null>(null)
-  /** A key for the questions, which start afresh with each cluster. */
-  const clusterCount = ref(0)
+  /** What « Relancer » reads once its reading was cancelled. */
+  let lastSource: ClusterSource = { kind: 'example' }
 
-  /** Resolves to whether the source could be read. Only then does it replace the cluster and its answers. */
+  /** Resolves to whether the source could be read. Only then does it replace the cluster. */
   async function load(source: ClusterSource): Promise<boolean> {
+    lastSource = source
     const cluster = await reader.run('read', source)
     if (cluster === null) return false
-    sourceKind.value = source.kind
-    clusterCount.value++
-    report.value = null
-    suspendedAnswers.value = []
-    void runAudit({ cluster, answers: {} })
+    void open(cluster, source)
     return true
   }
 
+  /** Cancelling the audit of another cluster brings back the previous one, if it had answers. */
+  async function open(cluster: Cluster, source: ClusterSource): Promise<void> {
+    const [previous, previousReport] = [state.value, report.value]
+    const next = openCluster(previous, cluster, source.kind)
+    report.value = null
+    await runAudit(next)
+    const isCancelled = worker.isCancelled.value && state.value?.setup === next.setup
+    if (!previous || !isCancelled || next.earlierAnswers !== 'dropped') return
+    state.value = { ...previous, earlierAnswers: undefined }
+    report.value = previousReport
+    if (previousReport) worker.dismiss()
+    // The page is then as if the reading had been cancelled.
+    lastSource = source
+    reader.cancel()
+  }
+
   /** The previous report stays meanwhile, so that the questions below it do not move. */
-  async function runAudit(nextSetup: Setup): Promise<void> {
-    setup.value = nextSetup
-    const result = await worker.run('audit', nextSetup)
-    if (setup.value === nextSetup) report.value = result
+  async function runAudit(next: ClusterState): Promise<void> {
+    state.value = next
+    const result = await worker.run('audit', next.setup)
+    if (state.value.setup === next.setup) report.value = result
   }
 
   /** Audits again with the user's answers about what a dump cannot tell, such as where etcd runs. */
   function updateAnswers(changes: Answers): void {
-    if (!setup.value) return
-    const { answers, suspended } = followSites(setup.value, changes, suspendedAnswers.value)
-    suspendedAnswers.value = suspended
-    void runAudit({ cluster: setup.value.cluster, answers })
+    if (!state.value) return
+    // The user has gone on with this cluster, so a wrong file is no longer the subject.
+    reader.dismiss()
+    void runAudit(withAnswers(state.value, changes))
   }
 
   // Leaving the document would lose the user's cluster, so the browser asks first.
   useEventListener('beforeunload', event => {
-    if (sourceKind.value === 'dump' && setup.value) event.preventDefault()
+    if (state.value?.sourceKind === 'dump') event.preventDefault()
   })
-  const restart = () => (setup.value ? runAudit(setup.value) : load({ kind: 'example' }))
+  const reload = () => load(lastSource)
+  const restart = () => (state.value ? runAudit(state.value) : reload())
   void restart()
 
-  return { reader, worker, sourceKind, clusterCount, setup, suspendedAnswers, report, load, restart, updateAnswers }
+  /** It heads the printed page. A dump rarely has it, so it can be changed. */
+  const clusterName = computed({
+    get: () => state.value?.typedName ?? state.value?.setup.cluster.name ?? '',
+    set: typedName => (state.value &&= { ...state.value, typedName }),
+  })
+
+  return {
+    reader,
+    worker,
+    sourceKind: computed(() => state.value?.sourceKind ?? 'example'),
+    clusterCount: computed(() => state.value?.clusterCount ?? 0),
+    setup: computed(() => state.value?.setup ?? null),
+    suspendedAnswers: computed(() => state.value?.suspended ?? []),
+    earlierAnswers: computed(() => state.value?.earlierAnswers),
+    clusterName,
+    report,
+    load,
+    reload,
+    restart,
+    updateAnswers,
+  }
 }

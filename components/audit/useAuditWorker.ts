@@ -39,8 +39,13 @@ export function useAuditWorker() {
     isCancelled.value = true
   }
 
+  /** Removes the message of the last task, and lets the one in progress go on. */
+  function dismiss(): void {
+    error.value = ''
+  }
+
   onScopeDispose(worker.stop)
-  return { progress, error, isCancelled, run, cancel }
+  return { progress, error, isCancelled, run, cancel, dismiss }
 }
 
 export type AuditWorker = ReturnType<typeof useAuditWorker>

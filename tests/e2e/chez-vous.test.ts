@@ -5,10 +5,10 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { BrowserContextOptions } from 'playwright-chromium'
+import type { BrowserContextOptions, Page } from 'playwright-chromium'
 import { extractText } from 'unpdf'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { service, withVariables } from '../support/sim/audit/cluster.ts'
+import { controlPlanes, service, withVariables } from '../support/sim/audit/cluster.ts'
 import { createExample, createVolume, createWorkload, mountClaim } from '../../sim/audit/example.ts'
 import { TABLE_COMMAND } from '../../sim/audit/model/limits.ts'
 import { decodeArchitectureLink } from '../../sim/architecture/link.ts'
@@ -48,6 +48,21 @@ async function openPage(options?: BrowserContextOptions) {
   const click = (name: string) => page.getByRole('button', { name }).first().click()
   return { context, page, summary, click, browserErrors }
 }
+
+const openFile = (page: Page, name: string, content: string) =>
+  page.locator('[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) })
+
+/** Clicks before the worker can answer. */
+const cancelNextAudit = (page: Page) =>
+  page.evaluate(() => {
+    const observer = new MutationObserver(() => {
+      const buttons = [...document.querySelectorAll('button')]
+      const cancel = buttons.find(button => button.parentElement?.textContent.startsWith('Simulation'))
+      if (cancel) observer.disconnect()
+      cancel?.click()
+    })
+    observer.observe(document.body, { childList: true, subtree: true })
+  })
 
 it('audits a dump, compares a fix and prints, without sending or storing anything', async () => {
   const { context, page, click, browserErrors } = await openPage()
@@ -108,33 +123,52 @@ it('audits a dump, compares a fix and prints, without sending or storing anythin
 
 it('keeps the report and the answers when a file is no dump, and runs a cancelled audit again', async () => {
   const { page, summary, click, browserErrors } = await openPage()
-  const open = (name: string, content: string) =>
-    page.locator('[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) })
-  await open('prod.json', DUMP)
+  await openFile(page, 'prod.json', DUMP)
   await summary.getByText('Cluster prod').waitFor()
   const balancer = page.getByLabel('Où est le load balancer')
   await balancer.selectOption('Lyon')
   await summary.getByText('load balancer perdu').waitFor()
 
-  await open('logo.png', '\u0089PNG\r\n\u001a\n\0\0\0\rIHDR')
+  await openFile(page, 'logo.png', '\u0089PNG\r\n\u001a\n\0\0\0\rIHDR')
   await page.getByRole('alert').getByText('pas un export').waitFor()
   expect(await summary.textContent()).toMatch(/Cluster prod.*load balancer perdu/)
   expect(await balancer.inputValue()).toContain('Lyon')
 
-  // Clicks before the worker can answer.
-  await page.evaluate(() => {
-    const observer = new MutationObserver(() => {
-      const cancel = [...document.querySelectorAll('button')].find(button => button.textContent === 'Annuler')
-      if (cancel) observer.disconnect()
-      cancel?.click()
-    })
-    observer.observe(document.body, { childList: true, subtree: true })
-  })
+  await cancelNextAudit(page)
   await balancer.selectOption('Paris')
   await click('Relancer')
   await summary.getByText('Cluster prod').waitFor()
   expect(await balancer.inputValue()).toContain('Paris')
+  expect(await page.getByRole('alert').count()).toBe(0)
   expect(browserErrors).toEqual([])
+})
+
+it('keeps the answers for another export of the cluster or a cancelled one, and says when it drops them', async () => {
+  const { page, summary, click, browserErrors } = await openPage()
+  const rows = Object.entries({ cp1: 'Paris', cp2: 'Paris', cp3: 'Lyon' }).map(
+    ([name, zone]) => `${name} Ready master 1d v1.30.1 ${zone}`,
+  )
+  await page.getByLabel('Sortie de kubectl').fill(['NAME STATUS ROLES AGE VERSION ZONE', ...rows].join('\n'))
+  await click('Analyser')
+  await summary.getByText('control plane seul').waitFor()
+  const balancer = page.getByLabel('Où est le load balancer')
+  await balancer.selectOption('Lyon')
+
+  await openFile(page, 'prod.json', DUMP)
+  await summary.getByText('Cluster prod').waitFor()
+  await page.getByRole('status').getByText('conservées').waitFor()
+  expect([await balancer.inputValue(), await page.getByLabel('n4', { exact: true }).count()]).toEqual(['Lyon', 1])
+
+  await cancelNextAudit(page)
+  await openFile(page, 'other.json', JSON.stringify(controlPlanes('XYZ')))
+  await page.getByText('n’a pas changé').waitFor()
+  expect(await summary.textContent()).toMatch(/Cluster prod.*load balancer perdu/)
+  expect(await balancer.inputValue()).toBe('Lyon')
+
+  await click('Relancer')
+  await summary.getByText('Cluster other').waitFor()
+  await page.getByRole('status').getByText('effacées').waitFor()
+  expect([await balancer.inputValue(), browserErrors]).toEqual(['', []])
 })
 
 it('reads the JSON files of a chosen folder, and not its logs', async () => {
