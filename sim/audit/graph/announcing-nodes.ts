@@ -1,5 +1,5 @@
 /** What MetalLB and k3s's ServiceLB have in common: only some nodes receive the requests to a Service's address. */
-import type { Restriction } from '../model/types.ts'
+import type { Restriction } from '../model/restriction.ts'
 import type { Inventory } from './services.ts'
 
 interface Options {
@@ -11,7 +11,7 @@ interface Options {
 export const nodesOf = ({ workloads }: Inventory, positions: readonly number[]) =>
   positions.flatMap(i => workloads[i].pods.map(pod => pod.node))
 
-/** With the policy `Local`, only the nodes that have a pod of the Service announce it. Undefined with another policy. */
+/** With the policy `Local`, only nodes that have a pod of the Service announce it. Undefined with another policy. */
 export function findLocalNodes(inventory: Inventory, key: string): string[] | undefined {
   const isLocal = inventory.dump.Service.get(key)!.spec.externalTrafficPolicy === 'Local'
   return isLocal ? nodesOf(inventory, inventory.backends.get(key)!) : undefined

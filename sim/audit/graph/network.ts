@@ -1,7 +1,8 @@
 /** Finds the links of the network: to what announces an address, connects a new pod, or listens on a node. */
 import type { ObjectOf } from '../input/objects.ts'
 import { groupBy } from '../model/group-by.ts'
-import type { Link, Restriction, Workload } from '../model/types.ts'
+import type { Restriction } from '../model/restriction.ts'
+import type { Link, Workload } from '../model/types.ts'
 import { qualifiedName } from '../model/workload-id.ts'
 import { ANNOUNCERS, matches, NETWORK_AGENTS } from '../products/traits.ts'
 import { findLocalNodes, nodesOf, restrictTo } from './announcing-nodes.ts'

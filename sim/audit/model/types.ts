@@ -3,6 +3,7 @@ import type { WorkloadDescription } from '../../worlds/platform/description.ts'
 import type { Labels, NodeFields, NodeSelector } from '../../worlds/platform/kubernetes/api-types.ts'
 import type { Cause, Caveat } from './codes.ts'
 import type { Product, Traits } from './product.ts'
+import type { Restriction } from './restriction.ts'
 import type { NodeIdentity } from './same-cluster.ts'
 
 export type ControlPlaneComponent = 'etcd' | 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler'
@@ -116,32 +117,6 @@ export interface Link {
   readonly followsLeader?: boolean
   /** Its Service selects all members but the leader. `pods` are those of today. */
   readonly followsReplicas?: boolean
-}
-
-/** Something on a request's way in that may keep it from reaching a workload. */
-export type Restriction = AnnouncingNodes | UnsureTakeover | UnknownFields
-
-interface Sourced {
-  /** The objects, fields and labels that it comes from, as the report names them. */
-  readonly sources: readonly string[]
-}
-
-/** The only nodes that announce its address. */
-export interface AnnouncingNodes extends Sourced {
-  readonly kind: 'announcement'
-  readonly nodes: readonly string[]
-  readonly isCertain: boolean
-}
-
-/** One of `nodes` may hold its address. If that node is lost, only `successors` are sure to take over. */
-export interface UnsureTakeover extends Sourced {
-  readonly kind: 'memberlist' | 'interfaces' | 'peers'
-  readonly nodes: readonly string[]
-  readonly successors: readonly string[]
-}
-
-interface UnknownFields extends Sourced {
-  readonly kind: 'unknown-field'
 }
 
 /** What a row of `proofs.ts` shows of a workload's data. */

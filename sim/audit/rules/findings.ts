@@ -4,11 +4,11 @@ import type { Weight } from '../facts/tolerance.ts'
 import type { Cause, Caveat } from '../model/codes.ts'
 import { isSafe, isStopped, rankOf } from '../model/outcomes.ts'
 import type { Essential, Product } from '../model/product.ts'
+import type { Restriction } from '../model/restriction.ts'
 import type {
   Outcome,
   ReadyPod,
   ReplicationSetting,
-  Restriction,
   Verdict,
   Workload,
   WorkloadId,

@@ -2,7 +2,7 @@
 import { uniq } from 'es-toolkit/array'
 import { groupBy } from '../model/group-by.ts'
 import { isStopped } from '../model/outcomes.ts'
-import type { AnnouncingNodes, Restriction } from '../model/types.ts'
+import type { AnnouncingNodes, Restriction } from '../model/restriction.ts'
 import { withFinding, type Application, type Finding, type SiteFacts } from './findings.ts'
 
 export function checkWayIn(application: Application, site: SiteFacts): Application {
