@@ -310,10 +310,10 @@ describe('the words of the report', () => {
   })
 })
 
-it('counts a stopped platform component beside the applications, and names each affected row above the advice', () => {
+it('names a stopped platform component beside the applications, and names each affected row above the advice', () => {
   const agent = createWorkload('StatefulSet', 'agent', ['a'], {}, { namespace: 'kube-system' })
   const report = auditCluster(setupWith([agent, app('lost', 'a', PINNED), app('kept', 'bc')]))
-  expect(listHeadlines(report)[0]).toMatch(/1 application et 1 composant/)
+  expect(listHeadlines(report)[0]).toMatch(/production\/lost et kube-system\/agent/)
   const [table] = formatReport(report, []).split(listFixes(report)[0].advice!)
   for (const name of ['kube-system/agent', 'production/lost']) expect(table).toContain(name)
 })
