@@ -4,6 +4,7 @@
  */
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
+import { normalizePath } from 'vite'
 import { afterEach, expect, it, vi } from 'vitest'
 import { loadCatalogue } from '../../../../sim/catalogue/files.ts'
 import { sampleForSuite } from '../../../../tests/support/amount.ts'
@@ -32,7 +33,8 @@ const EDITS = [
 ]
 
 function idsLoadedByChart(): string[] {
-  const module = { id: join(ROOT, CHART.file) } as Module
+  // Vite's ids have forward slashes, on Windows too.
+  const module = { id: normalizePath(join(ROOT, CHART.file)) } as Module
   return mentionsInModules([module], new Map(), ROOT).flatMap(({ text }) => text ?? [])
 }
 
