@@ -28,7 +28,7 @@ const SHARED = {
   hookTimeout: TEST_TIMEOUT_MS,
   expect: { poll: { timeout: TIMEOUT_MS } },
   maxWorkers: '100%',
-  // Starting a process takes longer than most test files. The setup files reset what modules keep between them.
+  // Starting a process takes longer than most test files. `dom-setup.ts` resets what components keep between them.
   isolate: false,
 }
 
@@ -101,7 +101,6 @@ export default defineConfig({
           ...SHARED,
           ...NATIVE_SIMULATOR,
           name: 'unit',
-          setupFiles: ['tests/support/unit-setup.ts'],
           ...filesForSuite(SUITE, {
             include: [
               '{sim,scripts,core,composables,components,setup}/**/*.test.ts',

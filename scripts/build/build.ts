@@ -15,6 +15,7 @@ import { findRecorded, refuseOverwriting } from './out-folder.ts'
 import { isPublic, selectAudience } from '../deck/audience.ts'
 import { listFiles } from '../deck/files.ts'
 import { refusePrivateFiles } from './privacy/output.ts'
+import type { BuildReport } from './privacy/build-report.ts'
 import { closingLines } from './privacy/closing-lines.ts'
 import { inlineDeck, SINGLE_FILE_OPTIONS, SINGLE_FILE_ENV } from './single-file.ts'
 import { DESTINATION_ENV, NO_PRERENDERING_ENV, PDFS_ENV } from '../deck/modules/constants.ts'
@@ -39,21 +40,24 @@ const OPTIONS = {
  * @param args options for `slidev build`, or `--single-file`
  * @throws Error naming a failed build, or options that exclude each other
  */
-async function buildTo(folder: string, args: string[], check?: Check): Promise<void> {
+async function buildTo(folder: string, args: string[], check?: Check): Promise<BuildReport> {
   const { values, rest } = splitOptions(args, OPTIONS)
   if (!values['single-file']) {
     const env = {
       ...(values['with-pdfs'] && { [PDFS_ENV]: '1' }),
       ...(values['without-prerendering'] && { [NO_PRERENDERING_ENV]: '1' }),
     }
-    await runSlidev(['build', ...rest, '--out', folder], env, check)
-    return addNoJekyll(folder)
+    const report = await runSlidev(['build', ...rest, '--out', folder], env, check)
+    addNoJekyll(folder)
+    return report
   }
   const conflictingOption = args.find(arg => /^--(?:base|router-mode|with-pdfs)(?:=|$)/.test(arg))
   if (conflictingOption)
     throw new Error(`--single-file goes without ${conflictingOption.split('=')[0]}: a file has no address of its own.`)
-  await runSlidev(['build', ...rest, ...SINGLE_FILE_OPTIONS, '--out', folder], { [SINGLE_FILE_ENV]: '1' }, check)
+  const slidevArgs = ['build', ...rest, ...SINGLE_FILE_OPTIONS, '--out', folder]
+  const report = await runSlidev(slidevArgs, { [SINGLE_FILE_ENV]: '1' }, check)
   await inlineDeck(folder)
+  return report
 }
 
 /**
@@ -63,15 +67,16 @@ async function buildTo(folder: string, args: string[], check?: Check): Promise<v
  */
 export async function withBuiltDeck(
   args: string[],
-  use: (folder: string) => void | Promise<void>,
+  use: (folder: string, report: BuildReport) => void | Promise<void>,
   check?: Check,
-): Promise<void> {
+): Promise<BuildReport> {
   const folder = createTemporaryFolder()
   const remove = (): void => rmSync(folder, { recursive: true, force: true })
   process.once('exit', remove)
   try {
-    await buildTo(folder, args, check)
-    await use(folder)
+    const report = await buildTo(folder, args, check)
+    await use(folder, report)
+    return report
   } finally {
     process.off('exit', remove)
     remove()
@@ -98,8 +103,8 @@ export async function buildDeck(args: string[], check: Check): Promise<string[]>
     kept = await writeSite(built, destination)
   }
   console.log('Vérification et compilation des diapositives…')
-  await withBuiltDeck(args, finish, check)
-  return [...(await closingLines()), ...kept]
+  const report = await withBuiltDeck(args, finish, check)
+  return [...(await closingLines(report)), ...kept]
 }
 
 /** @param destination a file name, or a folder whose other files are left alone */

@@ -23,6 +23,7 @@ import { applyDeckOptions, hasFlag } from '../deck/options.ts'
 import { findRecorded, replaceFiles } from './out-folder.ts'
 import { isPublic, selectAudience } from '../deck/audience.ts'
 import { refuseUnpublishable } from './privacy/refusals.ts'
+import { emptyReport, type BuildReport } from './privacy/build-report.ts'
 import { closingLines } from './privacy/closing-lines.ts'
 
 type Format = DocumentFormat | 'html'
@@ -95,7 +96,7 @@ export async function exportDocument(
 const countPages = async (pdf: Uint8Array) =>
   (await PDFDocument.load(pdf, { parseSpeed: ParseSpeeds.Fastest })).getPageCount()
 
-function exportSingleFile(): Promise<void> {
+function exportSingleFile(): Promise<BuildReport> {
   return withBuiltDeck(['--single-file'], async folder => {
     const file = join(folder, 'index.html')
     await verifySingleFile(file)
@@ -162,29 +163,31 @@ export function formatsWithoutAppendix(options: string[] | undefined): Format[] 
 }
 
 /** Prints in one browser per queue. */
-async function exportDocuments(formats: DocumentFormat[]): Promise<void> {
+function exportDocuments(formats: DocumentFormat[]): Promise<BuildReport> {
   // The URLs of the printable routes must not depend on the headmatter's `routerMode`.
-  await withBuiltDeck(['--router-mode', 'history', '--without-prerendering'], async folder => {
+  return withBuiltDeck(['--router-mode', 'history', '--without-prerendering'], async folder => {
     async function exportInTurn(group: DocumentFormat[]): Promise<void> {
       const cache: RenderCache = {}
       for (const format of group)
         await exportDocument(folder, format, ROOT, cache).catch((error: Error) => reportFailure([format], error))
     }
     await Promise.all(Object.values(groupBy(formats, format => QUEUES[format] ?? 'texts')).map(exportInTurn))
-  }).catch((error: Error) => reportFailure(formats, error))
+  })
 }
 
-async function buildAndExport(formats: Format[]): Promise<void> {
+/** Its two builds select the same files, so either report will do. It is empty if neither has succeeded. */
+async function buildAndExport(formats: Format[]): Promise<BuildReport> {
   const documents = formats.filter(format => format !== 'html')
   if (formats.length > 0) console.log('Compilation…')
-  await Promise.all([
-    documents.length > 0 && exportDocuments(documents),
+  const [ofDocuments, ofSingleFile] = await Promise.all([
+    documents.length > 0 && exportDocuments(documents).catch((error: Error) => reportFailure(documents, error)),
     formats.includes('html') && exportSingleFile().catch((error: Error) => reportFailure(['html'], error)),
   ])
+  return ofDocuments || ofSingleFile || emptyReport()
 }
 
 /** @throws Error when the deck cannot be read, before any file is written */
-async function exportFormats(formats: Format[]): Promise<void> {
+async function exportFormats(formats: Format[]): Promise<BuildReport> {
   startBuild()
   console.log('Vérification des diapositives…')
   await checkDeck()
@@ -201,7 +204,7 @@ async function exportFormats(formats: Format[]): Promise<void> {
   // chapter, or through Slidev's navigation. Only a second build, without those slides, rules that out.
   await buildAndExport(own)
   selectAudience('public')
-  await buildAndExport(handedOut).finally(() => selectAudience('speakers'))
+  return buildAndExport(handedOut).finally(() => selectAudience('speakers'))
 }
 
 async function main(): Promise<void> {
@@ -216,9 +219,9 @@ async function main(): Promise<void> {
   const chooseFormats = values['without-appendix'] ? formatsWithoutAppendix : parseFormats
   const formats = chooseFormats(names.length > 0 ? names : undefined)
   await exportFormats(formats).then(
-    async () => {
+    async report => {
       const written = formats.filter(format => !failures.has(format))
-      for (const line of [...describeUses(written), ...(await closingLines())]) console.log(line)
+      for (const line of [...describeUses(written), ...(await closingLines(report))]) console.log(line)
     },
     (error: Error) => reportFailure(formats, error),
   )

@@ -51,13 +51,13 @@ async function main(): Promise<void> {
   exitWithNpm()
   selectAudience('public')
   await checkDeck()
-  await withBuiltDeck([], async deck => {
+  const report = await withBuiltDeck([], async deck => {
     rmSync(LIB, { recursive: true, force: true })
     mkdirSync(LIB)
     await bundleTo(LIB)
     cpSync(deck, join(LIB, 'deck'), { recursive: true })
   })
-  for (const line of ['The package is built.', ...(await closingLines())]) console.log(line)
+  for (const line of ['The package is built.', ...(await closingLines(report))]) console.log(line)
 }
 
 if (import.meta.main) await runMain(main)

@@ -10,7 +10,7 @@ import { ROOT } from '../deck/deck.ts'
 import { hasFlag } from '../deck/options.ts'
 import { OWN_COMMAND_ENV } from '../deck/audience.ts'
 import { deckUrl } from '../deck/address.ts'
-import { REPORT_ENV, takeReport } from './privacy/build-report.ts'
+import { REPORT_ENV, takeReport, type BuildReport } from './privacy/build-report.ts'
 
 export const SLIDEV_BIN = join(ROOT, 'node_modules/@slidev/cli/bin/slidev.mjs')
 
@@ -30,11 +30,11 @@ export type Check = () => Promise<void>
  * @param env extra environment variables
  * @throws Error when it fails or `DECK_URL` is invalid
  */
-export async function runSlidev(args: string[], env: Record<string, string> = {}, check?: Check): Promise<void> {
+export async function runSlidev(args: string[], env: Record<string, string> = {}, check?: Check): Promise<BuildReport> {
   checkProjectFolder()
   // Validate here: inside Slidev the error would come with a stack trace.
   deckUrl({ ...process.env, ...env })
-  const report = join(tmpdir(), `deck-report-${randomUUID()}.json`)
+  const reportFile = join(tmpdir(), `deck-report-${randomUUID()}.json`)
   const child = spawn(process.execPath, [SLIDEV_BIN, ...args], {
     cwd: ROOT,
     // A test runner's NODE_ENV would produce a development build.
@@ -44,7 +44,7 @@ export async function runSlidev(args: string[], env: Record<string, string> = {}
       NODE_ENV: undefined,
       JITI_TRY_NATIVE: '1',
       [OWN_COMMAND_ENV]: '1',
-      [REPORT_ENV]: report,
+      [REPORT_ENV]: reportFile,
       ...env,
     },
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -56,7 +56,7 @@ export async function runSlidev(args: string[], env: Record<string, string> = {}
     .then(([code, signal]) => ({
       code: code as number | null,
       signal: signal as string | null,
-      failure: takeReport(report),
+      ...takeReport(reportFile),
     }))
     .finally(() => process.off('exit', stop))
   await check?.().catch((error: unknown) => {
@@ -66,6 +66,7 @@ export async function runSlidev(args: string[], env: Record<string, string> = {}
   // A program that prints JSON cannot share its output with Slidev's banner.
   output.on('data', (bytes: Buffer) => hasFlag('json') || process.stdout.write(bytes))
   errors.on('data', (bytes: Buffer) => process.stderr.write(bytes))
-  const { code, signal, failure } = await closed
+  const { code, signal, report, failure } = await closed
   if (code !== 0) throw new Error(failure ?? `“slidev ${args[0]}” ended with ${signal ?? `code ${code}`}.`)
+  return report
 }

@@ -2,7 +2,7 @@
 import { realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { defineConfig } from 'vite'
+import { defineConfig, type PluginOption } from 'vite'
 import manifest from '../../package.json' with { type: 'json' }
 import { titleAlerts } from './alert-titles.ts'
 import { namedBreakpoints } from './breakpoints.ts'
@@ -26,6 +26,7 @@ import { buildConstants } from '../deck/modules/constants.ts'
 import { prerenderedSite } from './site/plugin.ts'
 import { VUE_OPTIONS } from './site/renderer.ts'
 import { singleFileBuild } from './single-file.ts'
+import { emptyReport } from './privacy/build-report.ts'
 import { privateCueGuard } from './privacy/plugin.ts'
 import { publishedFiles } from './privacy/selection/plugin.ts'
 import { pureSimulator } from './pure-simulator.ts'
@@ -42,14 +43,15 @@ const LIGHTER_MODULES = [
   { find: '@slidev/parser/core', replacement: '@slidev/parser/utils' },
 ]
 
-export default defineConfig(({ command }) => ({
-  plugins: [
+function createPlugins(): PluginOption[] {
+  const report = emptyReport()
+  return [
     siteReplacement(),
     sharedGlobFiles(),
     readingPage(),
     searchData(),
     slideImages(),
-    publishedFiles(),
+    publishedFiles(ROOT, report),
     compileDrawings(),
     windowRelay(),
     earlyComparison(ROOT),
@@ -63,8 +65,12 @@ export default defineConfig(({ command }) => ({
     talkLoading(),
     bundledWorkers(),
     singleFileBuild(),
-    privateCueGuard(),
-  ],
+    privateCueGuard(ROOT, report),
+  ]
+}
+
+export default defineConfig(({ command }) => ({
+  plugins: createPlugins(),
   css: { postcss: { plugins: [namedBreakpoints, exactFontRanges, plainClassSelectors] } },
   slidev: {
     markdown: {

@@ -4,7 +4,8 @@ import { blankOut, withoutCode } from './source-lines.ts'
 
 export type TemplateNode = NonNullable<SFCTemplateBlock['ast']>['children'][number]
 export type TemplateElement = Extract<TemplateNode, { tag: string }>
-type Directive = Extract<TemplateElement['props'][number], { modifiers: unknown }>
+export type TemplateProp = TemplateElement['props'][number]
+type Directive = Extract<TemplateProp, { modifiers: unknown }>
 type Expression = NonNullable<Directive['exp']>['ast']
 
 const OPENING = '<template>'
@@ -23,6 +24,41 @@ export function parseTemplate(html: string): { nodes: TemplateNode[]; errorOffse
 
 /** The tags that are written in a Markdown text, outside its code, with their offsets in that text. */
 export const parseMarkdownTags = (markdown: string) => parseTemplate(blankOut(withoutCode(markdown), TEXT_BRACKET))
+
+/**
+ * Every element and text of a whole file or of a fragment, in order, scripts and styles included. Comments are left out.
+ *
+ * @param isVue false for plain HTML, SVG or XML, in which `{{` is text
+ */
+export function listNodes(markup: string, { isVue }: { isVue: boolean }): TemplateNode[] {
+  const { descriptor } = parse(`${OPENING}${markup}</template>`, {
+    sourceMap: false,
+    templateParseOptions: {
+      whitespace: 'preserve',
+      comments: false,
+      prefixIdentifiers: false,
+      delimiters: isVue ? undefined : ['\0{', '}\0'],
+    },
+  })
+  // No recursion: where a page omits its `</li>` or `</td>`, Vue nests each element in the previous one.
+  const pending = descriptor.template?.ast?.children.toReversed() ?? []
+  const nodes: TemplateNode[] = []
+  for (let node = pending.pop(); node; node = pending.pop()) {
+    nodes.push(node)
+    if ('tag' in node) for (const child of node.children.toReversed()) pending.push(child)
+  }
+  return nodes
+}
+
+/** A text with its entities decoded, or a `{{ }}` as it is written. Empty for an element. */
+export function textOf(node: TemplateNode): string {
+  if ('tag' in node) return ''
+  return 'content' in node && typeof node.content === 'string' ? node.content : node.loc.source
+}
+
+/** The value of an attribute, or the expression of a directive. */
+export const sourceOfProp = (prop: TemplateProp): string =>
+  ('modifiers' in prop ? prop.exp && 'content' in prop.exp && prop.exp.content : prop.value?.content) || ''
 
 export const offsetOf = ({ loc }: Partial<Pick<TemplateNode, 'loc'>>): number =>
   Math.max(0, (loc?.start.offset ?? 0) - OPENING.length)

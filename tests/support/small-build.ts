@@ -1,9 +1,11 @@
-/** Builds a few Vue templates with one of the deck's plugins, in a fraction of the time that Slidev takes. */
+/** Builds a few Vue templates with the plugin that selects the published files, in a fraction of the time that Slidev takes. */
 import { readFileSync, realpathSync } from 'node:fs'
 import { join, parse } from 'node:path'
 import vue from '@vitejs/plugin-vue'
-import { build, type Plugin, type PluginOption } from 'vite'
+import { build, type Plugin } from 'vite'
 import { vi } from 'vitest'
+import { emptyReport, type BuildReport } from '../../scripts/build/privacy/build-report.ts'
+import { publishedFiles } from '../../scripts/build/privacy/selection/plugin.ts'
 import { readDeck } from '../../scripts/deck/deck.ts'
 import { listFiles } from '../../scripts/deck/files.ts'
 import { createDeck, write, type Files } from './deck-files.ts'
@@ -23,9 +25,8 @@ const automaticImports = (files: Files, root: string): Plugin => ({
 /** Each slide of `slides.md` is a template, not Markdown. The entry also imports `imported`. */
 export async function buildSlides(
   files: Files,
-  pluginOf: (root: string) => PluginOption,
   { base = '/', imported = [] as string[] } = {},
-): Promise<{ root: string; scripts: string; copied: string[] }> {
+): Promise<{ root: string; scripts: string; copied: string[]; report: BuildReport }> {
   const root = write(join(realpathSync(createDeck({})), 'Ma conférence (été)'), files)
   const slides = (await readDeck(root)).slides.map(({ content }, i) => [
     `slides.md__slidev_${i + 1}.md`,
@@ -38,12 +39,13 @@ export async function buildSlides(
   })
   // Vue compiles a template differently for development.
   vi.stubEnv('NODE_ENV', 'production')
+  const report = emptyReport()
   await build({
     root,
     base,
     configFile: false,
     logLevel: 'silent',
-    plugins: [pluginOf(root), vue({ include: /\.(?:vue|md)$/ }), automaticImports(files, root)],
+    plugins: [publishedFiles(root, report), vue({ include: /\.(?:vue|md)$/ }), automaticImports(files, root)],
     resolve: { alias: { vue: 'https://vue.invalid' } },
     build: { assetsDir: 'built', rolldownOptions: { input: join(root, 'node_modules/slidev/main.js') } },
   })
@@ -51,6 +53,7 @@ export async function buildSlides(
   const scripts = output.filter(file => file.startsWith('built/'))
   return {
     root,
+    report,
     scripts: scripts.map(file => readFileSync(join(root, 'dist', file), 'utf8')).join(),
     copied: output.filter(file => !scripts.includes(file)),
   }

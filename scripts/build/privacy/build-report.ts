@@ -5,7 +5,7 @@ import process from 'node:process'
 /** The file to which Slidev's process writes its report. */
 export const REPORT_ENV = 'DECK_REPORT'
 
-interface BuildReport {
+export interface BuildReport {
   /** The speakers' own, relative to the project's folder. Scenarios are not among them. */
   publishedFiles: string[]
   leftOutFiles: string[]
@@ -13,13 +13,10 @@ interface BuildReport {
   loadedScenarios: string[]
 }
 
-const report: BuildReport = { publishedFiles: [], leftOutFiles: [], loadedScenarios: [] }
+export const emptyReport = (): BuildReport => ({ publishedFiles: [], leftOutFiles: [], loadedScenarios: [] })
 
-/** Empty until this process has run or started a build. */
-export const lastReport = (): Readonly<BuildReport> => report
-
-export function addToReport(part: Partial<BuildReport>): void {
-  Object.assign(report, part)
+/** Does nothing unless one of our commands has started this process. */
+export function sendReport(report: BuildReport): void {
   const file = process.env[REPORT_ENV]
   if (file) writeFileSync(file, JSON.stringify(report))
 }
@@ -35,12 +32,11 @@ export function exitIfReported(failure: string): void {
 /**
  * Deletes the file, which names what is not published.
  *
- * @returns the message of a check that has stopped the build
+ * @returns with `failure`, the message of a check that has stopped the build
  */
-export function takeReport(file: string): string | undefined {
+export function takeReport(file: string): { report: BuildReport; failure?: string } {
   const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
   rmSync(file, { force: true })
   const { failure, ...rest } = JSON.parse(text || '{}') as Partial<BuildReport> & { failure?: string }
-  Object.assign(report, rest)
-  return failure
+  return { report: { ...emptyReport(), ...rest }, failure }
 }

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { loadRevisions } from '../../../sim/formats/revisions.ts'
 import { createDeck } from '../../../tests/support/deck-files.ts'
+import { emptyReport } from './build-report.ts'
 import { closingLines } from './closing-lines.ts'
 
 const ARCHIVE = 'sim/catalogue/revisions.json'
@@ -31,7 +32,7 @@ it('leaves out the speakers’ scenarios that no published slide plays, archived
     ...filesOf('01/hidden', '01/played', 'top', '01/unplayed', 'labo/copy', 'labo/replication', 'labo/three-zones'),
     [ARCHIVE]: archiveOf(released, scenario('played'), scenario('deleted')),
   })
-  expect(await closingLines(root)).toEqual([
+  expect(await closingLines(emptyReport(), root)).toEqual([
     expect.stringMatching(/publiés.: played, three-zones, top\.$/),
     expect.stringMatching(/: hidden, unplayed, copy, replication, deleted\.$/),
   ])

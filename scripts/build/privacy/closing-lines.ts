@@ -6,24 +6,24 @@ import { readSource } from '../../deck/source-lines.ts'
 import { readDeck, ROOT } from '../../deck/deck.ts'
 import { isPublic } from '../../deck/audience.ts'
 import { isReleased, isReleasedName, publishedScenarioTest } from '../../deck/scenarios/published.ts'
-import { lastReport } from './build-report.ts'
+import type { BuildReport } from './build-report.ts'
 
 const ARCHIVE_FILE = 'sim/catalogue/revisions.json'
 
 const lineOf = (heading: string, names: readonly string[]): string[] =>
   names.length > 0 ? [`${heading} : ${[...new Set(names)].join(', ')}.`] : []
 
-export async function closingLines(root = ROOT): Promise<string[]> {
-  const { publishedFiles, leftOutFiles } = lastReport()
+export async function closingLines(report: BuildReport, root = ROOT): Promise<string[]> {
+  const { publishedFiles, leftOutFiles, loadedScenarios } = report
   return [
     ...(isPublic() ? lineOf('Vos fichiers publiés', publishedFiles) : []),
     ...lineOf('Fichiers écartés du site', leftOutFiles),
-    ...(isPublic() ? await describeScenarios(root) : []),
+    ...(isPublic() ? await describeScenarios(loadedScenarios, root) : []),
   ]
 }
 
-async function describeScenarios(root: string): Promise<string[]> {
-  const isPublished = await publishedScenarioTest(root, lastReport().loadedScenarios)
+async function describeScenarios(loadedIds: readonly string[], root: string): Promise<string[]> {
+  const isPublished = await publishedScenarioTest(root, loadedIds)
   const { slides } = await readDeck(root)
   const played = slides.flatMap(({ scenarios }) => scenarios?.custom ?? [])
   const { scenarios } = await loadCatalogue({ root })

@@ -2,6 +2,7 @@
 import { build } from 'vite'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createDeck, type Files } from '../../../tests/support/deck-files.ts'
+import { emptyReport } from './build-report.ts'
 import { privateCueGuard } from './plugin.ts'
 
 const CUE = '[privé] Le **client** s’appelle\u00A0Hélène Durand. [/privé]'
@@ -17,7 +18,7 @@ async function buildDeck(files: Files, bundledText = ''): Promise<string> {
     root,
     configFile: false,
     logLevel: 'silent',
-    plugins: [privateCueGuard(root)],
+    plugins: [privateCueGuard(root, emptyReport())],
     build: { rollupOptions: { input: `${root}/main.js` } },
   })
   return warn.mock.calls.join('\n')

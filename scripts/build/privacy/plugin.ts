@@ -3,14 +3,16 @@ import { existsSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'
 import type { Plugin } from 'vite'
-import { ROOT, type Problem } from '../../deck/deck.ts'
+import type { Problem } from '../../deck/deck.ts'
 import { isPublic, OWN_COMMAND_ENV } from '../../deck/audience.ts'
+import type { BuildReport } from './build-report.ts'
 import { closingLines } from './closing-lines.ts'
 import { listFiles } from '../../deck/files.ts'
 import { findPrivateFiles } from './output.ts'
 import { refuseUnpublishable, stopOn } from './refusals.ts'
 
-export function privateCueGuard(root = ROOT): Plugin {
+/** @param report that of the same build, which `publishedFiles` fills in */
+export function privateCueGuard(root: string, report: BuildReport): Plugin {
   const isOwnCommand = Boolean(process.env[OWN_COMMAND_ENV])
   return {
     name: 'deck:private-cues',
@@ -21,7 +23,7 @@ export function privateCueGuard(root = ROOT): Plugin {
     },
     async writeBundle() {
       stopOn(await removePrivateFiles(resolve(root, this.environment.config.build.outDir), root))
-      if (!isOwnCommand) for (const line of await closingLines(root)) console.warn(line)
+      if (!isOwnCommand) for (const line of await closingLines(report, root)) console.warn(line)
     },
   }
 }

@@ -4,8 +4,6 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { Files } from '../../../../tests/support/deck-files.ts'
 import { releasedTalk } from '../../../../tests/support/project.ts'
 import { buildSlides } from '../../../../tests/support/small-build.ts'
-import { lastReport } from '../build-report.ts'
-import { publishedFiles } from './plugin.ts'
 
 const DRAWING = 'alt: Un dessin.\ncaption: Chez la banque.\nthings:\n  a: { kind: text, label: Banque, site: A }\n'
 const SCENARIO = JSON.stringify({
@@ -33,7 +31,6 @@ const FILES = {
 const buildDeck = (slides: string, files: Files = {}, lists = '') =>
   buildSlides(
     { ...FILES, ...files, 'slides.md': `${lists && `---\n${lists}\n---\n\n`}Un.\n\n${slides}` },
-    publishedFiles,
     {
       imported: ['components/figure/Picture.vue'],
     },
@@ -91,13 +88,13 @@ it.each([
 ])('asks about the scenarios that a component with %s does not name', async (script, line, expected) => {
   const files = { 'components/Mien.vue': component(USES_LOOKUP + script) }
   await expect(buildDeck('<Mien cas="b" />', files)).rejects.toThrow(line)
-  await buildDeck('<Mien cas="b" />', files, line)
-  expect(lastReport().loadedScenarios.toSorted()).toEqual(expected)
+  const { report } = await buildDeck('<Mien cas="b" />', files, line)
+  expect(report.loadedScenarios.toSorted()).toEqual(expected)
 })
 
 it('takes no word of a slide for a scenario', async () => {
-  await buildDeck(slide('routeAlias: autre', '<b>cas-a</b> <Fixe />'))
-  expect(lastReport().loadedScenarios).toEqual([])
+  const { report } = await buildDeck(slide('routeAlias: autre', '<b>cas-a</b> <Fixe />'))
+  expect(report.loadedScenarios).toEqual([])
 })
 
 it.each([

@@ -2,14 +2,13 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createDeck, type Files } from '../../../../tests/support/deck-files.ts'
 import { buildSlides } from '../../../../tests/support/small-build.ts'
 import { closingLines } from '../closing-lines.ts'
-import { publishedFiles } from './plugin.ts'
 
 const emptyFiles = (names: string[]) => Object.fromEntries(names.map(name => [`public/${name}`, '']))
 const component = (script: string, template: string) =>
   `<script setup>${script}</script><template>${template}</template>`
 
-const buildDeck = (slides: string, files: Files, options?: Parameters<typeof buildSlides>[2]) =>
-  buildSlides({ 'slides.md': slides, ...files }, publishedFiles, options)
+const buildDeck = (slides: string, files: Files, options?: Parameters<typeof buildSlides>[1]) =>
+  buildSlides({ 'slides.md': slides, ...files }, options)
 
 beforeEach(() => void vi.stubEnv('DECK_PUBLIC', '1').stubEnv('DECK_DESTINATION', createDeck({ 'cv.html': '' })))
 afterEach(() => vi.unstubAllEnvs())
@@ -133,10 +132,10 @@ it.each([
 it('lets a glob bundle only the files that are listed', async () => {
   await expect(buildDeck('<Galerie />', GALLERY)).rejects.toThrow('publish: [assets/interne.png, assets/ok.png]')
   const header = '---\npublish: assets/\nwithhold: assets/interne.png\n---\n\n'
-  const { root, scripts, copied } = await buildDeck(`${header}<Galerie />`, GALLERY)
+  const { root, report, scripts, copied } = await buildDeck(`${header}<Galerie />`, GALLERY)
   expect(copied).toEqual([])
   expect(scripts.match(/\w+\.png/g)).toEqual(['ok.png'])
-  expect(await closingLines(root)).toContainEqual(expect.stringMatching(/publiés.: assets\/ok\.png\.$/))
+  expect(await closingLines(report, root)).toContainEqual(expect.stringMatching(/publiés.: assets\/ok\.png\.$/))
 })
 
 it('stops on a withheld file that a computed import bundles', async () => {
@@ -167,7 +166,8 @@ it('withholds a folder without the project’s own files in it', async () => {
 
 it('ends with the speakers’ files that went out, and those that did not', async () => {
   const files = emptyFiles(['a.svg', 'b.svg', 'CNAME', 'favicon.svg', '.DS_Store'])
-  expect(await closingLines((await buildDeck('<img src="/a.svg">', files)).root)).toEqual([
+  const { root, report } = await buildDeck('<img src="/a.svg">', files)
+  expect(await closingLines(report, root)).toEqual([
     expect.stringMatching(/publiés.: public\/CNAME, public\/a\.svg\.$/),
     expect.stringMatching(/écartés du site.: public\/b\.svg\.$/),
   ])
@@ -178,7 +178,7 @@ it('leaves stray files and unnamed settings out of the speakers’ build, and na
   const kept = ['.htaccess', '.well-known/security.txt', 'devis.txt', 'exemple.env', 'reglages/haproxy.cfg']
   const settings = ['a.cfg~', 'a.cfg.BAK.2', '#a.cfg#', 'a (1).orig', '.a.cfg.swp', 'notre-prod.yaml']
   const leftOut = ['.env', '.idea/a.xml', ...settings.map(name => `reglages/${name}`)]
-  const { root, scripts, copied } = await buildDeck(
+  const { root, report, scripts, copied } = await buildDeck(
     '<a href="/exemple.env">Un exemple</a> de /.env ou de <code>"/.env"</code>',
     {
       ...emptyFiles([...kept, ...leftOut, '.well-known/.DS_Store', 'a/Thumbs.db']),
@@ -188,7 +188,7 @@ it('leaves stray files and unnamed settings out of the speakers’ build, and na
   )
   expect(copied).toEqual(kept)
   expect(scripts.match(/reglages\/[^"'`]+/g)).toEqual(['reglages/haproxy.cfg'])
-  expect((await closingLines(root)).join().match(/(?<=public\/).*?(?=, |\.$)/g)).toEqual(leftOut.toSorted())
+  expect((await closingLines(report, root)).join().match(/(?<=public\/).*?(?=, |\.$)/g)).toEqual(leftOut.toSorted())
 })
 
 it.each([

@@ -2,9 +2,10 @@
 import { basename } from 'node:path'
 import { listOf } from '../../../deck/file-lists.ts'
 import { fileOf } from '../../../deck/modules/known-code.ts'
-import type { Survey } from './checks.ts'
-import { importsOf, isAuthored } from './graph.ts'
+import { importsOf, isAuthored, type Module } from './graph.ts'
+import type { Mention } from './mentions.ts'
 import type { Decision } from './rule.ts'
+import type { Survey } from './survey.ts'
 
 /** Captures the start of the call, then its list of patterns or its only pattern. */
 const GLOB_CALL = /(import\.meta\.glob(?:<[^(]*>)?\(\s*)(?:\[([^\]]*?),?\s*\]|('[^']*'|"[^"]*"|`[^`]*`))/g
@@ -24,27 +25,24 @@ export function excludeFromGlobs(source: string, files: readonly string[]): { co
 }
 
 /**
- * The files that the speakers' code imports without writing their path. Vite compiles a glob, and an import of a
- * computed path, to an object that has their paths as keys.
+ * The files that the speakers' code imports without writing their path.
+ *
+ * @param published those of `public/` that are
  */
 export function decideGlobbed(published: readonly string[], { modules, mentions, lists, root }: Survey): Decision[] {
-  return modules
-    .filter(({ id }) => isAuthored(id, root))
-    .flatMap(module =>
-      importsOf(module)
-        .map(id => fileOf(id, root))
-        .filter(file => module.code?.includes(`/${basename(file)}":`))
-        .map(file => {
-          const isWritten = mentions.some(
-            ({ id, text }) => id === module.id.split('?')[0] && text?.endsWith(`/${basename(file)}`),
-          )
-          const doubt = { role: 'source', text: file, id: module.id } as const
-          return {
-            file,
-            doubt,
-            mentions: [doubt],
-            isPublished: isWritten || published.includes(file) || listOf(file, lists) === 'publish',
-          }
-        }),
-    )
+  function decide(file: string, module: Module): Decision {
+    const [path] = module.id.split('?')
+    const isWritten = mentions.some(({ id, text }) => id === path && text?.endsWith(`/${basename(file)}`))
+    const isListed = listOf(file, lists) === 'publish'
+    const doubt: Mention = { role: 'source', text: file, id: module.id }
+    return { file, doubt, mentions: [doubt], isPublished: isWritten || isListed || published.includes(file) }
+  }
+  const authored = modules.filter(({ id }) => isAuthored(id, root))
+  return authored.flatMap(module => globbedFilesOf(module, root).map(file => decide(file, module)))
+}
+
+/** Vite compiles a glob, and an import of a computed path, to an object that has their paths as keys. */
+function globbedFilesOf(module: Module, root: string): string[] {
+  const imported = importsOf(module).map(id => fileOf(id, root))
+  return imported.filter(file => module.code?.includes(`/${basename(file)}":`))
 }

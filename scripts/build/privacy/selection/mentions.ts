@@ -1,19 +1,15 @@
 /** Finds the whole values that markup, a style or a script writes, and whether it may compute one. It runs nothing. */
 import { extname } from 'node:path'
-import { attempt, pascalCase } from 'es-toolkit'
-import { parseSync, Visitor, type ESTree } from 'vite'
+import { attempt } from 'es-toolkit'
 import { unescapeHtml } from '../../../../core/article/markup.ts'
-import { ADDRESS_ATTRIBUTES, ADDRESS_IN_SRCSET } from '../../../../core/file-links.ts'
+import { ADDRESS_IN_SRCSET } from '../../../../core/file-links.ts'
 import { textsOf } from '../../../deck/figures.ts'
 import { isOversized } from '../../../deck/files.ts'
-import { TAGS } from '../../../deck/modules/known-code.ts'
 import { readText } from '../../../deck/read-text.ts'
-
-/**
- * What receives the value. A browser follows a `link`, and loads a `source`. A `value`, such as a prop or a variable,
- * may be a path, a name, or neither.
- */
-export type Role = 'link' | 'source' | 'value' | 'picture' | 'diagram' | 'scenario'
+import { listNodes, sourceOfProp, textOf, type TemplateElement, type TemplateProp } from '../../../deck/template.ts'
+import { roleOf, type Role } from './attributes.ts'
+import { isFigureKind } from './loaders.ts'
+import { choicesOf, stringsOf } from './script-strings.ts'
 
 export interface Mention {
   role: Role
@@ -23,110 +19,106 @@ export interface Mention {
   id?: string
 }
 
-const COMMENT = /<!--[^]*?-->/g
-const SCRIPT = /(<script\b(?:[^>"]|"[^"]*")*>)([^]*?)<\/script>/gi
-const TAG = /<([a-z][\w:-]*)((?:"[^"]*"|'[^']*'|[^<>"'])*)>/gi
-/** Captures Vue's prefix, the name, then the value with double, single or no quotes. */
-const ATTRIBUTE = /\s(v-bind:?|v-on:|v-|[:@#])?([\w:.-]*)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'<>]+)))?/g
+interface MarkupOptions {
+  /** A component or a compiled slide, rather than plain HTML. */
+  isVue?: boolean
+  withScripts?: boolean
+  /** A component's styles are read in the bundle instead, where their addresses are final. */
+  withStyles?: boolean
+}
+
+const CSS_COMMENT = /\/\*[^]*?\*\//g
 const CSS_URL = /url\(\s*(?:"([^"]*)"|'([^']*)'|((?:[^)\\]|\\.)*?))\s*\)|@import\s*["']([^"']*)/g
 /** Also without its scheme, as one writes it on a slide, and without the punctuation that follows. */
 const FULL_URL = /(?<![\w.-])(?:https?:\/\/([\w.:-]+)|([\w-]+(?:\.[\w-]+)+))(\/[^\s"<>`]*[\p{L}\d/])/gu
-/** `'a'`, or `condition ? 'a' : 'b'`. */
-const CHOICE_OF_STRINGS = /^(?:[^?]+\?\s*'[^'\\]*'\s*:)*\s*'[^'\\]*'\s*$/
-/** Attributes and directives that load nothing, even if their value is the name of a file. */
-const INERT_NAME = /^(?:alt|title|label|code|class|id|key|aria-.*|if|else-if|show)$/
-/** The props through which the deck's own components load something. */
-const DECK_PROPS: Partial<Record<string, Role>> = {
-  'Picture.name': 'picture',
-  'Schema.name': 'diagram',
-  'Link.to': 'link',
+/** The ` 2x` or ` 800w` that follows an address of a `srcset`. */
+const IMAGE_SIZE = /\s[\d.]+[xw]\s*(?:,|$)/
+
+/** A script, JSON, a page or a style sheet. Any other file names nothing. */
+export function mentionsInFile(path: string): Mention[] {
+  if (isOversized(path)) return []
+  const extension = extname(path).toLowerCase()
+  if (/^\.(?:json|webmanifest|gltf)$/.test(extension)) return mentionsInJson(readText(path))
+  if (/^\.[cm]?[jt]sx?$/.test(extension)) return mentionsInScript(readText(path), `script${extension}`)
+  if (/^\.(?:x?html?|svg|xml)$/.test(extension)) return mentionsInMarkup(readText(path), { withStyles: true })
+  return extension === '.css' ? mentionsInCss(readText(path)) : []
 }
 
-const groupsOf = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, ...groups]) => groups.join(''))
+export function mentionsInCss(css: string): Mention[] {
+  const urls = groupsOf(css.replaceAll(CSS_COMMENT, ''), CSS_URL)
+  return urls.map(url => ({ role: 'source', text: url.replaceAll('\\', '') }))
+}
 
-export const mentionsInCss = (css: string): Mention[] =>
-  groupsOf(css.replaceAll(/\/\*[^]*?\*\//g, ''), CSS_URL).map(url => ({
-    role: 'source',
-    text: url.replaceAll('\\', ''),
-  }))
-
-/** HTML, or a Vue component. In the text that people read, a path is likely a server's, so only a full URL counts. */
-export function mentionsInMarkup(source: string, { withScripts = true } = {}): Mention[] {
-  const code = source.replaceAll(COMMENT, '')
-  const markup = code.replaceAll(SCRIPT, '$1').replaceAll(/<style\b[^]*?<\/style>/g, '')
-  const scripts = withScripts ? [...code.matchAll(SCRIPT)] : []
-  const urls = groupsOf(unescapeHtml(markup.replaceAll(TAG, ' ')), FULL_URL)
+export function mentionsInMarkup(markup: string, options: MarkupOptions = {}): Mention[] {
+  const { isVue = false, withScripts = true, withStyles = false } = options
+  // Most of the strings of a script come here, and have no tag.
+  if (!markup.includes('<')) return mentionsInText(unescapeHtml(markup))
+  const nodes = listNodes(markup, { isVue })
+  const elements = nodes.filter(node => 'tag' in node)
+  const [scripts, styles] = ['script', 'style'].map(name => elements.filter(({ tag }) => tag.toLowerCase() === name))
+  const codeNodes = new Set([...scripts, ...styles].flatMap(({ children }) => children))
+  const codeOf = ({ children }: TemplateElement) => children.map(textOf).join('')
   return [
-    ...[...markup.matchAll(TAG)].flatMap(([, tag, attributes]) => mentionsInTag(tag, attributes)),
-    ...scripts.flatMap(([, , script]) => mentionsInScript(script)),
-    ...urls.map((url): Mention => ({ role: 'link', text: `//${url}` })),
+    ...elements.flatMap(mentionsInElement),
+    ...(withScripts ? scripts.flatMap(script => mentionsInScript(codeOf(script))) : []),
+    ...(withStyles ? styles.flatMap(style => mentionsInCss(codeOf(style))) : []),
+    ...nodes.filter(node => !codeNodes.has(node)).flatMap(node => mentionsInText(textOf(node))),
   ]
 }
 
-function mentionsInTag(tag: string, attributes: string): Mention[] {
-  const mentions = [...attributes.matchAll(ATTRIBUTE)].flatMap(([, prefix, name, ...quoted]): Mention[] => {
-    const [role, value] = [roleOf(tag, name), unescapeHtml(quoted.join(''))]
-    if (!role || prefix === '#' || (name === 'style' && !value.includes('url('))) return []
-    if (!prefix) return mentionsInValue(value, role)
-    if (CHOICE_OF_STRINGS.test(value))
-      return groupsOf(value, /(?:^|[?:])\s*'([^']*)'(?=\s*(?::|$))/g).flatMap(text => mentionsInValue(text, role))
-    const code = name === 'for' ? value.replace(/^.*?\s(?:in|of)\s/s, '') : value
-    return [...mentionsInScript(code), ...(role === 'value' ? [] : [{ role, text: null }])]
-  })
+/** In its attributes, not in its content. */
+export function mentionsInElement(element: TemplateElement): Mention[] {
+  const mentions = element.props.flatMap(prop => mentionsInProp(element, prop))
+  const kind = roleOf(element, 'name')
+  if (!kind || !isFigureKind(kind)) return mentions
   // A figure without a name gets one from `v-bind`, or from the component whose root it is.
-  const role = roleOf(tag, 'name')
-  const isUnnamed = (role === 'picture' || role === 'diagram') && !mentions.some(each => each.role === role)
-  return isUnnamed ? [...mentions, { role, text: null }] : mentions
-}
-
-/** Undefined if the attribute can name nothing. Another component's `src` may mean anything. */
-function roleOf(tag: string, name: string): Role | undefined {
-  if (INERT_NAME.test(name)) return undefined
-  if (!/[A-Z-]|^schema$/.test(tag))
-    return name === 'href' ? 'link' : ADDRESS_ATTRIBUTES.includes(name) ? 'source' : 'value'
-  const component = pascalCase(tag)
-  return TAGS.includes(component) && name !== 'for' ? DECK_PROPS[`${component}.${name}`] : 'value'
+  const isNamed = mentions.some(({ role }) => role === kind)
+  return isNamed ? mentions : [...mentions, { role: kind, text: null }]
 }
 
 /** It may also be a list of images, a style or markup. Whether a browser gets those last two is not known. */
 export function mentionsInValue(text: string, role: Role = 'value'): Mention[] {
-  const addresses = /\s[\d.]+[xw]\s*(?:,|$)/.test(text) ? text.match(ADDRESS_IN_SRCSET)! : [text]
+  const addresses = IMAGE_SIZE.test(text) ? text.match(ADDRESS_IN_SRCSET)! : [text]
   const inner = [...mentionsInCss(text), ...mentionsInMarkup(text)].map((each): Mention => ({ ...each, role: 'value' }))
   return [...addresses.map(address => ({ role, text: address })), ...inner]
 }
 
-/** A script or an expression may compute a path as soon as it joins texts, or cannot be parsed. */
-export function mentionsInScript(code: string, file = 'script.ts'): Mention[] {
-  const { program, errors } = parseSync(file, /^\s*\{/.test(code) ? `(${code}\n)` : code)
-  const isNumber = (node: ESTree.Node) => node.type === 'Literal' && typeof node.value === 'number'
-  const texts: (string | null)[] = errors.length > 0 ? [null] : []
-  /** Something is added to these, so none is a whole path. */
-  const starts = new Set<ESTree.Node>()
-  function visitOperation({
-    operator,
-    left,
-    right,
-  }: ESTree.AssignmentExpression | ESTree.BinaryExpression | ESTree.PrivateInExpression): void {
-    if (!operator.startsWith('+') || isNumber(left) || isNumber(right)) return
-    starts.add(left.type === 'BinaryExpression' ? left.right : left)
-    texts.push(null)
-  }
-  new Visitor({
-    AssignmentExpression: visitOperation,
-    BinaryExpression: visitOperation,
-    Identifier: ({ name }) => void (/^(?:join|concat|replace(?:All)?)$/.test(name) && texts.push(null)),
-    Literal: node => void (typeof node.value === 'string' && !starts.has(node) && texts.push(node.value)),
-    TemplateLiteral: ({ quasis }) => void texts.push(quasis.at(-1)!.value.cooked, ...(quasis.length > 1 ? [null] : [])),
-  }).visit(program)
-  return texts.flatMap(text => (text === null ? { role: 'value', text } : mentionsInValue(text)))
+function mentionsInProp(element: TemplateElement, prop: TemplateProp): Mention[] {
+  const name = nameOf(prop)
+  const role = roleOf(element, name)
+  const source = sourceOfProp(prop)
+  const isStyleWithoutFile = name === 'style' && !source.includes('url(')
+  if (!role || isStyleWithoutFile) return []
+  if (!('modifiers' in prop)) return mentionsInValue(source, role)
+  // Of `v-for`, only the list.
+  return mentionsInExpression(prop.forParseResult?.source.loc.source ?? source, role)
 }
 
-/** A script, JSON, a page or a style sheet. Any other file names nothing. */
-export function mentionsInFile(path: string): Mention[] {
-  const extension = isOversized(path) ? '' : extname(path).toLowerCase()
-  if (/^\.(?:json|webmanifest|gltf)$/.test(extension))
-    return textsOf(attempt(() => JSON.parse(readText(path)) as unknown)[1]).flatMap(text => mentionsInValue(text))
-  if (/^\.[cm]?[jt]sx?$/.test(extension)) return mentionsInScript(readText(path), `script${extension}`)
-  if (!/^\.(?:x?html?|svg|xml|css)$/.test(extension)) return []
-  return [...mentionsInMarkup(readText(path)), ...mentionsInCss(readText(path).replaceAll(COMMENT, ''))]
+/** `src` for both `src` and `:src`, and `for` for `v-for`. */
+function nameOf(prop: TemplateProp): string {
+  const isBound = 'modifiers' in prop && prop.name === 'bind'
+  return isBound && prop.arg ? prop.arg.loc.source : prop.name
 }
+
+function mentionsInExpression(expression: string, role: Role): Mention[] {
+  const choices = choicesOf(expression)
+  if (choices) return choices.flatMap(text => mentionsInValue(text, role))
+  const strings = mentionsInScript(expression)
+  // A variable that is given to a component is written somewhere else. One that an element loads may hold any name.
+  return role === 'value' ? strings : [...strings, { role, text: null }]
+}
+
+function mentionsInScript(code: string, file?: string): Mention[] {
+  return stringsOf(code, file).flatMap(text => (text === null ? { role: 'value', text } : mentionsInValue(text)))
+}
+
+function mentionsInJson(json: string): Mention[] {
+  const [, data] = attempt(() => JSON.parse(json) as unknown)
+  return textsOf(data).flatMap(text => mentionsInValue(text))
+}
+
+/** In the text that people read, a path is likely a server's, so only a full URL counts. */
+const mentionsInText = (text: string): Mention[] =>
+  groupsOf(text, FULL_URL).map(url => ({ role: 'link', text: `//${url}` }))
+
+const groupsOf = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, ...groups]) => groups.join(''))

@@ -10,51 +10,52 @@ import { textsOf } from '../../../deck/figures.ts'
 import { mapFrontmatterImages } from '../../../deck/image-references.ts'
 import { COMPONENTS, fileOf, isKnownCode } from '../../../deck/modules/known-code.ts'
 import { isReleasedName } from '../../../deck/scenarios/published.ts'
+import { listNodes, valuesOf, type TemplateElement } from '../../../deck/template.ts'
 import { BUILD_KEYS } from '../slide-data.ts'
 import { importsOf, isAuthored, type Module } from './graph.ts'
+import { kindLoadedBy, SCENARIO_CHART } from './loaders.ts'
 import {
   mentionsInCss,
+  mentionsInElement,
   mentionsInFile,
   mentionsInMarkup,
   mentionsInValue,
   type Mention,
-  type Role,
 } from './mentions.ts'
 
-/** A slide's notes, in the module of its header. */
-const NOTE_HTML = /(?<="noteHTML":)"(?:[^"\\]|\\.)*"/
+/** A slide's notes, in the JSON of its header's module. */
+const NOTE_JSON = /(?<="noteHTML":)"(?:[^"\\]|\\.)*"/
 /** The keys that we know are texts and settings, but for two. */
 const INERT_KEYS = [...BUILD_KEYS, 'customScenarios', ...without(SLIDE_KEYS, 'background', 'style')]
 const SCRIPT_FILE = /\.[cm]?[jt]s(?:x|on)?$/
-/** The deck's only figure that plays scenarios which no header names. */
-const CHART = 'components/figure/study/recoveries.ts'
-/** A script that imports one of these may give it any name. */
-const LOADERS = { picture: /\/Picture\.vue$/, diagram: /\/Schema\.vue$/, scenario: /\/(?:player|sim\/ui)\// }
+/** The files that Slidev finds by their name: setup files, layouts and global layers. */
+const SLIDEV_HOOK = /^(?:setup\/.*|(?:layouts\/)?[^/]+\.vue)$/
+/** With an extension, and nothing that the bundler would escape. */
+const PLAIN_PATH = /^[^"'`\\]*\.\w+$/
 
 /** @param components the source of each component and slide, by its module's id */
 export function mentionsInModules(modules: Module[], components: ReadonlyMap<string, string>, root: string): Mention[] {
-  // A speaker's own component, in a folder named `components/chez-nous/`, also counts as known code.
-  const isStock = (module: Module) =>
-    /^(?:setup\/.*|(?:layouts\/)?[^/]+\.vue)$/.test(fileOf(module.id, root)) && isKnownCode(module, root)
-  const isUnusual = (file: string) => file.startsWith('components/') && !COMPONENTS.includes(file.replace('.vue', ''))
-  // The speakers may also have put a file in one of the deck's folders.
-  const imported = modules.filter(each => isAuthored(each.id, root) && !isStock(each)).flatMap(importsOf)
+  /** The speakers have changed at most its markup. */
+  const isStock = (module: Module) => SLIDEV_HOOK.test(fileOf(module.id, root)) && isKnownCode(module, root)
+  const authored = modules.filter(module => isAuthored(module.id, root) && !isStock(module))
+  const importedByAuthors = new Set(authored.flatMap(importsOf))
+
+  function isSpeakers(id: string): boolean {
+    if (isAuthored(id, root)) return true
+    // They may also have put a file in one of the deck's folders.
+    const file = fileOf(id, root)
+    const isUnlistedComponent = file.startsWith('components/') && !COMPONENTS.includes(file.replace('.vue', ''))
+    return isUnlistedComponent && importedByAuthors.has(id)
+  }
 
   function mentionsInModule(module: Module): Mention[] {
     const { id, code } = module
-    const [file, source] = [fileOf(id, root), components.get(id)]
-    if (id.endsWith('.frontmatter')) return mentionsInMarkup(JSON.parse(NOTE_HTML.exec(code!)?.[0] ?? '""') as string)
-    if (file === CHART)
-      return mentionsInFile(id).flatMap(({ text }) => (text && isReleasedName(text) ? { role: 'scenario', text } : []))
-    const isOwn = isAuthored(id, root) || (isUnusual(file) && imported.includes(id))
-    // The deck's own code speaks of `cluster.json`, and has a route `/notes`: neither is a file of the speakers'.
-    if (!isOwn)
-      return (source?.match(/<\w+\s[^<>]*\b(?:src|href)="\/[^<>]*>/g) ?? []).flatMap(tag => mentionsInMarkup(tag))
-    if (isStock(module)) return mentionsInMarkup(source ?? '', { withScripts: false })
-    const [path] = id.split('?')
-    const mentions = SCRIPT_FILE.test(path) && existsSync(path) ? mentionsInFile(path) : mentionsInMarkup(source ?? '')
-    const loaders = Object.entries(LOADERS).filter(([, loader]) => mentions.some(({ text }) => loader.test(text ?? '')))
-    return [...mentions, ...loaders.map(([role]) => ({ role: role as Role, text: null }))]
+    const source = components.get(id) ?? ''
+    if (id.endsWith('.frontmatter')) return mentionsInNotes(code!)
+    if (fileOf(id, root) === SCENARIO_CHART) return mentionsInChart(id)
+    if (!isSpeakers(id)) return mentionsInDeckComponent(source)
+    if (isStock(module)) return mentionsInMarkup(source, { isVue: true, withScripts: false })
+    return mentionsInSpeakersModule(id, source)
   }
 
   return modules.flatMap(module => mentionsInModule(module).map(mention => ({ ...mention, id: module.id })))
@@ -80,23 +81,55 @@ export function mentionsInBundle(
   root: string,
 ): Mention[] {
   const outputs = Object.values(bundle)
-  const isBundled = (text: string) => outputs.some(file => file.type === 'chunk' && file.code.includes(text))
+  function isDropped({ id = '', text }: Mention): boolean {
+    if (!SCRIPT_FILE.test(id) || text === null || !PLAIN_PATH.test(text)) return false
+    return !outputs.some(file => file.type === 'chunk' && file.code.includes(text))
+  }
+  const inArticle = textsOf(reading).flatMap(html => mentionsInMarkup(html))
   return [
-    ...earlier.filter(
-      ({ id = '', text }) => !SCRIPT_FILE.test(id) || !/^[^"'`\\]*\.\w+$/.test(text ?? '') || isBundled(text!),
-    ),
+    ...earlier.filter(mention => !isDropped(mention)),
     ...outputs.flatMap(file => (file.type === 'asset' ? mentionsInAsset(file, root) : [])),
     // The article and the documents load no file.
-    ...textsOf(reading).flatMap(html => mentionsInMarkup(html).filter(({ role, text }) => role === 'link' && text)),
+    ...inArticle.filter(({ role, text }) => role === 'link' && text),
   ]
+}
+
+function mentionsInNotes(headerModule: string): Mention[] {
+  const json = NOTE_JSON.exec(headerModule)?.[0]
+  return json ? mentionsInMarkup(JSON.parse(json) as string) : []
+}
+
+function mentionsInChart(path: string): Mention[] {
+  return mentionsInFile(path).flatMap(({ text }) => (text && isReleasedName(text) ? { role: 'scenario', text } : []))
+}
+
+/** The deck's own code speaks of `cluster.json`, and has a route `/notes`: neither is a file of the speakers'. */
+function mentionsInDeckComponent(source: string): Mention[] {
+  // Saves parsing hundreds of components.
+  if (!source.includes('="/')) return []
+  const elements = listNodes(source, { isVue: true }).filter(node => 'tag' in node)
+  return elements.filter(hasWrittenAddress).flatMap(mentionsInElement)
+}
+
+function hasWrittenAddress(element: TemplateElement): boolean {
+  const addresses = ['src', 'href'].flatMap(name => valuesOf(element, name))
+  return addresses.some(address => typeof address === 'string' && address.startsWith('/'))
+}
+
+function mentionsInSpeakersModule(id: string, source: string): Mention[] {
+  const [path] = id.split('?')
+  const isScript = SCRIPT_FILE.test(path) && existsSync(path)
+  const mentions = isScript ? mentionsInFile(path) : mentionsInMarkup(source, { isVue: true })
+  const loadedKinds = new Set(mentions.flatMap(({ text }) => kindLoadedBy(text ?? '') ?? []))
+  return [...mentions, ...[...loadedKinds].map(role => ({ role, text: null }))]
 }
 
 function mentionsInAsset({ fileName, source, originalFileNames }: Rolldown.OutputAsset, root: string): Mention[] {
   if (fileName.endsWith('.css'))
     return mentionsInCss(Buffer.from(source).toString()).map(each => ({ ...each, id: fileName }))
   if (fileName === 'index.html') return mentionsInMarkup(String(source), { withScripts: false })
+  if (!fileName.startsWith('assets/images/')) return []
   // A slide's image gets another name. It also keeps its own, to which other sites may link.
-  const originals = fileName.startsWith('assets/images/') ? originalFileNames : []
-  const paths = originals.map(path => posix.relative(`${root}/public`, posix.resolve(root, path)))
+  const paths = originalFileNames.map(path => posix.relative(`${root}/public`, posix.resolve(root, path)))
   return paths.filter(path => !path.startsWith('../')).map(path => ({ role: 'link', text: `/${path}` }))
 }

@@ -5,37 +5,35 @@
 import { cpSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { Plugin, Rolldown } from 'vite'
-import { loadCatalogue } from '../../../../sim/catalogue/files.ts'
 import { siteUrl } from '../../../deck/address.ts'
 import { isPublic } from '../../../deck/audience.ts'
-import { readDeck, ROOT, type SourceSlide } from '../../../deck/deck.ts'
+import { readDeck } from '../../../deck/deck.ts'
 import { drawingFiles } from '../../../deck/drawings/files.ts'
 import { textsOf } from '../../../deck/figures.ts'
 import { listOf, listsOf } from '../../../deck/file-lists.ts'
 import { isSystemFile, listFiles } from '../../../deck/files.ts'
 import { fileOf } from '../../../deck/modules/known-code.ts'
 import { compileScenarios } from '../../../deck/scenarios/compile.ts'
-import { publishedScenarioTest } from '../../../deck/scenarios/published.ts'
 import { isSettingsFile } from '../../downloads.ts'
 import { readingOf } from '../../reading/plugin.ts'
-import { addToReport } from '../build-report.ts'
+import { sendReport, type BuildReport } from '../build-report.ts'
 import { stopOn } from '../refusals.ts'
-import { checkReplacedDrawingTexts } from '../replaced-texts.ts'
-import { checkAddresses, checkFigures, checkLists, type Survey } from './checks.ts'
+import { checkSelection } from './checks.ts'
 import { withFileTable } from './file-table.ts'
 import { decideGlobbed, excludeFromGlobs } from './globs.ts'
-import { isAuthored, loadModules, slideIndicesOf } from './graph.ts'
+import { isAuthored, loadModules } from './graph.ts'
+import { isDecisionLoader, isDrawingLoader, isSettingsLoader } from './loaders.ts'
 import { mentionsInBundle, mentionsInHeaders, mentionsInModules } from './pages.ts'
-import { decideFigures, decideFiles, isKeptUnasked, isShipped, nameOf, type Decision } from './rule.ts'
+import { decideFigures, decideFiles, isScenario, publishedOf, type Decision } from './rule.ts'
+import { isKeptUnasked, isShipped, nameOf } from './shipped.ts'
+import type { Survey } from './survey.ts'
 
-const DRAWING_LOADER = /\/components\/figure\/(?:Picture|Schema)\.vue/
-
-const isScenario = ({ file }: Decision) => file.startsWith('scenarios/')
-const publishedOf = (decisions: readonly Decision[]) =>
-  decisions.filter(each => each.isPublished).map(({ file }) => file)
-
-/** With the plugin that compiles the scenarios, which the development server needs too. */
-export function publishedFiles(root = ROOT): Plugin[] {
+/**
+ * With the plugin that compiles the scenarios, which the development server needs too.
+ *
+ * @param report filled in once the bundle exists
+ */
+export function publishedFiles(root: string, report: BuildReport): Plugin[] {
   const components = new Map<string, string>()
   const listPublic = () => listFiles(join(root, 'public'), { followLinks: true })
   let entries: string[] = []
@@ -43,10 +41,11 @@ export function publishedFiles(root = ROOT): Plugin[] {
   let copied: string[] = []
 
   /** Neither the simulator nor a library names a file. Slidev's client, a theme and an addon lead to the slides. */
-  const isSkipped = (id: string) =>
-    DRAWING_LOADER.test(id) ||
-    fileOf(id, root).startsWith('sim/') ||
-    (id.includes('/node_modules/') && !id.split('/node_modules/').at(-1)!.includes('slidev'))
+  function isSkipped(id: string): boolean {
+    if (isDrawingLoader(id) || fileOf(id, root).startsWith('sim/')) return true
+    const [, ...inPackages] = id.split('/node_modules/')
+    return inPackages.length > 0 && !inPackages.at(-1)!.includes('slidev')
+  }
 
   const surveyOnce = (context: Rolldown.PluginContext) =>
     (pending ??= loadModules(context, entries, isSkipped).then(async modules => {
@@ -63,22 +62,24 @@ export function publishedFiles(root = ROOT): Plugin[] {
 
   /** The development server has no entries. */
   const findLoadedIds = async (context: Rolldown.PluginContext) =>
-    entries.length > 0 ? publishedOf((await surveyOnce(context)).figures.filter(isScenario)).map(nameOf) : []
+    entries.length > 0 ? scenarioIdsOf((await surveyOnce(context)).figures) : []
 
   /** The files that a module's globs must not bundle. */
   async function findExcluded(id: string, context: Rolldown.PluginContext): Promise<string[]> {
-    // The lab bundles the settings, and offers only those that it knows.
-    if (id.includes('/components/lab/'))
-      return listPublic().flatMap(file => (isSettingsFile(file) && !isKeptUnasked(file) ? `public/${file}` : []))
+    if (isSettingsLoader(id)) {
+      // The lab offers only the settings that it knows.
+      const unknown = listPublic().filter(file => isSettingsFile(file) && !isKeptUnasked(file))
+      return unknown.map(file => `public/${file}`)
+    }
     if (!isPublic()) return []
-    if (id.endsWith('/SummaryDecision.vue'))
-      return textsOf(await readingOf(root), ['kind']).includes('decision') ? [] : drawingFiles(root)
-    if (DRAWING_LOADER.test(id))
-      return (await surveyOnce(context)).figures.flatMap(each => (each.isPublished ? [] : each.file))
+    if (isDecisionLoader(id)) {
+      const isShown = textsOf(await readingOf(root), ['kind']).includes('decision')
+      return isShown ? [] : drawingFiles(root)
+    }
+    if (isDrawingLoader(id)) return leftOutOf((await surveyOnce(context)).figures)
+    if (!isAuthored(id, root)) return []
     const lists = listsOf((await readDeck(root)).headmatter)
-    return isAuthored(id, root)
-      ? listFiles(root, { ignore: ['node_modules'] }).filter(file => listOf(file, lists) === 'withhold')
-      : []
+    return listFiles(root, { ignore: ['node_modules'] }).filter(file => listOf(file, lists) === 'withhold')
   }
 
   const plugin: Plugin = {
@@ -96,9 +97,6 @@ export function publishedFiles(root = ROOT): Plugin[] {
         if (source.includes('import.meta.glob')) return excludeFromGlobs(source, await findExcluded(id, this))
       },
     },
-    async renderStart() {
-      addToReport({ loadedScenarios: await findLoadedIds(this) })
-    },
     generateBundle: {
       order: 'post',
       async handler(_, bundle) {
@@ -110,14 +108,10 @@ export function publishedFiles(root = ROOT): Plugin[] {
         const page = bundle['index.html']
         if (page?.type === 'asset') page.source = withFileTable(String(page.source), files, survey)
         const decisions = isPublic() ? [...files, ...decideGlobbed(publishedOf(files), survey), ...figures] : files
-        if (isPublic()) await check(decisions, [...Object.keys(bundle), ...copied], listPublic(), survey)
-        const own = decisions.filter(
-          each => !isScenario(each) && !isSystemFile(each.file) && !isShipped(each.file, root),
-        )
-        addToReport({
-          publishedFiles: publishedOf(own),
-          leftOutFiles: own.filter(each => !each.isPublished).map(({ file }) => file),
-        })
+        const built = [...Object.keys(bundle), ...copied]
+        if (isPublic()) stopOn(await checkSelection(decisions, { built, files: listPublic() }, survey))
+        Object.assign(report, reportOf(decisions, figures, root))
+        sendReport(report)
       },
     },
     // Before the plugins that read or rewrite the copies.
@@ -134,28 +128,11 @@ export function publishedFiles(root = ROOT): Plugin[] {
   return [plugin, compileScenarios(findLoadedIds)]
 }
 
-async function check(decisions: Decision[], built: string[], files: string[], survey: Survey): Promise<void> {
-  const { root, slides, modules } = survey
-  const scenarios = decisions.some(each => each.doubt && isScenario(each))
-    ? (await loadCatalogue({ root })).scenarios
-    : []
-  const playedOrShipped = scenarios.filter(await publishedScenarioTest(root)).map(({ id }) => id)
-  const picturesOf = (slide: SourceSlide) =>
-    decisions
-      .filter(({ file }) => /^drawings\/.*ml$/.test(file))
-      .filter(({ mentions }) =>
-        mentions.some(({ id = '' }) => slideIndicesOf(id, modules).includes(slides.indexOf(slide))),
-      )
-      .map(({ file }) => nameOf(file))
-  stopOn([
-    ...checkFigures(survey),
-    ...checkReplacedDrawingTexts(slides, root, picturesOf),
-    ...checkAddresses(built, files, survey),
-    ...checkLists(
-      decisions.map(each =>
-        isScenario(each) && playedOrShipped.includes(nameOf(each.file)) ? { ...each, doubt: undefined } : each,
-      ),
-      survey,
-    ),
-  ])
+function reportOf(decisions: readonly Decision[], figures: readonly Decision[], root: string): BuildReport {
+  const own = decisions.filter(each => !isScenario(each) && !isSystemFile(each.file) && !isShipped(each.file, root))
+  return { publishedFiles: publishedOf(own), leftOutFiles: leftOutOf(own), loadedScenarios: scenarioIdsOf(figures) }
 }
+
+const leftOutOf = (decisions: readonly Decision[]) =>
+  decisions.filter(each => !each.isPublished).map(({ file }) => file)
+const scenarioIdsOf = (figures: readonly Decision[]) => publishedOf(figures.filter(isScenario)).map(nameOf)

@@ -4,7 +4,6 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { countForSuite } from '../../../../tests/support/amount.ts'
 import { createDeck, type Files } from '../../../../tests/support/deck-files.ts'
 import { buildSlides } from '../../../../tests/support/small-build.ts'
-import { publishedFiles } from './plugin.ts'
 
 /** What a speaker does with the file at `/folder/name.png`. */
 interface Use {
@@ -74,7 +73,7 @@ function buildUses(uses: Use[]): Promise<string[] | string> {
   const slides = uses.map(({ header = 'zoom: 1', slide = 'Un texte.' }) => `---\n${header}\n---\n\n${slide}\n\nFin.\n`)
   const files = Object.fromEntries(uses.flatMap(use => Object.entries(use.files ?? {})))
   files['slides.md'] = [`---\n${listOf('publish')}\n${listOf('withhold')}\n---\n\nUn.\n`, ...slides].join('\n')
-  return buildSlides(files, publishedFiles, { base: '/talk/' }).then(
+  return buildSlides(files, { base: '/talk/' }).then(
     ({ copied }) => copied.filter(file => file.endsWith('.png')).map(file => `public/${file}`),
     (error: Error) => error.message,
   )
