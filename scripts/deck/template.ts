@@ -9,6 +9,8 @@ type Directive = Extract<TemplateProp, { modifiers: unknown }>
 type Expression = NonNullable<Directive['exp']>['ast']
 
 const OPENING = '<template>'
+/** `ELEMENT` and `TEMPLATE`, in an enum that `vue/compiler-sfc` does not export. */
+const NATIVE_TAG_TYPES: number[] = [0, 3]
 /** What Markdown turns into text: links in angle brackets, and a `<` that opens no tag. */
 const TEXT_BRACKET = /\]\(<.*?>|\\<|<(?!!--|\/?[a-z][a-z\d-]*(?:\s[^<>]*(?:>|"[^"]*<|='[^']*<)|\/?>))(?=[^\s=\d])/gi
 
@@ -44,11 +46,14 @@ export function listNodes(markup: string, { isVue }: { isVue: boolean }): Templa
   const pending = descriptor.template?.ast?.children.toReversed() ?? []
   const nodes: TemplateNode[] = []
   for (let node = pending.pop(); node; node = pending.pop()) {
-    nodes.push(node)
+    nodes.push(isVue ? node : asPlainHtml(node))
     if ('tag' in node) for (const child of node.children.toReversed()) pending.push(child)
   }
   return nodes
 }
+
+/** An element of HTML, SVG or MathML, or a `<template>`, rather than a component, a `<slot>` or a custom element. */
+export const isNativeElement = ({ tagType }: TemplateElement): boolean => NATIVE_TAG_TYPES.includes(tagType)
 
 /** A text with its entities decoded, or a `{{ }}` as it is written. Empty for an element. */
 export function textOf(node: TemplateNode): string {
@@ -79,6 +84,12 @@ export function valuesOf({ props }: TemplateElement, name: string): unknown[] {
 
 /** Whatever the computed values are. */
 export const isFalse = (value: unknown): boolean => value !== undefined && !value
+
+/** Vue takes `<IMG>` for a component, whereas a browser ignores case. */
+function asPlainHtml(node: TemplateNode): TemplateNode {
+  const isCapitalizedHtml = 'tag' in node && /^[A-Z][A-Z\d]*$/.test(node.tag)
+  return isCapitalizedHtml ? ({ ...node, tagType: NATIVE_TAG_TYPES[0] } as TemplateElement) : node
+}
 
 const KEYWORDS = new Map(Object.entries({ true: true, false: false, null: null }))
 

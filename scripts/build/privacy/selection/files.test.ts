@@ -33,6 +33,20 @@ it.each([
   ['<Requete chemin="/photos" /> <Requete chemin="/photos/" /> <Requete chemin="photos/*.jpg" />', []],
   ['<img src="/photos/2.jpg">\n\n---\ndraft: true\n---\n\n![](/photos/2.jpg) ![](/a.svg)', ['photos/2.jpg']],
   ['<Listing title="plan.pdf" /> <img alt="/a.svg"> <!-- <img src="/b.svg"> -->', []],
+  ['<a href="/plan.pdf" download="a.svg">a</a>', ['plan.pdf']],
+  [`<a v-bind="{ title: 'été', href: '/plan.pdf', 'download': 'a.svg' }" :download="'b' + '.svg'" />`, ['plan.pdf']],
+  [`<p v-html="'<a href=/plan.pdf download=a.svg>a</a>'" />`, ['plan.pdf']],
+  ['<input placeholder="plan.pdf" value="/a.svg" name="b.svg"> <meta name="description" content="/a.svg">', []],
+  [`<p data-fichier="/plan.pdf" data="/a.svg" src="/a.svg" v-text="'b.svg'" v-tooltip="'b.svg'" />`, []],
+  [
+    '<object data="/plan.pdf" /> <video poster="/a.svg" /> <svg><use href="/b.svg#a" /></svg>',
+    ['a.svg', 'b.svg', 'plan.pdf'],
+  ],
+  [`<p @click="ouvrir('/plan.pdf')" onclick="return open('/a.svg')" />`, ['a.svg', 'plan.pdf']],
+  [
+    '<carte fond="/a.svg" /> <component is="Carte" fond="/b.svg" /> <slot lien="/plan.pdf" />',
+    ['a.svg', 'b.svg', 'plan.pdf'],
+  ],
   ['<p :class="`c${$clicks}`" :style="{ top: `${$clicks}px` }" v-click="$clicks + 1">{{ `/${$clicks}` }}</p>', []],
   ['<a href="/">a</a> <a href="/lire">c</a> <a href="//b.org/plan.pdf">b</a>', []],
   ['---\nsource: /plan.pdf\ntitle: a.svg\nphoto: /b.svg\n---\n', ['b.svg']],
@@ -89,6 +103,16 @@ it('follows the links of a published file, and adds those that hosts and browser
     ...Object.fromEntries(Object.entries(contents).map(([file, text]) => [`public/${file}`, text])),
   })
   expect(copied).toEqual([...linked, ...conventional, ...Object.keys(contents)].sort())
+})
+
+it('reads a published page as a browser does', async () => {
+  const page = `<!doctype html><meta property="og:image" content="apercu.jpg"><style>p { background: url(fond.png) }</style>
+    <p>{{ sans fin, url(texte.png) <input placeholder="devis.pdf"> <!-- <img src="ancien.png"> -->
+    <IMG SRC="ancre.png"> <A HREF="plan.pdf" DOWNLOAD="devis.pdf">a</A> <model-viewer src="salle.glb"></model-viewer>
+    <ul>${'<li>Sans balise fermante'.repeat(5000)}<img src="fin.png"></ul>`
+  const loaded = ['ancre.png', 'apercu.jpg', 'fin.png', 'fond.png', 'plan.pdf', 'salle.glb']
+  const files = { ...emptyFiles([...loaded, 'texte.png', 'devis.pdf', 'ancien.png']), 'public/page.html': page }
+  expect((await buildDeck('<a href="/page.html">a</a>', files)).copied).toEqual([...loaded, 'page.html'].sort())
 })
 
 it('takes a folder’s address for its page alone', async () => {

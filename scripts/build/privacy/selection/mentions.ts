@@ -6,10 +6,17 @@ import { ADDRESS_IN_SRCSET } from '../../../../core/file-links.ts'
 import { textsOf } from '../../../deck/figures.ts'
 import { isOversized } from '../../../deck/files.ts'
 import { readText } from '../../../deck/read-text.ts'
-import { listNodes, sourceOfProp, textOf, type TemplateElement, type TemplateProp } from '../../../deck/template.ts'
-import { roleOf, type Role } from './attributes.ts'
+import {
+  isNativeElement,
+  listNodes,
+  sourceOfProp,
+  textOf,
+  type TemplateElement,
+  type TemplateProp,
+} from '../../../deck/template.ts'
+import { isEventHandler, isStyle, roleOf, type Role } from './attributes.ts'
 import { isFigureKind } from './loaders.ts'
-import { choicesOf, stringsOf } from './script-strings.ts'
+import { choicesOf, propertiesOf, stringsOf } from './script-strings.ts'
 
 export interface Mention {
   role: Role
@@ -17,6 +24,13 @@ export interface Mention {
   text: string | null
   /** The id of the module that has it, or the path of the file. */
   id?: string
+}
+
+interface Attribute {
+  /** `src` for both `src` and `:src`. A directive keeps its `v-`. */
+  name: string
+  source: string
+  isExpression: boolean
 }
 
 interface MarkupOptions {
@@ -84,20 +98,28 @@ export function mentionsInValue(text: string, role: Role = 'value'): Mention[] {
 }
 
 function mentionsInProp(element: TemplateElement, prop: TemplateProp): Mention[] {
-  const name = nameOf(prop)
-  const role = roleOf(element, name)
-  const source = sourceOfProp(prop)
-  const isStyleWithoutFile = name === 'style' && !source.includes('url(')
-  if (!role || isStyleWithoutFile) return []
-  if (!('modifiers' in prop)) return mentionsInValue(source, role)
-  // Of `v-for`, only the list.
-  return mentionsInExpression(prop.forParseResult?.source.loc.source ?? source, role)
+  return attributesOf(prop).flatMap(({ name, source, isExpression }) => {
+    const role = roleOf(element, name)
+    const isNative = isNativeElement(element)
+    const isCss = isNative ? isStyle(name) : name === 'style'
+    if (!role || (isCss && !source.includes('url('))) return []
+    if (isExpression) return mentionsInExpression(source, role)
+    // A handler may have a `return`.
+    return isNative && isEventHandler(name) ? mentionsInScript(`() => {${source}\n}`) : mentionsInValue(source, role)
+  })
 }
 
-/** `src` for both `src` and `:src`, and `for` for `v-for`. */
-function nameOf(prop: TemplateProp): string {
-  const isBound = 'modifiers' in prop && prop.name === 'bind'
-  return isBound && prop.arg ? prop.arg.loc.source : prop.name
+/** One, except for `v-bind="{ href: a, download: b }"`. */
+function attributesOf(prop: TemplateProp): Attribute[] {
+  const source = sourceOfProp(prop)
+  if (!('modifiers' in prop)) return [{ name: prop.name, source, isExpression: false }]
+  const list = prop.forParseResult?.source
+  if (list && 'content' in list) return [{ name: 'v-for', source: list.content, isExpression: true }]
+  if (prop.name !== 'bind') return [{ name: `v-${prop.name}`, source, isExpression: true }]
+  if (prop.arg && 'isStatic' in prop.arg && prop.arg.isStatic)
+    return [{ name: prop.arg.content, source, isExpression: true }]
+  const properties = propertiesOf(source) ?? [{ name: 'v-bind', source }]
+  return properties.map(property => ({ ...property, isExpression: true }))
 }
 
 function mentionsInExpression(expression: string, role: Role): Mention[] {

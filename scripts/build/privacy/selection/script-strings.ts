@@ -9,7 +9,7 @@ const JOINING_METHODS = ['join', 'concat', 'replace', 'replaceAll']
 export function stringsOf(code: string, file = 'script.ts'): (string | null)[] {
   // A statement that starts with a brace would be a block.
   const isObject = code.trimStart().startsWith('{')
-  const { program, errors } = parseSync(file, isObject ? `(${code}\n)` : code)
+  const { program, errors } = parseSync(file, isObject ? wrapped(code) : code)
   const strings: (string | null)[] = errors.length > 0 ? [null] : []
   /** Something is added to these, so none is a whole path. */
   const starts = new Set<ESTree.Node>()
@@ -41,6 +41,18 @@ export function stringsOf(code: string, file = 'script.ts'): (string | null)[] {
 /** The values of `'a'`, or of `condition ? 'a' : 'b'`. Undefined if the expression may have any other. */
 export const choicesOf = (expression: string): string[] | undefined => choicesOfNode(parseExpression(expression))
 
+/** Of an object such as `{ href: a }`. Undefined for any other expression, or if a key is not written out. */
+export function propertiesOf(expression: string): { name: string; source: string }[] | undefined {
+  const node = parseExpression(expression)
+  if (node?.type !== 'ObjectExpression') return undefined
+  const properties = node.properties.flatMap(property => {
+    if (property.type !== 'Property' || property.computed) return []
+    const [key, source] = [property.key, property.value].map(({ start, end }) => wrapped(expression).slice(start, end))
+    return { name: key.replaceAll(/['"]/g, ''), source }
+  })
+  return properties.length === node.properties.length ? properties : undefined
+}
+
 function choicesOfNode(node: ESTree.Expression | undefined): string[] | undefined {
   if (node?.type === 'Literal' && typeof node.value === 'string') return [node.value]
   if (node?.type !== 'ConditionalExpression') return undefined
@@ -49,8 +61,11 @@ function choicesOfNode(node: ESTree.Expression | undefined): string[] | undefine
 }
 
 function parseExpression(expression: string): ESTree.Expression | undefined {
-  const [statement] = parseSync('expression.ts', `(${expression}\n)`, { preserveParens: false }).program.body
+  const [statement] = parseSync('expression.ts', wrapped(expression), { preserveParens: false }).program.body
   return statement?.type === 'ExpressionStatement' ? statement.expression : undefined
 }
+
+/** It may end with a comment. */
+const wrapped = (expression: string) => `(${expression}\n)`
 
 const isNumber = (node: ESTree.Node) => node.type === 'Literal' && typeof node.value === 'number'
