@@ -5,12 +5,15 @@ import { load, parse } from '@slidev/parser/fs'
 import type { SourceSlideInfo } from '@slidev/types'
 import { oncePerBuild } from './once-per-build.ts'
 import type { Source } from './source-lines.ts'
+import { findWithheldSlides } from './withheld.ts'
 
 export interface AllSlides {
   /** Those of the full talk: a slide that `--cut` leaves out is here. */
   shown: SourceSlideInfo[]
   /** With `hide: true`, on the slide or on its chapter. */
   hidden: SourceSlideInfo[]
+  /** Those of `shown` and of `imports` that lead to a draft, or to a slide with `export: false`. */
+  withheld: SourceSlideInfo[]
   /** The `src:` blocks of the chapters that are shown. */
   imports: SourceSlideInfo[]
 }
@@ -31,7 +34,8 @@ export const readAllSlides = oncePerBuild(async (root: string): Promise<AllSlide
   const hiddenChapters = others.filter(({ frontmatter, imports }) => frontmatter.src && !imports)
   const inHiddenChapters = await Promise.all(hiddenChapters.map(slide => readChapter(root, slide)))
   const hidden = [...others.filter(({ imports }) => !imports), ...inHiddenChapters.flat()]
-  return { shown, hidden, imports: others.filter(({ imports }) => imports) }
+  const withheld = findWithheldSlides(deck).flatMap(({ source, importChain = [] }) => [source, ...importChain])
+  return { shown, hidden, withheld, imports: others.filter(({ imports }) => imports) }
 })
 
 /** @param readPaths the files that lead to this one, which may import one of them again */

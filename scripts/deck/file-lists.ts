@@ -32,3 +32,13 @@ export function listOf(file: string, lists: Lists): List | undefined {
   if (publish < withhold) return publish === 0 || !isStrayFile(file.replace(/^public\//, '')) ? 'publish' : undefined
   return withhold < Infinity ? 'withhold' : undefined
 }
+
+/** Whether a list has that very file, rather than one of its folders. */
+export const listsItself = (file: string, entries: readonly string[]): boolean =>
+  entries.some(entry => restAfter(entry, file) === '')
+
+/** @param isPrivate whether a withheld slide or a private cue names it: no folder takes such a file */
+export function isListedToPublish(file: string, lists: Lists, { isPrivate }: { isPrivate: boolean }): boolean {
+  if (listOf(file, lists) !== 'publish') return false
+  return !isPrivate || listsItself(file, lists.publish)
+}

@@ -8,12 +8,20 @@ export const REPORT_ENV = 'DECK_REPORT'
 export interface BuildReport {
   /** The speakers' own, relative to the project's folder. Scenarios are not among them. */
   publishedFiles: string[]
+  /** Left out because only withheld slides or private cues name them. */
+  privateFiles: string[]
+  /** For any other reason. */
   leftOutFiles: string[]
   /** The ids that the pages' code asks for. */
   loadedScenarios: string[]
 }
 
-export const emptyReport = (): BuildReport => ({ publishedFiles: [], leftOutFiles: [], loadedScenarios: [] })
+export const emptyReport = (): BuildReport => ({
+  publishedFiles: [],
+  privateFiles: [],
+  leftOutFiles: [],
+  loadedScenarios: [],
+})
 
 /** Does nothing unless one of our commands has started this process. */
 export function sendReport(report: BuildReport): void {

@@ -14,10 +14,11 @@ const lineOf = (heading: string, names: readonly string[]): string[] =>
   names.length > 0 ? [`${heading} : ${[...new Set(names)].join(', ')}.`] : []
 
 export async function closingLines(report: BuildReport, root = ROOT): Promise<string[]> {
-  const { publishedFiles, leftOutFiles, loadedScenarios } = report
+  const { publishedFiles, privateFiles, leftOutFiles, loadedScenarios } = report
   return [
     ...(isPublic() ? lineOf('Vos fichiers publiés', publishedFiles) : []),
     ...lineOf('Fichiers écartés du site', leftOutFiles),
+    ...lineOf('Fichiers écartés, car seuls une diapositive écartée ou un passage [privé] les nomment', privateFiles),
     ...(isPublic() ? await describeScenarios(loadedScenarios, root) : []),
   ]
 }

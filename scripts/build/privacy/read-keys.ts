@@ -1,7 +1,7 @@
 /** Finds the header keys that the speakers' own components read, which are therefore meant to be public. */
 import { globSync } from 'node:fs'
 import type { SourceSlide } from '../../deck/deck.ts'
-import { codeOfFile, codeOfSlide, findUsedComponents } from './used-components.ts'
+import { codeOfFile, codeOfSlide, findUsedComponents } from '../../deck/used-components.ts'
 
 /** Slidev loads these whatever the slides. */
 const GLOBAL_FILES = ['*.{vue,css,html}', 'styles/**/*.css', 'layouts/default.vue', 'setup/{main,routes}.ts']

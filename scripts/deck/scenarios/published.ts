@@ -5,8 +5,9 @@ import { cataloguePaths } from '../../../sim/catalogue/files.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import { readAllSlides } from '../all-slides.ts'
 import { readDeck, readPublishedSlides } from '../deck.ts'
-import { listOf, listsOf } from '../file-lists.ts'
+import { isListedToPublish, listOf, listsOf } from '../file-lists.ts'
 import { oncePerBuild } from '../once-per-build.ts'
+import { quotesName, readPrivateText } from '../private-text.ts'
 import { scenarioPathOf } from './resolve.ts'
 import releasedTexts from './shipped-texts.json' with { type: 'json' }
 import released from './shipped-fingerprints.json' with { type: 'json' }
@@ -28,9 +29,12 @@ const createTest = oncePerBuild(async (root: string, loadedIds: readonly string[
   const isForLab = (path: string) =>
     path.startsWith(join(root, 'scenarios/labo/')) && isReleasedName(parse(path).name) && !named.includes(path)
   const lists = listsOf((await readDeck(root)).headmatter)
+  const privateText = lists.publish.length > 0 ? await readPrivateText(root) : ''
   function isSelected(path: string): boolean {
-    const list = listOf(relative(root, path), lists)
-    return played.includes(path) || (list ? list === 'publish' : isForLab(path))
+    if (played.includes(path)) return true
+    const file = relative(root, path)
+    if (!listOf(file, lists)) return isForLab(path)
+    return isListedToPublish(file, lists, { isPrivate: quotesName(privateText, parse(path).name.normalize()) })
   }
   const ids = new Set([
     ...loadedIds,

@@ -11,6 +11,8 @@ export interface Site {
   /** The public URL, or an empty string. */
   url: string
   lists: Lists
+  /** What the withheld slides and the private cues write. Empty in the speakers' build, which has them all. */
+  privateText: string
 }
 
 const SCHEME = /^(?:https?:)?\/\//i

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { stringify } from 'yaml'
 import { lineOf, type Problem } from '../../../deck/deck.ts'
-import { listOf, restAfter, type List } from '../../../deck/file-lists.ts'
+import { listOf, listsItself, restAfter, type List } from '../../../deck/file-lists.ts'
 import { readSource } from '../../../deck/source-lines.ts'
 import type { Decision } from './rule.ts'
 import { hasShippedName } from './shipped.ts'
@@ -17,6 +17,7 @@ export function checkLists(decisions: readonly Decision[], survey: Survey): Prob
   return [
     ...checkedLists.flatMap(list => findUnknownEntries(list, decisions, survey)),
     ...findContradictions(decisions, survey),
+    ...findPrivateImports(decisions, survey),
     ...askAboutDoubts(decisions, survey),
   ]
 }
@@ -37,7 +38,7 @@ function findContradictions(decisions: readonly Decision[], survey: Survey): Pro
   const { lists } = survey
   function isWithheld(file: string): boolean {
     // Withholding a folder, such as `drawings/`, says nothing of the project's own files in it.
-    if (hasShippedName(file)) return lists.withhold.some(entry => restAfter(entry, file) === '')
+    if (hasShippedName(file)) return listsItself(file, lists.withhold)
     return listOf(file, lists) === 'withhold'
   }
   return decisions
@@ -47,10 +48,22 @@ function findContradictions(decisions: readonly Decision[], survey: Survey): Pro
     )
 }
 
+/** Unlike a glob, an import of a computed path cannot leave a file out. */
+function findPrivateImports(decisions: readonly Decision[], survey: Survey): Problem[] {
+  const bundled = decisions.filter(({ isPublished, mentions }) => !isPublished && mentions.length > 0)
+  return bundled
+    .filter(({ file, isPrivate }) => isPrivate && listOf(file, survey.lists) !== 'withhold')
+    .map(({ file, mentions }) => {
+      const message = `cette page publierait ${file}, que seuls une diapositive écartée ou un passage [privé] nomment : sortez-le de ce dossier`
+      return problemAt(mentions[0], message, survey)
+    })
+}
+
 /** One question for all of them. */
 function askAboutDoubts(decisions: readonly Decision[], survey: Survey): Problem[] {
   const { lists } = survey
-  const doubtful = decisions.filter(({ file, isPublished, doubt }) => doubt && !isPublished && !listOf(file, lists))
+  const isSettled = ({ file, isPublished, isPrivate }: Decision) => isPublished || isPrivate || listOf(file, lists)
+  const doubtful = decisions.filter(decision => decision.doubt && !isSettled(decision))
   if (doubtful.length === 0) return []
   const files = new Set(doubtful.map(({ file }) => file))
   const answerOf = (list: List) => `${list}: ${stringify([...lists[list], ...files], YAML_LINE).trim()}`

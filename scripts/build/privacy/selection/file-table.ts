@@ -21,7 +21,8 @@ export function withFileTable(html: string, files: readonly Decision[], site: Si
 
 /** The single HTML file has a copy of what its pages load. */
 function embeddedCopies(files: readonly Decision[], { lists, root }: Site): Entry[] {
-  function isLoaded({ file, mentions }: Decision): boolean {
+  function isLoaded({ file, isPublished, mentions }: Decision): boolean {
+    if (!isPublished) return false
     if (listOf(file, lists) === 'publish') return true
     // The style sheets and the slides' images have their own copies.
     return mentions.some(({ role, id }) => role !== 'link' && !id?.endsWith('.css'))

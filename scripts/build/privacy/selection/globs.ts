@@ -1,11 +1,18 @@
 /** `import.meta.glob` bundles whole folders, so it must follow the rule too. */
 import { basename } from 'node:path'
-import { listOf } from '../../../deck/file-lists.ts'
+import { difference, omit } from 'es-toolkit'
+import { withoutPrivateNotes } from '../../../../core/notes/private-cues.ts'
+import { readDeck } from '../../../deck/deck.ts'
+import { textsOf } from '../../../deck/figures.ts'
+import { isListedToPublish, listsItself, listsOf } from '../../../deck/file-lists.ts'
 import { fileOf } from '../../../deck/modules/known-code.ts'
+import { readPrivateText } from '../../../deck/private-text.ts'
+import { BUILD_KEYS } from '../slide-data.ts'
 import { importsOf, isAuthored, type Module } from './graph.ts'
 import type { Mention } from './mentions.ts'
 import type { Decision } from './rule.ts'
 import type { Survey } from './survey.ts'
+import { findWrittenFiles } from './written-files.ts'
 
 /** Captures the start of the call, then its list of patterns or its only pattern. */
 const GLOB_CALL = /(import\.meta\.glob(?:<[^(]*>)?\(\s*)(?:\[([^\]]*?),?\s*\]|('[^']*'|"[^"]*"|`[^`]*`))/g
@@ -25,20 +32,47 @@ export function excludeFromGlobs(source: string, files: readonly string[]): { co
 }
 
 /**
+ * The files that only withheld slides or private cues name, and that `publish` does not list themselves. A glob is
+ * compiled before the published pages are known, so the text of their slides stands for them.
+ *
+ * @param files relative to the project's folder
+ * @param source of the module that has the glob
+ */
+export async function findPrivateOnly(files: readonly string[], source: string, root: string): Promise<string[]> {
+  const { slides, headmatter } = await readDeck(root)
+  const texts = slides.map(({ content, written, note = '', frontmatter }) => [
+    [content, written, withoutPrivateNotes(note)],
+    omit(frontmatter, BUILD_KEYS),
+  ])
+  const inPages = findWrittenFiles(textsOf([source, texts]).join('\n'), files)
+  const inPrivate = findWrittenFiles(await readPrivateText(root), files)
+  return difference(inPrivate, inPages).filter(file => !listsItself(file, listsOf(headmatter).publish))
+}
+
+/**
  * The files that the speakers' code imports without writing their path.
  *
  * @param published those of `public/` that are
  */
-export function decideGlobbed(published: readonly string[], { modules, mentions, lists, root }: Survey): Decision[] {
-  function decide(file: string, module: Module): Decision {
-    const [path] = module.id.split('?')
-    const isWritten = mentions.some(({ id, text }) => id === path && text?.endsWith(`/${basename(file)}`))
-    const isListed = listOf(file, lists) === 'publish'
-    const doubt: Mention = { role: 'source', text: file, id: module.id }
-    return { file, doubt, mentions: [doubt], isPublished: isWritten || isListed || published.includes(file) }
-  }
+export async function decideGlobbed(published: readonly string[], survey: Survey): Promise<Decision[]> {
+  const { mentions, lists, root } = survey
+  const globbed = findGlobbed(survey)
+  const files = globbed.map(({ file }) => file)
+  const privateFiles = files.length > 0 ? await findPrivateOnly(files, '', root) : []
+  return globbed.map(({ file, id }) => {
+    const [path] = id.split('?')
+    const isWritten = mentions.some(each => each.id === path && each.text?.endsWith(`/${basename(file)}`))
+    const isPrivate = privateFiles.includes(file)
+    const isPublished = isWritten || published.includes(file) || isListedToPublish(file, lists, { isPrivate })
+    const doubt: Mention = { role: 'source', text: file, id }
+    return { file, isPublished, isPrivate, mentions: [doubt], doubt }
+  })
+}
+
+/** Each with the id of the module that imports it. */
+export function findGlobbed({ modules, root }: Survey): { file: string; id: string }[] {
   const authored = modules.filter(({ id }) => isAuthored(id, root))
-  return authored.flatMap(module => globbedFilesOf(module, root).map(file => decide(file, module)))
+  return authored.flatMap(module => globbedFilesOf(module, root).map(file => ({ file, id: module.id })))
 }
 
 /** Vite compiles a glob, and an import of a computed path, to an object that has their paths as keys. */

@@ -1,12 +1,10 @@
 /** The modules of a build, and which of them the speakers wrote. */
 import { isAbsolute } from 'node:path'
 import type { Rolldown } from 'vite'
-import { FEATURES } from '../../../deck/modules/features.ts'
+import { isInDeckFolder } from '../../../deck/used-components.ts'
 import { fileOf, SLIDE_MODULE } from '../../../deck/modules/known-code.ts'
 
 export type Module = Rolldown.ModuleInfo
-
-const DECK_FOLDERS = [...FEATURES, 'composables/', 'core/', 'sim/', '../']
 
 export const importsOf = (module: Module): string[] => [...module.importedIds, ...module.dynamicallyImportedIds]
 
@@ -32,7 +30,7 @@ export async function loadModules(
 /** The slides, the files outside the deck's own folders, and the themes and addons that Slidev does not ship. */
 export function isAuthored(id: string, root: string): boolean {
   if (id.includes('/node_modules/')) return /^(?:@[^/]+\/)?slidev-/.test(id.split('/node_modules/').at(-1)!)
-  return isAbsolute(id) && !DECK_FOLDERS.some(folder => fileOf(id, root).startsWith(folder))
+  return isAbsolute(id) && !isInDeckFolder(fileOf(id, root))
 }
 
 /** The positions, from 0, of the slides that import this module, the nearest first. */

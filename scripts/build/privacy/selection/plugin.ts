@@ -4,6 +4,7 @@
  */
 import { cpSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { partition } from 'es-toolkit'
 import type { Plugin, Rolldown } from 'vite'
 import { siteUrl } from '../../../deck/address.ts'
 import { isPublic } from '../../../deck/audience.ts'
@@ -12,7 +13,9 @@ import { drawingFiles } from '../../../deck/drawings/files.ts'
 import { textsOf } from '../../../deck/figures.ts'
 import { listOf, listsOf } from '../../../deck/file-lists.ts'
 import { isSystemFile, listFiles } from '../../../deck/files.ts'
+import { IMAGE_PATH } from '../../../deck/image-references.ts'
 import { fileOf } from '../../../deck/modules/known-code.ts'
+import { readPrivateText } from '../../../deck/private-text.ts'
 import { compileScenarios } from '../../../deck/scenarios/compile.ts'
 import { isSettingsFile } from '../../downloads.ts'
 import { readingOf } from '../../reading/plugin.ts'
@@ -20,7 +23,7 @@ import { sendReport, type BuildReport } from '../build-report.ts'
 import { stopOn } from '../refusals.ts'
 import { checkSelection } from './checks.ts'
 import { withFileTable } from './file-table.ts'
-import { decideGlobbed, excludeFromGlobs } from './globs.ts'
+import { decideGlobbed, excludeFromGlobs, findPrivateOnly } from './globs.ts'
 import { isAuthored, loadModules } from './graph.ts'
 import { isDecisionLoader, isDrawingLoader, isSettingsLoader } from './loaders.ts'
 import { mentionsInBundle, mentionsInHeaders, mentionsInModules } from './pages.ts'
@@ -39,6 +42,8 @@ export function publishedFiles(root: string, report: BuildReport): Plugin[] {
   let entries: string[] = []
   let pending: Promise<Survey & { figures: Decision[] }> | undefined
   let copied: string[] = []
+  /** No module imports them, so no decision names them. */
+  const keptFromGlobs = new Set<string>()
 
   /** Neither the simulator nor a library names a file. Slidev's client, a theme and an addon lead to the slides. */
   function isSkipped(id: string): boolean {
@@ -55,6 +60,7 @@ export function publishedFiles(root: string, report: BuildReport): Plugin[] {
         base: context.environment.config.base,
         url: siteUrl(deck.headmatter),
         lists: listsOf(deck.headmatter),
+        privateText: isPublic() ? await readPrivateText(root) : '',
       }
       const mentions = [...mentionsInModules(modules, components, root), ...mentionsInHeaders(deck)]
       return { ...site, slides: deck.slides, modules, mentions, figures: decideFigures(mentions, site) }
@@ -65,7 +71,7 @@ export function publishedFiles(root: string, report: BuildReport): Plugin[] {
     entries.length > 0 ? scenarioIdsOf((await surveyOnce(context)).figures) : []
 
   /** The files that a module's globs must not bundle. */
-  async function findExcluded(id: string, context: Rolldown.PluginContext): Promise<string[]> {
+  async function findExcluded(id: string, source: string, context: Rolldown.PluginContext): Promise<string[]> {
     if (isSettingsLoader(id)) {
       // The lab offers only the settings that it knows.
       const unknown = listPublic().filter(file => isSettingsFile(file) && !isKeptUnasked(file))
@@ -79,7 +85,12 @@ export function publishedFiles(root: string, report: BuildReport): Plugin[] {
     if (isDrawingLoader(id)) return leftOutOf((await surveyOnce(context)).figures)
     if (!isAuthored(id, root)) return []
     const lists = listsOf((await readDeck(root)).headmatter)
-    return listFiles(root, { ignore: ['node_modules'] }).filter(file => listOf(file, lists) === 'withhold')
+    const files = listFiles(root, { ignore: ['node_modules'] })
+    const privateFiles = await findPrivateOnly(files, source, root)
+    // The others are pages and code, which the speakers do not expect on the site.
+    const isExpected = (file: string) => IMAGE_PATH.test(file) || listOf(file, lists) === 'publish'
+    for (const file of privateFiles.filter(isExpected)) if (!file.startsWith('public/')) keptFromGlobs.add(file)
+    return [...files.filter(file => listOf(file, lists) === 'withhold'), ...privateFiles]
   }
 
   const plugin: Plugin = {
@@ -94,7 +105,7 @@ export function publishedFiles(root: string, report: BuildReport): Plugin[] {
       filter: { id: /\.(?:vue|md|[cm]?[jt]sx?)$/, code: /<template|<script|import\.meta\.glob/ },
       async handler(source, id) {
         if (/\.(?:vue|md)$/.test(id)) components.set(id, source)
-        if (source.includes('import.meta.glob')) return excludeFromGlobs(source, await findExcluded(id, this))
+        if (source.includes('import.meta.glob')) return excludeFromGlobs(source, await findExcluded(id, source, this))
       },
     },
     generateBundle: {
@@ -107,10 +118,12 @@ export function publishedFiles(root: string, report: BuildReport): Plugin[] {
         copied = publishedOf(files).map(file => file.replace('public/', ''))
         const page = bundle['index.html']
         if (page?.type === 'asset') page.source = withFileTable(String(page.source), files, survey)
-        const decisions = isPublic() ? [...files, ...decideGlobbed(publishedOf(files), survey), ...figures] : files
+        const bundled = isPublic() ? [...(await decideGlobbed(publishedOf(files), survey)), ...figures] : []
+        const decisions = [...files, ...bundled]
         const built = [...Object.keys(bundle), ...copied]
         if (isPublic()) stopOn(await checkSelection(decisions, { built, files: listPublic() }, survey))
-        Object.assign(report, reportOf(decisions, figures, root))
+        Object.assign(report, reportOf(decisions, survey), { loadedScenarios: scenarioIdsOf(figures) })
+        report.privateFiles.push(...keptFromGlobs)
         sendReport(report)
       },
     },
@@ -128,9 +141,11 @@ export function publishedFiles(root: string, report: BuildReport): Plugin[] {
   return [plugin, compileScenarios(findLoadedIds)]
 }
 
-function reportOf(decisions: readonly Decision[], figures: readonly Decision[], root: string): BuildReport {
+function reportOf(decisions: readonly Decision[], { root, lists }: Survey): Partial<BuildReport> {
   const own = decisions.filter(each => !isScenario(each) && !isSystemFile(each.file) && !isShipped(each.file, root))
-  return { publishedFiles: publishedOf(own), leftOutFiles: leftOutOf(own), loadedScenarios: scenarioIdsOf(figures) }
+  // What `withhold` lists needs no other reason.
+  const [unexplained, others] = partition(own, each => each.isPrivate && listOf(each.file, lists) !== 'withhold')
+  return { publishedFiles: publishedOf(own), privateFiles: leftOutOf(unexplained), leftOutFiles: leftOutOf(others) }
 }
 
 const leftOutOf = (decisions: readonly Decision[]) =>

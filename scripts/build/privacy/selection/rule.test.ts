@@ -10,6 +10,7 @@ interface Use {
   slide?: string
   /** With it, the use has a slide of its own. */
   header?: string
+  note?: string
   files?: Files
   publish?: string
   withhold?: string
@@ -53,24 +54,36 @@ const UNNEEDED: Way[] = [
   path => ({ slide: `<!-- <img src="${path}"> --> <a href="https://b.org${path}">a</a>` }),
   (_, folder, name) => ({ slide: `<Requete chemin="/${folder}" dossier="/${folder}/" nom="${name}" />` }),
   (path, folder) => ({ header: `source: ${path}\ndossier: /${folder}` }),
+  (path, folder) => ({ publish: `public/${folder}`, withhold: `public${path}` }),
+  path => ({ slide: `<a href="https://b.org/a.pdf" download="${path.slice(1)}">a</a>` }),
+  path => ({ slide: `<input placeholder="${path}" :value="'${path}'"> <p data-fichier="${path}" />` }),
+]
+const PRIVATE: Way[] = [
   ...['hide: true', 'draft: true', 'export: false'].map((header): Way => path => ({
     header,
     slide: `<a href="${path}" />`,
   })),
+  path => ({ header: `export: false\nbackground: ${path}` }),
   (path, folder) => ({ ...own(folder, component('', `<a href="${path}" />`)), header: 'export: false' }),
-  (path, folder) => ({ publish: `public/${folder}`, withhold: `public${path}` }),
+  path => ({ note: `[privé] Ouvrir [ceci](<${path}>). [/privé]` }),
+  path => ({ note: `[privé] Ouvrir ${path}. [/privé]`, slide: `<a download="${path}" />` }),
 ]
 
-const WAYS = { written: WRITTEN, listed: LISTED, computed: COMPUTED, unneeded: UNNEEDED }
+const WAYS = { written: WRITTEN, listed: LISTED, computed: COMPUTED, unneeded: UNNEEDED, private: PRIVATE }
 const plan = fc.record({
-  kind: fc.constantFrom('written', 'written', 'listed', 'computed', 'unneeded', 'unneeded', 'unneeded'),
+  kind: fc.constantFrom('written', 'written', 'listed', 'computed', 'unneeded', 'unneeded', 'private', 'private'),
   way: fc.nat(),
   name: fc.constantFrom('1', 'client', 'le plan', 'été (2)'),
+  /** What `publish` also lists, for a private file. */
+  listing: fc.constantFrom('nothing', 'folder', 'folder', 'file'),
 })
 
 function buildUses(uses: Use[]): Promise<string[] | string> {
   const listOf = (key: 'publish' | 'withhold') => `${key}: ${JSON.stringify(uses.flatMap(use => use[key] ?? []))}`
-  const slides = uses.map(({ header = 'zoom: 1', slide = 'Un texte.' }) => `---\n${header}\n---\n\n${slide}\n\nFin.\n`)
+  const slides = uses.map(
+    ({ header = 'zoom: 1', slide = 'Un texte.', note = 'Une note.' }) =>
+      `---\n${header}\n---\n\n${slide}\n\nFin.\n\n<!--\n${note}\n-->\n`,
+  )
   const files = Object.fromEntries(uses.flatMap(use => Object.entries(use.files ?? {})))
   files['slides.md'] = [`---\n${listOf('publish')}\n${listOf('withhold')}\n---\n\nUn.\n`, ...slides].join('\n')
   return buildSlides(files, { base: '/talk/' }).then(
@@ -84,12 +97,15 @@ afterEach(() => vi.unstubAllEnvs())
 it('publishes a file if it is wanted, leaves it out if it is not, or else stops and names it', async () => {
   vi.stubEnv('DECK_PUBLIC', '1').stubEnv('DECK_URL', 'https://a.org/talk').stubEnv('DECK_DESTINATION', createDeck({}))
   const property = fc.asyncProperty(fc.array(plan, { minLength: 3, maxLength: 8 }), async plans => {
-    const uses = plans.map(({ kind, way, name }, i) => {
+    const uses = plans.map(({ kind, way, name, listing }, i) => {
       const file = `public/d${i}/${name}.png`
       const use = WAYS[kind][way % WAYS[kind].length](`/d${i}/${name}.png`, `d${i}`, name)
-      return { ...use, kind, file, files: { ...use.files, [file]: '' } }
+      const publish = kind === 'private' ? { nothing: undefined, folder: `public/d${i}/`, file }[listing] : use.publish
+      return { ...use, kind, file, publish, files: { ...use.files, [file]: '' } }
     })
-    const wanted = uses.filter(({ kind }) => kind !== 'unneeded').map(({ file }) => file)
+    const wanted = uses
+      .filter(({ kind, file, publish }) => (kind === 'private' ? publish === file : kind !== 'unneeded'))
+      .map(({ file }) => file)
     const result = await buildUses(uses)
     if (typeof result !== 'string') return void expect(result).toEqual(wanted)
 
@@ -98,8 +114,11 @@ it('publishes a file if it is wanted, leaves it out if it is not, or else stops 
     const undecided = uses.filter(({ kind, withhold }) => kind === 'computed' || (kind === 'unneeded' && !withhold))
     const listed = uses.flatMap(({ withhold }) => withhold ?? [])
     expect(/^withhold: \[(.*)\]$/m.exec(result)?.[1]).toBe([...listed, ...undecided.map(({ file }) => file)].join(', '))
+    const published = uses.flatMap(({ publish }) => publish ?? [])
+    const offered = [...published, ...undecided.map(({ file }) => file)]
+    expect(/^publish: \[(.*)\]$/m.exec(result)?.[1]).toBe(offered.join(', '))
     const answers = undecided.map(({ kind, file }) => (kind === 'computed' ? { publish: file } : { withhold: file }))
     expect(await buildUses([...uses, ...answers])).toEqual(wanted)
   })
-  await fc.assert(property, { seed: 1, numRuns: countForSuite(12, 200) })
+  await fc.assert(property, { seed: 1, numRuns: countForSuite(20, 200) })
 })

@@ -1,23 +1,27 @@
 /**
  * The rule of `docs/orateurs/publier.md`: a file is published if a published page writes its whole path or name, or if
- * `publish` lists it.
+ * `publish` lists it. If only withheld slides or private cues name it, `publish` must list that very file.
  */
 import { join, posix } from 'node:path'
 import { normalizePath } from 'vite'
 import { cataloguePaths } from '../../../../sim/catalogue/files.ts'
 import { drawingFiles } from '../../../deck/drawings/files.ts'
-import { listOf } from '../../../deck/file-lists.ts'
+import { isListedToPublish, listOf } from '../../../deck/file-lists.ts'
 import { isStrayFile } from '../../../deck/files.ts'
 import { fileOf } from '../../../deck/modules/known-code.ts'
+import { quotesName } from '../../../deck/private-text.ts'
 import { isFullAddress, pathOf, pathsOf, type Site } from './addresses.ts'
 import { FIGURE_KINDS, isFigureKind, type FigureKind } from './loaders.ts'
 import { mentionsInFile, type Mention } from './mentions.ts'
 import { isKeptUnasked, isShipped, nameOf } from './shipped.ts'
+import { findWrittenFiles } from './written-files.ts'
 
 export interface Decision {
   /** Relative to the project's folder. */
   file: string
   isPublished: boolean
+  /** A withheld slide or a private cue names it. A published page may name it too. */
+  isPrivate: boolean
   /** Those that write its whole path or name. */
   mentions: Mention[]
   /** Where a page may compute its name. */
@@ -44,28 +48,34 @@ export function figureFilesOf(kind: FigureKind, root: string): string[] {
 export const decideFigures = (inPages: readonly Mention[], site: Site): Decision[] =>
   FIGURE_KINDS.flatMap(kind => decideFiguresOf(kind, inPages, site))
 
-function decideFiguresOf(kind: FigureKind, inPages: readonly Mention[], { root, lists }: Site): Decision[] {
+function decideFiguresOf(kind: FigureKind, inPages: readonly Mention[], site: Site): Decision[] {
+  const { root, lists, privateText } = site
   const doubt = inPages.find(({ role, text }) => role === kind && text === null)
   // A name is a common word, so a mere value counts only if a page could pass it on.
   const roles = doubt ? [kind, 'value'] : [kind]
   const names = inPages.filter(({ role }) => roles.includes(role))
 
-  function isPublishedUnnamed(file: string): boolean {
-    const list = listOf(file, lists)
-    if (list) return list === 'publish'
+  function isPublishedUnnamed(file: string, isPrivate: boolean): boolean {
+    if (listOf(file, lists)) return isListedToPublish(file, lists, { isPrivate })
     // The project's own drawings are not worth a question.
-    return doubt !== undefined && kind !== 'scenario' && isShipped(file, root)
+    return doubt !== undefined && isShippedDrawing(file)
   }
+
+  const isShippedDrawing = (file: string) => kind !== 'scenario' && isShipped(file, root)
 
   return figureFilesOf(kind, root).map(file => {
     const mentions = names.filter(({ text }) => text?.normalize() === nameOf(file))
-    return { file, mentions, doubt, isPublished: mentions.length > 0 || isPublishedUnnamed(file) }
+    const isPrivate = quotesName(privateText, nameOf(file)) && !isShippedDrawing(file)
+    const isPublished = mentions.length > 0 || isPublishedUnnamed(file, isPrivate)
+    return { file, isPublished, isPrivate, mentions, doubt }
   })
 }
 
 /** @param files relative to `public/` */
 export function decideFiles(files: readonly string[], inPages: readonly Mention[], site: Site): Decision[] {
-  const isListed = (file: string) => listOf(`public/${file}`, site.lists) === 'publish'
+  const privateFiles = findPrivateFiles(files, inPages, site)
+  const isListed = (file: string) =>
+    isListedToPublish(`public/${file}`, site.lists, { isPrivate: privateFiles.has(file) })
   const unnamed = files.filter(file => isKeptUnasked(file) || isListed(file))
   const addresses = inPages.filter(({ role }) => !isFigureKind(role))
   const { reached: published, references } = followMentions(addresses, unnamed, files, site)
@@ -83,8 +93,16 @@ export function decideFiles(files: readonly string[], inPages: readonly Mention[
     const mentions = (referencesByFile.get(file) ?? []).map(({ mention }) => mention)
     const isSettled = isPublished || isStrayFile(file)
     const doubt = isSettled ? undefined : vague.find(mention => mayMean(file, mention))
-    return { file: `public/${file}`, isPublished, mentions, doubt }
+    return { file: `public/${file}`, isPublished, isPrivate: privateFiles.has(file), mentions, doubt }
   })
+}
+
+/** Those that the withheld slides and the private cues name, and what these files load in turn. */
+function findPrivateFiles(files: readonly string[], inPages: readonly Mention[], site: Site): Set<string> {
+  const paths = files.map(file => `public/${file}`)
+  const written = findWrittenFiles(site.privateText, paths, new Set(inPages.map(({ text }) => text)))
+  const starts = written.map(path => path.replace('public/', ''))
+  return followMentions([], starts, files, site).reached
 }
 
 /** Reaches the files of `starts`, those that `mentions` name, then those that a reached file names in turn. */

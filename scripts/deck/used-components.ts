@@ -1,11 +1,12 @@
 /** Finds the layouts and components that some slides use, by their names, where no bundler has compiled them. */
 import { globSync } from 'node:fs'
 import { extname, parse } from 'node:path'
-import { withoutComments } from '../../deck/comments.ts'
-import { textsOf } from '../../deck/figures.ts'
-import { readSource, withoutCode } from '../../deck/source-lines.ts'
-import { elementsOf, listNodes, parseMarkdownTags, sourceOfProp, textOf } from '../../deck/template.ts'
-import type { TemplateElement } from '../../deck/template.ts'
+import { withoutComments } from './comments.ts'
+import { textsOf } from './figures.ts'
+import { FEATURES } from './modules/features.ts'
+import { readSource, withoutCode } from './source-lines.ts'
+import { elementsOf, listNodes, parseMarkdownTags, sourceOfProp, textOf } from './template.ts'
+import type { TemplateElement } from './template.ts'
 
 /** A slide or a file. */
 export interface Code {
@@ -19,6 +20,11 @@ const SCRIPT_COMMENT = /(?<=^|\s)(?:\/\*[^]*?\*\/|\/\/.*)/g
 const IMPORTED_NAME = /(?<=\/)[\w-]+(?=\.vue)/g
 /** Comark writes a component as `:name` or `::name`. */
 const COMARK_NAME = /(?<=\B:)[\w-]+/g
+
+const DECK_FOLDERS = [...FEATURES, 'composables/', 'core/', 'sim/', '../']
+
+/** @param file relative to the project's folder */
+export const isInDeckFolder = (file: string): boolean => DECK_FOLDERS.some(folder => file.startsWith(folder))
 
 export function codeOfSlide({ content, frontmatter }: { content: string; frontmatter: object }): Code {
   const { text, names } = codeOfMarkdown(content)
