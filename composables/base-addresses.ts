@@ -1,8 +1,8 @@
 /**
- * Gives the site's base to an address that starts with `/`, when an element receives it. Only there is every address
- * known, whether it was written, computed, passed to a component or inserted as HTML.
+ * Gives the site's base to an address that starts with `/`, or to a file's relative one, when an element receives it.
+ * Only there is every address known, whether it was written, computed, passed to a component or inserted as HTML.
  */
-import { ADDRESS_ATTRIBUTES, ADDRESS_IN_SRCSET, FILE_TABLE_ID, fileKeyOf } from '../core/file-links.ts'
+import { ADDRESS_ATTRIBUTES, ADDRESS_IN_SRCSET, FILE_TABLE_ID, fileHrefOf, fileKeyOf } from '../core/file-links.ts'
 
 const ATTRIBUTE_IN_HTML = new RegExp(
   String.raw`(?<=<[a-z][^<>]*\s(${ADDRESS_ATTRIBUTES.join('|')})=(["'])).*?(?=\2)`,
@@ -18,7 +18,10 @@ export function addBaseToAddresses(base: string): void {
   function withBase(address: string): string {
     const file = files.size > 0 && files.get(fileKeyOf(address))
     if (file) return file + (/#.*/.exec(address)?.[0] ?? '')
-    return /^\/(?!\/)/.test(address) && !address.startsWith(base) ? base + address.slice(1) : address
+    if (address.startsWith(base)) return address
+    if (/^\/(?!\/)/.test(address)) return base + address.slice(1)
+    // A host serves each page as a folder, in which the browser would look for the file.
+    return fileHrefOf(address, base) ?? address
   }
 
   function valueWithBase<Value>(name: string, value: Value): Value | string {

@@ -1,8 +1,12 @@
 /** Links to the files of `public/`, which the router does not serve. */
 import { SITE_PAGES } from './site-pages.ts'
 
-/** `/notes.txt`, `./docs/plan.pdf#page=2`, `../public/a.txt` or `/demo/`. The group is the path within `public/`. */
-const FILE_LINK = /^(?:\.{0,2}\/)(?!\/)(?:\.\.\/)*(?:public\/)?([^?#]*(?:\.\w+|[^?#./]\/)(?:[?#].*)?)$/
+/** Another site, a `mailto:`, or a place in the same page. */
+const NOT_A_PATH = /^\s*(?:[a-z][a-z\d+.-]*:|\/\/|[?#])/i
+/** What may precede a path within `public/`: `/`, `./`, `../public/`, or nothing. */
+const START = /^(?:\.{0,2}\/)?(?:\.\.\/)*(?:public\/)?/
+/** With an extension, as `docs/plan.pdf#page=2`, or with a final slash, as `demo/`. */
+const FILE_PATH = /^[^?#]*(?:\.\w+|[^?#./]\/)(?:[?#].*)?$/
 /** A page of the site, or a slide by its number, written as a folder. */
 const ROUTE = new RegExp(String.raw`^(?:\d+|${Object.keys(SITE_PAGES).join('|')})/(?:[?#]|$)`)
 
@@ -12,8 +16,9 @@ const ROUTE = new RegExp(String.raw`^(?:\d+|${Object.keys(SITE_PAGES).join('|')}
  * @param base the site's path, with its final slash. The link may already start with it.
  */
 export function fileHrefOf(target: string, base: string): string | undefined {
-  const path = FILE_LINK.exec(target)?.[1]
-  if (path === undefined || ROUTE.test(path)) return undefined
+  if (NOT_A_PATH.test(target)) return undefined
+  const path = target.replace(START, '')
+  if (!FILE_PATH.test(path) || ROUTE.test(path)) return undefined
   return base.length > 1 && target.startsWith(base) ? target : base + path
 }
 

@@ -96,15 +96,16 @@ export async function buildDeck(args: string[], check: Check): Promise<string[]>
   process.env[DESTINATION_ENV] = destination
   startBuild()
   let kept: string[] = []
-  async function finish(built: string): Promise<void> {
+  async function finish(built: string, report: BuildReport): Promise<void> {
     if (isSingleFile && out !== undefined) return writeSingleFile(built, destination)
+    // First, since it explains a missing image, on which the PDFs would only fail.
+    await addPreviews(built, report)
     if (hasPdfs) await addPdfs(built)
-    await addPreviews(built)
     kept = await writeSite(built, destination)
   }
   console.log('Vérification et compilation des diapositives…')
-  const report = await withBuiltDeck(args, finish, check)
-  return [...(await closingLines(report)), ...kept]
+  const lines = await closingLines(await withBuiltDeck(args, finish, check))
+  return [...lines, ...kept]
 }
 
 /** @param destination a file name, or a folder whose other files are left alone */

@@ -19,6 +19,7 @@ import { sharedGlobFiles } from './glob-files.ts'
 import { markImageParagraphs } from './images/paragraphs.ts'
 import { slideImages } from './images/plugin.ts'
 import { bundledLicences } from './licences.ts'
+import { markFileLinks } from './markdown-links.ts'
 import { readingPage } from './reading/plugin.ts'
 import { windowRelay } from './relay.ts'
 import { searchData } from './search.ts'
@@ -74,7 +75,8 @@ export default defineConfig(({ command }) => ({
   css: { postcss: { plugins: [namedBreakpoints, exactFontRanges, plainClassSelectors] } },
   slidev: {
     markdown: {
-      markdownSetup: markdown => void markdown.use(markImageParagraphs).use(titleAlerts).use(removeImportedComments),
+      markdownSetup: markdown =>
+        void markdown.use(markImageParagraphs).use(markFileLinks).use(titleAlerts).use(removeImportedComments),
     },
     components: { globsExclude: excludedComponents(ROOT) },
     vue: VUE_OPTIONS,

@@ -3,12 +3,20 @@ import { readFileSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { createDeck } from '../support/deck-files.ts'
-import { buildProject, copyProject } from '../support/project.ts'
+import { buildProject, copyProject, runScript } from '../support/project.ts'
+import { linksOf as linksInPdf } from './pdf.ts'
 import { BASE } from './public-builds.ts'
 import { startDeck } from './support.ts'
 
 const CONTENT = 'Restore, then start.'
-const linksOf = (place: string) => `[${place} 1](/runbook.txt), <a class="file" href='/docs/été 2.txt'>${place} 2</a>`
+const linksOf = (place: string) =>
+  [
+    `[${place} 1](/runbook.txt)`,
+    `<a class="file" href='/docs/été 2.txt'>${place} 2</a>`,
+    `[${place} 3](docs/plan.txt)`,
+    `<a href="docs/plan.txt">${place} 4</a>`,
+  ].join(', ')
+const namesOf = (place: string) => [1, 2, 3, 4].map(no => `${place} ${no}`)
 const SLIDES = `---
 theme: none
 title: Liens
@@ -39,7 +47,7 @@ ${linksOf('slide')}
 ${linksOf('text')}
 
 <!--
-[A] <a href="/runbook.txt">note 1</a>, <a href="/docs/été 2.txt">note 2</a>
+[A] Voir ${linksOf('note')}
 -->
 
 ---
@@ -50,6 +58,7 @@ url: /plan.svg
 const FILES = {
   'public/runbook.txt': CONTENT,
   'public/docs/été 2.txt': CONTENT,
+  'public/docs/plan.txt': CONTENT,
   'public/son.wav': 'RIFF',
   'public/plan.svg': '<svg xmlns="http://www.w3.org/2000/svg"/>',
   'components/Sound.vue': '<template><audio src="/son.wav" preload="none" /></template>',
@@ -66,12 +75,14 @@ it('a link to a file opens it from a slide, the presenter view, the player and t
   const follow = (name: string) => page.getByRole('link', { name }).first().click()
   for (const [route, place] of [
     ['liens', 'slide'],
+    // As a host serves it.
+    ['liens/', 'slide'],
     ['presenter/2', 'note'],
     ['liens?replay=1', 'slide'],
     ['liens?replay=1', 'note'],
   ]) {
     await page.goto(deck.url + route)
-    for (const name of [`${place} 1`, `${place} 2`]) {
+    for (const name of namesOf(place)) {
       const [tab] = await Promise.all([context.waitForEvent('page'), follow(name)])
       expect(await tab.locator('body').innerText(), `${name} at ${route}`).toBe(CONTENT)
       await tab.close()
@@ -85,11 +96,30 @@ it('a link to a file opens it from a slide, the presenter view, the player and t
   await expect.poll(embedded).toEqual(['son.wav', 'plan.svg', 'son.wav', 'plan.svg'].map(file => BASE + file))
   for (const file of ['son.wav', 'plan.svg'] as const)
     expect(await (await fetch(deck.url + file)).text()).toBe(FILES[`public/${file}`])
-  await page.goto(`${deck.url}lire`)
-  for (const name of ['text 1', 'text 2']) {
+  await page.goto(`${deck.url}lire/`)
+  for (const name of namesOf('text')) {
     const [download] = await Promise.all([page.waitForEvent('download'), follow(name)])
     expect(readFileSync(await download.path(), 'utf8')).toBe(CONTENT)
   }
   // A text file's tab asks the host for /favicon.ico. A failed request of the deck also has a line with its URL.
   expect(browserErrors.filter(error => !error.includes('Failed to load resource'))).toEqual([])
 })
+
+it.each(['https://example.org/talk', ''])(
+  'in the PDFs, a link to a file leads to the site at %j, or nowhere',
+  async url => {
+    const root = realpathSync(createDeck({}))
+    copyProject(root, createDeck({ 'slides.md': SLIDES, ...FILES }))
+    const { ok, output } = await runScript(root, ['export', '--format', 'pdf-per-slide,handout,script'], {
+      DECK_URL: url,
+    })
+    expect(ok, output).toBe(true)
+    const linksIn = async (folder: string, name: string) =>
+      (await linksInPdf(join(root, folder, `deux-sites-trois-voix-${name}.pdf`))).filter(link => link?.endsWith('.txt'))
+    const files = ['runbook.txt', encodeURI('docs/été 2.txt'), 'docs/plan.txt', 'docs/plan.txt']
+    const expected = url ? files.map(file => `${url}/${file}`) : []
+    expect(await linksIn('exports', 'diapositives')).toEqual(expected)
+    expect(new Set(await linksIn('exports', 'livret'))).toEqual(new Set(expected))
+    expect((await linksIn('private', 'script')).filter(link => !expected.includes(link))).toEqual([])
+  },
+)

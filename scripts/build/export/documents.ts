@@ -6,6 +6,7 @@ import { assignChapters } from '../../../core/chapters.ts'
 import { SLIDE_CONTENT_SELECTOR } from '../../../core/paper/slide-content.ts'
 import { exportedClicksOf, isExported } from '../../deck/export-key.ts'
 import { PUBLISHED_PDFS } from '../../../core/site-pages.ts'
+import { siteUrl } from '../../deck/address.ts'
 import { launchBrowser } from '../../deck/browser.ts'
 import { selectedCut } from '../../deck/cut.ts'
 import { readDeck, type SourceDeck } from '../../deck/deck.ts'
@@ -98,6 +99,7 @@ export async function renderDocument(
     ...SOURCES[format],
     url: server.url + SOURCES[format].url + (hasFlag('without-appendix') ? rangeOfTalk(deck) : ''),
     slides: deck.slides,
+    site: { local: server.url, published: siteUrl(deck.headmatter) },
   }
   await using browser = await launchBrowser()
   if (format === 'pptx') return await renderPptx(browser, source, deck)

@@ -42,3 +42,22 @@ export function redirectArticleLinks(): void {
     else if (!isPublished) link.removeAttribute('href')
   }
 }
+
+export interface SiteUrls {
+  /** Where the export serves the deck, with its final slash. */
+  local: string
+  /** The public URL, or an empty string. */
+  published: string
+}
+
+/** A link to the export's own server would be dead in the PDF. One to a file leads to the published site, if any. */
+export function redirectLocalLinks(site?: SiteUrls): void {
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href]:not([href^="#"])')) {
+    const url = URL.parse(link.getAttribute('href')!, location.href)
+    if (url?.origin !== location.origin) continue
+    const { href, pathname } = url
+    const isPublishedFile = site?.published && href.startsWith(site.local) && /\.\w+$/.test(pathname)
+    if (isPublishedFile) link.setAttribute('href', `${site.published}/${href.slice(site.local.length)}`)
+    else link.removeAttribute('href')
+  }
+}

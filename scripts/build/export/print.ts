@@ -1,6 +1,7 @@
 /** Prints sheets to PDF, then reads the PDF back to check that each page has the text that was visible on screen. */
 import { getDocumentProxy } from 'unpdf'
 import type { Browser, Page } from 'playwright-chromium'
+import { redirectLocalLinks } from './paper-links.ts'
 import { describePage, withSheets, type Sheet, type SheetSource } from './sheets.ts'
 
 /**
@@ -26,7 +27,7 @@ export function printSheets(
 ): Promise<PrintedSheets> {
   return withSheets(browser, source, async (page, sheets) => {
     await page.addStyleTag({ content: HIDE_AFTER_SHEETS })
-    await page.evaluate(removeLocalLinks)
+    await page.evaluate(redirectLocalLinks, source.site)
     const visibleTexts = await page.locator(source.sheetSelector).evaluateAll(findVisibleTexts)
     const pdf = await layOut(page, () => page.pdf({ preferCSSPageSize: true, printBackground: true, ...options }))
     const printedTexts = (await textsOf(pdf)).map(toComparable)
@@ -45,11 +46,6 @@ export function printSheets(
     if (errors.length > 0) throw new Error(errors.join('\n'))
     return { pdf, sheets }
   })
-}
-
-/** A link to the export's own server would be dead in the PDF. Runs in the browser. */
-function removeLocalLinks(): void {
-  for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href^="/"]')) link.removeAttribute('href')
 }
 
 /** The text nodes of each sheet that must be found in the PDF. Runs in the browser. */

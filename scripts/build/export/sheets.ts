@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser, Page } from 'playwright-chromium'
 import { findOverflowingSlides, OVERFLOW_ADVICE } from '../../../core/paper/overflow.ts'
 import { formatProblem, type SourceSlide } from '../../deck/deck.ts'
+import type { SiteUrls } from './paper-links.ts'
 import { replaceVideos } from './videos.ts'
 
 export interface SheetSource {
@@ -22,6 +23,8 @@ export interface SheetSource {
   scale?: number
   /** The deck's, so that an error can name a file and a line. With them, a slide that overflows gets a warning. */
   slides?: readonly Pick<SourceSlide, 'file' | 'line'>[]
+  /** Without it, a PDF has no link to the site's files. */
+  site?: SiteUrls
 }
 
 export interface Sheet {
@@ -32,6 +35,26 @@ export interface Sheet {
   click?: number
   /** Of the slide that it shows, or whose text it is. */
   source?: Pick<SourceSlide, 'file' | 'line'>
+}
+
+export interface BrokenImage extends Pick<Sheet, 'slide'> {
+  url: string
+}
+
+/** Some pages show an error, or lack an image. */
+export class FaultySheetsError extends Error {
+  brokenImages: BrokenImage[]
+
+  constructor(message: string, brokenImages: BrokenImage[]) {
+    super(message)
+    this.brokenImages = brokenImages
+  }
+}
+
+interface Faults {
+  alert?: string
+  /** The URLs of the images that do not load. */
+  broken: string[]
 }
 
 /** Longest wait without a new sheet. A busy machine can take this long to simulate a scenario. */
@@ -59,11 +82,7 @@ export async function withSheets<T>(
       console.warn(
         `warning: ${describePage(sheets, index)} has a video that this browser cannot read: give it a “poster” image.`,
       )
-  const faults = await page.locator(source.sheetSelector).evaluateAll(findFaults)
-  // A broken logo is on every page: name only the first.
-  const firstPageWith = (fault: string) => faults.findIndex(ofSheet => ofSheet.includes(fault))
-  const messages = [...new Set(faults.flat())].map(fault => `${describePage(sheets, firstPageWith(fault))} ${fault}`)
-  if (messages.length > 0) throw new Error(messages.join('\n'))
+  throwOnFaults(await page.locator(source.sheetSelector).evaluateAll(findFaults), sheets)
   if (source.style) await page.addStyleTag({ content: source.style })
   await source.prepare?.(page)
   await page.evaluate(waitForLayout)
@@ -80,6 +99,18 @@ export function describePage(sheets: readonly Sheet[], index: number): string {
   const place = source ? `${source.file}:${source.line}: ` : ''
   if (title) return `${place}“${title}”`
   return `${place}page ${index + 1}${slide === undefined ? '' : ` (slide ${slide}, click ${click})`}`
+}
+
+function throwOnFaults(faults: readonly Faults[], sheets: readonly Sheet[]): void {
+  const texts = faults.map(({ alert, broken }) => [
+    ...(alert ? [`says: ${alert}`] : []),
+    ...broken.map(url => `has an image that is missing or unreadable: ${url.slice(0, 120)}`),
+  ])
+  // A broken logo is on every page: name only the first.
+  const firstPageWith = (text: string) => texts.findIndex(ofSheet => ofSheet.includes(text))
+  const messages = [...new Set(texts.flat())].map(text => `${describePage(sheets, firstPageWith(text))} ${text}`)
+  const brokenImages = faults.flatMap(({ broken }, index) => broken.map(url => ({ url, slide: sheets[index].slide })))
+  if (messages.length > 0) throw new FaultySheetsError(messages.join('\n'), brokenImages)
 }
 
 /** Each click and each format would report the same slide. */
@@ -143,7 +174,7 @@ function readStates({ sheetSelector, readySelector }: Omit<SheetSource, 'url'>) 
 }
 
 /** Loads every image, CSS backgrounds included. Returns each sheet's alerts and broken images. Runs in the browser. */
-function findFaults(sheets: Element[]): Promise<string[][]> {
+function findFaults(sheets: Element[]): Promise<Faults[]> {
   const imageUrls = (element: Element): string[] => {
     if (element instanceof HTMLImageElement) return [element.currentSrc || element.src]
     if (element instanceof SVGImageElement) return [element.href.baseVal]
@@ -155,7 +186,7 @@ function findFaults(sheets: Element[]): Promise<string[][]> {
     new Promise<string[]>(resolve => {
       const image = new Image()
       image.onload = () => resolve([])
-      image.onerror = () => resolve([`has an image that is missing or unreadable: ${url.slice(0, 120)}`])
+      image.onerror = () => resolve([url && image.src])
       image.src = url
     })
   for (const image of document.images) image.loading = 'eager'
@@ -163,7 +194,7 @@ function findFaults(sheets: Element[]): Promise<string[][]> {
     sheets.map(async sheet => {
       const alert = sheet.querySelector('[role="alert"]')?.textContent?.trim()
       const broken = await Promise.all([...sheet.querySelectorAll('*')].flatMap(imageUrls).map(checkImage))
-      return [...(alert ? [`says: ${alert}`] : []), ...broken.flat()]
+      return { alert, broken: broken.flat() }
     }),
   )
 }

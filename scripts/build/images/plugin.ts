@@ -13,6 +13,7 @@ import type { Plugin } from 'vite'
 import { ROOT } from '../../deck/deck.ts'
 import { findImage } from '../../editorial/images.ts'
 import { IMAGE_PATH, linkFiles, mapFrontmatterImages, mapMarkdownImages } from '../../deck/image-references.ts'
+import { withPlainFileLinks } from '../markdown-links.ts'
 
 export const PUBLISHED_IMAGE = /assets\/images\/[\da-f]{16}\.[a-z\d]+/
 
@@ -72,7 +73,7 @@ export function slideImages(root: string = ROOT): Plugin {
               mapFrontmatterImages(JSON.parse(json) as Record<string, unknown>, path => publish(path, file, '/')),
             ),
           )
-          .replace(NOTE_JSON, json => JSON.stringify(rewrite(JSON.parse(json) as string)))
+          .replace(NOTE_JSON, json => JSON.stringify(rewrite(withPlainFileLinks(JSON.parse(json) as string))))
         return { code, map: null }
       },
     },

@@ -14,6 +14,8 @@ export interface BuildReport {
   leftOutFiles: string[]
   /** The ids that the pages' code asks for. */
   loadedScenarios: string[]
+  /** The numbers of the slides that may load an image whose address only a browser knows. */
+  slidesWithImages: number[]
 }
 
 export const emptyReport = (): BuildReport => ({
@@ -21,6 +23,7 @@ export const emptyReport = (): BuildReport => ({
   privateFiles: [],
   leftOutFiles: [],
   loadedScenarios: [],
+  slidesWithImages: [],
 })
 
 /** Does nothing unless one of our commands has started this process. */

@@ -1,16 +1,21 @@
 /** Finds the addresses of the published pages that lead to a file which the site lacks. */
 import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import process from 'node:process'
+import { normalizePath } from 'vite'
+import { fileHrefOf } from '../../../../core/file-links.ts'
 import { PUBLISHED_PDFS, SITE_PAGES } from '../../../../core/site-pages.ts'
 import { nearestName } from '../../../../sim/kernel/nearest-name.ts'
 import type { Problem } from '../../../deck/deck.ts'
 import { restAfter } from '../../../deck/file-lists.ts'
+import { IMAGE_PATH } from '../../../deck/image-references.ts'
 import { DESTINATION_ENV, PDFS_ENV } from '../../../deck/modules/constants.ts'
 import { fileOf } from '../../../deck/modules/known-code.ts'
 import { aliasesBySlide } from '../../../deck/reading/links.ts'
+import { findImage } from '../../../editorial/images.ts'
 import { findRecorded } from '../../out-folder.ts'
 import { pathOf, pathsOf } from './addresses.ts'
+import { findGlobbed } from './globs.ts'
 import type { Mention } from './mentions.ts'
 import { problemAt, type Survey } from './survey.ts'
 
@@ -26,12 +31,13 @@ export function checkAddresses(built: readonly string[], files: readonly string[
   if (!destination) return []
   const served = new Set([...built, ...laterFilesOf(survey), ...bundledFilesOf(survey)].map(file => file.normalize()))
   const isServed = (path: string) => served.has(path) || staysIn(destination, path)
-  const needed = survey.mentions.filter(mention => needsFile(mention, files))
+  const needed = survey.mentions.map(fromSiteRoot).filter(mention => needsFile(mention, files))
   const missing = needed.filter(mention => !pathsOf(mention, survey).some(isServed))
-  return missing.map(mention => {
+  const problems = missing.map(mention => {
     const path = pathsOf({ ...mention, role: 'value' }, survey).at(-1)!
     return problemAt(mention, describeMissing(path, adviceFor(path, files)), survey)
   })
+  return [...problems, ...checkImageProps(built, survey)]
 }
 
 /** Whether the site's folder holds this file of the speakers', which a build leaves there. */
@@ -47,6 +53,31 @@ export function adviceFor(path: string, files: readonly string[]): string {
   const nearest = nearestName(path, files)
   const hint = nearest ? `, où le nom le plus proche est « /${nearest} »` : ''
   return `copiez-le dans public/${hint}. S’il est sur un autre site, écrivez son adresse complète`
+}
+
+/** An image that a slide shows is found anywhere in the project. One that it gives to a component must be on the site. */
+function checkImageProps(built: readonly string[], survey: Survey): Problem[] {
+  const { mentions, root } = survey
+  const props = mentions.filter(({ isProp, text }) => isProp && IMAGE_PATH.test(pathOf(text ?? '')))
+  if (props.length === 0) return []
+  // A component may look the path up in its own glob.
+  const globbed = findGlobbed(survey).map(({ file }) => file)
+  const onSite = new Set(built.map(file => file.normalize()))
+  return props.flatMap(mention => {
+    const image = findImage(pathOf(mention.text!), mention.id!, root)
+    if (!image || pathsOf(mention, survey).some(path => onSite.has(path))) return []
+    const file = fileOf(normalizePath(image), root)
+    if (file.startsWith('public/') || globbed.includes(file)) return []
+    const message = `cette page a besoin du fichier ${file}, que le site n’a pas : copiez-le dans public/, puis écrivez « /${basename(file)} »`
+    return problemAt(mention, message, survey)
+  })
+}
+
+/** A page gives the site's base to a link such as `docs/plan.pdf`. */
+function fromSiteRoot(mention: Mention): Mention {
+  const { role, text } = mention
+  if (role !== 'link' || text === null || text.startsWith('/')) return mention
+  return { ...mention, text: fileHrefOf(text, '/') ?? text }
 }
 
 function needsFile({ role, text }: Mention, files: readonly string[]): boolean {

@@ -217,6 +217,8 @@ it('leaves stray files and unnamed settings out of the speakers’ build, and na
 
 it.each([
   ['<a href="/absent.pdf">a</a>', 'absent.pdf'],
+  ['<a href="docs/absent.pdf">a</a>', 'docs/absent.pdf'],
+  ['<Link to="./absent.pdf" />', 'absent.pdf'],
   ['<audio src="/talk/absent.mp3" />', 'absent.mp3'],
   [`<img :src="$clicks ? '/plan.pdf' : '/absent.svg'">`, 'absent.svg'],
   ['<Equipe />', 'absent.svg'],
@@ -241,6 +243,8 @@ it('lets through a page, a PDF of the site, a file beside it, and a path that is
     '/lire/index.html',
     '/livret.pdf',
     '/cv.html',
+    'cv.html',
+    'mailto:nous@b.org',
     '/labo#etcd-3.6',
     'https://b.org/a.pdf',
     '//b.org/a.pdf',
@@ -248,4 +252,39 @@ it('lets through a page, a PDF of the site, a file beside it, and a path that is
   const slide = `${links.map(href => `<a href="${href}">a</a>`).join('')}<Fichier src="/etc/kubernetes/admin.conf" />`
   const files = { 'components/Fichier.vue': component(`const lignes = ['/img/banniere.jpg']`, '<p>{{ lignes }}</p>') }
   expect((await buildDeck(slide, files)).copied).toEqual([])
+})
+
+const PORTRAITS = {
+  'img/portrait.png': '',
+  'components/Equipe.vue': component('', '<Carte image="../img/portrait.png" />'),
+}
+
+it.each([
+  '<Carte image="./img/portrait.png" />',
+  '<Carte image="/img/portrait.png?v=2" />',
+  `<Carte :images="[{ src: 'img/portrait.png' }]" />`,
+  '<Equipe />',
+  '---\nphoto: ./img/portrait.png\n---\n',
+])('stops on %j, since that image is not in public/', async slide => {
+  await expect(buildDeck(`Un.\n\n${slide}`, PORTRAITS)).rejects.toThrow(
+    /slides\.md:\d:.*img\/portrait\.png.*copiez-le dans public\//,
+  )
+})
+
+it.each([
+  ['<Carte image="/img/portrait.png" />', { 'public/img/portrait.png': '' }],
+  ['<Carte title="img/portrait.png" chemin="/var/www/logo.png" />', {}],
+  ['<Mien />', { 'components/Mien.vue': component(`import a from '../img/portrait.png'`, '<Carte :image="a" />') }],
+  [
+    '---\npublish: img/\n---\n\n<Mien image="img/portrait.png" />',
+    { 'components/Mien.vue': component('alert(import.meta.glob("../img/*.png"))', '<p />') },
+  ],
+])('lets through %j, with %j', async (slide, files) => {
+  await expect(buildDeck(slide, { ...PORTRAITS, ...files })).resolves.toBeDefined()
+})
+
+it('reports the slides whose images only a browser can check', async () => {
+  const slides = ['<img src="/a.svg">', '<Carte image="/a.svg" />', '<Carte nom="a" />', '<img :src="photo">']
+  const { report } = await buildDeck(slides.join('\n\n---\n\n'), emptyFiles(['a.svg']))
+  expect(report.slidesWithImages).toEqual([2, 4])
 })

@@ -5,6 +5,7 @@ import { withoutPrivateNotes } from '../../../../core/notes/private-cues.ts'
 import { readDeck } from '../../../deck/deck.ts'
 import { textsOf } from '../../../deck/figures.ts'
 import { isListedToPublish, listsItself, listsOf } from '../../../deck/file-lists.ts'
+import { listFiles } from '../../../deck/files.ts'
 import { fileOf } from '../../../deck/modules/known-code.ts'
 import { readPrivateText } from '../../../deck/private-text.ts'
 import { BUILD_KEYS } from '../slide-data.ts'
@@ -35,16 +36,17 @@ export function excludeFromGlobs(source: string, files: readonly string[]): { co
  * The files that only withheld slides or private cues name, and that `publish` does not list themselves. A glob is
  * compiled before the published pages are known, so the text of their slides stands for them.
  *
- * @param files relative to the project's folder
- * @param source of the module that has the glob
+ * @param code what else the published pages write
  */
-export async function findPrivateOnly(files: readonly string[], source: string, root: string): Promise<string[]> {
+export async function findPrivateOnly(code: string, root: string): Promise<string[]> {
+  // Earlier builds have copies of the same files.
+  const files = listFiles(root, { ignore: ['node_modules', 'dist', 'exports', 'private'] })
   const { slides, headmatter } = await readDeck(root)
   const texts = slides.map(({ content, written, note = '', frontmatter }) => [
     [content, written, withoutPrivateNotes(note)],
     omit(frontmatter, BUILD_KEYS),
   ])
-  const inPages = findWrittenFiles(textsOf([source, texts]).join('\n'), files)
+  const inPages = findWrittenFiles(textsOf([code, texts]).join('\n'), files)
   const inPrivate = findWrittenFiles(await readPrivateText(root), files)
   return difference(inPrivate, inPages).filter(file => !listsItself(file, listsOf(headmatter).publish))
 }
@@ -57,8 +59,8 @@ export async function findPrivateOnly(files: readonly string[], source: string, 
 export async function decideGlobbed(published: readonly string[], survey: Survey): Promise<Decision[]> {
   const { mentions, lists, root } = survey
   const globbed = findGlobbed(survey)
-  const files = globbed.map(({ file }) => file)
-  const privateFiles = files.length > 0 ? await findPrivateOnly(files, '', root) : []
+  if (globbed.length === 0) return []
+  const privateFiles = await findPrivateOnly(mentions.map(({ text }) => text).join('\n'), root)
   return globbed.map(({ file, id }) => {
     const [path] = id.split('?')
     const isWritten = mentions.some(each => each.id === path && each.text?.endsWith(`/${basename(file)}`))

@@ -24,6 +24,8 @@ export interface Mention {
   text: string | null
   /** The id of the module that has it, or the path of the file. */
   id?: string
+  /** A component or a layout receives it as it is written: no bundler resolves it. */
+  isProp?: boolean
 }
 
 interface Attribute {
@@ -82,7 +84,8 @@ export function mentionsInMarkup(markup: string, options: MarkupOptions = {}): M
 
 /** In its attributes, not in its content. */
 export function mentionsInElement(element: TemplateElement): Mention[] {
-  const mentions = element.props.flatMap(prop => mentionsInProp(element, prop))
+  const isProp = !isNativeElement(element)
+  const mentions = element.props.flatMap(prop => mentionsInProp(element, prop)).map(each => ({ ...each, isProp }))
   const kind = roleOf(element, 'name')
   if (!kind || !isFigureKind(kind)) return mentions
   // A figure without a name gets one from `v-bind`, or from the component whose root it is.

@@ -1,6 +1,6 @@
 /** Gathers what the published pages write. The bundler says which modules they use. */
 import { existsSync } from 'node:fs'
-import { posix } from 'node:path'
+import { join, posix } from 'node:path'
 import { omit, without } from 'es-toolkit'
 import type { Rolldown } from 'vite'
 import { SLIDE_KEYS } from '../../../../core/frontmatter.ts'
@@ -61,16 +61,14 @@ export function mentionsInModules(modules: Module[], components: ReadonlyMap<str
   return modules.flatMap(module => mentionsInModule(module).map(mention => ({ ...mention, id: module.id })))
 }
 
-export function mentionsInHeaders({ slides, headmatter }: SourceDeck): Mention[] {
-  const headers = slides.map(({ frontmatter }) => frontmatter)
-  // Their local images are found in the bundle.
-  const ifRemote = (path: string) => (path.includes('//') ? path : '')
-  const values = [headmatter, ...headers].map(header => mapFrontmatterImages(omit(header, INERT_KEYS), ifRemote))
-  const ids = textsOf(headers.map(({ scenario, beside }) => [scenario, beside])).filter(id => !SCENARIO_FILE.test(id))
-  return [
-    ...textsOf(values).flatMap(text => mentionsInValue(text)),
-    ...ids.map((text): Mention => ({ role: 'scenario', text })),
-  ]
+export function mentionsInHeaders({ slides, headmatter }: SourceDeck, root: string): Mention[] {
+  const references = textsOf(slides.map(({ frontmatter: { scenario, beside } }) => [scenario, beside]))
+  const ids = references.filter(reference => !SCENARIO_FILE.test(reference))
+  // The first header also has Slidev's own settings, such as `favicon`.
+  const inSlides = slides.flatMap(({ file, frontmatter }, index) =>
+    mentionsInHeader(frontmatter).map(mention => ({ ...mention, id: join(root, file), isProp: index > 0 })),
+  )
+  return [...mentionsInHeader(headmatter), ...inSlides, ...ids.map((text): Mention => ({ role: 'scenario', text }))]
 }
 
 /** Adds those of the styles, the images and the article, and removes the paths that a script exports to no page. */
@@ -92,6 +90,12 @@ export function mentionsInBundle(
     // The article and the documents load no file.
     ...inArticle.filter(({ role, text }) => role === 'link' && text),
   ]
+}
+
+function mentionsInHeader(header: Record<string, unknown>): Mention[] {
+  // Its local images are found in the bundle.
+  const ifRemote = (path: string) => (path.includes('//') ? path : '')
+  return textsOf(mapFrontmatterImages(omit(header, INERT_KEYS), ifRemote)).flatMap(text => mentionsInValue(text))
 }
 
 function mentionsInNotes(headerModule: string): Mention[] {

@@ -4,7 +4,6 @@
  */
 import { cpSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { partition } from 'es-toolkit'
 import type { Plugin, Rolldown } from 'vite'
 import { siteUrl } from '../../../deck/address.ts'
 import { isPublic } from '../../../deck/audience.ts'
@@ -12,8 +11,7 @@ import { readDeck } from '../../../deck/deck.ts'
 import { drawingFiles } from '../../../deck/drawings/files.ts'
 import { textsOf } from '../../../deck/figures.ts'
 import { listOf, listsOf } from '../../../deck/file-lists.ts'
-import { isSystemFile, listFiles } from '../../../deck/files.ts'
-import { IMAGE_PATH } from '../../../deck/image-references.ts'
+import { listFiles } from '../../../deck/files.ts'
 import { fileOf } from '../../../deck/modules/known-code.ts'
 import { readPrivateText } from '../../../deck/private-text.ts'
 import { compileScenarios } from '../../../deck/scenarios/compile.ts'
@@ -27,8 +25,9 @@ import { decideGlobbed, excludeFromGlobs, findPrivateOnly } from './globs.ts'
 import { isAuthored, loadModules } from './graph.ts'
 import { isDecisionLoader, isDrawingLoader, isSettingsLoader } from './loaders.ts'
 import { mentionsInBundle, mentionsInHeaders, mentionsInModules } from './pages.ts'
-import { decideFigures, decideFiles, isScenario, publishedOf, type Decision } from './rule.ts'
-import { isKeptUnasked, isShipped, nameOf } from './shipped.ts'
+import { reportOf } from './report.ts'
+import { decideFigures, decideFiles, leftOutOf, publishedOf, scenarioIdsOf, type Decision } from './rule.ts'
+import { isKeptUnasked } from './shipped.ts'
 import type { Survey } from './survey.ts'
 
 /**
@@ -42,8 +41,7 @@ export function publishedFiles(root: string, report: BuildReport): Plugin[] {
   let entries: string[] = []
   let pending: Promise<Survey & { figures: Decision[] }> | undefined
   let copied: string[] = []
-  /** No module imports them, so no decision names them. */
-  const keptFromGlobs = new Set<string>()
+  const keptFromGlobs: string[] = []
 
   /** Neither the simulator nor a library names a file. Slidev's client, a theme and an addon lead to the slides. */
   function isSkipped(id: string): boolean {
@@ -62,7 +60,7 @@ export function publishedFiles(root: string, report: BuildReport): Plugin[] {
         lists: listsOf(deck.headmatter),
         privateText: isPublic() ? await readPrivateText(root) : '',
       }
-      const mentions = [...mentionsInModules(modules, components, root), ...mentionsInHeaders(deck)]
+      const mentions = [...mentionsInModules(modules, components, root), ...mentionsInHeaders(deck, root)]
       return { ...site, slides: deck.slides, modules, mentions, figures: decideFigures(mentions, site) }
     }))
 
@@ -86,10 +84,8 @@ export function publishedFiles(root: string, report: BuildReport): Plugin[] {
     if (!isAuthored(id, root)) return []
     const lists = listsOf((await readDeck(root)).headmatter)
     const files = listFiles(root, { ignore: ['node_modules'] })
-    const privateFiles = await findPrivateOnly(files, source, root)
-    // The others are pages and code, which the speakers do not expect on the site.
-    const isExpected = (file: string) => IMAGE_PATH.test(file) || listOf(file, lists) === 'publish'
-    for (const file of privateFiles.filter(isExpected)) if (!file.startsWith('public/')) keptFromGlobs.add(file)
+    const privateFiles = await findPrivateOnly(source, root)
+    keptFromGlobs.push(...privateFiles)
     return [...files.filter(file => listOf(file, lists) === 'withhold'), ...privateFiles]
   }
 
@@ -122,8 +118,7 @@ export function publishedFiles(root: string, report: BuildReport): Plugin[] {
         const decisions = [...files, ...bundled]
         const built = [...Object.keys(bundle), ...copied]
         if (isPublic()) stopOn(await checkSelection(decisions, { built, files: listPublic() }, survey))
-        Object.assign(report, reportOf(decisions, survey), { loadedScenarios: scenarioIdsOf(figures) })
-        report.privateFiles.push(...keptFromGlobs)
+        Object.assign(report, reportOf(decisions, keptFromGlobs, survey))
         sendReport(report)
       },
     },
@@ -140,14 +135,3 @@ export function publishedFiles(root: string, report: BuildReport): Plugin[] {
   }
   return [plugin, compileScenarios(findLoadedIds)]
 }
-
-function reportOf(decisions: readonly Decision[], { root, lists }: Survey): Partial<BuildReport> {
-  const own = decisions.filter(each => !isScenario(each) && !isSystemFile(each.file) && !isShipped(each.file, root))
-  // What `withhold` lists needs no other reason.
-  const [unexplained, others] = partition(own, each => each.isPrivate && listOf(each.file, lists) !== 'withhold')
-  return { publishedFiles: publishedOf(own), privateFiles: leftOutOf(unexplained), leftOutFiles: leftOutOf(others) }
-}
-
-const leftOutOf = (decisions: readonly Decision[]) =>
-  decisions.filter(each => !each.isPublished).map(({ file }) => file)
-const scenarioIdsOf = (figures: readonly Decision[]) => publishedOf(figures.filter(isScenario)).map(nameOf)

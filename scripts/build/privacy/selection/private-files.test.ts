@@ -115,6 +115,18 @@ it('keeps a private file out of a glob', async () => {
   expect((await buildDeck('publish: [assets/, assets/interne.png]', GALLERY, files)).scripts).toContain('interne')
 })
 
+it('tells apart the files of a glob that have the same name', async () => {
+  const files = {
+    ...Object.fromEntries(['pages/a/img/1.png', 'pages/a/vu/1.png', 'pages/a/vu/2.png'].map(file => [file, file])),
+    'public/photos/2.png': '',
+    'pages/a/cas.md': '![](./img/1.png) ![](/photos/2.png)',
+    'components/Galerie.vue': component('alert(import.meta.glob("../pages/**/*.png"))'),
+  }
+  const slides = slide('zoom: 1', '<Galerie />') + slide('src: ./pages/a/cas.md\nhide: true')
+  const { report } = await buildDeck('publish: pages/a/', slides, files)
+  expect(report.publishedFiles).toEqual(['pages/a/vu/1.png', 'pages/a/vu/2.png'])
+})
+
 it('stops on a private file that a computed import bundles', async () => {
   const script = 'alert(new URL(`../assets/${name}.png`, import.meta.url))'
   const files = { ...ASSETS, 'components/Galerie.vue': component(script) }

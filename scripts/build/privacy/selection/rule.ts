@@ -37,7 +37,14 @@ interface Reference {
 export const publishedOf = (decisions: readonly Decision[]): string[] =>
   decisions.filter(({ isPublished }) => isPublished).map(({ file }) => file)
 
+export const leftOutOf = (decisions: readonly Decision[]): string[] =>
+  decisions.filter(({ isPublished }) => !isPublished).map(({ file }) => file)
+
 export const isScenario = ({ file }: Decision): boolean => file.startsWith('scenarios/')
+
+/** Of the published ones. */
+export const scenarioIdsOf = (decisions: readonly Decision[]): string[] =>
+  publishedOf(decisions.filter(isScenario)).map(nameOf)
 
 export function figureFilesOf(kind: FigureKind, root: string): string[] {
   if (kind === 'scenario') return cataloguePaths({ root }).map(path => fileOf(normalizePath(path), root))

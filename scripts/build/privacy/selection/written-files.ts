@@ -37,15 +37,20 @@ export function findWrittenFiles(
 /** macOS and Windows ignore case, and an accent has two encodings. */
 const simplified = (text: string) => text.normalize().toLowerCase()
 
-/** Whatever precedes them: a base, a site's URL, `../` or the file's top folder, such as `public/`. */
+/** Whatever precedes them: a base, a site's URL or `../`. */
 function addressesOf(file: string): string[] {
-  const path = file.slice(file.indexOf('/') + 1)
+  // Outside `public/`, a path starts from a page, which may be in any of its folders.
+  if (!file.startsWith('public/')) return posix.extname(file) === '' ? [] : endingsOf(file)
+  const path = file.replace('public/', '')
   // Without its slash, it would be a mere word.
   if (posix.extname(path) === '') return [`/${path}`]
   const folder = posix.dirname(path)
   if (path.endsWith('/index.html')) return [path, `${folder}/`, `/${folder}`]
   return path.endsWith('.html') ? [path, `/${path.replace(/\.html$/, '')}`] : [path]
 }
+
+/** `a/b/c.png`, `b/c.png` and `c.png`. */
+const endingsOf = (file: string) => file.split('/').map((_, index, parts) => parts.slice(index).join('/'))
 
 function bareNamesOf(file: string, sharedNames: ReadonlySet<string | null>): string[] {
   const name = posix.basename(file).normalize()
