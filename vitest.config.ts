@@ -90,9 +90,12 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
+/** With a sequencer of ours, `--sequence.shuffle` would leave the files in order. */
+const IS_SHUFFLED = process.argv.some(argument => argument.startsWith('--sequence.shuffle'))
+
 export default defineConfig({
   test: {
-    sequence: { sequencer: LongestFirst },
+    sequence: IS_SHUFFLED ? {} : { sequencer: LongestFirst },
     projects: [
       {
         plugins: [frozenScenarios()],
