@@ -12,6 +12,7 @@ theme: none
 title: Images
 favicon: /favicon.svg
 fonts: { provider: none }
+preloadImages: false
 monaco: false
 duration: 1min
 publish: [public/photos/]
