@@ -32,7 +32,8 @@ const photo = (name: string) => `<img v-for="n in ['${name}']" :src="\`/photos/\
 /** The site's folder already has an image of the speakers'. */
 async function build(slides: string[], options: string[] = [], env: Record<string, string> = {}) {
   const root = realpathSync(createDeck({}))
-  copyProject(root, createDeck({ 'slides.md': HEADER + slides.join(''), ...FILES }))
+  const titled = slides.map((text, index) => text.replace('Un titre', `Titre ${index + 2}`))
+  copyProject(root, createDeck({ 'slides.md': HEADER + titled.join(''), ...FILES }))
   const site = write(join(root, 'site'), { 'voisine.svg': IMAGE })
   const result = await runScript(root, ['build', '--url', 'example.org/talk', '--out', 'site', ...options], env)
   return { ...result, files: listFiles(site) }
@@ -49,11 +50,11 @@ it('names each slide and its file, and leaves the earlier site', async () => {
   ])
   expect(ok).toBe(false)
   expect(output.match(/^erreur.*/gm), output).toEqual([
-    expect.stringMatching(/slides\.md:\d+:.*\/photos\/ecartee\.svg.*withhold.*diapositive 2/),
-    expect.stringMatching(/\/photos\/client\.svg.*\[privé\].*diapositive 3/),
-    expect.stringMatching(/\/faute\.svg.*copiez-le dans public\/.*diapositive 4/),
-    expect.stringMatching(/écrivez.*\/photos\/1\.svg.*diapositive 5/),
-    expect.stringMatching(/\/photos\/2\.svg.*diapositive 6/),
+    expect.stringMatching(/slides\.md:\d+:.*Titre 2.*\/photos\/ecartee\.svg.*withhold/),
+    expect.stringMatching(/Titre 3.*\/photos\/client\.svg.*\[privé\]/),
+    expect.stringMatching(/Titre 4.*\/faute\.svg.*copiez-le dans public\//),
+    expect.stringMatching(/Titre 5.*écrivez.*\/photos\/1\.svg/),
+    expect.stringMatching(/Titre 6.*\/photos\/2\.svg/),
   ])
   expect(files).toEqual(['voisine.svg'])
 })

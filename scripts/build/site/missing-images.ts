@@ -6,6 +6,7 @@ import { uniqBy } from 'es-toolkit'
 import { ROOT, type Problem, type SourceSlide } from '../../deck/deck.ts'
 import { listFiles } from '../../deck/files.ts'
 import { DESTINATION_ENV } from '../../deck/modules/constants.ts'
+import { plainTitle } from '../../deck/plain-text.ts'
 import { placeOf } from '../../deck/source-lines.ts'
 import type { BrokenImage } from '../export/sheets.ts'
 import type { BuildReport } from '../privacy/build-report.ts'
@@ -47,9 +48,11 @@ export function checkBrokenImages(images: readonly BrokenImage[], site: BuiltSit
     const isRelative = requested.startsWith(PRINT_FOLDER)
     const path = isRelative ? requested.slice(PRINT_FOLDER.length) : requested
     const slide = slides[no - 1]
+    // Its number is not the one that the speakers see, if a slide before it is withheld.
+    const page = `la diapositive « ${plainTitle(slide.title, no)} »`
     const message = isServed(path)
-      ? `cette page ne trouvera pas « ${path} » sur le site : écrivez « /${path} »`
-      : describeMissing(path, adviceOf(path))
-    return { ...placeOf(slide, slide.raw.indexOf(posix.basename(path))), message: `${message} (diapositive ${no})` }
+      ? `${page} ne trouvera pas « ${path} » sur le site : écrivez « /${path} »`
+      : describeMissing(path, adviceOf(path), page)
+    return { ...placeOf(slide, slide.raw.indexOf(posix.basename(path))), message }
   })
 }

@@ -44,8 +44,8 @@ export function checkAddresses(built: readonly string[], files: readonly string[
 export const staysIn = (destination: string, path: string): boolean =>
   existsSync(join(destination, path)) && findRecorded(destination, [path]).length === 0
 
-export const describeMissing = (path: string, advice: string): string =>
-  `cette page a besoin du fichier « /${path} », que le site n’a pas : ${advice}`
+export const describeMissing = (path: string, advice: string, page = 'cette page'): string =>
+  `${page} a besoin du fichier « /${path} », que le site n’a pas : ${advice}`
 
 /** @param files those of `public/` */
 export function adviceFor(path: string, files: readonly string[]): string {
