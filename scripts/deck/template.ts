@@ -28,7 +28,7 @@ export function parseTemplate(html: string): { nodes: TemplateNode[]; errorOffse
 export const parseMarkdownTags = (markdown: string) => parseTemplate(blankOut(withoutCode(markdown), TEXT_BRACKET))
 
 /**
- * Every element and text of a whole file or of a fragment, in order, scripts and styles included. Comments are left out.
+ * Every element and text of a file or of a fragment, in order, with the scripts and styles but no comment.
  *
  * @param isVue false for plain HTML, SVG or XML, in which `{{` is text
  */

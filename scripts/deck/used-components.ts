@@ -5,8 +5,7 @@ import { withoutComments } from './comments.ts'
 import { textsOf } from './figures.ts'
 import { FEATURES } from './modules/features.ts'
 import { readSource, withoutCode } from './source-lines.ts'
-import { elementsOf, listNodes, parseMarkdownTags, sourceOfProp, textOf } from './template.ts'
-import type { TemplateElement } from './template.ts'
+import { elementsOf, listNodes, parseMarkdownTags, sourceOfProp, textOf, type TemplateElement } from './template.ts'
 
 /** A slide or a file. */
 export interface Code {

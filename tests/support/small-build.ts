@@ -1,4 +1,4 @@
-/** Builds a few Vue templates with the plugin that selects the published files, in a fraction of the time that Slidev takes. */
+/** Builds a few Vue templates with the plugin that selects the published files, much faster than Slidev. */
 import { readFileSync, realpathSync } from 'node:fs'
 import { join, parse } from 'node:path'
 import vue from '@vitejs/plugin-vue'

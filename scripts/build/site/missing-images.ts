@@ -13,7 +13,7 @@ import type { BuildReport } from '../privacy/build-report.ts'
 import { pathOf } from '../privacy/selection/addresses.ts'
 import { adviceFor, describeMissing, staysIn } from '../privacy/selection/check-addresses.ts'
 
-/** With a final slash, as a host serves a slide: an address that is relative to the page fails here as it would there. */
+/** With a final slash, as a host serves a slide: a relative address fails here as it would there. */
 export const PRINT_FOLDER = 'print/'
 
 interface BuiltSite {

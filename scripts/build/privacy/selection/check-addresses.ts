@@ -55,7 +55,7 @@ export function adviceFor(path: string, files: readonly string[]): string {
   return `copiez-le dans public/${hint}. S’il est sur un autre site, écrivez son adresse complète`
 }
 
-/** An image that a slide shows is found anywhere in the project. One that it gives to a component must be on the site. */
+/** A slide may show any image of the project. One that it gives to a component must be on the site. */
 function checkImageProps(built: readonly string[], survey: Survey): Problem[] {
   const { mentions, root } = survey
   const props = mentions.filter(({ isProp, text }) => isProp && IMAGE_PATH.test(pathOf(text ?? '')))

@@ -1,4 +1,4 @@
-/** The deck's own code that loads drawings and scenarios by name. A new loader needs an entry here, and nowhere else. */
+/** The deck's own code that loads drawings and scenarios by name. A new loader needs an entry here. */
 
 export const FIGURE_KINDS = ['picture', 'diagram', 'scenario'] as const
 export type FigureKind = (typeof FIGURE_KINDS)[number]
