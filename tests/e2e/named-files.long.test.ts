@@ -102,9 +102,11 @@ it('a build that lacks files or answers names them, and leaves the earlier site'
   expect(ok).toBe(false)
   for (const cause of ['dessin.*absent', '/texte.txt', '/absent.pdf', '/livret.pdf.*--with-pdfs'])
     expect(output).toMatch(new RegExp(`slides\\.md:\\d+:.*${cause}`))
-  const doubtful = ['public/photos/client.svg', 'assets/interne.svg', 'drawings/etape-0.yaml', 'cas-simple.json']
+  const doubtful = ['public/photos/devis.txt', 'assets/interne.svg', 'drawings/etape-0.yaml', 'cas-simple.json']
   for (const list of ['publish', 'withhold'])
     for (const file of doubtful) expect(output).toMatch(new RegExp(`^${list}: .*${file}`, 'm'))
+  // Only a withheld slide or a private cue names these.
+  expect(output).not.toMatch(/^publish: .*(?:client\.svg|indice\.txt|salle\.txt|etape-9|masque\.json)/m)
   expect(output).not.toMatch(/besoin.*cv\.html/)
   expect(listFiles(site)).toEqual(['cv.html'])
 })
