@@ -1,17 +1,22 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { installLoadRecovery, loadProblem } from './recovery.ts'
+import type * as Recovery from './recovery.ts'
 
 const ENTRY = '/assets/index-1.js'
 const FAILURE = new TypeError('Failed to fetch dynamically imported module')
+let loadProblem: typeof Recovery.loadProblem
 let answer: () => Promise<Response>
 const online = async () => new Response(`<script src="${ENTRY}">`)
 
-beforeEach(() => {
+beforeEach(async () => {
+  // A page that has given up a load stays stuck until it is reloaded.
+  vi.resetModules()
+  const recovery = await import('./recovery.ts')
+  loadProblem = recovery.loadProblem
   vi.useFakeTimers()
   vi.spyOn(document, 'querySelector').mockReturnValue({ getAttribute: () => ENTRY } as never)
   vi.stubGlobal('fetch', () => answer())
   vi.stubGlobal('loadRecovery', undefined)
-  installLoadRecovery()
+  recovery.installLoadRecovery()
 })
 afterEach(() => void vi.useRealTimers())
 

@@ -1,18 +1,24 @@
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { notices } from '../../composables/notices.ts'
-import { linkWindows } from './opener-link.ts'
+import type * as Notices from '../../composables/notices.ts'
+import type * as OpenerLink from './opener-link.ts'
+
+let notices: typeof Notices.notices
+let linkWindows: typeof OpenerLink.linkWindows
 
 const windowOpenedBy = (opener: unknown) => ({ opener, postMessage: vi.fn() })
 const receive = (source: object, data: unknown) =>
   window.dispatchEvent(Object.assign(new Event('message'), { source, data }))
 
-beforeEach(() => {
+beforeEach(async () => {
+  // A page remembers the notices that it has shown.
+  vi.resetModules()
+  notices = (await import('../../composables/notices.ts')).notices
+  linkWindows = (await import('./opener-link.ts')).linkWindows
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
 })
 
 it('warns the presenter and keeps its messages until the window that it opened signals itself', () => {
-  notices.value = []
   linkWindows()('a').postMessage('hello')
   expect(notices.value).toHaveLength(1)
   const audience = windowOpenedBy(window)
