@@ -33,7 +33,9 @@ export { slides }
 export { closeContextMenu } from '@slidev/client/logic/contextMenu.ts'
 /** Slidev's record of the focused element. Its shortcuts are disabled while that is a button, link or input. */
 export { activeElement } from '@slidev/client/state/storage.ts'
-export { fullscreen, showGotoDialog, showOverview, syncDirections } from '@slidev/client/state/storage.ts'
+/** Slidev sets it after each transition, so that an edit does not play one. Only its own navigation clears it. */
+export { hmrSkipTransition } from '@slidev/client/state/storage.ts'
+export { fullscreen, showEditor, showGotoDialog, showOverview, syncDirections } from '@slidev/client/state/storage.ts'
 
 /** Identifies the deck within its origin. Prefixes channel names and storage keys. */
 export const deckId = `${slidesTitle} ${import.meta.env.BASE_URL}`

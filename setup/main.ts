@@ -16,6 +16,7 @@ import { setRouter } from '../composables/router.ts'
 import { showLoadProblems } from '../components/loading/messages.ts'
 import { installLoadRecovery } from '../components/loading/recovery.ts'
 import { reloadWhenHarmless } from '../components/loading/reload.ts'
+import { keepPlaceWhileEditing } from '../components/windows/edited-slides.ts'
 import { siteNames } from '../composables/site-names.ts'
 import { configs, slides } from '../composables/slidev.ts'
 import { themeList, themeMap } from '../composables/theme-config.ts'
@@ -29,6 +30,7 @@ export default defineAppSetup(async ({ router }) => {
   showLoadProblems(router)
   reloadWhenHarmless(router)
   setRouter(router)
+  if (import.meta.hot) keepPlaceWhileEditing(router)
   router.beforeEach(({ name, params, path, query, hash }) => {
     // Builds with hash routing, such as the single file, also link to the published deck as “#/path”.
     if (hash.startsWith('#/')) return hash.slice(1)

@@ -2,7 +2,6 @@
  * Runs once per browser window, before any slide. Restores the talk's timer and opens the session: the channel that
  * keeps the presenter's and the audience's windows on the same slide and click.
  */
-import { watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { defineRootSetup } from '@slidev/types'
 import { preloadWhenPresenting } from '../components/loading/preload.ts'
@@ -12,6 +11,7 @@ import { neutralizeClickerKeys, releaseFocusForShortcuts } from '../composables/
 import { trackPointerActivity } from '../components/windows/pointer-activity.ts'
 import { maintainLandmarks } from '../composables/landmarks.ts'
 import { setSession } from '../components/windows/session.ts'
+import { keepEditorToItsWindow } from '../components/windows/side-editor-state.ts'
 import { deckId, PRELOAD_DELAY_MS, useNav, whenRouted } from '../composables/slidev.ts'
 import { persistTimer } from '../components/speaker/timer.ts'
 import { clearFigureOverrides, shareOverrides } from '../components/player/playback/overrides.ts'
@@ -25,6 +25,7 @@ export default defineRootSetup(() => {
   persistTimer(deckId)
   releaseFocusForShortcuts(() => nav.isPlaying.value || nav.isPresenter.value)
   maintainLandmarks()
+  keepEditorToItsWindow()
 
   // Translates Slidev's controls into French. They are hidden at first in the audience window, and absent in print, so
   // this can wait.
@@ -44,13 +45,9 @@ export default defineRootSetup(() => {
     if (nav.isPrintMode.value) return
     neutralizeClickerKeys()
     trackPointerActivity()
-    const session = connectSession(router)
-    setSession(session)
+    // A figure starts as scripted, whatever was done to it during a question or a rehearsal.
+    setSession(connectSession(router, clearFigureOverrides))
     if (!nav.isEmbedded.value) void preloadWhenPresenting(router.currentRoute.value.query.replay)
     shareOverrides()
-    // A figure starts as scripted, whatever was done to it during a question or a rehearsal.
-    watch(nav.currentSlideNo, no => {
-      if (!session.isFollowing()) clearFigureOverrides(no)
-    })
   })
 })

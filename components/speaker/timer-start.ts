@@ -1,6 +1,7 @@
 /** Starts the timer for a speaker who has only a clicker in hand. */
 import { watch } from 'vue'
 import { sharedState, useNav } from '../../composables/slidev.ts'
+import { isApplyingEdit } from '../windows/edit-state.ts'
 import { useSession } from '../windows/session.ts'
 import { usePlan } from './plan.ts'
 import { setTimer } from './timer.ts'
@@ -19,6 +20,8 @@ export function startTimerAfterCover(initialSlideNo: number, hasTimer: () => boo
       if (previousNo !== 1 || no === 1 || sharedState.timer.status !== 'stopped' || !hasTimer()) return
       // A window that has just opened on the cover moves to where the other one is.
       if (!session.value?.hasSeenMove()) return
+      // Slidev passes through the cover when an edit removes the slide on screen.
+      if (isApplyingEdit.value) return
       // On a mirrored screen, no presenter's window is open to lead.
       const isDriving = session.value.isLeading.value || !session.value.hasPresenter.value
       if (!isDriving || plan.value[no - 1].chapter.appendix) return

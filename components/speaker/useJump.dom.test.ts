@@ -54,6 +54,22 @@ it('keeps the jumps across a reload', async () => {
   expect(await (await openAt(12)).play('< <')).toBe('5.0 20.1')
 })
 
+it.each([
+  ['an earlier slide', 'G5 <'],
+  ['the appendix, opened by a link', '35.0 <'],
+  ['a press made long after a jump', '< <'],
+])('puts the figures back as they were after %s', async (_, steps) => {
+  const { play } = await openAt(2)
+  const { figureOverrides, setFigureOverrides, clearFigureOverrides } = await import('../player/playback/overrides.ts')
+  const figures = { pari: { slideNo: 20, click: 1, value: '3/2' } }
+  await play('G10 20.1')
+  setFigureOverrides(figures)
+  const [away, back] = steps.split(' ')
+  await play(away)
+  clearFigureOverrides()
+  expect([await play(back), figureOverrides()]).toEqual(['20.1', figures])
+})
+
 it.each(['a new session', 'a day', 'a change of the slides'])('forgets them after %s', async cause => {
   const { play, clearJumps } = await openAt(20)
   await play('G35')

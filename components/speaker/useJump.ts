@@ -6,14 +6,21 @@ import { computed, watch, type ComputedRef } from 'vue'
 import { parseStored, safeStorage } from '../../composables/persisted.ts'
 import { slideAlias } from '../../composables/place.ts'
 import { deckId, slides, useNav } from '../../composables/slidev.ts'
+import { figureOverrides, setFigureOverrides, type Overrides } from '../player/playback/overrides.ts'
+import { isApplyingEdit } from '../windows/edit-state.ts'
 import { MAX_STORED_AGE_MS } from '../windows/saved-playbacks.ts'
 import { useSession } from '../windows/session.ts'
-import type { Position } from '../windows/talk-state.ts'
+import { isSamePosition, type Position } from '../windows/talk-state.ts'
 import { shareValue, type SharedValue } from '../windows/shared-value.ts'
+
+interface Origin extends Position {
+  /** As they were at the jump, since the slides that a question visits clear them. Absent if stored by release 3.0. */
+  readonly figures?: Overrides
+}
 
 interface Jumps {
   /** Oldest first. */
-  readonly origins: readonly Position[]
+  readonly origins: readonly Origin[]
   /** The slide to which the latest jump or return led. */
   readonly arrivalNo: number
 }
@@ -44,12 +51,17 @@ export function useJump() {
   function jumpBack(): void {
     const { origins } = jumps.value
     const isLate = origins.length > 0 && hasMovedOn(nav.currentSlideNo.value)
-    const { no, clicks } = origins.at(isLate ? 0 : -1) ?? placeInTalk.value
-    if (origins.length > 0) useSession().value?.expectReturn({ no, clicks })
+    const origin = origins.at(isLate ? 0 : -1)
+    const { no, clicks } = origin ?? placeInTalk.value
+    if (origin) useSession().value?.expectReturn({ no, clicks })
     // This late, the press may be an accident. It counts as a jump, so that a second press undoes it.
-    if (isLate) return jumpTo(no, clicks)
-    setJumps({ origins: origins.slice(0, -1), arrivalNo: no })
-    void nav.go(no, clicks)
+    if (isLate) {
+      jumpTo(no, clicks)
+    } else {
+      setJumps({ origins: origins.slice(0, -1), arrivalNo: no })
+      void nav.go(no, clicks)
+    }
+    if (origin?.figures) setFigureOverrides(origin.figures)
   }
 
   return { jumpTo, jumpBack }
@@ -71,16 +83,22 @@ export function rememberPlaceInTalk(): void {
   const jumps = useJumps().value
   watch([nav.currentSlideNo, nav.clicks], ([arrivalNo], [no, clicks]) => {
     if (!isAppendix(arrivalNo) || isAppendix(no) || useSession().value?.isFollowing()) return
-    const latest = jumps.value.origins.at(-1)
-    if (latest?.no !== no || latest.clicks !== clicks) addJump({ no, clicks }, arrivalNo)
+    if (isApplyingEdit.value) return
+    const { origins } = jumps.value
+    const isKnown = isSamePosition({ no, clicks }, origins.at(-1) ?? null)
+    // The figures may have changed since the talk last left from here.
+    if (isKnown) setJumps({ ...jumps.value, origins: origins.with(-1, originAt({ no, clicks })) })
+    else addJump({ no, clicks }, arrivalNo)
   })
 }
 
 export const clearJumps = (): void => setJumps(NO_JUMPS)
 
+const originAt = (position: Position): Origin => ({ ...position, figures: figureOverrides() })
+
 function addJump(origin: Position, arrivalNo: number): void {
   const earlier = hasMovedOn(origin.no) ? [] : useJumps().value.value.origins
-  setJumps({ origins: isAppendix(origin.no) ? earlier : [...earlier, origin], arrivalNo })
+  setJumps({ origins: isAppendix(origin.no) ? earlier : [...earlier, originAt(origin)], arrivalNo })
 }
 
 /** Stored with the jumps, whose slide numbers mean nothing in another version of the talk. */

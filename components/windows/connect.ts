@@ -1,17 +1,22 @@
 /** Connects this window's session to Slidev's router, and to the keys and taps of whoever uses it. */
-import { watch } from 'vue'
+import { computed, watch } from 'vue'
 import type { Router } from 'vue-router'
-import { useEventListener } from '@vueuse/core'
+import { until, useEventListener } from '@vueuse/core'
 import { hasModifier } from '../../composables/focus.ts'
 import { safeStorage } from '../../composables/persisted.ts'
 import { slideAlias } from '../../composables/place.ts'
-import { deckId, sharedState, useNav } from '../../composables/slidev.ts'
+import { deckId, hmrSkipTransition, sharedState, useNav } from '../../composables/slidev.ts'
 import { isAudienceDevice } from './device.ts'
+import { isApplyingEdit } from './edit-state.ts'
 import { guardProjectorWindow } from './projector.ts'
 import { openSession, type NavigationIntent, type Session } from './session.ts'
 
-/** Call once the first slide is resolved. */
-export function connectSession(router: Router): Session {
+/**
+ * Call once the first slide is resolved.
+ *
+ * @param onEnter see `SessionOptions`
+ */
+export function connectSession(router: Router, onEnter: (no: number) => void): Session {
   const nav = useNav()
   // The address has the click before the slide has counted its own.
   const position = () => ({ no: nav.currentSlideNo.value, clicks: Number(router.currentRoute.value.query.clicks ?? 0) })
@@ -20,10 +25,16 @@ export function connectSession(router: Router): Session {
   function navigate(to: NavigationIntent): void {
     if (!nav.hasPrimarySlide.value) return
     if (typeof to === 'string') return void nav[to]()
+    if (isApplyingEdit.value)
+      return void until(isApplyingEdit)
+        .toBe(false)
+        .then(() => navigate(to))
     // A tab left from a shorter version of the talk may lack the slide.
     const slide = nav.slides.value.at(to.no - 1)
     const query = { ...router.currentRoute.value.query, clicks: to.clicks || undefined }
-    if (slide) void router.replace({ params: { no: slideAlias(slide) }, query })
+    if (!slide) return
+    hmrSkipTransition.value = false
+    void router.replace({ params: { no: slideAlias(slide) }, query })
   }
 
   const session = openSession({
@@ -34,9 +45,12 @@ export function connectSession(router: Router): Session {
     isAudienceDevice,
     position,
     navigate,
+    onEnter,
   })
   guardProjectorWindow(session, positionKey)
-  watch(positionKey, key => key && session.reportPosition(slideAlias(nav.currentSlideRoute.value)), { flush: 'sync' })
+  // During an edit, the window passes through slides that it never shows.
+  const settledKey = computed<string>(previous => (isApplyingEdit.value ? (previous ?? '') : positionKey()))
+  watch(settledKey, key => key && session.reportPosition(slideAlias(nav.currentSlideRoute.value)), { flush: 'sync' })
   watch(nav.isPresenter, session.announceRole)
 
   function touch(event: Event): void {

@@ -28,6 +28,8 @@ interface SessionOptions extends StorageOptions {
   readonly isPresenter: () => boolean
   readonly position: () => Position
   readonly navigate: (to: NavigationIntent) => void
+  /** Called when this window leads the talk to a slide afresh, rather than back to it after a question. */
+  readonly onEnter?: (no: number) => void
   readonly isVisible?: () => boolean
   /** An audience device, such as a phone, receives updates but never sends its own. */
   readonly isAudienceDevice?: () => boolean
@@ -206,6 +208,7 @@ export function openSession(options: SessionOptions): Session {
     if (isClamped) followedPosition = to
     if (isSamePosition(to, followedPosition)) return
     if (isEntering) shownPlaybacks.value = playbacksOnEntering(slide, isNewVote, shownPlaybacks.value)
+    if (isEntering && !isAudienceDevice()) options.onEnter?.(to.no)
     moveTalkHere(isEntering ? playbacksOnEntering(slide, isNewVote, playbacks) : playbacks)
   }
 

@@ -126,6 +126,8 @@ declare module '@slidev/client/state/storage.ts' {
   export const fullscreen: { isFullscreen: Ref<boolean> }
   /** Keys held down, by their name in lower case; any name can be asked for. */
   export const magicKeys: Record<string, Ref<boolean>>
+  export const hmrSkipTransition: Ref<boolean>
+  export const showEditor: Ref<boolean>
   export const showGotoDialog: Ref<boolean>
   export const showOverview: Ref<boolean>
 }

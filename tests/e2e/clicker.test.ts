@@ -4,10 +4,11 @@
  */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { Locator, Page } from 'playwright-chromium'
-import { betOf } from '../../sim/run/bet.ts'
-import { scenarios } from '../support/scenarios.ts'
+import { firstBetOf } from './bets.ts'
 import { expectedDigest, expectedFrame } from './frames.ts'
 import { jumpTo, openPair, slideOf, type Pair } from './pair.ts'
+import { slideNo } from './replay-support.ts'
+import { mostSlidesAtOnce } from './slide-changes.ts'
 import { displayedDigest, startDeck, waitForFrames, waitForSlide, type Deck } from './support.ts'
 import type { OutlineSlide } from '../../scripts/editorial/running-order.ts'
 import { sampleForSuite } from '../support/amount.ts'
@@ -226,16 +227,8 @@ it('a click during an animation skips to its end and starts the next one, in bot
 })
 
 it('PageDown reveals the answer to an audience question (a bet) in both windows', async () => {
-  /** The click that reveals the answer to the scenario's first bet, if it has one. */
-  const answerClickOf = (scenario: string | null) => {
-    const definition = scenarios.find(({ id }) => id === scenario)
-    return definition
-      ? Array.from({ length: 9 }, (_, click) => click).find(click => click > 0 && betOf(definition, click))
-      : undefined
-  }
-  // A `still` slide shows fixed frames instead of playing its simulation.
-  const betSlide = deck.slides.find(({ scenario, still }) => !still && answerClickOf(scenario)) as OutlineSlide
-  const answerClick = answerClickOf(betSlide.scenario)!
+  const betSlide = firstBetOf(deck)
+  const answerClick = betSlide.resultClick
   await openInBoth(betSlide, answerClick - 1)
   await projector.bringToFront()
   await slideOf(projector, betSlide.no).locator('.bet [role="radio"]').first().click()
@@ -318,6 +311,58 @@ it('arriving by clicker shows the scripted placement of a board that was edited 
   await projector.keyboard.press('PageDown')
   await pair.settle(no, 0)
   for (const member of addedMembers) await member.waitFor({ state: 'detached' })
+})
+
+it('both windows draw one slide at a time, whichever key changes it', async () => {
+  const { no } = electionSlide
+  await goTo(no)
+  const moves = [
+    ['PageUp', no - 1, deck.slides[no - 2].clicks],
+    ['PageDown', no, 0],
+    ['ArrowDown', no + 1, 0],
+    ['ArrowUp', no, 0],
+  ] as const
+  for (const [key, arrivalNo, click] of moves) {
+    const counts = await mostSlidesAtOnce(pair.both, async () => {
+      await presenter.keyboard.press(key)
+      await pair.settle(arrivalNo, click)
+    })
+    expect(counts, key).toEqual([1, 1])
+  }
+})
+
+it('Backspace finds a board as it was left, and the room’s layout on the slide that compares it', async () => {
+  const [board, comparison] = ['faites-vos-jeux', 'trois-sites'].map(alias => slideNo(deck, alias))
+  async function askQuestion(from: Page, about: number, origin: number): Promise<void> {
+    await jumpTo(from, about)
+    await pair.settle(about, 0)
+    await from.keyboard.press('Backspace')
+    await pair.settle(origin, 0)
+  }
+  const textsOf = (no: number) => Promise.all(pair.both.map(page => slideOf(page, no).locator('.board').innerText()))
+  await goTo(board)
+  const scripted = await textsOf(board)
+  for (const name of [
+    'Un control plane de plus sur A',
+    'Un control plane de plus sur A',
+    'Un control plane de plus sur B',
+  ])
+    await slideOf(projector, board).getByRole('button', { name }).click()
+  await slideOf(presenter, board).getByText('4/2').first().waitFor()
+  const edited = await textsOf(board)
+  await askQuestion(presenter, deck.slides.length, board)
+  await expect.poll(() => textsOf(board)).toEqual(edited)
+  await askQuestion(projector, 2, board)
+  await expect.poll(() => textsOf(board)).toEqual(edited)
+
+  await jumpTo(presenter, comparison)
+  await pair.settle(comparison, 0)
+  await jumpTo(presenter, board)
+  await pair.settle(board, 0)
+  await expect.poll(() => textsOf(board)).toEqual(scripted)
+  await projector.keyboard.press('Backspace')
+  await pair.settle(comparison, 0)
+  for (const page of pair.both) await slideOf(page, comparison).getByText('4/2').first().waitFor()
 })
 
 it.each([

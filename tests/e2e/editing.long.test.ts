@@ -11,8 +11,10 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { SlideSource } from '../../core/notes/slide-source.ts'
 import { readDeck, ROOT } from '../../scripts/deck/deck.ts'
 import { copyProject, releasedTalk } from '../support/project.ts'
+import { waitFor } from '../support/wait-for.ts'
 import { startDevDeck } from './dev-server.ts'
-import type { Deck } from './support.ts'
+import { audienceButton } from './pair.ts'
+import { waitForSlide, type Deck } from './support.ts'
 
 const CUT = 35
 /** Slidev saves a drag once the mouse has rested for 500 ms. */
@@ -244,6 +246,72 @@ it('tells the presenter alone that a slide overflows, until it fits', async () =
   await warning.waitFor({ state: 'detached' })
 })
 
+/** Opens a slide of the talk in both windows. Its file is put back after the test. */
+async function openSlideToEdit() {
+  const { slides } = await readDeck(root, CUT)
+  const no = slides.findIndex(({ frontmatter }) => frontmatter.routeAlias === 'faites-vos-jeux') + 1
+  const [alias, nextAlias] = [slides[no - 1], slides[no]].map(({ frontmatter }) => String(frontmatter.routeAlias))
+  const { page: presenter } = await open(`presenter/${alias}`)
+  const projector = await presenter.context().newPage()
+  await projector.goto(deck.url + alias)
+  const file = join(root, slides[no - 1].file)
+  const before = read(file)
+  onTestFinished(async () => {
+    writeFileSync(file, before)
+    await waitFor(async () => {
+      const slide = (await (await fetch(`${deck.url}__slidev/slides/${no}.json`)).json()) as { frontmatter: object }
+      expect(slide.frontmatter).toMatchObject({ routeAlias: alias })
+    })
+  })
+  async function expectShown(shownAlias: string, shownNo = no): Promise<void> {
+    const addresses = [`${deck.url}presenter/${shownAlias}`, deck.url + shownAlias]
+    await expect.poll(() => [presenter.url(), projector.url()]).toEqual(addresses)
+    for (const page of [presenter, projector]) await waitForSlide(page, shownNo, 0)
+  }
+  await expectShown(alias)
+  /** Saves the original file with other lines in place of the slide's alias, and `end` after its last slide. */
+  const save = (header: string, end = '') => writeFileSync(file, before.replace(`routeAlias: ${alias}`, header) + end)
+  return { presenter, projector, no, alias, nextAlias, expectShown, save }
+}
+
+it('shows both windows the neighbour of a slide that is hidden, with its own source and clicks', async () => {
+  const { presenter, projector, no, alias, nextAlias, expectShown, save } = await openSlideToEdit()
+  const { clicks } = deck.slides.find(({ address }) => address === nextAlias)!
+  await presenter.getByRole('button', { name: 'Ouvrir l’éditeur' }).click()
+  save(`routeAlias: ${alias}\r\nhide: true`)
+  for (const page of [presenter, projector])
+    await page.locator(`#slideshow > .slidev-page-${no}[data-slidev-clicks-total="${clicks}"]:visible`).waitFor()
+  await expectShown(nextAlias)
+  await expect.poll(() => presenter.locator('textarea').first().inputValue()).toContain(`routeAlias: ${nextAlias}`)
+  save(`routeAlias: ${alias}`)
+  await expectShown(nextAlias, no + 1)
+})
+
+it('keeps both windows on a slide whose alias changes', async () => {
+  const { expectShown, save } = await openSlideToEdit()
+  for (const alias of ['pari', 'jeux']) {
+    save(`routeAlias: ${alias}`)
+    await expectShown(alias)
+  }
+})
+
+it('reopens the editor after a reload only in the window that had it', async () => {
+  const { page: presenter } = await open('presenter/muette')
+  const editorOf = (page: Page) => page.locator('textarea:visible')
+  await presenter.getByRole('button', { name: 'Ouvrir l’éditeur' }).click()
+  await editorOf(presenter).waitFor()
+  // A window that another one opens gets a copy of its session storage.
+  const [projector] = await Promise.all([presenter.waitForEvent('popup'), audienceButton(presenter).click()])
+  await projector.locator('#slideshow h1:visible').waitFor()
+  await Promise.all([presenter.reload(), projector.reload()])
+  await editorOf(presenter).waitFor()
+  const editorButton = projector.getByRole('button', { name: /^(?:Ouvrir|Fermer) l’éditeur/ }).first()
+  expect(await editorButton.getAttribute('title')).toMatch(/^Ouvrir/)
+  await editorButton.click()
+  await projector.reload()
+  await editorOf(projector).waitFor()
+})
+
 it('keeps what is typed while the server restarts', async () => {
   const { page } = await open('presenter/muette')
   const notes = await editNotes(page)
@@ -254,4 +322,12 @@ it('keeps what is typed while the server restarts', async () => {
   await page.keyboard.type(' Et ensuite.', { delay: 200 })
   await Promise.all([page.waitForEvent('load'), page.keyboard.press('Escape')])
   expect(read(CHAPTER)).toContain('$ETCDCTL_API. Pendant. Et ensuite.')
+})
+
+it('shows the neighbour of a hidden slide when the same save reloads the windows', async () => {
+  const { presenter, alias, nextAlias, expectShown, save } = await openSlideToEdit()
+  // Slidev reloads for a talk's first diagram.
+  const diagram = '\r\n---\r\n\r\n```mermaid\r\nflowchart LR\r\n  A --> B\r\n```\r\n'
+  await Promise.all([presenter.waitForEvent('load'), save(`routeAlias: ${alias}\r\nhide: true`, diagram)])
+  await expectShown(nextAlias)
 })

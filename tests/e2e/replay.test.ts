@@ -12,6 +12,7 @@ import {
   speechOf,
   visitPlayer,
 } from './replay-support.ts'
+import { mostSlidesAtOnce } from './slide-changes.ts'
 import { findOverflows, waitForSlide, startDeck, type Deck } from './support.ts'
 
 let deck: Deck
@@ -81,6 +82,20 @@ it('loads only on request on localhost, checks a quiz answer, and closes when a 
   // One download per page load of the visitor's window, and none by the presenter's.
   expect(downloads).toHaveLength(2)
   expect(browserErrors).toEqual([])
+  await context.close()
+})
+
+it.each(['laptop', 'phone'] as const)('draws one slide at a time on a %s', async screen => {
+  const { context } = await deck.open(SCREENS[screen])
+  const page = await context.newPage()
+  const no = slideNo(deck, 'faites-vos-jeux')
+  await page.goto(`${deck.url}${no}?replay`)
+  await speechOf(page).waitFor()
+  const counts = await mostSlidesAtOnce([page], async () => {
+    await control(page, 'Précédent').click()
+    await waitForSlide(page, no - 1, deck.slides[no - 2].clicks)
+  })
+  expect(counts).toEqual([1])
   await context.close()
 })
 

@@ -7,7 +7,8 @@ import { extractText } from 'unpdf'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { ROOT } from '../../scripts/deck/deck.ts'
 import { buildProject, copyProject } from '../support/project.ts'
-import { startDeck, type Deck } from './support.ts'
+import { mostSlidesAtOnce } from './slide-changes.ts'
+import { startDeck, waitForSlide, type Deck } from './support.ts'
 
 /** Builds the fixture before a suite, with `slides` in place of its `slides.md`. */
 function useDeck(slides?: string) {
@@ -51,6 +52,32 @@ describe('with every feature on', () => {
     const html = String(readBuilt('index.html'))
     for (const value of ['Camille', 'etcd, raft']) expect(html).toContain(value)
     expect(html.match(/(?<="og:image" content=")[^"]*/g)).toEqual(['https://talk.example/og.png'])
+  })
+
+  it('plays the headmatter’s transition and a slide’s own, in both windows and at each change', async () => {
+    const presenter = await open('presenter/code')
+    const projector = await presenter.context().newPage()
+    await projector.goto(new URL('../code', presenter.url()).href)
+    const both = [presenter, projector]
+    async function goDownTo(no: number): Promise<void> {
+      await presenter.keyboard.press('ArrowDown')
+      for (const page of both) {
+        await waitForSlide(page, no, 0)
+        await page.locator(`#slideshow > .slidev-page-${no - 1}`).waitFor({ state: 'hidden' })
+      }
+    }
+    for (const page of both) await waitForSlide(page, 3, 0)
+    const transitions = await projector.evaluateHandle(() => {
+      const properties: string[] = []
+      document.addEventListener('transitionrun', ({ target, propertyName }) => {
+        if ((target as Element).matches('#slideshow > .slidev-page-active')) properties.push(propertyName)
+      })
+      return properties
+    })
+    for (const no of [4, 5]) expect(await mostSlidesAtOnce(both, () => goDownTo(no))).toEqual([2, 2])
+    expect(await transitions.jsonValue()).toEqual(['translate', 'opacity'])
+    // This slide has `transition: none`.
+    expect(await mostSlidesAtOnce(both, () => goDownTo(6))).toEqual([1, 1])
   })
 
   it('animates clicks', async () => {

@@ -13,7 +13,7 @@ import { deckId, useLive, useSlideContext } from '../../../composables/slidev.ts
 /** A user's value, and the slide and click at which it was set. */
 type Override = { readonly slideNo: number; readonly click: number; readonly value: unknown }
 /** By the figure's name. */
-type Overrides = Readonly<Record<string, Override | null>>
+export type Overrides = Readonly<Record<string, Override | null>>
 
 /** A window calls this when it opens, so that it can clear an override whose figure it has not shown. */
 export const shareOverrides = createGlobalState(() => {
@@ -22,25 +22,29 @@ export const shareOverrides = createGlobalState(() => {
   return { shown: createTabValue(() => shared.value.value, hasPresenter), publish: shared.set }
 })
 
-const overrides = () => shareOverrides().shown.value
+export const figureOverrides = (): Overrides => shareOverrides().shown.value
 
-function setOverride(name: string, override: Override | null): void {
+/** Replaces the overrides of every figure, in all windows. */
+export function setFigureOverrides(next: Overrides): void {
   const { shown, publish } = shareOverrides()
-  const next = { ...shown.value, [name]: override }
   shown.value = next
   publish(next)
 }
 
+function setOverride(name: string, override: Override | null): void {
+  setFigureOverrides({ ...figureOverrides(), [name]: override })
+}
+
 /** Clears, in all windows, the overrides set on this slide or later. A slide may use those of an earlier one. */
 export function clearFigureOverrides(fromSlideNo = 1): void {
-  for (const [name, override] of Object.entries(overrides()))
+  for (const [name, override] of Object.entries(figureOverrides()))
     if (override && override.slideNo >= fromSlideNo) setOverride(name, null)
 }
 
 /** Returns the named figure's override, whatever its click. Null if there is none or the slide is not live. */
 export function useOverride<T>(name: string): ComputedRef<T | null> {
   const live = useLive()
-  return computed(() => (live.value ? ((overrides()[name]?.value ?? null) as T | null) : null))
+  return computed(() => (live.value ? ((figureOverrides()[name]?.value ?? null) as T | null) : null))
 }
 
 export interface Overridable<T> {
@@ -57,7 +61,7 @@ export interface Overridable<T> {
 export function useOverridable<T>(name: string, click: ComputedRef<number>, scripted: ComputedRef<T>): Overridable<T> {
   const { $page } = useSlideContext()
   const live = useLive()
-  const override = computed(() => (live.value ? overrides()[name] : null))
+  const override = computed(() => (live.value ? figureOverrides()[name] : null))
   const isOverridden = computed(() => override.value?.click === click.value)
   return {
     isOverridden,
