@@ -12,10 +12,11 @@ import { currentRun as run } from '../player/playback/current-run.ts'
 import BetBar from '../player/BetBar.vue'
 import BetChoices from '../player/BetChoices.vue'
 import BetResult from './BetResult.vue'
-import { runAnswers } from './run-answers.ts'
+import { useRunAnswers } from './run-answers.ts'
 
 const emit = defineEmits<{ awaits: [question: string] }>()
 const preferences = usePreferences()
+const runAnswers = useRunAnswers()
 /** '' when the slide has no board to bet on. */
 const layout = computed(() => (currentBoard.value ? proposedLayout(currentBoard.value.board.value).join('/') : ''))
 const betName = computed(() => layoutBetName(layout.value, currentBoard.value?.versus))
@@ -38,7 +39,7 @@ const runBetName = computed(() => {
 const openQuestion = computed(() => {
   if (!run.value?.live.value) return layout.value !== '' && chosen.value < 0 ? layoutBetOf(betName.value).question : ''
   const { step } = run.value
-  const isOpen = run.value.isPausedAtCue(step.value) && !runAnswers.has(runBetName.value)
+  const isOpen = run.value.isPausedAtCue(step.value) && runAnswers.value[runBetName.value] === undefined
   return isOpen ? (run.value.betAt(step.value + 1)?.bet.question ?? '') : ''
 })
 watchEffect(() => emit('awaits', openQuestion.value))
@@ -60,8 +61,8 @@ function check(): void {
       :controller="run"
       :cue="run.step.value"
       :arrived="run.isPausedAtCue(run.step.value)"
-      :chosen="runAnswers.get(runBetName) ?? -1"
-      @choose="runAnswers.set(runBetName, $event)"
+      :chosen="runAnswers[runBetName] ?? -1"
+      @choose="runAnswers[runBetName] = $event"
     >
       <template #default>Pari noté. La réponse est à l’étape suivante.</template>
       <template #result="{ result }"

@@ -12,6 +12,7 @@ import {
   speechOf,
   visitPlayer,
 } from './replay-support.ts'
+import { firstBetOf } from './bets.ts'
 import { mostSlidesAtOnce } from './slide-changes.ts'
 import { findOverflows, waitForSlide, startDeck, type Deck } from './support.ts'
 
@@ -96,6 +97,24 @@ it.each(['laptop', 'phone'] as const)('draws one slide at a time on a %s', async
     await waitForSlide(page, no - 1, deck.slides[no - 2].clicks)
   })
   expect(counts).toEqual([1])
+  await context.close()
+})
+
+it('keeps a bet on a simulation across a reload, before and after its result', async () => {
+  const { context, browserErrors } = await deck.open()
+  const page = await context.newPage()
+  const { no, resultClick } = firstBetOf(deck)
+  await page.goto(`${deck.url}${no}?replay&clicks=${resultClick - 1}`)
+  const card = page.locator('body > .replay-player .replay-card')
+  await card.getByRole('radio').last().click()
+  await page.reload()
+  await expect.poll(() => card.getByRole('radio').last().getAttribute('aria-checked')).toBe('true')
+  await readToEnd(page, target => target.click())
+  await control(page, 'Suivant').click()
+  const result = await card.getByRole('status').filter({ hasText: 'Vous avez répondu' }).innerText()
+  await page.reload()
+  await expect.poll(() => card.getByRole('status').innerText()).toBe(result)
+  expect(browserErrors).toEqual([])
   await context.close()
 })
 
