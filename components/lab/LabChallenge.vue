@@ -4,7 +4,7 @@ import { computed, ref, useTemplateRef, watch, watchEffect } from 'vue'
 import { findSlide } from '../../core/aliases.ts'
 import { challenges, createJudge, forecastWin, movesOf } from './challenges.ts'
 import type { Lab } from './useLab.ts'
-import { useWonChallenges } from './won-challenges.ts'
+import { useAwaitedWins, useWonChallenges } from './won-challenges.ts'
 import { hrefOf, hrefOfLab } from '../../composables/place.ts'
 import { briefText, plural, tickText } from '../../sim/ui/numbers.ts'
 import { startOf } from '../player/playback/runs.ts'
@@ -37,17 +37,24 @@ const isWinning = computed(
 )
 
 const wonIds = useWonChallenges()
-/** A win that came whole with a link is someone else's. */
-const hasOwnMove = computed(() => {
-  const { wonAt = -1 } = result.value
+const awaitedWins = useAwaitedWins()
+/** A win that came whole with a link is someone else's, unless this visitor was waiting for it. */
+function isOwnWin(wonAt = -1): boolean {
   const shared = lab.sharedLog.value
-  return !shared || currentRun.value?.log.some(({ id, at }) => at <= wonAt && !shared.some(each => each.id === id))
-})
+  if (!shared || awaitedWins.value[challenge.scenario.id] === wonAt) return true
+  return currentRun.value!.log.some(({ id, at }) => at <= wonAt && !shared.some(each => each.id === id))
+}
 watchEffect(() => {
   const { id } = challenge.scenario
   // While another challenge loads, the run is still the previous one's.
-  const isWon = result.value.status === 'won' && currentRun.value?.scenario.id === id
-  if (isWon && hasOwnMove.value && !wonIds.value.includes(id)) wonIds.value = [...wonIds.value, id]
+  if (currentRun.value?.scenario.id !== id || wonIds.value.includes(id)) return
+  const { status, wonAt } = result.value
+  if (status === 'won' && isOwnWin(wonAt)) {
+    wonIds.value = [...wonIds.value, id]
+    delete awaitedWins.value[id]
+  } else if (winTime.value && isOwnWin(winTime.value)) {
+    awaitedWins.value[id] = winTime.value
+  }
 })
 
 const winText = computed(() =>

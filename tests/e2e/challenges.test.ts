@@ -58,6 +58,30 @@ it.each([
   expect(browserErrors).toEqual([])
 })
 
+it('counts a win that was awaited across a reload, but not for someone who only opens its link', async () => {
+  const [player, friend] = [await deck.open(), await deck.open()]
+  const page = await player.context.newPage()
+  await page.goto(`${deck.url}labo#defi-ecritures`)
+  for (const site of ['A', 'B']) {
+    const address = page.url()
+    await page.getByRole('button', { name: `Site ${site}`, exact: true }).click()
+    await page.getByRole('menuitem', { name: `Perdre le site ${site}` }).click()
+    await expect.poll(() => page.url()).not.toBe(address)
+  }
+  await page.getByRole('timer').waitFor()
+  const link = page.url()
+  async function finish(on: Page): Promise<[string, number]> {
+    await on.getByRole('button', { name: 'Avancer' }).click()
+    return [await on.locator('.challenge.won strong').innerText(), await on.getByRole('img', { name: 'gagné' }).count()]
+  }
+  await page.reload()
+  expect(await finish(page)).toEqual([expect.stringContaining('Gagné'), 1])
+  const other = await friend.context.newPage()
+  await other.goto(link)
+  expect(await finish(other)).toEqual([expect.stringContaining('rejoue'), 0])
+  for (const { context } of [player, friend]) await context.close()
+})
+
 it('opens the menu of each site over that site', async () => {
   const { context } = await deck.open({ viewport: { width: 1600, height: 700 } })
   const page = await context.newPage()
