@@ -275,6 +275,8 @@ export interface OperatorCommand {
   /** -1 while it runs. */
   readonly exit: number
   readonly endedAt: number
+  /** See `CommandOutput`. */
+  readonly filledFolder?: true
   /** For `lease keep-alive`: when the client considers the lease expired, µs. */
   readonly leaseUntil: number
 }

@@ -42,6 +42,11 @@ describe('<Console>', () => {
     ['etcd --name m3 --data-dir /var/lib/etcd --force-new-cluster', undefined],
     ['etcd --name m3 --data-dir copie --force-new-cluster', 'copie'],
     ['ssh m3 cp -rL /var/lib/etcd copie\netcd --name m3 --data-dir copie --force-new-cluster', undefined],
+    ['ssh m3 cp -rL /var/lib/etcd copie/\netcd --name m3 --data-dir copie --force-new-cluster', undefined],
+    // The copy fails, is made on another machine, or comes too late.
+    ['ssh m3 cp -rL /autre copie\netcd --name m3 --data-dir copie --force-new-cluster', 'copie'],
+    ['ssh m2 cp -rL /var/lib/etcd copie\netcd --name m3 --data-dir copie --force-new-cluster', 'copie'],
+    ['etcd --name m3 --data-dir copie --force-new-cluster\nssh m3 cp -rL /var/lib/etcd copie', 'copie'],
     ['etcd --name m3', undefined],
   ])('after %s, warns of an empty cluster in %s', (line, directory) => {
     const cluster = startCluster()
@@ -49,6 +54,22 @@ describe('<Console>', () => {
     cluster.act({ type: 'etcdctl', client: 'c1', line })
     const panel = mountConsole(cluster)
     expect(/cluster vide dans (\S+)\./.exec(panel.text())?.[1]).toBe(directory)
+    panel.unmount()
+  })
+
+  it('does not warn once the copy has left the screen', () => {
+    const cluster = startCluster()
+    cluster.act({ type: 'crash', member: 'm3' })
+    const others = Array.from({ length: 19 }, () => 'export ETCDCTL_API=3')
+    const lines = [
+      'ssh m3 cp -rL /var/lib/etcd copie',
+      'etcd --name m3 --data-dir copie --force-new-cluster',
+      ...others,
+    ]
+    for (const line of lines) cluster.act({ type: 'etcdctl', client: 'c1', line })
+    const panel = mountConsole(cluster)
+    expect(panel.get('article').text()).toContain('--force-new-cluster')
+    expect(panel.find('.warning').exists()).toBe(false)
     panel.unmount()
   })
 

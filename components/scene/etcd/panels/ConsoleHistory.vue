@@ -50,8 +50,8 @@ function classesOf({ isHelp }: ConsoleCommandView, { text, error }: ConsoleComma
           v-if="c.output.length"
         ><span v-for="(out, i) in c.output" :key="i" :class="classesOf(c, out)">{{ out.error ? '! ' : '' }}{{ out.text }}{{ '\n' }}</span></pre>
         <p v-if="c.exit > 0" class="exit">code {{ c.exit }}</p>
-        <p v-else-if="interactive && warningFor(c.line, commands)" class="warning">
-          {{ warningFor(c.line, commands) }}
+        <p v-else-if="interactive && warningFor(c)" class="warning">
+          {{ warningFor(c) }}
         </p>
       </article>
     </div>

@@ -17,6 +17,8 @@ export interface ConsoleCommandView {
   readonly hidden: number
   /** The output is that of `help`: comments, and commands to paste. */
   readonly isHelp?: true
+  /** A forced start named a `--data-dir` that did not exist, and the simulator filled it with the member's data. */
+  readonly filledFolder?: true
   readonly running: boolean
   /** Exit code; -1 while it runs. */
   readonly exit: number
@@ -46,7 +48,7 @@ export function consoleViews({ clients, commands }: EtcdState): readonly Console
 function commandViewOf(command: OperatorCommand): ConsoleCommandView {
   const cached = viewCache.get(command)
   if (cached) return cached
-  const { id, at, line, out, err, exit, endedAt } = command
+  const { id, at, line, out, err, exit, endedAt, filledFolder } = command
   const lines = [...out.map(text => ({ text, error: false })), ...err.map(text => ({ text, error: true }))]
   const view: ConsoleCommandView = {
     id,
@@ -55,6 +57,7 @@ function commandViewOf(command: OperatorCommand): ConsoleCommandView {
     output: lines.slice(-MAX_VISIBLE_LINES),
     hidden: Math.max(0, lines.length - MAX_VISIBLE_LINES),
     ...(exit === 0 && parseShellLine(line).kind === 'help' && { isHelp: true as const }),
+    ...(filledFolder && { filledFolder }),
     running: endedAt < 0,
     exit,
     endedAt,

@@ -151,7 +151,7 @@ export function finishCommand(
   state: EtcdState,
   kernel: Kernel,
   { id }: OperatorCommand,
-  { out, err, exit }: CommandOutput,
+  { out, err, exit, filledFolder }: CommandOutput,
 ): void {
   const command = state.commands[id]
   const { operation, results, next: queuedLines } = command
@@ -169,6 +169,7 @@ export function finishCommand(
     err: err.slice(-MAX_OUTPUT_LINES),
     exit,
     endedAt: kernel.now,
+    ...(filledFolder && { filledFolder }),
   }
   recordEvent(kernel, Code.CommandEnded, command.client, id, exit)
   // Ctrl-C also discards queued input (termios: NOFLSH is off).

@@ -141,14 +141,16 @@ function runStart(state: EtcdState, kernel: Kernel, { member, dataDir, flags }: 
   const machine = machineOf(state, member)
   const formerFolder = machine.folder
   // A folder that does not exist stands for the copy that one forces.
+  const fillsFolder = flags.forceNewCluster && machine.data !== null && !findsData(machine, dataDir)
   if (dataDir) changeFolder(kernel, machine, folderOf(machine, dataDir), flags.forceNewCluster)
   // A number is a `StartFailure` code, which `ENUM_NAMES` turns into its name.
   const outcome = startProcess(state, kernel, machine, withDefaultFlags(state, machine, flags))
   if (outcome !== null && machine.data === null) changeFolder(kernel, machine, formerFolder)
-  return renderStart(
+  const output = renderStart(
     typeof outcome === 'number' ? ENUM_NAMES['refused-start'][outcome] : null,
     hexId(machine.id, state.tokens[machine.id]),
   )
+  return fillsFolder ? { ...output, filledFolder: true } : output
 }
 
 function runRestore(state: EtcdState, kernel: Kernel, operation: RestoreOperation, tool: Tool): CommandOutput {

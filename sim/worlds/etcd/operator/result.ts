@@ -38,6 +38,8 @@ export interface CommandOutput {
   /** Standard error, without the client's JSON log. */
   readonly err: readonly string[]
   readonly exit: number
+  /** Of a forced start whose `--data-dir` did not exist: the simulator filled it with the member's data. */
+  readonly filledFolder?: true
 }
 
 export interface PrintedSettings {
