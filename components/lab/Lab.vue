@@ -3,7 +3,7 @@
  * One run in the lab: the scenario, challenge or custom cluster that the URL's fragment encodes. The etcd bench is a
  * running default cluster with its settings form.
  */
-import { computed, defineAsyncComponent, nextTick, onMounted, useTemplateRef, watchEffect } from 'vue'
+import { computed, defineAsyncComponent, nextTick, onMounted, useTemplateRef, watch, watchEffect } from 'vue'
 import { useEventListener, useMediaQuery } from '@vueuse/core'
 import { challengeOf } from './challenges.ts'
 import { slidesTitle } from '../../composables/slidev.ts'
@@ -26,6 +26,7 @@ import LabCues from './LabCues.vue'
 import LabHead from './LabHead.vue'
 import LabLinks from './LabLinks.vue'
 import './challenge.css'
+import './console.css'
 import { BREAKPOINTS } from '../../core/breakpoints.ts'
 import { hasModifier, onSlashKey } from '../../composables/focus.ts'
 
@@ -52,6 +53,10 @@ const listsChallenges = computed(() => customCluster.value !== null || challenge
 const offersRecovery = computed(
   () => source.value.scenario.world === 'etcd' && lab.branch.value !== '' && !challenge.value,
 )
+/** A challenge has its own place for the console. */
+const showsConsole = computed(() => lab.playback.value?.viewOptions.panel === 'console' && !challenge.value)
+/** A tablet has room above the console for the sites side by side. */
+const stacksSites = computed(() => isUpright.value && !challenge.value && (isNarrow.value || !showsConsole.value))
 const isLarge = useMediaQuery(BREAKPOINTS.large)
 const hasRoomAbove = computed(() => isLarge.value && !isMobile.value)
 const caption = computed(() => {
@@ -75,6 +80,15 @@ watchEffect(() => {
   document.title = `${source.value.scenario.title} · Labo · ${slidesTitle}`
 })
 useFocusRecovery(page, heading)
+// With the console, the player may be taller than a phone's screen.
+watch(
+  [showsConsole, player, isUpright],
+  ([isOpen], [wasOpen]) => {
+    if (!isMobile.value || !(isOpen || wasOpen)) return
+    page.value?.querySelector('.player')?.scrollIntoView?.({ block: 'end' })
+  },
+  { flush: 'post' },
+)
 
 onMounted(() => {
   // The link that led here may have been at the bottom of another part of the lab.
@@ -136,7 +150,12 @@ function toggleComparison(): void {
 </script>
 
 <template>
-  <div ref="page" class="lab" :class="{ 'mobile': isMobile, 'with-challenge': challenge }" lang="fr">
+  <div
+    ref="page"
+    class="lab"
+    :class="{ 'mobile': isMobile, 'with-challenge': challenge, 'with-console': showsConsole }"
+    lang="fr"
+  >
     <LabHead
       ref="head"
       :title="source.scenario.title"
@@ -173,7 +192,7 @@ function toggleComparison(): void {
           :cue="cue"
           :cue-count="captions.length"
           :live="live"
-          :portrait="isMobile && isUpright && !challenge"
+          :portrait="isMobile && stacksSites"
           :narrow="isNarrow && isUpright && !!challenge"
           :panel="hasRoomAbove && !challenge ? 'legend' : 'none'"
           @revert="lab.revert"

@@ -18,11 +18,19 @@ const promptOf = (page: Page) => page.getByRole('textbox', { name: /^Commande de
 const historyOf = (page: Page) => page.getByRole('log', { name: /^Sortie de la console/ })
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click()
 
-async function loseSiteA(options: BrowserContextOptions) {
+/** @param stopsSurvivor whether m3, on site B, is stopped first */
+async function loseSiteA(options: BrowserContextOptions, { stopsSurvivor = false } = {}) {
   const { context, browserErrors } = await deck.open({ ...options, permissions: ['clipboard-read', 'clipboard-write'] })
   await context.addInitScript({ content: AXE_SOURCE })
   const page = await context.newPage()
   await page.goto(`${deck.url}labo#etcd`)
+  if (stopsSurvivor) {
+    await press(page, /^m3/)
+    await page
+      .getByRole('menuitem', { name: /^Arrêter/ })
+      .first()
+      .click()
+  }
   await press(page, /^Site A/)
   await page.getByRole('menuitem', { name: 'Perdre le site A' }).click()
   await press(page, /Ouvrir la console/)
@@ -56,6 +64,12 @@ async function recover(page: Page, follow: (lines: string[]) => Promise<void>): 
   expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
 }
 
+/** Whether the middle of an element is on screen, with only its own drawing or form on top. Runs in the browser. */
+function isUncovered(element: Element): boolean {
+  const { x, y, width, height } = element.getBoundingClientRect()
+  return element.closest('svg.scene, form')!.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+}
+
 const asBlock = (page: Page) => (lines: string[]) => paste(page, lines.join('\n'))
 const lineByLine = (page: Page) => async (lines: string[]) => {
   for (const line of lines) await paste(page, line)
@@ -72,6 +86,42 @@ it.each([
   await context.close()
   expect(browserErrors).toEqual([])
 })
+
+it('never warns of a missing copy while help recovers from a stopped survivor', async () => {
+  const { page, context } = await loseSiteA(DESKTOP, { stopsSurvivor: true })
+  expect((await latestHelp(page)).join()).toContain('--force-new-cluster')
+  await recover(page, async lines => {
+    for (const line of lines) {
+      await paste(page, line)
+      expect(await historyOf(page).locator('.warning').allInnerTexts(), line).toEqual([])
+    }
+  })
+  await context.close()
+})
+
+it.each([
+  [390, 664],
+  [360, 560],
+  [844, 340],
+  [820, 1100],
+])(
+  'shows site B beside the console on a touch screen of %i × %i, before and after the recovery',
+  async (width, height) => {
+    const { page, context } = await loseSiteA({ ...PHONE, viewport: { width, height } })
+    async function expectInView(names: readonly (string | RegExp)[]): Promise<void> {
+      const scene = page.locator('.stage-scene')
+      const targets = [...names.map(name => scene.getByRole('button', { name }).first()), promptOf(page)]
+      for (const target of targets) expect(await target.evaluate(isUncovered), String(target)).toBe(true)
+    }
+    await latestHelp(page)
+    await expectInView([/^Site B/, /^m3/])
+    const bar = (await page.getByRole('group', { name: 'Commandes' }).boundingBox())!
+    expect(bar.y + bar.height).toBeLessThanOrEqual(height + 1)
+    await recover(page, asBlock(page))
+    await expectInView([/^Site B/, /^m3/, /^m4/, /^m5/])
+    await context.close()
+  },
+)
 
 it('begins with the buttons while the simulation plays, and goes on from its link', async () => {
   const { page, context, browserErrors } = await loseSiteA({ ...PHONE, reducedMotion: 'no-preference' })

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** An etcdctl console with a client selector. When not interactive, shows the first console that has been used. */
-import { computed, ref, watch } from 'vue'
+import { computed, ref, useTemplateRef, watch } from 'vue'
+import { useResizeObserver } from '@vueuse/core'
 import type { EtcdView } from '../../../../sim/ui/etcd.ts'
 import type { Action, PanelController } from '../../renderer.ts'
 import { firstRunningClientOf } from '../lost-majority.ts'
@@ -39,6 +40,19 @@ watch(
   },
 )
 
+const root = useTemplateRef('root')
+const selectedSite = computed(() => view.clients.find(({ name }) => name === selected.value)?.site)
+watch(selectedSite, showSelectedSite)
+useResizeObserver(root, showSelectedSite)
+
+/** Above a console, a phone has room for only one site of the scene. */
+function showSelectedSite(): void {
+  const scene = root.value?.closest('.in-phone')?.querySelector('.stage-scene')
+  if (!scene) return
+  const site = [...scene.querySelectorAll<SVGElement>('.site')].find(each => each.dataset.name === selectedSite.value)
+  if (site) scene.scrollTop += site.getBoundingClientRect().top - scene.getBoundingClientRect().top
+}
+
 /** A console that has been used stays selected, whichever site returns. */
 function act(action: Action): void {
   client.value = selected.value
@@ -48,7 +62,7 @@ function act(action: Action): void {
 </script>
 
 <template>
-  <div class="consoles">
+  <div ref="root" class="consoles">
     <div v-if="interactive && view.clients.length > 1" role="radiogroup" aria-label="Console de quel client ?">
       <OutlinedButton
         v-for="c in view.clients"
