@@ -9,7 +9,7 @@ import { findSlide } from '../../core/aliases.ts'
 import { slideAlias } from '../../composables/place.ts'
 import { deckId, slides } from '../../composables/slidev.ts'
 import { isApplyingEdit } from './edit-state.ts'
-import { neighbourNo, type Aliases } from './neighbour.ts'
+import { hasRenumbered, neighbourNo, type Aliases } from './neighbour.ts'
 
 const LIST_OR_HEADER = /@slidev\/slides$|frontmatter$/
 
@@ -45,7 +45,7 @@ export function keepPlaceWhileEditing(router: Router): void {
     await nextTick()
     isListPartial = false
     const replacement = replacementOf(router.currentRoute.value)
-    const isRenumbered = slides.value.length !== formerAliases.value.length
+    const isRenumbered = hasRenumbered(formerAliases.value, currentAliases())
     if (replacement) await router.replace(replacement)
     formerAliases.value = currentAliases()
     isApplyingEdit.value = false

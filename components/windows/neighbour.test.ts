@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { neighbourNo } from './neighbour.ts'
+import { hasRenumbered, neighbourNo } from './neighbour.ts'
 
 /** One letter per slide; `_` is a slide without an alias. */
 const aliasesOf = (letters: string) => [...letters].map(letter => (letter === '_' ? null : letter))
@@ -15,4 +15,13 @@ it.each([
   ['nothing for a mistyped address', 'abc', 'ab', undefined],
 ])('gives %s', (_, before, after, no) => {
   expect(neighbourNo('X', aliasesOf(before), aliasesOf(after))).toBe(no)
+})
+
+it.each([
+  ['abXc', 'abYc', false],
+  ['a_X', 'a__', false],
+  ['abX', 'ab', true],
+  ['abXc', 'aYbc', true],
+])('tells whether %s to %s renumbers a slide', (before, after, isRenumbered) => {
+  expect(hasRenumbered(aliasesOf(before), aliasesOf(after))).toBe(isRenumbered)
 })

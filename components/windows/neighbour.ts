@@ -16,3 +16,9 @@ export function neighbourNo(alias: string, before: Aliases, after: Aliases): num
   const unnamedCount = earlier.slice(anchorIndex + 1).filter(each => each === null).length
   return Math.min(anchorNo + unnamedCount + 1, after.length)
 }
+
+/** Whether a slide has come, gone or moved, rather than only changed its alias. */
+export function hasRenumbered(before: Aliases, after: Aliases): boolean {
+  if (before.length !== after.length) return true
+  return after.some((alias, i) => alias !== null && alias !== before[i] && before.includes(alias))
+}

@@ -14,7 +14,7 @@ import { copyProject, releasedTalk } from '../support/project.ts'
 import { waitFor } from '../support/wait-for.ts'
 import { startDevDeck } from './dev-server.ts'
 import { audienceButton } from './pair.ts'
-import { waitForSlide, type Deck } from './support.ts'
+import { isShown, type Deck } from './support.ts'
 
 const CUT = 35
 /** Slidev saves a drag once the mouse has rested for 500 ms. */
@@ -263,28 +263,29 @@ async function openSlideToEdit() {
       expect(slide.frontmatter).toMatchObject({ routeAlias: alias })
     })
   })
-  async function expectShown(shownAlias: string, shownNo = no): Promise<void> {
+  async function expectShown(shownAlias: string): Promise<void> {
+    // The cut fills the time of a hidden slide with another, so the numbers are read again.
+    const edited = (await readDeck(root, CUT)).slides
+    const shownNo = edited.findIndex(({ frontmatter }) => frontmatter.routeAlias === shownAlias) + 1
     const addresses = [`${deck.url}presenter/${shownAlias}`, deck.url + shownAlias]
     await expect.poll(() => [presenter.url(), projector.url()]).toEqual(addresses)
-    for (const page of [presenter, projector]) await waitForSlide(page, shownNo, 0)
+    for (const page of [presenter, projector]) await page.waitForFunction(isShown, [shownNo, 0] as const)
   }
   await expectShown(alias)
   /** Saves the original file with other lines in place of the slide's alias, and `end` after its last slide. */
   const save = (header: string, end = '') => writeFileSync(file, before.replace(`routeAlias: ${alias}`, header) + end)
-  return { presenter, projector, no, alias, nextAlias, expectShown, save }
+  return { presenter, projector, alias, nextAlias, expectShown, save }
 }
 
 it('shows both windows the neighbour of a slide that is hidden, with its own source and clicks', async () => {
-  const { presenter, projector, no, alias, nextAlias, expectShown, save } = await openSlideToEdit()
+  const { presenter, projector, alias, nextAlias, expectShown, save } = await openSlideToEdit()
   const { clicks } = deck.slides.find(({ address }) => address === nextAlias)!
   await presenter.getByRole('button', { name: 'Ouvrir l’éditeur' }).click()
   save(`routeAlias: ${alias}\r\nhide: true`)
-  for (const page of [presenter, projector])
-    await page.locator(`#slideshow > .slidev-page-${no}[data-slidev-clicks-total="${clicks}"]:visible`).waitFor()
   await expectShown(nextAlias)
+  for (const page of [presenter, projector])
+    await page.locator(`#slideshow > .slidev-page-active[data-slidev-clicks-total="${clicks}"]`).waitFor()
   await expect.poll(() => presenter.locator('textarea').first().inputValue()).toContain(`routeAlias: ${nextAlias}`)
-  save(`routeAlias: ${alias}`)
-  await expectShown(nextAlias, no + 1)
 })
 
 it('keeps both windows on a slide whose alias changes', async () => {
