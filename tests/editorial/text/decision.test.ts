@@ -55,6 +55,10 @@ it('says the three outcomes aloud, in the drawing’s order, and leaves the thre
   expect(speech).not.toMatch(/millisecondes/)
 })
 
+it.each(['note', 'written'] as const)('says in the finale’s %s text what a control plane alone does not save', kind => {
+  expect(textOf('onze-heures', kind)).toMatch(/sauver? l’API[^.]*achats[^.]*copie sur\sC/)
+})
+
 it('asks for as many « oui » as there are questions about two sites', () => {
   const problems = decisions.flatMap(({ things, arrows }) => {
     // One more question is about three zones.

@@ -151,9 +151,18 @@ it('never leaves the room with one setting for the cut link', () => {
 it('gives the remedy in the choice that loses purchases', () => {
   const problems = wholeVersions.flatMap(({ name, speeches }) => {
     const { said } = speeches.find(({ alias }) => alias === 'a-vous')!
-    return /sera perdu[^[]*base synchrone[^[]*VIP/.test(said) ? [] : name
+    return /sera perdu[^[]*avant de le confirmer[^[]*VIP/.test(said) ? [] : name
   })
   failOnProblems([...new Set(problems)], 'Say the remedy of public/reglages/ in the passage of “isoler-a”.')
+})
+
+it('explains « base synchrone » in the sentence that first says it', () => {
+  const problems = wholeVersions.flatMap(({ name, speeches }) => {
+    const sentences = speeches.flatMap(({ said }) => said.split(/[.?!]\s/))
+    const first = sentences.find(sentence => sentence.includes('base synchrone'))
+    return first?.includes('avant de le confirmer') ? [] : name
+  })
+  failOnProblems([...new Set(problems)], 'Say there that it copies each purchase before confirming it.')
 })
 
 it('names the settings and products that a listener will look up', () => {

@@ -20,10 +20,10 @@ const { rows, problems } = await deckOutline()
 const onStage = rows.filter(({ appendix }) => !appendix)
 const plan = slides.map(({ frontmatter }) => ({ alias: String(frontmatter.routeAlias), ...timingOf(frontmatter) }))
 
-/** The slides that make a point of the speakers' own outline. The others were added to it. */
+/** With `MINOR`, the slides that make a point of the speakers' own outline. The others were added to it. */
 const REQUESTED = `
   contexte disponible actif-passif actif-actif cluster-etire mono-control-plane trois-hyperviseurs trois-zero
-  faites-vos-jeux majorite etcd battements snapshot-vm membres reparer-ou-effacer leader-perdu non-commise
+  faites-vos-jeux majorite etcd battements snapshot-vm leader-perdu non-commise
   deux-un-refuse election-sans-fin split-brain reprise survivant bascule-vm trois-zones topologie kraft kafka
   elasticsearch deux-clusters on-etire ouverture
 `.match(/\S+/g)!
@@ -31,7 +31,12 @@ const REQUESTED = `
 const SEQUELS = ['snapshot-etcd', 'kafka-trois-sites', 'meta-cluster']
 /** The cut link and its cure are what operators do not already know, so they outlast the speakers' own points. */
 const CUT_LINK = ['a-vous', 'conditions']
-const isRequested = ({ alias }: { alias: string }) => [...REQUESTED, ...SEQUELS, ...CUT_LINK].includes(alias)
+/** The end of the speaker's own story, and the talk's only recap. */
+const STORY_AND_RECAP = ['operateur-gagne', 'deux-solutions']
+/** Points of the outline that no other slide builds on. They give their time to `STORY_AND_RECAP`. */
+const MINOR = ['membres', 'reparer-ou-effacer']
+const isRequested = ({ alias }: { alias: string }) =>
+  [...REQUESTED, ...MINOR, ...SEQUELS, ...CUT_LINK, ...STORY_AND_RECAP].includes(alias)
 /** One slide for each topic: availability, mono-CP, multi-CP, etcd, failures, recovery, Kafka and multi-cluster. */
 const TOPICS = 'cluster-etire mono-control-plane majorite etcd deux-un-refuse reprise kafka deux-clusters'.split(' ')
 
@@ -60,8 +65,10 @@ it('fits every slot from 20 minutes to its full length', () => {
 it.each([
   ['each of the eight topics', 20, TOPICS],
   ['the cut link and its cure', 21, CUT_LINK],
-  ['every point of the speakers’ outline', 40, REQUESTED],
+  ['the end of the speaker’s story and the recap', 39, STORY_AND_RECAP],
+  ['the main points of the speakers’ outline', 40, REQUESTED],
   ['their sequels', 42, SEQUELS],
+  ['the minor points of the outline', 43, MINOR],
 ])('keeps %s in %i minutes or more', (_, shortest, aliases) => {
   const missing: string[] = []
   for (let minutes = shortest; minutes <= 51; minutes++) {
