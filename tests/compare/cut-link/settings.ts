@@ -111,12 +111,20 @@ function withDefaults(database: string): string {
   return JSON.stringify({ ...rest, spec: { instances: 2, affinity, storage: spec.storage } })
 }
 
-/** Blank lines do not count, nor do comments, except for the commands and the fields that the case takes from them. */
+/** The lines of haproxy.cfg that tell it its site. They act only when it starts, and `haproxy.ts` checks them. */
+const SITE_CHOICE = /^\s*(?:setenv SITE|\.if|\.elif|\.alert) /
+
+/** Without blank lines and comments. */
+export const activeLinesOf = (text: string) => text.split(/\r?\n/).filter(line => !/^\s*(?:#|$)/.test(line))
+
+export const hashOfLines = (lines: readonly string[]) =>
+  createHash('sha256').update(JSON.stringify(lines)).digest('hex').slice(0, 12)
+
+/** Comments count only for the commands and the fields that the case takes from them. */
 export function hashOf({ variant, before }: { variant: Variant; before?: string }): string {
   const settings = settingsOf(variant)
   const texts: string[] = Object.values(settings)
   if (before === 'conversion')
     texts.push(JSON.stringify([patchesOf(settings.database), printedCheckOf(settings.database)]))
-  const lines = texts.flatMap(text => text.split(/\r?\n/).filter(line => !/^\s*(?:#|$)/.test(line)))
-  return createHash('sha256').update(JSON.stringify(lines)).digest('hex').slice(0, 12)
+  return hashOfLines(texts.flatMap(activeLinesOf).filter(line => !SITE_CHOICE.test(line)))
 }
